@@ -96,6 +96,7 @@ export {
   deleteTreeBody,
 } from './bulk.ts';
 export { CALL_FAULT_TEXTS } from './call-fault-text.ts';
+export { type ChooseDifferencesBody, type CompareBody, compareBody } from './compare.ts';
 export {
   type ConnectionProblem,
   type ConnectionStep,

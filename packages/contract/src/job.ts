@@ -24,6 +24,8 @@ export const jobKind = Type.Union([
   Type.Literal('undo'),
   /** Restores znodes to their state at an earlier point in time. */
   Type.Literal('restore'),
+  /** Compares two subtrees; changes nothing. */
+  Type.Literal('compare'),
 ]);
 export type JobKind = Static<typeof jobKind>;
 
@@ -89,7 +91,7 @@ export const jobView = Type.Object(
     path: znodePath,
     /** Target path of a copy. */
     target: orNull(znodePath),
-    /** For a search, the search text; for a restore, the zxid to restore to; for an undo, the undo id. */
+    /** For a search, the search text; for a restore, the zxid to restore to; for an undo, the undo id; for a comparison, the other path. */
     query: orNull(Type.String()),
     startedAtMs: wallMs,
     endedAtMs: orNull(wallMs),
@@ -107,7 +109,7 @@ export const jobView = Type.Object(
     itemsFound: Type.Integer(),
     /**
      * Digest of the subtree that a `deletePlan` job examined. The delete request must include this digest, and fails if
-     * the subtree has changed since.
+     * the subtree has changed since. A `compare` job has the zxids of both sides at its start here.
      */
     digest: orNull(Type.String()),
     /** Why the job failed or is waiting. Changes that the job has already made are not rolled back. */

@@ -67,7 +67,15 @@ export const UNDO_BYTES_MAX = 10_485_760;
 /** Number of jobs kept with their results. */
 export const JOBS_KEPT = 100;
 
-const READ_ONLY_JOBS = ['copyPlan', 'deletePlan', 'export', 'importPlan', 'search', 'sizes'] as const;
+const READ_ONLY_JOBS = [
+  'compare',
+  'copyPlan',
+  'deletePlan',
+  'export',
+  'importPlan',
+  'search',
+  'sizes',
+] as const;
 export type ReadOnlyJob = (typeof READ_ONLY_JOBS)[number];
 
 /** Whether jobs of this kind change nothing. */

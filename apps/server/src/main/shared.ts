@@ -13,6 +13,7 @@ import type { TeamSettings } from '../base/team-settings.ts';
 import { AuditLog } from '../storage/audit/audit-log.ts';
 import { FileNotices } from '../storage/files/file-notices.ts';
 import { SessionAliases } from '../storage/session-aliases.ts';
+import type { Side } from '../writes/compare/sides.ts';
 
 const WEB_ROOT = fileURLToPath(new URL('../../../web/dist', import.meta.url));
 
@@ -28,6 +29,8 @@ export interface Shared extends Served {
   readonly audit: AuditLog;
   readonly aliases: SessionAliases;
   readonly fileNotices: FileNotices;
+  /** The served ensembles by name, for comparisons between them. */
+  readonly comparable: Map<string, Side>;
   /** Prints a new sign-in URL for the operator, after somebody tried an already used one. */
   readonly printNewUrl: () => void;
   /** The proxies whose forwarded client addresses are accepted, as configured at the start. */
@@ -71,6 +74,7 @@ export async function openShared(
     login,
     people,
     fileNotices,
+    comparable: new Map(),
     audit: stack.use(await AuditLog.open(join(dataDir, 'audit.jsonl'), wallMs)),
     aliases: await SessionAliases.open(join(dataDir, 'alias.key')),
     printNewUrl: newUrlPrinter(

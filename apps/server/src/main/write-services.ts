@@ -4,6 +4,7 @@ import { hiddenFrom } from '../auth/access/masks.ts';
 import { GUARDED_TAG } from '../auth/access/rules.ts';
 import type { WatchedEnsemble } from '../source/ensemble/watch-ensemble.ts';
 import { missingFrom } from '../storage/state/missing-record.ts';
+import { type Side, Sides } from '../writes/compare/sides.ts';
 import { Approvals } from '../writes/guard/approvals.ts';
 import { GuardedCanary } from '../writes/guard/guarded-canary.ts';
 import { GuardedWrites } from '../writes/guard/guarded-writes.ts';
@@ -82,6 +83,7 @@ export async function openJobs(
   context: EnsembleContext,
   { writes, undo, missing }: Awaited<ReturnType<typeof openGuard>>,
   { alerts, trees }: History,
+  comparable: ReadonlyMap<string, Side>,
 ) {
   const { stack, hub, source, state, connection, audit, aliases, may, rules, wallMs, log } = context;
   const { client, tree } = source.writer;
@@ -91,6 +93,7 @@ export async function openJobs(
     replica: () => source.transactions.replica(),
     kindOf: source.znodes.kindOf,
   };
+  const sides = new Sides({ ...reading, writes, rules, may, audit, connection }, comparable);
   const uploads = await Uploads.open(join(state.recordsDir, 'uploads'), wallMs, (id) =>
     missing('uploads', id, 'BAD_UPLOAD'),
   );
@@ -119,6 +122,7 @@ export async function openJobs(
         audit,
         jobs: runner,
         uploads,
+        sides,
         past: trees,
         unfinished,
         connection,
@@ -136,5 +140,5 @@ export async function openJobs(
     onChange: (job) => hub.publish({ kind: 'job', job }),
     log,
   });
-  return { jobs: stack.use(jobs), approvals, checks, uploads };
+  return { jobs: stack.use(jobs), approvals, checks, uploads, sides };
 }

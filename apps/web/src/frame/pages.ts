@@ -75,6 +75,7 @@ export const MENU: readonly MenuEntry[] = [
       { to: '/c/$conn/tree', name: 'nav.tree', tab: 'nav.browse', letter: 'T' },
       { to: '/c/$conn/search', name: 'nav.search' },
       { to: '/c/$conn/search', view: 'sizes', name: 'nav.largest' },
+      { to: '/c/$conn/compare', name: 'nav.compare' },
     ],
   },
   {

@@ -8,6 +8,7 @@ import {
 import { fetched } from '../shared/ui/fetched.ts';
 import { validateAccessSearch } from '../shared/url/access-search.ts';
 import { validateActivitySearch } from '../shared/url/activity-search.ts';
+import { validateCompareSearch } from '../shared/url/compare-search.ts';
 import { validateMetricsSearch } from '../shared/url/metrics-search.ts';
 import { keepMoment } from '../shared/url/moment-search.ts';
 import {
@@ -105,6 +106,10 @@ const AddPage = lazyRouteComponent(() => fetched(() => import('../pages/ensemble
 const SearchPage = lazyRouteComponent(
   () => fetched(() => import('../pages/search/search-page.tsx')),
   'SearchPage',
+);
+const ComparePage = lazyRouteComponent(
+  () => fetched(() => import('../pages/tree/compare/compare-page.tsx')),
+  'ComparePage',
 );
 const JobsPage = lazyRouteComponent(() => fetched(() => import('../pages/jobs/jobs-page.tsx')), 'JobsPage');
 
@@ -238,6 +243,13 @@ const searchRoute = createRoute({
   component: SearchPage,
 });
 
+const compareRoute = createRoute({
+  getParentRoute: () => root,
+  path: '/c/$conn/compare',
+  validateSearch: knownOnly(validateCompareSearch),
+  component: ComparePage,
+});
+
 const jobsRoute = createRoute({
   getParentRoute: () => root,
   path: '/c/$conn/jobs',
@@ -268,6 +280,7 @@ export const router = createRouter({
     failoverRoute,
     failoverRecordRoute,
     searchRoute,
+    compareRoute,
     jobsRoute,
     jobRoute,
     shellRoute,

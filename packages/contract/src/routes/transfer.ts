@@ -1,9 +1,10 @@
+import { chooseDifferencesBody, compareBody } from '../compare.ts';
 import { jobResult } from '../job.ts';
 import { UPLOAD_TYPE } from '../limits.ts';
 import { exportBody, importBody, importPlanBody, uploadResult } from '../transfer.ts';
 import type { RouteTable } from './route.ts';
 
-/** Export and import of subtrees. */
+/** Export, import and comparison of subtrees. */
 export const transferRoutes = {
   'POST /api/transfer/export': { right: 'export', body: exportBody, response: jobResult },
   'POST /api/transfer/upload': {
@@ -19,6 +20,14 @@ export const transferRoutes = {
     body: importPlanBody,
     response: jobResult,
     timeout: 'patient',
+  },
+  'POST /api/transfer/compare': { right: 'view', body: compareBody, response: jobResult },
+  'POST /api/transfer/choose-differences': {
+    right: 'edit',
+    body: chooseDifferencesBody,
+    response: uploadResult,
+    bodyLimit: 4_194_304,
+    timeout: 'transfer',
   },
   'POST /api/transfer/import': { right: 'edit', body: importBody, response: jobResult },
 } satisfies RouteTable;

@@ -1,8 +1,9 @@
 import { createReadStream } from 'node:fs';
-import { type JobView, ROUTES } from '@vivarium/contract';
+import { type CompareBody, type JobView, ROUTES } from '@vivarium/contract';
 import { hiddenFrom, type MaskDeps, permitCopy } from '../../auth/access/masks.ts';
 import { refuse } from '../../base/faults.ts';
 import type { Principal } from '../../base/principal.ts';
+import type { Sides } from '../../writes/compare/sides.ts';
 import type { Approvals } from '../../writes/guard/approvals.ts';
 import type { UndoStore } from '../../writes/guard/undo-store.ts';
 import { wholeExport } from '../../writes/jobs/export-file.ts';
@@ -17,6 +18,7 @@ interface JobRouteDeps extends MaskDeps {
   readonly jobs: JobRunner;
   readonly approvals: Approvals;
   readonly undo: UndoStore;
+  readonly sides: Sides;
 }
 
 export const jobRoutes = (deps: JobRouteDeps): Routes =>
@@ -85,6 +87,11 @@ function managedJob(deps: JobRouteDeps, principal: Principal, id: string): JobVi
  * @throws NO_RIGHT
  */
 function permitResults(deps: JobRouteDeps, principal: Principal, id: string): void {
-  const { who, path } = visibleJob(deps, principal, id);
+  const { who, path, kind } = visibleJob(deps, principal, id);
   if (who !== principal.who) permitCopy(deps, path, principal);
+  if (kind !== 'compare') return;
+  // The results name znodes of the other side too.
+  const body = deps.jobs.body(id) as CompareBody;
+  const other = deps.sides.other(body, principal);
+  if (who !== principal.who) permitCopy(other, body.otherPath, principal);
 }

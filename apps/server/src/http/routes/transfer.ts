@@ -1,16 +1,11 @@
 import { refuse } from '../../base/faults.ts';
-import type { JobRunner } from '../../writes/jobs/job-runner.ts';
-import type { Uploads } from '../../writes/jobs/uploads.ts';
+import { type ChoiceDeps, storeChosen } from '../../writes/compare/chosen-differences.ts';
 import { targetPath } from '../../writes/transfer/target-path.ts';
+import { authorOf } from './author-of.ts';
 import { implement, type Routes } from './implement.ts';
 import { startJob } from './start-job.ts';
 
-interface TransferRouteDeps {
-  readonly jobs: JobRunner;
-  readonly uploads: Uploads;
-}
-
-export const transferRoutes = (deps: TransferRouteDeps): Routes =>
+export const transferRoutes = (deps: ChoiceDeps): Routes =>
   implement('transfer', {
     'POST /api/transfer/export': (request) => startJob(deps, request, 'export', request.body.path),
     'POST /api/transfer/upload': (request) => deps.uploads.save(request.raw),
@@ -19,6 +14,12 @@ export const transferRoutes = (deps: TransferRouteDeps): Routes =>
       const target = targetPath(request.body.target ?? root);
       return startJob(deps, request, 'importPlan', root, { target, query: source });
     },
+    'POST /api/transfer/compare': (request) => {
+      const { body, principal } = request;
+      deps.sides.other(body, principal);
+      return startJob(deps, request, 'compare', body.path, { query: body.otherPath });
+    },
+    'POST /api/transfer/choose-differences': (request) => storeChosen(deps, request.body, authorOf(request)),
     'POST /api/transfer/import': async (request) => {
       const planned = deps.jobs.view(request.body.plan);
       if (planned.kind !== 'importPlan' || planned.state !== 'done') throw refuse('PLAN_NOT_READY');

@@ -36,7 +36,7 @@ export function undoScope(steps: readonly Inverse[]): UndoScope {
 }
 
 /** Returns the deepest path at or below which all `paths` lie. */
-function commonAncestor(paths: readonly string[]): string {
+export function commonAncestor(paths: readonly string[]): string {
   let top = paths[0] ?? '/';
   for (const path of paths) while (top !== '/' && !isWithin(path, top)) top = parentOf(top);
   return top;

@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import {
   JOB_ITEMS_PAGE,
   JOBS_KEPT,
+  type JobItem,
   type JobItems,
   type JobKind,
   type JobView,
@@ -161,10 +162,15 @@ export class JobRunner {
 
   /** Returns a page of a job's results. @throws NOT_FOUND */
   async items(id: string, from: number): Promise<JobItems> {
-    this.view(id);
-    const all = this.#jobs.get(id)?.items ?? (await readItems(this.folder(id)));
+    const all = await this.allItems(id);
     const items = all.slice(from, from + JOB_ITEMS_PAGE);
     return { from, items, more: from + items.length < all.length };
+  }
+
+  /** @throws NOT_FOUND */
+  async allItems(id: string): Promise<readonly JobItem[]> {
+    this.view(id);
+    return this.#jobs.get(id)?.items ?? readItems(this.folder(id));
   }
 
   /** Resolves when a job has ended. */

@@ -33,6 +33,7 @@ export interface JobSpec {
 
 /** Job kinds that can be resumed: they either continue where they stopped, or are read-only and start over. */
 export const RESUMABLE: readonly JobKind[] = [
+  'compare',
   'copyPlan',
   'copy',
   'move',

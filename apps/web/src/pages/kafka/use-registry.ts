@@ -27,9 +27,6 @@ export function useRegistry(root: string | null, { q, page }: TopicFilter) {
   const epochs = useRecipe(root === null ? null : joinPath(root, 'controller_epoch'), 'configuration');
   const query = useQuery({
     ...kafkaQuery(root, at, { q, page }, (top) => readRegistry(top, at, { q, page })),
-    // Keep the list, and the focus in its filter, while other topics of the same cluster load.
-    placeholderData: (before, earlier) =>
-      before?.root === root && earlier?.queryKey.includes(at) ? before : undefined,
     // Poll large clusters less often: each poll costs ZooKeeper one request per partition.
     refetchInterval: ({ state }) =>
       at === null &&

@@ -336,6 +336,7 @@ export const en = {
   'more.export': 'Export…',
   'more.import': 'Import…',
   'more.search': 'Search this subtree',
+  'more.compare': 'Compare with another subtree',
   'more.sizes': 'Find largest nodes in this subtree',
 } satisfies Catalogue;
 

@@ -322,5 +322,6 @@ export const zh: Record<keyof typeof en, Message> = {
   'more.export': '导出…',
   'more.import': '导入…',
   'more.search': '搜索此子树',
+  'more.compare': '与其他子树对比',
   'more.sizes': '查找其下最大的节点',
 };

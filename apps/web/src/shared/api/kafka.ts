@@ -16,6 +16,9 @@ export const kafkaQuery = <Registry>(
     queryKey: [...keyOf(root), at, part],
     queryFn: () => read(root ?? '/', at),
     enabled: root !== null,
+    // Keep the list, and the focus in its filter, while other topics of the same cluster load.
+    placeholderData: (before, earlier) =>
+      earlier?.queryKey[1] === root && earlier.queryKey[2] === at ? before : undefined,
   });
 
 export const invalidateKafka = (queries: QueryClient, root: string | null) =>

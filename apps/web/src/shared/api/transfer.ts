@@ -1,6 +1,8 @@
 import { mutationOptions } from '@tanstack/react-query';
 import {
   CALL_FAULT_TEXTS,
+  type ChooseDifferencesBody,
+  type CompareBody,
   type ExportBody,
   type Fault,
   type ImportBody,
@@ -15,6 +17,18 @@ import { keyHeaders } from '../wire/key.ts';
 
 export const exportMutation = mutationOptions({
   mutationFn: (body: ExportBody) => post('/api/transfer/export', body),
+});
+
+export const compareMutation = mutationOptions({
+  mutationFn: (body: CompareBody) => post('/api/transfer/compare', body),
+});
+
+/** Stores chosen differences as an upload, and starts the plan of its import. */
+export const planDifferencesMutation = mutationOptions({
+  mutationFn: async (body: ChooseDifferencesBody) => {
+    const { upload, root } = await post('/api/transfer/choose-differences', body);
+    return post('/api/transfer/import-plan', { upload, target: root });
+  },
 });
 
 interface Upload {

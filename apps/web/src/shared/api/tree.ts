@@ -38,6 +38,17 @@ export const fetchData = (paths: string[], at: string | null) =>
 export const nodeQuery = (path: string) =>
   queryOptions({ queryKey: [...NODES, path], queryFn: ({ signal }) => fetchNode(path, null, signal) });
 
+/** A znode of any ensemble, or null if it does not exist. It is read again for each comparison, `job`. */
+export const comparedNodeQuery = (job: string, ensemble: string, path: string) =>
+  queryOptions({
+    queryKey: ['compared node', job, ensemble, path],
+    queryFn: () =>
+      fetchNodeOf(ensemble, path).catch((error: unknown) => {
+        if (faultOf(error).code === 'NONODE') return null;
+        throw error;
+      }),
+  });
+
 /** The ACL and stat of a znode whose data may not be read. */
 export const nodeAccessQuery = (path: string) =>
   queryOptions({

@@ -31,6 +31,7 @@ export const en = {
   'nav.config': 'Config',
   'nav.kafka': 'Kafka',
   'nav.browse': 'Browse',
+  'nav.compare': 'Compare',
   'nav.largest': 'Largest',
   'nav.status': 'Status',
   'nav.clients': 'Clients',

@@ -29,6 +29,7 @@ export const zh = {
   'nav.config': '配置',
   'nav.kafka': 'Kafka',
   'nav.browse': '浏览',
+  'nav.compare': '对比',
   'nav.largest': '占用排行',
   'nav.status': '状态',
   'nav.clients': '客户端',

@@ -9,7 +9,7 @@ const reasons = Object.entries(RELEASED_TEXTS).flatMap(([code, texts]) =>
 /** Returns the details in a `Reason` that its translation must contain: numbers, addresses, paths and zxids. */
 const factsIn = (reason: Reason): string[] =>
   Object.entries(reason).flatMap(([name, value]) =>
-    ['code', 'why', 'action', 'expected', 'error', 'errno'].includes(name) || value === null
+    ['code', 'why', 'action', 'expected', 'error', 'errno', 'fault'].includes(name) || value === null
       ? []
       : [value].flat().map(String),
   );

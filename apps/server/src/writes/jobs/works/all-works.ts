@@ -1,3 +1,4 @@
+import { compareTrees } from '../../compare/compare-trees.ts';
 import type { Works } from '../job-runner.ts';
 import { aclTree } from './acl-tree.ts';
 import { copyPlan, copyTree, moveTree } from './copy-tree.ts';
@@ -25,6 +26,7 @@ export function allWorks(tools: Tools): Works {
     search: (job) => searchTree(job, tools),
     sizes: (job) => sizeTree(job, tools),
     restore: (job) => restoreTree(job, tools),
+    compare: (job) => compareTrees(job, tools.sides),
     undo: (job) => undoAll(job, tools),
   };
 }

@@ -2,20 +2,19 @@ import { createReadStream } from 'node:fs';
 import { open } from 'node:fs/promises';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
-import {
-  type ExportBody,
-  type ExportedNode,
-  type ExportHead,
-  type ExportTail,
-  KEEPER_SYSTEM_PATH,
-  type TextExportedNode,
-  type TextExportHead,
+import type {
+  ExportBody,
+  ExportedNode,
+  ExportHead,
+  ExportTail,
+  TextExportedNode,
+  TextExportHead,
 } from '@vivarium/contract';
 import type { Stat } from '@vivarium/jute';
 import type { Hides } from '../../../tree/masked-tree.ts';
 import type { NodeKind } from '../../../tree/node-kind.ts';
 import { statViewOf } from '../../../tree/stat-view.ts';
-import { ALWAYS_PROTECTED } from '../../guard/safe-mode.ts';
+import { systemPathOf } from '../../compare/sides.ts';
 import { aclText, dataField } from '../../transfer/node-line.ts';
 import { EXPORT_FILE } from '../export-file.ts';
 import type { Job } from '../job.ts';
@@ -53,8 +52,7 @@ export async function exportTree(job: Job, tools: Tools): Promise<void> {
     const { connection } = tools;
     await write([{ format: 'vivarium-znodes', version, root, connection, atMs: tools.wallMs() }]);
     // When exporting `/`, skip the servers' own nodes, which are of no use in another ensemble.
-    const system = tools.writes.isKeeperSystem(KEEPER_SYSTEM_PATH) ? KEEPER_SYSTEM_PATH : ALWAYS_PROTECTED;
-    const except = root === '/' ? [system] : [];
+    const except = root === '/' ? [systemPathOf(tools)] : [];
     for (const path of except) miss(path, 'PROTECTED');
     for await (const chunk of readSubtree(job, tools, root, { data: true, acl: true, except })) {
       const nodes: ExportLine[] = [];

@@ -5,6 +5,7 @@ import type { AuditLog } from '../../../storage/audit/audit-log.ts';
 import type { KindSource } from '../../../tree/node-kind.ts';
 import type { ReplicaSource } from '../../../tree/replica.ts';
 import type { TreeReader } from '../../../tree/tree-reader.ts';
+import type { Sides } from '../../compare/sides.ts';
 import type { GuardedWrites } from '../../guard/guarded-writes.ts';
 import type { UndoStore } from '../../guard/undo-store.ts';
 import type { JobRunner } from '../job-runner.ts';
@@ -24,6 +25,7 @@ export interface Tools {
   readonly audit: AuditLog;
   readonly jobs: JobRunner;
   readonly uploads: Uploads;
+  readonly sides: Sides;
   /** Earlier states of the tree. */
   readonly past: PastTrees;
   /** Temporary ACL entry that lets a job create a node's children even if the node's final ACL forbids it. */

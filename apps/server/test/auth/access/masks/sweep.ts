@@ -89,6 +89,7 @@ export class Sweep {
       path: key.startsWith('GET') ? PATHS : ['/', SECRET],
       paths: [PATHS],
       under: ['/'],
+      otherPath: ['/open', SECRET],
       at: this.#moments,
       with: this.#moments.slice(-1),
       from: ['0'],

@@ -76,6 +76,11 @@ export function NodeActs({ path, isAway, isMasked, onAct }: NodeActsProps) {
         { ...atPath('import'), text: nt('more.import'), disabled: isAway },
         { id: 'search', text: nt('more.search'), keys: 'Ctrl Shift F', run: () => search({}) },
         { id: 'sizes', text: nt('more.sizes'), run: () => search({ view: 'sizes' }) },
+        {
+          id: 'compare',
+          text: nt('more.compare'),
+          run: () => void navigate({ to: '/c/$conn/compare', params: { conn: here }, search: { path } }),
+        },
       ]}
     />
   );

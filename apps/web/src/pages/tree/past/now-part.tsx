@@ -6,11 +6,9 @@ import { nodeQuery } from '../../../shared/api/tree.ts';
 import { formatTime } from '../../../shared/i18n/format.ts';
 import { useLanguage } from '../../../shared/i18n/language.ts';
 import { useSettled } from '../../../shared/past/use-settled.ts';
-import { Diff } from '../../../shared/ui/diff.tsx';
 import type { PastMoment } from '../../../shared/url/past-moment.ts';
-import { bytesOfBase64 } from '../../../shared/wire/bytes.ts';
 import { faultOf } from '../../../shared/wire/fault.ts';
-import { utf8 } from '../node/decode/charsets.ts';
+import { DataDiff } from '../node/data-diff.tsx';
 import { momentText } from './compare-menu.tsx';
 import { usePastTreeTexts } from './en.ts';
 import css from './past.module.css';
@@ -98,17 +96,19 @@ function Present({ then, now }: { readonly then: NodeView; readonly now: NodeVie
       </p>
     );
   }
-  const [before, after] = [utf8.decode(bytesOfBase64(then.data)), utf8.decode(bytesOfBase64(now.data))];
   const { version, mtimeMs } = now.stat;
   return (
     <>
       <p>{t('now.changed', { version, time: formatTime(mtimeMs, language) })}</p>
       {isMasked ? (
         <p>{t('now.masked')}</p>
-      ) : before === null || after === null ? (
-        <p>{t('now.binary')}</p>
       ) : (
-        <Diff before={before} after={after} beforeLabel={t('dialog.then')} afterLabel={t('dialog.now')} />
+        <DataDiff
+          before={then.data}
+          after={now.data}
+          beforeLabel={t('dialog.then')}
+          afterLabel={t('dialog.now')}
+        />
       )}
     </>
   );

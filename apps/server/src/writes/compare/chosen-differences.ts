@@ -1,0 +1,134 @@
+import { Readable } from 'node:stream';
+import {
+  type AclView,
+  type ChooseDifferencesBody,
+  type CompareBody,
+  compareBody,
+  type JobItem,
+  type UploadResult,
+} from '@vivarium/contract';
+import { joinPath, movedPath, parentOrNull } from '@vivarium/jute';
+import { permitCopy } from '../../auth/access/masks.ts';
+import { recordReveal } from '../../auth/access/record-reveal.ts';
+import type { Author } from '../../base/author.ts';
+import { refuse } from '../../base/faults.ts';
+import { fits } from '../../base/fits.ts';
+import { walk } from '../../tree/walk.ts';
+import { commonAncestor } from '../jobs/job-paths.ts';
+import type { JobRunner } from '../jobs/job-runner.ts';
+import { readNode, type Walked } from '../jobs/read-subtree.ts';
+import type { Uploads } from '../jobs/uploads.ts';
+import { aclText, dataField } from '../transfer/node-line.ts';
+import { isMasked } from '../znodes/znode-writer.ts';
+import { type Side, type Sides, systemPathOf } from './sides.ts';
+
+const WALK = { inFlight: 32, batchSize: 128 };
+
+export interface ChoiceDeps {
+  readonly sides: Sides;
+  readonly jobs: JobRunner;
+  readonly uploads: Uploads;
+}
+
+interface Choice {
+  readonly here: Side;
+  readonly other: Side;
+  readonly compared: CompareBody;
+  readonly withAcls: boolean;
+  /** The last zxid of this side and of the other one when the comparison began. */
+  readonly zxids: readonly number[];
+}
+
+/**
+ * Stores the other side's state of the chosen differences as an upload. Importing it applies them, with the review,
+ * approval and undo of any import.
+ *
+ * @throws PLAN_NOT_READY, NO_RIGHT, SUBTREE_CHANGED, NOAUTH, and the errors of `Uploads.save`
+ */
+export async function storeChosen(
+  { sides, jobs, uploads }: ChoiceDeps,
+  { id, paths, withAcls }: ChooseDifferencesBody,
+  author: Author,
+): Promise<UploadResult> {
+  const { kind, state, digest } = jobs.view(id);
+  const compared = jobs.body(id);
+  if (kind !== 'compare' || state !== 'done' || !fits(compareBody, compared)) throw refuse('PLAN_NOT_READY');
+  const [here, other] = [sides.here, sides.other(compared, author)];
+  if (other !== here && !other.may(author, 'export')) throw refuse('NO_RIGHT', { about: 'export' });
+  const wanted = new Set(paths);
+  const items = (await jobs.allItems(id)).filter(
+    ({ what, path }) => wanted.has(path) && (what === 'differs' || what === 'onlyOther'),
+  );
+  if (items.length !== wanted.size) throw refuse('BAD_REQUEST');
+  const root = commonAncestor(paths);
+  if (!here.may(author, 'edit', root)) throw refuse('NO_RIGHT', { about: 'edit' });
+  const choice = { here, other, compared, withAcls, zxids: (digest ?? '').split(' ').map(Number) };
+  for (const item of items) await permitMasked(choice, item, author);
+  async function* lines(): AsyncGenerator<Buffer> {
+    const text = (objects: readonly object[]): Buffer =>
+      Buffer.from(objects.map((each) => `${JSON.stringify(each)}\n`).join(''));
+    yield text([{ format: 'vivarium-znodes', version: 2, root, connection: other.connection }]);
+    let nodes = 0;
+    for (const item of items)
+      for await (const { found } of linesOf(choice, item)) {
+        nodes += found.length;
+        yield text(found);
+      }
+    yield text([{ end: true, nodes, missed: [] }]);
+  }
+  return uploads.save(Readable.from(lines()));
+}
+
+/** A copy of a masked value might not be masked, so it needs the right `reveal` on the other side and is audited there. */
+async function permitMasked(
+  { other, compared }: Choice,
+  { what, path }: JobItem,
+  author: Author,
+): Promise<void> {
+  const source = movedPath(path, compared.path, compared.otherPath);
+  const { hides, hidesBelow } = other.rules();
+  if (!(what === 'onlyOther' ? hidesBelow(source) : hides(source))) return;
+  permitCopy(other, source, author);
+  await recordReveal(other, source, author);
+}
+
+/** Yields the export lines of one item: of the znode if it differs, of its subtree if it is missing. */
+async function* linesOf(
+  choice: Choice,
+  { what, path: top, detail }: JobItem,
+): AsyncGenerator<{ found: object[] }> {
+  const { here, other, compared, withAcls, zxids } = choice;
+  const now = await readNode(here, top, { data: false, acl: true });
+  const hasChanged = ({ stat }: Walked, side: 0 | 1): boolean => stat.mzxid > (zxids[side] ?? 0);
+  if (now === null ? what === 'differs' : hasChanged(now.node, 0)) throw refuse('SUBTREE_CHANGED');
+  const keptAcl = withAcls ? null : await nearestAcl(here, top);
+  const hasCounter = what === 'onlyOther' || detail?.includes('counter') === true;
+  const visit = async (source: string) => {
+    const read = await readNode(other, source, { data: true, acl: true });
+    if (read?.node.made.kind === 'ephemeral') return null;
+    if (read === null || hasChanged(read.node, 1)) throw refuse('SUBTREE_CHANGED');
+    const { data, acl, stat, made } = read.node;
+    // An ACL whose hashes the server hides would lock out the users that it names.
+    if (data === undefined || acl === undefined || (withAcls && isMasked(acl)))
+      throw refuse('NOAUTH', { about: source });
+    const found = {
+      path: movedPath(source, compared.otherPath, compared.path),
+      ...dataField(data),
+      acl: (keptAcl ?? acl).map(aclText),
+      ...(made.isKnown ? { kind: made.kind, ttlMs: made.ttlMs } : {}),
+      ...(hasCounter ? { stat: { cversion: stat.cversion, numChildren: stat.numChildren } } : {}),
+    };
+    const children = what === 'onlyOther' ? read.children.map((name) => joinPath(source, name)) : [];
+    return { found, next: children.filter((child) => child !== systemPathOf(other)) };
+  };
+  yield* walk(movedPath(top, compared.path, compared.otherPath), visit, WALK);
+}
+
+/** Returns the ACL of a znode or, if it does not exist, of its nearest ancestor that does. */
+async function nearestAcl(side: Side, path: string): Promise<readonly AclView[]> {
+  const found = await side.tree.acl(path);
+  if (typeof found === 'object') return found.acl;
+  const parent = parentOrNull(path);
+  if (found === 'NOAUTH' || parent === null) throw refuse('NOAUTH', { about: path });
+  return nearestAcl(side, parent);
+}

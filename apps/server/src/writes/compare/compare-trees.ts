@@ -1,0 +1,105 @@
+import { type CompareBody, JOB_NODES_MAX } from '@vivarium/contract';
+import { hex64, joinPath, movedPath } from '@vivarium/jute';
+import { hiddenFrom } from '../../auth/access/masks.ts';
+import { recordReveal } from '../../auth/access/record-reveal.ts';
+import { refuse } from '../../base/faults.ts';
+import { walk } from '../../tree/walk.ts';
+import type { Job } from '../jobs/job.ts';
+import { catchUp, readNode, type Walked } from '../jobs/read-subtree.ts';
+import { nodeDifference } from './node-difference.ts';
+import { type Side, type Sides, systemPathOf } from './sides.ts';
+
+const WALK = { inFlight: 32, batchSize: 128 };
+
+/** A subtree that exists on one side only. */
+interface Missing {
+  readonly what: 'onlyHere' | 'onlyOther';
+  readonly path: string;
+  nodes: number;
+}
+
+interface Pair {
+  readonly path: string;
+  readonly here: Walked | null;
+  readonly other: Walked | null;
+}
+
+/** Compares two subtrees: data, ACLs, sequence counters and kinds. It reads both ensembles, not their replicas. */
+export async function compareTrees(job: Job, sides: Sides): Promise<void> {
+  const body = job.spec.body as CompareBody;
+  const { author } = job;
+  const [here, other] = [sides.here, sides.other(body, author)];
+  const toOther = (path: string): string => movedPath(path, body.path, body.otherPath);
+  job.names('differs', 'onlyHere', 'onlyOther', 'uncompared', 'equal', 'skipped');
+  const hidesHere = await begin(job, here, body.path);
+  const hidesOther = await begin(job, other, body.otherPath);
+  job.digest([here, other].map(({ client }) => hex64(client().lastZxid)).join(' '));
+  const visit = async (path: string): Promise<{ found: Pair; next: string[] }> => {
+    const [a, b] = await Promise.all([read(job, here, path), read(job, other, toOther(path))]);
+    if (a === null && b === null && path === body.path) throw refuse('NONODE');
+    // The children of a znode that cannot be listed are unknown, not missing.
+    const isListed =
+      (a?.node.data !== undefined) === (b?.node.data !== undefined) || a === null || b === null;
+    const names = isListed ? [...new Set([...(a?.children ?? []), ...(b?.children ?? [])])].sort() : [];
+    return {
+      found: { path, here: a?.node ?? null, other: b?.node ?? null },
+      next: names.map((name) => joinPath(path, name)),
+    };
+  };
+  const missing = new MissingSubtrees();
+  try {
+    for await (const { found, queued } of walk(body.path, visit, WALK)) {
+      if (queued + job.view.done > JOB_NODES_MAX) throw refuse('TOO_MANY_NODES');
+      // The author may have lost the right to view the other ensemble meanwhile.
+      sides.other(body, author);
+      for (const { path, here: a, other: b } of found) {
+        if ([a, b].every((node) => node === null || node.made.kind === 'ephemeral')) job.add('skipped');
+        else if (a === null || b === null) job.add(missing.add(a === null ? 'onlyOther' : 'onlyHere', path));
+        else {
+          const { what, detail } = nodeDifference(a, b, hidesHere(path) || hidesOther(toOther(path)));
+          job.add(what);
+          if (what !== 'equal') job.item(what, path, { detail });
+        }
+      }
+      job.advance(found.length);
+    }
+    job.expect(job.view.done);
+  } finally {
+    for (const { what, path, nodes } of missing.all) job.item(what, path, { nodes });
+  }
+}
+
+/** Prepares one side, and returns the test for values that stay masked. */
+async function begin(job: Job, side: Side, root: string): Promise<(path: string) => boolean> {
+  const reveals = side.rules().hidesBelow(root) && side.may(job.author, 'reveal');
+  if (reveals) await recordReveal(side, root, job.author);
+  await catchUp(job, side);
+  // A mask that is set while the job runs holds for everybody, because no reveal was recorded.
+  return (path) => (reveals ? hiddenFrom(side, job.author)(path) : side.rules().hides(path));
+}
+
+async function read(job: Job, side: Side, path: string): ReturnType<typeof readNode> {
+  const found = await job.patiently(() => readNode(side, path, { data: true, acl: true }));
+  if (found === null || path !== '/') return found;
+  return { ...found, children: found.children.filter((name) => `/${name}` !== systemPathOf(side)) };
+}
+
+/** Counts the znodes that exist on one side only, by the root of their subtree. Parents must be added first. */
+class MissingSubtrees {
+  readonly #byRoot = new Map<string, Missing>();
+
+  get all(): Missing[] {
+    return [...this.#byRoot.values()];
+  }
+
+  add(what: Missing['what'], path: string): Missing['what'] {
+    for (let end = path.lastIndexOf('/'); end > 0; end = path.lastIndexOf('/', end - 1)) {
+      const above = this.#byRoot.get(path.slice(0, end));
+      if (above === undefined) continue;
+      above.nodes += 1;
+      return what;
+    }
+    this.#byRoot.set(path, { what, path, nodes: 1 });
+    return what;
+  }
+}

@@ -1,0 +1,50 @@
+import type { AclView } from '@vivarium/contract';
+import { sequenceCounterOf } from '../../tree/line-name.ts';
+import { maskDigests } from '../../tree/replica-tree.ts';
+import type { Walked } from '../jobs/read-subtree.ts';
+import { aclText } from '../transfer/node-line.ts';
+import { isMasked } from '../znodes/znode-writer.ts';
+
+export interface NodeDifference {
+  readonly what: 'equal' | 'differs' | 'uncompared';
+  readonly detail: string | null;
+}
+
+/** Compares two znodes, without their children. `isHidden` says that the value of either is masked. */
+export function nodeDifference(a: Walked, b: Walked, isHidden: boolean): NodeDifference {
+  const data = isDataSame(a, b, isHidden);
+  const aspects = { data, acl: isAclSame(a, b), counter: isCounterSame(a, b), kind: isKindSame(a, b) };
+  const differing = Object.entries(aspects).flatMap(([name, isSame]) => (isSame === false ? name : []));
+  if (differing.length > 0) return { what: 'differs', detail: differing.join(' ') };
+  const fault = a.fault ?? b.fault ?? (data === null ? 'MASKED' : null);
+  return { what: fault === null ? 'equal' : 'uncompared', detail: fault };
+}
+
+/** Returns null if it is unknown. Everybody sees the size of a masked value, but its equality could confirm a guess. */
+function isDataSame({ data: a }: Walked, { data: b }: Walked, isHidden: boolean): boolean | null {
+  if (a === undefined || b === undefined) return null;
+  if (a === null || b === null || a.length !== b.length) return a === b;
+  return isHidden && a.length > 0 ? null : Buffer.compare(a, b) === 0;
+}
+
+function isAclSame({ acl: a }: Walked, { acl: b }: Walked): boolean | null {
+  if (a === undefined || b === undefined) return null;
+  // Servers hide the hash in digest ids from clients without the admin permission. Then compare only the user names.
+  const hasHashes = !isMasked(a) && !isMasked(b);
+  const textOf = (acl: readonly AclView[]): string =>
+    JSON.stringify((hasHashes ? acl : maskDigests(acl)).map(aclText).sort());
+  return textOf(a) === textOf(b);
+}
+
+/** Ignores a difference that only follows from the number of children: those children are listed themselves. */
+function isCounterSame(a: Walked, b: Walked): boolean | null {
+  if (!a.hasStat || !b.hasStat) return null;
+  const ahead = sequenceCounterOf(a.stat) - sequenceCounterOf(b.stat);
+  return ahead === 0 || ahead === a.stat.numChildren - b.stat.numChildren;
+}
+
+/** Without a replica, containers and TTL nodes look persistent. */
+function isKindSame({ made: a }: Walked, { made: b }: Walked): boolean {
+  if (a.isKnown && b.isKnown) return a.kind === b.kind && a.ttlMs === b.ttlMs;
+  return (a.kind === 'ephemeral') === (b.kind === 'ephemeral');
+}

@@ -1,0 +1,81 @@
+import { Link } from '@tanstack/react-router';
+import { type FormEvent, useState } from 'react';
+import { useEnsembles } from '../../../shared/ensembles/use-ensembles.ts';
+import { Button } from '../../../shared/ui/button.tsx';
+import { Field } from '../../../shared/ui/field.tsx';
+import type { CompareSearch } from '../../../shared/url/compare-search.ts';
+import { here } from '../../../shared/wire/address.ts';
+import { pastedPath } from '../workbench/pasted-path.ts';
+import css from './compare.module.css';
+import { useCompareTexts } from './en.ts';
+
+/** The two sides of a comparison, as the URL names them. */
+export interface Compared {
+  readonly path: string;
+  readonly other: string;
+  readonly ensemble?: string;
+}
+
+interface CompareFormProps {
+  readonly search: CompareSearch;
+  readonly onStart: (sides: Compared) => void;
+}
+
+export function CompareForm({ search, onStart }: CompareFormProps) {
+  const t = useCompareTexts();
+  const [typedPath, setPath] = useState(search.path ?? '/');
+  const [typedOther, setOther] = useState(search.other ?? '');
+  const [ensemble, setEnsemble] = useState(search.ensemble ?? '');
+  const others = useEnsembles().data?.ensembles.filter(({ name }) => name !== here) ?? [];
+  // A path from the address is exact; it may end with a blank.
+  const path = typedPath === search.path ? typedPath : (pastedPath(typedPath)?.likeliest ?? '/');
+  // In another ensemble, the same path is the usual choice.
+  const other = typedOther === search.other ? typedOther : (pastedPath(typedOther)?.likeliest ?? path);
+  const isReady = ensemble !== '' || other !== path;
+  const submit = (event: FormEvent): void => {
+    event.preventDefault();
+    if (isReady) onStart({ path, other, ...(ensemble && { ensemble }) });
+  };
+  return (
+    <form className={css.fields} onSubmit={submit}>
+      <Field className={css.field} label={t('path')} value={typedPath} onText={setPath} />
+      {others.length === 0 && ensemble === '' ? null : (
+        <label className={`${css.field} ${css.ensemble}`}>
+          <span className="label">{t('ensemble')}</span>
+          <select value={ensemble} onChange={(event) => setEnsemble(event.target.value)}>
+            <option value="">{t('ensemble.same')}</option>
+            {others.map(({ name, title }) => (
+              <option key={name} value={name}>
+                {title}
+              </option>
+            ))}
+          </select>
+        </label>
+      )}
+      <Field
+        className={css.field}
+        label={t('other')}
+        value={typedOther}
+        placeholder={ensemble === '' ? '' : path}
+        onText={setOther}
+      />
+      <Button type="submit" look="primary" disabled={!isReady}>
+        {t('start')}
+      </Button>
+      {search.other === undefined ? null : (
+        <Link
+          className={css.swap}
+          to="/c/$conn/compare"
+          params={{ conn: search.ensemble ?? here }}
+          search={{
+            path: search.other,
+            other: search.path ?? '/',
+            ...(search.ensemble && { ensemble: here }),
+          }}
+        >
+          {t('swap')}
+        </Link>
+      )}
+    </form>
+  );
+}

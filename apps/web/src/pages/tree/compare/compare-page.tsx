@@ -1,0 +1,135 @@
+import { useNavigate, useSearch } from '@tanstack/react-router';
+import type { JobItem, JobView } from '@vivarium/contract';
+import { ArrowDownToLine } from 'lucide-react';
+import { useEffect, useRef, useState } from 'react';
+import { compareMutation } from '../../../shared/api/transfer.ts';
+import { WriteButton } from '../../../shared/guard/write-button.tsx';
+import { JobProgress } from '../../../shared/jobs/job-progress.tsx';
+import { useJob, useJobItems, useJobSubmit } from '../../../shared/jobs/use-job.ts';
+import { useStore } from '../../../shared/store.ts';
+import { live } from '../../../shared/stores/live.ts';
+import { FaultNote } from '../../../shared/ui/fault-note.tsx';
+import { usePageTitle } from '../../../shared/ui/page-title.ts';
+import { Pane } from '../../../shared/ui/pane.tsx';
+import type { CompareSearch } from '../../../shared/url/compare-search.ts';
+import { ApplyDialog } from './apply-dialog.tsx';
+import css from './compare.module.css';
+import { type Compared, CompareForm } from './compare-form.tsx';
+import { DifferenceDetail } from './difference-detail.tsx';
+import { DifferenceList } from './difference-list.tsx';
+import { useCompareTexts } from './en.ts';
+
+/** Compares two subtrees, and applies chosen differences to this ensemble. */
+export function ComparePage() {
+  const t = useCompareTexts();
+  const search: CompareSearch = useSearch({ from: '/c/$conn/compare', shouldThrow: false }) ?? {};
+  const navigate = useNavigate({ from: '/c/$conn/compare' });
+  const { submit, fault } = useJobSubmit(compareMutation, { isConcurrent: true });
+  const job = useJob(search.job ?? null);
+  const { path = '/', other, ensemble } = search;
+  const compared = other === undefined ? null : { path, other, ...(ensemble && { ensemble }) };
+  const start = (sides: Compared, replace = false): void => {
+    const { other: otherPath, ...rest } = sides;
+    void submit(
+      { ...rest, otherPath },
+      { onSuccess: (started) => navigate({ search: { ...sides, job: started.job.id }, replace }) },
+    );
+  };
+  // A link names a comparison without a job, or with one that the server has dropped or that is somebody else's.
+  const isKnown = useStore(live, (now) => now.ensemble !== null);
+  const followed = useRef('');
+  useEffect(() => {
+    const key = JSON.stringify(compared);
+    if (!isKnown || job !== undefined || compared === null || followed.current === key) return;
+    followed.current = key;
+    start(compared, true);
+  });
+  usePageTitle(t('title'));
+  return (
+    <div className={css.page}>
+      <h1 className="unseen">{t('title')}</h1>
+      <Pane title={t('title')} caption={t('caption')} className={css.form}>
+        <CompareForm key={JSON.stringify([path, other, ensemble])} search={search} onStart={start} />
+        {job === undefined ? <p className={css.hint}>{t('hint')}</p> : null}
+        {fault === null ? null : <FaultNote fault={fault} />}
+      </Pane>
+      {job === undefined || compared === null ? null : (
+        <Result
+          key={job.id}
+          job={job}
+          compared={compared}
+          node={search.node}
+          onOpen={(node) => void navigate({ search: { ...search, node }, replace: true })}
+          onWritten={() => start(compared, true)}
+        />
+      )}
+    </div>
+  );
+}
+
+interface ResultProps {
+  readonly job: JobView;
+  readonly compared: Compared;
+  readonly node: string | undefined;
+  readonly onOpen: (path: string) => void;
+  readonly onWritten: () => void;
+}
+
+function Result({ job, compared, node, onOpen, onWritten }: ResultProps) {
+  const t = useCompareTexts();
+  const items = useJobItems(job);
+  const [chosen, setChosen] = useState<ReadonlySet<string>>(new Set());
+  const [isApplying, setApplying] = useState(false);
+  const shown: JobItem | undefined = items.find(({ path }) => path === node);
+  const apply = (
+    <WriteButton
+      icon={ArrowDownToLine}
+      path={[...chosen][0] ?? job.path}
+      look="primary"
+      disabled={chosen.size === 0 || job.state !== 'done'}
+      onWrite={() => setApplying(true)}
+    >
+      {t('apply', { n: chosen.size })}
+    </WriteButton>
+  );
+  return (
+    <>
+      <Pane title={t('list')} end={apply} className={css.result}>
+        <div className={css.body}>
+          <JobProgress job={job} />
+          <DifferenceList
+            job={job}
+            items={items}
+            shown={node}
+            chosen={chosen}
+            onChoose={setChosen}
+            onOpen={onOpen}
+          />
+        </div>
+      </Pane>
+      <Pane title={t('detail')} className={css.result}>
+        <div className={`${css.body} ${css.detail}`} data-testid="difference">
+          {shown === undefined ? (
+            <p>{t('detail.none')}</p>
+          ) : (
+            <DifferenceDetail
+              key={shown.path}
+              job={job.id}
+              compared={compared}
+              item={shown}
+              onDeleted={onWritten}
+            />
+          )}
+        </div>
+      </Pane>
+      {isApplying ? (
+        <ApplyDialog
+          job={job.id}
+          compared={compared}
+          paths={[...chosen]}
+          onClose={(hasWritten) => (hasWritten ? onWritten() : setApplying(false))}
+        />
+      ) : null}
+    </>
+  );
+}

@@ -1,0 +1,106 @@
+import { useQuery } from '@tanstack/react-query';
+import type { JobItem, NodeView } from '@vivarium/contract';
+import { movedPath } from '@vivarium/jute';
+import { Trash2 } from 'lucide-react';
+import { useState } from 'react';
+import { comparedNodeQuery } from '../../../shared/api/tree.ts';
+import { WriteButton } from '../../../shared/guard/write-button.tsx';
+import { visible } from '../../../shared/path.ts';
+import { lettersOf } from '../../../shared/perms.ts';
+import { Diff } from '../../../shared/ui/diff.tsx';
+import { FaultNote } from '../../../shared/ui/fault-note.tsx';
+import { PathLink } from '../../../shared/ui/links.tsx';
+import { here } from '../../../shared/wire/address.ts';
+import { faultOf } from '../../../shared/wire/fault.ts';
+import { DataDiff } from '../node/data-diff.tsx';
+import { DeleteDialog } from '../node/delete-dialog.tsx';
+import { nullChange } from '../past/now-part.tsx';
+import css from './compare.module.css';
+import type { Compared } from './compare-form.tsx';
+import { useCompareTexts } from './en.ts';
+
+interface DifferenceDetailProps {
+  readonly job: string;
+  readonly compared: Compared;
+  readonly item: JobItem;
+  readonly onDeleted: () => void;
+}
+
+const aclLines = (node: NodeView | null): string =>
+  (node?.acl ?? [])
+    .map(({ scheme, id, perms }) => `${scheme}:${id}:${lettersOf(perms)}`)
+    .sort()
+    .join('\n');
+
+const counterOf = ({ stat }: NodeView): number => (stat.cversion + stat.numChildren) >>> 1;
+
+/** Shows how one znode differs between the two sides now. */
+export function DifferenceDetail({
+  job,
+  compared,
+  item: { path, detail },
+  onDeleted,
+}: DifferenceDetailProps) {
+  const t = useCompareTexts();
+  const [isDeleting, setDeleting] = useState(false);
+  const otherPath = movedPath(path, compared.path, compared.other);
+  const ours = useQuery(comparedNodeQuery(job, here, path));
+  const theirs = useQuery(comparedNodeQuery(job, compared.ensemble ?? here, otherPath));
+  const error = ours.error ?? theirs.error;
+  if (error !== null) return <FaultNote fault={faultOf(error)} />;
+  const [a, b] = [ours.data, theirs.data];
+  if (a === undefined || b === undefined) return null;
+  if (a === null && b === null) return <p>{t('gone')}</p>;
+  const labels = { beforeLabel: t('here'), afterLabel: t('there') };
+  const isMasked = a?.isMasked === true || b?.isMasked === true;
+  const dataNote = isMasked
+    ? 'data.masked'
+    : a && b && nullChange(a, b) !== null
+      ? 'data.null'
+      : a?.data === b?.data
+        ? 'data.same'
+        : null;
+  return (
+    <>
+      <dl className={css.sides}>
+        <dt>{t('here')}</dt>
+        <dd>{a === null ? '—' : <PathLink path={path} />}</dd>
+        <dt>{t('there')}</dt>
+        <dd className="mono">
+          {b === null ? '—' : visible(`${compared.ensemble ?? ''} ${otherPath}`.trimStart())}
+        </dd>
+      </dl>
+      {detail?.includes('kind') === true ? <p>{t('kind.note')}</p> : null}
+      <h3>{t('data')}</h3>
+      {dataNote === null ? (
+        <DataDiff before={a?.data ?? ''} after={b?.data ?? ''} {...labels} />
+      ) : (
+        <p>{t(dataNote)}</p>
+      )}
+      {a === null || b === null || detail?.includes('acl') === true ? (
+        <>
+          <h3>{t('acl')}</h3>
+          <Diff before={aclLines(a)} after={aclLines(b)} {...labels} />
+        </>
+      ) : null}
+      {a !== null && b !== null && detail?.includes('counter') === true ? (
+        <>
+          <h3>{t('counter')}</h3>
+          <p>{t('counter.both', { here: counterOf(a), there: counterOf(b) })}</p>
+          {counterOf(a) > counterOf(b) ? <p>{t('counter.higher')}</p> : null}
+          {counterOf(a) === 0 ? <p>{t('counter.container')}</p> : null}
+        </>
+      ) : null}
+      {a === null || b !== null ? null : (
+        <div>
+          <WriteButton icon={Trash2} path={path} onWrite={() => setDeleting(true)}>
+            {t('delete')}
+          </WriteButton>
+          {isDeleting ? (
+            <DeleteDialog node={a} onClose={() => setDeleting(false)} onGone={onDeleted} />
+          ) : null}
+        </div>
+      )}
+    </>
+  );
+}

@@ -1,0 +1,40 @@
+import { expectClean, inBothStyles } from './page-checks.ts';
+import { expect, test } from './vivarium.ts';
+
+test('two subtrees are compared, and only the chosen difference is applied', async ({
+  page,
+  vivarium,
+  other,
+}) => {
+  const nodes = {
+    '/staging': '',
+    '/staging/db': 'host=db2\nport=5432',
+    '/staging/flags': 'on',
+    '/production': '',
+    '/production/db': 'host=db1\nport=5432',
+    '/production/old': '',
+  };
+  for (const [path, data] of Object.entries(nodes)) await other.create(path, data);
+  await vivarium.open(page, '/c/local/compare?path=/production');
+  await page.getByLabel('There: path').fill(' staging/');
+  await page.keyboard.press('Enter');
+  const rows = page.getByRole('list', { name: 'Differences' }).getByRole('button');
+  await expect(rows).toHaveText([/different.*\/db.*data/, /only there.*\/flags/, /only here.*\/old/]);
+  await rows.first().click();
+  await page.reload();
+  await expect(page.getByTestId('difference')).toContainText('+ host=db2');
+  await page.getByLabel('Select /production/db').check();
+  await page.getByRole('button', { name: 'Apply 1 here…' }).click();
+  const dialog = page.getByRole('dialog');
+  await dialog.getByRole('button', { name: 'Preview' }).click();
+  await expect(dialog.getByTestId('job-items').getByRole('link')).toHaveText(['/production/db']);
+  await dialog.getByRole('button', { name: 'Apply', exact: true }).click();
+  await expect
+    .poll(async () => String(Buffer.from((await other.getData('/production/db')).data ?? [])))
+    .toContain('db2');
+  await dialog.getByRole('button', { name: 'Close' }).last().click();
+  await expect(rows).toHaveText([/\/flags/, /\/old/]);
+  await rows.last().click();
+  await expect(page.getByRole('button', { name: 'Delete here…' })).toBeVisible();
+  await inBothStyles(page, () => expectClean(page));
+});

@@ -1,0 +1,33 @@
+import Type, { type Static } from 'typebox';
+import { jobBody } from './job.ts';
+import { JOB_ITEMS_MAX } from './limits.ts';
+import { closed, znodePath } from './scalars.ts';
+
+/**
+ * Starts a `compare` job: the subtree at `path` against the one at `otherPath`, in this ensemble or in `ensemble`.
+ * Its `counts`, and the `what` of its items, whose paths are those below `path`:
+ * - differs: `detail` lists what differs, separated by blanks: data, acl, counter (of sequential children), kind.
+ * - onlyHere, onlyOther: a missing subtree is one item, with its size in `nodes`.
+ * - uncompared: `detail` is NOAUTH, or MASKED for masked values of equal size.
+ * - equal; skipped (ephemeral znodes): counts only.
+ */
+export const compareBody = Type.Object(
+  { path: znodePath, otherPath: znodePath, ensemble: Type.Optional(Type.String({ maxLength: 200 })) },
+  closed,
+);
+export type CompareBody = Static<typeof compareBody>;
+
+/**
+ * Stores the other side's state of chosen items (`differs` and `onlyOther`) of the `compare` job `id` as an upload, which
+ * is then imported. Fails with SUBTREE_CHANGED if the data of a chosen znode has changed since the comparison began.
+ */
+export const chooseDifferencesBody = Type.Object(
+  {
+    ...jobBody.properties,
+    paths: Type.Array(znodePath, { minItems: 1, maxItems: JOB_ITEMS_MAX }),
+    /** If false, existing znodes keep their ACL, and new ones get that of the nearest existing ancestor. */
+    withAcls: Type.Boolean(),
+  },
+  closed,
+);
+export type ChooseDifferencesBody = Static<typeof chooseDifferencesBody>;
