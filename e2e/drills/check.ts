@@ -73,12 +73,13 @@ async function startDashboard({ scene, connection, logFlags }: RunningDrill): Pr
 function problemsOf(
   { rule }: Drill,
   subjects: readonly string[],
-  { outcome, falseFindings }: Verdict,
+  { outcome, own, falseFindings }: Verdict,
   isLenient: boolean,
 ): string[] {
   const isFine = rule === null || outcome === 'named' || (isLenient && outcome !== 'silent');
   return [
     ...(isFine ? [] : [`${outcome}; expected ${rule} about ${subjects.join(', ') || 'the ensemble'}`]),
+    ...(isFine ? [] : own.map((finding) => `found: ${describeFinding(finding)}`)),
     ...falseFindings.map((finding) => `false: ${describeFinding(finding)}`),
   ];
 }

@@ -1,4 +1,5 @@
 import { createHash } from 'node:crypto';
+import { setTimeout as delay } from 'node:timers/promises';
 import { int, type RawReply, type RawResume, RawSession, text } from '../harness/raw-session.ts';
 
 export const EPHEMERAL = 1;
@@ -9,6 +10,8 @@ const LOGIN = 'app:drill';
 /** Apache's client drops its connection when a reply is longer than this default of jute.maxbuffer. */
 const REPLY_BYTES_MAX = 0xfffff;
 const CREATES_AT_ONCE = 200;
+/** A server that is starting may never answer a connect request. */
+const CONNECT_MS = 10_000;
 const NO_WATCH = Buffer.of(0);
 
 /** An encoded ACL: everybody may read, and only the drills' clients may write. */
@@ -112,7 +115,17 @@ export class DrillClient {
     if (this.#session?.ended === false) return this.#session;
     this.#turn += 1;
     const port = this.#ports[this.#turn % this.#ports.length] as number;
-    const session = await RawSession.open(port, this.#timeoutMs, this.#identity, 0, this.address);
+    const opening = RawSession.open(port, this.#timeoutMs, this.#identity, 0, this.address);
+    // Only a client that resumes gives up: the first request of a drill has nobody to repeat it.
+    const late = this.#identity.sessionId === 0n ? [] : [delay(CONNECT_MS, undefined, { ref: false })];
+    const session = await Promise.race([opening, ...late]);
+    if (session === undefined) {
+      opening.then(
+        (each) => each.abandon(),
+        () => undefined,
+      );
+      throw new Error(`${this.address} got no answer to its connect request`);
+    }
     this.#identity = { ...this.#identity, sessionId: session.sessionId, password: session.password };
     if (session.sessionId === 0n) {
       session.abandon();

@@ -6,6 +6,8 @@ export interface Drill {
   readonly cause: string;
   /** Id of the rule that must report the incident; null if nothing is wrong. */
   readonly rule: string | null;
+  /** Other rules that name the same cause from another signal. */
+  readonly alsoNamedBy?: readonly string[];
   /** Rules that may report consequences. Any other finding of level now or soon is false. */
   readonly consequences?: readonly string[];
   /** True if only a server's log names the cause or its subject. */

@@ -2,7 +2,7 @@ import { type DoctorFinding, type DoctorReport, isAlarm } from './doctor.ts';
 import type { Drill } from './drill.ts';
 
 /**
- * - `named`: the drill's rule reported all subjects.
+ * - `named`: the drill's rules reported all subjects.
  * - `partly`: it reported something, but not all subjects.
  * - `unchecked`: it said that it could not be checked.
  * - `silent`: none of these. This is the correct outcome of a drill without an incident.
@@ -11,6 +11,8 @@ export type Outcome = 'named' | 'partly' | 'unchecked' | 'silent';
 
 export interface Verdict {
   readonly outcome: Outcome;
+  /** Findings of the rules that name the drill's cause. */
+  readonly own: readonly DoctorFinding[];
   /** Alarms of rules that the drill does not expect, and of its own rule if they blame somebody else. */
   readonly falseFindings: readonly DoctorFinding[];
   readonly hasAlarm: boolean;
@@ -27,10 +29,12 @@ function namesIn({ subject }: DoctorFinding): string[] {
 
 /** Compares a report of `doctor` with what the drill staged. */
 export function judge(
-  { rule, consequences = [] }: Pick<Drill, 'rule' | 'consequences'>,
+  { rule, alsoNamedBy = [], consequences = [] }: Pick<Drill, 'rule' | 'alsoNamedBy' | 'consequences'>,
   subjects: readonly string[],
   { findings, unchecked }: DoctorReport,
 ): Verdict {
+  const isOwn = (each: { readonly rule: string }): boolean =>
+    each.rule === rule || alsoNamedBy.includes(each.rule);
   const blamesOther = (finding: DoctorFinding): boolean =>
     [CLIENT, MEMBER].some((kind) => {
       const named = namesIn(finding).filter((name) => kind.test(name));
@@ -39,10 +43,10 @@ export function judge(
     });
   const falseFindings = findings
     .filter(isAlarm)
-    .filter((each) => (each.rule === rule ? blamesOther(each) : !consequences.includes(each.rule)));
-  const own = findings.filter((each) => each.rule === rule);
+    .filter((each) => (isOwn(each) ? blamesOther(each) : !consequences.includes(each.rule)));
+  const own = findings.filter(isOwn);
   const named = new Set(own.flatMap(namesIn));
   const found = subjects.every((subject) => named.has(subject)) ? 'named' : 'partly';
-  const missed = unchecked.some((each) => each.rule === rule) ? 'unchecked' : 'silent';
-  return { outcome: own.length > 0 ? found : missed, falseFindings, hasAlarm: findings.some(isAlarm) };
+  const missed = unchecked.some(isOwn) ? 'unchecked' : 'silent';
+  return { outcome: own.length > 0 ? found : missed, own, falseFindings, hasAlarm: findings.some(isAlarm) };
 }
