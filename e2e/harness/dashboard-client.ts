@@ -17,6 +17,7 @@ const PAUSE_MS = 100;
 /** Long enough for an import of thousands of znodes on a very busy machine. */
 const JOB_MS = 240_000;
 const STREAM_MS = 60_000;
+const OVERVIEW: PageMessage = { type: 'look', open: [], focus: null, outline: true };
 
 /** A client of the dashboard's HTTP API. */
 export class DashboardClient {
@@ -124,7 +125,7 @@ export class DashboardClient {
 
   /** Returns the important events of the Overview, which only the stream sends. */
   notices(): Promise<readonly NoticeView[]> {
-    return this.#firstOnStream([{ type: 'look', open: [], focus: null, outline: true }], (message) =>
+    return this.#firstOnStream([OVERVIEW], (message) =>
       'changes' in message ? message.changes.find((change) => change.kind === 'notices')?.notices : undefined,
     );
   }
@@ -134,19 +135,33 @@ export class DashboardClient {
     requests: readonly PageMessage[],
     pick: (message: ServerMessage) => T | undefined,
   ): Promise<T> {
+    return this.#onStream(requests, async (socket) => {
+      for await (const [text] of on(socket, 'message', { signal: AbortSignal.timeout(STREAM_MS) })) {
+        const found = pick(JSON.parse(String(text)) as ServerMessage);
+        if (found !== undefined) return found;
+      }
+      throw new Error('the stream ended');
+    });
+  }
+
+  /** Calls `use` while the server sees an open Overview. */
+  withOverview<T>(use: () => Promise<T>): Promise<T> {
+    return this.#onStream([OVERVIEW], async (socket) => {
+      const result = await use();
+      if (socket.readyState !== socket.OPEN) throw new Error('the stream ended');
+      return result;
+    });
+  }
+
+  async #onStream<T>(requests: readonly PageMessage[], use: (socket: WebSocket) => Promise<T>): Promise<T> {
     const { ticket } = await this.post<{ readonly ticket: string }>('/api/ticket', {});
     const socket = new WebSocket(this.#urlOf('/api/stream').replace('http', 'ws'), {
       headers: this.#headers,
     });
     try {
       await once(socket, 'open');
-      const messages = on(socket, 'message', { signal: AbortSignal.timeout(STREAM_MS) });
       for (const request of [{ type: 'hello', ticket }, ...requests]) socket.send(JSON.stringify(request));
-      for await (const [text] of messages) {
-        const found = pick(JSON.parse(String(text)) as ServerMessage);
-        if (found !== undefined) return found;
-      }
-      throw new Error('the stream ended');
+      return await use(socket);
     } finally {
       socket.terminate();
     }

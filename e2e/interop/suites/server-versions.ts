@@ -24,18 +24,62 @@ const NEW_CONNECTIONS_MAX = (12 * IDLE_MS) / 60_000;
  */
 const PERIODS_MAX = 5;
 
+/** One line in 5 s. */
+const LINES_MAX = 12;
+/** Time for the commands that follow the start of the dashboard, or the opening of a page. */
+const SETTLE_MS = 15_000;
+
 /** Connects the dashboard to a three-member ensemble of each minor version of Apache ZooKeeper. */
 export const serverVersionsSuite: Suite = {
   name: 'server versions',
   async run(report) {
+    const quiet = report.check(
+      `with all commands allowed, at most ${LINES_MAX} lines of log a minute, with and without an open Overview`,
+      () => withFullWhitelist(report),
+    );
     for (const version of APACHE_VERSIONS) {
       await report.check(`Apache ${version} starts`, async () => {
         await installApacheVersion(version);
         await withVersion(report, version);
       });
     }
+    await quiet;
   },
 };
+
+async function withFullWhitelist(report: SuiteReport): Promise<void> {
+  await installApacheVersion('3.9.6');
+  const kind = 'apache-3.9.6';
+  const config = { '4lw.commands.whitelist': '*' };
+  const ensemble = await startEnsemble({
+    members: [kind, kind, kind],
+    tickTimeMs: 2_000,
+    label: 'quiet',
+    config,
+  });
+  const vivarium = await Vivarium.start('--connect', ensemble.address);
+  const count = async (state: string): Promise<void> => {
+    await delay(SETTLE_MS);
+    for (let period = 0; period < PERIODS_MAX; period += 1) {
+      const before = ensemble.members.map(({ server }) => server.logs().length);
+      await delay(60_000);
+      const added = ensemble.members.map(({ server }, at) => server.logs().slice(before[at]));
+      const lines = added.map((text) => text.split('\n').length - 1);
+      const words = added[0]?.match(/(?<=Processing )\w+(?= command)/g) ?? [];
+      report.note(`${state}, 60 s: ${lines} lines of log; the first member got ${words.join(' ')}`);
+      // Without a command of the health rules, the count would prove nothing.
+      if (Math.max(...lines) <= LINES_MAX && words.some((word) => word !== 'srvr' && word !== 'mntr')) return;
+    }
+    throw new Error(`${state}: too many lines, or no command of the health rules, in each period`);
+  };
+  try {
+    await count('no page');
+    await (await DashboardClient.enter(vivarium)).withOverview(() => count('Overview open'));
+  } finally {
+    await vivarium.discard();
+    await ensemble.end();
+  }
+}
 
 async function withVersion(report: SuiteReport, version: string): Promise<void> {
   const kind = `apache-${version}` as const;

@@ -10,10 +10,8 @@ import { isServing, unanswered } from './status.ts';
 
 export interface CommandOptions<T> extends Partial<Keeping> {
   readonly word: Word;
-  /** At rest, all commands together get at most five turns of the status poll a minute. */
+  /** Unless hurried, all commands together get at most five turns of the status poll a minute. */
   readonly everyMs: Readonly<Record<Pace, number>>;
-  /** Whether an open page needs it sooner than the next turn. The first answer for a page never waits. */
-  readonly isUrgent?: boolean;
   readonly ask: (source: LiveSource, timing: Timing) => Promise<Answers<T>>;
 }
 
@@ -24,7 +22,7 @@ export function parsedBy<T>(reader: ListReader<T>): Pick<CommandOptions<T>, 'wor
 
 /** Returns a collector that sends a four-letter command to every member, or asks its AdminServer instead. */
 export function command<T>(options: CommandOptions<T>): Collector<readonly MemberAnswer<T>[]> {
-  const { word, everyMs, isUrgent = false, kept = 1, apartMs = 0 } = options;
+  const { word, everyMs, kept = 1, apartMs = 0 } = options;
   return {
     name: word,
     cost: 'commands',
@@ -35,7 +33,8 @@ export function command<T>(options: CommandOptions<T>): Collector<readonly Membe
       return {
         everyMs,
         async read({ pace }) {
-          const isAtOnce = pace === 'hurried' || (pace === 'watched' && (isUrgent || !hasRead));
+          // Only the first answer for a page skips the queue: a page can stay open for weeks.
+          const isAtOnce = pace === 'hurried' || (pace === 'watched' && !hasRead);
           const { told, blind } = await options.ask(source, isAtOnce ? 'atOnce' : 'inTurn');
           hasRead = true;
           const { members } = source.status.viewModel.view();

@@ -11,7 +11,6 @@ export const cons = command({
   word: 'cons',
   ask: ({ sessions }, timing) => sessions.connections(timing),
   everyMs: { rest: MIN, watched: 15 * S, hurried: 3 * S },
-  isUrgent: true,
   kept: 6,
   apartMs: 14 * S,
 });
@@ -21,7 +20,6 @@ export const dump = command({
   word: 'dump',
   ask: ({ sessions }, timing) => sessions.dumps(timing),
   everyMs: { rest: 5 * MIN, watched: 15 * S, hurried: 3 * S },
-  isUrgent: true,
 });
 
 /** Each member's settings, by the names that the command `conf` prints: `tickTime`, `server.1`. */
