@@ -1,4 +1,5 @@
 import Type, { type Static } from 'typebox';
+import { PASTED_CHARS_MAX } from './limits.ts';
 import { closed, orNull, wallMs } from './scalars.ts';
 
 const count = Type.Integer({ minimum: 0 });
@@ -163,6 +164,30 @@ export const healthReportQuery = Type.Object(
 );
 
 export const checkBody = Type.Object({}, closed);
+
+export const explainBody = Type.Object({ text: Type.String({ maxLength: PASTED_CHARS_MAX }) }, closed);
+
+/** What the rules for server logs find in pasted lines. It says nothing about the present state of the ensemble. */
+export const explainedLines = Type.Object(
+  {
+    /** Number of log entries in the text. An entry includes its stack trace. */
+    entries: count,
+    /** Worst first. */
+    causes: Type.Array(
+      Type.Object(
+        {
+          ...Type.Pick(finding, ['id', 'rule', 'level', 'text', 'evidence', 'consequence', 'fix', 'copy'])
+            .properties,
+          /** Whether later lines show that the member has recovered. */
+          isOver: Type.Boolean(),
+        },
+        closed,
+      ),
+    ),
+  },
+  closed,
+);
+export type ExplainedLines = Static<typeof explainedLines>;
 
 const findingId = Type.String({ minLength: 1, maxLength: 10_000 });
 

@@ -250,6 +250,7 @@ export {
 } from './guard.ts';
 export {
   type CheckCost,
+  type ExplainedLines,
   type Finding,
   type FindingLevel,
   type FindingLink,
@@ -330,6 +331,7 @@ export {
   OUTLINE_NODES_MAX,
   OUTLINE_STEP_MS,
   PAGE_ROWS,
+  PASTED_CHARS_MAX,
   PATH_BYTES_MAX,
   PATH_DEPTH_MAX,
   PAUSES_MS,

@@ -18,6 +18,8 @@ export const KEY_HEADER = 'x-vivarium-key';
 export const KEY_STORED = 'vivarium.key';
 /** A znode's data or child list counts as large once it reaches this fraction of `jute.maxbuffer`. */
 export const LARGE_ZNODE_SHARE = 0.75;
+/** Most characters of log lines that the Health page explains at once. */
+export const PASTED_CHARS_MAX = 100_000;
 /** Deleting more znodes than this requires typing the node's name. */
 export const TYPED_NAME_ABOVE = 20;
 /** Most numbers by which a job raises the sequence counter of one parent. Each costs a create and a delete. */

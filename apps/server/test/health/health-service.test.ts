@@ -2,7 +2,7 @@ import { existsSync, readdirSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { ZooKeeper } from '@vivarium/client';
-import type { AuditPage, HealthView } from '@vivarium/contract';
+import { type AuditPage, type HealthView, PASTED_CHARS_MAX } from '@vivarium/contract';
 import { afterAll, beforeAll, expect, it, vi } from 'vitest';
 import type { CollectorDeps } from '../../src/health/engine/collector.ts';
 import { FactStore } from '../../src/health/engine/fact-store.ts';
@@ -64,6 +64,14 @@ it('reports findings to the stream, the report and Prometheus, and mutes them fo
     { op: 'mute', reason: 'known' },
   ]);
 }, 120_000);
+
+it('explains pasted lines up to a limit, and does not add them to the findings', async () => {
+  const explain = (text: string) => page.post('/api/health/explain', { text });
+  const text = 'java.io.IOException: CRC check failed\n'.padEnd(PASTED_CHARS_MAX, '日');
+  expect((await explain(text)).json()).toMatchObject({ causes: [{ rule: 'cannot-load' }] });
+  expect((await explain(`${text}x`)).status).toBe(400);
+  expect((await page.get('/api/health')).text).not.toContain('CRC');
+});
 
 it('runs the doctor without a write and without leaving a folder', async () => {
   const folders = () => readdirSync(tmpdir()).filter((name) => name.startsWith('vivarium-doctor-'));

@@ -1,4 +1,13 @@
-import { checkBody, healthReportQuery, healthView, muteBody, unmuteBody } from '../health.ts';
+import {
+  checkBody,
+  explainBody,
+  explainedLines,
+  healthReportQuery,
+  healthView,
+  muteBody,
+  unmuteBody,
+} from '../health.ts';
+import { PASTED_CHARS_MAX } from '../limits.ts';
 import type { RouteTable } from './route.ts';
 
 /** Findings with the rules that passed or could not be checked, the same as a report to download, and mutes. */
@@ -6,6 +15,13 @@ export const healthRoutes = {
   'GET /api/health': { right: 'view', response: healthView },
   'GET /api/health/report': { right: 'view', query: healthReportQuery, gives: 'application/json' },
   'POST /api/health/check': { right: 'operate', body: checkBody, response: healthView, timeout: 'patient' },
+  // A character takes up to 6 bytes in JSON.
+  'POST /api/health/explain': {
+    right: 'view',
+    body: explainBody,
+    response: explainedLines,
+    bodyLimit: 6 * PASTED_CHARS_MAX + 100,
+  },
   'POST /api/health/mute': { right: 'operate', body: muteBody, response: healthView },
   'POST /api/health/unmute': { right: 'operate', body: unmuteBody, response: healthView },
 } satisfies RouteTable;

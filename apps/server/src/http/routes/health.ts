@@ -1,4 +1,5 @@
 import type { HealthEngine } from '../../health/engine/engine.ts';
+import { explainLines } from '../../health/explain-lines.ts';
 import { printReport } from '../../health/report/print-report.ts';
 import { reportOf } from '../../health/report/report.ts';
 import { authorOf } from './author-of.ts';
@@ -19,6 +20,7 @@ export const healthRoutes = ({ health, connection }: HealthRouteDeps): Routes =>
         : reply.type('text/markdown; charset=utf-8').send(printReport(report, format, language));
     },
     'POST /api/health/check': () => health.checkNow(),
+    'POST /api/health/explain': ({ body }) => explainLines(body.text),
     'POST /api/health/mute': (request) => health.mute(request.body, authorOf(request)),
     'POST /api/health/unmute': (request) => health.unmute(request.body.id, authorOf(request)),
   });

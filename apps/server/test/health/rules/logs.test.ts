@@ -5,6 +5,7 @@ import type { MemberView } from '@vivarium/contract';
 import { expect, it, onTestFinished } from 'vitest';
 import type { CollectorDeps } from '../../../src/health/engine/collector.ts';
 import type { Rule } from '../../../src/health/engine/rule.ts';
+import { explainLines } from '../../../src/health/explain-lines.ts';
 import { serverLogs } from '../../../src/health/facts/server-logs.ts';
 import { cannotLoad } from '../../../src/health/rules/logs/cannot-load.ts';
 import { epochFiles } from '../../../src/health/rules/logs/epoch-files.ts';
@@ -147,6 +148,35 @@ it('names a client with a later zxid only if it is refused repeatedly and the me
   expect(check(laterZxid, SERVING, [REFUSAL]).findings).toEqual([]);
   expect(check(laterZxid, member(3, { zxid: '0x500' }), [REFUSAL, REFUSAL]).findings).toEqual([]);
   expect(check(laterZxid, SERVING, [REFUSAL, REFUSAL], AT_MS + HOUR_MS).findings).toEqual([]);
+});
+
+it.each([
+  ['java.io.IOException: CRC check failed', 'cannot-load', 'ZooKeeper cannot load a transaction log'],
+  [
+    '[myid:2] - The current epoch, 0, is older than the last zxid, 4294967331',
+    'epoch-files',
+    'server.2 cannot start',
+  ],
+  [
+    'zoo3  | Cannot open channel to 2 at election address /10.0.0.9:3888',
+    'peer-unreachable',
+    'zoo3 cannot connect',
+  ],
+  ['java.io.IOException: Len error 1200034', 'oversized-request', '1.14 MiB'],
+  [REFUSAL, 'later-zxid', '10.1.1.1 is refused'],
+  ['fsync-ing the write ahead log in SyncThread:0 took 1503ms', 'log-warnings', 'a slow fsync'],
+])('explains the pasted line "%s"', (line, rule, text) => {
+  expect(explainLines(`\ufeff\r\n${line}\r\n`)).toMatchObject({
+    entries: 1,
+    causes: [{ rule, text: { en: expect.stringContaining(text) }, isOver: false }],
+  });
+});
+
+it('says that pasted lines show a recovery, or nothing known', () => {
+  expect(explainLines(`java.io.IOException: CRC check failed\n${SERVES}`).causes).toMatchObject([
+    { isOver: true },
+  ]);
+  expect(explainLines(`hello\n${SERVES}`)).toEqual({ entries: 2, causes: [] });
 });
 
 it('assigns each file to its member, and says which file cannot be read', async () => {

@@ -91,7 +91,7 @@ export const en = {
       consequence: OUT,
       fix: v.hasCopy
         ? RESYNC
-        : 'There is no leader to copy from, so back up the data folders first and delete nothing. A newest log.* file of less than 16 bytes holds no transaction and can be moved aside. Otherwise start from a member with intact data, or from a backup.',
+        : 'Back up the data folders first, and delete nothing. A newest log.* file of less than 16 bytes holds no transaction and can be moved aside. Otherwise the member needs the data of a leader that serves, of a member with intact files, or of a backup.',
     }),
   },
   epochFiles: {
@@ -102,7 +102,7 @@ export const en = {
       consequence: OUT,
       fix: v.hasCopy
         ? RESYNC
-        : `There is no leader to copy from, so back up the data folders first. Then write ${v.atLeast ?? 'the epoch of the last zxid'} into version-2/${v.file}; acceptedEpoch must not be below currentEpoch.`,
+        : `Back up the data folders first. Then write ${v.atLeast ?? 'the epoch of the last zxid'} into version-2/${v.file}; acceptedEpoch must not be below currentEpoch.`,
     }),
     ahead: (v: Of<'epoch-ahead'>): Wording => ({
       text: `${v.name} cannot join: it has accepted epoch ${v.epoch}, but the leader is in epoch ${v.leaderEpoch}`,
@@ -155,7 +155,6 @@ export const en = {
       fix: 'If this lasts, the member lost data, was restored from a backup, or replaced another ensemble. Put the data back if you can; otherwise restart the client.',
     }),
   },
-  pasted: 'pasted lines',
   logWarnings: {
     title: "No known warnings in the members' logs",
     found: (kind: Warning, v: Where): Wording => {

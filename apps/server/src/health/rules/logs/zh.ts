@@ -80,7 +80,7 @@ export const zh: typeof en = {
       consequence: OUT,
       fix: v.hasCopy
         ? RESYNC
-        : '当前没有可供同步的 leader，请先备份数据目录，不要删除任何文件。最新的 log.* 文件若不足 16 字节，则不含事务，可以移走。否则请从数据完好的成员或备份恢复。',
+        : '请先备份数据目录，不要删除任何文件。最新的 log.* 文件若不足 16 字节，则不含事务，可以移走。否则请从正在服务的 leader、数据完好的成员或备份恢复。',
     }),
   },
   epochFiles: {
@@ -91,7 +91,7 @@ export const zh: typeof en = {
       consequence: OUT,
       fix: v.hasCopy
         ? RESYNC
-        : `当前没有可供同步的 leader，请先备份数据目录，再把 ${v.atLeast ?? 'zxid 最大值所属的 epoch'} 写入 version-2/${v.file}；acceptedEpoch 不能小于 currentEpoch。`,
+        : `请先备份数据目录，再把 ${v.atLeast ?? 'zxid 最大值所属的 epoch'} 写入 version-2/${v.file}；acceptedEpoch 不能小于 currentEpoch。`,
     }),
     ahead: (v) => ({
       text: `${v.name} 无法加入：它已接受 epoch ${v.epoch}，而 leader 处于 epoch ${v.leaderEpoch}`,
@@ -144,7 +144,6 @@ export const zh: typeof en = {
       fix: '如果持续出现，说明该成员丢失了数据、从备份恢复过，或取代了另一个集群。如有可能请找回数据，否则请重启客户端。',
     }),
   },
-  pasted: '粘贴的日志',
   logWarnings: {
     title: '成员日志中没有已知警告',
     found: (kind, v) => {

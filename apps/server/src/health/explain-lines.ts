@@ -1,0 +1,46 @@
+import type { ExplainedLines, Finding } from '@vivarium/contract';
+import { readLogText } from '../source/server-logs/log-reader.ts';
+import type { LogReport } from '../source/server-logs/member-log.ts';
+import type { Collector, Reading } from './engine/collector.ts';
+import { Evaluator } from './engine/evaluator.ts';
+import { healthOf } from './engine/health-view.ts';
+import { type MemberLogFact, serverLogs } from './facts/server-logs.ts';
+import { LOG_RULES } from './rules/logs/list.ts';
+
+/**
+ * Applies the rules for server logs to pasted lines, and keeps nothing. The lines may be old or from another ensemble,
+ * so the rules get no members, and a fix never assumes that a leader has a copy of the data.
+ */
+export function explainLines(text: string): ExplainedLines {
+  const reports = readLogText(text);
+  const logs = reports.map((report) => ({
+    path: writerOf(report),
+    member: null,
+    problems: report.problems,
+    isPasted: true,
+  }));
+  const lasting = findingsIn(
+    logs.map((log) => ({ ...log, problems: log.problems.filter(({ isOver }) => !isOver) })),
+  );
+  return {
+    entries: reports.reduce((sum, { entries }) => sum + entries, 0),
+    causes: findingsIn(logs).map(({ id, rule, level, text, evidence, consequence, fix, copy }) => {
+      const isOver = !lasting.some((each) => each.id === id);
+      return { id, rule, level, text, evidence, consequence, fix, copy, isOver };
+    }),
+  };
+}
+
+function findingsIn(logs: readonly MemberLogFact[]): Finding[] {
+  const settings = LOG_RULES.map((rule) => ({ rule, limit: null, alertAfterMs: null }));
+  const latest = <T>(collector: Collector<T>): Reading<T> => ({
+    value: (collector.name === serverLogs.name ? logs : { members: [] }) as T,
+  });
+  const results = new Evaluator(settings, 0).step(latest, 0);
+  return healthOf({ results, muteOf: () => null, isUnreachable: false }).findings;
+}
+
+/** Returns a name for the server that reads the same in every language. */
+function writerOf({ origin, identity: { serverId } }: LogReport): string {
+  return origin || (serverId ? `server.${serverId}` : 'ZooKeeper');
+}
