@@ -41,7 +41,7 @@ test('answers four questions about a recorded day', async ({ page }) => {
       await expect(slow).toContainText(/election/);
       await expect(slow).toContainText('zk-2 restart');
       await expect(page.getByRole('region', { name: 'What is growing?' })).toContainText(
-        'znodes in this period',
+        /The tree grew by [\d,]+ znodes in \d+ h/,
       );
     });
     await test.step('shows the same moment in all charts', async () => {

@@ -1,11 +1,47 @@
+import { readFileSync } from 'node:fs';
+import type { Page } from '@playwright/test';
 import { mayRepeat } from '../may-repeat.ts';
-import { accessibilityProblems } from '../page-checks.ts';
+import { accessibilityProblems, expectClean, PHONE, WIDE } from '../page-checks.ts';
 import { test } from '../reused-page.ts';
 import { confirm, expect, Vivarium } from '../vivarium.ts';
 
 mayRepeat('waits for timeouts of members');
 
-test('the overview names a stopped member, and what to do without a quorum', async ({ page }) => {
+/** Reads, downloads, mutes and unmutes the finding about a stopped member. */
+async function useHealthPage(page: Page): Promise<void> {
+  const heading = page.getByTestId('health-verdict');
+  const row = page.locator('[data-rule="member-silent"]');
+  await expect(heading).toContainText('1 problem needs action now.');
+  await expect(page).toHaveTitle(/^1 problem · Health · /);
+  await expect(page.locator('link[rel=icon]')).toHaveAttribute('href', /problem/);
+  await expect(row).toContainText(/zk-\d does not answer.*Source: srvr.*Check that its process runs/);
+  await expect(page.getByRole('region', { name: 'Passed' })).toContainText('A leader serves');
+  await expect(page.getByRole('region', { name: 'Could not be checked' })).toContainText('Disk sync time');
+  for (const size of [PHONE, WIDE]) {
+    await page.setViewportSize(size);
+    await expectClean(page);
+  }
+  await page.getByRole('button', { name: 'Check now' }).click();
+  await expect(page.getByText('The checks have run')).toBeVisible();
+  await page.getByRole('button', { name: 'Download report' }).click();
+  const download = page.waitForEvent('download');
+  await page.getByRole('menuitem', { name: 'As Markdown' }).click();
+  expect(readFileSync(await (await download).path(), 'utf8')).toMatch(/zk-\d does not answer/);
+
+  await page.keyboard.press('ArrowDown');
+  await expect(row).toBeFocused();
+  await row.getByRole('button', { name: 'Mute…' }).click();
+  await page.getByLabel('Reason').fill('planned <b>repair</b>');
+  await page.keyboard.press('Enter');
+  await expect(heading).toContainText(/Health is not confirmed\..*1 finding muted/);
+  await page.getByRole('button', { name: 'Muted 1' }).click();
+  await expect(page).toHaveURL(/show=muted/);
+  await expect(row).toContainText('planned <b>repair</b>');
+  await row.getByRole('button', { name: 'Unmute' }).click();
+  await expect(heading).toContainText('1 problem needs action now.');
+}
+
+test('the Overview and Health name a stopped member, and what to do without a quorum', async ({ page }) => {
   const vivarium = await Vivarium.start();
   const other = await vivarium.client();
   await other.create('/orchard');
@@ -13,16 +49,21 @@ test('the overview names a stopped member, and what to do without a quorum', asy
   const verdict = page.getByTestId('verdict');
   await expect(verdict).toContainText('Healthy. Quorum held by 3 of 3 voters.');
   await expect(page.getByRole('region', { name: 'Needs attention' })).toHaveCount(0);
+  await expect(page.getByTestId('check-counts')).toContainText(/^\d+ checks passed/);
   const kill = page.getByRole('button', { name: 'Kill the leader' });
   await kill.click();
   await confirm(page);
-  await expect(verdict).toContainText('1 thing needs attention. Quorum held by 2 of 3 voters.');
+  await expect(verdict).toContainText('1 problem needs action now. Quorum held by 2 of 3 voters.');
   const attention = page.getByRole('region', { name: 'Needs attention' });
   await expect(attention).toContainText(/zk-\d does not answer/);
   await expect(attention).toContainText('If one more voter fails, nothing can be written.');
+  await expect(attention).toContainText('Fix: Check that its process runs.');
   const events = page.getByRole('list', { name: 'Important events' });
   await expect(events).toContainText(/zk-\d stopped via Vivarium/);
   await expect(events).toContainText(/zk-\d became leader/);
+  await attention.getByRole('link', { name: 'Open Health' }).click();
+  await useHealthPage(page);
+  await page.getByRole('link', { name: 'Overview' }).click();
 
   await kill.click();
   await confirm(page, true);

@@ -92,6 +92,8 @@ export class Throttle {
         return this.#isNewState(`member ${change.member.id}`, stateOf(change)) && !this.#isHidden;
       case 'standing':
         return this.#isNewState('standing', stateOf(change));
+      case 'health':
+        return this.#isNewState('urgent', String(change.health.verdict.now)) || !this.#isHidden;
       default:
         return !this.#isHidden;
     }

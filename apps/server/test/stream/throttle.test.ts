@@ -35,6 +35,17 @@ describe('pace of a page that gets figures once a second', () => {
 });
 
 describe('pace of a hidden page', () => {
+  it('sends a new number of urgent findings, which the tab shows, but not their new figures', () => {
+    const throttle = new Throttle();
+    throttle.set(1_000, true);
+    const isSent = (now: number, passed: number): boolean => {
+      throttle.sent(0);
+      throttle.note({ kind: 'health', health: { verdict: { now, passed } } } as Change);
+      return throttle.isDue(5_000);
+    };
+    expect([isSent(1, 5), isSent(1, 6), isSent(0, 6)]).toEqual([true, false, true]);
+  });
+
   it('sends only new states of the ensemble, and the rest once the page is seen again', () => {
     const throttle = new Throttle();
     throttle.note(standing('led'));

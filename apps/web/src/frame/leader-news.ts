@@ -1,8 +1,10 @@
 import type { VerdictView } from '@vivarium/contract';
-import { useEffect, useRef, useState } from 'react';
+import { useEffect, useRef } from 'react';
 import { useTranslate } from '../shared/i18n/language.ts';
 import { verdictSentence } from '../shared/member/verdict.tsx';
+import { useStore } from '../shared/store.ts';
 import { showsNoQuorum } from '../shared/stores/live.ts';
+import { titleNews } from '../shared/ui/page-title.ts';
 import { notify } from './notifications.ts';
 
 /** How long the tab title keeps announcing a new leader once the tab is visible, ms. */
@@ -16,7 +18,7 @@ export function useLeaderNews(verdict: VerdictView | undefined): void {
   const t = useTranslate();
   const leader = useRef<string | null>(null);
   const wasLost = useRef(false);
-  const [news, setNews] = useState<string | null>(null);
+  const news = useStore(titleNews, (now) => now);
   useEffect(() => {
     if (verdict === undefined || verdict.kind === 'unknown') return;
     const isLost = showsNoQuorum(verdict);
@@ -27,26 +29,23 @@ export function useLeaderNews(verdict: VerdictView | undefined): void {
     const { leaderName } = verdict;
     if (leader.current !== null && leader.current !== leaderName) {
       const text = t('title.newLeader', { name: leaderName });
-      setNews(text);
+      titleNews.set(text);
       notify(text, verdictSentence(verdict, t));
     }
     leader.current = leaderName;
   }, [verdict, t]);
   useEffect(() => {
     if (news === null) return;
-    const start = `${news} · `;
-    document.title = start + document.title;
     let timer: ReturnType<typeof setTimeout> | undefined;
     const follow = () => {
       clearTimeout(timer);
-      if (document.visibilityState === 'visible') timer = setTimeout(() => setNews(null), SEEN_MS);
+      if (document.visibilityState === 'visible') timer = setTimeout(() => titleNews.set(null), SEEN_MS);
     };
     document.addEventListener('visibilitychange', follow);
     follow();
     return () => {
       clearTimeout(timer);
       document.removeEventListener('visibilitychange', follow);
-      if (document.title.startsWith(start)) document.title = document.title.slice(start.length);
     };
   }, [news]);
 }

@@ -2,6 +2,7 @@ import type { LinkProps } from '@tanstack/react-router';
 import {
   Blocks,
   ChartLine,
+  HeartPulse,
   History,
   ListTree,
   type LucideIcon,
@@ -15,7 +16,13 @@ import {
 import type { Key } from '../shared/i18n/language.ts';
 import { RECIPE_PAGES, type RecipePageName } from '../shared/recipes/recipe-kinds.ts';
 import { here } from '../shared/wire/address.ts';
-import { useFailoverCount, useMemberCount, useRecipeCount, useSessionCount } from './page-counts.ts';
+import {
+  useFailoverCount,
+  useMemberCount,
+  useRecipeCount,
+  useSessionCount,
+  useUrgentCount,
+} from './page-counts.ts';
 
 /** Something that can show a number beside its name. */
 export interface Counted {
@@ -93,6 +100,14 @@ export const MENU: readonly MenuEntry[] = [
     icon: Timer,
     useCount: useFailoverCount,
     pages: [{ to: '/c/$conn/failover', name: 'nav.failover', letter: 'F' }],
+  },
+  {
+    group: 'diagnose',
+    icon: HeartPulse,
+    isOnPhone: true,
+    useCount: useUrgentCount,
+    countsProblems: true,
+    pages: [{ to: '/c/$conn/health', name: 'nav.health', letter: 'D' }],
   },
   {
     group: 'diagnose',

@@ -16,6 +16,7 @@ import {
   validateEnsembleSearch,
   validateEnsemblesSearch,
   validateFailoverSearch,
+  validateHealthSearch,
   validateKafkaSearch,
   validateMembersSearch,
   validateOverviewSearch,
@@ -89,6 +90,10 @@ const ActivityPage = lazyRouteComponent(
 const MetricsPage = lazyRouteComponent(
   () => fetched(() => import('../pages/metrics/metrics-page.tsx')),
   'MetricsPage',
+);
+const HealthPage = lazyRouteComponent(
+  () => fetched(() => import('../pages/health/health-page.tsx')),
+  'HealthPage',
 );
 const AuditPage = lazyRouteComponent(
   () => fetched(() => import('../pages/audit/audit-page.tsx')),
@@ -223,6 +228,13 @@ const metricsRoute = createRoute({
   component: MetricsPage,
 });
 
+const healthRoute = createRoute({
+  getParentRoute: () => root,
+  path: '/c/$conn/health',
+  validateSearch: knownOnly(validateHealthSearch),
+  component: HealthPage,
+});
+
 const auditRoute = createRoute({
   getParentRoute: () => root,
   path: '/c/$conn/audit',
@@ -290,6 +302,7 @@ export const router = createRouter({
     watchesRoute,
     activityRoute,
     metricsRoute,
+    healthRoute,
     auditRoute,
     connectionsRoute,
     accessRoute,

@@ -6,34 +6,36 @@ import { useTranslate } from '../shared/i18n/language.ts';
 import { verdictSentence } from '../shared/member/verdict.tsx';
 import { useStore } from '../shared/store.ts';
 import { useNowMs } from '../shared/stores/clock.ts';
-import { live, showsNoQuorum } from '../shared/stores/live.ts';
+import { live, showsNoQuorum, urgentCountOf } from '../shared/stores/live.ts';
 import css from '../shared/ui/banner.module.css';
 import { base, here } from '../shared/wire/address.ts';
 import noQuorumIcon from './favicon-no-quorum.svg';
+import problemIcon from './favicon-problem.svg';
 import { useLeaderNews } from './leader-news.ts';
 
 /** How long the note about the duration of an outage is shown, ms. */
 const TOLD_MS = 12_000;
 
 /**
- * Switches the favicon when the quorum is lost or regained, and announces new leaders. Returns the ensemble's health as
+ * Shows urgent problems in the favicon, and announces new leaders. Returns the ensemble's health as
  * a sentence for screen readers.
  */
 export function useStandingSigns(): string {
   const t = useTranslate();
   const verdict = useStore(live, (now) => now.ensemble?.standing.verdict);
   const isLost = showsNoQuorum(verdict);
-  useIcon(isLost);
+  const isUrgent = useStore(live, (now) => urgentCountOf(now) > 0);
+  useIcon(isLost, isUrgent);
   useLeaderNews(verdict);
   return verdict === undefined ? '' : verdictSentence(verdict, t);
 }
 
-/** Switches the browser tab's favicon while the quorum is lost. */
-export function useIcon(isLost: boolean): void {
+/** Switches the browser tab's favicon while the quorum is lost, or a problem needs action now. */
+export function useIcon(isLost: boolean, isUrgent: boolean): void {
   useEffect(() => {
     const icon = document.querySelector<HTMLLinkElement>('link[rel=icon]');
-    if (icon !== null) icon.href = isLost ? noQuorumIcon : `${base}favicon.svg`;
-  }, [isLost]);
+    if (icon !== null) icon.href = isLost ? noQuorumIcon : isUrgent ? problemIcon : `${base}favicon.svg`;
+  }, [isLost, isUrgent]);
 }
 
 /** After an outage, shows how long writes were unavailable and links to the failover recording. */

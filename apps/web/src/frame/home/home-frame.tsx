@@ -21,7 +21,7 @@ export function HomeFrame() {
   const { data } = useEnsembles();
   const isLost = data?.ensembles.some(({ state }) => state === 'noQuorum') === true;
   const isPhone = useIsPhone();
-  useIcon(isLost);
+  useIcon(isLost, data?.ensembles.some(({ health }) => (health?.now ?? 0) > 0) === true);
   return (
     <div className={`${frameCss.frame} ${css.frame}`}>
       <header className={frameCss.top}>

@@ -40,7 +40,6 @@ export const en = {
   'reason.minority': ({ n, needed }) =>
     `Only ${many(n, 'voter is', 'voters are')} reachable; ${needed} are needed to elect a leader or commit a write.`,
   'reason.syncing': ({ name }) => `${name} is still syncing and does not count towards the quorum yet.`,
-  'reason.behind': ({ name, n, leader }) => `${name} is ${n} transactions behind ${leader}.`,
   'reason.alone': ({ names }) => `Standalone servers: ${names}. They share no data with the others.`,
   'reason.leaders': ({ names }) => `More than one leader: ${names}.`,
   'reason.evenVoters': ({ voters: n, fewer, spare }) =>

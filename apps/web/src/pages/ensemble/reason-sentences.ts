@@ -1,12 +1,19 @@
-import type { EnsembleView, ReasonView } from '@vivarium/contract';
+import type { EnsembleView, Finding, ReasonView } from '@vivarium/contract';
 import type { Explain } from '../../shared/i18n/language.ts';
 import { nameOfMember } from '../../shared/member/appearance.ts';
 import type { EnsembleTranslate } from './en.ts';
 
-/** Minimum lag at which a voter is reported as behind, in transactions. */
-const FAR_TXNS = 10;
+/** Rules whose findings this page states from the members' status, without the rules' grace period. */
+const STATED = ['no-leader', 'two-leaders', 'not-one-ensemble', 'member-silent', 'member-set-up'];
 
-/** Returns sentences that explain the ensemble's problems and risks, the most severe first. */
+/** Returns the problems of members that `reasonSentences` does not state, such as lag or a slow disk. */
+export function memberProblems(problems: readonly Finding[]): Finding[] {
+  return problems.filter(
+    ({ rule, subject: { kind } }) => (kind === 'member' || kind === 'ensemble') && !STATED.includes(rule),
+  );
+}
+
+/** Returns sentences that explain the state of the quorum and its members, the most severe first. */
 export function reasonSentences(ensemble: EnsembleView, et: EnsembleTranslate, explain: Explain): string[] {
   return [...ofVerdict(ensemble, et), ...ofMembers(ensemble, et, explain), ...ofSetUp(ensemble, et, explain)];
 }
@@ -38,7 +45,7 @@ function ofMembers(ensemble: EnsembleView, et: EnsembleTranslate, explain: Expla
   const isolated = new Set(members.filter((each) => each.isolated).map(({ id }) => id));
   const cuts = standing.cuts.filter(({ a, b }) => !isolated.has(a) && !isolated.has(b));
   const sentences = members.flatMap((member): string[] => {
-    const { name, thread, state, role, phase, lagTxns } = member;
+    const { name, thread, state, phase } = member;
     if (thread === 'killed') return [et('reason.killed', { name })];
     if (thread === 'paused') return [et('reason.paused', { name })];
     if (member.isolated) return [et('reason.isolated', { name })];
@@ -47,9 +54,7 @@ function ofMembers(ensemble: EnsembleView, et: EnsembleTranslate, explain: Expla
     if (standing.verdict.kind === 'leaderUnseen' && member.mode === 'looking' && phase === null)
       return [et('reason.mayLead', { name })];
     if (standing.verdict.kind !== 'led') return [];
-    if (phase === 'discovery' || phase === 'synchronization') return [et('reason.syncing', { name })];
-    if (role === 'observer' || lagTxns === null || lagTxns <= FAR_TXNS) return [];
-    return [et('reason.behind', { name, n: lagTxns, leader: standing.verdict.leaderName })];
+    return phase === 'discovery' || phase === 'synchronization' ? [et('reason.syncing', { name })] : [];
   });
   if (cuts.length === 0) return sentences;
   const names = cuts.map(({ a, b }) => `${nameOfMember(ensemble, a)} – ${nameOfMember(ensemble, b)}`);

@@ -1,11 +1,18 @@
+import { Link } from '@tanstack/react-router';
 import type { EnsembleView } from '@vivarium/contract';
 import { failureMarginOf, marginOf } from '@vivarium/timeline';
 import { TriangleAlert } from 'lucide-react';
+import { useLocalText } from '../../shared/health/finding-parts.tsx';
+import { useProblems } from '../../shared/health/findings.ts';
 import { useExplain } from '../../shared/i18n/language.ts';
 import { can } from '../../shared/stores/capabilities.ts';
+import { here } from '../../shared/wire/address.ts';
 import { useEnsembleTexts } from './en.ts';
 import css from './ensemble.module.css';
-import { reasonSentences } from './reason-sentences.ts';
+import { memberProblems, reasonSentences } from './reason-sentences.ts';
+
+/** The Health page lists the others. */
+const PROBLEMS_MAX = 5;
 
 /** Shows how many more voters can fail without losing the quorum, and lists the ensemble's problems. */
 export function Reasons({ ensemble }: { readonly ensemble: EnsembleView }) {
@@ -13,6 +20,8 @@ export function Reasons({ ensemble }: { readonly ensemble: EnsembleView }) {
   const { members, standing } = ensemble;
   const { verdict, cuts, leader } = standing;
   const sentences = reasonSentences(ensemble, et, useExplain());
+  const problems = memberProblems(useProblems()).slice(0, PROBLEMS_MAX);
+  const local = useLocalText();
   const isLed = verdict.kind === 'led' || verdict.kind === 'leaderUnseen';
   const margin =
     isLed && verdict.margin === undefined ? failureMarginOf({ members, cuts, leader }) : marginOf(verdict);
@@ -24,7 +33,7 @@ export function Reasons({ ensemble }: { readonly ensemble: EnsembleView }) {
           {margin === null ? et('margin.unknown') : et(margin > 0 ? 'margin.some' : none, { n: margin })}
         </span>
       )}
-      {sentences.length === 0 ? (
+      {sentences.length + problems.length === 0 ? (
         <span className={css.well}>
           {verdict.kind === 'led' && can(ensemble, 'memberEvents') ? et('well') : null}
         </span>
@@ -34,6 +43,14 @@ export function Reasons({ ensemble }: { readonly ensemble: EnsembleView }) {
             <li key={sentence}>
               <TriangleAlert size={14} strokeWidth={1.75} aria-hidden="true" />
               {sentence}
+            </li>
+          ))}
+          {problems.map(({ id, text }) => (
+            <li key={id}>
+              <TriangleAlert size={14} strokeWidth={1.75} aria-hidden="true" />
+              <Link to="/c/$conn/health" params={{ conn: here }}>
+                {local(text)}
+              </Link>
             </li>
           ))}
         </ul>

@@ -33,7 +33,6 @@ export const zh: Record<keyof typeof en, Message> = {
   'reason.minority': ({ n, needed }) =>
     `只有 ${n} 个投票成员有应答，选出 leader 或提交写入需要 ${needed} 个。`,
   'reason.syncing': ({ name }) => `${name} 仍在同步，暂不计入多数派。`,
-  'reason.behind': ({ name, n, leader }) => `${name} 比 ${leader} 落后 ${n} 个事务。`,
   'reason.alone': ({ names }) => `独立运行的服务器：${names}。它们不与其他服务器共享数据。`,
   'reason.leaders': ({ names }) => `有不止一个 leader：${names}。`,
   'reason.evenVoters': ({ voters, fewer, spare }) =>

@@ -12,6 +12,8 @@ export const en = {
   'head.more': ({ n }) => ` ${many(n, 'more ensemble needs', 'more ensembles need')} attention.`,
   'head.well': ({ n }) =>
     Number(n) === 1 ? 'The ensemble is healthy.' : `All ${count(n)} ensembles are healthy.`,
+  'head.unconfirmed': 'No problems found so far.',
+  unchecked: ({ n }) => `; ${many(n, 'check', 'checks')} could not run`,
   'head.none': 'No ensemble yet',
   'head.reading': 'Reading the ensembles…',
   well: ({ n, all, members }) =>

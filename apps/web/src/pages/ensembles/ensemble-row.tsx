@@ -1,9 +1,9 @@
 import type { EnsembleCard } from '@vivarium/contract';
-import { useAlertTexts } from '../../shared/alerts/en.ts';
 import { lasted, sinceWhen, stateText, whyText } from '../../shared/ensembles/card-sentence.ts';
 import { useEnsemblesTexts } from '../../shared/ensembles/en.ts';
 import { StateIcon } from '../../shared/ensembles/state-icon.tsx';
 import { Tag } from '../../shared/ensembles/tag.tsx';
+import { useLocalText } from '../../shared/health/finding-parts.tsx';
 import { count } from '../../shared/i18n/plural.ts';
 import { ROW_MARK } from '../../shared/ui/list-keys.ts';
 import { pageAddress } from '../../shared/wire/address.ts';
@@ -27,7 +27,7 @@ export interface EnsembleRowProps {
 export function EnsembleRow({ card, nowMs, hour, hourToMs }: EnsembleRowProps) {
   const lt = useListTexts();
   const et = useEnsemblesTexts();
-  const at = useAlertTexts();
+  const local = useLocalText();
   const { name, title, tag, state, sinceMs, leader, lag, writesPerSecond, alerts, openBy, verdict } = card;
   const isWell = state === 'well';
   const isUnknown = state === 'unknown';
@@ -54,7 +54,7 @@ export function EnsembleRow({ card, nowMs, hour, hourToMs }: EnsembleRowProps) {
         {title}
       </a>
       <span className={css.tag}>{tag === null ? null : <Tag tag={tag} isPlain={isWell} />}</span>
-      <span className={css.says}>{stateText(card, et, at)}</span>
+      <span className={css.says}>{stateText(card, et, local)}</span>
       <span className={css.ago}>{sinceMs === null ? '–' : lasted(nowMs - sinceMs, et)}</span>
       <MemberMarks card={card} lt={lt} />
       <span className={`mono ${css.leader}`} data-led={leader !== null && !isUnknown}>
@@ -63,7 +63,7 @@ export function EnsembleRow({ card, nowMs, hour, hourToMs }: EnsembleRowProps) {
       <span
         className={`mono ${css.lag}`}
         data-none={lag === null || lag.txns === 0}
-        data-high={alerts.some(({ rule }) => rule === 'lag')}
+        data-high={card.members.some(({ isBehind }) => isBehind)}
       >
         {lag === null || isUnknown ? '–' : count(lag.txns)}
       </span>
@@ -89,7 +89,7 @@ export function EnsembleRow({ card, nowMs, hour, hourToMs }: EnsembleRowProps) {
               {et('locale') === 'en' ? '. ' : '。'}
             </>
           )}
-          {whyText(card, et, at)}
+          {whyText(card, et, local)}
           {openBy.map((person) => (
             <span key={person} className={css.person}>
               <i aria-hidden="true">{initials(person)}</i>

@@ -6,6 +6,10 @@ import { usePageTitle } from '../../shared/ui/page-title.ts';
 import { useListTexts } from './en.ts';
 import css from './ensembles.module.css';
 
+/** A card is also `well` while its first checks run, or while the finding of a silent member is muted. */
+const isHealthy = ({ state, health, members }: EnsembleCard): boolean =>
+  state === 'well' && health?.state === 'healthy' && members.every(({ isDown }) => isDown === false);
+
 /** Page heading with the most severe problem of any ensemble, and that problem's duration. Ignores the filters. */
 export function ListHeading({
   list,
@@ -20,12 +24,16 @@ export function ListHeading({
   const bad = worstFirst(cards).filter(needsAttention);
   const [worst] = bad;
   const members = cards.reduce((sum, each) => sum + each.members.length, 0);
+  const unchecked = cards.reduce((sum, { health }) => sum + (health?.unchecked ?? 0), 0);
+  const healthy = cards.filter(isHealthy).length;
   const calm =
     list === undefined
       ? lt('head.reading')
       : cards.length === 0
         ? lt('head.none')
-        : lt('head.well', { n: cards.length });
+        : healthy < cards.length
+          ? lt('head.unconfirmed')
+          : lt('head.well', { n: cards.length });
   const what =
     worst === undefined || worst.state === 'well' ? calm : lt(`head.${worst.state}`, { name: worst.title });
   usePageTitle(what);
@@ -48,7 +56,8 @@ export function ListHeading({
       </h1>
       {cards.length === 0 ? null : (
         <span className="caption">
-          {lt('well', { n: cards.length - bad.length, all: cards.length, members })}
+          {lt('well', { n: healthy, all: cards.length, members })}
+          {unchecked === 0 ? null : lt('unchecked', { n: unchecked })}
         </span>
       )}
     </div>

@@ -2,6 +2,9 @@ import { useNavigate, useSearch } from '@tanstack/react-router';
 import type { SeriesPage } from '@vivarium/contract';
 import { type ReactNode, useMemo } from 'react';
 import { AlertsPane } from '../../shared/alerts/alerts-pane.tsx';
+import { useLocalText } from '../../shared/health/finding-parts.tsx';
+import { useFindings } from '../../shared/health/findings.ts';
+import { useChecks } from '../../shared/health/use-checks.ts';
 import { useTranslate } from '../../shared/i18n/language.ts';
 import { spanText } from '../../shared/i18n/span-text.ts';
 import { Verdict } from '../../shared/member/verdict.tsx';
@@ -13,7 +16,7 @@ import { usePageTitle } from '../../shared/ui/page-title.ts';
 import type { MetricRange, MetricsSearch } from '../../shared/url/metrics-search.ts';
 import { faultOf } from '../../shared/wire/fault.ts';
 import { answerText, summaryText } from './answer-text.ts';
-import { answersOf } from './answers.ts';
+import { type Checks, recordedOf } from './answers.ts';
 import type { Question } from './chart-kinds.ts';
 import { useMetricsTexts } from './en.ts';
 import { leaderAt, marksOf } from './marks.ts';
@@ -83,22 +86,25 @@ function Charts({ page, search, go, tools }: ChartsProps) {
   const mt = useMetricsTexts();
   const t = useTranslate();
   const failovers = useStore(live, (now) => now.ensemble?.failovers);
-  const endsInOutage = useStore(live, isQuorumLost) && search.from === undefined;
+  const present = usePresentChecks();
+  const checks = search.from === undefined ? present : null;
+  const local = useLocalText();
   const growth = useGrowth();
   const { fromMs, stepMs, count, sinceMs } = page;
   const toMs = fromMs + count * stepMs;
   const window = useMemo(() => ({ fromMs, toMs }), [fromMs, toMs]);
   const marks = useMemo(() => marksOf(page, failovers ?? []), [page, failovers]);
-  const answers = useMemo(
-    () => answersOf(page, failovers ?? [], growth ?? null, endsInOutage),
-    [page, failovers, growth, endsInOutage],
+  const fsyncLimitMs = useStore(live, ({ health }) => health?.limits['slow-disk']);
+  const recorded = useMemo(
+    () => recordedOf(page, failovers ?? [], growth ?? null, fsyncLimitMs),
+    [page, failovers, growth, fsyncLimitMs],
   );
   const newest = useMemo(() => newestStep(page), [page]);
   const hand = useTimeHand(page, newest, search.cursor, go);
   const chosen = hand.atMs === null ? newest : Math.floor((hand.atMs - fromMs) / stepMs);
   const step = Math.min(count - 1, Math.max(0, chosen));
-  const words = { mt, t, window };
-  const [first, more] = summaryText(answers, words);
+  const words = { mt, t, local, window };
+  const [first, more] = summaryText(checks, recorded, words);
   const isYoung = sinceMs !== null && sinceMs > fromMs + EMPTY_SHARE * (toMs - fromMs);
   const since = isYoung
     ? `${t('between.sentences')}${mt('since', { time: momentText(sinceMs, window) })}`
@@ -123,7 +129,7 @@ function Charts({ page, search, go, tools }: ChartsProps) {
             <QuestionPane
               key={question}
               question={question}
-              answer={answerText(question, answers[question], words)}
+              answer={answerText(question, checks, recorded, words)}
               isJoined={search.by === 'ensemble'}
               leader={leaderAt(page, step)}
               onZoomOut={() => zoomOut(go)}
@@ -142,6 +148,15 @@ function Charts({ page, search, go, tools }: ChartsProps) {
       </div>
     </>
   );
+}
+
+/** Returns the results of the checks. None counts as passed while the server cannot be asked or the quorum is lost. */
+function usePresentChecks(): Checks {
+  const findings = useFindings();
+  const { data, isError } = useChecks();
+  const isLost = useStore(live, isQuorumLost);
+  const known = isError || isLost ? undefined : data;
+  return { findings, passed: known?.passed ?? [], unchecked: known?.unchecked ?? [] };
 }
 
 function Heading({

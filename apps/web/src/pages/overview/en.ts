@@ -4,8 +4,6 @@ import { SPAN_EN } from '../../shared/i18n/span-text.ts';
 import { createTexts, type TranslateArea } from '../../shared/i18n/texts.ts';
 
 export const en = {
-  healthy: 'Healthy. ',
-  attention: ({ n }) => `${many(n, 'thing needs', 'things need')} attention. `,
   applications: 'Applications',
   caption: 'grouped by top-level path',
   'caption.below': ({ path }) => `grouped by path; most znodes are under ${path}`,

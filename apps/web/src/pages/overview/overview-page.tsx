@@ -1,8 +1,7 @@
 import { useNavigate, useSearch } from '@tanstack/react-router';
+import { useProblems } from '../../shared/health/findings.ts';
 import { useTranslate } from '../../shared/i18n/language.ts';
-import { isUnobserved } from '../../shared/member/appearance.ts';
 import { EventsPane } from '../../shared/member/events-pane.tsx';
-import { Verdict } from '../../shared/member/verdict.tsx';
 import { PastMembers } from '../../shared/past/past-members.tsx';
 import { useStore } from '../../shared/store.ts';
 import { live } from '../../shared/stores/live.ts';
@@ -12,8 +11,7 @@ import { type PastMoment, usePastMoment } from '../../shared/url/past-moment.ts'
 import { ApplicationsPane } from './applications-pane.tsx';
 import { AttentionPane } from './attention/attention-pane.tsx';
 import { OutagePane } from './attention/outage-pane.tsx';
-import { useAttention } from './attention/use-attention.ts';
-import { useOverviewTexts } from './en.ts';
+import { OverviewVerdict } from './attention/overview-verdict.tsx';
 import { EnsemblePane } from './ensemble-pane.tsx';
 import { NoticeLines } from './events/notice-lines.tsx';
 import { RoutineWrites } from './events/routine-writes.tsx';
@@ -55,23 +53,12 @@ function PastOverview({ moment }: { readonly moment: PastMoment }) {
 function LiveOverview() {
   const ensemble = useStore(live, (now) => now.ensemble);
   const outline = useOutline();
-  const items = useAttention();
-  const troubles = useTroubles(items);
-  const ct = useOverviewTexts();
-  const kind = ensemble?.standing.verdict.kind;
-  // Without a session on the expected tree, the page cannot say that all is well.
-  const isOurs = ensemble?.client.state === 'connected' && ensemble.standing.otherTree === undefined;
-  // Nor can it say so of members that it does not observe.
-  const isAllSeen = kind !== 'leaderUnseen' && ensemble?.members.some(isUnobserved) !== true;
-  const isServing =
-    (kind === 'led' || kind === 'leaderUnseen' || kind === 'standalone') &&
-    ((isOurs && isAllSeen) || items.length > 0);
+  const problems = useProblems();
+  const troubles = useTroubles(problems);
   const { search, go } = useOverviewPlace();
   return (
     <>
-      <Verdict
-        first={isServing ? (items.length === 0 ? ct('healthy') : ct('attention', { n: items.length })) : null}
-      />
+      <OverviewVerdict />
       <div className={css.page}>
         <ApplicationsPane
           ensemble={ensemble}
@@ -81,7 +68,7 @@ function LiveOverview() {
           onGo={go}
         />
         <div className={css.side}>
-          {isServing ? <AttentionPane items={items} /> : null}
+          <AttentionPane problems={problems} />
           {ensemble === null ? null : <OutagePane ensemble={ensemble} />}
           {ensemble === null ? null : <EnsemblePane ensemble={ensemble} />}
           <EventsPane

@@ -1,25 +1,23 @@
-import type { AttentionItem } from '@vivarium/contract';
+import type { Finding } from '@vivarium/contract';
 import { useMemo } from 'react';
-import { useApplicationTexts } from '../../shared/applications/en.ts';
-import { useExplain, useLanguage, useTranslate } from '../../shared/i18n/language.ts';
-import { live } from '../../shared/stores/live.ts';
-import { useAttentionTexts } from './attention/en.ts';
-import { troublesOf } from './attention/troubles.ts';
+import { useLocalText } from '../../shared/health/finding-parts.tsx';
+import { nameOf, visible } from '../../shared/path.ts';
+import { useOverviewTexts } from './en.ts';
 import type { Trouble } from './trouble.ts';
 
-/**
- * Returns the problems among `items` that concern an application that uses ZooKeeper, such as Kafka. The result is
- * memoised until `items` or the language changes.
- */
-export function useTroubles(items: readonly AttentionItem[]): readonly Trouble[] {
-  const at = useAttentionTexts();
-  const t = useTranslate();
-  const roles = useApplicationTexts();
-  const explain = useExplain();
-  const language = useLanguage();
-  // biome-ignore lint/correctness/useExhaustiveDependencies: the texts change only with the language.
-  return useMemo(
-    () => troublesOf(items, { at, t, roles, explain, nowMs: Date.now() + live.get().skewMs }),
-    [items, language],
-  );
+/** Returns the marks of the drawing for the problems that concern a znode. */
+export function useTroubles(problems: readonly Finding[]): readonly Trouble[] {
+  const ct = useOverviewTexts();
+  const local = useLocalText();
+  const troubles = problems.flatMap(({ subject, level, text, link }): Trouble[] => {
+    if (subject.kind !== 'znode') return [];
+    // A finding about Kafka names its root, which may be `/` and then belongs to no drawn application.
+    const path = link?.page === 'kafka' ? `${subject.name.replace(/\/$/, '')}/brokers/topics` : subject.name;
+    const tone = level === 'now' ? 'bad' : 'warn';
+    return [
+      { path, name: visible(nameOf(path)), tone, znodes: 1, text: local(text), figure: ct('key.trouble') },
+    ];
+  });
+  // biome-ignore lint/correctness/useExhaustiveDependencies: a new array would lay out the drawing again.
+  return useMemo(() => troubles, [JSON.stringify(troubles)]);
 }

@@ -4,8 +4,6 @@ import { SPAN_ZH } from '../../shared/i18n/span-text.ts';
 import type { en } from './en.ts';
 
 export const zh: Record<keyof typeof en, Message> = {
-  healthy: '状态良好。',
-  attention: ({ n }) => `${count(n)} 个问题需要处理。`,
   applications: '应用',
   caption: '按顶层路径分组',
   'caption.below': ({ path }) => `按路径分组，多数 znode 位于 ${path} 下`,

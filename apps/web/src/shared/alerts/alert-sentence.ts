@@ -4,7 +4,7 @@ import { en, type useAlertTexts } from './en.ts';
 type AlertTranslate = ReturnType<typeof useAlertTexts>;
 
 /** Whether the page has its own sentences for a rule. Other rules come with texts from the server. */
-export function isPlain(rule: AlertRule): rule is PlainAlertRule {
+function isPlain(rule: AlertRule): rule is PlainAlertRule {
   return `alert.${rule}` in en;
 }
 

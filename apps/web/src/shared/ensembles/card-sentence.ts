@@ -1,10 +1,8 @@
-import type { EnsembleCard } from '@vivarium/contract';
+import type { EnsembleCard, LocalText } from '@vivarium/contract';
 import { marginOf } from '@vivarium/timeline';
-import { alertSentence, isPlain } from '../alerts/alert-sentence.ts';
-import type { useAlertTexts } from '../alerts/en.ts';
 import type { EnsemblesTranslate } from './en.ts';
 
-type AlertTranslate = ReturnType<typeof useAlertTexts>;
+type Localize = (text: LocalText) => string;
 
 /** Formats a duration. Seconds are omitted from ten minutes on, or from one minute on if `isRough` is true. */
 export function lasted(ms: number, et: EnsemblesTranslate, isRough = false): string {
@@ -35,8 +33,8 @@ const silentIn = ({ members }: EnsembleCard): string[] =>
   members.flatMap(({ name, isDown }) => (isDown === true ? [name] : []));
 
 /** Returns the state of an ensemble in a few words. */
-export function stateText(card: EnsembleCard, et: EnsemblesTranslate, at: AlertTranslate): string {
-  const { state, verdict, members, alerts } = card;
+export function stateText(card: EnsembleCard, et: EnsemblesTranslate, local: Localize): string {
+  const { state, verdict, members } = card;
   if (state === 'unknown') return et('state.unknown');
   switch (verdict.kind) {
     case 'unknown':
@@ -52,14 +50,8 @@ export function stateText(card: EnsembleCard, et: EnsemblesTranslate, at: AlertT
     default: {
       const silent = silentIn(card);
       if (silent.length > 0) return et('state.silent', { names: namesOf(silent, et) });
-      const [alert] = alerts;
-      if (alert?.rule === 'lag')
-        return et('state.lag', { about: alert.about ?? '', value: card.lag?.txns ?? alert.value ?? 0 });
-      if (alert?.rule === 'certificate')
-        return et('state.certificate', { about: alert.about ?? '', value: alert.value ?? 0 });
-      if (alert !== undefined) return alertSentence(alert, at);
       const [finding] = card.findings ?? [];
-      if (finding !== undefined) return at('local', finding.text);
+      if (finding !== undefined) return local(finding.text);
       if (verdict.kind === 'standalone') return et('state.standalone');
       const { unobserved = 0, voters: all } = verdict;
       if (unobserved > 0) return et('state.partly', { n: unobserved, all });
@@ -72,8 +64,8 @@ export function stateText(card: EnsembleCard, et: EnsemblesTranslate, at: AlertT
 }
 
 /** Returns why an ensemble needs attention, and what that means for its clients. */
-export function whyText(card: EnsembleCard, et: EnsemblesTranslate, at: AlertTranslate): string {
-  const { state, verdict, members, alerts, connections } = card;
+export function whyText(card: EnsembleCard, et: EnsemblesTranslate, local: Localize): string {
+  const { state, verdict, members, connections } = card;
   if (state === 'unknown' || verdict.kind === 'unreachable') return et('why.unknown');
   const parts: string[] = [];
   const silent = silentIn(card);
@@ -86,16 +78,12 @@ export function whyText(card: EnsembleCard, et: EnsemblesTranslate, at: AlertTra
     return joined(parts, et);
   }
   if (verdict.kind === 'split') return et('why.split');
-  // Do not repeat the headline from `stateText`. The headline names the unresponsive members, or the first alert if all
-  // members respond.
-  const [first, ...others] = alerts.filter(({ rule }) => silent.length === 0 || rule !== 'member-silent');
-  if (first !== undefined) {
-    if (silent.length > 0) parts.push(et('why.sentence', { text: alertSentence(first, at) }));
-    if (isPlain(first.rule)) parts.push(et(`why.${first.rule}`));
-  }
-  const [finding] = silent.length === 0 && first === undefined ? (card.findings ?? []) : [];
-  if (finding !== undefined) parts.push(at('local', finding.consequence));
-  for (const alert of others) parts.push(et('why.sentence', { text: alertSentence(alert, at) }));
+  // Do not repeat the headline from `stateText`, which names the silent members, or else the first finding.
+  const findings = (card.findings ?? []).filter(({ rule }) => rule !== 'member-silent');
+  for (const [at, { text, consequence }] of findings.entries())
+    parts.push(
+      at === 0 && silent.length === 0 ? local(consequence) : et('why.sentence', { text: local(text) }),
+    );
   if ((verdict.kind === 'led' || verdict.kind === 'leaderUnseen') && state === 'attention') {
     if (verdict.kind === 'led' && verdict.unobserved === undefined)
       parts.push(et('why.quorum', { n: verdict.inStep, all: verdict.voters }));
@@ -109,17 +97,15 @@ const joined = (parts: readonly string[], et: EnsemblesTranslate): string =>
 
 /** Returns an ensemble's problem in two or three words; empty if it is healthy. */
 export function shortText(card: EnsembleCard, nowMs: number, et: EnsemblesTranslate): string {
-  const { state, verdict, sinceMs, alerts } = card;
+  const { state, verdict, sinceMs } = card;
   const time = lasted(nowMs - (sinceMs ?? nowMs), et);
   if (state === 'unknown') return et('short.unknown', { time });
   if (state === 'noQuorum') return et('short.noQuorum', { time });
   if (verdict.kind === 'split') return et('short.split');
   const silent = silentIn(card).length;
   if (silent > 0) return et('short.silent', { n: silent });
-  const [alert] = alerts;
-  if (alert !== undefined && isPlain(alert.rule))
-    return et(`short.${alert.rule}`, { value: alert.value ?? 0 });
   const n = (card.health?.now ?? 0) + (card.health?.soon ?? 0);
   if (n > 0) return et('short.findings', { n });
+  if (card.health?.state === 'checking') return et('short.checking');
   return verdict.kind === 'standalone' ? et('short.standalone') : '';
 }

@@ -17,7 +17,7 @@ export const en = {
   find: 'Find an ensemble by name, host or tag',
   needAttention: 'Need attention',
   attentionCount: ({ n }) => `${many(n, 'needs', 'need')} attention`,
-  well: 'Healthy',
+  well: 'No problems found',
   here: 'you are here',
   noneFound: 'No ensemble matches.',
   samePage: ({ page }) => `Opens the chosen ensemble’s ${page} page`,
@@ -41,12 +41,6 @@ export const en = {
   'state.standalone': 'Runs standalone, no failover',
   'state.split': 'These servers are not one ensemble',
   'state.silent': ({ names }) => `No answer from ${names}`,
-  'state.lag': ({ about, value }) => `${about} is ${many(value, 'transaction', 'transactions')} behind`,
-
-  'state.certificate': ({ about, value }) =>
-    Number(value) < 0
-      ? `Certificate of ${about} has expired`
-      : `Certificate of ${about} expires in ${many(value, 'day', 'days')}`,
 
   'why.silent': ({ names }) => `No answer from ${names}.`,
   'why.electing': ({ names }) => `Members trying to elect a leader: ${names}.`,
@@ -56,37 +50,13 @@ export const en = {
   'why.quorum': ({ n, all }) => `Quorum is held by ${voters(n, all)}.`,
   'why.fragile': 'If one more voter fails, nothing can be written.',
   'why.sentence': ({ text }) => `${text}.`,
-  'why.no-leader': 'Nothing can be written.',
-  'why.two-leaders': 'Clients may read different data.',
-  'why.member-silent': '',
-  'why.leader-changes': 'Each leader change interrupts all writes.',
-  'why.outstanding': 'This member’s clients wait longer than usual.',
-  'why.fsync': 'This member’s slow disk delays writes.',
-  'why.open-files': 'When its file descriptors run out, the member accepts no more clients.',
-  'why.lag': 'This member’s clients read stale data.',
-  'why.znodes': 'With more znodes, restarts and snapshots take longer.',
-  'why.certificate': 'Clients and members refuse TLS connections with an expired certificate.',
-  'why.no-approval': 'A second person should have approved this write.',
-  'why.audit': 'Vivarium refuses all writes until it can write its audit log again.',
 
   'short.noQuorum': ({ time }) => `no quorum for ${time}`,
   'short.unknown': ({ time }) => `no answer for ${time}`,
   'short.findings': ({ n }) => many(n, 'problem', 'problems'),
+  'short.checking': 'checking',
   'short.split': 'not one ensemble',
   'short.silent': ({ n }) => `${many(n, 'member', 'members')} not answering`,
-  'short.no-leader': 'no leader',
-  'short.two-leaders': 'two leaders',
-  'short.member-silent': 'member not answering',
-  'short.leader-changes': 'frequent elections',
-  'short.outstanding': 'request backlog',
-  'short.fsync': 'slow disk',
-  'short.open-files': 'many open files',
-  'short.lag': 'follower behind',
-  'short.znodes': 'fast znode growth',
-  'short.certificate': ({ value }) =>
-    Number(value) < 0 ? 'certificate expired' : `cert expires in ${many(value, 'day', 'days')}`,
-  'short.no-approval': 'unapproved write',
-  'short.audit': 'audit log error',
   'short.standalone': 'standalone',
 } satisfies Catalogue;
 

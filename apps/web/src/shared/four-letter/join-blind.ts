@@ -41,9 +41,10 @@ export function joinBlind(blind: readonly BlindSpot[]): JoinedBlind[] {
   return [...joined.values()];
 }
 
-const NAME = '4lw.commands.whitelist=';
+export const WHITELIST_KEY = '4lw.commands.whitelist=';
 
-function mergeLines(one: string | null, other: string | null): string {
-  const words = [one, other].flatMap((line) => (line ?? '').slice(NAME.length).split(', '));
-  return `${NAME}${[...new Set(words)].join(', ')}`;
+/** Returns one whitelist line that allows the commands of both. */
+export function mergeLines(one: string | null, other: string | null): string {
+  const words = [one, other].flatMap((line) => (line ?? '').slice(WHITELIST_KEY.length).split(', '));
+  return `${WHITELIST_KEY}${[...new Set(words)].join(', ')}`;
 }

@@ -19,6 +19,7 @@ export const zh = {
   'nav.sessions': '会话',
   'nav.watches': 'Watch',
   'nav.activity': '活动',
+  'nav.health': '健康',
   'nav.metrics': '指标',
   'nav.audit': '审计',
   'nav.connections': '设置',
@@ -40,6 +41,7 @@ export const zh = {
   'rail.narrow': '收起侧边栏',
   'rail.wide': '展开侧边栏',
   'title.newLeader': ({ name }) => `新 leader ${name}`,
+  'title.problems': ({ n }) => `${n} 个问题`,
   'title.noQuorum': '失去多数派',
   'nav.more': '更多',
   'label.embedded': ({ voters, observers }) =>
@@ -77,6 +79,8 @@ export const zh = {
   'verdict.heldBy': ({ n, voters }) => `：${n}/${voters}\u00a0个投票成员已同步，`,
   'verdict.short': ({ n, voters }) => `是 leader，投票成员 ${n}/${voters}`,
   'verdict.leads': ({ name }) => `${name} 为 leader。`,
+  'verdict.fewInSync': ({ name, n, voters }) =>
+    `${name} 自称 leader，但 ${voters} 个投票成员中只有 ${n} 个确认已同步。`,
   'verdict.stop': '，',
   'verdict.leaderUnseen': '但看不到 leader。',
   'verdict.unobserved': ({ n, voters }) => `${voters} 个投票成员中有 ${n} 个未观测。`,

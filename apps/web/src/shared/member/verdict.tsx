@@ -14,11 +14,13 @@ export interface VerdictProps {
    * standalone or all observed voters are in sync with a leader.
    */
   readonly answer?: ReactNode;
+  /** Shown directly after the heading. */
+  readonly after?: ReactNode;
   readonly caption?: ReactNode;
 }
 
 /** States the health of the ensemble in one sentence, with the leader's name in amber. */
-export function Verdict({ first = null, answer, caption }: VerdictProps) {
+export function Verdict({ first = null, answer, after, caption }: VerdictProps) {
   const ensemble = useStore(live, (now) => now.ensemble);
   const kind = ensemble?.standing.verdict.kind;
   const isBad = kind === 'noQuorum' || kind === 'unreachable' || kind === 'split';
@@ -32,6 +34,7 @@ export function Verdict({ first = null, answer, caption }: VerdictProps) {
           <Sentence ensemble={ensemble} isFirst={first === null} />
         )}
       </h1>
+      {after}
       {caption ?? <Counts ensemble={ensemble} />}
     </div>
   );
@@ -53,7 +56,7 @@ function Sentence({
   const t = useTranslate();
   if (ensemble === null) return t('verdict.connecting');
   const { verdict } = ensemble.standing;
-  if (verdict.kind === 'led') {
+  if (verdict.kind === 'led' && !isMinority(verdict)) {
     const { leaderName } = verdict;
     const [before, after] = t('verdict.leads', { name: '\0' }).split('\0');
     return (
@@ -78,6 +81,12 @@ export function verdictSentence(verdict: VerdictView, t: Translate): string {
     case 'standalone':
       return t('verdict.standalone');
     case 'led':
+      if (isMinority(verdict))
+        return t('verdict.fewInSync', {
+          name: verdict.leaderName,
+          n: verdict.inStep,
+          voters: verdict.voters,
+        });
       return (
         t('verdict.held') +
         heldBy(verdict, t) +
@@ -105,6 +114,11 @@ export function verdictSentence(verdict: VerdictView, t: Translate): string {
     case 'split':
       return t('verdict.split', { n: verdict.leaders.length + verdict.standalone.length });
   }
+}
+
+/** Whether too few voters are in sync for a quorum, as when a leader has not yet noticed the loss of its followers. */
+function isMinority({ inStep, needed, unobserved = 0, isWeighted }: VerdictView & { kind: 'led' }): boolean {
+  return isWeighted !== true && inStep + unobserved < needed;
 }
 
 /** How many voters hold the quorum is known only if all are observed. */

@@ -7,6 +7,7 @@ import type {
   Fault,
   FileProblem,
   GuardView,
+  HealthState,
   JobView,
   MemberView,
   ServerMessage,
@@ -37,6 +38,7 @@ export interface Live {
   /** Oldest first. */
   readonly jobs: readonly JobView[];
   readonly guard: GuardView | null;
+  readonly health: HealthState | null;
   readonly fileProblems: readonly FileProblem[];
 }
 
@@ -49,6 +51,7 @@ const BEFORE_FIRST: Live = {
   txnBuckets: [],
   jobs: [],
   guard: null,
+  health: null,
   fileProblems: [],
 };
 
@@ -67,6 +70,9 @@ export const live = createStore<Live>(BEFORE_FIRST);
 export function isQuorumLost({ ensemble }: Live): boolean {
   return showsNoQuorum(ensemble?.standing.verdict);
 }
+
+/** Returns the number of findings that need action now. */
+export const urgentCountOf = ({ health }: Live): number => health?.verdict.now ?? 0;
 
 /** Returns whether a verdict shows a lost quorum. The silence of a few observed members does not. */
 export function showsNoQuorum(verdict: VerdictView | undefined): boolean {
@@ -94,6 +100,7 @@ export function foldMessage(state: Live, message: ServerMessage, nowMs: number):
       txnBuckets: message.strata,
       jobs: message.jobs,
       guard: message.guard,
+      health: message.health ?? null,
       fileProblems: message.fileProblems ?? [],
     };
   }
@@ -123,6 +130,8 @@ function foldChange(state: Live, change: Change): Live {
       return { ...state, jobs: withJob(state.jobs, change.job) };
     case 'guard':
       return { ...state, guard: change.guard };
+    case 'health':
+      return { ...state, health: change.health };
     case 'fileProblems':
       return { ...state, fileProblems: change.fileProblems };
     case 'failover':

@@ -1,18 +1,25 @@
 import { useEffect } from 'react';
 import { useTranslate } from '../i18n/language.ts';
-import { useStore } from '../store.ts';
-import { isQuorumLost, LOUD_TAG, live } from '../stores/live.ts';
+import { createStore, useStore } from '../store.ts';
+import { isQuorumLost, LOUD_TAG, live, urgentCountOf } from '../stores/live.ts';
 import { useLabel } from '../stores/use-label.ts';
 
-/** Sets the title of the browser tab, prefixed with a warning while the quorum is lost. */
+/** News that precedes the title for a while, such as the name of a new leader. */
+export const titleNews = createStore<string | null>(null);
+
+/** Sets the title of the browser tab. It begins with a lost quorum, news, or the number of urgent problems. */
 export function usePageTitle(what: string): void {
   const t = useTranslate();
   const label = useLabel();
   const isLost = useStore(live, isQuorumLost);
+  const n = useStore(live, urgentCountOf);
+  const news = useStore(titleNews, (now) => now);
   const tag = useStore(live, (now) => now.guard?.tag);
-  const name = isLost ? `${t('title.noQuorum')} · ${label ?? ''}` : t('page.title');
+  const parts = isLost
+    ? [t('title.noQuorum'), label, what]
+    : [news ?? (n > 0 && t('title.problems', { n })), what, t('page.title')];
+  const title = [tag === LOUD_TAG && tag, ...parts].filter(Boolean).join(' · ');
   useEffect(() => {
-    const title = isLost ? `${name} · ${what}` : `${what} · ${name}`;
-    document.title = tag === LOUD_TAG ? `${tag} · ${title}` : title;
-  }, [what, name, isLost, tag]);
+    document.title = title;
+  }, [title]);
 }

@@ -53,6 +53,11 @@ export function validateEnsembleSearch(search: Record<string, unknown>): Ensembl
   };
 }
 
+/** State of the Health page: whether it lists the muted findings instead of the open ones. */
+export function validateHealthSearch(search: Record<string, unknown>): { show?: 'muted' } {
+  return search.show === 'muted' ? { show: 'muted' } : {};
+}
+
 /** Kinds of membership change that the user can plan on the Members page. */
 export const MEMBER_CHANGES = ['replace', 'add', 'remove'] as const;
 

@@ -14,6 +14,11 @@ interface Ask extends RequestInit {
 }
 
 async function call<T>(address: string, init: Ask): Promise<T> {
+  return (await send(address, init)).json().catch(() => null);
+}
+
+/** Resolves to a successful response, whose body is still unread. */
+async function send(address: string, init: Ask): Promise<Response> {
   let response: Response;
   try {
     response = await fetch(address, {
@@ -26,8 +31,8 @@ async function call<T>(address: string, init: Ask): Promise<T> {
   } catch {
     throw new ApiFault({ code: 'UNREACHABLE', ...CALL_FAULT_TEXTS.UNREACHABLE });
   }
+  if (response.ok) return response;
   const body: unknown = await response.json().catch(() => null);
-  if (response.ok) return body as T;
   if (isFault(body)) throw new ApiFault(body, response.status);
   throw new ApiFault({ code: 'INTERNAL', ...CALL_FAULT_TEXTS.INTERNAL });
 }
@@ -48,6 +53,14 @@ export function get<Path extends GetPath>(
 ): Promise<RouteResponse<`GET ${Path}`>> {
   const address = getAddress(path, ...([query, ensemble] as QueryArguments<Path, [ensemble: string]>));
   return call(address, { method: 'GET', signal: signal ?? null });
+}
+
+/** Fetches a document, such as a report, as text. Rejects with `ApiFault`. */
+export async function getText<Path extends RoutePath<'GET'>>(
+  path: Path,
+  ...query: QueryArguments<Path, [ensemble: string]>
+): Promise<string> {
+  return (await send(getAddress(path, ...query), { method: 'GET' })).text();
 }
 
 /** Sends a POST request, for changes and for queries that are too long for a URL. Rejects with `ApiFault`. */

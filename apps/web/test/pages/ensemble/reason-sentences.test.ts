@@ -14,7 +14,7 @@ describe('explanation of the ensemble’s state', () => {
     expect(reasonSentences(ensemble(), say, explain)).toEqual([]);
   });
 
-  it('names members that are missing, behind or still syncing', () => {
+  it('names members that are missing or still syncing, and leaves lag to the findings', () => {
     const members = [
       member(1, { lagTxns: 19 }),
       member(2, { mode: 'leader' }),
@@ -23,7 +23,6 @@ describe('explanation of the ensemble’s state', () => {
       member(5, { state: 'down', cause: 'ECONNREFUSED', thread: null }),
     ];
     expect(reasonSentences(ensemble({ members }), say, explain)).toEqual([
-      'zk-1 is 19 transactions behind zk-2.',
       'zk-3 is not running.',
       'zk-4 is still syncing and does not count towards the quorum yet.',
       'zk-5 does not answer: ECONNREFUSED',

@@ -1,12 +1,18 @@
-import type { FailoverSummary, MemberSeries, SeriesPage } from '@vivarium/contract';
+import type { FailoverSummary, Finding, LocalText, MemberSeries, SeriesPage } from '@vivarium/contract';
 import { describe, expect, it } from 'vitest';
-import { answersOf } from '../../../src/pages/metrics/answers.ts';
+import { answerText, summaryText } from '../../../src/pages/metrics/answer-text.ts';
+import { type Checks, recordedOf } from '../../../src/pages/metrics/answers.ts';
+import type { Question } from '../../../src/pages/metrics/chart-kinds.ts';
 import { chartsOf } from '../../../src/pages/metrics/charts.ts';
 import { pathsOf, runsOf } from '../../../src/pages/metrics/curve.ts';
+import { en } from '../../../src/pages/metrics/en.ts';
 import { marksOf } from '../../../src/pages/metrics/marks.ts';
 import { scaleOf } from '../../../src/pages/metrics/scale.ts';
 import { rangeOf, rangesWithData, windowOf } from '../../../src/pages/metrics/time-window.ts';
+import { en as common } from '../../../src/shared/i18n/en.ts';
+import { translate } from '../../../src/shared/i18n/message.ts';
 import { validateMetricsSearch } from '../../../src/shared/url/metrics-search.ts';
+import { finding, passed, unchecked } from '../findings.ts';
 
 const HOUR_MS = 3_600_000;
 const COUNT = 10;
@@ -26,99 +32,63 @@ const failover = (id: number, startedAtMs: number, gapMs: number | null): Failov
   ({ id, startedAtMs, gapMs }) as FailoverSummary;
 
 describe('answers', () => {
-  it('report no problem while nothing happens', () => {
-    const calm = page(member(1, { znodes: same(50) }), member(2, {}), member(3, {}));
-    expect(answersOf(calm, [], null)).toEqual({
-      pace: { is: 'fine', gap: null },
-      slow: { is: 'fine', ms: 1 },
-      growth: { is: 'fine' },
-      limits: { is: 'unknown' },
-    });
+  const words = {
+    mt: translate(en),
+    t: translate(common),
+    local: ({ en: text }: LocalText) => text,
+    window: { fromMs: 0, toMs: HOUR_MS },
+  };
+  const calm = recordedOf(page(member(1, {})), [], null, 90);
+  const none: Checks = { findings: [], passed: [], unchecked: [] };
+  const said = (question: Question, checks: Partial<Checks> | null, recorded = calm): string => {
+    const { short, more } = answerText(question, checks && { ...none, ...checks }, recorded, words);
+    return `${short} ${more}`.trim();
+  };
+
+  it('reassure only if all checks of the question have passed', () => {
+    const files = [passed('open-files')];
+    expect(said('limits', { passed: files })).toBe('No. Passed: open-files.');
+    expect(said('limits', { passed: files, unchecked: [unchecked('host-connections')] })).toBe(
+      'Only partly checked. Not checked: host-connections.',
+    );
+    expect(said('slow', { passed: files })).toBe('Not known yet.');
+    expect(summaryText(none, calm, words)).toEqual(['It is not known whether ZooKeeper keeps up.', '']);
   });
 
-  it('name the member at which requests wait, or that is behind', () => {
-    expect(answersOf(page(member(1, {}), member(2, { outstanding: same(40) })), [], null).pace).toEqual({
-      is: 'waiting',
-      member: 'zk-2',
-      n: 40,
-    });
-    expect(answersOf(page(member(1, {}), member(2, { lag: same(9_000) })), [], null).pace).toMatchObject({
-      is: 'behind',
-      n: 9_000,
-    });
-    const leaderless = page(member(1, { leads: same(0) }), member(2, {}));
-    expect(answersOf(leaderless, [], null).pace.is).toBe('leaderless');
+  it('state the findings, also muted ones and any that has a date', () => {
+    const checks = { ...none, passed: ['open-files', 'lag'].map(passed) };
+    const found = (...findings: Finding[]): Checks => ({ ...checks, findings });
+    expect(said('slow', found(finding('slow-disk')))).toBe('Found slow-disk.');
+    expect(said('pace', found(finding('outstanding')))).toBe('No. Found outstanding.');
+    expect(said('limits', found(finding('large-znode')))).toBe('Yes. Found large-znode.');
+    expect(said('limits', found(finding('other', { dueMs: 1 })))).toBe('Yes. Found other.');
+    const mute = { reason: 'known', who: 'ann', atMs: 0, untilMs: 1 };
+    expect(said('slow', found(finding('slow-disk', { mute })))).toBe('Found slow-disk (muted).');
+    expect(summaryText(found(finding('other')), calm, words)).toEqual(['Found other.', '']);
   });
 
-  it('say that there is no leader during an outage, although the last samples had one', () => {
-    expect(answersOf(page(member(1, {})), [], null, true).pace).toEqual({ is: 'leaderless' });
+  it('do not judge a range in the past by the checks of the present', () => {
+    expect(said('limits', null)).toBe('The checks judge only the present. Zoom out to see their results.');
   });
 
   it('name the longest time without writes', () => {
     const failovers = [failover(1, 60_000, 120), failover(2, 120_000, 410), failover(3, 990_000, 9_000)];
-    expect(answersOf(page(member(1, {})), failovers, null).pace).toEqual({
-      is: 'fine',
-      gap: { ms: 410, atMs: 120_000 },
-    });
+    expect(recordedOf(page(member(1, {})), failovers, null, 90).gap).toEqual({ ms: 410, atMs: 120_000 });
   });
 
-  it('distinguish a slow disk from slow requests, and say until when a member was slow', () => {
-    const disk = member(2, { fsyncMs: [5, 5, 5, 5, 5, 5, 90, 100, 110, 120], latencyMs: same(30) });
-    const others = [member(1, { fsyncMs: same(5) }), member(3, { fsyncMs: same(5) })];
-    expect(answersOf(page(...others, disk), [], null).slow).toEqual({
-      is: 'slow',
-      member: 'zk-2',
-      why: 'disk',
-      ms: 120,
-    });
-    const past = member(2, { latencyMs: [1, 50, 50, 50, 50, 1, 1, 1, 1, 1] });
-    expect(answersOf(page(...others, past), [], null).slow).toEqual({
-      is: 'was',
-      member: 'zk-2',
-      why: 'requests',
-      ms: 50,
-      untilMs: 300_000,
-    });
-    // If all members are equally slow, none is reported as the slow one.
-    const all = [1, 2, 3].map((id) => member(id, { latencyMs: same(50) }));
-    expect(answersOf(page(...all), [], null).slow.is).toBe('fine');
+  it('say until when a disk was above the limit of the rule, even if all are equally slow', () => {
+    const disks = page(...[1, 2].map((id) => member(id, { fsyncMs: [5, 100, 120, 5, 5, 5, 5, 5, 5, 5] })));
+    expect(recordedOf(disks, [], null, 90).slowDisk).toEqual({ member: 'zk-1', ms: 120, untilMs: 180_000 });
+    expect(recordedOf(disks, [], null, 200).slowDisk).toBeNull();
   });
 
-  it('call a znode near its limit from 75 %, as the Overview does', () => {
-    const files = { openFiles: same(800), openFilesMax: same(1_000) };
-    const limitsAt = (bytes: number) =>
-      answersOf(page(member(1, { ...files, largestZnodeBytes: same(bytes) })), [], null).limits;
-    expect(limitsAt(815_000)).toMatchObject({ is: 'near', what: 'largestZnodeBytes', percent: 78 });
-    expect(limitsAt(700_000)).toMatchObject({ is: 'fine', what: 'openFiles', percent: 80 });
-  });
-
-  it('find the closest limit', () => {
-    const near = {
-      openFiles: same(900),
-      openFilesMax: same(1_000),
-      busiestHost: same(6),
-      busiestHostMax: same(60),
-    };
-    expect(answersOf(page(member(1, near)), [], null).limits).toEqual({
-      is: 'near',
-      what: 'openFiles',
-      member: 'zk-1',
-      percent: 90,
-    });
-    // A stale metric must not count as near its limit.
-    const old = {
-      openFiles: [950, 950, 950, null, null, null, null, null, null, null],
-      openFilesMax: same(1_000),
-    };
-    expect(answersOf(page(member(1, old)), [], null).limits.is).toBe('unknown');
-  });
-
-  it('name the subtree that grows, if subtrees are known', () => {
-    const grows = page(member(1, { znodes: [100, 100, 100, 100, 100, 100, 100, 100, 100, 150] }));
-    expect(answersOf(grows, [], null).growth).toEqual({ is: 'znodes', n: 50 });
+  it('give the growth of a large tree with the time that was recorded, and the subtree if it is known', () => {
+    const grows = page(member(1, { znodes: [...same(null).slice(2), 100_000, 100_420] }));
+    expect(said('growth', {}, recordedOf(grows, [], null, 90))).toBe('The tree grew by 420 znodes in 1 min.');
+    const once = page(member(1, { znodes: [...same(null).slice(1), 100_000] }));
+    expect(said('growth', {}, recordedOf(once, [], null, 90))).toBe('Not known yet.');
     const subtrees = [{ path: '/a/locks', nodes: 9_000, nodesPerDay: 1_870.4, bytesPerDay: 0 }];
-    expect(answersOf(grows, [], { sinceMs: 0, subtrees }).growth).toEqual({
-      is: 'subtree',
+    expect(recordedOf(grows, [], { sinceMs: 0, subtrees }, 90).subtree).toEqual({
       path: '/a/locks',
       perDay: 1_870,
     });

@@ -29,6 +29,7 @@ const before: Live = {
   txnBuckets: [],
   jobs: [],
   guard: null,
+  health: null,
   fileProblems: [],
 };
 const reset: ServerMessage = {

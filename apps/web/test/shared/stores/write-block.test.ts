@@ -14,6 +14,7 @@ const live = (facts: Partial<Live>): Live => ({
   jobs: [],
   fileProblems: [],
   guard: null,
+  health: null,
   ...facts,
 });
 

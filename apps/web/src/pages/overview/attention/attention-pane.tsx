@@ -1,52 +1,54 @@
-import type { AttentionItem } from '@vivarium/contract';
-import { TriangleAlert } from 'lucide-react';
-import { useApplicationTexts } from '../../../shared/applications/en.ts';
-import { useExplain, useTranslate } from '../../../shared/i18n/language.ts';
-import { useStore } from '../../../shared/store.ts';
-import { useNowMs } from '../../../shared/stores/clock.ts';
-import { live } from '../../../shared/stores/live.ts';
+import { Link } from '@tanstack/react-router';
+import type { Finding } from '@vivarium/contract';
+import { useFindingTexts } from '../../../shared/health/en.ts';
+import { Copyable, Level, Subject, useLocalText } from '../../../shared/health/finding-parts.tsx';
+import { useTranslate } from '../../../shared/i18n/language.ts';
 import { Pane } from '../../../shared/ui/pane.tsx';
+import { here } from '../../../shared/wire/address.ts';
 import css from './attention.module.css';
 import { useAttentionTexts } from './en.ts';
-import { NextStep } from './next-step.tsx';
-import { sentencesOf } from './sentences.ts';
-import { toneOf } from './troubles.ts';
 
-/** Lists each problem with its cause, its consequence and the next step. Renders nothing if there are no problems. */
-export function AttentionPane({ items }: { readonly items: readonly AttentionItem[] }) {
+/** The Health page lists the others. */
+const SHOWN_MAX = 10;
+
+/** Lists each problem with its cause, its consequence and its fix. Renders nothing if there are no problems. */
+export function AttentionPane({ problems }: { readonly problems: readonly Finding[] }) {
   const at = useAttentionTexts();
-  if (items.length === 0) return null;
+  if (problems.length === 0) return null;
+  const all = (
+    <Link to="/c/$conn/health" params={{ conn: here }}>
+      {at('all', { n: problems.length })}
+    </Link>
+  );
   return (
-    <Pane title={at('title')} caption={items.length > 1 ? at('order') : null} className={css.pane}>
-      <ul className={css.list}>
-        {items.map((item) => (
-          <Item key={keyOf(item)} item={item} />
+    <Pane title={at('title')} end={all} className={css.pane}>
+      <ul className={`${css.list} ${css.problems}`}>
+        {problems.slice(0, SHOWN_MAX).map((finding) => (
+          <Problem key={finding.id} finding={finding} />
         ))}
       </ul>
     </Pane>
   );
 }
 
-function Item({ item }: { readonly item: AttentionItem }) {
-  const at = useAttentionTexts();
+function Problem({ finding }: { readonly finding: Finding }) {
   const t = useTranslate();
-  const roles = useApplicationTexts();
-  const explain = useExplain();
-  const skewMs = useStore(live, (now) => now.skewMs);
-  const nowMs = useNowMs() + skewMs;
-  const { title, text } = sentencesOf(item, { at, t, roles, explain, nowMs });
+  const ft = useFindingTexts();
+  const local = useLocalText();
+  const { rule, level, text, evidence, consequence, fix, copy } = finding;
   return (
-    <li data-tone={toneOf(item)}>
-      <TriangleAlert size={15} strokeWidth={1.6} aria-hidden="true" />
-      <strong>{title}</strong>
-      <p>{text}</p>
-      <NextStep item={item} />
+    <li data-rule={rule}>
+      <div className={css.about}>
+        <Level level={level} />
+        <Subject finding={finding} />
+      </div>
+      <strong>{local(text)}</strong>
+      <p>{local(evidence) + t('between.sentences') + local(consequence)}</p>
+      <p className={css.fix}>
+        <strong>{ft('fix')}</strong>
+        {local(fix)}
+      </p>
+      {copy === null ? null : <Copyable text={copy} />}
     </li>
   );
-}
-
-function keyOf(item: AttentionItem): string {
-  const about = 'path' in item ? item.path : 'alias' in item ? item.alias : 'root' in item ? item.root : '';
-  const member = 'member' in item ? `${item.member}` : '';
-  return [item.code, about, member, 'host' in item ? item.host : ''].join(' ');
 }

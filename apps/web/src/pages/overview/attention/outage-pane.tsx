@@ -23,6 +23,8 @@ export function OutagePane({ ensemble }: { readonly ensemble: EnsembleView }) {
         ? weightedAdvice(ensemble.members, at, t)
         : startAdvice(verdict, observers, at, t)
       : null;
+  // If enough voters run, the cause is another, which the findings name.
+  if (verdict.kind === 'noQuorum' && advice === null) return null;
   const clients = Math.max(0, ...ensemble.members.map(({ sessions }) => sessions ?? 0));
   return (
     <Pane title={at('todo')} className={css.pane}>

@@ -12,8 +12,8 @@ interface Voters {
 }
 
 /**
- * Says how many of the silent voters must be started to regain a quorum. Returns null if no voter is silent. Starting
- * one of the `observers` would not help.
+ * Says how many of the silent voters must be started to regain a quorum. Returns null if no voter is silent, or
+ * enough of them run. Starting one of the `observers` would not help.
  */
 export function startAdvice(
   { voters, needed, answering, silent }: Voters,
@@ -23,8 +23,8 @@ export function startAdvice(
 ): { readonly title: string; readonly text: string } | null {
   const names = silent.filter(({ id }) => !observers.includes(id)).map(({ name }) => name);
   const last = names.at(-1);
-  if (last === undefined) return null;
   const n = needed - answering;
+  if (last === undefined || n <= 0) return null;
   if (n > 1)
     return {
       title: at('outage.start.some', { n, names: names.join(t('between.items')) }),
@@ -46,7 +46,7 @@ export function weightedAdvice(
   const quorum = new Quorum(members);
   const up = members.filter(({ state }) => state === 'up');
   const down = members.filter((each) => each.state === 'down' && isVoter(each));
-  if (down.length === 0) return null;
+  if (down.length === 0 || quorum.holds(up)) return null;
   const enough = down.filter((each) => quorum.holds([...up, each]));
   const names = (enough.length > 0 ? enough : down).map(({ name }) => name);
   const title = at('outage.start', {

@@ -1,0 +1,115 @@
+import type { HealthView, UncheckedRule } from '@vivarium/contract';
+import { Check, CircleHelp, Hourglass } from 'lucide-react';
+import { WHITELIST_KEY } from '../../shared/four-letter/join-blind.ts';
+import { Copyable, useLocalText } from '../../shared/health/finding-parts.tsx';
+import { formatTime } from '../../shared/i18n/format.ts';
+import { useLanguage } from '../../shared/i18n/language.ts';
+import { Pane } from '../../shared/ui/pane.tsx';
+import { useHealthTexts } from './en.ts';
+import css from './health.module.css';
+import { groupUnchecked } from './unchecked-groups.ts';
+
+const ICON = { size: 13, strokeWidth: 1.75, 'aria-hidden': true } as const;
+
+/** Lists the checks that could not run, with the reason and the setting that would allow them. */
+export function UncheckedPane({ rules }: { readonly rules: readonly UncheckedRule[] }) {
+  const ht = useHealthTexts();
+  const local = useLocalText();
+  if (rules.length === 0) return null;
+  return (
+    <Pane title={ht('unchecked')} caption={rules.length}>
+      {groupUnchecked(rules).map(({ rules: group, setting }) => (
+        <div key={group[0]?.rule} className={css.group}>
+          <ul className={css.checks}>
+            {group.map(({ rule, title }) => (
+              <li key={rule}>
+                <CircleHelp {...ICON} />
+                <strong>{local(title)}</strong>
+              </li>
+            ))}
+          </ul>
+          {[...new Set(group.map(({ reason }) => local(reason)))].map((reason) => (
+            <p key={reason}>{reason}</p>
+          ))}
+          {setting === null ? null : (
+            <>
+              <p>{ht(setting.startsWith(WHITELIST_KEY) ? 'whitelist' : 'setting')}</p>
+              <Copyable text={setting} />
+            </>
+          )}
+        </div>
+      ))}
+    </Pane>
+  );
+}
+
+/** Lists the checks that wait for their first facts, or for a suspected problem to last. */
+export function PendingPane({ rules }: { readonly rules: readonly UncheckedRule[] }) {
+  const ht = useHealthTexts();
+  const local = useLocalText();
+  if (rules.length === 0) return null;
+  return (
+    <Pane title={ht('pending')} caption={rules.length}>
+      <ul className={`${css.group} ${css.checks}`}>
+        {rules.map(({ rule, title, reason }) => (
+          <li key={rule}>
+            <Hourglass {...ICON} />
+            <span>{local(title)}</span>
+            <small>{local(reason)}</small>
+          </li>
+        ))}
+      </ul>
+    </Pane>
+  );
+}
+
+export function PassedPane({ passed }: Pick<HealthView, 'passed'>) {
+  const ht = useHealthTexts();
+  const local = useLocalText();
+  return (
+    <Pane title={ht('passed')} caption={passed.length}>
+      {passed.length === 0 ? (
+        <p className={css.none}>{ht('passed.none')}</p>
+      ) : (
+        <ul className={`${css.group} ${css.checks} ${css.passed}`}>
+          {passed.map(({ rule, title, summary }) => (
+            <li key={rule}>
+              <Check {...ICON} />
+              <span>{local(title)}</span>
+              {summary === null ? null : <span className={`mono ${css.figure}`}>{local(summary)}</span>}
+            </li>
+          ))}
+        </ul>
+      )}
+      <div className={css.group}>
+        <p>{ht('script')}</p>
+        <Copyable text="vivarium doctor --connect HOST:2181 --json" />
+      </div>
+    </Pane>
+  );
+}
+
+/** Says when each source that costs the ensemble requests was read, and how much of it. */
+export function CoveragePane({ coverage }: Pick<HealthView, 'coverage'>) {
+  const ht = useHealthTexts();
+  const local = useLocalText();
+  const language = useLanguage();
+  const sources = coverage.filter(({ cost, text }) => cost !== 'none' || text !== null);
+  return (
+    <Pane title={ht('coverage')}>
+      <ul className={`${css.group} ${css.checks}`}>
+        {sources.map(({ source, readAtMs, text }) => (
+          <li key={source}>
+            <span className="mono">{source}</span>
+            <span className={css.figure}>
+              {readAtMs === null
+                ? ht('coverage.unread')
+                : ht('coverage.read', { time: formatTime(readAtMs, language) })}
+            </span>
+            {text === null ? null : <small>{local(text)}</small>}
+          </li>
+        ))}
+      </ul>
+    </Pane>
+  );
+}

@@ -1,0 +1,59 @@
+import type { Catalogue } from '../../shared/i18n/message.ts';
+import { count, many } from '../../shared/i18n/plural.ts';
+import { createTexts } from '../../shared/i18n/texts.ts';
+
+export const en = {
+  moreSoon: ({ n }) => `${count(n)} more ${Number(n) === 1 ? 'needs' : 'need'} it soon.`,
+  sentence: ({ text }) => `${text}.`,
+  checkedAt: ({ time }) => `as of ${time}`,
+  check: 'Check now',
+  checking: 'Checking…',
+  checked: 'The checks have run',
+  report: 'Download report',
+  'report.markdown': 'As Markdown',
+  'report.json': 'As JSON',
+
+  findings: 'Findings',
+  order: 'worst first',
+  show: 'Findings to show',
+  'show.open': ({ n }) => `Open ${count(n)}`,
+  'show.muted': ({ n }) => `Muted ${count(n)}`,
+  'column.when': 'When (local)',
+  'column.finding': 'Finding and evidence',
+  'column.consequence': 'Consequence',
+  'column.fix': 'Fix',
+  since: ({ time }) => `seen since ${time}`,
+  due: ({ time }) => `limit at ${time} (estimate)`,
+  source: ({ source }) => `Source: ${source}`,
+  'none.open': 'No findings.',
+  'none.yet': 'No findings so far.',
+  'none.muted': 'No finding is muted.',
+
+  mute: 'Mute…',
+  'mute.title': 'Mute this finding',
+  'mute.effect':
+    'It leaves the verdict and sends no alerts, for everybody. The mute is audited, and ends early if the level rises.',
+  'mute.reason': 'Reason',
+  'mute.period': 'Period',
+  'mute.hours': ({ n }) => many(n, 'hour', 'hours'),
+  'mute.days': ({ n }) => many(n, 'day', 'days'),
+  'mute.submit': 'Mute',
+  'mute.cancel': 'Cancel',
+  'mute.done': 'Finding muted',
+  'mute.by': ({ who, time, reason }) => `Muted by ${who} until ${time}: ${reason}`,
+  unmute: 'Unmute',
+  'unmute.done': 'Finding unmuted',
+
+  unchecked: 'Could not be checked',
+  setting: 'This setting allows it after a restart:',
+  whitelist: 'This line in zoo.cfg allows it after a restart. Keep any other commands that you have listed.',
+  pending: 'In progress',
+  passed: 'Passed',
+  'passed.none': 'No check has passed yet.',
+  script: 'The same checks in a script:',
+  coverage: 'Coverage',
+  'coverage.read': ({ time }) => `read at ${time}`,
+  'coverage.unread': 'not read yet',
+} satisfies Catalogue;
+
+export const useHealthTexts = createTexts(en, async () => (await import('./zh.ts')).zh);

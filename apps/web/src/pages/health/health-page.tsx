@@ -1,0 +1,72 @@
+import { useFindingTexts } from '../../shared/health/en.ts';
+import { shownStateOf } from '../../shared/health/findings.ts';
+import { useChecks } from '../../shared/health/use-checks.ts';
+import { countsText, stateText } from '../../shared/health/verdict-text.ts';
+import { formatTime } from '../../shared/i18n/format.ts';
+import { useLanguage, useTranslate } from '../../shared/i18n/language.ts';
+import { useStore } from '../../shared/store.ts';
+import { live } from '../../shared/stores/live.ts';
+import { FaultNote } from '../../shared/ui/fault-note.tsx';
+import { usePageTitle } from '../../shared/ui/page-title.ts';
+import { faultOf } from '../../shared/wire/fault.ts';
+import { CoveragePane, PassedPane, PendingPane, UncheckedPane } from './check-panes.tsx';
+import { useHealthTexts } from './en.ts';
+import { FindingsPane } from './findings-pane.tsx';
+import css from './health.module.css';
+import { HealthTools } from './health-tools.tsx';
+
+/** Shows every finding with its evidence and fix, and which checks passed or could not run. */
+export function HealthPage() {
+  const t = useTranslate();
+  usePageTitle(t('nav.health'));
+  const { data: checks, error } = useChecks();
+  return (
+    <>
+      <Heading checkedAtMs={checks?.checkedAtMs} />
+      <div className={css.page}>
+        <div className={css.column}>
+          <FindingsPane />
+        </div>
+        <div className={css.column}>
+          {error === null ? null : <FaultNote fault={faultOf(error)} />}
+          {checks === undefined ? null : (
+            <>
+              <UncheckedPane rules={checks.unchecked.filter(({ isPending }) => !isPending)} />
+              <PendingPane rules={checks.unchecked.filter(({ isPending }) => isPending)} />
+              <PassedPane passed={checks.passed} />
+              <CoveragePane coverage={checks.coverage} />
+            </>
+          )}
+        </div>
+      </div>
+    </>
+  );
+}
+
+function Heading({ checkedAtMs }: { readonly checkedAtMs: number | undefined }) {
+  const t = useTranslate();
+  const ft = useFindingTexts();
+  const ht = useHealthTexts();
+  const language = useLanguage();
+  const state = useStore(live, shownStateOf);
+  const verdict = useStore(live, ({ health }) => health?.verdict);
+  const counts = verdict === undefined ? '' : ht('sentence', { text: countsText(verdict, ft, t) });
+  const soon = verdict?.soon ?? 0;
+  return (
+    <div className={css.heading}>
+      <h1 data-testid="health-verdict" data-state={state}>
+        <strong>{stateText(state, verdict, ft)}</strong>
+        {t('between.sentences')}
+        {state !== 'now' ? counts : soon > 0 ? ht('moreSoon', { n: soon }) : null}
+      </h1>
+      <div className={css.tools}>
+        {checkedAtMs === undefined ? null : (
+          <span className="caption unseen-on-phone">
+            {ht('checkedAt', { time: formatTime(checkedAtMs, language) })}
+          </span>
+        )}
+        <HealthTools />
+      </div>
+    </div>
+  );
+}

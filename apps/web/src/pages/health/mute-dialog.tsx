@@ -1,0 +1,72 @@
+import type { Finding } from '@vivarium/contract';
+import { type FormEvent, useState } from 'react';
+import { muteMutation } from '../../shared/api/health.ts';
+import { useSubmit } from '../../shared/api/use-submit.ts';
+import { useLocalText } from '../../shared/health/finding-parts.tsx';
+import { Button } from '../../shared/ui/button.tsx';
+import { Dialog, dialogCss } from '../../shared/ui/dialog.tsx';
+import { FaultNote } from '../../shared/ui/fault-note.tsx';
+import { Field } from '../../shared/ui/field.tsx';
+import { say } from '../../shared/ui/toast.ts';
+import { useHealthTexts } from './en.ts';
+
+const HOUR_MS = 3_600_000;
+const PERIODS_H = [1, 8, 24, 7 * 24, 30 * 24, 365 * 24];
+/** The server's limit. */
+const REASON_CHARS_MAX = 500;
+
+interface MuteDialogProps {
+  readonly finding: Finding;
+  readonly onClose: () => void;
+}
+
+/** Asks for the reason and the period of a mute. */
+export function MuteDialog({ finding, onClose }: MuteDialogProps) {
+  const ht = useHealthTexts();
+  const local = useLocalText();
+  const [reason, setReason] = useState('');
+  const [hours, setHours] = useState(24);
+  const { submit, isPending, fault } = useSubmit(muteMutation);
+  const onSuccess = (): void => {
+    say(ht('mute.done'));
+    onClose();
+  };
+  const onSubmit = (event: FormEvent): void => {
+    event.preventDefault();
+    void submit({ id: finding.id, reason: reason.trim(), forMs: hours * HOUR_MS }, { onSuccess });
+  };
+  return (
+    <Dialog title={ht('mute.title')} onClose={onClose}>
+      <form className={dialogCss.form} onSubmit={onSubmit}>
+        <p className={dialogCss.op}>{local(finding.text)}</p>
+        <p className={dialogCss.note}>{ht('mute.effect')}</p>
+        <Field
+          label={ht('mute.reason')}
+          className={dialogCss.field}
+          isMono={false}
+          value={reason}
+          maxLength={REASON_CHARS_MAX}
+          onText={setReason}
+          required
+        />
+        <label className={dialogCss.field}>
+          <span className="label">{ht('mute.period')}</span>
+          <select value={hours} onChange={(event) => setHours(Number(event.target.value))}>
+            {PERIODS_H.map((n) => (
+              <option key={n} value={n}>
+                {n < 24 ? ht('mute.hours', { n }) : ht('mute.days', { n: n / 24 })}
+              </option>
+            ))}
+          </select>
+        </label>
+        {fault === null ? null : <FaultNote fault={fault} />}
+        <div className={dialogCss.actions}>
+          <Button onClick={onClose}>{ht('mute.cancel')}</Button>
+          <Button type="submit" look="primary" disabled={isPending || reason.trim() === ''}>
+            {ht('mute.submit')}
+          </Button>
+        </div>
+      </form>
+    </Dialog>
+  );
+}

@@ -1,0 +1,57 @@
+import type { Message } from '../../shared/i18n/message.ts';
+import { count } from '../../shared/i18n/plural.ts';
+import type { en } from './en.ts';
+
+export const zh: Record<keyof typeof en, Message> = {
+  moreSoon: ({ n }) => `另有 ${count(n)} 个需要尽早处理。`,
+  sentence: ({ text }) => `${text}。`,
+  checkedAt: ({ time }) => `截至 ${time}`,
+  check: '立即检查',
+  checking: '正在检查…',
+  checked: '检查已运行',
+  report: '下载报告',
+  'report.markdown': 'Markdown 格式',
+  'report.json': 'JSON 格式',
+
+  findings: '发现的问题',
+  order: '最严重的在前',
+  show: '显示哪些问题',
+  'show.open': ({ n }) => `待处理 ${count(n)}`,
+  'show.muted': ({ n }) => `已静默 ${count(n)}`,
+  'column.when': '时间（本地）',
+  'column.finding': '问题与证据',
+  'column.consequence': '后果',
+  'column.fix': '处理方法',
+  since: ({ time }) => `${time} 发现`,
+  due: ({ time }) => `预计 ${time} 达到上限`,
+  source: ({ source }) => `来源：${source}`,
+  'none.open': '没有发现问题。',
+  'none.yet': '目前尚未发现问题。',
+  'none.muted': '没有被静默的问题。',
+
+  mute: '静默…',
+  'mute.title': '静默此问题',
+  'mute.effect':
+    '静默对所有人生效：此问题不再计入结论，也不再发送告警。操作会记入审计日志；级别升高时静默提前结束。',
+  'mute.reason': '原因',
+  'mute.period': '时长',
+  'mute.hours': ({ n }) => `${count(n)} 小时`,
+  'mute.days': ({ n }) => `${count(n)} 天`,
+  'mute.submit': '静默',
+  'mute.cancel': '取消',
+  'mute.done': '问题已静默',
+  'mute.by': ({ who, time, reason }) => `由 ${who} 静默至 ${time}：${reason}`,
+  unmute: '取消静默',
+  'unmute.done': '已取消静默',
+
+  unchecked: '无法检查',
+  setting: '使用以下设置并重启后即可检查：',
+  whitelist: '在 zoo.cfg 中写入这一行并重启后即可检查。请保留已列出的其他命令。',
+  pending: '进行中',
+  passed: '已通过',
+  'passed.none': '还没有检查通过。',
+  script: '在脚本中运行同样的检查：',
+  coverage: '覆盖范围',
+  'coverage.read': ({ time }) => `读取于 ${time}`,
+  'coverage.unread': '尚未读取',
+};

@@ -1,0 +1,34 @@
+import { mutationOptions, queryOptions } from '@tanstack/react-query';
+import type { MuteBody } from '@vivarium/contract';
+import type { Language } from '../i18n/language.ts';
+import { get, getText, post } from '../wire/call.ts';
+
+const POLL_MS = 5_000;
+
+/** The checks that passed or could not run. Asking also makes the server read its facts more often. */
+export const healthQuery = queryOptions({
+  queryKey: ['health'],
+  queryFn: ({ signal }) => get('/api/health', {}, signal),
+  refetchInterval: POLL_MS,
+  // An old result must not pass for the present when a page is opened again.
+  gcTime: 0,
+});
+
+export const checkNowMutation = mutationOptions({
+  mutationFn: () => post('/api/health/check', {}),
+  onSuccess: (view, _nothing, _, { client }) => void client.setQueryData(healthQuery.queryKey, view),
+});
+
+// Findings arrive through the stream, so these mutations invalidate nothing.
+export const muteMutation = mutationOptions({
+  mutationFn: (body: MuteBody) => post('/api/health/mute', body),
+});
+
+export const unmuteMutation = mutationOptions({
+  mutationFn: (id: string) => post('/api/health/unmute', { id }),
+});
+
+export const reportMutation = mutationOptions({
+  mutationFn: (query: { format: 'json' | 'markdown'; language: Language }) =>
+    getText('/api/health/report', query),
+});

@@ -1,0 +1,28 @@
+import type { Catalogue } from '../i18n/message.ts';
+import { count, many } from '../i18n/plural.ts';
+import { createTexts, type TranslateArea } from '../i18n/texts.ts';
+
+export const en = {
+  'state.now': ({ n }) => `${many(n, 'problem needs', 'problems need')} action now.`,
+  'state.soon': ({ n }) => `${many(n, 'problem needs', 'problems need')} action soon.`,
+  'state.healthy': 'Healthy.',
+  'state.checking': 'Checking…',
+  'state.unknown': 'Could not check: no member answers.',
+  'state.unconfirmed': 'Health is not confirmed.',
+  passed: ({ n }) => `${many(n, 'check', 'checks')} passed`,
+  unchecked: ({ n }) => `${count(n)} could not be checked`,
+  pending: ({ n }) => `${count(n)} in progress`,
+  muted: ({ n }) => `${many(n, 'finding', 'findings')} muted`,
+  'level.now': 'Now',
+  'level.soon': 'Soon',
+  'level.advice': 'Advice',
+  fix: 'Fix: ',
+  'subject.member': ({ name }) => `member ${name}`,
+  'subject.client': ({ name }) => `client ${name}`,
+  'subject.ensemble': 'whole ensemble',
+  copy: 'Copy',
+  copied: 'Copied',
+} satisfies Catalogue;
+
+export const useFindingTexts = createTexts(en, async () => (await import('./zh.ts')).zh);
+export type FindingTranslate = TranslateArea<typeof en>;

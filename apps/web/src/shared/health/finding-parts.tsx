@@ -1,0 +1,68 @@
+import { Link } from '@tanstack/react-router';
+import type { Finding, FindingLevel, LocalText } from '@vivarium/contract';
+import { Clock, Copy, Lightbulb, TriangleAlert } from 'lucide-react';
+import { useLanguage, useTranslate } from '../i18n/language.ts';
+import { visible } from '../path.ts';
+import { Button } from '../ui/button.tsx';
+import { copyText } from '../ui/copy.ts';
+import { SessionName, WrappingPath } from '../ui/links.tsx';
+import { say } from '../ui/toast.ts';
+import { here } from '../wire/address.ts';
+import { useFindingTexts } from './en.ts';
+import css from './finding-parts.module.css';
+
+const ICONS = { now: TriangleAlert, soon: Clock, advice: Lightbulb } as const;
+
+/** Returns a function that picks the page's language from a text of the server, which can contain names of znodes. */
+export function useLocalText(): (text: LocalText) => string {
+  const language = useLanguage();
+  return (text) => visible(text[language]);
+}
+
+export function Level({ level }: { readonly level: FindingLevel }) {
+  const ft = useFindingTexts();
+  const Icon = ICONS[level];
+  return (
+    <span className={css.level} data-level={level}>
+      <Icon size={15} strokeWidth={1.75} aria-hidden="true" />
+      {ft(`level.${level}`)}
+    </span>
+  );
+}
+
+/** Names the subject of a finding, as a link to the page that shows it. A session is named by its role. */
+export function Subject({ finding: { subject, link } }: { readonly finding: Finding }) {
+  const ft = useFindingTexts();
+  if (link?.page === 'sessions' && link.search.id !== undefined)
+    return <SessionName session={link.search.id} />;
+  const name =
+    subject.kind === 'znode' ? (
+      <WrappingPath path={subject.name} charsMax={60} />
+    ) : (
+      ft(`subject.${subject.kind}`, { name: visible(subject.label ?? subject.name) })
+    );
+  const title = visible(subject.name);
+  if (link === null) return <span title={title}>{name}</span>;
+  // The server names the page, so the router's types cannot check it; the page's route validates the query.
+  const to = `/c/$conn/${link.page}` as '/c/$conn/jobs';
+  return (
+    <Link to={to} params={{ conn: here }} search={link.search} title={title}>
+      {name}
+    </Link>
+  );
+}
+
+/** A command or lines of configuration, with a button that copies them. */
+export function Copyable({ text }: { readonly text: string }) {
+  const t = useTranslate();
+  const ft = useFindingTexts();
+  const copy = async () => say((await copyText(text)) ? ft('copied') : t('path.copyFailed'));
+  return (
+    <div className={css.copyable}>
+      <code className="mono">{text}</code>
+      <Button look="quiet" aria-label={ft('copy')} title={ft('copy')} onClick={() => void copy()}>
+        <Copy size={13} strokeWidth={1.75} aria-hidden="true" />
+      </Button>
+    </div>
+  );
+}

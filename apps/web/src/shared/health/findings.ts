@@ -1,0 +1,39 @@
+import type { EnsembleView, Finding, HealthVerdict } from '@vivarium/contract';
+import { useMemo } from 'react';
+import { useStore } from '../store.ts';
+import { type Live, live } from '../stores/live.ts';
+
+/** `unconfirmed`: the checks found nothing, but the page knows something that forbids the word "healthy". */
+export type ShownState = HealthVerdict['state'] | 'unconfirmed';
+
+const NONE: readonly Finding[] = [];
+
+/** Returns all findings, worst first, including advice and muted ones. */
+export function useFindings(): readonly Finding[] {
+  return useStore(live, ({ health }) => health?.findings ?? NONE);
+}
+
+export const needsAction = ({ level, mute }: Finding): boolean => level !== 'advice' && mute === null;
+
+/** Returns the findings that need action now or soon, worst first. */
+export function useProblems(): readonly Finding[] {
+  const findings = useFindings();
+  return useMemo(() => findings.filter(needsAction), [findings]);
+}
+
+/**
+ * Returns the server's verdict. The status of the members can be up to a second newer than that verdict, and a mute
+ * does not repair a member, so "healthy" also needs the status to agree.
+ */
+export function shownStateOf({ link, ensemble, guard, health }: Live): ShownState {
+  if (health === null || ensemble === null) return 'checking';
+  const { state } = health.verdict;
+  if (state !== 'healthy') return state;
+  return link.state === 'live' && guard?.doubt === undefined && isIntact(ensemble) ? state : 'unconfirmed';
+}
+
+function isIntact({ standing: { verdict, otherTree }, members, client }: EnsembleView): boolean {
+  const isWhole = verdict.kind === 'led' ? verdict.inStep === verdict.voters : verdict.kind === 'standalone';
+  const isEachUp = members.every(({ state, thread }) => state === 'up' && thread !== 'killed');
+  return isWhole && isEachUp && otherTree === undefined && client.state === 'connected';
+}

@@ -1,0 +1,25 @@
+import type { Message } from '../i18n/message.ts';
+import { count } from '../i18n/plural.ts';
+import type { en } from './en.ts';
+
+export const zh: Record<keyof typeof en, Message> = {
+  'state.now': ({ n }) => `${count(n)} 个问题需要立即处理。`,
+  'state.soon': ({ n }) => `${count(n)} 个问题需要尽早处理。`,
+  'state.healthy': '状态良好。',
+  'state.checking': '正在检查…',
+  'state.unknown': '无法检查：没有成员应答。',
+  'state.unconfirmed': '尚不能确认状态良好。',
+  passed: ({ n }) => `${count(n)} 项检查通过`,
+  unchecked: ({ n }) => `${count(n)} 项无法检查`,
+  pending: ({ n }) => `${count(n)} 项进行中`,
+  muted: ({ n }) => `${count(n)} 个问题已静默`,
+  'level.now': '立即',
+  'level.soon': '尽早',
+  'level.advice': '建议',
+  fix: '处理方法：',
+  'subject.member': ({ name }) => `成员 ${name}`,
+  'subject.client': ({ name }) => `客户端 ${name}`,
+  'subject.ensemble': '整个集群',
+  copy: '复制',
+  copied: '已复制',
+};
