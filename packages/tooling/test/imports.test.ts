@@ -6,19 +6,21 @@ import { files, importsOf, sources, text } from './sources.ts';
 const ALLOWED: Record<string, readonly string[]> = {
   'packages/jute': [],
   'packages/timeline': [],
+  'packages/values': [],
   'packages/contract': ['timeline'],
   'packages/engine': ['jute', 'timeline'],
   'packages/sim': ['jute', 'engine'],
   'packages/config': [],
   'packages/host': ['jute', 'engine', 'config'],
   'packages/client': ['jute'],
-  'packages/shell': ['jute', 'client'],
+  'packages/shell': ['jute', 'values', 'client'],
   'packages/scenarios': ['client'],
   'packages/observe': ['jute', 'timeline', 'engine', 'client'],
   'packages/testing': ['host', 'client'],
   'apps/server': [
     'jute',
     'timeline',
+    'values',
     'contract',
     'config',
     'host',
@@ -27,7 +29,7 @@ const ALLOWED: Record<string, readonly string[]> = {
     'observe',
     'scenarios',
   ],
-  'apps/web': ['jute', 'timeline', 'contract'],
+  'apps/web': ['jute', 'timeline', 'values', 'contract'],
   'apps/cli': ['config', 'host', 'client', 'shell', 'server'],
 };
 /**
@@ -103,7 +105,14 @@ const LAYERS: Record<string, readonly (readonly string[])[]> = {
     ['frame'],
   ],
 };
-const PURE = ['packages/jute', 'packages/timeline', 'packages/contract', 'packages/engine', 'packages/sim'];
+const PURE = [
+  'packages/jute',
+  'packages/timeline',
+  'packages/values',
+  'packages/contract',
+  'packages/engine',
+  'packages/sim',
+];
 /** Matches globals that a pure package must not use: clocks, random numbers, timers and I/O. */
 const IMPURE =
   /\b(Date\.now|new Date\b|Math\.random|performance\.|setTimeout|setInterval|setImmediate|queueMicrotask|process\.|console\.|fetch\(|crypto\.)/;

@@ -196,6 +196,14 @@ export class NodeStore {
     return this.values.bytesAt(ref).slice(at, at + this.dataLength(node));
   }
 
+  /** Returns the data without a copy. The view is valid only until the tree changes. */
+  dataView(node: NodeId): Uint8Array | null {
+    const ref = this.table.get(node, Column.data);
+    if (ref === NULL_REF) return null;
+    const at = this.values.offsetAt(ref);
+    return this.values.bytesAt(ref).subarray(at, at + this.dataLength(node));
+  }
+
   /** Returns the offset of the first match in the node's name, -1 if there is none. */
   findInName(node: NodeId, pattern: BytePattern): number {
     const at = this.names.offset(node);

@@ -33,6 +33,13 @@ export interface TextSearch {
   readonly limit: number;
   /** Whether a match in the data at this path is ignored. It does not count towards `limit` either. */
   readonly isMasked?: (path: string) => boolean;
+  /** Searches inside encoded values, such as gzip. */
+  readonly decoder?: {
+    /** Must be fast, and must not keep `data`. */
+    readonly accepts: (data: Uint8Array) => boolean;
+    /** Returns the text around the first match; null if there is none. */
+    readonly find: (data: Uint8Array) => Uint8Array | null;
+  };
 }
 
 export interface TextHit {
@@ -40,7 +47,7 @@ export interface TextHit {
   readonly where: 'name' | 'data';
   /** Total size of the node's data. */
   readonly bytes: number;
-  /** Byte offset of the first match in the data; 0 if the match is in the node's name. */
+  /** Byte offset of the first match in the data; 0 if the match is in the node's name or in decoded data. */
   readonly offset: number;
   /** Bytes of the data around the match; empty if the match is in the node's name. */
   readonly excerpt: Uint8Array;
@@ -143,29 +150,40 @@ export class ReplicaReader {
     const isInData = wanted.where !== 'names';
     let searched = 0;
     let hits = 0;
+    const { decoder } = wanted;
+    const encoded: NodeId[] = [];
+    const isOpen = (node: NodeId): boolean => sight.isReadable(node) && !wanted.isMasked?.(tree.path(node));
     const look = (node: NodeId): boolean => {
       if (!tree.isLive(node) || !sight.sees(node)) return true;
       searched += 1;
       const inName = isInNames && node !== ROOT && tree.findInName(node, pattern) >= 0;
       const inData = isInData ? tree.findInData(node, pattern) : -1;
+      if (isInData && inData < 0 && decoder !== undefined && tree.dataLength(node) > 0) {
+        if (decoder.accepts(tree.dataView(node) as Uint8Array)) encoded.push(node);
+      }
       if ((!inName && inData < 0) || !sight.confirms(node)) return true;
       if (inName) {
         hits += 1;
         onHit(nameHit(tree, node));
       }
-      if (
-        inData >= 0 &&
-        hits < wanted.limit &&
-        sight.isReadable(node) &&
-        !wanted.isMasked?.(tree.path(node))
-      ) {
+      if (inData >= 0 && hits < wanted.limit && isOpen(node)) {
         hits += 1;
         onHit(dataHit(tree, node, inData));
       }
       return hits < wanted.limit;
     };
+    const lookInside = (at: number): boolean => {
+      const node = encoded[at] as NodeId;
+      // The slot may hold another znode by now.
+      if (!tree.isLive(node) || !sight.sees(node) || !sight.confirms(node) || !isOpen(node)) return true;
+      const excerpt = decoder?.find(tree.data(node) ?? new Uint8Array(0)) ?? null;
+      if (excerpt === null) return true;
+      hits += 1;
+      onHit({ ...nameHit(tree, node), where: 'data', excerpt });
+      return hits < wanted.limit;
+    };
     let toldAtMs = performance.now();
-    const isWhole = await inSlices(
+    const isScanned = await inSlices(
       () => tree.slotLimit,
       look,
       signal,
@@ -175,6 +193,7 @@ export class ReplicaReader {
         onProgress(at / tree.slotLimit);
       },
     );
+    const isWhole = isScanned && (await inSlices(() => encoded.length, lookInside, signal, undefined, 1));
     return { searched, hits, isCutShort: !isWhole, zxid: this.replica.zxid };
   }
 

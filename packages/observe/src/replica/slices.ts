@@ -5,17 +5,19 @@ const STEPS = 512;
 
 /**
  * Calls `step` for each index from 0 to `limit()` - 1, yielding to the event loop every few milliseconds. `limit()` may
- * grow during the loop. Stops early and returns false if `step` returns false or the signal aborts.
+ * grow during the loop. Stops early and returns false if `step` returns false or the signal aborts. If one call can
+ * take long, pass 1 for `steps`.
  */
 export async function inSlices(
   limit: () => number,
   step: (at: number) => boolean,
   signal: AbortSignal | undefined,
   onPause: (at: number) => void = () => {},
+  steps = STEPS,
 ): Promise<boolean> {
   let until = performance.now() + SLICE_MS;
   for (let at = 0; at < limit(); at++) {
-    if (at % STEPS === 0 && performance.now() >= until) {
+    if (at % steps === 0 && performance.now() >= until) {
       onPause(at);
       await new Promise((resolve) => setImmediate(resolve));
       if (signal?.aborted === true) return false;

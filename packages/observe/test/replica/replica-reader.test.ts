@@ -185,6 +185,24 @@ describe('search in a replica', () => {
     expect(reader.maySee('/open/needle')).toBe(true);
   });
 
+  it('gives a decoder the values that it accepts, but no masked ones', async () => {
+    const { reader } = replica([
+      ['/open', 'Z1'],
+      ['/masked', 'Z2'],
+      ['/plain', '3'],
+    ]);
+    const seen: string[] = [];
+    const find = (data: Uint8Array): Uint8Array => {
+      seen.push(text(data));
+      return data;
+    };
+    const decoder = { accepts: (data: Uint8Array) => text(data).startsWith('Z'), find };
+    expect(
+      await found(reader, 'inside', { decoder, isMasked: (path: string) => path === '/masked' }),
+    ).toEqual(['data /open']);
+    expect(seen).toEqual(['Z1']);
+  });
+
   it('returns the position of each match', async () => {
     const { reader } = replica([['/n', `${'.'.repeat(50)}here${'.'.repeat(500)}`]]);
     await reader.search({ ...search, text: 'HERE' }, (hit) => {

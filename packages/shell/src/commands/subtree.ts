@@ -1,3 +1,4 @@
+import { contentOf } from '@vivarium/values';
 import { type Command, type CommandCall, flag, readInt32, valued } from '../command.ts';
 import { dataText } from '../data-text.ts';
 import { linkTo } from '../line.ts';
@@ -148,7 +149,10 @@ const grep: Command = {
       if (content === null || content.dataLength === 0) continue;
       if (hides(path)) masked += 1;
       else if (content.data !== null) {
-        const lines = matchingLines(dataText(content.data), matches, query.length);
+        const linesIn = (data: Uint8Array | null): string[] =>
+          data === null ? [] : matchingLines(dataText(data), matches, query.length);
+        const decoded = linesIn(contentOf(content.data));
+        const lines = decoded.length > 0 ? decoded : linesIn(content.data);
         if (lines.length === 0) continue;
         found.push({ path, lines });
         if (call.has('l')) out(linkTo(path));

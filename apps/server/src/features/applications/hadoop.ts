@@ -1,7 +1,7 @@
 import type { RoleHolder } from '@vivarium/contract';
 import { joinPath } from '@vivarium/jute';
+import { protobufBytes } from '@vivarium/values';
 import type { SampledNode, Unread } from '../../tree/tree-sample.ts';
-import { protobufFields } from './protobuf.ts';
 import { holderIn, ownersOf, type Recogniser } from './recogniser.ts';
 
 const LOCK = 'ActiveStandbyElectorLock';
@@ -50,9 +50,11 @@ interface ActiveInfo {
  */
 function infoIn(node: SampledNode | Unread): ActiveInfo | null {
   if (typeof node === 'string' || node.data === null) return null;
-  const fields = protobufFields(node.data);
-  const id = fields?.get(2)?.toString('utf8');
+  const { data } = node;
+  const [id, host] = [2, 3].map((number) => {
+    const field = protobufBytes(data, number);
+    return field && Buffer.from(field).toString('utf8');
+  });
   if (id === undefined) return null;
-  const host = fields?.get(3)?.toString('utf8');
   return host === undefined ? { kind: 'yarn', name: id } : { kind: 'hdfs', name: `${id} (${host})` };
 }

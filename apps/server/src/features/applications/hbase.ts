@@ -1,5 +1,5 @@
 import { joinPath } from '@vivarium/jute';
-import { protobufFields } from './protobuf.ts';
+import { hbaseHeaderBytes, protobufBytes, utf8 } from '@vivarium/values';
 import { clientsBelow, countBelow, holderAt, ownersOf, type Recogniser } from './recogniser.ts';
 
 /**
@@ -39,8 +39,7 @@ function hostOf(server: string): string {
  * RecoverableZooKeeper.java puts a header of its own before the magic bytes PBUF.
  */
 function hostInMaster(data: Uint8Array): string | null {
-  const magic = Buffer.from(data).indexOf('PBUF');
-  const server = magic === -1 ? undefined : protobufFields(data.subarray(magic + 4))?.get(1);
-  const host = server === undefined ? undefined : protobufFields(server)?.get(1)?.toString('utf8');
-  return host !== undefined && /^[\w.:-]+$/.test(host) ? host : null;
+  const name = protobufBytes(protobufBytes(data.subarray(hbaseHeaderBytes(data)), 1), 1);
+  const host = name && utf8.decode(name);
+  return host != null && /^[\w.:-]+$/.test(host) ? host : null;
 }

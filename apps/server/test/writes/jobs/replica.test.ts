@@ -1,6 +1,7 @@
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { deflateSync, gzipSync } from 'node:zlib';
 import { ZooKeeper } from '@vivarium/client';
 import type {
   ConnectionView,
@@ -186,6 +187,20 @@ describe('jobs that read a large subtree from the replica', () => {
         .map(({ path }) => path)
         .sort(),
     ).toEqual(['/wide/a', '/wide/b']);
+  });
+
+  it.each(['text', 'glob'])('search inside packed values, as %s', async (as) => {
+    const under = `/packed-${as}`;
+    await other.create(under);
+    const text = `${'shard '.repeat(50)}Needle`;
+    await other.create(`${under}/zlib`, deflateSync(text));
+    await other.create(`${under}/nested`, gzipSync(text).toString('base64'));
+    await other.create(`${under}/other`, gzipSync('hay'));
+    const query = as === 'text' ? 'needle' : '*needle*';
+    const { job } = await costOf('/api/bulk/search', { under, in: ['data'], matchCase: false, query, as });
+    const items = await asker.items(job.id);
+    expect(items.map(({ path }) => path).sort()).toEqual([`${under}/nested`, `${under}/zlib`]);
+    for (const { detail } of items) expect(detail).toContain('shard shard');
   });
 
   it('search by glob, and ignore case beyond ASCII', async () => {

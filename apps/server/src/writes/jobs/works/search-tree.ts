@@ -1,6 +1,8 @@
+import { setImmediate as pause } from 'node:timers/promises';
 import type { SearchBody } from '@vivarium/contract';
 import { nameOf } from '@vivarium/jute';
 import { type Matcher, matcherOf } from '@vivarium/shell';
+import { contentOf, isEncoded } from '@vivarium/values';
 import type { Replica, TextHit } from '../../../tree/replica.ts';
 import type { Job } from '../job.ts';
 import { readSubtree, sizeOf, upToDate } from '../read-subtree.ts';
@@ -29,7 +31,14 @@ export async function searchTree(job: Job, tools: Tools): Promise<void> {
         job.add('names');
         job.item('name', path, { bytes: sizeOf(node) });
       }
-      const found = data == null || isHidden(path) ? null : textHit(match, data);
+      if (data == null || isHidden(path)) continue;
+      let found = textHit(match, data.subarray(0, TEXT_BYTES_MAX));
+      if (found === null && isEncoded(data)) {
+        // Unpacking can take long, so let other work and a cancellation in between two values.
+        await pause();
+        job.signal.throwIfAborted();
+        found = decodedHit(match, data);
+      }
       if (found === null) continue;
       job.add('data');
       job.item('data', path, { detail: found, bytes: stat.dataLength });
@@ -53,6 +62,7 @@ async function searchReplica(
   body: SearchBody,
   isHidden: (path: string) => boolean,
 ): Promise<void> {
+  const match = matcherOf(body);
   const isInBoth = body.in.includes('name') && body.in.includes('data');
   const where = isInBoth ? 'both' : body.in.includes('name') ? 'names' : 'data';
   const wanted = {
@@ -62,6 +72,13 @@ async function searchReplica(
     isCaseSensitive: body.matchCase,
     limit: HITS_MAX,
     isMasked: isHidden,
+    decoder: {
+      accepts: isEncoded,
+      find: (data: Uint8Array): Uint8Array | null => {
+        const found = decodedHit(match, data);
+        return found === null ? null : Buffer.from(found);
+      },
+    },
   } as const;
   const onHit = ({ where: place, path, excerpt, bytes }: TextHit): void => {
     job.add(place === 'name' ? 'names' : 'data');
@@ -84,9 +101,15 @@ async function searchReplica(
 
 /** Returns the text around the first match; null if there is none. Invalid UTF-8 is replaced by �. */
 function textHit(match: Matcher, data: Uint8Array): string | null {
-  const text = Buffer.from(data.buffer, data.byteOffset, Math.min(data.length, TEXT_BYTES_MAX)).toString(
-    'utf8',
-  );
+  const text = Buffer.from(data.buffer, data.byteOffset, data.length).toString('utf8');
   const at = match(text);
-  return at === null ? null : text.slice(Math.max(0, at - AROUND), at + 2 * AROUND);
+  if (at === null) return null;
+  // Copy the excerpt: a slice would keep the whole text in memory.
+  return Buffer.from(text.slice(Math.max(0, at - AROUND), at + 2 * AROUND)).toString();
+}
+
+/** Searches what the Tree page shows for an encoded value. */
+function decodedHit(match: Matcher, data: Uint8Array): string | null {
+  const content = contentOf(data);
+  return content === null ? null : textHit(match, content);
 }
