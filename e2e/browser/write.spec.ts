@@ -131,7 +131,7 @@ test('GBK text is read, edited and saved as GBK', async ({ page, vivarium, other
   const bytes = Buffer.from([0xc5, 0xe4, 0xd6, 0xc3]);
   await other.create('/gbk', bytes);
   await vivarium.open(page, treeUrl('/gbk'));
-  await expect(page.getByTestId('guess')).toHaveText('GBK text');
+  await expect(page.getByLabel('Decoding step 1')).toHaveValue('gbk');
   await expect(editor(page)).toHaveText('配置');
   await editor(page).fill('配');
   await editor(page).press('Control+s');
@@ -140,12 +140,23 @@ test('GBK text is read, edited and saved as GBK', async ({ page, vivarium, other
   expect([...((await other.getData('/gbk')).data ?? [])]).toEqual([0xc5, 0xe4]);
 });
 
-test('compressed data are shown decompressed, and binary data as hex', async ({ page, vivarium, other }) => {
+test('compressed data are shown decompressed, and steps chosen by hand stay with their path', async ({
+  page,
+  vivarium,
+  other,
+}) => {
   await other.create('/packed', gzipSync('hello from inside'));
   await vivarium.open(page, treeUrl('/packed'));
-  await expect(page.getByTestId('plain')).toHaveText('hello from inside');
-  await page.getByLabel('View as').selectOption('hex');
+  await expect(editor(page)).toHaveText('hello from inside');
+  await page.getByRole('button', { name: 'Hex' }).click();
   await expect(page.getByTestId('hex')).toContainText('1f 8b');
+  await page.getByLabel('Decoding step 1').selectOption('zlib');
+  await expect(page).toHaveURL(/as=zlib/);
+  await expect(page.getByTestId('value-note')).toContainText('The step zlib failed');
+  await page.goto(`${vivarium.origin}${treeUrl('/packed')}`);
+  await expect(page.getByLabel('Decoding step 1')).toHaveValue('zlib');
+  await page.getByRole('button', { name: 'Detect' }).click();
+  await expect(editor(page)).toHaveText('hello from inside');
 });
 
 test('Windows line ends are kept when a node is saved', async ({ page, vivarium, other }) => {

@@ -11,7 +11,7 @@ import { measureSessions } from './sessions-case.ts';
 import { launchChromium, Stage } from './stage.ts';
 import { measureStart } from './start-cases.ts';
 import { measureTeam } from './team-case.ts';
-import { measureChildren, measurePixels, measureValue } from './tree-cases.ts';
+import { measureChildren, measureJson, measurePixels, measureValue } from './tree-cases.ts';
 
 const FULL = {
   children: 100_000,
@@ -109,6 +109,7 @@ async function measureLive(
 ): Promise<void> {
   if (wanted('pixel')) await measurePixels(stage, sizes, outcomes);
   if (wanted('value')) await measureValue(stage, sizes, outcomes);
+  if (wanted('value')) await measureJson(stage, sizes, outcomes);
   if (['busy', 'crowd', 'deaf'].some(wanted)) await prepareHot(stage);
   if (wanted('busy')) await measureBusy(stage, sizes, outcomes);
   if (wanted('crowd')) await measureCrowd(stage, sizes, outcomes);

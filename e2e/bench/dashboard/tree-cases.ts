@@ -10,6 +10,7 @@ const FIRST_ROWS_MS = 300;
 const SLOW_ROWS_MS = 1_000;
 const VALUE_BYTES = 1_000_000;
 const VALUE_MS = 300;
+const JSON_MS = 500;
 /**
  * Maximum ratio of transferred bytes to the size of the znode's data. Sending the data once in base64 gives 1.33, so
  * this limit detects data that is sent twice.
@@ -157,5 +158,30 @@ export async function measureValue(stage: Stage, sizes: TreeSizes, outcomes: Out
     reach: 'once',
     figure: `${(most / 1e6).toFixed(2)} MB`,
     isReached: most >= VALUE_BYTES && most < TWICE * VALUE_BYTES,
+  });
+}
+
+/** Measures the time from a click on a znode with 1 MB of JSON in one line to the paint of its formatted text. */
+export async function measureJson(stage: Stage, sizes: TreeSizes, outcomes: Outcomes): Promise<void> {
+  const replica = (at: number): string =>
+    `"core_node${100_000 + at}":{"state":"active","type":"NRT","range":[0,7]}`;
+  const replicas = Array.from({ length: VALUE_BYTES / (replica(0).length + 1) }, (_, at) => replica(at));
+  await stage.create('/json', Buffer.from(`{${replicas.join()}}`));
+  const times: number[] = [];
+  for (let at = 0; at < sizes.repetitions; at += 1) {
+    const page = await stage.tree('/zookeeper');
+    await page.locator(rowOf('/json')).waitFor();
+    await page.waitForLoadState('networkidle');
+    const painted = page.evaluate(`meter.painted('.cm-line', '    "state": "active"')`);
+    await page.locator(rowOf('/json')).click();
+    const paintedAtMs = (await painted) as number;
+    times.push(paintedAtMs - ((await page.evaluate('meter.pressedAtMs()')) as number));
+    await page.close();
+  }
+  outcomes.add({
+    name: 'open 1 MB of JSON, click to formatted text',
+    reach: `<= ${JSON_MS} ms`,
+    figure: spread(times),
+    isReached: quantile(times, 0.5) <= JSON_MS,
   });
 }

@@ -5,6 +5,7 @@ import { replaceMember } from '../../browser/replace-member.ts';
 import { type Ensemble, installApacheVersion, startEnsemble } from '../../harness/index.ts';
 import { Vivarium } from '../../harness/vivarium-up.ts';
 import type { Suite, SuiteReport } from '../report.ts';
+import { editPackedState } from './dashboard-values.ts';
 import { statusModes } from './observing-tree.ts';
 
 const CHROMIUM = [process.env.VIVARIUM_CHROMIUM, '/usr/bin/chromium'];
@@ -61,6 +62,9 @@ async function tell(
     watchTree(page, vivarium, other),
   );
   await report.check('a node is edited against its version', () => edit(page, vivarium, other));
+  await report.check('one field of a zlib-packed state.json is changed, and all other bytes stay', () =>
+    editPackedState(page, vivarium.origin, other),
+  );
   await report.check('modes are those of zkServer.sh status', () => sameModes(page, vivarium, ensemble));
   await report.check('the page says what it cannot see', () => saysWhatIsHidden(page, vivarium));
   const leader = await ensemble.untilLed();

@@ -3,7 +3,7 @@ import { keyHere } from '../wire/address.ts';
 
 /** Text that is being edited, and the state of the node when editing began. */
 export interface Draft {
-  /** The format in which the data is edited, such as hex. It determines how `text` is encoded. */
+  /** The view in which the data is edited. Its steps determine how `text` is encoded. */
   readonly view: View;
   readonly text: string;
   /** Whether an empty `text` stands for no data (null) instead of empty data. */

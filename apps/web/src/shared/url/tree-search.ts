@@ -2,7 +2,7 @@ import { isMoment, type MomentSearch, validateMoment } from './moment-search.ts'
 
 export const TABS = ['data', 'stat', 'acl', 'watches', 'quota', 'history'] as const;
 export type Tab = (typeof TABS)[number];
-export const VIEWS = [
+const VIEWS = [
   'text',
   'json',
   'yaml',
@@ -15,10 +15,15 @@ export const VIEWS = [
   'base64',
   'url',
   'gzip',
+  'zlib',
+  'hbase',
+  'protobuf',
   'java',
   'hex',
 ] as const;
-export type View = (typeof VIEWS)[number];
+/** Decoding steps and a format, with commas between them, such as `base64,gzip,json`. */
+export type View = string;
+const SHOWS = ['raw', 'hex'] as const;
 export const SORTS = ['name', 'newest', 'oldest', 'changed'] as const;
 export type Sort = (typeof SORTS)[number];
 const PANES = ['tree', 'node'] as const;
@@ -28,7 +33,9 @@ export type Pane = (typeof PANES)[number];
 export interface TreeSearch extends MomentSearch {
   path?: string;
   tab?: Tab;
-  as?: View;
+  as?: View | undefined;
+  /** Shows JSON unformatted, or the stored bytes. */
+  show?: (typeof SHOWS)[number] | undefined;
   /** Filter for the listed nodes. */
   q?: string;
   sort?: Sort;
@@ -46,13 +53,18 @@ const oneOf = <T extends string>(values: readonly T[], value: unknown): T | unde
 /** Returns the known and valid values; others are dropped. */
 export function validateTreeSearch(search: Record<string, unknown>): TreeSearch {
   const tab = oneOf(TABS, search.tab);
-  const as = oneOf(VIEWS, search.as);
+  const as =
+    typeof search.as === 'string' && search.as.split(',').every((name) => oneOf(VIEWS, name))
+      ? search.as
+      : '';
+  const show = oneOf(SHOWS, search.show);
   const pane = oneOf(PANES, search.pane);
   const sort = oneOf(SORTS, search.sort);
   return {
     ...(typeof search.path === 'string' && search.path.startsWith('/') ? { path: search.path } : {}),
     ...(tab ? { tab } : {}),
     ...(as ? { as } : {}),
+    ...(show ? { show } : {}),
     ...(typeof search.q === 'string' && search.q !== '' ? { q: search.q } : {}),
     ...(sort && sort !== 'name' ? { sort } : {}),
     ...(search.only === 'differences' ? { only: 'differences' } : {}),

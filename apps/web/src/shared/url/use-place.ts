@@ -11,6 +11,13 @@ export function usePlace() {
    * moves.
    */
   const go = (next: TreeSearch, replace = false) =>
-    navigate({ search: (now: TreeSearch) => ({ ...now, ...next }), replace });
+    navigate({
+      search: ({ as, ...now }: TreeSearch) => {
+        // The decoding steps belong to one znode.
+        const stays = as !== undefined && (next.path === undefined || next.path === now.path);
+        return { ...now, ...(stays && { as }), ...next };
+      },
+      replace,
+    });
   return { search, path: search.path ?? '/', go };
 }

@@ -4,6 +4,8 @@ import type { Draft } from '../../../shared/stores/drafts.ts';
 import { Button } from '../../../shared/ui/button.tsx';
 import { Diff } from '../../../shared/ui/diff.tsx';
 import { useNodeTexts } from '../en.ts';
+import { layOutJson } from './json/json-layout.ts';
+import { patchJson } from './json/json-patch.ts';
 import { merge } from './merge.ts';
 import css from './node.module.css';
 
@@ -12,18 +14,20 @@ export interface ConflictProps {
   readonly node: NodeView;
   readonly theirs: string;
   readonly isRecreated: boolean;
+  /** Whether to compare and merge the texts as formatted JSON, which often is one line otherwise. */
+  readonly formats: boolean;
   readonly onDiscard: () => void;
   /** Bases the draft on the current version of the node. If `text` is given, it replaces the draft's text. */
   readonly onKeep: (text?: string) => void;
 }
 
 /** Shows an edit conflict: the original text, the user's change and the concurrent one, with ways to resolve it. */
-export function Conflict({ draft, node, theirs, isRecreated, onDiscard, onKeep }: ConflictProps) {
+export function Conflict({ draft, node, theirs, isRecreated, formats, onDiscard, onKeep }: ConflictProps) {
   const nt = useNodeTexts();
   const { version } = node.stat;
-  const merged = useMemo(
-    () => merge(draft.baseText, draft.text, theirs),
-    [draft.baseText, draft.text, theirs],
+  const { base, mine, other, merged } = useMemo(
+    () => compared([draft.baseText, draft.text, theirs], formats),
+    [draft.baseText, draft.text, theirs, formats],
   );
   return (
     <div className={css.conflict} role="alert" data-testid="conflict">
@@ -36,20 +40,15 @@ export function Conflict({ draft, node, theirs, isRecreated, onDiscard, onKeep }
         <section aria-label={nt('conflict.theirs')} data-testid="theirs">
           <h3 className="label">{nt('conflict.theirs')}</h3>
           <Diff
-            before={draft.baseText}
-            after={theirs}
+            before={base}
+            after={other}
             beforeLabel={nt('conflict.base')}
             afterLabel={nt('editor.theirs')}
           />
         </section>
         <section aria-label={nt('conflict.mine')} data-testid="mine">
           <h3 className="label">{nt('conflict.mine')}</h3>
-          <Diff
-            before={draft.baseText}
-            after={draft.text}
-            beforeLabel={nt('conflict.base')}
-            afterLabel={nt('editor.mine')}
-          />
+          <Diff before={base} after={mine} beforeLabel={nt('conflict.base')} afterLabel={nt('editor.mine')} />
         </section>
       </div>
       <div className={css.actions}>
@@ -63,4 +62,15 @@ export function Conflict({ draft, node, theirs, isRecreated, onDiscard, onKeep }
       </div>
     </div>
   );
+}
+
+/** Returns the three texts as they are shown, and their merge as it would be stored. */
+function compared(texts: readonly [string, string, string], formats: boolean) {
+  const laidOut = formats ? texts.flatMap((text) => layOutJson(text) ?? []) : [];
+  const isFormatted = laidOut.length === texts.length;
+  const [base = '', mine = '', other = ''] = isFormatted ? laidOut : texts;
+  const { text, overlaps } = merge(base, mine, other);
+  // Conflict markers need their own lines, so such a merge stays formatted.
+  const merged = { text: isFormatted && overlaps === 0 ? patchJson(texts[2], text) : text, overlaps };
+  return { base, mine, other, merged };
 }

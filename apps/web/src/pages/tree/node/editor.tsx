@@ -1,41 +1,36 @@
 import type { NodeView } from '@vivarium/contract';
-import { type KeyboardEvent, lazy, useMemo, useRef } from 'react';
+import { type KeyboardEvent, useMemo, useRef } from 'react';
 import { type GuardDraft, useGuardDraft } from '../../../shared/guard/guard-fields.tsx';
 import { Button } from '../../../shared/ui/button.tsx';
 import { FaultNote } from '../../../shared/ui/fault-note.tsx';
-import { fetched } from '../../../shared/ui/fetched.ts';
 import { Part } from '../../../shared/ui/part.tsx';
-import type { View } from '../../../shared/url/tree-search.ts';
 import { useNodeTexts } from '../en.ts';
 import { AuthButton } from './auth-button.tsx';
+import { CodeArea } from './code/lazy-code-area.ts';
 import { lineBreakOf } from './code/line-breaks.ts';
 import { Conflict } from './conflict.tsx';
-import type { Charset } from './decode/charsets.ts';
-import type { Language } from './decode/views.ts';
-import { layOutJson } from './json-layout.ts';
+import { languageOf } from './decode/formats.ts';
+import type { Opened } from './decode/view.ts';
+import { isJson, layOutJson } from './json/json-layout.ts';
+import { useFormatted } from './json/use-formatted.ts';
 import css from './node.module.css';
-import { type Caret, PlainArea, untilLeft } from './plain-area.tsx';
+import { type Caret, PlainArea } from './plain-area.tsx';
 import { Review } from './review.tsx';
-import { useDraft } from './use-draft.ts';
-
-const CodeArea = lazy(async () => {
-  const { CodeArea } = await fetched(() => import('./code/code-area.tsx'));
-  await untilLeft();
-  return { default: CodeArea };
-});
+import { encodeText, useDraft } from './use-draft.ts';
+import { useValueTexts } from './value/en.ts';
 
 /** Default of jute.maxbuffer, which limits the whole request. */
 const LIMIT_BYTES = 1_048_575;
 const NEAR_BYTES = 0.9 * LIMIT_BYTES;
-/** Maximum length of a text that gets syntax highlighting. */
+/** Maximum length of a text that gets syntax highlighting, unless it is formatted JSON. */
 const COLOURED_MAX = 262_144;
 
 export interface EditorProps {
   readonly node: NodeView;
   readonly text: string;
-  readonly view: View;
-  readonly charset: Charset;
-  readonly language: Language | null;
+  readonly opened: Opened;
+  /** Whether JSON is shown formatted. */
+  readonly formats: boolean;
   readonly canWrite: boolean;
 }
 
@@ -43,26 +38,29 @@ export interface EditorProps {
  * Editor for a znode's data. A save is conditional on the version that the user saw. If the node changes during
  * editing, the editor reports a conflict and keeps the typed text.
  */
-export function Editor({ node, text, view, charset, language, canWrite }: EditorProps) {
+export function Editor({ node, text, opened, formats, canWrite }: EditorProps) {
   const nt = useNodeTexts();
-  const { draft, state, step, setStep, fault, send, type, discard, keepMine } = useDraft(
-    node,
-    text,
-    view,
-    charset,
-  );
+  const editing = useDraft(node, text, opened);
+  const { draft, state, step, setStep, fault, send, discard, keepMine } = editing;
   const guard = useGuardDraft(node.path);
-  const bytes = useMemo(() => charset.encode(draft.text)?.length ?? null, [charset, draft.text]);
+  const { shown, isFormatted, type } = useFormatted(draft.text, formats, editing.type);
+  const isLarge = shown.length > COLOURED_MAX;
+  // Packing a large text takes too long for each key, so that waits for the review.
+  const measures = step !== 'edit' || !isLarge || opened.steps.length === 0;
+  const encoded = useMemo(
+    () => (measures ? encodeText(opened, draft.text) : null),
+    [measures, opened, draft.text],
+  );
+  const bytes = typeof encoded === 'string' ? null : (encoded?.length ?? 0);
   const isStale = state === 'conflict' || state === 'recreated';
-  const isWritable = bytes !== null && bytes <= LIMIT_BYTES;
-  const { block, hold } = guard;
-  const mayReview = canWrite && state === 'dirty' && step === 'edit' && isWritable;
-  const maySend = canWrite && state === 'dirty' && step === 'review' && guard.isReady;
-  const isLarge = draft.text.length > COLOURED_MAX;
+  const maySave = canWrite && state === 'dirty' && bytes !== null && bytes <= LIMIT_BYTES;
+  const mayReview = maySave && step === 'edit';
+  const maySend = maySave && step === 'review' && guard.isReady;
+  const language = isLarge && !isFormatted ? null : languageOf(opened.format);
   const caret = useRef<Caret | null>(null);
   const area = {
-    text: draft.text,
-    lineBreak: lineBreakOf(draft.baseText),
+    text: shown,
+    lineBreak: isFormatted ? ('\n' as const) : lineBreakOf(draft.baseText),
     isReadOnly: !canWrite && state === 'clean',
     label: nt('editor.label'),
     caret,
@@ -93,8 +91,7 @@ export function Editor({ node, text, view, charset, language, canWrite }: Editor
       ) : null}
       {isStale ? (
         <Conflict
-          draft={draft}
-          node={node}
+          {...{ draft, node, formats }}
           theirs={text}
           isRecreated={state === 'recreated'}
           onDiscard={discard}
@@ -102,48 +99,107 @@ export function Editor({ node, text, view, charset, language, canWrite }: Editor
         />
       ) : null}
       {step === 'edit' ? (
-        <Part fallback={<PlainArea {...area} />}>
-          <CodeArea {...area} language={isLarge ? null : language} hint={nt('node.empty')} />
+        // A text area needs long to lay out a large text.
+        <Part fallback={isLarge && isFormatted ? <div className={css.code} /> : <PlainArea {...area} />}>
+          <CodeArea
+            key={String(isFormatted)}
+            {...area}
+            language={language}
+            folds={isFormatted}
+            hint={nt('node.empty')}
+          />
         </Part>
       ) : (
-        <Review draft={draft} path={node.path} language={isLarge ? null : language} guard={guard} />
+        <Review
+          {...{ draft, language, guard, formats }}
+          path={node.path}
+          bytes={{ before: node.stat.dataLength, after: bytes }}
+        />
       )}
-      {isLarge ? <p className="label">{nt('view.large')}</p> : null}
-      {bytes === null ? (
-        <p className={css.warn}>{nt('editor.unwritable', { view: nt(`view.${view}`) })}</p>
-      ) : bytes > LIMIT_BYTES ? (
-        <p className={css.warn}>{nt('editor.tooLarge')}</p>
+      <Notes
+        encoded={encoded}
+        isPlain={isLarge && !isFormatted}
+        isInvalid={formats && !isFormatted && !isJson(shown)}
+      />
+      <Actions {...{ editing, opened, guard, canWrite, isFormatted, mayReview, maySend }} />
+    </div>
+  );
+}
+
+interface NotesProps {
+  /** Null if the text has not been encoded yet. */
+  readonly encoded: ReturnType<typeof encodeText> | null;
+  readonly isPlain: boolean;
+  readonly isInvalid: boolean;
+}
+
+function Notes({ encoded, isPlain, isInvalid }: NotesProps) {
+  const nt = useNodeTexts();
+  const vt = useValueTexts();
+  const bytes = encoded?.length ?? 0;
+  return (
+    <>
+      {isInvalid || isPlain ? <p className="label">{vt(isPlain ? 'large' : 'notJson')}</p> : null}
+      {typeof encoded === 'string' ? (
+        <p className={css.warn}>{vt('unwritable', { name: vt(`name.${encoded}`) })}</p>
       ) : bytes > NEAR_BYTES ? (
-        <p className={css.warn}>{nt('editor.near')}</p>
+        <p className={css.warn}>{nt(bytes > LIMIT_BYTES ? 'editor.tooLarge' : 'editor.near')}</p>
       ) : null}
-      <div className={css.actions}>
-        <span
-          className={`label ${css.state}`}
-          data-testid="editor-state"
-          data-state={step === 'edit' ? state : step}
-        >
+    </>
+  );
+}
+
+interface ActionsProps {
+  readonly editing: ReturnType<typeof useDraft>;
+  readonly opened: Opened;
+  readonly guard: GuardDraft;
+  readonly canWrite: boolean;
+  readonly isFormatted: boolean;
+  readonly mayReview: boolean;
+  readonly maySend: boolean;
+}
+
+function Actions({ editing, opened, guard, canWrite, isFormatted, mayReview, maySend }: ActionsProps) {
+  const nt = useNodeTexts();
+  const vt = useValueTexts();
+  const { draft, state, step, setStep, send, type, discard } = editing;
+  const { block, hold } = guard;
+  const isStale = state === 'conflict' || state === 'recreated';
+  const steps = opened.steps
+    .toReversed()
+    .map((each) => vt(`name.${each}`))
+    .join(' → ');
+  const effect = [steps === '' ? '' : vt('reverse', { steps }), isFormatted ? vt('layoutKept') : '']
+    .join(' ')
+    .trim();
+  const mayFormat = opened.format === 'json' && !isFormatted && canWrite && !isStale;
+  return (
+    <div className={css.actions}>
+      <span className={`label ${css.state}`}>
+        <span data-testid="editor-state" data-state={step === 'edit' ? state : step}>
           {step === 'saving'
             ? nt('editor.saving')
             : state === 'clean'
               ? nt(hold !== null ? 'editor.locked' : canWrite ? 'editor.keys' : 'editor.readOnly')
               : nt('editor.dirty')}
         </span>
-        {step === 'edit' ? (
-          <>
-            {language === 'json' && canWrite && !isStale ? <LayOut text={draft.text} onDone={type} /> : null}
-            {state !== 'clean' && !isStale ? <Button onClick={discard}>{nt('editor.discard')}</Button> : null}
-            {hold === null ? (
-              <Button look="primary" block={block} disabled={!mayReview} onClick={() => setStep('review')}>
-                {nt('editor.review')}
-              </Button>
-            ) : (
-              <Button onClick={() => hold(() => undefined)}>{nt('editor.unlock')}</Button>
-            )}
-          </>
-        ) : (
-          <Sending isBusy={step === 'saving'} {...{ maySend, guard, send }} onBack={() => setStep('edit')} />
-        )}
-      </div>
+        {state === 'dirty' && effect !== '' ? ` · ${effect}` : ''}
+      </span>
+      {step === 'edit' ? (
+        <>
+          {mayFormat ? <LayOut text={draft.text} onDone={type} /> : null}
+          {state === 'dirty' ? <Button onClick={discard}>{nt('editor.discard')}</Button> : null}
+          {hold === null ? (
+            <Button look="primary" block={block} disabled={!mayReview} onClick={() => setStep('review')}>
+              {nt('editor.review')}
+            </Button>
+          ) : (
+            <Button onClick={() => hold(() => undefined)}>{nt('editor.unlock')}</Button>
+          )}
+        </>
+      ) : (
+        <Sending isBusy={step === 'saving'} {...{ maySend, guard, send }} onBack={() => setStep('edit')} />
+      )}
     </div>
   );
 }
@@ -172,8 +228,8 @@ function Sending({ isBusy, maySend, guard, send, onBack }: SendingProps) {
 
 /** Button that pretty-prints the JSON in the editor. The result is treated like any other edit. */
 function LayOut({ text, onDone }: { readonly text: string; readonly onDone: (text: string) => void }) {
-  const nt = useNodeTexts();
+  const vt = useValueTexts();
   const laidOut = useMemo(() => layOutJson(text), [text]);
   if (laidOut === null || laidOut === text) return null;
-  return <Button onClick={() => onDone(laidOut)}>{nt('format')}</Button>;
+  return <Button onClick={() => onDone(laidOut)}>{vt('format')}</Button>;
 }

@@ -1,5 +1,6 @@
 import { useQuery } from '@tanstack/react-query';
 import type { NodeHistory, NodeVersion, NodeView } from '@vivarium/contract';
+import { latin1, utf8 } from '@vivarium/values';
 import { useState } from 'react';
 import { dataBeforeQuery, historyQuery } from '../../../shared/api/history.ts';
 import { formatStamp } from '../../../shared/i18n/format.ts';
@@ -13,7 +14,7 @@ import { usePlace } from '../../../shared/url/use-place.ts';
 import { bytesOfBase64 } from '../../../shared/wire/bytes.ts';
 import { faultOf } from '../../../shared/wire/fault.ts';
 import { useNodeTexts } from '../en.ts';
-import { latin1, utf8 } from './decode/charsets.ts';
+import { comparedTexts } from './decode/compared-texts.ts';
 import { draftOf } from './draft.ts';
 import css from './node.module.css';
 
@@ -127,6 +128,8 @@ function DataChange({ history, version }: Pick<VersionProps, 'history' | 'versio
   const nt = useNodeTexts();
   const { data: before, isPending } = useQuery(dataBeforeQuery(history, version));
   if (isPending) return <p className={css.soft}>{nt('history.reading')}</p>;
+  const [a, b] = [before ?? new Uint8Array(0), bytesOfBase64(version.data ?? '')];
+  const texts = comparedTexts(a, b) ?? [textOf(a), textOf(b)];
   return (
     <>
       {before == null ? <p className={css.soft}>{nt('history.noBefore')}</p> : null}
@@ -134,8 +137,8 @@ function DataChange({ history, version }: Pick<VersionProps, 'history' | 'versio
         <p className={css.soft}>{nt(version.isNull === true ? 'history.null' : 'history.empty')}</p>
       ) : null}
       <Diff
-        before={before == null ? '' : textOf(before)}
-        after={textOf(bytesOfBase64(version.data ?? ''))}
+        before={texts[0]}
+        after={texts[1]}
         beforeLabel={nt('history.before')}
         afterLabel={nt('history.after', { n: version.dataLength })}
       />

@@ -1,5 +1,5 @@
 import { useQuery } from '@tanstack/react-query';
-import { lazy } from 'react';
+import { lazy, useMemo } from 'react';
 import { freshNodeSessionsQuery } from '../../../shared/api/sessions.ts';
 import { type GuardDraft, GuardFields } from '../../../shared/guard/guard-fields.tsx';
 import { formatBytes } from '../../../shared/i18n/format.ts';
@@ -9,10 +9,12 @@ import type { Draft } from '../../../shared/stores/drafts.ts';
 import { fetched } from '../../../shared/ui/fetched.ts';
 import { Part } from '../../../shared/ui/part.tsx';
 import { useNodeTexts } from '../en.ts';
-import { charsetOf, type Language } from './decode/views.ts';
+import type { Language } from './decode/formats.ts';
 import { savesNull } from './draft.ts';
-import { isJson } from './json-layout.ts';
+import { isJson, layOutJson } from './json/json-layout.ts';
+import { patchJson } from './json/json-patch.ts';
 import css from './node.module.css';
+import { useValueTexts } from './value/en.ts';
 
 const CodeDiff = lazy(async () => ({
   default: (await fetched(() => import('./code/code-diff.tsx'))).CodeDiff,
@@ -23,16 +25,28 @@ export interface ReviewProps {
   readonly path: string;
   readonly language: Language | null;
   readonly guard: GuardDraft;
+  readonly formats: boolean;
+  /** The stored size before and after the write; null if the text cannot be encoded. */
+  readonly bytes: { readonly before: number; readonly after: number | null };
 }
 
 /** Previews a write: the operation, the expected version, a diff, and how many sessions will get a watch event. */
-export function Review({ draft, path, language, guard }: ReviewProps) {
+export function Review({ draft, path, language, guard, formats, bytes }: ReviewProps) {
   const t = useTranslate();
   const nt = useNodeTexts();
-  const size = (text: string, isNull = false) =>
-    isNull ? nt('guess.null') : formatBytes(charsetOf(draft.view)?.encode(text)?.length ?? text.length, t);
-  const sizes = { before: size(draft.baseText, draft.baseIsNull), after: size(draft.text, savesNull(draft)) };
-  const wasJson = language === 'json' && isJson(draft.baseText) && !isJson(draft.text);
+  const vt = useValueTexts();
+  const size = (length: number | null, isNull = false) =>
+    isNull ? vt('null') : length === null ? '?' : formatBytes(length, t);
+  const sizes = { before: size(bytes.before, draft.baseIsNull), after: size(bytes.after, savesNull(draft)) };
+  const { baseText, text } = draft;
+  const wasJson = useMemo(
+    () => language === 'json' && isJson(baseText) && !isJson(text),
+    [language, baseText, text],
+  );
+  const [before, after] = useMemo(
+    () => (formats ? formatted(baseText, text) : null) ?? [baseText, text],
+    [formats, baseText, text],
+  );
   return (
     <div className={css.review} data-testid="review">
       <p className={`mono ${css.op}`}>
@@ -44,8 +58,8 @@ export function Review({ draft, path, language, guard }: ReviewProps) {
       {wasJson ? <p className={css.warn}>{nt('review.badJson')}</p> : null}
       <Part fallback={<div className={css.code} />}>
         <CodeDiff
-          before={draft.baseText}
-          after={draft.text}
+          before={before}
+          after={after}
           language={language}
           label={nt('review.label')}
           folded={nt('review.folded')}
@@ -54,6 +68,12 @@ export function Review({ draft, path, language, guard }: ReviewProps) {
       <GuardFields draft={guard} />
     </div>
   );
+}
+
+/** Returns both texts formatted; null if that would hide a change of their blanks. */
+function formatted(baseText: string, text: string): readonly [string, string] | null {
+  const [before, after] = [layOutJson(baseText), layOutJson(text)];
+  return before !== null && after !== null && patchJson(baseText, after) === text ? [before, after] : null;
 }
 
 /** Says how many sessions the write will notify. */

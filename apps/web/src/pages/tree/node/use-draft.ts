@@ -1,4 +1,5 @@
 import { type NodeView, UNDO_OFFER_MS, type WriteGuard } from '@vivarium/contract';
+import { type Bytes, type Step as DecodingStep, utf8 } from '@vivarium/values';
 import { useEffect, useState } from 'react';
 import { setDataMutation } from '../../../shared/api/tree.ts';
 import { useSubmit } from '../../../shared/api/use-submit.ts';
@@ -6,16 +7,22 @@ import { useOfferUndo } from '../../../shared/guard/offer-undo.ts';
 import type { Draft } from '../../../shared/stores/drafts.ts';
 import { drafts } from '../../../shared/stores/drafts.ts';
 import { say } from '../../../shared/ui/toast.ts';
-import type { View } from '../../../shared/url/tree-search.ts';
 import { base64OfBytes } from '../../../shared/wire/bytes.ts';
 import { useNodeTexts } from '../en.ts';
-import type { Charset } from './decode/charsets.ts';
+import type { Opened } from './decode/view.ts';
 import { draftOf, draftState, isEdited, rebased, savesNull } from './draft.ts';
 
 export type Step = 'edit' | 'review' | 'saving';
 
+/** Returns the bytes to store for a text, or the name of the encoding that lacks one of its characters. */
+export function encodeText(opened: Opened, text: string): Bytes | DecodingStep | 'text' {
+  const content = utf8.encode(text);
+  return content === null ? 'text' : opened.encode(content);
+}
+
 /** Manages the draft of a node: editing, conflicts and saving. */
-export function useDraft(node: NodeView, text: string, view: View, charset: Charset) {
+export function useDraft(node: NodeView, text: string, opened: Opened) {
+  const { view } = opened;
   const nt = useNodeTexts();
   const offerUndo = useOfferUndo();
   const [draft, setDraftState] = useState<Draft>(() => drafts.get(node.path) ?? draftOf(node, text, view));
@@ -31,8 +38,8 @@ export function useDraft(node: NodeView, text: string, view: View, charset: Char
     if (drafts.get(node.path) === undefined) setDraftState(draftOf(node, text, view));
   }, [node, text, view]);
   const send = async (guard: WriteGuard): Promise<void> => {
-    const bytes = charset.encode(draft.text);
-    if (bytes === null) return;
+    const bytes = encodeText(opened, draft.text);
+    if (typeof bytes === 'string') return;
     setStep('saving');
     const data = base64OfBytes(bytes);
     const isNull = savesNull(draft);

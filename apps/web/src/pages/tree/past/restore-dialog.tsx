@@ -21,7 +21,7 @@ import { LossNotes } from '../../../shared/undo/loss-notes.tsx';
 import type { PastMoment } from '../../../shared/url/past-moment.ts';
 import { bytesOfBase64 } from '../../../shared/wire/bytes.ts';
 import { faultOf } from '../../../shared/wire/fault.ts';
-import { utf8 } from '../node/decode/charsets.ts';
+import { comparedTexts } from '../node/decode/compared-texts.ts';
 import nodeCss from '../node/node.module.css';
 import { usePastTreeTexts } from './en.ts';
 import { nullChange, useNow } from './now-part.tsx';
@@ -161,7 +161,7 @@ function Difference({ path, moment }: { readonly path: string; readonly moment: 
   if (now === undefined || now === 'gone' || then === undefined) return null;
   const { version, mtimeMs } = now.stat;
   const change = nullChange(then, now);
-  const [before, after] = [utf8.decode(bytesOfBase64(now.data)), utf8.decode(bytesOfBase64(then.data))];
+  const [before, after] = comparedTexts(bytesOfBase64(now.data), bytesOfBase64(then.data)) ?? [null, null];
   return (
     <>
       <p className={nodeCss.warn}>

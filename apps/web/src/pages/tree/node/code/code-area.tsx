@@ -1,7 +1,7 @@
 import { history } from '@codemirror/commands';
 import { bracketMatching } from '@codemirror/language';
-import { highlightSelectionMatches, search } from '@codemirror/search';
-import { Compartment, EditorState } from '@codemirror/state';
+import { highlightSelectionMatches, openSearchPanel, search } from '@codemirror/search';
+import { Compartment, EditorState, type Text } from '@codemirror/state';
 import {
   drawSelection,
   EditorView,
@@ -11,11 +11,15 @@ import {
   lineNumbers,
   placeholder,
 } from '@codemirror/view';
+import { FoldVertical, Search } from 'lucide-react';
 import { type RefObject, useEffect, useLayoutEffect, useRef } from 'react';
 import { flushSync } from 'react-dom';
-import type { Language } from '../decode/views.ts';
+import type { Language } from '../decode/formats.ts';
 import css from '../node.module.css';
 import type { Caret } from '../plain-area.tsx';
+import { useValueTexts } from '../value/en.ts';
+import value from '../value/value.module.css';
+import { jsonFolding, toggleFolds } from './json-folding.ts';
 import { KEY_BINDINGS } from './key-bindings.ts';
 import { grammarOf } from './languages.ts';
 import { codeLook } from './theme.ts';
@@ -27,6 +31,8 @@ export interface CodeAreaProps {
   /** Null for no syntax highlighting. */
   readonly language: Language | null;
   readonly isReadOnly: boolean;
+  /** Whether the text is formatted JSON, whose blocks can be folded. */
+  readonly folds: boolean;
   readonly label: string;
   readonly hint: string;
   /** Caret position in the plain text area that this editor replaces; null if the text area was not focused. */
@@ -36,7 +42,27 @@ export interface CodeAreaProps {
 
 /** A text editor that preserves every line break. */
 export function CodeArea(props: CodeAreaProps) {
-  const { text, lineBreak, language, isReadOnly, label, hint, caret, onChange } = props;
+  const vt = useValueTexts();
+  const { host, view } = useEditor(props, (n) => vt('entries', { n }));
+  return (
+    <div className={css.code}>
+      {props.folds ? (
+        <span className={value.tools}>
+          <button type="button" onClick={() => view.current && openSearchPanel(view.current)}>
+            <Search size={13} aria-hidden /> {vt('find')}
+          </button>
+          <button type="button" onClick={() => view.current && toggleFolds(view.current)}>
+            <FoldVertical size={13} aria-hidden /> {vt('foldAll')}
+          </button>
+        </span>
+      ) : null}
+      <div ref={host} />
+    </div>
+  );
+}
+
+function useEditor(props: CodeAreaProps, counted: (entries: number) => string) {
+  const { text, lineBreak, language, isReadOnly, folds, label, hint, caret, onChange } = props;
   const host = useRef<HTMLDivElement>(null);
   const view = useRef<EditorView | null>(null);
   const told = useRef(onChange);
@@ -56,6 +82,7 @@ export function CodeArea(props: CodeAreaProps) {
           EditorState.lineSeparator.of(lineBreak),
           EditorView.clipboardInputFilter.of((pasted) => pasted.replace(/\r?\n/g, lineBreak)),
           lineNumbers(),
+          folds ? jsonFolding(counted) : [],
           highlightSpecialChars(),
           highlightActiveLine(),
           history(),
@@ -87,13 +114,11 @@ export function CodeArea(props: CodeAreaProps) {
       if (editor.hasFocus) caret.current = editor.state.selection.main;
       editor.destroy();
     };
-  }, [lineBreak, label, hint, caret]);
+  }, [lineBreak, folds, label, hint, caret]);
   useEffect(() => {
     const editor = view.current;
     if (editor === null || editor.state.sliceDoc() === text) return;
-    editor.dispatch({
-      changes: { from: 0, to: editor.state.doc.length, insert: linesOf(text, lineBreak) },
-    });
+    editor.dispatch({ changes: changeTo(editor.state.doc, linesOf(text, lineBreak)) });
   }, [text, lineBreak]);
   useEffect(() => {
     const { readOnly } = parts.current;
@@ -111,8 +136,8 @@ export function CodeArea(props: CodeAreaProps) {
     return () => {
       isCurrent = false;
     };
-  }, [language, lineBreak]);
-  return <div ref={host} className={css.code} />;
+  }, [language, lineBreak, folds]);
+  return { host, view };
 }
 
 /** Restores the caret and selection in a new text, which may be shorter than the old one. */
@@ -125,4 +150,15 @@ function takeOver(editor: EditorView, { anchor, head }: Caret): void {
 
 function linesOf(text: string, lineBreak: string) {
   return EditorState.create({ extensions: EditorState.lineSeparator.of(lineBreak) }).toText(text);
+}
+
+/** Returns the change that leaves the equal ends of two texts alone, so that folds and the scroll position stay. */
+function changeTo(old: Text, next: Text) {
+  const [a, b] = [old.toString(), next.toString()];
+  const most = Math.min(a.length, b.length);
+  let from = 0;
+  while (from < most && a[from] === b[from]) from += 1;
+  let tail = 0;
+  while (from + tail < most && a[a.length - 1 - tail] === b[b.length - 1 - tail]) tail += 1;
+  return { from, to: a.length - tail, insert: next.slice(from, b.length - tail) };
 }

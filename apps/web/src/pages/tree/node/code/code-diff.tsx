@@ -2,7 +2,7 @@ import { unifiedMergeView } from '@codemirror/merge';
 import { EditorState } from '@codemirror/state';
 import { EditorView, highlightSpecialChars, lineNumbers } from '@codemirror/view';
 import { useEffect, useRef } from 'react';
-import type { Language } from '../decode/views.ts';
+import type { Language } from '../decode/formats.ts';
 import css from '../node.module.css';
 import { grammarOf } from './languages.ts';
 import { codeLook } from './theme.ts';
@@ -41,6 +41,8 @@ export function CodeDiff({ before, after, language, label, folded }: CodeDiffPro
             unifiedMergeView({
               original: before,
               mergeControls: false,
+              // With the default limit, everything between two distant edits of a large text would count as changed.
+              diffConfig: { scanLimit: 1_000_000, timeout: 1_000 },
               highlightChanges: true,
               collapseUnchanged: { margin: 3, minSize: 6 },
             }),

@@ -22,6 +22,15 @@ const look = EditorView.theme({
   '&.cm-focused > .cm-scroller > .cm-selectionLayer .cm-selectionBackground, .cm-selectionBackground': {
     background: 'var(--select) !important',
   },
+  '.cm-foldGutter .cm-gutterElement': { padding: '0 4px', cursor: 'pointer' },
+  '.cm-foldPlaceholder': {
+    margin: '0 3px',
+    padding: '0 5px',
+    backgroundColor: 'var(--pane)',
+    border: '1px solid var(--line)',
+    color: 'var(--ink-2)',
+    fontFamily: 'var(--sans)',
+  },
   '.cm-cursor': { borderLeftColor: 'var(--accent)' },
   '.cm-placeholder': { color: 'var(--ink-3)' },
   '.cm-specialChar': { color: 'var(--warn-ink)' },

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { layOutJson } from '../../../../src/pages/tree/node/json-layout.ts';
+import { layOutJson } from '../../../../../src/pages/tree/node/json/json-layout.ts';
 
 describe('formatted JSON', () => {
   it('keeps every token as it is written', () => {
@@ -23,7 +23,7 @@ describe('formatted JSON', () => {
     );
   });
 
-  it('is null for invalid or very large text', () => {
+  it('is null for invalid text', () => {
     for (const text of ['', '{a: 1}', '{"a":1,}', 'x'.repeat(300_000)]) expect(layOutJson(text)).toBeNull();
   });
 

@@ -1,0 +1,35 @@
+import { isText, readProtobuf, utf8 } from '@vivarium/values';
+import { isJson } from '../json/json-layout.ts';
+
+const LANGUAGES = ['json', 'yaml', 'xml', 'properties'] as const;
+export type Language = (typeof LANGUAGES)[number];
+
+/** The ways to show what the steps have decoded. */
+export const FORMATS = ['text', ...LANGUAGES, 'protobuf', 'java', 'hex'] as const;
+export type Format = (typeof FORMATS)[number];
+
+/** Number of characters that are checked for the lines of YAML or properties. */
+const LOOKED_AT_MAX = 262_144;
+
+/** Returns the language for syntax highlighting; null for plain text. */
+export const languageOf = (format: Format): Language | null =>
+  LANGUAGES.find((each) => each === format) ?? null;
+
+export function guessFormat(bytes: Uint8Array): Format {
+  if (bytes[0] === 0xac && bytes[1] === 0xed) return 'java';
+  if (!isText(bytes)) return readProtobuf(bytes) === null ? 'hex' : 'protobuf';
+  const text = utf8.decode(bytes) ?? '';
+  const start = text.trimStart();
+  if (/^[[{"]/.test(start) && isJson(text)) return 'json';
+  if (/^<(\?xml|!--|!DOCTYPE|[A-Za-z_][\w:.-]*[\s/>])/.test(start) && /<\/|\/>/.test(text)) return 'xml';
+  return text.length > LOOKED_AT_MAX ? 'text' : ofLines(text);
+}
+
+function ofLines(text: string): Format {
+  const lines = text.split(/\r?\n/).filter((line) => line.trim() !== '' && !/^\s*[#!]/.test(line));
+  if (lines.length === 0) return 'text';
+  if (lines.every((line) => /^[\w.\-[\]]+\s*=/.test(line))) return 'properties';
+  const isYamlLine = (line: string) => /^(---|\s*- |\s*[\w."'/-]+:(\s|$)|\s{2,}\S)/.test(line);
+  if (lines.every(isYamlLine) && /^(---|\s*- |[\w."'/-]+:(\s|$))/.test(lines[0] ?? '')) return 'yaml';
+  return 'text';
+}

@@ -1,0 +1,31 @@
+import { useMemo, useState } from 'react';
+import { layOutJson } from './json-layout.ts';
+import { patchJson } from './json-patch.ts';
+import { JsonTokens } from './json-tokens.ts';
+
+interface Typed {
+  /**
+   * The text that was formatted. Each edit is patched into it, so undoing an edit restores its bytes. Null if
+   * it was not JSON: then it stays unformatted, so that nothing moves at the moment when it becomes valid.
+   */
+  readonly original: JsonTokens | null;
+  readonly shown: string;
+  readonly text: string;
+}
+
+/** Returns the formatted copy of a JSON text, and passes edits of that copy to `onChange` as edits of the text. */
+export function useFormatted(text: string, isWanted: boolean, onChange: (text: string) => void) {
+  const [typed, setTyped] = useState<Typed | null>(null);
+  if (!isWanted && typed !== null) setTyped(null);
+  const current = isWanted && typed?.text === text ? typed : null;
+  const isFresh = isWanted && current === null;
+  const laidOut = useMemo(() => (isFresh ? layOutJson(text) : null), [isFresh, text]);
+  const formatted = current === null ? laidOut : current.original === null ? null : current.shown;
+  const type = (shown: string): void => {
+    const original = formatted === null ? null : (current?.original ?? new JsonTokens(text));
+    const patched = original === null ? shown : patchJson(original, shown);
+    if (isWanted) setTyped({ original, shown, text: patched });
+    onChange(patched);
+  };
+  return { shown: formatted ?? text, isFormatted: formatted !== null, type };
+}

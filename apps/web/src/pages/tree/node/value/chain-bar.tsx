@@ -1,0 +1,94 @@
+import { STEPS, STEPS_MAX, type Step } from '@vivarium/values';
+import { Fragment } from 'react';
+import { formatBytes } from '../../../../shared/i18n/format.ts';
+import { useTranslate } from '../../../../shared/i18n/language.ts';
+import { Button } from '../../../../shared/ui/button.tsx';
+import type { View } from '../../../../shared/url/tree-search.ts';
+import { FORMATS, type Format } from '../decode/formats.ts';
+import { type Opened, viewOf } from '../decode/view.ts';
+import { useValueTexts } from './en.ts';
+import css from './value.module.css';
+
+export interface ChainBarProps {
+  readonly opened: Opened;
+  /** Size of the stored value; null if the znode has no data. */
+  readonly storedBytes: number | null;
+  readonly isChosen: boolean;
+  /** Undefined returns to detection. */
+  readonly onChoose: (view: View | undefined) => void;
+}
+
+const ARROW = <span aria-hidden="true">→</span>;
+
+/** Shows the steps from the stored bytes to the format. Each can be changed; what follows it is detected anew. */
+export function ChainBar({ opened, storedBytes, isChosen, onChoose }: ChainBarProps) {
+  const t = useTranslate();
+  const vt = useValueTexts();
+  const { steps, format, content, refusal } = opened;
+  const setStep = (at: number, step: string): void => {
+    const before = steps.slice(0, at);
+    if (step !== '') onChoose(viewOf([...before, step as Step]));
+    else onChoose(at === steps.length - 1 ? viewOf(before, 'text') : viewOf(steps.toSpliced(at, 1)));
+  };
+  const options = STEPS.map((step) => (
+    <option key={step} value={step}>
+      {vt(`name.${step}`)}
+    </option>
+  ));
+  return (
+    <div className={css.chain} data-testid="chain" data-view={opened.view}>
+      {storedBytes === null || storedBytes === 0 ? (
+        <span data-testid="guess">{vt(storedBytes === null ? 'null' : 'empty')}</span>
+      ) : (
+        <span>
+          {vt('stored')} <span className={`mono ${css.size}`}>{formatBytes(storedBytes, t)}</span>
+        </span>
+      )}
+      {steps.map((step, at) => (
+        // biome-ignore lint/suspicious/noArrayIndexKey: a step is identified by its position.
+        <Fragment key={at}>
+          {ARROW}
+          <select
+            aria-label={vt('step', { n: at + 1 })}
+            value={step}
+            onChange={(event) => setStep(at, event.target.value)}
+          >
+            {options}
+            <option value="">{vt('remove')}</option>
+          </select>
+        </Fragment>
+      ))}
+      {ARROW}
+      <select
+        aria-label={vt('viewAs')}
+        value={format}
+        onChange={(event) => onChoose(viewOf(steps, event.target.value as Format))}
+      >
+        {FORMATS.map((each) => (
+          <option key={each} value={each}>
+            {vt(`name.${each}`)}
+          </option>
+        ))}
+      </select>
+      {steps.length < STEPS_MAX && refusal === null ? (
+        <select
+          className={css.add}
+          aria-label={vt('add')}
+          title={vt('add')}
+          value=""
+          onChange={(event) => setStep(steps.length, event.target.value)}
+        >
+          <option value="" hidden>
+            +
+          </option>
+          {options}
+        </select>
+      ) : null}
+      <span className="label">
+        {vt(isChosen ? 'chosen' : 'detected')}
+        {steps.length > 0 && refusal === null ? vt('decoded', { size: formatBytes(content.length, t) }) : ''}
+      </span>
+      {isChosen ? <Button onClick={() => onChoose(undefined)}>{vt('detect')}</Button> : null}
+    </div>
+  );
+}

@@ -1,0 +1,27 @@
+import { keptValue } from '../../../../shared/stores/kept-choice.ts';
+import type { View } from '../../../../shared/url/tree-search.ts';
+import { keyHere } from '../../../../shared/wire/address.ts';
+
+const PATHS_MAX = 200;
+
+/** One line for each path, the latest first: the view, a blank and the path. A path has no line break. */
+const kept = keptValue<string>(keyHere('vivarium.views'), (text) => text ?? '');
+
+const isOf = (line: string, path: string): boolean => line.slice(line.indexOf(' ') + 1) === path;
+
+/** Returns the view that was chosen by hand for a path. */
+export function chosenView(path: string): View | undefined {
+  return kept
+    .get()
+    .split('\n')
+    .find((line) => isOf(line, path))
+    ?.split(' ', 1)[0];
+}
+
+export function rememberView(path: string, view: View | undefined): void {
+  const others = kept
+    .get()
+    .split('\n')
+    .filter((line) => line !== '' && !isOf(line, path));
+  kept.set([...(view === undefined ? [] : [`${view} ${path}`]), ...others].slice(0, PATHS_MAX).join('\n'));
+}

@@ -1,0 +1,80 @@
+import type { Catalogue } from '../../../../shared/i18n/message.ts';
+import { many } from '../../../../shared/i18n/plural.ts';
+import { createTexts } from '../../../../shared/i18n/texts.ts';
+
+export const en = {
+  'name.text': 'UTF-8 text',
+  'name.json': 'JSON',
+  'name.yaml': 'YAML',
+  'name.xml': 'XML',
+  'name.properties': 'Java properties',
+  'name.protobuf': 'Protobuf',
+  'name.java': 'Java object',
+  'name.hex': 'Hex',
+  'name.gzip': 'gzip',
+  'name.zlib': 'zlib',
+  'name.base64': 'base64',
+  'name.url': 'URL encoding',
+  'name.hbase': 'HBase header',
+  'name.gbk': 'GBK',
+  'name.latin1': 'Latin-1',
+  'name.utf16le': 'UTF-16 LE',
+  'name.utf16be': 'UTF-16 BE',
+  null: 'no data (null)',
+  empty: 'empty',
+  stored: 'Stored',
+  step: ({ n }) => `Decoding step ${n}`,
+  add: 'Add a decoding step',
+  remove: 'Remove this step',
+  viewAs: 'View as',
+  detected: 'detected',
+  chosen: 'chosen by you',
+  decoded: ({ size }) => `, ${size} decoded`,
+  detect: 'Detect',
+  show: 'Display of the value',
+  formatted: 'Formatted',
+  unformatted: 'Unformatted',
+  content: 'Content',
+  fields: 'Fields',
+  readOnly: 'Data of the node, read-only',
+  cut: ({ shown, total }) => `First ${shown} of ${total} shown.`,
+  large: 'Over 256 KiB: shown without syntax highlighting.',
+  notJson: 'Not valid JSON.',
+  notThis: ({ name }) =>
+    `The data cannot be read as ${name}, so it is shown as hex. Choose another format, or add a decoding step.`,
+  lossy: ({ name }) =>
+    `Read-only: reversing the step ${name} would change bytes that you did not edit. Remove that step to edit its input.`,
+  java: 'The data is a serialized Java object. Its structure is shown read-only.',
+  'failed.other': ({ name }) =>
+    `The step ${name} failed: its input, shown below, is in another encoding. Change or remove the step.`,
+  'failed.cut': ({ name }) =>
+    `The step ${name} failed: its input, shown below, ends too early. The value may have been cut when it was written.`,
+  'failed.damaged': ({ name, detail }) =>
+    `The step ${name} failed: its input, shown below, is damaged (${detail}).`,
+  'failed.large': ({ name, limit }) =>
+    `Read-only: the step ${name} unpacks to more than the limit of ${limit}. The beginning is shown.`,
+  unwritable: ({ name }) => `The text cannot be saved: ${name} cannot encode some of its characters.`,
+  reverse: ({ steps }) => `Saving encodes the text again: ${steps}.`,
+  layoutKept: 'The formatting is not stored.',
+  format: 'Format JSON',
+  find: 'Find',
+  foldAll: 'Fold or unfold all',
+  entries: ({ n }) => many(n, 'entry', 'entries'),
+  'draft.elsewhere': 'You have unsaved changes that this view cannot show.',
+  'draft.go': 'Show my changes',
+  message: 'Protobuf message',
+  noSchema: 'without a schema',
+  guess: 'guessed',
+  localTime: ({ time }) => `${time}, local time`,
+  'column.field': 'Field',
+  'column.number': 'No.',
+  'column.type': 'Type',
+  'column.value': 'Value',
+  'column.bytes': 'Bytes',
+  'fields.cut': ({ n }) => `Only the first ${n} fields are shown.`,
+  'fields.guessed':
+    'Fields are read-only. Protobuf stores neither names nor exact types, so the types are guesses.',
+  'fields.named': 'Fields are read-only. The names come from a built-in schema, chosen by the path.',
+} satisfies Catalogue;
+
+export const useValueTexts = createTexts(en, async () => (await import('./zh.ts')).zh);
