@@ -53,7 +53,7 @@ export const memberDrills: readonly Drill[] = [
     name: 'slow-member',
     cause: 'One follower freezes for 3 s in every 8, as in long garbage collections.',
     rule: 'member-pauses',
-    consequences: ['member-silent', 'lag', 'outstanding'],
+    consequences: ['member-silent', 'lag', 'outstanding', 'slow-requests'],
     members: 3,
     async stage(scene) {
       await startWithShop(scene);

@@ -86,7 +86,7 @@ export const storageDrills: readonly Drill[] = [
     name: 'slow-disk',
     cause: 'Each fsync of member 1 takes 1.5 s.',
     rule: 'slow-disk',
-    consequences: ['outstanding'],
+    consequences: ['outstanding', 'slow-requests'],
     async stage(scene) {
       const flag = join(scene.dir, 'slow');
       const library = join(scene.dir, 'slow.so');
@@ -104,7 +104,7 @@ export const storageDrills: readonly Drill[] = [
     name: 'wiped',
     cause: 'The server restarts without its volume: the tree is empty, and the zxid begins again.',
     rule: 'data-lost',
-    consequences: ['later-zxid', 'reconnect-loop'],
+    consequences: ['no-leader', 'member-silent', 'later-zxid', 'reconnect-loop'],
     async stage(scene) {
       await startWithCatalog(scene);
       return { subjects: [], strike: () => wipe(scene) };

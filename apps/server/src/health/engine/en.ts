@@ -23,6 +23,10 @@ export const en = {
     isWhole
       ? `All ${count(n)} readable znodes`
       : `${count(n)} znodes, top levels first and a sample of large families (at most ${count(budget)})`,
+  compared: (n: number, isWhole: boolean) =>
+    isWhole
+      ? `All ${count(n)} znodes, at each member`
+      : `${count(n)} znodes at each member, top levels first`,
   scanned: (reads: number, isWhole: boolean): string =>
     isWhole
       ? 'Complete in the last round'

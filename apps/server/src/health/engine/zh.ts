@@ -23,6 +23,8 @@ export const zh: typeof en = {
     isWhole
       ? `全部 ${count(n)} 个可读的 znode`
       : `${count(n)} 个 znode，上层优先，子节点过多时抽样（最多 ${count(budget)} 个）`,
+  compared: (n, isWhole) =>
+    isWhole ? `各成员上的全部 ${count(n)} 个 znode` : `各成员上的 ${count(n)} 个 znode，从顶层开始`,
   scanned: (reads, isWhole) => (isWhole ? '上一轮已全部读完' : `每轮读取 ${count(reads)} 次，下一轮接着读`),
   surveyed: '最多搜索 10,000 个 znode、12 层，每个 znode 最多 200 个子节点',
   scanning: (what) => `对 ${what} 的第一遍检查尚未完成。`,

@@ -41,7 +41,7 @@ export const dirs = command({
     text: (text) => sizesOf((name) => new RegExp(`^${name}: (\\d+)`, 'm').exec(text)?.[1]),
     json: (json) => sizesOf((name) => json[name]),
   }),
-  everyMs: { rest: 5 * MIN, watched: 30 * S, hurried: 3 * S },
+  everyMs: { rest: 5 * MIN, watched: 2 * MIN, hurried: 3 * S },
   kept: 288,
   apartMs: 5 * MIN,
 });
@@ -57,7 +57,7 @@ export const hash = command({
     // The AdminServer is not asked for this command.
     json: () => new Map(),
   }),
-  everyMs: { rest: 5 * MIN, watched: MIN, hurried: 5 * S },
+  everyMs: { rest: 5 * MIN, watched: 2 * MIN, hurried: 5 * S },
 });
 
 /** @param rename converts a name of the AdminServer to that of the four-letter command */

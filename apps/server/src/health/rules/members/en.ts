@@ -1,6 +1,11 @@
 import { count, many, span, type Wording } from '../../engine/texts.ts';
+import { LATEST, LISTED_IN } from './known-faults.ts';
 
 const STATUS = 'srvr of each member';
+const PAUSED = {
+  consequence: 'Its clients wait and can lose their sessions. A leader that pauses stops all writes.',
+  fix: 'Look for long garbage collections, swapping and a CPU limit. For a JVM, run this on that host:',
+};
 
 export const en = {
   noLeader: {
@@ -18,6 +23,13 @@ export const en = {
       fix: v.isEnough
         ? 'Enough members run, so they cannot reach each other or cannot load their data. Search their logs for "Cannot open channel", "Unreasonable length" and "Unable to load database".'
         : 'Start the members that do not answer. If one stops again, its log says why.',
+    }),
+    alone: (name: string): Wording => ({
+      text: `${name} runs, but does not serve`,
+      evidence: 'It answers that it is not serving requests.',
+      source: 'srvr',
+      consequence: 'Its clients can neither read nor write.',
+      fix: 'It may still be loading its data. If it belongs to an ensemble, it has no leader: search its log for "Cannot open channel".',
     }),
     unreachable: (silent: string): Wording => ({
       text: 'No member can be reached',
@@ -116,6 +128,116 @@ export const en = {
       source: 'mntr (fsynctime)',
       consequence: 'Writes wait whenever the quorum needs this member, and sessions may expire.',
       fix: 'Put dataLogDir on a fast disk of its own. To see how busy the disk is, run this on that host:',
+    }),
+  },
+  memberPauses: {
+    title: 'Pauses',
+    measuring: (name: string) => `The pauses of ${name} are known after its next answer to mntr.`,
+    off: (name: string) => `The pause monitor is off on ${name}.`,
+    lateOnce: (name: string) => `${name} has answered late once.`,
+    monitored: (v: {
+      name: string;
+      percent: number;
+      pausedMs: number;
+      spanMs: number;
+      longestMs: number | null;
+    }): Wording => ({
+      text: `${v.name} pauses: it stood still for ${count(v.percent)} % of the time`,
+      evidence: `It was paused for ${count(v.pausedMs)} ms in ${span(v.spanMs, 'en')}.${
+        v.longestMs === null ? '' : ` Its longest pause since its start took ${count(v.longestMs)} ms.`
+      }`,
+      source: 'mntr (jvm_pause_time_ms)',
+      ...PAUSED,
+    }),
+    late: (name: string, n: number, longestMs: number): Wording => ({
+      text: `${name} pauses, or the network to it stalls`,
+      evidence: `It answered late ${n} times within 2 min, once after at least ${count(longestMs)} ms, and promptly in between.`,
+      source: 'time to answer srvr',
+      ...PAUSED,
+    }),
+  },
+  slowRequests: {
+    title: 'Request latency',
+    found: (name: string, ms: number, limit: number): Wording => ({
+      text: `Requests at ${name} are slow: an estimated ${count(ms)} ms each`,
+      evidence: `Requests were waiting in most polls; the limit is ${count(limit)} ms. Its fsync time is not known.`,
+      source: 'srvr (latency, outstanding)',
+      consequence: 'Its clients wait, and their sessions may expire.',
+      fix: 'The usual cause is a slow disk, here or on most voters; others are overload and a leader that pauses. Run this on each host:',
+    }),
+  },
+  configDrift: {
+    title: 'Same settings',
+    found: (
+      name: string,
+      drifts: readonly { name: string; own: string; usual: string; others: string }[],
+    ): Wording => ({
+      text: `The configuration of ${name} differs: ${drifts.map((each) => each.name).join(', ')}`,
+      evidence: drifts.map((v) => `${v.name} is ${v.own}, but ${v.usual} on ${v.others}.`).join(' '),
+      source: drifts.some((each) => each.name === 'heap') ? 'conf, envi' : 'conf',
+      consequence:
+        'Timeouts and limits change when a client moves to this member, or when it becomes the leader.',
+      fix: `If the others are right, set this on ${name} and restart it. Settings belong in zoo.cfg, the heap in conf/java.env:`,
+    }),
+  },
+  badVersion: {
+    title: 'Server version',
+    unlisted: (names: string) => `The list of known faults covers only Apache ZooKeeper, not ${names}.`,
+    found: (v: {
+      names: string;
+      release: string;
+      losesData: boolean;
+      newer: string | null;
+      isUnsupported: boolean;
+      cves: readonly string[];
+    }): Wording => ({
+      text: `Version ${v.release} on ${v.names} ${
+        v.losesData
+          ? 'may lose data'
+          : v.newer !== null
+            ? `is older than ${v.newer} on other members`
+            : v.isUnsupported
+              ? 'has reached its end of life'
+              : 'may be vulnerable'
+      }`,
+      evidence: [
+        v.losesData && 'It has the bug ZOOKEEPER-4925.',
+        v.newer !== null && `The versions are mixed; the newest is ${v.newer}.`,
+        v.isUnsupported && 'Apache no longer supports this release line.',
+        v.cves.length > 0 && `It may be affected by ${v.cves.join(', ')}.`,
+        'Vendors backport fixes, and most faults need a certain feature.',
+      ]
+        .filter(Boolean)
+        .join(' '),
+      source: `srvr; list of known faults of ${LISTED_IN}`,
+      consequence: v.losesData
+        ? 'A member may miss transactions, and serve other data than the rest.'
+        : v.newer !== null
+          ? 'Features and fixes depend on which member serves a client, and on which one leads.'
+          : 'Known faults stay open until you upgrade.',
+      fix: `Upgrade to ${LATEST} or later, one member at a time and the leader last. Read the release notes first:`,
+    }),
+  },
+  proxyDown: {
+    title: 'The proxy works',
+    found: (at: string, why: string, isLogin: boolean): Wording => ({
+      text: `Vivarium cannot use the SOCKS proxy ${at}`,
+      evidence: `The last poll failed: ${why}.`,
+      source: 'Vivarium’s own connection',
+      consequence: 'Nothing is known about the members behind it. Their clients may be unaffected.',
+      fix: isLogin
+        ? 'Correct the user name and the password of the proxy.'
+        : 'Check its address, and start the proxy or the "ssh -D" tunnel again. Vivarium reconnects by itself.',
+    }),
+  },
+  sharedAddress: {
+    title: 'One address for each member',
+    found: (address: string): Wording => ({
+      text: `Several servers answer at ${address}`,
+      evidence: 'Its answers come from different servers, as behind a load balancer or a DNS name.',
+      source: 'srvr',
+      consequence: 'Vivarium cannot tell these servers apart, so the fault of one can go unnoticed.',
+      fix: 'List the address of each member in the connect string. In Kubernetes, use the pods’ names in the headless service.',
     }),
   },
   outstanding: {

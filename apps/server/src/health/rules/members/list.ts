@@ -1,9 +1,12 @@
 import type { Rule } from '../../engine/rule.ts';
 import { audit } from './audit.ts';
+import { badVersion } from './bad-version.ts';
 import { certificate } from './certificate.ts';
+import { configDrift } from './config-drift.ts';
 import { evenVoters } from './even-voters.ts';
 import { lag } from './lag.ts';
 import { leaderChanges } from './leader-changes.ts';
+import { memberPauses } from './member-pauses.ts';
 import { memberSetUp } from './member-set-up.ts';
 import { memberSilent } from './member-silent.ts';
 import { noLeader } from './no-leader.ts';
@@ -12,11 +15,15 @@ import { notOneEnsemble } from './not-one-ensemble.ts';
 import { notServing } from './not-serving.ts';
 import { openFiles } from './open-files.ts';
 import { outstanding } from './outstanding.ts';
+import { proxyDown } from './proxy-down.ts';
+import { sharedAddress } from './shared-address.ts';
 import { slowDisk } from './slow-disk.ts';
+import { slowRequests } from './slow-requests.ts';
 import { twoLeaders } from './two-leaders.ts';
 
 /** Most urgent first. */
 export const MEMBER_RULES: readonly Rule[] = [
+  proxyDown,
   noLeader,
   twoLeaders,
   notOneEnsemble,
@@ -26,10 +33,15 @@ export const MEMBER_RULES: readonly Rule[] = [
   leaderChanges,
   lag,
   slowDisk,
+  memberPauses,
+  slowRequests,
   outstanding,
   openFiles,
   certificate,
   memberSetUp,
+  configDrift,
+  badVersion,
   evenVoters,
+  sharedAddress,
   audit,
 ];

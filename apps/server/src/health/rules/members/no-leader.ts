@@ -21,12 +21,15 @@ export const noLeader = defineRule({
     const silent = namesOf(members.filter(isDown));
     const electing = namesOf(members.filter((each) => !isDown(each) && each.mode === 'looking'));
     const { verdict } = standing;
-    const isEnough = 'answering' in verdict && verdict.answering >= verdict.needed;
     const isUncertain = 'isUncertain' in verdict;
+    const isEnough =
+      ('answering' in verdict && verdict.answering >= verdict.needed) || (silent === '' && !isUncertain);
     const words = say((t) =>
       kind === 'unreachable'
         ? t.noLeader.unreachable(silent)
-        : t.noLeader.found({ silent, electing, isEnough, isUncertain }),
+        : members.length === 1 && silent === '' && !isUncertain
+          ? t.noLeader.alone(namesOf(members))
+          : t.noLeader.found({ silent, electing, isEnough, isUncertain }),
     );
     return { found: [{ ...aboutEnsemble(members), words }] };
   },

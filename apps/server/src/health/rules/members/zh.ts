@@ -1,7 +1,12 @@
 import { count, span } from '../../engine/texts.ts';
 import type { en } from './en.ts';
+import { LATEST, LISTED_IN } from './known-faults.ts';
 
 const STATUS = '各成员的 srvr';
+const PAUSED = {
+  consequence: '它的客户端只能等待，会话可能过期。leader 停顿时所有写入都会中断。',
+  fix: '请检查是否有长时间的垃圾回收、swap 或 CPU 限额。如果是 JVM，请在该主机上运行：',
+};
 
 export const zh: typeof en = {
   noLeader: {
@@ -14,6 +19,13 @@ export const zh: typeof en = {
       fix: v.isEnough
         ? '运行中的成员已足够，说明它们互相连不上或无法加载数据。请在日志中搜索“Cannot open channel”、“Unreasonable length”和“Unable to load database”。'
         : '请启动无应答的成员。如果再次退出，原因见其日志。',
+    }),
+    alone: (name) => ({
+      text: `${name} 在运行，但不提供服务`,
+      evidence: '它应答说当前不处理请求。',
+      source: 'srvr',
+      consequence: '它的客户端无法读写。',
+      fix: '它可能还在加载数据。如果它属于某个集群，则说明它没有 leader：请在其日志中搜索“Cannot open channel”。',
     }),
     unreachable: (silent) => ({
       text: '连接不到任何成员',
@@ -111,6 +123,99 @@ export const zh: typeof en = {
       source: 'mntr（fsynctime）',
       consequence: '法定人数需要此成员时，写入都要等待，会话可能过期。',
       fix: '请把 dataLogDir 放到独占的高速磁盘上。在该主机上运行以下命令可查看磁盘负载：',
+    }),
+  },
+  memberPauses: {
+    title: '停顿',
+    measuring: (name) => `${name} 再应答一次 mntr 后才能得知其停顿情况。`,
+    off: (name) => `${name} 没有开启停顿监控。`,
+    lateOnce: (name) => `${name} 有一次应答迟缓。`,
+    monitored: (v) => ({
+      text: `${v.name} 出现停顿：${count(v.percent)} % 的时间没有运行`,
+      evidence: `${span(v.spanMs, 'zh')}内共停顿 ${count(v.pausedMs)} 毫秒。${
+        v.longestMs === null ? '' : `启动以来最长的一次为 ${count(v.longestMs)} 毫秒。`
+      }`,
+      source: 'mntr（jvm_pause_time_ms）',
+      ...PAUSED,
+    }),
+    late: (name, n, longestMs) => ({
+      text: `${name} 出现停顿，或到它的网络时有中断`,
+      evidence: `2 分钟内有 ${n} 次应答迟缓，最长至少 ${count(longestMs)} 毫秒，其余时间应答及时。`,
+      source: 'srvr 的应答时间',
+      ...PAUSED,
+    }),
+  },
+  slowRequests: {
+    title: '请求延迟',
+    found: (name, ms, limit) => ({
+      text: `${name} 处理请求很慢：估计每个耗时 ${count(ms)} 毫秒`,
+      evidence: `多数轮询中都有请求在排队，上限为 ${count(limit)} 毫秒。其 fsync 耗时未知。`,
+      source: 'srvr（延迟、排队请求数）',
+      consequence: '它的客户端需要等待，会话可能过期。',
+      fix: '常见原因是该成员或多数投票成员的磁盘缓慢，也可能是过载或 leader 停顿。请在各主机上运行：',
+    }),
+  },
+  configDrift: {
+    title: '配置一致',
+    found: (name, drifts) => ({
+      text: `${name} 的配置与其他成员不同：${drifts.map((each) => each.name).join('、')}`,
+      evidence: drifts.map((v) => `${v.name} 为 ${v.own}，而 ${v.others} 为 ${v.usual}。`).join(''),
+      source: drifts.some((each) => each.name === 'heap') ? 'conf、envi' : 'conf',
+      consequence: '客户端切换到该成员，或该成员成为 leader 时，超时和限额会随之改变。',
+      fix: `如果其他成员的配置正确，请在 ${name} 上改为以下值并重启。配置项写在 zoo.cfg 中，堆大小写在 conf/java.env 中：`,
+    }),
+  },
+  badVersion: {
+    title: '服务器版本',
+    unlisted: (names) => `已知缺陷列表只涵盖 Apache ZooKeeper，不适用于 ${names}。`,
+    found: (v) => ({
+      text: `${v.names} 的版本 ${v.release} ${
+        v.losesData
+          ? '可能丢失数据'
+          : v.newer !== null
+            ? `低于其他成员的 ${v.newer}`
+            : v.isUnsupported
+              ? '已停止维护'
+              : '可能存在漏洞'
+      }`,
+      evidence: [
+        v.losesData && '该版本有缺陷 ZOOKEEPER-4925。',
+        v.newer !== null && `各成员版本不一，最新的是 ${v.newer}。`,
+        v.isUnsupported && 'Apache 已不再支持这个版本系列。',
+        v.cves.length > 0 && `可能受 ${v.cves.join('、')} 影响。`,
+        '发行商可能已移植修复，且多数缺陷只在启用特定功能时出现。',
+      ]
+        .filter(Boolean)
+        .join(''),
+      source: `srvr；${LISTED_IN} 的已知缺陷列表`,
+      consequence: v.losesData
+        ? '某个成员可能漏掉事务，提供与其他成员不同的数据。'
+        : v.newer !== null
+          ? '有哪些功能和修复，取决于客户端连接的成员以及谁是 leader。'
+          : '升级之前，已知缺陷一直存在。',
+      fix: `请逐个把成员升级到 ${LATEST} 或更高版本，leader 放在最后。请先阅读发行说明：`,
+    }),
+  },
+  proxyDown: {
+    title: '代理可用',
+    found: (at, why, isLogin) => ({
+      text: `Vivarium 无法使用 SOCKS 代理 ${at}`,
+      evidence: `最近一次轮询失败：${why}。`,
+      source: 'Vivarium 自己的连接',
+      consequence: '无法得知代理后面各成员的状态。它们的客户端可能不受影响。',
+      fix: isLogin
+        ? '请更正代理的用户名和密码。'
+        : '请检查代理地址，并重新启动代理或“ssh -D”隧道。Vivarium 会自动重连。',
+    }),
+  },
+  sharedAddress: {
+    title: '每个成员有自己的地址',
+    found: (address) => ({
+      text: `${address} 后面有多台服务器`,
+      evidence: '应答来自不同的服务器，例如经过了负载均衡器或 DNS 名称。',
+      source: 'srvr',
+      consequence: 'Vivarium 无法区分这些服务器，其中一台的故障可能不被察觉。',
+      fix: '请在连接串中列出每个成员的地址。在 Kubernetes 中，请使用 headless service 下各 pod 的名称。',
     }),
   },
   outstanding: {

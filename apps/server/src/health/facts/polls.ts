@@ -1,0 +1,81 @@
+import { performance } from 'node:perf_hooks';
+import type { MemberView } from '@vivarium/contract';
+import type { MemberStatus, TimelineEvent } from '@vivarium/timeline';
+import type { Collector } from '../engine/collector.ts';
+
+/** How long polls are kept, ms. */
+export const POLLS_KEPT_MS = 120_000;
+/** How long the busy time of our own event loop is remembered, ms. */
+const BUSY_KEPT_MS = 30_000;
+
+export interface Poll {
+  readonly atMs: number;
+  /** Time until the answer, less the time in which Vivarium itself was busy. */
+  readonly waitedMs: number;
+  /** Null if the poll timed out. */
+  readonly status: Pick<MemberStatus, 'latencyMs' | 'sent' | 'outstanding'> | null;
+}
+
+export interface MemberPolls {
+  readonly member: MemberView;
+  /** Oldest first. They begin again after any failure but a timeout. */
+  readonly polls: readonly Poll[];
+}
+
+/** The recent `srvr` polls of each member outside this process. It sends nothing. */
+export const polls: Collector<readonly MemberPolls[]> = {
+  name: 'srvr',
+  cost: 'none',
+  open({ source: { status } }) {
+    const byAddress = new Map<string, readonly Poll[]>();
+    let busy: { readonly atMs: number; readonly totalMs: number }[] = [];
+    const busyInLast = (ms: number): number => {
+      const now = { atMs: performance.now(), totalMs: performance.eventLoopUtilization().active };
+      const before = busy.findLast(({ atMs }) => atMs <= now.atMs - ms) ?? busy[0] ?? now;
+      busy = [...busy.filter(({ atMs }) => now.atMs - atMs < BUSY_KEPT_MS), now];
+      return now.totalMs - before.totalMs;
+    };
+    const note = (event: TimelineEvent): void => {
+      if (event.type !== 'statusPolled' && event.type !== 'statusUnavailable') return;
+      const address = status.viewModel.current.members.find(({ id }) => id === event.member)?.address;
+      if (address === undefined) return;
+      if (event.type === 'statusUnavailable' && event.reason.code !== 'noAnswer') {
+        byAddress.delete(address);
+        return;
+      }
+      const answer = event.type === 'statusPolled' ? event.status : null;
+      const timeoutMs = 'reason' in event && event.reason.code === 'noAnswer' ? event.reason.withinMs : 0;
+      const tookMs = answer?.answerMs ?? timeoutMs;
+      const poll = { atMs: event.wallMs, waitedMs: Math.max(0, tookMs - busyInLast(tookMs)), status: answer };
+      const recent = byAddress.get(address)?.filter(({ atMs }) => poll.atMs - atMs < POLLS_KEPT_MS) ?? [];
+      byAddress.set(address, [...recent, poll]);
+    };
+    return {
+      everyMs: 0,
+      close: status.subscribe(note),
+      read() {
+        busyInLast(0);
+        const outside = status.viewModel.view().members.filter(({ embedded }) => !embedded);
+        return { value: outside.map((member) => ({ member, polls: byAddress.get(member.address) ?? [] })) };
+      },
+    };
+  },
+};
+
+/** An answer is late if it takes this much longer than the fastest one, ms. */
+const LATE_MS = 1_000;
+
+/** Returns how long each stall lasted at least, ms. A stall is a run of late answers that a prompt one has ended. */
+export function stallsIn(all: readonly Poll[]): number[] {
+  const usualMs = Math.min(...all.flatMap(({ status, waitedMs }) => (status === null ? [] : waitedMs)));
+  const stalls: number[] = [];
+  let stalledMs = 0;
+  for (const { waitedMs } of all) {
+    if (waitedMs - usualMs >= LATE_MS) stalledMs += waitedMs;
+    else if (stalledMs > 0) {
+      stalls.push(stalledMs);
+      stalledMs = 0;
+    }
+  }
+  return stalls;
+}

@@ -1,0 +1,52 @@
+import { defineRule, type Found } from '../../engine/rule.ts';
+import { aboutEnsemble, aboutMember, namesOf } from '../../engine/subjects.ts';
+import { plain } from '../../engine/texts.ts';
+import { apacheRelease, isOurs, isWithin, ordinal } from '../../facts/releases.ts';
+import { status, unanswered } from '../../facts/status.ts';
+import { LISTED_IN, LOSES_DATA, OLDEST_SUPPORTED, VULNERABILITIES } from './known-faults.ts';
+import { say } from './say.ts';
+
+const lineOf = (release: string): number => Math.floor(ordinal(release) / 1_000);
+
+export const badVersion = defineRule({
+  id: 'bad-version',
+  level: 'soon',
+  title: say((t) => t.badVersion.title),
+  when: `a member runs ${LOSES_DATA}, or an older release line than another; as advice, its release is unsupported, vulnerable or behind (list of ${LISTED_IN})`,
+  alert: { forMs: 3_600_000, calmMs: 60_000 },
+  needs: { status },
+  check({ status: { members } }) {
+    const judged = members.filter(({ version, embedded }) => !embedded && !isOurs(version));
+    if (judged.length === 0) return { isUnused: true };
+    const releases = [...new Set(judged.flatMap(({ version }) => apacheRelease(version) ?? []))];
+    const [newest = ''] = releases.sort((a, b) => ordinal(b) - ordinal(a));
+    const found = releases.flatMap((release): Found[] => {
+      const running = judged.filter(({ version }) => apacheRelease(version) === release);
+      const faults = {
+        losesData: release === LOSES_DATA,
+        newer: release === newest ? null : newest,
+        isUnsupported: ordinal(release) < ordinal(OLDEST_SUPPORTED),
+        cves: Object.entries(VULNERABILITIES).flatMap(([id, ranges]) =>
+          isWithin(release, ranges) ? id : [],
+        ),
+      };
+      if (!faults.losesData && faults.newer === null && !faults.isUnsupported && faults.cves.length === 0)
+        return [];
+      const [only] = running;
+      return [
+        {
+          ...(only !== undefined && running.length === 1 ? aboutMember(only) : aboutEnsemble(running)),
+          key: release,
+          level: faults.losesData || lineOf(release) < lineOf(newest) ? 'soon' : 'advice',
+          words: say((t) => t.badVersion.found({ names: namesOf(running), release, ...faults })),
+          copy: 'https://zookeeper.apache.org/releases.html',
+        },
+      ];
+    });
+    const unknown = judged.filter(({ version }) => version === null);
+    const others = judged.filter(({ version }) => version !== null && apacheRelease(version) === null);
+    const unlisted =
+      others.length === 0 ? [] : [{ reason: say((t) => t.badVersion.unlisted(namesOf(others))) }];
+    return { found, gaps: [...unanswered('srvr', unknown), ...unlisted], summary: plain(newest) };
+  },
+});

@@ -1,0 +1,101 @@
+import { defineRule, type Found } from '../../engine/rule.ts';
+import { sayCommon } from '../../engine/say.ts';
+import { aboutMember, type MemberName, namesOf } from '../../engine/subjects.ts';
+import { bytes } from '../../engine/texts.ts';
+import { conf, envi } from '../../facts/commands.ts';
+import { outliers } from '../../facts/majority.ts';
+import { heapBytes } from '../../facts/releases.ts';
+import { status } from '../../facts/status.ts';
+import { say } from './say.ts';
+
+/** Settings that must be equal; the last four are Keeper's. `member-set-up` compares the server lists. */
+const SETTINGS = [
+  'tickTime',
+  'initLimit',
+  'syncLimit',
+  'minSessionTimeout',
+  'maxSessionTimeout',
+  'maxClientCnxns',
+  'electionAlg',
+  'min_session_timeout_ms',
+  'session_timeout_ms',
+  'heart_beat_interval_ms',
+  'quorum_reads',
+];
+/** Heaps count as equal within this factor, because the garbage collector changes the reported size. */
+const HEAP_FACTOR = 1.25;
+
+interface Drift {
+  readonly member: MemberName;
+  readonly name: string;
+  readonly own: string;
+  readonly usual: string;
+  readonly others: string;
+  /** The line that corrects it. */
+  readonly line: string;
+  readonly isHarmful: boolean;
+}
+
+export const configDrift = defineRule({
+  id: 'config-drift',
+  level: 'soon',
+  title: say((t) => t.configDrift.title),
+  when: 'a member’s timeouts, connection limit or heap differ from those of the others',
+  needs: { status },
+  uses: { conf, envi },
+  check({ status: { members, standing }, conf: confs = [], envi: envis = [] }, { gapsOf }) {
+    if (members.length < 2 || standing.verdict.kind === 'split') return { isUnused: true };
+    // In a tie, the leader's value counts as the usual one.
+    const ranked = members
+      .filter(({ isShared }) => isShared !== true)
+      .toSorted((a, b) => Number(b.mode === 'leader') - Number(a.mode === 'leader'));
+    const valuesOf = <T>(
+      answers: typeof confs,
+      pick: (all: ReadonlyMap<string, string>) => T | null | undefined,
+    ) =>
+      ranked.flatMap((member) => {
+        const answer = answers.find((each) => each.member.id === member.id);
+        const value = answer && pick(answer.value);
+        return value === undefined || value === null ? [] : [{ member, value }];
+      });
+    const drifts = [
+      ...SETTINGS.flatMap((name) =>
+        settingDrifts(
+          name,
+          valuesOf(confs, (all) => all.get(name)),
+        ),
+      ),
+      ...heapDrifts(valuesOf(envis, heapBytes)),
+    ];
+    const found = members.flatMap((member): Found[] => {
+      const own = drifts.filter((each) => each.member === member);
+      if (own.length === 0) return [];
+      const level = own.some(({ isHarmful }) => isHarmful) ? 'soon' : 'advice';
+      const words = say((t) => t.configDrift.found(member.name, own));
+      return [{ ...aboutMember(member), level, words, copy: own.map(({ line }) => line).join('\n') }];
+    });
+    const gaps = [...gapsOf(conf), ...gapsOf(envi)];
+    if (gaps.length === 0 && confs.length < 2) gaps.push({ reason: sayCommon((t) => t.pending('conf')) });
+    return { found, gaps };
+  },
+});
+
+type Values<T> = readonly { readonly member: MemberName; readonly value: T }[];
+
+function settingDrifts(name: string, values: Values<string>): Drift[] {
+  const { odd, usual = '' } = outliers(values, ({ value }) => value);
+  const others = namesOf(values.flatMap(({ member, value }) => (value === usual ? member : [])));
+  const line = `${name}=${usual}`;
+  return odd.map(({ member, value }) => ({ member, name, own: value, usual, others, line, isHarmful: true }));
+}
+
+function heapDrifts(values: Values<number>): Drift[] {
+  const usual = values.map(({ value }) => value).sort((a, b) => a - b)[Math.floor(values.length / 2)] ?? 0;
+  const odd = values.filter(({ value }) => Math.max(value / usual, usual / value) > HEAP_FACTOR);
+  const others = namesOf(values.flatMap((each) => (odd.includes(each) ? [] : each.member)));
+  const line = `ZK_SERVER_HEAP=${Math.round(usual / 2 ** 20)}`;
+  return odd.map(({ member, value }) => ({
+    ...{ member, name: 'heap', own: bytes(value), usual: bytes(usual), others, line },
+    isHarmful: value < 0.6 * usual,
+  }));
+}

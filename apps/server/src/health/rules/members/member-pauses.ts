@@ -1,0 +1,82 @@
+import type { Gap } from '../../engine/collector.ts';
+import { defineRule, type Found } from '../../engine/rule.ts';
+import { aboutMember } from '../../engine/subjects.ts';
+import { count, plain } from '../../engine/texts.ts';
+import { type MemberAnswer, rise } from '../../facts/member-history.ts';
+import { type Metrics, metric, mntr, summary } from '../../facts/mntr.ts';
+import { POLLS_KEPT_MS, polls, stallsIn } from '../../facts/polls.ts';
+import { notReported } from '../../facts/status.ts';
+import { say } from './say.ts';
+
+const PAUSES = 'jvm_pause_time_ms';
+const WINDOW_MS = 90_000;
+/** The monitor also adds up the many short delays of a busy machine. They count only beside a pause this long, ms. */
+const LONG_MS = 1_000;
+/** One pause this long is a finding: the shortest session lasts 4 s by default. */
+const HARMFUL_MS = 4_000;
+const COPY = 'jstat -gcutil $(pgrep -f QuorumPeerMain) 1000';
+
+export const memberPauses = defineRule({
+  id: 'member-pauses',
+  level: 'now',
+  title: say((t) => t.memberPauses.title),
+  when: 'a member is paused for a higher percentage of the time than the limit; without its pause monitor, it answers 1 s late twice in 2 min',
+  limit: 8,
+  needs: { polls },
+  uses: { mntr },
+  check({ polls, mntr: answers = [] }, { limit, gapsOf, waitMs }) {
+    if (polls.length === 0) return { isUnused: true };
+    const found: Found[] = [];
+    const gaps: Gap[] = [];
+    let most = 0;
+    for (const { member, polls: recent } of polls) {
+      const { name } = member;
+      const answer = answers.find((each) => each.member.id === member.id);
+      const samples = answer === undefined ? null : summary(answer.value, PAUSES, 'count');
+      const stalls = stallsIn(recent);
+      if (answer !== undefined && samples !== null && samples > 0) {
+        const pauses = pausesOf(answer);
+        most = Math.max(most, pauses?.percent ?? 0);
+        if (pauses === null)
+          gaps.push({ reason: say((t) => t.memberPauses.measuring(name)), members: [name] });
+        else if (pauses.isHarmful || (pauses.isLong && pauses.percent > limit)) {
+          const words = say((t) => t.memberPauses.monitored({ name, ...pauses }));
+          found.push({ ...aboutMember(member), value: Math.round(pauses.percent), words, copy: COPY });
+        }
+      } else if (stalls.length > 1) {
+        const words = say((t) => t.memberPauses.late(name, stalls.length, Math.max(...stalls)));
+        found.push({ ...aboutMember(member), words, copy: COPY });
+      } else if (stalls.length === 1 && waitMs(POLLS_KEPT_MS) < POLLS_KEPT_MS) {
+        // A short run of `doctor` waits a little longer for a second stall.
+        gaps.push({ reason: say((t) => t.memberPauses.lateOnce(name)), members: [name], isPending: true });
+      } else if (answer === undefined) gaps.push(...gapsOf(mntr));
+      else if (samples === null) gaps.push(...notReported(PAUSES, [member]));
+      else
+        gaps.push({
+          reason: say((t) => t.memberPauses.off(name)),
+          members: [name],
+          setting: 'jvm.pause.monitor=true',
+        });
+    }
+    return { found, gaps, summary: plain(`${count(most)} %`) };
+  },
+});
+
+function pausesOf(answer: MemberAnswer<Metrics>) {
+  const paused = rise(answer, (each) => summary(each, PAUSES, 'sum'), WINDOW_MS);
+  if (paused === null) return null;
+  const longestOf = (metrics: Metrics): number | null => metric(metrics, `max_${PAUSES}`);
+  // The Prometheus provider reports no maximum.
+  const longestMs = longestOf(answer.value);
+  const isRecord = (rise(answer, longestOf, WINDOW_MS)?.by ?? 0) > 0;
+  return {
+    pausedMs: paused.by,
+    spanMs: paused.spanMs,
+    longestMs,
+    percent: Math.min(100, (100 * paused.by) / paused.spanMs),
+    isLong:
+      paused.by >= 1.5 * LONG_MS &&
+      (longestMs === null ? paused.by > paused.spanMs / 5 : longestMs >= LONG_MS),
+    isHarmful: isRecord && (longestMs ?? 0) >= HARMFUL_MS,
+  };
+}

@@ -1,0 +1,26 @@
+import { defineRule } from '../../engine/rule.ts';
+import { reasonText } from '../../engine/texts.ts';
+import { proxy } from '../../facts/proxy.ts';
+import { say } from './say.ts';
+
+export const proxyDown = defineRule({
+  id: 'proxy-down',
+  level: 'now',
+  title: say((t) => t.proxyDown.title),
+  when: 'the SOCKS proxy does not answer, or refuses Vivarium',
+  holdMs: 3_000,
+  isOutage: true,
+  needs: { proxy },
+  check({ proxy }) {
+    if (proxy === null) return { isUnused: true };
+    const { failure, connectString: name } = proxy;
+    if (failure === null) return {};
+    const why = reasonText(failure);
+    const words = say((t, language) =>
+      t.proxyDown.found(failure.at, why[language], failure.fault === 'login'),
+    );
+    return {
+      found: [{ subject: { kind: 'ensemble', name }, link: { page: 'connections', search: {} }, words }],
+    };
+  },
+});

@@ -1,0 +1,22 @@
+import { defineRule } from '../../engine/rule.ts';
+import { aboutMember } from '../../engine/subjects.ts';
+import { status } from '../../facts/status.ts';
+import { say } from './say.ts';
+
+export const sharedAddress = defineRule({
+  id: 'shared-address',
+  level: 'advice',
+  title: say((t) => t.sharedAddress.title),
+  when: 'several servers answer at one address, as behind a load balancer',
+  needs: { status },
+  check: ({ status: { members } }) => ({
+    // It can take many polls to notice, so the rule never claims to have passed.
+    isUnused: true,
+    found: members
+      .filter(({ isShared }) => isShared)
+      .map((member) => ({
+        ...aboutMember(member),
+        words: say((t) => t.sharedAddress.found(member.address)),
+      })),
+  }),
+});

@@ -1,0 +1,45 @@
+import { defineRule, type Found } from '../../engine/rule.ts';
+import { aboutMember } from '../../engine/subjects.ts';
+import { mntr, summary } from '../../facts/mntr.ts';
+import { type Poll, polls } from '../../facts/polls.ts';
+import { isServing, unanswered } from '../../facts/status.ts';
+import { say } from './say.ts';
+
+const POLLS_MIN = 4;
+
+export const slowRequests = defineRule({
+  id: 'slow-requests',
+  level: 'now',
+  title: say((t) => t.slowRequests.title),
+  when: 'recent requests took more ms than the limit, at a member that does not report its fsync time',
+  limit: 300,
+  holdMs: 5_000,
+  needs: { polls },
+  uses: { mntr },
+  check({ polls, mntr = [] }, { limit }) {
+    const timed = mntr.filter(({ value }) => summary(value, 'fsynctime', 'count') !== null);
+    const others = polls.filter(({ member }) => !timed.some((each) => each.member.id === member.id));
+    if (others.length === 0) return { isUnused: true };
+    const found = others.flatMap(({ member, polls: recent }): Found[] => {
+      const ms = member.isShared ? 0 : Math.round(recentLatency(recent));
+      if (ms <= limit) return [];
+      const words = say((t) => t.slowRequests.found(member.name, ms, limit));
+      return [{ ...aboutMember(member), value: ms, words, copy: 'iostat -x 1' }];
+    });
+    const silent = others.flatMap(({ member }) => (isServing(member) ? [] : member));
+    return { found, gaps: unanswered('srvr', silent) };
+  },
+});
+
+/** Estimates the latency between the polls from the average since the member's start; 0 unless requests mostly wait. */
+function recentLatency(all: readonly Poll[]): number {
+  const answers = all.flatMap(({ status }) => status ?? []);
+  const [first, last] = [answers[0], answers.at(-1)];
+  const waiting = answers.filter(({ outstanding }) => outstanding > 0).length;
+  if (first === undefined || last === undefined || last.sent <= first.sent) return 0;
+  if (waiting < Math.max(POLLS_MIN, answers.length / 2)) return 0;
+  // The average is rounded, before 3.6 to whole milliseconds.
+  const risen =
+    last.latencyMs.avg - first.latencyMs.avg - (Number.isInteger(last.latencyMs.avg) ? 1 : 0.0001);
+  return Math.min(last.latencyMs.max, last.latencyMs.avg + (risen * first.sent) / (last.sent - first.sent));
+}

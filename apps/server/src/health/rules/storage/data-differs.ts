@@ -1,0 +1,76 @@
+import type { Gap } from '../../engine/collector.ts';
+import { defineRule, type Found } from '../../engine/rule.ts';
+import { sayCommon } from '../../engine/say.ts';
+import { aboutEnsemble, aboutMember, type MemberName, namesOf } from '../../engine/subjects.ts';
+import { hash } from '../../facts/commands.ts';
+import { type Differences, differences } from '../../facts/differences.ts';
+import { isServing, status, unanswered } from '../../facts/status.ts';
+import { say } from './say.ts';
+
+/** Znodes that a finding names. */
+const NAMED_MAX = 10;
+
+export const dataDiffers = defineRule({
+  id: 'data-differs',
+  level: 'now',
+  title: say((t) => t.dataDiffers.title),
+  when: 'members have different digests or znode counts at one zxid, or different znodes after a sync',
+  needs: { status, differences },
+  uses: { hash },
+  check({ status: { members, standing }, differences: facts }, { gapsOf }) {
+    const { kind } = standing.verdict;
+    if (members.length < 2 || kind === 'split') return { isUnused: true };
+    const { comparison, agreeing, isComparing, error } = facts;
+    const found = findingsOf(facts, members);
+    const gaps: Gap[] = [];
+    if (isComparing && comparison === null)
+      gaps.push({ reason: say((t) => t.dataDiffers.comparing), isPending: true });
+    if (found.length > 0 || gaps.length > 0) return { found, gaps };
+    if (kind !== 'led' && kind !== 'leaderUnseen')
+      return { gaps: [{ reason: sayCommon((t) => t.noLeader) }] };
+    const read = comparison?.isWhole === true ? comparison.members.map(({ name }) => name) : [];
+    const open = members.filter(({ name }) => !agreeing.includes(name) && !read.includes(name));
+    if (open.some(isServing)) {
+      const reason = say((t) => t.dataDiffers.undecided(namesOf(open.filter(isServing)), comparison?.znodes));
+      gaps.push(...gapsOf(hash), { reason });
+      if (error !== null) gaps.push({ reason: sayCommon((t) => t.readFailed('znodes', error)) });
+    }
+    const silent = open.filter((each) => !isServing(each));
+    return { gaps: [...gaps, ...unanswered('hash', silent)] };
+  },
+});
+
+function findingsOf(
+  { signs, comparison, isComparing }: Differences,
+  members: readonly MemberName[],
+): Found[] {
+  const all = comparison?.differences ?? [];
+  const isCleared =
+    all.length === 0 && comparison?.isWhole === true && comparison.members.length === members.length;
+  // Weaker signs wait for the comparison, which can disprove them.
+  const sign = signs.find(
+    ({ kind }) => kind === 'hash' || !(isCleared || (isComparing && comparison === null)),
+  );
+  const cases = all.length > 0 ? all : sign === undefined ? [] : [sign];
+  const level = all.length > 0 ? 'now' : isCleared ? 'advice' : sign?.kind === 'hash' ? 'now' : 'soon';
+  const isAbout = (member: MemberName | null, { odd }: { odd: readonly MemberName[] }): boolean =>
+    member === null ? odd.length === 0 : odd.some(({ address }) => address === member.address);
+  return [...members, null].flatMap((member): Found[] => {
+    if (!cases.some((each) => isAbout(member, each))) return [];
+    const own = all.filter((each) => isAbout(member, each));
+    const words = say((t) =>
+      t.dataDiffers.found({
+        name: member?.name ?? null,
+        sign,
+        named: own.slice(0, NAMED_MAX),
+        n: own.length,
+        comparison,
+        isSure: level === 'now',
+      }),
+    );
+    const about = member === null ? aboutEnsemble(members) : aboutMember(member);
+    const link = own[0] === undefined ? about.link : { page: 'tree', search: { path: own[0].path } };
+    const repair = member !== null && level === 'now' ? { copy: 'mv version-2 version-2.differs' } : {};
+    return [{ ...about, link, level, words, ...repair }];
+  });
+}

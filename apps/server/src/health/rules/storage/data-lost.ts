@@ -1,0 +1,25 @@
+import { defineRule } from '../../engine/rule.ts';
+import { sayCommon } from '../../engine/say.ts';
+import { aboutEnsemble } from '../../engine/subjects.ts';
+import { status } from '../../facts/status.ts';
+import { say } from './say.ts';
+
+export const dataLost = defineRule({
+  id: 'data-lost',
+  level: 'now',
+  title: say((t) => t.dataLost.title),
+  when: 'the servers hold another tree than the one that Vivarium saw before',
+  alert: { forMs: 0, calmMs: 0 },
+  needs: { status },
+  check({ status: { members, standing, client } }, { watchedMs }) {
+    const { otherTree } = standing;
+    if (otherTree !== undefined) {
+      const words = say((t) => t.dataLost.found(otherTree.expectedZxid, otherTree.foundZxid));
+      const copy = "grep -E '^data(Log)?Dir' zoo.cfg";
+      return { found: [{ ...aboutEnsemble(members), sinceMs: otherTree.sinceMs, words, copy }] };
+    }
+    // Trees are compared when a session is established.
+    if (client.state !== 'connected') return { gaps: [{ reason: sayCommon((t) => t.noSession) }] };
+    return { summary: say((t) => t.dataLost.summary(watchedMs)) };
+  },
+});

@@ -1,0 +1,135 @@
+import { bytes, count, many, span, type Wording } from '../../engine/texts.ts';
+import type { Comparison, Difference } from '../../facts/compare-members.ts';
+import type { Sign } from '../../facts/data-signs.ts';
+
+type Differing = {
+  /** Null if no majority shows which member is wrong. */
+  readonly name: string | null;
+  readonly sign: Sign | undefined;
+  readonly named: readonly Difference[];
+  readonly n: number;
+  readonly comparison: Comparison | null;
+  readonly isSure: boolean;
+};
+
+const WHAT = { existence: 'exists only on some members', data: 'different data', stat: 'different Stat' };
+
+function signText(sign: Sign): string {
+  if (sign.kind === 'hash') return `The digests of the trees differ at zxid 0x${sign.zxid}.`;
+  if (sign.kind === 'counts') return `The znode counts differ at zxid ${sign.zxid}: ${sign.counts}.`;
+  return `${many(sign.n, 'recent transaction')} did not match the leader’s digest.`;
+}
+
+export const en = {
+  dataLost: {
+    title: 'The tree is the same as before',
+    summary: (ms: number) => `watched for ${span(ms, 'en')}`,
+    found: (expected: string, found: string): Wording => ({
+      text: 'The data is lost or replaced: the servers hold another tree than before',
+      evidence: `Vivarium had seen zxid ${expected}; this tree was found at zxid ${found}.`,
+      source: 'zxid and znodes, compared on reconnecting',
+      consequence:
+        'Earlier znodes may be gone. Clients that saw a later zxid are refused until they restart.',
+      fix: 'Stop the writers. If the servers started without their volume, mount it and restart them; otherwise restore a backup. If the change was intended, accept the new tree in the banner. This shows which folders a server uses:',
+    }),
+  },
+  dataDiffers: {
+    title: 'Members hold the same data',
+    comparing: 'The znodes are being compared.',
+    undecided: (names: string, znodes: number | undefined) =>
+      `No digest at a shared zxid is known for ${names}. ${
+        znodes === undefined
+          ? '"Check now" and vivarium doctor compare znodes instead.'
+          : `${many(znodes, 'znode')} were equal, but not all could be read at every member.`
+      }`,
+    found: ({ name, sign, named, n, comparison, isSure }: Differing): Wording => ({
+      text: `The data of ${name ?? 'the members'} ${isSure ? 'differs' : 'may differ'}${name === null ? '' : ' from the other members'}${
+        named[0] === undefined ? '' : `: ${named[0].path}${n > 1 ? ` and ${count(n - 1)} more` : ''}`
+      }`,
+      evidence: [
+        sign && signText(sign),
+        n > 0 &&
+          `Read three times, with syncs between: ${named.map(({ path, what }) => `${path} (${WHAT[what]})`).join(', ')}.`,
+        comparison &&
+          `${comparison.isWhole ? 'All' : 'A part of the tree,'} ${many(comparison.znodes, 'znode')}${comparison.isWhole ? '' : ','} compared${n > 0 ? '' : ' without a difference'}.`,
+      ]
+        .filter(Boolean)
+        .join(' '),
+      source: [
+        sign && { hash: 'hash', counts: 'srvr', mismatches: 'mntr (digest_mismatches_count)' }[sign.kind],
+        comparison && 'reads at each member',
+      ]
+        .filter(Boolean)
+        .join(', '),
+      consequence: isSure
+        ? 'What a client reads depends on its member, and an election can make the wrong data the truth.'
+        : 'If znodes differ, what a client reads depends on its member.',
+      fix:
+        name === null || !isSure
+          ? 'Export the tree from each member and compare the exports. Then stop a member that is wrong, and move its version-2 folders aside, so that it copies the leader’s tree.'
+          : `Check that the others have the right data. Stop ${name}, wait until another member leads, run this in its dataDir and dataLogDir, and start it; it then copies the leader’s tree:`,
+    }),
+  },
+  zxidRollover: {
+    title: 'zxid counter',
+    found: (v: {
+      zxid: string;
+      left: number;
+      perSecond: number;
+      spanMs: number;
+      leftMs: number;
+    }): Wording => ({
+      text: Number.isFinite(v.leftMs)
+        ? `The zxid counter runs out in an estimated ${span(v.leftMs, 'en')}`
+        : 'The zxid counter is nearly used up',
+      evidence: `At zxid ${v.zxid}, ${many(v.left, 'transaction')} of this epoch are left.${
+        v.perSecond > 0
+          ? ` The rate over ${span(v.spanMs, 'en')} was ${v.perSecond.toFixed(1)} a second.`
+          : ''
+      }`,
+      source: 'srvr (low 32 bits of the zxid)',
+      consequence: 'At the rollover the leader forces an election: writes stop, and all clients reconnect.',
+      fix: 'Restart the leader at a quiet time, while all other members serve. The counter then begins at 0:',
+    }),
+  },
+  noPurge: {
+    title: 'Old files are purged',
+    found: (v: {
+      name: string;
+      total: number;
+      kept: number;
+      written: number;
+      treeBytes: number;
+      perDay: number;
+    }): Wording => ({
+      text: `Snapshots and logs pile up on ${v.name}: ${bytes(v.total)} for a tree of ${bytes(v.treeBytes)}`,
+      evidence: `That amounts to an estimated ${many(v.kept, 'snapshot')}, and no purge was seen.${
+        v.written > 0 ? ` It has written ${count(v.written)} since its start.` : ''
+      }${v.perDay > 0 ? ` At the current rate the files grow by ${bytes(v.perDay)} a day.` : ''}`,
+      source: 'dirs, mntr',
+      consequence:
+        'Without purging the disk fills up, and the member stops. It does not report its free space.',
+      fix: 'Autopurge is off by default, and members do not report it. Unless zoo.cfg has these lines, add them and restart one member at a time:',
+    }),
+  },
+  temporaryFolder: {
+    title: 'Data in a permanent folder',
+    found: (name: string, lines: string): Wording => ({
+      text: `${name} keeps its data in a temporary folder`,
+      evidence: `${lines}.`,
+      source: 'conf',
+      consequence: 'A reboot or a clean-up job can delete it.',
+      fix: 'Stop the member, move the files including myid to a permanent folder, and name it in the configuration:',
+    }),
+  },
+  smallHeap: {
+    title: 'The tree fits the heap',
+    found: (v: { name: string; percent: number; znodes: number; data: number; heap: number }): Wording => ({
+      text: `The tree needs an estimated ${count(v.percent)} % of the heap of ${v.name}`,
+      evidence: `${many(v.znodes, 'znode')} hold ${bytes(v.data)}; the heap is limited to ${bytes(v.heap)}.`,
+      source: 'mntr, envi',
+      consequence: 'Garbage collections get longer, and the member can run out of memory.',
+      fix: 'Delete unused znodes, or raise the heap within the machine’s memory. In MB, in conf/java.env:',
+    }),
+  },
+};

@@ -1,0 +1,17 @@
+import type { Rule } from '../../engine/rule.ts';
+import { dataDiffers } from './data-differs.ts';
+import { dataLost } from './data-lost.ts';
+import { noPurge } from './no-purge.ts';
+import { smallHeap } from './small-heap.ts';
+import { temporaryFolder } from './temporary-folder.ts';
+import { zxidRollover } from './zxid-rollover.ts';
+
+/** Rules about the data that the members hold. Most urgent first. */
+export const STORAGE_RULES: readonly Rule[] = [
+  dataLost,
+  dataDiffers,
+  zxidRollover,
+  noPurge,
+  temporaryFolder,
+  smallHeap,
+];

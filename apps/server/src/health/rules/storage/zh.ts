@@ -1,0 +1,108 @@
+import { bytes, count, span } from '../../engine/texts.ts';
+import type { Sign } from '../../facts/data-signs.ts';
+import type { en } from './en.ts';
+
+const WHAT = { existence: '只存在于部分成员', data: '数据不同', stat: 'Stat 不同' };
+
+function signText(sign: Sign): string {
+  if (sign.kind === 'hash') return `节点树在 zxid 0x${sign.zxid} 处的摘要不同。`;
+  if (sign.kind === 'counts') return `在 zxid ${sign.zxid} 处 znode 数量不同：${sign.counts}。`;
+  return `最近有 ${count(sign.n)} 个事务与 leader 的摘要不符。`;
+}
+
+export const zh: typeof en = {
+  dataLost: {
+    title: '节点树与之前一致',
+    summary: (ms) => `已观察 ${span(ms, 'zh')}`,
+    found: (expected, found) => ({
+      text: '数据已丢失或被替换：服务器上的节点树不是之前那一棵',
+      evidence: `Vivarium 之前见过 zxid ${expected}；发现这棵树时 zxid 为 ${found}。`,
+      source: '重连时比较的 zxid 和 znode',
+      consequence: '原有的 znode 可能已不存在。见过更大 zxid 的客户端在重启前都会被拒绝。',
+      fix: '请先停止写入方。如果服务器启动时没有挂载数据卷，请挂载后重启；否则请从备份恢复。如果这是有意的变更，请在横幅中接受新的节点树。以下命令可查看服务器使用的目录：',
+    }),
+  },
+  dataDiffers: {
+    title: '各成员数据一致',
+    comparing: '正在比较各成员的 znode。',
+    undecided: (names, znodes) =>
+      `${names} 没有可在同一 zxid 比较的摘要。${
+        znodes === undefined
+          ? '“立即检查”和 vivarium doctor 会改为比较 znode。'
+          : `已比较的 ${count(znodes)} 个 znode 一致，但未能在每个成员上读取全部 znode。`
+      }`,
+    found: ({ name, sign, named, n, comparison, isSure }) => ({
+      text: `${name === null ? '各成员的数据' : `${name} 的数据与其他成员`}${isSure ? '' : '可能'}不一致${
+        named[0] === undefined ? '' : `：${named[0].path}${n > 1 ? ` 等 ${count(n)} 个 znode` : ''}`
+      }`,
+      evidence: [
+        sign && signText(sign),
+        n > 0 &&
+          `读取三次、其间执行 sync，结果相同：${named.map(({ path, what }) => `${path}（${WHAT[what]}）`).join('、')}。`,
+        comparison &&
+          `已比较${comparison.isWhole ? '全部' : '节点树的一部分，共'} ${count(comparison.znodes)} 个 znode${n > 0 ? '' : '，未发现差异'}。`,
+      ]
+        .filter(Boolean)
+        .join(''),
+      source: [
+        sign && { hash: 'hash', counts: 'srvr', mismatches: 'mntr（digest_mismatches_count）' }[sign.kind],
+        comparison && '在各成员上读取',
+      ]
+        .filter(Boolean)
+        .join('、'),
+      consequence: isSure
+        ? '客户端读到什么取决于它连接的成员，一次选举就可能让错误的数据成为定论。'
+        : '如果 znode 确有差异，客户端读到什么将取决于它连接的成员。',
+      fix:
+        name === null || !isSure
+          ? '请分别从各成员导出节点树并比较。然后停止数据有误的成员，移走其 version-2 目录，让它从 leader 复制节点树。'
+          : `请先确认其他成员的数据正确。停止 ${name}，等其他成员成为 leader，在其 dataDir 和 dataLogDir 中运行以下命令后再启动，它会从 leader 复制节点树：`,
+    }),
+  },
+  zxidRollover: {
+    title: 'zxid 计数器',
+    found: (v) => ({
+      text: Number.isFinite(v.leftMs)
+        ? `zxid 计数器预计在 ${span(v.leftMs, 'zh')}后用尽`
+        : 'zxid 计数器即将用尽',
+      evidence: `当前 zxid 为 ${v.zxid}，本 epoch 还剩 ${count(v.left)} 个事务。${
+        v.perSecond > 0 ? `过去 ${span(v.spanMs, 'zh')}的速率为每秒 ${v.perSecond.toFixed(1)} 个。` : ''
+      }`,
+      source: 'srvr（zxid 的低 32 位）',
+      consequence: '用尽时 leader 会强制选举：写入中断，所有客户端都要重连。',
+      fix: '请在业务低峰、其他成员都正常服务时重启 leader，计数器会从 0 开始：',
+    }),
+  },
+  noPurge: {
+    title: '旧文件得到清理',
+    found: (v) => ({
+      text: `${v.name} 的快照和日志不断堆积：节点树只有 ${bytes(v.treeBytes)}，文件却有 ${bytes(v.total)}`,
+      evidence: `估计相当于 ${count(v.kept)} 份快照，且未观察到清理。${
+        v.written > 0 ? `它启动以来写了 ${count(v.written)} 份。` : ''
+      }${v.perDay > 0 ? `按当前速率，文件每天增加 ${bytes(v.perDay)}。` : ''}`,
+      source: 'dirs、mntr',
+      consequence: '不清理的话磁盘会写满，成员随之停止。成员不报告剩余空间。',
+      fix: 'autopurge 默认关闭，成员也不报告此设置。如果 zoo.cfg 中没有以下两行，请添加后逐个重启成员：',
+    }),
+  },
+  temporaryFolder: {
+    title: '数据位于持久目录',
+    found: (name, lines) => ({
+      text: `${name} 把数据放在临时目录中`,
+      evidence: `${lines}。`,
+      source: 'conf',
+      consequence: '重启机器或清理任务都可能删除这些数据。',
+      fix: '请停止该成员，把文件（包括 myid）移到持久目录，并写入配置：',
+    }),
+  },
+  smallHeap: {
+    title: '堆内存容得下节点树',
+    found: (v) => ({
+      text: `节点树估计占用 ${v.name} 堆内存的 ${count(v.percent)} %`,
+      evidence: `${count(v.znodes)} 个 znode 共 ${bytes(v.data)}，堆上限为 ${bytes(v.heap)}。`,
+      source: 'mntr、envi',
+      consequence: '垃圾回收会越来越久，成员可能内存耗尽。',
+      fix: '请删除不用的 znode，或在机器内存允许的范围内调大堆。在 conf/java.env 中设置，单位 MB：',
+    }),
+  },
+};

@@ -1,0 +1,57 @@
+import { type FindingLevel, keeperReleaseOf } from '@vivarium/contract';
+import { defineRule } from '../../engine/rule.ts';
+import { sayCommon } from '../../engine/say.ts';
+import { aboutEnsemble } from '../../engine/subjects.ts';
+import { plain } from '../../engine/texts.ts';
+import { status } from '../../facts/status.ts';
+import { zxids } from '../../facts/zxid-counter.ts';
+import { say } from './say.ts';
+
+const END = 2 ** 32;
+const HOUR_MS = 3_600_000;
+/** A rate needs this much history, ms. */
+const RATE_MS = 5_000;
+/** While less than half is used, only this much history justifies a forecast: the writes may be a burst. */
+const FORECAST_MS = 6 * HOUR_MS;
+/** So few transactions can be used up at any moment. */
+const LAST = 1_000_000;
+
+export const zxidRollover = defineRule({
+  id: 'zxid-rollover',
+  level: 'soon',
+  title: say((t) => t.zxidRollover.title),
+  when: 'a higher percentage of the zxid’s 32-bit counter is used than the limit, or it ends within 30 days',
+  limit: 90,
+  needs: { status, zxids },
+  check({ status: { members, standing }, zxids }, { limit }) {
+    // A standalone server counts on into the epoch, and Keeper's counter has 64 bits.
+    if (standing.verdict.kind === 'standalone' || keeperReleaseOf(members) !== null)
+      return { isUnused: true };
+    const last = zxids.at(-1);
+    if (last === undefined) return { gaps: [{ reason: sayCommon((t) => t.noLeader) }] };
+    const first = zxids.find(({ value }) => value >> 32n === last.value >> 32n) ?? last;
+    const left = END - Number(BigInt.asUintN(32, last.value));
+    const percent = 100 * (1 - left / END);
+    const spanMs = last.atMs - first.atMs;
+    const perSecond = spanMs < RATE_MS ? 0 : Math.max(0, (1_000 * Number(last.value - first.value)) / spanMs);
+    const isForecast = perSecond > 0 && (percent >= Math.min(50, limit) || spanMs >= FORECAST_MS);
+    const leftMs = isForecast ? (1_000 * left) / perSecond : Number.POSITIVE_INFINITY;
+    let level: FindingLevel;
+    if (left <= LAST || leftMs <= 48 * HOUR_MS) level = 'now';
+    else if (percent >= limit || leftMs <= 30 * 24 * HOUR_MS) level = 'soon';
+    else return { summary: plain(`${Math.floor(percent)} %`) };
+    const zxid = `0x${last.value.toString(16)}`;
+    return {
+      found: [
+        {
+          ...aboutEnsemble(members),
+          level,
+          value: Math.floor(percent),
+          ...(leftMs < 3_650 * 24 * HOUR_MS ? { dueMs: Math.round(last.atMs + leftMs) } : {}),
+          words: say((t) => t.zxidRollover.found({ zxid, left, perSecond, spanMs, leftMs })),
+          copy: 'zkServer.sh restart',
+        },
+      ],
+    };
+  },
+});

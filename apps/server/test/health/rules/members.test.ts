@@ -1,0 +1,99 @@
+import { describe, expect, it } from 'vitest';
+import type { Poll } from '../../../src/health/facts/polls.ts';
+import { badVersion } from '../../../src/health/rules/members/bad-version.ts';
+import { configDrift } from '../../../src/health/rules/members/config-drift.ts';
+import { memberPauses } from '../../../src/health/rules/members/member-pauses.ts';
+import { noLeader } from '../../../src/health/rules/members/no-leader.ts';
+import { proxyDown } from '../../../src/health/rules/members/proxy-down.ts';
+import { sharedAddress } from '../../../src/health/rules/members/shared-address.ts';
+import { slowRequests } from '../../../src/health/rules/members/slow-requests.ts';
+import { answersOf, judge, member, metricsOf, statusOf } from '../rule-bench.ts';
+
+const levels = ({ findings }: ReturnType<typeof judge>) =>
+  findings.map(({ level, subject }) => `${level} ${subject.name}`);
+
+function pollsOf(waits: readonly number[], figures = (_at: number) => ({ avg: 2, outstanding: 0 })) {
+  const polls = waits.map((waitedMs, at): Poll => {
+    const { avg, outstanding } = figures(at);
+    const status = { latencyMs: { min: 0, avg, max: 3_005 }, sent: 60 + 10 * at, outstanding };
+    return { atMs: 1_000 * at, waitedMs, status };
+  });
+  return [{ member: member(1), polls }];
+}
+
+describe('member-pauses', () => {
+  const pauses = (cnt: number, sum: number, max: number) =>
+    metricsOf({ cnt_jvm_pause_time_ms: cnt, sum_jvm_pause_time_ms: sum, max_jvm_pause_time_ms: max });
+  const monitored = (sum: number, max: number, before = pauses(8, 3, 2)) =>
+    judge(memberPauses, {
+      polls: pollsOf([]),
+      mntr: [answersOf(1, { 0: before, 15000: pauses(27, sum, max) })],
+    });
+
+  it('reports long pauses, but not the short delays of a busy machine or an old pause', () => {
+    expect(monitored(5_583, 2_995).findings).toMatchObject([{ level: 'now', value: 37 }]);
+    expect(monitored(2_400, 300).passed).toHaveLength(1);
+    expect(monitored(9_050, 9_000, pauses(8, 9_000, 9_000)).passed).toHaveLength(1);
+  });
+
+  it('uses late answers if the pause monitor is off, and otherwise names the setting', () => {
+    const late = (...waits: number[]) =>
+      judge(memberPauses, { polls: pollsOf(waits), mntr: [answersOf(1, { 0: pauses(0, 0, 0) })] });
+    expect(levels(late(2, 2_400, 3, 2, 1_900, 2))).toEqual(['now 10.0.0.1:2181']);
+    expect(levels(late(2, 2_000, 2_000, 2))).toEqual([]);
+    expect(late(1_200, 1_500, 1_300, 1_600, 1_200).unchecked).toMatchObject([
+      { setting: 'jvm.pause.monitor=true' },
+    ]);
+  });
+});
+
+it('reports slow requests from srvr alone, but not a high average from the past', () => {
+  const waits = [1, 1, 1, 1, 1, 1];
+  const rising = pollsOf(waits, (at) => ({ avg: 260 + 100 * at, outstanding: 5 }));
+  expect(judge(slowRequests, { polls: rising }).findings).toMatchObject([{ value: 1_359 }]);
+  const falling = pollsOf(waits, (at) => ({ avg: 60_000 / (60 + 10 * at), outstanding: 1 }));
+  expect(levels(judge(slowRequests, { polls: falling }))).toEqual([]);
+});
+
+it('names the member whose settings or heap differ, even if it leads', () => {
+  const conf = (id: number, tickTime: string) =>
+    answersOf(id, { 0: new Map(Object.entries({ tickTime, serverId: `${id}`, maxClientCnxns: '60' })) });
+  const envi = (id: number, heap: string) =>
+    answersOf(id, {
+      0: new Map(Object.entries({ 'zookeeper.version': '3.9.6-a355', 'os.memory.max': heap })),
+    });
+  const { findings } = judge(configDrift, {
+    status: statusOf(),
+    conf: [conf(1, '3000'), conf(2, '2000'), conf(3, '2000')],
+    envi: [envi(1, '989MB'), envi(2, '1024MB'), envi(3, '247MB')],
+  });
+  expect(findings).toMatchObject([
+    { level: 'soon', subject: { member: 1 }, copy: 'tickTime=2000' },
+    { level: 'soon', subject: { member: 3 }, copy: 'ZK_SERVER_HEAP=989' },
+  ]);
+});
+
+it('judges the releases of Apache, and no other servers', () => {
+  const running = (...versions: string[]) =>
+    judge(badVersion, { status: statusOf(versions.map((version, at) => member(at + 1, { version }))) });
+  expect(levels(running('3.6.4--d652', '3.9.6-a355', '3.9.6-a355'))).toEqual(['soon 10.0.0.1:2181']);
+  expect(levels(running('3.9.3-c266', '3.9.3-c266'))).toEqual(['soon 10.0.0.1:2181,10.0.0.2:2181']);
+  expect(levels(running('3.4.14-4c25'))).toEqual(['advice 10.0.0.1:2181']);
+  expect(running('3.8.4-9316').findings[0]?.evidence.en).toContain('by CVE-2026-24281, CVE-2026-24308.');
+  expect(running('3.9.5-vivarium-0.1.0', '3.9.6-a355').passed).toHaveLength(1);
+  expect(running('ClickHouse Keeper v25.8.1').unchecked).toHaveLength(1);
+});
+
+it('reports a proxy that is down, and an address of several servers', () => {
+  const failure = { code: 'proxyFailed', at: '127.0.0.1:1080', fault: 'down' };
+  expect(levels(judge(proxyDown, { proxy: { connectString: 'zk:2181', failure } }))).toEqual(['now zk:2181']);
+  const status = statusOf([member(1, { isShared: true })]);
+  expect(levels(judge(sharedAddress, { status }))).toEqual(['advice 10.0.0.1:2181']);
+});
+
+it('does not advise starting members if all run without a quorum', () => {
+  const members = [1, 2, 3].map((id) => member(id, { mode: 'looking' }));
+  const standing = { verdict: { kind: 'noQuorum', answering: 1, needed: 2 }, reasons: [] };
+  const { findings } = judge(noLeader, { status: statusOf(members, { standing }) });
+  expect(findings[0]?.fix.en).toContain('Cannot open channel');
+});
