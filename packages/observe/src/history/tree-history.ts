@@ -46,6 +46,7 @@ import {
 import { readChunks } from './read-chunks.ts';
 import { recoverHistory } from './recover-history.ts';
 import { type HistoryFile, planRetention, type RetentionLimits } from './retention.ts';
+import { setAside } from './set-aside.ts';
 
 export interface TreeHistoryOptions extends Partial<RetentionLimits> {
   /** Directory used only for the history; created if missing. */
@@ -73,6 +74,12 @@ const UNREADABLE = 'unreadable';
 
 type Live = Pick<RecoveredState, 'tree' | 'sessions'>;
 
+/** Log records, and the zxid of the first. */
+interface Batch {
+  readonly from: Zxid;
+  readonly bytes: Uint8Array;
+}
+
 /**
  * Stores the transactions that the dashboard receives as an observer (`QuorumTap`). The files are in `version-2` and
  * use ZooKeeper's own formats. The history is limited by size and age.
@@ -94,6 +101,8 @@ export class TreeHistory {
   private tail: Promise<void> = Promise.resolve();
   private fault: string | null = null;
   private isFlushing = false;
+  /** Number of calls of `clear`. A flush that was planned before a call must not write what was appended after it. */
+  private clearings = 0;
   private lastCopy: number;
   /** Whether a snapshot exists on disk. If none does, the logs begin with the ensemble's first transaction. */
   private hasSnapshot: boolean;
@@ -153,29 +162,34 @@ export class TreeHistory {
     if (this.waitingBytes > WAITING_BYTES_MAX) this.fail({ code: 'historyTooSlow' });
     if (this.isFlushing) return;
     this.isFlushing = true;
-    this.later(() => this.flush(live));
+    const { clearings } = this;
+    this.later(() => this.flush(live, clearings));
   }
 
   /**
    * Continues the history from the snapshot of a SNAP sync. Set `isOlder` if the snapshot is not newer than the last
-   * recorded transaction; the existing history is then deleted first.
+   * recorded transaction; the existing history is then set aside first.
    */
   replace(state: RecoveredState, isOlder: boolean): void {
+    if (isOlder) this.clear();
     this.later(async () => {
       await this.endFile();
-      if (isOlder) await this.forget();
       await this.writeSnapshot(state);
     });
   }
 
-  /** Deletes the whole history. Used when it belongs to another ensemble or the ensemble was rolled back. */
+  /**
+   * Begins an empty history, and moves the present one to the folder `earlier`. Used when it belongs to another
+   * ensemble or the ensemble was rolled back.
+   */
   clear(): void {
-    this.batch.reset();
-    this.batchFrom = null;
-    this.waitingBytes = 0;
+    const batch = this.takeBatch();
+    this.clearings += 1;
     this.later(async () => {
+      if (batch !== null) await this.write(batch);
       await this.endFile();
-      await this.forget();
+      await setAside(this.directory, this.options.wallMs(), this.options.ageMaxMs ?? LIMITS.ageMaxMs);
+      this.hasSnapshot = false;
     });
   }
 
@@ -270,23 +284,35 @@ export class TreeHistory {
     this.options.onFault(cause, reason);
   }
 
-  private async flush(live: Live): Promise<void> {
+  private async flush(live: Live, clearings: number): Promise<void> {
+    const batch = clearings === this.clearings ? this.takeBatch() : null;
+    if (batch === null) return;
+    if ((await this.write(batch)) < (this.options.segmentBytes ?? SEGMENT_BYTES)) return;
+    await this.endFile();
+    if (clearings !== this.clearings) return;
+    await this.writeSnapshot(live);
+    await this.purge();
+  }
+
+  private takeBatch(): Batch | null {
     this.isFlushing = false;
     const from = this.batchFrom;
-    if (from === null) return;
+    if (from === null) return null;
     const bytes = this.batch.copy();
     this.batch.reset();
     this.batchFrom = null;
     this.waitingBytes = 0;
+    return { from, bytes };
+  }
+
+  /** Appends to the current log, and returns its size. */
+  private async write({ from, bytes }: Batch): Promise<number> {
     if (!this.hasSnapshot) await this.writeFirst();
     this.file ??= await this.begin(from);
     const { file } = this;
     await file.handle.appendFile(bytes);
     file.bytes += bytes.length;
-    if (file.bytes < (this.options.segmentBytes ?? SEGMENT_BYTES)) return;
-    await this.endFile();
-    await this.writeSnapshot(live);
-    await this.purge();
+    return file.bytes;
   }
 
   private async begin(zxid: Zxid): Promise<{ handle: FileHandle; name: string; bytes: number }> {
@@ -339,11 +365,6 @@ export class TreeHistory {
     const { bytesMax = LIMITS.bytesMax, ageMaxMs = LIMITS.ageMaxMs, wallMs } = this.options;
     for (const name of planRetention(await this.files(), wallMs(), { bytesMax, ageMaxMs }))
       await rm(join(this.directory, name), { force: true });
-  }
-
-  private async forget(): Promise<void> {
-    this.hasSnapshot = false;
-    for (const name of await readdir(this.directory)) await rm(join(this.directory, name), { force: true });
   }
 
   private async files(): Promise<HistoryFile[]> {

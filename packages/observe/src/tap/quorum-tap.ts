@@ -291,7 +291,7 @@ export class QuorumTap {
     this.emit(id, committedEvent(header, body, entry.length));
   }
 
-  /** Clears the history and the replica. Used when they belong to another ensemble or may be inconsistent. */
+  /** Sets the history aside and clears the replica, which belong to another ensemble or may be inconsistent. */
   private begin(): void {
     const { replica, history, hashSeed } = this.options;
     history.clear();

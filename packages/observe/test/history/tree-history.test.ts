@@ -15,9 +15,9 @@ beforeEach(() => {
 });
 afterEach(() => rmSync(directory, { recursive: true }));
 
-const open = () =>
+const open = (at = directory) =>
   TreeHistory.open({
-    directory,
+    directory: at,
     hashSeed: 1,
     wallMs: () => 0,
     onFault: (cause) => expect.fail(cause),
@@ -116,11 +116,23 @@ describe('TreeHistory', () => {
     expect(damaged).toEqual([file]);
   });
 
-  it('deletes everything on `clear`', async () => {
+  it('begins again on `clear`', async () => {
     const { history } = await someTxns();
     history.clear();
     await history.close();
     expect(files()).toEqual([]);
+  });
+
+  it('keeps three earlier histories, among them the longest, when older trees replace them', async () => {
+    const { history, replica } = await someTxns();
+    for (let times = 0; times < 6; times += 1)
+      history.replace({ tree: new DataTree(1), sessions: new Map(), lastZxid: ZERO_ZXID }, true);
+    await history.close();
+    const earlier = join(directory, 'earlier');
+    const kept = await Promise.all(readdirSync(earlier).map((name) => open(join(earlier, name))));
+    expect(kept).toHaveLength(3);
+    expect(kept.map(({ recovered }) => treeDigest(recovered.tree))).toContainEqual(treeDigest(replica.tree));
+    expect((await open()).recovered.lastZxid).toBe(ZERO_ZXID);
   });
 });
 
