@@ -174,6 +174,8 @@ export const activityPage = Type.Object(
     toMs: wallMs,
     /** Start of the recorded history; null if nothing is recorded. */
     keptFromMs: orNull(wallMs),
+    /** Since when this run of Vivarium has watched the ensemble. */
+    watchedFromMs: Type.Optional(wallMs),
     /**
      * Source of the data about writes.
      * - `tap`: the dashboard follows the leader as an observer (`--tap`), and recorded each write.

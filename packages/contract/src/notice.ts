@@ -10,6 +10,7 @@ export const noticeFacts = Type.Union([
   Type.Object(
     {
       what: Type.Literal('elected'),
+      /** Empty if the election was seen only through followers, so that the new leader is unknown. */
       name,
       epoch: orNull(Type.Integer()),
       from: orNull(name),
@@ -49,7 +50,25 @@ export const noticeFacts = Type.Union([
   ),
   /** A client, such as a Kafka broker, joined or left a group. */
   Type.Object({ what: Type.Literal('joined'), path: znodePath, name }, closed),
-  Type.Object({ what: Type.Literal('left'), path: znodePath, name }, closed),
+  Type.Object(
+    {
+      what: Type.Literal('left'),
+      path: znodePath,
+      name,
+      /** How its znode ended, if that is known. `silent`: only that its client had stopped its heartbeats. */
+      how: Type.Optional(
+        Type.Union([
+          Type.Literal('expired'),
+          Type.Literal('closed'),
+          Type.Literal('deleted'),
+          Type.Literal('silent'),
+        ]),
+      ),
+      /** Host of its client, if that had gone silent. */
+      host: Type.Optional(Type.String()),
+    },
+    closed,
+  ),
   Type.Object({ what: Type.Literal('configured'), path: znodePath, version: Type.Integer() }, closed),
   /** A client deleted a subtree. `descendants` counts the deletions that were observed, so it is a lower bound. */
   Type.Object({ what: Type.Literal('subtreeDeleted'), path: znodePath, descendants: Type.Integer() }, closed),

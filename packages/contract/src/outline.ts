@@ -44,7 +44,16 @@ export const recipeState = Type.Union([
     { kind: Type.Literal('queue'), path: znodePath, depth: Type.Integer(), claimed: orNull(Type.Integer()) },
     closed,
   ),
-  Type.Object({ kind: Type.Literal('group'), path: znodePath, members: Type.Integer() }, closed),
+  Type.Object(
+    {
+      kind: Type.Literal('group'),
+      path: znodePath,
+      members: Type.Integer(),
+      /** Number of sessions; null if not all members were read. Present only if a session holds several members. */
+      sessions: Type.Optional(known),
+    },
+    closed,
+  ),
   Type.Object({ kind: Type.Literal('configuration'), path: znodePath, version: Type.Integer() }, closed),
 ]);
 export type RecipeState = Static<typeof recipeState>;
@@ -55,6 +64,8 @@ export const outlineApplication = Type.Object(
     ...size,
     /** Number of writes in each recent interval of OUTLINE_STEP_MS, oldest first. Empty if unknown. */
     pace: Type.Array(Type.Integer()),
+    /** Time that `writes` covers, ms. Present only while Vivarium has watched for less than a minute. */
+    writesOverMs: Type.Optional(Type.Number()),
     /** Time of the last observed write; null if none was observed. */
     writtenAtMs: orNull(wallMs),
     /**
@@ -102,6 +113,8 @@ export const outlineView = Type.Object(
     nodes: orNull(Type.Array(plantNode)),
     /** Paths with most writes during the last minute, busiest first; null if the server does not report writes. */
     busiest: orNull(Type.Array(writeSum)),
+    /** Writes to the whole tree during the last minute. `isPartial`: a part of that minute was not watched. */
+    writes: Type.Optional(Type.Object({ total: Type.Integer(), isPartial: Type.Boolean() }, closed)),
   },
   closed,
 );

@@ -128,7 +128,15 @@ export const change = Type.Union([
   /** Everything that needs attention, most urgent first, for pages that show the overview. */
   Type.Object({ kind: Type.Literal('attention'), items: Type.Array(attentionItem) }, closed),
   /** All important events of the last week, newest first, for pages that show the overview. */
-  Type.Object({ kind: Type.Literal('notices'), notices: Type.Array(noticeView) }, closed),
+  Type.Object(
+    {
+      kind: Type.Literal('notices'),
+      notices: Type.Array(noticeView),
+      /** Since when this run of Vivarium has watched for events. */
+      watchedFromMs: Type.Optional(wallMs),
+    },
+    closed,
+  ),
   /** Current state of a subscribed recipe. It replaces the earlier state with the same `path` and `as`. */
   Type.Object({ kind: Type.Literal('recipe'), recipe: recipeView }, closed),
   /** Current state of the demo actors; at most twice a second. */

@@ -55,6 +55,7 @@ export function openReaders({ stack, hub, source, masks, aliases, wallMs }: Ense
   return {
     reader: znodes,
     observation,
+    endOf,
     applications,
     recipes,
     plant: stack.use(new Plant(hub, tree, znodes.kindOf)),
@@ -93,7 +94,7 @@ export function openSessions(
  */
 export async function openOverview(
   { stack, hub, source, masks, state, audit, wallMs }: EnsembleContext,
-  { applications, recipes }: Readers,
+  { applications, recipes, endOf }: Readers,
   { health, notices: members }: { health: HealthEngine; notices: MemberNotices },
 ): Promise<() => void> {
   const outline = stack.use(openOutline(hub, source, applications, recipes, wallMs));
@@ -103,7 +104,9 @@ export async function openOverview(
     facts.kind !== 'configuration' || !applications.lastOwned.some((root) => isWithin(path, root));
   const noted = () => recipes.latestBelow('/').filter(isNoted);
   const { hidesBelow } = masks;
-  const notices = stack.use(await Notices.open({ hub, members, dir: state.dir, recipes: noted, hidesBelow }));
+  const notices = stack.use(
+    await Notices.open({ hub, members, dir: state.dir, recipes: noted, hidesBelow, endOf }),
+  );
   masks.onChange(() => {
     outline.forgetValues();
     health.forgetValues();

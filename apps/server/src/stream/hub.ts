@@ -53,6 +53,7 @@ export class Hub {
   readonly #seen = new Map<string, boolean>();
   readonly #subscribers = new Set<Subscriber>();
   readonly #followers = new Set<() => void>();
+  readonly #counters = new Set<(change: Change) => void>();
   readonly #events: EventView[] = [];
   #eventId = 0;
   #second = { startMs: 0, listed: 0, thinned: null as EventView | null };
@@ -112,6 +113,12 @@ export class Hub {
     return () => this.#followers.delete(flush);
   }
 
+  /** Calls `listener` at once for each change. `follow` merges repeated writes to a znode, so it cannot count them. */
+  followEach(listener: (change: Change) => void): () => void {
+    this.#counters.add(listener);
+    return () => this.#counters.delete(listener);
+  }
+
   /** Whether any page shows this path. Nodes that no page shows are not read from the ensemble. */
   isSeen(path: string): boolean {
     const known = this.#seen.get(path);
@@ -149,6 +156,7 @@ export class Hub {
   }
 
   publish(change: Change): void {
+    for (const listener of this.#counters) listener(change);
     this.#pending.add(change);
     this.#schedule();
   }

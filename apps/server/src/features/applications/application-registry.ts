@@ -15,6 +15,12 @@ import type { Recogniser } from './recogniser.ts';
 /** Cache lifetime of the application list, ms. */
 const FRESH_MS = 5_000;
 /**
+ * The list is read again before `FRESH_MS` if an application has gained or lost a znode, but only this often a minute.
+ * That is enough to follow its start.
+ */
+const EARLY_READS_MAX = 6;
+const MINUTE_MS = 60_000;
+/**
  * Interval between searches of the tree for new applications (such as Kafka or HBase), ms. In between, only the znodes
  * of known applications are read. A new znode that could be an application's root triggers an earlier search.
  */
@@ -77,6 +83,10 @@ export class ApplicationRegistry {
 
   /** Whether the root znode of a new application, such as `/kafka`, may have been created since the last search. */
   #isChanged = false;
+  /** Whether a znode of a known application was created or deleted since the last read began. */
+  #isOutdated = false;
+  #readAtMs = Number.NEGATIVE_INFINITY;
+  #earlyReadsMs: readonly number[] = [];
   readonly #unfollow: () => void;
 
   constructor(deps: ApplicationRegistryDeps) {
@@ -85,6 +95,7 @@ export class ApplicationRegistry {
     this.#list = new Cached({ keptMs: FRESH_MS, nowMs: deps.wallMs, read });
     this.#unfollow = deps.hub.follow((changes) => {
       this.#isChanged ||= changes === null || changes.some((change) => this.#mayAdd(change));
+      this.#isOutdated ||= changes?.some((change) => this.#outdates(change)) === true;
     });
   }
 
@@ -94,6 +105,13 @@ export class ApplicationRegistry {
 
   /** Returns the recognised applications, cached for `FRESH_MS`. @throws errors of the ZooKeeper reads */
   list(): Promise<RecognisedApplications> {
+    const nowMs = this.#deps.wallMs();
+    this.#earlyReadsMs = this.#earlyReadsMs.filter((atMs) => Math.abs(nowMs - atMs) < MINUTE_MS);
+    const isEarly = this.#isOutdated && nowMs - this.#readAtMs < FRESH_MS;
+    if (isEarly && this.#earlyReadsMs.length < EARLY_READS_MAX) {
+      this.#earlyReadsMs = [...this.#earlyReadsMs, nowMs];
+      this.#list.clear();
+    }
     return this.#list.get();
   }
 
@@ -166,6 +184,12 @@ export class ApplicationRegistry {
     }
   }
 
+  #outdates(change: Change): boolean {
+    if (change.kind !== 'znode' || (change.change !== 'created' && change.change !== 'deleted')) return false;
+    // Before the first search has ended, any znode may be an application's.
+    return this.#searched?.roots.some((root) => isWithin(change.path, root)) ?? true;
+  }
+
   #mayAdd(change: Change): boolean {
     if (change.kind === 'reread') return true;
     if (change.kind !== 'znode' || change.change !== 'created') return false;
@@ -178,6 +202,8 @@ export class ApplicationRegistry {
 
   async #read(atMs: number): Promise<RecognisedApplications> {
     const { aliasOf } = this.#deps;
+    this.#isOutdated = false;
+    this.#readAtMs = atMs;
     const tree = new LimitedSample(this.#deps.tree, READS_MAX);
     const known = this.#searched;
     if (known !== null && !this.#isChanged && Math.abs(atMs - known.atMs) < SEARCH_MS) {

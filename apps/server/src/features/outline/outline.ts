@@ -1,4 +1,5 @@
 import type { OutlineView, RecipeView } from '@vivarium/contract';
+import { CANARY_PATH } from '@vivarium/observe';
 import type { Hub } from '../../stream/hub.ts';
 import type { KindSource } from '../../tree/node-kind.ts';
 import type { TreeReader } from '../../tree/tree-reader.ts';
@@ -16,6 +17,7 @@ const REDRAW_MS = 1_000;
  * minute and so keep falling.
  */
 const IDLE_MS = 3_000;
+const MINUTE_MS = 60_000;
 
 export interface OutlineDeps {
   readonly hub: Hub;
@@ -45,6 +47,10 @@ export class Outline {
   readonly #rates = new WriteRates();
   readonly #redrawer: Redrawer;
   readonly #idle: ReturnType<typeof setInterval>;
+  readonly #unfollow: () => void;
+  readonly #startedMs: number;
+  /** Since when no change was missed. */
+  #wholeFromMs: number;
   #drawnAtMs = Number.NEGATIVE_INFINITY;
   #view: OutlineView | null = null;
   #text = '';
@@ -61,7 +67,13 @@ export class Outline {
       isSeen: () => deps.hub.isOutlineSeen(),
       delayMs: () => Math.max(0, REDRAW_MS - (performance.now() - this.#drawnAtMs)),
       draw: () => this.#draw(),
-      onChange: (path, change) => this.#rates.note(path, change, deps.hub.nowMs),
+    });
+    this.#startedMs = deps.hub.nowMs;
+    this.#wholeFromMs = this.#startedMs;
+    this.#unfollow = deps.hub.followEach((change) => {
+      if (change.kind === 'reread') this.#wholeFromMs = deps.hub.nowMs;
+      else if (change.kind === 'znode' && change.path !== CANARY_PATH)
+        this.#rates.note(change.path, change.change, deps.hub.nowMs);
     });
     this.#idle = setInterval(() => this.#redrawer.refresh(), IDLE_MS);
   }
@@ -81,6 +93,7 @@ export class Outline {
 
   close(): void {
     clearInterval(this.#idle);
+    this.#unfollow();
     this.#redrawer.close();
   }
 
@@ -99,6 +112,7 @@ export class Outline {
   #read(): Promise<OutlineView> {
     const { hub, nodeCount, sizes, isApplication, recipesBelow } = this.#deps;
     const hasWrites = this.#deps.areWritesReported();
+    const watchedMs = hub.nowMs - this.#startedMs;
     return readOutline({
       atMs: hub.nowMs,
       known: this.#known,
@@ -107,7 +121,14 @@ export class Outline {
       sizes,
       isApplication,
       recipesBelow,
-      writes: hasWrites ? (path) => this.#rates.of(path, hub.nowMs) : null,
+      writes: hasWrites
+        ? {
+            of: (path) => this.#rates.of(path, hub.nowMs),
+            below: (path) => this.#rates.below(path),
+            overMs: watchedMs < MINUTE_MS ? Math.max(IDLE_MS, watchedMs) : null,
+            isPartial: hub.nowMs - this.#wholeFromMs < MINUTE_MS,
+          }
+        : null,
     });
   }
 }

@@ -7,7 +7,7 @@ import {
   type WriteSum,
 } from '@vivarium/contract';
 import { isWithin } from '@vivarium/jute';
-import { divide, partsOf } from './choose-applications.ts';
+import { divide, OWN_NODES, partsOf } from './choose-applications.ts';
 import type { KnownNodes } from './plant/known-nodes.ts';
 import type { Recency } from './plant/recency.ts';
 import { recipeStateOf } from './recipe-state.ts';
@@ -23,6 +23,18 @@ const UNDRAWN = 20;
 
 type TimedSum = WriteSum & { readonly writtenAtMs: number | null };
 
+/** The writes of the last minute. */
+interface CountedWrites {
+  /** Returns the writes at and below a path. */
+  of(path: string): TimedSum | null;
+  /** Returns the children of a path for which `of` has counts. */
+  below(path: string): readonly string[];
+  /** Time since counting began, ms; null after the first minute. */
+  readonly overMs: number | null;
+  /** Whether a part of the minute was not watched. */
+  readonly isPartial: boolean;
+}
+
 /** The tree to outline, and what is known about it. */
 export interface OutlineSources {
   readonly atMs: number;
@@ -35,13 +47,13 @@ export interface OutlineSources {
   /** Whether the path is the root znode of a recognised system that uses ZooKeeper, such as Kafka. */
   readonly isApplication: (path: string) => boolean;
   readonly recipesBelow: (path: string) => readonly RecipeView[];
-  /** Returns the write counts of the last minute below a path. The field is null if no data source reports writes. */
-  readonly writes: ((path: string) => TimedSum | null) | null;
+  /** Null if no data source reports writes. */
+  readonly writes: CountedWrites | null;
 }
 
 /** Builds a summary of the tree: its top-level subtrees (`applications`), with their sizes and write rates. */
 export async function readOutline(sources: OutlineSources): Promise<OutlineView> {
-  const { known, recency, nodeCount, sizes, isApplication, atMs } = sources;
+  const { known, recency, nodeCount, sizes, isApplication, atMs, writes } = sources;
   const isSmall = (nodeCount ?? 0) <= OUTLINE_NODES_MAX + UNDRAWN;
   const small = isSmall ? await readSmallTree(known, recency) : null;
   const source = small?.source ?? (await sizes(known));
@@ -54,7 +66,10 @@ export async function readOutline(sources: OutlineSources): Promise<OutlineView>
     applications: applications.sort((a, b) => (a.path < b.path ? -1 : 1)),
     others: { ...others },
     nodes: small?.nodes.filter(({ path }) => path !== '/' && !isWithin(root, path)) ?? null,
-    busiest: busiestOf(sources, applications),
+    busiest: writes === null ? null : busiestOf(writes, root, applications),
+    ...(writes === null
+      ? {}
+      : { writes: { total: totalOf(writes.of('/')) ?? 0, isPartial: writes.isPartial } }),
   };
 }
 
@@ -65,10 +80,12 @@ async function applicationOf(
 ): Promise<OutlineApplication> {
   const parts = await partsOf(source, size);
   const sum = sumOf(sources, size.path);
+  const writesOverMs = sources.writes?.overMs ?? null;
   return {
     ...size,
     writes: totalOf(sum),
     pace: sum?.pace ?? [],
+    ...(writesOverMs === null ? {} : { writesOverMs }),
     writtenAtMs: sum?.writtenAtMs ?? null,
     parts: parts.map((part) => ({ ...part, writes: totalOf(sumOf(sources, part.path)) })),
     recipe: recipeStateOf(sources.recipesBelow(size.path)),
@@ -78,19 +95,22 @@ async function applicationOf(
 /** Returns the write counts of the last minute below a path; null if writes are not reported. */
 function sumOf({ writes }: OutlineSources, path: string): TimedSum | null {
   if (writes === null) return null;
-  return writes(path) ?? { path, created: 0, deleted: 0, changed: 0, pace: [], writtenAtMs: null };
+  return writes.of(path) ?? { path, created: 0, deleted: 0, changed: 0, pace: [], writtenAtMs: null };
 }
 
+/** Returns the subtrees with the most writes, also those that are too small to be among `applications`. */
 function busiestOf(
-  { writes }: OutlineSources,
+  writes: CountedWrites,
+  root: string,
   applications: readonly OutlineApplication[],
-): WriteSum[] | null {
-  if (writes === null) return null;
-  return applications
-    .filter((each) => (each.writes ?? 0) > 0)
-    .sort((a, b) => (b.writes ?? 0) - (a.writes ?? 0))
+): WriteSum[] {
+  const tops = writes.below('/').filter((path) => !OWN_NODES.has(path) && !isWithin(root, path));
+  const inRoot = root === '/' ? [] : writes.below(root);
+  return [...new Set([...applications.map(({ path }) => path), ...tops, ...inRoot])]
+    .flatMap((path) => writes.of(path) ?? [])
+    .filter((each) => totalOf(each) !== 0)
+    .sort((a, b) => (totalOf(b) ?? 0) - (totalOf(a) ?? 0))
     .slice(0, BUSIEST_MAX)
-    .flatMap(({ path }) => writes(path) ?? [])
     .map(({ writtenAtMs: _, ...sum }) => sum);
 }
 

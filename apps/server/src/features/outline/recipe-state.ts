@@ -1,4 +1,4 @@
-import type { RecipeParticipant, RecipeState, RecipeView } from '@vivarium/contract';
+import type { GroupFacts, RecipeParticipant, RecipeState, RecipeView } from '@vivarium/contract';
 
 const NAME_MAX = 200;
 /** Order of preference among recipes at the same depth, most informative kind first. */
@@ -26,12 +26,20 @@ function stateOf({ path, facts }: RecipeView): RecipeState | null {
       return { kind: 'queue', path, depth: facts.depth, claimed: facts.claimsPath === null ? null : claimed };
     }
     case 'group':
-      return { kind: 'group', path, members: facts.total };
+      return { kind: 'group', path, members: facts.total, ...sharedSessionsOf(facts) };
     case 'configuration':
       return { kind: 'configuration', path, version: facts.current.version };
     case 'none':
       return null;
   }
+}
+
+/** Returns the number of sessions if one of them holds several members, which are then not as many clients. */
+function sharedSessionsOf({ members, total }: GroupFacts): { sessions?: number | null } {
+  const owners = members.flatMap(({ session }) => session ?? []);
+  const sessions = new Set(owners).size;
+  if (sessions === owners.length) return {};
+  return { sessions: members.length === total ? sessions : null };
 }
 
 /** Returns a participant's display name: its znode's data if that is one line of text, else the znode's name. */

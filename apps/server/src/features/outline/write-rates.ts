@@ -59,6 +59,11 @@ export class WriteRates {
     };
   }
 
+  /** Returns the children of a path at or below which writes are counted. */
+  below(parent: string): string[] {
+    return [...this.#entries.keys()].filter((path) => parentOrNull(path) === parent);
+  }
+
   #entryOf(path: string, atMs: number): Entry | null {
     const known = this.#entries.get(path);
     if (known !== undefined) {

@@ -70,9 +70,10 @@ export async function openActivity(deps: ActivityDeps, stack: CloseStack): Promi
     },
     replica: () => transactions.reader,
   });
+  const watchedFromMs = wallMs();
   return {
     events: () => log.events,
-    page: (query) => reader.page(query),
+    page: async (query) => ({ ...(await reader.page(query)), watchedFromMs }),
     groups: (query) => reader.groups(query),
     writes: (query) => reader.writes(query),
   };

@@ -101,13 +101,15 @@ export class MemberNotices {
   }
 
   #elected({ id, toLeader, toEpoch, fromLeader, gapMs }: FailoverSummary, nowMs: number): void {
-    if (toLeader === null || this.#elections.has(id)) return;
+    // Followers show a later epoch, but not who leads.
+    if ((toLeader === null && toEpoch === null) || this.#elections.has(id)) return;
     this.#elections.add(id);
     // If the epoch and the leader are unchanged, the leader was only briefly unresponsive. Do not report an election.
     if (toEpoch === null && toLeader === fromLeader) return;
     const { nameOf } = this.#viewModel;
     const from = fromLeader === null ? null : nameOf(fromLeader);
-    this.#notify({ what: 'elected', name: nameOf(toLeader), epoch: toEpoch, from, gapMs }, nowMs, id);
+    const name = toLeader === null ? '' : nameOf(toLeader);
+    this.#notify({ what: 'elected', name, epoch: toEpoch, from, gapMs }, nowMs, id);
   }
 
   #notify(facts: NoticeFacts, atMs: number, failover: number | null = null): void {

@@ -8,9 +8,11 @@ import {
 } from '@vivarium/contract';
 import Type from 'typebox';
 import { fits } from '../../base/fits.ts';
+import type { EndOf } from '../../features/recipes/reign-end.ts';
 import { JsonFile } from '../../storage/files/json-file.ts';
 import type { Hub } from '../../stream/hub.ts';
 import { DeletedSubtrees } from './deleted-subtrees.ts';
+import { Departures } from './departures.ts';
 import type { MemberNotices } from './member-notices.ts';
 import { NoticeList } from './notice-list.ts';
 import { RecipeNotices } from './recipe-notices.ts';
@@ -30,6 +32,8 @@ export interface NoticesDeps {
   readonly recipes: () => readonly RecipeView[];
   /** Whether the subtree at a path can contain a masked value. */
   readonly hidesBelow: (path: string) => boolean;
+  /** Finds the transaction that removed a client's znode. */
+  readonly endOf?: EndOf;
 }
 
 /**
@@ -42,6 +46,7 @@ export class Notices {
   readonly #list: NoticeList;
   readonly #recipes = new RecipeNotices();
   readonly #subtrees = new DeletedSubtrees();
+  readonly #watchedFromMs: number;
   readonly #unfollow: readonly (() => void)[];
   readonly #checking: ReturnType<typeof setInterval>;
   #saving: ReturnType<typeof setTimeout> | undefined;
@@ -50,10 +55,13 @@ export class Notices {
     this.#deps = deps;
     this.#file = file;
     this.#list = list;
+    this.#watchedFromMs = deps.hub.nowMs;
+    const departures = new Departures(deps.endOf ?? (() => null));
     this.#unfollow = [
       deps.members.listen((facts, atMs) => this.add(facts, atMs)),
       deps.hub.follow((changes) => {
         for (const each of changes ?? []) {
+          if (each.kind === 'attention') departures.note(each.items, deps.hub.nowMs);
           if (each.kind !== 'znode') continue;
           if (each.change === 'created') this.#subtrees.created(each.path);
           else if (each.change === 'deleted') this.#subtrees.deleted(each.path, deps.hub.nowMs);
@@ -61,7 +69,7 @@ export class Notices {
       }),
     ];
     this.#checking = setInterval(() => {
-      for (const facts of this.#recipes.update(deps.recipes())) this.add(facts);
+      for (const facts of this.#recipes.update(deps.recipes(), departures)) this.add(facts);
       for (const { facts, atMs } of this.#subtrees.take(deps.hub.nowMs)) this.add(facts, atMs);
     }, CHECK_MS);
   }
@@ -86,7 +94,8 @@ export class Notices {
 
   /** Sends the current list of events to the browsers. Called when a page starts to show the list. */
   refresh(): void {
-    this.#deps.hub.publish({ kind: 'notices', notices: this.#list.all.map((each) => this.#shown(each)) });
+    const notices = this.#list.all.map((each) => this.#shown(each));
+    this.#deps.hub.publish({ kind: 'notices', notices, watchedFromMs: this.#watchedFromMs });
   }
 
   async close(): Promise<void> {

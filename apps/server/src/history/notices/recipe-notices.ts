@@ -1,4 +1,5 @@
 import type { NoticeFacts, RecipeView } from '@vivarium/contract';
+import type { Departures } from './departures.ts';
 
 const NAME_MAX = 200;
 
@@ -8,19 +9,20 @@ interface Known {
    * election's leader, or the version of a configuration.
    */
   readonly last: string | number;
+  readonly facts: RecipeView['facts'];
 }
 
 /** Compares recipes with their previous state to report new leaders, joins, leaves and configuration changes. */
 export class RecipeNotices {
   #known = new Map<string, Known>();
 
-  update(views: readonly RecipeView[]): NoticeFacts[] {
+  update(views: readonly RecipeView[], departures?: Departures): NoticeFacts[] {
     const notices: NoticeFacts[] = [];
     const known = new Map<string, Known>();
     for (const view of views) {
       const before = this.#known.get(view.path);
-      const { last, found } = compared(view, before);
-      if (last !== null) known.set(view.path, { last });
+      const { last, found } = compared(view, before, departures);
+      if (last !== null) known.set(view.path, { last, facts: view.facts });
       // The first read of a recipe is only the baseline, so report nothing for it.
       if (before !== undefined) notices.push(...found);
     }
@@ -32,11 +34,19 @@ export class RecipeNotices {
 function compared(
   { path, facts }: RecipeView,
   before: Known | undefined,
+  departures: Departures | undefined,
 ): { readonly last: string | number | null; readonly found: readonly NoticeFacts[] } {
   if (facts.kind === 'group') {
     const since = Number(before?.last ?? 0);
     const moves = facts.moves.filter(({ atMs }) => atMs > since);
-    const found = moves.map(({ id, what }) => ({ what, path, name: id.slice(0, NAME_MAX) }));
+    const found = moves.map(({ id, what, atMs }): NoticeFacts => {
+      const name = id.slice(0, NAME_MAX);
+      if (what === 'joined' || departures === undefined || before?.facts.kind !== 'group')
+        return { what, path, name };
+      const member = before.facts.members.find((each) => each.id === id);
+      if (member === undefined || member.session === null) return { what, path, name };
+      return { what, path, name, ...departures.of(member.path, member.session, atMs) };
+    });
     return { last: Math.max(since, ...moves.map(({ atMs }) => atMs)), found };
   }
   if (facts.kind === 'election') {

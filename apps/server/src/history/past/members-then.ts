@@ -38,7 +38,7 @@ function leaderOf(epoch: number, events: readonly LoggedEvent[]): string | null 
     if (event.kind === 'leader' && event.epoch === epoch) return event.name;
     if (event.kind !== 'notice') continue;
     const { facts } = event;
-    if (facts.what === 'elected' && facts.epoch === epoch) return facts.name;
+    if (facts.what === 'elected' && facts.epoch === epoch && facts.name !== '') return facts.name;
   }
   return null;
 }

@@ -1,6 +1,8 @@
 import { ZooKeeper } from '@vivarium/client';
-import type { RecognisedApplications } from '@vivarium/contract';
+import type { Change, RecognisedApplications } from '@vivarium/contract';
 import { afterAll, beforeAll, expect, it, vi } from 'vitest';
+import { ApplicationRegistry } from '../../../src/features/applications/application-registry.ts';
+import { clientTree } from '../../../src/tree/client-tree.ts';
 import { startTestDashboard, type TestDashboard } from '../../dashboard.ts';
 import { PageClient } from '../../page-client.ts';
 
@@ -40,6 +42,32 @@ it('lists what uses a real ensemble, with sessions as aliases', async () => {
       },
     ],
   });
+});
+
+it('counts a broker that registers right after a read, but reads early only six times a minute', async () => {
+  let tell: (changes: readonly Change[]) => void = () => undefined;
+  const registry = new ApplicationRegistry({
+    tree: clientTree(() => broker),
+    hub: {
+      follow(listener) {
+        tell = listener;
+        return () => undefined;
+      },
+    },
+    masks: { hidesBelow: () => false },
+    aliasOf: String,
+    wallMs: () => 0,
+  });
+  for (const path of ['/young', '/young/brokers', '/young/brokers/ids']) await broker.create(path, null);
+  const counts: unknown[] = [];
+  for (let id = 0; id < 8; id += 1) {
+    const facts = (await registry.list()).applications.find(({ root }) => root === '/young')?.facts;
+    counts.push(facts?.kind === 'kafka' && facts.brokers);
+    const path = `/young/brokers/ids/${id}`;
+    await broker.create(path, '{}', { mode: 'ephemeral' });
+    tell([{ kind: 'znode', change: 'created', path, stat: null }]);
+  }
+  expect(counts).toEqual([0, 1, 2, 3, 4, 5, 6, 6]);
 });
 
 it('finds an application that is created right after a search', async () => {

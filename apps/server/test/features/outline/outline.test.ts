@@ -61,4 +61,15 @@ describe('the outline of a real tree without a replica', () => {
       { path: '/garden', znodes: 1, parts: [] },
     ]);
   });
+
+  it('counts each write of a burst, also to a path that is too small to be listed', async () => {
+    await Promise.all(Array.from({ length: 45 }, (_, at) => other.create(`/top-${at}`)));
+    await other.create('/zz');
+    await Promise.all(Array.from({ length: 200 }, () => other.setData('/zz', 'x')));
+    const { applications, writes } = await outline(({ busiest }) =>
+      (busiest ?? []).some(({ path, changed }) => path === '/zz' && changed === 200),
+    );
+    expect(applications.map(({ path }) => path)).not.toContain('/zz');
+    expect(writes?.total).toBeGreaterThanOrEqual(200);
+  });
 });

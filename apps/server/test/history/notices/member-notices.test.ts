@@ -125,3 +125,13 @@ it('reports once that Vivarium did not run, at the time at which it ran again', 
   await quorum('led', 1_000);
   expect(told).toEqual([['suspended', 0]]);
 });
+
+it('reports an election whose leader is not seen, once its epoch is known', async () => {
+  const { members, failover } = watchMembers();
+  const told: unknown[] = [];
+  members.listen((facts, _atMs, id) => told.push([facts, id]));
+  await failover({ id: 1, fromLeader: null, toLeader: null, toEpoch: null });
+  expect(told).toEqual([]);
+  await failover({ id: 1, fromLeader: null, toLeader: null, toEpoch: 4 });
+  expect(told).toEqual([[{ what: 'elected', name: '', epoch: 4, from: null, gapMs: 178 }, 1]]);
+});

@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import type { NoticeView, RecipeView } from '@vivarium/contract';
 import { afterEach, describe, expect, it, vi } from 'vitest';
 import { DeletedSubtrees } from '../../../src/history/notices/deleted-subtrees.ts';
+import { Departures } from '../../../src/history/notices/departures.ts';
 import { MemberNotices } from '../../../src/history/notices/member-notices.ts';
 import { NoticeList } from '../../../src/history/notices/notice-list.ts';
 import { Notices } from '../../../src/history/notices/notices.ts';
@@ -51,6 +52,40 @@ it('reports a new leader, a member of a group and a changed configuration, but n
     { what: 'configured', path: '/app.json', version: 2 },
   ]);
   expect(notices.update(views('0x2', moves, 2))).toEqual([]);
+});
+
+describe('a member that left its group', () => {
+  const members = [{ id: 'w', path: '/group/w', session: 's-1' }];
+  const silent = { alias: 's-1', role: null, address: '10.0.0.7:5000', lastSeenMs: 0, ephemerals: 1 };
+  const warning = { code: 'sessionSilent', ...silent, expiresMs: 18_000 } as const;
+  const left = { what: 'left', path: '/group', name: 'w' };
+
+  function leave(departures: Departures) {
+    const notices = new RecipeNotices();
+    const views = (facts: object) => [{ path: '/group', facts: { kind: 'group', ...facts } }] as RecipeView[];
+    notices.update(views({ members, moves: [] }), departures);
+    return notices.update(
+      views({ members: [], moves: [{ atMs: 19_000, id: 'w', what: 'left' }] }),
+      departures,
+    );
+  }
+
+  it.each([
+    [null, 'silent'],
+    [{ how: 'expired', by: null } as const, 'expired'],
+  ])('has the host of its silent client, and the end %j gives "%s"', (end, how) => {
+    const departures = new Departures(() => end);
+    departures.note([warning], 13_000);
+    departures.note([], 18_500);
+    expect(leave(departures)).toEqual([{ ...left, how, host: '10.0.0.7' }]);
+  });
+
+  it('has no cause if its client came back in time', () => {
+    const departures = new Departures(() => null);
+    departures.note([warning], 12_000);
+    departures.note([], 13_000);
+    expect(leave(departures)).toEqual([left]);
+  });
 });
 
 describe('deleted subtrees', () => {

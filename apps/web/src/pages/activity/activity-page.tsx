@@ -58,7 +58,7 @@ export function ActivityPage() {
   };
   return (
     <>
-      <Heading page={page} isLive={isLive} isFiltered={isFiltered} />
+      <Heading page={page} isLive={isLive} isFiltered={isFiltered} kind={search.kind} />
       <div className={css.page} data-open={chosen !== undefined}>
         <Pane
           title={at('title')}
@@ -89,7 +89,7 @@ export function ActivityPage() {
           <Filters search={search} counts={page?.counts} onGo={go} />
           {page?.writesBy === 'count' ? (
             <p className={css.note}>
-              {at(isKeeper ? 'noTap.keeper' : 'noTap')}{' '}
+              {isKeeper ? at('noTap.keeper') : `${at('noTap')} ${at('noTap.failed')}`}{' '}
               {hasMemberEvents || isKeeper ? null : (
                 <Link to="/c/$conn/connections" params={{ conn: here }}>
                   {at('setUp')}
@@ -97,6 +97,7 @@ export function ActivityPage() {
               )}
             </p>
           ) : null}
+          {page?.writesBy === 'tap' ? <p className={css.note}>{at('tap.failed')}</p> : null}
           {error === null ? null : <FaultNote fault={faultOf(error)} />}
           {page !== undefined && entries.length === 0 ? (
             <p className={css.note}>

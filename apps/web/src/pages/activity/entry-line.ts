@@ -123,8 +123,18 @@ export function eventLine({ facts, who, job, writes }: EventEntry, speech: Speec
         ...(epoch === null ? [] : [at('event.epoch', { epoch })]),
         ...(gapMs === null ? [] : [at('event.gap', { took: formatTook(gapMs, t) })]),
       ];
+      const detail = details.join(' · ');
+      if (name === '')
+        return {
+          text: at('event.elected.unseen'),
+          name,
+          look: 'plain',
+          detail,
+          doer: at('ensemble'),
+          from: '',
+        };
       const text = isReplaced ? at('event.replaced', { from }) : at('event.elected');
-      return { text, name, look: 'leader', detail: details.join(' · '), doer: name, from: at('member') };
+      return { text, name, look: 'leader', detail, doer: name, from: at('member') };
     }
     case 'memberDown': {
       const { name, awayMs } = facts;

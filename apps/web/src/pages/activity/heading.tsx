@@ -1,11 +1,11 @@
-import type { ActivityEntry, ActivityPage } from '@vivarium/contract';
+import type { ActivityEntry, ActivityKind, ActivityPage } from '@vivarium/contract';
 import type { ReactNode } from 'react';
 import { formatTime } from '../../shared/i18n/format.ts';
 import { Verdict } from '../../shared/member/verdict.tsx';
 import { useStore } from '../../shared/store.ts';
 import { isQuorumLost, live } from '../../shared/stores/live.ts';
 import css from './activity.module.css';
-import { type EntryLine, entryLine, type Single } from './entry-line.ts';
+import { type EntryLine, entryLine, type Single, type Speech } from './entry-line.ts';
 import { EntryText } from './entry-text.tsx';
 import { keyOfEntry, timeOf } from './use-activity.ts';
 import { useSpeech } from './use-speech.ts';
@@ -18,15 +18,18 @@ export function Heading({
   page,
   isLive,
   isFiltered,
+  kind,
 }: {
   readonly page: ActivityPage | undefined;
   readonly isLive: boolean;
   readonly isFiltered: boolean;
+  readonly kind?: ActivityKind | undefined;
 }) {
   const speech = useSpeech();
   const isLost = useStore(live, isQuorumLost);
+  const verdict = useStore(live, ({ ensemble }) => ensemble?.standing.verdict.kind);
   if (isLost) return <Verdict />;
-  const { at, language } = speech;
+  const { at } = speech;
   const serious = seriousFirst(page?.entries ?? []);
   // Deduplicate, because the same event can happen to the same client several times.
   const said = new Map<string, { readonly entry: Single; readonly line: EntryLine }>();
@@ -39,18 +42,14 @@ export function Heading({
     if (!said.has(sentence)) said.set(sentence, { entry, line });
   }
   const lines = [...said.values()].sort((a, b) => timeOf(a.entry) - timeOf(b.entry));
-  const time = { from: formatTime(page?.fromMs ?? 0, language), to: formatTime(page?.toMs ?? 0, language) };
-  const hasWrites = (page?.counts.writes ?? 0) > 0;
-  const nothing = isFiltered
-    ? at('found', { n: page?.counts.writes ?? 0 })
-    : isLive
-      ? at(hasWrites ? 'quiet.live' : 'quiet.none.live')
-      : at(hasWrites ? 'quiet' : 'quiet.none', time);
+  // An outage that began before Vivarium did has no entry.
+  const isOut = verdict === 'electing' || verdict === 'unreachable' || verdict === 'split';
+  if (isLive && isOut && lines.length === 0) return <Verdict />;
   const text: ReactNode =
     page === undefined
       ? at('reading')
       : lines.length === 0
-        ? nothing
+        ? quietText(page, { isLive, isFiltered, kind }, speech)
         : lines.map(({ entry, line }) => (
             <span key={keyOfEntry(entry)}>
               <EntryText line={line} />
@@ -62,6 +61,24 @@ export function Heading({
       <h1 data-testid="activity-heading">{text}</h1>
     </div>
   );
+}
+
+/** Returns the heading for a page without a serious entry. It says only what was recorded, not what happened. */
+function quietText(
+  { fromMs, toMs, watchedFromMs = 0, writesBy, counts }: ActivityPage,
+  shown: { readonly isLive: boolean; readonly isFiltered: boolean; readonly kind: ActivityKind | undefined },
+  { at, language }: Speech,
+): string {
+  if (shown.isFiltered) return writesBy === 'tap' ? at('found', { n: counts.writes }) : at('found.counted');
+  if (shown.kind !== undefined) return at('found.kind');
+  if (counts.alerts > 0) return at('alerts', { n: counts.alerts });
+  const time = (ms: number): string => formatTime(ms, language);
+  const quiet = !shown.isLive
+    ? at('quiet', { from: time(fromMs), to: time(toMs) })
+    : watchedFromMs > fromMs
+      ? at('quiet.since', { from: time(watchedFromMs) })
+      : at('quiet.live');
+  return counts.writes > 0 ? at('quiet.writes', { quiet }) : quiet;
 }
 
 /** Returns the entries that the heading may mention, the most serious first. */

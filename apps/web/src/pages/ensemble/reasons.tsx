@@ -5,6 +5,7 @@ import { TriangleAlert } from 'lucide-react';
 import { useLocalText } from '../../shared/health/finding-parts.tsx';
 import { useProblems } from '../../shared/health/findings.ts';
 import { useExplain } from '../../shared/i18n/language.ts';
+import { areVotersDisputed } from '../../shared/member/appearance.ts';
 import { can } from '../../shared/stores/capabilities.ts';
 import { here } from '../../shared/wire/address.ts';
 import { useEnsembleTexts } from './en.ts';
@@ -28,7 +29,7 @@ export function Reasons({ ensemble }: { readonly ensemble: EnsembleView }) {
   const none = isLed && verdict.isWeighted ? 'margin.weighted' : 'margin.none';
   return (
     <div className={css.reasons} data-testid="reasons">
-      {!isLed ? null : (
+      {!isLed || areVotersDisputed(standing) ? null : (
         <span data-testid="margin" data-margin={margin}>
           {margin === null ? et('margin.unknown') : et(margin > 0 ? 'margin.some' : none, { n: margin })}
         </span>

@@ -7,7 +7,7 @@ import type {
 } from '@vivarium/contract';
 import type { KeyboardEvent } from 'react';
 import { useApplicationTexts } from '../../shared/applications/en.ts';
-import { useApplications } from '../../shared/applications/use-applications.ts';
+import { useApplications, useApplicationsFollow } from '../../shared/applications/use-applications.ts';
 import { useIsDemoAbsent, usePresentDemo, useStartDemo } from '../../shared/demo/demo-store.ts';
 import { formatTime } from '../../shared/i18n/format.ts';
 import { type Translate, useLanguage, useTranslate } from '../../shared/i18n/language.ts';
@@ -28,6 +28,7 @@ import { KillLeader } from './kill-leader.tsx';
 import css from './overview.module.css';
 import { PlantKey, SelectedMark } from './plant-key.tsx';
 import { PlantsBed } from './plants/plants-bed.tsx';
+import { isUnreadable, treeStateOf } from './tree-state.ts';
 import type { Trouble } from './trouble.ts';
 import { TryDemo } from './try-demo.tsx';
 
@@ -49,12 +50,13 @@ export function ApplicationsPane({ ensemble, outline, troubles, search, onGo }: 
   const language = useLanguage();
   const navigate = useNavigate();
   const recognised = useApplications(true)?.applications ?? NONE;
+  useApplicationsFollow(outline, recognised);
   const demo = usePresentDemo();
   const { isMoving } = useMotion();
   const isNarrow = useIsPhone();
   const isList = search.as === 'list';
-  const isFrozen =
-    ensemble !== null && !['led', 'leaderUnseen', 'standalone'].includes(ensemble.standing.verdict.kind);
+  const state = treeStateOf(ensemble);
+  const isFrozen = state === 'frozen' || state === 'stale';
   const says = (application: OutlineApplication) => {
     const isSimulated = demo?.actors.some(
       ({ isSimulated: is, roots }) => is && roots.includes(application.path),
@@ -95,11 +97,15 @@ export function ApplicationsPane({ ensemble, outline, troubles, search, onGo }: 
     >
       {/* biome-ignore lint/a11y/noStaticElementInteractions: L is a shortcut for the choice above. */}
       <div className={css.body} onKeyDown={onKey} data-plants>
-        {isFrozen && outline !== null ? (
-          <p className={css.old}>{ct('frozen', { time: formatTime(outline.readAtMs, language) })}</p>
+        {state !== 'live' && outline !== null ? (
+          <p className={css.old}>{ct(state, { time: formatTime(outline.readAtMs, language) })}</p>
         ) : null}
-        {outline === null ? <p className={css.wait}>{ct('reading')}</p> : null}
-        {isBare ? <Bare isPast={isPast} /> : null}
+        {outline === null ? (
+          <p className={css.wait}>{ct(isUnreadable(ensemble) ? 'unreadable' : 'reading')}</p>
+        ) : null}
+        {isBare ? (
+          <Bare text={isPast || isFrozen ? 'bare.then' : state === 'split' ? 'bare.one' : 'bare'} />
+        ) : null}
         {outline === null || isBare ? (
           <div className={css.bareGround} />
         ) : isList || isNarrow ? (
@@ -160,12 +166,12 @@ function nameOfPath(
     : `${visible(path)}${t('between.clauses')}${ct('size', { n: znodes })}`;
 }
 
-function Bare({ isPast }: { readonly isPast: boolean }) {
+function Bare({ text }: { readonly text: 'bare' | 'bare.then' | 'bare.one' }) {
   const ct = useOverviewTexts();
   return (
     <p className={css.bare}>
-      <strong>{ct(isPast ? 'bare.then' : 'bare')}</strong>
-      {isPast ? null : <BareActs />}
+      <strong>{ct(text)}</strong>
+      {text === 'bare' ? <BareActs /> : null}
     </p>
   );
 }

@@ -54,7 +54,7 @@ export function describe(
       sentence: recipeSentence(recipe, ct),
     };
   if (isClosed) return { kind: null, sentence: ct('closed.open') };
-  return { kind: null, sentence: ephemerals === null ? '' : ct('clients', { n: ephemerals }) };
+  return { kind: null, sentence: ephemerals === null ? '' : ct('ephemerals', { n: ephemerals }) };
 }
 
 export function recipeSentence(recipe: RecipeState, ct: OverviewTranslate): string {
@@ -70,7 +70,9 @@ export function recipeSentence(recipe: RecipeState, ct: OverviewTranslate): stri
       if (recipe.claimed === null || recipe.depth === 0) return ct('does.queue', { n: recipe.depth });
       return ct('does.queue.claimed', { n: recipe.depth, claimed: recipe.claimed });
     case 'group':
-      return ct('does.group', { n: recipe.members });
+      if (recipe.sessions === undefined) return ct('does.group', { n: recipe.members });
+      if (recipe.sessions === null) return ct('ephemerals', { n: recipe.members });
+      return ct('does.group.shared', { n: recipe.members, sessions: recipe.sessions });
     case 'configuration':
       return ct('does.configuration', { version: recipe.version });
   }

@@ -2,7 +2,14 @@ import { Link } from '@tanstack/react-router';
 import type { EnsembleView, MemberView } from '@vivarium/contract';
 import { marginOf } from '@vivarium/timeline';
 import { useLanguage, useTranslate } from '../../shared/i18n/language.ts';
-import { glyphOf, isSilent, isUnobserved, lagText, leads } from '../../shared/member/appearance.ts';
+import {
+  areVotersDisputed,
+  glyphOf,
+  isSilent,
+  isUnobserved,
+  lagText,
+  leads,
+} from '../../shared/member/appearance.ts';
 import { Glyph } from '../../shared/ui/glyph.tsx';
 import { Pane } from '../../shared/ui/pane.tsx';
 import { useIsPhone } from '../../shared/ui/use-is-phone.ts';
@@ -81,7 +88,9 @@ function Row({ member, kind, ensemble }: RowProps) {
           className={css.member}
         >
           <Glyph kind={kind} size={14} />
-          <span className="mono">{member.name}</span>
+          <span className="mono" title={member.name}>
+            {member.name}
+          </span>
         </Link>
       </th>
       <td className={css.role}>
@@ -97,7 +106,10 @@ function Row({ member, kind, ensemble }: RowProps) {
 }
 
 /** States how many voters may fail before writes stop. */
-function captionOf({ standing: { verdict } }: EnsembleView, ct: OverviewTranslate): string | null {
+function captionOf({ standing }: EnsembleView, ct: OverviewTranslate): string | null {
+  const { verdict } = standing;
+  if (verdict.kind === 'split') return ct('ensemble.split');
+  if (areVotersDisputed(standing)) return ct('ensemble.differ');
   const n = marginOf(verdict);
   if (n !== null) return ct('ensemble.losable', { n });
   if (verdict.kind === 'led' || verdict.kind === 'leaderUnseen' || 'isUncertain' in verdict)

@@ -28,9 +28,15 @@ export function Pace({ application }: { readonly application: OutlineApplication
     const idleMs = Math.floor((nowMs + skewMs - writtenAtMs) / STEP_MS) * STEP_MS;
     if (idleMs >= IDLE_MS)
       return ct('pace.idle', { span: spanText(idleMs < 60_000 ? idleMs : minutes(idleMs), ct) });
-    return writes < RARE ? ct('pace.rare', { n: writes }) : ct('pace.rate', { n: perSecondText(writes) });
+    const n = perMinute(writes, application);
+    return n < RARE ? ct('pace.rare', { n }) : ct('pace.rate', { n: perSecondText(n) });
   });
   return isPast ? null : <span>{text}</span>;
+}
+
+/** Returns the rate of `writes` per minute, also if they were counted for less than a minute. */
+export function perMinute(writes: number, { writesOverMs = 60_000 }: OutlineApplication): number {
+  return Math.round((writes * 60_000) / writesOverMs);
 }
 
 const minutes = (ms: number): number => Math.floor(ms / 60_000) * 60_000;

@@ -58,7 +58,7 @@ export const en = {
   'heading.configuration': ({ total }) =>
     `${many(total, 'configuration node', 'configuration nodes')} detected.`,
   'heading.group': ({ n, total }) =>
-    `${many(n, 'client is', 'clients are')} online in ${many(total, 'group', 'groups')}.`,
+    `${many(n, 'member is', 'members are')} registered in ${many(total, 'group', 'groups')}.`,
 
   'all.lock': 'All locks',
   'all.election': 'All elections',

@@ -55,7 +55,7 @@ export const zh: Record<keyof typeof en, Message> = {
         : `${count(total)} 组选主中，${count(n)} 组有主节点。`,
   'heading.queue': ({ n, total }) => `${count(total)} 个队列中共有 ${count(n)} 个条目。`,
   'heading.configuration': ({ total }) => `检测到 ${count(total)} 个配置节点。`,
-  'heading.group': ({ n, total }) => `${count(total)} 个成员组中共有 ${count(n)} 个客户端在线。`,
+  'heading.group': ({ n, total }) => `${count(total)} 个成员组中共有 ${count(n)} 个已注册的成员。`,
 
   'all.lock': '所有锁',
   'all.election': '所有选主',

@@ -1,4 +1,4 @@
-import { queryOptions } from '@tanstack/react-query';
+import { type QueryClient, queryOptions } from '@tanstack/react-query';
 import { get } from '../wire/call.ts';
 
 /** Cache lifetime and polling interval of the application list, ms. */
@@ -12,3 +12,8 @@ export const applicationsQuery = (at: string | null, isPolled: boolean) =>
     staleTime: at === null ? FRESH_MS : Number.POSITIVE_INFINITY,
     refetchInterval: isPolled && at === null && FRESH_MS,
   });
+
+/** Fetches the live list again, without waiting for the next poll. */
+export function refreshApplications(client: QueryClient): void {
+  void client.invalidateQueries({ queryKey: ['applications', null] });
+}

@@ -171,7 +171,7 @@ export const en = {
   'impact.instance': ({ who }) => `Clients no longer find this ${who}.`,
 
   'kind.group': 'Group membership',
-  'state.group': ({ members }) => online(members, 'group member'),
+  'state.group': ({ members }) => counted(members, 'group member'),
   'role.member': ({ name }) => `group member ${name}`,
   'impact.member': ({ who }) => `${capital(who)} leaves the group.`,
 } satisfies Catalogue;

@@ -1,6 +1,8 @@
-import { useQuery } from '@tanstack/react-query';
-import type { RecognisedApplications } from '@vivarium/contract';
-import { applicationsQuery } from '../api/applications.ts';
+import { useQuery, useQueryClient } from '@tanstack/react-query';
+import type { OutlineView, RecognisedApplication, RecognisedApplications } from '@vivarium/contract';
+import { useEffect } from 'react';
+import { applicationsQuery, refreshApplications } from '../api/applications.ts';
+import { isWithin } from '../path.ts';
 import { usePastMoment } from '../url/past-moment.ts';
 
 /**
@@ -12,4 +14,25 @@ import { usePastMoment } from '../url/past-moment.ts';
 export function useApplications(isLive = false, isEnabled = true): RecognisedApplications | undefined {
   const at = usePastMoment()?.zxid ?? null;
   return useQuery({ ...applicationsQuery(at, isLive), enabled: isEnabled }).data;
+}
+
+/**
+ * Fetches the live applications again when the outline shows another top-level path, or other clients of an
+ * application. Otherwise "0 brokers" would stand beside the drawn brokers until the next poll.
+ */
+export function useApplicationsFollow(
+  outline: OutlineView | null,
+  recognised: readonly RecognisedApplication[],
+): void {
+  const client = useQueryClient();
+  const drawn = (outline?.applications ?? [])
+    .map(({ path, ephemerals }) =>
+      recognised.some(({ root }) => isWithin(root, path) || isWithin(path, root))
+        ? `${path} ${ephemerals}`
+        : path,
+    )
+    .join('\n');
+  useEffect(() => {
+    if (drawn !== '') refreshApplications(client);
+  }, [client, drawn]);
 }

@@ -154,7 +154,7 @@ export const zh: Record<keyof typeof en, Message> = {
   'impact.instance': ({ who }) => `客户端将无法发现 ${who}。`,
 
   'kind.group': '组成员管理',
-  'state.group': ({ members }) => online(members, '组成员'),
+  'state.group': ({ members }) => counted(members, '组成员'),
   'role.member': ({ name }) => `组成员 ${name}`,
   'impact.member': ({ who }) => `${who} 会离开该组。`,
 };

@@ -39,8 +39,10 @@ export const en = {
   'fix.closed': 'The server may have reached its limit of connections per host. If so, raise maxClientCnxns.',
   notZooKeeper: ({ server }) => `The server at ${server} is not ZooKeeper.`,
   'fix.notZooKeeper': 'Check the port. The usual client port is 2181.',
-  notServing: ({ server }) => `${server} is running, but has no quorum and serves no requests.`,
-  'fix.notServing': 'Start more members of the ensemble.',
+  notServing: ({ server }) =>
+    `${server} is running, but serves no requests: it is starting, or has not joined a quorum.`,
+  'fix.notServing':
+    'Start any member that is down. If all run, search their logs for "Cannot open channel" and "Unreasonable length".',
   credentials: ({ server }) => `${server} refused the login: wrong user name or password.`,
   'fix.credentials': 'Correct the user name or the secret under auth in the connection’s config file.',
   noSasl: ({ server }) => `${server} offers no SASL login by DIGEST-MD5.`,

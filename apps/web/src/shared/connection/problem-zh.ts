@@ -36,8 +36,9 @@ export const zh: Record<keyof typeof en, Message> = {
   'fix.closed': '可能已达到服务器对单台主机的连接数上限。若是如此，请调高 maxClientCnxns。',
   notZooKeeper: ({ server }) => `在 ${server} 应答的不是 ZooKeeper。`,
   'fix.notZooKeeper': '请检查端口。客户端端口通常是 2181。',
-  notServing: ({ server }) => `${server} 正在运行，但没有多数派，不处理请求。`,
-  'fix.notServing': '请启动集群中更多的成员。',
+  notServing: ({ server }) => `${server} 正在运行，但不处理请求：它还在启动，或尚未加入多数派。`,
+  'fix.notServing':
+    '如有成员已停止，请启动它。如果都在运行，请在日志中查找“Cannot open channel”和“Unreasonable length”。',
   credentials: ({ server }) => `${server} 拒绝登录：用户名或密码错误。`,
   'fix.credentials': '请更正此连接的配置文件中 auth 的用户名或密码。',
   noSasl: ({ server }) => `${server} 不提供 SASL DIGEST-MD5 登录。`,

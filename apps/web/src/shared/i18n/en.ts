@@ -83,6 +83,7 @@ export const en = {
   'verdict.leads': ({ name }) => `${name} leads.`,
   'verdict.fewInSync': ({ name, n, voters }) =>
     `${name} reports as leader, but only ${n} of ${voters} voters confirmed in sync.`,
+  'verdict.disputed': ' The member lists differ.',
   'verdict.stop': '. ',
   'verdict.leaderUnseen': 'Leader not seen.',
   'verdict.unobserved': ({ n, voters }) => ` ${n} of ${voters} voters not observed.`,
@@ -98,8 +99,8 @@ export const en = {
     Number(n) === 1 ? 'The only member is unreachable.' : `All ${n} members are unreachable.`,
   'verdict.split': ({ n }) => `These ${n} servers do not form an ensemble; each runs standalone.`,
   'verdict.down.since': ({ s }) => `Last answer ${s} s ago`,
-  'verdict.counts': ({ nodes, connections }) =>
-    `${many(nodes, 'znode', 'znodes')}, ${many(connections, 'connection', 'connections')}`,
+  'verdict.counts': ({ nodes, connections, least }) =>
+    `${many(nodes, 'znode', 'znodes')}, ${least ? 'at least ' : ''}${many(connections, 'connection', 'connections')}`,
 
   'tree.children': ({ n }) => many(n, 'child', 'children'),
 

@@ -81,6 +81,7 @@ export const zh = {
   'verdict.leads': ({ name }) => `${name} 为 leader。`,
   'verdict.fewInSync': ({ name, n, voters }) =>
     `${name} 自称 leader，但 ${voters} 个投票成员中只有 ${n} 个确认已同步。`,
+  'verdict.disputed': '各成员的成员列表不一致。',
   'verdict.stop': '，',
   'verdict.leaderUnseen': '但看不到 leader。',
   'verdict.unobserved': ({ n, voters }) => `${voters} 个投票成员中有 ${n} 个未观测。`,
@@ -94,7 +95,8 @@ export const zh = {
   'verdict.down': ({ n }) => (Number(n) === 1 ? '唯一的成员不可达。' : `${n} 个成员均不可达。`),
   'verdict.split': ({ n }) => `这 ${n} 台服务器不属于同一集群，各自单机运行。`,
   'verdict.down.since': ({ s }) => `上次应答在 ${s} 秒前`,
-  'verdict.counts': ({ nodes, connections }) => `${count(nodes)} 个 znode，${count(connections)} 个连接`,
+  'verdict.counts': ({ nodes, connections, least }) =>
+    `${count(nodes)} 个 znode，${least ? '至少 ' : ''}${count(connections)} 个连接`,
 
   'tree.children': ({ n }) => `${count(n)} 个子节点`,
 

@@ -153,3 +153,8 @@ export function pairsOf(ids: readonly number[]): Pair[] {
     ids.slice(index + 1).map((other) => ({ a: Math.min(one, other), b: Math.max(one, other) })),
   );
 }
+
+/** Whether one member's configuration lists a server that another's lacks, so that the number of voters is in doubt. */
+export function areVotersDisputed({ reasons }: EnsembleView['standing']): boolean {
+  return reasons.some((each) => each.kind === 'listsDiffer' && (each.theirs === null || each.ours === null));
+}

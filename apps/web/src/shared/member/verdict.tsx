@@ -4,6 +4,7 @@ import { type Translate, useTranslate } from '../i18n/language.ts';
 import { useStore } from '../store.ts';
 import { useNowMs } from '../stores/clock.ts';
 import { live } from '../stores/live.ts';
+import { areVotersDisputed, isUnobserved } from './appearance.ts';
 import css from './member.module.css';
 
 export interface VerdictProps {
@@ -58,15 +59,16 @@ function Sentence({
   const { verdict } = ensemble.standing;
   if (verdict.kind === 'led' && !isMinority(verdict)) {
     const { leaderName } = verdict;
+    const isDisputed = areVotersDisputed(ensemble.standing);
     const [before, after] = t('verdict.leads', { name: '\0' }).split('\0');
     return (
       <>
         {isFirst ? <strong>{t('verdict.held')}</strong> : t('verdict.held')}
-        {heldBy(verdict, t)}
+        {isDisputed ? t('verdict.stop') : heldBy(verdict, t)}
         {before}
         <span className={css.leader}>{leaderName}</span>
         {after}
-        {unobserved(verdict, t)}
+        {isDisputed ? t('verdict.disputed') : unobserved(verdict, t)}
       </>
     );
   }
@@ -145,7 +147,17 @@ function Counts({ ensemble }: { readonly ensemble: EnsembleView | null }) {
   }
   // Behind a shared address, nobody knows the number of connections.
   if (ensemble.members.some(({ isShared }) => isShared)) return null;
-  const nodes = ensemble.members.reduce((most, { nodeCount }) => Math.max(most, nodeCount ?? 0), 0);
+  // Members that do not serve report no counts, and separate servers have no common tree.
+  const counted = ensemble.members.filter(
+    ({ state, mode, nodeCount }) => state === 'up' && mode !== 'looking' && nodeCount !== null,
+  );
+  if (counted.length === 0 || ensemble.standing.verdict.kind === 'split') return null;
+  const nodes = Math.max(...counted.map(({ nodeCount }) => nodeCount ?? 0));
   const connections = ensemble.members.reduce((sum, each) => sum + (each.connections ?? 0), 0);
-  return <span className="caption">{t('verdict.counts', { nodes, connections })}</span>;
+  const isPartial = ensemble.members.some(
+    (each) => isUnobserved(each) || (each.state === 'up' && each.connections === null),
+  );
+  return (
+    <span className="caption">{t('verdict.counts', { nodes, connections, least: Number(isPartial) })}</span>
+  );
 }

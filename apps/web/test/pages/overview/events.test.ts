@@ -2,7 +2,7 @@ import type { NoticeFacts, NoticeView } from '@vivarium/contract';
 import { expect, it } from 'vitest';
 import { en } from '../../../src/pages/overview/events/en.ts';
 import { foldNotices } from '../../../src/pages/overview/events/fold-notices.ts';
-import { noticeSentence } from '../../../src/pages/overview/events/notice-sentence.ts';
+import { noneSentence, noticeSentence } from '../../../src/pages/overview/events/notice-sentence.ts';
 import { en as actions } from '../../../src/shared/actions/en.ts';
 import { translate } from '../../../src/shared/i18n/message.ts';
 import { english } from '../../english.ts';
@@ -45,4 +45,37 @@ it.each([
   const facts = { what: 'controlled', op, about } as const;
   const [text] = noticeSentence(facts, translate(en), english, () => '', translate(actions));
   expect(text).toBe(`${sentence} via Vivarium`);
+});
+
+const sentenceOf = (facts: NoticeFacts) =>
+  noticeSentence(facts, translate(en), english, () => '', translate(actions));
+
+it('speaks of a week without events only after a week of watching', () => {
+  const week = 7 * 86_400_000;
+  expect(noneSentence(0, 60_000, translate(en))).toMatch(/since 19\d\d-.+, when Vivarium began watching/);
+  expect(noneSentence(0, week, translate(en))).toBe('No important event was recorded in the last 7 days.');
+});
+
+it('names the host and the expiry of a member that left', () => {
+  expect(
+    sentenceOf({ what: 'left', path: '/workers', name: 'w1', how: 'expired', host: '10.0.0.7' }),
+  ).toEqual(['w1 is no longer registered in ZooKeeper', '/workers · 10.0.0.7 · its session expired']);
+});
+
+it('describes an election whose leader is unknown', () => {
+  expect(sentenceOf({ what: 'elected', name: '', epoch: 4, from: null, gapMs: null })).toEqual([
+    'A leader that is not observed was elected',
+    'epoch 4',
+  ]);
+});
+
+const LONG = 'x'.repeat(200);
+
+it.each<NoticeFacts>([
+  { what: 'joined', path: '/a', name: LONG },
+  { what: 'left', path: '/a', name: LONG },
+  { what: 'roleTaken', path: '/a', name: LONG, how: null },
+  { what: 'configured', path: `/${LONG}`, version: 1 },
+])('shortens a long name in the event "$what"', (facts) => {
+  expect(sentenceOf(facts)[0].length).toBeLessThan(80);
 });

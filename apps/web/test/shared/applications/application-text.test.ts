@@ -77,7 +77,7 @@ it.each<[RecognisedFacts, string, string]>([
     'at least 2 servers online, 1 of 40 replicas inactive in the first 20 replicated tables, an estimated 2,000 tables in all',
     '至少 2 台服务器在线，前 20 张复制表的 40 个副本中有 1 个离线，估计共有 2,000 张表',
   ],
-  [{ kind: 'group', members: 4 }, '4 group members online', '4 个组成员在线'],
+  [{ kind: 'group', members: 4 }, '4 group members', '4 个组成员'],
 ])('says in one sentence what %j does', (facts, english, chinese) => {
   expect(applicationSentence(facts, translate(en))).toBe(english);
   expect(applicationSentence(facts, translate(zh))).toBe(chinese);

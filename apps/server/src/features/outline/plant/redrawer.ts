@@ -1,7 +1,7 @@
 import type { Change } from '@vivarium/contract';
 import { CANARY_PATH } from '@vivarium/observe';
 import type { Hub } from '../../../stream/hub.ts';
-import type { KnownNodes, NodeChange } from './known-nodes.ts';
+import type { KnownNodes } from './known-nodes.ts';
 import type { Recency } from './recency.ts';
 
 export interface RedrawerOptions {
@@ -13,7 +13,6 @@ export interface RedrawerOptions {
   /** Returns how long to wait before the next update, ms. */
   readonly delayMs: () => number;
   readonly draw: () => Promise<void>;
-  readonly onChange?: (path: string, change: Exclude<NodeChange['change'], 'stat'>) => void;
 }
 
 /** Applies the tree's changes to `known` and `recency`, and then calls `draw`: one call at a time, and only if seen. */
@@ -47,11 +46,10 @@ export class Redrawer {
   #apply(change: Change): void {
     if (change.kind === 'reread') this.#forgetAll();
     if (change.kind !== 'znode' || change.change === 'stat' || change.path === CANARY_PATH) return;
-    const { hub, known, recency, onChange } = this.#options;
+    const { hub, known, recency } = this.#options;
     if (change.change === 'deleted') recency.forget(change.path);
     else if (change.change !== 'children') recency.touch(change.path, hub.nowMs);
     known.evict(change);
-    onChange?.(change.path, change.change);
     this.#isDirty = true;
   }
 

@@ -5,11 +5,13 @@ import { createTexts, type TranslateArea } from '../../../shared/i18n/texts.ts';
 
 export const en = {
   ...SPAN_EN,
-  none: 'Nothing important happened in the last 7 days.',
+  none: 'No important event was recorded in the last 7 days.',
+  'none.since': ({ time }) => `No important event was recorded since ${time}, when Vivarium began watching.`,
   waiting: 'Reading the events…',
   list: 'Important events',
   times: ({ n, span }) => `${count(n)} times in ${span}`,
   elected: ({ name }) => `${name} became leader`,
+  'elected.unseen': 'A leader that is not observed was elected',
   'elected.epoch': ({ epoch }) => `epoch ${epoch}`,
   'elected.gap': ({ took }) => `no writes for ${took}`,
   quorumLost: 'Quorum lost',
@@ -24,6 +26,10 @@ export const en = {
   'roleTaken.deleted': 'the previous winner’s znode was deleted',
   joined: ({ name }) => `${name} registered in ZooKeeper`,
   left: ({ name }) => `${name} is no longer registered in ZooKeeper`,
+  'left.expired': 'its session expired',
+  'left.closed': 'it closed its session',
+  'left.deleted': 'its znode was deleted',
+  'left.silent': 'it went silent, so its session probably expired',
   configured: ({ name, version }) => `Config znode ${name} changed to version ${version}`,
   'configured.many': ({ n }) => `${count(n)} config znodes changed`,
   subtreeDeleted: ({ path, n }) => `${path} deleted, with at least ${count(n)} descendants`,
@@ -31,7 +37,9 @@ export const en = {
   routine: 'Writes in the last minute',
   'routine.created': ({ created, deleted }) => `${count(created)} created, ${count(deleted)} deleted`,
   'routine.changed': ({ n }) => many(n, 'write', 'writes'),
-  'routine.others': ({ n }) => many(n, 'other path', 'other paths'),
+  'routine.others': 'other paths',
+  'routine.atLeast': ({ n }) => `at least ${count(n)}`,
+  'routine.partial': 'Vivarium watched only a part of this minute.',
 } satisfies Catalogue;
 
 export const useEventTexts = createTexts(en, async () => (await import('./zh.ts')).zh);

@@ -22,7 +22,7 @@ import { here } from '../../../shared/wire/address.ts';
 import { useEventTexts } from './en.ts';
 import css from './events.module.css';
 import { foldNotices, type NoticeLine } from './fold-notices.ts';
-import { noticeSentence, shortened } from './notice-sentence.ts';
+import { noneSentence, noticeSentence, shortened } from './notice-sentence.ts';
 import { useNotices } from './use-notices.ts';
 
 const ICONS: Readonly<Record<Exclude<NoticeFacts['what'], 'elected'>, LucideIcon>> = {
@@ -44,9 +44,10 @@ const DAY_MS = 86_400_000;
 /** Lists the important events of the last week. Routine writes never displace them from the list. */
 export function NoticeLines() {
   const et = useEventTexts();
-  const notices = useNotices();
-  if (notices === null || notices.length === 0)
-    return <p className={css.none}>{et(notices === null ? 'waiting' : 'none')}</p>;
+  const known = useNotices();
+  if (known === null) return <p className={css.none}>{et('waiting')}</p>;
+  const { notices, watchedFromMs = 0 } = known;
+  if (notices.length === 0) return <p className={css.none}>{noneSentence(watchedFromMs, Date.now(), et)}</p>;
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: scrolling content must be reachable by keyboard.
     <ol className={css.list} tabIndex={0} aria-label={et('list')}>
@@ -72,6 +73,7 @@ const Line = memo(function Line({ notice, burst }: NoticeLine) {
     count === 1 || burst !== null ? '' : et('times', { n: count, span: spanText(atMs - firstAtMs, et) });
   const Icon = facts.what === 'elected' ? null : ICONS[facts.what];
   const path = burst?.path ?? ('path' in facts ? facts.path : null);
+  const title = 'name' in facts ? `${path}\n${facts.name}` : (path ?? '');
   const isToday = Date.now() - atMs < DAY_MS;
   return (
     <li className={css.line} data-what={facts.what}>
@@ -87,7 +89,7 @@ const Line = memo(function Line({ notice, burst }: NoticeLine) {
         {path === null ? (
           text
         ) : (
-          <Link to="/c/$conn/tree" params={{ conn: here }} search={{ path }} title={path}>
+          <Link to="/c/$conn/tree" params={{ conn: here }} search={{ path }} title={title}>
             {text}
           </Link>
         )}

@@ -1,12 +1,18 @@
-import type { NoticeFacts } from '@vivarium/contract';
+import { NOTICES_KEPT_MS, type NoticeFacts } from '@vivarium/contract';
 import { actionSentence } from '../../../shared/actions/action-sentence.ts';
 import type { ActionTranslate } from '../../../shared/actions/en.ts';
-import { formatTook } from '../../../shared/i18n/format.ts';
+import { formatStamp, formatTook } from '../../../shared/i18n/format.ts';
 import type { Explain, Translate } from '../../../shared/i18n/language.ts';
 import { nameOf, shortPath, visible } from '../../../shared/path.ts';
 import type { EventTranslate } from './en.ts';
 
 const PATH_CHARS = 34;
+
+/** Returns the sentence for an empty list, which covers only the time that Vivarium watched. */
+export function noneSentence(watchedFromMs: number, nowMs: number, et: EventTranslate): string {
+  if (nowMs - watchedFromMs >= NOTICES_KEPT_MS) return et('none');
+  return et('none.since', { time: formatStamp(watchedFromMs) });
+}
 
 /** Returns what happened, and a detail that may be empty. */
 export function noticeSentence(
@@ -23,7 +29,7 @@ export function noticeSentence(
         ...(epoch === null ? [] : [et('elected.epoch', { epoch })]),
         ...(gapMs === null ? [] : [et('elected.gap', { took: formatTook(gapMs, t) })]),
       ];
-      return [et('elected', { name }), details.join(' · ')];
+      return [name === '' ? et('elected.unseen') : et('elected', { name }), details.join(' · ')];
     }
     case 'quorumLost':
       return [et('quorumLost'), ''];
@@ -43,16 +49,20 @@ export function noticeSentence(
       ];
     case 'roleTaken': {
       const text = et(facts.isMasked ? 'roleTaken.masked' : 'roleTaken', {
-        name: visible(facts.name),
+        name: shortened(facts.name),
         path: shortened(facts.path),
       });
       return [text, facts.how === null ? '' : et(`roleTaken.${facts.how}`)];
     }
     case 'joined':
-    case 'left':
-      return [et(facts.what, { name: memberName(facts) }), shortened(facts.path)];
+      return [et('joined', { name: memberName(facts) }), shortened(facts.path)];
+    case 'left': {
+      const { path, host, how } = facts;
+      const details = [shortened(path), host ?? [], how === undefined ? [] : et(`left.${how}`)].flat();
+      return [et('left', { name: memberName(facts) }), details.join(' · ')];
+    }
     case 'configured':
-      return [et('configured', { name: visible(nameOf(facts.path)), version: facts.version }), ''];
+      return [et('configured', { name: shortened(nameOf(facts.path)), version: facts.version }), ''];
     case 'subtreeDeleted':
       return [et('subtreeDeleted', { path: shortened(facts.path), n: facts.descendants }), ''];
     case 'written':
@@ -67,5 +77,5 @@ export const shortened = (path: string): string => shortPath(visible(path), PATH
 
 /** Returns the display name of a group member. Kafka's broker ids are bare numbers, so they get a prefix. */
 function memberName({ path, name }: Extract<NoticeFacts, { what: 'joined' | 'left' }>): string {
-  return path.endsWith('/brokers/ids') ? `Kafka broker ${visible(name)}` : visible(name);
+  return path.endsWith('/brokers/ids') ? `Kafka broker ${shortened(name)}` : shortened(name);
 }

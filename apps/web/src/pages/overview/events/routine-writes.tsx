@@ -12,16 +12,19 @@ import css from './events.module.css';
 export function RoutineWrites({ outline }: { readonly outline: OutlineView }) {
   const et = useEventTexts();
   const language = useLanguage();
-  const { busiest, applications } = outline;
-  if (busiest === null) return null;
-  const busy = applications.filter(({ writes }) => (writes ?? 0) > 0);
-  const all = busy.reduce((sum, { writes }) => sum + (writes ?? 0), 0);
+  const { busiest, writes } = outline;
+  if (busiest === null || writes === undefined) return null;
+  const { total, isPartial } = writes;
   const listed = busiest.reduce((sum, { created, deleted, changed }) => sum + created + deleted + changed, 0);
   return (
     <section className={css.routine} aria-label={et('routine')}>
       <h3>
         <span>{et('routine')}</span>
-        <span className="mono">{formatCount(all, language)}</span>
+        {isPartial ? (
+          <span title={et('routine.partial')}>{et('routine.atLeast', { n: total })}</span>
+        ) : (
+          <span className="mono">{formatCount(total, language)}</span>
+        )}
       </h3>
       <ul>
         {busiest.map(({ path, created, deleted, changed, pace }) => (
@@ -37,10 +40,10 @@ export function RoutineWrites({ outline }: { readonly outline: OutlineView }) {
             <PaceBars pace={pace} isBusy={false} />
           </li>
         ))}
-        {busy.length <= busiest.length ? null : (
+        {total <= listed ? null : (
           <li>
-            <span>{et('routine.others', { n: busy.length - busiest.length })}</span>
-            <span>{et('routine.changed', { n: all - listed })}</span>
+            <span>{et('routine.others')}</span>
+            <span>{et('routine.changed', { n: total - listed })}</span>
           </li>
         )}
       </ul>

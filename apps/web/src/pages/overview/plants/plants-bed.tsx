@@ -7,7 +7,7 @@ import { usePen } from '../../../shared/ui/use-pen.ts';
 import { useSize } from '../../../shared/ui/use-size.ts';
 import type { Description } from '../describe.ts';
 import { useOverviewTexts } from '../en.ts';
-import { shortPerSecondText } from '../pace.tsx';
+import { perMinute, shortPerSecondText } from '../pace.tsx';
 import type { Trouble } from '../trouble.ts';
 import { arrange } from './arrange.ts';
 import { FreshRings } from './fresh-rings.tsx';
@@ -164,18 +164,21 @@ function useParts(troubles: readonly Trouble[]): (application: OutlineApplicatio
       );
       const parts = application.parts.map((part): LargePart => {
         const trouble = own.find(({ path }) => path === part.path);
-        const { ephemerals, znodes, children, bytes, writes } = part;
+        const { ephemerals, znodes, children, bytes } = part;
+        const writes = perMinute(part.writes ?? 0, application);
         const isOfClients =
           children > 0 && (ephemerals ?? 0) > 0 && 2 * (ephemerals ?? 0) >= (znodes ?? 0) - 1;
-        const rate = (writes ?? 0) >= 6 ? ` · ${ct('rate', { n: shortPerSecondText(writes ?? 0) })}` : '';
-        const size = znodes === 1 ? formatBytes(bytes ?? 0, t) : formatCount(znodes ?? children, language);
+        const rate = writes >= 6 ? ` · ${ct('rate', { n: shortPerSecondText(writes) })}` : '';
+        const size =
+          znodes === 1 && bytes !== null ? formatBytes(bytes, t) : formatCount(znodes ?? children, language);
         return {
           path: part.path,
           text: cut(visible(nameOf(part.path))),
-          sub: trouble?.figure ?? (isOfClients ? ct('online', { n: ephemerals ?? 0 }) : size + rate),
+          sub:
+            trouble?.figure ?? (isOfClients ? ct('ephemerals.short', { n: ephemerals ?? 0 }) : size + rate),
           znodes: isOfClients ? (ephemerals ?? 0) : (znodes ?? children + 1),
           isOfClients,
-          writesPerSecond: (writes ?? 0) / 60,
+          writesPerSecond: writes / 60,
           tone: trouble?.tone ?? 'plain',
         };
       });

@@ -1,0 +1,117 @@
+// @vitest-environment happy-dom
+import { QueryClient, QueryClientProvider } from '@tanstack/react-query';
+import { cleanup, render, renderHook } from '@testing-library/react';
+import type {
+  EnsembleView,
+  OutlineApplication,
+  OutlineView,
+  RecognisedApplication,
+} from '@vivarium/contract';
+import type { ReactNode } from 'react';
+import { afterEach, expect, it, vi } from 'vitest';
+import { recipeSentence } from '../../../src/pages/overview/describe.ts';
+import { en } from '../../../src/pages/overview/en.ts';
+import { RoutineWrites } from '../../../src/pages/overview/events/routine-writes.tsx';
+import { perMinute } from '../../../src/pages/overview/pace.tsx';
+import { isUnreadable, treeStateOf } from '../../../src/pages/overview/tree-state.ts';
+import { useApplicationsFollow } from '../../../src/shared/applications/use-applications.ts';
+import { translate } from '../../../src/shared/i18n/message.ts';
+import { Verdict } from '../../../src/shared/member/verdict.tsx';
+import { live } from '../../../src/shared/stores/live.ts';
+
+const before = live.get();
+
+afterEach(() => {
+  cleanup();
+  live.set(before);
+});
+
+const ensembleOf = (verdict: object, more: object = {}, reasons: object[] = []) =>
+  ({
+    members: [],
+    client: { state: 'connected' },
+    standing: { verdict, reasons },
+    ...more,
+  }) as unknown as EnsembleView;
+
+it.each([
+  [{ kind: 'led' }, 'live'],
+  [{ kind: 'noQuorum' }, 'frozen'],
+  [{ kind: 'electing', isUncertain: true }, 'stale'],
+  [{ kind: 'unreachable' }, 'stale'],
+  [{ kind: 'split' }, 'split'],
+])('calls the tree under the verdict %j %s', (verdict, state) => {
+  expect(treeStateOf(ensembleOf(verdict))).toBe(state);
+});
+
+it.each([
+  [{ state: 'connecting' }, false],
+  [{ state: 'connecting', problem: { kind: 'expired' } }, true],
+  [{ state: 'lost' }, true],
+  [{ state: 'connected' }, false],
+])('with the session %j, the tree is unreadable: %s', (client, is) => {
+  expect(isUnreadable(ensembleOf({ kind: 'unknown' }, { client }))).toBe(is);
+});
+
+const led = { kind: 'led', leaderName: 'zk-1', inStep: 3, voters: 4 };
+const member = { state: 'up', mode: 'leader', polledAtMs: 1, nodeCount: 12, connections: 3 };
+
+function heading(ensemble: EnsembleView): string | null {
+  live.set({ ...before, ensemble });
+  return render(<Verdict />).container.textContent;
+}
+
+it('shows no counts that no member reported', () => {
+  const members = [{ ...member, mode: 'looking', nodeCount: null, connections: 0 }];
+  const verdict = { kind: 'electing', answering: 3, voters: 3 };
+  expect(heading(ensembleOf(verdict, { members }))).toBe('No leader: 3 of 3 voters are electing one.');
+});
+
+it('marks the number of connections as a lower bound if a member does not report its own', () => {
+  const members = [member, { ...member, nodeCount: null, connections: null }];
+  expect(heading(ensembleOf(led, { members }))).toContain('12 znodes, at least 3 connections');
+});
+
+it('counts no voters while the members disagree about who they are', () => {
+  const reasons = [{ kind: 'listsDiffer', sid: 4, theirs: null, ours: 'zk4:2888:3888' }];
+  expect(heading(ensembleOf(led, {}, reasons))).toBe('Quorum held. zk-1 leads. The member lists differ.');
+});
+
+it.each([
+  [{}, '52 group members are registered.'],
+  [{ sessions: 1 }, '52 ephemeral znodes of 1 session.'],
+  [{ sessions: null }, '52 ephemeral znodes.'],
+])('describes a group with %j as "%s"', (shared, sentence) => {
+  expect(recipeSentence({ kind: 'group', path: '/a', members: 52, ...shared }, translate(en))).toBe(sentence);
+});
+
+it('divides writes by the time that was watched', () => {
+  expect(perMinute(390, { writesOverMs: 10_000 } as OutlineApplication)).toBe(2_340);
+  expect(perMinute(390, {} as OutlineApplication)).toBe(390);
+});
+
+it('marks the writes of a minute that was not watched whole', () => {
+  const outline = { busiest: [], writes: { total: 420, isPartial: true } } as unknown as OutlineView;
+  const { container } = render(<RoutineWrites outline={outline} />);
+  expect(container.querySelector('h3')?.textContent).toBe('Writes in the last minuteat least 420');
+});
+
+it('fetches the applications again when brokers are drawn, but not when a lock changes hands', () => {
+  const client = new QueryClient();
+  const invalidate = vi.spyOn(client, 'invalidateQueries');
+  const wrapper = ({ children }: { children: ReactNode }) => (
+    <QueryClientProvider client={client}>{children}</QueryClientProvider>
+  );
+  const useDrawn = ({ brokers, waiting }: { brokers: number; waiting: number }) => {
+    const applications = [
+      { path: '/kafka', ephemerals: brokers },
+      { path: '/locks', ephemerals: waiting },
+    ];
+    useApplicationsFollow({ applications } as OutlineView, [{ root: '/kafka' } as RecognisedApplication]);
+  };
+  const { rerender } = renderHook(useDrawn, { wrapper, initialProps: { brokers: 0, waiting: 1 } });
+  rerender({ brokers: 0, waiting: 2 });
+  expect(invalidate).toHaveBeenCalledTimes(1);
+  rerender({ brokers: 3, waiting: 2 });
+  expect(invalidate).toHaveBeenCalledTimes(2);
+});
