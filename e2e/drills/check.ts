@@ -2,7 +2,7 @@ import { Vivarium } from '../harness/vivarium-up.ts';
 import { askDoctor, describeFinding, isAlarm } from './doctor.ts';
 import type { Drill } from './drill.ts';
 import { judge, type Verdict } from './judge.ts';
-import { readOverview } from './overview.ts';
+import { type OpenOverview, openOverview } from './overview.ts';
 import type { Setup } from './scene.ts';
 import { type RunningDrill, withDrill } from './with-drill.ts';
 
@@ -35,7 +35,7 @@ export function checkDrill(drill: Drill, options: CheckOptions): Promise<CheckRe
     // The tap is an observer, which a standalone server cannot have.
     const canTap = scene.members.length > 1 && 'server.1' in scene.member(1).config;
     const ways = options.ways.filter((way) => way !== 'overview').filter((way) => way !== 'tap' || canTap);
-    const dashboard = options.ways.includes('overview') ? await startDashboard(running) : null;
+    const overview = options.ways.includes('overview') ? await startDashboard(running) : null;
     const asked = ways.map(async (way) => {
       const report = await askDoctor([...connection, ...flags[way]], options.seconds);
       return [way, judge(drill, subjects, report)] as const;
@@ -51,23 +51,25 @@ export function checkDrill(drill: Drill, options: CheckOptions): Promise<CheckRe
       const isLenient = options.allowsUnchecked || (drill.needsLog === true && way !== 'logs');
       problems.push(...problemsOf(drill, subjects, verdict, isLenient).map((text) => `${way}: ${text}`));
     }
-    if (dashboard !== null) {
-      const lines = await readOverview(dashboard);
-      const healthy = lines.find((line) => /^Healthy\b/.test(line));
-      cells.overview = (healthy ?? lines.join(' ')).slice(0, OVERVIEW_CELL_MAX);
+    if (overview !== null) {
+      const heading = await overview.verdict();
+      const isHealthy = /^Healthy\b/.test(heading);
+      cells.overview = heading.slice(0, OVERVIEW_CELL_MAX);
       const hasAlarm = verdicts.some(([way, verdict]) => way === 'logs' && verdict.hasAlarm);
-      if (healthy !== undefined && hasAlarm)
+      if (isHealthy && hasAlarm)
         problems.push('overview: says "Healthy" while doctor raises an alarm');
-      if (healthy === undefined && drill.rule === null) problems.push('overview: does not say "Healthy"');
+      if (!isHealthy && drill.rule === null) problems.push('overview: does not say "Healthy"');
     }
     return { cells, problems };
   });
 }
 
-async function startDashboard({ scene, connection, logFlags }: RunningDrill): Promise<Vivarium> {
+async function startDashboard({ scene, connection, logFlags }: RunningDrill): Promise<OpenOverview> {
   const dashboard = await Vivarium.start(...connection, ...logFlags);
   scene.atEnd(() => dashboard.discard());
-  return dashboard;
+  const overview = await openOverview(dashboard);
+  scene.atEnd(() => overview.close());
+  return overview;
 }
 
 function problemsOf(

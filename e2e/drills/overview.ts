@@ -4,11 +4,15 @@ import type { Vivarium } from '../harness/vivarium-up.ts';
 
 const CHROMIUM = [process.env.VIVARIUM_CHROMIUM, '/usr/bin/chromium'];
 const PATIENCE_MS = 60_000;
-/** Time for the findings to follow the first view of the ensemble. */
-const SETTLE_MS = 2_000;
 
-/** Opens the Overview in Chromium and returns its lines of text. */
-export async function readOverview(vivarium: Vivarium): Promise<string[]> {
+export interface OpenOverview {
+  /** Returns the heading once the first round of checks has ended, or as it is after a minute. */
+  verdict(): Promise<string>;
+  close(): Promise<void>;
+}
+
+/** Opens the Overview in Chromium. It must stay open during the incident, because some rules need two readings. */
+export async function openOverview(vivarium: Vivarium): Promise<OpenOverview> {
   const executablePath = CHROMIUM.find((path) => path !== undefined && path !== '' && existsSync(path));
   if (executablePath === undefined) throw new Error("Debian's chromium is not installed");
   const browser = await chromium.launch({ executablePath, args: ['--no-sandbox', '--disable-gpu'] });
@@ -16,11 +20,16 @@ export async function readOverview(vivarium: Vivarium): Promise<string[]> {
     const page = await browser.newPage({ locale: 'en-US', reducedMotion: 'reduce' });
     page.setDefaultTimeout(PATIENCE_MS);
     await vivarium.open(page);
-    const main = page.getByRole('main');
-    await main.getByRole('heading').first().waitFor({ state: 'attached' });
-    await page.waitForTimeout(SETTLE_MS);
-    return (await main.innerText()).split('\n').filter((line) => line.trim() !== '');
-  } finally {
+    const heading = page.getByRole('main').getByRole('heading', { level: 1 }).first();
+    return {
+      async verdict() {
+        await heading.filter({ hasNotText: 'Checking…' }).waitFor().catch(() => undefined);
+        return (await heading.innerText()).replace(/\s+/g, ' ');
+      },
+      close: () => browser.close(),
+    };
+  } catch (error) {
     await browser.close();
+    throw error;
   }
 }

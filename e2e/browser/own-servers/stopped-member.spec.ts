@@ -7,6 +7,18 @@ import { confirm, expect, Vivarium } from '../vivarium.ts';
 
 mayRepeat('waits for timeouts of members');
 
+async function explainLines(page: Page): Promise<void> {
+  const pane = page.getByRole('region', { name: 'Explain log lines' });
+  const lines = pane.getByLabel('Lines of a server log');
+  await lines.fill('<b>hello</b>');
+  await pane.getByRole('button', { name: 'Explain' }).click();
+  await expect(pane).toContainText('No known cause in 1 log entry.');
+  await lines.fill('java.io.IOException: Unreasonable length = 2300048');
+  await expect(pane).not.toContainText('No known cause');
+  await pane.getByRole('button', { name: 'Explain' }).click();
+  await expect(pane).toContainText(/cannot read a transaction of 2\.19 MiB.*-Djute\.maxbuffer=4194304/);
+}
+
 /** Reads, downloads, mutes and unmutes the finding about a stopped member. */
 async function useHealthPage(page: Page): Promise<void> {
   const heading = page.getByTestId('health-verdict');
@@ -17,6 +29,7 @@ async function useHealthPage(page: Page): Promise<void> {
   await expect(row).toContainText(/zk-\d does not answer.*Source: srvr.*Check that its process runs/);
   await expect(page.getByRole('region', { name: 'Passed' })).toContainText('A leader serves');
   await expect(page.getByRole('region', { name: 'Could not be checked' })).toContainText('Disk sync time');
+  await explainLines(page);
   for (const size of [PHONE, WIDE]) {
     await page.setViewportSize(size);
     await expectClean(page);

@@ -44,6 +44,17 @@ export const en = {
   unmute: 'Unmute',
   'unmute.done': 'Finding unmuted',
 
+  explain: 'Explain log lines',
+  'explain.lines': 'Lines of a server log',
+  'explain.hint': 'Paste lines of a ZooKeeper server log, with the stack trace',
+  'explain.submit': 'Explain',
+  'explain.private': 'The text is neither stored nor logged.',
+  'explain.tooLong': ({ n }) =>
+    `The text has more than ${count(n)} characters. Keep only the lines around the error.`,
+  'explain.none': ({ n }) =>
+    `No known cause in ${many(n, 'log entry', 'log entries')}. That does not prove that the server is well: paste its WARN and ERROR lines with their stack traces.`,
+  'explain.over': 'Later lines show that the server got past this.',
+
   unchecked: 'Could not be checked',
   setting: 'This setting allows it after a restart:',
   whitelist: 'This line in zoo.cfg allows it after a restart. Keep any other commands that you have listed.',

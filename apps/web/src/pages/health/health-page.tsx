@@ -11,6 +11,7 @@ import { usePageTitle } from '../../shared/ui/page-title.ts';
 import { faultOf } from '../../shared/wire/fault.ts';
 import { CoveragePane, PassedPane, PendingPane, UncheckedPane } from './check-panes.tsx';
 import { useHealthTexts } from './en.ts';
+import { ExplainPane } from './explain-pane.tsx';
 import { FindingsPane } from './findings-pane.tsx';
 import css from './health.module.css';
 import { HealthTools } from './health-tools.tsx';
@@ -26,6 +27,7 @@ export function HealthPage() {
       <div className={css.page}>
         <div className={css.column}>
           <FindingsPane />
+          <ExplainPane />
         </div>
         <div className={css.column}>
           {error === null ? null : <FaultNote fault={faultOf(error)} />}

@@ -44,6 +44,16 @@ export const zh: Record<keyof typeof en, Message> = {
   unmute: '取消静默',
   'unmute.done': '已取消静默',
 
+  explain: '解读日志',
+  'explain.lines': '服务端日志',
+  'explain.hint': '粘贴 ZooKeeper 服务端日志，包括堆栈',
+  'explain.submit': '解读',
+  'explain.private': '这些文本不会被保存，也不会写入日志。',
+  'explain.tooLong': ({ n }) => `文本超过了 ${count(n)} 个字符。请只保留错误前后的几行。`,
+  'explain.none': ({ n }) =>
+    `这 ${count(n)} 条日志中没有已知的原因。这并不说明服务器正常：请粘贴它的 WARN 和 ERROR 日志及其堆栈。`,
+  'explain.over': '后面的日志显示，服务器已从中恢复。',
+
   unchecked: '无法检查',
   setting: '使用以下设置并重启后即可检查：',
   whitelist: '在 zoo.cfg 中写入这一行并重启后即可检查。请保留已列出的其他命令。',

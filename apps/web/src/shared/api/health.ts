@@ -28,6 +28,10 @@ export const unmuteMutation = mutationOptions({
   mutationFn: (id: string) => post('/api/health/unmute', { id }),
 });
 
+export const explainMutation = mutationOptions({
+  mutationFn: (text: string) => post('/api/health/explain', { text }),
+});
+
 export const reportMutation = mutationOptions({
   mutationFn: (query: { format: 'json' | 'markdown'; language: Language }) =>
     getText('/api/health/report', query),

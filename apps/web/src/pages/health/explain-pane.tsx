@@ -1,0 +1,75 @@
+import { type ExplainedLines, PASTED_CHARS_MAX } from '@vivarium/contract';
+import { type FormEvent, useState } from 'react';
+import { explainMutation } from '../../shared/api/health.ts';
+import { useSubmit } from '../../shared/api/use-submit.ts';
+import { useFindingTexts } from '../../shared/health/en.ts';
+import { Copyable, useLocalText } from '../../shared/health/finding-parts.tsx';
+import { Button } from '../../shared/ui/button.tsx';
+import { FaultNote } from '../../shared/ui/fault-note.tsx';
+import { Pane } from '../../shared/ui/pane.tsx';
+import { useHealthTexts } from './en.ts';
+import css from './explain-pane.module.css';
+
+/** Explains pasted lines of a server's log. */
+export function ExplainPane() {
+  const ht = useHealthTexts();
+  const [text, setText] = useState('');
+  // Keep the text with its result, so that an answer never stands below other lines.
+  const [asked, setAsked] = useState<string | null>(null);
+  const { submit, data, fault, isPending } = useSubmit(explainMutation);
+  const isTooLong = text.length > PASTED_CHARS_MAX;
+  const onSubmit = (event: FormEvent) => {
+    event.preventDefault();
+    setAsked(text);
+    void submit(text);
+  };
+  const isCurrent = asked === text && !isPending;
+  return (
+    <Pane title={ht('explain')}>
+      <form className={css.form} onSubmit={onSubmit}>
+        <textarea
+          className="mono"
+          rows={4}
+          wrap="off"
+          spellCheck={false}
+          aria-label={ht('explain.lines')}
+          placeholder={ht('explain.hint')}
+          value={text}
+          onChange={(event) => setText(event.target.value)}
+        />
+        <Button type="submit" disabled={isTooLong || isPending || text.trim() === ''}>
+          {ht('explain.submit')}
+        </Button>
+        {isTooLong ? (
+          <span role="alert">{ht('explain.tooLong', { n: PASTED_CHARS_MAX })}</span>
+        ) : (
+          <span className="caption">{ht('explain.private')}</span>
+        )}
+      </form>
+      <div aria-live="polite">
+        {isCurrent && fault !== null ? <FaultNote fault={fault} /> : null}
+        {isCurrent && data !== undefined ? <Causes {...data} /> : null}
+      </div>
+    </Pane>
+  );
+}
+
+function Causes({ entries, causes }: ExplainedLines) {
+  const ht = useHealthTexts();
+  const ft = useFindingTexts();
+  const local = useLocalText();
+  if (causes.length === 0) return <p className={css.cause}>{ht('explain.none', { n: entries })}</p>;
+  return causes.map(({ id, text, evidence, consequence, fix, copy, isOver }) => (
+    <div key={id} className={css.cause}>
+      <h3>{local(text)}</h3>
+      <p className={`mono ${css.evidence}`}>{local(evidence)}</p>
+      {isOver ? <p>{ht('explain.over')}</p> : null}
+      <p>{local(consequence)}</p>
+      <p>
+        <b>{ft('fix')}</b>
+        {local(fix)}
+      </p>
+      {copy === null ? null : <Copyable text={copy} />}
+    </div>
+  ));
+}
