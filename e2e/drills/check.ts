@@ -56,8 +56,7 @@ export function checkDrill(drill: Drill, options: CheckOptions): Promise<CheckRe
       const isHealthy = /^Healthy\b/.test(heading);
       cells.overview = heading.slice(0, OVERVIEW_CELL_MAX);
       const hasAlarm = verdicts.some(([way, verdict]) => way === 'logs' && verdict.hasAlarm);
-      if (isHealthy && hasAlarm)
-        problems.push('overview: says "Healthy" while doctor raises an alarm');
+      if (isHealthy && hasAlarm) problems.push('overview: says "Healthy" while doctor raises an alarm');
       if (!isHealthy && drill.rule === null) problems.push('overview: does not say "Healthy"');
     }
     return { cells, problems };

@@ -23,7 +23,10 @@ export async function openOverview(vivarium: Vivarium): Promise<OpenOverview> {
     const heading = page.getByRole('main').getByRole('heading', { level: 1 }).first();
     return {
       async verdict() {
-        await heading.filter({ hasNotText: 'Checking…' }).waitFor().catch(() => undefined);
+        await heading
+          .filter({ hasNotText: 'Checking…' })
+          .waitFor()
+          .catch(() => undefined);
         return (await heading.innerText()).replace(/\s+/g, ' ');
       },
       close: () => browser.close(),
