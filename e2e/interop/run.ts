@@ -74,6 +74,7 @@ const lanes: readonly (readonly Suite[])[] = [
     reconfigRequestsSuite,
     dashboardKillsSuite,
     kerberosSuite,
+    drillsSuite,
   ],
   [
     mixedEnsemblesSuite,
@@ -105,7 +106,7 @@ const lanes: readonly (readonly Suite[])[] = [
 ];
 
 /** Suites that only run when named, because they need more time or memory than CI has. */
-const onRequest: readonly Suite[] = [kafkaSuite, goZkSuite, drillsSuite];
+const onRequest: readonly Suite[] = [kafkaSuite, goZkSuite];
 
 const isCi = process.env.CI !== undefined;
 
