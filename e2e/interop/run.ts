@@ -8,6 +8,7 @@ import { subject } from './subject.ts';
 import { adminServerSuite } from './suites/admin-server.ts';
 import { auditAddressesSuite } from './suites/audit-addresses.ts';
 import { behindProxySuite } from './suites/behind-proxy.ts';
+import { cleanupSuite } from './suites/cleanup.ts';
 import { cliMtSuite } from './suites/cli-mt.ts';
 import { clientRestartsSuite } from './suites/client-restarts.ts';
 import { containersSuite } from './suites/containers.ts';
@@ -65,6 +66,7 @@ const lanes: readonly (readonly Suite[])[] = [
     directoriesSuite,
     killsSuite,
     clientRestartsSuite,
+    cleanupSuite,
   ],
   [
     documentedExamplesSuite,

@@ -10,6 +10,7 @@ import { measureSearch } from './search-case.ts';
 import { measureSessions } from './sessions-case.ts';
 import { launchChromium, Stage } from './stage.ts';
 import { measureStart } from './start-cases.ts';
+import { measureTable } from './table-case.ts';
 import { measureTeam } from './team-case.ts';
 import { measureChildren, measureJson, measurePixels, measureValue } from './tree-cases.ts';
 
@@ -115,7 +116,10 @@ async function measureLive(
   if (wanted('crowd')) await measureCrowd(stage, sizes, outcomes);
   if (wanted('deaf')) await measureDeaf(stage, sizes, outcomes);
   if (wanted('past')) await measurePast(stage, sizes.transactions, sizes.repetitions, outcomes);
-  if (wanted('children')) await measureChildren(stage, sizes, outcomes);
+  if (wanted('children')) {
+    await measureChildren(stage, sizes, outcomes);
+    await measureTable(stage, '/children', sizes, outcomes);
+  }
   if (['search', 'activity'].some(wanted)) {
     await stage.create('/rest');
     const made = wanted('children') ? sizes.children + sizes.manyChildren : 0;

@@ -297,6 +297,10 @@ export const FAULT_TEXTS = {
     meaning: 'The subtree has changed since it was counted. Nothing was written.',
     next: 'Review it again before you continue.',
   },
+  LISTING_GONE: {
+    meaning: 'The list of children has expired.',
+    next: 'Refresh the table, and select again.',
+  },
   PLAN_NOT_READY: {
     meaning: 'The plan does not exist, is not finished, or has failed.',
     next: 'Create a new plan.',

@@ -96,6 +96,18 @@ export {
   deleteTreeBody,
 } from './bulk.ts';
 export { CALL_FAULT_TEXTS } from './call-fault-text.ts';
+export type {
+  ChildColumn,
+  ChildFilter,
+  ChildSelection,
+  CleanupBody,
+  CleanupPlanBody,
+  CleanupRule,
+  ListingRow,
+  ListingRows,
+  ListingRowsQuery,
+  ListingView,
+} from './children.ts';
 export { type ChooseDifferencesBody, type CompareBody, compareBody } from './compare.ts';
 export {
   type ConnectionProblem,
@@ -299,6 +311,8 @@ export {
   APPROVAL_MS,
   AUDIT_PAGE,
   BATCH_MS,
+  CLEANUP_RATE,
+  CLEANUP_RATE_MAX,
   COSTLY_WORDS,
   COUNTER_STEPS_MAX,
   CREATE_KINDS,
@@ -322,6 +336,9 @@ export {
   KEY_STORED,
   LARGE_ZNODE_SHARE,
   LINK_COUNTS_MS,
+  LISTING_MAX,
+  LISTING_PAGE,
+  LISTING_UNASKED_MAX,
   LOWEST_ROLE,
   MESSAGE_BYTES_MAX,
   NOTICES_KEPT,
@@ -346,6 +363,7 @@ export {
   RECIPES_FOLLOWED_MAX,
   type ReadOnlyJob,
   SCENARIOS,
+  SELECTED_NAMES_MAX,
   SESSION_PATHS_MAX,
   SHELL_LINES_MAX,
   SHELL_READ_MS,
@@ -354,6 +372,7 @@ export {
   TXN_BUCKETS_KEPT,
   TXN_BUCKETS_KEPT as STRATA_KEPT,
   TYPED_NAME_ABOVE,
+  UNCHANGED_DAYS_MAX,
   UNDO_BYTES_MAX,
   UNDO_OFFER_MS,
   UNLOCKED_MS,

@@ -26,6 +26,10 @@ export const jobKind = Type.Union([
   Type.Literal('restore'),
   /** Compares two subtrees; changes nothing. */
   Type.Literal('compare'),
+  /** Chooses znodes below a path by a rule or a selection; changes nothing. */
+  Type.Literal('cleanupPlan'),
+  /** Deletes the znodes of a `cleanupPlan` that have not changed since. */
+  Type.Literal('cleanup'),
 ]);
 export type JobKind = Static<typeof jobKind>;
 

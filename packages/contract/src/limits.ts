@@ -70,6 +70,7 @@ export const UNDO_BYTES_MAX = 10_485_760;
 export const JOBS_KEPT = 100;
 
 const READ_ONLY_JOBS = [
+  'cleanupPlan',
   'compare',
   'copyPlan',
   'deletePlan',
@@ -84,6 +85,19 @@ export type ReadOnlyJob = (typeof READ_ONLY_JOBS)[number];
 export function isReadOnlyJob(kind: string): boolean {
   return READ_ONLY_JOBS.some((each) => each === kind);
 }
+
+/** Most children in a listing, which the table of children shows. */
+export const LISTING_MAX = 500_000;
+/** Without the tap, more children than this are read only on request. */
+export const LISTING_UNASKED_MAX = 1_000;
+export const LISTING_PAGE = 100;
+/** Most children that a selection names one by one, and the largest request that contains one, bytes. */
+export const SELECTED_NAMES_MAX = 10_000;
+export const SELECTION_BYTES_MAX = 4_194_304;
+export const UNCHANGED_DAYS_MAX = 36_500;
+/** Default and highest rate limit of a clean-up, deletes per second. */
+export const CLEANUP_RATE = 500;
+export const CLEANUP_RATE_MAX = 10_000;
 
 /** Maximum number of items listed in the result of a job; further items are only counted. */
 export const JOB_ITEMS_MAX = 10_000;

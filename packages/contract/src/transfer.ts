@@ -1,4 +1,5 @@
 import Type, { type Static } from 'typebox';
+import { childSelection } from './children.ts';
 import { writeGuard } from './guard.ts';
 import { aclView, statView } from './node.ts';
 import { base64Bytes, closed, orNull, sessionName, wallMs, znodePath } from './scalars.ts';
@@ -95,6 +96,10 @@ export const exportBody = Type.Object(
     path: znodePath,
     /** Format version of the export file; default 2. Version 1 is for old readers, such as Vivarium's first release. */
     version: Type.Optional(Type.Union([Type.Literal(1), Type.Literal(2)])),
+    /** Exports only these children of `path`, with their descendants. */
+    selection: Type.Optional(childSelection),
+    /** Exports only the znodes of this `cleanupPlan` job, with their ancestors up to `path`. */
+    plan: Type.Optional(Type.String({ pattern: '^[a-z0-9-]{1,40}$' })),
   },
   closed,
 );

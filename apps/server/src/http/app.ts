@@ -19,6 +19,7 @@ import { alertsRoutes } from './routes/alerts.ts';
 import { applicationRoutes } from './routes/applications.ts';
 import { auditRoutes } from './routes/audit.ts';
 import { bulkRoutes } from './routes/bulk.ts';
+import { childrenRoutes } from './routes/children.ts';
 import { connectionRoutes } from './routes/connections.ts';
 import { demoRoutes } from './routes/demo.ts';
 import { ensembleRoutes } from './routes/ensemble.ts';
@@ -54,6 +55,7 @@ const ENSEMBLE_ROUTES = [
   guardRoutes,
   undoRoutes,
   bulkRoutes,
+  childrenRoutes,
   transferRoutes,
   sessionRoutes,
   quotaRoutes,

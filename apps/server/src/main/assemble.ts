@@ -93,7 +93,7 @@ export async function assemble(options: AssembleOptions, shared: Shared, stack: 
   const { health, alerts } = await openHealth({ ...context, ...readers, demo, pageUrl }, options);
   const onOverviewOpened = await openOverview(context, readers, { health, notices });
   const history = await openHistory(context, options, readers, { sessions, notices, alerts });
-  const jobs = await openJobs(writing, guard, history, shared.comparable);
+  const jobs = await openJobs(writing, guard, history, shared.comparable, readers);
   const card = { name, title, tag: rules().tag, viewModel, health, wallMs };
   const summary = stack.use(new EnsembleSummary({ ...readers, ...history, ...card }));
   const { clients } = writer;

@@ -15,6 +15,7 @@ import type { MemberNotices } from '../history/notices/member-notices.ts';
 import { Notices } from '../history/notices/notices.ts';
 import { Observation } from '../source/ensemble/observation.ts';
 import { LargestNodesList } from '../tree/largest-nodes.ts';
+import { Listings } from '../tree/listing/listings.ts';
 import { maskedTree } from '../tree/masked-tree.ts';
 import { NameFinder } from '../tree/name-finder.ts';
 import { replicaTree } from '../tree/replica-tree.ts';
@@ -48,12 +49,15 @@ export function openReaders({ stack, hub, source, masks, aliases, wallMs }: Ense
       });
   const applications = stack.use(new ApplicationRegistry({ tree: source.tree, hub, masks, aliasOf, wallMs }));
   const recipes = stack.use(new RecipeRegistry(hub, recipeReader, () => applications.owned(), background));
+  const listings = stack.use(new Listings({ tree, replica, hides: masks.hides, wallMs }));
   masks.onChange((isAffected) => {
+    listings.forgetValues();
     applications.forgetValues();
     recipes.forgetValues(isAffected);
   });
   return {
     reader: znodes,
+    listings,
     observation,
     endOf,
     applications,

@@ -2,6 +2,7 @@ import { join } from 'node:path';
 import { type GuardView, keeperReleaseOf } from '@vivarium/contract';
 import { hiddenFrom } from '../auth/access/masks.ts';
 import { GUARDED_TAG } from '../auth/access/rules.ts';
+import { managedBy } from '../features/applications/managed-znodes.ts';
 import type { WatchedEnsemble } from '../source/ensemble/watch-ensemble.ts';
 import { missingFrom } from '../storage/state/missing-record.ts';
 import { type Side, Sides } from '../writes/compare/sides.ts';
@@ -24,6 +25,7 @@ import { Quotas } from '../writes/znodes/quotas.ts';
 import { ZnodeWriter } from '../writes/znodes/znode-writer.ts';
 import type { EnsembleContext } from './context.ts';
 import type { History } from './history-services.ts';
+import type { Readers } from './read-services.ts';
 
 export interface WriteOptions {
   readonly watched: Pick<WatchedEnsemble, 'check' | 'canary'>;
@@ -84,6 +86,7 @@ export async function openJobs(
   { writes, undo, missing }: Awaited<ReturnType<typeof openGuard>>,
   { alerts, trees }: History,
   comparable: ReadonlyMap<string, Side>,
+  { applications, listings }: Readers,
 ) {
   const { stack, hub, source, state, connection, audit, aliases, may, rules, wallMs, log } = context;
   const { client, tree } = source.writer;
@@ -125,6 +128,8 @@ export async function openJobs(
         sides,
         past: trees,
         unfinished,
+        listings,
+        managed: async () => managedBy((await applications.list()).applications),
         connection,
         wallMs,
         hides,

@@ -5,6 +5,7 @@ import { alertsRoutes } from './alerts.ts';
 import { applicationsRoutes } from './applications.ts';
 import { auditRoutes } from './audit.ts';
 import { bulkRoutes } from './bulk.ts';
+import { childrenRoutes } from './children.ts';
 import { connectionsRoutes } from './connections.ts';
 import { demoRoutes } from './demo.ts';
 import { ensembleRoutes } from './ensemble.ts';
@@ -36,6 +37,7 @@ export const ROUTES = {
   applications: applicationsRoutes,
   audit: auditRoutes,
   bulk: bulkRoutes,
+  children: childrenRoutes,
   connections: connectionsRoutes,
   demo: demoRoutes,
   ensemble: ensembleRoutes,

@@ -1,12 +1,17 @@
 import { chooseDifferencesBody, compareBody } from '../compare.ts';
 import { jobResult } from '../job.ts';
-import { UPLOAD_TYPE } from '../limits.ts';
+import { SELECTION_BYTES_MAX, UPLOAD_TYPE } from '../limits.ts';
 import { exportBody, importBody, importPlanBody, uploadResult } from '../transfer.ts';
 import type { RouteTable } from './route.ts';
 
 /** Export, import and comparison of subtrees. */
 export const transferRoutes = {
-  'POST /api/transfer/export': { right: 'export', body: exportBody, response: jobResult },
+  'POST /api/transfer/export': {
+    right: 'export',
+    body: exportBody,
+    response: jobResult,
+    bodyLimit: SELECTION_BYTES_MAX,
+  },
   'POST /api/transfer/upload': {
     right: 'edit',
     response: uploadResult,

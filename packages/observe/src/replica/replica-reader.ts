@@ -108,6 +108,21 @@ export class ReplicaReader {
     return { stat: wholeStat(tree, node), total: tree.numChildren(node), rows, more: names.more };
   }
 
+  /**
+   * Returns all children of a znode by name, with their stats (null if unreadable); none if there are more than `most`.
+   * Throws NONODE, NOAUTH.
+   */
+  childStats(path: string, most: number): { stat: Stat; children: { name: string; stat: Stat | null }[] } {
+    const { tree } = this;
+    const node = this.readableAt(path);
+    const ids = this.ids();
+    const children: { name: string; stat: Stat | null }[] = [];
+    const first = tree.numChildren(node) > most ? NO_NODE : tree.firstChild(node);
+    for (let child = first; child !== NO_NODE; child = tree.nextSibling(child))
+      children.push({ name: tree.name(child), stat: isReadable(tree, child, ids) ? tree.stat(child) : null });
+    return { stat: tree.stat(node), children: children.sort((a, b) => (a.name < b.name ? -1 : 1)) };
+  }
+
   /** Counts the znodes, ephemerals and bytes of a subtree. Throws ZooKeeperError: NONODE, NOAUTH. */
   async subtreeSize(path: string, signal?: AbortSignal) {
     const top = this.readableAt(path);

@@ -222,6 +222,13 @@ export const STAGES = [
     counts: { 'leaders killed': 90 },
     arguments: interop('leader kills'),
   },
+  {
+    name: 'clean-up among locks in use',
+    units: 1,
+    seeds: 0,
+    counts: { 'lock parents': 100_000 },
+    arguments: interop('clean-up'),
+  },
   drills('drills, all commands allowed', { 'runs of all drills': 1 }, 'check'),
   drills(
     "drills, Apache's default whitelist",

@@ -13,7 +13,7 @@ const KINDS: readonly (readonly [RegExp, StoreKind])[] = [
   [/\/alerts\.json$/, 'alerts'],
   [/\/(?:events\.jsonl?|elections\.jsonl)$/, 'events'],
   [/\/job\.json$/, 'job'],
-  [/\/items\.jsonl$/, 'results'],
+  [/\/(?:items|planned)\.jsonl$/, 'results'],
   [/\/export\.jsonl$/, 'export'],
   [/\/audit(?:-[\d-]+)?\.jsonl$/, 'audit'],
   [/\/labels\.jsonl$/, 'labels'],

@@ -112,7 +112,8 @@ export class Approvals {
     if (kind === 'undo') {
       // A step applies only to the version of the znode that it names, so the steps fix what the undo can write.
       for (const step of await undo.read(query ?? '')) digest.update(JSON.stringify(step));
-    } else {
+    } else if (kind !== 'cleanup') {
+      // A clean-up needs none: its preview fixes the znodes, and it skips each one that has changed since.
       const source = kind === 'copy' ? [path] : [];
       for (const each of [...source, ...writtenPaths(job.spec)]) digest.update(await digestOf(job, each));
     }

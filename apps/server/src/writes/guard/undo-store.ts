@@ -10,15 +10,21 @@ import { UndoLedger } from './undo-ledger.ts';
 /** Maximum total size of the stored undo steps, bytes. Above it, the oldest are deleted first. */
 const STORE_BYTES_MAX = 268_435_456;
 /**
- * Maximum size of one undo file, bytes. It is twice the data limit `UNDO_BYTES_MAX`, because Base64 adds a third, and
- * paths and ACLs need space too.
+ * Maximum size of one undo file, bytes. It is a multiple of the data limit `UNDO_BYTES_MAX`, because Base64 adds a
+ * third, and the paths and ACLs of 100,000 empty znodes need space too.
  */
-const BYTES_MAX = 2 * UNDO_BYTES_MAX;
+export const UNDO_FILE_BYTES_MAX = 5 * UNDO_BYTES_MAX;
 /** Number of the newest files whose end is checked at the start. Older ones are checked when they are used. */
 const CHECKED_AT_START = 500;
 const FILE = /^([a-z0-9-]{1,40})\.jsonl$/;
 /** Version 1 files differ only in having no header line. */
-const FORMAT = { header: 'vivarium-undo', version: 2, schema: inverse, maxBytes: BYTES_MAX, isCounted: true };
+const FORMAT = {
+  header: 'vivarium-undo',
+  version: 2,
+  schema: inverse,
+  maxBytes: UNDO_FILE_BYTES_MAX,
+  isCounted: true,
+};
 type UndoFile = JsonLines<typeof inverse>;
 
 /** Stores undo steps on disk, keyed by job id or, for a single write, by `w` plus its audit sequence number. */

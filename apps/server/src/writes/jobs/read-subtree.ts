@@ -54,6 +54,8 @@ export interface WalkWants {
   readonly acl: boolean;
   /** Paths that are left out with everything below them. */
   readonly except?: readonly string[];
+  /** Further chooses which paths are read. Like `except`, it cannot be combined with `mayUseReplica`. */
+  readonly only?: ((path: string) => boolean) | undefined;
   /**
    * Allows reading the nodes from the local copy of the tree, if that copy catches up with the ensemble in time. Set
    * this only if no write depends on the result.
@@ -99,7 +101,9 @@ export async function* readSubtree(
     if (read === null && path === top) throw refuse('NONODE');
     if (read === null) return null;
     const children = read.children.map((name) => joinPath(path, name));
-    return { found: read.node, next: children.filter((child) => wants.except?.includes(child) !== true) };
+    const isWanted = (child: string) =>
+      wants.except?.includes(child) !== true && wants.only?.(child) !== false;
+    return { found: read.node, next: children.filter(isWanted) };
   };
   for await (const { found, queued } of walk(top, visit, { inFlight: IN_FLIGHT, batchSize: CHUNK })) {
     if (queued > JOB_NODES_MAX) throw refuse('TOO_MANY_NODES');

@@ -1,10 +1,9 @@
 import { appendFile, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { UNDO_BYTES_MAX } from '@vivarium/contract';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import type { Inverse } from '../../../src/writes/guard/inverse.ts';
-import { UndoStore } from '../../../src/writes/guard/undo-store.ts';
+import { UNDO_FILE_BYTES_MAX, UndoStore } from '../../../src/writes/guard/undo-store.ts';
 
 let dir: string;
 
@@ -114,7 +113,7 @@ describe('stored inverses of a job', () => {
     await ledger.plan([unheard('/a')]);
     expect([await ledger.close(), store.has('job')]).toEqual([null, false]);
     const large = await store.begin('large');
-    const data = Buffer.alloc(UNDO_BYTES_MAX / 2).toString('base64');
+    const data = Buffer.alloc(UNDO_FILE_BYTES_MAX / 4).toString('base64');
     for (const path of ['/a', '/b', '/c', '/d']) {
       const inverse: Inverse = { op: 'create', path, data, acl: [], kind: 'persistent', ttlMs: null };
       await large.plan([inverse]);

@@ -150,6 +150,7 @@ export const en = {
   'conflict.merge': 'Merge both changes',
   'conflict.overlaps': ({ n }) => `Merge both and mark ${many(n, 'conflict', 'conflicts')}`,
   'tab.data': 'Data',
+  'tab.children': 'Children',
   'tab.stat': 'Stat',
   'tab.acl': 'ACL',
   'tab.watches': 'Watches',
@@ -287,6 +288,7 @@ export const en = {
   'more.import': 'Import…',
   'more.search': 'Search this subtree',
   'more.compare': 'Compare with another subtree',
+  'more.delete': 'Delete this znode and all below it',
   'more.sizes': 'Find largest nodes in this subtree',
 } satisfies Catalogue;
 

@@ -62,9 +62,11 @@ function LiveTreePage() {
   const { data: node } = useQuery(nodeQuery(path));
   const block = useRightBlock('edit', path);
   const [asked, setAsked] = useState<Asked | null>(null);
-  // Phones show one pane at a time. A link to a znode without children opens its data.
+  // Phones show one pane at a time. A link to a znode without children, or to the table of children, opens
+  // the znode.
   const [linked] = useState(path);
-  const pane: Pane = search.pane ?? (path === linked && node?.stat.numChildren === 0 ? 'node' : 'tree');
+  const isNodeLinked = path === linked && (node?.stat.numChildren === 0 || search.tab === 'children');
+  const pane: Pane = search.pane ?? (isNodeLinked ? 'node' : 'tree');
   useEffect(() => {
     tree.focus(path);
     void tree.reveal(path);

@@ -146,6 +146,7 @@ export const zh: Record<keyof typeof en, Message> = {
   'conflict.merge': '合并双方的改动',
   'conflict.overlaps': ({ n }) => `合并双方，标出 ${count(n)} 处冲突`,
   'tab.data': '数据',
+  'tab.children': '子节点',
   'tab.stat': 'Stat',
   'tab.acl': 'ACL',
   'tab.watches': 'Watch',
@@ -275,5 +276,6 @@ export const zh: Record<keyof typeof en, Message> = {
   'more.import': '导入…',
   'more.search': '搜索此子树',
   'more.compare': '与其他子树对比',
+  'more.delete': '删除此节点及其所有下级',
   'more.sizes': '查找其下最大的节点',
 };

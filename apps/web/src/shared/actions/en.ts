@@ -15,6 +15,7 @@ export const en = {
   setQuota: 'Quota of \0 changed',
   multi: '\0 written',
   deleteTree: '\0 deleted, with everything below',
+  cleanup: 'Znodes below \0 cleaned up',
   copy: '\0 copied',
   move: '\0 moved',
   acl: 'Permissions of \0 and below changed',

@@ -9,6 +9,7 @@ export const zh: Record<keyof typeof en, Message> = {
   setQuota: '修改了 \0 的配额',
   multi: '写入了 \0',
   deleteTree: '删除了 \0 及其下所有 znode',
+  cleanup: '清理了 \0 下的 znode',
   copy: '复制了 \0',
   move: '移动了 \0',
   acl: '修改了 \0 及其下级的权限',

@@ -71,6 +71,8 @@ function effectOf({ kind }: JobView, { overwrite, below, counts }: JobPlan, t: T
   switch (kind) {
     case 'delete':
       return t(new Map(counts).get('undoable') === 0 ? 'does.deleteForGood' : 'does.delete');
+    case 'cleanup':
+      return t(new Map(counts).get('undoable') === 0 ? 'does.cleanupForGood' : 'does.cleanup');
     case 'import':
       return t(overwrite === true ? 'does.overwrite' : 'does.import');
     case 'restore':

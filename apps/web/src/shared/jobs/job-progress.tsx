@@ -36,12 +36,18 @@ export function JobProgress({ job }: { readonly job: JobView }) {
       {isOver && isPartial(job) ? (
         <p className={css.warn}>
           {t(job.kind === 'importPlan' ? 'says.leftOut' : 'says.partial', {
-            n: countOf(job, 'failed') + countOf(job, 'missed'),
+            n: countOf(job, 'failed') + countOf(job, 'missed') + countOf(job, 'undoFull'),
           })}
         </p>
       ) : null}
       <LossNotes
-        by={job.kind === 'deletePlan' ? 'undo' : job.kind.endsWith('Plan') ? 'plan' : 'result'}
+        by={
+          ['deletePlan', 'cleanupPlan'].includes(job.kind)
+            ? 'undo'
+            : job.kind.endsWith('Plan')
+              ? 'plan'
+              : 'result'
+        }
         counters={countersOf(job)}
       />
       {job.fault === null || job.state === 'waiting' ? null : <FaultNote fault={job.fault} />}

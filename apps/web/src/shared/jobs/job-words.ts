@@ -56,13 +56,14 @@ export function stateKey(
   job: JobView,
 ): 'state.held' | 'state.partial' | 'state.counted' | 'state.compared' | `state.${JobView['state']}` {
   if (isHeld(job)) return 'state.held';
-  if (job.state === 'done' && ['deletePlan', 'copyPlan'].includes(job.kind)) return 'state.counted';
+  if (job.state === 'done' && ['deletePlan', 'cleanupPlan', 'copyPlan'].includes(job.kind))
+    return 'state.counted';
   if (job.state === 'done' && job.kind === 'importPlan') return 'state.compared';
   return job.state === 'done' && isPartial(job) ? 'state.partial' : `state.${job.state}`;
 }
 
 export function isPartial(job: JobView): boolean {
-  return countOf(job, 'failed') + countOf(job, 'missed') > 0;
+  return countOf(job, 'failed') + countOf(job, 'missed') + countOf(job, 'undoFull') > 0;
 }
 
 /** Returns the roots of the subtrees that a job writes to; empty for jobs that only read. */
@@ -83,6 +84,8 @@ export function cancelSentence(job: JobView, t: TranslateJob): string {
   switch (job.kind) {
     case 'delete':
       return t('cancel.delete', { done: job.done, total: job.total ?? 0 });
+    case 'cleanup':
+      return t('cancel.delete', { done: countOf(job, 'deleted'), total: job.total ?? 0 });
     case 'copy':
     case 'move':
     case 'acl':

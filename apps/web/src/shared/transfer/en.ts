@@ -4,6 +4,8 @@ import { createTexts } from '../i18n/texts.ts';
 
 export const en = {
   'export.title': 'Export a subtree',
+  'export.selected': ({ path }) =>
+    `Writes ${path}, its selected children and everything below them as lines of JSON, with data, ACL and stat.`,
   'export.note': ({ path }) =>
     `Writes each node at and below ${path} as a line of JSON: its data as text, its ACL and its stat. Nodes that Vivarium has no permission to read are left out and listed in the job’s result.`,
   'export.start': 'Export',

@@ -3,6 +3,7 @@ import type { en } from './en.ts';
 
 export const zh: Record<keyof typeof en, Message> = {
   'export.title': '导出子树',
+  'export.selected': ({ path }) => `将 ${path}、所选子节点及其所有下级逐行写成 JSON，包括数据、ACL 和 stat。`,
   'export.note': ({ path }) =>
     `将 ${path} 及其下的每个节点写成一行 JSON：数据（以文本形式）、ACL 和 stat。无权读取的节点不会导出，并会在任务结果中列出。`,
   'export.start': '导出',

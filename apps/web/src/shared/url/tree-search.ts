@@ -1,6 +1,6 @@
 import { isMoment, type MomentSearch, validateMoment } from './moment-search.ts';
 
-export const TABS = ['data', 'stat', 'acl', 'watches', 'quota', 'history'] as const;
+export const TABS = ['data', 'children', 'stat', 'acl', 'watches', 'quota', 'history'] as const;
 export type Tab = (typeof TABS)[number];
 const VIEWS = [
   'text',
@@ -26,13 +26,15 @@ export type View = string;
 const SHOWS = ['raw', 'hex'] as const;
 export const SORTS = ['name', 'newest', 'oldest', 'changed'] as const;
 export type Sort = (typeof SORTS)[number];
+export const CHILD_COLUMNS = ['name', 'value', 'size', 'children', 'changed', 'owner'] as const;
+const KINDS = ['ephemeral', 'persistent'] as const;
 const PANES = ['tree', 'node'] as const;
 export type Pane = (typeof PANES)[number];
 
 /** State of the Tree page. A missing key means the default. */
 export interface TreeSearch extends MomentSearch {
   path?: string;
-  tab?: Tab;
+  tab?: Tab | undefined;
   as?: View | undefined;
   /** Shows JSON unformatted, or the stored bytes. */
   show?: (typeof SHOWS)[number] | undefined;
@@ -45,6 +47,16 @@ export interface TreeSearch extends MomentSearch {
   only?: 'differences' | undefined;
   /** The visible pane on narrow screens, which have space for only one. */
   pane?: Pane;
+  /** Filters of the table of children: text in name or value, no children, days without a change, and kind. */
+  has?: string | undefined;
+  childless?: '1' | undefined;
+  days?: string | undefined;
+  kind?: (typeof KINDS)[number] | undefined;
+  /** Order of the table of children. */
+  by?: (typeof CHILD_COLUMNS)[number] | undefined;
+  desc?: '1' | undefined;
+  /** Opens the clean-up by rule. */
+  cleanup?: '1' | undefined;
 }
 
 const oneOf = <T extends string>(values: readonly T[], value: unknown): T | undefined =>
@@ -70,6 +82,22 @@ export function validateTreeSearch(search: Record<string, unknown>): TreeSearch 
     ...(search.only === 'differences' ? { only: 'differences' } : {}),
     ...(pane ? { pane } : {}),
     ...(isMoment(search.with) ? { with: search.with } : {}),
+    ...validateTable(search),
     ...validateMoment(search),
   };
+}
+
+function validateTable(search: Record<string, unknown>): TreeSearch {
+  const { has, days } = search;
+  const flag = (value: unknown) => oneOf(['1'], value);
+  const all = {
+    has: typeof has === 'string' ? has.slice(0, 1_000) : undefined,
+    childless: flag(search.childless),
+    days: typeof days === 'string' && /^\d{1,5}(\.\d{1,6})?$/.test(days) ? days : undefined,
+    kind: oneOf(KINDS, search.kind),
+    by: oneOf(CHILD_COLUMNS, search.by),
+    desc: flag(search.desc),
+    cleanup: flag(search.cleanup),
+  };
+  return Object.fromEntries(Object.entries(all).filter(([, value]) => value));
 }

@@ -1,6 +1,8 @@
 import { compareTrees } from '../../compare/compare-trees.ts';
 import type { Works } from '../job-runner.ts';
 import { aclTree } from './acl-tree.ts';
+import { cleanup } from './cleanup.ts';
+import { cleanupPlan } from './cleanup-plan.ts';
 import { copyPlan, copyTree, moveTree } from './copy-tree.ts';
 import { deletePlan, deleteTree } from './delete-tree.ts';
 import { exportTree } from './export-tree.ts';
@@ -16,6 +18,8 @@ export function allWorks(tools: Tools): Works {
   return {
     deletePlan: (job) => deletePlan(job, tools),
     delete: (job) => deleteTree(job, tools),
+    cleanupPlan: (job) => cleanupPlan(job, tools),
+    cleanup: (job) => cleanup(job, tools),
     copyPlan: (job) => copyPlan(job, tools),
     copy: (job) => copyTree(job, tools),
     move: (job) => moveTree(job, tools),

@@ -90,12 +90,16 @@ export async function deleteTree(job: Job, tools: Tools): Promise<void> {
   }
 }
 
-/** Deletes nodes in the given order, and stores an undo step that recreates each one. */
+/**
+ * Deletes nodes in the given order, and stores an undo step that recreates each one.
+ * @param countOf names the count for a delete that the server refuses
+ */
 export async function deleteAll(
   job: Job,
   tools: Tools,
   all: readonly Walked[],
   ledger: UndoLedger,
+  countOf: (code: string) => string = () => 'failed',
 ): Promise<void> {
   // Without its version, a znode cannot be deleted conditionally.
   for (const { path } of all.filter(({ hasStat }) => !hasStat)) {
@@ -129,8 +133,8 @@ export async function deleteAll(
       if (back !== null) ledger.did(back);
     } else if (result.code === 'NONODE') job.add('gone');
     else {
-      job.add('failed');
-      job.item('failed', node.path, { detail: result.code });
+      job.add(countOf(result.code));
+      job.item(countOf(result.code), node.path, { detail: result.code });
     }
   }
   job.advance(all.length);

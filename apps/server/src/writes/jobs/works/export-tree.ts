@@ -10,7 +10,7 @@ import type {
   TextExportedNode,
   TextExportHead,
 } from '@vivarium/contract';
-import type { Stat } from '@vivarium/jute';
+import { isWithin, joinPath, parentOf, type Stat } from '@vivarium/jute';
 import type { Hides } from '../../../tree/masked-tree.ts';
 import type { NodeKind } from '../../../tree/node-kind.ts';
 import { statViewOf } from '../../../tree/stat-view.ts';
@@ -19,6 +19,7 @@ import { aclText, dataField } from '../../transfer/node-line.ts';
 import { EXPORT_FILE } from '../export-file.ts';
 import type { Job } from '../job.ts';
 import { readSubtree, type Walked } from '../read-subtree.ts';
+import { readPlanned } from './cleanup-file.ts';
 import { base64 } from './delete-tree.ts';
 import type { Tools } from './tools.ts';
 
@@ -34,6 +35,7 @@ export async function exportTree(job: Job, tools: Tools): Promise<void> {
   const { path: root, body } = job.spec;
   const version = (body as ExportBody).version ?? 2;
   job.names('nodes', 'bytes', 'missed');
+  const only = await chosenPaths(job, tools);
   const file = await open(join(tools.jobs.folder(job.id), EXPORT_FILE), 'w', 0o600);
   let written = 0;
   const write = async (lines: readonly ExportLine[]): Promise<void> => {
@@ -54,7 +56,7 @@ export async function exportTree(job: Job, tools: Tools): Promise<void> {
     // When exporting `/`, skip the servers' own nodes, which are of no use in another ensemble.
     const except = root === '/' ? [systemPathOf(tools)] : [];
     for (const path of except) miss(path, 'PROTECTED');
-    for await (const chunk of readSubtree(job, tools, root, { data: true, acl: true, except })) {
+    for await (const chunk of readSubtree(job, tools, root, { data: true, acl: true, except, only })) {
       const nodes: ExportLine[] = [];
       for (const node of chunk) {
         const isHidden = tools.hides(job.author, node.path);
@@ -75,6 +77,21 @@ export async function exportTree(job: Job, tools: Tools): Promise<void> {
   } finally {
     await file.close();
   }
+}
+
+/** Returns which paths an export of a selection or of a clean-up's preview includes; undefined for a whole subtree. */
+async function chosenPaths(job: Job, tools: Tools): Promise<((path: string) => boolean) | undefined> {
+  const { path: root, selection, plan } = job.spec.body as ExportBody;
+  if (selection !== undefined) {
+    const children = await tools.listings.get(selection.listing, root).selected(selection);
+    const paths = new Set(children.map(({ name }) => joinPath(root, name)));
+    return (path) => paths.has(path) || parentOf(path) !== root;
+  }
+  if (plan === undefined) return undefined;
+  const paths = new Set([root]);
+  for (const { path } of await readPlanned(tools.jobs, plan))
+    for (let at = path; isWithin(at, root) && !paths.has(at); at = parentOf(at)) paths.add(at);
+  return (path) => paths.has(path);
 }
 
 /** Whether an export file contains a masked value. It does if the mask was set after the export. */

@@ -1,6 +1,7 @@
 import type {
   AclTreeBody,
   AclView,
+  CleanupBody,
   DeleteTreeBody,
   ImportBody,
   JobPlan,
@@ -23,6 +24,10 @@ export async function effectOf(job: Job, tools: PlanTools): Promise<JobEffect> {
     case 'delete': {
       const { id, done, counts } = tools.jobs.view((body as DeleteTreeBody).plan);
       return { nodes: done, counts, preview: id };
+    }
+    case 'cleanup': {
+      const { id, counts } = tools.jobs.view((body as CleanupBody).plan);
+      return { nodes: new Map(counts).get('delete') ?? 0, counts, preview: id };
     }
     case 'import': {
       const { plan, overwrite } = body as ImportBody;

@@ -2,6 +2,7 @@ import type { ZooKeeper } from '@vivarium/client';
 import type { PastTrees } from '@vivarium/observe';
 import type { Author } from '../../../base/author.ts';
 import type { AuditLog } from '../../../storage/audit/audit-log.ts';
+import type { Listings } from '../../../tree/listing/listings.ts';
 import type { KindSource } from '../../../tree/node-kind.ts';
 import type { ReplicaSource } from '../../../tree/replica.ts';
 import type { TreeReader } from '../../../tree/tree-reader.ts';
@@ -11,6 +12,9 @@ import type { UndoStore } from '../../guard/undo-store.ts';
 import type { JobRunner } from '../job-runner.ts';
 import type { UnfinishedMark } from '../unfinished-mark.ts';
 import type { Uploads } from '../uploads.ts';
+
+/** Returns null unless a znode is part of an application that has its own commands for deleting. */
+export type ManagedOf = (path: string) => { readonly command: string | null } | null;
 
 /** Dependencies of the jobs. */
 export interface Tools {
@@ -26,6 +30,8 @@ export interface Tools {
   readonly jobs: JobRunner;
   readonly uploads: Uploads;
   readonly sides: Sides;
+  readonly listings: Listings;
+  readonly managed: () => Promise<ManagedOf>;
   /** Earlier states of the tree. */
   readonly past: PastTrees;
   /** Temporary ACL entry that lets a job create a node's children even if the node's final ACL forbids it. */

@@ -21,6 +21,8 @@ export interface NodeActsProps {
   readonly isAway: boolean;
   readonly isMasked: boolean;
   readonly onAct: (act: NodeAct) => void;
+  /** Set while the menu stands in for the Delete button. */
+  readonly onDelete: (() => void) | null;
 }
 
 type WriteItem = Omit<MenuItem, 'text'>;
@@ -38,7 +40,7 @@ function useWriteItem(
       : { id: act, run: () => hold(() => onAct(act)) };
 }
 
-export function NodeActs({ path, isAway, isMasked, onAct }: NodeActsProps) {
+export function NodeActs({ path, isAway, isMasked, onAct, onDelete }: NodeActsProps) {
   const t = useTranslate();
   const nt = useNodeTexts();
   const navigate = useNavigate();
@@ -46,6 +48,7 @@ export function NodeActs({ path, isAway, isMasked, onAct }: NodeActsProps) {
   const atPath = useWriteItem(onAct, path);
   // A copy writes only to its target, which the dialog asks for.
   const anywhere = useWriteItem(onAct);
+  const deleteBlock = useWriteBlock('edit', path);
   const exportBlock = useRightBlock('export');
   const revealBlock = useRightBlock('reveal');
   // A copy would show a masked value in another place.
@@ -81,6 +84,9 @@ export function NodeActs({ path, isAway, isMasked, onAct }: NodeActsProps) {
           text: nt('more.compare'),
           run: () => void navigate({ to: '/c/$conn/compare', params: { conn: here }, search: { path } }),
         },
+        ...(onDelete === null
+          ? []
+          : [{ id: 'delete', text: nt('more.delete'), disabled: isRoot, block: deleteBlock, run: onDelete }]),
       ]}
     />
   );

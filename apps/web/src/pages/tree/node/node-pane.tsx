@@ -13,6 +13,7 @@ import { Button } from '../../../shared/ui/button.tsx';
 import { Pane } from '../../../shared/ui/pane.tsx';
 import { usePlace } from '../../../shared/url/use-place.ts';
 import { faultOf } from '../../../shared/wire/fault.ts';
+import { isSelecting } from '../children/selecting.ts';
 import { useNodeTexts } from '../en.ts';
 import { ownerKind } from '../owner-kind.ts';
 import css from './node.module.css';
@@ -33,6 +34,7 @@ export function NodePane({ onCreate, onDelete, onAct }: NodePaneProps) {
   const { path, go } = usePlace();
   const query = useQuery(nodeQuery(path));
   const block = useWriteBlock('edit', path);
+  const hasSelection = useStore(isSelecting, (now) => now);
   const canWrite = block === null;
   const last = useLast(path, query.data);
   const node = query.data ?? last;
@@ -54,20 +56,23 @@ export function NodePane({ onCreate, onDelete, onAct }: NodePaneProps) {
           >
             <span className="unseen-on-phone">{nt('node.create')}</span>
           </WriteButton>
-          <WriteButton
-            icon={Trash2}
-            path={path}
-            look="danger"
-            onWrite={() => node && onDelete(node)}
-            disabled={isGone || !node || path === '/'}
-          >
-            <span className="unseen-on-phone">{nt('node.delete')}</span>
-          </WriteButton>
+          {hasSelection ? null : (
+            <WriteButton
+              icon={Trash2}
+              path={path}
+              look="danger"
+              onWrite={() => node && onDelete(node)}
+              disabled={isGone || !node || path === '/'}
+            >
+              <span className="unseen-on-phone">{nt('node.delete')}</span>
+            </WriteButton>
+          )}
           <NodeActs
             path={path}
             isAway={isAway}
             isMasked={node?.isMasked === true}
             onAct={(act) => onAct(act, path)}
+            onDelete={hasSelection && node ? () => onDelete(node) : null}
           />
         </NodeHead>
       }

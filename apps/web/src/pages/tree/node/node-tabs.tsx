@@ -1,6 +1,9 @@
 import type { NodeView } from '@vivarium/contract';
-import type { ComponentType } from 'react';
+import { type ComponentType, lazy, useState } from 'react';
+import { drafts } from '../../../shared/stores/drafts.ts';
 import { Choice } from '../../../shared/ui/button.tsx';
+import { fetched } from '../../../shared/ui/fetched.ts';
+import { Part } from '../../../shared/ui/part.tsx';
 import { TABS, type Tab } from '../../../shared/url/tree-search.ts';
 import { usePlace } from '../../../shared/url/use-place.ts';
 import { useNodeTexts } from '../en.ts';
@@ -14,6 +17,10 @@ import { QuotaPart } from './quota-part.tsx';
 import { StatTable } from './stat-table.tsx';
 import { WatchesPart } from './watches-part.tsx';
 
+const ChildrenPart = lazy(async () => ({
+  default: (await fetched(() => import('../children/children-part.tsx'))).ChildrenPart,
+}));
+
 export interface NodeTabProps {
   readonly node: NodeView;
   /** False if writes are blocked, or the znode is gone. */
@@ -25,6 +32,11 @@ export interface NodeTabProps {
 /** The content of each tab. It is mounted anew for each znode. */
 const CONTENT: Readonly<Record<Tab, ComponentType<NodeTabProps>>> = {
   data: (props) => (props.node.isMasked === true ? <MaskedPart {...props} /> : <DataPart {...props} />),
+  children: ({ node }) => (
+    <Part fallback={null}>
+      <ChildrenPart node={node} />
+    </Part>
+  ),
   stat: ({ node }) => <StatTable stat={node.stat} />,
   acl: AclPart,
   watches: WatchesPart,
@@ -36,7 +48,8 @@ const CONTENT: Readonly<Record<Tab, ComponentType<NodeTabProps>>> = {
 export function NodeTabs(props: NodeTabProps) {
   const nt = useNodeTexts();
   const { search, go } = usePlace();
-  const tab = search.tab ?? 'data';
+  const first = useFirstTab(props.node);
+  const tab = search.tab ?? (search.as === undefined ? first : 'data');
   const Content = CONTENT[tab];
   return (
     <>
@@ -52,6 +65,15 @@ export function NodeTabs(props: NodeTabProps) {
       <Content key={props.node.path} {...props} />
     </>
   );
+}
+
+/** A parent without data opens on Children. The choice is made once for each znode, so that no change switches it. */
+function useFirstTab({ path, stat }: NodeView): Tab {
+  const isFolder = stat.dataLength === 0 && stat.numChildren > 0 && drafts.get(path) === undefined;
+  const now = { path, tab: isFolder ? 'children' : 'data' } as const;
+  const [first, setFirst] = useState(now);
+  if (first.path !== path) setFirst(now);
+  return first.path === path ? first.tab : now.tab;
 }
 
 function HistoryTab({ node, canWrite }: NodeTabProps) {

@@ -1,3 +1,4 @@
+import type { ChildSelection } from '@vivarium/contract';
 import { exportMutation } from '../../../shared/api/transfer.ts';
 import { JobProgress } from '../../../shared/jobs/job-progress.tsx';
 import { useJobSubmit } from '../../../shared/jobs/use-job.ts';
@@ -7,18 +8,29 @@ import { Button } from '../../../shared/ui/button.tsx';
 import { dialogCss as css, Dialog } from '../../../shared/ui/dialog.tsx';
 import { FaultNote } from '../../../shared/ui/fault-note.tsx';
 
-export function ExportDialog({ path, onClose }: { readonly path: string; readonly onClose: () => void }) {
+export interface ExportDialogProps {
+  readonly path: string;
+  /** Exports only these children, with their descendants. */
+  readonly selection?: ChildSelection;
+  readonly onClose: () => void;
+}
+
+export function ExportDialog({ path, selection, onClose }: ExportDialogProps) {
   const t = useTransferTexts();
   const { submit, job, fault } = useJobSubmit(exportMutation);
   return (
     <Dialog title={t('export.title')} onClose={onClose}>
-      <p>{t('export.note', { path: visible(path) })}</p>
+      <p>{t(selection ? 'export.selected' : 'export.note', { path: visible(path) })}</p>
       {job === undefined ? null : <JobProgress job={job} />}
       {fault === null ? null : <FaultNote fault={fault} />}
       <div className={css.actions}>
         <Button onClick={onClose}>{t('close')}</Button>
         {job === undefined ? (
-          <Button look="primary" autoFocus onClick={() => void submit({ path })}>
+          <Button
+            look="primary"
+            autoFocus
+            onClick={() => void submit({ path, ...(selection && { selection }) })}
+          >
             {t('export.start')}
           </Button>
         ) : null}

@@ -1,0 +1,38 @@
+import { TYPED_NAME_ABOVE } from '@vivarium/contract';
+import { nameOf } from '@vivarium/jute';
+import { refuse } from '../../base/faults.ts';
+import type { Listings } from '../../tree/listing/listings.ts';
+import type { JobRunner } from '../../writes/jobs/job-runner.ts';
+import { implement, type Routes } from './implement.ts';
+import { startJob } from './start-job.ts';
+
+interface ChildrenRouteDeps {
+  readonly jobs: JobRunner;
+  readonly listings: Listings;
+}
+
+export const childrenRoutes = (deps: ChildrenRouteDeps): Routes =>
+  implement('children', {
+    'GET /api/children/listing': ({ query: { path, id, evenMany } }) =>
+      id === undefined ? deps.listings.open(path, evenMany === 'true') : deps.listings.progress(id),
+    'GET /api/children/rows': ({ query }) => deps.listings.get(query.listing).rows(query),
+    'POST /api/bulk/cleanup-plan': async (request) => {
+      const { path, rule, selection } = request.body;
+      if ((rule === undefined) === (selection === undefined))
+        throw refuse('BAD_REQUEST', { about: 'body must have either rule or selection' });
+      return startJob(deps, request, 'cleanupPlan', path);
+    },
+    'POST /api/bulk/cleanup': async (request) => {
+      const { plan, typedName, ephemeralsToo, guard } = request.body;
+      const { kind, state, path, counts } = deps.jobs.view(plan);
+      if (kind !== 'cleanupPlan' || state !== 'done') throw refuse('PLAN_NOT_READY');
+      const verify = (): void => {
+        const counted = new Map(counts);
+        const name = path === '/' ? path : nameOf(path);
+        if ((counted.get('delete') ?? 0) > TYPED_NAME_ABOVE && typedName !== name)
+          throw refuse('WRONG_NAME', { about: name });
+        if ((counted.get('ephemeral') ?? 0) > 0 && ephemeralsToo !== true) throw refuse('EPHEMERALS_INSIDE');
+      };
+      return startJob(deps, request, 'cleanup', path, { guard, verify });
+    },
+  });

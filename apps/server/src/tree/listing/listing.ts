@@ -1,0 +1,208 @@
+import { setImmediate as nextTurn } from 'node:timers/promises';
+import {
+  type ChildColumn,
+  type ChildFilter,
+  type ChildSelection,
+  LISTING_PAGE,
+  type ListingRow,
+  type ListingRows,
+  type ListingRowsQuery,
+} from '@vivarium/contract';
+import { hex64, joinPath, type Stat } from '@vivarium/jute';
+import type { Hides } from '../masked-tree.ts';
+import { isSession } from '../node-kind.ts';
+import { ChangeTimes } from './change-times.ts';
+
+/** A row shows this many bytes of a value, and values are sorted by them. */
+export const SHOWN_BYTES = 200;
+/** Longest time for which a scan blocks the event loop, ms. */
+const SLICE_MS = 20;
+const RESULTS_KEPT = 4;
+
+/** A child; `stat` is null if its ACL denies reading it. */
+export interface Child {
+  readonly name: string;
+  readonly stat: Stat | null;
+}
+
+export interface ListingParts {
+  readonly path: string;
+  readonly parent: Stat;
+  /** Sorted by name. */
+  readonly children: readonly Child[];
+  readonly readAtMs: number;
+  /** Returns a child's value, or its beginning; null if it is unknown. It need not apply masks. */
+  readonly dataOf: (name: string) => Uint8Array | null;
+  readonly hides: Hides;
+}
+
+type Matched = Omit<ListingRows, 'rows' | 'matches'> & { readonly found: readonly Child[] };
+
+/** All children of a znode at one time. Filters, sorts and selects them. */
+export class Listing {
+  readonly path: string;
+  readonly #parts: ListingParts;
+  readonly #times = new ChangeTimes();
+  readonly #results = new Map<string, Promise<Matched>>();
+
+  constructor(parts: ListingParts) {
+    this.path = parts.path;
+    this.#parts = parts;
+    this.#times.see(parts.parent);
+    for (const { stat } of parts.children) if (stat !== null) this.#times.see(stat);
+  }
+
+  async rows(query: Omit<ListingRowsQuery, 'listing'>): Promise<ListingRows> {
+    const { found, ...counts } = await this.#result(query, query.sort ?? 'name', query.descending === 'true');
+    const from = Number(query.from ?? 0);
+    const rows = found.slice(from, from + LISTING_PAGE).map((child) => this.#row(child));
+    return { rows, matches: found.length, ...counts };
+  }
+
+  /** Returns the selected children, sorted by name. */
+  async selected({ names, all, except }: Omit<ChildSelection, 'listing'>): Promise<Child[]> {
+    const [named, left] = [new Set(names), new Set(except)];
+    const matches = all === undefined ? [] : (await this.#result(all, 'name', false)).found;
+    for (const { name, stat } of matches)
+      if (stat !== null && !isSession(stat.ephemeralOwner) && !left.has(name)) named.add(name);
+    return this.#parts.children.filter(({ name }) => named.has(name));
+  }
+
+  /** Drops the results that depend on values. */
+  forgetValues(): void {
+    this.#results.clear();
+  }
+
+  #result(filter: ChildFilter, sort: ChildColumn, isDescending: boolean): Promise<Matched> {
+    const key = JSON.stringify([filter.text, filter.childless, filter.days, filter.kind, sort, isDescending]);
+    const result =
+      this.#results.get(key) ??
+      this.#match(filter).then(async (matched) => ({
+        ...matched,
+        found: await this.#sort(matched.found, sort, isDescending),
+      }));
+    this.#results.delete(key);
+    this.#results.set(key, result);
+    for (const old of [...this.#results.keys()].slice(0, -RESULTS_KEPT)) this.#results.delete(old);
+    return result;
+  }
+
+  async #match({ text = '', childless, days, kind }: ChildFilter): Promise<Matched> {
+    const counts = { ephemeral: 0, unreadable: 0, bytes: 0, undated: 0, unsearched: 0 };
+    const wanted = text.toLowerCase();
+    const hasText = (child: Child): boolean => {
+      if (wanted === '' || child.name.toLowerCase().includes(wanted)) return true;
+      const value = this.#value(child);
+      if (value?.toString().toLowerCase().includes(wanted)) return true;
+      if (value === null || value.length < (child.stat?.dataLength ?? 0)) counts.unsearched += 1;
+      return false;
+    };
+    const found: Child[] = [];
+    await inSlices(this.#parts.children, (child) => {
+      const { stat } = child;
+      if (stat === null && (childless ?? days ?? kind) !== undefined) return;
+      const isEphemeral = stat !== null && isSession(stat.ephemeralOwner);
+      if (kind !== undefined && isEphemeral !== (kind === 'ephemeral')) return;
+      if (childless !== undefined && stat?.numChildren !== 0) return;
+      const isOld =
+        days === undefined || (stat && this.#times.isUnchanged(stat, Number(days), this.#parts.readAtMs));
+      if (isOld === false || !hasText(child)) return;
+      if (isOld === null) {
+        counts.undated += 1;
+        return;
+      }
+      found.push(child);
+      if (stat === null) counts.unreadable += 1;
+      else if (isEphemeral) counts.ephemeral += 1;
+      else counts.bytes += stat.dataLength;
+    });
+    return { ...counts, found };
+  }
+
+  /** Unknown keys come last in both directions. Equal keys stay sorted by name. */
+  async #sort(found: readonly Child[], sort: ChildColumn, isDescending: boolean): Promise<readonly Child[]> {
+    if (sort === 'name') return isDescending ? found.toReversed() : found;
+    const known: { child: Child; key: string | number | bigint }[] = [];
+    const unknown: Child[] = [];
+    await inSlices(found, (child) => {
+      const key = this.#key(child, sort);
+      if (key === null) unknown.push(child);
+      else known.push({ child, key });
+    });
+    const sign = isDescending ? -1 : 1;
+    known.sort((a, b) => (a.key < b.key ? -sign : a.key > b.key ? sign : 0));
+    return known.map(({ child }) => child).concat(unknown);
+  }
+
+  #key(child: Child, sort: Exclude<ChildColumn, 'name'>): string | number | bigint | null {
+    const { stat } = child;
+    if (stat === null) return null;
+    switch (sort) {
+      case 'value':
+        return this.#value(child)?.toString('utf8', 0, SHOWN_BYTES) ?? null;
+      case 'size':
+        return stat.dataLength;
+      case 'children':
+        return stat.numChildren;
+      case 'changed':
+        // Zxids give the exact order, also where the time is unknown.
+        return Math.max(stat.mzxid, stat.pzxid);
+      case 'owner':
+        return isSession(stat.ephemeralOwner) ? stat.ephemeralOwner : null;
+    }
+  }
+
+  /** The only access to values, so that a masked one affects neither rows nor matches nor order. */
+  #value({ name, stat }: Child): Buffer | null {
+    if (stat === null || this.#isMasked(name)) return null;
+    const data = stat.dataLength === 0 ? NO_DATA : this.#parts.dataOf(name);
+    return data && Buffer.from(data.buffer, data.byteOffset, data.length);
+  }
+
+  #isMasked(name: string): boolean {
+    return this.#parts.hides(joinPath(this.path, name));
+  }
+
+  #row(child: Child): ListingRow {
+    const { name, stat } = child;
+    if (stat === null) return { name, text: null, facts: null };
+    const value = this.#value(child);
+    const { fromMs, toMs } = this.#times.of(stat);
+    return {
+      name,
+      text: value && beginningOf(value),
+      ...(this.#isMasked(name) && { isMasked: true as const }),
+      facts: {
+        bytes: stat.dataLength,
+        children: stat.numChildren,
+        changedFromMs: fromMs,
+        changedToMs: toMs,
+        owner: isSession(stat.ephemeralOwner) ? hex64(stat.ephemeralOwner) : null,
+      },
+    };
+  }
+}
+
+const NO_DATA = new Uint8Array(0);
+
+/** Returns the beginning of a value; null unless it is UTF-8 without control characters. */
+function beginningOf(value: Buffer): string | null {
+  const start = value.subarray(0, SHOWN_BYTES);
+  if (start.some((byte) => byte < 9 || (byte > 13 && byte < 32))) return null;
+  try {
+    // As a stream, the decoder accepts a character that the cut has split.
+    return new TextDecoder('utf-8', { fatal: true }).decode(start, { stream: start.length === SHOWN_BYTES });
+  } catch {
+    return null;
+  }
+}
+
+async function inSlices<T>(all: readonly T[], visit: (each: T) => void): Promise<void> {
+  let untilMs = performance.now() + SLICE_MS;
+  for (let at = 0; at < all.length; at += 1) {
+    visit(all[at] as T);
+    if (at % 32 !== 0 || performance.now() < untilMs) continue;
+    await nextTurn();
+    untilMs = performance.now() + SLICE_MS;
+  }
+}

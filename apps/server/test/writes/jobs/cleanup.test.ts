@@ -1,0 +1,131 @@
+import { ZooKeeper } from '@vivarium/client';
+import type { Fault, JobView, ListingRows, ListingView, UndoResult } from '@vivarium/contract';
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { Asker, countOf } from '../../asker.ts';
+import { startTestDashboard, type TestDashboard } from '../../dashboard.ts';
+
+let page: TestDashboard;
+let asker: Asker;
+let other: ZooKeeper;
+
+async function grow(...paths: string[]): Promise<void> {
+  await Promise.all(paths.map((path) => other.create(path, '')));
+}
+
+beforeAll(async () => {
+  page = await startTestDashboard();
+  other = new ZooKeeper(page.member);
+  await other.connect();
+  await grow(
+    '/kafka',
+    '/kafka/brokers',
+    '/kafka/brokers/ids',
+    '/kafka/brokers/topics',
+    '/kafka/brokers/topics/t',
+  );
+  asker = await Asker.enter(page);
+});
+afterAll(async () => {
+  await other.close();
+  await page.close();
+});
+
+const many = (top: string, n: number) => Array.from({ length: n }, (_, at) => `${top}/n${at}`);
+const preview = (path: string, choice: object) => asker.run('/api/bulk/cleanup-plan', { path, ...choice });
+const namesIn = async (path: string) => (await other.getChildren(path)).children.sort();
+const listed = async (job: JobView, what: string) =>
+  (await asker.items(job.id)).filter((item) => item.what === what).map(({ path }) => path);
+const list = async (query: string) => (await asker.get(`/api/children/listing?${query}`)).json<ListingView>();
+
+describe('clean-up by rule', () => {
+  it('skips and lists each znode that changed since the preview, and can be undone', async () => {
+    const names = ['old', 'written', 'locked', 'used', 'again', 'gone', 'parent', 'parent/leaf'];
+    await grow('/r', ...names.map((name) => `/r/${name}`));
+    await other.create('/r/live', '', { mode: 'ephemeral' });
+    const plan = await preview('/r', { rule: { days: 0 } });
+    expect([countOf(plan, 'delete'), countOf(plan, 'inUse'), countOf(plan, 'undoable')]).toEqual([6, 1, 1]);
+    await other.setData('/r/written', 'new');
+    await grow('/r/locked/lock', '/r/used/lock');
+    for (const path of ['/r/used/lock', '/r/again', '/r/gone']) await other.delete(path);
+    await grow('/r/again');
+    const job = await asker.run('/api/bulk/cleanup', { plan: plan.id });
+    expect([job.state, job.done, countOf(job, 'deleted'), countOf(job, 'gone')]).toEqual(['done', 6, 1, 1]);
+    expect(await listed(job, 'changedSince')).toEqual(['/r/again', '/r/locked', '/r/used', '/r/written']);
+    expect(await namesIn('/r')).toEqual(['again', 'live', 'locked', 'parent', 'used', 'written']);
+    const undone = (await asker.post('/api/undo', { id: job.undo?.id })).json<UndoResult>();
+    if (undone.job) await asker.until(undone.job);
+    expect(await namesIn('/r')).toContain('old');
+  });
+
+  it('looks at any depth, and keeps recent znodes and, if asked, those with data', async () => {
+    await grow('/d', '/d/a', '/d/a/b', '/d/a/b/c');
+    await other.create('/d/value', 'x');
+    const deep = await preview('/d', { rule: { days: 0, anyDepth: true, withoutData: true } });
+    expect(await listed(deep, 'delete')).toEqual(['/d/a/b/c']);
+    const recent = await preview('/d', { rule: { days: 30, anyDepth: true } });
+    expect([countOf(recent, 'delete'), countOf(recent, 'recent')]).toEqual([0, 2]);
+    const { id } = await asker.run('/api/transfer/export', { path: '/d', plan: deep.id });
+    expect((await asker.get(`/api/jobs/file?id=${id}`)).text.match(/(?<="path":")[^"]+/g)).toEqual([
+      '/d',
+      '/d/a',
+      '/d/a/b',
+      '/d/a/b/c',
+    ]);
+  });
+
+  it("keeps the server's and Kafka's znodes, and names Kafka's command", async () => {
+    const plan = await preview('/', { rule: { days: 0, anyDepth: true } });
+    expect((await listed(plan, 'delete')).filter((path) => /^\/(kafka|zookeeper)/.test(path))).toEqual([]);
+    expect((await asker.items(plan.id))[0]?.detail).toMatch(/^kafka-topics\.sh .* --delete --topic 't'$/);
+  });
+
+  it('needs the typed name, keeps to its rate, and can be undone after a cancel', async () => {
+    await grow('/slow', ...many('/slow', 300));
+    const plan = (await preview('/slow', { rule: { days: 0 } })).id;
+    expect((await asker.post('/api/bulk/cleanup', { plan })).json<Fault>().code).toBe('WRONG_NAME');
+    const { id } = await asker.start('/api/bulk/cleanup', { plan, typedName: 'slow', perSecond: 1 });
+    await asker.until(id, ({ done }) => done > 0);
+    await asker.post('/api/jobs/cancel', { id });
+    const job = await asker.until(id);
+    const deleted = 300 - (await namesIn('/slow')).length;
+    expect([job.state, countOf(job, 'deleted'), job.undo?.writes]).toEqual(['cancelled', deleted, deleted]);
+    expect(deleted).toBeLessThanOrEqual(2 + ((job.endedAtMs ?? 0) - job.startedAtMs) / 1_000);
+  });
+});
+
+describe('the table of children', () => {
+  it('reads many children without the tap only on request, and filters all of them', async () => {
+    await grow('/wide', ...many('/wide', 1_001));
+    await other.setData('/wide/n999', 'Grüße');
+    expect(await list('path=/wide')).toMatchObject({ state: 'unread', total: 1_001 });
+    const { id } = await list('path=/wide&evenMany=true');
+    await expect
+      .poll(async () => (await list(`path=/wide&id=${id}`)).state, { timeout: 60_000 })
+      .toBe('ready');
+    const { rows } = (await asker.get(`/api/children/rows?listing=${id}&text=GR%C3%9C`)).json<ListingRows>();
+    expect(rows).toMatchObject([{ name: 'n999', text: 'Grüße', facts: { bytes: 7 } }]);
+    expect((await asker.get('/api/children/rows?listing=old')).json<Fault>().code).toBe('LISTING_GONE');
+  });
+
+  it('exports and deletes a selection with its descendants, but no subtree that changed or is in use', async () => {
+    const names = ['a', 'a/x', 'a/x/y', 'busy', 'busy/x', 'edited', 'edited/x', 'edited/y', 'late', 'left'];
+    await grow('/s', ...names.map((name) => `/s/${name}`));
+    await other.create('/s/busy/lock', '', { mode: 'ephemeral' });
+    const { id: listing } = await list('path=/s');
+    const exported = await asker.run('/api/transfer/export', {
+      path: '/s',
+      selection: { listing, names: ['a'] },
+    });
+    expect(countOf(exported, 'nodes')).toBe(4);
+    await other.setData('/s/late', 'after the table was read');
+    const plan = await preview('/s', { selection: { listing, names: [], all: {}, except: ['left'] } });
+    expect(await listed(plan, 'inUse')).toEqual(['/s/busy']);
+    await other.setData('/s/edited/x', 'after the preview');
+    const job = await asker.run('/api/bulk/cleanup', { plan: plan.id });
+    expect([countOf(job, 'deleted'), countOf(job, 'changedSince')]).toEqual([3, 4]);
+    expect(await namesIn('/s')).toEqual(['busy', 'edited', 'late', 'left']);
+    expect(await namesIn('/s/edited')).toEqual(['x', 'y']);
+    const elsewhere = await preview('/r', { selection: { listing, names: ['left'] } });
+    expect(elsewhere.fault?.code).toBe('LISTING_GONE');
+  });
+});

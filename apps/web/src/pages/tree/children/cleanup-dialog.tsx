@@ -1,0 +1,233 @@
+import {
+  type ChildSelection,
+  CLEANUP_RATE,
+  CLEANUP_RATE_MAX,
+  type CleanupBody,
+  type CleanupRule,
+  type JobView,
+  TYPED_NAME_ABOVE,
+  UNCHANGED_DAYS_MAX,
+} from '@vivarium/contract';
+import { type FormEvent, useEffect, useRef, useState } from 'react';
+import { cleanupMutation, planCleanupMutation } from '../../../shared/api/children.ts';
+import { exportMutation } from '../../../shared/api/transfer.ts';
+import { GuardFields, useGuardDraft } from '../../../shared/guard/guard-fields.tsx';
+import { formatTook } from '../../../shared/i18n/format.ts';
+import { useTranslate } from '../../../shared/i18n/language.ts';
+import { ItemList } from '../../../shared/jobs/item-list.tsx';
+import { JobProgress } from '../../../shared/jobs/job-progress.tsx';
+import { countOf } from '../../../shared/jobs/job-words.ts';
+import { useJobEnd, useJobItems, useJobSubmit } from '../../../shared/jobs/use-job.ts';
+import { nameOf, visible } from '../../../shared/path.ts';
+import { useLabel } from '../../../shared/stores/use-label.ts';
+import { useRightBlock } from '../../../shared/stores/write-block.ts';
+import { Button } from '../../../shared/ui/button.tsx';
+import { Dialog, dialogCss } from '../../../shared/ui/dialog.tsx';
+import { FaultNote } from '../../../shared/ui/fault-note.tsx';
+import { Field } from '../../../shared/ui/field.tsx';
+import { IntentButton } from '../../../shared/ui/intent-button.tsx';
+import { usePlace } from '../../../shared/url/use-place.ts';
+import css from './children.module.css';
+import { CleanupFacts } from './cleanup-facts.tsx';
+import { useChildrenTexts } from './en.ts';
+
+export interface CleanupDialogProps {
+  readonly path: string;
+  /** The children to delete. Without it, the dialog asks for a rule. */
+  readonly selection: ChildSelection | undefined;
+  /** Called when the deleting job has ended, in whichever way. */
+  readonly onEnd: () => void;
+  readonly onClose: () => void;
+}
+
+/** Previews which znodes a selection or a rule deletes, asks for confirmation, then deletes them as a job. */
+export function CleanupDialog({ path, selection, onEnd, onClose }: CleanupDialogProps) {
+  const t = useChildrenTexts();
+  const label = useLabel() ?? '';
+  const planning = useJobSubmit(planCleanupMutation);
+  const deleting = useJobSubmit(cleanupMutation);
+  const [rule, setRule] = useState<CleanupRule | null>(null);
+  const { job } = deleting;
+  const plan = selection === undefined && rule === null ? undefined : planning.job;
+  const fault = planning.fault ?? deleting.fault;
+  const began = useRef(false);
+  // biome-ignore lint/correctness/useExhaustiveDependencies: starts a single preview when the dialog opens.
+  useEffect(() => {
+    if (!began.current && selection !== undefined) void planning.submit({ path, selection });
+    began.current = true;
+  }, []);
+  useJobEnd(job, onEnd);
+  const preview = (next: CleanupRule): void => {
+    // A second submit would be ignored, and the first one's preview shown with the second rule.
+    if (planning.isPending) return;
+    setRule(next);
+    deleting.reset();
+    void planning.submit({ path, rule: next });
+  };
+  const isPlanned = job === undefined && plan?.state === 'done';
+  return (
+    <Dialog title={t(selection ? 'title.selection' : 'title.rule', { label })} danger onClose={onClose}>
+      {selection === undefined && job === undefined ? (
+        <RuleForm path={path} onPreview={preview} onEdit={() => setRule(null)} />
+      ) : null}
+      {job !== undefined ? (
+        <Result job={job} />
+      ) : plan === undefined ? null : isPlanned ? (
+        <CleanupFacts plan={plan} rule={rule} />
+      ) : (
+        <JobProgress job={plan} />
+      )}
+      {fault === null ? null : <FaultNote fault={fault} />}
+      {isPlanned && countOf(plan, 'delete') > 0 ? (
+        <Questions
+          key={plan.id}
+          plan={plan}
+          onClose={onClose}
+          onStart={(body) => void deleting.submit(body)}
+        />
+      ) : (
+        <div className={dialogCss.actions}>
+          <Button onClick={onClose}>{t('close')}</Button>
+        </div>
+      )}
+    </Dialog>
+  );
+}
+
+interface RuleFormProps {
+  readonly path: string;
+  readonly onPreview: (rule: CleanupRule) => void;
+  /** Called when the rule no longer is the one that was previewed. */
+  readonly onEdit: () => void;
+}
+
+function RuleForm({ path, onPreview, onEdit }: RuleFormProps) {
+  const t = useChildrenTexts();
+  const { search } = usePlace();
+  const submit = (event: FormEvent<HTMLFormElement>): void => {
+    event.preventDefault();
+    const form = new FormData(event.currentTarget);
+    const days = Number(form.get('days'));
+    onPreview({ days, anyDepth: form.has('anyDepth'), withoutData: form.has('withoutData') });
+  };
+  return (
+    <form className={dialogCss.form} onSubmit={submit} onChange={onEdit}>
+      <p className={css.wraps}>{t('rule.about', { path: visible(path) })}</p>
+      <div className={css.rule}>
+        <Field
+          className={dialogCss.field}
+          label={t('rule.days')}
+          name="days"
+          type="number"
+          min={0}
+          max={UNCHANGED_DAYS_MAX}
+          step="any"
+          required
+          defaultValue={search.days ?? '30'}
+        />
+        <div>
+          {(['anyDepth', 'withoutData'] as const).map((name) => (
+            <label key={name} className={css.option}>
+              <input type="checkbox" name={name} />
+              {t(`rule.${name}`)}
+            </label>
+          ))}
+        </div>
+        <Button type="submit">{t('rule.preview')}</Button>
+      </div>
+    </form>
+  );
+}
+
+interface QuestionsProps {
+  readonly plan: JobView;
+  readonly onStart: (body: CleanupBody) => void;
+  readonly onClose: () => void;
+}
+
+function Questions({ plan, onStart, onClose }: QuestionsProps) {
+  const t = useChildrenTexts();
+  const tt = useTranslate();
+  const { path } = plan;
+  const guard = useGuardDraft(path);
+  const exporting = useJobSubmit(exportMutation);
+  const exportBlock = useRightBlock('export');
+  const [rate, setRate] = useState(String(CLEANUP_RATE));
+  const [typedName, setTyped] = useState('');
+  const [ephemeralsToo, setSure] = useState(false);
+  const [n, ephemerals] = [countOf(plan, 'delete'), countOf(plan, 'ephemeral')];
+  const name = path === '/' ? path : nameOf(path);
+  const perSecond = Number(rate);
+  const isRate = Number.isInteger(perSecond) && perSecond >= 1 && perSecond <= CLEANUP_RATE_MAX;
+  const isConfirmed = (n <= TYPED_NAME_ABOVE || typedName === name) && (ephemerals === 0 || ephemeralsToo);
+  return (
+    <>
+      <div className={css.rule}>
+        <Field
+          className={dialogCss.field}
+          label={t('rate')}
+          inputMode="numeric"
+          value={rate}
+          onText={setRate}
+        />
+        <p className={isRate ? css.soft : css.warn}>
+          {isRate
+            ? t('takes', { time: formatTook((n * 1_000) / perSecond, tt) })
+            : t('rate.range', { n: CLEANUP_RATE_MAX })}
+        </p>
+      </div>
+      {ephemerals === 0 ? null : (
+        <label className={`${css.option} ${css.warn}`}>
+          <input
+            type="checkbox"
+            checked={ephemeralsToo}
+            onChange={(event) => setSure(event.target.checked)}
+          />
+          {t('ephemerals', { n: ephemerals })}
+        </label>
+      )}
+      {n > TYPED_NAME_ABOVE ? (
+        <Field
+          className={dialogCss.field}
+          label={t('type', { name: visible(name) })}
+          value={typedName}
+          onText={setTyped}
+        />
+      ) : null}
+      <GuardFields draft={guard} />
+      {exporting.job === undefined ? null : <JobProgress job={exporting.job} />}
+      {exporting.fault === null ? null : <FaultNote fault={exporting.fault} />}
+      <div className={dialogCss.actions}>
+        <Button
+          className={css.first}
+          block={exportBlock}
+          onClick={() => void exporting.submit({ path, plan: plan.id })}
+        >
+          {t('exportFirst')}
+        </Button>
+        <Button onClick={onClose}>{t('cancel')}</Button>
+        <IntentButton
+          disabled={!guard.isReady || !isRate || !isConfirmed || exporting.job?.endedAtMs === null}
+          onClick={() => onStart({ plan: plan.id, perSecond, typedName, ephemeralsToo, guard: guard.guard })}
+        >
+          {t('start', { n })}
+        </IntentButton>
+      </div>
+    </>
+  );
+}
+
+/** Progress of the deletes, and the znodes that were skipped. */
+function Result({ job }: { readonly job: JobView }) {
+  const items = useJobItems(job);
+  return (
+    <>
+      <JobProgress job={job} />
+      {job.items === 0 ? null : (
+        <div className={css.list}>
+          <ItemList job={job} items={items} />
+        </div>
+      )}
+    </>
+  );
+}

@@ -1,0 +1,75 @@
+import type { CleanupRule, JobView } from '@vivarium/contract';
+import { formatBytes } from '../../../shared/i18n/format.ts';
+import { useTranslate } from '../../../shared/i18n/language.ts';
+import { ItemList } from '../../../shared/jobs/item-list.tsx';
+import { countersOf, countOf } from '../../../shared/jobs/job-words.ts';
+import { useJobItems } from '../../../shared/jobs/use-job.ts';
+import { visible } from '../../../shared/path.ts';
+import { LossNotes } from '../../../shared/undo/loss-notes.tsx';
+import css from './children.module.css';
+import { useChildrenTexts } from './en.ts';
+
+const KEPT = ['recent', 'undated', 'inUse', 'managed', 'protected', 'hidden', 'changedSince'] as const;
+
+/** Says what a previewed clean-up deletes and keeps. `rule` is null for a selection. */
+export function CleanupFacts({ plan, rule }: { readonly plan: JobView; readonly rule: CleanupRule | null }) {
+  const t = useChildrenTexts();
+  const tt = useTranslate();
+  const items = useJobItems(plan);
+  const commands = items.filter(({ what }) => what === 'command').map(({ detail }) => visible(detail ?? ''));
+  const [n, withData] = [countOf(plan, 'delete'), countOf(plan, 'withData')];
+  const size = formatBytes(countOf(plan, 'bytes'), tt);
+  const isUndoable = countOf(plan, 'undoable') === 1;
+  const which = rule === null ? 'selection' : rule.anyDepth ? 'below' : 'children';
+  return (
+    <>
+      <dl className={css.facts} data-testid="cleanup-plan">
+        <dt>{t('deletes')}</dt>
+        <dd>
+          <strong>{t('deletes.n', { n })}</strong>
+          {n === 0 ? null : t(`deletes.${which}`, { path: visible(plan.path) })}{' '}
+          {withData === 0 ? null : t('deletes.data', { n: withData, size })}
+          {plan.items === 0 ? null : (
+            <details>
+              <summary>{t('list')}</summary>
+              <div className={css.list}>
+                <ItemList job={plan} items={items} />
+              </div>
+            </details>
+          )}
+        </dd>
+        <dt>{t('keeps')}</dt>
+        <dd>
+          {KEPT.map(
+            (why) =>
+              countOf(plan, why) > 0 && <p key={why}>{t(`keeps.${why}`, { n: countOf(plan, why) })}</p>,
+          )}
+          <p>{t('keeps.rest')}</p>
+        </dd>
+        {n === 0 ? null : (
+          <>
+            <dt>{t('counters')}</dt>
+            <dd>{t('counters.reset')}</dd>
+            <dt>{t('undo')}</dt>
+            <dd>
+              <p className={isUndoable ? undefined : css.warn}>{t(isUndoable ? 'undo.yes' : 'undo.no')}</p>
+            </dd>
+          </>
+        )}
+      </dl>
+      {isUndoable ? (
+        <LossNotes by="undo" counters={countersOf(plan)} kindUnknown={countOf(plan, 'kindUnknown')} />
+      ) : null}
+      {commands.length === 0 ? null : (
+        <div className={css.warn} data-testid="cleanup-commands">
+          <p>{t('commands')}</p>
+          {commands.map((command) => (
+            <p key={command} className={`mono ${css.command}`}>
+              {command}
+            </p>
+          ))}
+        </div>
+      )}
+    </>
+  );
+}

@@ -1,0 +1,177 @@
+import Type, { type Static } from 'typebox';
+import { writeGuard } from './guard.ts';
+import { CLEANUP_RATE_MAX, SELECTED_NAMES_MAX, UNCHANGED_DAYS_MAX } from './limits.ts';
+import { closed, isMasked, orNull, sessionName, version, wallMs, znodePath } from './scalars.ts';
+
+const id = Type.String({ pattern: '^[a-z0-9-]{1,40}$' });
+const flag = Type.Optional(Type.Literal('true'));
+
+/** Reads all children of `path` into a listing. With `id`, returns the progress of that listing. */
+export const listingQuery = Type.Object(
+  {
+    path: znodePath,
+    id: Type.Optional(id),
+    /** Reads more than LISTING_UNASKED_MAX children even without the tap, which costs one request for each. */
+    evenMany: flag,
+  },
+  closed,
+);
+
+/** The children of one znode as they were when they were read. The server keeps it while it is used. */
+export const listingView = Type.Object(
+  {
+    id,
+    /** `unread` needs `evenMany`; `tooMany` means more than LISTING_MAX. Reading stops if nobody asks for progress. */
+    state: Type.Union([
+      Type.Literal('reading'),
+      Type.Literal('ready'),
+      Type.Literal('unread'),
+      Type.Literal('tooMany'),
+    ]),
+    total: Type.Integer(),
+    done: Type.Integer(),
+    readAtMs: wallMs,
+    /** The parent's `cversion` at that time. */
+    cversion: version,
+  },
+  closed,
+);
+export type ListingView = Static<typeof listingView>;
+
+const filterFields = {
+  /** Part of the name or the value, in any letter case. Masked values never match. */
+  text: Type.Optional(Type.String({ maxLength: 1_000 })),
+  childless: flag,
+  /** Neither data nor children have changed for this many days. */
+  days: Type.Optional(Type.String({ pattern: '^[0-9]{1,5}(\\.[0-9]{1,6})?$' })),
+  kind: Type.Optional(Type.Union([Type.Literal('ephemeral'), Type.Literal('persistent')])),
+};
+const childFilter = Type.Object(filterFields, closed);
+export type ChildFilter = Static<typeof childFilter>;
+
+const childColumn = Type.Union([
+  Type.Literal('name'),
+  Type.Literal('value'),
+  Type.Literal('size'),
+  Type.Literal('children'),
+  Type.Literal('changed'),
+  Type.Literal('owner'),
+]);
+export type ChildColumn = Static<typeof childColumn>;
+
+export const listingRowsQuery = Type.Object(
+  {
+    listing: id,
+    ...filterFields,
+    sort: Type.Optional(childColumn),
+    descending: flag,
+    /** Number of rows to skip. */
+    from: Type.Optional(Type.String({ pattern: '^[0-9]{1,7}$' })),
+  },
+  closed,
+);
+export type ListingRowsQuery = Static<typeof listingRowsQuery>;
+
+const listingRow = Type.Object(
+  {
+    name: Type.String(),
+    /** The beginning of the value; null if it is not text, masked or unreadable. */
+    text: orNull(Type.String()),
+    isMasked,
+    /** Null if the ACL denies reading the child. */
+    facts: orNull(
+      Type.Object(
+        {
+          bytes: Type.Integer(),
+          children: Type.Integer(),
+          /**
+           * The last change of data or children lies between these times. ZooKeeper stores no time for a change of
+           * children, so it is dated by other znodes' transactions; `changedToMs` is null if no later one is known.
+           */
+          changedFromMs: wallMs,
+          changedToMs: orNull(wallMs),
+          owner: orNull(sessionName),
+        },
+        closed,
+      ),
+    ),
+  },
+  closed,
+);
+export type ListingRow = Static<typeof listingRow>;
+
+/** Up to LISTING_PAGE rows, and counts over all children. */
+export const listingRows = Type.Object(
+  {
+    rows: Type.Array(listingRow),
+    matches: Type.Integer(),
+    /** Matches that are ephemeral, and those that cannot be read. Selecting all matches leaves both out. */
+    ephemeral: Type.Integer(),
+    unreadable: Type.Integer(),
+    /** Data size of the other matches. */
+    bytes: Type.Integer(),
+    /** Children that do not match because their last change cannot be dated. */
+    undated: Type.Integer(),
+    /** Children that do not match, and whose value was not searched whole: masked, unreadable or not kept. */
+    unsearched: Type.Integer(),
+  },
+  closed,
+);
+export type ListingRows = Static<typeof listingRows>;
+
+const names = Type.Array(Type.String({ maxLength: 65_536 }), { maxItems: SELECTED_NAMES_MAX });
+
+/** Children of a listing: those in `names`, and all readable persistent matches of `all` but those in `except`. */
+export const childSelection = Type.Object(
+  { listing: id, names, all: Type.Optional(childFilter), except: Type.Optional(names) },
+  closed,
+);
+export type ChildSelection = Static<typeof childSelection>;
+
+/** Chooses the persistent znodes that have no children, and whose data and children have not changed for `days`. */
+const cleanupRule = Type.Object(
+  {
+    days: Type.Number({ minimum: 0, maximum: UNCHANGED_DAYS_MAX }),
+    /** Looks at all descendants, not only at the children. */
+    anyDepth: Type.Optional(Type.Boolean()),
+    withoutData: Type.Optional(Type.Boolean()),
+  },
+  closed,
+);
+export type CleanupRule = Static<typeof cleanupRule>;
+
+/**
+ * Starts a `cleanupPlan` job for either a `rule` or a `selection`. Selected children include their descendants.
+ * The job's `counts` are:
+ * - delete: znodes to delete; withData and ephemeral: those among them; bytes: their data.
+ * - Znodes that are kept: recent, undated, inUse (ephemeral, or above an ephemeral), hidden (unreadable), protected,
+ *   managed (part of an application that has its own commands), changedSince (the listing).
+ * - undoable, kindUnknown, countersLost: as in a `deletePlan`.
+ *
+ * Its items are first up to 20 `command`s of applications, in `detail`, and then the znodes.
+ */
+export const cleanupPlanBody = Type.Object(
+  { path: znodePath, rule: Type.Optional(cleanupRule), selection: Type.Optional(childSelection) },
+  closed,
+);
+export type CleanupPlanBody = Static<typeof cleanupPlanBody>;
+
+/**
+ * Starts a `cleanup` job, which deletes the znodes of a plan that have not changed since. Its `counts` are: deleted,
+ * changedSince, gone, failed, undoFull (left, because their undo steps would not fit).
+ */
+export const cleanupBody = Type.Object(
+  {
+    /** Id of the finished `cleanupPlan` job. */
+    plan: id,
+    /** Most deletes per second. Default: CLEANUP_RATE. */
+    perSecond: Type.Optional(Type.Integer({ minimum: 1, maximum: CLEANUP_RATE_MAX })),
+    /** Name of the plan's path, or `/`; required to delete more than `TYPED_NAME_ABOVE` znodes. */
+    typedName: Type.Optional(Type.String({ maxLength: 65_536 })),
+    /** Required if ephemeral nodes were selected. */
+    ephemeralsToo: Type.Optional(Type.Boolean()),
+    guard: Type.Optional(writeGuard),
+  },
+  closed,
+);
+export type CleanupBody = Static<typeof cleanupBody>;

@@ -1,0 +1,29 @@
+import {
+  cleanupBody,
+  cleanupPlanBody,
+  listingQuery,
+  listingRows,
+  listingRowsQuery,
+  listingView,
+} from '../children.ts';
+import { jobResult } from '../job.ts';
+import { SELECTION_BYTES_MAX } from '../limits.ts';
+import type { RouteTable } from './route.ts';
+
+/** The children of a znode as a table, and deleting many of them. */
+export const childrenRoutes = {
+  'GET /api/children/listing': { right: 'view', query: listingQuery, response: listingView },
+  'GET /api/children/rows': {
+    right: 'view',
+    query: listingRowsQuery,
+    response: listingRows,
+    timeout: 'patient',
+  },
+  'POST /api/bulk/cleanup-plan': {
+    right: 'view',
+    body: cleanupPlanBody,
+    response: jobResult,
+    bodyLimit: SELECTION_BYTES_MAX,
+  },
+  'POST /api/bulk/cleanup': { right: 'edit', body: cleanupBody, response: jobResult },
+} satisfies RouteTable;
