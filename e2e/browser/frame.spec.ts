@@ -49,7 +49,7 @@ test('a phone has the main entries in a bar, all other pages and settings behind
   const page = await context.newPage();
   await vivarium.open(page, '/c/local');
   const tabs = page.getByRole('navigation', { name: '页面', exact: true });
-  await expect(tabs.getByRole('link')).toHaveText(['概览', '节点树', '集群']);
+  await expect(tabs.getByRole('link')).toHaveText(['概览', '节点树', '集群', /^健康/]);
   const height = async () => (await page.getByRole('main').boundingBox())?.height;
   await expect.poll(height).toBeGreaterThan(0.8 * 844);
   const more = tabs.getByRole('button', { name: '更多' });

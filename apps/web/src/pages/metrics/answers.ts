@@ -32,10 +32,10 @@ export interface Answer extends Checks {
 
 export function answerOf(question: Question, checks: Checks): Answer {
   const isOwn = ({ rule }: Pick<Finding, 'rule'>): boolean => RULES[question].includes(rule);
-  // A finding with a date is about a limit, whichever rule made it.
-  const findings = checks.findings.filter(
-    (each) => isOwn(each) || (question === 'limits' && (each.dueMs !== null || EXCEEDED.includes(each.rule))),
-  );
+  // A finding with a date is about a limit, whichever rule made it. The date of a client is its session's expiry.
+  const isLimit = ({ rule, dueMs, subject }: Finding): boolean =>
+    EXCEEDED.includes(rule) || (dueMs !== null && subject.kind !== 'client');
+  const findings = checks.findings.filter((each) => isOwn(each) || (question === 'limits' && isLimit(each)));
   const passed = checks.passed.filter(isOwn);
   const unchecked = checks.unchecked.filter(isOwn);
   const isFine = passed.length > 0 && unchecked.length === 0;

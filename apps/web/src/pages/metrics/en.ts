@@ -52,7 +52,7 @@ export const en = {
   'chart.largestZnodeBytes': 'Largest znode',
   'chart.connections': 'Connections',
 
-  unknown: 'Not known yet.',
+  unknown: 'Not known.',
   yes: 'Yes.',
   no: 'No.',
   partly: 'Only partly checked.',

@@ -51,7 +51,7 @@ describe('answers', () => {
     expect(said('limits', { passed: files, unchecked: [unchecked('host-connections')] })).toBe(
       'Only partly checked. Not checked: host-connections.',
     );
-    expect(said('slow', { passed: files })).toBe('Not known yet.');
+    expect(said('slow', { passed: files })).toBe('Not known.');
     expect(summaryText(none, calm, words)).toEqual(['It is not known whether ZooKeeper keeps up.', '']);
   });
 
@@ -86,7 +86,7 @@ describe('answers', () => {
     const grows = page(member(1, { znodes: [...same(null).slice(2), 100_000, 100_420] }));
     expect(said('growth', {}, recordedOf(grows, [], null, 90))).toBe('The tree grew by 420 znodes in 1 min.');
     const once = page(member(1, { znodes: [...same(null).slice(1), 100_000] }));
-    expect(said('growth', {}, recordedOf(once, [], null, 90))).toBe('Not known yet.');
+    expect(said('growth', {}, recordedOf(once, [], null, 90))).toBe('Not known.');
     const subtrees = [{ path: '/a/locks', nodes: 9_000, nodesPerDay: 1_870.4, bytesPerDay: 0 }];
     expect(recordedOf(grows, [], { sinceMs: 0, subtrees }, 90).subtree).toEqual({
       path: '/a/locks',

@@ -75,7 +75,7 @@ export const en = {
     }),
   },
   notServing: {
-    title: 'All members serve',
+    title: 'Running members serve',
     found: (name: string): Wording => ({
       text: `${name} runs, but has not joined the leader`,
       evidence: 'It does not serve writes, although the others have a leader.',

@@ -71,7 +71,7 @@ export const zh: typeof en = {
     }),
   },
   notServing: {
-    title: '所有成员都在服务',
+    title: '运行中的成员都在服务',
     found: (name) => ({
       text: `${name} 在运行，但没有加入 leader`,
       evidence: '其他成员已有 leader，它却不处理写入。',
