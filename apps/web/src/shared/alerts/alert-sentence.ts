@@ -1,4 +1,4 @@
-import type { AlertRule, AlertsView, AlertView, PlainAlertRule } from '@vivarium/contract';
+import type { AlertRule, AlertsView, AlertView, LocalText, PlainAlertRule } from '@vivarium/contract';
 import { en, type useAlertTexts } from './en.ts';
 
 type AlertTranslate = ReturnType<typeof useAlertTexts>;
@@ -8,12 +8,16 @@ function isPlain(rule: AlertRule): rule is PlainAlertRule {
   return `alert.${rule}` in en;
 }
 
+function localized(text: LocalText | undefined, at: AlertTranslate): string | undefined {
+  return at('language') === 'zh' ? text?.zh : text?.en;
+}
+
 /** Describes an alert in one sentence. If the alert is resolved, the sentence says so. */
 export function alertSentence(alert: AlertView, at: AlertTranslate): string {
   const { rule, about, value, endedMs } = alert;
   const text = isPlain(rule)
     ? at(`alert.${rule}`, { about: about ?? '', value: value ?? 0 })
-    : at('local', alert.text ?? { en: rule, zh: rule });
+    : (localized(alert.text, at) ?? rule);
   return endedMs === null ? text : at('over', { text });
 }
 
@@ -30,5 +34,5 @@ export function ruleSentence(
         ? at('time.min', { n: s / 60 })
         : at('time.h', { n: s / 3_600 });
   if (isPlain(rule)) return at(`rule.${rule}`, { time, limit: limit ?? 0 });
-  return at(forMs === 0 ? 'rule.fails' : 'rule.failsFor', { title: title ? at('local', title) : rule, time });
+  return at(forMs === 0 ? 'rule.fails' : 'rule.failsFor', { title: localized(title, at) ?? rule, time });
 }

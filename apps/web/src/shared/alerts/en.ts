@@ -12,7 +12,7 @@ export const en = {
   well: 'no problem',
   since: ({ time }) => `since ${time}`,
 
-  local: (text) => `${text.en}`,
+  language: 'en',
   'rule.fails': ({ title }) => `The check “${title}” fails`,
   'rule.failsFor': ({ title, time }) => `The check “${title}” fails for ${time}`,
   'rule.no-leader': ({ time }) => `No leader has been reachable for ${time}`,

@@ -12,7 +12,7 @@ export const zh: Record<keyof typeof en, Message> = {
   well: '正常',
   since: ({ time }) => `始于 ${time}`,
 
-  local: (text) => `${text.zh}`,
+  language: 'zh',
   'rule.fails': ({ title }) => `检查“${title}”未通过`,
   'rule.failsFor': ({ title, time }) => `检查“${title}”未通过，持续 ${time}`,
   'rule.no-leader': ({ time }) => `连接不到 leader，持续 ${time}`,
