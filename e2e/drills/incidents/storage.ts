@@ -104,7 +104,7 @@ export const storageDrills: readonly Drill[] = [
     name: 'wiped',
     cause: 'The server restarts without its volume: the tree is empty, and the zxid begins again.',
     rule: 'data-lost',
-    consequences: ['no-leader', 'member-silent', 'later-zxid', 'reconnect-loop'],
+    consequences: ['no-leader', 'member-silent', 'later-zxid', 'reconnect-loop', 'refused-clients'],
     async stage(scene) {
       await startWithCatalog(scene);
       return { subjects: [], strike: () => wipe(scene) };
@@ -114,7 +114,7 @@ export const storageDrills: readonly Drill[] = [
     name: 'later-zxid',
     cause: 'The server was wiped earlier, and refuses all clients because they have seen a later zxid.',
     rule: 'later-zxid',
-    consequences: ['data-lost', 'reconnect-loop'],
+    consequences: ['data-lost', 'refused-clients'],
     needsLog: true,
     async stage(scene) {
       await startWithCatalog(scene);

@@ -7,10 +7,8 @@ import { afterAll, beforeAll, expect, it, vi } from 'vitest';
 import type { CollectorDeps } from '../../src/health/engine/collector.ts';
 import { FactStore } from '../../src/health/engine/fact-store.ts';
 import { dirs, envi, hash } from '../../src/health/facts/commands.ts';
-import { treeWalk } from '../../src/health/facts/tree-walk.ts';
 import { runDoctor } from '../../src/main/doctor.ts';
 import type { ListReader } from '../../src/source/four-letter/ask-members.ts';
-import { clientTree } from '../../src/tree/client-tree.ts';
 import { startTestDashboard, type TestDashboard } from '../dashboard.ts';
 import { PageClient } from '../page-client.ts';
 import { member } from './rule-bench.ts';
@@ -37,7 +35,11 @@ afterAll(async () => {
 it('reports findings to the stream, the report and Prometheus, and mutes them for all', async () => {
   await vi.waitFor(async () => {
     const { verdict, findings } = (await page.get('/api/health')).json<HealthView>();
-    expect([verdict.state, verdict.pending, findings.map(({ id }) => id)]).toEqual(['soon', 0, [ID]]);
+    expect([verdict.state, verdict.pending, findings.map(({ id }) => id)]).toEqual([
+      'soon',
+      0,
+      [ID, 'open-acls /'],
+    ]);
   }, SLOWLY);
   await page.change((each) => each.kind === 'health' && each.health.verdict.state === 'soon');
   const { unchecked } = (await page.post('/api/health/check', {})).json<HealthView>();
@@ -53,7 +55,7 @@ it('reports findings to the stream, the report and Prometheus, and mutes them fo
   expect([(await mute('other', 'known')).status, (await mute(ID, ' ')).status]).toEqual([404, 400]);
   expect((await mute(ID, 'known')).json()).toMatchObject({
     verdict: { state: 'healthy', muted: 1 },
-    findings: [{ mute: { reason: 'known' } }],
+    findings: [{ mute: { reason: 'known' } }, { mute: null }],
   });
   expect(existsSync(join(dashboard.dataDir, 'ensembles', 'test', 'mutes.json'))).toBe(true);
   expect((await page.post('/api/health/unmute', { id: ID })).json()).toMatchObject({
@@ -77,22 +79,16 @@ it('runs the doctor without a write and without leaving a folder', async () => {
   const folders = () => readdirSync(tmpdir()).filter((name) => name.startsWith('vivarium-doctor-'));
   const [before, root] = [folders(), await client.exists('/')];
   const report = await runDoctor({ connect: dashboard.member, adminPort: 0, forMs: 1_000 });
-  expect(report).toMatchObject({ state: 'soon', findings: [{ rule: 'large-znode', subject: '/config' }] });
+  expect(report).toMatchObject({
+    state: 'soon',
+    findings: [
+      { rule: 'large-znode', subject: '/config' },
+      { rule: 'open-acls', level: 'advice', subject: '/' },
+    ],
+  });
   expect(report.passed).toContainEqual(expect.objectContaining({ rule: 'no-leader' }));
   expect([folders(), await client.exists('/')]).toEqual([before, root]);
 }, 120_000);
-
-it('walks the tree, and samples a large family', async () => {
-  await client.create('/many');
-  await Promise.all(Array.from({ length: 100 }, (_, at) => client.create(`/many/${100 + at}`)));
-  const source = { tree: clientTree(() => client), transactions: { replica: () => null } };
-  const store = new FactStore([treeWalk], { source } as unknown as CollectorDeps, Date.now);
-  await store.readDue('hurried');
-  const { nodes = [], isWhole } = store.latest(treeWalk).value ?? {};
-  const sampled = nodes.flatMap(({ path }) => (path.startsWith('/many/') ? path : []));
-  expect([isWhole, sampled.length, sampled.at(-1)]).toEqual([false, 50, '/many/198']);
-  expect(nodes.find(({ path }) => path === '/many')).toMatchObject({ stat: { numChildren: 100 }, acl: [{}] });
-});
 
 it('reads the answers of Apache to dirs, envi and hash', async () => {
   const answers: Record<string, string> = {

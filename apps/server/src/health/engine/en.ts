@@ -22,7 +22,13 @@ export const en = {
   walked: (n: number, isWhole: boolean, budget: number) =>
     isWhole
       ? `All ${count(n)} readable znodes`
-      : `${count(n)} znodes, top levels first and a sample of large families (at most ${count(budget)})`,
+      : `${count(n)} znodes, small families first and a sample of large ones (at most ${count(budget)})`,
+  followed: (n: number, most: number) =>
+    `${many(n, 'znode')} with the highest counters or the most children (at most ${count(most)})`,
+  dumped: (sessions: number, members: number) =>
+    `${many(sessions, 'session')} in the dump of ${many(members, 'member')} (at most 16 MiB each)`,
+  rootRefused: 'The ACL of / does not let Vivarium list the tree. Give it a login.',
+  measuring: 'A rate needs more answers of the members.',
   compared: (n: number, isWhole: boolean) =>
     isWhole
       ? `All ${count(n)} znodes, at each member`

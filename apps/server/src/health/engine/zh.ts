@@ -22,7 +22,12 @@ export const zh: typeof en = {
   walked: (n, isWhole, budget) =>
     isWhole
       ? `全部 ${count(n)} 个可读的 znode`
-      : `${count(n)} 个 znode，上层优先，子节点过多时抽样（最多 ${count(budget)} 个）`,
+      : `${count(n)} 个 znode，子节点少的优先，子节点过多时抽样（最多 ${count(budget)} 个）`,
+  followed: (n, most) => `计数器最高或子节点最多的 ${count(n)} 个 znode（最多 ${count(most)} 个）`,
+  dumped: (sessions, members) =>
+    `${count(members)} 个成员的 dump 中的 ${count(sessions)} 个会话（每份最多 16 MiB）`,
+  rootRefused: '/ 的 ACL 不允许 Vivarium 列出节点树，请为它配置登录凭据。',
+  measuring: '计算速率还需要成员的更多回答。',
   compared: (n, isWhole) =>
     isWhole ? `各成员上的全部 ${count(n)} 个 znode` : `各成员上的 ${count(n)} 个 znode，从顶层开始`,
   scanned: (reads, isWhole) => (isWhole ? '上一轮已全部读完' : `每轮读取 ${count(reads)} 次，下一轮接着读`),

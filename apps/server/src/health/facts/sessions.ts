@@ -17,6 +17,8 @@ export interface SessionFact {
   readonly connection: (ConnectionLine & { readonly member: MemberName }) | null;
   /** The address of its current or last known connection. */
   readonly address: string | null;
+  /** When `cons` last listed it. */
+  readonly connectedMs: number | null;
   readonly timeoutMs: number | null;
   /** Null unless a leader reports it. */
   readonly expiresMs: number | null;
@@ -63,6 +65,7 @@ export const sessions: Collector<SessionsFact> = {
           isOwn: writer.clients.hasOpened(id) || own.includes(id),
           connection: current.get(id) ?? null,
           address: last.get(id)?.line.address ?? null,
+          connectedMs: last.get(id)?.atMs ?? null,
           timeoutMs: timeouts.get(id) ?? null,
           expiresMs: expiries.get(id) ?? null,
           ephemerals: ephemerals.get(id) ?? [],

@@ -1,16 +1,25 @@
 import { setImmediate as pause } from 'node:timers/promises';
 import type { AclRead } from '@vivarium/client';
 import { joinPath, type Stat } from '@vivarium/jute';
+import { inParallel } from '../../base/in-parallel.ts';
 import { orNull, type TreeReader } from '../../tree/tree-reader.ts';
-import { walk } from '../../tree/walk.ts';
 import type { Collector } from '../engine/collector.ts';
 import { sayCommon } from '../engine/say.ts';
 
-/** Budgets for the replica and for the ensemble. A znode costs up to three reads. */
-const FREE = { znodes: 20_000, children: 500 };
-const ASKED = { znodes: 2_000, children: 50 };
+/** Budgets in znodes, for the replica and for the ensemble. A znode costs up to three reads. */
+const FREE = 20_000;
+const ASKED = 3_000;
+/** Of a family with more than this share of the budget, only a sample is read. */
+const FAMILY_SHARE = 1 / 3;
+const SAMPLE = 100;
+/** This many children of a znode count as equally likely to have a finding. */
+const EQUALS = 8;
+/** In a sampled family, which is a finding if it leaks, this many children are read as early as their parent. */
+const EARLY = 24;
 /** Longer lists of children are not requested, because the reply would burden the member. */
 const LISTED_MAX = 200_000;
+const BATCH = 500;
+export const IN_FLIGHT = 8;
 
 export interface WalkedNode {
   readonly path: string;
@@ -20,58 +29,84 @@ export interface WalkedNode {
 }
 
 export interface TreeWalk {
-  /** Breadth-first. Of a large family there is an even sample; `stat.numChildren` has its real size. */
+  /** Parents come before their children. Of a large family there is an even sample. */
   readonly nodes: readonly WalkedNode[];
   /** Whether every znode that may be listed is there. */
   readonly isWhole: boolean;
   readonly atMs: number;
-  /** The walk before this one, for rates. */
-  readonly earlier: { readonly stats: ReadonlyMap<string, Stat>; readonly atMs: number } | null;
 }
 
 /** The stats and ACLs of the tree, within a budget. It reads no data. */
 export const treeWalk: Collector<TreeWalk> = {
   name: 'tree',
   cost: 'reads',
-  open({ source: { tree, transactions } }) {
-    let earlier: TreeWalk['earlier'] = null;
-    return {
-      everyMs: { rest: 1_800_000, watched: 300_000, hurried: 7_000 },
-      async read({ nowMs: atMs }) {
-        const budget = transactions.replica() === null ? ASKED : FREE;
-        const { nodes, isWhole } = await walkWithin(tree, budget);
-        const value = { nodes, isWhole, atMs, earlier };
-        earlier = { stats: new Map(nodes.map(({ path, stat }) => [path, stat])), atMs };
-        return { value, coverage: sayCommon((t) => t.walked(nodes.length, isWhole, budget.znodes)) };
-      },
-    };
-  },
+  open: ({ source: { tree, transactions } }) => ({
+    everyMs: { rest: 1_800_000, watched: 300_000, hurried: 60_000 },
+    async read({ nowMs: atMs }) {
+      const budget = transactions.replica() === null ? ASKED : FREE;
+      const { nodes, isWhole, refused } = await walkWithin(tree, budget);
+      // Without the children of the root, nothing was checked.
+      if (refused.includes('/')) return { gaps: [{ reason: sayCommon((t) => t.rootRefused) }] };
+      const coverage = sayCommon((t) => t.walked(nodes.length, isWhole, budget));
+      return { value: { nodes, isWhole, atMs }, coverage };
+    },
+  }),
 };
 
+/** A znode to visit. Its `rank` is the product of its own and its ancestors' places among their siblings. */
+interface Candidate {
+  readonly path: string;
+  readonly rank: number;
+}
+
+/** Visits low ranks first, so that a wide subtree cannot use up the budget before a deep and narrow one is read. */
 async function walkWithin(
   tree: TreeReader,
-  budget: typeof ASKED,
-): Promise<Pick<TreeWalk, 'nodes' | 'isWhole'>> {
+  budget: number,
+): Promise<Pick<TreeWalk, 'nodes' | 'isWhole'> & { refused: string[] }> {
   const nodes: WalkedNode[] = [];
+  const refused: string[] = [];
   let isWhole = true;
-  let left = budget.znodes - 1;
-  const visit = async (path: string) => {
+  const visit = async ({ path, rank }: Candidate): Promise<Candidate[]> => {
     const read = orNull(await tree.acl(path));
     const stat = read?.stat ?? orNull(await tree.stat(path));
-    if (stat === null) return null;
-    const isListed = stat.numChildren > 0 && stat.numChildren <= LISTED_MAX && left > 0;
-    const names = isListed ? (orNull(await tree.children(path))?.children.sort() ?? null) : [];
-    const size = Math.min(names?.length ?? 0, budget.children, left);
-    left -= size;
-    isWhole &&= names === null || size >= (isListed ? names.length : stat.numChildren);
-    const next = Array.from({ length: size }, (_, at) =>
-      joinPath(path, names?.[Math.floor((at * names.length) / size)] ?? ''),
-    );
-    return { found: { path, stat, acl: read?.acl ?? null }, next };
+    if (stat !== null) nodes.push({ path, stat, acl: read?.acl ?? null });
+    if (stat?.numChildren === 0) return [];
+    if (stat !== null && stat.numChildren > LISTED_MAX) {
+      isWhole = false;
+      return [];
+    }
+    const names = stat === null ? undefined : orNull(await tree.children(path))?.children.sort();
+    if (names === undefined) {
+      refused.push(path);
+      return [];
+    }
+    const isSampled = names.length > FAMILY_SHARE * budget;
+    if (isSampled) isWhole = false;
+    return spread(names, isSampled ? SAMPLE : names.length).map((name, at) => ({
+      path: joinPath(path, name),
+      rank: isSampled && at < EARLY ? rank : rank * Math.max(at + 1, Math.min(names.length, EQUALS) / 2),
+    }));
   };
-  for await (const { found } of walk('/', visit, { inFlight: 8, batchSize: 500 })) {
-    nodes.push(...found);
-    await pause();
+  let waiting: Candidate[] = [{ path: '/', rank: 1 }];
+  for (let left = budget; left > 0 && waiting.length > 0; await pause()) {
+    const most = 2 * (waiting[0]?.rank ?? 0);
+    const batch = waiting.slice(0, Math.min(left, BATCH)).filter(({ rank }) => rank <= most);
+    left -= batch.length;
+    const found = (await inParallel(batch, IN_FLIGHT, visit)).flat();
+    waiting = [...waiting.slice(batch.length), ...found].sort((a, b) => a.rank - b.rank);
+    if (waiting.length > left) isWhole = false;
+    waiting = waiting.slice(0, left);
   }
-  return { nodes, isWhole };
+  return { nodes, isWhole, refused };
+}
+
+/** Returns `size` evenly spaced names, in an order of which every beginning is spread over the whole list too. */
+function spread(names: readonly string[], size: number): string[] {
+  const golden = (at: number): number => (at * 0.618_033_988_75) % 1;
+  const places = Array.from({ length: size }, (_, at) => golden(at)).map((place, at) => ({ place, at }));
+  const chosen: string[] = new Array(size);
+  for (const [nth, { at }] of places.sort((a, b) => a.place - b.place).entries())
+    chosen[at] = names[Math.floor((nth * names.length) / size)] ?? '';
+  return chosen;
 }

@@ -185,6 +185,7 @@ describe('sessions', () => {
     const lines = Array.from({ length: 48 }, (_, at) => ({ address: `10.0.0.7:${at + 1}` }));
     const withLimit = (limit: string) =>
       judge(hostConnections, {
+        status: statusOf(),
         cons: [answersOf(1, { 0: lines })],
         conf: [answersOf(1, { 0: new Map([['maxClientCnxns', limit]]) })],
       });

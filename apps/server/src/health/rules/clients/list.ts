@@ -1,6 +1,23 @@
 import type { Rule } from '../../engine/rule.ts';
+import { failedWrites } from './failed-writes.ts';
+import { heavySession } from './heavy-session.ts';
 import { hostConnections } from './host-connections.ts';
+import { readStorm } from './read-storm.ts';
+import { reconnectLoop } from './reconnect-loop.ts';
+import { refusedClients } from './refused-clients.ts';
+import { sessionExpired } from './session-expired.ts';
 import { silentSession } from './silent-session.ts';
+import { staleOwner } from './stale-owner.ts';
 
 /** Most urgent first. */
-export const CLIENT_RULES: readonly Rule[] = [silentSession, hostConnections];
+export const CLIENT_RULES: readonly Rule[] = [
+  heavySession,
+  refusedClients,
+  silentSession,
+  hostConnections,
+  reconnectLoop,
+  staleOwner,
+  sessionExpired,
+  failedWrites,
+  readStorm,
+];

@@ -31,6 +31,7 @@ export const largeZnode = defineRule({
           level: bytes > limitBytes ? 'now' : 'soon',
           value: bytes,
           words: say((t) => t.largeZnode[what](size)),
+          ...(bytes > limitBytes ? { copy: `-Djute.maxbuffer=${2 ** Math.ceil(Math.log2(2 * bytes))}` } : {}),
           item: () => ({ code: 'largeZnode', path, what, bytes, limitBytes, ...assumed }),
         };
       });

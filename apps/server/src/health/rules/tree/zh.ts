@@ -4,25 +4,46 @@ import type { en, Size } from './en.ts';
 const limitOf = ({ size, limit, isAssumed }: Size): string =>
   `达到 jute.maxbuffer（${isAssumed ? '若未修改则为 ' : ''}${bytes(limit + 1)}）的 ${count((100 * size) / limit)} %。`;
 
+const over = ({ size, limit }: Size): string => (size > limit ? '，已超过上限' : '');
+
+const COUNTERS = {
+  version: {
+    name: '数据版本号',
+    consequence: '溢出后版本号变为负数，比较版本号的客户端会出错。',
+    fix: '请先停止写入方，再删除该 znode，并用相同的数据和 ACL 重新创建。',
+  },
+  aversion: {
+    name: '权限（ACL）版本号',
+    consequence: '溢出后版本号变为负数，比较版本号的客户端会出错。',
+    fix: '请找出反复设置 ACL 的客户端，再删除并重新创建该 znode。',
+  },
+  sequence: {
+    name: '顺序号',
+    consequence: '用尽后，新的顺序子节点得不到递增的编号，锁和队列会失效。',
+    fix: '请先停止使用方，再删除并重新创建该 znode，或改用其他路径。编号会从 0 重新开始。',
+  },
+};
+
 export const zh: typeof en = {
+  checked: (n) => `已检查 ${count(n)} 个 znode`,
   largeZnode: {
     title: '最大的值和子节点列表',
     data: (v) => ({
-      text: `znode ${v.path} 的数据达到 ${bytes(v.size)}`,
+      text: `znode ${v.path} 的数据达到 ${bytes(v.size)}${over(v)}`,
       evidence: limitOf(v),
       source: 'Stat',
       consequence: '写入超过上限时，ZooKeeper 会断开该客户端的连接。',
       fix: '请减少单个 znode 的数据：压缩或拆分。',
     }),
     children: (v) => ({
-      text: `${v.path} 的子节点名称合计 ${bytes(v.size)}`,
+      text: `${v.path} 的子节点名称合计 ${bytes(v.size)}${over(v)}`,
       evidence: limitOf(v),
       source: '子节点列表',
       consequence:
         v.size > v.limit
           ? '使用此上限的客户端每次列出子节点都会断开连接。'
           : '超过上限后，客户端无法列出子节点。',
-      fix: '请删除部分子节点，或把它们分散到多个父节点下。',
+      fix: `请删除部分子节点，或把它们分散到多个父节点下。${v.size > v.limit ? '在此之前可先调高客户端的上限。' : ''}`,
     }),
   },
   znodes: {
@@ -34,6 +55,44 @@ export const zh: typeof en = {
       source: 'srvr，每小时一次',
       consequence: '成员需要更多内存，重启和快照也更慢。',
       fix: '请找出增长的子树，以及不删除 znode 的客户端。',
+    }),
+  },
+  counterOverflow: {
+    title: 'znode 的 32 位计数器',
+    found: (v) => ({
+      text: `${v.path} 的${COUNTERS[v.name].name}${v.left > 0 ? '即将用尽' : v.left === 0 ? '已用尽' : '已溢出'}`,
+      evidence:
+        v.left <= 0
+          ? '已达到 32 位整数的最大值 2,147,483,647。'
+          : `上限为 2,147,483,647，还剩 ${count(v.left)}。${v.perSecond === null ? '增长速度尚未测得。' : `每分钟增加 ${count(60 * v.perSecond)}。`}`,
+      source: v.name === 'sequence' ? 'Stat：(无符号 cversion + numChildren) / 2' : `Stat：${v.name}`,
+      consequence: COUNTERS[v.name].consequence,
+      fix: COUNTERS[v.name].fix,
+    }),
+  },
+  leakedZnodes: {
+    title: '从不删除的 znode',
+    found: (v) => ({
+      text: `${v.path} 有 ${count(v.children)} 个子节点，似乎无人清理`,
+      evidence: [
+        v.sampled === 0
+          ? '未列出这些子节点。'
+          : `抽查的 ${count(v.sampled)} 个中，${count(v.old)} 个没有子节点且超过一天未写入，${count(v.empty)} 个既无子节点也无数据。`,
+        v.perSecond === null ? '' : `每分钟增加 ${count(60 * v.perSecond)} 个。`,
+      ].join(''),
+      source: '该 znode 及抽查的子节点的 Stat',
+      consequence: '它们占用内存，拖慢快照和重启。名称合计超过 jute.maxbuffer 后，客户端将无法列出它们。',
+      fix: '请删除不再需要的子节点，并让应用自行删除，或把锁的父节点创建为容器节点。',
+    }),
+  },
+  openAcls: {
+    title: '写入需要登录',
+    found: (v) => ({
+      text: `任何人都可以修改 ${v.path}${v.n > 1 ? ' 及其下的 znode' : ''}`,
+      evidence: `world:anyone 在此处的 ${count(v.n)} 个 znode 上拥有读以外的权限；已读取的 ${count(v.walked)} 个 znode 中共有 ${count(v.open)} 个如此。`,
+      source: 'getAcl',
+      consequence: '只要能连上客户端端口，无需登录即可修改或删除数据。',
+      fix: '请先为应用配置登录凭据，再以相同身份登录，逐个设置 znode 的 ACL；ACL 不会继承。',
     }),
   },
 };

@@ -1,0 +1,94 @@
+import type { Collector } from '../engine/collector.ts';
+import type { MemberName } from '../engine/subjects.ts';
+import type { Timed } from './member-history.ts';
+import { type Metrics, metric, mntr, summary } from './mntr.ts';
+
+const KEPT_MS = 60_000;
+/** No rate is computed for a shorter time, ms. */
+const SPAN_MIN_MS = 8_000;
+/** Share of the time that counts as its beginning, and as its end. */
+const EDGE = 0.4;
+
+/** What happened at one member between two of its answers to `mntr`. */
+export interface ConnectStep {
+  readonly member: MemberName;
+  readonly fromMs: number;
+  readonly atMs: number;
+  /** Requests for a new or an existing session. */
+  readonly requests: number;
+  /** Requests for an existing session that were not refused. */
+  readonly resumed: number;
+  /** Writes of the member's own clients. Opening a session is one. */
+  readonly updates: number;
+  /** Sessions opened in the whole ensemble; null unless the member leads and all sessions are global. */
+  readonly opened: number | null;
+}
+
+/** The connection attempts of the last minute. When a member starts or stops all clients move, so it starts again. */
+export const connects: Collector<readonly ConnectStep[]> = {
+  name: 'mntr-connects',
+  cost: 'none',
+  open(_, follow) {
+    const metrics = follow(mntr);
+    let before = new Map<string, Timed<Metrics>>();
+    let steps: ConnectStep[] = [];
+    return {
+      everyMs: Number.POSITIVE_INFINITY,
+      read({ nowMs }) {
+        const { value: answers = [], gaps = [] } = metrics();
+        const uptime = (of: Metrics): number => metric(of, 'uptime') ?? 0;
+        const isSteady =
+          answers.length === before.size &&
+          answers.every(({ member, value }) => {
+            const old = before.get(member.address);
+            return old !== undefined && uptime(value) >= uptime(old.value);
+          });
+        steps = isSteady ? steps.filter(({ atMs }) => nowMs - atMs < KEPT_MS) : [];
+        for (const answer of isSteady ? answers : []) {
+          const old = before.get(answer.member.address);
+          if (old !== undefined && old.atMs < answer.atMs) steps.push(stepOf(answer.member, old, answer));
+        }
+        before = new Map(answers.map((answer) => [answer.member.address, answer]));
+        return answers.length === 0 ? { gaps } : { value: steps, gaps };
+      },
+    };
+  },
+};
+
+function stepOf(member: MemberName, old: Timed<Metrics>, { atMs, value }: Timed<Metrics>): ConnectStep {
+  const rose = (read: (of: Metrics) => number | null): number => (read(value) ?? 0) - (read(old.value) ?? 0);
+  const closes = (of: Metrics): number | null => summary(of, 'close_session_prep_time', 'count');
+  const seesAll =
+    /^(leader|standalone)$/.test(value.get('zk_server_state') ?? '') &&
+    closes(value) !== null &&
+    !metric(value, 'local_sessions');
+  return {
+    member,
+    fromMs: old.atMs,
+    atMs,
+    requests: rose((of) => metric(of, 'connection_request_count')),
+    resumed: rose((of) => metric(of, 'connection_revalidate_count')),
+    updates: rose((of) => summary(of, 'updatelatency', 'count')),
+    opened: seesAll ? rose(closes) + rose((of) => metric(of, 'global_sessions')) : null,
+  };
+}
+
+/**
+ * Returns a count over all steps, and its lower rate of the beginning and the end of that time, which one burst does not
+ * raise. Null if the time is too short.
+ */
+export function steadily(
+  steps: readonly ConnectStep[],
+  countIn: (steps: readonly ConnectStep[]) => number,
+): { readonly count: number; readonly spanMs: number; readonly perMinute: number } | null {
+  const startMs = Math.min(...steps.map(({ fromMs }) => fromMs));
+  const spanMs = Math.max(...steps.map(({ atMs }) => atMs)) - startMs;
+  const place = ({ fromMs, atMs }: ConnectStep): number => ((fromMs + atMs) / 2 - startMs) / spanMs;
+  const edges = [
+    steps.filter((each) => place(each) <= EDGE),
+    steps.filter((each) => place(each) >= 1 - EDGE),
+  ];
+  if (spanMs < SPAN_MIN_MS || edges.some(({ length }) => length === 0)) return null;
+  const least = Math.min(...edges.map(countIn));
+  return { count: countIn(steps), spanMs, perMinute: least < 2 ? 0 : (60_000 * least) / (EDGE * spanMs) };
+}

@@ -1,0 +1,75 @@
+import { hostOf } from '@vivarium/contract';
+import { connectionRates } from '../../source/four-letter/load-rates.ts';
+import type { ConnectionLine } from '../../source/four-letter/parse-cons.ts';
+import type { Collector } from '../engine/collector.ts';
+import { sayCommon } from '../engine/say.ts';
+import type { MemberName } from '../engine/subjects.ts';
+import { cons } from './commands.ts';
+import type { Timed } from './member-history.ts';
+
+/** Answers to `cons` that are kept of each member. */
+const KEPT = 5;
+/** An answer replaces the one before if that would leave a shorter interval, ms. */
+const APART_MS = 1_500;
+
+export interface ClientTraffic {
+  readonly host: string;
+  readonly member: MemberName;
+  /** Requests a second between the last two answers; null for a new connection. */
+  readonly perSecond: number | null;
+  /** Its last operation in each recent answer, such as `GETD`, without heartbeats. `NA` is a failed write. */
+  readonly ops: readonly string[];
+  /** Number of different connections that the session had in the recent answers of all members. */
+  readonly connections: number;
+}
+
+type Answer = Timed<readonly ConnectionLine[]>;
+
+/** What each connected session has been doing, from consecutive answers to `cons`. Vivarium's own are left out. */
+export const traffic: Collector<readonly ClientTraffic[]> = {
+  name: 'cons-rates',
+  cost: 'commands',
+  open({ source: { status, writer } }, follow) {
+    const connections = follow(cons);
+    let recent = new Map<string, readonly Answer[]>();
+    return {
+      everyMs: Number.POSITIVE_INFINITY,
+      read() {
+        const { value: answers, gaps = [] } = connections();
+        if (answers === undefined) return { gaps };
+        recent = new Map(
+          answers.map(({ member: { address }, atMs, value }) => {
+            const earlier = (recent.get(address) ?? []).filter((each) => atMs - each.atMs >= APART_MS);
+            return [address, [...earlier, { atMs, value }].slice(-KEPT)];
+          }),
+        );
+        if (![...recent.values()].some(({ length }) => length > 1))
+          return { gaps: [...gaps, { reason: sayCommon((t) => t.measuring) }] };
+        const own = status.ownSessions();
+        const isOwn = (id: bigint): boolean => writer.clients.hasOpened(id) || own.includes(id);
+        const series = answers.map(({ member }) => ({ member, answers: recent.get(member.address) ?? [] }));
+        return { value: trafficOf(series, isOwn), gaps };
+      },
+    };
+  },
+};
+
+function trafficOf(
+  series: readonly { readonly member: MemberName; readonly answers: readonly Answer[] }[],
+  isOwn: (session: bigint) => boolean,
+): ClientTraffic[] {
+  const seen = new Map<bigint, ConnectionLine[]>();
+  for (const line of series.flatMap(({ answers }) => answers.flatMap(({ value }) => value)))
+    seen.set(line.session, [...(seen.get(line.session) ?? []), line]);
+  return series.flatMap(({ member, answers }) => {
+    const after = answers.at(-1);
+    if (after === undefined) return [];
+    return connectionRates(answers.at(-2) ?? after, after).flatMap(({ line, perSecond }) => {
+      if (isOwn(line.session)) return [];
+      const lines = seen.get(line.session) ?? [];
+      const ops = lines.flatMap(({ lastOp: op }) => (op === null || /^(PING|Heartbeat)$/.test(op) ? [] : op));
+      const connections = new Set(lines.map(({ address }) => address)).size;
+      return { host: hostOf(line.address), member, perSecond, ops, connections };
+    });
+  });
+}

@@ -1,0 +1,95 @@
+import { parentOf, type Stat } from '@vivarium/jute';
+import { inParallel } from '../../base/in-parallel.ts';
+import { sequenceCounterOf } from '../../tree/line-name.ts';
+import { orNull } from '../../tree/tree-reader.ts';
+import type { Collector } from '../engine/collector.ts';
+import { sayCommon } from '../engine/say.ts';
+import { IN_FLIGHT, treeWalk, type WalkedNode } from './tree-walk.ts';
+import { type Trend, Trends } from './trends.ts';
+
+/** Znodes that are reread between two walks: this many with the highest counters, and as many with the most children. */
+const FOLLOWED_MAX = 50;
+const COUNTER_MIN = 1_000_000;
+const CHILDREN_MIN = 500;
+
+export type CounterName = 'version' | 'aversion' | 'sequence';
+
+export interface FollowedNode {
+  readonly path: string;
+  readonly stat: Stat;
+  /** `value` is unsigned, so it is above 2^31 - 1 after an overflow. */
+  readonly counters: readonly {
+    readonly name: CounterName;
+    readonly value: number;
+    readonly trend: Trend | null;
+  }[];
+  /** Of the number of children, since it last fell. */
+  readonly growth: Trend | null;
+  /** The children that the last walk has read. */
+  readonly sample: readonly WalkedNode[];
+}
+
+export interface TreeTrends {
+  readonly followed: readonly FollowedNode[];
+  /** Number of znodes from which they were chosen. */
+  readonly walked: number;
+  readonly atMs: number;
+  /** `jute.maxbuffer` of embedded members; null for other members. */
+  readonly limitBytes: number | null;
+}
+
+/** The current stats and rates of the walked znodes that have high counters or many children. */
+export const treeTrends: Collector<TreeTrends> = {
+  name: 'tree-trends',
+  cost: 'reads',
+  open({ source: { tree, transactions } }, follow) {
+    const walked = follow(treeWalk);
+    const trends = new Trends();
+    return {
+      everyMs: { rest: 300_000, watched: 15_000, hurried: 4_000 },
+      async read({ nowMs: atMs }) {
+        const { value: walk, gaps = [] } = walked();
+        if (walk === undefined) return { gaps };
+        const highest = (stat: Stat): number => Math.max(...countersOf(stat).map(({ value }) => value));
+        const paths = new Set([
+          ...top(walk.nodes, highest, COUNTER_MIN),
+          ...top(walk.nodes, ({ numChildren }) => numChildren, CHILDREN_MIN),
+        ]);
+        const reread = async (path: string) => ({ path, stat: orNull(await tree.stat(path)) });
+        const stats = await inParallel([...paths], IN_FLIGHT, reread);
+        const samples = new Map([...paths].map((path) => [path, [] as WalkedNode[]]));
+        for (const node of walk.nodes) if (node.path !== '/') samples.get(parentOf(node.path))?.push(node);
+        trends.nextRound();
+        const followed = stats.flatMap(({ path, stat }): FollowedNode[] => {
+          if (stat === null) return [];
+          const note = (name: string, value: number): Trend | null =>
+            trends.note(`${name}${path}`, value, atMs);
+          const counters = countersOf(stat).map((each) => ({ ...each, trend: note(each.name, each.value) }));
+          const growth = note('children', stat.numChildren);
+          return [{ path, stat, counters, growth, sample: samples.get(path) ?? [] }];
+        });
+        return {
+          value: { followed, walked: walk.nodes.length, atMs, limitBytes: transactions.maxBufferBytes },
+          coverage: sayCommon((t) => t.followed(followed.length, 2 * FOLLOWED_MAX)),
+        };
+      },
+    };
+  },
+};
+
+function countersOf(stat: Stat): { name: CounterName; value: number }[] {
+  return [
+    { name: 'version', value: stat.version >>> 0 },
+    { name: 'aversion', value: stat.aversion >>> 0 },
+    { name: 'sequence', value: sequenceCounterOf(stat) },
+  ];
+}
+
+/** Leaves out the built-in znodes: /zookeeper/config has versions of -1. */
+function top(nodes: readonly WalkedNode[], size: (stat: Stat) => number, least: number): string[] {
+  return nodes
+    .filter(({ path, stat }) => size(stat) >= least && !/^\/zookeeper(\/|$)/.test(path))
+    .sort((a, b) => size(b.stat) - size(a.stat))
+    .slice(0, FOLLOWED_MAX)
+    .map(({ path }) => path);
+}

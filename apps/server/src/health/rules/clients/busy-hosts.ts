@@ -1,0 +1,51 @@
+import { type NamespaceRates, namespaceRates } from '../../../source/four-letter/load-rates.ts';
+import type { MemberAnswer, Timed } from '../../facts/member-history.ts';
+import type { Metrics } from '../../facts/mntr.ts';
+import type { ClientTraffic } from '../../facts/traffic.ts';
+
+/** A storm must last this long, which a search of the tree or the start of an application does not, ms. */
+export const STORM_MS = 20_000;
+/** Rates from `mntr` cover at least this time, if it has been observed, ms. */
+const WINDOW_MS = 10_000;
+
+export interface BusyHost {
+  readonly host: string;
+  readonly perSecond: number;
+  readonly clients: readonly ClientTraffic[];
+}
+
+/** Adds up the rates of clients by host. Busiest first. */
+export function byHost(clients: readonly ClientTraffic[]): BusyHost[] {
+  const hosts = new Map<string, { host: string; perSecond: number; clients: ClientTraffic[] }>();
+  for (const client of clients) {
+    const sum = hosts.get(client.host) ?? { host: client.host, perSecond: 0, clients: [] };
+    sum.perSecond += client.perSecond ?? 0;
+    sum.clients.push(client);
+    hosts.set(client.host, sum);
+  }
+  return [...hosts.values()].sort((a, b) => b.perSecond - a.perSecond);
+}
+
+/** Returns the share of a client's recent operations that match. */
+export function shareOf({ ops }: ClientTraffic, op: RegExp): number {
+  return ops.filter((each) => op.test(each)).length / Math.max(1, ops.length);
+}
+
+/** Returns the earlier answer from which recent rates are computed; the latest one if there is no other. */
+export function windowStart(answer: MemberAnswer<Metrics>): Timed<Metrics> {
+  return (
+    answer.history.findLast(({ atMs }) => answer.atMs - atMs >= WINDOW_MS) ?? answer.history[0] ?? answer
+  );
+}
+
+/** Returns a member's recent requests by top-level path; null if it does not count them. */
+export function pathRates(answer: MemberAnswer<Metrics>): NamespaceRates | null {
+  const rates = namespaceRates(windowStart(answer), answer);
+  return rates?.size ? rates : null;
+}
+
+/** Returns a command that lists, on the clients' host, the processes that are connected to their members. */
+export function processesOf(clients: readonly Pick<ClientTraffic, 'member'>[]): string {
+  const ports = new Set(clients.map(({ member }) => /\d+$/.exec(member.address)?.[0] ?? '2181'));
+  return `ss -tnp '${[...ports].map((port) => `dport = :${port}`).join(' or ')}'`;
+}

@@ -1,0 +1,26 @@
+import type { Gap } from '../../engine/collector.ts';
+import type { RuleContext } from '../../engine/rule.ts';
+import { sayCommon } from '../../engine/say.ts';
+import type { MemberAnswer } from '../../facts/member-history.ts';
+import { type Metrics, metric, mntr } from '../../facts/mntr.ts';
+import { notReported } from '../../facts/status.ts';
+
+/** A cause that a member has logged within this time explains the connection attempts, ms. */
+export const LOGGED_MS = 60_000;
+const RESUMED = 'connection_revalidate_count';
+
+export function countsResumed({ value }: MemberAnswer<Metrics>): boolean {
+  return metric(value, RESUMED) !== null;
+}
+
+/** Returns why the connection attempts of some members are unknown. */
+export function connectGaps(
+  answers: readonly MemberAnswer<Metrics>[] | undefined,
+  hasRate: boolean,
+  { gapsOf }: RuleContext,
+): Gap[] {
+  const lacking = (answers ?? []).flatMap((answer) => (countsResumed(answer) ? [] : answer.member));
+  const gaps = [...gapsOf(mntr), ...notReported(RESUMED, lacking)];
+  // Not pending: a dashboard needs three polls, and must not withhold its verdict for that long.
+  return gaps.length > 0 || hasRate ? gaps : [{ reason: sayCommon((t) => t.measuring) }];
+}

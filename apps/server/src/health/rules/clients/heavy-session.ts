@@ -1,0 +1,57 @@
+import { keeperReleaseOf } from '@vivarium/contract';
+import { DEFAULT_MAX_BUFFER_BYTES } from '../../../source/ensemble/quorum-observer.ts';
+import { defineRule, type Found } from '../../engine/rule.ts';
+import { aboutClient, aboutZnode } from '../../engine/subjects.ts';
+import { bytes, plain } from '../../engine/texts.ts';
+import { owners } from '../../facts/owners.ts';
+import { status } from '../../facts/status.ts';
+import { dueIn } from '../../facts/trends.ts';
+import { say } from './say.ts';
+
+const NOW_MS = 48 * 3_600_000;
+/** Members read records of up to `jute.maxbuffer` plus an extra size, which by default is the same again. */
+const FATAL_FACTOR = 2;
+
+export const heavySession = defineRule({
+  id: 'heavy-session',
+  level: 'soon',
+  title: say((t) => t.heavySession.title),
+  when: 'the ephemeral paths of one session total this percentage of `jute.maxbuffer`',
+  limit: 50,
+  needs: { owners, status },
+  check({ owners: { owners, limitBytes }, status: { members } }, { limit: percent, nowMs }) {
+    // The transaction that ends a session lists its paths from ZooKeeper 3.6 on.
+    const isOld = members.every(({ version }) => /^3\.[0-5]\./.test(version ?? ''));
+    if (isOld || keeperReleaseOf(members) !== null) return { isUnused: true };
+    const limit = (limitBytes ?? DEFAULT_MAX_BUFFER_BYTES) + 1;
+    const found = owners.flatMap(({ alias, address, ephemerals, pathBytes: size, growth }): Found[] => {
+      if (100 * size < percent * limit) return [];
+      const path = commonParent(ephemerals);
+      const { subject } = address === null ? aboutZnode(path) : aboutClient(address);
+      const host = address === null ? null : subject.name;
+      const due = dueIn(FATAL_FACTOR * limit - size, growth, nowMs);
+      const facts = { host, alias, path, size, limit, n: ephemerals.length, isAssumed: limitBytes === null };
+      return [
+        {
+          subject,
+          key: alias,
+          link: { page: 'sessions', search: { id: alias } },
+          level: size >= limit || (due.dueMs ?? Number.POSITIVE_INFINITY) - nowMs <= NOW_MS ? 'now' : 'soon',
+          value: Math.round((100 * size) / limit),
+          words: say((t) => t.heavySession.found(facts)),
+          copy: `-Djute.maxbuffer=${2 ** Math.ceil(Math.log2(4 * Math.max(size, limit)))}`,
+          ...due,
+        },
+      ];
+    });
+    return { found, summary: plain(bytes(owners.reduce((most, each) => Math.max(most, each.pathBytes), 0))) };
+  },
+});
+
+function commonParent(paths: readonly string[]): string {
+  let parent = paths[0] ?? '';
+  for (const path of paths)
+    while (parent !== '' && !path.startsWith(`${parent}/`))
+      parent = parent.slice(0, Math.max(0, parent.lastIndexOf('/')));
+  return parent || '/';
+}

@@ -1,0 +1,56 @@
+import { ensembleRates } from '../../../source/four-letter/load-rates.ts';
+import { defineRule, type Found } from '../../engine/rule.ts';
+import { aboutClient } from '../../engine/subjects.ts';
+import { count, plain } from '../../engine/texts.ts';
+import { mntr } from '../../facts/mntr.ts';
+import { traffic } from '../../facts/traffic.ts';
+import { byHost, pathRates, processesOf, STORM_MS, shareOf } from './busy-hosts.ts';
+import { say } from './say.ts';
+
+/** The names of reads in `cons`, of ZooKeeper and of ClickHouse Keeper. */
+const READ = /^(GET|EXIS|MLTR|MultiRead|(Simple|Filtered)?List)/i;
+/** A storm is this many times the rate of a typical client. */
+const STANDS_OUT = 10;
+
+export const readStorm = defineRule({
+  id: 'read-storm',
+  level: 'soon',
+  title: say((t) => t.readStorm.title),
+  when: 'a host sends more reads a second than the limit, and ten times as many as the median client',
+  limit: 200,
+  holdMs: STORM_MS,
+  needs: { traffic },
+  uses: { mntr },
+  check({ traffic, mntr = [] }, { limit }) {
+    const readers = traffic.filter(
+      (each) => (each.perSecond ?? 0) >= limit / STANDS_OUT && shareOf(each, READ) >= 0.5,
+    );
+    const hosts = byHost(readers);
+    const found = hosts.flatMap(({ host, perSecond, clients }): Found[] => {
+      if (perSecond < limit) return [];
+      const own = new Set(clients);
+      const others = traffic
+        .flatMap((each) => (own.has(each) ? [] : (each.perSecond ?? [])))
+        .sort((a, b) => a - b);
+      const typical = others[(others.length - 1) >> 1] ?? null;
+      if (perSecond / clients.length < STANDS_OUT * (typical ?? 0)) return [];
+      const serving = mntr.filter(({ member }) => clients.some((each) => each.member.id === member.id));
+      const paths = [...ensembleRates(serving.flatMap((answer) => pathRates(answer) ?? []))]
+        .filter(([, { reads }]) => reads >= perSecond / 3)
+        .sort(([, a], [, b]) => b.reads - a.reads)
+        .map(([path]) => path);
+      return [
+        {
+          ...aboutClient(host),
+          link: { page: 'load', search: {} },
+          // With nobody to compare it to, this may be the ensemble's usual load.
+          level: typical === null ? 'advice' : 'soon',
+          value: Math.round(perSecond),
+          words: say((t) => t.readStorm.found({ host, perSecond, typical, paths })),
+          copy: processesOf(clients),
+        },
+      ];
+    });
+    return { found, summary: plain(`${count(byHost(traffic)[0]?.perSecond ?? 0)}/s`) };
+  },
+});

@@ -1,0 +1,53 @@
+import { DEFAULT_MAX_BUFFER_BYTES } from '../../../source/ensemble/quorum-observer.ts';
+import { defineRule, type Found } from '../../engine/rule.ts';
+import { aboutClient, aboutEnsemble } from '../../engine/subjects.ts';
+import { connects, steadily } from '../../facts/connects.ts';
+import { metric, mntr } from '../../facts/mntr.ts';
+import { serverLogs } from '../../facts/server-logs.ts';
+import { status } from '../../facts/status.ts';
+import { traffic } from '../../facts/traffic.ts';
+import { isRecent, logged } from '../logs/logged.ts';
+import { byHost } from './busy-hosts.ts';
+import { connectGaps, LOGGED_MS } from './connect-gaps.ts';
+import { say } from './say.ts';
+
+/** A session that had this many connections in the last five answers to `cons` is in a loop. */
+const CONNECTIONS = 4;
+const SEARCH = "grep -E 'Len error|Unreasonable length|Packet len' *.log";
+
+export const reconnectLoop = defineRule({
+  id: 'reconnect-loop',
+  level: 'now',
+  title: say((t) => t.reconnectLoop.title),
+  when: 'sessions keep reconnecting, more often in a minute than the limit',
+  limit: 10,
+  needs: { status },
+  uses: { connects, mntr, traffic, serverLogs },
+  check({ status, connects: steps = [], mntr: answers, traffic = [], serverLogs = null }, context) {
+    // The rule `oversized-request` reports this incident with its client.
+    if (
+      logged({ status, serverLogs }, 'oversized-request').some((each) =>
+        isRecent(each, context.nowMs, LOGGED_MS),
+      )
+    )
+      return { isUnused: true };
+    const seen = steadily(steps, (some) => some.reduce((sum, { resumed }) => sum + resumed, 0));
+    const rate = seen !== null && seen.perMinute >= context.limit ? seen : null;
+    const largest = Math.max(
+      0,
+      ...(answers ?? []).map(({ value }) => metric(value, 'max_client_response_size') ?? 0),
+    );
+    const reply = largest > DEFAULT_MAX_BUFFER_BYTES ? largest : null;
+    const looping = byHost(
+      traffic.filter(({ connections }) => connections >= (rate === null ? CONNECTIONS : 3)),
+    );
+    const about = (host: string | null): Pick<Found, 'words' | 'copy'> => ({
+      words: say((t) => t.reconnectLoop.found({ host, rate, reply })),
+      copy: SEARCH,
+    });
+    const found: Found[] = looping.map(({ host }) => ({ ...aboutClient(host), ...about(host) }));
+    if (found.length === 0 && rate !== null)
+      found.push({ ...aboutEnsemble(status.members), value: Math.round(rate.perMinute), ...about(null) });
+    return { found, gaps: connectGaps(answers, seen !== null, context) };
+  },
+});

@@ -1,0 +1,65 @@
+import { defineRule } from '../../engine/rule.ts';
+import { aboutEnsemble, namesOf } from '../../engine/subjects.ts';
+import { type ConnectStep, connects, steadily } from '../../facts/connects.ts';
+import { mntr } from '../../facts/mntr.ts';
+import { serverLogs } from '../../facts/server-logs.ts';
+import { status } from '../../facts/status.ts';
+import { isRecent, logged } from '../logs/logged.ts';
+import { connectGaps, countsResumed, LOGGED_MS } from './connect-gaps.ts';
+import { say } from './say.ts';
+
+/** Vivarium's own sessions try about this often at most while they are refused. */
+const OWN_PER_MINUTE = 120;
+
+export const refusedClients = defineRule({
+  id: 'refused-clients',
+  level: 'now',
+  title: say((t) => t.refusedClients.title),
+  when: 'most requests for a session keep being refused, more in a minute than the limit',
+  limit: 10,
+  needs: { connects, mntr, status },
+  uses: { serverLogs },
+  check({ connects: steps, mntr: answers, status, serverLogs = null }, context) {
+    const { members, client } = status;
+    // The rule `later-zxid` reports this incident with its clients.
+    if (
+      logged({ status, serverLogs }, 'later-zxid').some((each) => isRecent(each, context.nowMs, LOGGED_MS, 2))
+    )
+      return { isUnused: true };
+    const rate = answers.every(countsResumed) ? steadily(steps, refusedIn) : null;
+    const gaps = connectGaps(answers, rate !== null, context);
+    // The attempts of Vivarium's own session cannot be told from those of others.
+    if (
+      client.state !== 'connected' &&
+      rate !== null &&
+      rate.perMinute >= context.limit &&
+      rate.perMinute < OWN_PER_MINUTE
+    )
+      return { gaps: [{ reason: say((t) => t.refusedClients.maybeOwn) }] };
+    if (rate === null || rate.perMinute < context.limit) return { gaps };
+    const asked = members.filter(({ id }) =>
+      steps.some((each) => each.member.id === id && each.requests > each.resumed),
+    );
+    return {
+      gaps,
+      found: [
+        {
+          ...aboutEnsemble(members),
+          value: Math.round(rate.perMinute),
+          words: say((t) => t.refusedClients.found({ ...rate, names: namesOf(asked) })),
+          copy: "grep 'Refusing session' zookeeper*.log",
+        },
+      ],
+    };
+  },
+});
+
+/** Returns how many requests neither resumed nor opened a session; 0 unless those are most of the new ones. */
+function refusedIn(steps: readonly ConnectStep[]): number {
+  const sum = (of: (step: ConnectStep) => number): number => steps.reduce((all, step) => all + of(step), 0);
+  const fresh = sum(({ requests, resumed }) => requests - resumed);
+  const isCounted = steps.some(({ opened }) => opened !== null);
+  // Each opened session is also a write, so the writes are an upper bound.
+  const refused = fresh - (isCounted ? sum(({ opened }) => opened ?? 0) : sum(({ updates }) => updates));
+  return refused > fresh / 2 ? refused : 0;
+}

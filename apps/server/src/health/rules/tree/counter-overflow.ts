@@ -1,0 +1,53 @@
+import type { FindingLevel } from '@vivarium/contract';
+import { defineRule, type Found } from '../../engine/rule.ts';
+import { aboutZnode } from '../../engine/subjects.ts';
+import { treeTrends } from '../../facts/tree-trends.ts';
+import { dueIn } from '../../facts/trends.ts';
+import { shellLine } from '../shell-line.ts';
+import { say } from './say.ts';
+
+const COUNTER_MAX = 2 ** 31 - 1;
+const HOUR_MS = 3_600_000;
+/** With fewer steps left, a counter needs action whatever its rate is. */
+const NEARLY_USED_UP = 1_000_000;
+
+export const counterOverflow = defineRule({
+  id: 'counter-overflow',
+  level: 'soon',
+  title: say((t) => t.counterOverflow.title),
+  when: 'a version or the sequence number of a znode has reached this percentage of 2^31, or will reach 2^31 within 30 days',
+  limit: 90,
+  needs: { treeTrends },
+  check({ treeTrends: { followed, walked, atMs } }, { limit }) {
+    const found = followed.flatMap(({ path, counters }) =>
+      counters.flatMap(({ name, value, trend }): Found[] => {
+        const left = COUNTER_MAX - value;
+        const percent = (100 * value) / COUNTER_MAX;
+        // Far from the end, a rate of a few seconds says nothing about the next weeks.
+        const due = dueIn(left, percent >= 50 || (trend?.spanMs ?? 0) >= 6 * HOUR_MS ? trend : null, atMs);
+        const level = levelOf(left, (due.dueMs ?? Number.POSITIVE_INFINITY) - atMs, percent >= limit);
+        if (level === null) return [];
+        const words = say((t) =>
+          t.counterOverflow.found({ path, name, left, perSecond: trend?.perSecond ?? null }),
+        );
+        return [
+          {
+            ...aboutZnode(path),
+            key: name,
+            level,
+            value: Math.floor(percent),
+            words,
+            ...due,
+            ...shellLine('stat', path),
+          },
+        ];
+      }),
+    );
+    return { found, summary: say((t) => t.checked(walked)) };
+  },
+});
+
+function levelOf(left: number, inMs: number, isHigh: boolean): FindingLevel | null {
+  if (left < NEARLY_USED_UP || inMs <= 48 * HOUR_MS) return 'now';
+  return isHigh || inMs <= 30 * 24 * HOUR_MS ? 'soon' : null;
+}

@@ -1,0 +1,42 @@
+import { Perms, parentOf } from '@vivarium/jute';
+import { defineRule, type Found } from '../../engine/rule.ts';
+import { aboutZnode } from '../../engine/subjects.ts';
+import { treeWalk } from '../../facts/tree-walk.ts';
+import { shellLine } from '../shell-line.ts';
+import { say } from './say.ts';
+
+const SHOWN_MAX = 5;
+
+export const openAcls = defineRule({
+  id: 'open-acls',
+  level: 'advice',
+  title: say((t) => t.openAcls.title),
+  when: '`world:anyone` has more than the right to read; one finding for each of the five largest such subtrees',
+  needs: { treeWalk },
+  check({ treeWalk: { nodes } }) {
+    const topOf = new Map<string, string>();
+    const sizes = new Map<string, number>();
+    for (const { path, acl } of nodes) {
+      const isOpen = acl?.some(
+        ({ scheme, id, perms }) => scheme === 'world' && id === 'anyone' && perms & ~Perms.read,
+      );
+      // ZooKeeper's own znodes are open in every ensemble.
+      if (!isOpen || /^\/zookeeper(\/|$)/.test(path)) continue;
+      const top = topOf.get(parentOf(path)) ?? path;
+      topOf.set(path, top);
+      sizes.set(top, (sizes.get(top) ?? 0) + 1);
+    }
+    const found = [...sizes]
+      .sort(([a, m], [b, n]) => n - m || (a < b ? -1 : 1))
+      .slice(0, SHOWN_MAX)
+      .map(
+        ([path, n]): Found => ({
+          ...aboutZnode(path),
+          value: n,
+          words: say((t) => t.openAcls.found({ path, n, open: topOf.size, walked: nodes.length })),
+          ...shellLine('setAcl', path, 'auth::cdrwa,world:anyone:r'),
+        }),
+      );
+    return { found, summary: say((t) => t.checked(nodes.length)) };
+  },
+});

@@ -1,0 +1,136 @@
+import { OPEN_ACL } from '@vivarium/client';
+import { parentOf, type Stat } from '@vivarium/jute';
+import { describe, expect, it } from 'vitest';
+import type { Rule } from '../../../src/health/engine/rule.ts';
+import { treeWalk } from '../../../src/health/facts/tree-walk.ts';
+import { counterOverflow } from '../../../src/health/rules/tree/counter-overflow.ts';
+import { largeZnode } from '../../../src/health/rules/tree/large-znode.ts';
+import { leakedZnodes } from '../../../src/health/rules/tree/leaked-znodes.ts';
+import { openAcls } from '../../../src/health/rules/tree/open-acls.ts';
+import { judge, RuleBench } from '../rule-bench.ts';
+
+const NOW_MS = 100 * 86_400_000;
+const MAX = 2 ** 31 - 1;
+type Nodes = Record<string, Partial<Stat> & { isOpen?: boolean }>;
+
+const family = (parent: string, size: number, child: Nodes[string] = {}): Nodes =>
+  Object.fromEntries(Array.from({ length: size }, (_, at) => [`${parent}/${at}`, child]));
+
+/** Runs a rule on a tree with these znodes and their ancestors. Later changes of a znode's fields are seen. */
+async function benchOf(rule: Rule, nodes: Nodes) {
+  const children = new Map<string, Set<string>>();
+  for (let path of Object.keys(nodes))
+    for (; path !== '/'; path = parentOf(path))
+      children.set(
+        parentOf(path),
+        (children.get(parentOf(path)) ?? new Set<string>()).add(path.split('/').at(-1)!),
+      );
+  const stat = (path: string) => {
+    const numChildren = children.get(path)?.size ?? 0;
+    const usual = { version: 0, aversion: 0, dataLength: 0, ephemeralOwner: 0n, mtime: NOW_MS };
+    return { ...usual, numChildren, cversion: numChildren, ...nodes[path] };
+  };
+  const readOnly = [{ scheme: 'world', id: 'anyone', perms: 1 }];
+  const tree = {
+    stat: async (path: string) => stat(path),
+    acl: async (path: string) => ({ stat: stat(path), acl: nodes[path]?.isOpen ? OPEN_ACL : readOnly }),
+    children: async (path: string) => ({ children: [...(children.get(path) ?? [])] }),
+  };
+  const bench = new RuleBench(rule, {
+    source: { tree, transactions: { replica: () => null, maxBufferBytes: null } },
+  });
+  const after = async (seconds: number) => {
+    await bench.run(NOW_MS + 1_000 * seconds);
+    return bench.findings.map(({ id, level }) => `${level} ${id}`);
+  };
+  // The first round only walks; the trends follow in the next.
+  await after(-1);
+  return { bench, after };
+}
+
+describe('counters', () => {
+  it('are reported before a rate is known, and get a date once it is', async () => {
+    const nodes: Nodes = {
+      // Apache shows this `cversion` after 2^31 - 4,998 creates.
+      '/tasks/lock': { cversion: -9_996 },
+      '/tasks/counter': { version: 2_147_478_650 },
+      '/acl': { aversion: Math.round(0.95 * MAX) },
+      '/wrapped': { version: -2_147_483_000 },
+      '/half': { cversion: -(2 ** 31) },
+      '/zookeeper/config': { version: -1, aversion: -1 },
+    };
+    const { bench, after } = await benchOf(counterOverflow, nodes);
+    expect((await after(0)).sort()).toEqual([
+      'now counter-overflow /tasks/counter version',
+      'now counter-overflow /tasks/lock sequence',
+      'now counter-overflow /wrapped version',
+      'soon counter-overflow /acl aversion',
+    ]);
+    const lock = () => bench.findings.find(({ subject }) => subject.name === '/tasks/lock');
+    expect(lock()).toMatchObject({ dueMs: null, evidence: { en: expect.stringMatching(/^4,997 of /) } });
+    nodes['/tasks/lock'] = { cversion: -9_996 + 2 * 997 };
+    await after(996);
+    expect(((lock()?.dueMs ?? 0) - NOW_MS) / 1_000).toBeCloseTo(5_000, -2);
+  });
+
+  it('are found deep in a tree whose wide parts exceed the budget', async () => {
+    const wide = Array.from({ length: 10 }, (_, at) => family(`/a/${at}`, 900));
+    const nodes = Object.assign({ '/z/b/c/d/e/f': { version: MAX - 9 } }, family('/huge', 5_000), ...wide);
+    const { bench, after } = await benchOf(counterOverflow, nodes);
+    expect(await after(0)).toEqual(['now counter-overflow /z/b/c/d/e/f version']);
+    const walk = bench.facts.latest(treeWalk).value;
+    const sampled = walk?.nodes.filter(({ path }) => path.startsWith('/huge/'));
+    expect([walk?.nodes.length, walk?.isWhole, new Set(sampled?.map(({ path }) => path)).size]).toEqual([
+      3_000,
+      false,
+      100,
+    ]);
+  });
+});
+
+describe('many children', () => {
+  it('leak if they are old and empty, but not if they hold data or are ephemeral', async () => {
+    const { bench, after } = await benchOf(leakedZnodes, {
+      ...family('/orders/locks', 2_000, { cversion: 2, mtime: 0 }),
+      ...family('/config/topics', 2_000, { dataLength: 40, mtime: 0 }),
+      ...family('/workers', 6_000, { ephemeralOwner: 7n as Stat['ephemeralOwner'] }),
+    });
+    expect(await after(0)).toEqual(['soon leaked-znodes /orders/locks']);
+    expect(bench.findings[0]?.link).toEqual({
+      page: 'tree',
+      search: { path: '/orders/locks', tab: 'children', cleanup: '1' },
+    });
+  });
+
+  it('leak if they keep growing, but not in a queue whose items are deleted', async () => {
+    const nodes = {
+      ...family('/done', 6_000, { dataLength: 9 }),
+      ...family('/queue', 6_000, { dataLength: 9 }),
+    };
+    const { bench, after } = await benchOf(leakedZnodes, nodes);
+    expect(await after(0)).toEqual([]);
+    for (const round of [1, 2]) {
+      const numChildren = 6_000 + 150 * round;
+      nodes['/done'] = { numChildren, cversion: numChildren };
+      nodes['/queue'] = { numChildren, cversion: numChildren + 100_000 };
+      await after(15 * round);
+    }
+    expect(bench.findings).toMatchObject([
+      { id: 'leaked-znodes /done', level: 'soon', dueMs: expect.any(Number) },
+    ]);
+  });
+
+  it('are called over the limit when their names exceed it', () => {
+    const large = [{ path: '/jobs/done', what: 'children', bytes: 1_200_000 }];
+    const [finding] = judge(largeZnode, { largeZnodes: { large, limitBytes: null } }).findings;
+    expect(finding?.text.en).toBe('The child names of /jobs/done total 1.14 MiB, over the limit');
+  });
+});
+
+it('reports open ACLs once for each subtree, and offers no command for a path that needs quotes', async () => {
+  const open = { isOpen: true };
+  const nodes = { '/a': open, '/a/b': open, '/closed/x y': open, '/zookeeper': open };
+  const { bench, after } = await benchOf(openAcls, nodes);
+  expect(await after(0)).toEqual(['advice open-acls /a', 'advice open-acls /closed/x y']);
+  expect(bench.findings.map(({ copy }) => copy)).toEqual(['setAcl /a auth::cdrwa,world:anyone:r', null]);
+});
