@@ -10,7 +10,7 @@ const TAIL_BYTES = 33_554_432;
  * own operations, such as deleting the ephemeral znodes of an ended session, have no `ip` and do not match.
  */
 const LINE =
-  /(?<![\w=])session=(0x[0-9a-f]{1,16})(?:\t|\\t)(?:user=[^\t\n\\]*(?:\t|\\t))?ip=([0-9A-Fa-f.:]+)/g;
+  /(?<![\w=])session=(0x[0-9a-f]{1,16})(?:\t(?:user=[^\t\n]*\t)?|\\t(?:user=(?:[^\n\\]|\\[^t])*\\t)?)ip=([0-9A-Fa-f.:]+)/g;
 
 /** Returns the address of each session in lines of an audit log. */
 export function addressesIn(lines: string): ReadonlyMap<bigint, string> {

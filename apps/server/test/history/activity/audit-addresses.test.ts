@@ -11,6 +11,9 @@ it('finds sessions and addresses in lines of the audit logs of ZooKeeper 3.6 to 
     'session=0xf\tuser=0:0:0:0:0:0:0:1\tip=0:0:0:0:0:0:0:1\toperation=delete\tznode=/session=0x5\tresult=success',
     // The same kind of record, logged with a JSON layout.
     String.raw`{"log.level":"INFO","message":"session=0xa\tuser=x\tip=10.0.0.8\toperation=delete\tznode=/b"}`,
+    // Users with a backslash.
+    'session=0xb\tuser=CN=app,O=Acme\\, Inc.,CORP\\tom\tip=10.0.0.9\toperation=delete',
+    String.raw`{"message":"session=0xc\tuser=CN=app,O=Acme\\, Inc.,CORP\\tom\tip=10.0.0.10\toperation=delete"}`,
     '',
   ].join('\n');
   expect([...addressesIn(lines)]).toEqual([
@@ -18,5 +21,7 @@ it('finds sessions and addresses in lines of the audit logs of ZooKeeper 3.6 to 
     [0x1000181362b0001n, '10.0.0.7'],
     [0xfn, '0:0:0:0:0:0:0:1'],
     [0xan, '10.0.0.8'],
+    [0xbn, '10.0.0.9'],
+    [0xcn, '10.0.0.10'],
   ]);
 });
