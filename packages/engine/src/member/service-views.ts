@@ -52,6 +52,7 @@ export class ServiceViews {
       },
       watchesByData: watches.summary,
       watchCount: watches.count,
+      namespaces: statistics.namespaces.view(),
     };
   }
 

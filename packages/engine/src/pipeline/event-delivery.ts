@@ -8,7 +8,7 @@ import type { WatchSink } from '../watch/watch-table.ts';
 import { writeEvent } from './reply.ts';
 import { mayOn, type ServerState } from './server-state.ts';
 
-/** Turns changes of the tree into watch events. Sends each only to clients that may read the znode. */
+/** Counts changes of the tree and turns them into watch events, which go only to clients that may read the znode. */
 export class EventDelivery implements TreeListener, WatchSink<Connection> {
   private readonly state: ServerState;
   private outbox: Outbox | null = null;
@@ -37,6 +37,7 @@ export class EventDelivery implements TreeListener, WatchSink<Connection> {
 
   created(path: string, parentPath: string, node: NodeId, parent: NodeId): void {
     this.node = node;
+    this.state.statistics.namespaces.written(path, this.state.tree.dataLength(node));
     this.state.watches.nodeCreated(path, this);
     this.node = parent;
     this.state.watches.childrenChanged(parentPath, this);
@@ -44,6 +45,7 @@ export class EventDelivery implements TreeListener, WatchSink<Connection> {
 
   deleted(path: string, parentPath: string, node: NodeId, parent: NodeId): void {
     this.node = node;
+    this.state.statistics.namespaces.deleted(path);
     this.state.watches.nodeDeleted(path, this);
     this.node = parent;
     this.state.watches.childrenChanged(parentPath, this);
@@ -51,6 +53,7 @@ export class EventDelivery implements TreeListener, WatchSink<Connection> {
 
   dataChanged(path: string, node: NodeId): void {
     this.node = node;
+    this.state.statistics.namespaces.written(path, this.state.tree.dataLength(node));
     this.state.watches.dataChanged(path, this);
   }
 

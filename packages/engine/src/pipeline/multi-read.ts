@@ -1,7 +1,7 @@
 import { type ByteReader, type ByteWriter, ErrorCode, OpCode, Perms } from '@vivarium/jute';
 import { MULTI_READ_REPLY_BYTES_MAX } from '../ports/limits.ts';
 import type { AuthId } from '../tree/acl.ts';
-import { NO_NODE } from '../tree/data-tree.ts';
+import { type DataTree, NO_NODE, type NodeId } from '../tree/data-tree.ts';
 import { skipString } from './read-request.ts';
 import { mayOn, type ServerState } from './server-state.ts';
 
@@ -21,6 +21,13 @@ export function writeErrorResult(writer: ByteWriter, err: number): void {
 /** Ends the reply to a multi or multiRead. */
 export function writeMultiEnd(writer: ByteWriter): void {
   writeMultiHeader(writer, -1, true, -1);
+}
+
+/** Writes the list of a node's children. Returns the bytes of their names, without the length fields. */
+export function writeChildNames(tree: DataTree, node: NodeId, writer: ByteWriter): number {
+  const start = writer.length;
+  tree.writeChildren(node, writer);
+  return writer.length - start - 4 * (tree.numChildren(node) + 1);
 }
 
 /**
@@ -46,12 +53,14 @@ export function answerMultiRead(
   writer: ByteWriter,
 ): ErrorCode {
   const { tree } = state;
+  const { namespaces } = state.statistics;
   const limit = writer.length + MULTI_READ_REPLY_BYTES_MAX;
   for (let type = readMultiHeader(reader); type !== null; type = readMultiHeader(reader)) {
     if (type !== OpCode.getData && type !== OpCode.getChildren) return ErrorCode.marshallingError;
     const start = skipString(reader);
     if (writer.length > limit) return ErrorCode.marshallingError;
-    const node = tree.findBytes(reader.bytes, start, reader.offset);
+    const end = reader.offset;
+    const node = tree.findBytes(reader.bytes, start, end);
     reader.bool();
     if (node === NO_NODE) {
       writeErrorResult(writer, ErrorCode.noNode);
@@ -62,8 +71,9 @@ export function answerMultiRead(
       if (type === OpCode.getData) {
         tree.writeData(node, writer);
         tree.writeStat(node, writer);
+        namespaces.read(reader.bytes, start, end, tree.dataLength(node));
       } else {
-        tree.writeChildren(node, writer);
+        namespaces.read(reader.bytes, start, end, writeChildNames(tree, node, writer));
       }
     }
   }

@@ -16,7 +16,7 @@ import {
 import type { Connection } from '../session/connection.ts';
 import { type AuthId, maskAcl, userOf } from '../tree/acl.ts';
 import { NO_NODE } from '../tree/data-tree.ts';
-import { answerMultiRead } from './multi-read.ts';
+import { answerMultiRead, writeChildNames } from './multi-read.ts';
 import { holdsNul, skipString, textOf } from './read-request.ts';
 import { mayOn, type ServerState } from './server-state.ts';
 
@@ -87,6 +87,7 @@ function getData(
   if (watch) state.watches.addData(tree.path(node), connection);
   tree.writeData(node, writer);
   tree.writeStat(node, writer);
+  state.statistics.namespaces.read(reader.bytes, start, end, tree.dataLength(node));
   return ErrorCode.ok;
 }
 
@@ -111,6 +112,7 @@ function exists(
   if (!mayOn(state, node, Perms.read, ids)) return ErrorCode.noAuth;
   if (watch) state.watches.addData(tree.path(node), connection);
   tree.writeStat(node, writer);
+  state.statistics.namespaces.read(reader.bytes, start, end, 0);
   return ErrorCode.ok;
 }
 
@@ -130,7 +132,7 @@ function getChildren(
   if (node === NO_NODE) return ErrorCode.noNode;
   if (!mayOn(state, node, Perms.read, ids)) return ErrorCode.noAuth;
   if (watch) state.watches.addChild(tree.path(node), connection);
-  tree.writeChildren(node, writer);
+  state.statistics.namespaces.read(reader.bytes, start, end, writeChildNames(tree, node, writer));
   if (op === OpCode.getChildren2) tree.writeStat(node, writer);
   return ErrorCode.ok;
 }

@@ -33,6 +33,15 @@ export interface MemberView {
   readonly watchesByData: { readonly connections: number; readonly paths: number; readonly total: number };
   /** Total number of data watches and child watches. */
   readonly watchCount: number;
+  /** Reads and writes by top-level znode. A statistics reset does not change them. */
+  readonly namespaces?: readonly NamespaceView[];
+}
+
+export interface NamespaceView {
+  /** Name of the top-level znode, without a slash. */
+  readonly name: string;
+  readonly readBytes: LatencySummary;
+  readonly writtenBytes: LatencySummary;
 }
 
 export interface LatencySummary {

@@ -1,5 +1,5 @@
 import type { EnsembleEventBody } from '@vivarium/timeline';
-import { LatencyCounter } from '../ports/statistics.ts';
+import { LatencyCounter } from '../ports/latency-counter.ts';
 
 /** Counters since the start of the member, for `mntr`. */
 export class PeerCounts {

@@ -1,4 +1,4 @@
-import type { MemberView, QuorumView } from '@vivarium/engine';
+import type { LatencySummary, MemberView, QuorumView } from '@vivarium/engine';
 import type { Metric } from '../metrics/metric.ts';
 import { FULL_VERSION } from '../version.ts';
 import { JavaDouble } from './java-text.ts';
@@ -17,17 +17,23 @@ export function monitorValues(
   ];
   if (quorum !== null) values.push(...peerValues(quorum));
   for (const metric of metrics) {
-    if (metric.type === 'summary') {
-      const { min, max, avg, count, sum } = metric.value;
-      values.push([`avg_${metric.name}`, new JavaDouble(avg)]);
-      values.push([`min_${metric.name}`, Math.round(min)]);
-      values.push([`max_${metric.name}`, Math.round(max)]);
-      values.push([`cnt_${metric.name}`, count]);
-      values.push([`sum_${metric.name}`, Math.round(sum)]);
-    } else if (metric.forMonitor)
+    if (metric.type === 'summary') values.push(...summaryValues(metric.name, metric.value));
+    else if (metric.type === 'summarySet')
+      values.push(...metric.values.flatMap(([key, value]) => summaryValues(`${key}_${metric.name}`, value)));
+    else if (metric.forMonitor)
       values.push([metric.name, metric.fraction ? new JavaDouble(metric.value) : Math.round(metric.value)]);
   }
   return values;
+}
+
+function summaryValues(name: string, { min, max, avg, count, sum }: LatencySummary): MonitorValue[] {
+  return [
+    [`avg_${name}`, new JavaDouble(avg)],
+    [`min_${name}`, Math.round(min)],
+    [`max_${name}`, Math.round(max)],
+    [`cnt_${name}`, count],
+    [`sum_${name}`, Math.round(sum)],
+  ];
 }
 
 function peerValues({ state, phase, leader }: QuorumView): MonitorValue[] {

@@ -66,6 +66,8 @@ export function collectMetrics(view: MemberView, host: HostCounts): Metric[] {
     summary('fsynctime', host.fsyncMs),
     summary('snapshottime', host.snapshotMs),
     summary('dbinittime', once(host.recoveryMs)),
+    byNamespace('read_per_namespace', view, 'readBytes'),
+    byNamespace('write_per_namespace', view, 'writtenBytes'),
   ];
 }
 
@@ -99,6 +101,16 @@ export function counter(name: string, value: number): GaugeOrCounter {
 
 export function summary(name: string, value: LatencySummary): SummaryMetric {
   return { type: 'summary', name, value };
+}
+
+/** As in Apache, a namespace appears with its first read, or its first write. */
+function byNamespace(
+  name: string,
+  { namespaces = [] }: MemberView,
+  kind: 'readBytes' | 'writtenBytes',
+): Metric {
+  const counted = namespaces.filter((each) => each[kind].count > 0);
+  return { type: 'summarySet', name, values: counted.map((each) => [each.name, each[kind]]) };
 }
 
 function once(ms: number): LatencySummary {

@@ -16,4 +16,11 @@ export interface SummaryMetric {
   readonly value: LatencySummary;
 }
 
-export type Metric = GaugeOrCounter | SummaryMetric;
+/** One summary for each key. `mntr` puts the key before the name, and Prometheus gets it as a label. */
+interface SummarySet {
+  readonly type: 'summarySet';
+  readonly name: string;
+  readonly values: readonly (readonly [key: string, value: LatencySummary])[];
+}
+
+export type Metric = GaugeOrCounter | SummaryMetric | SummarySet;

@@ -10,7 +10,14 @@ export function prometheusText(metrics: readonly Metric[]): string {
 
 function family(metric: Metric): string {
   const { name } = metric;
-  const head = `# HELP ${name} ${name}\n# TYPE ${name} ${metric.type}\n`;
+  const head = `# HELP ${name} ${name}\n# TYPE ${name} ${metric.type === 'summarySet' ? 'summary' : metric.type}\n`;
+  if (metric.type === 'summarySet') {
+    const lines = metric.values.map(([key, { count, sum }]) => {
+      const label = `{key="${key.replace(/["\\]/g, '\\$&')}"}`;
+      return `${name}_count${label} ${count}\n${name}_sum${label} ${sum}\n`;
+    });
+    return lines.length === 0 ? '' : head + lines.join('');
+  }
   if (metric.type !== 'summary') return `${head}${name} ${metric.value}\n`;
   return `${head}${name}_count ${metric.value.count}\n${name}_sum ${metric.value.sum}\n`;
 }

@@ -5,6 +5,8 @@ import type { Metric } from './metric.ts';
 /** Ensemble metrics that Apache reports even for a standalone server. */
 const ALONE: readonly Metric[] = [
   counter('looking_count', 0),
+  counter('proposal_count', 0),
+  counter('commit_count', 0),
   counter('diff_count', 0),
   counter('snap_count', 0),
 ];

@@ -46,6 +46,13 @@ const view: MemberView = {
   responseBytes: { last: 25, min: 16, max: 91 },
   watchesByData: { connections: 1, paths: 2, total: 2 },
   watchCount: 3,
+  namespaces: [
+    {
+      name: 'a',
+      readBytes: { min: 71, avg: 72, max: 73, count: 2, sum: 144 },
+      writtenBytes: { min: 5, avg: 9.5, max: 14, count: 2, sum: 19 },
+    },
+  ],
 };
 
 const client: ConnectionView = {
@@ -261,6 +268,9 @@ describe('answers to four-letter commands equal those recorded from Apache ZooKe
       );
     const theirs = lines(recorded('mntr'));
     const decimals = (value: string) => value.includes('.');
+    const ofNamespace = (all: Map<string, string>) =>
+      [...all].filter(([name]) => /_a_\w+_per_namespace$/.test(name));
+    expect(ofNamespace(lines(answer('mntr')))).toEqual(ofNamespace(theirs));
     for (const [name, value] of lines(answer('mntr')).entries()) {
       expect(theirs.has(name), name).toBe(true);
       if (name !== 'zk_version') expect([name, decimals(value)]).toEqual([name, decimals(theirs.get(name)!)]);
