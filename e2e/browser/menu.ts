@@ -7,6 +7,7 @@ const ENTRY_OF: Readonly<Record<string, string>> = {
   Members: 'Ensemble',
   Sessions: 'Clients',
   Watches: 'Clients',
+  Load: 'Clients',
   Locks: 'Recipes',
   Elections: 'Recipes',
   Queues: 'Recipes',

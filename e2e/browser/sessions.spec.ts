@@ -238,7 +238,12 @@ test('sessions, watches and four-letter commands of a member have no accessibili
   page,
   vivarium,
 }) => {
-  for (const path of [SESSIONS, '/c/local/watches?by=path', '/c/local/ensemble?member=1&panel=mntr']) {
+  for (const path of [
+    SESSIONS,
+    '/c/local/watches?by=path',
+    '/c/local/load',
+    '/c/local/ensemble?member=1&panel=mntr',
+  ]) {
     await vivarium.open(page, path);
     await expect(page.getByTestId('verdict')).toHaveAttribute('data-kind', 'led');
     await page.waitForLoadState('networkidle');
@@ -249,6 +254,7 @@ test('sessions, watches and four-letter commands of a member have no accessibili
     await inBothStyles(page, async () => {
       if (path === SESSIONS) await expect(page.getByTestId('vanishing')).toBeVisible();
       if (path.includes('mntr')) await expect(page.getByTestId('word-pairs')).toBeVisible();
+      if (path.includes('load')) await expect(page.getByTestId('load-paths')).toContainText('/');
       if (path.includes('watches')) await expect(page.getByTestId('watch-rows')).toBeVisible();
       expect(await accessibilityProblems(page), path).toEqual([]);
       await page.setViewportSize(PHONE);

@@ -41,7 +41,7 @@ export async function measureSessions(stage: Stage, sizes: SessionsSizes, outcom
   for (let at = 0; at < sizes.repetitions; at += 1) {
     const page = await stage.tree('/zookeeper');
     await page.waitForLoadState('networkidle');
-    const list = page.waitForEvent('requestfinished', (request) => request.url().endsWith('/sessions'));
+    const list = page.waitForEvent('requestfinished', (request) => request.url().endsWith('/sessions/page'));
     firstMs.push(await clickToPaint(page, page.locator('nav a[href$="/sessions"]').first(), ROW));
     bytes = Math.max(bytes, (await (await list).sizes()).responseBodySize);
     const heading = page.locator(`${LARGEST_GROUP} [aria-expanded=false]`);
@@ -56,7 +56,9 @@ export async function measureSessions(stage: Stage, sizes: SessionsSizes, outcom
       figure: spread(times),
       isReached: quantile(times, 0.5) <= GOAL_MS,
     });
-  addTime('click to first rows', firstMs);
+  // Only the first visit waits for the members. Later ones show the server's last reading while it asks again.
+  addTime('click to first rows, first visit', firstMs.slice(0, 1));
+  addTime('click to first rows', firstMs.length > 1 ? firstMs.slice(1) : firstMs);
   addTime('open the largest group', groupMs);
   const figure = `${(bytes / 1e6).toFixed(2)} MB`;
   outcomes.add({ name: `${name}, bytes on the wire`, reach: '', figure, isReached: null });

@@ -385,6 +385,7 @@ export {
   YAML_VALUES_MAX,
 } from './limits.ts';
 export { type LinkCounts, linkCounts } from './link-counts.ts';
+export type { LoadQuery, LoadRate, LoadView } from './load.ts';
 export { type LeaveResult, leaveResult, type Me, me, type SignInWay, signInWay } from './me.ts';
 export {
   type AccessView,
@@ -531,6 +532,9 @@ export {
   sessionSource,
   sessionView,
 } from './session.ts';
+export { isSessionLate } from './session-late.ts';
+export type { HostCount, SessionGroup, SessionPage, SessionPageBody } from './session-page.ts';
+export { isPublicSearch, readSessionSearch, type SessionSearch } from './session-search.ts';
 export {
   type ShellBody,
   type ShellCompleteBody,

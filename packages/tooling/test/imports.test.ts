@@ -92,6 +92,7 @@ const LAYERS: Record<string, readonly (readonly string[])[]> = {
       'pages/health',
       'pages/jobs',
       'pages/kafka',
+      'pages/load',
       'pages/members',
       'pages/metrics',
       'pages/overview',

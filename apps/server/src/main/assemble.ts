@@ -21,7 +21,7 @@ import { ShellSessions } from '../writes/shell/shell-sessions.ts';
 import type { EnsembleContext } from './context.ts';
 import { ensembleAudit } from './ensemble-audit.ts';
 import { type HistoryOptions, openHistory } from './history-services.ts';
-import { openOverview, openReaders, openSessions } from './read-services.ts';
+import { openClientViews, openOverview, openReaders, openSessions } from './read-services.ts';
 import type { Shared } from './shared.ts';
 import { openGuard, openJobs, type WriteOptions } from './write-services.ts';
 
@@ -126,7 +126,7 @@ export async function assemble(options: AssembleOptions, shared: Shared, stack: 
     viewModel,
     clients,
     words: source.sessions.words,
-    sessions,
+    ...openClientViews(context, sessions, readers.applications),
     demo,
     summary,
     health,

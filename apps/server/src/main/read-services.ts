@@ -2,12 +2,14 @@ import type { RecipeView } from '@vivarium/contract';
 import { isWithin } from '@vivarium/jute';
 import { refuse } from '../base/faults.ts';
 import { ApplicationRegistry } from '../features/applications/application-registry.ts';
+import { LoadMeter } from '../features/load/load-meter.ts';
 import { openOutline } from '../features/outline/open-outline.ts';
 import { Plant } from '../features/outline/plant/plant.ts';
 import { RecipeReader } from '../features/recipes/recipe-reader.ts';
 import { RecipeRegistry } from '../features/recipes/recipe-registry.ts';
 import { type EndOf, reignEnd } from '../features/recipes/reign-end.ts';
 import { EndedSessions } from '../features/sessions/ended-sessions.ts';
+import { SessionPages } from '../features/sessions/session-pages.ts';
 import { SessionRegistry } from '../features/sessions/session-registry.ts';
 import type { HealthEngine } from '../health/engine/engine.ts';
 import { actionNotice } from '../history/notices/action-notice.ts';
@@ -68,6 +70,24 @@ export function openReaders({ stack, hub, source, masks, aliases, wallMs }: Ense
   };
 }
 
+function isOwnIn({ writer, status }: EnsembleContext['source']): (id: bigint) => boolean {
+  return (id) => writer.clients.hasOpened(id) || status.ownSessions().includes(id);
+}
+
+/** Creates what the pages about clients need: the paged list of sessions, and the measurement of their load. */
+export function openClientViews(
+  { stack, source, aliases, wallMs }: EnsembleContext,
+  sessions: SessionRegistry,
+  applications: ApplicationRegistry,
+) {
+  const { nameOf } = source.status.viewModel;
+  return {
+    sessions,
+    sessionPages: new SessionPages({ sessions, applications: () => applications.latest(), nameOf, wallMs }),
+    load: stack.use(new LoadMeter({ source, aliases, isOwn: isOwnIn(source), wallMs })),
+  };
+}
+
 /** Creates the list of sessions, present and past. */
 export function openSessions(
   { source, aliases, audit, connection, wallMs }: EnsembleContext,
@@ -75,7 +95,7 @@ export function openSessions(
   applications: ApplicationRegistry,
 ): SessionRegistry {
   const { status, transactions, writer, closeSession } = source;
-  const isOwn = (id: bigint) => writer.clients.hasOpened(id) || status.ownSessions().includes(id);
+  const isOwn = isOwnIn(source);
   const clientOf = (alias: string) => applications.clientOf(alias);
   return new SessionRegistry({
     sources: source.sessions,

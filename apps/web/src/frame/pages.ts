@@ -117,6 +117,7 @@ export const MENU: readonly MenuEntry[] = [
     pages: [
       { to: '/c/$conn/sessions', name: 'nav.sessions', letter: 'S' },
       { to: '/c/$conn/watches', name: 'nav.watches', letter: 'W' },
+      { to: '/c/$conn/load', name: 'nav.load' },
     ],
   },
   {

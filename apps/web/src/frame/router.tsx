@@ -18,6 +18,7 @@ import {
   validateFailoverSearch,
   validateHealthSearch,
   validateKafkaSearch,
+  validateLoadSearch,
   validateMembersSearch,
   validateOverviewSearch,
   validateRecipeSearch,
@@ -83,6 +84,7 @@ const WatchesPage = lazyRouteComponent(
   () => fetched(() => import('../pages/watches/watches-page.tsx')),
   'WatchesPage',
 );
+const LoadPage = lazyRouteComponent(() => fetched(() => import('../pages/load/load-page.tsx')), 'LoadPage');
 const ActivityPage = lazyRouteComponent(
   () => fetched(() => import('../pages/activity/activity-page.tsx')),
   'ActivityPage',
@@ -214,6 +216,13 @@ const watchesRoute = createRoute({
   component: WatchesPage,
 });
 
+const loadRoute = createRoute({
+  getParentRoute: () => root,
+  path: '/c/$conn/load',
+  validateSearch: knownOnly(validateLoadSearch),
+  component: LoadPage,
+});
+
 const activityRoute = createRoute({
   getParentRoute: () => root,
   path: '/c/$conn/activity',
@@ -300,6 +309,7 @@ export const router = createRouter({
     kafkaRoute,
     sessionsRoute,
     watchesRoute,
+    loadRoute,
     activityRoute,
     metricsRoute,
     healthRoute,

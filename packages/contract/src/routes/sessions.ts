@@ -1,3 +1,4 @@
+import { loadQuery, loadView } from '../load.ts';
 import { nodeQuery } from '../node.ts';
 import {
   blastRadius,
@@ -8,17 +9,20 @@ import {
   sessionList,
   sessionQuery,
 } from '../session.ts';
+import { sessionPage, sessionPageBody } from '../session-page.ts';
 import { watchList, watchQuery, znodeSessions } from '../watch.ts';
 import { wordQuery, wordView } from '../words.ts';
 import type { RouteTable } from './route.ts';
 
-/** Routes for sessions, watches and four-letter commands. */
+/** Routes for sessions, their load, watches and four-letter commands. */
 export const sessionsRoutes = {
   'GET /api/sessions': { right: 'view', response: sessionList },
+  'POST /api/sessions/page': { right: 'view', body: sessionPageBody, response: sessionPage },
   'GET /api/sessions/blast': { right: 'view', query: sessionQuery, response: blastRadius },
   'GET /api/sessions/of': { right: 'view', query: nodeQuery, response: znodeSessions },
   'POST /api/sessions/find': { right: 'view', body: findSessionsBody, response: foundSessions },
   'POST /api/sessions/close': { right: 'operate', body: closeSessionBody, response: closeSessionResult },
+  'GET /api/load': { right: 'view', query: loadQuery, response: loadView },
   'GET /api/watches': { right: 'view', query: watchQuery, response: watchList },
   'GET /api/words': { right: 'view', query: wordQuery, response: wordView },
 } satisfies RouteTable;

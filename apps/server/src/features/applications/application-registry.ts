@@ -115,6 +115,11 @@ export class ApplicationRegistry {
     return this.#list.get();
   }
 
+  /** Returns the last list without waiting, and renews it in the background; null if there is none. */
+  latest(): RecognisedApplications | null {
+    return this.#list.latest();
+  }
+
   /** Drops the cached list, which contains names that were read from znode data. */
   forgetValues(): void {
     this.#list.clear();

@@ -44,6 +44,15 @@ export interface SessionRegistryOptions {
   readonly wallMs: () => number;
 }
 
+/** The sessions at one time. */
+export interface SessionReading {
+  readonly readAtMs: number;
+  /** Whether any data source reported sessions. Members without a leader report none. */
+  readonly hasSource: boolean;
+  list(withIds: boolean): SessionList;
+  find(body: FindSessionsBody): Promise<FoundSessions>;
+}
+
 /**
  * Lists sessions and the effects of ending one: which znodes are deleted and which sessions are notified. Works for any
  * ensemble whose members report this information.
@@ -59,7 +68,12 @@ export class SessionRegistry {
 
   /** Lists all sessions. Set `withIds` to include their real ids, for users with the right to end sessions. */
   async list(withIds: boolean): Promise<SessionList> {
-    const { sources, wallMs, ownIds } = this.#options;
+    return (await this.read()).list(withIds);
+  }
+
+  /** Asks the members for their sessions. */
+  async read(): Promise<SessionReading> {
+    const { sources, wallMs, ownIds, ended } = this.#options;
     const found = await sources.read(false);
     // Read the limits only after the sessions, not in parallel. Each four-letter command opens a connection, and this
     // host may be near `maxClientCnxns`.
@@ -67,17 +81,30 @@ export class SessionRegistry {
     const { sessions, blind, timeoutsCount } = found;
     // List the dashboard's own sessions even if no member reports them.
     const missing = ownIds().filter((id) => !sessions.has(id));
-    const views = [...sessions.values(), ...missing.map(unseen)].map((facts) => this.#view(facts, withIds));
-    views.sort((a, b) => (a.establishedMs ?? 0) - (b.establishedMs ?? 0) || (a.alias < b.alias ? -1 : 1));
-    const ended = this.#options.ended.view(withIds);
+    const readAtMs = wallMs();
+    const viewsOf = (withIds: boolean): SessionView[] =>
+      [...sessions.values(), ...missing.map(unseen)]
+        .map((facts) => this.#view(facts, withIds))
+        .sort((a, b) => (a.establishedMs ?? 0) - (b.establishedMs ?? 0) || (a.alias < b.alias ? -1 : 1));
+    const views: Partial<Record<'ids' | 'aliases', SessionView[]>> = {};
     return {
-      readAtMs: wallMs(),
-      sessions: views,
-      timeoutsCount,
-      blind: [...blind],
-      sources: [...found.sources],
-      limits: [...limits],
-      ...(ended === null ? {} : { ended }),
+      readAtMs,
+      hasSource: found.sources.length > 0,
+      list(withIds) {
+        const key = withIds ? 'ids' : 'aliases';
+        views[key] ??= viewsOf(withIds);
+        const past = ended.view(withIds);
+        return {
+          readAtMs,
+          sessions: views[key],
+          timeoutsCount,
+          blind: [...blind],
+          sources: [...found.sources],
+          limits: [...limits],
+          ...(past === null ? {} : { ended: past }),
+        };
+      },
+      find: (body) => this.#find(sessions, body),
     };
   }
 
@@ -112,9 +139,15 @@ export class SessionRegistry {
    * Finds sessions without revealing their ids. Only a complete id matches: with prefix matching, a user without the
    * right to end sessions could discover an id digit by digit.
    */
-  async find({ id, path }: FindSessionsBody): Promise<FoundSessions> {
-    const { aliases, sources, ownIds, ownerOf } = this.#options;
-    const { sessions } = await sources.read(false);
+  async find(body: FindSessionsBody): Promise<FoundSessions> {
+    return this.#find((await this.#options.sources.read(false)).sessions, body);
+  }
+
+  async #find(
+    sessions: ReadonlyMap<bigint, SessionFacts>,
+    { id, path }: FindSessionsBody,
+  ): Promise<FoundSessions> {
+    const { aliases, ownIds, ownerOf } = this.#options;
     const found = new Set<bigint>();
     if (id !== undefined) {
       const wanted = BigInt(id);

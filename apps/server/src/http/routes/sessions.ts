@@ -3,6 +3,8 @@ import { permitCopy } from '../../auth/access/masks.ts';
 import type { EnsembleRules } from '../../auth/access/rules.ts';
 import { refuse } from '../../base/faults.ts';
 import type { MayHere } from '../../base/principal.ts';
+import type { LoadMeter } from '../../features/load/load-meter.ts';
+import type { SessionPages } from '../../features/sessions/session-pages.ts';
 import type { SessionRegistry } from '../../features/sessions/session-registry.ts';
 import { answerPairs } from '../../source/four-letter/answer-pairs.ts';
 import type { FourLetterClient } from '../../source/four-letter/ask-members.ts';
@@ -13,6 +15,8 @@ import { implement, type Routes } from './implement.ts';
 
 interface SessionRouteDeps {
   readonly sessions: SessionRegistry;
+  readonly sessionPages: SessionPages;
+  readonly load: LoadMeter;
   readonly words: FourLetterClient;
   readonly aliases: SessionAliases;
   readonly may: MayHere;
@@ -20,15 +24,26 @@ interface SessionRouteDeps {
   readonly wallMs: () => number;
 }
 
-export const sessionRoutes = ({ sessions, words, aliases, may, rules, wallMs }: SessionRouteDeps): Routes =>
+export const sessionRoutes = ({
+  sessions,
+  sessionPages,
+  load,
+  words,
+  aliases,
+  may,
+  rules,
+  wallMs,
+}: SessionRouteDeps): Routes =>
   implement('sessions', {
     'GET /api/sessions': ({ principal }) => sessions.list(may(principal, 'operate')),
+    'POST /api/sessions/page': ({ body, principal }) => sessionPages.page(body, may(principal, 'operate')),
     'GET /api/sessions/blast': ({ query, principal }) =>
       sessions.blast(query.alias, may(principal, 'operate')),
     'GET /api/sessions/of': ({ query }) => sessions.ofZnode(query.path),
     'POST /api/sessions/find': ({ body }) => sessions.find(body),
     'POST /api/sessions/close': (request) =>
       sessions.close(request.body.alias, authorOf(request, request.body.guard)),
+    'GET /api/load': ({ query, principal }) => load.view(query, may(principal, 'operate')),
     'GET /api/watches': ({ query }) => sessions.watches(query),
     'GET /api/words': async ({ query, principal }) => {
       const { word } = query;

@@ -61,7 +61,7 @@ export function namespaceRates(before: Answered<Metrics>, after: Answered<Metric
   if (seconds <= 0 || !countsNamespaces(before.value) || !countsNamespaces(after.value)) return null;
   const uptime = ({ value }: Answered<Metrics>): number => readNumber(value.get('zk_uptime')) ?? 0;
   const [earlier, later] = [namespaceCounts(before.value), namespaceCounts(after.value)];
-  if (uptime(after) < uptime(before) || [...earlier.keys()].some((path) => !later.has(path))) return null;
+  if (uptime(after) < uptime(before)) return null;
   const rates = new Map<string, NamespaceRate>();
   for (const [path, counts] of later) {
     // A metric appears with its first request.

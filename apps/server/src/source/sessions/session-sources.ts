@@ -29,7 +29,11 @@ export type OwnWatches = (
 export type TappedSessions = () => ReadonlyMap<bigint, ReplicaSession> | null;
 
 /** Callback for the connections that members report. `isWhole` is true if all members answered. */
-export type ConnectionsListener = (connections: readonly ConnectionLine[], isWhole: boolean) => void;
+export type ConnectionsListener = (
+  connections: readonly ConnectionLine[],
+  isWhole: boolean,
+  answers: Answers<ConnectionLine[]>,
+) => void;
 
 /** Facts about one session from all sources. */
 export interface SessionFacts {
@@ -104,7 +108,7 @@ export class SessionSources {
   async connections(timing: Timing = 'atOnce'): Promise<Answers<ConnectionLine[]>> {
     const answers = await this.words.askAll(CONNECTIONS, timing);
     const lines = answers.told.flatMap(({ list }) => list);
-    for (const listener of this.#listeners) listener(lines, answers.blind.length === 0);
+    for (const listener of this.#listeners) listener(lines, answers.blind.length === 0, answers);
     return answers;
   }
 

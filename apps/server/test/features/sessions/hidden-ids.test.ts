@@ -5,6 +5,7 @@ import type {
   FoundSessions,
   NodeView,
   Right,
+  SessionPage,
   ShellResult,
   TicketResult,
   ZnodeSessions,
@@ -104,4 +105,15 @@ it('sends no session ids to a page that may not end sessions', async () => {
   expect(received).not.toMatch(/"(session|owner|ephemeralOwner)":"0x[0-9a-f]{9,16}"/);
   expect(received).toMatch(/"session":"s-/);
   socket.close();
+});
+
+it('lets only users who may end sessions search the paged list by the beginning of an id', async () => {
+  const [viewer, operator] = [await asker('view'), await asker('view', 'operate')];
+  const search = async (who: Asker, q: string) => {
+    const answer = await who.post('/api/sessions/page', { q, maxAgeMs: 60_000 });
+    return [answer.json<SessionPage>().matches?.count !== 0, answer.text.includes(id)];
+  };
+  expect(await search(operator, id.slice(0, 12))).toEqual([true, true]);
+  expect(await search(viewer, id.slice(0, 12))).toEqual([false, false]);
+  for (const q of [id, '/mine']) expect(await search(viewer, q)).toEqual([true, false]);
 });

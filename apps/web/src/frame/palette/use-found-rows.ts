@@ -1,11 +1,11 @@
 import { useQuery } from '@tanstack/react-query';
 import { useNavigate } from '@tanstack/react-router';
-import { useFound, useSettled } from '../../pages/sessions/use-found.ts';
-import { useSessions } from '../../pages/sessions/use-sessions.ts';
+import { isPublicSearch } from '@vivarium/contract';
+import { useSessionPage } from '../../pages/sessions/use-session-page.ts';
+import { useSettled } from '../../pages/sessions/use-settled-text.ts';
 import { nodesByNameQuery } from '../../shared/api/tree.ts';
 import { useSessionRoles } from '../../shared/applications/session-roles.ts';
 import { nameOf, visible } from '../../shared/path.ts';
-import { isPublic, matching, readQuery } from '../../shared/session-query.ts';
 import { useStore } from '../../shared/store.ts';
 import { live } from '../../shared/stores/live.ts';
 import { here, isHome } from '../../shared/wire/address.ts';
@@ -28,13 +28,11 @@ export function useFoundRows(typed: string): readonly Command[] {
   const trimmed = typed.trim();
   const text = isHome || /^[/>]/.test(trimmed) || trimmed.length < LETTERS_MIN ? '' : trimmed;
   // Do not search znodes for text that may be a session id. It is a credential and must not appear in the request URL.
-  const name = isPublic(text) ? text : '';
+  const name = isPublicSearch(text) ? text : '';
   const settled = useSettled(name);
   const nodes = useQuery(nodesByNameQuery(settled));
-  const sessions = useSessions(text !== '').data?.sessions ?? [];
   const roles = useSessionRoles({ isEnabled: text !== '' });
-  const query = readQuery(text);
-  const { aliases } = useFound(query, sessions);
+  const { list, isSearching } = useSessionPage(text, {}, roles, text !== '');
   if (text === '') return [];
   const memberName = (id: number | null) => members?.find((member) => member.id === id)?.name ?? '';
   const isMatch = (path: string) => nameOf(path).toLowerCase().includes(name.toLowerCase());
@@ -42,12 +40,8 @@ export function useFoundRows(typed: string): readonly Command[] {
   const roleOf = (alias: string) => roles.get(alias)?.text ?? '';
   // List sessions whose role matches first. "broker 3" also matches other brokers that have a 3 in their address.
   const rank = (alias: string) => (roleOf(alias).toLowerCase().endsWith(text.toLowerCase()) ? 0 : 1);
-  const matched = matching(
-    sessions,
-    query,
-    aliases,
-    ({ alias, member }) => `${memberName(member)} ${roleOf(alias)}`,
-  ).toSorted((a, b) => rank(a.alias) - rank(b.alias));
+  const matches = isSearching ? [] : (list?.matches?.sessions ?? []);
+  const matched = matches.toSorted((a, b) => rank(a.alias) - rank(b.alias));
   return [
     ...paths.slice(0, NODES_MAX).map((path) => ({
       id: path,

@@ -1,10 +1,10 @@
 import type { ActivityPage } from '@vivarium/contract';
+import { isPublicSearch, readSessionSearch } from '@vivarium/contract';
 import { useState } from 'react';
 import { sessionAliasMutation } from '../../shared/api/activity.ts';
 import { useSubmit } from '../../shared/api/use-submit.ts';
 import { formatCount, formatTime } from '../../shared/i18n/format.ts';
 import { useFaultText, useLanguage } from '../../shared/i18n/language.ts';
-import { isPublic, readQuery } from '../../shared/session-query.ts';
 import { Button, Choice } from '../../shared/ui/button.tsx';
 import { Field } from '../../shared/ui/field.tsx';
 import { ACTIVITY_KINDS, type ActivitySearch } from '../../shared/url/activity-search.ts';
@@ -38,8 +38,8 @@ export function Filters({ search, counts, onGo }: FiltersProps) {
   };
   const useClient = (form: FormData): boolean | Promise<boolean> => {
     const text = textOf(form, 'client');
-    if (isPublic(text)) return show(ALIAS.test(text) ? { session: text } : { client: text });
-    const { digits } = readQuery(text);
+    if (isPublicSearch(text)) return show(ALIAS.test(text) ? { session: text } : { client: text });
+    const { digits } = readSessionSearch(text);
     if (digits === null || digits === '') {
       setWrong(at('client.unreadable'));
       return false;

@@ -1,11 +1,15 @@
-import type { ConnectionLimit, SessionList, SessionView } from '@vivarium/contract';
-import { hostOf } from '@vivarium/contract';
-import { useState } from 'react';
+import {
+  type ConnectionLimit,
+  hostOf,
+  isSessionLate,
+  type SessionPage,
+  type SessionView,
+} from '@vivarium/contract';
 import type { SessionRole } from '../../shared/applications/session-roles.ts';
 import { formatCount } from '../../shared/i18n/format.ts';
 import { useLanguage } from '../../shared/i18n/language.ts';
 import { AnswerList, AnswerRow, answersCss } from '../../shared/ui/answer-list.tsx';
-import { busiestHosts, expiringFirst, isLate, isNearLimit, mostEphemerals, shareLeft } from './answers.ts';
+import { shareLeft } from './answers.ts';
 import { clientName, shownId } from './client-name.ts';
 import { type SessionTranslate, useSessionTexts } from './en.ts';
 import { EndedPane } from './ended-pane.tsx';
@@ -13,8 +17,11 @@ import { ExpiresIn } from './expires-in.tsx';
 import { useLeaderless } from './use-leaderless.ts';
 
 export interface AnswersProps {
-  readonly list: SessionList;
+  readonly list: SessionPage;
   readonly roles: ReadonlyMap<string, SessionRole>;
+  /** Session aliases in the frozen row order while the pointer is over the list; otherwise null. */
+  readonly order: readonly string[] | null;
+  readonly onFreeze: (order: string[] | null) => void;
   readonly onChoose: (alias: string) => void;
   readonly onSearch: (text: string) => void;
 }
@@ -23,31 +30,26 @@ export interface AnswersProps {
  * Summary shown while no session is selected. It lists the sessions that would expire next, the sessions with the most
  * ephemeral nodes, and the hosts with the most connections.
  */
-export function Answers({ list, roles, onChoose, onSearch }: AnswersProps) {
+export function Answers({ list, roles, order, onFreeze, onChoose, onSearch }: AnswersProps) {
   const st = useSessionTexts();
   const language = useLanguage();
   const isLeaderless = useLeaderless();
-  /** Session aliases in the frozen row order while the pointer is over the list; otherwise null. */
-  const [order, setOrder] = useState<readonly string[] | null>(null);
-  const { sessions, readAtMs } = list;
-  const first = isLeaderless ? [] : expiringFirst(sessions);
-  const expiring = order === null ? first : inOrder(sessions, order);
-  const late = expiring.filter((session) => isLate(session, readAtMs)).length;
-  const holders = mostEphemerals(sessions);
-  const { limits = [], ended } = list;
-  const hosts = busiestHosts(sessions, limits);
+  const { readAtMs, holders, hosts, counts, limits = [], ended } = list;
+  const first = isLeaderless ? [] : list.expiring;
+  const expiring = order === null ? first : inOrder([...list.expiring, ...list.named], order);
+  const late = expiring.filter((session) => isSessionLate(session, readAtMs)).length;
   // Omit the address, so that `clientName` does not fall back to the host. The row already shows the host.
   const nameOf = (session: SessionView) =>
     clientName({ ...session, address: null }, roles.get(session.alias));
   const most = holders[0]?.ephemeralCount ?? 1;
-  const connections = sessions.filter(({ address }) => address !== null).length;
-  const isCounted = sessions.some(({ ephemeralCount }) => ephemeralCount !== null);
+  const connections = counts.withAddress;
+  const isCounted = counts.withEphemeralCount > 0;
   return (
     <div
       className={answersCss}
       data-testid="answers"
-      onPointerEnter={() => setOrder(first.map(({ alias }) => alias))}
-      onPointerLeave={() => setOrder(null)}
+      onPointerEnter={() => onFreeze(first.map(({ alias }) => alias))}
+      onPointerLeave={() => onFreeze(null)}
     >
       <AnswerList
         title={st('next.title')}
@@ -61,7 +63,7 @@ export function Answers({ list, roles, onChoose, onSearch }: AnswersProps) {
             role={nameOf(session)?.text}
             aside={placeOf(session)}
             share={shareLeft(session, readAtMs)}
-            problem={isLate(session, readAtMs) ? st('late') : null}
+            problem={isSessionLate(session, readAtMs) ? st('late') : null}
             onPick={() => onChoose(session.alias)}
           >
             <ExpiresIn session={session} readAtMs={readAtMs} />
@@ -98,7 +100,7 @@ export function Answers({ list, roles, onChoose, onSearch }: AnswersProps) {
             key={each.host}
             name={each.host}
             share={each.used ?? each.count / connections}
-            problem={isNearLimit(each) ? st('hosts.near') : null}
+            problem={each.isNearLimit ? st('hosts.near') : null}
             onPick={() => onSearch(each.host)}
           >
             {formatCount(each.count, language)}

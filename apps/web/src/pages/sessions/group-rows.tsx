@@ -1,12 +1,12 @@
-import type { SessionView } from '@vivarium/contract';
+import type { SessionGroup, SessionView } from '@vivarium/contract';
 import { ChevronDown, ChevronRight } from 'lucide-react';
-import { type ReactNode, useState } from 'react';
+import { type ReactNode, useEffect, useRef, useState } from 'react';
 import { applicationText } from '../../shared/applications/application-text.ts';
 import { useApplicationTexts } from '../../shared/applications/en.ts';
 import { visible } from '../../shared/path.ts';
 import { ROW_MARK } from '../../shared/ui/list-keys.ts';
 import { useSessionTexts } from './en.ts';
-import { type GroupTitle, hasRest, type SessionGroup } from './session-groups.ts';
+import { hasRest } from './session-groups.ts';
 import css from './session-table.module.css';
 
 /** Number of rows that a group draws at first, and adds with each "Show more". */
@@ -21,20 +21,26 @@ export interface GroupRowsProps {
   /** Alias of the selected session. Its row is drawn even if it would otherwise be hidden behind "Show more". */
   readonly chosen: string | null;
   readonly onToggle: () => void;
+  /** Reports how many of the group's sessions must be fetched; 0 if its first few are enough. */
+  readonly onNeed: (key: string, rows: number) => void;
   readonly row: (session: SessionView) => ReactNode;
 }
 
 /** Rows of a group. While it is collapsed, shows only the most important sessions and a count of the rest. */
-export function GroupRows({ group, shown, readAtMs, isOpen, chosen, onToggle, row }: GroupRowsProps) {
+export function GroupRows({ group, shown, readAtMs, isOpen, chosen, onToggle, onNeed, row }: GroupRowsProps) {
   const st = useSessionTexts();
-  const { key, title, sessions } = group;
-  const isWhole = shown >= sessions.length;
-  const rest = isOpen ? [] : sessions.slice(shown);
-  const heardS = heardWithinS(rest, readAtMs);
+  const { key, title, sessions, count, heardSinceMs } = group;
+  const isWhole = shown >= count;
+  const listed = isOpen ? count : shown;
+  const heardS = heardSinceMs === null ? null : Math.max(1, Math.ceil((readAtMs - heardSinceMs) / 1_000));
   const [limit, setLimit] = useState(PAGE_ROWS);
-  const listed = isOpen ? sessions : sessions.slice(0, shown);
-  const drawn = listed.filter(({ alias }, at) => at < limit || alias === chosen);
-  const more = listed.slice(limit, limit + PAGE_ROWS).filter(({ alias }) => alias !== chosen);
+  const drawn = sessions.filter(({ alias }, at) => at < listed && (at < limit || alias === chosen));
+  const more = Math.max(0, Math.min(PAGE_ROWS, listed - limit));
+  const reveal = useFocusRow(drawn);
+  const wanted = Math.min(listed, limit);
+  // Rows are fetched only for a group that shows more than the server sends by itself.
+  const needed = isOpen || limit > PAGE_ROWS ? wanted : 0;
+  useEffect(() => onNeed(key, needed), [onNeed, key, needed]);
   const toggle = (): void => {
     setLimit(PAGE_ROWS);
     onToggle();
@@ -42,11 +48,11 @@ export function GroupRows({ group, shown, readAtMs, isOpen, chosen, onToggle, ro
   const unfold = (): void => {
     if (shown >= limit) setLimit(shown + PAGE_ROWS);
     onToggle();
-    focusRow(rest[0]);
+    reveal(shown);
   };
   const showMore = (): void => {
     setLimit(limit + PAGE_ROWS);
-    focusRow(more[0]);
+    reveal(limit);
   };
   const Chevron = isOpen || isWhole ? ChevronDown : ChevronRight;
   return (
@@ -63,25 +69,25 @@ export function GroupRows({ group, shown, readAtMs, isOpen, chosen, onToggle, ro
           >
             <Chevron size={14} strokeWidth={1.75} aria-hidden="true" />
             <Title title={title} />
-            <span className={css.count}>{st('caption', { n: sessions.length })}</span>
+            <span className={css.count}>{st('caption', { n: count })}</span>
           </button>
         </th>
       </tr>
       {drawn.map(row)}
-      {more.length === 0 ? null : (
+      {more === 0 ? null : (
         <tr className={css.rest}>
           <td colSpan={6}>
             <button type="button" onClick={showMore} {...ROW_MARK}>
-              {st('showMore', { n: more.length })}
+              {st('showMore', { n: more })}
             </button>
           </td>
         </tr>
       )}
-      {isOpen || more.length > 0 || !hasRest(shown, sessions.length) ? null : (
+      {isOpen || more > 0 || !hasRest(shown, count) ? null : (
         <tr className={css.rest}>
           <td colSpan={6}>
             <button type="button" onClick={unfold} {...ROW_MARK}>
-              {st('rest', { n: rest.length })}
+              {st('rest', { n: count - shown })}
             </button>
             {heardS === null ? null : ` ${st('heard', { s: heardS })}`}
           </td>
@@ -91,12 +97,24 @@ export function GroupRows({ group, shown, readAtMs, isOpen, chosen, onToggle, ro
   );
 }
 
-/** Focuses the first newly revealed row, because the button that had the focus moves or disappears. */
-function focusRow(session: SessionView | undefined): void {
-  requestAnimationFrame(() => document.getElementById(`session-${session?.alias}`)?.focus());
+/**
+ * Returns a function that focuses the row with an index as soon as it is drawn, because the button that revealed it
+ * moves or disappears.
+ */
+function useFocusRow(drawn: readonly SessionView[]): (at: number) => void {
+  const awaited = useRef(-1);
+  useEffect(() => {
+    const session = drawn[awaited.current];
+    if (session === undefined) return;
+    awaited.current = -1;
+    document.getElementById(`session-${session.alias}`)?.focus();
+  });
+  return (at) => {
+    awaited.current = at;
+  };
 }
 
-function Title({ title }: { readonly title: GroupTitle }) {
+function Title({ title }: { readonly title: SessionGroup['title'] }) {
   const st = useSessionTexts();
   const at = useApplicationTexts();
   if (title.of === 'application')
@@ -112,13 +130,4 @@ function Title({ title }: { readonly title: GroupTitle }) {
   ) : (
     <b className="mono">{title.name}</b>
   );
-}
-
-/**
- * Returns the seconds since the least recently active session was heard from; null if any session's time is unknown.
- */
-function heardWithinS(sessions: readonly SessionView[], readAtMs: number): number | null {
-  const agesMs = sessions.map(({ lastSeenMs }) => (lastSeenMs === null ? Number.NaN : readAtMs - lastSeenMs));
-  const longestMs = Math.max(...agesMs);
-  return Number.isFinite(longestMs) ? Math.max(1, Math.ceil(longestMs / 1_000)) : null;
 }

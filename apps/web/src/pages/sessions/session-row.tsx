@@ -1,10 +1,10 @@
-import type { SessionView } from '@vivarium/contract';
+import { isSessionLate, type SessionView } from '@vivarium/contract';
 import type { SessionRole } from '../../shared/applications/session-roles.ts';
 import { formatCount } from '../../shared/i18n/format.ts';
 import { useLanguage } from '../../shared/i18n/language.ts';
 import { ROW_MARK } from '../../shared/ui/list-keys.ts';
 import table from '../../shared/ui/table.module.css';
-import { isLate, shareLeft } from './answers.ts';
+import { shareLeft } from './answers.ts';
 import { clientName, shownId } from './client-name.ts';
 import { useSessionTexts } from './en.ts';
 import { ExpiresIn } from './expires-in.tsx';
@@ -25,7 +25,7 @@ export function SessionRow({ session, role, member, readAtMs, isChosen, onChoose
   const language = useLanguage();
   const { alias, own, address, ephemeralCount } = session;
   const name = clientName(session, role);
-  const late = !own && isLate(session, readAtMs);
+  const late = !own && isSessionLate(session, readAtMs);
   const dash = <span className={table.faint}>—</span>;
   const choose = (): void => {
     // Ignore a click that selects text, so that ids and addresses can be copied.

@@ -1,12 +1,10 @@
-import type { SessionList } from '@vivarium/contract';
-import { hostOf } from '@vivarium/contract';
+import type { SessionPage } from '@vivarium/contract';
 import { Verdict } from '../../shared/member/verdict.tsx';
-import { isLate } from './answers.ts';
 import { useSessionTexts } from './en.ts';
 
 export interface SessionsHeadingProps {
   /** Null while nothing is known about the sessions. */
-  readonly list: SessionList | null;
+  readonly list: SessionPage | null;
 }
 
 /** Page heading that says whether any session is about to expire. */
@@ -14,12 +12,9 @@ export function SessionsHeading({ list }: SessionsHeadingProps) {
   const st = useSessionTexts();
   // Sessions do not expire while there is no leader, so show the health of the ensemble instead.
   if (list === null || !list.timeoutsCount) return <Verdict />;
-  const clients = list.sessions.filter(({ own }) => !own);
-  const late = clients.filter((session) => isLate(session, list.readAtMs)).length;
-  const isKnown = clients.some(({ expiresMs }) => expiresMs !== null);
-  const hosts = new Set(list.sessions.flatMap(({ address }) => (address === null ? [] : [hostOf(address)])));
-  const others = clients.length - late;
-  const ownCount = list.sessions.length - clients.length;
+  const { all, own: ownCount, late, withExpiry, hosts } = list.counts;
+  const clients = all - ownCount;
+  const others = clients - late;
   return (
     <Verdict
       answer={
@@ -30,16 +25,14 @@ export function SessionsHeading({ list }: SessionsHeadingProps) {
           </>
         ) : (
           <>
-            <strong>{st('heading.clients', { n: clients.length })}</strong>
-            {isKnown ? st('heading.fine') : null}
+            <strong>{st('heading.clients', { n: clients })}</strong>
+            {withExpiry > 0 ? st('heading.fine') : null}
           </>
         )
       }
       caption={
         <span className="caption">
-          {hosts.size === 0
-            ? st('caption', { n: list.sessions.length })
-            : st('heading.hosts', { n: list.sessions.length, hosts: hosts.size })}
+          {hosts === 0 ? st('caption', { n: all }) : st('heading.hosts', { n: all, hosts })}
           {ownCount === 0 ? null : st('heading.own', { n: ownCount })}
         </span>
       }

@@ -1,13 +1,13 @@
 import { useQuery } from '@tanstack/react-query';
 import { useNavigate, useSearch } from '@tanstack/react-router';
+import { readSessionSearch } from '@vivarium/contract';
 import { RefreshCw } from 'lucide-react';
 import { useEffect, useRef, useState } from 'react';
-import { blastQuery, listOrLastKnown } from '../../shared/api/sessions.ts';
+import { blastQuery } from '../../shared/api/sessions.ts';
 import { useSessionRoles } from '../../shared/applications/session-roles.ts';
 import { BlindList } from '../../shared/four-letter/blind-list.tsx';
 import { formatAge, formatTime } from '../../shared/i18n/format.ts';
 import { useLanguage, useTranslate } from '../../shared/i18n/language.ts';
-import { matching, readQuery } from '../../shared/session-query.ts';
 import { useStore } from '../../shared/store.ts';
 import { useNowMs } from '../../shared/stores/clock.ts';
 import { keptChoice } from '../../shared/stores/kept-choice.ts';
@@ -28,12 +28,13 @@ import { SessionTable } from './session-table.tsx';
 import css from './sessions.module.css';
 import { SessionsHeading } from './sessions-heading.tsx';
 import { SourceNote } from './source-note.tsx';
-import { useFound } from './use-found.ts';
 import { useLeaderless } from './use-leaderless.ts';
 import { useSearchText } from './use-search-text.ts';
-import { isWhole, useSessions } from './use-sessions.ts';
+import { useOpenGroups, useSessionPage } from './use-session-page.ts';
+import { isWhole } from './use-sessions.ts';
 import { ZnodeNote } from './znode-note.tsx';
 
+const ALIAS_MAX = 64;
 const grouping = keptChoice('vivarium.sessions.by', GROUPINGS);
 
 /** Lists the client sessions and shows what would happen if a session ended. */
@@ -46,33 +47,26 @@ export function SessionsPage() {
     next: { readonly [K in keyof SessionsSearch]: SessionsSearch[K] | undefined },
     replace: boolean,
   ) => void navigate({ search: (now: SessionsSearch) => ({ ...now, ...next }) as SessionsSearch, replace });
-  const sessions = useSessions();
   const roles = useSessionRoles({ isLive: true });
   const lastBy = useStore(grouping, (now) => now);
   const by = search.by ?? lastBy;
   const blast = useQuery(blastQuery(search.id ?? null));
   const [isClosing, setClosing] = useState(false);
-  const shown = sessions.data === undefined ? null : listOrLastKnown(sessions.data);
-  const list = shown?.list;
-  // If some member did not answer, an empty list does not prove that there are no sessions.
-  const isUntold = list?.sessions.length === 0 && list.blind.length > 0;
-  const members = useStore(live, (now) => now.ensemble?.members);
   const { text, type, publish } = useSearchText(search.q ?? '', (q) => go({ q: q || undefined }, true));
-  const query = readQuery(text);
-  const all = list?.sessions ?? [];
-  const found = useFound(query, all);
-  const wanted = matching(
-    all,
-    query,
-    found.aliases,
-    ({ alias, member }) =>
-      `${members?.find(({ id }) => id === member)?.name ?? ''} ${roles.get(alias)?.text ?? ''}`,
-  );
-  const chosen = all.find(({ alias }) => alias === search.id);
+  const query = readSessionSearch(text);
+  const [open, onNeed] = useOpenGroups();
+  const [order, setOrder] = useState<string[] | null>(null);
+  const selected =
+    search.id === undefined ? { also: order ?? [] } : { chosen: search.id.slice(0, ALIAS_MAX) };
+  const sessions = useSessionPage(text, { by, open, ...selected }, roles);
+  const { list, isSearching } = sessions;
+  // If some member did not answer, an empty list does not prove that there are no sessions.
+  const isUntold = list?.counts.all === 0 && list.blind.length > 0;
+  const chosen = list?.named.find(({ alias }) => alias === search.id);
   const chosenName = chosen === undefined ? null : clientName(chosen, roles.get(chosen.alias));
-  const seesIds = all.some(({ id }) => id !== null);
-  const isComplete = sessions.data !== undefined && isWhole(sessions.data);
-  const reason = found.isAsking
+  const seesIds = list?.hasIds === true;
+  const isComplete = list !== undefined && isWhole(list);
+  const reason = isSearching
     ? 'searching'
     : query.isWholeId && isComplete
       ? 'noId'
@@ -81,7 +75,10 @@ export function SessionsPage() {
         : query.path !== null && isComplete
           ? 'noOwner'
           : 'noMatch';
-  const choose = (id: string) => go({ id: id === search.id ? undefined : id }, false);
+  const choose = (id: string) => {
+    setOrder(null);
+    go({ id: id === search.id ? undefined : id }, false);
+  };
   const back = () => go({ id: undefined }, false);
   useReturnToRow(search.id);
   const field = useRef<HTMLInputElement>(null);
@@ -89,13 +86,16 @@ export function SessionsPage() {
   useListKeys(field, box);
   useEscape(search.id !== undefined && !isClosing, back);
   // A session id is a credential. After a search by id, put the session's alias in the URL instead of the id.
-  const named = query.isWholeId && wanted.length === 1 ? wanted[0]?.alias : undefined;
+  const named =
+    query.isWholeId && !isSearching && list?.matches?.count === 1
+      ? list.matches.sessions[0]?.alias
+      : undefined;
   useEffect(() => {
     if (named !== undefined) publish(named);
   });
   return (
     <>
-      <SessionsHeading list={list === undefined || isUntold || shown?.isOld === true ? null : list} />
+      <SessionsHeading list={list === undefined || isUntold || list.isLastKnown ? null : list} />
       <div ref={box} className={css.page} data-open={search.id !== undefined}>
         <Pane
           title={st('title')}
@@ -118,14 +118,8 @@ export function SessionsPage() {
               value={text}
               onChange={(event) => type(event.target.value)}
               onKeyDown={(event) => {
-                const [first] = wanted;
-                if (
-                  event.key === 'Enter' &&
-                  !event.nativeEvent.isComposing &&
-                  text !== '' &&
-                  first !== undefined
-                )
-                  go({ id: first.alias }, false);
+                if (event.key === 'Enter' && !event.nativeEvent.isComposing && text.trim() !== '')
+                  void sessions.firstMatch().then((first) => first && go({ id: first.alias }, false));
               }}
             />
             <span className={`label ${css.by}`} aria-hidden="true">
@@ -142,19 +136,16 @@ export function SessionsPage() {
             />
           </div>
           <Timeouts />
-          {shown?.isOld === true ? <LastKnown atMs={shown.list.readAtMs} /> : null}
-          {list === undefined ? null : <BlindList blind={sessions.data?.blind ?? []} />}
-          {sessions.data === undefined ? null : <SourceNote sources={sessions.data.sources ?? []} />}
+          {list?.isLastKnown === true ? <LastKnown atMs={list.readAtMs} /> : null}
+          {list === undefined ? null : <BlindList blind={list.blind} />}
+          {list === undefined ? null : <SourceNote sources={list.sources ?? []} />}
           {sessions.error === null ? null : <FaultNote fault={faultOf(sessions.error)} />}
-          {found.error === null ? null : <FaultNote fault={faultOf(found.error)} />}
           {isUntold ? null : list === undefined ? (
             sessions.error === null && <p className={css.note}>{st('reading')}</p>
           ) : (
             <SessionTable
-              sessions={list.sessions}
-              by={by}
-              wanted={text.trim() === '' ? null : wanted}
-              readAtMs={list.readAtMs}
+              list={list}
+              onNeed={onNeed}
               isWhole={isComplete}
               roles={roles}
               none={st(reason)}
@@ -165,7 +156,16 @@ export function SessionsPage() {
         </Pane>
         {search.id === undefined ? (
           list !== undefined &&
-          !isUntold && <Answers list={list} roles={roles} onChoose={choose} onSearch={type} />
+          !isUntold && (
+            <Answers
+              list={list}
+              roles={roles}
+              order={order}
+              onFreeze={setOrder}
+              onChoose={choose}
+              onSearch={type}
+            />
+          )
         ) : (
           <SessionPane
             alias={search.id}

@@ -1,5 +1,5 @@
+import { isPublicSearch } from '@vivarium/contract';
 import { useEffect, useRef, useState } from 'react';
-import { isPublic } from '../../shared/session-query.ts';
 
 export interface SearchText {
   readonly text: string;
@@ -37,11 +37,11 @@ export function useSearchText(q: string, go: (q: string) => void): SearchText {
       last.current = q;
       setText(q);
     }
-    if (!isPublic(q)) publish('');
+    if (!isPublicSearch(q)) publish('');
   }, [q]);
   const type = (next: string): void => {
     setText(next);
-    publish(isPublic(next) ? next : '');
+    publish(isPublicSearch(next) ? next : '');
   };
   return { text, type, publish };
 }

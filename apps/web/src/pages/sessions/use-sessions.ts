@@ -1,8 +1,7 @@
-import { useQueries, useQuery } from '@tanstack/react-query';
+import { useQueries } from '@tanstack/react-query';
 import type { RecipeView, SessionList } from '@vivarium/contract';
 import { useEffect } from 'react';
 import { recipeQuery } from '../../shared/api/recipes.ts';
-import { sessionsQuery } from '../../shared/api/sessions.ts';
 import { parentOf } from '../../shared/path.ts';
 import { found, searchEvery } from '../../shared/recipes/found-store.ts';
 import { useStore } from '../../shared/store.ts';
@@ -16,13 +15,8 @@ const RECIPES_MS = 30_000;
  * Returns whether the session list is complete. It is complete if all members answered, or if it uses the observer tap
  * (the dashboard's feed of the leader's transactions).
  */
-export function isWhole({ blind, sources }: SessionList): boolean {
+export function isWhole({ blind, sources }: Pick<SessionList, 'blind' | 'sources'>): boolean {
   return blind.length === 0 || (sources ?? []).some(({ name }) => name === 'tap');
-}
-
-/** Polls the session list while `isWanted` is true. */
-export function useSessions(isWanted = true) {
-  return useQuery({ ...sessionsQuery, enabled: isWanted });
 }
 
 /** Returns the detected recipes (such as locks) that these ephemeral nodes belong to, at most `RECIPES_MAX`. */

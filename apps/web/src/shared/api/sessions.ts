@@ -1,36 +1,44 @@
 import { mutationOptions, queryOptions } from '@tanstack/react-query';
-import type { CloseSessionBody, SessionList } from '@vivarium/contract';
+import type { CloseSessionBody, SessionPageBody } from '@vivarium/contract';
 import { get, post } from '../wire/call.ts';
 
 /** Interval at which the session list is polled while the page is visible, ms. */
 const POLL_MS = 5_000;
 
-/** The last list in which a data source reported sessions. Members without a leader list no sessions. */
-let lastKnown: SessionList | null = null;
+/** Asking the members for a large list takes long, so a reading up to this old is shown first, ms. */
+const LAST_READING_MS = 300_000;
+
+/** When this page last got a list in which a data source reported sessions, by `performance.now()`. */
+let knownAtMs: number | null = null;
+
+/** Returns how old a reading may be for a part of the list that is not on the screen yet, ms. */
+function firstAgeMs(isLarge: boolean): number {
+  const isOpen = knownAtMs !== null && performance.now() - knownAtMs < 2 * POLL_MS;
+  return isLarge ? LAST_READING_MS : isOpen ? POLL_MS : 0;
+}
 
 /**
- * Returns whether any data source lists sessions. A non-empty list does not prove that, because Vivarium's own sessions
- * are always listed.
+ * A part of the session list, with the search text `q` that it answers. It is renewed when the members' answers are 5 s
+ * old. `roleCount` makes it load again when applications are recognised, which changes the groups.
  */
-function hasSource({ sessions, sources }: SessionList): boolean {
-  return (sources ?? []).length > 0 || sessions.some(({ member }) => member !== null);
-}
-
-export const sessionsQuery = queryOptions({
-  queryKey: ['sessions'],
-  queryFn: async ({ signal }) => {
-    const list = await get('/api/sessions', {}, signal);
-    if (hasSource(list)) lastKnown = list;
-    return list;
-  },
-  refetchInterval: POLL_MS,
-  staleTime: POLL_MS,
-});
-
-/** Returns the session list to display: `list`, or the last known list if no data source reports sessions now. */
-export function listOrLastKnown(list: SessionList): { readonly list: SessionList; readonly isOld: boolean } {
-  return hasSource(list) || lastKnown === null ? { list, isOld: false } : { list: lastKnown, isOld: true };
-}
+export const sessionPageQuery = (body: SessionPageBody, roleCount: number, isLarge: boolean) =>
+  queryOptions({
+    queryKey: ['sessions', body, roleCount],
+    queryFn: async ({ signal, client, queryKey }) => {
+      const maxAgeMs = client.getQueryData(queryKey) === undefined ? firstAgeMs(isLarge) : 0;
+      const page = await post(
+        '/api/sessions/page',
+        { ...body, maxAgeMs, orLastKnown: knownAtMs !== null },
+        signal,
+      );
+      if (page.hasSource) knownAtMs = performance.now();
+      return { ...page, q: body.q };
+    },
+    refetchInterval: ({ state }) =>
+      state.error === null ? Math.max(200, POLL_MS - (state.data?.ageMs ?? 0)) : POLL_MS,
+    staleTime: POLL_MS,
+    gcTime: 0,
+  });
 
 /** The client address of each session, by alias. It is not polled. */
 export const sessionHostsQuery = queryOptions({
@@ -51,17 +59,6 @@ export const blastQuery = (alias: string | null) =>
     queryFn: ({ signal }) => get('/api/sessions/blast', { alias: alias ?? '' }, signal),
     enabled: alias !== null,
     staleTime: 0,
-    gcTime: 0,
-  });
-
-/** The sessions that own ephemeral nodes at or below a path, or the session with an id. */
-export const foundSessionsQuery = (pathOrId: string) =>
-  queryOptions({
-    queryKey: ['found sessions', pathOrId],
-    queryFn: () =>
-      post('/api/sessions/find', pathOrId.startsWith('/') ? { path: pathOrId } : { id: pathOrId }),
-    enabled: pathOrId !== '',
-    staleTime: 5_000,
     gcTime: 0,
   });
 
@@ -92,6 +89,5 @@ export const versionSessionsQuery = (path: string, version: number) =>
 
 export const closeSessionMutation = mutationOptions({
   mutationFn: (body: CloseSessionBody) => post('/api/sessions/close', body),
-  onSuccess: (_result, _body, _, { client }) =>
-    void client.invalidateQueries({ queryKey: sessionsQuery.queryKey }),
+  onSuccess: (_result, _body, _, { client }) => void client.invalidateQueries({ queryKey: ['sessions'] }),
 });

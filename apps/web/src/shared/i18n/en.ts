@@ -20,6 +20,7 @@ export const en = {
   'nav.members': 'Members',
   'nav.sessions': 'Sessions',
   'nav.watches': 'Watches',
+  'nav.load': 'Load',
   'nav.activity': 'Activity',
   'nav.health': 'Health',
   'nav.metrics': 'Metrics',

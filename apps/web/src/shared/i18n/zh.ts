@@ -18,6 +18,7 @@ export const zh = {
   'nav.members': '成员',
   'nav.sessions': '会话',
   'nav.watches': 'Watch',
+  'nav.load': '负载',
   'nav.activity': '活动',
   'nav.health': '健康',
   'nav.metrics': '指标',

@@ -139,6 +139,19 @@ export function validateWatchesSearch(search: Record<string, unknown>): WatchesS
   };
 }
 
+export const LOAD_SPANS = ['15m', '1h', '6h'] as const;
+
+/** State of the Load page: the period of the curves, and the alias of the selected client. */
+export interface LoadSearch {
+  span?: (typeof LOAD_SPANS)[number];
+  id?: string | undefined;
+}
+
+export function validateLoadSearch(search: Record<string, unknown>): LoadSearch {
+  const span = LOAD_SPANS.find((each) => each === search.span);
+  return { ...texts(search, 'id'), ...(span === undefined ? {} : { span }) };
+}
+
 /** State of the Audit page: the filters and the selected record. */
 export interface AuditSearch {
   actor?: string;

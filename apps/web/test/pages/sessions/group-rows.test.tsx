@@ -13,12 +13,13 @@ function draw(props: Partial<GroupRowsProps>): void {
   render(
     <table>
       <GroupRows
-        group={{ key: 'others', title: { of: 'others' }, sessions, late: 0 }}
+        group={{ key: 'others', title: { of: 'others' }, sessions, count: 450, late: 0, heardSinceMs: null }}
         shown={10}
         readAtMs={5_000}
         isOpen
         chosen={null}
         onToggle={() => undefined}
+        onNeed={() => undefined}
         row={({ alias }) => <tr key={alias} data-testid={alias} />}
         {...props}
       />

@@ -1,82 +1,15 @@
-import type { ApplicationClient, SessionView } from '@vivarium/contract';
 import { expect, it } from 'vitest';
-import { groupsOf, shownOf } from '../../../src/pages/sessions/session-groups.ts';
-import type { SessionRole } from '../../../src/shared/applications/session-roles.ts';
+import { shownOf } from '../../../src/pages/sessions/session-groups.ts';
 import { sessionView } from './session-view.ts';
-
-const role = (of: ApplicationClient['role'], name: string, root = '/hbase'): SessionRole => ({
-  text: `${of} ${name}`,
-  role: of,
-  name,
-  application: {
-    root,
-    certainty: 'certain',
-    facts: { kind: 'hbase', regionServers: 3, master: { is: 'held', by: 'm' }, standbys: 0 },
-  },
-});
-const named = (alias: string, facts: Partial<SessionView> = {}) => sessionView({ alias, ...facts });
-
-it('groups sessions by application, with late clients and single roles first', () => {
-  const roles = new Map([
-    ['s-10', role('regionServer', '10')],
-    ['s-2', role('regionServer', '2')],
-    ['s-3', role('regionServer', '3')],
-    ['s-m', role('master', 'm')],
-    ['s-a', role('regionServer', 'a', '/a')],
-  ]);
-  const sessions = [
-    named('s-own', { own: true, expiresMs: 5_000 }),
-    named('s-x'),
-    named('s-10'),
-    named('s-2'),
-    named('s-3', { expiresMs: 5_000 }),
-    named('s-m'),
-    named('s-a'),
-  ];
-  const groups = groupsOf(sessions, 'application', { roles, readAtMs: 4_000, memberName: () => null });
-  expect(groups.map(({ key, sessions: of, late }) => [key, of.map(({ alias }) => alias), late])).toEqual([
-    ['/a hbase', ['s-a'], 0],
-    ['/hbase hbase', ['s-3', 's-m', 's-2', 's-10'], 1],
-    ['others', ['s-x'], 0],
-    ['own', ['s-own'], 0],
-  ]);
-});
-
-it('groups sessions by host or member, and lists unknown ones last', () => {
-  const sessions = [
-    named('s-1', { address: null, member: null }),
-    named('s-2', { address: '10.0.0.10:40100', member: 2 }),
-    named('s-3', { address: '10.0.0.9:40100', member: 1 }),
-    named('s-4', { address: '10.0.0.9:40200', member: 2, own: true }),
-  ];
-  const ports = {
-    roles: new Map(),
-    readAtMs: 4_000,
-    memberName: ({ member }: SessionView) => (member === null ? null : `zk-${member}`),
-  };
-  const titles = (by: 'host' | 'member') =>
-    groupsOf(sessions, by, ports).map(({ title, sessions: of }) => [
-      'name' in title && title.name,
-      of.map(({ alias }) => alias),
-    ]);
-  expect(titles('host')).toEqual([
-    ['10.0.0.9', ['s-3', 's-4']],
-    ['10.0.0.10', ['s-2']],
-    [null, ['s-1']],
-  ]);
-  expect(titles('member')).toEqual([
-    ['zk-1', ['s-3']],
-    ['zk-2', ['s-2', 's-4']],
-    [null, ['s-1']],
-  ]);
-});
 
 it('shows as many sessions as fit, from each group in turn, and late ones always', () => {
   const group = (key: string, count: number, late = 0) => ({
     key,
     title: { of: 'others' as const },
     late,
-    sessions: Array.from({ length: count }, (_, at) => named(`${key}-${at}`)),
+    count,
+    heardSinceMs: null,
+    sessions: Array.from({ length: count }, (_, at) => sessionView({ alias: `${key}-${at}` })),
   });
   const groups = [group('/a', 12), group('/b', 2), group('/c', 12, 3)];
   const lines = (shown: readonly number[]) =>

@@ -1,5 +1,3 @@
-import { hostOf, type SessionView } from '@vivarium/contract';
-
 /**
  * Minimum number of hex digits in a full session id. It is below 16 because logs omit leading zeros, which the ids from
  * server 0 have.
@@ -13,11 +11,8 @@ const PATH = /(?:^|[\s'"=([,])(\/[^\s'",)\]]+)/g;
 /** Matches a network address as server logs print it. It starts with a slash, so it could be mistaken for a path. */
 const ADDRESS = /^\/(?:[\w.[\]:%-]+:\d+|\d+(?:\.\d+){3})$/;
 
-/** Search text with at least this many words may be a pasted log line, so not all of its words have to match. */
-const LINE_WORDS = 4;
-
 /** Parsed search text: a session id, a znode path, or plain words. */
-export interface SessionQuery {
+export interface SessionSearch {
   readonly text: string;
   /** Hex digits of a session id or of its beginning, without leading zeros; null if the text contains no id. */
   readonly digits: string | null;
@@ -26,7 +21,7 @@ export interface SessionQuery {
 }
 
 /** Parses the search text of the session list: typed input, or a line pasted from a client or server log. */
-export function readQuery(typed: string): SessionQuery {
+export function readSessionSearch(typed: string): SessionSearch {
   const text = typed.trim();
   if (text.startsWith('/') && !ADDRESS.test(text)) {
     // Treat the whole text as one znode path, because paths may contain spaces.
@@ -51,45 +46,6 @@ export function readQuery(typed: string): SessionQuery {
  * Returns whether a search text may be put into the page's URL. Returns false for text that may contain a session id,
  * because session ids are credentials.
  */
-export function isPublic(typed: string): boolean {
+export function isPublicSearch(typed: string): boolean {
   return !/0x|[0-9a-f]{13}/i.test(typed) && !(ONLY_DIGITS.test(typed.trim()) && typed.trim().length > 8);
-}
-
-/**
- * Returns the sessions that match the query. A session matches in any of these cases:
- * - The server's search found it (its alias is in `found`).
- * - Its id begins with the query's hex digits.
- * - Every word of the query occurs in its alias, address or member name.
- *
- * If no session matches and the text may be a pasted log line, returns the sessions whose address is in that line.
- */
-export function matching(
-  sessions: readonly SessionView[],
-  query: SessionQuery,
-  found: readonly string[],
-  memberName: (session: SessionView) => string,
-): readonly SessionView[] {
-  const { text, digits, isWholeId, path } = query;
-  if (text === '') return sessions;
-  const words = text.toLowerCase().split(/\s+/);
-  const direct = sessions.filter((session) => {
-    const { alias, id, address } = session;
-    if (found.includes(alias)) return true;
-    if (digits !== null && id?.slice(2).startsWith(digits) === true) return true;
-    const facts = `${alias} ${path === null ? '/' : ''}${address ?? ''} ${memberName(session)}`.toLowerCase();
-    return words.every((word) => facts.includes(word));
-  });
-  // Never match by address if the text has a full session id. That session may have ended, and another session may now
-  // use its address.
-  if (direct.length > 0 || isWholeId || words.length < LINE_WORDS) return direct;
-  const named = sessions.filter(({ address }) => address !== null && isPart(address, text));
-  if (named.length > 0) return named;
-  return sessions.filter(({ address }) => address !== null && isPart(hostOf(address), text));
-}
-
-function isPart(name: string, text: string): boolean {
-  const at = text.indexOf(name);
-  if (at < 0) return false;
-  const around = `${text[at - 1] ?? ''}${text[at + name.length] ?? ''}`;
-  return !/[\w.-]/.test(around);
 }

@@ -1,7 +1,7 @@
-import type { SessionView } from '@vivarium/contract';
+import { isPublicSearch, readSessionSearch, type SessionView } from '@vivarium/contract';
 import { describe, expect, it } from 'vitest';
-import { isPublic, matching, readQuery } from '../../src/shared/session-query.ts';
-import { sessionView } from '../pages/sessions/session-view.ts';
+import { matching } from '../../../src/features/sessions/match-sessions.ts';
+import { sessionView } from './session-view.ts';
 
 const ID = '0x100000f01170011';
 const SESSIONS = [
@@ -11,7 +11,7 @@ const SESSIONS = [
 ];
 const memberName = ({ member }: SessionView) => (member === null ? '' : `zk-${member}`);
 const search = (text: string, found: readonly string[] = [], sessions: readonly SessionView[] = SESSIONS) =>
-  matching(sessions, readQuery(text), found, memberName).map(({ alias }) => alias);
+  matching(sessions, readSessionSearch(text), found, memberName).map(({ alias }) => alias);
 
 describe('search for sessions', () => {
   it.each([
@@ -43,11 +43,11 @@ describe('search for sessions', () => {
     expect(search(ended)).toEqual([]);
   });
 
-  it('relies on the server if ids are hidden', () => {
+  it('relies on the search by whole id if ids are hidden', () => {
     const hidden = SESSIONS.map((session) => ({ ...session, id: null }));
     expect(search(ID, [], hidden)).toEqual([]);
     expect(search(ID, ['s-0a1b2c3d'], hidden)).toEqual(['s-0a1b2c3d']);
-    expect([readQuery(ID).isWholeId, readQuery('0x10000').isWholeId]).toEqual([true, false]);
+    expect([readSessionSearch(ID).isWholeId, readSessionSearch('0x10000').isWholeId]).toEqual([true, false]);
   });
 
   it.each([
@@ -59,7 +59,7 @@ describe('search for sessions', () => {
     ['/10.0.0.7:40100', null],
     ['10.0.0.7', null],
   ])('reads the path in %j', (text, path) => {
-    expect(readQuery(text).path).toBe(path);
+    expect(readSessionSearch(text).path).toBe(path);
   });
 
   it.each([
@@ -72,6 +72,6 @@ describe('search for sessions', () => {
     ['authenticated: id=72057658480721937', false],
     [`/app/${ID}`, false],
   ])('allows %j in the address of the page: %s', (text, isAllowed) => {
-    expect(isPublic(text)).toBe(isAllowed);
+    expect(isPublicSearch(text)).toBe(isAllowed);
   });
 });

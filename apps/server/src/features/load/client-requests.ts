@@ -1,0 +1,104 @@
+import { hostOf, type LoadView } from '@vivarium/contract';
+import type { Told } from '../../source/four-letter/ask-members.ts';
+import { connectionRates } from '../../source/four-letter/load-rates.ts';
+import type { ConnectionLine } from '../../source/four-letter/parse-cons.ts';
+import {
+  APART_MIN_MS,
+  headOf,
+  isCurrent,
+  type Measurement,
+  type NameClient,
+  ROWS_MAX,
+  STALE_MS,
+} from './measurement.ts';
+import { type Period, RateHistory } from './rate-history.ts';
+
+type Connections = Pick<Told<readonly ConnectionLine[]>, 'member' | 'list' | 'atMs'>;
+
+interface ClientRate {
+  readonly line: ConnectionLine;
+  readonly member: number;
+  readonly perSecond: number;
+}
+
+interface Latest extends Measurement<ClientRate> {
+  readonly hosts: readonly (readonly [host: string, { clients: number; perSecond: number }])[];
+  readonly unmeasured: number;
+}
+
+/** Measures requests by client and by host, from the members' answers to `cons`. */
+export class ClientRequests {
+  readonly #before = new Map<number, Connections>();
+  readonly #clients = new RateHistory(null);
+  readonly #hosts = new RateHistory(null);
+  #latest: Latest | null = null;
+
+  add(told: readonly Connections[]): void {
+    const spanOf = ({ member, atMs }: Connections): number =>
+      atMs - (this.#before.get(member)?.atMs ?? Number.NEGATIVE_INFINITY);
+    // A round that waited for its turn can bring answers that are older than the last ones.
+    if (told.some((each) => spanOf(each) < APART_MIN_MS && spanOf(each) > -STALE_MS)) return;
+    const rows: ClientRate[] = [];
+    const starts: number[] = [];
+    for (const answer of told) {
+      const { member, list, atMs } = answer;
+      const before = spanOf(answer) > 0 && spanOf(answer) < STALE_MS ? this.#before.get(member) : undefined;
+      this.#before.set(member, answer);
+      if (before === undefined) continue;
+      starts.push(before.atMs);
+      const rates = connectionRates({ atMs: before.atMs, value: before.list }, { atMs, value: list });
+      for (const { line, perSecond } of rates) if (perSecond !== null) rows.push({ line, member, perSecond });
+    }
+    if (starts.length === 0) {
+      this.#latest = null;
+      return;
+    }
+    const period = { fromMs: Math.max(...starts), toMs: Math.max(...told.map(({ atMs }) => atMs)) };
+    const hosts = byHost(rows);
+    this.#clients.add(period, new Map(rows.map(({ line, perSecond }) => [String(line.session), perSecond])));
+    this.#hosts.add(period, new Map(hosts.map(([host, { perSecond }]) => [host, perSecond])));
+    const unmeasured = told.reduce((sum, { list }) => sum + list.length, 0) - rows.length;
+    this.#latest = { ...period, rows: rows.sort((a, b) => b.perSecond - a.perSecond), hosts, unmeasured };
+  }
+
+  /** Returns the address of each session in the latest answers. */
+  addresses(): ReadonlyMap<bigint, string> {
+    const answers = [...this.#before.values()].sort((a, b) => a.atMs - b.atMs);
+    return new Map(
+      answers.flatMap(({ list }) => list.map(({ session, address }) => [session, address] as const)),
+    );
+  }
+
+  view(period: Period, name: NameClient): Pick<LoadView, 'clients' | 'hosts'> {
+    const latest = this.#latest;
+    if (!isCurrent(latest, period)) return { clients: null, hosts: null };
+    const head = { ...headOf(latest), requests: this.#clients.total(period) };
+    const clients = latest.rows
+      .slice(0, ROWS_MAX)
+      .map(({ line: { session, address }, member, perSecond }) => ({
+        ...name(session),
+        address,
+        member,
+        requests: this.#clients.of(String(session), perSecond, period),
+      }));
+    const hosts = latest.hosts.slice(0, ROWS_MAX).map(([host, each]) => ({
+      host,
+      clients: each.clients,
+      requests: this.#hosts.of(host, each.perSecond, period),
+    }));
+    return {
+      clients: { ...head, rows: clients, unmeasured: latest.unmeasured },
+      hosts: { ...head, rows: hosts, count: latest.hosts.length },
+    };
+  }
+}
+
+function byHost(rows: readonly ClientRate[]): Latest['hosts'] {
+  const hosts = new Map<string, { clients: number; perSecond: number }>();
+  for (const { line, perSecond } of rows) {
+    const host = hostOf(line.address);
+    const sum = hosts.get(host) ?? { clients: 0, perSecond: 0 };
+    hosts.set(host, { clients: sum.clients + 1, perSecond: sum.perSecond + perSecond });
+  }
+  return [...hosts].sort(([, a], [, b]) => b.perSecond - a.perSecond);
+}

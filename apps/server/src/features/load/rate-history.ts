@@ -1,0 +1,102 @@
+import type { LoadRate } from '@vivarium/contract';
+
+const MINUTE_MS = 60_000;
+const KEPT_MS = 360 * MINUTE_MS;
+const POINTS = 60;
+/** Only the highest rates of a sample are kept, so that memory does not grow with the number of clients. */
+const KEYS_MAX = 100;
+/** Samples with less time between them count as adjacent, ms. */
+const ADJACENT_MS = 2_000;
+
+export interface Period {
+  readonly fromMs: number;
+  readonly toMs: number;
+}
+
+interface Sample extends Period {
+  readonly total: number;
+  readonly rates: ReadonlyMap<string, number>;
+  /** The rate of a key that is missing from `rates`; null if it is unknown. */
+  readonly others: 0 | null;
+}
+
+/** Keeps six hours of rates by key. Older samples are merged into longer ones. */
+export class RateHistory {
+  readonly #absent: 0 | null;
+  #samples: Sample[] = [];
+
+  /** @param absent the rate of a key that a measurement does not have: 0, or null if that means unknown */
+  constructor(absent: 0 | null) {
+    this.#absent = absent;
+  }
+
+  /** @param total the sum of all rates, if `rates` has only some */
+  add({ fromMs, toMs }: Period, rates: ReadonlyMap<string, number>, total?: number): void {
+    const sum = total ?? [...rates.values()].reduce((all, each) => all + each, 0);
+    const added = limited({ fromMs, toMs, total: sum, rates, others: this.#absent });
+    const kept: Sample[] = [];
+    for (const sample of this.#samples) {
+      const ageMs = toMs - sample.toMs;
+      if (ageMs > KEPT_MS || ageMs <= 0) continue;
+      const last = kept.at(-1);
+      const longestMs = ageMs > 60 * MINUTE_MS ? 6 * MINUTE_MS : ageMs > 15 * MINUTE_MS ? MINUTE_MS : 0;
+      if (
+        last !== undefined &&
+        sample.fromMs - last.toMs < ADJACENT_MS &&
+        sample.toMs - last.fromMs <= longestMs
+      )
+        kept[kept.length - 1] = merged(last, sample);
+      else kept.push(sample);
+    }
+    this.#samples = [...kept, added];
+  }
+
+  of(key: string, perSecond: number, period: Period): LoadRate {
+    return { perSecond: rounded(perSecond), curve: this.#curve(period, (sample) => rateIn(sample, key)) };
+  }
+
+  total(period: Period): LoadRate {
+    const perSecond = rounded(this.#samples.at(-1)?.total ?? 0);
+    return { perSecond, curve: this.#curve(period, ({ total }) => total) };
+  }
+
+  #curve({ fromMs, toMs }: Period, rateOf: (sample: Sample) => number | null): (number | null)[] {
+    const stepMs = (toMs - fromMs) / POINTS;
+    const points = Array.from({ length: POINTS }, () => ({ sum: 0, ms: 0 }));
+    for (const sample of this.#samples) {
+      const rate = rateOf(sample);
+      if (rate === null) continue;
+      for (let at = Math.max(0, Math.floor((sample.fromMs - fromMs) / stepMs)); at < POINTS; at++) {
+        const startMs = fromMs + at * stepMs;
+        const ms = Math.min(sample.toMs, startMs + stepMs) - Math.max(sample.fromMs, startMs);
+        const point = points[at];
+        if (ms <= 0 || point === undefined) break;
+        point.sum += rate * ms;
+        point.ms += ms;
+      }
+    }
+    return points.map(({ sum, ms }) => (ms === 0 ? null : rounded(sum / ms)));
+  }
+}
+
+const rounded = (rate: number): number => Math.round(rate * 100) / 100;
+
+const rateIn = ({ rates, others }: Sample, key: string): number | null => rates.get(key) ?? others;
+
+function limited(sample: Sample): Sample {
+  if (sample.rates.size <= KEYS_MAX) return sample;
+  const highest = [...sample.rates].sort(([, a], [, b]) => b - a).slice(0, KEYS_MAX);
+  return { ...sample, rates: new Map(highest), others: null };
+}
+
+function merged(a: Sample, b: Sample): Sample {
+  const share = (a.toMs - a.fromMs) / (a.toMs - a.fromMs + b.toMs - b.fromMs);
+  const mean = (x: number, y: number): number => x * share + y * (1 - share);
+  const rates = new Map<string, number>();
+  for (const key of [...a.rates.keys(), ...b.rates.keys()]) {
+    const [x, y] = [rateIn(a, key), rateIn(b, key)];
+    rates.set(key, mean(x ?? y ?? 0, y ?? x ?? 0));
+  }
+  const others = a.others === 0 && b.others === 0 ? 0 : null;
+  return limited({ fromMs: a.fromMs, toMs: b.toMs, total: mean(a.total, b.total), rates, others });
+}

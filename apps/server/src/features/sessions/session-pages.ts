@@ -1,0 +1,127 @@
+import {
+  hostOf,
+  isSessionLate,
+  type RecognisedApplications,
+  readSessionSearch,
+  type SessionGroup,
+  type SessionList,
+  type SessionPage,
+  type SessionPageBody,
+  type SessionView,
+} from '@vivarium/contract';
+import { matching } from './match-sessions.ts';
+import { groupsOf, rolesOf } from './session-groups.ts';
+import { busiestHosts, expiringFirst, mostEphemerals } from './session-rankings.ts';
+import type { SessionReading, SessionRegistry } from './session-registry.ts';
+
+const MATCHES_DEFAULT = 500;
+const GROUPS_MAX = 500;
+/** Rows that the collapsed groups share, and the least and most that one of them gets. */
+const SHARED_ROWS = 400;
+const GROUP_ROWS_MIN = 4;
+const GROUP_ROWS_MAX = 200;
+
+export interface SessionPagesDeps {
+  readonly sessions: Pick<SessionRegistry, 'read'>;
+  /** Returns the applications that are known, without waiting for a search. */
+  readonly applications: () => RecognisedApplications | null;
+  readonly nameOf: (member: number) => string;
+  readonly wallMs: () => number;
+}
+
+/** Filters, groups, sorts and pages the session list. Keeps the last reading, so that paging does not ask the members. */
+export class SessionPages {
+  readonly #deps: SessionPagesDeps;
+  #latest: SessionReading | null = null;
+  #lastKnown: SessionReading | null = null;
+
+  constructor(deps: SessionPagesDeps) {
+    this.#deps = deps;
+  }
+
+  /** Without `withIds`, session ids are not returned, and only a complete one finds its session. */
+  async page(body: SessionPageBody, withIds: boolean): Promise<SessionPage> {
+    const { q = '', by = 'none', offset = 0, limit = MATCHES_DEFAULT, chosen, also = [] } = body;
+    const current = await this.#reading(body.maxAgeMs ?? 0);
+    const reading = body.orLastKnown === true && !current.hasSource ? (this.#lastKnown ?? current) : current;
+    const list = reading.list(withIds);
+    const { sessions, ...about } = list;
+    const { blind, sources = [] } = current.list(withIds);
+    const matches = q.trim() !== '' || by === 'none' ? await this.#search(reading, sessions, body) : null;
+    return {
+      ...about,
+      blind,
+      sources,
+      ageMs: Math.max(0, Math.round(this.#deps.wallMs() - current.readAtMs)),
+      hasSource: current.hasSource,
+      isLastKnown: reading !== current,
+      hasIds: withIds,
+      counts: countsOf(list),
+      matches: matches && { count: matches.length, sessions: matches.slice(offset, offset + limit) },
+      groups: matches === null && by !== 'none' ? this.#groups(list, by, body) : [],
+      named: sessions.filter(({ alias }) => alias === chosen || also.includes(alias)),
+      expiring: expiringFirst(sessions),
+      holders: mostEphemerals(sessions),
+      hosts: busiestHosts(sessions, list.limits),
+    };
+  }
+
+  async #reading(maxAgeMs: number): Promise<SessionReading> {
+    const { sessions, wallMs } = this.#deps;
+    if (this.#latest !== null && Math.abs(wallMs() - this.#latest.readAtMs) < maxAgeMs) return this.#latest;
+    const reading = await sessions.read();
+    this.#latest = reading;
+    if (reading.hasSource) this.#lastKnown = reading;
+    return reading;
+  }
+
+  async #search(
+    reading: SessionReading,
+    sessions: readonly SessionView[],
+    { q = '', labels = [] }: SessionPageBody,
+  ): Promise<readonly SessionView[]> {
+    const search = readSessionSearch(q);
+    const { digits, isWholeId, path } = search;
+    const { aliases } = await reading.find({
+      ...(isWholeId ? { id: `0x${digits}` } : {}),
+      ...(path === null ? {} : { path }),
+    });
+    const texts = new Map(labels.map(({ alias, text }) => [alias, text]));
+    const describe = ({ alias, member }: SessionView): string =>
+      `${member === null ? '' : this.#deps.nameOf(member)} ${texts.get(alias) ?? ''}`;
+    return matching(sessions, search, aliases, describe);
+  }
+
+  #groups(
+    { sessions, readAtMs }: SessionList,
+    by: 'application' | 'host' | 'member',
+    { open = [], chosen }: SessionPageBody,
+  ): SessionGroup[] {
+    const { applications, nameOf } = this.#deps;
+    const memberName = ({ member }: SessionView) => (member === null ? null : nameOf(member));
+    const isChosen = ({ alias }: SessionView): boolean => alias === chosen;
+    const groups = groupsOf(sessions, by, { roles: rolesOf(applications()), readAtMs, memberName }).filter(
+      (group, at) => at < GROUPS_MAX || group.late > 0 || group.sessions.some(isChosen),
+    );
+    const wanted = new Map(open.map(({ key, rows }) => [key, rows]));
+    const share = Math.max(GROUP_ROWS_MIN, Math.ceil(SHARED_ROWS / groups.length));
+    return groups.map((group) => {
+      const rows = Math.max(Math.min(GROUP_ROWS_MAX, share + group.late), wanted.get(group.key) ?? 0);
+      return { ...group, sessions: group.sessions.filter((session, at) => at < rows || isChosen(session)) };
+    });
+  }
+}
+
+function countsOf({ sessions, readAtMs }: SessionList): SessionPage['counts'] {
+  const clients = sessions.filter(({ own }) => !own);
+  const addresses = sessions.flatMap(({ address }) => address ?? []);
+  return {
+    all: sessions.length,
+    own: sessions.length - clients.length,
+    late: clients.filter((session) => isSessionLate(session, readAtMs)).length,
+    withExpiry: clients.filter(({ expiresMs }) => expiresMs !== null).length,
+    withAddress: addresses.length,
+    withEphemeralCount: sessions.filter(({ ephemeralCount }) => ephemeralCount !== null).length,
+    hosts: new Set(addresses.map(hostOf)).size,
+  };
+}

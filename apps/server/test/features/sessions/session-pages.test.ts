@@ -1,0 +1,57 @@
+import { expect, it } from 'vitest';
+import { SessionPages } from '../../../src/features/sessions/session-pages.ts';
+import { sessionView } from './session-view.ts';
+
+const SESSIONS = Array.from({ length: 10_000 }, (_, at) =>
+  sessionView({
+    alias: `s-${String(at).padStart(4, '0')}`,
+    address: `10.0.${at % 1_000}.1:${at}`,
+    expiresMs: at === 9_999 ? 5_000 : 10_000,
+  }),
+);
+
+function open() {
+  const state = { reads: 0, nowMs: 4_000, hasSource: true };
+  const read = async () => {
+    const { nowMs: readAtMs, hasSource } = state;
+    state.reads += 1;
+    const list = () => ({ readAtMs, sessions: hasSource ? SESSIONS : [], timeoutsCount: true, blind: [] });
+    return { readAtMs, hasSource, list, find: async () => ({ aliases: [] }) };
+  };
+  const deps = { sessions: { read }, applications: () => null, nameOf: (id: number) => `zk-${id}` };
+  return { state, pages: new SessionPages({ ...deps, wallMs: () => state.nowMs }) };
+}
+
+it('returns the first rows of 10,000 sessions with the late and the chosen one, and counts all', async () => {
+  const { pages } = open();
+  const page = await pages.page({ by: 'application', chosen: 's-7000' }, false);
+  const aliases = page.groups[0]?.sessions.map(({ alias }) => alias) ?? [];
+  expect([aliases.length, aliases[0], aliases.at(-1)]).toEqual([201, 's-9999', 's-7000']);
+  expect(page.counts).toMatchObject({ all: 10_000, late: 1, hosts: 1_000 });
+  expect(JSON.stringify(page).length).toBeLessThan(100_000);
+  const opened = await pages.page({ by: 'application', open: [{ key: 'others', rows: 400 }] }, false);
+  expect(opened.groups[0]?.sessions).toHaveLength(400);
+  const { groups } = await pages.page({ by: 'host' }, false);
+  expect([groups.length, groups.at(-1)?.late]).toEqual([501, 1]);
+});
+
+it('searches all sessions, also by a label, and pages the matches', async () => {
+  const { pages } = open();
+  const { matches } = await pages.page({ q: '10.0.998.1 zk-1', offset: 8, limit: 5 }, false);
+  expect([matches?.count, matches?.sessions.map(({ alias }) => alias)]).toEqual([10, ['s-8998', 's-9998']]);
+  const labelled = await pages.page(
+    { q: 'broker 3', labels: [{ alias: 's-9000', text: 'broker 3' }] },
+    false,
+  );
+  expect(labelled.matches?.sessions.map(({ alias }) => alias)).toEqual(['s-9000']);
+});
+
+it('asks the members unless its reading is young enough, and keeps the last known list', async () => {
+  const { pages, state } = open();
+  await pages.page({}, false);
+  Object.assign(state, { nowMs: 7_000, hasSource: false });
+  expect([(await pages.page({ maxAgeMs: 5_000 }, false)).ageMs, state.reads]).toEqual([3_000, 1]);
+  expect(await pages.page({}, false)).toMatchObject({ isLastKnown: false, counts: { all: 0 } });
+  const known = await pages.page({ orLastKnown: true, limit: 0 }, false);
+  expect(known).toMatchObject({ isLastKnown: true, readAtMs: 4_000, counts: { all: 10_000 } });
+});

@@ -1,0 +1,113 @@
+import { useQuery } from '@tanstack/react-query';
+import { useNavigate, useSearch } from '@tanstack/react-router';
+import type { LoadView } from '@vivarium/contract';
+import { useRef } from 'react';
+import { loadQuery } from '../../shared/api/load.ts';
+import { useSessionRoles } from '../../shared/applications/session-roles.ts';
+import { formatAge, formatTime } from '../../shared/i18n/format.ts';
+import { useLanguage, useTranslate } from '../../shared/i18n/language.ts';
+import { Verdict } from '../../shared/member/verdict.tsx';
+import { useStore } from '../../shared/store.ts';
+import { useNowMs } from '../../shared/stores/clock.ts';
+import { live } from '../../shared/stores/live.ts';
+import { BesideTabs } from '../../shared/ui/beside-tabs.tsx';
+import { Choice } from '../../shared/ui/button.tsx';
+import { FaultNote } from '../../shared/ui/fault-note.tsx';
+import { useListKeys } from '../../shared/ui/list-keys.ts';
+import { usePageTitle } from '../../shared/ui/page-title.ts';
+import { LOAD_SPANS, type LoadSearch } from '../../shared/url/page-search.ts';
+import { faultOf } from '../../shared/wire/fault.ts';
+import { useClientName } from './client-label.tsx';
+import { useLoadTexts } from './en.ts';
+import css from './load.module.css';
+import { formatRate, formatShare, lastRise, standingOut } from './rates.ts';
+import { ClientsPane, HostsPane, PathsPane } from './request-panes.tsx';
+import { WritersPane } from './writers-pane.tsx';
+
+/** Shows which clients, hosts and paths cause the load. */
+export function LoadPage() {
+  const lt = useLoadTexts();
+  usePageTitle(lt('title'));
+  useSessionRoles({ isLive: true });
+  const search: LoadSearch = useSearch({ from: '/c/$conn/load', shouldThrow: false }) ?? {};
+  const navigate = useNavigate({ from: '/c/$conn/load' });
+  const { span = '15m', id } = search;
+  const go = (next: LoadSearch) => void navigate({ search: { ...search, ...next }, replace: true });
+  const { data: view, error } = useQuery(loadQuery(span));
+  const box = useRef<HTMLDivElement>(null);
+  useListKeys(useRef<HTMLInputElement>(null), box);
+  const clients = [...(view?.clients?.rows ?? []), ...(view?.writers?.rows ?? [])];
+  const first = view?.clients ? standingOut(view.clients) : undefined;
+  const shared = {
+    period: lt('last', { span: lt(`span.${span}`) }),
+    chosen: id === undefined ? first : clients.find(({ alias }) => alias === id),
+    onChoose: (alias: string) => go({ id: alias === id ? undefined : alias }),
+  };
+  return (
+    <>
+      <BesideTabs>
+        <div className={css.period}>
+          <span className={`label ${css.scale}`}>{lt('scale')}</span>
+          <Choice
+            label={lt('span')}
+            value={span}
+            options={LOAD_SPANS.map((value) => ({ value, text: lt(`span.${value}`) }))}
+            onChoose={(next) => go({ span: next })}
+          />
+        </div>
+      </BesideTabs>
+      <Heading view={view} />
+      {error === null ? null : <FaultNote fault={faultOf(error)} />}
+      <div ref={box} className={css.page}>
+        {view === undefined ? null : (
+          <>
+            <ClientsPane view={view} {...shared} />
+            <HostsPane view={view} {...shared} />
+            <WritersPane view={view} {...shared} />
+            <PathsPane view={view} {...shared} />
+          </>
+        )}
+      </div>
+    </>
+  );
+}
+
+function Heading({ view }: { readonly view: LoadView | undefined }) {
+  const t = useTranslate();
+  const lt = useLoadTexts();
+  const language = useLanguage();
+  const nameOf = useClientName();
+  const nowMs = useNowMs() + useStore(live, (now) => now.skewMs);
+  const clients = view?.clients ?? null;
+  if (view === undefined || clients === null) return <Verdict />;
+  const isWhole = clients.unmeasured === 0 && !view.blind.some(({ word }) => word === 'cons');
+  const total = clients.requests.perSecond;
+  const first = standingOut(clients);
+  const rise = first === undefined ? null : lastRise(first.requests, view);
+  const perSecond = first?.requests.perSecond ?? 0;
+  const share = formatShare(perSecond, total);
+  return (
+    <Verdict
+      answer={
+        <>
+          <strong>
+            {first === undefined
+              ? lt(isWhole ? 'heading.none' : 'heading.noneOfSome')
+              : lt(isWhole ? 'heading.client' : 'heading.clientOfSome', { name: nameOf(first), share })}
+          </strong>
+          {rise &&
+            lt('heading.rose', {
+              from: formatRate(rise.from),
+              to: formatRate(perSecond),
+              time: formatTime(rise.atMs, language).slice(0, -3),
+            })}
+        </>
+      }
+      caption={
+        <span className="caption">
+          {lt('caption', { rate: formatRate(total), age: formatAge(nowMs - clients.readAtMs, t) })}
+        </span>
+      }
+    />
+  );
+}

@@ -1,0 +1,161 @@
+import { Link } from '@tanstack/react-router';
+import { hostOf, type LoadView } from '@vivarium/contract';
+import { BlindList } from '../../shared/four-letter/blind-list.tsx';
+import { count } from '../../shared/i18n/plural.ts';
+import { visible } from '../../shared/path.ts';
+import { useStore } from '../../shared/store.ts';
+import { live } from '../../shared/stores/live.ts';
+import { here } from '../../shared/wire/address.ts';
+import { ClientButton, type Selection, useClientName } from './client-label.tsx';
+import { rateColumns } from './columns.tsx';
+import { useLoadTexts } from './en.ts';
+import css from './load.module.css';
+import { NoRanking, Ranking } from './ranking.tsx';
+import { type ClientRow, formatShare } from './rates.ts';
+
+export interface PaneProps extends Selection {
+  readonly view: LoadView;
+  /** Heading of the columns with curves. */
+  readonly period: string;
+}
+
+type RowOf<Name extends 'hosts' | 'paths'> = NonNullable<LoadView[Name]>['rows'][number];
+
+/** Returns the members that did not answer a command, and whether that is all of them. */
+function useBlind({ blind: all }: LoadView, word: 'cons' | 'mntr') {
+  const members = useStore(live, (now) => now.ensemble?.members);
+  const blind = all.filter((each) => each.word === word);
+  const nameOf = (id: number): string => members?.find((each) => each.id === id)?.name ?? String(id);
+  const asked = members?.filter(({ isPolled }) => isPolled !== false) ?? [];
+  return { blind, nameOf, isAll: blind.length > 0 && blind.length >= asked.length };
+}
+
+export function ClientsPane({ view, period, ...selection }: PaneProps) {
+  const lt = useLoadTexts();
+  const nameOfClient = useClientName();
+  const { blind, nameOf, isAll } = useBlind(view, 'cons');
+  const { clients } = view;
+  const { chosen } = selection;
+  if (clients === null)
+    return (
+      <NoRanking name="clients" text={lt(isAll ? 'clients.needs' : 'measuring')}>
+        <BlindList blind={blind} />
+      </NoRanking>
+    );
+  const rate = rateColumns<ClientRow>(({ requests }) => requests, clients.requests);
+  const unmeasured = clients.unmeasured === 0 ? '' : lt('clients.unmeasured', { n: clients.unmeasured });
+  return (
+    <Ranking
+      name="clients"
+      caption={lt('clients.caption', { n: clients.count }) + unmeasured}
+      ranking={clients}
+      none={lt('clients.none')}
+      keyOf={({ alias, member }) => `${alias} ${member}`}
+      isMarked={({ alias }) => alias === chosen?.alias}
+      columns={[
+        {
+          name: lt('client'),
+          kind: 'text',
+          cell: (client) => <ClientButton client={client} {...selection} />,
+        },
+        { name: lt('host'), kind: 'detail', cell: ({ address }) => <Code text={hostOf(address ?? '')} /> },
+        { name: lt('member'), kind: 'detail', cell: ({ member }) => <Code text={nameOf(member)} /> },
+        rate.curve(period),
+        rate.figure(lt('requests')),
+        rate.share(lt('share')),
+      ]}
+      action={
+        chosen && (
+          <Link
+            to="/c/$conn/sessions"
+            params={{ conn: here }}
+            search={{ id: chosen.alias }}
+            className={css.action}
+          >
+            {lt('clients.open', { name: nameOfClient(chosen) })}
+          </Link>
+        )
+      }
+    >
+      <BlindList blind={blind} />
+    </Ranking>
+  );
+}
+
+export function HostsPane({ view, period, chosen }: PaneProps) {
+  const lt = useLoadTexts();
+  const { isAll } = useBlind(view, 'cons');
+  const { hosts, clients } = view;
+  if (hosts === null) return <NoRanking name="hosts" text={lt(isAll ? 'clients.needs' : 'measuring')} />;
+  const rate = rateColumns<RowOf<'hosts'>>(({ requests }) => requests, hosts.requests);
+  return (
+    <Ranking
+      name="hosts"
+      caption={lt('hosts.caption', { n: hosts.count })}
+      ranking={hosts}
+      none={lt('clients.none')}
+      keyOf={({ host }) => host}
+      isMarked={({ host }) => host === hostOf(chosen?.address ?? '')}
+      columns={[
+        { name: lt('host'), kind: 'text', cell: ({ host }) => <Code text={host} /> },
+        {
+          name: lt('clients'),
+          kind: 'number',
+          cell: (row) => count(row.clients),
+          rest: (shown) => count(shown.reduce((left, row) => left - row.clients, clients?.count ?? 0)),
+        },
+        rate.curve(period),
+        rate.figure(lt('requests')),
+        rate.share(lt('share')),
+      ]}
+    />
+  );
+}
+
+export function PathsPane({ view, period }: PaneProps) {
+  const lt = useLoadTexts();
+  const { blind, nameOf, isAll } = useBlind(view, 'mntr');
+  const { paths, withoutPaths } = view;
+  const old =
+    withoutPaths.length === 0 ? null : lt('paths.old', { members: withoutPaths.map(nameOf).join(', ') });
+  if (paths === null)
+    return (
+      <NoRanking name="paths" text={old ?? lt(isAll ? 'paths.needs' : 'measuring')}>
+        <BlindList blind={blind} />
+      </NoRanking>
+    );
+  const reads = rateColumns<RowOf<'paths'>>((row) => row.reads, paths.reads);
+  const writes = rateColumns<RowOf<'paths'>>((row) => row.writes, paths.writes);
+  const [most] = paths.rows.toSorted((a, b) => b.reads.perSecond - a.reads.perSecond);
+  const share = formatShare(most?.reads.perSecond ?? 0, paths.reads.perSecond);
+  return (
+    <Ranking
+      name="paths"
+      caption={
+        most && most.reads.perSecond > 0 ? lt('paths.caption', { share, path: visible(most.path) }) : null
+      }
+      ranking={paths}
+      none={lt('paths.none')}
+      keyOf={({ path }) => path}
+      columns={[
+        { name: lt('path'), kind: 'text', cell: ({ path }) => <Code text={path} /> },
+        reads.curve(period),
+        reads.figure(lt('reads')),
+        writes.curve(period),
+        writes.figure(lt('writes')),
+      ]}
+    >
+      <BlindList blind={blind} />
+      {old === null ? null : <p className={css.note}>{old}</p>}
+    </Ranking>
+  );
+}
+
+/** A path or a host name. If it is cut, the tooltip has all of it. */
+export function Code({ text }: { readonly text: string }) {
+  return (
+    <span className="mono" title={visible(text)}>
+      {visible(text)}
+    </span>
+  );
+}

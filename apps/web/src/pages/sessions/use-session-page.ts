@@ -1,0 +1,71 @@
+import { keepPreviousData, useQuery, useQueryClient } from '@tanstack/react-query';
+import type { SessionPageBody, SessionView } from '@vivarium/contract';
+import { useCallback, useState } from 'react';
+import { sessionPageQuery } from '../../shared/api/sessions.ts';
+import type { SessionRole } from '../../shared/applications/session-roles.ts';
+import { useStore } from '../../shared/store.ts';
+import { live } from '../../shared/stores/live.ts';
+import { useSettled } from './use-settled-text.ts';
+
+const MANY_SESSIONS = 1_000;
+const TEXT_MAX = 4_096;
+const LABELS_MAX = 2_000;
+const LABEL_MAX = 200;
+
+type WantedSessions = Pick<SessionPageBody, 'by' | 'open' | 'chosen' | 'also'>;
+
+/** Polls a part of the session list; without a grouping, only for a search. While another part loads, `list` is the previous one. */
+export function useSessionPage(
+  text: string,
+  wanted: WantedSessions,
+  roles: ReadonlyMap<string, SessionRole>,
+  isEnabled = true,
+) {
+  const typed = text.trim().slice(0, TEXT_MAX);
+  const settled = useSettled(typed);
+  const client = useQueryClient();
+  const isLarge = useStore(live, ({ ensemble }) =>
+    (ensemble?.members ?? []).some(({ sessions }) => (sessions ?? 0) > MANY_SESSIONS),
+  );
+  const queryFor = (q: string) =>
+    sessionPageQuery({ ...wanted, q, labels: labelsFor(q, roles) }, roles.size, isLarge);
+  const { data, error, refetch } = useQuery({
+    ...queryFor(settled),
+    enabled: isEnabled && (wanted.by !== undefined || settled !== ''),
+    placeholderData: keepPreviousData,
+  });
+  return {
+    list: data,
+    error,
+    refetch,
+    /** Whether `list` is for an earlier search text. */
+    isSearching: data?.q !== typed,
+    /** Resolves to the first session that the typed text finds. A failure shows in `error` once the text has settled. */
+    firstMatch: async (): Promise<SessionView | undefined> =>
+      (await client.ensureQueryData(queryFor(typed)).catch(() => undefined))?.matches?.sessions[0],
+  };
+}
+
+/** Returns how many rows each expanded group needs, and the function by which a group reports that. */
+export function useOpenGroups() {
+  const [open, setOpen] = useState<NonNullable<SessionPageBody['open']>>([]);
+  const onNeed = useCallback((key: string, rows: number): void => {
+    setOpen((now) => {
+      if ((now.find((each) => each.key === key)?.rows ?? 0) === rows) return now;
+      return [...now.filter((each) => each.key !== key), ...(rows === 0 ? [] : [{ key, rows }])];
+    });
+  }, []);
+  return [open, onNeed] as const;
+}
+
+/** Returns the roles that contain a word of the search. The server does not have them in the user's language. */
+function labelsFor(
+  q: string,
+  roles: ReadonlyMap<string, SessionRole>,
+): NonNullable<SessionPageBody['labels']> {
+  const words = q.toLowerCase().match(/\S+/g) ?? [];
+  return [...roles]
+    .filter(([, { text }]) => words.some((word) => text.toLowerCase().includes(word)))
+    .slice(0, LABELS_MAX)
+    .map(([alias, { text }]) => ({ alias, text: text.slice(0, LABEL_MAX) }));
+}

@@ -1,0 +1,16 @@
+import { keepPreviousData, queryOptions } from '@tanstack/react-query';
+import type { LoadQuery } from '@vivarium/contract';
+import { get } from '../wire/call.ts';
+
+const POLL_MS = 5_000;
+
+/** Who causes the load. The server asks the members at most once in 8 s, however many pages poll. */
+export const loadQuery = (span: NonNullable<LoadQuery['span']>) =>
+  queryOptions({
+    queryKey: ['load', span],
+    queryFn: ({ signal }) => get('/api/load', { span }, signal),
+    placeholderData: keepPreviousData,
+    refetchInterval: POLL_MS,
+    staleTime: 0,
+    gcTime: 0,
+  });

@@ -1,0 +1,9 @@
+import type { SessionView } from './session.ts';
+
+/**
+ * Returns whether a client was silent for two thirds of its timeout when the list was read. Healthy clients
+ * send a heartbeat after one third.
+ */
+export function isSessionLate({ expiresMs, timeoutMs }: SessionView, readAtMs: number): boolean {
+  return expiresMs !== null && timeoutMs !== null && expiresMs - readAtMs < timeoutMs / 3;
+}
