@@ -27,7 +27,7 @@ const PERIODS_MAX = 5;
 /** One line in 5 s. */
 const LINES_MAX = 12;
 /** Time for the commands that follow the start of the dashboard, or the opening of a page. */
-const SETTLE_MS = 15_000;
+const SETTLE_MS = 40_000;
 
 /** Connects the dashboard to a three-member ensemble of each minor version of Apache ZooKeeper. */
 export const serverVersionsSuite: Suite = {

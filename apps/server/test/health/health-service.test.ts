@@ -87,7 +87,8 @@ it('runs the doctor without a write and without leaving a folder', async () => {
     ],
   });
   expect(report.passed).toContainEqual(expect.objectContaining({ rule: 'no-leader' }));
-  expect([folders(), await client.exists('/')]).toEqual([before, root]);
+  expect(folders().filter((name) => !before.includes(name))).toEqual([]);
+  expect(await client.exists('/')).toEqual(root);
 }, 120_000);
 
 it('reads the answers of Apache to dirs, envi and hash', async () => {

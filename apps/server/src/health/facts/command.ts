@@ -8,6 +8,9 @@ import { reasonText } from '../engine/texts.ts';
 import { type Keeping, type MemberAnswer, MemberHistory } from './member-history.ts';
 import { isServing, unanswered } from './status.ts';
 
+/** For this long after a page was opened, commands skip the queue, so that rates are known soon. It may stay open for weeks. */
+const AT_ONCE_MS = 35_000;
+
 export interface CommandOptions<T> extends Partial<Keeping> {
   readonly word: Word;
   /** Unless hurried, all commands together get at most five turns of the status poll a minute. */
@@ -29,14 +32,13 @@ export function command<T>(options: CommandOptions<T>): Collector<readonly Membe
     open({ source }) {
       const history = new MemberHistory<T>({ kept, apartMs });
       const { words } = source.sessions;
-      let hasRead = false;
+      let watchedSinceMs: number | null = null;
       return {
         everyMs,
-        async read({ pace }) {
-          // Only the first answer for a page skips the queue: a page can stay open for weeks.
-          const isAtOnce = pace === 'hurried' || (pace === 'watched' && !hasRead);
+        async read({ pace, nowMs }) {
+          watchedSinceMs = pace === 'rest' ? null : (watchedSinceMs ?? nowMs);
+          const isAtOnce = pace === 'hurried' || nowMs - (watchedSinceMs ?? -Infinity) < AT_ONCE_MS;
           const { told, blind } = await options.ask(source, isAtOnce ? 'atOnce' : 'inTurn');
-          hasRead = true;
           const { members } = source.status.viewModel.view();
           const withId = (id: number) => members.filter((each) => each.id === id);
           const value = told.flatMap(({ member, list, atMs }) =>
