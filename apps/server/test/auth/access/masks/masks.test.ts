@@ -182,6 +182,18 @@ describe('a marker in masked znodes', () => {
     expect(masked.map(({ facts }) => facts.kind).sort()).toEqual([...before.applications, 'yarn']);
   });
 
+  // This comes before the sweeps, which start so many jobs that the older ones are dropped.
+  it('is not in the results of jobs that ran before the masks were set', async () => {
+    const editor = team.as('editor');
+    const [search, exported] = before.jobs;
+    const { ticket } = (await editor.post('/api/ticket', {})).json<TicketResult>();
+    for (const url of [
+      `/api/jobs/items?id=${search?.id}`,
+      `/api/jobs/file?id=${exported?.id}&ticket=${ticket}`,
+    ])
+      expect((await editor.get(url)).json<Fault>()).toMatchObject({ code: 'NO_RIGHT', about: 'reveal' });
+  });
+
   it.each(UNPRIVILEGED)('is in no answer of any route to the %s', async (who) => {
     const sweep = new Sweep(team, tree, who, moments);
     await sweep.run();
@@ -207,17 +219,6 @@ describe('a marker in masked znodes', () => {
       ...(who === 'viewer' ? ['GET /api/undo'] : []),
     ]);
     for (const { messages } of before.pages) expect(tree.traceIn(JSON.stringify(messages))).toBeNull();
-  });
-
-  it('is not in the results of jobs that ran before the masks were set', async () => {
-    const editor = team.as('editor');
-    const [search, exported] = before.jobs;
-    const { ticket } = (await editor.post('/api/ticket', {})).json<TicketResult>();
-    for (const url of [
-      `/api/jobs/items?id=${search?.id}`,
-      `/api/jobs/file?id=${exported?.id}&ticket=${ticket}`,
-    ])
-      expect((await editor.get(url)).json<Fault>()).toMatchObject({ code: 'NO_RIGHT', about: 'reveal' });
   });
 
   it('is found by an admin who reveals it', async () => {

@@ -1,5 +1,5 @@
 import { type JobView, ROUTES, type Route, type ShellResult, type TicketResult } from '@vivarium/contract';
-import { hex64 } from '@vivarium/jute';
+import { hex64, parentOf } from '@vivarium/jute';
 import { grants } from '../../../../src/auth/access/roles.ts';
 import type { Asker } from '../../../asker.ts';
 import { SHELL_LINES } from '../../../http/routes/shell-lines.ts';
@@ -115,7 +115,7 @@ export class Sweep {
     return { ...samples, ...versions, path: [victim], at, line: lines };
   }
 
-  /** Adds what cannot be generated: confirmations, tickets, and a shell session that has a watch event. */
+  /** Adds what cannot be generated: confirmations, tickets, a listing, and a shell session with a watch event. */
   async #completed(asker: Asker, route: Route, schema: Schema | undefined, fields: Fields): Promise<Fields> {
     if (route.proof === 'ticket')
       return { ...fields, ticket: (await asker.post('/api/ticket', {})).json<TicketResult>().ticket };
@@ -125,6 +125,10 @@ export class Sweep {
       ).json<ShellResult>();
       await this.#team.zk.setData(SECRET, (await this.#team.zk.getData(SECRET)).data);
       return { session };
+    }
+    if (schema?.required?.join() === 'listing') {
+      const opened = await asker.get(`/api/children/listing?path=${parentOf(SECRET)}`);
+      return { ...fields, listing: opened.json<{ id: string }>().id };
     }
     const shell = 'line' in fields ? { session: this.#learned.shell?.[0] ?? null } : {};
     return schema?.properties?.guard === undefined ? fields : { ...fields, ...shell, guard: GUARD };
