@@ -10,11 +10,12 @@ const flagsIn = (lines: readonly string[] | null): string[] =>
 const FOR_CONTAINERS = ['host', 'published-on-loopback'];
 
 describe('the flags of vivarium up', () => {
-  const accepted = [...(read('../src/up.ts').match(/[a-z-]+(?='?: \{ type: ')/g) ?? [])].sort();
+  const source = read('../src/up.ts') + read('../src/kerberos-flags.ts');
+  const accepted = [...(source.match(/[a-z-]+(?='?: \{ type: ')/g) ?? [])].sort();
 
   it('are those in the tables of docs/dashboard.md', () => {
     expect(accepted).toContain('port');
-    expect(flagsIn(read('../../../docs/dashboard.md').match(/^\| `--[^`]+`/gm))).toEqual(accepted);
+    expect(flagsIn(read('../../../docs/dashboard.md').match(/^\| `--.*?` \|/gm))).toEqual(accepted);
   });
 
   it('are those in its help, apart from the flags for containers', () => {

@@ -87,11 +87,12 @@ describe('request time limit', () => {
     expect([connectionTimeout, requestTimeout].every((ms) => ms >= slowest)).toBe(true);
   });
 
-  it('is longer only for files, the audit log, the shell, whole trees, past moments, missing parents, and long polls', () => {
+  it('is longer only for files, the audit log, the shell, whole trees, past moments, missing parents, checks, and long polls', () => {
     const longer = [...timeouts].filter(([, ms]) => ms !== undefined).map(([route]) => route);
     expect(longer.sort()).toEqual([
       'GET /api/audit',
       'GET /api/audit/check',
+      'GET /api/children/rows',
       'GET /api/jobs/file',
       'GET /api/past/changes',
       'GET /api/past/children',
@@ -102,10 +103,12 @@ describe('request time limit', () => {
       'GET /api/past/steps',
       'GET /api/recipes/found',
       'POST /api/ensemble/control',
+      'POST /api/health/check',
       'POST /api/identity',
       'POST /api/past/restore',
       'POST /api/shell',
       'POST /api/shell/events',
+      'POST /api/transfer/choose-differences',
       'POST /api/transfer/import-plan',
       'POST /api/transfer/upload',
       'POST /api/tree/create',

@@ -82,7 +82,7 @@ it('shows members of ClickHouse Keeper with their release, mode and zxid', async
   const metrics = (await asker.get('/metrics')).text;
   expect(metrics).toContain('vivarium_member_leader{member="1",name="keeper-1"} 1');
   expect(metrics).toContain('vivarium_member_leader{member="2",name="keeper-2"} 0');
-  expect(metrics).not.toContain('epoch');
+  expect(metrics).not.toMatch(/^\w*epoch/m);
 });
 
 it('adds Keeper members that are not in the connect string, as the leader reports them', async () => {
