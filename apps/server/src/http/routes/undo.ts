@@ -39,7 +39,9 @@ export const undoRoutes = (deps: UndoRouteDeps): Routes =>
       const [step] = steps;
       if (step === undefined) throw refuse('NOT_UNDOABLE');
       const spec: JobSpec = { kind: 'undo', ...undoScope(steps), target: null, query: id, body, author };
-      if (steps.length > 1 || needsJob(step)) return { job: (await deps.jobs.start(spec)).id };
+      // A killed job may not have sent the write of its only step. An undo job counts such a step as needing no change.
+      const wasKilled = deps.jobs.list().some((job) => job.id === id && job.state === 'interrupted');
+      if (steps.length > 1 || needsJob(step) || wasKilled) return { job: (await deps.jobs.start(spec)).id };
       // One step is a single write: it passes the same checks, but needs neither a job nor an approval.
       deps.checks.permit(spec);
       const undo =

@@ -1,4 +1,4 @@
-import { readdir } from 'node:fs/promises';
+import { readdir, readFile, writeFile } from 'node:fs/promises';
 import { ZooKeeper } from '@vivarium/client';
 import type { JobList, NodeView, UndoResult } from '@vivarium/contract';
 import { afterAll, beforeAll, expect, it } from 'vitest';
@@ -54,6 +54,28 @@ it('a copy interrupted by kill -9 can be undone completely, and nothing else is 
   expect([undone.state, countOf(undone, 'undone'), countOf(undone, 'failed')]).toEqual(['done', made + 1, 0]);
   expect(await other.exists('/copy')).toBeNull();
   expect(await other.getAllChildrenNumber('/many')).toBe(NODES);
+  await running.kill();
+});
+
+it('the undo of a job that was killed before its first write was sent changes nothing, and succeeds', async () => {
+  const first = await begin();
+  const { id } = await first.run('/api/bulk/copy', { kind: 'copy', path: '/single/n0', target: '/unsent' });
+  await running.kill();
+  // Turn the result into the state before the write: its undo step is stored, and the job is running.
+  await other.delete('/unsent');
+  const names = await readdir(`${member.dataDir}/killed`, { recursive: true });
+  const file = `${member.dataDir}/killed/${names.find((name) => name.endsWith(`${id}/job.json`))}`;
+  const stored = JSON.parse(await readFile(file, 'utf8'));
+  await writeFile(
+    file,
+    JSON.stringify({ ...stored, view: { ...stored.view, state: 'running', endedAtMs: null } }),
+  );
+
+  const second = await begin();
+  const sent = await second.post('/api/undo', { id });
+  expect(sent.status, sent.text).toBe(200);
+  const undone = await second.until(sent.json<UndoResult>().job ?? '');
+  expect([undone.state, countOf(undone, 'same'), countOf(undone, 'failed')]).toEqual(['done', 1, 0]);
   await running.kill();
 });
 
