@@ -376,5 +376,6 @@ function isOver(record: FailoverRecord, after: EnsembleView, tMs: number): boole
   if (kind === 'led') return settled || tMs - (record.establishedTMs ?? 0) >= STRAGGLERS_MS;
   // Wait for the epoch, and for members that may yet turn out to lead.
   const servedTMs = record.marks.filter((mark) => mark.kind === 'gapClosed').at(-1)?.tMs ?? 0;
-  return (settled && epochReached(record, after) !== null) || tMs - servedTMs >= STRAGGLERS_MS;
+  const isJoining = after.members.some((each) => !isSilent(each) && each.phase === 'discovery');
+  return (settled && !isJoining && epochReached(record, after) !== null) || tMs - servedTMs >= STRAGGLERS_MS;
 }

@@ -142,11 +142,12 @@ function provesLeader({ mode, thread, phase, doubtedUntilMs }: MemberView): bool
 
 /**
  * Returns the members of `present` that may be following this leader. Excludes members that are electing, and members
- * that are joining an epoch later than this leader's.
+ * that are joining or have joined an epoch later than this leader's.
  */
 function followersOf(leader: MemberView, present: readonly MemberView[]): MemberView[] {
   return present.filter(({ thread, phase, epoch }) => {
-    if (thread !== null || phase === null || phase === 'broadcast') return true;
+    if (thread !== null || phase === null) return true;
+    if (phase === 'broadcast') return (epoch ?? -1) <= (leader.epoch ?? Number.POSITIVE_INFINITY);
     return phase !== 'election' && (epoch ?? -1) < (leader.epoch ?? 0);
   });
 }

@@ -50,6 +50,21 @@ function watched() {
 }
 
 describe('a failover seen from outside', () => {
+  it('does not end with the old leader if a follower joins the new epoch before anything else is seen', () => {
+    const { probe, tell, view } = watched();
+    probe(100, 2, 'leading', 2, 1);
+    probe(130, 1, 'following', 2, 1);
+    probe(170, 1, 'following', 2, 2);
+    expect(view().verdict.kind).not.toBe('led');
+    tell(180, 3, {
+      type: 'statusUnavailable',
+      kind: 'refused',
+      ...because({ code: 'quoted', text: 'nothing listens' }),
+    });
+    probe(190, 2, 'leading', 2, 2);
+    expect(view().failovers).toMatchObject([{ state: 'ended', fromLeader: 3, toLeader: 2, toEpoch: 2 }]);
+  });
+
   it('contains votes, states, the new epoch and both durations, each with its data source', () => {
     const { probe, established, tell, view } = watched();
     expect(view().verdict).toMatchObject({ kind: 'led', leader: 3, inStep: 3 });
