@@ -53,7 +53,15 @@ import { zkCliTranscriptsSuite } from './suites/zkcli-transcripts.ts';
 
 /** Groups of suites. Each group runs in sequence; the groups run in parallel, because kazoo's tests mostly wait. */
 const lanes: readonly (readonly Suite[])[] = [
-  [kazooSuite, kazooReconfigSuite, saslLoginsSuite, memberLoginsSuite, installSuite, relayAndWipeSuite],
+  [
+    kazooSuite,
+    kazooReconfigSuite,
+    saslLoginsSuite,
+    memberLoginsSuite,
+    installSuite,
+    relayAndWipeSuite,
+    viewsSuite,
+  ],
   [
     zkCliSuite,
     zkCliTranscriptsSuite,
@@ -103,7 +111,6 @@ const lanes: readonly (readonly Suite[])[] = [
     membersWithTlsSuite,
     socksProxySuite,
     behindProxySuite,
-    viewsSuite,
   ],
 ];
 
