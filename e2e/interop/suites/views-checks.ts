@@ -139,6 +139,8 @@ export class Viewer {
     await page.locator(EDITOR).fill(text);
     await page.getByRole('button', { name: 'Review changes', exact: true }).click();
     await page.getByRole('button', { name: 'Save' }).click();
+    // Leaving before the answer would keep the draft, which the next visit would show as a conflict.
+    await expect(page.getByTestId('editor-state')).toHaveAttribute('data-state', 'clean');
     await withClient(ensemble, (client) =>
       expect.poll(async () => Buffer.from((await client.getData(path)).data ?? []).toString()).toBe(text),
     );
