@@ -1,13 +1,15 @@
 import type { NodeView } from '@vivarium/contract';
-import { type ComponentType, lazy, useState } from 'react';
+import { type ComponentType, useEffect, useState } from 'react';
 import { drafts } from '../../../shared/stores/drafts.ts';
 import { Choice } from '../../../shared/ui/button.tsx';
 import { fetched } from '../../../shared/ui/fetched.ts';
 import { Part } from '../../../shared/ui/part.tsx';
+import { preloadable } from '../../../shared/ui/preloadable.tsx';
 import { TABS, type Tab } from '../../../shared/url/tree-search.ts';
 import { usePlace } from '../../../shared/url/use-place.ts';
 import { useNodeTexts } from '../en.ts';
 import { AclPart } from './acl-part.tsx';
+import { CodeArea } from './code/lazy-code-area.ts';
 import { DataPart } from './data-part.tsx';
 import { HistoryPart } from './history-part.tsx';
 import { MaskedPart } from './masked-part.tsx';
@@ -17,9 +19,9 @@ import { QuotaPart } from './quota-part.tsx';
 import { StatTable } from './stat-table.tsx';
 import { WatchesPart } from './watches-part.tsx';
 
-const ChildrenPart = lazy(async () => ({
-  default: (await fetched(() => import('../children/children-part.tsx'))).ChildrenPart,
-}));
+const ChildrenPart = preloadable(
+  async () => (await fetched(() => import('../children/children-part.tsx'))).ChildrenPart,
+);
 
 export interface NodeTabProps {
   readonly node: NodeView;
@@ -51,6 +53,10 @@ export function NodeTabs(props: NodeTabProps) {
   const first = useFirstTab(props.node);
   const tab = search.tab ?? (search.as === undefined ? first : 'data');
   const Content = CONTENT[tab];
+  useEffect(() => {
+    ChildrenPart.preload();
+    CodeArea.preload();
+  }, []);
   return (
     <>
       <div className={css.tabs}>
