@@ -22,7 +22,9 @@ test('the tree page names the leader and the member that was read', async ({ pag
   const leader = answers.findIndex((answer) => answer.includes('Mode: leader')) + 1;
   await expect(page.getByTestId('leader-note')).toHaveText(`zk-${leader} leads, 3 of 3 voters`);
   const { server } = await (await page.request.get(`${vivarium.origin}/api/tree/node?path=/`)).json();
-  await expect(page.getByTestId('read-from')).toHaveText(`read from zk-${vivarium.members.indexOf(server.address) + 1}`);
+  await expect(page.getByTestId('read-from')).toHaveText(
+    `read from zk-${vivarium.members.indexOf(server.address) + 1}`,
+  );
 });
 
 test('a single member is shown as standalone and not in the color of a leader', async ({ page }) => {
