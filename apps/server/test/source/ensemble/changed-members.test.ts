@@ -23,7 +23,11 @@ afterAll(() => ensemble.end());
 const ids = () => page.ensemble?.members.map(({ id }) => id);
 
 it('lets authorized users change the members, and stops observing removed members', async () => {
-  await page.until(() => page.ensemble?.standing.verdict.kind === 'led');
+  // Removing a follower is refused while the other one is not in sync yet.
+  await page.until(() => {
+    const verdict = page.ensemble?.standing.verdict;
+    return verdict?.kind === 'led' && verdict.inStep === 3;
+  });
   const view = (await page.get('/api/ensemble/members')).json<MembersView>();
   const version = /^version=(.+)$/m.exec(view.config)?.[1];
   expect(view.observed.map(({ server }) => server).sort()).toEqual([1, 2, 3]);
