@@ -19,7 +19,7 @@ export interface Drill {
 }
 
 export interface Staged {
-  /** What the findings must name: members as `host:port`, clients by address, znodes by path. */
+  /** The subjects that the findings must name: members as `host:port`, clients by address, znodes by path. */
   readonly subjects: readonly string[];
   /** Causes an incident that only shows to somebody who was already watching. */
   readonly strike?: () => Promise<unknown>;

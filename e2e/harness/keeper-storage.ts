@@ -25,7 +25,7 @@ import {
 
 // Where Keeper's tree differs from ZooKeeper's. Sources are in ClickHouse's src/Coordination.
 
-/** What a request needs to know about the Keeper that received it. */
+/** The state of the Keeper that received a request. */
 export interface KeeperStorage {
   readonly release: string;
   /** Data of the children of /keeper, by name. */

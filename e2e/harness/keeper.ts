@@ -14,7 +14,7 @@ interface KeeperMember {
   readonly isLearner?: boolean;
 }
 
-/** What the mocks with one `backend` share. */
+/** State that the mocks with one `backend` share. */
 interface Cluster {
   readonly members: Map<number, KeeperMember>;
   running: number;

@@ -9,7 +9,7 @@ export interface Roles {
   readonly all: readonly EnsembleMember[];
 }
 
-/** What one dashboard is given of an ensemble. */
+/** The part of an ensemble that one dashboard is given. */
 export interface View {
   readonly name: string;
   /** The members whose addresses are in the connect string, or behind `front`. */

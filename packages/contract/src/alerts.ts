@@ -109,7 +109,7 @@ export const alertsView = Type.Object(
           forMs: Type.Number(),
           /** Threshold; null if the rule has none. */
           limit: orNull(Type.Number()),
-          /** What the rule checks. */
+          /** The name of the check. */
           title: Type.Optional(localText),
         },
         closed,

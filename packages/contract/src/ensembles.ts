@@ -157,7 +157,7 @@ const skipReason = Type.Union([
   Type.Literal('localFile'),
 ]);
 
-/** What the text says about the connection, without passwords. */
+/** The connection settings in the text, without passwords. */
 export const readConnectionResult = Type.Object(
   {
     connect: orNull(Type.String()),

@@ -15,7 +15,7 @@ export type LocalText = Static<typeof localText>;
 export const findingLevel = Type.Union([Type.Literal('now'), Type.Literal('soon'), Type.Literal('advice')]);
 export type FindingLevel = Static<typeof findingLevel>;
 
-/** What a finding is about. */
+/** The subject of a finding. */
 const findingSubject = Type.Object(
   {
     kind: Type.Union([
@@ -58,7 +58,7 @@ export const finding = Type.Object(
     /** The cause in one line, without a full stop. */
     text: localText,
     evidence: localText,
-    /** Where the evidence comes from, such as `mntr`. */
+    /** The source of the evidence, such as `mntr`. */
     source: localText,
     consequence: localText,
     fix: localText,
@@ -129,7 +129,7 @@ const uncheckedRule = Type.Object(
 );
 export type UncheckedRule = Static<typeof uncheckedRule>;
 
-/** What reading a fact costs the ensemble: nothing beyond the status poll, four-letter commands, or reads of znodes. */
+/** The cost of reading a fact for the ensemble: nothing beyond the status poll, four-letter commands, or reads of znodes. */
 const checkCost = Type.Union([Type.Literal('none'), Type.Literal('commands'), Type.Literal('reads')]);
 export type CheckCost = Static<typeof checkCost>;
 
@@ -167,7 +167,7 @@ export const checkBody = Type.Object({}, closed);
 
 export const explainBody = Type.Object({ text: Type.String({ maxLength: PASTED_CHARS_MAX }) }, closed);
 
-/** What the rules for server logs find in pasted lines. It says nothing about the present state of the ensemble. */
+/** The findings of the rules for server logs in pasted lines. They say nothing about the present state of the ensemble. */
 export const explainedLines = Type.Object(
   {
     /** Number of log entries in the text. An entry includes its stack trace. */

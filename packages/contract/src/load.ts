@@ -35,7 +35,7 @@ const ranking = <Row extends TSchema, More extends TProperties>(row: Row, more: 
     ),
   );
 
-/** Who causes the load. A ranking is null if its data source has not answered twice lately. */
+/** The load by client and path. A ranking is null if its data source has not answered twice lately. */
 export const loadView = Type.Object(
   {
     fromMs: wallMs,

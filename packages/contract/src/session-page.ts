@@ -47,7 +47,7 @@ export type SessionPageBody = Static<typeof sessionPageBody>;
 const sessionGroup = Type.Object(
   {
     key: Type.String(),
-    /** What its sessions have in common. A host or member is null if it is unknown. */
+    /** The value that its sessions share. A host or member is null if it is unknown. */
     title: Type.Union([
       Type.Object(
         {

@@ -18,7 +18,7 @@ export interface Polled {
   readonly answeredAtMs: number;
 }
 
-/** What the monitoring session at an address shows: `held` if it has answered without a break since the last poll. */
+/** The state of the monitoring session at an address: `held` if it has answered without a break since the last poll. */
 export type SessionSign = 'held' | 'broken' | 'none';
 
 interface Served extends Polled {

@@ -68,7 +68,7 @@ export function votersInStep({
   });
 }
 
-/** What the observed members and the quorum rule together say about the voters that are in sync. */
+/** The voters in sync, as far as the observed members and the quorum rule show them. */
 interface Knowledge {
   readonly quorum: Quorum;
   readonly sure: readonly StoppableMember[];

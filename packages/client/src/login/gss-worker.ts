@@ -23,7 +23,7 @@ export interface GssToken {
 }
 export type GssReply = GssToken | { readonly fault: KerberosFault };
 
-/** Where the tickets of one principal come from: the keytab if there is one, otherwise the cache. */
+/** The source of one principal's tickets: the keytab if there is one, otherwise the cache. */
 export interface TicketSource {
   readonly principal: string | undefined;
   readonly keytab: string | undefined;

@@ -1,6 +1,6 @@
 /** A Kerberos login. `{}` uses the ticket that `kinit` has fetched. */
 export interface KerberosCredentials {
-  /** Who logs in. Default: the first principal in the keytab, or the owner of the ticket cache. */
+  /** The principal that logs in. Default: the first principal in the keytab, or the owner of the ticket cache. */
   readonly principal?: string;
   /** Path of a keytab. Tickets are fetched and renewed with it, and kept in memory only. */
   readonly keytab?: string;

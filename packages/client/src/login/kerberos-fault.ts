@@ -34,7 +34,7 @@ export function faultCodeOf(major: number, minor: number, hasKeytab: boolean): K
   return code === 'keytab' && !hasKeytab ? 'no-ticket' : code;
 }
 
-/** What happened and what to do, for each cause. */
+/** The explanation and the next step for each cause. */
 const WORDS: Readonly<Record<KerberosFaultCode, readonly [string, string]>> = {
   'no-module': [
     'the package koffi cannot be loaded',

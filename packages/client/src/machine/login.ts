@@ -11,7 +11,7 @@ export interface SaslExchange {
   respond(challenge: Uint8Array): SaslAnswer;
   /** Handles a reply that has no token. `isError` is true if it has an error code instead. */
   withoutToken(isError: boolean): SaslAnswer;
-  /** What it means if the server closes the connection now; null if it has nothing to refuse yet. */
+  /** The cause to report if the server closes the connection now; null if it has nothing to refuse yet. */
   readonly refusalByClose: LoginRefused | null;
   /** Frees what the login holds. */
   end?(): void;

@@ -11,7 +11,7 @@ export interface ClientSettings {
   readonly keys: ReadonlyMap<string, WrittenSetting>;
   readonly isTls: boolean;
   readonly sasl: { readonly username: string; readonly password: string } | null;
-  /** Who logs in with Kerberos, and the setting that says so. */
+  /** The Kerberos login, and the setting that names it. */
   readonly kerberos: { readonly login: DeclaredKerberos; readonly from: Omit<SkippedSetting, 'why'> } | null;
   readonly skipped: readonly SkippedSetting[];
 }

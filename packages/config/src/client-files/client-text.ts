@@ -9,7 +9,7 @@ import type { Found, WrittenSetting } from './written-setting.ts';
 import { childOf, parseXml, type XmlElement } from './xml.ts';
 import { isZooCfg, readZooCfg } from './zoo-cfg.ts';
 
-/** What one file, variable or pasted text says about a connection. */
+/** The connection settings in one file, variable or pasted text. */
 export interface ClientText extends Found {
   readonly jaas?: { readonly place: string; readonly sections: JaasSections };
 }

@@ -2,7 +2,7 @@ import { type ClientSettings, clientSettingsOf } from './client-settings.ts';
 import { readClientText } from './client-text.ts';
 import { type SkippedSetting, skip } from './written-setting.ts';
 
-/** What pasted text says about a connection. */
+/** The connection settings in pasted text. */
 export interface PastedConnection extends Pick<ClientSettings, 'isTls' | 'sasl' | 'skipped'> {
   readonly connect: string | null;
   /** `user:password`. */

@@ -37,7 +37,7 @@ export function skippedText({ key, place, why }: SkippedSetting): string {
   return `${place}: ${key} is not used: ${REASONS[why]}`;
 }
 
-/** What the reader of one format found. `settings` has the keys of `client-keys.ts`; the last of a key counts. */
+/** The result of one format's reader. `settings` has the keys of `client-keys.ts`; the last of a key counts. */
 export interface Found {
   readonly settings: readonly (readonly [key: string, setting: WrittenSetting])[];
   readonly skipped: readonly SkippedSetting[];

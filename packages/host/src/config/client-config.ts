@@ -28,7 +28,7 @@ export interface ClientConfig {
   readonly tls: ConnectionOptions | null;
   /** zookeeper.request.timeout. Null if unset or 0, which means no limit in Apache's client. */
   readonly requestTimeoutMs: number | null;
-  /** What the settings say about the Kerberos principal of the servers; absent if they say nothing. */
+  /** Settings for the Kerberos principal of the servers; absent if there are none. */
   readonly kerberosService?: DeclaredKerberos;
 }
 

@@ -37,7 +37,7 @@ export interface Found {
 /** The result of a rule. It has passed if there are neither findings nor gaps, of its own or of its facts. */
 export interface Outcome {
   readonly found?: readonly Found[];
-  /** What the rule could not check although it had its facts, for example a metric that a version lacks. */
+  /** Parts that the rule could not check although it had its facts, for example a metric that a version lacks. */
   readonly gaps?: readonly Gap[];
   /** The figure to show beside a passed rule, such as "2.8 ms". */
   readonly summary?: LocalText;
@@ -64,7 +64,7 @@ interface Declaration {
   /** Name in reports, metrics and `vivarium.yaml`. */
   readonly id: string;
   readonly level: FindingLevel;
-  /** What is checked, in a few words: "Disk sync time". */
+  /** The name of the check, in a few words: "Disk sync time". */
   readonly title: LocalText;
   /** When it reports, for the manual. */
   readonly when: string;

@@ -40,7 +40,7 @@ export const replicationQueues = applicationScan<Omit<Watched, 'growth'>>({
 class QueueScan {
   /** Queues of at least `NOT_SHORT` entries by path, least recently read first. */
   readonly #watched = new Map<string, Watched>();
-  /** What is left of the current pass: the searches by root, the table that was found last, and its queues. */
+  /** The rest of the current pass: the searches by root, the table that was found last, and its queues. */
   readonly #searches = new Map<string, TableSearch>();
   #table: string | null = null;
   #queues: Queue[] = [];

@@ -9,7 +9,7 @@ const SPAN_MIN_MS = 8_000;
 /** Share of the time that counts as its beginning, and as its end. */
 const EDGE = 0.4;
 
-/** What happened at one member between two of its answers to `mntr`. */
+/** The changes at one member between two of its answers to `mntr`. */
 export interface ConnectStep {
   readonly member: MemberName;
   readonly fromMs: number;

@@ -7,7 +7,7 @@ interface ProxyFact {
   readonly failure: Extract<Reason, { code: 'proxyFailed' }> | null;
 }
 
-/** What the status poll knows about the SOCKS proxy; null without one. */
+/** The state of the SOCKS proxy, from the status poll; null without one. */
 export const proxy: Collector<ProxyFact | null> = {
   name: 'proxy',
   cost: 'none',

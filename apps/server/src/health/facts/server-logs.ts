@@ -17,7 +17,7 @@ export interface MemberLogFact {
 /** Matches `HOST:PORT=FILE`, which names the member of a log. */
 const NAMED = /^([^\s/=]+:\d+)=(.+)$/;
 
-/** What the files of `--server-log` say; null for members that this process runs, which report their own faults. */
+/** The contents of the files of `--server-log`; null for members that this process runs, which report their own faults. */
 export const serverLogs: Collector<readonly MemberLogFact[] | null> = {
   name: 'server logs',
   cost: 'none',

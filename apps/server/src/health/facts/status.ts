@@ -16,7 +16,7 @@ export interface StatusFact extends Pick<EnsembleView, 'members' | 'standing' | 
 /** Time for the first election of members that this process starts, ms. */
 const START_MS = 60_000;
 
-/** What the status poll, the probe and the tap know about the members. */
+/** The state of the members, from the status poll, the probe and the tap. */
 export const status: Collector<StatusFact> = {
   name: 'status',
   cost: 'none',

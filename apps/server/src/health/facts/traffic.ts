@@ -25,7 +25,7 @@ export interface ClientTraffic {
 
 type Answer = Timed<readonly ConnectionLine[]>;
 
-/** What each connected session has been doing, from consecutive answers to `cons`. Vivarium's own are left out. */
+/** The activity of each connected session, from consecutive answers to `cons`. Vivarium's own are left out. */
 export const traffic: Collector<readonly ClientTraffic[]> = {
   name: 'cons-rates',
   cost: 'commands',

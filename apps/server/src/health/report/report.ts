@@ -21,7 +21,7 @@ export interface ReportedFinding {
   readonly muted?: { readonly reason: string; readonly who: string; readonly until: string };
 }
 
-/** What `vivarium doctor --json` prints, and `GET /api/health/report` returns. */
+/** The report of `vivarium doctor --json` and `GET /api/health/report`. */
 export interface Report {
   readonly ensemble: string;
   readonly at: string;

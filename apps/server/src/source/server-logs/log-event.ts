@@ -19,7 +19,7 @@ export type LogProblem =
   | {
       readonly kind: 'epoch-files';
       readonly file: 'currentEpoch' | 'acceptedEpoch';
-      /** What the file holds; null if it is no number. */
+      /** The content of the file; null if it is no number. */
       readonly epoch: number | null;
       /** The epoch of the last zxid, or the current epoch, which the file must not be below. */
       readonly atLeast: number | null;

@@ -1,6 +1,6 @@
 import { hostOf } from './java-address.ts';
 
-/** What a log says about the member that wrote it; null where it says nothing. */
+/** The identity of the member that wrote a log; null where the log has none. */
 export interface LogIdentity {
   readonly serverId: number | null;
   readonly clientPort: number | null;

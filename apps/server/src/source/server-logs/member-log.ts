@@ -20,7 +20,7 @@ export interface LoggedProblem {
   readonly isOver: boolean;
 }
 
-/** What the log of one member says. */
+/** The problems in the log of one member. */
 export interface LogReport {
   /** The container, pod or host in the lines' prefix; '' if there is none. */
   readonly origin: string;
@@ -77,7 +77,7 @@ export class MemberLog {
   #last: LogTime | null = null;
   /** When the last line was read. */
   #readAt: LogTime | null = null;
-  /** What the member has opened since its last start. */
+  /** The files and the port that the member has opened since its last start. */
   #opened: { log?: string; snapshot?: string; port?: number } = {};
 
   constructor(origin: string) {

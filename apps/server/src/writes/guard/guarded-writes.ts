@@ -29,7 +29,7 @@ export interface PlannedWrite<T> {
   readonly madePath?: (value: T) => string | undefined;
 }
 
-/** What the writes must know about servers that are ClickHouse Keepers. */
+/** Facts about ClickHouse Keepers that the writes need. */
 export interface KeeperFacts {
   /** Returns Keeper's release; null if the servers are ZooKeepers. */
   readonly release: () => string | null;

@@ -25,7 +25,7 @@ export interface Checks extends Pick<HealthView, 'passed' | 'unchecked'> {
   readonly findings: readonly Finding[];
 }
 
-/** What the checks say about one question. It is `fine` only if all of its checks have passed. */
+/** The answer of the checks to one question. It is `fine` only if all of its checks have passed. */
 export interface Answer extends Checks {
   readonly is: 'found' | 'fine' | 'unknown';
 }
@@ -42,7 +42,7 @@ export function answerOf(question: Question, checks: Checks): Answer {
   return { is: findings.length > 0 ? 'found' : isFine ? 'fine' : 'unknown', findings, passed, unchecked };
 }
 
-/** What the samples of the displayed range show. The checks know only the present. */
+/** Facts from the samples of the displayed range. The checks know only the present. */
 export interface Recorded {
   /** The longest write outage. */
   readonly gap: { readonly ms: number; readonly atMs: number } | null;

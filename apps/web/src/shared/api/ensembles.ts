@@ -26,7 +26,7 @@ export const ensembleHoursQuery = queryOptions({
   refetchInterval: HOURS_MS,
 });
 
-/** What the server reads in pasted text. The text may hold passwords, so it is not kept after its use. */
+/** The server's reading of pasted text. The text may hold passwords, so it is not kept after its use. */
 export const readConnectionQuery = (body: ReadConnectionBody) =>
   queryOptions({
     queryKey: ['read-connection', body],

@@ -4,7 +4,7 @@ import { get } from '../wire/call.ts';
 
 const POLL_MS = 5_000;
 
-/** Who causes the load. The server asks the members at most once in 8 s, however many pages poll. */
+/** The load by client and path. The server asks the members at most once in 8 s, however many pages poll. */
 export const loadQuery = (span: NonNullable<LoadQuery['span']>) =>
   queryOptions({
     queryKey: ['load', span],

@@ -26,7 +26,7 @@ const PEER_FIXES = {
     'There is no route. Check that the machine runs, and that the address in the server.N line is still its own.',
 };
 
-/** What a member has logged, the consequence, and the fix. */
+/** The logged problem, its consequence, and the fix. */
 const WARNINGS = {
   'digest-mismatch': [
     "data that differ from the leader's",

@@ -28,7 +28,7 @@ const STEP_BYTES = 300;
 
 type Found = Pick<Walked, 'path' | 'stat' | 'made'>;
 
-/** What the two ways to choose znodes share. */
+/** The common part of the two ways to choose znodes. */
 interface Survey {
   readonly job: Job;
   readonly tools: Tools;

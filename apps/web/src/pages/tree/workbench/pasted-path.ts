@@ -8,7 +8,7 @@ const CHROOT_OPTION = /-server\s+[^/\s]+(\/\S*)?/;
 /** A path is at most a packet long, and nobody pastes one near that size. Longer texts are not interpreted. */
 const CHARS_MAX = 4_096;
 
-/** What a pasted text may mean. */
+/** The possible readings of a pasted text. */
 export interface PastedPath {
   /** Paths to try, the most literal first, so that a znode with blanks or quotes in its name stays reachable. */
   readonly readings: readonly string[];

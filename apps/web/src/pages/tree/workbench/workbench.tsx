@@ -65,7 +65,7 @@ function Heading() {
   );
 }
 
-/** What receives the focus in a pane, in order of preference. */
+/** Elements that receive the focus in a pane, in order of preference. */
 const FOCUSED = ['#tree, #editor, [data-pane-focus]', '[aria-pressed=true]', 'button:enabled, a'];
 
 /** Moves the focus to the next pane on F6, and to the previous one on Shift F6. */
