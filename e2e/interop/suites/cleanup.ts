@@ -100,7 +100,8 @@ async function useTable(page: Page, address: string, client: ZooKeeper): Promise
   await expect(dialog.locator('[data-what=changedSince]')).toHaveAttribute('data-path', parentAt(7));
   await expect.poll(() => client.exists(parentAt(2_500))).toBeNull();
   await dialog.getByRole('button', { name: 'Undo 2 writes' }).click();
-  await page.getByRole('dialog').last().getByRole('button', { name: /^Undo/ }).click();
+  const question = page.getByRole('dialog', { name: 'Undo this change?' });
+  await question.getByRole('button', { name: 'Undo', exact: true }).click();
   await expect.poll(async () => (await client.exists('/locks'))?.numChildren).toBe(PARENTS);
 }
 
