@@ -83,6 +83,7 @@ export {
   type GuardOp,
   type WriteOp,
 } from './audit.ts';
+export { backupMoment, backupOfMoment } from './backup-moment.ts';
 export {
   type AclTreeBody,
   aclTreeBody,
@@ -446,6 +447,7 @@ export {
   type RestoreBody,
   type RestorePlan,
   type RestoreStep,
+  type RestoreWarning,
   restoreBody,
   restorePlan,
   restorePlanQuery,

@@ -1,15 +1,22 @@
 import Type, { type Static } from 'typebox';
 import { counterPlan, writeGuard } from './guard.ts';
+import { localText } from './health.ts';
 import { closed, hex64, orNull, wallMs, znodePath } from './scalars.ts';
+
+const ZXID = '0x[0-9a-f]{1,16}';
+const BACKUP = 'backup:[0-9A-Za-z][0-9A-Za-z._-]{0,79}';
 
 /**
  * A point in the history of the tree, given as a zxid or as a time. A zxid means the state after that transaction. A
- * time (ms since 1970, or ISO 8601) means the state after the last transaction up to that time.
+ * time (ms since 1970, or ISO 8601) means the state after the last transaction up to that time. `backup:ID` means the
+ * tree of that backup, and needs the right to use backups.
  */
 export const moment = Type.String({
-  pattern:
-    '^(0x[0-9a-f]{1,16}|[0-9]{1,15}|[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9:.]{5,12}(Z|[+-][0-9]{2}:[0-9]{2}))$',
+  pattern: `^(${ZXID}|[0-9]{1,15}|[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9:.]{5,12}(Z|[+-][0-9]{2}:[0-9]{2})|${BACKUP})$`,
 });
+
+/** A moment that always means the same tree: a zxid or a backup. */
+export const fixedMoment = Type.String({ pattern: `^(${ZXID}|${BACKUP})$` });
 
 /** Query for a read of the current state or, with `at`, of a past state. */
 export const presentOrPast = Type.Object({ at: Type.Optional(moment) }, closed);
@@ -39,6 +46,8 @@ export const momentView = Type.Object(
     txn: orNull(txnTime),
     /** The earliest point in the history at which the tree can be read; null if there is no history. */
     from: orNull(txnTime),
+    /** Present for a backup. Its tree is not of one moment unless `isExact`. */
+    backup: Type.Optional(Type.Object({ id: Type.String(), isExact: Type.Boolean() }, closed)),
   },
   closed,
 );
@@ -120,6 +129,27 @@ export const pastChanges = Type.Object(
 );
 export type PastChanges = Static<typeof pastChanges>;
 
+/** Applications at or around a path whose other data may not fit their znodes of an earlier moment. */
+export const restoreWarnings = Type.Object(
+  {
+    warnings: Type.Array(
+      Type.Object(
+        {
+          /** Id of the application, such as `kafka`, and its root znode. */
+          kind: Type.String(),
+          root: znodePath,
+          /** A short sentence that names the application; `text` says what can break and what to do. */
+          title: localText,
+          text: localText,
+        },
+        closed,
+      ),
+    ),
+  },
+  closed,
+);
+export type RestoreWarning = Static<typeof restoreWarnings>['warnings'][number];
+
 /** Query for a dry run of restoring a znode to a past state; `below` includes its descendants. */
 export const restorePlanQuery = Type.Object(
   { path: znodePath, at: moment, below: Type.Optional(Type.Literal('true')) },
@@ -147,8 +177,8 @@ export const RESTORE_LISTED = 500;
 
 export const restorePlan = Type.Object(
   {
-    /** Zxid of the past state to restore. */
-    at: hex64,
+    /** Zxid of the past state to restore, or the backup. */
+    at: fixedMoment,
     create: Type.Integer(),
     change: Type.Integer(),
     same: Type.Integer(),
@@ -179,8 +209,8 @@ export type RestorePlan = Static<typeof restorePlan>;
 export const restoreBody = Type.Object(
   {
     path: znodePath,
-    /** Zxid of the past state to restore, from the restore plan. */
-    at: hex64,
+    /** Zxid of the past state to restore, or the backup; from the restore plan. */
+    at: fixedMoment,
     /** Whether to restore everything below the path too. */
     below: Type.Boolean(),
     /** Digest from the restore plan. The restore fails if the znodes have changed since. */

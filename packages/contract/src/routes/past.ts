@@ -13,6 +13,7 @@ import {
   restoreBody,
   restorePlan,
   restorePlanQuery,
+  restoreWarnings,
 } from '../past.ts';
 import type { RouteTable } from './route.ts';
 
@@ -38,6 +39,12 @@ export const pastRoutes = {
     right: 'view',
     query: restorePlanQuery,
     response: restorePlan,
+    timeout: 'patient',
+  },
+  'GET /api/past/warnings': {
+    right: 'view',
+    query: pastNodeQuery,
+    response: restoreWarnings,
     timeout: 'patient',
   },
   'POST /api/past/restore': { right: 'edit', body: restoreBody, response: jobResult, timeout: 'patient' },

@@ -2,6 +2,7 @@ import { TYPED_NAME_ABOVE } from '@vivarium/contract';
 import { nameOf } from '@vivarium/jute';
 import { hiddenFrom, type MaskDeps } from '../../auth/access/masks.ts';
 import { refuse } from '../../base/faults.ts';
+import { oldTreeWarnings } from '../../features/applications/old-tree/warnings.ts';
 import type { Past } from '../../history/past/open-past.ts';
 import type { JobRunner } from '../../writes/jobs/job-runner.ts';
 import { implement, type Routes } from './implement.ts';
@@ -22,6 +23,10 @@ export const pastRoutes = ({ past, jobs, rules, may }: PastRouteDeps): Routes =>
     'GET /api/past/steps': ({ query }) => past.steps(query.at, query.path),
     'GET /api/past/restore-plan': ({ query, principal }) =>
       past.restorePlan(query.at, query.path, query.below === 'true', hiddenFrom({ rules, may }, principal)),
+    'GET /api/past/warnings': async ({ query }) => {
+      const { applications } = await (await past.readersAt(query.at)).applications.list();
+      return { warnings: oldTreeWarnings(applications, query.path) };
+    },
     'POST /api/past/restore': async (request) => {
       const { path, at, below, digest, typedName, guard } = request.body;
       const verify = async (): Promise<void> => {

@@ -101,6 +101,7 @@ describe('request time limit', () => {
       'GET /api/past/outline',
       'GET /api/past/restore-plan',
       'GET /api/past/steps',
+      'GET /api/past/warnings',
       'GET /api/recipes/found',
       'POST /api/ensemble/control',
       'POST /api/health/check',

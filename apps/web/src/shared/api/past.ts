@@ -53,6 +53,13 @@ export const restorePlanQuery = (at: string, path: string, isWhole: boolean) =>
     gcTime: 0,
   });
 
+/** Applications at or around `path` whose other data may not fit their znodes of the moment `at`. */
+export const restoreWarningsQuery = (at: string, path: string) =>
+  queryOptions({
+    queryKey: ['restore warnings', at, path],
+    queryFn: ({ signal }) => get('/api/past/warnings', { path, at }, signal),
+  });
+
 export const restoreMutation = mutationOptions({
   mutationFn: (body: RestoreBody) => post('/api/past/restore', body),
 });

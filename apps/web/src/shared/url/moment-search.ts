@@ -1,8 +1,9 @@
 import { useNavigate, useSearch } from '@tanstack/react-router';
 
-const MOMENT = /^(0x[0-9a-f]{1,16}|\d{1,15}|\d{4}-\d{2}-\d{2}T[0-9:.]{5,12}(Z|[+-]\d{2}:\d{2}))$/;
+const MOMENT =
+  /^(0x[0-9a-f]{1,16}|\d{1,15}|\d{4}-\d{2}-\d{2}T[0-9:.]{5,12}(Z|[+-]\d{2}:\d{2})|backup:[^\W_][\w.-]{0,79})$/;
 
-/** URL parameter that selects a past point in time, as a zxid or a timestamp. */
+/** URL parameter that selects a past point in time, as a zxid, a timestamp or `backup:ID`. */
 export interface MomentSearch {
   at?: string | undefined;
 }
