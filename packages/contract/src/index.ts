@@ -236,6 +236,21 @@ export { type Fault, fault } from './fault.ts';
 export { FAULT_TEXTS, type FaultCode, type FaultText } from './fault-text.ts';
 export type { FileProblem } from './file-problem.ts';
 export { FILE_PROBLEM_TEXTS, STORE_TEXTS, type StoreKind, type StoreText } from './file-problem-text.ts';
+export type {
+  AdviceStep,
+  CopyView,
+  DataFileView,
+  FileCheck,
+  FileFinding,
+  FilesAdvice,
+  FilesVerdict,
+  FilesView,
+  LostTxn,
+  RepairBody,
+  RepairPlan,
+  RepairResult,
+  ZxidPoint,
+} from './files.ts';
 export {
   type AccessHere,
   accessHere,

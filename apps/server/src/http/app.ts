@@ -24,6 +24,7 @@ import { connectionRoutes } from './routes/connections.ts';
 import { demoRoutes } from './routes/demo.ts';
 import { ensembleRoutes } from './routes/ensemble.ts';
 import { ensemblesRoutes, onlyEnsemble } from './routes/ensembles.ts';
+import { filesRoutes } from './routes/files.ts';
 import { guardRoutes } from './routes/guard.ts';
 import { healthRoutes } from './routes/health.ts';
 import { historyRoutes } from './routes/history.ts';
@@ -74,6 +75,7 @@ const ENSEMBLE_ROUTES = [
   seriesRoutes,
   alertsRoutes,
   healthRoutes,
+  filesRoutes,
   aboutRoutes,
   pageRoutes,
 ];

@@ -10,6 +10,7 @@ import { connectionsRoutes } from './connections.ts';
 import { demoRoutes } from './demo.ts';
 import { ensembleRoutes } from './ensemble.ts';
 import { ensemblesRoutes } from './ensembles.ts';
+import { filesRoutes } from './files.ts';
 import { guardRoutes } from './guard.ts';
 import { healthRoutes } from './health.ts';
 import { historyRoutes } from './history.ts';
@@ -42,6 +43,7 @@ export const ROUTES = {
   demo: demoRoutes,
   ensemble: ensembleRoutes,
   ensembles: ensemblesRoutes,
+  files: filesRoutes,
   guard: guardRoutes,
   health: healthRoutes,
   history: historyRoutes,

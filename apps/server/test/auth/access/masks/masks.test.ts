@@ -213,9 +213,12 @@ describe('a marker in masked znodes', () => {
     const reads = routes.filter(
       ([key, { right }]) => key.startsWith('GET') && right !== 'open' && grants(who, right),
     );
-    // The ensemble has had no failover, and a viewer has nothing to undo.
+    // The ensemble has had no failover, no files are open, and a viewer has nothing to undo.
     expect(reads.flatMap(([key]) => (isAnswered(key, (status) => status === 200) ? [] : key))).toEqual([
       'GET /api/ensemble/failover',
+      'GET /api/files',
+      'GET /api/files/report',
+      'GET /api/files/repair-plan',
       ...(who === 'viewer' ? ['GET /api/undo'] : []),
     ]);
     for (const { messages } of before.pages) expect(tree.traceIn(JSON.stringify(messages))).toBeNull();

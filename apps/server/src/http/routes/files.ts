@@ -1,0 +1,31 @@
+import type { FilesView, RepairBody, RepairPlan, RepairResult } from '@vivarium/contract';
+import { refuse } from '../../base/faults.ts';
+import type { Language } from '../../health/engine/texts.ts';
+import type { Report } from '../../health/report/report.ts';
+import { implement, type Routes } from './implement.ts';
+import { sendReport } from './send-report.ts';
+
+interface FilesRouteDeps {
+  /** Only the dashboard of opened files has it. */
+  readonly filesCheck?: {
+    readonly view: FilesView;
+    report(language: Language): Promise<Report>;
+    plan(copy: string, without: readonly string[]): Promise<RepairPlan>;
+    repair(body: RepairBody): Promise<RepairResult>;
+  };
+}
+
+export function filesRoutes({ filesCheck }: FilesRouteDeps): Routes {
+  const check = () => {
+    if (filesCheck === undefined) throw refuse('NOT_FOUND');
+    return filesCheck;
+  };
+  return implement('files', {
+    'GET /api/files': () => check().view,
+    'GET /api/files/report': async ({ query: { format, language = 'en' } }, reply) =>
+      sendReport(reply, await check().report(language), format, language),
+    'GET /api/files/repair-plan': ({ query }) =>
+      check().plan(query.copy, query.without?.match(/[^,]+/g) ?? []),
+    'POST /api/files/repair': ({ body }) => check().repair(body),
+  });
+}

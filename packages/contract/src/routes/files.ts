@@ -1,0 +1,26 @@
+import { filesView, repairBody, repairPlan, repairPlanQuery, repairResult } from '../files.ts';
+import { healthReportQuery } from '../health.ts';
+import type { RouteTable } from './route.ts';
+
+/** The verdict on the files of `vivarium open`, and their repair. A dashboard of a running ensemble answers 404. */
+export const filesRoutes = {
+  'GET /api/files': { right: 'view', response: filesView },
+  'GET /api/files/report': {
+    right: 'view',
+    query: healthReportQuery,
+    gives: 'application/json',
+    timeout: 'patient',
+  },
+  'GET /api/files/repair-plan': {
+    right: 'view',
+    query: repairPlanQuery,
+    response: repairPlan,
+    timeout: 'patient',
+  },
+  'POST /api/files/repair': {
+    right: 'export',
+    body: repairBody,
+    response: repairResult,
+    timeout: 'transfer',
+  },
+} satisfies RouteTable;
