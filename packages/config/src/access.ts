@@ -1,5 +1,5 @@
 import { mapping, type ValueOf } from './field.ts';
-import { choice, texts } from './field-types.ts';
+import { choice, flag, texts } from './field-types.ts';
 import { allowedPaths } from './guard-paths.ts';
 
 /** One rule of the section `access:`, with its line in the file for messages that cite it. */
@@ -10,6 +10,8 @@ export interface RuleExtras {
   readonly line: number;
   /** Set if `below` is written without a path. */
   readonly writesNowhere?: true;
+  /** Set if the rule grants the right `backup`, which no role includes. */
+  readonly hasBackups?: true;
 }
 
 const ROLES = ['viewer', 'editor', 'operator', 'admin'] as const;
@@ -27,8 +29,16 @@ export const accessRule = mapping('A role for people on ensembles.', {
   ),
   /** Empty for everywhere, unless `writesNowhere` is set. */
   below: allowedPaths('Paths at and below which the role may write.'),
-}).map((keys, at): typeof keys & RuleExtras => {
+  backups: flag('Whether they may make, open, download and delete backups, which hold every secret.'),
+}).map(({ backups, ...keys }, at): typeof keys & RuleExtras => {
   const { line } = at;
+  if (backups === true) {
+    if (keys.role !== 'operator' && keys.role !== 'admin')
+      throw at.key('backups').wrong('needs the role operator or admin');
+    if (keys.below.length > 0 || at.key('below').isEmpty)
+      throw at.key('backups').wrong('cannot be combined with below, because a backup holds the whole tree');
+    return { ...keys, line, hasBackups: true };
+  }
   if (!at.key('below').isEmpty || keys.role === 'viewer') return { ...keys, line };
   at.key('below').warn(
     'names no path, so this rule allows no writes: write paths, or remove below to allow all',

@@ -85,6 +85,17 @@ export {
 } from './audit.ts';
 export { backupMoment, backupOfMoment } from './backup-moment.ts';
 export {
+  type BackupProblem,
+  type BackupRetention,
+  type BackupSource,
+  type BackupsView,
+  type BackupTrigger,
+  type BackupView,
+  backupId,
+  backupSource,
+  backupTrigger,
+} from './backups.ts';
+export {
   type AclTreeBody,
   aclTreeBody,
   type CopyPlanBody,

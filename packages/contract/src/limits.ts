@@ -195,7 +195,7 @@ export const IMPORT_NOTES = [
 export const UPLOAD_TYPE = 'application/x-ndjson';
 /** Maximum number of watches listed in one response. */
 export const WATCH_ROWS_MAX = 2_000;
-/** The lowest role that grants each right. */
+/** The lowest role that grants each right. `backup` also needs `backups: true` in the access rule. */
 export const LOWEST_ROLE: Readonly<Record<Right, Role>> = {
   view: 'viewer',
   export: 'editor',
@@ -208,6 +208,7 @@ export const LOWEST_ROLE: Readonly<Record<Right, Role>> = {
   audit: 'admin',
   connections: 'admin',
   admin: 'admin',
+  backup: 'operator',
 };
 /** Four-letter commands that are expensive for a member, and so need the right `inspect`. */
 export const COSTLY_WORDS: readonly string[] = ['wchp', 'wchc', 'dump'];

@@ -27,6 +27,8 @@ export const right = Type.Union([
   Type.Literal('audit'),
   /** Manage tokens and sessions, and read the configuration without its secrets. */
   Type.Literal('admin'),
+  /** Make, open, download, pin and delete backups. No role includes it: an access rule needs `backups: true`. */
+  Type.Literal('backup'),
 ]);
 export type Right = Static<typeof right>;
 

@@ -4,6 +4,7 @@ import { activityRoutes } from './activity.ts';
 import { alertsRoutes } from './alerts.ts';
 import { applicationsRoutes } from './applications.ts';
 import { auditRoutes } from './audit.ts';
+import { backupsRoutes } from './backups.ts';
 import { bulkRoutes } from './bulk.ts';
 import { childrenRoutes } from './children.ts';
 import { connectionsRoutes } from './connections.ts';
@@ -37,6 +38,7 @@ export const ROUTES = {
   alerts: alertsRoutes,
   applications: applicationsRoutes,
   audit: auditRoutes,
+  backups: backupsRoutes,
   bulk: bulkRoutes,
   children: childrenRoutes,
   connections: connectionsRoutes,

@@ -8,9 +8,9 @@ import type {
   Right,
 } from '@vivarium/contract';
 import { isWrite, type Person, RIGHTS } from '../../base/principal.ts';
-import { isAllowed, isLimited, isOn, linesOf, matcherOf, reaches, writeLimits } from './lines.ts';
+import { isAllowed, isLimited, isOn, lineGrants, linesOf, matcherOf, reaches, writeLimits } from './lines.ts';
 import type { KnownPerson } from './people.ts';
-import { grants, highest, roleFor } from './roles.ts';
+import { highest, roleFor } from './roles.ts';
 
 const HELPERS_MAX = 5;
 
@@ -25,7 +25,7 @@ export function explain(team: DeclaredTeam, person: Person, question: Question):
   const { right, ensemble, path } = question;
   const named = linesOf(team, person);
   const here = named.filter((line) => isOn(line, team, ensemble));
-  const able = here.filter(({ role }) => grants(role, right));
+  const able = here.filter((line) => lineGrants(line, right));
   const line =
     able.find((each) => reaches(each, team, right, ensemble, path)) ??
     able[0] ??

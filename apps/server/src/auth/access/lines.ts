@@ -39,6 +39,11 @@ export function isOn({ on }: DeclaredAccess, { ensembles }: DeclaredTeam, ensemb
   return on.includes(declared.name) || (declared.tag !== null && on.includes(`tag:${declared.tag}`));
 }
 
+/** Whether an access rule includes a right. Backups hold every secret, so no role includes theirs by itself. */
+export function lineGrants(line: DeclaredAccess, right: Right): boolean {
+  return grants(line.role, right) && (right !== 'backup' || line.hasBackups === true);
+}
+
 /** Whether an access rule has `below`. */
 export function isLimited({ below, writesNowhere }: DeclaredAccess): boolean {
   return below.length > 0 || writesNowhere === true;
@@ -94,6 +99,6 @@ export function isAllowed(
 ): boolean {
   return linesOf(team, person).some(
     (line) =>
-      grants(line.role, right) && isOn(line, team, ensemble) && reaches(line, team, right, ensemble, path),
+      lineGrants(line, right) && isOn(line, team, ensemble) && reaches(line, team, right, ensemble, path),
   );
 }

@@ -11,7 +11,17 @@ import type { AccessSearch } from '../../shared/url/access-search.ts';
 import css from './access.module.css';
 import { useAccessTexts } from './en.ts';
 
-const ASKED: readonly Right[] = ['view', 'edit', 'export', 'operate', 'unlock', 'reveal', 'audit', 'admin'];
+const ASKED: readonly Right[] = [
+  'view',
+  'edit',
+  'export',
+  'operate',
+  'unlock',
+  'reveal',
+  'audit',
+  'admin',
+  'backup',
+];
 
 export interface AnswerPaneProps {
   readonly view: AccessPage;

@@ -25,6 +25,7 @@ export const en = {
   'do.unlock': 'unlock writes',
   'do.reveal': 'reveal masked values',
   'do.audit': 'read other people’s audit log entries',
+  'do.backup': 'use backups (the rule needs backups: true)',
   'do.admin': 'administer this ensemble',
   'do.connections': 'test connections to servers',
   why: 'Why',

@@ -25,6 +25,7 @@ export const zh: Record<keyof typeof en, Message> = {
   'do.unlock': '解锁写入',
   'do.reveal': '显示被隐藏的值',
   'do.audit': '查看他人的审计记录',
+  'do.backup': '使用备份（规则需写 backups: true）',
   'do.admin': '管理此集群',
   'do.connections': '测试与服务器的连接',
   why: '原因',

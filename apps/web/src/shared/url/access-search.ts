@@ -10,6 +10,7 @@ const RIGHTS: readonly Right[] = [
   'audit',
   'admin',
   'connections',
+  'backup',
 ];
 
 /** URL state of the Access page: the user, action, ensemble and path to check. */

@@ -1,0 +1,70 @@
+import { backupId, backupSource, backupTrigger } from '@vivarium/contract';
+import Type, { type Static } from 'typebox';
+import { fits } from '../../base/fits.ts';
+import { parseObject } from '../../base/json.ts';
+import { isNewer } from '../files/data-file.ts';
+
+/** A backup is a folder with this file and `version-2/snapshot.<zxid>`. */
+export const MANIFEST = 'manifest.json';
+const VERSION = 1;
+
+const count = Type.Integer({ minimum: 0 });
+const hex = Type.String({ pattern: '^0x[0-9a-f]{1,14}$' });
+
+/** Identifies an ensemble among others whose backups are in the same place. */
+const ensembleMark = Type.Object({
+  /** The name that the user gave it, if any. */
+  name: Type.Union([Type.String(), Type.Null()]),
+  servers: Type.Array(Type.String()),
+  /** Chroot of the connection; empty if it has none. Paths in the snapshot include it. */
+  chroot: Type.String(),
+});
+export type EnsembleMark = Static<typeof ensembleMark>;
+
+const manifest = Type.Object({
+  id: backupId,
+  ensemble: ensembleMark,
+  /** Time of the tree; of a walk, its start. */
+  atMs: count,
+  /** Everything up to this zxid is in the snapshot. */
+  zxid: hex,
+  /** False if the snapshot may also contain parts of later transactions. */
+  isExact: Type.Boolean(),
+  source: backupSource,
+  trigger: backupTrigger,
+  /** `path` is relative to the backup's folder. */
+  file: Type.Object({
+    path: Type.String({ pattern: '^version-2/snapshot\\.[0-9a-f]{1,14}$' }),
+    bytes: count,
+    sha256: Type.String({ pattern: '^[0-9a-f]{64}$' }),
+  }),
+  /** Result of loading the stored file again; null if that failed, and `damage` says why. */
+  loaded: Type.Union([Type.Object({ atMs: count, znodes: count, highestZxid: hex }), Type.Null()]),
+  damage: Type.Optional(Type.Object({ code: Type.String(), detail: Type.String() })),
+  /** Znodes whose data, children or ACL a walk could not read, with the first paths. */
+  unread: Type.Object({ count, paths: Type.Array(Type.String()) }),
+  applications: Type.Array(Type.String()),
+});
+export type Manifest = Static<typeof manifest>;
+
+/** Returns the manifest in `text`, or why it cannot be used. */
+export function parseManifest(text: string): Manifest | 'damaged' | 'newer' {
+  const content = parseObject(text.replace(/^\uFEFF/, ''));
+  if (isNewer(content?.version, VERSION)) return 'newer';
+  return fits(manifest, content) ? content : 'damaged';
+}
+
+export function manifestText(content: Manifest): string {
+  return `${JSON.stringify({ version: VERSION, ...content }, null, 2)}\n`;
+}
+
+export function isBackupId(name: string): boolean {
+  return fits(backupId, name);
+}
+
+/** Names decide if both have one, so that the servers may change; otherwise one common server does. */
+export function isSameEnsemble(a: EnsembleMark, b: EnsembleMark): boolean {
+  if (a.chroot !== b.chroot) return false;
+  if (a.name !== null && b.name !== null) return a.name === b.name;
+  return a.servers.some((server) => b.servers.includes(server));
+}

@@ -1,0 +1,135 @@
+import Type, { type Static } from 'typebox';
+import { localText } from './health.ts';
+import { closed, hex64, orNull, wallMs } from './scalars.ts';
+
+const count = Type.Integer({ minimum: 0 });
+const durationMs = Type.Integer({ minimum: 0 });
+
+/** The time in UTC and a random part, such as `20261226T120000Z-3fa9c1`. It is also the name of the backup's folder. */
+export const backupId = Type.String({ pattern: '^[0-9]{8}T[0-9]{6}Z-[0-9a-f]{6}$' });
+
+/** `tap`: the dashboard's replica. `admin`: a snapshot from a member's AdminServer. `walk`: reads as a client. */
+export const backupSource = Type.Union([Type.Literal('tap'), Type.Literal('admin'), Type.Literal('walk')]);
+export type BackupSource = Static<typeof backupSource>;
+
+/** `manual`: from the page or the API. `command`: by `vivarium backup`. */
+export const backupTrigger = Type.Union([
+  Type.Literal('scheduled'),
+  Type.Literal('manual'),
+  Type.Literal('command'),
+]);
+export type BackupTrigger = Static<typeof backupTrigger>;
+
+/** A few words for a table cell, and sentences that say what happened, why, and what to do. */
+const backupProblem = Type.Object({ title: localText, text: localText }, closed);
+export type BackupProblem = Static<typeof backupProblem>;
+
+/** One backup. It contains no value and no path of a znode. */
+const backupView = Type.Object(
+  {
+    id: backupId,
+    /** Time of the tree; of a walk, its start. */
+    atMs: wallMs,
+    /** Last transaction in an exact backup. Any other has everything up to this zxid, and parts of later ones. */
+    zxid: hex64,
+    /** Whether it is the tree of one moment. */
+    isExact: Type.Boolean(),
+    source: backupSource,
+    trigger: backupTrigger,
+    bytes: count,
+    /** Null if the file could not be loaded. */
+    znodes: orNull(count),
+    /**
+     * `verified`: complete, and loaded in full from where it is stored. `incomplete`: it loads and can be opened, but
+     * lacks znodes that could not be read. `damaged`: it does not load.
+     */
+    state: Type.Union([Type.Literal('verified'), Type.Literal('incomplete'), Type.Literal('damaged')]),
+    /** Time at which it was loaded in full. */
+    verifiedAtMs: orNull(wallMs),
+    /** Null if `state` is `verified`. */
+    problem: orNull(backupProblem),
+    isPinned: Type.Boolean(),
+    /** The tier of the retention that keeps it today; `older` if none does. */
+    tier: Type.Union([
+      Type.Literal('all'),
+      Type.Literal('daily'),
+      Type.Literal('weekly'),
+      Type.Literal('older'),
+    ]),
+    /** Null if it is kept without end: it is pinned, it is the last verified one, or no retention applies. */
+    keptUntilMs: orNull(wallMs),
+    /** Kinds of the applications that were recognised when it was made, such as `clickhouse`. */
+    applications: Type.Array(Type.String()),
+  },
+  closed,
+);
+export type BackupView = Static<typeof backupView>;
+
+/** It comes from the flags of `up` or from vivarium.yaml; the page cannot change it. */
+const backupSchedule = Type.Object(
+  {
+    /** Interval; 24 hours if `at` is set. */
+    everyMs: durationMs,
+    /** Time of day as `02:00`, in `timeZone`; null for a plain interval. */
+    at: orNull(Type.String()),
+    timeZone: Type.String(),
+    nextAtMs: wallMs,
+    /** A finding is raised if the last verified backup is older. */
+    alertAfterMs: durationMs,
+  },
+  closed,
+);
+
+/** Ages up to which all backups, the first of each day, and the first of each week are kept. Days are in UTC. */
+const backupRetention = Type.Object({ allMs: durationMs, dailyMs: durationMs, weeklyMs: durationMs }, closed);
+export type BackupRetention = Static<typeof backupRetention>;
+
+export const backupsView = Type.Object(
+  {
+    /** Newest first. */
+    backups: Type.Array(backupView),
+    /** A folder, or `s3://BUCKET/PREFIX`. */
+    store: Type.String(),
+    /** Set if the store could not be listed. `backups` is then empty, which does not mean that there are none. */
+    storeProblem: orNull(backupProblem),
+    /** `flags` under `vivarium up`, `file` under `vivarium serve`. */
+    configuredBy: Type.Union([Type.Literal('flags'), Type.Literal('file')]),
+    schedule: orNull(backupSchedule),
+    /** Null if nothing is deleted automatically. */
+    retention: orNull(backupRetention),
+    /** In the order in which they are tried. `isUsable` is null if only trying can show it; `note` says what it needs. */
+    sources: Type.Array(
+      Type.Object(
+        { source: backupSource, isUsable: orNull(Type.Boolean()), note: orNull(localText) },
+        closed,
+      ),
+    ),
+    /** The backup that is being made; ask again to follow it. */
+    running: orNull(
+      Type.Object(
+        {
+          startedAtMs: wallMs,
+          source: orNull(backupSource),
+          step: Type.Union([Type.Literal('reading'), Type.Literal('storing'), Type.Literal('verifying')]),
+          bytes: count,
+        },
+        closed,
+      ),
+    ),
+    /** Set if the last attempt of this server gave no verified backup. */
+    lastFailure: orNull(Type.Object({ atMs: wallMs, problem: backupProblem }, closed)),
+    /** False if values are masked and the user lacks the right `reveal`, because a download holds every value. */
+    mayDownload: Type.Boolean(),
+  },
+  closed,
+);
+export type BackupsView = Static<typeof backupsView>;
+
+/** Without `source`, the best available one is used. */
+export const backUpBody = Type.Object({ source: Type.Optional(backupSource) }, closed);
+export const oneBackup = Type.Object({ id: backupId }, closed);
+export const pinBackupBody = Type.Object({ id: backupId, isPinned: Type.Boolean() }, closed);
+export const backupFileQuery = Type.Object(
+  { id: backupId, ticket: Type.Optional(Type.String({ maxLength: 128 })) },
+  closed,
+);
