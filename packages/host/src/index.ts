@@ -54,6 +54,7 @@ export { operatorMessage, StartError } from './server/start-error.ts';
 export { type ServerOptions, startServer } from './server/start-server.ts';
 export { storageFolders } from './storage/data-directory.ts';
 export { printLog, printSnapshot } from './storage/print-files.ts';
+export { readUnpacked } from './storage/read-file.ts';
 export { type Recovered, recoverDirectory } from './storage/recover-directory.ts';
 export { syncDirectory } from './storage/sync-directory.ts';
 export { MemberThread, type TrafficListener } from './thread/member-thread.ts';

@@ -17,6 +17,9 @@ export {
   readAnswer,
   type Where,
 } from './four-letter-word.ts';
+export { type FileDamage, FileHistory, type FileState } from './history/file-history.ts';
+export { type HistoryFiles, historyFilesAmong, type StoredFile } from './history/history-files.ts';
+export { HistoryReader } from './history/history-reader.ts';
 export { type PastTree, PastTrees, type PastTreesPorts } from './history/past-trees.ts';
 export { type SubtreeSteps, subtreeSteps } from './history/subtree-steps.ts';
 export { TreeHistory, type TreeHistoryOptions } from './history/tree-history.ts';

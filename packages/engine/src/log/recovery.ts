@@ -29,7 +29,7 @@ export function isSuccessor(previous: Zxid, next: Zxid): boolean {
  * Returns the logs that may hold transactions after `from`, oldest first. A file name gives only the first zxid, so
  * the last log that starts at or before `from` is included, unless the next log starts at `from + 1`.
  */
-export function logsAfter(logs: readonly NamedFile[], from: Zxid): NamedFile[] {
+export function logsAfter<File extends NamedFile>(logs: readonly File[], from: Zxid): File[] {
   const later = logs.filter((log) => log.zxid > from);
   const [first] = later;
   if (first !== undefined && first.zxid === from + 1) return later;

@@ -22,9 +22,9 @@ export async function readChunks(file: string, visit: (chunk: Uint8Array) => unk
 
 type Visit = (chunk: Uint8Array) => void;
 
-/** Reads a snapshot file, and decompresses it if its file extension says so. Throws SnapshotError if that fails. */
-export async function readUnpacked(file: string, visit: Visit): Promise<void> {
-  switch (packingOf(path.basename(file))) {
+/** Reads a snapshot file, and decompresses it if the extension of `name` says so. Throws SnapshotError if that fails. */
+export async function readUnpacked(file: string, visit: Visit, name = path.basename(file)): Promise<void> {
+  switch (packingOf(name)) {
     case 'gzip':
       return readGzip(file, visit);
     case 'snappy':

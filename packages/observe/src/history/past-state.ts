@@ -1,17 +1,8 @@
-import { readdir } from 'node:fs/promises';
-import { join } from 'node:path';
-import {
-  type DataTree,
-  logFiles,
-  logsAfter,
-  planRecovery,
-  Replay,
-  snapshotFiles,
-  TxnLogReader,
-} from '@vivarium/engine';
+import { type DataTree, LogError, logsAfter, Replay, TxnLogReader } from '@vivarium/engine';
 import { ByteReader, type SessionId, ZERO_ZXID, type Zxid } from '@vivarium/jute';
+import type { HistoryFiles, StoredFile } from './history-files.ts';
+import { newestSnapshot, type OnDamaged } from './load-snapshot.ts';
 import { readChunks } from './read-chunks.ts';
-import { newestSnapshot, type OnDamaged } from './recover-history.ts';
 
 /** Offsets in a TxnHeader, which begins with the session id and the cxid. */
 const ZXID_OFFSET = 12;
@@ -37,25 +28,23 @@ export interface PastState {
  * sync (SNAP). Throws LogError and SnapshotError.
  */
 export async function stateAt(
-  directory: string,
+  { snapshots, logs }: HistoryFiles,
   zxid: Zxid,
   hashSeed: number,
   onDamaged?: OnDamaged,
 ): Promise<PastState | null> {
-  const names = await readdir(directory);
-  const { snapshots, logs } = planRecovery(names, names);
   const before = snapshots.filter((each) => each.zxid <= zxid);
   if (before.length === 0) return null;
-  const base = await newestSnapshot(directory, before, hashSeed, onDamaged);
+  const base = await newestSnapshot(before, hashSeed, onDamaged);
   const { tree, sessions } = base;
   const replay = new Replay(tree, sessions, base.zxid);
   let isOver = false;
   let nextLogged = Number.POSITIVE_INFINITY;
-  for (const { name } of logsAfter(logs, base.zxid ?? ZERO_ZXID)) {
-    await readEntries(directory, name, (entry, at, offset) => {
+  for (const log of logsAfter(logs, base.zxid ?? ZERO_ZXID)) {
+    await readEntries(log, (entry, at, offset) => {
       isOver = at.zxid > zxid;
       if (isOver) nextLogged = at.zxid;
-      else replay.accept(entry, name, offset);
+      else replay.accept(entry, log.name, offset);
       return !isOver;
     });
     if (isOver) break;
@@ -68,18 +57,13 @@ export async function stateAt(
   return isInGap ? null : { tree, sessions, zxid: replay.lastZxid };
 }
 
-/** Returns the oldest zxid whose state can be built; null if there is none. */
-export async function oldestState(directory: string): Promise<Zxid | null> {
-  return snapshotFiles(await readdir(directory))[0]?.zxid ?? null;
-}
-
 /** Returns the last transaction at or before `timeMs`; null if the history has only later ones. */
-export async function txnAtTime(directory: string, timeMs: number): Promise<TxnTime | null> {
-  for (const { name } of logFiles(await readdir(directory)).reverse()) {
-    const first = await firstOf(directory, name);
+export async function txnAtTime(logs: readonly StoredFile[], timeMs: number): Promise<TxnTime | null> {
+  for (const log of logs.toReversed()) {
+    const first = await firstOf(log);
     if (first === null || first.timeMs > timeMs) continue;
     let last: TxnTime = first;
-    await readEntries(directory, name, (_, at) => {
+    await readEntries(log, (_, at) => {
       if (at.timeMs <= timeMs) last = at;
       return at.timeMs <= timeMs;
     });
@@ -89,11 +73,11 @@ export async function txnAtTime(directory: string, timeMs: number): Promise<TxnT
 }
 
 /** Returns the zxid and time of the last transaction at or before `zxid`; null if the history does not have it. */
-export async function timeOfTxn(directory: string, zxid: Zxid): Promise<TxnTime | null> {
-  const log = logFiles(await readdir(directory)).findLast((each) => each.zxid <= zxid);
+export async function timeOfTxn(logs: readonly StoredFile[], zxid: Zxid): Promise<TxnTime | null> {
+  const log = logs.findLast((each) => each.zxid <= zxid);
   if (log === undefined) return null;
   let last: TxnTime | null = null;
-  await readEntries(directory, log.name, (_, at) => {
+  await readEntries(log, (_, at) => {
     if (at.zxid <= zxid) last = at;
     return at.zxid < zxid;
   });
@@ -105,13 +89,13 @@ export type EntryFilter = (entry: Uint8Array) => boolean;
 
 /** Returns the first transaction in the logs after `zxid` that matches the filter; null if there is none. */
 export async function txnAfter(
-  directory: string,
+  logs: readonly StoredFile[],
   zxid: Zxid,
   isWanted: EntryFilter,
 ): Promise<TxnTime | null> {
-  for (const { name } of logsAfter(logFiles(await readdir(directory)), zxid)) {
+  for (const log of logsAfter(logs, zxid)) {
     let found: TxnTime | null = null;
-    await readEntries(directory, name, (entry, at) => {
+    await readEntries(log, (entry, at) => {
       if (at.zxid > zxid && isWanted(entry)) found = at;
       return found === null;
     });
@@ -122,14 +106,13 @@ export async function txnAfter(
 
 /** Returns the last transaction in the logs before `zxid` that matches the filter; null if there is none. */
 export async function txnBefore(
-  directory: string,
+  logs: readonly StoredFile[],
   zxid: Zxid,
   isWanted: EntryFilter,
 ): Promise<TxnTime | null> {
-  const logs = logFiles(await readdir(directory)).filter((log) => log.zxid < zxid);
-  for (const { name } of logs.reverse()) {
+  for (const log of logs.filter((each) => each.zxid < zxid).reverse()) {
     let found: TxnTime | null = null;
-    await readEntries(directory, name, (entry, at) => {
+    await readEntries(log, (entry, at) => {
       if (at.zxid < zxid && isWanted(entry)) found = at;
       return at.zxid < zxid;
     });
@@ -138,31 +121,41 @@ export async function txnBefore(
   return null;
 }
 
-async function firstOf(directory: string, name: string): Promise<TxnTime | null> {
+async function firstOf(log: StoredFile): Promise<TxnTime | null> {
   let first: TxnTime | null = null;
-  await readEntries(directory, name, (_, at) => {
+  await readEntries(log, (_, at) => {
     first = at;
     return false;
   });
   return first;
 }
 
-/** Reads the entries of a log until `visit` returns false. The bytes are valid until `visit` returns. */
+/**
+ * Reads the entries of a log until `visit` returns false, and then returns false too. The bytes are valid until `visit`
+ * returns. A damaged log ends at its last good record.
+ */
 export async function readEntries(
-  directory: string,
-  name: string,
+  { path, name }: StoredFile,
   visit: (entry: Uint8Array, at: TxnTime, offset: number) => boolean,
-): Promise<void> {
+): Promise<boolean> {
   const log = new TxnLogReader(name);
   const reader = new ByteReader();
   let goesOn = true;
-  await readChunks(join(directory, name), (chunk) => {
-    log.push(chunk, (entry, offset) => {
-      if (!goesOn) return;
-      const zxid = reader.reset(entry, ZXID_OFFSET).i64() as Zxid;
-      const timeMs = reader.reset(entry, TIME_OFFSET).i64();
-      goesOn = visit(entry, { zxid, timeMs }, offset);
+  let isVisiting = false;
+  try {
+    await readChunks(path, (chunk) => {
+      log.push(chunk, (entry, offset) => {
+        if (!goesOn) return;
+        const zxid = reader.reset(entry, ZXID_OFFSET).i64() as Zxid;
+        const timeMs = reader.reset(entry, TIME_OFFSET).i64();
+        isVisiting = true;
+        goesOn = visit(entry, { zxid, timeMs }, offset);
+        isVisiting = false;
+      });
+      return goesOn;
     });
-    return goesOn;
-  });
+  } catch (error) {
+    if (isVisiting || !(error instanceof LogError)) throw error;
+  }
+  return goesOn;
 }

@@ -5,7 +5,7 @@ import { isReadable } from '../replica/sight.ts';
 import { inSlices } from '../replica/slices.ts';
 import { SubtreeCounts } from '../replica/subtree-counts.ts';
 import { TreeReplica, type TxnListener } from '../replica/tree-replica.ts';
-import type { TreeHistory } from './tree-history.ts';
+import type { HistoryReader } from './history-reader.ts';
 import { operationsOf } from './txn-facts.ts';
 
 /**
@@ -35,7 +35,7 @@ export interface PastTree {
 
 export interface PastTreesPorts {
   /** Returns the recorded transaction history; null if the dashboard keeps no replica of the ensemble's tree. */
-  readonly history: () => TreeHistory | null;
+  readonly history: () => HistoryReader | null;
   /** Returns the current tree; null if the dashboard keeps no replica of the ensemble's tree. */
   readonly now: () => DataTree | null;
   readonly identities: () => readonly AuthId[];
@@ -69,7 +69,7 @@ export class PastTrees implements TxnListener {
 
   /**
    * Returns the tree as of the last transaction at or before `zxid`; null if the history does not cover `zxid`. Throws
-   * the errors of `TreeHistory.stateAt`.
+   * the errors of `HistoryReader.stateAt`.
    */
   async at(zxid: number): Promise<PastTree | null> {
     const known = this.#kept.get(zxid);

@@ -1,8 +1,8 @@
 import { readEntry } from '@vivarium/engine';
 import { ByteReader, isWithin, type Zxid } from '@vivarium/jute';
 import { CANARY_PATH } from '../canary.ts';
+import type { HistoryReader } from './history-reader.ts';
 import type { TxnTime } from './past-state.ts';
-import type { TreeHistory } from './tree-history.ts';
 import { factsOf, mentions } from './txn-facts.ts';
 
 /** The changes to a subtree just before and just after a transaction. Each is null if no such change is recorded. */
@@ -12,7 +12,7 @@ export interface SubtreeSteps {
 }
 
 /** Finds the last change at or below `path` before `zxid`, and the first such change after `zxid`. */
-export async function subtreeSteps(history: TreeHistory, path: string, zxid: Zxid): Promise<SubtreeSteps> {
+export async function subtreeSteps(history: HistoryReader, path: string, zxid: Zxid): Promise<SubtreeSteps> {
   const concerns = subtreeFilter(path);
   const [before, after] = await Promise.all([
     history.lastBefore(zxid, concerns),

@@ -13,14 +13,11 @@ import { join } from 'node:path';
 import {
   appendRecord,
   DataTree,
-  logFiles,
   logName,
-  logsAfter,
   type RecoveredState,
   SnapshotWriter,
   snapshotFiles,
   snapshotName,
-  TxnLogReader,
 } from '@vivarium/engine';
 import {
   ByteWriter,
@@ -32,18 +29,9 @@ import {
   type Zxid,
 } from '@vivarium/jute';
 import { englishReason, type Reason } from '@vivarium/timeline';
-import {
-  type EntryFilter,
-  oldestState,
-  type PastState,
-  stateAt,
-  type TxnTime,
-  timeOfTxn,
-  txnAfter,
-  txnAtTime,
-  txnBefore,
-} from './past-state.ts';
-import { readChunks } from './read-chunks.ts';
+import { type HistoryFiles, listHistoryFiles } from './history-files.ts';
+import { HistoryReader } from './history-reader.ts';
+import { type PastState, stateAt } from './past-state.ts';
 import { recoverHistory } from './recover-history.ts';
 import { type HistoryFile, planRetention, type RetentionLimits } from './retention.ts';
 import { setAside } from './set-aside.ts';
@@ -87,7 +75,7 @@ interface Batch {
  * A snapshot precedes each log, so any past state can be rebuilt from one snapshot and one log. Writes do not wait for
  * fsync, because an observer acknowledges nothing. Transactions lost in a crash are requested from the leader again.
  */
-export class TreeHistory {
+export class TreeHistory extends HistoryReader {
   /** The tree and sessions recovered from disk at startup. */
   readonly recovered: RecoveredState;
   /** If the history on disk was unreadable at startup, it was renamed and this is the error message. Otherwise null. */
@@ -114,6 +102,7 @@ export class TreeHistory {
     lastCopyMs: number,
     hasSnapshot: boolean,
   ) {
+    super();
     this.options = options;
     this.directory = join(options.directory, FOLDER);
     this.recovered = recovered;
@@ -193,71 +182,19 @@ export class TreeHistory {
     });
   }
 
-  /** Zxid of the oldest stored transaction; null if there is none. */
-  async oldestZxid(): Promise<Zxid | null> {
-    return logFiles(await readdir(this.directory))[0]?.zxid ?? null;
+  protected async listFiles(): Promise<HistoryFiles> {
+    await this.tail;
+    return listHistoryFiles(this.directory);
   }
 
-  /**
-   * Returns a copy of the tree as of the last transaction at or before `zxid`; null if the history does not cover
-   * `zxid`. Throws LogError and SnapshotError.
-   */
+  /** Throws LogError and SnapshotError. */
   async stateAt(zxid: Zxid, hashSeed = this.options.hashSeed): Promise<PastState | null> {
-    await this.tail;
-    return stateAt(this.directory, zxid, hashSeed, this.options.onDamaged);
-  }
-
-  /** Returns the oldest zxid that `stateAt` accepts; null if there is none. */
-  oldestState(): Promise<Zxid | null> {
-    return oldestState(this.directory);
-  }
-
-  /** Returns the last transaction at or before `timeMs` (by the leaders' clocks); null if the history has none. */
-  async txnAtTime(timeMs: number): Promise<TxnTime | null> {
-    await this.tail;
-    return txnAtTime(this.directory, timeMs);
-  }
-
-  /** Returns the zxid and time of the last transaction at or before `zxid`; null if the history does not have it. */
-  async timeOfTxn(zxid: Zxid): Promise<TxnTime | null> {
-    await this.tail;
-    return timeOfTxn(this.directory, zxid);
-  }
-
-  /** Returns the first stored transaction after `zxid` that matches `isWanted`; null if there is none. */
-  async firstAfter(zxid: Zxid, isWanted: EntryFilter = () => true): Promise<TxnTime | null> {
-    await this.tail;
-    return txnAfter(this.directory, zxid, isWanted);
-  }
-
-  /** Returns the last stored transaction before `zxid` that matches `isWanted`; null if there is none. */
-  async lastBefore(zxid: Zxid, isWanted: EntryFilter): Promise<TxnTime | null> {
-    await this.tail;
-    return txnBefore(this.directory, zxid, isWanted);
+    return stateAt(await this.listFiles(), zxid, hashSeed, this.options.onDamaged);
   }
 
   /** Size on disk in bytes. */
   async bytes(): Promise<number> {
     return (await this.files()).reduce((sum, file) => sum + file.bytes, 0);
-  }
-
-  /**
-   * Reads the transactions after the zxid `after`, oldest first, until `visit` returns false. An entry's bytes (header,
-   * txn, optional digest) are valid only during its `visit` call.
-   */
-  async scan(after: Zxid, visit: (entry: Uint8Array) => boolean): Promise<void> {
-    await this.tail;
-    let goesOn = true;
-    for (const { name } of logsAfter(logFiles(await readdir(this.directory)), after)) {
-      const reader = new TxnLogReader(name);
-      await readChunks(join(this.directory, name), (chunk) => {
-        reader.push(chunk, (entry) => {
-          if (goesOn) goesOn = visit(entry);
-        });
-        return goesOn;
-      });
-      if (!goesOn) return;
-    }
   }
 
   /** Closes the history. Resolves when all buffered data are handed to the operating system. */

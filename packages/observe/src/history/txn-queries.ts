@@ -1,6 +1,6 @@
 import { type AuthId, allows, readEntry, type TxnEntry } from '@vivarium/engine';
 import { type Acl, ByteReader, OpCode, Perms, type SessionId, type Zxid } from '@vivarium/jute';
-import type { TreeHistory } from './tree-history.ts';
+import type { HistoryReader } from './history-reader.ts';
 import { factsOf, mentions, operationsOf, type TxnFacts } from './txn-facts.ts';
 
 export interface TxnsWanted {
@@ -15,7 +15,7 @@ export interface TxnsWanted {
 
 /** Returns up to `most` matching transactions from disk, oldest first. `more` is true if further ones match. */
 export async function findTxns(
-  history: TreeHistory,
+  history: HistoryReader,
   { from, to, path, session, most }: TxnsWanted,
 ): Promise<{ readonly txns: readonly TxnFacts[]; readonly more: boolean }> {
   const txns: TxnFacts[] = [];
@@ -58,7 +58,7 @@ export interface NodeChange {
  * `isReadableNow` is true.
  */
 export async function nodeChanges(
-  history: TreeHistory,
+  history: HistoryReader,
   path: string,
   ids: readonly AuthId[],
   isReadableNow: boolean,

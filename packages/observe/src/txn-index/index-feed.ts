@@ -1,6 +1,6 @@
 import { type DataTree, NO_NODE, ownerKind, readEntry, type TxnEntry } from '@vivarium/engine';
 import { ByteReader, OpCode, type SessionId, type Zxid } from '@vivarium/jute';
-import type { TreeHistory } from '../history/tree-history.ts';
+import type { HistoryReader } from '../history/history-reader.ts';
 import type { TxnListener } from '../replica/tree-replica.ts';
 import { type IndexedOp, indexedOps, RowFlag, type TreeBefore } from './indexed-op.ts';
 import type { TxnIndex } from './txn-index.ts';
@@ -63,7 +63,7 @@ export class IndexFeed implements TxnListener {
   }
 
   /** Indexes the transactions in the history that the index lacks. Resolves when the index is up to date. */
-  async catchUp(history: TreeHistory): Promise<void> {
+  async catchUp(history: HistoryReader): Promise<void> {
     const oldest = await history.oldestZxid();
     if (oldest !== null) await this.#index.cut(oldest);
     for (let isLost = true; isLost; ) {
@@ -76,7 +76,7 @@ export class IndexFeed implements TxnListener {
     }
   }
 
-  async #read(history: TreeHistory): Promise<void> {
+  async #read(history: HistoryReader): Promise<void> {
     const tree = new LoggedTree();
     const reader = new ByteReader();
     await history.scan(this.#index.lastZxid as Zxid, (entry) => {

@@ -1,0 +1,186 @@
+import { createReadStream } from 'node:fs';
+import { mkdir, open } from 'node:fs/promises';
+import { dirname, join } from 'node:path';
+import type { Readable } from 'node:stream';
+import { crc32, createGunzip } from 'node:zlib';
+import { printable, StartError } from '@vivarium/host';
+
+const GIB = 1024 ** 3;
+/** Default limit on the size of everything in one archive. Apache preallocates 64 MiB for each log. */
+export const UNPACKED_BYTES_MAX = 8 * GIB;
+const ENTRIES_MAX = 20_000;
+/** Allowance for the headers of one tar entry, long names and extended attributes included. */
+const HEADER_BYTES = 16 * 1024;
+const ZEROS = Buffer.alloc(1024 * 1024);
+const UNIX_TYPE = 0o170000;
+const UNIX_LINK = 0o120000;
+
+export interface Archive {
+  readonly path: string;
+  readonly shown: string;
+  readonly kind: 'tar' | 'tar.gz' | 'zip';
+}
+
+interface Entry {
+  readonly name: string;
+  readonly type: 'file' | 'directory' | 'link' | 'sparse' | 'special';
+  readonly bytes: number;
+}
+
+/** Checks the entries of one archive against the limits, before their content is read. */
+class EntryCheck {
+  readonly #shown: string;
+  readonly #bytesMax: number;
+  #entries = 0;
+  #bytes = 0;
+
+  constructor(shown: string, bytesMax: number) {
+    this.#shown = shown;
+    this.#bytesMax = bytesMax;
+  }
+
+  /** The most that a tar stream may have delivered by now, if it holds only what its headers declare. */
+  get streamBytesMax(): number {
+    return this.#bytes + (this.#entries + 1) * HEADER_BYTES + 8 * ZEROS.length;
+  }
+
+  /** Returns the parts of the entry's path. @throws StartError */
+  accept({ name, type, bytes }: Entry): string[] {
+    const parts = name.split(/[/\\]/).filter((part) => part !== '' && part !== '.');
+    const entry = printable(name.slice(0, 200));
+    this.#entries += 1;
+    this.#bytes += bytes;
+    if (this.#entries > ENTRIES_MAX)
+      throw this.refusal(`it has more than ${ENTRIES_MAX} entries. Pack only the data folders`);
+    if (/^([/\\]|[a-z]:)/i.test(name) || parts.includes('..') || name.includes('\0'))
+      throw this.refusal(`"${entry}" points outside the archive's folder. Pack it again with relative paths`);
+    if (type === 'link')
+      throw this.refusal(`"${entry}" is a link. Pack the files themselves: tar -h --hard-dereference`);
+    if (type === 'sparse')
+      throw this.refusal(
+        `"${entry}" is stored as a sparse file. Unpack the archive with tar, and open the folder`,
+      );
+    if (type === 'special')
+      throw this.refusal(`"${entry}" is neither a file nor a folder. Pack it again without`);
+    if (!(this.#bytes <= this.#bytesMax)) {
+      const limit = this.#bytesMax % GIB === 0 ? `${this.#bytesMax / GIB} GiB` : `${this.#bytesMax} bytes`;
+      throw this.refusal(
+        `it expands to more than ${limit}. Unpack it yourself, or raise the limit: vivarium open --max-unpacked SIZE`,
+      );
+    }
+    return parts;
+  }
+
+  refusal(why: string): StartError {
+    return new StartError(`${this.#shown} is refused: ${why}`);
+  }
+}
+
+/** Unpacks an archive into the existing folder `into`, for the owner only. @throws StartError */
+export async function unpackArchive(archive: Archive, into: string, bytesMax: number): Promise<void> {
+  const check = new EntryCheck(archive.shown, bytesMax);
+  try {
+    await (archive.kind === 'zip' ? unzip : untar)(archive, into, check);
+  } catch (error) {
+    if (error instanceof StartError) throw error;
+    const { code, message } = error as NodeJS.ErrnoException;
+    const why =
+      code === 'ENOSPC' || code === 'EDQUOT'
+        ? `${dirname(into)} is full. Set TMPDIR to a folder with more room`
+        : `it is damaged or incomplete (${printable(message)}). Copy or pack it again`;
+    throw new StartError(`${archive.shown} cannot be unpacked: ${why}`, { cause: error });
+  }
+}
+
+async function untar({ path, kind }: Archive, into: string, check: EntryCheck): Promise<void> {
+  const entries = (await import('tar-stream')).extract();
+  const file = createReadStream(path, { highWaterMark: ZEROS.length });
+  const source: Readable = kind === 'tar' ? file : file.pipe(createGunzip({ chunkSize: 256 * 1024 }));
+  let streamed = 0;
+  for (const stream of [file, source]) stream.on('error', (error) => entries.destroy(error));
+  source.on('data', (chunk: Buffer) => {
+    streamed += chunk.length;
+    if (streamed > check.streamBytesMax)
+      entries.destroy(check.refusal('it expands to more than its entries declare. Pack it again'));
+  });
+  source.pipe(entries as unknown as NodeJS.WritableStream);
+  try {
+    for await (const content of entries) {
+      const { name, type, size, pax } = content.header;
+      const isSparse = Object.keys(pax ?? {}).some((key) => key.startsWith('GNU.sparse'));
+      const entry = { name, bytes: size, type: isSparse ? 'sparse' : typeOfTar(type) };
+      const target = await prepare(into, check.accept(entry), entry);
+      if (target === null) content.resume();
+      else await writeSparsely(target, content as AsyncIterable<Buffer>);
+    }
+  } finally {
+    file.destroy();
+    source.destroy();
+  }
+}
+
+/** The library reports no type for GNU tar's sparse files. */
+function typeOfTar(type: string | null): Entry['type'] {
+  if (type === 'file' || type === 'contiguous-file') return 'file';
+  if (type === 'link' || type === 'symlink') return 'link';
+  return type === 'directory' ? type : type === null ? 'sparse' : 'special';
+}
+
+async function unzip({ path }: Archive, into: string, check: EntryCheck): Promise<void> {
+  const { default: yauzl } = await import('yauzl');
+  const zip = await yauzl.openPromise(path, { autoClose: false, decodeStrings: false });
+  try {
+    const accepted = [];
+    for await (const packed of zip.eachEntry()) {
+      const { generalPurposeBitFlag: flags, fileNameRaw, extraFields, externalFileAttributes } = packed;
+      const name = yauzl.getFileNameLowLevel(flags, fileNameRaw, extraFields, false);
+      const isLink = ((externalFileAttributes >>> 16) & UNIX_TYPE) === UNIX_LINK;
+      const type = isLink ? 'link' : name.endsWith('/') ? 'directory' : 'file';
+      const entry: Entry = { name, type, bytes: packed.uncompressedSize };
+      if (packed.isEncrypted()) throw check.refusal('it has a password. Unpack it, and open the folder');
+      accepted.push({ packed, entry, parts: check.accept(entry) });
+    }
+    for (const { packed, entry, parts } of accepted) {
+      const target = await prepare(into, parts, entry);
+      if (target === null) continue;
+      // The library ends a stream that exceeds the declared size, but does not verify checksums.
+      let sum = 0;
+      await writeSparsely(target, await zip.openReadStreamPromise(packed), (chunk) => {
+        sum = crc32(chunk, sum);
+      });
+      if (sum !== packed.crc32) throw new Error(`the checksum of ${entry.name} is wrong`);
+    }
+  } finally {
+    zip.close();
+  }
+}
+
+/** Creates the folders of an entry. Returns the path for its content; null if it has none that is needed. */
+async function prepare(into: string, parts: readonly string[], { type }: Entry): Promise<string | null> {
+  if (parts.length === 0 || parts.some((part) => part === '__MACOSX' || part.startsWith('._'))) return null;
+  const target = join(into, ...parts);
+  await mkdir(type === 'file' ? dirname(target) : target, { recursive: true, mode: 0o700 });
+  return type === 'file' ? target : null;
+}
+
+/** Leaves holes for zeros, so that preallocated logs take no room. */
+async function writeSparsely(
+  path: string,
+  content: AsyncIterable<Buffer>,
+  visit?: (chunk: Buffer) => void,
+): Promise<void> {
+  const handle = await open(path, 'w', 0o600);
+  try {
+    let size = 0;
+    for await (const chunk of content) {
+      visit?.(chunk);
+      let done = chunk.equals(ZEROS.subarray(0, chunk.length)) ? chunk.length : 0;
+      while (done < chunk.length)
+        done += (await handle.write(chunk, done, chunk.length - done, size + done)).bytesWritten;
+      size += chunk.length;
+    }
+    await handle.truncate(size);
+  } finally {
+    await handle.close();
+  }
+}

@@ -1,0 +1,175 @@
+import { LogError, logsAfter, Replay, TxnLogReader, zxidOfEntry } from '@vivarium/engine';
+import { epochOf, ZERO_ZXID, type Zxid } from '@vivarium/jute';
+import type { HistoryFiles, StoredFile } from './history-files.ts';
+import { HistoryReader } from './history-reader.ts';
+import { type Base, emptyBase, highestZxid, loadSnapshot, type Unpack } from './load-snapshot.ts';
+import type { PastState } from './past-state.ts';
+import { readChunks } from './read-chunks.ts';
+
+const LAST = Number.MAX_SAFE_INTEGER as Zxid;
+
+/** A place in a file from which on nothing could be used. */
+export interface FileDamage {
+  readonly path: string;
+  readonly offset: number;
+  readonly message: string;
+}
+
+/** A tree rebuilt from the files of a member. */
+export interface FileState extends PastState {
+  /**
+   * False if the tree may hold changes from after `zxid`, or lack earlier ones. Apache writes a snapshot while the tree
+   * changes, so a tree is exact only once the log has been replayed past the snapshot's end.
+   */
+  readonly isExact: boolean;
+  /** The snapshot that the tree was built from; null if it was built from logs alone. */
+  readonly snapshot: StoredFile | null;
+  /** The damage at which the replay ended before it reached the requested zxid; null if there is none. */
+  readonly damage: FileDamage | null;
+}
+
+export interface FileHistoryOptions {
+  /** Seed of the trees' name hashes; see DataTree. */
+  readonly hashSeed: number;
+  readonly unpack: Unpack;
+}
+
+/** Receives the size of each chunk that was read. May throw, to end the reading. */
+export type OnRead = (bytes: number) => void;
+
+/**
+ * The history in files that another program wrote, and that may be damaged. Unreadable snapshots are skipped, and a
+ * replay ends at the last good transaction.
+ */
+export class FileHistory extends HistoryReader {
+  readonly #files: HistoryFiles;
+  readonly #options: FileHistoryOptions;
+  readonly #unreadable = new Set<StoredFile>();
+
+  constructor(files: HistoryFiles, options: FileHistoryOptions) {
+    super();
+    this.#files = files;
+    this.#options = options;
+  }
+
+  protected async listFiles(): Promise<HistoryFiles> {
+    return this.#files;
+  }
+
+  override async oldestState(): Promise<Zxid | null> {
+    const { snapshots, logs } = this.#files;
+    if (logs[0] !== undefined && isVeryFirst(logs[0].zxid)) return ZERO_ZXID;
+    return snapshots.find((each) => !this.#unreadable.has(each))?.zxid ?? null;
+  }
+
+  /** Returns the last tree that can be rebuilt; null if there is none, as with a log that lacks its snapshot. */
+  lastState(onRead?: OnRead): Promise<FileState | null> {
+    return this.stateAt(LAST, this.#options.hashSeed, onRead);
+  }
+
+  /** Check `damage` and `zxid` of the result: on damaged files it can be earlier than the requested zxid. */
+  async stateAt(zxid: Zxid, hashSeed = this.#options.hashSeed, onRead?: OnRead): Promise<FileState | null> {
+    const before = this.#files.snapshots.filter((each) => each.zxid <= zxid).reverse();
+    let fuzzy: FileState | null = null;
+    for (const file of [...before, null]) {
+      // Older files help only if the logs lead from them to the same transaction.
+      if (fuzzy !== null && !this.#mayReach(file, fuzzy.zxid)) return fuzzy;
+      const base = file === null ? emptyBase(hashSeed) : await this.#load(file, hashSeed, onRead);
+      if (base === null) continue;
+      const state = await this.#replay(base, file, fuzzy?.zxid ?? zxid, onRead);
+      if (fuzzy !== null) {
+        return state?.isExact && state.zxid === fuzzy.zxid ? { ...state, damage: fuzzy.damage } : fuzzy;
+      }
+      if (state === null || state.isExact) return state;
+      fuzzy = state;
+    }
+    return fuzzy;
+  }
+
+  #mayReach(snapshot: StoredFile | null, zxid: Zxid): boolean {
+    const [first] = this.#files.logs;
+    return first !== undefined && first.zxid <= zxid && (snapshot !== null || isVeryFirst(first.zxid));
+  }
+
+  async #load(file: StoredFile, hashSeed: number, onRead?: OnRead): Promise<Base | null> {
+    if (this.#unreadable.has(file)) return null;
+    let isEnded = false;
+    const unpack: Unpack = (each, visit) =>
+      this.#options.unpack(each, (chunk) => {
+        isEnded = true;
+        onRead?.(chunk.length);
+        isEnded = false;
+        visit(chunk);
+      });
+    try {
+      return await loadSnapshot(file, hashSeed, unpack);
+    } catch (error) {
+      if (isEnded) throw error;
+      this.#unreadable.add(file);
+      return null;
+    }
+  }
+
+  async #replay(base: Base, snapshot: StoredFile | null, until: Zxid, onRead?: OnRead) {
+    const { tree, sessions } = base;
+    const { snapshots, logs } = this.#files;
+    const spanEnd = Math.max(highestZxid(tree), base.digestZxid ?? 0);
+    const replay = new Replay(tree, sessions, base.zxid);
+    const { next, error } = await replayLogs(replay, logsAfter(logs, replay.lastZxid), until, onRead);
+    const zxid = replay.lastZxid;
+    if (snapshot === null && (replay.replayed === 0 || error?.code === 'noSnapshot')) return null;
+    tree.lastProcessedZxid = zxid;
+    // A snapshot between the last replayed transaction and the next logged one proves that transactions are missing.
+    const isInGap = snapshots.some(
+      (each) => each.zxid > zxid && each.zxid < next && !this.#unreadable.has(each),
+    );
+    if (until > zxid && isInGap) return null;
+    const isExact = snapshot === null ? isVeryFirst(logs[0]?.zxid ?? ZERO_ZXID) : zxid >= spanEnd;
+    const damage = error && { path: error.file, offset: error.offset, message: error.message };
+    return { tree, sessions, zxid, isExact, snapshot, damage: until > zxid ? damage : null };
+  }
+}
+
+/** True for the first zxid of a standalone server and of an ensemble. */
+function isVeryFirst(zxid: Zxid): boolean {
+  return epochOf(zxid) <= 1 && zxid % 2 ** 32 === 1;
+}
+
+/** Replays up to `until`. Returns the first logged zxid after it, or the error that ended the replay early. */
+async function replayLogs(
+  replay: Replay,
+  logs: readonly StoredFile[],
+  until: Zxid,
+  onRead?: OnRead,
+): Promise<{ readonly next: number; readonly error: LogError | null }> {
+  let next = Number.POSITIVE_INFINITY;
+  let error: LogError | null = null;
+  let isTorn = false;
+  for (const { path, zxid: first } of logs) {
+    // A later epoch follows any zxid, so only the very next zxid proves that the damage hid no transaction.
+    if (error !== null && !isTorn && first !== replay.lastZxid + 1) break;
+    const reader = new TxnLogReader(path);
+    try {
+      await readChunks(path, (chunk) => {
+        onRead?.(chunk.length);
+        reader.push(chunk, (entry, offset) => {
+          if (next === Number.POSITIVE_INFINITY && zxidOfEntry(entry) <= until)
+            replay.accept(entry, path, offset);
+          else next = Math.min(next, zxidOfEntry(entry));
+        });
+        return next === Number.POSITIVE_INFINITY;
+      });
+      if (next !== Number.POSITIVE_INFINITY) return { next, error: null };
+      const { lostWrite, validBytes, records } = reader.finish();
+      if (lostWrite !== null) error = new LogError('corrupt', path, validBytes, lostWrite);
+      else if (records > 0) error = null;
+      isTorn = error !== null;
+    } catch (thrown) {
+      if (!(thrown instanceof LogError)) throw thrown;
+      // A gap after a torn record is its consequence.
+      if (!(isTorn && thrown.code === 'gap')) error = thrown;
+      isTorn = false;
+    }
+  }
+  return { next, error };
+}
