@@ -97,7 +97,7 @@ async function untar({ path, kind }: Archive, into: string, check: EntryCheck): 
   const file = createReadStream(path, { highWaterMark: ZEROS.length });
   const source: Readable = kind === 'tar' ? file : file.pipe(createGunzip({ chunkSize: 256 * 1024 }));
   let streamed = 0;
-  for (const stream of [file, source]) stream.on('error', (error) => entries.destroy(error));
+  for (const stream of [file, source]) stream.on('error', (error: Error) => entries.destroy(error));
   source.on('data', (chunk: Buffer) => {
     streamed += chunk.length;
     if (streamed > check.streamBytesMax)
