@@ -1,6 +1,7 @@
 import { availableParallelism } from 'node:os';
 import { fileURLToPath } from 'node:url';
 import { configDefaults, defineConfig, type Plugin } from 'vitest/config';
+import { system } from './scripts/steps/run.mjs';
 
 const root = fileURLToPath(new URL('../..', import.meta.url));
 const ALL = ['packages/*/test/**/*.test.ts', 'apps/*/test/**/*.test.{ts,tsx}', 'e2e/released/*.test.ts'];
@@ -17,6 +18,13 @@ const isBuilt = process.env.VIVARIUM_BUILT === '1';
 const conditions = [...(isBuilt ? [] : ['@vivarium/source']), 'module', 'node', 'default'];
 const SOURCE = /\/(packages\/[^/]+|apps\/(?:cli|server))\/src\/(.+)\.ts$/;
 const COMPILED = /\/(packages|apps)\/[^/]+\/dist\//;
+/** Tags of tests that are skipped on some systems. `npm test` lists those that it skipped. */
+const NEEDS = [
+  // /proc, /dev/full, xdg-open, and the openssl command, which is LibreSSL on macOS.
+  { name: 'needs-linux', skip: system() !== 'linux' },
+  // Signals, file modes, symbolic links, sh, and paths without backslashes.
+  { name: 'needs-posix', skip: system() === 'win32' },
+];
 
 /**
  * Redirects imports in tests to the compiled modules, which Node.js loads without vitest. In a module that vitest
@@ -45,7 +53,7 @@ export default defineConfig({
     hookTimeout: 300_000,
     passWithNoTests: false,
     // No test is repeated unless its file has this tag and a reason; see test/repetition.test.ts.
-    tags: [{ name: 'may-repeat', retry: process.env.CI === undefined ? 0 : 1 }],
+    tags: [{ name: 'may-repeat', retry: process.env.CI === undefined ? 0 : 1 }, ...NEEDS],
     // Share modules between test files, because reloading them for each file takes longer than its tests.
     isolate: false,
     setupFiles: ['packages/tooling/vitest.setup.ts'],

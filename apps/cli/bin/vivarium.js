@@ -6,6 +6,7 @@ process.env.UV_THREADPOOL_SIZE ??= String(4 * MEMBERS_MAX + 8);
 
 const { existsSync, readdirSync, statSync } = require('node:fs');
 const { join } = require('node:path');
+const { pathToFileURL } = require('node:url');
 
 const root = join(__dirname, '..', '..', '..');
 const main = join(__dirname, '..', 'dist', 'main.js');
@@ -30,7 +31,8 @@ if (writtenMs(main) === 0 && writtenMs(packed) === 0) {
   process.stderr.write('vivarium is not built yet: run "npm run build" in its folder first\n');
   process.exit(1);
 }
-import(newest())
+// `import` takes a URL: it would read C: as a scheme, and # as the start of a fragment.
+import(pathToFileURL(newest()).href)
   .then(({ runCommandLine }) => runCommandLine(process.argv.slice(2)))
   .then((code) => {
     process.exitCode = code;

@@ -1,5 +1,6 @@
 import { parseArgs } from 'node:util';
 import { operatorMessage } from '@vivarium/host';
+import { onStopSignal } from '@vivarium/platform';
 import { type DoctorOptions, exitCodeOf, printReport, runDoctor } from '@vivarium/server';
 import { keptByNpm } from './npm-options.ts';
 import { parseUpArguments, OPTIONS as UP_OPTIONS } from './up.ts';
@@ -23,8 +24,7 @@ const NOT_FOR_DOCTOR: readonly string[] = [
 /** Runs `vivarium doctor`. */
 export async function doctorCommand(args: readonly string[]): Promise<number> {
   const stop = new AbortController();
-  const abort = (): void => stop.abort();
-  process.once('SIGINT', abort).once('SIGTERM', abort);
+  onStopSignal(() => stop.abort());
   // A closed pipe must not end the process before its temporary folder is removed.
   for (const output of [process.stdout, process.stderr]) output.on('error', () => undefined);
   const print = (line: string): void => void process.stderr.write(`${line}\n`);

@@ -2,10 +2,10 @@ import { parseArgs } from 'node:util';
 import { parseConnectString } from '@vivarium/client';
 import { ConfigError } from '@vivarium/config';
 import { checkChosenSettings } from '@vivarium/host';
+import { onStopSignal, openPage } from '@vivarium/platform';
 import { type DashboardOptions, startDashboard } from '@vivarium/server';
 import { KERBEROS_OPTIONS, kerberosOf } from './kerberos-flags.ts';
 import { keptByNpm } from './npm-options.ts';
-import { openPage } from './open-page.ts';
 import { UsageError } from './usage-error.ts';
 
 const PORT_MAX = 65_535;
@@ -18,10 +18,7 @@ export async function upCommand(args: readonly string[]): Promise<number> {
   const kept = keptByNpm(Object.keys(OPTIONS), args, process.env);
   if (kept !== null) throw new UsageError(kept);
   const options = parseUpArguments(args);
-  const told = new Promise<void>((resolve) => {
-    process.once('SIGTERM', resolve);
-    process.once('SIGINT', resolve);
-  });
+  const told = new Promise<void>(onStopSignal);
   // Ignore write errors, so that the ensemble survives a closed pipe, as in `vivarium up | head -2`.
   for (const output of [process.stdout, process.stderr]) output.on('error', () => undefined);
   const dashboard = await startDashboard({ ...options, print });

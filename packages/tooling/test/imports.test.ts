@@ -10,14 +10,16 @@ const ALLOWED: Record<string, readonly string[]> = {
   'packages/contract': ['timeline'],
   'packages/engine': ['jute', 'timeline'],
   'packages/sim': ['jute', 'engine'],
+  'packages/platform': [],
   'packages/config': [],
-  'packages/host': ['jute', 'engine', 'config'],
-  'packages/client': ['jute'],
+  'packages/host': ['platform', 'jute', 'engine', 'config'],
+  'packages/client': ['platform', 'jute'],
   'packages/shell': ['jute', 'values', 'client'],
   'packages/scenarios': ['client'],
-  'packages/observe': ['jute', 'timeline', 'engine', 'client'],
+  'packages/observe': ['platform', 'jute', 'timeline', 'engine', 'client'],
   'packages/testing': ['host', 'client'],
   'apps/server': [
+    'platform',
     'jute',
     'timeline',
     'values',
@@ -30,7 +32,7 @@ const ALLOWED: Record<string, readonly string[]> = {
     'scenarios',
   ],
   'apps/web': ['jute', 'timeline', 'values', 'contract'],
-  'apps/cli': ['config', 'host', 'client', 'shell', 'server'],
+  'apps/cli': ['platform', 'config', 'host', 'client', 'shell', 'server'],
 };
 /**
  * Layers within a source folder, lowest first. A folder may import itself and the layers before its own, types

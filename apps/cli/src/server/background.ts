@@ -4,7 +4,8 @@ import { closeSync, existsSync, mkdirSync, openSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
-import { isAlive, removePidFile, runningProcess, writePidFile } from './pid-file.ts';
+import { isRunning } from '@vivarium/platform';
+import { removePidFile, runningProcess, writePidFile } from './pid-file.ts';
 import type { ServerPlace } from './server-command.ts';
 
 /** A server that is still recovering after this long counts as started, ms. */
@@ -87,7 +88,7 @@ export async function stopInBackground(place: ServerPlace): Promise<number> {
 
 async function end(pid: number): Promise<void> {
   process.kill(pid, 'SIGTERM');
-  for (let waitedMs = 0; isAlive(pid); waitedMs += POLL_MS) {
+  for (let waitedMs = 0; isRunning(pid); waitedMs += POLL_MS) {
     if (waitedMs > STOP_PATIENCE_MS) process.kill(pid, 'SIGKILL');
     await delay(POLL_MS);
   }

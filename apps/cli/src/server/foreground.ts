@@ -1,4 +1,5 @@
 import { readZooConfig, startServer, stderrLogger } from '@vivarium/host';
+import { onStopSignal } from '@vivarium/platform';
 import type { ServerPlace } from './server-command.ts';
 
 /**
@@ -10,10 +11,7 @@ export async function runInForeground({ config, env }: ServerPlace): Promise<num
   const logger = stderrLogger();
   const zooConfig = readZooConfig(config, env);
   for (const warning of zooConfig.warnings) logger.warn(warning);
-  const told = new Promise<null>((resolve) => {
-    process.once('SIGTERM', () => resolve(null));
-    process.once('SIGINT', () => resolve(null));
-  });
+  const told = new Promise<null>((resolve) => onStopSignal(() => resolve(null)));
   const server = await startServer(zooConfig, { logger });
   // An IPC channel exists only if `vivarium server start` spawned this process. Ignore send errors, because that parent
   // process may have exited.

@@ -1,4 +1,5 @@
 import { parseArgs } from 'node:util';
+import { onStopSignal } from '@vivarium/platform';
 import { serveTeam } from '@vivarium/server';
 import { UsageError } from '../usage-error.ts';
 
@@ -8,10 +9,7 @@ const STOP_MS = 10_000;
 /** Runs `vivarium serve`: serves the dashboards of all ensembles in a configuration file, until SIGTERM or SIGINT. */
 export async function serveCommand(args: readonly string[]): Promise<number> {
   const file = configIn(args);
-  const told = new Promise<void>((resolve) => {
-    process.once('SIGTERM', resolve);
-    process.once('SIGINT', resolve);
-  });
+  const told = new Promise<void>(onStopSignal);
   // Ignore write errors, so that the server survives a closed pipe, as in `vivarium serve | head -2`.
   for (const output of [process.stdout, process.stderr]) output.on('error', () => undefined);
   // Install the SIGHUP handler before awaiting startup; otherwise an early SIGHUP would end the process.

@@ -1,4 +1,4 @@
-import { mkdir } from 'node:fs/promises';
+import { makePrivateFolder } from '@vivarium/platform';
 import type { CloseStack } from '../base/close-stack.ts';
 import { refuseNewer } from '../storage/files/refuse-newer.ts';
 import { FolderLock } from '../storage/state/folder-lock.ts';
@@ -7,8 +7,15 @@ import { FolderLock } from '../storage/state/folder-lock.ts';
  * Creates the data folder if it is missing, and locks it until `stack` closes.
  * @throws if another process uses the folder, or if a newer version has written to it
  */
-export async function openDataFolder(dataDir: string, stack: CloseStack): Promise<FolderLock> {
-  await mkdir(dataDir, { recursive: true, mode: 0o700 });
+export async function openDataFolder(
+  dataDir: string,
+  stack: CloseStack,
+  print: (line: string) => void,
+): Promise<FolderLock> {
+  if (!(await makePrivateFolder(dataDir)))
+    print(
+      `Warning: icacls could not restrict ${dataDir}, so other users may read the keys in it. Use a folder in your profile`,
+    );
   const lock = await FolderLock.acquire(dataDir);
   stack.defer(() => lock.release());
   await refuseNewer(dataDir);

@@ -3,6 +3,7 @@ import { claimPort } from '@vivarium/client';
 import { loadAlerts, widenedPath } from '@vivarium/config';
 import type { Right } from '@vivarium/contract';
 import { EmbeddedEnsemble, lineLogger } from '@vivarium/host';
+import { durabilityWarning, isPortTaken } from '@vivarium/platform';
 import { CloseStack } from '../base/close-stack.ts';
 import { KNOWN_RULES, unusedRules } from '../health/rule-settings.ts';
 import { type ConnectedEnsemble, connectedEnsemble } from '../source/connection/connected-ensemble.ts';
@@ -59,7 +60,7 @@ async function start(
   options: DashboardOptions & Pick<PageOptions, 'alerts' | 'print'>,
 ): Promise<Dashboard> {
   const { print } = options;
-  const lock = await openDataFolder(dataDir, stack);
+  const lock = await openDataFolder(dataDir, stack, print);
   // Members log to a file beside their data, because the user does not need their output in the terminal.
   const { add: log } = stack.use(openServerLog(dataDir));
   const taken: number[] = [];
@@ -150,6 +151,9 @@ async function openEmbedded(
   options: DashboardOptions & PageOptions,
 ): Promise<void> {
   const { dataDir, log, print, alerts, safeMode, protectedPrefixes = [], demo = false } = options;
+  // The members say this too, but only in their log file.
+  const warning = durabilityWarning();
+  if (warning !== null) print(`Warning: ${warning}`);
   const { state, known } = await openEmbeddedState({ dataDir, log: print });
   await server.add({
     dataDir,
@@ -177,7 +181,7 @@ async function listen(
     try {
       return await server.listen(port, isPublishedOnLoopback ? '0.0.0.0' : '127.0.0.1');
     } catch (error) {
-      const isTaken = (error as NodeJS.ErrnoException).code === 'EADDRINUSE';
+      const isTaken = isPortTaken(error);
       if (asked !== undefined || !isTaken || port >= DEFAULT_PORT + PORTS_TRIED) throw error;
       taken.push(port);
     }

@@ -1,3 +1,4 @@
+import { gssLibraries } from '@vivarium/platform';
 import type { KerberosFault } from '../client-state.ts';
 import { faultCodeOf, KerberosFailed } from './kerberos-fault.ts';
 
@@ -19,10 +20,6 @@ interface GssBuffer {
 
 /** A variable, so that the bundler leaves the package out. */
 const KOFFI: string = 'koffi';
-const LIBRARIES =
-  process.platform === 'darwin'
-    ? ['/opt/homebrew', '/usr/local'].map((prefix) => `${prefix}/opt/krb5/lib/libgssapi_krb5.dylib`)
-    : ['libgssapi_krb5.so.2'];
 
 // Constants of RFC 2744.
 const CONTINUE_NEEDED = 1;
@@ -82,7 +79,7 @@ export class GssLibrary {
     );
     koffi.struct('gss_buffer', { length: 'size_t', value: 'void *' });
     let about = '';
-    for (const path of LIBRARIES) {
+    for (const path of gssLibraries()) {
       try {
         const library = koffi.load(path);
         const calls = Object.entries(DECLARATIONS).map(([name, text]) => [

@@ -1,4 +1,5 @@
 import { createServer } from 'node:net';
+import { isPortTaken } from '@vivarium/platform';
 
 export const LAST_PORT = 65_535;
 
@@ -11,9 +12,8 @@ export async function isFree(port: number): Promise<boolean> {
 function canListen(port: number, host: string): Promise<boolean> {
   return new Promise((resolve) => {
     const probe = createServer();
-    // Only EADDRINUSE means that the port is taken. Other errors, such as missing IPv6 support, would keep other
-    // programs from listening too.
-    probe.once('error', (error: NodeJS.ErrnoException) => resolve(error.code !== 'EADDRINUSE'));
+    // Other errors, such as missing IPv6 support, would keep other programs from listening too.
+    probe.once('error', (error) => resolve(!isPortTaken(error)));
     probe.listen({ host, port, exclusive: true }, () => probe.close(() => resolve(true)));
   });
 }

@@ -1,5 +1,6 @@
-import { existsSync, mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { rename } from '@vivarium/platform';
 import { portError, StartError } from '../server/start-error.ts';
 import { isFree, LAST_PORT, takeFreePort } from './free-ports.ts';
 import { anyBlock } from './port-blocks.ts';
@@ -66,7 +67,7 @@ export async function layOut(
   mkdirSync(dataDir, { recursive: true, mode: 0o700 });
   const file = join(dataDir, LAYOUT_FILE);
   writeFileSync(`${file}.new`, `${JSON.stringify({ version: 1, members }, null, 2)}\n`);
-  renameSync(`${file}.new`, file);
+  await rename(`${file}.new`, file);
   return members;
 }
 

@@ -1,5 +1,5 @@
 import { randomInt } from 'node:crypto';
-import { createServer, type Server } from 'node:net';
+import { createSocket, type Socket } from 'node:dgram';
 
 /**
  * Range from which quorum and election ports are chosen. If the option `anyPorts` is set, client ports are chosen from
@@ -21,11 +21,11 @@ export function anyBlock(): number {
  * Reserves blocks of ports, so that other embedded ensembles on this machine choose different ports. Checking that a
  * port is free is not enough: members open their ports later, and only a leader opens its quorum port.
  *
- * A block is reserved by listening on an abstract Unix socket, which disappears when the process ends. Only Linux has
- * abstract sockets; on other systems nothing is reserved.
+ * A block is reserved by binding its first port for UDP on loopback. That leaves the TCP port free, works on every
+ * system, and ends with the process.
  */
 export class PortBlocks {
-  readonly #held: Server[] = [];
+  readonly #held: Socket[] = [];
 
   /**
    * Reserves a random block of ports and returns its first port. If every attempt fails, returns the first port of a
@@ -41,19 +41,20 @@ export class PortBlocks {
 
   /** Reserves the block that contains `port`. Resolves to false if it is reserved already, or cannot be. */
   async reserve(port: number): Promise<boolean> {
-    if (process.platform !== 'linux') return false;
-    const block = Math.floor((port - PORTS.from) / BLOCK_PORTS);
-    const server = createServer((socket) => socket.destroy()).unref();
+    const first = PORTS.from + BLOCK_PORTS * Math.floor((port - PORTS.from) / BLOCK_PORTS);
+    const socket = createSocket('udp4').unref();
     return new Promise((resolve) => {
-      server.on('error', () => resolve(false));
-      server.listen({ path: `\0vivarium-ports-${block}`, exclusive: true }, () => {
-        this.#held.push(server);
+      const refuse = (): void => void socket.close(() => resolve(false));
+      socket.once('error', refuse);
+      socket.bind({ address: '127.0.0.1', port: Math.max(first, 1), exclusive: true }, () => {
+        socket.off('error', refuse).on('error', () => undefined);
+        this.#held.push(socket);
         resolve(true);
       });
     });
   }
 
   release(): void {
-    for (const server of this.#held.splice(0)) server.close();
+    for (const socket of this.#held.splice(0)) socket.close();
   }
 }

@@ -1,5 +1,5 @@
-import { readdirSync, readFileSync } from 'node:fs';
 import type { LatencySummary, MemberView } from '@vivarium/engine';
+import { fileDescriptorLimit, openFileDescriptors } from '@vivarium/platform';
 import type { ConnectionCounters } from '../net/client-port.ts';
 import type { GaugeOrCounter, Metric, SummaryMetric } from './metric.ts';
 
@@ -40,7 +40,7 @@ export function collectMetrics(view: MemberView, host: HostCounts): Metric[] {
     gauge('global_sessions', view.globalSessions),
     gauge('local_sessions', 0),
     gauge('open_file_descriptor_count', openFileDescriptors()),
-    gauge('max_file_descriptor_count', maxFileDescriptors()),
+    gauge('max_file_descriptor_count', fileDescriptorLimit()),
     gauge('connection_drop_probability', 0, true),
     gauge('last_client_response_size', view.responseBytes.last),
     gauge('max_client_response_size', view.responseBytes.max),
@@ -85,7 +85,7 @@ export function processMetrics(lagMs: Pick<LatencySummary, 'avg' | 'max'>): Metr
     seconds('process_cpu_seconds_total', 'counter', (cpu.user + cpu.system) / 1e6),
     seconds('process_start_time_seconds', 'gauge', performance.timeOrigin / 1000),
     seconds('process_open_fds', 'gauge', openFileDescriptors()),
-    seconds('process_max_fds', 'gauge', maxFileDescriptors()),
+    seconds('process_max_fds', 'gauge', fileDescriptorLimit()),
     seconds('nodejs_eventloop_lag_mean_seconds', 'gauge', lagMs.avg / 1000),
     seconds('nodejs_eventloop_lag_max_seconds', 'gauge', lagMs.max / 1000),
   ];
@@ -115,22 +115,4 @@ function byNamespace(
 
 function once(ms: number): LatencySummary {
   return ms < 0 ? NOT_COUNTED : { min: ms, max: ms, avg: ms, count: 1, sum: ms };
-}
-
-/** Returns -1 if the system does not provide the number. */
-function openFileDescriptors(): number {
-  try {
-    return readdirSync('/proc/self/fd').length;
-  } catch {
-    return -1;
-  }
-}
-
-function maxFileDescriptors(): number {
-  try {
-    const limit = /^Max open files\s+(\S+)/m.exec(readFileSync('/proc/self/limits', 'utf8'))?.[1];
-    return limit === undefined || limit === 'unlimited' ? -1 : Number(limit);
-  } catch {
-    return -1;
-  }
 }

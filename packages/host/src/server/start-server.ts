@@ -1,3 +1,4 @@
+import { durabilityWarning } from '@vivarium/platform';
 import type { ZooConfig } from '../config/zoo-config.ts';
 import { LatencyMeter } from '../metrics/latency-meter.ts';
 import { memberLogin } from '../quorum/member-login.ts';
@@ -37,6 +38,8 @@ export async function startServer(
   const connectionLogger = restrainedLogger(logger, () => now().monotonicMs);
   const { ensemble } = config;
   const configuration = ensemble === null ? null : await ConfigurationFiles.open(config, ensemble, logger);
+  const warning = durabilityWarning();
+  if (warning !== null) logger.warn(warning);
   const ports = new ServerPorts(config, connectionLogger);
   const memberSockets = await prepareMemberSockets(config, configuration, connectionLogger);
   const startMember: StartMember = (prepare) =>

@@ -1,12 +1,12 @@
-import { access, readFile, realpath, rename, rm } from 'node:fs/promises';
+import { access, readFile, realpath, rm } from 'node:fs/promises';
 import path from 'node:path';
 import { type DiskOrder, type Membership, readMembership } from '@vivarium/engine';
+import { rename, syncDirectory } from '@vivarium/platform';
 import type { EnsembleConfig } from '../config/ensemble-settings.ts';
 import { withoutKeys } from '../config/without-keys.ts';
 import type { ZooConfig } from '../config/zoo-config.ts';
 import type { Logger } from '../server/logger.ts';
 import { codeOf, DiskError } from './storage-error.ts';
-import { syncDirectory } from './sync-directory.ts';
 import { writeSynced } from './write-synced.ts';
 
 type StoreOrder = Extract<DiskOrder, { type: 'storeConfiguration' }>;
@@ -99,7 +99,7 @@ export class ConfigurationFiles {
       (key) => LINES_OF_ENSEMBLE.test(key) || (hasClient && CLIENT_ADDRESS.test(key)),
     );
     const end = rest === '' || rest.endsWith('\n') ? '' : '\n';
-    await replaceFile(file, `${rest}${end}dynamicConfigFile=${await realpath(dynamic)}\n`);
+    await replaceFile(file, `${rest}${end}dynamicConfigFile=${escaped(await realpath(dynamic))}\n`);
     if (this.known.proposed === null) await rm(`${file}.dynamic.next`, { force: true });
   }
 }
@@ -109,6 +109,13 @@ async function readIfThere(file: string): Promise<string | null> {
     if (codeOf(error) === 'ENOENT') return null;
     throw new DiskError('read', file, error);
   });
+}
+
+/** Escapes a value of a properties file, which is read as ISO 8859-1 and gives backslashes a meaning. */
+function escaped(value: string): string {
+  return value
+    .replaceAll('\\', '\\\\')
+    .replace(/[^ -~]/g, (char) => `\\u${char.charCodeAt(0).toString(16).padStart(4, '0')}`);
 }
 
 /** Sorts the lines like Apache. A committed configuration has no `version=` line: the version is in its file name. */

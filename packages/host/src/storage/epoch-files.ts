@@ -1,9 +1,9 @@
-import { readFile, rename, rm } from 'node:fs/promises';
+import { readFile, rm } from 'node:fs/promises';
 import path from 'node:path';
 import { EPOCH_FILES, EPOCH_TEMPORARY, EpochError, type Epochs, settledEpochs } from '@vivarium/engine';
 import type { Zxid } from '@vivarium/jute';
+import { rename, syncDirectory } from '@vivarium/platform';
 import { codeOf, DiskError, StorageError } from './storage-error.ts';
-import { syncDirectory } from './sync-directory.ts';
 import { writeSynced } from './write-synced.ts';
 
 type EpochName = keyof Epochs;

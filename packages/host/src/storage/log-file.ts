@@ -2,6 +2,7 @@ import fs from 'node:fs';
 import { open } from 'node:fs/promises';
 import path from 'node:path';
 import { ByteWriter, FILE_HEADER_BYTES, fileHeader, LOG_MAGIC } from '@vivarium/jute';
+import { syncedWriteFlag } from '@vivarium/platform';
 import { isDiskFull } from './storage-error.ts';
 
 /** Preallocation writes and syncs zeros in chunks of this size, so that it never delays a group commit for long. */
@@ -11,10 +12,6 @@ const ZERO_WINDOW_BYTES_MAX = 16 * 1024 * 1024;
 const ZEROS = new Uint8Array(ZERO_PIECE_BYTES);
 /** File name of the next log while it is prepared ahead of use. Apache does not recognise this name as a log. */
 export const NEXT_LOG_NAME = 'vivarium-next-log';
-
-// On Linux, a write to a file opened with O_DSYNC returns only when the data are durable. This saves a separate sync
-// call in the thread pool.
-const IS_WRITE_SYNCED = process.platform === 'linux';
 
 export type Done = (error: Error | null) => void;
 
@@ -55,7 +52,7 @@ export class LogFile {
     this.fd = fd;
     this.zeroFd = zeroFd;
     this.options = options;
-    this.isWriteSynced = IS_WRITE_SYNCED && options.forceSync;
+    this.isWriteSynced = syncedWriteFlag() !== 0 && options.forceSync;
     this.windowMax = Math.min(options.preAllocBytes, ZERO_WINDOW_BYTES_MAX);
     this.window = Math.min(this.windowMax, ZERO_PIECE_BYTES);
   }
@@ -63,7 +60,7 @@ export class LogFile {
   /** Creates a file named `NEXT_LOG_NAME` with a durable header; `LogStore.becomeCurrent` renames it. */
   static async prepare(directory: string, options: LogFileOptions): Promise<LogFile> {
     const file = path.join(directory, NEXT_LOG_NAME);
-    const { O_WRONLY, O_CREAT, O_TRUNC, O_DSYNC } = fs.constants;
+    const { O_WRONLY, O_CREAT, O_TRUNC } = fs.constants;
     const created = await open(file, O_WRONLY | O_CREAT | O_TRUNC, 0o644);
     try {
       const header = new ByteWriter(FILE_HEADER_BYTES);
@@ -73,7 +70,8 @@ export class LogFile {
     } finally {
       await created.close();
     }
-    const synced = IS_WRITE_SYNCED && options.forceSync ? O_DSYNC : 0;
+    // A synced write saves a separate sync call in the thread pool.
+    const synced = options.forceSync ? syncedWriteFlag() : 0;
     const fd = fs.openSync(file, O_WRONLY | synced);
     const log = new LogFile(fd, fs.openSync(file, O_WRONLY), options);
     log.zeroAhead();

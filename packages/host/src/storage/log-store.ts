@@ -1,5 +1,4 @@
 import fs from 'node:fs';
-import { rename } from 'node:fs/promises';
 import path from 'node:path';
 import {
   because,
@@ -15,13 +14,13 @@ import {
   UNSYNCED_LIMIT_BYTES,
 } from '@vivarium/engine';
 import { ByteWriter, epochOf, type Zxid } from '@vivarium/jute';
+import { rename, syncDirectory } from '@vivarium/platform';
 import { EpochFiles } from './epoch-files.ts';
 import { LogFile, type LogFileOptions, NEXT_LOG_NAME } from './log-file.ts';
 import { readHistory } from './read-history.ts';
 import type { Recovered } from './recover-directory.ts';
 import { SnapshotStore } from './snapshot-store.ts';
 import { diskReason, isDiskFull } from './storage-error.ts';
-import { syncDirectory } from './sync-directory.ts';
 import { type Rebuild, truncateDirectory } from './truncate-directory.ts';
 
 type Failure = Extract<MemberReport, { readonly type: 'diskFailed' | 'snapshotFailed' }>;

@@ -1,8 +1,8 @@
 import { readdir, rm } from 'node:fs/promises';
 import path from 'node:path';
 import { planPurge, SNAPSHOTS_RETAINED_MIN, snapshotFiles } from '@vivarium/engine';
+import { syncDirectory } from '@vivarium/platform';
 import type { StorageFolders } from './data-directory.ts';
-import { syncDirectory } from './sync-directory.ts';
 import { isSealed } from './verify-snapshot.ts';
 
 /**

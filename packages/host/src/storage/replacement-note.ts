@@ -2,9 +2,9 @@ import { readdir, readFile, rm } from 'node:fs/promises';
 import path from 'node:path';
 import { REPLACEMENT_NAME, type Replacement, replacementText, unfinishedCut } from '@vivarium/engine';
 import type { Zxid } from '@vivarium/jute';
+import { syncDirectory } from '@vivarium/platform';
 import type { StorageFolders } from './data-directory.ts';
 import { codeOf } from './storage-error.ts';
-import { syncDirectory } from './sync-directory.ts';
 import { writeSynced } from './write-synced.ts';
 
 /**

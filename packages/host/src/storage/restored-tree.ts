@@ -1,4 +1,4 @@
-import { mkdir, readdir, readFile, rename, rm } from 'node:fs/promises';
+import { mkdir, readdir, readFile, rm } from 'node:fs/promises';
 import path from 'node:path';
 import {
   logFiles,
@@ -8,9 +8,9 @@ import {
   snapshotName,
 } from '@vivarium/engine';
 import type { Zxid } from '@vivarium/jute';
+import { rename, syncDirectory } from '@vivarium/platform';
 import type { StorageFolders } from './data-directory.ts';
 import { codeOf, DiskError } from './storage-error.ts';
-import { syncDirectory } from './sync-directory.ts';
 import { writeSynced } from './write-synced.ts';
 import { writeTree } from './write-tree.ts';
 

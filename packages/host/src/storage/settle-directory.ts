@@ -1,11 +1,11 @@
-import { open, readdir, rename, rm } from 'node:fs/promises';
+import { open, readdir, rm } from 'node:fs/promises';
 import path from 'node:path';
 import { planSettlement, REPLACEMENT_NAME, SNAPSHOT_TEMPORARY_PREFIX, snapshotName } from '@vivarium/engine';
+import { rename, syncDirectory } from '@vivarium/platform';
 import { isOurTemporary, type StorageFolders } from './data-directory.ts';
 import type { Recovered } from './recover-directory.ts';
 import { forgetReplacement } from './replacement-note.ts';
 import { DiskError } from './storage-error.ts';
-import { syncDirectory } from './sync-directory.ts';
 import { truncateDirectory } from './truncate-directory.ts';
 import { writeTree } from './write-tree.ts';
 

@@ -2,10 +2,10 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { because, type DiskOrder, SNAPSHOT_TEMPORARY_PREFIX, snapshotName } from '@vivarium/engine';
 import type { Zxid } from '@vivarium/jute';
+import { rename, syncDirectory } from '@vivarium/platform';
 import type { DiskReport } from './log-store.ts';
 import { noteReplacement } from './replacement-note.ts';
 import { diskReason, isDiskFull } from './storage-error.ts';
-import { syncDirectory } from './sync-directory.ts';
 
 type SnapshotChunk = Extract<DiskOrder, { readonly type: 'snapshotChunk' }>;
 
@@ -91,7 +91,7 @@ export class SnapshotStore {
     if (inPlaceOf !== undefined) {
       await noteReplacement(this.directory, { zxid: draft.zxid, held: inPlaceOf });
     }
-    await fs.promises.rename(draft.temporary, path.join(this.directory, snapshotName(draft.zxid)));
+    await rename(draft.temporary, path.join(this.directory, snapshotName(draft.zxid)));
     await syncDirectory(this.directory);
     this.report({ type: 'snapshotStored', zxid: draft.zxid, bytes: draft.sizeBytes });
   }

@@ -2,9 +2,9 @@ import { open, readdir, rm } from 'node:fs/promises';
 import path from 'node:path';
 import { Cut, isRebuilt, LogError, planTruncation, type Rebuilt, TxnLogReader } from '@vivarium/engine';
 import type { Zxid } from '@vivarium/jute';
+import { syncDirectory } from '@vivarium/platform';
 import type { StorageFolders } from './data-directory.ts';
 import { readChunks } from './read-file.ts';
-import { syncDirectory } from './sync-directory.ts';
 
 /** Recovers the state that a truncation would leave, without changing anything. */
 export type Rebuild = (until: Zxid) => Promise<Rebuilt>;

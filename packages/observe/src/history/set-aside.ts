@@ -1,5 +1,6 @@
-import { mkdir, mkdtemp, readdir, rename, rm, stat } from 'node:fs/promises';
+import { mkdir, mkdtemp, readdir, rm, stat } from 'node:fs/promises';
 import { basename, dirname, join } from 'node:path';
+import { rename } from '@vivarium/platform';
 
 const EARLIER = 'earlier';
 /** Number of earlier histories that are kept besides the newest one. */

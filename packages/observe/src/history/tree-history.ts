@@ -1,14 +1,4 @@
-import {
-  type FileHandle,
-  mkdir,
-  open,
-  readdir,
-  readFile,
-  rename,
-  rm,
-  stat,
-  writeFile,
-} from 'node:fs/promises';
+import { type FileHandle, mkdir, open, readdir, readFile, rm, stat, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import {
   appendRecord,
@@ -28,6 +18,7 @@ import {
   ZERO_ZXID,
   type Zxid,
 } from '@vivarium/jute';
+import { rename } from '@vivarium/platform';
 import { englishReason, type Reason } from '@vivarium/timeline';
 import { type HistoryFiles, listHistoryFiles } from './history-files.ts';
 import { HistoryReader } from './history-reader.ts';

@@ -1,5 +1,6 @@
-import { mkdir, open, readdir, readFile, rename, rm, writeFile } from 'node:fs/promises';
+import { mkdir, open, readdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import { rename } from '@vivarium/platform';
 import { DeletedSubtrees } from './deleted-subtrees.ts';
 import { type IndexedOp, RowFlag } from './indexed-op.ts';
 import { readHead, SEGMENT_ROWS, type SegmentHead, TxnSegment, type Writer } from './txn-segment.ts';

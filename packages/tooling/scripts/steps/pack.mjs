@@ -1,6 +1,6 @@
 // Usage: node pack.mjs FOLDER
 import { readFileSync } from 'node:fs';
-import { dirname, join, relative, resolve } from 'node:path';
+import { dirname, join, normalize, relative, resolve, sep } from 'node:path';
 import { build } from 'vite';
 import { root } from './run.mjs';
 import { copyTypes } from './types.mjs';
@@ -23,14 +23,15 @@ const NEIGHBOUR = /new URL\(\s*'([^']+)',\s*import\.meta\.url\s*\)/g;
 const neighboursFrom = (folder) => ({
   name: 'neighbours',
   transform(code, id) {
-    if (!OURS.some((each) => id.startsWith(each)) || !code.includes('import.meta')) return null;
+    // Vite writes ids with forward slashes on Windows too.
+    if (!OURS.some((each) => normalize(id).startsWith(each)) || !code.includes('import.meta')) return null;
     const others = code.replaceAll(NEIGHBOUR, '');
     if (others.includes('import.meta'))
       throw new Error(`${id}: files that it refers to by relative path would be missing from the bundle`);
     return code.replaceAll(NEIGHBOUR, (_, name) => {
       const file = resolve(dirname(id), name);
       const entry = Object.keys(ENTRIES).find((each) => ENTRIES[each] === file);
-      const place = entry === undefined ? relative(folder, file) : `./${entry}.js`;
+      const place = entry === undefined ? relative(folder, file).replaceAll(sep, '/') : `./${entry}.js`;
       return `new URL(${JSON.stringify(place)}, import.meta.url)`;
     });
   },

@@ -1,10 +1,23 @@
 import { spawn } from 'node:child_process';
+import { basename, dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
 /** The root folder of the repository. */
 export const root = fileURLToPath(new URL('../../../..', import.meta.url));
 
-const NPM = process.platform === 'win32' ? 'npm.cmd' : 'npm';
+/** Returns the operating system. The scripts run before the build, so they cannot import @vivarium/platform. */
+export const system = () => process.platform;
+
+/**
+ * Returns the program and the first arguments that start npm. On Windows, `npm` is a batch file, which only a shell can
+ * start; so Node.js runs npm's script, and no argument needs quoting.
+ */
+export function npmCommand(env = process.env) {
+  if (system() !== 'win32') return ['npm'];
+  const running = env.npm_execpath ?? '';
+  const bundled = join(dirname(process.execPath), 'node_modules', 'npm', 'bin', 'npm-cli.js');
+  return [process.execPath, basename(running) === 'npm-cli.js' ? running : bundled];
+}
 
 /**
  * Runs a program in the root folder with our standard input and output; resolves with its exit code. Passes signals on
@@ -13,7 +26,8 @@ const NPM = process.platform === 'win32' ? 'npm.cmd' : 'npm';
 export function run(command, args, options = {}) {
   return new Promise((resolve, reject) => {
     const child = spawn(command, args, { cwd: root, stdio: 'inherit', ...options });
-    const forward = (signal) => child.kill(signal);
+    // Windows sends Ctrl+C to every process of the console, and `kill` would end the child before it has shut down.
+    const forward = (signal) => system() === 'win32' || child.kill(signal);
     process.on('SIGINT', forward);
     process.on('SIGTERM', forward);
     child.on('error', reject);
@@ -35,7 +49,11 @@ export async function must(what, command, args, options) {
 }
 
 export const node = (args, options) => run(process.execPath, args, options);
-export const npm = (what, args, options) => must(what, NPM, args, options);
+
+export function npm(what, args, options) {
+  const [program, ...first] = npmCommand();
+  return must(what, program, [...first, ...args], options);
+}
 
 /** Returns the path of a program in node_modules, so that it runs without a shell or search path. */
 export function bin(file) {

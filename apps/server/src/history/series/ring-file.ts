@@ -1,5 +1,6 @@
-import { type FileHandle, open, rename } from 'node:fs/promises';
+import { type FileHandle, open } from 'node:fs/promises';
 import { dirname } from 'node:path';
+import { rename } from '@vivarium/platform';
 import { asidePath, reportProblem } from '../../storage/files/data-file.ts';
 import { makeFolder } from '../../storage/files/make-folder.ts';
 import type { SampleValues } from './member-sample.ts';

@@ -30,7 +30,7 @@ export async function serveTeam({ file, write, print }: TeamOptions): Promise<Te
   const logEvent = jsonLines(write);
   const settings = await TeamFile.open(file, (text) => logEvent('config-warning', { text }));
   return CloseStack.open(async (stack) => {
-    const lock = await openDataFolder(settings.current().server.dataDir, stack);
+    const lock = await openDataFolder(settings.current().server.dataDir, stack, print);
     const team = await RunningTeam.start(settings, { logEvent, print }, stack);
     await lock.serves(settings.current().server.publicUrl.href);
     return { port: team.port, reload: () => team.reload(), close: () => stack.close() };

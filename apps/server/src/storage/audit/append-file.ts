@@ -1,6 +1,6 @@
-import { type FileHandle, open, stat } from 'node:fs/promises';
+import { type FileHandle, open, stat, truncate } from 'node:fs/promises';
 import { dirname } from 'node:path';
-import { syncDirectory } from '@vivarium/host';
+import { syncDirectory } from '@vivarium/platform';
 import { type FaultError, refuse } from '../../base/faults.ts';
 import { diskFault } from '../files/disk-fault.ts';
 
@@ -38,7 +38,8 @@ export class AppendFile {
       this.#inode = await inodeOf(handle);
       const { size } = await handle.stat();
       if (this.#inode === before) {
-        if (size > this.#synced) await handle.truncate(this.#synced);
+        // Truncate by path, because Windows refuses it on a handle that was opened for appending.
+        if (size > this.#synced) await truncate(this.path, this.#synced);
         await handle.appendFile(this.#unsynced);
       } else {
         this.#synced = size;
@@ -116,7 +117,7 @@ async function endsLine(handle: FileHandle, size: number): Promise<boolean> {
   return buffer[0] === 0x0a;
 }
 
-/** Ignores the error that occurs on Windows, which cannot fsync a directory. */
+/** Ignores the errors of file systems that cannot fsync a directory. */
 function ignoreUnsupported(error: NodeJS.ErrnoException): void {
   if (!['EISDIR', 'EPERM', 'EINVAL', 'EACCES'].includes(error.code ?? '')) throw error;
 }

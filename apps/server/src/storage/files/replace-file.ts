@@ -1,5 +1,6 @@
-import { open, rename } from 'node:fs/promises';
+import { open } from 'node:fs/promises';
 import { dirname } from 'node:path';
+import { rename } from '@vivarium/platform';
 import { makeFolder } from './make-folder.ts';
 
 /** Writes a file completely or not at all, readable by its owner only. */

@@ -1,4 +1,5 @@
-import { appendFile, rename, stat } from 'node:fs/promises';
+import { appendFile, stat } from 'node:fs/promises';
+import { rename } from '@vivarium/platform';
 
 export interface RotatingLogOptions {
   /** Size at which a new file begins. */

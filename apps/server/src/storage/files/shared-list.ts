@@ -1,7 +1,8 @@
-import { chown, mkdir, open, rm, stat } from 'node:fs/promises';
+import { chown, open, rm, stat } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { StartError } from '@vivarium/host';
+import { makePrivateFolder } from '@vivarium/platform';
 import Type, { type Static, type TSchema } from 'typebox';
 import { StoredFileError } from '../../base/faults.ts';
 import { JsonFile } from './json-file.ts';
@@ -52,7 +53,7 @@ export class SharedList<Schema extends TSchema, Entry = Static<Schema>> {
   async change(change: (entries: readonly Entry[]) => readonly Entry[]): Promise<void> {
     const { path } = this.#file;
     // An account may be made before the first start of the server.
-    await mkdir(dirname(path), { recursive: true, mode: 0o700 });
+    await makePrivateFolder(dirname(path));
     const unlock = await lock(`${path}.lock`);
     try {
       const entries = change(this.#file.readSync()?.entries ?? []);

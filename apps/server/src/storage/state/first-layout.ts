@@ -1,8 +1,9 @@
 import { createHash } from 'node:crypto';
 import { createReadStream } from 'node:fs';
-import { mkdir, readdir, readFile, rename, rmdir } from 'node:fs/promises';
+import { mkdir, readdir, readFile, rmdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
+import { rename } from '@vivarium/platform';
 import { parseObject } from '../../base/json.ts';
 import type { EnsembleState } from './ensemble-state.ts';
 import { hostsIn, type KnownEnsembles } from './known-ensembles.ts';

@@ -1,12 +1,12 @@
 import { randomUUID } from 'node:crypto';
-import { link, readFile, rename, rm, stat, utimes, writeFile } from 'node:fs/promises';
+import { link, readFile, rm, stat, utimes, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 import { StartError } from '@vivarium/host';
+import { isRunning, processSpace, processStart, rename } from '@vivarium/platform';
 import Type, { type Static } from 'typebox';
 import { fits } from '../../base/fits.ts';
 import { parseObject } from '../../base/json.ts';
-import { isRunning, processSpace, processStart } from './process-start.ts';
 
 export const LOCK_FILE = 'vivarium.lock';
 const VERSION = 1;

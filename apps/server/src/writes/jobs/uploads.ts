@@ -1,8 +1,9 @@
 import { existsSync } from 'node:fs';
-import { mkdir, open, readdir, rename, rm, stat } from 'node:fs/promises';
+import { mkdir, open, readdir, rm, stat } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { Readable } from 'node:stream';
 import { UPLOAD_BYTES_MAX, type UploadResult } from '@vivarium/contract';
+import { rename } from '@vivarium/platform';
 import { type FaultError, refuse, tooLarge } from '../../base/faults.ts';
 import { diskFault } from '../../storage/files/disk-fault.ts';
 import { makeFolder } from '../../storage/files/make-folder.ts';

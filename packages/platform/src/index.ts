@@ -1,0 +1,13 @@
+export { durabilityWarning, makePrivateFolder, rename, syncDirectory, syncedWriteFlag } from './files.ts';
+export { lockDirectory, type Unlock } from './lock.ts';
+export {
+  commandLineOf,
+  fileDescriptorLimit,
+  isRunning,
+  onStopSignal,
+  openFileDescriptors,
+  openPage,
+  processSpace,
+  processStart,
+} from './processes.ts';
+export { gssLibraries, isLinux, isPortTaken, isWindows } from './system.ts';

@@ -1,0 +1,2 @@
+/** Returns the operating system. */
+export function system(): NodeJS.Platform;
