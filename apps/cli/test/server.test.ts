@@ -172,6 +172,15 @@ describe('zkServer.sh', () => {
     expect(byOption.stderr).toContain('JVMFLAGS: snapCount=none: a whole number');
   });
 
+  it('keeps a -D argument with blanks and quotes whole, also for a server in the background', async () => {
+    const value = `it's "a few" $HOME`;
+    const flag = `-Dzookeeper.snapCount=${value}`;
+    const others = { ...env(), ZOOCFGDIR: join(folder, 'none'), SERVER_JVMFLAGS: "-Dodd=it's" };
+    await run(zkServer, ['start', config, flag], others);
+    const output = readFileSync(join(folder, 'logs', 'zookeeper-keeper-server-cage.out'), 'utf8');
+    expect(output).toContain(`snapCount=${value}: a whole number`);
+  });
+
   it('print-cmd prints the command that start runs', async () => {
     const { stdout } = await run(zkServer, ['print-cmd', config], env());
     expect(stdout).toBe(

@@ -17,7 +17,7 @@ export type { DeclaredEnsemble, DeclaredLogin, DeclaredTls } from './ensemble.ts
 export { connectionOf, type EnsembleConnection, withKerberos, withOptions } from './ensemble-connection.ts';
 export { widenedPath } from './guard-paths.ts';
 export { type JaasModule, readJaasFile } from './java/jaas-file.ts';
-export { systemProperties } from './java/java-flags.ts';
+export { cutProperties, systemProperties, withFlags } from './java/java-flags.ts';
 export { MalformedEscape, parseProperties, replaceProperties } from './java/properties.ts';
 export { checkKerberosFiles, type DeclaredKerberos, TYPED_CACHE } from './kerberos.ts';
 export { KeyStores, stateOf } from './key-store.ts';

@@ -4,6 +4,7 @@ import { closeSync, existsSync, mkdirSync, openSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
+import { withFlags } from '@vivarium/config';
 import { isRunning } from '@vivarium/platform';
 import { removePidFile, runningProcess, writePidFile } from './pid-file.ts';
 import type { ServerPlace } from './server-command.ts';
@@ -17,9 +18,10 @@ const POLL_MS = 20;
 const launcher = fileURLToPath(new URL('../../bin/vivarium.js', import.meta.url));
 
 /** Returns the shell command that `start` runs. */
-export function backgroundCommand(place: ServerPlace): string {
+export function backgroundCommand(place: ServerPlace, jvmFlags: readonly string[]): string {
   const words = [process.execPath, launcher, 'server', 'start-foreground', place.config];
-  return `${words.map((word) => `"${word}"`).join(' ')} > "${place.outputFile}" 2>&1 < /dev/null`;
+  const command = `${words.map((word) => `"${word}"`).join(' ')} ${withFlags('', jvmFlags)}`.trimEnd();
+  return `${command} > "${place.outputFile}" 2>&1 < /dev/null`;
 }
 
 export async function startInBackground(place: ServerPlace): Promise<number> {

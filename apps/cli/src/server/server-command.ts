@@ -1,7 +1,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { hostname } from 'node:os';
 import { join, resolve } from 'node:path';
-import { ConfigError } from '@vivarium/config';
+import { ConfigError, withFlags } from '@vivarium/config';
 import { FULL_VERSION, readZooConfig } from '@vivarium/host';
 import { askWord } from './ask-word.ts';
 import { backgroundCommand, startInBackground, stopInBackground } from './background.ts';
@@ -28,7 +28,7 @@ export async function serverCommand(args: readonly string[]): Promise<number> {
     return 0;
   }
   const folder = configFolder === null ? {} : { ZOOCFGDIR: configFolder };
-  const flags = [process.env.SERVER_JVMFLAGS ?? '', ...jvmFlags].join(' ');
+  const flags = withFlags(process.env.SERVER_JVMFLAGS ?? '', jvmFlags);
   const env: Environment = { ...process.env, ...folder, SERVER_JVMFLAGS: flags };
   const path = configPath(config, env);
   process.stderr.write(`Using config: ${path}\n`);
@@ -44,7 +44,7 @@ export async function serverCommand(args: readonly string[]): Promise<number> {
       await stopInBackground(place);
       return startInBackground(place);
     case 'print-cmd':
-      process.stdout.write(`${backgroundCommand(place)}\n`);
+      process.stdout.write(`${backgroundCommand(place, jvmFlags)}\n`);
       return 0;
     case 'status':
       return status(place);

@@ -13,6 +13,20 @@ export function systemProperties(flags: string): Map<string, string> {
   return properties;
 }
 
+/** Returns `flags` followed by `more`, quoted so that each of `more` stays one option, whatever it contains. */
+export function withFlags(flags: string, more: readonly string[]): string {
+  const quoted = (word: string): string =>
+    /^[\w.,:=/+-]+$/.test(word) ? word : `'${word.replaceAll("'", `'"'"'`)}'`;
+  return [...shellWords(flags), ...more].map(quoted).join(' ');
+}
+
+/** Returns the keys of `-D` options that are followed by a word that is no option: their value is cut at a blank. */
+export function cutProperties(flags: string): string[] {
+  const words = shellWords(flags);
+  const cut = words.filter((word, at) => word.startsWith('-D') && words[at + 1]?.startsWith('-') === false);
+  return cut.map((word) => word.slice(2).split('=', 1)[0] as string);
+}
+
 /** Splits at blanks. Single and double quotes group text, as in a shell. */
 function shellWords(line: string): string[] {
   const words: string[] = [];

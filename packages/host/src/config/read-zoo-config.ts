@@ -1,5 +1,11 @@
 import { basename, resolve } from 'node:path';
-import { ConfigError, MalformedEscape, parseProperties, systemProperties } from '@vivarium/config';
+import {
+  ConfigError,
+  cutProperties,
+  MalformedEscape,
+  parseProperties,
+  systemProperties,
+} from '@vivarium/config';
 import { buildZooConfig } from './build-zoo-config.ts';
 import { JAAS_FILE } from './login-settings.ts';
 import { type PlainText, readPlainText } from './plain-text.ts';
@@ -32,12 +38,15 @@ export function readZooConfig(
   env: Readonly<Record<string, string | undefined>> = process.env,
 ): ZooConfig {
   const settings = new Map<string, Setting>();
+  const warnings: string[] = [];
   // Apache's script passes these variables to the JVM in this order, so JVMFLAGS has priority.
-  for (const name of ['SERVER_JVMFLAGS', 'JVMFLAGS'])
+  for (const name of ['SERVER_JVMFLAGS', 'JVMFLAGS']) {
+    for (const key of cutProperties(env[name] ?? ''))
+      warnings.push(`${name}: the value of ${key} ends at the first blank; put the option in quotes`);
     for (const [key, value] of systemProperties(env[name] ?? ''))
       if (key.startsWith(PREFIX) || BARE_KNOBS.has(key) || key === JAAS_FILE)
         settings.set(withoutPrefix(key), { value: value.trim(), place: name });
-  const warnings: string[] = [];
+  }
   for (const [key, setting] of readPropertiesFile(path, warnings)) {
     const plain = withoutPrefix(key);
     const flag = settings.get(plain);
