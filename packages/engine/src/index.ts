@@ -37,7 +37,8 @@ export { FOUR_LETTER_COMMANDS } from './member/four-letter-words.ts';
 export { Member } from './member/member.ts';
 export { committedEvent } from './pipeline/commit-event.ts';
 export { nextZxid } from './pipeline/next-zxid.ts';
-export type { MemberConfig } from './ports/config.ts';
+export { entryBytesMax, type MemberConfig, SESSIONLESS_TIMEOUT_MS } from './ports/config.ts';
+export { type Histogram, quantileOf } from './ports/histogram.ts';
 export type {
   ClientOrigin,
   ConnectionId,
@@ -49,6 +50,7 @@ export type {
   QuorumInput,
   Ticket,
 } from './ports/input.ts';
+export { LatencyCounter } from './ports/latency-counter.ts';
 export {
   type ClientOrder,
   type DiskOrder,
@@ -60,7 +62,14 @@ export {
 export { Prng } from './ports/prng.ts';
 export type { RecoveredState } from './ports/recovered-state.ts';
 export type { SaslLogin, SaslLogins } from './ports/sasl.ts';
-export type { ConnectionView, LatencySummary, MemberView, SessionView, WatchView } from './ports/view.ts';
+export type {
+  ConnectionView,
+  LatencySummary,
+  MemberView,
+  QuotaView,
+  SessionView,
+  WatchView,
+} from './ports/view.ts';
 export type { Notification, PeerState } from './quorum/election/notification.ts';
 export { ProbeDialogue } from './quorum/election/probe-dialogue.ts';
 export { faultSentence } from './quorum/faults/fault-sentence.ts';

@@ -18,17 +18,16 @@ export const acl = record('ACL', { perms: i32, scheme: string, id: string });
 export type Acl = TypeOf<typeof acl>;
 
 /**
- * Codec for the id of an ACL entry in a request. It reads null as an empty string: for the `auth` scheme, kazoo sends
- * the empty id as null, and Apache accepts that.
+ * Codec for a string in a request. It reads null as an empty string, because kazoo sends empty strings as null.
  */
-const requestedId: Codec<string> = {
+const requestedText: Codec<string> = {
   name: 'string?',
   minBytes: 4,
   read: (reader) => reader.nullableString() ?? '',
   write: (writer, value) => writer.string(value),
 };
-/** ACL entry of create and setACL requests, whose id may be null. */
-export const requestedAcl = record('ACL', { perms: i32, scheme: string, id: requestedId });
+/** ACL entry of create and setACL requests, whose scheme and id may be null. */
+export const requestedAcl = record('ACL', { perms: i32, scheme: requestedText, id: requestedText });
 
 export const stat = record('Stat', {
   czxid: zxid,
@@ -139,10 +138,10 @@ export const setWatches2Request = record('SetWatches2', {
 });
 export type SetWatches2Request = TypeOf<typeof setWatches2Request>;
 export const addWatchRequest = record('AddWatchRequest', { path: string, mode: i32 });
-export const authPacket = record('AuthPacket', { type: i32, scheme: string, auth: buffer });
+export const authPacket = record('AuthPacket', { type: i32, scheme: requestedText, auth: buffer });
 /** Body of SASL requests and replies (opcode 102). */
 export const saslToken = record('GetSASLRequest', { token: buffer });
-export const getEphemeralsRequest = record('GetEphemeralsRequest', { prefixPath: string });
+export const getEphemeralsRequest = record('GetEphemeralsRequest', { prefixPath: requestedText });
 export const getEphemeralsResponse = record('GetEphemeralsResponse', { ephemerals: vector(string) });
 export const getAllChildrenNumberResponse = record('GetAllChildrenNumberResponse', { totalNumber: i32 });
 export const clientInfo = record('ClientInfo', { authScheme: string, user: string });

@@ -49,7 +49,7 @@ export class EnsembleMember extends ServedMember implements Replica, PeerOwner {
   private readonly config: MemberConfig;
   private readonly peer: Peer;
   private readonly prng: Prng;
-  private readonly statistics = new Statistics();
+  private readonly statistics: Statistics;
   protected service: Service;
   private turn: Turn | null = null;
   /** A tree that was received as a snapshot and is not in use yet. */
@@ -71,6 +71,7 @@ export class EnsembleMember extends ServedMember implements Replica, PeerOwner {
     seed: number,
   ) {
     super();
+    this.statistics = new Statistics(config.hasHistograms);
     this.config = config;
     this.mayTurnReadOnly = config.readOnlyEnabled;
     this.counterLimit = peer.counterLimit ?? COUNTER_LIMIT;

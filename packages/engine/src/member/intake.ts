@@ -272,6 +272,7 @@ export class Intake {
       else this.pipeline.openSession(connection, session, at, outbox);
       return;
     }
+    state.statistics.resumeRequests++;
     this.reattach(connection, request.sessionId, request.password, at, outbox);
   }
 

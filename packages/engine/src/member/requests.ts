@@ -8,9 +8,11 @@ import {
   ZERO_ZXID,
 } from '@vivarium/jute';
 import type { Reason } from '@vivarium/timeline';
+import { textOf } from '../pipeline/read-request.ts';
 import { endReply, startReply, writeEmptyReply } from '../pipeline/reply.ts';
 import type { ServerState } from '../pipeline/server-state.ts';
 import type { Outbox } from '../ports/outbox.ts';
+import type { EnsembleLogins } from '../ports/view.ts';
 import type { Connection } from '../session/connection.ts';
 import { type AuthId, authenticate } from '../tree/acl.ts';
 
@@ -31,6 +33,15 @@ export function answerAuth(
   outbox: Outbox,
 ): Ending {
   const { scheme, auth } = authPacket.read(reader);
+  const { ensembleNames = null } = state.config;
+  if (scheme === 'ensemble' && ensembleNames !== null) {
+    const outcome = ensembleLogin(ensembleNames, auth);
+    state.statistics.ensembleLogins[outcome]++;
+    // Do not reply to a wrong name. AuthFailed would end the client, which should try its next server instead.
+    if (outcome === 'failed') return { code: 'authenticationFailed', scheme };
+    answerEmpty(state, connection, xid, ZERO_ZXID, ErrorCode.ok, outbox);
+    return null;
+  }
   const added = authenticate(scheme, auth, state.config);
   const err = added === null ? ErrorCode.authFailed : ErrorCode.ok;
   answerEmpty(state, connection, xid, ZERO_ZXID, err, outbox);
@@ -40,6 +51,12 @@ export function answerAuth(
   }
   identify(connection, added);
   return null;
+}
+
+/** Checks the name of the ensemble that a client expects. Source: Apache's EnsembleAuthenticationProvider. */
+function ensembleLogin(names: readonly string[], given: Uint8Array | null): keyof EnsembleLogins {
+  if (given === null || given.length === 0 || names.length === 0) return 'skipped';
+  return names.includes(textOf(given, 0, given.length)) ? 'succeeded' : 'failed';
 }
 
 function identify(connection: Connection, added: readonly AuthId[]): void {

@@ -1,6 +1,7 @@
 import type { SessionId } from '@vivarium/jute';
-import type { ConnectionView, MemberView, SessionView, WatchView } from '../ports/view.ts';
+import type { ConnectionView, MemberView, QuotaView, SessionView, WatchView } from '../ports/view.ts';
 import { treeDigest } from '../tree/digest.ts';
+import { quotaTotals } from '../tree/quota-totals.ts';
 import type { Service } from './service.ts';
 import type { LoginResult } from './service-views.ts';
 
@@ -36,6 +37,11 @@ export abstract class ServedMember {
   /** Returns the ephemerals of each session that has any. */
   ephemerals(): Map<SessionId, string[]> {
     return this.service.views.ephemerals();
+  }
+
+  /** Returns the quotas by top-level znode. Reads all of /zookeeper/quota, so it is not part of `view`. */
+  quotaViews(): QuotaView[] {
+    return quotaTotals(this.service.tree);
   }
 
   /** Computes the digest of the whole tree, to compare members while no writes are in flight. */

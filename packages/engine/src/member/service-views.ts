@@ -45,6 +45,8 @@ export class ServiceViews {
       authFailedCount: statistics.authFailed,
       staleSessionsExpired: statistics.staleSessionsExpired,
       connectionRequestCount: statistics.connectionRequests,
+      resumeRequestCount: statistics.resumeRequests,
+      ensembleLogins: { ...statistics.ensembleLogins },
       responseBytes: {
         last: statistics.lastResponseBytes,
         min: statistics.minResponseBytes,

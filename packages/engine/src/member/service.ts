@@ -4,9 +4,8 @@ import { PendingChanges } from '../pipeline/pending-changes.ts';
 import { Pipeline } from '../pipeline/pipeline.ts';
 import type { PipelineOwner } from '../pipeline/pipeline-owner.ts';
 import type { ServerState } from '../pipeline/server-state.ts';
-import type { MemberConfig } from '../ports/config.ts';
+import { type MemberConfig, SESSIONLESS_TIMEOUT_MS } from '../ports/config.ts';
 import type { ClientOrigin, ConnectionId, Instant, MemberInput } from '../ports/input.ts';
-import { SESSIONLESS_TIMEOUT_MS } from '../ports/limits.ts';
 import type { Outbox } from '../ports/outbox.ts';
 import { reasonOf } from '../ports/reason-of.ts';
 import type { RecoveredState } from '../ports/recovered-state.ts';
@@ -65,7 +64,7 @@ export class Service implements PipelineOwner, IntakeOwner {
     recovered: RecoveredState,
     seed: number,
     mode: Mode = 'standalone',
-    statistics = new Statistics(),
+    statistics = new Statistics(config.hasHistograms),
   ) {
     const { tree, lastZxid } = recovered;
     this.config = config;
@@ -297,8 +296,9 @@ export class Service implements PipelineOwner, IntakeOwner {
 
   private tick(at: Instant, outbox: Outbox): void {
     const nowMs = at.monotonicMs;
+    const { sessionlessTimeoutMs = SESSIONLESS_TIMEOUT_MS } = this.config;
     for (const connection of this.sessionless) {
-      if (nowMs - connection.establishedMs < SESSIONLESS_TIMEOUT_MS) break;
+      if (nowMs - connection.establishedMs < sessionlessTimeoutMs) break;
       this.close(connection, { code: 'noSessionInTime' });
     }
     if (this.failed) return;

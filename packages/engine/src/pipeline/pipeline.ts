@@ -10,6 +10,7 @@ import {
   type Zxid,
 } from '@vivarium/jute';
 import { endRecord, startRecord } from '../log/txn-record.ts';
+import { entryBytesMax } from '../ports/config.ts';
 import { Fifo } from '../ports/fifo.ts';
 import type { Instant } from '../ports/input.ts';
 import type { LoggedEntry } from '../ports/logged-entry.ts';
@@ -27,6 +28,7 @@ import { errorBody, shortened, writeEntry } from './entry-writer.ts';
 import { EventDelivery } from './event-delivery.ts';
 import { KnownTexts } from './known-texts.ts';
 import { LeaderRequests } from './leader-requests.ts';
+import { malformedWriteError } from './malformed-write.ts';
 import { nextZxid } from './next-zxid.ts';
 import { Kind, kindOf } from './operations.ts';
 import type { PipelineOwner } from './pipeline-owner.ts';
@@ -72,8 +74,7 @@ export class Pipeline {
     });
     this.lastProposed = lastZxid;
     this.events = new EventDelivery(state);
-    // Largest log entry that other members can read: jute.maxbuffer plus an extra allowance of the same size.
-    this.entryLimitBytes = state.config.maxBufferBytes * 2;
+    this.entryLimitBytes = entryBytesMax(state.config);
     this.contexts = new WriteContexts(state.config);
   }
 
@@ -262,7 +263,7 @@ export class Pipeline {
       if (!(error instanceof JuteError)) throw error;
       // A malformed write gets its own zxid, as in Apache 3.8. (Apache 3.9 reuses the previous zxid for some of them.)
       this.state.pending.rollback();
-      prepared = ErrorCode.marshallingError;
+      prepared = malformedWriteError(op, error);
     }
     const body = typeof prepared === 'number' ? errorBody(prepared) : prepared;
     this.propose(connection, session, xid, op, body, at, outbox);

@@ -6,7 +6,7 @@ import { checkPath, hasParentAndNoNul, sequentialSuffix } from '../tree/path.ts'
 import { quotaViolation } from '../tree/quota.ts';
 import type { TxnBody } from '../tree/txn.ts';
 import { Change } from './pending-changes.ts';
-import { mayChange, type Prepared, type WriteContext } from './prepare.ts';
+import { mayChange, overQuota, type Prepared, type WriteContext } from './prepare.ts';
 import type { ServerState } from './server-state.ts';
 import type { CreateWrite } from './write-request.ts';
 
@@ -30,7 +30,7 @@ export function prepareCreate(state: ServerState, context: WriteContext, request
   const { data } = request;
   const bytes = data === null ? 0 : data.length;
   if (state.config.enforceQuota && quotaViolation(state.tree, path, bytes, 1) !== null) {
-    return ErrorCode.quotaExceeded;
+    return overQuota(state, path);
   }
   const parentCVersion = (parent.cversion + 1) | 0;
   const above = parent.editable();

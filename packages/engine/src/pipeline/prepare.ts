@@ -76,7 +76,13 @@ export function prepareOne(state: ServerState, context: WriteContext, request: O
 }
 
 export function mayChange(state: ServerState, change: Change, perm: number, context: WriteContext): boolean {
-  return state.config.skipAcl || allows(change.acl, perm, context.ids);
+  return state.config.skipAcl || allows(change.acl, perm, context.ids, state.config.anySaslUser);
+}
+
+/** Counts a write that a hard limit refuses, and returns its error. */
+export function overQuota(state: ServerState, path: string): ErrorCode {
+  state.statistics.namespaces.overQuota(path);
+  return ErrorCode.quotaExceeded;
 }
 
 /**
@@ -106,7 +112,7 @@ function prepareSetData(
   if (state.config.enforceQuota) {
     const before =
       found.dataLength === DATA_AS_IN_TREE ? state.tree.dataLength(state.tree.find(path)) : found.dataLength;
-    if (quotaViolation(state.tree, path, bytes - before, 0) !== null) return ErrorCode.quotaExceeded;
+    if (quotaViolation(state.tree, path, bytes - before, 0) !== null) return overQuota(state, path);
   }
   const version = nextVersion(found.version, expected);
   if (version === null) return ErrorCode.badVersion;

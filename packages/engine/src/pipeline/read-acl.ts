@@ -1,14 +1,14 @@
-import { type Acl, type ByteReader, ByteWriter, requestedAcl, vector } from '@vivarium/jute';
-import { OPEN_ACL } from '../tree/acl.ts';
+import { type ByteReader, ByteWriter, i32, nullableString, record, vector } from '@vivarium/jute';
+import { OPEN_ACL, type RequestedAcl } from '../tree/acl.ts';
 
-const aclVector = vector(requestedAcl);
+const aclVector = vector(record('ACL', { perms: i32, scheme: nullableString, id: nullableString }));
 const openAclBytes = encodeOpenAcl();
 
 /**
  * Reads the ACL of a request. Fast path: the open ACL, which nearly every create sends, is recognized by its bytes
  * and returned as a shared array. Throws JuteError.
  */
-export function readAcl(reader: ByteReader): readonly Acl[] {
+export function readAcl(reader: ByteReader): readonly RequestedAcl[] {
   const { bytes, offset } = reader;
   const count = openAclBytes.length;
   if (reader.remaining() < count) return aclVector.read(reader);

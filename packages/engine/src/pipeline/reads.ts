@@ -1,16 +1,14 @@
 import {
   AddWatchMode,
   acl,
-  addWatchRequest,
   type ByteReader,
   type ByteWriter,
   ErrorCode,
   getEphemeralsRequest,
+  nullableString,
   OpCode,
   Perms,
-  pathRecord,
   WatcherType,
-  watcherTypeRequest,
   whoAmIResponse,
 } from '@vivarium/jute';
 import type { Connection } from '../session/connection.ts';
@@ -48,7 +46,7 @@ export function answerRead(
     case OpCode.getACL:
       return getAcl(state, ids, reader, writer);
     case OpCode.sync:
-      pathRecord.write(writer, pathRecord.read(reader));
+      nullableString.write(writer, reader.nullableString());
       return ErrorCode.ok;
     case OpCode.multiRead:
       return answerMultiRead(state, ids, reader, writer);
@@ -157,8 +155,10 @@ function getAcl(
 }
 
 function watches(state: ServerState, connection: Connection, op: number, reader: ByteReader): ErrorCode {
-  const { path, type } = watcherTypeRequest.read(reader);
+  const path = reader.nullableString();
+  const type = reader.i32();
   if (!isWatcherType(type)) return ErrorCode.marshallingError;
+  if (path === null) return ErrorCode.noWatcher;
   const found =
     op === OpCode.checkWatches
       ? state.watches.contains(path, type, connection)
@@ -176,10 +176,13 @@ function addWatch(
   reader: ByteReader,
   writer: ByteWriter,
 ): ErrorCode {
-  const { path, mode } = addWatchRequest.read(reader);
-  if (mode === AddWatchMode.persistent) state.watches.addPersistent(path, connection);
-  else if (mode === AddWatchMode.persistentRecursive) state.watches.addRecursive(path, connection);
-  else return ErrorCode.marshallingError;
+  const path = reader.nullableString();
+  const mode = reader.i32();
+  if (mode !== AddWatchMode.persistent && mode !== AddWatchMode.persistentRecursive)
+    return ErrorCode.marshallingError;
+  // Apache accepts a watch on a null path, which never fires.
+  if (path !== null && mode === AddWatchMode.persistent) state.watches.addPersistent(path, connection);
+  else if (path !== null) state.watches.addRecursive(path, connection);
   // The reply body is an ErrorResponse even on success; the Java client requires these four bytes.
   writer.i32(ErrorCode.ok);
   return ErrorCode.ok;

@@ -19,5 +19,6 @@ export interface ServerState {
 
 /** True if a client with these ids has the permission `perm` on a node of the tree. */
 export function mayOn(state: ServerState, node: NodeId, perm: number, ids: readonly AuthId[]): boolean {
-  return state.tree.aclIsOpen(node) || state.config.skipAcl || allows(state.tree.acl(node), perm, ids);
+  if (state.tree.aclIsOpen(node) || state.config.skipAcl) return true;
+  return allows(state.tree.acl(node), perm, ids, state.config.anySaslUser);
 }

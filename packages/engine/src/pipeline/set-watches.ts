@@ -4,19 +4,28 @@ import {
   EventType,
   KeeperState,
   NO_ZXID,
+  nullableString,
   OpCode,
   type SetWatches2Request,
-  setWatches2Request,
   setWatchesRequest,
+  vector,
 } from '@vivarium/jute';
 import type { Connection } from '../session/connection.ts';
 import { NO_NODE } from '../tree/data-tree.ts';
 import { writeEvent } from './reply.ts';
 import type { ServerState } from './server-state.ts';
 
+const nullablePaths = vector(nullableString);
+
 export function readSetWatches(op: number, reader: ByteReader): SetWatches2Request {
-  if (op === OpCode.setWatches2) return setWatches2Request.read(reader);
-  return { ...setWatchesRequest.read(reader), persistentWatches: [], persistentRecursiveWatches: [] };
+  // Apache accepts persistent watches on a null path, which never fire.
+  const paths = (): string[] =>
+    op === OpCode.setWatches2 ? nullablePaths.read(reader).filter((path) => path !== null) : [];
+  return {
+    ...setWatchesRequest.read(reader),
+    persistentWatches: paths(),
+    persistentRecursiveWatches: paths(),
+  };
 }
 
 /**

@@ -1,5 +1,6 @@
-import { type Acl, type ByteReader, OpCode, reconfigRequest, setAclRequest } from '@vivarium/jute';
+import { type ByteReader, OpCode, reconfigRequest } from '@vivarium/jute';
 import type { ReconfigRequest } from '../quorum/plan-reconfiguration.ts';
+import type { RequestedAcl } from '../tree/acl.ts';
 import type { KnownTexts } from './known-texts.ts';
 import { readAcl } from './read-acl.ts';
 import { readMulti } from './read-multi.ts';
@@ -14,7 +15,7 @@ export interface CreateWrite {
   readonly type: CreateOp;
   readonly path: string;
   readonly data: Uint8Array | null;
-  readonly acl: readonly Acl[];
+  readonly acl: readonly RequestedAcl[];
   readonly flags: number;
   /** TTL of the new znode; -1 for every operation except createTTL. */
   readonly ttlMs: number;
@@ -37,7 +38,7 @@ export type WriteRequest =
   | {
       readonly type: typeof OpCode.setACL;
       readonly path: string;
-      readonly acl: readonly Acl[];
+      readonly acl: readonly RequestedAcl[];
       readonly version: number;
     }
   | { readonly type: typeof OpCode.multi; readonly ops: readonly OneWrite[] }
@@ -52,7 +53,7 @@ const NO_TTL = -1;
 export function readWrite(op: number, reader: ByteReader, texts: KnownTexts): WriteRequest {
   switch (op) {
     case OpCode.setACL:
-      return { type: op, ...setAclRequest.read(reader) };
+      return { type: op, path: reader.string(), acl: readAcl(reader), version: reader.i32() };
     case OpCode.multi:
       return { type: op, ops: readMulti(reader, texts) };
     case OpCode.reconfig:

@@ -9,7 +9,7 @@ export interface MemberConfig {
   readonly tickTimeMs: number;
   readonly minSessionTimeoutMs: number;
   readonly maxSessionTimeoutMs: number;
-  /** jute.maxbuffer: largest frame from a client. A log entry may be up to twice this size. */
+  /** jute.maxbuffer: largest frame from a client. */
   readonly maxBufferBytes: number;
   readonly globalOutstandingLimit: number;
   readonly snapCount: number;
@@ -37,6 +37,25 @@ export interface MemberConfig {
   readonly enforceAuthSchemes: readonly string[];
   /** authProvider.sasl: whether new ACLs may use the scheme `sasl`. */
   readonly saslAclsEnabled?: boolean;
+  /** letAnySaslUserDoX: ACL entries for this SASL user apply to every SASL user. */
+  readonly anySaslUser?: string | null;
+  /**
+   * ensembleAuthName: the names that a login with the scheme `ensemble` may give; empty if any name is accepted. Null or
+   * missing if the scheme is off.
+   */
+  readonly ensembleNames?: readonly string[] | null;
+  /** nio.sessionlessCnxnTimeout: time for a new connection to send its ConnectRequest. */
+  readonly sessionlessTimeoutMs?: number;
+  /** Whether latencies and sizes of requests are counted in histograms too. */
+  readonly hasHistograms?: boolean;
   /** Null or missing if clients cannot log in with SASL. */
   readonly sasl?: SaslLogins | null;
+}
+
+/** Default of `sessionlessTimeoutMs`. */
+export const SESSIONLESS_TIMEOUT_MS = 10_000;
+
+/** Returns the size of the largest log entry or packet that members can read. Source: Apache's BinaryInputArchive. */
+export function entryBytesMax({ maxBufferBytes }: Pick<MemberConfig, 'maxBufferBytes'>): number {
+  return maxBufferBytes + Math.max(maxBufferBytes, 1024);
 }

@@ -1,3 +1,4 @@
+import { countIn, emptyHistogram, type Histogram } from './histogram.ts';
 import type { LatencySummary } from './view.ts';
 
 /** Count, sum and extremes of one kind of latency in ms, or of sizes in bytes. */
@@ -6,12 +7,18 @@ export class LatencyCounter {
   max = 0;
   count = 0;
   sum = 0;
+  private readonly histogram: Histogram | null;
+
+  constructor(hasHistogram = false) {
+    this.histogram = hasHistogram ? emptyHistogram() : null;
+  }
 
   add(latencyMs: number): void {
     if (this.count === 0 || latencyMs < this.min) this.min = latencyMs;
     if (latencyMs > this.max) this.max = latencyMs;
     this.count++;
     this.sum += latencyMs;
+    if (this.histogram !== null) countIn(this.histogram, latencyMs);
   }
 
   reset(): void {
@@ -23,6 +30,7 @@ export class LatencyCounter {
 
   summary(): LatencySummary {
     const avg = this.count === 0 ? 0 : this.sum / this.count;
-    return { min: this.min, avg, max: this.max, count: this.count, sum: this.sum };
+    const { min, max, count, sum, histogram } = this;
+    return { min, avg, max, count, sum, ...(histogram !== null && { histogram }) };
   }
 }

@@ -1,7 +1,5 @@
 /** Limits that cannot be configured. The configurable ones are in `MemberConfig`. */
 
-/** Timeout for a new connection to send its ConnectRequest, ms (Apache: nio.sessionlessCnxnTimeout). */
-export const SESSIONLESS_TIMEOUT_MS = 10_000;
 /**
  * Back-pressure limit: once a connection has this many unsent reply bytes, its remaining requests wait until those
  * bytes are sent. Otherwise one chunk of small requests could produce gigabytes of replies.

@@ -18,6 +18,7 @@ interface Namespace {
   readonly bucket: number;
   readonly reads: LatencyCounter;
   readonly writes: LatencyCounter;
+  overQuota: number;
 }
 
 /**
@@ -29,6 +30,11 @@ export class NamespaceCounters {
   private readonly all = new Set<Namespace>();
   /** Has room for one more character than a name may have, so that a longer name is noticed. */
   private readonly scratch = new Uint8Array(NAME_BYTES_MAX + 4);
+  private readonly hasHistograms: boolean;
+
+  constructor(hasHistograms = false) {
+    this.hasHistograms = hasHistograms;
+  }
 
   /** Counts a successful read of the path in `bytes[start, end)`. */
   read(bytes: Uint8Array, start: number, end: number, dataBytes: number): void {
@@ -37,6 +43,11 @@ export class NamespaceCounters {
 
   written(path: string, dataBytes: number): void {
     this.of(path)?.writes.add(path.length + dataBytes);
+  }
+
+  overQuota(path: string): void {
+    const namespace = this.of(path);
+    if (namespace !== undefined) namespace.overQuota++;
   }
 
   deleted(path: string): void {
@@ -50,10 +61,11 @@ export class NamespaceCounters {
   }
 
   view(): NamespaceView[] {
-    return [...this.all].map(({ name, reads, writes }) => ({
+    return [...this.all].map(({ name, reads, writes, overQuota }) => ({
       name,
       readBytes: reads.summary(),
       writtenBytes: writes.summary(),
+      ...(overQuota > 0 && { overQuota }),
     }));
   }
 
@@ -85,8 +97,8 @@ export class NamespaceCounters {
     }
     if (this.all.size >= NAMESPACES_MAX) return undefined;
     const own = Uint8Array.from(bytes.subarray(start, end));
-    const [reads, writes] = [new LatencyCounter(), new LatencyCounter()];
-    const added = { name: decoder.decode(own), bytes: own, bucket, reads, writes };
+    const [reads, writes] = [new LatencyCounter(this.hasHistograms), new LatencyCounter(this.hasHistograms)];
+    const added = { name: decoder.decode(own), bytes: own, bucket, reads, writes, overQuota: 0 };
     this.buckets[bucket] = [...(known ?? []), added];
     this.all.add(added);
     return added;

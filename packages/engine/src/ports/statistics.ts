@@ -3,17 +3,25 @@ import { NamespaceCounters } from './namespace-counters.ts';
 
 /** Counters behind `srvr` and `mntr`. Plain fields, because every request updates them. */
 export class Statistics {
-  readonly reads = new LatencyCounter();
-  readonly updates = new LatencyCounter();
-  readonly namespaces = new NamespaceCounters();
+  readonly reads: LatencyCounter;
+  readonly updates: LatencyCounter;
+  readonly namespaces: NamespaceCounters;
+  readonly ensembleLogins = { succeeded: 0, failed: 0, skipped: 0 };
   received = 0;
   sent = 0;
   authFailed = 0;
   staleSessionsExpired = 0;
   connectionRequests = 0;
+  resumeRequests = 0;
   lastResponseBytes = -1;
   minResponseBytes = -1;
   maxResponseBytes = -1;
+
+  constructor(hasHistograms = false) {
+    this.reads = new LatencyCounter(hasHistograms);
+    this.updates = new LatencyCounter(hasHistograms);
+    this.namespaces = new NamespaceCounters(hasHistograms);
+  }
 
   responded(bytes: number): void {
     this.sent++;

@@ -1,6 +1,7 @@
 import type { SessionId, Zxid } from '@vivarium/jute';
 import type { Mode } from '@vivarium/timeline';
 import type { WatchHolding } from '../watch/watch-table.ts';
+import type { Histogram } from './histogram.ts';
 
 /**
  * State of a member for four-letter commands, metrics and the dashboard. Counters count from the last statistics reset.
@@ -28,6 +29,9 @@ export interface MemberView {
   readonly authFailedCount: number;
   readonly staleSessionsExpired: number;
   readonly connectionRequestCount: number;
+  /** Number of connection requests that named an existing session, whether or not it was still alive. */
+  readonly resumeRequestCount?: number;
+  readonly ensembleLogins?: EnsembleLogins;
   /** Last, minimum and maximum reply size in bytes; -1 until the first reply. */
   readonly responseBytes: { readonly last: number; readonly min: number; readonly max: number };
   readonly watchesByData: { readonly connections: number; readonly paths: number; readonly total: number };
@@ -42,6 +46,24 @@ export interface NamespaceView {
   readonly name: string;
   readonly readBytes: LatencySummary;
   readonly writtenBytes: LatencySummary;
+  /** Number of writes that this member refused for a hard limit, as leader or alone; missing if there were none. */
+  readonly overQuota?: number;
+}
+
+/** Sums of the quotas at and below a top-level znode. */
+export interface QuotaView {
+  readonly name: string;
+  /** Null if there is no `zookeeper_limits` znode. */
+  readonly limits: { readonly count: number; readonly bytes: number } | null;
+  /** Usage; null if there is no `zookeeper_stats` znode. */
+  readonly stats: { readonly count: number; readonly bytes: number } | null;
+}
+
+/** Numbers of logins with the scheme `ensemble`. A login is skipped if the client or the server has no name. */
+export interface EnsembleLogins {
+  readonly succeeded: number;
+  readonly failed: number;
+  readonly skipped: number;
 }
 
 export interface LatencySummary {
@@ -50,6 +72,8 @@ export interface LatencySummary {
   readonly max: number;
   readonly count: number;
   readonly sum: number;
+  /** The counter's own histogram, which keeps counting and is never reset. */
+  readonly histogram?: Histogram;
 }
 
 export interface ConnectionView {

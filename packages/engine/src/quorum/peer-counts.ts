@@ -10,7 +10,7 @@ export class PeerCounts {
   learnerCommits = 0;
   diffs = 0;
   snaps = 0;
-  readonly electionMs = new LatencyCounter();
+  readonly electionMs = new LatencyCounter(true);
   private lookingSinceMs = 0;
 
   startLooking(nowMs: number): void {

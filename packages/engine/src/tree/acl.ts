@@ -1,4 +1,4 @@
-import { type Acl, digestIdOf, Perms } from '@vivarium/jute';
+import { type Acl, digestIdOf, JuteError, Perms } from '@vivarium/jute';
 import { isDigestId, maskedDigestId } from './acl-digest.ts';
 import { ipMatches, isIpExpression } from './acl-ip.ts';
 import { isDistinguishedName, isKerberosName } from './acl-names.ts';
@@ -11,6 +11,13 @@ export { digestIdOf } from '@vivarium/jute';
 export interface AuthId {
   readonly scheme: string;
   readonly id: string;
+}
+
+/** ACL entry as a client sent it. kazoo sends empty strings as null. */
+export interface RequestedAcl {
+  readonly perms: number;
+  readonly scheme: string | null;
+  readonly id: string | null;
 }
 
 /** The part of the configuration that identities depend on; `MemberConfig` includes it. */
@@ -57,9 +64,15 @@ function isSuper(ids: readonly AuthId[]): boolean {
 }
 
 /**
- * True if one of `ids` has the permission `perm`. If `perm` has several bits of Perms, any of them suffices.
+ * True if one of `ids` has the permission `perm`. If `perm` has several bits of Perms, any of them suffices. Entries
+ * for the SASL user `anySaslUser` apply to every SASL user.
  */
-export function allows(acl: readonly Acl[], perm: number, ids: readonly AuthId[]): boolean {
+export function allows(
+  acl: readonly Acl[],
+  perm: number,
+  ids: readonly AuthId[],
+  anySaslUser?: string | null,
+): boolean {
   if (acl === OPEN_ACL || acl.length === 0 || isSuper(ids)) return true;
   for (const entry of acl) {
     if ((entry.perms & perm) === 0) continue;
@@ -67,18 +80,20 @@ export function allows(acl: readonly Acl[], perm: number, ids: readonly AuthId[]
     const scheme = SCHEMES.get(entry.scheme);
     if (scheme === undefined) continue;
     for (const held of ids) {
-      if (held.scheme === entry.scheme && scheme.matches(held.id, entry.id)) return true;
+      if (held.scheme !== entry.scheme) continue;
+      if (scheme.matches(held.id, entry.id) || (held.scheme === 'sasl' && entry.id === anySaslUser))
+        return true;
     }
   }
   return false;
 }
 
-function withoutDuplicates(acl: readonly Acl[]): readonly Acl[] {
+function withoutDuplicates(acl: readonly RequestedAcl[]): readonly RequestedAcl[] {
   if (acl.length === 1) return acl;
   const seen = new Set<string>();
   return acl.filter(({ perms, scheme, id }) => {
     const before = seen.size;
-    return seen.add(`${perms} ${scheme.length} ${scheme}${id}`).size > before;
+    return seen.add(`${perms} ${scheme?.length} ${scheme}${id}`).size > before;
   });
 }
 
@@ -93,26 +108,27 @@ function expandAuth(perms: number, ids: readonly AuthId[], schemes: ReadonlySet<
 
 /**
  * Returns the ACL that create and setACL store for a client's request, or null if it is invalid (error -114).
- * `schemes` are those that this server supports.
+ * `schemes` are those that this server supports. Throws JuteError for a null id in such a scheme or in `world`, because
+ * Apache answers that as a malformed request.
  */
 export function fixAcl(
-  requested: readonly Acl[] | null,
+  requested: readonly RequestedAcl[] | null,
   ids: readonly AuthId[],
   schemes: ReadonlySet<string> = DEFAULT_SCHEMES,
 ): Acl[] | null {
   if (requested === null || requested.length === 0) return null;
   const fixed: Acl[] = [];
-  for (const entry of withoutDuplicates(requested)) {
-    if (entry.scheme === 'world' && entry.id === 'anyone') {
-      fixed.push(entry);
-    } else if (entry.scheme === 'auth') {
-      const expanded = expandAuth(entry.perms, ids, schemes);
+  for (const { perms, scheme, id } of withoutDuplicates(requested)) {
+    if (scheme === 'auth') {
+      const expanded = expandAuth(perms, ids, schemes);
       if (expanded.length === 0) return null;
       fixed.push(...expanded);
-    } else {
-      if (!schemes.has(entry.scheme) || !SCHEMES.get(entry.scheme)?.isValid(entry.id)) return null;
-      fixed.push(entry);
+      continue;
     }
+    if (scheme === null || (scheme !== 'world' && !schemes.has(scheme))) return null;
+    if (id === null) throw new JuteError('malformed', `an ACL of ${scheme} without an id`, 0);
+    if (scheme === 'world' ? id !== 'anyone' : !SCHEMES.get(scheme)?.isValid(id)) return null;
+    fixed.push({ perms, scheme, id });
   }
   return fixed;
 }

@@ -163,6 +163,15 @@ export function quotaViolation(
   return null;
 }
 
-function readQuota(data: Uint8Array | null): QuotaText {
+/** Returns the hard limits, and the soft limit where there is no hard one. */
+export function effectiveLimits({ count, bytes, more }: QuotaText): { count: number; bytes: number } {
+  const hardOr = (name: string, soft: number): number => {
+    const hard = more.get(name) ?? NO_LIMIT;
+    return hard > NO_LIMIT ? hard : soft;
+  };
+  return { count: hardOr(COUNT_HARD_LIMIT, count), bytes: hardOr(BYTE_HARD_LIMIT, bytes) };
+}
+
+export function readQuota(data: Uint8Array | null): QuotaText {
   return parseQuota(data === null ? '' : utf8Text.decode(data));
 }

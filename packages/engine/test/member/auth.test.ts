@@ -218,3 +218,21 @@ describe('SE11 SASL', () => {
     expect(whoAmI(client)).toEqual(['ip:127.0.0.1']);
   });
 });
+
+describe('the login scheme ensemble', () => {
+  test('accepts a configured or empty name, and disconnects for another without a reply', () => {
+    const dialogue = new Dialogue({ ensembleNames: ['woo', 'other'] });
+    const client = dialogue.client(1);
+    expect(['woo', 'other', ''].map((name) => auth(client, 'ensemble', name).err)).toEqual([0, 0, 0]);
+    expect(whoAmI(client)).toEqual(['ip:127.0.0.1']);
+    const wrong = { type: 0, scheme: 'ensemble', auth: utf8('wrong') };
+    expect(client.ask(OpCode.auth, authPacket, wrong)).toEqual([]);
+    expect(dialogue.closeCause(1)).toContain('ensemble');
+    expect(dialogue.member.view().ensembleLogins).toEqual({ succeeded: 2, failed: 1, skipped: 1 });
+  });
+
+  test('accepts any name if none is configured, and fails without its provider', () => {
+    expect(auth(new Dialogue({ ensembleNames: [] }).client(1), 'ensemble', 'any').err).toBe(0);
+    expect(auth(new Dialogue().client(1), 'ensemble', 'any').err).toBe(-115);
+  });
+});

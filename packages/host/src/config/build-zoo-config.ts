@@ -42,6 +42,7 @@ export function buildZooConfig(
   const connections = { floor: 0, unit: 'connections, 0 = no limit' };
   const hasUnifiedPort = readPortUnification(settings) && clientPort !== null;
   const ensemble = readEnsembleConfig(settings, servers, myid, dataDir);
+  const metrics = readMetrics(settings);
   const config = {
     file,
     dataDir,
@@ -54,12 +55,16 @@ export function buildZooConfig(
     tls: secureClientPort === null && !hasUnifiedPort ? null : readTlsConfig(settings),
     hasUnifiedPort,
     fourLetterWords: readWhitelist(settings),
-    metrics: readMetrics(settings),
+    metrics,
     // If the configuration comes from code and not from a file, the AdminServer is off by default. Such programs often
     // run several members and query them directly.
     admin: readAdminConfig(settings, file !== null),
     storage: readStorage(settings),
-    member: { ...readMemberConfig(settings), ...(ensemble === null ? {} : { sid: ensemble.sid }) },
+    member: {
+      ...readMemberConfig(settings),
+      hasHistograms: metrics !== null,
+      ...(ensemble === null ? {} : { sid: ensemble.sid }),
+    },
     sasl: readSaslConfig(settings),
     servers,
     ensemble,

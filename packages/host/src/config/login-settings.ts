@@ -5,6 +5,8 @@ import type { QuorumSaslConfig, SaslConfig } from './zoo-config.ts';
 export const JAAS_FILE = 'java.security.auth.login.config';
 const USER = 'user_';
 const SASL_PROVIDER = 'authProvider.sasl=org.apache.zookeeper.server.auth.SASLAuthenticationProvider';
+const ENSEMBLE_PROVIDER =
+  'authProvider.ensemble=org.apache.zookeeper.server.auth.EnsembleAuthenticationProvider';
 const SUPER_PASSWORD = 'SASLAuthenticationProvider.superPassword';
 
 /**
@@ -89,15 +91,20 @@ export function usersOf(modules: readonly JaasModule[]): Map<string, string> | n
   return passwords;
 }
 
-/** Reads `authProvider.*`; returns true if new ACLs may use the `sasl` scheme. Warns about unsupported JVM plug-ins. */
-export function readAuthProviders(settings: Settings): boolean {
-  let hasSasl = false;
+/** Reads which of Apache's providers `authProvider.*` turns on. Warns about other JVM plug-ins. */
+export function readAuthProviders(settings: Settings): {
+  readonly saslAclsEnabled: boolean;
+  readonly ensembleNames: readonly string[] | null;
+} {
+  const named = new Set<string>();
   for (const [key, { value }] of settings.withPrefix('authProvider.')) {
-    if (value.endsWith('.SASLAuthenticationProvider')) hasSasl = true;
-    else if (!/\.(X509|IP|Digest)AuthenticationProvider$/.test(value))
-      settings.warnIfSet(key, 'authentication plug-ins of the JVM cannot run here');
+    const name = /\.(SASL|Ensemble|X509|IP|Digest)AuthenticationProvider$/.exec(value)?.[1];
+    if (name === undefined) settings.warnIfSet(key, 'authentication plug-ins of the JVM cannot run here');
+    else named.add(name);
   }
-  return hasSasl;
+  const names = settings.list('ensembleAuthName') ?? [];
+  if (!named.has('Ensemble')) settings.warnIfSet('ensembleAuthName', `it needs ${ENSEMBLE_PROVIDER}`);
+  return { saslAclsEnabled: named.has('SASL'), ensembleNames: named.has('Ensemble') ? names : null };
 }
 
 /** Reads whether clients must authenticate before their first request, and with which schemes. */

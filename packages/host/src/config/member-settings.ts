@@ -1,5 +1,5 @@
 import { ConfigError } from '@vivarium/config';
-import type { MemberConfig } from '@vivarium/engine';
+import { type MemberConfig, SESSIONLESS_TIMEOUT_MS } from '@vivarium/engine';
 import { readAuthProviders, readEnforcedAuth } from './login-settings.ts';
 import type { Settings } from './settings.ts';
 
@@ -19,7 +19,10 @@ export function readMemberConfig(settings: Settings): MemberConfig {
     throw new ConfigError(
       `minSessionTimeout (${minSessionTimeoutMs} ms) must not be larger than maxSessionTimeout (${maxSessionTimeoutMs} ms)`,
     );
-  const saslAclsEnabled = readAuthProviders(settings);
+  const providers = readAuthProviders(settings);
+  const maxBufferBytes = settings.integer('jute.maxbuffer', 0xfffff, { min: 1, unit: 'bytes' });
+  if (maxBufferBytes < 1024)
+    settings.warnIfSet('jute.maxbuffer', 'the unit is bytes; a larger request disconnects its client');
   const skipAcl = settings.yesNo('skipACL', false);
   if (skipAcl)
     settings.warnIfSet('skipACL', 'every client may read and change every znode, whatever its ACL says');
@@ -28,7 +31,11 @@ export function readMemberConfig(settings: Settings): MemberConfig {
     tickTimeMs,
     minSessionTimeoutMs,
     maxSessionTimeoutMs,
-    maxBufferBytes: settings.integer('jute.maxbuffer', 0xfffff, { min: 1024, unit: 'bytes' }),
+    sessionlessTimeoutMs: settings.integer('nio.sessionlessCnxnTimeout', SESSIONLESS_TIMEOUT_MS, {
+      min: 1,
+      ...ms,
+    }),
+    maxBufferBytes,
     globalOutstandingLimit: settings.integer('globalOutstandingLimit', 1000, { floor: 1, unit: 'requests' }),
     snapCount: settings.integer('snapCount', 100_000, { floor: 2, unit: 'transactions' }),
     snapSizeLimitBytes: settings.integer('snapSizeLimitInKb', 4_194_304, { floor: 0, unit: 'KB' }) * 1024,
@@ -51,8 +58,9 @@ export function readMemberConfig(settings: Settings): MemberConfig {
       'SHA1',
     ),
     digestAuthEnabled: settings.boolean('DigestAuthenticationProvider.enabled', true),
-    ...readEnforcedAuth(settings, saslAclsEnabled),
-    saslAclsEnabled,
+    ...readEnforcedAuth(settings, providers.saslAclsEnabled),
+    ...providers,
+    anySaslUser: settings.text('letAnySaslUserDoX'),
   };
 }
 

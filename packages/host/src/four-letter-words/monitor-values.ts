@@ -20,6 +20,8 @@ export function monitorValues(
     if (metric.type === 'summary') values.push(...summaryValues(metric.name, metric.value));
     else if (metric.type === 'summarySet')
       values.push(...metric.values.flatMap(([key, value]) => summaryValues(`${key}_${metric.name}`, value)));
+    else if ('values' in metric)
+      for (const [key, value] of metric.values) values.push([`${key}_${metric.name}`, value]);
     else if (metric.forMonitor)
       values.push([metric.name, metric.fraction ? new JavaDouble(metric.value) : Math.round(metric.value)]);
   }

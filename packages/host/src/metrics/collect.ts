@@ -50,6 +50,10 @@ export function collectMetrics(view: MemberView, host: HostCounts): Metric[] {
     gauge('non_mtls_remote_conn_count', connections.plainRemote),
     gauge('non_mtls_local_conn_count', connections.plainLocal),
     counter('connection_request_count', view.connectionRequestCount),
+    counter('connection_revalidate_count', view.resumeRequestCount ?? 0),
+    counter('ensemble_auth_success', view.ensembleLogins?.succeeded ?? 0),
+    counter('ensemble_auth_fail', view.ensembleLogins?.failed ?? 0),
+    counter('ensemble_auth_skip', view.ensembleLogins?.skipped ?? 0),
     counter('connection_rejected', connections.rejected),
     counter('connection_drop_count', host.connectionsDropped),
     counter('bytes_received_count', host.bytesReceived),
@@ -61,8 +65,8 @@ export function collectMetrics(view: MemberView, host: HostCounts): Metric[] {
     // Apache has no `disk_full` metric. It is left out of `mntr`, which lists no metrics while the member is not
     // serving. `mntr` reports a full disk in a line of text instead.
     { ...gauge('disk_full', host.isDiskFull ? 1 : 0), forMonitor: false },
-    summary('readlatency', view.readLatency),
-    summary('updatelatency', view.updateLatency),
+    { ...summary('readlatency', view.readLatency), isDetailed: true },
+    { ...summary('updatelatency', view.updateLatency), isDetailed: true },
     summary('fsynctime', host.fsyncMs),
     summary('snapshottime', host.snapshotMs),
     summary('dbinittime', once(host.recoveryMs)),

@@ -14,6 +14,8 @@ export interface SummaryMetric {
   readonly type: 'summary';
   readonly name: string;
   readonly value: LatencySummary;
+  /** Whether Prometheus gets the 90th and 99th percentile besides the median. */
+  readonly isDetailed?: boolean;
 }
 
 /** One summary for each key. `mntr` puts the key before the name, and Prometheus gets it as a label. */
@@ -23,4 +25,11 @@ interface SummarySet {
   readonly values: readonly (readonly [key: string, value: LatencySummary])[];
 }
 
-export type Metric = GaugeOrCounter | SummaryMetric | SummarySet;
+/** One number for each key, which is written like the key of a `SummarySet`. */
+interface NumberSet {
+  readonly type: 'gaugeSet' | 'counterSet';
+  readonly name: string;
+  readonly values: readonly (readonly [key: string, value: number])[];
+}
+
+export type Metric = GaugeOrCounter | SummaryMetric | SummarySet | NumberSet;

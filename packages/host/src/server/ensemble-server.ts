@@ -1,6 +1,7 @@
 import { randomInt } from 'node:crypto';
 import {
   EnsembleMember,
+  entryBytesMax,
   faultSentence,
   type LearnerTraffic,
   type LinkId,
@@ -35,8 +36,7 @@ export class EnsembleServer extends MemberServer {
       proposed: null,
     };
     const { reconfigEnabled } = config.member;
-    // As in Apache, packets between members may be up to twice `jute.maxbuffer`.
-    const packetBytesMax = config.member.maxBufferBytes * 2;
+    const packetBytesMax = entryBytesMax(config.member);
     const peer = { sid, membership, proposed, reconfigEnabled, standaloneEnabled, times, packetBytesMax };
     const { recovered, epochs } = storage;
     const memberConfig = { ...config.member, sasl: saslLogins(config.sasl) };

@@ -13,6 +13,7 @@ export type MemberPort = Pick<
   | 'view'
   | 'connectionViews'
   | 'sessionViews'
+  | 'quotaViews'
   | 'ephemerals'
   | 'watchesByPath'
   | 'watchesBySession'

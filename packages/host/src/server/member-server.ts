@@ -19,6 +19,7 @@ import { LatencyMeter } from '../metrics/latency-meter.ts';
 import type { Metric } from '../metrics/metric.ts';
 import { prometheusText } from '../metrics/prometheus-text.ts';
 import { quorumMetrics } from '../metrics/quorum-metrics.ts';
+import { quotaMetrics } from '../metrics/quota-metrics.ts';
 import { ClientConnections } from '../net/client-connections.ts';
 import type { SocketSteps } from '../quorum/member-socket.ts';
 import type { ConfigurationFiles } from '../storage/configuration-files.ts';
@@ -288,7 +289,8 @@ export abstract class MemberServer {
 
   private metrics(): Metric[] {
     const { ports, fsyncs, startedMs, recoveryMs } = this.parts;
-    const own = collectMetrics(this.member.view(), {
+    const view = this.member.view();
+    const own = collectMetrics(view, {
       connections: ports.counters,
       bytesReceived: this.clients.bytesReceived,
       connectionsDropped: this.clients.dropped,
@@ -298,6 +300,10 @@ export abstract class MemberServer {
       recoveryMs,
       isDiskFull: this.diskFull !== null,
     });
-    return [...own, ...quorumMetrics(this.quorum(), now().monotonicMs)];
+    return [
+      ...own,
+      ...quorumMetrics(this.quorum(), now().monotonicMs),
+      ...quotaMetrics(this.member.quotaViews(), view),
+    ];
   }
 }

@@ -64,6 +64,10 @@ describe('the defaults of zoo.cfg', () => {
       enforceAuthEnabled: false,
       enforceAuthSchemes: [],
       saslAclsEnabled: false,
+      ensembleNames: null,
+      anySaslUser: null,
+      sessionlessTimeoutMs: 10_000,
+      hasHistograms: false,
     });
     expect(config).toMatchObject({
       dataDir: folder,
@@ -152,6 +156,14 @@ describe('JVM flags', () => {
   it('apply in the order of the command line', () => {
     const env = { SERVER_JVMFLAGS: '-Dzookeeper.snapCount=5', JVMFLAGS: '-Dzookeeper.snapCount=6' };
     expect(read(minimal, env).member.snapCount).toBe(6);
+  });
+
+  it('cause a warning if a value with blanks has no quotes', () => {
+    const flag = '-Dzookeeper.4lw.commands.whitelist=stat, ruok';
+    expect(read(minimal, { JVMFLAGS: `"${flag}" -Xmx1g` }).warnings).toEqual([]);
+    expect(read(minimal, { JVMFLAGS: flag }).warnings).toEqual([
+      'JVMFLAGS: the value of zookeeper.4lw.commands.whitelist ends at the first blank; put the option in quotes',
+    ]);
   });
 
   it('are named in the error if a value is wrong', () => {

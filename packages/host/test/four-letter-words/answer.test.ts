@@ -167,6 +167,7 @@ function words(state: State = {}): { words: FourLetterWords; resets: string[] } 
       ]),
     watchesBySession: () => new Map([[session, ['/a', '/none']]]),
     watchViews: () => [],
+    quotaViews: () => [],
     resetStatistics: () => resets.push('server'),
     resetConnectionStatistics: () => resets.push('connections'),
     checkAdministrator: () => 'denied',

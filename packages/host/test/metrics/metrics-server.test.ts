@@ -21,6 +21,7 @@ avg_latency 0.25
 looking_count 0
 # HELP fsynctime fsynctime
 # TYPE fsynctime summary
+fsynctime{quantile="0.5"} NaN
 fsynctime_count 2
 fsynctime_sum 4
 `;
