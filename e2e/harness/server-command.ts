@@ -39,12 +39,12 @@ function versionOf(kind: ServerKind): string | null {
 }
 
 /** Returns the command that runs a server in the foreground from a zoo.cfg. */
-export function serverCommand(kind: ServerKind, configPath: string): Command {
+export function serverCommand(kind: ServerKind, configPath: string, flags: readonly string[] = []): Command {
   if (kind !== 'vivarium') {
     const main = 'org.apache.zookeeper.server.quorum.QuorumPeerMain';
     const version = versionOf(kind);
     const classPath = version === null ? apacheClassPath : apacheVersionClassPath(version);
-    return { file: 'java', args: ['-Dfile.encoding=UTF-8', '-cp', classPath, main, configPath] };
+    return { file: 'java', args: ['-Dfile.encoding=UTF-8', ...flags, '-cp', classPath, main, configPath] };
   }
-  return { file: process.execPath, args: [launcher, 'server', 'start-foreground', configPath] };
+  return { file: process.execPath, args: [launcher, 'server', 'start-foreground', configPath, ...flags] };
 }

@@ -10,8 +10,8 @@ import { freshDirectory } from './work-directory.ts';
 
 export interface ServerOptions {
   readonly kind: ServerKind;
-  /** Additional zoo.cfg lines; they override those of the harness. */
-  readonly config?: Readonly<Record<string, string>>;
+  /** Additional zoo.cfg lines; they override those of the harness. Undefined leaves a line out. */
+  readonly config?: Readonly<Record<string, string | undefined>>;
   /**
    * Directory with zoo.cfg, server.log and data/; a fresh one when absent. Pass another server's directory to use its
    * data.
@@ -19,6 +19,8 @@ export interface ServerOptions {
   readonly dir?: string;
   /** Additional environment variables of the process. */
   readonly env?: Readonly<Record<string, string>>;
+  /** JVM options, each passed as one argument. */
+  readonly flags?: readonly string[];
   /** Time limit until the server reports a mode in reply to `srvr`. */
   readonly readyTimeoutMs?: number;
 }
@@ -68,12 +70,12 @@ const STOPPED_WITHIN_MS = 60_000;
 /** Writes a zoo.cfg for one standalone server on loopback and returns its path and client port. */
 export async function writeConfig(
   dir: string,
-  extra: Readonly<Record<string, string>> = {},
+  extra: Readonly<Record<string, string | undefined>> = {},
 ): Promise<{ configPath: string; port: number; dataDir: string }> {
   const dataDir = extra.dataDir ?? join(dir, 'data');
   mkdirSync(dataDir, { recursive: true });
   const port = Number(extra.clientPort ?? (await freePort()));
-  const keys: Record<string, string> = {
+  const keys: Record<string, string | undefined> = {
     tickTime: '2000',
     dataDir,
     clientPort: String(port),
@@ -83,7 +85,7 @@ export async function writeConfig(
     ...extra,
   };
   const configPath = join(dir, 'zoo.cfg');
-  const text = Object.entries(keys).map(([key, value]) => `${key}=${value}\n`);
+  const text = Object.entries(keys).map(([key, value]) => (value === undefined ? '' : `${key}=${value}\n`));
   writeFileSync(configPath, text.join(''));
   return { configPath, port, dataDir };
 }
@@ -113,6 +115,7 @@ class ServerProcess implements RunningServer {
   readonly #logPath: string;
   readonly #readyTimeoutMs: number;
   readonly #env: Readonly<Record<string, string>>;
+  readonly #flags: readonly string[];
   #launchedAtMs = 0;
   #child: ChildProcess | undefined;
 
@@ -125,6 +128,7 @@ class ServerProcess implements RunningServer {
     this.#configPath = configPath;
     this.#logPath = join(dir, 'server.log');
     this.#env = options.env ?? {};
+    this.#flags = options.flags ?? [];
     this.#readyTimeoutMs = options.readyTimeoutMs ?? 60_000;
   }
 
@@ -148,7 +152,7 @@ class ServerProcess implements RunningServer {
 
   launch(): void {
     if (this.#child !== undefined) throw new Error(`${this.address} runs already`);
-    const { file, args } = serverCommand(this.kind, this.#configPath);
+    const { file, args } = serverCommand(this.kind, this.#configPath, this.#flags);
     const log = openSync(this.#logPath, 'a');
     this.#launchedAtMs = performance.now();
     const child = spawnGroup(file, args, {

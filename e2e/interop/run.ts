@@ -44,6 +44,7 @@ import { oldMembersSuite, rollingReplacementSuite } from './suites/rolling-repla
 import { saslLoginsSuite } from './suites/sasl-logins.ts';
 import { scriptsSuite } from './suites/scripts.ts';
 import { securedEnsemblesSuite } from './suites/secured-ensembles.ts';
+import { serverDetailsSuite } from './suites/server-details.ts';
 import { serverVersionsSuite } from './suites/server-versions.ts';
 import { socksProxySuite } from './suites/socks-proxy.ts';
 import { tlsSuite } from './suites/tls.ts';
@@ -57,6 +58,7 @@ const lanes: readonly (readonly Suite[])[] = [
     kazooSuite,
     kazooReconfigSuite,
     saslLoginsSuite,
+    serverDetailsSuite,
     memberLoginsSuite,
     installSuite,
     relayAndWipeSuite,
