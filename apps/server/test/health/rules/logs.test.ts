@@ -125,6 +125,16 @@ it('advises to delete nothing while no member serves', () => {
   expect(judge(cannotLoad, facts).findings[0]?.fix.en).toContain('delete nothing');
 });
 
+it.each([
+  [cannotLoad, 'java.io.IOException: CRC check failed'],
+  [epochFiles, 'The current epoch, 0, is older than the last zxid, 4294967331'],
+  [oversizedTransaction, 'java.io.IOException: Unreasonable length = 2300036'],
+] as const)('points to vivarium open for a member that cannot start: %#', (rule, line) => {
+  const [finding] = check(rule, DOWN, [line]).findings;
+  for (const fix of Object.values(finding?.fix ?? { en: '' }))
+    expect(`${fix} ${finding?.copy}`).toContain('vivarium open');
+});
+
 it('names the client of a recent oversized request, but not its session', () => {
   const lines = [
     `${AT} Close of session 0x10000c0146b0006`,

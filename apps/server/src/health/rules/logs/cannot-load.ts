@@ -1,7 +1,7 @@
 import { defineRule, type Found } from '../../engine/rule.ts';
 import { serverLogs } from '../../facts/server-logs.ts';
 import { status } from '../../facts/status.ts';
-import { hasLeader, outcome, unresolved } from './logged.ts';
+import { hasLeader, OPEN_COMMAND, outcome, unresolved } from './logged.ts';
 import { say } from './say.ts';
 
 export const cannotLoad = defineRule({
@@ -16,7 +16,11 @@ export const cannotLoad = defineRule({
       .filter(({ event }) => event.damage !== 'oversized')
       .map(({ about, where, event }): Found => {
         const hasCopy = hasLeader(facts);
-        return { ...about, words: say((t) => t.cannotLoad.found({ ...where, ...event, hasCopy })) };
+        return {
+          ...about,
+          copy: OPEN_COMMAND,
+          words: say((t) => t.cannotLoad.found({ ...where, ...event, hasCopy })),
+        };
       });
     return outcome(facts, found, 'Unable to load database');
   },

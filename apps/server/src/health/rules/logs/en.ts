@@ -8,6 +8,7 @@ type Of<Kind> = Where & Extract<LogProblem, { kind: Kind }>;
 const OUT = 'The member does not serve, so the ensemble can lose one member fewer.';
 const RESYNC =
   'Stop the member, move the version-2 folders of dataDir and dataLogDir aside, keep myid, and start it. It copies the data from the leader.';
+const OPEN = "To see the damaged file and the safest steps, open the members' folders with this command.";
 const DAMAGES = {
   truncated: 'it ends too early',
   checksum: 'a checksum does not match',
@@ -90,8 +91,8 @@ export const en = {
       ...quoted(v),
       consequence: OUT,
       fix: v.hasCopy
-        ? RESYNC
-        : 'Back up the data folders first, and delete nothing. A newest log.* file of less than 16 bytes holds no transaction and can be moved aside. Otherwise the member needs the data of a leader that serves, of a member with intact files, or of a backup.',
+        ? `${RESYNC} ${OPEN}`
+        : `Back up the data folders first, and delete nothing. A newest log.* file of less than 16 bytes holds no transaction and can be moved aside. Otherwise the member needs the data of a leader that serves, of a member with intact files, or of a backup. ${OPEN}`,
     }),
   },
   epochFiles: {
@@ -101,8 +102,8 @@ export const en = {
       ...quoted(v),
       consequence: OUT,
       fix: v.hasCopy
-        ? RESYNC
-        : `Back up the data folders first. Then write ${v.atLeast ?? 'the epoch of the last zxid'} into version-2/${v.file}; acceptedEpoch must not be below currentEpoch.`,
+        ? `${RESYNC} ${OPEN}`
+        : `Back up the data folders first. Then write ${v.atLeast ?? 'the epoch of the last zxid'} into version-2/${v.file}; acceptedEpoch must not be below currentEpoch. ${OPEN}`,
     }),
     ahead: (v: Of<'epoch-ahead'>): Wording => ({
       text: `${v.name} cannot join: it has accepted epoch ${v.epoch}, but the leader is in epoch ${v.leaderEpoch}`,
@@ -129,7 +130,7 @@ export const en = {
       text: `${v.name} cannot read a transaction of ${bytes(v.size)}, which exceeds jute.maxbuffer`,
       ...quoted(v),
       consequence: 'Each member that receives or replays it drops out, and may not start again.',
-      fix: 'Restart all members with this JVM flag. A common cause is the end of a session with very many ephemeral znodes.',
+      fix: 'Restart all members with this JVM flag. A common cause is the end of a session with very many ephemeral znodes. Run vivarium open on the data folders to see the transaction and the steps.',
     }),
   },
   oversizedRequest: {

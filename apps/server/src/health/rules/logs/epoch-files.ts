@@ -1,7 +1,7 @@
 import { defineRule, type Found } from '../../engine/rule.ts';
 import { serverLogs } from '../../facts/server-logs.ts';
 import { status } from '../../facts/status.ts';
-import { hasLeader, outcome, unresolved } from './logged.ts';
+import { hasLeader, OPEN_COMMAND, outcome, unresolved } from './logged.ts';
 import { say } from './say.ts';
 
 export const epochFiles = defineRule({
@@ -18,7 +18,7 @@ export const epochFiles = defineRule({
           ? t.ahead({ ...where, ...event })
           : t.found({ ...where, ...event, hasCopy }),
       );
-      return { ...about, words };
+      return { ...about, words, ...(event.kind === 'epoch-files' && { copy: OPEN_COMMAND }) };
     });
     return outcome(facts, found, 'is older than the last zxid');
   },

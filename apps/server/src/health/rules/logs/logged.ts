@@ -125,3 +125,6 @@ function withoutSessions(text: string): string {
     .replace(/(session)(?: ?id)?[:= (]+0x[\da-f]+\)?/gi, '$1')
     .replace(/\b0x[\da-f]{13,}|\b\d{16,}/gi, '…');
 }
+
+/** The command that checks the files of a member that cannot start. */
+export const OPEN_COMMAND = 'vivarium open DATA_DIR,DATA_LOG_DIR';

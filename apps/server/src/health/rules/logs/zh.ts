@@ -4,6 +4,7 @@ import type { en, Warning } from './en.ts';
 const OUT = '该成员不提供服务，集群可容忍的故障成员少了一个。';
 const RESYNC =
   '请停止该成员，把 dataDir 和 dataLogDir 下的 version-2 目录移走，保留 myid，再启动。它会从 leader 同步数据。';
+const OPEN = '用这条命令打开各成员的数据目录，可以看到损坏的文件和最稳妥的步骤。';
 const DAMAGES = {
   truncated: '文件不完整',
   checksum: '校验和不符',
@@ -79,8 +80,8 @@ export const zh: typeof en = {
       ...quoted(v),
       consequence: OUT,
       fix: v.hasCopy
-        ? RESYNC
-        : '请先备份数据目录，不要删除任何文件。最新的 log.* 文件若不足 16 字节，则不含事务，可以移走。否则请从正在服务的 leader、数据完好的成员或备份恢复。',
+        ? RESYNC + OPEN
+        : `请先备份数据目录，不要删除任何文件。最新的 log.* 文件若不足 16 字节，则不含事务，可以移走。否则请从正在服务的 leader、数据完好的成员或备份恢复。${OPEN}`,
     }),
   },
   epochFiles: {
@@ -90,8 +91,8 @@ export const zh: typeof en = {
       ...quoted(v),
       consequence: OUT,
       fix: v.hasCopy
-        ? RESYNC
-        : `请先备份数据目录，再把 ${v.atLeast ?? 'zxid 最大值所属的 epoch'} 写入 version-2/${v.file}；acceptedEpoch 不能小于 currentEpoch。`,
+        ? RESYNC + OPEN
+        : `请先备份数据目录，再把 ${v.atLeast ?? 'zxid 最大值所属的 epoch'} 写入 version-2/${v.file}；acceptedEpoch 不能小于 currentEpoch。${OPEN}`,
     }),
     ahead: (v) => ({
       text: `${v.name} 无法加入：它已接受 epoch ${v.epoch}，而 leader 处于 epoch ${v.leaderEpoch}`,
@@ -118,7 +119,7 @@ export const zh: typeof en = {
       text: `${v.name} 无法读取一个 ${bytes(v.size)} 的事务，它超过了 jute.maxbuffer`,
       ...quoted(v),
       consequence: '收到或重放该事务的成员都会退出集群，且可能无法再启动。',
-      fix: '请加上这个 JVM 参数重启所有成员。常见原因是持有大量临时节点的会话结束了。',
+      fix: '请加上这个 JVM 参数重启所有成员。常见原因是持有大量临时节点的会话结束了。对数据目录运行 vivarium open 可以看到该事务和处理步骤。',
     }),
   },
   oversizedRequest: {
