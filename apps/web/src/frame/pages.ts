@@ -1,5 +1,6 @@
 import type { LinkProps } from '@tanstack/react-router';
 import {
+  Archive,
   Blocks,
   ChartLine,
   HeartPulse,
@@ -144,6 +145,7 @@ export const MENU: readonly MenuEntry[] = [
     icon: ChartLine,
     pages: [{ to: '/c/$conn/metrics', name: 'nav.metrics', letter: 'M' }],
   },
+  { group: 'tools', icon: Archive, pages: [{ to: '/c/$conn/backups', name: 'nav.backups', letter: 'B' }] },
   { group: 'tools', icon: SquareTerminal, pages: [{ to: '/c/$conn/cli', name: 'nav.cli', letter: 'Z' }] },
   { group: 'tools', icon: Settings2, pages: [{ to: '/c/$conn/connections', name: 'nav.connections' }] },
 ];

@@ -13,9 +13,11 @@ import { validateMetricsSearch } from '../shared/url/metrics-search.ts';
 import { keepMoment } from '../shared/url/moment-search.ts';
 import {
   validateAuditSearch,
+  validateBackupsSearch,
   validateEnsembleSearch,
   validateEnsemblesSearch,
   validateFailoverSearch,
+  validateFilesSearch,
   validateHealthSearch,
   validateKafkaSearch,
   validateLoadSearch,
@@ -96,6 +98,14 @@ const MetricsPage = lazyRouteComponent(
 const HealthPage = lazyRouteComponent(
   () => fetched(() => import('../pages/health/health-page.tsx')),
   'HealthPage',
+);
+const BackupsPage = lazyRouteComponent(
+  () => fetched(() => import('../pages/backups/backups-page.tsx')),
+  'BackupsPage',
+);
+const FilesPage = lazyRouteComponent(
+  () => fetched(() => import('../pages/files/files-page.tsx')),
+  'FilesPage',
 );
 const AuditPage = lazyRouteComponent(
   () => fetched(() => import('../pages/audit/audit-page.tsx')),
@@ -244,6 +254,20 @@ const healthRoute = createRoute({
   component: HealthPage,
 });
 
+const backupsRoute = createRoute({
+  getParentRoute: () => root,
+  path: '/c/$conn/backups',
+  validateSearch: knownOnly(validateBackupsSearch),
+  component: BackupsPage,
+});
+
+const filesRoute = createRoute({
+  getParentRoute: () => root,
+  path: '/c/$conn/files',
+  validateSearch: knownOnly(validateFilesSearch),
+  component: FilesPage,
+});
+
 const auditRoute = createRoute({
   getParentRoute: () => root,
   path: '/c/$conn/audit',
@@ -313,6 +337,8 @@ export const router = createRouter({
     activityRoute,
     metricsRoute,
     healthRoute,
+    backupsRoute,
+    filesRoute,
     auditRoute,
     connectionsRoute,
     accessRoute,

@@ -9,9 +9,6 @@ export const en = {
   check: 'Check now',
   checking: 'Checking…',
   checked: 'The checks have run',
-  report: 'Download report',
-  'report.markdown': 'As Markdown',
-  'report.json': 'As JSON',
 
   findings: 'Findings',
   order: 'worst first',

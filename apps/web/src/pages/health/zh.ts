@@ -9,9 +9,6 @@ export const zh: Record<keyof typeof en, Message> = {
   check: '立即检查',
   checking: '正在检查…',
   checked: '检查已运行',
-  report: '下载报告',
-  'report.markdown': 'Markdown 格式',
-  'report.json': 'JSON 格式',
 
   findings: '发现的问题',
   order: '最严重的在前',

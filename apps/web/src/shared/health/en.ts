@@ -20,6 +20,9 @@ export const en = {
   'subject.member': ({ name }) => `member ${name}`,
   'subject.client': ({ name }) => `client ${name}`,
   'subject.ensemble': 'whole ensemble',
+  report: 'Download report',
+  'report.markdown': 'As Markdown',
+  'report.json': 'As JSON',
   copy: 'Copy',
   copied: 'Copied',
 } satisfies Catalogue;

@@ -20,6 +20,9 @@ export const zh: Record<keyof typeof en, Message> = {
   'subject.member': ({ name }) => `成员 ${name}`,
   'subject.client': ({ name }) => `客户端 ${name}`,
   'subject.ensemble': '整个集群',
+  report: '下载报告',
+  'report.markdown': 'Markdown 格式',
+  'report.json': 'JSON 格式',
   copy: '复制',
   copied: '已复制',
 };

@@ -16,6 +16,8 @@ export const en = {
   'nav.failover': 'Failover',
   'nav.search': 'Search',
   'nav.jobs': 'Jobs',
+  'nav.backups': 'Backups',
+  'nav.files': 'Files',
   'nav.cli': 'Shell',
   'nav.members': 'Members',
   'nav.sessions': 'Sessions',

@@ -14,6 +14,8 @@ export const zh = {
   'nav.failover': '故障切换',
   'nav.search': '搜索',
   'nav.jobs': '任务',
+  'nav.backups': '备份',
+  'nav.files': '文件',
   'nav.cli': '命令行',
   'nav.members': '成员',
   'nav.sessions': '会话',

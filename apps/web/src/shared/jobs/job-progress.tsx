@@ -6,6 +6,7 @@ import { useStore } from '../store.ts';
 import { useNowMs } from '../stores/clock.ts';
 import { live } from '../stores/live.ts';
 import { FaultNote } from '../ui/fault-note.tsx';
+import { ProgressBar } from '../ui/progress-bar.tsx';
 import { LossNotes } from '../undo/loss-notes.tsx';
 import { useJobTexts } from './en.ts';
 import { JobActs } from './job-acts.tsx';
@@ -74,27 +75,12 @@ export function JobCounts({ job }: { readonly job: JobView }) {
   );
 }
 
-/** Progress bar; hatched while the total is unknown. */
 export function JobBar({ job }: { readonly job: JobView }) {
   const t = useJobTexts();
   const isOver = job.endedAtMs !== null;
   const share =
     job.total === null || job.total === 0 ? (isOver ? 1 : null) : Math.min(1, job.done / job.total);
-  return (
-    <div
-      className={css.bar}
-      role="progressbar"
-      aria-label={t('col.progress')}
-      aria-valuemin={0}
-      aria-valuemax={100}
-      aria-valuenow={share === null ? undefined : Math.round(100 * share)}
-      data-state={job.state}
-      data-unknown={share === null}
-    >
-      {/* React sets this style by script, which the Content-Security-Policy allows. */}
-      <span style={{ width: `${100 * (share ?? 1)}%` }} />
-    </div>
-  );
+  return <ProgressBar label={t('col.progress')} share={share} state={job.state} />;
 }
 
 function Far({ job }: { readonly job: JobView }) {

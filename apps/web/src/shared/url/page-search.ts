@@ -58,6 +58,21 @@ export function validateHealthSearch(search: Record<string, unknown>): { show?: 
   return search.show === 'muted' ? { show: 'muted' } : {};
 }
 
+/** State of the Backups page: the selected backup. */
+export function validateBackupsSearch(search: Record<string, unknown>): { id?: string } {
+  return texts(search, 'id');
+}
+
+/** State of the Files page: whether it draws only the part around the damage, and the copy whose files are listed. */
+export interface FilesSearch {
+  zoom?: 'damage' | undefined;
+  list?: string | undefined;
+}
+
+export function validateFilesSearch(search: Record<string, unknown>): FilesSearch {
+  return { ...texts(search, 'list'), ...(search.zoom === 'damage' ? { zoom: 'damage' } : {}) };
+}
+
 /** Kinds of membership change that the user can plan on the Members page. */
 export const MEMBER_CHANGES = ['replace', 'add', 'remove'] as const;
 

@@ -57,6 +57,8 @@ export interface TreeSearch extends MomentSearch {
   desc?: '1' | undefined;
   /** Opens the clean-up by rule. */
   cleanup?: '1' | undefined;
+  /** When viewing a past tree: opens the review for restoring the selected subtree. */
+  restore?: '1' | undefined;
 }
 
 const oneOf = <T extends string>(values: readonly T[], value: unknown): T | undefined =>
@@ -80,6 +82,7 @@ export function validateTreeSearch(search: Record<string, unknown>): TreeSearch 
     ...(typeof search.q === 'string' && search.q !== '' ? { q: search.q } : {}),
     ...(sort && sort !== 'name' ? { sort } : {}),
     ...(search.only === 'differences' ? { only: 'differences' } : {}),
+    ...(search.restore === '1' ? { restore: '1' } : {}),
     ...(pane ? { pane } : {}),
     ...(isMoment(search.with) ? { with: search.with } : {}),
     ...validateTable(search),

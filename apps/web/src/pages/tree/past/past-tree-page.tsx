@@ -26,7 +26,9 @@ export function PastTreePage({ moment }: { readonly moment: PastMoment }) {
   const { path, search, go } = usePlace();
   const later = useLater();
   const tree = usePastTree(moment.zxid, later?.zxid ?? null);
-  const [restoring, setRestoring] = useState<Restoring | null>(null);
+  const [restoring, setRestoring] = useState<Restoring | null>(
+    search.restore ? { path, isWhole: true } : null,
+  );
   const pane = search.pane === 'node' ? 'node' : 'tree';
   useEffect(() => {
     tree.focus(path);
@@ -37,7 +39,11 @@ export function PastTreePage({ moment }: { readonly moment: PastMoment }) {
   const restored = (): void => {
     setRestoring(null);
     // Switch to the live tree, keeping the selection, to show the result of the restore.
-    void go({ at: undefined });
+    void go({ at: undefined, restore: undefined });
+  };
+  const cancelled = (): void => {
+    setRestoring(null);
+    if (search.restore) void go({ restore: undefined }, true);
   };
   return (
     <TreeContext value={tree}>
@@ -61,12 +67,7 @@ export function PastTreePage({ moment }: { readonly moment: PastMoment }) {
       />
       <Part fallback={null} takesKeys>
         {restoring === null ? null : (
-          <RestoreDialog
-            {...restoring}
-            moment={moment}
-            onClose={() => setRestoring(null)}
-            onDone={restored}
-          />
+          <RestoreDialog {...restoring} moment={moment} onClose={cancelled} onDone={restored} />
         )}
       </Part>
     </TreeContext>

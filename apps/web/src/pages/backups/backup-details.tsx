@@ -1,0 +1,152 @@
+import type { BackupsView, BackupView } from '@vivarium/contract';
+import { Download, Pin, PinOff, Trash2 } from 'lucide-react';
+import { useState } from 'react';
+import { backupFileMutation, deleteBackupMutation, pinBackupMutation } from '../../shared/api/backups.ts';
+import { useSubmit } from '../../shared/api/use-submit.ts';
+import { applicationText } from '../../shared/applications/application-text.ts';
+import { useApplicationTexts } from '../../shared/applications/en.ts';
+import { useLocalText } from '../../shared/health/finding-parts.tsx';
+import { formatCount } from '../../shared/i18n/format.ts';
+import { useFaultText, useLanguage, useTranslate } from '../../shared/i18n/language.ts';
+import { Button } from '../../shared/ui/button.tsx';
+import { Dialog, dialogCss } from '../../shared/ui/dialog.tsx';
+import { Callout, Fact, Facts } from '../../shared/ui/facts.tsx';
+import { FaultNote } from '../../shared/ui/fault-note.tsx';
+import { IntentButton } from '../../shared/ui/intent-button.tsx';
+import { saveFrom } from '../../shared/ui/save-file.ts';
+import { say } from '../../shared/ui/toast.ts';
+import { isOnlyVerified } from './backup-state.ts';
+import css from './backups.module.css';
+import { archiveName } from './commands.ts';
+import { useBackupTexts } from './en.ts';
+import { minuteText, shortTime } from './use-backup-words.ts';
+
+const ICON = { size: 13, strokeWidth: 1.75, 'aria-hidden': true } as const;
+
+export interface BackupProps {
+  readonly backup: BackupView;
+  readonly view: BackupsView;
+}
+
+/** The facts of one backup, its warnings, and the buttons that pin, download and delete it. */
+export function BackupDetails({ backup, view }: BackupProps) {
+  const t = useBackupTexts();
+  const tt = useTranslate();
+  const at = useApplicationTexts();
+  const language = useLanguage();
+  const pin = useSubmit(pinBackupMutation);
+  const [isDeleting, setDeleting] = useState(false);
+  const { id, isPinned, znodes, verifiedAtMs, keptUntilMs, state } = backup;
+  // A later release may have written a kind that this one has no name for.
+  const names = backup.applications.map((kind) => applicationText(`kind.${kind}`, at) ?? kind);
+  const forever = isPinned ? 'kept.pinned' : view.retention === null ? 'kept.forever' : 'kept.last';
+  return (
+    <div className={css.stack} data-testid="backup-details">
+      <Facts>
+        <Fact name={t('znodes')}>
+          {znodes === null ? t('unknown') : <span className="mono">{formatCount(znodes, language)}</span>}
+        </Fact>
+        <Fact name={t('column.zxid')}>
+          <span className="mono">{backup.isExact ? backup.zxid : t('fromZxid', { zxid: backup.zxid })}</span>
+        </Fact>
+        <Fact name={t('column.verified')}>
+          {state === 'verified' && verifiedAtMs !== null
+            ? t('loadedAt', { time: shortTime(verifiedAtMs, backup.atMs) })
+            : t('no')}
+        </Fact>
+        <Fact name={t('keptUntil')}>{keptUntilMs === null ? t(forever) : minuteText(keptUntilMs)}</Fact>
+      </Facts>
+      <Flaws backup={backup} />
+      {names.length === 0 || state === 'damaged' ? null : (
+        <Callout tone="caution" title={t('holds', { names: names.join(tt('between.items')) })}>
+          {t('holds.why')}
+        </Callout>
+      )}
+      <div className={css.buttons}>
+        <Button onClick={() => void pin.submit({ id, isPinned: !isPinned })}>
+          {isPinned ? <PinOff {...ICON} /> : <Pin {...ICON} />}
+          {t(isPinned ? 'unpin' : 'pin')}
+        </Button>
+        <DownloadButton backup={backup} view={view} />
+        <Button look="danger" block={isPinned ? t('delete.pinned') : null} onClick={() => setDeleting(true)}>
+          <Trash2 {...ICON} />
+          {t('delete')}
+        </Button>
+      </div>
+      {pin.fault === null ? null : <FaultNote fault={pin.fault} />}
+      {isDeleting ? <DeleteDialog backup={backup} view={view} onClose={() => setDeleting(false)} /> : null}
+    </div>
+  );
+}
+
+/** Says why a backup is not verified, or that it is not of one moment. */
+export function Flaws({ backup: { problem, state, isExact } }: Pick<BackupProps, 'backup'>) {
+  const t = useBackupTexts();
+  const local = useLocalText();
+  return (
+    <>
+      {problem === null ? null : (
+        <Callout
+          tone={state === 'damaged' ? 'failure' : 'caution'}
+          title={t('sentence', { text: local(problem.title) })}
+        >
+          {local(problem.text)}
+        </Callout>
+      )}
+      {isExact || state === 'damaged' ? null : (
+        <Callout tone="caution" title={t('fuzzy')}>
+          {t('fuzzy.why')}
+        </Callout>
+      )}
+    </>
+  );
+}
+
+export function DownloadButton({ backup: { id }, view }: BackupProps) {
+  const t = useBackupTexts();
+  const faultText = useFaultText();
+  const { submit } = useSubmit(backupFileMutation);
+  const download = () =>
+    void submit(id, {
+      onSuccess: (address) => saveFrom(address, archiveName(id)),
+      onError: (fault) => say(`${fault.code}: ${faultText(fault).meaning}`),
+    });
+  return (
+    <Button
+      title={t('download.hint')}
+      block={view.mayDownload ? null : t('download.masked')}
+      onClick={download}
+    >
+      <Download {...ICON} />
+      {t('download')}
+    </Button>
+  );
+}
+
+function DeleteDialog({ backup, view, onClose }: BackupProps & { readonly onClose: () => void }) {
+  const t = useBackupTexts();
+  const { submit, isPending, fault } = useSubmit(deleteBackupMutation);
+  const time = minuteText(backup.atMs);
+  const onSuccess = (): void => {
+    say(t('delete.done', { time }));
+    onClose();
+  };
+  return (
+    <Dialog title={t('delete.title', { time })} danger onClose={onClose}>
+      <p className={`mono ${dialogCss.op}`}>{backup.id}</p>
+      <p>{t('delete.effect')}</p>
+      {isOnlyVerified(backup, view.backups) ? (
+        <Callout tone="caution" title={t('delete.only')}>
+          {t('delete.onlyWhy')}
+        </Callout>
+      ) : null}
+      {fault === null ? null : <FaultNote fault={fault} />}
+      <div className={dialogCss.actions}>
+        <Button onClick={onClose}>{t('cancel')}</Button>
+        <IntentButton disabled={isPending} onClick={() => void submit(backup.id, { onSuccess })}>
+          {t('delete.submit')}
+        </IntentButton>
+      </div>
+    </Dialog>
+  );
+}

@@ -1,0 +1,97 @@
+import type { BackupsView } from '@vivarium/contract';
+import { Archive, TriangleAlert } from 'lucide-react';
+import { backUpMutation } from '../../shared/api/backups.ts';
+import { useSubmit } from '../../shared/api/use-submit.ts';
+import { useLocalText } from '../../shared/health/finding-parts.tsx';
+import { formatBytes } from '../../shared/i18n/format.ts';
+import { useTranslate } from '../../shared/i18n/language.ts';
+import { spanText } from '../../shared/i18n/span-text.ts';
+import { useStore } from '../../shared/store.ts';
+import { useNowMs } from '../../shared/stores/clock.ts';
+import { live } from '../../shared/stores/live.ts';
+import { Button } from '../../shared/ui/button.tsx';
+import { Callout } from '../../shared/ui/facts.tsx';
+import { FaultNote } from '../../shared/ui/fault-note.tsx';
+import { ProgressBar } from '../../shared/ui/progress-bar.tsx';
+import { headlineOf, openFailure } from './backup-state.ts';
+import css from './backups.module.css';
+import { useBackupTexts } from './en.ts';
+import { minuteText, shortTime, useBackupWords } from './use-backup-words.ts';
+
+const useServerNowMs = (): number => useNowMs() + useStore(live, (now) => now.skewMs);
+
+/** Says how old the last verified backup is and when the next one starts, beside the button that starts one. */
+export function BackupsHeading({ view }: { readonly view: BackupsView }) {
+  const t = useBackupTexts();
+  const tt = useTranslate();
+  const { period } = useBackupWords();
+  const nowMs = useServerNowMs();
+  const { submit, isPending, fault } = useSubmit(backUpMutation);
+  const headline = headlineOf(view, nowMs);
+  const { kind } = headline;
+  const { schedule, running } = view;
+  const age = 'ageMs' in headline ? period(headline.ageMs) : '';
+  const next = schedule === null ? t('next.none') : t('next', { time: shortTime(schedule.nextAtMs, nowMs) });
+  const isBusy = isPending || running !== null;
+  return (
+    <>
+      <div className={css.heading}>
+        <h1 data-testid="backups-headline" data-state={kind}>
+          {kind === 'verified' || kind === 'none' ? null : (
+            <TriangleAlert size={20} strokeWidth={1.75} aria-hidden="true" />
+          )}
+          <strong>{t(`head.${kind}`, { age })}</strong>
+          {tt('between.sentences')}
+          {kind === 'failed' ? t('head.lastGood', { age }) : next}
+        </h1>
+        {/* A disabled button would lose the keyboard focus. */}
+        <Button look="primary" aria-disabled={isBusy} onClick={() => isBusy || void submit(undefined)}>
+          <Archive size={14} strokeWidth={1.75} aria-hidden="true" />
+          {t(isBusy ? 'start.busy' : 'start')}
+        </Button>
+      </div>
+      {fault === null ? null : (
+        <div className={css.refusal}>
+          <FaultNote fault={fault} />
+        </div>
+      )}
+    </>
+  );
+}
+
+/** The backup under way, and the failures of the store and of the last attempt. */
+export function Notices({ view }: { readonly view: BackupsView }) {
+  const t = useBackupTexts();
+  const local = useLocalText();
+  const { running, storeProblem } = view;
+  const failure = running === null ? openFailure(view) : null;
+  return (
+    <>
+      {running === null ? null : <Progress {...running} />}
+      {storeProblem === null ? null : (
+        <Callout tone="failure" title={t('sentence', { text: local(storeProblem.title) })}>
+          {local(storeProblem.text)}
+        </Callout>
+      )}
+      {failure === null || failure.problem.text.en === storeProblem?.text.en ? null : (
+        <Callout tone="failure" title={t('failedAt', { time: minuteText(failure.atMs) })}>
+          {local(failure.problem.text)}
+        </Callout>
+      )}
+    </>
+  );
+}
+
+function Progress({ step, source, bytes, startedAtMs }: NonNullable<BackupsView['running']>) {
+  const t = useBackupTexts();
+  const tt = useTranslate();
+  const tookMs = useServerNowMs() - startedAtMs;
+  const facts = [source && t(`source.${source}`), bytes > 0 && formatBytes(bytes, tt), spanText(tookMs, t)];
+  return (
+    <div className={css.progress}>
+      <strong role="status">{t(`step.${step}`)}</strong>
+      <span>{facts.filter(Boolean).join(' · ')}</span>
+      <ProgressBar label={t('start.busy')} share={null} />
+    </div>
+  );
+}

@@ -1,0 +1,102 @@
+import { useQuery } from '@tanstack/react-query';
+import { useNavigate, useSearch } from '@tanstack/react-router';
+import type { BackupsView } from '@vivarium/contract';
+import { useState } from 'react';
+import { backupsQuery } from '../../shared/api/backups.ts';
+import { useTranslate } from '../../shared/i18n/language.ts';
+import { useStore } from '../../shared/store.ts';
+import { live } from '../../shared/stores/live.ts';
+import { useRightBlock } from '../../shared/stores/write-block.ts';
+import { FaultNote } from '../../shared/ui/fault-note.tsx';
+import { usePageTitle } from '../../shared/ui/page-title.ts';
+import { Pane } from '../../shared/ui/pane.tsx';
+import { useSize } from '../../shared/ui/use-size.ts';
+import { here, pageAddress } from '../../shared/wire/address.ts';
+import { faultOf } from '../../shared/wire/fault.ts';
+import { BackupDetails } from './backup-details.tsx';
+import css from './backups.module.css';
+import { BackupsHeading, Notices } from './backups-heading.tsx';
+import { useBackupTexts } from './en.ts';
+import { ListPane } from './list-pane.tsx';
+import { ScheduleDialog } from './schedule-dialog.tsx';
+import { SchedulePane, SourcesPane } from './side-panes.tsx';
+import { minuteText } from './use-backup-words.ts';
+
+/** Below this width in px, the page has one column, and the details of a backup open inside the list. */
+const TWO_COLUMNS_PX = 900;
+
+/** Lists the backups with their schedule and sources, and makes, opens and restores them. */
+export function BackupsPage() {
+  const tt = useTranslate();
+  const t = useBackupTexts();
+  usePageTitle(tt('nav.backups'));
+  const areRightsKnown = useStore(live, ({ guard }) => guard !== null);
+  const isDenied = useRightBlock('backup') !== null;
+  const { data: view, error } = useQuery({ ...backupsQuery, enabled: areRightsKnown && !isDenied });
+  if (view !== undefined && !isDenied) return <Backups view={view} error={error} />;
+  return (
+    <>
+      <div className={css.heading}>
+        <h1>
+          <strong>{t(isDenied ? 'denied' : error === null ? 'loading' : 'head.unlisted')}</strong>
+        </h1>
+      </div>
+      <div className={css.page}>
+        {isDenied ? (
+          <Pane title={tt('nav.backups')}>
+            <div className={css.body}>
+              <p>{t('denied.why')}</p>
+              <p>
+                <a href={pageAddress(`/access?${new URLSearchParams({ right: 'backup', on: here })}`)}>
+                  {tt('fault.why')}
+                </a>
+              </p>
+            </div>
+          </Pane>
+        ) : error === null ? null : (
+          <FaultNote fault={faultOf(error)} />
+        )}
+      </div>
+    </>
+  );
+}
+
+/** `error` is that of the last poll; the list is then the last one that arrived. */
+function Backups({ view, error }: { readonly view: BackupsView; readonly error: Error | null }) {
+  const t = useBackupTexts();
+  const id = useSearch({ from: '/c/$conn/backups', shouldThrow: false })?.id;
+  const navigate = useNavigate({ from: '/c/$conn/backups' });
+  const [box, { width }] = useSize<HTMLDivElement>({ width: innerWidth, height: 0 });
+  const [isScheduling, setScheduling] = useState(false);
+  const isNarrow = width < TWO_COLUMNS_PX;
+  const selected = view.backups.find((each) => each.id === id) ?? view.backups[0];
+  const details = selected && <BackupDetails key={selected.id} backup={selected} view={view} />;
+  return (
+    <>
+      <BackupsHeading view={view} />
+      <div ref={box} className={css.page} data-columns={isNarrow ? 1 : 2}>
+        <div className={css.column}>
+          {error === null ? null : <FaultNote fault={faultOf(error)} />}
+          <Notices view={view} />
+          <ListPane
+            view={view}
+            selectedId={selected?.id}
+            details={isNarrow ? details : undefined}
+            onSelect={(next) => void navigate({ search: { id: next }, replace: true })}
+            onSchedule={() => setScheduling(true)}
+          />
+        </div>
+        <div className={`${css.column} ${css.side}`}>
+          {isNarrow || selected === undefined ? null : (
+            <Pane title={minuteText(selected.atMs)} caption={t(`trigger.${selected.trigger}`)}>
+              <div className={css.body}>{details}</div>
+            </Pane>
+          )}
+          <SchedulePane view={view} onSchedule={() => setScheduling(true)} />
+          <SourcesPane sources={view.sources} />
+        </div>
+      </div>
+      {isScheduling ? <ScheduleDialog view={view} onClose={() => setScheduling(false)} /> : null}
+    </>
+  );
+}

@@ -1,0 +1,123 @@
+import { useQuery } from '@tanstack/react-query';
+import { Link, useNavigate } from '@tanstack/react-router';
+import { backupMoment } from '@vivarium/contract';
+import { type FormEvent, useState } from 'react';
+import { restoreWarningsQuery } from '../../shared/api/past.ts';
+import { Copyable, useLocalText } from '../../shared/health/finding-parts.tsx';
+import { useWriteBlock } from '../../shared/stores/write-block.ts';
+import { Button, Choice } from '../../shared/ui/button.tsx';
+import { Dialog, dialogCss } from '../../shared/ui/dialog.tsx';
+import { Callout } from '../../shared/ui/facts.tsx';
+import { FaultNote } from '../../shared/ui/fault-note.tsx';
+import { Field } from '../../shared/ui/field.tsx';
+import { here } from '../../shared/wire/address.ts';
+import { faultOf } from '../../shared/wire/fault.ts';
+import { type BackupProps, DownloadButton, Flaws } from './backup-details.tsx';
+import css from './backups.module.css';
+import { isInBucket, restoreCommand } from './commands.ts';
+import { useBackupTexts } from './en.ts';
+import { minuteText } from './use-backup-words.ts';
+
+const WAYS = ['subtree', 'folder'] as const;
+const TREE = { to: '/c/$conn/tree', params: { conn: here } } as const;
+
+type WayProps = BackupProps & { readonly onClose: () => void };
+
+/** Offers the two ways to restore a backup. The dialog itself writes nothing. */
+export function RestoreChoice(props: WayProps) {
+  const t = useBackupTexts();
+  const [way, setWay] = useState<(typeof WAYS)[number]>('subtree');
+  return (
+    <Dialog title={t('restore.title', { time: minuteText(props.backup.atMs) })} onClose={props.onClose}>
+      <div>
+        <Choice
+          label={t('restore.way')}
+          value={way}
+          options={WAYS.map((value) => ({ value, text: t(`restore.${value}`) }))}
+          onChoose={setWay}
+        />
+      </div>
+      <Flaws backup={props.backup} />
+      {way === 'subtree' ? <IntoEnsemble {...props} /> : <IntoFolder {...props} />}
+    </Dialog>
+  );
+}
+
+function IntoEnsemble({ backup, onClose }: WayProps) {
+  const t = useBackupTexts();
+  const navigate = useNavigate();
+  const [typed, setTyped] = useState('');
+  const path = typed.trim().replace(/(?<=.)\/$/, '');
+  const isPath = path.startsWith('/');
+  const block = useWriteBlock('edit');
+  const at = backupMoment(backup.id);
+  const review = (event: FormEvent): void => {
+    event.preventDefault();
+    void navigate({ ...TREE, search: { at, path, restore: '1' } });
+  };
+  return (
+    <form className={dialogCss.form} onSubmit={review}>
+      <p>{t('subtree.effect')}</p>
+      <Field
+        className={dialogCss.field}
+        label={t('subtree.path')}
+        placeholder="/app/config"
+        value={typed}
+        onText={setTyped}
+      />
+      <p className={dialogCss.note}>
+        {path === '' || isPath ? null : <>{t('subtree.slash')} </>}
+        <Link {...TREE} search={{ at, only: 'differences' }}>
+          {t('subtree.choose')}
+        </Link>
+      </p>
+      {block === null ? null : <Callout tone="caution" title={block} />}
+      <div className={dialogCss.actions}>
+        <Button onClick={onClose}>{t('cancel')}</Button>
+        <Button type="submit" look="primary" disabled={!isPath}>
+          {t('subtree.review')}
+        </Button>
+      </div>
+    </form>
+  );
+}
+
+function IntoFolder({ backup, view, onClose }: WayProps) {
+  const t = useBackupTexts();
+  const local = useLocalText();
+  const { data, error } = useQuery(restoreWarningsQuery(backupMoment(backup.id), '/'));
+  const needsDownload = isInBucket(view.store);
+  return (
+    <>
+      <p>{t('folder.effect')}</p>
+      <ol className={css.steps}>
+        <li>
+          {t(needsDownload ? 'folder.download' : 'folder.run')}
+          <Copyable text={restoreCommand(view.store, backup.id)} />
+        </li>
+        <li>{t('folder.stop')}</li>
+        <li>{t('folder.start')}</li>
+      </ol>
+      <Callout tone="caution" title={t('folder.loss', { time: minuteText(backup.atMs) })}>
+        {t('folder.sessions')}
+      </Callout>
+      {error !== null ? (
+        <FaultNote fault={faultOf(error)} />
+      ) : data === undefined ? (
+        <p role="status" className={dialogCss.note}>
+          {t('folder.checking')}
+        </p>
+      ) : (
+        data.warnings.map(({ kind, root, title, text }) => (
+          <Callout key={kind + root} tone="caution" title={local(title)}>
+            {local(text)}
+          </Callout>
+        ))
+      )}
+      <div className={dialogCss.actions}>
+        {needsDownload ? <DownloadButton backup={backup} view={view} /> : null}
+        <Button onClick={onClose}>{t('close')}</Button>
+      </div>
+    </>
+  );
+}

@@ -1,0 +1,54 @@
+import type { BackupsView } from '@vivarium/contract';
+import { useState } from 'react';
+import { Copyable } from '../../shared/health/finding-parts.tsx';
+import { Button, Choice } from '../../shared/ui/button.tsx';
+import { Dialog, dialogCss } from '../../shared/ui/dialog.tsx';
+import { Field } from '../../shared/ui/field.tsx';
+import { INTERVALS, type Interval, scheduleSetting } from './commands.ts';
+import { useBackupTexts } from './en.ts';
+
+const HOUR_MS = 3_600_000;
+const NIGHT = '02:00';
+
+interface ScheduleDialogProps {
+  readonly view: BackupsView;
+  readonly onClose: () => void;
+}
+
+/** Composes the flags or the yaml for a schedule. Backups hold every secret, so the page cannot set anything. */
+export function ScheduleDialog({ view: { configuredBy, schedule }, onClose }: ScheduleDialogProps) {
+  const t = useBackupTexts();
+  const current = schedule && (schedule.at === null ? `${schedule.everyMs / HOUR_MS}h` : 'daily');
+  const [interval, choose] = useState<Interval>(INTERVALS.find((each) => each === current) ?? '6h');
+  const [time, setTime] = useState(schedule?.at ?? NIGHT);
+  return (
+    <Dialog title={t('schedule.title')} onClose={onClose}>
+      <div>
+        <Choice
+          label={t('schedule.every')}
+          value={interval}
+          options={INTERVALS.map((value) => ({ value, text: t(`interval.${value}`) }))}
+          onChoose={choose}
+        />
+      </div>
+      {interval === 'daily' ? (
+        <Field
+          className={dialogCss.field}
+          label={t('schedule.time')}
+          type="time"
+          value={time}
+          onText={setTime}
+        />
+      ) : null}
+      <div>
+        <p>{t(`schedule.${configuredBy}`)}</p>
+        <Copyable text={scheduleSetting(configuredBy, interval, time || NIGHT)} />
+      </div>
+      <p className={dialogCss.note}>{t(`schedule.${configuredBy}More`)}</p>
+      <p className={dialogCss.note}>{t('schedule.why')}</p>
+      <div className={dialogCss.actions}>
+        <Button onClick={onClose}>{t('close')}</Button>
+      </div>
+    </Dialog>
+  );
+}

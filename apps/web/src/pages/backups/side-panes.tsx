@@ -1,0 +1,83 @@
+import type { BackupsView } from '@vivarium/contract';
+import { Check, CircleHelp, Minus } from 'lucide-react';
+import { useLocalText } from '../../shared/health/finding-parts.tsx';
+import { visible } from '../../shared/path.ts';
+import { Button } from '../../shared/ui/button.tsx';
+import { Fact, Facts } from '../../shared/ui/facts.tsx';
+import { Pane } from '../../shared/ui/pane.tsx';
+import css from './backups.module.css';
+import { useBackupTexts } from './en.ts';
+import { useBackupWords } from './use-backup-words.ts';
+
+const SOURCE_ICONS = { yes: Check, no: Minus, maybe: CircleHelp } as const;
+
+interface SchedulePaneProps {
+  readonly view: BackupsView;
+  readonly onSchedule: () => void;
+}
+
+export function SchedulePane({ view: { schedule, retention, store }, onSchedule }: SchedulePaneProps) {
+  const t = useBackupTexts();
+  const { period } = useBackupWords();
+  const button = <Button onClick={onSchedule}>{t('schedule.change')}</Button>;
+  return (
+    <Pane title={t('schedule')} end={button}>
+      <div className={css.body}>
+        <Facts>
+          <Fact name={t('schedule.every')}>
+            {schedule === null
+              ? t('schedule.none')
+              : schedule.at === null
+                ? t('every', { span: period(schedule.everyMs) })
+                : t('dailyAt', { time: schedule.at, zone: schedule.timeZone })}
+          </Fact>
+          {retention === null ? (
+            <Fact name={t('keep.all')}>{t('keep.forever')}</Fact>
+          ) : (
+            (['all', 'daily', 'weekly'] as const)
+              .filter((tier) => retention[`${tier}Ms`] > 0)
+              .map((tier) => (
+                <Fact key={tier} name={t(`keep.${tier}`)}>
+                  {period(retention[`${tier}Ms`])}
+                </Fact>
+              ))
+          )}
+          <Fact name={t('store')}>
+            <span className="mono">{visible(store)}</span>
+          </Fact>
+          {schedule === null ? null : (
+            <Fact name={t('alert')}>{t('alert.after', { span: period(schedule.alertAfterMs) })}</Fact>
+          )}
+        </Facts>
+        <p className={css.soft}>{t('secrets')}</p>
+      </div>
+    </Pane>
+  );
+}
+
+export function SourcesPane({ sources }: Pick<BackupsView, 'sources'>) {
+  const t = useBackupTexts();
+  const local = useLocalText();
+  return (
+    <Pane title={t('sources')} caption={sources.length > 1 && t('sources.order')}>
+      <ul className={`${css.body} ${css.sources}`}>
+        {sources.map(({ source, isUsable, note }) => {
+          const usable = isUsable === null ? 'maybe' : isUsable ? 'yes' : 'no';
+          const Icon = SOURCE_ICONS[usable];
+          return (
+            <li key={source} data-usable={usable}>
+              <strong>{t(`source.${source}`)}</strong>
+              <span>
+                <Icon size={13} strokeWidth={1.75} aria-hidden="true" />
+                {t(`usable.${usable}`)}
+              </span>
+              <p className={css.soft}>
+                {t(`about.${source}`)} {note === null ? null : local(note)}
+              </p>
+            </li>
+          );
+        })}
+      </ul>
+    </Pane>
+  );
+}

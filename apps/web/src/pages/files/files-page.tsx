@@ -1,0 +1,107 @@
+import { useQuery } from '@tanstack/react-query';
+import type { FilesView } from '@vivarium/contract';
+import { FolderOpen, TriangleAlert } from 'lucide-react';
+import { filesQuery } from '../../shared/api/files.ts';
+import { Copyable, useLocalText } from '../../shared/health/finding-parts.tsx';
+import { formatBytes } from '../../shared/i18n/format.ts';
+import { useTranslate } from '../../shared/i18n/language.ts';
+import bandCss from '../../shared/past/past.module.css';
+import { Button } from '../../shared/ui/button.tsx';
+import { Callout } from '../../shared/ui/facts.tsx';
+import { FaultNote } from '../../shared/ui/fault-note.tsx';
+import { usePageTitle } from '../../shared/ui/page-title.ts';
+import { Pane, Panes } from '../../shared/ui/pane.tsx';
+import { ProgressBar } from '../../shared/ui/progress-bar.tsx';
+import { faultOf } from '../../shared/wire/fault.ts';
+import { AdvicePane } from './advice-pane.tsx';
+import { useFilesTexts } from './en.ts';
+import { EvidencePane } from './evidence-pane.tsx';
+import css from './files.module.css';
+import { LanesPane } from './lanes-pane.tsx';
+
+/** Says whether the opened members start, which file stops them, and what to do. */
+export function FilesPage() {
+  const t = useFilesTexts();
+  const tt = useTranslate();
+  const local = useLocalText();
+  usePageTitle(tt('nav.files'));
+  const { data: view, error, refetch } = useQuery(filesQuery);
+  const fault = error === null ? null : faultOf(error);
+  const isLive = fault?.code === 'NOT_FOUND';
+  const verdict = view?.verdict ?? null;
+  const failure = view?.failure ?? null;
+  const state = verdict?.state ?? (isLive ? 'live' : (failure ?? fault) ? 'failed' : 'reading');
+  const Icon = state === 'now' || state === 'failed' ? TriangleAlert : FolderOpen;
+  return (
+    <>
+      <div className={`${bandCss.band} ${css.band}`}>
+        <Icon size={22} strokeWidth={1.75} aria-hidden="true" />
+        <h1 data-testid="files-verdict" data-state={state} aria-live="polite">
+          {verdict === null ? (
+            t(isLive ? 'head.live' : state === 'failed' ? 'head.failed' : 'head.reading')
+          ) : (
+            <>
+              <b>{local(verdict.headline.lead)}</b>
+              {tt('between.sentences')}
+              {local(verdict.headline.rest)}
+            </>
+          )}
+        </h1>
+        {isLive ? null : <span className={`caption ${css.aside}`}>{t('onDisk')}</span>}
+      </div>
+      {verdict !== null ? (
+        <Panes className={css.page}>
+          <LanesPane verdict={verdict} />
+          <AdvicePane verdict={verdict} />
+          <EvidencePane verdict={verdict} />
+        </Panes>
+      ) : (
+        <Panes>
+          <Pane title={tt('nav.files')}>
+            <div className={css.body}>
+              {isLive ? (
+                <div>
+                  {t('live')}
+                  <Copyable text="vivarium open DIR" />
+                </div>
+              ) : fault !== null ? (
+                <>
+                  <FaultNote fault={fault} />
+                  <div>
+                    <Button onClick={() => void refetch()}>{t('retry')}</Button>
+                  </div>
+                </>
+              ) : failure !== null ? (
+                <Callout tone="failure" title={t('noVerdict')}>
+                  {local(failure)}
+                </Callout>
+              ) : (
+                <Reading progress={view?.progress} />
+              )}
+            </div>
+          </Pane>
+        </Panes>
+      )}
+    </>
+  );
+}
+
+function Reading({ progress }: { readonly progress: FilesView['progress'] | undefined }) {
+  const t = useFilesTexts();
+  const tt = useTranslate();
+  const { readBytes = 0, totalBytes = 0 } = progress ?? {};
+  return (
+    <>
+      <ProgressBar
+        label={t('head.reading')}
+        share={totalBytes === 0 ? null : Math.min(1, readBytes / totalBytes)}
+      />
+      <p className={css.soft}>
+        {totalBytes === 0
+          ? null
+          : t('read', { done: formatBytes(readBytes, tt), total: formatBytes(totalBytes, tt) })}{' '}
+        {t('reading')}
+      </p>
+    </>
+  );
+}

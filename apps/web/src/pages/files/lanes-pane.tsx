@@ -1,0 +1,143 @@
+import { useNavigate, useSearch } from '@tanstack/react-router';
+import type { CopyView, FilesVerdict } from '@vivarium/contract';
+import { Check, ChevronDown, ChevronRight, History, ListTree, TriangleAlert } from 'lucide-react';
+import { useLocalText } from '../../shared/health/finding-parts.tsx';
+import { useTranslate } from '../../shared/i18n/language.ts';
+import { visible } from '../../shared/path.ts';
+import buttonCss from '../../shared/ui/button.module.css';
+import { Choice } from '../../shared/ui/button.tsx';
+import { Pane } from '../../shared/ui/pane.tsx';
+import { useSize } from '../../shared/ui/use-size.ts';
+import type { FilesSearch } from '../../shared/url/page-search.ts';
+import { CopyLink } from './copy-link.tsx';
+import { useFilesTexts } from './en.ts';
+import { FileList } from './file-list.tsx';
+import { type Axis, AxisDrawing, LaneDrawing } from './lane-drawing.tsx';
+import { damageRange, newestEnd, scaleOf, ticksOf, wholeRange } from './lane-layout.ts';
+import css from './lanes.module.css';
+
+const ICON = { size: 13, strokeWidth: 1.75, 'aria-hidden': true } as const;
+
+/** Draws the files of all copies along one axis of zxids. */
+export function LanesPane({ verdict }: { readonly verdict: FilesVerdict }) {
+  const t = useFilesTexts();
+  const { zoom, list } = useSearch({ from: '/c/$conn/files', shouldThrow: false }) ?? {};
+  const navigate = useNavigate({ from: '/c/$conn/files' });
+  const go = (next: FilesSearch) => void navigate({ search: (now) => ({ ...now, ...next }), replace: true });
+  const [box, { width }] = useSize<HTMLDivElement>({ width: 240, height: 0 });
+  const { copies, newest, agree, marks } = verdict;
+  const isOne = copies.length === 1;
+  const near = damageRange(copies);
+  const x = scaleOf((zoom && near) ?? wholeRange(copies) ?? { from: 0, to: 0 }, width);
+  const axis: Axis = { x, width, ticks: ticksOf(marks, x, width), end: isOne ? null : newestEnd(verdict) };
+  const caption =
+    agree === false ? t('disagree') : !isOne && newest !== null && t('newest', { name: visible(newest) });
+  const tools = (
+    <>
+      <Legend hasOthers={!isOne} />
+      {near === null ? null : (
+        <Choice
+          label={t('zoom')}
+          value={zoom ?? 'all'}
+          options={(['all', 'damage'] as const).map((value) => ({ value, text: t(`zoom.${value}`) }))}
+          onChoose={(next) => go({ zoom: next === 'all' ? undefined : next })}
+        />
+      )}
+    </>
+  );
+  return (
+    <Pane title={t('lanes')} caption={caption} end={tools} className={css.pane}>
+      <div className={`${css.lane} ${css.axis}`}>
+        <span className="label">{t('axis')}</span>
+        <div ref={box} className={css.drawing}>
+          <AxisDrawing {...axis} />
+        </div>
+        <span className={`label ${css.acts}`}>{t('openIn')}</span>
+      </div>
+      {copies.map((copy) => (
+        <Lane
+          key={copy.name}
+          copy={copy}
+          axis={axis}
+          isListed={list === copy.name}
+          onList={() => go({ list: list === copy.name ? undefined : copy.name })}
+        />
+      ))}
+    </Pane>
+  );
+}
+
+function Legend({ hasOthers }: { readonly hasOthers: boolean }) {
+  const t = useFilesTexts();
+  return (
+    <div className={css.legend} aria-hidden="true">
+      <svg width="13" height="14" aria-hidden="true">
+        <path className={css.snapshot} d="M6 1l6 6-6 6-6-6z" />
+      </svg>
+      {t('legend.snapshot')}
+      <svg width="18" height="14" className={css.log} aria-hidden="true">
+        <rect x="0.5" y="1.5" width="17" height="11" />
+      </svg>
+      {t('legend.log')}
+      {hasOthers ? (
+        <>
+          <svg width="18" height="14" aria-hidden="true">
+            <rect className={css.missing} x="0.5" y="1.5" width="17" height="11" />
+          </svg>
+          {t('legend.missing')}
+        </>
+      ) : null}
+    </div>
+  );
+}
+
+interface LaneProps {
+  readonly copy: CopyView;
+  readonly axis: Axis;
+  readonly isListed: boolean;
+  readonly onList: () => void;
+}
+
+function Lane({ copy, axis, isListed, onList }: LaneProps) {
+  const t = useFilesTexts();
+  const tt = useTranslate();
+  const local = useLocalText();
+  const { name, state, last, files } = copy;
+  const Chevron = isListed ? ChevronDown : ChevronRight;
+  return (
+    <section className={css.lane} aria-label={visible(name)} data-state={state} data-testid="copy">
+      <div className={css.about}>
+        <h3>{visible(name)}</h3>
+        <strong>
+          {state === 'intact' ? <Check {...ICON} /> : <TriangleAlert {...ICON} />}
+          {local(copy.label)}
+        </strong>
+        <p>
+          {last === null ? t('unreadable') : t('last')} <span className="mono">{last?.zxid}</span>
+        </p>
+        <button type="button" aria-expanded={isListed} disabled={files.length === 0} onClick={onList}>
+          {t('files', { n: files.length })}
+          <Chevron {...ICON} />
+        </button>
+      </div>
+      <div className={css.drawing}>
+        <LaneDrawing copy={copy} axis={axis} />
+      </div>
+      <div className={css.acts}>
+        {last === null ? null : (
+          <CopyLink copy={name} page="tree" className={buttonCss.button}>
+            <ListTree {...ICON} />
+            {tt('nav.tree')}
+          </CopyLink>
+        )}
+        {files.some(({ kind }) => kind === 'log') ? (
+          <CopyLink copy={name} page="activity" className={buttonCss.button}>
+            <History {...ICON} />
+            {tt('nav.activity')}
+          </CopyLink>
+        ) : null}
+      </div>
+      {isListed ? <FileList copy={copy} /> : null}
+    </section>
+  );
+}

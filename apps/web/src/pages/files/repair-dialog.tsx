@@ -1,0 +1,118 @@
+import { useQuery } from '@tanstack/react-query';
+import type { FilesAdvice, RepairPlan, RepairResult } from '@vivarium/contract';
+import { type FormEvent, useState } from 'react';
+import { repairMutation, repairPlanQuery } from '../../shared/api/files.ts';
+import { useSubmit } from '../../shared/api/use-submit.ts';
+import { Copyable, useLocalText } from '../../shared/health/finding-parts.tsx';
+import { formatStamp } from '../../shared/i18n/format.ts';
+import { visible } from '../../shared/path.ts';
+import { Button } from '../../shared/ui/button.tsx';
+import { Dialog, dialogCss } from '../../shared/ui/dialog.tsx';
+import { Callout } from '../../shared/ui/facts.tsx';
+import { FaultNote } from '../../shared/ui/fault-note.tsx';
+import { Field } from '../../shared/ui/field.tsx';
+import { WrappingPath } from '../../shared/ui/links.tsx';
+import { ProgressBar } from '../../shared/ui/progress-bar.tsx';
+import { faultOf } from '../../shared/wire/fault.ts';
+import { useFilesTexts } from './en.ts';
+import css from './files.module.css';
+
+interface RepairDialogProps {
+  readonly repair: NonNullable<FilesAdvice['repair']>;
+  readonly onRepaired: (result: RepairResult) => void;
+  readonly onClose: () => void;
+}
+
+/** Lists what a repaired copy would lack, then writes it into a new folder. */
+export function RepairDialog({ repair: { copy, without }, onRepaired, onClose }: RepairDialogProps) {
+  const t = useFilesTexts();
+  const local = useLocalText();
+  const { data: plan, error } = useQuery(repairPlanQuery(copy, without));
+  const { submit, isPending, data: result, fault } = useSubmit(repairMutation);
+  const [typed, setTyped] = useState<string | null>(null);
+  const to = typed ?? plan?.suggestedTo ?? '';
+  const isPossible = plan?.refusal === null;
+  const refusal = plan?.refusal ?? result?.refusal ?? null;
+  const problem = error === null ? fault : faultOf(error);
+  const onSubmit = (event: FormEvent): void => {
+    event.preventDefault();
+    void submit({ copy, without, to: to.trim() }, { onSuccess: (done) => done.refusal ?? onRepaired(done) });
+  };
+  return (
+    <Dialog title={t('repair.title', { name: visible(copy) })} onClose={onClose}>
+      <form className={dialogCss.form} onSubmit={onSubmit}>
+        {isPossible ? (
+          <>
+            <Losses plan={plan} />
+            <Field className={dialogCss.field} label={t('repair.to')} value={to} onText={setTyped} required />
+            <details>
+              <summary className={dialogCss.note}>{t('repair.command')}</summary>
+              <Copyable text={plan.command} />
+            </details>
+          </>
+        ) : null}
+        {isPending || (plan === undefined && error === null) ? (
+          <>
+            <p role="status">{t(isPending ? 'repair.writing' : 'repair.planning')}</p>
+            <ProgressBar label={t(isPending ? 'repair.writing' : 'repair.planning')} share={null} />
+          </>
+        ) : null}
+        {refusal === null ? null : (
+          <Callout tone="failure" title={t('repair.refused')}>
+            {local(refusal)}
+          </Callout>
+        )}
+        {problem === null ? null : <FaultNote fault={problem} />}
+        <div className={dialogCss.actions}>
+          {/* Closing the dialog does not stop a repair under way. */}
+          <Button onClick={onClose}>{t(isPending ? 'close' : 'cancel')}</Button>
+          <Button type="submit" look="primary" disabled={!isPossible || isPending || to.trim() === ''}>
+            {t('repair.submit')}
+          </Button>
+        </div>
+      </form>
+    </Dialog>
+  );
+}
+
+function Losses({ plan: { summary, changes, lost, lostCount, unreadable } }: { readonly plan: RepairPlan }) {
+  const t = useFilesTexts();
+  const local = useLocalText();
+  return (
+    <>
+      <Callout tone={lostCount + unreadable.length > 0 ? 'caution' : 'plain'} title={local(summary)}>
+        {t('repair.untouched')}
+      </Callout>
+      <ul className={css.changes}>
+        {[...changes, ...unreadable].map((text) => (
+          <li key={text.en}>{local(text)}</li>
+        ))}
+      </ul>
+      {lost.length === 0 ? null : (
+        <div>
+          <h3 className="label">{t('lost', { n: lostCount })}</h3>
+          {/* biome-ignore lint/a11y/noNoninteractiveTabindex: scrolling content must be reachable by keyboard. */}
+          <ul className={css.lost} tabIndex={0} aria-label={t('lost', { n: lostCount })}>
+            {lost.map(({ zxid, atMs, op, paths, pathCount, why }) => (
+              <li key={zxid}>
+                <span className="mono">{zxid}</span>
+                <strong>{op}</strong>
+                <span className={css.soft}>{local(why)}</span>
+                <time className={`mono ${css.soft}`}>{formatStamp(atMs)}</time>
+                {paths.map((path) => (
+                  <p key={path} className="mono" title={visible(path)}>
+                    <WrappingPath path={path} charsMax={64} />
+                  </p>
+                ))}
+                {pathCount > paths.length ? (
+                  <p className={css.soft}>{t('lost.paths', { n: pathCount - paths.length })}</p>
+                ) : null}
+              </li>
+            ))}
+          </ul>
+          {lostCount > lost.length ? <p className={css.soft}>{t('lost.more', { n: lost.length })}</p> : null}
+        </div>
+      )}
+    </>
+  );
+}

@@ -1,0 +1,31 @@
+import { mutationOptions, queryOptions } from '@tanstack/react-query';
+import type { RepairBody } from '@vivarium/contract';
+import type { Language } from '../i18n/language.ts';
+import { get, getText, post } from '../wire/call.ts';
+
+const POLL_MS = 500;
+
+/** The verdict on the opened files. It is polled until they have been read, and does not change afterwards. */
+export const filesQuery = queryOptions({
+  queryKey: ['files'],
+  queryFn: ({ signal }) => get('/api/files', {}, signal),
+  refetchInterval: ({ state: { data, error } }) =>
+    error === null && data?.verdict === null && data.failure === null && POLL_MS,
+});
+
+export const filesReportMutation = mutationOptions({
+  mutationFn: (query: { format: 'json' | 'markdown'; language: Language }) =>
+    getText('/api/files/report', query),
+});
+
+export const repairPlanQuery = (copy: string, without: readonly string[]) =>
+  queryOptions({
+    queryKey: ['repair plan', copy, without],
+    queryFn: ({ signal }) => get('/api/files/repair-plan', { copy, without: without.join() || null }, signal),
+    // The plan suggests a folder that does not exist yet.
+    gcTime: 0,
+  });
+
+export const repairMutation = mutationOptions({
+  mutationFn: (body: RepairBody) => post('/api/files/repair', body),
+});

@@ -1,0 +1,53 @@
+import type { UseMutationOptions } from '@tanstack/react-query';
+import { Download } from 'lucide-react';
+import { useSubmit } from '../api/use-submit.ts';
+import { type Language, useFaultText, useLanguage } from '../i18n/language.ts';
+import { Menu } from '../ui/menu.tsx';
+import { saveText } from '../ui/save-file.ts';
+import { say } from '../ui/toast.ts';
+import { here } from '../wire/address.ts';
+import { useFindingTexts } from './en.ts';
+
+const FORMATS = [
+  { format: 'markdown', ending: 'md', type: 'text/markdown' },
+  { format: 'json', ending: 'json', type: 'application/json' },
+] as const;
+
+interface ReportMenuProps {
+  /** The beginning of the file's name. */
+  readonly name: string;
+  readonly mutation: UseMutationOptions<string, Error, { format: 'json' | 'markdown'; language: Language }>;
+}
+
+/** Downloads a report of findings as Markdown or JSON. */
+export function ReportMenu({ name, mutation }: ReportMenuProps) {
+  const ft = useFindingTexts();
+  const language = useLanguage();
+  const faultText = useFaultText();
+  const { submit } = useSubmit(mutation);
+  const items = FORMATS.map(({ format, ending, type }) => ({
+    id: format,
+    text: ft(`report.${format}`),
+    run: () =>
+      void submit(
+        { format, language },
+        {
+          onSuccess: (text) => saveText(`${name}-${here}.${ending}`, text, type),
+          onError: (fault) => say(`${fault.code}: ${faultText(fault).meaning}`),
+        },
+      ),
+  }));
+  return (
+    <Menu
+      id={`${name}-report`}
+      label={ft('report')}
+      items={items}
+      face={
+        <>
+          <Download size={14} strokeWidth={1.75} aria-hidden="true" />
+          <span className="unseen-on-phone">{ft('report')}</span>
+        </>
+      }
+    />
+  );
+}
