@@ -2,6 +2,7 @@ import { existsSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import { delimiter, join } from 'node:path';
 import { defineConfig } from '@playwright/test';
+import { isWindows } from '@vivarium/platform';
 
 /**
  * Finds the browser: the one named by the environment, else a Chromium on the PATH, else the one Playwright
@@ -35,6 +36,8 @@ export default defineConfig({
     { name: 'own servers', testMatch: OWN_SERVERS, workers: ownWorkers },
     { name: 'shared server', testIgnore: OWN_SERVERS, workers: sharingWorkers },
   ],
+  // Windows has no SIGSTOP.
+  ...(isWindows() ? { grepInvert: /@needs-posix/ } : {}),
   forbidOnly: true,
   timeout: 480_000,
   expect: { timeout: 120_000 },

@@ -1,7 +1,8 @@
-import type { ChildProcess } from 'node:child_process';
+import { type ChildProcess, execFileSync } from 'node:child_process';
 import { closeSync, mkdirSync, openSync, readFileSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { join, sep } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
+import { isLinux } from '@vivarium/platform';
 import { spawnGroup } from './children.ts';
 import { fourLetterWord } from './four-letter-word.ts';
 import { freePort } from './free-port.ts';
@@ -77,12 +78,13 @@ export async function writeConfig(
   const port = Number(extra.clientPort ?? (await freePort()));
   const keys: Record<string, string | undefined> = {
     tickTime: '2000',
-    dataDir,
     clientPort: String(port),
     clientPortAddress: '127.0.0.1',
     'admin.enableServer': 'false',
     '4lw.commands.whitelist': '*',
     ...extra,
+    // A backslash starts an escape in zoo.cfg.
+    dataDir: dataDir.replaceAll(sep, '/'),
   };
   const configPath = join(dir, 'zoo.cfg');
   const text = Object.entries(keys).map(([key, value]) => (value === undefined ? '' : `${key}=${value}\n`));
@@ -240,8 +242,12 @@ class ServerProcess implements RunningServer {
 function waitUntilStopped(pid: number): void {
   const clock = new Int32Array(new SharedArrayBuffer(4));
   const deadline = performance.now() + STOPPED_WITHIN_MS;
-  // Process states in /proc: T is stopped, Z is a zombie.
-  while (!/\) [TZ] /.test(readFileSync(`/proc/${pid}/stat`, 'latin1'))) {
+  // Process states: T is stopped, Z is a zombie.
+  const isStopped = (): boolean =>
+    isLinux()
+      ? /\) [TZ] /.test(readFileSync(`/proc/${pid}/stat`, 'latin1'))
+      : /^\s*[TZ]/.test(execFileSync('ps', ['-o', 'state=', '-p', `${pid}`], { encoding: 'latin1' }));
+  while (!isStopped()) {
     if (performance.now() > deadline) throw new Error(`process ${pid} did not stop`);
     Atomics.wait(clock, 0, 0, 1);
   }

@@ -158,7 +158,9 @@ it('vivarium cli reports a missing server in one sentence and exits with 1', asy
   expect(ended.stderr).toMatch(/^KeeperErrorCode = ConnectionLoss: No session could be opened in time/);
 });
 
-it('the history file is readable by its owner only, has no credentials, and starts with the newest line', async () => {
+it('the history file is readable by its owner only, has no credentials, and starts with the newest line', {
+  tags: ['needs-posix'],
+}, async () => {
   const path = join(folder, 'history');
   const file = await HistoryFile.open(path);
   for (const line of ['ls /', 'ls /', ' addauth digest ada:secret', '', 'get /a']) await file.add(line);

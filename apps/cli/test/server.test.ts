@@ -1,3 +1,4 @@
+// @module-tag needs-posix
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import {
@@ -250,7 +251,9 @@ describe('start-foreground', () => {
     expect(await ended).toEqual([0, null]);
   });
 
-  it('exits with the reason on a full disk, and loses no acknowledged write', async () => {
+  it('exits with the reason on a full disk, and loses no acknowledged write', {
+    tags: ['needs-linux'],
+  }, async () => {
     // Simulate a full disk with a limit on the file size; the log reaches it after a few records.
     const blocks = 40;
     const command = `ulimit -f ${blocks}; exec "$0" "$@"`;

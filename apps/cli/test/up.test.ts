@@ -114,7 +114,9 @@ it.each([
 /** Matches the startup output. If the members start slowly, the dashboard's URL is also printed before this text. */
 const STARTED = /^ZooKeeper clients connect to 127\.0\.0\.1:\d+.*\n(?:A demo .*\n)?Vivarium is at .*\n/m;
 
-it('vivarium up prints the address of the page last, and exits cleanly on a signal', async () => {
+it('vivarium up prints the address of the page last, and exits cleanly on a signal', {
+  tags: ['needs-posix'],
+}, async () => {
   const folder = mkdtempSync(join(tmpdir(), 'up-'));
   const args = [launcher, 'up', '--no-demo', '--port', '0', '--data', join(folder, 'data')];
   const child = spawn(process.execPath, args, { stdio: ['ignore', 'pipe', 'inherit'] });
@@ -130,7 +132,9 @@ it('vivarium up prints the address of the page last, and exits cleanly on a sign
   rmSync(folder, { recursive: true });
 });
 
-it('vivarium up names taken ports, and opens the page in the browser of the user', async () => {
+it('vivarium up names taken ports, and opens the page in the browser of the user', {
+  tags: ['needs-linux'],
+}, async () => {
   const folder = mkdtempSync(join(tmpdir(), 'up-ports-'));
   const opened = join(folder, 'opened');
   writeFileSync(join(folder, 'xdg-open'), `#!/bin/sh\nprintf %s "$1" >${opened}\n`, { mode: 0o755 });
@@ -183,7 +187,7 @@ it('vivarium up explains options that npm kept, instead of starting without them
   );
 });
 
-it('vivarium up continues when nobody reads its output', async () => {
+it('vivarium up continues when nobody reads its output', { tags: ['needs-posix'] }, async () => {
   const folder = mkdtempSync(join(tmpdir(), 'up-unread-'));
   const args = [launcher, 'up', '--no-demo', '--members', '1', '--port', '0', '--data', join(folder, 'data')];
   const child = spawn(process.execPath, args, { stdio: ['ignore', 'pipe', 'inherit'] });
@@ -204,7 +208,7 @@ it('vivarium up continues when nobody reads its output', async () => {
   rmSync(folder, { recursive: true });
 });
 
-it('vivarium up runs the demo below /demo unless it is switched off', async () => {
+it('vivarium up runs the demo below /demo unless it is switched off', { tags: ['needs-posix'] }, async () => {
   const folder = mkdtempSync(join(tmpdir(), 'up-demo-'));
   const args = [launcher, 'up', '--members', '1', '--port', '0', '--data', join(folder, 'data')];
   const child = spawn(process.execPath, args, { stdio: ['ignore', 'pipe', 'inherit'] });

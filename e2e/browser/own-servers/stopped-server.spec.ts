@@ -4,9 +4,9 @@ import { expect, row, treeUrl, Vivarium } from '../vivarium.ts';
 
 mayRepeat('waits for timeouts of the page');
 
-test('the page shows a server that stops answering as stale, and as live when it returns', async ({
-  page,
-}) => {
+test('the page shows a server that stops answering as stale, and as live when it returns', {
+  tag: '@needs-posix',
+}, async ({ page }) => {
   const vivarium = await Vivarium.start('--members', '1');
   try {
     await vivarium.open(page);

@@ -22,7 +22,7 @@ export const installSuite: Suite = {
     const global = freshDirectory('global');
     await report.check('npm install -g TARBALL gives a command whose page opens', async () => {
       await command('npm', ['install', '-g', '--prefix', global, tarball], { cwd: global });
-      await opensPage(join(global, 'bin', 'vivarium'), []);
+      await opensPage(join(global, 'bin', 'vivarium'), ['up']);
     });
     await report.check('npx runs the command from TARBALL without an installation', async () => {
       const args = ['--yes', '--package', tarball, 'vivarium', '--version'];
@@ -47,8 +47,14 @@ export const installSuite: Suite = {
         timeoutMs: GIT_MS,
       });
       report.note(`installed from git in ${((performance.now() - started) / 1000).toFixed(0)} s`);
-      await opensPage('npx', ['vivarium'], folder);
+      await opensPage('npx', ['vivarium', 'up'], folder);
     });
+    if (process.argv.includes('--release'))
+      await report.check('npm start in a new clone opens the page', async () => {
+        const folder = freshDirectory('clone');
+        await command('git', ['-c', 'safe.directory=*', 'clone', '--quiet', root, folder], {});
+        await opensPage('npm', ['start', '--'], folder);
+      });
   },
 };
 
@@ -77,10 +83,10 @@ async function command(
   return { stdout };
 }
 
-/** Starts `vivarium up` and opens the printed address in Chromium, as a user would. */
+/** Starts a command that takes the options of `vivarium up`, and opens the printed address in Chromium, as a user would. */
 async function opensPage(file: string, words: readonly string[], cwd = freshDirectory('up')): Promise<void> {
   const dataDir = join(cwd, 'data');
-  const args = [...words, 'up', '--no-demo', '--port', '0', '--data', dataDir];
+  const args = [...words, '--no-demo', '--port', '0', '--data', dataDir];
   // Use a process group, so that the child process in which npx runs the command is killed too.
   const vivarium = await Vivarium.of(
     spawnGroup(file, args, { cwd, stdio: ['ignore', 'pipe', 'inherit'] }),
@@ -111,7 +117,8 @@ async function examples(report: SuiteReport, project: string): Promise<void> {
   const cluster = example('install.md', 'TestingCluster.start({ members: 3 });');
   writeFileSync(join(project, 'cluster.test.js'), cluster);
   await report.check('the example with TestingCluster passes', async () => {
-    const { stdout } = await command(process.execPath, ['--test', 'cluster.test.js'], { cwd: project });
+    const args = ['--test', '--test-reporter=tap', 'cluster.test.js'];
+    const { stdout } = await command(process.execPath, args, { cwd: project });
     expect(stdout).toContain('# pass 1');
   });
   await report.check('the example with the client prints what it wrote', async () => {

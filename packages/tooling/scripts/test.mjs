@@ -3,7 +3,7 @@
 import { mkdtempSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { ensureTestBrowser } from './steps/browser.mjs';
+import { browserAdvice, testBrowser } from './steps/browser.mjs';
 import { ensureBuilt } from './steps/build.mjs';
 import { ensureInstalled } from './steps/install.mjs';
 import { memoryFolder } from './steps/memory-folder.mjs';
@@ -30,7 +30,6 @@ const isQuick = selection.length < process.argv.length - 2;
 const isWhole = !isQuick && selection.length === 0;
 await ensureInstalled();
 if (!isQuick) await ensureBuilt();
-const chromium = isWhole ? await ensureTestBrowser() : '';
 
 const reports = mkdtempSync(join(tmpdir(), 'vivarium-test-'));
 const tally = new Tally();
@@ -50,6 +49,11 @@ const unit = await node(
 );
 tally.addReport('vitest', unitReport, unit);
 
+const chromium = isWhole ? await testBrowser() : null;
+if (isWhole && chromium === null) {
+  tally.addFailure('browser tests: not run for lack of a browser');
+  tally.close(browserAdvice());
+}
 if (isWhole) {
   const browserReport = join(reports, 'browser.json');
   const browser = await node(

@@ -63,7 +63,7 @@ describe('the containers', () => {
     },
   );
 
-  it('print their usage if the start script gets no arguments', () => {
+  it('print their usage if the start script gets no arguments', { tags: ['needs-posix'] }, () => {
     const { status, stderr } = spawnSync('sh', ['apps/server/container/entrypoint.sh'], { cwd: root });
     expect(status).toBe(1);
     expect(String(stderr)).toContain('usage: member N | dashboard HOST:PORT');

@@ -1,3 +1,4 @@
+// @module-tag needs-linux
 import { once } from 'node:events';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { request } from 'node:https';

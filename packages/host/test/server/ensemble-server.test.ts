@@ -119,7 +119,9 @@ describe('three members and an observer', () => {
 });
 
 describe('an ensemble with sslQuorum', () => {
-  it('serves, and refuses a member without a certificate of its authority', async () => {
+  it('serves, and refuses a member without a certificate of its authority', {
+    tags: ['needs-linux'],
+  }, async () => {
     ensemble = await EnsembleFixture.of('participant', 'participant', 'participant');
     const [ours, foreign] = ['ours', 'foreign'].map((name) => makeAuthority(ensemble.folder, name));
     const tls = (authority: Authority) => ({

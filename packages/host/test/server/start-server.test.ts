@@ -1,3 +1,4 @@
+// @module-tag needs-posix
 import {
   existsSync,
   mkdirSync,

@@ -1,3 +1,4 @@
+// @module-tag needs-posix
 import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -96,4 +97,19 @@ it('logs that a configuration cannot be written, and continues', async () => {
   const text = `${own}\n${other}\nversion=5`;
   await files.store({ type: 'storeConfiguration', name: 'committed', text, version: 5 });
   expect(log.join()).toContain('cannot be written');
+});
+
+it('finds the dynamic file again if its path has backslashes and letters outside ASCII, as on Windows', async () => {
+  const odd = join(folder, 'conf', 'Users\\ursula\\数据.cfg');
+  writeFileSync(odd, `${written}\nreconfigEnabled=true\n`);
+  const config = readZooConfig(odd, {});
+  const logger = lineLogger((line) => log.push(line));
+  const files = await ConfigurationFiles.open(config, config.ensemble as EnsembleConfig, logger);
+  await files.store({
+    type: 'storeConfiguration',
+    name: 'committed',
+    text: `${own}\n${other}`,
+    version: 2 ** 32,
+  });
+  expect([readZooConfig(odd, {}).ensemble?.membership.version, log]).toEqual([2 ** 32, []]);
 });

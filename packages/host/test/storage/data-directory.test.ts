@@ -82,14 +82,14 @@ describe('a data directory that is refused without being changed', () => {
     await expectRefusal(base, data, logs, /holds transaction logs \(log.1\): move them to/);
   });
 
-  test('cannot be written to', async () => {
+  test('cannot be written to', { tags: ['needs-linux'] }, async () => {
     await expect(openDataDirectory('/proc/vivarium', '/proc/vivarium')).rejects.toThrow(
       /^cannot (make|write to) the directory \/proc.*/,
     );
   });
 });
 
-test('reports a full disk as such, with advice', () => {
+test('reports a full disk as such, with advice', { tags: ['needs-linux'] }, () => {
   // Writes to /dev/full always fail with ENOSPC.
   const error = ((): unknown => {
     try {

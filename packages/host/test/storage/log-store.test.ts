@@ -202,7 +202,7 @@ describe('errors of the log', () => {
     expect(fs.readFileSync(path.join(folderOf(directory), 'log.2'), 'utf8')).toBe('precious');
   });
 
-  test('name a full disk as such', async () => {
+  test('name a full disk as such', { tags: ['needs-linux'] }, async () => {
     const directory = temporaryDirectory();
     const first = await Session.open(directory);
     await first.storage.close();

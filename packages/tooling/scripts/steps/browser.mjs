@@ -1,19 +1,43 @@
 import { existsSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
-import { bin, must, run } from './run.mjs';
+import { run, system } from './run.mjs';
 
 /** Chromium without its window, toolbar and extensions. The tests need half the CPU time with it. */
 const SHELL = 'chromium-headless-shell';
-const NAMES = ['chromium', 'chromium-browser', 'google-chrome', 'chrome'];
+const NAMES = [
+  'chromium',
+  'chromium-browser',
+  'google-chrome',
+  'google-chrome-stable',
+  'chrome',
+  'microsoft-edge',
+];
+const MAC_APPLICATIONS = ['Google Chrome', 'Chromium', 'Microsoft Edge'];
+const WINDOWS_PROGRAMS = [
+  ['Google', 'Chrome', 'Application', 'chrome.exe'],
+  ['Microsoft', 'Edge', 'Application', 'msedge.exe'],
+];
 
 function onPath(names) {
-  for (const folder of (process.env.PATH ?? '').split(delimiter)) {
-    for (const name of names) {
-      const file = join(folder, name);
-      if (existsSync(file)) return file;
-    }
-  }
-  return undefined;
+  const folders = (process.env.PATH ?? '').split(delimiter).filter(Boolean);
+  return folders.flatMap((folder) => names.map((name) => join(folder, name))).find(existsSync);
+}
+
+/** Returns the places where the installers of macOS and Windows put Chrome, Chromium and Edge. */
+function installedPlaces() {
+  const { HOME = '/', LOCALAPPDATA, ProgramFiles, 'ProgramFiles(x86)': programFiles32 } = process.env;
+  if (system() === 'darwin')
+    return MAC_APPLICATIONS.flatMap((name) =>
+      ['/', HOME].map((folder) => join(folder, 'Applications', `${name}.app`, 'Contents', 'MacOS', name)),
+    );
+  const folders = system() === 'win32' ? [ProgramFiles, programFiles32, LOCALAPPDATA].filter(Boolean) : [];
+  return WINDOWS_PROGRAMS.flatMap((path) => folders.map((folder) => join(folder, ...path)));
+}
+
+/** Returns the path of the Chromium that `playwright install` has downloaded, if it has. */
+async function downloaded() {
+  const { chromium } = await import('@playwright/test');
+  return [chromium.executablePath()].find(existsSync);
 }
 
 /** Installs a Debian package and a Chinese font. Returns false if not root, not on Debian, or if apt-get fails. */
@@ -29,22 +53,37 @@ async function installedFromDebian(name) {
   );
 }
 
-/** Returns the path of a browser for the tests: $VIVARIUM_CHROMIUM, the headless shell, or else any Chromium. */
-export async function ensureTestBrowser() {
+/**
+ * Returns the path of a browser for the tests: $VIVARIUM_CHROMIUM, the headless shell, or else that of `fullBrowser`.
+ */
+export async function testBrowser() {
   const found = process.env.VIVARIUM_CHROMIUM || onPath([SHELL]);
   if (found) return found;
-  return ((await installedFromDebian(SHELL)) && onPath([SHELL])) || ensureBrowser();
+  return ((await installedFromDebian(SHELL)) && onPath([SHELL])) || fullBrowser();
 }
 
 /**
- * Returns the path of a full Chromium: $VIVARIUM_CHROMIUM, or one on the PATH. If neither exists, installs Chromium
- * from Debian's packages (needs root). If that fails, installs it with Playwright and returns an empty string.
+ * Returns the path of $VIVARIUM_CHROMIUM, or of an installed Chromium, Chrome or Edge. If there is none, installs
+ * Chromium from Debian's packages (needs root). Returns null if that fails too.
  */
-export async function ensureBrowser() {
-  const found = process.env.VIVARIUM_CHROMIUM ?? onPath(NAMES);
-  if (found) return found;
-  const installed = (await installedFromDebian('chromium')) && onPath(NAMES);
-  if (installed) return installed;
-  await must('playwright install', process.execPath, [bin('@playwright/test/cli.js'), 'install', 'chromium']);
-  return '';
+export async function fullBrowser() {
+  const found =
+    process.env.VIVARIUM_CHROMIUM ||
+    onPath(NAMES) ||
+    installedPlaces().find(existsSync) ||
+    (await downloaded());
+  return found || ((await installedFromDebian('chromium')) && onPath(NAMES)) || null;
+}
+
+/** Returns the text that says how to get a browser on this system. */
+export function browserAdvice() {
+  const ways = {
+    darwin: ['brew install --cask google-chrome'],
+    win32: ['winget install Google.Chrome'],
+  }[system()] ?? ['sudo apt-get install chromium    (Debian)', 'sudo dnf install chromium        (Fedora)'];
+  return [
+    'No Chromium, Chrome or Edge was found. Get one with one of these commands, then try again:',
+    ...['npx playwright install chromium  (needs no administrator)', ...ways].map((way) => `  ${way}`),
+    'If a browser is installed in another place, set VIVARIUM_CHROMIUM to its path.',
+  ].join('\n');
 }

@@ -229,6 +229,13 @@ export const STAGES = [
     counts: { 'lock parents': 100_000 },
     arguments: interop('clean-up'),
   },
+  ...['22', '24'].map((major) => ({
+    name: `Node ${major}`,
+    units: 1,
+    seeds: 0,
+    counts: { 'runs of the first steps and of the unit tests': 1 },
+    arguments: () => [`${HERE}/other-node.mjs`, major],
+  })),
   drills('drills, all commands allowed', { 'runs of all drills': 1 }, 'check'),
   drills(
     "drills, Apache's default whitelist",

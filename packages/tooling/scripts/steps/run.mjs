@@ -12,9 +12,9 @@ export const system = () => process.platform;
  * Returns the program and the first arguments that start npm. On Windows, `npm` is a batch file, which only a shell can
  * start; so Node.js runs npm's script, and no argument needs quoting.
  */
-export function npmCommand(env = process.env) {
+function npmCommand() {
   if (system() !== 'win32') return ['npm'];
-  const running = env.npm_execpath ?? '';
+  const running = process.env.npm_execpath ?? '';
   const bundled = join(dirname(process.execPath), 'node_modules', 'npm', 'bin', 'npm-cli.js');
   return [process.execPath, basename(running) === 'npm-cli.js' ? running : bundled];
 }

@@ -8,6 +8,8 @@ export class Tally {
   names = [];
   /** Tests that failed at first but passed when repeated, in the same format as `names`. */
   flaky = [];
+  /** Tests that this operating system cannot run. */
+  skipped = [];
 
   add(passed, failed) {
     this.passed += passed;
@@ -21,20 +23,30 @@ export class Tally {
       const report = JSON.parse(readFileSync(file, 'utf8'));
       if ('numPassedTests' in report) this.add(report.numPassedTests, report.numFailedTests);
       else this.add(report.stats.expected + report.stats.flaky, report.stats.unexpected);
-      const { failed, flaky } = 'testResults' in report ? unitTests(report) : browserTests(report);
+      const {
+        failed,
+        flaky,
+        skipped = [],
+      } = 'testResults' in report ? unitTests(report) : browserTests(report);
       this.names.push(...failed);
       this.flaky.push(...flaky);
+      this.skipped.push(...skipped);
     }
-    if (exitCode !== 0 && this.failed === before) {
-      this.names.push(`${name}: exit code ${exitCode} without a failed test, counted as one failure`);
-      this.failed++;
-    }
+    if (exitCode !== 0 && this.failed === before)
+      this.addFailure(`${name}: exit code ${exitCode} without a failed test`);
+  }
+
+  addFailure(what) {
+    this.names.push(`${what}, counted as one failure`);
+    this.failed++;
   }
 
   /** Prints the summary and exits: with 0 if at least one test passed and none failed, otherwise with 1. */
-  close() {
+  close(advice = null) {
+    for (const name of this.skipped) console.log(`SKIPPED ${name}`);
     for (const name of this.flaky) console.log(`FLAKY ${name}`);
     for (const name of this.names) console.log(`FAILED ${name}`);
+    if (advice !== null) console.log(`\n${advice}\n`);
     console.log(`${this.passed} passed, ${this.failed} failed`);
     process.exit(this.failed === 0 && this.passed > 0 ? 0 : 1);
   }
@@ -43,13 +55,18 @@ export class Tally {
 function unitTests(report) {
   const failed = [];
   const flaky = [];
+  const skipped = [];
   for (const { name, message, assertionResults } of report.testResults) {
+    for (const { fullName, status, tags = [] } of assertionResults) {
+      const need = tags.find((tag) => tag.startsWith('needs-'));
+      if (status === 'skipped' && need !== undefined) skipped.push(`${fullName}: ${need}`);
+    }
     const reasoned = assertionResults.filter(({ failureMessages }) => failureMessages.length > 0);
     for (const { fullName, failureMessages, status } of reasoned)
       (status === 'passed' ? flaky : failed).push(`${fullName}: ${firstLine(failureMessages[0])}`);
     if (reasoned.length === 0 && message) failed.push(`${name}: ${firstLine(message)}`);
   }
-  return { failed, flaky };
+  return { failed, flaky, skipped };
 }
 
 function browserTests(report) {

@@ -4,7 +4,9 @@ import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { Accounts } from '../../../src/auth/login/accounts.ts';
 
-it('the first account can be made before the server has ever started', async () => {
+it('the first account can be made before the server has ever started', {
+  tags: ['needs-posix'],
+}, async () => {
   const folder = await mkdtemp(join(tmpdir(), 'vivarium-accounts-'));
   const dataDir = join(folder, 'data');
   const accounts = new Accounts(dataDir, Date.now);

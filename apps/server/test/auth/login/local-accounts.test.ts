@@ -46,7 +46,9 @@ describe('local accounts', () => {
     expect(answer.json<Me>()).toMatchObject({ id: 'local:ada', name: 'ada', groups: [], how: 'password' });
   });
 
-  it('are stored with a version, readable by the owner only, without passwords', async () => {
+  it('are stored with a version, readable by the owner only, without passwords', {
+    tags: ['needs-posix'],
+  }, async () => {
     const file = join(page.dataDir, 'accounts.json');
     expect((await stat(file)).mode & 0o777).toBe(0o600);
     const text = await readFile(file, 'utf8');

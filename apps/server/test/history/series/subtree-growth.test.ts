@@ -84,7 +84,9 @@ it('sets a file aside that it cannot read', async () => {
   expect(await readFile(join(dir, 'subtrees.json.unreadable'), 'utf8')).toContain('"x"');
 });
 
-it('keeps the history during a read error, and continues it afterwards', async () => {
+it('keeps the history during a read error, and continues it afterwards', {
+  tags: ['needs-posix'],
+}, async () => {
   const file = join(dir, 'subtrees.json');
   const first = { atMs: clock.wallMs(), sizes: {} };
   await writeFile(`${file}.good`, JSON.stringify({ version: 1, records: [first] }));

@@ -1,3 +1,4 @@
+// @module-tag needs-linux
 import { execFileSync } from 'node:child_process';
 import { copyFileSync, mkdtempSync, rmSync } from 'node:fs';
 import { createServer } from 'node:https';

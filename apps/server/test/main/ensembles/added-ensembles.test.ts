@@ -51,7 +51,9 @@ const ensemble = (servers: string) => ({
   tls: null,
 });
 
-it('adds an ensemble after its test, opens it again at the next start, and removes it', async () => {
+it('adds an ensemble after its test, opens it again at the next start, and removes it', {
+  tags: ['needs-posix'],
+}, async () => {
   const failed = await asked<AddEnsembleResult>('/add', ensemble(`127.0.0.1:${server.port}`));
   expect([failed.name, failed.hosts[0]?.steps.map(({ step, ok }) => [step, ok])]).toEqual([
     null,

@@ -1,3 +1,4 @@
+// @module-tag needs-linux
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { certificateEnds } from '../../../src/source/connection/certificate-ends.ts';
 import { EnsembleClients } from '../../../src/source/connection/ensemble-clients.ts';

@@ -1,3 +1,4 @@
+// @module-tag needs-linux
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { ZooKeeper } from '@vivarium/client';

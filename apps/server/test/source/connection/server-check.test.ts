@@ -1,3 +1,4 @@
+// @module-tag needs-linux
 import { createServer } from 'node:net';
 import { ZooKeeper } from '@vivarium/client';
 import { afterAll, beforeAll, expect, it } from 'vitest';

@@ -73,7 +73,9 @@ it('keeps the first record after a line that a crash cut off', async () => {
   expect((await run()).map(({ id }) => id)).toEqual([1]);
 });
 
-it('logs that it can neither read nor write its file, and does not replace it', async () => {
+it('logs that it can neither read nor write its file, and does not replace it', {
+  tags: ['needs-posix'],
+}, async () => {
   const file = join(directory, 'elections.jsonl');
   // Not even root can read a link to itself, but a write could still replace it.
   await symlink(file, file);

@@ -39,7 +39,9 @@ beforeEach(async () => {
 afterEach(() => rm(dir, { recursive: true }));
 
 describe('audit log', () => {
-  it('stores a record on disk before `begin` resolves, readable by its owner only', async () => {
+  it('stores a record on disk before `begin` resolves, readable by its owner only', {
+    tags: ['needs-posix'],
+  }, async () => {
     const log = await AuditLog.open(path, () => DECEMBER);
     await log.begin([entry('/a\nforged line')]);
     const text = await readFile(december, 'utf8');

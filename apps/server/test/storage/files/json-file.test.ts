@@ -10,7 +10,9 @@ const FORMAT = { version: 2, schema: Type.Object({ n: Type.Number() }) };
 const NEWER = '{"version":3,"n":1}';
 
 describe('JsonFile', () => {
-  it('reads a missing file as null, and writes in order, for its owner only', async () => {
+  it('reads a missing file as null, and writes in order, for its owner only', {
+    tags: ['needs-posix'],
+  }, async () => {
     const { dir, path, problems } = await storedFolder();
     const file = new JsonFile(path, FORMAT);
     expect([await file.read(), file.readSync()]).toEqual([null, null]);
@@ -95,7 +97,9 @@ describe('JsonFile', () => {
     expect([await file.read(), file.problem]).toEqual([null, 'damaged']);
   });
 
-  it('throws for an unreadable file, and writes only after it could be read', async () => {
+  it('throws for an unreadable file, and writes only after it could be read', {
+    tags: ['needs-posix'],
+  }, async () => {
     const { path, problems } = await storedFolder();
     // Not even root can read a link to itself, but a write could still replace it.
     await symlink(path, path);

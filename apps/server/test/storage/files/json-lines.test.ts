@@ -16,17 +16,21 @@ describe('JsonLines', () => {
     [FORMAT, '{"v":2,"n":1}\n{"v":2,"n":2}\n'],
     [WITH_HEADER, `${HEADER}{"n":1}\n{"n":2}\n`],
     [{ schema }, '{"n":1}\n{"n":2}\n'],
-  ])('appends in order and replaces, for its owner only (format %#)', async (format, text) => {
-    const { path, problems } = await storedFolder();
-    const file = new JsonLines(path, format);
-    const state = async () => [await readFile(path, 'utf8'), (await stat(path)).mode & 0o777, file.bytes];
-    expect(await file.read()).toEqual([]);
-    await Promise.all([file.append([{ n: 1 }]), file.append([{ n: 2 }])]);
-    expect(await state()).toEqual([text, 0o600, text.length]);
-    await file.replace([{ n: 1 }, { n: 2 }]);
-    expect(await state()).toEqual([text, 0o600, text.length]);
-    expect([await numbers(file), problems]).toEqual([[1, 2], []]);
-  });
+  ])(
+    'appends in order and replaces, for its owner only (format %#)',
+    { tags: ['needs-posix'] },
+    async (format, text) => {
+      const { path, problems } = await storedFolder();
+      const file = new JsonLines(path, format);
+      const state = async () => [await readFile(path, 'utf8'), (await stat(path)).mode & 0o777, file.bytes];
+      expect(await file.read()).toEqual([]);
+      await Promise.all([file.append([{ n: 1 }]), file.append([{ n: 2 }])]);
+      expect(await state()).toEqual([text, 0o600, text.length]);
+      await file.replace([{ n: 1 }, { n: 2 }]);
+      expect(await state()).toEqual([text, 0o600, text.length]);
+      expect([await numbers(file), problems]).toEqual([[1, 2], []]);
+    },
+  );
 
   it('reads an empty file, older lines and a missing header without a report', async () => {
     const { path, problems } = await storedFolder();
@@ -78,7 +82,7 @@ describe('JsonLines', () => {
     expect([await readFile(path, 'utf8'), problems]).toEqual([text, ['newer']]);
   });
 
-  it('throws for an unreadable file, and does not replace it', async () => {
+  it('throws for an unreadable file, and does not replace it', { tags: ['needs-posix'] }, async () => {
     const { path, problems } = await storedFolder();
     await symlink(path, path);
     const file = new JsonLines(path, FORMAT);

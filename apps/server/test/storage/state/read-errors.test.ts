@@ -14,12 +14,16 @@ it.each<[string, (dir: string) => Promise<unknown>]>([
   ['people.json', (dir) => People.open(dir, () => 0)],
   ['alerts.json', (dir) => new AlertsFile(dir).read()],
   ['events.json', (dir) => Notices.open({ dir, hub: { nowMs: 0 } } as NoticesDeps)],
-])('reports a read error of %s instead of replacing the file', async (name, open) => {
-  const dir = await mkdtemp(join(tmpdir(), 'vivarium-read-'));
-  onTestFinished(() => rm(dir, { recursive: true }));
-  const file = join(dir, name);
-  // Make the file a symlink to itself. Not even root can read such a link, but a write could still replace it.
-  await symlink(file, file);
-  await expect(open(dir)).rejects.toThrow(`${file} cannot be read (ELOOP)`);
-  expect(await readlink(file)).toBe(file);
-});
+])(
+  'reports a read error of %s instead of replacing the file',
+  { tags: ['needs-posix'] },
+  async (name, open) => {
+    const dir = await mkdtemp(join(tmpdir(), 'vivarium-read-'));
+    onTestFinished(() => rm(dir, { recursive: true }));
+    const file = join(dir, name);
+    // Make the file a symlink to itself. Not even root can read such a link, but a write could still replace it.
+    await symlink(file, file);
+    await expect(open(dir)).rejects.toThrow(`${file} cannot be read (ELOOP)`);
+    expect(await readlink(file)).toBe(file);
+  },
+);

@@ -1,0 +1,102 @@
+// @module-tag needs-linux
+import { spawnSync } from 'node:child_process';
+import { cpSync, mkdirSync, writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { beforeEach, describe, expect, it } from 'vitest';
+import { environmentOf, longFolder, type System } from '../../platform/test/fake.ts';
+import { root } from './sources.ts';
+
+const SCRIPTS = 'packages/tooling/scripts';
+const UNIT_REPORT = {
+  numPassedTests: 2,
+  numFailedTests: 0,
+  testResults: [
+    {
+      assertionResults: [
+        { fullName: 'fills a disk', status: 'skipped', tags: ['needs-linux'], failureMessages: [] },
+      ],
+    },
+  ],
+};
+const BROWSER_REPORT = { stats: { expected: 1, flaky: 0, unexpected: 0 }, suites: [] };
+
+let clone: string;
+
+function put(file: string, text = ''): string {
+  mkdirSync(dirname(join(clone, file)), { recursive: true });
+  writeFileSync(join(clone, file), text);
+  return join(clone, file);
+}
+
+/** Runs one of our scripts as a user who is not root and has an empty PATH. */
+function script(name: string, system: System | 'linux', more: NodeJS.ProcessEnv = {}, ...args: string[]) {
+  const { NODE_OPTIONS, FAKE_SYSTEM } =
+    system === 'linux' ? ({} as NodeJS.ProcessEnv) : environmentOf(system);
+  const env = { NODE_OPTIONS, FAKE_SYSTEM, PATH: join(clone, 'bin'), HOME: clone, TMPDIR: clone, ...more };
+  const user = put('user.cjs', 'process.getuid = () => 1000;');
+  const words = ['--require', user, join(clone, SCRIPTS, name), ...args];
+  return spawnSync(process.execPath, words, { env, encoding: 'utf8' });
+}
+
+/** Copies the scripts beside test runners that only write a report. */
+beforeEach(() => {
+  clone = longFolder();
+  cpSync(join(root, SCRIPTS), join(clone, SCRIPTS), { recursive: true });
+  const report = (place: string, value: object): string =>
+    `process.getBuiltinModule('fs').writeFileSync(${place}, '${JSON.stringify(value)}');`;
+  put(`${SCRIPTS}/steps/build.mjs`, 'export const ensureBuilt = () => {};');
+  put(
+    'node_modules/vitest/vitest.mjs',
+    `console.log('unit tests ran'); ${report("process.argv.at(-1).split('=')[1]", UNIT_REPORT)}`,
+  );
+  put(
+    'node_modules/@playwright/test/index.js',
+    `exports.chromium = { executablePath: () => '${clone}/downloaded' };`,
+  );
+  put(
+    'node_modules/@playwright/test/cli.js',
+    `console.log('in', process.env.VIVARIUM_CHROMIUM); ${report('process.env.PLAYWRIGHT_JSON_OUTPUT_NAME', BROWSER_REPORT)}`,
+  );
+});
+
+describe('npm test', () => {
+  beforeEach(() => void put(`${SCRIPTS}/steps/install.mjs`, 'export const ensureInstalled = () => {};'));
+
+  it.each([
+    ['linux', 'apt-get install chromium'],
+    ['darwin', 'brew install'],
+    ['win32', 'winget install'],
+  ] as const)('without a browser on %s runs the unit tests, then says how to get one', (system, command) => {
+    const { stdout, status } = script('test.mjs', system);
+    const parts = [
+      '^unit tests ran',
+      'SKIPPED fills a disk: needs-linux',
+      'browser tests: not run',
+      'npx playwright install',
+      command,
+    ];
+    expect(stdout).toMatch(new RegExp(`${parts.join('.*')}.*\n2 passed, 1 failed\n$`, 's'));
+    expect(status).toBe(1);
+  });
+
+  it.each([
+    ['linux', 'bin/microsoft-edge'],
+    ['linux', 'downloaded'],
+    ['darwin', 'Applications/Google Chrome.app/Contents/MacOS/Google Chrome'],
+    ['win32', 'programs/Microsoft/Edge/Application/msedge.exe'],
+  ] as const)('on %s uses the browser in %s', (system, place) => {
+    const browser = put(place);
+    const { stdout, status } = script('test.mjs', system, { 'ProgramFiles(x86)': join(clone, 'programs') });
+    expect(stdout).toContain(`in ${browser}\n`);
+    expect([stdout.split('\n').at(-2), status]).toEqual(['3 passed, 0 failed', 0]);
+  });
+});
+
+it('npm start on Windows installs without a batch file or a shell, and passes its arguments on unchanged', () => {
+  const echo = 'console.log(JSON.stringify(process.argv.slice(2)));';
+  put('apps/cli/bin/vivarium.js', echo);
+  const env = { npm_execpath: put('Program Files/npm-cli.js', echo) };
+  const { stdout, status } = script('start.mjs', 'win32', env, '--data', 'C:\\a b&c');
+  expect(stdout).toContain('["ci",');
+  expect([stdout.split('\n').at(-2), status]).toEqual([JSON.stringify(['up', '--data', 'C:\\a b&c']), 0]);
+});
