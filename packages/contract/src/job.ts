@@ -95,7 +95,7 @@ export const jobView = Type.Object(
     path: znodePath,
     /** Target path of a copy. */
     target: orNull(znodePath),
-    /** For a search, the search text; for a restore, the zxid to restore to; for an undo, the undo id; for a comparison, the other path. */
+    /** For a search, the search text; for a restore, the zxid or backup; for an undo, the undo id; for a comparison, the other path. */
     query: orNull(Type.String()),
     startedAtMs: wallMs,
     endedAtMs: orNull(wallMs),

@@ -41,11 +41,15 @@ export const momentView = Type.Object(
       Type.Literal('gap'),
       /** No history is recorded, because the dashboard's observer connection to the leader is turned off. */
       Type.Literal('noTap'),
+      /** Only for a backup: it is still being opened. Ask again. */
+      Type.Literal('loading'),
     ]),
     /** The last transaction at or before the requested time; null if the tree at that time cannot be read. */
     txn: orNull(txnTime),
     /** The earliest point in the history at which the tree can be read; null if there is no history. */
     from: orNull(txnTime),
+    /** While a backup is `loading` without a replica: the number of live znodes read so far, to compare it. */
+    znodesRead: Type.Optional(Type.Integer()),
     /** Present for a backup. Its tree is not of one moment unless `isExact`. */
     backup: Type.Optional(Type.Object({ id: Type.String(), isExact: Type.Boolean() }, closed)),
   },

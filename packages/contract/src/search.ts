@@ -1,4 +1,5 @@
 import Type, { type Static } from 'typebox';
+import { moment } from './past.ts';
 import { closed, znodePath } from './scalars.ts';
 
 /**
@@ -16,6 +17,8 @@ export const searchBody = Type.Object(
      */
     as: Type.Union([Type.Literal('text'), Type.Literal('glob')]),
     matchCase: Type.Boolean(),
+    /** Searches an earlier tree. */
+    at: Type.Optional(moment),
   },
   closed,
 );
@@ -26,5 +29,5 @@ export type SearchBody = Static<typeof searchBody>;
  * When done, it lists the top 100 of each kind, largest first: `node` (by data size), `subtree` (by total size) and
  * `children` (by number of children, given in `nodes`).
  */
-export const sizesBody = Type.Object({ under: znodePath }, closed);
+export const sizesBody = Type.Object({ under: znodePath, at: Type.Optional(moment) }, closed);
 export type SizesBody = Static<typeof sizesBody>;

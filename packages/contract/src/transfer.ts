@@ -2,6 +2,7 @@ import Type, { type Static } from 'typebox';
 import { childSelection } from './children.ts';
 import { writeGuard } from './guard.ts';
 import { aclView, statView } from './node.ts';
+import { moment } from './past.ts';
 import { base64Bytes, closed, orNull, sessionName, wallMs, znodePath } from './scalars.ts';
 import { createKind } from './write.ts';
 
@@ -96,6 +97,8 @@ export const exportBody = Type.Object(
     path: znodePath,
     /** Format version of the export file; default 2. Version 1 is for old readers, such as Vivarium's first release. */
     version: Type.Optional(Type.Union([Type.Literal(1), Type.Literal(2)])),
+    /** Exports from an earlier tree. Its ACLs lack the hashes of digest ids. */
+    at: Type.Optional(moment),
     /** Exports only these children of `path`, with their descendants. */
     selection: Type.Optional(childSelection),
     /** Exports only the znodes of this `cleanupPlan` job, with their ancestors up to `path`. */

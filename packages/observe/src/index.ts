@@ -20,7 +20,7 @@ export {
 export { type FileDamage, FileHistory, type FileState } from './history/file-history.ts';
 export { type HistoryFiles, historyFilesAmong, type StoredFile } from './history/history-files.ts';
 export { HistoryReader } from './history/history-reader.ts';
-export { type PastTree, PastTrees, type PastTreesPorts } from './history/past-trees.ts';
+export { DENY_ALL, hideIn, type PastTree, PastTrees, type PastTreesPorts } from './history/past-trees.ts';
 export { type SubtreeSteps, subtreeSteps } from './history/subtree-steps.ts';
 export { TreeHistory, type TreeHistoryOptions } from './history/tree-history.ts';
 export { factsOf, type TxnFacts } from './history/txn-facts.ts';
@@ -35,6 +35,7 @@ export { ReplicaReader, type TextHit } from './replica/replica-reader.ts';
 export type { ReplicaSession } from './replica/replica-sessions.ts';
 export type { WalkedNode } from './replica/replica-walk.ts';
 export { type LargeNode, type SubtreeCount, SubtreeCounts } from './replica/subtree-counts.ts';
+export { TreeCopy } from './replica/tree-copy.ts';
 export {
   type ComparedNode,
   childNames,

@@ -55,6 +55,7 @@ const INCLUDED_IN: Partial<Record<Right, Right>> = {
   unlock: 'edit',
   maintain: 'edit',
   admin: 'connections',
+  backup: 'operate',
 };
 
 /** Whether a route with this right changes the ensemble. */

@@ -7,6 +7,7 @@ import { asFaultError, type FaultError, refuse } from '../base/faults.ts';
 import type { LogEvent } from '../base/log-event.ts';
 import { HANDLER_TIMEOUT_MS } from '../base/timeouts.ts';
 import { hideIds } from '../tree/hide-ids.ts';
+import { permitMoments } from '../writes/jobs/job-moment.ts';
 import { limitAnswers } from './answer-limit.ts';
 import { cutOffSilentPages } from './cut-off.ts';
 import { explainRefusal } from './explain-refusal.ts';
@@ -145,6 +146,9 @@ export const dashboard =
       options: { maxPayload: MESSAGE_BYTES_MAX, perMessageDeflate: false },
     });
     cutOffSilentPages(app);
+    app.addHook('preHandler', async ({ principal, query, body }) => {
+      for (const part of [query, body]) permitMoments(deps.may, principal, part);
+    });
     const hide = hideIds(deps.aliases);
     app.addHook('preSerialization', async ({ principal }, _reply, payload) =>
       deps.may(principal, 'operate') ? payload : JSON.parse(JSON.stringify(payload, hide)),

@@ -9,6 +9,7 @@ import { openPast } from '../history/past/open-past.ts';
 import { openSeries } from '../history/series/open-series.ts';
 import type { EnsembleClients } from '../source/connection/ensemble-clients.ts';
 import type { WatchedEnsemble } from '../source/ensemble/watch-ensemble.ts';
+import { folderStore } from '../storage/backups/folder-store.ts';
 import type { EnsembleContext } from './context.ts';
 import type { Readers } from './read-services.ts';
 
@@ -41,12 +42,22 @@ export async function openHistory(
     new PastTrees({
       history: () => transactions.history,
       now: () => transactions.tree,
-      identities: () => [...(transactions.reader?.identities ?? []), ...digests],
+      identities: () => [...writer.identities(), ...digests],
       hashSeed: randomInt(2 ** 31),
     }),
   );
   transactions.listen(trees);
-  const past = openPast({ trees, status, transactions, writer, masks, aliases, events: activity.events });
+  const backups = folderStore(join(state.dir, 'backups'), null);
+  const past = openPast({
+    trees,
+    backups,
+    status,
+    transactions,
+    writer,
+    masks,
+    aliases,
+    events: activity.events,
+  });
   return { series, alerts, activity, trees, past };
 }
 

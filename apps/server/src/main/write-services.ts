@@ -84,7 +84,7 @@ export async function openGuard(context: EnsembleContext, options: WriteOptions)
 export async function openJobs(
   context: EnsembleContext,
   { writes, undo, missing }: Awaited<ReturnType<typeof openGuard>>,
-  { alerts, trees }: History,
+  { alerts, past }: History,
   comparable: ReadonlyMap<string, Side>,
   { applications, listings }: Readers,
 ) {
@@ -109,7 +109,7 @@ export async function openJobs(
     connection,
     undo,
     digestOf: (job, path) => digestOfTree(job, reading, path),
-    effectOf: (job) => effectOf(job, { ...reading, jobs, undo, past: trees, hides }),
+    effectOf: (job) => effectOf(job, { ...reading, jobs, undo, pastAt: past.treeAt, hides }),
     wallMs,
     onAlone: ({ spec }, { who }, reason) =>
       alerts.report('no-approval', `${spec.kind} ${spec.path} by ${who}: ${reason}`),
@@ -126,7 +126,7 @@ export async function openJobs(
         jobs: runner,
         uploads,
         sides,
-        past: trees,
+        pastAt: past.treeAt,
         unfinished,
         listings,
         managed: async () => managedBy((await applications.list()).applications),

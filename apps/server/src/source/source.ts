@@ -82,6 +82,8 @@ export interface Writer {
   readonly tree: TreeReader;
   /** Opens further sessions. */
   readonly clients: EnsembleClients;
+  /** Returns the ids under which ACLs name this connection, except digests. */
+  readonly identities: () => readonly { readonly scheme: string; readonly id: string }[];
   /** Whether the members accept a `reconfig` from the page. */
   readonly canReconfigure: boolean;
 }

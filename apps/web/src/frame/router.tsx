@@ -285,6 +285,7 @@ const searchRoute = createRoute({
   getParentRoute: () => root,
   path: '/c/$conn/search',
   validateSearch: knownOnly(validateSearchSearch),
+  search: KEEPS_MOMENT,
   component: SearchPage,
 });
 

@@ -4,8 +4,10 @@ import { ReplicaReader } from '../replica/replica-reader.ts';
 import { isReadable } from '../replica/sight.ts';
 import { inSlices } from '../replica/slices.ts';
 import { SubtreeCounts } from '../replica/subtree-counts.ts';
+import { treeBelow } from '../replica/tree-copy.ts';
 import { TreeReplica, type TxnListener } from '../replica/tree-replica.ts';
 import type { HistoryReader } from './history-reader.ts';
+import type { PastState } from './past-state.ts';
 import { operationsOf } from './txn-facts.ts';
 
 /**
@@ -17,8 +19,7 @@ const BYTES_MAX = 256 * 1024 * 1024;
 const NODE_BYTES = 160;
 /** A cached tree is evicted if it has not been read for this long, ms. */
 const UNUSED_MS = 600_000;
-/** Deny-all ACL. */
-const CLOSED: readonly Acl[] = [{ perms: 0, scheme: 'world', id: 'anyone' }];
+export const DENY_ALL: readonly Acl[] = [{ perms: 0, scheme: 'world', id: 'anyone' }];
 const LARGE_BYTES = 786_432;
 
 /** Immutable view of the tree after a past transaction, limited to what the dashboard's connection may read. */
@@ -31,6 +32,24 @@ export interface PastTree {
   readonly counts: SubtreeCounts;
   /** The underlying tree. Reading it directly bypasses the ACL checks. */
   readonly tree: DataTree;
+  /** Present if the tree is not from the recorded history. Its zxids may then be unrelated to those of today. */
+  readonly origin?: TreeOrigin;
+}
+
+interface TreeOrigin {
+  /** The text by which requests select the tree. */
+  readonly moment: string;
+  readonly isExact: boolean;
+  /** False if containers and TTL nodes are stored as persistent znodes. */
+  readonly knowsKinds: boolean;
+}
+
+/** A snapshot outside the history, such as a backup. `root` is the znode that is shown as `/`. */
+interface StoredTree {
+  readonly state: PastState;
+  readonly timeMs: number;
+  readonly root: string;
+  readonly origin: TreeOrigin;
 }
 
 export interface PastTreesPorts {
@@ -55,8 +74,8 @@ interface Kept {
  */
 export class PastTrees implements TxnListener {
   readonly #ports: PastTreesPorts;
-  /** LRU cache by zxid, most recently used last. */
-  readonly #kept = new Map<number, Kept>();
+  /** LRU cache by zxid or by the key of a stored tree, most recently used last. */
+  readonly #kept = new Map<number | string, Kept>();
   readonly #cleaning: ReturnType<typeof setInterval>;
   /** Queue that rebuilds past trees one at a time, to limit memory use. */
   #opening: Promise<unknown> = Promise.resolve();
@@ -71,20 +90,39 @@ export class PastTrees implements TxnListener {
    * Returns the tree as of the last transaction at or before `zxid`; null if the history does not cover `zxid`. Throws
    * the errors of `HistoryReader.stateAt`.
    */
-  async at(zxid: number): Promise<PastTree | null> {
-    const known = this.#kept.get(zxid);
-    const kept = known ?? { tree: this.#next(zxid), usedAtMs: 0, bytes: 0 };
+  at(zxid: number): Promise<PastTree | null> {
+    return this.#cached(zxid, () => this.#open(zxid));
+  }
+
+  /** Returns a tree from outside the history, cached under `key`; null if `load` finds none, or `root` is missing. */
+  stored(key: string, load: () => Promise<StoredTree | null>): Promise<PastTree | null> {
+    return this.#cached(key, async () => {
+      const stored = await load();
+      if (stored === null) return null;
+      const { state, timeMs, root, origin } = stored;
+      const tree = root === '/' ? state.tree : await treeBelow(state.tree, root, this.#ports.hashSeed);
+      return tree && { ...(await this.#view({ ...state, tree }, timeMs)), origin };
+    });
+  }
+
+  /** Evicts a stored tree. */
+  forget(key: string): void {
+    this.#kept.delete(key);
+  }
+
+  async #cached(key: number | string, open: () => Promise<PastTree | null>): Promise<PastTree | null> {
+    const kept = this.#kept.get(key) ?? { tree: this.#next(open), usedAtMs: 0, bytes: 0 };
     kept.usedAtMs = performance.now();
-    this.#kept.delete(zxid);
-    this.#kept.set(zxid, kept);
+    this.#kept.delete(key);
+    this.#kept.set(key, kept);
     try {
       const past = await kept.tree;
-      if (past === null) this.#kept.delete(zxid);
+      if (past === null) this.#kept.delete(key);
       else kept.bytes = past.tree.reservedBytes + NODE_BYTES * past.tree.slotLimit;
       this.#drop(Number.POSITIVE_INFINITY);
       return past;
     } catch (error) {
-      this.#kept.delete(zxid);
+      this.#kept.delete(key);
       throw error;
     }
   }
@@ -104,7 +142,7 @@ export class PastTrees implements TxnListener {
       if (!('acl' in op)) continue;
       const node = now.find(op.path);
       if (node === NO_NODE || isReadable(now, node, this.#ports.identities())) continue;
-      for (const [zxid, { tree }] of this.#kept) void this.#close(zxid, tree, op.path);
+      for (const [key, { tree }] of this.#kept) void this.#close(key, tree, op.path);
     }
   }
 
@@ -112,33 +150,33 @@ export class PastTrees implements TxnListener {
    * Hides a znode in a cached tree by setting a deny-all ACL on it. Also evicts the tree, because callers may have
    * cached data from it.
    */
-  async #close(zxid: number, opening: Kept['tree'], path: string): Promise<void> {
+  async #close(key: number | string, opening: Kept['tree'], path: string): Promise<void> {
     const past = await opening.catch(() => null);
-    if (past?.reader.isReadableNow(path)) {
-      hide(past.tree, path);
-      this.#kept.delete(zxid);
-    }
+    if (past !== null && hideIn(past, path)) this.#kept.delete(key);
   }
 
-  #next(zxid: number): Promise<PastTree | null> {
-    const tree = this.#opening.then(() => this.#open(zxid));
+  #next(open: () => Promise<PastTree | null>): Promise<PastTree | null> {
+    const tree = this.#opening.then(open);
     this.#opening = tree.catch(() => undefined);
     return tree;
   }
 
   async #open(zxid: number): Promise<PastTree | null> {
-    const { history, now, identities, hashSeed } = this.#ports;
-    const kept = history();
-    const state = (await kept?.stateAt(zxid as Zxid, hashSeed)) ?? null;
+    const kept = this.#ports.history();
+    const state = (await kept?.stateAt(zxid as Zxid, this.#ports.hashSeed)) ?? null;
     if (kept === null || state === null) return null;
-    const { tree, sessions, zxid: lastZxid } = state;
-    const time = await kept.timeOfTxn(lastZxid);
+    const time = await kept.timeOfTxn(state.zxid);
+    return this.#view(state, time?.zxid === state.zxid ? time.timeMs : null);
+  }
+
+  async #view({ tree, sessions, zxid }: PastState, timeMs: number | null): Promise<PastTree> {
+    const { now, identities } = this.#ports;
     const current = now();
     if (current !== null) await hideClosed(tree, current, identities());
-    const replica = new TreeReplica({ tree, sessions, lastZxid });
+    const replica = new TreeReplica({ tree, sessions, lastZxid: zxid });
     return {
-      zxid: lastZxid,
-      timeMs: time?.zxid === lastZxid ? time.timeMs : null,
+      zxid,
+      timeMs,
       reader: new ReplicaReader(replica, identities),
       counts: new SubtreeCounts(replica, identities, LARGE_BYTES),
       tree,
@@ -149,10 +187,10 @@ export class PastTrees implements TxnListener {
   #drop(unusedMs: number): void {
     const nowMs = performance.now();
     let bytes = [...this.#kept.values()].reduce((sum, each) => sum + each.bytes, 0);
-    for (const [zxid, kept] of this.#kept) {
+    for (const [key, kept] of this.#kept) {
       const isTooMuch = this.#kept.size > 1 && (this.#kept.size > TREES_MAX || bytes > BYTES_MAX);
       if (!isTooMuch && nowMs - kept.usedAtMs < unusedMs) continue;
-      this.#kept.delete(zxid);
+      this.#kept.delete(key);
       bytes -= kept.bytes;
     }
   }
@@ -170,7 +208,14 @@ async function hideClosed(past: DataTree, now: DataTree, ids: readonly AuthId[])
   );
 }
 
+/** Hides a znode of a past tree because its current ACL denies reading. Returns whether it was readable. */
+export function hideIn(past: PastTree, path: string): boolean {
+  const wasReadable = past.reader.isReadableNow(path);
+  if (wasReadable) hide(past.tree, path);
+  return wasReadable;
+}
+
 function hide(past: DataTree, path: string): void {
   const node = past.find(path);
-  if (node !== NO_NODE) past.setAcl(path, CLOSED, past.stat(node).aversion);
+  if (node !== NO_NODE) past.setAcl(path, DENY_ALL, past.stat(node).aversion);
 }

@@ -1,6 +1,7 @@
 import { type AuthId, type DataTree, NO_NODE, type NodeId, ownerKind } from '@vivarium/engine';
 import type { Stat } from '@vivarium/jute';
-import { isReadable } from './sight.ts';
+import { isReadable, Sight } from './sight.ts';
+import { inSlices } from './slices.ts';
 
 /** Maximum number of differences to list. The comparison stops there. */
 const LISTED_MAX = 100_000;
@@ -36,6 +37,7 @@ export interface ComparedNode {
  */
 type IsMasked = (path: string) => boolean;
 
+const ACL_KEYS = ['perms', 'scheme', 'id'];
 const NOTHING: DifferenceCounts = { removed: 0, changed: 0, added: 0 };
 
 /**
@@ -51,14 +53,14 @@ export class TreeDifference {
   readonly #now: DataTree;
   readonly #ids: readonly AuthId[];
   readonly #isMasked: IsMasked;
-  /** Zxid of the past tree. Both trees contain all transactions up to this zxid. */
-  readonly #zxid: number;
+  /** Zxid of the past tree. Both trees contain all transactions up to this zxid. Null for `ofUnrelated`. */
+  readonly #zxid: number | null;
   /** Number of differences in each path's subtree. Paths without differences have no entry. */
   readonly #counts = new Map<string, DifferenceCounts>();
 
   constructor(
     then: DataTree,
-    zxid: number,
+    zxid: number | null,
     now: DataTree,
     ids: readonly AuthId[],
     isMasked: IsMasked = () => false,
@@ -68,7 +70,29 @@ export class TreeDifference {
     this.#now = now;
     this.#ids = ids;
     this.#isMasked = isMasked;
-    this.#compare();
+    if (zxid !== null) this.#compare();
+  }
+
+  /**
+   * Compares two trees whose zxids may be unrelated, such as a backup and the live tree. It looks up every znode, so it
+   * yields to the event loop; changes of `now` meanwhile may or may not be included.
+   */
+  static async ofUnrelated(
+    then: DataTree,
+    now: DataTree,
+    ids: readonly AuthId[],
+    isMasked: IsMasked,
+  ): Promise<TreeDifference> {
+    const difference = new TreeDifference(then, null, now, ids, isMasked);
+    const sight = new Sight(now, 0, ids);
+    const step = (node: NodeId): boolean => {
+      if (!now.isLive(node) || !sight.sees(node) || !sight.confirms(node)) return true;
+      // An added subtree is counted once, at its top.
+      if (node === 0 || then.find(now.path(now.parent(node))) !== NO_NODE) difference.#visit(node);
+      return !difference.isCut;
+    };
+    await inSlices(() => now.slotLimit, step, undefined);
+    return difference;
   }
 
   /** Returns the number of differences at and below a path. */
@@ -91,8 +115,8 @@ export class TreeDifference {
   /** Compares one node with its past state and finds its removed children. Returns true if the node is new. */
   #visit(node: NodeId): boolean {
     const now = this.#now;
-    const isWritten = now.mzxid(node) > this.#zxid;
-    const areChildrenNew = now.pzxid(node) > this.#zxid;
+    const isWritten = this.#zxid === null || now.mzxid(node) > this.#zxid;
+    const areChildrenNew = this.#zxid === null || now.pzxid(node) > this.#zxid;
     if (!isWritten && !areChildrenNew && now.aversion(node) === 0) return false;
     const path = now.path(node);
     const before = this.#then.find(path);
@@ -100,7 +124,8 @@ export class TreeDifference {
       this.#add(path, 'added', this.#sizeOf(now, node));
       return true;
     }
-    if (!isSameNode(this.#then, before, now, node, this.#isMasked(path))) this.#add(path, 'changed', 1);
+    const isSame = isSameNode(this.#then, before, now, node, this.#ids, this.#isMasked(path));
+    if (!isSame) this.#add(path, 'changed', 1);
     if (areChildrenNew && isReadable(now, node, this.#ids)) this.#findRemoved(path, before);
     return false;
   }
@@ -157,7 +182,7 @@ export function comparedNode(
       ? 'removed'
       : before === NO_NODE
         ? 'added'
-        : isSameNode(then, before, now, after, isMasked(path))
+        : isSameNode(then, before, now, after, ids, isMasked(path))
           ? 'same'
           : 'changed';
   return { what, before: statOf(then, before, ids), after: statOf(now, after, ids) };
@@ -177,32 +202,35 @@ function statOf(tree: DataTree, node: NodeId, ids: readonly AuthId[]): Stat | 'h
  * Whether two nodes have the same data, ACL and kind. Their versions may differ, because a restored node starts again
  * at version 0.
  *
- * ACLs are compared only if the aversion or czxid differs. A past tree hides nodes by giving them a deny-all ACL, which
- * must not count as a change.
+ * A past tree hides nodes by giving them a deny-all ACL, which must not count as a change. So the content of a hidden
+ * or masked node is judged by its stat. The times count too, because another ensemble can have the same zxids.
  */
 function isSameNode(
   then: DataTree,
   before: NodeId,
   now: DataTree,
   after: NodeId,
+  ids: readonly AuthId[],
   isMasked: boolean,
 ): boolean {
-  const isComparable = !isMasked || now.dataLength(after) === 0;
-  const isSameIncarnation = then.stat(before).czxid === now.stat(after).czxid;
+  const [a, b] = [then.stat(before), now.stat(after)];
+  const isSameIncarnation = a.czxid === b.czxid && a.ctime === b.ctime;
+  const isHidden = !isReadable(then, before, ids) || !isReadable(now, after, ids);
+  const isUnwritten = isSameIncarnation && a.mzxid === b.mzxid && a.mtime === b.mtime;
+  if (isHidden && isUnwritten && a.aversion === b.aversion) return true;
   const isData =
-    (isSameIncarnation && then.mzxid(before) === now.mzxid(after)) ||
-    (isComparable &&
-      then.dataLength(before) === now.dataLength(after) &&
-      isEqual(then.data(before), now.data(after)));
-  if (!isData) return false;
-  if (isSameIncarnation && then.aversion(before) === now.aversion(after)) return true;
-  const isKind = ownerKind(then.ephemeralOwner(before)) === ownerKind(now.ephemeralOwner(after));
-  return isKind && JSON.stringify(then.acl(before)) === JSON.stringify(now.acl(after));
+    isMasked && b.dataLength > 0 ? isUnwritten : isEqual(then.dataView(before), now.dataView(after));
+  // The stats of a quota change without a transaction.
+  if (!isData && !(isUnwritten && a.czxid > 0 && then.name(before) === 'zookeeper_stats')) return false;
+  // A kind never changes, but a tree that a client has read does not know it.
+  const isKind =
+    isSameIncarnation || ownerKind(then.ephemeralOwner(before)) === ownerKind(now.ephemeralOwner(after));
+  if (then.aclIsOpen(before) && now.aclIsOpen(after)) return isKind;
+  return isKind && JSON.stringify(then.acl(before), ACL_KEYS) === JSON.stringify(now.acl(after), ACL_KEYS);
 }
 
 function isEqual(a: Uint8Array | null, b: Uint8Array | null): boolean {
-  if (a === null || b === null) return a === b;
-  return a.every((byte, at) => byte === b[at]);
+  return a === null || b === null ? a === b : Buffer.compare(a, b) === 0;
 }
 
 /** Returns the next node of a pre-order walk of `top`, skipping the descendants of `node`; NO_NODE at the end. */

@@ -17,7 +17,7 @@ const FRESH_MS = 1_000;
 const REST = 20;
 
 /** State of the tree that a past state is compared with: either a later past state or the current one. */
-export type Later = Pick<PastTree, 'zxid' | 'tree' | 'reader'>;
+export type Later = Pick<PastTree, 'zxid' | 'tree' | 'reader' | 'origin'>;
 
 export interface Both {
   readonly then: PastTree;
@@ -27,8 +27,8 @@ export interface Both {
 interface Compared {
   readonly tree: PastTree['tree'];
   readonly zxid: number;
-  readonly difference: TreeDifference;
-  readonly untilMs: number;
+  readonly difference: Promise<TreeDifference>;
+  untilMs: number;
 }
 
 /** Compares a past state of the tree with a later state or with the current tree. */
@@ -54,9 +54,9 @@ export class Comparisons {
    * compared trees.
    * @throws NONODE
    */
-  children({ then, later }: Both, path: string, after: string | undefined): ChildrenPage {
+  async children({ then, later }: Both, path: string, after: string | undefined): Promise<ChildrenPage> {
     const ids = then.reader.identities;
-    const difference = this.#of(then, later);
+    const difference = await this.#of(then, later);
     const all = childNames(then.tree, later.tree, path, ids);
     const from = after === undefined ? 0 : all.findIndex((name) => name > after);
     const names = from < 0 ? [] : all.slice(from, from + PAGE_ROWS);
@@ -85,7 +85,7 @@ export class Comparisons {
   }
 
   async changes({ then, later }: Both, path: string): Promise<PastChanges> {
-    const difference = this.#of(then, later);
+    const difference = await this.#of(then, later);
     const { what } = comparedNode(then.tree, later.tree, path, then.reader.identities, this.#hides);
     const inside = difference.list.filter((each) => isWithin(each.path, path));
     // Include differences recorded at ancestors, because an added or removed subtree is listed only once, at its root.
@@ -100,16 +100,22 @@ export class Comparisons {
     return { ...counts, removed: then.counts.of(path)?.nodes ?? 1, isCut, list };
   }
 
-  #of(then: PastTree, { tree, zxid }: Later): TreeDifference {
+  #of(then: PastTree, { tree, zxid, origin }: Later): Promise<TreeDifference> {
     const known = this.#compared.get(then);
     const startedMs = performance.now();
     const isFresh = known !== undefined && (known.zxid === zxid || startedMs < known.untilMs);
     if (isFresh && known.tree === tree) return known.difference;
-    const difference = new TreeDifference(then.tree, then.zxid, tree, then.reader.identities, this.#hides);
-    const endedMs = performance.now();
-    const untilMs = endedMs + Math.max(FRESH_MS, REST * (endedMs - startedMs));
-    this.#compared.set(then, { tree, zxid, difference, untilMs });
-    return difference;
+    const ids = then.reader.identities;
+    const difference =
+      (then.origin ?? origin) === undefined
+        ? Promise.resolve(new TreeDifference(then.tree, then.zxid, tree, ids, this.#hides))
+        : TreeDifference.ofUnrelated(then.tree, tree, ids, this.#hides);
+    const compared = { tree, zxid, difference, untilMs: Number.POSITIVE_INFINITY };
+    this.#compared.set(then, compared);
+    return difference.finally(() => {
+      const endedMs = performance.now();
+      compared.untilMs = endedMs + Math.max(FRESH_MS, REST * (endedMs - startedMs));
+    });
   }
 }
 

@@ -1,11 +1,11 @@
-import type {
-  ChildrenPage,
-  MomentView,
-  PastChanges,
-  PastMembers,
-  PastSteps,
-  RestorePlan,
-  TxnTimeView,
+import {
+  backupOfMoment,
+  type ChildrenPage,
+  type MomentView,
+  type PastChanges,
+  type PastMembers,
+  type PastSteps,
+  type RestorePlan,
 } from '@vivarium/contract';
 import { hex64, type Zxid } from '@vivarium/jute';
 import { type PastTree, type PastTrees, subtreeSteps } from '@vivarium/observe';
@@ -13,14 +13,16 @@ import type { Masks } from '../../auth/access/masks.ts';
 import { refuse } from '../../base/faults.ts';
 import { snapshotSource } from '../../source/snapshot-source.ts';
 import type { Status, Transactions, Writer } from '../../source/source.ts';
+import type { BackupStore } from '../../storage/backups/backup-store.ts';
 import type { SessionAliases } from '../../storage/session-aliases.ts';
 import type { Hides } from '../../tree/masked-tree.ts';
-import { planRestore } from '../../writes/jobs/works/plan-restore.ts';
+import { kindsOf } from '../../tree/node-kind.ts';
+import { planRestore, presentOf } from '../../writes/jobs/works/plan-restore.ts';
 import type { Activity } from '../activity/open-activity.ts';
-import { type Both, Comparisons } from './compare.ts';
+import { Comparisons, type Later } from './compare.ts';
 import { membersThen } from './members-then.ts';
 import { type PastReaders, readersOf } from './moment.ts';
-import { readMoment } from './past-time.ts';
+import { Moments } from './moments.ts';
 
 /** Longest time to wait for a replica that has not received the newest transactions yet, ms. */
 const CATCH_UP_MS = 2_000;
@@ -31,12 +33,14 @@ export interface ComparedMoments {
   readonly with?: string;
 }
 
-/** Reads past states of the tree. Each `at` is a zxid or a time, as a string; see `moment` in the API contract. */
+/** Reads past states of the tree. Each `at` is a zxid, a time or a backup, as a string; see `moment` in the API contract. */
 export interface Past {
   /** Resolves the zxid or time `at` to a transaction, and reports whether the tree at that point is available. */
   moment(at: string): Promise<MomentView>;
   /** Returns the leader and the members' states at the zxid or time `at`. @throws PAST_NOT_KEPT */
   members(at: string): Promise<PastMembers>;
+  /** Returns the tree at `at`, without masks. @throws PAST_NOT_KEPT; for a backup NOT_FOUND, BACKUP_UNREADABLE */
+  treeAt(at: string): Promise<PastTree>;
   /** Returns readers for the tree as it was at the zxid or time `at`. @throws PAST_NOT_KEPT */
   readersAt(at: string): Promise<PastReaders>;
   /**
@@ -61,6 +65,7 @@ export interface Past {
 
 export interface PastDeps {
   readonly trees: PastTrees;
+  readonly backups: Pick<BackupStore, 'fetch'>;
   readonly status: Status;
   readonly transactions: Transactions;
   readonly writer: Writer;
@@ -69,66 +74,58 @@ export interface PastDeps {
   readonly events: Activity['events'];
 }
 
-export function openPast({ trees, status, transactions, writer, masks, aliases, events }: PastDeps): Past {
+export function openPast(deps: PastDeps): Past {
+  const { status, transactions, writer, masks, aliases, events } = deps;
   let readers = new WeakMap<PastTree, PastReaders>();
   let comparisons = new Comparisons(transactions, masks.hides);
   masks.onChange(() => {
     readers = new WeakMap();
     comparisons = new Comparisons(transactions, masks.hides);
   });
+  const moments = new Moments(deps, (tree) => readers.delete(tree));
 
-  const zxidOf = async (at: string): Promise<number | null> => {
-    const asked = readMoment(at);
-    if ('zxid' in asked) return asked.zxid;
-    return (await transactions.history?.txnAtTime(asked.timeMs))?.zxid ?? null;
+  const readersOfTree = (tree: PastTree): PastReaders => {
+    const known =
+      readers.get(tree) ?? readersOf(snapshotSource(tree), masks.hides, (session) => aliases.of(session));
+    readers.set(tree, known);
+    return known;
   };
-  const treeAt = async (at: string): Promise<PastTree | null> => {
-    const zxid = await zxidOf(at);
-    return zxid === null ? null : trees.at(zxid);
-  };
-  const keptAt = async (at: string): Promise<PastTree> => {
-    const tree = await treeAt(at);
-    if (tree === null) throw refuse('PAST_NOT_KEPT');
-    return tree;
-  };
-  const bothOf = async (moments: ComparedMoments): Promise<Both> => {
-    const then = await keptAt(moments.at);
-    if (moments.with === undefined) return { then, later: comparisons.present() };
-    const later = await keptAt(moments.with);
+  /** `later` is null if a backup is compared with an ensemble that cannot be read. */
+  const bothOf = async (asked: ComparedMoments): Promise<{ then: PastTree; later: Later | null }> => {
+    const then = await moments.keptAt(asked.at);
+    if (asked.with === undefined) {
+      const later = moments.isWalked(then) ? await moments.liveTree(then) : comparisons.present();
+      return { then, later };
+    }
+    const later = await moments.keptAt(asked.with);
     // If `with` is earlier than `at`, compare `at` with itself, so that nothing differs.
-    return { then, later: later.zxid < then.zxid ? then : later };
-  };
-  const oldest = async (): Promise<TxnTimeView | null> => {
-    const { history } = transactions;
-    const zxid = (await history?.oldestState()) ?? null;
-    if (history === null || zxid === null) return null;
-    // The oldest stored state is a snapshot, which has no timestamp. Use the first transaction after it instead.
-    const first = await history.firstAfter(zxid);
-    return first === null ? null : { zxid: hex64(first.zxid), atMs: first.timeMs };
+    const isEarlier = (then.origin ?? later.origin) === undefined && later.zxid < then.zxid;
+    return { then, later: isEarlier ? then : later };
   };
 
   return {
-    async moment(at) {
-      if (transactions.history === null) return { state: 'noTap', txn: null, from: null };
-      const [tree, from] = await Promise.all([treeAt(at), oldest()]);
-      if (tree !== null) return { state: 'kept', txn: { zxid: hex64(tree.zxid), atMs: tree.timeMs }, from };
-      const zxid = await zxidOf(at);
-      const isEarly = zxid === null || from === null || zxid < Number(from.zxid);
-      return { state: isEarly ? 'tooEarly' : 'gap', txn: null, from };
+    moment: (at) => moments.view(at),
+    treeAt: (at) => moments.keptAt(at),
+    async members(at) {
+      const tree = await moments.keptAt(at);
+      // The recorded leaders may be those of another ensemble with the same epochs.
+      return membersThen(tree, tree.origin === undefined ? events() : [], status.viewModel.current.members);
     },
-    members: async (at) => membersThen(await keptAt(at), events(), status.viewModel.current.members),
-    async readersAt(at) {
-      const tree = await keptAt(at);
-      const known =
-        readers.get(tree) ?? readersOf(snapshotSource(tree), masks.hides, (session) => aliases.of(session));
-      readers.set(tree, known);
-      return known;
+    readersAt: async (at) => readersOfTree(await moments.keptAt(at)),
+    async children(asked, path, after) {
+      const { then, later } = await bothOf(asked);
+      if (later !== null) return comparisons.children({ then, later }, path, after);
+      return readersOfTree(then).reader.children(path, after, { order: 'name', isDescending: false });
     },
-    children: async (moments, path, after) => comparisons.children(await bothOf(moments), path, after),
-    changes: async (moments, path) => comparisons.changes(await bothOf(moments), path),
+    async changes(asked, path) {
+      const { then, later } = await bothOf(asked);
+      if (later === null) throw moments.whyNotCompared(then);
+      return comparisons.changes({ then, later }, path);
+    },
     async steps(at, path) {
+      if (backupOfMoment(at) !== null) return { before: null, after: null };
       const { history, reader } = transactions;
-      const zxid = await zxidOf(at);
+      const zxid = await moments.zxidOf(at);
       if (history === null || zxid === null) throw refuse('PAST_NOT_KEPT');
       if (reader?.maySee(path) !== true) return { before: null, after: null };
       const { before, after } = await subtreeSteps(history, path, zxid as Zxid);
@@ -136,13 +133,14 @@ export function openPast({ trees, status, transactions, writer, masks, aliases, 
       return { before: viewOf(before), after: viewOf(after) };
     },
     async restorePlan(at, path, isWhole, hides) {
-      const now = transactions.replica();
-      if (now === null) throw refuse(transactions.history === null ? 'PAST_NOT_KEPT' : 'CONNECTIONLOSS');
+      const past = await moments.keptAt(at);
       // Sync and let the replica catch up, so that the restore plan accounts for every acknowledged write.
       const client = writer.client();
       await client.sync('/');
-      await now.reaches(client.lastZxid, CATCH_UP_MS);
-      return planRestore(await keptAt(at), now, path, isWhole, hides);
+      const replica = transactions.replica();
+      const isCurrent = (await replica?.reaches(client.lastZxid, CATCH_UP_MS)) === true;
+      const ensemble = { tree: writer.tree, kindOf: kindsOf(() => transactions.replica()) };
+      return planRestore(past, presentOf(isCurrent ? replica : null, ensemble), path, isWhole, hides);
     },
   };
 }

@@ -8,6 +8,7 @@ import type { Approvals } from '../../writes/guard/approvals.ts';
 import type { UndoStore } from '../../writes/guard/undo-store.ts';
 import { wholeExport } from '../../writes/jobs/export-file.ts';
 import { mayManageJob, maySeeJob } from '../../writes/jobs/job-access.ts';
+import { permitMoments } from '../../writes/jobs/job-moment.ts';
 import { undoScope } from '../../writes/jobs/job-paths.ts';
 import type { JobRunner } from '../../writes/jobs/job-runner.ts';
 import { containsMasked } from '../../writes/jobs/works/export-tree.ts';
@@ -88,6 +89,7 @@ function managedJob(deps: JobRouteDeps, principal: Principal, id: string): JobVi
  */
 function permitResults(deps: JobRouteDeps, principal: Principal, id: string): void {
   const { who, path, kind } = visibleJob(deps, principal, id);
+  permitMoments(deps.may, principal, deps.jobs.spec(id)?.body);
   if (who !== principal.who) permitCopy(deps, path, principal);
   if (kind !== 'compare') return;
   // The results name znodes of the other side too.

@@ -7,7 +7,12 @@ import { startJob } from './start-job.ts';
 
 export const transferRoutes = (deps: ChoiceDeps): Routes =>
   implement('transfer', {
-    'POST /api/transfer/export': (request) => startJob(deps, request, 'export', request.body.path),
+    'POST /api/transfer/export': (request) => {
+      const { path, at, selection, plan } = request.body;
+      // A selection and a clean-up's preview name znodes of the live tree.
+      if (at !== undefined && (selection ?? plan) !== undefined) throw refuse('BAD_REQUEST');
+      return startJob(deps, request, 'export', path);
+    },
     'POST /api/transfer/upload': (request) => deps.uploads.save(request.raw),
     'POST /api/transfer/import-plan': async (request) => {
       const { root, source } = await deps.uploads.head(request.body.upload);

@@ -303,7 +303,7 @@ export function isFailingOver({ gap, failovers }: EnsembleView): boolean {
  * Returns identities as they appear in ACLs. Digests are left out, because `whoAmI` does not return their secret part,
  * so they would match no ACL.
  */
-function idsOf(identities: readonly Identity[]): { scheme: string; id: string }[] {
+export function idsOf(identities: readonly Identity[]): { scheme: string; id: string }[] {
   return identities
     .filter(({ scheme }) => scheme !== 'digest')
     .map(({ scheme, user }) => ({ scheme, id: user }));

@@ -17,7 +17,7 @@ import { fillTxnBuckets } from './fill-txn-buckets.ts';
 import { LostTreeWatch } from './lost-tree-watch.ts';
 import { MemberNews } from './member-news.ts';
 import { observeMembers } from './observe-members.ts';
-import { isFailingOver, QuorumObserver, type QuorumObserverOptions } from './quorum-observer.ts';
+import { idsOf, isFailingOver, QuorumObserver, type QuorumObserverOptions } from './quorum-observer.ts';
 import { EnsembleViewModel } from './view-model.ts';
 import { watchMembers } from './watch-members.ts';
 import { watchTree } from './watch-tree.ts';
@@ -152,7 +152,13 @@ export async function watchEnsemble(
     tree: preferReplica(() => quorumObserver.replica(), tree.ensembleTree),
     znodes: tree.reader,
     transactions: quorumObserver,
-    writer: { client: tree.client, clients, tree: tree.ensembleTree, canReconfigure: !embedded },
+    writer: {
+      client: tree.client,
+      clients,
+      tree: tree.ensembleTree,
+      identities: () => idsOf(identities),
+      canReconfigure: !embedded,
+    },
     status: {
       members,
       serverIds,

@@ -3,6 +3,7 @@ import { type MaskDeps, permitCopy } from '../../auth/access/masks.ts';
 import { recordReveal } from '../../auth/access/record-reveal.ts';
 import { refuse } from '../../base/faults.ts';
 import type { Job, JobSpec } from '../jobs/job.ts';
+import { permitMoments } from '../jobs/job-moment.ts';
 import { writtenPaths } from '../jobs/job-paths.ts';
 import type { Approvals } from './approvals.ts';
 import type { GuardedWrites } from './guarded-writes.ts';
@@ -33,6 +34,7 @@ export class JobChecks {
   permit(spec: JobSpec): void {
     const { may, writes } = this.#options;
     const { kind, path, author } = spec;
+    permitMoments(may, author, spec.body);
     const written = writtenPaths(spec);
     if (!written.every((each) => may(author, 'edit', each))) throw refuse('NO_RIGHT', { about: 'edit' });
     // A request confirms one protected path. An undo skips the znodes below any other, and can be repeated for them.

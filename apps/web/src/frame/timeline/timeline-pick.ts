@@ -47,7 +47,8 @@ export function barsWithin(buckets: readonly TxnBucket[], fromMs: number, toMs: 
 export function barOfMoment(buckets: readonly TxnBucket[], at: string): Bars | null {
   if (!at.startsWith('0x')) {
     const ms = /^\d+$/.test(at) ? Number(at) : Date.parse(at);
-    return barsWithin(buckets, ms, ms);
+    // A backup has no place on the timeline.
+    return Number.isNaN(ms) ? null : barsWithin(buckets, ms, ms);
   }
   const [wanted, oldest] = [Number(at), Number(buckets.find(({ zxid }) => zxid !== null)?.zxid ?? at)];
   const bar = buckets.findIndex(({ zxid }) => zxid !== null && Number(zxid) >= wanted);

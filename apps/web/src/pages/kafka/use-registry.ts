@@ -22,7 +22,7 @@ const SETTLED_MS = 800;
  */
 export function useRegistry(root: string | null, { q, page }: TopicFilter) {
   const queries = useQueryClient();
-  const at = usePastMoment()?.zxid ?? null;
+  const at = usePastMoment()?.at ?? null;
   const ids = useRecipe(root === null ? null : joinPath(root, 'brokers/ids'), 'group');
   const epochs = useRecipe(root === null ? null : joinPath(root, 'controller_epoch'), 'configuration');
   const query = useQuery({
@@ -47,7 +47,7 @@ export function useRegistry(root: string | null, { q, page }: TopicFilter) {
 
 /** Returns a topic, also one that is not on the listed page: null if it does not exist, undefined until that is known. */
 export function useTopic({ root, topics }: Registry, name: string | undefined): TopicNode | null | undefined {
-  const at = usePastMoment()?.zxid ?? null;
+  const at = usePastMoment()?.at ?? null;
   const listed = name === undefined ? topics[0] : topics.find((topic) => topic.name === name);
   // Kafka allows only these characters, and another name might not be a valid path.
   const names = name !== undefined && /^(?!\.\.?$)[\w.-]+$/.test(name) ? [name] : [];

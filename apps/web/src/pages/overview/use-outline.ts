@@ -11,7 +11,7 @@ const outline = createStore<OutlineView | null>(null);
 
 /** Returns the tree summary for the past time that the page shows; null in the live view and while loading. */
 export function usePastOutline(): OutlineView | null {
-  const at = usePastMoment()?.zxid ?? null;
+  const at = usePastMoment()?.at ?? null;
   const { data } = useQuery(pastOutlineQuery(at));
   return data ?? null;
 }

@@ -11,6 +11,7 @@ import { live } from '../../shared/stores/live.ts';
 import { FaultNote } from '../../shared/ui/fault-note.tsx';
 import { usePageTitle } from '../../shared/ui/page-title.ts';
 import { Pane } from '../../shared/ui/pane.tsx';
+import { usePastMoment } from '../../shared/url/past-moment.ts';
 import type { SearchSearch } from '../../shared/url/search-search.ts';
 import { useSearchTexts } from './en.ts';
 import { LargestNow } from './largest-now.tsx';
@@ -25,18 +26,22 @@ export function SearchPage() {
   const navigate = useNavigate({ from: '/c/$conn/search' });
   const { submit, fault } = useJobSubmit(searchMutation, { isConcurrent: true });
   const job = useJob(search.job ?? null);
+  const past = usePastMoment();
   const isSizes = search.view === 'sizes';
   const start = (asked: SearchSearch): void =>
-    void submit(bodyOf(asked), {
-      onSuccess: (started) => navigate({ search: { ...asked, job: started.job.id } }),
-    });
+    void submit(
+      { ...bodyOf(asked), ...(past && { at: past.at }) },
+      {
+        onSuccess: (started) => navigate({ search: { ...asked, job: started.job.id } }),
+      },
+    );
   useFollowLink(search, start);
   // Focus the text field, so that the user can type at once.
   useEffect(() => document.getElementById('search-text')?.focus(), []);
   usePageTitle(search.q === undefined || isSizes ? t('title') : `${t('title')} “${search.q}”`);
   return (
     <>
-      <Verdict />
+      {past === null ? <Verdict /> : null}
       <div className={css.page}>
         <Pane title={t('title')} caption={t('caption')} className={css.form}>
           <SearchForm
@@ -48,7 +53,7 @@ export function SearchPage() {
           {fault === null ? null : <FaultNote fault={fault} />}
         </Pane>
         {job === undefined ? (
-          <LargestNow />
+          past === null && <LargestNow />
         ) : (
           <Pane title={isSizes ? t('sizes') : t('hits')} className={css.result}>
             <Result key={job.id} job={job} />

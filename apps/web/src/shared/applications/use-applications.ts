@@ -12,7 +12,7 @@ import { usePastMoment } from '../url/past-moment.ts';
  * `isLive` turns on polling. Set it in only one component per page, because each caller has its own timer.
  */
 export function useApplications(isLive = false, isEnabled = true): RecognisedApplications | undefined {
-  const at = usePastMoment()?.zxid ?? null;
+  const at = usePastMoment()?.at ?? null;
   return useQuery({ ...applicationsQuery(at, isLive), enabled: isEnabled }).data;
 }
 

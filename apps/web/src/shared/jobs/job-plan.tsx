@@ -1,5 +1,5 @@
 import { Link } from '@tanstack/react-router';
-import type { JobPlan, JobView } from '@vivarium/contract';
+import { backupOfMoment, type JobPlan, type JobView } from '@vivarium/contract';
 import type { ReactNode } from 'react';
 import { formatCount, formatStamp } from '../i18n/format.ts';
 import { useLanguage, useTranslate } from '../i18n/language.ts';
@@ -22,6 +22,7 @@ export function PlanFacts({ job, plan }: { readonly job: JobView; readonly plan:
     .filter(([name, n]) => name !== 'undoable' && name !== 'kindUnknown' && n > 0)
     .map(([name, n]) => `${formatCount(n, language)} ${countName(name, t, n)}`);
   const isCopy = job.kind === 'copy' || job.kind === 'move';
+  const id = backupOfMoment(job.query ?? '');
   const paths = isCopy ? [job.target ?? job.path] : plan.paths;
   return (
     <dl className={css.plan} data-testid="job-plan">
@@ -38,7 +39,9 @@ export function PlanFacts({ job, plan }: { readonly job: JobView; readonly plan:
         <Fact name={t('plan.past')}>
           {pastMs === null
             ? t('plan.zxid', { zxid: job.query ?? '' })
-            : t('plan.time', { time: formatStamp(pastMs), zxid: job.query ?? '' })}
+            : id !== null
+              ? t('plan.backup', { time: formatStamp(pastMs), id })
+              : t('plan.time', { time: formatStamp(pastMs), zxid: job.query ?? '' })}
         </Fact>
       )}
       {acl === undefined ? null : (

@@ -1,11 +1,13 @@
 import type { CounterPlan, JobItem, JobView } from '@vivarium/contract';
-import { isReadOnlyJob } from '@vivarium/contract';
+import { backupOfMoment, isReadOnlyJob } from '@vivarium/contract';
 import { visible } from '../path.ts';
 import { formatName } from '../transfer/finding-text.ts';
 import type { TranslateJob } from './en.ts';
 import { en } from './en.ts';
 
 export function jobTitle(job: JobView, t: TranslateJob): string {
+  const id = job.kind === 'restore' ? backupOfMoment(job.query ?? '') : null;
+  if (id !== null) return t('restoreBackup', { path: visible(job.path), id });
   return t(`kind.${job.kind}`, {
     path: visible(job.path),
     target: visible(job.target ?? ''),

@@ -60,9 +60,10 @@ export function PastBand({ moment, isLeaving, onLive }: PastBandProps) {
   const language = useLanguage();
   const skewMs = useStore(live, (now) => now.skewMs);
   const nowMs = useNowMs() + skewMs;
-  const { zxid, atMs } = moment;
+  const { zxid, atMs, backup } = moment;
   const time = atMs === null ? zxid : formatTime(atMs, language);
-  const [before, after] = t(atMs === null ? 'asOfZxid' : 'asOf', { zxid: '\0', time: '\0' }).split('\0');
+  const title = backup !== undefined ? 'backup.title' : atMs === null ? 'asOfZxid' : 'asOf';
+  const [before, after] = t(title, { zxid: '\0', time: '\0' }).split('\0');
   return (
     <Band
       title={
@@ -76,12 +77,15 @@ export function PastBand({ moment, isLeaving, onLive }: PastBandProps) {
         <span title={zxid}>
           {atMs === null
             ? t('readOnly')
-            : t('facts', { day: formatDay(atMs, language), age: formatAge(nowMs - atMs, tt) })}
+            : t(backup?.isExact === false ? 'backup.inexact' : 'facts', {
+                day: formatDay(atMs, language),
+                age: formatAge(nowMs - atMs, tt),
+              })}
         </span>
       }
       onLive={onLive}
     >
-      <Steps zxid={isLeaving ? null : zxid} />
+      {backup === undefined ? <Steps zxid={isLeaving ? null : zxid} /> : null}
     </Band>
   );
 }
@@ -126,9 +130,27 @@ function Step({ way, txn, Icon, name, none }: StepProps) {
   );
 }
 
-export function WaitingBand({ onLive }: { readonly onLive: () => void }) {
+interface WaitingBandProps {
+  /** Live znodes that the server has read to compare a backup with them. */
+  readonly znodesRead: number;
+  readonly onLive: () => void;
+}
+
+export function WaitingBand({ znodesRead, onLive }: WaitingBandProps) {
   const t = usePastTexts();
-  return <Band title={t('reading')} onLive={onLive} />;
+  const caption = znodesRead > 0 ? t('backup.comparing', { n: znodesRead }) : undefined;
+  return <Band title={t('reading')} caption={caption} onLive={onLive} />;
+}
+
+export function FailedBackupBand({
+  isGone,
+  onLive,
+}: {
+  readonly isGone: boolean;
+  readonly onLive: () => void;
+}) {
+  const t = usePastTexts();
+  return <Band title={t(isGone ? 'backup.gone' : 'backup.failed')} onLive={onLive} />;
 }
 
 /** Banner for a point in time that the recorded history does not cover. Offers to jump to the oldest available time. */

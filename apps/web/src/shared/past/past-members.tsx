@@ -12,7 +12,7 @@ import css from './past.module.css';
 export function PastMembers({ moment }: { readonly moment: PastMoment }) {
   const t = useTranslate();
   const pt = usePastTexts();
-  const { data } = useQuery(pastMembersQuery(moment.zxid));
+  const { data } = useQuery(pastMembersQuery(moment.at));
   const epoch = data?.epoch ?? null;
   return (
     <Pane

@@ -1,14 +1,16 @@
 import { keepPreviousData, useQuery } from '@tanstack/react-query';
+import { backupOfMoment, type MomentView } from '@vivarium/contract';
 import { type ReactNode, useEffect, useLayoutEffect, useMemo } from 'react';
 import { momentQuery } from '../api/past.ts';
 import { FaultNote } from '../ui/fault-note.tsx';
 import { useTravel } from '../url/moment-search.ts';
-import { PastContext, type PastMoment } from '../url/past-moment.ts';
+import { PastContext } from '../url/past-moment.ts';
 import { faultOf } from '../wire/fault.ts';
-import { MissingBand, NoTapBand, PastBand, WaitingBand } from './bands.tsx';
+import { FailedBackupBand, MissingBand, NoTapBand, PastBand, WaitingBand } from './bands.tsx';
+import { momentOf } from './moment-of.ts';
 import css from './past.module.css';
 
-const AGAIN_MS = 5_000;
+const AGAIN_MS: Partial<Record<MomentView['state'], number>> = { noTap: 5_000, loading: 100 };
 
 export interface PastViewProps {
   /** The past point in time from the URL: a zxid or a timestamp. */
@@ -29,23 +31,30 @@ export function PastView({ at, children }: PastViewProps) {
     // Keep showing the banner while another point in time loads.
     placeholderData: keepPreviousData,
     // Poll while the observer tap (the feed of transactions) is unavailable, because it may still be starting.
-    refetchInterval: ({ state }) => state.data?.state === 'noTap' && AGAIN_MS,
+    // The server itself waits some seconds before it answers that a backup is loading.
+    refetchInterval: ({ state }) => AGAIN_MS[state.data?.state ?? 'kept'] ?? false,
   });
-  const txn = data?.txn ?? null;
-  const moment = useMemo<PastMoment | null>(
-    () => (txn === null ? null : { zxid: txn.zxid, atMs: txn.atMs }),
-    [txn],
-  );
+  const moment = useMemo(() => momentOf(data), [data]);
   const isLive = data?.state === 'noTap';
   usePastGround(!isLive);
   useEscape(goLive);
-  if (error !== null)
+  if (error !== null) {
+    const fault = faultOf(error);
+    const isBackup = backupOfMoment(at) !== null;
+    const isGone = isBackup && fault.code === 'NOT_FOUND';
     return (
-      <div className={css.fault}>
-        <FaultNote fault={faultOf(error)} />
-      </div>
+      <>
+        {isBackup ? <FailedBackupBand isGone={isGone} onLive={goLive} /> : null}
+        {isGone ? null : (
+          <div className={css.fault}>
+            <FaultNote fault={fault} />
+          </div>
+        )}
+      </>
     );
-  if (data === undefined) return <WaitingBand onLive={goLive} />;
+  }
+  if (data === undefined || data.state === 'loading')
+    return <WaitingBand znodesRead={data?.znodesRead ?? 0} onLive={goLive} />;
   if (isLive)
     return (
       <>

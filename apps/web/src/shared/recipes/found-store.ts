@@ -71,7 +71,7 @@ export function searchEvery(intervalMs: number): () => void {
 
 /** Returns the detected recipes, live or at the past time that the page shows. Polls the live tree while mounted. */
 export function useFound(): Found {
-  const at = usePastMoment()?.zxid ?? null;
+  const at = usePastMoment()?.at ?? null;
   const past = useQuery(pastRecipesQuery(at));
   useEffect(() => {
     if (at !== null) return;

@@ -37,7 +37,7 @@ const NOTHING: Followed = { view: null, fault: null, isGone: false };
  */
 export function useRecipe(path: string | null, as: RecipeKind | null): Followed {
   const { session } = useTree();
-  const at = usePastMoment()?.zxid ?? null;
+  const at = usePastMoment()?.at ?? null;
   const [state, setState] = useState(NOTHING);
   useEffect(() => {
     setState(NOTHING);

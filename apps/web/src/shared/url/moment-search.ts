@@ -27,7 +27,12 @@ export function useTravel(): (at: string | undefined, replace?: boolean) => void
   const navigate = useNavigate();
   return (at, replace = false) =>
     // The cast is needed because the route is not known statically, so the router types `at` as undefined.
-    void navigate({ to: '.', search: (now) => ({ ...now, at: at as undefined }), replace });
+    // The results of a search job belong to the tree that it read.
+    void navigate({
+      to: '.',
+      search: (now) => ({ ...now, at: at as undefined, job: undefined as never }),
+      replace,
+    });
 }
 
 /** Carries the `at` parameter (the past time being viewed) over to a linked page. `at: undefined` clears it. */

@@ -1,5 +1,7 @@
+import { type MomentSearch, validateMoment } from './moment-search.ts';
+
 /** URL parameters of the Search page. */
-export interface SearchSearch {
+export interface SearchSearch extends MomentSearch {
   q?: string;
   /** Whether to search znode names or data; both if omitted. */
   in?: 'name' | 'data';
@@ -21,5 +23,6 @@ export function validateSearchSearch(search: Record<string, unknown>): SearchSea
     ...(search.case === '1' ? { case: '1' } : {}),
     ...(search.view === 'sizes' ? { view: 'sizes' } : {}),
     ...(typeof job === 'string' && /^[a-z0-9-]{1,40}$/.test(job) ? { job } : {}),
+    ...validateMoment(search),
   };
 }

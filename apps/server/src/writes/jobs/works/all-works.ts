@@ -1,4 +1,5 @@
 import { compareTrees } from '../../compare/compare-trees.ts';
+import { toolsAt } from '../job-moment.ts';
 import type { Works } from '../job-runner.ts';
 import { aclTree } from './acl-tree.ts';
 import { cleanup } from './cleanup.ts';
@@ -24,11 +25,11 @@ export function allWorks(tools: Tools): Works {
     copy: (job) => copyTree(job, tools),
     move: (job) => moveTree(job, tools),
     acl: (job) => aclTree(job, tools),
-    export: (job) => exportTree(job, tools),
+    export: async (job) => exportTree(job, await toolsAt(job, tools)),
     importPlan: (job) => importPlan(job, tools),
     import: (job) => importTree(job, tools),
-    search: (job) => searchTree(job, tools),
-    sizes: (job) => sizeTree(job, tools),
+    search: async (job) => searchTree(job, await toolsAt(job, tools)),
+    sizes: async (job) => sizeTree(job, await toolsAt(job, tools)),
     restore: (job) => restoreTree(job, tools),
     compare: (job) => compareTrees(job, tools.sides),
     undo: (job) => undoAll(job, tools),

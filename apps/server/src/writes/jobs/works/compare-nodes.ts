@@ -29,8 +29,9 @@ export interface Found {
 
 /** A node to import or restore. */
 export interface WantedNode extends UploadNode {
-  /** For a restore: the transaction that wrote the data. */
+  /** For a restore: the transaction that wrote the data, and its time. */
   readonly mzxid?: number;
+  readonly mtime?: number;
 }
 
 /** A node to import or restore, compared with the node that is currently at its path. */
@@ -52,7 +53,7 @@ export async function compareWithNow(
   isExact: boolean,
   ledger: UndoLedger | null,
 ): Promise<Compared> {
-  const now = await job.patiently(() => find(tools, path));
+  const now = await job.patiently(() => findLive(tools, path));
   if (now === null) return compare(path, node, null, isExact);
   // A resumed job recognises its own writes. Repeating them would invalidate their undo steps.
   const isHidden = tools.hides(job.author, path) && ledger?.wroteEarlier(path, now.stat.version) !== true;
@@ -67,7 +68,11 @@ export function isNews({ node, difference }: Compared): boolean {
   return !node.isImplied || difference !== 'same';
 }
 
-async function find({ tree, kindOf }: Tools, path: string): Promise<Omit<Found, 'isMasked'> | null> {
+/** Reads a znode from the ensemble; null if it does not exist. @throws NOAUTH */
+export async function findLive(
+  { tree, kindOf }: Pick<Tools, 'tree' | 'kindOf'>,
+  path: string,
+): Promise<Omit<Found, 'isMasked'> | null> {
   try {
     const [read, list] = await Promise.all([tree.data(path).then(unlessMissing), tree.acl(path)]);
     if (read === null || list === 'NONODE') return null;
@@ -109,7 +114,8 @@ function isKindSame({ kind, kindKnown, ttlMs }: UploadNode, { made }: Found): bo
 function isDataSame(node: WantedNode, now: Found, isExact: boolean): boolean {
   if (node.isImplied) return true;
   // Everybody sees the stat, so it is no secret that a value is empty or was not written since.
-  if (now.isMasked && now.stat.dataLength > 0) return node.mzxid === now.stat.mzxid;
+  if (now.isMasked && now.stat.dataLength > 0)
+    return node.mzxid === now.stat.mzxid && node.mtime === now.stat.mtime;
   const isSame = Buffer.from(now.data ?? []).equals(Buffer.from(node.data ?? []));
   return isSame && (!isExact || (now.data === null) === (node.data === null));
 }

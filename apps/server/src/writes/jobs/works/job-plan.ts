@@ -7,15 +7,14 @@ import type {
   JobPlan,
   RestoreBody,
 } from '@vivarium/contract';
-import { refuse } from '../../../base/faults.ts';
 import type { Job } from '../job.ts';
-import { readSubtree, type Sources, upToDate } from '../read-subtree.ts';
-import { planRestore } from './plan-restore.ts';
+import { readSubtree, type Sources } from '../read-subtree.ts';
+import { planOfJob } from './plan-restore.ts';
 import type { Tools } from './tools.ts';
 
 /** The part of a plan that depends on the kind of job. */
 export type JobEffect = Omit<JobPlan, 'authorId' | 'reason' | 'ticket' | 'untilMs' | 'paths'>;
-type PlanTools = Sources & Pick<Tools, 'jobs' | 'undo' | 'past' | 'hides'>;
+type PlanTools = Sources & Pick<Tools, 'jobs' | 'undo' | 'pastAt' | 'hides'>;
 
 /** Returns what a job will write, for the person who is asked to approve it. Contains no data of znodes. */
 export async function effectOf(job: Job, tools: PlanTools): Promise<JobEffect> {
@@ -60,13 +59,9 @@ export async function effectOf(job: Job, tools: PlanTools): Promise<JobEffect> {
 }
 
 async function restoreEffect(job: Job, tools: PlanTools): Promise<JobEffect> {
-  const { path, at, below } = job.spec.body as RestoreBody;
-  const past = await tools.past.at(Number(at));
-  if (past === null) throw refuse('PAST_NOT_KEPT');
-  const now = await upToDate(job, tools, '/');
-  if (now === null) throw refuse('CONNECTIONLOSS');
-  const hides = (each: string): boolean => tools.hides(job.author, each);
-  const { create, change, same, kept, ephemeral, hidden } = await planRestore(past, now, path, below, hides);
+  const { at, below } = job.spec.body as RestoreBody;
+  const past = await tools.pastAt(at);
+  const { create, change, same, kept, ephemeral, hidden } = await planOfJob(job, tools, past);
   const counts = Object.entries({ create, change, same, kept, skipped: ephemeral, hidden });
   return { nodes: create + change, counts, below, pastMs: past.timeMs };
 }

@@ -1,10 +1,13 @@
-import { parentOrNull } from '@vivarium/jute';
-import type { PastTree, ReplicaReader } from '@vivarium/observe';
+import { KEEPER_SYSTEM_PATH } from '@vivarium/contract';
+import { isWithin, parentOrNull } from '@vivarium/jute';
+import type { PastTree } from '@vivarium/observe';
 import { sequenceCounterOf } from '../../../tree/line-name.ts';
 import { kindIn } from '../../../tree/node-kind.ts';
 import type { ReplicaNode } from '../../../tree/replica.ts';
 import { withoutMark } from '../unfinished-mark.ts';
 import type { WantedNode } from './compare-nodes.ts';
+
+const SYSTEM_PATHS = ['/zookeeper', KEEPER_SYSTEM_PATH];
 
 /** A znode as it was at an earlier time. If the dashboard may not read the znode, its data and ACL are null. */
 export interface PastNode extends WantedNode {
@@ -18,38 +21,51 @@ export interface PastNode extends WantedNode {
  * @throws NONODE
  */
 export async function* pastNodes(
-  { reader }: PastTree,
+  past: PastTree,
   path: string,
   isWhole: boolean,
   signal?: AbortSignal,
 ): AsyncGenerator<PastNode[]> {
+  const { reader } = past;
   const above: PastNode[] = [];
   for (let up = parentOrNull(path); up !== null && up !== '/'; up = parentOrNull(up))
     above.unshift({
-      ...nodeOf(reader, reader.node(up)),
+      ...nodeOf(past, reader.node(up)),
       isImplied: true,
       kindKnown: false,
       hasChildren: true,
     });
   if (above.length > 0) yield above;
   if (!isWhole) {
-    yield [{ ...nodeOf(reader, reader.node(path)), hasChildren: false }];
+    yield [{ ...nodeOf(past, reader.node(path)), hasChildren: false }];
     return;
   }
-  for await (const chunk of reader.walk(path, true, signal)) yield chunk.map((node) => nodeOf(reader, node));
+  // The servers' own znodes describe the ensemble of today, so a restore of `/` leaves them alone.
+  const system = path === '/' ? SYSTEM_PATHS.filter((each) => isBuiltIn(past, each)) : [];
+  for await (const chunk of reader.walk(path, true, signal))
+    yield chunk
+      .filter((node) => !system.some((top) => isWithin(node.path, top)))
+      .map((node) => nodeOf(past, node));
 }
 
-function nodeOf(reader: ReplicaReader, { path, stat, data, isReadable }: ReplicaNode): PastNode {
+/** Whether a server made this znode. One that a client created has a zxid. */
+function isBuiltIn({ tree }: PastTree, path: string): boolean {
+  const node = tree.find(path);
+  return node >= 0 && tree.stat(node).czxid === 0;
+}
+
+function nodeOf({ reader, origin }: PastTree, { path, stat, data, isReadable }: ReplicaNode): PastNode {
   const { kind, ttlMs } = kindIn(reader, path, stat);
   const acl = reader.acl(path);
   return {
     path,
     data: data ?? null,
     mzxid: stat.mzxid,
+    mtime: stat.mtime,
     acl: acl === null ? null : withoutMark(acl),
     kind,
     ttlMs,
-    kindKnown: true,
+    kindKnown: origin?.knowsKinds !== false,
     isImplied: false,
     hasChildren: stat.numChildren > 0,
     counter: sequenceCounterOf(stat),

@@ -3,11 +3,11 @@ import { refuse } from '../../../base/faults.ts';
 import { inParallel } from '../../../base/in-parallel.ts';
 import type { Job } from '../job.ts';
 import { WRITES_AT_ONCE } from '../job-writes.ts';
-import { catchUp, upToDate } from '../read-subtree.ts';
+import { catchUp } from '../read-subtree.ts';
 import { TreeMaker } from '../tree-maker.ts';
 import { compareWithNow, isNews } from './compare-nodes.ts';
 import { type PastNode, pastNodes } from './past-nodes.ts';
-import { planRestore } from './plan-restore.ts';
+import { planOfJob } from './plan-restore.ts';
 import type { Tools } from './tools.ts';
 import { createMissing, writeOver } from './write-compared.ts';
 
@@ -20,16 +20,11 @@ const IN_FLIGHT = 32;
 export async function restoreTree(job: Job, tools: Tools): Promise<void> {
   const { path, at, below, digest } = job.spec.body as RestoreBody;
   job.names('created', 'changed', 'same', 'kept', 'skipped', 'failed');
-  const past = await tools.past.at(Number(at));
-  if (past === null) throw refuse('PAST_NOT_KEPT');
+  const past = await tools.pastAt(at);
   // Check that the znodes have not changed since the restore was planned. A resumed job skips this check, because it
   // has already changed some of them itself.
-  if (!tools.undo.has(job.id)) {
-    const now = await upToDate(job, tools, '/');
-    if (now === null) throw refuse('CONNECTIONLOSS');
-    const plan = await planRestore(past, now, path, below, (each) => tools.hides(job.author, each));
-    if (plan.digest !== digest) throw refuse('SUBTREE_CHANGED');
-  }
+  if (!tools.undo.has(job.id) && (await planOfJob(job, tools, past)).digest !== digest)
+    throw refuse('SUBTREE_CHANGED');
   await catchUp(job, tools);
   const ledger = await tools.undo.begin(job.id);
   const maker = new TreeMaker(job, tools, ledger);

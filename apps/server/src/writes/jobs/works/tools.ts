@@ -1,5 +1,5 @@
 import type { ZooKeeper } from '@vivarium/client';
-import type { PastTrees } from '@vivarium/observe';
+import type { PastTree } from '@vivarium/observe';
 import type { Author } from '../../../base/author.ts';
 import type { AuditLog } from '../../../storage/audit/audit-log.ts';
 import type { Listings } from '../../../tree/listing/listings.ts';
@@ -24,6 +24,8 @@ export interface Tools {
   /** Returns the local replica of the tree. If it returns null, jobs read from `tree` instead. */
   readonly replica: ReplicaSource;
   readonly kindOf: KindSource;
+  /** Set if `tree` and `replica` never change, so that jobs need no connection to read them. */
+  readonly isFixed?: true;
   readonly writes: GuardedWrites;
   readonly undo: UndoStore;
   readonly audit: AuditLog;
@@ -32,8 +34,8 @@ export interface Tools {
   readonly sides: Sides;
   readonly listings: Listings;
   readonly managed: () => Promise<ManagedOf>;
-  /** Earlier states of the tree. */
-  readonly past: PastTrees;
+  /** Returns the tree at an earlier moment, or that of a backup. */
+  readonly pastAt: (at: string) => Promise<PastTree>;
   /** Temporary ACL entry that lets a job create a node's children even if the node's final ACL forbids it. */
   readonly unfinished: UnfinishedMark;
   readonly connection: string;

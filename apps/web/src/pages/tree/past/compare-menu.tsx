@@ -4,6 +4,7 @@ import { useState } from 'react';
 import { momentQuery } from '../../../shared/api/past.ts';
 import { formatTime } from '../../../shared/i18n/format.ts';
 import { type Language, useLanguage } from '../../../shared/i18n/language.ts';
+import { momentOf } from '../../../shared/past/moment-of.ts';
 import { live } from '../../../shared/stores/live.ts';
 import { Menu } from '../../../shared/ui/menu.tsx';
 import type { PastMoment } from '../../../shared/url/past-moment.ts';
@@ -19,7 +20,7 @@ export function useLater(): PastMoment | null {
   const { search } = usePlace();
   const later = search.with;
   const { data } = useQuery(momentQuery(later ?? null));
-  return later === undefined ? null : (data?.txn ?? null);
+  return later === undefined ? null : momentOf(data);
 }
 
 /** Formats a point in the past as its time of day, or as its zxid if the time is unknown. */
@@ -36,8 +37,11 @@ export interface CompareMenuProps {
 export function CompareMenu({ moment, later }: CompareMenuProps) {
   const t = usePastTreeTexts();
   const language = useLanguage();
-  const { search, go } = usePlace();
+  const { go } = usePlace();
   const [isAsking, setAsking] = useState(false);
+  // Without a recorded history, a backup can only be compared with the present.
+  const hasHistory =
+    useQuery({ ...momentQuery('0'), enabled: moment.backup !== undefined }).data?.from != null;
   const nowMs = Date.now() + live.get().skewMs;
   const compareWith = (ms: number | undefined): void => {
     setAsking(false);
@@ -46,6 +50,7 @@ export function CompareMenu({ moment, later }: CompareMenuProps) {
   const { atMs } = moment;
   const steps = atMs === null ? [] : (Object.keys(STEPS) as (keyof typeof STEPS)[]);
   const face = later === null ? t('tree.now') : momentText(later, language);
+  if (moment.backup !== undefined && later === null && !hasHistory) return null;
   return (
     <div className={css.compare}>
       <Menu
@@ -91,7 +96,9 @@ export function CompareMenu({ moment, later }: CompareMenuProps) {
           }}
         />
       ) : null}
-      {search.with !== undefined && later !== null && Number(later.zxid) <= Number(moment.zxid) ? (
+      {later !== null &&
+      (moment.backup ?? later.backup) === undefined &&
+      Number(later.zxid) <= Number(moment.zxid) ? (
         <span className={css.soft}>{t('compare.earlier')}</span>
       ) : null}
     </div>

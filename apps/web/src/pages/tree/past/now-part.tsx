@@ -37,7 +37,7 @@ export function NowPart({ then, moment }: { readonly then: NodeView; readonly mo
 export function LaterPart({ then, later }: { readonly then: NodeView; readonly later: PastMoment }) {
   const t = usePastTreeTexts();
   const language = useLanguage();
-  const { data, error } = useQuery(pastNodeQuery(later.zxid, then.path));
+  const { data, error } = useQuery(pastNodeQuery(later.at, then.path));
   const isGone = error !== null && faultOf(error).code === 'NONODE';
   if (data === undefined && !isGone) return null;
   const time = momentText(later, language);
@@ -60,7 +60,7 @@ function Gone({ path, moment }: { readonly path: string; readonly moment: PastMo
   const t = usePastTreeTexts();
   const language = useLanguage();
   const settled = useSettled(path);
-  const { data } = useQuery({ ...deletedHistoryQuery(path, moment.zxid), enabled: path === settled });
+  const { data } = useQuery({ ...deletedHistoryQuery(path, moment.at), enabled: path === settled });
   const deleted = data?.versions.findLast(({ change }) => change === 'deleted')?.txn;
   return (
     <div className={css.gone}>
@@ -87,7 +87,8 @@ function Present({ then, now }: { readonly then: NodeView; readonly now: NodeVie
   const change = nullChange(then, now);
   if (change !== null) return <p>{t(change)}</p>;
   const isMasked = then.isMasked === true || now.isMasked === true;
-  if (isMasked ? then.stat.mzxid === now.stat.mzxid : then.data === now.data) {
+  const isUnwritten = then.stat.mzxid === now.stat.mzxid && then.stat.mtimeMs === now.stat.mtimeMs;
+  if (isMasked ? isUnwritten : then.data === now.data) {
     const isAclSame =
       now.aclFault !== null || JSON.stringify(maskedAcl(then)) === JSON.stringify(maskedAcl(now));
     return (

@@ -1,12 +1,15 @@
 import { useQuery } from '@tanstack/react-query';
 import type { NodeView } from '@vivarium/contract';
+import { useState } from 'react';
 import { pastNodeQuery } from '../../../shared/api/past.ts';
 import { formatTime } from '../../../shared/i18n/format.ts';
 import { useLanguage } from '../../../shared/i18n/language.ts';
 import { spanText } from '../../../shared/i18n/span-text.ts';
+import { useRightBlock } from '../../../shared/stores/write-block.ts';
 import { Button, Choice } from '../../../shared/ui/button.tsx';
 import { FaultNote } from '../../../shared/ui/fault-note.tsx';
 import { Pane } from '../../../shared/ui/pane.tsx';
+import { Part } from '../../../shared/ui/part.tsx';
 import type { PastMoment } from '../../../shared/url/past-moment.ts';
 import { usePlace } from '../../../shared/url/use-place.ts';
 import { faultOf } from '../../../shared/wire/fault.ts';
@@ -18,6 +21,7 @@ import nodeCss from '../node/node.module.css';
 import headCss from '../node/node-head.module.css';
 import { NodeHead } from '../node/node-head.tsx';
 import { StatTable } from '../node/stat-table.tsx';
+import { ExportDialog } from '../transfer/export-dialog.tsx';
 import { usePastTreeTexts } from './en.ts';
 import { LaterPart, NowPart } from './now-part.tsx';
 import css from './past.module.css';
@@ -37,14 +41,18 @@ export function PastNodePane({ moment, later, onRestore }: PastNodePaneProps) {
   const nt = useNodeTexts();
   const language = useLanguage();
   const { path, search, go } = usePlace();
-  const { data: then, error } = useQuery(pastNodeQuery(moment.zxid, path));
+  const { data: then, error } = useQuery(pastNodeQuery(moment.at, path));
   const part = PARTS.find((each) => each === search.tab) ?? 'data';
   const time = moment.atMs === null ? moment.zxid : formatTime(moment.atMs, language);
   const fault = error === null ? null : faultOf(error);
   return (
     <Pane
       title={t('node')}
-      head={<NodeHead path={path} caption={then && <Caption node={then} moment={moment} />} />}
+      head={
+        <NodeHead path={path} caption={then && <Caption node={then} moment={moment} />}>
+          {then === undefined ? null : <ExportButton path={path} at={moment.at} />}
+        </NodeHead>
+      }
       className={nodeCss.pane}
     >
       {fault === null ? null : fault.code === 'NONODE' ? (
@@ -72,7 +80,7 @@ export function PastNodePane({ moment, later, onRestore }: PastNodePaneProps) {
           <h3 className={css.heading}>{t('node.then', { time })}</h3>
           <div className={css.then}>
             {part !== 'data' ? null : then.isMasked === true ? (
-              <MaskedPart key={path} node={then} canWrite={false} at={moment.zxid} />
+              <MaskedPart key={path} node={then} canWrite={false} at={moment.at} />
             ) : (
               <DataPart key={path} node={then} canWrite={false} isPast />
             )}
@@ -84,6 +92,22 @@ export function PastNodePane({ moment, later, onRestore }: PastNodePaneProps) {
         </>
       )}
     </Pane>
+  );
+}
+
+function ExportButton({ path, at }: { readonly path: string; readonly at: string }) {
+  const nt = useNodeTexts();
+  const block = useRightBlock('export');
+  const [isOpen, setOpen] = useState(false);
+  return (
+    <>
+      <Button block={block} onClick={() => setOpen(true)}>
+        {nt('more.export')}
+      </Button>
+      <Part fallback={null} takesKeys>
+        {isOpen ? <ExportDialog path={path} at={at} onClose={() => setOpen(false)} /> : null}
+      </Part>
+    </>
   );
 }
 

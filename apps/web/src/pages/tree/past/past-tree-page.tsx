@@ -12,6 +12,7 @@ import { say } from '../../../shared/ui/toast.ts';
 import type { PastMoment } from '../../../shared/url/past-moment.ts';
 import { usePlace } from '../../../shared/url/use-place.ts';
 import { Workbench } from '../workbench/workbench.tsx';
+import { BackupPane } from './backup-pane.tsx';
 import { useLater } from './compare-menu.tsx';
 import css from './past.module.css';
 import { PastNodePane } from './past-node-pane.tsx';
@@ -25,7 +26,7 @@ export function PastTreePage({ moment }: { readonly moment: PastMoment }) {
   const t = useTranslate();
   const { path, search, go } = usePlace();
   const later = useLater();
-  const tree = usePastTree(moment.zxid, later?.zxid ?? null);
+  const tree = usePastTree(moment.at, later?.at ?? null);
   const [restoring, setRestoring] = useState<Restoring | null>(
     search.restore ? { path, isWhole: true } : null,
   );
@@ -61,7 +62,7 @@ export function PastTreePage({ moment }: { readonly moment: PastMoment }) {
         below={
           <div className={css.below}>
             <SincePane moment={moment} later={later} />
-            <PastMembers moment={moment} />
+            {moment.backup === undefined ? <PastMembers moment={moment} /> : <BackupPane moment={moment} />}
           </div>
         }
       />
@@ -74,17 +75,17 @@ export function PastTreePage({ moment }: { readonly moment: PastMoment }) {
   );
 }
 
-/** Returns a store for the tree as it was at `zxid`. Initially, the same nodes are expanded as in the live tree. */
-function usePastTree(zxid: string, later: string | null): TreeStore {
+/** Returns a store for the tree as it was at `at`. Initially, the same nodes are expanded as in the live tree. */
+function usePastTree(at: string, later: string | null): TreeStore {
   const queries = useQueryClient();
   const live = useTree();
-  const first = useRef(zxid);
+  const first = useRef(at);
   const tree = useMemo(() => {
     const past = new TreeStore(queries, first.current);
     for (const path of live.model.openPaths()) void past.open(path);
     return past;
   }, [queries, live]);
-  useEffect(() => tree.travel(zxid, later), [tree, zxid, later]);
+  useEffect(() => tree.travel(at, later), [tree, at, later]);
   useEffect(() => () => tree.stop(), [tree]);
   return tree;
 }

@@ -55,7 +55,7 @@ export function PastTreePane({ moment, later, onCopy, onRestore }: PastTreePaneP
       className={paneCss.pane}
     >
       <div className={css.sum}>
-        <Sum zxid={moment.zxid} later={later?.zxid ?? null} />
+        <Sum at={moment.at} later={later?.at ?? null} />
         <Button
           look="quiet"
           aria-pressed={isShort}
@@ -84,7 +84,7 @@ interface DockProps {
 
 /** Restore buttons below the tree, for phones, where the znode's detail pane is hidden. */
 function Dock({ path, moment, onRestore }: DockProps) {
-  const { data: node } = useQuery(pastNodeQuery(moment.zxid, path));
+  const { data: node } = useQuery(pastNodeQuery(moment.at, path));
   return node === undefined ? null : <RestoreActs node={node} moment={moment} onRestore={onRestore} />;
 }
 
@@ -92,11 +92,13 @@ function isDifferent(row: Row): boolean {
   return row.kind !== 'node' || row.since === undefined || row.since.what !== 'same' || row.since.below > 0;
 }
 
-/** Shows how many znodes in the whole tree were removed, changed or added since `zxid`. */
-function Sum({ zxid, later }: { readonly zxid: string; readonly later: string | null }) {
+/** Shows how many znodes in the whole tree were removed, changed or added since `at`. */
+function Sum({ at, later }: { readonly at: string; readonly later: string | null }) {
   const t = usePastTreeTexts();
-  const { data } = useQuery(pastChangesQuery(zxid, later, '/'));
-  const { removed = 0, changed = 0, added = 0 } = data ?? {};
+  const { data, isError } = useQuery(pastChangesQuery(at, later, '/'));
+  if (data === undefined)
+    return <span className={css.counts}>{t(isError ? 'uncompared' : 'comparing')}</span>;
+  const { removed, changed, added } = data;
   return (
     <span className={css.counts} data-testid="past-counts">
       <span data-what="removed">

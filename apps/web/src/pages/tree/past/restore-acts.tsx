@@ -31,15 +31,24 @@ export function RestoreActs({ node, moment, onRestore }: RestoreActsProps) {
   const block = useWriteBlock('edit', node.path);
   const now = useNow(node.path);
   const { path, stat } = node;
-  const { data: changes } = useQuery(pastChangesQuery(moment.zxid, null, path));
+  const { data: changes, isError } = useQuery(pastChangesQuery(moment.at, null, path));
   if (ownerKind(stat.ephemeralOwner) === 'session')
     return <p className={css.soft}>{t('restore.ephemeral')}</p>;
-  if (changes === undefined || now === undefined) return null;
+  if ((changes === undefined && !isError) || now === undefined) return null;
   const isGone = now === 'gone';
-  const isOwn = isGone || isChanged(path, changes);
-  const below = Math.max(0, changes.removed + changes.changed - (isOwn ? 1 : 0));
+  // Without a comparison, offer everything. The review then finds what differs.
+  const isOwn = isGone || changes === undefined || isChanged(path, changes);
+  const below =
+    changes === undefined
+      ? stat.numChildren
+      : Math.max(0, changes.removed + changes.changed - (isOwn ? 1 : 0));
   const name = visible(nameOf(path));
-  const whole = isGone ? t('restore.tree', { name, n: below }) : t('restore.below', { n: below });
+  const whole =
+    changes === undefined
+      ? t('restore.subtree')
+      : isGone
+        ? t('restore.tree', { name, n: below })
+        : t('restore.below', { n: below });
   const acts = [
     { isWhole: false, text: t(isGone && below > 0 ? 'restore.only' : 'restore.one'), isOffered: isOwn },
     { isWhole: true, text: whole, isOffered: below > 0 },

@@ -26,6 +26,7 @@ import nodeCss from '../node/node.module.css';
 import { usePastTreeTexts } from './en.ts';
 import { nullChange, useNow } from './now-part.tsx';
 import pastCss from './past.module.css';
+import { RestoreWarnings } from './restore-warnings.tsx';
 
 export interface RestoreDialogProps {
   readonly path: string;
@@ -42,7 +43,7 @@ export function RestoreDialog({ path, isWhole, moment, onClose, onDone }: Restor
   const offerUndo = useOfferUndo();
   const guard = useGuardDraft(path);
   const { submit, job, isPending, fault, reset } = useJobSubmit(restoreMutation);
-  const { data: plan, error, refetch } = useQuery(restorePlanQuery(moment.zxid, path, isWhole));
+  const { data: plan, error, refetch } = useQuery(restorePlanQuery(moment.at, path, isWhole));
   useJobEnd(job, (ended) => {
     const n = countOf(ended, 'created') + countOf(ended, 'changed');
     if (ended.state !== 'done' || countOf(ended, 'failed') > 0) return;
@@ -62,7 +63,7 @@ export function RestoreDialog({ path, isWhole, moment, onClose, onDone }: Restor
   const writes = plan === undefined ? 0 : plan.create + plan.change;
   const counters = plan?.counters?.due ?? 0;
   return (
-    <Dialog title={t('dialog.title')} onClose={onClose}>
+    <Dialog title={t(moment.backup === undefined ? 'dialog.title' : 'dialog.backup')} onClose={onClose}>
       <p className={`mono ${css.op}`}>
         {t(isWhole ? 'dialog.opTree' : 'dialog.op', { path: visible(path), time })}
       </p>
@@ -116,6 +117,7 @@ function Review({ plan, path, isWhole, moment }: ReviewProps) {
   );
   return (
     <div className={pastCss.review} data-testid="restore-review">
+      <RestoreWarnings path={path} moment={moment} />
       {isWhole ? null : <Difference path={path} moment={moment} />}
       <ul className={pastCss.steps}>
         {counts.map((step) => (
@@ -157,7 +159,7 @@ function Difference({ path, moment }: { readonly path: string; readonly moment: 
   const t = usePastTreeTexts();
   const language = useLanguage();
   const now = useNow(path);
-  const { data: then } = useQuery(pastNodeQuery(moment.zxid, path));
+  const { data: then } = useQuery(pastNodeQuery(moment.at, path));
   if (now === undefined || now === 'gone' || then === undefined) return null;
   const { version, mtimeMs } = now.stat;
   const change = nullChange(then, now);

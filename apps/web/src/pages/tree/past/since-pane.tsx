@@ -5,11 +5,13 @@ import { pastChangesQuery } from '../../../shared/api/past.ts';
 import { useLanguage } from '../../../shared/i18n/language.ts';
 import { lineageOf, visible } from '../../../shared/path.ts';
 import { live } from '../../../shared/stores/live.ts';
+import { FaultNote } from '../../../shared/ui/fault-note.tsx';
 import { Pane } from '../../../shared/ui/pane.tsx';
 import { type ActivitySearch, searchOfTime } from '../../../shared/url/activity-search.ts';
 import type { PastMoment } from '../../../shared/url/past-moment.ts';
 import { usePlace } from '../../../shared/url/use-place.ts';
 import { here } from '../../../shared/wire/address.ts';
+import { faultOf } from '../../../shared/wire/fault.ts';
 import { momentText } from './compare-menu.tsx';
 import { type PastTreeTranslate, usePastTreeTexts } from './en.ts';
 import css from './past.module.css';
@@ -34,13 +36,14 @@ export function SincePane({ moment, later }: SincePaneProps) {
     ...(top === '/' ? {} : { path: top }),
     ...(atMs === null ? {} : searchOfTime(atMs, later?.atMs ?? Date.now() + live.get().skewMs)),
   };
-  const { data } = useQuery(pastChangesQuery(moment.zxid, later?.zxid ?? null, top));
+  const { data, error } = useQuery(pastChangesQuery(moment.at, later?.at ?? null, top));
   return (
     <Pane
       title={later === null ? t('since.title') : t('since.until', { time: momentText(later, language) })}
       caption={t('since.in', { path: visible(top) })}
       className={css.since}
     >
+      {data === undefined && error !== null ? <FaultNote fault={faultOf(error)} /> : null}
       {data === undefined ? null : <Changes changes={data} top={top} activity={activity} t={t} />}
     </Pane>
   );

@@ -12,10 +12,12 @@ export interface ExportDialogProps {
   readonly path: string;
   /** Exports only these children, with their descendants. */
   readonly selection?: ChildSelection;
+  /** Exports from the tree of this moment. */
+  readonly at?: string;
   readonly onClose: () => void;
 }
 
-export function ExportDialog({ path, selection, onClose }: ExportDialogProps) {
+export function ExportDialog({ path, selection, at, onClose }: ExportDialogProps) {
   const t = useTransferTexts();
   const { submit, job, fault } = useJobSubmit(exportMutation);
   return (
@@ -29,7 +31,7 @@ export function ExportDialog({ path, selection, onClose }: ExportDialogProps) {
           <Button
             look="primary"
             autoFocus
-            onClick={() => void submit({ path, ...(selection && { selection }) })}
+            onClick={() => void submit({ path, ...(selection && { selection }), ...(at && { at }) })}
           >
             {t('export.start')}
           </Button>

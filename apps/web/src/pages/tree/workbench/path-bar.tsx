@@ -22,7 +22,7 @@ export function PathBar({ pane }: { readonly pane: Pane }) {
   const t = useTranslate();
   const nt = useNodeTexts();
   const { path, go } = usePlace();
-  const at = usePastMoment()?.zxid ?? null;
+  const at = usePastMoment()?.at ?? null;
   const isPhone = useIsPhone();
   const [isEditing, setEditing] = useState(false);
   const asked = useRef(0);

@@ -1,0 +1,163 @@
+import { randomInt } from 'node:crypto';
+import type { ZooKeeper } from '@vivarium/client';
+import { JOB_NODES_MAX } from '@vivarium/contract';
+import { type Acl, joinPath, type SessionId, type Stat, type Zxid } from '@vivarium/jute';
+import { DENY_ALL, hideIn, type PastTree, ReplicaReader, TreeCopy, TreeReplica } from '@vivarium/observe';
+import { refuse } from '../../base/faults.ts';
+import type { Writer } from '../../source/source.ts';
+import { isSession } from '../../tree/node-kind.ts';
+import { maskDigests } from '../../tree/replica-tree.ts';
+import { orNull } from '../../tree/tree-reader.ts';
+import { walk } from '../../tree/walk.ts';
+import type { Later } from './compare.ts';
+import { within } from './within.ts';
+
+const WALK = { inFlight: 32, batchSize: 512 };
+/** After a walk, the next one waits this many times its duration, to limit the load on the ensemble. */
+const REST = 10;
+/** Longest wait for a newer copy while an older one exists, ms. */
+const WAIT_MS = 2_000;
+
+interface Copied {
+  readonly path: string;
+  readonly data: Uint8Array | null;
+  readonly acl: readonly Acl[];
+  /** Null if the server refuses it and the backup has none either. */
+  readonly stat: Stat | null;
+}
+
+interface Entry {
+  /** The last finished copy, and the session that read it; null if the last walk failed. */
+  copy: (Later & { readonly client: ZooKeeper }) | null;
+  running: Promise<void> | null;
+  znodes: number;
+  tookMs: number;
+  untilMs: number;
+}
+
+/**
+ * Reads the live tree as a client, to compare a backup with it while there is no replica. The walk also hides the
+ * znodes of the backup that the live ACLs deny.
+ */
+export class LiveCopies {
+  readonly #writer: Pick<Writer, 'client' | 'tree'>;
+  readonly #onHidden: (backup: PastTree) => void;
+  readonly #entries = new WeakMap<PastTree, Entry>();
+
+  constructor(writer: Pick<Writer, 'client' | 'tree'>, onHidden: (backup: PastTree) => void) {
+    this.#writer = writer;
+    this.#onHidden = onHidden;
+  }
+
+  /** Returns the live tree, which may be some time old if it is large; null if the ensemble cannot be read. */
+  async of(backup: PastTree): Promise<Later | null> {
+    const entry = this.#entries.get(backup) ?? {
+      copy: null,
+      running: null,
+      znodes: 0,
+      tookMs: 0,
+      untilMs: 0,
+    };
+    this.#entries.set(backup, entry);
+    if (entry.running === null && performance.now() >= entry.untilMs)
+      entry.running = this.#renew(backup, entry).finally(() => {
+        entry.running = null;
+      });
+    if (entry.copy === null) await entry.running;
+    else if (entry.running !== null && entry.tookMs < WAIT_MS) await within(WAIT_MS, entry.running);
+    return entry.copy;
+  }
+
+  /** Number of live znodes that the latest walk has read. */
+  znodesRead(backup: PastTree): number {
+    return this.#entries.get(backup)?.znodes ?? 0;
+  }
+
+  isTooLarge(backup: PastTree): boolean {
+    return this.znodesRead(backup) > JOB_NODES_MAX;
+  }
+
+  async #renew(backup: PastTree, entry: Entry): Promise<void> {
+    const startedMs = performance.now();
+    try {
+      const client = this.#writer.client();
+      await client.sync('/');
+      const zxid = client.lastZxid as Zxid;
+      if (entry.copy?.client === client && entry.copy.zxid === zxid) return;
+      const { tree } = await this.#walk(backup, entry);
+      const replica = new TreeReplica({ tree, sessions: new Map(), lastZxid: zxid });
+      entry.copy = { tree, zxid, client, reader: new ReplicaReader(replica, () => backup.reader.identities) };
+    } catch {
+      // A backup must open while the ensemble is down. The requests that need the live tree then fail by themselves.
+      entry.copy = null;
+      if (!this.isTooLarge(backup)) return;
+    }
+    entry.tookMs = performance.now() - startedMs;
+    entry.untilMs = performance.now() + REST * entry.tookMs;
+  }
+
+  async #walk(backup: PastTree, entry: Entry): Promise<TreeCopy> {
+    const copy = new TreeCopy(randomInt(2 ** 31));
+    entry.znodes = 0;
+    for await (const { found } of walk('/', (path) => this.#visit(backup, path), WALK)) {
+      for (const { path, data, acl, stat } of found) copy.add(path, data, acl, stat ?? copy.tree.stat(0));
+      entry.znodes += found.length;
+      if (this.isTooLarge(backup)) throw refuse('TOO_MANY_NODES');
+    }
+    return copy;
+  }
+
+  /** Reads one znode. That takes a single request if it was not written since the backup. */
+  async #visit(backup: PastTree, path: string): Promise<{ found: Copied; next: string[] } | null> {
+    const { tree } = this.#writer;
+    const { reader } = backup;
+    const listed = await tree.children(path);
+    if (listed === 'NONODE') return null;
+    if (listed === 'NOAUTH') return this.#denied(backup, path);
+    const then = reader.isReadableNow(path) ? reader.node(path) : null;
+    const thenAcl = reader.acl(path);
+    // Zxids alone prove nothing, because the live tree may not descend from the backup.
+    const isSame = (zxid: 'czxid' | 'mzxid', time: 'ctime' | 'mtime'): boolean =>
+      listed.stat[time] > 0 &&
+      then?.stat[time] === listed.stat[time] &&
+      then.stat[zxid] === listed.stat[zxid];
+    const hasFirstAcl = isSame('czxid', 'ctime') && listed.stat.aversion === 0 && then?.stat.aversion === 0;
+    const [read, acl] = await Promise.all([
+      isSame('mzxid', 'mtime') ? { data: then?.data ?? null, stat: listed.stat } : tree.data(path),
+      hasFirstAcl ? thenAcl : tree.acl(path).then((found) => orNull(found)?.acl ?? null),
+    ]);
+    if (read === 'NONODE') return null;
+    if (read === 'NOAUTH' || acl === null) return this.#denied(backup, path);
+    // Clients see containers and TTL nodes as persistent, so assume the kind in the backup.
+    const owner = then === null ? 0n : (reader.kindOf(path, then.stat.czxid)?.owner ?? 0n);
+    const ephemeralOwner = (read.stat.ephemeralOwner || (isSession(owner) ? 0n : owner)) as SessionId;
+    const stat = { ...read.stat, ephemeralOwner };
+    return {
+      found: {
+        path,
+        data: read.data,
+        acl: withHashes(acl, [...(thenAcl ?? []), ...reader.identities]),
+        stat,
+      },
+      next: listed.children.map((name) => joinPath(path, name)),
+    };
+  }
+
+  /** Hides an unreadable znode in the backup. Its children in the backup are visited, since each has its own ACL. */
+  async #denied(backup: PastTree, path: string): Promise<{ found: Copied; next: string[] }> {
+    if (hideIn(backup, path)) this.#onHidden(backup);
+    const node = backup.tree.find(path);
+    const stat = orNull(await this.#writer.tree.stat(path)) ?? (node < 0 ? null : backup.tree.stat(node));
+    const next = node < 0 ? [] : backup.tree.children(node).map((name) => joinPath(path, name));
+    return { found: { path, data: null, acl: DENY_ALL, stat }, next };
+  }
+}
+
+/** Fills in the hashes of digest ids that the server has masked, from the first known id of the same user. */
+function withHashes(acl: readonly Acl[], known: readonly Omit<Acl, 'perms'>[]): Acl[] {
+  return acl.map((entry) => {
+    if (entry.scheme !== 'digest') return entry;
+    const whole = known.find((each) => maskDigests([{ ...each, perms: 0 }])[0]?.id === entry.id);
+    return whole?.scheme === 'digest' ? { ...entry, id: whole.id } : entry;
+  });
+}

@@ -1,0 +1,27 @@
+import { backupOfMoment } from '@vivarium/contract';
+import { refuse } from '../../base/faults.ts';
+import type { MayHere, Principal } from '../../base/principal.ts';
+import { kindsOf } from '../../tree/node-kind.ts';
+import { replicaTree } from '../../tree/replica-tree.ts';
+import type { Job } from './job.ts';
+import type { Tools } from './works/tools.ts';
+
+/**
+ * Checks the right to read the moments that a query or the body of a request names.
+ * @throws NO_RIGHT if one is a backup and the user may not use backups
+ */
+export function permitMoments(may: MayHere, principal: Principal, request: unknown): void {
+  const { at, with: later } = (request ?? {}) as { at?: unknown; with?: unknown };
+  const hasBackup = [at, later].some((each) => typeof each === 'string' && backupOfMoment(each) !== null);
+  if (hasBackup && !may(principal, 'backup')) throw refuse('NO_RIGHT', { about: 'backup' });
+}
+
+/** Returns the tools with which a job reads the moment `at` of its request; without `at`, the live tree. */
+export async function toolsAt(job: Job, tools: Tools): Promise<Tools> {
+  const { at } = job.spec.body as { at?: string };
+  if (at === undefined) return tools;
+  const { reader, timeMs } = await tools.pastAt(at);
+  const replica = () => reader;
+  const wallMs = () => timeMs ?? tools.wallMs();
+  return { ...tools, isFixed: true, replica, tree: replicaTree(replica), kindOf: kindsOf(replica), wallMs };
+}

@@ -1,0 +1,26 @@
+import { useQuery } from '@tanstack/react-query';
+import { restoreWarningsQuery } from '../../../shared/api/past.ts';
+import { useLanguage } from '../../../shared/i18n/language.ts';
+import { visible } from '../../../shared/path.ts';
+import type { PastMoment } from '../../../shared/url/past-moment.ts';
+import nodeCss from '../node/node.module.css';
+import { usePastTreeTexts } from './en.ts';
+
+/** Warns of a backup that is not of one moment, and of each application whose data may not fit its old znodes. */
+export function RestoreWarnings({ path, moment }: { readonly path: string; readonly moment: PastMoment }) {
+  const t = usePastTreeTexts();
+  const language = useLanguage();
+  const { data } = useQuery(restoreWarningsQuery(moment.at, path));
+  return (
+    <>
+      {data?.warnings.map(({ kind, root, title, text }) => (
+        <p key={kind + root} className={nodeCss.warn} data-testid="restore-warning">
+          <strong>{visible(title[language])}</strong> {text[language]}
+        </p>
+      ))}
+      {moment.backup?.isExact === false ? (
+        <p className={nodeCss.warn}>{t('backup.inexact', { zxid: moment.zxid })}</p>
+      ) : null}
+    </>
+  );
+}
