@@ -3,13 +3,26 @@
 #   zkServer.sh start-foreground  a server, with the variables and folders of the official image "zookeeper"
 #   member N                      the server N of docker-compose.yml, with the zoo.cfg beside this file
 #   dashboard HOST:PORT,…         the page of these servers
-# Any other command runs as it is: zkCli.sh, vivarium, sh.
+# Any other command runs as it is, after zoo.cfg and myid are written: zkCli.sh, vivarium, sh.
+# The image also has this file as /docker-entrypoint.sh.
 set -euf
 here=/vivarium/apps/server/container
 bin=/vivarium/apps/cli/bin
 conf=${ZOO_CONF_DIR:-/conf}
 data=${ZOO_DATA_DIR:-/data}
 datalog=${ZOO_DATA_LOG_DIR:-/datalog}
+logs=${ZOO_LOG_DIR:-/logs}
+user=1000
+
+# If this is root, gives the folders to the user of the image and runs this script again as that user.
+leave_root() {
+  [ "$(id -u)" = 0 ] || return 0
+  for folder in "$data" "$datalog" "$logs"; do
+    # Some mounts refuse a change of owner and are writable anyway.
+    { mkdir -p "$folder" && chown -R "$user" "$folder/"; } 2>/dev/null || true
+  done
+  exec gosu "$user:$user" "$0" "$@"
+}
 
 need_writable() {
   for folder; do
@@ -40,33 +53,54 @@ own_id() {
   sed -n "s/^server\.\([0-9]*\)=${HOSTNAME:-$(hostname)}[.:].*/\1/p" "$conf/zoo.cfg" | head -n 1
 }
 
+# Writes zoo.cfg and myid unless they exist. A read-only folder is passed over, because not every command needs them.
+configure() {
+  mkdir -p "$conf" "$data" 2>/dev/null || true
+  if [ ! -f "$conf/zoo.cfg" ] && [ -w "$conf" ]; then write_config >"$conf/zoo.cfg"; fi
+  if [ ! -f "$data/myid" ] && [ -w "$data" ]; then
+    id=${ZOO_MY_ID:-$(own_id 2>/dev/null)}
+    echo "${id:-1}" >"$data/myid"
+  fi
+  export ZOOCFGDIR="$conf"
+}
+
 case "${1:-}" in
-  zkServer.sh)
+  zkServer.sh | */zkServer.sh)
+    leave_root "$@"
     need_writable "$data" "$datalog"
-    if [ ! -f "$conf/zoo.cfg" ]; then
-      need_writable "$conf"
-      write_config >"$conf/zoo.cfg"
-    fi
-    if [ ! -f "$data/myid" ]; then
-      id=${ZOO_MY_ID:-$(own_id)}
-      echo "${id:-1}" >"$data/myid"
-    fi
+    [ -f "$conf/zoo.cfg" ] || need_writable "$conf"
+    configure
     shift
-    export ZOOCFGDIR="$conf"
     exec "$bin/zkServer.sh" "$@"
     ;;
   member)
+    leave_root "$@"
     need_writable "$data" "$datalog"
     printf '%s' "$2" >"$data/myid"
     exec "$bin/zkServer.sh" start-foreground "$here/zoo.cfg"
     ;;
   dashboard)
+    leave_root "$@"
     need_writable "$data"
     exec node "$bin/vivarium.js" up --connect "$2" --data "$data" --port 8080 --host 0.0.0.0 --published-on-loopback
     ;;
+  vivarium)
+    leave_root "$@"
+    # The page keeps its own files in the data folder, and needs no myid.
+    case "${2:-}" in up | serve) ;; *) configure ;; esac
+    exec "$@"
+    ;;
   '')
+    # Scripts for the official image call it without a command to get the files.
+    if [ "${0##*/}" = docker-entrypoint.sh ]; then
+      configure
+      exit 0
+    fi
     echo "usage: member N | dashboard HOST:PORT,… | zkServer.sh start-foreground" >&2
     exit 1
     ;;
-  *) exec "$@" ;;
+  *)
+    configure
+    exec "$@"
+    ;;
 esac

@@ -1,15 +1,17 @@
-import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
-import { freePort, freshDirectory, run, vivariumScript } from '../../harness/index.ts';
+import { parse } from 'yaml';
+import { freePort, freshDirectory, run } from '../../harness/index.ts';
 import type { Suite, SuiteReport } from '../report.ts';
+import { Container, commandOf, instructions, READY_MS, type Replaced } from './container.ts';
 import { type Host, type Hosts, hostsFor } from './ensemble-hosts.ts';
 import { checkManifests } from './manifests.ts';
 
 const root = fileURLToPath(new URL('../../../', import.meta.url));
 const text = (path: string): string => readFileSync(join(root, path), 'utf8');
-const READY_MS = 60_000;
+const ENTRYPOINT = commandOf('ENTRYPOINT');
 
 /**
  * Tests the container setup without Docker. Runs the commands of the Dockerfile and of docker-compose.yml as plain
@@ -28,8 +30,9 @@ async function compose(report: SuiteReport): Promise<void> {
   try {
     const settings = await settingsFor([...services.keys()], hosts);
     for (const [index, [name, command]] of [...services].entries()) {
-      const container = new Container(name, hosts.members[index]!, settings, image);
-      await container.start(command);
+      const container = new Container(name, hosts.members[index]!, settings.replaced, image);
+      await container.create();
+      await container.start([...ENTRYPOINT, ...command]);
       if (command[0] === 'dashboard') page = container;
       else members.push(container);
     }
@@ -55,8 +58,9 @@ async function compose(report: SuiteReport): Promise<void> {
     await report.check('each ends when it is told to', async () => {
       for (const container of [...members, page!]) await container.stop();
     });
-    await report.check('servers start with the variables of the official image', () =>
-      likeOfficial(hosts, settings, image),
+    await likeOfficial(report, hosts, settings, image);
+    await report.check('the configuration is written for any command', () =>
+      writesConfiguration(hosts.members[0]!, image),
     );
   } finally {
     for (const container of members) container.kill();
@@ -68,12 +72,9 @@ async function compose(report: SuiteReport): Promise<void> {
 /** Runs the commands of the Dockerfile's first stage, and returns the folder that the second stage copies. */
 async function buildImage(): Promise<string> {
   const folder = freshDirectory('image');
-  const [build = ''] = text('apps/server/Dockerfile')
-    .split(/^(?=FROM )/m)
-    .slice(1);
   mkdirSync(join(folder, 'tmp'));
-  const steps = [...build.matchAll(/^RUN (.*)$/gm)].map(([, step]) =>
-    step!.replace(/(?<!\w)\/(tmp|vivarium)\b/g, `${folder}/$1`),
+  const steps = instructions(1, 'RUN').map((step) =>
+    step.replace(/(?<!\w)\/(tmp|vivarium)\b/g, `${folder}/$1`),
   );
   for (const step of steps) {
     const { code, stdout, stderr } = await run('sh', ['-ec', step], { cwd: root, timeoutMs: 600_000 });
@@ -82,31 +83,93 @@ async function buildImage(): Promise<string> {
   return `${folder}/vivarium`;
 }
 
+/** Health checks of compose files for the official image. */
+const HEALTH_CHECKS = [
+  'echo ruok | nc -w 2 localhost 2181 | grep imok',
+  'echo srvr | nc -q 1 localhost 2181 | grep Mode',
+  'nc -z localhost 2181',
+  'wget -q --no-proxy -O - http://localhost:8080/commands/ruok | grep ruok',
+  'zkServer.sh status',
+  './bin/zkServer.sh status',
+  'bin/zkCli.sh -server localhost:2181 ls / | grep zookeeper',
+  'zkCli.sh -server localhost:2181 ls / | grep zookeeper',
+];
+
 /**
- * Starts three servers as documented for the official Docker image. If the servers have separate hosts, the third gets
- * no ZOO_MY_ID and must find its id by its host name.
+ * Starts three servers as people start the official image: the first by the default command, the second by the manifest
+ * official-image.yaml. If the servers have separate hosts, the third must find its id by its host name.
  */
-async function likeOfficial(hosts: Hosts, settings: Settings, image: string): Promise<void> {
+async function likeOfficial(
+  report: SuiteReport,
+  hosts: Hosts,
+  settings: Settings,
+  image: string,
+): Promise<void> {
   const three = hosts.members.slice(0, 3);
   const servers = three.map(
     ({ peerAddress, clientPort }, at) => `server.${at + 1}=${peerAddress};${clientPort}`,
   );
-  const containers = three.map((host, at) => new Container(`official-${at + 1}`, host, settings, image));
+  const pod = parse(text('e2e/interop/suites/official-image.yaml'));
+  const { command, startupProbe, livenessProbe, readinessProbe } = pod.spec.containers[0];
+  const isApart = settings.replaced.length === 0;
+  const ids = [
+    { ZOO_MY_ID: '1' },
+    { HOSTNAME: pod.metadata.name },
+    isApart ? { HOSTNAME: three[2]!.name } : { ZOO_MY_ID: '3' },
+  ];
+  const containers: Container[] = [];
   try {
-    for (const [at, container] of containers.entries()) {
-      const isFound = at === 2 && settings.replaced.length === 0;
-      await container.start(['zkServer.sh', 'start-foreground'], {
+    for (const [at, host] of three.entries()) {
+      const adminPort = isApart ? 8080 : await freePort();
+      const replaced: Replaced = [
+        ['localhost 2181', `localhost ${host.clientPort}`],
+        ['localhost:2181', `localhost:${host.clientPort}`],
+        ['localhost:8080', `localhost:${adminPort}`],
+      ];
+      const container = new Container(`official-${at + 1}`, host, replaced, image, {
         ZOO_SERVERS: servers.join(' '),
-        ZOO_4LW_COMMANDS_WHITELIST: 'srvr,ruok',
-        ...(isFound ? { HOSTNAME: container.host.name } : { ZOO_MY_ID: `${at + 1}` }),
+        ZOO_4LW_COMMANDS_WHITELIST: 'srvr, ruok',
+        ZOO_CFG_EXTRA: `admin.serverAddress=127.0.0.1 admin.serverPort=${adminPort}`,
+        ...ids[at],
       });
+      containers.push(container);
+      await container.create();
+      await container.start(at === 1 ? command : [...ENTRYPOINT, ...commandOf('CMD')]);
     }
-    for (const container of containers) await container.untilHealthy();
-    const modes = await Promise.all(containers.map((container) => container.mode('conf/zoo.cfg')));
-    if (modes.toSorted().join() !== 'follower,follower,leader') throw new Error(`modes: ${modes}`);
-    for (const container of containers) await container.stop();
+    await report.check('servers start with the variables of the official image, and leave root', async () => {
+      for (const container of containers) await container.untilHealthy();
+      const modes = await Promise.all(containers.map((container) => container.mode('/conf/zoo.cfg')));
+      if (modes.toSorted().join() !== 'follower,follower,leader') throw new Error(`modes: ${modes}`);
+      for (const { name, hasLeftRoot } of containers)
+        if (!hasLeftRoot) throw new Error(`${name} runs as root`);
+    });
+    await report.check('the probes of a manifest that calls /docker-entrypoint.sh pass', async () => {
+      for (const { exec } of [startupProbe, livenessProbe, readinessProbe])
+        await containers[1]!.untilHealthy(exec.command);
+    });
+    for (const check of HEALTH_CHECKS)
+      await report.check(check, () => containers[0]!.untilHealthy(['sh', '-c', check]));
+    await report.check('health checks fail when the servers have ended', async () => {
+      for (const container of containers) await container.stop();
+      for (const check of [commandOf('HEALTHCHECK'), livenessProbe.exec.command])
+        if (await containers[1]!.passes(check)) throw new Error(`${check} passes`);
+    });
   } finally {
     for (const container of containers) container.kill();
+  }
+}
+
+/** Checks that zoo.cfg and myid are written for a command that is no server, and for none. */
+async function writesConfiguration(host: Host, image: string): Promise<void> {
+  const print = 'cat "$ZOO_DATA_DIR/myid" && grep tickTime /conf/zoo.cfg';
+  for (const command of [
+    [...ENTRYPOINT, 'sh', '-c', print],
+    ['sh', '-c', `/docker-entrypoint.sh && ${print}`],
+  ]) {
+    const container = new Container('shell', host, [], image, { ZOO_MY_ID: '7', ZOO_TICK_TIME: '500' });
+    await container.create();
+    const printed = await container.output(command);
+    if (printed !== '7\ntickTime=500\n') throw new Error(`${command.join(' ')}: ${printed}`);
   }
 }
 
@@ -127,7 +190,7 @@ function servicesOf(composed: string): Map<string, string[]> {
 
 /** Addresses and ports to substitute in the image's files and commands, so that they work without a container. */
 interface Settings {
-  readonly replaced: readonly (readonly [string, string])[];
+  readonly replaced: Replaced;
   readonly pagePort: number;
 }
 
@@ -148,100 +211,6 @@ async function settingsFor(names: readonly string[], { members }: Hosts): Promis
     replaced.push([`${name}:2888:3888`, peerAddress], [`${name}:2181`, `127.0.0.1:${clientPort}`]);
   }
   return { replaced, pagePort };
-}
-
-class Container {
-  readonly name: string;
-  readonly host: Host;
-  readonly #dir: string;
-  readonly #settings: Settings;
-  /** The local folder that stands in for /vivarium in the Docker image. */
-  readonly #image: string;
-  #pid = 0;
-
-  constructor(name: string, host: Host, settings: Settings, image: string) {
-    this.name = name;
-    this.host = host;
-    this.#settings = settings;
-    this.#image = image;
-    this.#dir = freshDirectory(`container-${name}`);
-  }
-
-  get log(): string {
-    return readFileSync(join(this.#dir, 'log'), 'utf8');
-  }
-
-  async start(command: readonly string[], more: Readonly<Record<string, string>> = {}): Promise<void> {
-    for (const folder of ['data', 'datalog', 'conf']) mkdirSync(join(this.#dir, folder));
-    const clientPort: readonly [string, string] = ['clientPort=2181', `clientPort=${this.host.clientPort}`];
-    const config = this.#here(text('apps/server/container/zoo.cfg'), clientPort);
-    writeFileSync(join(this.#dir, 'zoo.cfg'), config.replace(/(?<==)\/data(log)?\b/g, `${this.#dir}/data$1`));
-    for (const name of ['entrypoint.sh', 'health.sh']) {
-      const script = readFileSync(join(this.#image, 'apps/server/container', name), 'utf8')
-        .replaceAll('/vivarium/apps/server/container', this.#dir)
-        .replaceAll('/vivarium/apps', `${this.#image}/apps`);
-      writeFileSync(join(this.#dir, name), this.#here(script));
-    }
-    const words = command.map((word) => `'${this.#here(word)}'`).join(' ');
-    const line = `exec sh entrypoint.sh ${words} >log 2>&1 </dev/null & echo $!`;
-    const options = { cwd: this.#dir, env: { ...this.#env, ...more }, leavesServer: true };
-    const { stdout } = await this.host.run('bash', ['-c', line], options);
-    this.#pid = Number(stdout);
-  }
-
-  get #env(): Record<string, string> {
-    const folder = (name: string): string => join(this.#dir, name);
-    return {
-      ZOO_CONF_DIR: folder('conf'),
-      ZOO_DATA_DIR: folder('data'),
-      ZOO_DATA_LOG_DIR: folder('datalog'),
-    };
-  }
-
-  #here(written: string, ...more: readonly (readonly [string, string])[]): string {
-    return [...this.#settings.replaced, ...more].reduce(
-      (all, [from, to]) => all.replaceAll(from, to),
-      written,
-    );
-  }
-
-  async mode(config = 'zoo.cfg'): Promise<string | undefined> {
-    const { code, stdout } = await this.host.run(vivariumScript, ['status', join(this.#dir, config)]);
-    return code === 0 ? /^Mode: (\S+)$/m.exec(stdout)?.[1] : undefined;
-  }
-
-  /** Repeats the health check of the image until it passes. */
-  async untilHealthy(): Promise<void> {
-    const deadline = performance.now() + READY_MS;
-    for (;;) {
-      const health = join(this.#dir, 'health.sh');
-      const { code, stdout, stderr } = await this.host.run('sh', [health], { env: this.#env });
-      if (code === 0) return;
-      if (performance.now() > deadline) throw new Error(`${this.name}: ${stdout}${stderr}\n${this.log}`);
-      await delay(500);
-    }
-  }
-
-  async stop(): Promise<void> {
-    process.kill(this.#pid, 'SIGTERM');
-    const deadline = performance.now() + READY_MS;
-    while (this.#runs()) {
-      if (performance.now() > deadline) throw new Error(`${this.name} does not end\n${this.log}`);
-      await delay(50);
-    }
-  }
-
-  #runs(): boolean {
-    try {
-      return process.kill(this.#pid, 0);
-    } catch {
-      return false;
-    }
-  }
-
-  kill(): void {
-    if (this.#pid !== 0 && this.#runs()) process.kill(this.#pid, 'SIGKILL');
-  }
 }
 
 async function untilModes(members: readonly Container[]): Promise<(string | undefined)[]> {
