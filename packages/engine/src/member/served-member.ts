@@ -1,7 +1,7 @@
 import type { SessionId } from '@vivarium/jute';
 import type { ConnectionView, MemberView, QuotaView, SessionView, WatchView } from '../ports/view.ts';
 import { treeDigest } from '../tree/digest.ts';
-import { quotaTotals } from '../tree/quota-totals.ts';
+import { quotaTotals } from './quota-totals.ts';
 import type { Service } from './service.ts';
 import type { LoginResult } from './service-views.ts';
 

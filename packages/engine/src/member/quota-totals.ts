@@ -1,7 +1,7 @@
 import type { QuotaView } from '../ports/view.ts';
-import type { DataTree } from './data-tree.ts';
-import { NO_NODE } from './node-id.ts';
-import { effectiveLimits, QUOTA_PATH, quotaNode, readQuota } from './quota.ts';
+import type { DataTree } from '../tree/data-tree.ts';
+import { NO_NODE } from '../tree/node-id.ts';
+import { effectiveLimits, QUOTA_PATH, quotaNode, readQuota } from '../tree/quota.ts';
 
 type Totals = { -readonly [Key in keyof QuotaView]: QuotaView[Key] };
 
