@@ -1,7 +1,7 @@
 import { Vivarium } from '../harness/vivarium-up.ts';
 import { askDoctor, describeFinding, isAlarm } from './doctor.ts';
 import type { Drill } from './drill.ts';
-import { judge, type Verdict } from './judge.ts';
+import { isOwnRule, judge, type Verdict } from './judge.ts';
 import { type OpenOverview, openOverview } from './overview.ts';
 import type { Setup } from './scene.ts';
 import { type RunningDrill, withDrill } from './with-drill.ts';
@@ -54,9 +54,12 @@ export function checkDrill(drill: Drill, options: CheckOptions): Promise<CheckRe
     if (overview !== null) {
       const heading = await overview.verdict();
       const isHealthy = /^Healthy\b/.test(heading);
-      cells.overview = heading.slice(0, OVERVIEW_CELL_MAX);
-      const hasAlarm = verdicts.some(([way, verdict]) => way === 'logs' && verdict.hasAlarm);
-      if (isHealthy && hasAlarm) problems.push('overview: says "Healthy" while doctor raises an alarm');
+      const isNamed = (await overview.rules()).some((rule) => isOwnRule(drill, rule));
+      cells.overview = isNamed ? 'named' : heading.slice(0, OVERVIEW_CELL_MAX);
+      const withLogs = verdicts.find(([way]) => way === 'logs')?.[1];
+      if (!isNamed && withLogs?.own.some(isAlarm)) problems.push('overview: lacks the finding of doctor');
+      if (isHealthy && withLogs?.hasAlarm)
+        problems.push('overview: says "Healthy" while doctor raises an alarm');
       if (!isHealthy && drill.rule === null) problems.push('overview: does not say "Healthy"');
     }
     return { cells, problems };

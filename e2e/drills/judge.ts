@@ -27,14 +27,22 @@ function namesIn({ subject }: DoctorFinding): string[] {
   return words.map((word) => word.replace(/^(127\.0\.0\.(?!1:)\d+):\d+$/, '$1'));
 }
 
+/** Returns whether a rule names the drill's cause. */
+export function isOwnRule(
+  { rule, alsoNamedBy = [] }: Pick<Drill, 'rule' | 'alsoNamedBy'>,
+  id: string,
+): boolean {
+  return id === rule || alsoNamedBy.includes(id);
+}
+
 /** Compares a report of `doctor` with what the drill staged. */
 export function judge(
-  { rule, alsoNamedBy = [], consequences = [] }: Pick<Drill, 'rule' | 'alsoNamedBy' | 'consequences'>,
+  drill: Pick<Drill, 'rule' | 'alsoNamedBy' | 'consequences'>,
   subjects: readonly string[],
   { findings, unchecked }: DoctorReport,
 ): Verdict {
-  const isOwn = (each: { readonly rule: string }): boolean =>
-    each.rule === rule || alsoNamedBy.includes(each.rule);
+  const { consequences = [] } = drill;
+  const isOwn = (each: { readonly rule: string }): boolean => isOwnRule(drill, each.rule);
   const blamesOther = (finding: DoctorFinding): boolean =>
     [CLIENT, MEMBER].some((kind) => {
       const named = namesIn(finding).filter((name) => kind.test(name));

@@ -1,21 +1,19 @@
-import { existsSync } from 'node:fs';
-import { chromium } from '@playwright/test';
+import { startChromium } from '../harness/chromium.ts';
 import type { Vivarium } from '../harness/vivarium-up.ts';
 
-const CHROMIUM = [process.env.VIVARIUM_CHROMIUM, '/usr/bin/chromium'];
 const PATIENCE_MS = 60_000;
 
 export interface OpenOverview {
   /** Returns the heading once the first round of checks has ended, or as it is after a minute. */
   verdict(): Promise<string>;
+  /** Returns the rules whose findings the page shows. */
+  rules(): Promise<string[]>;
   close(): Promise<void>;
 }
 
 /** Opens the Overview in Chromium. It must stay open during the incident, because some rules need two readings. */
 export async function openOverview(vivarium: Vivarium): Promise<OpenOverview> {
-  const executablePath = CHROMIUM.find((path) => path !== undefined && path !== '' && existsSync(path));
-  if (executablePath === undefined) throw new Error("Debian's chromium is not installed");
-  const browser = await chromium.launch({ executablePath, args: ['--no-sandbox', '--disable-gpu'] });
+  const browser = await startChromium();
   try {
     const page = await browser.newPage({ locale: 'en-US', reducedMotion: 'reduce' });
     page.setDefaultTimeout(PATIENCE_MS);
@@ -29,6 +27,10 @@ export async function openOverview(vivarium: Vivarium): Promise<OpenOverview> {
           .catch(() => undefined);
         return (await heading.innerText()).replace(/\s+/g, ' ');
       },
+      rules: () =>
+        page
+          .locator('main [data-rule]')
+          .evaluateAll((all) => all.map((each) => each.getAttribute('data-rule') ?? '')),
       close: () => browser.close(),
     };
   } catch (error) {

@@ -13,16 +13,17 @@ export interface SeedNode {
 export type SeedTree = Readonly<Record<string, SeedNode>>;
 
 const DAY_MS = 86_400_000;
+/** The same for all snapshots, so that members that are seeded one by one agree on the times of their znodes. */
+const START_MS = Date.now();
 const ADLER_MODULUS = 65_521;
 const BUILT_IN: SeedTree = { '': {}, '/zookeeper': {}, '/zookeeper/quota': {} };
 
 /** Encodes a snapshot file without sessions, in which all znodes have the same ACL. */
 export function seedSnapshot(zxid: bigint, tree: SeedTree, acl: Buffer): Buffer {
-  const nowMs = Date.now();
   const header = [Buffer.from('ZKSN'), int(2), long(-1n), int(0), int(1), long(1n), acl];
   const nodes = Object.entries({ ...BUILT_IN, ...tree }).map(([path, node]) => {
     const { data = '', version = 0, created = 0, ageDays = 1 } = node;
-    const time = long(BigInt(Math.round(nowMs - ageDays * DAY_MS)));
+    const time = long(BigInt(Math.round(START_MS - ageDays * DAY_MS)));
     const counters = [int(version), int(created), int(0)];
     const stat = [long(zxid), long(zxid), time, time, ...counters, long(0n), long(zxid)];
     return Buffer.concat([text(path), text(data), long(1n), ...stat]);

@@ -1,15 +1,15 @@
-import { existsSync, writeFileSync } from 'node:fs';
+import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { fileURLToPath } from 'node:url';
-import { chromium, expect, type Page } from '@playwright/test';
+import { expect, type Page } from '@playwright/test';
 import { ZooKeeper } from '@vivarium/client';
+import { startChromium } from '../../harness/chromium.ts';
 import { freePort, freshDirectory, run, spawnGroup, startServer } from '../../harness/index.ts';
 import { makeCertificates } from '../certificates.ts';
 import type { Suite, SuiteReport } from '../report.ts';
 
 const LAUNCHER = fileURLToPath(new URL('../../../apps/cli/bin/vivarium.js', import.meta.url));
-const CHROMIUM = [process.env.VIVARIUM_CHROMIUM, '/usr/bin/chromium'];
 const PATIENCE_MS = 60_000;
 const PASSWORD = 'correct horse battery';
 /** The proxy connects from this address, and everybody else from 127.0.0.1. */
@@ -28,8 +28,6 @@ interface Ports {
 export const behindProxySuite: Suite = {
   name: 'behind a proxy',
   async run(report) {
-    const executablePath = CHROMIUM.find((path) => path !== undefined && path !== '' && existsSync(path));
-    if (executablePath === undefined) throw new Error("Debian's chromium is not installed");
     const member = await startServer({ kind: 'vivarium' });
     const ports = { own: await freePort(), proxy: await freePort(), careless: await freePort() };
     const [folder, certificates] = [freshDirectory('behind-proxy'), await makeCertificates()];
@@ -53,10 +51,7 @@ export const behindProxySuite: Suite = {
       '-e',
       'stderr',
     ]);
-    const browser = await chromium.launch({
-      executablePath,
-      args: ['--no-sandbox', '--disable-gpu', `--host-resolver-rules=MAP ${HOST} 127.0.0.1`],
-    });
+    const browser = await startChromium(`--host-resolver-rules=MAP ${HOST} 127.0.0.1`);
     const other = new ZooKeeper(member.address);
     try {
       await other.connect();

@@ -1,12 +1,11 @@
-import { existsSync } from 'node:fs';
 import { setTimeout as delay } from 'node:timers/promises';
-import { chromium, type Page, expect as plainExpect } from '@playwright/test';
+import { type Page, expect as plainExpect } from '@playwright/test';
 import { ZooKeeper, ZooKeeperError } from '@vivarium/client';
+import { startChromium } from '../../harness/chromium.ts';
 import { startEnsemble } from '../../harness/index.ts';
 import { Vivarium } from '../../harness/vivarium-up.ts';
 import type { Suite, SuiteReport } from '../report.ts';
 
-const CHROMIUM = [process.env.VIVARIUM_CHROMIUM, '/usr/bin/chromium'];
 const PARENTS = process.argv.includes('--release') ? 100_000 : 5_000;
 /** Locks that are taken after the preview: as many are held throughout as are released before the job starts. */
 const TAKEN = 25;
@@ -20,15 +19,13 @@ const parentAt = (at: number): string => `/locks/${nameAt(at)}`;
 export const cleanupSuite: Suite = {
   name: 'clean-up',
   async run(report) {
-    const executablePath = CHROMIUM.find((path) => path !== undefined && path !== '' && existsSync(path));
-    if (executablePath === undefined) throw new Error("Debian's chromium is not installed");
     const ensemble = await startEnsemble({
       members: ['apache', 'apache'],
       tickTimeMs: 2_000,
       label: 'clean-up',
     });
     const vivarium = await Vivarium.start('--connect', ensemble.address);
-    const browser = await chromium.launch({ executablePath, args: ['--no-sandbox', '--disable-gpu'] });
+    const browser = await startChromium();
     const client = new ZooKeeper(ensemble.address, { sessionTimeoutMs: 40_000 });
     try {
       await client.connect();

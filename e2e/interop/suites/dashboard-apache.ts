@@ -1,14 +1,13 @@
-import { existsSync } from 'node:fs';
-import { type Browser, chromium, expect, type Page } from '@playwright/test';
+import { type Browser, expect, type Page } from '@playwright/test';
 import { ZooKeeper } from '@vivarium/client';
 import { replaceMember } from '../../browser/replace-member.ts';
+import { startChromium } from '../../harness/chromium.ts';
 import { type Ensemble, installApacheVersion, startEnsemble } from '../../harness/index.ts';
 import { Vivarium } from '../../harness/vivarium-up.ts';
 import type { Suite, SuiteReport } from '../report.ts';
 import { editPackedState } from './dashboard-values.ts';
 import { statusModes } from './observing-tree.ts';
 
-const CHROMIUM = [process.env.VIVARIUM_CHROMIUM, '/usr/bin/chromium'];
 /** An Apache ZooKeeper version that supports dynamic reconfiguration. */
 const DYNAMIC = '3.9.6';
 const EDITOR = '.cm-content[aria-label="Data of the node, editable"]';
@@ -20,8 +19,6 @@ export const dashboardApacheSuite: Suite = {
   name: 'dashboard-apache',
   mayRepeat: "waits for a browser and for elections of Apache's members",
   async run(report) {
-    const executablePath = CHROMIUM.find((path) => path !== undefined && path !== '' && existsSync(path));
-    if (executablePath === undefined) throw new Error("Debian's chromium is not installed");
     const ensemble = await startEnsemble({
       members: ['apache', 'apache', 'apache'],
       tickTimeMs: 500,
@@ -30,7 +27,7 @@ export const dashboardApacheSuite: Suite = {
       config: { '4lw.commands.whitelist': 'srvr' },
     });
     const vivarium = await Vivarium.start('--connect', ensemble.address);
-    const browser = await chromium.launch({ executablePath, args: ['--no-sandbox', '--disable-gpu'] });
+    const browser = await startChromium();
     try {
       await tell(report, ensemble, vivarium, browser);
       await report.check(`a member of Apache ${DYNAMIC} is replaced through the page`, async () => {

@@ -1,14 +1,14 @@
 import { mkdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { chromium, expect } from '@playwright/test';
+import { expect } from '@playwright/test';
+import { startChromium } from '../../harness/chromium.ts';
 import { freshDirectory, type RunOptions, run, spawnGroup } from '../../harness/index.ts';
 import { Vivarium } from '../../harness/vivarium-up.ts';
 import type { Suite, SuiteReport } from '../report.ts';
 import { example } from './documented-shell.ts';
 
 const root = fileURLToPath(new URL('../../../', import.meta.url));
-const CHROMIUM = '/usr/bin/chromium';
 /** Timeout for installing from git: npm downloads the build tools, and other suites use the CPU meanwhile. */
 const GIT_MS = 600_000;
 const PATIENCE_MS = 60_000;
@@ -92,10 +92,7 @@ async function opensPage(file: string, words: readonly string[], cwd = freshDire
     spawnGroup(file, args, { cwd, stdio: ['ignore', 'pipe', 'inherit'] }),
     dataDir,
   );
-  const browser = await chromium.launch({
-    executablePath: CHROMIUM,
-    args: ['--no-sandbox', '--disable-gpu'],
-  });
+  const browser = await startChromium();
   try {
     const page = await (await browser.newContext({ locale: 'en-US' })).newPage();
     const errors: string[] = [];

@@ -1,13 +1,12 @@
-import { existsSync } from 'node:fs';
 import { setTimeout as delay } from 'node:timers/promises';
-import { type Browser, chromium, type Page } from '@playwright/test';
+import type { Browser, Page } from '@playwright/test';
 import type { ZooKeeper } from '@vivarium/client';
+import { startChromium } from '../../harness/chromium.ts';
 import { DashboardClient } from '../../harness/dashboard-client.ts';
 import { type DescribedPartition, KafkaCluster } from '../../harness/kafka-cluster.ts';
 import { Vivarium } from '../../harness/vivarium-up.ts';
 import type { Suite, SuiteReport } from '../report.ts';
 
-const CHROMIUM = [process.env.VIVARIUM_CHROMIUM, '/usr/bin/chromium'];
 const BROKERS = [1, 2, 3];
 const TOPIC = 'orders';
 const PARTITIONS = 6;
@@ -22,12 +21,10 @@ const PATIENCE_MS = 90_000;
 export const kafkaSuite: Suite = {
   name: 'kafka',
   async run(report) {
-    const executablePath = CHROMIUM.find((path) => path !== undefined && path !== '' && existsSync(path));
-    if (executablePath === undefined) throw new Error("Debian's chromium is not installed");
     const vivarium = await Vivarium.start('--members', '3');
     const zookeeper = await vivarium.client();
     const kafka = await KafkaCluster.start(vivarium.members.join(','), BROKERS);
-    const browser = await chromium.launch({ executablePath, args: ['--no-sandbox', '--disable-gpu'] });
+    const browser = await startChromium();
     try {
       await untilBrokers(zookeeper, BROKERS.length);
       await tryKafka(report, { vivarium, zookeeper, kafka, browser });

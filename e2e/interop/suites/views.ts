@@ -1,6 +1,6 @@
-import { existsSync } from 'node:fs';
-import { type Browser, chromium, expect } from '@playwright/test';
+import { type Browser, expect } from '@playwright/test';
 import { ZooKeeper } from '@vivarium/client';
+import { startChromium } from '../../harness/chromium.ts';
 import {
   type Ensemble,
   type EnsembleMember,
@@ -11,7 +11,6 @@ import type { Suite, SuiteReport } from '../report.ts';
 import { PATIENCE_MS, type Truth, Viewer } from './views-checks.ts';
 import { SET_UPS, type SetUp, type Stage } from './views-table.ts';
 
-const CHROMIUM = [process.env.VIVARIUM_CHROMIUM, '/usr/bin/chromium'];
 const APACHE = 'apache-3.9.6';
 const SIDE_BY_SIDE = 2;
 
@@ -20,10 +19,8 @@ export const viewsSuite: Suite = {
   name: 'views',
   mayRepeat: "waits for a browser and for elections of Apache's members",
   async run(report) {
-    const executablePath = CHROMIUM.find((path) => path !== undefined && path !== '' && existsSync(path));
-    if (executablePath === undefined) throw new Error("Debian's chromium is not installed");
     await installApacheVersion('3.9.6');
-    const browser = await chromium.launch({ executablePath, args: ['--no-sandbox', '--disable-gpu'] });
+    const browser = await startChromium();
     const waiting = SET_UPS.filter(({ name }) => name === (process.env.VIVARIUM_SET_UP ?? name));
     const lane = async (): Promise<void> => {
       for (let next = waiting.shift(); next !== undefined; next = waiting.shift()) {
