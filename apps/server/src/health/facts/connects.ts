@@ -22,6 +22,8 @@ export interface ConnectStep {
   readonly updates: number;
   /** Sessions opened in the whole ensemble; null unless the member leads and all sessions are global. */
   readonly opened: number | null;
+  /** Requests that were not answered yet at `atMs`. Any of them may still open a session. */
+  readonly outstanding: number;
 }
 
 /** The connection attempts of the last minute. When a member starts or stops all clients move, so it starts again. */
@@ -70,6 +72,7 @@ function stepOf(member: MemberName, old: Timed<Metrics>, { atMs, value }: Timed<
     resumed: rose((of) => metric(of, 'connection_revalidate_count')),
     updates: rose((of) => summary(of, 'updatelatency', 'count')),
     opened: seesAll ? rose(closes) + rose((of) => metric(of, 'global_sessions')) : null,
+    outstanding: metric(value, 'outstanding_requests') ?? 0,
   };
 }
 

@@ -228,6 +228,17 @@ describe('connection attempts', () => {
     expect((await watch(asking(6))).ids).toEqual([]);
   });
 
+  it('are no refusals while the requests still wait for a slow disk', async () => {
+    const { ids } = await watch((s) => ({
+      metrics: {
+        connection_request_count: s,
+        outstanding_requests: Math.min(s, 9),
+        global_sessions: Math.max(0, s - 9),
+      },
+    }));
+    expect(ids).toEqual([]);
+  });
+
   it('give a hint about the member where cons is blocked', async () => {
     expect((await watch(() => ({}), { blocked: true })).ids).toEqual(['advice host-connections zk-1']);
     const refusing = await watch((s) => ({ metrics: { connection_rejected: 2 * s } }), { blocked: true });

@@ -60,6 +60,9 @@ function refusedIn(steps: readonly ConnectStep[]): number {
   const fresh = sum(({ requests, resumed }) => requests - resumed);
   const isCounted = steps.some(({ opened }) => opened !== null);
   // Each opened session is also a write, so the writes are an upper bound.
-  const refused = fresh - (isCounted ? sum(({ opened }) => opened ?? 0) : sum(({ updates }) => updates));
+  const accepted = isCounted ? sum(({ opened }) => opened ?? 0) : sum(({ updates }) => updates);
+  // With a slow disk, a session is counted seconds after its request.
+  const waiting = new Map(steps.map(({ member, outstanding }) => [member.id, outstanding]));
+  const refused = fresh - accepted - [...waiting.values()].reduce((all, each) => all + each, 0);
   return refused > fresh / 2 ? refused : 0;
 }
