@@ -3,7 +3,8 @@ import type { ConnectionOptions } from 'node:tls';
 import { dialTls, type Endpoint, formatEndpoint, type Route } from '@vivarium/client';
 import type { EnsembleClients } from './ensemble-clients.ts';
 
-const ANSWER_MS = 3_000;
+/** An overloaded server needs seconds for a handshake, and nothing waits for this one. */
+const ANSWER_MS = 10_000;
 
 export interface CertificateEnd {
   /** `host:port` of the server; "Vivarium" for our own certificate. */
