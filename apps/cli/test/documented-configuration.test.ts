@@ -42,7 +42,7 @@ function teamFile(sections: string): string {
 }
 
 describe('the YAML examples of the manual', () => {
-  it.each(['team.md', 'operations.md'])('in %s are valid sections of vivarium.yaml', async (name) => {
+  it.each(['team.md', 'health.md'])('in %s are valid sections of vivarium.yaml', async (name) => {
     const blocks = [...page(name).matchAll(/^```yaml\n([\s\S]*?)^```$/gm)];
     expect(blocks).not.toEqual([]);
     for (const [, block = ''] of blocks)
@@ -50,14 +50,14 @@ describe('the YAML examples of the manual', () => {
   });
 
   it('let the editors of the example write in the ensemble tagged PROD', async () => {
-    const { ensembles } = await readTeamFile(teamFile(example('team.md', 'role: viewer')));
+    const { ensembles } = await readTeamFile(teamFile(example('team.md', 'group:developers')));
     expect(ensembles[0]).toMatchObject({ name: 'prod', tag: 'PROD', writes: { mode: 'review' } });
   });
 
   it('include a valid list of alert rules', async () => {
-    const rules = example('operations.md', '[{ when:');
+    const rules = example('health.md', '[{ when:');
     const { alerts } = await readTeamFile(
-      teamFile(example('operations.md', 'alerts:').replace('default', rules)),
+      teamFile(example('health.md', 'alerts:').replace('default', rules)),
     );
     expect(alerts?.rules).toHaveLength(2);
   });
@@ -73,7 +73,7 @@ describe('the YAML examples of the manual', () => {
 
 describe('the commands in docs/team.md', () => {
   function vivarium(command: string) {
-    const file = teamFile(example('team.md', 'role: viewer'));
+    const file = teamFile(example('team.md', 'group:developers'));
     const [, ...args] = command.replace(/^\$ /, '').split(' ');
     return run(
       launcher,

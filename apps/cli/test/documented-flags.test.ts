@@ -13,9 +13,11 @@ describe('the flags of vivarium up', () => {
   const source = read('../src/up.ts') + read('../src/kerberos-flags.ts');
   const accepted = [...(source.match(/[a-z-]+(?='?: \{ type: ')/g) ?? [])].sort();
 
-  it('are those in the tables of docs/dashboard.md', () => {
-    expect(accepted).toContain('port');
-    expect(flagsIn(read('../../../docs/dashboard.md').match(/^\| `--.*?` \|/gm))).toEqual(accepted);
+  it('are printed in docs/dashboard.md; renew it with --update', async () => {
+    const page = '../../../docs/dashboard.md';
+    const block = /(?<=^```text\n)Usage: vivarium up[\s\S]*?(?=^```$)/m;
+    expect(read(page)).toMatch(block);
+    await expect(read(page).replace(block, () => UP_HELP)).toMatchFileSnapshot(page);
   });
 
   it('are those in its help, apart from the flags for containers', () => {

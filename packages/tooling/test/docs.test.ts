@@ -1,4 +1,4 @@
-import { existsSync } from 'node:fs';
+import { existsSync, statSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { files, root, text } from './sources.ts';
@@ -6,6 +6,19 @@ import { files, root, text } from './sources.ts';
 const pages = files.filter((file) => /^(README\.md|docs\/.*\.md|packages\/README\.md)$/.test(file));
 /** Returns the text of a Markdown page without code blocks and inline code. */
 const prose = (page: string): string => text(page).replace(/^```[\s\S]*?^```|`[^`]*`/gm, '');
+
+/** Returns the anchors that GitHub gives the headings of a page. */
+function anchorsOf(page: string): string[] {
+  const headings = text(page)
+    .replace(/^```[\s\S]*?^```/gm, '')
+    .matchAll(/^#+ (.+)$/gm);
+  return [...headings].map(([, heading = '']) =>
+    heading
+      .toLowerCase()
+      .replace(/[^\p{L}\p{N} _-]/gu, '')
+      .replaceAll(' ', '-'),
+  );
+}
 
 describe('the manual', () => {
   it('links only to files that exist', () => {
@@ -16,6 +29,32 @@ describe('the manual', () => {
         .map((target) => `${page}: ${target}`),
     );
     expect(broken).toEqual([]);
+  });
+
+  it('links only to headings that exist', () => {
+    const broken = files
+      .filter((file) => file.endsWith('.md'))
+      .flatMap((page) =>
+        [...prose(page).matchAll(/\]\((?!https?:)([^)#]*)#([^)]*)\)/g)]
+          .filter(([, file = '', anchor = '']) => {
+            const target = file === '' ? page : join(dirname(page), file);
+            return !anchorsOf(target).includes(anchor);
+          })
+          .map(([link]) => `${page}: ${link}`),
+      );
+    expect(broken).toEqual([]);
+  });
+
+  it('shows each of its screenshots, which are less than 2 MB together', () => {
+    const images = files.filter((file) => file.startsWith('docs/images/'));
+    const all = pages.map(text).join('');
+    expect(images.filter((image) => !all.includes(image.replace('docs/', '')))).toEqual([]);
+    expect(images.reduce((bytes, image) => bytes + statSync(join(root, image)).size, 0)).toBeLessThan(2e6);
+  });
+
+  it('has the same commands in the English and the Chinese first steps', () => {
+    const commands = (page: string) => text(page).match(/^```[\s\S]*?^```/gm);
+    expect(commands('docs/first-steps.zh.md')).toEqual(commands('docs/first-steps.md'));
   });
 
   it('names only source files that exist', () => {
