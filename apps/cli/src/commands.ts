@@ -1,3 +1,4 @@
+import { BACKUP_HELP } from './backup-help.ts';
 import { CLI_USAGE } from './cli/cli-arguments.ts';
 import { DOCTOR_HELP } from './doctor-help.ts';
 import { ACCOUNT_HELP, TOKEN_HELP } from './login/login-help.ts';
@@ -28,6 +29,11 @@ export const COMMANDS: Readonly<Record<string, Command>> = {
     summary: 'watch a running ensemble for some seconds, and print what is wrong and how to fix it',
     help: DOCTOR_HELP,
     run: async (args) => (await import('./doctor.ts')).doctorCommand(args),
+  },
+  backup: {
+    summary: 'back up a running ensemble into a folder or to S3, or list the backups',
+    help: BACKUP_HELP,
+    run: async (args) => (await import('./backup.ts')).backupCommand(args),
   },
   serve: {
     summary: 'serve one page for a team: many ensembles, logins and roles from a file',

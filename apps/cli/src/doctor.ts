@@ -1,9 +1,7 @@
-import { parseArgs } from 'node:util';
 import { operatorMessage } from '@vivarium/host';
 import { onStopSignal } from '@vivarium/platform';
 import { type DoctorOptions, exitCodeOf, printReport, runDoctor } from '@vivarium/server';
-import { keptByNpm } from './npm-options.ts';
-import { parseUpArguments, OPTIONS as UP_OPTIONS } from './up.ts';
+import { noEnsemble, parseWithConnection } from './connection-flags.ts';
 import { UsageError } from './usage-error.ts';
 
 const DEFAULT_FOR_MS = 15_000;
@@ -15,11 +13,6 @@ const COULD_NOT_CHECK = 3;
 const LOGGED_MS = 5_000;
 
 const OWN = { for: { type: 'string' }, json: { type: 'boolean' } } as const;
-/** Flags of `up` that are about its page or its own members. Every other one describes the connection. */
-const NOT_FOR_DOCTOR: readonly string[] = [
-  ...['port', 'open', 'data', 'host', 'published-on-loopback', 'safe-mode', 'protect', 'demo', 'no-demo'],
-  ...['members', 'observers', 'client-port', 'quorum-port', 'set', 'keep-snapshots'],
-];
 
 /** Runs `vivarium doctor`. */
 export async function doctorCommand(args: readonly string[]): Promise<number> {
@@ -43,27 +36,9 @@ export async function doctorCommand(args: readonly string[]): Promise<number> {
 
 /** @throws UsageError */
 export function parseDoctorArguments(args: readonly string[]): DoctorOptions & { readonly isJson: boolean } {
-  const options = { ...UP_OPTIONS, ...OWN };
-  const kept = keptByNpm(Object.keys(options), args, process.env);
-  if (kept !== null) throw new UsageError(kept);
-  const { values, tokens } = parsed(() => parseArgs({ args: [...args], options, tokens: true }));
-  const shared = tokens.flatMap((token) => {
-    if (token.kind !== 'option' || token.name in OWN) return [];
-    if (NOT_FOR_DOCTOR.includes(token.name))
-      throw new UsageError(`--${token.name} is only for "vivarium up"`);
-    return token.value === undefined ? `--${token.name}` : `--${token.name}=${token.value}`;
-  });
-  if (values.connect === undefined && values['connect-config'] === undefined)
-    throw new UsageError('name the ensemble with --connect HOST:PORT,… or --connect-config FILE');
-  return { ...parseUpArguments(shared), forMs: durationOf(values.for), isJson: values.json === true };
-}
-
-function parsed<T>(parse: () => T): T {
-  try {
-    return parse();
-  } catch (error) {
-    throw new UsageError((error as Error).message);
-  }
+  const { values, connection } = parseWithConnection(args, OWN);
+  if (connection === null) throw noEnsemble();
+  return { ...connection, forMs: durationOf(values.for as string | undefined), isJson: values.json === true };
 }
 
 /** @throws UsageError */

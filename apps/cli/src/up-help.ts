@@ -12,6 +12,15 @@ The page
   --protect /a,/b              paths whose writes must be confirmed, in addition to /zookeeper
   --alerts FILE                sends alerts as configured in the "alerts:" section of a YAML file
 
+Backups (docs/backups.md)
+  --backup-every 6h            makes a backup at this interval
+  --backup-at 02:00            or daily at this time; "02:00 UTC" names a time zone
+  --backup-keep 2d,7d,4w       how long to keep all backups, one a day, and one a week
+  --backup-to DIR              folder of the backups; without it, one in the data folder
+  --backup-s3 FILE             S3-compatible storage instead, as described in a YAML file
+  --backup-source tap|admin|walk
+                               the only source to use; without it, the first that works
+
 An ensemble on this machine
   --members 3                  voting members, 1 to 9
   --observers 1                members that do not vote

@@ -4,6 +4,7 @@ import { ConfigError } from '@vivarium/config';
 import { checkChosenSettings } from '@vivarium/host';
 import { onStopSignal, openPage } from '@vivarium/platform';
 import { type DashboardOptions, startDashboard } from '@vivarium/server';
+import { BACKUP_OPTIONS, backupsOf } from './backup-flags.ts';
 import { KERBEROS_OPTIONS, kerberosOf } from './kerberos-flags.ts';
 import { keptByNpm } from './npm-options.ts';
 import { UsageError } from './usage-error.ts';
@@ -105,6 +106,7 @@ export function parseUpArguments(args: readonly string[]): DashboardOptions {
     ...(zookeeperAudit === undefined ? {} : { zookeeperAudit }),
     ...(serverLog === undefined ? {} : { serverLog }),
     ...guardOf(options),
+    ...backupsOf(options, 'backup-'),
     ...sizeOf(members, observers),
     ...snapshotsOf(options, isElsewhere),
     ...settingsOf(options, isElsewhere),
@@ -281,6 +283,7 @@ export const OPTIONS = {
   'safe-mode': { type: 'string' },
   protect: { type: 'string', multiple: true },
   alerts: { type: 'string' },
+  ...BACKUP_OPTIONS,
 } as const;
 
 type Parsed = ReturnType<typeof parseArgs<{ readonly options: typeof OPTIONS }>>['values'];

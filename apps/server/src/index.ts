@@ -3,6 +3,7 @@ export { ApiTokens, isTokenName } from './auth/login/api-tokens.ts';
 export { PASSWORD_MIN } from './auth/login/passwords.ts';
 export { RIGHTS } from './base/principal.ts';
 export { exitCodeOf, printReport } from './health/report/print-report.ts';
+export { type BackupOutcome, backUpOnce, listBackups } from './main/backup-once.ts';
 export type { DashboardOptions } from './main/dashboard-options.ts';
 export { type DoctorOptions, runDoctor } from './main/doctor.ts';
 export { type Dashboard, startDashboard } from './main/start-dashboard.ts';

@@ -1,3 +1,4 @@
+import { backups } from './backups.ts';
 import { Field, list, mapping, type ValueOf } from './field.ts';
 import {
   absolute,
@@ -137,7 +138,8 @@ export const ensemble = mapping('An ensemble that runs elsewhere.', {
     )
     .map(({ approver, ...keys }) => ({ ...keys, ...(approver === null ? {} : { approver }) }) as const),
   mask: guardedPaths('Paths whose values are hidden.', 'hidden'),
-}).map(({ chroot, kerberos, proxy, ...keys }, at) => {
+  backups,
+}).map(({ chroot, kerberos, proxy, backups, ...keys }, at) => {
   if (keys.writes.mode === null && ALMOST_PROD.test(keys.tag ?? ''))
     at.key('tag').warn(`only PROD locks writes, ${keys.tag} does not: write PROD, or set writes.mode`);
   if (kerberos !== null && keys.auth.some(({ scheme }) => scheme === 'sasl'))
@@ -146,6 +148,7 @@ export const ensemble = mapping('An ensemble that runs elsewhere.', {
     ...keys,
     ...(kerberos === null ? {} : { kerberos }),
     ...(proxy === null ? {} : { proxy }),
+    ...(backups === null ? {} : { backups }),
     connect: withChroot(keys.connect, chroot, at),
   } as const;
 });

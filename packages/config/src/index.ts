@@ -1,5 +1,13 @@
 export type { DeclaredAccess, Role } from './access.ts';
 export type { DeclaredAlerts, DeclaredDestination, DeclaredRule, DestinationKind } from './alerts.ts';
+export {
+  BACKUP_SOURCES,
+  type DeclaredBackups,
+  type DeclaredS3,
+  parseBackupInterval,
+  parseBackupKeep,
+  parseTimeOfDay,
+} from './backups.ts';
 export { clientSettingsOf } from './client-files/client-settings.ts';
 export {
   type ClientText,
@@ -21,7 +29,7 @@ export { cutProperties, systemProperties, withFlags } from './java/java-flags.ts
 export { MalformedEscape, parseProperties, replaceProperties } from './java/properties.ts';
 export { checkKerberosFiles, type DeclaredKerberos, TYPED_CACHE } from './kerberos.ts';
 export { KeyStores, stateOf } from './key-store.ts';
-export { loadAlerts, loadEnsemble, loadTeam } from './load.ts';
+export { loadAlerts, loadEnsemble, loadS3, loadTeam } from './load.ts';
 export { isLoopback } from './loopback.ts';
 export { proxyOfFlag } from './proxy.ts';
 export { readSecret, type SecretSource } from './read-secret.ts';

@@ -1,5 +1,6 @@
 // Each function throws a ConfigError with file, line, column and how to fix it.
 import { alerts, type DeclaredAlerts } from './alerts.ts';
+import { type DeclaredS3, s3 } from './backups.ts';
 import { destinationAddress } from './destination-address.ts';
 import { type DeclaredEnsemble, ensemble } from './ensemble.ts';
 import { type DeclaredTeam, SECTIONS, team } from './team.ts';
@@ -49,6 +50,14 @@ export async function loadAlerts(path: string, rules: Parsers['rules']): Promise
   const found = alerts.read(section);
   for (const destination of found.to) destinationAddress(destination);
   return found;
+}
+
+/** Reads a file that has the keys of `s3:`, at its top or in such a section. */
+export async function loadS3(path: string): Promise<DeclaredS3> {
+  const root = await rootOf(path, { parseConnect: () => ({ chroot: '' }), rules: new Map() });
+  return s3.read(
+    root.kind === 'mapping' && root.keys().includes('s3') ? withOnly(['s3'], root).key('s3') : root,
+  );
 }
 
 async function rootOf(path: string, parsers: Parsers): Promise<YamlValue> {

@@ -46,7 +46,12 @@ ensembles:
   watch: { poll: 500ms, probe: on, tap: false, maxReadsPerSecond: 100, zookeeperAudit: audit.log, serverLog: [zk1.log, 'zk2:2181=zk2.log'], adminPort: 9990 }
   writes: { mode: locked, protect: /config, reason: required, approval: subtree, approver: person }
   mask: [/secrets]
-access: [{ role: editor, to: group:sre, on: tag:PROD, below: /payments }]
+  backups:
+    s3: { endpoint: https://s3.example.com, bucket: zk, prefix: /a/b, region: eu, pathStyle: false, accessKey: { file: id }, secretKey: { file: secret }, sessionToken: { file: token } }
+    at: 2:00 Europe/Berlin
+    keep: 36h, 7d
+    source: tap
+access: [{ role: editor, to: group:sre, on: tag:PROD, below: /payments }, { role: admin, to: local:ada, on: prod, backups: true }]
 alerts:
   to: [{ webhook: https://example.com/hook }, { slack: { env: F } }, { alertmanager: { env: G } }]
   rules: [{ when: fsync, for: 10s, limit: 200, on: prod }]
@@ -106,7 +111,7 @@ it('gives the recorded value or message for every key of vivarium.yaml, as writt
     lines.push('', path.join('.'));
     for (const [name, edit] of Object.entries(EDITS)) {
       const result = await read(edited(SAMPLE, path, edit));
-      const changes = result.filter((line) => !values.includes(line) && !line.startsWith('access.0.line='));
+      const changes = result.filter((line) => !values.includes(line) && !/^access\.\d\.line=/.test(line));
       lines.push(`  ${name}: ${changes.join(', ') || 'no other value'}`);
     }
   }

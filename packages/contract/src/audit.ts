@@ -13,6 +13,7 @@ export type ControlOp =
   | 'scenario'
   | 'mute'
   | 'unmute'
+  | `backup ${'start' | 'pin' | 'unpin' | 'delete' | 'download'}`
   | `demo ${'on' | 'off' | 'pause' | 'resume' | 'remove'}`
   | `ensemble ${'add' | 'remove'}`;
 

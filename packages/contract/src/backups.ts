@@ -24,7 +24,7 @@ export type BackupTrigger = Static<typeof backupTrigger>;
 const backupProblem = Type.Object({ title: localText, text: localText }, closed);
 export type BackupProblem = Static<typeof backupProblem>;
 
-/** One backup. It contains no value and no path of a znode. */
+/** One backup. It contains no value of a znode. */
 const backupView = Type.Object(
   {
     id: backupId,
@@ -56,7 +56,7 @@ const backupView = Type.Object(
       Type.Literal('weekly'),
       Type.Literal('older'),
     ]),
-    /** Null if it is kept without end: it is pinned, it is the last verified one, or no retention applies. */
+    /** Null if it is kept without end: it is pinned, it is the last verified one, it holds another tree, or no retention applies. */
     keptUntilMs: orNull(wallMs),
     /** Kinds of the applications that were recognised when it was made, such as `clickhouse`. */
     applications: Type.Array(Type.String()),

@@ -337,6 +337,15 @@ export const FAULT_TEXTS = {
     meaning: 'The file is not in a format that Vivarium can import.',
     next: 'Use an export from Vivarium, zkui, ZooNavigator, zk-shell or zoocreeper, or a tree in JSON or YAML.',
   },
+  BACKUP_DAMAGED: {
+    meaning: 'The backup {about} is damaged: its snapshot is missing, does not load, or has changed.',
+    next: 'Use another backup, and check the storage.',
+  },
+  BACKUP_PINNED: { meaning: 'A pinned backup cannot be deleted.', next: 'Unpin it first.' },
+  BACKUP_STORE: {
+    meaning: 'The backups cannot be read or written: {about}.',
+    next: 'Check their folder or bucket, and its permissions.',
+  },
   NO_SUCH_SESSION: {
     meaning: 'This session no longer exists.',
     next: 'Refresh the list of sessions.',

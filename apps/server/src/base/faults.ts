@@ -127,6 +127,7 @@ function isUnavailable(code: string): boolean {
     'DATA_FOLDER_MISSING',
     'DATA_FOLDER_READ_ONLY',
     'DISK_FULL',
+    'BACKUP_STORE',
   ].includes(code);
 }
 

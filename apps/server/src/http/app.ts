@@ -19,6 +19,7 @@ import { activityRoutes } from './routes/activity.ts';
 import { alertsRoutes } from './routes/alerts.ts';
 import { applicationRoutes } from './routes/applications.ts';
 import { auditRoutes } from './routes/audit.ts';
+import { backupRoutes } from './routes/backups.ts';
 import { bulkRoutes } from './routes/bulk.ts';
 import { childrenRoutes } from './routes/children.ts';
 import { connectionRoutes } from './routes/connections.ts';
@@ -76,6 +77,7 @@ const ENSEMBLE_ROUTES = [
   seriesRoutes,
   alertsRoutes,
   healthRoutes,
+  backupRoutes,
   filesRoutes,
   aboutRoutes,
   pageRoutes,

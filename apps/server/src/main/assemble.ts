@@ -18,6 +18,7 @@ import type { EnsembleState } from '../storage/state/ensemble-state.ts';
 import type { TreeSight } from '../storage/state/tree-facts.ts';
 import { Hub, type PageState } from '../stream/hub.ts';
 import { ShellSessions } from '../writes/shell/shell-sessions.ts';
+import { type BackupOptions, openBackups } from './backup-services.ts';
 import type { EnsembleContext } from './context.ts';
 import { ensembleAudit } from './ensemble-audit.ts';
 import { type HistoryOptions, openHistory } from './history-services.ts';
@@ -31,7 +32,7 @@ import { openGuard, openJobs, type WriteOptions } from './write-services.ts';
  */
 export type Separate = (tree: TreeSight) => Promise<() => void>;
 
-export interface AssembleOptions extends WriteOptions, HistoryOptions, HealthOptions {
+export interface AssembleOptions extends WriteOptions, HistoryOptions, HealthOptions, BackupOptions {
   /** Name of the ensemble in URLs. Default: `state.name`. */
   readonly name?: string;
   readonly dataDir: string;
@@ -90,9 +91,10 @@ export async function assemble(options: AssembleOptions, shared: Shared, stack: 
   const connectString = source.sandbox?.connectString ?? null;
   const demo = stack.use(new DemoRunner({ connectString, hub, audit, aliases, connection, wallMs }));
   const pageUrl = () => addressOf(shared);
-  const { health, alerts } = await openHealth({ ...context, ...readers, demo, pageUrl }, options);
+  const backups = await openBackups(context, options, shared);
+  const { health, alerts } = await openHealth({ ...context, ...readers, demo, backups, pageUrl }, options);
   const onOverviewOpened = await openOverview(context, readers, { health, notices });
-  const history = await openHistory(context, options, readers, { sessions, notices, alerts });
+  const history = await openHistory(context, options, readers, { sessions, notices, alerts }, backups.store);
   const jobs = await openJobs(writing, guard, history, shared.comparable, readers);
   const card = { name, title, tag: rules().tag, viewModel, health, wallMs };
   const summary = stack.use(new EnsembleSummary({ ...readers, ...history, ...card }));
@@ -128,6 +130,7 @@ export async function assemble(options: AssembleOptions, shared: Shared, stack: 
     words: source.sessions.words,
     ...openClientViews(context, sessions, readers.applications),
     demo,
+    backups,
     summary,
     health,
     pageState,

@@ -1,8 +1,16 @@
-import type { DeclaredKerberos } from '@vivarium/config';
+import type { DeclaredBackups, DeclaredKerberos } from '@vivarium/config';
 import type { SafeMode } from '@vivarium/contract';
 import type { EnsembleSize } from '@vivarium/host';
 import type { DemoSize } from '../features/demo/demo-runner.ts';
 import type { ConnectConfig } from '../source/connection/connected-ensemble.ts';
+
+/** Flags about backups. They have priority over `backups:` in the file of the connection. */
+export type BackupFlags = {
+  readonly [Key in Exclude<keyof DeclaredBackups, 's3'>]?: NonNullable<DeclaredBackups[Key]> | undefined;
+} & {
+  /** YAML file with the keys of `s3:`. */
+  readonly s3File?: string | undefined;
+};
 
 /** Options of `vivarium up`. */
 export interface DashboardOptions {
@@ -87,6 +95,8 @@ export interface DashboardOptions {
    * problems are only shown on the page.
    */
   readonly alertsFile?: string;
+  /** Default: no schedule, and backups from the page go into the data folder. */
+  readonly backups?: BackupFlags;
   /** Prints lines for the user. Default: standard output. */
   readonly print?: (line: string) => void;
 }

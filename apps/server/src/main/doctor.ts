@@ -7,6 +7,7 @@ import { type CheckUpOptions, checkUp } from '../health/report/check-up.ts';
 import { type Report, reportOf } from '../health/report/report.ts';
 import { KNOWN_RULES } from '../health/rule-settings.ts';
 import { connectedEnsemble } from '../source/connection/connected-ensemble.ts';
+import { NO_BACKUPS } from './backup-services.ts';
 import type { DashboardOptions } from './dashboard-options.ts';
 import { openConnected } from './open-connected.ts';
 import { DashboardServer } from './server.ts';
@@ -18,7 +19,8 @@ const POLL_MS = 1_000;
 export type DoctorOptions = DashboardOptions & CheckUpOptions;
 
 /**
- * Runs `vivarium doctor`: the services of a dashboard without its port, in a temporary folder. It sends no alerts.
+ * Runs `vivarium doctor`: the services of a dashboard without its port, in a temporary folder. It sends no alerts
+ * and makes no backups.
  * @throws TypeError without a connection, ConfigError for an invalid file, AbortError
  */
 export async function runDoctor(options: DoctorOptions): Promise<Report> {
@@ -33,7 +35,15 @@ export async function runDoctor(options: DoctorOptions): Promise<Report> {
     const dataDir = await mkdtemp(join(tmpdir(), 'vivarium-doctor-'));
     stack.defer(() => rm(dataDir, { recursive: true, force: true, maxRetries: 3 }));
     const server = stack.use(await DashboardServer.open({ dataDir, log }));
-    const page = { ...options, dataDir, alerts, checkUpMs: forMs, print: log, log };
+    const page = {
+      ...options,
+      dataDir,
+      alerts,
+      declaredBackups: NO_BACKUPS,
+      checkUpMs: forMs,
+      print: log,
+      log,
+    };
     const { deps } = await openConnected(server, { ...external, pollMs: POLL_MS }, page);
     return reportOf(await checkUp(deps.health, options), external.label, 'en');
   } finally {

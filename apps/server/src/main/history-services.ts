@@ -9,7 +9,7 @@ import { openPast } from '../history/past/open-past.ts';
 import { openSeries } from '../history/series/open-series.ts';
 import type { EnsembleClients } from '../source/connection/ensemble-clients.ts';
 import type { WatchedEnsemble } from '../source/ensemble/watch-ensemble.ts';
-import { folderStore } from '../storage/backups/folder-store.ts';
+import type { BackupStore } from '../storage/backups/backup-store.ts';
 import type { EnsembleContext } from './context.ts';
 import type { Readers } from './read-services.ts';
 
@@ -25,6 +25,7 @@ export async function openHistory(
   { watched: { auditLogs = [] } }: HistoryOptions,
   { applications, largest }: Readers,
   { sessions, notices, alerts }: { sessions: SessionRegistry; notices: MemberNotices; alerts: Alerts },
+  backups: BackupStore,
 ) {
   const { stack, hub, source, masks, state, audit, aliases, wallMs, log } = context;
   const { status, transactions, writer } = source;
@@ -47,7 +48,6 @@ export async function openHistory(
     }),
   );
   transactions.listen(trees);
-  const backups = folderStore(join(state.dir, 'backups'), null);
   const past = openPast({
     trees,
     backups,

@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import { formatEndpoint } from '@vivarium/client';
-import type { DeclaredAlerts } from '@vivarium/config';
+import type { DeclaredAlerts, DeclaredBackups } from '@vivarium/config';
 import type { ConnectedEnsemble } from '../source/connection/connected-ensemble.ts';
 import { connectedWatch } from '../source/ensemble/watched-ensembles.ts';
 import { type OpenedState, openConnectedState, openSeparateState } from '../storage/state/open-state.ts';
@@ -12,6 +12,8 @@ export interface PageOptions {
   /** See `DashboardOptions.adminPort`. */
   readonly adminPort?: number;
   readonly alerts?: DeclaredAlerts;
+  /** Default: as the ensemble declares them. */
+  readonly declaredBackups?: DeclaredBackups;
   /** See `HealthOptions.checkUpMs`. */
   readonly checkUpMs?: number;
   /** Prints lines for the person who runs the server. */
@@ -23,7 +25,15 @@ export interface PageOptions {
 export async function openConnected(
   server: DashboardServer,
   external: ConnectedEnsemble,
-  { dataDir, adminPort = external.adminPort, alerts, checkUpMs, print, log }: PageOptions,
+  {
+    dataDir,
+    adminPort = external.adminPort,
+    alerts,
+    declaredBackups: backups = external.backups,
+    checkUpMs,
+    print,
+    log,
+  }: PageOptions,
 ): Promise<ServedEnsemble> {
   const { clients, safeMode, protectedPrefixes, tag, title } = external;
   clients.onKerberosFault = (cause) => print(`Warning: ${cause}`);
@@ -41,6 +51,8 @@ export async function openConnected(
     ...(title === undefined ? {} : { title }),
     ...(alerts === undefined ? {} : { alerts }),
     ...(checkUpMs === undefined ? {} : { checkUpMs }),
+    ...(backups === undefined ? {} : { backups }),
+    isNamed: external.name !== undefined,
     separate,
     log,
   });

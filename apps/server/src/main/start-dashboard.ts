@@ -10,6 +10,7 @@ import { type ConnectedEnsemble, connectedEnsemble } from '../source/connection/
 import { embeddedWatch } from '../source/ensemble/watched-ensembles.ts';
 import { openServerLog } from '../storage/files/server-log.ts';
 import { openEmbeddedState } from '../storage/state/open-state.ts';
+import { withFlags } from './backup-services.ts';
 import type { DashboardOptions } from './dashboard-options.ts';
 import { openDataFolder } from './data-folder.ts';
 import { openConnected, type PageOptions } from './open-connected.ts';
@@ -50,14 +51,17 @@ export async function startDashboard(given: DashboardOptions = {}): Promise<Dash
   const external = await connectedEnsemble(options, warn);
   const { alertsFile } = options;
   const alerts = alertsFile === undefined ? {} : { alerts: await loadAlerts(alertsFile, KNOWN_RULES) };
-  return CloseStack.open((stack) => start(stack, dataDir, external, { ...options, ...alerts }));
+  const declaredBackups = await withFlags(external?.backups, options.backups);
+  return CloseStack.open((stack) =>
+    start(stack, dataDir, external, { ...options, ...alerts, declaredBackups }),
+  );
 }
 
 async function start(
   stack: CloseStack,
   dataDir: string,
   external: ConnectedEnsemble | null,
-  options: DashboardOptions & Pick<PageOptions, 'alerts' | 'print'>,
+  options: DashboardOptions & Pick<PageOptions, 'alerts' | 'declaredBackups' | 'print'>,
 ): Promise<Dashboard> {
   const { print } = options;
   const lock = await openDataFolder(dataDir, stack, print);
@@ -150,7 +154,16 @@ async function openEmbedded(
   ensemble: EmbeddedEnsemble,
   options: DashboardOptions & PageOptions,
 ): Promise<void> {
-  const { dataDir, log, print, alerts, safeMode, protectedPrefixes = [], demo = false } = options;
+  const {
+    dataDir,
+    log,
+    print,
+    alerts,
+    declaredBackups,
+    safeMode,
+    protectedPrefixes = [],
+    demo = false,
+  } = options;
   // The members say this too, but only in their log file.
   const warning = durabilityWarning();
   if (warning !== null) print(`Warning: ${warning}`);
@@ -163,6 +176,7 @@ async function openEmbedded(
     protectedPrefixes,
     ...(safeMode === undefined ? {} : { safeMode }),
     ...(alerts === undefined ? {} : { alerts }),
+    ...(declaredBackups === undefined ? {} : { backups: declaredBackups }),
     demo,
     log,
   });

@@ -77,10 +77,14 @@ export async function permitReveal(deps: MaskDeps, path: string, author: Author)
  *
  * @throws NO_RIGHT
  */
-export function permitCopy(
+export function permitCopy(deps: Pick<MaskDeps, 'rules' | 'may'>, path: string, principal: Principal): void {
+  if (!mayCopy(deps, path, principal)) throw refuse('NO_RIGHT', { about: 'reveal' });
+}
+
+export function mayCopy(
   { rules, may }: Pick<MaskDeps, 'rules' | 'may'>,
   path: string,
   principal: Principal,
-): void {
-  if (rules().hidesBelow(path) && !may(principal, 'reveal')) throw refuse('NO_RIGHT', { about: 'reveal' });
+): boolean {
+  return !rules().hidesBelow(path) || may(principal, 'reveal');
 }

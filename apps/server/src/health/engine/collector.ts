@@ -1,5 +1,6 @@
 import type { CheckCost, LocalText } from '@vivarium/contract';
 import type { ApplicationRegistry } from '../../features/applications/application-registry.ts';
+import type { BackupService } from '../../features/backups/backup-service.ts';
 import type { DemoRunner } from '../../features/demo/demo-runner.ts';
 import type { RecipeRegistry } from '../../features/recipes/recipe-registry.ts';
 import type { LiveSource } from '../../source/source.ts';
@@ -51,6 +52,7 @@ export interface CollectorDeps {
   readonly applications: ApplicationRegistry;
   readonly recipes: RecipeRegistry;
   readonly demo: Pick<DemoRunner, 'view'>;
+  readonly backups?: Pick<BackupService, 'standing'>;
   readonly aliases: SessionAliases;
   readonly audit: AuditLog;
   /** Folder of the audit log. */

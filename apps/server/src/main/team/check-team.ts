@@ -1,6 +1,7 @@
 import type { DeclaredTeam } from '@vivarium/config';
 import { Certificate } from '../../http/front/certificate.ts';
 import { declaredEnsemble } from '../../source/connection/connected-ensemble.ts';
+import { withFlags } from '../backup-services.ts';
 import { readTeamFile } from './team-file.ts';
 
 export interface CheckedTeam {
@@ -20,6 +21,7 @@ export async function checkTeam(path: string): Promise<CheckedTeam> {
   const team = await readTeamFile(path, (warning) => warnings.push(warning));
   const { tls } = team.server;
   const attempts: (() => unknown)[] = team.ensembles.map((each) => () => declaredEnsemble(each));
+  for (const { backups } of team.ensembles) attempts.push(() => withFlags(backups));
   if (tls !== null) attempts.push(() => new Certificate(tls));
   const missing: string[] = [];
   for (const attempt of attempts) {

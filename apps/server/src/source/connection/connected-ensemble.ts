@@ -2,6 +2,7 @@ import { parseConnectString } from '@vivarium/client';
 import {
   ConfigError,
   connectionOf,
+  type DeclaredBackups,
   type DeclaredEnsemble,
   type DeclaredKerberos,
   isClientFile,
@@ -66,6 +67,7 @@ export interface ConnectedEnsemble {
   readonly serverLogs?: readonly string[];
   readonly safeMode?: SafeMode;
   readonly protectedPrefixes: readonly string[];
+  readonly backups?: DeclaredBackups;
   /** Keys in the configuration file that are ignored in single-user mode. */
   readonly unused: readonly string[];
 }
@@ -162,6 +164,7 @@ export async function declaredEnsemble(
     serverLogs: options.serverLog ?? watch.serverLog ?? [],
     ...(safeMode === null ? {} : { safeMode }),
     protectedPrefixes: below(clients.chroot, [...(options.protectedPrefixes ?? []), ...writes.protect]),
+    ...(ensemble.backups === undefined ? {} : { backups: ensemble.backups }),
     unused: Object.entries(unused).flatMap(([key, isSet]) => (isSet ? [key] : [])),
   };
 }

@@ -1,10 +1,12 @@
-import { get } from 'node:http';
+import { get, type IncomingMessage, type RequestOptions } from 'node:http';
 import { dial, type Route } from '@vivarium/client';
 import type { Where } from '@vivarium/observe';
 import { checkedAddress } from '../../base/address-policy.ts';
 import { parseExactJson } from './exact-json.ts';
 
 const TIMEOUT_MS = 5_000;
+/** Longest silence during a download, ms. A member writes its whole snapshot before it sends the first byte. */
+const IDLE_MS = 600_000;
 const MAX_BYTES = 16 * 1_048_576;
 /**
  * Delay before retrying a host that has never answered. It is long, because the port may belong to another program, and
@@ -53,12 +55,10 @@ export class NamedHosts {
    * which means that some other program answered. Never rejects.
    */
   async read(host: string, port: number, path: string, key: string): Promise<JsonAnswer | null> {
-    const { ownPorts, route = {}, nowMs = () => performance.now() } = this.#options;
+    const { route = {}, nowMs = () => performance.now() } = this.#options;
     const at = `${host}:${port}`;
     if (this.serversOn(host) === 0 || nowMs() < (this.#silentUntilMs.get(at) ?? 0)) return null;
-    // Through a proxy, the name is resolved at the far end, where the dashboard's own ports are not.
-    const address =
-      route.proxy === undefined ? (await checkedAddress(host, port, ownPorts()))?.address : host;
+    const address = await this.#addressOf(host, port);
     const raw = address === undefined ? null : await bodyOf(address, port, path, route);
     const json = raw === null ? null : parseExactJson(raw);
     if (raw === null || json === null || !(key in json)) {
@@ -68,6 +68,28 @@ export class NamedHosts {
     }
     this.#known.add(at);
     return { url: `http://${host.includes(':') ? `[${host}]` : host}:${port}${path}`, raw, json };
+  }
+
+  /** Starts a download from a named host. Does not follow redirects. */
+  async open(
+    host: string,
+    port: number,
+    path: string,
+    options: Pick<RequestOptions, 'headers' | 'signal'>,
+  ): Promise<IncomingMessage> {
+    const address = this.serversOn(host) === 0 ? undefined : await this.#addressOf(host, port);
+    if (address === undefined) throw new Error(`${host} has no address that may be contacted`);
+    const createConnection = () => dial({ host: address, port }, this.#options.route ?? {});
+    return new Promise((resolve, reject) => {
+      const request = get({ ...options, host: address, port, path, createConnection }, resolve);
+      request.on('error', reject).setTimeout(IDLE_MS, () => request.destroy(new Error('timeout')));
+    });
+  }
+
+  async #addressOf(host: string, port: number): Promise<string | undefined> {
+    const { ownPorts, route } = this.#options;
+    // Through a proxy, the name is resolved at the far end, where the dashboard's own ports are not.
+    return route?.proxy === undefined ? (await checkedAddress(host, port, ownPorts()))?.address : host;
   }
 }
 

@@ -34,7 +34,7 @@ const manifest = Type.Object({
   trigger: backupTrigger,
   /** `path` is relative to the backup's folder. */
   file: Type.Object({
-    path: Type.String({ pattern: '^version-2/snapshot\\.[0-9a-f]{1,14}$' }),
+    path: Type.String({ pattern: '^version-2/snapshot\\.[0-9a-f]{1,14}(\\.gz|\\.snappy)?$' }),
     bytes: count,
     sha256: Type.String({ pattern: '^[0-9a-f]{64}$' }),
   }),
@@ -43,6 +43,8 @@ const manifest = Type.Object({
   damage: Type.Optional(Type.Object({ code: Type.String(), detail: Type.String() })),
   /** Znodes whose data, children or ACL a walk could not read, with the first paths. */
   unread: Type.Object({ count, paths: Type.Array(Type.String()) }),
+  /** Hashes of name and ctime of the oldest top-level znodes. Backups of one tree have some in common. */
+  lineage: Type.Optional(Type.Array(Type.String())),
   applications: Type.Array(Type.String()),
 });
 export type Manifest = Static<typeof manifest>;

@@ -25,9 +25,9 @@ describe('access lines', () => {
     expect(rightsOf(developer, 'pay')).toEqual(['view']);
     expect(rightsOf(developer, 'sandbox')).toEqual(['view', 'edit', 'export']);
     expect(rightsOf(signedIn('local:olga'), 'pay')).toEqual(
-      RIGHTS.filter((each) => !['connections', 'reveal', 'audit', 'admin'].includes(each)),
+      RIGHTS.filter((each) => !['connections', 'reveal', 'audit', 'admin', 'backup'].includes(each)),
     );
-    expect(rightsOf(signedIn('user:ada@example.com'), 'pay')).toEqual(RIGHTS);
+    expect(rightsOf(signedIn('user:ada@example.com'), 'pay')).toEqual(RIGHTS.filter((each) => each !== 'backup'));
   });
 
   it('give nothing to people and on ensembles that no line names', () => {

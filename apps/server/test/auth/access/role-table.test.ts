@@ -20,6 +20,7 @@ const TABLE: Readonly<Record<Right, readonly Role[]>> = {
   audit: ['admin'],
   connections: ['admin'],
   admin: ['admin'],
+  backup: [],
 };
 const ENSEMBLES = ['pay', 'orders', 'sandbox'] as const;
 type Ensemble = (typeof ENSEMBLES)[number];

@@ -92,6 +92,8 @@ describe('request time limit', () => {
     expect(longer.sort()).toEqual([
       'GET /api/audit',
       'GET /api/audit/check',
+      'GET /api/backups',
+      'GET /api/backups/file',
       'GET /api/children/rows',
       'GET /api/files/repair-plan',
       'GET /api/files/report',
@@ -105,6 +107,9 @@ describe('request time limit', () => {
       'GET /api/past/steps',
       'GET /api/past/warnings',
       'GET /api/recipes/found',
+      'POST /api/backups/delete',
+      'POST /api/backups/pin',
+      'POST /api/backups/start',
       'POST /api/ensemble/control',
       'POST /api/files/repair',
       'POST /api/health/check',

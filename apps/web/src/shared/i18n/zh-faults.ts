@@ -217,6 +217,12 @@ export const zhFaults: Record<FaultCode, FaultText> = {
     meaning: 'Vivarium 无法导入这种格式的文件。',
     next: '请使用 Vivarium、zkui、ZooNavigator、zk-shell 或 zoocreeper 的导出文件，或 JSON、YAML 格式的树。',
   },
+  BACKUP_DAMAGED: {
+    meaning: '备份 {about} 已损坏：快照缺失、无法加载或已被改动。',
+    next: '请改用其他备份，并检查存储。',
+  },
+  BACKUP_PINNED: { meaning: '已固定的备份不能删除。', next: '请先取消固定。' },
+  BACKUP_STORE: { meaning: '无法读写备份：{about}。', next: '请检查备份所在的目录或存储桶及其权限。' },
   NO_SUCH_SESSION: { meaning: '该会话已不存在。', next: '请刷新会话列表。' },
   NOT_OUR_SESSION: {
     meaning: 'Vivarium 只能关闭由它启动的成员上的会话；ZooKeeper 没有提供这样的命令。',

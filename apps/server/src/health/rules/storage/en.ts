@@ -21,6 +21,30 @@ function signText(sign: Sign): string {
 }
 
 export const en = {
+  backup: {
+    title: 'A recent backup is verified',
+    summary: (ms: number) => `${span(ms, 'en')} old`,
+    first: 'The first backup is not finished yet.',
+    found: (
+      kind: 'missing' | 'old' | 'failed',
+      last: string | null,
+      store: string,
+      cause: string | null,
+    ): Wording => ({
+      text: {
+        missing: 'There is no verified backup',
+        old: 'The last verified backup is too old',
+        failed: 'The last backup failed',
+      }[kind],
+      evidence:
+        [cause ?? [], last === null ? [] : `The last verified one is from ${last}.`].flat().join(' ') ||
+        'None has finished.',
+      source: `backups in ${store}`,
+      consequence:
+        'If the data is lost, whatever was written since the last verified backup cannot be restored.',
+      fix: 'Remove the cause, then choose Back up now on the Backups page. The schedule also tries again by itself.',
+    }),
+  },
   dataLost: {
     title: 'The tree is the same as before',
     summary: (ms: number) => `watched for ${span(ms, 'en')}`,

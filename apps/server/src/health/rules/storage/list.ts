@@ -1,4 +1,5 @@
 import type { Rule } from '../../engine/rule.ts';
+import { backup } from './backup.ts';
 import { dataDiffers } from './data-differs.ts';
 import { dataLost } from './data-lost.ts';
 import { noPurge } from './no-purge.ts';
@@ -11,6 +12,7 @@ export const STORAGE_RULES: readonly Rule[] = [
   dataLost,
   dataDiffers,
   zxidRollover,
+  backup,
   noPurge,
   temporaryFolder,
   smallHeap,

@@ -11,6 +11,21 @@ function signText(sign: Sign): string {
 }
 
 export const zh: typeof en = {
+  backup: {
+    title: '有近期且已验证的备份',
+    summary: (ms) => `${span(ms, 'zh')}前`,
+    first: '第一次备份尚未完成。',
+    found: (kind, last, store, cause) => ({
+      text: { missing: '没有已验证的备份', old: '最近一次已验证的备份太旧', failed: '最近一次备份失败' }[
+        kind
+      ],
+      evidence:
+        `${cause ?? ''}${last === null ? '' : `最近一次已验证的备份来自 ${last}。`}` || '还没有完成过备份。',
+      source: `${store} 中的备份`,
+      consequence: '一旦数据丢失，最近一次已验证的备份之后写入的内容都无法恢复。',
+      fix: '请排除原因，然后在“备份”页面选择“立即备份”。计划任务也会自动重试。',
+    }),
+  },
   dataLost: {
     title: '节点树与之前一致',
     summary: (ms) => `已观察 ${span(ms, 'zh')}`,

@@ -49,5 +49,6 @@ function valuesOf(name: string, schema: Schema, samples: Samples): readonly unkn
   if (schema.type === 'object') return requestsFor(schema, samples).slice(0, 1);
   if (schema.type === 'array') return valuesOf(name, schema.items ?? {}, samples).map((item) => [item]);
   if (schema.type !== 'string') return [schema.minimum ?? 0];
-  return ['1', '0x1', 'a:b', '0'.repeat(32), '0'.repeat(64)].filter((each) => pattern.test(each)).slice(0, 1);
+  const guesses = ['1', '0x1', 'a:b', '0'.repeat(32), '0'.repeat(64), '20260101T000000Z-000000'];
+  return guesses.filter((each) => pattern.test(each)).slice(0, 1);
 }

@@ -1,0 +1,49 @@
+import { type ParseArgsConfig, parseArgs } from 'node:util';
+import type { DashboardOptions } from '@vivarium/server';
+import { BACKUP_OPTIONS } from './backup-flags.ts';
+import { keptByNpm } from './npm-options.ts';
+import { parseUpArguments, OPTIONS as UP_OPTIONS } from './up.ts';
+import { UsageError } from './usage-error.ts';
+
+/** Flags of `up` that are about its page or its own members. Every other one describes the connection. */
+const ONLY_FOR_UP: readonly string[] = [
+  ...['port', 'open', 'data', 'host', 'published-on-loopback', 'safe-mode', 'protect', 'demo', 'no-demo'],
+  ...['members', 'observers', 'client-port', 'quorum-port', 'set', 'keep-snapshots'],
+  ...Object.keys(BACKUP_OPTIONS),
+];
+
+/**
+ * Parses the arguments of a command that has its `own` flags and those of `up` for a connection. `connection` is null
+ * if no ensemble is named.
+ *
+ * @throws UsageError
+ */
+export function parseWithConnection(
+  args: readonly string[],
+  own: NonNullable<ParseArgsConfig['options']>,
+): { values: Readonly<Record<string, unknown>>; connection: DashboardOptions | null } {
+  const options = { ...UP_OPTIONS, ...own };
+  const kept = keptByNpm(Object.keys(options), args, process.env);
+  if (kept !== null) throw new UsageError(kept);
+  const { values, tokens } = parsed(() => parseArgs({ args: [...args], options, tokens: true }));
+  const shared = tokens.flatMap((token) => {
+    if (token.kind !== 'option' || token.name in own) return [];
+    if (ONLY_FOR_UP.includes(token.name)) throw new UsageError(`--${token.name} is only for "vivarium up"`);
+    return token.value === undefined ? `--${token.name}` : `--${token.name}=${token.value}`;
+  });
+  const isNamed = values.connect !== undefined || values['connect-config'] !== undefined;
+  if (!isNamed && shared.length > 0) throw noEnsemble();
+  return { values, connection: isNamed ? parseUpArguments(shared) : null };
+}
+
+export function noEnsemble(): UsageError {
+  return new UsageError('name the ensemble with --connect HOST:PORT,… or --connect-config FILE');
+}
+
+function parsed<T>(parse: () => T): T {
+  try {
+    return parse();
+  } catch (error) {
+    throw new UsageError((error as Error).message);
+  }
+}

@@ -1,0 +1,31 @@
+import type { BackupRetention, BackupView } from '@vivarium/contract';
+import type { StoredBackup } from '../../storage/backups/backup-store.ts';
+import { stateOf } from './problems.ts';
+import { planRetention } from './retention.ts';
+
+/** @param backups newest first */
+export function viewsOf(
+  backups: readonly StoredBackup[],
+  keep: BackupRetention | null,
+  nowMs: number,
+): BackupView[] {
+  return [...planRetention(backups, keep, nowMs)].map(([backup, kept]) => {
+    const { id, atMs, zxid, isExact, source, trigger, loaded, applications } = backup.manifest;
+    const state = stateOf(backup);
+    return {
+      ...{ id, atMs, zxid, isExact, source, trigger },
+      bytes: backup.storedBytes ?? 0,
+      znodes: loaded?.znodes ?? null,
+      ...state,
+      verifiedAtMs: state.state === 'damaged' ? null : (loaded?.atMs ?? null),
+      isPinned: backup.isPinned,
+      ...kept,
+      applications,
+    };
+  });
+}
+
+/** Returns the backups that the retention keeps no longer. */
+export function expired(views: readonly BackupView[], nowMs: number): BackupView[] {
+  return views.filter(({ keptUntilMs }) => keptUntilMs !== null && keptUntilMs <= nowMs);
+}

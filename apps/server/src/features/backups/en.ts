@@ -1,0 +1,60 @@
+type Problem = readonly [title: string, text: string];
+
+const count = (n: number): string => n.toLocaleString('en');
+const UNUSABLE = 'It cannot be restored: use another backup, and check the storage.';
+
+export const en = {
+  noTap: 'The tap is off. It needs --tap or watch.tap, and an ensemble of several members.',
+  tapDown: (cause: string | null) =>
+    `The tap does not follow the ensemble${cause === null ? '.' : `: ${cause.replace(/\.$/, '')}.`}`,
+  chroot: (source: 'tap' | 'admin'): string =>
+    `The ${source === 'tap' ? 'tap' : 'AdminServer'} is not used with a chroot, because it would copy the whole tree.`,
+  adminOff: 'No AdminServer is asked: its port is 0, or the ensemble is embedded or was added on the page.',
+  adminNeeds: 'Needs the AdminServer of ZooKeeper 3.9, and all permissions on /.',
+  adminSilent: (port: number) => `No AdminServer of these servers answers on port ${port}.`,
+  adminRefused: (at: string, status: number): string =>
+    `The AdminServer at ${at} ${
+      {
+        401: 'accepts no login of this connection; over TLS, passwords are not sent to it',
+        403: 'needs all permissions on /',
+        404: 'has no snapshot command, which needs ZooKeeper 3.9',
+        429: 'allows one snapshot in admin.rateLimiterIntervalInMS, by default 5 minutes',
+        503: 'has snapshots switched off (admin.snapshot.enabled)',
+      }[status] ?? 'sent no snapshot'
+    } (HTTP ${status}).`,
+  adminBroke: (at: string, cause: string) => `The snapshot from the AdminServer at ${at} failed: ${cause}.`,
+  adminOther: (at: string) => `The AdminServer at ${at} belongs to another ensemble.`,
+  walkBroke: (path: string, cause: string) => `The client’s walk stopped at ${path}: ${cause}.`,
+  noSession: (servers: string, cause: string): Problem => [
+    'No connection',
+    `No backup was made, because ${servers} gave no session: ${cause}. Check the servers and the login.`,
+  ],
+  noSource: (reasons: readonly string[]): Problem => [
+    'No source',
+    `No backup was made, because no source could provide the tree. ${reasons.join(' ')}`,
+  ],
+  diskFull: (folder: string): Problem => [
+    'Disk is full',
+    `No backup was made, because the disk of ${folder} is full. Free some space, or keep fewer backups.`,
+  ],
+  storeFailed: (store: string, cause: string): Problem => [
+    'Storage failed',
+    `The backups in ${store} cannot be read or written: ${cause}. Check the location and its permissions.`,
+  ],
+  missing: (path: string): Problem => ['File is missing', `The backup has no ${path}. ${UNUSABLE}`],
+  cutOff: (bytes: number): Problem => [
+    'File is cut off',
+    `The snapshot ends early, after ${count(bytes)} bytes. ${UNUSABLE}`,
+  ],
+  changed: ['Wrong checksum', `The stored snapshot differs from what was written. ${UNUSABLE}`] as Problem,
+  notLoaded: (detail: string): Problem => [
+    'Does not load',
+    `The snapshot does not load: ${detail}. ${UNUSABLE}`,
+  ],
+  incomplete: (n: number, paths: readonly string[]): Problem => [
+    'Incomplete',
+    `The backup lacks the data, children or ACL of ${count(n)} ${n === 1 ? 'znode' : 'znodes'}: ${paths.join(', ')}${
+      n > paths.length ? ', …' : ''
+    }. Log in with the permissions read and admin there, or use the tap or the AdminServer.`,
+  ],
+};

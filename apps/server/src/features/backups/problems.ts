@@ -1,0 +1,81 @@
+import type { BackupProblem, BackupSource, BackupView, LocalText } from '@vivarium/contract';
+import { FaultError } from '../../base/faults.ts';
+import type { StoredBackup } from '../../storage/backups/backup-store.ts';
+import { en } from './en.ts';
+import { zh } from './zh.ts';
+
+type Texts = typeof en;
+
+export function say(pick: (t: Texts) => string): LocalText {
+  return { en: pick(en), zh: pick(zh) };
+}
+
+function problem(pick: (t: Texts, language: keyof LocalText) => readonly [string, string]): BackupProblem {
+  const [english, chinese] = [pick(en, 'en'), pick(zh, 'zh')];
+  return { title: { en: english[0], zh: chinese[0] }, text: { en: english[1], zh: chinese[1] } };
+}
+
+/** One source cannot provide the tree, so the next one is tried. */
+export class SourceError extends Error {
+  readonly reason: LocalText;
+
+  constructor(pick: (t: Texts) => string) {
+    super(pick(en));
+    this.reason = say(pick);
+  }
+}
+
+/** No backup was stored. */
+export class BackupError extends Error {
+  readonly problem: BackupProblem;
+  readonly isDiskFull: boolean;
+
+  constructor(found: BackupProblem, isDiskFull = false) {
+    super(found.text.en);
+    this.problem = found;
+    this.isDiskFull = isDiskFull;
+  }
+}
+
+export function noSession(servers: string, cause: string): BackupError {
+  return new BackupError(problem((t) => t.noSession(servers, cause)));
+}
+
+export function noSource(reasons: ReadonlyMap<BackupSource, LocalText>): BackupError {
+  return new BackupError(
+    problem((t, language) => t.noSource([...reasons.values()].map((each) => each[language]))),
+  );
+}
+
+/** Explains any error of a backup. Sources throw their own, so all others are those of the store. */
+export function asBackupError(error: unknown, store: string, folder = store): BackupError {
+  if (error instanceof BackupError) return error;
+  const { code, message } = error as NodeJS.ErrnoException;
+  const cause = error instanceof FaultError ? (error.fault.about ?? message) : message;
+  const isFull = code === 'ENOSPC' || code === 'EDQUOT';
+  return new BackupError(
+    problem((t) => (isFull ? t.diskFull(folder) : t.storeFailed(store, cause))),
+    isFull,
+  );
+}
+
+export function stateOf(backup: StoredBackup): Pick<BackupView, 'state' | 'problem'> {
+  const { manifest, storedBytes, hasChanged } = backup;
+  const { file, loaded, damage, unread } = manifest;
+  const damaged = (pick: Parameters<typeof problem>[0]) =>
+    ({ state: 'damaged', problem: problem(pick) }) as const;
+  if (storedBytes === null) return damaged((t) => t.missing(file.path));
+  if (storedBytes < file.bytes || damage?.code === 'truncated') return damaged((t) => t.cutOff(storedBytes));
+  if (storedBytes > file.bytes || hasChanged === true || damage?.code === 'sha256')
+    return damaged((t) => t.changed);
+  if (loaded === null) return damaged((t) => t.notLoaded(damage?.detail ?? ''));
+  if (unread.count === 0) return { state: 'verified', problem: null };
+  return {
+    state: 'incomplete',
+    problem: problem((t) => t.incomplete(unread.count, unread.paths.slice(0, 5))),
+  };
+}
+
+export function isVerified(backup: StoredBackup): boolean {
+  return stateOf(backup).state === 'verified';
+}

@@ -1,0 +1,103 @@
+import { setTimeout as delay } from 'node:timers/promises';
+import { snapshotChunks, TreeBuilder } from '@vivarium/host';
+import { type Acl, joinPath, type StatPersisted, ZERO_ZXID, type Zxid } from '@vivarium/jute';
+import { isPassing } from '../../base/faults.ts';
+import { clientTree, isKeeperTop } from '../../tree/client-tree.ts';
+import { sequenceCounterOf } from '../../tree/line-name.ts';
+import { orNull, type TreeReader } from '../../tree/tree-reader.ts';
+import { walk } from '../../tree/walk.ts';
+import type { TreeSource } from './capture.ts';
+import { SourceError } from './problems.ts';
+
+const IN_FLIGHT = 32;
+const BATCH = 128;
+const TRIES = 5;
+const RETRY_MS = 1_000;
+const UNREAD_LISTED = 100;
+const OPEN: readonly Acl[] = [{ perms: 31, scheme: 'world', id: 'anyone' }];
+/** Stands in for an ACL that could not be read, so that the znode is never more open than it was. */
+const CLOSED: readonly Acl[] = [{ perms: 0, scheme: 'world', id: 'anyone' }];
+const NO_STAT: StatPersisted = {
+  ...{ czxid: ZERO_ZXID, mzxid: ZERO_ZXID, pzxid: ZERO_ZXID },
+  ...{ ctime: 0, mtime: 0, version: 0, cversion: 0, aversion: 0, ephemeralOwner: 0n },
+};
+
+interface Read {
+  readonly path: string;
+  readonly data: Uint8Array | null;
+  readonly acl: readonly Acl[];
+  readonly stat: StatPersisted;
+  readonly isWhole: boolean;
+}
+
+/** Reads the znodes one by one as a client. Containers and TTL nodes look persistent to a client, and stay so. */
+export function walkSource(chroot: string): TreeSource {
+  return {
+    name: 'walk',
+    standing: () => ({ isUsable: true, note: null }),
+    async read({ client, signal, wallMs, onBytes }, write) {
+      const [zxid, atMs] = [client.lastZxid as Zxid, wallMs()];
+      const tree = clientTree(() => client);
+      const built = new TreeBuilder();
+      const addEmpty = (path: string) => built.has(path) || built.add(path, new Uint8Array(), OPEN, NO_STAT);
+      const names = chroot.split('/');
+      for (let depth = 1; depth < names.length; depth += 1) addEmpty(names.slice(0, depth).join('/') || '/');
+      const unread = { count: 0, paths: [] as string[] };
+      let bytes = 0;
+      const visit = (path: string) => patiently(path, signal, () => readNode(tree, path));
+      for await (const { found } of walk('/', visit, { inFlight: IN_FLIGHT, batchSize: BATCH })) {
+        signal.throwIfAborted();
+        for (const { path, data, acl, stat, isWhole } of found) {
+          built.add(path === '/' ? chroot || '/' : chroot + path, data, acl, stat);
+          bytes += path.length + (data?.length ?? 0);
+          if (!isWhole && unread.count++ < UNREAD_LISTED) unread.paths.push(path);
+        }
+        onBytes(bytes);
+      }
+      if (!built.has(chroot || '/')) throw new SourceError((t) => t.walkBroke(chroot, 'NONODE'));
+      // ZooKeeper needs these, and Keeper or a chroot has none.
+      for (const path of ['/zookeeper', '/zookeeper/quota']) addEmpty(path);
+      return write({ zxid, atMs, unread, chunks: snapshotChunks(built.finish(zxid)), isExact: () => false });
+    },
+  };
+}
+
+/** Returns null for a znode that was deleted meanwhile, and for Keeper's own. */
+async function readNode(tree: TreeReader, path: string): Promise<{ found: Read; next: string[] } | null> {
+  const [read, guarded] = await Promise.all([tree.data(path), tree.acl(path)]);
+  if (read === 'NONODE' || guarded === 'NONODE') return null;
+  const stat = orNull(read)?.stat ?? orNull(guarded)?.stat;
+  if (stat !== undefined && isKeeperTop(path, stat)) return null;
+  const listed = path === '/' || stat?.numChildren !== 0 ? await tree.children(path) : { children: [], stat };
+  if (listed === 'NONODE') return null;
+  // Take the counter from the same moment as the names, so that it is above each of them.
+  const parent = orNull(listed)?.stat ?? stat;
+  const acl = orNull(guarded)?.acl ?? CLOSED;
+  // Without the admin permission, a server shows `x` for the hash of a digest.
+  const isMasked = acl.some(({ scheme, id }) => scheme === 'digest' && id.endsWith(':x'));
+  const found: Read = {
+    path,
+    data: orNull(read)?.data ?? null,
+    // Keeper returns an empty list for an open znode.
+    acl: acl.length === 0 ? OPEN : acl,
+    stat:
+      stat === undefined || parent === undefined
+        ? NO_STAT
+        : { ...stat, pzxid: parent.pzxid, cversion: sequenceCounterOf(parent) },
+    isWhole: !isMasked && ![read, guarded, listed].includes('NOAUTH'),
+  };
+  return { found, next: orNull(listed)?.children.map((name) => joinPath(path, name)) ?? [] };
+}
+
+/** Repeats a read over an election. @throws SourceError */
+async function patiently<T>(path: string, signal: AbortSignal, read: () => Promise<T>): Promise<T> {
+  for (let tries = 1; ; tries += 1) {
+    try {
+      return await read();
+    } catch (error) {
+      if (!isPassing(error) || tries === TRIES)
+        throw new SourceError((t) => t.walkBroke(path, (error as Error).message));
+      await delay(RETRY_MS, undefined, { signal });
+    }
+  }
+}

@@ -1,0 +1,47 @@
+import type { en } from './en.ts';
+
+const count = (n: number): string => n.toLocaleString('en');
+const UNUSABLE = '它无法用于恢复：请改用其他备份，并检查存储。';
+
+export const zh: typeof en = {
+  noTap: 'tap 未开启。它需要 --tap 或 watch.tap，且集群须有多个成员。',
+  tapDown: (cause) => `tap 没有跟上集群${cause === null ? '' : `：${cause.replace(/\.$/, '')}`}。`,
+  chroot: (source) =>
+    `连接带有 chroot 时不使用 ${source === 'tap' ? 'tap' : 'AdminServer'}，因为它会复制整棵树。`,
+  adminOff: '不访问 AdminServer：端口设为 0，或集群是内嵌的、在页面上添加的。',
+  adminNeeds: '需要 ZooKeeper 3.9 的 AdminServer，以及 / 上的全部权限。',
+  adminSilent: (port) => `这些服务器的 AdminServer 在端口 ${port} 上没有响应。`,
+  adminRefused: (at, status) =>
+    `${at} 上的 AdminServer ${
+      {
+        401: '不接受此连接的登录信息；使用 TLS 时不会向它发送密码',
+        403: '要求拥有 / 上的全部权限',
+        404: '没有 snapshot 命令，该命令需要 ZooKeeper 3.9',
+        429: '在 admin.rateLimiterIntervalInMS（默认 5 分钟）内只允许一次快照',
+        503: '已关闭快照功能（admin.snapshot.enabled）',
+      }[status] ?? '没有返回快照'
+    }（HTTP ${status}）。`,
+  adminBroke: (at, cause) => `从 ${at} 上的 AdminServer 获取快照失败：${cause}。`,
+  adminOther: (at) => `${at} 上的 AdminServer 属于另一个集群。`,
+  walkBroke: (path, cause) => `客户端遍历在 ${path} 处中断：${cause}。`,
+  noSession: (servers, cause) => [
+    '无法连接',
+    `未能备份，因为无法与 ${servers} 建立会话：${cause}。请检查服务器和登录信息。`,
+  ],
+  noSource: (reasons) => ['没有可用来源', `未能备份，因为没有来源能提供节点树。${reasons.join('')}`],
+  diskFull: (folder) => [
+    '磁盘已满',
+    `未能备份，因为 ${folder} 所在的磁盘已满。请释放空间，或少保留一些备份。`,
+  ],
+  storeFailed: (store, cause) => ['存储出错', `无法读写 ${store} 中的备份：${cause}。请检查该位置及其权限。`],
+  missing: (path) => ['文件缺失', `备份中缺少 ${path}。${UNUSABLE}`],
+  cutOff: (bytes) => ['文件被截断', `快照在 ${count(bytes)} 字节处提前结束。${UNUSABLE}`],
+  changed: ['校验和不符', `存储中的快照与写入时不同。${UNUSABLE}`],
+  notLoaded: (detail) => ['无法加载', `快照无法加载：${detail}。${UNUSABLE}`],
+  incomplete: (n, paths) => [
+    '不完整',
+    `备份缺少 ${count(n)} 个 znode 的数据、子节点或 ACL：${paths.join('、')}${
+      n > paths.length ? ' 等' : ''
+    }。请用对它们有 read 和 admin 权限的身份登录，或改用 tap、AdminServer。`,
+  ],
+};

@@ -1,0 +1,127 @@
+import { tmpdir } from 'node:os';
+import { ConfigError, type DeclaredBackups } from '@vivarium/config';
+import type { BackupView } from '@vivarium/contract';
+import { CloseStack } from '../base/close-stack.ts';
+import { expired, viewsOf } from '../features/backups/backup-view.ts';
+import { asBackupError } from '../features/backups/problems.ts';
+import { takeBackup } from '../features/backups/take-backup.ts';
+import { type ConnectedEnsemble, connectedEnsemble } from '../source/connection/connected-ensemble.ts';
+import { connectedWatch } from '../source/ensemble/watched-ensembles.ts';
+import { openLiveSource } from '../source/live-source.ts';
+import { ManagedStore } from '../storage/backups/backup-store.ts';
+import { folderPlace } from '../storage/backups/folder-place.ts';
+import type { EnsembleMark } from '../storage/backups/manifest.ts';
+import { S3Place } from '../storage/backups/s3-place.ts';
+import { openScratch, sweepScratch } from '../storage/backups/scratch.ts';
+import { Hub } from '../stream/hub.ts';
+import { HIDES_NOTHING } from '../tree/masked-tree.ts';
+import { markOf, sourcesOf, withFlags } from './backup-services.ts';
+import type { DashboardOptions } from './dashboard-options.ts';
+
+/** Of the options of `vivarium up`, those that describe the connection apply, and `backups` without a schedule. */
+export type BackupOnceOptions = DashboardOptions & { readonly signal?: AbortSignal };
+
+export interface BackupOutcome {
+  readonly store: string;
+  /** Null if none was stored; `error` says why. */
+  readonly backup: BackupView | null;
+  /** Ids of the backups that the retention deleted. */
+  readonly deleted: string[];
+  readonly error: string | null;
+}
+
+/** Makes one backup, and applies the retention if one is given. @throws ConfigError */
+export async function backUpOnce(options: BackupOnceOptions): Promise<BackupOutcome> {
+  const { external, declared, store } = await prepare(options);
+  if (external === null) throw new ConfigError('name the ensemble with --connect or --connect-config');
+  const outcome = { store: store.place.label, backup: null as BackupView | null, deleted: [] as string[] };
+  const made = await make(external, declared, store, options).catch((error) =>
+    asBackupError(error, outcome.store),
+  );
+  let error = 'manifest' in made ? null : made.message;
+  if ('manifest' in made) outcome.backup = viewsOf([made], null, Date.now())[0] ?? null;
+  // While backups fail, old ones are all there is. Only a full disk gets better by deleting them.
+  const mayDelete = 'manifest' in made ? outcome.backup?.state !== 'damaged' : made.isDiskFull;
+  try {
+    const views =
+      declared.keep !== null && mayDelete ? viewsOf(await store.list(), declared.keep, Date.now()) : [];
+    outcome.backup = views.find(({ id }) => id === outcome.backup?.id) ?? outcome.backup;
+    for (const { id } of expired(views, Date.now()))
+      if (id !== outcome.backup?.id && (await store.place.remove(id))) outcome.deleted.push(id);
+  } catch (cause) {
+    error ??= asBackupError(cause, outcome.store).message;
+  }
+  return { ...outcome, error };
+}
+
+/** Lists the backups of the ensemble without connecting to it; if none is named, of all. @throws ConfigError */
+export async function listBackups(
+  options: BackupOnceOptions,
+): Promise<{ store: string; backups: BackupView[] }> {
+  const { declared, store } = await prepare(options);
+  const { label } = store.place;
+  const found = await store
+    .list((id, why) =>
+      options.print?.(
+        `${id} is left out: its manifest is ${why === 'newer' ? 'from a newer Vivarium' : why}`,
+      ),
+    )
+    .catch((error: unknown) => {
+      throw new ConfigError(asBackupError(error, label).message);
+    });
+  return { store: label, backups: viewsOf(found, declared.keep, Date.now()) };
+}
+
+async function prepare(options: BackupOnceOptions) {
+  const external = await connectedEnsemble(options, (warning) => options.print?.(`Warning: ${warning}`));
+  const declared = await withFlags(external?.backups, options.backups);
+  const { to, s3 } = declared;
+  const place = s3 !== null ? new S3Place(s3, tmpdir()) : to !== null ? folderPlace(to) : null;
+  if (place === null) throw new ConfigError('say where the backups are with --to DIR or --s3 FILE');
+  return { external, declared, store: new ManagedStore(place, external && ensembleOf(external)) };
+}
+
+function ensembleOf({ clients, name }: ConnectedEnsemble): EnsembleMark {
+  return markOf(clients, name ?? null);
+}
+
+async function make(
+  external: ConnectedEnsemble,
+  { source }: DeclaredBackups,
+  { place }: ManagedStore,
+  { adminPort = external.adminPort, print, signal = new AbortController().signal }: BackupOnceOptions,
+) {
+  const { clients } = external;
+  const wallMs = Date.now;
+  const stack = new CloseStack();
+  try {
+    let watched = connectedWatch({ ...external, probe: false, tap: false }, adminPort, '');
+    let live = null;
+    if (clients.chroot === '' && (source === null ? external.tap : source === 'tap')) {
+      // The tap keeps its copy of the tree on disk.
+      await sweepScratch(tmpdir());
+      const { dir, release } = await openScratch(tmpdir());
+      stack.defer(release);
+      watched = connectedWatch({ ...external, probe: false, tap: true }, adminPort, dir);
+      const hub = stack.use(new Hub(wallMs));
+      live = stack.use(await openLiveSource(watched, { hub, wallMs, port: () => 0, hides: HIDES_NOTHING }));
+    }
+    const all = sourcesOf(watched, clients, live, () => []);
+    const sources = all.filter(({ name }) => source === null || name === source);
+    const skipped: string[] = [];
+    const made = await takeBackup(
+      { place, ensemble: ensembleOf(external), clients, wallMs },
+      {
+        sources,
+        trigger: 'command',
+        signal,
+        onProgress: () => {},
+        onSkipped: (_, { en }) => skipped.push(en),
+      },
+    );
+    for (const reason of skipped) print?.(reason);
+    return made;
+  } finally {
+    await stack.close();
+  }
+}

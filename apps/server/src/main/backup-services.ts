@@ -1,0 +1,118 @@
+import { createHash } from 'node:crypto';
+import { hostname } from 'node:os';
+import { join, resolve } from 'node:path';
+import { formatEndpoint } from '@vivarium/client';
+import { type DeclaredBackups, isLoopback, loadS3, readSecret } from '@vivarium/config';
+import { adminSource } from '../features/backups/admin-source.ts';
+import { BackupService } from '../features/backups/backup-service.ts';
+import type { TreeSource } from '../features/backups/capture.ts';
+import { tapSource } from '../features/backups/tap-source.ts';
+import { walkSource } from '../features/backups/walk-source.ts';
+import type { EnsembleClients } from '../source/connection/ensemble-clients.ts';
+import type { WatchedEnsemble } from '../source/ensemble/watch-ensemble.ts';
+import type { LiveSource } from '../source/source.ts';
+import { ManagedStore } from '../storage/backups/backup-store.ts';
+import { folderPlace } from '../storage/backups/folder-place.ts';
+import type { EnsembleMark } from '../storage/backups/manifest.ts';
+import { S3Place } from '../storage/backups/s3-place.ts';
+import { KeyFile } from '../storage/files/key-file.ts';
+import type { EnsembleContext } from './context.ts';
+import type { BackupFlags } from './dashboard-options.ts';
+import type { Shared } from './shared.ts';
+
+export const NO_BACKUPS: DeclaredBackups = {
+  to: null,
+  s3: null,
+  everyMs: null,
+  at: null,
+  keep: null,
+  source: null,
+};
+
+export interface BackupOptions {
+  readonly watched: WatchedEnsemble;
+  /** Default: no schedule, and a folder in the data folder. */
+  readonly backups?: DeclaredBackups;
+  /** Whether the user chose the name under which the ensemble's state is stored. */
+  readonly isNamed?: boolean;
+}
+
+/** Returns the settings of a file with the flags in their place. @throws ConfigError if a file of S3 is unusable */
+export async function withFlags(declared = NO_BACKUPS, flags: BackupFlags = {}): Promise<DeclaredBackups> {
+  const { to, s3File, everyMs = null, at = null, keep = declared.keep, source = declared.source } = flags;
+  const merged = {
+    ...declared,
+    ...(to === undefined ? {} : { to: resolve(to), s3: null }),
+    ...(s3File === undefined ? {} : { to: null, s3: await loadS3(s3File) }),
+    ...((everyMs ?? at) === null ? {} : { everyMs, at }),
+    keep,
+    source,
+  };
+  for (const key of ['accessKey', 'secretKey', 'sessionToken'] as const)
+    if (merged.s3?.[key]) readSecret(merged.s3[key], `s3.${key}`);
+  return merged;
+}
+
+export function markOf({ servers, chroot }: EnsembleClients, name: string | null): EnsembleMark {
+  // A loopback address is another server on each machine.
+  const named = servers.map(({ host, port }) => ({ host: isLoopback(host) ? hostname() : host, port }));
+  return { name, servers: named.map((each) => formatEndpoint(each).toLowerCase()).sort(), chroot };
+}
+
+/** Returns the sources of a backup, best first. `live` is needed only for the tap. */
+export function sourcesOf(
+  { quorumObserver, adminPorts }: WatchedEnsemble,
+  clients: EnsembleClients,
+  live: LiveSource | null,
+  ownPorts: () => readonly number[],
+): TreeSource[] {
+  return [
+    tapSource(quorumObserver?.tap === true ? live : null, clients.chroot),
+    adminSource({ clients, port: adminPorts?.zookeeper ?? null, ownPorts }),
+    walkSource(clients.chroot),
+  ];
+}
+
+export async function openBackups(
+  { stack, source, state, audit, connection, wallMs, log }: EnsembleContext,
+  { watched, backups: declared = NO_BACKUPS, isNamed = false }: BackupOptions,
+  { team, port }: Shared,
+): Promise<BackupService> {
+  const { clients } = source.writer;
+  const { to, s3 } = declared;
+  const own = join(state.recordsDir, 'backups');
+  const isOwn = to === null && s3 === null;
+  const ensemble = watched.embedded
+    ? await embeddedMark(state.dir, isOwn)
+    : markOf(clients, isNamed ? state.name : null);
+  const store = new ManagedStore(
+    s3 === null ? folderPlace(to ?? own) : new S3Place(s3, own),
+    isOwn ? null : ensemble,
+  );
+  const sources = sourcesOf(watched, clients, source, () => [port()]);
+  const configuredBy = team === null ? 'flags' : 'file';
+  return stack.use(
+    new BackupService({
+      store,
+      declared,
+      ensemble,
+      clients,
+      sources,
+      configuredBy,
+      audit,
+      connection,
+      wallMs,
+      log,
+    }),
+  );
+}
+
+/**
+ * Embedded members have no lasting address. Their folder identifies them after its content was lost, and a random key
+ * after it has moved or its container has got another host name.
+ */
+async function embeddedMark(dir: string, isOwnFolder: boolean): Promise<EnsembleMark> {
+  const keys = isOwnFolder ? [] : [await new KeyFile(join(dir, 'backups.key')).readOrCreate()];
+  const ids = keys.map((key) => createHash('sha256').update(key).digest('hex').slice(0, 16));
+  return { name: null, servers: [`${hostname()}:${dir}`, ...ids], chroot: '' };
+}

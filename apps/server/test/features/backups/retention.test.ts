@@ -1,0 +1,109 @@
+import { parseBackupKeep, parseTimeOfDay } from '@vivarium/config';
+import { describe, expect, it } from 'vitest';
+import { expired, viewsOf } from '../../../src/features/backups/backup-view.ts';
+import { scheduleOf } from '../../../src/features/backups/schedule.ts';
+import { backup as rule } from '../../../src/health/rules/storage/backup.ts';
+import type { StoredBackup } from '../../../src/storage/backups/backup-store.ts';
+import type { Manifest } from '../../../src/storage/backups/manifest.ts';
+import { judge } from '../../health/rule-bench.ts';
+
+const HOUR_MS = 3_600_000;
+const NOW = Date.parse('2026-12-26T14:00Z');
+
+function stored(time: string, more: Partial<Manifest> = {}, state: Partial<StoredBackup> = {}): StoredBackup {
+  const loaded = { atMs: 0, znodes: 1, highestZxid: '0x1' };
+  const usual = { file: { bytes: 9 }, loaded, unread: { count: 0, paths: [] }, lineage: ['a'] };
+  const manifest = { id: time, atMs: Date.parse(`2026-${time}:00Z`), ...usual, ...more } as Manifest;
+  return { manifest, isPinned: false, storedBytes: 9, ...state };
+}
+
+function kept(backups: readonly StoredBackup[], keep: string): string[] {
+  const views = viewsOf(backups, parseBackupKeep(keep), NOW);
+  const due = expired(views, NOW);
+  return views.filter((each) => !due.includes(each)).map(({ id, tier }) => `${id} ${tier}`);
+}
+
+describe('retention of backups', () => {
+  const incomplete = { unread: { count: 1, paths: ['/x'] } };
+
+  it('keeps all recent ones, then the first of each day, then the first of each week', () => {
+    const times = Array.from({ length: 100 }, (_, at) => new Date(NOW - (2 + 12 * at) * HOUR_MS));
+    const all = times.map((time) => stored(time.toISOString().slice(5, 13)));
+    expect(kept(all, '1d,4d,3w')).toEqual([
+      ...['12-26T12 all', '12-26T00 all', '12-25T00 daily', '12-24T00 daily', '12-23T00 daily'],
+      ...['12-21T00 weekly', '12-14T00 weekly', '12-07T00 weekly'],
+    ]);
+  });
+
+  it('spares pinned ones and the last verified one, whatever follows it', () => {
+    const all = [
+      stored('12-31T00'),
+      stored('12-06T00', {}, { storedBytes: 3 }),
+      stored('12-05T00', incomplete),
+      stored('12-04T00', incomplete),
+      stored('12-03T00'),
+      stored('12-02T00'),
+      stored('12-01T00', {}, { isPinned: true }),
+    ];
+    expect(kept(all, '0')).toEqual(['12-31T00 all', '12-05T00 older', '12-03T00 older', '12-01T00 older']);
+  });
+
+  it('prefers a verified backup for a day', () => {
+    const all = [stored('12-26T13'), stored('12-24T12'), stored('12-24T06'), stored('12-24T00', incomplete)];
+    expect(kept(all, '2h,7d')).toEqual(['12-26T13 all', '12-24T06 daily']);
+  });
+
+  it('does not let backups of a wiped tree push out those from before', () => {
+    const all = [
+      stored('12-26T13', { lineage: [] }),
+      stored('12-20T00', { lineage: [] }),
+      stored('12-01T00'),
+    ];
+    expect(kept(all, '1d')).toEqual(['12-26T13 all', '12-01T00 older']);
+  });
+});
+
+describe('schedule of backups', () => {
+  const around = (at: string, now: string) => {
+    const { lastMs, nextMs } = scheduleOf({ everyMs: null, at: parseTimeOfDay(at) })!.around(Date.parse(now));
+    return [lastMs, nextMs].map((ms) => new Date(ms).toISOString().slice(5, 16));
+  };
+
+  it('counts intervals from midnight in UTC', () => {
+    const schedule = scheduleOf({ everyMs: 6 * HOUR_MS, at: null })!;
+    expect(schedule.around(NOW)).toEqual({ lastMs: NOW - 2 * HOUR_MS, nextMs: NOW + 4 * HOUR_MS });
+    expect(schedule.alertAfterMs).toBe(13 * HOUR_MS);
+  });
+
+  it('runs once a day at the local time, also on the days on which the clocks change', () => {
+    expect(around('02:00 UTC', '2026-12-26T02:00Z')).toEqual(['12-26T02:00', '12-27T02:00']);
+    expect(around('2:00 Asia/Kolkata', '2026-12-26T14:00Z')).toEqual(['12-25T20:30', '12-26T20:30']);
+    expect(around('23:00 America/New_York', '2026-12-26T02:00Z')).toEqual(['12-25T04:00', '12-26T04:00']);
+    expect(around('02:30 Europe/Berlin', '2026-03-29T12:00Z')).toEqual(['03-29T01:30', '03-30T00:30']);
+    expect(around('02:30 Europe/Berlin', '2026-10-25T01:00Z')).toEqual(['10-25T00:30', '10-26T01:30']);
+    expect(around('12:00 Europe/Berlin', '2026-03-29T12:00Z')).toEqual(['03-29T10:00', '03-30T10:00']);
+  });
+});
+
+describe('the health rule about backups', () => {
+  const failure = { atMs: NOW, problem: { text: { en: 'The disk is full.', zh: '磁盘已满。' } } };
+  const found = (more: object) => {
+    const standing = { alertAfterMs: 13 * HOUR_MS, store: '/b', failure: null, ...more };
+    return judge(rule, { backups: { standing } }, NOW).findings.map(
+      ({ level, text }) => `${level}: ${text.en}`,
+    );
+  };
+
+  it('is not listed without a schedule', () => {
+    const { findings, passed, unchecked } = judge(rule, { backups: { standing: null } }, NOW);
+    expect([findings, passed, unchecked]).toEqual([[], [], []]);
+  });
+
+  it('names a failed, an old and a missing backup', () => {
+    const [fresh, old] = [NOW - 12 * HOUR_MS, NOW - 14 * HOUR_MS];
+    expect(found({ lastVerifiedAtMs: fresh })).toEqual([]);
+    expect(found({ lastVerifiedAtMs: fresh, failure })).toEqual(['soon: The last backup failed']);
+    expect(found({ lastVerifiedAtMs: old })).toEqual(['now: The last verified backup is too old']);
+    expect(found({ lastVerifiedAtMs: null, failure })).toEqual(['now: There is no verified backup']);
+  });
+});

@@ -1,0 +1,131 @@
+import { ConfigError } from './config-error.ts';
+import { mapping, type ValueOf } from './field.ts';
+import { choice, filePath, flag, secret, text } from './field-types.ts';
+import type { YamlValue } from './yaml-value.ts';
+
+export type DeclaredS3 = ValueOf<typeof s3>;
+
+/** Ages up to which all backups, one a day, and one a week are kept. */
+export interface BackupKeep {
+  readonly allMs: number;
+  readonly dailyMs: number;
+  readonly weeklyMs: number;
+}
+
+export interface TimeOfDay {
+  readonly hour: number;
+  readonly minute: number;
+  readonly timeZone: string;
+}
+
+/** Where and when an ensemble is backed up. Null means not set. */
+export interface DeclaredBackups {
+  readonly to: string | null;
+  readonly s3: DeclaredS3 | null;
+  readonly everyMs: number | null;
+  readonly at: TimeOfDay | null;
+  readonly keep: BackupKeep | null;
+  readonly source: (typeof BACKUP_SOURCES)[number] | null;
+}
+
+export const BACKUP_SOURCES = ['tap', 'admin', 'walk'] as const;
+const DAY_MS = 86_400_000;
+const UNIT_MS: Readonly<Record<string, number>> = { s: 1e3, m: 6e4, h: 36e5, d: DAY_MS, w: 7 * DAY_MS };
+
+// The flags and the keys of vivarium.yaml have the same values. Each parser throws a ConfigError that says the rule.
+
+function periodOf(written: string): number {
+  const [, digits, unit = ''] = /^(\d{1,6})\s*(s|m|h|d|w)$/.exec(written.trim().toLowerCase()) ?? [];
+  return written.trim() === '0' ? 0 : Number(digits) * (UNIT_MS[unit] ?? Number.NaN);
+}
+
+export function parseBackupInterval(written: string): number {
+  const ms = periodOf(written);
+  if (!(ms > 0)) throw new ConfigError('must be a number with s, m, h, d or w, such as 6h');
+  return ms;
+}
+
+/** Parses `02:00`, in this machine's time zone, or `02:00 Europe/Berlin`. */
+export function parseTimeOfDay(written: string): TimeOfDay {
+  const [, hour, minute, zone] = /^([01]?\d|2[0-3]):([0-5]\d)(?:\s+(\S+))?$/.exec(written.trim()) ?? [];
+  if (hour === undefined) throw new ConfigError('must be a time such as 02:00, or "02:00 Europe/Berlin"');
+  try {
+    const { timeZone = 'UTC' } = new Intl.DateTimeFormat('en', { timeZone: zone }).resolvedOptions();
+    return { hour: Number(hour), minute: Number(minute), timeZone };
+  } catch {
+    throw new ConfigError(`${zone} is no time zone: write a name such as UTC or Europe/Berlin`);
+  }
+}
+
+/** Parses `2d,7d,4w`. Periods that are left out keep nothing. */
+export function parseBackupKeep(written: string): BackupKeep {
+  const periods = written.split(',').map(periodOf);
+  const [allMs = 0, dailyMs = 0, weeklyMs = 0] = periods;
+  if (periods.length > 3 || periods.some(Number.isNaN))
+    throw new ConfigError(
+      'must say how long to keep all backups, one a day, and one a week, such as 2d,7d,4w or only 14d',
+    );
+  return { allMs, dailyMs, weeklyMs };
+}
+
+function parsed<T>(parse: (written: string) => T): (written: string, at: YamlValue) => T {
+  return (written, at) => {
+    try {
+      return parse(written);
+    } catch (error) {
+      throw at.wrong((error as Error).message);
+    }
+  };
+}
+
+function endpointMistake(written: string): string | null {
+  const url = URL.canParse(written) ? new URL(written) : null;
+  if (url === null || !/^https?:$/.test(url.protocol) || url.search !== '' || url.hash !== '')
+    return 'must be an address such as https://s3.eu-central-1.amazonaws.com';
+  return url.username === '' && url.password === '' ? null : 'must not contain a login: use secretKey';
+}
+
+export const s3 = mapping('S3-compatible storage.', {
+  endpoint: text('Address of the service, without the bucket.')
+    .check(endpointMistake)
+    .required('the address of the service, as https://s3.eu-central-1.amazonaws.com'),
+  bucket: text('Name of an existing bucket.')
+    .check((name) =>
+      /^[A-Za-z0-9][\w.-]{1,254}$/.test(name) ? null : 'must be only the name; a path belongs in prefix',
+    )
+    .required('the name of an existing bucket'),
+  /** Empty, or ends with a slash. */
+  prefix: text('Folder in the bucket.')
+    .map((written) => written.split('/').filter((part) => part !== ''))
+    .check((parts) =>
+      parts.every((part) => /^[\w.=-]+$/.test(part) && !/^\.+$/.test(part))
+        ? null
+        : 'write names of letters, digits and . _ = -, with / between them',
+    )
+    .map((parts) => parts.map((part) => `${part}/`).join(''))
+    .default(''),
+  region: text('Region in the signature.').default('us-east-1'),
+  pathStyle: flag('false puts the bucket into the host name.').default(true),
+  accessKey: secret('Id of the access key.').required('the id of the access key, as { file: … }'),
+  secretKey: secret('The secret key.').required('the secret key, as { file: … }'),
+  sessionToken: secret('Token of temporary credentials.'),
+});
+
+export const backups = mapping('Backups of the tree.', {
+  to: filePath('Folder. Default: one in the data folder.'),
+  s3: s3.optional(),
+  every: text('Interval, such as 6h.').map(parsed(parseBackupInterval)).as('everyMs'),
+  at: text('Time of day, such as 02:00 or 02:00 Europe/Berlin.').map(parsed(parseTimeOfDay)),
+  keep: text('How long to keep all, one a day, and one a week, such as 2d,7d,4w.').map(
+    parsed(parseBackupKeep),
+  ),
+  source: choice('The only source to use. Default: the best available one.', BACKUP_SOURCES),
+})
+  .check(({ to, s3 }, at) =>
+    to === null || s3 === null ? null : at.key('s3').wrong('write either to or s3'),
+  )
+  .check(({ everyMs, at: time }, at) =>
+    everyMs === null || time === null ? null : at.key('at').wrong('write either every or at'),
+  )
+  .map((keys): DeclaredBackups => keys)
+  .optional();

@@ -1,0 +1,47 @@
+import { randomInt } from 'node:crypto';
+import { setImmediate as yieldTurn } from 'node:timers/promises';
+import { DataTree, NO_NODE } from '@vivarium/engine';
+import { readSnapshot } from './read-snapshot.ts';
+
+const SLICE_NODES = 100_000;
+
+export interface SnapshotFacts {
+  /** The root counts once. */
+  readonly znodes: number;
+  /** Highest zxid in any Stat. A fuzzy snapshot can have one above that in its name. */
+  readonly highestZxid: number;
+  /** The server's last zxid when it had written all znodes; null unless the file has this trailer of 3.9. */
+  readonly endZxid: number | null;
+  /** Unsigned ids. */
+  readonly sessions: readonly bigint[];
+  /** Persistent children of the znode that was asked for. */
+  readonly children: readonly { readonly name: string; readonly ctimeMs: number }[];
+}
+
+/**
+ * Loads a snapshot in full as a starting member would, in slices that leave the event loop free.
+ * @throws SnapshotError, errors of the file system
+ */
+export async function inspectSnapshot(file: string, parent: string): Promise<SnapshotFacts> {
+  const tree = new DataTree(randomInt(2 ** 31));
+  const { sessions, lastProcessedZxid } = await readSnapshot(tree, file);
+  // Each member writes its configuration without a transaction.
+  const config = tree.find('/zookeeper/config');
+  const top = tree.find(parent);
+  const children = [];
+  let highestZxid = 0;
+  for (let node = 0; node < tree.slotLimit; node += 1) {
+    if (node % SLICE_NODES === 0) await yieldTurn();
+    if (!tree.isLive(node) || node === config) continue;
+    highestZxid = Math.max(highestZxid, tree.mzxid(node), tree.pzxid(node));
+    if (top !== NO_NODE && tree.parent(node) === top && tree.ephemeralOwner(node) === 0n)
+      children.push({ name: tree.name(node), ctimeMs: tree.ctimeMs(node) });
+  }
+  return {
+    znodes: tree.nodeCount - 1,
+    highestZxid,
+    endZxid: lastProcessedZxid,
+    sessions: sessions.map(({ sessionId }) => BigInt.asUintN(64, sessionId)),
+    children,
+  };
+}
