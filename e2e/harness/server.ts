@@ -78,13 +78,13 @@ export async function writeConfig(
   const port = Number(extra.clientPort ?? (await freePort()));
   const keys: Record<string, string | undefined> = {
     tickTime: '2000',
+    // A backslash starts an escape in zoo.cfg.
+    dataDir: dataDir.replaceAll(sep, '/'),
     clientPort: String(port),
     clientPortAddress: '127.0.0.1',
     'admin.enableServer': 'false',
     '4lw.commands.whitelist': '*',
     ...extra,
-    // A backslash starts an escape in zoo.cfg.
-    dataDir: dataDir.replaceAll(sep, '/'),
   };
   const configPath = join(dir, 'zoo.cfg');
   const text = Object.entries(keys).map(([key, value]) => (value === undefined ? '' : `${key}=${value}\n`));
