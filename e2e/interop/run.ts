@@ -24,7 +24,7 @@ import { ensembleKazooSuite } from './suites/ensemble-kazoo.ts';
 import { mixedEnsemblesSuite } from './suites/ensemble-mixed.ts';
 import { goZkSuite } from './suites/go-zk.ts';
 import { handOversSuite } from './suites/hand-overs.ts';
-import { installSuite } from './suites/install.ts';
+import { installSuite, npmStartSuite } from './suites/install.ts';
 import { kafkaSuite } from './suites/kafka.ts';
 import { kazooSuite } from './suites/kazoo.ts';
 import { kazooReconfigSuite } from './suites/kazoo-reconfig.ts';
@@ -117,7 +117,7 @@ const lanes: readonly (readonly Suite[])[] = [
 ];
 
 /** Suites that only run when named, because they need more time or memory than CI has. */
-const onRequest: readonly Suite[] = [kafkaSuite, goZkSuite];
+const onRequest: readonly Suite[] = [npmStartSuite, kafkaSuite, goZkSuite];
 
 const isCi = process.env.CI !== undefined;
 

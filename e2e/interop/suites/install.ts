@@ -49,12 +49,18 @@ export const installSuite: Suite = {
       report.note(`installed from git in ${((performance.now() - started) / 1000).toFixed(0)} s`);
       await opensPage('npx', ['vivarium', 'up'], folder);
     });
-    if (process.argv.includes('--release'))
-      await report.check('npm start in a new clone opens the page', async () => {
-        const folder = freshDirectory('clone');
-        await command('git', ['-c', 'safe.directory=*', 'clone', '--quiet', root, folder], {});
-        await opensPage('npm', ['start', '--'], folder);
-      });
+  },
+};
+
+/** Follows the README in a new clone. It builds everything again, so only the release check runs it. */
+export const npmStartSuite: Suite = {
+  name: 'npm start',
+  async run(report) {
+    await report.check('npm start in a new clone opens the page', async () => {
+      const folder = freshDirectory('clone');
+      await command('git', ['-c', 'safe.directory=*', 'clone', '--quiet', root, folder], {});
+      await opensPage('npm', ['start', '--'], folder);
+    });
   },
 };
 

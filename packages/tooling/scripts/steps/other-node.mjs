@@ -40,7 +40,7 @@ await run(node, ['--version']);
 const warnings = join(cache, `node-${major}-warnings.txt`);
 rmSync(warnings, { force: true });
 const suite = ['--no-warnings', '--conditions=@vivarium/source', '--import', 'tsx', 'e2e/interop/run.ts'];
-const firstSteps = await run(node, [...suite, 'install', '--release'], {
+const firstSteps = await run(node, [...suite, 'npm start', 'install'], {
   env: { ...env, NODE_OPTIONS: `--redirect-warnings=${JSON.stringify(warnings)}` },
 });
 // With an argument, the script runs no browser tests.
