@@ -23,6 +23,7 @@ export {
   type SecretSource,
   TEAM_SCHEMA,
 } from '@vivarium/config';
+export { syncDirectory } from '@vivarium/platform';
 export {
   type ClientConfig,
   loadClientConfig,
@@ -57,7 +58,6 @@ export { inspectSnapshot, type SnapshotFacts } from './storage/inspect-snapshot.
 export { printLog, printSnapshot } from './storage/print-files.ts';
 export { readUnpacked } from './storage/read-file.ts';
 export { type Recovered, recoverDirectory } from './storage/recover-directory.ts';
-export { syncDirectory } from './storage/sync-directory.ts';
 export { TreeBuilder } from './storage/tree-builder.ts';
 export { snapshotChunks } from './storage/write-tree.ts';
 export { MemberThread, type TrafficListener } from './thread/member-thread.ts';

@@ -49,6 +49,8 @@ export function syncedWriteFlag(): number {
 
 /** Renames a file or folder. Windows refuses that while the target is open, so there it retries for six seconds. */
 export async function rename(from: string, to: string): Promise<void> {
+  // Unlike other systems, Windows does not replace an empty folder.
+  if (isWindows() && (await isFolder(to)) && (await isFolder(from))) await fs.promises.rmdir(to);
   for (const pauseMs of isWindows() ? RENAME_PAUSES_MS : []) {
     try {
       return await fs.promises.rename(from, to);
@@ -58,6 +60,16 @@ export async function rename(from: string, to: string): Promise<void> {
     await delay(pauseMs);
   }
   await fs.promises.rename(from, to);
+}
+
+async function isFolder(path: string): Promise<boolean> {
+  return (await fs.promises.lstat(path).catch(() => null))?.isDirectory() === true;
+}
+
+/** Returns a name from another machine, such as one with a time of day, in a form that this system allows for a file. */
+export function allowedFileName(name: string): string {
+  const escaped = (char: string): string => `%${char.charCodeAt(0).toString(16).padStart(2, '0')}`;
+  return isWindows() ? name.replace(/[<>:"|?*\\\p{Cc}]/gu, escaped) : name;
 }
 
 /**

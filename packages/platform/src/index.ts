@@ -1,7 +1,15 @@
-export { durabilityWarning, makePrivateFolder, rename, syncDirectory, syncedWriteFlag } from './files.ts';
+export {
+  allowedFileName,
+  durabilityWarning,
+  makePrivateFolder,
+  rename,
+  syncDirectory,
+  syncedWriteFlag,
+} from './files.ts';
 export { lockDirectory, type Unlock } from './lock.ts';
 export {
   commandLineOf,
+  endBySignal,
   fileDescriptorLimit,
   isRunning,
   onStopSignal,
@@ -9,5 +17,6 @@ export {
   openPage,
   processSpace,
   processStart,
+  stopSignals,
 } from './processes.ts';
 export { gssLibraries, isLinux, isPortTaken, isWindows } from './system.ts';

@@ -5,12 +5,25 @@ import { hostname } from 'node:os';
 import { isLinux, isMac, isWindows, windowsProgram } from './system.ts';
 
 /**
- * Calls `listener` when this process is asked to stop. Windows sends SIGBREAK for Ctrl+Break, and SIGHUP when the
- * console window is closed.
+ * Returns the signals that ask a process to stop. Windows sends SIGBREAK for Ctrl+Break, and SIGHUP when the console
+ * window is closed.
  */
-export function onStopSignal(listener: () => void): void {
-  for (const signal of ['SIGINT', 'SIGTERM', ...(isWindows() ? ['SIGBREAK', 'SIGHUP'] : [])])
-    process.once(signal, () => listener());
+export function stopSignals(): readonly NodeJS.Signals[] {
+  return isWindows() ? ['SIGINT', 'SIGTERM', 'SIGBREAK', 'SIGHUP'] : ['SIGINT', 'SIGTERM'];
+}
+
+/** Calls `listener` when this process is asked to stop. Returns a function that removes the listener. */
+export function onStopSignal(listener: () => void): () => void {
+  const stop = (): void => listener();
+  for (const signal of stopSignals()) process.once(signal, stop);
+  return () => {
+    for (const signal of stopSignals()) process.off(signal, stop);
+  };
+}
+
+/** Ends this process as `signal` does without a listener. Windows cannot send SIGHUP or SIGBREAK. */
+export function endBySignal(signal: NodeJS.Signals): void {
+  process.kill(process.pid, isWindows() ? 'SIGTERM' : signal);
 }
 
 /** Opens a URL in the user's browser. Calls `failed` if the program that opens URLs is missing or fails. */

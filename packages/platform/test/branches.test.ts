@@ -126,6 +126,28 @@ describe('on Windows', () => {
     await expect(platform.rename(from, to)).rejects.toThrow('ENOENT');
   });
 
+  it('replaces an empty folder with a folder, but not one that has files', async () => {
+    const [from, to, other] = [longFolder(), longFolder(), longFolder()];
+    fs.writeFileSync(join(from, 'file'), '');
+    fake('win32');
+    await platform.rename(from, to);
+    await expect(platform.rename(other, to)).rejects.toThrow('ENOTEMPTY');
+    expect(fs.readdirSync(to)).toEqual(['file']);
+  });
+
+  it('escapes the characters that a file name must not have', () => {
+    expect(platform.allowedFileName('zk 10:15?')).toBe('zk 10:15?');
+    fake('win32');
+    expect(platform.allowedFileName('zk 10:15?\\')).toBe('zk 10%3a15%3f%5c');
+  });
+
+  it('ends the process with a signal that can be sent', () => {
+    fake('win32');
+    const calls = replace(process, 'kill', () => true);
+    platform.endBySignal('SIGHUP');
+    expect(calls).toEqual([[process.pid, 'SIGTERM']]);
+  });
+
   it('gives a new private folder an access list, and reports if it cannot', async () => {
     const folder = join(longFolder(), 'data');
     fake('win32');

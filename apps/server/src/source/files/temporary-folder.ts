@@ -1,8 +1,9 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { endBySignal, stopSignals } from '@vivarium/platform';
 
-const SIGNALS = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
+const SIGNALS = new Set([...stopSignals(), 'SIGHUP'] as const);
 
 const open = new Set<string>();
 
@@ -22,7 +23,7 @@ function removeAll(): void {
 function onSignal(signal: NodeJS.Signals): void {
   if (process.listenerCount(signal) > 1) return;
   removeAll();
-  process.kill(process.pid, signal);
+  endBySignal(signal);
 }
 
 /** Creates a folder that only its owner can read. It is removed by `close`, or when the process ends. */

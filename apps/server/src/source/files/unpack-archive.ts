@@ -4,6 +4,7 @@ import { dirname, join } from 'node:path';
 import type { Readable } from 'node:stream';
 import { crc32, createGunzip } from 'node:zlib';
 import { printable, StartError } from '@vivarium/host';
+import { allowedFileName } from '@vivarium/platform';
 
 const GIB = 1024 ** 3;
 /** Default limit on the size of everything in one archive. Apache preallocates 64 MiB for each log. */
@@ -158,7 +159,7 @@ async function unzip({ path }: Archive, into: string, check: EntryCheck): Promis
 /** Creates the folders of an entry. Returns the path for its content; null if it has none that is needed. */
 async function prepare(into: string, parts: readonly string[], { type }: Entry): Promise<string | null> {
   if (parts.length === 0 || parts.some((part) => part === '__MACOSX' || part.startsWith('._'))) return null;
-  const target = join(into, ...parts);
+  const target = join(into, ...parts.map(allowedFileName));
   await mkdir(type === 'file' ? dirname(target) : target, { recursive: true, mode: 0o700 });
   return type === 'file' ? target : null;
 }

@@ -1,1 +1,0 @@
-export { syncDirectory } from '@vivarium/platform';
