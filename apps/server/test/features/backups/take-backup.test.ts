@@ -68,6 +68,7 @@ afterAll(async () => {
 describe('a backup by a client’s walk', () => {
   it.each(['', '/app'])(
     'starts a server with the same data, stats, ACLs and counters (chroot "%s")',
+    { tags: ['needs-posix'] },
     async (chroot) => {
       const { backup } = await backUp({}, chroot);
       expect(backup).toMatchObject({ state: 'verified', source: 'walk', isExact: false, znodes: 7 });
