@@ -3,6 +3,7 @@ import { CLI_USAGE } from './cli/cli-arguments.ts';
 import { DOCTOR_HELP } from './doctor-help.ts';
 import { ACCOUNT_HELP, TOKEN_HELP } from './login/login-help.ts';
 import { LOG_HELP, logCommand, SNAPSHOT_HELP, snapshotCommand } from './print.ts';
+import { REPAIR_HELP } from './repair-help.ts';
 import { SERVER_HELP } from './server/server-arguments.ts';
 import { serverCommand } from './server/server-command.ts';
 import { ACCESS_HELP, CHECK_HELP, SCHEMA_HELP, SERVE_HELP } from './team/team-help.ts';
@@ -34,6 +35,11 @@ export const COMMANDS: Readonly<Record<string, Command>> = {
     summary: 'back up a running ensemble into a folder or to S3, or list the backups',
     help: BACKUP_HELP,
     run: async (args) => (await import('./backup.ts')).backupCommand(args),
+  },
+  repair: {
+    summary: 'write a data folder that starts from one that does not, and list what is lost',
+    help: REPAIR_HELP,
+    run: async (args) => (await import('./repair.ts')).repairCommand(args),
   },
   serve: {
     summary: 'serve one page for a team: many ensembles, logins and roles from a file',

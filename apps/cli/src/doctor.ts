@@ -2,13 +2,12 @@ import { operatorMessage } from '@vivarium/host';
 import { onStopSignal } from '@vivarium/platform';
 import { type DoctorOptions, exitCodeOf, printReport, runDoctor } from '@vivarium/server';
 import { noEnsemble, parseWithConnection } from './connection-flags.ts';
+import { COULD_NOT_CHECK, clearProgress, progressLine } from './progress-line.ts';
 import { UsageError } from './usage-error.ts';
 
 const DEFAULT_FOR_MS = 15_000;
 const UNIT_MS: Readonly<Record<string, number>> = { s: 1_000, m: 60_000, min: 60_000, h: 3_600_000 };
 const FOR_MAX_MS = 24 * 3_600_000;
-/** The exit code "unknown" of monitoring plug-ins. The usual 1 and 2 would be read as findings. */
-const COULD_NOT_CHECK = 3;
 /** Interval of progress lines if standard error is no terminal, ms. */
 const LOGGED_MS = 5_000;
 
@@ -24,7 +23,9 @@ export async function doctorCommand(args: readonly string[]): Promise<number> {
   try {
     const { isJson, ...options } = parseDoctorArguments(args);
     const onProgress = progressPrinter(options.forMs);
-    const report = await runDoctor({ ...options, print, onProgress, signal: stop.signal }).finally(clearLine);
+    const report = await runDoctor({ ...options, print, onProgress, signal: stop.signal }).finally(
+      clearProgress,
+    );
     process.stdout.write(isJson ? `${JSON.stringify(report, null, 2)}\n` : printReport(report, 'text'));
     return exitCodeOf(report);
   } catch (error) {
@@ -52,18 +53,9 @@ function durationOf(text: string | undefined): number {
 }
 
 function progressPrinter(forMs: number): NonNullable<DoctorOptions['onProgress']> {
-  let nextMs = 0;
+  const show = progressLine(Math.max(LOGGED_MS, forMs / 20));
   return ({ elapsedMs, findings }) => {
     const seconds = Math.round(Math.min(elapsedMs, forMs) / 1_000);
-    const line = `Watching: ${seconds} of ${Math.round(forMs / 1_000)} s, ${findings} found so far`;
-    if (process.stderr.isTTY) process.stderr.write(`\r\u001b[K${line}`);
-    else if (elapsedMs >= nextMs) {
-      nextMs = elapsedMs + Math.max(LOGGED_MS, forMs / 20);
-      process.stderr.write(`${line}\n`);
-    }
+    show(`Watching: ${seconds} of ${Math.round(forMs / 1_000)} s, ${findings} found so far`, elapsedMs);
   };
-}
-
-function clearLine(): void {
-  if (process.stderr.isTTY) process.stderr.write('\r\u001b[K');
 }

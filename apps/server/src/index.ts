@@ -4,6 +4,7 @@ export { PASSWORD_MIN } from './auth/login/passwords.ts';
 export { RIGHTS } from './base/principal.ts';
 export { exitCodeOf, printReport } from './health/report/print-report.ts';
 export { type BackupOutcome, backUpOnce, listBackups } from './main/backup-once.ts';
+export { type CheckOptions, checkFiles, type RepairOptions, repairFiles } from './main/check-files.ts';
 export type { DashboardOptions } from './main/dashboard-options.ts';
 export { type DoctorOptions, runDoctor } from './main/doctor.ts';
 export { type Dashboard, startDashboard } from './main/start-dashboard.ts';

@@ -20,7 +20,7 @@ export {
 } from './log/file-names.ts';
 export { type HistoryEntry, type HistoryRange, HistoryStretch } from './log/history-stretch.ts';
 export { LogError, type LogErrorCode } from './log/log-error.ts';
-export { UNSYNCED_LIMIT_BYTES } from './log/log-tail.ts';
+export { i32At, lastNonZero, RECORD_HEAD_BYTES, UNSYNCED_LIMIT_BYTES } from './log/log-tail.ts';
 export { type PurgePlan, planPurge, SNAPSHOTS_RETAINED_MIN } from './log/purge.ts';
 export { isSuccessor, logsAfter, planRecovery, type RecoveryPlan } from './log/recovery.ts';
 export { REPLACEMENT_NAME, type Replacement, replacementText, unfinishedCut } from './log/replacement.ts';
@@ -31,7 +31,7 @@ export { SnapshotError, type SnapshotErrorCode } from './log/snapshot-error.ts';
 export { type SnapshotContent, SnapshotReader, type SnapshotSession } from './log/snapshot-reader.ts';
 export { type SnapshotOptions, SnapshotWriter } from './log/snapshot-writer.ts';
 export { type EntryVisitor, type LogFileEnd, TxnLogReader } from './log/txn-log-reader.ts';
-export { appendRecord, zxidOfEntry } from './log/txn-record.ts';
+export { appendRecord, END_OF_RECORD, RECORD_OVERHEAD_BYTES, zxidOfEntry } from './log/txn-record.ts';
 export { EnsembleMember } from './member/ensemble-member.ts';
 export { FOUR_LETTER_COMMANDS } from './member/four-letter-words.ts';
 export { Member } from './member/member.ts';

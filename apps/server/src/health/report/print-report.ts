@@ -57,6 +57,13 @@ export function printReport(report: Report, format: keyof typeof STYLES, languag
     style.title(`${t.title(report.ensemble)}, ${report.at}`),
     style.line(`${headline(report, t)} ${t.counts(passed.length, unchecked.length)}`),
     ...report.findings.flatMap((finding) => findingLines(finding, style, t)),
+    ...section(
+      t.fix,
+      (report.steps ?? []).flatMap(({ text, command }, at) => [
+        style.item(`(${at + 1}) ${text}`),
+        ...(command === undefined ? [] : [style.code(command)]),
+      ]),
+    ),
     ...section(t.unchecked, [
       ...unchecked.map(({ rule, title, reason }) => style.item(`${title} (${rule}): ${reason}`)),
       ...(settings.length === 0 ? [] : [style.item(`${t.setting}:`), style.code(settings.join('\n'))]),

@@ -13,6 +13,9 @@ export interface ReportedFinding {
   readonly fix: string;
   readonly source: string;
   readonly consequence: string;
+  /** For opened files: the path of the file, and the offset of the damage in it. */
+  readonly file?: string;
+  readonly byte?: number;
   readonly since?: string;
   /** Estimated time at which a limit is reached. */
   readonly due?: string;
@@ -28,6 +31,8 @@ export interface Report {
   readonly state: HealthVerdict['state'];
   /** Worst first. */
   readonly findings: readonly ReportedFinding[];
+  /** For opened files: the way back to a serving ensemble, in order. */
+  readonly steps?: readonly { readonly text: string; readonly command?: string }[];
   readonly passed: readonly { readonly rule: string; readonly title: string; readonly summary?: string }[];
   readonly unchecked: readonly {
     readonly rule: string;

@@ -1,18 +1,11 @@
-import type { FilesView, RepairBody, RepairPlan, RepairResult } from '@vivarium/contract';
 import { refuse } from '../../base/faults.ts';
-import type { Language } from '../../health/engine/texts.ts';
-import type { Report } from '../../health/report/report.ts';
+import type { FilesCheck } from '../../health/files/files-check.ts';
 import { implement, type Routes } from './implement.ts';
 import { sendReport } from './send-report.ts';
 
 interface FilesRouteDeps {
   /** Only the dashboard of opened files has it. */
-  readonly filesCheck?: {
-    readonly view: FilesView;
-    report(language: Language): Promise<Report>;
-    plan(copy: string, without: readonly string[]): Promise<RepairPlan>;
-    repair(body: RepairBody): Promise<RepairResult>;
-  };
+  readonly filesCheck?: FilesCheck;
 }
 
 export function filesRoutes({ filesCheck }: FilesRouteDeps): Routes {

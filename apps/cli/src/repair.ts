@@ -1,0 +1,50 @@
+import { parseArgs } from 'node:util';
+import { type RepairOptions, repairFiles } from '@vivarium/server';
+import { FILE_OPTIONS, fileOptionsOf, readingFiles } from './check-files.ts';
+import { keptByNpm } from './npm-options.ts';
+import { UsageError } from './usage-error.ts';
+
+const OPTIONS = {
+  ...FILE_OPTIONS,
+  to: { type: 'string' },
+  'dry-run': { type: 'boolean' },
+  without: { type: 'string', multiple: true },
+  member: { type: 'string' },
+} as const;
+
+/** Runs `vivarium repair`. */
+export async function repairCommand(args: readonly string[]): Promise<number> {
+  const options = parseRepairArguments(args);
+  const write = (text: string): void => void process.stdout.write(text);
+  await readingFiles((reading) => repairFiles({ ...options, ...reading, write }));
+  return 0;
+}
+
+/** @throws UsageError */
+function parseRepairArguments(args: readonly string[]): Omit<RepairOptions, 'write'> {
+  const kept = keptByNpm(Object.keys(OPTIONS), args, process.env);
+  if (kept !== null) throw new UsageError(kept);
+  const { values, positionals } = parsed(args);
+  const files = fileOptionsOf(values, positionals);
+  const { to = '', member, 'dry-run': isDry = false } = values;
+  if (to === '' && !isDry)
+    throw new UsageError('name the new folder with --to DIR, or see the plan with --dry-run');
+  const without = (values.without ?? []).flatMap((text) => text.split(',')).map(zxidOf);
+  return { ...files, to: isDry ? null : to, without, ...(member === undefined ? {} : { member }) };
+}
+
+function parsed(args: readonly string[]) {
+  try {
+    return parseArgs({ args: [...args], options: OPTIONS, allowPositionals: true });
+  } catch (error) {
+    throw new UsageError((error as Error).message);
+  }
+}
+
+/** Takes hex without 0x too, as in the names of the files. @throws UsageError */
+function zxidOf(text: string): string {
+  const hex = /^(?:0x)?([0-9a-f]{1,16})$/i.exec(text.trim())?.[1];
+  if (hex === undefined)
+    throw new UsageError(`--without ${text}: must be a zxid in hex, such as 0x1000011fc`);
+  return `0x${hex.toLowerCase()}`;
+}

@@ -1,0 +1,178 @@
+import { basename } from 'node:path';
+import type { FileFinding, FindingLevel, LocalText } from '@vivarium/contract';
+import type { Effect, Problem, ProblemKind } from '@vivarium/host';
+import { plain } from '../engine/texts.ts';
+import type { FileTexts } from './en.ts';
+import { type Copy, type Examined, shownPath } from './examine.ts';
+import { say } from './say.ts';
+import { hex } from './wording.ts';
+
+/** A finding with its text in the two parts of a headline. */
+export interface Found extends Omit<FileFinding, 'text'> {
+  readonly lead: LocalText;
+  readonly rest: LocalText;
+  readonly effect: Effect;
+}
+
+type Row = FileFinding['evidence'][number];
+
+/** A file with damage all over would yield thousands. */
+const PROBLEMS_MAX = 20;
+/** Worst first. */
+const LEVELS: Record<Effect, FindingLevel> = {
+  stops: 'now',
+  loses: 'now',
+  risks: 'soon',
+  drops: 'soon',
+  skips: 'soon',
+  none: 'advice',
+};
+const EFFECTS = Object.keys(LEVELS);
+/** Problems that `vivarium doctor` knows from server logs have the names of its rules. */
+const RULES: Partial<Record<ProblemKind, string>> = {
+  'log-oversized': 'oversized-transaction',
+  'epoch-text': 'epoch-files',
+  'epoch-behind': 'epoch-files',
+  'accepted-behind': 'epoch-files',
+};
+const OUT_OF_ORDER = 'Committed proposal cached out of order';
+/** The start of the message with which Apache exits. */
+const MESSAGES: Partial<Record<ProblemKind, string>> = {
+  'log-empty': 'java.io.EOFException',
+  'log-header': 'java.io.EOFException',
+  'log-magic': 'has invalid magic number',
+  'log-checksum': 'CRC check failed',
+  'log-length': 'Unreasonable length',
+  'log-oversized': 'Unreasonable length',
+  'log-torn': OUT_OF_ORDER,
+  'log-hole': OUT_OF_ORDER,
+  'log-short': OUT_OF_ORDER,
+  gap: OUT_OF_ORDER,
+  'no-snapshot': 'No snapshot found, but there are log entries',
+  misplaced: 'Check if dataLogDir and dataDir configuration is correct',
+  myid: 'is not a number',
+  'epoch-behind': 'is older than the last zxid',
+  'accepted-behind': 'is less than the current epoch',
+};
+
+export function worstFirst<T extends { readonly effect: Effect }>(all: readonly T[]): T[] {
+  return all.toSorted((a, b) => EFFECTS.indexOf(a.effect) - EFFECTS.indexOf(b.effect));
+}
+
+export function findingsOf(examined: Examined): Found[] {
+  return worstFirst(
+    examined.copies.flatMap((copy) => [
+      ...worstFirst(copy.start.problems)
+        .slice(0, PROBLEMS_MAX)
+        .map((problem) => ofProblem(copy, problem, examined.limit)),
+      ...ofTree(copy, examined),
+    ]),
+  );
+}
+
+function row(label: (t: FileTexts) => string, value: (t: FileTexts) => string, zxid?: number): Row {
+  return { label: say(label), value: say(value), zxid: zxid === undefined ? null : hex(zxid) };
+}
+
+function fileRow(file: string): Row {
+  return { label: say((t) => t.rows.file), value: plain(file), zxid: null };
+}
+
+function ofProblem(copy: Copy, problem: Problem, limit: number): Found {
+  const { kind, effect, byte } = problem;
+  const file = shownPath(copy.member, problem.file);
+  const rule = RULES[kind] ?? kind;
+  const isEmptied = effect === 'loses' && copy.scan.logs.length === 0 && copy.start.lastZxid === 0;
+  return {
+    rule,
+    effect,
+    level: LEVELS[effect],
+    copy: copy.name,
+    file,
+    byte,
+    lead: say((t) => (copy.scan.isLoneLog ? t.headline.logLead : t.leads[effect])(copy.name)),
+    rest: say((t) => t.problems[kind][1](basename(file), problem)),
+    evidence: [fileRow(file), ...rowsOf(problem, limit)],
+    consequence: say((t) =>
+      rule === 'epoch-files' ? t.standalone : isEmptied ? t.emptyTree : t.consequences[effect],
+    ),
+  };
+}
+
+function rowsOf(problem: Problem, limit: number): Row[] {
+  const { kind, effect, byte, length, written, found, txn, previous, missing } = problem;
+  const rows: Row[] = [];
+  const add = (label: keyof Labels, value: (t: FileTexts['rows']) => string, zxid?: number): unknown =>
+    rows.push(
+      row(
+        (t) => t.rows[label],
+        (t) => value(t.rows),
+        zxid,
+      ),
+    );
+  // A record is its entry with 13 bytes around it.
+  const part = (t: FileTexts['rows']): string => (written && length ? t.written(written, length + 13) : '');
+  if (found !== undefined) add('content', () => JSON.stringify(found).replace('\ufeff', '\\ufeff'));
+  else if (byte !== null) add('place', (t) => t.byte(byte) + part(t));
+  if (length !== undefined && length > limit) add('size', (t) => t.sizes(length, limit));
+  if (txn !== undefined) add('record', (t) => t.txn(txn), txn.zxid);
+  if (missing !== undefined) add('missing', (t) => t.range(missing));
+  const message = kind === 'log-length' && length === -1 ? 'java.lang.NullPointerException' : MESSAGES[kind];
+  if (effect === 'stops' && message !== undefined) add('why', () => message);
+  if (previous) add('previous', (t) => t.txn(previous), previous.zxid);
+  return rows;
+}
+
+type Labels = {
+  [Key in keyof FileTexts['rows'] as FileTexts['rows'][Key] extends string ? Key : never]: string;
+};
+
+function ofTree(copy: Copy, { reference, limit }: Examined): Found[] {
+  const { name, member, chain, tree, comparison } = copy;
+  if (tree === null) return [];
+  const file = shownPath(member, chain?.links.at(-1)?.log.path ?? chain?.snapshot?.path ?? '');
+  const place = { copy: name, file, byte: null, evidence: [fileRow(file)] };
+  const found = [...tree.heavy.values()].slice(0, PROBLEMS_MAX).map(
+    (session): Found => ({
+      ...place,
+      rule: 'heavy-session',
+      effect: 'loses',
+      level: 'now',
+      lead: say((t) => t.heavy.lead(name)),
+      rest: say((t) => t.heavy.rest(session)),
+      evidence: [
+        fileRow(file),
+        row(
+          (t) => t.rows.size,
+          (t) => t.rows.sizes(session.bytes, limit),
+        ),
+        row(
+          (t) => t.heavy.example,
+          () => session.path,
+        ),
+      ],
+      consequence: say((t) => t.heavy.consequence),
+    }),
+  );
+  if (comparison?.isSame === false)
+    found.push({
+      ...place,
+      rule: 'trees-differ',
+      effect: 'loses',
+      level: 'now',
+      lead: say((t) => t.differs.lead(name, reference?.name ?? '')),
+      rest: say((t) => t.differs.rest(comparison.zxid)),
+      consequence: say((t) => t.differs.consequence),
+    });
+  if (tree.fitsDigest === false && copy.start.starts)
+    found.push({
+      ...place,
+      rule: 'tree-digest',
+      effect: 'risks',
+      level: 'soon',
+      lead: say((t) => t.leads.risks(name)),
+      rest: say((t) => t.digest.rest(basename(file))),
+      consequence: say((t) => t.digest.consequence),
+    });
+  return found;
+}

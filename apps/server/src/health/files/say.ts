@@ -1,0 +1,6 @@
+import { sayIn } from '../engine/texts.ts';
+import { en } from './en.ts';
+import { zh } from './zh.ts';
+
+/** Renders the texts about opened files in every language. */
+export const say = sayIn({ en, zh });

@@ -1,0 +1,43 @@
+import type { Problem } from '@vivarium/host';
+import { OpCode } from '@vivarium/jute';
+import type { Copy, Examined } from './examine.ts';
+
+export const stopsOf = ({ start }: Copy): Problem[] =>
+  start.problems.filter(({ effect }) => effect === 'stops');
+
+export const isLossy = ({ start }: Copy): boolean => start.problems.some(({ effect }) => effect === 'loses');
+
+/** Whether it has a session whose end will stop the ensemble. */
+export const isHeavy = ({ tree }: Copy): boolean => tree !== null && tree.heavy.size > 0;
+
+export const isSessionEnd = ({ kind, txn }: Problem): boolean =>
+  kind === 'log-oversized' && txn?.type === OpCode.closeSession;
+
+export const isEnsembleMember = ({ scan: { texts } }: Copy): boolean =>
+  (texts.currentEpoch ?? texts.acceptedEpoch) !== undefined;
+
+/** Returns the copies whose tree differs from the others, as far as a majority or the digests in the logs show it. */
+export function outliersOf({ copies, reference }: Examined): Copy[] {
+  const differing = copies.filter(({ comparison }) => comparison?.isSame === false);
+  if (reference === null || differing.length === 0) return [];
+  const agreeing = copies.filter((copy) => copy === reference || copy.comparison?.isSame === true);
+  if (agreeing.length > differing.length) return differing;
+  const fit = (these: readonly Copy[], fits: boolean) => these.every(({ tree }) => tree?.fitsDigest === fits);
+  if (fit(agreeing, true) && fit(differing, false)) return differing;
+  return fit(agreeing, false) && fit(differing, true) ? agreeing : [];
+}
+
+/** Returns the copies that can be started as they are. */
+export function fitCopies(examined: Examined): Copy[] {
+  const outliers = outliersOf(examined);
+  return examined.copies.filter(
+    (copy) => copy.start.starts && !isLossy(copy) && !isHeavy(copy) && !outliers.includes(copy),
+  );
+}
+
+/** Returns the copy with the highest readable zxid; among equals, the first of `preferred`. */
+export function newestOf(copies: readonly Copy[], preferred: readonly Copy[]): Copy | null {
+  const readable = [...preferred.filter((copy) => copies.includes(copy)), ...copies];
+  const lastOf = (copy: Copy | null): number => copy?.tree?.lastZxid ?? -1;
+  return readable.reduce<Copy | null>((most, copy) => (lastOf(copy) > lastOf(most) ? copy : most), null);
+}

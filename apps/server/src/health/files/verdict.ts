@@ -1,0 +1,63 @@
+import type { FilesVerdict } from '@vivarium/contract';
+import { adviceOf } from './advice.ts';
+import { checksOf } from './checks.ts';
+import { copyView } from './copy-views.ts';
+import type { Copy, Examined } from './examine.ts';
+import { type Found, findingsOf } from './findings.ts';
+import type { RepairCommand } from './repair-command.ts';
+import { say } from './say.ts';
+import { fitCopies, newestOf } from './standing.ts';
+import { ZxidAxis } from './zxid-axis.ts';
+
+export function verdictOf(examined: Examined, commandOf: RepairCommand): FilesVerdict {
+  const { copies } = examined;
+  const found = findingsOf(examined);
+  const newest = newestOf(copies, fitCopies(examined));
+  const axis = new ZxidAxis(copies.map(({ scan }) => scan));
+  const compared = copies.flatMap(({ comparison }) => comparison ?? []);
+  const level = found[0]?.level ?? 'advice';
+  return {
+    state: level === 'advice' ? 'healthy' : level,
+    headline: headlineOf(copies, found, newest),
+    copies: copies.map((copy) => copyView(copy, newest, copies.length === 1, axis)),
+    newest: newest?.name ?? null,
+    agree: compared.length === 0 ? null : compared.every(({ isSame }) => isSame),
+    marks: axis.marks,
+    findings: found.map(({ lead, rest, effect: _, ...finding }) => ({
+      ...finding,
+      text: say((t, language) => t.sentence(lead[language], rest[language])),
+    })),
+    checks: checksOf(examined),
+    coverage: say((t) => t.coverage),
+    advice: adviceOf(examined, commandOf),
+  };
+}
+
+function headlineOf(
+  copies: readonly Copy[],
+  [worst]: readonly Found[],
+  newest: Copy | null,
+): FilesVerdict['headline'] {
+  const broken = copies.filter(({ start }) => !start.starts).map(({ name }) => name);
+  if (worst !== undefined && worst.level !== 'advice') {
+    const isOneOfMany = broken.length > 1;
+    return {
+      lead: isOneOfMany ? say((t) => t.headline.broken(broken)) : worst.lead,
+      rest: say((t, language) => {
+        const cause = worst.rest[language];
+        return (isOneOfMany ? t.headline.at(worst.copy, cause) : cause) + t.stop;
+      }),
+    };
+  }
+  const log = copies.find(({ scan }) => scan.isLoneLog);
+  if (log !== undefined)
+    return { lead: say((t) => t.headline.log(log.name)), rest: say((t) => t.headline.logRest) };
+  const { name, start } = newest ?? (copies[0] as Copy);
+  if (copies.length === 1)
+    return { lead: say((t) => t.headline.one(name)), rest: say((t) => t.headline.last(start.lastZxid)) };
+  const areEqual = copies.every((copy) => copy.start.lastZxid === start.lastZxid);
+  return {
+    lead: say((t) => t.headline.all(copies.length)),
+    rest: say((t) => (areEqual ? t.headline.equal(start.lastZxid) : t.headline.newest(name))),
+  };
+}

@@ -1,0 +1,250 @@
+import { bytes, count } from '../engine/texts.ts';
+import type { FileTexts } from './en.ts';
+import { clock, countOf, hex, type Missing, opOf } from './wording.ts';
+
+const list = (names: readonly string[]): string => names.join('、');
+const missing = (range: Missing): string => {
+  const number = countOf(range);
+  if (number === 1) return `事务 ${hex(range.upTo)}`;
+  return `从 ${hex(range.after)} 之后到 ${hex(range.upTo)} 的${number === null ? '' : ` ${count(number)} 个`}事务`;
+};
+
+export const zh: FileTexts = {
+  problems: {
+    'log-empty': ['空文件', (file) => `${file} 是空文件`],
+    'log-header': ['文件头不完整', (file) => `${file} 的文件头不完整`],
+    'log-magic': ['文件头损坏', (file) => `${file} 的开头不是事务日志的文件头`],
+    'log-torn': ['记录不完整', (file) => `${file} 中有一条记录不完整`],
+    'log-hole': ['记录被清零', (file) => `${file} 中有一条记录变成了零`],
+    'log-length': ['记录损坏', (file) => `${file} 中有一条记录的长度不合理`],
+    'log-checksum': ['校验和错误', (file) => `${file} 中有一条记录的校验和错误`],
+    'log-oversized': [
+      '记录过大',
+      (file, { length = 0 }) => `${file} 中有一个 ${bytes(length)} 的事务，超出 jute.maxbuffer 的限制`,
+    ],
+    'log-short': ['记录损坏', (file) => `${file} 中有一条记录只含事务的一部分`],
+    'log-malformed': ['记录损坏', (file) => `${file} 中有一条记录无法解析为事务`],
+    'log-path': ['记录损坏', (file) => `${file} 中有一个事务的路径无效`],
+    'snapshot-unfinished': ['不完整', (file) => `${file} 不完整`],
+    'snapshot-magic': ['文件头损坏', (file) => `${file} 的开头不是快照的文件头`],
+    'snapshot-checksum': ['校验和错误', (file) => `${file} 的校验和错误`],
+    'snapshot-malformed': ['已损坏', (file) => `${file} 已损坏`],
+    'snapshot-oversized': [
+      'znode 过大',
+      (file, { length = 0 }) => `${file} 中有一个 ${bytes(length)} 的 znode，超出 jute.maxbuffer 的限制`,
+    ],
+    gap: ['之前有缺口', (file) => `${file} 之前缺少事务`],
+    order: ['zxid 重复', (file) => `${file} 重复了更早的 zxid`],
+    'no-snapshot': ['没有快照', (file) => `没有快照可供重放 ${file}`],
+    'no-data': ['没有数据', (file) => `${file} 中既没有快照也没有日志`],
+    'snapshot-ahead': ['比日志新', (file) => `${file} 含有日志中没有的修改`],
+    'stray-file': ['非 ZooKeeper 所写', (file) => `ZooKeeper 会把 ${file} 当作自己的文件读取`],
+    misplaced: ['目录不对', (file) => `${file} 在 dataDir 和 dataLogDir 之间放错了位置`],
+    myid: ['不是数字', (file) => `${file} 的内容不是纯数字`],
+    'epoch-text': ['不是数字', (file) => `${file} 的内容不是纯数字`],
+    'epoch-behind': [
+      'epoch 过旧',
+      (file, { found, needed }) => `${file} 为 ${found}，但最后的 zxid 属于 epoch ${needed}`,
+    ],
+    'accepted-behind': [
+      'epoch 过旧',
+      (file, { found, needed }) =>
+        `${file} ${found === undefined ? '不存在' : `为 ${found}`}，但 currentEpoch 为 ${needed}`,
+    ],
+  },
+  leads: {
+    stops: (copy) => `${copy} 无法启动：`,
+    loses: (copy) => `${copy} 能启动，但会丢数据：`,
+    drops: (copy) => `${copy} 会丢弃最后一条不完整的记录：`,
+    skips: (copy) => `${copy} 会从较旧的快照启动：`,
+    risks: (copy) => `${copy} 能启动，但树可能有误：`,
+    none: (copy) => `${copy} 有不影响启动的损坏：`,
+  },
+  consequences: {
+    stops: 'ZooKeeper 会在启动时退出。',
+    loses: 'ZooKeeper 启动时不报错，但树中缺少这些事务。',
+    drops: '崩溃后常见，这次写入未被确认。如果文件是事后被截断的，末尾的内容已丢失。',
+    skips: '需要重放更多日志，启动会变慢，但不丢数据。',
+    risks: 'ZooKeeper 能启动，但得到的可能是一棵从未存在过的树。',
+    none: 'ZooKeeper 启动时用不到文件的这一部分。',
+  },
+  sentence: (lead, rest) => `${lead}${rest}`,
+  stop: '。',
+  emptyTree: 'ZooKeeper 启动时不报错，但树是空的。',
+  standalone: '集群成员会在启动时退出。单机服务器不读取此文件。',
+  heavy: {
+    lead: (copy) => `${copy} 下次启动后会故障：`,
+    rest: ({ ephemerals }) => `一个会话有 ${count(ephemerals)} 个临时节点，无法在一个事务中结束`,
+    consequence: '该会话过期时，leader 会写入一个任何成员都无法读取的事务。',
+    example: '其中一个 znode',
+  },
+  digest: {
+    rest: (file) => `它与 ${file} 中的摘要不符`,
+    consequence:
+      '某个 epoch 末尾可能缺少事务，或者文件来自两个成员。ZooKeeper 只会记录摘要不符，这也可能是误报。',
+  },
+  differs: {
+    lead: (copy, other) => `${copy} 与 ${other} 不一致：`,
+    rest: (zxid) => `两者在 ${hex(zxid)} 处的树不同`,
+    consequence: '客户端从不同成员得到不同的结果，同步也不会纠正。',
+  },
+  rows: {
+    file: '文件',
+    place: '位置',
+    byte: (byte) => `第 ${count(byte)} 字节处`,
+    written: (written, length) => `：${count(length)} 字节中只写入了 ${count(written)} 字节`,
+    size: '大小',
+    sizes: (size, limit) => `${count(size)} 字节；ZooKeeper 最多读取 ${count(limit)} 字节`,
+    content: '内容',
+    record: '事务',
+    previous: '最后一条完整记录',
+    txn: (txn) => `${hex(txn.zxid)}，${opOf(txn)}，${clock(txn.timeMs)}`,
+    missing: '缺少',
+    range: missing,
+    why: 'ZooKeeper 的报错',
+  },
+  labels: { newest: '最新副本', intact: '可以启动', lossy: '会丢数据', broken: '无法启动', log: '单个日志' },
+  headline: {
+    one: (copy) => `${copy} 可以启动。`,
+    all: (copies) => `${copies} 个副本都可以启动。`,
+    last: (zxid) => `最后的 zxid 是 ${hex(zxid)}。`,
+    newest: (copy) => `${copy} 最新。`,
+    equal: (zxid) => `它们都止于 ${hex(zxid)}。`,
+    broken: (names) => `${list(names)} 无法启动：`,
+    at: (copy, rest) => `在 ${copy} 上，${rest}`,
+    log: (copy) => `${copy} 是单个日志。`,
+    logRest: '成员无法仅凭日志启动。',
+    logLead: (copy) => `${copy} 已损坏：`,
+  },
+  coverage: '已读取每一条记录',
+  checks: {
+    snapshots: '快照可加载',
+    logs: '日志完整',
+    checksums: '完整记录的校验和',
+    gaps: 'zxid 缺口',
+    sizes: '记录未超出 jute.maxbuffer',
+    epochs: 'epoch 文件与最后的 zxid 相符',
+    digest: '树与摘要相符',
+    same: (copy) => `树与 ${copy} 相同`,
+    of: (good, all) => `${count(good)} / ${count(all)}`,
+    match: '正确',
+    wrong: (number) => `${count(number)} 条错误`,
+    none: '无',
+    yes: '是',
+    no: '否',
+    epoch: (epoch) => `epoch ${epoch}`,
+    noFiles: '没有此类文件',
+    noDigest: '没有可核对的摘要',
+    noTree: '没有树',
+    noOverlap: '没有共同的 zxid',
+    sameAt: (zxid) => `在 ${hex(zxid)} 处相同`,
+    differsAt: (zxid) => `在 ${hex(zxid)} 处不同`,
+  },
+  loss: {
+    none: '不丢失事务',
+    acknowledged: '不丢失已确认的事务',
+    ifServing: '只要其他成员在服务，就不丢失事务',
+    session: '只删除一个会话的临时节点',
+    after: (zxid) => `${hex(zxid)} 之后的事务会丢失`,
+    unknown: '损失未知',
+  },
+  advice: {
+    nothing: '无需修复。',
+    nothingWhy:
+      'ZooKeeper 能用这些文件启动。如果仍然失败，它的日志会给出其他原因，例如磁盘已满或目录权限不对。',
+    doubt: '启动前先检查树。',
+    doubtWhy: 'ZooKeeper 能用这些文件启动，但树可能与原来不同。优先使用其他成员的副本。',
+    whole: '请打开整个数据目录。',
+    wholeWhy: '成员能否启动还取决于快照和其他日志。',
+    settings: (names) => `更正 ${list(names)} 的文件。`,
+    settingsWhy: '数据本身完好。',
+    limit: '调大 jute.maxbuffer。',
+    limitWhy: '数据完好，只是超出了默认限制。如果服务器已经配置了更大的值，请用 --jute-maxbuffer 传入。',
+    sync: (names) => `清空 ${list(names)} 的数据，让其重新同步。`,
+    syncWhy: (fit) => `${list(fit)} 完好，足以构成多数派。`,
+    syncIfWhy: '只要其他成员的多数派仍在服务，这样做就是安全的。它们的目录没有打开。',
+    seed: (copy) => `从 ${copy} 启动，让其他成员同步。`,
+    seedWhy: (copy) => `${copy} 完好且数据最新，但完好的成员不足以构成多数派。`,
+    repair: (copy) => `把 ${copy} 修复到副本，再从副本启动。`,
+    repairWhy: (copy) => `没有哪个完好的副本包含 ${copy} 中仍可读取的全部数据。`,
+    sessionWhy: (size) =>
+      `修复会结束临时节点过多的那个会话，集群不会再次故障。如果不想改动文件，可以让每个成员带 -Djute.maxbuffer=${size} 启动，并保留该设置。`,
+    restore: '从备份恢复。',
+    restoreWhy: '无法用这些文件重建树：没有可加载的快照，日志也没有从第一个事务开始。',
+    choose: '确定哪棵树是正确的。',
+    chooseWhy: '各副本在同一 zxid 处不同，仅凭文件无法判断哪个有误。',
+    lastResort: (copy) => `仅当其他副本都无法运行时：把 ${copy} 修复到副本。计划会列出丢失的内容。`,
+    advised: '写入之前，计划会列出丢失的内容。',
+  },
+  steps: {
+    open: '打开此日志所在的目录。',
+    stray: (copy, file) => `在 ${copy} 上，把 ${file} 移出 version-2。`,
+    look: '在“树”页面查看，并与应用预期的内容核对。',
+    start: (names) => `启动 ${list(names)}。`,
+    startAll: '启动所有成员。',
+    serving: (names) => `确认 ${list(names)} 正在运行，并且已有 leader。已停止的请先启动。`,
+    othersServing:
+      '确认其他成员正在运行，且其中一个是 leader。如果没有 leader，请不要继续，改为同时打开所有成员的目录。',
+    openAll: '先同时打开所有成员的目录，其他成员可能完好或更新。',
+    room: (names, size) => `在 ${list(names)} 上，确认 dataDir 所在磁盘还有 ${bytes(size)} 空间。`,
+    stop: (names) => `停止 ${list(names)}，并关闭自动重启。`,
+    stopAll: '停止所有成员，并关闭自动重启。',
+    aside: (names) => `在 ${list(names)} 上，把 dataDir 中的文件移到一旁，保留 myid。`,
+    asideAll: '在每个成员上，把 dataDir 中的文件移到一旁，保留 myid。',
+    asideLogs: '如果 dataLogDir 是另一个目录，在那里也这样做。',
+    startSync: (names) => `启动 ${list(names)}，leader 会发来整棵树。`,
+    startInTurn: (names) =>
+      `逐个启动 ${list(names)}。达到多数后，先等选出 leader 再启动下一个，否则空成员可能选出一棵空树。`,
+    startLater: '逐个启动其余成员。达到多数后，先等选出 leader 再启动下一个。',
+    repair: '写出修复后的副本。该命令会列出每个丢失的事务。',
+    notIfServing:
+      '如果其他成员的多数派仍在服务，请不要使用此副本：把损坏的 version-2 移到一旁，让该成员以空数据启动。',
+    install: '在 dataDir 中放入副本，并把属主改回原来的用户。',
+    installAll: '在每个成员上，把副本放入 dataDir，并把属主改回原来的用户。其他机器请先用 scp 等方式传过去。',
+    check: '确认每个成员都报告了自己的模式。',
+    checkOne: '确认它报告了自己的模式。',
+    client: '让应用把临时节点分散到多个会话，或缩短路径，否则还会再次发生。',
+    limit: '在每个成员上，把这一行加入 conf/java.env，并一直保留。',
+    myid: (copy) => `在 ${copy} 上，把它在 zoo.cfg 中的编号以纯数字写入 myid。`,
+    misplaced: (copy) =>
+      `在 ${copy} 上，把所有日志移到 dataLogDir 的 version-2，把所有快照移到 dataDir 的 version-2。`,
+    restore: '用最新的备份写出新的数据目录。',
+    sameEnsemble: '确认这些目录都属于同一个集群。',
+    compare: '在“树”页面比较各棵树，选出正确的副本。',
+    asideWrong: '在其他每个成员上，把 dataDir 中的文件移到一旁，保留 myid。',
+    startRight: '启动副本正确的那个成员。',
+  },
+  repair: {
+    summary: (zxid, lost, isMore) =>
+      `副本包含 ${hex(zxid)} 时的树。${
+        lost > 0
+          ? `丢失 ${count(lost)} 个可读取的事务${isMore ? '，另有一些无法读取的事务' : ''}。`
+          : isMore
+            ? '只丢失无法读取的事务。'
+            : '不丢失事务。'
+      }`,
+    built: (snapshot) =>
+      `副本只有一个快照，${snapshot === null ? '完全由日志' : `由 ${snapshot} 及其后的日志`}生成。更早的时刻仍在原文件中。`,
+    epochs: (current, accepted) => `currentEpoch 为 ${current}，acceptedEpoch 为 ${accepted}。`,
+    raised: (zxid) => `zxid 提高到 ${hex(zxid)}，以免客户端或成员把它当成原来的历史。`,
+    ended: ({ ephemerals, path }) =>
+      `结束一个会话，并删除它的 ${count(ephemerals)} 个临时节点（例如 ${path}）。否则它过期时集群会再次停止。`,
+    folded: (zxid) => `过大的事务 ${hex(zxid)} 仍然生效，因为快照不需要这条记录。`,
+    inexact: '树可能不精确：它含有已丢失事务的部分效果，或与摘要不符。',
+    damaged: (file, byte) => `${file} 第 ${count(byte)} 字节处的记录无法读取。`,
+    missing: (range) => `所有文件都缺少${missing(range)}。`,
+    more: (number) => `另有 ${count(number)} 处无法读取。`,
+    afterBreak: '位于损坏或缺失的事务之后',
+    leftOut: '过大，已略去',
+    noTree:
+      '无法用这些文件重建树：没有可加载的快照，日志也没有从第一个事务开始。请使用其他成员的文件或备份。',
+    notOversized: (zxid, others) =>
+      `${zxid} 不是过大的事务，略去其他事务可能破坏树。${others.length === 0 ? '这些文件中没有过大的事务。' : `过大的事务：${list(others)}。`}`,
+    tooLarge: (path, size) =>
+      `${path} 有 ${count(size)} 字节，ZooKeeper 无法加载。请用 --without 略去写入它的事务，或在服务器上调大限制并用 --jute-maxbuffer 传入。`,
+    exists: (to) => `${to} 已存在，修复不会覆盖任何内容。请指定新目录。`,
+    inside: (to) => `${to} 位于已打开的文件之中，这些文件不会被改动。请指定别处的目录。`,
+    failed: (to, cause) => `未能写入 ${to}：${cause}。请腾出空间，或指定其他目录。`,
+  },
+  unreadable: (cause) => `无法读取文件：${cause}。请停止该成员或复制其目录，然后重新打开。`,
+};

@@ -1,0 +1,87 @@
+import type { FilesView } from '@vivarium/contract';
+import { printable, StartError } from '@vivarium/host';
+import { CloseStack } from '../base/close-stack.ts';
+import { FilesCheck } from '../health/files/files-check.ts';
+import type { FilesReport } from '../health/files/files-report.ts';
+import { Repair } from '../health/files/repair.ts';
+import { type LocateOptions, locateFiles } from '../source/files/locate-files.ts';
+import type { MemberFiles } from '../source/files/member-files.ts';
+
+export interface CheckOptions extends LocateOptions {
+  readonly paths: readonly string[];
+  /** The servers' `jute.maxbuffer`, if it is not the default. */
+  readonly maxBuffer?: number;
+  readonly onProgress?: (progress: FilesView['progress']) => void;
+  readonly signal?: AbortSignal;
+}
+
+export interface RepairOptions extends CheckOptions {
+  /** The member to repair, if the paths hold several. */
+  readonly member?: string;
+  /** Null only prints the plan. */
+  readonly to: string | null;
+  /** Zxids of oversized transactions to leave out, as hex text. */
+  readonly without: readonly string[];
+  readonly write: (text: string) => void;
+}
+
+/** Returns the verdict on the files of stopped members, without a page. @throws StartError */
+export function checkFiles(options: CheckOptions): Promise<FilesReport> {
+  return withCheck(
+    options,
+    (members) => members,
+    (check) => check.report('en'),
+  );
+}
+
+/** Prints what a repair changes and loses, and writes the copy. @throws StartError */
+export function repairFiles(options: RepairOptions): Promise<void> {
+  const { to, without, write } = options;
+  const print = (lines: readonly string[]): void =>
+    write(lines.map((line) => `${printable(line)}\n`).join(''));
+  const choose = (members: readonly MemberFiles[]): MemberFiles[] => {
+    const chosen = members.filter(({ name }) => name === (options.member ?? name));
+    if (chosen.length === 1) return chosen;
+    const names = members.map(({ name }) => name).join(', ');
+    throw new StartError(
+      `these files are of ${names}. Choose one with --member; "vivarium open" shows which is newest`,
+    );
+  };
+  return withCheck(options, choose, async (check, [member]) => {
+    const early = to === null ? null : check.refusalOf(to);
+    if (early !== null) throw new StartError(early.en);
+    await check.withRepair(member?.name ?? '', without, async (repair, copy) => {
+      if (!(repair instanceof Repair)) throw new StartError(repair.en);
+      const { summary, changes, lostCount, unreadable } = await repair.plan();
+      if (lostCount + unreadable.length > 0) {
+        print(['Lost:']);
+        await repair.listLost(write);
+        print(['']);
+      }
+      print([summary.en, ...changes.map(({ en }) => en), '']);
+      if (to === null) return print(['Nothing was written.']);
+      const result = await check.write(repair, copy, to);
+      if (result.refusal !== null) throw new StartError(result.refusal.en);
+      print([`Wrote ${result.to}. To use it:`]);
+      for (const [at, { text, command }] of result.steps.entries())
+        print([`${at + 1}. ${text.en}`, ...(command === null ? [] : [`     ${command}`])]);
+    });
+  });
+}
+
+async function withCheck<T>(
+  options: CheckOptions,
+  choose: (members: readonly MemberFiles[]) => readonly MemberFiles[],
+  use: (check: FilesCheck, members: readonly MemberFiles[]) => Promise<T>,
+): Promise<T> {
+  const stack = new CloseStack();
+  try {
+    const members = choose(stack.use(await locateFiles(options.paths, options)).members);
+    options.signal?.throwIfAborted();
+    const check = stack.use(new FilesCheck({ ...options, members }));
+    options.signal?.addEventListener('abort', () => void check.close());
+    return await use(check, members);
+  } finally {
+    await stack.close();
+  }
+}

@@ -1,0 +1,175 @@
+import path from 'node:path';
+import { committedEvent, EPOCH_FILES, NO_LISTENER, readEntry, snapshotName } from '@vivarium/engine';
+import { ByteReader, isEpoch, JuteError, makeZxid, type Zxid } from '@vivarium/jute';
+import { writeSynced } from '../storage/write-synced.ts';
+import { writeTree } from '../storage/write-tree.ts';
+import { numberIn } from './apache-start.ts';
+import { type Chain, exactFrom } from './chain.ts';
+import { type ChainTree, type HeavySession, treeOf } from './chain-tree.ts';
+import { readRun } from './scan-log.ts';
+import type { FolderScan, LogScan, Run, ScanOptions, TxnMark } from './scan-types.ts';
+import { markAt } from './txn-shape.ts';
+import { epochIn, highestBetween, missingUpTo, namedZxids } from './zxid-order.ts';
+
+export interface LostRecord extends TxnMark {
+  readonly op: string;
+  readonly paths: readonly string[];
+}
+
+/** The content of a repaired copy, and its differences from the original. */
+export interface RepairedState {
+  /** The last transaction that it contains, and the zxid of its snapshot, which may be of a later epoch. */
+  readonly lastZxid: number;
+  readonly zxid: number;
+  readonly snapshot: string | null;
+  /** Null for a standalone server. */
+  readonly epochs: { readonly current: number; readonly accepted: number } | null;
+  readonly endedSessions: readonly HeavySession[];
+  /** False if the tree contains parts of later transactions, or does not fit its digest. */
+  readonly isExact: boolean;
+  /** A znode whose data no server can load with this limit. */
+  readonly oversized: { readonly path: string; readonly bytes: number } | null;
+  /** Lost records that cannot be read, and lost zxids that no log contains. */
+  readonly damaged: readonly { readonly file: string; readonly byte: number }[];
+  readonly missing: readonly { readonly after: number; readonly upTo: number }[];
+  /** Visits the lost transactions that can be read, in order. */
+  forEachLost(visit: (txn: LostRecord) => void): Promise<void>;
+  /** Writes the snapshot and the epoch files into a `version-2` folder. */
+  write(folder: string): Promise<void>;
+}
+
+/** Rebuilds the tree at the end of a chain, as the content of a new folder. Returns null if there is no tree. */
+export async function repairedState(
+  scan: FolderScan,
+  chain: Chain,
+  options: ScanOptions & { readonly without: readonly number[] },
+): Promise<RepairedState | null> {
+  const built = await treeOf(chain, options);
+  if (built === null) return null;
+  const { tree, sessions, lastZxid, heavy } = built;
+  // Left alone, such a session would expire after the start, and its end would stop the ensemble again.
+  for (const id of heavy.keys()) {
+    for (const znode of tree.ephemeralsOf(id)) tree.delete(znode, lastZxid as Zxid, NO_LISTENER);
+    sessions.delete(id);
+  }
+  const runs = scan.logs.flatMap((log) =>
+    log.parts.flatMap((run) => (run.kind === 'run' ? { log, run } : [])),
+  );
+  const later = runs.filter(({ run }) => run.last.zxid > lastZxid);
+  const damaged = damagedAfter(scan, lastZxid);
+  const missing = missingAfter(lastZxid, later, [...namedZxids(scan), exactFrom(chain)]);
+  const isExact = exactFrom(chain) <= lastZxid && built.fitsDigest !== false;
+  const isAltered = heavy.size > 0 || !isExact || options.without.some((each) => each <= lastZxid);
+  const hasLost = later.length + damaged.length + missing.length > 0;
+  const highest = [...later.map(({ run }) => run.last.zxid), ...missing.map(({ upTo }) => upTo)];
+  const { zxid, epochs } = numbering(scan, lastZxid, highest, { isAltered, hasLost });
+  return {
+    lastZxid,
+    zxid,
+    snapshot: chain.snapshot?.name ?? null,
+    epochs,
+    endedSessions: [...heavy.values()],
+    isExact,
+    oversized: oversizedIn(built, options.limit),
+    damaged,
+    missing,
+    forEachLost: (visit) => forEachLost(runs, lastZxid, options, visit),
+    async write(folder) {
+      await writeTree(path.join(folder, snapshotName(zxid)), { tree, sessions, lastZxid: zxid });
+      if (epochs === null) return;
+      for (const name of ['current', 'accepted'] as const)
+        await writeSynced(path.join(folder, EPOCH_FILES[name]), String(epochs[name]));
+    },
+  };
+}
+
+/**
+ * Chooses the copy's zxid and epochs.
+ *
+ * - A member whose history only got shorter keeps them, so that a member with more transactions wins the election.
+ * - A tree that no other member has at this zxid gets a new epoch. Otherwise the others would take it for their own.
+ * - So does a standalone server that lost transactions: it has no election to raise its zxid, and would refuse the
+ *   clients that have seen the lost ones.
+ */
+function numbering(
+  { texts }: FolderScan,
+  lastZxid: number,
+  lostZxids: readonly number[],
+  { isAltered, hasLost }: { readonly isAltered: boolean; readonly hasLost: boolean },
+): { zxid: Zxid; epochs: RepairedState['epochs'] } {
+  const stored = [texts.currentEpoch, texts['currentEpoch.tmp'], texts.acceptedEpoch];
+  const isMember = stored.some((text) => text !== undefined);
+  const seen = [...stored.map((text) => numberIn(text?.line ?? '') ?? 0), ...lostZxids.map(epochIn)];
+  const own = epochIn(lastZxid);
+  const newest = seen.reduce((most, epoch) => (isEpoch(epoch + 1) ? Math.max(most, epoch) : most), own);
+  if (isAltered || (hasLost && !isMember)) {
+    const epoch = newest + 1;
+    return { zxid: makeZxid(epoch, 0), epochs: isMember ? { current: epoch, accepted: epoch } : null };
+  }
+  return { zxid: lastZxid as Zxid, epochs: isMember ? { current: own, accepted: newest } : null };
+}
+
+function damagedAfter({ logs }: FolderScan, lastZxid: number): RepairedState['damaged'] {
+  return logs.flatMap(({ parts, path: file, zxid }) =>
+    parts.flatMap((part) => {
+      if (part.kind === 'run' || ['empty', 'header', 'magic', 'oversized'].includes(part.kind)) return [];
+      return (part.previous?.zxid ?? zxid - 1) >= lastZxid ? { file, byte: part.byte } : [];
+    }),
+  );
+}
+
+function missingAfter(
+  lastZxid: number,
+  later: readonly { readonly run: Run }[],
+  known: readonly number[],
+): RepairedState['missing'] {
+  const missing: { after: number; upTo: number }[] = [];
+  let after = lastZxid;
+  for (const { run } of later) {
+    const upTo = missingUpTo(after, run.first.zxid, known);
+    if (upTo !== null) missing.push({ after, upTo });
+    after = Math.max(after, run.last.zxid);
+  }
+  const upTo = highestBetween(after, Number.POSITIVE_INFINITY, known);
+  return upTo === null ? missing : [...missing, { after, upTo }];
+}
+
+function oversizedIn({ tree }: ChainTree, limit: number): RepairedState['oversized'] {
+  for (const node of tree.subtree(tree.find('/')))
+    if (tree.dataLength(node) > limit) return { path: tree.path(node), bytes: tree.dataLength(node) };
+  return null;
+}
+
+async function forEachLost(
+  runs: readonly { readonly log: LogScan; readonly run: Run }[],
+  lastZxid: number,
+  { without, onRead }: ScanOptions & { readonly without: readonly number[] },
+  visit: (txn: LostRecord) => void,
+): Promise<void> {
+  // Two logs can hold the same transactions, if one is a copy of the other.
+  const visited: Run[] = [];
+  for (const { log, run } of runs) {
+    if (run.last.zxid <= lastZxid && !without.includes(run.first.zxid)) continue;
+    const twins = visited.filter(
+      ({ first, last }) => first.zxid <= run.last.zxid && last.zxid >= run.first.zxid,
+    );
+    visited.push(run);
+    await readRun(log.path, run, onRead, (entry) => {
+      const mark = markAt(entry, 0);
+      if (mark.zxid <= lastZxid && !without.includes(mark.zxid)) return;
+      if (twins.some(({ first, last }) => first.zxid <= mark.zxid && mark.zxid <= last.zxid)) return;
+      visit({ ...mark, ...summaryOf(entry) });
+    });
+  }
+}
+
+function summaryOf(entry: Uint8Array): Pick<LostRecord, 'op' | 'paths'> {
+  try {
+    const { header, body } = readEntry(new ByteReader(entry));
+    const event = committedEvent(header, body, entry.length);
+    if (event.type === 'committed') return { op: event.op, paths: event.paths };
+  } catch (error) {
+    if (!(error instanceof JuteError)) throw error;
+  }
+  return { op: '?', paths: [] };
+}
