@@ -1,4 +1,4 @@
-export { adler32 } from './adler32.ts';
+export { adler32, adler32OfView } from './adler32.ts';
 export { base64 } from './base64.ts';
 export {
   type Acl,
@@ -133,7 +133,7 @@ export {
   quorumPacket,
   touchedSession,
 } from './quorum-records.ts';
-export { ByteReader } from './reader.ts';
+export { ByteReader, decodeText } from './reader.ts';
 export { PASSWORD_BYTES, sessionPassword } from './session-password.ts';
 export { sha1 } from './sha1.ts';
 export {

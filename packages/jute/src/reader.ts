@@ -4,29 +4,31 @@ const TWO_32 = 4294967296;
 // ignoreBOM keeps a leading U+FEFF, which may be part of a znode's name.
 const utf8 = new TextDecoder('utf-8', { ignoreBOM: true });
 const EMPTY = new Uint8Array(0);
-/** Up to this length, decoding ASCII in a loop is faster than TextDecoder; on short strings it is twice as fast. */
-const SHORT_TEXT_BYTES = 28;
+/** Up to this length, decoding ASCII in a loop is faster than TextDecoder. */
+const SHORT_TEXT_BYTES = 48;
+/** Reusable argument lists for `String.fromCharCode`, by length. */
+const UNITS = Array.from({ length: SHORT_TEXT_BYTES + 1 }, (_, length) => Array.from({ length }, () => 0));
 // Scratch buffer that combines two 32-bit words into one bigint. Using shifts and ORs would allocate three bigints.
 const scratch = new DataView(new ArrayBuffer(8));
 
-/** Decodes a short run of ASCII bytes; undefined if any byte is not ASCII. */
+/** Decodes bytes[start, end) as UTF-8, with bad sequences as U+FFFD. */
+export function decodeText(bytes: Uint8Array, start: number, end: number): string {
+  const short = end - start <= SHORT_TEXT_BYTES ? shortAscii(bytes, start, end) : undefined;
+  return short ?? utf8.decode(bytes.subarray(start, end));
+}
+
+/**
+ * Decodes a short run of ASCII bytes; undefined if any byte is not ASCII. The string is made in one piece: V8 would
+ * have to copy a concatenation before its characters could be read.
+ */
 function shortAscii(bytes: Uint8Array, start: number, end: number): string | undefined {
-  let text = '';
-  let at = start;
-  for (; at + 4 <= end; at += 4) {
-    const b0 = bytes[at] as number;
-    const b1 = bytes[at + 1] as number;
-    const b2 = bytes[at + 2] as number;
-    const b3 = bytes[at + 3] as number;
-    if ((b0 | b1 | b2 | b3) > 0x7f) return undefined;
-    text += String.fromCharCode(b0, b1, b2, b3);
-  }
-  for (; at < end; at++) {
-    const byte = bytes[at] as number;
+  const units = UNITS[end - start] as number[];
+  for (let i = 0; i < units.length; i++) {
+    const byte = bytes[start + i] as number;
     if (byte > 0x7f) return undefined;
-    text += String.fromCharCode(byte);
+    units[i] = byte;
   }
-  return text;
+  return String.fromCharCode.apply(null, units);
 }
 
 /**
@@ -138,10 +140,8 @@ export class ByteReader {
     const length = this.length();
     if (length === -1) return null;
     const start = this.offset;
-    const end = start + length;
-    this.offset = end;
-    const short = length <= SHORT_TEXT_BYTES ? shortAscii(this.bytes, start, end) : undefined;
-    return short ?? utf8.decode(this.bytes.subarray(start, end));
+    this.offset = start + length;
+    return decodeText(this.bytes, start, start + length);
   }
 
   /** Reads the count of a vector whose items take at least `minItemBytes` each; -1 means null. */

@@ -6,7 +6,8 @@ const utf8 = new TextEncoder();
 const SHORT_TEXT_UNITS = 36;
 /** Up to this many bytes, copying in a loop is faster than creating a view and calling `set`. */
 const LOOP_BYTES_MAX = 32;
-const scratch = new DataView(new ArrayBuffer(8));
+/** The same limit for a loop that copies words. */
+const WORD_LOOP_BYTES_MAX = 160;
 
 /**
  * Converts an integer beyond ±2^53 to a 64-bit bigint. A number rounds Java's Long.MAX_VALUE (2^63-1) up to 2^63, so
@@ -21,12 +22,28 @@ function wide(value: number): bigint {
 
 /** Appends Jute values (big-endian) to a byte array that grows by doubling. */
 export class ByteWriter {
-  bytes: Uint8Array;
   /** Bytes written so far. The rest of `bytes` is unused capacity. */
   length = 0;
+  private array: Uint8Array;
+  private words: DataView;
 
   constructor(capacity = 256) {
-    this.bytes = new Uint8Array(capacity);
+    this.array = new Uint8Array(capacity);
+    this.words = new DataView(this.array.buffer);
+  }
+
+  get bytes(): Uint8Array {
+    return this.array;
+  }
+
+  set bytes(bytes: Uint8Array) {
+    this.array = bytes;
+    this.words = new DataView(bytes.buffer, bytes.byteOffset, bytes.length);
+  }
+
+  /** The same memory as `bytes`, for reading a word at a time. */
+  get dataView(): DataView {
+    return this.words;
   }
 
   /** Discards the content and keeps the array. */
@@ -37,28 +54,30 @@ export class ByteWriter {
 
   /** Returns the content as a view, valid until the next write. */
   view(): Uint8Array {
-    return this.bytes.subarray(0, this.length);
+    return this.array.subarray(0, this.length);
   }
 
   /** Returns a copy of the content. */
   copy(): Uint8Array {
-    return this.bytes.slice(0, this.length);
+    return this.array.slice(0, this.length);
   }
 
   /** Ensures capacity for `count` more bytes. */
   reserve(count: number): void {
-    const needed = this.length + count;
-    if (needed <= this.bytes.length) return;
-    let capacity = Math.max(1, this.bytes.length * 2);
+    if (this.length + count > this.array.length) this.grow(this.length + count);
+  }
+
+  private grow(needed: number): void {
+    let capacity = Math.max(1, this.array.length * 2);
     while (capacity < needed) capacity *= 2;
     const grown = new Uint8Array(capacity);
-    grown.set(this.bytes.subarray(0, this.length));
+    grown.set(this.array.subarray(0, this.length));
     this.bytes = grown;
   }
 
   u8(value: number): void {
     this.reserve(1);
-    this.bytes[this.length++] = value;
+    this.array[this.length++] = value;
   }
 
   bool(value: boolean): void {
@@ -67,7 +86,7 @@ export class ByteWriter {
 
   i32(value: number): void {
     this.reserve(4);
-    this.putI32(this.length, value);
+    this.words.setInt32(this.length, value);
     this.length += 4;
   }
 
@@ -81,17 +100,14 @@ export class ByteWriter {
       return;
     }
     this.reserve(8);
-    const high = Math.floor(value / TWO_32);
-    this.putI32(this.length, high);
-    this.putI32(this.length + 4, value - high * TWO_32);
+    this.words.setInt32(this.length, Math.floor(value / TWO_32));
+    this.words.setInt32(this.length + 4, value);
     this.length += 8;
   }
 
   i64Big(value: bigint): void {
     this.reserve(8);
-    scratch.setBigInt64(0, value);
-    this.putI32(this.length, scratch.getInt32(0));
-    this.putI32(this.length + 4, scratch.getInt32(4));
+    this.words.setBigInt64(this.length, value);
     this.length += 8;
   }
 
@@ -108,7 +124,7 @@ export class ByteWriter {
   /** Writes bytes with no length prefix. */
   raw(value: Uint8Array): void {
     this.reserve(value.length);
-    this.bytes.set(value, this.length);
+    this.array.set(value, this.length);
     this.length += value.length;
   }
 
@@ -121,9 +137,23 @@ export class ByteWriter {
       return;
     }
     this.reserve(length);
-    const into = this.bytes;
+    const into = this.array;
     const to = this.length;
     for (let i = 0; i < length; i++) into[to + i] = bytes[i] as number;
+    this.length = to + length;
+  }
+
+  /** Writes `length` bytes from offset `at` of `source`, with no length prefix. Allocates nothing for a short run. */
+  rawFrom(source: DataView, at: number, length: number): void {
+    if (length > WORD_LOOP_BYTES_MAX) {
+      this.raw(new Uint8Array(source.buffer, source.byteOffset + at, length));
+      return;
+    }
+    this.reserve(length);
+    const { words, length: to } = this;
+    let i = 0;
+    for (; i + 4 <= length; i += 4) words.setInt32(to + i, source.getInt32(at + i, true), true);
+    for (; i < length; i++) words.setUint8(to + i, source.getUint8(at + i));
     this.length = to + length;
   }
 
@@ -132,7 +162,7 @@ export class ByteWriter {
     this.reserve(4 + value.length * 3);
     const start = this.length + 4;
     let written = value.length <= SHORT_TEXT_UNITS ? this.putAscii(start, value) : -1;
-    if (written === -1) written = utf8.encodeInto(value, this.bytes.subarray(start)).written;
+    if (written === -1) written = utf8.encodeInto(value, this.array.subarray(start)).written;
     this.putI32(this.length, written);
     this.length = start + written;
   }
@@ -142,7 +172,7 @@ export class ByteWriter {
    * ASCII.
    */
   private putAscii(at: number, value: string): number {
-    const b = this.bytes;
+    const b = this.array;
     for (let i = 0; i < value.length; i++) {
       const unit = value.charCodeAt(i);
       if (unit > 0x7f) return -1;
@@ -164,13 +194,6 @@ export class ByteWriter {
   }
 
   putI32(at: number, value: number): void {
-    const b = this.bytes;
-    // Convert to an int32 once, rather than in each shift below. `value` can be a double of up to 2^32 when it is the
-    // low half of an i64.
-    const word = value | 0;
-    b[at] = word >>> 24;
-    b[at + 1] = word >>> 16;
-    b[at + 2] = word >>> 8;
-    b[at + 3] = word;
+    this.words.setInt32(at, value);
   }
 }

@@ -1,4 +1,4 @@
-import { adler32, ByteReader, type ByteWriter, type Zxid } from '@vivarium/jute';
+import { adler32OfView, ByteReader, type ByteWriter, type Zxid } from '@vivarium/jute';
 
 /** 'B', the byte after each complete record. */
 export const END_OF_RECORD = 0x42;
@@ -30,7 +30,7 @@ export function endRecord(writer: ByteWriter, entryAt: number): void {
   const start = entryAt - HEAD_BYTES;
   const end = writer.length;
   writer.putI32(start, 0);
-  writer.putI32(start + 4, adler32(writer.bytes, entryAt, end));
+  writer.putI32(start + 4, adler32OfView(writer.dataView, entryAt, end));
   writer.putI32(start + 8, end - entryAt);
   writer.u8(END_OF_RECORD);
 }

@@ -1,21 +1,9 @@
-import { type ByteWriter, ErrorCode, OpCode, type TxnHeader } from '@vivarium/jute';
-import type { Session } from '../session/session.ts';
+import { type ByteWriter, ErrorCode, OpCode, type TxnHeader, txnHeader } from '@vivarium/jute';
 import { type TxnBody, writeTxn } from '../tree/txn.ts';
 
-const NO_SESSION_BYTES = new Uint8Array(8);
-
 /** Appends a log entry: TxnHeader and transaction. */
-export function writeEntry(
-  writer: ByteWriter,
-  header: TxnHeader,
-  session: Session | null,
-  body: TxnBody,
-): void {
-  writer.raw(session === null ? NO_SESSION_BYTES : session.idBytes);
-  writer.i32(header.cxid);
-  writer.i64(header.zxid);
-  writer.i64(header.timeMs);
-  writer.i32(header.type);
+export function writeEntry(writer: ByteWriter, header: TxnHeader, body: TxnBody): void {
+  txnHeader.write(writer, header);
   writeTxn(writer, body);
 }
 

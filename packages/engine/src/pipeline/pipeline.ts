@@ -294,13 +294,13 @@ export class Pipeline {
     let written = body;
     const records = outbox.recordsFor(zxid);
     const entryAt = startRecord(records);
-    writeEntry(records, header, session, body);
+    writeEntry(records, header, body);
     if (records.length - entryAt > this.entryLimitBytes) {
       written = shortened(body);
       if (written.type === OpCode.error) this.state.pending.rollback();
       header.type = written.type;
       records.length = entryAt;
-      writeEntry(records, header, session, written);
+      writeEntry(records, header, written);
     }
     const entryEnd = records.length;
     endRecord(records, entryAt);

@@ -10,10 +10,9 @@ const TWO_32 = 4294967296;
 export function startReply(writer: ByteWriter, xid: number, zxid: number, err: number): number {
   writer.reserve(REPLY_HEADER_BYTES);
   const start = writer.length;
-  const high = Math.floor(zxid / TWO_32);
   writer.putI32(start + 4, xid);
-  writer.putI32(start + 8, high);
-  writer.putI32(start + 12, zxid - high * TWO_32);
+  writer.putI32(start + 8, Math.floor(zxid / TWO_32));
+  writer.putI32(start + 12, zxid);
   writer.putI32(start + 16, err);
   writer.length = start + REPLY_HEADER_BYTES;
   return start;

@@ -9,7 +9,7 @@ export function writeResult(tree: DataTree, result: TxnResult, writer: ByteWrite
     // The reply header of a multi always reports success; each operation has its own result in the body.
     let statAt = 0;
     for (const op of result.ops ?? []) {
-      writeOpResult(op, result.stats, statAt, writer);
+      writeOpResult(op, tree.multiStats.dataView, statAt, writer);
       if (op.node !== NO_NODE) statAt += STAT_BYTES;
     }
     writeMultiEnd(writer);
@@ -41,7 +41,7 @@ export function writeResult(tree: DataTree, result: TxnResult, writer: ByteWrite
   return ErrorCode.ok;
 }
 
-function writeOpResult(result: OpResult, stats: Uint8Array | null, statAt: number, writer: ByteWriter): void {
+function writeOpResult(result: OpResult, stats: DataView, statAt: number, writer: ByteWriter): void {
   switch (result.type) {
     case OpCode.error:
       writeErrorResult(writer, result.err);
@@ -55,27 +55,13 @@ function writeOpResult(result: OpResult, stats: Uint8Array | null, statAt: numbe
     case OpCode.createTTL:
       writeMultiHeader(writer, OpCode.create2, false, ErrorCode.ok);
       writer.string(result.path as string);
-      writeStat(stats as Uint8Array, statAt, writer);
+      writer.rawFrom(stats, statAt, STAT_BYTES);
       return;
     case OpCode.setData:
       writeMultiHeader(writer, OpCode.setData, false, ErrorCode.ok);
-      writeStat(stats as Uint8Array, statAt, writer);
+      writer.rawFrom(stats, statAt, STAT_BYTES);
       return;
     default:
       writeMultiHeader(writer, result.type, false, ErrorCode.ok);
   }
-}
-
-/** Copies a Stat, four bytes per iteration. Using `subarray`, or one byte per iteration, would be slower. */
-function writeStat(stats: Uint8Array, statAt: number, writer: ByteWriter): void {
-  writer.reserve(STAT_BYTES);
-  const into = writer.bytes;
-  const to = writer.length;
-  for (let i = 0; i < STAT_BYTES; i += 4) {
-    into[to + i] = stats[statAt + i] as number;
-    into[to + i + 1] = stats[statAt + i + 1] as number;
-    into[to + i + 2] = stats[statAt + i + 2] as number;
-    into[to + i + 3] = stats[statAt + i + 3] as number;
-  }
-  writer.length = to + STAT_BYTES;
 }

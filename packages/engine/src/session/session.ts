@@ -9,8 +9,6 @@ export class Session {
    * another timeout when it reconnects.
    */
   readonly timeoutMs: number;
-  /** The session id, pre-encoded for a TxnHeader, so that writes need not convert a bigint. */
-  readonly idBytes: Uint8Array;
   /** The connection that currently uses the session. */
   connection: Connection | null = null;
   /** When the session expires, rounded up to a tick, monotonic ms; 0 if no expiry is scheduled. */
@@ -23,7 +21,5 @@ export class Session {
   constructor(id: SessionId, timeoutMs: number) {
     this.id = id;
     this.timeoutMs = timeoutMs;
-    this.idBytes = new Uint8Array(8);
-    new DataView(this.idBytes.buffer).setBigInt64(0, id);
   }
 }

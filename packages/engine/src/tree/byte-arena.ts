@@ -1,3 +1,5 @@
+import type { ByteWriter } from '@vivarium/jute';
+
 const PAGE_BYTES = 64 * 1024;
 const GRANULE_BYTES = 8;
 const PAGE_GRANULES = PAGE_BYTES / GRANULE_BYTES;
@@ -17,6 +19,7 @@ export const NULL_REF: ArenaRef = -1;
 export const EMPTY_REF: ArenaRef = -2;
 const FIRST_LARGE_REF: ArenaRef = -3;
 const NO_BYTES = new Uint8Array(0);
+const NO_VIEW = new DataView(NO_BYTES.buffer);
 
 /** Block size of each size class, in 8-byte granules. The classes are closely spaced to keep the waste small. */
 const CLASS_GRANULES: number[] = [];
@@ -51,6 +54,7 @@ interface Page {
 export class ByteArena {
   private readonly pages: (Page | undefined)[] = [];
   private readonly bytesOfPage: Uint8Array[] = [];
+  private readonly viewOfPage: DataView[] = [];
   private readonly freePageNumbers: number[] = [];
   private readonly spares: Uint8Array[] = [];
   private readonly roomy = new Int32Array(CLASS_GRANULES.length).fill(NONE);
@@ -66,7 +70,7 @@ export class ByteArena {
     const ref = this.allocate(length);
     const into = this.bytesAt(ref);
     let at = this.offsetAt(ref);
-    if (length > 48) into.set(bytes.subarray(start, end), at);
+    if (length > 48) into.set(length === bytes.length ? bytes : bytes.subarray(start, end), at);
     else for (let from = start; from < end; from++) into[at++] = bytes[from] as number;
     return ref;
   }
@@ -80,6 +84,12 @@ export class ByteArena {
 
   offsetAt(ref: ArenaRef): number {
     return ref >= 0 ? (ref & GRANULE_MASK) * GRANULE_BYTES : 0;
+  }
+
+  /** Appends a value of `length` bytes. */
+  write(ref: ArenaRef, length: number, writer: ByteWriter): void {
+    if (ref < 0) writer.raw(this.bytesAt(ref));
+    else writer.rawFrom(this.viewOfPage[ref >>> GRANULE_BITS] as DataView, this.offsetAt(ref), length);
   }
 
   /** Allocates `length` bytes, at least one. Their content is undefined. */
@@ -147,6 +157,7 @@ export class ByteArena {
     const page: Page = { bytes, sizeClass, live: 0, free: NONE, fresh: 0, next: NONE, previous: NONE };
     this.pages[number] = page;
     this.bytesOfPage[number] = bytes;
+    this.viewOfPage[number] = new DataView(bytes.buffer);
     this.list(number, page);
     return number;
   }
@@ -155,6 +166,7 @@ export class ByteArena {
     this.unlist(number, page);
     this.pages[number] = undefined;
     this.bytesOfPage[number] = NO_BYTES;
+    this.viewOfPage[number] = NO_VIEW;
     this.freePageNumbers.push(number);
     if (this.spares.length < SPARE_PAGES_MAX) this.spares.push(page.bytes);
     else this.reservedBytes -= PAGE_BYTES;

@@ -1,7 +1,7 @@
 import { type Acl, ByteWriter, ErrorCode, parentOf, STAT_BYTES, ZERO_ZXID, type Zxid } from '@vivarium/jute';
 import { EMPTY_REF } from './byte-arena.ts';
-import { NO_NODE, type NodeId } from './node-id.ts';
-import { NodeStore, ROOT } from './node-store.ts';
+import { NO_NODE, type NodeId, ROOT } from './node-id.ts';
+import { NodeStore } from './node-store.ts';
 import { Column, NONE, StatField } from './node-table.ts';
 import { lastSlash } from './path.ts';
 import { countedStats, movedStats, QUOTA_PATH, QuotaIndex, quotaNode, statsPath } from './quota.ts';
@@ -159,11 +159,7 @@ export class DataTree extends NodeStore {
     const node = this.insert(parent, bytes, slash + 1, end);
     const table = this.table;
     table.set(node, Column.acl, this.acls.acquire(acl));
-    table.setI64(node, StatField.czxid, zxid);
-    table.setI64(node, StatField.mzxid, zxid);
-    table.setI64(node, StatField.pzxid, zxid);
-    table.setI64(node, StatField.ctime, timeMs);
-    table.setI64(node, StatField.mtime, timeMs);
+    table.stampCreated(node, zxid, timeMs);
     if (ephemeralOwner !== 0n) {
       table.setOwner(node, ephemeralOwner);
       this.ownerIndex.add(node, ephemeralOwner);
@@ -220,9 +216,7 @@ export class DataTree extends NodeStore {
     this.beforeChange(node);
     const before = this.dataLength(node);
     this.putData(node, data);
-    this.table.setI64(node, StatField.mtime, timeMs);
-    this.table.setI64(node, StatField.mzxid, zxid);
-    this.table.setI32(node, StatField.version, version);
+    this.table.stampModified(node, version, zxid, timeMs);
     this.moveQuota(path, this.dataLength(node) - before, 0);
     return node;
   }

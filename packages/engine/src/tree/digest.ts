@@ -1,7 +1,6 @@
 import { ByteWriter, crc32 } from '@vivarium/jute';
 import type { DataTree } from './data-tree.ts';
-import type { NodeId } from './node-id.ts';
-import { ROOT } from './node-store.ts';
+import { type NodeId, ROOT } from './node-id.ts';
 
 /** Digest version of Apache 3.6 to 3.9. */
 export const DIGEST_VERSION = 2;

@@ -2,3 +2,4 @@
 export type NodeId = number;
 /** Result of `find` if there is no such znode. */
 export const NO_NODE: NodeId = -1;
+export const ROOT: NodeId = 0;

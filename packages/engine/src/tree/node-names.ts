@@ -1,6 +1,6 @@
 import type { ByteWriter } from '@vivarium/jute';
 import { type ArenaRef, ByteArena } from './byte-arena.ts';
-import type { NodeId } from './node-id.ts';
+import { type NodeId, ROOT } from './node-id.ts';
 import { Column, NONE, type NodeTable } from './node-table.ts';
 
 const SLASH = 0x2f;
@@ -130,19 +130,20 @@ export class NodeNames {
   /** Returns the length of a node's path in bytes. Returns 0 for the root, because its path is stored as "". */
   pathLength(node: NodeId): number {
     let length = 0;
-    for (let at = node; this.table.get(at, Column.parent) >= 0; at = this.table.get(at, Column.parent)) {
-      length += this.length(at) + 1;
-    }
+    for (let at = node; at !== ROOT; at = this.table.get(at, Column.parent)) length += this.length(at) + 1;
     return length;
   }
 
   /** Writes the node's path to `into`, so that its last byte is at offset `end - 1`. */
   putPath(node: NodeId, into: Uint8Array, end: number): void {
+    const { table, arena } = this;
     let stop = end;
-    for (let at = node; this.table.get(at, Column.parent) >= 0; at = this.table.get(at, Column.parent)) {
-      const length = this.length(at);
-      const page = this.bytes(at);
-      const name = this.offset(at);
+    for (let at = node; at !== ROOT; at = table.get(at, Column.parent)) {
+      const ref = table.get(at, Column.name);
+      const page = arena.bytesAt(ref);
+      const offset = arena.offsetAt(ref);
+      const length = lengthAt(page, offset);
+      const name = offset + prefixBytes(length);
       stop -= length;
       for (let i = 0; i < length; i++) into[stop + i] = page[name + i] as number;
       into[--stop] = SLASH;

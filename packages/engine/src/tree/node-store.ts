@@ -3,15 +3,13 @@ import { AclTable, OPEN_ACL_ID } from './acl-table.ts';
 import { ByteArena, EMPTY_REF, NULL_REF } from './byte-arena.ts';
 import type { BytePattern } from './byte-pattern.ts';
 import { ChildLists } from './child-lists.ts';
-import { NO_NODE, type NodeId } from './node-id.ts';
+import { NO_NODE, type NodeId, ROOT } from './node-id.ts';
 import { NodeNames } from './node-names.ts';
 import { Column, NONE, NodeTable, StatField } from './node-table.ts';
 import { OwnerIndex, ownerKind } from './owner-index.ts';
 import { hashBytes, hashChild, PathIndex } from './path-index.ts';
 
-export const ROOT: NodeId = 0;
 const SLASH = 0x2f;
-const SHORT_COPY_BYTES = 32;
 /** Size of a string's length prefix. */
 const LENGTH_BYTES = 4;
 const SCRATCH_BYTES = 1024;
@@ -89,16 +87,14 @@ export class NodeStore {
 
   /** Appends the 68 bytes of a Stat. */
   writeStat(node: NodeId, writer: ByteWriter): void {
-    writer.reserve(STAT_BYTES);
-    const into = writer.bytes;
     const to = writer.length;
-    this.table.copyStat(node, into, to);
+    this.table.writeFields(node, StatField.czxid, STAT_BYTES, writer);
+    const into = writer.bytes;
     writer.putI32(to + StatField.cversion, this.shownCversion(node));
     const top = into[to + StatField.ephemeralOwner];
     if ((top === CONTAINER_TOP_BYTE || top === TTL_TOP_BYTE) && this.shownOwner(node) === 0n) {
       into.fill(0, to + StatField.ephemeralOwner, to + StatField.ephemeralOwner + 8);
     }
-    writer.length = to + STAT_BYTES;
   }
 
   /** Appends the data as a jute buffer (length -1 for null). */
@@ -110,9 +106,7 @@ export class NodeStore {
     }
     const length = this.table.getI32(node, StatField.dataLength);
     writer.i32(length);
-    writer.reserve(length);
-    copyBytes(this.values.bytesAt(ref), this.values.offsetAt(ref), length, writer.bytes, writer.length);
-    writer.length += length;
+    this.values.write(ref, length, writer);
   }
 
   /** Appends the names of the children as a vector of strings. */
@@ -132,19 +126,12 @@ export class NodeStore {
 
   /** Appends a node in the format of a snapshot: path, data, ACL id and StatPersisted. */
   writeSnapshotNode(node: NodeId, writer: ByteWriter): void {
-    const length = this.names.pathLength(node);
-    writer.i32(length);
-    writer.reserve(length);
-    this.names.putPath(node, writer.bytes, writer.length + length);
-    writer.length += length;
+    const lengthAt = writer.skipI32();
+    writer.putI32(lengthAt, this.writePath(node, writer));
     this.writeData(node, writer);
     writer.i64(this.table.get(node, Column.acl));
-    writer.reserve(STAT_BYTES);
-    const from = this.table.statBytes(node);
-    const at = this.table.statOffset(node);
-    copyBytes(from, at, StatField.dataLength, writer.bytes, writer.length);
-    copyBytes(from, at + StatField.pzxid, 8, writer.bytes, writer.length + StatField.dataLength);
-    writer.length += StatField.dataLength + 8;
+    this.table.writeFields(node, StatField.czxid, StatField.dataLength, writer);
+    this.table.writeFields(node, StatField.pzxid, 8, writer);
   }
 
   /**
@@ -152,24 +139,21 @@ export class NodeStore {
    * in the order that the digest requires. Returns the writer's new length.
    */
   writeDigestInput(node: NodeId, writer: ByteWriter): number {
-    const pathLength = this.names.pathLength(node);
-    const dataLength = this.dataLength(node);
-    writer.reserve(pathLength + dataLength + STAT_BYTES);
-    const into = writer.bytes;
-    let to = writer.length;
-    this.names.putPath(node, into, to + pathLength);
-    to += pathLength;
-    const ref = this.table.get(node, Column.data);
-    copyBytes(this.values.bytesAt(ref), this.values.offsetAt(ref), dataLength, into, to);
-    to += dataLength;
-    const stat = this.table.statBytes(node);
-    const at = this.table.statOffset(node);
-    const fields = StatField;
-    to = put(stat, at + fields.czxid, 16, into, to);
-    to = put(stat, at + fields.pzxid, 8, into, to);
-    to = put(stat, at + fields.ctime, 36, into, to);
-    writer.length = to;
-    return to;
+    this.writePath(node, writer);
+    this.values.write(this.table.get(node, Column.data), this.dataLength(node), writer);
+    this.table.writeFields(node, StatField.czxid, 16, writer);
+    this.table.writeFields(node, StatField.pzxid, 8, writer);
+    this.table.writeFields(node, StatField.ctime, 36, writer);
+    return writer.length;
+  }
+
+  /** Appends a node's path ("" for the root) without a length prefix, and returns its length. */
+  private writePath(node: NodeId, writer: ByteWriter): number {
+    const length = this.names.pathLength(node);
+    writer.reserve(length);
+    writer.length += length;
+    this.names.putPath(node, writer.bytes, writer.length);
+    return length;
   }
 
   stat(node: NodeId): Stat {
@@ -411,15 +395,4 @@ function utf16Units(bytes: Uint8Array, end: number): number {
     if ((byte & 0xc0) !== 0x80) units += byte >= 0xf0 ? 2 : 1;
   }
   return units;
-}
-
-function put(from: Uint8Array, at: number, length: number, into: Uint8Array, to: number): number {
-  for (let i = 0; i < length; i++) into[to + i] = from[at + i] as number;
-  return to + length;
-}
-
-/** Copies bytes. Short values are copied in a loop, because `Uint8Array.set` would require allocating a subarray. */
-function copyBytes(from: Uint8Array, at: number, length: number, into: Uint8Array, to: number): void {
-  if (length > SHORT_COPY_BYTES) into.set(from.subarray(at, at + length), to);
-  else for (let i = 0; i < length; i++) into[to + i] = from[at + i] as number;
 }

@@ -1,4 +1,4 @@
-import { STAT_BYTES } from '@vivarium/jute';
+import { type ByteWriter, STAT_BYTES } from '@vivarium/jute';
 import type { NodeId } from './node-id.ts';
 
 const CHUNK_BITS = 12;
@@ -134,11 +134,27 @@ export class NodeTable {
   }
 
   setI64(node: NodeId, field: StatField, value: number): void {
-    const at = this.statOffset(node) + field;
+    putI64(this.view(node), this.statOffset(node) + field, value);
+  }
+
+  /** Fills in the zxids and times of a new node. */
+  stampCreated(node: NodeId, zxid: number, timeMs: number): void {
     const view = this.view(node);
-    const high = Math.floor(value / TWO_32);
-    view.setInt32(at, high);
-    view.setInt32(at + 4, value - high * TWO_32);
+    const at = this.statOffset(node);
+    putI64(view, at + StatField.czxid, zxid);
+    putI64(view, at + StatField.mzxid, zxid);
+    putI64(view, at + StatField.ctime, timeMs);
+    putI64(view, at + StatField.mtime, timeMs);
+    putI64(view, at + StatField.pzxid, zxid);
+  }
+
+  /** Records a change of the node's data. */
+  stampModified(node: NodeId, version: number, zxid: number, timeMs: number): void {
+    const view = this.view(node);
+    const at = this.statOffset(node);
+    putI64(view, at + StatField.mzxid, zxid);
+    putI64(view, at + StatField.mtime, timeMs);
+    view.setInt32(at + StatField.version, version);
   }
 
   owner(node: NodeId): bigint {
@@ -152,17 +168,9 @@ export class NodeTable {
     this.view(node).setBigInt64(this.statOffset(node) + StatField.ephemeralOwner, owner);
   }
 
-  /** Copies the node's 68-byte Stat to `into` at offset `to`. Copying words is four times as fast as copying bytes. */
-  copyStat(node: NodeId, into: Uint8Array, to: number): void {
-    const view = this.view(node);
-    let from = this.statOffset(node);
-    for (let at = to; at < to + STAT_BYTES; at += 4, from += 4) {
-      const word = view.getInt32(from);
-      into[at] = word >>> 24;
-      into[at + 1] = word >>> 16;
-      into[at + 2] = word >>> 8;
-      into[at + 3] = word;
-    }
+  /** Appends `length` bytes of the node's Stat, beginning with the field `first`. */
+  writeFields(node: NodeId, first: StatField, length: number, writer: ByteWriter): void {
+    writer.rawFrom(this.view(node), this.statOffset(node) + first, length);
   }
 
   private view(node: NodeId): DataView {
@@ -175,4 +183,9 @@ export class NodeTable {
     this.bytes.push(new Uint8Array(buffer));
     this.views.push(new DataView(buffer));
   }
+}
+
+function putI64(view: DataView, at: number, value: number): void {
+  view.setInt32(at, Math.floor(value / TWO_32));
+  view.setInt32(at + 4, value);
 }
