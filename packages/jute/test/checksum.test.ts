@@ -15,7 +15,9 @@ function platformAdler32(bytes: Uint8Array): number {
  * Input lengths around every block size of the checksum code. Each length is tested with each of the `PATTERNS`; the
  * 0xff pattern produces the largest sums.
  */
-const LENGTHS = [0, 1, 2, 3, 7, 8, 9, 15, 16, 17, 55, 56, 63, 64, 65, 5551, 5552, 5553, 11104, 70001];
+const LENGTHS = [
+  0, 1, 2, 3, 7, 8, 9, 15, 16, 17, 55, 56, 63, 64, 65, 87, 88, 92, 5551, 5552, 5553, 11104, 70001,
+];
 const PATTERNS: readonly ((at: number) => number)[] = [
   () => 0xff,
   () => 0,

@@ -1,6 +1,7 @@
 import {
   authPacket,
   type ByteReader,
+  decodeText,
   ErrorCode,
   NO_ZXID,
   SaslError,
@@ -8,7 +9,6 @@ import {
   ZERO_ZXID,
 } from '@vivarium/jute';
 import type { Reason } from '@vivarium/timeline';
-import { textOf } from '../pipeline/read-request.ts';
 import { endReply, startReply, writeEmptyReply } from '../pipeline/reply.ts';
 import type { ServerState } from '../pipeline/server-state.ts';
 import type { Outbox } from '../ports/outbox.ts';
@@ -56,7 +56,7 @@ export function answerAuth(
 /** Checks the name of the ensemble that a client expects. Source: Apache's EnsembleAuthenticationProvider. */
 function ensembleLogin(names: readonly string[], given: Uint8Array | null): keyof EnsembleLogins {
   if (given === null || given.length === 0 || names.length === 0) return 'skipped';
-  return names.includes(textOf(given, 0, given.length)) ? 'succeeded' : 'failed';
+  return names.includes(decodeText(given, 0, given.length)) ? 'succeeded' : 'failed';
 }
 
 function identify(connection: Connection, added: readonly AuthId[]): void {

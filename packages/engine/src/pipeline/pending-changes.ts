@@ -1,157 +1,166 @@
-import type { Acl, Zxid } from '@vivarium/jute';
+import { type Acl, type ByteReader, ByteWriter, decodeText, type Zxid } from '@vivarium/jute';
 import { Fifo } from '../ports/fifo.ts';
-import { type DataTree, NO_NODE, type NodeId } from '../tree/data-tree.ts';
+import { type DataTree, NO_NODE } from '../tree/data-tree.ts';
+import { ownerKind } from '../tree/owner-index.ts';
+import { PathState } from './path-state.ts';
+import { PathStates } from './path-states.ts';
+import { skipString } from './read-request.ts';
 
-export const DATA_AS_IN_TREE = -1;
-/** The undo log's array (`hidden`) is reused up to this length. It is freed if a large multi made it longer. */
-const HIDDEN_KEPT = 16;
-/** Placeholder zxid of a `Change` that only mirrors the tree, with no pending transaction behind it. */
-const NOT_PENDING = 0 as Zxid;
+/** Memory for the states of paths without a pending change, which are kept for their decoded path and their node. */
+const KEPT_BYTES = 1024 * 1024;
+/** The undo log is reused up to this length. It is freed if a large transaction made it longer. */
+const UNDO_KEPT = 64;
+/** Size of a string's length prefix. */
+const LENGTH_BYTES = 4;
 
-/** State of a path once all transactions proposed so far are applied. */
-export class Change {
+interface Undo {
+  state: PathState;
+  readonly before: PathState;
+}
+
+interface CreatedEphemeral {
   readonly path: string;
-  /** The node in the tree; NO_NODE if it has yet to be created. */
-  readonly node: NodeId;
-  zxid: Zxid;
-  exists: boolean;
-  version: number;
-  aversion: number;
-  /** The stored cversion, which counts only creates. The cversion in Stat also counts deletes. */
-  cversion: number;
-  childCount: number;
-  /** The stored ephemeralOwner: a session id, or the special value that marks a container or TTL node. */
-  owner: bigint;
-  acl: readonly Acl[];
-  /** Length of the znode's data in bytes; `DATA_AS_IN_TREE` while no pending transaction changes the data. */
-  dataLength: number;
-
-  constructor(path: string, node: NodeId, owner: bigint, acl: readonly Acl[], dataLength: number) {
-    this.path = path;
-    this.node = node;
-    this.zxid = NOT_PENDING;
-    this.exists = true;
-    this.version = 0;
-    this.aversion = 0;
-    this.cversion = 0;
-    this.childCount = 0;
-    this.owner = owner;
-    this.acl = acl;
-    this.dataLength = dataLength;
-  }
-
-  /** True if this state comes from a transaction that is not applied yet. */
-  get isPending(): boolean {
-    return this.zxid !== NOT_PENDING;
-  }
-
-  /** Returns a `Change` that may be modified: a copy if this one belongs to a pending transaction, otherwise itself. */
-  editable(): Change {
-    if (this.zxid === NOT_PENDING) return this;
-    const copy = new Change(this.path, this.node, this.owner, this.acl, this.dataLength);
-    copy.version = this.version;
-    copy.aversion = this.aversion;
-    copy.cversion = this.cversion;
-    copy.childCount = this.childCount;
-    return copy;
-  }
+  readonly owner: bigint;
+  readonly zxid: Zxid;
 }
 
 /**
  * The effect of all proposed transactions that are not applied yet. A new write is checked against this state, so it
  * need not wait until earlier writes are committed. Source: Apache's outstandingChanges.
+ *
+ * Each path has one `PathState`, which writes change in place. It is valid until the next transaction is applied. Node
+ * ids are remembered beyond that, so every deletion from the tree must be prepared here, or be preceded by `clear`.
  */
 export class PendingChanges {
   private readonly tree: DataTree;
-  private readonly latest = new Map<string, Change>();
-  private readonly queue = new Fifo<Change>();
-  /** Undo log for `rollback`: the entries of `latest` that were replaced since the last call of `keep`. */
-  private readonly hidden: (Change | undefined)[] = [];
-  /** Number of entries in use in the undo log (`hidden`). The array is reused, so it may be longer. */
-  private hiddenCount = 0;
+  private states = new PathStates();
+  private readonly ephemerals = new Fifo<CreatedEphemeral>();
+  private readonly encoded = new ByteWriter();
+  /** The first `undoCount` entries undo the transaction that is being prepared. */
+  private readonly undo: Undo[] = [];
+  private undoCount = 0;
+  /** Zxid of the newest change, now and when `states` was last trimmed. */
+  private newest = 0;
+  private trimmedAt = 0;
 
   constructor(tree: DataTree) {
     this.tree = tree;
   }
 
-  get size(): number {
-    return this.queue.length;
+  /** Reads a path, and returns its state as the next transaction will see it. Throws JuteError. */
+  read(reader: ByteReader): PathState {
+    const start = skipString(reader);
+    return this.stateOf(reader.bytes, start, reader.offset, null);
   }
 
-  /**
-   * Returns the state of a path as the next transaction will see it; undefined if the znode will not exist. The caller
-   * must not modify the result.
-   */
-  find(path: string): Change | undefined {
-    const pending = this.latest.get(path);
-    if (pending !== undefined) return pending.exists ? pending : undefined;
-    const { tree } = this;
-    const node = tree.find(path);
-    // `tree.find('')` returns the root, but the empty path is not valid in a request.
-    if (node === NO_NODE || path.length === 0) return undefined;
-    const change = new Change(path, node, tree.ephemeralOwner(node), tree.acl(node), DATA_AS_IN_TREE);
-    change.version = tree.version(node);
-    change.aversion = tree.aversion(node);
-    change.cversion = tree.storedCversion(node);
-    change.childCount = tree.numChildren(node);
-    return change;
+  /** Returns the state of a path as the next transaction will see it. */
+  get(path: string): PathState {
+    const { encoded } = this;
+    encoded.reset().string(path);
+    return this.stateOf(encoded.bytes, LENGTH_BYTES, encoded.length, path);
   }
 
-  exists(path: string): boolean {
-    const pending = this.latest.get(path);
-    return pending === undefined ? this.tree.find(path) !== NO_NODE : pending.exists;
+  /** Like `get`, but returns undefined if the znode will not exist. */
+  find(path: string): PathState | undefined {
+    const state = this.get(path);
+    return state.exists ? state : undefined;
   }
 
-  add(change: Change, zxid: Zxid): void {
-    change.zxid = zxid;
-    this.hidden[this.hiddenCount++] = this.latest.get(change.path);
-    this.latest.set(change.path, change);
-    this.queue.push(change);
+  /** Call before the transaction `zxid` changes a state. */
+  edit(state: PathState, zxid: Zxid): void {
+    if (this.undoCount === this.undo.length) this.undo.push({ state, before: new PathState('', 0) });
+    const undo = this.undo[this.undoCount++] as Undo;
+    undo.state = state;
+    undo.before.assign(state);
+    state.zxid = zxid;
+    this.newest = zxid;
+  }
+
+  /** Adds a znode to its parent. */
+  create(state: PathState, parent: PathState, owner: bigint, acl: readonly Acl[], zxid: Zxid): void {
+    this.edit(parent, zxid);
+    parent.childCount++;
+    parent.cversion = (parent.cversion + 1) | 0;
+    this.edit(state, zxid);
+    state.exists = true;
+    state.version = 0;
+    state.aversion = 0;
+    state.cversion = 0;
+    state.childCount = 0;
+    state.owner = owner;
+    state.acl = acl;
+    if (ownerKind(owner) !== 'none') this.ephemerals.push({ path: state.path, owner, zxid });
+  }
+
+  /** Removes a znode from its parent. */
+  delete(state: PathState, parent: PathState, zxid: Zxid): void {
+    this.edit(parent, zxid);
+    parent.childCount--;
+    this.edit(state, zxid);
+    state.exists = false;
+    state.node = NO_NODE;
   }
 
   /** Clears the undo log, so that `rollback` does not undo the changes made so far. */
   keep(): void {
-    if (this.hiddenCount > HIDDEN_KEPT) this.hidden.length = 0;
-    this.hiddenCount = 0;
+    if (this.undo.length > UNDO_KEPT) this.undo.length = 0;
+    this.undoCount = 0;
   }
 
   /** Undoes all changes since the last call of `keep()`, newest first. */
   rollback(): void {
-    while (this.hiddenCount > 0) {
-      const hidden = this.hidden[--this.hiddenCount];
-      const change = this.queue.pop() as Change;
-      if (hidden === undefined) this.latest.delete(change.path);
-      else this.latest.set(change.path, hidden);
+    if (this.undoCount === 0) return;
+    while (this.ephemerals.peekLast()?.zxid === this.newest) this.ephemerals.pop();
+    while (this.undoCount > 0) {
+      const { state, before } = this.undo[--this.undoCount] as Undo;
+      state.assign(before);
     }
   }
 
-  /** Drops all pending changes. Called when the leader is lost or replaced. */
+  /** Drops all pending changes. Called when the leader is lost or replaced, or another member proposes. */
   clear(): void {
-    this.latest.clear();
-    this.queue.clear();
-    this.hidden.length = 0;
-    this.hiddenCount = 0;
+    if (this.states.sizeBytes === 0) return;
+    this.states = new PathStates();
+    this.ephemerals.clear();
+    this.undoCount = 0;
+    this.newest = 0;
+    this.trimmedAt = 0;
   }
 
-  /** Drops the pending changes up to `zxid`. Call it once they have been applied to the tree. */
+  /** Frees memory after the transactions up to `zxid` have been applied to the tree. */
   release(zxid: Zxid): void {
-    for (let change = this.queue.peek(); change !== undefined && change.zxid <= zxid; ) {
-      this.queue.shift();
-      if (this.latest.get(change.path) === change) this.latest.delete(change.path);
-      change = this.queue.peek();
-    }
+    const { ephemerals, states } = this;
+    while (ephemerals.length > 0 && (ephemerals.peek() as CreatedEphemeral).zxid <= zxid) ephemerals.shift();
+    // Wait until the states that survived the last trim can go, or a long backlog would be scanned again and again.
+    if (states.sizeBytes <= KEPT_BYTES || zxid < this.trimmedAt) return;
+    states.keepAfter(zxid);
+    this.trimmedAt = this.newest;
   }
 
-  /**
-   * Returns the ephemerals that a session will own: those in the tree, minus pending deletes, plus pending
-   * creates.
-   */
-  ephemeralsOf(owner: bigint): string[] {
+  /** Returns the ephemerals that a session will own, in the order of their creation. */
+  ephemeralsOf(owner: bigint): PathState[] {
     const paths = new Set(this.tree.ephemeralsOf(owner));
-    for (const change of this.queue) {
-      if (!change.exists) paths.delete(change.path);
-      else if (change.owner === owner) paths.add(change.path);
+    for (const created of this.ephemerals) {
+      if (created.owner !== owner) continue;
+      paths.delete(created.path);
+      paths.add(created.path);
     }
-    return [...paths];
+    return [...paths].map((path) => this.get(path)).filter((state) => state.exists && state.owner === owner);
+  }
+
+  /** Returns the state of the path `bytes[start, end)`. `path` is its text, if the caller has it. */
+  private stateOf(bytes: Uint8Array, start: number, end: number, path: string | null): PathState {
+    const { tree, states } = this;
+    const hash = tree.hashOf(bytes, start, end);
+    let state = states.get(hash, bytes, start, end);
+    if (state === undefined) {
+      state = new PathState(path ?? decodeText(bytes, start, end), hash);
+      states.add(state);
+    }
+    if (state.zxid > tree.lastProcessedZxid) return state;
+    // The tree has the root under "" too, but the empty path is not valid in a request.
+    const isUnknown = state.node === NO_NODE && end > start;
+    state.load(tree, isUnknown ? tree.findBytes(bytes, start, end, hash) : state.node);
+    return state;
   }
 }

@@ -26,7 +26,6 @@ import { committedEvent } from './commit-event.ts';
 import type { Ensemble } from './ensemble.ts';
 import { errorBody, shortened, writeEntry } from './entry-writer.ts';
 import { EventDelivery } from './event-delivery.ts';
-import { KnownTexts } from './known-texts.ts';
 import { LeaderRequests } from './leader-requests.ts';
 import { malformedWriteError } from './malformed-write.ts';
 import { nextZxid } from './next-zxid.ts';
@@ -59,7 +58,6 @@ export class Pipeline {
   ensemble: Ensemble | null = null;
   private readonly owner: PipelineOwner;
   private readonly proposals = new Fifo<Proposal>();
-  private readonly texts = new KnownTexts();
   private readonly waitingReader = new ByteReader();
   private readonly events: EventDelivery;
   private readonly entryLimitBytes: number;
@@ -175,6 +173,7 @@ export class Pipeline {
   /** Logs a leader's proposal and keeps it until it is committed. Throws JuteError if it is malformed. */
   accept({ zxid, entry }: LoggedEntry, at: Instant, outbox: Outbox): void {
     const { header, body } = readProposal(zxid, entry);
+    this.state.pending.clear();
     outbox.append(zxid, entry);
     this.loggedTxns++;
     this.loggedBytes += entry.length;
@@ -258,7 +257,7 @@ export class Pipeline {
   ): void {
     let prepared: Prepared;
     try {
-      prepared = prepareWrite(this.state, context, readWrite(op, reader, this.texts), this.ensemble);
+      prepared = prepareWrite(this.state, context, readWrite(op, reader, this.state.pending), this.ensemble);
     } catch (error) {
       if (!(error instanceof JuteError)) throw error;
       // A malformed write gets its own zxid, as in Apache 3.8. (Apache 3.9 reuses the previous zxid for some of them.)

@@ -1,11 +1,10 @@
 import { type Acl, CreateMode, ErrorCode, OpCode, Perms, parentOf } from '@vivarium/jute';
 import { fixAcl, OPEN_ACL } from '../tree/acl.ts';
-import { NO_NODE } from '../tree/node-id.ts';
 import { CONTAINER_OWNER, NO_OWNER, ownerKind, TTL_MS_MAX, ttlOwner } from '../tree/owner-index.ts';
 import { checkPath, hasParentAndNoNul, sequentialSuffix } from '../tree/path.ts';
 import { quotaViolation } from '../tree/quota.ts';
 import type { TxnBody } from '../tree/txn.ts';
-import { Change } from './pending-changes.ts';
+import type { PathState } from './path-state.ts';
 import { mayChange, overQuota, type Prepared, type WriteContext } from './prepare.ts';
 import type { ServerState } from './server-state.ts';
 import type { CreateWrite } from './write-request.ts';
@@ -17,28 +16,27 @@ import type { CreateWrite } from './write-request.ts';
 export function prepareCreate(state: ServerState, context: WriteContext, request: CreateWrite): Prepared {
   const refused = checkMode(state, request);
   if (refused !== null) return refused;
-  if (!hasParentAndNoNul(request.path)) return ErrorCode.badArguments;
+  const { pending } = state;
+  let { target } = request;
+  if (!hasParentAndNoNul(target.path)) return ErrorCode.badArguments;
   const acl = request.acl === OPEN_ACL ? OPEN_ACL : fixAcl(request.acl, context.ids, context.schemes);
   if (acl === null) return ErrorCode.invalidACL;
-  const parent = state.pending.find(parentOf(request.path));
+  const parent = pending.find(parentOf(target.path));
   if (parent === undefined) return ErrorCode.noNode;
   if (!mayChange(state, parent, Perms.create, context)) return ErrorCode.noAuth;
-  const path = isSequential(request.flags) ? request.path + sequentialSuffix(parent.cversion) : request.path;
+  if (isSequential(request.flags)) target = pending.get(target.path + sequentialSuffix(parent.cversion));
+  const { path } = target;
   if (checkPath(path) !== null) return ErrorCode.badArguments;
-  if (state.pending.exists(path)) return ErrorCode.nodeExists;
+  if (target.exists) return ErrorCode.nodeExists;
   if (isEphemeralOwner(state, parent.owner)) return ErrorCode.noChildrenForEphemerals;
   const { data } = request;
   const bytes = data === null ? 0 : data.length;
   if (state.config.enforceQuota && quotaViolation(state.tree, path, bytes, 1) !== null) {
     return overQuota(state, path);
   }
-  const parentCVersion = (parent.cversion + 1) | 0;
-  const above = parent.editable();
-  above.childCount++;
-  above.cversion = parentCVersion;
-  state.pending.add(above, context.zxid);
-  state.pending.add(new Change(path, NO_NODE, ownerOf(context, request), acl, bytes), context.zxid);
-  return bodyOf(request, path, acl, parentCVersion);
+  pending.create(target, parent, ownerOf(context, request), acl, context.zxid);
+  target.dataLength = bytes;
+  return bodyOf(request, path, acl, parent);
 }
 
 function isSequential(flags: number): boolean {
@@ -88,11 +86,11 @@ function bodyOf(
   { type, data, flags, ttlMs }: CreateWrite,
   path: string,
   sharedAcl: readonly Acl[],
-  parentCVersion: number,
+  { cversion: parentCVersion, node: parent }: PathState,
 ): TxnBody {
   // Casting away `readonly` is safe: ACL arrays are never modified after they are created.
   const acl = sharedAcl as Acl[];
-  if (type === OpCode.createContainer) return { type, path, data, acl, parentCVersion };
-  if (type === OpCode.createTTL) return { type, path, data, acl, parentCVersion, ttlMs };
-  return { type, path, data, acl, ephemeral: isEphemeral(flags), parentCVersion };
+  if (type === OpCode.createContainer) return { type, path, data, acl, parentCVersion, parent };
+  if (type === OpCode.createTTL) return { type, path, data, acl, parentCVersion, ttlMs, parent };
+  return { type, path, data, acl, ephemeral: isEphemeral(flags), parentCVersion, parent };
 }

@@ -2,7 +2,6 @@ import { ErrorCode, OpCode, Perms } from '@vivarium/jute';
 import { membershipText } from '../quorum/membership.ts';
 import type { ReconfigRequest } from '../quorum/plan-reconfiguration.ts';
 import type { Ensemble } from './ensemble.ts';
-import type { Change } from './pending-changes.ts';
 import { mayChange, type Prepared, type WriteContext } from './prepare.ts';
 import type { ServerState } from './server-state.ts';
 
@@ -42,7 +41,7 @@ function prepareHandOver(
   const refusal = ensemble.handOver(successor);
   if (refusal !== ErrorCode.ok) return refusal;
   const data = new TextEncoder().encode(ensemble.configuration);
-  return rewritten(state, context, found, data, OpCode.setData);
+  return rewritten(state, context, data, OpCode.setData);
 }
 
 /** Prepares a membership change. `ensemble` is null for a standalone server. */
@@ -63,19 +62,18 @@ export function prepareReconfig(
   if (!mayChange(state, found, Perms.write, context)) return ErrorCode.noAuth;
   // Store the configuration first, so that a crash cannot leave the transaction on disk without its configuration.
   ensemble.proposeConfiguration(next);
-  return rewritten(state, context, found, new TextEncoder().encode(membershipText(next)), OpCode.reconfig);
+  return rewritten(state, context, new TextEncoder().encode(membershipText(next)), OpCode.reconfig);
 }
 
 function rewritten(
   state: ServerState,
   context: WriteContext,
-  found: Change,
   data: Uint8Array,
   type: typeof OpCode.setData | typeof OpCode.reconfig,
 ): Prepared {
-  const change = found.editable();
-  change.version = NO_VERSION;
-  change.dataLength = data.length;
-  state.pending.add(change, context.zxid);
-  return { type, path: CONFIG_PATH, data, version: NO_VERSION, node: found.node };
+  const target = state.pending.get(CONFIG_PATH);
+  state.pending.edit(target, context.zxid);
+  target.version = NO_VERSION;
+  target.dataLength = data.length;
+  return { type, path: CONFIG_PATH, data, version: NO_VERSION, node: target.node };
 }

@@ -6,7 +6,7 @@ import { checkPath, hasParentAndNoNul } from '../tree/path.ts';
 import { quotaViolation } from '../tree/quota.ts';
 import type { TxnBody } from '../tree/txn.ts';
 import type { Ensemble } from './ensemble.ts';
-import { type Change, DATA_AS_IN_TREE } from './pending-changes.ts';
+import { DATA_AS_IN_TREE, type PathState } from './path-state.ts';
 import { prepareCloseSession } from './prepare-close-session.ts';
 import { prepareCreate } from './prepare-create.ts';
 import { prepareMulti } from './prepare-multi.ts';
@@ -66,17 +66,22 @@ export function prepareWrite(
 export function prepareOne(state: ServerState, context: WriteContext, request: OneWrite): Prepared {
   switch (request.type) {
     case OpCode.setData:
-      return prepareSetData(state, context, request.path, request.data, request.version);
+      return prepareSetData(state, context, request.target, request.data, request.version);
     case OpCode.delete:
-      return prepareDelete(state, context, request.path, request.version);
+      return prepareDelete(state, context, request.target, request.version);
     case OpCode.check:
-      return prepareCheck(state, context, request.path, request.version);
+      return prepareCheck(state, context, request.target, request.version);
   }
   return prepareCreate(state, context, request);
 }
 
-export function mayChange(state: ServerState, change: Change, perm: number, context: WriteContext): boolean {
-  return state.config.skipAcl || allows(change.acl, perm, context.ids, state.config.anySaslUser);
+export function mayChange(
+  state: ServerState,
+  target: PathState,
+  perm: number,
+  context: WriteContext,
+): boolean {
+  return state.config.skipAcl || allows(target.acl, perm, context.ids, state.config.anySaslUser);
 }
 
 /** Counts a write that a hard limit refuses, and returns its error. */
@@ -101,26 +106,24 @@ function nextVersion(current: number, expected: number): number | null {
 function prepareSetData(
   state: ServerState,
   context: WriteContext,
-  path: string,
+  target: PathState,
   data: Uint8Array | null,
   expected: number,
 ): Prepared {
-  const found = state.pending.find(path);
-  if (found === undefined) return missing(path);
-  if (!mayChange(state, found, Perms.write, context)) return ErrorCode.noAuth;
+  const { path, node } = target;
+  if (!target.exists) return missing(path);
+  if (!mayChange(state, target, Perms.write, context)) return ErrorCode.noAuth;
   const bytes = data === null ? 0 : data.length;
   if (state.config.enforceQuota) {
-    const before =
-      found.dataLength === DATA_AS_IN_TREE ? state.tree.dataLength(state.tree.find(path)) : found.dataLength;
+    const before = target.dataLength === DATA_AS_IN_TREE ? state.tree.dataLength(node) : target.dataLength;
     if (quotaViolation(state.tree, path, bytes - before, 0) !== null) return overQuota(state, path);
   }
-  const version = nextVersion(found.version, expected);
+  const version = nextVersion(target.version, expected);
   if (version === null) return ErrorCode.badVersion;
-  const change = found.editable();
-  change.version = version;
-  change.dataLength = bytes;
-  state.pending.add(change, context.zxid);
-  return { type: OpCode.setData, path, data, version, node: found.node };
+  state.pending.edit(target, context.zxid);
+  target.version = version;
+  target.dataLength = bytes;
+  return { type: OpCode.setData, path, data, version, node };
 }
 
 function prepareSetAcl(
@@ -132,37 +135,46 @@ function prepareSetAcl(
   if (checkPath(path) !== null) return ErrorCode.badArguments;
   const acl = fixAcl(request.acl, context.ids, context.schemes);
   if (acl === null) return ErrorCode.invalidACL;
-  const found = state.pending.find(path);
-  if (found === undefined) return ErrorCode.noNode;
-  if (!mayChange(state, found, Perms.admin, context)) return ErrorCode.noAuth;
-  const version = nextVersion(found.aversion, request.version);
+  const target = state.pending.find(path);
+  if (target === undefined) return ErrorCode.noNode;
+  if (!mayChange(state, target, Perms.admin, context)) return ErrorCode.noAuth;
+  const version = nextVersion(target.aversion, request.version);
   if (version === null) return ErrorCode.badVersion;
-  const change = found.editable();
-  change.aversion = version;
-  change.acl = acl;
-  state.pending.add(change, context.zxid);
+  state.pending.edit(target, context.zxid);
+  target.aversion = version;
+  target.acl = acl;
   return { type: OpCode.setACL, path, acl, version };
 }
 
-function prepareCheck(state: ServerState, context: WriteContext, path: string, expected: number): Prepared {
-  const found = state.pending.find(path);
-  if (found === undefined) return missing(path);
-  if (!mayChange(state, found, Perms.read, context)) return ErrorCode.noAuth;
-  const version = nextVersion(found.version, expected);
+function prepareCheck(
+  state: ServerState,
+  context: WriteContext,
+  target: PathState,
+  expected: number,
+): Prepared {
+  const { path } = target;
+  if (!target.exists) return missing(path);
+  if (!mayChange(state, target, Perms.read, context)) return ErrorCode.noAuth;
+  const version = nextVersion(target.version, expected);
   if (version === null) return ErrorCode.badVersion;
   return { type: OpCode.check, path, version };
 }
 
-function prepareDelete(state: ServerState, context: WriteContext, path: string, expected: number): Prepared {
+function prepareDelete(
+  state: ServerState,
+  context: WriteContext,
+  target: PathState,
+  expected: number,
+): Prepared {
+  const { path } = target;
   if (!hasParentAndNoNul(path) || SPECIAL_PATHS.has(path)) return ErrorCode.badArguments;
   const parent = state.pending.find(parentOf(path));
   if (parent === undefined) return ErrorCode.noNode;
   if (!mayChange(state, parent, Perms.delete, context)) return ErrorCode.noAuth;
-  const found = state.pending.find(path);
-  if (found === undefined) return ErrorCode.noNode;
-  if (nextVersion(found.version, expected) === null) return ErrorCode.badVersion;
-  if (found.childCount > 0) return ErrorCode.notEmpty;
-  noteDeletion(state, context, found, parent);
+  if (!target.exists) return ErrorCode.noNode;
+  if (nextVersion(target.version, expected) === null) return ErrorCode.badVersion;
+  if (target.childCount > 0) return ErrorCode.notEmpty;
+  state.pending.delete(target, parent, context.zxid);
   return { type: OpCode.delete, path };
 }
 
@@ -172,20 +184,11 @@ function prepareDelete(state: ServerState, context: WriteContext, path: string, 
  */
 function prepareDeleteContainer(state: ServerState, context: WriteContext, path: string): Prepared {
   const parent = state.pending.find(parentOf(path));
-  const found = state.pending.find(path);
-  if (parent === undefined || found === undefined) return ErrorCode.noNode;
-  if (found.childCount > 0) return ErrorCode.notEmpty;
-  const kind = ownerKind(found.owner);
-  if ((kind !== 'container' && kind !== 'ttl') || found.isPending) return ErrorCode.badVersion;
-  noteDeletion(state, context, found, parent);
+  const target = state.pending.find(path);
+  if (parent === undefined || target === undefined) return ErrorCode.noNode;
+  if (target.childCount > 0) return ErrorCode.notEmpty;
+  const kind = ownerKind(target.owner);
+  if ((kind !== 'container' && kind !== 'ttl') || target.isPending) return ErrorCode.badVersion;
+  state.pending.delete(target, parent, context.zxid);
   return { type: OpCode.deleteContainer, path };
-}
-
-export function noteDeletion(state: ServerState, context: WriteContext, found: Change, parent: Change): void {
-  const above = parent.editable();
-  above.childCount--;
-  state.pending.add(above, context.zxid);
-  const gone = found.editable();
-  gone.exists = false;
-  state.pending.add(gone, context.zxid);
 }

@@ -1,13 +1,13 @@
 import { type ByteReader, CreateMode, JuteError, OpCode } from '@vivarium/jute';
-import type { KnownTexts } from './known-texts.ts';
 import { readMultiHeader } from './multi-read.ts';
+import type { PendingChanges } from './pending-changes.ts';
 import { type CreateWrite, type OneWrite, readOneWrite } from './write-request.ts';
 
 /**
  * Reads the operations of a multi. Throws JuteError for anything that fails the whole request, such as a read
  * operation. Source: Apache's MultiOperationRecord and Op, including their quirks.
  */
-export function readMulti(reader: ByteReader, texts: KnownTexts): OneWrite[] {
+export function readMulti(reader: ByteReader, pending: PendingChanges): OneWrite[] {
   const ops: OneWrite[] = [];
   for (let type = readMultiHeader(reader); type !== null; type = readMultiHeader(reader)) {
     const start = reader.offset;
@@ -16,12 +16,12 @@ export function readMulti(reader: ByteReader, texts: KnownTexts): OneWrite[] {
       case OpCode.create2:
       case OpCode.createContainer:
       case OpCode.createTTL:
-        ops.push(retyped(readOneWrite(type, reader, texts) as CreateWrite));
+        ops.push(retyped(readOneWrite(type, reader, pending) as CreateWrite));
         break;
       case OpCode.delete:
       case OpCode.setData:
       case OpCode.check:
-        ops.push(readOneWrite(type, reader, texts));
+        ops.push(readOneWrite(type, reader, pending));
         break;
       default:
         throw new JuteError('malformed', `operation ${type} in a multi`, start);

@@ -1,7 +1,5 @@
 import { type ByteReader, JuteError } from '@vivarium/jute';
 
-const utf8 = new TextDecoder('utf-8', { ignoreBOM: true });
-
 /** Skips a string. Returns the offset of its first byte; its end is the reader's new offset. */
 export function skipString(reader: ByteReader): number {
   const at = reader.offset;
@@ -11,10 +9,6 @@ export function skipString(reader: ByteReader): number {
   const start = reader.offset;
   reader.offset = start + length;
   return start;
-}
-
-export function textOf(bytes: Uint8Array, start: number, end: number): string {
-  return utf8.decode(bytes.subarray(start, end));
 }
 
 export function holdsNul(bytes: Uint8Array, start: number, end: number): boolean {

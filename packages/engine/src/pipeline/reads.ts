@@ -3,6 +3,7 @@ import {
   acl,
   type ByteReader,
   type ByteWriter,
+  decodeText,
   ErrorCode,
   getEphemeralsRequest,
   nullableString,
@@ -15,7 +16,7 @@ import type { Connection } from '../session/connection.ts';
 import { type AuthId, maskAcl, userOf } from '../tree/acl.ts';
 import { NO_NODE } from '../tree/data-tree.ts';
 import { answerMultiRead, writeChildNames } from './multi-read.ts';
-import { holdsNul, skipString, textOf } from './read-request.ts';
+import { holdsNul, skipString } from './read-request.ts';
 import { mayOn, type ServerState } from './server-state.ts';
 
 const BLANK = 0x20;
@@ -104,7 +105,7 @@ function exists(
   if (node === NO_NODE) {
     if (holdsNul(reader.bytes, start, end)) return ErrorCode.badArguments;
     // Watch for the creation of the znode.
-    if (watch) state.watches.addData(textOf(reader.bytes, start, end), connection);
+    if (watch) state.watches.addData(decodeText(reader.bytes, start, end), connection);
     return ErrorCode.noNode;
   }
   if (!mayOn(state, node, Perms.read, ids)) return ErrorCode.noAuth;

@@ -1,7 +1,8 @@
 import { type ByteReader, OpCode, reconfigRequest } from '@vivarium/jute';
 import type { ReconfigRequest } from '../quorum/plan-reconfiguration.ts';
 import type { RequestedAcl } from '../tree/acl.ts';
-import type { KnownTexts } from './known-texts.ts';
+import type { PathState } from './path-state.ts';
+import type { PendingChanges } from './pending-changes.ts';
 import { readAcl } from './read-acl.ts';
 import { readMulti } from './read-multi.ts';
 
@@ -13,7 +14,8 @@ type CreateOp =
 
 export interface CreateWrite {
   readonly type: CreateOp;
-  readonly path: string;
+  /** The requested path; for a sequential node, the part before the number. */
+  readonly target: PathState;
   readonly data: Uint8Array | null;
   readonly acl: readonly RequestedAcl[];
   readonly flags: number;
@@ -24,14 +26,14 @@ export interface CreateWrite {
 /** An operation that a multi may contain. */
 export type OneWrite =
   | CreateWrite
-  | { readonly type: typeof OpCode.delete; readonly path: string; readonly version: number }
+  | { readonly type: typeof OpCode.delete; readonly target: PathState; readonly version: number }
   | {
       readonly type: typeof OpCode.setData;
-      readonly path: string;
+      readonly target: PathState;
       readonly data: Uint8Array | null;
       readonly version: number;
     }
-  | { readonly type: typeof OpCode.check; readonly path: string; readonly version: number };
+  | { readonly type: typeof OpCode.check; readonly target: PathState; readonly version: number };
 
 export type WriteRequest =
   | OneWrite
@@ -50,48 +52,48 @@ export type WriteRequest =
 const NO_TTL = -1;
 
 /** Parses the body of a write request. Znode data is a view of the reader's bytes, not a copy. Throws JuteError. */
-export function readWrite(op: number, reader: ByteReader, texts: KnownTexts): WriteRequest {
+export function readWrite(op: number, reader: ByteReader, pending: PendingChanges): WriteRequest {
   switch (op) {
     case OpCode.setACL:
       return { type: op, path: reader.string(), acl: readAcl(reader), version: reader.i32() };
     case OpCode.multi:
-      return { type: op, ops: readMulti(reader, texts) };
+      return { type: op, ops: readMulti(reader, pending) };
     case OpCode.reconfig:
       return { type: op, ...reconfigRequest.read(reader) };
     case OpCode.closeSession:
       return { type: op };
   }
-  return readOneWrite(op, reader, texts);
+  return readOneWrite(op, reader, pending);
 }
 
-export function readOneWrite(op: number, reader: ByteReader, texts: KnownTexts): OneWrite {
+export function readOneWrite(op: number, reader: ByteReader, pending: PendingChanges): OneWrite {
   switch (op) {
     case OpCode.setData: {
-      const path = texts.read(reader);
+      const target = pending.read(reader);
       const data = reader.buffer();
-      return { type: op, path, data, version: reader.i32() };
+      return { type: op, target, data, version: reader.i32() };
     }
     case OpCode.create:
     case OpCode.create2:
     case OpCode.createContainer: {
-      const path = reader.string();
+      const target = pending.read(reader);
       const data = reader.buffer();
       const acl = readAcl(reader);
-      return { type: op, path, data, acl, flags: reader.i32(), ttlMs: NO_TTL };
+      return { type: op, target, data, acl, flags: reader.i32(), ttlMs: NO_TTL };
     }
     case OpCode.createTTL: {
-      const path = reader.string();
+      const target = pending.read(reader);
       const data = reader.buffer();
       const acl = readAcl(reader);
-      return { type: op, path, data, acl, flags: reader.i32(), ttlMs: reader.i64() };
+      return { type: op, target, data, acl, flags: reader.i32(), ttlMs: reader.i64() };
     }
     case OpCode.delete: {
-      const path = texts.read(reader);
-      return { type: op, path, version: reader.i32() };
+      const target = pending.read(reader);
+      return { type: op, target, version: reader.i32() };
     }
     case OpCode.check: {
-      const path = texts.read(reader);
-      return { type: op, path, version: reader.i32() };
+      const target = pending.read(reader);
+      return { type: op, target, version: reader.i32() };
     }
   }
   throw new Error(`operation ${op} is not a write`);

@@ -92,7 +92,7 @@ function ownerOf(header: TxnHeader, op: AnyCreate): bigint {
 function create(tree: DataTree, header: TxnHeader, op: AnyCreate, listener: TreeListener): TxnResult {
   const { path, data, acl, parentCVersion } = op;
   const owner = ownerOf(header, op);
-  const node = tree.create(path, data, acl, owner, parentCVersion, header.zxid, header.timeMs);
+  const node = tree.create(path, data, acl, owner, parentCVersion, header.zxid, header.timeMs, op.parent);
   if (node >= 0) listener.created(path, parentOf(path), node, tree.parent(node));
   return ended(op.type, node, path);
 }

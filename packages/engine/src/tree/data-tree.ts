@@ -132,7 +132,7 @@ export class DataTree extends NodeStore {
   /**
    * Adds a znode. A `parentCversion` of -1 increments the parent's cversion. The parent's cversion and pzxid never
    * decrease. During a log replay the node may already exist. The result is then NodeExists, but the node's ACL and the
-   * parent's cversion and pzxid are still updated.
+   * parent's cversion and pzxid are still updated. A caller that knows the parent's node passes it as `found`.
    */
   create(
     path: string,
@@ -142,11 +142,12 @@ export class DataTree extends NodeStore {
     parentCversion: number,
     zxid: Zxid,
     timeMs: number,
+    found = NO_NODE,
   ): NodeOrError {
     const bytes = this.scratchBytesOf(path);
     const end = this.scratchLength;
     const slash = lastSlash(bytes, end);
-    const parent = slash < 0 ? NO_NODE : this.findBytes(bytes, 0, slash);
+    const parent = found !== NO_NODE || slash < 0 ? found : this.findBytes(bytes, 0, slash);
     if (parent === NO_NODE) return ErrorCode.noNode;
     const existing = end === 1 ? ROOT : this.childOf(parent, bytes, slash + 1, end);
     this.raiseCversion(parent, parentCversion, zxid);
@@ -199,10 +200,7 @@ export class DataTree extends NodeStore {
     return ErrorCode.ok;
   }
 
-  /**
-   * Sets a znode's data. If the caller has already looked up `path`, it can pass the node as `found` to save a lookup.
-   * `found` is ignored if that node no longer has this path.
-   */
+  /** Sets a znode's data. A caller that knows the node at `path` passes it as `found`. */
   setData(
     path: string,
     data: Uint8Array | null,
@@ -211,7 +209,7 @@ export class DataTree extends NodeStore {
     timeMs: number,
     found = NO_NODE,
   ): NodeOrError {
-    const node = found !== NO_NODE && this.names.isPath(found, path) ? found : this.find(path);
+    const node = found === NO_NODE ? this.find(path) : found;
     if (node === NO_NODE) return ErrorCode.noNode;
     this.beforeChange(node);
     const before = this.dataLength(node);

@@ -1,7 +1,7 @@
 import type { ByteWriter } from '@vivarium/jute';
 import { type ArenaRef, ByteArena } from './byte-arena.ts';
 import { type NodeId, ROOT } from './node-id.ts';
-import { Column, NONE, type NodeTable } from './node-table.ts';
+import { Column, type NodeTable } from './node-table.ts';
 
 const SLASH = 0x2f;
 /** First byte of a long name, whose length is in the next four bytes. */
@@ -101,29 +101,6 @@ export class NodeNames {
       for (let i = first; i < stop; i++, name++) if (page[name] !== bytes[i]) return false;
       stop = first - 1;
       at = parent;
-    }
-  }
-
-  /**
-   * True if `path` is the node's path. May wrongly return false if the path has non-ASCII characters or a long name
-   * (see `LONG_NAME`).
-   */
-  isPath(node: NodeId, path: string): boolean {
-    const { table, arena } = this;
-    let at = path.length;
-    for (let each = node; ; ) {
-      const row = table.row(each);
-      const offset = table.rowOffset(each);
-      const parent = row[offset + Column.parent] as number;
-      if (parent < 0) return at === 0 && parent === NONE;
-      const ref = row[offset + Column.name] as number;
-      const page = arena.bytesAt(ref);
-      const name = arena.offsetAt(ref);
-      const length = page[name] as number;
-      if (length >= at || length === LONG_NAME) return false;
-      for (let i = length; i > 0; i--) if (page[name + i] !== path.charCodeAt(--at)) return false;
-      if (path.charCodeAt(--at) !== SLASH) return false;
-      each = parent;
     }
   }
 

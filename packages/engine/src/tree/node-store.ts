@@ -56,11 +56,16 @@ export class NodeStore {
   }
 
   /** Like `find`, but takes the path as UTF-8 bytes, as they arrive in a request. Creates no string. */
-  findBytes(bytes: Uint8Array, start: number, end: number): NodeId {
+  findBytes(bytes: Uint8Array, start: number, end: number, hash = this.hashOf(bytes, start, end)): NodeId {
     const length = end - start;
     if (length <= 1 && (length === 0 || bytes[start] === SLASH))
       return this.table.live === 0 ? NO_NODE : ROOT;
-    return this.index.find(hashBytes(this.hashSeed, bytes, start, end), bytes, start, end);
+    return this.index.find(hash, bytes, start, end);
+  }
+
+  /** Returns the hash of a path in UTF-8 bytes, which clients cannot predict. */
+  hashOf(bytes: Uint8Array, start: number, end: number): number {
+    return hashBytes(this.hashSeed, bytes, start, end);
   }
 
   path(node: NodeId): string {

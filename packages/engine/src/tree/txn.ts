@@ -35,15 +35,18 @@ const aclVector = vector(acl);
 const DIGEST_BYTES = 12;
 const DIGEST_VERSION = 2;
 
-type CreateBody = CreateTxn & { readonly type: typeof OpCode.create | typeof OpCode.create2 };
-type CreateContainerBody = CreateContainerTxn & { readonly type: typeof OpCode.createContainer };
-type CreateTtlBody = CreateTtlTxn & { readonly type: typeof OpCode.createTTL };
+// `parent` and `node` are what the check of a write found in the tree, so that applying it needs no second lookup. They
+// are never logged or sent, and are NO_NODE for a znode that a pending transaction was still to create.
+type BelowParent = { readonly parent?: NodeId };
+type CreateBody = CreateTxn & BelowParent & { readonly type: typeof OpCode.create | typeof OpCode.create2 };
+type CreateContainerBody = CreateContainerTxn &
+  BelowParent & { readonly type: typeof OpCode.createContainer };
+type CreateTtlBody = CreateTtlTxn & BelowParent & { readonly type: typeof OpCode.createTTL };
 type DeleteBody = DeleteTxn & {
   readonly type: typeof OpCode.delete | typeof OpCode.deleteContainer;
 };
 type SetDataBody = SetDataTxn & {
   readonly type: typeof OpCode.setData | typeof OpCode.reconfig;
-  /** Node id found when the write was prepared, to save a second lookup. Never logged or sent. */
   readonly node?: NodeId;
 };
 type SetAclBody = SetAclTxn & { readonly type: typeof OpCode.setACL };
