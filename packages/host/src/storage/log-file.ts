@@ -7,8 +7,11 @@ import { isDiskFull } from './storage-error.ts';
 
 /** Preallocation writes and syncs zeros in chunks of this size, so that it never delays a group commit for long. */
 const ZERO_PIECE_BYTES = 1024 * 1024;
-/** Maximum preallocated space after the last record. A file with few writes preallocates less. */
-const ZERO_WINDOW_BYTES_MAX = 16 * 1024 * 1024;
+/**
+ * Maximum preallocated space after the last record. A file with few writes preallocates less. Zeros that are left when
+ * the log continues in a new file were written for nothing, and a log of small records ends at about 10 MiB.
+ */
+const ZERO_WINDOW_BYTES_MAX = 4 * 1024 * 1024;
 const ZEROS = new Uint8Array(ZERO_PIECE_BYTES);
 /** File name of the next log while it is prepared ahead of use. Apache does not recognise this name as a log. */
 export const NEXT_LOG_NAME = 'vivarium-next-log';
