@@ -18,6 +18,11 @@ const SERVING_TICK_MS = 50;
  * otherwise the first client would wait too long.
  */
 const UNSENT_CLIENTS_MAX = 16;
+/**
+ * Log records wait for the end of the event loop turn, so that the writes of all clients in that turn share one sync.
+ * At this size they are written at once, so that the disk works while the member handles more requests.
+ */
+const UNWRITTEN_BYTES_MAX = 64 * 1024;
 
 /** Handlers for the output that the member's state machine leaves in its outbox after each input. */
 export interface OutboxSinks {
@@ -104,18 +109,22 @@ export class MemberDriver {
       this.stepping = false;
       this.settle();
     } catch (error) {
-      this.stop();
-      this.sinks.failed(error instanceof Error ? error : new Error(String(error)));
+      this.fail(error);
     }
+  }
+
+  private fail(error: unknown): void {
+    this.stop();
+    this.sinks.failed(error instanceof Error ? error : new Error(String(error)));
   }
 
   private settle(): void {
     const { outbox, sinks } = this;
-    if (outbox.diskOrders.length > 0) sinks.disk(outbox.diskOrders.splice(0));
+    if (!outbox.diskOrders.every(mayWait)) this.write();
     if (outbox.clientOrders.length > 0) sinks.clients(outbox);
     if (outbox.linkOrders.length > 0) sinks.links(outbox);
     if (outbox.replies.size >= UNSENT_CLIENTS_MAX) this.send();
-    else if (outbox.replies.size > 0 || outbox.linkBytes.size > 0) this.sendSoon();
+    if (!outbox.isEmpty) this.sendSoon();
     if (outbox.events.length > 0) this.tell(outbox.events.splice(0));
   }
 
@@ -129,14 +138,26 @@ export class MemberDriver {
     this.sinks.events(events);
   }
 
-  /** Schedules `send` for the end of this event loop turn, to batch the output into one write per connection. */
+  /** Schedules the output for the end of this event loop turn, to batch it into one write per connection and log. */
   private sendSoon(): void {
     if (this.sending) return;
     this.sending = true;
     setImmediate(() => {
       this.sending = false;
-      if (!this.ended) this.send();
+      if (this.ended) return;
+      try {
+        this.write();
+        this.send();
+      } catch (error) {
+        this.fail(error);
+      }
     });
+  }
+
+  /** Starts pending disk operations now. After `stop` it does nothing: a step that threw may have left half a record. */
+  write(): void {
+    const { diskOrders } = this.outbox;
+    if (!this.ended && diskOrders.length > 0) this.sinks.disk(diskOrders.splice(0));
   }
 
   /** Flushes pending output to clients and members now, instead of at the end of this event loop turn. */
@@ -145,4 +166,8 @@ export class MemberDriver {
     if (outbox.replies.size > 0) sinks.clients(outbox);
     if (outbox.linkBytes.size > 0) sinks.links(outbox);
   }
+}
+
+function mayWait(order: DiskOrder): boolean {
+  return order.type === 'append' && order.records.length < UNWRITTEN_BYTES_MAX;
 }

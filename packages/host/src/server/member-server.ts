@@ -255,6 +255,7 @@ export abstract class MemberServer {
   }
 
   private closeStorage(): Promise<void> {
+    this.driver.write();
     this.closing ??= this.parts.storage.close();
     return this.closing;
   }

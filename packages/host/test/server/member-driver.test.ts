@@ -1,6 +1,9 @@
+import { setImmediate } from 'node:timers/promises';
 import type { MemberInput, Outbox } from '@vivarium/engine';
+import type { Zxid } from '@vivarium/jute';
 import type { Mode } from '@vivarium/timeline';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import { now } from '../../src/server/clock.ts';
 import { MemberDriver } from '../../src/server/member-driver.ts';
 import type { MemberPort } from '../../src/server/member-port.ts';
 
@@ -52,5 +55,61 @@ describe('a member driver', () => {
     vi.advanceTimersByTime(50);
     expect(ticksInASecond()).toBe(100);
     expect(driver.lag.summary().max).toBe(0);
+  });
+});
+
+describe('the log records of a member driver', () => {
+  /** Returns a driver whose member logs the bytes that it receives, and throws after logging none. */
+  function logging() {
+    const written: string[][] = [];
+    let zxid = 0;
+    const step = (input: MemberInput, outbox: Outbox): void => {
+      if (input.type === 'snapshotWanted') outbox.diskOrders.push({ type: 'roll' });
+      if (input.type !== 'clientBytes') return;
+      outbox.append(++zxid as Zxid, input.bytes);
+      if (input.bytes.length === 0) throw new Error('a broken invariant');
+    };
+    const ignore = (): void => undefined;
+    const driver = new MemberDriver({ step } as MemberPort, {
+      clients: ignore,
+      links: ignore,
+      disk: (orders) =>
+        written.push(
+          orders.map((each) => ('lastZxid' in each ? `${each.firstZxid}-${each.lastZxid}` : each.type)),
+        ),
+      events: ignore,
+      tick: ignore,
+      failed: ignore,
+    });
+    const log = (bytes: number) =>
+      driver.step({ type: 'clientBytes', at: now(), connection: 1, bytes: new Uint8Array(bytes) });
+    return { driver, log, written };
+  }
+
+  it('go to the disk together at the end of the event loop turn', async () => {
+    const { log, written } = logging();
+    log(100);
+    log(100);
+    expect(written).toEqual([]);
+    await setImmediate();
+    expect(written).toEqual([['1-2']]);
+  });
+
+  it('go to the disk at once when they are large, or when another disk operation follows', () => {
+    const { driver, log, written } = logging();
+    log(100);
+    log(64 * 1024);
+    log(100);
+    driver.step({ type: 'snapshotWanted', at: now() });
+    expect(written).toEqual([['1-2'], ['3-3', 'roll']]);
+  });
+
+  it('are dropped after a step has thrown', async () => {
+    const { driver, log, written } = logging();
+    log(100);
+    log(0);
+    driver.write();
+    await setImmediate();
+    expect(written).toEqual([]);
   });
 });
