@@ -2,6 +2,7 @@ import type { Socket } from 'node:net';
 import type { ConnectionId } from '@vivarium/engine';
 import type { ByteWriter } from '@vivarium/jute';
 import type { AcceptedClient } from './client-port.ts';
+import { descriptorOf, writeDirectly } from './direct-writes.ts';
 
 /** Backpressure: above this many unsent bytes, stop reading from the connection until they are sent. */
 const UNSENT_PAUSE_BYTES = 256 * 1024;
@@ -23,6 +24,7 @@ export class ClientConnection {
   closingSinceMs = 0;
   /** The received chunk that is being handled. The `stmk` command reads its argument from it. */
   chunk: Uint8Array = NOTHING;
+  private readonly descriptor: number;
   private pausedByMember = false;
   private pausedByOutput = false;
   private awaitsDrain = false;
@@ -33,6 +35,7 @@ export class ClientConnection {
     this.address = client.address;
     this.port = client.port;
     this.secure = client.secure;
+    this.descriptor = descriptorOf(client.socket);
   }
 
   get reading(): boolean {
@@ -47,8 +50,10 @@ export class ClientConnection {
     const { socket } = this;
     if (socket.destroyed || socket.writableEnded) return true;
     const { bytes, length } = writer;
+    const sent = socket.writableLength === 0 ? writeDirectly(this.descriptor, bytes, length) : 0;
+    if (sent === length) return true;
     // Pass a Buffer, because the stream would otherwise create one itself.
-    socket.write(Buffer.from(bytes.buffer, bytes.byteOffset, length));
+    socket.write(Buffer.from(bytes.buffer, bytes.byteOffset + sent, length - sent));
     if (socket.writableLength === 0) return true;
     if (socket.writableLength > UNSENT_PAUSE_BYTES && !this.pausedByOutput) {
       this.pausedByOutput = true;
@@ -90,9 +95,18 @@ export class ClientConnection {
     });
   }
 
+  /**
+   * Stops passing input to the member. The socket is only paused when input arrives (see `holdsBack`): most clients
+   * send nothing before they get their replies, and each pause of a socket costs two system calls.
+   */
   pause(): void {
     this.pausedByMember = true;
-    this.socket.pause();
+  }
+
+  /** If the connection is paused, returns the chunk to the socket, which emits it again after `resume`. */
+  holdsBack(chunk: Buffer): boolean {
+    if (this.pausedByMember) this.socket.pause().unshift(chunk);
+    return this.pausedByMember;
   }
 
   resume(): void {
@@ -111,6 +125,6 @@ export class ClientConnection {
   }
 
   private resumeIfWanted(): void {
-    if (!this.pausedByMember && !this.pausedByOutput) this.socket.resume();
+    if (!this.pausedByMember && !this.pausedByOutput && this.socket.isPaused()) this.socket.resume();
   }
 }

@@ -98,7 +98,7 @@ export class ClientConnections {
   }
 
   private received(connection: ClientConnection, bytes: Buffer): void {
-    if (connection.closing) return;
+    if (connection.closing || connection.holdsBack(bytes)) return;
     this.bytesReceived += bytes.length;
     // Pass a plain Uint8Array: the member creates views of the chunk, and creating a view of a Buffer takes several
     // times as long.

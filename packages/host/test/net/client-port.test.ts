@@ -1,3 +1,4 @@
+import { randomBytes } from 'node:crypto';
 import { once } from 'node:events';
 import { connect } from 'node:net';
 import { afterEach, describe, expect, it } from 'vitest';
@@ -93,6 +94,28 @@ describe('the plain client port', () => {
     expect(member.inputs.filter(({ type }) => type === 'clientBytes')).toHaveLength(2);
     other.write(`resume ${connection}`);
     expect(await readSome(quiet)).toBe('x');
+  });
+
+  it('keeps the order of bytes over a pause, and of replies that the kernel accepts only in part', async () => {
+    const { member, port, connections } = await fixture();
+    const [client, other] = [await dial(port), await dial(port)];
+    client.write('pause');
+    const { connection } = await member.next('clientBytes');
+    const sent = randomBytes(6 * 1024 * 1024).toString('hex');
+    client.write(sent);
+    other.write(`resume ${connection}`);
+    // The client reads nothing until the echo has filled the kernel's buffers.
+    await expect
+      .poll(() => connections.byId.get(connection)?.socket.writableLength, { timeout: 60_000 })
+      .toBeGreaterThan(0);
+    const chunks: Buffer[] = [];
+    let length = 0;
+    for await (const chunk of client) {
+      chunks.push(chunk);
+      length += chunk.length;
+      if (length >= sent.length) break;
+    }
+    expect(Buffer.concat(chunks).toString() === sent).toBe(true);
   });
 
   it('stops reading from a client that does not read its replies', async () => {
