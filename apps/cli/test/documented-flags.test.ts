@@ -4,14 +4,14 @@ import { UP_HELP } from '../src/up-help.ts';
 
 const read = (path: string): string => readFileSync(new URL(path, import.meta.url), 'utf8');
 const flagsIn = (lines: readonly string[] | null): string[] =>
-  (lines ?? []).flatMap((line) => line.match(/(?<=--)[a-z-]+/g) ?? []).sort();
+  (lines ?? []).flatMap((line) => line.match(/(?<=--)[a-z\d-]+/g) ?? []).sort();
 
 /** Flags that the help omits, because they are only safe in a container. */
 const FOR_CONTAINERS = ['host', 'published-on-loopback'];
 
 describe('the flags of vivarium up', () => {
   const source = ['up', 'kerberos-flags', 'backup-flags'].map((name) => read(`../src/${name}.ts`)).join('');
-  const accepted = [...(source.match(/[a-z-]+(?='?: \{ type: ')/g) ?? [])].sort();
+  const accepted = [...(source.match(/[a-z\d-]+(?='?: \{ type: ')/g) ?? [])].sort();
 
   it('are printed in docs/dashboard.md; renew it with --update', async () => {
     const page = '../../../docs/dashboard.md';

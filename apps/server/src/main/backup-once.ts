@@ -108,6 +108,8 @@ async function make(
     }
     const all = sourcesOf(watched, clients, live, () => []);
     const sources = all.filter(({ name }) => source === null || name === source);
+    // A source that is switched off is not worth a line in each mail of cron.
+    const isTried = { tap: external.tap, admin: adminPort !== 0, walk: true };
     const skipped: string[] = [];
     const made = await takeBackup(
       { place, ensemble: ensembleOf(external), clients, wallMs },
@@ -116,7 +118,7 @@ async function make(
         trigger: 'command',
         signal,
         onProgress: () => {},
-        onSkipped: (_, { en }) => skipped.push(en),
+        onSkipped: (name, { en }) => isTried[name] && skipped.push(en),
       },
     );
     for (const reason of skipped) print?.(reason);

@@ -18,7 +18,7 @@ export const en = {
         401: 'accepts no login of this connection; over TLS, passwords are not sent to it',
         403: 'needs all permissions on /',
         404: 'has no snapshot command, which needs ZooKeeper 3.9',
-        429: 'allows one snapshot in admin.rateLimiterIntervalInMS, by default 5 minutes',
+        429: 'allows one snapshot in admin.rateLimiterIntervalInMS',
         503: 'has snapshots switched off (admin.snapshot.enabled)',
       }[status] ?? 'sent no snapshot'
     } (HTTP ${status}).`,

@@ -17,7 +17,7 @@ export const zh: typeof en = {
         401: '不接受此连接的登录信息；使用 TLS 时不会向它发送密码',
         403: '要求拥有 / 上的全部权限',
         404: '没有 snapshot 命令，该命令需要 ZooKeeper 3.9',
-        429: '在 admin.rateLimiterIntervalInMS（默认 5 分钟）内只允许一次快照',
+        429: '在 admin.rateLimiterIntervalInMS 内只允许一次快照',
         503: '已关闭快照功能（admin.snapshot.enabled）',
       }[status] ?? '没有返回快照'
     }（HTTP ${status}）。`,

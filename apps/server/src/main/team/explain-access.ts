@@ -47,7 +47,7 @@ export async function explainAccess(
     lines: [
       who,
       `${right} in ${where}: ${verdict}`,
-      ...found.steps.map((step) => `  ${step.isMet ? 'yes' : 'no '}  ${textOf(step, ensemble)}`),
+      ...found.steps.map((step) => `  ${step.isMet ? 'yes' : 'no '}  ${textOf(step, ensemble, right)}`),
       ...(found.isAllowed ? [] : [`Who can: ${helpers === '' ? 'nobody' : helpers}`]),
     ],
     isAllowed: found.isAllowed,
@@ -76,7 +76,7 @@ function rightsOf(team: DeclaredTeam, person: Person): string[] {
   });
 }
 
-function textOf(step: AccessStep, ensemble: string): string {
+function textOf(step: AccessStep, ensemble: string, right: string): string {
   switch (step.kind) {
     case 'name':
       return step.name === null ? 'no line names this person or their groups' : `named as ${step.name}`;
@@ -85,7 +85,7 @@ function textOf(step: AccessStep, ensemble: string): string {
         ? `no line gives a role in ${ensemble}`
         : `${step.role} in ${ensemble} by line ${step.line}`;
     case 'role':
-      return `needs the role ${step.role}`;
+      return `needs the role ${step.role}${right === 'backup' ? ', and backups: true in its line' : ''}`;
     case 'path':
       return step.below.length === 0
         ? 'below names no path'

@@ -66,7 +66,7 @@ describe('access lines', () => {
   it('let everybody who signed in view the server itself, and need `*` for more', () => {
     expect(rightsOf(signedIn('user:nobody'), null)).toEqual(['view']);
     expect(rightsOf(signedIn('token:ci'), null)).toEqual(['view']);
-    expect(rightsOf(signedIn('user:ada@example.com'), null)).toEqual(RIGHTS);
+    expect(rightsOf(signedIn('user:ada@example.com'), null)).toEqual(RIGHTS.filter((each) => each !== 'backup'));
   });
 
   it('change at once with the file', () => {
