@@ -15,7 +15,7 @@ import { type Subjects, startSubject } from './subject.ts';
 const HELP = `Measures Apache ZooKeeper 3.8.0 and ours in turn, in one run.
   client         instead: our client and those of the registry, which are installed in a temporary folder
   dashboard      instead: the page in a real Chromium, with three members (cells: start, rest, import, children, search,
-                 activity, pixel, value, busy, crowd, deaf, past, outage, team, sessions; only if named: memory)
+                 activity, backup, pixel, value, busy, crowd, deaf, past, outage, team, sessions; only if named: memory)
   --cells TEXT   only cells whose name contains this; may be given more than once
                  (special ones: sessions, children, nodes, start, failover, hand-over, simulator)
   --members N    1 (default) or 3: servers of each kind, clients spread over them; with 3 also failover and hand-over

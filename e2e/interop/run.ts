@@ -7,6 +7,8 @@ import { type Suite, SuiteReport } from './report.ts';
 import { subject } from './subject.ts';
 import { adminServerSuite } from './suites/admin-server.ts';
 import { auditAddressesSuite } from './suites/audit-addresses.ts';
+import { backupsSuite } from './suites/backups.ts';
+import { backupsS3Suite } from './suites/backups-s3.ts';
 import { behindProxySuite } from './suites/behind-proxy.ts';
 import { cleanupSuite } from './suites/cleanup.ts';
 import { cliMtSuite } from './suites/cli-mt.ts';
@@ -108,6 +110,7 @@ const lanes: readonly (readonly Suite[])[] = [
   ],
   [
     adminServerSuite,
+    backupsSuite,
     serverVersionsSuite,
     securedEnsemblesSuite,
     membersWithTlsSuite,
@@ -117,7 +120,7 @@ const lanes: readonly (readonly Suite[])[] = [
 ];
 
 /** Suites that only run when named, because they need more time or memory than CI has. */
-const onRequest: readonly Suite[] = [npmStartSuite, kafkaSuite, goZkSuite];
+const onRequest: readonly Suite[] = [npmStartSuite, kafkaSuite, goZkSuite, backupsS3Suite];
 
 const isCi = process.env.CI !== undefined;
 

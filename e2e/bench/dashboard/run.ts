@@ -1,5 +1,6 @@
 import { availableParallelism, loadavg } from 'node:os';
 import { fillSeen, measureActivity } from './activity-case.ts';
+import { measureBackup } from './backup-case.ts';
 import { measureBusy, measureCrowd, measureDeaf, measureMemory, prepareHot } from './busy-cases.ts';
 import { measureImports } from './import-case.ts';
 import { measureOutages } from './outage-cases.ts';
@@ -46,6 +47,7 @@ const LIVE_CASES = [
   'children',
   'search',
   'activity',
+  'backup',
   'pixel',
   'busy',
   'value',
@@ -120,11 +122,12 @@ async function measureLive(
     await measureChildren(stage, sizes, outcomes);
     await measureTable(stage, '/children', sizes, outcomes);
   }
-  if (['search', 'activity'].some(wanted)) {
+  if (['search', 'activity', 'backup'].some(wanted)) {
     await stage.create('/rest');
     const made = wanted('children') ? sizes.children + sizes.manyChildren : 0;
     await fillSeen(stage, '/rest', sizes.nodes - made);
     if (wanted('search')) await measureSearch(stage, sizes.nodes, sizes.repetitions, outcomes);
+    if (wanted('backup')) await measureBackup(stage, outcomes);
     if (wanted('activity')) await measureActivity(stage, sizes.nodes, sizes.repetitions, outcomes);
   }
   if (wanted('outage')) await measureOutages(stage, outcomes);

@@ -236,6 +236,13 @@ export const STAGES = [
     counts: { 'runs of the first steps and of the unit tests': 1 },
     arguments: () => [`${HERE}/other-node.mjs`, major],
   })),
+  {
+    name: 'backups to S3',
+    units: 1,
+    seeds: 0,
+    counts: { 'uploads killed': 1 },
+    arguments: interop('backups to S3'),
+  },
   drills('drills, all commands allowed', { 'runs of all drills': 1 }, 'check'),
   drills(
     "drills, Apache's default whitelist",
