@@ -65,21 +65,8 @@ export async function assemble(options: AssembleOptions, shared: Shared, stack: 
   const source = maskedSource(unmasked, masks.hides);
   const { status, writer } = source;
   const { viewModel } = status;
-  const context = {
-    stack,
-    hub,
-    source,
-    masks,
-    dataDir,
-    state,
-    connection,
-    audit,
-    aliases,
-    may,
-    rules,
-    wallMs,
-    log,
-  };
+  const identity = { dataDir, state, connection };
+  const context = { ...identity, stack, hub, source, masks, audit, aliases, may, rules, wallMs, log };
   // Writes need the real values, for example to undo them.
   const writing = { ...context, source: unmasked };
 
