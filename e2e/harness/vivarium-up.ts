@@ -89,12 +89,17 @@ export class Vivarium {
     return Vivarium.of(launch(args, env), dataDir);
   }
 
+  /** Starts `vivarium open`. `discard` removes `dataDir`, which should hold the opened files. */
+  static onFiles(dataDir: string, paths: readonly string[], env: Environment = {}): Promise<Vivarium> {
+    return Vivarium.of(launch(['open', '--port', '0', ...paths], env), dataDir, '');
+  }
+
   /** Wraps an already started process that prints the same output as `vivarium up`. */
-  static async of(child: ChildProcess, dataDir: string): Promise<Vivarium> {
+  static async of(child: ChildProcess, dataDir: string, knownMembers?: string): Promise<Vivarium> {
     const { stdout } = child;
     if (stdout === null) throw new Error('the process has no output to read');
     let url: string | undefined;
-    let members: string | undefined;
+    let members = knownMembers;
     for await (const line of createInterface({ input: stdout })) {
       url ??= /(http:\/\/127\.0\.0\.1:\d+\/enter\?token=[\w-]+)/.exec(line)?.[1];
       members ??= /clients connect to ([\w.:,-]+)/.exec(line)?.[1];

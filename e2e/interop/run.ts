@@ -37,6 +37,7 @@ import { memberChangesSuite } from './suites/member-changes.ts';
 import { memberLoginsSuite } from './suites/member-logins.ts';
 import { membersWithTlsSuite } from './suites/members-with-tls.ts';
 import { observingSuite } from './suites/observing.ts';
+import { openedFoldersSuite } from './suites/opened-folders.ts';
 import { recipesCuratorSuite } from './suites/recipes-curator.ts';
 import { recipesScenariosSuite } from './suites/recipes-scenarios.ts';
 import { reconfigRequestsSuite } from './suites/reconfig-requests.ts';
@@ -76,6 +77,7 @@ const lanes: readonly (readonly Suite[])[] = [
     scriptsSuite,
     tlsSuite,
     directoriesSuite,
+    openedFoldersSuite,
     killsSuite,
     clientRestartsSuite,
     cleanupSuite,

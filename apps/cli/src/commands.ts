@@ -2,6 +2,7 @@ import { BACKUP_HELP } from './backup-help.ts';
 import { CLI_USAGE } from './cli/cli-arguments.ts';
 import { DOCTOR_HELP } from './doctor-help.ts';
 import { ACCOUNT_HELP, TOKEN_HELP } from './login/login-help.ts';
+import { OPEN_HELP } from './open-help.ts';
 import { LOG_HELP, logCommand, SNAPSHOT_HELP, snapshotCommand } from './print.ts';
 import { REPAIR_HELP } from './repair-help.ts';
 import { SERVER_HELP } from './server/server-arguments.ts';
@@ -30,6 +31,11 @@ export const COMMANDS: Readonly<Record<string, Command>> = {
     summary: 'watch a running ensemble for some seconds, and print what is wrong and how to fix it',
     help: DOCTOR_HELP,
     run: async (args) => (await import('./doctor.ts')).doctorCommand(args),
+  },
+  open: {
+    summary: 'show the files of stopped or broken members, and whether they start',
+    help: OPEN_HELP,
+    run: async (args) => (await import('./open.ts')).openCommand(args),
   },
   backup: {
     summary: 'back up a running ensemble into a folder or to S3, or list the backups',

@@ -2,52 +2,28 @@ import { parseArgs } from 'node:util';
 import { parseConnectString } from '@vivarium/client';
 import { ConfigError } from '@vivarium/config';
 import { checkChosenSettings } from '@vivarium/host';
-import { onStopSignal, openPage } from '@vivarium/platform';
 import { type DashboardOptions, startDashboard } from '@vivarium/server';
 import { BACKUP_OPTIONS, backupsOf } from './backup-flags.ts';
 import { KERBEROS_OPTIONS, kerberosOf } from './kerberos-flags.ts';
 import { keptByNpm } from './npm-options.ts';
+import { checkPort, PAGE_OPTIONS, pageOptionsOf, printLine, servePage } from './serve-page.ts';
 import { UsageError } from './usage-error.ts';
 
-const PORT_MAX = 65_535;
 const MEMBERS_MAX = 9;
-/** Timeout for a graceful shutdown, ms. */
-const STOP_MS = 10_000;
 
 /** Runs `vivarium up`: an ensemble in this process and its dashboard, until SIGTERM or SIGINT. */
 export async function upCommand(args: readonly string[]): Promise<number> {
   const kept = keptByNpm(Object.keys(OPTIONS), args, process.env);
   if (kept !== null) throw new UsageError(kept);
   const options = parseUpArguments(args);
-  const told = new Promise<void>(onStopSignal);
-  // Ignore write errors, so that the ensemble survives a closed pipe, as in `vivarium up | head -2`.
-  for (const output of [process.stdout, process.stderr]) output.on('error', () => undefined);
-  const dashboard = await startDashboard({ ...options, print });
-  if (parsed(args).open === true)
-    // The printed URL is single-use, so create another one for the browser.
-    openPage(dashboard.newUrl(), (program) =>
-      print(`--open: ${program} could not open a browser; use the address above`),
-    );
-  await told;
-  // Exit even if something still keeps the process alive. The next start recovers the data as after a crash.
-  let code = 1;
-  setTimeout(() => process.exit(code), STOP_MS).unref();
-  await dashboard.close();
-  code = 0;
-  return code;
-}
-
-/** Prints a line. At a terminal, a URL in the line is shown in bold. */
-function print(line: string): void {
-  const isPlain = !process.stdout.isTTY || process.env.NO_COLOR !== undefined;
-  process.stdout.write(`${isPlain ? line : line.replace(/http:\S+$/, '\u001b[1m$&\u001b[22m')}\n`);
+  return servePage(() => startDashboard({ ...options, print: printLine }), parsed(args).open === true);
 }
 
 /** @throws UsageError */
 export function parseUpArguments(args: readonly string[]): DashboardOptions {
   const options = parsed(args);
-  const { port, data, connect, members, observers, host, 'published-on-loopback': published } = options;
-  if (port !== undefined) checkPort('--port', port, 0);
+  const { data, connect, members, observers } = options;
+  const page = pageOptionsOf(options);
   const connectConfig = options['connect-config'];
   checkConnect(connect, connectConfig, options.ensemble);
   const isElsewhere = connect !== undefined || connectConfig !== undefined;
@@ -80,15 +56,8 @@ export function parseUpArguments(args: readonly string[]): DashboardOptions {
     throw new UsageError('--server-log needs --connect; the embedded members report their own faults');
   if (!isElsewhere && options.name !== undefined)
     throw new UsageError('--name needs --connect; the embedded ensemble is always called "local"');
-  const everywhere = host === '0.0.0.0' && published === true;
-  if (host !== undefined && host !== '127.0.0.1' && !everywhere)
-    throw new UsageError(
-      `--host ${host}: the page listens on 127.0.0.1 only. In a container whose port is published on the loopback ` +
-        'address alone, use --host 0.0.0.0 --published-on-loopback',
-    );
   return {
-    ...(everywhere ? { isPublishedOnLoopback: true } : {}),
-    ...(port === undefined ? {} : { port: Number(port) }),
+    ...page,
     ...(data === undefined ? {} : { dataDir: data }),
     ...(connect === undefined ? {} : { connect }),
     ...(connectConfig === undefined
@@ -131,12 +100,6 @@ function routeOf(
   if (!isElsewhere && (proxy ?? clientFiles) !== undefined)
     throw new UsageError(`${proxy === undefined ? '--client-config' : '--proxy'} needs --connect`);
   return { ...(proxy === undefined ? {} : { proxy }), ...(clientFiles === undefined ? {} : { clientFiles }) };
-}
-
-/** @throws UsageError */
-function checkPort(option: string, port: string, least: number): void {
-  if (!/^[0-9]+$/.test(port) || Number(port) < least || Number(port) > PORT_MAX)
-    throw new UsageError(`${option} ${port}: must be a number from ${least} to ${PORT_MAX}`);
 }
 
 /** @throws UsageError */
@@ -255,8 +218,7 @@ function count(name: string, text: string, least: number): number {
 }
 
 export const OPTIONS = {
-  port: { type: 'string' },
-  open: { type: 'boolean' },
+  ...PAGE_OPTIONS,
   'client-port': { type: 'string' },
   'quorum-port': { type: 'string' },
   set: { type: 'string', multiple: true },
@@ -273,8 +235,6 @@ export const OPTIONS = {
   members: { type: 'string' },
   observers: { type: 'string' },
   'keep-snapshots': { type: 'string' },
-  host: { type: 'string' },
-  'published-on-loopback': { type: 'boolean' },
   probe: { type: 'boolean' },
   tap: { type: 'boolean' },
   'admin-port': { type: 'string' },

@@ -7,6 +7,7 @@ export { type BackupOutcome, backUpOnce, listBackups } from './main/backup-once.
 export { type CheckOptions, checkFiles, type RepairOptions, repairFiles } from './main/check-files.ts';
 export type { DashboardOptions } from './main/dashboard-options.ts';
 export { type DoctorOptions, runDoctor } from './main/doctor.ts';
+export { openFiles } from './main/open-files.ts';
 export { type Dashboard, startDashboard } from './main/start-dashboard.ts';
 export { type CheckedTeam, checkTeam } from './main/team/check-team.ts';
 export { type AccessQuestion, explainAccess } from './main/team/explain-access.ts';

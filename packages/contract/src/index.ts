@@ -445,6 +445,7 @@ export {
   statView,
 } from './node.ts';
 export { type NoticeFacts, type NoticeView, noticeView } from './notice.ts';
+export type { CopyPart, OpenedCopyView } from './opened-copy.ts';
 export {
   type OutlineApplication,
   type OutlinePart,

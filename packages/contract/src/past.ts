@@ -50,6 +50,8 @@ export const momentView = Type.Object(
     from: orNull(txnTime),
     /** While a backup is `loading` without a replica: the number of live znodes read so far, to compare it. */
     znodesRead: Type.Optional(Type.Integer()),
+    /** Set for a moment at which Apache was writing the snapshot that the tree is built from. It has some later changes. */
+    isFuzzy: Type.Optional(Type.Literal(true)),
     /** Present for a backup. Its tree is not of one moment unless `isExact`. */
     backup: Type.Optional(Type.Object({ id: Type.String(), isExact: Type.Boolean() }, closed)),
   },

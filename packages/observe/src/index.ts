@@ -20,7 +20,14 @@ export {
 export { type FileDamage, FileHistory, type FileState } from './history/file-history.ts';
 export { type HistoryFiles, historyFilesAmong, type StoredFile } from './history/history-files.ts';
 export { HistoryReader } from './history/history-reader.ts';
-export { DENY_ALL, hideIn, type PastTree, PastTrees, type PastTreesPorts } from './history/past-trees.ts';
+export {
+  DENY_ALL,
+  hideIn,
+  type PastTree,
+  PastTrees,
+  type PastTreesPorts,
+  pastTreeOf,
+} from './history/past-trees.ts';
 export { type SubtreeSteps, subtreeSteps } from './history/subtree-steps.ts';
 export { TreeHistory, type TreeHistoryOptions } from './history/tree-history.ts';
 export { factsOf, type TxnFacts } from './history/txn-facts.ts';

@@ -5,7 +5,8 @@ import type { People } from '../auth/access/people.ts';
 import type { TeamLogin } from '../auth/login/team-login.ts';
 import { asFaultError, type FaultError, refuse } from '../base/faults.ts';
 import type { LogEvent } from '../base/log-event.ts';
-import { HANDLER_TIMEOUT_MS } from '../base/timeouts.ts';
+import { HANDLER_TIMEOUT_MS, SHELL_TIMEOUT_MS } from '../base/timeouts.ts';
+import type { SessionAliases } from '../storage/session-aliases.ts';
 import { hideIds } from '../tree/hide-ids.ts';
 import { permitMoments } from '../writes/jobs/job-moment.ts';
 import { limitAnswers } from './answer-limit.ts';
@@ -20,8 +21,8 @@ import { alertsRoutes } from './routes/alerts.ts';
 import { applicationRoutes } from './routes/applications.ts';
 import { auditRoutes } from './routes/audit.ts';
 import { backupRoutes } from './routes/backups.ts';
-import { bulkRoutes } from './routes/bulk.ts';
-import { childrenRoutes } from './routes/children.ts';
+import { bulkReadingRoutes, bulkRoutes } from './routes/bulk.ts';
+import { childrenReadingRoutes, childrenRoutes } from './routes/children.ts';
 import { connectionRoutes } from './routes/connections.ts';
 import { demoRoutes } from './routes/demo.ts';
 import { ensembleRoutes } from './routes/ensemble.ts';
@@ -31,19 +32,19 @@ import { guardRoutes } from './routes/guard.ts';
 import { healthRoutes } from './routes/health.ts';
 import { historyRoutes } from './routes/history.ts';
 import { identityRoutes } from './routes/identity.ts';
-import { jobRoutes } from './routes/jobs.ts';
+import { jobReadingRoutes, jobRoutes } from './routes/jobs.ts';
 import { meRoutes } from './routes/me.ts';
 import { pageRoutes } from './routes/page.ts';
 import { pageSessionRoutes } from './routes/page-session.ts';
-import { pastRoutes } from './routes/past.ts';
+import { pastReadingRoutes, pastRoutes } from './routes/past.ts';
 import { quotaRoutes } from './routes/quota.ts';
 import { recipeRoutes } from './routes/recipes.ts';
 import { seriesRoutes } from './routes/series.ts';
 import { sessionRoutes } from './routes/sessions.ts';
 import { shellRoutes } from './routes/shell.ts';
-import { streamRoutes } from './routes/stream.ts';
-import { transferRoutes } from './routes/transfer.ts';
-import { treeRoutes } from './routes/tree.ts';
+import { jobStreamRoutes, streamRoutes } from './routes/stream.ts';
+import { transferReadingRoutes, transferRoutes } from './routes/transfer.ts';
+import { treeReadingRoutes, treeRoutes } from './routes/tree.ts';
 import { undoRoutes } from './routes/undo.ts';
 import { isVisit } from './session/refusal-page.ts';
 import { refuseVisit } from './session/refuse-visit.ts';
@@ -83,6 +84,22 @@ const ENSEMBLE_ROUTES = [
   pageRoutes,
 ];
 
+const FILES_ROUTES = [
+  pageSessionRoutes,
+  jobStreamRoutes,
+  treeReadingRoutes,
+  childrenReadingRoutes,
+  bulkReadingRoutes,
+  transferReadingRoutes,
+  jobReadingRoutes,
+  pastReadingRoutes,
+  applicationRoutes,
+  recipeRoutes,
+  historyRoutes,
+  activityRoutes,
+  filesRoutes,
+];
+
 /** Everything that at least one of these functions takes as its dependencies. */
 type DepsOf<Routes> = [Routes] extends [(deps: infer Deps, ...rest: never[]) => unknown] ? Deps : never;
 
@@ -94,7 +111,9 @@ interface HookDeps extends RequestGuardDeps {
 }
 
 type HomeDeps = HookDeps & DepsOf<(typeof SERVER_ROUTES)[number] | typeof pageRoutes | typeof signInRoutes>;
-type DashboardDeps = HookDeps &
+type SourceDeps = HookDeps & { readonly name: string; readonly aliases: SessionAliases };
+type FilesDeps = SourceDeps & DepsOf<(typeof FILES_ROUTES)[number]>;
+type DashboardDeps = SourceDeps &
   DepsOf<(typeof ENSEMBLE_ROUTES)[number]> & { readonly requests: RequestMeter };
 
 /** The routes that belong to no ensemble, as a Fastify plugin: pages, and signing in and out. */
@@ -143,17 +162,31 @@ export const dashboard =
   async (app) => {
     limitAnswers(app, answerLimitMs);
     deps.requests.watch(app);
-    prepare(app, deps, deps.name);
-    await app.register(websocket, {
-      options: { maxPayload: MESSAGE_BYTES_MAX, perMessageDeflate: false },
-    });
-    cutOffSilentPages(app);
-    app.addHook('preHandler', async ({ principal, query, body }) => {
-      for (const part of [query, body]) permitMoments(deps.may, principal, part);
-    });
-    const hide = hideIds(deps.aliases);
-    app.addHook('preSerialization', async ({ principal }, _reply, payload) =>
-      deps.may(principal, 'operate') ? payload : JSON.parse(JSON.stringify(payload, hide)),
-    );
+    await prepareSource(app, deps);
     for (const routes of ENSEMBLE_ROUTES) await app.register(routes(deps));
   };
+
+/** The dashboard of one member's files: the routes of an ensemble that only read a tree or its history. */
+export const filesDashboard =
+  (deps: FilesDeps): FastifyPluginAsync =>
+  async (app) => {
+    // Any request can be the one that makes the server load a tree.
+    limitAnswers(app, SHELL_TIMEOUT_MS);
+    await prepareSource(app, deps);
+    for (const routes of FILES_ROUTES) await app.register(routes(deps));
+  };
+
+async function prepareSource(app: FastifyInstance, deps: SourceDeps): Promise<void> {
+  prepare(app, deps, deps.name);
+  await app.register(websocket, {
+    options: { maxPayload: MESSAGE_BYTES_MAX, perMessageDeflate: false },
+  });
+  cutOffSilentPages(app);
+  app.addHook('preHandler', async ({ principal, query, body }) => {
+    for (const part of [query, body]) permitMoments(deps.may, principal, part);
+  });
+  const hide = hideIds(deps.aliases);
+  app.addHook('preSerialization', async ({ principal }, _reply, payload) =>
+    deps.may(principal, 'operate') ? payload : JSON.parse(JSON.stringify(payload, hide)),
+  );
+}

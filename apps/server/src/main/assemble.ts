@@ -108,7 +108,7 @@ export async function assemble(options: AssembleOptions, shared: Shared, stack: 
     may,
     rules,
     masks,
-    unmasked: unmasked.znodes,
+    lastReaders: () => ({ ...readers, unmasked: unmasked.znodes }),
     log,
     hub,
     status,

@@ -31,6 +31,8 @@ interface Running extends ServedEnsemble {
 export interface ServerOptions extends Omit<SharedOptions, 'port'> {
   /** Whether users may add ensembles on the page. Default: false. */
   readonly canAdd?: boolean;
+  /** For a server of opened files: returns the name of the copy that pages open by default. */
+  readonly firstCopy?: () => Promise<string>;
 }
 
 /** Serves the pages of one or more ensembles at one address. */
@@ -75,6 +77,7 @@ export class DashboardServer {
         may: (principal, right) => shared.may(principal, right, null),
         ensembles: () => server.ensembles,
         added: () => server.added,
+        firstCopy: options.firstCopy,
       });
       const front = new Front(stack.use(await appOf(routes, shared)), {
         basePath: basePathOf(shared),
@@ -108,6 +111,13 @@ export class DashboardServer {
   /** Starts serving the dashboard of an ensemble. Its members need not be running yet. */
   add(options: EnsembleOptions): Promise<ServedEnsemble> {
     return this.#inTurn(() => this.#add(options));
+  }
+
+  /** Serves routes below `/api/c/NAME` that belong to no running ensemble. Close the result before the server. */
+  async mount(name: string, routes: FastifyPluginAsync): Promise<{ close(): Promise<void> }> {
+    const app = await appOf(routes, this.shared);
+    this.#front.set(encodeURIComponent(name), app);
+    return { close: () => app.close() };
   }
 
   /** Stops serving an ensemble. */

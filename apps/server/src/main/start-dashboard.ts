@@ -186,7 +186,7 @@ async function openEmbedded(
  * Listens on the requested port. If no port was requested, counts up from the default port until one is free, and
  * appends the busy ports to `taken`.
  */
-async function listen(
+export async function listen(
   server: DashboardServer,
   { port: asked, isPublishedOnLoopback = false }: DashboardOptions,
   taken: number[],

@@ -1,7 +1,7 @@
 import type { ZooKeeper } from '@vivarium/client';
 import type { Capability, ConnectionView, DataSourceView } from '@vivarium/contract';
 import type { EmbeddedEnsemble } from '@vivarium/host';
-import type { Answer, Ask, PastTree, PolledMember } from '@vivarium/observe';
+import type { Answer, Ask, HistoryReader, PastTree, PolledMember } from '@vivarium/observe';
 import type { TimelineEvent } from '@vivarium/timeline';
 import type { TreeReader } from '../tree/tree-reader.ts';
 import type { ZnodeReader } from '../tree/znode-reader.ts';
@@ -73,6 +73,11 @@ export type Transactions = Pick<
   QuorumObserver,
   'listen' | 'history' | 'replica' | 'reader' | 'tree' | 'counts' | 'maxBufferBytes'
 >;
+
+/** The last known tree and the history that leads to it. A source of files has them without any live transactions. */
+export interface Recorded extends Pick<Transactions, 'tree' | 'reader'> {
+  readonly history: HistoryReader | null;
+}
 
 /** The dashboard's own connection to the ensemble. */
 export interface Writer {

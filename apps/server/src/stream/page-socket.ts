@@ -29,7 +29,8 @@ const MESSAGES_PER_SECOND_MAX = 50;
 export interface PageSocketOptions {
   readonly socket: WebSocket;
   readonly hub: Hub;
-  readonly state: () => PageState;
+  /** Only the jobs, if there is no running ensemble to describe. */
+  readonly state: () => PageState | Pick<PageState, 'jobs'>;
   /** Name of the signed-in user; missing if the page was opened with a sign-in URL from the terminal. */
   readonly person?: string | undefined;
   /** Redeems the single-use ticket from the page's first message; returns false to refuse the socket. */
@@ -47,11 +48,11 @@ export interface PageSocketOptions {
   /** Whether the user may see this job. */
   readonly seesJob: (job: JobView) => boolean;
   /** Called when the page starts to show the drawing of the znode tree (the "plant") on the Overview. */
-  readonly onPlant: () => void;
+  readonly onPlant?: () => void;
   /** Called when the page starts to show the outline: the Overview's summary of the largest subtrees. */
-  readonly onOutline: () => void;
+  readonly onOutline?: () => void;
   /** Called when the page subscribes to live updates of recipes. */
-  readonly onRecipes: () => void;
+  readonly onRecipes?: () => void;
 }
 
 /**
@@ -191,12 +192,12 @@ export class PageSocket implements Subscriber {
     this.#options.hub.viewChanged();
     const saw = this.#seesPlant;
     this.#seesPlant = message.plant === true;
-    if (this.#seesPlant && !saw) this.#options.onPlant();
+    if (this.#seesPlant && !saw) this.#options.onPlant?.();
     const sawOutline = this.#seesOutline;
     this.#seesOutline = message.outline === true && message.hidden !== true;
-    if (this.#seesOutline && !sawOutline) this.#options.onOutline();
+    if (this.#seesOutline && !sawOutline) this.#options.onOutline?.();
     this.#recipes = message.recipes ?? [];
-    if (this.#recipes.length > 0) this.#options.onRecipes();
+    if (this.#recipes.length > 0) this.#options.onRecipes?.();
     this.#throttle.set(message.figuresMs ?? 0, message.hidden === true);
     this.flush();
   }
@@ -223,7 +224,13 @@ export class PageSocket implements Subscriber {
 
   #reset(): void {
     const { hub, state, shown } = this.#options;
-    const message = hub.reset(state());
+    const now = state();
+    if (!('ensemble' in now)) {
+      this.#seq = hub.seq;
+      this.#sendBatch(now.jobs.filter(this.#options.seesJob).map((job) => ({ kind: 'job', job })));
+      return;
+    }
+    const message = hub.reset(now);
     const own = shown({ kind: 'guard', guard: message.guard });
     if (own.kind === 'guard') message.guard = own.guard;
     message.jobs = message.jobs.filter(this.#options.seesJob);
@@ -231,8 +238,8 @@ export class PageSocket implements Subscriber {
     this.#throttle.sent(message.nowMs);
     this.#send(message);
     // A reset message does not contain these, and their changes may have been skipped.
-    if (this.#seesPlant) this.#options.onPlant();
-    if (this.#seesOutline) this.#options.onOutline();
+    if (this.#seesPlant) this.#options.onPlant?.();
+    if (this.#seesOutline) this.#options.onOutline?.();
   }
 
   #sendBatch(changes: readonly Change[]): void {

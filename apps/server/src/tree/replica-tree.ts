@@ -19,7 +19,7 @@ export function replicaTree(replica: () => Replica, { showsAllStats = false } = 
         : read(path, false, ({ stat }) => stat),
     data: (path) => read(path, true, ({ data = null, stat }) => ({ data, stat })),
     children: (path) => read(path, false, ({ stat }) => ({ children: replica().names(path), stat })),
-    acl: (path) => read(path, false, ({ stat }) => ({ acl: maskDigests(replica().acl(path) ?? []), stat })),
+    acl: (path) => read(path, false, ({ stat }) => ({ acl: shownAcl(replica(), path), stat })),
   };
 }
 
@@ -39,6 +39,12 @@ export function preferReplica(source: ReplicaSource, ensemble: TreeReader): Tree
     // Only the ensemble shows the hashes of digest ids to a session with the admin permission.
     acl: (path) => ensemble.acl(path),
   };
+}
+
+/** A superuser gets the hashes of digest ids, as from ZooKeeper, so that an export can be imported again. */
+function shownAcl(replica: Replica, path: string): Acl[] {
+  const acl = replica.acl(path) ?? [];
+  return replica.identities.some(({ scheme }) => scheme === 'super') ? [...acl] : maskDigests(acl);
 }
 
 /** Replaces the hash of each digest id with `x`, as ZooKeeper does for clients without the admin permission. */

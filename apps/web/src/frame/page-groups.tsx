@@ -31,21 +31,23 @@ export function PageGroups({
   readonly look: Look;
 }) {
   const t = useTranslate();
-  return GROUPS.map(({ group, name }) => (
-    // biome-ignore lint/a11y/useSemanticElements: a fieldset groups controls, not links.
-    <div key={group} role="group" aria-label={name === null ? undefined : t(name)} className={look.group}>
-      {name === null ? null : (
-        <span className={`label ${look.title}`} aria-hidden="true">
-          {t(name)}
-        </span>
-      )}
-      {entries
-        .filter((entry) => entry.group === group)
-        .map((entry) => (
-          <EntryLink key={nameOfEntry(entry)} entry={entry} look={look} />
-        ))}
-    </div>
-  ));
+  return GROUPS.filter(({ group }) => entries.some((entry) => entry.group === group)).map(
+    ({ group, name }) => (
+      // biome-ignore lint/a11y/useSemanticElements: a fieldset groups controls, not links.
+      <div key={group} role="group" aria-label={name === null ? undefined : t(name)} className={look.group}>
+        {name === null ? null : (
+          <span className={`label ${look.title}`} aria-hidden="true">
+            {t(name)}
+          </span>
+        )}
+        {entries
+          .filter((entry) => entry.group === group)
+          .map((entry) => (
+            <EntryLink key={nameOfEntry(entry)} entry={entry} look={look} />
+          ))}
+      </div>
+    ),
+  );
 }
 
 /** Returns the entry of the menu that the address belongs to. */

@@ -3,6 +3,7 @@ import {
   Archive,
   Blocks,
   ChartLine,
+  FolderOpen,
   HeartPulse,
   History,
   ListTree,
@@ -16,7 +17,7 @@ import {
 } from 'lucide-react';
 import type { Key } from '../shared/i18n/language.ts';
 import { RECIPE_PAGES, type RecipePageName } from '../shared/recipes/recipe-kinds.ts';
-import { here } from '../shared/wire/address.ts';
+import { here, isFiles } from '../shared/wire/address.ts';
 import {
   useFailoverCount,
   useMemberCount,
@@ -68,7 +69,7 @@ const recipes = (kind: RecipePageName): Page => ({
 });
 
 /** The menu: at most 12 entries, so that it fits 1280x720. Tabs, shortcuts and palette commands follow from it. */
-export const MENU: readonly MenuEntry[] = [
+const ENSEMBLE_MENU: readonly MenuEntry[] = [
   {
     group: 'main',
     icon: Sprout,
@@ -149,6 +150,28 @@ export const MENU: readonly MenuEntry[] = [
   { group: 'tools', icon: SquareTerminal, pages: [{ to: '/c/$conn/cli', name: 'nav.cli', letter: 'Z' }] },
   { group: 'tools', icon: Settings2, pages: [{ to: '/c/$conn/connections', name: 'nav.connections' }] },
 ];
+
+/** Returns the entries of the menu that have pages which need only a tree or its history, after the page Files. */
+function filesMenu(): MenuEntry[] {
+  const kept = ENSEMBLE_MENU.flatMap((entry): MenuEntry[] => {
+    const [first, ...rest] = entry.pages
+      .filter(({ to }) => /\/(tree|search|recipes\/.*|kafka|activity)$/.test(to))
+      .map(({ useCount: _, ...page }) => page);
+    const { useCount: _, ...plain } = entry;
+    return first === undefined ? [] : [{ ...plain, group: 'main', isOnPhone: true, pages: [first, ...rest] }];
+  });
+  return [
+    {
+      group: 'main',
+      icon: FolderOpen,
+      isOnPhone: true,
+      pages: [{ to: '/c/$conn/files', name: 'nav.files', letter: 'F' }],
+    },
+    ...kept,
+  ];
+}
+
+export const MENU: readonly MenuEntry[] = isFiles ? filesMenu() : ENSEMBLE_MENU;
 
 /** All pages: those of the menu, and Jobs, which the top bar opens. */
 export const PAGES: readonly Page[] = [

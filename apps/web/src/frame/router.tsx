@@ -29,7 +29,7 @@ import {
 } from '../shared/url/page-search.ts';
 import { validateSearchSearch } from '../shared/url/search-search.ts';
 import { validateTreeSearch } from '../shared/url/tree-search.ts';
-import { base, ensembleIn, here, isHome, pageAddress } from '../shared/wire/address.ts';
+import { base, ensembleIn, here, isFiles, isHome, pageAddress } from '../shared/wire/address.ts';
 import { Frame } from './frame.tsx';
 import { NotFound } from './not-found.tsx';
 import { PageFault } from './page-fault.tsx';
@@ -37,8 +37,10 @@ import { knownOnly, parseSearchText, searchText } from './search-text.ts';
 
 const HomeFrame = lazyRouteComponent(() => fetched(() => import('./home/home-frame.tsx')), 'HomeFrame');
 
+const FilesFrame = lazyRouteComponent(() => fetched(() => import('./files/files-frame.tsx')), 'FilesFrame');
+
 const root = createRootRoute({
-  component: isHome ? HomeFrame : Frame,
+  component: isFiles ? FilesFrame : isHome ? HomeFrame : Frame,
   // Reload the document when the ensemble changes, because the stores hold the state of only one ensemble.
   beforeLoad: ({ location }) => {
     const name = ensembleIn(location.pathname);

@@ -1,10 +1,12 @@
 import { filesView, repairBody, repairPlan, repairPlanQuery, repairResult } from '../files.ts';
 import { healthReportQuery } from '../health.ts';
+import { openedCopy, openedCopyQuery } from '../opened-copy.ts';
 import type { RouteTable } from './route.ts';
 
 /** The verdict on the files of `vivarium open`, and their repair. A dashboard of a running ensemble answers 404. */
 export const filesRoutes = {
   'GET /api/files': { right: 'view', response: filesView },
+  'GET /api/files/copy': { right: 'view', query: openedCopyQuery, response: openedCopy, timeout: 'patient' },
   'GET /api/files/report': {
     right: 'view',
     query: healthReportQuery,

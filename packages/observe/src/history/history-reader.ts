@@ -56,7 +56,7 @@ export abstract class HistoryReader {
    * Reads the transactions after the zxid `after`, oldest first, until `visit` returns false. An entry's bytes (header,
    * txn, optional digest) are valid only during its `visit` call.
    */
-  async scan(after: Zxid, visit: (entry: Uint8Array) => boolean): Promise<void> {
+  async scan(after: Zxid, visit: (entry: Uint8Array, at: TxnTime) => boolean): Promise<void> {
     for (const log of logsAfter((await this.listFiles()).logs, after))
       if (!(await readEntries(log, visit))) return;
   }

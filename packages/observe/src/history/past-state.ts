@@ -20,6 +20,8 @@ export interface PastState {
   /** Session timeouts in ms. */
   readonly sessions: Map<SessionId, number>;
   readonly zxid: Zxid;
+  /** Default: true. */
+  readonly isExact?: boolean;
 }
 
 /**

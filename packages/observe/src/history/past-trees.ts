@@ -32,6 +32,8 @@ export interface PastTree {
   readonly counts: SubtreeCounts;
   /** The underlying tree. Reading it directly bypasses the ACL checks. */
   readonly tree: DataTree;
+  /** Set if the tree comes from a snapshot that Apache was still writing at `zxid`, and so has some later changes. */
+  readonly isFuzzy?: true;
   /** Present if the tree is not from the recorded history. Its zxids may then be unrelated to those of today. */
   readonly origin?: TreeOrigin;
 }
@@ -57,6 +59,8 @@ export interface PastTreesPorts {
   readonly history: () => HistoryReader | null;
   /** Returns the current tree; null if the dashboard keeps no replica of the ensemble's tree. */
   readonly now: () => DataTree | null;
+  /** Returns the tree at the end of a history that never grows, so that it is not built a second time. */
+  readonly last?: () => PastTree | null;
   readonly identities: () => readonly AuthId[];
   /** Random seed of the hash function with which each tree looks up its znodes; see the `DataTree` constructor. */
   readonly hashSeed: number;
@@ -91,6 +95,8 @@ export class PastTrees implements TxnListener {
    * the errors of `HistoryReader.stateAt`.
    */
   at(zxid: number): Promise<PastTree | null> {
+    const last = this.#ports.last?.() ?? null;
+    if (last !== null && zxid >= last.zxid) return Promise.resolve(last);
     return this.#cached(zxid, () => this.#open(zxid));
   }
 
@@ -169,18 +175,11 @@ export class PastTrees implements TxnListener {
     return this.#view(state, time?.zxid === state.zxid ? time.timeMs : null);
   }
 
-  async #view({ tree, sessions, zxid }: PastState, timeMs: number | null): Promise<PastTree> {
+  async #view(state: PastState, timeMs: number | null): Promise<PastTree> {
     const { now, identities } = this.#ports;
     const current = now();
-    if (current !== null) await hideClosed(tree, current, identities());
-    const replica = new TreeReplica({ tree, sessions, lastZxid: zxid });
-    return {
-      zxid,
-      timeMs,
-      reader: new ReplicaReader(replica, identities),
-      counts: new SubtreeCounts(replica, identities, LARGE_BYTES),
-      tree,
-    };
+    if (current !== null) await hideClosed(state.tree, current, identities());
+    return pastTreeOf(state, timeMs, identities);
   }
 
   /** Evicts trees that exceed the cache limits or have been unused for `unusedMs`. */
@@ -194,6 +193,23 @@ export class PastTrees implements TxnListener {
       bytes -= kept.bytes;
     }
   }
+}
+
+/** Creates the readers of a state, for a client with the given auth ids. */
+export function pastTreeOf(
+  { tree, sessions, zxid, isExact }: PastState,
+  timeMs: number | null,
+  identities: PastTreesPorts['identities'],
+): PastTree {
+  const replica = new TreeReplica({ tree, sessions, lastZxid: zxid });
+  return {
+    zxid,
+    timeMs,
+    reader: new ReplicaReader(replica, identities),
+    counts: new SubtreeCounts(replica, identities, LARGE_BYTES),
+    tree,
+    ...(isExact === false && { isFuzzy: true }),
+  };
 }
 
 /** Sets a deny-all ACL on each znode of `past` that `ids` may not read in the current tree. */

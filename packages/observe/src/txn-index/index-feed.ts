@@ -63,7 +63,7 @@ export class IndexFeed implements TxnListener {
   }
 
   /** Indexes the transactions in the history that the index lacks. Resolves when the index is up to date. */
-  async catchUp(history: HistoryReader): Promise<void> {
+  async catchUp(history: Pick<HistoryReader, 'oldestZxid' | 'scan'>): Promise<void> {
     const oldest = await history.oldestZxid();
     if (oldest !== null) await this.#index.cut(oldest);
     for (let isLost = true; isLost; ) {
@@ -76,7 +76,7 @@ export class IndexFeed implements TxnListener {
     }
   }
 
-  async #read(history: HistoryReader): Promise<void> {
+  async #read(history: Pick<HistoryReader, 'scan'>): Promise<void> {
     const tree = new LoggedTree();
     const reader = new ByteReader();
     await history.scan(this.#index.lastZxid as Zxid, (entry) => {

@@ -39,7 +39,7 @@ export interface ActivityReaderDeps {
   /** Returns the newest zxid and the time at which it was seen; null if the zxid is unknown. */
   readonly newest: () => ZxidMark | null;
   /** Returns a reader for the local copy of the tree; null if the dashboard does not observe transactions. */
-  readonly replica: () => ReplicaReader | null;
+  readonly replica: () => Pick<ReplicaReader, 'maySee'> | null;
 }
 
 /** Answers activity queries from the transaction index, the event log and the audit log. */

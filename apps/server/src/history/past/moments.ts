@@ -2,7 +2,7 @@ import { backupOfMoment, type MomentView, type TxnTimeView } from '@vivarium/con
 import { hex64 } from '@vivarium/jute';
 import type { PastTree, PastTrees } from '@vivarium/observe';
 import { type FaultError, refuse } from '../../base/faults.ts';
-import type { Transactions, Writer } from '../../source/source.ts';
+import type { Recorded, Transactions, Writer } from '../../source/source.ts';
 import type { BackupStore } from '../../storage/backups/backup-store.ts';
 import { backupTree } from './backup-tree.ts';
 import type { Later } from './compare.ts';
@@ -13,22 +13,23 @@ import { within } from './within.ts';
 /** A backup that takes longer to open is reported as `loading`, ms. */
 const OPEN_MS = 5_000;
 
-interface MomentsDeps {
+export interface MomentsDeps {
   readonly trees: PastTrees;
-  readonly backups: Pick<BackupStore, 'fetch'>;
-  readonly transactions: Transactions;
-  readonly writer: Writer;
+  readonly transactions: Recorded & Partial<Pick<Transactions, 'replica'>>;
+  /** Only a running ensemble has these two. */
+  readonly backups?: Pick<BackupStore, 'fetch'>;
+  readonly writer?: Writer;
 }
 
 /** Finds the tree that a moment of a request means: in the recorded history, or in a backup. */
 export class Moments {
   readonly #deps: MomentsDeps;
-  readonly #copies: LiveCopies;
+  readonly #copies: LiveCopies | undefined;
 
   /** @param onHidden called if a znode of an open backup became unreadable */
   constructor(deps: MomentsDeps, onHidden: (tree: PastTree) => void) {
     this.#deps = deps;
-    this.#copies = new LiveCopies(deps.writer, onHidden);
+    this.#copies = deps.writer && new LiveCopies(deps.writer, onHidden);
   }
 
   async zxidOf(at: string): Promise<number | null> {
@@ -47,16 +48,16 @@ export class Moments {
 
   /** Whether the live tree must be read as a client, for its ACLs and to compare `tree` with it. */
   isWalked(tree: PastTree): boolean {
-    return tree.origin !== undefined && this.#deps.transactions.replica() === null;
+    return tree.origin !== undefined && this.#deps.transactions.replica?.() === null;
   }
 
   /** Returns the live tree for a tree that `isWalked`; null if it cannot be read. */
-  liveTree(tree: PastTree): Promise<Later | null> {
-    return this.#copies.of(tree);
+  async liveTree(tree: PastTree): Promise<Later | null> {
+    return this.#copies?.of(tree) ?? null;
   }
 
   whyNotCompared(tree: PastTree): FaultError {
-    return refuse(this.#copies.isTooLarge(tree) ? 'TOO_MANY_NODES' : 'CONNECTIONLOSS');
+    return refuse(this.#copies?.isTooLarge(tree) ? 'TOO_MANY_NODES' : 'CONNECTIONLOSS');
   }
 
   async view(at: string): Promise<MomentView> {
@@ -64,7 +65,10 @@ export class Moments {
     if (id !== null) return this.#backupView(id);
     if (this.#deps.transactions.history === null) return { state: 'noTap', txn: null, from: null };
     const [tree, from] = await Promise.all([this.#recorded(at), this.#oldest()]);
-    if (tree !== null) return { state: 'kept', txn: { zxid: hex64(tree.zxid), atMs: tree.timeMs }, from };
+    if (tree !== null) {
+      const txn = { zxid: hex64(tree.zxid), atMs: tree.timeMs };
+      return { state: 'kept', txn, from, ...(tree.isFuzzy && { isFuzzy: true }) };
+    }
     const zxid = await this.zxidOf(at);
     const isEarly = zxid === null || from === null || zxid < Number(from.zxid);
     return { state: isEarly ? 'tooEarly' : 'gap', txn: null, from };
@@ -77,7 +81,7 @@ export class Moments {
     });
     const tree = await within(OPEN_MS, opening);
     if (tree === undefined) {
-      const znodesRead = loaded === undefined ? 0 : this.#copies.znodesRead(loaded);
+      const znodesRead = loaded === undefined ? 0 : (this.#copies?.znodesRead(loaded) ?? 0);
       return { state: 'loading', txn: null, from: null, znodesRead };
     }
     const backup = { id, isExact: tree.origin?.isExact === true };
@@ -85,9 +89,11 @@ export class Moments {
   }
 
   async #backup(id: string, onLoaded?: (tree: PastTree) => void): Promise<PastTree> {
-    const tree = await backupTree(this.#deps.trees, this.#deps.backups, id);
+    const { trees, backups } = this.#deps;
+    if (backups === undefined) throw refuse('NOT_FOUND');
+    const tree = await backupTree(trees, backups, id);
     onLoaded?.(tree);
-    if (this.isWalked(tree)) await this.#copies.of(tree);
+    if (this.isWalked(tree)) await this.liveTree(tree);
     return tree;
   }
 

@@ -8,12 +8,11 @@ import {
   type RestorePlan,
 } from '@vivarium/contract';
 import { hex64, type Zxid } from '@vivarium/jute';
-import { type PastTree, type PastTrees, subtreeSteps } from '@vivarium/observe';
+import { type PastTree, subtreeSteps } from '@vivarium/observe';
 import type { Masks } from '../../auth/access/masks.ts';
 import { refuse } from '../../base/faults.ts';
 import { snapshotSource } from '../../source/snapshot-source.ts';
 import type { Status, Transactions, Writer } from '../../source/source.ts';
-import type { BackupStore } from '../../storage/backups/backup-store.ts';
 import type { SessionAliases } from '../../storage/session-aliases.ts';
 import type { Hides } from '../../tree/masked-tree.ts';
 import { kindsOf } from '../../tree/node-kind.ts';
@@ -22,7 +21,7 @@ import type { Activity } from '../activity/open-activity.ts';
 import { Comparisons, type Later } from './compare.ts';
 import { membersThen } from './members-then.ts';
 import { type PastReaders, readersOf } from './moment.ts';
-import { Moments } from './moments.ts';
+import { Moments, type MomentsDeps } from './moments.ts';
 
 /** Longest time to wait for a replica that has not received the newest transactions yet, ms. */
 const CATCH_UP_MS = 2_000;
@@ -63,19 +62,46 @@ export interface Past {
   restorePlan(at: string, path: string, isWhole: boolean, hides: Hides): Promise<RestorePlan>;
 }
 
-export interface PastDeps {
-  readonly trees: PastTrees;
-  readonly backups: Pick<BackupStore, 'fetch'>;
+/** The part of `Past` that needs no running ensemble. */
+export type PastReader = Omit<Past, 'members' | 'restorePlan'>;
+
+export interface PastReaderDeps extends MomentsDeps {
+  readonly masks: Masks;
+  readonly aliases: SessionAliases;
+}
+
+export interface PastDeps extends PastReaderDeps {
   readonly status: Status;
   readonly transactions: Transactions;
   readonly writer: Writer;
-  readonly masks: Masks;
-  readonly aliases: SessionAliases;
   readonly events: Activity['events'];
 }
 
 export function openPast(deps: PastDeps): Past {
-  const { status, transactions, writer, masks, aliases, events } = deps;
+  const { status, transactions, writer, events } = deps;
+  const reader = openPastReader(deps);
+  return {
+    ...reader,
+    async members(at) {
+      const tree = await reader.treeAt(at);
+      // The recorded leaders may be those of another ensemble with the same epochs.
+      return membersThen(tree, tree.origin === undefined ? events() : [], status.viewModel.current.members);
+    },
+    async restorePlan(at, path, isWhole, hides) {
+      const past = await reader.treeAt(at);
+      // Sync and let the replica catch up, so that the restore plan accounts for every acknowledged write.
+      const client = writer.client();
+      await client.sync('/');
+      const replica = transactions.replica();
+      const isCurrent = (await replica?.reaches(client.lastZxid, CATCH_UP_MS)) === true;
+      const ensemble = { tree: writer.tree, kindOf: kindsOf(() => transactions.replica()) };
+      return planRestore(past, presentOf(isCurrent ? replica : null, ensemble), path, isWhole, hides);
+    },
+  };
+}
+
+export function openPastReader(deps: PastReaderDeps): PastReader {
+  const { transactions, masks, aliases } = deps;
   let readers = new WeakMap<PastTree, PastReaders>();
   let comparisons = new Comparisons(transactions, masks.hides);
   masks.onChange(() => {
@@ -106,11 +132,6 @@ export function openPast(deps: PastDeps): Past {
   return {
     moment: (at) => moments.view(at),
     treeAt: (at) => moments.keptAt(at),
-    async members(at) {
-      const tree = await moments.keptAt(at);
-      // The recorded leaders may be those of another ensemble with the same epochs.
-      return membersThen(tree, tree.origin === undefined ? events() : [], status.viewModel.current.members);
-    },
     readersAt: async (at) => readersOfTree(await moments.keptAt(at)),
     async children(asked, path, after) {
       const { then, later } = await bothOf(asked);
@@ -131,16 +152,6 @@ export function openPast(deps: PastDeps): Past {
       const { before, after } = await subtreeSteps(history, path, zxid as Zxid);
       const viewOf = (txn: typeof before) => txn && { zxid: hex64(txn.zxid), atMs: txn.timeMs };
       return { before: viewOf(before), after: viewOf(after) };
-    },
-    async restorePlan(at, path, isWhole, hides) {
-      const past = await moments.keptAt(at);
-      // Sync and let the replica catch up, so that the restore plan accounts for every acknowledged write.
-      const client = writer.client();
-      await client.sync('/');
-      const replica = transactions.replica();
-      const isCurrent = (await replica?.reaches(client.lastZxid, CATCH_UP_MS)) === true;
-      const ensemble = { tree: writer.tree, kindOf: kindsOf(() => transactions.replica()) };
-      return planRestore(past, presentOf(isCurrent ? replica : null, ensemble), path, isWhole, hides);
     },
   };
 }

@@ -3,7 +3,7 @@ import type { SessionAliases } from '../../storage/session-aliases.ts';
 import { implement, type Routes } from './implement.ts';
 
 interface ActivityRouteDeps {
-  readonly activity: Activity;
+  readonly activity: Omit<Activity, 'events'>;
   readonly aliases: SessionAliases;
 }
 

@@ -9,11 +9,23 @@ import type { Identity } from '../../writes/znodes/identity.ts';
 import { checkNewPath } from '../../writes/znodes/write-limits.ts';
 import { confirmedLockOut } from './acl-lock-out.ts';
 import { guardOf } from './author-of.ts';
-import { implement, type Routes } from './implement.ts';
+import { implement, implementSome, type Routes, type SomeHandlers } from './implement.ts';
 import { startJob } from './start-job.ts';
 
-interface BulkRouteDeps {
+interface BulkReadingDeps {
   readonly jobs: JobRunner;
+}
+
+const bulkReading = (deps: BulkReadingDeps) =>
+  ({
+    'POST /api/bulk/search': (request) =>
+      startJob(deps, request, 'search', request.body.under, { query: request.body.query }),
+    'POST /api/bulk/sizes': (request) => startJob(deps, request, 'sizes', request.body.under),
+  }) satisfies SomeHandlers<'bulk'>;
+
+export const bulkReadingRoutes = (deps: BulkReadingDeps): Routes => implementSome('bulk', bulkReading(deps));
+
+interface BulkRouteDeps extends BulkReadingDeps {
   readonly reader: ZnodeReader;
   readonly identity: Identity;
   readonly writes: GuardedWrites;
@@ -21,6 +33,7 @@ interface BulkRouteDeps {
 
 export const bulkRoutes = (deps: BulkRouteDeps): Routes =>
   implement('bulk', {
+    ...bulkReading(deps),
     'POST /api/bulk/delete-plan': (request) => startJob(deps, request, 'deletePlan', request.body.path),
     'POST /api/bulk/delete': async (request) => {
       const { plan, digest, typedName, ephemeralsToo, guard } = request.body;
@@ -54,7 +67,4 @@ export const bulkRoutes = (deps: BulkRouteDeps): Routes =>
       };
       return startJob(deps, request, 'acl', path, { body, guard, verify });
     },
-    'POST /api/bulk/search': (request) =>
-      startJob(deps, request, 'search', request.body.under, { query: request.body.query }),
-    'POST /api/bulk/sizes': (request) => startJob(deps, request, 'sizes', request.body.under),
   });

@@ -3,19 +3,30 @@ import { nameOf } from '@vivarium/jute';
 import { refuse } from '../../base/faults.ts';
 import type { Listings } from '../../tree/listing/listings.ts';
 import type { JobRunner } from '../../writes/jobs/job-runner.ts';
-import { implement, type Routes } from './implement.ts';
+import { implement, implementSome, type Routes, type SomeHandlers } from './implement.ts';
 import { startJob } from './start-job.ts';
 
-interface ChildrenRouteDeps {
+interface ChildrenReadingDeps {
+  readonly listings: Pick<Listings, 'open' | 'progress' | 'get'>;
+}
+
+const childrenReading = (deps: ChildrenReadingDeps) =>
+  ({
+    'GET /api/children/listing': ({ query: { path, id, evenMany } }) =>
+      id === undefined ? deps.listings.open(path, evenMany === 'true') : deps.listings.progress(id),
+    'GET /api/children/rows': ({ query }) => deps.listings.get(query.listing).rows(query),
+  }) satisfies SomeHandlers<'children'>;
+
+export const childrenReadingRoutes = (deps: ChildrenReadingDeps): Routes =>
+  implementSome('children', childrenReading(deps));
+
+interface ChildrenRouteDeps extends ChildrenReadingDeps {
   readonly jobs: JobRunner;
-  readonly listings: Listings;
 }
 
 export const childrenRoutes = (deps: ChildrenRouteDeps): Routes =>
   implement('children', {
-    'GET /api/children/listing': ({ query: { path, id, evenMany } }) =>
-      id === undefined ? deps.listings.open(path, evenMany === 'true') : deps.listings.progress(id),
-    'GET /api/children/rows': ({ query }) => deps.listings.get(query.listing).rows(query),
+    ...childrenReading(deps),
     'POST /api/bulk/cleanup-plan': async (request) => {
       const { path, rule, selection } = request.body;
       if ((rule === undefined) === (selection === undefined))

@@ -1,20 +1,27 @@
+import type { CopyPart, OpenedCopyView } from '@vivarium/contract';
 import { refuse } from '../../base/faults.ts';
 import type { FilesCheck } from '../../health/files/files-check.ts';
 import { implement, type Routes } from './implement.ts';
 import { sendReport } from './send-report.ts';
 
 interface FilesRouteDeps {
+  /** Describes the copy that this dashboard shows, and starts to read a part of it. */
+  readonly openedCopy?: (read?: CopyPart) => Promise<OpenedCopyView>;
   /** Only the dashboard of opened files has it. */
   readonly filesCheck?: FilesCheck;
 }
 
-export function filesRoutes({ filesCheck }: FilesRouteDeps): Routes {
+export function filesRoutes({ filesCheck, openedCopy }: FilesRouteDeps): Routes {
   const check = () => {
     if (filesCheck === undefined) throw refuse('NOT_FOUND');
     return filesCheck;
   };
   return implement('files', {
     'GET /api/files': () => check().view,
+    'GET /api/files/copy': ({ query }) => {
+      if (openedCopy === undefined) throw refuse('NOT_FOUND');
+      return openedCopy(query.read);
+    },
     'GET /api/files/report': async ({ query: { format, language = 'en' } }, reply) =>
       sendReport(reply, await check().report(language), format, language),
     'GET /api/files/repair-plan': ({ query }) =>

@@ -4,7 +4,7 @@ import { authorOf } from './author-of.ts';
 import { implement, type Routes } from './implement.ts';
 
 interface HistoryRouteDeps extends MaskDeps {
-  readonly observation: Observation;
+  readonly observation: Pick<Observation, 'txns' | 'history'>;
 }
 
 export const historyRoutes = (deps: HistoryRouteDeps): Routes =>

@@ -24,15 +24,27 @@ type Handlers<Table> = {
       ) => Result<Key, Table[Key]> | Promise<Result<Key, Table[Key]>>;
 };
 
+/** The handlers of some routes of a resource. */
+export type SomeHandlers<Resource extends keyof typeof ROUTES> = Partial<Handlers<(typeof ROUTES)[Resource]>>;
+
 /** Returns the routes that the contract declares for a resource. The type requires one handler for each of them. */
 export function implement<Resource extends keyof typeof ROUTES>(
   resource: Resource,
   handlers: NoInfer<Handlers<(typeof ROUTES)[Resource]>>,
 ): Routes {
+  return implementSome(resource, handlers);
+}
+
+/** Like `implement`, for a source that lacks what the other routes need. Those answer 404. */
+export function implementSome<Resource extends keyof typeof ROUTES>(
+  resource: Resource,
+  handlers: NoInfer<SomeHandlers<Resource>>,
+): Routes {
   return async (app) => {
     for (const [key, route] of Object.entries<Route>(ROUTES[resource])) {
       const [method = '', url = ''] = key.split(' ');
-      const handler = handlers[key as keyof typeof handlers] as RouteHandlerMethod;
+      const handler = handlers[key as keyof typeof handlers] as RouteHandlerMethod | undefined;
+      if (handler === undefined) continue;
       const options = { method, url, handler, ...optionsOf(route) };
       // Uploads are too large to be kept in memory, so they are streams.
       if (route.takes !== undefined)

@@ -13,17 +13,16 @@ import { undoScope } from '../../writes/jobs/job-paths.ts';
 import type { JobRunner } from '../../writes/jobs/job-runner.ts';
 import { containsMasked } from '../../writes/jobs/works/export-tree.ts';
 import { authorOf } from './author-of.ts';
-import { implement, type Routes } from './implement.ts';
+import { implement, implementSome, type Routes, type SomeHandlers } from './implement.ts';
 
-interface JobRouteDeps extends MaskDeps {
+interface JobReadingDeps extends MaskDeps {
   readonly jobs: JobRunner;
-  readonly approvals: Approvals;
-  readonly undo: UndoStore;
-  readonly sides: Sides;
+  /** Absent where there is nothing to compare with. */
+  readonly sides?: Sides;
 }
 
-export const jobRoutes = (deps: JobRouteDeps): Routes =>
-  implement('jobs', {
+const jobReading = (deps: JobReadingDeps) =>
+  ({
     'GET /api/jobs': ({ principal }) => ({
       jobs: deps.jobs.list().filter((job) => maySeeJob(deps, principal, job)),
     }),
@@ -55,6 +54,18 @@ export const jobRoutes = (deps: JobRouteDeps): Routes =>
       managedJob(deps, principal, id);
       return { job: deps.jobs.cancel(id) };
     },
+  }) satisfies SomeHandlers<'jobs'>;
+
+export const jobReadingRoutes = (deps: JobReadingDeps): Routes => implementSome('jobs', jobReading(deps));
+
+interface JobRouteDeps extends JobReadingDeps {
+  readonly approvals: Approvals;
+  readonly undo: UndoStore;
+}
+
+export const jobRoutes = (deps: JobRouteDeps): Routes =>
+  implement('jobs', {
+    ...jobReading(deps),
     'POST /api/jobs/approve': async (request) => {
       const { id, alone = null } = request.body;
       await deps.approvals.approve(id, authorOf(request), alone);
@@ -69,14 +80,14 @@ export const jobRoutes = (deps: JobRouteDeps): Routes =>
   });
 
 /** Returns a job that the user may see. @throws NOT_FOUND, NO_RIGHT */
-function visibleJob(deps: JobRouteDeps, principal: Principal, id: string): JobView {
+function visibleJob(deps: JobReadingDeps, principal: Principal, id: string): JobView {
   const job = deps.jobs.view(id);
   if (!maySeeJob(deps, principal, job)) throw refuse('NO_RIGHT', { about: 'audit' });
   return job;
 }
 
 /** Returns a job that the user may cancel and resume. @throws NOT_FOUND, NO_RIGHT */
-function managedJob(deps: JobRouteDeps, principal: Principal, id: string): JobView {
+function managedJob(deps: JobReadingDeps, principal: Principal, id: string): JobView {
   const job = deps.jobs.view(id);
   if (!mayManageJob(deps, principal, job)) throw refuse('NO_RIGHT', { about: 'edit' });
   return job;
@@ -87,11 +98,11 @@ function managedJob(deps: JobRouteDeps, principal: Principal, id: string): JobVi
  * `reveal` right is required, because the results may contain those values.
  * @throws NO_RIGHT
  */
-function permitResults(deps: JobRouteDeps, principal: Principal, id: string): void {
+function permitResults(deps: JobReadingDeps, principal: Principal, id: string): void {
   const { who, path, kind } = visibleJob(deps, principal, id);
   permitMoments(deps.may, principal, deps.jobs.spec(id)?.body);
   if (who !== principal.who) permitCopy(deps, path, principal);
-  if (kind !== 'compare') return;
+  if (kind !== 'compare' || deps.sides === undefined) return;
   // The results name znodes of the other side too.
   const body = deps.jobs.body(id) as CompareBody;
   const other = deps.sides.other(body, principal);

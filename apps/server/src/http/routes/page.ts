@@ -24,6 +24,8 @@ const PAGES = [
 interface PageRouteDeps extends Served {
   /** Folder of the built web app; null if no web app is served, as in API tests. */
   readonly webRoot: string | null;
+  /** Present if the server shows opened files. Returns the name of the copy that pages open by default. */
+  readonly firstCopy?: (() => Promise<string>) | undefined;
 }
 
 /**
@@ -33,7 +35,7 @@ interface PageRouteDeps extends Served {
 export const pageRoutes =
   (deps: PageRouteDeps, onlyOne: (principal: Principal) => string | null = () => null): FastifyPluginAsync =>
   async (app) => {
-    const { webRoot } = deps;
+    const { webRoot, firstCopy } = deps;
     if (webRoot === null) return;
     await app.register(fastifyStatic, {
       root: webRoot,
@@ -55,12 +57,19 @@ export const pageRoutes =
     }
     for (const url of PAGES) {
       app.get(url, { config }, async ({ principal }, reply) => {
+        if (firstCopy !== undefined && url !== '/c/*')
+          return reply
+            .header('cache-control', 'no-store')
+            .redirect(`/c/${encodeURIComponent(await firstCopy())}/files`);
         const only = url === '/' ? onlyOne(principal) : null;
         // Redirect to a relative URL, because a proxy may serve the dashboard below a path prefix.
         if (only !== null)
           return reply.header('cache-control', 'no-store').redirect(`c/${encodeURIComponent(only)}`);
         const nonce = randomBytes(16).toString('base64');
-        const document = await readFile(join(webRoot, 'index.html'), 'utf8');
+        const built = await readFile(join(webRoot, 'index.html'), 'utf8');
+        // The page chooses its frame by this mark, before its first request.
+        const document =
+          firstCopy === undefined ? built : built.replace('<html', '<html data-source="files"');
         return reply
           .header('cache-control', 'no-store')
           .header('content-security-policy', contentPolicy(nonce))

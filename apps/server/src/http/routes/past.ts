@@ -3,10 +3,25 @@ import { nameOf } from '@vivarium/jute';
 import { hiddenFrom, type MaskDeps } from '../../auth/access/masks.ts';
 import { refuse } from '../../base/faults.ts';
 import { oldTreeWarnings } from '../../features/applications/old-tree/warnings.ts';
-import type { Past } from '../../history/past/open-past.ts';
+import type { Past, PastReader } from '../../history/past/open-past.ts';
 import type { JobRunner } from '../../writes/jobs/job-runner.ts';
-import { implement, type Routes } from './implement.ts';
+import { implement, implementSome, type Routes, type SomeHandlers } from './implement.ts';
 import { startJob } from './start-job.ts';
+
+interface PastReadingDeps {
+  readonly past: PastReader;
+}
+
+const pastReading = ({ past }: PastReadingDeps) =>
+  ({
+    'GET /api/past/moment': ({ query }) => past.moment(query.at),
+    'GET /api/past/outline': async ({ query }) => (await past.readersAt(query.at)).outline(),
+    'GET /api/past/children': ({ query }) => past.children(query, query.path, query.after),
+    'GET /api/past/changes': ({ query }) => past.changes(query, query.path),
+    'GET /api/past/steps': ({ query }) => past.steps(query.at, query.path),
+  }) satisfies SomeHandlers<'past'>;
+
+export const pastReadingRoutes = (deps: PastReadingDeps): Routes => implementSome('past', pastReading(deps));
 
 interface PastRouteDeps extends Pick<MaskDeps, 'rules' | 'may'> {
   readonly past: Past;
@@ -15,12 +30,8 @@ interface PastRouteDeps extends Pick<MaskDeps, 'rules' | 'may'> {
 
 export const pastRoutes = ({ past, jobs, rules, may }: PastRouteDeps): Routes =>
   implement('past', {
-    'GET /api/past/moment': ({ query }) => past.moment(query.at),
+    ...pastReading({ past }),
     'GET /api/past/members': ({ query }) => past.members(query.at),
-    'GET /api/past/outline': async ({ query }) => (await past.readersAt(query.at)).outline(),
-    'GET /api/past/children': ({ query }) => past.children(query, query.path, query.after),
-    'GET /api/past/changes': ({ query }) => past.changes(query, query.path),
-    'GET /api/past/steps': ({ query }) => past.steps(query.at, query.path),
     'GET /api/past/restore-plan': ({ query, principal }) =>
       past.restorePlan(query.at, query.path, query.below === 'true', hiddenFrom({ rules, may }, principal)),
     'GET /api/past/warnings': async ({ query }) => {

@@ -1,9 +1,10 @@
 import type { Secrets } from '../../auth/secrets.ts';
+import type { Principal } from '../../base/principal.ts';
 import type { Plant } from '../../features/outline/plant/plant.ts';
 import type { RecipeRegistry } from '../../features/recipes/recipe-registry.ts';
 import type { SessionAliases } from '../../storage/session-aliases.ts';
 import type { Hub, PageState } from '../../stream/hub.ts';
-import { PageSocket } from '../../stream/page-socket.ts';
+import { PageSocket, type PageSocketOptions } from '../../stream/page-socket.ts';
 import { SocketCount } from '../../stream/socket-count.ts';
 import { hideIds } from '../../tree/hide-ids.ts';
 import { type JobAccessDeps, maySeeJob } from '../../writes/jobs/job-access.ts';
@@ -12,17 +13,35 @@ import { noSession } from '../session/no-session.ts';
 import { shownTo } from '../shown-to.ts';
 import { implement, type Routes } from './implement.ts';
 
-interface StreamRouteDeps extends GuardViewDeps, JobAccessDeps {
+interface JobStreamDeps extends JobAccessDeps, Pick<GuardViewDeps, 'team'> {
   readonly hub: Hub;
-  readonly pageState: () => PageState;
   readonly secrets: Secrets;
   readonly aliases: SessionAliases;
+}
+
+interface StreamRouteDeps extends GuardViewDeps, JobStreamDeps {
+  readonly pageState: () => PageState;
   readonly plant: Plant;
   readonly recipes: RecipeRegistry;
   readonly onOverviewOpened: () => void;
 }
 
-export function streamRoutes(deps: StreamRouteDeps): Routes {
+type SourceOptions = Pick<PageSocketOptions, 'state' | 'shown' | 'onPlant' | 'onOutline' | 'onRecipes'>;
+
+export const streamRoutes = (deps: StreamRouteDeps): Routes =>
+  routesOf(deps, (principal) => ({
+    state: deps.pageState,
+    shown: shownTo(deps, principal),
+    onPlant: () => deps.plant.refresh(),
+    onOutline: () => deps.onOverviewOpened(),
+    onRecipes: () => deps.recipes.refresh(),
+  }));
+
+/** The stream of a tree that never changes. It carries only the progress of jobs. */
+export const jobStreamRoutes = (deps: JobStreamDeps): Routes =>
+  routesOf(deps, () => ({ state: () => ({ jobs: deps.jobs.list() }), shown: (change) => change }));
+
+function routesOf(deps: JobStreamDeps, ofSource: (principal: Principal) => SourceOptions): Routes {
   const sockets = new SocketCount();
   const hide = hideIds(deps.aliases);
   return implement('stream', {
@@ -32,18 +51,14 @@ export function streamRoutes(deps: StreamRouteDeps): Routes {
       new PageSocket({
         socket,
         hub: deps.hub,
-        state: deps.pageState,
+        ...ofSource(principal),
         admit: (ticket) => deps.secrets.useTicket(ticket, secret),
         noSession: noSession(deps),
         isWelcome: () => deps.secrets.session(secret) !== null,
         person: principal.person?.name,
         hide: () => (deps.may(principal, 'operate') ? null : hide),
-        shown: shownTo(deps, principal),
         seesJob: (job) => maySeeJob(deps, principal, job),
         may: (right) => deps.may(principal, right),
-        onPlant: () => deps.plant.refresh(),
-        onOutline: () => deps.onOverviewOpened(),
-        onRecipes: () => deps.recipes.refresh(),
       });
     },
   });

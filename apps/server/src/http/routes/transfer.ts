@@ -2,17 +2,27 @@ import { refuse } from '../../base/faults.ts';
 import { type ChoiceDeps, storeChosen } from '../../writes/compare/chosen-differences.ts';
 import { targetPath } from '../../writes/transfer/target-path.ts';
 import { authorOf } from './author-of.ts';
-import { implement, type Routes } from './implement.ts';
+import { implement, implementSome, type Routes, type SomeHandlers } from './implement.ts';
 import { startJob } from './start-job.ts';
 
-export const transferRoutes = (deps: ChoiceDeps): Routes =>
-  implement('transfer', {
+type TransferReadingDeps = Pick<ChoiceDeps, 'jobs'>;
+
+const transferReading = (deps: TransferReadingDeps) =>
+  ({
     'POST /api/transfer/export': (request) => {
       const { path, at, selection, plan } = request.body;
       // A selection and a clean-up's preview name znodes of the live tree.
       if (at !== undefined && (selection ?? plan) !== undefined) throw refuse('BAD_REQUEST');
       return startJob(deps, request, 'export', path);
     },
+  }) satisfies SomeHandlers<'transfer'>;
+
+export const transferReadingRoutes = (deps: TransferReadingDeps): Routes =>
+  implementSome('transfer', transferReading(deps));
+
+export const transferRoutes = (deps: ChoiceDeps): Routes =>
+  implement('transfer', {
+    ...transferReading(deps),
     'POST /api/transfer/upload': (request) => deps.uploads.save(request.raw),
     'POST /api/transfer/import-plan': async (request) => {
       const { root, source } = await deps.uploads.head(request.body.upload);

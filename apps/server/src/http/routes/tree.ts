@@ -8,19 +8,16 @@ import { checkCreate, checkSet } from '../../writes/znodes/write-limits.ts';
 import type { ZnodeWriter } from '../../writes/znodes/znode-writer.ts';
 import { confirmedLockOut } from './acl-lock-out.ts';
 import { authorOf, guardOf } from './author-of.ts';
-import { implement, type Routes } from './implement.ts';
+import { implement, implementSome, type Routes, type SomeHandlers } from './implement.ts';
 import { type ReadersDeps, readersAt } from './readers-at.ts';
 
-interface TreeRouteDeps extends ReadersDeps, MaskDeps {
-  readonly names: NameFinder;
-  readonly largest: LargestNodesList;
-  readonly writer: ZnodeWriter;
-  readonly writes: GuardedWrites;
-  readonly identity: Identity;
+interface TreeReadingDeps extends ReadersDeps, MaskDeps {
+  readonly names: Pick<NameFinder, 'find'>;
+  readonly largest: Pick<LargestNodesList, 'list'>;
 }
 
-export const treeRoutes = (deps: TreeRouteDeps): Routes =>
-  implement('tree', {
+const treeReading = (deps: TreeReadingDeps) =>
+  ({
     'GET /api/tree/children': async ({ query: { path, after, order = 'name', descending, at } }) => {
       const { reader } = await readersAt(deps, at);
       return reader.children(path, after, { order, isDescending: descending === 'true' });
@@ -35,6 +32,19 @@ export const treeRoutes = (deps: TreeRouteDeps): Routes =>
     'POST /api/tree/data': async ({ body }) => (await readersAt(deps, body.at)).reader.dataOf(body.paths),
     'GET /api/tree/largest': () => deps.largest.list(),
     'GET /api/tree/access': async ({ query }) => (await readersAt(deps, query.at)).reader.access(query.path),
+  }) satisfies SomeHandlers<'tree'>;
+
+export const treeReadingRoutes = (deps: TreeReadingDeps): Routes => implementSome('tree', treeReading(deps));
+
+interface TreeRouteDeps extends TreeReadingDeps {
+  readonly writer: ZnodeWriter;
+  readonly writes: GuardedWrites;
+  readonly identity: Identity;
+}
+
+export const treeRoutes = (deps: TreeRouteDeps): Routes =>
+  implement('tree', {
+    ...treeReading(deps),
     'POST /api/tree/create': async (request) => {
       const { acl, ...rest } = request.body;
       const body = acl === undefined ? rest : { ...rest, acl: withHashes(acl) };

@@ -5,14 +5,14 @@ import { findTxns, type NodeChange, nodeChanges } from '@vivarium/observe';
 import type { SessionAliases } from '../../storage/session-aliases.ts';
 import type { Hub } from '../../stream/hub.ts';
 import type { Hides } from '../../tree/masked-tree.ts';
-import type { Transactions } from '../source.ts';
+import type { Recorded, Transactions } from '../source.ts';
 import { TxnFeed, TxnViews } from './txn-feed.ts';
 
 const NOTHING_KEPT = { more: false, keptFrom: null };
 
 export interface ObservationOptions {
   readonly hub: Hub;
-  readonly transactions: Transactions;
+  readonly transactions: Recorded & Partial<Pick<Transactions, 'listen'>>;
   readonly aliases: SessionAliases;
   readonly hides: Hides;
 }
@@ -28,7 +28,7 @@ export class Observation {
     this.#options = options;
     this.#views = new TxnViews((session) => aliases.of(session));
     this.#feed = new TxnFeed(hub, this.#views, () => transactions.reader);
-    transactions.listen(this.#feed);
+    transactions.listen?.(this.#feed);
   }
 
   /**

@@ -1,5 +1,5 @@
 import { readdir, realpath, stat } from 'node:fs/promises';
-import { basename, join } from 'node:path';
+import { basename, dirname, join } from 'node:path';
 import { StartError } from '@vivarium/host';
 import { historyFilesAmong } from '@vivarium/observe';
 import { isKeeperFile } from './file-kind.ts';
@@ -17,12 +17,14 @@ export interface FoundFolder extends MemberFolder {
   /** True if it has logs, and neither snapshots nor epoch files, as a `dataLogDir` does. */
   readonly hasOnlyLogs: boolean;
   readonly hasLogs: boolean;
+  readonly isBesideMyid: boolean;
 }
 
 /** Searches a folder and those below it. @throws StartError if there is no file of ZooKeeper */
 export async function findFolders(top: MemberFolder, archive: string | null): Promise<FoundFolder[]> {
   const found: FoundFolder[] = [];
   const seen = new Set<string>();
+  const dataDirs = new Set<string>();
   const files: string[] = [];
   const queue = [{ ...top, depth: 0 }];
   for (const { path, shown, depth } of queue) {
@@ -49,10 +51,12 @@ export async function findFolders(top: MemberFolder, archive: string | null): Pr
     const hasState =
       snapshots.length > 0 || names.includes('currentEpoch') || names.includes('acceptedEpoch');
     const hasLogs = logs.length > 0;
+    const isBesideMyid = dataDirs.has(dirname(path));
+    if (names.includes('myid')) dataDirs.add(path);
     // A file such as log.1 among other things is more likely a rotated text log.
     const isStray = depth > 0 && !hasState && logs.length < names.filter((name) => name[0] !== '.').length;
     if (basename(path) === VERSION_FOLDER || ((hasState || hasLogs) && !isStray))
-      found.push({ path, shown, archive, names, hasLogs, hasOnlyLogs: hasLogs && !hasState });
+      found.push({ path, shown, archive, names, hasLogs, isBesideMyid, hasOnlyLogs: hasLogs && !hasState });
   }
   if (found.length === 0) throw new StartError(nothingIn(top.shown, files));
   return found;

@@ -26,7 +26,8 @@ const digitsOf = (folder: FoundFolder): string => keyOf(folder).replace(/\D/g, '
 
 /**
  * Joins each `dataDir` with its `dataLogDir`. Two folders belong together if their paths differ only in words such as
- * "data" and "datalog", or else if they have the same digits. An ambiguous folder stays alone.
+ * "data" and "datalog", or else if they have the same digits and the logs have no `myid` of their own.
+ * An ambiguous folder stays alone.
  */
 export function pairFolders(folders: readonly FoundFolder[]): FolderPair[] {
   const isEmpty = ({ names }: FoundFolder): boolean => names.every((name) => name.startsWith('.'));
@@ -43,6 +44,7 @@ export function pairFolders(folders: readonly FoundFolder[]): FolderPair[] {
         group.find((each) => each.hasOnlyLogs) ?? (key === keyOf ? group.findLast(isEmpty) : undefined);
       const data = group.find((each) => each !== logs && !each.hasLogs);
       if (group.length !== 2 || logs === undefined || data === undefined) continue;
+      if (key === digitsOf && logs.isBesideMyid) continue;
       logsOf.set(data, logs);
       taken.add(logs);
     }
@@ -61,7 +63,9 @@ export function namesOf(paths: readonly string[]): string[] {
   const isShared = (part: string): boolean => parts.length > 1 && parts.every((each) => each.includes(part));
   const names = parts.map((each) => each.findLast((part) => !isShared(part)) ?? (each.at(-1) as string));
   const used = new Set<string>();
-  return names.map((name) => {
+  return names.map((part) => {
+    // The name is part of URLs.
+    const name = part.replace(/[%?#\\]|\p{Cc}/gu, '-');
     let unique = name;
     for (let number = 2; used.has(unique); number++) unique = `${name}-${number}`;
     used.add(unique);

@@ -16,7 +16,10 @@ const ZEROS = Buffer.alloc(1024 * 1024);
 const UNIX_TYPE = 0o170000;
 const UNIX_LINK = 0o120000;
 
-export interface Archive {
+/** A stream can fail before it is read. The loop that reads it gets the error all the same. */
+const ignore = (): void => undefined;
+
+interface Archive {
   readonly path: string;
   readonly shown: string;
   readonly kind: 'tar' | 'tar.gz' | 'zip';
@@ -107,6 +110,7 @@ async function untar({ path, kind }: Archive, into: string, check: EntryCheck): 
   source.pipe(entries as unknown as NodeJS.WritableStream);
   try {
     for await (const content of entries) {
+      content.on('error', ignore);
       const { name, type, size, pax } = content.header;
       const isSparse = Object.keys(pax ?? {}).some((key) => key.startsWith('GNU.sparse'));
       const entry = { name, bytes: size, type: isSparse ? 'sparse' : typeOfTar(type) };
@@ -146,7 +150,8 @@ async function unzip({ path }: Archive, into: string, check: EntryCheck): Promis
       if (target === null) continue;
       // The library ends a stream that exceeds the declared size, but does not verify checksums.
       let sum = 0;
-      await writeSparsely(target, await zip.openReadStreamPromise(packed), (chunk) => {
+      const content = await zip.openReadStreamPromise(packed);
+      await writeSparsely(target, content.on('error', ignore), (chunk) => {
         sum = crc32(chunk, sum);
       });
       if (sum !== packed.crc32) throw new Error(`the checksum of ${entry.name} is wrong`);

@@ -7,7 +7,7 @@ import { ALWAYS_PROTECTED } from '../guard/safe-mode.ts';
 import type { Sources } from '../jobs/read-subtree.ts';
 
 /** An ensemble as one side of a comparison: its unmasked tree, with its own rights, masks and audit log. */
-export interface Side extends Sources, MaskDeps {
+export interface Side extends Required<Sources>, MaskDeps {
   readonly writes: Pick<GuardedWrites, 'isKeeperSystem'>;
 }
 
@@ -31,6 +31,6 @@ export class Sides {
 }
 
 /** Returns the root of the servers' own znodes, which are of no use in another ensemble. */
-export function systemPathOf({ writes }: Pick<Side, 'writes'>): string {
-  return writes.isKeeperSystem(KEEPER_SYSTEM_PATH) ? KEEPER_SYSTEM_PATH : ALWAYS_PROTECTED;
+export function systemPathOf({ writes }: Partial<Pick<Side, 'writes'>>): string {
+  return writes?.isKeeperSystem(KEEPER_SYSTEM_PATH) ? KEEPER_SYSTEM_PATH : ALWAYS_PROTECTED;
 }

@@ -1,10 +1,11 @@
 import { backupOfMoment } from '@vivarium/contract';
+import type { PastTree } from '@vivarium/observe';
 import { refuse } from '../../base/faults.ts';
 import type { MayHere, Principal } from '../../base/principal.ts';
 import { kindsOf } from '../../tree/node-kind.ts';
 import { replicaTree } from '../../tree/replica-tree.ts';
 import type { Job } from './job.ts';
-import type { Tools } from './works/tools.ts';
+import type { ReadingTools } from './works/tools.ts';
 
 /**
  * Checks the right to read the moments that a query or the body of a request names.
@@ -17,11 +18,17 @@ export function permitMoments(may: MayHere, principal: Principal, request: unkno
 }
 
 /** Returns the tools with which a job reads the moment `at` of its request; without `at`, the live tree. */
-export async function toolsAt(job: Job, tools: Tools): Promise<Tools> {
+export async function toolsAt(job: Job, tools: ReadingTools): Promise<ReadingTools> {
   const { at } = job.spec.body as { at?: string };
-  if (at === undefined) return tools;
-  const { reader, timeMs } = await tools.pastAt(at);
+  return at === undefined ? tools : fixedTools(tools, await tools.pastAt(at));
+}
+
+/** Returns the tools with which a job reads a tree that never changes. */
+export function fixedTools(
+  { client: _, ...tools }: Omit<ReadingTools, 'tree' | 'replica' | 'kindOf'>,
+  { reader, timeMs }: PastTree,
+): ReadingTools {
   const replica = () => reader;
   const wallMs = () => timeMs ?? tools.wallMs();
-  return { ...tools, isFixed: true, replica, tree: replicaTree(replica), kindOf: kindsOf(replica), wallMs };
+  return { ...tools, replica, tree: replicaTree(replica), kindOf: kindsOf(replica), wallMs };
 }

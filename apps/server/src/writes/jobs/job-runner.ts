@@ -42,8 +42,9 @@ export interface JobRunnerOptions {
   /** Describes the undo that is available for a job; null if nothing can be undone. */
   readonly undoOf: (id: string) => Promise<UndoOffer | null>;
   /** Creates the implementation of each kind. They get the runner, because they read its stored jobs. */
-  readonly works: (jobs: JobRunner) => Works;
-  readonly checks: JobChecks;
+  readonly works: (jobs: JobRunner) => Partial<Works>;
+  /** Absent for opened files, which have no writes, masks or approvals. */
+  readonly checks?: JobChecks;
   readonly wallMs: () => number;
   readonly onChange: (view: JobView) => void;
   readonly log: (text: string) => void;
@@ -58,7 +59,7 @@ export class JobRunner {
   readonly #unpublished = new Map<string, ReturnType<typeof setTimeout>>();
   readonly #keptAtMs = new Map<string, number>();
   #keeping: Promise<void> = Promise.resolve();
-  readonly #works: Works;
+  readonly #works: Partial<Works>;
   #isClosing = false;
 
   private constructor(options: JobRunnerOptions, past: Map<string, StoredJob>) {
@@ -131,7 +132,7 @@ export class JobRunner {
    * @throws TOO_MANY_JOBS, and the errors of `JobChecks.permit` and of `verify`
    */
   async start(spec: JobSpec, verify?: () => Promise<void> | void): Promise<JobView> {
-    this.#options.checks.permit(spec);
+    this.#options.checks?.permit(spec);
     await verify?.();
     return this.#begin(newId(this.#options.wallMs()), spec);
   }
@@ -156,7 +157,7 @@ export class JobRunner {
     if (!this.view(id).canResume || before === null) throw refuse('JOB_ENDED');
     const guard = author.guard ?? confirmedBefore(before.author, author);
     const spec = { ...before, ...scope, author: { ...author, guard } };
-    this.#options.checks.permit(spec);
+    this.#options.checks?.permit(spec);
     return this.#begin(id, spec);
   }
 
@@ -189,7 +190,7 @@ export class JobRunner {
 
   async #begin(id: string, spec: JobSpec): Promise<JobView> {
     const work = this.#works[spec.kind];
-    if (this.#isClosing) throw refuse('INTERNAL');
+    if (this.#isClosing || work === undefined) throw refuse('INTERNAL');
     const held = [...this.#jobs.values()].filter(({ isHeld }) => isHeld).length;
     if (held >= HELD_MAX || this.#running.size - held >= RUNNING_MAX) throw refuse('TOO_MANY_JOBS');
     const job = new Job(id, spec, this.#options.wallMs, () => this.#soon(job));
@@ -213,7 +214,7 @@ export class JobRunner {
       await kept.catch((error: unknown) => {
         throw diskFault(error) ?? error;
       });
-      await this.#options.checks.admit(job);
+      await this.#options.checks?.admit(job);
       await work(job);
       job.end(null);
     } catch (error) {

@@ -10,7 +10,7 @@ import { type Visit, walk } from '../../tree/walk.ts';
 import type { Job } from './job.ts';
 import type { SourceNode } from './sequence-counters.ts';
 import { withoutMark } from './unfinished-mark.ts';
-import type { Tools } from './works/tools.ts';
+import type { ReadingTools } from './works/tools.ts';
 
 const CHUNK = 128;
 const IN_FLIGHT = 32;
@@ -74,7 +74,7 @@ export function sourceNodeOf({ path, stat, made }: Walked): SourceNode {
   return { path, kind: made.kind, hasChildren: stat.numChildren > 0, counter: sequenceCounterOf(stat) };
 }
 
-export type Sources = Pick<Tools, 'client' | 'tree' | 'replica' | 'kindOf' | 'isFixed'>;
+export type Sources = Pick<ReadingTools, 'client' | 'tree' | 'replica' | 'kindOf'>;
 
 /**
  * Returns a subtree in chunks, parents before children and siblings by name. Nodes that are deleted meanwhile are left
@@ -115,23 +115,16 @@ export async function* readSubtree(
  * Calls `sync`, because the connected member may be behind. Afterwards, reads see every write that was acknowledged to
  * any client before the job started. If there is no quorum, the job waits and reports that it is waiting.
  */
-export async function catchUp(
-  job: Job,
-  { client, isFixed }: Pick<Sources, 'client' | 'isFixed'>,
-): Promise<void> {
-  if (isFixed !== true) await job.patiently(() => client().sync('/'));
+export async function catchUp(job: Job, { client }: Pick<Sources, 'client'>): Promise<void> {
+  if (client !== undefined) await job.patiently(() => client().sync('/'));
 }
 
 /**
  * Waits until the local replica has the last committed transaction, and returns the replica. Returns null if there is
  * no replica or the wait times out.
  */
-export async function upToDate(
-  job: Job,
-  { client, replica, isFixed }: Sources,
-  top: string,
-): Promise<Replica | null> {
-  if (isFixed === true || replica() === null) return replica();
+export async function upToDate(job: Job, { client, replica }: Sources, top: string): Promise<Replica | null> {
+  if (client === undefined || replica() === null) return replica();
   const newest = await job.patiently(async () => {
     const session = client();
     await session.sync('/');

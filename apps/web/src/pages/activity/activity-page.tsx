@@ -13,7 +13,7 @@ import { Pane } from '../../shared/ui/pane.tsx';
 import { saveText } from '../../shared/ui/save-file.ts';
 import { say } from '../../shared/ui/toast.ts';
 import type { ActivitySearch } from '../../shared/url/activity-search.ts';
-import { here } from '../../shared/wire/address.ts';
+import { here, isFiles } from '../../shared/wire/address.ts';
 import { faultOf } from '../../shared/wire/fault.ts';
 import css from './activity.module.css';
 import { ActivityList } from './activity-list.tsx';
@@ -50,7 +50,7 @@ export function ActivityPage() {
   const copy = async () => {
     // If the page shows live data, put its current time range into the link, so that it shows the same entries later.
     const url = new URL(location.href);
-    if (isLive && page !== undefined) {
+    if (isLive && !isFiles && page !== undefined) {
       url.searchParams.set('from', String(Math.floor(page.fromMs)));
       url.searchParams.set('to', String(Math.ceil(page.toMs)));
     }

@@ -8,7 +8,7 @@ import { formatStamp, formatTime } from '../../shared/i18n/format.ts';
 import { Button } from '../../shared/ui/button.tsx';
 import { PathLink } from '../../shared/ui/links.tsx';
 import { Pane } from '../../shared/ui/pane.tsx';
-import { here } from '../../shared/wire/address.ts';
+import { here, isFiles } from '../../shared/wire/address.ts';
 import { DeletedBelow } from './deleted-below.tsx';
 import css from './details.module.css';
 import { clientName, entryLine, type Single, type Speech, writeLine } from './entry-line.ts';
@@ -97,7 +97,7 @@ function Summary({ entry, speech }: { readonly entry: Single; readonly speech: S
         {entry.kind === 'write' ? (
           <>
             <Fact name={at('client')}>{clientName(entry.write.client, speech)}</Fact>
-            <Fact name={at('person')}>{entry.write.who ?? at('notSent')}</Fact>
+            {isFiles ? null : <Fact name={at('person')}>{entry.write.who ?? at('notSent')}</Fact>}
           </>
         ) : null}
       </Facts>
@@ -108,10 +108,27 @@ function Summary({ entry, speech }: { readonly entry: Single; readonly speech: S
 function WriteFacts({ write, speech }: { readonly write: ActivityWrite; readonly speech: Speech }) {
   const { at } = speech;
   const { client, who, job, path, atMs } = write;
+  const when = <Fact name={at('when')}>{formatStamp(atMs)}</Fact>;
+  const where =
+    path === null ? null : (
+      <Fact name={at('path')}>
+        <PathLink path={path} />
+      </Fact>
+    );
+  if (isFiles)
+    return (
+      <Facts>
+        {when}
+        <Fact name={at('session')}>
+          <span className="mono">{client.session}</span>
+        </Fact>
+        {where}
+      </Facts>
+    );
   const isNamed = client.role !== null || client.own;
   return (
     <Facts>
-      <Fact name={at('when')}>{formatStamp(atMs)}</Fact>
+      {when}
       <Fact name={at('client')}>
         {isNamed ? `${clientName(client, speech)} ` : null}
         <span className="mono">{client.address ?? at('noAddress')}</span>
@@ -123,11 +140,7 @@ function WriteFacts({ write, speech }: { readonly write: ActivityWrite; readonly
       </Fact>
       <Fact name={at('person')}>{who ?? at('notSent')}</Fact>
       {job === null ? null : <JobFact job={job} at={at} />}
-      {path === null ? null : (
-        <Fact name={at('path')}>
-          <PathLink path={path} />
-        </Fact>
-      )}
+      {where}
     </Facts>
   );
 }

@@ -135,6 +135,15 @@ export const en = {
   export: 'Export',
   unfold: 'Expand all',
   fold: 'Collapse all',
+  'live@files': 'Newest',
+  'last@files': 'all logs',
+  'reading@files': 'Reading the logs…',
+  'quiet.live@files': 'No notable event among the readable transactions',
+  'unseen.why@files': 'missing from the logs, or damaged',
+  'client@files': 'Session',
+  'client.hint@files': 'Session as s-… or 0x…',
+  'client.unreadable@files': 'Cannot read a session id from this text. Enter only the id.',
+  'tap.failed@files': 'Logs name sessions, not hosts. Failed writes are neither listed nor counted.',
 } satisfies Catalogue;
 
 export const useActivityTexts = createTexts(en, async () => (await import('./zh.ts')).zh);

@@ -5,9 +5,11 @@ import { sessionAliasMutation } from '../../shared/api/activity.ts';
 import { useSubmit } from '../../shared/api/use-submit.ts';
 import { formatCount, formatTime } from '../../shared/i18n/format.ts';
 import { useFaultText, useLanguage } from '../../shared/i18n/language.ts';
+import { useLoggedSpan } from '../../shared/past/use-logged-span.ts';
 import { Button, Choice } from '../../shared/ui/button.tsx';
 import { Field } from '../../shared/ui/field.tsx';
 import { ACTIVITY_KINDS, type ActivitySearch } from '../../shared/url/activity-search.ts';
+import { isFiles } from '../../shared/wire/address.ts';
 import { useActivityTexts } from './en.ts';
 import { FilterBox } from './filter-box.tsx';
 import css from './filters.module.css';
@@ -57,11 +59,16 @@ export function Filters({ search, counts, onGo }: FiltersProps) {
     if (isRight) onGo({ from: String(fromMs), to: String(toMs), sel: undefined });
     return isRight;
   };
-  const kinds = ACTIVITY_KINDS.filter(
-    (each) => each !== 'alerts' || kind === each || (counts?.alerts ?? 0) > 0,
+  const kinds = ACTIVITY_KINDS.filter((each) =>
+    isFiles
+      ? each === 'writes' || each === 'sessions'
+      : each !== 'alerts' || kind === each || (counts?.alerts ?? 0) > 0,
   );
   const nowMs = Date.now();
-  const [shownFrom, shownTo] = isLive ? [nowMs - 900_000, nowMs] : [Number(from), Number(to)];
+  const logged = useLoggedSpan();
+  const [shownFrom, shownTo] = isLive
+    ? [logged?.fromMs ?? nowMs - 900_000, logged === null ? nowMs : logged.toMs + 1_000]
+    : [Number(from), Number(to)];
   const range = `${formatTime(shownFrom, language)} – ${formatTime(shownTo, language)}`;
   return (
     <>
@@ -126,18 +133,20 @@ export function Filters({ search, counts, onGo }: FiltersProps) {
           />
           {wrong === null ? null : <p role="alert">{wrong}</p>}
         </FilterBox>
-        <FilterBox
-          name={at('who')}
-          value={who ?? at('anyone')}
-          isSet={who !== undefined}
-          onUse={(form) => {
-            onGo({ who: textOf(form, 'who') || undefined });
-            return true;
-          }}
-          onClear={() => onGo({ who: undefined })}
-        >
-          <Field className={css.field} name="who" label={at('who.hint')} defaultValue={who ?? ''} />
-        </FilterBox>
+        {isFiles ? null : (
+          <FilterBox
+            name={at('who')}
+            value={who ?? at('anyone')}
+            isSet={who !== undefined}
+            onUse={(form) => {
+              onGo({ who: textOf(form, 'who') || undefined });
+              return true;
+            }}
+            onClear={() => onGo({ who: undefined })}
+          >
+            <Field className={css.field} name="who" label={at('who.hint')} defaultValue={who ?? ''} />
+          </FilterBox>
+        )}
       </div>
       <div className={css.filters}>
         <Choice

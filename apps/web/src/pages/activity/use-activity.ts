@@ -4,6 +4,7 @@ import { activityQuery } from '../../shared/api/activity.ts';
 import { live } from '../../shared/stores/live.ts';
 import { useMotion } from '../../shared/stores/motion.ts';
 import type { ActivitySearch } from '../../shared/url/activity-search.ts';
+import { isFiles } from '../../shared/wire/address.ts';
 
 /** Length of the time range in the live view, ms. */
 const LIVE_MS = 900_000;
@@ -13,16 +14,18 @@ const PAUSED_MS = 5_000;
 /** Keep polling for this long after the range ends, because the server records events with a delay, ms. */
 const LATE_MS = 10_000;
 
+const ALL_TIME = { from: '0', to: '9'.repeat(14) };
+
 /** Fetches the entries of the selected time range, and polls until the range has ended. */
 export function useActivity({ sel: _selected, ...search }: ActivitySearch) {
   const { isPaused } = useMotion();
   const { from, to } = search;
   const isLive = from === undefined || to === undefined;
   return useQuery({
-    ...activityQuery(search, liveRange),
+    ...activityQuery(search, isFiles ? () => ALL_TIME : liveRange),
     refetchInterval: () => {
       const isOver = !isLive && Number(to) + LATE_MS < Date.now() + live.get().skewMs;
-      return !isOver && (isPaused ? PAUSED_MS : FOLLOW_MS);
+      return !isFiles && !isOver && (isPaused ? PAUSED_MS : FOLLOW_MS);
     },
   });
 }

@@ -134,4 +134,13 @@ export const zh: Record<keyof typeof en, Message> = {
   export: '导出',
   unfold: '全部展开',
   fold: '全部折叠',
+  'live@files': '最新',
+  'last@files': '全部日志',
+  'reading@files': '正在读取日志…',
+  'quiet.live@files': '可读取的事务中没有值得注意的事件',
+  'unseen.why@files': '日志中缺失或已损坏',
+  'client@files': '会话',
+  'client.hint@files': '会话，格式为 s-… 或 0x…',
+  'client.unreadable@files': '无法从这段文字中读出会话 ID，请只输入 ID。',
+  'tap.failed@files': '日志只记录会话，不记录主机。失败的写入既不列出，也不计数。',
 };

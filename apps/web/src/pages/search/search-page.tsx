@@ -81,7 +81,7 @@ function bodyOf(asked: SearchSearch): SearchBody | SizesBody {
  * still has.
  */
 function useFollowLink(search: SearchSearch, start: (asked: SearchSearch) => void): void {
-  const isKnown = useStore(live, (now) => now.ensemble !== null);
+  const isKnown = useStore(live, (now) => now.heardAtMs !== null);
   const kept = useStore(live, ({ jobs }) => jobs.some(({ id }) => id === search.job));
   const followed = useRef('');
   useEffect(() => {

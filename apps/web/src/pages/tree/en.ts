@@ -290,6 +290,7 @@ export const en = {
   'more.compare': 'Compare with another subtree',
   'more.delete': 'Delete this znode and all below it',
   'more.sizes': 'Find largest nodes in this subtree',
+  'history.none@files': 'These files have no transaction log, so earlier versions are unknown.',
 } satisfies Catalogue;
 
 export const useNodeTexts = createTexts(en, async () => (await import('./zh.ts')).zh);

@@ -14,6 +14,7 @@ import { say } from '../../shared/ui/toast.ts';
 import { usePastMoment } from '../../shared/url/past-moment.ts';
 import type { Pane } from '../../shared/url/tree-search.ts';
 import { usePlace } from '../../shared/url/use-place.ts';
+import { isFiles } from '../../shared/wire/address.ts';
 import { NODE_ACTS_ID, type NodeAct } from './node/node-acts.tsx';
 import { NodePane } from './node/node-pane.tsx';
 import type { TreeAct } from './tree-keys.ts';
@@ -73,6 +74,7 @@ function LiveTreePage() {
   }, [tree, path]);
   usePageTitle(visible(nameOf(path)));
   const act = async (next: TreeAct): Promise<void> => {
+    if (isFiles && WRITING_KEYS.includes(next.act)) return;
     if (block !== null && WRITING_KEYS.includes(next.act)) say(block);
     else if (next.act === 'edit') {
       await go({ tab: 'data', pane: 'node' }, true);
@@ -106,7 +108,7 @@ function LiveTreePage() {
             onAct={(what, at) => setAsked({ what, path: at })}
           />
         }
-        below={<TreeEvents folder={node?.stat.numChildren ? path : parentOf(path)} />}
+        below={isFiles ? null : <TreeEvents folder={node?.stat.numChildren ? path : parentOf(path)} />}
       />
       <Part fallback={null} takesKeys>
         {asked === null ? null : (

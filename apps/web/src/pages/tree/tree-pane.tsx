@@ -10,6 +10,7 @@ import { Pane } from '../../shared/ui/pane.tsx';
 import { useIsPhone } from '../../shared/ui/use-is-phone.ts';
 import { SORTS, type Sort } from '../../shared/url/tree-search.ts';
 import { usePlace } from '../../shared/url/use-place.ts';
+import { isFiles } from '../../shared/wire/address.ts';
 import { useNodeTexts } from './en.ts';
 import type { TreeAct } from './tree-keys.ts';
 import css from './tree-pane.module.css';
@@ -84,14 +85,16 @@ export function TreePane({ onAct }: TreePaneProps) {
               </option>
             ))}
           </select>
-          <Button
-            look="quiet"
-            aria-label={nt('tree.refresh')}
-            title={nt('tree.refresh')}
-            onClick={() => tree.reread()}
-          >
-            <RotateCw size={15} strokeWidth={1.75} aria-hidden="true" />
-          </Button>
+          {isFiles ? null : (
+            <Button
+              look="quiet"
+              aria-label={nt('tree.refresh')}
+              title={nt('tree.refresh')}
+              onClick={() => tree.reread()}
+            >
+              <RotateCw size={15} strokeWidth={1.75} aria-hidden="true" />
+            </Button>
+          )}
         </>
       }
     >
@@ -107,7 +110,9 @@ export function TreePane({ onAct }: TreePaneProps) {
       {isBare ? (
         <div className={css.hint}>
           <p>{nt('tree.empty', { path: systemPath })}</p>
-          <Button onClick={() => onAct({ act: 'create', path: '/' })}>{nt('tree.emptyHint')}</Button>
+          {isFiles ? null : (
+            <Button onClick={() => onAct({ act: 'create', path: '/' })}>{nt('tree.emptyHint')}</Button>
+          )}
         </div>
       ) : null}
     </Pane>

@@ -278,4 +278,5 @@ export const zh: Record<keyof typeof en, Message> = {
   'more.compare': '与其他子树对比',
   'more.delete': '删除此节点及其所有下级',
   'more.sizes': '查找其下最大的节点',
+  'history.none@files': '这些文件中没有事务日志，无法得知更早的版本。',
 };

@@ -1,4 +1,5 @@
 import { use } from 'react';
+import { isFiles } from '../wire/address.ts';
 import { registerArea, useLanguage } from './language.ts';
 import { type Catalogue, type Fill, type Message, translate } from './message.ts';
 
@@ -8,6 +9,8 @@ export type TranslateArea<C extends Catalogue> = (key: keyof C & string, fill?: 
  * Creates the translation hook of a page or component, so that its texts stay out of the initial bundle. `loadZh` loads
  * the Chinese texts, which must have the same keys as `en`. They are loaded on first use, or together with the
  * component if it is imported lazily through `fetched()`.
+ *
+ * On the pages of opened files, a text `KEY@files` replaces the text `KEY`.
  */
 export function createTexts<const C extends Catalogue>(
   en: C,
@@ -32,6 +35,7 @@ export function createTexts<const C extends Catalogue>(
   registerArea(load);
   return () => {
     const messages: Record<keyof C, Message> = useLanguage() === 'zh' ? (zh ?? use(load())) : en;
-    return translate(messages);
+    const t = translate(messages);
+    return isFiles ? (key, fill) => t(`${key}@files` in messages ? `${key}@files` : key, fill) : t;
   };
 }

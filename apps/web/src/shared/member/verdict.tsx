@@ -4,6 +4,7 @@ import { type Translate, useTranslate } from '../i18n/language.ts';
 import { useStore } from '../store.ts';
 import { useNowMs } from '../stores/clock.ts';
 import { live } from '../stores/live.ts';
+import { isFiles } from '../wire/address.ts';
 import { areVotersDisputed, isUnobserved } from './appearance.ts';
 import css from './member.module.css';
 
@@ -24,6 +25,7 @@ export interface VerdictProps {
 export function Verdict({ first = null, answer, after, caption }: VerdictProps) {
   const ensemble = useStore(live, (now) => now.ensemble);
   const kind = ensemble?.standing.verdict.kind;
+  if (isFiles) return null;
   const isBad = kind === 'noQuorum' || kind === 'unreachable' || kind === 'split';
   return (
     <div className={css.verdict}>

@@ -48,13 +48,14 @@ function Band({ title, caption, children, onLive }: BandProps) {
 
 export interface PastBandProps {
   readonly moment: PastMoment;
+  readonly isFuzzy: boolean;
   /** Whether the user has picked another point in time, which is still loading. */
   readonly isLeaving: boolean;
   readonly onLive: () => void;
 }
 
 /** Banner with the past time being viewed, and buttons for the previous and next change in the selected subtree. */
-export function PastBand({ moment, isLeaving, onLive }: PastBandProps) {
+export function PastBand({ moment, isFuzzy, isLeaving, onLive }: PastBandProps) {
   const t = usePastTexts();
   const tt = useTranslate();
   const language = useLanguage();
@@ -75,12 +76,14 @@ export function PastBand({ moment, isLeaving, onLive }: PastBandProps) {
       }
       caption={
         <span title={zxid}>
-          {atMs === null
-            ? t('readOnly')
-            : t(backup?.isExact === false ? 'backup.inexact' : 'facts', {
-                day: formatDay(atMs, language),
-                age: formatAge(nowMs - atMs, tt),
-              })}
+          {isFuzzy
+            ? t('fuzzy')
+            : atMs === null
+              ? t('readOnly')
+              : t(backup?.isExact === false ? 'backup.inexact' : 'facts', {
+                  day: formatDay(atMs, language),
+                  age: formatAge(nowMs - atMs, tt),
+                })}
         </span>
       }
       onLive={onLive}

@@ -31,6 +31,12 @@ export const en = {
   'noTap.why':
     'You see the live tree. To record its past, Vivarium must connect as a ZooKeeper observer (--tap). The Audit page lists changes made through Vivarium.',
   'noTap.audit': 'Open Audit',
+  fuzzy: 'not exact: a snapshot was being written, so the tree has some later changes',
+  'live@files': 'Back to the last state',
+  'early.title@files': ({ day, time }) => `The files have no tree before ${day} at ${time}`,
+  'early.none@files': 'The files have no earlier tree',
+  'gap.title@files': 'The files do not cover that moment',
+  'gap.why@files': 'The transactions of that time are missing from the logs, or damaged.',
 } satisfies Catalogue;
 
 export const usePastTexts = createTexts(en, async () => (await import('./zh.ts')).zh);

@@ -5,6 +5,7 @@ import { momentQuery } from '../api/past.ts';
 import { FaultNote } from '../ui/fault-note.tsx';
 import { useTravel } from '../url/moment-search.ts';
 import { PastContext } from '../url/past-moment.ts';
+import { isFiles } from '../wire/address.ts';
 import { faultOf } from '../wire/fault.ts';
 import { FailedBackupBand, MissingBand, NoTapBand, PastBand, WaitingBand } from './bands.tsx';
 import { momentOf } from './moment-of.ts';
@@ -65,7 +66,12 @@ export function PastView({ at, children }: PastViewProps) {
   if (moment === null) return <MissingBand view={data} onLive={goLive} />;
   return (
     <PastContext value={moment}>
-      <PastBand moment={moment} isLeaving={isPlaceholderData} onLive={goLive} />
+      <PastBand
+        moment={moment}
+        isFuzzy={data.isFuzzy === true}
+        isLeaving={isPlaceholderData}
+        onLive={goLive}
+      />
       {children}
     </PastContext>
   );
@@ -74,6 +80,8 @@ export function PastView({ at, children }: PastViewProps) {
 /** Changes the page's background colour while it shows a past state, so that nobody mistakes it for live data. */
 function usePastGround(isPast: boolean): void {
   useLayoutEffect(() => {
+    // Opened files always have that colour.
+    if (isFiles) return;
     document.documentElement.toggleAttribute('data-past', isPast);
     return () => document.documentElement.removeAttribute('data-past');
   }, [isPast]);

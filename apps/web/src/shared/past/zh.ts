@@ -31,4 +31,10 @@ export const zh: Record<keyof typeof en, Message> = {
   'noTap.why':
     '当前显示的是实时节点树。要记录历史状态，Vivarium 须以 ZooKeeper observer 身份连接（--tap）。通过 Vivarium 所做的更改见“审计”页。',
   'noTap.audit': '打开审计',
+  fuzzy: '并非精确状态：当时正在写快照，树中含有部分之后的修改',
+  'live@files': '回到最后状态',
+  'early.title@files': ({ day, time }) => `文件中没有 ${day} ${time} 之前的树`,
+  'early.none@files': '文件中没有更早的树',
+  'gap.title@files': '文件未覆盖该时刻',
+  'gap.why@files': '日志中该时段的事务缺失或已损坏。',
 };

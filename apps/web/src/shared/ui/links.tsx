@@ -2,7 +2,7 @@ import { Link } from '@tanstack/react-router';
 import { Fragment, type ReactNode } from 'react';
 import { useSessionRoles } from '../applications/session-roles.ts';
 import { shortPath, visible } from '../path.ts';
-import { here } from '../wire/address.ts';
+import { here, isFiles } from '../wire/address.ts';
 import css from './links.module.css';
 
 /** Shows a path as a link to its znode. A long path is shortened in the middle and may wrap after a slash. */
@@ -47,9 +47,9 @@ export function SessionName({
   const role = known?.role === 'member' ? undefined : known?.text;
   return (
     <Link
-      to="/c/$conn/sessions"
+      to={isFiles ? '/c/$conn/activity' : '/c/$conn/sessions'}
       params={{ conn: here }}
-      search={{ id: session }}
+      search={isFiles ? { session } : { id: session }}
       className={known !== undefined && (children ?? role) === known.text ? undefined : 'mono'}
       title={role === undefined ? undefined : session}
     >

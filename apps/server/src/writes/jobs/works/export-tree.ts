@@ -21,7 +21,7 @@ import type { Job } from '../job.ts';
 import { readSubtree, type Walked } from '../read-subtree.ts';
 import { readPlanned } from './cleanup-file.ts';
 import { base64 } from './delete-tree.ts';
-import type { Tools } from './tools.ts';
+import type { ReadingTools } from './tools.ts';
 
 const MISSED_MAX = 10_000;
 
@@ -31,7 +31,7 @@ type ExportLine = ExportHead | TextExportHead | ExportedNode | TextExportedNode 
  * Writes a subtree as JSON lines. If the job is cancelled or fails, the partial file remains, without the final `end`
  * line.
  */
-export async function exportTree(job: Job, tools: Tools): Promise<void> {
+export async function exportTree(job: Job, tools: ReadingTools): Promise<void> {
   const { path: root, body } = job.spec;
   const version = (body as ExportBody).version ?? 2;
   job.names('nodes', 'bytes', 'missed');
@@ -80,7 +80,7 @@ export async function exportTree(job: Job, tools: Tools): Promise<void> {
 }
 
 /** Returns which paths an export of a selection or of a clean-up's preview includes; undefined for a whole subtree. */
-async function chosenPaths(job: Job, tools: Tools): Promise<((path: string) => boolean) | undefined> {
+async function chosenPaths(job: Job, tools: ReadingTools): Promise<((path: string) => boolean) | undefined> {
   const { path: root, selection, plan } = job.spec.body as ExportBody;
   if (selection !== undefined) {
     const children = await tools.listings.get(selection.listing, root).selected(selection);
@@ -109,7 +109,7 @@ export async function containsMasked(file: string, hides: Hides): Promise<boolea
   }
 }
 
-function textLineOf({ path, data, acl, stat, made }: Walked, tools: Tools): TextExportedNode | null {
+function textLineOf({ path, data, acl, stat, made }: Walked, tools: ReadingTools): TextExportedNode | null {
   if (data === undefined || acl === undefined) return null;
   const { kind, ttlMs, isKnown } = made;
   const owner = ownerOf(stat, kind, tools);
@@ -125,7 +125,7 @@ function textLineOf({ path, data, acl, stat, made }: Walked, tools: Tools): Text
 }
 
 /** Converts a node to a line of the export format, version 1; null if the node could not be read. */
-function lineOf({ path, data, acl, stat, made }: Walked, tools: Tools): ExportedNode | null {
+function lineOf({ path, data, acl, stat, made }: Walked, tools: ReadingTools): ExportedNode | null {
   if (data === undefined || acl === undefined) return null;
   const { kind, ttlMs, isKnown } = made;
   const owner = ownerOf(stat, kind, tools);
@@ -142,6 +142,6 @@ function lineOf({ path, data, acl, stat, made }: Walked, tools: Tools): Exported
 }
 
 /** Returns an ephemeral node's owner as an alias, not the session id, because anybody may read the export later. */
-function ownerOf(stat: Stat, kind: NodeKind['kind'], { aliasOf }: Tools): { ephemeralOwner?: string } {
+function ownerOf(stat: Stat, kind: NodeKind['kind'], { aliasOf }: ReadingTools): { ephemeralOwner?: string } {
   return kind === 'ephemeral' ? { ephemeralOwner: aliasOf(stat.ephemeralOwner) } : {};
 }

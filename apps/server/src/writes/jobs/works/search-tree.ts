@@ -6,7 +6,7 @@ import { contentOf, isEncoded } from '@vivarium/values';
 import type { Replica, TextHit } from '../../../tree/replica.ts';
 import type { Job } from '../job.ts';
 import { readSubtree, sizeOf, upToDate } from '../read-subtree.ts';
-import type { Tools } from './tools.ts';
+import type { ReadingTools } from './tools.ts';
 
 const AROUND = 40;
 const HITS_MAX = 100_000;
@@ -14,7 +14,7 @@ const HITS_MAX = 100_000;
 const TEXT_BYTES_MAX = 1_048_576;
 
 /** Searches names and data of a subtree, and reports each match immediately. */
-export async function searchTree(job: Job, tools: Tools): Promise<void> {
+export async function searchTree(job: Job, tools: ReadingTools): Promise<void> {
   const body = job.spec.body as SearchBody;
   const match = matcherOf(body);
   const wants = { data: body.in.includes('data'), acl: false, mayUseReplica: true };

@@ -2,7 +2,7 @@ import type { SizesBody } from '@vivarium/contract';
 import { parentOrNull } from '@vivarium/jute';
 import type { Job } from '../job.ts';
 import { readSubtree } from '../read-subtree.ts';
-import type { Tools } from './tools.ts';
+import type { ReadingTools } from './tools.ts';
 
 const LISTED = 100;
 
@@ -13,7 +13,7 @@ interface Sized {
 }
 
 /** Finds the largest znodes, subtrees and lists of children. */
-export async function sizeTree(job: Job, tools: Tools): Promise<void> {
+export async function sizeTree(job: Job, tools: ReadingTools): Promise<void> {
   const { under } = job.spec.body as SizesBody;
   job.names('nodes', 'bytes', 'hidden');
   const own: { readonly path: string; readonly bytes: number; readonly children: number }[] = [];

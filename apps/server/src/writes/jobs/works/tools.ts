@@ -24,8 +24,6 @@ export interface Tools {
   /** Returns the local replica of the tree. If it returns null, jobs read from `tree` instead. */
   readonly replica: ReplicaSource;
   readonly kindOf: KindSource;
-  /** Set if `tree` and `replica` never change, so that jobs need no connection to read them. */
-  readonly isFixed?: true;
   readonly writes: GuardedWrites;
   readonly undo: UndoStore;
   readonly audit: AuditLog;
@@ -47,3 +45,12 @@ export interface Tools {
   /** Returns the number of watches on these paths; null if no member reports them. */
   readonly watchesOn: (paths: readonly string[]) => Promise<number | null>;
 }
+
+/** Dependencies of the jobs that only read. A tree that never changes has no `client`, and opened files no `writes`. */
+export type ReadingTools = Partial<Pick<Tools, 'client' | 'writes'>> &
+  Pick<
+    Tools,
+    'tree' | 'replica' | 'kindOf' | 'jobs' | 'pastAt' | 'connection' | 'wallMs' | 'hides' | 'aliasOf'
+  > & {
+    readonly listings: Pick<Listings, 'get'>;
+  };

@@ -217,6 +217,7 @@ describe('a marker in masked znodes', () => {
     expect(reads.flatMap(([key]) => (isAnswered(key, (status) => status === 200) ? [] : key))).toEqual([
       'GET /api/ensemble/failover',
       'GET /api/files',
+      'GET /api/files/copy',
       'GET /api/files/report',
       'GET /api/files/repair-plan',
       ...(who === 'viewer' ? ['GET /api/undo'] : []),

@@ -21,6 +21,7 @@ import { FaultNote } from '../../../shared/ui/fault-note.tsx';
 import { fetched } from '../../../shared/ui/fetched.ts';
 import { Part } from '../../../shared/ui/part.tsx';
 import { usePlace } from '../../../shared/url/use-place.ts';
+import { isFiles } from '../../../shared/wire/address.ts';
 import { faultOf } from '../../../shared/wire/fault.ts';
 import css from './children.module.css';
 import { ChildrenTable } from './children-table.tsx';
@@ -63,7 +64,7 @@ export function ChildrenPart({ node }: { readonly node: NodeView }) {
       <Part fallback={null}>
         {asked?.what === 'export' ? (
           <ExportDialog path={path} selection={asked.selection} onClose={close} />
-        ) : asked !== null || search.cleanup !== undefined ? (
+        ) : asked !== null || (search.cleanup !== undefined && !isFiles) ? (
           <CleanupDialog path={path} selection={asked?.selection} onEnd={refresh} onClose={close} />
         ) : null}
       </Part>
@@ -138,7 +139,7 @@ function Listed({ path, listing, state, onAsk, onPoint }: ListedProps) {
           isSettled={isSettled}
           selection={selection}
           onSelect={select}
-          onDelete={() => hasSelection && ask('delete')}
+          onDelete={() => hasSelection && !isFiles && ask('delete')}
           onPoint={onPoint}
         />
       )}
@@ -162,6 +163,7 @@ function Tools({ state: { listing, isBehind, refresh } }: { readonly state: List
   const { go } = usePlace();
   const skewMs = useStore(live, (now) => now.skewMs);
   const age = useOfNow((nowMs) => formatAge(nowMs + skewMs - (listing?.readAtMs ?? 0), tt));
+  if (isFiles) return null;
   return (
     <div className={css.tools}>
       <span className={css.soft}>

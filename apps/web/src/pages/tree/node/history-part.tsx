@@ -11,6 +11,7 @@ import { Button } from '../../../shared/ui/button.tsx';
 import { Diff } from '../../../shared/ui/diff.tsx';
 import { FaultNote } from '../../../shared/ui/fault-note.tsx';
 import { usePlace } from '../../../shared/url/use-place.ts';
+import { isFiles } from '../../../shared/wire/address.ts';
 import { bytesOfBase64 } from '../../../shared/wire/bytes.ts';
 import { faultOf } from '../../../shared/wire/fault.ts';
 import { useNodeTexts } from '../en.ts';
@@ -107,7 +108,7 @@ function Version({ version, history, isOpen, onToggle, onRestore }: VersionProps
           )}
           <div className={css.actions}>
             <Button onClick={() => void go({ at: txn.zxid })}>{nt('history.then')}</Button>
-            {text === null ? null : (
+            {text === null || isFiles ? null : (
               <Button
                 block={block}
                 disabled={onRestore === null}

@@ -6,7 +6,7 @@ import { useRightBlock, useWriteBlock } from '../../../shared/stores/write-block
 import { copyText } from '../../../shared/ui/copy.ts';
 import { Menu, type MenuItem } from '../../../shared/ui/menu.tsx';
 import { say } from '../../../shared/ui/toast.ts';
-import { here } from '../../../shared/wire/address.ts';
+import { here, isFiles } from '../../../shared/wire/address.ts';
 import { useNodeTexts } from '../en.ts';
 
 /** Actions in the menu of a node. */
@@ -24,6 +24,8 @@ export interface NodeActsProps {
   /** Set while the menu stands in for the Delete button. */
   readonly onDelete: (() => void) | null;
 }
+
+const FOR_FILES: readonly string[] = ['path', 'export', 'search', 'sizes'];
 
 type WriteItem = Omit<MenuItem, 'text'>;
 
@@ -87,7 +89,7 @@ export function NodeActs({ path, isAway, isMasked, onAct, onDelete }: NodeActsPr
         ...(onDelete === null
           ? []
           : [{ id: 'delete', text: nt('more.delete'), disabled: isRoot, block: deleteBlock, run: onDelete }]),
-      ]}
+      ].filter(({ id }) => !isFiles || FOR_FILES.includes(id))}
     />
   );
 }

@@ -6,6 +6,7 @@ import { decodedName, nameOf, visible, visibleName } from '../../../shared/path.
 import { useStore } from '../../../shared/store.ts';
 import { useNowMs } from '../../../shared/stores/clock.ts';
 import { live } from '../../../shared/stores/live.ts';
+import { isFiles } from '../../../shared/wire/address.ts';
 import { useNodeTexts } from '../en.ts';
 import { ownerKind } from '../owner-kind.ts';
 import css from './node-head.module.css';
@@ -62,7 +63,7 @@ export function NodeFacts({ node }: { readonly node: NodeView }) {
       </span>
       {/* Znodes that ZooKeeper created itself have an mtime of 0, so show no age. */}
       {mtimeMs === 0 ? null : <span>{nt('node.changed', { age: formatAge(nowMs - mtimeMs, t) })}</span>}
-      <ReadFrom node={node} />
+      {isFiles ? null : <ReadFrom node={node} />}
     </span>
   );
 }

@@ -7,8 +7,10 @@ import { Part } from '../../../shared/ui/part.tsx';
 import { preloadable } from '../../../shared/ui/preloadable.tsx';
 import { TABS, type Tab } from '../../../shared/url/tree-search.ts';
 import { usePlace } from '../../../shared/url/use-place.ts';
+import { isFiles } from '../../../shared/wire/address.ts';
 import { useNodeTexts } from '../en.ts';
 import { AclPart } from './acl-part.tsx';
+import { AclTable } from './acl-table.tsx';
 import { CodeArea } from './code/lazy-code-area.ts';
 import { DataPart } from './data-part.tsx';
 import { HistoryPart } from './history-part.tsx';
@@ -33,25 +35,29 @@ export interface NodeTabProps {
 
 /** The content of each tab. It is mounted anew for each znode. */
 const CONTENT: Readonly<Record<Tab, ComponentType<NodeTabProps>>> = {
-  data: (props) => (props.node.isMasked === true ? <MaskedPart {...props} /> : <DataPart {...props} />),
+  data: (props) =>
+    props.node.isMasked === true ? <MaskedPart {...props} /> : <DataPart {...props} isPast={isFiles} />,
   children: ({ node }) => (
     <Part fallback={null}>
       <ChildrenPart node={node} />
     </Part>
   ),
   stat: ({ node }) => <StatTable stat={node.stat} />,
-  acl: AclPart,
+  acl: isFiles ? AclTable : AclPart,
   watches: WatchesPart,
   quota: ({ node, isGone }) => <QuotaPart node={node} canWrite={!isGone} />,
   history: HistoryTab,
 };
+
+/** Files know no watches, and show a quota as the znodes below /zookeeper/quota. */
+const SHOWN = TABS.filter((tab) => !isFiles || (tab !== 'watches' && tab !== 'quota'));
 
 /** The tabs of a znode, and the content of the chosen one. */
 export function NodeTabs(props: NodeTabProps) {
   const nt = useNodeTexts();
   const { search, go } = usePlace();
   const first = useFirstTab(props.node);
-  const tab = search.tab ?? (search.as === undefined ? first : 'data');
+  const tab = SHOWN.find((each) => each === search.tab) ?? (search.as === undefined ? first : 'data');
   const Content = CONTENT[tab];
   useEffect(() => {
     ChildrenPart.preload();
@@ -64,7 +70,7 @@ export function NodeTabs(props: NodeTabProps) {
           label={nt('node.tabs')}
           value={tab}
           onChoose={(next) => void go({ tab: next }, true)}
-          options={TABS.map((value) => ({ value, text: nt(`tab.${value}`) }))}
+          options={SHOWN.map((value) => ({ value, text: nt(`tab.${value}`) }))}
         />
         <NodeFacts node={props.node} />
       </div>

@@ -9,7 +9,7 @@ import { useIsKeeper } from '../../../shared/stores/keeper.ts';
 import { live } from '../../../shared/stores/live.ts';
 import plain from '../../../shared/ui/plain-table.module.css';
 import { usePlace } from '../../../shared/url/use-place.ts';
-import { here } from '../../../shared/wire/address.ts';
+import { here, isFiles } from '../../../shared/wire/address.ts';
 import { counterOfHex, epochOfHex } from '../../../shared/zxid.ts';
 import { useNodeTexts } from '../en.ts';
 import { ownerKind } from '../owner-kind.ts';
@@ -91,7 +91,7 @@ function Moment({ ms, ageMs }: { readonly ms: number; readonly ageMs: number }) 
 function Owner({ owner }: { readonly owner: string }) {
   const nt = useNodeTexts();
   const { path } = usePlace();
-  if (ownerKind(owner) !== 'session') return ownerText(owner, nt);
+  if (isFiles || ownerKind(owner) !== 'session') return ownerText(owner, nt);
   return (
     <Link to="/c/$conn/sessions" params={{ conn: here }} search={{ of: path }}>
       {nt('tree.ephemeral')}

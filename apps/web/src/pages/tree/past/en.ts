@@ -92,6 +92,10 @@ export const en = {
   'dialog.again': 'Compare again',
   'dialog.submit': ({ n }) => `Restore ${many(n, 'znode', 'znodes')}`,
   'dialog.done': ({ n, path }) => `Restored ${many(n, 'znode', 'znodes')} at ${path}`,
+  'tree.caption@files': 'earlier state, compared with the last',
+  'dialog.now@files': 'Last state',
+  'tree.now@files': 'Last state',
+  'node.openLive@files': 'Open in the last state',
 } satisfies Catalogue;
 
 export const usePastTreeTexts = createTexts(en, async () => (await import('./zh.ts')).zh);

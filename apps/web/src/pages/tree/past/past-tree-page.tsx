@@ -11,6 +11,7 @@ import { Part } from '../../../shared/ui/part.tsx';
 import { say } from '../../../shared/ui/toast.ts';
 import type { PastMoment } from '../../../shared/url/past-moment.ts';
 import { usePlace } from '../../../shared/url/use-place.ts';
+import { isFiles } from '../../../shared/wire/address.ts';
 import { Workbench } from '../workbench/workbench.tsx';
 import { BackupPane } from './backup-pane.tsx';
 import { useLater } from './compare-menu.tsx';
@@ -28,7 +29,7 @@ export function PastTreePage({ moment }: { readonly moment: PastMoment }) {
   const later = useLater();
   const tree = usePastTree(moment.at, later?.at ?? null);
   const [restoring, setRestoring] = useState<Restoring | null>(
-    search.restore ? { path, isWhole: true } : null,
+    search.restore && !isFiles ? { path, isWhole: true } : null,
   );
   const pane = search.pane === 'node' ? 'node' : 'tree';
   useEffect(() => {
@@ -62,7 +63,11 @@ export function PastTreePage({ moment }: { readonly moment: PastMoment }) {
         below={
           <div className={css.below}>
             <SincePane moment={moment} later={later} />
-            {moment.backup === undefined ? <PastMembers moment={moment} /> : <BackupPane moment={moment} />}
+            {isFiles ? null : moment.backup === undefined ? (
+              <PastMembers moment={moment} />
+            ) : (
+              <BackupPane moment={moment} />
+            )}
           </div>
         }
       />

@@ -91,4 +91,8 @@ export const zh: Record<keyof typeof en, Message> = {
   'dialog.again': '重新比较',
   'dialog.submit': ({ n }) => `恢复 ${count(n)} 个 znode`,
   'dialog.done': ({ n, path }) => `已在 ${path} 恢复 ${count(n)} 个 znode`,
+  'tree.caption@files': '较早的状态，与最后状态对比',
+  'dialog.now@files': '最后状态',
+  'tree.now@files': '最后状态',
+  'node.openLive@files': '在最后状态中打开',
 };

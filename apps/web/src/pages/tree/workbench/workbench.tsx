@@ -8,6 +8,7 @@ import banner from '../../../shared/ui/banner.module.css';
 import { BesideTabs } from '../../../shared/ui/beside-tabs.tsx';
 import { usePastMoment } from '../../../shared/url/past-moment.ts';
 import type { Pane } from '../../../shared/url/tree-search.ts';
+import { isFiles } from '../../../shared/wire/address.ts';
 import { Divider, liveShare, pastShare } from './divider.tsx';
 import { PathBar } from './path-bar.tsx';
 import css from './workbench.module.css';
@@ -31,7 +32,7 @@ export function Workbench({ pane, tree, node, below }: WorkbenchProps) {
       <BesideTabs>
         <PathBar pane={pane} />
       </BesideTabs>
-      {isPast ? null : <Heading />}
+      {isPast || isFiles ? null : <Heading />}
       <div className={css.panes} data-pane={pane} style={{ '--node': `${share}vw` } as object}>
         <div className={css.tree} data-pane-stop>
           {tree}
@@ -40,9 +41,11 @@ export function Workbench({ pane, tree, node, below }: WorkbenchProps) {
         <div className={css.node} data-pane-stop>
           {node}
         </div>
-        <div className={css.below} data-pane-stop>
-          {below}
-        </div>
+        {below === null ? null : (
+          <div className={css.below} data-pane-stop>
+            {below}
+          </div>
+        )}
       </div>
     </>
   );

@@ -1,0 +1,37 @@
+import { parseArgs } from 'node:util';
+import { openFiles } from '@vivarium/server';
+import { FILE_OPTIONS, fileOptionsOf, printVerdict } from './check-files.ts';
+import { keptByNpm } from './npm-options.ts';
+import { PAGE_OPTIONS, pageOptionsOf, printLine, servePage } from './serve-page.ts';
+import { UsageError } from './usage-error.ts';
+
+const OPTIONS = { ...PAGE_OPTIONS, ...FILE_OPTIONS, json: { type: 'boolean' } } as const;
+
+/** Runs `vivarium open`: serves the files of stopped members until SIGTERM or SIGINT, or prints the verdict. */
+export async function openCommand(args: readonly string[]): Promise<number> {
+  if (args.includes('--json')) return printVerdict(() => parseOpenArguments(args));
+  const { opensBrowser, ...options } = parseOpenArguments(args);
+  // Until the page is served, a signal ends the process at once; that also removes what was unpacked.
+  const dashboard = await openFiles({ ...options, print: printLine });
+  return servePage(async () => dashboard, opensBrowser);
+}
+
+/** @throws UsageError */
+function parseOpenArguments(args: readonly string[]) {
+  const kept = keptByNpm(Object.keys(OPTIONS), args, process.env);
+  if (kept !== null) throw new UsageError(kept);
+  const { values, positionals } = parsed(args);
+  return {
+    ...fileOptionsOf(values, positionals),
+    ...pageOptionsOf(values),
+    opensBrowser: values.open === true,
+  };
+}
+
+function parsed(args: readonly string[]) {
+  try {
+    return parseArgs({ args: [...args], options: OPTIONS, allowPositionals: true });
+  } catch (error) {
+    throw new UsageError((error as Error).message);
+  }
+}

@@ -1,0 +1,168 @@
+import { randomInt } from 'node:crypto';
+import { mkdir } from 'node:fs/promises';
+import { join } from 'node:path';
+import type { CopyPart, OpenedCopyView } from '@vivarium/contract';
+import { type PastTree, PastTrees } from '@vivarium/observe';
+import { Masks } from '../auth/access/masks.ts';
+import { rulesOfOne } from '../auth/access/rules.ts';
+import type { CloseStack } from '../base/close-stack.ts';
+import { refuse } from '../base/faults.ts';
+import type { MayHere } from '../base/principal.ts';
+import { openFilesActivity } from '../history/activity/files-activity.ts';
+import type { Activity } from '../history/activity/open-activity.ts';
+import { type PastReaders, readersOf, type TreeReaders } from '../history/past/moment.ts';
+import { openPastReader } from '../history/past/open-past.ts';
+import { Observation } from '../source/ensemble/observation.ts';
+import type { LazyRead } from '../source/files/lazy-read.ts';
+import { type OpenedCopy, OWNER_OF_FILES } from '../source/files/opened-copy.ts';
+import { snapshotSource } from '../source/snapshot-source.ts';
+import { Hub } from '../stream/hub.ts';
+import { LargestNodesList } from '../tree/largest-nodes.ts';
+import { Listings } from '../tree/listing/listings.ts';
+import { NameFinder } from '../tree/name-finder.ts';
+import { replicaTree } from '../tree/replica-tree.ts';
+import { fixedTools } from '../writes/jobs/job-moment.ts';
+import { JobRunner } from '../writes/jobs/job-runner.ts';
+import { readingWorks } from '../writes/jobs/works/all-works.ts';
+import type { Shared } from './shared.ts';
+
+export interface CopyOptions {
+  readonly copy: OpenedCopy;
+  readonly copies: readonly OpenedCopy[];
+  /** Temporary folder for this copy's index and exports. */
+  readonly dir: string;
+}
+
+/** Creates the services that show one member's files. They are those of a live ensemble that only read. */
+export async function assembleCopy({ copy, copies, dir }: CopyOptions, shared: Shared, stack: CloseStack) {
+  const { wallMs, aliases, audit, log } = shared;
+  const { name } = copy.files;
+  await mkdir(dir, { mode: 0o700 });
+  const hub = stack.use(new Hub(wallMs));
+  const rules = () => rulesOfOne(null);
+  const masks = new Masks(rules, () => undefined);
+  const may: MayHere = (principal, right, path) => shared.may(principal, right, name, path);
+  const aliasOf = (session: bigint) => aliases.of(session);
+  const reading = openTreeServices(copy, { hub, masks, shared }, stack);
+  const { past, listings } = reading;
+  const index = await openFilesActivity({ dir, history: copy.history, aliases, audit, wallMs, log }, stack);
+  const activity: Omit<Activity, 'events'> = {
+    page: async (query) => (await index.get()).page(query),
+    groups: async (query) => (await index.get()).groups(query),
+    writes: async (query) => (await index.get()).writes(query),
+  };
+  const tools = { listings, aliasOf, wallMs, connection: name, hides: () => false, pastAt: past.treeAt };
+  const jobs = await JobRunner.open({
+    dir: join(dir, 'jobs'),
+    works: (jobs) => readingWorks(async () => fixedTools({ ...tools, jobs }, await copy.present())),
+    audit,
+    connection: name,
+    undoOf: async () => null,
+    wallMs,
+    onChange: (job) => hub.publish({ kind: 'job', job }),
+    log,
+  });
+  return {
+    ...shared,
+    ...reading,
+    name,
+    connection: name,
+    may,
+    rules,
+    hub,
+    activity,
+    jobs: stack.use(jobs),
+    openedCopy: (read?: CopyPart) => viewOf(copy, copies, index, read),
+  };
+}
+
+/** Creates the readers of the last tree and of earlier ones. Each waits until the last tree is loaded. */
+function openTreeServices(
+  copy: OpenedCopy,
+  { hub, masks, shared: { wallMs, aliases } }: { hub: Hub; masks: Masks; shared: Shared },
+  stack: CloseStack,
+) {
+  const { hides } = masks;
+  const replica = () => copy.reader;
+  const tree = replicaTree(() => {
+    if (copy.reader === null) throw refuse('PAST_NOT_KEPT');
+    return copy.reader;
+  });
+  const known = new WeakMap<PastTree, PastReaders>();
+  const readers = async (): Promise<TreeReaders> => {
+    const last = await copy.present();
+    const found = known.get(last) ?? readersOf(snapshotSource(last), hides, (id) => aliases.of(id));
+    known.set(last, found);
+    return found;
+  };
+  const loaded =
+    <Args extends unknown[], T>(read: (...args: Args) => Promise<T>) =>
+    async (...args: Args): Promise<T> => {
+      await copy.last.get();
+      return read(...args);
+    };
+  const trees = stack.use(
+    new PastTrees({
+      history: () => copy.history,
+      now: () => null,
+      last: () => copy.last.value?.tree ?? null,
+      identities: OWNER_OF_FILES,
+      hashSeed: randomInt(2 ** 31),
+    }),
+  );
+  const past = openPastReader({ trees, transactions: copy, masks, aliases });
+  const listings = stack.use(new Listings({ tree, replica, hides, wallMs }));
+  const names = new NameFinder({ tree, replica, wallMs });
+  const largest = new LargestNodesList({
+    replica,
+    counts: () => copy.last.value?.tree.counts ?? null,
+    wallMs,
+  });
+  const observation = stack.use(new Observation({ hub, transactions: copy, aliases, hides }));
+  return {
+    lastReaders: readers,
+    past: {
+      ...past,
+      moment: loaded(past.moment),
+      children: loaded(past.children),
+      changes: loaded(past.changes),
+      steps: loaded(past.steps),
+    },
+    listings: {
+      open: loaded(listings.open.bind(listings)),
+      progress: listings.progress.bind(listings),
+      get: listings.get.bind(listings),
+    },
+    names: { find: loaded(names.find.bind(names)) },
+    largest: { list: loaded(largest.list.bind(largest)) },
+    observation: {
+      txns: loaded(observation.txns.bind(observation)),
+      history: loaded(observation.history.bind(observation)),
+    },
+  };
+}
+
+async function viewOf(
+  copy: OpenedCopy,
+  copies: readonly OpenedCopy[],
+  activity: LazyRead<unknown>,
+  read: CopyPart | undefined,
+): Promise<OpenedCopyView> {
+  const { last, timeline } = copy;
+  const wanted = read === undefined ? null : { tree: last, activity, timeline }[read];
+  // The view reports a failure, so asking for it again must not start the reading again.
+  if (wanted?.view.state === 'unread') wanted.get().catch(() => undefined);
+  const logs = await copy.logs.get().catch(() => null);
+  return {
+    name: copy.files.name,
+    copies: copies.map(({ files: { name, kind, snapshotFolder, snapshots, logs } }) => ({
+      name,
+      path: ((kind === 'snapshot' || kind === 'log' ? [...snapshots, ...logs][0] : null) ?? snapshotFolder)
+        .shown,
+    })),
+    logs,
+    tree: { ...last.view, total: copy.treeBytes, last: last.value?.view ?? null },
+    activity: activity.view,
+    timeline: { ...timeline.view, bars: timeline.value ?? [] },
+  };
+}

@@ -1,0 +1,132 @@
+import { useQuery } from '@tanstack/react-query';
+import { Navigate, Outlet, useLocation, useMatches } from '@tanstack/react-router';
+import { ChevronDown, FolderOpen, Lock } from 'lucide-react';
+import { Suspense, useLayoutEffect } from 'react';
+import { openedCopyQuery } from '../../shared/api/opened-copy.ts';
+import { Menu } from '../../shared/ui/menu.tsx';
+import { ToastLine } from '../../shared/ui/toast-line.tsx';
+import { useIsPhone } from '../../shared/ui/use-is-phone.ts';
+import { here } from '../../shared/wire/address.ts';
+import frameCss from '../frame.module.css';
+import { JobsButton } from '../jobs/jobs-button.tsx';
+import { LinkBanner } from '../link-banner.tsx';
+import { Logo } from '../logo.tsx';
+import { usePageKeys } from '../page-keys.ts';
+import { PageTabs } from '../page-tabs.tsx';
+import { pageAt } from '../pages.ts';
+import { PaletteButton } from '../palette/palette-button.tsx';
+import { PhoneTabs } from '../phone/phone-tabs.tsx';
+import { Rail } from '../rail.tsx';
+import { Settings } from '../settings.tsx';
+import { samePage } from '../switcher/same-page.ts';
+import barCss from '../top-bar.module.css';
+import { VersionNote } from '../version-note.tsx';
+import { useFilesFrameTexts } from './en.ts';
+import css from './files-frame.module.css';
+import { FilesTimeline } from './files-timeline.tsx';
+import { WithActivity, WithTree } from './read-part.tsx';
+
+const ICON = { size: 15, strokeWidth: 1.75, 'aria-hidden': true } as const;
+
+/** Layout around the pages of `vivarium open`, which show files and no running ensemble. */
+export function FilesFrame() {
+  const t = useFilesFrameTexts();
+  const isPhone = useIsPhone();
+  usePageKeys();
+  useLayoutEffect(() => document.documentElement.setAttribute('data-past', ''), []);
+  return (
+    <div className={frameCss.frame} data-lamp="out">
+      <header className={frameCss.top}>
+        <div className={frameCss.logo}>
+          <Logo isDark />
+          <span className="unseen-on-phone">Vivarium</span>
+        </div>
+        <div className={barCss.bar}>
+          <Copies />
+          <span className={css.chip} title={t('readOnly.why')}>
+            <Lock {...ICON} />
+            {t('readOnly')}
+          </span>
+          <Path />
+          <JobsButton />
+          <PaletteButton />
+          {isPhone ? null : (
+            <div className={barCss.switches}>
+              <Settings />
+            </div>
+          )}
+        </div>
+      </header>
+      {isPhone ? null : <Rail />}
+      <main className={frameCss.main}>
+        <LinkBanner />
+        <VersionNote />
+        <Suspense fallback={null}>
+          <Content />
+        </Suspense>
+      </main>
+      <FilesTimeline />
+      {isPhone ? <PhoneTabs /> : null}
+      <ToastLine />
+    </div>
+  );
+}
+
+/** Shows the page once the part of the files that it needs has been read. */
+function Content() {
+  // Use the matched route, not the URL: during a navigation, the URL changes before the page does.
+  const match = useMatches().at(-1);
+  const to = match && pageAt(match)?.to;
+  const page = (
+    <>
+      <PageTabs />
+      <Outlet />
+    </>
+  );
+  if (to === undefined) return <Navigate to="/c/$conn/files" params={{ conn: here }} replace />;
+  if (to === '/c/$conn/files' || to === '/c/$conn/jobs') return page;
+  if (to === '/c/$conn/activity') return <WithActivity>{page}</WithActivity>;
+  return <WithTree isMoment={to !== '/c/$conn/tree' && to !== '/c/$conn/search'}>{page}</WithTree>;
+}
+
+function Copies() {
+  const t = useFilesFrameTexts();
+  const place = useLocation();
+  const copies = useQuery(openedCopyQuery(null)).data?.copies ?? [];
+  const face = (
+    <>
+      <FolderOpen {...ICON} />
+      <span className={css.name}>{here}</span>
+    </>
+  );
+  if (copies.length < 2) return <span className={css.chip}>{face}</span>;
+  return (
+    <div className={css.copies}>
+      <Menu
+        id="copies"
+        label={t('copies', { name: here, n: copies.length })}
+        face={
+          <>
+            {face}
+            <ChevronDown {...ICON} />
+          </>
+        }
+        items={copies.map(({ name }) => ({
+          id: name,
+          text: name,
+          disabled: name === here,
+          run: () => location.assign(samePage(name, place)),
+        }))}
+      />
+    </div>
+  );
+}
+
+function Path() {
+  const path = useQuery(openedCopyQuery(null)).data?.copies.find(({ name }) => name === here)?.path;
+  return (
+    <span className={`mono ${barCss.leader}`} title={path}>
+      <span>{path}</span>
+    </span>
+  );
+}
