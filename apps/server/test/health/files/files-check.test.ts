@@ -1,0 +1,203 @@
+import {
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  statSync,
+  symlinkSync,
+  truncateSync,
+  writeFileSync,
+} from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { ROUTES } from '@vivarium/contract';
+import { recoverDirectory, storageFolders } from '@vivarium/host';
+import { isWindows } from '@vivarium/platform';
+import { Value } from 'typebox/value';
+import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { FilesCheck } from '../../../src/health/files/files-check.ts';
+import { exitCodeOf, printReport } from '../../../src/health/report/print-report.ts';
+import { repairFiles } from '../../../src/main/check-files.ts';
+import { locateFiles } from '../../../src/source/files/locate-files.ts';
+import { writeNewFolder } from '../../../src/storage/files/new-folder.ts';
+import { LOG, spoil, writeMember } from './folders.ts';
+
+const THREE = ['zk-1', 'zk-2', 'zk-3'];
+/** With a jute.maxbuffer of 1,024 bytes, the end of this session is oversized. */
+const HOARD = { creates: 30, prefix: `/${'x'.repeat(100)}` };
+
+let root: string;
+const at = (...names: string[]): string => join(root, ...names);
+
+beforeEach(() => {
+  root = mkdtempSync(join(tmpdir(), 'vivarium-verdict-'));
+});
+afterEach(() => rmSync(root, { recursive: true }));
+
+async function open(names: readonly string[], maxBuffer?: number) {
+  const paths = names.map((name) => at(name));
+  const check = new FilesCheck({
+    paths,
+    members: (await locateFiles(paths)).members,
+    ...(maxBuffer && { maxBuffer }),
+  });
+  const report = await check.report('en');
+  expect([...Value.Errors(ROUTES.files['GET /api/files'].response, check.view)]).toEqual([]);
+  return { check, report, advice: check.view.verdict?.advice ?? expect.fail('no verdict') };
+}
+
+const recovered = (to: string) => recoverDirectory(storageFolders(to, to), { trustEmptySnapshot: false });
+
+describe('the verdict on data folders', () => {
+  it('names the newest of intact copies, and says that they agree', async () => {
+    for (const [index, name] of THREE.entries()) writeMember(at(name), { creates: [8, 10, 9][index] ?? 0 });
+    const { report, check } = await open(THREE);
+    expect(report).toMatchObject({
+      headline: 'All 3 copies can start. zk-2 is the newest.',
+      agree: true,
+      findings: [],
+    });
+    expect([exitCodeOf(report), report.copies.map(({ behind }) => behind)]).toEqual([0, [2, 0, 1]]);
+    expect(check.view.progress.readBytes).toBe(check.view.progress.totalBytes);
+  });
+
+  it('names file and byte of a wrong checksum, and advises a sync while a quorum is intact', async () => {
+    const [offsets = []] = THREE.map((name) => writeMember(at(name)));
+    spoil(at('zk-2'), offsets[4]);
+    const { report, advice, check } = await open(THREE);
+    expect(report.findings).toMatchObject([
+      { rule: 'log-checksum', level: 'now', subject: 'zk-2', file: at('zk-2', LOG), byte: offsets[4] },
+    ]);
+    expect([exitCodeOf(report), advice.title.en, advice.repair?.isAdvised]).toEqual([
+      2,
+      'Clear the data of zk-2 and let it sync.',
+      false,
+    ]);
+    expect(printReport(await check.report('zh'), 'markdown', 'zh')).toMatch(
+      /zk-2 无法启动[\s\S]*mv version-2 version-2.damaged/,
+    );
+  });
+
+  it('starts the one intact copy first if it is no quorum, and repairs a damaged copy that is newer', async () => {
+    const [offsets = []] = THREE.map((name) => writeMember(at(name)));
+    for (const name of ['zk-1', 'zk-2']) spoil(at(name), offsets[7]);
+    expect((await open(THREE)).advice.title.en).toBe('Start from zk-3, and let the others sync.');
+    writeMember(at('zk-3'), { creates: 3 });
+    const { advice } = await open(THREE);
+    expect([advice.repair?.copy, advice.repair?.isAdvised, advice.loss.en]).toEqual([
+      'zk-1',
+      true,
+      'transactions after 0x100000007 are lost',
+    ]);
+  });
+
+  it('never advises to clear the only copy that has the data', async () => {
+    for (const name of THREE) writeMember(at(name), { creates: name === 'zk-2' ? 10 : 0 });
+    writeFileSync(at('zk-2/version-2/currentEpoch'), '0');
+    expect((await open(THREE)).advice.repair).toMatchObject({ copy: 'zk-2', isAdvised: true });
+  });
+
+  it('tells a torn last record from records that a start silently skips', async () => {
+    const offsets = writeMember(at('zk-1'));
+    const log = readFileSync(at('zk-1', LOG));
+    truncateSync(at('zk-1', LOG), log.length - 5);
+    expect((await open(['zk-1'])).report).toMatchObject({
+      state: 'soon',
+      copies: [{ starts: true, state: 'intact' }],
+    });
+    writeFileSync(at('zk-1', LOG), log.fill(0, offsets[3], offsets[4]));
+    const { report } = await open(['zk-1']);
+    expect(report).toMatchObject({ state: 'now', copies: [{ starts: true, state: 'lossy' }] });
+    expect(report.findings[0]?.evidence).toContain('7 transactions after 0x100000003');
+  });
+
+  it('finds the copy whose tree differs at the same zxid, and does not guess between two', async () => {
+    for (const name of THREE) writeMember(at(name), name === 'zk-3' ? { prefix: '/other' } : {});
+    const { report, advice } = await open(THREE);
+    expect([report.agree, advice.title.en]).toEqual([false, 'Clear the data of zk-3 and let it sync.']);
+    expect((await open(['zk-1', 'zk-3'])).advice.title.en).toBe('Decide which tree is right.');
+  });
+
+  it('judges the size of records by jute.maxbuffer', async () => {
+    writeMember(at('zk-1'), { ...HOARD, session: 'ended' });
+    expect((await open(['zk-1'])).report.findings).toEqual([]);
+    const { report, advice } = await open(['zk-1'], 1_024);
+    expect([report.findings[0]?.rule, advice.repair?.without]).toEqual([
+      'oversized-transaction',
+      ['0x10000001f'],
+    ]);
+  });
+});
+
+describe('a repair', () => {
+  it('lists each lost transaction, and writes a copy that only its owner can read', async () => {
+    spoil(at('zk-1'), writeMember(at('zk-1'))[6]);
+    const { check } = await open(['zk-1']);
+    const plan = await check.plan('zk-1', []);
+    expect(plan.lost.map(({ paths }) => paths)).toEqual([['/n8'], ['/n9'], ['/n10']]);
+    expect(plan.unreadable.at(-1)?.en).toBe('No file has transaction 0x100000007.');
+    expect((await check.repair({ copy: 'zk-1', to: at('new') })).refusal).toBeNull();
+    const { tree, lastZxid } = await recovered(at('new'));
+    expect([tree.find('/n6') >= 0, tree.find('/n7') >= 0, lastZxid]).toEqual([true, false, 0x100000006]);
+    expect(readFileSync(at('new/lost-transactions.txt'), 'utf8').match(/ create /g)).toHaveLength(3);
+    const files = ['', ...readdirSync(at('new'), { recursive: true, encoding: 'utf8' })];
+    if (!isWindows()) expect(files.filter((file) => statSync(at('new', file)).mode & 0o77)).toEqual([]);
+  });
+
+  it('raises the zxid of a standalone server that lost transactions, so that it accepts its clients', async () => {
+    spoil(at('zk-1'), writeMember(at('zk-1'), { isStandalone: true })[6]);
+    await (await open(['zk-1'])).check.repair({ copy: 'zk-1', to: at('new') });
+    expect(readdirSync(at('new/version-2'))).toEqual(['snapshot.200000000']);
+  });
+
+  it.each([
+    ['ended', ['0x10000001f']],
+    ['ended', []],
+    ['open', []],
+  ] as const)(
+    'removes the ephemerals of an oversized session that is %s, leaving out %j',
+    async (session, without) => {
+      writeMember(at('zk-1'), { ...HOARD, session });
+      const { check, report } = await open(['zk-1'], 1_024);
+      expect(report.state).toBe('now');
+      expect((await check.plan('zk-1', without)).lostCount).toBe(without.length);
+      await check.repair({ copy: 'zk-1', without: [...without], to: at('new') });
+      expect((await recovered(at('new'))).tree.ephemeralsCount).toBe(0);
+      expect((await open(['new'], 1_024)).report.findings).toEqual([]);
+    },
+  );
+
+  it('rebuilds a tree from logs that begin with the first transaction', async () => {
+    writeMember(at('zk-1'));
+    rmSync(at('zk-1/version-2/snapshot.0'));
+    const { check, report } = await open(['zk-1']);
+    expect(report.findings).toMatchObject([{ rule: 'no-snapshot' }]);
+    expect((await check.plan('zk-1', [])).summary.en).toBe(
+      'The copy has the tree at 0x10000000a. No transaction is lost.',
+    );
+  });
+
+  it('refuses an existing folder, the opened one, an ordinary transaction, and an open choice of member', async () => {
+    for (const name of THREE) writeMember(at('all', name));
+    mkdirSync(at('empty'));
+    symlinkSync(at('all/zk-1'), at('link'), 'junction');
+    const repair = (path: string, to: string, without: string[] = []) =>
+      repairFiles({ paths: [at(path)], to: at(to), without, write: () => undefined });
+    await expect(repair('all/zk-1', 'empty')).rejects.toThrow('never overwrites');
+    await expect(repair('all/zk-1', 'link/new')).rejects.toThrow('inside the opened files');
+    await expect(repair('all/zk-1', 'new', ['0x100000002'])).rejects.toThrow('not an oversized transaction');
+    await expect(repair('all', 'new')).rejects.toThrow('Choose one with --member');
+    expect([existsSync(at('new')), existsSync(at('link/new'))]).toEqual([false, false]);
+  });
+
+  it('leaves nothing behind if writing fails', async () => {
+    const fill = async (folder: string): Promise<void> => {
+      writeFileSync(join(folder, 'half'), '');
+      throw new Error('disk full');
+    };
+    await expect(writeNewFolder(at('new'), fill)).rejects.toThrow('disk full');
+    expect(readdirSync(root)).toEqual([]);
+  });
+});
