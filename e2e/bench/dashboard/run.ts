@@ -14,6 +14,7 @@ import { measureStart } from './start-cases.ts';
 import { measureTable } from './table-case.ts';
 import { measureTeam } from './team-case.ts';
 import { measureChildren, measureJson, measurePixels, measureValue } from './tree-cases.ts';
+import { measureVerdict } from './verdict-case.ts';
 
 const FULL = {
   children: 100_000,
@@ -56,7 +57,7 @@ const LIVE_CASES = [
   'past',
   'outage',
 ];
-const ALL_CASES = ['start', 'rest', 'team', 'import', ...LIVE_CASES, 'sessions', 'memory'];
+const ALL_CASES = ['start', 'rest', 'team', 'import', 'verdict', ...LIVE_CASES, 'sessions', 'memory'];
 
 /**
  * Measures the dashboard in a real Chromium and prints the table. Returns false if a case misses its limit.
@@ -78,6 +79,7 @@ export async function measureDashboard(
     if (wanted('rest')) await measureRest(browser, sizes.restMs, outcomes);
     if (wanted('team')) await measureTeam(sizes.teamMs, outcomes);
     if (wanted('import')) await measureImports(sizes.repetitions, outcomes);
+    if (wanted('verdict')) await measureVerdict(sizes, outcomes);
     const onStage = async (measure: (stage: Stage) => Promise<void>): Promise<void> => {
       const stage = await Stage.open(browser);
       try {
