@@ -15,6 +15,7 @@ import { cliMtSuite } from './suites/cli-mt.ts';
 import { clientRestartsSuite } from './suites/client-restarts.ts';
 import { containersSuite } from './suites/containers.ts';
 import { curatorSuite } from './suites/curator.ts';
+import { damagedFoldersSuite } from './suites/damaged-folders.ts';
 import { dashboardApacheSuite } from './suites/dashboard-apache.ts';
 import { dashboardKillsSuite } from './suites/dashboard-kills.ts';
 import { directoriesSuite } from './suites/directories.ts';
@@ -24,6 +25,7 @@ import { deploymentSuite } from './suites/ensemble-deployment.ts';
 import { ensembleFaultsSuite } from './suites/ensemble-faults.ts';
 import { ensembleKazooSuite } from './suites/ensemble-kazoo.ts';
 import { mixedEnsemblesSuite } from './suites/ensemble-mixed.ts';
+import { folderDrillsSuite } from './suites/folder-drills.ts';
 import { goZkSuite } from './suites/go-zk.ts';
 import { handOversSuite } from './suites/hand-overs.ts';
 import { installSuite, npmStartSuite } from './suites/install.ts';
@@ -118,11 +120,12 @@ const lanes: readonly (readonly Suite[])[] = [
     membersWithTlsSuite,
     socksProxySuite,
     behindProxySuite,
+    damagedFoldersSuite,
   ],
 ];
 
 /** Suites that only run when named, because they need more time or memory than CI has. */
-const onRequest: readonly Suite[] = [npmStartSuite, kafkaSuite, goZkSuite, backupsS3Suite];
+const onRequest: readonly Suite[] = [npmStartSuite, kafkaSuite, goZkSuite, backupsS3Suite, folderDrillsSuite];
 
 const isCi = process.env.CI !== undefined;
 

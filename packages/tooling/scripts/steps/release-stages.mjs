@@ -243,6 +243,21 @@ export const STAGES = [
     counts: { 'uploads killed': 1 },
     arguments: interop('backups to S3'),
   },
+  {
+    name: 'verdict on damaged folders',
+    units: 1,
+    seeds: 1,
+    counts: { 'damaged folders': 200 },
+    environment: (seed) => ({ VIVARIUM_DAMAGE_SEED: `${seed}` }),
+    arguments: interop('damaged folders'),
+  },
+  {
+    name: 'outages ended by the steps of the verdict',
+    units: 1,
+    seeds: 0,
+    counts: { drills: 3 },
+    arguments: interop('folder drills'),
+  },
   drills('drills, all commands allowed', { 'runs of all drills': 1 }, 'check'),
   drills(
     "drills, Apache's default whitelist",
