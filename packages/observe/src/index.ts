@@ -17,7 +17,7 @@ export {
   readAnswer,
   type Where,
 } from './four-letter-word.ts';
-export { type FileDamage, FileHistory, type FileState } from './history/file-history.ts';
+export { FileHistory, type FileState } from './history/file-history.ts';
 export { type HistoryFiles, historyFilesAmong, type StoredFile } from './history/history-files.ts';
 export { HistoryReader } from './history/history-reader.ts';
 export {

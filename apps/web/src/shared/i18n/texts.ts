@@ -1,5 +1,5 @@
 import { use } from 'react';
-import { isFiles } from '../wire/address.ts';
+import { isFiles } from '../is-files.ts';
 import { registerArea, useLanguage } from './language.ts';
 import { type Catalogue, type Fill, type Message, translate } from './message.ts';
 
