@@ -1,4 +1,5 @@
-import type { ConnectionView } from '@vivarium/contract';
+import type { BackupsView, ConnectionView } from '@vivarium/contract';
+import { DashboardClient } from '../harness/dashboard-client.ts';
 import { openPage } from './menu.ts';
 import { expectClean, inBothStyles, PHONE } from './page-checks.ts';
 import { expect, row, test, treeUrl, type Vivarium } from './vivarium.ts';
@@ -54,6 +55,38 @@ test('a changed znode and a deleted subtree are found in the past and restored',
   await dialog.getByRole('button', { name: 'Restore 1 znode' }).click();
   await expect(band).toHaveCount(0);
   expect(Buffer.from((await other.getData('/shop/release')).data ?? []).toString()).toBe('forty-one');
+});
+
+test('a backup is searched, and a subtree is restored from it after a warning', async ({
+  page,
+  vivarium,
+  other,
+}) => {
+  await vivarium.open(page, treeUrl('/'));
+  for (const path of ['/saved', '/saved/brokers', '/saved/brokers/ids']) await other.create(path, '');
+  await other.create('/saved/config', 'only in the backup');
+  const api = DashboardClient.beside(vivarium);
+  await api.post('/api/backups/start', {});
+  const view = () => api.get<BackupsView>('/api/backups');
+  await expect.poll(async () => (await view()).running).toBeNull();
+  const at = `backup:${(await view()).backups[0]?.id}`;
+  await other.delete('/saved/config');
+
+  await page.goto(`${vivarium.origin}${treeUrl('/', `&at=${at}`).replace('/tree', '/search')}&q=only%20in`);
+  const band = page.getByTestId('past-band');
+  await expect(band).toContainText('Backup of');
+  await page.getByRole('link', { name: '/saved/config' }).click();
+  await expect(row(page, '/saved/config')).toContainText('removed');
+  await page.getByRole('button', { name: 'Restore this version…' }).click();
+  const dialog = page.getByRole('dialog');
+  await expect(dialog.getByTestId('restore-warning')).toContainText('Holds the metadata of Kafka at /saved.');
+  await dialog.getByRole('button', { name: 'Restore 1 znode' }).click();
+  await expect(band).toHaveCount(0);
+  expect(Buffer.from((await other.getData('/saved/config')).data ?? []).toString()).toBe(
+    'only in the backup',
+  );
+  // Other tests expect no application.
+  for (const path of ['config', 'brokers/ids', 'brokers']) await other.delete(`/saved/${path}`);
 });
 
 test('the time bar steps through the changes of a subtree, and Esc returns to the live znode', async ({

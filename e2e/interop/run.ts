@@ -45,6 +45,7 @@ import { recipesScenariosSuite } from './suites/recipes-scenarios.ts';
 import { reconfigRequestsSuite } from './suites/reconfig-requests.ts';
 import { reconfigurationSuite } from './suites/reconfiguration.ts';
 import { relayAndWipeSuite } from './suites/relay-and-wipe.ts';
+import { restoreSuite } from './suites/restore.ts';
 import { oldMembersSuite, rollingReplacementSuite } from './suites/rolling-replacement.ts';
 import { saslLoginsSuite } from './suites/sasl-logins.ts';
 import { scriptsSuite } from './suites/scripts.ts';
@@ -119,6 +120,7 @@ const lanes: readonly (readonly Suite[])[] = [
     securedEnsemblesSuite,
     membersWithTlsSuite,
     socksProxySuite,
+    restoreSuite,
     behindProxySuite,
     damagedFoldersSuite,
   ],

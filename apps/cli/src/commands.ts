@@ -5,6 +5,7 @@ import { ACCOUNT_HELP, TOKEN_HELP } from './login/login-help.ts';
 import { OPEN_HELP } from './open-help.ts';
 import { LOG_HELP, logCommand, SNAPSHOT_HELP, snapshotCommand } from './print.ts';
 import { REPAIR_HELP } from './repair-help.ts';
+import { RESTORE_HELP } from './restore-help.ts';
 import { SERVER_HELP } from './server/server-arguments.ts';
 import { serverCommand } from './server/server-command.ts';
 import { ACCESS_HELP, CHECK_HELP, SCHEMA_HELP, SERVE_HELP } from './team/team-help.ts';
@@ -46,6 +47,11 @@ export const COMMANDS: Readonly<Record<string, Command>> = {
     summary: 'write a data folder that starts from one that does not, and list what is lost',
     help: REPAIR_HELP,
     run: async (args) => (await import('./repair.ts')).repairCommand(args),
+  },
+  restore: {
+    summary: 'write a new data folder from a backup, a data folder or a recorded moment',
+    help: RESTORE_HELP,
+    run: async (args) => (await import('./restore.ts')).restoreCommand(args),
   },
   serve: {
     summary: 'serve one page for a team: many ensembles, logins and roles from a file',

@@ -8,6 +8,8 @@ export { type CheckOptions, checkFiles, type RepairOptions, repairFiles } from '
 export type { DashboardOptions } from './main/dashboard-options.ts';
 export { type DoctorOptions, runDoctor } from './main/doctor.ts';
 export { openFiles } from './main/open-files.ts';
+export { type RestoredFolder, type RestoreOptions, restoreFolder } from './main/restore/restore-folder.ts';
+export { timeText } from './main/restore/restore-point.ts';
 export { type Dashboard, startDashboard } from './main/start-dashboard.ts';
 export { type CheckedTeam, checkTeam } from './main/team/check-team.ts';
 export { type AccessQuestion, explainAccess } from './main/team/explain-access.ts';

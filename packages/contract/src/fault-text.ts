@@ -313,10 +313,6 @@ export const FAULT_TEXTS = {
     meaning: 'The target is the node itself or inside it.',
     next: 'Choose a path outside the subtree.',
   },
-  BACKUP_UNREADABLE: {
-    meaning: 'The snapshot of this backup is damaged or missing.',
-    next: 'Choose another backup.',
-  },
   PAST_NOT_KEPT: {
     meaning: 'Vivarium has no record of this moment.',
     next: 'Choose a later moment, or go back to the live view.',

@@ -61,6 +61,7 @@ export type { RunningServer } from './server/running-server.ts';
 export { operatorMessage, StartError } from './server/start-error.ts';
 export { type ServerOptions, startServer } from './server/start-server.ts';
 export { storageFolders } from './storage/data-directory.ts';
+export { type FreshTree, makeFresh, writeFreshFolder } from './storage/fresh-folder.ts';
 export { inspectSnapshot, type SnapshotFacts } from './storage/inspect-snapshot.ts';
 export { printLog, printSnapshot } from './storage/print-files.ts';
 export { readUnpacked } from './storage/read-file.ts';

@@ -20,6 +20,7 @@ export {
 export { FileHistory, type FileState } from './history/file-history.ts';
 export { type HistoryFiles, historyFilesAmong, type StoredFile } from './history/history-files.ts';
 export { HistoryReader } from './history/history-reader.ts';
+export { highestZxid } from './history/load-snapshot.ts';
 export {
   DENY_ALL,
   hideIn,
@@ -42,7 +43,6 @@ export { ReplicaReader, type TextHit } from './replica/replica-reader.ts';
 export type { ReplicaSession } from './replica/replica-sessions.ts';
 export type { WalkedNode } from './replica/replica-walk.ts';
 export { type LargeNode, type SubtreeCount, SubtreeCounts } from './replica/subtree-counts.ts';
-export { TreeCopy } from './replica/tree-copy.ts';
 export {
   type ComparedNode,
   childNames,

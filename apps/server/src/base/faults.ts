@@ -70,7 +70,6 @@ const STATUS = new Map<string, number>([
   ['BAD_TOKEN', 401],
   ['NOT_FOUND', 404],
   ['PAST_NOT_KEPT', 404],
-  ['BACKUP_UNREADABLE', 409],
   ['LISTING_GONE', 404],
   ['NO_SUCH_MEMBER', 404],
   ['NOT_EMBEDDED', 409],

@@ -1,5 +1,6 @@
 import { randomInt } from 'node:crypto';
 import { join } from 'node:path';
+import { backupMoment } from '@vivarium/contract';
 import { PastTrees } from '@vivarium/observe';
 import type { SessionRegistry } from '../features/sessions/session-registry.ts';
 import type { Alerts } from '../health/alerts/alert-service.ts';
@@ -48,6 +49,7 @@ export async function openHistory(
     }),
   );
   transactions.listen(trees);
+  backups.onRemove((id) => trees.forget(backupMoment(id)));
   const past = openPast({
     trees,
     backups,

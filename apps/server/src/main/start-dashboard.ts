@@ -17,7 +17,7 @@ import { openConnected, type PageOptions } from './open-connected.ts';
 import { DashboardServer } from './server.ts';
 
 const DEFAULT_PORT = 8080;
-const DEFAULT_DATA_DIR = '.vivarium';
+export const DEFAULT_DATA_DIR = '.vivarium';
 const PORTS_TRIED = 100;
 /** Longest wait for the members to start before the page's URL is printed anyway, ms. */
 const SLOW_START_MS = 3_000;

@@ -228,6 +228,13 @@ export class DataTree extends NodeStore {
     return node;
   }
 
+  /** Turns a container or a TTL node into a persistent znode. No transaction does this. */
+  makePersistent(node: NodeId): void {
+    this.beforeChange(node);
+    this.ownerIndex.remove(node, this.table.owner(node));
+    this.table.setOwner(node, 0n);
+  }
+
   /** Adds /zookeeper/config if an old snapshot lacks it. */
   ensureConfigNode(): void {
     if (this.find(CONFIG_PATH) !== NO_NODE || this.find('/zookeeper') === NO_NODE) return;

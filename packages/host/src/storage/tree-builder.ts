@@ -14,7 +14,8 @@ const SESSION_TIMEOUT_MS = 30_000;
 
 /** Builds a tree from znodes that keep their Stat, as loading a snapshot does. */
 export class TreeBuilder {
-  private readonly tree = new DataTree(randomInt(2 ** 31));
+  /** The znodes as they were added; `finish` makes them fit for a server. */
+  readonly tree = new DataTree(randomInt(2 ** 31));
   private readonly stat = new ByteWriter();
   private lastAclId = 0;
 

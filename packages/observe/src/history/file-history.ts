@@ -13,6 +13,8 @@ export interface FileDamage {
   readonly path: string;
   readonly offset: number;
   readonly message: string;
+  /** True for an incomplete last record, which a crash or a running server leaves. */
+  readonly isTorn: boolean;
 }
 
 /** A tree rebuilt from the files of a member. */
@@ -115,7 +117,7 @@ export class FileHistory extends HistoryReader {
     const { snapshots, logs } = this.#files;
     const spanEnd = Math.max(highestZxid(tree), base.digestZxid ?? 0);
     const replay = new Replay(tree, sessions, base.zxid);
-    const { next, error } = await replayLogs(replay, logsAfter(logs, replay.lastZxid), until, onRead);
+    const { next, error, isTorn } = await replayLogs(replay, logsAfter(logs, replay.lastZxid), until, onRead);
     const zxid = replay.lastZxid;
     if (snapshot === null && (replay.replayed === 0 || error?.code === 'noSnapshot')) return null;
     tree.lastProcessedZxid = zxid;
@@ -125,7 +127,7 @@ export class FileHistory extends HistoryReader {
     );
     if (until > zxid && isInGap) return null;
     const isExact = snapshot === null ? isVeryFirst(logs[0]?.zxid ?? ZERO_ZXID) : zxid >= spanEnd;
-    const damage = error && { path: error.file, offset: error.offset, message: error.message };
+    const damage = error && { path: error.file, offset: error.offset, message: error.message, isTorn };
     return { tree, sessions, zxid, isExact, snapshot, damage: until > zxid ? damage : null };
   }
 }
@@ -141,7 +143,7 @@ async function replayLogs(
   logs: readonly StoredFile[],
   until: Zxid,
   onRead?: OnRead,
-): Promise<{ readonly next: number; readonly error: LogError | null }> {
+): Promise<{ readonly next: number; readonly error: LogError | null; readonly isTorn: boolean }> {
   let next = Number.POSITIVE_INFINITY;
   let error: LogError | null = null;
   let isTorn = false;
@@ -159,7 +161,7 @@ async function replayLogs(
         });
         return next === Number.POSITIVE_INFINITY;
       });
-      if (next !== Number.POSITIVE_INFINITY) return { next, error: null };
+      if (next !== Number.POSITIVE_INFINITY) return { next, error: null, isTorn: false };
       const { lostWrite, validBytes, records } = reader.finish();
       if (lostWrite !== null) error = new LogError('corrupt', path, validBytes, lostWrite);
       else if (records > 0) error = null;
@@ -171,5 +173,5 @@ async function replayLogs(
       isTorn = false;
     }
   }
-  return { next, error };
+  return { next, error, isTorn };
 }

@@ -4,7 +4,6 @@ import { ReplicaReader } from '../replica/replica-reader.ts';
 import { isReadable } from '../replica/sight.ts';
 import { inSlices } from '../replica/slices.ts';
 import { SubtreeCounts } from '../replica/subtree-counts.ts';
-import { treeBelow } from '../replica/tree-copy.ts';
 import { TreeReplica, type TxnListener } from '../replica/tree-replica.ts';
 import type { HistoryReader } from './history-reader.ts';
 import type { PastState } from './past-state.ts';
@@ -46,11 +45,10 @@ interface TreeOrigin {
   readonly knowsKinds: boolean;
 }
 
-/** A snapshot outside the history, such as a backup. `root` is the znode that is shown as `/`. */
+/** A snapshot outside the history, such as a backup. */
 interface StoredTree {
   readonly state: PastState;
   readonly timeMs: number;
-  readonly root: string;
   readonly origin: TreeOrigin;
 }
 
@@ -100,14 +98,11 @@ export class PastTrees implements TxnListener {
     return this.#cached(zxid, () => this.#open(zxid));
   }
 
-  /** Returns a tree from outside the history, cached under `key`; null if `load` finds none, or `root` is missing. */
+  /** Returns a tree from outside the history, cached under `key`; null if `load` finds none. */
   stored(key: string, load: () => Promise<StoredTree | null>): Promise<PastTree | null> {
     return this.#cached(key, async () => {
       const stored = await load();
-      if (stored === null) return null;
-      const { state, timeMs, root, origin } = stored;
-      const tree = root === '/' ? state.tree : await treeBelow(state.tree, root, this.#ports.hashSeed);
-      return tree && { ...(await this.#view({ ...state, tree }, timeMs)), origin };
+      return stored && { ...(await this.#view(stored.state, stored.timeMs)), origin: stored.origin };
     });
   }
 

@@ -1,13 +1,17 @@
 import { basename, dirname } from 'node:path';
+import { setImmediate as yieldTurn } from 'node:timers/promises';
 import { backupMoment } from '@vivarium/contract';
+import { TreeBuilder } from '@vivarium/host';
 import { historyFilesAmong, type PastTree, type PastTrees } from '@vivarium/observe';
 import { refuse } from '../../base/faults.ts';
 import { historyOf } from '../../source/files/member-files.ts';
 import type { BackupStore } from '../../storage/backups/backup-store.ts';
 
+const SLICE_NODES = 5_000;
+
 /**
  * Returns the tree of a backup, as seen below the chroot of the connection that made it.
- * @throws NOT_FOUND, BACKUP_UNREADABLE
+ * @throws NOT_FOUND, BACKUP_DAMAGED
  */
 export async function backupTree(
   trees: PastTrees,
@@ -21,8 +25,25 @@ export async function backupTree(
     const files = historyFilesAmong(dirname(snapshot), [basename(snapshot)]);
     const state = await historyOf(files).lastState().finally(release);
     const origin = { moment, isExact, knowsKinds: source !== 'walk' };
-    return state && { state, timeMs: atMs, root: ensemble.chroot || '/', origin };
+    if (state === null) return null;
+    const tree = ensemble.chroot === '' ? state.tree : await treeBelow(state.tree, ensemble.chroot);
+    return { state: { ...state, tree }, timeMs: atMs, origin };
   });
-  if (tree === null) throw refuse('BACKUP_UNREADABLE');
+  if (tree === null) throw refuse('BACKUP_DAMAGED', { about: id });
   return tree;
+}
+
+/** Returns a tree as a client with the chroot `root` sees it. @throws NONODE */
+async function treeBelow(whole: PastTree['tree'], root: string): Promise<PastTree['tree']> {
+  const top = whole.find(root);
+  if (top < 0) throw refuse('NONODE');
+  const builder = new TreeBuilder();
+  let count = 0;
+  for (const node of whole.subtree(top)) {
+    const stored = { cversion: whole.storedCversion(node), ephemeralOwner: whole.ephemeralOwner(node) };
+    const path = whole.path(node).slice(root.length) || '/';
+    builder.add(path, whole.dataView(node), whole.acl(node), { ...whole.stat(node), ...stored });
+    if (++count % SLICE_NODES === 0) await yieldTurn();
+  }
+  return builder.tree;
 }

@@ -1,14 +1,16 @@
-import { randomInt } from 'node:crypto';
 import type { ZooKeeper } from '@vivarium/client';
 import { JOB_NODES_MAX } from '@vivarium/contract';
+import { TreeBuilder } from '@vivarium/host';
 import { type Acl, joinPath, type SessionId, type Stat, type Zxid } from '@vivarium/jute';
-import { DENY_ALL, hideIn, type PastTree, ReplicaReader, TreeCopy, TreeReplica } from '@vivarium/observe';
+import { DENY_ALL, hideIn, type PastTree, ReplicaReader, TreeReplica } from '@vivarium/observe';
 import { refuse } from '../../base/faults.ts';
 import type { Writer } from '../../source/source.ts';
+import { sequenceCounterOf } from '../../tree/line-name.ts';
 import { isSession } from '../../tree/node-kind.ts';
 import { maskDigests } from '../../tree/replica-tree.ts';
 import { orNull } from '../../tree/tree-reader.ts';
 import { walk } from '../../tree/walk.ts';
+import { NO_STAT } from '../../writes/jobs/read-subtree.ts';
 import type { Later } from './compare.ts';
 import { within } from './within.ts';
 
@@ -96,11 +98,14 @@ export class LiveCopies {
     entry.untilMs = performance.now() + REST * entry.tookMs;
   }
 
-  async #walk(backup: PastTree, entry: Entry): Promise<TreeCopy> {
-    const copy = new TreeCopy(randomInt(2 ** 31));
+  async #walk(backup: PastTree, entry: Entry): Promise<TreeBuilder> {
+    const copy = new TreeBuilder();
     entry.znodes = 0;
     for await (const { found } of walk('/', (path) => this.#visit(backup, path), WALK)) {
-      for (const { path, data, acl, stat } of found) copy.add(path, data, acl, stat ?? copy.tree.stat(0));
+      for (const { path, data, acl, stat } of found) {
+        const known = stat ?? NO_STAT;
+        copy.add(path, data, acl, { ...known, cversion: sequenceCounterOf(known) });
+      }
       entry.znodes += found.length;
       if (this.isTooLarge(backup)) throw refuse('TOO_MANY_NODES');
     }

@@ -38,7 +38,7 @@ export class Moments {
     return (await this.#deps.transactions.history?.txnAtTime(asked.timeMs))?.zxid ?? null;
   }
 
-  /** @throws PAST_NOT_KEPT; for a backup NOT_FOUND, BACKUP_UNREADABLE */
+  /** @throws PAST_NOT_KEPT; for a backup NOT_FOUND, BACKUP_DAMAGED */
   async keptAt(at: string): Promise<PastTree> {
     const id = backupOfMoment(at);
     const tree = await (id === null ? this.#recorded(at) : this.#backup(id));

@@ -38,7 +38,7 @@ export interface Past {
   moment(at: string): Promise<MomentView>;
   /** Returns the leader and the members' states at the zxid or time `at`. @throws PAST_NOT_KEPT */
   members(at: string): Promise<PastMembers>;
-  /** Returns the tree at `at`, without masks. @throws PAST_NOT_KEPT; for a backup NOT_FOUND, BACKUP_UNREADABLE */
+  /** Returns the tree at `at`, without masks. @throws PAST_NOT_KEPT; for a backup NOT_FOUND, BACKUP_DAMAGED */
   treeAt(at: string): Promise<PastTree>;
   /** Returns readers for the tree as it was at the zxid or time `at`. @throws PAST_NOT_KEPT */
   readersAt(at: string): Promise<PastReaders>;

@@ -27,6 +27,8 @@ export interface FetchedBackup {
 export interface BackupStore {
   /** Returns the finished backups, newest first. @throws BACKUP_STORE */
   list(): Promise<StoredBackup[]>;
+  /** Calls `listener` with the id of each backup that a user deletes. */
+  onRemove(listener: (id: string) => void): void;
   /** Checks the snapshot's checksum too. @throws NOT_FOUND, BACKUP_DAMAGED, BACKUP_STORE */
   fetch(id: string): Promise<FetchedBackup>;
 }
@@ -35,6 +37,7 @@ export interface BackupStore {
 export class ManagedStore implements BackupStore {
   readonly place: Place;
   readonly #ensemble: EnsembleMark | null;
+  readonly #onRemove: ((id: string) => void)[] = [];
 
   /** @param ensemble null for the backups of all ensembles */
   constructor(place: Place, ensemble: EnsembleMark | null) {
@@ -81,6 +84,11 @@ export class ManagedStore implements BackupStore {
   async remove(id: string): Promise<void> {
     await this.#find(id);
     if (!(await this.#ask(() => this.place.remove(id)))) throw refuse('BACKUP_PINNED');
+    for (const listener of this.#onRemove) listener(id);
+  }
+
+  onRemove(listener: (id: string) => void): void {
+    this.#onRemove.push(listener);
   }
 
   async #find(id: string): Promise<{ entry: Entry; backup: StoredBackup }> {

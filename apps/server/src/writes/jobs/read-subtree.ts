@@ -21,7 +21,7 @@ const IN_FLIGHT = 32;
 const CATCH_UP_MS = 10_000;
 
 /** Stands in for a stat that the server refuses. */
-const NO_STAT: Stat = {
+export const NO_STAT: Stat = {
   czxid: ZERO_ZXID,
   mzxid: ZERO_ZXID,
   pzxid: ZERO_ZXID,

@@ -160,8 +160,11 @@ describe('a backup as a moment, without a tap', () => {
     const id = await writeBackup(folder, { '/a': '' });
     const [name = ''] = await readdir(join(folder, id, 'version-2'));
     await truncate(join(folder, id, 'version-2', name), 40);
-    expect((await get<Fault>(`/api/past/moment?at=backup:${id}`)).code).toBe('BACKUP_UNREADABLE');
-    expect((await get<Fault>('/api/past/moment?at=backup:none')).code).toBe('NOT_FOUND');
+    expect((await get<Fault>(`/api/past/moment?at=backup:${id}`)).code).toBe('BACKUP_DAMAGED');
+    const deleted = await writeBackup(folder, {});
+    await asker.get(`/api/past/moment?at=backup:${deleted}`);
+    await asker.post('/api/backups/delete', { id: deleted });
+    expect((await get<Fault>(`/api/past/moment?at=backup:${deleted}`)).code).toBe('NOT_FOUND');
   });
 
   it('opens a backup while the ensemble is down, and says that it is not compared', async () => {

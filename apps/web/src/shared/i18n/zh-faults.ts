@@ -201,7 +201,6 @@ export const zhFaults: Record<FaultCode, FaultText> = {
     next: '请确认将它们一并删除。删除后无法恢复。',
   },
   SUBTREE_CHANGED: { meaning: '子树在统计之后发生了变化。没有写入任何内容。', next: '请重新核对后再继续。' },
-  BACKUP_UNREADABLE: { meaning: '此备份的快照已损坏或丢失。', next: '请选择其他备份。' },
   PAST_NOT_KEPT: { meaning: 'Vivarium 没有这一时刻的记录。', next: '请选择更晚的时刻，或返回实时视图。' },
   LISTING_GONE: { meaning: '子节点列表已过期。', next: '请刷新表格后重新选择。' },
   PLAN_NOT_READY: { meaning: '计划不存在、尚未完成或没有成功。', next: '请重新生成计划。' },

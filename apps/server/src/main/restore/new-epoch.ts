@@ -1,0 +1,28 @@
+import { StartError } from '@vivarium/host';
+
+/** Our members cannot go beyond this epoch; see `Zxid`. */
+const EPOCH_MAX = 2 ** 21 - 2;
+/** Elections that a restored ensemble can have at least. */
+const ROOM = 1_000;
+const MARGIN = 1_000;
+const AGE_MARGIN_MAX = 50_000;
+
+/**
+ * Returns the epoch of a restored folder. A server refuses clients that have seen a later zxid than its own, and the
+ * old ensemble may have had elections after `known`. The margin grows by one for each minute of the tree's age, so that
+ * a second restore of the same tree is also above the first.
+ * @throws StartError
+ */
+export function newEpoch(known: number, ageMs: number, chosen: number | undefined): number {
+  const highest = EPOCH_MAX - ROOM;
+  if (known >= highest)
+    throw new StartError(
+      `the source has reached epoch ${known}, and a restored folder can have at most ${highest}`,
+    );
+  if (chosen !== undefined && (chosen <= known || chosen > highest))
+    throw new StartError(
+      `--epoch ${chosen}: must be from ${known + 1} to ${highest}, because the source has reached epoch ${known}`,
+    );
+  const margin = MARGIN + Math.min(AGE_MARGIN_MAX, Math.floor(Math.max(0, ageMs) / 60_000));
+  return chosen ?? known + Math.min(margin, Math.ceil((highest - known) / 2));
+}

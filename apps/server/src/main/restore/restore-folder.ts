@@ -1,0 +1,103 @@
+import { readdir } from 'node:fs/promises';
+import { dirname, join, resolve } from 'node:path';
+import type { RestoreWarning } from '@vivarium/contract';
+import { type FreshTree, makeFresh, StartError, writeFreshFolder } from '@vivarium/host';
+import { epochOf } from '@vivarium/jute';
+import { highestZxid, ReplicaReader, TreeReplica } from '@vivarium/observe';
+import { makePrivateFolder, rename, syncDirectory } from '@vivarium/platform';
+import { FaultError } from '../../base/faults.ts';
+import { findApplications } from '../../features/applications/application-registry.ts';
+import { oldTreeWarnings } from '../../features/applications/old-tree/warnings.ts';
+import { VERSION_FOLDER } from '../../source/files/find-folders.ts';
+import { openScratch, sweepScratch } from '../../storage/backups/scratch.ts';
+import { replicaTree } from '../../tree/replica-tree.ts';
+import { LimitedSample } from '../../tree/tree-sample.ts';
+import { findPoint, type RestoreSource } from './find-point.ts';
+import { newEpoch } from './new-epoch.ts';
+import type { RestorePoint } from './restore-point.ts';
+
+/** Limit on the local reads that look for applications. */
+const READS_MAX = 5_000;
+
+export interface RestoreOptions extends RestoreSource {
+  /** The new data folder. It must be missing or empty. */
+  readonly to: string;
+  readonly epoch?: number | undefined;
+  /** Stores containers and TTL nodes as persistent znodes. */
+  readonly isPlain?: boolean | undefined;
+}
+
+export interface RestoredFolder extends Omit<RestorePoint, 'state'>, FreshTree {
+  readonly folder: string;
+  /** The last transaction of the old ensemble that the tree has. */
+  readonly zxid: number;
+  readonly epoch: number;
+  readonly applications: readonly RestoreWarning[];
+}
+
+/** Writes a data folder for a new ensemble. It appears whole or not at all. @throws StartError, ConfigError */
+export async function restoreFolder(options: RestoreOptions): Promise<RestoredFolder> {
+  const folder = resolve(options.to);
+  await isEmptyFolder(folder);
+  const { state, ...point } = await findPoint(options).catch((error: unknown) => {
+    throw error instanceof FaultError ? new StartError(`${error.fault.meaning} ${error.fault.next}`) : error;
+  });
+  const lastEpoch = Math.max(point.lastEpoch, epochOf(state.zxid), epochOf(highestZxid(state.tree)));
+  const epoch = newEpoch(lastEpoch, Date.now() - (point.timeMs ?? Date.now()), options.epoch);
+  // Some applications are recognised by their ephemerals, so look before those are removed.
+  const applications = await warningsOf(state);
+  const fresh = makeFresh(state.tree, epoch, options.isPlain === true);
+  await publish(folder, (dir) => writeFreshFolder(dir, state.tree, epoch, options.signal));
+  return { ...point, ...fresh, folder, zxid: state.zxid, lastEpoch, epoch, applications };
+}
+
+async function warningsOf({ tree, zxid }: RestorePoint['state']): Promise<RestoreWarning[]> {
+  const replica = new TreeReplica({ tree, sessions: new Map(), lastZxid: zxid });
+  const reader = new ReplicaReader(replica, () => [{ scheme: 'super', id: '' }]);
+  const sample = new LimitedSample(
+    replicaTree(() => reader),
+    READS_MAX,
+  );
+  return oldTreeWarnings((await findApplications(sample, String)).applications, '/');
+}
+
+/** Returns true for an empty folder, such as a new volume, and false if nothing is there. @throws StartError */
+async function isEmptyFolder(folder: string): Promise<boolean> {
+  await sweepScratch(folder);
+  const names = await readdir(folder).catch((error: NodeJS.ErrnoException) => {
+    if (error.code === 'ENOENT') return null;
+    throw error.code === 'ENOTDIR'
+      ? new StartError(`--to ${folder}: a file is in the way. Name a new folder`)
+      : error;
+  });
+  if (names?.some((name) => name !== 'lost+found') === true) throw taken(folder);
+  return names !== null;
+}
+
+const taken = (folder: string): StartError =>
+  new StartError(`${folder} is not empty, and a restore never overwrites. Name a new folder with --to`);
+
+/** Lets `write` fill `version-2` under a hidden name, and then renames it into place. */
+async function publish(folder: string, write: (dir: string) => Promise<void>): Promise<void> {
+  const exists = await isEmptyFolder(folder);
+  const parent = exists ? folder : dirname(folder);
+  await makePrivateFolder(parent);
+  await sweepScratch(parent);
+  const { dir, release } = await openScratch(parent);
+  try {
+    const files = join(dir, VERSION_FOLDER);
+    await makePrivateFolder(files);
+    await write(files);
+    await syncDirectory(dir);
+    await (exists ? rename(files, join(folder, VERSION_FOLDER)) : rename(dir, folder));
+    await syncDirectory(parent);
+  } catch (error) {
+    const { code } = error as NodeJS.ErrnoException;
+    if (code === 'ENOTEMPTY' || code === 'EEXIST') throw taken(folder);
+    if (typeof code !== 'string') throw error;
+    const why = code === 'ENOSPC' || code === 'EDQUOT' ? 'the disk is full' : code;
+    throw new StartError(`cannot write ${folder}: ${why}. Nothing was left there`, { cause: error });
+  } finally {
+    await release();
+  }
+}
