@@ -1,7 +1,7 @@
 import type { BackupsView, BackupView } from '@vivarium/contract';
 import { describe, expect, it } from 'vitest';
 import { groupByTier, headlineOf, isOnlyVerified } from '../../src/pages/backups/backup-state.ts';
-import { restoreCommand } from '../../src/pages/backups/commands.ts';
+import { restoreCommand, scheduleSetting } from '../../src/pages/backups/commands.ts';
 
 const TEXT = { en: 'Disk is full', zh: '磁盘已满' };
 const PROBLEM = { title: TEXT, text: TEXT };
@@ -65,5 +65,15 @@ describe('the list of backups', () => {
     ['s3://bucket/shop', 'ID.tar.gz'],
   ])('gives a restore command for the store %s', (store, word) => {
     expect(restoreCommand(store, 'ID')).toBe(`vivarium restore ${word} --to restored`);
+  });
+});
+
+describe('the setting for a schedule', () => {
+  it('adds a retention only if there is none', () => {
+    const retention = { allMs: 1, dailyMs: 0, weeklyMs: 0 };
+    expect(scheduleSetting({ configuredBy: 'flags', retention }, '6h', '02:00')).toBe('--backup-every 6h');
+    expect(scheduleSetting({ configuredBy: 'file', retention: null }, 'daily', '03:30')).toBe(
+      'backups:\n  at: "03:30"\n  keep: "2d,7d,4w"',
+    );
   });
 });

@@ -8,6 +8,7 @@ import {
   type Shape,
   scaleOf,
   snapshotShapes,
+  tearOf,
   ticksOf,
   wholeRange,
 } from '../../src/pages/files/lane-layout.ts';
@@ -84,6 +85,11 @@ describe('the drawing of files by zxid', () => {
     ]);
     expect(missingPart([], end, onePxEach, 80)).toEqual({ left: 0, right: 80 });
     expect(newestEnd({ copies, newest: null })).toBeNull();
+  });
+
+  it('tears a log where reading stops, also if records follow', () => {
+    const [shape] = logShapes([torn(log(10, 99))], onePxEach, 200) as [Shape];
+    expect([39, 99, 3].map((last) => tearOf(shape, point(last), onePxEach))).toEqual([40, 100, 100]);
   });
 
   it('offers the part around the damage only if it is smaller than the whole', () => {

@@ -39,7 +39,8 @@ export function BackupDetails({ backup, view }: BackupProps) {
   const { id, isPinned, znodes, verifiedAtMs, keptUntilMs, state } = backup;
   // A later release may have written a kind that this one has no name for.
   const names = backup.applications.map((kind) => applicationText(`kind.${kind}`, at) ?? kind);
-  const forever = isPinned ? 'kept.pinned' : view.retention === null ? 'kept.forever' : 'kept.last';
+  const isLast = view.retention !== null && view.backups.find((each) => each.state === 'verified') === backup;
+  const forever = isPinned ? 'kept.pinned' : isLast ? 'kept.last' : 'kept.forever';
   return (
     <div className={css.stack} data-testid="backup-details">
       <Facts>

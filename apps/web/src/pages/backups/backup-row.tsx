@@ -45,7 +45,7 @@ export function BackupRow({ backup, isSelected, onSelect, onRestore }: BackupRow
         </button>
       </th>
       <td data-column="zxid" className="mono">
-        {isExact ? zxid : t('fromZxid', { zxid })}
+        {isExact ? zxid : `≥${zxid}`}
       </td>
       <td data-column="size" className="mono">
         {formatBytes(backup.bytes, tt)}

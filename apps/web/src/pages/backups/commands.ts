@@ -18,8 +18,21 @@ export function restoreCommand(store: string, id: string): string {
 export const INTERVALS = ['1h', '6h', '12h', 'daily'] as const;
 export type Interval = (typeof INTERVALS)[number];
 
-/** Returns the flags of `up` or the keys of vivarium.yaml that set a schedule. `time` is used for daily backups. */
-export function scheduleSetting(by: BackupsView['configuredBy'], interval: Interval, time: string): string {
-  if (by === 'flags') return interval === 'daily' ? `--backup-at ${time}` : `--backup-every ${interval}`;
-  return `backups:\n  ${interval === 'daily' ? `at: "${time}"` : `every: ${interval}`}`;
+const USUAL_RETENTION = '2d,7d,4w';
+
+/**
+ * Returns the flags of `up` or the keys of vivarium.yaml that set a schedule. `time` is used for daily backups. It adds
+ * a retention unless there is one, because the backups would otherwise fill the disk.
+ */
+export function scheduleSetting(
+  view: Pick<BackupsView, 'configuredBy' | 'retention'>,
+  interval: Interval,
+  time: string,
+): string {
+  const keys = Object.entries({
+    ...(interval === 'daily' ? { at: time } : { every: interval }),
+    ...(view.retention === null && { keep: USUAL_RETENTION }),
+  });
+  if (view.configuredBy === 'flags') return keys.map(([key, value]) => `--backup-${key} ${value}`).join(' ');
+  return ['backups:', ...keys.map(([key, value]) => `  ${key}: "${value}"`)].join('\n');
 }

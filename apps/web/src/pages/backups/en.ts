@@ -107,7 +107,8 @@ export const en = {
   'folder.download': 'Download the backup, then write the folder. The command never overwrites one.',
   'folder.stop':
     'Stop all members, and move the version-2 folders of dataDir and dataLogDir aside. Keep myid.',
-  'folder.start': 'Copy restored/version-2 into the dataDir of every member, then start them.',
+  'folder.start':
+    'Copy restored/version-2 into the dataDir of every member, give it to the user that runs ZooKeeper, and start them.',
   'folder.loss': ({ time }) => `All writes after ${time} are lost.`,
   'folder.sessions': 'All sessions end, and their ephemeral znodes with them.',
   'folder.checking': 'Looking for applications that an older tree may harm…',
@@ -123,7 +124,9 @@ export const en = {
   'schedule.every': 'Back up',
   'schedule.none': 'only on request',
   'schedule.time': 'Time of day, by the clock of the Vivarium server',
-  'schedule.flags': 'Start vivarium up again with this flag:',
+  'schedule.flags': 'Start vivarium up again with:',
+  'schedule.keep':
+    'This keeps all backups for 2 days, one a day for 7 days, and one a week for 4 weeks. Older ones are deleted unless they are pinned.',
   'schedule.flagsMore': 'vivarium up --help lists the flags for the folder and the retention.',
   'schedule.file': 'Add these keys to this ensemble in vivarium.yaml:',
   'schedule.fileMore': 'The same section sets the folder or the S3 bucket, and the retention.',

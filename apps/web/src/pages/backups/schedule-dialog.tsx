@@ -16,8 +16,9 @@ interface ScheduleDialogProps {
 }
 
 /** Composes the flags or the yaml for a schedule. Backups hold every secret, so the page cannot set anything. */
-export function ScheduleDialog({ view: { configuredBy, schedule }, onClose }: ScheduleDialogProps) {
+export function ScheduleDialog({ view, onClose }: ScheduleDialogProps) {
   const t = useBackupTexts();
+  const { configuredBy, schedule, retention } = view;
   const current = schedule && (schedule.at === null ? `${schedule.everyMs / HOUR_MS}h` : 'daily');
   const [interval, choose] = useState<Interval>(INTERVALS.find((each) => each === current) ?? '6h');
   const [time, setTime] = useState(schedule?.at ?? NIGHT);
@@ -42,8 +43,9 @@ export function ScheduleDialog({ view: { configuredBy, schedule }, onClose }: Sc
       ) : null}
       <div>
         <p>{t(`schedule.${configuredBy}`)}</p>
-        <Copyable text={scheduleSetting(configuredBy, interval, time || NIGHT)} />
+        <Copyable text={scheduleSetting(view, interval, time || NIGHT)} />
       </div>
+      {retention === null ? <p>{t('schedule.keep')}</p> : null}
       <p className={dialogCss.note}>{t(`schedule.${configuredBy}More`)}</p>
       <p className={dialogCss.note}>{t('schedule.why')}</p>
       <div className={dialogCss.actions}>

@@ -104,7 +104,8 @@ export const zh: Record<keyof typeof en, Message> = {
   'folder.run': '在运行 Vivarium 的机器上生成数据目录。该命令不会覆盖已有目录。',
   'folder.download': '先下载备份，再生成数据目录。该命令不会覆盖已有目录。',
   'folder.stop': '停止所有成员，把 dataDir 和 dataLogDir 中的 version-2 目录移走，保留 myid。',
-  'folder.start': '把 restored/version-2 复制到每个成员的 dataDir，然后启动它们。',
+  'folder.start':
+    '把 restored/version-2 复制到每个成员的 dataDir，把属主改为运行 ZooKeeper 的用户，然后启动。',
   'folder.loss': ({ time }) => `${time} 之后的写入都会丢失。`,
   'folder.sessions': '所有会话都会结束，其临时节点随之消失。',
   'folder.checking': '正在检查较早的节点树会影响哪些应用…',
@@ -120,7 +121,9 @@ export const zh: Record<keyof typeof en, Message> = {
   'schedule.every': '备份频率',
   'schedule.none': '仅手动',
   'schedule.time': '时间（按 Vivarium 服务器的时钟）',
-  'schedule.flags': '加上这个参数重新启动 vivarium up：',
+  'schedule.flags': '加上以下参数重新启动 vivarium up：',
+  'schedule.keep':
+    '这样会把全部备份保留 2 天，每天一个保留 7 天，每周一个保留 4 周。更早且未固定的备份会被删除。',
   'schedule.flagsMore': '存储目录和保留期限的参数见 vivarium up --help。',
   'schedule.file': '在 vivarium.yaml 中为此集群加上：',
   'schedule.fileMore': '存储目录、S3 存储桶和保留期限也在这一节设置。',

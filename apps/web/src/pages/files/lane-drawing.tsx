@@ -9,6 +9,7 @@ import {
   type Scale,
   type Shape,
   snapshotShapes,
+  tearOf,
   textWidth,
 } from './lane-layout.ts';
 import css from './lanes.module.css';
@@ -91,7 +92,12 @@ export function LaneDrawing({ copy, axis }: { readonly copy: CopyView; readonly 
       ) : null}
       {endX === null ? null : <path className={css.end} d={`M${endX} 0v${HEIGHT}`} />}
       {logs.map((shape) => (
-        <Log key={shape.files[0].name} shape={shape} title={titleOf(shape)} />
+        <Log
+          key={shape.files[0].name}
+          shape={shape}
+          title={titleOf(shape)}
+          tearX={tearOf(shape, copy.last, x)}
+        />
       ))}
       {snapshots.map((shape) => (
         <g key={shape.files[0].name} transform={`translate(${shape.left} ${Y.snapshot})`}>
@@ -108,11 +114,14 @@ export function LaneDrawing({ copy, axis }: { readonly copy: CopyView; readonly 
         </g>
       ))}
       {damaged && damage ? (
-        <Words className={css.damage} at={damaged.right} width={width} text={local(damage.label)} />
+        <Words
+          className={css.damage}
+          at={tearOf(damaged, copy.last, x)}
+          width={width}
+          text={local(damage.label)}
+        />
       ) : endX === null || isLackInside ? null : (
-        <text className={css.words} x={endX - 7} y={Y.words} textAnchor="end">
-          {lacks}
-        </text>
+        <Words className={css.words} at={endX} width={width} text={lacks} />
       )}
     </svg>
   );
@@ -120,7 +129,15 @@ export function LaneDrawing({ copy, axis }: { readonly copy: CopyView; readonly 
 
 const anchorAt = (x: number, width: number) => (x < 80 ? 'start' : x > width - 80 ? 'end' : 'middle');
 
-function Log({ shape, title }: { readonly shape: Shape; readonly title: string }) {
+function Log({
+  shape,
+  title,
+  tearX,
+}: {
+  readonly shape: Shape;
+  readonly title: string;
+  readonly tearX: number;
+}) {
   const { left, right, files } = shape;
   const { name } = files[0];
   const width = right - left;
@@ -136,7 +153,7 @@ function Log({ shape, title }: { readonly shape: Shape; readonly title: string }
       {isDamaged(shape) ? (
         <path
           className={css.tear}
-          d={`M${right - 4} ${Y.log - 6}l5 4.5-5 4.5 5 4.5-5 4.5 5 4.5-5 4.5 5 4.5-5 4.5`}
+          d={`M${tearX - 4} ${Y.log - 6}l5 4.5-5 4.5 5 4.5-5 4.5 5 4.5-5 4.5 5 4.5-5 4.5`}
         />
       ) : null}
     </g>
@@ -153,11 +170,11 @@ interface WordsProps {
 /** Words above a point of the lane: to its right if they fit, and otherwise to its left. */
 function Words({ className, at, width, text }: WordsProps) {
   const room = textWidth(text);
-  const isRight = at + room < width - 12;
+  const isRight = at + room < width - 18;
   return (
     <text
       className={className}
-      x={isRight ? at : Math.min(width, Math.max(at - 6, room))}
+      x={isRight ? at + 6 : Math.min(width, Math.max(at - 6, room))}
       y={Y.words}
       textAnchor={isRight ? 'start' : 'end'}
     >

@@ -101,6 +101,12 @@ export function snapshotShapes(files: readonly DataFileView[], x: Scale, width: 
 const damagedLast = (shapes: Shape[]): Shape[] =>
   shapes.toSorted((a, b) => Number(isDamaged(a)) - Number(isDamaged(b)));
 
+/** Returns the px at which a damaged shape breaks: after the copy's last readable transaction if that is in it. */
+export function tearOf({ left, right }: Shape, last: ZxidPoint | null, x: Scale): number {
+  const at = last === null ? right : x(last.position + 1);
+  return at >= left && at < right ? at : right;
+}
+
 /** Returns the position at which the newest copy ends; null if no copy can be read. */
 export function newestEnd({ copies, newest }: Pick<FilesVerdict, 'copies' | 'newest'>): number | null {
   const copy = copies.find(({ name }) => name === newest);
@@ -113,7 +119,9 @@ export function newestEnd({ copies, newest }: Pick<FilesVerdict, 'copies' | 'new
 /** Returns the visible part, in px, that the newest copy has after the end of all files of this one; null if none. */
 export function missingPart(files: readonly DataFileView[], end: number | null, x: Scale, width: number) {
   if (end === null) return null;
-  const readable = files.filter(({ kind, damage }) => kind === 'log' || damage === null);
+  const readable = files.filter(
+    ({ kind, from, damage }) => damage === null || (kind === 'log' && from.position < end),
+  );
   const left = Math.max(0, readable.length === 0 ? 0 : x(rangeOf(readable).to));
   const right = Math.min(width, x(end));
   return right - left < LEAST_PX ? null : { left, right };
