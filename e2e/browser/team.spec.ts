@@ -90,6 +90,9 @@ test('actions that a role lacks are disabled and say why', async ({ page }) => {
     await expectBlocked(page.getByRole('menuitem', { name }), /role editor/);
   await expectClean(page);
   await screenshots(page, 'viewer');
+  await page.getByRole('link', { name: 'Backups' }).click();
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText('You may not use backups.');
+  await expect(button(page, 'Back up now')).toHaveCount(0);
 
   await openAs(page, 'eve', '/c/pay/tree?path=/pay');
   await expectBlocked(button(page, 'Delete'), /only at and below \/pay\/config/);

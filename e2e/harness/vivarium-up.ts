@@ -15,8 +15,9 @@ const NODE_FLAGS = process.env.VIVARIUM_NODE_FLAGS?.match(/\S+/g) ?? [];
 
 type Environment = Readonly<Record<string, string>>;
 
-function launch(args: readonly string[], env: Environment): ChildProcess {
+function launch(args: readonly string[], env: Environment, cwd?: string): ChildProcess {
   return spawn(process.execPath, [...NODE_FLAGS, LAUNCHER, ...args], {
+    cwd,
     env: { ...process.env, ...env },
     stdio: ['ignore', 'pipe', 'inherit'],
   });
@@ -89,9 +90,9 @@ export class Vivarium {
     return Vivarium.of(launch(args, env), dataDir);
   }
 
-  /** Starts `vivarium open`. `discard` removes `dataDir`, which should hold the opened files. */
+  /** Starts `vivarium open` in `dataDir`, which should hold the opened files. `discard` removes it. */
   static onFiles(dataDir: string, paths: readonly string[], env: Environment = {}): Promise<Vivarium> {
-    return Vivarium.of(launch(['open', '--port', '0', ...paths], env), dataDir, '');
+    return Vivarium.of(launch(['open', '--port', '0', ...paths], env, dataDir), dataDir, '');
   }
 
   /** Wraps an already started process that prints the same output as `vivarium up`. */

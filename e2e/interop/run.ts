@@ -1,4 +1,5 @@
 import { differentialSuite } from '../differential/suite.ts';
+import { recoverySuite } from '../drills/recovery-suite.ts';
 import { drillsSuite } from '../drills/suite.ts';
 import { fuzzSuite } from '../fuzz/suite.ts';
 import { isAvailable, removeWorkDirectories, workDirectory } from '../harness/index.ts';
@@ -25,7 +26,6 @@ import { deploymentSuite } from './suites/ensemble-deployment.ts';
 import { ensembleFaultsSuite } from './suites/ensemble-faults.ts';
 import { ensembleKazooSuite } from './suites/ensemble-kazoo.ts';
 import { mixedEnsemblesSuite } from './suites/ensemble-mixed.ts';
-import { folderDrillsSuite } from './suites/folder-drills.ts';
 import { goZkSuite } from './suites/go-zk.ts';
 import { handOversSuite } from './suites/hand-overs.ts';
 import { installSuite, npmStartSuite } from './suites/install.ts';
@@ -94,6 +94,7 @@ const lanes: readonly (readonly Suite[])[] = [
     dashboardKillsSuite,
     kerberosSuite,
     drillsSuite,
+    recoverySuite,
   ],
   [
     mixedEnsemblesSuite,
@@ -127,7 +128,7 @@ const lanes: readonly (readonly Suite[])[] = [
 ];
 
 /** Suites that only run when named, because they need more time or memory than CI has. */
-const onRequest: readonly Suite[] = [npmStartSuite, kafkaSuite, goZkSuite, backupsS3Suite, folderDrillsSuite];
+const onRequest: readonly Suite[] = [npmStartSuite, kafkaSuite, goZkSuite, backupsS3Suite];
 
 const isCi = process.env.CI !== undefined;
 

@@ -1,10 +1,10 @@
-import { mkdtempSync, readFileSync, truncateSync } from 'node:fs';
+import { mkdtempSync, readdirSync, readFileSync, truncateSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, test } from '@playwright/test';
 import { ZooKeeper } from '@vivarium/client';
 import { lineLogger, startServer, zooConfigFrom } from '@vivarium/host';
-import { expectClean } from '../page-checks.ts';
+import { expectClean, inBothStyles, PHONE } from '../page-checks.ts';
 import { row, Vivarium } from '../vivarium.ts';
 
 /** Writes a folder whose log ends inside the third value of `/app/release`. */
@@ -56,6 +56,44 @@ test('a damaged folder is shown read-only up to its last good transaction, with 
     await menu.nth(3).click();
     await expect(page.getByRole('button', { name: /^Writes/ })).toContainText('3');
     expect(faults).toEqual([]);
+  } finally {
+    await vivarium.discard();
+  }
+});
+
+test('the Files page names a wrong checksum, lists what a repair loses, and writes the copy', async ({
+  page,
+}) => {
+  const dir = mkdtempSync(join(tmpdir(), 'vivarium-opened-'));
+  await tornFolder(join(dir, 'zk-1'));
+  const log = join(dir, 'zk-1', 'version-2', 'log.1');
+  writeFileSync(log, readFileSync(log, 'latin1').replace('forty-one', 'forty-ONE'), 'latin1');
+  const vivarium = await Vivarium.onFiles(dir, ['zk-1']);
+  const press = (name: string) => page.getByRole('button', { name, exact: true }).click();
+  try {
+    await vivarium.open(page);
+    await expect(page.getByTestId('files-verdict')).toHaveText(/^zk-1 cannot start: .*wrong checksum/);
+    await page.getByRole('button', { name: /^\d+ files$/ }).click();
+    await expect(page.getByRole('row', { name: /^log\.1 / })).toContainText(/wrong checksum, at byte \d+/);
+
+    await press('Repair into a copy…');
+    const dialog = page.getByRole('dialog');
+    await expect(dialog.getByRole('list', { name: '1 lost transaction' })).toContainText(
+      /setData.*\/app\/release/,
+    );
+    await expectClean(page);
+    await dialog.getByLabel('New folder').fill(join(dir, 'zk-1', 'inside'));
+    await press('Write the copy');
+    await expect(dialog.getByRole('alert')).toContainText('Nothing was written.');
+    await dialog.getByLabel('New folder').fill(join(dir, 'copy'));
+    await press('Write the copy');
+    await expect(page.getByTestId('repaired')).toContainText('zkServer.sh start');
+    expect(readdirSync(join(dir, 'copy', 'version-2')).join()).toContain('snapshot.');
+
+    await inBothStyles(page, async (style) => {
+      if (style === 'Chinese, light') await page.setViewportSize(PHONE);
+      await expectClean(page);
+    });
   } finally {
     await vivarium.discard();
   }

@@ -256,7 +256,7 @@ export const STAGES = [
     units: 1,
     seeds: 0,
     counts: { drills: 3 },
-    arguments: interop('folder drills'),
+    arguments: interop('recovery drills'),
   },
   drills('drills, all commands allowed', { 'runs of all drills': 1 }, 'check'),
   drills(

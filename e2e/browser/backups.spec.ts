@@ -1,0 +1,55 @@
+import { accessibilityProblems, expectClean, inBothStyles, PHONE, WIDE } from './page-checks.ts';
+import { expect, test } from './vivarium.ts';
+
+test('a backup is made, pinned and downloaded, restores a deleted subtree, and is deleted', async ({
+  page,
+  vivarium,
+  other,
+}) => {
+  await other.create('/saved', '');
+  await other.create('/saved/config', 'precious');
+  await vivarium.open(page, '/c/local/backups');
+  const headline = page.getByTestId('backups-headline');
+  const dialog = page.getByRole('dialog');
+  const press = (name: string) => page.getByRole('button', { name, exact: true }).click();
+  await expect(headline).toHaveText('No backups yet. No schedule is set.');
+  await press('Set a schedule…');
+  await expect(dialog.locator('code')).toHaveText('--backup-every 6h --backup-keep 2d,7d,4w');
+  await page.keyboard.press('Escape');
+
+  await press('Back up now');
+  await expect(headline).toContainText(/The last backup is .* old and verified/);
+  await press('Pin');
+  await expect(page.getByRole('button', { name: 'Delete…' })).toBeDisabled();
+  await press('Unpin');
+  const [download] = await Promise.all([page.waitForEvent('download'), press('Download')]);
+  expect(await download.failure()).toBeNull();
+
+  await other.delete('/saved/config');
+  await other.delete('/saved');
+  for (const key of ['ArrowDown', 'Tab', 'Tab', 'Tab', 'Enter']) await page.keyboard.press(key);
+  await press('The whole ensemble');
+  await expect(dialog.locator('code')).toHaveText(/^vivarium restore \S+Z-[0-9a-f]{6} --to restored$/);
+  await expect(dialog.getByRole('status')).toHaveCount(0);
+  await expect(dialog.getByRole('alert')).toHaveCount(0);
+  await press('A subtree');
+  await dialog.getByLabel('Path of the subtree').fill('/saved/');
+  expect(await accessibilityProblems(page)).toEqual([]);
+  await page.keyboard.press('Enter');
+  await press('Restore 2 znodes');
+  await expect(page).not.toHaveURL(/at=|restore=/);
+  expect(Buffer.from((await other.getData('/saved/config')).data ?? []).toString()).toBe('precious');
+
+  await page.getByRole('link', { name: 'Backups' }).click();
+  await press('Delete…');
+  await expect(dialog).toContainText('This is the only verified backup.');
+  await press('Cancel');
+  await inBothStyles(page, async (style) => {
+    if (style === 'Chinese, light') await page.setViewportSize(PHONE);
+    await expectClean(page);
+  });
+  await page.setViewportSize(WIDE);
+  await press('删除…');
+  await press('删除备份');
+  await expect(headline).toContainText('还没有备份');
+});
