@@ -13,6 +13,8 @@ export interface SampledNode {
   /** Session that owns the node; null if the node is not ephemeral. */
   readonly session: bigint | null;
   readonly childCount: number;
+  /** Time of the last change of the data, by the leader's clock. */
+  readonly changedMs?: number;
 }
 
 /** Why a read has no result. `unknown`: no permission, too many children, or the read budget is used up. */
@@ -55,7 +57,8 @@ export class LimitedSample implements TreeSample {
       const owner = BigInt.asUintN(64, read.stat.ephemeralOwner);
       const { isMasked = false } = read;
       const data = isMasked || read.data === undefined ? null : (read.data ?? new Uint8Array());
-      return { data, isMasked, session: isSession(owner) ? owner : null, childCount: read.stat.numChildren };
+      const { numChildren: childCount, mtime: changedMs } = read.stat;
+      return { data, isMasked, session: isSession(owner) ? owner : null, childCount, changedMs };
     });
   }
 

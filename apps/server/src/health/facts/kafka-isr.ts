@@ -24,7 +24,7 @@ interface Partition extends Topic {
 }
 
 interface Shrunk extends Partition {
-  /** Times of the first and the latest read that found the partition's ISR shrunk. */
+  /** The earliest and the latest time at which the partition's ISR is known to have been shrunk. */
   readonly sinceMs: number;
   readonly seenMs: number;
 }
@@ -89,9 +89,12 @@ class IsrScan {
   /** Reads a partition's ISR. Returns true if the read succeeded and the ISR has fewer members than `replicas`. */
   async #check(each: Partition, replicas: unknown, tree: Sample, nowMs: number): Promise<boolean> {
     const path = `${pathOf(each)}/partitions/${each.partition}/state`;
-    const isr = fieldOf(await dataOf(tree, path), 'isr');
+    const state = await tree.node(path);
     if (tree.isSpent) return false;
-    const sinceMs = this.#shrunk.get(path)?.sinceMs ?? nowMs;
+    const { data = null, changedMs } = typeof state === 'string' ? {} : state;
+    const isr = fieldOf(data, 'isr');
+    // Kafka writes this znode at each change of the ISR.
+    const sinceMs = this.#shrunk.get(path)?.sinceMs ?? Math.min(nowMs, changedMs || nowMs);
     this.#shrunk.delete(path);
     const isShrunk = Array.isArray(isr) && Array.isArray(replicas) && isr.length < replicas.length;
     if (isShrunk) this.#shrunk.set(path, { ...each, sinceMs, seenMs: nowMs });

@@ -262,9 +262,9 @@ describe('applications', () => {
 
 describe('Kafka with more partitions than one run may read', () => {
   /** Creates the check of Kafka's in-sync replicas, for a fake cluster with two topics of 300 partitions each. */
-  const checkOf = (isShrunk: (statePath: string) => boolean) => {
+  const checkOf = (isShrunk: (statePath: string) => boolean, mtime = 0) => {
     const partitions = { ...Array.from({ length: 300 }, () => [1, 2]) };
-    const stat = { ephemeralOwner: 0n, numChildren: 2 };
+    const stat = { ephemeralOwner: 0n, numChildren: 2, mtime };
     const client = {
       exists: async () => stat,
       getChildren: async () => ({ children: ['a', 'b'], stat }),
@@ -291,6 +291,17 @@ describe('Kafka with more partitions than one run may read', () => {
     isShrunk = false;
     expect(await check.run(9 * MINUTE_MS)).toEqual([]);
   });
+
+  it.each([
+    [6 * MINUTE_MS, 1],
+    [25_000, 0],
+  ])(
+    'dates a shrunk ISR by its znode: at an age of %i ms the first read gives %i findings',
+    async (ageMs, n) => {
+      const nowMs = 60 * MINUTE_MS;
+      expect(await checkOf(() => true, nowMs - ageMs).run(nowMs)).toHaveLength(n);
+    },
+  );
 
   it('has all partitions counted if all are out of sync', async () => {
     expect(

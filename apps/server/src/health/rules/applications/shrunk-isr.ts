@@ -5,6 +5,8 @@ import { say } from './say.ts';
 
 /** A shorter time is routine lag, or the restart of a broker, ms. */
 const SHRUNK_MS = 300_000;
+/** The same for a short run of `doctor`. */
+const SHRUNK_MIN_MS = 60_000;
 const TOPICS_NAMED = 3;
 
 export const shrunkIsr = defineRule({
@@ -15,7 +17,8 @@ export const shrunkIsr = defineRule({
   needs: { shrunkPartitions },
   check({ shrunkPartitions }, { waitMs }) {
     if (shrunkPartitions === null) return { isUnused: true };
-    const lasting = shrunkPartitions.filter(({ sinceMs, seenMs }) => seenMs - sinceMs >= waitMs(SHRUNK_MS));
+    const neededMs = Math.max(SHRUNK_MIN_MS, waitMs(SHRUNK_MS));
+    const lasting = shrunkPartitions.filter(({ sinceMs, seenMs }) => seenMs - sinceMs >= neededMs);
     const found = [...new Set(lasting.map(({ root }) => root))].sort().map((root): Found => {
       const own = lasting.filter((each) => each.root === root);
       const partitions = own.length;
