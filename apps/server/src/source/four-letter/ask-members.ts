@@ -161,7 +161,11 @@ export class FourLetterClient {
 
   async #hear(ask: Ask, member: PolledMember, word: Word): Promise<Heard> {
     const answer = await ask(member, word);
-    if (!this.#isKeeper(member.id)) return { answer, line: isRefusal(answer) ? whitelistLine(word) : null };
+    if (!this.#isKeeper(member.id)) {
+      // A member without digests prints nothing, not even a line end.
+      if (word === 'hash' && isEmpty(answer)) return { answer: { outcome: 'text', text: '' }, line: null };
+      return { answer, line: isRefusal(answer) ? whitelistLine(word) : null };
+    }
     if (!isEmpty(answer)) return { answer, line: null };
     const allowed = word === 'conf' ? null : keeperAllows(await ask(member, 'conf'));
     const meant = emptyAnswer(word, member, allowed);

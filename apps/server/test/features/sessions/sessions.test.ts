@@ -129,6 +129,10 @@ describe('four-letter commands', () => {
     expect((await ask('ruok')).raw?.trim()).toBe('imok');
   });
 
+  it('include hash, whose empty answer is no failure', async () => {
+    expect(await ask('hash')).toMatchObject({ raw: '', reason: null });
+  });
+
   it('are limited to a fixed list', async () => {
     for (const word of ['stmk', 'kill', 'crst', 'srst', '....']) {
       expect((await asker.get(`/api/words?member=1&word=${word}`)).status).toBe(400);
