@@ -98,6 +98,16 @@ describe('restoreFolder', () => {
     await expect(restore(member, { wanted: { zxid: 0x999 } })).rejects.toThrow('not recorded');
   });
 
+  it('finds a moment in a history that was set aside, and says that there is one', async () => {
+    const history = join(fresh(), 'ensembles', 'shop', 'history');
+    await served(history, async () => {});
+    await cp(member, join(history, 'earlier', '2026-12-26T10-00-00Z-x'), { recursive: true });
+    const dataDir = join(history, '..', '..', '..');
+    expect((await restore(dataDir, { wanted: { timeMs: deleted.timeMs - 1 } })).znodes).toBe(5);
+    expect((await restore(dataDir)).warnings.join()).toContain('For the earlier tree');
+    await expect(restore(dataDir, { wanted: { zxid: 1 } })).rejects.toThrow('several histories');
+  });
+
   it('refuses to restore past damage in a log', async () => {
     const copy = fresh();
     await cp(member, copy, { recursive: true });

@@ -27,7 +27,9 @@ describe('access lines', () => {
     expect(rightsOf(signedIn('local:olga'), 'pay')).toEqual(
       RIGHTS.filter((each) => !['connections', 'reveal', 'audit', 'admin', 'backup'].includes(each)),
     );
-    expect(rightsOf(signedIn('user:ada@example.com'), 'pay')).toEqual(RIGHTS.filter((each) => each !== 'backup'));
+    expect(rightsOf(signedIn('user:ada@example.com'), 'pay')).toEqual(
+      RIGHTS.filter((each) => each !== 'backup'),
+    );
   });
 
   it('give nothing to people and on ensembles that no line names', () => {
@@ -66,7 +68,9 @@ describe('access lines', () => {
   it('let everybody who signed in view the server itself, and need `*` for more', () => {
     expect(rightsOf(signedIn('user:nobody'), null)).toEqual(['view']);
     expect(rightsOf(signedIn('token:ci'), null)).toEqual(['view']);
-    expect(rightsOf(signedIn('user:ada@example.com'), null)).toEqual(RIGHTS.filter((each) => each !== 'backup'));
+    expect(rightsOf(signedIn('user:ada@example.com'), null)).toEqual(
+      RIGHTS.filter((each) => each !== 'backup'),
+    );
   });
 
   it('change at once with the file', () => {

@@ -21,6 +21,8 @@ export const PATIENTLY = { timeout: 120_000, interval: 50 };
 export interface MaskedTeam {
   /** A client of the ensemble that does not go through the dashboard. */
   readonly zk: ZooKeeper;
+  /** Folder of the ensemble's backups, which only the admin may use. */
+  readonly backups: string;
   /** Opens a new session, which has its own rate limit. */
   as(who: Who): Asker;
   /** Changes `mask`, as a reload of the file does. */
@@ -47,7 +49,10 @@ export function startMaskedTeam(stored: NoticeFacts): Promise<MaskedTeam> {
     const ensemble = declared('pay', { connect });
     const team = new TestSettings(
       [ensemble],
-      ROLES.map((role) => line(role, [`local:${role}`], ['*'])),
+      ROLES.map((role) => ({
+        ...line(role, [`local:${role}`], ['*']),
+        ...(role === 'admin' && { hasBackups: true as const }),
+      })),
     );
     const log = (text: string) => void process.stderr.write(`${text}\n`);
     const server = stack.use(await DashboardServer.open({ dataDir, log, team }));
@@ -76,6 +81,7 @@ export function startMaskedTeam(stored: NoticeFacts): Promise<MaskedTeam> {
     await vi.waitUntil(isTapped, PATIENTLY);
     return {
       zk,
+      backups: join(state.dir, 'backups'),
       as,
       mask: (mask) => team.change({ ensembles: [{ ...ensemble, mask: [...mask] }] }),
       async now() {

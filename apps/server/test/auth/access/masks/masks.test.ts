@@ -20,6 +20,7 @@ import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 import { WebSocket } from 'ws';
 import { grants } from '../../../../src/auth/access/roles.ts';
 import type { Asker } from '../../../asker.ts';
+import { writeBackup } from '../../../history/past/written-backup.ts';
 import { MARKER, MASKS, MarkedTree, RECIPES, SECRET } from './marked-tree.ts';
 import { type MaskedTeam, PATIENTLY, startMaskedTeam, type Who } from './masked-team.ts';
 import type { Schema } from './route-requests.ts';
@@ -294,6 +295,20 @@ describe('a guess of a masked value', () => {
     const { records } = (await editor.get('/api/audit?op=setData&path=/vault/past')).json<AuditPage>();
     expect(records).toMatchObject([{ oldSha256: null, newSha256: null, isMasked: true }]);
   });
+});
+
+it('applies the masks to a backup, and compares it with the replica by content', async () => {
+  const id = await writeBackup(team.backups, { '/vault': '', [SECRET]: MARKER, '/only-then': '' });
+  const at = `backup:${id}`;
+  const admin = team.as('admin');
+  const node = (await admin.get(`/api/tree/node?path=${SECRET}&at=${at}`)).json<NodeView>();
+  expect(node).toMatchObject({ data: '', isMasked: true });
+  const listOf = async (path: string) =>
+    (await admin.get(`/api/past/changes?path=${path}&at=${at}`)).json<PastChanges>().list;
+  expect(await listOf(SECRET)).toContainEqual({ path: SECRET, what: 'changed', nodes: 1 });
+  expect(await listOf('/only-then')).toEqual([{ path: '/only-then', what: 'removed', nodes: 1 }]);
+  const refused = await team.as('editor').get(`/api/tree/node?path=/&at=${at}`);
+  expect(refused.json<Fault>()).toMatchObject({ code: 'NO_RIGHT', about: 'backup' });
 });
 
 it('shows values again when their mask is removed', async () => {
