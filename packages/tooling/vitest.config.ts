@@ -11,7 +11,8 @@ const QUICK = [
   'packages/engine/test/!(fuzz)/**/*.test.ts',
   'apps/web/test/**/*.test.{ts,tsx}',
 ];
-const FUZZ = ['packages/engine/test/fuzz/*.test.ts'];
+/** Tests that need a process of their own: the fuzz tests measure memory, and the faked systems patch `node:fs`. */
+const ISOLATED = ['packages/engine/test/fuzz/*.test.ts', 'packages/platform/test/branches.test.ts'];
 const isQuick = process.env.VIVARIUM_QUICK === '1';
 /** `npm test` sets this after it has built everything. */
 const isBuilt = process.env.VIVARIUM_BUILT === '1';
@@ -65,11 +66,12 @@ export default defineConfig({
           name: 'shared',
           execArgv: process.env.VIVARIUM_NODE_FLAGS?.match(/\S+/g) ?? [],
           include: isQuick ? QUICK : ALL,
-          exclude: [...configDefaults.exclude, ...FUZZ],
+          exclude: [...configDefaults.exclude, ...ISOLATED],
         },
       },
-      // The fuzz tests measure memory, so they need a process of their own.
-      ...(isQuick ? [] : [{ extends: true as const, test: { name: 'fuzz', include: FUZZ, isolate: true } }]),
+      ...(isQuick
+        ? []
+        : [{ extends: true as const, test: { name: 'isolated', include: ISOLATED, isolate: true } }]),
     ],
   },
 });

@@ -10,7 +10,9 @@ const flagsIn = (lines: readonly string[] | null): string[] =>
 const FOR_CONTAINERS = ['host', 'published-on-loopback'];
 
 describe('the flags of vivarium up', () => {
-  const source = ['up', 'kerberos-flags', 'backup-flags'].map((name) => read(`../src/${name}.ts`)).join('');
+  const source = ['up', 'serve-page', 'kerberos-flags', 'backup-flags']
+    .map((name) => read(`../src/${name}.ts`))
+    .join('');
   const accepted = [...(source.match(/[a-z\d-]+(?='?: \{ type: ')/g) ?? [])].sort();
 
   it('are printed in docs/dashboard.md; renew it with --update', async () => {
