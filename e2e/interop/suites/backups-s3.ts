@@ -55,7 +55,7 @@ async function backUpToSeaweed(report: SuiteReport): Promise<void> {
   const server = await startServer({ kind: 'vivarium', readyTimeoutMs: 300_000 });
   const { child, endpoint } = await startSeaweed(dir);
   const zk = new ZooKeeper(server.address, { requestDeadlineMs: 120_000 });
-  const s3 = new AwsClient({ ...KEYS, service: 's3', region: 'us-east-1', retries: 3 });
+  const s3 = new AwsClient({ ...KEYS, service: 's3', region: 'us-east-1' });
   const ask = (path: string, method = 'GET') => s3.fetch(`${endpoint}/zkb${path}`, { method });
   const keysOf = async (query: string) =>
     [...(await (await ask(`?${query}`)).text()).matchAll(/<Key>(.*?)<\/Key>/g)].map(

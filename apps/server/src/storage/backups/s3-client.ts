@@ -17,7 +17,7 @@ export interface S3Request {
   readonly key: string;
   readonly query?: Readonly<Record<string, string>>;
   readonly headers?: Readonly<Record<string, string>>;
-  readonly body?: Uint8Array | string;
+  readonly body?: Uint8Array<ArrayBuffer> | string;
   readonly isLarge?: boolean;
   readonly signal?: AbortSignal | undefined;
 }
