@@ -26,6 +26,7 @@ import { deploymentSuite } from './suites/ensemble-deployment.ts';
 import { ensembleFaultsSuite } from './suites/ensemble-faults.ts';
 import { ensembleKazooSuite } from './suites/ensemble-kazoo.ts';
 import { mixedEnsemblesSuite } from './suites/ensemble-mixed.ts';
+import { firstStepsSuite } from './suites/first-steps.ts';
 import { goZkSuite } from './suites/go-zk.ts';
 import { handOversSuite } from './suites/hand-overs.ts';
 import { installSuite, npmStartSuite } from './suites/install.ts';
@@ -87,6 +88,7 @@ const lanes: readonly (readonly Suite[])[] = [
   ],
   [
     documentedExamplesSuite,
+    firstStepsSuite,
     differentialSuite,
     fuzzSuite,
     reconfigurationSuite,
