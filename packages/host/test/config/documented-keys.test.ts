@@ -99,7 +99,7 @@ const codeIn = (cell = ''): string[] => [...cell.matchAll(/`([^`]+)`/g)].map((ma
 
 const settings = record(complete);
 const honoured = rowsUnder('Honoured');
-const passedOver = rowsUnder('Passed over');
+const passedOver = rowsUnder('Ignored');
 const refused = rowsUnder('Refused');
 const keysOf = (rows: readonly string[][]): string[] => rows.flatMap(([cell]) => codeIn(cell));
 const refusedKeys = keysOf(refused).map((line) => line.split('=')[0] as string);

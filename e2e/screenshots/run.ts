@@ -1,0 +1,124 @@
+// Starts the large demo, stages a failover and a storm of reads, and writes the pictures in docs/images.
+
+import { mkdirSync, readdirSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { setTimeout as delay } from 'node:timers/promises';
+import type { Browser, Page } from '@playwright/test';
+import { ZooKeeper } from '@vivarium/client';
+import { startChromium } from '../harness/chromium.ts';
+import { Vivarium } from '../harness/vivarium-up.ts';
+
+const PATIENCE_MS = 60_000;
+/** Time for lazy parts, fonts and the first live figures of a page. */
+const SETTLE_MS = 4_000;
+/** Running time after which the charts of Metrics are filled. */
+const RECORDED_MS = 270_000;
+const STORM_READS = 150;
+const STORM_PAUSE_MS = 100;
+
+async function newPage(browser: Browser, vivarium: Vivarium, locale: string): Promise<Page> {
+  const page = await browser.newPage({ locale, viewport: { width: 1440, height: 900 }, timezoneId: 'UTC' });
+  page.setDefaultTimeout(PATIENCE_MS);
+  await vivarium.open(page);
+  return page;
+}
+
+/** Waits until the page's heading has this text, and saves the window. Playwright itself cannot write WebP. */
+async function capture(page: Page, name: string, heading: RegExp = /./): Promise<void> {
+  await page.locator('main h1').filter({ hasText: heading }).waitFor({ state: 'attached' });
+  await page.mouse.move(0, 0);
+  await delay(SETTLE_MS);
+  const devTools = await page.context().newCDPSession(page);
+  const { data } = await devTools.send('Page.captureScreenshot', { format: 'webp', quality: 85 });
+  writeFileSync(new URL(`../../docs/images/${name}.webp`, import.meta.url), Buffer.from(data, 'base64'));
+  process.stdout.write(`docs/images/${name}.webp\n`);
+}
+
+async function storm(client: ZooKeeper, signal: AbortSignal): Promise<void> {
+  while (!signal.aborted) {
+    await Promise.all(Array.from({ length: STORM_READS }, () => client.getData('/kafka/controller')));
+    await delay(STORM_PAUSE_MS);
+  }
+}
+
+async function takeAll(browser: Browser, vivarium: Vivarium): Promise<void> {
+  const page = await newPage(browser, vivarium, 'en-US');
+  const show = async (name: string, address = name, heading?: RegExp): Promise<void> => {
+    await page.goto(`${vivarium.origin}/c/local/${address}`);
+    await capture(page, name, heading);
+  };
+  await page.getByText('ClickHouse').filter({ visible: true }).first().waitFor();
+  await show('tree', 'tree?path=/kafka/brokers/ids/1');
+  await show('ensemble');
+
+  await page.getByRole('button', { name: 'Kill the leader' }).click();
+  await page.getByRole('dialog').getByRole('button').last().click();
+  await page.getByText('is not running').first().waitFor();
+  await page.keyboard.press('Control+k');
+  await page.getByRole('combobox', { name: 'Znode, session, page or command' }).fill('Start zk-');
+  await page.keyboard.press('Enter');
+  await page.getByText('3 of 3 voters').first().waitFor();
+  await show('failover');
+  await show('overview', '', /Quorum held by 3 of 3/);
+  const chinese = await newPage(browser, vivarium, 'zh-CN');
+  await capture(chinese, 'overview.zh');
+  await chinese.close();
+
+  const client = new ZooKeeper(vivarium.members.join(','));
+  await client.connect();
+  const stop = new AbortController();
+  const reading = storm(client, stop.signal);
+  try {
+    await show('load', 'load', /^127.* sends /);
+    await page.goto(`${vivarium.origin}/c/local/health`);
+    await page.getByText('storm of reads').first().waitFor();
+    await capture(page, 'health');
+    await show('activity');
+    await delay(Math.max(0, RECORDED_MS - performance.now()));
+    await show('metrics');
+    await show('backups');
+  } finally {
+    stop.abort();
+    await reading;
+    await client.close();
+  }
+}
+
+/** Stops the ensemble, damages the newest log of one member, and opens the members' folders. */
+async function takeFiles(browser: Browser, vivarium: Vivarium): Promise<void> {
+  await vivarium.stop();
+  const members = [1, 2, 3].map((id) => join(vivarium.dataDir, `member-${id}`));
+  const folder = join(vivarium.dataDir, 'member-2', 'version-2');
+  const newest = readdirSync(folder)
+    .filter((name) => name.startsWith('log.'))
+    .sort()
+    .at(-1);
+  writeFileSync(join(folder, newest ?? ''), 'torn', { flag: 'r+' });
+  const opened = await Vivarium.onFiles(vivarium.dataDir, members);
+  try {
+    await capture(await newPage(browser, opened, 'en-US'), 'files', /cannot start/);
+  } finally {
+    await opened.stop();
+  }
+}
+
+// The pages show this path.
+const dataDir = join(tmpdir(), 'vivarium');
+mkdirSync(dataDir);
+const vivarium = await Vivarium.on(0, dataDir, [
+  '--demo',
+  'large',
+  '--backup-every',
+  '1m',
+  '--set',
+  'snapCount=1000',
+]);
+const browser = await startChromium();
+try {
+  await takeAll(browser, vivarium);
+  await takeFiles(browser, vivarium);
+} finally {
+  await browser.close();
+  await vivarium.discard();
+}
