@@ -12,7 +12,7 @@ import { ManagedStore } from '../storage/backups/backup-store.ts';
 import { folderPlace } from '../storage/backups/folder-place.ts';
 import type { EnsembleMark } from '../storage/backups/manifest.ts';
 import { S3Place } from '../storage/backups/s3-place.ts';
-import { openScratch, sweepScratch } from '../storage/backups/scratch.ts';
+import { openScratch, sweepScratch } from '../storage/files/scratch.ts';
 import { Hub } from '../stream/hub.ts';
 import { HIDES_NOTHING } from '../tree/masked-tree.ts';
 import { markOf, sourcesOf, withFlags } from './backup-services.ts';

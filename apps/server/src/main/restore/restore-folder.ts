@@ -1,15 +1,15 @@
-import { readdir } from 'node:fs/promises';
-import { dirname, join, resolve } from 'node:path';
+import { mkdir, readdir } from 'node:fs/promises';
+import { join, resolve } from 'node:path';
 import type { RestoreWarning } from '@vivarium/contract';
 import { type FreshTree, makeFresh, StartError, writeFreshFolder } from '@vivarium/host';
 import { epochOf } from '@vivarium/jute';
 import { highestZxid, ReplicaReader, TreeReplica } from '@vivarium/observe';
-import { makePrivateFolder, rename, syncDirectory } from '@vivarium/platform';
 import { FaultError } from '../../base/faults.ts';
 import { findApplications } from '../../features/applications/application-registry.ts';
 import { oldTreeWarnings } from '../../features/applications/old-tree/warnings.ts';
 import { VERSION_FOLDER } from '../../source/files/find-folders.ts';
-import { openScratch, sweepScratch } from '../../storage/backups/scratch.ts';
+import { writeNewFolder } from '../../storage/files/new-folder.ts';
+import { sweepScratch } from '../../storage/files/scratch.ts';
 import { replicaTree } from '../../tree/replica-tree.ts';
 import { LimitedSample } from '../../tree/tree-sample.ts';
 import { findPoint, type RestoreSource } from './find-point.ts';
@@ -77,27 +77,21 @@ async function isEmptyFolder(folder: string): Promise<boolean> {
 const taken = (folder: string): StartError =>
   new StartError(`${folder} is not empty, and a restore never overwrites. Name a new folder with --to`);
 
-/** Lets `write` fill `version-2` under a hidden name, and then renames it into place. */
+/** Lets `write` fill `version-2` of a missing or empty folder. */
 async function publish(folder: string, write: (dir: string) => Promise<void>): Promise<void> {
   const exists = await isEmptyFolder(folder);
-  const parent = exists ? folder : dirname(folder);
-  await makePrivateFolder(parent);
-  await sweepScratch(parent);
-  const { dir, release } = await openScratch(parent);
   try {
-    const files = join(dir, VERSION_FOLDER);
-    await makePrivateFolder(files);
-    await write(files);
-    await syncDirectory(dir);
-    await (exists ? rename(files, join(folder, VERSION_FOLDER)) : rename(dir, folder));
-    await syncDirectory(parent);
+    if (exists) await writeNewFolder(join(folder, VERSION_FOLDER), write);
+    else
+      await writeNewFolder(folder, async (dir) => {
+        await mkdir(join(dir, VERSION_FOLDER));
+        await write(join(dir, VERSION_FOLDER));
+      });
   } catch (error) {
     const { code } = error as NodeJS.ErrnoException;
     if (code === 'ENOTEMPTY' || code === 'EEXIST') throw taken(folder);
     if (typeof code !== 'string') throw error;
     const why = code === 'ENOSPC' || code === 'EDQUOT' ? 'the disk is full' : code;
     throw new StartError(`cannot write ${folder}: ${why}. Nothing was left there`, { cause: error });
-  } finally {
-    await release();
   }
 }

@@ -5,7 +5,7 @@ import { inParallel } from '../../base/in-parallel.ts';
 import { makeFolder } from '../files/make-folder.ts';
 import { isBackupId, MANIFEST } from './manifest.ts';
 import type { Entry, Place } from './place.ts';
-import { openScratch, removeWhole, sweepScratch } from './scratch.ts';
+import { openScratch, removeWhole, sweepScratch } from '../files/scratch.ts';
 
 const IN_FLIGHT = 8;
 

@@ -1,7 +1,7 @@
-import { randomUUID } from 'node:crypto';
-import { chmod, lstat, mkdir, readdir, rm, rmdir } from 'node:fs/promises';
-import { basename, dirname, join } from 'node:path';
-import { isWindows, makePrivateFolder, rename, syncDirectory } from '@vivarium/platform';
+import { chmod, lstat, mkdir, readdir, rmdir } from 'node:fs/promises';
+import { dirname, join } from 'node:path';
+import { isWindows, rename, syncDirectory } from '@vivarium/platform';
+import { openScratch, sweepScratch } from './scratch.ts';
 
 /**
  * Creates a folder that only its owner can read, completely or not at all. `fill` writes into a hidden folder beside
@@ -12,8 +12,8 @@ export async function writeNewFolder(to: string, fill: (folder: string) => Promi
   if ((await lstat(to).catch(() => null)) !== null)
     throw Object.assign(new Error(`${to} exists`), { code: 'EEXIST', syscall: 'mkdir', path: to });
   await mkdir(dirname(to), { recursive: true });
-  const partial = join(dirname(to), `.${basename(to)}.partial-${randomUUID()}`);
-  await makePrivateFolder(partial);
+  await sweepScratch(dirname(to));
+  const { dir: partial, release } = await openScratch(dirname(to));
   try {
     await fill(partial);
     await seal(partial);
@@ -26,7 +26,7 @@ export async function writeNewFolder(to: string, fill: (folder: string) => Promi
     });
     await syncDirectory(dirname(to));
   } finally {
-    await rm(partial, { recursive: true, force: true });
+    await release();
   }
 }
 
