@@ -23,7 +23,7 @@ import {
   statResponse,
 } from '@vivarium/jute';
 
-// Where Keeper's tree differs from ZooKeeper's. Sources are in ClickHouse's src/Coordination.
+// The differences between Keeper's tree and ZooKeeper's. Sources are in ClickHouse's src/Coordination.
 
 /** The state of the Keeper that received a request. */
 export interface KeeperStorage {

@@ -18,7 +18,7 @@ export interface TimeOfDay {
   readonly timeZone: string;
 }
 
-/** Where and when an ensemble is backed up. Null means not set. */
+/** Place and schedule of an ensemble's backups. Null means not set. */
 export interface DeclaredBackups {
   readonly to: string | null;
   readonly s3: DeclaredS3 | null;

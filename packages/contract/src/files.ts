@@ -97,7 +97,7 @@ export type AdviceStep = Static<typeof adviceStep>;
 
 const filesAdvice = Type.Object(
   {
-    /** What following the steps costs, such as "no transaction is lost". */
+    /** The cost of following the steps, such as "no transaction is lost". */
     loss: localText,
     title: localText,
     reason: localText,

@@ -10,7 +10,7 @@ export type Wanted =
 /** A tree that was found for a restore. */
 export interface RestorePoint {
   readonly state: Pick<FileState, 'tree' | 'zxid'>;
-  /** Where it is from, such as `the backup /backups/20261226T120000Z-3fa9c1`. */
+  /** Its origin, such as `the backup /backups/20261226T120000Z-3fa9c1`. */
   readonly from: string;
   /** Time of its last transaction, or of the backup; null if it is unknown. */
   readonly timeMs: number | null;

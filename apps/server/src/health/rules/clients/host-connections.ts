@@ -57,7 +57,7 @@ export const hostConnections = defineRule({
         });
       }
     }
-    // Where `cons` is blocked, the member's totals are the only hint.
+    // If `cons` is blocked, the member's totals are the only hint.
     const blocked = gapsOf(cons).flatMap((gap) => (gap.setting === undefined ? [] : (gap.members ?? [])));
     for (const member of members.filter((each) => isServing(each) && blocked.includes(each.name))) {
       const facts = {
