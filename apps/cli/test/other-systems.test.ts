@@ -96,7 +96,8 @@ it('starts the program from a path that is no valid URL', async () => {
   mkdirSync(join(folder, 'dist', 'packed'), { recursive: true });
   writeFileSync(
     join(folder, 'dist', 'packed', 'main.js'),
-    "exports.runCommandLine = () => console.log('started');",
+    "export const runCommandLine = () => console.log('started');",
   );
+  writeFileSync(join(folder, 'package.json'), '{ "type": "module" }');
   expect((await run(process.execPath, [join(folder, 'bin', 'vivarium.js')])).stdout).toBe('started\n');
 });

@@ -42,7 +42,7 @@ it('gives the time and the counts of a restore that waits for approval', async (
     }),
     replica: () => now,
     hides: () => false,
-    past: { at: async () => ({ zxid: then.zxid, timeMs: 1_700_000_000_000, reader: then }) },
+    pastAt: async () => ({ zxid: then.zxid, timeMs: 1_700_000_000_000, reader: then }),
   } as unknown as Tools;
   const body = { path: '/app', at: '0x5', below: true };
   const author = { who: 'ada', rights: [], from: '' };
