@@ -3,9 +3,9 @@ import { join } from 'node:path';
 import { rename, syncDirectory } from '@vivarium/platform';
 import { inParallel } from '../../base/in-parallel.ts';
 import { makeFolder } from '../files/make-folder.ts';
+import { openScratch, removeWhole, sweepScratch } from '../files/scratch.ts';
 import { isBackupId, MANIFEST } from './manifest.ts';
 import type { Entry, Place } from './place.ts';
-import { openScratch, removeWhole, sweepScratch } from '../files/scratch.ts';
 
 const IN_FLIGHT = 8;
 

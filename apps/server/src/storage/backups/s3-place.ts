@@ -3,11 +3,11 @@ import { join } from 'node:path';
 import type { DeclaredS3 } from '@vivarium/config';
 import { inParallel } from '../../base/in-parallel.ts';
 import { makeFolder } from '../files/make-folder.ts';
+import { claimName, isAbandoned, openScratch, type Scratch, sweepScratch } from '../files/scratch.ts';
 import { isBackupId, MANIFEST } from './manifest.ts';
 import type { Draft, Entry, Marker, Place } from './place.ts';
 import { S3Client, S3Error, type S3Object } from './s3-client.ts';
 import { abortUploads, download, upload } from './s3-files.ts';
-import { claimName, isAbandoned, openScratch, type Scratch, sweepScratch } from '../files/scratch.ts';
 
 const IN_FLIGHT = 8;
 const TOUCH_MS = 120_000;
