@@ -30,7 +30,7 @@ async function writesBelow({ vivarium }: Stage, path: string): Promise<Page> {
 export async function fillSeen(stage: Stage, parent: string, count: number): Promise<void> {
   for (let done = 0; done < count; done += BATCH) {
     await stage.fill(parent, Math.min(BATCH, count - done));
-    const last = `/seen-${done}`;
+    const last = `${parent}-seen-${done}`;
     await stage.create(last);
     await untilSeen(stage, last);
   }

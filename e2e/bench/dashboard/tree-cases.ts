@@ -1,6 +1,7 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import type { Page, Request } from 'playwright';
 import { createFrame } from '../load/requests.ts';
+import { fillSeen } from './activity-case.ts';
 import { FRAME_MS_MAX, framesText, ms, type Outcomes, quantile, spread } from './outcome.ts';
 import type { Meter, Stage } from './stage.ts';
 
@@ -51,7 +52,7 @@ export async function measureChildren(stage: Stage, sizes: TreeSizes, outcomes: 
     ['/more-children', sizes.manyChildren, SLOW_ROWS_MS],
   ] as const) {
     await stage.create(path);
-    await stage.fill(path, count);
+    await fillSeen(stage, path, count);
     const times: number[] = [];
     const gapsMs: number[] = [];
     let elements = 0;
