@@ -25,7 +25,9 @@ export function useSessionPage(
   const settled = useSettled(typed);
   const client = useQueryClient();
   const isLarge = useStore(live, ({ ensemble }) =>
-    (ensemble?.members ?? []).some(({ sessions, connections }) => (sessions ?? connections ?? 0) > MANY_SESSIONS),
+    (ensemble?.members ?? []).some(
+      ({ sessions, connections }) => (sessions ?? connections ?? 0) > MANY_SESSIONS,
+    ),
   );
   const queryFor = (q: string) =>
     sessionPageQuery({ ...wanted, q, labels: labelsFor(q, roles) }, roles.size, isLarge);
