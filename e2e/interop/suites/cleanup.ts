@@ -69,7 +69,7 @@ async function lock(client: ZooKeeper, at: number): Promise<string> {
 }
 
 async function useTable(page: Page, address: string, client: ZooKeeper): Promise<void> {
-  for (const at of [7, 2_500, PARENTS - 1]) await client.setData(parentAt(at), `Needle ${at}`);
+  for (const [nth, at] of [PARENTS - 1, 2_500, 7].entries()) await client.setData(parentAt(at), `Needle ${nth}`);
   await page.goto(address);
   await page.getByRole('button', { name: /^Read [\d,]+ children$/ }).click();
   const grid = page.getByRole('grid');
@@ -82,7 +82,7 @@ async function useTable(page: Page, address: string, client: ZooKeeper): Promise
     await grid.getByRole('button', { name: 'Value' }).click();
     await expect(grid.getByRole('columnheader', { name: 'Value' })).toHaveAttribute('aria-sort', order);
   }
-  await expect(rows.first()).toContainText('Needle 7');
+  await expect(rows.first()).toContainText(nameAt(7));
   await expect(page).toHaveURL(/has=needle.*by=value.*desc=1/);
   await expect(grid).toHaveAttribute('aria-busy', 'false');
   await grid.press('Shift+ArrowDown');
