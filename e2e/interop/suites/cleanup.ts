@@ -69,7 +69,8 @@ async function lock(client: ZooKeeper, at: number): Promise<string> {
 }
 
 async function useTable(page: Page, address: string, client: ZooKeeper): Promise<void> {
-  for (const [nth, at] of [PARENTS - 1, 2_500, 7].entries()) await client.setData(parentAt(at), `Needle ${nth}`);
+  for (const [nth, at] of [PARENTS - 1, 2_500, 7].entries())
+    await client.setData(parentAt(at), `Needle ${nth}`);
   await page.goto(address);
   await page.getByRole('button', { name: /^Read [\d,]+ children$/ }).click();
   const grid = page.getByRole('grid');
