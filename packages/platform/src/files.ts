@@ -47,6 +47,11 @@ export function syncedWriteFlag(): number {
   return isLinux() ? fs.constants.O_DSYNC : 0;
 }
 
+/** Returns the flag of `open` with which writes bypass the page cache; 0 if this system has none. */
+export function directWriteFlag(): number {
+  return isLinux() ? fs.constants.O_DIRECT : 0;
+}
+
 /** Renames a file or folder. Windows refuses that while the target is open, so there it retries for six seconds. */
 export async function rename(from: string, to: string): Promise<void> {
   // Unlike other systems, Windows does not replace an empty folder.

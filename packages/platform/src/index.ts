@@ -1,5 +1,6 @@
 export {
   allowedFileName,
+  directWriteFlag,
   durabilityWarning,
   makePrivateFolder,
   rename,

@@ -40,9 +40,10 @@ describe.each(SYSTEMS)('on %s', (system) => {
     expect(links.mock.calls.filter(([, link]) => fs.existsSync(link))).toEqual([]);
   });
 
-  it('does not rely on synced writes, and does without /proc', async () => {
+  it('does not rely on synced or direct writes, and does without /proc', async () => {
     fake(system);
-    expect([platform.syncedWriteFlag(), platform.fileDescriptorLimit()]).toEqual([0, -1]);
+    expect([platform.syncedWriteFlag(), platform.directWriteFlag()]).toEqual([0, 0]);
+    expect(platform.fileDescriptorLimit()).toBe(-1);
     expect(await platform.processStart(process.pid)).toBeNull();
     expect(await platform.processSpace()).not.toBe('');
   });

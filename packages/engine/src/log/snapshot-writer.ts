@@ -41,6 +41,9 @@ export class SnapshotWriter implements TreeHook {
   private readonly written: Uint8Array;
   private readonly ancestors: NodeId[] = [];
   private readonly scratch = new ByteWriter();
+  /** The parent of the last written node, and its path. Siblings are often written in a row. */
+  private parent: NodeId = NO_NODE;
+  private readonly parentPath = new ByteWriter();
   private out = new ByteWriter(64 * 1024);
   /** Offsets in `out`: `next` has returned the bytes up to `taken`; the checksum covers those up to `summed`. */
   private taken = 0;
@@ -77,11 +80,20 @@ export class SnapshotWriter implements TreeHook {
 
   /** Returns the next bytes of the file: `maxBytes`, or fewer at the end. The caller may keep them. */
   next(maxBytes: number): { bytes: Uint8Array; last: boolean } {
+    const { bytes, last } = this.nextView(maxBytes);
+    return { bytes: bytes.slice(), last };
+  }
+
+  /**
+   * Like `next`, but the bytes are valid only until the next call. Copies of a large snapshot would cause a full
+   * garbage collection every few dozen megabytes.
+   */
+  nextView(maxBytes: number): { bytes: Uint8Array; last: boolean } {
+    this.compact();
     while (this.state === 'nodes' && this.bufferedBytes < maxBytes) this.writeSome();
     const count = Math.min(maxBytes, this.bufferedBytes);
-    const bytes = this.out.bytes.slice(this.taken, this.taken + count);
+    const bytes = this.out.bytes.subarray(this.taken, this.taken + count);
     this.taken += count;
-    this.compact();
     return { bytes, last: this.state !== 'nodes' && this.bufferedBytes === 0 };
   }
 
@@ -92,7 +104,7 @@ export class SnapshotWriter implements TreeHook {
   }
 
   beforeChange(node: NodeId): void {
-    if (node < this.limit && !this.isWritten(node)) this.writeNode(node);
+    if (node < this.limit && !this.isWritten(node)) this.writeWithAncestors(node);
   }
 
   created(node: NodeId): void {
@@ -125,7 +137,7 @@ export class SnapshotWriter implements TreeHook {
     while (this.slot < limit) {
       const node = this.slot++;
       if (this.isWritten(node) || !tree.isLive(node)) continue;
-      this.writeNode(node);
+      this.writeWithAncestors(node);
       return;
     }
     tree.removeHook(this);
@@ -144,14 +156,23 @@ export class SnapshotWriter implements TreeHook {
    * Writes a node's unwritten ancestors, then the node. The ancestors still exist at this point, because a node is
    * always written before it is deleted, and its ancestors can only be deleted after it.
    */
-  private writeNode(node: NodeId): void {
+  private writeWithAncestors(node: NodeId): void {
     const { tree, ancestors } = this;
-    for (let at = node; at !== NO_NODE && !this.isWritten(at); at = tree.parent(at)) ancestors.push(at);
-    for (let at = ancestors.pop(); at !== undefined; at = ancestors.pop()) {
-      tree.writeSnapshotNode(at, this.out);
-      if (this.digested) this.digest += BigInt(nodeDigest(tree, at, this.scratch.reset()));
-      this.setWritten(at);
-    }
+    for (let at = tree.parent(node); at !== NO_NODE && !this.isWritten(at); at = tree.parent(at))
+      ancestors.push(at);
+    while (ancestors.length > 0) this.writeNode(ancestors.pop() as NodeId);
+    this.writeNode(node);
+  }
+
+  private writeNode(node: NodeId): void {
+    const { tree, parentPath } = this;
+    const parent = tree.parent(node);
+    // The id of a deleted parent may be reused, but only by a new node, whose children are never written.
+    if (parent !== this.parent) tree.writePath(parent, parentPath.reset());
+    this.parent = parent;
+    tree.writeSnapshotNode(node, this.out, parentPath);
+    if (this.digested) this.digest += BigInt(nodeDigest(tree, node, this.scratch.reset()));
+    this.setWritten(node);
   }
 
   private writeSeal(): void {

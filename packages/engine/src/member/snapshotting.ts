@@ -87,7 +87,7 @@ export class Snapshotting {
   }
 
   private sendChunk(writer: SnapshotWriter, first: boolean, outbox: Outbox): void {
-    const { bytes, last } = writer.next(SNAPSHOT_CHUNK_BYTES);
+    const { bytes, last } = writer.nextView(SNAPSHOT_CHUNK_BYTES);
     const { zxid, inPlaceOf } = this;
     const chunk = { type: 'snapshotChunk', zxid, bytes, first, last } as const;
     outbox.diskOrders.push(inPlaceOf === undefined ? chunk : { ...chunk, inPlaceOf });

@@ -47,6 +47,7 @@ export type DiskOrder =
     }
   /**
    * Write a chunk of the snapshot at `zxid`. Answered by `snapshotDrained`, or by `snapshotStored` for the last chunk.
+   * The bytes are valid until the member's next step.
    */
   | {
       readonly type: 'snapshotChunk';

@@ -86,10 +86,10 @@ export class ByteArena {
     return ref >= 0 ? (ref & GRANULE_MASK) * GRANULE_BYTES : 0;
   }
 
-  /** Appends a value of `length` bytes. */
-  write(ref: ArenaRef, length: number, writer: ByteWriter): void {
-    if (ref < 0) writer.raw(this.bytesAt(ref));
-    else writer.rawFrom(this.viewOfPage[ref >>> GRANULE_BITS] as DataView, this.offsetAt(ref), length);
+  /** Appends the last `length` bytes of a value, which begin at index `from`. */
+  write(ref: ArenaRef, length: number, writer: ByteWriter, from = 0): void {
+    if (ref < 0) writer.raw(from === 0 ? this.bytesAt(ref) : this.bytesAt(ref).subarray(from));
+    else writer.rawFrom(this.viewOfPage[ref >>> GRANULE_BITS] as DataView, this.offsetAt(ref) + from, length);
   }
 
   /** Allocates `length` bytes, at least one. Their content is undefined. */

@@ -78,6 +78,16 @@ export class NodeNames {
     writer.length = end;
   }
 
+  /** Appends the node's path, given its parent's, without a length prefix. */
+  writeBelow(parentPath: ByteWriter, node: NodeId, writer: ByteWriter): void {
+    const { arena } = this;
+    const ref = this.table.get(node, Column.name);
+    const length = lengthAt(arena.bytesAt(ref), arena.offsetAt(ref));
+    writer.rawFrom(parentPath.dataView, 0, parentPath.length);
+    writer.u8(SLASH);
+    arena.write(ref, length, writer, prefixBytes(length));
+  }
+
   /** True if bytes[start, end) is the node's path. Compares the components from the node up to the root. */
   matches(node: NodeId, bytes: Uint8Array, start: number, end: number): boolean {
     const { table, arena } = this;

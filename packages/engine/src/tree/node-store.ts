@@ -129,10 +129,15 @@ export class NodeStore {
     this.childLists.noteRead(node, count, writer, start);
   }
 
-  /** Appends a node in the format of a snapshot: path, data, ACL id and StatPersisted. */
-  writeSnapshotNode(node: NodeId, writer: ByteWriter): void {
+  /**
+   * Appends a node in the format of a snapshot: path, data, ACL id and StatPersisted. A caller that has the parent's
+   * path from `writePath` passes it.
+   */
+  writeSnapshotNode(node: NodeId, writer: ByteWriter, parentPath?: ByteWriter): void {
     const lengthAt = writer.skipI32();
-    writer.putI32(lengthAt, this.writePath(node, writer));
+    if (parentPath === undefined || node === ROOT) this.writePath(node, writer);
+    else this.names.writeBelow(parentPath, node, writer);
+    writer.putI32(lengthAt, writer.length - lengthAt - LENGTH_BYTES);
     this.writeData(node, writer);
     writer.i64(this.table.get(node, Column.acl));
     this.table.writeFields(node, StatField.czxid, StatField.dataLength, writer);
@@ -152,13 +157,12 @@ export class NodeStore {
     return writer.length;
   }
 
-  /** Appends a node's path ("" for the root) without a length prefix, and returns its length. */
-  private writePath(node: NodeId, writer: ByteWriter): number {
+  /** Appends a node's path ("" for the root) without a length prefix. */
+  writePath(node: NodeId, writer: ByteWriter): void {
     const length = this.names.pathLength(node);
     writer.reserve(length);
     writer.length += length;
     this.names.putPath(node, writer.bytes, writer.length);
-    return length;
   }
 
   stat(node: NodeId): Stat {

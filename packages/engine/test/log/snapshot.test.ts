@@ -92,6 +92,29 @@ describe('a snapshot', () => {
     );
   });
 
+  it('leaves a view of its bytes unchanged until the next call, while the tree changes', () => {
+    const tree = filled(2000);
+    const writer = new SnapshotWriter(tree, SESSIONS, 2000 as Zxid);
+    const { bytes } = writer.nextView(1000);
+    const copy = bytes.slice();
+    for (let i = 0; i < 2000; i++) tree.delete(`/n${i}`, (2001 + i) as Zxid, NO_LISTENER);
+    expect(bytes).toEqual(copy);
+    expect(contentsOf(load(concat([bytes, drain(writer, 1000)]), 1000).tree)).toEqual(
+      contentsOf(filled(2000)),
+    );
+  });
+
+  it('keeps paths with names of any length, whose parents alternate', () => {
+    const tree = new DataTree();
+    const names = [1, 254, 255, 4096, 5000].map((length) => 'é'.padEnd(length - 1, 'n'));
+    const paths = ['', '/a', '/b'].flatMap((parent) => names.map((name) => `${parent}/${name}`));
+    for (const path of ['/a', '/b', ...paths.sort((a, b) => a.length - b.length)])
+      tree.create(path, null, OPEN, 0n, -1, 1 as Zxid, 1000);
+    const { tree: loaded } = load(drain(new SnapshotWriter(tree, SESSIONS, 1 as Zxid), 700), 700);
+    expect(loaded.nodeCount).toBe(5 + 2 + paths.length);
+    expect(contentsOf(loaded)).toEqual(contentsOf(tree));
+  });
+
   it('SN3 a snapshot has the same bytes after reading and writing it again, whatever the chunks', () => {
     const scenario = fc.record({
       commands: fc.array(commandArbitrary, { maxLength: 100 }),

@@ -166,7 +166,7 @@ export class Dialogue {
     outbox.replies.clear();
     this.clientOrders.push(...outbox.clientOrders.splice(0));
     for (const order of outbox.diskOrders.splice(0)) {
-      this.diskOrders.push(order);
+      this.diskOrders.push(order.type === 'snapshotChunk' ? { ...order, bytes: order.bytes.slice() } : order);
       if (order.type === 'append') this.unflushed = order.lastZxid;
     }
   }

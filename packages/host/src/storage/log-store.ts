@@ -114,7 +114,7 @@ export class LogStore {
     this.next = this.prepareNext();
   }
 
-  /** Queues disk operations. The caller may reuse the records' buffers as soon as this returns. */
+  /** Queues disk operations. The caller may reuse the buffers of records and chunks as soon as this returns. */
   execute(orders: readonly DiskOrder[]): void {
     if (this.isClosed) return;
     for (const order of orders) {

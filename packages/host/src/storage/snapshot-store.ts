@@ -5,21 +5,10 @@ import type { Zxid } from '@vivarium/jute';
 import { rename, syncDirectory } from '@vivarium/platform';
 import type { DiskReport } from './log-store.ts';
 import { noteReplacement } from './replacement-note.ts';
+import { pageAligned, SnapshotDraft } from './snapshot-draft.ts';
 import { diskReason, isDiskFull } from './storage-error.ts';
 
 type SnapshotChunk = Extract<DiskOrder, { readonly type: 'snapshotChunk' }>;
-
-/** Fsync a snapshot each time this many bytes are written, so that a log fsync never waits for a whole snapshot. */
-const SYNC_STEP_BYTES = 4 * 1024 * 1024;
-
-/** A snapshot that is being written. */
-interface Draft {
-  readonly zxid: Zxid;
-  readonly temporary: string;
-  readonly handle: fs.promises.FileHandle;
-  sizeBytes: number;
-  unsyncedBytes: number;
-}
 
 /**
  * Writes snapshots under a temporary name, syncs them, renames them and makes the new name durable. So a file
@@ -29,7 +18,9 @@ export class SnapshotStore {
   private readonly directory: string;
   private readonly report: (report: DiskReport) => void;
   private readonly beforeNaming: (zxid: Zxid) => Promise<void>;
-  private draft: Draft | null = null;
+  private draft: SnapshotDraft | null = null;
+  /** The buffer of the last written chunk, for the next one. */
+  private spare: Uint8Array | null = null;
   private tail: Promise<void> = Promise.resolve();
 
   /** `beforeNaming` is awaited before a snapshot is renamed to its final name. */
@@ -43,8 +34,13 @@ export class SnapshotStore {
     this.beforeNaming = beforeNaming;
   }
 
+  /** Queues a copy of the chunk. */
   execute(chunk: SnapshotChunk): void {
-    this.tail = this.tail.then(() => this.write(chunk));
+    const { length } = chunk.bytes;
+    const bytes = this.spare?.length === length ? this.spare : pageAligned(length);
+    this.spare = null;
+    bytes.set(chunk.bytes);
+    this.tail = this.tail.then(() => this.write({ ...chunk, bytes }));
   }
 
   /**
@@ -62,8 +58,9 @@ export class SnapshotStore {
       const { draft } = this;
       // After a failure, ignore the rest of the snapshot.
       if (draft === null) return;
-      await writeAll(draft, chunk.bytes);
-      if (chunk.last) await this.finish(draft, chunk.inPlaceOf);
+      await draft.append(chunk.bytes);
+      this.spare = chunk.last ? null : chunk.bytes;
+      if (chunk.last) await this.finish(draft, chunk);
       else this.report({ type: 'snapshotDrained' });
     } catch (error) {
       await this.discard();
@@ -79,41 +76,27 @@ export class SnapshotStore {
   private async begin(zxid: Zxid): Promise<void> {
     await this.discard();
     const temporary = path.join(this.directory, SNAPSHOT_TEMPORARY_PREFIX + snapshotName(zxid));
-    const handle = await fs.promises.open(temporary, 'w', 0o644);
-    this.draft = { zxid, temporary, handle, sizeBytes: 0, unsyncedBytes: 0 };
+    this.draft = await SnapshotDraft.create(temporary);
   }
 
-  private async finish(draft: Draft, inPlaceOf: Zxid | undefined): Promise<void> {
-    await draft.handle.sync();
-    await draft.handle.close();
+  private async finish(draft: SnapshotDraft, { zxid, inPlaceOf }: SnapshotChunk): Promise<void> {
+    await draft.sync();
+    await draft.close();
     this.draft = null;
-    await this.beforeNaming(draft.zxid);
+    await this.beforeNaming(zxid);
     if (inPlaceOf !== undefined) {
-      await noteReplacement(this.directory, { zxid: draft.zxid, held: inPlaceOf });
+      await noteReplacement(this.directory, { zxid, held: inPlaceOf });
     }
-    await rename(draft.temporary, path.join(this.directory, snapshotName(draft.zxid)));
+    await rename(draft.path, path.join(this.directory, snapshotName(zxid)));
     await syncDirectory(this.directory);
-    this.report({ type: 'snapshotStored', zxid: draft.zxid, bytes: draft.sizeBytes });
+    this.report({ type: 'snapshotStored', zxid, bytes: draft.sizeBytes });
   }
 
   private async discard(): Promise<void> {
     const { draft } = this;
     if (draft === null) return;
     this.draft = null;
-    await draft.handle.close().catch(() => {});
-    await fs.promises.rm(draft.temporary, { force: true }).catch(() => {});
+    await draft.close().catch(() => {});
+    await fs.promises.rm(draft.path, { force: true }).catch(() => {});
   }
-}
-
-async function writeAll(draft: Draft, bytes: Uint8Array): Promise<void> {
-  let at = 0;
-  while (at < bytes.length) {
-    const { bytesWritten } = await draft.handle.write(bytes, at, bytes.length - at, null);
-    at += bytesWritten;
-  }
-  draft.sizeBytes += bytes.length;
-  draft.unsyncedBytes += bytes.length;
-  if (draft.unsyncedBytes < SYNC_STEP_BYTES) return;
-  await draft.handle.datasync();
-  draft.unsyncedBytes = 0;
 }
