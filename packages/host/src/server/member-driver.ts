@@ -23,6 +23,11 @@ const UNSENT_CLIENTS_MAX = 16;
  * At this size they are written at once, so that the disk works while the member handles more requests.
  */
 const UNWRITTEN_BYTES_MAX = 64 * 1024;
+/**
+ * While each turn adds several records, they wait for further turns, but no longer than this, ms. The thread is busy
+ * anyway, and a sync takes as much CPU time as ten requests. A lone write never waits.
+ */
+const HOLD_MS_MAX = 1;
 
 /** Handlers for the output that the member's state machine leaves in its outbox after each input. */
 export interface OutboxSinks {
@@ -55,6 +60,9 @@ export class MemberDriver {
   private stepping = false;
   private sending = false;
   private ended = false;
+  /** Number of unwritten log records at the end of the last turn, and when the first of them were held back. */
+  private heldRecords = 0;
+  private heldSinceMs = 0;
 
   constructor(member: MemberPort, sinks: OutboxSinks) {
     this.member = member;
@@ -146,7 +154,8 @@ export class MemberDriver {
       this.sending = false;
       if (this.ended) return;
       try {
-        this.write();
+        if (this.holdRecords()) this.sendSoon();
+        else this.write();
         this.send();
       } catch (error) {
         this.fail(error);
@@ -154,9 +163,22 @@ export class MemberDriver {
     });
   }
 
+  /** Call at the end of a turn. Returns true if the log records should wait for the next one; see `HOLD_MS_MAX`. */
+  private holdRecords(): boolean {
+    const order = this.outbox.diskOrders.at(-1);
+    if (order?.type !== 'append') return false;
+    const records = order.lastZxid - order.firstZxid + 1;
+    if (records - this.heldRecords < 2) return false;
+    const nowMs = now().monotonicMs;
+    if (this.heldRecords === 0) this.heldSinceMs = nowMs;
+    this.heldRecords = records;
+    return nowMs - this.heldSinceMs < HOLD_MS_MAX;
+  }
+
   /** Starts pending disk operations now. After `stop` it does nothing: a step that threw may have left half a record. */
   write(): void {
     const { diskOrders } = this.outbox;
+    this.heldRecords = 0;
     if (!this.ended && diskOrders.length > 0) this.sinks.disk(diskOrders.splice(0));
   }
 

@@ -2,7 +2,7 @@ import { setImmediate } from 'node:timers/promises';
 import type { MemberInput, Outbox } from '@vivarium/engine';
 import type { Zxid } from '@vivarium/jute';
 import type { Mode } from '@vivarium/timeline';
-import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { now } from '../../src/server/clock.ts';
 import { MemberDriver } from '../../src/server/member-driver.ts';
 import type { MemberPort } from '../../src/server/member-port.ts';
@@ -86,13 +86,31 @@ describe('the log records of a member driver', () => {
     return { driver, log, written };
   }
 
-  it('go to the disk together at the end of the event loop turn', async () => {
+  /** Logs a number of records in each turn of the event loop; a turn takes `turnMs`. Returns the groups after each. */
+  async function groupsAfter(turns: readonly number[], turnMs: number): Promise<string[]> {
+    vi.useFakeTimers({ toFake: ['performance'] });
+    onTestFinished(() => void vi.useRealTimers());
     const { log, written } = logging();
-    log(100);
-    log(100);
-    expect(written).toEqual([]);
-    await setImmediate();
-    expect(written).toEqual([['1-2']]);
+    const groups: string[] = [];
+    for (const records of turns) {
+      for (let i = 0; i < records; i++) log(100);
+      await setImmediate();
+      vi.advanceTimersByTime(turnMs);
+      groups.push(written.splice(0).join());
+    }
+    return groups;
+  }
+
+  it('go to the disk at the end of the event loop turn if a write is alone', async () => {
+    expect(await groupsAfter([1, 1], 0)).toEqual(['1-1', '2-2']);
+  });
+
+  it('share a sync with those of the next turns while each turn adds several', async () => {
+    expect(await groupsAfter([2, 3, 1, 2, 0], 0)).toEqual(['', '', '1-6', '', '7-8']);
+  });
+
+  it('wait no longer than a millisecond for more', async () => {
+    expect(await groupsAfter([2, 2, 2, 2], 1)).toEqual(['', '1-4', '', '5-8']);
   });
 
   it('go to the disk at once when they are large, or when another disk operation follows', () => {
