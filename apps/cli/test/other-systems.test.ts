@@ -6,6 +6,7 @@ import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
+import { ZooKeeper } from '@vivarium/client';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { environmentOf, longFolder, SYSTEMS } from '../../../packages/platform/test/fake.ts';
 
@@ -39,9 +40,9 @@ await reader.close();
 await cluster.stop();
 `;
 
-/** Starts `vivarium up`, and resolves with what it has printed when its page answers. */
-async function up(env: NodeJS.ProcessEnv, ...args: string[]) {
-  const child = spawn(process.execPath, [LAUNCHER, 'up', '--port', '0', ...args], {
+/** Starts `vivarium up` or `open`, and resolves with what it has printed when its page answers. */
+async function start(env: NodeJS.ProcessEnv, command: 'up' | 'open', ...args: string[]) {
+  const child = spawn(process.execPath, [LAUNCHER, command, '--port', '0', ...args], {
     env,
     stdio: ['ignore', 'pipe', 'inherit'],
   });
@@ -50,14 +51,14 @@ async function up(env: NodeJS.ProcessEnv, ...args: string[]) {
   let output = '';
   for await (const line of createInterface({ input: child.stdout })) {
     output += `${line}\n`;
-    if (output.includes('clients connect to') && line.startsWith('Vivarium is at')) break;
+    if ((command === 'open' || output.includes('clients connect to')) && line.startsWith('Vivarium is at')) break;
   }
   child.stdout.resume();
   expect(output).toContain('Vivarium is at');
   const entered = await fetch(/http:\S+/.exec(output)![0], { redirect: 'manual' });
   expect(entered.headers.has('set-cookie')).toBe(true);
   const stop = async (): Promise<unknown> => child.kill('SIGINT') && (await ended)[0];
-  return { output, stop, member: /connect to ([\d.:]+)/.exec(output)![1]! };
+  return { output, stop, member: /connect to ([\d.:]+)/.exec(output)?.[1] ?? '' };
 }
 
 describe.each(SYSTEMS)('on a faked %s with a temporary folder of 48 characters', (system) => {
@@ -72,10 +73,10 @@ describe.each(SYSTEMS)('on a faked %s with a temporary folder of 48 characters',
 
   it('up, up --connect and doctor work, and only a member on Windows warns about durability', async () => {
     const env = environmentOf(system);
-    const own = await up(env, '--members', '1', '--no-demo', '--data', join(env.TMPDIR, 'd'.repeat(40)));
+    const own = await start(env, 'up', '--members', '1', '--no-demo', '--data', join(env.TMPDIR, 'd'.repeat(40)));
     const connect = ['--connect', own.member, '--admin-port', '0'];
     const [connected, doctor] = await Promise.all([
-      up(env, ...connect, '--data', join(env.TMPDIR, 'connected')),
+      start(env, 'up', ...connect, '--data', join(env.TMPDIR, 'connected')),
       // The exit code depends on the findings.
       run(process.execPath, [LAUNCHER, 'doctor', ...connect, '--for', '1s', '--json'], { env }).catch(
         (error) => error,
@@ -87,6 +88,27 @@ describe.each(SYSTEMS)('on a faked %s with a temporary folder of 48 characters',
       false,
     ]);
     expect([await connected.stop(), await own.stop()]).toEqual([0, 0]);
+  });
+
+  it('a backup is restored, repaired and opened, and only the results stay in the temporary folder', async () => {
+    const env = environmentOf(system);
+    const vivarium = async (...args: string[]) =>
+      (await run(process.execPath, [LAUNCHER, ...args], { env, cwd: env.TMPDIR })).stdout;
+    const own = await start(env, 'up', '--members', '1', '--no-demo', '--data', join(env.TMPDIR, 'data'));
+    const zk = new ZooKeeper(own.member);
+    await zk.connect();
+    await zk.create('/kept', 'yes');
+    await zk.close();
+    await vivarium('backup', '--connect', own.member, '--source', 'walk', '--to', 'backups');
+    await own.stop();
+    await vivarium('restore', 'backups', '--to', 'restored');
+    await vivarium('repair', 'restored', '--to', 'repaired');
+    const opened = await start(env, 'open', join(env.TMPDIR, 'repaired'));
+    expect(await opened.stop()).toBe(0);
+    const folder = join(env.TMPDIR, 'repaired', 'version-2');
+    const snapshot = readdirSync(folder).find((name) => name.startsWith('snapshot.'))!;
+    expect(await vivarium('snapshot', 'print', join(folder, snapshot))).toContain('/kept');
+    expect(readdirSync(env.TMPDIR).sort()).toEqual(['backups', 'data', 'repaired', 'restored']);
   });
 });
 
