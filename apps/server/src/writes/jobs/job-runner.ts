@@ -153,6 +153,8 @@ export class JobRunner {
    * @throws NOT_FOUND, JOB_ENDED, TOO_MANY_JOBS, and the errors of `JobChecks.permit`
    */
   async resume(id: string, author: Author, scope?: UndoScope): Promise<JobView> {
+    // A run is over before its end is audited and stored. Wait for that, or it would overwrite the state of the next.
+    if (this.view(id).canResume) await this.ended(id);
     const before = this.spec(id);
     if (!this.view(id).canResume || before === null) throw refuse('JOB_ENDED');
     const guard = author.guard ?? confirmedBefore(before.author, author);
@@ -230,7 +232,7 @@ export class JobRunner {
     }
     this.#running.delete(job.id);
     await this.#keep(job).catch(() => undefined);
-    this.#publish(job);
+    this.#publish(this.#jobs.get(job.id) ?? job);
     if (!this.#isClosing) await this.#makeRoom();
   }
 
