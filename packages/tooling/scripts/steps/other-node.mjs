@@ -33,7 +33,8 @@ async function findNode() {
 
 mkdirSync(cache, { recursive: true });
 const node = await findNode();
-const env = { ...process.env, PATH: `${dirname(node)}${delimiter}${process.env.PATH}` };
+// npm has set NODE to its own Node.js, and zkServer.sh prefers that variable to the PATH.
+const env = { ...process.env, NODE: node, PATH: `${dirname(node)}${delimiter}${process.env.PATH}` };
 await run(node, ['--version']);
 
 // Every process and thread of the first steps appends its warnings to this file. Only the test runner is exempt.

@@ -41,7 +41,10 @@ it('resumes a job once, and keeps its new state, while its end is still being au
 
   const resumes = Promise.allSettled([jobs.resume(id, author), jobs.resume(id, author)]);
   finishAudit();
-  expect(await resumes).toMatchObject([{ status: 'fulfilled' }, { reason: { fault: { code: 'JOB_ENDED' } } }]);
+  expect(await resumes).toMatchObject([
+    { status: 'fulfilled' },
+    { reason: { fault: { code: 'JOB_ENDED' } } },
+  ]);
   await expect.poll(() => published.at(-1), { timeout: 20_000 }).toBe(jobs.view(id).state);
   expect((await readStoredJob(jobs.folder(id)))?.view.endedAtMs).toBeNull();
   await jobs.close();
