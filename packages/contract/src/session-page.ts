@@ -37,6 +37,8 @@ export const sessionPageBody = Type.Object(
     also: Type.Optional(Type.Array(alias, { maxItems: 20 })),
     /** Uses the server's last reading if it is not older, ms. Default: 0, which asks the members. */
     maxAgeMs: Type.Optional(Type.Integer({ minimum: 0 })),
+    /** Replaces `maxAgeMs` if the last reading has more than 1,000 sessions, for which the members need long. */
+    largeMaxAgeMs: Type.Optional(Type.Integer({ minimum: 0 })),
     /** If no data source reports sessions, returns the last reading in which one did. */
     orLastKnown: Type.Optional(Type.Boolean()),
   },

@@ -15,6 +15,7 @@ import { busiestHosts, expiringFirst, mostEphemerals } from './session-rankings.
 import type { SessionReading, SessionRegistry } from './session-registry.ts';
 
 const MATCHES_DEFAULT = 500;
+const MANY_SESSIONS = 1_000;
 const GROUPS_MAX = 500;
 /** Rows that the collapsed groups share, and the least and most that one of them gets. */
 const SHARED_ROWS = 400;
@@ -42,7 +43,7 @@ export class SessionPages {
   /** Without `withIds`, session ids are not returned, and only a complete one finds its session. */
   async page(body: SessionPageBody, withIds: boolean): Promise<SessionPage> {
     const { q = '', by = 'none', offset = 0, limit = MATCHES_DEFAULT, chosen, also = [] } = body;
-    const current = await this.#reading(body.maxAgeMs ?? 0);
+    const current = await this.#reading(body, withIds);
     const reading = body.orLastKnown === true && !current.hasSource ? (this.#lastKnown ?? current) : current;
     const list = reading.list(withIds);
     const { sessions, ...about } = list;
@@ -66,9 +67,13 @@ export class SessionPages {
     };
   }
 
-  async #reading(maxAgeMs: number): Promise<SessionReading> {
+  async #reading({ maxAgeMs = 0, largeMaxAgeMs = maxAgeMs }: SessionPageBody, withIds: boolean): Promise<SessionReading> {
     const { sessions, wallMs } = this.#deps;
-    if (this.#latest !== null && Math.abs(wallMs() - this.#latest.readAtMs) < maxAgeMs) return this.#latest;
+    const latest = this.#latest;
+    if (latest !== null) {
+      const isLarge = latest.list(withIds).sessions.length > MANY_SESSIONS;
+      if (Math.abs(wallMs() - latest.readAtMs) < (isLarge ? largeMaxAgeMs : maxAgeMs)) return latest;
+    }
     const reading = await sessions.read();
     this.#latest = reading;
     if (reading.hasSource) this.#lastKnown = reading;

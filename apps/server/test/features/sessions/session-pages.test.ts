@@ -10,12 +10,12 @@ const SESSIONS = Array.from({ length: 10_000 }, (_, at) =>
   }),
 );
 
-function open() {
+function open(sessions = SESSIONS) {
   const state = { reads: 0, nowMs: 4_000, hasSource: true };
   const read = async () => {
     const { nowMs: readAtMs, hasSource } = state;
     state.reads += 1;
-    const list = () => ({ readAtMs, sessions: hasSource ? SESSIONS : [], timeoutsCount: true, blind: [] });
+    const list = () => ({ readAtMs, sessions: hasSource ? sessions : [], timeoutsCount: true, blind: [] });
     return { readAtMs, hasSource, list, find: async () => ({ aliases: [] }) };
   };
   const deps = { sessions: { read }, applications: () => null, nameOf: (id: number) => `zk-${id}` };
@@ -54,4 +54,15 @@ it('asks the members unless its reading is young enough, and keeps the last know
   expect(await pages.page({}, false)).toMatchObject({ isLastKnown: false, counts: { all: 0 } });
   const known = await pages.page({ orLastKnown: true, limit: 0 }, false);
   expect(known).toMatchObject({ isLastKnown: true, readAtMs: 4_000, counts: { all: 10_000 } });
+});
+
+it.each([
+  { count: 1_000, ageMs: 0 },
+  { count: 1_001, ageMs: 60_000 },
+])('answers with a reading of age $ageMs ms if the last one had $count sessions', async ({ count, ageMs }) => {
+  const { pages, state } = open(SESSIONS.slice(0, count));
+  await pages.page({}, false);
+  state.nowMs += 60_000;
+  expect((await pages.page({ maxAgeMs: 5_000, largeMaxAgeMs: 300_000 }, false)).ageMs).toBe(ageMs);
+  expect((await pages.page({}, false)).ageMs).toBe(0);
 });

@@ -7,7 +7,6 @@ import { useStore } from '../../shared/store.ts';
 import { live } from '../../shared/stores/live.ts';
 import { useSettled } from './use-settled-text.ts';
 
-const MANY_SESSIONS = 1_000;
 const TEXT_MAX = 4_096;
 const LABELS_MAX = 2_000;
 const LABEL_MAX = 200;
@@ -24,13 +23,8 @@ export function useSessionPage(
   const typed = text.trim().slice(0, TEXT_MAX);
   const settled = useSettled(typed);
   const client = useQueryClient();
-  const isLarge = useStore(live, ({ ensemble }) =>
-    (ensemble?.members ?? []).some(
-      ({ sessions, connections }) => (sessions ?? connections ?? 0) > MANY_SESSIONS,
-    ),
-  );
   const queryFor = (q: string) =>
-    sessionPageQuery({ ...wanted, q, labels: labelsFor(q, roles) }, roles.size, isLarge);
+    sessionPageQuery({ ...wanted, q, labels: labelsFor(q, roles) }, roles.size);
   const { data, error, refetch } = useQuery({
     ...queryFor(settled),
     enabled: isEnabled && (wanted.by !== undefined || settled !== ''),

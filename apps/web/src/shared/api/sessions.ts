@@ -11,24 +11,24 @@ const LAST_READING_MS = 300_000;
 /** When this page last got a list in which a data source reported sessions, by `performance.now()`. */
 let knownAtMs: number | null = null;
 
-/** Returns how old a reading may be for a part of the list that is not on the screen yet, ms. */
-function firstAgeMs(isLarge: boolean): number {
+/** Returns how old a reading may be for a part of the list that is not on the screen yet. */
+function firstAges(): Pick<SessionPageBody, 'maxAgeMs' | 'largeMaxAgeMs'> {
   const isOpen = knownAtMs !== null && performance.now() - knownAtMs < 2 * POLL_MS;
-  return isLarge ? LAST_READING_MS : isOpen ? POLL_MS : 0;
+  return { maxAgeMs: isOpen ? POLL_MS : 0, largeMaxAgeMs: LAST_READING_MS };
 }
 
 /**
  * A part of the session list, with the search text `q` that it answers. It is renewed when the members' answers are 5 s
  * old. `roleCount` makes it load again when applications are recognised, which changes the groups.
  */
-export const sessionPageQuery = (body: SessionPageBody, roleCount: number, isLarge: boolean) =>
+export const sessionPageQuery = (body: SessionPageBody, roleCount: number) =>
   queryOptions({
     queryKey: ['sessions', body, roleCount],
     queryFn: async ({ signal, client, queryKey }) => {
-      const maxAgeMs = client.getQueryData(queryKey) === undefined ? firstAgeMs(isLarge) : 0;
+      const ages = client.getQueryData(queryKey) === undefined ? firstAges() : {};
       const page = await post(
         '/api/sessions/page',
-        { ...body, maxAgeMs, orLastKnown: knownAtMs !== null },
+        { ...body, ...ages, orLastKnown: knownAtMs !== null },
         signal,
       );
       if (page.hasSource) knownAtMs = performance.now();
