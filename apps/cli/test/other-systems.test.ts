@@ -51,7 +51,8 @@ async function start(env: NodeJS.ProcessEnv, command: 'up' | 'open', ...args: st
   let output = '';
   for await (const line of createInterface({ input: child.stdout })) {
     output += `${line}\n`;
-    if ((command === 'open' || output.includes('clients connect to')) && line.startsWith('Vivarium is at')) break;
+    if ((command === 'open' || output.includes('clients connect to')) && line.startsWith('Vivarium is at'))
+      break;
   }
   child.stdout.resume();
   expect(output).toContain('Vivarium is at');
@@ -73,7 +74,15 @@ describe.each(SYSTEMS)('on a faked %s with a temporary folder of 48 characters',
 
   it('up, up --connect and doctor work, and only a member on Windows warns about durability', async () => {
     const env = environmentOf(system);
-    const own = await start(env, 'up', '--members', '1', '--no-demo', '--data', join(env.TMPDIR, 'd'.repeat(40)));
+    const own = await start(
+      env,
+      'up',
+      '--members',
+      '1',
+      '--no-demo',
+      '--data',
+      join(env.TMPDIR, 'd'.repeat(40)),
+    );
     const connect = ['--connect', own.member, '--admin-port', '0'];
     const [connected, doctor] = await Promise.all([
       start(env, 'up', ...connect, '--data', join(env.TMPDIR, 'connected')),

@@ -67,7 +67,10 @@ export class SessionPages {
     };
   }
 
-  async #reading({ maxAgeMs = 0, largeMaxAgeMs = maxAgeMs }: SessionPageBody, withIds: boolean): Promise<SessionReading> {
+  async #reading(
+    { maxAgeMs = 0, largeMaxAgeMs = maxAgeMs }: SessionPageBody,
+    withIds: boolean,
+  ): Promise<SessionReading> {
     const { sessions, wallMs } = this.#deps;
     const latest = this.#latest;
     if (latest !== null) {

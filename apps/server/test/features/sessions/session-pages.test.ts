@@ -59,10 +59,13 @@ it('asks the members unless its reading is young enough, and keeps the last know
 it.each([
   { count: 1_000, ageMs: 0 },
   { count: 1_001, ageMs: 60_000 },
-])('answers with a reading of age $ageMs ms if the last one had $count sessions', async ({ count, ageMs }) => {
-  const { pages, state } = open(SESSIONS.slice(0, count));
-  await pages.page({}, false);
-  state.nowMs += 60_000;
-  expect((await pages.page({ maxAgeMs: 5_000, largeMaxAgeMs: 300_000 }, false)).ageMs).toBe(ageMs);
-  expect((await pages.page({}, false)).ageMs).toBe(0);
-});
+])(
+  'answers with a reading of age $ageMs ms if the last one had $count sessions',
+  async ({ count, ageMs }) => {
+    const { pages, state } = open(SESSIONS.slice(0, count));
+    await pages.page({}, false);
+    state.nowMs += 60_000;
+    expect((await pages.page({ maxAgeMs: 5_000, largeMaxAgeMs: 300_000 }, false)).ageMs).toBe(ageMs);
+    expect((await pages.page({}, false)).ageMs).toBe(0);
+  },
+);

@@ -3,8 +3,6 @@ import type { SessionPageBody, SessionView } from '@vivarium/contract';
 import { useCallback, useState } from 'react';
 import { sessionPageQuery } from '../../shared/api/sessions.ts';
 import type { SessionRole } from '../../shared/applications/session-roles.ts';
-import { useStore } from '../../shared/store.ts';
-import { live } from '../../shared/stores/live.ts';
 import { useSettled } from './use-settled-text.ts';
 
 const TEXT_MAX = 4_096;
@@ -23,8 +21,7 @@ export function useSessionPage(
   const typed = text.trim().slice(0, TEXT_MAX);
   const settled = useSettled(typed);
   const client = useQueryClient();
-  const queryFor = (q: string) =>
-    sessionPageQuery({ ...wanted, q, labels: labelsFor(q, roles) }, roles.size);
+  const queryFor = (q: string) => sessionPageQuery({ ...wanted, q, labels: labelsFor(q, roles) }, roles.size);
   const { data, error, refetch } = useQuery({
     ...queryFor(settled),
     enabled: isEnabled && (wanted.by !== undefined || settled !== ''),
