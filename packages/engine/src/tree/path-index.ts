@@ -4,15 +4,13 @@ import { Column, type NodeTable } from './node-table.ts';
 
 const SEGMENTS = 256;
 const SEGMENT_SHIFT = 24;
-const FIRST_CAPACITY = 8;
-const EMPTY = 0;
 /**
- * An index entry holds the node id + 1 and six bits of the path's hash (the tag). The tag rules out most other nodes
- * without comparing their names.
+ * An entry is the node id + 1 and the path's hash. Nodes are rarely in the CPU's cache, so searching, removing and
+ * growing read no node only to get its hash.
  */
-const TAG_BITS = 0xfc0000;
-const TAG_SHIFT = 8;
-const NODE_BITS = 0x3ffffff;
+const ENTRY_WORDS = 2;
+const FIRST_WORDS = 4 * ENTRY_WORDS;
+const EMPTY = 0;
 const SLASH = 0x2f;
 const PRIME = 0x9e3779b1;
 
@@ -50,23 +48,18 @@ export class PathIndex {
   constructor(table: NodeTable, names: NodeNames) {
     this.table = table;
     this.names = names;
-    for (let i = 0; i < SEGMENTS; i++) this.segments.push(new Int32Array(FIRST_CAPACITY));
+    for (let i = 0; i < SEGMENTS; i++) this.segments.push(new Int32Array(FIRST_WORDS));
   }
 
   /** Returns the node whose path is `bytes[start, end)`, or -1 if there is none. `hash` is the hash of that path. */
   find(hash: number, bytes: Uint8Array, start: number, end: number): NodeId {
     const segment = this.segments[hash >>> SEGMENT_SHIFT] as Int32Array;
     const mask = segment.length - 1;
-    const tag = tagOf(hash);
-    for (let slot = hash & mask; ; slot = (slot + 1) & mask) {
-      const entry = segment[slot] as number;
-      if (entry === EMPTY) return -1;
-      if ((entry & ~NODE_BITS) !== tag) continue;
-      const node = (entry & NODE_BITS) - 1;
-      if (this.table.get(node, Column.hash) === hash && this.names.matches(node, bytes, start, end)) {
-        return node;
-      }
+    for (let at = homeOf(hash, mask); segment[at] !== EMPTY; at = (at + ENTRY_WORDS) & mask) {
+      const node = (segment[at] as number) - 1;
+      if (segment[at + 1] === hash && this.names.matches(node, bytes, start, end)) return node;
     }
+    return -1;
   }
 
   /** Adds a node. Its `Column.hash` must already be set, and its path must not be in the index yet. */
@@ -75,10 +68,9 @@ export class PathIndex {
     const number = hash >>> SEGMENT_SHIFT;
     let segment = this.segments[number] as Int32Array;
     const count = (this.counts[number] as number) + 1;
-    if (count * 3 > segment.length * 2) segment = this.grow(number);
+    if (count * ENTRY_WORDS * 3 > segment.length * 2) segment = this.grow(number);
     this.counts[number] = count;
-    if (node >= NODE_BITS) throw new RangeError('the tree is full (67 million nodes)');
-    put(segment, hash, tagOf(hash) | (node + 1));
+    put(segment, node + 1, hash);
   }
 
   remove(node: NodeId): void {
@@ -86,19 +78,19 @@ export class PathIndex {
     const number = hash >>> SEGMENT_SHIFT;
     const segment = this.segments[number] as Int32Array;
     const mask = segment.length - 1;
-    let hole = hash & mask;
-    const entry = tagOf(hash) | (node + 1);
-    while (segment[hole] !== entry) {
+    let hole = homeOf(hash, mask);
+    while (segment[hole] !== node + 1) {
       if (segment[hole] === EMPTY) throw new Error(`node ${node} is not in the path index`);
-      hole = (hole + 1) & mask;
+      hole = (hole + ENTRY_WORDS) & mask;
     }
     this.counts[number] = (this.counts[number] as number) - 1;
     // Backward-shift deletion avoids tombstones: move later entries into the hole, but never before their home slot.
-    for (let slot = (hole + 1) & mask; segment[slot] !== EMPTY; slot = (slot + 1) & mask) {
-      const home = this.table.get(((segment[slot] as number) & NODE_BITS) - 1, Column.hash) & mask;
-      if (((slot - home) & mask) >= ((slot - hole) & mask)) {
-        segment[hole] = segment[slot] as number;
-        hole = slot;
+    for (let at = (hole + ENTRY_WORDS) & mask; segment[at] !== EMPTY; at = (at + ENTRY_WORDS) & mask) {
+      const home = homeOf(segment[at + 1] as number, mask);
+      if (((at - home) & mask) >= ((at - hole) & mask)) {
+        segment[hole] = segment[at] as number;
+        segment[hole + 1] = segment[at + 1] as number;
+        hole = at;
       }
     }
     segment[hole] = EMPTY;
@@ -106,24 +98,24 @@ export class PathIndex {
 
   private grow(number: number): Int32Array {
     const old = this.segments[number] as Int32Array;
-    // Grow by a factor of four, which rehashes entries a third as often as doubling. Rehashing an entry is slow,
-    // because its node is rarely in the CPU cache.
-    const grown = new Int32Array(old.length * 4);
-    for (const entry of old) {
-      if (entry !== EMPTY) put(grown, this.table.get((entry & NODE_BITS) - 1, Column.hash), entry);
+    const grown = new Int32Array(old.length * 2);
+    for (let at = 0; at < old.length; at += ENTRY_WORDS) {
+      if (old[at] !== EMPTY) put(grown, old[at] as number, old[at + 1] as number);
     }
     this.segments[number] = grown;
     return grown;
   }
 }
 
-function tagOf(hash: number): number {
-  return (hash & TAG_BITS) << TAG_SHIFT;
+/** Returns the index at which the search for a hash begins. */
+function homeOf(hash: number, mask: number): number {
+  return Math.imul(hash, ENTRY_WORDS) & mask;
 }
 
-function put(segment: Int32Array, hash: number, entry: number): void {
+function put(segment: Int32Array, id: number, hash: number): void {
   const mask = segment.length - 1;
-  let slot = hash & mask;
-  while (segment[slot] !== EMPTY) slot = (slot + 1) & mask;
-  segment[slot] = entry;
+  let at = homeOf(hash, mask);
+  while (segment[at] !== EMPTY) at = (at + ENTRY_WORDS) & mask;
+  segment[at] = id;
+  segment[at + 1] = hash;
 }
