@@ -1,4 +1,5 @@
 import type { ByteWriter } from '@vivarium/jute';
+import { growthStep } from './growth.ts';
 
 const PAGE_BYTES = 64 * 1024;
 const GRANULE_BYTES = 8;
@@ -57,6 +58,8 @@ export class ByteArena {
   private readonly viewOfPage: DataView[] = [];
   private readonly freePageNumbers: number[] = [];
   private readonly spares: Uint8Array[] = [];
+  /** Pages that were allocated ahead and never written, so they take no memory yet. */
+  private unused: Uint8Array[] = [];
   private readonly roomy = new Int32Array(CLASS_GRANULES.length).fill(NONE);
   private readonly large: Uint8Array[] = [];
   private readonly freeLarge: number[] = [];
@@ -149,7 +152,7 @@ export class ByteArena {
   private openPage(sizeClass: number): number {
     let bytes = this.spares.pop();
     if (bytes === undefined) {
-      bytes = new Uint8Array(PAGE_BYTES);
+      bytes = this.takeUnused();
       this.reservedBytes += PAGE_BYTES;
     }
     const number = this.freePageNumbers.pop() ?? this.pages.length;
@@ -160,6 +163,14 @@ export class ByteArena {
     this.viewOfPage[number] = new DataView(bytes.buffer);
     this.list(number, page);
     return number;
+  }
+
+  private takeUnused(): Uint8Array {
+    if (this.unused.length === 0) {
+      const length = growthStep(this.pages.length - this.freePageNumbers.length, PAGE_BYTES);
+      this.unused = Array.from({ length }, () => new Uint8Array(PAGE_BYTES));
+    }
+    return this.unused.pop() as Uint8Array;
   }
 
   private closePage(number: number, page: Page): void {

@@ -1,4 +1,5 @@
 import { type ByteWriter, STAT_BYTES } from '@vivarium/jute';
+import { growthStep } from './growth.ts';
 import type { NodeId } from './node-id.ts';
 
 const CHUNK_BITS = 12;
@@ -8,6 +9,7 @@ const CHUNK_MASK = CHUNK_NODES - 1;
 const COLUMNS = 8;
 const RECORD_WORDS = COLUMNS + STAT_BYTES / 4;
 const RECORD_BYTES = RECORD_WORDS * 4;
+const CHUNK_BYTES = CHUNK_NODES * RECORD_BYTES;
 const STAT_OFFSET = COLUMNS * 4;
 const TWO_32 = 4294967296;
 
@@ -67,7 +69,7 @@ export class NodeTable {
     let node = this.firstFree;
     if (node === NONE) {
       node = this.limit++;
-      if (node >>> CHUNK_BITS === this.words.length) this.addChunk();
+      if (node >>> CHUNK_BITS === this.words.length) this.addChunks();
     } else {
       this.firstFree = this.get(node, Column.next);
     }
@@ -177,11 +179,13 @@ export class NodeTable {
     return this.views[node >>> CHUNK_BITS] as DataView;
   }
 
-  private addChunk(): void {
-    const buffer = new ArrayBuffer(CHUNK_NODES * RECORD_BYTES);
-    this.words.push(new Int32Array(buffer));
-    this.bytes.push(new Uint8Array(buffer));
-    this.views.push(new DataView(buffer));
+  private addChunks(): void {
+    for (let left = growthStep(this.words.length, CHUNK_BYTES); left > 0; left--) {
+      const buffer = new ArrayBuffer(CHUNK_BYTES);
+      this.words.push(new Int32Array(buffer));
+      this.bytes.push(new Uint8Array(buffer));
+      this.views.push(new DataView(buffer));
+    }
   }
 }
 
