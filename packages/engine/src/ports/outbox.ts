@@ -28,7 +28,7 @@ export interface LogAppend {
   readonly records: ByteWriter;
 }
 
-/** Commands for the disk. The I/O code must run them in order. */
+/** Commands for the disk. The I/O code must run them in order; only a snapshot's later chunks may overtake records. */
 export type DiskOrder =
   | QuorumDiskOrder
   | LogAppend

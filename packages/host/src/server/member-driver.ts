@@ -128,12 +128,22 @@ export class MemberDriver {
 
   private settle(): void {
     const { outbox, sinks } = this;
-    if (!outbox.diskOrders.every(mayWait)) this.write();
+    this.settleDisk();
     if (outbox.clientOrders.length > 0) sinks.clients(outbox);
     if (outbox.linkOrders.length > 0) sinks.links(outbox);
     if (outbox.replies.size >= UNSENT_CLIENTS_MAX) this.send();
     if (!outbox.isEmpty) this.sendSoon();
     if (outbox.events.length > 0) this.tell(outbox.events.splice(0));
+  }
+
+  /** Starts the disk operations that cannot wait. A snapshot's later chunks do not depend on the log, and overtake it. */
+  private settleDisk(): void {
+    const { diskOrders } = this.outbox;
+    const urgent = diskOrders.find((order) => !mayWait(order));
+    if (urgent === undefined) return;
+    const overtakes = urgent.type === 'snapshotChunk' && !urgent.first && urgent === diskOrders.at(-1);
+    if (overtakes) this.sinks.disk(diskOrders.splice(-1));
+    else this.write();
   }
 
   private tell(events: Outbox['events']): void {

@@ -122,6 +122,18 @@ describe('the log records of a member driver', () => {
     expect(written).toEqual([['1-2'], ['3-3', 'roll']]);
   });
 
+  it('go to the disk before the first chunk of a snapshot, and keep waiting at later chunks', () => {
+    const { driver, log, written } = logging();
+    for (const first of [true, false]) {
+      log(100);
+      const bytes = new Uint8Array(1);
+      driver.outbox.diskOrders.push({ type: 'snapshotChunk', zxid: 1 as Zxid, bytes, first, last: false });
+      driver.step({ type: 'snapshotDrained', at: now() });
+    }
+    driver.write();
+    expect(written).toEqual([['1-1', 'snapshotChunk'], ['snapshotChunk'], ['2-2']]);
+  });
+
   it('are dropped after a step has thrown', async () => {
     const { driver, log, written } = logging();
     log(100);
