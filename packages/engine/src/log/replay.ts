@@ -25,8 +25,9 @@ const TYPE_OFFSET = 28;
  * contains are skipped. The remaining zxids must have no gaps. Throws LogError.
  */
 export class Replay {
-  /** Number of transactions applied. */
+  /** Number of transactions applied, and their size. */
   replayed = 0;
+  replayedBytes = 0;
   /**
    * Zxids of unreadable snapshots that replay has not yet found in the log. If a zxid remains after replay, its
    * snapshot was received from another member. The log then has a gap at that zxid, and the entries before the gap may
@@ -77,6 +78,7 @@ export class Replay {
     this.last = zxid;
     this.lastFile = file;
     this.replayed++;
+    this.replayedBytes += bytes.length;
   }
 
   /**

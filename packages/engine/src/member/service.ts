@@ -78,7 +78,7 @@ export class Service implements PipelineOwner, IntakeOwner {
     this.pipeline = new Pipeline(state, this, lastZxid);
     this.intake = new Intake(state, this.pipeline, this);
     this.sweep = new ContainerSweep(config, tree);
-    this.snapshotting = new Snapshotting(config, tree, sessions, seed);
+    this.snapshotting = new Snapshotting(config, recovered, sessions, seed);
     this.views = new ServiceViews(state, this.pipeline, this.connections);
   }
 

@@ -5,6 +5,7 @@ import type { MemberInput } from '../ports/input.ts';
 import { SNAPSHOT_CHUNK_BYTES } from '../ports/limits.ts';
 import type { Outbox } from '../ports/outbox.ts';
 import { Prng } from '../ports/prng.ts';
+import type { RecoveredState } from '../ports/recovered-state.ts';
 import type { SessionTable } from '../session/session-table.ts';
 import type { DataTree } from '../tree/data-tree.ts';
 
@@ -31,12 +32,15 @@ export class Snapshotting {
   /** Whether all chunks of the snapshot have been handed to the I/O code, but the file is not stored yet. */
   private draining = false;
 
-  constructor(config: MemberConfig, tree: DataTree, sessions: SessionTable, seed: number) {
+  constructor(config: MemberConfig, recovered: RecoveredState, sessions: SessionTable, seed: number) {
     this.config = config;
-    this.tree = tree;
+    this.tree = recovered.tree;
     this.sessions = sessions;
     this.prng = new Prng(seed);
     this.draw();
+    // Without this, a member that restarts often would never take a snapshot, and each start would replay more.
+    this.txns = recovered.replayed ?? 0;
+    this.bytes = recovered.replayedBytes ?? 0;
   }
 
   /** Counts logged transactions and bytes. Starts a snapshot and a new log file when either exceeds its threshold. */

@@ -8,4 +8,7 @@ export interface RecoveredState {
   readonly sessions: ReadonlyMap<SessionId, number>;
   /** The last zxid in the log. */
   readonly lastZxid: Zxid;
+  /** Number of transactions applied after the snapshot, and their size. Both count towards the next snapshot. */
+  readonly replayed?: number;
+  readonly replayedBytes?: number;
 }

@@ -42,8 +42,9 @@ export interface Recovered {
   readonly lastZxid: Zxid;
   /** Zxid of the first transaction that was not replayed because it is after `RecoverOptions.until`. */
   readonly beyond: Zxid | null;
-  /** Number of transactions applied after the snapshot. */
+  /** Number of transactions applied after the snapshot, and their size. */
   readonly replayed: number;
+  readonly replayedBytes: number;
   /** File name of the snapshot; null if there was none. */
   readonly snapshot: string | null;
   /**
@@ -117,6 +118,7 @@ export async function recoverDirectory(folders: StorageFolders, options: Recover
     lastZxid: replay.lastZxid,
     beyond,
     replayed: replay.replayed,
+    replayedBytes: replay.replayedBytes,
     snapshot: start.file?.name ?? null,
     cutAt,
     logs,

@@ -137,6 +137,25 @@ describe('a standalone server', () => {
     expect(text).toMatch(/^nodejs_eventloop_lag_mean_seconds [\d.e-]+$/m);
   });
 
+  it.each([
+    { limit: { snapCount: '20' }, data: '' },
+    { limit: { snapSizeLimitInKb: '16' }, data: 'x'.repeat(2000) },
+  ])('takes a snapshot although each run stays below $limit', async ({ limit, data }) => {
+    // Each run logs three transactions: the session and two creates.
+    for (let run = 0; run < 8; run += 1) {
+      const server = await start(limit);
+      const client = await RawClient.dial(server.clientPort!);
+      await client.open();
+      for (const name of ['a', 'b']) await client.create(`/${name}${run}`, data);
+      await server.stop();
+    }
+    const again = await RawClient.dial((await start(limit)).clientPort!);
+    await again.open();
+    expect(await again.get('/b7')).toBe(data);
+    again.close();
+    expect(log.findLast((line) => line.includes('serving on port'))).toMatch(/\(snapshot\.[1-9a-f]/);
+  });
+
   it('deletes old snapshots and logs at its start if configured', async () => {
     const first = await start({ snapCount: '4' });
     const client = await RawClient.dial(first.clientPort!);

@@ -24,6 +24,8 @@ export interface Recovered {
   readonly tree: DataTree;
   readonly sessions: Map<SessionId, number>;
   readonly lastZxid: Zxid;
+  readonly replayed: number;
+  readonly replayedBytes: number;
   /** Zxid of the first transaction that was not replayed because recovery stopped before it; null if none. */
   readonly beyond: Zxid | null;
   readonly snapshot: NamedFile | null;
@@ -81,7 +83,8 @@ export function recover(directory: SimDirectory, wanted = Number.MAX_SAFE_INTEGE
   }
   const beyond = skipped.find((file) => replay.missed.has(file.zxid));
   if (beyond !== undefined) throw new LogError('noSnapshot', beyond.name, 0, 'it cannot be read');
-  return { tree, sessions, lastZxid: replay.lastZxid, beyond: passedOver, snapshot, cutAt, logs };
+  const { lastZxid, replayed, replayedBytes } = replay;
+  return { tree, sessions, lastZxid, replayed, replayedBytes, beyond: passedOver, snapshot, cutAt, logs };
 }
 
 /** Loads a snapshot into an empty tree. Throws SnapshotError. */

@@ -163,7 +163,7 @@ export class MemberHost {
     observer.recovered(this, recovered, epochs);
     settle(this.directory, recovered);
     this.life++;
-    const { tree, sessions, lastZxid } = recovered;
+    const { lastZxid } = recovered;
     this.recovered = recovered;
     const { directory, configuration } = this;
     const report = (each: DiskReport): void => this.step(each);
@@ -174,7 +174,7 @@ export class MemberHost {
       peer === null || epochs === null
         ? null
         : { peer: withStoredConfiguration(peer, configuration), epochs };
-    this.member = factory({ config, recovered: { tree, sessions, lastZxid }, seed, ensemble });
+    this.member = factory({ config, recovered, seed, ensemble });
     if (peer !== null) this.links = new MemberLinks(this.node, network, (input) => this.step(input));
     network.listen(this.node, 'client', (wire, from) => this.accept(wire, from));
     this.tick(this.life);
