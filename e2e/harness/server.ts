@@ -62,8 +62,9 @@ export interface RunningServer {
 }
 
 /**
- * Time without a reply after which `srvr` is sent again. Apache's server never answers a command that arrives before
- * its database is loaded.
+ * Time without a reply after which `srvr` is sent again to Apache's server, which never answers a command that arrives
+ * just after it has opened its port. Ours answers once it has recovered, and is not asked again: each waiting command
+ * counts against maxClientCnxns.
  */
 const UNANSWERED_MS = 50;
 const STOPPED_WITHIN_MS = 60_000;
@@ -175,7 +176,7 @@ class ServerProcess implements RunningServer {
       const answered = this.#serves().then((now) => {
         serves ||= now;
       });
-      await Promise.race([answered, delay(UNANSWERED_MS)]);
+      await (this.kind === 'vivarium' ? answered : Promise.race([answered, delay(UNANSWERED_MS)]));
       if (serves) break;
       const late = performance.now() - this.#launchedAtMs > this.#readyTimeoutMs;
       if (this.#child === undefined || late) {
