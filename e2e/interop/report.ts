@@ -3,6 +3,11 @@ export interface Failure {
   readonly detail: string;
 }
 
+/** Returns the name of a failed check and the start of its reason, for the summary at the end of a long log. */
+export function inOneLine({ name, detail }: Failure): string {
+  return `${name}: ${detail.replace(/\s+/g, ' ').slice(0, 300)}`;
+}
+
 /** The results of one suite: passed and failed checks with the reasons, and notes. */
 export class SuiteReport {
   readonly name: string;

@@ -4,7 +4,7 @@ import { drillsSuite } from '../drills/suite.ts';
 import { fuzzSuite } from '../fuzz/suite.ts';
 import { isAvailable, removeWorkDirectories, workDirectory } from '../harness/index.ts';
 import { installMissingPackages } from './debian-packages.ts';
-import { type Suite, SuiteReport } from './report.ts';
+import { inOneLine, type Suite, SuiteReport } from './report.ts';
 import { subject } from './subject.ts';
 import { adminServerSuite } from './suites/admin-server.ts';
 import { auditAddressesSuite } from './suites/audit-addresses.ts';
@@ -202,8 +202,8 @@ function conclude(reports: readonly SuiteReport[]): number {
     passed += report.passed;
     failed += report.failures.length;
     process.stdout.write(`${report.name}: ${report.passed} passed, ${report.failures.length} failed\n`);
-    for (const { name } of report.flaky) process.stdout.write(`  FLAKY ${name}\n`);
-    for (const { name } of report.failures) process.stdout.write(`  FAILED ${name}\n`);
+    for (const failure of report.flaky) process.stdout.write(`  FLAKY ${inOneLine(failure)}\n`);
+    for (const failure of report.failures) process.stdout.write(`  FAILED ${inOneLine(failure)}\n`);
   }
   if (failed === 0) removeWorkDirectories();
   else process.stdout.write(`logs and data are kept in ${workDirectory()}\n`);
