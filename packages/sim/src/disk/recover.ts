@@ -6,6 +6,7 @@ import {
   type NamedFile,
   planRecovery,
   REPLACEMENT_NAME,
+  type RecoveredState,
   Replay,
   type SnapshotContent,
   SnapshotError,
@@ -20,12 +21,8 @@ import type { SimDirectory } from './sim-directory.ts';
 const CHUNK_BYTES = 64 * 1024;
 
 /** State that the engine recovered from a data directory. */
-export interface Recovered {
-  readonly tree: DataTree;
+export interface Recovered extends RecoveredState {
   readonly sessions: Map<SessionId, number>;
-  readonly lastZxid: Zxid;
-  readonly replayed: number;
-  readonly replayedBytes: number;
   /** Zxid of the first transaction that was not replayed because recovery stopped before it; null if none. */
   readonly beyond: Zxid | null;
   readonly snapshot: NamedFile | null;
