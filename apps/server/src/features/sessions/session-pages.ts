@@ -43,7 +43,7 @@ export class SessionPages {
   /** Without `withIds`, session ids are not returned, and only a complete one finds its session. */
   async page(body: SessionPageBody, withIds: boolean): Promise<SessionPage> {
     const { q = '', by = 'none', offset = 0, limit = MATCHES_DEFAULT, chosen, also = [] } = body;
-    const current = await this.#reading(body, withIds);
+    const current = await this.#reading(body);
     const reading = body.orLastKnown === true && !current.hasSource ? (this.#lastKnown ?? current) : current;
     const list = reading.list(withIds);
     const { sessions, ...about } = list;
@@ -67,14 +67,11 @@ export class SessionPages {
     };
   }
 
-  async #reading(
-    { maxAgeMs = 0, largeMaxAgeMs = maxAgeMs }: SessionPageBody,
-    withIds: boolean,
-  ): Promise<SessionReading> {
+  async #reading({ maxAgeMs = 0, largeMaxAgeMs = maxAgeMs }: SessionPageBody): Promise<SessionReading> {
     const { sessions, wallMs } = this.#deps;
     const latest = this.#latest;
     if (latest !== null) {
-      const isLarge = latest.list(withIds).sessions.length > MANY_SESSIONS;
+      const isLarge = latest.count > MANY_SESSIONS;
       if (Math.abs(wallMs() - latest.readAtMs) < (isLarge ? largeMaxAgeMs : maxAgeMs)) return latest;
     }
     const reading = await sessions.read();

@@ -49,6 +49,7 @@ export interface SessionReading {
   readonly readAtMs: number;
   /** Whether any data source reported sessions. Members without a leader report none. */
   readonly hasSource: boolean;
+  readonly count: number;
   list(withIds: boolean): SessionList;
   find(body: FindSessionsBody): Promise<FoundSessions>;
 }
@@ -90,6 +91,7 @@ export class SessionRegistry {
     return {
       readAtMs,
       hasSource: found.sources.length > 0,
+      count: sessions.size + missing.length,
       list(withIds) {
         const key = withIds ? 'ids' : 'aliases';
         views[key] ??= viewsOf(withIds);

@@ -16,7 +16,8 @@ function open(sessions = SESSIONS) {
     const { nowMs: readAtMs, hasSource } = state;
     state.reads += 1;
     const list = () => ({ readAtMs, sessions: hasSource ? sessions : [], timeoutsCount: true, blind: [] });
-    return { readAtMs, hasSource, list, find: async () => ({ aliases: [] }) };
+    const count = list().sessions.length;
+    return { readAtMs, hasSource, count, list, find: async () => ({ aliases: [] }) };
   };
   const deps = { sessions: { read }, applications: () => null, nameOf: (id: number) => `zk-${id}` };
   return { state, pages: new SessionPages({ ...deps, wallMs: () => state.nowMs }) };
