@@ -56,7 +56,9 @@ export async function measureSessions(
       // Measure memory per session only in the first repetition: later ones reuse memory that is already allocated.
       if (repetition === 0) {
         await settled();
-        figures.note(SPECIAL_CELLS.sessionMemory(count), target, (memberKiB(server) - before) / count);
+        const grownKiB = memberKiB(server) - before;
+        // If the server has freed more than the sessions took, their memory is unknown.
+        if (grownKiB > 0) figures.note(SPECIAL_CELLS.sessionMemory(count), target, grownKiB / count);
       }
       const watched = SPECIAL_CELLS.watchers(count);
       figures.note(watched, target, await tellWatchers(server, generators));
