@@ -8,6 +8,7 @@ import {
   OpCode,
   type SessionId,
   watchedRequest,
+  type Zxid,
 } from '@vivarium/jute';
 import { encoded, type KeeperStorage, type Treatment, treat } from './keeper-storage.ts';
 
@@ -119,7 +120,10 @@ export class KeeperClient {
       return Buffer.concat([header, treatment.body ?? new Uint8Array()]);
     }
     if (treatment.rewrite === undefined || header.readInt32BE(12) !== 0) return frame;
-    return Buffer.concat([header, treatment.rewrite(frame.subarray(HEADER_BYTES))]);
+    return Buffer.concat([
+      header,
+      treatment.rewrite(frame.subarray(HEADER_BYTES), Number(header.readBigInt64BE(4)) as Zxid),
+    ]);
   }
 
   #reply(frame: Buffer): void {

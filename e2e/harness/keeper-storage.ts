@@ -21,7 +21,9 @@ import {
   setDataRequest,
   stat,
   statResponse,
+  type Zxid,
 } from '@vivarium/jute';
+import type { KeeperParents } from './keeper-parents.ts';
 
 // The differences between Keeper's tree and ZooKeeper's. Sources are in ClickHouse's src/Coordination.
 
@@ -30,12 +32,13 @@ export interface KeeperStorage {
   readonly release: string;
   /** Data of the children of /keeper, by name. */
   readonly systemNodes: ReadonlyMap<string, Uint8Array>;
+  readonly parents: KeeperParents;
 }
 
 /** Keeper's own reply, or the request for the ZooKeeper server and a change to the body of its successful reply. */
 export type Treatment =
   | { readonly err: number; readonly body?: Uint8Array }
-  | { readonly forward: Uint8Array; readonly rewrite?: (body: Uint8Array) => Uint8Array };
+  | { readonly forward: Uint8Array; readonly rewrite?: (body: Uint8Array, zxid: Zxid) => Uint8Array };
 
 interface Write {
   readonly path: string;
@@ -63,15 +66,65 @@ export function treat(op: number, body: Uint8Array, keeper: KeeperStorage): Trea
   if (op === OpCode.multi) return treatMulti(body, keeper);
   if (WRITES.has(op)) {
     const forward = storedWrite(op, new ByteReader(body), keeper);
-    return typeof forward === 'number' ? { err: forward } : { forward };
+    if (typeof forward === 'number') return { err: forward };
+    return { forward, rewrite: (reply, zxid) => afterWrite(op, pathOf(forward), reply, zxid, keeper) };
   }
   if (!READS.includes(op)) return { forward: body };
-  const path = new ByteReader(body).string();
+  const path = pathOf(body);
   // A new tree has only `/` and /keeper (`initializeSystemNodes`).
   if (isWithin(path, '/zookeeper')) return { err: ErrorCode.noNode };
   if (isWithin(path, '/keeper')) return readSystemNode(op, path, keeper);
-  if (op === OpCode.getACL) return { forward: body, rewrite: withEmptyAcl };
-  return path === '/' && LISTS.includes(op) ? { forward: body, rewrite: withKeeperChild } : { forward: body };
+  const rewrite = (reply: Uint8Array): Uint8Array => {
+    const read = op === OpCode.getChildren ? reply : withKeeperStat(path, reply, keeper);
+    if (op === OpCode.getACL) return withEmptyAcl(read);
+    return path === '/' && LISTS.includes(op) ? withKeeperChild(read) : read;
+  };
+  return { forward: body, rewrite };
+}
+
+/** Each read and write begins with its path. */
+function pathOf(request: Uint8Array): string {
+  return new ByteReader(request).string();
+}
+
+/** Replaces the stat with which a reply ends. */
+function withKeeperStat(path: string, reply: Uint8Array, { parents }: KeeperStorage): Uint8Array {
+  const shown = parents.statOf(path, stat.read(new ByteReader(reply.subarray(-STAT_BYTES))));
+  return Buffer.concat([reply.subarray(0, -STAT_BYTES), encoded(stat, shown)]);
+}
+
+/** Notes a write that has succeeded, and returns Keeper's reply to it. */
+function afterWrite(
+  op: number,
+  path: string,
+  reply: Uint8Array,
+  zxid: Zxid,
+  keeper: KeeperStorage,
+): Uint8Array {
+  keeper.parents.wrote(op, path, zxid);
+  return op === OpCode.setData || op === OpCode.setACL ? withKeeperStat(path, reply, keeper) : reply;
+}
+
+/** Does the same for each write of a multi. If a multi has failed, all its results are errors. */
+function afterMulti(
+  paths: readonly string[],
+  reply: Uint8Array,
+  zxid: Zxid,
+  keeper: KeeperStorage,
+): Uint8Array {
+  const reader = new ByteReader(reply);
+  const parts: Uint8Array[] = [];
+  for (const path of paths) {
+    const header = multiHeader.read(reader);
+    if (header.type === OpCode.error) return reply;
+    const from = reader.offset;
+    const hasNothing = header.type === OpCode.delete || header.type === OpCode.check;
+    if (!hasNothing && header.type !== OpCode.setData) reader.string();
+    if (!hasNothing && header.type !== OpCode.create) stat.read(reader);
+    const result = reply.subarray(from, reader.offset);
+    parts.push(encoded(multiHeader, header), afterWrite(header.type, path, result, zxid, keeper));
+  }
+  return Buffer.concat([...parts, reply.subarray(reader.offset)]);
 }
 
 export function encoded<T>(codec: Codec<T>, value: T): Uint8Array {
@@ -123,7 +176,9 @@ function treatMulti(body: Uint8Array, keeper: KeeperStorage): Treatment {
     return [encoded(multiHeader, { type: OpCode.error, done: false, err }), out.copy()];
   });
   const all = Buffer.concat([...parts, encoded(multiHeader, { type: -1, done: true, err: -1 })]);
-  return failed === -1 ? { forward: all } : { err: 0, body: all };
+  if (failed !== -1) return { err: 0, body: all };
+  const paths = writes.map(({ stored }) => pathOf(stored as Uint8Array));
+  return { forward: all, rewrite: (reply, zxid) => afterMulti(paths, reply, zxid, keeper) };
 }
 
 function readSystemNode(op: number, path: string, { systemNodes }: KeeperStorage): Treatment {

@@ -4,6 +4,7 @@ import { OpCode } from '@vivarium/jute';
 import { fourLetterWord } from './four-letter-word.ts';
 import { keeperAnswer, NOT_ACTIVE } from './keeper-answers.ts';
 import { KeeperClient } from './keeper-client.ts';
+import { KeeperParents } from './keeper-parents.ts';
 
 type Role = 'standalone' | 'leader' | 'follower' | 'observer';
 
@@ -17,6 +18,7 @@ interface KeeperMember {
 /** State that the mocks with one `backend` share. */
 interface Cluster {
   readonly members: Map<number, KeeperMember>;
+  readonly parents: KeeperParents;
   running: number;
   /** Number of zxids that pings and syncs have used. */
   idleZxids: number;
@@ -86,7 +88,8 @@ const clusters = new Map<number, Cluster>();
 /**
  * A mock of one ClickHouse Keeper server, implemented as a proxy to a ZooKeeper server. Like Keeper, it opens a new
  * session for each connection, closes the connection on unknown operations and blocked four-letter commands, and uses
- * Keeper's reply formats, ACL rules and system nodes (keeper-storage.ts). Source: ClickHouse, src/Server/KeeperTCPHandler.cpp and src/Coordination.
+ * Keeper's reply formats, ACL rules and system nodes (keeper-storage.ts) and stats (keeper-parents.ts).
+ * Source: ClickHouse, src/Server/KeeperTCPHandler.cpp and src/Coordination.
  */
 export class Keeper {
   readonly #options: KeeperOptions;
@@ -106,7 +109,12 @@ export class Keeper {
   private constructor(options: KeeperOptions) {
     this.#options = options;
     this.role = options.role ?? 'standalone';
-    this.#cluster = clusters.get(options.backend) ?? { members: new Map(), running: 0, idleZxids: 0 };
+    this.#cluster = clusters.get(options.backend) ?? {
+      members: new Map(),
+      parents: new KeeperParents(),
+      running: 0,
+      idleZxids: 0,
+    };
     clusters.set(options.backend, this.#cluster);
     const { id } = this;
     const member = { id, endpoint: `127.0.0.1:${9233 + id}`, isLearner: this.role === 'observer' };
@@ -151,6 +159,15 @@ export class Keeper {
   /** Pings and syncs go through Raft, so each uses a zxid (`isReadRequest` in src/Common/ZooKeeper/ZooKeeperCommon.h). */
   get idleZxids(): number {
     return this.#cluster.idleZxids;
+  }
+
+  get parents(): KeeperParents {
+    return this.#cluster.parents;
+  }
+
+  /** Gives a subtree that was written to the ZooKeeper server the stats of a tree that was converted for Keeper. */
+  convert(top: string): Promise<void> {
+    return this.parents.convert(this.#options.backend, top);
   }
 
   /** Whether each feature flag is enabled, by name. */

@@ -524,6 +524,7 @@ export { ROUTES } from './routes/all-routes.ts';
 export type { Route } from './routes/route.ts';
 export type { RouteBody, RouteKey, RoutePath, RouteQuery, RouteResponse } from './routes/route-types.ts';
 export { type SearchBody, type SizesBody, searchBody, sizesBody } from './search.ts';
+export { type Counted, counterBoundsOf } from './sequence-counter.ts';
 export {
   type GrowthView,
   growthView,

@@ -21,6 +21,8 @@ export const statView = Type.Object(
     ephemeralOwner: sessionName,
     dataLength: Type.Integer(),
     numChildren: Type.Integer(),
+    /** Set if the stat comes from ClickHouse Keeper, where `cversion` and `pzxid` follow other rules. */
+    isKeeper: Type.Optional(Type.Literal(true)),
   },
   closed,
 );

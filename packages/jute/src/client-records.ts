@@ -43,7 +43,13 @@ export const stat = record('Stat', {
   numChildren: i32,
   pzxid: zxid,
 });
-export type Stat = TypeOf<typeof stat>;
+export type Stat = TypeOf<typeof stat> & {
+  /**
+   * Not on the wire: the client sets it in each stat from ClickHouse Keeper. There, a change of a child's data also
+   * raises `cversion`, and the delete of a child leaves `pzxid` as it is.
+   */
+  readonly isKeeper?: true;
+};
 /** Bytes of a Stat on the wire. */
 export const STAT_BYTES = 68;
 

@@ -1,3 +1,7 @@
+import { type Counted, counterBoundsOf } from '@vivarium/contract';
+
+export type { Counted };
+
 /** Parsed name of a sequential znode. */
 export interface LineName {
   readonly name: string;
@@ -48,18 +52,17 @@ export function lineName(name: string): LineName | null {
   };
 }
 
-/** The stat fields from which a parent's sequence counter can be derived. */
-export interface Counted {
-  readonly cversion: number;
-  readonly numChildren: number;
+/**
+ * Returns a znode's sequence counter: the number of children ever created, which its next sequential child gets. On
+ * ClickHouse Keeper it returns an upper bound, so that a copy with this counter never repeats a number.
+ */
+export function sequenceCounterOf(stat: Counted): number {
+  return counterBoundsOf(stat).most;
 }
 
-/**
- * Returns a znode's sequence counter: the number of children ever created, which its next sequential child gets.
- * Servers show twice this number, less the existing children, as the 32-bit `cversion` (Apache's DataNode).
- */
-export function sequenceCounterOf({ cversion, numChildren }: Counted): number {
-  return (cversion + numChildren) >>> 1;
+/** Returns the sequence counter to store in a snapshot, which has 32 bits for it. A negative one would be lower. */
+export function storedCounterOf(stat: Counted): number {
+  return Math.min(sequenceCounterOf(stat), NUMBER_MAX);
 }
 
 /**

@@ -15,5 +15,6 @@ export function statViewOf(stat: Stat, owner: bigint = stat.ephemeralOwner): Sta
     ephemeralOwner: hex64(owner),
     dataLength: stat.dataLength,
     numChildren: stat.numChildren,
+    ...(stat.isKeeper && { isKeeper: true }),
   };
 }

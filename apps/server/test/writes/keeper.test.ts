@@ -1,72 +1,27 @@
-import { mkdtemp, rm } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
 import { ZooKeeper } from '@vivarium/client';
-import {
-  type AclResult,
-  type AclView,
-  type ChildrenPage,
-  type Fault,
-  KEY_HEADER,
-  type NodeView,
-  type UploadResult,
-} from '@vivarium/contract';
-import { lineLogger, type RunningServer, startServer, zooConfigFrom } from '@vivarium/host';
+import type { AclResult, AclView, ChildrenPage, Fault, NodeView, UploadResult } from '@vivarium/contract';
 import { digestIdOf } from '@vivarium/jute';
-import { afterAll, beforeAll, expect, it, vi } from 'vitest';
+import { afterAll, beforeAll, expect, it } from 'vitest';
 import { Keeper } from '../../../../e2e/harness/keeper.ts';
-import { stateOf } from '../../src/storage/state/ensemble-state.ts';
-import { Asker, countOf } from '../asker.ts';
-import { enter, sessionStands } from '../dashboard.ts';
-import { type Serving, serve } from '../serve.ts';
+import { type Asker, countOf } from '../asker.ts';
+import { type KeeperDashboard, startKeeperDashboard } from '../keeper-dashboard.ts';
 
 const OPEN = { scheme: 'world', id: 'anyone', perms: 31 };
 const OPS = { scheme: 'digest', id: digestIdOf('ops:secret'), perms: 31 };
 const ME = { scheme: 'digest', id: digestIdOf('me:secret'), perms: 31 };
 const guard = { reviewed: true };
 
-let dataDir: string;
-let backend: RunningServer;
+let page: KeeperDashboard;
 let keeper: Keeper;
-let serving: Serving;
 let asker: Asker;
 let other: ZooKeeper;
 
 beforeAll(async () => {
-  dataDir = await mkdtemp(join(tmpdir(), 'vivarium-keeper-'));
-  const config = { clientPortAddress: '127.0.0.1', clientPort: '0', '4lw.commands.whitelist': '*' };
-  backend = await startServer(zooConfigFrom({ dataDir: join(dataDir, 'member'), ...config }), {
-    logger: lineLogger(() => undefined),
-  });
-  keeper = await Keeper.start({ backend: backend.clientPort as number, release: '25.8.10.7' });
-  const members = [{ id: 1, host: '127.0.0.1', port: keeper.port, name: 'keeper-1' }];
-  serving = await serve({
-    port: 0,
-    dataDir,
-    state: stateOf(dataDir, 'test'),
-    watched: { members, label: 'test', embedded: false, canary: false, pollIntervalMs: 50 },
-    log: (text) => process.stderr.write(`${text}\n`),
-  });
-  const base = `http://127.0.0.1:${serving.port}`;
-  const cookie = await enter({ serving, base });
-  await sessionStands(base, cookie);
-  asker = Asker.of(base, { cookie, origin: base, [KEY_HEADER]: 'of a page' });
-  // The dashboard learns from its first poll that the member is a Keeper.
-  await vi.waitUntil(
-    async () => /^vivarium_member_up.* 1$/m.test((await asker.get('/metrics')).text),
-    60_000,
-  );
-  other = new ZooKeeper(`127.0.0.1:${keeper.port}`);
-  await other.connect();
+  page = await startKeeperDashboard();
+  ({ keeper, asker, other } = page);
   for (const path of ['/ch', '/ch/t', '/acl']) await other.create(path, 'x');
 });
-afterAll(async () => {
-  await other.close();
-  await serving.close();
-  await keeper.close();
-  await backend.stop();
-  await rm(dataDir, { recursive: true, force: true });
-});
+afterAll(() => page.close());
 
 const nodeAt = async (path: string) => (await asker.get(`/api/tree/node?path=${path}`)).json<NodeView>();
 const codeOf = async (route: string, body: object) =>
@@ -165,7 +120,7 @@ it('treats /keeper as the system tree of ClickHouse Keeper, which has no quotas'
 it('sends ClickHouse Keeper only the operations that its feature flags enable', async () => {
   await expect(other.addWatch('/ch', 'persistent')).rejects.toThrow(/feature flag persistent_watches/);
   const current = await Keeper.start({
-    backend: backend.clientPort as number,
+    backend: page.backend,
     features: ['persistent_watches'],
   });
   const client = new ZooKeeper(`127.0.0.1:${current.port}`);

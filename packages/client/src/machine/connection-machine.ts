@@ -15,6 +15,7 @@ import type { MachineInput, MachineOutbox } from './dialogue.ts';
 import { FrameSplitter } from './frame-splitter.ts';
 import { writeGreeting } from './frames.ts';
 import type { Endpoint, HostList } from './host-list.ts';
+import { isKeeperPassword } from './keeper-stats.ts';
 import type { MachineLimits } from './limits.ts';
 import { type Login, LoginRefused, type SaslExchange } from './login.ts';
 import { ReadWriteSearch } from './read-write-search.ts';
@@ -377,6 +378,7 @@ export class ConnectionMachine<R extends Request> {
       this.finish('expired', 'the server opened another session instead');
     } else {
       ticket.take(response, isReadOnly);
+      this.talk.isKeeper = isKeeperPassword(response.password);
       this.lastContactMs = this.nowMs;
       this.talk.confirmation.granted(this.talk.lastSentMs);
       this.isReadOnly = isReadOnly;

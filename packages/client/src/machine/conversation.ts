@@ -12,6 +12,7 @@ import {
 import { Confirmation } from './confirmation.ts';
 import type { Delivery, MachineOutbox, WatchNotice } from './dialogue.ts';
 import { writePing, writeRequest } from './frames.ts';
+import { markKeeperStats } from './keeper-stats.ts';
 import type { MachineLimits } from './limits.ts';
 import type { Request, Watcher } from './request.ts';
 import { RequestQueues } from './request-queues.ts';
@@ -37,6 +38,8 @@ export class Conversation<R extends Request> {
   readonly confirmation = new Confirmation();
   lastZxidSeen: Zxid = ZERO_ZXID;
   lastXid = 0;
+  /** Whether ClickHouse Keeper granted the session. */
+  isKeeper = false;
   /** Request that closes the session; the session ends with its reply. */
   closeRequest: R | null = null;
   outbox: MachineOutbox<R> | null = null;
@@ -205,6 +208,7 @@ export class Conversation<R extends Request> {
     // there and fails when the connection closes.
     if (err === ErrorCode.ok && request.shape.replyCodec !== null && request.phase === 'sent') {
       request.body = request.shape.replyCodec.read(reader);
+      if (this.isKeeper) markKeeperStats(request.body);
     }
     this.queues.inFlight.shift();
     if (zxid > this.lastZxidSeen) this.lastZxidSeen = zxid;

@@ -3,7 +3,7 @@ import { snapshotChunks, TreeBuilder } from '@vivarium/host';
 import { type Acl, joinPath, type StatPersisted, ZERO_ZXID, type Zxid } from '@vivarium/jute';
 import { isPassing } from '../../base/faults.ts';
 import { clientTree, isKeeperTop } from '../../tree/client-tree.ts';
-import { sequenceCounterOf } from '../../tree/line-name.ts';
+import { storedCounterOf } from '../../tree/line-name.ts';
 import { orNull, type TreeReader } from '../../tree/tree-reader.ts';
 import { walk } from '../../tree/walk.ts';
 import type { TreeSource } from './capture.ts';
@@ -83,7 +83,7 @@ async function readNode(tree: TreeReader, path: string): Promise<{ found: Read; 
     stat:
       stat === undefined || parent === undefined
         ? NO_STAT
-        : { ...stat, pzxid: parent.pzxid, cversion: sequenceCounterOf(parent) },
+        : { ...stat, pzxid: parent.pzxid, cversion: storedCounterOf(parent) },
     isWhole: !isMasked && ![read, guarded, listed].includes('NOAUTH'),
   };
   return { found, next: orNull(listed)?.children.map((name) => joinPath(path, name)) ?? [] };

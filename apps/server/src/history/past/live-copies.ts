@@ -5,7 +5,7 @@ import { type Acl, joinPath, type SessionId, type Stat, type Zxid } from '@vivar
 import { DENY_ALL, hideIn, type PastTree, ReplicaReader, TreeReplica } from '@vivarium/observe';
 import { refuse } from '../../base/faults.ts';
 import type { Writer } from '../../source/source.ts';
-import { sequenceCounterOf } from '../../tree/line-name.ts';
+import { storedCounterOf } from '../../tree/line-name.ts';
 import { isSession } from '../../tree/node-kind.ts';
 import { maskDigests } from '../../tree/replica-tree.ts';
 import { orNull } from '../../tree/tree-reader.ts';
@@ -104,7 +104,7 @@ export class LiveCopies {
     for await (const { found } of walk('/', (path) => this.#visit(backup, path), WALK)) {
       for (const { path, data, acl, stat } of found) {
         const known = stat ?? NO_STAT;
-        copy.add(path, data, acl, { ...known, cversion: sequenceCounterOf(known) });
+        copy.add(path, data, acl, { ...known, cversion: storedCounterOf(known) });
       }
       entry.znodes += found.length;
       if (this.isTooLarge(backup)) throw refuse('TOO_MANY_NODES');

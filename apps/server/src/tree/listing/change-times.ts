@@ -23,7 +23,15 @@ export class ChangeTimes {
   }
 
   /** Returns when the data or the children of a znode last changed. */
-  of({ mzxid, pzxid, mtime }: Stat): TimeBounds {
+  of(stat: Stat): TimeBounds {
+    const bounds = this.#byZxids(stat);
+    // ClickHouse Keeper leaves `pzxid` as it is when a child is deleted, so any delete may have happened just now.
+    // None has happened if `cversion` counts only the children that exist.
+    const mayHideDelete = stat.isKeeper === true && stat.cversion !== stat.numChildren;
+    return mayHideDelete ? { fromMs: bounds.fromMs, toMs: null } : bounds;
+  }
+
+  #byZxids({ mzxid, pzxid, mtime }: Stat): TimeBounds {
     if (pzxid <= mzxid) return { fromMs: mtime, toMs: mtime };
     this.#index ??= this.#build();
     const { zxids, times } = this.#index;

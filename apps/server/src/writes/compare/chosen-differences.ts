@@ -111,12 +111,13 @@ async function* linesOf(
     // An ACL whose hashes the server hides would lock out the users that it names.
     if (data === undefined || acl === undefined || (withAcls && isMasked(acl)))
       throw refuse('NOAUTH', { about: source });
+    const { cversion, numChildren, isKeeper } = stat;
     const found = {
       path: movedPath(source, compared.otherPath, compared.path),
       ...dataField(data),
       acl: (keptAcl ?? acl).map(aclText),
       ...(made.isKnown ? { kind: made.kind, ttlMs: made.ttlMs } : {}),
-      ...(hasCounter ? { stat: { cversion: stat.cversion, numChildren: stat.numChildren } } : {}),
+      ...(hasCounter ? { stat: { cversion, numChildren, isKeeper } } : {}),
     };
     const children = what === 'onlyOther' ? read.children.map((name) => joinPath(source, name)) : [];
     return { found, next: children.filter((child) => child !== systemPathOf(other)) };

@@ -1,5 +1,4 @@
-import type { AclView } from '@vivarium/contract';
-import { sequenceCounterOf } from '../../tree/line-name.ts';
+import { type AclView, counterBoundsOf } from '@vivarium/contract';
 import { maskDigests } from '../../tree/replica-tree.ts';
 import type { Walked } from '../jobs/read-subtree.ts';
 import { aclText } from '../transfer/node-line.ts';
@@ -36,11 +35,15 @@ function isAclSame({ acl: a }: Walked, { acl: b }: Walked): boolean | null {
   return textOf(a) === textOf(b);
 }
 
-/** Ignores a difference that only follows from the number of children: those children are listed themselves. */
+/**
+ * Ignores a difference that only follows from the number of children: those children are listed themselves. A counter
+ * of ClickHouse Keeper differs only if no value within its bounds would be the same.
+ */
 function isCounterSame(a: Walked, b: Walked): boolean | null {
   if (!a.hasStat || !b.hasStat) return null;
-  const ahead = sequenceCounterOf(a.stat) - sequenceCounterOf(b.stat);
-  return ahead === 0 || ahead === a.stat.numChildren - b.stat.numChildren;
+  const [ofA, ofB] = [counterBoundsOf(a.stat), counterBoundsOf(b.stat)];
+  const mayBeAhead = (by: number): boolean => ofA.least - ofB.most <= by && by <= ofA.most - ofB.least;
+  return mayBeAhead(0) || mayBeAhead(a.stat.numChildren - b.stat.numChildren);
 }
 
 /** Without a replica, containers and TTL nodes look persistent. */

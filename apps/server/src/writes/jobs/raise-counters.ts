@@ -1,7 +1,7 @@
+import { counterBoundsOf } from '@vivarium/contract';
 import { joinPath } from '@vivarium/jute';
 import { FaultError } from '../../base/faults.ts';
 import { clientTree } from '../../tree/client-tree.ts';
-import { sequenceCounterOf } from '../../tree/line-name.ts';
 import { orNull } from '../../tree/tree-reader.ts';
 import type { UndoLedger } from '../guard/undo-ledger.ts';
 import type { Job } from './job.ts';
@@ -108,7 +108,7 @@ function stepsWrite({ path: parent, reached, steps }: Steps): JobWrite<unknown> 
     back: () => null,
     checkOutcome: async (client) => {
       const stat = await client.exists(parent);
-      return stat !== null && sequenceCounterOf(stat) >= reached + steps ? { value: null } : null;
+      return stat !== null && counterBoundsOf(stat).least >= reached + steps ? { value: null } : null;
     },
   };
 }

@@ -1,7 +1,7 @@
-import { COUNTER_STEPS_MAX, type CounterPlan, type CreateKind } from '@vivarium/contract';
+import { COUNTER_STEPS_MAX, type CounterPlan, type CreateKind, counterBoundsOf } from '@vivarium/contract';
 import { nameOf, parentOrNull, type Stat } from '@vivarium/jute';
 import { inParallel } from '../../base/in-parallel.ts';
-import { lineName, sequenceCounterOf } from '../../tree/line-name.ts';
+import { lineName } from '../../tree/line-name.ts';
 import type { NodeKind } from '../../tree/node-kind.ts';
 import type { Job } from './job.ts';
 
@@ -20,6 +20,7 @@ export interface SourceNode {
 /** A parent whose sequence counter is lower than it must be. */
 export interface Shortfall {
   readonly path: string;
+  /** On ClickHouse Keeper this is a lower bound, so the counter may end higher than wanted, but never lower. */
   readonly reached: number;
   readonly wanted: number;
 }
@@ -66,7 +67,7 @@ export class SequenceCounters {
     return this.#find(async (path, parent) => {
       const now = await lookUp(path);
       if (now === null && !parent.isNew) return null;
-      const reached = (now === null ? 0 : sequenceCounterOf(now.stat)) + parent.newChildren;
+      const reached = (now === null ? 0 : counterBoundsOf(now.stat).least) + parent.newChildren;
       const children = (now?.stat.numChildren ?? 0) + parent.newChildren;
       return mustStay(parent, now?.made, reached, children) ? null : reached;
     });
@@ -78,7 +79,7 @@ export class SequenceCounters {
       const now = await lookUp(path);
       if (now === null) return null;
       parent.isNew ||= wasCreated(path);
-      const reached = sequenceCounterOf(now.stat);
+      const reached = counterBoundsOf(now.stat).least;
       return mustStay(parent, now.made, reached, now.stat.numChildren) ? null : reached;
     });
   }

@@ -99,9 +99,9 @@ function nodeOf(fields: Fields, line: number, into: Findings): FoundNode | null 
 }
 
 function counterIn(stat: unknown): number | undefined {
-  const { cversion, numChildren } = (stat ?? {}) as Fields;
+  const { cversion, numChildren, isKeeper } = (stat ?? {}) as Fields;
   if (typeof cversion !== 'number' || typeof numChildren !== 'number') return undefined;
-  return sequenceCounterOf({ cversion, numChildren });
+  return sequenceCounterOf({ cversion, numChildren, ...(isKeeper === true && { isKeeper }) });
 }
 
 function entryOf(entry: unknown) {

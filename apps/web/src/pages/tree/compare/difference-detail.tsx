@@ -1,5 +1,5 @@
 import { useQuery } from '@tanstack/react-query';
-import type { JobItem, NodeView } from '@vivarium/contract';
+import { counterBoundsOf, type JobItem, type NodeView } from '@vivarium/contract';
 import { movedPath } from '@vivarium/jute';
 import { Trash2 } from 'lucide-react';
 import { useState } from 'react';
@@ -32,7 +32,13 @@ const aclLines = (node: NodeView | null): string =>
     .sort()
     .join('\n');
 
-const counterOf = ({ stat }: NodeView): number => (stat.cversion + stat.numChildren) >>> 1;
+const counterOf = ({ stat }: NodeView): number => counterBoundsOf(stat).most;
+
+/** Returns the counter, or its range if the znode is on ClickHouse Keeper. */
+function counterText({ stat }: NodeView): string {
+  const { least, most } = counterBoundsOf(stat);
+  return least === most ? String(most) : `${least}–${most}`;
+}
 
 /** Shows how one znode differs between the two sides now. */
 export function DifferenceDetail({
@@ -86,7 +92,7 @@ export function DifferenceDetail({
       {a !== null && b !== null && detail?.includes('counter') === true ? (
         <>
           <h3>{t('counter')}</h3>
-          <p>{t('counter.both', { here: counterOf(a), there: counterOf(b) })}</p>
+          <p>{t('counter.both', { here: counterText(a), there: counterText(b) })}</p>
           {counterOf(a) > counterOf(b) ? <p>{t('counter.higher')}</p> : null}
           {counterOf(a) === 0 ? <p>{t('counter.container')}</p> : null}
         </>

@@ -1,4 +1,4 @@
-import { COUNTER_STEPS_MAX, type NodeView } from '@vivarium/contract';
+import { COUNTER_STEPS_MAX, counterBoundsOf, type NodeView } from '@vivarium/contract';
 import { useState } from 'react';
 import { deleteNodeMutation } from '../../../shared/api/tree.ts';
 import { useSubmit } from '../../../shared/api/use-submit.ts';
@@ -76,8 +76,7 @@ function DeleteOne({ node, onClose, onGone, onChildren }: DeleteOneProps) {
       <LossNotes
         by="undo"
         kindUnknown={node.kindKnown === false ? 1 : 0}
-        // In a znode without children, `cversion` is twice the sequence counter.
-        counters={{ due: 0, lost: seen.cversion >>> 1 > COUNTER_STEPS_MAX ? 1 : 0, lostPaths: [] }}
+        counters={{ due: 0, lost: counterBoundsOf(seen).most > COUNTER_STEPS_MAX ? 1 : 0, lostPaths: [] }}
       />
       <GuardFields draft={guard} />
       {fault !== null ? <FaultNote fault={fault} /> : null}
