@@ -39,6 +39,29 @@ export const treeDrills: readonly Drill[] = [
     },
   },
   {
+    name: 'healthy-locks',
+    cause:
+      'Nothing is wrong: two services take locks all day, on 3,000 old parents that they use again and again.',
+    rule: null,
+    async stage(scene) {
+      const parents = 3_000;
+      const old = numbered(parents, (at) => [`/locks/account-${at}`, { created: 800_000, ageDays: 400 }]);
+      scene.seed({ '/locks': { created: parents, ageDays: 400 }, ...Object.fromEntries(old) });
+      await startWithShop(scene, 10, 2_000);
+      let turn = 0;
+      for (const host of [31, 32]) {
+        const client = scene.client(host);
+        scene.every(10, async () => {
+          const parent = `/locks/account-${turn++ % parents}`;
+          const mine = await client.create(`${parent}/_c_${randomUUID()}-lock-`, '', EPHEMERAL | SEQUENTIAL);
+          await client.list(parent);
+          await client.delete(mine);
+        });
+      }
+      return { subjects: [] };
+    },
+  },
+  {
     name: 'zxid-rollover',
     cause: "The zxid's 32-bit counter has 100,000 writes left, about 40 minutes; then an election is forced.",
     rule: 'zxid-rollover',

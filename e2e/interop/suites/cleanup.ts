@@ -9,6 +9,7 @@ import type { Suite, SuiteReport } from '../report.ts';
 const PARENTS = process.argv.includes('--release') ? 100_000 : 5_000;
 /** Locks that are taken after the preview: as many are held throughout as are released before the job starts. */
 const TAKEN = 25;
+const WITH_DATA = [PARENTS - 1, 2_500, 7];
 const PATIENCE_MS = 120_000 + 10 * PARENTS;
 const expect = plainExpect.configure({ timeout: PATIENCE_MS });
 
@@ -69,8 +70,7 @@ async function lock(client: ZooKeeper, at: number): Promise<string> {
 }
 
 async function useTable(page: Page, address: string, client: ZooKeeper): Promise<void> {
-  for (const [nth, at] of [PARENTS - 1, 2_500, 7].entries())
-    await client.setData(parentAt(at), `Needle ${nth}`);
+  for (const [nth, at] of WITH_DATA.entries()) await client.setData(parentAt(at), `Needle ${nth}`);
   await page.goto(address);
   await page.getByRole('button', { name: /^Read [\d,]+ children$/ }).click();
   const grid = page.getByRole('grid');
@@ -109,7 +109,14 @@ async function cleanUp(page: Page, address: string, client: ZooKeeper, report: S
   const plan = dialog.getByTestId('cleanup-plan');
   await dialog.getByLabel('Unchanged for (days)').fill('0');
   await dialog.getByRole('button', { name: 'Preview' }).click();
+  await expect(plan).toContainText(`${(PARENTS - WITH_DATA.length).toLocaleString('en')} znodes`);
+  await expect(plan).toContainText(`${WITH_DATA.length} that do not look like leftovers of locks`);
+  await dialog.getByLabel('Not only leftovers of locks').check();
+  await expect(dialog).toContainText('Old and childless does not mean unused.');
+  await dialog.getByLabel('Only znodes without data').uncheck();
+  await dialog.getByRole('button', { name: 'Preview' }).click();
   await expect(plan).toContainText(`${PARENTS.toLocaleString('en')} znodes`);
+  await expect(dialog.getByTestId('cleanup-samples')).toContainText('Needle');
   await expect(plan).toContainText('resets its sequence counter');
   const spread = Array.from({ length: TAKEN }, (_, nth) => (nth * PARENTS) / TAKEN);
   const held = await Promise.all(spread.map((at) => lock(client, at)));

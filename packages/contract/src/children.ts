@@ -128,12 +128,18 @@ export const childSelection = Type.Object(
 );
 export type ChildSelection = Static<typeof childSelection>;
 
-/** Chooses the persistent znodes that have no children, and whose data and children have not changed for `days`. */
+/**
+ * Chooses what locks leave behind: persistent znodes without data, among at least 100 similar siblings, that once had
+ * children and have had none for `days`. No rule chooses a znode that belongs or may belong to an application.
+ */
 const cleanupRule = Type.Object(
   {
     days: Type.Number({ minimum: 0, maximum: UNCHANGED_DAYS_MAX }),
     /** Looks at all descendants, not only at the children. */
     anyDepth: Type.Optional(Type.Boolean()),
+    /** Widens the rule to every persistent znode without children that has not changed for `days`. Such znodes can be in use. */
+    anyChildless: Type.Optional(Type.Boolean()),
+    /** Limits `anyChildless` to znodes without data. */
     withoutData: Type.Optional(Type.Boolean()),
   },
   closed,
@@ -145,13 +151,22 @@ export type CleanupRule = Static<typeof cleanupRule>;
  * The job's `counts` are:
  * - delete: znodes to delete; withData and ephemeral: those among them; bytes: their data.
  * - Znodes that are kept: recent, undated, inUse (ephemeral, or above an ephemeral), hidden (unreadable), protected,
- *   managed (part of an application that has its own commands), changedSince (the listing).
+ *   managed (part of an application), maybeManaged (that could not be ruled out), notLock (not what locks leave behind),
+ *   changedSince (the listing).
+ * - ofApplications: znodes to delete that belong or may belong to an application; only with `applicationsToo`.
  * - undoable, kindUnknown, countersLost: as in a `deletePlan`.
  *
- * Its items are first up to 20 `command`s of applications, in `detail`, and then the znodes.
+ * Its items begin with notes: `application` and `maybeApplication` (the root, and the name in `detail` if it is known),
+ * `command` (in `detail`, for a selected znode that is out of use) and `sample` (of what a rule deletes). The znodes follow.
  */
 export const cleanupPlanBody = Type.Object(
-  { path: znodePath, rule: Type.Optional(cleanupRule), selection: Type.Optional(childSelection) },
+  {
+    path: znodePath,
+    rule: Type.Optional(cleanupRule),
+    selection: Type.Optional(childSelection),
+    /** Also deletes selected children that belong or may belong to an application. Not allowed with a `rule`. */
+    applicationsToo: Type.Optional(Type.Boolean()),
+  },
   closed,
 );
 export type CleanupPlanBody = Static<typeof cleanupPlanBody>;

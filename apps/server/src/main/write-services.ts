@@ -1,8 +1,8 @@
 import { join } from 'node:path';
-import { type GuardView, keeperReleaseOf } from '@vivarium/contract';
+import { type GuardView, JOB_NODES_MAX, keeperReleaseOf } from '@vivarium/contract';
 import { hiddenFrom } from '../auth/access/masks.ts';
 import { GUARDED_TAG } from '../auth/access/rules.ts';
-import { managedBy } from '../features/applications/managed-znodes.ts';
+import { ApplicationOwners } from '../features/applications/ownership/application-owners.ts';
 import type { WatchedEnsemble } from '../source/ensemble/watch-ensemble.ts';
 import { missingFrom } from '../storage/state/missing-record.ts';
 import { type Side, Sides } from '../writes/compare/sides.ts';
@@ -86,7 +86,7 @@ export async function openJobs(
   { writes, undo, missing }: Awaited<ReturnType<typeof openGuard>>,
   { alerts, past }: History,
   comparable: ReadonlyMap<string, Side>,
-  { applications, listings }: Readers,
+  { listings }: Readers,
 ) {
   const { stack, hub, source, state, connection, audit, aliases, may, rules, wallMs, log } = context;
   const { client, tree } = source.writer;
@@ -129,7 +129,7 @@ export async function openJobs(
         pastAt: past.treeAt,
         unfinished,
         listings,
-        managed: async () => managedBy((await applications.list()).applications),
+        ownersIn: (reader) => new ApplicationOwners(reader, JOB_NODES_MAX),
         connection,
         wallMs,
         hides,

@@ -1,6 +1,5 @@
 import type { Stat } from '@vivarium/jute';
 import { describe, expect, it } from 'vitest';
-import { managedBy } from '../../src/features/applications/managed-znodes.ts';
 import { ChangeTimes } from '../../src/tree/listing/change-times.ts';
 import { Listing } from '../../src/tree/listing/listing.ts';
 
@@ -90,26 +89,5 @@ describe('a listing', () => {
       (await listing.selected({ names: named, all: {}, except: ['b'] })).map(({ name }) => name);
     expect(await selected()).toEqual(['a', 'secret']);
     expect(await selected('d', 'no child')).toEqual(['a', 'd', 'secret']);
-  });
-});
-
-describe('the command of an application', () => {
-  const managedOf = managedBy([
-    { root: '/', facts: { kind: 'kafka' } },
-    { root: '/ch', facts: { kind: 'clickhouse' } },
-  ] as Parameters<typeof managedBy>[0]);
-
-  it.each([
-    ["/ch/tables/1/t/replicas/r'1/queue", "SYSTEM DROP REPLICA 'r\\'1' FROM ZKPATH '/ch/tables/1/t'"],
-    [
-      '/brokers/topics/a.b/partitions',
-      "kafka-topics.sh --bootstrap-server HOST:PORT --delete --topic 'a\\.b'",
-    ],
-    ['/brokers/topics/$(reboot)', null],
-    ['/admin/delete_topics', null],
-    ['/locks/a', undefined],
-    ['/chat/tables/x', undefined],
-  ])('for %s is %s', (path, command) => {
-    expect(managedOf(path)?.command).toBe(command);
   });
 });

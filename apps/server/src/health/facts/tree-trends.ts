@@ -1,10 +1,13 @@
 import { parentOf, type Stat } from '@vivarium/jute';
 import { inParallel } from '../../base/in-parallel.ts';
+import { ApplicationOwners } from '../../features/applications/ownership/application-owners.ts';
 import { sequenceCounterOf } from '../../tree/line-name.ts';
+import { ChangeTimes } from '../../tree/listing/change-times.ts';
 import { orNull } from '../../tree/tree-reader.ts';
+import type { Owner } from '../../tree/unused.ts';
 import type { Collector } from '../engine/collector.ts';
 import { sayCommon } from '../engine/say.ts';
-import { IN_FLIGHT, treeWalk, type WalkedNode } from './tree-walk.ts';
+import { IN_FLIGHT, LISTED_MAX, type TreeWalk, treeWalk, type WalkedNode } from './tree-walk.ts';
 import { type Trend, Trends } from './trends.ts';
 
 /** Znodes that are reread between two walks: this many with the highest counters, and as many with the most children. */
@@ -27,12 +30,17 @@ export interface FollowedNode {
   readonly growth: Trend | null;
   /** The children that the last walk has read. */
   readonly sample: readonly WalkedNode[];
+  /** The application that the znode and its children belong or may belong to. */
+  readonly owner: Owner | null;
 }
 
 export interface TreeTrends {
   readonly followed: readonly FollowedNode[];
   /** Number of znodes from which they were chosen. */
   readonly walked: number;
+  /** When the samples were read, and the dates of their changes. */
+  readonly walkedAtMs: number;
+  readonly times: ChangeTimes;
   readonly atMs: number;
   /** `jute.maxbuffer` of embedded members; null for other members. */
   readonly limitBytes: number | null;
@@ -45,6 +53,8 @@ export const treeTrends: Collector<TreeTrends> = {
   open({ source: { tree, transactions } }, follow) {
     const walked = follow(treeWalk);
     const trends = new Trends();
+    /** Kept until the next walk, because finding an owner lists the znode's children and those of its ancestors. */
+    let known: { walk: TreeWalk; owners: ApplicationOwners; times: ChangeTimes } | null = null;
     return {
       everyMs: { rest: 300_000, watched: 15_000, hurried: 4_000 },
       async read({ nowMs: atMs }) {
@@ -55,27 +65,52 @@ export const treeTrends: Collector<TreeTrends> = {
           ...top(walk.nodes, highest, COUNTER_MIN),
           ...top(walk.nodes, ({ numChildren }) => numChildren, CHILDREN_MIN),
         ]);
-        const reread = async (path: string) => ({ path, stat: orNull(await tree.stat(path)) });
+        if (known?.walk !== walk)
+          known = { walk, owners: new ApplicationOwners(tree, LISTED_MAX), times: timesOf(walk) };
+        const { owners, times } = known;
+        const ownerOf = (path: string): Promise<Owner | null> =>
+          owners.within(path).catch(() => {
+            known = null;
+            return { name: null, isKnown: false, root: path };
+          });
+        const reread = async (path: string) => ({
+          path,
+          stat: orNull(await tree.stat(path)),
+          owner: await ownerOf(path),
+        });
         const stats = await inParallel([...paths], IN_FLIGHT, reread);
         const samples = new Map([...paths].map((path) => [path, [] as WalkedNode[]]));
         for (const node of walk.nodes) if (node.path !== '/') samples.get(parentOf(node.path))?.push(node);
         trends.nextRound();
-        const followed = stats.flatMap(({ path, stat }): FollowedNode[] => {
+        const followed = stats.flatMap(({ path, stat, owner }): FollowedNode[] => {
           if (stat === null) return [];
           const note = (name: string, value: number): Trend | null =>
             trends.note(`${name}${path}`, value, atMs);
           const counters = countersOf(stat).map((each) => ({ ...each, trend: note(each.name, each.value) }));
           const growth = note('children', stat.numChildren);
-          return [{ path, stat, counters, growth, sample: samples.get(path) ?? [] }];
+          return [{ path, stat, counters, growth, sample: samples.get(path) ?? [], owner }];
         });
         return {
-          value: { followed, walked: walk.nodes.length, atMs, limitBytes: transactions.maxBufferBytes },
+          value: {
+            followed,
+            walked: walk.nodes.length,
+            walkedAtMs: walk.atMs,
+            times,
+            atMs,
+            limitBytes: transactions.maxBufferBytes,
+          },
           coverage: sayCommon((t) => t.followed(followed.length, 2 * FOLLOWED_MAX)),
         };
       },
     };
   },
 };
+
+function timesOf({ nodes }: TreeWalk): ChangeTimes {
+  const times = new ChangeTimes();
+  for (const { stat } of nodes) times.see(stat);
+  return times;
+}
 
 function countersOf(stat: Stat): { name: CounterName; value: number }[] {
   return [

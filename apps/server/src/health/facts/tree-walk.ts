@@ -17,7 +17,7 @@ const EQUALS = 8;
 /** In a sampled family, which is a finding if it leaks, this many children are read as early as their parent. */
 const EARLY = 24;
 /** Longer lists of children are not requested, because the reply would burden the member. */
-const LISTED_MAX = 200_000;
+export const LISTED_MAX = 200_000;
 const BATCH = 500;
 export const IN_FLIGHT = 8;
 

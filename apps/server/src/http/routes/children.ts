@@ -28,9 +28,11 @@ export const childrenRoutes = (deps: ChildrenRouteDeps): Routes =>
   implement('children', {
     ...childrenReading(deps),
     'POST /api/bulk/cleanup-plan': async (request) => {
-      const { path, rule, selection } = request.body;
+      const { path, rule, selection, applicationsToo } = request.body;
       if ((rule === undefined) === (selection === undefined))
         throw refuse('BAD_REQUEST', { about: 'body must have either rule or selection' });
+      if (rule !== undefined && applicationsToo === true)
+        throw refuse('BAD_REQUEST', { about: 'applicationsToo needs a selection, not a rule' });
       return startJob(deps, request, 'cleanupPlan', path);
     },
     'POST /api/bulk/cleanup': async (request) => {

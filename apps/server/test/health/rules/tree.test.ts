@@ -2,6 +2,7 @@ import { OPEN_ACL } from '@vivarium/client';
 import { parentOf, type Stat } from '@vivarium/jute';
 import { describe, expect, it } from 'vitest';
 import type { Rule } from '../../../src/health/engine/rule.ts';
+import { treeTrends } from '../../../src/health/facts/tree-trends.ts';
 import { treeWalk } from '../../../src/health/facts/tree-walk.ts';
 import { counterOverflow } from '../../../src/health/rules/tree/counter-overflow.ts';
 import { largeZnode } from '../../../src/health/rules/tree/large-znode.ts';
@@ -12,6 +13,12 @@ import { judge, RuleBench } from '../rule-bench.ts';
 const NOW_MS = 100 * 86_400_000;
 const MAX = 2 ** 31 - 1;
 type Nodes = Record<string, Partial<Stat> & { isOpen?: boolean }>;
+
+const madeAt = (zxid: number, ms: number) =>
+  ({ czxid: zxid, mzxid: zxid, pzxid: zxid, ctime: ms, mtime: ms }) as Partial<Stat>;
+const OLD = madeAt(1, 1);
+const IDLE_LOCK = { ...OLD, cversion: 2 };
+const USED_LOCK = { ...IDLE_LOCK, pzxid: 10 } as Partial<Stat>;
 
 const family = (parent: string, size: number, child: Nodes[string] = {}): Nodes =>
   Object.fromEntries(Array.from({ length: size }, (_, at) => [`${parent}/${at}`, child]));
@@ -27,12 +34,13 @@ async function benchOf(rule: Rule, nodes: Nodes) {
       );
   const stat = (path: string) => {
     const numChildren = children.get(path)?.size ?? 0;
-    const usual = { version: 0, aversion: 0, dataLength: 0, ephemeralOwner: 0n, mtime: NOW_MS };
+    const usual = { version: 0, aversion: 0, dataLength: 0, ephemeralOwner: 0n, ...madeAt(9, NOW_MS) };
     return { ...usual, numChildren, cversion: numChildren, ...nodes[path] };
   };
   const readOnly = [{ scheme: 'world', id: 'anyone', perms: 1 }];
   const tree = {
     stat: async (path: string) => stat(path),
+    data: async (path: string) => ({ stat: stat(path), data: null }),
     acl: async (path: string) => ({ stat: stat(path), acl: nodes[path]?.isOpen ? OPEN_ACL : readOnly }),
     children: async (path: string) => ({ children: [...(children.get(path) ?? [])] }),
   };
@@ -73,6 +81,13 @@ describe('counters', () => {
     expect(((lock()?.dueMs ?? 0) - NOW_MS) / 1_000).toBeCloseTo(5_000, -2);
   });
 
+  it('of an application get no advice to create the znode again', async () => {
+    const nodes = { '/t/replicas': {}, '/t/block_numbers/all': { cversion: -9_996 } };
+    const { bench, after } = await benchOf(counterOverflow, nodes);
+    expect(await after(0)).toEqual(['now counter-overflow /t/block_numbers/all sequence']);
+    expect(bench.findings[0]?.fix.en).toMatch(/belongs to ClickHouse.* Do not reset it by hand/);
+  });
+
   it('are found deep in a tree whose wide parts exceed the budget', async () => {
     const wide = Array.from({ length: 10 }, (_, at) => family(`/a/${at}`, 900));
     const nodes = Object.assign({ '/z/b/c/d/e/f': { version: MAX - 9 } }, family('/huge', 5_000), ...wide);
@@ -91,8 +106,8 @@ describe('counters', () => {
 describe('many children', () => {
   it('leak if they are old and empty, but not if they hold data or are ephemeral', async () => {
     const { bench, after } = await benchOf(leakedZnodes, {
-      ...family('/orders/locks', 2_000, { cversion: 2, mtime: 0 }),
-      ...family('/config/topics', 2_000, { dataLength: 40, mtime: 0 }),
+      ...family('/orders/locks', 2_000, IDLE_LOCK),
+      ...family('/config/topics', 2_000, { ...OLD, dataLength: 40 }),
       ...family('/workers', 6_000, { ephemeralOwner: 7n as Stat['ephemeralOwner'] }),
     });
     expect(await after(0)).toEqual(['soon leaked-znodes /orders/locks']);
@@ -100,6 +115,45 @@ describe('many children', () => {
       page: 'tree',
       search: { path: '/orders/locks', tab: 'children', cleanup: '1' },
     });
+  });
+
+  it.each<[string, Nodes]>([
+    ['locks in daily use', family('/locks', 6_000, USED_LOCK)],
+    [
+      'a pool of locks that take turns',
+      { ...family('/locks', 3_000, IDLE_LOCK), ...family('/locks', 900, USED_LOCK) },
+    ],
+    [
+      'a static tree',
+      { ...family('/flags', 6_000, OLD), ...family('/users', 6_000, { ...OLD, dataLength: 9 }) },
+    ],
+    ['partitions of ClickHouse', { '/t/replicas': {}, ...family('/t/block_numbers', 6_000, IDLE_LOCK) }],
+    ['ledgers', { '/l/LAYOUT': {}, '/l/available': {}, ...family('/l/00/0000', 6_000, IDLE_LOCK) }],
+    [
+      'logs of HBase',
+      { '/h/hbaseid': {}, '/h/rs': {}, ...family('/h/replication/rs/a/dr', 6_000, IDLE_LOCK) },
+    ],
+  ])('are no leak if they are %s', async (_, nodes) => {
+    const { bench, after } = await benchOf(leakedZnodes, nodes);
+    expect(await after(0)).toEqual([]);
+    expect(bench.facts.latest(treeTrends).value?.followed.length).toBeGreaterThan(0);
+  });
+
+  it('cannot be judged on ClickHouse Keeper, which does not date the release of a lock', async () => {
+    const isKeeper = true;
+    const nodes: Nodes = { '/locks': { isKeeper }, ...family('/locks', 2_000, { ...IDLE_LOCK, isKeeper }) };
+    const { bench, after } = await benchOf(leakedZnodes, nodes);
+    expect(await after(0)).toEqual([]);
+    const { unchecked } = judge(leakedZnodes, { treeTrends: bench.facts.latest(treeTrends).value });
+    expect(JSON.stringify(unchecked)).toContain('does not record when the locks below /locks were released');
+  });
+
+  it('get no advice to clean up if they may belong to an application', async () => {
+    const nodes = { '/live_nodes': {}, '/collections': {}, ...family('/locks', 2_000, IDLE_LOCK) };
+    const { bench, after } = await benchOf(leakedZnodes, nodes);
+    expect(await after(0)).toEqual(['soon leaked-znodes /locks']);
+    expect(bench.findings[0]?.fix.en).toMatch(/^The znode may belong to Solr, so they may be in use/);
+    expect(bench.findings[0]?.link?.search).toEqual({ path: '/locks', tab: 'children' });
   });
 
   it('leak if they keep growing, but not in a queue whose items are deleted', async () => {

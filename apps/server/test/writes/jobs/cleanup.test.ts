@@ -30,6 +30,7 @@ afterAll(async () => {
   await page.close();
 });
 
+const WIDE = { days: 0, anyChildless: true };
 const many = (top: string, n: number) => Array.from({ length: n }, (_, at) => `${top}/n${at}`);
 const preview = (path: string, choice: object) => asker.run('/api/bulk/cleanup-plan', { path, ...choice });
 const namesIn = async (path: string) => (await other.getChildren(path)).children.sort();
@@ -42,7 +43,7 @@ describe('clean-up by rule', () => {
     const names = ['old', 'written', 'locked', 'used', 'again', 'gone', 'parent', 'parent/leaf'];
     await grow('/r', ...names.map((name) => `/r/${name}`));
     await other.create('/r/live', '', { mode: 'ephemeral' });
-    const plan = await preview('/r', { rule: { days: 0 } });
+    const plan = await preview('/r', { rule: WIDE });
     expect([countOf(plan, 'delete'), countOf(plan, 'inUse'), countOf(plan, 'undoable')]).toEqual([6, 1, 1]);
     await other.setData('/r/written', 'new');
     await grow('/r/locked/lock', '/r/used/lock');
@@ -60,9 +61,9 @@ describe('clean-up by rule', () => {
   it('looks at any depth, and keeps recent znodes and, if asked, those with data', async () => {
     await grow('/d', '/d/a', '/d/a/b', '/d/a/b/c');
     await other.create('/d/value', 'x');
-    const deep = await preview('/d', { rule: { days: 0, anyDepth: true, withoutData: true } });
+    const deep = await preview('/d', { rule: { ...WIDE, anyDepth: true, withoutData: true } });
     expect(await listed(deep, 'delete')).toEqual(['/d/a/b/c']);
-    const recent = await preview('/d', { rule: { days: 30, anyDepth: true } });
+    const recent = await preview('/d', { rule: { ...WIDE, days: 30, anyDepth: true } });
     expect([countOf(recent, 'delete'), countOf(recent, 'recent')]).toEqual([0, 2]);
     const { id } = await asker.run('/api/transfer/export', { path: '/d', plan: deep.id });
     expect((await asker.get(`/api/jobs/file?id=${id}`)).text.match(/(?<="path":")[^"]+/g)).toEqual([
@@ -73,15 +74,43 @@ describe('clean-up by rule', () => {
     ]);
   });
 
-  it("keeps the server's and Kafka's znodes, and names Kafka's command", async () => {
-    const plan = await preview('/', { rule: { days: 0, anyDepth: true } });
+  it("keeps the server's and Kafka's znodes, and suggests no command", async () => {
+    const plan = await preview('/', { rule: { ...WIDE, anyDepth: true } });
     expect((await listed(plan, 'delete')).filter((path) => /^\/(kafka|zookeeper)/.test(path))).toEqual([]);
-    expect((await asker.items(plan.id))[0]?.detail).toMatch(/^kafka-topics\.sh .* --delete --topic 't'$/);
+    expect([await listed(plan, 'application'), await listed(plan, 'command')]).toEqual([['/kafka'], []]);
+  });
+
+  it("keeps and names BookKeeper's znodes, and deletes selected ones only after a confirmation", async () => {
+    const folders = ['', '/available', '/available/readonly', '/cookies', '/00', '/00/0000'];
+    await grow(...folders.map((path) => `/ledgers${path}`));
+    for (const name of ['LAYOUT', 'INSTANCEID', 'cookies/bookie1:3181', '00/0000/L0001', '00/0000/L0002'])
+      await other.create(`/ledgers/${name}`, 'metadata');
+    for (const rule of [{ days: 0 }, WIDE]) {
+      const plan = await preview('/ledgers', { rule: { ...rule, anyDepth: true } });
+      expect([countOf(plan, 'delete'), countOf(plan, 'managed')]).toEqual([0, 6]);
+      expect(await asker.items(plan.id)).toMatchObject([{ what: 'application', detail: 'BookKeeper' }]);
+    }
+    const forced = { path: '/ledgers', rule: WIDE, applicationsToo: true };
+    expect((await asker.post('/api/bulk/cleanup-plan', forced)).json<Fault>().code).toBe('BAD_REQUEST');
+    const selection = { listing: (await list('path=/ledgers')).id, names: ['00'] };
+    expect(await listed(await preview('/ledgers', { selection }), 'managed')).toEqual(['/ledgers/00']);
+    const confirmed = await preview('/ledgers', { selection, applicationsToo: true });
+    expect([countOf(confirmed, 'delete'), countOf(confirmed, 'ofApplications')]).toEqual([4, 4]);
+  });
+
+  it('takes only what locks leave behind unless the request widens the rule, and lists samples', async () => {
+    await grow('/l', ...many('/l', 100), ...many('/l', 100).map((path) => `${path}/lock`), '/l/flag');
+    await Promise.all(many('/l', 100).map((path) => other.delete(`${path}/lock`)));
+    await other.create('/l/settings', 'x');
+    const plan = await preview('/l', { rule: { days: 0 } });
+    expect([countOf(plan, 'delete'), countOf(plan, 'notLock')]).toEqual([100, 2]);
+    const samples = await listed(await preview('/l', { rule: WIDE }), 'sample');
+    expect([samples.length, ...samples.slice(0, 2)]).toEqual([8, '/l/settings', '/l/flag']);
   });
 
   it('needs the typed name, keeps to its rate, and can be undone after a cancel', async () => {
     await grow('/slow', ...many('/slow', 300));
-    const plan = (await preview('/slow', { rule: { days: 0 } })).id;
+    const plan = (await preview('/slow', { rule: WIDE })).id;
     expect((await asker.post('/api/bulk/cleanup', { plan })).json<Fault>().code).toBe('WRONG_NAME');
     const { id } = await asker.start('/api/bulk/cleanup', { plan, typedName: 'slow', perSecond: 1 });
     await asker.until(id, ({ done }) => done > 0);

@@ -153,7 +153,7 @@ export const en = {
       evidence: `${many(v.znodes, 'znode')} hold ${bytes(v.data)}; the heap is limited to ${bytes(v.heap)}.`,
       source: 'mntr, envi',
       consequence: 'Garbage collections get longer, and the member can run out of memory.',
-      fix: 'Delete unused znodes, or raise the heap within the machine’s memory. In MB, in conf/java.env:',
+      fix: 'Have the applications store less, or raise the heap within the machine’s memory. In MB, in conf/java.env:',
     }),
   },
 };

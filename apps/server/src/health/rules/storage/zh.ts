@@ -117,7 +117,7 @@ export const zh: typeof en = {
       evidence: `${count(v.znodes)} 个 znode 共 ${bytes(v.data)}，堆上限为 ${bytes(v.heap)}。`,
       source: 'mntr、envi',
       consequence: '垃圾回收会越来越久，成员可能内存耗尽。',
-      fix: '请删除不用的 znode，或在机器内存允许的范围内调大堆。在 conf/java.env 中设置，单位 MB：',
+      fix: '请让应用少存一些数据，或在机器内存允许的范围内调大堆。在 conf/java.env 中设置，单位 MB：',
     }),
   },
 };

@@ -19,7 +19,7 @@ export const counterOverflow = defineRule({
   limit: 90,
   needs: { treeTrends },
   check({ treeTrends: { followed, walked, atMs } }, { limit }) {
-    const found = followed.flatMap(({ path, counters }) =>
+    const found = followed.flatMap(({ path, counters, owner }) =>
       counters.flatMap(({ name, value, trend }): Found[] => {
         const left = COUNTER_MAX - value;
         const percent = (100 * value) / COUNTER_MAX;
@@ -28,7 +28,7 @@ export const counterOverflow = defineRule({
         const level = levelOf(left, (due.dueMs ?? Number.POSITIVE_INFINITY) - atMs, percent >= limit);
         if (level === null) return [];
         const words = say((t) =>
-          t.counterOverflow.found({ path, name, left, perSecond: trend?.perSecond ?? null }),
+          t.counterOverflow.found({ path, name, left, owner, perSecond: trend?.perSecond ?? null }),
         );
         return [
           {

@@ -1,3 +1,4 @@
+import type { Owner } from '../../../tree/unused.ts';
 import { bytes, count, many, type Wording } from '../../engine/texts.ts';
 import type { CounterName } from '../../facts/tree-trends.ts';
 
@@ -13,21 +14,24 @@ const limitOf = ({ size, limit, isAssumed }: Size): string =>
 
 const over = ({ size, limit }: Size): string => (size > limit ? ', over the limit' : '');
 
+const belongs = ({ name, isKnown }: Owner): string =>
+  `${isKnown ? 'belongs' : 'may belong'} to ${name ?? 'an application that Vivarium could not identify'}`;
+
 const COUNTERS: Record<CounterName, { name: string; consequence: string; fix: string }> = {
   version: {
     name: 'data version',
     consequence: 'Past the end the version is negative, which breaks clients that compare versions.',
-    fix: 'Stop its writers, then delete the znode and create it again with the same data and ACL.',
+    fix: 'Move its writers to another path. Creating the znode again also resets the version, but that is safe only if its clients are stopped and none of them remembers versions.',
   },
   aversion: {
     name: 'ACL version',
     consequence: 'Past the end the version is negative, which breaks clients that compare versions.',
-    fix: 'Find the client that keeps setting the ACL. Then delete the znode and create it again.',
+    fix: 'Find the client that keeps setting the ACL, and make it stop.',
   },
   sequence: {
     name: 'sequence number',
     consequence: 'At the end new sequential children no longer get rising numbers, so locks and queues fail.',
-    fix: 'Stop its users, then delete the znode and create it again, or move them to another path. Numbers start at 0 again.',
+    fix: 'Move its users to another path. Creating the znode again also restarts the numbers at 0, but that is safe only if its users are stopped and none of them keeps the numbers as ids or fencing tokens.',
   },
 };
 
@@ -50,7 +54,7 @@ export const en = {
         v.size > v.limit
           ? 'Clients with this limit lose their connection whenever they list the children.'
           : 'Above the limit, clients cannot list the children.',
-      fix: `Delete some children, or spread them over several parents.${v.size > v.limit ? ' Until then, raise the limit of the clients.' : ''}`,
+      fix: `Have the application that owns the children keep fewer, or spread them over several parents.${v.size > v.limit ? ' Until then, raise the limit of the clients.' : ''}`,
     }),
   },
   znodes: {
@@ -66,7 +70,13 @@ export const en = {
   },
   counterOverflow: {
     title: '32-bit counters of znodes',
-    found: (v: { path: string; name: CounterName; left: number; perSecond: number | null }): Wording => ({
+    found: (v: {
+      path: string;
+      name: CounterName;
+      left: number;
+      perSecond: number | null;
+      owner: Owner | null;
+    }): Wording => ({
       text: `The ${COUNTERS[v.name].name} of ${v.path} ${v.left > 0 ? 'is running out' : v.left === 0 ? 'is used up' : 'has overflowed'}`,
       evidence:
         v.left <= 0
@@ -74,30 +84,39 @@ export const en = {
           : `${count(v.left)} of 2,147,483,647 are left. ${v.perSecond === null ? 'Its rate is not known yet.' : `It rises by ${count(60 * v.perSecond)} a minute.`}`,
       source: v.name === 'sequence' ? 'Stat: (unsigned cversion + numChildren) / 2' : `Stat: ${v.name}`,
       consequence: COUNTERS[v.name].consequence,
-      fix: COUNTERS[v.name].fix,
+      fix:
+        v.owner === null
+          ? COUNTERS[v.name].fix
+          : `The znode ${belongs(v.owner)}, which may rely on this counter. Do not reset it by hand; follow the application’s own procedure.`,
     }),
   },
   leakedZnodes: {
     title: 'Znodes that are never deleted',
+    undated: (path: string) =>
+      `ClickHouse Keeper does not record when the locks below ${path} were released.`,
     found: (v: {
       path: string;
       children: number;
       sampled: number;
-      old: number;
-      empty: number;
+      idle: number;
+      days: number;
+      isWaste: boolean;
+      owner: Owner | null;
       perSecond: number | null;
     }): Wording => ({
-      text: `${v.path} has ${count(v.children)} children, and nobody seems to delete them`,
+      text: `${v.path} has ${count(v.children)} children${v.isWaste ? ', and many are left over from locks' : v.perSecond === null ? '' : ', and their number keeps growing'}`,
       evidence: [
         v.sampled === 0
           ? 'They were not listed.'
-          : `Of ${count(v.sampled)} that were read, ${count(v.old)} are childless and were last written over a day ago, and ${count(v.empty)} are childless and empty.`,
+          : `Of ${count(v.sampled)} that were read, ${count(v.idle)} look like parents of locks and have had no child for ${v.days} days.`,
         ...(v.perSecond === null ? [] : [`Their number rises by ${count(60 * v.perSecond)} a minute.`]),
       ].join(' '),
       source: 'Stat of the znode and of a sample of its children',
       consequence:
         'They use memory and slow down snapshots and restarts. Once their names exceed jute.maxbuffer, clients cannot list them.',
-      fix: 'Delete those that are not needed. Make the application delete them, or create the parents of locks as container znodes.',
+      fix: v.isWaste
+        ? 'Preview a clean-up, and run it unless their sequence numbers serve as ids or fencing tokens. Then make the application create the parents of locks as container znodes.'
+        : `${v.owner === null ? 'They may be in use' : `The znode ${belongs(v.owner)}, so they may be in use`}. Find the client that creates them, and check whether it should remove them.`,
     }),
   },
   openAcls: {

@@ -1,17 +1,22 @@
 import { DEFAULT_MAX_BUFFER_BYTES } from '../../../source/ensemble/quorum-observer.ts';
 import { sequenceCounterOf } from '../../../tree/line-name.ts';
+import { UnusedJudge } from '../../../tree/unused.ts';
 import { defineRule, type Found } from '../../engine/rule.ts';
 import { aboutZnode } from '../../engine/subjects.ts';
-import { type FollowedNode, treeTrends } from '../../facts/tree-trends.ts';
+import { type FollowedNode, type TreeTrends, treeTrends } from '../../facts/tree-trends.ts';
 import type { WalkedNode } from '../../facts/tree-walk.ts';
 import { dueIn } from '../../facts/trends.ts';
 import { shellLine } from '../shell-line.ts';
 import { say } from './say.ts';
 
-const OLD_MS = 86_400_000;
+/** Longer than a day, so that the locks of a daily job are never idle for this long. */
+const IDLE_DAYS = 7;
+const DAY_MS = 86_400_000;
+/** If this share of the old lock parents was used again, they are a pool whose other members may get their turn. */
+const REUSED_SHARE = 0.02;
 /** A smaller sample of the children proves nothing. */
 const SAMPLE_MIN = 10;
-/** Children that may be in use, because they hold data or are new, count from this many times the limit on. */
+/** Children that may be in use count from this many times the limit on. */
 const DOUBT_FACTOR = 5;
 /** A list of children has this many bytes for each name besides the name. */
 const LENGTH_BYTES = 4;
@@ -20,13 +25,14 @@ export const leakedZnodes = defineRule({
   id: 'leaked-znodes',
   level: 'soon',
   title: say((t) => t.leakedZnodes.title),
-  when: 'a znode has more empty, childless children than the limit that are over a day old, or five times as many children that keep growing',
+  when: 'outside known applications, a znode has more parents of locks than the limit that were not used for 7 days, or five times as many children that keep growing',
   limit: 1_000,
   needs: { treeTrends },
-  check({ treeTrends: { followed, walked, atMs, limitBytes } }, { limit }) {
+  check({ treeTrends: trends }, { limit }) {
+    const { followed, walked, atMs, limitBytes } = trends;
     const found = followed.flatMap((node): Found[] => {
-      const { path, stat, sample, growth } = node;
-      const leak = leakOf(node, limit, atMs);
+      const { path, stat, sample, growth, owner } = node;
+      const leak = leakOf(node, limit, trends);
       if (leak === null) return [];
       const names = sample.reduce(
         (sum, each) => sum + Buffer.byteLength(each.path.split('/').at(-1) ?? ''),
@@ -34,11 +40,22 @@ export const leakedZnodes = defineRule({
       );
       const room = (limitBytes ?? DEFAULT_MAX_BUFFER_BYTES) / (LENGTH_BYTES + names / sample.length);
       const perSecond = leak.isGrowing ? (growth?.perSecond ?? null) : null;
-      const facts = { path, children: stat.numChildren, sampled: sample.length, ...leak, perSecond };
+      const facts = {
+        path,
+        children: stat.numChildren,
+        sampled: sample.length,
+        ...leak,
+        perSecond,
+        owner,
+        days: IDLE_DAYS,
+      };
       return [
         {
           ...aboutZnode(path),
-          link: { page: 'tree', search: { path, tab: 'children', cleanup: '1' } },
+          link: {
+            page: 'tree',
+            search: { path, tab: 'children', ...(leak.isWaste ? { cleanup: '1' } : {}) },
+          },
           level: leak.level,
           value: stat.numChildren,
           words: say((t) => t.leakedZnodes.found(facts)),
@@ -47,35 +64,65 @@ export const leakedZnodes = defineRule({
         },
       ];
     });
-    return { found, summary: say((t) => t.checked(walked)) };
+    const gaps = followed
+      .filter((node) => hasUndatedLocks(node, limit, trends))
+      .map(({ path }) => ({ reason: say((t) => t.leakedZnodes.undated(path)) }));
+    return { found, gaps, summary: say((t) => t.checked(walked)) };
   },
 });
 
-/** `old` and `empty` are numbers of childless children in the sample. */
-function leakOf(
-  { stat, sample, growth }: FollowedNode,
-  limit: number,
-  nowMs: number,
-): { level: 'soon' | 'advice'; old: number; empty: number; isGrowing: boolean } | null {
+interface Leak {
+  readonly level: 'soon' | 'advice';
+  /** Number of children in the sample that look like parents of locks, and were not used for `IDLE_DAYS`. */
+  readonly idle: number;
+  readonly isGrowing: boolean;
+  /** Whether a clean-up would delete those children. Only then does the finding advise it. */
+  readonly isWaste: boolean;
+}
+
+/** Returns a judge that has seen the sample, and the number of children that each of its znodes stands for. */
+function judgeOf(
+  { stat, sample }: FollowedNode,
+  { times, walkedAtMs }: TreeTrends,
+): { judge: UnusedJudge; weight: number } {
+  const weight = stat.numChildren / sample.length;
+  const judge = new UnusedJudge({ days: IDLE_DAYS }, times, walkedAtMs);
+  for (const each of sample) judge.see(each, weight);
+  return { judge, weight };
+}
+
+/** ClickHouse Keeper does not record when a child was deleted, so its parents of locks cannot be judged. */
+function hasUndatedLocks(node: FollowedNode, limit: number, trends: TreeTrends): boolean {
+  if (node.stat.isKeeper !== true || node.owner?.isKnown === true) return false;
+  const { judge, weight } = judgeOf(node, trends);
+  return node.sample.filter((each) => judge.verdictOf(each, null) === 'undated').length * weight >= limit;
+}
+
+function leakOf(node: FollowedNode, limit: number, trends: TreeTrends): Leak | null {
+  const { stat, sample, growth, owner } = node;
+  // Applications keep many old, empty znodes on purpose: ledgers, counters of partitions, logs to replicate.
+  if (owner?.isKnown === true) return null;
   const children = stat.numChildren;
-  const idle = sample.filter(({ stat }) => stat.numChildren === 0 && stat.ephemeralOwner === 0n);
-  const isOld = (each: WalkedNode): boolean => nowMs - Number(each.stat.mtime) >= OLD_MS;
-  const empty = idle.filter((each) => each.stat.dataLength === 0);
-  const estimate = (some: readonly WalkedNode[]): number =>
-    sample.length < SAMPLE_MIN ? 0 : (children * some.length) / sample.length;
   const isGrowing = (growth?.rises ?? 0) >= 2;
-  const facts = { old: idle.filter(isOld).length, empty: empty.length, isGrowing };
-  // An empty znode that once had children is what a lock leaves behind.
-  const used = empty.filter((each) => each.stat.cversion !== 0);
-  if (estimate(used.filter(isOld)) >= limit || estimate(used) >= (isGrowing ? 1 : DOUBT_FACTOR) * limit)
-    return { level: 'soon', ...facts };
-  const abandoned = estimate(empty.filter(isOld));
-  if (abandoned >= limit)
-    return { level: isGrowing || abandoned >= DOUBT_FACTOR * limit ? 'soon' : 'advice', ...facts };
   // Without a sample, the list was too long to read or may not be read.
-  const leaves = sample.length < SAMPLE_MIN ? children : estimate(idle);
-  if (leaves < DOUBT_FACTOR * limit) return null;
+  if (sample.length < SAMPLE_MIN) {
+    const level = isGrowing ? 'soon' : 'advice';
+    return children < DOUBT_FACTOR * limit ? null : { level, idle: 0, isGrowing, isWaste: false };
+  }
+  const { judge, weight } = judgeOf(node, trends);
+  const isOld = (each: WalkedNode): boolean => trends.walkedAtMs - each.stat.ctime >= IDLE_DAYS * DAY_MS;
+  const locks = sample.filter((each) => judge.isLockParent(each));
+  const idle = locks.filter((each) => judge.verdictOf(each, null) === 'unused').length;
+  const old = locks.filter(isOld).length;
+  const isPool = !isGrowing && old - idle >= REUSED_SHARE * old;
+  if (idle * weight >= (isPool ? DOUBT_FACTOR : 1) * limit)
+    return { level: 'soon', idle, isGrowing, isWaste: owner === null };
+  if (!isGrowing) return null;
+  const leaves = sample.filter(({ stat }) => stat.numChildren === 0 && stat.ephemeralOwner === 0n);
   const isNeverEmptied = children >= 0.9 * sequenceCounterOf(stat);
-  if (isGrowing && (isNeverEmptied || 2 * facts.old > sample.length)) return { level: 'soon', ...facts };
-  return 2 * facts.old >= sample.length ? { level: 'advice', ...facts } : null;
+  const isPile =
+    leaves.length * weight >= DOUBT_FACTOR * limit &&
+    (isNeverEmptied || 2 * leaves.filter(isOld).length > sample.length);
+  const hasNewLocks = isNeverEmptied && (locks.length - old) * weight >= limit;
+  return isPile || hasNewLocks ? { level: 'soon', idle, isGrowing, isWaste: false } : null;
 }

@@ -1,3 +1,4 @@
+import type { Owner } from '../../../tree/unused.ts';
 import { bytes, count } from '../../engine/texts.ts';
 import type { en, Size } from './en.ts';
 
@@ -6,21 +7,24 @@ const limitOf = ({ size, limit, isAssumed }: Size): string =>
 
 const over = ({ size, limit }: Size): string => (size > limit ? '，已超过上限' : '');
 
+const belongs = ({ name, isKnown }: Owner): string =>
+  `${isKnown ? '' : '可能'}属于${name === null ? '某个未能识别的应用' : ` ${name}`}`;
+
 const COUNTERS = {
   version: {
     name: '数据版本号',
     consequence: '溢出后版本号变为负数，比较版本号的客户端会出错。',
-    fix: '请先停止写入方，再删除该 znode，并用相同的数据和 ACL 重新创建。',
+    fix: '请让写入方改用其他路径。重新创建该 znode 也能重置版本号，但前提是客户端均已停止，且都不保存版本号。',
   },
   aversion: {
     name: '权限（ACL）版本号',
     consequence: '溢出后版本号变为负数，比较版本号的客户端会出错。',
-    fix: '请找出反复设置 ACL 的客户端，再删除并重新创建该 znode。',
+    fix: '请找出反复设置 ACL 的客户端，并让它停止这样做。',
   },
   sequence: {
     name: '顺序号',
     consequence: '用尽后，新的顺序子节点得不到递增的编号，锁和队列会失效。',
-    fix: '请先停止使用方，再删除并重新创建该 znode，或改用其他路径。编号会从 0 重新开始。',
+    fix: '请让使用方改用其他路径。重新创建该 znode 也能让编号从 0 开始，但前提是使用方均已停止，且都不把编号用作 ID 或 fencing token。',
   },
 };
 
@@ -43,7 +47,7 @@ export const zh: typeof en = {
         v.size > v.limit
           ? '使用此上限的客户端每次列出子节点都会断开连接。'
           : '超过上限后，客户端无法列出子节点。',
-      fix: `请删除部分子节点，或把它们分散到多个父节点下。${v.size > v.limit ? '在此之前可先调高客户端的上限。' : ''}`,
+      fix: `请让所属应用少保留一些子节点，或把它们分散到多个父节点下。${v.size > v.limit ? '在此之前可先调高客户端的上限。' : ''}`,
     }),
   },
   znodes: {
@@ -67,22 +71,28 @@ export const zh: typeof en = {
           : `上限为 2,147,483,647，还剩 ${count(v.left)}。${v.perSecond === null ? '增长速度尚未测得。' : `每分钟增加 ${count(60 * v.perSecond)}。`}`,
       source: v.name === 'sequence' ? 'Stat：(无符号 cversion + numChildren) / 2' : `Stat：${v.name}`,
       consequence: COUNTERS[v.name].consequence,
-      fix: COUNTERS[v.name].fix,
+      fix:
+        v.owner === null
+          ? COUNTERS[v.name].fix
+          : `该 znode ${belongs(v.owner)}，应用可能依赖这个计数器。请勿手动重置，应按该应用自己的流程处理。`,
     }),
   },
   leakedZnodes: {
     title: '从不删除的 znode',
+    undated: (path) => `ClickHouse Keeper 不记录 ${path} 下的锁是何时释放的。`,
     found: (v) => ({
-      text: `${v.path} 有 ${count(v.children)} 个子节点，似乎无人清理`,
+      text: `${v.path} 有 ${count(v.children)} 个子节点${v.isWaste ? '，其中许多是锁的残留' : v.perSecond === null ? '' : '，且仍在增加'}`,
       evidence: [
         v.sampled === 0
           ? '未列出这些子节点。'
-          : `抽查的 ${count(v.sampled)} 个中，${count(v.old)} 个没有子节点且超过一天未写入，${count(v.empty)} 个既无子节点也无数据。`,
+          : `抽查的 ${count(v.sampled)} 个中，${count(v.idle)} 个像是锁的父节点，且已有 ${v.days} 天没有子节点。`,
         v.perSecond === null ? '' : `每分钟增加 ${count(60 * v.perSecond)} 个。`,
       ].join(''),
       source: '该 znode 及抽查的子节点的 Stat',
       consequence: '它们占用内存，拖慢快照和重启。名称合计超过 jute.maxbuffer 后，客户端将无法列出它们。',
-      fix: '请删除不再需要的子节点，并让应用自行删除，或把锁的父节点创建为容器节点。',
+      fix: v.isWaste
+        ? '请先预览清理；只要它们的顺序号没有被用作 ID 或 fencing token，即可执行。之后请让应用把锁的父节点创建为容器节点。'
+        : `${v.owner === null ? '' : `该 znode ${belongs(v.owner)}，`}这些子节点可能仍在使用。请找出创建它们的客户端，确认是否应由它来清除。`,
     }),
   },
   openAcls: {

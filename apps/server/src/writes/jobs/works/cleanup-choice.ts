@@ -1,3 +1,4 @@
+import { setImmediate as pause } from 'node:timers/promises';
 import {
   type ChildSelection,
   type CleanupPlanBody,
@@ -7,16 +8,20 @@ import {
 } from '@vivarium/contract';
 import { isWithin, joinPath, parentOf, type Stat } from '@vivarium/jute';
 import { asFaultError, refuse } from '../../../base/faults.ts';
+import { inParallel } from '../../../base/in-parallel.ts';
 import { ChangeTimes } from '../../../tree/listing/change-times.ts';
-import { orNull } from '../../../tree/tree-reader.ts';
+import { replicaTree } from '../../../tree/replica-tree.ts';
+import { orNull, type TreeReader } from '../../../tree/tree-reader.ts';
+import { type Owner, type Owners, UnusedJudge, whyOwned } from '../../../tree/unused.ts';
 import { collect, type Visit } from '../../../tree/walk.ts';
 import { ALWAYS_PROTECTED } from '../../guard/safe-mode.ts';
 import type { Job } from '../job.ts';
-import { readSubtree, STATS_ONLY, type Walked } from '../read-subtree.ts';
-import { isSame, plannedOf } from './cleanup-file.ts';
+import { readSubtree, STATS_ONLY, upToDate, type Walked } from '../read-subtree.ts';
+import { CleanupNotes } from './cleanup-notes.ts';
 import type { Tools } from './tools.ts';
 
-const COMMANDS_MAX = 20;
+const CHUNK = 2_000;
+const IN_FLIGHT = 16;
 /** Number of znodes elsewhere in the tree that are read to date changes of children. */
 const SAMPLE_NODES = 2_000;
 
@@ -26,10 +31,10 @@ export type Found = Pick<Walked, 'path' | 'stat' | 'made'>;
 interface Survey {
   readonly job: Job;
   readonly tools: Tools;
-  /** Whether an application manages the znode. Lists the application's command for it. */
-  readonly isManaged: (path: string) => boolean;
+  readonly owners: Owners;
+  readonly notes: CleanupNotes;
   readonly isProtected: (path: string) => boolean;
-  /** Counts a znode that stays, and lists it after the commands. */
+  /** Counts a znode that stays, and lists it after the notes. */
   readonly keep: (why: string, path: string) => void;
 }
 
@@ -42,9 +47,9 @@ export interface CleanupChoice {
 
 /** Chooses the znodes that a clean-up will delete, and counts those that stay. */
 export async function chooseCleanup(job: Job, tools: Tools): Promise<CleanupChoice> {
-  const { path: top, rule, selection } = job.spec.body as CleanupPlanBody;
-  const managedOf = await job.patiently(tools.managed);
-  const commands = new Set<string>();
+  const { path: top, rule, selection, applicationsToo = false } = job.spec.body as CleanupPlanBody;
+  const replica = await upToDate(job, tools, top);
+  const tree = replica === null ? patient(job, tools.tree) : replicaTree(() => replica);
   const kept: [string, string][] = [];
   const system = tools.writes.isKeeperSystem(KEEPER_SYSTEM_PATH) ? [KEEPER_SYSTEM_PATH] : [];
   // A request confirms only the protected prefix that contains its path.
@@ -54,42 +59,57 @@ export async function chooseCleanup(job: Job, tools: Tools): Promise<CleanupChoi
   const survey: Survey = {
     job,
     tools,
-    isManaged(path) {
-      const managed = managedOf(path);
-      const command = managed?.command ?? null;
-      if (command !== null && commands.size < COMMANDS_MAX && !commands.has(command)) {
-        commands.add(command);
-        job.item('command', path, { detail: command });
-      }
-      return managed !== null;
-    },
+    owners: tools.ownersIn(tree),
+    notes: new CleanupNotes(job),
     isProtected: (path) => prefixes.some((prefix) => isWithin(path, prefix)),
     keep(why, path) {
       job.add(why);
       kept.push([why, path]);
     },
   };
-  const groups = rule ? await byRule(survey, rule) : selection ? await bySelection(survey, selection) : [];
-  return { groups, kept };
+  if (rule !== undefined) return { groups: await byRule(survey, rule), kept };
+  return { groups: selection ? await bySelection(survey, selection, applicationsToo) : [], kept };
 }
 
-async function byRule(survey: Survey, { days, anyDepth, withoutData }: CleanupRule): Promise<Found[][]> {
+/** Returns a reader that waits through a lost connection, as the job's other reads do. */
+function patient(job: Job, tree: TreeReader): TreeReader {
+  return {
+    stat: (path) => job.patiently(() => tree.stat(path)),
+    data: (path) => job.patiently(() => tree.data(path)),
+    children: (path) => job.patiently(() => tree.children(path)),
+    acl: (path) => job.patiently(() => tree.acl(path)),
+  };
+}
+
+/** Returns the owner of each znode, and lists the applications. */
+async function ownersOf({ job, owners, notes }: Survey, nodes: readonly Found[]): Promise<(Owner | null)[]> {
+  const found: (Owner | null)[] = [];
+  for (let at = 0; at < nodes.length; at += CHUNK) {
+    // Cached answers never wait, so let other requests run between the chunks.
+    if (at > 0) await pause();
+    job.signal.throwIfAborted();
+    found.push(...(await inParallel(nodes.slice(at, at + CHUNK), IN_FLIGHT, ({ path }) => owners.of(path))));
+  }
+  for (const owner of found) if (owner !== null) notes.owner(owner);
+  return found;
+}
+
+async function byRule(survey: Survey, rule: CleanupRule): Promise<Found[][]> {
   const { job, tools, keep } = survey;
+  const { anyDepth, withoutData } = rule;
   const top = job.spec.path;
-  const readAtMs = tools.wallMs();
   const times = new ChangeTimes();
+  const judge = new UnusedJudge(rule, times, tools.wallMs());
   const leaves: Found[] = [];
   const see = ({ path, stat, made, fault, hasStat }: Walked): void => {
     if (hasStat) times.see(stat);
-    const isManaged = survey.isManaged(path);
     if (path === top && fault !== null) throw refuse('NOAUTH');
     if (path === top) return;
     job.advance(1);
+    judge.see({ path, stat });
     if (fault !== null) keep('hidden', path);
     else if (stat.numChildren > 0 || (withoutData === true && stat.dataLength > 0)) return;
-    else if (made.kind === 'ephemeral') job.add('inUse');
     else if (survey.isProtected(path)) job.add('protected');
-    else if (isManaged) job.add('managed');
     else leaves.push({ path, stat, made });
   };
   let seen = 0;
@@ -101,14 +121,18 @@ async function byRule(survey: Survey, { days, anyDepth, withoutData }: CleanupRu
     // The walk goes level by level, so no child comes after a grandchild.
     if (wanted.length < chunk.length) break;
   }
-  if (leaves.some(({ stat }) => times.isUnchanged(stat, days, readAtMs) === null))
+  const owners = await ownersOf(survey, leaves);
+  const verdictAt = (leaf: Found, at: number) => judge.verdictOf(leaf, owners[at] ?? null);
+  if (leaves.some((leaf, at) => verdictAt(leaf, at) === 'undated'))
     for (const stat of await sampleStats(job, tools)) times.see(stat);
-  return leaves.flatMap((leaf) => {
-    const isOld = times.isUnchanged(leaf.stat, days, readAtMs);
-    if (isOld === null) keep('undated', leaf.path);
-    if (isOld === false) job.add('recent');
-    return isOld === true ? [[leaf]] : [];
+  const unused = leaves.filter((leaf, at) => {
+    const verdict = verdictAt(leaf, at);
+    if (verdict === 'undated') keep(verdict, leaf.path);
+    else if (verdict !== 'unused') job.add(verdict);
+    return verdict === 'unused';
   });
+  survey.notes.samples(unused);
+  return unused.map((leaf) => [leaf]);
 }
 
 /** Reads stats from the top levels of the whole tree. */
@@ -123,8 +147,12 @@ async function sampleStats(job: Job, { tree }: Tools): Promise<Stat[]> {
   return (await collect(visit, 16, (level, { visits }) => level.slice(0, SAMPLE_NODES - visits))).found;
 }
 
-async function bySelection(survey: Survey, selection: ChildSelection): Promise<Found[][]> {
-  const { job, tools, keep } = survey;
+async function bySelection(
+  survey: Survey,
+  selection: ChildSelection,
+  applicationsToo: boolean,
+): Promise<Found[][]> {
+  const { job, tools, owners, notes, keep } = survey;
   const children = await tools.listings.get(selection.listing, job.spec.path).selected(selection);
   job.expect(children.length);
   const groups: Found[][] = [];
@@ -138,6 +166,16 @@ async function bySelection(survey: Survey, selection: ChildSelection): Promise<F
       keep(group, path);
       continue;
     }
+    const owned = (await ownersOf(survey, group)).filter((owner) => owner !== null);
+    const owner = owned.find(({ isKnown }) => isKnown) ?? owned[0];
+    if (owner !== undefined) {
+      if (notes.wantsCommands) notes.command(path, await owners.commandFor(path));
+      if (!applicationsToo) {
+        keep(whyOwned(owner), path);
+        continue;
+      }
+      job.add('ofApplications', owned.length);
+    }
     groups.push(group);
     nodes += group.length;
     if (nodes > JOB_NODES_MAX) throw refuse('TOO_MANY_NODES');
@@ -147,8 +185,7 @@ async function bySelection(survey: Survey, selection: ChildSelection): Promise<F
 
 /** Returns a selected child after its descendants, or the name of the count that says why all of them stay. */
 async function subtreeOf(survey: Survey, top: string, listed: Stat): Promise<Found[] | string> {
-  const { job, tools, isManaged, isProtected } = survey;
-  isManaged(top);
+  const { job, tools, isProtected } = survey;
   if (isProtected(top)) return 'protected';
   if (listed.numChildren === 0) return [{ path: top, stat: listed, made: await tools.kindOf(top, listed) }];
   const found: Found[] = [];
@@ -156,11 +193,10 @@ async function subtreeOf(survey: Survey, top: string, listed: Stat): Promise<Fou
   try {
     for await (const chunk of readSubtree(job, tools, top, STATS_ONLY)) {
       for (const { path, stat, made, fault } of chunk) {
-        isManaged(path);
         if (fault !== null) why ??= 'hidden';
         else if (made.kind === 'ephemeral') why ??= 'inUse';
         else if (isProtected(path)) why ??= 'protected';
-        else if (path === top && !isSame(plannedOf(top, listed), stat)) why ??= 'changedSince';
+        else if (path === top && hasChanged(listed, stat)) why ??= 'changedSince';
         found.push({ path, stat, made });
       }
       if (why !== null) return why;
@@ -170,4 +206,9 @@ async function subtreeOf(survey: Survey, top: string, listed: Stat): Promise<Fou
     throw error;
   }
   return found.reverse();
+}
+
+function hasChanged(before: Stat, now: Stat): boolean {
+  const fields = ['czxid', 'mzxid', 'pzxid', 'cversion', 'aversion', 'numChildren'] as const;
+  return fields.some((field) => before[field] !== now[field]);
 }

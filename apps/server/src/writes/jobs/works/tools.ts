@@ -6,15 +6,13 @@ import type { Listings } from '../../../tree/listing/listings.ts';
 import type { KindSource } from '../../../tree/node-kind.ts';
 import type { ReplicaSource } from '../../../tree/replica.ts';
 import type { TreeReader } from '../../../tree/tree-reader.ts';
+import type { Owners } from '../../../tree/unused.ts';
 import type { Sides } from '../../compare/sides.ts';
 import type { GuardedWrites } from '../../guard/guarded-writes.ts';
 import type { UndoStore } from '../../guard/undo-store.ts';
 import type { JobRunner } from '../job-runner.ts';
 import type { UnfinishedMark } from '../unfinished-mark.ts';
 import type { Uploads } from '../uploads.ts';
-
-/** Returns null unless a znode is part of an application that has its own commands for deleting. */
-export type ManagedOf = (path: string) => { readonly command: string | null } | null;
 
 /** Dependencies of the jobs. */
 export interface Tools {
@@ -31,7 +29,8 @@ export interface Tools {
   readonly uploads: Uploads;
   readonly sides: Sides;
   readonly listings: Listings;
-  readonly managed: () => Promise<ManagedOf>;
+  /** Returns who owns the znodes of a tree, as it is from now on. */
+  readonly ownersIn: (tree: TreeReader) => Owners;
   /** Returns the tree at an earlier moment, or that of a backup. */
   readonly pastAt: (at: string) => Promise<PastTree>;
   /** Temporary ACL entry that lets a job create a node's children even if the node's final ACL forbids it. */

@@ -47,6 +47,7 @@ export function CleanupDialog({ path, selection, onEnd, onClose }: CleanupDialog
   const planning = useJobSubmit(planCleanupMutation);
   const deleting = useJobSubmit(cleanupMutation);
   const [rule, setRule] = useState<CleanupRule | null>(null);
+  const [applicationsToo, setApplicationsToo] = useState(false);
   const { job } = deleting;
   const plan = selection === undefined && rule === null ? undefined : planning.job;
   const fault = planning.fault ?? deleting.fault;
@@ -64,6 +65,12 @@ export function CleanupDialog({ path, selection, onEnd, onClose }: CleanupDialog
     deleting.reset();
     void planning.submit({ path, rule: next });
   };
+  const includeApplications = (isIncluded: boolean): void => {
+    if (planning.isPending || selection === undefined) return;
+    setApplicationsToo(isIncluded);
+    void planning.submit({ path, selection, applicationsToo: isIncluded });
+  };
+  const hasOwned = applicationsToo || countOf(plan, 'managed') + countOf(plan, 'maybeManaged') > 0;
   const isPlanned = job === undefined && plan?.state === 'done';
   return (
     <Dialog title={t(selection ? 'title.selection' : 'title.rule', { label })} danger onClose={onClose}>
@@ -77,6 +84,16 @@ export function CleanupDialog({ path, selection, onEnd, onClose }: CleanupDialog
       ) : (
         <JobProgress job={plan} />
       )}
+      {selection !== undefined && job === undefined && hasOwned ? (
+        <label className={`${css.option} ${css.warn}`}>
+          <input
+            type="checkbox"
+            checked={applicationsToo}
+            onChange={(event) => includeApplications(event.target.checked)}
+          />
+          {t('applicationsToo')}
+        </label>
+      ) : null}
       {fault === null ? null : <FaultNote fault={fault} />}
       {isPlanned && countOf(plan, 'delete') > 0 ? (
         <Questions
@@ -104,15 +121,18 @@ interface RuleFormProps {
 function RuleForm({ path, onPreview, onEdit }: RuleFormProps) {
   const t = useChildrenTexts();
   const { search } = usePlace();
+  const [anyChildless, setAnyChildless] = useState(false);
   const submit = (event: FormEvent<HTMLFormElement>): void => {
     event.preventDefault();
     const form = new FormData(event.currentTarget);
     const days = Number(form.get('days'));
-    onPreview({ days, anyDepth: form.has('anyDepth'), withoutData: form.has('withoutData') });
+    onPreview({ days, anyDepth: form.has('anyDepth'), anyChildless, withoutData: form.has('withoutData') });
   };
   return (
     <form className={dialogCss.form} onSubmit={submit} onChange={onEdit}>
-      <p className={css.wraps}>{t('rule.about', { path: visible(path) })}</p>
+      <p className={css.wraps}>
+        {t(anyChildless ? 'rule.aboutWide' : 'rule.about', { path: visible(path) })}
+      </p>
       <div className={css.rule}>
         <Field
           className={dialogCss.field}
@@ -126,15 +146,28 @@ function RuleForm({ path, onPreview, onEdit }: RuleFormProps) {
           defaultValue={search.days ?? '30'}
         />
         <div>
-          {(['anyDepth', 'withoutData'] as const).map((name) => (
-            <label key={name} className={css.option}>
-              <input type="checkbox" name={name} />
-              {t(`rule.${name}`)}
+          <label className={css.option}>
+            <input type="checkbox" name="anyDepth" />
+            {t('rule.anyDepth')}
+          </label>
+          <label className={css.option}>
+            <input
+              type="checkbox"
+              checked={anyChildless}
+              onChange={(event) => setAnyChildless(event.target.checked)}
+            />
+            {t('rule.anyChildless')}
+          </label>
+          {anyChildless ? (
+            <label className={css.option}>
+              <input type="checkbox" name="withoutData" defaultChecked />
+              {t('rule.withoutData')}
             </label>
-          ))}
+          ) : null}
         </div>
         <Button type="submit">{t('rule.preview')}</Button>
       </div>
+      {anyChildless ? <p className={css.warn}>{t('rule.warning')}</p> : null}
     </form>
   );
 }

@@ -7,37 +7,61 @@ import { useJobItems } from '../../../shared/jobs/use-job.ts';
 import { visible } from '../../../shared/path.ts';
 import { LossNotes } from '../../../shared/undo/loss-notes.tsx';
 import css from './children.module.css';
+import { CleanupApplications } from './cleanup-applications.tsx';
+import { CleanupSamples } from './cleanup-samples.tsx';
 import { useChildrenTexts } from './en.ts';
 
-const KEPT = ['recent', 'undated', 'inUse', 'managed', 'protected', 'hidden', 'changedSince'] as const;
+const KEPT = [
+  'managed',
+  'maybeManaged',
+  'notLock',
+  'recent',
+  'undated',
+  'inUse',
+  'protected',
+  'hidden',
+  'changedSince',
+] as const;
+/** Items that have their own place in the preview. */
+const NOTES = new Set(['application', 'maybeApplication', 'command', 'sample']);
 
 /** Says what a previewed clean-up deletes and keeps. `rule` is null for a selection. */
 export function CleanupFacts({ plan, rule }: { readonly plan: JobView; readonly rule: CleanupRule | null }) {
   const t = useChildrenTexts();
   const tt = useTranslate();
   const items = useJobItems(plan);
-  const commands = items.filter(({ what }) => what === 'command').map(({ detail }) => visible(detail ?? ''));
+  const samples = items.filter(({ what }) => what === 'sample');
+  const znodes = items.filter(({ what }) => !NOTES.has(what));
   const [n, withData] = [countOf(plan, 'delete'), countOf(plan, 'withData')];
   const size = formatBytes(countOf(plan, 'bytes'), tt);
   const isUndoable = countOf(plan, 'undoable') === 1;
   const which = rule === null ? 'selection' : rule.anyDepth ? 'below' : 'children';
   return (
     <>
+      <CleanupApplications items={items} />
       <dl className={css.facts} data-testid="cleanup-plan">
         <dt>{t('deletes')}</dt>
         <dd>
           <strong>{t('deletes.n', { n })}</strong>
           {n === 0 ? null : t(`deletes.${which}`, { path: visible(plan.path) })}{' '}
           {withData === 0 ? null : t('deletes.data', { n: withData, size })}
-          {plan.items === 0 ? null : (
+          {znodes.length === 0 ? null : (
             <details>
               <summary>{t('list')}</summary>
               <div className={css.list}>
-                <ItemList job={plan} items={items} />
+                <ItemList job={plan} items={znodes} />
               </div>
             </details>
           )}
         </dd>
+        {samples.length === 0 ? null : (
+          <>
+            <dt>{t('samples')}</dt>
+            <dd>
+              <CleanupSamples samples={samples} />
+            </dd>
+          </>
+        )}
         <dt>{t('keeps')}</dt>
         <dd>
           {KEPT.map(
@@ -60,16 +84,6 @@ export function CleanupFacts({ plan, rule }: { readonly plan: JobView; readonly 
       {isUndoable ? (
         <LossNotes by="undo" counters={countersOf(plan)} kindUnknown={countOf(plan, 'kindUnknown')} />
       ) : null}
-      {commands.length === 0 ? null : (
-        <div className={css.warn} data-testid="cleanup-commands">
-          <p>{t('commands')}</p>
-          {commands.map((command) => (
-            <p key={command} className={`mono ${css.command}`}>
-              {command}
-            </p>
-          ))}
-        </div>
-      )}
     </>
   );
 }

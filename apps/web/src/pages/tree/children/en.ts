@@ -62,7 +62,12 @@ export const en = {
   'title.selection': ({ label }) => `Delete the selected znodes from ${label}?`,
   'title.rule': ({ label }) => `Clean up znodes in ${label}`,
   'rule.about': ({ path }) =>
-    `Finds znodes below ${path} that have no children, and whose data and children have not changed for a time.`,
+    `Finds what locks leave behind below ${path}: empty znodes that once had children, among at least 100 with similar names. Znodes of known applications are kept.`,
+  'rule.aboutWide': ({ path }) =>
+    `Finds all znodes below ${path} that have no children and have not changed for a time. Znodes of known applications are kept.`,
+  'rule.anyChildless': 'Not only leftovers of locks',
+  'rule.warning':
+    'Old and childless does not mean unused. Settings, flags and queued work of an application that Vivarium does not know look the same. Check the samples before you delete.',
   'rule.days': 'Unchanged for (days)',
   'rule.anyDepth': 'At any depth',
   'rule.withoutData': 'Only znodes without data',
@@ -74,12 +79,15 @@ export const en = {
   'deletes.below': ({ path }) => `: all that match the rule, at any depth below ${path}.`,
   'deletes.data': ({ n, size }) => `${many(n, 'has', 'have')} data, ${size} in all.`,
   list: 'Show the list',
+  samples: 'Samples',
   keeps: 'Keeps',
   'keeps.recent': ({ n }) => `${count(n)} that changed more recently.`,
   'keeps.undated': ({ n }) => `${count(n)} whose children changed at an unknown time.`,
   'keeps.inUse': ({ n }) => `${count(n)} in use by a live session.`,
-  'keeps.managed': ({ n }) =>
-    `${count(n)} of Kafka, ClickHouse or Solr, where old znodes without children are in use.`,
+  'keeps.managed': ({ n }) => `${many(n, 'that belongs', 'that belong')} to an application.`,
+  'keeps.maybeManaged': ({ n }) => `${count(n)} that may belong to an application.`,
+  'keeps.notLock': ({ n }) =>
+    `${many(n, 'that does not look like a leftover of a lock', 'that do not look like leftovers of locks')}.`,
   'keeps.protected': ({ n }) => `${count(n)} in protected paths.`,
   'keeps.hidden': ({ n }) => `${count(n)} that Vivarium may not read.`,
   'keeps.changedSince': ({ n }) => `${count(n)} that changed since the table was read.`,
@@ -90,7 +98,15 @@ export const en = {
   undo: 'Undo',
   'undo.yes': 'Possible from the job. Versions and creation times start again.',
   'undo.no': 'Not possible: the znodes are too many or too large. Export them first.',
-  commands: 'Use the application’s own command instead, which also updates its other records:',
+  'application.known': ({ name, path }) => `${name} keeps its state below ${path}.`,
+  'application.maybe': ({ name, path }) =>
+    `${name} keeps its state directly below ${path}, so other znodes there may belong to it too.`,
+  'application.unknown': ({ path }) =>
+    `Vivarium could not read enough of ${path} to rule out that an application uses it.`,
+  'application.advice':
+    'Deleting an application’s znodes can stop it or lose its data, and undo does not repair that. Use its own tools.',
+  applicationsToo: 'Delete these znodes anyway. I know that the application does not need them.',
+  commands: 'If the replica or partition will never be used again, run this in ClickHouse:',
   rate: 'Deletes per second',
   'rate.range': ({ n }) => `Enter a whole number from 1 to ${count(n)}.`,
   takes: ({ time }) => `Takes at least ${time}, as a job. If you cancel, what is deleted stays deleted.`,

@@ -1,0 +1,49 @@
+import { nameOf, parentOf } from '@vivarium/jute';
+import type { TreeReader } from '../../../tree/tree-reader.ts';
+import type { Owner, Owners } from '../../../tree/unused.ts';
+import { type Claims, claimsAt } from './claims.ts';
+import { clickhouseCommand } from './clickhouse-commands.ts';
+
+/**
+ * Finds the owner of a znode by examining each of its ancestors. The list of applications would not do: it is cached,
+ * and its search has limits of depth and width. Each ancestor is examined once, so use an instance for one task only.
+ */
+export class ApplicationOwners implements Owners {
+  readonly #tree: TreeReader;
+  readonly #namesMax: number;
+  readonly #claims = new Map<string, Promise<Claims>>();
+
+  /** `namesMax` is the longest list of children that may be requested. */
+  constructor(tree: TreeReader, namesMax: number) {
+    this.#tree = tree;
+    this.#namesMax = namesMax;
+  }
+
+  async of(path: string): Promise<Owner | null> {
+    if (path === '/') return null;
+    const parent = parentOf(path);
+    const above = await this.of(parent);
+    if (above?.isKnown === true) return above;
+    const { parts, rest } = await this.#claimsAt(parent);
+    return surer(above, parts.get(nameOf(path)) ?? rest);
+  }
+
+  async within(path: string): Promise<Owner | null> {
+    const above = await this.of(path);
+    return above?.isKnown === true ? above : surer(above, (await this.#claimsAt(path)).rest);
+  }
+
+  commandFor(path: string): Promise<string | null> {
+    return clickhouseCommand(this.#tree, path);
+  }
+
+  #claimsAt(path: string): Promise<Claims> {
+    const claims = this.#claims.get(path) ?? claimsAt(this.#tree, path, this.#namesMax);
+    this.#claims.set(path, claims);
+    return claims;
+  }
+}
+
+function surer(outer: Owner | null, inner: Owner | null): Owner | null {
+  return inner?.isKnown === true ? inner : (outer ?? inner);
+}

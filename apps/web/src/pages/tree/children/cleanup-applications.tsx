@@ -1,0 +1,35 @@
+import type { JobItem } from '@vivarium/contract';
+import { visible } from '../../../shared/path.ts';
+import css from './children.module.css';
+import { useChildrenTexts } from './en.ts';
+
+/** Names the applications that a clean-up met, and their own commands for the selected znodes. */
+export function CleanupApplications({ items }: { readonly items: readonly JobItem[] }) {
+  const t = useChildrenTexts();
+  const applications = items.filter(({ what }) => what === 'application' || what === 'maybeApplication');
+  const commands = items.filter(({ what }) => what === 'command').map(({ detail }) => visible(detail ?? ''));
+  if (applications.length === 0) return null;
+  return (
+    <div className={`${css.warn} ${css.wraps}`} data-testid="cleanup-applications">
+      {applications.map(({ what, path, detail }) => {
+        const key = detail === null ? 'unknown' : what === 'application' ? 'known' : 'maybe';
+        return (
+          <p key={`${what} ${path} ${detail}`}>
+            {t(`application.${key}`, { name: detail ?? '', path: visible(path) })}
+          </p>
+        );
+      })}
+      <p>{t('application.advice')}</p>
+      {commands.length === 0 ? null : (
+        <div data-testid="cleanup-commands">
+          <p>{t('commands')}</p>
+          {commands.map((command) => (
+            <p key={command} className={`mono ${css.command}`}>
+              {command}
+            </p>
+          ))}
+        </div>
+      )}
+    </div>
+  );
+}

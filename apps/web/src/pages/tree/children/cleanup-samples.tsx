@@ -1,0 +1,36 @@
+import { useQuery } from '@tanstack/react-query';
+import type { JobItem } from '@vivarium/contract';
+import { nodeQuery } from '../../../shared/api/tree.ts';
+import { visible } from '../../../shared/path.ts';
+import { bytesOfBase64 } from '../../../shared/wire/bytes.ts';
+import css from './children.module.css';
+import { useChildrenTexts } from './en.ts';
+
+const SHOWN_CHARS = 80;
+
+/** Shows the names and values of some znodes that a rule deletes. */
+export function CleanupSamples({ samples }: { readonly samples: readonly JobItem[] }) {
+  const t = useChildrenTexts();
+  return (
+    <ul className={css.samples} data-testid="cleanup-samples">
+      {samples.map(({ path, bytes }) => (
+        <li key={path}>
+          <span className="mono">{visible(path)}</span>
+          {bytes === 0 ? <span className={css.soft}>{t('value.empty')}</span> : <Value path={path} />}
+        </li>
+      ))}
+    </ul>
+  );
+}
+
+/** Reads the value as the tree does, so that masks apply and the stored preview holds no data. */
+function Value({ path }: { readonly path: string }) {
+  const t = useChildrenTexts();
+  const { data: node, isError } = useQuery(nodeQuery(path));
+  if (node === undefined) return <span className={css.soft}>{isError ? t('unknown') : '…'}</span>;
+  if (node.isMasked === true) return <span className={css.soft}>{t('value.masked')}</span>;
+  const text = new TextDecoder().decode(bytesOfBase64(node.data)).replace(/\s+/g, ' ');
+  if (/[\p{Cc}\uFFFD]/u.test(text)) return <span className={css.soft}>{t('value.binary')}</span>;
+  const shown = text.length > SHOWN_CHARS ? `${text.slice(0, SHOWN_CHARS)}…` : text;
+  return <span className={`mono ${css.soft}`}>{visible(shown)}</span>;
+}
