@@ -3,6 +3,10 @@ import { writeGuard } from './guard.ts';
 import { aclView } from './node.ts';
 import { closed, znodePath } from './scalars.ts';
 
+const planId = Type.String({ pattern: '^[a-z0-9-]{1,40}$' });
+const copyKind = Type.Union([Type.Literal('copy'), Type.Literal('move')]);
+const treeAcl = Type.Array(aclView, { minItems: 1, maxItems: 100 });
+
 /**
  * Starts a `deletePlan` job, which examines a subtree before it is deleted. The job's `counts` are:
  * - persistent, ephemeral, container, ttl: znodes by kind. If the dashboard has no replica of the tree, containers
@@ -28,7 +32,7 @@ export type DeletePlanBody = Static<typeof deletePlanBody>;
 export const deleteTreeBody = Type.Object(
   {
     /** Id of the finished `deletePlan` job. */
-    plan: Type.String({ pattern: '^[a-z0-9-]{1,40}$' }),
+    plan: planId,
     /** Digest of the subtree from the `deletePlan` job. The delete fails if the subtree has changed since. */
     digest: Type.String({ pattern: '^[0-9a-f]{64}$' }),
     /** The znode's name, typed by the user to confirm; required to delete more than `TYPED_NAME_ABOVE` znodes. */
@@ -44,8 +48,14 @@ export type DeleteTreeBody = Static<typeof deleteTreeBody>;
 /**
  * Starts a `copyPlan` job, which examines a subtree before it is copied or moved. Its `counts` are: nodes, kindUnknown
  * (znodes that are copied as persistent ones, but may be containers or TTL nodes), and those of sequence counters.
+ *
+ * With `target`, it makes the plan of that copy or move, and needs the same rights. It then also counts create, delete,
+ * skipped (ephemerals) and failed (znodes that cannot be copied).
  */
-export const copyPlanBody = Type.Object({ path: znodePath }, closed);
+export const copyPlanBody = Type.Object(
+  { path: znodePath, target: Type.Optional(znodePath), kind: Type.Optional(copyKind) },
+  closed,
+);
 export type CopyPlanBody = Static<typeof copyPlanBody>;
 
 /**
@@ -54,15 +64,21 @@ export type CopyPlanBody = Static<typeof copyPlanBody>;
  */
 export const copyTreeBody = Type.Object(
   {
-    kind: Type.Union([Type.Literal('copy'), Type.Literal('move')]),
+    kind: copyKind,
     path: znodePath,
-    /** Path of the copy; it must not exist. */
+    /** Path of the copy; it must not exist. Missing parents are created. */
     target: znodePath,
+    /** Id of a finished `copyPlan` job with the same kind, path and target. Without it, the job makes its own plan. */
+    plan: Type.Optional(planId),
     guard: Type.Optional(writeGuard),
   },
   closed,
 );
 export type CopyTreeBody = Static<typeof copyTreeBody>;
+
+/** Starts an `aclPlan` job. Its `counts` are: change, same (the znode already has this ACL), failed. */
+export const aclPlanBody = Type.Object({ path: znodePath, acl: treeAcl }, closed);
+export type AclPlanBody = Static<typeof aclPlanBody>;
 
 /**
  * Starts an `acl` job, which sets one ACL on every znode of a subtree. Its `counts` are: set, same (the znode already
@@ -71,7 +87,9 @@ export type CopyTreeBody = Static<typeof copyTreeBody>;
 export const aclTreeBody = Type.Object(
   {
     path: znodePath,
-    acl: Type.Array(aclView, { minItems: 1, maxItems: 100 }),
+    acl: treeAcl,
+    /** Id of a finished `aclPlan` job with the same path and ACL. Without it, the job makes its own plan. */
+    plan: Type.Optional(planId),
     guard: Type.Optional(writeGuard),
   },
   closed,

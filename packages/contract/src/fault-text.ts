@@ -301,6 +301,14 @@ export const FAULT_TEXTS = {
     meaning: 'The list of children has expired.',
     next: 'Refresh the table, and select again.',
   },
+  PARTLY_DONE: {
+    meaning: 'The job made some of its writes, but not all.',
+    next: 'The result lists each znode that was left, with the reason.',
+  },
+  PARENT_CHANGED: {
+    meaning: 'The parent was created, replaced or given another ACL after the preview.',
+    next: 'Preview again.',
+  },
   PLAN_NOT_READY: {
     meaning: 'The plan does not exist, is not finished, or has failed.',
     next: 'Create a new plan.',

@@ -96,6 +96,7 @@ export {
   backupTrigger,
 } from './backups.ts';
 export {
+  type AclPlanBody,
   type AclTreeBody,
   aclTreeBody,
   type CopyPlanBody,
@@ -379,6 +380,7 @@ export {
   PATH_BYTES_MAX,
   PATH_DEPTH_MAX,
   PAUSES_MS,
+  PLAN_ROWS_PAGE,
   PLANT_NODES_MAX,
   PLANT_SIBLINGS_MAX,
   QUEUE_BYTES_MAX,
@@ -473,6 +475,7 @@ export {
   RESTORE_LISTED,
   type RestoreBody,
   type RestorePlan,
+  type RestorePlanBody,
   type RestoreStep,
   type RestoreWarning,
   restoreBody,
@@ -480,6 +483,7 @@ export {
   restorePlanQuery,
   type TxnTimeView,
 } from './past.ts';
+export type { PlanRow, PlanRows, PlanRowsQuery, PlanValue, PlanWarning } from './plan.ts';
 export { type PlantNode, type PlantView, plantNode, plantView } from './plant.ts';
 export {
   type QuotaBody,

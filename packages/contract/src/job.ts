@@ -30,6 +30,10 @@ export const jobKind = Type.Union([
   Type.Literal('cleanupPlan'),
   /** Deletes the znodes of a `cleanupPlan` that have not changed since. */
   Type.Literal('cleanup'),
+  /** Plans an `acl` job; changes nothing. */
+  Type.Literal('aclPlan'),
+  /** Plans a `restore` job; changes nothing. */
+  Type.Literal('restorePlan'),
 ]);
 export type JobKind = Static<typeof jobKind>;
 
@@ -37,9 +41,11 @@ export const jobState = Type.Union([
   Type.Literal('running'),
   /** The job waits for a connection or a quorum. It resumes automatically and can be cancelled. */
   Type.Literal('waiting'),
+  /** The job has reached its end. If it left something undone, its `fault` is PARTLY_DONE. */
   Type.Literal('done'),
   /** The job was cancelled; changes that it had already made remain. */
   Type.Literal('cancelled'),
+  /** An error stopped the job, or it could make none of its writes. `fault` is the reason. */
   Type.Literal('failed'),
   /** The dashboard's server stopped while the job was running. */
   Type.Literal('interrupted'),
@@ -59,9 +65,9 @@ export const jobPlan = Type.Object(
     paths: Type.Array(znodePath),
     /** Number of znodes that the job will write or delete. */
     nodes: Type.Integer(),
-    /** Details as [name, value] pairs, such as `['create', 12]`. A delete and an import have those of their preview. */
+    /** The counts of the plan as [name, value] pairs, such as `['create', 12]`, with those of its warnings. */
     counts: Type.Array(Type.Tuple([Type.String(), Type.Integer()])),
-    /** For a delete or an import: id of the `deletePlan` or `importPlan` job, whose results list the znodes. */
+    /** Id of the job that made the plan; absent if the waiting job made it. */
     preview: Type.Optional(Type.String()),
     /** For an import: whether it overwrites znodes that differ. */
     overwrite: Type.Optional(Type.Boolean()),
@@ -77,6 +83,10 @@ export type JobPlan = Static<typeof jobPlan>;
 
 /**
  * State of a background job. The keys of `counts` are documented per kind in bulk.ts, search.ts and transfer.ts.
+ *
+ * Every job that writes carries out a plan, whose rows /api/jobs/plan returns. A znode that has changed since the plan
+ * is left alone, and counts as `changedSince`. Except in a clean-up it also counts as `failed`, and is a `failed` item
+ * whose `detail` is BADVERSION, RECREATED, NODEEXISTS, NONODE, NOTEMPTY or PARENT_CHANGED.
  *
  * Jobs that create znodes, and their plans, also have these counts of sequence counters if they are above 0:
  * - countersDue (plans), countersRestored: parents whose counter is raised; counterSteps: by how much in all.
@@ -112,11 +122,11 @@ export const jobView = Type.Object(
     items: Type.Integer(),
     itemsFound: Type.Integer(),
     /**
-     * Digest of the subtree that a `deletePlan` job examined. The delete request must include this digest, and fails if
-     * the subtree has changed since. A `compare` job has the zxids of both sides at its start here.
+     * Digest of what a finished plan expects, which a request to delete or to restore must include. A `compare` job has
+     * the zxids of both sides at its start here.
      */
     digest: orNull(Type.String()),
-    /** Why the job failed or is waiting. Changes that the job has already made are not rolled back. */
+    /** Why the job failed, waits or is only partly done. Changes that the job has already made are not rolled back. */
     fault: orNull(fault),
     /** Size of the file for download; null if there is none. */
     fileBytes: orNull(Type.Integer()),

@@ -70,12 +70,14 @@ export const UNDO_BYTES_MAX = 10_485_760;
 export const JOBS_KEPT = 100;
 
 const READ_ONLY_JOBS = [
+  'aclPlan',
   'cleanupPlan',
   'compare',
   'copyPlan',
   'deletePlan',
   'export',
   'importPlan',
+  'restorePlan',
   'search',
   'sizes',
 ] as const;
@@ -103,6 +105,8 @@ export const CLEANUP_RATE_MAX = 10_000;
 export const JOB_ITEMS_MAX = 10_000;
 /** Page size of a job's list of results. */
 export const JOB_ITEMS_PAGE = 500;
+/** Most rows of a plan in one response. */
+export const PLAN_ROWS_PAGE = 200;
 /** Interval at which messages between members are counted, ms. */
 export const LINK_COUNTS_MS = 50;
 /** Number of children of a znode in one page of a paginated listing. */

@@ -205,6 +205,16 @@ export const restorePlan = Type.Object(
 export type RestorePlan = Static<typeof restorePlan>;
 
 /**
+ * Starts a `restorePlan` job, which stores the plan of a restore. Its `counts` are: create, change, same, kept, skipped
+ * (ephemeral in the past state), hidden, failed, bytes.
+ */
+export const restorePlanBody = Type.Object(
+  { path: znodePath, at: fixedMoment, below: Type.Boolean() },
+  closed,
+);
+export type RestorePlanBody = Static<typeof restorePlanBody>;
+
+/**
  * Request body that starts a `restore` job, which resets znodes to a past state. Znodes created since then are not
  * deleted.
  *
@@ -219,7 +229,9 @@ export const restoreBody = Type.Object(
     at: fixedMoment,
     /** Whether to restore everything below the path too. */
     below: Type.Boolean(),
-    /** Digest from the restore plan. The restore fails if the znodes have changed since. */
+    /** Id of a finished `restorePlan` job with the same path, `at` and `below`. */
+    plan: Type.Optional(Type.String({ pattern: '^[a-z0-9-]{1,40}$' })),
+    /** Digest from the restore plan. Without `plan`, the restore fails if any of the znodes has changed since. */
     digest: Type.String({ pattern: '^[0-9a-f]{64}$' }),
     /** The znode's name, typed by the user to confirm; required to write more than `TYPED_NAME_ABOVE` znodes. */
     typedName: Type.Optional(Type.String({ maxLength: 65_536 })),

@@ -175,7 +175,12 @@ export type UploadResult = Static<typeof uploadResult>;
  * `BAD_UPLOAD`, the line number and an `IMPORT_FAILURES` code.
  */
 export const importPlanBody = Type.Object(
-  { upload: Type.String({ pattern: '^[a-z0-9-]{1,40}$' }), target: Type.Optional(znodePath) },
+  {
+    upload: Type.String({ pattern: '^[a-z0-9-]{1,40}$' }),
+    target: Type.Optional(znodePath),
+    /** If true, existing znodes keep their ACL. By default they get the file's, if it has one. */
+    keepAcls: Type.Optional(Type.Boolean()),
+  },
   closed,
 );
 export type ImportPlanBody = Static<typeof importPlanBody>;

@@ -1,4 +1,11 @@
-import { aclTreeBody, copyPlanBody, copyTreeBody, deletePlanBody, deleteTreeBody } from '../bulk.ts';
+import {
+  aclPlanBody,
+  aclTreeBody,
+  copyPlanBody,
+  copyTreeBody,
+  deletePlanBody,
+  deleteTreeBody,
+} from '../bulk.ts';
 import { jobResult } from '../job.ts';
 import { searchBody, sizesBody } from '../search.ts';
 import type { RouteTable } from './route.ts';
@@ -9,6 +16,7 @@ export const bulkRoutes = {
   'POST /api/bulk/delete': { right: 'edit', body: deleteTreeBody, response: jobResult },
   'POST /api/bulk/copy-plan': { right: 'view', body: copyPlanBody, response: jobResult },
   'POST /api/bulk/copy': { right: 'edit', body: copyTreeBody, response: jobResult },
+  'POST /api/bulk/acl-plan': { right: 'view', body: aclPlanBody, response: jobResult },
   'POST /api/bulk/acl': { right: 'edit', body: aclTreeBody, response: jobResult },
   'POST /api/bulk/search': { right: 'view', body: searchBody, response: jobResult },
   'POST /api/bulk/sizes': { right: 'view', body: sizesBody, response: jobResult },

@@ -9,6 +9,7 @@ import {
   jobResult,
   resumeBody,
 } from '../job.ts';
+import { planRows, planRowsQuery } from '../plan.ts';
 import type { RouteTable } from './route.ts';
 
 /** Jobs and their results. Users who have only the `view` right can still cancel their own jobs. */
@@ -16,6 +17,7 @@ export const jobsRoutes = {
   'GET /api/jobs': { right: 'view', response: jobList, allowsTrailingSlash: true },
   'GET /api/jobs/one': { right: 'view', query: jobQuery, response: jobResult },
   'GET /api/jobs/items': { right: 'view', query: jobItemsQuery, response: jobItems },
+  'GET /api/jobs/plan': { right: 'view', query: planRowsQuery, response: planRows, timeout: 'patient' },
   'GET /api/jobs/file': {
     right: 'export',
     query: jobFileQuery,

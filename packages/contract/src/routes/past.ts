@@ -12,6 +12,7 @@ import {
   pastSteps,
   restoreBody,
   restorePlan,
+  restorePlanBody,
   restorePlanQuery,
   restoreWarnings,
 } from '../past.ts';
@@ -47,5 +48,6 @@ export const pastRoutes = {
     response: restoreWarnings,
     timeout: 'patient',
   },
+  'POST /api/past/restore-plan': { right: 'view', body: restorePlanBody, response: jobResult },
   'POST /api/past/restore': { right: 'edit', body: restoreBody, response: jobResult, timeout: 'patient' },
 } satisfies RouteTable;

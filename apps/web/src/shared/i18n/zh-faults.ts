@@ -203,6 +203,8 @@ export const zhFaults: Record<FaultCode, FaultText> = {
   SUBTREE_CHANGED: { meaning: '子树在统计之后发生了变化。没有写入任何内容。', next: '请重新核对后再继续。' },
   PAST_NOT_KEPT: { meaning: 'Vivarium 没有这一时刻的记录。', next: '请选择更晚的时刻，或返回实时视图。' },
   LISTING_GONE: { meaning: '子节点列表已过期。', next: '请刷新表格后重新选择。' },
+  PARTLY_DONE: { meaning: '任务只完成了一部分写入。', next: '结果中列出了每个未处理的节点及其原因。' },
+  PARENT_CHANGED: { meaning: '预览之后，父节点被创建、替换或修改了 ACL。', next: '请重新预览。' },
   PLAN_NOT_READY: { meaning: '计划不存在、尚未完成或没有成功。', next: '请重新生成计划。' },
   TOO_MANY_NODES: { meaning: '单个任务或上传的文件最多包含 2,000,000 个节点。', next: '请选择更小的子树。' },
   TARGET_INSIDE: { meaning: '目标就是该节点本身或在其内部。', next: '请选择子树之外的路径。' },

@@ -1,0 +1,100 @@
+import Type, { type Static } from 'typebox';
+import { aclView } from './node.ts';
+import { closed, hex64, orNull, version, znodePath } from './scalars.ts';
+import { createKind } from './write.ts';
+
+/** A warning about a step. A plan counts the steps that have each, under the same name, if there are any. */
+const planWarning = Type.Union([
+  /** The new ACL of an existing znode permits something that its current one does not. */
+  Type.Literal('wider'),
+  /** The ACL of a new znode permits something that its parent's does not. */
+  Type.Literal('widerThanParent'),
+  /** By the ACL of the znode or of its parent, the dashboard's login may not make this write. */
+  Type.Literal('denied'),
+  /** The znode is below a protected path that the request does not confirm, so the job will skip it. */
+  Type.Literal('belowProtected'),
+  /** The write exceeds a hard quota. Servers with `enforceQuota` refuse it. */
+  Type.Literal('overHardQuota'),
+  /** The write exceeds a soft quota, which servers only log. */
+  Type.Literal('overSoftQuota'),
+  /** The ACL has a scheme, such as `sasl`, that servers refuse unless they have a provider for it. */
+  Type.Literal('schemeUnverified'),
+  /** The znode has a TTL, which servers refuse without `extendedTypesEnabled`. */
+  Type.Literal('ttlUnverified'),
+]);
+export type PlanWarning = Static<typeof planWarning>;
+
+/** An excerpt of a value. The old and the new value of a step are cut at the same place, near their first difference. */
+const planValue = Type.Object(
+  {
+    /** Size of the whole value. */
+    bytes: Type.Integer(),
+    /** Null if the value is not text, or is masked. */
+    text: orNull(Type.String()),
+    /** Whether the value goes on before and after the excerpt. */
+    isCutBefore: Type.Boolean(),
+    isCutAfter: Type.Boolean(),
+    isMasked: Type.Boolean(),
+  },
+  closed,
+);
+export type PlanValue = Static<typeof planValue>;
+
+/** One row of a plan. */
+const planRow = Type.Object(
+  {
+    /**
+     * - `change` sets the data, the ACL or both, whichever the row has.
+     * - `counter` raises the znode's sequence counter to `counter`.
+     * - `none` writes nothing: `what` and `detail` say why, as in a job's item.
+     */
+    op: Type.Union([
+      Type.Literal('create'),
+      Type.Literal('change'),
+      Type.Literal('delete'),
+      Type.Literal('counter'),
+      Type.Literal('none'),
+    ]),
+    path: znodePath,
+    /** What the znode must still be for a `change` or a `delete`. A `create` expects that it is absent. */
+    expects: Type.Optional(Type.Object({ czxid: orNull(hex64), version: orNull(version) }, closed)),
+    /** `before` is null for a new znode, and in an undo. */
+    data: Type.Optional(Type.Object({ before: orNull(planValue), after: planValue }, closed)),
+    /** `before` is null for a new znode, and if it is unknown. Digest ids are masked as `user:x`. */
+    acl: Type.Optional(
+      Type.Object({ before: orNull(Type.Array(aclView)), after: Type.Array(aclView) }, closed),
+    ),
+    kind: Type.Optional(createKind),
+    ttlMs: Type.Optional(Type.Integer()),
+    counter: Type.Optional(Type.Integer()),
+    /** Set for a parent that is created only because it is missing. */
+    isMissingParent: Type.Optional(Type.Literal(true)),
+    /** Set for a new znode that gets the ACL of its restricted parent. */
+    inheritsAcl: Type.Optional(Type.Literal(true)),
+    what: Type.Optional(Type.String()),
+    detail: Type.Optional(Type.String()),
+    warnings: Type.Array(planWarning),
+  },
+  closed,
+);
+export type PlanRow = Static<typeof planRow>;
+
+/** Query for the rows of a preview, or of the plan that a job waits with or carries out. */
+export const planRowsQuery = Type.Object(
+  {
+    id: Type.String({ pattern: '^[a-z0-9-]{1,40}$' }),
+    /** Number of rows to skip. */
+    from: Type.Optional(Type.String({ pattern: '^[0-9]{1,8}$' })),
+    /** Returns only the rows with this warning or, for `none`, those that write nothing. */
+    only: Type.Optional(Type.Union([...planWarning.anyOf, Type.Literal('none')])),
+  },
+  closed,
+);
+export type PlanRowsQuery = Static<typeof planRowsQuery>;
+
+/** Up to PLAN_ROWS_PAGE rows, in the order in which the job carries them out. */
+export const planRows = Type.Object(
+  { from: Type.Integer(), rows: Type.Array(planRow), more: Type.Boolean() },
+  closed,
+);
+export type PlanRows = Static<typeof planRows>;
