@@ -305,6 +305,19 @@ export const FAULT_TEXTS = {
     meaning: 'The job made some of its writes, but not all.',
     next: 'The result lists each znode that was left, with the reason.',
   },
+  NOTHING_WRITTEN: {
+    meaning: 'The job could make none of its writes.',
+    next: 'The result lists each znode with the reason.',
+  },
+  CHILDREN_UNREADABLE: {
+    meaning: 'The ACL of this znode does not let Vivarium list its children, so they were left out.',
+    next: 'Run the job again once the znode can be read.',
+  },
+  REPLACED_WHILE_WRITTEN: {
+    meaning:
+      'Another client replaced the znode just as the job wrote it, so the job has overwritten the new znode.',
+    next: 'Check its value and its ACL.',
+  },
   PARENT_CHANGED: {
     meaning: 'The parent was created, replaced or given another ACL after the preview.',
     next: 'Preview again.',

@@ -45,6 +45,10 @@ export const STORE_TEXTS = {
     lost: 'Some or all results of the job are missing.',
     fix: 'Run the job again, or delete the file.',
   },
+  plan: {
+    lost: 'The plan cannot be carried out or resumed.',
+    fix: 'Preview the job again, and delete the file.',
+  },
   export: { lost: 'The export is incomplete and cannot be downloaded.', fix: 'Export the znodes again.' },
   undo: {
     lost: 'This undo is refused; only a job that a crash interrupted can be undone up to its last complete step.',

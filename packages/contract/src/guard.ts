@@ -168,6 +168,10 @@ export const undoView = Type.Object(
     kindUnknown: Type.Optional(Type.Integer()),
     /** Absent if no sequence counter is too low after the writes. */
     counters: Type.Optional(counterPlan),
+    /** Number of znodes whose earlier ACL permits something that the current one does not; absent if 0. */
+    wider: Type.Optional(Type.Integer()),
+    /** Up to ten parents that have been deleted since, so that the znodes below them cannot come back. */
+    missingParents: Type.Optional(Type.Array(znodePath)),
     steps: Type.Array(
       Type.Object(
         {
@@ -181,6 +185,7 @@ export const undoView = Type.Object(
           path: znodePath,
           /** Version that the znode must still have for this step to succeed; null for `create` and `setQuota`. */
           expectsVersion: orNull(version),
+          isWider: Type.Optional(Type.Boolean()),
         },
         closed,
       ),

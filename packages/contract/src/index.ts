@@ -331,6 +331,7 @@ export {
   jobView,
   type ResumeBody,
   resumeBody,
+  type WritingJob,
 } from './job.ts';
 export { isOpenEntry, KEEPER_SYSTEM_PATH, keeperReleaseOf, storedAcl } from './keeper.ts';
 export { type KraftMigration, kraftMigrationOf } from './kraft.ts';

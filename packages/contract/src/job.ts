@@ -1,7 +1,7 @@
 import Type, { type Static } from 'typebox';
 import { fault } from './fault.ts';
 import { undoOffer, writeGuard } from './guard.ts';
-import { REASON_MIN } from './limits.ts';
+import { REASON_MIN, type ReadOnlyJob } from './limits.ts';
 import { aclView } from './node.ts';
 import { closed, orNull, wallMs, znodePath } from './scalars.ts';
 
@@ -36,6 +36,7 @@ export const jobKind = Type.Union([
   Type.Literal('restorePlan'),
 ]);
 export type JobKind = Static<typeof jobKind>;
+export type WritingJob = Exclude<JobKind, ReadOnlyJob>;
 
 export const jobState = Type.Union([
   Type.Literal('running'),

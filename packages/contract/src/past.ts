@@ -205,8 +205,8 @@ export const restorePlan = Type.Object(
 export type RestorePlan = Static<typeof restorePlan>;
 
 /**
- * Starts a `restorePlan` job, which stores the plan of a restore. Its `counts` are: create, change, same, kept, skipped
- * (ephemeral in the past state), hidden, failed, bytes.
+ * Starts a `restorePlan` job, which stores the plan of a restore. Its `counts` are: create, change, same, conflict (now
+ * ephemeral or of another kind), skipped (ephemeral in the past state), hidden, failed, bytes.
  */
 export const restorePlanBody = Type.Object(
   { path: znodePath, at: fixedMoment, below: Type.Boolean() },

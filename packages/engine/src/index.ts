@@ -82,7 +82,7 @@ export { EPOCH_FILES, EPOCH_TEMPORARY, EpochError, settledEpochs } from './quoru
 export { ObserverTap, type TapPhase, type TapPorts } from './quorum/tap/observer-tap.ts';
 export type { LearnerTraffic } from './quorum/zab/learner-handler.ts';
 export type { Epochs, QuorumTimes } from './quorum/zab/role-ports.ts';
-export { type AuthId, allows } from './tree/acl.ts';
+export { type AuthId, allows, fixAcl } from './tree/acl.ts';
 export { applyTxn } from './tree/apply-txn.ts';
 export { BytePattern } from './tree/byte-pattern.ts';
 export { DataTree, NO_NODE, type NodeId } from './tree/data-tree.ts';

@@ -1,3 +1,4 @@
+export { fixAcl } from '@vivarium/engine';
 export { CANARY_PATH, Canary, type CanaryOptions } from './canary.ts';
 export { type Clock, systemClock } from './clock.ts';
 export { configuredMembers } from './configured-members.ts';

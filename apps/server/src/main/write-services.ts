@@ -15,11 +15,10 @@ import { UndoStore } from '../writes/guard/undo-store.ts';
 import { JobRunner } from '../writes/jobs/job-runner.ts';
 import { UnfinishedMark } from '../writes/jobs/unfinished-mark.ts';
 import { Uploads } from '../writes/jobs/uploads.ts';
-import { allWorks } from '../writes/jobs/works/all-works.ts';
-import { digestOfTree } from '../writes/jobs/works/delete-tree.ts';
-import { effectOf } from '../writes/jobs/works/job-plan.ts';
+import { allWorks, planFor } from '../writes/jobs/works/all-works.ts';
 import type { Tools } from '../writes/jobs/works/tools.ts';
 import { memberActions } from '../writes/members/member-actions.ts';
+import { effectOf } from '../writes/plans/job-effect.ts';
 import { Identity } from '../writes/znodes/identity.ts';
 import { Quotas } from '../writes/znodes/quotas.ts';
 import { ZnodeWriter } from '../writes/znodes/znode-writer.ts';
@@ -83,7 +82,7 @@ export async function openGuard(context: EnsembleContext, options: WriteOptions)
 /** Creates the job runner, with the uploads that jobs read and the approvals that they wait for. */
 export async function openJobs(
   context: EnsembleContext,
-  { writes, undo, missing }: Awaited<ReturnType<typeof openGuard>>,
+  { writes, undo, missing, identity, quotas }: Awaited<ReturnType<typeof openGuard>>,
   { alerts, past }: History,
   comparable: ReadonlyMap<string, Side>,
   { listings }: Readers,
@@ -101,15 +100,31 @@ export async function openJobs(
     missing('uploads', id, 'BAD_UPLOAD'),
   );
   const unfinished = await UnfinishedMark.open(join(state.dir, 'unfinished.key'));
-  const hides: Tools['hides'] = (author, path) => hiddenFrom(context, author)(path);
+  const toolsOf = (runner: JobRunner): Tools => ({
+    ...reading,
+    writes,
+    undo,
+    identity,
+    quotas,
+    jobs: runner,
+    uploads,
+    sides,
+    pastAt: past.treeAt,
+    unfinished,
+    listings,
+    ownersIn: (reader) => new ApplicationOwners(reader, JOB_NODES_MAX),
+    connection,
+    wallMs,
+    hides: (author, path) => hiddenFrom(context, author)(path),
+    aliasOf: (session) => aliases.of(session),
+    watchesOn: (paths) => source.sessions.watchesOn(paths),
+  });
   const approvals = new Approvals({
     rules,
     may,
     audit,
     connection,
-    undo,
-    digestOf: (job, path) => digestOfTree(job, reading, path),
-    effectOf: (job) => effectOf(job, { ...reading, jobs, undo, pastAt: past.treeAt, hides }),
+    effectOf: async (job) => effectOf(await planFor(job, toolsOf(jobs)), past.treeAt),
     wallMs,
     onAlone: ({ spec }, { who }, reason) =>
       alerts.report('no-approval', `${spec.kind} ${spec.path} by ${who}: ${reason}`),
@@ -117,25 +132,7 @@ export async function openJobs(
   const checks = new JobChecks({ rules, may, audit, connection, writes, approvals });
   const jobs: JobRunner = await JobRunner.open({
     dir: join(state.recordsDir, 'jobs'),
-    works: (runner) =>
-      allWorks({
-        ...reading,
-        writes,
-        undo,
-        audit,
-        jobs: runner,
-        uploads,
-        sides,
-        pastAt: past.treeAt,
-        unfinished,
-        listings,
-        ownersIn: (reader) => new ApplicationOwners(reader, JOB_NODES_MAX),
-        connection,
-        wallMs,
-        hides,
-        aliasOf: (session) => aliases.of(session),
-        watchesOn: (paths) => source.sessions.watchesOn(paths),
-      }),
+    works: (runner) => allWorks(toolsOf(runner)),
     checks,
     missing: (id) => missing('jobs', id, 'NOT_FOUND'),
     audit,

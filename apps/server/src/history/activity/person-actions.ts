@@ -81,7 +81,8 @@ export class PersonActions {
   }
 
   #outcome({ of, outcome }: Line): void {
-    if (typeof of === 'number' && outcome !== 'ok' && outcome !== 'UNKNOWN_OUTCOME') this.#failed.add(of);
+    const mayHaveWritten = outcome === 'ok' || outcome === 'PARTLY_DONE' || outcome === 'UNKNOWN_OUTCOME';
+    if (typeof of === 'number' && !mayHaveWritten) this.#failed.add(of);
   }
 }
 

@@ -16,7 +16,7 @@ import type { Status, Transactions, Writer } from '../../source/source.ts';
 import type { SessionAliases } from '../../storage/session-aliases.ts';
 import type { Hides } from '../../tree/masked-tree.ts';
 import { kindsOf } from '../../tree/node-kind.ts';
-import { planRestore, presentOf } from '../../writes/jobs/works/plan-restore.ts';
+import { countRestore, presentOf } from '../../writes/jobs/works/restore-plan.ts';
 import type { Activity } from '../activity/open-activity.ts';
 import { Comparisons, type Later } from './compare.ts';
 import { membersThen } from './members-then.ts';
@@ -95,7 +95,8 @@ export function openPast(deps: PastDeps): Past {
       const replica = transactions.replica();
       const isCurrent = (await replica?.reaches(client.lastZxid, CATCH_UP_MS)) === true;
       const ensemble = { tree: writer.tree, kindOf: kindsOf(() => transactions.replica()) };
-      return planRestore(past, presentOf(isCurrent ? replica : null, ensemble), path, isWhole, hides);
+      const read = presentOf(isCurrent ? replica : null, ensemble);
+      return countRestore({ past, path, below: isWhole, read, hides });
     },
   };
 }

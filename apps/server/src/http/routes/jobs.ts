@@ -1,5 +1,5 @@
 import { createReadStream } from 'node:fs';
-import { type CompareBody, type JobView, ROUTES } from '@vivarium/contract';
+import { backupOfMoment, type CompareBody, isReadOnlyJob, type JobView, ROUTES } from '@vivarium/contract';
 import { hiddenFrom, type MaskDeps, permitCopy } from '../../auth/access/masks.ts';
 import { refuse } from '../../base/faults.ts';
 import type { Principal } from '../../base/principal.ts';
@@ -12,6 +12,8 @@ import { permitMoments } from '../../writes/jobs/job-moment.ts';
 import { undoScope } from '../../writes/jobs/job-paths.ts';
 import type { JobRunner } from '../../writes/jobs/job-runner.ts';
 import { containsMasked } from '../../writes/jobs/works/export-tree.ts';
+import { storedPlanOf } from '../../writes/plans/plan-of-job.ts';
+import { planRows } from '../../writes/plans/plan-rows.ts';
 import { authorOf } from './author-of.ts';
 import { implement, implementSome, type Routes, type SomeHandlers } from './implement.ts';
 
@@ -66,6 +68,16 @@ interface JobRouteDeps extends JobReadingDeps {
 export const jobRoutes = (deps: JobRouteDeps): Routes =>
   implement('jobs', {
     ...jobReading(deps),
+    'GET /api/jobs/plan': async ({ principal, query }) => {
+      const { kind, query: moment } = visibleJob(deps, principal, query.id);
+      if (isReadOnlyJob(kind)) permitMoments(deps.may, principal, deps.jobs.spec(query.id)?.body);
+      // Somebody who approves the restore of a backup sees its paths, even without the right to read backups.
+      const isClosed =
+        kind === 'restore' && backupOfMoment(moment ?? '') !== null && !deps.may(principal, 'backup');
+      // A masked value is shown only on a request for it, which is audited.
+      const { hides } = deps.rules();
+      return planRows(await storedPlanOf(deps.jobs, query.id), query, (path) => isClosed || hides(path));
+    },
     'POST /api/jobs/approve': async (request) => {
       const { id, alone = null } = request.body;
       await deps.approvals.approve(id, authorOf(request), alone);

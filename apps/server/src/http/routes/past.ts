@@ -6,7 +6,7 @@ import { oldTreeWarnings } from '../../features/applications/old-tree/warnings.t
 import type { Past, PastReader } from '../../history/past/open-past.ts';
 import type { JobRunner } from '../../writes/jobs/job-runner.ts';
 import { implement, implementSome, type Routes, type SomeHandlers } from './implement.ts';
-import { startJob } from './start-job.ts';
+import { finishedPreview, permitPreview, startJob } from './start-job.ts';
 
 interface PastReadingDeps {
   readonly past: PastReader;
@@ -38,10 +38,21 @@ export const pastRoutes = ({ past, jobs, rules, may }: PastRouteDeps): Routes =>
       const { applications } = await (await past.readersAt(query.at)).applications.list();
       return { warnings: oldTreeWarnings(applications, query.path) };
     },
+    'POST /api/past/restore-plan': (request) =>
+      startJob({ jobs }, request, 'restorePlan', request.body.path, { query: request.body.at }),
     'POST /api/past/restore': async (request) => {
-      const { path, at, below, digest, typedName, guard } = request.body;
+      const { body, principal } = request;
+      const { path, at, below, digest, typedName, guard } = body;
+      const previewed = (id: string) => {
+        const preview = finishedPreview(jobs, id, 'restorePlan', { path, at, below });
+        permitPreview({ rules, may }, preview, principal);
+        return { create: 0, change: 0, ...Object.fromEntries(preview.counts), digest: preview.digest };
+      };
       const verify = async (): Promise<void> => {
-        const plan = await past.restorePlan(at, path, below, hiddenFrom({ rules, may }, request.principal));
+        const plan =
+          body.plan === undefined
+            ? await past.restorePlan(at, path, below, hiddenFrom({ rules, may }, principal))
+            : previewed(body.plan);
         if (plan.digest !== digest) throw refuse('SUBTREE_CHANGED');
         const name = nameOf(path);
         if (plan.create + plan.change > TYPED_NAME_ABOVE && typedName !== name)

@@ -1,5 +1,9 @@
-import type { JobKind, JobResult, WriteGuard } from '@vivarium/contract';
+import { isDeepStrictEqual } from 'node:util';
+import type { JobKind, JobResult, JobView, WriteGuard } from '@vivarium/contract';
 import type { FastifyRequest } from 'fastify';
+import { type MaskDeps, permitCopy } from '../../auth/access/masks.ts';
+import { refuse } from '../../base/faults.ts';
+import type { Principal } from '../../base/principal.ts';
 import type { JobSpec } from '../../writes/jobs/job.ts';
 import type { JobRunner } from '../../writes/jobs/job-runner.ts';
 import { authorOf } from './author-of.ts';
@@ -20,4 +24,29 @@ export async function startJob(
 ): Promise<JobResult> {
   const author = authorOf(request, guard);
   return { job: await jobs.start({ kind, path, target, query, body, author }, verify) };
+}
+
+/**
+ * Returns the preview that a request names, which must be finished and have been started with the values in `asked`.
+ * @throws NOT_FOUND, PLAN_NOT_READY
+ */
+export function finishedPreview(jobs: JobRunner, id: string, kind: JobKind, asked: object = {}): JobView {
+  const view = jobs.view(id);
+  const body = (jobs.spec(id)?.body ?? {}) as Record<string, unknown>;
+  const isSame = Object.entries(asked).every(([name, value]) => isDeepStrictEqual(body[name], value));
+  if (view.kind !== kind || view.state !== 'done' || !isSame) throw refuse('PLAN_NOT_READY');
+  return view;
+}
+
+/**
+ * Refuses to carry out another user's preview of masked values without the right `reveal`. The job would show which of
+ * them that user has found to be equal.
+ * @throws NO_RIGHT
+ */
+export function permitPreview(
+  deps: Pick<MaskDeps, 'rules' | 'may'>,
+  preview: JobView,
+  principal: Principal,
+): void {
+  if (preview.who !== principal.who) permitCopy(deps, preview.target ?? preview.path, principal);
 }

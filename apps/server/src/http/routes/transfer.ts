@@ -3,7 +3,7 @@ import { type ChoiceDeps, storeChosen } from '../../writes/compare/chosen-differ
 import { targetPath } from '../../writes/transfer/target-path.ts';
 import { authorOf } from './author-of.ts';
 import { implement, implementSome, type Routes, type SomeHandlers } from './implement.ts';
-import { startJob } from './start-job.ts';
+import { finishedPreview, permitPreview, startJob } from './start-job.ts';
 
 type TransferReadingDeps = Pick<ChoiceDeps, 'jobs'>;
 
@@ -36,10 +36,10 @@ export const transferRoutes = (deps: ChoiceDeps): Routes =>
     },
     'POST /api/transfer/choose-differences': (request) => storeChosen(deps, request.body, authorOf(request)),
     'POST /api/transfer/import': async (request) => {
-      const planned = deps.jobs.view(request.body.plan);
-      if (planned.kind !== 'importPlan' || planned.state !== 'done') throw refuse('PLAN_NOT_READY');
+      const planned = finishedPreview(deps.jobs, request.body.plan, 'importPlan');
       // The plan's `path` is the root inside the file, which says nothing about the tree.
       const target = planned.target ?? planned.path;
-      return startJob(deps, request, 'import', target, { target, guard: request.body.guard });
+      const verify = (): void => permitPreview(deps.sides.here, planned, request.principal);
+      return startJob(deps, request, 'import', target, { target, guard: request.body.guard, verify });
     },
   });

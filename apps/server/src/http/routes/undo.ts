@@ -1,4 +1,5 @@
 import { refuse } from '../../base/faults.ts';
+import type { ZnodeReader } from '../../tree/znode-reader.ts';
 import type { JobChecks } from '../../writes/guard/job-checks.ts';
 import type { UndoStore } from '../../writes/guard/undo-store.ts';
 import type { JobSpec } from '../../writes/jobs/job.ts';
@@ -15,6 +16,7 @@ const STEPS_SHOWN = 100;
 interface UndoRouteDeps {
   readonly undo: UndoStore;
   readonly checks: JobChecks;
+  readonly reader: ZnodeReader;
   readonly writer: ZnodeWriter;
   readonly quotas: Quotas;
   readonly jobs: JobRunner;
@@ -28,8 +30,9 @@ export const undoRoutes = (deps: UndoRouteDeps): Routes =>
         op: step.op,
         path: step.path,
         expectsVersion: 'version' in step ? step.version : null,
+        ...(step.op === 'setACL' && step.isWider === true ? { isWider: true } : {}),
       }));
-      return { id, writes: steps.length, steps: shown, ...(await undoLimits(steps)) };
+      return { id, writes: steps.length, steps: shown, ...(await undoLimits(steps, deps.reader)) };
     },
     'POST /api/undo': async (request) => {
       const { body } = request;

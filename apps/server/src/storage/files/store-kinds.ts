@@ -14,6 +14,7 @@ const KINDS: readonly (readonly [RegExp, StoreKind])[] = [
   [/\/(?:events\.jsonl?|elections\.jsonl)$/, 'events'],
   [/\/job\.json$/, 'job'],
   [/\/(?:items|planned)\.jsonl$/, 'results'],
+  [/\/(?:plan\.json|steps\.jsonl)$/, 'plan'],
   [/\/export\.jsonl$/, 'export'],
   [/\/audit(?:-[\d-]+)?\.jsonl$/, 'audit'],
   [/\/labels\.jsonl$/, 'labels'],

@@ -1,4 +1,3 @@
-import { createHash } from 'node:crypto';
 import { APPROVAL_MS, type JobPlan } from '@vivarium/contract';
 import type { EnsembleRules } from '../../auth/access/rules.ts';
 import type { Author } from '../../base/author.ts';
@@ -7,18 +6,14 @@ import { idOf, isToken, type MayHere } from '../../base/principal.ts';
 import type { AuditLog } from '../../storage/audit/audit-log.ts';
 import type { Job } from '../jobs/job.ts';
 import { writtenPaths } from '../jobs/job-paths.ts';
-import type { JobEffect } from '../jobs/works/job-plan.ts';
-import type { UndoStore } from './undo-store.ts';
+import type { JobEffect } from '../plans/job-effect.ts';
 
 export interface ApprovalsOptions {
   readonly rules: () => EnsembleRules;
   readonly may: MayHere;
   readonly audit: AuditLog;
   readonly connection: string;
-  readonly undo: UndoStore;
-  /** Returns a digest of the znodes that the job affects. Used to detect changes while the job waits for approval. */
-  readonly digestOf: (job: Job, path: string) => Promise<string>;
-  /** Returns what the job will write. */
+  /** Fixes the job's plan, and returns what it will write. */
   readonly effectOf: (job: Job) => Promise<JobEffect>;
   readonly wallMs: () => number;
   /** Sends an alert when an admin skips the approval by a second person. */
@@ -40,15 +35,12 @@ export class Approvals {
   }
 
   /**
-   * Resolves once the job may write.
+   * Resolves once the job may write. What is approved is its plan, so znodes that change meanwhile are left alone.
    *
-   * @throws APPROVAL_LATE after 30 minutes without approval; SUBTREE_CHANGED if the job's znodes changed while it
-   * waited
+   * @throws APPROVAL_LATE after 30 minutes without approval
    */
   async wait(job: Job): Promise<void> {
     if (!this.#options.rules().needsApproval || writtenPaths(job.spec).length === 0) return;
-    const before = await this.#digest(job);
-    // Make the plan after the digest, so that a write between the two voids the request.
     const plan = await this.#plan(job);
     let late: ReturnType<typeof setTimeout> | undefined;
     const decision = new Promise<void>((resolve, reject) => {
@@ -61,7 +53,6 @@ export class Approvals {
       clearTimeout(late);
       this.#waiting.delete(job.id);
     }
-    if ((await this.#digest(job)) !== before) throw refuse('SUBTREE_CHANGED');
   }
 
   /**
@@ -103,20 +94,5 @@ export class Approvals {
     const why = alone === null ? {} : { reason: alone };
     const seq = await audit.beginGuard({ who, from, connection, op, about: spec.path, job: id, ...why });
     await audit.end([[seq, 'ok']]).catch(() => undefined);
-  }
-
-  async #digest(job: Job): Promise<string> {
-    const { undo, digestOf } = this.#options;
-    const { kind, path, query } = job.spec;
-    const digest = createHash('sha256');
-    if (kind === 'undo') {
-      // A step applies only to the version of the znode that it names, so the steps fix what the undo can write.
-      for (const step of await undo.read(query ?? '')) digest.update(JSON.stringify(step));
-    } else if (kind !== 'cleanup') {
-      // A clean-up needs none: its preview fixes the znodes, and it skips each one that has changed since.
-      const source = kind === 'copy' ? [path] : [];
-      for (const each of [...source, ...writtenPaths(job.spec)]) digest.update(await digestOf(job, each));
-    }
-    return digest.digest('hex');
   }
 }

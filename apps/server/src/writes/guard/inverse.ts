@@ -27,8 +27,16 @@ export const inverse = Type.Union([
     data: Type.Union([Type.String(), Type.Null()]),
     version: Type.Integer(),
     czxid: hex,
+    /** Set until the write is confirmed: the hash of its data. Another client may have written this version instead. */
+    sentSha256: Type.Optional(Type.String()),
   }),
-  Type.Object({ op: Type.Literal('delete'), path: Type.String(), version: Type.Integer(), czxid: hex }),
+  Type.Object({
+    op: Type.Literal('delete'),
+    path: Type.String(),
+    version: Type.Integer(),
+    aversion: Type.Optional(Type.Integer()),
+    czxid: hex,
+  }),
   /**
    * Undoes a create whose reply was lost. The znode at `path` is deleted only if it was created after the zxid
    * `madeAfter` and has the data that the create sent.
@@ -48,6 +56,8 @@ export const inverse = Type.Union([
     /** The `aversion` that the node must have. */
     version: Type.Integer(),
     czxid: hex,
+    /** Set if `acl` permits something that the ACL which it replaces does not. */
+    isWider: Type.Optional(Type.Boolean()),
   }),
   Type.Object({
     op: Type.Literal('setQuota'),

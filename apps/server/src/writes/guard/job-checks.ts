@@ -11,7 +11,7 @@ import type { GuardedWrites } from './guarded-writes.ts';
 /** Kinds of jobs that show or copy znode data. */
 const REVEALING_KINDS: readonly JobKind[] = ['export', 'search', 'copy', 'move'];
 /** Kinds of jobs that compare the data at their target with other data. */
-const COMPARING_KINDS: readonly JobKind[] = ['importPlan', 'import', 'restore'];
+const COMPARING_KINDS: readonly JobKind[] = ['importPlan', 'import', 'restorePlan', 'restore'];
 
 export interface JobChecksOptions extends MaskDeps {
   readonly writes: GuardedWrites;
@@ -33,13 +33,16 @@ export class JobChecks {
    */
   permit(spec: JobSpec): void {
     const { may, writes } = this.#options;
-    const { kind, path, author } = spec;
+    const { kind, path, target, author } = spec;
     permitMoments(may, author, spec.body);
     const written = writtenPaths(spec);
     if (!written.every((each) => may(author, 'edit', each))) throw refuse('NO_RIGHT', { about: 'edit' });
     // A request confirms one protected path. An undo skips the znodes below any other, and can be repeated for them.
     for (const each of kind === 'undo' ? written.slice(0, 1) : written) writes.permit(each, author);
-    if (kind === 'copy' || kind === 'move') permitCopy(this.#options, path, author);
+    // The preview of a copy stores the data of its source.
+    const plansCopy = kind === 'copyPlan' && target !== null;
+    if (plansCopy && !may(author, 'edit', target)) throw refuse('NO_RIGHT', { about: 'edit' });
+    if (kind === 'copy' || kind === 'move' || plansCopy) permitCopy(this.#options, path, author);
   }
 
   /**

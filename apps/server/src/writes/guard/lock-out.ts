@@ -32,6 +32,17 @@ export function lockOutOf(acl: readonly AclView[], us: Standing): LockOut | null
   return admins.some((entry) => isOurs(entry, us)) ? null : 'LOCKS_DASHBOARD';
 }
 
+/** Whether an ACL may grant a session all of `perms`. What cannot be known counts as granted. */
+export function permits(acl: readonly AclView[], perms: number, us: Standing): boolean {
+  if (acl.length === 0 || us.identities?.some(({ scheme }) => scheme === 'super') === true) return true;
+  // Servers may hide the hash of a digest id, so compare its user.
+  const users = us.digestIds.map((id) => id.replace(/:.*/s, ':x'));
+  const ours = acl.filter(
+    (entry) => isOurs(entry, us) || (entry.scheme === 'digest' && users.includes(entry.id)),
+  );
+  return (perms & ~ours.reduce((all, entry) => all | entry.perms, 0)) === 0;
+}
+
 /**
  * Checks that the servers store every entry of an ACL.
  * @throws KEEPER_DROPS_ACL

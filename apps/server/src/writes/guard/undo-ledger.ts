@@ -35,9 +35,9 @@ export class UndoLedger {
     if (inverses.length > 0) await this.#file?.append(inverses).catch(() => undefined);
   }
 
-  /** Records that a write of the job has completed. `inverse` is the write that would undo it. */
-  did(inverse: Inverse): void {
-    if (this.#file !== null) this.#done.push(inverse);
+  /** Records that a write of the job has completed. `inverse` is the write that would undo it, if there is one. */
+  did(inverse: Inverse | null): void {
+    if (this.#file !== null && inverse !== null) this.#done.push(inverse);
   }
 
   /** Whether an earlier run of the job wrote this version of a znode's data. */

@@ -196,6 +196,8 @@ export class JobRunner {
     const held = [...this.#jobs.values()].filter(({ isHeld }) => isHeld).length;
     if (held >= HELD_MAX || this.#running.size - held >= RUNNING_MAX) throw refuse('TOO_MANY_JOBS');
     const job = new Job(id, spec, this.#options.wallMs, () => this.#soon(job));
+    // The writes of an earlier run can still be undone if this one ends before its first.
+    job.offer((this.#jobs.get(id) ?? this.#past.get(id))?.view.undo ?? null);
     // Register the job before the first await; otherwise more than RUNNING_MAX could start at once.
     const kept = this.#keep(job);
     this.#running.set(id, this.#run(job, work, kept));
@@ -227,7 +229,7 @@ export class JobRunner {
     }
     if (record !== null) {
       const { state, fault } = job.view;
-      const outcome = state === 'done' ? 'ok' : (fault?.code ?? state);
+      const outcome = fault?.code ?? (state === 'done' ? 'ok' : state);
       await this.#options.audit.end([[record, outcome]]).catch(() => undefined);
     }
     this.#running.delete(job.id);

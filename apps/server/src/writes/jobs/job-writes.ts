@@ -1,8 +1,10 @@
 import { type ZooKeeper, ZooKeeperError } from '@vivarium/client';
-import { asFaultError, FaultError, isPassing } from '../../base/faults.ts';
+import { asFaultError, FaultError, isPassing, refuse } from '../../base/faults.ts';
+import { orRefusal } from '../../tree/tree-reader.ts';
 import type { GuardedWrites, PlannedWrite } from '../guard/guarded-writes.ts';
 import type { Inverse } from '../guard/inverse.ts';
 import type { UndoLedger } from '../guard/undo-ledger.ts';
+import { type Expected, mismatch } from '../plans/step.ts';
 import type { Job } from './job.ts';
 import type { Tools } from './works/tools.ts';
 
@@ -11,6 +13,8 @@ export const WRITES_AT_ONCE = 64;
 
 /** A write of a job. If its reply is lost, `checkOutcome` checks whether the write was applied. */
 export interface JobWrite<T> extends Omit<PlannedWrite<T>, 'write' | 'before' | 'madePath'> {
+  /** What the znode must still be, beyond the version that the server checks. */
+  readonly expects?: Expected;
   readonly write: (client: ZooKeeper) => Promise<T>;
   /**
    * Returns the operation that undoes this write, with the details that are known before the write is sent. Returns
@@ -19,6 +23,8 @@ export interface JobWrite<T> extends Omit<PlannedWrite<T>, 'write' | 'before' | 
    * @param lastZxid the newest transaction that the connection has seen
    */
   readonly back: (lastZxid: number) => Inverse | null;
+  /** Returns the operation that undoes this write, once its result is known. */
+  readonly undo: (value: T) => Inverse | null;
   /** Returns the result of the write if it has happened; null if it has not. */
   readonly checkOutcome: (client: ZooKeeper) => Promise<{ readonly value: T } | null>;
 }
@@ -28,7 +34,8 @@ export type JobWritten<T> = { readonly value: T } | { readonly code: string };
 
 /**
  * Sends the writes of a job in order. Without a connection or a quorum it waits. If an answer was lost, it checks
- * whether the write happened before it tries again. A refused write does not stop the others.
+ * whether the write happened before it tries again. A refused write does not stop the others. The
+ * ledger gets the undo step of each write that has happened, also if the job is cancelled meanwhile.
  *
  * @throws errors that affect all writes: NO_RIGHT, LOCKED, REVIEW_NEEDED, AUDIT_FAILED; the signal's reason if
  * cancelled
@@ -49,27 +56,65 @@ export async function writeAll<T>(
     // Wait for a connection first, so that no audit records are stored for writes that cannot be sent.
     const connected = await job.patiently(async () => client());
     job.signal.throwIfAborted();
-    await ledger.plan(left.flatMap(({ back }) => back(connected.lastZxid) ?? []));
-    const batch = left.map(({ intent, write }) => ({ intent, write: () => write(connected) }));
-    const written = await writes.batch(batch, job.author);
-    const again: JobWrite<T>[] = [];
-    let cause: unknown = null;
+    const { lastZxid } = connected;
+    await ledger.plan(left.flatMap(({ back }) => back(lastZxid) ?? []));
+    const written = await writes.batch(withLastCheck(connected, left), job.author);
+    const settle = (write: JobWrite<T>, value: T): void => {
+      results.set(write, { value });
+      ledger.did(write.undo(value));
+    };
+    const unanswered = new Map<JobWrite<T>, unknown>();
     for (const [at, each] of left.entries()) {
       const result = written[at];
       if (result === undefined) continue;
-      if (result.ok) results.set(each, { value: result.value });
-      else if (!isPassing(result.error)) results.set(each, { code: codeOf(result.error) });
-      else {
-        cause = result.error;
-        const seen = await job.patiently(() => lookFor(each, result.error, client));
+      if (result.ok) settle(each, result.value);
+      else if (isPassing(result.error)) unanswered.set(each, result.error);
+      else results.set(each, { code: codeOf(result.error) });
+    }
+    const again: JobWrite<T>[] = [];
+    let cause: unknown = null;
+    try {
+      for (const [each, error] of unanswered) {
+        cause = error;
+        const seen = await job.patiently(() => lookFor(each, error, client));
+        unanswered.delete(each);
         if (seen === null) again.push(each);
-        else results.set(each, seen);
+        else settle(each, seen.value);
       }
+    } finally {
+      // The job has stopped without knowing whether these writes happened.
+      for (const { back } of unanswered.keys()) ledger.did(back(lastZxid));
     }
     left = again;
     if (left.length > 0) await job.hold(cause);
   }
   return planned.map((each) => results.get(each) ?? { code: 'INTERNAL' });
+}
+
+/**
+ * Makes each write read its znode once more, after its records are on disk. Servers compare only one version, which
+ * starts again when a znode is replaced, so this leaves one round trip in which such a change goes unnoticed.
+ */
+function withLastCheck<T>(client: ZooKeeper, all: readonly JobWrite<T>[]): PlannedWrite<T>[] {
+  let synced: Promise<unknown> | undefined;
+  return all.map(({ intent, expects, write }) => {
+    if (expects === undefined) return { intent, write: () => write(client) };
+    let obstacle: unknown = null;
+    const check = async (): Promise<void> => {
+      synced ??= client.sync('/');
+      const [, stat] = await Promise.all([synced, orRefusal(() => client.exists(intent.path))]);
+      const code = stat === null ? 'NONODE' : typeof stat === 'string' ? null : mismatch(expects, stat);
+      if (code !== null) throw refuse(code);
+    };
+    return {
+      intent,
+      before: () =>
+        check().catch((error: unknown) => {
+          obstacle = error;
+        }),
+      write: () => (obstacle === null ? write(client) : Promise.reject(obstacle)),
+    };
+  });
 }
 
 /** Returns the result of a write that happened although its answer was lost; null if it must be sent again. */

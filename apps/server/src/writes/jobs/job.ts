@@ -10,7 +10,7 @@ import {
   type UndoOffer,
 } from '@vivarium/contract';
 import type { Author } from '../../base/author.ts';
-import { asFaultError, isPassing } from '../../base/faults.ts';
+import { asFaultError, faultOf, isPassing } from '../../base/faults.ts';
 import { WriteRate } from './write-rate.ts';
 
 /** Pause before a job repeats a request to an ensemble that does not answer, ms. */
@@ -33,6 +33,7 @@ export interface JobSpec {
 
 /** Job kinds that can be resumed: they either continue where they stopped, or are read-only and start over. */
 export const RESUMABLE: readonly JobKind[] = [
+  'aclPlan',
   'compare',
   'copyPlan',
   'copy',
@@ -42,6 +43,7 @@ export const RESUMABLE: readonly JobKind[] = [
   'export',
   'importPlan',
   'import',
+  'restorePlan',
   'restore',
   'search',
   'sizes',
@@ -67,6 +69,7 @@ export class Job {
   #digest: string | null = null;
   #fileBytes: number | null = null;
   #undo: UndoOffer | null = null;
+  #isPartial = false;
   /** Set while the job waits for approval. */
   #plan: JobPlan | null = null;
 
@@ -97,7 +100,7 @@ export class Job {
       total: this.#total,
       perSecond,
       leftMs: isOver || this.#total === null ? null : this.#pace.leftMs(this.#total - this.#done, perSecond),
-      counts: [...this.#counts],
+      counts: this.counts,
       items: this.items.length,
       itemsFound: this.#itemsFound,
       digest: this.#digest,
@@ -107,6 +110,10 @@ export class Job {
       undo: this.#undo,
       ...(this.#plan === null ? {} : { plan: this.#plan }),
     };
+  }
+
+  get counts(): [string, number][] {
+    return [...this.#counts];
   }
 
   /** Aborted when the job must stop. Changes made until then remain. */
@@ -181,12 +188,17 @@ export class Job {
     this.#cancel.abort(new Cancelled());
   }
 
+  /** Notes that the job reaches its end without all of its writes. */
+  endsPartly(): void {
+    this.#isPartial = true;
+  }
+
   /** Ends the job. `error` is null if the job succeeded. */
   end(error: unknown): void {
     this.#endedAtMs = this.#wallMs();
     if (error === null) {
       this.#state = 'done';
-      this.#fault = null;
+      this.#fault = this.#isPartial ? faultOf('PARTLY_DONE') : null;
     } else if (this.signal.aborted) {
       this.#state = this.signal.reason instanceof Interrupted ? 'interrupted' : 'cancelled';
       this.#fault = null;

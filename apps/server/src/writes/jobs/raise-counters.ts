@@ -1,12 +1,14 @@
 import { counterBoundsOf } from '@vivarium/contract';
 import { joinPath } from '@vivarium/jute';
 import { FaultError } from '../../base/faults.ts';
+import { inParallel } from '../../base/in-parallel.ts';
 import { clientTree } from '../../tree/client-tree.ts';
 import { orNull } from '../../tree/tree-reader.ts';
 import type { UndoLedger } from '../guard/undo-ledger.ts';
+import type { CounterStep } from '../plans/step.ts';
 import type { Job } from './job.ts';
 import { type JobWrite, WRITES_AT_ONCE, writeAll } from './job-writes.ts';
-import { type LookUp, reportLost, type SequenceCounters, type Shortfall } from './sequence-counters.ts';
+import type { LookUp, Shortfall } from './sequence-counters.ts';
 import type { Tools } from './works/tools.ts';
 
 /** Name of the child that is created and deleted. Both happen in one transaction, so no read ever finds it. */
@@ -16,6 +18,7 @@ const STEPS_AT_ONCE = 500;
 /** Most bytes of paths in one multi: an eighth of the default `jute.maxbuffer`, which leaves room for a chroot. */
 const PATH_BYTES_MAX = 131_072;
 
+type Behind = Pick<Shortfall, 'path' | 'reached' | 'wanted'>;
 type Writer = Pick<Tools, 'writes' | 'client' | 'kindOf'>;
 
 /** Returns a function that reads a job's target from the ensemble. */
@@ -35,10 +38,10 @@ export async function raiseCounters(
   job: Job,
   tools: Writer,
   ledger: UndoLedger,
-  counters: SequenceCounters,
+  planned: readonly CounterStep[],
 ): Promise<void> {
-  const shortfalls = await counters.current(lookUpIn(job, tools), (path) => ledger.wroteEarlier(path, 0));
-  const due = reportLost(job, shortfalls);
+  const lookUp = lookUpIn(job, tools);
+  const due = (await inParallel(planned, WRITES_AT_ONCE, (step) => shortfallOf(step, lookUp))).flat();
   const fail = (path: string, detail: string): void => {
     job.add('failed');
     job.item('counterFailed', path, { detail });
@@ -67,6 +70,16 @@ export async function raiseCounters(
   }
 }
 
+/** Returns how far a planned counter is behind now; nothing if it has caught up or must stay. */
+async function shortfallOf({ path, wanted, mayBeContainer }: CounterStep, lookUp: LookUp): Promise<Behind[]> {
+  const now = await lookUp(path);
+  if (now === null || now.made.kind === 'ephemeral') return [];
+  const { made, stat } = now;
+  const reached = counterBoundsOf(stat).least;
+  const isContainer = made.isKnown ? made.kind === 'container' : mayBeContainer && reached === 0;
+  return reached >= wanted || (isContainer && stat.numChildren === 0) ? [] : [{ path, reached, wanted }];
+}
+
 /** Whether the author may write below a parent, which may be outside the subtree for which the job was permitted. */
 function hasRight(job: Job, { writes }: Writer, parent: string): boolean {
   try {
@@ -78,12 +91,12 @@ function hasRight(job: Job, { writes }: Writer, parent: string): boolean {
   }
 }
 
-interface Steps extends Shortfall {
+interface Steps extends Behind {
   readonly steps: number;
 }
 
 /** Removes the parents of the next round from `left`, and returns each with its share of the steps. */
-function takeRound(left: Shortfall[]): Steps[] {
+function takeRound(left: Behind[]): Steps[] {
   const round: Steps[] = [];
   for (let room = STEPS_AT_ONCE; room > 0 && round.length < WRITES_AT_ONCE; ) {
     const next = left.pop();
@@ -106,6 +119,7 @@ function stepsWrite({ path: parent, reached, steps }: Steps): JobWrite<unknown> 
       return multi.commit();
     },
     back: () => null,
+    undo: () => null,
     checkOutcome: async (client) => {
       const stat = await client.exists(parent);
       return stat !== null && counterBoundsOf(stat).least >= reached + steps ? { value: null } : null;

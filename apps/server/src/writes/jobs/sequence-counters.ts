@@ -3,7 +3,6 @@ import { nameOf, parentOrNull, type Stat } from '@vivarium/jute';
 import { inParallel } from '../../base/in-parallel.ts';
 import { lineName } from '../../tree/line-name.ts';
 import type { NodeKind } from '../../tree/node-kind.ts';
-import type { Job } from './job.ts';
 
 const IN_FLIGHT = 32;
 const PATHS_LISTED = 10;
@@ -23,6 +22,8 @@ export interface Shortfall {
   /** On ClickHouse Keeper this is a lower bound, so the counter may end higher than wanted, but never lower. */
   readonly reached: number;
   readonly wanted: number;
+  /** False if the job creates the parent as another kind. */
+  readonly mayBeContainer: boolean;
 }
 
 /** Reads a znode of the target; null if it is missing or unreadable. */
@@ -63,34 +64,16 @@ export class SequenceCounters {
   }
 
   /** Returns the counters that will be too low once the new znodes exist. By default the target is empty. */
-  planned(lookUp: LookUp = async () => null): Promise<Shortfall[]> {
-    return this.#find(async (path, parent) => {
+  async planned(lookUp: LookUp = async () => null): Promise<Shortfall[]> {
+    const candidates = [...this.#parents].filter(([, parent]) => parent.highest >= 0 || givenOut(parent) > 0);
+    const found = await inParallel(candidates, IN_FLIGHT, async ([path, parent]) => {
       const now = await lookUp(path);
       if (now === null && !parent.isNew) return null;
       const reached = (now === null ? 0 : counterBoundsOf(now.stat).least) + parent.newChildren;
       const children = (now?.stat.numChildren ?? 0) + parent.newChildren;
-      return mustStay(parent, now?.made, reached, children) ? null : reached;
-    });
-  }
-
-  /** Returns the counters that are too low now. `wasCreated` tells the znodes of the job's earlier runs. */
-  current(lookUp: LookUp, wasCreated: (path: string) => boolean): Promise<Shortfall[]> {
-    return this.#find(async (path, parent) => {
-      const now = await lookUp(path);
-      if (now === null) return null;
-      parent.isNew ||= wasCreated(path);
-      const reached = counterBoundsOf(now.stat).least;
-      return mustStay(parent, now.made, reached, now.stat.numChildren) ? null : reached;
-    });
-  }
-
-  async #find(reachedBy: (path: string, parent: Parent) => Promise<number | null>): Promise<Shortfall[]> {
-    const candidates = [...this.#parents].filter(([, parent]) => parent.highest >= 0 || givenOut(parent) > 0);
-    const found = await inParallel(candidates, IN_FLIGHT, async ([path, parent]) => {
-      const reached = await reachedBy(path, parent);
-      if (reached === null) return null;
       const wanted = wantedOf(parent, reached);
-      return wanted > reached ? { path, reached, wanted } : null;
+      if (wanted <= reached || mustStay(parent, now?.made, reached, children)) return null;
+      return { path, reached, wanted, mayBeContainer: !parent.isNew || parent.source?.kind === 'container' };
     });
     return found.filter((each) => each !== null);
   }
@@ -129,23 +112,8 @@ function mustStay(parent: Parent, made: NodeKind | undefined, reached: number, c
   return parent.isNew ? parent.source?.kind === 'container' : reached === 0;
 }
 
-export function isTooFar({ reached, wanted }: Omit<Shortfall, 'path'>): boolean {
+export function isTooFar({ reached, wanted }: Pick<Shortfall, 'reached' | 'wanted'>): boolean {
   return wanted - reached > COUNTER_STEPS_MAX;
-}
-
-/** Adds the counters that are too far behind to a job's result, and returns the others. */
-export function reportLost(job: Job, shortfalls: readonly Shortfall[]): Shortfall[] {
-  for (const { path, wanted } of shortfalls.filter(isTooFar)) {
-    job.add('countersLost');
-    job.item('countersLost', path, { detail: String(wanted) });
-  }
-  return shortfalls.filter((each) => !isTooFar(each));
-}
-
-/** Adds to the result of a plan what the planned job will do with the counters. */
-export function reportPlanned(job: Job, shortfalls: readonly Shortfall[]): void {
-  const { length } = reportLost(job, shortfalls);
-  if (length > 0) job.add('countersDue', length);
 }
 
 /** Summarises the counters for a plan that is not a job. */

@@ -5,7 +5,7 @@ import type { Author } from '../../base/author.ts';
 import { refuse } from '../../base/faults.ts';
 import type { EnsembleClients } from '../../source/connection/ensemble-clients.ts';
 import type { AuditLog } from '../../storage/audit/audit-log.ts';
-import { type LockOut, lockOutOf } from '../guard/lock-out.ts';
+import { type LockOut, lockOutOf, type Standing } from '../guard/lock-out.ts';
 
 const TRY_MS = 8_000;
 
@@ -37,8 +37,11 @@ export class Identity {
    * and otherwise the error code LOCKS_DASHBOARD or LOCKS_EVERYBODY.
    */
   async lockOutOf(acl: readonly AclView[]): Promise<LockOut | null> {
-    const { clients } = this.#options;
-    return lockOutOf(acl, { ...(await this.read()), digestIds: [...clients.digestIds, ...this.#digestIds] });
+    return lockOutOf(acl, await this.standing());
+  }
+
+  async standing(): Promise<Standing> {
+    return { ...(await this.read()), digestIds: [...this.#options.clients.digestIds, ...this.#digestIds] };
   }
 
   /** @throws AUTHFAILED if the members refuse the credentials; the session continues without them */

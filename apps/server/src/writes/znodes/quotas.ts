@@ -2,7 +2,7 @@ import { type ZooKeeper, ZooKeeperError } from '@vivarium/client';
 import type { QuotaBody, QuotaLimits, QuotaView, UndoOffer } from '@vivarium/contract';
 import { joinPath, parentOrNull } from '@vivarium/jute';
 import type { Author } from '../../base/author.ts';
-import { refuse } from '../../base/faults.ts';
+import { isPassing, refuse } from '../../base/faults.ts';
 import { sha256 } from '../../storage/audit/audit-log.ts';
 import { clientTree } from '../../tree/client-tree.ts';
 import { type TreeReader, unlessMissing } from '../../tree/tree-reader.ts';
@@ -54,6 +54,19 @@ export class Quotas {
     return { path, at: null, limits: null, usage: null };
   }
 
+  /** Returns the quotas at, above or below a path; none if the servers have none or they cannot be read. */
+  async around(path: string): Promise<QuotaView[]> {
+    try {
+      const own = await this.read(path);
+      return own.at !== null
+        ? [own]
+        : await Promise.all((await quotasBelow(this.#tree, path)).map((at) => this.read(at)));
+    } catch (error) {
+      if (isPassing(error)) throw error;
+      return [];
+    }
+  }
+
   /**
    * Sets or removes the quota of exactly this path.
    * @throws BAD_REQUEST, NONODE, QUOTA_NESTED
@@ -66,7 +79,8 @@ export class Quotas {
     if (limits !== null) {
       if ((await client.exists(path)) === null) throw refuse('NONODE');
       const isNested =
-        (now.at !== null && now.at !== path) || (now.at === null && (await hasQuotaBelow(this.#tree, path)));
+        (now.at !== null && now.at !== path) ||
+        (now.at === null && (await quotasBelow(this.#tree, path)).length > 0);
       if (isNested) throw refuse('QUOTA_NESTED', { about: now.at ?? path });
     } else if (now.at !== path) throw refuse('NONODE');
     const text = limits === null ? null : formatLimits(limits);
@@ -126,14 +140,20 @@ async function remove(client: ZooKeeper, path: string): Promise<void> {
   }
 }
 
-async function hasQuotaBelow(tree: TreeReader, path: string): Promise<boolean> {
-  const visit: Visit<boolean> = async (place) => {
+/** Returns the paths in a subtree that have a quota. */
+async function quotasBelow(tree: TreeReader, path: string): Promise<string[]> {
+  const visit: Visit<string[]> = async (place) => {
     const names = unlessMissing(await tree.children(place))?.children ?? [];
-    return { found: names.includes(LIMITS), next: names.map((name) => joinPath(place, name)) };
+    if (names.includes(LIMITS)) return { found: [place.slice(ROOT.length)], next: [] };
+    return { found: [], next: names.map((name) => joinPath(place, name)) };
   };
-  for await (const { found } of walk(`${ROOT}${path}`, visit, { inFlight: 1, batchSize: 1 }))
-    if (found.includes(true)) return true;
-  return false;
+  const paths: string[] = [];
+  for await (const { found } of walk(path === '/' ? ROOT : `${ROOT}${path}`, visit, {
+    inFlight: 16,
+    batchSize: 64,
+  }))
+    paths.push(...found.flat());
+  return paths;
 }
 
 async function textOf(tree: TreeReader, path: string): Promise<string | null> {

@@ -41,6 +41,7 @@ export function checkSet(path: string, dataBytes: number): void {
   if (!fitsSet(path, dataBytes)) throw tooLarge('DATA_BYTES');
 }
 
-function fitsSet(path: string, dataBytes: number): boolean {
+/** Whether the request that sets this data is within `WRITE_BYTES_MAX`. */
+export function fitsSet(path: string, dataBytes: number): boolean {
   return REQUEST_BYTES + Buffer.byteLength(path) + dataBytes <= WRITE_BYTES_MAX;
 }

@@ -177,10 +177,15 @@ export class ZnodeWriter {
   /**
    * Returns the czxid of the node that the undo must delete. If the reply to the create was lost, the czxid was not
    * stored. In that case, reads the node and checks by its data and stat that this create made it.
-   * @throws NOT_UNDOABLE
+   * @throws NOT_UNDOABLE; BADVERSION if the ACL has changed since
    */
   async #czxidOf(step: Extract<NodeInverse, { op: 'delete' }>): Promise<string> {
-    if (step.czxid !== null) return step.czxid;
+    if (step.czxid !== null) {
+      const now = step.aversion === undefined ? null : await this.#options.reader.stat(step.path);
+      if (now?.czxid === step.czxid && now.aversion !== step.aversion)
+        throw await this.#conflict('BADVERSION', step.path);
+      return step.czxid;
+    }
     const { data, stat } = await this.#options.client().getData(step.path);
     if (!isUnheard(step, data, stat)) throw refuse('NOT_UNDOABLE');
     return hex64(stat.czxid);

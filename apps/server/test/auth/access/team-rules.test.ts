@@ -176,15 +176,20 @@ describe('the plan of a job that waits for approval', () => {
     const acl = [
       { scheme: 'world', id: 'anyone', perms: 31 },
       { scheme: 'digest', id: 'app:sesame', perms: 1 },
-      { scheme: 'auth', id: 'app:sesame', perms: 1 },
     ];
     expect(await planOf(await start('bulk/acl', { path: '/plan', acl, guard }))).toMatchObject({
       ...WHY,
       authorId: (await olga.get('/api/c/strict/guard')).json<GuardView>().access?.id ?? 'missing',
       paths: ['/plan'],
       nodes: 3,
-      acl: [acl[0], { ...acl[1], id: 'app:x' }, { ...acl[2], id: 'app:x' }],
+      acl: [acl[0], { ...acl[1], id: 'app:x' }],
     });
+  });
+
+  it('shows that an ACL of the scheme auth fails without a login, and hides a password in it', async () => {
+    const acl = [{ scheme: 'auth', id: 'app:sesame', perms: 31 }];
+    const plan = await planOf(await start('bulk/acl', { path: '/plan', acl, guard }));
+    expect(plan).toMatchObject({ nodes: 0, counts: { failed: 3 }, acl: [{ id: 'app:x' }] });
   });
 
   it('has the counts of a delete', async () => {

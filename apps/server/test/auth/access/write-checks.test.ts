@@ -245,10 +245,12 @@ describe('approval', () => {
     expect((await records('op=approve'))[0]).toMatchObject({ who: 'max', path: '/pay/config' });
   });
 
-  it('of an import is void after a write to its target', async () => {
+  it('of an import does not cover a znode that was written while it waited', async () => {
+    await zk.setData('/pay/config/k1', 'shown');
     const id = await importInto('/pay/config');
-    await zk.setData('/pay/config', 'related');
-    expect((await approved(max, id)).fault?.code).toBe('SUBTREE_CHANGED');
+    await zk.setData('/pay/config/k1', 'theirs');
+    expect(await approved(max, id)).toMatchObject({ state: 'failed', fault: { code: 'SUBTREE_CHANGED' } });
+    expect(String((await zk.getData('/pay/config/k1')).data)).toBe('theirs');
   });
 
   it('of a copy needs the right on the target, and of a move also on the source', async () => {

@@ -48,6 +48,7 @@ export const zh: Record<keyof typeof en, Message> = {
       fix: '请从备份恢复该文件并重启 Vivarium，或删除该任务的目录。',
     },
     results: { lost: '该任务的结果已部分或全部丢失。', fix: '请重新运行任务，或删除该文件。' },
+    plan: { lost: '该计划无法执行或继续。', fix: '请重新预览任务，并删除该文件。' },
     export: { lost: '导出文件不完整，无法下载。', fix: '请重新导出。' },
     undo: {
       lost: '此撤销会被拒绝；只有因崩溃而中断的任务，才能撤销到最后一个完整的步骤。',

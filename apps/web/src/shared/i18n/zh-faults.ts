@@ -204,6 +204,15 @@ export const zhFaults: Record<FaultCode, FaultText> = {
   PAST_NOT_KEPT: { meaning: 'Vivarium 没有这一时刻的记录。', next: '请选择更晚的时刻，或返回实时视图。' },
   LISTING_GONE: { meaning: '子节点列表已过期。', next: '请刷新表格后重新选择。' },
   PARTLY_DONE: { meaning: '任务只完成了一部分写入。', next: '结果中列出了每个未处理的节点及其原因。' },
+  NOTHING_WRITTEN: { meaning: '任务的所有写入都未能完成。', next: '结果中列出了每个节点及其原因。' },
+  CHILDREN_UNREADABLE: {
+    meaning: '该节点的 ACL 不允许 Vivarium 列出其子节点，因此这些子节点未被处理。',
+    next: '请在该节点可读之后再次运行任务。',
+  },
+  REPLACED_WHILE_WRITTEN: {
+    meaning: '任务写入的同时，另一个客户端重建了该节点，因此新节点已被任务覆盖。',
+    next: '请检查它的值和 ACL。',
+  },
   PARENT_CHANGED: { meaning: '预览之后，父节点被创建、替换或修改了 ACL。', next: '请重新预览。' },
   PLAN_NOT_READY: { meaning: '计划不存在、尚未完成或没有成功。', next: '请重新生成计划。' },
   TOO_MANY_NODES: { meaning: '单个任务或上传的文件最多包含 2,000,000 个节点。', next: '请选择更小的子树。' },

@@ -1,36 +1,73 @@
+import { CLEANUP_RATE, type CleanupBody, UNDO_BYTES_MAX, type WritingJob } from '@vivarium/contract';
 import { compareTrees } from '../../compare/compare-trees.ts';
+import { carryOut } from '../../plans/carry-out.ts';
+import type { Planner } from '../../plans/plan-draft.ts';
+import { type JobSteps, makePlan, planOfJob } from '../../plans/plan-of-job.ts';
+import type { Job } from '../job.ts';
 import { toolsAt } from '../job-moment.ts';
-import type { Works } from '../job-runner.ts';
-import { aclTree } from './acl-tree.ts';
-import { cleanup } from './cleanup.ts';
-import { cleanupPlan } from './cleanup-plan.ts';
-import { copyPlan, copyTree, moveTree } from './copy-tree.ts';
-import { deletePlan, deleteTree } from './delete-tree.ts';
+import type { Work, Works } from '../job-runner.ts';
+import { planAcls } from './acl-plan.ts';
+import { planCleanup } from './cleanup-plan.ts';
+import { planCopy } from './copy-plan.ts';
+import { planDelete } from './delete-plan.ts';
 import { exportTree } from './export-tree.ts';
-import { importPlan, importTree } from './import-tree.ts';
-import { restoreTree } from './restore-tree.ts';
+import { planImport } from './import-plan.ts';
+import { planRestore } from './restore-plan.ts';
 import { searchTree } from './search-tree.ts';
 import { sizeTree } from './size-tree.ts';
 import type { ReadingTools, Tools } from './tools.ts';
 import { undoAll } from './undo-all.ts';
+import { planUndo } from './undo-plan.ts';
+
+const PLANNERS: { readonly [Kind in WritingJob]: Planner } = {
+  acl: planAcls,
+  cleanup: planCleanup,
+  copy: planCopy,
+  delete: planDelete,
+  import: planImport,
+  move: planCopy,
+  restore: planRestore,
+  undo: planUndo,
+};
+
+/** Returns the plan of a job that writes. */
+export function planFor(job: Job, tools: Tools): Promise<JobSteps> {
+  return planOfJob(job, tools, PLANNERS[job.spec.kind as WritingJob]);
+}
 
 /** Returns the implementation of each kind of job. */
 export function allWorks(tools: Tools): Works {
+  const preview =
+    (kind: WritingJob): Work =>
+    async (job) => {
+      await makePlan(job, tools, PLANNERS[kind]);
+    };
+  const write: Work = async (job) => carryOut(job, tools, await planFor(job, tools));
   return {
     ...readingWorks(async () => tools),
-    deletePlan: (job) => deletePlan(job, tools),
-    delete: (job) => deleteTree(job, tools),
-    cleanupPlan: (job) => cleanupPlan(job, tools),
-    cleanup: (job) => cleanup(job, tools),
-    copyPlan: (job) => copyPlan(job, tools),
-    copy: (job) => copyTree(job, tools),
-    move: (job) => moveTree(job, tools),
-    acl: (job) => aclTree(job, tools),
-    importPlan: (job) => importPlan(job, tools),
-    import: (job) => importTree(job, tools),
-    restore: (job) => restoreTree(job, tools),
     compare: (job) => compareTrees(job, tools.sides),
-    undo: (job) => undoAll(job, tools),
+    aclPlan: preview('acl'),
+    cleanupPlan: preview('cleanup'),
+    copyPlan: preview('copy'),
+    deletePlan: preview('delete'),
+    importPlan: preview('import'),
+    restorePlan: preview('restore'),
+    acl: write,
+    copy: write,
+    import: write,
+    move: write,
+    restore: write,
+    async delete(job) {
+      const steps = await planFor(job, tools);
+      // Unreadable znodes cannot come back, but the others can.
+      await carryOut(job, tools, steps, { isUndoable: (steps.plan.counted('bytes') ?? 0) <= UNDO_BYTES_MAX });
+    },
+    async cleanup(job) {
+      const { perSecond = CLEANUP_RATE } = job.spec.body as CleanupBody;
+      const steps = await planFor(job, tools);
+      await carryOut(job, tools, steps, { perSecond, keepsUndo: steps.plan.counted('undoable') === 1 });
+    },
+    undo: async (job) => undoAll(job, tools, await planFor(job, tools)),
   };
 }
 

@@ -15,12 +15,13 @@ import type { Hides } from '../../../tree/masked-tree.ts';
 import type { NodeKind } from '../../../tree/node-kind.ts';
 import { statViewOf } from '../../../tree/stat-view.ts';
 import { systemPathOf } from '../../compare/sides.ts';
+import { StoredPlan } from '../../plans/plan-file.ts';
+import { base64 } from '../../plans/step.ts';
 import { aclText, dataField } from '../../transfer/node-line.ts';
 import { EXPORT_FILE } from '../export-file.ts';
 import type { Job } from '../job.ts';
 import { readSubtree, type Walked } from '../read-subtree.ts';
-import { readPlanned } from './cleanup-file.ts';
-import { base64 } from './delete-tree.ts';
+import { releasedCleanupSteps } from './cleanup-file.ts';
 import type { ReadingTools } from './tools.ts';
 
 const MISSED_MAX = 10_000;
@@ -89,7 +90,10 @@ async function chosenPaths(job: Job, tools: ReadingTools): Promise<((path: strin
   }
   if (plan === undefined) return undefined;
   const paths = new Set([root]);
-  for (const { path } of await readPlanned(tools.jobs, plan))
+  const stored =
+    tools.jobs.view(plan).kind === 'cleanupPlan' ? await StoredPlan.open(tools.jobs.folder(plan)) : null;
+  await stored?.verify();
+  for await (const { path } of stored?.steps() ?? (await releasedCleanupSteps(tools.jobs, plan)))
     for (let at = path; isWithin(at, root) && !paths.has(at); at = parentOf(at)) paths.add(at);
   return (path) => paths.has(path);
 }

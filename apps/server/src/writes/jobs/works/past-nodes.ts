@@ -4,15 +4,10 @@ import type { PastTree } from '@vivarium/observe';
 import { sequenceCounterOf } from '../../../tree/line-name.ts';
 import { kindIn } from '../../../tree/node-kind.ts';
 import type { ReplicaNode } from '../../../tree/replica.ts';
+import type { WantedNode } from '../../plans/wanted-node.ts';
 import { withoutMark } from '../unfinished-mark.ts';
-import type { WantedNode } from './compare-nodes.ts';
 
 const SYSTEM_PATHS = ['/zookeeper', KEEPER_SYSTEM_PATH];
-
-/** A znode as it was at an earlier time. If the dashboard may not read the znode, its data and ACL are null. */
-export interface PastNode extends WantedNode {
-  readonly isHidden: boolean;
-}
 
 /**
  * Returns the znodes that a restore writes, parents first: the ancestors of `path` (created only if missing), the znode
@@ -24,10 +19,9 @@ export async function* pastNodes(
   past: PastTree,
   path: string,
   isWhole: boolean,
-  signal?: AbortSignal,
-): AsyncGenerator<PastNode[]> {
+): AsyncGenerator<WantedNode[]> {
   const { reader } = past;
-  const above: PastNode[] = [];
+  const above: WantedNode[] = [];
   for (let up = parentOrNull(path); up !== null && up !== '/'; up = parentOrNull(up))
     above.unshift({
       ...nodeOf(past, reader.node(up)),
@@ -42,7 +36,7 @@ export async function* pastNodes(
   }
   // The servers' own znodes describe the ensemble of today, so a restore of `/` leaves them alone.
   const system = path === '/' ? SYSTEM_PATHS.filter((each) => isBuiltIn(past, each)) : [];
-  for await (const chunk of reader.walk(path, true, signal))
+  for await (const chunk of reader.walk(path, true))
     yield chunk
       .filter((node) => !system.some((top) => isWithin(node.path, top)))
       .map((node) => nodeOf(past, node));
@@ -54,7 +48,7 @@ function isBuiltIn({ tree }: PastTree, path: string): boolean {
   return node >= 0 && tree.stat(node).czxid === 0;
 }
 
-function nodeOf({ reader, origin }: PastTree, { path, stat, data, isReadable }: ReplicaNode): PastNode {
+function nodeOf({ reader, origin }: PastTree, { path, stat, data, isReadable }: ReplicaNode): WantedNode {
   const { kind, ttlMs } = kindIn(reader, path, stat);
   const acl = reader.acl(path);
   return {

@@ -1,7 +1,6 @@
 import type { ZooKeeper } from '@vivarium/client';
 import type { PastTree } from '@vivarium/observe';
 import type { Author } from '../../../base/author.ts';
-import type { AuditLog } from '../../../storage/audit/audit-log.ts';
 import type { Listings } from '../../../tree/listing/listings.ts';
 import type { KindSource } from '../../../tree/node-kind.ts';
 import type { ReplicaSource } from '../../../tree/replica.ts';
@@ -10,6 +9,8 @@ import type { Owners } from '../../../tree/unused.ts';
 import type { Sides } from '../../compare/sides.ts';
 import type { GuardedWrites } from '../../guard/guarded-writes.ts';
 import type { UndoStore } from '../../guard/undo-store.ts';
+import type { Identity } from '../../znodes/identity.ts';
+import type { Quotas } from '../../znodes/quotas.ts';
 import type { JobRunner } from '../job-runner.ts';
 import type { UnfinishedMark } from '../unfinished-mark.ts';
 import type { Uploads } from '../uploads.ts';
@@ -24,7 +25,8 @@ export interface Tools {
   readonly kindOf: KindSource;
   readonly writes: GuardedWrites;
   readonly undo: UndoStore;
-  readonly audit: AuditLog;
+  readonly identity: Identity;
+  readonly quotas: Quotas;
   readonly jobs: JobRunner;
   readonly uploads: Uploads;
   readonly sides: Sides;

@@ -1,7 +1,67 @@
-import type { UndoView } from '@vivarium/contract';
+import type { UndoBody, UndoView } from '@vivarium/contract';
 import { parentOrNull } from '@vivarium/jute';
-import type { Inverse } from '../../guard/inverse.ts';
+import { inParallel } from '../../../base/in-parallel.ts';
+import type { ZnodeReader } from '../../../tree/znode-reader.ts';
+import type { Inverse, NodeInverse } from '../../guard/inverse.ts';
+import { planCounters } from '../../plans/counter-steps.ts';
+import type { Planning } from '../../plans/plan-draft.ts';
+import type { WriteStep } from '../../plans/step.ts';
+import { lookUpIn } from '../raise-counters.ts';
 import { counterPlan, SequenceCounters } from '../sequence-counters.ts';
+
+const IN_FLIGHT = 32;
+const PATHS_LISTED = 10;
+
+/** Plans an undo from its record. A step applies only if the znode is still as the undone write left it. */
+export async function planUndo({ job, tools, draft }: Planning): Promise<void> {
+  // Jobs never set quotas, so this filter only narrows the type.
+  const all = (await tools.undo.read((job.spec.body as UndoBody).id)).filter(({ op }) => op !== 'setQuota');
+  const { report } = draft;
+  report.names('create', 'change', 'delete');
+  const parents = parentsIn(all);
+  const created = new Set(all.flatMap(({ op, path }) => (op === 'create' ? path : [])));
+  const lookUp = lookUpIn(job, tools);
+  const shortfalls = await countersOf(all).planned(async (path) => (created.has(path) ? null : lookUp(path)));
+  const lastCreate = all.findLast(({ op }) => op === 'create');
+  for (const inverse of all as NodeInverse[]) {
+    const step = stepOf(inverse, parents);
+    draft.add(step);
+    report.add(step.op);
+    if (inverse.op === 'create' && inverse.kindKnown === false) report.add('kindUnknown');
+    if (inverse === lastCreate) planCounters(draft, shortfalls);
+  }
+}
+
+/** Returns the step that applies an entry of an undo record. */
+export function stepOf(inverse: NodeInverse, parents: ReadonlySet<string>): WriteStep {
+  const { path } = inverse;
+  if (inverse.op === 'create') {
+    const { data, acl, kind, ttlMs, counter } = inverse;
+    return { op: 'create', path, data, acl, kind, ttlMs, counter, hasChildren: parents.has(path) };
+  }
+  const { version } = inverse;
+  if (inverse.czxid === null) return { op: 'delete', path, expects: { version }, unheard: inverse };
+  const czxid = Number(inverse.czxid);
+  switch (inverse.op) {
+    case 'delete': {
+      const { aversion } = inverse;
+      return {
+        op: 'delete',
+        path,
+        expects: { czxid, version, ...(aversion === undefined ? {} : { aversion }) },
+      };
+    }
+    case 'setData': {
+      const data = { before: null, after: inverse.data };
+      return { op: 'change', path, expects: { czxid, version }, data, sentSha256: inverse.sentSha256 };
+    }
+    case 'setACL': {
+      const acl = { before: null, after: inverse.acl };
+      const warnings = inverse.isWider === true ? (['wider'] as const) : [];
+      return { op: 'change', path, expects: { czxid, aversion: version }, acl, warnings };
+    }
+  }
+}
 
 /** Returns the parents of the znodes that these steps create. */
 export function parentsIn(steps: readonly Inverse[]): Set<string> {
@@ -13,18 +73,36 @@ export function needsJob(step: Inverse): boolean {
   return step.op === 'create' && step.counter !== undefined;
 }
 
-/** Returns what an undo can and cannot bring back of the kinds and sequence counters of deleted znodes. */
+/** Returns what an undo cannot bring back, and how many ACLs it widens. */
 export async function undoLimits(
   steps: readonly Inverse[],
-): Promise<Pick<UndoView, 'kindUnknown' | 'counters'>> {
-  const creates = steps.filter((step) => step.op === 'create');
-  const parents = parentsIn(creates);
-  const counters = new SequenceCounters();
-  for (const step of creates) counters.see({ ...step, hasChildren: parents.has(step.path) }, true);
-  const shortfalls = await counters.planned();
-  const kindUnknown = creates.filter(({ kindKnown }) => kindKnown === false).length;
+  reader: ZnodeReader,
+): Promise<Pick<UndoView, 'kindUnknown' | 'counters' | 'wider' | 'missingParents'>> {
+  const shortfalls = await countersOf(steps).planned();
+  const kindUnknown = steps.filter((step) => step.op === 'create' && step.kindKnown === false).length;
+  const wider = new Set(steps.flatMap((step) => (step.op === 'setACL' && step.isWider ? step.path : [])))
+    .size;
+  const missingParents = await missingParentsOf(steps, reader);
   return {
     ...(kindUnknown === 0 ? {} : { kindUnknown }),
     ...(shortfalls.length === 0 ? {} : { counters: counterPlan(shortfalls) }),
+    ...(wider === 0 ? {} : { wider }),
+    ...(missingParents.length === 0 ? {} : { missingParents }),
   };
+}
+
+async function missingParentsOf(steps: readonly Inverse[], reader: ZnodeReader): Promise<string[]> {
+  const needed = parentsIn(steps);
+  for (const { op, path } of steps) if (op === 'create') needed.delete(path);
+  // The record can also be shown without a connection, and the undo itself checks again.
+  const stats = await inParallel([...needed], IN_FLIGHT, (path) => reader.stat(path)).catch(() => []);
+  return [...needed].filter((_, at) => stats[at] === null).slice(0, PATHS_LISTED);
+}
+
+function countersOf(steps: readonly Inverse[]): SequenceCounters {
+  const parents = parentsIn(steps);
+  const counters = new SequenceCounters();
+  for (const step of steps)
+    if (step.op === 'create') counters.see({ ...step, hasChildren: parents.has(step.path) }, true);
+  return counters;
 }

@@ -1,0 +1,34 @@
+import type { AclPlanBody } from '@vivarium/contract';
+import { Perms } from '@vivarium/jute';
+import { isSameAcl, isWider } from '../../plans/acl-rules.ts';
+import type { Planning } from '../../plans/plan-draft.ts';
+import { StepChecks, warned } from '../../plans/step-checks.ts';
+import { readSubtree } from '../read-subtree.ts';
+
+/** Plans setting the same ACL on every node of a subtree, because ACLs are not inherited. */
+export async function planAcls({ job, tools, draft }: Planning): Promise<void> {
+  const { path: top, acl: after } = job.spec.body as AclPlanBody;
+  const { report } = draft;
+  report.names('change', 'same', 'failed');
+  const checks = await StepChecks.open(job, tools, top);
+  const refusal = checks.refusalOf(after);
+  for await (const chunk of readSubtree(job, tools, top, { data: false, acl: true })) {
+    for (const { acl } of chunk) checks.see(acl ?? null);
+    for (const { path, stat, hasStat, acl: before = null, fault } of chunk) {
+      if (before !== null && isSameAcl(before, after)) report.add('same');
+      else if (refusal !== null || !hasStat) draft.leaveOut('failed', path, refusal ?? 'NOAUTH');
+      else {
+        const warnings = checks.warningsOf({ path, perms: Perms.admin, of: before ?? [], acl: after });
+        if (before === null || isWider(after, before)) warnings.unshift('wider');
+        // The data may change meanwhile: otherwise a subtree in use could never be restricted as a whole.
+        const expects = { czxid: stat.czxid, aversion: stat.aversion };
+        draft.add({ op: 'change', path, expects, acl: { before, after }, ...warned(warnings) });
+        report.add('change');
+        report.item('change', path, { detail: 'acl' });
+      }
+      if (fault !== null && stat.numChildren > 0) draft.leaveOut('failed', path, 'CHILDREN_UNREADABLE');
+    }
+    await draft.flush();
+    job.advance(chunk.length);
+  }
+}

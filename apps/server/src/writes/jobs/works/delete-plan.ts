@@ -1,0 +1,58 @@
+import { createHash, type Hash } from 'node:crypto';
+import { type DeleteTreeBody, UNDO_BYTES_MAX } from '@vivarium/contract';
+import { refuse } from '../../../base/faults.ts';
+import { statViewOf } from '../../../tree/stat-view.ts';
+import { type Doomed, planDeletes } from '../../plans/delete-steps.ts';
+import type { Planning } from '../../plans/plan-draft.ts';
+import { contentOf } from '../../plans/step.ts';
+import { StepChecks } from '../../plans/step-checks.ts';
+import { readSubtree, STATS_ONLY, sizeOf, sourceNodeOf, type Walked } from '../read-subtree.ts';
+import { isTooFar, SequenceCounters } from '../sequence-counters.ts';
+
+/** Plans deleting a subtree, children first. Nothing is deleted if any of its znodes has changed since. */
+export async function planDelete(planning: Planning): Promise<void> {
+  const { job, tools, draft } = planning;
+  const { report } = draft;
+  report.names('persistent', 'ephemeral', 'owners', 'bytes', 'hidden');
+  const digest = createHash('sha256');
+  const owners = new Set<bigint>();
+  const nodes: Doomed[] = [];
+  const counters = new SequenceCounters();
+  for await (const chunk of readSubtree(job, tools, job.spec.path, STATS_ONLY)) {
+    for (const node of chunk) {
+      const { kind } = node.made;
+      report.add(kind);
+      report.add('bytes', node.stat.dataLength);
+      if (node.fault !== null) report.add('hidden');
+      else if (!node.made.isKnown) report.add('kindUnknown');
+      if (kind === 'ephemeral') owners.add(node.stat.ephemeralOwner);
+      else counters.see(sourceNodeOf(node), true);
+      const detail = kind === 'ephemeral' ? tools.aliasOf(node.stat.ephemeralOwner) : node.fault;
+      report.item(kind, node.path, { detail, bytes: sizeOf(node) });
+      digestNode(digest, node);
+      nodes.push({ path: node.path, stat: node.hasStat ? node.stat : null });
+    }
+    job.advance(chunk.length);
+  }
+  report.add('owners', owners.size);
+  report.add('undoable', report.counted('bytes') <= UNDO_BYTES_MAX && report.counted('hidden') === 0 ? 1 : 0);
+  const lost = (await counters.planned()).filter(isTooFar).length;
+  if (lost > 0) report.add('countersLost', lost);
+  const watches = await tools.watchesOn(nodes.map(({ path }) => path));
+  if (watches !== null) report.add('watches', watches);
+  const found = digest.digest('hex');
+  // A preview of an earlier release stored no steps, only this digest.
+  if (job.spec.kind !== 'delete') job.digest(found);
+  else if (found !== (job.spec.body as DeleteTreeBody).digest) throw refuse('SUBTREE_CHANGED');
+  const checks = await StepChecks.open(job, tools, job.spec.path);
+  await planDeletes(planning, checks, [nodes.reverse()], (stat) => ({
+    ...contentOf(stat),
+    numChildren: stat.numChildren,
+  }));
+}
+
+function digestNode(digest: Hash, { path, stat, fault }: Walked): void {
+  // The replica knows the stat of an unreadable znode, but a server may refuse it. Both must give the same digest.
+  const { czxid, mzxid } = fault === null ? statViewOf(stat) : { czxid: '', mzxid: '' };
+  digest.update(`${path}\0${czxid}\0${mzxid}\0`);
+}

@@ -1,0 +1,49 @@
+import { type ImportBody, type ImportFinding, importPlanBody } from '@vivarium/contract';
+import { movedPath } from '@vivarium/jute';
+import { refuse } from '../../../base/faults.ts';
+import { fits } from '../../../base/fits.ts';
+import { readLive } from '../../plans/live-node.ts';
+import type { PlanDraft, Planning } from '../../plans/plan-draft.ts';
+import { StepChecks } from '../../plans/step-checks.ts';
+import { TargetPlanner } from '../../plans/target-planner.ts';
+import { catchUp } from '../read-subtree.ts';
+
+const CHUNK = 128;
+
+/** Plans creating the znodes of an upload that are missing, and overwriting those that differ. */
+export async function planImport({ job, tools, draft }: Planning): Promise<void> {
+  // An import plans for itself only if an earlier release made its preview, which stored no steps.
+  const preview = job.spec.kind === 'import' ? tools.jobs.view((job.spec.body as ImportBody).plan) : null;
+  const body = preview === null ? job.spec.body : tools.jobs.body(preview.id);
+  if (!fits(importPlanBody, body)) throw refuse('PLAN_NOT_READY');
+  draft.report.names('create', 'change', 'same', 'conflict', 'skipped', 'failed');
+  const { root, source } = await tools.uploads.head(body.upload);
+  const target = (preview ?? job.spec).target ?? root;
+  await catchUp(job, tools);
+  const planner = new TargetPlanner(draft, {
+    kind: 'import',
+    read: (path) => job.patiently(() => readLive(tools, path)),
+    hides: (path) => tools.hides(job.author, path),
+    checks: await StepChecks.open(job, tools, target),
+    // Only Vivarium's own export format distinguishes null data from empty data.
+    isExact: source === 'vivarium',
+    keepsAcls: body.keepAcls === true,
+    isUnseen: ({ stat }, isWider) => preview !== null && (isWider || stat.mtime > preview.startedAtMs),
+  });
+  for await (const lines of tools.uploads.nodes(body.upload, CHUNK)) {
+    for (const line of lines) if ('failure' in line) leaveOutLine(draft, line.failure);
+    await planner.add(
+      lines.flatMap((line) =>
+        'node' in line ? { ...line.node, path: movedPath(line.node.path, root, target) } : [],
+      ),
+    );
+    job.advance(lines.length);
+  }
+  await planner.finish();
+}
+
+function leaveOutLine(draft: PlanDraft, { code, line, about }: ImportFinding): void {
+  const isPath = about?.startsWith('/') === true;
+  const detail = ['BAD_UPLOAD', line, code, ...(isPath ? [] : [about ?? ''])].join(' ').trimEnd();
+  draft.leaveOut('failed', isPath ? about : '/', detail);
+}

@@ -1,0 +1,207 @@
+import { setTimeout as delay } from 'node:timers/promises';
+import type { WritingJob } from '@vivarium/contract';
+import { inParallel } from '../../base/in-parallel.ts';
+import type { UndoLedger } from '../guard/undo-ledger.ts';
+import { UNDO_FILE_BYTES_MAX } from '../guard/undo-store.ts';
+import type { Job } from '../jobs/job.ts';
+import { WRITES_AT_ONCE } from '../jobs/job-writes.ts';
+import { catchUp } from '../jobs/read-subtree.ts';
+import type { Tools } from '../jobs/works/tools.ts';
+import { changed, type Obstacle } from './judge-step.ts';
+import { Outcome } from './outcome.ts';
+import { type JobSteps, stepsOf } from './plan-of-job.ts';
+import { type CounterStep, type DeleteStep, mismatch, type WriteStep, withoutChildren } from './step.ts';
+import { type Judged, StepRunner } from './step-runner.ts';
+import { recreationOf } from './step-writes.ts';
+import { TreeMaker } from './tree-maker.ts';
+
+/** Allowance for the header of the undo file, bytes. */
+const HEADER_BYTES = 1_024;
+
+export interface RunOptions {
+  /** Most steps per second. Default: no limit. */
+  readonly perSecond?: number;
+  /** Whether to store an undo record. Default: unless the plan says that it would be too large. */
+  readonly isUndoable?: boolean;
+  /** Whether to stop before the undo record becomes too large to store. */
+  readonly keepsUndo?: boolean;
+  /** Is told each step whose znode is now as planned. */
+  readonly onSettled?: (step: WriteStep) => void;
+}
+
+/** Carries out a job's plan and nothing else. Every job that writes does so here. */
+export async function carryOut(
+  job: Job,
+  tools: Tools,
+  steps: JobSteps,
+  options: RunOptions = {},
+): Promise<void> {
+  const { plan } = steps;
+  await plan.verify();
+  const ledger = await tools.undo.begin(job.id, options.isUndoable ?? plan.counted('undoable') !== 0);
+  const maker = new TreeMaker(job, tools, ledger);
+  try {
+    await new Run(job, tools, ledger, maker, steps, options).all();
+  } finally {
+    maker.close();
+    // Offer an undo even if the job was cancelled, so that the writes so far can be reverted.
+    job.offer(await ledger.close());
+  }
+}
+
+/** One run through the steps of a plan. It forms their batches, and keeps together what belongs together. */
+class Run {
+  readonly #job: Job;
+  readonly #maker: TreeMaker;
+  readonly #steps: JobSteps;
+  readonly #options: RunOptions;
+  readonly #outcome: Outcome;
+  readonly #runner: StepRunner;
+  readonly #batchSize: number;
+  readonly #batch = new Map<string, WriteStep>();
+  #counters: CounterStep[] = [];
+  #hasCreates = false;
+  #isDeleting = false;
+  /** Set if a create was left undone. The deletes of the plan would then remove the only copy. */
+  #sparesDeletes = false;
+  #dueMs = 0;
+  #undoBytes = HEADER_BYTES;
+
+  constructor(
+    job: Job,
+    tools: Tools,
+    ledger: UndoLedger,
+    maker: TreeMaker,
+    steps: JobSteps,
+    options: RunOptions,
+  ) {
+    this.#job = job;
+    this.#maker = maker;
+    this.#steps = steps;
+    this.#options = options;
+    this.#outcome = new Outcome(job, job.spec.kind as WritingJob, options.onSettled ?? (() => undefined));
+    this.#runner = new StepRunner(job, tools, ledger, maker, this.#outcome);
+    this.#batchSize = Math.min(WRITES_AT_ONCE, Math.ceil((options.perSecond ?? Infinity) / 10));
+  }
+
+  async all(): Promise<void> {
+    const job = this.#job;
+    const { plan } = this.#steps;
+    const same = plan.counted('same') ?? 0;
+    job.restart(plan.summary.znodes + same);
+    if (same > 0) job.add('same', same);
+    job.advance(same);
+    // A killed job may have left its temporary ACL entry on some znodes.
+    if (job.spec.kind === 'undo') await this.#maker.identify();
+    if (job.spec.kind !== 'move' || (await this.#isSourceIntact())) await this.#runSteps();
+    this.#outcome.conclude();
+  }
+
+  async #runSteps(): Promise<void> {
+    let subtree: DeleteStep[] = [];
+    for await (const step of stepsOf(this.#steps)) {
+      if (this.#job.counted('undoFull') > 0) return;
+      if (step.op === 'none') this.#outcome.leaveOut(step);
+      else if (step.op === 'counter') this.#counters.push(step);
+      else if (step.op !== 'delete') await this.#queue(step);
+      else if (subtree.push(step) >= (subtree[0]?.subtree ?? 1)) {
+        await this.#deleteSubtree(subtree);
+        subtree = [];
+      }
+    }
+    await this.#finishCreates();
+  }
+
+  /** Checks the source of a move before the first copy is made. */
+  async #isSourceIntact(): Promise<boolean> {
+    const source: DeleteStep[] = [];
+    for await (const step of stepsOf(this.#steps)) if (step.op === 'delete') source.push(step);
+    return this.#isIntact(source);
+  }
+
+  async #deleteSubtree(steps: readonly DeleteStep[]): Promise<void> {
+    if (!this.#isDeleting) {
+      await this.#finishCreates();
+      this.#isDeleting = true;
+      this.#sparesDeletes ||= this.#hasCreates && this.#outcome.hasProblems;
+    }
+    if (this.#sparesDeletes) for (const { path } of steps) this.#outcome.spare(path);
+    else if (steps.length === 1 || (await this.#isIntact(steps)))
+      for (const step of steps) await this.#queue(step);
+  }
+
+  /** Whether all znodes of a subtree are as planned. If not, reports all of them as left alone. */
+  async #isIntact(steps: readonly DeleteStep[]): Promise<boolean> {
+    const job = this.#job;
+    const { isResumed } = this.#steps;
+    await catchUp(job, this.#maker);
+    const obstacles = await inParallel(
+      steps,
+      WRITES_AT_ONCE,
+      async ({ path, expects }): Promise<Obstacle | null> => {
+        const stat = await job.patiently(() => this.#maker.tree.stat(path));
+        // An earlier run of the job has deleted some of the znodes itself.
+        if (typeof stat === 'string') return stat === 'NONODE' && !isResumed ? changed(stat) : null;
+        const code = mismatch(
+          isResumed && expects.numChildren !== 0 ? withoutChildren(expects) : expects,
+          stat,
+        );
+        return code === null ? null : changed(code);
+      },
+    );
+    if (obstacles.every((each) => each === null)) return true;
+    for (const [at, { path }] of steps.entries()) {
+      const obstacle = obstacles[at];
+      if (obstacle) this.#outcome.obstruct(path, obstacle);
+      else this.#outcome.spare(path);
+    }
+    return false;
+  }
+
+  async #queue(step: WriteStep): Promise<void> {
+    const endsDeletes = this.#isDeleting && step.op !== 'delete';
+    // A later step for the same znode expects what the earlier one leaves.
+    if (endsDeletes || this.#batch.has(step.path)) await this.#flush();
+    if (endsDeletes) this.#isDeleting = false;
+    this.#hasCreates ||= step.op === 'create';
+    if (this.#batch.set(step.path, step).size >= this.#batchSize) await this.#flush();
+  }
+
+  async #flush(): Promise<void> {
+    const job = this.#job;
+    const steps = [...this.#batch.values()];
+    this.#batch.clear();
+    if (steps.length === 0 || job.counted('undoFull') > 0) return;
+    const { perSecond, keepsUndo } = this.#options;
+    if (perSecond !== undefined) {
+      // Wait before the check, so that the write follows it at once.
+      await delay(Math.max(0, this.#dueMs - performance.now()), undefined, { signal: job.signal });
+      this.#dueMs = performance.now() + (steps.length * 1_000) / perSecond;
+    }
+    const batch = await this.#runner.judge(steps);
+    // The plan has not read the ACLs. If they are long, stop here instead of losing the undo that it promised.
+    if (keepsUndo === true) this.#undoBytes += undoBytesOf(batch);
+    if (this.#undoBytes > UNDO_FILE_BYTES_MAX)
+      job.add('undoFull', this.#steps.plan.summary.znodes - job.view.done);
+    else await this.#runner.write(batch);
+  }
+
+  /** Completes the steps so far: their last batch, the sequence counters and the final ACLs. */
+  async #finishCreates(): Promise<void> {
+    await this.#flush();
+    const counters = this.#counters.filter(({ path }) => !this.#runner.isClosed(path));
+    this.#counters = [];
+    // An undo can be repeated for what it could not create. The final ACL of the parent might forbid that.
+    const isRetried = (path: string): boolean =>
+      this.#job.spec.kind === 'undo' && this.#runner.incomplete.has(path);
+    await this.#maker.finish(counters, isRetried);
+  }
+}
+
+function undoBytesOf(batch: readonly Judged[]): number {
+  let bytes = 0;
+  for (const { step, now, verdict } of batch)
+    if (verdict.is === 'due' && now !== null && now !== 'NOAUTH')
+      bytes += Buffer.byteLength(JSON.stringify(recreationOf(step.path, now))) + 1;
+  return bytes;
+}

@@ -1,0 +1,46 @@
+import type { PlanValue } from '@vivarium/contract';
+import { dataField } from '../transfer/node-line.ts';
+import { base64, bytesOf, type OldValue } from './step.ts';
+
+const EXCERPT_BYTES = 400;
+/** Bytes that an excerpt shows before the first difference. */
+const LEAD_BYTES = 60;
+const EMPTY = new Uint8Array();
+
+/** Returns the part of a value around its first difference from the one that replaces it. */
+export function oldValueOf(old: Uint8Array | null, next: Uint8Array | null): OldValue {
+  const [before, after] = [old ?? EMPTY, next ?? EMPTY];
+  let same = 0;
+  if (Math.max(before.length, after.length) > EXCERPT_BYTES)
+    while (same < before.length && before[same] === after[same]) same += 1;
+  const at = characterStart(before, Math.max(0, same - LEAD_BYTES));
+  return { bytes: before.length, at, excerpt: base64(excerptOf(before, at)) };
+}
+
+export function showOld({ bytes, at, excerpt }: OldValue, isMasked: boolean): PlanValue {
+  return show(bytes, at, isMasked ? null : bytesOf(excerpt));
+}
+
+/** Shows a new value, which is stored as base64, from the offset `at`. */
+export function showNew(stored: string | null, at: number, isMasked: boolean): PlanValue {
+  const data = bytesOf(stored) ?? EMPTY;
+  return show(data.length, at, isMasked ? null : excerptOf(data, at));
+}
+
+function show(bytes: number, at: number, excerpt: Uint8Array | null): PlanValue {
+  // The place of the first difference would help to guess a masked value.
+  if (excerpt === null) return { bytes, text: null, isCutBefore: false, isCutAfter: false, isMasked: true };
+  const text = dataField(excerpt).text ?? null;
+  return { bytes, text, isCutBefore: at > 0, isCutAfter: at + excerpt.length < bytes, isMasked: false };
+}
+
+function excerptOf(data: Uint8Array, at: number): Uint8Array {
+  return data.subarray(at, characterStart(data, at + EXCERPT_BYTES));
+}
+
+/** Moves an offset back to the start of its UTF-8 character, which has up to three continuation bytes. */
+function characterStart(data: Uint8Array, offset: number): number {
+  let at = offset;
+  while (at > Math.max(0, offset - 3) && ((data[at] ?? 0) & 0xc0) === 0x80) at -= 1;
+  return at;
+}

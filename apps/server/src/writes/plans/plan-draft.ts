@@ -1,0 +1,83 @@
+import type { Job } from '../jobs/job.ts';
+import type { Tools } from '../jobs/works/tools.ts';
+import type { LeftOut, Step } from './step.ts';
+
+/** What a planner works with. `job` is a preview, or a job that writes and was started without one. */
+export interface Planning {
+  readonly job: Job;
+  readonly tools: Tools;
+  readonly draft: PlanDraft;
+}
+
+/** Adds the steps of one kind of job to a draft. It writes nothing to the ensemble. */
+export type Planner = (planning: Planning) => Promise<void>;
+
+/** Where a draft keeps its counts and its list: a preview job, or a `Counts` that nobody sees. */
+export type Report = Pick<Job, 'names' | 'add' | 'counted' | 'item' | 'counts'>;
+
+/** Collects the steps of a plan, and counts them. */
+export class PlanDraft {
+  readonly report: Report;
+  readonly #store: (steps: readonly Step[]) => Promise<void> | void;
+  #unstored: Step[] = [];
+  #znodes = 0;
+
+  constructor(report: Report, store: (steps: readonly Step[]) => Promise<void> | void) {
+    this.report = report;
+    this.#store = store;
+  }
+
+  /** Number of steps, without those for sequence counters. */
+  get znodes(): number {
+    return this.#znodes;
+  }
+
+  /** Adds a step and counts its warnings. The caller counts and lists the step itself. */
+  add(step: Step): void {
+    this.#unstored.push(step);
+    if (isAboutZnode(step)) this.#znodes += 1;
+    for (const warning of step.warnings ?? []) this.report.add(warning);
+  }
+
+  /** Adds, counts and lists something that the job will not write. */
+  leaveOut(what: LeftOut['what'], path: string, detail: string | null): void {
+    this.add({ op: 'none', what, path, detail });
+    this.report.add(what);
+    this.report.item(what, path, { detail });
+  }
+
+  /** Stores the steps so far, so that their data need not stay in memory. */
+  async flush(): Promise<void> {
+    const steps = this.#unstored;
+    this.#unstored = [];
+    if (steps.length > 0) await this.#store(steps);
+  }
+}
+
+/** Whether a step counts towards a job's progress. */
+export function isAboutZnode(step: Step): boolean {
+  return step.op !== 'counter' && (step.op !== 'none' || step.what !== 'countersLost');
+}
+
+/** The counts of a plan that has no preview job. */
+export class Counts implements Report {
+  readonly #counts = new Map<string, number>();
+
+  get counts(): [string, number][] {
+    return [...this.#counts];
+  }
+
+  names(...names: readonly string[]): void {
+    for (const name of names) this.#counts.set(name, 0);
+  }
+
+  add(name: string, by = 1): void {
+    this.#counts.set(name, this.counted(name) + by);
+  }
+
+  counted(name: string): number {
+    return this.#counts.get(name) ?? 0;
+  }
+
+  item(): void {}
+}

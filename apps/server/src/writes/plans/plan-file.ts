@@ -1,0 +1,147 @@
+import { createHash } from 'node:crypto';
+import { createReadStream } from 'node:fs';
+import { copyFile, type FileHandle, link, open, rm, stat } from 'node:fs/promises';
+import { join } from 'node:path';
+import Type, { type Static } from 'typebox';
+import { refuse } from '../../base/faults.ts';
+import { reportProblem } from '../../storage/files/data-file.ts';
+import { JsonFile } from '../../storage/files/json-file.ts';
+import { makeFolder } from '../../storage/files/make-folder.ts';
+import { readOn } from '../../storage/files/whole-lines.ts';
+import type { Step } from './step.ts';
+
+const STEPS_FILE = 'steps.jsonl';
+/** Most bytes that the steps of ended jobs may use together. */
+const KEPT_BYTES_MAX = 536_870_912;
+
+const summary = Type.Object({
+  counts: Type.Array(Type.Tuple([Type.String(), Type.Integer()])),
+  /** Number of steps, without those for sequence counters. */
+  znodes: Type.Integer(),
+  /** Hash of the file of steps. */
+  sha256: Type.String(),
+});
+export type PlanSummary = Static<typeof summary>;
+
+/** The summary is written after the steps, so a plan without one was never complete. */
+function summaryFile(dir: string): JsonFile<typeof summary> {
+  return new JsonFile(join(dir, 'plan.json'), { version: 1, schema: summary });
+}
+
+/** Writes the steps of a plan into a job's folder. */
+export class PlanWriter {
+  readonly #dir: string;
+  readonly #file: FileHandle;
+  readonly #hash = createHash('sha256');
+
+  private constructor(dir: string, file: FileHandle) {
+    this.#dir = dir;
+    this.#file = file;
+  }
+
+  static async open(dir: string): Promise<PlanWriter> {
+    await clear(dir);
+    return new PlanWriter(dir, await open(join(dir, STEPS_FILE), 'wx', 0o600));
+  }
+
+  async append(steps: readonly Step[]): Promise<void> {
+    const text = steps.map((step) => `${JSON.stringify(step)}\n`).join('');
+    this.#hash.update(text);
+    await this.#file.appendFile(text);
+  }
+
+  async complete(facts: Omit<PlanSummary, 'sha256'>): Promise<StoredPlan> {
+    await this.#file.datasync();
+    await this.#file.close();
+    const whole = { ...facts, sha256: this.#hash.digest('hex') };
+    await summaryFile(this.#dir).write(whole);
+    return new StoredPlan(this.#dir, whole);
+  }
+
+  async discard(): Promise<void> {
+    await this.#file.close();
+    await clear(this.#dir);
+  }
+}
+
+/** A complete plan on disk. */
+export class StoredPlan {
+  readonly summary: PlanSummary;
+  readonly #path: string;
+
+  constructor(dir: string, summary: PlanSummary) {
+    this.#path = join(dir, STEPS_FILE);
+    this.summary = summary;
+  }
+
+  /**
+   * Returns the plan in a job's folder; null if the job has made none.
+   * @throws PLAN_NOT_READY if its steps were deleted for space; FILE_DAMAGED, NEWER_FORMAT
+   */
+  static async open(dir: string): Promise<StoredPlan | null> {
+    const file = summaryFile(dir);
+    const found = await file.read();
+    if (file.problem !== null) throw reportProblem(file.path, file.problem).refusal;
+    if (found === null) return null;
+    if ((await sizeOf(dir)) === null) throw refuse('PLAN_NOT_READY');
+    return new StoredPlan(dir, found);
+  }
+
+  counted(name: string): number | undefined {
+    return this.summary.counts.find(([each]) => each === name)?.[1];
+  }
+
+  /** Checks that no step is missing or changed. @throws FILE_DAMAGED */
+  async verify(): Promise<void> {
+    const hash = createHash('sha256');
+    for await (const chunk of createReadStream(this.#path)) hash.update(chunk);
+    if (hash.digest('hex') !== this.summary.sha256) throw reportProblem(this.#path, 'damaged').refusal;
+  }
+
+  /** Returns the steps as JSON texts, for a reader that parses only some of them with `parse`. */
+  async *lines(): AsyncGenerator<string[]> {
+    for await (const { bytes } of readOn(this.#path))
+      yield bytes.toString('utf8').split('\n').filter(Boolean);
+  }
+
+  /** @throws FILE_DAMAGED */
+  readonly parse = (line: string): Step => {
+    try {
+      return JSON.parse(line);
+    } catch {
+      throw reportProblem(this.#path, 'damaged').refusal;
+    }
+  };
+
+  async *steps(): AsyncGenerator<Step> {
+    for await (const lines of this.lines()) yield* lines.map(this.parse);
+  }
+
+  /** Gives another job this plan, so that it keeps it when the preview is deleted. */
+  async shareWith(dir: string): Promise<StoredPlan> {
+    await clear(dir);
+    const path = join(dir, STEPS_FILE);
+    await link(this.#path, path).catch(() => copyFile(this.#path, path));
+    await summaryFile(dir).write(this.summary);
+    return new StoredPlan(dir, this.summary);
+  }
+}
+
+/** Deletes the steps of the oldest jobs if all together are too large. `dirs` has the newest job first; it stays. */
+export async function prunePlans(dirs: readonly string[]): Promise<void> {
+  const sizes = await Promise.all(dirs.map(sizeOf));
+  let bytes = 0;
+  for (const [at, dir] of dirs.entries()) {
+    if (bytes > KEPT_BYTES_MAX) await rm(join(dir, STEPS_FILE), { force: true });
+    bytes += sizes[at] ?? 0;
+  }
+}
+
+async function sizeOf(dir: string): Promise<number | null> {
+  return (await stat(join(dir, STEPS_FILE)).catch(() => null))?.size ?? null;
+}
+
+async function clear(dir: string): Promise<void> {
+  await makeFolder(dir);
+  for (const path of [summaryFile(dir).path, join(dir, STEPS_FILE)]) await rm(path, { force: true });
+}

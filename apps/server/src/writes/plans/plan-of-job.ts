@@ -1,0 +1,83 @@
+import { type ImportBody, isReadOnlyJob } from '@vivarium/contract';
+import { refuse } from '../../base/faults.ts';
+import { diskFault } from '../../storage/files/disk-fault.ts';
+import type { Job, JobSpec } from '../jobs/job.ts';
+import type { JobRunner } from '../jobs/job-runner.ts';
+import type { Tools } from '../jobs/works/tools.ts';
+import { Counts, PlanDraft, type Planner } from './plan-draft.ts';
+import { PlanWriter, prunePlans, StoredPlan } from './plan-file.ts';
+import type { Step } from './step.ts';
+
+/** The plan of a job that writes. */
+export interface JobSteps {
+  readonly plan: StoredPlan;
+  readonly spec: JobSpec;
+  /** Whether an earlier run of the job had this plan. */
+  readonly isResumed: boolean;
+}
+
+/** Runs a planner, and stores its plan in the job's folder. A preview job also shows the plan's counts and items. */
+export async function makePlan(job: Job, tools: Tools, planner: Planner): Promise<StoredPlan> {
+  const { jobs } = tools;
+  const report = isReadOnlyJob(job.spec.kind) ? job : new Counts();
+  const writer = await PlanWriter.open(jobs.folder(job.id));
+  try {
+    const draft = new PlanDraft(report, (steps) => writer.append(steps));
+    await planner({ job, tools, draft });
+    await draft.flush();
+    const plan = await writer.complete({ counts: report.counts, znodes: draft.znodes });
+    job.expect(job.view.done);
+    const ended = jobs.list().filter(({ endedAtMs, canResume }) => endedAtMs !== null && !canResume);
+    await prunePlans([job, ...ended.reverse()].map(({ id }) => jobs.folder(id)));
+    return plan;
+  } catch (error) {
+    await writer.discard().catch(() => undefined);
+    throw diskFault(error) ?? error;
+  }
+}
+
+/** Returns the id of the preview that a job's request names. */
+export function previewOf({ body }: JobSpec): string | undefined {
+  return (body as { readonly plan?: string }).plan;
+}
+
+const known = new WeakMap<Job, Promise<JobSteps>>();
+
+/**
+ * Returns the plan of a job that writes: that of its earlier run, or that of its preview. Without either, `planner`
+ * makes one. Each call for a run returns the same plan, so what was approved is what is carried out.
+ */
+export function planOfJob(job: Job, tools: Tools, planner: Planner): Promise<JobSteps> {
+  const find = async (): Promise<JobSteps> => {
+    const { spec } = job;
+    const dir = tools.jobs.folder(job.id);
+    // The undo record is the stored list of an undo, and shrinks to the steps that remain.
+    const earlier = spec.kind === 'undo' ? null : await StoredPlan.open(dir);
+    if (earlier !== null) return { plan: earlier, spec, isResumed: true };
+    const preview = previewOf(spec);
+    const shown = preview === undefined ? null : await StoredPlan.open(tools.jobs.folder(preview));
+    return { plan: await (shown?.shareWith(dir) ?? makePlan(job, tools, planner)), spec, isResumed: false };
+  };
+  const found = known.get(job) ?? find();
+  known.set(job, found);
+  return found;
+}
+
+/** Returns the plan that a preview has made, or that a job has taken. @throws NOT_FOUND, PLAN_NOT_READY */
+export async function storedPlanOf(jobs: JobRunner, id: string): Promise<JobSteps> {
+  const { state, kind } = jobs.view(id);
+  const spec = jobs.spec(id);
+  const plan = isReadOnlyJob(kind) && state !== 'done' ? null : await StoredPlan.open(jobs.folder(id));
+  if (plan === null || spec === null) throw refuse('PLAN_NOT_READY');
+  return { plan, spec, isResumed: false };
+}
+
+/** Returns a step as a job takes it: an import that does not overwrite leaves out the changes of its preview. */
+export function stepFor({ kind, body }: JobSpec, step: Step): Step {
+  const isKept = step.op === 'change' && kind === 'import' && !(body as ImportBody).overwrite;
+  return isKept ? { op: 'none', what: 'kept', path: step.path, detail: 'change' } : step;
+}
+
+export async function* stepsOf({ plan, spec }: JobSteps): AsyncGenerator<Step> {
+  for await (const lines of plan.lines()) for (const line of lines) yield stepFor(spec, plan.parse(line));
+}

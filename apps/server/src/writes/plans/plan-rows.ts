@@ -1,0 +1,78 @@
+import { PLAN_ROWS_PAGE, type PlanRow, type PlanRows, type PlanRowsQuery } from '@vivarium/contract';
+import { hex64 } from '@vivarium/jute';
+import type { Hides } from '../../tree/masked-tree.ts';
+import { withoutSecrets } from './acl-rules.ts';
+import { showNew, showOld } from './excerpt.ts';
+import { type JobSteps, stepFor } from './plan-of-job.ts';
+import type { Expected, Step } from './step.ts';
+
+/** Returns a page of a plan as a preview shows it. */
+export async function planRows(
+  { plan, spec }: JobSteps,
+  query: PlanRowsQuery,
+  hides: Hides,
+): Promise<PlanRows> {
+  const { only } = query;
+  const from = Number(query.from ?? 0);
+  const rows: PlanRow[] = [];
+  let seen = 0;
+  for await (const lines of plan.lines())
+    for (const line of lines) {
+      // Without a filter each line is a row, so the lines of earlier pages need not be parsed.
+      if (only === undefined && seen++ < from) continue;
+      const step = stepFor(spec, plan.parse(line));
+      const isWanted =
+        only === undefined || (only === 'none' ? step.op === only : step.warnings?.includes(only));
+      if (!isWanted || (only !== undefined && seen++ < from)) continue;
+      if (rows.length === PLAN_ROWS_PAGE) return { from, rows, more: true };
+      rows.push({
+        op: step.op,
+        path: step.path,
+        warnings: [...(step.warnings ?? [])],
+        ...factsOf(step, hides),
+      });
+    }
+  return { from, rows, more: false };
+}
+
+function factsOf(step: Step, hides: Hides): Partial<PlanRow> {
+  switch (step.op) {
+    case 'create': {
+      const { path, from = path, kind, ttlMs, isMissingParent, inheritsAcl } = step;
+      return {
+        data: { before: null, after: showNew(step.data, 0, hides(path) || hides(from)) },
+        acl: { before: null, after: withoutSecrets(step.acl) },
+        kind,
+        ...(ttlMs === null ? {} : { ttlMs }),
+        ...(isMissingParent && { isMissingParent }),
+        ...(inheritsAcl && { inheritsAcl }),
+      };
+    }
+    case 'change': {
+      const { path, data, acl } = step;
+      const isMasked = hides(path);
+      return {
+        expects: shown(step.expects),
+        ...(data && {
+          data: {
+            before: data.before && showOld(data.before, isMasked),
+            after: showNew(data.after, data.before?.at ?? 0, isMasked),
+          },
+        }),
+        ...(acl && {
+          acl: { before: acl.before && withoutSecrets(acl.before), after: withoutSecrets(acl.after) },
+        }),
+      };
+    }
+    case 'delete':
+      return { expects: shown(step.expects) };
+    case 'counter':
+      return { counter: step.wanted };
+    case 'none':
+      return { what: step.what, ...(step.detail === null ? {} : { detail: step.detail }) };
+  }
+}
+
+function shown({ czxid = -1, version }: Expected): NonNullable<PlanRow['expects']> {
+  return { czxid: czxid < 0 ? null : hex64(BigInt(czxid)), version: version ?? null };
+}

@@ -1,0 +1,191 @@
+import { parentOf, type Stat } from '@vivarium/jute';
+import { refuse } from '../../base/faults.ts';
+import { inParallel } from '../../base/in-parallel.ts';
+import type { UndoLedger } from '../guard/undo-ledger.ts';
+import type { Job } from '../jobs/job.ts';
+import type { JobWritten } from '../jobs/job-writes.ts';
+import { catchUp } from '../jobs/read-subtree.ts';
+import type { Tools } from '../jobs/works/tools.ts';
+import { changed, failed, hasAcl, judgeStep, type Obstacle, type Verdict } from './judge-step.ts';
+import type { Live, LiveNode } from './live-node.ts';
+import type { Outcome } from './outcome.ts';
+import { type ChangeStep, type CreateStep, type DeleteStep, mismatch, type WriteStep } from './step.ts';
+import { dataWrite, deleteWrite } from './step-writes.ts';
+import type { TreeMaker } from './tree-maker.ts';
+
+const IN_FLIGHT = 32;
+/** The answers with which a server says that a znode is no longer as it was read. */
+const CHANGES = ['BADVERSION', 'RECREATED', 'NODEEXISTS', 'NOTEMPTY', 'NONODE'];
+
+/** A step with its znode as it was just read. */
+export interface Judged<Step extends WriteStep = WriteStep> {
+  readonly step: Step;
+  readonly now: Live;
+  readonly verdict: Verdict;
+}
+
+/** A change or a delete that is due. */
+interface Due<Step extends WriteStep> {
+  readonly step: Step;
+  readonly now: LiveNode;
+  readonly data?: boolean;
+  readonly acl?: boolean;
+}
+
+/** Carries out batches of steps: reads their znodes, and writes those that are still as the plan expects. */
+export class StepRunner {
+  readonly #job: Job;
+  readonly #tools: Tools;
+  readonly #ledger: UndoLedger;
+  readonly #maker: TreeMaker;
+  readonly #outcome: Outcome;
+  /** Znodes below which nothing may be created, and the obstacle for their children. */
+  readonly #closed = new Map<string, Obstacle>();
+  /** Znodes that keep a child because its delete failed. */
+  readonly #occupied = new Set<string>();
+  /** Parents of the znodes that could not be created. */
+  readonly incomplete = new Set<string>();
+
+  constructor(job: Job, tools: Tools, ledger: UndoLedger, maker: TreeMaker, outcome: Outcome) {
+    this.#job = job;
+    this.#tools = tools;
+    this.#ledger = ledger;
+    this.#maker = maker;
+    this.#outcome = outcome;
+  }
+
+  /** Whether the plan's znode at a path is missing, or is another client's. */
+  isClosed(path: string): boolean {
+    return this.#closed.has(path);
+  }
+
+  /** Reads and judges a batch in which no path occurs twice. */
+  async judge(steps: readonly WriteStep[]): Promise<Judged[]> {
+    const { author } = this.#job;
+    // The author may lose the right `reveal`, or a mask may be added, while the job runs.
+    if (steps.some((step) => step.op === 'create' && step.from && this.#tools.hides(author, step.from)))
+      throw refuse('NO_RIGHT', { about: 'reveal' });
+    await catchUp(this.#job, this.#maker);
+    const parents = new Map<string, Promise<Live>>();
+    return inParallel(steps, IN_FLIGHT, async (step): Promise<Judged> => {
+      const now = await this.#maker.read(step);
+      const verdict = this.#verdictOf(step, now);
+      if (verdict.is !== 'due' || step.op !== 'create' || step.parent === undefined)
+        return { step, now, verdict };
+      const path = parentOf(step.path);
+      if (!parents.has(path)) parents.set(path, this.#maker.readAcl(path));
+      const parent = await parents.get(path);
+      const isSame = parent === 'NOAUTH' || (parent != null && mismatch(step.parent, parent.stat) === null);
+      return { step, now, verdict: isSame ? verdict : changed('PARENT_CHANGED') };
+    });
+  }
+
+  /** Writes what is due of a judged batch. Changes come first, because a new ACL may permit the creates. */
+  async write(batch: readonly Judged[]): Promise<void> {
+    const changes: Due<ChangeStep>[] = [];
+    const creates: CreateStep[] = [];
+    const deletes: Due<DeleteStep>[] = [];
+    for (const { step, now, verdict: found } of batch) {
+      const verdict = (step.op === 'create' ? this.#closed.get(parentOf(step.path)) : undefined) ?? found;
+      if (verdict.is !== 'due') this.#conclude(step, now, verdict);
+      else if (step.op === 'create') creates.push(step);
+      else if (now !== null && now !== 'NOAUTH') {
+        if (step.op === 'delete') deletes.push({ step, now });
+        else changes.push({ step, now, ...verdict });
+      }
+    }
+    await this.#change(changes);
+    await this.#create(creates);
+    await this.#delete(deletes);
+  }
+
+  #verdictOf(step: WriteStep, now: Live): Verdict {
+    const { author, spec } = this.#job;
+    // A resumed job may compare what it has written itself, and an undo compares no value of the user's.
+    const isOwn = now !== null && now !== 'NOAUTH' && this.#ledger.wroteEarlier(step.path, now.stat.version);
+    return judgeStep(step, now, isOwn || spec.kind === 'undo' || !this.#tools.hides(author, step.path));
+  }
+
+  async #change(all: readonly Due<ChangeStep>[]): Promise<void> {
+    const refused = new Map<ChangeStep, Obstacle>();
+    const note = (due: readonly Due<ChangeStep>[], results: readonly JobWritten<Stat>[]): void => {
+      for (const [at, { step, now }] of due.entries()) {
+        const result = results[at] ?? { code: 'INTERNAL' };
+        if ('code' in result) refused.set(step, obstacleOf(result.code));
+        // Servers compare only versions, so they accept a write to a znode that was replaced after the last read.
+        else if (result.value.czxid !== now.stat.czxid) refused.set(step, failed('REPLACED_WHILE_WRITTEN'));
+      }
+    };
+    const withData = all.filter(({ data }) => data);
+    const writes = withData.map(({ step, now }) => dataWrite(step.path, now, step.data?.after ?? null));
+    note(withData, await this.#maker.send(writes));
+    const withAcl = all.filter(({ acl, step }) => acl && !refused.has(step));
+    note(withAcl, await this.#maker.setAcls(withAcl));
+    for (const { step, now } of all) this.#conclude(step, now, refused.get(step) ?? 'written');
+  }
+
+  async #create(steps: readonly CreateStep[]): Promise<void> {
+    const results = await this.#maker.create(steps);
+    for (const [at, step] of steps.entries()) {
+      const result = results[at] ?? { code: 'INTERNAL' };
+      if ('value' in result) this.#conclude(step, null, 'written');
+      else if (result.code === 'NONODE')
+        this.#conclude(step, null, this.#closed.get(parentOf(step.path)) ?? changed('PARENT_CHANGED'));
+      else if (result.code !== 'NODEEXISTS') this.#conclude(step, null, failed(result.code));
+      else {
+        // The znode has appeared since it was read, possibly through an earlier attempt whose reply was lost.
+        const now = await this.#maker.read(step);
+        const verdict = this.#verdictOf(step, now);
+        this.#conclude(step, now, verdict.is === 'due' ? changed('NODEEXISTS') : verdict);
+      }
+    }
+  }
+
+  async #delete(all: readonly Due<DeleteStep>[]): Promise<void> {
+    const writes = all.map(({ step, now }) => deleteWrite(step.path, now, step.expects.numChildren === 0));
+    const results = await this.#maker.send(writes);
+    for (const [at, { step, now }] of all.entries()) {
+      const result = results[at] ?? { code: 'INTERNAL' };
+      if ('value' in result) this.#conclude(step, now, 'written');
+      else if (result.code === 'NONODE') this.#conclude(step, now, { is: 'gone' });
+      else {
+        const isExplained =
+          result.code === 'NOTEMPTY' && (this.#occupied.has(step.path) || now.data === undefined);
+        this.#conclude(step, now, isExplained ? failed(result.code) : obstacleOf(result.code));
+      }
+    }
+  }
+
+  #conclude(step: WriteStep, now: Live, result: Exclude<Verdict, { is: 'due' }> | 'written'): void {
+    if (result === 'written') this.#outcome.settle(step, result);
+    else if ('code' in result) this.#obstruct(step, now, result);
+    else {
+      if (step.op !== 'delete' && now !== null && now !== 'NOAUTH' && now.isUnfinished)
+        this.#maker.finishLater(step, now.stat);
+      this.#outcome.settle(step, result.is);
+    }
+  }
+
+  #obstruct(step: WriteStep, now: Live, obstacle: Obstacle): void {
+    this.#outcome.obstruct(step.path, obstacle);
+    if (step.op === 'delete' && obstacle.is === 'failed') this.#occupied.add(parentOf(step.path));
+    if (step.op !== 'create') return;
+    this.incomplete.add(parentOf(step.path));
+    if (!this.#mayEnter(step, now))
+      this.#closed.set(step.path, obstacle.is === 'changed' ? changed('PARENT_CHANGED') : failed('NONODE'));
+  }
+
+  /**
+   * Whether children may be created below a znode that another client has created instead of the job. A copy never
+   * mixes with such a subtree. An import or a restore needs the planned ACL, with which it compared the children's.
+   */
+  #mayEnter(step: CreateStep, now: Live): boolean {
+    const { kind } = this.#job.spec;
+    if (now === null || now === 'NOAUTH' || kind === 'copy' || kind === 'move') return false;
+    return !this.#closed.has(parentOf(step.path)) && (kind === 'undo' || hasAcl(now, step.acl));
+  }
+}
+
+function obstacleOf(code: string): Obstacle {
+  return CHANGES.includes(code) ? changed(code) : failed(code);
+}

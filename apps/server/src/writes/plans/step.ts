@@ -1,0 +1,126 @@
+import type { AclView, CreateKind, PlanWarning } from '@vivarium/contract';
+import type { Stat } from '@vivarium/jute';
+import type { UnheardCreate } from '../guard/inverse.ts';
+
+/** The fields of a stat that must still have these values when a step is carried out. */
+export type Expected = {
+  readonly [Field in
+    | 'czxid'
+    | 'version'
+    | 'aversion'
+    | 'mzxid'
+    | 'pzxid'
+    | 'cversion'
+    | 'numChildren']?: number;
+};
+
+interface Common {
+  readonly path: string;
+  readonly warnings?: readonly PlanWarning[];
+}
+
+/** What decides whether a znode needs the temporary ACL entry of `UnfinishedMark`. */
+export interface Parenthood {
+  /** Whether the plan may create children of this znode. */
+  readonly hasChildren?: boolean | undefined;
+  /** The original's sequence counter; undefined if it is unknown. */
+  readonly counter?: number | undefined;
+}
+
+/** Creates a znode that must still be absent. */
+export interface CreateStep extends Common, Parenthood {
+  readonly op: 'create';
+  /** Base64, or null for no data. */
+  readonly data: string | null;
+  readonly acl: readonly AclView[];
+  readonly kind: CreateKind;
+  readonly ttlMs: number | null;
+  /** What an existing parent must still be, because its ACL decided the new znode's ACL and warnings. */
+  readonly parent?: Expected | undefined;
+  /** For a copy: the path of the original, whose mask also covers `data`. */
+  readonly from?: string | undefined;
+  readonly isMissingParent?: true;
+  readonly inheritsAcl?: true;
+}
+
+/** The part of a replaced value that a preview shows. */
+export interface OldValue {
+  readonly bytes: number;
+  /** Offset of `excerpt` in the value. */
+  readonly at: number;
+  /** Base64; null if the value was masked. */
+  readonly excerpt: string | null;
+}
+
+/** Sets the data, the ACL or both of an existing znode. */
+export interface ChangeStep extends Common, Parenthood {
+  readonly op: 'change';
+  readonly expects: Expected;
+  readonly data?: { readonly before: OldValue | null; readonly after: string | null };
+  readonly acl?: { readonly before: readonly AclView[] | null; readonly after: readonly AclView[] };
+  /** For the undo of a write that may not have been sent: the hash of the data that it had. */
+  readonly sentSha256?: string | undefined;
+}
+
+export interface DeleteStep extends Common {
+  readonly op: 'delete';
+  readonly expects: Expected;
+  /** In the first step of a subtree that is deleted only if all of it is unchanged: the number of its steps. */
+  readonly subtree?: number;
+  /** For the undo of a create that may not have been sent. */
+  readonly unheard?: UnheardCreate;
+}
+
+/** Raises a znode's sequence counter. */
+export interface CounterStep extends Common {
+  readonly op: 'counter';
+  readonly wanted: number;
+  /** See `Shortfall`. Servers delete an empty container as soon as its counter is above 0. */
+  readonly mayBeContainer: boolean;
+}
+
+/** Something that the plan leaves out. `what` is the name of its count. */
+export interface LeftOut extends Common {
+  readonly op: 'none';
+  readonly what: 'failed' | 'hidden' | 'skipped' | 'conflict' | 'kept' | 'countersLost';
+  readonly detail: string | null;
+}
+
+export type WriteStep = CreateStep | ChangeStep | DeleteStep;
+export type Step = WriteStep | CounterStep | LeftOut;
+
+/** Returns what identifies a znode with its data and its ACL. */
+export function contentOf({ czxid, version, aversion }: Stat): Expected {
+  return { czxid, version, aversion };
+}
+
+/** Returns what also changes if a child is created or deleted. */
+export function everythingOf(stat: Stat): Expected {
+  const { pzxid, cversion, numChildren } = stat;
+  return { ...contentOf(stat), pzxid, cversion, numChildren };
+}
+
+export function withoutChildren({
+  pzxid: _p,
+  cversion: _c,
+  numChildren: _n,
+  ...content
+}: Expected): Expected {
+  return content;
+}
+
+/** Returns the code that says how a znode differs from what is expected; null if it does not. */
+export function mismatch(expects: Expected, now: Stat): 'RECREATED' | 'NOTEMPTY' | 'BADVERSION' | null {
+  if (now.czxid !== (expects.czxid ?? now.czxid)) return 'RECREATED';
+  if (now.numChildren > (expects.numChildren ?? now.numChildren)) return 'NOTEMPTY';
+  const isSame = Object.entries(expects).every(([field, value]) => now[field as keyof Expected] === value);
+  return isSame ? null : 'BADVERSION';
+}
+
+export function base64(data: Uint8Array | null): string | null {
+  return data === null ? null : Buffer.from(data.buffer, data.byteOffset, data.length).toString('base64');
+}
+
+export function bytesOf(stored: string | null): Buffer | null {
+  return stored === null ? null : Buffer.from(stored, 'base64');
+}

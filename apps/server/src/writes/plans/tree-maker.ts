@@ -1,0 +1,232 @@
+import { type ZooKeeper, ZooKeeperError } from '@vivarium/client';
+import type { AclView } from '@vivarium/contract';
+import { ErrorCode, Perms, type Stat } from '@vivarium/jute';
+import { inParallel } from '../../base/in-parallel.ts';
+import { clientTree } from '../../tree/client-tree.ts';
+import type { TreeReader } from '../../tree/tree-reader.ts';
+import type { UndoLedger } from '../guard/undo-ledger.ts';
+import type { Job } from '../jobs/job.ts';
+import { type JobWrite, type JobWritten, WRITES_AT_ONCE, writeAll } from '../jobs/job-writes.ts';
+import { raiseCounters } from '../jobs/raise-counters.ts';
+import type { Tools } from '../jobs/works/tools.ts';
+import { hasAuth } from './acl-rules.ts';
+import { type Live, type LiveNode, readLive } from './live-node.ts';
+import type { ChangeStep, CounterStep, CreateStep, Parenthood, WriteStep } from './step.ts';
+import { type AclTarget, aclWrite, createWrite } from './step-writes.ts';
+
+const IN_FLIGHT = 32;
+
+/** A node that still has the temporary ACL entry that lets the job create its children; see `UnfinishedMark`. */
+interface Unfinished extends AclTarget {
+  /** The ACL that the node must have when the job is done. */
+  readonly acl: readonly AclView[];
+}
+
+/**
+ * Reads and writes znodes for a job. If a node's ACL might forbid creating its children, the node gets a temporary ACL
+ * entry that allows it (`UnfinishedMark`). `finish` removes that entry once the children exist, after it has restored
+ * the sequence counters of the parents.
+ */
+export class TreeMaker {
+  readonly tree: TreeReader = clientTree(() => this.client());
+  readonly #job: Job;
+  readonly #tools: Tools;
+  readonly #ledger: UndoLedger;
+  readonly #unfinished = new Map<string, Unfinished>();
+  /**
+   * Extra session that may access nodes with the temporary ACL entry (`UnfinishedMark`). It also has the dashboard's
+   * usual credentials. Null until a node needs that entry.
+   */
+  #session: ZooKeeper | null = null;
+  #identified: Promise<boolean> | null = null;
+
+  constructor(job: Job, tools: Tools, ledger: UndoLedger) {
+    this.#job = job;
+    this.#tools = tools;
+    this.#ledger = ledger;
+  }
+
+  /** Returns the client for the job's reads and writes. @throws CONNECTIONLOSS if the client is not connected */
+  readonly client = (): ZooKeeper => {
+    if (this.#session === null) return this.#tools.client();
+    if (['expired', 'closed'].includes(this.#session.state.name)) {
+      this.#session = this.#session.sibling();
+      this.#session.connect().catch(() => undefined);
+    }
+    if (this.#session.state.name !== 'connected') throw new ZooKeeperError(ErrorCode.connectionLoss);
+    return this.#session;
+  };
+
+  /**
+   * Opens an extra session that may access nodes with the job's temporary ACL entry (`UnfinishedMark`), including nodes
+   * from earlier runs of the job. From then on, `client` returns that session. Resolves to false if the servers do not
+   * accept digest logins.
+   */
+  identify(): Promise<boolean> {
+    this.#identified ??= this.#job
+      .patiently(() => this.#open())
+      .then((session) => {
+        this.#session = session;
+        return session !== null;
+      });
+    return this.#identified;
+  }
+
+  /** Reads as much of a step's znode as is needed to judge the step and to undo it. */
+  async read(step: WriteStep): Promise<Live> {
+    const { path, op } = step;
+    const isMissing = async (): Promise<boolean> => (await this.tree.stat(path)) === 'NONODE';
+    if (op === 'create' && (await this.#job.patiently(isMissing))) return null;
+    const withData = op !== 'change' || step.data !== undefined;
+    const wasIdentified = this.#session !== null;
+    const now = await this.#read(path, withData);
+    // An earlier run may have left the znode in a state in which only the temporary entry gives access.
+    const mayBeOurs = now === 'NOAUTH' || now?.acl === null || now?.isUnfinished === true;
+    return op !== 'delete' && mayBeOurs && !wasIdentified && (await this.identify())
+      ? this.#read(path, withData)
+      : now;
+  }
+
+  readAcl(path: string): Promise<Live> {
+    return this.#read(path, false);
+  }
+
+  send(writes: readonly JobWrite<Stat>[]): Promise<JobWritten<Stat>[]> {
+    return writeAll(this.#job, { writes: this.#tools.writes, client: this.client }, this.#ledger, writes);
+  }
+
+  /** Creates nodes in the given order. */
+  async create(steps: readonly CreateStep[]): Promise<JobWritten<Stat>[]> {
+    const acls = await this.#aclsForNow(steps.map((step) => [step.acl, step]));
+    const results = await this.send(steps.map((step, at) => createWrite(step, acls[at] ?? step.acl)));
+    for (const [at, step] of steps.entries()) {
+      const result = results[at];
+      if (result !== undefined && 'value' in result && acls[at] !== step.acl)
+        this.finishLater(step, result.value);
+    }
+    return results;
+  }
+
+  /** Replaces the ACLs of existing nodes. */
+  async setAcls(
+    all: readonly { readonly step: ChangeStep; readonly now: LiveNode }[],
+  ): Promise<JobWritten<Stat>[]> {
+    const acls = await this.#aclsForNow(all.map(({ step }) => [step.acl?.after ?? [], step]));
+    const results = await this.send(
+      all.map(({ step: { path }, now: { stat, acl } }, at) =>
+        aclWrite({ path, czxid: stat.czxid, aversion: stat.aversion, before: acl }, acls[at] ?? []),
+      ),
+    );
+    for (const [at, { step }] of all.entries()) {
+      const result = results[at];
+      if (result !== undefined && 'value' in result && acls[at] !== step.acl?.after)
+        this.finishLater(step, result.value);
+    }
+    return results;
+  }
+
+  /** Records that a step's node has the temporary ACL entry, so that `finish` will set its final ACL. */
+  finishLater(step: CreateStep | ChangeStep, { czxid, aversion }: Stat): void {
+    const { path } = step;
+    const { before = null, after } = step.op === 'create' ? { after: step.acl } : (step.acl ?? {});
+    if (after !== undefined) this.#unfinished.set(path, { path, czxid, aversion, before, acl: after });
+  }
+
+  /**
+   * Restores the sequence counters, then sets the final ACL of each node that still has the temporary ACL entry. A node
+   * whose write is refused counts as failed. Do not call this if the job stopped early: after a resume, the final ACLs
+   * could forbid creating the missing children.
+   *
+   * @param isKept selects nodes that keep the temporary entry, because the job will retry some of their descendants
+   */
+  async finish(counters: readonly CounterStep[], isKept: (path: string) => boolean): Promise<void> {
+    await raiseCounters(this.#job, { ...this.#tools, client: this.client }, this.#ledger, counters);
+    const left = [...this.#unfinished.values()].filter(({ path }) => !isKept(path));
+    this.#unfinished.clear();
+    while (left.length > 0) left.push(...(await this.#finishAll(left.splice(-WRITES_AT_ONCE))));
+  }
+
+  /** Closes the extra session, if `identify` opened one. */
+  close(): void {
+    void this.#session?.close();
+  }
+
+  async #open(): Promise<ZooKeeper | null> {
+    const session = this.#tools.client().sibling();
+    try {
+      await session.connect();
+      await this.#tools.unfinished.identify(session);
+      // Some servers acknowledge the login and then close the session, which makes this `sync` fail. The `sync` also
+      // updates the session's last seen zxid.
+      await session.sync('/');
+      return session;
+    } catch (error) {
+      void session.close();
+      const code = error instanceof ZooKeeperError ? error.codeName : '';
+      if (['AUTHFAILED', 'SESSIONEXPIRED'].includes(code)) return null;
+      throw error;
+    }
+  }
+
+  #read(path: string, withData: boolean): Promise<Live> {
+    return this.#job.patiently(() =>
+      readLive({ tree: this.tree, kindOf: this.#tools.kindOf }, path, withData),
+    );
+  }
+
+  /** Returns each ACL as it is set at first: unchanged, or with the temporary entry. */
+  async #aclsForNow(
+    all: readonly (readonly [readonly AclView[], Parenthood])[],
+  ): Promise<(readonly AclView[])[]> {
+    const canMark =
+      this.#session !== null ||
+      (all.some(([acl, node]) => mayForbidChildren(acl, node)) && (await this.identify()));
+    // Servers expand the scheme `auth` to all identities of this session, so such an ACL gets the job's temporary
+    // identity in any case, which `finish` must remove.
+    return all.map(([acl, node]) =>
+      canMark && (mayForbidChildren(acl, node) || hasAuth(acl))
+        ? [...acl, this.#tools.unfinished.entry]
+        : acl,
+    );
+  }
+
+  /**
+   * Sets the final ACLs. Returns the nodes to retry, each with its current ACL. A node is retried if somebody else
+   * changed its ACL meanwhile and left the temporary entry in place.
+   */
+  async #finishAll(batch: readonly Unfinished[]): Promise<Unfinished[]> {
+    const writes = await inParallel(batch, IN_FLIGHT, async (node) => {
+      // The server has expanded `auth` to concrete identities, so read such an ACL back.
+      const now = hasAuth(node.acl) ? await this.readAcl(node.path) : null;
+      return aclWrite(node, (now === 'NOAUTH' ? null : now?.acl) ?? node.acl);
+    });
+    const results = await this.send(writes);
+    const again: Unfinished[] = [];
+    for (const [at, node] of batch.entries()) {
+      const result = results[at] ?? { code: 'INTERNAL' };
+      if ('value' in result || result.code === 'NONODE' || result.code === 'RECREATED') continue;
+      if (result.code !== 'BADVERSION') {
+        this.#job.add('failed');
+        this.#job.item('failed', node.path, { detail: result.code });
+        continue;
+      }
+      const now = await this.readAcl(node.path);
+      // The ACL is now the other client's, so an undo must not replace it.
+      if (now !== null && now !== 'NOAUTH' && now.isUnfinished && now.acl !== null)
+        again.push({ ...node, acl: now.acl, aversion: now.stat.aversion, before: null });
+    }
+    return again;
+  }
+}
+
+/**
+ * Whether an ACL might prevent the dashboard from creating children, or from deleting those that raise the sequence
+ * counter. Only a `world:anyone` entry is certain to allow that. Other entries may not match: digest hashes are hidden,
+ * and `ip` entries can be ranges.
+ */
+function mayForbidChildren(acl: readonly AclView[], { hasChildren, counter = 0 }: Parenthood): boolean {
+  const needed = Perms.create | Perms.delete;
+  const isOpen = ({ scheme, id, perms }: AclView): boolean =>
+    scheme === 'world' && id === 'anyone' && (perms & needed) === needed;
+  return (hasChildren === true || counter > 0) && !acl.some(isOpen);
+}

@@ -1,0 +1,38 @@
+import type { Hides } from '../../tree/masked-tree.ts';
+import type { UploadNode } from '../transfer/upload-file.ts';
+import { isSameData, type LiveNode } from './live-node.ts';
+
+/** A znode to import, restore or copy, under the path that it has in the target. */
+export interface WantedNode extends UploadNode {
+  /** Set if the original may not be read. */
+  readonly isHidden?: boolean;
+  /** For a restore: the transaction that wrote the data, and its time. */
+  readonly mzxid?: number;
+  readonly mtime?: number;
+  /** For a copy: the path of the original and, if it is ephemeral, the alias of its owner. */
+  readonly from?: string;
+  readonly owner?: string;
+}
+
+/** Returns a znode that is only created if it is missing. */
+export function missingParent(path: string): WantedNode {
+  const kind = { kind: 'persistent', kindKnown: false, ttlMs: null } as const;
+  return { path, data: null, acl: null, ...kind, isImplied: true, hasChildren: true };
+}
+
+/** Whether both znodes have the same kind and TTL, which no write can change. An unknown kind counts as the same. */
+export function hasSameKind({ kind, kindKnown, ttlMs }: WantedNode, { made }: LiveNode): boolean {
+  if (made.kind === 'ephemeral') return false;
+  return !kindKnown || !made.isKnown || (kind === made.kind && ttlMs === made.ttlMs);
+}
+
+/** Whether both znodes have the same data. If `isExact`, null data and empty data count as different. */
+export function hasSameData(
+  node: WantedNode,
+  { stat, data = null }: LiveNode,
+  { hides, isExact }: { readonly hides: Hides; readonly isExact: boolean },
+): boolean {
+  // Everybody sees the stat, so it is no secret that a value is empty or was not written since.
+  if (hides(node.path) && stat.dataLength > 0) return node.mzxid === stat.mzxid && node.mtime === stat.mtime;
+  return isSameData(data, node.data) && (!isExact || (data === null) === (node.data === null));
+}
