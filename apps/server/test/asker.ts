@@ -1,4 +1,12 @@
-import { type JobItem, type JobItems, type JobResult, type JobView, UPLOAD_TYPE } from '@vivarium/contract';
+import {
+  type JobItem,
+  type JobItems,
+  type JobResult,
+  type JobView,
+  type PlanRow,
+  type PlanRows,
+  UPLOAD_TYPE,
+} from '@vivarium/contract';
 import { enter, sessionStands, type TestDashboard } from './dashboard.ts';
 import { type Sent, send } from './send.ts';
 
@@ -69,6 +77,17 @@ export class Asker {
       const page = (await this.get(`/api/jobs/items?id=${id}&from=${all.length}`)).json<JobItems>();
       all.push(...page.items);
       if (!page.more) return all;
+    }
+  }
+
+  /** Returns the rows of a preview, or of the plan of a job that writes. */
+  async rows(id: string, only?: string): Promise<PlanRow[]> {
+    const all: PlanRow[] = [];
+    for (;;) {
+      const sent = await this.get(`/api/jobs/plan?id=${id}&from=${all.length}${only ? `&only=${only}` : ''}`);
+      if (sent.status !== 200) throw new Error(`plan of ${id}: ${sent.status} ${sent.text}`);
+      all.push(...sent.json<PlanRows>().rows);
+      if (!sent.json<PlanRows>().more) return all;
     }
   }
 }

@@ -7,7 +7,7 @@ import { lineLogger, type RunningServer, startServer, zooConfigFrom } from '@viv
 import { stateOf } from '../src/storage/state/ensemble-state.ts';
 import { send } from './send.ts';
 import { type Serving, serve } from './serve.ts';
-import { SlowLink } from './slow-link.ts';
+import { type OnRequest, SlowLink } from './slow-link.ts';
 
 export interface TestDashboard {
   readonly serving: Serving;
@@ -28,6 +28,8 @@ export interface TestDashboardOptions {
   readonly adminPort?: number;
   /** Delay of the member's replies to the dashboard, ms. */
   readonly delayMs?: number;
+  /** Is called with each request of the dashboard, which waits for it. */
+  readonly onRequest?: OnRequest;
   readonly alerts?: DeclaredAlerts;
 }
 
@@ -36,6 +38,7 @@ export async function startTestDashboard({
   isTheirs = false,
   adminPort,
   delayMs = 0,
+  onRequest,
   alerts,
 }: TestDashboardOptions = {}): Promise<TestDashboard> {
   const dataDir = await mkdtemp(join(tmpdir(), 'vivarium-server-'));
@@ -53,7 +56,8 @@ export async function startTestDashboard({
   let server = await start(0);
   const port = server.clientPort;
   if (port === null) throw new Error('the member opened no client port');
-  const link = delayMs === 0 ? null : await SlowLink.before(port, delayMs);
+  const link =
+    delayMs === 0 && onRequest === undefined ? null : await SlowLink.before(port, delayMs, onRequest);
   const serving = await serve({
     port: 0,
     dataDir,

@@ -246,11 +246,12 @@ describe('approval', () => {
   });
 
   it('of an import does not cover a znode that was written while it waited', async () => {
-    await zk.setData('/pay/config/k1', 'shown');
-    const id = await importInto('/pay/config');
-    await zk.setData('/pay/config/k1', 'theirs');
+    await zk.create('/pay/config/waits');
+    await zk.create('/pay/config/waits/k1', 'shown');
+    const id = await importInto('/pay/config/waits');
+    await zk.setData('/pay/config/waits/k1', 'theirs');
     expect(await approved(max, id)).toMatchObject({ state: 'failed', fault: { code: 'SUBTREE_CHANGED' } });
-    expect(String((await zk.getData('/pay/config/k1')).data)).toBe('theirs');
+    expect(Buffer.from((await zk.getData('/pay/config/waits/k1')).data ?? []).toString()).toBe('theirs');
   });
 
   it('of a copy needs the right on the target, and of a move also on the source', async () => {

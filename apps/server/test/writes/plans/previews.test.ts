@@ -1,0 +1,269 @@
+import { rm, truncate } from 'node:fs/promises';
+import { join } from 'node:path';
+import { ZooKeeper } from '@vivarium/client';
+import type { Fault, JobView, UndoResult, UndoView, UploadResult } from '@vivarium/contract';
+import { OpCode } from '@vivarium/jute';
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { Asker, countOf } from '../../asker.ts';
+import { startTestDashboard, type TestDashboard } from '../../dashboard.ts';
+import { entriesOf, exportOf, OPEN, plant, RESTRICTED, readTree, type Tree } from './trees.ts';
+
+let dashboard: TestDashboard;
+let asker: Asker;
+let zk: ZooKeeper;
+let onRequest = async (_request: Buffer): Promise<void> => undefined;
+
+beforeAll(async () => {
+  dashboard = await startTestDashboard({ onRequest: (request) => onRequest(request) });
+  asker = await Asker.enter(dashboard);
+  zk = new ZooKeeper(dashboard.member);
+  await zk.connect();
+});
+afterAll(async () => {
+  await zk.close();
+  await dashboard.close();
+});
+
+const pay = (top: string, db: string, acl: string): Tree => ({
+  [top]: { data: 'x', acl },
+  [`${top}/db`]: { data: db, acl },
+});
+
+async function preview(file: string, options: object = {}): Promise<JobView> {
+  const { upload } = (await asker.upload(file)).json<UploadResult>();
+  return asker.run('/api/transfer/import-plan', { upload, ...options });
+}
+
+const carryOut = ({ id }: JobView): Promise<JobView> =>
+  asker.run('/api/transfer/import', { plan: id, overwrite: true });
+const endOf = ({ state, fault }: JobView): string => `${state} ${fault?.code ?? ''}`.trim();
+
+describe('a change after the preview', () => {
+  it('stays, is listed, and makes the import partly done', async () => {
+    await plant(zk, pay('/hot', 'db1', RESTRICTED));
+    const plan = await preview(exportOf(pay('/hot', 'db2', OPEN)));
+    await zk.setData('/hot/db', 'hotfix');
+    const job = await carryOut(plan);
+    expect((await readTree(zk, '/hot'))['/hot/db']).toEqual({ data: 'hotfix', acl: RESTRICTED });
+    expect([endOf(job), countOf(job, 'changed'), countOf(job, 'changedSince')]).toEqual([
+      'done PARTLY_DONE',
+      1,
+      1,
+    ]);
+    expect(await asker.items(job.id)).toMatchObject([{ path: '/hot/db', detail: 'BADVERSION' }]);
+  });
+
+  it('stays in a znode that the plan called unchanged or new', async () => {
+    await zk.create('/late', 'x');
+    const plan = await preview(exportOf(pay('/late', 'db2', OPEN)));
+    await zk.setData('/late', 'mine');
+    await zk.create('/late/db', 'mine too');
+    expect(endOf(await carryOut(plan))).toBe('failed SUBTREE_CHANGED');
+    expect(Object.values(await readTree(zk, '/late')).map(({ data }) => data)).toEqual(['mine', 'mine too']);
+  });
+
+  it("of a parent's ACL keeps a child from being created with the ACL that was planned for it", async () => {
+    await zk.create('/closing');
+    const plan = await preview('token: example\n', { target: '/closing' });
+    await zk.setACL('/closing', entriesOf(RESTRICTED));
+    const job = await carryOut(plan);
+    expect(await asker.items(job.id)).toMatchObject([{ path: '/closing/token', detail: 'PARENT_CHANGED' }]);
+    expect(await zk.exists('/closing/token')).toBeNull();
+  });
+
+  it('is not taken for the job’s own write when the connection is lost at that moment', async () => {
+    await plant(zk, pay('/cut', 'db1', OPEN));
+    const plan = await preview(
+      exportOf({ ...pay('/cut', 'db2', OPEN), '/cut/new': { data: '', acl: OPEN } }),
+    );
+    onRequest = async (request) => {
+      if (request.readInt32BE(4) !== OpCode.setData) return;
+      onRequest = async () => undefined;
+      await zk.setData('/cut/db', 'hotfix');
+      throw new Error('cut');
+    };
+    const job = await carryOut(plan);
+    expect([endOf(job), countOf(job, 'changed'), job.undo?.writes]).toEqual(['done PARTLY_DONE', 0, 1]);
+    await asker.post('/api/undo', { id: job.id });
+    expect(await readTree(zk, '/cut')).toEqual(pay('/cut', 'hotfix', OPEN));
+  });
+
+  it('keeps the undo of a move from deleting the only copy', async () => {
+    await plant(zk, pay('/old', 'db1', OPEN));
+    const move = await asker.run('/api/bulk/copy', { kind: 'move', path: '/old', target: '/new' });
+    await plant(zk, pay('/old', 'theirs', OPEN));
+    const { job } = (await asker.post('/api/undo', { id: move.id })).json<UndoResult>();
+    expect(endOf(await asker.until(job ?? ''))).toBe('done PARTLY_DONE');
+    expect(await readTree(zk, '/new')).toEqual(pay('/new', 'db1', OPEN));
+  });
+});
+
+describe('the ACLs in a plan', () => {
+  it('say of each row whether data, ACL or both change, and warn of a wider ACL', async () => {
+    await plant(zk, pay('/pay', 'db1', RESTRICTED));
+    const plan = await preview(exportOf(pay('/pay', 'db2', OPEN)));
+    const acl = { before: entriesOf(RESTRICTED), after: entriesOf(OPEN) };
+    const data = { before: { text: 'db1' }, after: { text: 'db2' } };
+    const rows = await asker.rows(plan.id, 'wider');
+    expect(rows).toMatchObject([
+      { path: '/pay', acl },
+      { path: '/pay/db', acl, data, expects: { version: 0 } },
+    ]);
+    expect([rows[0]?.data, countOf(plan, 'wider')]).toEqual([undefined, 2]);
+    expect((await asker.items(plan.id)).map(({ detail }) => detail)).toEqual(['acl', 'data acl']);
+  });
+
+  it('stay as they are with keepAcls', async () => {
+    await plant(zk, pay('/keep', 'db1', RESTRICTED));
+    const plan = await preview(exportOf(pay('/keep', 'db2', OPEN)), { keepAcls: true });
+    expect([countOf(plan, 'wider'), endOf(await carryOut(plan))]).toEqual([0, 'done']);
+    expect(await readTree(zk, '/keep')).toEqual(pay('/keep', 'db2', RESTRICTED));
+  });
+
+  it('give new znodes the ACL of a restricted parent if the file has none', async () => {
+    await plant(zk, pay('/vault', 'db1', RESTRICTED));
+    const plan = await preview('token: example\n', { target: '/vault/deep' });
+    expect(await asker.rows(plan.id)).toMatchObject([
+      { inheritsAcl: true },
+      { inheritsAcl: true, warnings: [] },
+    ]);
+    await carryOut(plan);
+    expect((await readTree(zk, '/vault'))['/vault/deep/token']).toEqual({ data: 'example', acl: RESTRICTED });
+  });
+
+  it('warn of new znodes that are more open than their restricted parent', async () => {
+    await plant(zk, { ...pay('/safe', 'db1', RESTRICTED), ...pay('/open', 'db1', OPEN) });
+    const imported = await preview(exportOf(pay('/safe/in', 'db1', OPEN)));
+    const copied = await asker.run('/api/bulk/copy-plan', { path: '/open', target: '/safe/copy' });
+    expect([imported, copied].map((plan) => countOf(plan, 'widerThanParent'))).toEqual([2, 2]);
+  });
+
+  it('warn of the undo of a restriction, and not of the restriction', async () => {
+    await plant(zk, pay('/tight', 'db1', OPEN));
+    const request = { path: '/tight', acl: entriesOf(RESTRICTED) };
+    const plan = await asker.run('/api/bulk/acl-plan', request);
+    const job = await asker.run('/api/bulk/acl', { ...request, plan: plan.id });
+    expect([countOf(plan, 'wider'), countOf(job, 'set')]).toEqual([0, 2]);
+    expect((await asker.get(`/api/undo?id=${job.id}`)).json<UndoView>().wider).toBe(2);
+  });
+});
+
+describe('a preview', () => {
+  it('plans a target that does not exist', async () => {
+    const plan = await preview('shop:\n  title: Main shop\n', { target: '/fresh' });
+    expect((await asker.rows(plan.id))[0]).toMatchObject({
+      op: 'create',
+      path: '/fresh',
+      isMissingParent: true,
+    });
+    expect(endOf(await carryOut(plan))).toBe('done');
+    expect(Object.keys(await readTree(zk, '/fresh'))).toEqual(['/fresh', '/fresh/shop', '/fresh/shop/title']);
+  });
+
+  it.each(['copy', 'move'])('plans the missing parents of a %s', async (kind) => {
+    await plant(zk, pay(`/${kind}`, 'db1', OPEN));
+    const request = { kind, path: `/${kind}`, target: `/missing-${kind}/deep/to` };
+    const plan = await asker.run('/api/bulk/copy-plan', request);
+    expect((await asker.rows(plan.id)).filter((row) => row.isMissingParent)).toHaveLength(2);
+    expect(endOf(await asker.run('/api/bulk/copy', { ...request, plan: plan.id }))).toBe('done');
+    expect(await readTree(zk, request.target)).toEqual(pay(request.target, 'db1', OPEN));
+  });
+
+  it.each(['ip:not-an-address:cdrwa', 'digest:ada:x:cdrwa', 'auth::cdrwa'])(
+    'leaves out a znode with the ACL %s and its children, and the job fails with that reason',
+    async (acl) => {
+      const plan = await preview(
+        exportOf({ '/refused': { data: '', acl }, '/refused/a': { data: '', acl: OPEN } }),
+      );
+      expect((await asker.rows(plan.id, 'none')).map(({ detail }) => detail)).toEqual([
+        'INVALIDACL',
+        'NONODE',
+      ]);
+      expect([countOf(plan, 'create'), endOf(await carryOut(plan))]).toEqual([0, 'failed INVALIDACL']);
+    },
+  );
+
+  it('warns of what the servers then refuse: a scheme without a provider, and a missing permission', async () => {
+    await zk.create('/shut', '', { acl: entriesOf('world:anyone:r') });
+    const tree = { '/sasl': { data: '', acl: 'sasl:kafka:cdrwa' } };
+    const plans = [await preview(exportOf(tree)), await preview('a: b\n', { target: '/shut' })];
+    expect([
+      countOf(plans[0] as JobView, 'schemeUnverified'),
+      countOf(plans[1] as JobView, 'denied'),
+    ]).toEqual([1, 1]);
+    expect((await Promise.all(plans.map(carryOut))).map(endOf)).toEqual([
+      'failed INVALIDACL',
+      'failed NOAUTH',
+    ]);
+  });
+
+  it('leaves out the children of an ephemeral znode', async () => {
+    await zk.create('/owned', '', { mode: 'ephemeral' });
+    const plan = await preview('a: b\n', { target: '/owned' });
+    expect(await asker.rows(plan.id)).toMatchObject([{ op: 'none', detail: 'NOCHILDRENFOREPHEMERALS' }]);
+  });
+
+  it('leaves out a value that fits only at a shorter path', async () => {
+    await zk.create('/big', Buffer.alloc(1_048_500));
+    const plan = await asker.run('/api/bulk/copy-plan', { path: '/big', target: `/${'long'.repeat(30)}` });
+    expect(await asker.rows(plan.id)).toMatchObject([{ op: 'none', detail: 'TOO_LARGE DATA_BYTES' }]);
+  });
+
+  it('shows the rows that exceed a quota, also one below the target', async () => {
+    await plant(zk, pay('/tenants', '', OPEN));
+    const limits = { nodesSoft: 2, nodesHard: 3, bytesSoft: null, bytesHard: null };
+    expect((await asker.post('/api/quota', { path: '/tenants/db', limits })).status).toBe(200);
+    const plan = await preview('db:\n  a: 1\n  b: 2\n  c: 3\nfree: 4\n', { target: '/tenants' });
+    const warnings = (await asker.rows(plan.id)).map((row) => row.warnings.join());
+    expect(warnings).toEqual(['', 'overSoftQuota', 'overHardQuota', '']);
+  });
+
+  it('shows long values around their first difference, and pages through many rows', async () => {
+    const lead = '汉'.repeat(500);
+    await zk.create('/long', `${lead}old${lead}`);
+    const many = Array.from({ length: 450 }, (_, at) => [`/long/n${at}`, { data: '', acl: OPEN }]);
+    const plan = await preview(
+      exportOf({ '/long': { data: `${lead}new${lead}`, acl: OPEN }, ...Object.fromEntries(many) }),
+    );
+    const rows = await asker.rows(plan.id);
+    expect(new Set(rows.map(({ path }) => path)).size).toBe(451);
+    expect(rows[0]?.data).toMatchObject({
+      before: { text: expect.stringMatching(/^汉+old汉+$/), isCutBefore: true, isCutAfter: true },
+      after: { text: expect.stringMatching(/^汉+new汉+$/) },
+    });
+  });
+
+  it('of an undo names a parent that has been deleted since', async () => {
+    await plant(zk, pay('/parent', 'db1', OPEN));
+    const { id, digest } = await asker.run('/api/bulk/delete-plan', { path: '/parent/db' });
+    const job = await asker.run('/api/bulk/delete', { plan: id, digest });
+    await zk.delete('/parent');
+    expect((await asker.get(`/api/undo?id=${job.id}`)).json<UndoView>().missingParents).toEqual(['/parent']);
+  });
+});
+
+describe('a stored plan', () => {
+  const stepsFile = ({ id }: JobView): string =>
+    join(dashboard.dataDir, 'ensembles', 'test', 'jobs', id, 'steps.jsonl');
+
+  it('is refused for another request than the one that it was made for', async () => {
+    await plant(zk, pay('/asked', 'db1', OPEN));
+    const { id } = await asker.run('/api/bulk/copy-plan', { path: '/asked', target: '/shown' });
+    for (const other of [
+      { kind: 'move', target: '/shown' },
+      { kind: 'copy', target: '/other' },
+    ]) {
+      const answer = await asker.post('/api/bulk/copy', { path: '/asked', plan: id, ...other });
+      expect(answer.json<Fault>().code).toBe('PLAN_NOT_READY');
+    }
+  });
+
+  it.each([
+    ['cut', (path: string) => truncate(path, 200), 'failed FILE_DAMAGED'],
+    ['deleted', (path: string) => rm(path), 'failed PLAN_NOT_READY'],
+  ])('writes nothing if its steps were %s', async (_, damage, end) => {
+    const plan = await preview(exportOf(pay('/damaged', 'db1', OPEN)));
+    await damage(stepsFile(plan));
+    expect([endOf(await carryOut(plan)), await zk.exists('/damaged')]).toEqual([end, null]);
+  });
+});

@@ -1,0 +1,245 @@
+// Each kind of bulk write runs against a second client. The dashboard's requests pass a proxy, which records its
+// writes and lets that client write before any of them. VIVARIUM_PLAN_RUNS and VIVARIUM_PLAN_SEED ask for other runs.
+import { join } from 'node:path';
+import { ZooKeeper } from '@vivarium/client';
+import type { JobView, PlanRow, UndoResult, UploadResult } from '@vivarium/contract';
+import { isWithin, OpCode, parentOf } from '@vivarium/jute';
+import fc from 'fast-check';
+import { afterAll, beforeAll, expect, it } from 'vitest';
+import { Asker, countOf } from '../../asker.ts';
+import { startTestDashboard, type TestDashboard } from '../../dashboard.ts';
+import { writeBackup } from '../../history/past/written-backup.ts';
+import { RIVAL_OPS, Rival } from './rival.ts';
+import { entriesOf, exportOf, OPEN, plant, RESTRICTED, readTree, type Tree } from './trees.ts';
+
+const RUNS = Number(process.env.VIVARIUM_PLAN_RUNS ?? 12);
+const SEED = Number(process.env.VIVARIUM_PLAN_SEED ?? 1);
+const NAMES = ['', '/a', '/b', '/c', '/a/x', '/a/y', '/b/x', '/a/x/deep'];
+const WRITES: Readonly<Record<number, string>> = {
+  [OpCode.create]: 'create',
+  [OpCode.create2]: 'create',
+  [OpCode.delete]: 'delete',
+  [OpCode.setData]: 'data',
+  [OpCode.setACL]: 'acl',
+  [OpCode.multi]: 'counter',
+};
+
+let dashboard: TestDashboard;
+let asker: Asker;
+let zk: ZooKeeper;
+let onRequest = async (_request: Buffer): Promise<void> => undefined;
+let runs = 0;
+
+beforeAll(async () => {
+  dashboard = await startTestDashboard({ onRequest: (request) => onRequest(request) });
+  asker = await Asker.enter(dashboard);
+  zk = new ZooKeeper(dashboard.member);
+  await zk.connect();
+});
+afterAll(async () => {
+  await zk.close();
+  await dashboard.close();
+});
+
+/** `here` is the subtree that a job changes or moves. `there` is the target of a copy, or the source of Apply. */
+interface Scene {
+  readonly here: string;
+  readonly there: string;
+  /** What an import or a restore brings, with paths below `here`. */
+  readonly wanted: Tree;
+}
+/** Makes a preview, and returns it with the request that carries it out. */
+type Preview = (scene: Scene) => Promise<[JobView, string, object]>;
+
+async function previewImport({ upload }: UploadResult): ReturnType<Preview> {
+  const plan = await asker.run('/api/transfer/import-plan', { upload });
+  return [plan, '/api/transfer/import', { plan: plan.id, overwrite: true }];
+}
+
+async function previewWith(route: string, request: object, run = route): ReturnType<Preview> {
+  const plan = await asker.run(`${route}-plan`, request);
+  return [plan, run, { ...request, plan: plan.id }];
+}
+
+const PREVIEWS: Readonly<Record<string, Preview>> = {
+  import: async ({ wanted }) => previewImport((await asker.upload(exportOf(wanted))).json()),
+  async apply({ here, there }) {
+    const { id } = await asker.run('/api/transfer/compare', { path: here, otherPath: there });
+    const paths = (await asker.items(id)).filter(({ what }) => what !== 'onlyHere').map(({ path }) => path);
+    fc.pre(paths.length > 0);
+    return previewImport(
+      (await asker.post('/api/transfer/choose-differences', { id, paths, withAcls: true })).json(),
+    );
+  },
+  async restore({ here, wanted }) {
+    const znodes = Object.entries(wanted).map(([path, { data, acl }]) => [
+      path,
+      { data, acl: entriesOf(acl) },
+    ]);
+    const folder = join(dashboard.dataDir, 'ensembles', 'test', 'backups');
+    const at = `backup:${await writeBackup(folder, { [parentOf(here)]: '', ...Object.fromEntries(znodes) })}`;
+    const [plan, route, request] = await previewWith('/api/past/restore', { path: here, at, below: true });
+    return [plan, route, { ...request, digest: plan.digest }];
+  },
+  copy: ({ here, there }) => previewWith('/api/bulk/copy', { kind: 'copy', path: here, target: there }),
+  move: ({ here, there }) => previewWith('/api/bulk/copy', { kind: 'move', path: here, target: there }),
+  acl: ({ here }) => previewWith('/api/bulk/acl', { path: here, acl: entriesOf(RESTRICTED) }),
+  async delete({ here }) {
+    const plan = await asker.run('/api/bulk/delete-plan', { path: here });
+    return [plan, '/api/bulk/delete', { plan: plan.id, digest: plan.digest }];
+  },
+  async cleanup({ here }) {
+    const rule = { days: 0, anyDepth: true, anyChildless: true };
+    const plan = await asker.run('/api/bulk/cleanup-plan', { path: here, rule });
+    return [plan, '/api/bulk/cleanup', { plan: plan.id, perSecond: 5_000 }];
+  },
+};
+
+const znode = fc.record({
+  data: fc.constantFrom('', 'one', 'two'),
+  acl: fc.constantFrom(OPEN, OPEN, RESTRICTED),
+});
+const shape = fc.array(fc.option(znode, { freq: 5 }), { minLength: NAMES.length, maxLength: NAMES.length });
+/** `at` counts the job's syncs and writes that come before it; below 0 it comes before the job. */
+const rivalWrite = fc.record({
+  op: fc.constantFrom(...RIVAL_OPS),
+  name: fc.constantFrom(...NAMES),
+  isThere: fc.boolean(),
+  at: fc.integer({ min: -2, max: 9 }),
+});
+const rivalWrites = fc.array(rivalWrite, { maxLength: 4 });
+const scenario = fc.record({ before: shape, wanted: shape, inJob: rivalWrites, inUndo: rivalWrites });
+type Scenario = typeof scenario extends fc.Arbitrary<infer Value> ? Value : never;
+
+function treeAt(top: string, nodes: Scenario['before']): Tree {
+  const tree: Tree = { [top]: { data: '', acl: OPEN } };
+  for (const [at, name] of NAMES.entries()) {
+    const node = nodes[at];
+    if (node && (name === '' || parentOf(top + name) in tree)) tree[top + name] = node;
+  }
+  return tree;
+}
+
+/** Runs a job while the rival writes. Returns the job, and its writes as `OP PATH`. */
+async function contested(
+  start: () => Promise<JobView | null>,
+  rival: Rival,
+  writes: readonly { op: Scenario['inJob'][number]['op']; path: string; at: number }[],
+): Promise<{ job: JobView | null; sent: string[] }> {
+  for (const { op, path, at } of writes) if (at < 0) await rival.write(op, path, false);
+  const sent: string[] = [];
+  let count = 0;
+  onRequest = async (request) => {
+    const opCode = request.readInt32BE(4);
+    const write = WRITES[opCode];
+    if (write === undefined && opCode !== OpCode.sync) return;
+    // The first operation of a multi follows a header of 9 bytes.
+    const from = write === 'counter' ? 21 : 12;
+    const path = request.toString('utf8', from, from + request.readInt32BE(from - 4));
+    if (write !== undefined) sent.push(`${write} ${write === 'counter' ? parentOf(path) : path}`);
+    const now = count++;
+    for (const each of writes)
+      if (each.at === now) await rival.write(each.op, each.path, write !== undefined);
+  };
+  try {
+    return { job: await start(), sent };
+  } finally {
+    onRequest = async () => undefined;
+  }
+}
+
+/** Returns the writes that a plan allows. A new znode may get its final ACL in a second write. */
+function allowedBy(rows: readonly PlanRow[]): string[] {
+  return rows.flatMap(({ op, path, data, acl }) =>
+    [op, data && op === 'change' && 'data', acl && 'acl'].flatMap((write) =>
+      write ? `${write} ${path}` : [],
+    ),
+  );
+}
+
+/** Checks that every value and ACL is the one from before, the rival's, or the one that the plan showed. */
+function expectOnlyPlanned(before: Tree, after: Tree, rows: readonly PlanRow[], rival: Rival): void {
+  for (const [path, { data, acl }] of Object.entries(after)) {
+    const row = rows.find((each) => each.path === path && each.op !== 'counter');
+    expect([before[path]?.data, rival.wrote.get(path)?.data, row?.data?.after.text], path).toContain(data);
+    const acls = [before[path]?.acl, rival.wrote.get(path)?.acl].map((each) => each && entriesOf(each));
+    expect([...acls, row?.acl?.after], path).toContainEqual(entriesOf(acl));
+  }
+}
+
+/** Checks that a job calls itself done only if every row has come true, or was then changed by the rival. */
+function expectTruthful(job: JobView | null, after: Tree, rows: readonly PlanRow[], rival: Rival): void {
+  if (job?.state !== 'done' || job.fault !== null) return;
+  for (const { op, path, data, acl } of rows.filter((row) => !rival.touched.includes(row.path))) {
+    expect(path in after, path).toBe(op !== 'delete');
+    if (data) expect(after[path]?.data, path).toBe(data.after.text);
+    if (acl) expect(entriesOf(after[path]?.acl ?? ''), path).toEqual(acl.after);
+  }
+}
+
+async function play(kind: string, { before: nodes, wanted, inJob, inUndo }: Scenario): Promise<void> {
+  runs += 1;
+  const root = `/run${runs}`;
+  const [here, there] = [`${root}/here`, `${root}/there`];
+  const placed = (writes: Scenario['inJob']) =>
+    writes.map(({ op, name, isThere, at }) => {
+      return { op, at, path: (isThere && ['copy', 'move'].includes(kind) ? there : here) + name };
+    });
+  await plant(zk, { [root]: { data: '', acl: OPEN }, ...treeAt(here, nodes) });
+  if (kind === 'apply') await plant(zk, treeAt(there, wanted));
+  const before = await readTree(zk, root);
+  const [plan, route, request] = await (PREVIEWS[kind] as Preview)({
+    here,
+    there,
+    wanted: treeAt(here, wanted),
+  });
+  const rows = await asker.rows(plan.id);
+  const rival = new Rival(zk);
+  const start = async (): Promise<JobView | null> => {
+    const answer = await asker.post(route, request);
+    // The target of a copy must not exist when the request arrives.
+    if (answer.status !== 200) expect(answer.json()).toMatchObject({ code: 'NODEEXISTS' });
+    return answer.status === 200 ? asker.until(answer.json<{ job: JobView }>().job.id) : null;
+  };
+  const { job, sent } = await contested(start, rival, placed(inJob));
+  const after = await readTree(zk, root);
+  expect(allowedBy(rows)).toEqual(expect.arrayContaining(sent));
+  expect(rival.lostIn(after)).toEqual([]);
+  expect([...rival.deleted].filter((path) => path in after && path in before)).toEqual([]);
+  expectOnlyPlanned(before, after, rows, rival);
+  expectTruthful(job, after, rows, rival);
+  if (job !== null && rival.touched.length === 0) expect([job.state, job.fault]).toEqual(['done', null]);
+  if (job?.state === 'failed') expect(job.undo).toBeNull();
+
+  const offer = job?.undo;
+  // A single write is undone without a job, and so without a sync that shows the proxy where its checks begin.
+  const undoWrites = placed(inUndo).filter(({ at }) => at < 0 || (offer?.writes ?? 0) > 1);
+  const startUndo = async (): Promise<JobView | null> => {
+    const id = offer ? (await asker.post('/api/undo', { id: offer.id })).json<UndoResult>().job : null;
+    return id ? asker.until(id) : null;
+  };
+  const undone = await contested(startUndo, rival, undoWrites);
+  if (undone.job)
+    expect(allowedBy(await asker.rows(undone.job.id))).toEqual(expect.arrayContaining(undone.sent));
+  const end = await readTree(zk, root);
+  expect(rival.lostIn(end)).toEqual([]);
+  const keepsCopy = undone.job !== null && countOf(undone.job, 'kept') > 0;
+  for (const path of new Set([...Object.keys(before), ...Object.keys(end)])) {
+    const isExcused =
+      rival.touched.includes(path) ||
+      (path in before
+        ? !(path in end) && [...rival.deleted].some((gone) => isWithin(path, gone))
+        : rival.touched.some((each) => isWithin(each, path)) || (keepsCopy && isWithin(path, there)));
+    if (!isExcused) expect(end[path], path).toEqual(before[path]);
+  }
+}
+
+it.each(Object.keys(PREVIEWS))(
+  '%s and its undo lose no write of a second client, and write only what the plan lists',
+  (kind) =>
+    fc.assert(
+      fc.asyncProperty(scenario, (values) => play(kind, values)),
+      { seed: SEED, numRuns: RUNS, endOnFailure: true },
+    ),
+  3_600_000,
+);
