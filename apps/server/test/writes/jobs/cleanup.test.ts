@@ -105,7 +105,7 @@ describe('clean-up by rule', () => {
     const plan = await preview('/l', { rule: { days: 0 } });
     expect([countOf(plan, 'delete'), countOf(plan, 'notLock')]).toEqual([100, 2]);
     const samples = await listed(await preview('/l', { rule: WIDE }), 'sample');
-    expect([samples.length, ...samples.slice(0, 2)]).toEqual([8, '/l/settings', '/l/flag']);
+    expect(samples.slice(0, 3)).toEqual(['/l/settings', '/l/flag', '/l/n99']);
   });
 
   it('needs the typed name, keeps to its rate, and can be undone after a cancel', async () => {

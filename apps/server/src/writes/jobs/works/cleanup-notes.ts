@@ -4,6 +4,8 @@ import type { Job } from '../job.ts';
 const APPLICATIONS_MAX = 20;
 const COMMANDS_MAX = 20;
 const SAMPLES_MAX = 8;
+/** Samples from all znodes, which are added to those of the families. */
+const SPREAD_SAMPLES = 3;
 
 /** Lists what a person should read before the znodes of a clean-up: applications, their commands, and samples. */
 export class CleanupNotes {
@@ -36,13 +38,14 @@ export class CleanupNotes {
   samples(nodes: readonly Judged[]): void {
     const [withData, empty] = [new Map<string, Judged>(), new Map<string, Judged>()];
     for (const node of nodes) (node.stat.dataLength > 0 ? withData : empty).set(familyOf(node.path), node);
-    const chosen = new Set([withData.values(), empty.values(), nodes].flatMap((some) => spread([...some])));
+    const families = [withData, empty].flatMap((some) => spread([...some.values()], SAMPLES_MAX));
+    const chosen = new Set([...families, ...spread(nodes, SPREAD_SAMPLES)]);
     for (const { path, stat } of [...chosen].slice(0, SAMPLES_MAX))
       this.#job.item('sample', path, { bytes: stat.dataLength });
   }
 }
 
-function spread(nodes: readonly Judged[]): Judged[] {
-  const size = Math.min(nodes.length, SAMPLES_MAX);
+function spread(nodes: readonly Judged[], most: number): Judged[] {
+  const size = Math.min(nodes.length, most);
   return Array.from({ length: size }, (_, at) => nodes[Math.floor((at * nodes.length) / size)] as Judged);
 }

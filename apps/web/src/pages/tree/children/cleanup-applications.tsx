@@ -3,14 +3,20 @@ import { visible } from '../../../shared/path.ts';
 import css from './children.module.css';
 import { useChildrenTexts } from './en.ts';
 
+interface CleanupApplicationsProps {
+  readonly items: readonly JobItem[];
+  /** Whether the person selected the znodes. Only then is this a warning, because a rule never deletes them. */
+  readonly isSelected: boolean;
+}
+
 /** Names the applications that a clean-up met, and their own commands for the selected znodes. */
-export function CleanupApplications({ items }: { readonly items: readonly JobItem[] }) {
+export function CleanupApplications({ items, isSelected }: CleanupApplicationsProps) {
   const t = useChildrenTexts();
   const applications = items.filter(({ what }) => what === 'application' || what === 'maybeApplication');
   const commands = items.filter(({ what }) => what === 'command').map(({ detail }) => visible(detail ?? ''));
   if (applications.length === 0) return null;
   return (
-    <div className={`${css.warn} ${css.wraps}`} data-testid="cleanup-applications">
+    <div className={isSelected ? `${css.warn} ${css.wraps}` : css.soft} data-testid="cleanup-applications">
       {applications.map(({ what, path, detail }) => {
         const key = detail === null ? 'unknown' : what === 'application' ? 'known' : 'maybe';
         return (
@@ -19,7 +25,7 @@ export function CleanupApplications({ items }: { readonly items: readonly JobIte
           </p>
         );
       })}
-      <p>{t('application.advice')}</p>
+      {isSelected ? <p>{t('application.advice')}</p> : null}
       {commands.length === 0 ? null : (
         <div data-testid="cleanup-commands">
           <p>{t('commands')}</p>

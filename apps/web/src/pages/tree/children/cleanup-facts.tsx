@@ -38,7 +38,7 @@ export function CleanupFacts({ plan, rule }: { readonly plan: JobView; readonly 
   const which = rule === null ? 'selection' : rule.anyDepth ? 'below' : 'children';
   return (
     <>
-      <CleanupApplications items={items} />
+      {rule === null ? <CleanupApplications items={items} isSelected /> : null}
       <dl className={css.facts} data-testid="cleanup-plan">
         <dt>{t('deletes')}</dt>
         <dd>
@@ -69,6 +69,7 @@ export function CleanupFacts({ plan, rule }: { readonly plan: JobView; readonly 
               countOf(plan, why) > 0 && <p key={why}>{t(`keeps.${why}`, { n: countOf(plan, why) })}</p>,
           )}
           <p>{t('keeps.rest')}</p>
+          {rule === null ? null : <CleanupApplications items={items} isSelected={false} />}
         </dd>
         {n === 0 ? null : (
           <>

@@ -91,7 +91,7 @@ export const en = {
   'keeps.protected': ({ n }) => `${count(n)} in protected paths.`,
   'keeps.hidden': ({ n }) => `${count(n)} that Vivarium may not read.`,
   'keeps.changedSince': ({ n }) => `${count(n)} that changed since the table was read.`,
-  'keeps.rest': 'The parent, and every znode that changes or gets a child before its turn.',
+  'keeps.rest': 'The parent, and any znode that changes or gets a child after this preview.',
   counters: 'Counters',
   'counters.reset':
     'Deleting a parent resets its sequence counter: if it is created again, its children are numbered from 0.',
@@ -106,7 +106,8 @@ export const en = {
   'application.advice':
     'Deleting an application’s znodes can stop it or lose its data, and undo does not repair that. Use its own tools.',
   applicationsToo: 'Delete these znodes anyway. I know that the application does not need them.',
-  commands: 'If the replica or partition will never be used again, run this in ClickHouse:',
+  commands:
+    'If the replica or partition will never be used again, run this in ClickHouse. Replace db.table, if it appears, with the table’s name.',
   rate: 'Deletes per second',
   'rate.range': ({ n }) => `Enter a whole number from 1 to ${count(n)}.`,
   takes: ({ time }) => `Takes at least ${time}, as a job. If you cancel, what is deleted stays deleted.`,

@@ -85,7 +85,7 @@ export const zh: Record<keyof typeof en, Message> = {
   'keeps.protected': ({ n }) => `${count(n)} 个位于受保护路径的节点。`,
   'keeps.hidden': ({ n }) => `${count(n)} 个 Vivarium 无权读取的节点。`,
   'keeps.changedSince': ({ n }) => `${count(n)} 个在读取表格后有变更的节点。`,
-  'keeps.rest': '父节点，以及在轮到它之前发生变更或新增子节点的所有节点。',
+  'keeps.rest': '父节点，以及在本次预览之后发生变更或新增子节点的所有节点。',
   counters: '计数器',
   'counters.reset': '删除父节点会重置其顺序计数器：重新创建后，其子节点从 0 开始编号。',
   undo: '撤销',
@@ -97,7 +97,8 @@ export const zh: Record<keyof typeof en, Message> = {
   'application.unknown': ({ path }) => `Vivarium 未能完整读取 ${path}，无法排除有应用正在使用它。`,
   'application.advice': '删除应用的节点可能导致应用停止或丢失数据，撤销也无法挽回。请使用应用自带的工具。',
   applicationsToo: '仍要删除这些节点。我确认应用已不再需要它们。',
-  commands: '如果该副本或分区今后不再使用，请在 ClickHouse 中执行：',
+  commands:
+    '如果该副本或分区今后不再使用，请在 ClickHouse 中执行以下语句（其中的 db.table 需换成实际表名）：',
   rate: '每秒删除数',
   'rate.range': ({ n }) => `请输入 1 到 ${count(n)} 之间的整数。`,
   takes: ({ time }) => `作为任务运行，至少需要 ${time}。取消后，已删除的节点不会恢复。`,
