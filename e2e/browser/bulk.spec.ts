@@ -19,8 +19,8 @@ test('a subtree is counted, deleted after typing its name, and restored', async 
   await page.getByRole('button', { name: 'Delete' }).click();
   const dialog = page.getByRole('dialog');
   await expect(dialog.locator('[data-count=persistent]')).toContainText('31');
-  await expect(dialog.getByTestId('job-items')).toContainText('/bulk/n10');
-  await expect(dialog.getByTestId('job-items')).not.toContainText('/bulk2');
+  await expect(dialog.getByTestId('plan-rows')).toContainText('/bulk/n10');
+  await expect(dialog.getByTestId('plan-rows')).not.toContainText('/bulk2');
   const button = dialog.getByRole('button', { name: 'Delete 31 znodes' });
   await expect(button).toBeDisabled();
   await dialog.getByLabel('Type bulk to delete 31 znodes').fill('bulk');
@@ -69,6 +69,17 @@ test('a cancelled delete reports the remaining nodes, also after a reload', asyn
     await dialog.getByLabel(/Type long/).fill('long');
     // This dashboard has no tap.
     await expect(dialog).toContainText('brings back any TTL nodes and containers as persistent znodes');
+    // Scrolling fetches the next pages of the plan. Children are deleted first, so the root is its last row.
+    const rows = dialog.getByTestId('plan-rows');
+    await expect
+      .poll(
+        async () => {
+          await rows.evaluate((list) => list.scrollTo(0, list.scrollHeight));
+          return rows.locator('[data-path="/long"]').count();
+        },
+        { intervals: [50] },
+      )
+      .toBe(1);
     // Add network latency after the first deletion, so that the test has time to cancel the job.
     const slowDown = () => {
       network.latencyMs = 500;
@@ -128,6 +139,28 @@ test('a node is renamed and copied with its subtree', async ({ page, vivarium, o
   expect(await other.exists('/twin/child')).not.toBeNull();
 });
 
+test('a move below a missing parent shows that parent in its preview, and creates it', async ({
+  page,
+  vivarium,
+  other,
+}) => {
+  await other.create('/partitions');
+  await other.create('/partitions/0', 'leader');
+  await vivarium.open(page, treeUrl('/partitions'));
+  await expect(page.getByTestId('node-version')).toBeVisible();
+  await page.getByRole('button', { name: 'All actions' }).click();
+  await page.getByRole('menuitem', { name: /^Move/ }).click();
+  const dialog = page.getByRole('dialog');
+  await dialog.getByLabel('New path').fill('/missing/partitions');
+  await expect(dialog.locator('[data-op=create][data-path="/missing"]')).toContainText('missing parent');
+  expect(await other.exists('/missing')).toBeNull();
+  await dialog.getByRole('button', { name: 'Move' }).click();
+  await expect(row(page, '/missing/partitions')).toHaveAttribute('aria-selected', 'true');
+  await other.sync('/');
+  expect(await other.exists('/missing/partitions/0')).not.toBeNull();
+  expect(await other.exists('/partitions')).toBeNull();
+});
+
 test('an ACL is set on a whole subtree', async ({ page, vivarium, other }) => {
   await other.create('/wide');
   await other.create('/wide/a');
@@ -137,6 +170,11 @@ test('an ACL is set on a whole subtree', async ({ page, vivarium, other }) => {
   const editor = page.getByTestId('acl-editor');
   await editor.getByLabel('delete').uncheck();
   await editor.getByLabel('Also set this ACL on all descendants (background job)').check();
+  await editor.getByRole('button', { name: 'Preview' }).click();
+  await expect(editor.locator('[data-path="/wide/a/b"][data-line=acl]')).toHaveText([
+    /old ACL.*world:anyone:cdrwa/,
+    /new ACL.*world:anyone:crwa/,
+  ]);
   await editor.getByRole('button', { name: 'Save' }).click();
   await expect(editor.getByTestId('job')).toHaveAttribute('data-state', 'done');
   await expect(editor.locator('[data-count=set]')).toContainText('3');

@@ -26,8 +26,8 @@ test('two subtrees are compared, and only the chosen difference is applied', asy
   await page.getByLabel('Select /production/db').check();
   await page.getByRole('button', { name: 'Apply 1 here…' }).click();
   const dialog = page.getByRole('dialog');
-  await dialog.getByRole('button', { name: 'Preview' }).click();
-  await expect(dialog.getByTestId('job-items').getByRole('link')).toHaveText(['/production/db']);
+  await expect(dialog.getByLabel('Copy ACLs too')).not.toBeChecked();
+  await expect(dialog.getByTestId('plan-rows').getByRole('link')).toHaveText(['/production/db']);
   await dialog.getByRole('button', { name: 'Apply', exact: true }).click();
   await expect
     .poll(async () => String(Buffer.from((await other.getData('/production/db')).data ?? [])))

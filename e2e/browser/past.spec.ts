@@ -41,7 +41,7 @@ test('a changed znode and a deleted subtree are found in the past and restored',
 
   await page.getByRole('button', { name: 'Restore routes and 3 descendants…' }).click();
   const dialog = page.getByRole('dialog');
-  await expect(dialog.getByTestId('restore-review')).toContainText('4 znodes to create');
+  await expect(dialog.locator('[data-count=create]')).toHaveText('4 to create');
   await dialog.getByRole('button', { name: 'Restore 4 znodes' }).click();
   await expect(band).toHaveCount(0);
   await expect(row(page, '/shop/routes')).toHaveAttribute('aria-selected', 'true');

@@ -136,3 +136,31 @@ test('the second person sees the plan before approving, and the author cannot ap
   await button(page, 'Reveal').click();
   await expect(page.getByLabel('Data of the node, editable')).toHaveText('sesame');
 });
+
+test('the second person sees the values of a copy, and that it widens access', async ({ page, other }) => {
+  await other.create('/pay/config/closed', null, { acl: [{ scheme: 'ip', id: '127.0.0.1', perms: 31 }] });
+  await other.create('/pay/config/a/url', 'db.example');
+  await openAs(page, 'eve', '/c/pay/tree?path=/pay/config/a');
+  await expect(page.getByTestId('node-version')).toBeVisible();
+  await page.locator('#node-acts').click();
+  await page.getByRole('menuitem', { name: 'Copy to…' }).click();
+  const dialog = page.getByRole('dialog');
+  await dialog.getByLabel('Path of the copy').fill('/pay/config/closed/a');
+  await dialog.getByLabel('Reason').fill('A second instance');
+  await dialog.getByLabel('Ticket number').fill('OPS-8');
+  await button(dialog, 'Copy').click();
+  await expectBlocked(button(dialog, 'Approve…'), /somebody else has to approve/);
+
+  await openAs(page, 'ada', '/c/pay/jobs');
+  await page.getByRole('link', { name: 'Copy /pay/config/a to /pay/config/closed/a' }).click();
+  await expect(page.locator('[data-warning=widerThanParent]')).toBeVisible();
+  await screenshots(page, 'wider-plan');
+  await button(page, 'Approve…').click();
+  for (const text of ['Access widens', 'db.example', 'world:anyone:cdrwa', 'Any TTL nodes and containers'])
+    await expect(dialog.getByTestId('plan')).toContainText(text);
+  await screenshots(page, 'wider-approve');
+  await button(dialog, 'Approve').click();
+  await expect(page.getByTestId('job')).toHaveAttribute('data-state', 'done');
+  await other.sync('/');
+  expect(await other.exists('/pay/config/closed/a/url')).not.toBeNull();
+});

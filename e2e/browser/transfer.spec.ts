@@ -1,4 +1,7 @@
-import { expect, test, treeUrl } from './vivarium.ts';
+import type { Locator, Page } from '@playwright/test';
+import { OPEN_ACL, type ZooKeeper } from '@vivarium/client';
+import { expectClean } from './page-checks.ts';
+import { expect, test, treeUrl, type Vivarium } from './vivarium.ts';
 
 const NAMES = ['__proto__', 'constructor', '中文 节点', '100%25', '<script>alert(1)', 'a b', 'ü€'];
 
@@ -43,7 +46,7 @@ test('an export is imported unchanged, with unusual node names', async ({ page, 
   await dialog.getByLabel('Target path').fill('/back');
   await dialog.getByRole('button', { name: 'Upload and compare' }).click();
   await expect(dialog.locator('[data-count=create]')).toContainText('1');
-  await expect(dialog.locator('[data-count=change]')).toContainText('1');
+  await expect(dialog.locator('[data-count=differing]')).toContainText('1');
   await expect(dialog.locator('[data-count=same]')).toContainText('7');
   await dialog.getByRole('button', { name: 'Import (1 write)', exact: true }).click();
   await expect(dialog.locator('[data-count=kept]')).toContainText('1');
@@ -61,4 +64,81 @@ test('importing a file that is no export shows an error', async ({ page, vivariu
   await dialog.getByLabel('File').setInputFiles(notes);
   await dialog.getByRole('button', { name: 'Upload and compare' }).click();
   await expect(dialog.getByRole('alert')).toContainText('BAD_UPLOAD');
+});
+
+const RESTRICTED = [
+  { scheme: 'world', id: 'anyone', perms: 1 },
+  { scheme: 'ip', id: '127.0.0.1', perms: 31 },
+];
+const STAGING = [
+  { format: 'vivarium-znodes', version: 2, root: '/pay', connection: 'staging', atMs: 0 },
+  { path: '/pay', text: 'x', acl: ['world:anyone:cdrwa'], kind: 'persistent' },
+  { path: '/pay/db', text: 'db2', acl: ['world:anyone:cdrwa'], kind: 'persistent' },
+  { path: '/pay/mode', text: 'new', acl: ['world:anyone:cdrwa'], kind: 'persistent' },
+  { end: true, nodes: 3, missed: [] },
+];
+
+/** Creates a restricted /pay, and previews overwriting it with a file whose ACLs are open. Returns the dialog. */
+async function previewStaging(page: Page, vivarium: Vivarium, other: ZooKeeper): Promise<Locator> {
+  for (const [path, data] of Object.entries({ '/pay': 'x', '/pay/db': 'db1', '/pay/mode': 'old' }))
+    await other.create(path, data, { acl: RESTRICTED });
+  await vivarium.open(page, treeUrl('/pay'));
+  await expect(page.getByTestId('node-version')).toBeVisible();
+  await page.getByRole('button', { name: 'All actions' }).click();
+  await page.getByRole('menuitem', { name: 'Import…' }).click();
+  const dialog = page.getByRole('dialog');
+  const buffer = Buffer.from(STAGING.map((line) => `${JSON.stringify(line)}\n`).join(''));
+  await dialog.getByLabel('File').setInputFiles({ name: 'pay.jsonl', mimeType: 'text/plain', buffer });
+  await dialog.getByRole('button', { name: 'Upload and compare' }).click();
+  await expect(dialog.getByRole('button', { name: 'Import (0 writes)' })).toBeDisabled();
+  await dialog.getByLabel('Overwrite existing nodes').check();
+  return dialog;
+}
+
+test('an import keeps ACLs, and lists a znode that changed after the preview', async ({
+  page,
+  vivarium,
+  other,
+}) => {
+  const dialog = await previewStaging(page, vivarium, other);
+  await expect(dialog.locator('[data-path="/pay/db"]')).toHaveText([
+    /change.*data$/,
+    /old data.*db1/,
+    /new data.*db2/,
+  ]);
+  await other.setData('/pay/db', 'hotfix');
+  await dialog.getByRole('button', { name: 'Import (2 writes)' }).click();
+  await expect(dialog.getByTestId('job-line')).toContainText('partly done');
+  await expect(dialog.locator('[data-count=changedSince]')).toHaveText(
+    '1 changed since the preview, left alone',
+  );
+  await expect(dialog.locator('[data-count=failed]')).toHaveCount(0);
+  await expect(dialog.getByTestId('job-items')).toHaveText(/left alone.*\/pay\/db.*changed meanwhile/);
+  await expect(page.getByTestId('toast')).toBeEmpty();
+  await other.sync('/');
+  expect(Buffer.from((await other.getData('/pay/db')).data ?? []).toString()).toBe('hotfix');
+  expect((await other.getACL('/pay/mode')).acl).toEqual(RESTRICTED);
+  await dialog.getByRole('button', { name: 'Preview again' }).click();
+  await expect(dialog.locator('[data-side=old]')).toHaveText([/hotfix/]);
+});
+
+test('an import that replaces ACLs warns that access widens', async ({ page, vivarium, other }) => {
+  const dialog = await previewStaging(page, vivarium, other);
+  await dialog.getByLabel('Replace their ACLs too').check();
+  await expect(dialog.locator('[data-warning=wider]')).toContainText('Access widens: 3 znodes');
+  await dialog.getByRole('button', { name: 'Show only these' }).click();
+  await expect(dialog.locator('[data-op=change]')).toHaveText([
+    /\/pay ACL$/,
+    /db data and ACL$/,
+    /mode data and ACL$/,
+  ]);
+  await expect(dialog.locator('[data-path="/pay"][data-line=acl]')).toHaveText([
+    /ip:127.0.0.1:cdrwa/,
+    /world:anyone:cdrwa/,
+  ]);
+  await expectClean(page);
+  await dialog.getByRole('button', { name: 'Import (3 writes)' }).click();
+  await expect(dialog.getByTestId('job')).toHaveAttribute('data-state', 'done');
+  await other.sync('/');
+  expect((await other.getACL('/pay')).acl).toEqual(OPEN_ACL);
 });

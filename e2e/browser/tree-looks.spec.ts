@@ -28,7 +28,7 @@ for (const [colorScheme, locale, width] of [
       await expectClean(page);
     }
     await button('Delete', '删除').click();
-    await expect(page.getByTestId('job-items')).toBeVisible();
+    await expect(page.getByTestId('plan-rows')).toBeVisible();
     await expectClean(page);
     await page.keyboard.press('Escape');
     await page.getByTestId('guard').click();

@@ -107,13 +107,18 @@ it('accepts a new ensemble once for a double click', async () => {
   expect(sentTo('/guard')).toHaveLength(1);
 });
 
+function answerCopyPlan(counts: JobView['counts']): void {
+  const { plan: _held, ...rest } = heldJob;
+  const job: JobView = { ...rest, kind: 'copyPlan', state: 'done', endedAtMs: 1, fault: null, counts };
+  sentTo('/bulk/copy-plan')[0]?.answer(Response.json({ job }));
+}
+
 /** Shows the copy dialog, and answers its plan with these counts. */
 async function showPlannedCopy(counts: JobView['counts'] = []): Promise<void> {
   show(copyDialog);
   expect(button('Copy')).toHaveProperty('disabled', true);
-  await expect.poll(() => sentTo('/bulk/copy-plan')).toHaveLength(1);
-  const job: JobView = { ...heldJob, kind: 'copyPlan', state: 'done', endedAtMs: 1, fault: null, counts };
-  sentTo('/bulk/copy-plan')[0]?.answer(Response.json({ job }));
+  await expect.poll(() => sentTo('/bulk/copy-plan'), { timeout: 60_000 }).toHaveLength(1);
+  answerCopyPlan([['create', 3], ...counts]);
   await expect.poll(() => button('Copy')).toHaveProperty('disabled', false);
 }
 
@@ -138,4 +143,17 @@ it('shows why a copy was refused, and lets the user send it again', async () => 
   expect((await screen.findByRole('alert')).textContent).toContain('NODEEXISTS');
   await doubleClick('Copy');
   expect(sentTo('/bulk/copy')).toHaveLength(2);
+});
+
+it.each([
+  [{ create: 1 }, 1],
+  [{ create: 2 }, 0],
+  [{ create: 1, widerThanParent: 1 }, 0],
+])('after an Enter that came before the plan %j, sends %i requests to copy', async (counts, expected) => {
+  show(copyDialog);
+  await act(async () => fireEvent.keyDown(screen.getByLabelText('Path of the copy'), { key: 'Enter' }));
+  answerCopyPlan(Object.entries(counts));
+  await act(() => expect.poll(() => live.get().jobs).toHaveLength(1));
+  await screen.findByTestId('plan');
+  expect(sentTo('/bulk/copy')).toHaveLength(expected);
 });

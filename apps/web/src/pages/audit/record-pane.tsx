@@ -5,6 +5,7 @@ import { isReadOnlyJob } from '@vivarium/contract';
 import { useState } from 'react';
 import { auditedDataQuery } from '../../shared/api/history.ts';
 import { formatStamp } from '../../shared/i18n/format.ts';
+import { UndoDialog } from '../../shared/jobs/undo-dialog.tsx';
 import { visible } from '../../shared/path.ts';
 import { useStore } from '../../shared/store.ts';
 import { live } from '../../shared/stores/live.ts';
@@ -12,7 +13,6 @@ import { useWriteBlock } from '../../shared/stores/write-block.ts';
 import { Button } from '../../shared/ui/button.tsx';
 import { Diff } from '../../shared/ui/diff.tsx';
 import { Pane } from '../../shared/ui/pane.tsx';
-import { UndoDialog } from '../../shared/undo/undo-dialog.tsx';
 import { here } from '../../shared/wire/address.ts';
 import { textOfBytes } from '../../shared/wire/bytes.ts';
 import css from './audit.module.css';
@@ -30,7 +30,8 @@ export function RecordPane({ record }: RecordPaneProps) {
     record.op === 'setQuota' ? 'maintain' : 'edit',
     ...(record.kind === 'write' && record.path !== null ? [record.path] : []),
   );
-  const [isAsking, setAsking] = useState(false);
+  // Keep the id, so that the dialog can show the outcome after the record has lost its undo.
+  const [undoId, setUndoId] = useState<string | null>(null);
   const isData = record.kind === 'write' && (record.oldSha256 !== null || record.newSha256 !== null);
   return (
     <Pane title={at('record', { seq: record.seq })} className={css.detail}>
@@ -44,16 +45,14 @@ export function RecordPane({ record }: RecordPaneProps) {
           ) : null
         ) : (
           <div className={css.acts}>
-            <Button block={block} onClick={() => setAsking(true)}>
+            <Button block={block} onClick={() => setUndoId(record.undo)}>
               {at('undo')}
             </Button>
             {block === null ? null : <span className={css.aside}>{block}</span>}
           </div>
         )}
       </section>
-      {isAsking && record.undo !== null ? (
-        <UndoDialog id={record.undo} onClose={() => setAsking(false)} onDone={() => setAsking(false)} />
-      ) : null}
+      {undoId === null ? null : <UndoDialog id={undoId} onClose={() => setUndoId(null)} />}
     </Pane>
   );
 }

@@ -5,8 +5,11 @@ import { useTranslate } from '../../shared/i18n/language.ts';
 import { useJobTexts } from '../../shared/jobs/en.ts';
 import { ItemList } from '../../shared/jobs/item-list.tsx';
 import { JobBar, JobProgress } from '../../shared/jobs/job-progress.tsx';
+import { JobReport } from '../../shared/jobs/job-report.tsx';
 import { isHeld, jobsHeading, jobTitle, stateKey } from '../../shared/jobs/job-words.ts';
 import css from '../../shared/jobs/jobs.module.css';
+import { hasPlan, isPreview } from '../../shared/jobs/plan-counts.ts';
+import { PlanView } from '../../shared/jobs/plan-view.tsx';
 import { useJobItems } from '../../shared/jobs/use-job.ts';
 import { Verdict } from '../../shared/member/verdict.tsx';
 import { useStore } from '../../shared/store.ts';
@@ -29,7 +32,11 @@ export function JobsPage() {
   return (
     <>
       {isKnown ? <Verdict answer={<strong>{heading}</strong>} /> : <Verdict />}
-      <div className={css.page} data-one={id !== undefined}>
+      <div
+        className={css.page}
+        data-one={id !== undefined}
+        data-plan={job !== undefined && hasPlan(job.kind)}
+      >
         <Pane title={t('title')} caption={t('caption')} className={css.pane}>
           {jobs.length === 0 ? (
             <p className={css.none}>{isKnown ? t('none') : ''}</p>
@@ -38,7 +45,10 @@ export function JobsPage() {
           )}
         </Pane>
         {id === undefined ? null : (
-          <Pane title={t(job !== undefined && isHeld(job) ? 'plan' : 'result')} className={css.pane}>
+          <Pane
+            title={t(job !== undefined && (isHeld(job) || isPreview(job.kind)) ? 'plan' : 'result')}
+            className={css.pane}
+          >
             {job === undefined ? (
               <p className={css.none}>{isKnown ? t('gone') : ''}</p>
             ) : (
@@ -85,7 +95,10 @@ function JobTable({
                   {jobTitle(job, t)}
                 </Link>
               </td>
-              <td className={css.state} data-state={job.state}>
+              <td
+                className={css.state}
+                data-state={stateKey(job) === 'state.partial' ? 'partial' : job.state}
+              >
                 {t(stateKey(job))}
               </td>
               <td>
@@ -107,14 +120,38 @@ function JobTable({
 
 function OneJob({ job }: { readonly job: JobView }) {
   const t = useJobTexts();
-  const items = useJobItems(job);
   return (
     <div className={css.one}>
       <h3 className={css.name}>{jobTitle(job, t)}</h3>
-      <JobProgress job={job} />
-      {isHeld(job) ? null : (
-        <ItemList job={job} items={items} mark={job.kind === 'search' ? (job.query ?? '') : ''} />
-      )}
+      {hasPlan(job.kind) ? <PlannedJob job={job} /> : <ReadingJob job={job} />}
     </div>
+  );
+}
+
+function PlannedJob({ job }: { readonly job: JobView }) {
+  const t = useJobTexts();
+  // The items of a preview repeat its rows. Only those of a clean-up also say which znodes are kept.
+  if (isPreview(job.kind) && job.kind !== 'cleanupPlan') return <JobProgress job={job} />;
+  return (
+    <>
+      <JobReport job={job} />
+      {isPreview(job.kind) || isHeld(job) ? null : (
+        <>
+          <h4 className="label">{t('plan')}</h4>
+          {/* A job that makes its own plan has no rows at first, so read them again when it ends. */}
+          <PlanView key={job.endedAtMs} job={job} />
+        </>
+      )}
+    </>
+  );
+}
+
+function ReadingJob({ job }: { readonly job: JobView }) {
+  const items = useJobItems(job);
+  return (
+    <>
+      <JobProgress job={job} />
+      <ItemList job={job} items={items} mark={job.kind === 'search' ? (job.query ?? '') : ''} />
+    </>
   );
 }

@@ -1,11 +1,13 @@
-import { mutationOptions } from '@tanstack/react-query';
+import { infiniteQueryOptions, mutationOptions } from '@tanstack/react-query';
 import type {
+  AclPlanBody,
   AclTreeBody,
   ApproveBody,
   CopyPlanBody,
   CopyTreeBody,
   DeletePlanBody,
   DeleteTreeBody,
+  PlanRowsQuery,
   ResumeBody,
   SearchBody,
   SizesBody,
@@ -15,18 +17,28 @@ import { get, post } from '../wire/call.ts';
 import { fetchTicket } from './sign-in.ts';
 
 // Jobs are not in the query cache, so these mutations invalidate nothing. Run those that return a job with
-// `useJobSubmit`, which adds it to the live store.
+// `useJobSubmit`, which adds it to the live store. The functions named `plan…` are for `usePreview`.
 
 export const fetchJobItems = (id: string, from: number) => get('/api/jobs/items', { id, from: String(from) });
+
+/** The rows of a job's plan, page by page. */
+export const planRowsQuery = (id: string, only: PlanRowsQuery['only'] | null) =>
+  infiniteQueryOptions({
+    queryKey: ['plan rows', id, only],
+    queryFn: ({ pageParam, signal }) => get('/api/jobs/plan', { id, from: String(pageParam), only }, signal),
+    initialPageParam: 0,
+    getNextPageParam: ({ from, rows, more }) => (more ? from + rows.length : undefined),
+    gcTime: 0,
+  });
 
 /** Returns the URL of a job's file. A download link cannot send the key header, so the URL contains a ticket. */
 export const jobFileMutation = mutationOptions({
   mutationFn: async (id: string) => getAddress('/api/jobs/file', { id, ticket: await fetchTicket() }),
 });
 
-export const cancelJobMutation = mutationOptions({
-  mutationFn: (id: string) => post('/api/jobs/cancel', { id }),
-});
+export const cancelJob = (id: string) => post('/api/jobs/cancel', { id });
+
+export const cancelJobMutation = mutationOptions({ mutationFn: cancelJob });
 
 export const approveJobMutation = mutationOptions({
   mutationFn: (body: ApproveBody) => post('/api/jobs/approve', body),
@@ -36,21 +48,19 @@ export const resumeJobMutation = mutationOptions({
   mutationFn: (body: ResumeBody) => post('/api/jobs/resume', body),
 });
 
-export const planDeleteMutation = mutationOptions({
-  mutationFn: (body: DeletePlanBody) => post('/api/bulk/delete-plan', body),
-});
+export const planDelete = (body: DeletePlanBody) => post('/api/bulk/delete-plan', body);
 
 export const deleteTreeMutation = mutationOptions({
   mutationFn: (body: DeleteTreeBody) => post('/api/bulk/delete', body),
 });
 
-export const planCopyMutation = mutationOptions({
-  mutationFn: (body: CopyPlanBody) => post('/api/bulk/copy-plan', body),
-});
+export const planCopy = (body: CopyPlanBody) => post('/api/bulk/copy-plan', body);
 
 export const copyTreeMutation = mutationOptions({
   mutationFn: (body: CopyTreeBody) => post('/api/bulk/copy', body),
 });
+
+export const planTreeAcl = (body: AclPlanBody) => post('/api/bulk/acl-plan', body);
 
 export const setTreeAclMutation = mutationOptions({
   mutationFn: (body: AclTreeBody) => post('/api/bulk/acl', body),

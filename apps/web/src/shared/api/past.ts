@@ -1,5 +1,5 @@
 import { mutationOptions, queryOptions, skipToken } from '@tanstack/react-query';
-import type { RestoreBody } from '@vivarium/contract';
+import type { RestoreBody, RestorePlanBody } from '@vivarium/contract';
 import { get, post } from '../wire/call.ts';
 import { fetchNode } from './tree.ts';
 
@@ -44,14 +44,7 @@ export const pastOutlineQuery = (at: string | null) =>
     queryFn: at === null ? skipToken : ({ signal }) => get('/api/past/outline', { at }, signal),
   });
 
-export const restorePlanQuery = (at: string, path: string, isWhole: boolean) =>
-  queryOptions({
-    queryKey: ['restore plan', at, path, isWhole],
-    queryFn: ({ signal }) =>
-      get('/api/past/restore-plan', { path, at, below: isWhole ? 'true' : null }, signal),
-    staleTime: 0,
-    gcTime: 0,
-  });
+export const planRestore = (body: RestorePlanBody) => post('/api/past/restore-plan', body);
 
 /** Applications at or around `path` whose other data may not fit their znodes of the moment `at`. */
 export const restoreWarningsQuery = (at: string, path: string) =>

@@ -7,6 +7,7 @@ import {
   type Fault,
   type ImportBody,
   type ImportPlanBody,
+  type JobResult,
   UPLOAD_TYPE,
   type UploadResult,
 } from '@vivarium/contract';
@@ -24,12 +25,10 @@ export const compareMutation = mutationOptions({
 });
 
 /** Stores chosen differences as an upload, and starts the plan of its import. */
-export const planDifferencesMutation = mutationOptions({
-  mutationFn: async (body: ChooseDifferencesBody) => {
-    const { upload, root } = await post('/api/transfer/choose-differences', body);
-    return post('/api/transfer/import-plan', { upload, target: root });
-  },
-});
+export async function planDifferences(body: ChooseDifferencesBody): Promise<JobResult> {
+  const { upload, root } = await post('/api/transfer/choose-differences', body);
+  return planImport({ upload, target: root, keepAcls: !body.withAcls });
+}
 
 interface Upload {
   readonly file: Blob;
@@ -41,9 +40,7 @@ export const uploadMutation = mutationOptions({
   mutationFn: ({ file, onProgress }: Upload) => upload(file, onProgress),
 });
 
-export const planImportMutation = mutationOptions({
-  mutationFn: (body: ImportPlanBody) => post('/api/transfer/import-plan', body),
-});
+export const planImport = (body: ImportPlanBody) => post('/api/transfer/import-plan', body);
 
 export const importMutation = mutationOptions({
   mutationFn: (body: ImportBody) => post('/api/transfer/import', body),

@@ -52,6 +52,7 @@ export const en = {
   'protected.type': ({ prefix }) => `Type ${prefix} to confirm`,
   undo: 'Undo',
   undone: 'Undone',
+  'undo.incomplete': 'Not everything was undone. The Jobs page shows what was left, and why.',
   undoing: 'Undo started. The Jobs page shows its progress.',
   signOut: 'Sign out',
   'signOut.title': 'Sign out of this browser?',

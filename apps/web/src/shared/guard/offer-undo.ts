@@ -1,7 +1,8 @@
-import type { UndoOffer, WriteGuard } from '@vivarium/contract';
+import type { JobView, UndoOffer, WriteGuard } from '@vivarium/contract';
 import { UNDO_OFFER_MS } from '@vivarium/contract';
 import { sendUndo } from '../api/undo.ts';
 import { useFaultText } from '../i18n/language.ts';
+import { live } from '../stores/live.ts';
 import { say } from '../ui/toast.ts';
 import { faultOf } from '../wire/fault.ts';
 import { useGuardTexts } from './en.ts';
@@ -24,6 +25,9 @@ export function useOfferUndo() {
         // path prefix if the path is protected.
         const { job } = await sendUndo({ id: offer.id, guard: { ...guard, reviewed: true } });
         say(t(job === null ? 'undone' : 'undoing'));
+        if (job === null) return;
+        const { state, fault } = await endOf(job);
+        say(t(state === 'done' && fault === null ? 'undone' : 'undo.incomplete'));
       } catch (error) {
         const fault = faultOf(error);
         say(t('undo.failed', { code: fault.code, meaning: faultText(fault).meaning }));
@@ -31,4 +35,17 @@ export function useOfferUndo() {
     };
     say(text, { text: t('undo'), run: () => void undo() }, UNDO_OFFER_MS);
   };
+}
+
+function endOf(id: string): Promise<JobView> {
+  return new Promise((resolve) => {
+    const check = (): void => {
+      const ended = live.get().jobs.find((job) => job.id === id && job.endedAtMs !== null);
+      if (ended === undefined) return;
+      unsubscribe();
+      resolve(ended);
+    };
+    const unsubscribe = live.subscribe(check);
+    check();
+  });
 }

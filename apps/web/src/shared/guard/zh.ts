@@ -50,6 +50,7 @@ export const zh: Record<keyof typeof en, Message> = {
   'protected.type': ({ prefix }) => `输入 ${prefix} 以确认`,
   undo: '撤销',
   undone: '已撤销',
+  'undo.incomplete': '未能全部撤销，详情和原因见“任务”页。',
   undoing: '已开始撤销，可在“任务”页查看进度。',
   signOut: '退出登录',
   'signOut.title': '要在此浏览器中退出登录吗？',

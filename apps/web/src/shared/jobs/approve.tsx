@@ -13,6 +13,7 @@ import { useJobTexts } from './en.ts';
 import { PlanFacts } from './job-plan.tsx';
 import { jobTitle } from './job-words.ts';
 import css from './jobs.module.css';
+import { PlanView } from './plan-view.tsx';
 import { useJobSubmit } from './use-job.ts';
 
 export interface ApproveProps {
@@ -65,6 +66,7 @@ function ApproveDialog({ job, plan, isAlone, onClose }: ApproveDialogProps) {
       <form className={dialogCss.form} data-writes="true" onSubmit={approve}>
         <p className={dialogCss.op}>{jobTitle(job, t)}</p>
         <PlanFacts job={job} plan={plan} />
+        <PlanView job={job} />
         <p className={dialogCss.note}>{t(isAlone ? 'alone.note' : 'approve.note')}</p>
         {isAlone ? (
           <Field

@@ -1,17 +1,18 @@
 import { Link } from '@tanstack/react-router';
-import type { JobItem, JobView } from '@vivarium/contract';
+import { isReadOnlyJob, type JobItem, type JobView } from '@vivarium/contract';
 import { useState } from 'react';
 import { formatBytes, formatCount } from '../i18n/format.ts';
 import { type Language, type Translate, useLanguage, useTranslate } from '../i18n/language.ts';
 import { visible } from '../path.ts';
 import { useTransferTexts } from '../transfer/en.ts';
-import { failedLineText } from '../transfer/finding-text.ts';
 import { useSize } from '../ui/use-size.ts';
-import { rowWindow } from '../ui/window.ts';
+import { rowWindow, WRAPPED_ROWS_MAX } from '../ui/window.ts';
 import { here } from '../wire/address.ts';
 import { type TranslateJob, useJobTexts } from './en.ts';
 import { countName, whatName } from './job-words.ts';
 import css from './jobs.module.css';
+import { isChangedItem } from './outcome.ts';
+import { changeText, reasonText } from './reason-text.ts';
 
 const ROW_PX = 26;
 
@@ -28,7 +29,11 @@ export function ItemList({ job, items, mark = '' }: ItemListProps) {
   const [list, { height: viewPx }] = useSize<HTMLUListElement>({ width: 0, height: 300 });
   const [scrollPx, setScrollPx] = useState(0);
   if (job.items === 0 && job.endedAtMs !== null) return <p className={css.none}>{t('items.none')}</p>;
-  const shown = rowWindow(items.length, ROW_PX, scrollPx, viewPx);
+  // The reasons why a job left znodes are sentences, which a narrow list would cut off.
+  const wraps = !isReadOnlyJob(job.kind) && job.items <= WRAPPED_ROWS_MAX;
+  const shown = wraps
+    ? { from: 0, to: items.length, offsetPx: 0 }
+    : rowWindow(items.length, ROW_PX, scrollPx, viewPx);
   return (
     <>
       <ul
@@ -38,13 +43,19 @@ export function ItemList({ job, items, mark = '' }: ItemListProps) {
         // biome-ignore lint/a11y/noNoninteractiveTabindex: scrolling content must be reachable by keyboard.
         tabIndex={0}
         data-testid="job-items"
+        data-wraps={wraps}
         onScroll={(event) => setScrollPx(event.currentTarget.scrollTop)}
       >
         {/* React sets this style by script, which the Content-Security-Policy allows. */}
         <li aria-hidden="true" style={{ height: shown.offsetPx }} />
         {items.slice(shown.from, shown.to).map((item) => (
           // The path alone is not a unique key: one path can have several results.
-          <Item key={`${item.what} ${item.path} ${item.detail}`} item={item} mark={mark} />
+          <Item
+            key={`${item.what} ${item.path} ${item.detail}`}
+            item={item}
+            mark={mark}
+            isChanged={isChangedItem(job, item)}
+          />
         ))}
         <li aria-hidden="true" style={{ height: Math.max(0, (items.length - shown.to) * ROW_PX) }} />
       </ul>
@@ -55,20 +66,23 @@ export function ItemList({ job, items, mark = '' }: ItemListProps) {
   );
 }
 
-function Item({ item, mark }: { readonly item: JobItem; readonly mark: string }) {
+interface ItemProps {
+  readonly item: JobItem;
+  readonly mark: string;
+  /** Whether the job left the znode alone because somebody had changed it. */
+  readonly isChanged: boolean;
+}
+
+function Item({ item, mark, isChanged }: ItemProps) {
   const t = useJobTexts();
   const tt = useTranslate();
   const language = useLanguage();
-  const { what, path, detail } = item;
+  const { path, detail } = item;
+  const what = isChanged ? 'changedSince' : item.what;
   const transfer = useTransferTexts();
-  const told =
-    detail === 'PARENT'
-      ? t('items.parent')
-      : detail === 'MASKED' && what !== 'data'
-        ? t(what === 'change' ? 'items.notCompared' : 'items.masked')
-        : failedLineText(item, transfer);
+  const told = isChanged ? changeText(detail, t) : detail === null ? null : reasonText(item, t, transfer);
   // If this item reports an unparsable line of an import file, it has no znode path to show.
-  const isUnnamed = told !== null && path === '/';
+  const isUnnamed = path === '/' && detail?.startsWith('BAD_UPLOAD') === true;
   return (
     <li className={css.item} data-what={what} data-path={path}>
       <span className={`label ${css.what}`}>{whatName(what, t)}</span>
@@ -83,9 +97,9 @@ function Item({ item, mark }: { readonly item: JobItem; readonly mark: string })
           <Marked text={visible(path)} mark={what === 'name' ? mark : ''} />
         </Link>
       )}
-      {detail === null ? null : (
+      {detail === null && told === null ? null : (
         <span className={told === null ? `mono ${css.detail}` : css.detail} title={told ?? undefined}>
-          {told === null ? <Marked text={visible(detail.replace(/[\r\n\t]+/g, ' '))} mark={mark} /> : told}
+          {told ?? <Marked text={visible((detail ?? '').replace(/[\r\n\t]+/g, ' '))} mark={mark} />}
         </span>
       )}
       <span className={`mono ${css.size}`}>{sizeText(item, t, tt, language)}</span>

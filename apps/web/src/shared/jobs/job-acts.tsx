@@ -15,11 +15,12 @@ import { Approve } from './approve.tsx';
 import { useJobTexts } from './en.ts';
 import { cancelSentence, neededPaths } from './job-words.ts';
 import css from './jobs.module.css';
+import { isComplete } from './outcome.ts';
 import { ResumeDialog } from './resume-dialog.tsx';
 import { useJobSubmit } from './use-job.ts';
 
 const UndoDialog = lazy(async () => ({
-  default: (await fetched(() => import('../undo/undo-dialog.tsx'))).UndoDialog,
+  default: (await fetched(() => import('./undo-dialog.tsx'))).UndoDialog,
 }));
 
 export interface JobActsProps {
@@ -31,11 +32,14 @@ export interface JobActsProps {
 export function JobActs({ job, onFault }: JobActsProps) {
   const t = useJobTexts();
   const tt = useTranslate();
-  const [asked, setAsked] = useState<'undo' | 'resume' | null>(null);
+  const [asked, setAsked] = useState<'resume' | { readonly undo: string } | null>(null);
   const { undo } = job;
   const exportBlock = useRightBlock('export');
   const editBlock = useRightBlock('edit', ...neededPaths(job));
   const isOwn = useStore(live, ({ guard }) => guard?.access?.id === job.who);
+  const isUndone = useStore(live, ({ jobs }) =>
+    jobs.some((each) => each.kind === 'undo' && each.query === undo?.id && isComplete(each)),
+  );
   const cancelling = useJobSubmit(cancelJobMutation);
   const file = useSubmit(jobFileMutation);
   const cancel = (): void => {
@@ -68,8 +72,10 @@ export function JobActs({ job, onFault }: JobActsProps) {
           {t('download', { size: formatBytes(job.fileBytes, tt) })}
         </Button>
       )}
-      {undo === null ? null : (
-        <Button block={editBlock} onClick={() => setAsked('undo')}>
+      {undo === null ? null : isUndone ? (
+        <span className={css.stays}>{t('says.undone')}</span>
+      ) : (
+        <Button block={editBlock} onClick={() => setAsked({ undo: undo.id })}>
           {t('undo', { n: undo.writes })}
         </Button>
       )}
@@ -78,9 +84,9 @@ export function JobActs({ job, onFault }: JobActsProps) {
           {t('resume')}
         </Button>
       ) : null}
-      {asked === 'undo' && undo !== null ? (
+      {asked !== null && asked !== 'resume' ? (
         <Part fallback={null}>
-          <UndoDialog id={undo.id} onDone={close} onClose={close} />
+          <UndoDialog id={asked.undo} onClose={close} />
         </Part>
       ) : null}
       {asked === 'resume' ? <ResumeDialog job={job} onClose={close} /> : null}

@@ -1,13 +1,11 @@
-import { Link } from '@tanstack/react-router';
 import { backupOfMoment, type JobPlan, type JobView } from '@vivarium/contract';
 import type { ReactNode } from 'react';
 import { formatCount, formatStamp } from '../i18n/format.ts';
 import { useLanguage, useTranslate } from '../i18n/language.ts';
 import { visible } from '../path.ts';
 import { aclText } from '../perms.ts';
-import { here } from '../wire/address.ts';
 import { type TranslateJob, useJobTexts } from './en.ts';
-import { countName } from './job-words.ts';
+import { countName, toldCounts } from './job-words.ts';
 import css from './jobs.module.css';
 import { useJob } from './use-job.ts';
 
@@ -18,9 +16,9 @@ export function PlanFacts({ job, plan }: { readonly job: JobView; readonly plan:
   const language = useLanguage();
   const preview = useJob(plan.preview ?? null);
   const { acl, pastMs, reason, ticket } = plan;
-  const counts = plan.counts
-    .filter(([name, n]) => name !== 'undoable' && name !== 'kindUnknown' && n > 0)
-    .map(([name, n]) => `${formatCount(n, language)} ${countName(name, t, n)}`);
+  const counts = toldCounts(plan.counts).map(
+    ([name, n]) => `${formatCount(n, language)} ${countName(name, t, n)}`,
+  );
   const isCopy = job.kind === 'copy' || job.kind === 'move';
   const id = backupOfMoment(job.query ?? '');
   const paths = isCopy ? [job.target ?? job.path] : plan.paths;
@@ -54,11 +52,7 @@ export function PlanFacts({ job, plan }: { readonly job: JobView; readonly plan:
         {counts.length === 0 ? null : `\n${counts.join(tt('between.items'))}`}
       </Fact>
       {preview === undefined ? null : (
-        <Fact name={t('plan.preview')}>
-          <Link to="/c/$conn/jobs/$id" params={{ conn: here, id: preview.id }}>
-            {t('plan.list', { time: formatStamp(preview.startedAtMs) })}
-          </Link>
-        </Fact>
+        <Fact name={t('plan.preview')}>{t('plan.local', { time: formatStamp(preview.startedAtMs) })}</Fact>
       )}
       <Fact name={t('plan.who')} isMono>
         {job.who}

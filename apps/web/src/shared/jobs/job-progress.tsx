@@ -1,7 +1,5 @@
 import type { Fault, JobView } from '@vivarium/contract';
-import { useState } from 'react';
-import { formatCount } from '../i18n/format.ts';
-import { useLanguage } from '../i18n/language.ts';
+import { type ReactNode, useState } from 'react';
 import { useStore } from '../store.ts';
 import { useNowMs } from '../stores/clock.ts';
 import { live } from '../stores/live.ts';
@@ -10,68 +8,70 @@ import { ProgressBar } from '../ui/progress-bar.tsx';
 import { LossNotes } from '../undo/loss-notes.tsx';
 import { useJobTexts } from './en.ts';
 import { JobActs } from './job-acts.tsx';
+import { JobCounts } from './job-counts.tsx';
 import { PlanFacts } from './job-plan.tsx';
-import { countersOf, countName, countOf, isHeld, isPartial, stateKey, toldCounts } from './job-words.ts';
+import { countersOf, isHeld, stateKey } from './job-words.ts';
 import css from './jobs.module.css';
+import { resultCounts } from './outcome.ts';
+import { isPreview, sumOf } from './plan-counts.ts';
+import { PlanView } from './plan-view.tsx';
 
-/** Progress, counts and buttons of a job. */
-export function JobProgress({ job }: { readonly job: JobView }) {
+export interface JobProgressProps {
+  readonly job: JobView;
+  /** Shown above the buttons. */
+  readonly children?: ReactNode;
+}
+
+/** Progress, counts and buttons of a job. A finished preview and a job that waits for approval show their plan. */
+export function JobProgress({ job, children }: JobProgressProps) {
   const t = useJobTexts();
   const [fault, setFault] = useState<Fault | null>(null);
-  const isOver = job.endedAtMs !== null;
+  const state = stateKey(job);
   return (
     <div className={css.progress} data-testid="job" data-state={job.state} data-kind={job.kind}>
       {isHeld(job) ? null : <JobBar job={job} />}
       <p className={css.line} data-testid="job-line">
-        <strong>{t(stateKey(job))}</strong> {isHeld(job) ? null : <Far job={job} />}
+        <strong>{t(state)}</strong> {isHeld(job) ? null : <Far job={job} />}
       </p>
       {isHeld(job) && job.plan !== undefined ? <PlanFacts job={job} plan={job.plan} /> : null}
-      <JobCounts job={job} />
+      {isHeld(job) || state === 'state.planned' ? <PlanView job={job} /> : <Outcome job={job} />}
       {job.state === 'waiting' ? (
         <p className={css.warn}>{t(isHeld(job) ? 'says.held' : 'says.waiting')}</p>
       ) : null}
-      {job.state === 'interrupted' ? <p className={css.warn}>{t('says.interrupted')}</p> : null}
-      {job.state === 'interrupted' && job.undo !== null && job.undo.writes > job.done ? (
-        <p className={css.warn}>{t('says.atMost', { n: job.undo.writes })}</p>
-      ) : null}
-      {isOver && isPartial(job) ? (
-        <p className={css.warn}>
-          {t(job.kind === 'importPlan' ? 'says.leftOut' : 'says.partial', {
-            n: countOf(job, 'failed') + countOf(job, 'missed') + countOf(job, 'undoFull'),
-          })}
-        </p>
-      ) : null}
-      <LossNotes
-        by={
-          ['deletePlan', 'cleanupPlan'].includes(job.kind)
-            ? 'undo'
-            : job.kind.endsWith('Plan')
-              ? 'plan'
-              : 'result'
-        }
-        counters={countersOf(job)}
-      />
-      {job.fault === null || job.state === 'waiting' ? null : <FaultNote fault={job.fault} />}
+      {children}
       {fault === null ? null : <FaultNote fault={fault} />}
       <JobActs job={job} onFault={setFault} />
     </div>
   );
 }
 
-/** Shows the counters of a job, such as the numbers of deleted and failed znodes. */
-export function JobCounts({ job }: { readonly job: JobView }) {
+/** Says what a job has done so far, and what it has left and why. */
+function Outcome({ job }: { readonly job: JobView }) {
   const t = useJobTexts();
-  const language = useLanguage();
-  const counts = toldCounts(job);
-  if (counts.length === 0) return null;
+  const counts = resultCounts(job);
+  if (isPreview(job.kind) && job.state !== 'failed') return <JobCounts counts={counts} />;
+  const isOver = job.endedAtMs !== null;
+  const changed = isOver ? sumOf(counts, 'changedSince', 'changedLater') : 0;
+  const left = isOver ? sumOf(counts, 'failed', 'missed', 'undoFull') : 0;
+  const isExplained = job.state === 'waiting' || (job.fault?.code === 'PARTLY_DONE' && changed + left > 0);
   return (
-    <ul className={css.counts} data-testid="job-counts">
-      {counts.map(([name, n]) => (
-        <li key={name} data-count={name}>
-          <span className="mono">{formatCount(n, language)}</span> {countName(name, t, n)}
-        </li>
-      ))}
-    </ul>
+    <>
+      <JobCounts counts={counts} />
+      {job.fault === null || isExplained ? null : <FaultNote fault={job.fault} />}
+      {job.state === 'interrupted' ? <p className={css.warn}>{t('says.interrupted')}</p> : null}
+      {job.state === 'interrupted' && job.undo !== null && job.undo.writes > job.done ? (
+        <p className={css.warn}>{t('says.atMost', { n: job.undo.writes })}</p>
+      ) : null}
+      {changed === 0 ? null : (
+        <p className={css.warn}>
+          {t(job.kind === 'undo' ? 'says.changedLater' : 'says.changed', { n: changed })}
+        </p>
+      )}
+      {left === 0 ? null : (
+        <p className={css.warn}>{t(job.items > 0 ? 'says.partial' : 'says.unlisted', { n: left })}</p>
+      )}
+      {isPreview(job.kind) ? null : <LossNotes by="result" counters={countersOf(job)} />}
+    </>
   );
 }
 
@@ -80,7 +80,8 @@ export function JobBar({ job }: { readonly job: JobView }) {
   const isOver = job.endedAtMs !== null;
   const share =
     job.total === null || job.total === 0 ? (isOver ? 1 : null) : Math.min(1, job.done / job.total);
-  return <ProgressBar label={t('col.progress')} share={share} state={job.state} />;
+  const state = stateKey(job) === 'state.partial' ? 'partial' : job.state;
+  return <ProgressBar label={t('col.progress')} share={share} state={state} />;
 }
 
 function Far({ job }: { readonly job: JobView }) {
@@ -89,9 +90,12 @@ function Far({ job }: { readonly job: JobView }) {
   const nowMs = useNowMs() + skewMs;
   const { done, total, perSecond, leftMs, startedAtMs, endedAtMs } = job;
   const tookMs = (endedAtMs ?? nowMs) - startedAtMs;
+  const far = total === null ? t('so', { done }) : t('of', { done, total });
+  const end =
+    total === null || total === done ? t('processed', { done }) : t('processed.of', { done, total });
   return (
     <>
-      {total === null ? t('so', { done }) : t('of', { done, total })}
+      {`· ${endedAtMs === null ? far : end}`}
       {endedAtMs === null && perSecond > 0 ? ` · ${t('rate', { n: perSecond })}` : ''}
       {leftMs === null ? '' : ` · ${t('left', { s: Math.ceil(leftMs / 1_000) })}`}
       {endedAtMs === null ? '' : ` · ${t('took', { s: (tookMs / 1_000).toFixed(1) })}`}

@@ -4,6 +4,8 @@ import { visible } from '../path.ts';
 import { formatName } from '../transfer/finding-text.ts';
 import type { TranslateJob } from './en.ts';
 import { en } from './en.ts';
+import { isPartial } from './outcome.ts';
+import { type Counts, isPreview, PLAN_WARNINGS } from './plan-counts.ts';
 
 export function jobTitle(job: JobView, t: TranslateJob): string {
   const id = job.kind === 'restore' ? backupOfMoment(job.query ?? '') : null;
@@ -46,26 +48,17 @@ export function whatName(what: string, t: TranslateJob): string {
   return Object.hasOwn(en, key) ? t(key as WhatKey) : countName(what, t);
 }
 
-export function countOf(job: JobView | undefined, name: string): number {
+export function countOf(job: Pick<JobView, 'counts'> | undefined, name: string): number {
   return job?.counts.find(([known]) => known === name)?.[1] ?? 0;
 }
 
-/**
- * Returns the translation key for a job's state. A finished delete plan is "counted", a finished import plan is
- * "compared", and a finished job with failures is "partly done".
- */
+/** Returns the translation key for a job's state. A finished job that left something undone is "partly done". */
 export function stateKey(
   job: JobView,
-): 'state.held' | 'state.partial' | 'state.counted' | 'state.compared' | `state.${JobView['state']}` {
+): 'state.held' | 'state.partial' | 'state.planned' | `state.${JobView['state']}` {
   if (isHeld(job)) return 'state.held';
-  if (job.state === 'done' && ['deletePlan', 'cleanupPlan', 'copyPlan'].includes(job.kind))
-    return 'state.counted';
-  if (job.state === 'done' && job.kind === 'importPlan') return 'state.compared';
+  if (job.state === 'done' && isPreview(job.kind)) return 'state.planned';
   return job.state === 'done' && isPartial(job) ? 'state.partial' : `state.${job.state}`;
-}
-
-export function isPartial(job: JobView): boolean {
-  return countOf(job, 'failed') + countOf(job, 'missed') + countOf(job, 'undoFull') > 0;
 }
 
 /** Returns the roots of the subtrees that a job writes to; empty for jobs that only read. */
@@ -100,9 +93,12 @@ export function cancelSentence(job: JobView, t: TranslateJob): string {
   }
 }
 
-/** Returns the job's counters that are above zero. Omits the flag `undoable` and `kindUnknown`, which have sentences. */
-export function toldCounts(job: JobView): readonly (readonly [string, number])[] {
-  return job.counts.filter(([name, n]) => name !== 'undoable' && name !== 'kindUnknown' && n > 0);
+/** Counts that the page states in sentences. */
+const IN_SENTENCES: readonly string[] = ['undoable', 'kindUnknown', ...PLAN_WARNINGS];
+
+/** Returns the counts that are above zero and have no sentence of their own. */
+export function toldCounts(counts: Counts): Counts {
+  return counts.filter(([name, n]) => n > 0 && !IN_SENTENCES.includes(name));
 }
 
 /** Whether a job is waiting for a second person's approval. */
@@ -111,7 +107,7 @@ export function isHeld({ state, fault }: JobView): boolean {
 }
 
 /** Returns what a job's counts and items say about sequence counters. */
-export function countersOf(job: JobView, items: readonly JobItem[] = []): CounterPlan {
+export function countersOf(job: Pick<JobView, 'counts'>, items: readonly JobItem[] = []): CounterPlan {
   return {
     due: countOf(job, 'countersDue'),
     lost: countOf(job, 'countersLost'),

@@ -40,6 +40,7 @@ export const en = {
   'finding.MERGE': ({ line }) => `Line ${line}: << needs a map, or the alias of a map further up`,
   'finding.DATA_BYTES': ({ line }) => `Line ${line}: the value is too large; a write holds 1,048,575 bytes`,
   'finding.PATH_BYTES': ({ line }) => `Line ${line}: the path has more than 8,192 bytes`,
+  'item.DATA_BYTES': 'The value is too large; a write holds 1,048,575 bytes',
   'item.PATH_BYTES': 'The new path would have more than 8,192 bytes',
   'item.PATH_DEPTH': 'The new path would have more than 512 levels',
   'finding.UNKNOWN_FIELD': ({ line, about }) =>
@@ -64,6 +65,7 @@ export const en = {
   'file.GZIP': 'The gzip file is damaged.',
   'file.ZIP': 'The file is a ZIP archive. Unpack it first.',
   'import.overwrite': 'Overwrite existing nodes that differ from the file',
+  'import.acls': 'Replace their ACLs too. Otherwise existing znodes keep their ACL.',
   'import.start': ({ n }) => `Import (${many(n, 'write', 'writes')})`,
   'import.nothing': 'Nothing to write: everything exists already.',
   'import.another': 'Change target path or file',

@@ -27,7 +27,10 @@ export function findingText({ code, line, about, times }: ImportFinding, t: Tran
 }
 
 /** Describes a job item that reports an invalid line of an import file, or a limit. Returns null for other items. */
-export function failedLineText({ path, detail }: JobItem, t: TranslateTransfer): string | null {
+export function failedLineText(
+  { path, detail }: Pick<JobItem, 'path' | 'detail'>,
+  t: TranslateTransfer,
+): string | null {
   if (detail === 'KEEPER_DROPS_ACL' || detail === 'KEEPER_SYSTEM_TREE') return t(`item.${detail}`);
   const [, limit] = /^TOO_LARGE (\w+)$/.exec(detail ?? '') ?? [];
   if (limit !== undefined) return say(`item.${limit}`, t, {});

@@ -14,6 +14,8 @@ export interface RowWindow {
  * position proportionally to the rows.
  */
 export const HEIGHT_PX_MAX = 8_000_000;
+/** A list of up to this many rows may be rendered whole instead, so that its rows can wrap. */
+export const WRAPPED_ROWS_MAX = 150;
 const BEYOND = 8;
 
 export function rowWindow(count: number, rowPx: number, scrollPx: number, viewPx: number): RowWindow {

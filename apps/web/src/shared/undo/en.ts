@@ -22,7 +22,7 @@ export const en = {
     'New sequential znodes there repeat old numbers: they sort first, or fail with NodeExists. Check that the application tolerates this before it writes there.',
   cancel: 'Cancel',
   undone: 'Undone',
-  undoing: 'Undo started. Its progress is on the Jobs page.',
+  close: 'Close',
   undo: 'Undo',
 } satisfies Catalogue;
 

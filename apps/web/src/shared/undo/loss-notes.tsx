@@ -1,7 +1,7 @@
 import { COUNTER_STEPS_MAX, type CounterPlan } from '@vivarium/contract';
 import { visible } from '../path.ts';
 import { useUndoTexts } from './en.ts';
-import css from './undo-dialog.module.css';
+import css from './undo.module.css';
 
 const PATHS_SHOWN = 3;
 

@@ -21,6 +21,6 @@ export const zh: Record<keyof typeof en, Message> = {
     '在其下新建的顺序节点会重复使用旧序号：排在旧节点之前，或因 NodeExists 而失败。请在应用写入前确认它能接受这种情况。',
   cancel: '取消',
   undone: '已撤销',
-  undoing: '已开始撤销，可在“任务”页查看进度。',
+  close: '关闭',
   undo: '撤销',
 };

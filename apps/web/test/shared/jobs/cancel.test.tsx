@@ -2,15 +2,20 @@
 import { QueryClient, QueryClientProvider } from '@tanstack/react-query';
 import { cleanup, render, screen } from '@testing-library/react';
 import type { AccessHere } from '@vivarium/contract';
-import { afterEach, expect, it } from 'vitest';
+import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { JobProgress } from '../../../src/shared/jobs/job-progress.tsx';
 import { live } from '../../../src/shared/stores/live.ts';
 import { heldJob } from './held-job.ts';
 
 const initial = live.get();
+beforeEach(() => {
+  // The request for the rows of the plan stays pending.
+  vi.stubGlobal('fetch', () => new Promise(() => undefined));
+});
 afterEach(() => {
   cleanup();
   live.set(initial);
+  vi.unstubAllGlobals();
 });
 
 it.each([

@@ -1,15 +1,20 @@
 import { useState } from 'react';
-import { importMutation, planDifferencesMutation } from '../../../shared/api/transfer.ts';
+import { importMutation, planDifferences } from '../../../shared/api/transfer.ts';
 import { GuardFields, useGuardDraft } from '../../../shared/guard/guard-fields.tsx';
 import { useOfferUndo } from '../../../shared/guard/offer-undo.ts';
-import { ItemList } from '../../../shared/jobs/item-list.tsx';
-import { JobProgress } from '../../../shared/jobs/job-progress.tsx';
+import { useJobTexts } from '../../../shared/jobs/en.ts';
+import { JobReport } from '../../../shared/jobs/job-report.tsx';
 import { countOf } from '../../../shared/jobs/job-words.ts';
-import { useJobEnd, useJobItems, useJobSubmit } from '../../../shared/jobs/use-job.ts';
+import { isComplete, isOutdated } from '../../../shared/jobs/outcome.ts';
+import { hasWrites } from '../../../shared/jobs/plan-counts.ts';
+import { PreviewPart } from '../../../shared/jobs/preview-part.tsx';
+import { useJobEnd, useJobSubmit } from '../../../shared/jobs/use-job.ts';
+import { usePreview } from '../../../shared/jobs/use-preview.ts';
 import { visible } from '../../../shared/path.ts';
 import { Button } from '../../../shared/ui/button.tsx';
 import { dialogCss as css, Dialog } from '../../../shared/ui/dialog.tsx';
 import { FaultNote } from '../../../shared/ui/fault-note.tsx';
+import { IntentButton } from '../../../shared/ui/intent-button.tsx';
 import { here } from '../../../shared/wire/address.ts';
 import transfer from '../transfer/transfer.module.css';
 import type { Compared } from './compare-form.tsx';
@@ -25,22 +30,28 @@ interface ApplyDialogProps {
 /** Applies chosen differences as an import. Nothing is written before the user has seen its plan. */
 export function ApplyDialog({ job: id, compared, paths, onClose }: ApplyDialogProps) {
   const t = useCompareTexts();
+  const jt = useJobTexts();
   const offerUndo = useOfferUndo();
-  const [withAcls, setWithAcls] = useState(true);
-  const planning = useJobSubmit(planDifferencesMutation);
+  const [withAcls, setWithAcls] = useState(false);
+  const preview = usePreview(planDifferences, { id, paths, withAcls });
   const importing = useJobSubmit(importMutation);
-  const [plan, job] = [planning.job, importing.job];
-  const shown = job ?? plan;
-  const items = useJobItems(shown);
+  const { plan } = preview;
+  const { job, fault } = importing;
+  const [hasWritten, setWritten] = useState(false);
   const guard = useGuardDraft(plan?.target ?? compared.path);
   useJobEnd(job, (ended) => {
     const n = countOf(ended, 'created') + countOf(ended, 'changed');
-    if (ended.state === 'done') offerUndo(t('apply.done', { n }), ended.undo, guard.guard);
+    if (isComplete(ended)) offerUndo(t('apply.done', { n }), ended.undo, guard.guard);
   });
-  const isPlanned = plan?.state === 'done' && job === undefined;
-  const hasEffect = ['create', 'change', 'countersDue'].some((name) => countOf(plan, name) > 0);
-  const fault = planning.fault ?? importing.fault;
-  const close = (): void => onClose(job !== undefined);
+  const close = (): void => onClose(hasWritten || job !== undefined);
+  const again = (): void => {
+    if (job !== undefined) setWritten(true);
+    importing.reset();
+    preview.again();
+  };
+  const apply = (): void => {
+    if (plan !== undefined) void importing.submit({ plan: plan.id, overwrite: true, guard: guard.guard });
+  };
   const [from, to] = [compared.other, compared.path].map(visible) as [string, string];
   const sides =
     compared.ensemble === undefined
@@ -53,42 +64,25 @@ export function ApplyDialog({ job: id, compared, paths, onClose }: ApplyDialogPr
         <input
           type="checkbox"
           checked={withAcls}
-          disabled={planning.isPending || job !== undefined}
-          onChange={(event) => {
-            setWithAcls(event.target.checked);
-            planning.reset();
-          }}
+          disabled={importing.isPending || job !== undefined}
+          onChange={(event) => setWithAcls(event.target.checked)}
         />
         {t('apply.acls')}
       </label>
-      {shown === undefined ? null : <JobProgress job={shown} />}
-      {shown === undefined || items.length === 0 ? null : (
-        <div className={transfer.items}>
-          <ItemList job={shown} items={items} />
-        </div>
+      {job === undefined ? <PreviewPart preview={preview} /> : <JobReport job={job} />}
+      {plan === undefined || job !== undefined ? null : hasWrites(plan) ? (
+        <GuardFields draft={guard} />
+      ) : (
+        <p>{t('apply.nothing')}</p>
       )}
-      {isPlanned ? hasEffect ? <GuardFields draft={guard} /> : <p>{t('apply.nothing')}</p> : null}
       {fault === null ? null : <FaultNote fault={fault} />}
       <div className={css.actions}>
+        {isOutdated(job, fault) ? <Button onClick={again}>{jt('preview.again')}</Button> : null}
         <Button onClick={close}>{t('close')}</Button>
-        {plan === undefined ? (
-          <Button
-            key="preview"
-            look="primary"
-            disabled={planning.isPending}
-            onClick={() => void planning.submit({ id, paths, withAcls })}
-          >
-            {t('apply.preview')}
-          </Button>
-        ) : job === undefined ? (
-          <Button
-            key="write"
-            look="primary"
-            disabled={!isPlanned || !hasEffect || !guard.isReady}
-            onClick={() => void importing.submit({ plan: plan.id, overwrite: true, guard: guard.guard })}
-          >
+        {job === undefined ? (
+          <IntentButton look="primary" disabled={!hasWrites(plan) || !guard.isReady} onClick={apply}>
             {t('apply.write')}
-          </Button>
+          </IntentButton>
         ) : null}
       </div>
     </Dialog>

@@ -2,19 +2,25 @@ import { useQuery, useQueryClient } from '@tanstack/react-query';
 import type { AclView, NodeView } from '@vivarium/contract';
 import { useState } from 'react';
 import { identityQuery } from '../../../shared/api/identity.ts';
-import { setTreeAclMutation } from '../../../shared/api/jobs.ts';
+import { planTreeAcl, setTreeAclMutation } from '../../../shared/api/jobs.ts';
 import { invalidateNode, setAclMutation } from '../../../shared/api/tree.ts';
 import { useSubmit } from '../../../shared/api/use-submit.ts';
 import { GuardFields, useGuardDraft } from '../../../shared/guard/guard-fields.tsx';
 import { useOfferUndo } from '../../../shared/guard/offer-undo.ts';
 import { useTranslate } from '../../../shared/i18n/language.ts';
-import { JobProgress } from '../../../shared/jobs/job-progress.tsx';
+import { useJobTexts } from '../../../shared/jobs/en.ts';
+import { JobReport } from '../../../shared/jobs/job-report.tsx';
+import { isOutdated } from '../../../shared/jobs/outcome.ts';
+import { hasWrites } from '../../../shared/jobs/plan-counts.ts';
+import { PreviewPart } from '../../../shared/jobs/preview-part.tsx';
 import { useJobEnd, useJobSubmit } from '../../../shared/jobs/use-job.ts';
+import { usePreview } from '../../../shared/jobs/use-preview.ts';
 import { visible } from '../../../shared/path.ts';
 import { aclText, isMasked, PERMS, permsFor } from '../../../shared/perms.ts';
 import { useWriteBlock } from '../../../shared/stores/write-block.ts';
 import { Button } from '../../../shared/ui/button.tsx';
 import { FaultNote } from '../../../shared/ui/fault-note.tsx';
+import { IntentButton } from '../../../shared/ui/intent-button.tsx';
 import { useNodeTexts } from '../en.ts';
 import { AclRows } from './acl-rows.tsx';
 import { AclTable } from './acl-table.tsx';
@@ -80,6 +86,7 @@ interface AclEditorProps {
 
 function AclEditor({ node, acl, onChange, onEnd }: AclEditorProps) {
   const nt = useNodeTexts();
+  const jt = useJobTexts();
   const queries = useQueryClient();
   const offerUndo = useOfferUndo();
   const guard = useGuardDraft(node.path);
@@ -89,6 +96,9 @@ function AclEditor({ node, acl, onChange, onEnd }: AclEditorProps) {
   const single = useSubmit(setAclMutation);
   const subtree = useJobSubmit(setTreeAclMutation);
   const { job } = subtree;
+  const [isPreviewed, setPreviewed] = useState(false);
+  const preview = usePreview(planTreeAcl, isPreviewed ? { path: node.path, acl: [...acl] } : null);
+  const { plan } = preview;
   const fault = single.fault ?? subtree.fault;
   const path = visible(node.path);
   useJobEnd(job, () => void invalidateNode(queries, node.path));
@@ -97,18 +107,24 @@ function AclEditor({ node, acl, onChange, onEnd }: AclEditorProps) {
   };
   const change = (next: AclView[]): void => {
     setSure(false);
+    setPreviewed(false);
     clearFault();
     onChange(next);
   };
+  const again = (): void => {
+    subtree.reset();
+    setPreviewed(true);
+    preview.again();
+  };
   const isLockOut = fault !== null && LOCK_OUTS.includes(fault.code);
-  const send = (): Promise<boolean> => {
+  const send = async (): Promise<boolean> => {
     const body = {
       path: node.path,
       acl: [...acl],
       guard: isSure ? { ...guard.guard, lockOut: true } : guard.guard,
     };
     clearFault();
-    if (isBelow) return subtree.submit(body);
+    if (isBelow) return plan !== undefined && subtree.submit({ ...body, plan: plan.id });
     return single.submit(
       { ...body, aversion: seen.aversion, czxid: seen.czxid },
       {
@@ -122,13 +138,21 @@ function AclEditor({ node, acl, onChange, onEnd }: AclEditorProps) {
     );
   };
   const isWhole = acl.length > 0 && acl.every(({ scheme, id }) => id !== '' || scheme === 'auth');
+  const isReady = isWhole && guard.isReady && (!isLockOut || isSure);
   return (
     <div className={css.editor} data-testid="acl-editor">
       <p className={css.soft}>{nt('acl.note')}</p>
       <AclRows acl={acl} onChange={change} />
       {node.stat.numChildren > 0 ? (
         <label className={css.check}>
-          <input type="checkbox" checked={isBelow} onChange={(event) => setBelow(event.target.checked)} />
+          <input
+            type="checkbox"
+            checked={isBelow}
+            onChange={(event) => {
+              setBelow(event.target.checked);
+              setPreviewed(false);
+            }}
+          />
           {nt('acl.below')}
         </label>
       ) : null}
@@ -137,6 +161,8 @@ function AclEditor({ node, acl, onChange, onEnd }: AclEditorProps) {
           ? nt('acl.opBelow', { path, acl: aclText(acl) })
           : nt('acl.op', { path, acl: aclText(acl), version: seen.aversion })}
       </p>
+      {job === undefined ? <PreviewPart preview={preview} /> : null}
+      {plan === undefined || hasWrites(plan) ? null : <p>{jt('preview.nothing')}</p>}
       <GuardFields draft={guard} />
       {fault === null ? null : <FaultNote fault={fault} />}
       {isLockOut ? (
@@ -145,18 +171,23 @@ function AclEditor({ node, acl, onChange, onEnd }: AclEditorProps) {
           {nt('acl.lockOut')}
         </label>
       ) : null}
-      {job === undefined ? null : <JobProgress job={job} />}
+      {job === undefined ? null : <JobReport job={job} />}
       <div className={css.actions}>
+        {isOutdated(job, subtree.fault) ? <Button onClick={again}>{jt('preview.again')}</Button> : null}
         <Button onClick={onEnd}>{job === undefined ? nt('editor.back') : nt('close')}</Button>
-        {job === undefined ? (
-          <Button
-            look="primary"
-            disabled={!isWhole || !guard.isReady || (isLockOut && !isSure)}
-            onClick={() => void send()}
-          >
+        {job !== undefined ? null : !isBelow ? (
+          <Button look="primary" disabled={!isReady} onClick={() => void send()}>
             {nt('editor.send')}
           </Button>
-        ) : null}
+        ) : isPreviewed ? (
+          <IntentButton look="primary" disabled={!isReady || !hasWrites(plan)} onClick={() => void send()}>
+            {nt('editor.send')}
+          </IntentButton>
+        ) : (
+          <Button look="primary" disabled={!isWhole} onClick={() => setPreviewed(true)}>
+            {nt('acl.preview')}
+          </Button>
+        )}
       </div>
     </div>
   );

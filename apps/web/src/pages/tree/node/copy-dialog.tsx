@@ -1,19 +1,24 @@
-import { COUNTER_STEPS_MAX, type JobView } from '@vivarium/contract';
-import { type FormEvent, useEffect, useState } from 'react';
-import { copyTreeMutation, planCopyMutation } from '../../../shared/api/jobs.ts';
+import { type FormEvent, type KeyboardEvent, useEffect, useState } from 'react';
+import { copyTreeMutation, planCopy } from '../../../shared/api/jobs.ts';
 import { GuardFields, useGuardDraft } from '../../../shared/guard/guard-fields.tsx';
 import { useOfferUndo } from '../../../shared/guard/offer-undo.ts';
-import { JobProgress } from '../../../shared/jobs/job-progress.tsx';
-import { countersOf, countOf } from '../../../shared/jobs/job-words.ts';
-import { useJobEnd, useJobItems, useJobSubmit } from '../../../shared/jobs/use-job.ts';
+import { useJobTexts } from '../../../shared/jobs/en.ts';
+import { JobReport } from '../../../shared/jobs/job-report.tsx';
+import { countOf } from '../../../shared/jobs/job-words.ts';
+import { isComplete, isOutdated } from '../../../shared/jobs/outcome.ts';
+import { hasWrites, isPlainSingle } from '../../../shared/jobs/plan-counts.ts';
+import { PreviewPart } from '../../../shared/jobs/preview-part.tsx';
+import { useJobEnd, useJobSubmit } from '../../../shared/jobs/use-job.ts';
+import { usePreview } from '../../../shared/jobs/use-preview.ts';
 import { joinPath, nameOf, parentOf, visible } from '../../../shared/path.ts';
 import { Button } from '../../../shared/ui/button.tsx';
 import { dialogCss as css, Dialog } from '../../../shared/ui/dialog.tsx';
 import { FaultNote } from '../../../shared/ui/fault-note.tsx';
 import { Field } from '../../../shared/ui/field.tsx';
-import { LossNotes } from '../../../shared/undo/loss-notes.tsx';
 import { useNodeTexts } from '../en.ts';
-import nodeCss from './node.module.css';
+
+/** Pause in typing after which the preview starts, ms. */
+const TYPING_MS = 400;
 
 export interface CopyDialogProps {
   readonly way: 'copy' | 'move' | 'rename';
@@ -28,6 +33,7 @@ export interface CopyDialogProps {
  */
 export function CopyDialog({ way, path, onClose, onDone }: CopyDialogProps) {
   const nt = useNodeTexts();
+  const jt = useJobTexts();
   const offerUndo = useOfferUndo();
   const [typed, setTyped] = useState(
     way === 'rename' ? nameOf(path) : way === 'copy' ? `${path}-copy` : path,
@@ -35,45 +41,83 @@ export function CopyDialog({ way, path, onClose, onDone }: CopyDialogProps) {
   const target = way === 'rename' ? joinPath(parentOf(path), typed) : typed;
   const kind = way === 'copy' ? 'copy' : 'move';
   const guard = useGuardDraft(target, ...(kind === 'move' ? [path] : []));
-  const { submit: start, job, fault } = useJobSubmit(copyTreeMutation);
-  const { submit: check, job: plan, fault: planFault } = useJobSubmit(planCopyMutation);
-  useEffect(() => void check({ path }), [check, path]);
-  const isChecked = planFault !== null || (plan !== undefined && plan.endedAtMs !== null);
+  const { submit: start, job, fault, isPending, reset } = useJobSubmit(copyTreeMutation);
+  const isValid =
+    /^(\/[^/]+)+$/.test(target) && target !== path && (way !== 'rename' || !typed.includes('/'));
+  const preview = usePreview(planCopy, isValid ? { kind, path, target } : null, TYPING_MS);
+  const { plan } = preview;
   useJobEnd(job, (ended) => {
-    if (ended.state !== 'done' || countOf(ended, 'failed') > 0) return;
+    if (!isComplete(ended)) return;
     offerUndo(nt(`${kind}.done`, { path: visible(path), target: visible(target) }), ended.undo, guard.guard);
     onDone(target);
   });
-  const isValid = target.startsWith('/') && target !== path && (way !== 'rename' || /^[^/]+$/.test(typed));
-  const isReady = isValid && isChecked && guard.isReady;
+  const isReady = hasWrites(plan) && guard.isReady && job === undefined;
+  const send = (): void => {
+    if (isReady && plan !== undefined) void start({ kind, path, target, plan: plan.id, guard: guard.guard });
+  };
   const submit = (event: FormEvent): void => {
     event.preventDefault();
-    if (!isReady || job !== undefined) return;
-    void start({ kind, path, target, guard: guard.guard });
+    send();
+  };
+  // Enter before the preview is ready counts only if the plan holds nothing beyond the operation that was shown.
+  const [isEntered, setEntered] = useState(false);
+  const enter = ({ key, nativeEvent }: KeyboardEvent): void => {
+    if (key !== 'Enter' || nativeEvent.isComposing || !preview.isPending) return;
+    preview.hurry();
+    setEntered(true);
+  };
+  useEffect(() => {
+    if (!isEntered || preview.isPending) return;
+    setEntered(false);
+    if (plan !== undefined && isPlainSingle(plan)) send();
+  });
+  const type = (text: string): void => {
+    setEntered(false);
+    reset();
+    setTyped(text);
+  };
+  const again = (): void => {
+    reset();
+    preview.again();
   };
   return (
     <Dialog title={nt(`${way}.title`)} onClose={onClose}>
       <form className={css.form} onSubmit={submit}>
         <Field
           className={css.field}
-          label={nt(way === 'rename' ? 'copy.name' : 'copy.target')}
+          label={nt(way === 'rename' ? 'copy.name' : `${way}.target`)}
           value={typed}
           autoFocus
           disabled={job !== undefined}
-          onText={setTyped}
+          readOnly={isPending}
+          onText={type}
+          onKeyDown={enter}
         />
         <p className={`mono ${css.op}`}>
           {nt(`${kind}.op`, { path: visible(path), target: visible(target) })}
         </p>
         <p className={css.note}>{nt(`${kind}.note`)}</p>
-        {job !== undefined ? null : isChecked ? (
-          <Findings plan={plan} />
+        {job === undefined ? (
+          <>
+            {isValid || target === path || typed === '' ? null : (
+              <p role="status">{nt(way === 'rename' ? 'copy.badName' : 'copy.badPath')}</p>
+            )}
+            <PreviewPart preview={preview} />
+            {plan === undefined ? null : !hasWrites(plan) ? (
+              <p>{jt('preview.nothing')}</p>
+            ) : countOf(plan, 'kindUnknown') === 0 ? (
+              <p className={css.note}>{nt('copy.keepsKinds')}</p>
+            ) : null}
+            <GuardFields draft={guard} />
+          </>
         ) : (
-          <p role="status">{nt('copy.checking')}</p>
+          <JobReport job={job} />
         )}
-        {job === undefined ? <GuardFields draft={guard} /> : <JobProgress job={job} />}
         {fault === null ? null : <FaultNote fault={fault} />}
         <div className={css.actions}>
+          {job?.state === 'failed' || (job === undefined && isOutdated(job, fault)) ? (
+            <Button onClick={again}>{jt('preview.again')}</Button>
+          ) : null}
           <Button onClick={onClose}>{nt('close')}</Button>
           {job === undefined ? (
             <Button type="submit" look="primary" disabled={!isReady}>
@@ -83,20 +127,5 @@ export function CopyDialog({ way, path, onClose, onDone }: CopyDialogProps) {
         </div>
       </form>
     </Dialog>
-  );
-}
-
-/** Says whether the copies keep their kinds and sequence counters. */
-function Findings({ plan }: { readonly plan: JobView | undefined }) {
-  const nt = useNodeTexts();
-  const items = useJobItems(plan);
-  if (plan?.state !== 'done')
-    return <p className={nodeCss.warn}>{nt('copy.unchecked', { max: COUNTER_STEPS_MAX })}</p>;
-  const kindUnknown = countOf(plan, 'kindUnknown');
-  return (
-    <>
-      {kindUnknown === 0 ? <p className={css.note}>{nt('copy.keepsKinds')}</p> : null}
-      <LossNotes by="plan" counters={countersOf(plan, items)} kindUnknown={kindUnknown} />
-    </>
   );
 }

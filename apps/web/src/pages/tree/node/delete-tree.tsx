@@ -1,19 +1,21 @@
 import { type JobView, TYPED_NAME_ABOVE } from '@vivarium/contract';
-import { useEffect, useRef, useState } from 'react';
-import { deleteTreeMutation, planDeleteMutation } from '../../../shared/api/jobs.ts';
+import { useState } from 'react';
+import { deleteTreeMutation, planDelete } from '../../../shared/api/jobs.ts';
 import { GuardFields, useGuardDraft } from '../../../shared/guard/guard-fields.tsx';
 import { useOfferUndo } from '../../../shared/guard/offer-undo.ts';
-import { ItemList } from '../../../shared/jobs/item-list.tsx';
-import { JobCounts, JobProgress } from '../../../shared/jobs/job-progress.tsx';
-import { countersOf, countOf } from '../../../shared/jobs/job-words.ts';
-import { useJobEnd, useJobItems, useJobSubmit } from '../../../shared/jobs/use-job.ts';
+import { useJobTexts } from '../../../shared/jobs/en.ts';
+import { JobReport } from '../../../shared/jobs/job-report.tsx';
+import { countOf } from '../../../shared/jobs/job-words.ts';
+import { isComplete, isOutdated } from '../../../shared/jobs/outcome.ts';
+import { PreviewPart } from '../../../shared/jobs/preview-part.tsx';
+import { useJobEnd, useJobSubmit } from '../../../shared/jobs/use-job.ts';
+import { usePreview } from '../../../shared/jobs/use-preview.ts';
 import { nameOf, visible } from '../../../shared/path.ts';
 import { Button } from '../../../shared/ui/button.tsx';
 import { dialogCss as css } from '../../../shared/ui/dialog.tsx';
 import { FaultNote } from '../../../shared/ui/fault-note.tsx';
 import { Field } from '../../../shared/ui/field.tsx';
 import { IntentButton } from '../../../shared/ui/intent-button.tsx';
-import { LossNotes } from '../../../shared/undo/loss-notes.tsx';
 import { useNodeTexts } from '../en.ts';
 import { RawName } from './delete-dialog.tsx';
 import nodeCss from './node.module.css';
@@ -27,26 +29,19 @@ export interface DeleteTreeProps {
 /** Counts the subtree, asks for confirmation, then deletes it as a job. */
 export function DeleteTree({ path, onClose, onGone }: DeleteTreeProps) {
   const nt = useNodeTexts();
+  const jt = useJobTexts();
   const offerUndo = useOfferUndo();
-  const planning = useJobSubmit(planDeleteMutation);
+  const preview = usePreview(planDelete, { path });
   const deleting = useJobSubmit(deleteTreeMutation);
-  const plan = planning.job;
-  const { job } = deleting;
-  const fault = planning.fault ?? deleting.fault;
+  const { plan } = preview;
+  const { job, fault } = deleting;
   const guard = useGuardDraft(path);
-  const count = (): void => {
+  const again = (): void => {
     deleting.reset();
-    void planning.submit({ path });
+    preview.again();
   };
-  const began = useRef(false);
-  // biome-ignore lint/correctness/useExhaustiveDependencies: starts a single count when the dialog opens.
-  useEffect(() => {
-    if (began.current) return;
-    began.current = true;
-    count();
-  }, []);
   useJobEnd(job, (ended) => {
-    if (ended.state !== 'done' || countOf(ended, 'failed') > 0) return;
+    if (!isComplete(ended)) return;
     offerUndo(
       nt('delete.all', { n: countOf(ended, 'deleted'), path: visible(path) }),
       ended.undo,
@@ -64,28 +59,32 @@ export function DeleteTree({ path, onClose, onGone }: DeleteTreeProps) {
       guard: guard.guard,
     });
   };
-  const isStale = fault?.code === 'SUBTREE_CHANGED' || job?.fault?.code === 'SUBTREE_CHANGED';
+  const isStale = isOutdated(job, fault);
   return (
     <>
       <p className={`mono ${css.op}`}>{`deleteall ${visible(path)}`}</p>
       <RawName path={path} />
       {job !== undefined ? (
-        <JobProgress job={job} />
-      ) : plan === undefined ? (
-        fault === null && <p role="status">{nt('delete.counting')}</p>
-      ) : plan.state === 'done' ? (
-        <Plan plan={plan} />
+        <JobReport job={job} />
       ) : (
-        <JobProgress job={plan} />
+        <>
+          {plan === undefined ? null : (
+            <p data-testid="will-delete">
+              <strong>{nt('delete.will', { n: plan.total ?? plan.done })}</strong>
+            </p>
+          )}
+          <PreviewPart preview={preview} />
+          {plan === undefined ? null : <Limits plan={plan} />}
+        </>
       )}
       {fault !== null ? <FaultNote fault={fault} /> : null}
-      {job === undefined && plan?.state === 'done' && !isStale ? (
+      {job === undefined && plan !== undefined && !isStale ? (
         <Questions plan={plan} isReady={guard.isReady} onClose={onClose} onStart={start}>
           <GuardFields draft={guard} />
         </Questions>
       ) : (
         <div className={css.actions}>
-          {isStale ? <Button onClick={count}>{nt('delete.again')}</Button> : null}
+          {isStale ? <Button onClick={again}>{jt('preview.again')}</Button> : null}
           <Button onClick={onClose}>{job === undefined ? nt('delete.cancel') : nt('close')}</Button>
         </div>
       )}
@@ -93,26 +92,15 @@ export function DeleteTree({ path, onClose, onGone }: DeleteTreeProps) {
   );
 }
 
-/** Lists what would be deleted: counts by kind, owners, watches and all paths. */
-function Plan({ plan }: { readonly plan: JobView }) {
+/** Says what the delete leaves, and whether it can be undone. */
+function Limits({ plan }: { readonly plan: JobView }) {
   const nt = useNodeTexts();
-  const items = useJobItems(plan);
   return (
     <>
-      <p data-testid="will-delete">
-        <strong>{nt('delete.will', { n: plan.total ?? plan.done })}</strong>
-      </p>
-      <JobCounts job={plan} />
-      <div className={nodeCss.planned}>
-        <ItemList job={plan} items={items} />
-      </div>
       {countOf(plan, 'hidden') > 0 ? <p className={nodeCss.warn}>{nt('delete.hidden')}</p> : null}
       <p className={countOf(plan, 'undoable') === 1 ? css.note : nodeCss.warn}>
         {nt(countOf(plan, 'undoable') === 1 ? 'delete.undoable' : 'delete.notUndoable')}
       </p>
-      {countOf(plan, 'undoable') === 1 ? (
-        <LossNotes by="undo" counters={countersOf(plan)} kindUnknown={countOf(plan, 'kindUnknown')} />
-      ) : null}
     </>
   );
 }

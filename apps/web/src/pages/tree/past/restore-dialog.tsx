@@ -1,15 +1,19 @@
 import { useQuery } from '@tanstack/react-query';
-import { type RestorePlan, TYPED_NAME_ABOVE } from '@vivarium/contract';
+import { type JobView, TYPED_NAME_ABOVE } from '@vivarium/contract';
 import { type ReactNode, useState } from 'react';
-import { pastNodeQuery, restoreMutation, restorePlanQuery } from '../../../shared/api/past.ts';
+import { pastNodeQuery, planRestore, restoreMutation } from '../../../shared/api/past.ts';
 import { GuardFields, useGuardDraft } from '../../../shared/guard/guard-fields.tsx';
 import { useOfferUndo } from '../../../shared/guard/offer-undo.ts';
-import { formatBytes, formatTime } from '../../../shared/i18n/format.ts';
-import { useLanguage, useTranslate } from '../../../shared/i18n/language.ts';
+import { formatTime } from '../../../shared/i18n/format.ts';
+import { useLanguage } from '../../../shared/i18n/language.ts';
 import { useJobTexts } from '../../../shared/jobs/en.ts';
-import { JobProgress } from '../../../shared/jobs/job-progress.tsx';
+import { JobReport } from '../../../shared/jobs/job-report.tsx';
 import { countOf } from '../../../shared/jobs/job-words.ts';
+import { isComplete, isOutdated } from '../../../shared/jobs/outcome.ts';
+import { hasWrites } from '../../../shared/jobs/plan-counts.ts';
+import { PreviewPart } from '../../../shared/jobs/preview-part.tsx';
 import { useJobEnd, useJobSubmit } from '../../../shared/jobs/use-job.ts';
+import { usePreview } from '../../../shared/jobs/use-preview.ts';
 import { nameOf, visible } from '../../../shared/path.ts';
 import { Button } from '../../../shared/ui/button.tsx';
 import { dialogCss as css, Dialog } from '../../../shared/ui/dialog.tsx';
@@ -17,15 +21,12 @@ import { Diff } from '../../../shared/ui/diff.tsx';
 import { FaultNote } from '../../../shared/ui/fault-note.tsx';
 import { Field } from '../../../shared/ui/field.tsx';
 import { IntentButton } from '../../../shared/ui/intent-button.tsx';
-import { LossNotes } from '../../../shared/undo/loss-notes.tsx';
 import type { PastMoment } from '../../../shared/url/past-moment.ts';
 import { bytesOfBase64 } from '../../../shared/wire/bytes.ts';
-import { faultOf } from '../../../shared/wire/fault.ts';
 import { comparedTexts } from '../node/decode/compared-texts.ts';
 import nodeCss from '../node/node.module.css';
 import { usePastTreeTexts } from './en.ts';
 import { nullChange, useNow } from './now-part.tsx';
-import pastCss from './past.module.css';
 import { RestoreWarnings } from './restore-warnings.tsx';
 
 export interface RestoreDialogProps {
@@ -40,47 +41,51 @@ export interface RestoreDialogProps {
 export function RestoreDialog({ path, isWhole, moment, onClose, onDone }: RestoreDialogProps) {
   const t = usePastTreeTexts();
   const language = useLanguage();
+  const jt = useJobTexts();
   const offerUndo = useOfferUndo();
   const guard = useGuardDraft(path);
   const { submit, job, isPending, fault, reset } = useJobSubmit(restoreMutation);
-  const { data: plan, error, refetch } = useQuery(restorePlanQuery(moment.at, path, isWhole));
+  const request = { path, at: moment.at, below: isWhole };
+  const preview = usePreview(planRestore, request);
+  const { plan } = preview;
   useJobEnd(job, (ended) => {
     const n = countOf(ended, 'created') + countOf(ended, 'changed');
-    if (ended.state !== 'done' || countOf(ended, 'failed') > 0) return;
+    if (!isComplete(ended)) return;
     offerUndo(t('dialog.done', { n, path: visible(path) }), ended.undo, guard.guard);
     onDone();
   });
   const start = (typedName: string): void => {
-    if (plan === undefined) return;
-    void submit({ path, at: plan.at, below: isWhole, digest: plan.digest, typedName, guard: guard.guard });
+    if (plan?.digest == null) return;
+    void submit({ ...request, plan: plan.id, digest: plan.digest, typedName, guard: guard.guard });
   };
   const again = (): void => {
     reset();
-    void refetch();
+    preview.again();
   };
   const time = moment.atMs === null ? moment.zxid : formatTime(moment.atMs, language);
-  const isStale = fault?.code === 'SUBTREE_CHANGED' || job?.fault?.code === 'SUBTREE_CHANGED';
-  const writes = plan === undefined ? 0 : plan.create + plan.change;
-  const counters = plan?.counters?.due ?? 0;
+  const isStale = isOutdated(job, fault);
+  const writes = countOf(plan, 'create') + countOf(plan, 'change');
   return (
     <Dialog title={t(moment.backup === undefined ? 'dialog.title' : 'dialog.backup')} onClose={onClose}>
       <p className={`mono ${css.op}`}>
         {t(isWhole ? 'dialog.opTree' : 'dialog.op', { path: visible(path), time })}
       </p>
       {job !== undefined ? (
-        <JobProgress job={job} />
-      ) : plan === undefined ? (
-        error === null && <p role="status">{t('dialog.planning')}</p>
+        <JobReport job={job} />
       ) : (
-        <Review plan={plan} path={path} isWhole={isWhole} moment={moment} />
+        <>
+          {hasWrites(plan) ? <RestoreWarnings path={path} moment={moment} /> : null}
+          {hasWrites(plan) && !isWhole ? <Difference path={path} moment={moment} /> : null}
+          <PreviewPart preview={preview} />
+          {plan === undefined ? null : <Effect plan={plan} />}
+        </>
       )}
-      {error === null ? null : <FaultNote fault={faultOf(error)} />}
       {fault === null ? null : <FaultNote fault={fault} />}
-      {job === undefined && plan !== undefined && writes + counters > 0 && !isStale ? (
+      {job === undefined && hasWrites(plan) && !isStale ? (
         <Questions
           path={path}
           writes={writes}
-          counters={counters}
+          counters={countOf(plan, 'countersDue')}
           isReady={guard.isReady && !isPending}
           onClose={onClose}
           onStart={start}
@@ -89,7 +94,7 @@ export function RestoreDialog({ path, isWhole, moment, onClose, onDone }: Restor
         </Questions>
       ) : (
         <div className={css.actions}>
-          {isStale ? <Button onClick={again}>{t('dialog.again')}</Button> : null}
+          {isStale ? <Button onClick={again}>{jt('preview.again')}</Button> : null}
           <Button onClick={onClose}>{t('dialog.close')}</Button>
         </div>
       )}
@@ -97,61 +102,13 @@ export function RestoreDialog({ path, isWhole, moment, onClose, onDone }: Restor
   );
 }
 
-interface ReviewProps {
-  readonly plan: RestorePlan;
-  readonly path: string;
-  readonly isWhole: boolean;
-  readonly moment: PastMoment;
-}
-
-/** Summarises the planned restore: counts by kind, plus a data diff for one znode or a list of paths for a subtree. */
-function Review({ plan, path, isWhole, moment }: ReviewProps) {
+/** Says what a restore does beyond its rows, or that it has nothing to write. */
+function Effect({ plan }: { readonly plan: JobView }) {
   const t = usePastTreeTexts();
-  const tt = useTranslate();
   const jt = useJobTexts();
-  const { counters } = plan;
-  if (plan.create + plan.change === 0 && plan.hidden === 0 && counters === undefined)
-    return <p>{t('dialog.nothing')}</p>;
-  const counts = (['create', 'change', 'same', 'ephemeral', 'hidden', 'kept'] as const).filter(
-    (step) => plan[step] > 0,
-  );
-  return (
-    <div className={pastCss.review} data-testid="restore-review">
-      <RestoreWarnings path={path} moment={moment} />
-      {isWhole ? null : <Difference path={path} moment={moment} />}
-      <ul className={pastCss.steps}>
-        {counts.map((step) => (
-          <li key={step} data-step={step}>
-            {t(`dialog.${step}`, { n: plan[step] })}
-          </li>
-        ))}
-        {counters === undefined || counters.due === 0 ? null : (
-          <li>{jt('counters.due', { n: counters.due })}</li>
-        )}
-      </ul>
-      {isWhole ? <Steps plan={plan} /> : null}
-      <LossNotes by="plan" counters={counters} />
-      <p className={css.note}>{t('dialog.effect', { size: formatBytes(plan.bytes, tt) })}</p>
-      <p className={css.note}>{t('dialog.stay')}</p>
-    </div>
-  );
-}
-
-function Steps({ plan }: { readonly plan: RestorePlan }) {
-  const t = usePastTreeTexts();
-  return (
-    // biome-ignore lint/a11y/noNoninteractiveTabindex: scrolling content must be reachable by keyboard.
-    <ul className={pastCss.planned} tabIndex={0} aria-label={t('dialog.list')}>
-      {plan.list.map(({ path, step }) => (
-        <li key={path}>
-          <span className="label">{t(`dialog.step.${step}`)}</span>
-          <span className="mono" title={path}>
-            {visible(path)}
-          </span>
-        </li>
-      ))}
-    </ul>
-  );
+  if (hasWrites(plan)) return <p className={css.note}>{t('dialog.stay')}</p>;
+  const isSame = plan.counts.every(([name, n]) => name === 'same' || n === 0);
+  return <p>{isSame ? t('dialog.nothing') : jt('preview.nothing')}</p>;
 }
 
 /** Shows a diff between the current data and the data to restore. */

@@ -1,6 +1,6 @@
 import type { ChildSelection } from '@vivarium/contract';
 import { exportMutation } from '../../../shared/api/transfer.ts';
-import { JobProgress } from '../../../shared/jobs/job-progress.tsx';
+import { JobReport } from '../../../shared/jobs/job-report.tsx';
 import { useJobSubmit } from '../../../shared/jobs/use-job.ts';
 import { visible } from '../../../shared/path.ts';
 import { useTransferTexts } from '../../../shared/transfer/en.ts';
@@ -23,7 +23,7 @@ export function ExportDialog({ path, selection, at, onClose }: ExportDialogProps
   return (
     <Dialog title={t('export.title')} onClose={onClose}>
       <p>{t(selection ? 'export.selected' : 'export.note', { path: visible(path) })}</p>
-      {job === undefined ? null : <JobProgress job={job} />}
+      {job === undefined ? null : <JobReport job={job} />}
       {fault === null ? null : <FaultNote fault={fault} />}
       <div className={css.actions}>
         <Button onClick={onClose}>{t('close')}</Button>

@@ -1,16 +1,19 @@
 import { IMPORT_NOTES, type UploadResult } from '@vivarium/contract';
 import { useState } from 'react';
-import { importMutation, planImportMutation, uploadMutation } from '../../../shared/api/transfer.ts';
+import { importMutation, planImport, uploadMutation } from '../../../shared/api/transfer.ts';
 import { useSubmit } from '../../../shared/api/use-submit.ts';
 import { GuardFields, useGuardDraft } from '../../../shared/guard/guard-fields.tsx';
 import { useOfferUndo } from '../../../shared/guard/offer-undo.ts';
 import { formatBytes } from '../../../shared/i18n/format.ts';
 import { useTranslate } from '../../../shared/i18n/language.ts';
 import { useJobTexts } from '../../../shared/jobs/en.ts';
-import { ItemList } from '../../../shared/jobs/item-list.tsx';
-import { JobProgress } from '../../../shared/jobs/job-progress.tsx';
+import { JobReport } from '../../../shared/jobs/job-report.tsx';
 import { countOf } from '../../../shared/jobs/job-words.ts';
-import { useJobEnd, useJobItems, useJobSubmit } from '../../../shared/jobs/use-job.ts';
+import { isComplete, isOutdated } from '../../../shared/jobs/outcome.ts';
+import { hasWrites } from '../../../shared/jobs/plan-counts.ts';
+import { PreviewPart } from '../../../shared/jobs/preview-part.tsx';
+import { useJobEnd, useJobSubmit } from '../../../shared/jobs/use-job.ts';
+import { usePreview } from '../../../shared/jobs/use-preview.ts';
 import { visible } from '../../../shared/path.ts';
 import { useTransferTexts } from '../../../shared/transfer/en.ts';
 import { fileFaultText, findingText, formatName } from '../../../shared/transfer/finding-text.ts';
@@ -38,43 +41,61 @@ export function ImportDialog({ path, onClose }: ImportDialogProps) {
   const [share, setShare] = useState<number | null>(null);
   const [target, setTarget] = useState<string | null>(null);
   const [overwrite, setOverwrite] = useState(false);
+  const [replacesAcls, setReplacesAcls] = useState(false);
+  /** The upload and target to preview; null while the user chooses them. */
+  const [source, setSource] = useState<{ readonly upload: string; readonly target: string } | null>(null);
   const uploading = useSubmit(uploadMutation);
-  const planning = useJobSubmit(planImportMutation);
+  const preview = usePreview(planImport, source === null ? null : { ...source, keepAcls: !replacesAcls });
   const importing = useJobSubmit(importMutation);
   const sent = uploading.data ?? null;
-  const plan = planning.job;
+  const { plan } = preview;
   const { job } = importing;
-  const fault = uploading.fault ?? planning.fault ?? importing.fault;
-  const items = useJobItems(job === undefined ? plan : job);
-  const guard = useGuardDraft(plan?.target ?? target ?? path);
+  const fault = uploading.fault ?? importing.fault;
+  const guard = useGuardDraft(source?.target ?? target ?? path);
   useJobEnd(job, (ended) => {
-    if (ended.state === 'done') offerUndo(t('import.done', { n: written(ended) }), ended.undo, guard.guard);
+    if (isComplete(ended)) offerUndo(t('import.done', { n: written(ended) }), ended.undo, guard.guard);
   });
-  const makePlan = ({ upload, root, format }: UploadResult): Promise<boolean> => {
+  const makePlan = ({ upload, root, format }: UploadResult): void => {
     // Paths in plain JSON or YAML are relative. By default, import them below the dialog's znode, `path`.
     const isRelative = root === '/' && ['json', 'yaml'].includes(format ?? '');
-    return planning.submit({ upload, target: target ?? (isRelative ? path : root) });
+    setSource({ upload, target: target ?? (isRelative ? path : root) });
   };
   const compare = async (): Promise<void> => {
     if (file === null) return;
-    planning.reset();
-    importing.reset();
+    if (sent !== null) return makePlan(sent);
     setShare(0);
-    await (sent === null
-      ? uploading.submit({ file, onProgress: setShare }, { onSuccess: makePlan })
-      : makePlan(sent));
+    await uploading.submit({ file, onProgress: setShare }, { onSuccess: makePlan });
     setShare(null);
   };
-  const fileFault = fault === null ? null : fileFaultText(fault, t);
+  const chooseOverwrite = (isWanted: boolean): void => {
+    setOverwrite(isWanted);
+    if (!isWanted) setReplacesAcls(false);
+  };
+  const back = (): void => {
+    importing.reset();
+    chooseOverwrite(false);
+    setSource(null);
+  };
+  const again = (): void => {
+    importing.reset();
+    preview.again();
+  };
+  const start = (): void => {
+    if (plan !== undefined) void importing.submit({ plan: plan.id, overwrite, guard: guard.guard });
+  };
+  const refusal = fault ?? preview.fault;
+  const fileFault = refusal === null ? null : fileFaultText(refusal, t);
   const changes = countOf(plan, 'change');
   const writes = countOf(plan, 'create') + (overwrite ? changes : 0);
   const counters = countOf(plan, 'countersDue');
-  const isPlanned = plan?.state === 'done' && job === undefined;
+  const isPlanned = plan !== undefined && job === undefined;
+  // A znode that counts as the same may still have another ACL in the file.
+  const hasOptions = job === undefined && (overwrite || changes + countOf(plan, 'same') > 0);
   return (
     <Dialog title={t('import.title')} onClose={onClose}>
-      <p className={css.note}>{t('import.note')}</p>
-      {plan === undefined ? (
+      {source === null ? (
         <>
+          <p className={css.note}>{t('import.note')}</p>
           <label className={css.field}>
             <span className="label">{t('import.file')}</span>
             {/* Replaces the browser's file button, whose text is in the browser's language. */}
@@ -112,22 +133,28 @@ export function ImportDialog({ path, onClose }: ImportDialogProps) {
           <UploadNotes upload={sent} />
         </>
       )}
-      {job !== undefined ? <JobProgress job={job} /> : plan === undefined ? null : <JobProgress job={plan} />}
-      {plan === undefined || items.length === 0 ? null : (
-        <div className={own.items}>
-          <ItemList job={job ?? plan} items={items} />
+      {hasOptions ? (
+        <div className={own.options}>
+          <label className={own.check}>
+            <input
+              type="checkbox"
+              checked={overwrite}
+              onChange={(event) => chooseOverwrite(event.target.checked)}
+            />
+            {t('import.overwrite')}
+          </label>
+          <label className={own.check}>
+            <input
+              type="checkbox"
+              checked={replacesAcls}
+              disabled={!overwrite}
+              onChange={(event) => setReplacesAcls(event.target.checked)}
+            />
+            {t('import.acls')}
+          </label>
         </div>
-      )}
-      {isPlanned && changes > 0 ? (
-        <label className={own.check}>
-          <input
-            type="checkbox"
-            checked={overwrite}
-            onChange={(event) => setOverwrite(event.target.checked)}
-          />
-          {t('import.overwrite')}
-        </label>
       ) : null}
+      {job === undefined ? <PreviewPart preview={preview} overwrite={overwrite} /> : <JobReport job={job} />}
       {isPlanned && writes + changes + counters + countOf(plan, 'failed') === 0 ? (
         <p>{t('import.nothing')}</p>
       ) : null}
@@ -135,19 +162,16 @@ export function ImportDialog({ path, onClose }: ImportDialogProps) {
       {fault === null ? null : <FaultNote fault={fault} />}
       {fileFault === null ? null : <p className={css.note}>{fileFault}</p>}
       <div className={css.actions}>
+        {isOutdated(job, importing.fault) ? <Button onClick={again}>{jt('preview.again')}</Button> : null}
         <Button onClick={onClose}>{t('close')}</Button>
-        {plan === undefined ? (
+        {source === null ? (
           <Button look="primary" disabled={file === null || share !== null} onClick={() => void compare()}>
             {share === null ? t('import.send') : t('import.sending', { percent: Math.round(100 * share) })}
           </Button>
         ) : job === undefined ? (
           <>
-            <Button onClick={planning.reset}>{t('import.another')}</Button>
-            <Button
-              look="primary"
-              disabled={!isPlanned || writes + counters === 0 || !guard.isReady}
-              onClick={() => void importing.submit({ plan: plan.id, overwrite, guard: guard.guard })}
-            >
+            <Button onClick={back}>{t('import.another')}</Button>
+            <Button look="primary" disabled={!hasWrites(plan, overwrite) || !guard.isReady} onClick={start}>
               {writes === 0 && counters > 0
                 ? jt('counters.start', { n: counters })
                 : t('import.start', { n: writes })}

@@ -7,33 +7,49 @@ import { Button } from '../ui/button.tsx';
 import { Dialog, dialogCss } from '../ui/dialog.tsx';
 import { FaultNote } from '../ui/fault-note.tsx';
 import { say } from '../ui/toast.ts';
+import { useUndoTexts } from '../undo/en.ts';
+import { LossNotes } from '../undo/loss-notes.tsx';
+import css from '../undo/undo.module.css';
 import { faultOf } from '../wire/fault.ts';
-import { useUndoTexts } from './en.ts';
-import { LossNotes } from './loss-notes.tsx';
-import css from './undo-dialog.module.css';
+import { JobReport } from './job-report.tsx';
+import { isComplete } from './outcome.ts';
+import { useJob, useJobEnd } from './use-job.ts';
 
 export interface UndoDialogProps {
   readonly id: string;
-  readonly onDone: () => void;
   readonly onClose: () => void;
 }
 
-/** Dialog that lists the writes of an undo, each with its expected znode version, and sends them once confirmed. */
-export function UndoDialog({ id, onDone, onClose }: UndoDialogProps) {
+/**
+ * Dialog that lists the writes of an undo, each with its expected znode version, and sends them once confirmed. It
+ * stays open if the undo leaves something.
+ */
+export function UndoDialog({ id, onClose }: UndoDialogProps) {
   const ut = useUndoTexts();
   const { data, error } = useQuery(undoQuery(id));
   const draft = useGuardDraft(...(data?.steps.map(({ path }) => path) ?? []));
-  const { submit, isPending, fault } = useSubmit(undoMutation);
-  const undo = () =>
-    submit(
-      { id, guard: draft.guard },
-      {
-        onSuccess: ({ job }) => {
-          say(ut(job === null ? 'undone' : 'undoing'));
-          onDone();
-        },
-      },
+  const { submit, isPending, fault, data: sent } = useSubmit(undoMutation);
+  const job = useJob(sent?.job ?? null);
+  const finish = (): void => {
+    say(ut('undone'));
+    onClose();
+  };
+  useJobEnd(job, (ended) => {
+    if (isComplete(ended)) finish();
+  });
+  const undo = () => submit({ id, guard: draft.guard }, { onSuccess: ({ job }) => job === null && finish() });
+  if (job !== undefined) {
+    return (
+      <Dialog title={ut('undo')} onClose={onClose}>
+        <JobReport job={job} />
+        <div className={dialogCss.actions}>
+          <Button onClick={onClose} autoFocus>
+            {ut('close')}
+          </Button>
+        </div>
+      </Dialog>
     );
+  }
   const shown = fault ?? (error === null ? null : faultOf(error));
   return (
     <Dialog title={ut('title')} onClose={onClose}>
@@ -62,7 +78,7 @@ export function UndoDialog({ id, onDone, onClose }: UndoDialogProps) {
         </Button>
         <Button
           look="primary"
-          disabled={isPending || data === undefined || !draft.isReady}
+          disabled={isPending || sent !== undefined || data === undefined || !draft.isReady}
           onClick={() => void undo()}
         >
           {ut('undo')}

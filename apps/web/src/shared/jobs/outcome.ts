@@ -1,0 +1,47 @@
+import type { Fault, JobItem, JobView } from '@vivarium/contract';
+import { type Counts, sumOf } from './plan-counts.ts';
+
+/** Codes with which a job lists a znode that has changed since its plan. */
+const CHANGED: readonly (string | null)[] = [
+  'BADVERSION',
+  'RECREATED',
+  'NODEEXISTS',
+  'NONODE',
+  'NOTEMPTY',
+  'PARENT_CHANGED',
+];
+
+/**
+ * Returns a job's counts with each znode in one of them. Except in a clean-up, the server counts a changed znode as
+ * failed too. An undo has no preview, so its changed znodes get a name of their own.
+ */
+export function resultCounts({ kind, counts }: JobView): Counts {
+  const twice = kind === 'cleanup' ? 0 : sumOf(counts, 'changedSince');
+  return counts.map(([name, n]) => {
+    if (name === 'failed') return [name, Math.max(0, n - twice)];
+    return [name === 'changedSince' && kind === 'undo' ? 'changedLater' : name, n];
+  });
+}
+
+/** Whether an item is a znode that the job left alone because somebody had changed it. */
+export function isChangedItem({ counts }: JobView, { what, detail }: JobItem): boolean {
+  if (what === 'changedSince') return true;
+  return what === 'failed' && CHANGED.includes(detail) && sumOf(counts, 'changedSince') > 0;
+}
+
+/** Whether a job has left something undone. */
+export function isPartial({ counts, fault }: JobView): boolean {
+  return fault?.code === 'PARTLY_DONE' || sumOf(counts, 'failed', 'missed', 'undoFull', 'changedSince') > 0;
+}
+
+/** Whether a job has done all that it was to do. Only then may a dialog close or report success. */
+export function isComplete(job: JobView): boolean {
+  return job.state === 'done' && !isPartial(job);
+}
+
+/** Whether a write was refused, or has ended, because its plan no longer fits the tree. */
+export function isOutdated(job: JobView | undefined, refusal: Fault | null): boolean {
+  const code = (refusal ?? job?.fault)?.code;
+  if (code === 'SUBTREE_CHANGED' || code === 'PLAN_NOT_READY') return true;
+  return job !== undefined && job.endedAtMs !== null && sumOf(job.counts, 'changedSince') > 0;
+}

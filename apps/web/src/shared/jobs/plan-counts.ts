@@ -1,0 +1,47 @@
+import type { JobKind, JobView, PlanWarning } from '@vivarium/contract';
+import { isReadOnlyJob } from '@vivarium/contract';
+
+/** Whether each warning says that access widens, in the order in which the page shows them. */
+const WIDENS: Readonly<Record<PlanWarning, boolean>> = {
+  wider: true,
+  widerThanParent: true,
+  denied: false,
+  belowProtected: false,
+  overHardQuota: false,
+  overSoftQuota: false,
+  schemeUnverified: false,
+  ttlUnverified: false,
+};
+
+export const PLAN_WARNINGS = Object.keys(WIDENS) as readonly PlanWarning[];
+
+export const widens = (warning: PlanWarning): boolean => WIDENS[warning];
+
+export const isPreview = (kind: JobKind): boolean => kind.endsWith('Plan');
+
+/** Whether jobs of this kind make a plan or carry one out. */
+export const hasPlan = (kind: JobKind): boolean => isPreview(kind) || !isReadOnlyJob(kind);
+
+export type Counts = JobView['counts'];
+
+/** Returns the counts of a job's plan. A job that has begun to write counts only its results, so it has none. */
+export function planCounts(job: JobView, overwrite = true): Counts {
+  const counts = job.plan?.counts ?? (isPreview(job.kind) ? job.counts : []);
+  return overwrite ? counts : counts.map(([name, n]) => [name === 'change' ? 'differing' : name, n]);
+}
+
+export function sumOf(counts: Counts, ...names: readonly string[]): number {
+  return counts.reduce((sum, [name, n]) => sum + (names.includes(name) ? n : 0), 0);
+}
+
+/** Whether a preview is ready and has something to write. */
+export function hasWrites(plan: JobView | undefined, overwrite = true): boolean {
+  if (plan === undefined) return false;
+  return sumOf(planCounts(plan, overwrite), 'create', 'change', 'delete', 'countersDue') > 0;
+}
+
+/** Whether a plan copies or moves a single znode, and has neither a warning nor a note. */
+export function isPlainSingle({ counts }: JobView): boolean {
+  const remarks = sumOf(counts, ...PLAN_WARNINGS, 'failed', 'skipped', 'kindUnknown', 'countersLost');
+  return sumOf(counts, 'create') === 1 && remarks === 0;
+}

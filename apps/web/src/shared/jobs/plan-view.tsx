@@ -1,0 +1,45 @@
+import type { JobKind, JobView } from '@vivarium/contract';
+import { useState } from 'react';
+import { LossNotes } from '../undo/loss-notes.tsx';
+import { JobCounts } from './job-counts.tsx';
+import { countersOf } from './job-words.ts';
+import css from './plan.module.css';
+import { isPreview, planCounts, sumOf } from './plan-counts.ts';
+import { PlanList, type RowFilter } from './plan-list.tsx';
+import { PlanWarnings } from './plan-warnings.tsx';
+import { useJob, useJobItems } from './use-job.ts';
+
+/** Kinds of jobs that create no znodes unless they are undone. */
+const DELETING: readonly JobKind[] = ['deletePlan', 'delete', 'cleanupPlan', 'cleanup'];
+
+export interface PlanViewProps {
+  /** A finished preview, or a job that writes or waits for approval. */
+  readonly job: JobView;
+  /** False for the preview of an import that will not make the changes. */
+  readonly overwrite?: boolean;
+}
+
+/** Shows the plan of a write to several znodes: its counts, its warnings, its rows, and what the znodes lose. */
+export function PlanView({ job, overwrite = true }: PlanViewProps) {
+  const [only, setOnly] = useState<RowFilter | null>(null);
+  const counts = planCounts(job, overwrite);
+  const preview = useJob(isPreview(job.kind) ? job.id : (job.plan?.preview ?? null));
+  const items = useJobItems(
+    sumOf(counts, 'countersLost', 'ephemeral', 'container', 'ttl') > 0 ? preview : undefined,
+  );
+  const isDeleting = DELETING.includes(job.kind);
+  return (
+    <div className={css.view} data-testid="plan">
+      {job.plan === undefined ? <JobCounts counts={counts} /> : null}
+      <PlanWarnings counts={counts} isDeleting={isDeleting} only={only} onFilter={setOnly} />
+      <PlanList key={only} job={job} preview={preview} items={items} only={only} overwrite={overwrite} />
+      {isDeleting && sumOf(counts, 'undoable') === 0 ? null : (
+        <LossNotes
+          by={isDeleting || job.kind === 'undo' ? 'undo' : 'plan'}
+          counters={countersOf({ counts }, items)}
+          kindUnknown={sumOf(counts, 'kindUnknown')}
+        />
+      )}
+    </div>
+  );
+}

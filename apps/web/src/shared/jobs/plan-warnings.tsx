@@ -1,0 +1,49 @@
+import { Info, LockOpen, TriangleAlert } from 'lucide-react';
+import { Button } from '../ui/button.tsx';
+import { useJobTexts } from './en.ts';
+import css from './plan.module.css';
+import { type Counts, PLAN_WARNINGS, sumOf, widens } from './plan-counts.ts';
+import type { RowFilter } from './plan-list.tsx';
+
+const ICONS = { danger: LockOpen, warning: TriangleAlert, note: Info } as const;
+
+interface Sentence {
+  readonly filter: RowFilter;
+  readonly level: keyof typeof ICONS;
+  readonly text: string;
+}
+
+export interface PlanWarningsProps {
+  readonly counts: Counts;
+  /** A plan that deletes has a row with a warning for each unreadable znode, and leaves none out. */
+  readonly isDeleting: boolean;
+  readonly only: RowFilter | null;
+  readonly onFilter: (only: RowFilter | null) => void;
+}
+
+/** Shows a sentence for each warning of a plan and for what it leaves out, each with a button that filters the rows. */
+export function PlanWarnings({ counts, isDeleting, only, onFilter }: PlanWarningsProps) {
+  const t = useJobTexts();
+  const sentences = PLAN_WARNINGS.flatMap((filter): Sentence[] => {
+    const n = sumOf(counts, filter);
+    return n === 0
+      ? []
+      : [{ filter, level: widens(filter) ? 'danger' : 'warning', text: t(`warn.${filter}`, { n }) }];
+  });
+  const failed = sumOf(counts, 'failed');
+  const left = isDeleting ? 0 : sumOf(counts, 'skipped', 'conflict', 'hidden');
+  if (failed > 0) sentences.push({ filter: 'none', level: 'warning', text: t('warn.failed', { n: failed }) });
+  else if (left > 0) sentences.push({ filter: 'none', level: 'note', text: t('warn.left', { n: left }) });
+  return sentences.map(({ filter, level, text }) => {
+    const Icon = ICONS[level];
+    return (
+      <div key={filter} className={css.warning} data-level={level} data-warning={filter}>
+        <Icon size={16} strokeWidth={1.75} aria-hidden="true" />
+        <p>{text}</p>
+        <Button onClick={() => onFilter(only === filter ? null : filter)}>
+          {t(only === filter ? 'rows.all' : 'rows.only')}
+        </Button>
+      </div>
+    );
+  });
+}

@@ -1,0 +1,43 @@
+import { Button } from '../ui/button.tsx';
+import { FaultNote } from '../ui/fault-note.tsx';
+import { useJobTexts } from './en.ts';
+import { JobBar } from './job-progress.tsx';
+import css from './plan.module.css';
+import { PlanView } from './plan-view.tsx';
+import type { Preview } from './use-preview.ts';
+
+export interface PreviewPartProps {
+  readonly preview: Preview;
+  /** False for an import that will not make the changes of its plan. */
+  readonly overwrite?: boolean;
+}
+
+/** Shows a preview in a form: its progress, then its plan or the reason why there is none. */
+export function PreviewPart({ preview, overwrite = true }: PreviewPartProps) {
+  const t = useJobTexts();
+  const { job, plan, isPending } = preview;
+  const fault = preview.fault ?? job?.fault ?? null;
+  const hasFailed = !isPending && (job !== undefined || fault !== null);
+  return (
+    <div className={css.preview} data-grows="true">
+      {plan !== undefined ? (
+        <PlanView key={plan.id} job={plan} overwrite={overwrite} />
+      ) : isPending ? (
+        <>
+          <p role="status" className={css.soft}>
+            {job?.state === 'waiting' ? t('says.waiting') : t('preview.pending')}
+            {job === undefined || job.done === 0 ? null : ` ${t('so', { done: job.done })}`}
+          </p>
+          {job === undefined ? null : <JobBar job={job} />}
+        </>
+      ) : hasFailed ? (
+        <>
+          {fault === null ? <p role="status">{t('preview.stopped')}</p> : <FaultNote fault={fault} />}
+          <Button className={css.again} onClick={preview.again}>
+            {t('preview.again')}
+          </Button>
+        </>
+      ) : null}
+    </div>
+  );
+}
