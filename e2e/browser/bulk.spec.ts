@@ -180,4 +180,14 @@ test('an ACL is set on a whole subtree', async ({ page, vivarium, other }) => {
   await expect(editor.locator('[data-count=set]')).toContainText('3');
   await other.sync('/');
   expect((await other.getACL('/wide/a/b')).acl[0]?.perms).toBe(23);
+
+  await other.setACL('/wide/a', [{ scheme: 'world', id: 'anyone', perms: 17 }]);
+  await editor.getByRole('button', { name: 'Undo 3 writes' }).click();
+  const dialog = page.getByRole('dialog');
+  await expect(dialog.locator('[data-warning=wider]')).toContainText('Access widens');
+  await dialog.getByRole('button', { name: 'Undo', exact: true }).click();
+  await expect(dialog.getByTestId('job-line')).toContainText('partly done');
+  await expect(dialog.getByTestId('job-items')).toHaveText(/^left alone\/wide\/achanged meanwhile$/);
+  await other.sync('/');
+  expect((await other.getACL('/wide/a/b')).acl[0]?.perms).toBe(31);
 });

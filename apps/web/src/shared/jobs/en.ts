@@ -50,10 +50,9 @@ export const en = {
   'says.interrupted': 'Vivarium stopped while this job was running.',
   'says.atMost': ({ n }) =>
     `The job may have changed up to ${many(n, 'znode', 'znodes')} before Vivarium was killed. Undo reverts only the actual changes.`,
-  'says.partial': ({ n }) =>
-    `${many(n, 'znode was', 'znodes were')} not processed. The list gives the reasons.`,
+  'says.partial': ({ n }) => `${many(n, 'znode was', 'znodes were')} left out. The list gives the reasons.`,
   'says.undone': 'The writes of this job have been undone.',
-  'says.unlisted': ({ n }) => `${many(n, 'znode was', 'znodes were')} not processed.`,
+  'says.unlisted': ({ n }) => `${many(n, 'znode was', 'znodes were')} left out.`,
   'says.changed': ({ n }) =>
     `${many(n, 'znode has', 'znodes have')} changed since the preview, and ${Number(n) === 1 ? 'was' : 'were'} left alone.`,
   'says.changedLater': ({ n }) =>
@@ -247,7 +246,7 @@ export const en = {
   'count.gone': 'already deleted',
   'count.failed': 'failed',
   'count.copied': 'copied',
-  'count.same': 'needed no change',
+  'count.same': 'already the same',
   'count.skipped': 'skipped (ephemeral)',
   'count.set': 'updated',
   'count.create': 'to create',
@@ -267,6 +266,7 @@ export const en = {
   'count.protected': 'protected',
   'count.changedSince': 'changed since the preview, left alone',
   'count.changedLater': 'changed since, left alone',
+  'count.refused': 'cannot be written',
   'count.differing': 'different, not overwritten',
   'count.undoFull': 'left, because undo cannot hold more',
   'count.kept': 'unchanged',
@@ -289,6 +289,7 @@ export const en = {
   'one.watches': 'watch will fire',
   'one.bytes': 'byte of data',
   'one.nodes': 'znode',
+  'what.skipped': 'skipped',
   'what.changedSince': 'left alone',
   'what.countersLost': 'counter too high',
   'what.counterFailed': 'counter not restored',

@@ -79,7 +79,8 @@ export function JobActs({ job, onFault }: JobActsProps) {
           {t('undo', { n: undo.writes })}
         </Button>
       )}
-      {job.canResume ? (
+      {/* A resumed job carries out the same plan, so it cannot get past a changed subtree. */}
+      {job.canResume && job.fault?.code !== 'SUBTREE_CHANGED' ? (
         <Button look="primary" block={editBlock} onClick={() => setAsked('resume')}>
           {t('resume')}
         </Button>

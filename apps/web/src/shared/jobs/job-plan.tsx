@@ -7,6 +7,7 @@ import { aclText } from '../perms.ts';
 import { type TranslateJob, useJobTexts } from './en.ts';
 import { countName, toldCounts } from './job-words.ts';
 import css from './jobs.module.css';
+import { shownCounts } from './plan-counts.ts';
 import { useJob } from './use-job.ts';
 
 /** Shows what a job that waits for approval will do, who asked for it, and why. */
@@ -16,7 +17,7 @@ export function PlanFacts({ job, plan }: { readonly job: JobView; readonly plan:
   const language = useLanguage();
   const preview = useJob(plan.preview ?? null);
   const { acl, pastMs, reason, ticket } = plan;
-  const counts = toldCounts(plan.counts).map(
+  const counts = toldCounts(shownCounts(plan.counts)).map(
     ([name, n]) => `${formatCount(n, language)} ${countName(name, t, n)}`,
   );
   const isCopy = job.kind === 'copy' || job.kind === 'move';

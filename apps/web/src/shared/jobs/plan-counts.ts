@@ -30,6 +30,14 @@ export function planCounts(job: JobView, overwrite = true): Counts {
   return overwrite ? counts : counts.map(([name, n]) => [name === 'change' ? 'differing' : name, n]);
 }
 
+/** Returns the counts that a plan shows. Nothing has failed yet, and the size of a copy follows from its writes. */
+export function shownCounts(counts: Counts): Counts {
+  const hasCreates = sumOf(counts, 'create') > 0;
+  return counts
+    .filter(([name]) => name !== 'nodes' || !hasCreates)
+    .map(([name, n]) => [name === 'failed' ? 'refused' : name, n]);
+}
+
 export function sumOf(counts: Counts, ...names: readonly string[]): number {
   return counts.reduce((sum, [name, n]) => sum + (names.includes(name) ? n : 0), 0);
 }

@@ -55,12 +55,14 @@ export function Line({ line, overwrite }: LineProps) {
         <li {...common} data-side={line.side}>
           <span className={`label ${css.part}`}>{t(`row.${line.type}.${line.side}`)}</span>
           <span className={`mono ${css.value}`}>
-            <span aria-hidden="true">{SIGNS[line.side]} </span>
-            {line.type === 'acl' ? (
-              visible(aclText(line.acl))
-            ) : (
-              <Value value={line.value} other={line.other} />
-            )}
+            <span aria-hidden="true">{SIGNS[line.side]}</span>
+            <span className={css.text}>
+              {line.type === 'acl' ? (
+                line.acl.map((entry) => visible(aclText([entry]))).join(', ')
+              ) : (
+                <Value value={line.value} other={line.other} />
+              )}
+            </span>
           </span>
         </li>
       );

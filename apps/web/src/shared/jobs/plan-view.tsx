@@ -4,7 +4,7 @@ import { LossNotes } from '../undo/loss-notes.tsx';
 import { JobCounts } from './job-counts.tsx';
 import { countersOf } from './job-words.ts';
 import css from './plan.module.css';
-import { isPreview, planCounts, sumOf } from './plan-counts.ts';
+import { isPreview, planCounts, shownCounts, sumOf } from './plan-counts.ts';
 import { PlanList, type RowFilter } from './plan-list.tsx';
 import { PlanWarnings } from './plan-warnings.tsx';
 import { useJob, useJobItems } from './use-job.ts';
@@ -30,7 +30,7 @@ export function PlanView({ job, overwrite = true }: PlanViewProps) {
   const isDeleting = DELETING.includes(job.kind);
   return (
     <div className={css.view} data-testid="plan">
-      {job.plan === undefined ? <JobCounts counts={counts} /> : null}
+      {job.plan === undefined ? <JobCounts counts={shownCounts(counts)} /> : null}
       <PlanWarnings counts={counts} isDeleting={isDeleting} only={only} onFilter={setOnly} />
       <PlanList key={only} job={job} preview={preview} items={items} only={only} overwrite={overwrite} />
       {isDeleting && sumOf(counts, 'undoable') === 0 ? null : (

@@ -55,12 +55,24 @@ export function UndoDialog({ id, onClose }: UndoDialogProps) {
     <Dialog title={ut('title')} onClose={onClose}>
       {data === undefined ? null : (
         <>
+          {data.wider === undefined ? null : (
+            <p className={css.widens} data-warning="wider">
+              {ut('wider', { n: data.wider })}
+            </p>
+          )}
+          {data.missingParents === undefined ? null : (
+            <p className={css.warn}>
+              {ut('missingParents')}{' '}
+              <span className={`mono ${css.paths}`}>{data.missingParents.map(visible).join(', ')}</span>
+            </p>
+          )}
           <p>{ut('writes', { n: data.writes })}</p>
           <ul className={`mono ${dialogCss.op} ${css.steps}`} data-testid="undo-steps">
-            {data.steps.map(({ op, path, expectsVersion }) => (
+            {data.steps.map(({ op, path, expectsVersion, isWider }) => (
               <li key={`${op} ${path}`}>
                 {op} {visible(path)}
                 {expectsVersion === null ? null : ut('expects', { version: expectsVersion })}
+                {isWider ? <strong className={css.wider}> {ut('step.wider')}</strong> : null}
               </li>
             ))}
             {data.writes > data.steps.length ? (

@@ -8,6 +8,10 @@ export const en = {
     Number(n) === 1 ? 'Undoing sends one write:' : `Undoing sends ${n} writes in a background job:`,
   more: ({ n }) => `and ${n} more`,
   expects: ({ version }) => `, expects version ${version}`,
+  wider: ({ n }) =>
+    `Access widens: ${many(n, 'znode gets', 'znodes get')} back an ACL that permits more than the current one.`,
+  'step.wider': '(wider ACL)',
+  missingParents: 'Some znodes cannot be brought back, because their parents have been deleted since:',
   'loss.kinds':
     'Any TTL nodes and containers become persistent znodes, which ZooKeeper never deletes by itself. Vivarium can recognise them only with --tap.',
   'loss.kinds.undo':

@@ -7,6 +7,9 @@ export const zh: Record<keyof typeof en, Message> = {
   writes: ({ n }) => (Number(n) === 1 ? '撤销将发送 1 次写入：' : `撤销将通过后台任务发送 ${n} 次写入：`),
   more: ({ n }) => `另有 ${n} 次`,
   expects: ({ version }) => `，期望版本 ${version}`,
+  wider: ({ n }) => `权限将放宽：${count(n)} 个节点恢复后的 ACL 比现在更宽松。`,
+  'step.wider': '（ACL 更宽松）',
+  missingParents: '以下父节点此后已被删除，其下的节点无法恢复：',
   'loss.kinds':
     '其中的 TTL 节点和容器节点会变成持久节点，ZooKeeper 不会再自动删除它们。Vivarium 只有在使用 --tap 时才能识别这两类节点。',
   'loss.kinds.undo':
