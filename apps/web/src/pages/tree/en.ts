@@ -273,6 +273,8 @@ export const en = {
   'move.note':
     'ZooKeeper has no rename: all nodes are copied first, then the originals are deleted. A quota stays at the old path.',
   'copy.keepsKinds': 'Containers and TTL nodes keep their kind.',
+  'move.blocked': 'The subtree cannot be moved, because some of its znodes cannot be copied.',
+  'move.notUndoable': 'This cannot be undone: the data is too large to back up.',
   'copy.done': ({ path, target }) => `Copied ${path} to ${target}`,
   'move.done': ({ path, target }) => `Moved ${path} to ${target}`,
   'copy.submit': 'Copy',

@@ -261,6 +261,8 @@ export const zh: Record<keyof typeof en, Message> = {
   'copy.note': '副本会保留数据和 ACL。临时节点属于各自的会话，不会复制。',
   'move.note': 'ZooKeeper 没有重命名：先复制所有节点，再删除原节点。配额仍留在原路径上。',
   'copy.keepsKinds': '容器节点和 TTL 节点的类型保持不变。',
+  'move.blocked': '部分节点无法复制，因此不能移动该子树。',
+  'move.notUndoable': '数据过大无法备份，此操作不能撤销。',
   'copy.done': ({ path, target }) => `已将 ${path} 复制到 ${target}`,
   'move.done': ({ path, target }) => `已将 ${path} 移动到 ${target}`,
   'copy.submit': '复制',

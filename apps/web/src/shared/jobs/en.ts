@@ -92,6 +92,9 @@ export const en = {
   'does.deleteForGood': 'Deletes the target and everything below it. This cannot be undone.',
   'does.copy': 'Copies the source and everything below it. Overwrites nothing.',
   'does.move': 'Copies the source and everything below it, then deletes the source. Overwrites nothing.',
+  'does.moveForGood':
+    'Copies the source and everything below it, then deletes the source. This cannot be undone.',
+  'does.moveInPart': 'Copies only a part of the source, and therefore does not delete it.',
   'does.acl': 'Replaces the ACL of the target and of everything below it.',
   'does.import': 'Creates missing znodes. Does not overwrite existing ones.',
   'does.overwrite': 'Creates missing znodes, and overwrites those that differ from the file.',
@@ -209,6 +212,7 @@ export const en = {
   'why.RECREATED': 'the znode was deleted and created again',
   'why.PARENT_CHANGED': 'its parent has changed',
   'why.SUBTREE_CHANGED': 'the preview did not show this change',
+  'why.REPLACED_WHILE_WRITTEN': 'another client replaced it just then, and the job overwrote that; check it',
   'why.QUOTAEXCEEDED': 'the write exceeds a hard quota',
   'why.UNIMPLEMENTED': 'the server does not support this kind of znode',
   'why.PROTECTED': 'the path is protected',

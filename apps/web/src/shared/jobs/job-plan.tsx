@@ -7,7 +7,7 @@ import { aclText } from '../perms.ts';
 import { type TranslateJob, useJobTexts } from './en.ts';
 import { countName, toldCounts } from './job-words.ts';
 import css from './jobs.module.css';
-import { shownCounts } from './plan-counts.ts';
+import { shownCounts, sumOf } from './plan-counts.ts';
 import { useJob } from './use-job.ts';
 
 /** Shows what a job that waits for approval will do, who asked for it, and why. */
@@ -75,8 +75,10 @@ function effectOf({ kind }: JobView, { overwrite, below, counts }: JobPlan, t: T
       return t(overwrite === true ? 'does.overwrite' : 'does.import');
     case 'restore':
       return t(below === true ? 'does.restoreAll' : 'does.restore');
-    case 'copy':
     case 'move':
+      if (sumOf(counts, 'failed') > 0) return t('does.moveInPart');
+      return t(new Map(counts).get('undoable') === 0 ? 'does.moveForGood' : 'does.move');
+    case 'copy':
     case 'acl':
       return t(`does.${kind}`);
     default:

@@ -24,3 +24,10 @@ it.each([
 it('shows where the server has cut a value', () => {
   expect(excerptOf({ ...value('b'), isCutBefore: true, isCutAfter: true }, null).lead).toBe('…b…');
 });
+
+it('marks only the changed word of two long values that are cut at the same offset', () => {
+  const rest = Array.from({ length: 50 }, (_, n) => `,k${n}`).join('');
+  const cut = (word: string): PlanValue => ({ ...value(`a=${word}${rest}`.slice(0, 100)), isCutAfter: true });
+  expect(excerptOf(cut('shard61'), cut('moved')).marked).toBe('shard61');
+  expect(excerptOf(cut('moved'), cut('shard61')).marked).toBe('moved');
+});

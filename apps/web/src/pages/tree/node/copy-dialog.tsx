@@ -1,3 +1,4 @@
+import type { JobView } from '@vivarium/contract';
 import { type FormEvent, type KeyboardEvent, useEffect, useState } from 'react';
 import { copyTreeMutation, planCopy } from '../../../shared/api/jobs.ts';
 import { GuardFields, useGuardDraft } from '../../../shared/guard/guard-fields.tsx';
@@ -16,6 +17,7 @@ import { dialogCss as css, Dialog } from '../../../shared/ui/dialog.tsx';
 import { FaultNote } from '../../../shared/ui/fault-note.tsx';
 import { Field } from '../../../shared/ui/field.tsx';
 import { useNodeTexts } from '../en.ts';
+import nodeCss from './node.module.css';
 
 /** Pause in typing after which the preview starts, ms. */
 const TYPING_MS = 400;
@@ -51,7 +53,7 @@ export function CopyDialog({ way, path, onClose, onDone }: CopyDialogProps) {
     offerUndo(nt(`${kind}.done`, { path: visible(path), target: visible(target) }), ended.undo, guard.guard);
     onDone(target);
   });
-  const isReady = hasWrites(plan) && guard.isReady && job === undefined;
+  const isReady = hasWrites(plan) && !isBlocked(kind, plan) && guard.isReady && job === undefined;
   const send = (): void => {
     if (isReady && plan !== undefined) void start({ kind, path, target, plan: plan.id, guard: guard.guard });
   };
@@ -103,11 +105,7 @@ export function CopyDialog({ way, path, onClose, onDone }: CopyDialogProps) {
               <p role="status">{nt(way === 'rename' ? 'copy.badName' : 'copy.badPath')}</p>
             )}
             <PreviewPart preview={preview} />
-            {plan === undefined ? null : !hasWrites(plan) ? (
-              <p>{jt('preview.nothing')}</p>
-            ) : countOf(plan, 'kindUnknown') === 0 ? (
-              <p className={css.note}>{nt('copy.keepsKinds')}</p>
-            ) : null}
+            {plan === undefined ? null : <Findings kind={kind} plan={plan} />}
             <GuardFields draft={guard} />
           </>
         ) : (
@@ -127,5 +125,26 @@ export function CopyDialog({ way, path, onClose, onDone }: CopyDialogProps) {
         </div>
       </form>
     </Dialog>
+  );
+}
+
+/** A move that cannot copy everything would delete nothing, and leave a partial copy. */
+function isBlocked(kind: 'copy' | 'move', plan: JobView | undefined): boolean {
+  return kind === 'move' && countOf(plan, 'failed') > 0;
+}
+
+/** Says why a plan cannot be started, or else whether the copies keep their kinds and a move can be undone. */
+function Findings({ kind, plan }: { readonly kind: 'copy' | 'move'; readonly plan: JobView }) {
+  const nt = useNodeTexts();
+  const jt = useJobTexts();
+  if (isBlocked(kind, plan)) return <p className={nodeCss.warn}>{nt('move.blocked')}</p>;
+  if (!hasWrites(plan)) return <p>{jt('preview.nothing')}</p>;
+  return (
+    <>
+      {countOf(plan, 'kindUnknown') === 0 ? <p className={css.note}>{nt('copy.keepsKinds')}</p> : null}
+      {kind === 'move' && countOf(plan, 'undoable') === 0 ? (
+        <p className={nodeCss.warn}>{nt('move.notUndoable')}</p>
+      ) : null}
+    </>
   );
 }
