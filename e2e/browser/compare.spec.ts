@@ -38,3 +38,31 @@ test('two subtrees are compared, and only the chosen difference is applied', asy
   await expect(page.getByRole('button', { name: 'Delete here…' })).toBeVisible();
   await inBothStyles(page, () => expectClean(page));
 });
+
+test('Apply leaves a znode that changed after the preview, and offers to compare again', async ({
+  page,
+  vivarium,
+  other,
+}) => {
+  const nodes = { '/staging': '', '/staging/db': 'db2', '/production': '', '/production/db': 'db1' };
+  for (const [path, data] of Object.entries(nodes)) await other.create(path, data);
+  await vivarium.open(page, '/c/local/compare?path=/production');
+  await page.getByLabel('There: path').fill('/staging');
+  await page.keyboard.press('Enter');
+  const dialog = page.getByRole('dialog');
+  const expectPreviewOf = async (old: RegExp): Promise<void> => {
+    await page.getByLabel('Select /production/db').check();
+    await page.getByRole('button', { name: 'Apply 1 here…' }).click();
+    await expect(dialog.locator('[data-side=old]')).toHaveText(old);
+  };
+  await expectPreviewOf(/db1/);
+  await other.setData('/production/db', 'hotfix');
+  await dialog.getByRole('button', { name: 'Apply', exact: true }).click();
+  await expect(dialog.getByTestId('job')).toHaveAttribute('data-state', 'failed');
+  await expect(dialog.getByRole('alert')).toContainText('SUBTREE_CHANGED');
+  await expect(dialog.getByTestId('job-items')).toContainText('/production/db');
+  const before = page.url();
+  await dialog.getByRole('button', { name: 'Compare again' }).click();
+  await expect(page).not.toHaveURL(before);
+  await expectPreviewOf(/hotfix/);
+});

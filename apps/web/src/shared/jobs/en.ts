@@ -50,9 +50,11 @@ export const en = {
   'says.interrupted': 'Vivarium stopped while this job was running.',
   'says.atMost': ({ n }) =>
     `The job may have changed up to ${many(n, 'znode', 'znodes')} before Vivarium was killed. Undo reverts only the actual changes.`,
-  'says.partial': ({ n }) => `${many(n, 'znode was', 'znodes were')} left out. The list gives the reasons.`,
+  'says.partial': ({ n }) =>
+    `The job could not handle ${many(n, 'znode', 'znodes')}. The list gives the reasons.`,
+  'says.halfMoved': 'The move is not complete. Check both the source and the target.',
   'says.undone': 'The writes of this job have been undone.',
-  'says.unlisted': ({ n }) => `${many(n, 'znode was', 'znodes were')} left out.`,
+  'says.unlisted': ({ n }) => `The job could not handle ${many(n, 'znode', 'znodes')}.`,
   'says.changed': ({ n }) =>
     `${many(n, 'znode has', 'znodes have')} changed since the preview, and ${Number(n) === 1 ? 'was' : 'were'} left alone.`,
   'says.changedLater': ({ n }) =>
@@ -231,6 +233,7 @@ export const en = {
   'since.NODEEXISTS': 'created meanwhile',
   'since.NONODE': 'it or its parent was deleted meanwhile',
   'since.NOTEMPTY': 'has children that are not deleted',
+  'since.SUBTREE_CHANGED': 'it or its subtree changed meanwhile',
   'since.PARENT_CHANGED': 'its parent changed meanwhile',
   'col.job': 'Job',
   'col.state': 'State',

@@ -70,6 +70,9 @@ function Outcome({ job }: { readonly job: JobView }) {
       {left === 0 ? null : (
         <p className={css.warn}>{t(job.items > 0 ? 'says.partial' : 'says.unlisted', { n: left })}</p>
       )}
+      {job.kind === 'move' && stateKey(job) === 'state.partial' ? (
+        <p className={css.warn}>{t('says.halfMoved')}</p>
+      ) : null}
       {isPreview(job.kind) ? null : <LossNotes by="result" counters={countersOf(job)} />}
     </>
   );

@@ -9,6 +9,7 @@ const CHANGED: readonly (string | null)[] = [
   'NONODE',
   'NOTEMPTY',
   'PARENT_CHANGED',
+  'SUBTREE_CHANGED',
 ];
 
 /**

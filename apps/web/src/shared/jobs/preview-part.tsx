@@ -10,10 +10,12 @@ export interface PreviewPartProps {
   readonly preview: Preview;
   /** False for an import that will not make the changes of its plan. */
   readonly overwrite?: boolean;
+  /** False if repeating a failed preview would not help. */
+  readonly mayRepeat?: boolean;
 }
 
 /** Shows a preview in a form: its progress, then its plan or the reason why there is none. */
-export function PreviewPart({ preview, overwrite = true }: PreviewPartProps) {
+export function PreviewPart({ preview, overwrite = true, mayRepeat = true }: PreviewPartProps) {
   const t = useJobTexts();
   const { job, plan, isPending } = preview;
   const fault = preview.fault ?? job?.fault ?? null;
@@ -33,9 +35,11 @@ export function PreviewPart({ preview, overwrite = true }: PreviewPartProps) {
       ) : hasFailed ? (
         <>
           {fault === null ? <p role="status">{t('preview.stopped')}</p> : <FaultNote fault={fault} />}
-          <Button className={css.again} onClick={preview.again}>
-            {t('preview.again')}
-          </Button>
+          {mayRepeat ? (
+            <Button className={css.again} onClick={preview.again}>
+              {t('preview.again')}
+            </Button>
+          ) : null}
         </>
       ) : null}
     </div>

@@ -51,6 +51,7 @@ export const zh: Record<keyof typeof en, Message> = {
   'says.atMost': ({ n }) =>
     `Vivarium 被强行终止前，此任务最多可能已更改 ${count(n)} 个节点。撤销只会还原真正更改过的节点。`,
   'says.partial': ({ n }) => `${count(n)} 个节点未处理，原因见列表。`,
+  'says.halfMoved': '移动没有完成，请检查源和目标两处。',
   'says.undone': '此任务的写入已撤销。',
   'says.unlisted': ({ n }) => `${count(n)} 个节点未处理。`,
   'says.changed': ({ n }) => `${count(n)} 个节点在预览之后发生了变化，任务没有改动它们。`,
@@ -216,6 +217,7 @@ export const zh: Record<keyof typeof en, Message> = {
   'since.NODEEXISTS': '其间已被创建',
   'since.NONODE': '该节点或其父节点其间已被删除',
   'since.NOTEMPTY': '还有未删除的子节点',
+  'since.SUBTREE_CHANGED': '该节点或其所在子树其间发生了变化',
   'since.PARENT_CHANGED': '父节点其间发生了变化',
   'col.job': '任务',
   'col.state': '状态',

@@ -2,7 +2,6 @@ import { useState } from 'react';
 import { importMutation, planDifferences } from '../../../shared/api/transfer.ts';
 import { GuardFields, useGuardDraft } from '../../../shared/guard/guard-fields.tsx';
 import { useOfferUndo } from '../../../shared/guard/offer-undo.ts';
-import { useJobTexts } from '../../../shared/jobs/en.ts';
 import { JobReport } from '../../../shared/jobs/job-report.tsx';
 import { countOf } from '../../../shared/jobs/job-words.ts';
 import { isComplete, isOutdated } from '../../../shared/jobs/outcome.ts';
@@ -24,31 +23,26 @@ interface ApplyDialogProps {
   readonly job: string;
   readonly compared: Compared;
   readonly paths: string[];
-  readonly onClose: (hasWritten: boolean) => void;
+  readonly onClose: (shouldCompareAgain: boolean) => void;
 }
 
 /** Applies chosen differences as an import. Nothing is written before the user has seen its plan. */
 export function ApplyDialog({ job: id, compared, paths, onClose }: ApplyDialogProps) {
   const t = useCompareTexts();
-  const jt = useJobTexts();
   const offerUndo = useOfferUndo();
   const [withAcls, setWithAcls] = useState(false);
   const preview = usePreview(planDifferences, { id, paths, withAcls });
   const importing = useJobSubmit(importMutation);
   const { plan } = preview;
   const { job, fault } = importing;
-  const [hasWritten, setWritten] = useState(false);
   const guard = useGuardDraft(plan?.target ?? compared.path);
   useJobEnd(job, (ended) => {
     const n = countOf(ended, 'created') + countOf(ended, 'changed');
     if (isComplete(ended)) offerUndo(t('apply.done', { n }), ended.undo, guard.guard);
   });
-  const close = (): void => onClose(hasWritten || job !== undefined);
-  const again = (): void => {
-    if (job !== undefined) setWritten(true);
-    importing.reset();
-    preview.again();
-  };
+  const close = (): void => onClose(job !== undefined);
+  // The differences are those of the comparison, so a change on either side needs another comparison.
+  const isStale = isOutdated(job, fault ?? preview.fault);
   const apply = (): void => {
     if (plan !== undefined) void importing.submit({ plan: plan.id, overwrite: true, guard: guard.guard });
   };
@@ -69,7 +63,7 @@ export function ApplyDialog({ job: id, compared, paths, onClose }: ApplyDialogPr
         />
         {t('apply.acls')}
       </label>
-      {job === undefined ? <PreviewPart preview={preview} /> : <JobReport job={job} />}
+      {job === undefined ? <PreviewPart preview={preview} mayRepeat={!isStale} /> : <JobReport job={job} />}
       {plan === undefined || job !== undefined ? null : hasWrites(plan) ? (
         <GuardFields draft={guard} />
       ) : (
@@ -77,7 +71,7 @@ export function ApplyDialog({ job: id, compared, paths, onClose }: ApplyDialogPr
       )}
       {fault === null ? null : <FaultNote fault={fault} />}
       <div className={css.actions}>
-        {isOutdated(job, fault) ? <Button onClick={again}>{jt('preview.again')}</Button> : null}
+        {isStale ? <Button onClick={() => onClose(true)}>{t('apply.again')}</Button> : null}
         <Button onClick={close}>{t('close')}</Button>
         {job === undefined ? (
           <IntentButton look="primary" disabled={!hasWrites(plan) || !guard.isReady} onClick={apply}>

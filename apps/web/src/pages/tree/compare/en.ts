@@ -45,6 +45,7 @@ export const en = {
   'apply.note': ({ from, to }) =>
     `Copies the chosen znodes from ${from} to ${to}, and overwrites those that differ. Deletes nothing.`,
   'apply.acls': 'Copy ACLs too. Otherwise znodes keep their ACL, and new ones get that of their parent.',
+  'apply.again': 'Compare again',
   'apply.write': 'Apply',
   'apply.nothing': 'This choice would change nothing.',
   'apply.done': ({ n }) => `Wrote ${many(n, 'znode', 'znodes')}`,
