@@ -87,7 +87,9 @@ test('a cancelled delete reports the remaining nodes, also after a reload', asyn
     await other.getChildren('/long', { watch: slowDown });
     await dialog.getByRole('button', { name: 'Delete 2,001 znodes' }).click();
     const job = dialog.getByTestId('job');
-    await expect(job).toContainText(/[1-9][\d,]* of 2,001 deleted. If you cancel, the rest is not deleted/);
+    await expect(
+      job.getByText(/^[1-9][\d,]* of 2,001 deleted. If you cancel, the rest is not deleted/),
+    ).toBeVisible();
     await job.getByRole('button', { name: 'Cancel' }).click();
     await expect(job).toHaveAttribute('data-state', 'cancelled');
     network.latencyMs = 0;
