@@ -205,6 +205,7 @@ export const en = {
   'value.cut': ({ size }) => `(${size} in all)`,
   'why.coded': ({ reason, code }) => `${reason} (${code})`,
   'why.NOAUTH': 'the dashboard lacks the permission',
+  'why.CHILDREN_UNREADABLE': 'its children cannot be listed, so they are left out',
   'why.INVALIDACL': 'the server does not accept the ACL',
   'why.NOCHILDRENFOREPHEMERALS': 'its parent is ephemeral',
   'why.NONODE': 'the znode or its parent does not exist',

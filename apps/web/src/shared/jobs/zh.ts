@@ -189,6 +189,7 @@ export const zh: Record<keyof typeof en, Message> = {
   'value.cut': ({ size }) => `（共 ${size}）`,
   'why.coded': ({ reason, code }) => `${reason}（${code}）`,
   'why.NOAUTH': '仪表盘没有所需的权限',
+  'why.CHILDREN_UNREADABLE': '无权列出其子节点，因此不包括它们',
   'why.INVALIDACL': '服务器不接受该 ACL',
   'why.NOCHILDRENFOREPHEMERALS': '父节点是临时节点',
   'why.NONODE': '该节点或其父节点不存在',
