@@ -12,7 +12,7 @@ const treeAcl = Type.Array(aclView, { minItems: 1, maxItems: 100 });
  * - persistent, ephemeral, container, ttl: znodes by kind. If the dashboard has no replica of the tree, containers
  *   and TTL nodes count as persistent.
  * - owners: sessions that own ephemeral nodes.
- * - watches: watches on the members that report them.
+ * - watches: known watches of other clients that may fire, also those on ancestors; absent if unknown.
  * - bytes: size of the data.
  * - hidden: znodes that could not be read, for example because their ACL denies it.
  * - undoable: 1 if the delete can be undone, otherwise 0.

@@ -145,6 +145,8 @@ export const blastRadius = Type.Object(
     vanishing: Type.Array(Type.Object({ path: znodePath, watchedBy: Type.Array(Type.String()) }, closed)),
     /** Aliases of all sessions that would get a watch event, without duplicates. */
     told: Type.Array(Type.String()),
+    /** Further sessions that watch an ancestor of such a node, with a watch whose kind `wchc` does not report. */
+    possiblyTold: Type.Optional(Type.Array(Type.String())),
     /** The session's own watches, which are removed when it ends. */
     watches: Type.Array(znodePath),
     blind: Type.Array(blindSpot),

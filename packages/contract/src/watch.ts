@@ -42,7 +42,15 @@ export const znodeSessions = Type.Object(
     path: znodePath,
     /** The session that owns the node, if the node is ephemeral. Given as an alias instead of the real session id. */
     owner: orNull(Type.String()),
+    /** Sessions that are known to watch the node; null if no member lists its watches. See `blind` for the gaps. */
     watchedBy: orNull(Type.Array(Type.String())),
+    /**
+     * Further sessions that watch an ancestor. `wchc` does not say whether such a watch is recursive. Like `toldOfData`,
+     * this leaves out the sessions with which the dashboard observes the ensemble, and is absent if `watchedBy` is null.
+     */
+    possiblyWatchedBy: Type.Optional(Type.Array(Type.String())),
+    /** Those of `watchedBy` that a change of the data notifies. ClickHouse Keeper also lists child watches here. */
+    toldOfData: Type.Optional(Type.Array(Type.String())),
     blind: Type.Array(blindSpot),
   },
   closed,

@@ -43,6 +43,8 @@ export async function openLiveSource(
     words: new FourLetterClient({ members: status.members, admin, isKeeper, route, inTurn: status.inTurn }),
     chroot: writer.clients.chroot,
     own: ensemble === undefined ? null : (member) => ensemble.watchesAt(member),
+    members: () => (ensemble === undefined ? status.viewModel.view().members : []),
+    observing: status.ownSessions,
     // Take sessions from the leader's transactions only for external ensembles. Embedded members report all details.
     tapped: () =>
       ensemble === undefined && transactions.replica() !== null

@@ -62,6 +62,8 @@ export const zhReasons: ReasonTexts = {
   unheardByLeader: ({ at, seconds }) =>
     seconds === null ? `leader 收不到 ${at} 的消息` : `leader 已有 ${seconds} 秒收不到 ${at} 的消息`,
   memberStopped: () => '该成员当前未运行',
+  memberNotPolled: () => '它不在连接串中',
+  membersUnknown: () => '成员列表未知，可能还有成员未被查询',
   watchesIncomplete: () => 'wchc 不列出子节点 watch，也不标明哪些 watch 是递归的：实际会通知的会话可能更多',
   serverIdKnown: () => '已得知它的 server id',
 

@@ -67,6 +67,8 @@ const ENGLISH: ReasonTexts = {
   unheardByLeader: ({ at, seconds }) =>
     `the leader has heard nothing from ${at}${seconds === null ? '' : ` for ${seconds} s`}`,
   memberStopped: () => 'the member does not run now',
+  memberNotPolled: () => 'it is not in the connect string',
+  membersUnknown: () => 'The list of members is unknown, so some may not have been asked',
   watchesIncomplete: () =>
     'wchc tells neither watches on children nor which watches are recursive: more sessions may be told',
   serverIdKnown: () => 'its server id is known by now',

@@ -64,7 +64,8 @@ type AnswerReason =
    * not say for how long.
    */
   | { readonly code: 'unheardByLeader'; readonly at: string; readonly seconds: number | null }
-  | { readonly code: 'memberStopped' | 'watchesIncomplete' | 'serverIdKnown' };
+  | { readonly code: 'memberStopped' | 'watchesIncomplete' | 'serverIdKnown' }
+  | { readonly code: 'memberNotPolled' | 'membersUnknown' };
 
 /** Why a data source is off, is waiting or has failed. `dataSourceName` in the API contract describes the data sources. */
 type SourceReason =

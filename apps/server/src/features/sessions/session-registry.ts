@@ -121,17 +121,20 @@ export class SessionRegistry {
     const facts = sessions.get(aliases.idOf(alias) ?? -1n);
     if (facts === undefined) throw refuse('NO_SUCH_SESSION');
     const told = new Set<bigint>();
+    const possible = new Set<bigint>();
     const vanishing = (facts.ephemerals ?? []).slice(0, SESSION_PATHS_MAX).map((path) => {
       const ids = index?.toldOfEnd(path) ?? new Set();
       // The ended session itself cannot be notified.
       ids.delete(facts.id);
       for (const id of ids) told.add(id);
+      for (const id of index?.possiblyWatching(path) ?? []) possible.add(id);
       return { path, watchedBy: [...ids].map((id) => aliases.of(id)) };
     });
     return {
       session: this.#view(facts, withIds),
       vanishing,
       told: [...told].map((id) => aliases.of(id)),
+      possiblyTold: this.#others(possible, new Set([...told, facts.id])),
       watches: [...(facts.watches ?? [])].sort().slice(0, SESSION_PATHS_MAX),
       blind: [...blind],
     };
@@ -251,8 +254,19 @@ export class SessionRegistry {
       path,
       owner: isOwned ? aliases.of(owner) : null,
       watchedBy: watchers?.map((id) => aliases.of(id)) ?? null,
+      ...(index !== null && {
+        possiblyWatchedBy: this.#others(index.possiblyWatching(path), index.watching(path)),
+        toldOfData: this.#others(index.toldOfData(path)),
+      }),
       blind,
     };
+  }
+
+  /** Returns the aliases of sessions, without those in `except` and those with which the dashboard observes. */
+  #others(ids: ReadonlySet<bigint>, except: ReadonlySet<bigint> = new Set()): string[] {
+    const { sources, aliases } = this.#options;
+    const observing = sources.observing();
+    return [...ids].filter((id) => !except.has(id) && !observing.has(id)).map((id) => aliases.of(id));
   }
 
   #view(facts: SessionFacts, withIds: boolean): SessionView {

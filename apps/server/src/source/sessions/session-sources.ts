@@ -1,5 +1,5 @@
 import { withoutChroot } from '@vivarium/client';
-import type { BlindSpot, SessionSource } from '@vivarium/contract';
+import type { BlindSpot, MemberView, SessionSource } from '@vivarium/contract';
 import { isWithin } from '@vivarium/jute';
 import type { ReplicaSession } from '@vivarium/observe';
 import { because } from '@vivarium/timeline';
@@ -9,9 +9,11 @@ import { type ConnectionLine, parseCons } from '../four-letter/parse-cons.ts';
 import { type Dump, parseDump } from '../four-letter/parse-dump.ts';
 import { parseWchc } from '../four-letter/parse-watches.ts';
 import { mergeDumps, timedDump } from '../four-letter/timed-dump.ts';
+import { unaskedOf } from './unasked-members.ts';
 import { type HeldWatch, WatchIndex } from './watch-index.ts';
 
 const CONNECTIONS: ListReader<ConnectionLine[]> = { word: 'cons', text: parseCons, json: connectionsIn };
+const WATCHES: ListReader<Map<bigint, string[]>> = { word: 'wchc', text: parseWchc, json: watchesIn };
 /** Timeout for querying an embedded member, ms. It is needed because a paused member does not answer. */
 const OWN_DEADLINE_MS = 2_000;
 const INCOMPLETE = because({ code: 'watchesIncomplete' });
@@ -67,6 +69,10 @@ export interface SessionSourcesOptions {
   readonly chroot?: string;
   readonly own?: OwnWatches | null;
   readonly tapped?: TappedSessions;
+  /** Returns all members of the ensemble, also those that `words` does not ask. */
+  readonly members?: () => readonly MemberView[];
+  /** Returns the sessions with which the dashboard observes the ensemble. Their watches notify no client. */
+  readonly observing?: () => readonly bigint[];
 }
 
 /**
@@ -78,10 +84,13 @@ export class SessionSources {
   readonly #own: OwnWatches | null;
   readonly #tapped: TappedSessions;
   readonly #dump: ListReader<Dump>;
-  readonly #watches: ListReader<Map<bigint, string[]>>;
+  readonly #chroot: string;
+  readonly #members: () => readonly MemberView[];
+  readonly #observing: () => readonly bigint[];
   readonly #listeners = new Set<ConnectionsListener>();
 
-  constructor({ words, own = null, tapped = () => null, chroot = '' }: SessionSourcesOptions) {
+  constructor(options: SessionSourcesOptions) {
+    const { words, own = null, tapped = () => null, chroot = '' } = options;
     this.words = words;
     const dumpBelow = (dump: Dump): Dump => ({ ...dump, ephemerals: pathsBelow(chroot, dump.ephemerals) });
     this.#dump = {
@@ -89,11 +98,9 @@ export class SessionSources {
       text: (text) => dumpBelow(parseDump(text)),
       json: (json) => dumpBelow(dumpIn(json)),
     };
-    this.#watches = {
-      word: 'wchc',
-      text: (text) => pathsBelow(chroot, parseWchc(text)),
-      json: (json) => pathsBelow(chroot, watchesIn(json)),
-    };
+    this.#chroot = chroot;
+    this.#members = options.members ?? (() => []);
+    this.#observing = options.observing ?? (() => []);
     this.#own = own;
     this.#tapped = tapped;
   }
@@ -122,7 +129,7 @@ export class SessionSources {
     const [cons, dumps, watches, own] = await Promise.all([
       this.connections(),
       this.dumps(),
-      wantsWatches ? this.words.askAll(this.#watches) : null,
+      wantsWatches ? this.#askWatches() : null,
       wantsWatches ? this.#ownIndex() : null,
     ]);
     const tapped = unsigned(this.#tapped());
@@ -135,7 +142,7 @@ export class SessionSources {
     for (const { session, timeoutMs } of connections.values())
       if (timeoutMs !== null) timeouts.set(session, timeoutMs);
     const merged = mergeDumps(dumps.told.map(({ list, atMs }) => timedDump(list, timeouts, atMs)));
-    const watched = watches === null || watches.told.length === 0 ? null : mergeWatches(watches.told);
+    const watched = this.#watchesBelowChroot(watches?.told ?? []);
     const ids = new Set([
       ...connections.keys(),
       ...merged.expiries.keys(),
@@ -155,7 +162,7 @@ export class SessionSources {
         watches: watched === null ? null : (watched.get(id) ?? []),
       });
     }
-    const firing = own ?? (watches === null ? { index: null, blind: [] } : toldIndex(watches));
+    const firing = own ?? (watches === null ? { index: null, blind: [] } : toldIndex(watches, this.#chroot));
     const told = [...cons.told, ...dumps.told];
     return {
       sessions,
@@ -176,16 +183,16 @@ export class SessionSources {
 
   /** Returns the watched paths of each session; null if no member reports them. */
   async watches(): Promise<{ bySession: Map<bigint, string[]> | null; blind: BlindSpot[] }> {
-    const { told, blind } = await this.words.askAll(this.#watches);
-    return { bySession: told.length === 0 ? null : mergeWatches(told), blind };
+    const { told, blind } = await this.#askWatches();
+    return { bySession: this.#watchesBelowChroot(told), blind };
   }
 
   /** Returns an index of all watches, for finding the sessions that a change notifies. */
   async firing(): Promise<Firing> {
     const own = await this.#ownIndex();
     if (own !== null) return own;
-    const watches = await this.words.askAll(this.#watches);
-    const { index, blind } = toldIndex(watches);
+    const watches = await this.#askWatches();
+    const { index, blind } = toldIndex(watches, this.#chroot);
     return { index, blind: [...watches.blind, ...blind] };
   }
 
@@ -205,14 +212,30 @@ export class SessionSources {
     return { index, blind };
   }
 
-  /** Returns the number of watches on these paths; null if no member reports them. */
+  /**
+   * Returns the number of known watches of other clients that will or may fire when these znodes are deleted. Returns
+   * null instead of 0 if a member could not be asked.
+   */
   async watchesOn(paths: readonly string[]): Promise<number | null> {
-    const { bySession } = await this.watches();
-    if (bySession === null) return null;
-    const wanted = new Set(paths);
-    let count = 0;
-    for (const watched of bySession.values()) for (const path of watched) if (wanted.has(path)) count += 1;
-    return count;
+    const { index, blind } = await this.firing();
+    const count = index?.firedByEndOf(paths, this.observing()) ?? 0;
+    const isAllAsked = index !== null && blind.every(({ reason }) => reason.code === 'watchesIncomplete');
+    return count > 0 || isAllAsked ? count : null;
+  }
+
+  /** Returns the unsigned ids of the sessions with which the dashboard observes the ensemble. */
+  observing(): Set<bigint> {
+    return new Set(this.#observing().map((id) => BigInt.asUintN(64, id)));
+  }
+
+  /** Returns the full paths that each member lists. A member knows only the watches of its own connections. */
+  async #askWatches(): Promise<Answers<Map<bigint, string[]>>> {
+    const { told, blind } = await this.words.askAll(WATCHES);
+    return { told, blind: [...blind, ...unaskedOf(this.#members(), 'wchc')] };
+  }
+
+  #watchesBelowChroot(told: ToldWatches): Map<bigint, string[]> | null {
+    return told.length === 0 ? null : pathsBelow(this.#chroot, mergeWatches(told));
   }
 }
 
@@ -233,10 +256,10 @@ interface Firing {
 
 type ToldWatches = readonly Told<ReadonlyMap<bigint, readonly string[]>>[];
 
-function toldIndex({ told }: { readonly told: ToldWatches }): Firing {
+function toldIndex({ told }: { readonly told: ToldWatches }, chroot: string): Firing {
   if (told.length === 0) return { index: null, blind: [] };
   const index = new WatchIndex();
-  for (const [id, paths] of mergeWatches(told)) index.addTold(id, paths);
+  for (const [id, paths] of mergeWatches(told)) index.addTold(id, paths, chroot);
   return { index, blind: told.map(({ member }) => ({ member, word: 'wchc', ...INCOMPLETE, line: null })) };
 }
 

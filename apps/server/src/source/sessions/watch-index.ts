@@ -1,4 +1,5 @@
-import { parentOrNull } from '@vivarium/jute';
+import { withoutChroot } from '@vivarium/client';
+import { isWithin, parentOrNull } from '@vivarium/jute';
 
 /** Watches of a session on a path. */
 export interface HeldWatch {
@@ -11,29 +12,32 @@ export interface HeldWatch {
   readonly ofAllBelow: boolean;
 }
 
-type Held = HeldWatch & { readonly session: bigint };
+type Held = HeldWatch & {
+  readonly session: bigint;
+  /** True if the watch may cover more than its flags say. */
+  readonly mayCoverMore?: true;
+};
 
 /** Watches of all sessions by path, to find the sessions that a change notifies. */
 export class WatchIndex {
   readonly #byPath = new Map<string, Held[]>();
+  /** Watches on the ancestors of the chroot, which have no path in the dashboard's tree. */
+  readonly #aboveRoot: Held[] = [];
 
   add(session: bigint, watches: readonly HeldWatch[]): void {
-    for (const watch of watches) {
-      const held = this.#byPath.get(watch.path);
-      if (held === undefined) this.#byPath.set(watch.path, [{ session, ...watch }]);
-      else held.push({ session, ...watch });
-    }
+    for (const watch of watches) this.#hold({ session, ...watch });
   }
 
   /**
-   * Adds the watches that `wchc` lists. `wchc` does not report the kind of a watch, so each one is assumed to cover the
-   * node and its children, but not to be recursive.
+   * Adds the watches that `wchc` lists, by their full paths. It lists one-time data watches, persistent watches and
+   * recursive ones alike, so each covers its node, and may cover the children or all descendants.
    */
-  addTold(session: bigint, paths: readonly string[]): void {
-    this.add(
-      session,
-      paths.map((path) => ({ path, ofNode: true, ofChildren: true, ofAllBelow: false })),
-    );
+  addTold(session: bigint, paths: readonly string[], chroot = ''): void {
+    const told = { session, ofNode: true, ofChildren: false, ofAllBelow: false, mayCoverMore: true } as const;
+    for (const path of paths) {
+      if (isWithin(path, chroot)) this.#hold({ ...told, path: withoutChroot(chroot, path) });
+      else if (isWithin(chroot, path)) this.#aboveRoot.push({ ...told, path });
+    }
   }
 
   /**
@@ -41,21 +45,68 @@ export class WatchIndex {
    * parent, or a recursive watch on an ancestor.
    */
   toldOfEnd(path: string): Set<bigint> {
-    const told = this.watching(path);
-    const parent = parentOrNull(path);
-    for (const { session, ofChildren } of this.#at(parent)) if (ofChildren) told.add(session);
-    return told;
+    return sessionsOf(this.#firedByEnd(path));
+  }
+
+  /** Returns the sessions that are notified when a node's data changes. A watch on its children does not fire then. */
+  toldOfData(path: string): Set<bigint> {
+    return sessionsOf([...this.#at(path).filter(({ ofNode }) => ofNode), ...this.#recursiveAbove(path)]);
   }
 
   /** Returns the sessions that watch a node, directly or through a recursive watch on an ancestor. */
   watching(path: string): Set<bigint> {
-    const watching = new Set(this.#at(path).map(({ session }) => session));
-    for (let at = parentOrNull(path); at !== null; at = parentOrNull(at))
-      for (const { session, ofAllBelow } of this.#at(at)) if (ofAllBelow) watching.add(session);
-    return watching;
+    return sessionsOf([...this.#at(path), ...this.#recursiveAbove(path)]);
+  }
+
+  /** Returns the sessions with a watch on an ancestor that may or may not cover the node. */
+  possiblyWatching(path: string): Set<bigint> {
+    return sessionsOf(this.#unclearAbove(path));
+  }
+
+  /** Returns the number of watches that will or may fire when these nodes are deleted, without those of `except`. */
+  firedByEndOf(paths: readonly string[], except: ReadonlySet<bigint>): number {
+    const fired = new Set<Held>();
+    const parents = new Set<string | null>();
+    for (const path of paths) {
+      // Siblings have the same ancestors, so read those only once.
+      const isFirst = !parents.has(parentOrNull(path));
+      parents.add(parentOrNull(path));
+      const watches = isFirst ? [...this.#firedByEnd(path), ...this.#unclearAbove(path)] : this.#at(path);
+      for (const watch of watches) if (!except.has(watch.session)) fired.add(watch);
+    }
+    return fired.size;
+  }
+
+  #firedByEnd(path: string): Held[] {
+    const ofParent = this.#at(parentOrNull(path)).filter(({ ofChildren }) => ofChildren);
+    return [...this.#at(path), ...ofParent, ...this.#recursiveAbove(path)];
+  }
+
+  #recursiveAbove(path: string): Held[] {
+    return this.#above(path).filter(({ ofAllBelow }) => ofAllBelow);
+  }
+
+  #unclearAbove(path: string): Held[] {
+    return this.#above(path).filter(({ mayCoverMore }) => mayCoverMore);
+  }
+
+  #above(path: string): Held[] {
+    const lists: (readonly Held[])[] = [this.#aboveRoot];
+    for (let at = parentOrNull(path); at !== null; at = parentOrNull(at)) lists.push(this.#at(at));
+    return lists.flat();
   }
 
   #at(path: string | null): readonly Held[] {
     return path === null ? [] : (this.#byPath.get(path) ?? []);
   }
+
+  #hold(watch: Held): void {
+    const held = this.#byPath.get(watch.path);
+    if (held === undefined) this.#byPath.set(watch.path, [watch]);
+    else held.push(watch);
+  }
+}
+
+function sessionsOf(watches: readonly Held[]): Set<bigint> {
+  return new Set(watches.map(({ session }) => session));
 }

@@ -7,7 +7,7 @@ import type { BlastRadius, SessionList, ZnodeSessions } from '@vivarium/contract
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { type Dashboard, startDashboard } from '../../../src/index.ts';
 import { WatchIndex } from '../../../src/source/sessions/watch-index.ts';
-import { Asker } from '../../asker.ts';
+import { Asker, countOf } from '../../asker.ts';
 import { PageClient } from '../../page-client.ts';
 
 let dataDir: string;
@@ -63,6 +63,11 @@ describe('embedded members', () => {
     const of = (await asker.get('/api/sessions/of?path=/far/up')).json<ZnodeSessions>();
     const watching = of.watchedBy?.flatMap((each) => names.get(each) ?? []).sort();
     expect(watching).toEqual(['above', 'children', 'data']);
+    // The dashboard's own recursive watch is no client's, and a child watch does not fire when data changes.
+    const saved = of.toldOfData?.map((each) => names.get(each)).sort();
+    expect([saved, of.possiblyWatchedBy, of.blind]).toEqual([['above', 'data'], [], []]);
+    const plan = await asker.run('/api/bulk/delete-plan', { path: '/far/up/held' });
+    expect(countOf(plan, 'watches')).toBe(2);
   });
 });
 
@@ -74,7 +79,9 @@ describe('watch index', () => {
     index.add(2n, [{ ...nothing, path: '/a', ofAllBelow: true }]);
     index.add(3n, [{ ...nothing, path: '/a/b', ofNode: true }]);
     index.addTold(4n, ['/ab']);
-    expect(index.toldOfEnd('/ab/c')).toEqual(new Set([1n, 4n]));
+    expect(index.toldOfEnd('/ab/c')).toEqual(new Set([1n]));
+    expect(index.possiblyWatching('/ab/c')).toEqual(new Set([4n]));
+    expect(index.possiblyWatching('/abc')).toEqual(new Set());
     expect(index.toldOfEnd('/a/b/c')).toEqual(new Set([1n, 2n]));
     expect(index.toldOfEnd('/a/b')).toEqual(new Set([1n, 2n, 3n]));
     expect(index.watching('/ab')).toEqual(new Set([1n, 4n]));

@@ -201,7 +201,7 @@ export const en = {
   'config.ask': 'Show watchers',
   'config.askWhy': 'This asks each member for all of its watches, which is slow if there are many.',
   'config.nobody': 'Nobody watches this node.',
-  'config.blind': ({ member, word }) => `Member ${member} does not answer the ${word} command.`,
+  'config.noneListed': 'No watch is listed for this node itself.',
   'config.notTold': 'Watchers unknown: no member returned a list of watches.',
 } satisfies Catalogue;
 

@@ -1,6 +1,7 @@
 import { useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
 import { versionSessionsQuery } from '../../shared/api/sessions.ts';
+import { knowsAllWatches, WatchGaps } from '../../shared/four-letter/watch-gaps.tsx';
 import { useCan } from '../../shared/stores/capabilities.ts';
 import { Button } from '../../shared/ui/button.tsx';
 import { FaultNote } from '../../shared/ui/fault-note.tsx';
@@ -30,7 +31,6 @@ export function Watchers({ path, version, rt }: WatchersProps) {
     ...versionSessionsQuery(path, version),
     enabled: isFree || isAsked,
   });
-  const spots = data?.blind ?? [];
   return (
     <>
       <h3 className={`label ${css.heading}`}>{rt('config.watchers')}</h3>
@@ -44,7 +44,7 @@ export function Watchers({ path, version, rt }: WatchersProps) {
       {data === undefined ? null : data.watchedBy === null ? (
         <p className={css.note}>{rt('config.notTold')}</p>
       ) : data.watchedBy.length === 0 ? (
-        <p className={css.note}>{rt('config.nobody')}</p>
+        <p className={css.note}>{rt(knowsAllWatches(data.blind) ? 'config.nobody' : 'config.noneListed')}</p>
       ) : (
         <ul className={css.watchers}>
           {data.watchedBy.map((session) => (
@@ -54,11 +54,7 @@ export function Watchers({ path, version, rt }: WatchersProps) {
           ))}
         </ul>
       )}
-      {spots.map(({ member, word, line }) => (
-        <p key={`${member} ${word}`} className={css.note}>
-          {rt('config.blind', { member, word })} <span className="mono">{line ?? ''}</span>
-        </p>
-      ))}
+      {data === undefined ? null : <WatchGaps of={data} />}
     </>
   );
 }

@@ -197,6 +197,6 @@ export const zh: Record<keyof typeof en, Message> = {
   'config.ask': '显示 watcher',
   'config.askWhy': '此操作会让每个成员列出其全部 watch，数量多时较慢。',
   'config.nobody': '没有客户端对该节点设有 watch。',
-  'config.blind': ({ member, word }) => `成员 ${member} 没有应答 ${word} 命令。`,
+  'config.noneListed': '列表中没有直接设在该节点上的 watch。',
   'config.notTold': '无法得知谁设置了 watch：没有成员返回 watch 列表。',
 };

@@ -1,4 +1,5 @@
 import type { BlastRadius } from '@vivarium/contract';
+import { knowsAllWatches } from '../../shared/four-letter/watch-gaps.tsx';
 import { visible } from '../../shared/path.ts';
 import { recipeName } from '../../shared/recipes/recipe-name.ts';
 import { PathLink, SessionName } from '../../shared/ui/links.tsx';
@@ -16,9 +17,9 @@ const LISTED = 100;
  */
 export function BlastLists({ blast }: { readonly blast: BlastRadius }) {
   const st = useSessionTexts();
-  const { session, vanishing, told, watches } = blast;
+  const { session, vanishing, told, possiblyTold = [], watches } = blast;
   const count = session.ephemeralCount;
-  const isBlind = session.watchCount === null;
+  const isBlind = count !== 0 && (count === null || !knowsAllWatches(blast.blind));
   const recipes = useHeldRecipes(vanishing.map(({ path }) => path));
   const holdings = holdingsOf(session.alias, recipes);
   return (
@@ -61,6 +62,7 @@ export function BlastLists({ blast }: { readonly blast: BlastRadius }) {
             <SessionName key={alias} session={alias} />
           ))}
         </p>
+        {possiblyTold.length === 0 ? null : <p>{st('possiblyTold', { n: possiblyTold.length })}</p>}
       </section>
       <section className={css.part}>
         <h3>

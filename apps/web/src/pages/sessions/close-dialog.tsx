@@ -1,6 +1,7 @@
 import type { BlastRadius } from '@vivarium/contract';
 import { closeSessionMutation } from '../../shared/api/sessions.ts';
 import { useSubmit } from '../../shared/api/use-submit.ts';
+import { knowsAllWatches } from '../../shared/four-letter/watch-gaps.tsx';
 import { GuardFields, useGuardDraftFor } from '../../shared/guard/guard-fields.tsx';
 import { useTranslate } from '../../shared/i18n/language.ts';
 import { useStore } from '../../shared/store.ts';
@@ -48,7 +49,10 @@ export function CloseDialog({ blast, role, onDone, onClose }: CloseDialogProps) 
       <p data-testid="close-follows">
         {ephemeralCount === null
           ? st('closeUnknown')
-          : st('closeFollows', { ephemerals: ephemeralCount, told: told.length })}
+          : st(ephemeralCount === 0 || knowsAllWatches(blast.blind) ? 'closeFollows' : 'closeFollowsUnsure', {
+              ephemerals: ephemeralCount,
+              told: told.length,
+            })}
         {session.own ? t('between.sentences') + st('closeOwn') : null}
       </p>
       <GuardFields draft={draft} />

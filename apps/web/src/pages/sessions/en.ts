@@ -101,12 +101,14 @@ export const en = {
   told: ({ n }) => `${many(n, 'session gets', 'sessions get')} a watch notification`,
   toldNone: 'No other session gets a watch notification.',
   toldUnknown: 'Cannot tell which sessions would get a watch notification.',
+  possiblyTold: ({ n }) =>
+    `${many(n, 'session watches', 'sessions watch')} a parent of these nodes, and may be notified.`,
   watchedBy: ({ names }) => `watched by ${names}`,
   ownWatches: ({ n }) =>
     Number(n) === 1
       ? 'This session’s watch is removed'
       : `This session’s ${many(n, 'watch is', 'watches are')} removed`,
-  ownWatchesNone: 'This session has no watches.',
+  ownWatchesNone: 'No watch of this session is listed.',
   ownWatchesUnknown: 'This session’s watches are unknown.',
   recipes: 'Locks, elections and groups',
   'holds.lock': ({ path }) => `holds the lock ${path}`,
@@ -120,6 +122,8 @@ export const en = {
   closeOp: ({ alias, member }) => `closeSession ${alias} on member ${member}`,
   closeFollows: ({ ephemerals, told }) =>
     `${many(ephemerals, 'ephemeral node is', 'ephemeral nodes are')} deleted and ${many(told, 'other session is', 'other sessions are')} notified. The closed session’s client gets SESSIONEXPIRED and must open a new session. This cannot be undone.`,
+  closeFollowsUnsure: ({ ephemerals }) =>
+    `${many(ephemerals, 'ephemeral node is', 'ephemeral nodes are')} deleted; how many other sessions are notified is unknown. The closed session’s client gets SESSIONEXPIRED and must open a new session. This cannot be undone.`,
   closeUnknown:
     'This session’s ephemeral nodes are deleted; how many is unknown. Its client gets SESSIONEXPIRED and must open a new session. This cannot be undone.',
   closeOwn: 'This is Vivarium’s own session: the dashboard opens a new one at once.',
@@ -134,6 +138,7 @@ export const en = {
   'of.noOwner': 'not ephemeral, so no session owns it',
   'of.watched': 'watched by',
   'of.unwatched': 'not watched',
+  'of.noneListed': 'no watch listed',
   'of.watchesUnknown': 'watchers unknown',
   'of.close': 'Close',
 } satisfies Catalogue;

@@ -97,9 +97,10 @@ export const zh: Record<keyof typeof en, Message> = {
   told: ({ n }) => `${n} 个会话会收到 watch 通知`,
   toldNone: '没有其他会话会收到 watch 通知。',
   toldUnknown: '无法得知哪些会话会收到 watch 通知。',
+  possiblyTold: ({ n }) => `${n} 个会话在这些节点的上级节点设有 watch，可能收到通知。`,
   watchedBy: ({ names }) => `被 ${names} watch`,
   ownWatches: ({ n }) => `该会话的 ${n} 个 watch 会被移除`,
-  ownWatchesNone: '该会话没有设置 watch。',
+  ownWatchesNone: '列表中没有该会话的 watch。',
   ownWatchesUnknown: '无法得知该会话设置了哪些 watch。',
   recipes: '锁、选主和组',
   'holds.lock': ({ path }) => `持有锁 ${path}`,
@@ -113,6 +114,8 @@ export const zh: Record<keyof typeof en, Message> = {
   closeOp: ({ alias, member }) => `closeSession ${alias}，经由 ${member}`,
   closeFollows: ({ ephemerals, told }) =>
     `${ephemerals} 个临时节点会被删除，另有 ${told} 个会话会收到通知。被关闭会话的客户端将收到 SESSIONEXPIRED，须新建会话。此操作无法撤销。`,
+  closeFollowsUnsure: ({ ephemerals }) =>
+    `${ephemerals} 个临时节点会被删除，无法确定有多少会话会收到通知。被关闭会话的客户端将收到 SESSIONEXPIRED，须新建会话。此操作无法撤销。`,
   closeUnknown:
     '该会话的临时节点会被删除，数量未知。其客户端将收到 SESSIONEXPIRED，须新建会话。此操作无法撤销。',
   closeOwn: '这是 Vivarium 自己的会话：仪表盘会立即新建一个。',
@@ -125,6 +128,7 @@ export const zh: Record<keyof typeof en, Message> = {
   'of.noOwner': '不属于任何会话：它不是临时节点',
   'of.watched': '注册了 watch 的会话',
   'of.unwatched': '没有 watch',
+  'of.noneListed': '未列出 watch',
   'of.watchesUnknown': 'watch 未知',
   'of.close': '关闭',
 };

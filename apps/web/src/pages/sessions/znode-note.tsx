@@ -1,7 +1,7 @@
 import { useQuery } from '@tanstack/react-query';
 import { X } from 'lucide-react';
 import { freshNodeSessionsQuery } from '../../shared/api/sessions.ts';
-import { BlindList } from '../../shared/four-letter/blind-list.tsx';
+import { knowsAllWatches, WatchGaps } from '../../shared/four-letter/watch-gaps.tsx';
 import { visible } from '../../shared/path.ts';
 import { Button } from '../../shared/ui/button.tsx';
 import { FaultNote } from '../../shared/ui/fault-note.tsx';
@@ -33,13 +33,13 @@ export function ZnodeNote({ path, onClose }: { readonly path: string; readonly o
             {data.watchedBy === null
               ? st('of.watchesUnknown')
               : data.watchedBy.length === 0
-                ? st('of.unwatched')
+                ? st(knowsAllWatches(data.blind) ? 'of.unwatched' : 'of.noneListed')
                 : st('of.watched')}
             {data.watchedBy?.map((alias) => (
               <SessionName key={alias} session={alias} />
             ))}
           </span>
-          <BlindList blind={data.blind} />
+          <WatchGaps of={data} />
         </>
       )}
       <Button look="quiet" aria-label={st('of.close')} title={st('of.close')} onClick={onClose}>

@@ -136,10 +136,16 @@ export const en = {
   'delete.done': ({ path }) => `Deleted ${path}`,
 
   'review.watches': ({ n }) =>
-    Number(n) === 0
-      ? 'No client watches this node.'
-      : `${many(n, 'session watches', 'sessions watch')} this node and will be notified.`,
-  'review.watchesUnknown': 'Watches of this node are unknown: wchc is not whitelisted.',
+    `${many(n, 'session watches', 'sessions watch')} this node and will be notified.`,
+  'review.watchesKeeper': ({ n }) =>
+    `${many(n, 'session watches', 'sessions watch')} this node or its children, and may be notified.`,
+  'review.watchesAbove': ({ n }) =>
+    `${many(n, 'session watches', 'sessions watch')} a parent, and will be notified if that watch is recursive.`,
+  'review.watchesNone': 'No client watches the data of this node.',
+  'review.unasked': ({ names }) => `Clients of ${names} may be notified: their watches could not be read.`,
+  'review.membersUnknown': 'Clients of other members may be notified: the list of members is unknown.',
+  'review.watchesBlocked': 'Watches of this node are unknown: wchc is not whitelisted.',
+  'review.watchesUnknown': 'Watches of this node are unknown: no member listed them.',
   'review.badJson': 'The text was valid JSON and no longer is.',
   'review.folded': '$ unchanged lines',
   'review.label': 'What will change',
@@ -180,9 +186,9 @@ export const en = {
   'watches.reading': 'Asking the members…',
   'watches.owner': 'This node belongs to session',
   'watches.none': 'No client watches this node.',
+  'watches.noneListed': 'No watch is listed for this node itself.',
   'watches.some': ({ n }) => `${many(n, 'session watches', 'sessions watch')} this node:`,
   'watches.unknown': 'Cannot tell who watches this node: no member provides its list of watches.',
-  'watches.blind': ({ member, word, cause }) => `Member ${member} does not answer ${word}: ${cause}`,
   'watches.cost': 'Watches are read once when this tab opens, because wchc is costly for the members.',
   'watches.again': 'Refresh',
   'quota.none': 'No quota on this node or its ancestors.',

@@ -6,7 +6,7 @@ export const en = {
   title: 'Watches',
   heading: ({ n, watches }) =>
     n === 0
-      ? 'Nobody watches anything.'
+      ? 'The members report no watches on data.'
       : `${many(n, 'session has', 'sessions have')} ${many(watches, 'watch', 'watches')}.`,
   caption: 'who is notified of changes',
   reading: 'Asking the members…',
@@ -15,9 +15,8 @@ export const en = {
   'total.watches': 'Watches',
   'total.paths': 'Paths watched',
   'total.sessions': 'Sessions with watches',
-  fromWchs: 'from the wchs command on every member',
+  fromWchs: 'from the wchs command, in which ZooKeeper omits one-time watches on children',
   noTotals: 'No member reports its number of watches.',
-  none: 'There are no watches.',
   unasked: 'Watches are listed only on request. Choose how to list them:',
   costly:
     'Listing asks every member for all its watches (wchc). A member with very many watches can stall briefly.',
@@ -34,7 +33,7 @@ export const en = {
   'most.sessions.caption': 'watches are removed when the session ends',
   'most.paths': 'Paths with most watchers',
   'most.paths.caption': 'by number of watching sessions',
-  empty: 'Nobody watches this path.',
+  empty: 'No watch is listed here. Watches on children and recursive watches on a parent may still exist.',
   more: 'The list is not complete.',
   filter: 'Filter listed watches',
   noMatch: 'Nothing matches the filter.',

@@ -166,7 +166,7 @@ function Totals({
         </div>
       ))}
       <div className={css.source}>
-        <dd className="label">{totals.watches === 0 ? wt('none') : wt('fromWchs')}</dd>
+        <dd className="label">{wt('fromWchs')}</dd>
       </div>
     </dl>
   );

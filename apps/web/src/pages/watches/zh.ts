@@ -5,7 +5,7 @@ import type { en } from './en.ts';
 export const zh: Record<keyof typeof en, Message> = {
   title: 'Watch',
   heading: ({ n, watches }) =>
-    n === 0 ? '没有任何 watch。' : `${count(n)} 个会话共注册了 ${count(watches)} 个 watch。`,
+    n === 0 ? '各成员均未报告数据 watch。' : `${count(n)} 个会话共注册了 ${count(watches)} 个 watch。`,
   caption: '谁会收到变更通知',
   reading: '正在查询各成员…',
   readAt: ({ age }) => `${age}读取`,
@@ -13,9 +13,8 @@ export const zh: Record<keyof typeof en, Message> = {
   'total.watches': 'watch 数',
   'total.paths': '被 watch 的路径',
   'total.sessions': '注册了 watch 的会话',
-  fromWchs: '来自每个成员的 wchs 命令',
+  fromWchs: '来自 wchs 命令；ZooKeeper 的统计不含一次性的子节点 watch',
   noTotals: '没有成员提供 watch 数量。',
-  none: '没有任何 watch。',
   unasked: 'watch 需手动列出，请选择列出方式：',
   costly: '此操作会让每个成员列出其全部 watch（wchc）。watch 极多时，成员可能停顿片刻。',
   list: '列出 watch',
@@ -31,7 +30,7 @@ export const zh: Record<keyof typeof en, Message> = {
   'most.sessions.caption': 'watch 随会话结束而失效',
   'most.paths': '被 watch 最多的路径',
   'most.paths.caption': '按注册了 watch 的会话数排序',
-  empty: '此路径没有 watch。',
+  empty: '这里没有列出 watch，但仍可能存在子节点 watch 或上级节点的递归 watch。',
   more: '列表不完整。',
   filter: '筛选已列出的 watch',
   noMatch: '没有匹配的内容。',

@@ -17,6 +17,11 @@ export function BlindList({ blind }: { readonly blind: readonly BlindSpot[] }) {
   const members = useStore(live, (now) => now.ensemble?.members);
   if (blind.length === 0) return null;
   const nameOf = (id: number) => members?.find((each) => each.id === id)?.name ?? String(id);
+  const sentenceOf = (code: string, facts: { member: string; word: string; cause: string }): string => {
+    // These two limit an answer that the member gave.
+    if (code === 'watchesIncomplete' || code === 'membersUnknown') return facts.cause;
+    return wt(code === 'memberNotPolled' ? 'unasked' : 'silent', facts);
+  };
   return (
     <ul className={css.blind} aria-label={wt('blind')} data-testid="blind">
       {joinBlind(blind).map(({ words, cause, reason, line, ids }) => {
@@ -26,7 +31,7 @@ export function BlindList({ blind }: { readonly blind: readonly BlindSpot[] }) {
           <li key={`${word} ${line} ${cause}`}>
             <TriangleAlert size={15} strokeWidth={1.75} aria-hidden="true" />
             {line === null ? (
-              <span>{wt('silent', { member, word, cause: explain({ cause, reason }) })}</span>
+              <span>{sentenceOf(reason.code, { member, word, cause: explain({ cause, reason }) })}</span>
             ) : (
               <>
                 <span>{wt(line.startsWith('<') ? 'refusedByKeeper' : 'refused', { member, word })}</span>

@@ -1,4 +1,5 @@
 import type { Catalogue } from '../i18n/message.ts';
+import { many } from '../i18n/plural.ts';
 import { createTexts } from '../i18n/texts.ts';
 
 export const en = {
@@ -28,6 +29,9 @@ export const en = {
   byAdminServer: ({ word, url }) =>
     `${word} is not allowed as a four-letter command. This answer is from the AdminServer at ${url}`,
   silent: ({ member, word, cause }) => `${member} did not answer ${word}: ${cause}`,
+  unasked: ({ member, word, cause }) => `${member} was not asked for ${word}: ${cause}`,
+  possibleWatchers: ({ n }) =>
+    `${many(n, 'session watches a parent, and is', 'sessions watch a parent, and are')} notified too if that watch is recursive:`,
   blind: 'Blocked or unanswered four-letter commands',
   noEvents: 'This member has had no events since you opened the page.',
 } satisfies Catalogue;

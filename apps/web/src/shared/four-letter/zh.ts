@@ -26,6 +26,8 @@ export const zh: Record<keyof typeof en, Message> = {
   refusedByKeeper: ({ member, word }) => `${member} 禁用了 ${word}。如需启用，请在 <keeper_server> 中设置：`,
   byAdminServer: ({ word, url }) => `四字命令 ${word} 已被禁用，此应答来自 AdminServer：${url}`,
   silent: ({ member, word, cause }) => `${member} 没有应答 ${word}：${cause}`,
+  unasked: ({ member, word, cause }) => `未向 ${member} 查询 ${word}：${cause}`,
+  possibleWatchers: ({ n }) => `${n} 个会话在上级节点设有 watch，若是递归 watch，也会收到通知：`,
   blind: '被禁用或没有应答的四字命令',
   noEvents: '打开页面以来，该成员没有发生任何事件。',
 };

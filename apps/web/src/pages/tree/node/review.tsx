@@ -1,6 +1,4 @@
-import { useQuery } from '@tanstack/react-query';
 import { lazy, useMemo } from 'react';
-import { freshNodeSessionsQuery } from '../../../shared/api/sessions.ts';
 import { type GuardDraft, GuardFields } from '../../../shared/guard/guard-fields.tsx';
 import { formatBytes } from '../../../shared/i18n/format.ts';
 import { useTranslate } from '../../../shared/i18n/language.ts';
@@ -14,6 +12,7 @@ import { savesNull } from './draft.ts';
 import { isJson, layOutJson } from './json/json-layout.ts';
 import { patchJson } from './json/json-patch.ts';
 import css from './node.module.css';
+import { Told } from './told.tsx';
 import { useValueTexts } from './value/en.ts';
 
 const CodeDiff = lazy(async () => ({
@@ -30,7 +29,7 @@ export interface ReviewProps {
   readonly bytes: { readonly before: number; readonly after: number | null };
 }
 
-/** Previews a write: the operation, the expected version, a diff, and how many sessions will get a watch event. */
+/** Previews a write: the operation, the expected version, a diff, and who will or may get a watch event. */
 export function Review({ draft, path, language, guard, formats, bytes }: ReviewProps) {
   const t = useTranslate();
   const nt = useNodeTexts();
@@ -74,17 +73,4 @@ export function Review({ draft, path, language, guard, formats, bytes }: ReviewP
 function formatted(baseText: string, text: string): readonly [string, string] | null {
   const [before, after] = [layOutJson(baseText), layOutJson(text)];
   return before !== null && after !== null && patchJson(baseText, after) === text ? [before, after] : null;
-}
-
-/** Says how many sessions the write will notify. */
-function Told({ path }: { readonly path: string }) {
-  const nt = useNodeTexts();
-  const { data } = useQuery(freshNodeSessionsQuery(path));
-  if (data === undefined) return null;
-  const { watchedBy } = data;
-  return (
-    <span data-testid="told">
-      {watchedBy === null ? nt('review.watchesUnknown') : nt('review.watches', { n: watchedBy.length })}
-    </span>
-  );
 }

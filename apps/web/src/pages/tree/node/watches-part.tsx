@@ -1,7 +1,7 @@
 import { useQuery } from '@tanstack/react-query';
-import type { BlindSpot, NodeView } from '@vivarium/contract';
+import type { NodeView } from '@vivarium/contract';
 import { nodeSessionsQuery } from '../../../shared/api/sessions.ts';
-import { useExplain } from '../../../shared/i18n/language.ts';
+import { knowsAllWatches, WatchGaps } from '../../../shared/four-letter/watch-gaps.tsx';
 import { Button } from '../../../shared/ui/button.tsx';
 import { FaultNote } from '../../../shared/ui/fault-note.tsx';
 import { faultOf } from '../../../shared/wire/fault.ts';
@@ -31,7 +31,7 @@ export function WatchesPart({ node }: { readonly node: NodeView }) {
           {watchedBy === null
             ? nt('watches.unknown')
             : watchedBy.length === 0
-              ? nt('watches.none')
+              ? nt(knowsAllWatches(blind) ? 'watches.none' : 'watches.noneListed')
               : nt('watches.some', { n: watchedBy.length })}
         </p>
         {watchedBy === null ? null : (
@@ -43,7 +43,7 @@ export function WatchesPart({ node }: { readonly node: NodeView }) {
             ))}
           </ul>
         )}
-        <Blind spots={blind} />
+        <WatchGaps of={data} />
         <div className={css.actions}>
           <span className={`label ${css.state}`}>{nt('watches.cost')}</span>
           <Button disabled={isFetching} onClick={() => void refetch()}>
@@ -57,21 +57,4 @@ export function WatchesPart({ node }: { readonly node: NodeView }) {
 
 function Inset({ children }: { readonly children: React.ReactNode }) {
   return <div className={css.sheet}>{children}</div>;
-}
-
-/** Lists the four-letter commands that members did not answer, with the reason. */
-function Blind({ spots }: { readonly spots: readonly BlindSpot[] }) {
-  const nt = useNodeTexts();
-  const explain = useExplain();
-  if (spots.length === 0) return null;
-  return (
-    <ul className={css.blind}>
-      {spots.map(({ member, word, cause, reason, line }) => (
-        <li key={`${member} ${word}`}>
-          {nt('watches.blind', { member, word, cause: explain({ cause, reason }) })}{' '}
-          {line === null ? null : <code className="mono">{line}</code>}
-        </li>
-      ))}
-    </ul>
-  );
 }

@@ -1,0 +1,38 @@
+import { useQuery } from '@tanstack/react-query';
+import type { ZnodeSessions } from '@vivarium/contract';
+import { freshNodeSessionsQuery } from '../../../shared/api/sessions.ts';
+import { useTranslate } from '../../../shared/i18n/language.ts';
+import { useStore } from '../../../shared/store.ts';
+import { useIsKeeper } from '../../../shared/stores/keeper.ts';
+import { live } from '../../../shared/stores/live.ts';
+import { useNodeTexts } from '../en.ts';
+
+/** Says how many sessions a write of a znode's data will or may notify. It says "none" only if that is known. */
+export function Told({ path }: { readonly path: string }) {
+  const t = useTranslate();
+  const nt = useNodeTexts();
+  const isKeeper = useIsKeeper();
+  const members = useStore(live, (now) => now.ensemble?.members);
+  const { data, isError } = useQuery(freshNodeSessionsQuery(path));
+  const nameOf = (id: number): string => members?.find((each) => each.id === id)?.name ?? String(id);
+  const sentencesOf = ({ toldOfData, possiblyWatchedBy = [], blind }: ZnodeSessions): string[] => {
+    if (toldOfData === undefined) {
+      const isBlocked = blind.some(({ line }) => line !== null);
+      return [nt(isBlocked ? 'review.watchesBlocked' : 'review.watchesUnknown')];
+    }
+    // `wchc` omits only child watches, which a change of data does not fire.
+    const gaps = blind.filter(({ reason }) => reason.code !== 'watchesIncomplete');
+    const unasked = gaps.filter(({ reason }) => reason.code !== 'membersUnknown');
+    const names = unasked.map(({ member }) => nameOf(member)).join(t('between.items'));
+    const sentences = [
+      toldOfData.length > 0 &&
+        nt(isKeeper ? 'review.watchesKeeper' : 'review.watches', { n: toldOfData.length }),
+      possiblyWatchedBy.length > 0 && nt('review.watchesAbove', { n: possiblyWatchedBy.length }),
+      gaps.length > 0 && (names === '' ? nt('review.membersUnknown') : nt('review.unasked', { names })),
+    ].filter((each) => each !== false);
+    return sentences.length === 0 ? [nt('review.watchesNone')] : sentences;
+  };
+  if (data === undefined && !isError) return null;
+  const sentences = data === undefined ? [nt('review.watchesUnknown')] : sentencesOf(data);
+  return <span data-testid="told">{sentences.join(t('between.sentences'))}</span>;
+}

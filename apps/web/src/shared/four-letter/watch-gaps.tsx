@@ -1,0 +1,28 @@
+import type { BlindSpot, ZnodeSessions } from '@vivarium/contract';
+import { SessionName } from '../ui/links.tsx';
+import css from './blind-list.module.css';
+import { BlindList } from './blind-list.tsx';
+import { useWordTexts } from './en.ts';
+
+/** Whether the members have reported every watch with its kind, so that an empty list means that nobody watches. */
+export function knowsAllWatches(blind: readonly BlindSpot[]): boolean {
+  return blind.every(({ word }) => word !== 'wchc');
+}
+
+/** Shows who else may watch a znode: the sessions that watch a parent, and what the members did not report. */
+export function WatchGaps({ of: { possiblyWatchedBy = [], blind } }: { readonly of: ZnodeSessions }) {
+  const wt = useWordTexts();
+  return (
+    <>
+      {possiblyWatchedBy.length === 0 ? null : (
+        <p className={css.possible} data-testid="possible-watchers">
+          {wt('possibleWatchers', { n: possiblyWatchedBy.length })}
+          {possiblyWatchedBy.map((alias) => (
+            <SessionName key={alias} session={alias} />
+          ))}
+        </p>
+      )}
+      <BlindList blind={blind} />
+    </>
+  );
+}

@@ -1,0 +1,51 @@
+// @vitest-environment happy-dom
+import { QueryClient, QueryClientProvider } from '@tanstack/react-query';
+import { cleanup, render } from '@testing-library/react';
+import type { BlindSpot, ZnodeSessions } from '@vivarium/contract';
+import { afterEach, expect, it } from 'vitest';
+import { Told } from '../../../src/pages/tree/node/told.tsx';
+import { freshNodeSessionsQuery } from '../../../src/shared/api/sessions.ts';
+
+afterEach(cleanup);
+
+const spot = (member: number, code: string, line: string | null = null): BlindSpot =>
+  ({ member, word: 'wchc', cause: code, reason: { code }, line }) as BlindSpot;
+const LISTED = { watchedBy: [], toldOfData: [], possiblyWatchedBy: [] };
+
+it.each<[string, Partial<ZnodeSessions>, string]>([
+  [
+    'no listed watch',
+    { ...LISTED, blind: [spot(1, 'watchesIncomplete')] },
+    'No client watches the data of this node.',
+  ],
+  [
+    'watches on the node and on a parent',
+    { ...LISTED, toldOfData: ['s-1'], possiblyWatchedBy: ['s-2', 's-3'] },
+    '1 session watches this node and will be notified. 2 sessions watch a parent, and will be notified if that watch is recursive.',
+  ],
+  [
+    'members that were not asked',
+    { ...LISTED, blind: [spot(2, 'memberNotPolled'), spot(3, 'memberStopped')] },
+    'Clients of 2, 3 may be notified: their watches could not be read.',
+  ],
+  [
+    'an unknown list of members',
+    { ...LISTED, blind: [spot(1, 'membersUnknown')] },
+    'Clients of other members may be notified: the list of members is unknown.',
+  ],
+  [
+    'no answer',
+    { blind: [spot(1, 'memberStopped')] },
+    'Watches of this node are unknown: no member listed them.',
+  ],
+])('the review before a save describes %s', (_, answer, text) => {
+  const client = new QueryClient({ defaultOptions: { queries: { enabled: false } } });
+  const sessions = { path: '/a', owner: null, watchedBy: null, blind: [], ...answer };
+  client.setQueryData(freshNodeSessionsQuery('/a').queryKey, sessions);
+  const { getByTestId } = render(
+    <QueryClientProvider client={client}>
+      <Told path="/a" />
+    </QueryClientProvider>,
+  );
+  expect(getByTestId('told').textContent).toBe(text);
+});

@@ -1,0 +1,34 @@
+import { ZooKeeper } from '@vivarium/client';
+import { startServer } from '../../harness/index.ts';
+import { test } from '../reused-page.ts';
+import { editor, expect, treeUrl, Vivarium } from '../vivarium.ts';
+
+test('the review names a recursive watch on a parent, and says "no client" only without one', async ({
+  page,
+}) => {
+  const server = await startServer({ kind: 'vivarium' });
+  const client = new ZooKeeper(server.address);
+  const vivarium = await Vivarium.connectedTo(server.address);
+  const review = async (path: string): Promise<void> => {
+    await vivarium.open(page, treeUrl(path));
+    await editor(page).fill('db2');
+    await editor(page).press('Control+s');
+  };
+  try {
+    for (const path of ['/shop', '/shop/host', '/other']) await client.create(path, 'db1');
+    await client.watchWith('/shop', 'persistentRecursive', () => undefined);
+    await review('/shop/host');
+    await expect(page.getByTestId('told')).toHaveText(
+      '1 session watches a parent, and will be notified if that watch is recursive.',
+    );
+    await page.getByRole('button', { name: 'Watches', exact: true }).click();
+    await expect(page.getByTestId('possible-watchers').getByRole('link')).toHaveCount(1);
+    await expect(page.getByTestId('watches')).toContainText('No watch is listed for this node itself.');
+    await review('/other');
+    await expect(page.getByTestId('told')).toHaveText('No client watches the data of this node.');
+  } finally {
+    await client.close();
+    await vivarium.discard();
+    await server.kill();
+  }
+});
