@@ -22,7 +22,7 @@ export interface KeeperDashboard {
   close(): Promise<void>;
 }
 
-/** Starts a mock ClickHouse Keeper and a dashboard that is connected to it. */
+/** Starts a mock ClickHouse Keeper and a dashboard that is connected to it, but not to the cluster's observer. */
 export async function startKeeperDashboard(): Promise<KeeperDashboard> {
   const dataDir = await mkdtemp(join(tmpdir(), 'vivarium-keeper-'));
   const config = { clientPortAddress: '127.0.0.1', clientPort: '0', '4lw.commands.whitelist': '*' };
@@ -30,7 +30,8 @@ export async function startKeeperDashboard(): Promise<KeeperDashboard> {
     logger: lineLogger(() => undefined),
   });
   const backend = member.clientPort as number;
-  const keeper = await Keeper.start({ backend, release: '25.8.10.7' });
+  const cluster = [1, 2].map((id) => ({ id, endpoint: `127.0.0.1:${9233 + id}`, isLearner: id === 2 }));
+  const keeper = await Keeper.start({ backend, release: '25.8.10.7', members: cluster });
   const members = [{ id: 1, host: '127.0.0.1', port: keeper.port, name: 'keeper-1' }];
   const serving = await serve({
     port: 0,

@@ -1,4 +1,5 @@
 import { join } from 'node:path';
+import { setTimeout as delay } from 'node:timers/promises';
 import { ZooKeeper } from '@vivarium/client';
 import type {
   JobView,
@@ -185,4 +186,32 @@ it('gives a parent on ClickHouse Keeper that has lost a child no latest time of 
     ['held', expect.any(Number)],
     ['later', expect.any(Number)],
   ]);
+});
+
+describe('a clean-up on ClickHouse Keeper', () => {
+  const preview = (path: string, days: number) =>
+    asker.run('/api/bulk/cleanup-plan', { path, rule: { days, anyChildless: true } });
+
+  it('keeps a parent whose old lock was released just now', async () => {
+    for (const path of ['', '/released', '/released/lock', '/untouched']) await other.create(`/clean${path}`);
+    const ageMs = 100;
+    await delay(2 * ageMs);
+    await other.delete('/clean/released/lock');
+    const items = await asker.items((await preview('/clean', ageMs / 86_400_000)).id);
+    const pathsOf = (wanted: string) => items.filter(({ what }) => what === wanted).map(({ path }) => path);
+    expect([pathsOf('delete'), pathsOf('undated')]).toEqual([['/clean/untouched'], ['/clean/released']]);
+  });
+
+  it('leaves a parent that was used after the preview, and its undo restores the counters', async () => {
+    await other.create('/sweep');
+    await converted('/sweep/idle', 20);
+    await used('/sweep/busy', 1);
+    const plan = await preview('/sweep', 0);
+    await nextNumber('/sweep/busy');
+    const job = await asker.run('/api/bulk/cleanup', { plan: plan.id, guard });
+    expect((await other.getChildren('/sweep')).children).toEqual(['busy']);
+    const undone = (await asker.post('/api/undo', { id: job.undo?.id, guard })).json<UndoResult>();
+    await asker.until(undone.job ?? '');
+    expect(await nextNumber('/sweep/idle')).toBe(20);
+  });
 });

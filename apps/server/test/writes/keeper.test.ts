@@ -9,7 +9,7 @@ import type {
   ZnodeSessions,
 } from '@vivarium/contract';
 import { digestIdOf } from '@vivarium/jute';
-import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest';
+import { afterAll, beforeAll, expect, it } from 'vitest';
 import { Keeper } from '../../../../e2e/harness/keeper.ts';
 import { type Asker, countOf } from '../asker.ts';
 import { type KeeperDashboard, startKeeperDashboard } from '../keeper-dashboard.ts';
@@ -142,8 +142,6 @@ it('sends ClickHouse Keeper only the operations that its feature flags enable', 
 });
 
 it('names a member of the cluster that is not in the connect string among the gaps of a list of watches', async () => {
-  const second = await Keeper.start({ backend: page.backend, id: 2, role: 'follower' });
-  onTestFinished(() => second.close());
   const gaps = async () =>
     (await asker.get('/api/sessions/of?path=/ch'))
       .json<ZnodeSessions>()

@@ -33,6 +33,9 @@ export function queueFacts(
   aliasOf: AliasOf,
 ): QueueFacts {
   const items = names.filter((name) => lineName(name) !== null);
+  // ClickHouse Keeper also raises `cversion` when an item is written, which would look like items that come and go.
+  const isBlurred = stat.isKeeper === true && [...nodes.values()].some((node) => node.stat.version > 0);
+  if (isBlurred) memory.forgetRates();
   const rates = memory.rates(stat.cversion, stat.numChildren, nowMs);
   return {
     kind: 'queue',

@@ -103,6 +103,11 @@ export class RecipeMemory {
     return [...this.published];
   }
 
+  /** Makes `rates` start again with the next sample. */
+  forgetRates(): void {
+    this.samples.length = 0;
+  }
+
   /**
    * Returns the items added and removed per second, over at most the last ten seconds. Both follow from the queue node:
    * `cversion` counts creates plus deletes of children, and `depth` is creates minus deletes.

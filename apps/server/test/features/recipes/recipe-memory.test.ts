@@ -1,5 +1,7 @@
 import { expect, it } from 'vitest';
+import { queueFacts } from '../../../src/features/recipes/member-facts.ts';
 import { RecipeMemory } from '../../../src/features/recipes/recipe-memory.ts';
+import { NO_STAT } from '../../../src/writes/jobs/read-subtree.ts';
 
 const reign = (token: string, fromMs: number) => ({
   name: token,
@@ -59,4 +61,19 @@ it('recipe memory computes rates from the cversion, and starts again for a recre
   expect(memory.rates(20, 6, 2_000)).toEqual({ in: 3, out: 2, overMs: 2_000 });
   expect(memory.rates(20, 6, 60_000)).toMatchObject({ in: 0, out: 0 });
   expect(memory.rates(2, 2, 61_000)).toBeNull();
+});
+
+it.each([
+  [0, 5],
+  [1, null],
+])('a queue on ClickHouse Keeper whose item has version %i has the rate %s', (version, rate) => {
+  const memory = new RecipeMemory(0);
+  const name = 'qn-0000000000';
+  const nodes = new Map([[name, { name, path: `/q/${name}`, stat: { ...NO_STAT, version }, data: null }]]);
+  const read = (cversion: number, nowMs: number) => {
+    const stat = { ...NO_STAT, cversion, numChildren: 1, isKeeper: true } as const;
+    return queueFacts({ stat, names: [name], nodes, claims: null }, memory, nowMs, String);
+  };
+  read(1, 0);
+  expect(read(21, 2_000).inPerSecond).toBe(rate);
 });

@@ -81,6 +81,14 @@ describe('counters', () => {
     expect(((lock()?.dueMs ?? 0) - NOW_MS) / 1_000).toBeCloseTo(5_000, -2);
   });
 
+  it('of ClickHouse Keeper are reported by their upper bound, and as uncertain', async () => {
+    const { bench, after } = await benchOf(counterOverflow, {
+      '/converted': { cversion: MAX - 500, isKeeper: true },
+    });
+    expect(await after(0)).toEqual(['now counter-overflow /converted sequence']);
+    expect(bench.findings[0]?.evidence.en).toContain('At least 500 of');
+  });
+
   it('of an application get no advice to create the znode again', async () => {
     const nodes = { '/t/replicas': {}, '/t/block_numbers/all': { cversion: -9_996 } };
     const { bench, after } = await benchOf(counterOverflow, nodes);

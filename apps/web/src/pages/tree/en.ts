@@ -101,6 +101,8 @@ export const en = {
   'stat.mtime': 'Data last set',
   'stat.version': 'Data changes',
   'stat.cversion': 'Child list changes',
+  'stat.pzxid.keeper': 'Last child created in txn',
+  'stat.cversion.keeper': 'Writes of children',
   'stat.aversion': 'ACL changes',
   'stat.owner': 'Owner session',
   'stat.length': 'Size of data',

@@ -99,6 +99,8 @@ export const zh: Record<keyof typeof en, Message> = {
   'stat.mtime': '最近写数据时间',
   'stat.version': '数据写入',
   'stat.cversion': '子节点变更',
+  'stat.pzxid.keeper': '最近建子节点的事务',
+  'stat.cversion.keeper': '子节点写入',
   'stat.aversion': 'ACL 设置',
   'stat.owner': '所属会话',
   'stat.length': '数据大小',

@@ -19,7 +19,7 @@ export const counterOverflow = defineRule({
   limit: 90,
   needs: { treeTrends },
   check({ treeTrends: { followed, walked, atMs } }, { limit }) {
-    const found = followed.flatMap(({ path, counters, owner }) =>
+    const found = followed.flatMap(({ path, stat, counters, owner }) =>
       counters.flatMap(({ name, value, trend }): Found[] => {
         const left = COUNTER_MAX - value;
         const percent = (100 * value) / COUNTER_MAX;
@@ -27,8 +27,9 @@ export const counterOverflow = defineRule({
         const due = dueIn(left, percent >= 50 || (trend?.spanMs ?? 0) >= 6 * HOUR_MS ? trend : null, atMs);
         const level = levelOf(left, (due.dueMs ?? Number.POSITIVE_INFINITY) - atMs, percent >= limit);
         if (level === null) return [];
+        const isBound = name === 'sequence' && stat.isKeeper === true;
         const words = say((t) =>
-          t.counterOverflow.found({ path, name, left, owner, perSecond: trend?.perSecond ?? null }),
+          t.counterOverflow.found({ path, name, left, owner, isBound, perSecond: trend?.perSecond ?? null }),
         );
         return [
           {

@@ -76,13 +76,20 @@ export const en = {
       left: number;
       perSecond: number | null;
       owner: Owner | null;
+      /** True if only an upper bound of the counter is known. */
+      isBound: boolean;
     }): Wording => ({
-      text: `The ${COUNTERS[v.name].name} of ${v.path} ${v.left > 0 ? 'is running out' : v.left === 0 ? 'is used up' : 'has overflowed'}`,
-      evidence:
-        v.left <= 0
+      text: `The ${COUNTERS[v.name].name} of ${v.path} ${v.isBound ? 'may be running out' : v.left > 0 ? 'is running out' : v.left === 0 ? 'is used up' : 'has overflowed'}`,
+      evidence: v.isBound
+        ? `ClickHouse Keeper does not show it. At least ${count(Math.max(0, v.left))} of 2,147,483,647 are left.`
+        : v.left <= 0
           ? 'It has reached 2,147,483,647, the largest 32-bit number.'
           : `${count(v.left)} of 2,147,483,647 are left. ${v.perSecond === null ? 'Its rate is not known yet.' : `It rises by ${count(60 * v.perSecond)} a minute.`}`,
-      source: v.name === 'sequence' ? 'Stat: (unsigned cversion + numChildren) / 2' : `Stat: ${v.name}`,
+      source: v.isBound
+        ? 'Stat: unsigned cversion, an upper bound'
+        : v.name === 'sequence'
+          ? 'Stat: (unsigned cversion + numChildren) / 2'
+          : `Stat: ${v.name}`,
       consequence: COUNTERS[v.name].consequence,
       fix:
         v.owner === null

@@ -64,12 +64,17 @@ export const zh: typeof en = {
   counterOverflow: {
     title: 'znode 的 32 位计数器',
     found: (v) => ({
-      text: `${v.path} 的${COUNTERS[v.name].name}${v.left > 0 ? '即将用尽' : v.left === 0 ? '已用尽' : '已溢出'}`,
-      evidence:
-        v.left <= 0
+      text: `${v.path} 的${COUNTERS[v.name].name}${v.isBound ? '可能即将用尽' : v.left > 0 ? '即将用尽' : v.left === 0 ? '已用尽' : '已溢出'}`,
+      evidence: v.isBound
+        ? `ClickHouse Keeper 不提供该计数器的值。上限为 2,147,483,647，至少还剩 ${count(Math.max(0, v.left))}。`
+        : v.left <= 0
           ? '已达到 32 位整数的最大值 2,147,483,647。'
           : `上限为 2,147,483,647，还剩 ${count(v.left)}。${v.perSecond === null ? '增长速度尚未测得。' : `每分钟增加 ${count(60 * v.perSecond)}。`}`,
-      source: v.name === 'sequence' ? 'Stat：(无符号 cversion + numChildren) / 2' : `Stat：${v.name}`,
+      source: v.isBound
+        ? 'Stat：无符号 cversion，实际值不会更高'
+        : v.name === 'sequence'
+          ? 'Stat：(无符号 cversion + numChildren) / 2'
+          : `Stat：${v.name}`,
       consequence: COUNTERS[v.name].consequence,
       fix:
         v.owner === null

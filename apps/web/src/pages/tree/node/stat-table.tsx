@@ -31,11 +31,16 @@ export function StatTable({ stat }: { readonly stat: StatView }) {
   const rows: readonly (readonly [string, string, ReactNode, string | number])[] = [
     ['czxid', nt('stat.czxid'), zxid(stat.czxid), stat.czxid],
     ['mzxid', nt('stat.mzxid'), zxid(stat.mzxid), stat.mzxid],
-    ['pzxid', nt('stat.pzxid'), zxid(stat.pzxid), stat.pzxid],
+    ['pzxid', nt(isKeeper ? 'stat.pzxid.keeper' : 'stat.pzxid'), zxid(stat.pzxid), stat.pzxid],
     ['ctime', nt('stat.ctime'), time(stat.ctimeMs), stat.ctimeMs],
     ['mtime', nt('stat.mtime'), time(stat.mtimeMs), stat.mtimeMs],
     ['version', nt('stat.version'), times(stat.version), stat.version],
-    ['cversion', nt('stat.cversion'), times(stat.cversion), stat.cversion],
+    [
+      'cversion',
+      nt(isKeeper ? 'stat.cversion.keeper' : 'stat.cversion'),
+      times(stat.cversion),
+      stat.cversion,
+    ],
     ['aversion', nt('stat.aversion'), times(stat.aversion), stat.aversion],
     [
       'ephemeralOwner',
