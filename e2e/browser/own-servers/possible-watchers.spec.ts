@@ -24,8 +24,10 @@ test('the review names a recursive watch on a parent, and says "no client" only 
     await page.getByRole('button', { name: 'Watches', exact: true }).click();
     await expect(page.getByTestId('possible-watchers').getByRole('link')).toHaveCount(1);
     await expect(page.getByTestId('watches')).toContainText('No watch is listed for this node itself.');
+    await page.setViewportSize({ width: 390, height: 780 });
     await review('/other');
     await expect(page.getByTestId('told')).toHaveText('No client watches the data of this node.');
+    await expect(page.getByTestId('told')).toBeInViewport();
   } finally {
     await client.close();
     await vivarium.discard();

@@ -45,6 +45,8 @@ export const RELEASED_TEXTS: Samples = {
     [{ at: 'ch1:9234', seconds: null }, 'the leader has heard nothing from ch1:9234'],
   ],
   memberStopped: [[{}, 'the member does not run now']],
+  memberNotPolled: [[{}, 'it is not in the connect string']],
+  membersUnknown: [[{}, 'The list of members is unknown, so some may not have been asked']],
   watchesIncomplete: [
     [{}, 'wchc tells neither watches on children nor which watches are recursive: more sessions may be told'],
   ],

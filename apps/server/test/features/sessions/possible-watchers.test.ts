@@ -62,7 +62,7 @@ describe('the watches of an ensemble', () => {
     own: bigint[] = [],
   ): SessionSources {
     const port = Number(page.member.split(':')[1]);
-    const words = new FourLetterClient({ members: [{ id: 1, host: '127.0.0.1', port }] });
+    const words = new FourLetterClient({ members: [{ id: 1, name: 'one', host: '127.0.0.1', port }] });
     return new SessionSources({
       words,
       chroot,

@@ -17,6 +17,7 @@ export const en = {
   'total.sessions': 'Sessions with watches',
   fromWchs: 'from the wchs command, in which ZooKeeper omits one-time watches on children',
   noTotals: 'No member reports its number of watches.',
+  none: 'No watches are listed.',
   unasked: 'Watches are listed only on request. Choose how to list them:',
   costly:
     'Listing asks every member for all its watches (wchc). A member with very many watches can stall briefly.',

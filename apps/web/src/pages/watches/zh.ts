@@ -15,6 +15,7 @@ export const zh: Record<keyof typeof en, Message> = {
   'total.sessions': '注册了 watch 的会话',
   fromWchs: '来自 wchs 命令；ZooKeeper 的统计不含一次性的子节点 watch',
   noTotals: '没有成员提供 watch 数量。',
+  none: '没有列出任何 watch。',
   unasked: 'watch 需手动列出，请选择列出方式：',
   costly: '此操作会让每个成员列出其全部 watch（wchc）。watch 极多时，成员可能停顿片刻。',
   list: '列出 watch',

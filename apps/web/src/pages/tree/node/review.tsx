@@ -51,9 +51,7 @@ export function Review({ draft, path, language, guard, formats, bytes }: ReviewP
       <p className={`mono ${css.op}`}>
         {nt('editor.expects', { path: visible(path), version: draft.baseVersion })}
       </p>
-      <p className="label">
-        {nt('editor.size', sizes)} · <Told path={path} />
-      </p>
+      <p className="label">{nt('editor.size', sizes)}</p>
       {wasJson ? <p className={css.warn}>{nt('review.badJson')}</p> : null}
       <Part fallback={<div className={css.code} />}>
         <CodeDiff
@@ -64,6 +62,8 @@ export function Review({ draft, path, language, guard, formats, bytes }: ReviewP
           folded={nt('review.folded')}
         />
       </Part>
+      {/* Below the diff, because a phone scrolls to Save and hides what is above. */}
+      <Told path={path} />
       <GuardFields draft={guard} />
     </div>
   );

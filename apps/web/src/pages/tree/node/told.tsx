@@ -6,6 +6,7 @@ import { useStore } from '../../../shared/store.ts';
 import { useIsKeeper } from '../../../shared/stores/keeper.ts';
 import { live } from '../../../shared/stores/live.ts';
 import { useNodeTexts } from '../en.ts';
+import css from './node.module.css';
 
 /** Says how many sessions a write of a znode's data will or may notify. It says "none" only if that is known. */
 export function Told({ path }: { readonly path: string }) {
@@ -32,7 +33,11 @@ export function Told({ path }: { readonly path: string }) {
     ].filter((each) => each !== false);
     return sentences.length === 0 ? [nt('review.watchesNone')] : sentences;
   };
-  if (data === undefined && !isError) return null;
+  if (data === undefined && !isError) return <p className={css.told}>{nt('watches.reading')}</p>;
   const sentences = data === undefined ? [nt('review.watchesUnknown')] : sentencesOf(data);
-  return <span data-testid="told">{sentences.join(t('between.sentences'))}</span>;
+  return (
+    <p className={css.told} data-testid="told">
+      {sentences.join(t('between.sentences'))}
+    </p>
+  );
 }
