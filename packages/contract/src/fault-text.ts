@@ -294,7 +294,7 @@ export const FAULT_TEXTS = {
     next: 'Confirm that they should be deleted too. They cannot be restored.',
   },
   SUBTREE_CHANGED: {
-    meaning: 'The subtree has changed since it was counted. Nothing was written.',
+    meaning: 'The znodes have changed since the preview. Nothing was written.',
     next: 'Review it again before you continue.',
   },
   LISTING_GONE: {

@@ -166,10 +166,11 @@ export type UploadResult = Static<typeof uploadResult>;
  * Starts an `importPlan` job, the dry run of an import. `target` replaces the root path of the file. Parents that exist
  * neither in the file nor in the ensemble are created too.
  *
- * The job's `counts` are: create, change, same, conflict, skipped (ephemeral nodes), failed (unreadable entries). A
- * conflict is an existing node that cannot be changed, because it is ephemeral or of another kind.
+ * The job's `counts` are: create, change, same, conflict, skipped (ephemeral nodes), failed (entries that cannot
+ * be read or written). A conflict is an existing node that cannot be changed, because it is ephemeral or of another kind.
  *
- * A value that is masked for the user is not compared: it counts as `change`, and its item's `detail` is `MASKED`.
+ * The `detail` of a `change` is `data`, `acl` or `data acl`. A value that is masked for the user is not compared: it counts
+ * as `change`, and its `detail` is `MASKED`.
  *
  * The job lists every entry as an item, except those counted as `same`. For an unreadable line, the item's `detail` has
  * `BAD_UPLOAD`, the line number and an `IMPORT_FAILURES` code.

@@ -106,7 +106,12 @@ export class Job {
       digest: this.#digest,
       fault: this.#fault,
       fileBytes: this.#fileBytes,
-      canResume: isOver && this.#state !== 'done' && RESUMABLE.includes(kind),
+      // The same plan would meet the same changes again.
+      canResume:
+        isOver &&
+        this.#state !== 'done' &&
+        this.#fault?.code !== 'SUBTREE_CHANGED' &&
+        RESUMABLE.includes(kind),
       undo: this.#undo,
       ...(this.#plan === null ? {} : { plan: this.#plan }),
     };

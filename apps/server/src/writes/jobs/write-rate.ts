@@ -1,18 +1,22 @@
 /** The rate is measured over the last `SPAN_MS`. The remaining time is estimated only after `SETTLED_MS` of work. */
 const SPAN_MS = 5_000;
 const SETTLED_MS = 2_000;
+/** Work within this time shares a mark, so that a fast job needs few. */
+const MARK_MS = 20;
 
 /** Measures the speed of work over the last seconds. */
 export class WriteRate {
   readonly #startMs: number;
-  #marks: { readonly atMs: number; readonly by: number }[] = [];
+  #marks: { readonly atMs: number; by: number }[] = [];
 
   constructor(nowMs: number) {
     this.#startMs = nowMs;
   }
 
   add(by: number, nowMs: number): void {
-    this.#marks.push({ atMs: nowMs, by });
+    const last = this.#marks.at(-1);
+    if (last !== undefined && nowMs - last.atMs < MARK_MS) last.by += by;
+    else this.#marks.push({ atMs: nowMs, by });
     if (this.#marks.length > 1_000) this.#forget(nowMs);
   }
 

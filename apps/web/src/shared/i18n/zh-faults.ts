@@ -200,7 +200,10 @@ export const zhFaults: Record<FaultCode, FaultText> = {
     meaning: '子树中有临时节点，它们所属的会话仍然存活。',
     next: '请确认将它们一并删除。删除后无法恢复。',
   },
-  SUBTREE_CHANGED: { meaning: '子树在统计之后发生了变化。没有写入任何内容。', next: '请重新核对后再继续。' },
+  SUBTREE_CHANGED: {
+    meaning: '这些节点在预览之后发生了变化。没有写入任何内容。',
+    next: '请重新核对后再继续。',
+  },
   PAST_NOT_KEPT: { meaning: 'Vivarium 没有这一时刻的记录。', next: '请选择更晚的时刻，或返回实时视图。' },
   LISTING_GONE: { meaning: '子节点列表已过期。', next: '请刷新表格后重新选择。' },
   PARTLY_DONE: { meaning: '任务只完成了一部分写入。', next: '结果中列出了每个未处理的节点及其原因。' },
