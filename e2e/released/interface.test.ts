@@ -12,9 +12,10 @@ import { DashboardClient } from '../harness/dashboard-client.ts';
 import { freePort } from '../harness/free-port.ts';
 import { startServe, terminate, Vivarium } from '../harness/vivarium-up.ts';
 import { accepts, runVivarium } from './command-line.ts';
+import of32d2700 from './interface-32d2700.json' with { type: 'json' };
 // The public interfaces of the released commits. Later releases may only extend them, so never remove an entry.
 import released from './interface-43779e6.json' with { type: 'json' };
-import names from './interface-48787fe.json' with { type: 'json' };
+import of48787fe from './interface-48787fe.json' with { type: 'json' };
 import { exportNames, fieldNames, type OpenApi, routeNames, type Schema } from './names.ts';
 
 const missing = (then: readonly string[], now: Iterable<string>): string[] => {
@@ -152,7 +153,10 @@ describe('of 43779e6', () => {
   });
 });
 
-describe('of 48787fe', () => {
+describe.each([
+  ['48787fe', of48787fe],
+  ['32d2700', of32d2700],
+])('of %s', (_, names) => {
   it.each(Object.entries(names.commands))(
     '"%s" still accepts its verbs and flags',
     async (command, words) => {
