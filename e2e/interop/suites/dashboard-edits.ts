@@ -1,5 +1,13 @@
+import { deepStrictEqual } from 'node:assert';
 import type { ZooKeeper } from '@vivarium/client';
-import type { CreateResult, ImportPlanBody, SessionList, SetResult, UndoOffer } from '@vivarium/contract';
+import type {
+  CreateResult,
+  ImportPlanBody,
+  PlanRows,
+  SessionList,
+  SetResult,
+  UndoOffer,
+} from '@vivarium/contract';
 import type { DashboardClient } from '../../harness/dashboard-client.ts';
 
 const GUARD = { reviewed: true };
@@ -92,6 +100,38 @@ export async function bulk(dashboard: DashboardClient, other: ZooKeeper): Promis
   const importPlan = await dashboard.job('/api/transfer/import-plan', planned);
   await dashboard.job('/api/transfer/import', { plan: importPlan.id, overwrite: false, guard: GUARD });
   await expectTree(other, '/imported');
+}
+
+/** Imports over a restricted subtree, in which another client writes after the preview. */
+export async function plannedImport(dashboard: DashboardClient, other: ZooKeeper): Promise<void> {
+  const acl = [
+    { scheme: 'world', id: 'anyone', perms: 1 },
+    { scheme: 'ip', id: '127.0.0.0/8', perms: 31 },
+  ];
+  for (const path of ['/pay', '/pay/db', '/pay/host']) await other.create(path, 'old', { acl });
+  const file = 'db: new\nhost: new\nkeys:\n  token: example\n';
+  const { upload } = await dashboard.post<{ upload: string }>(
+    '/api/transfer/upload',
+    file,
+    'application/x-ndjson',
+  );
+  const plan = await dashboard.job('/api/transfer/import-plan', { upload, target: '/pay' });
+  const { rows } = await dashboard.get<PlanRows>('/api/jobs/plan', { id: plan.id });
+  deepStrictEqual(rows.map(({ op, path, warnings }) => [op, path, ...warnings].join(' ')).sort(), [
+    'change /pay/db',
+    'change /pay/host',
+    'create /pay/keys',
+    'create /pay/keys/token',
+  ]);
+  await other.setData('/pay/db', 'hotfix');
+  const job = await dashboard.job('/api/transfer/import', { plan: plan.id, overwrite: true, guard: GUARD });
+  deepStrictEqual(job.fault?.code, 'PARTLY_DONE');
+  expectText('/pay/host', await readWith(other, '/pay/host'), 'new');
+  for (const path of ['/pay/keys', '/pay/keys/token']) deepStrictEqual((await other.getACL(path)).acl, acl);
+  await undo(dashboard, job.undo);
+  expectText('/pay/db', await readWith(other, '/pay/db'), 'hotfix');
+  expectText('/pay/host after the undo', await readWith(other, '/pay/host'), 'old');
+  deepStrictEqual(await other.exists('/pay/keys'), null);
 }
 
 /** Deletes the znodes that `bulk` left behind, so that `bulk` can run again on the same tree. */

@@ -9,7 +9,7 @@ import {
 } from '../../harness/index.ts';
 import { Vivarium } from '../../harness/vivarium-up.ts';
 import type { Suite, SuiteReport } from '../report.ts';
-import { bulk, creation, edit, listsSessions } from './dashboard-edits.ts';
+import { bulk, creation, edit, listsSessions, plannedImport } from './dashboard-edits.ts';
 import { killLeader } from './killed-leader.ts';
 
 /** The latest patch release of each minor version of Apache ZooKeeper on Maven Central. */
@@ -100,6 +100,9 @@ async function withVersion(report: SuiteReport, version: string): Promise<void> 
     await check('modes are those of srvr', () => sameModes(dashboard, ensemble));
     await check('browse, create, set, delete and undo', () => edit(dashboard, other));
     await check('copy, delete with its undo, export and import of a subtree', () => bulk(dashboard, other));
+    await check('an import writes what its plan showed, and keeps a later write', () =>
+      plannedImport(dashboard, other),
+    );
     await check("another client's session is listed", () => listsSessions(dashboard));
     await check(
       `at most ${NEW_CONNECTIONS_MAX} new connections per member in ${IDLE_MS / 1_000} s of idling`,

@@ -39,6 +39,7 @@ function drills(name, counts, ...args) {
 const LOAD_DRILLS = ['slow-disk', 'counter-overflow', 'read-storm', 'failed-writes'];
 const SOAK_SECONDS = process.env.VIVARIUM_SOAK_SECONDS ?? '3600';
 const STORM_FRAMES = 500_000;
+const PLAN_RUNS = 100;
 const HUNT_SEEDS = 600;
 const DAY_HOURS = 24;
 
@@ -119,6 +120,14 @@ export const STAGES = [
     seeds: 20,
     counts: { 'simulated runs of 10 minutes': 20 },
     arguments: sim(3, 1, 20, '--hand-over'),
+  },
+  {
+    name: 'bulk writes against a second client',
+    units: 5,
+    seeds: 1,
+    counts: { 'random scenarios for each kind of write': PLAN_RUNS },
+    environment: (seed) => ({ VIVARIUM_PLAN_SEED: `${seed}`, VIVARIUM_PLAN_RUNS: `${PLAN_RUNS}` }),
+    arguments: () => vitest('apps/server/test/writes/plans/second-writer'),
   },
   {
     name: 'hostile clients of a member',

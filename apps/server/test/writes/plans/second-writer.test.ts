@@ -232,6 +232,11 @@ async function play(kind: string, { before: nodes, wanted, inJob, inUndo }: Scen
         : rival.touched.some((each) => isWithin(each, path)) || (keepsCopy && isWithin(path, there)));
     if (!isExcused) expect(end[path], path).toEqual(before[path]);
   }
+  await Promise.all(
+    Object.keys(end)
+      .reverse()
+      .map((path) => zk.delete(path)),
+  );
 }
 
 it.each(Object.keys(PREVIEWS))(
