@@ -43,7 +43,7 @@ export class StepRunner {
   readonly #closed = new Map<string, Obstacle>();
   /** Znodes that keep a child because its delete failed. */
   readonly #occupied = new Set<string>();
-  /** Parents of the znodes that could not be created. */
+  /** Parents of the znodes that could not be created and are still missing. */
   readonly incomplete = new Set<string>();
 
   constructor(job: Job, tools: Tools, ledger: UndoLedger, maker: TreeMaker, outcome: Outcome) {
@@ -170,7 +170,7 @@ export class StepRunner {
     this.#outcome.obstruct(step.path, obstacle);
     if (step.op === 'delete' && obstacle.is === 'failed') this.#occupied.add(parentOf(step.path));
     if (step.op !== 'create') return;
-    this.incomplete.add(parentOf(step.path));
+    if (now === null) this.incomplete.add(parentOf(step.path));
     if (!this.#mayEnter(step, now))
       this.#closed.set(step.path, obstacle.is === 'changed' ? changed('PARENT_CHANGED') : failed('NONODE'));
   }

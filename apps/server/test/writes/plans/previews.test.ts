@@ -88,6 +88,24 @@ describe('a change after the preview', () => {
     expect(await readTree(zk, '/cut')).toEqual(pay('/cut', 'hotfix', OPEN));
   });
 
+  it('does not keep the undo of a delete from setting the final ACL of the parent', async () => {
+    await plant(zk, pay('/back', 'db1', RESTRICTED));
+    const { id, digest } = await asker.run('/api/bulk/delete-plan', { path: '/back' });
+    const deleted = await asker.run('/api/bulk/delete', { plan: id, digest });
+    onRequest = async (request) => {
+      if (request.readInt32BE(4) !== OpCode.create2 || !request.includes('/back/db')) return;
+      onRequest = async () => undefined;
+      await expect.poll(() => zk.exists('/back')).not.toBeNull();
+      await zk.create('/back/db', 'theirs');
+    };
+    const { job } = (await asker.post('/api/undo', { id: deleted.id })).json<UndoResult>();
+    expect(endOf(await asker.until(job ?? ''))).toBe('done PARTLY_DONE');
+    expect(await readTree(zk, '/back')).toEqual({
+      '/back': { data: 'x', acl: RESTRICTED },
+      '/back/db': { data: 'theirs', acl: OPEN },
+    });
+  });
+
   it('keeps the undo of a move from deleting the only copy', async () => {
     await plant(zk, pay('/old', 'db1', OPEN));
     const move = await asker.run('/api/bulk/copy', { kind: 'move', path: '/old', target: '/new' });
