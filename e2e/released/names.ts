@@ -6,6 +6,8 @@ export interface Schema {
   readonly const?: unknown;
   readonly enum?: readonly unknown[];
   readonly properties?: Readonly<Record<string, Schema>>;
+  readonly patternProperties?: Readonly<Record<string, Schema>>;
+  readonly additionalProperties?: Schema | boolean;
   readonly required?: readonly string[];
   readonly items?: Schema;
   readonly anyOf?: readonly Schema[];
@@ -30,14 +32,16 @@ export interface OpenApi {
 }
 
 /**
- * Returns the fields of a JSON Schema as `a`, `a.b` and `a[].b`, and their fixed values as `a=value`.
+ * Returns the fields of a JSON Schema as `a`, `a.b`, `a[].b` and, in a map, `a.*.b`, and their fixed values as `a=value`.
  * @param root the document in which `$ref` is resolved
  */
 export function fieldNames(schema: Schema, root: object = schema, path = ''): string[] {
   const { $ref, properties = {}, items, anyOf = [], oneOf = [], allOf = [] } = schema;
   const values = schema.enum ?? (schema.const === undefined ? [] : [schema.const]);
   const variants = [...anyOf, ...oneOf, ...allOf, ...($ref === undefined ? [] : [resolve($ref, root)])];
+  const entries = [...Object.values(schema.patternProperties ?? {}), schema.additionalProperties];
   return [
+    ...entries.flatMap((entry) => (typeof entry === 'object' ? fieldNames(entry, root, `${path}.*`) : [])),
     ...values.map((value) => `${path}=${value}`),
     ...variants.flatMap((variant) => fieldNames(variant, root, path)),
     ...(items === undefined ? [] : fieldNames(items, root, `${path}[]`)),

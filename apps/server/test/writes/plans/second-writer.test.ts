@@ -177,7 +177,7 @@ function expectTruthful(job: JobView | null, after: Tree, rows: readonly PlanRow
   }
 }
 
-async function play(kind: string, { before: nodes, wanted, inJob, inUndo }: Scenario): Promise<void> {
+async function runScenario(kind: string, { before: nodes, wanted, inJob, inUndo }: Scenario): Promise<void> {
   runs += 1;
   const root = `/run${runs}`;
   const [here, there] = [`${root}/here`, `${root}/there`];
@@ -243,7 +243,7 @@ it.each(Object.keys(PREVIEWS))(
   '%s and its undo lose no write of a second client, and write only what the plan lists',
   (kind) =>
     fc.assert(
-      fc.asyncProperty(scenario, (values) => play(kind, values)),
+      fc.asyncProperty(scenario, (values) => runScenario(kind, values)),
       { seed: SEED, numRuns: RUNS, endOnFailure: true },
     ),
   3_600_000,
