@@ -1,7 +1,7 @@
 import type { Locator, Page } from '@playwright/test';
 import { OPEN_ACL, type ZooKeeper } from '@vivarium/client';
 import { expectClean } from './page-checks.ts';
-import { expect, test, treeUrl, type Vivarium } from './vivarium.ts';
+import { expect, keepMessages, test, treeUrl, type Vivarium } from './vivarium.ts';
 
 const NAMES = ['__proto__', 'constructor', '中文 节点', '100%25', '<script>alert(1)', 'a b', 'ü€'];
 
@@ -141,4 +141,32 @@ test('an import that replaces ACLs warns that access widens', async ({ page, viv
   await expect(dialog.getByTestId('job')).toHaveAttribute('data-state', 'done');
   await other.sync('/');
   expect((await other.getACL('/pay')).acl).toEqual(OPEN_ACL);
+});
+
+test('the Undo of a message says first that it would widen ACLs', async ({ page, vivarium, other }) => {
+  await keepMessages(page);
+  await other.create('/pay', 'x');
+  await vivarium.open(page, treeUrl('/pay'));
+  await expect(page.getByTestId('node-version')).toBeVisible();
+  await page.getByRole('button', { name: 'All actions' }).click();
+  await page.getByRole('menuitem', { name: 'Import…' }).click();
+  const dialog = page.getByRole('dialog');
+  const node = { path: '/pay', text: 'y', acl: ['world:anyone:r', 'ip:127.0.0.1:cdrwa'] };
+  const lines = [STAGING[0], node, { end: true, nodes: 1, missed: [] }];
+  const buffer = Buffer.from(lines.map((line) => `${JSON.stringify(line)}\n`).join(''));
+  await dialog.getByLabel('File').setInputFiles({ name: 'pay.jsonl', mimeType: 'text/plain', buffer });
+  await dialog.getByRole('button', { name: 'Upload and compare' }).click();
+  await dialog.getByLabel('Overwrite existing nodes').check();
+  await dialog.getByLabel('Replace their ACLs too').check();
+  await expect(dialog.locator('[data-op=change]')).toHaveText(/data and ACL$/);
+  await dialog.getByRole('button', { name: /^Import \(/ }).click();
+  await expect(dialog.getByTestId('job')).toHaveAttribute('data-state', 'done');
+  await dialog.getByRole('button', { name: 'Close' }).click();
+  const toast = page.getByTestId('toast');
+  await toast.getByRole('button', { name: 'Undo' }).click();
+  await expect(toast).toContainText('it would give 1 znode a wider ACL again');
+  await other.sync('/');
+  expect((await other.getACL('/pay')).acl).toEqual(RESTRICTED);
+  await toast.getByRole('button', { name: 'Undo anyway' }).click();
+  await expect.poll(async () => (await other.getACL('/pay')).acl).toEqual(OPEN_ACL);
 });

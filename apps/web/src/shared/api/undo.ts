@@ -13,6 +13,7 @@ export const undoQuery = (id: string) =>
 
 /** Sends an undo from a toast, which outlives the component that made the write. */
 export const sendUndo = (body: UndoBody) => post('/api/undo', body);
+export const readUndo = (id: string) => get('/api/undo', { id });
 
 export const undoMutation = mutationOptions({
   mutationFn: sendUndo,

@@ -51,6 +51,8 @@ export const en = {
   'protected.is': ({ prefix }) => `Everything at or below ${prefix} is protected.`,
   'protected.type': ({ prefix }) => `Type ${prefix} to confirm`,
   undo: 'Undo',
+  'undo.wider': ({ n }) => `Not undone yet: it would give ${many(n, 'znode', 'znodes')} a wider ACL again.`,
+  'undo.anyway': 'Undo anyway',
   undone: 'Undone',
   'undo.incomplete': 'Not everything was undone. The Jobs page shows what was left, and why.',
   undoing: 'Undo started. The Jobs page shows its progress.',

@@ -1,6 +1,6 @@
 import type { JobView, UndoOffer, WriteGuard } from '@vivarium/contract';
 import { UNDO_OFFER_MS } from '@vivarium/contract';
-import { sendUndo } from '../api/undo.ts';
+import { readUndo, sendUndo } from '../api/undo.ts';
 import { useFaultText } from '../i18n/language.ts';
 import { live } from '../stores/live.ts';
 import { say } from '../ui/toast.ts';
@@ -9,7 +9,7 @@ import { useGuardTexts } from './en.ts';
 
 /**
  * Shows a message about a finished write, with an Undo button for ten seconds. The undo fails if the node has changed
- * since the write.
+ * since the write. An undo that would widen ACLs says so first, and needs a second click.
  */
 export function useOfferUndo() {
   const t = useGuardTexts();
@@ -19,9 +19,18 @@ export function useOfferUndo() {
       say(text);
       return;
     }
-    const undo = async (): Promise<void> => {
+    const undo = async (mayWiden: boolean): Promise<void> => {
       try {
-        // Undo needs no second confirmation. The user already confirmed the original write, which includes typing the
+        const { wider = 0 } = mayWiden ? {} : await readUndo(offer.id);
+        if (wider > 0) {
+          say(
+            t('undo.wider', { n: wider }),
+            { text: t('undo.anyway'), run: () => void undo(true) },
+            UNDO_OFFER_MS,
+          );
+          return;
+        }
+        // Undo needs no second review. The user already confirmed the original write, which includes typing the
         // path prefix if the path is protected.
         const { job } = await sendUndo({ id: offer.id, guard: { ...guard, reviewed: true } });
         say(t(job === null ? 'undone' : 'undoing'));
@@ -33,7 +42,7 @@ export function useOfferUndo() {
         say(t('undo.failed', { code: fault.code, meaning: faultText(fault).meaning }));
       }
     };
-    say(text, { text: t('undo'), run: () => void undo() }, UNDO_OFFER_MS);
+    say(text, { text: t('undo'), run: () => void undo(false) }, UNDO_OFFER_MS);
   };
 }
 

@@ -49,6 +49,8 @@ export const zh: Record<keyof typeof en, Message> = {
   'protected.is': ({ prefix }) => `${prefix} 及其下的所有节点都受保护。`,
   'protected.type': ({ prefix }) => `输入 ${prefix} 以确认`,
   undo: '撤销',
+  'undo.wider': ({ n }) => `尚未撤销：撤销会重新放宽 ${n} 个节点的 ACL。`,
+  'undo.anyway': '仍然撤销',
   undone: '已撤销',
   'undo.incomplete': '未能全部撤销，详情和原因见“任务”页。',
   undoing: '已开始撤销，可在“任务”页查看进度。',
