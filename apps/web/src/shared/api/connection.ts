@@ -9,13 +9,20 @@ export const connectionQuery = queryOptions({
   queryFn: ({ signal }) => get('/api/connections', {}, signal),
 });
 
-/** Replaces fields of the cached connection, if there is one. */
+/** Replaces fields of the cached connection. A response that is on its way may be older, so it is requested again. */
 export function updateConnection(queries: QueryClient, fields: Partial<ConnectionView>): void {
-  queries.setQueryData(connectionQuery.queryKey, (known) => known && { ...known, ...fields });
+  const { queryKey } = connectionQuery;
+  const isLoading = queries.isFetching({ queryKey }) > 0;
+  queries.setQueryData(queryKey, (known) => known && { ...known, ...fields });
+  if (isLoading) void invalidateConnection(queries);
 }
 
-export const invalidateConnection = (queries: QueryClient) =>
-  queries.invalidateQueries({ queryKey: connectionQuery.queryKey });
+export async function invalidateConnection(queries: QueryClient): Promise<void> {
+  const { queryKey } = connectionQuery;
+  // Invalidating alone keeps a first request that is still on its way.
+  await queries.cancelQueries({ queryKey });
+  await queries.invalidateQueries({ queryKey });
+}
 
 /** Disk usage of the data folder. */
 export const storageQuery = queryOptions({
