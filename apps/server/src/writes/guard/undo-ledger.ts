@@ -21,6 +21,7 @@ export class UndoLedger {
   readonly #file: LedgerFile | null;
   readonly #done: Inverse[] = [];
   #written: ReadonlySet<string> | undefined;
+  #created: ReadonlySet<string> | undefined;
 
   /** `file` is null for a job whose undo steps are too large to store, or whose earlier steps are damaged. */
   constructor(file: LedgerFile | null) {
@@ -48,6 +49,19 @@ export class UndoLedger {
       ),
     );
     return this.#written.has(`${version} ${path}`);
+  }
+
+  /** Whether an earlier run of the job is known to have created a znode. */
+  createdEarlier(path: string): boolean {
+    this.#created ??= new Set(
+      this.#file?.earlier.flatMap((step) => (step.op === 'delete' && step.czxid !== null ? step.path : [])),
+    );
+    return this.#created.has(path);
+  }
+
+  /** False if the earlier runs of the job are known to have deleted nothing. */
+  get mayHaveDeleted(): boolean {
+    return this.#file?.earlier.some(({ op }) => op === 'create') ?? true;
   }
 
   async close(): Promise<UndoOffer | null> {

@@ -58,6 +58,8 @@ class Run {
   readonly #outcome: Outcome;
   readonly #runner: StepRunner;
   readonly #batchSize: number;
+  /** Whether an earlier run of the job may have deleted some of the znodes itself. */
+  readonly #hasDeleted: boolean;
   readonly #batch = new Map<string, WriteStep>();
   #counters: CounterStep[] = [];
   #hasCreates = false;
@@ -81,6 +83,7 @@ class Run {
     this.#options = options;
     this.#outcome = new Outcome(job, job.spec.kind as WritingJob, options.onSettled ?? (() => undefined));
     this.#runner = new StepRunner(job, tools, ledger, maker, this.#outcome);
+    this.#hasDeleted = steps.isResumed && ledger.mayHaveDeleted;
     this.#batchSize = Math.min(WRITES_AT_ONCE, Math.ceil((options.perSecond ?? Infinity) / 10));
   }
 
@@ -133,17 +136,15 @@ class Run {
   /** Whether all znodes of a subtree are as planned. If not, reports all of them as left alone. */
   async #isIntact(steps: readonly DeleteStep[]): Promise<boolean> {
     const job = this.#job;
-    const { isResumed } = this.#steps;
     await catchUp(job, this.#maker);
     const obstacles = await inParallel(
       steps,
       WRITES_AT_ONCE,
       async ({ path, expects }): Promise<Obstacle | null> => {
         const stat = await job.patiently(() => this.#maker.tree.stat(path));
-        // An earlier run of the job has deleted some of the znodes itself.
-        if (typeof stat === 'string') return stat === 'NONODE' && !isResumed ? changed(stat) : null;
+        if (typeof stat === 'string') return stat === 'NONODE' && !this.#hasDeleted ? changed(stat) : null;
         const code = mismatch(
-          isResumed && expects.numChildren !== 0 ? withoutChildren(expects) : expects,
+          this.#hasDeleted && expects.numChildren !== 0 ? withoutChildren(expects) : expects,
           stat,
         );
         return code === null ? null : changed(code);

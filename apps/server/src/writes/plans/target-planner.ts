@@ -80,6 +80,7 @@ export class TargetPlanner {
       return state === 'new' || state === 'absent' ? null : this.#options.read(path);
     });
     for (const [at, node] of nodes.entries()) {
+      if (node.isImplied && this.#parents.has(node.path)) continue;
       const now = found[at] ?? null;
       this.#options.onCompared?.(node, now);
       const parent = this.#plan(node, now);

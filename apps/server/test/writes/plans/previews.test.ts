@@ -36,6 +36,9 @@ async function preview(file: string, options: object = {}): Promise<JobView> {
 
 const carryOut = ({ id }: JobView): Promise<JobView> =>
   asker.run('/api/transfer/import', { plan: id, overwrite: true });
+/** A client sends the older operation until it knows the server's version. */
+const isCreate = (request: Buffer): boolean =>
+  [OpCode.create, OpCode.create2].some((op) => op === request.readInt32BE(4));
 const endOf = ({ state, fault }: JobView): string => `${state} ${fault?.code ?? ''}`.trim();
 
 describe('a change after the preview', () => {
@@ -93,7 +96,7 @@ describe('a change after the preview', () => {
     const { id, digest } = await asker.run('/api/bulk/delete-plan', { path: '/back' });
     const deleted = await asker.run('/api/bulk/delete', { plan: id, digest });
     onRequest = async (request) => {
-      if (request.readInt32BE(4) !== OpCode.create2 || !request.includes('/back/db')) return;
+      if (!isCreate(request) || !request.includes('/back/db')) return;
       onRequest = async () => undefined;
       await expect.poll(() => zk.exists('/back')).not.toBeNull();
       await zk.create('/back/db', 'theirs');
@@ -257,6 +260,38 @@ describe('a preview', () => {
     const job = await asker.run('/api/bulk/delete', { plan: id, digest });
     await zk.delete('/parent');
     expect((await asker.get(`/api/undo?id=${job.id}`)).json<UndoView>().missingParents).toEqual(['/parent']);
+  });
+});
+
+describe('a resumed job', () => {
+  /** Starts a copy or a move of 100 children, and cancels it after its first batch. */
+  async function halfDone(kind: string, path: string): Promise<string> {
+    const children = Array.from({ length: 100 }, (_, at) => [`${path}/n${100 + at}`, { data: '', acl: OPEN }]);
+    await plant(zk, { [path]: { data: '', acl: OPEN }, ...Object.fromEntries(children) });
+    const started = asker.start('/api/bulk/copy', { kind, path, target: `${path}-to` });
+    onRequest = async (request) => {
+      if (!isCreate(request)) return;
+      onRequest = async () => undefined;
+      await asker.post('/api/jobs/cancel', { id: (await started).id });
+    };
+    const { id, state } = await asker.until((await started).id);
+    expect(state).toBe('cancelled');
+    return id;
+  }
+
+  it('does not bring back a znode that another client has deleted since the first run made it', async () => {
+    const id = await halfDone('copy', '/again');
+    await zk.delete('/again-to/n100');
+    const job = await asker.run('/api/jobs/resume', { id });
+    expect(await asker.items(id)).toMatchObject([{ path: '/again-to/n100', detail: 'NONODE' }]);
+    expect([endOf(job), (await zk.exists('/again-to'))?.numChildren]).toEqual(['done PARTLY_DONE', 99]);
+  });
+
+  it('does not move a subtree from which another client has deleted a znode meanwhile', async () => {
+    const id = await halfDone('move', '/paused');
+    await zk.delete('/paused/n199');
+    expect(endOf(await asker.run('/api/jobs/resume', { id }))).toBe('failed SUBTREE_CHANGED');
+    expect([(await zk.exists('/paused'))?.numChildren, await zk.exists('/paused-to/n199')]).toEqual([99, null]);
   });
 });
 
