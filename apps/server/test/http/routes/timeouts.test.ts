@@ -99,6 +99,7 @@ describe('request time limit', () => {
       'GET /api/files/repair-plan',
       'GET /api/files/report',
       'GET /api/jobs/file',
+      'GET /api/jobs/plan',
       'GET /api/past/changes',
       'GET /api/past/children',
       'GET /api/past/members',
