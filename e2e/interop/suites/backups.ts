@@ -55,7 +55,8 @@ async function backUpApache(report: SuiteReport): Promise<void> {
     const check = async (source: string, isExact: boolean, ...more: string[]): Promise<void> => {
       const made = await verified(...more);
       assert.deepEqual([made.source, made.isExact], [source, isExact]);
-      await expectSameTree(join(to, made.id), zk);
+      // Of Keeper's counter only the upper bound `cversion` is known, which also counts the delete.
+      await expectSameTree(join(to, made.id), zk, source === 'walk' ? 4 : 3);
     };
     await report.check('from the AdminServer', () =>
       check('admin', true, ...flags, '--admin-port', adminPort),
@@ -81,7 +82,8 @@ async function backUpApache(report: SuiteReport): Promise<void> {
   }
 }
 
-async function expectSameTree(folder: string, zk: ZooKeeper): Promise<void> {
+/** @param counter the number that the next sequential child of /app gets in the copy; 3 in the original */
+async function expectSameTree(folder: string, zk: ZooKeeper, counter: number): Promise<void> {
   const dir = freshDirectory('from-backup');
   cpSync(folder, join(dir, 'data'), { recursive: true });
   const server = await startServer({
@@ -94,12 +96,14 @@ async function expectSameTree(folder: string, zk: ZooKeeper): Promise<void> {
   try {
     await copy.connect();
     for (const path of PATHS) {
-      assert.deepEqual(await copy.getData(path), await zk.getData(path));
-      assert.deepEqual(await copy.getACL(path), await zk.getACL(path));
+      const [{ data, stat: original }, { acl }] = await Promise.all([zk.getData(path), zk.getACL(path)]);
+      const stat = path === '/app' ? { ...original, cversion: 2 * counter - original.numChildren } : original;
+      assert.deepEqual(await copy.getData(path), { data, stat });
+      assert.deepEqual(await copy.getACL(path), { acl, stat });
     }
     assert.equal(
       (await copy.create('/app/n-', null, { mode: 'persistentSequential' })).path,
-      '/app/n-0000000003',
+      `/app/n-000000000${counter}`,
     );
   } finally {
     await copy.close();

@@ -106,7 +106,7 @@ export async function bulk(dashboard: DashboardClient, other: ZooKeeper): Promis
 export async function plannedImport(dashboard: DashboardClient, other: ZooKeeper): Promise<void> {
   const acl = [
     { scheme: 'world', id: 'anyone', perms: 1 },
-    { scheme: 'ip', id: '127.0.0.0/8', perms: 31 },
+    { scheme: 'ip', id: '127.0.0.1', perms: 31 },
   ];
   for (const path of ['/pay', '/pay/db', '/pay/host']) await other.create(path, 'old', { acl });
   const file = 'db: new\nhost: new\nkeys:\n  token: example\n';

@@ -101,7 +101,8 @@ export class StepRunner {
 
   #verdictOf(step: WriteStep, now: Live): Verdict {
     const { author, spec } = this.#job;
-    if (step.op === 'create' && now === null && this.#ledger.createdEarlier(step.path)) return changed('NONODE');
+    if (step.op === 'create' && now === null && this.#ledger.createdEarlier(step.path))
+      return changed('NONODE');
     // A resumed job may compare what it has written itself, and an undo compares no value of the user's.
     const isOwn = now !== null && now !== 'NOAUTH' && this.#ledger.wroteEarlier(step.path, now.stat.version);
     return judgeStep(step, now, isOwn || spec.kind === 'undo' || !this.#tools.hides(author, step.path));

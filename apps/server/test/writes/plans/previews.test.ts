@@ -266,7 +266,10 @@ describe('a preview', () => {
 describe('a resumed job', () => {
   /** Starts a copy or a move of 100 children, and cancels it after its first batch. */
   async function halfDone(kind: string, path: string): Promise<string> {
-    const children = Array.from({ length: 100 }, (_, at) => [`${path}/n${100 + at}`, { data: '', acl: OPEN }]);
+    const children = Array.from({ length: 100 }, (_, at) => [
+      `${path}/n${100 + at}`,
+      { data: '', acl: OPEN },
+    ]);
     await plant(zk, { [path]: { data: '', acl: OPEN }, ...Object.fromEntries(children) });
     const started = asker.start('/api/bulk/copy', { kind, path, target: `${path}-to` });
     onRequest = async (request) => {
@@ -291,7 +294,10 @@ describe('a resumed job', () => {
     const id = await halfDone('move', '/paused');
     await zk.delete('/paused/n199');
     expect(endOf(await asker.run('/api/jobs/resume', { id }))).toBe('failed SUBTREE_CHANGED');
-    expect([(await zk.exists('/paused'))?.numChildren, await zk.exists('/paused-to/n199')]).toEqual([99, null]);
+    expect([(await zk.exists('/paused'))?.numChildren, await zk.exists('/paused-to/n199')]).toEqual([
+      99,
+      null,
+    ]);
   });
 });
 

@@ -1,6 +1,10 @@
 import { QueryClient, QueryObserver } from '@tanstack/react-query';
 import { expect, it, onTestFinished } from 'vitest';
-import { connectionQuery, invalidateConnection, updateConnection } from '../../../src/shared/api/connection.ts';
+import {
+  connectionQuery,
+  invalidateConnection,
+  updateConnection,
+} from '../../../src/shared/api/connection.ts';
 
 it.each([
   ['a change', (queries: QueryClient) => updateConnection(queries, { label: 'new' })],
