@@ -7,6 +7,9 @@ import { endEnsembles, newFolder } from './ensemble-fixture.ts';
 
 afterEach(endEnsembles);
 
+/** Above the ports of embedded ensembles, which other tests may take between two layouts, and below ephemeral ones. */
+const QUIET_PORTS = 31_500;
+
 const ports = (members: Awaited<ReturnType<typeof layOut>>): number[] =>
   members.flatMap(({ clientPort, quorumPort, electionPort }) => [clientPort, quorumPort, electionPort]);
 
@@ -24,14 +27,14 @@ describe('the layout of an embedded ensemble', () => {
 
   it('stays the same after a restart', async () => {
     const folder = newFolder();
-    const first = await layOut(folder, { voters: 5, observers: 0 }, true);
+    const first = await layOut(folder, { voters: 5, observers: 0 }, true, {}, QUIET_PORTS);
     expect(await layOut(folder, null, true)).toEqual(first);
     expect(await layOut(folder, { voters: 5, observers: 0 }, false)).toEqual(first);
   });
 
   it('replaces only those ports that other programs use', async () => {
     const folder = newFolder();
-    const first = await layOut(folder, { voters: 3, observers: 0 }, true);
+    const first = await layOut(folder, { voters: 3, observers: 0 }, true, {}, QUIET_PORTS);
     const taken = first[1]?.electionPort as number;
     const server = createServer();
     await new Promise<void>((resolve) => server.listen(taken, '127.0.0.1', resolve));
