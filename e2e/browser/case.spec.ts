@@ -3,7 +3,7 @@ import { expect, test } from './vivarium.ts';
 
 mayRepeat('waits for the drawing to follow the tree');
 
-test('the overview shows znodes created by other clients and links to the tree', async ({
+test('the overview shows znodes created by other clients and links to the tree @journey', async ({
   page,
   vivarium,
   other,

@@ -36,7 +36,7 @@ async function expectLed(page: Page): Promise<void> {
   await expect(page.getByTestId('verdict')).toHaveAttribute('data-kind', 'led');
 }
 
-test('killing the leader from the page shows the new modes, the failover times, and its return', async ({
+test('killing the leader from the page shows the new modes, the failover times, and its return @journey', async ({
   page,
   vivarium,
 }) => {

@@ -4,7 +4,7 @@ import { confirm, expect, test } from './vivarium.ts';
 
 mayRepeat('elections take a random time');
 
-test('a failover is replayed, compared with another, saved as a file and opened again', async ({
+test('a failover is replayed, compared with another, saved as a file and opened again @journey', async ({
   page,
   vivarium,
 }) => {

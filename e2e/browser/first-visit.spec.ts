@@ -3,7 +3,7 @@ import { amber, expect, pressAtOnce, row, test, treeUrl, Vivarium } from './viva
 
 mayRepeat('compares the page with figures that are polled');
 
-test('the printed URL opens the overview, and a shortcut opens the tree', async ({
+test('the printed URL opens the overview, and a shortcut opens the tree @journey', async ({
   page,
   vivarium,
   strays,

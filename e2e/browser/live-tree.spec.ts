@@ -20,7 +20,7 @@ function marksOf(page: Page, path: string) {
   );
 }
 
-test('changes by other clients appear without a reload', async ({ page, vivarium, other }) => {
+test('changes by other clients appear without a reload @journey', async ({ page, vivarium, other }) => {
   await other.create('/live');
   await vivarium.open(page, treeUrl('/live/box'));
   await expect(row(page, '/live')).toBeVisible();

@@ -15,7 +15,7 @@ async function recording(vivarium: Vivarium): Promise<void> {
   await expect.poll(streaming).toBe(true);
 }
 
-test('a changed znode and a deleted subtree are found in the past and restored', async ({
+test('a changed znode and a deleted subtree are found in the past and restored @journey', async ({
   page,
   vivarium,
   other,

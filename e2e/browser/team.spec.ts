@@ -105,7 +105,7 @@ test('actions that a role lacks are disabled and say why', async ({ page }) => {
   await screenshots(page, 'locked');
 });
 
-test('the second person sees the plan before approving, and the author cannot approve', async ({
+test('the second person sees the plan before approving, and the author cannot approve @journey', async ({
   page,
   other,
 }) => {

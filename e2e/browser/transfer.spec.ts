@@ -95,7 +95,7 @@ async function previewStaging(page: Page, vivarium: Vivarium, other: ZooKeeper):
   return dialog;
 }
 
-test('an import keeps ACLs, and lists a znode that changed after the preview', async ({
+test('an import keeps ACLs, and lists a znode that changed after the preview @journey', async ({
   page,
   vivarium,
   other,

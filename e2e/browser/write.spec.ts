@@ -1,7 +1,7 @@
 import { gzipSync } from 'node:zlib';
 import { editor, expect, keepMessages, row, test, treeUrl } from './vivarium.ts';
 
-test('a node is created, edited after a review of the exact operation, and deleted', async ({
+test('a node is created, edited after a review of the exact operation, and deleted @journey', async ({
   page,
   vivarium,
   other,

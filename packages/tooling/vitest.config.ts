@@ -2,6 +2,7 @@ import { availableParallelism } from 'node:os';
 import { fileURLToPath } from 'node:url';
 import { configDefaults, defineConfig, type Plugin } from 'vitest/config';
 import { system } from './scripts/steps/run.mjs';
+import { SLOW_TESTS } from './test-stages.ts';
 
 const root = fileURLToPath(new URL('../..', import.meta.url));
 const ALL = ['packages/*/test/**/*.test.ts', 'apps/*/test/**/*.test.{ts,tsx}', 'e2e/released/*.test.ts'];
@@ -14,6 +15,13 @@ const QUICK = [
 /** Tests that need a process of their own: the fuzz tests measure memory, and the faked systems patch `node:fs`. */
 const ISOLATED = ['packages/engine/test/fuzz/*.test.ts', 'packages/platform/test/branches.test.ts'];
 const isQuick = process.env.VIVARIUM_QUICK === '1';
+/** `main` for `npm test`, or a stage of `npm run test:slow`. Without it, all files can be selected. */
+const stage = process.env.VIVARIUM_STAGE;
+const slow = Object.entries(SLOW_TESTS);
+const ofOtherStages =
+  stage === undefined ? [] : slow.flatMap(([name, files]) => (name === stage ? [] : files));
+const ofStage = slow.find(([name]) => name === stage)?.[1];
+const isolated = ISOLATED.filter((files) => ofStage?.includes(files) ?? !ofOtherStages.includes(files));
 /** `npm test` sets this after it has built everything. */
 const isBuilt = process.env.VIVARIUM_BUILT === '1';
 const conditions = [...(isBuilt ? [] : ['@vivarium/source']), 'module', 'node', 'default'];
@@ -65,13 +73,13 @@ export default defineConfig({
         test: {
           name: 'shared',
           execArgv: process.env.VIVARIUM_NODE_FLAGS?.match(/\S+/g) ?? [],
-          include: isQuick ? QUICK : ALL,
-          exclude: [...configDefaults.exclude, ...ISOLATED],
+          include: isQuick ? QUICK : (ofStage ?? ALL),
+          exclude: [...configDefaults.exclude, ...ISOLATED, ...ofOtherStages],
         },
       },
-      ...(isQuick
+      ...(isQuick || isolated.length === 0
         ? []
-        : [{ extends: true as const, test: { name: 'isolated', include: ISOLATED, isolate: true } }]),
+        : [{ extends: true as const, test: { name: 'isolated', include: isolated, isolate: true } }]),
     ],
   },
 });

@@ -54,7 +54,9 @@ async function useHealthPage(page: Page): Promise<void> {
   await expect(heading).toContainText('1 problem needs action now.');
 }
 
-test('the Overview and Health name a stopped member, and what to do without a quorum', async ({ page }) => {
+test('the Overview and Health name a stopped member, and what to do without a quorum @journey', async ({
+  page,
+}) => {
   const vivarium = await Vivarium.start();
   const other = await vivarium.client();
   await other.create('/orchard');

@@ -1,0 +1,74 @@
+import { mkdtempSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { browserAdvice, testBrowser } from './browser.mjs';
+import { memoryFolder } from './memory-folder.mjs';
+import { bin, node } from './run.mjs';
+
+/**
+ * V8 flags for the processes of the tests, which are too short-lived to profit from early optimization or from
+ * returning memory. They save a tenth of the CPU time. Only Node.js 20 gets them, because an unknown flag is an error.
+ */
+const NODE_20_FLAGS = [
+  '--interrupt-budget=1000000',
+  '--no-memory-reducer',
+  '--single-threaded-gc',
+  '--no-flush-bytecode',
+  '--min-semi-space-size=16',
+  '--initial-old-space-size=256',
+];
+const nodeFlags = process.version.startsWith('v20.') ? NODE_20_FLAGS : [];
+process.env.VIVARIUM_NODE_FLAGS = nodeFlags.join(' ');
+
+/** The tag in the titles of the browser tests that `npm test` runs. */
+export const JOURNEY = '@journey';
+
+const newReport = () => join(mkdtempSync(join(tmpdir(), 'vivarium-test-')), 'report.json');
+
+/** Runs vitest with further arguments and environment variables, and adds its results to `tally`. */
+export async function runUnitTests(tally, args, env) {
+  const report = newReport();
+  const code = await node(
+    [
+      bin('vitest/vitest.mjs'),
+      'run',
+      '--config=packages/tooling/vitest.config.ts',
+      '--reporter=default',
+      '--reporter=json',
+      `--outputFile.json=${report}`,
+      ...args,
+    ],
+    { env: { ...process.env, ...env } },
+  );
+  tally.addReport('vitest', report, code);
+}
+
+/** Runs Playwright with further arguments, and adds its results to `tally`. Without a browser, it ends the process. */
+export async function runBrowserTests(tally, args) {
+  const chromium = await testBrowser();
+  if (chromium === null) {
+    tally.addFailure('browser tests: not run for lack of a browser');
+    tally.close(browserAdvice());
+  }
+  const report = newReport();
+  const code = await node(
+    [
+      ...nodeFlags,
+      bin('@playwright/test/cli.js'),
+      'test',
+      '--config=e2e/browser/playwright.config.ts',
+      '--reporter=list,json',
+      ...args,
+    ],
+    {
+      env: {
+        ...process.env,
+        TMPDIR: memoryFolder() ?? tmpdir(),
+        VIVARIUM_CHROMIUM: chromium,
+        PLAYWRIGHT_JSON_OUTPUT_NAME: report,
+        PLAYWRIGHT_SKIP_BROWSER_DOWNLOAD: '1',
+      },
+    },
+  );
+  tally.addReport('Playwright', report, code);
+}
