@@ -56,7 +56,7 @@ const planRow = Type.Object(
       Type.Literal('none'),
     ]),
     path: znodePath,
-    /** What the znode must still be for a `change` or a `delete`. A `create` expects that it is absent. */
+    /** The expected state of the znode for a `change` or a `delete`. A `create` expects that it is absent. */
     expects: Type.Optional(Type.Object({ czxid: orNull(hex64), version: orNull(version) }, closed)),
     /** `before` is null for a new znode, and in an undo. */
     data: Type.Optional(Type.Object({ before: orNull(planValue), after: planValue }, closed)),

@@ -13,7 +13,7 @@ export const WRITES_AT_ONCE = 64;
 
 /** A write of a job. If its reply is lost, `checkOutcome` checks whether the write was applied. */
 export interface JobWrite<T> extends Omit<PlannedWrite<T>, 'write' | 'before' | 'madePath'> {
-  /** What the znode must still be, beyond the version that the server checks. */
+  /** The expected state of the znode, beyond the version that the server checks. */
   readonly expects?: Expected;
   readonly write: (client: ZooKeeper) => Promise<T>;
   /**

@@ -20,7 +20,7 @@ export interface Obstacle {
 }
 
 /**
- * What to do with a step. `same`: the znode already is what the step would make it, for example after an earlier run of
+ * The decision on a step. `same`: the znode already is what the step would make it, for example after an earlier run of
  * the job. Of a change, only its data or its ACL may be `due`.
  */
 export type Verdict =

@@ -2,7 +2,7 @@ import type { Job } from '../jobs/job.ts';
 import type { Tools } from '../jobs/works/tools.ts';
 import type { LeftOut, Step } from './step.ts';
 
-/** What a planner works with. `job` is a preview, or a job that writes and was started without one. */
+/** The inputs of a planner. `job` is a preview, or a job that writes and was started without one. */
 export interface Planning {
   readonly job: Job;
   readonly tools: Tools;
@@ -12,7 +12,7 @@ export interface Planning {
 /** Adds the steps of one kind of job to a draft. It writes nothing to the ensemble. */
 export type Planner = (planning: Planning) => Promise<void>;
 
-/** Where a draft keeps its counts and its list: a preview job, or a `Counts` that nobody sees. */
+/** The receiver of a draft's counts and items: a preview job, or a `Counts` that nobody sees. */
 export type Report = Pick<Job, 'names' | 'add' | 'counted' | 'item' | 'counts'>;
 
 /** Collects the steps of a plan, and counts them. */

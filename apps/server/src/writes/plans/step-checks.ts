@@ -12,7 +12,7 @@ import { hasAuth } from './acl-rules.ts';
 const BUILT_IN = new Set(['world', 'auth', 'ip', 'digest']);
 const KNOWN = new Set([...BUILT_IN, 'sasl', 'x509']);
 
-/** What a step needs of the servers. */
+/** The permissions and the space that a step needs. */
 export interface Needs {
   readonly path: string;
   /** The permissions, and the ACL that must grant them; null if that ACL is unknown or gets the temporary entry. */

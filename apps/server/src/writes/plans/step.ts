@@ -19,7 +19,7 @@ interface Common {
   readonly warnings?: readonly PlanWarning[];
 }
 
-/** What decides whether a znode needs the temporary ACL entry of `UnfinishedMark`. */
+/** The facts that decide whether a znode needs the temporary ACL entry of `UnfinishedMark`. */
 export interface Parenthood {
   /** Whether the plan may create children of this znode. */
   readonly hasChildren?: boolean | undefined;
@@ -35,7 +35,7 @@ export interface CreateStep extends Common, Parenthood {
   readonly acl: readonly AclView[];
   readonly kind: CreateKind;
   readonly ttlMs: number | null;
-  /** What an existing parent must still be, because its ACL decided the new znode's ACL and warnings. */
+  /** The expected state of an existing parent, whose ACL decided the new znode's ACL and warnings. */
   readonly parent?: Expected | undefined;
   /** For a copy: the path of the original, whose mask also covers `data`. */
   readonly from?: string | undefined;

@@ -45,7 +45,7 @@ afterAll(async () => {
 interface Scene {
   readonly here: string;
   readonly there: string;
-  /** What an import or a restore brings, with paths below `here`. */
+  /** The source tree of an import or a restore, with paths below `here`. */
   readonly wanted: Tree;
 }
 /** Makes a preview, and returns it with the request that carries it out. */

@@ -23,7 +23,7 @@ const NAMES: Readonly<Record<string, string>> = {
   yarn: 'YARN',
 };
 
-/** What the children of one znode show about who owns them. */
+/** The owners of one znode's children. */
 export interface Claims {
   /** Owners of single children, by name. */
   readonly parts: ReadonlyMap<string, Owner>;

@@ -21,7 +21,7 @@ const LEFT_OUT: Partial<Record<LeftOut['what'], RestoreStep>> = {
   hidden: 'hidden',
 };
 
-/** What to restore: a past znode and, if `below`, its whole subtree. */
+/** The subject of a restore: a past znode and, if `below`, its whole subtree. */
 interface Restore extends Pick<TargetOptions, 'read' | 'hides'> {
   readonly past: PastTree;
   readonly path: string;
