@@ -15,6 +15,7 @@ import { orNull, type TreeReader } from '../../../tree/tree-reader.ts';
 import { type Owner, type Owners, UnusedJudge, whyOwned } from '../../../tree/unused.ts';
 import { collect, type Visit } from '../../../tree/walk.ts';
 import { ALWAYS_PROTECTED } from '../../guard/safe-mode.ts';
+import { everythingOf, mismatch } from '../../plans/step.ts';
 import type { Job } from '../job.ts';
 import { readSubtree, STATS_ONLY, upToDate, type Walked } from '../read-subtree.ts';
 import { CleanupNotes } from './cleanup-notes.ts';
@@ -196,7 +197,7 @@ async function subtreeOf(survey: Survey, top: string, listed: Stat): Promise<Fou
         if (fault !== null) why ??= 'hidden';
         else if (made.kind === 'ephemeral') why ??= 'inUse';
         else if (isProtected(path)) why ??= 'protected';
-        else if (path === top && hasChanged(listed, stat)) why ??= 'changedSince';
+        else if (path === top && mismatch(everythingOf(listed), stat) !== null) why ??= 'changedSince';
         found.push({ path, stat, made });
       }
       if (why !== null) return why;
@@ -206,9 +207,4 @@ async function subtreeOf(survey: Survey, top: string, listed: Stat): Promise<Fou
     throw error;
   }
   return found.reverse();
-}
-
-function hasChanged(before: Stat, now: Stat): boolean {
-  const fields = ['czxid', 'mzxid', 'pzxid', 'cversion', 'aversion', 'numChildren'] as const;
-  return fields.some((field) => before[field] !== now[field]);
 }
