@@ -7,6 +7,7 @@ export {
   syncDirectory,
   syncedWriteFlag,
 } from './files.ts';
+export { KnownAddresses } from './known-addresses.ts';
 export { lockDirectory, type Unlock } from './lock.ts';
 export {
   commandLineOf,
