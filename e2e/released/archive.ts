@@ -1,8 +1,14 @@
-import { execFileSync } from 'node:child_process';
-import { mkdtempSync, readdirSync, readFileSync } from 'node:fs';
+import { execFile, execFileSync } from 'node:child_process';
+import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { freePorts } from '../harness/free-port.ts';
+
+const ROOT = fileURLToPath(new URL('../..', import.meta.url));
+
+/** The last line of an archive's own check if it passed. */
+export const ALL_THERE = /^all there: \d+ checks$/m;
 
 /**
  * Unpacks the data that a released commit wrote, with one sample of each kind. `facts` lists the ids of the samples,
@@ -14,6 +20,19 @@ export function unpack<Facts>(commit: string): { readonly folder: string; readon
   execFileSync('tar', ['-xzf', archive, '-C', parent]);
   const folder = join(parent, `data-${commit}`);
   return { folder, facts: JSON.parse(readFileSync(join(folder, 'facts.json'), 'utf8')) };
+}
+
+/** Runs an archive's own check, which starts this checkout on copies of the data, and returns what it printed. */
+export async function runOwnCheck(commit: string): Promise<string> {
+  const { folder } = unpack(commit);
+  const env = { ...process.env, PORT: String(await freePorts(21)) };
+  const printed = await new Promise<string>((resolve) =>
+    execFile(process.execPath, [join(folder, 'check.mjs'), ROOT], { env }, (_, out, err) =>
+      resolve(err + out),
+    ),
+  );
+  rmSync(dirname(folder), { recursive: true });
+  return printed;
 }
 
 /** Returns the notices about stored files in each `vivarium.log` below a folder. A notice begins with its file's path. */

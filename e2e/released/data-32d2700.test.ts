@@ -1,27 +1,13 @@
-// The archive has its own check, which starts this checkout on copies of the data and asks for all of it over HTTP.
-import { execFile } from 'node:child_process';
 import { rmSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { fileURLToPath } from 'node:url';
 import { listBackups, restoreFolder } from '@vivarium/server';
 import { expect, it, onTestFinished } from 'vitest';
-import { freePorts } from '../harness/free-port.ts';
-import { unpack } from './archive.ts';
-
-const ROOT = fileURLToPath(new URL('../..', import.meta.url));
+import { ALL_THERE, runOwnCheck, unpack } from './archive.ts';
 
 it('opens all data of 32d2700, and carries out its preview of a clean-up', {
   tags: ['needs-posix'],
 }, async () => {
-  const { folder } = unpack('32d2700');
-  onTestFinished(() => rmSync(dirname(folder), { recursive: true }));
-  const env = { ...process.env, PORT: String(await freePorts(21)) };
-  const printed = await new Promise<string>((resolve) =>
-    execFile(process.execPath, [join(folder, 'check.mjs'), ROOT], { env }, (_, out, err) =>
-      resolve(err + out),
-    ),
-  );
-  expect(printed).toMatch(/^all there: \d+ checks$/m);
+  expect(await runOwnCheck('32d2700')).toMatch(ALL_THERE);
 });
 
 it('verifies and restores the backups of 32d2700, and marks those after the loss of its first tree', async () => {
