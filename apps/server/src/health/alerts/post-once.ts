@@ -44,9 +44,11 @@ export async function postOnce(
       signal: AbortSignal.any([stopped, AbortSignal.timeout(DELIVERY_TIMEOUT_MS)]),
     });
     const { status, ok } = response;
-    const verdict = bodyVerdict(await textOf(response), chat !== undefined);
+    const text = await textOf(response);
+    // Only a chat's codes have a known meaning. For other receivers, the status decides.
+    const verdict = chat === undefined ? null : bodyVerdict(text);
     // Feishu also puts its code into an answer with the status 400.
-    if (verdict?.isRefusal === true && (ok || (chat !== undefined && status === 400))) {
+    if (verdict?.isRefusal === true && (ok || status === 400)) {
       const [answer, pauseMs] = [refusalText(verdict, address, secret), chat?.busy[verdict.code]];
       return pauseMs === undefined
         ? { fault: { code: 'refused', answer } }

@@ -4,7 +4,7 @@ const ANSWER_CHARS_MAX = 200;
 /** Shorter parts of a path are words such as `robot`, not tokens. */
 const TOKEN_CHARS_MIN = 8;
 
-/** The verdict in the JSON body of an answer. */
+/** The verdict in the JSON body of a chat's answer. */
 export interface BodyVerdict {
   readonly code: string;
   readonly message: string;
@@ -13,20 +13,15 @@ export interface BodyVerdict {
 
 /**
  * Reads the verdict of a body such as `{"errcode":310000,"errmsg":"…"}` or `{"code":19002,"msg":"…"}`; null if it has
- * none. A chat accepts only with the code 0. Other receivers also use HTTP's codes, or a word, to report success.
+ * none. A chat accepts only with the code 0.
  */
-export function bodyVerdict(text: string, isChat: boolean): BodyVerdict | null {
+export function bodyVerdict(text: string): BodyVerdict | null {
   const body = parseObject(text) ?? {};
   const code = [body.errcode, body.code, body.StatusCode].map(String).find((each) => /^-?\d+$/.test(each));
   const [message = ''] = [body.errmsg, body.msg, body.message, body.error].filter(
     (each) => typeof each === 'string',
   );
-  const flags = isChat ? [] : [body.ok, body.success];
-  if (flags.includes(false)) return { code: code ?? '', message, isRefusal: true };
-  if (code === undefined) return null;
-  const isFine =
-    flags.includes(true) || /^2\d\d$/.test(code) || /^(ok|success|(操作|请求)?成功)\W*$/i.test(message);
-  return { code, message, isRefusal: Number(code) !== 0 && (isChat || !isFine) };
+  return code === undefined ? null : { code, message, isRefusal: Number(code) !== 0 };
 }
 
 /** Returns a refusal in one short line. A service may quote the request, so the secret parts of it are removed. */

@@ -164,30 +164,17 @@ describe('the rate limit of a bot', () => {
   });
 });
 
-describe('a plain webhook', () => {
-  const webhook = (path = '/') =>
-    channelTo({ kind: 'webhook', url: { text: receiver.url + path }, place: 'a' });
-
-  it('fails at the address of a chat', async () => {
-    const bot = feishu();
-    receiver.answer = bot.answer;
-    expect(await webhook(bot.path).try(message({ kind: 'webhook' }))).toEqual({
-      code: 'refused',
-      answer: '19002 params error, msg_type need',
-    });
-  });
-
-  it.each([
-    ['{"ok":false,"error":"no such channel"}', 'refused'],
-    ['{"errcode":"40035"}', 'refused'],
-    ['{"code":200,"msg":"stored"}', undefined],
-    ['{"code":1,"msg":"success"}', undefined],
-    ['{"code":"queued"}', undefined],
-    ['null', undefined],
-  ])('reads the answer %s as %s', async (answer, code) => {
-    receiver.answer = () => answer;
-    expect((await webhook().try({}))?.code).toBe(code);
-  });
+it.each([
+  '{"ok":false,"error":"no such channel"}',
+  '{"success":false}',
+  '{"errcode":"40035"}',
+  '{"code":1}',
+  '{"code":200,"msg":"stored"}',
+  'null',
+])('counts a message as sent if a plain webhook answers 200 with %s', async (answer) => {
+  receiver.answer = () => answer;
+  const webhook = channelTo({ kind: 'webhook', url: { text: receiver.url }, place: 'a' });
+  expect(await webhook.try({})).toBeNull();
 });
 
 it('gives a webhook, Alertmanager and Slack the severity and the steps', () => {
