@@ -23,6 +23,19 @@ export const voteView = Type.Object(
 );
 export type VoteView = Static<typeof voteView>;
 
+/** The plain numbers among a member's metrics from `mntr`. A field is absent if the member does not report it. */
+const memberFigures = Type.Partial(
+  Type.Object({
+    dataBytes: Type.Number(),
+    watches: Type.Number(),
+    ephemerals: Type.Number(),
+    openFiles: Type.Number(),
+    openFilesMax: Type.Number(),
+    /** Present only while the member is the leader. */
+    followersInSync: Type.Number(),
+  }),
+);
+
 /** State of a member. If it stops answering, the last known values are kept; `polledAtMs` shows their age. */
 export const memberView = Type.Object(
   {
@@ -30,8 +43,11 @@ export const memberView = Type.Object(
     name: Type.String(),
     address: Type.String(),
     embedded: Type.Boolean(),
+    /** `down` needs evidence, such as a refused connection. A member that merely does not answer is `unknown`. */
     state: Type.Union([Type.Literal('unknown'), Type.Literal('up'), Type.Literal('down')]),
-    /** Why the member is down, as English text (`cause`) and as structured data (`reason`); null while it is up. */
+    /** Present while the member is not reachable from here. Its `state` is then `unknown`. */
+    unreachableSinceMs: Type.Optional(wallMs),
+    /** Why the member gives no status, as English text (`cause`) and as structured data (`reason`); null while it is up. */
     cause: orNull(Type.String()),
     reason: orNull(reasonData),
     mode: orNull(modeView),
@@ -49,6 +65,7 @@ export const memberView = Type.Object(
     received: orNull(Type.Integer()),
     sent: orNull(Type.Integer()),
     latencyMs: orNull(Type.Object({ min: Type.Number(), avg: Type.Number(), max: Type.Number() }, closed)),
+    figures: Type.Optional(memberFigures),
     /** When the member last answered a status poll; null if it never has. */
     polledAtMs: orNull(wallMs),
     /** Role in the configuration; null if unknown. */
@@ -156,7 +173,7 @@ const serving = {
   ...count,
 };
 
-/** Set if the unobserved voters could have a quorum of their own, so that the verdict may be true only of the rest. */
+/** Set if it is unknown whether the ensemble serves, because that depends on members that are not observed. */
 const isUncertain = Type.Optional(Type.Literal(true));
 
 /** Overall health of the ensemble, as data that the page renders as a sentence. */
@@ -169,7 +186,7 @@ export const verdictView = Type.Union([
     closed,
   ),
   /** Members serve as followers or observers, which proves a leader, but no member is seen to lead. */
-  Type.Object({ kind: Type.Literal('leaderUnseen'), ...serving }, closed),
+  Type.Object({ kind: Type.Literal('leaderUnseen'), isUncertain, ...serving }, closed),
   /** The voters are electing a leader, and enough of them answer, or are not observed, to form a quorum. */
   Type.Object({ kind: Type.Literal('electing'), answering: Type.Integer(), isUncertain, ...count }, closed),
   /** Too few voters reach each other to elect a leader. */
@@ -252,6 +269,20 @@ export const reasonView = Type.Union([
 ]);
 export type ReasonView = Static<typeof reasonView>;
 
+/** A time in which it was unknown whether the ensemble served. */
+const unobservedSpan = Type.Object(
+  {
+    sinceMs: wallMs,
+    /** Null while the span lasts. */
+    untilMs: orNull(wallMs),
+    /** Whether the epoch changed meanwhile; null while that is unknown. */
+    hadElection: orNull(Type.Boolean()),
+    /** Whether the zxid rose meanwhile. False proves nothing, because nobody may have tried to write. */
+    hadWrites: Type.Boolean(),
+  },
+  closed,
+);
+
 /** Status of the ensemble as a whole: health, leader, epoch, cut links and write outage. */
 export const standingView = Type.Object(
   {
@@ -262,8 +293,10 @@ export const standingView = Type.Object(
     epoch: orNull(Type.Integer()),
     leader: orNull(Type.Integer()),
     cuts: Type.Array(cutLink),
-    /** Start of the current write outage; null while writes are acknowledged. */
+    /** Start of the current write outage; null while writes are acknowledged, and while that is unknown. */
     gapSinceMs: orNull(wallMs),
+    /** The latest times in which the ensemble was not observed, oldest first; absent if there were none. */
+    unobserved: Type.Optional(Type.Array(unobservedSpan)),
     /** Present while the servers hold another tree than before, as after a wipe, and nobody has accepted it. */
     otherTree: Type.Optional(Type.Object({ sinceMs: wallMs, expectedZxid: hex64, foundZxid: hex64 }, closed)),
     /** The dashboard's test session, which keeps writing to a znode to measure write outages; null if there is none. */
@@ -380,6 +413,7 @@ export const eventView = Type.Object(
       Type.Literal('znodeChanged'),
       Type.Literal('memberUp'),
       Type.Literal('memberDown'),
+      Type.Literal('memberUnreachable'),
       Type.Literal('modeChanged'),
       Type.Literal('sessionOpened'),
       Type.Literal('sessionLost'),

@@ -82,6 +82,12 @@ export const failoverSummary = Type.Object(
       ]),
     ),
     gapResolutionMs: orNull(Type.Number()),
+    /** The shortest and the longest write outage that fit what was seen from outside the members. */
+    gapBoundsMs: Type.Optional(Type.Object({ min: Type.Number(), max: Type.Number() }, closed)),
+    /** Set if only the result of the election was seen. It took place between `startedAtMs` and `endedAtMs`. */
+    isUnobserved: Type.Optional(Type.Literal(true)),
+    /** Number of members whose lane has `figures`. They arrive shortly after the election has ended. */
+    membersWithFigures: Type.Optional(Type.Integer()),
     /** How long Vivarium did not run just before or during the election. For its own members, `gapMs` includes that. */
     suspendedMs: Type.Optional(Type.Number()),
     /** Number of events (marks) in this election so far, including those dropped because of FAILOVER_MARKS_MAX. */
@@ -173,6 +179,7 @@ export type FailoverMark = Static<typeof failoverMark>;
 export const failoverBand = Type.Object(
   {
     phase: Type.Union([
+      Type.Literal('unobserved'),
       Type.Literal('down'),
       Type.Literal('paused'),
       Type.Literal('election'),
@@ -187,12 +194,33 @@ export const failoverBand = Type.Object(
 );
 export type FailoverBand = Static<typeof failoverBand>;
 
+/** Durations that a member measured itself in one election, ms. A field is absent if the member did not publish it. */
+const laneFigures = Type.Object(
+  {
+    /** `election_time`: until the member knew its leader. */
+    electionMs: Type.Optional(Type.Number()),
+    /** `unavailable_time`: from the end of its role until it served again. */
+    unavailableMs: Type.Optional(Type.Number()),
+    /** `follower_sync_time`: its synchronization with the new leader. */
+    syncMs: Type.Optional(Type.Number()),
+  },
+  closed,
+);
+
 /** All details of an election, for replaying and exporting it. */
 export const failoverView = Type.Object(
   {
     summary: failoverSummary,
     lanes: Type.Array(
-      Type.Object({ member: Type.Integer(), name: Type.String(), bands: Type.Array(failoverBand) }, closed),
+      Type.Object(
+        {
+          member: Type.Integer(),
+          name: Type.String(),
+          bands: Type.Array(failoverBand),
+          figures: Type.Optional(laneFigures),
+        },
+        closed,
+      ),
     ),
     marks: Type.Array(failoverMark),
   },

@@ -7,7 +7,7 @@ type Values = ReadonlyMap<string, string>;
 const COLLECTIONS = 'zk_jvm_gc_collection_seconds_';
 
 /**
- * Extracts the `mntr` metrics that are stored as time series. Members before 3.6 report no latency sums. Source:
+ * Extracts the `mntr` metrics that the dashboard uses. Members before 3.6 report no latency sums. Source:
  * Apache's MonitorCommand, DefaultMetricsProvider and PrometheusMetricsProvider.
  */
 export function monitorFigures(values: Values, atMs: number): MonitorFigures {
@@ -22,6 +22,9 @@ export function monitorFigures(values: Values, atMs: number): MonitorFigures {
     fsyncs: timed(values, 'fsynctime'),
     snapshots: timed(values, 'snapshottime'),
     pauses: measured(timed(values, 'jvm_pause_time_ms')) ?? collections(values),
+    elections: timed(values, 'election_time'),
+    unavailable: timed(values, 'unavailable_time'),
+    syncs: timed(values, 'follower_sync_time'),
   };
   const known = Object.entries(found).filter(([, value]) => value !== null);
   return { atMs, ...Object.fromEntries(known) };

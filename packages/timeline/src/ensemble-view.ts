@@ -4,12 +4,12 @@ import type {
   DataSourceState,
   FailureKind,
   Mode,
-  MonitorFigures,
   ReplacedZxids,
   ThreadState,
   VoteFacts,
 } from './event.ts';
 import type { FailoverRecord, Suspension } from './failover.ts';
+import type { MonitorFigures } from './figures.ts';
 import type { Seat } from './quorum.ts';
 import type { Reason } from './reason/reason.ts';
 import type { StandingFault } from './standing-fault.ts';
@@ -22,6 +22,8 @@ export interface MemberFailure {
   readonly reason: Reason;
   /** Time of the first of the member's consecutive failures, in ms since 1970. */
   readonly sinceMs: number;
+  /** Set if the member cannot be reached from here, and the leader does not count it among its followers either. */
+  readonly isConfirmed?: true;
 }
 
 /** Phases of the Zab protocol, which a member goes through to join an epoch. */
@@ -101,6 +103,17 @@ export interface Gap {
   readonly resolutionMs?: number;
 }
 
+/** A time in which it was unknown whether the ensemble served. Times are by the wall clock. */
+export interface UnobservedSpan {
+  readonly sinceMs: number;
+  /** Null while the span lasts. */
+  readonly untilMs: number | null;
+  /** Whether the epoch changed meanwhile; null while that is unknown. */
+  readonly hadElection: boolean | null;
+  /** Whether the zxid rose meanwhile. False proves nothing, because nobody may have tried to write. */
+  readonly hadWrites: boolean;
+}
+
 /** Our own session that writes regularly to measure write outages. */
 export interface CanaryView {
   readonly enabled: boolean;
@@ -125,6 +138,8 @@ export interface EnsembleView {
   readonly canary: CanaryView | null;
   /** The latest time in which the observing process did not run, if there was one. */
   readonly suspension?: Suspension;
+  /** The latest times in which the ensemble was not observed, oldest first; absent if there were none. */
+  readonly unobserved?: readonly UnobservedSpan[];
   /** Set while the servers hold another tree than before and nobody has accepted it. `sinceMs` is by the wall clock. */
   readonly otherTree?: ReplacedZxids & { readonly sinceMs: number };
   /** Recorded elections, oldest first, at most `FAILOVERS_KEPT`. The last one may still be running. */

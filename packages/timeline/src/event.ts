@@ -1,3 +1,4 @@
+import type { MonitorFigures } from './figures.ts';
 import type { Caused } from './reason/english-reasons.ts';
 import type { Reason } from './reason/reason.ts';
 import type { StandingFault } from './standing-fault.ts';
@@ -221,30 +222,6 @@ export type FailureKind =
   | 'not-serving'
   /** A program other than ZooKeeper answers on the port. */
   | 'not-zookeeper';
-
-/** Count and total duration of an operation, such as fsync, since the member started or its statistics were reset. */
-export interface TimedCount {
-  readonly count: number;
-  readonly sumMs: number;
-}
-
-/** Metrics that only `mntr` provides. A field is absent if the member does not report it. */
-export interface MonitorFigures {
-  /** When these metrics were read, by the same clock as the event's `atMs`. */
-  readonly atMs: number;
-  readonly dataBytes?: number;
-  readonly watches?: number;
-  readonly ephemerals?: number;
-  readonly openFiles?: number;
-  readonly openFilesMax?: number;
-  /** Present only while the member is the leader. */
-  readonly followersInSync?: number;
-  readonly requests?: TimedCount;
-  readonly fsyncs?: TimedCount;
-  readonly snapshots?: TimedCount;
-  /** JVM pauses, or garbage collections if the member does not count pauses. */
-  readonly pauses?: TimedCount;
-}
 
 /** Status of a member, from `srvr`. */
 export interface MemberStatus {

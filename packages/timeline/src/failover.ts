@@ -95,7 +95,14 @@ export type FailoverMark = {
   readonly member: number;
 } & MarkFacts;
 
-export type LanePhase = 'down' | 'paused' | 'election' | 'discovery' | 'synchronization' | 'broadcast';
+export type LanePhase =
+  | 'unobserved'
+  | 'down'
+  | 'paused'
+  | 'election'
+  | 'discovery'
+  | 'synchronization'
+  | 'broadcast';
 
 /** A period that a member spent in one phase; `toTMs` is null while it lasts. */
 export interface LaneBand {
@@ -104,10 +111,18 @@ export interface LaneBand {
   readonly toTMs: number | null;
 }
 
+/** Durations that a member measured itself in one election, ms. A field is absent if the member did not publish it. */
+export interface LaneFigures {
+  readonly electionMs?: number;
+  readonly unavailableMs?: number;
+  readonly syncMs?: number;
+}
+
 export interface Lane {
   readonly member: number;
   readonly name: string;
   readonly bands: readonly LaneBand[];
+  readonly figures?: LaneFigures;
 }
 
 /** One election, from its cause until all running members have joined the new leader. */
@@ -153,6 +168,8 @@ export interface FailoverRecord {
   readonly gapResolutionMs: number | null;
   /** Set if the observing process did not run just before or during the election. */
   readonly suspension?: Suspension;
+  /** Set if only the result of the election was seen. It took place between `startedMs` and `endedMs`. */
+  readonly isUnobserved?: true;
   readonly lanes: readonly Lane[];
   readonly marks: readonly FailoverMark[];
   /** Total number of events in this election, including those that `marks` omits because of `FAILOVER_MARKS_MAX`. */
@@ -163,10 +180,20 @@ export interface FailoverRecord {
 
 /**
  * Returns the time from when the first member started electing until the new epoch was established, in ms. Returns null
- * while the election runs.
+ * while the election runs. If those moments were not seen, returns the time that the new leader published.
  */
-export function electionMsOf({ lookingTMs, establishedTMs }: FailoverRecord): number | null {
-  return lookingTMs === null || establishedTMs === null ? null : establishedTMs - lookingTMs;
+export function electionMsOf({ lookingTMs, establishedTMs, lanes, toLeader }: FailoverRecord): number | null {
+  if (lookingTMs !== null && establishedTMs !== null) return establishedTMs - lookingTMs;
+  const figures = lanes.find(({ member }) => member === toLeader)?.figures;
+  return figures?.unavailableMs ?? figures?.electionMs ?? null;
+}
+
+/** Returns the shortest and the longest write outage that fit what was seen from outside; null if there are no bounds. */
+export function gapBoundsOf(record: FailoverRecord): { min: number; max: number } | null {
+  const { gapMs, gapResolutionMs, isUnobserved, startedMs, endedMs } = record;
+  if (gapMs !== null && gapResolutionMs !== null)
+    return { min: Math.max(0, gapMs - gapResolutionMs), max: gapMs + gapResolutionMs };
+  return isUnobserved === true && endedMs !== null ? { min: 0, max: endedMs - startedMs } : null;
 }
 
 /** Whether a record is of an election, and not of a leader that was silent for a while and then went on. */

@@ -31,10 +31,8 @@ export type {
   FaultEventBody as TheatreEventBody,
   MemberStatus,
   Mode,
-  MonitorFigures,
   PeerState,
   ThreadState,
-  TimedCount,
   TimelineEvent,
   VoteFacts,
 } from './event.ts';
@@ -45,11 +43,14 @@ export {
   type FailoverCause,
   type FailoverMark,
   type FailoverRecord,
+  gapBoundsOf,
+  isElection,
   type Lane,
   type LaneBand,
   type LanePhase,
   type Suspension,
 } from './failover.ts';
+export type { MonitorFigures, TimedCount } from './figures.ts';
 export { foldEvent, POLLED_MODE } from './fold-event.ts';
 export { History, type HistoryEntry } from './history.ts';
 export { isVoter, neededOf, Quorum } from './quorum.ts';
@@ -85,6 +86,14 @@ export {
   violations,
   zxidsRise,
 } from './trace.ts';
-export { isSilent, isUnobserved, type SilentMember, stateOf, type Verdict, verdictOf } from './verdict.ts';
+export {
+  isSilent,
+  isUnobserved,
+  isUnreachable,
+  type SilentMember,
+  stateOf,
+  type Verdict,
+  verdictOf,
+} from './verdict.ts';
 export { hasQuorum, marginOf } from './verdict-facts.ts';
 export { type CastFacts, compareVotes, type VoteDecision } from './vote-order.ts';

@@ -47,7 +47,7 @@ export type Verdict =
     } & Serving &
       Count)
   /** Members serve as followers or observers, which proves a leader, but no member is seen to lead. */
-  | ({ readonly kind: 'leaderUnseen' } & Serving & Count)
+  | ({ readonly kind: 'leaderUnseen' } & Serving & Leaderless & Count)
   /** Enough voters answer and reach each other, but there is no leader. */
   | ({ readonly kind: 'electing'; readonly answering: number } & Leaderless & Count)
   /** Too few voters answer or reach each other to elect a leader. */
@@ -61,6 +61,17 @@ export type Verdict =
 export function isSilent(member: MemberView): member is MemberView & { failure: MemberFailure } {
   const { failure } = member;
   return failure !== null && failure.kind !== 'not-serving' && failure.kind !== 'not-whitelisted';
+}
+
+/**
+ * Whether a member does not answer, and nothing shows that it is down. A timeout or a missing route may be the fault of
+ * our own network.
+ */
+export function isUnreachable({ failure, thread }: MemberView): boolean {
+  if (failure === null || thread !== null || failure.isConfirmed === true) return false;
+  const { kind, reason } = failure;
+  if (reason.code === 'unheardByLeader') return false;
+  return kind === 'timeout' || kind === 'unreachable' || reason.code === 'notForwarded';
 }
 
 /** Whether a member is known only from the configuration. */

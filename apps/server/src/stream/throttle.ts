@@ -3,6 +3,7 @@ import { Pending } from './pending.ts';
 
 /** Fields that change constantly and are only displayed as numbers, so their updates can be throttled. */
 const FIGURES: ReadonlySet<string> = new Set([
+  'figures',
   'zxid',
   'connections',
   'sessions',

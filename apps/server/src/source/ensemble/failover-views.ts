@@ -1,6 +1,12 @@
 import type { FailoverSummary, FailoverView, FailoverMark as MarkForPage } from '@vivarium/contract';
 import { hex64 } from '@vivarium/jute';
-import { electionMsOf, type FailoverMark, type FailoverRecord, type VoteFacts } from '@vivarium/timeline';
+import {
+  electionMsOf,
+  type FailoverMark,
+  type FailoverRecord,
+  gapBoundsOf,
+  type VoteFacts,
+} from '@vivarium/timeline';
 
 /**
  * Precision of the times that each data source reports, ms. Depending on the source, it is the interval of canary
@@ -9,7 +15,9 @@ import { electionMsOf, type FailoverMark, type FailoverRecord, type VoteFacts } 
 const RESOLUTION_MS = { canary: 20, commit: 5, tap: 20, probe: 20, poll: 1_000 } as const;
 
 export function failoverSummaryOf(record: FailoverRecord): FailoverSummary {
-  const { gapBy } = record;
+  const { gapBy, isUnobserved } = record;
+  const gapBoundsMs = gapBoundsOf(record);
+  const membersWithFigures = record.lanes.filter(({ figures }) => figures !== undefined).length;
   return {
     id: record.id,
     cause: record.cause,
@@ -26,6 +34,9 @@ export function failoverSummaryOf(record: FailoverRecord): FailoverSummary {
     gapSinceMs: record.gapSinceMs,
     gapBy,
     gapResolutionMs: gapBy === null ? null : (record.gapResolutionMs ?? RESOLUTION_MS[gapBy]),
+    ...(gapBoundsMs === null ? {} : { gapBoundsMs }),
+    ...(isUnobserved === undefined ? {} : { isUnobserved }),
+    ...(membersWithFigures === 0 ? {} : { membersWithFigures }),
     ...(record.suspension === undefined ? {} : { suspendedMs: record.suspension.forMs }),
     marks: record.markCount,
   };
@@ -34,7 +45,7 @@ export function failoverSummaryOf(record: FailoverRecord): FailoverSummary {
 export function failoverViewOf(record: FailoverRecord): FailoverView {
   return {
     summary: failoverSummaryOf(record),
-    lanes: record.lanes.map(({ member, name, bands }) => ({ member, name, bands: [...bands] })),
+    lanes: record.lanes.map((lane) => ({ ...lane, bands: [...lane.bands] })),
     marks: record.marks.map(markForPage),
   };
 }

@@ -6,7 +6,16 @@ import type {
   VerdictView,
 } from '@vivarium/contract';
 import { hex64 } from '@vivarium/jute';
-import { type EnsembleView, isCut, type MemberView, stateOf, type Verdict } from '@vivarium/timeline';
+import {
+  type EnsembleView,
+  hasQuorum,
+  isCut,
+  isUnreachable,
+  type MemberView,
+  type MonitorFigures,
+  stateOf,
+  type Verdict,
+} from '@vivarium/timeline';
 import { reasonsOf } from './reasons.ts';
 import { txnsBetween } from './txns-between.ts';
 
@@ -20,6 +29,7 @@ export function memberForPage(member: MemberView, view: EnsembleView, embedded: 
     address: member.address,
     embedded,
     state: stateOf(member),
+    ...(failure !== null && isUnreachable(member) ? { unreachableSinceMs: failure.sinceMs } : {}),
     cause: failure === null ? null : failure.cause,
     reason: failure === null ? null : failure.reason,
     mode: member.mode,
@@ -34,6 +44,7 @@ export function memberForPage(member: MemberView, view: EnsembleView, embedded: 
     received: member.received,
     sent: member.sent,
     latencyMs: member.latencyMs,
+    ...(member.figures === null ? {} : { figures: figuresForPage(member.figures) }),
     polledAtMs: member.asOfMs,
     role: member.role,
     ...(server === undefined ? {} : { server }),
@@ -52,6 +63,10 @@ export function memberForPage(member: MemberView, view: EnsembleView, embedded: 
     isolated: isIsolated(member, view),
     ...(member.isShared === true ? { isShared: true } : {}),
   };
+}
+
+function figuresForPage({ atMs: _atMs, ...figures }: MonitorFigures): NonNullable<MemberForPage['figures']> {
+  return Object.fromEntries(Object.entries(figures).filter(([, value]) => typeof value === 'number'));
 }
 
 /**
@@ -74,14 +89,15 @@ function isIsolated(member: MemberView, { members, cuts }: EnsembleView): boolea
  * by comparing the members' configurations.
  */
 export function standingForPage(view: EnsembleView, derived: readonly ReasonView[] = []): StandingView {
-  const { verdict, canary, gap, otherTree } = view;
+  const { verdict, canary, gap, otherTree, unobserved } = view;
   return {
     verdict: verdictForPage(verdict),
     reasons: reasonsOf(view, derived),
     epoch: view.epoch,
     leader: verdict.kind === 'led' ? verdict.leader : null,
     cuts: view.cuts.map(({ a, b }): CutLink => ({ a, b })),
-    gapSinceMs: gap?.sinceMs ?? null,
+    gapSinceMs: gap === null || hasQuorum(verdict) === null ? null : gap.sinceMs,
+    ...(unobserved === undefined ? {} : { unobserved: [...unobserved] }),
     ...(otherTree === undefined
       ? {}
       : {

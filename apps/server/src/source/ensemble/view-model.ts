@@ -168,6 +168,7 @@ function isSameStanding(before: EnsembleView, now: EnsembleView): boolean {
     before.cuts === now.cuts &&
     isSameFaults(before, now) &&
     before.gap === now.gap &&
+    before.unobserved === now.unobserved &&
     before.otherTree === now.otherTree &&
     before.canary === now.canary
   );
