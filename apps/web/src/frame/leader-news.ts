@@ -4,6 +4,7 @@ import { useTranslate } from '../shared/i18n/language.ts';
 import { verdictSentence } from '../shared/member/verdict.tsx';
 import { useStore } from '../shared/store.ts';
 import { showsNoQuorum } from '../shared/stores/live.ts';
+import { useShorten } from '../shared/stores/member-names.ts';
 import { titleNews } from '../shared/ui/page-title.ts';
 import { notify } from './notifications.ts';
 
@@ -16,6 +17,7 @@ const SEEN_MS = 15_000;
  */
 export function useLeaderNews(verdict: VerdictView | undefined): void {
   const t = useTranslate();
+  const shorten = useShorten();
   const leader = useRef<string | null>(null);
   const wasLost = useRef(false);
   const news = useStore(titleNews, (now) => now);
@@ -28,12 +30,12 @@ export function useLeaderNews(verdict: VerdictView | undefined): void {
     if (verdict.kind !== 'led') return;
     const { leaderName } = verdict;
     if (leader.current !== null && leader.current !== leaderName) {
-      const text = t('title.newLeader', { name: leaderName });
+      const text = t('title.newLeader', { name: shorten(leaderName) });
       titleNews.set(text);
       notify(text, verdictSentence(verdict, t));
     }
     leader.current = leaderName;
-  }, [verdict, t]);
+  }, [verdict, t, shorten]);
   useEffect(() => {
     if (news === null) return;
     let timer: ReturnType<typeof setTimeout> | undefined;

@@ -2,12 +2,14 @@ import { useTranslate } from '../shared/i18n/language.ts';
 import { verdictSentence } from '../shared/member/verdict.tsx';
 import { useStore } from '../shared/store.ts';
 import { live } from '../shared/stores/live.ts';
+import { useShorten } from '../shared/stores/member-names.ts';
 import { Glyph } from '../shared/ui/glyph.tsx';
 import css from './top-bar.module.css';
 
 /** Names the leader in the top bar, for the Tree page, which has no heading. */
 export function LeaderNote() {
   const t = useTranslate();
+  const shorten = useShorten();
   const verdict = useStore(live, (now) => now.ensemble?.standing.verdict);
   if (verdict === undefined) return null;
   const sentence = verdictSentence(verdict, t);
@@ -17,7 +19,8 @@ export function LeaderNote() {
         <>
           <Glyph kind="leader" size={14} />
           <span>
-            <b>{verdict.leaderName}</b> {t('verdict.short', { n: verdict.inStep, voters: verdict.voters })}
+            <b>{shorten(verdict.leaderName)}</b>{' '}
+            {t('verdict.short', { n: verdict.inStep, voters: verdict.voters })}
           </span>
         </>
       ) : (

@@ -7,8 +7,7 @@ import { nodesByNameQuery } from '../../shared/api/tree.ts';
 import { useSessionRoles } from '../../shared/applications/session-roles.ts';
 import { nameOf, readable } from '../../shared/path.ts';
 import { sourceHas } from '../../shared/source.ts';
-import { useStore } from '../../shared/store.ts';
-import { live } from '../../shared/stores/live.ts';
+import { useMemberName } from '../../shared/stores/member-names.ts';
 import { here, isHome } from '../../shared/wire/address.ts';
 import type { Command } from './commands.ts';
 import { usePaletteTexts } from './en.ts';
@@ -25,7 +24,7 @@ const SESSIONS_MAX = 4;
 export function useFoundRows(typed: string): readonly Command[] {
   const pt = usePaletteTexts();
   const navigate = useNavigate();
-  const members = useStore(live, (now) => now.ensemble?.members);
+  const nameOfMember = useMemberName();
   const trimmed = typed.trim();
   const text = isHome || /^[/>]/.test(trimmed) || trimmed.length < LETTERS_MIN ? '' : trimmed;
   // Do not search znodes for text that may be a session id. It is a credential and must not appear in the request URL.
@@ -35,7 +34,7 @@ export function useFoundRows(typed: string): readonly Command[] {
   const roles = useSessionRoles({ isEnabled: text !== '' && sourceHas('sessions') });
   const { list, isSearching } = useSessionPage(text, {}, roles, text !== '' && sourceHas('sessions'));
   if (text === '') return [];
-  const memberName = (id: number | null) => members?.find((member) => member.id === id)?.name ?? '';
+  const memberName = (id: number | null) => (id === null ? '' : nameOfMember(id));
   const isMatch = (path: string) => nameOf(path).toLowerCase().includes(name.toLowerCase());
   const paths = name === '' ? [] : (nodes.data?.paths ?? []).filter(isMatch);
   const roleOf = (alias: string) => roles.get(alias)?.text ?? '';

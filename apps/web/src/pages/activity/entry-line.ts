@@ -14,6 +14,7 @@ import { capital } from '../../shared/i18n/capital.ts';
 import { formatTime, formatTook } from '../../shared/i18n/format.ts';
 import type { Explain, Language, Translate } from '../../shared/i18n/language.ts';
 import { readable, visible } from '../../shared/path.ts';
+import type { Shorten } from '../../shared/short-names.ts';
 import { sourceHas } from '../../shared/source.ts';
 import type { ActivityTranslate } from './en.ts';
 
@@ -32,6 +33,7 @@ export interface Speech {
   readonly actions: ActionTranslate;
   readonly alerts: AlertTranslate;
   readonly explain: Explain;
+  readonly shorten: Shorten;
   readonly language: Language;
 }
 
@@ -102,9 +104,15 @@ export function clientFrom({ address, alias }: ActivityClient, at: ActivityTrans
 
 /** Returns the display texts for one write, event or alert. */
 export function entryLine(entry: Single, speech: Speech): EntryLine {
-  if (entry.kind === 'alert') return alertLine(entry, speech);
+  if (entry.kind === 'alert') return withShortNames(alertLine(entry, speech), speech);
   if (entry.kind === 'application') return applicationLine(entry, speech);
-  return entry.kind === 'write' ? writeLine(entry, speech) : eventLine(entry, speech);
+  return entry.kind === 'write' ? writeLine(entry, speech) : withShortNames(eventLine(entry, speech), speech);
+}
+
+function withShortNames(line: EntryLine, { shorten }: Speech): EntryLine {
+  if (line.look === 'path') return line;
+  const { text, name, detail, doer } = line;
+  return { ...line, text: shorten(text), name: shorten(name), detail: shorten(detail), doer: shorten(doer) };
 }
 
 function applicationLine({ name, text, zookeeper }: ApplicationEntry, { at, language }: Speech): EntryLine {

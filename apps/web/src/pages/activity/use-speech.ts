@@ -2,6 +2,7 @@ import { useActionTexts } from '../../shared/actions/en.ts';
 import { useAlertTexts } from '../../shared/alerts/en.ts';
 import { useRoleWords } from '../../shared/applications/session-roles.ts';
 import { useExplain, useLanguage, useTranslate } from '../../shared/i18n/language.ts';
+import { useShorten } from '../../shared/stores/member-names.ts';
 import { useActivityTexts } from './en.ts';
 import type { Speech } from './entry-line.ts';
 
@@ -13,6 +14,7 @@ export function useSpeech(): Speech {
     actions: useActionTexts(),
     alerts: useAlertTexts(),
     explain: useExplain(),
+    shorten: useShorten(),
     language: useLanguage(),
   };
 }

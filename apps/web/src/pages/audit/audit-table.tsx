@@ -1,8 +1,7 @@
 import type { AuditRecord } from '@vivarium/contract';
 import { formatStamp } from '../../shared/i18n/format.ts';
 import { visible } from '../../shared/path.ts';
-import { useStore } from '../../shared/store.ts';
-import { live } from '../../shared/stores/live.ts';
+import { useMemberName } from '../../shared/stores/member-names.ts';
 import { Name } from '../../shared/ui/name.tsx';
 import { Table, type TableProps } from '../../shared/ui/table/table.tsx';
 import css from './audit.module.css';
@@ -11,8 +10,7 @@ import { type AuditTranslate, useAuditTexts } from './en.ts';
 /** Lists audit records, the latest first. They cannot be sorted, because only the latest are loaded. */
 export function AuditTable(props: Omit<TableProps<AuditRecord>, 'label' | 'columns'>) {
   const at = useAuditTexts();
-  const members = useStore(live, (now) => now.ensemble?.members);
-  const nameOf = (id: number) => members?.find((each) => each.id === id)?.name ?? String(id);
+  const nameOf = useMemberName();
   return (
     <Table
       {...props}

@@ -7,8 +7,7 @@ import { auditedDataQuery } from '../../shared/api/history.ts';
 import { formatStamp } from '../../shared/i18n/format.ts';
 import { UndoDialog } from '../../shared/jobs/undo-dialog.tsx';
 import { visible } from '../../shared/path.ts';
-import { useStore } from '../../shared/store.ts';
-import { live } from '../../shared/stores/live.ts';
+import { useMemberName } from '../../shared/stores/member-names.ts';
 import { useWriteBlock } from '../../shared/stores/write-block.ts';
 import { Button } from '../../shared/ui/button.tsx';
 import { Diff } from '../../shared/ui/diff.tsx';
@@ -59,8 +58,7 @@ export function RecordPane({ record }: RecordPaneProps) {
 
 function Facts({ record }: { readonly record: AuditRecord }) {
   const at = useAuditTexts();
-  const members = useStore(live, (now) => now.ensemble?.members);
-  const nameOf = (id: number) => members?.find((each) => each.id === id)?.name ?? String(id);
+  const nameOf = useMemberName();
   const { path, kind } = record;
   const isPath = path?.startsWith('/') === true && kind !== 'guard';
   const rows: readonly (readonly [string, string | null])[] = [

@@ -10,6 +10,7 @@ import { Verdict } from '../../shared/member/verdict.tsx';
 import { visible } from '../../shared/path.ts';
 import { useStore } from '../../shared/store.ts';
 import { live } from '../../shared/stores/live.ts';
+import { useMemberName } from '../../shared/stores/member-names.ts';
 import { useLabel } from '../../shared/stores/use-label.ts';
 import { Fact, Facts } from '../../shared/ui/facts.tsx';
 import { FaultNote } from '../../shared/ui/fault-note.tsx';
@@ -119,10 +120,10 @@ function ReplicaPane() {
   const explain = useExplain();
   const language = useLanguage();
   const { data } = useConnection();
-  const members = useStore(live, (now) => now.ensemble?.members);
+  const nameOfMember = useMemberName();
   if (data?.replica == null) return null;
   const { streaming, leader, zxid, nodes, copies } = data.replica;
-  const name = members?.find(({ id }) => id === leader)?.name ?? `${leader ?? '?'}`;
+  const name = leader === null ? '?' : nameOfMember(leader);
   const { history } = data;
   return (
     <Pane title={ct('replica')} caption={ct('replicaCaption')}>

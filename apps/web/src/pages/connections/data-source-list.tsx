@@ -5,8 +5,7 @@ import { useConnectionTexts } from '../../shared/connection/en.ts';
 import { stateName } from '../../shared/connection/source-state.ts';
 import { BlindList } from '../../shared/four-letter/blind-list.tsx';
 import { type Explain, useExplain, useTranslate } from '../../shared/i18n/language.ts';
-import { useStore } from '../../shared/store.ts';
-import { live } from '../../shared/stores/live.ts';
+import { useMemberName } from '../../shared/stores/member-names.ts';
 import { Table } from '../../shared/ui/table/table.tsx';
 import css from './connections.module.css';
 
@@ -54,9 +53,8 @@ function Details({ source }: { readonly source: DataSourceView }) {
   const t = useTranslate();
   const explain = useExplain();
   const ct = useConnectionTexts();
-  const members = useStore(live, (now) => now.ensemble?.members);
+  const nameOf = useMemberName();
   const { name, cause, members: seen } = source;
-  const nameOf = (id: number) => members?.find((each) => each.id === id)?.name ?? String(id);
   return (
     <div className="soft">
       <p>{ct(`gives.${name}`)}</p>

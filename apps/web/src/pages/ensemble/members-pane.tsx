@@ -20,6 +20,7 @@ import { can } from '../../shared/stores/capabilities.ts';
 import { useNowMs } from '../../shared/stores/clock.ts';
 import { keeperRelease } from '../../shared/stores/keeper.ts';
 import { live } from '../../shared/stores/live.ts';
+import { useShorten } from '../../shared/stores/member-names.ts';
 import { Button, Choice } from '../../shared/ui/button.tsx';
 import { copyText } from '../../shared/ui/copy.ts';
 import { Glyph } from '../../shared/ui/glyph.tsx';
@@ -95,6 +96,7 @@ interface MemberCardProps {
 
 function MemberCard({ ensemble, member, isOpen, panel, onPanel, onToggle }: MemberCardProps) {
   const t = useTranslate();
+  const shorten = useShorten();
   const et = useEnsembleTexts();
   const wt = useWordTexts();
   const explain = useExplain();
@@ -111,7 +113,9 @@ function MemberCard({ ensemble, member, isOpen, panel, onPanel, onToggle }: Memb
     >
       <button type="button" className={css.head} aria-expanded={isOpen} onClick={onToggle}>
         <Glyph kind={kind} size={22} />
-        <span className={css.name}>{member.name}</span>
+        <span className={css.name} title={member.name}>
+          {shorten(member.name)}
+        </span>
         <span className={css.mode} data-testid="mode">
           {modeLine(member, t)}
         </span>
@@ -131,12 +135,12 @@ function MemberCard({ ensemble, member, isOpen, panel, onPanel, onToggle }: Memb
       <p className={`label ${css.foot}`}>
         <StopNote ensemble={ensemble} member={member} />
 
-        {member.address === member.name ? <span /> : <span className="mono">{member.address}</span>}
+        {member.address === shorten(member.name) ? <span /> : <span className="mono">{member.address}</span>}
         <Vote member={member} />
         {keeper === null ? null : <span data-testid="keeper">{keeper}</span>}
         {member.cause === null ? null : (
           <span className={css.cause} data-testid="cause">
-            {explain(member)}
+            {shorten(explain(member))}
           </span>
         )}
       </p>
@@ -160,12 +164,15 @@ function MemberCard({ ensemble, member, isOpen, panel, onPanel, onToggle }: Memb
 
 function UnobservedCard({ member }: { readonly member: MemberView }) {
   const t = useTranslate();
+  const shorten = useShorten();
   const et = useEnsembleTexts();
   return (
     <li className={css.card} data-testid={`member-card-${member.name}`} data-kind="unknown">
       <div className={css.head}>
         <Glyph kind="unknown" size={22} />
-        <span className={css.name}>{member.name}</span>
+        <span className={css.name} title={member.name}>
+          {shorten(member.name)}
+        </span>
         <span className={css.mode} data-testid="mode">
           {modeLine(member, t)}
         </span>

@@ -7,6 +7,7 @@ import { useProblems } from '../../shared/health/findings.ts';
 import { useExplain } from '../../shared/i18n/language.ts';
 import { areVotersDisputed } from '../../shared/member/appearance.ts';
 import { can } from '../../shared/stores/capabilities.ts';
+import { useShorten } from '../../shared/stores/member-names.ts';
 import { here } from '../../shared/wire/address.ts';
 import { useEnsembleTexts } from './en.ts';
 import css from './ensemble.module.css';
@@ -18,9 +19,10 @@ const PROBLEMS_MAX = 5;
 /** Shows how many more voters can fail without losing the quorum, and lists the ensemble's problems. */
 export function Reasons({ ensemble }: { readonly ensemble: EnsembleView }) {
   const et = useEnsembleTexts();
+  const shorten = useShorten();
   const { members, standing } = ensemble;
   const { verdict, cuts, leader } = standing;
-  const sentences = reasonSentences(ensemble, et, useExplain());
+  const sentences = reasonSentences(ensemble, et, useExplain()).map(shorten);
   const problems = memberProblems(useProblems()).slice(0, PROBLEMS_MAX);
   const local = useLocalText();
   const isLed = verdict.kind === 'led' || verdict.kind === 'leaderUnseen';
@@ -50,7 +52,7 @@ export function Reasons({ ensemble }: { readonly ensemble: EnsembleView }) {
             <li key={id}>
               <TriangleAlert size={14} strokeWidth={1.75} aria-hidden="true" />
               <Link to="/c/$conn/health" params={{ conn: here }}>
-                {local(text)}
+                {shorten(local(text))}
               </Link>
             </li>
           ))}

@@ -6,6 +6,7 @@ import { Tag } from '../../shared/ensembles/tag.tsx';
 import { useHours } from '../../shared/ensembles/use-ensembles.ts';
 import { useLocalText } from '../../shared/health/finding-parts.tsx';
 import { count } from '../../shared/i18n/plural.ts';
+import { shortenerOf } from '../../shared/short-names.ts';
 import { type Column, Unknown } from '../../shared/ui/table/table.tsx';
 import { useIsPhone } from '../../shared/ui/use-is-phone.ts';
 import { pageAddress } from '../../shared/wire/address.ts';
@@ -35,11 +36,11 @@ export function useEnsembleColumns(nowMs: number): (Column<EnsembleCard> | false
       {isPhone && tag(card)}
     </a>
   );
-  const leader = ({ leader: leads, verdict, state }: EnsembleCard) => {
+  const leader = ({ leader: leads, verdict, state, members }: EnsembleCard) => {
     if (leads !== null)
       return (
         <span className={state === 'unknown' ? 'faint' : css.leader} title={leads}>
-          {leads}
+          {shortenerOf(members.map((each) => each.name))(leads)}
         </span>
       );
     if (verdict.kind === 'standalone') return lt('standalone');

@@ -1,10 +1,13 @@
 import type { FailoverBand, FailoverMark, FailoverView } from '@vivarium/contract';
 import { inOrder } from '../../shared/failover/key-marks.ts';
 import { markGlyph } from '../../shared/failover/mark-sentence.ts';
+import { diagramNames } from '../../shared/short-names.ts';
 import { type Break, type FoldScale, foldScale } from './fold-scale.ts';
 
 export const LANE_PX = 46;
-export const NAME_PX = 64;
+/** Least width of the column of names, and the width of one of its characters, px. */
+const NAME_PX = 64;
+const CHAR_PX = 7.3;
 const TOP_PX = 24;
 const BAND_PX = 14;
 
@@ -41,6 +44,8 @@ export interface ShapedVote {
 
 export interface DiagramShape {
   readonly height: number;
+  /** Width of the column of names, px. */
+  readonly namePx: number;
   readonly lanes: readonly ShapedLane[];
   readonly marks: readonly ShapedMark[];
   readonly votes: readonly ShapedVote[];
@@ -71,17 +76,15 @@ export function diagramShape(
   width: number,
   [from, to]: readonly [number, number] = extentOf(view),
 ): DiagramShape {
-  const scale = foldScale(
-    newsTimes(view.marks),
-    [from, to],
-    [NAME_PX + 6, Math.max(NAME_PX + 60, width - 36)],
-  );
+  const names = diagramNames(view.lanes.map(({ name }) => name));
+  const namePx = Math.max(NAME_PX, ...names.map(({ length }) => Math.ceil((length + 1) * CHAR_PX)));
+  const scale = foldScale(newsTimes(view.marks), [from, to], [namePx + 6, Math.max(namePx + 60, width - 36)]);
   const clamp = scale;
   const y = new Map(view.lanes.map((lane, index) => [lane.member, TOP_PX + index * LANE_PX + BAND_PX]));
   const bottom = TOP_PX + view.lanes.length * LANE_PX;
-  const lanes = view.lanes.map((lane) => ({
+  const lanes = view.lanes.map((lane, at) => ({
     member: lane.member,
-    name: lane.name,
+    name: names[at] ?? lane.name,
     y: y.get(lane.member) as number,
     bands: lane.bands
       .filter((band) => band.fromTMs < to && (band.toTMs ?? to) > from)
@@ -109,6 +112,7 @@ export function diagramShape(
   const { breaks } = scale;
   return {
     height,
+    namePx,
     lanes,
     marks: thinnedMarks(marks, view),
     votes: thinnedVotes(votes),

@@ -6,7 +6,7 @@ import { formatTook } from '../../shared/i18n/format.ts';
 import { useExplain, useTranslate } from '../../shared/i18n/language.ts';
 import { GlyphMark } from '../../shared/ui/glyph.tsx';
 import { useSize } from '../../shared/ui/use-size.ts';
-import { diagramShape, markAt, NAME_PX, type ShapedSessions, type ShapedVote } from './diagram-shape.ts';
+import { diagramShape, markAt, type ShapedSessions, type ShapedVote } from './diagram-shape.ts';
 import { useFailoverTexts } from './en.ts';
 import css from './failover.module.css';
 
@@ -48,7 +48,7 @@ export function FailoverDiagram({
   const seek = (event: PointerEvent<SVGSVGElement>) => {
     if (onSeek === undefined || event.buttons !== 1) return;
     const { x } = pointOf(event);
-    if (x > NAME_PX) onSeek(shape.scale.invert(x));
+    if (x > shape.namePx) onSeek(shape.scale.invert(x));
   };
   const pressed = useRef({ x: 0, y: 0, reachPx: REACH_PX.mouse });
   const press = (event: PointerEvent<SVGSVGElement>) => {
@@ -141,7 +141,7 @@ export function FailoverDiagram({
           </g>
         ))}
         <BandNames lanes={shape.lanes} />
-        {shape.sessions === null ? null : <SessionLane sessions={shape.sessions} />}
+        {shape.sessions === null ? null : <SessionLane sessions={shape.sessions} namePx={shape.namePx} />}
         {tMs === null ? null : (
           <line x1={shape.scale(tMs)} x2={shape.scale(tMs)} y1={16} y2={shape.height} className={css.now} />
         )}
@@ -189,7 +189,7 @@ function textPx(text: string): number {
 }
 
 /** Row of the diagram for client sessions. A step chart rises as they reconnect, and crosses mark expired sessions. */
-function SessionLane({ sessions }: { readonly sessions: ShapedSessions }) {
+function SessionLane({ sessions, namePx }: { readonly sessions: ShapedSessions; readonly namePx: number }) {
   const ft = useFailoverTexts();
   const t = useTranslate();
   const { y, path, back, lastTMs, expired } = sessions;
@@ -206,7 +206,7 @@ function SessionLane({ sessions }: { readonly sessions: ShapedSessions }) {
       {expired.map(({ mark, x }) => (
         <path key={mark.n} d={`M${x - 4} ${y - 4}l8 8m0-8l-8 8`} className={css.expired} />
       ))}
-      <text x={NAME_PX + 8} y={y + 24} className={css.bandName}>
+      <text x={namePx + 8} y={y + 24} className={css.bandName}>
         {[sentence, expired.length === 0 ? '' : ft('sessionsExpired', { n: expired.length })]
           .filter((part) => part !== '')
           .join(' · ')}

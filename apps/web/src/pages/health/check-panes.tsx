@@ -2,7 +2,7 @@ import type { HealthView, UncheckedRule } from '@vivarium/contract';
 import { Check, CircleHelp, Hourglass } from 'lucide-react';
 import { Fragment } from 'react';
 import { WHITELIST_KEY } from '../../shared/four-letter/join-blind.ts';
-import { Copyable, useLocalText } from '../../shared/health/finding-parts.tsx';
+import { Copyable, useShortText } from '../../shared/health/finding-parts.tsx';
 import { formatTime } from '../../shared/i18n/format.ts';
 import { useLanguage } from '../../shared/i18n/language.ts';
 import { Pane } from '../../shared/ui/pane.tsx';
@@ -15,7 +15,7 @@ const ICON = { size: 13, strokeWidth: 1.75, 'aria-hidden': true } as const;
 /** Lists the checks that could not run, with the reason and the setting that would allow them. */
 export function UncheckedPane({ rules }: { readonly rules: readonly UncheckedRule[] }) {
   const ht = useHealthTexts();
-  const local = useLocalText();
+  const local = useShortText();
   if (rules.length === 0) return null;
   return (
     <Pane title={ht('unchecked')} caption={rules.length}>
@@ -51,7 +51,7 @@ export function UncheckedPane({ rules }: { readonly rules: readonly UncheckedRul
 /** Lists the checks that wait for their first facts, or for a suspected problem to last. */
 export function PendingPane({ rules }: { readonly rules: readonly UncheckedRule[] }) {
   const ht = useHealthTexts();
-  const local = useLocalText();
+  const local = useShortText();
   if (rules.length === 0) return null;
   return (
     <Pane title={ht('pending')} caption={rules.length}>
@@ -70,7 +70,7 @@ export function PendingPane({ rules }: { readonly rules: readonly UncheckedRule[
 
 export function PassedPane({ passed }: Pick<HealthView, 'passed'>) {
   const ht = useHealthTexts();
-  const local = useLocalText();
+  const local = useShortText();
   return (
     <Pane title={ht('passed')} caption={passed.length}>
       {passed.length === 0 ? (
@@ -97,7 +97,7 @@ export function PassedPane({ passed }: Pick<HealthView, 'passed'>) {
 /** Says when each source that costs the ensemble requests was read, and how much of it. */
 export function CoveragePane({ coverage }: Pick<HealthView, 'coverage'>) {
   const ht = useHealthTexts();
-  const local = useLocalText();
+  const local = useShortText();
   const language = useLanguage();
   const sources = coverage.filter(({ cost, text }) => cost !== 'none' || text !== null);
   return (

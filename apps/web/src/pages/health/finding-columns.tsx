@@ -1,5 +1,5 @@
 import type { Finding } from '@vivarium/contract';
-import { Level, Subject, useLocalText } from '../../shared/health/finding-parts.tsx';
+import { Level, Subject, useLocalText, useShortText } from '../../shared/health/finding-parts.tsx';
 import { Fix } from '../../shared/health/fix-steps.tsx';
 import { MuteButton, MutedBy, minuteText, useMuting } from '../../shared/health/muting.tsx';
 import type { Column } from '../../shared/ui/table/table.tsx';
@@ -9,12 +9,13 @@ import { useHealthTexts } from './en.ts';
 export function useFindingColumns(onMute: (finding: Finding) => void) {
   const ht = useHealthTexts();
   const local = useLocalText();
+  const short = useShortText();
   const { muting, fault } = useMuting(onMute);
   const what = (finding: Finding) => {
     const { level, sinceMs, dueMs } = finding;
     return (
       <>
-        <h3>{local(finding.text)}</h3>
+        <h3>{short(finding.text)}</h3>
         <Subject finding={finding} />
         <div className="row">
           <Level level={level} />

@@ -1,6 +1,6 @@
 import type { Finding } from '@vivarium/contract';
 import { CornerDownRight } from 'lucide-react';
-import { Subject, useLocalText } from '../../shared/health/finding-parts.tsx';
+import { Subject, useShortText } from '../../shared/health/finding-parts.tsx';
 import { Fix } from '../../shared/health/fix-steps.tsx';
 import { useHealthTexts } from './en.ts';
 import css from './health.module.css';
@@ -13,7 +13,7 @@ interface SymptomsProps {
 /** Lists the findings that a cause explains, or that a summary consists of. */
 export function Symptoms({ cause, symptoms }: SymptomsProps) {
   const ht = useHealthTexts();
-  const local = useLocalText();
+  const local = useShortText();
   const others = symptoms.filter(({ rule }) => rule !== cause.rule);
   const label = ht(others.length === 0 ? 'parts' : 'symptoms');
   return (

@@ -5,6 +5,7 @@ import { count } from '../../shared/i18n/plural.ts';
 import { readable, visible } from '../../shared/path.ts';
 import { useStore } from '../../shared/store.ts';
 import { live } from '../../shared/stores/live.ts';
+import { useMemberName } from '../../shared/stores/member-names.ts';
 import type { Column } from '../../shared/ui/table/table.tsx';
 import { here } from '../../shared/wire/address.ts';
 import { type Selection, useClientColumn, useClientName } from './client-label.tsx';
@@ -25,8 +26,8 @@ type RowOf<Name extends 'hosts' | 'paths'> = NonNullable<LoadView[Name]>['rows']
 /** Returns the members that did not answer a command, and whether that is all of them. */
 function useBlind({ blind: all }: LoadView, word: 'cons' | 'mntr') {
   const members = useStore(live, (now) => now.ensemble?.members);
+  const nameOf = useMemberName();
   const blind = all.filter((each) => each.word === word);
-  const nameOf = (id: number): string => members?.find((each) => each.id === id)?.name ?? String(id);
   const asked = members?.filter(({ isPolled }) => isPolled !== false) ?? [];
   return { blind, nameOf, isAll: blind.length > 0 && blind.length >= asked.length };
 }

@@ -1,4 +1,5 @@
 import type { FailoverSummary, Finding, GrowthView, HealthView, SeriesPage } from '@vivarium/contract';
+import { shortNameIn } from '../../shared/short-names.ts';
 import type { Question } from './chart-kinds.ts';
 import { joinedValues } from './charts.ts';
 
@@ -86,13 +87,13 @@ function longestGap(
 
 function lastSlowDisk({ members, fromMs, stepMs }: SeriesPage, limitMs: number): Recorded['slowDisk'] {
   let last: Recorded['slowDisk'] = null;
-  for (const { name, averages } of members) {
+  for (const { id, averages } of members) {
     let slowMs = 0;
     for (const [step, ms] of (averages.fsyncMs ?? []).entries()) {
       slowMs = ms !== null && ms > limitMs ? slowMs + stepMs : 0;
       const untilMs = fromMs + (step + 1) * stepMs;
       if (ms !== null && slowMs >= SLOW_FOR_MS && (last === null || untilMs > last.untilMs))
-        last = { member: name, ms, untilMs };
+        last = { member: shortNameIn(members, id), ms, untilMs };
     }
   }
   return last;

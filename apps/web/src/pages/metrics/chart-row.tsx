@@ -2,7 +2,7 @@ import type { MemberSeries } from '@vivarium/contract';
 import { scaleLinear } from 'd3-scale';
 import { type PointerEvent, useMemo } from 'react';
 import { useTranslate } from '../../shared/i18n/language.ts';
-import { shortNames } from '../../shared/member/short-names.ts';
+import { diagramNames } from '../../shared/short-names.ts';
 import { useSize } from '../../shared/ui/use-size.ts';
 import type { Chart, Line } from './charts.ts';
 import { type Area, stepScale, yScale } from './curve.ts';
@@ -114,7 +114,7 @@ export function ChartRow(props: ChartRowProps) {
                 <svg width="10" height="4" aria-hidden="true">
                   <path d="M0 2h10" strokeWidth="2" {...strokeOf(at, false)} />
                 </svg>
-                {shortNames(lines.map((each) => each.name))[at]}
+                {diagramNames(lines.map((each) => each.name))[at]}
                 {line.id === leader ? <span className="unseen">{mt('leads')}</span> : null}
               </dt>
               <dd>

@@ -1,4 +1,5 @@
 import type { MemberSeries, SeriesName, SeriesPage } from '@vivarium/contract';
+import { shortNameIn } from '../../shared/short-names.ts';
 import { CHARTS, CHARTS_SHOWN, type ChartKind, type Question } from './chart-kinds.ts';
 
 export type Values = readonly (number | null)[];
@@ -31,7 +32,7 @@ function linesOf({ members }: SeriesPage, kind: ChartKind, isJoined: boolean): r
   if (isShared !== true && !isJoined)
     return members.map((member) => ({
       id: member.id,
-      name: member.name,
+      name: shortNameIn(members, member.id),
       values: valuesOf(member, name, kind.isPeak) ?? [],
       answered: member.averages.outstanding ?? [],
     }));

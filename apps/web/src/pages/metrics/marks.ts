@@ -1,5 +1,5 @@
 import type { FailoverSummary, SeriesPage } from '@vivarium/contract';
-import { shortNames } from '../../shared/member/short-names.ts';
+import { diagramNames } from '../../shared/short-names.ts';
 import type { Values } from './charts.ts';
 
 /** A drop in uptime counts as a restart only if it exceeds this tolerance. Between polls, uptime is an estimate. */
@@ -32,7 +32,7 @@ export function marksOf(page: SeriesPage, failovers: readonly FailoverSummary[])
       found.push({ kind: 'election', atMs, failover: null });
     leader = now ?? leader;
   }
-  const names = shortNames(members.map(({ name }) => name));
+  const names = diagramNames(members.map(({ name }) => name));
   for (const [at, { averages }] of members.entries())
     for (const step of fallsIn(averages.uptimeMs ?? []))
       found.push({ kind: 'restart', atMs: fromMs + step * stepMs, member: names[at] ?? '' });

@@ -2,7 +2,7 @@ import { useNavigate, useSearch } from '@tanstack/react-router';
 import type { SeriesPage } from '@vivarium/contract';
 import { type ReactNode, useMemo } from 'react';
 import { AlertsPane } from '../../shared/alerts/alerts-pane.tsx';
-import { useLocalText } from '../../shared/health/finding-parts.tsx';
+import { useShortText } from '../../shared/health/finding-parts.tsx';
 import { useFindings } from '../../shared/health/findings.ts';
 import { useChecks } from '../../shared/health/use-checks.ts';
 import { useTranslate } from '../../shared/i18n/language.ts';
@@ -92,7 +92,7 @@ function Charts({ page, search, go, tools }: ChartsProps) {
   const failovers = useStore(live, (now) => now.ensemble?.failovers);
   const present = usePresentChecks();
   const checks = search.from === undefined ? present : null;
-  const local = useLocalText();
+  const local = useShortText();
   const growth = useGrowth();
   const { fromMs, stepMs, count, sinceMs } = page;
   const toMs = fromMs + count * stepMs;

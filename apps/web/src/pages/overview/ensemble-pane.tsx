@@ -10,6 +10,7 @@ import {
   lagText,
   leads,
 } from '../../shared/member/appearance.ts';
+import { useShorten } from '../../shared/stores/member-names.ts';
 import { Glyph } from '../../shared/ui/glyph.tsx';
 import { Pane } from '../../shared/ui/pane.tsx';
 import { Table } from '../../shared/ui/table/table.tsx';
@@ -52,6 +53,7 @@ export function EnsemblePane({ ensemble }: { readonly ensemble: EnsembleView }) 
 
 function Members({ ensemble: { members, standing } }: { readonly ensemble: EnsembleView }) {
   const t = useTranslate();
+  const shorten = useShorten();
   const ct = useOverviewTexts();
   const language = useLanguage();
   const roleOf = (member: MemberView): string => {
@@ -72,7 +74,7 @@ function Members({ ensemble: { members, standing } }: { readonly ensemble: Ensem
     >
       <Glyph kind={glyphOf(member, standing)} size={14} />
       <span className="mono cut" title={member.name}>
-        {member.name}
+        {shorten(member.name)}
       </span>
     </Link>
   );

@@ -2,7 +2,7 @@ import { Link } from '@tanstack/react-router';
 import type { EnsembleView, MemberView } from '@vivarium/contract';
 import { useLanguage, useTranslate } from '../../shared/i18n/language.ts';
 import { glyphOf, isSilent, isUnobserved, lagText } from '../../shared/member/appearance.ts';
-import { shortNames } from '../../shared/member/short-names.ts';
+import { diagramNames } from '../../shared/short-names.ts';
 import { Glyph } from '../../shared/ui/glyph.tsx';
 import { here } from '../../shared/wire/address.ts';
 import { useOverviewTexts } from './en.ts';
@@ -14,7 +14,7 @@ export function MemberStrip({ ensemble }: { readonly ensemble: EnsembleView }) {
   const ct = useOverviewTexts();
   const language = useLanguage();
   const { members, standing } = ensemble;
-  const names = shortNames(members.map(({ name }) => name));
+  const names = diagramNames(members.map(({ name }) => name));
   const longest = Math.max(...names.map(({ length }) => length));
   const wordOf = (member: MemberView, kind: ReturnType<typeof glyphOf>): string => {
     if (isUnobserved(member)) return t('member.unobserved');

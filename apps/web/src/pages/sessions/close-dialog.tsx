@@ -4,8 +4,7 @@ import { useSubmit } from '../../shared/api/use-submit.ts';
 import { knowsAllWatches } from '../../shared/four-letter/watch-gaps.tsx';
 import { GuardFields, useGuardDraftFor } from '../../shared/guard/guard-fields.tsx';
 import { useTranslate } from '../../shared/i18n/language.ts';
-import { useStore } from '../../shared/store.ts';
-import { live } from '../../shared/stores/live.ts';
+import { useMemberName } from '../../shared/stores/member-names.ts';
 import { Button } from '../../shared/ui/button.tsx';
 import { Dialog, dialogCss } from '../../shared/ui/dialog.tsx';
 import { FaultNote } from '../../shared/ui/fault-note.tsx';
@@ -26,7 +25,8 @@ export function CloseDialog({ blast, role, onDone, onClose }: CloseDialogProps) 
   const st = useSessionTexts();
   const { session, told } = blast;
   const { alias, ephemeralCount } = session;
-  const name = useStore(live, (now) => now.ensemble?.members.find(({ id }) => id === session.member)?.name);
+  const nameOfMember = useMemberName();
+  const name = session.member === null ? null : nameOfMember(session.member);
   const draft = useGuardDraftFor('operate', [], []);
   const { submit, isPending, fault } = useSubmit(closeSessionMutation);
   const close = () =>

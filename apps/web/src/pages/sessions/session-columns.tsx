@@ -2,8 +2,7 @@ import { isSessionLate, type SessionPage, type SessionView } from '@vivarium/con
 import type { SessionRole } from '../../shared/applications/session-roles.ts';
 import { formatCount } from '../../shared/i18n/format.ts';
 import { useLanguage } from '../../shared/i18n/language.ts';
-import { useStore } from '../../shared/store.ts';
-import { live } from '../../shared/stores/live.ts';
+import { useMemberName } from '../../shared/stores/member-names.ts';
 import { type Column, Unknown } from '../../shared/ui/table/table.tsx';
 import { useIsPhone } from '../../shared/ui/use-is-phone.ts';
 import { shareLeft } from './answers.ts';
@@ -19,7 +18,7 @@ export function useSessionColumns(
 ): (Column<SessionView> | false)[] {
   const st = useSessionTexts();
   const language = useLanguage();
-  const members = useStore(live, (now) => now.ensemble?.members);
+  const nameOfMember = useMemberName();
   const isWide = !useIsPhone();
   const isLate = (session: SessionView): boolean => !session.own && isSessionLate(session, readAtMs);
   const nameOf = (session: SessionView) =>
@@ -44,7 +43,7 @@ export function useSessionColumns(
     isWide && {
       head: st('member'),
       look: 'mono',
-      cell: ({ member }) => members?.find(({ id }) => id === member)?.name ?? <Unknown />,
+      cell: ({ member }) => (member === null ? <Unknown /> : nameOfMember(member)),
     },
     isWide && {
       head: st('ephemerals'),

@@ -5,9 +5,8 @@ import type { SessionRole } from '../../shared/applications/session-roles.ts';
 import { BlindList } from '../../shared/four-letter/blind-list.tsx';
 import { formatCount, formatStamp, formatTime } from '../../shared/i18n/format.ts';
 import { useLanguage } from '../../shared/i18n/language.ts';
-import { useStore } from '../../shared/store.ts';
 import { useCan } from '../../shared/stores/capabilities.ts';
-import { live } from '../../shared/stores/live.ts';
+import { useMemberName } from '../../shared/stores/member-names.ts';
 import { useWriteBlock } from '../../shared/stores/write-block.ts';
 import { Button } from '../../shared/ui/button.tsx';
 import { copyText } from '../../shared/ui/copy.ts';
@@ -93,13 +92,14 @@ export function SessionPane({ alias, name, role, blast, fault, onClose, onAgain,
 function Facts({ blast: { session } }: { readonly blast: BlastRadius }) {
   const st = useSessionTexts();
   const language = useLanguage();
-  const name = useStore(live, (now) => now.ensemble?.members.find(({ id }) => id === session.member)?.name);
+  const nameOfMember = useMemberName();
+  const name = session.member === null ? null : nameOfMember(session.member);
   const { alias, address, timeoutMs, establishedMs, lastOp, lastSeenMs, received, sent, id } = session;
   const rows: readonly (readonly [string, string | null, string?])[] = [
     ...(id === null ? [] : [[st('id'), id, st('idHint')] as const]),
     [st(id === null ? 'alias' : 'aliasOf'), alias],
     [st('address'), address],
-    [st('member'), name ?? null],
+    [st('member'), name],
     [st('since'), establishedMs === null ? null : formatStamp(establishedMs)],
     [st('timeout'), timeoutMs === null ? null : st('ms', { s: Math.round(timeoutMs / 100) / 10 })],
     [st('lastSeen'), lastSeenMs === null ? null : formatTime(lastSeenMs, language)],

@@ -2,6 +2,7 @@ import type { SessionGroup, SessionPage, SessionView } from '@vivarium/contract'
 import { useEffect, useState } from 'react';
 import { useApplications } from '../../shared/applications/use-applications.ts';
 import { useLocalText } from '../../shared/health/finding-parts.tsx';
+import { useShorten } from '../../shared/stores/member-names.ts';
 import { Name } from '../../shared/ui/name.tsx';
 import type { Band, Group } from '../../shared/ui/table/table.tsx';
 import { useSessionTexts } from './en.ts';
@@ -100,12 +101,13 @@ export function useTableGroups(
 
 function Title({ title }: { readonly title: SessionGroup['title'] }) {
   const st = useSessionTexts();
+  const shorten = useShorten();
   if (title.of === 'application') return <ApplicationTitle {...title} />;
   if (title.of === 'own' || title.of === 'others') return <strong>{st(`group.${title.of}`)}</strong>;
   return title.name === null ? (
     <strong>{st(`group.${title.of}.unknown`)}</strong>
   ) : (
-    <strong className="mono">{title.name}</strong>
+    <strong className="mono">{title.of === 'member' ? shorten(title.name) : title.name}</strong>
   );
 }
 

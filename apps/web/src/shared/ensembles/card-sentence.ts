@@ -1,5 +1,6 @@
 import type { EnsembleCard, LocalText } from '@vivarium/contract';
 import { marginOf } from '@vivarium/timeline';
+import { shortNames } from '../short-names.ts';
 import type { EnsemblesTranslate } from './en.ts';
 
 type Localize = (text: LocalText) => string;
@@ -29,8 +30,15 @@ export function sinceWhen(sinceMs: number, nowMs: number, et: EnsemblesTranslate
 const namesOf = (names: readonly string[], et: EnsemblesTranslate): string =>
   new Intl.ListFormat(et('locale'), { type: 'conjunction' }).format(names);
 
-const silentIn = ({ members }: EnsembleCard): string[] =>
-  members.flatMap(({ name, isDown }) => (isDown === true ? [name] : []));
+function namesIn(
+  { members }: EnsembleCard,
+  isMeant: (member: EnsembleCard['members'][number]) => boolean,
+): string[] {
+  const names = shortNames(members.map(({ name }) => name));
+  return members.flatMap((member, at) => (isMeant(member) ? (names[at] ?? []) : []));
+}
+
+const silentIn = (card: EnsembleCard): string[] => namesIn(card, ({ isDown }) => isDown === true);
 
 /** Returns the state of an ensemble in a few words. If much could not be checked, it says so first. */
 export function stateText(card: EnsembleCard, et: EnsemblesTranslate, local: Localize): string {
@@ -76,12 +84,12 @@ function standingText(card: EnsembleCard, et: EnsemblesTranslate, local: Localiz
 
 /** Returns why an ensemble needs attention, and what that means for its clients. */
 export function whyText(card: EnsembleCard, et: EnsemblesTranslate, local: Localize): string {
-  const { state, verdict, members, connections } = card;
+  const { state, verdict, connections } = card;
   if (state === 'unknown' || verdict.kind === 'unreachable') return et('why.unknown');
   const parts: string[] = [];
   const silent = silentIn(card);
   if (verdict.kind === 'noQuorum' || verdict.kind === 'electing') {
-    const electing = members.flatMap(({ name, mode }) => (mode === 'looking' ? [name] : []));
+    const electing = namesIn(card, ({ mode }) => mode === 'looking');
     if (silent.length > 0) parts.push(et('why.silent', { names: namesOf(silent, et), n: silent.length }));
     if (electing.length > 0)
       parts.push(et('why.electing', { names: namesOf(electing, et), n: electing.length }));

@@ -1,12 +1,14 @@
 import type { FailoverMark, FailoverView } from '@vivarium/contract';
 import { formatTook } from '../i18n/format.ts';
 import type { Explain, Key, Translate } from '../i18n/language.ts';
+import { shortNames } from '../short-names.ts';
 import type { GlyphKind } from '../ui/glyph.tsx';
 
 export type NameOf = (id: number) => string;
 
 export function namesOf(view: FailoverView): NameOf {
-  const names = new Map(view.lanes.map((lane) => [lane.member, lane.name]));
+  const short = shortNames(view.lanes.map(({ name }) => name));
+  const names = new Map(view.lanes.map(({ member }, at) => [member, short[at]]));
   return (id) => names.get(id) ?? String(id);
 }
 

@@ -1,8 +1,7 @@
 import type { BlindSpot } from '@vivarium/contract';
 import { Copy, TriangleAlert } from 'lucide-react';
 import { useExplain, useTranslate } from '../i18n/language.ts';
-import { useStore } from '../store.ts';
-import { live } from '../stores/live.ts';
+import { useMemberName } from '../stores/member-names.ts';
 import { Button } from '../ui/button.tsx';
 import { copyText } from '../ui/copy.ts';
 import { say } from '../ui/toast.ts';
@@ -14,9 +13,8 @@ import { joinBlind } from './join-blind.ts';
 export function BlindList({ blind }: { readonly blind: readonly BlindSpot[] }) {
   const wt = useWordTexts();
   const explain = useExplain();
-  const members = useStore(live, (now) => now.ensemble?.members);
+  const nameOf = useMemberName();
   if (blind.length === 0) return null;
-  const nameOf = (id: number) => members?.find((each) => each.id === id)?.name ?? String(id);
   const sentenceOf = (code: string, facts: { member: string; word: string; cause: string }): string => {
     // These two limit an answer that the member gave.
     if (code === 'watchesIncomplete' || code === 'membersUnknown') return facts.cause;

@@ -3,6 +3,7 @@ import type { Finding, FindingLevel, LocalText } from '@vivarium/contract';
 import { Clock, Copy, Lightbulb, TriangleAlert } from 'lucide-react';
 import { useLanguage, useTranslate } from '../i18n/language.ts';
 import { visible } from '../path.ts';
+import { useShorten } from '../stores/member-names.ts';
 import { Button } from '../ui/button.tsx';
 import { copyText } from '../ui/copy.ts';
 import { SessionName, WrappingPath } from '../ui/links.tsx';
@@ -19,6 +20,13 @@ export function useLocalText(): (text: LocalText) => string {
   return (text) => visible(text[language]);
 }
 
+/** Like `useLocalText`, with the short names of members. Evidence and fixes keep the whole addresses. */
+export function useShortText(): (text: LocalText) => string {
+  const local = useLocalText();
+  const shorten = useShorten();
+  return (text) => shorten(local(text));
+}
+
 export function Level({ level }: { readonly level: FindingLevel }) {
   const ft = useFindingTexts();
   const Icon = ICONS[level];
@@ -33,13 +41,14 @@ export function Level({ level }: { readonly level: FindingLevel }) {
 /** Names the subject of a finding, as a link to the page that shows it. A session is named by its role. */
 export function Subject({ finding: { subject, link } }: { readonly finding: Finding }) {
   const ft = useFindingTexts();
+  const shorten = useShorten();
   if (link?.page === 'sessions' && link.search.id !== undefined)
     return <SessionName session={link.search.id} />;
   const name =
     subject.kind === 'znode' ? (
       <WrappingPath path={subject.name} charsMax={60} />
     ) : (
-      ft(`subject.${subject.kind}`, { name: visible(subject.label ?? subject.name) })
+      ft(`subject.${subject.kind}`, { name: shorten(visible(subject.label ?? subject.name)) })
     );
   const title = visible(subject.name);
   if (link === null) return <span title={title}>{name}</span>;

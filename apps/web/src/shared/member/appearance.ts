@@ -3,8 +3,8 @@ import { formatCount } from '../i18n/format.ts';
 import type { Language, Translate } from '../i18n/language.ts';
 import type { RingMember } from '../ring/ring-layout.ts';
 import type { Pair } from '../ring/ring-scene.tsx';
+import { diagramNames, shortNameIn } from '../short-names.ts';
 import type { GlyphKind } from '../ui/glyph.tsx';
-import { shortNames } from './short-names.ts';
 
 /** Returns whether this member is the leader. Only the leader is drawn in amber. */
 export function leads(member: MemberView, standing: StandingView): boolean {
@@ -72,14 +72,14 @@ export function captionOf(
   if (leads(member, standing)) return t('ring.leads', { epoch: standing.epoch ?? '?' });
   if (isSilent(member) || member.isolated) return null;
   if (member.vote !== null && member.phase === 'election') {
-    return t('ring.votes', { vote: voteText(member.vote, shortNameOf(ensemble, member.vote.leader)) });
+    return t('ring.votes', { vote: voteText(member.vote, diagramNameOf(ensemble, member.vote.leader)) });
   }
   if (member.sync !== null && !member.sync.done) {
     return t('ring.syncing', { how: member.sync.how.toUpperCase(), n: member.sync.txns });
   }
   if (member.mode === 'observer') return t('ring.observes');
   if (standing.verdict.kind !== 'led' || member.lagTxns === null) return null;
-  const leaderName = shortNameOf(ensemble, standing.verdict.leader);
+  const leaderName = diagramNameOf(ensemble, standing.verdict.leader);
   if (member.lagTxns === 0) return t('ring.inStep', { leader: leaderName });
   return t('ring.behind', { n: formatCount(member.lagTxns, language), leader: leaderName });
 }
@@ -104,20 +104,20 @@ export function ringMember(
     ...(member.group === undefined ? {} : { isWeighted: true }),
     leads: leads(member, standing),
     inStep: isInStep(member, standing),
-    name: shortNameOf(ensemble, member.id),
+    name: diagramNameOf(ensemble, member.id),
     role: roleWord(member, standing, t),
     caption: captionOf(member, ensemble, t, language),
   };
 }
 
 /** Returns the member's short name, as shown in the ring diagram. */
-function shortNameOf({ members }: EnsembleView, id: number): string {
+function diagramNameOf({ members }: EnsembleView, id: number): string {
   const at = members.findIndex((member) => member.id === id);
-  return shortNames(members.map(({ name }) => name))[at] ?? String(id);
+  return diagramNames(members.map(({ name }) => name))[at] ?? String(id);
 }
 
 export function nameOfMember(ensemble: EnsembleView, id: number): string {
-  return ensemble.members.find((member) => member.id === id)?.name ?? String(id);
+  return shortNameIn(ensemble.members, id);
 }
 
 /** Formats a vote: leader, last zxid, epoch. */
@@ -141,9 +141,10 @@ export function lagShare(member: MemberView, members: readonly MemberView[]): nu
 /** Text for "Copy status": each member's name, address, mode (as in `zkServer.sh status`) and zxid. */
 export function statusText(ensemble: EnsembleView, t: Translate): string {
   return ensemble.members
-    .map(
-      (member) => `${member.name} ${member.address}\n${modeLine(member, t)}\nzxid: ${member.zxid ?? '-'}\n`,
-    )
+    .map((member) => {
+      const title = [...new Set([member.name, member.address])].join(' ').trim();
+      return `${title}\n${modeLine(member, t)}\nzxid: ${member.zxid ?? '-'}\n`;
+    })
     .join('\n');
 }
 

@@ -7,6 +7,7 @@ import { readable, shortPath } from '../path.ts';
 import { useStore } from '../store.ts';
 import { useOfNow } from '../stores/clock.ts';
 import { isImportant, live } from '../stores/live.ts';
+import { useShorten } from '../stores/member-names.ts';
 import { Choice } from '../ui/button.tsx';
 import { Pane } from '../ui/pane.tsx';
 import { useSize } from '../ui/use-size.ts';
@@ -125,6 +126,7 @@ interface LineProps {
 /** One line of the event list. Memoised, so that each new event does not re-render the existing lines. */
 const Line = memo(function Line({ event, pathChars }: LineProps) {
   const t = useTranslate();
+  const shorten = useShorten();
   const explain = useExplain();
   const Icon = ICONS[event.what];
   return (
@@ -134,8 +136,8 @@ const Line = memo(function Line({ event, pathChars }: LineProps) {
       {event.path === null ? (
         <span className={css.text}>
           {t(`event.${event.what}`, {
-            member: event.member ?? '',
-            detail: detailOf(event, explain),
+            member: shorten(event.member ?? ''),
+            detail: shorten(detailOf(event, explain)),
             n: event.count,
           })}
         </span>

@@ -5,6 +5,7 @@ import { sourceHas } from '../source.ts';
 import { useStore } from '../store.ts';
 import { useNowMs } from '../stores/clock.ts';
 import { live } from '../stores/live.ts';
+import { useShorten } from '../stores/member-names.ts';
 import { areVotersDisputed, isUnobserved } from './appearance.ts';
 import css from './member.module.css';
 
@@ -57,6 +58,7 @@ function Sentence({
   readonly isFirst: boolean;
 }) {
   const t = useTranslate();
+  const shorten = useShorten();
   if (ensemble === null) return t('verdict.connecting');
   const { verdict } = ensemble.standing;
   if (verdict.kind === 'led' && !isMinority(verdict)) {
@@ -68,13 +70,15 @@ function Sentence({
         {isFirst ? <strong>{t('verdict.held')}</strong> : t('verdict.held')}
         {isDisputed ? t('verdict.stop') : heldBy(verdict, t)}
         {before}
-        <span className={css.leader}>{leaderName}</span>
+        <span className={css.leader} title={leaderName}>
+          {shorten(leaderName)}
+        </span>
         {after}
         {isDisputed ? t('verdict.disputed') : unobserved(verdict, t)}
       </>
     );
   }
-  return verdictSentence(verdict, t);
+  return shorten(verdictSentence(verdict, t));
 }
 
 /** Returns the ensemble's health as a plain-text sentence. */

@@ -2,6 +2,7 @@ import { useQuery } from '@tanstack/react-query';
 import type { PastMembers as Members } from '@vivarium/contract';
 import { pastMembersQuery } from '../api/past.ts';
 import { useTranslate } from '../i18n/language.ts';
+import { useShorten } from '../stores/member-names.ts';
 import { Glyph } from '../ui/glyph.tsx';
 import { Pane } from '../ui/pane.tsx';
 import type { PastMoment } from '../url/past-moment.ts';
@@ -27,6 +28,7 @@ export function PastMembers({ moment }: { readonly moment: PastMoment }) {
 
 function Roles({ members }: { readonly members: Members['members'] }) {
   const t = useTranslate();
+  const shorten = useShorten();
   const pt = usePastTexts();
   if (members.length === 0) return <p className="note">{pt('members.unknown')}</p>;
   return (
@@ -34,7 +36,7 @@ function Roles({ members }: { readonly members: Members['members'] }) {
       {members.map(({ name, role }) => (
         <li key={name} data-role={role}>
           <Glyph kind={role} size={14} />
-          <span className="mono">{name}</span>
+          <span className="mono">{shorten(name)}</span>
           <span>{role === 'down' ? pt('members.down') : t(`glyph.${role}`)}</span>
         </li>
       ))}

@@ -7,6 +7,7 @@ import { useExplain, useLanguage, useTranslate } from '../../../shared/i18n/lang
 import { detailOf } from '../../../shared/member/events-pane.tsx';
 import { useStore } from '../../../shared/store.ts';
 import { live } from '../../../shared/stores/live.ts';
+import { useShorten } from '../../../shared/stores/member-names.ts';
 import { Button, Choice } from '../../../shared/ui/button.tsx';
 import { Pane } from '../../../shared/ui/pane.tsx';
 import { Table } from '../../../shared/ui/table/table.tsx';
@@ -25,6 +26,7 @@ export interface MemberPanelProps {
 /** Details of a member: answers to four-letter commands, configuration and events. */
 export function MemberPanel({ member, panel, word, isRaw, className, onGo }: MemberPanelProps) {
   const wt = useWordTexts();
+  const shorten = useShorten();
   const box = useRef<HTMLDivElement>(null);
   // biome-ignore lint/correctness/useExhaustiveDependencies: scroll again when another panel opens.
   useEffect(() => {
@@ -34,7 +36,7 @@ export function MemberPanel({ member, panel, word, isRaw, className, onGo }: Mem
   return (
     <div ref={box} className={className} data-testid="member-panel">
       <Pane
-        title={member.name}
+        title={shorten(member.name)}
         end={
           <>
             <Choice

@@ -2,7 +2,7 @@ import { Link } from '@tanstack/react-router';
 import type { Finding } from '@vivarium/contract';
 import { lazy, Suspense } from 'react';
 import { useFindingTexts } from '../../../shared/health/en.ts';
-import { Level, Subject, useLocalText } from '../../../shared/health/finding-parts.tsx';
+import { Level, Subject, useShortText } from '../../../shared/health/finding-parts.tsx';
 import { useTranslate } from '../../../shared/i18n/language.ts';
 import { fetched } from '../../../shared/ui/fetched.ts';
 import { Pane } from '../../../shared/ui/pane.tsx';
@@ -41,7 +41,7 @@ export function AttentionPane({ problems }: { readonly problems: readonly Findin
 function Problem({ finding }: { readonly finding: Finding }) {
   const t = useTranslate();
   const ft = useFindingTexts();
-  const local = useLocalText();
+  const local = useShortText();
   const { rule, level, text, evidence, consequence } = finding;
   return (
     <li data-rule={rule}>

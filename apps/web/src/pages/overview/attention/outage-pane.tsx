@@ -2,6 +2,7 @@ import { Link } from '@tanstack/react-router';
 import type { EnsembleView } from '@vivarium/contract';
 import { Plug, TriangleAlert } from 'lucide-react';
 import { useTranslate } from '../../../shared/i18n/language.ts';
+import { useShorten } from '../../../shared/stores/member-names.ts';
 import { Pane } from '../../../shared/ui/pane.tsx';
 import { here } from '../../../shared/wire/address.ts';
 import css from './attention.module.css';
@@ -13,6 +14,7 @@ const conn = { conn: here } as const;
 /** Shows the user what to do when the ensemble has no quorum or cannot be reached. */
 export function OutagePane({ ensemble }: { readonly ensemble: EnsembleView }) {
   const at = useAttentionTexts();
+  const shorten = useShorten();
   const t = useTranslate();
   const { verdict } = ensemble.standing;
   if (verdict.kind !== 'noQuorum' && verdict.kind !== 'unreachable') return null;
@@ -31,7 +33,9 @@ export function OutagePane({ ensemble }: { readonly ensemble: EnsembleView }) {
       <ul className={css.list}>
         <li data-tone="bad">
           <TriangleAlert size={15} strokeWidth={1.6} aria-hidden="true" />
-          <strong>{advice?.title ?? at(verdict.isUncertain ? 'outage.uncertain' : 'outage.none')}</strong>
+          <strong>
+            {advice ? shorten(advice.title) : at(verdict.isUncertain ? 'outage.uncertain' : 'outage.none')}
+          </strong>
           {advice === null ? null : <p>{advice.text}</p>}
           <Link to="/c/$conn/ensemble" params={conn}>
             {at('outage.next')}

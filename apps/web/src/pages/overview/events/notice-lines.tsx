@@ -17,6 +17,7 @@ import { useActionTexts } from '../../../shared/actions/en.ts';
 import { formatStamp, formatTime } from '../../../shared/i18n/format.ts';
 import { useExplain, useLanguage, useTranslate } from '../../../shared/i18n/language.ts';
 import { spanText } from '../../../shared/i18n/span-text.ts';
+import { useShorten } from '../../../shared/stores/member-names.ts';
 import { Glyph } from '../../../shared/ui/glyph.tsx';
 import { here } from '../../../shared/wire/address.ts';
 import { useEventTexts } from './en.ts';
@@ -60,6 +61,7 @@ export function NoticeLines() {
 
 const Line = memo(function Line({ notice, burst }: NoticeLine) {
   const et = useEventTexts();
+  const shorten = useShorten();
   const t = useTranslate();
   const actions = useActionTexts();
   const explain = useExplain();
@@ -67,7 +69,7 @@ const Line = memo(function Line({ notice, burst }: NoticeLine) {
   const { atMs, firstAtMs, count, facts } = notice;
   const [text, detail] =
     burst === null
-      ? noticeSentence(facts, et, t, explain, actions)
+      ? noticeSentence(facts, et, t, explain, actions).map((part) => ('path' in facts ? part : shorten(part)))
       : [et('configured.many', { n: burst.size }), shortened(burst.path)];
   const often =
     count === 1 || burst !== null ? '' : et('times', { n: count, span: spanText(atMs - firstAtMs, et) });

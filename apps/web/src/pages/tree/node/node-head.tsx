@@ -7,6 +7,7 @@ import { sourceHas } from '../../../shared/source.ts';
 import { useStore } from '../../../shared/store.ts';
 import { useNowMs } from '../../../shared/stores/clock.ts';
 import { live } from '../../../shared/stores/live.ts';
+import { useShorten } from '../../../shared/stores/member-names.ts';
 import { useNodeTexts } from '../en.ts';
 import { ownerKind } from '../owner-kind.ts';
 import css from './node-head.module.css';
@@ -70,6 +71,7 @@ export function NodeFacts({ node }: { readonly node: NodeView }) {
 
 function ReadFrom({ node: { readFrom, server } }: { readonly node: NodeView }) {
   const nt = useNodeTexts();
+  const shorten = useShorten();
   const name = useStore(live, ({ ensemble }) => {
     const at = (address?: string) => ensemble?.members.find((member) => member.address === address);
     // A host name can stand for several members, so the address that it resolved to comes first.
@@ -85,7 +87,7 @@ function ReadFrom({ node: { readFrom, server } }: { readonly node: NodeView }) {
   const addresses = [...new Set([server.address, server.resolved])].join(' = ');
   return (
     <span data-testid="read-from" title={nt('read.memberHint', { address: addresses })}>
-      {nt('read.member', { name: name ?? server.resolved })}
+      {nt('read.member', { name: shorten(name ?? server.resolved) })}
     </span>
   );
 }

@@ -2,9 +2,8 @@ import { useQuery } from '@tanstack/react-query';
 import type { ZnodeSessions } from '@vivarium/contract';
 import { freshNodeSessionsQuery } from '../../../shared/api/sessions.ts';
 import { useTranslate } from '../../../shared/i18n/language.ts';
-import { useStore } from '../../../shared/store.ts';
 import { useIsKeeper } from '../../../shared/stores/keeper.ts';
-import { live } from '../../../shared/stores/live.ts';
+import { useMemberName } from '../../../shared/stores/member-names.ts';
 import { useNodeTexts } from '../en.ts';
 import css from './node.module.css';
 
@@ -13,9 +12,8 @@ export function Told({ path }: { readonly path: string }) {
   const t = useTranslate();
   const nt = useNodeTexts();
   const isKeeper = useIsKeeper();
-  const members = useStore(live, (now) => now.ensemble?.members);
+  const nameOf = useMemberName();
   const { data, isError } = useQuery(freshNodeSessionsQuery(path));
-  const nameOf = (id: number): string => members?.find((each) => each.id === id)?.name ?? String(id);
   const sentencesOf = ({ toldOfData, possiblyWatchedBy = [], blind }: ZnodeSessions): string[] => {
     if (toldOfData === undefined) {
       const isBlocked = blind.some(({ line }) => line !== null);
