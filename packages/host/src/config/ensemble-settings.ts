@@ -7,6 +7,9 @@ import type { ServerLine, ServerList } from './server-list.ts';
 import type { Settings } from './settings.ts';
 import type { QuorumSaslConfig } from './zoo-config.ts';
 
+/** Apache's default for `electionPortBindRetry`. */
+export const DEFAULT_BIND_ATTEMPTS = 3;
+
 /** Configuration of a member of an ensemble, in addition to that of a standalone server. */
 export interface EnsembleConfig {
   readonly sid: number;
@@ -18,6 +21,8 @@ export interface EnsembleConfig {
    * member's `server.N` line.
    */
   readonly listenOnAllAddresses: boolean;
+  /** electionPortBindRetry: how often to try to open the election port; 0 means without end. */
+  readonly bindAttempts?: number;
   /** standaloneEnabled: if true (the default), a reconfiguration must leave at least two voters. */
   readonly standaloneEnabled?: boolean;
   /** Null or missing if members do not authenticate to each other. */
@@ -61,7 +66,14 @@ export function readEnsembleConfig(
   const membership = membershipOf(list);
   const times = readTimes(settings);
   const tls = readMemberTls(settings);
-  return { sid, membership, times, listenOnAllAddresses, standaloneEnabled, sasl, tls };
+  const bindAttempts = readBindAttempts(settings);
+  return { sid, membership, times, listenOnAllAddresses, bindAttempts, standaloneEnabled, sasl, tls };
+}
+
+/** As in Apache's QuorumCnxManager, an invalid value means the default. */
+function readBindAttempts(settings: Settings): number {
+  const written = settings.text('electionPortBindRetry') ?? '';
+  return /^\d+$/.test(written) ? Number(written) : DEFAULT_BIND_ATTEMPTS;
 }
 
 function ownSid({ servers }: ServerList, myid: number | null, file: string): number {

@@ -1,4 +1,4 @@
-import { createConnection, createServer, type Server, type Socket } from 'node:net';
+import { type AddressInfo, createConnection, createServer, type Server, type Socket } from 'node:net';
 import type { Duplex } from 'node:stream';
 import {
   because,
@@ -9,6 +9,7 @@ import {
   type Reason,
   readableReason,
 } from '@vivarium/engine';
+import { KnownAddresses } from '@vivarium/platform';
 import { plainAddress } from '../net/address.ts';
 import { now } from '../server/clock.ts';
 import type { Logger } from '../server/logger.ts';
@@ -33,6 +34,8 @@ export interface PortAddress {
 export interface MemberLinksOptions {
   readonly election: PortAddress;
   readonly quorum: PortAddress;
+  /** Returns the hosts of all members. */
+  readonly hosts?: () => readonly string[];
   /** Setup steps (TLS, SASL) for new connections; null if there are none. */
   readonly sockets: SocketSteps | null;
   readonly step: MemberStep;
@@ -58,6 +61,7 @@ export class MemberLinks {
   private readonly options: MemberLinksOptions;
   private readonly faults: LinkFaults;
   private readonly links = new Map<LinkId, Link>();
+  private readonly addresses = new KnownAddresses();
   private electionServer: Server | null = null;
   private quorumServer: Server | null = null;
   /** Addresses (`host:port`) of the members that this member must not dial; see `cutFrom`. */
@@ -75,6 +79,7 @@ export class MemberLinks {
   /** @throws the system's error if the election port is not available */
   async listen(): Promise<void> {
     this.electionServer = await this.open('election', this.options.election);
+    if (this.closed) this.electionServer.close();
   }
 
   /** Executes the link operations (such as dial) in the member's outbox, then sends the bytes queued there. */
@@ -152,7 +157,9 @@ export class MemberLinks {
     const { quorum, logger } = this.options;
     const server = createServer({ noDelay: true }, (socket) => this.accept(socket, 'quorum'));
     this.quorumServer = server;
-    const where = { port: quorum.port, ...(quorum.host === null ? {} : { host: quorum.host }) };
+    // Both ports have one host. Reuse its address, so that becoming the leader needs no DNS.
+    const bound = (this.electionServer?.address() as AddressInfo | undefined)?.address;
+    const where = { port: quorum.port, ...(quorum.host === null ? {} : { host: bound ?? quorum.host }) };
     let tries = 0;
     server.on('error', (error) => {
       if (tries++ === 0)
@@ -169,6 +176,8 @@ export class MemberLinks {
       socket.destroy();
       return;
     }
+    // A member that connects may be new to DNS, or have a new address. Learn it before it is needed in an election.
+    void Promise.allSettled((this.options.hosts?.() ?? []).map((each) => this.addresses.of(each)));
     const host = plainAddress(socket.remoteAddress);
     const remote = `${host}:${socket.remotePort}`;
     const link = this.add(this.nextId++, socket, remote);
@@ -189,7 +198,7 @@ export class MemberLinks {
       });
       return;
     }
-    const socket = createConnection({ host, port, noDelay: true });
+    const socket = createConnection({ host, port, noDelay: true, lookup: this.addresses.lookup });
     const link = this.add(id, socket, remote);
     // Record `host` itself too, because an IP address emits no `lookup` event.
     this.faults.dialled(host);

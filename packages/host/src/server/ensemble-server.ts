@@ -1,4 +1,5 @@
 import { randomInt } from 'node:crypto';
+import { setTimeout as delay } from 'node:timers/promises';
 import {
   EnsembleMember,
   entryBytesMax,
@@ -9,7 +10,7 @@ import {
   type QuorumView,
   readableReason,
 } from '@vivarium/engine';
-import type { EnsembleConfig } from '../config/ensemble-settings.ts';
+import { DEFAULT_BIND_ATTEMPTS, type EnsembleConfig } from '../config/ensemble-settings.ts';
 import { MemberLinks, type PortAddress } from '../quorum/member-links.ts';
 import { saslLogins } from '../sasl/sasl-logins.ts';
 import { now } from './clock.ts';
@@ -17,12 +18,14 @@ import { MemberServer, type ServerParts } from './member-server.ts';
 import { portError } from './start-error.ts';
 
 const SEED_LIMIT = 2 ** 31;
+const BIND_PAUSE_MS = 1_000;
 
 /** One member of an ensemble: a server that also has links to other members. */
 export class EnsembleServer extends MemberServer {
   private readonly ensembleMember: EnsembleMember;
   private readonly ensemble: EnsembleConfig;
   private readonly links: MemberLinks;
+  private isClosed = false;
   private shown = '';
   private shownFaults: QuorumView['faults'] = [];
 
@@ -47,6 +50,8 @@ export class EnsembleServer extends MemberServer {
     this.links = new MemberLinks({
       election: this.addressOf('electionPort'),
       quorum: this.addressOf('quorumPort'),
+      hosts: () =>
+        [...(configuration?.known ?? ensemble).membership.members.values()].map(({ host }) => host),
       sockets: parts.memberSockets,
       step: this.driver.step,
       checked: (remote, reason) => this.driver.step({ type: 'memberChecked', at: now(), remote, reason }),
@@ -54,14 +59,17 @@ export class EnsembleServer extends MemberServer {
     });
   }
 
-  /** @throws StartError if the election port is not available */
+  /**
+   * Opens the election port. With more attempts than the default, the member starts meanwhile, so that it answers
+   * `ruok` and can be stopped, and fails if the last attempt does.
+   *
+   * @throws StartError if the election port is not available
+   */
   async listen(): Promise<void> {
-    const { host, port } = this.addressOf('electionPort');
-    try {
-      await this.links.listen();
-    } catch (error) {
-      throw portError(`the election port of server.${this.ensemble.sid}`, host, port, error);
-    }
+    const { bindAttempts = DEFAULT_BIND_ATTEMPTS } = this.ensemble;
+    const attempts = bindAttempts === 0 ? Number.POSITIVE_INFINITY : bindAttempts;
+    if (attempts <= DEFAULT_BIND_ATTEMPTS) await this.bind(attempts);
+    else this.bind(attempts).catch((error: Error) => this.fail(error, error.message));
   }
 
   override traffic(): readonly LearnerTraffic[] {
@@ -105,7 +113,22 @@ export class EnsembleServer extends MemberServer {
   }
 
   protected override closeLinks(): void {
+    this.isClosed = true;
     this.links.close();
+  }
+
+  private async bind(attempts: number): Promise<void> {
+    const { host, port } = this.addressOf('electionPort');
+    for (let attempt = 1; !this.isClosed; attempt++) {
+      try {
+        return await this.links.listen();
+      } catch (cause) {
+        const error = portError(`the election port of server.${this.ensemble.sid}`, host, port, cause);
+        if (attempt >= attempts) throw error;
+        if (attempt === 1) this.parts.logger.warn(`${error.message}; trying again (electionPortBindRetry)`);
+        await delay(BIND_PAUSE_MS);
+      }
+    }
   }
 
   private addressOf(port: 'electionPort' | 'quorumPort'): PortAddress {

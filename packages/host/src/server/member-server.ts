@@ -269,7 +269,7 @@ export abstract class MemberServer {
     this.closeStorage().then(() => this.resolveFailed(new DiskFullError(cause)));
   }
 
-  private fail(cause: Error, message: string): void {
+  protected fail(cause: Error, message: string): void {
     this.parts.logger.error(`${message}; the server stops`);
     this.parts.ports.close();
     this.clients.destroyAll();
