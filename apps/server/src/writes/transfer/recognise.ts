@@ -15,6 +15,9 @@ const COMMENTS_MAX = 100;
 const JSON_START = /^(\[|\{\s*(["}]|$))/;
 /** A colon that would make the line an entry of a YAML map. */
 const YAML_COLON = /:(?:\s|$)/;
+/** A command of zkCli with its options and the start of its path, also after zkCli's prompt. */
+const COMMAND =
+  /^\s*(?:\[zk: [^\]]*\]\s*)?(?:create|set|setAcl|delete|deleteall|rmr|get|ls)(?:\s+(?:-\w|\d+))*\s+["']?\//i;
 
 const READERS = {
   vivarium: vivariumLines,
@@ -38,7 +41,7 @@ export function readerFor({ format }: Recognised, into: Findings): FormatReader 
 
 /**
  * Returns the format that the user chose, or else the one that the first lines of a file show.
- * @throws BAD_UPLOAD if the file is in a Markdown fence, or is JSON after a comment
+ * @throws BAD_UPLOAD if the file is in a Markdown fence, is JSON after a comment, or is a script for zkCli
  */
 export function recognise(start: string, { format, name = '' }: UploadChoice): Recognised {
   if (format !== undefined) return { format };
@@ -56,7 +59,14 @@ export function recognise(start: string, { format, name = '' }: UploadChoice): R
   const ofPaths = isNamed ? 'properties' : 'paths';
   if (isZkuiProperty(first)) return { format: 'zkui', otherFormat: ofPaths };
   if (isNamed) return { format: 'properties' };
-  if (/\.ya?ml(?:\.gz)?$/i.test(name) || !areAssignments(entries)) return { format: 'yaml' };
+  if (/\.ya?ml(?:\.gz)?$/i.test(name)) return { format: 'yaml' };
+  // Lines that are indented further may be a script inside a value.
+  const indent = first.search(/\S/);
+  const command = all.findIndex(
+    (line, at) => line.search(/\S/) <= indent && COMMAND.test(line) && !all[at - 1]?.endsWith('\\'),
+  );
+  if (command >= 0) throw syntaxFault(command + 1, 'COMMANDS');
+  if (!areAssignments(entries)) return { format: 'yaml' };
   const assignments = entries.filter((line) => line.includes('='));
   if (!assignments.every((line) => line.trimStart().startsWith('/'))) return { format: 'properties' };
   // A title may precede the lines of zkui.

@@ -90,6 +90,8 @@ export const en = {
   'cause.TAB_IN_TEXT': ({ line }) => `Line ${line} has a tab inside quotes. JSON needs \\t.`,
   'cause.SPACE': ({ line }) =>
     `Line ${line} has a special space, such as the no-break space of web pages. Use a normal space.`,
+  'cause.COMMANDS': ({ line }) =>
+    `Line ${line} is a zkCli command. Run commands on the page Shell, or pipe the file into vivarium cli.`,
   'cause.FENCE': ({ line }) =>
     `Line ${line} is a Markdown fence, as copied from a web page or a chat. Delete the fences.`,
   'cause.COMMENT': ({ line }) => `Line ${line} has a comment, which JSON does not allow. Delete it.`,

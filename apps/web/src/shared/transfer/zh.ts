@@ -76,6 +76,8 @@ export const zh: Record<keyof typeof en, Message> = {
   'cause.TAB': ({ line }) => `第 ${line} 行用制表符缩进，YAML 只能用空格缩进。`,
   'cause.TAB_IN_TEXT': ({ line }) => `第 ${line} 行的引号内有制表符，在 JSON 中应写作 \\t。`,
   'cause.SPACE': ({ line }) => `第 ${line} 行有特殊空格（如全角空格或网页中的不换行空格），请改用普通空格。`,
+  'cause.COMMANDS': ({ line }) =>
+    `第 ${line} 行是 zkCli 命令。请在“命令行”页面执行，或通过管道把文件传给 vivarium cli。`,
   'cause.FENCE': ({ line }) =>
     `第 ${line} 行是 Markdown 代码块标记（常见于从网页或聊天中复制的内容），请删除首尾的标记。`,
   'cause.COMMENT': ({ line }) => `第 ${line} 行有注释，JSON 不支持注释，请删除。`,
