@@ -153,6 +153,7 @@ const skipReason = Type.Union([
   Type.Literal('unsupported'),
   Type.Literal('variable'),
   Type.Literal('ofServer'),
+  Type.Literal('noHost'),
   Type.Literal('tlsOff'),
   Type.Literal('turnedOff'),
   Type.Literal('noSection'),

@@ -1,4 +1,11 @@
-import { type Found, type SkippedSetting, skip, type WrittenSetting } from './written-setting.ts';
+import { withOneRegistry } from './spring.ts';
+import {
+  type Found,
+  type SkippedSetting,
+  skip,
+  splitServers,
+  type WrittenSetting,
+} from './written-setting.ts';
 
 /** The supported keys of Apache's ZKClientConfig, without `zookeeper.`. */
 const APACHE_KEYS = [
@@ -50,7 +57,11 @@ const SPELLINGS = new Map<string, string>([
   ['zkdigestpassword', 'digest.password'],
   // Spring, Dubbo
   ['spring.cloud.zookeeper.connect.string', 'connect'],
+  ['spring.cloud.zookeeper.connectstring', 'connect'],
   ['dubbo.registry.address', 'connect'],
+  ['dubbo.registry.port', 'port'],
+  ['dubbo.registry.username', 'digest.user'],
+  ['dubbo.registry.password', 'digest.password'],
 ]);
 
 const UNSUPPORTED =
@@ -67,7 +78,7 @@ export function readClientKeys(written: readonly WrittenSetting[], areFlags = fa
   const skipped: SkippedSetting[] = [];
   // In Kafka's files, `ssl.protocol` and the like configure the broker's own listeners.
   const isKafkas = written.some(({ key }) => /^(?:zookeeper\.connect|broker\.id|listeners)$/i.test(key));
-  for (const each of written) {
+  for (const each of withOneRegistry(written)) {
     const spelling = spellingOf(each.key);
     const key = SPELLINGS.get(spelling) ?? (!isKafkas && APACHE_KEYS.includes(each.key) ? each.key : null);
     if (key === null) {
@@ -107,10 +118,6 @@ function spellingOf(key: string): string {
 }
 
 function withPort(servers: string, port: string): string {
-  const [, hosts = '', chroot = ''] = /^([^/]*)(.*)$/s.exec(servers) ?? [];
-  const each = hosts
-    .split(',')
-    .map((host) => host.trim())
-    .filter(Boolean);
-  return each.map((host) => (/:\d+$/.test(host) ? host : `${host}:${port}`)).join(',') + chroot;
+  const { scheme, hosts, rest } = splitServers(servers);
+  return scheme + hosts.map((host) => (/:\d+$/.test(host) ? host : `${host}:${port}`)).join(',') + rest;
 }

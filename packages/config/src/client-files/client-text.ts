@@ -5,6 +5,7 @@ import { systemProperties } from '../java/java-flags.ts';
 import { MalformedEscape, parseProperties } from '../java/properties.ts';
 import { elementsOfYaml, readClickHouse } from './clickhouse.ts';
 import { readClientKeys } from './client-keys.ts';
+import { propertiesOfBeans, propertiesOfYaml, requireOneAddress, SPRING_YAML } from './spring.ts';
 import { type Found, skip, WHOLE_FILE, type WrittenSetting } from './written-setting.ts';
 import { childOf, parseXml, type XmlElement } from './xml.ts';
 import { isZooCfg, readZooCfg } from './zoo-cfg.ts';
@@ -14,6 +15,7 @@ export interface ClientText extends Found {
   readonly jaas?: { readonly place: string; readonly sections: JaasSections };
 }
 
+const DOCUMENTS_MAX = 50;
 const XML = /^\s*</;
 const CLICKHOUSE_YAML = /^(?:(?:clickhouse|yandex):[\s\S]*^ +)?zookeeper:[ \t]*(?:[#{].*)?$/m;
 const ASSIGNMENT =
@@ -26,13 +28,16 @@ const COMMENT_LINE = /^[ \t]*(?:#|!|\/\/|rem\b|@echo\b).*/gim;
 export function isClientFile(path: string): boolean {
   const text = tidy(decodedText(path)).replace(COMMENT_LINE, '');
   if (XML.test(text) || CLICKHOUSE_YAML.test(text) || hasJaas(text)) return true;
+  // A Spring file has keys such as `name` too, but vivarium.yaml has neither of these at its top.
+  if (/^(?:spring|dubbo)[.:]/m.test(text)) return true;
   if (/^[ \t-]*"?(?:name|connect|ensembles|version)"?:(?:\s|$)/m.test(text)) return false;
   return ASSIGNMENT.test(text) || /^[\w.[][^\s{]*:\d+(?:[,/].*)?$/.test(text.trim());
 }
 
 /**
  * Reads what a user already has: a connect string, a zoo.cfg, properties of Apache's client or of Kafka, a JAAS file,
- * solr.in.sh, hbase-site.xml, or ClickHouse's `<zookeeper>` as XML or YAML. Never opens a file.
+ * solr.in.sh, hbase-site.xml, a file of Spring or Dubbo, or ClickHouse's `<zookeeper>` as XML or YAML.
+ * Never opens a file.
  *
  * @param source name of the text in messages
  * @param wantsTls whether to choose the TLS port of a zoo.cfg
@@ -45,19 +50,38 @@ export async function readClientText(given: string, source: string, wantsTls = f
 }
 
 async function readAnyFormat(text: string, source: string, wantsTls: boolean): Promise<ClientText> {
-  if (XML.test(text) || !CLICKHOUSE_YAML.test(text)) return parseClientText(text, source, wantsTls);
-  const { parseDocument } = await import('yaml');
-  const document = parseDocument(text, { schema: 'failsafe' });
-  const [error] = document.errors;
+  const isSpring = SPRING_YAML.test(text) && !/^[\w.-]+[ \t]*=/m.test(text);
+  if (XML.test(text) || !(isSpring || CLICKHOUSE_YAML.test(text)))
+    return parseClientText(text, source, wantsTls);
+  const documents = await parseYaml(text, source);
+  if (!isSpring)
+    return readElements(
+      documents.flatMap((each) => elementsOfYaml(each, source)),
+      source,
+    );
+  // Spring's first document holds for every profile, and each further one for its own.
+  const [common = [], ...others] = documents.map((each) => propertiesOfYaml(each, source));
+  const profiles = [[], ...others].map((own) => readClientKeys(withVariables([...common, ...own])));
+  const addresses = profiles.map(({ settings }) => new Map(settings).get('connect')?.value);
+  requireOneAddress(addresses);
+  return profiles[Math.max(0, addresses.findIndex(Boolean))] as Found;
+}
+
+async function parseYaml(text: string, source: string): Promise<unknown[]> {
+  const { parseAllDocuments } = await import('yaml');
+  // Maven replaces values such as `@project.name@` before Spring reads the file. They are not valid YAML.
+  const quoted = text.replace(/: +@([\w.-]+)@ *$/gm, ': "$${$1}"');
+  const documents = [...parseAllDocuments(quoted, { schema: 'failsafe' })];
+  if (documents.length > DOCUMENTS_MAX)
+    throw new ConfigError(`${source} has more than ${DOCUMENTS_MAX} YAML documents`);
+  const [error] = documents.flatMap(({ errors }) => errors);
   if (error !== undefined)
     throw new ConfigError(`${source} line ${error.linePos?.[0].line ?? 1}: this YAML cannot be read`);
-  let value: unknown;
   try {
-    value = document.toJS({ maxAliasCount: 0 });
+    return documents.map((document) => document.toJS({ maxAliasCount: 0 }));
   } catch (cause) {
     throw new ConfigError(`${source}: aliases are not supported; write the values themselves`, { cause });
   }
-  return readElements(elementsOfYaml(value, source), source);
 }
 
 /** Like `readClientText`, without YAML. @throws ConfigError */
@@ -153,6 +177,8 @@ function readElements(top: readonly XmlElement[], source: string): Found {
   const elements = [...top, ...top.flatMap(({ children }) => children)];
   const zookeeper = elements.findLast(({ name }) => name === 'zookeeper');
   if (zookeeper !== undefined) return readClickHouse(zookeeper, elements);
+  const registries = propertiesOfBeans(elements);
+  if (registries.length > 0) return readClientKeys(registries);
   const written = elements
     .filter(({ name }) => name === 'property')
     .map((property) => ({
@@ -164,6 +190,10 @@ function readElements(top: readonly XmlElement[], source: string): Found {
     throw new ConfigError(
       `${source} has neither ClickHouse's <zookeeper> nor a <property> of HBase or Hadoop`,
     );
+  return readClientKeys(withVariables(written));
+}
+
+function withVariables(written: readonly WrittenSetting[]): WrittenSetting[] {
   const known = new Map(written.map(({ key, value }) => [key, value]));
-  return readClientKeys(written.map((each) => ({ ...each, value: substituted(each.value, known) })));
+  return written.map((each) => ({ ...each, value: substituted(each.value, known) }));
 }

@@ -1,6 +1,12 @@
 import { type ClientSettings, clientSettingsOf } from './client-settings.ts';
 import { readClientText } from './client-text.ts';
-import { type SkippedSetting, skip, WHOLE_FILE } from './written-setting.ts';
+import {
+  type SkippedSetting,
+  skip,
+  splitServers,
+  WHOLE_FILE,
+  type WrittenSetting,
+} from './written-setting.ts';
 
 /** The connection settings in pasted text. */
 export interface PastedConnection extends Pick<ClientSettings, 'isTls' | 'sasl' | 'skipped'> {
@@ -9,6 +15,7 @@ export interface PastedConnection extends Pick<ClientSettings, 'isTls' | 'sasl' 
   readonly digest: string | null;
 }
 
+const WILDCARD_SERVER = /^(?:0\.0\.0\.0|\[::\])(?::\d+)?$/;
 const USED = ['connect', 'digest', 'client.secure', 'sasl.client', 'sasl.clientconfig'];
 /** Parts of a setting that is reported already: of a store, or of a Kerberos login. */
 const PARTS = /^ssl\..*Store\.(?:password|type)$|^(?:keytab|principal)$/;
@@ -27,15 +34,35 @@ export async function readPastedConnection(text: string, wantsTls: boolean): Pro
   // The page says itself that a text names no server.
   const isNew = ({ key }: SkippedSetting): boolean =>
     key !== WHOLE_FILE && !unused.some((each) => each.key === key);
+  const named = namedServers(keys.get('connect'), found.assumedLocal ?? []);
   return {
-    connect: keys.get('connect')?.value ?? null,
+    connect: named.connect,
     digest: keys.get('digest')?.value ?? null,
     isTls,
     sasl,
     skipped: [
+      ...named.skipped,
       ...skipped.filter(isNew),
       ...unused,
       ...(kerberos === null ? [] : [skip(kerberos.from, 'localFile')]),
     ],
+  };
+}
+
+/** Leaves out servers without a host. They would mean this machine, where another ensemble may run. */
+function namedServers(
+  connect: WrittenSetting | undefined,
+  assumedLocal: readonly WrittenSetting[],
+): Pick<PastedConnection, 'connect' | 'skipped'> {
+  if (connect === undefined) return { connect: null, skipped: [] };
+  const { scheme, hosts, rest } = splitServers(connect.value);
+  const wildcards = hosts.filter((host) => WILDCARD_SERVER.test(host));
+  const unnamed = [...assumedLocal, ...wildcards.map((value) => ({ ...connect, key: value, value }))];
+  if (unnamed.length === 0) return { connect: connect.value, skipped: [] };
+  const left = new Set(unnamed.map(({ value }) => value));
+  const named = hosts.filter((host) => !left.has(host));
+  return {
+    connect: named.length === 0 ? null : scheme + named.join(',') + rest,
+    skipped: unnamed.map((each) => skip(each, 'noHost')),
   };
 }

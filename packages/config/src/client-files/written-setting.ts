@@ -18,6 +18,7 @@ const REASONS = {
   empty: 'it has no setting for a ZooKeeper client',
   loopback:
     'only each member itself can reach it, so the hosts of the server lines are used, with the TLS port if there is one',
+  noHost: 'it names no host, and 0.0.0.0 is none; write the name under which this server is reached',
   noLogin: 'no Kerberos login is configured; add a JAAS file or --kerberos',
   localFile: 'it needs a file of this machine, which only flags and files may name',
 } as const;
@@ -48,6 +49,15 @@ export function skippedText({ key, place, why }: SkippedSetting): string {
 export interface Found {
   readonly settings: readonly (readonly [key: string, setting: WrittenSetting])[];
   readonly skipped: readonly SkippedSetting[];
+  /** Servers of `connect` that are right only on the machine that the file is from, as the values of their settings. */
+  readonly assumedLocal?: readonly WrittenSetting[];
+}
+
+/** Splits a connect string into a prefix such as `zookeeper://`, its servers, and its chroot or query. */
+export function splitServers(text: string): { scheme: string; hosts: string[]; rest: string } {
+  const [, scheme = '', servers = '', rest = ''] = /^(\w+:\/\/)?([^/?]*)(.*)$/s.exec(text) ?? [];
+  const hosts = servers.split(',').map((host) => host.trim());
+  return { scheme, hosts: hosts.filter(Boolean), rest };
 }
 
 /** Formats `host:port`, with an IPv6 address in brackets. */

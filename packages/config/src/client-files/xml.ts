@@ -46,6 +46,13 @@ export function childOf({ children }: XmlElement, name: string): XmlElement | un
   return children.findLast((child) => child.name === name);
 }
 
+export function attributesOf({ attributes }: XmlElement): [name: string, value: string][] {
+  return [...attributes.matchAll(/\s([\w.:-]+)\s*=\s*(["'])(.*?)\2/gs)].map(([, name = '', , value = '']) => [
+    name,
+    withoutEntities(value),
+  ]);
+}
+
 function withoutEntities(text: string): string {
   return text.replace(/&(?:#(\d{1,6})|#x([\da-f]{1,5})|(\w+));/gi, (all, decimal, hex, name) =>
     name === undefined ? String.fromCodePoint(Number(decimal ?? `0x${hex}`)) : (ENTITIES[name] ?? all),

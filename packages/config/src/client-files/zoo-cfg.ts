@@ -48,25 +48,32 @@ export function readZooCfg(written: readonly WrittenSetting[], wantsTls: boolean
     skipped.push(skip({ key: clientHost, place }, 'loopback'));
   const dynamic = keys.get('dynamicconfigfile');
   if (dynamic !== undefined && lines.length === 0) skipped.push(skip(dynamic, 'variable'));
+  const assumedLocal: WrittenSetting[] = [];
+  const serverAt = (host: string, port: string, { key, place }: WrittenSetting): string => {
+    if (!WILDCARDS.has(host)) return hostAndPort(host, port);
+    // A server writes 0.0.0.0 for itself, so that is the machine that the file is from.
+    const value = `localhost:${port}`;
+    assumedLocal.push({ key, place, value });
+    return value;
+  };
   const servers = lines.map((line) => {
     const { key, place, quorumHost, clientHost, hasClientHost, clientPort } = line;
     const host = hasClientHost && !local.includes(line) ? clientHost : quorumHost;
     const port = isOwnPort ? common?.value : clientPort;
     if (host === '') throw new ConfigError(`${place}: ${key} is not host:port:port`);
     if (port === undefined) throw new ConfigError(`${place}: ${key} has no client port; add clientPort`);
-    // A server writes 0.0.0.0 for itself, so that is the machine that the file is from.
-    return hostAndPort(WILDCARDS.has(host) ? 'localhost' : host, port);
+    return serverAt(host, port, line);
   });
   if (common !== undefined && lines.length === 0) {
     const host = keys.get(`${common.key.toLowerCase()}address`)?.value ?? '';
-    servers.push(hostAndPort(WILDCARDS.has(host) ? 'localhost' : host, common.value));
+    servers.push(serverAt(host, common.value, common));
   }
   const first = lines[0] ?? common;
   if (first === undefined) return { settings: [], skipped };
   const { key, place } = secure ?? first;
   const connect = ['connect', { key: first.key, place: first.place, value: servers.join(',') }] as const;
   const tls = isTls ? [['client.secure', { key, place, value: 'true' }] as const] : [];
-  return { settings: [connect, ...tls], skipped };
+  return { settings: [connect, ...tls], skipped, assumedLocal };
 }
 
 function unquoted(setting: WrittenSetting): WrittenSetting {

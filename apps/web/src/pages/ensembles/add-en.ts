@@ -18,6 +18,8 @@ export const en = {
   'why.unsupported': 'Not supported here.',
   'why.variable': 'Its value comes from a variable or another file. Paste the value itself.',
   'why.ofServer': 'Configures the server. Enter the client’s certificates or login below.',
+  'why.noHost':
+    'Which host is this server? 0.0.0.0 or a port alone does not say. Write its name or address above.',
   'why.tlsOff': 'TLS is off. Turn it on below.',
   'why.turnedOff': 'Another setting turns it off or replaces it.',
   'why.noSection':

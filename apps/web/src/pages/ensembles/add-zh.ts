@@ -18,6 +18,7 @@ export const zh: Record<keyof typeof en, Message> = {
   'why.unsupported': '此处不支持。',
   'why.variable': '其值来自变量或其他文件，请直接粘贴该值。',
   'why.ofServer': '这是服务端配置。请在下方填写客户端的证书或登录信息。',
+  'why.noHost': '仅凭 0.0.0.0 或端口无法确定这台服务器。请在上方写明它的主机名或地址。',
   'why.tlsOff': '未启用 TLS，可在下方启用。',
   'why.turnedOff': '已被其他配置项关闭或取代。',
   'why.noSection':

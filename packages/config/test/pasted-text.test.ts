@@ -1,0 +1,74 @@
+// biome-ignore-all lint/suspicious/noTemplateCurlyInString: the samples contain Spring's placeholders
+import { describe, expect, it } from 'vitest';
+import { readPastedConnection } from '../src/index.ts';
+
+const AS_PASTED: ((text: string) => string)[] = [
+  (text) => text,
+  (text) => `\ufeff\r\n${text.replaceAll('\n', '\r\n\r\n')}`,
+  (text) => `\`\`\`yaml\n${text}\n\`\`\``,
+  (text) => text.replace(/^/gm, '    '),
+];
+
+async function expectRead(text: string, expected: object): Promise<void> {
+  for (const paste of AS_PASTED)
+    expect(await readPastedConnection(paste(text), false)).toMatchObject(expected);
+}
+
+describe('a pasted wildcard address', () => {
+  it.each(['0.0.0.0', '[::]'].flatMap((host) => [1, 2, 3].map((own) => [host, own] as const)))(
+    '%s in server.%i is left out, and its host is asked for',
+    async (wildcard, own) => {
+      const lines = [1, 2, 3].map((sid) => `server.${sid}=${sid === own ? wildcard : `zk${sid}`}:2888:3888`);
+      await expectRead(['clientPort=2181', ...lines].join('\n'), {
+        connect: [1, 2, 3].flatMap((sid) => (sid === own ? [] : [`zk${sid}:2181`])).join(','),
+        skipped: [{ key: `server.${own}`, why: 'noHost' }],
+      });
+    },
+  );
+
+  it.each([
+    ['0.0.0.0:2181', null],
+    ['zookeeper://0.0.0.0:2181/app', null],
+    ['clientPort=2181\ndataDir=/data', null],
+    ['10.0.0.0:2181, 0.0.0.0:2181/app', '10.0.0.0:2181/app'],
+  ])('in %j is no host', (text, connect) => expectRead(text, { connect, skipped: [{ why: 'noHost' }] }));
+});
+
+describe('a pasted file of Dubbo or Spring', () => {
+  it.each([
+    ['dubbo:\n  registry:\n    address: zookeeper://zk1:2181', 'zookeeper://zk1:2181'],
+    ['dubbo.registry.address: zookeeper://zk1:2181?backup=zk2:2181', 'zookeeper://zk1:2181?backup=zk2:2181'],
+    ['dubbo:\n  registry:\n    protocol: zookeeper\n    address: zk1\n    port: 2182', 'zk1:2182'],
+    ['dubbo.registry.address=zookeeper://zk1\ndubbo.registry.port=2182', 'zookeeper://zk1:2182'],
+    ['zk: zk1\ndubbo:\n  registry:\n    address: zookeeper://${zk}:2181', 'zookeeper://zk1:2181'],
+    [
+      'spring:\n  application:\n    name: a\n  cloud:\n    zookeeper:\n      connect-string: zk1:2181',
+      'zk1:2181',
+    ],
+    ['spring.cloud.zookeeper:\n  connectString: zk1:2181,zk2:2181', 'zk1:2181,zk2:2181'],
+    [
+      '<beans><dubbo:registry address="zookeeper://zk1:2181?a=1&amp;b=2"/></beans>',
+      'zookeeper://zk1:2181?a=1&b=2',
+    ],
+    ['dubbo:\n  registry:\n    protocol: nacos\n    address: nacos:8848', null],
+  ])('%j gives %s', (text, connect) => expectRead(text, { connect }));
+
+  it('gives the login of the ZooKeeper registry, and of no other', () =>
+    expectRead(
+      'dubbo:\n  registries:\n    a: { address: "zookeeper://zk1:2181", username: ann, password: 012 }\n    b: { address: "nacos://n:8848", username: bob, password: x }',
+      { connect: 'zookeeper://zk1:2181', digest: 'ann:012' },
+    ));
+
+  it('does not take the default of a variable for the address', () =>
+    expectRead('dubbo:\n  registry:\n    address: zookeeper://${ZK:127.0.0.1}:2181', {
+      connect: null,
+      skipped: [{ why: 'variable' }],
+    }));
+
+  it.each([
+    'dubbo.registry.address: zookeeper://test:2181\n---\ndubbo.registry.address: zookeeper://prod:2181',
+    'dubbo.registries.a.address=zookeeper://test:2181\ndubbo.registries.b.address=zookeeper://prod:2181',
+  ])('is questioned if it names two ensembles: %j', async (text) => {
+    await expect(readPastedConnection(text, false)).rejects.toThrow('different ZooKeeper addresses');
+  });
+});
