@@ -33,7 +33,7 @@ export const alertView = Type.Object(
     level: Type.Optional(findingLevel),
     /** Latest value that the rule compares with its threshold; null if the rule has none. */
     value: orNull(Type.Number()),
-    /** The text of the finding, unless the rule is a `PlainAlertRule`. */
+    /** The text of the finding, which a `PlainAlertRule` has only while its subject is not observed. */
     text: Type.Optional(localText),
     sinceMs: wallMs,
     /** When the alert was resolved; null while it is firing. */

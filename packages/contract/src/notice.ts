@@ -15,12 +15,16 @@ export const noticeFacts = Type.Union([
       epoch: orNull(Type.Integer()),
       from: orNull(name),
       gapMs: orNull(Type.Number()),
+      /** Set if only the result was seen, so that the election was earlier than this event. */
+      isUnobserved: Type.Optional(Type.Literal(true)),
     },
     closed,
   ),
   Type.Object({ what: Type.Literal('quorumLost') }, closed),
   /** The servers hold another tree than before: their data was wiped or restored, or they are another ensemble. */
   Type.Object({ what: Type.Literal('treeLost'), expectedZxid: hex64, foundZxid: hex64 }, closed),
+  /** Sight has returned, and the epoch is the same. `hadWrites`: the zxid rose meanwhile. */
+  Type.Object({ what: Type.Literal('unobserved'), forMs: Type.Number(), hadWrites: Type.Boolean() }, closed),
   /** Vivarium did not run. `hasSlept`: only the wall clock advanced, so the machine slept or its clock was set forward. */
   Type.Object({ what: Type.Literal('suspended'), forMs: Type.Number(), hasSlept: Type.Boolean() }, closed),
   Type.Object(
@@ -30,6 +34,8 @@ export const noticeFacts = Type.Union([
       /** Why the member is down: as English text in `cause`, and as structured data in `reason`. */
       cause: orNull(Type.String()),
       reason: orNull(reasonData),
+      /** Set if the member was only not reachable from here, and may have served all the time. */
+      isUnobserved: Type.Optional(Type.Literal(true)),
       /** How long the member was down. Present only if the later `memberBack` event was merged into this event. */
       awayMs: Type.Optional(Type.Number()),
     },

@@ -8,6 +8,7 @@ import {
   type TxnBucket,
 } from '@vivarium/contract';
 import { LEVELS } from './engine/levels.ts';
+import { isSilent } from './facts/status.ts';
 
 /** An unreachable ensemble is shown as `attention` at first, and as `unknown` after this long without an answer. */
 const SILENT_MS = 20_000;
@@ -51,12 +52,14 @@ export function cardState({ nowMs, ensemble, txnBuckets, health, alerts }: CardF
     health: health.verdict,
     findings: open.filter(({ symptomOf }) => symptomOf === undefined).slice(0, FINDINGS_MAX),
     verdict,
-    members: members.map(({ name, state, mode, isPolled }) => ({
+    members: members.map(({ name, state, mode, isPolled, unreachableSinceMs }) => ({
       name,
       mode: state === 'up' ? mode : null,
       isDown: state === 'unknown' ? null : state === 'down',
       isBehind: behind.includes(name),
-      ...(isPolled === false && state === 'unknown' ? { isUnobserved: true as const } : {}),
+      ...((isPolled === false && state === 'unknown') || unreachableSinceMs !== undefined
+        ? { isUnobserved: true as const }
+        : {}),
     })),
     leader: isLed ? verdict.leaderName : null,
     lag: isLed && last !== null ? { member: last.name, txns: last.lagTxns ?? 0 } : null,
@@ -67,7 +70,6 @@ export function cardState({ nowMs, ensemble, txnBuckets, health, alerts }: CardF
   };
 }
 
-const isDown = ({ state }: MemberView): boolean => state === 'down';
 const isVoter = ({ state, role }: MemberView): boolean => state === 'up' && role !== 'observer';
 
 function stateOf(
@@ -83,13 +85,12 @@ function stateOf(
     return { state: isLong ? 'unknown' : 'attention', sinceMs: lastKnown };
   }
   const began = findings.find(({ rule }) => rule === 'no-leader')?.sinceMs;
-  if (verdict.kind === 'electing' && verdict.isUncertain)
-    return { state: 'attention', sinceMs: began ?? lastKnown };
+  if ('isUncertain' in verdict) return { state: 'attention', sinceMs: began ?? lastKnown };
   if (verdict.kind === 'noQuorum' || verdict.kind === 'electing')
     return { state: 'noQuorum', sinceMs: gapSinceMs ?? began ?? failovers.at(-1)?.startedAtMs ?? lastKnown };
   const [worst] = findings;
   // While a member is in its grace period there is no finding yet, but the ensemble is not known to be well either.
-  const isInDoubt = health.state === 'checking' && (verdict.kind === 'split' || members.some(isDown));
+  const isInDoubt = health.state === 'checking' && (verdict.kind === 'split' || members.some(isSilent));
   if (isInDoubt) return { state: 'attention', sinceMs: null };
   if (worst === undefined) return { state: 'well', sinceMs: wellSince(nowMs, members, failovers) };
   const starts = findings.flatMap(({ level, sinceMs }) => (level === worst.level ? sinceMs : []));

@@ -1,7 +1,7 @@
 import { Outlet } from '@tanstack/react-router';
 import { lazy, Suspense } from 'react';
 import { useStore } from '../shared/store.ts';
-import { isQuorumLost, type Live, LOUD_TAG, live } from '../shared/stores/live.ts';
+import { isLeaderless, isQuorumLost, type Live, LOUD_TAG, live } from '../shared/stores/live.ts';
 import { useMotion } from '../shared/stores/motion.ts';
 import { fetched } from '../shared/ui/fetched.ts';
 import { ToastLine } from '../shared/ui/toast-line.tsx';
@@ -40,11 +40,6 @@ const PastView = lazy(async () => ({
 }));
 
 const isUnreached = ({ ensemble }: Live): boolean => ensemble?.client.problem !== undefined;
-
-/** Whether the ensemble has no leader: the quorum is lost or an election is running. */
-function isLeaderless(now: Live): boolean {
-  return isQuorumLost(now) || now.ensemble?.standing.verdict.kind === 'electing';
-}
 
 /** Layout around every page of an ensemble: navigation, top bar, transaction timeline and banners. */
 export function Frame() {

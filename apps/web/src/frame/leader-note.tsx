@@ -20,7 +20,9 @@ export function LeaderNote() {
           <Glyph kind="leader" size={14} />
           <span>
             <b>{shorten(verdict.leaderName)}</b>{' '}
-            {t('verdict.short', { n: verdict.inStep, voters: verdict.voters })}
+            {verdict.unobserved === undefined
+              ? t('verdict.short', { n: verdict.inStep, voters: verdict.voters })
+              : t('verdict.short.partly', { n: verdict.unobserved })}
           </span>
         </>
       ) : (

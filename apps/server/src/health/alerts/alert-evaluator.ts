@@ -62,6 +62,8 @@ interface Course {
   absorbedMs?: number;
   /** Whether a message has said that the problem leaves the ensemble without a leader. */
   hasToldOutage?: boolean;
+  /** Whether a message has reported the failure itself, and not only that its subject is not observed. */
+  hasToldFailure?: boolean;
 }
 
 /** Decides when alerts fire and resolve. It reads no clock and takes the time from `HealthView.checkedAtMs`. */
@@ -122,9 +124,10 @@ export class AlertEvaluator {
     const isDue = (each: Problem): boolean =>
       each.hasLasted && nowMs - (this.#courseOf(each, nowMs).presentMs ?? nowMs) >= each.forMs;
     const { en, zh } = found.words;
+    const isPlain = hasOwnText(rule) && found.isUnobserved !== true;
     const facts = {
       value: found.value ?? null,
-      ...(hasOwnText(rule) ? {} : { text: { en: en.text, zh: zh.text } }),
+      ...(isPlain ? {} : { text: { en: en.text, zh: zh.text } }),
     };
     const outage = symptoms.find((each) => each.rule === 'no-leader');
     const fired = this.#firing.get(key);
@@ -138,12 +141,15 @@ export class AlertEvaluator {
       return [{ alert, isRepeat: false }];
     }
     // Alerts of earlier releases were stored without a level.
-    const { toldMs, level: told = level, ...rest } = fired;
+    const { toldMs, level: told = level, text, ...rest } = fired;
     course.lowerMs = isWorse(told, level) ? (course.lowerMs ?? nowMs) : undefined;
     const hasMoved = isWorse(level, told) || nowMs - (course.lowerMs ?? nowMs) >= LOWER_MS;
     // Whoever knows of one broken member must still hear that the whole ensemble has stopped.
     const hasSpread = outage !== undefined && isDue(outage) && course.hasToldOutage !== true;
-    const isSent = hasMoved || hasSpread || nowMs - toldMs >= REPEAT_MS;
+    // Whoever heard only of lost sight must hear once that the failure is real.
+    const isConfirmed = isPlain && text !== undefined && course.hasToldFailure !== true;
+    course.hasToldFailure ||= isPlain;
+    const isSent = hasMoved || hasSpread || isConfirmed || nowMs - toldMs >= REPEAT_MS;
     course.hasToldOutage = outage !== undefined && (isSent || course.hasToldOutage === true);
     const alert = { ...rest, ...facts, level: hasMoved ? level : told };
     this.#firing.set(key, { ...alert, toldMs: isSent ? nowMs : toldMs });

@@ -21,6 +21,8 @@ export interface Found {
   readonly partOf?: string;
   /** Marks a cause that is only probable. It then absorbs no symptoms. */
   readonly isGuess?: boolean;
+  /** Marks a finding whose subject Vivarium cannot see. Its alert then has the finding's text. */
+  readonly isUnobserved?: boolean;
   readonly words: Local<Wording>;
   /** Default: the rule's level. */
   readonly level?: FindingLevel;

@@ -35,7 +35,7 @@ export const status: Collector<StatusFact> = {
         note();
         startedMs ??= nowMs;
         const { members, standing, failovers, client } = viewModel.view();
-        if (members.every(({ state }) => state === 'unknown'))
+        if (members.every((each) => each.state === 'unknown' && !isUnreachable(each)))
           return { gaps: [{ reason: sayCommon((t) => t.noStatus), isPending: true }] };
         const writesPerSecond = rateOf(viewModel.txnBuckets(RATE_BUCKETS));
         const isStarting = !hasServed && nowMs - startedMs < START_MS;
@@ -50,17 +50,28 @@ export function acceptsWrites({ kind }: Pick<VerdictView, 'kind'>): boolean {
 }
 
 /** Whether the first answer of a member, or its absence, is still to come. */
-export function isAwaited({ state, isPolled }: MemberView): boolean {
-  return state === 'unknown' && isPolled !== false;
+export function isAwaited(member: MemberView): boolean {
+  return member.state === 'unknown' && member.isPolled !== false && !isUnreachable(member);
 }
 
-export function isDown({ state, thread }: Pick<MemberView, 'state' | 'thread'>): boolean {
-  return state === 'down' || thread === 'killed';
+/** Whether a member does not answer, and nothing shows that it is down. */
+export function isUnreachable({ unreachableSinceMs }: MemberView): boolean {
+  return unreachableSinceMs !== undefined;
+}
+
+/** Whether a member is down, or not reachable from here. */
+export function isSilent(member: MemberView): boolean {
+  return member.state === 'down' || member.thread === 'killed' || isUnreachable(member);
+}
+
+/** Whether the last poll of a member failed because its host name did not resolve. */
+export function isUnresolved({ reason }: MemberView): boolean {
+  return reason?.code === 'connectionFailed' && /\b(ENOTFOUND|EAI_AGAIN)\b/.test(reason.error);
 }
 
 /** Whether the figures of a member are current. */
 export function isServing(member: MemberView): boolean {
-  return member.state === 'up' && !isDown(member) && member.cause === null && member.mode !== 'looking';
+  return member.state === 'up' && !isSilent(member) && member.cause === null && member.mode !== 'looking';
 }
 
 /** Returns the gaps for members that gave no answer to a command, or are not polled; none if there are no members. */

@@ -88,6 +88,7 @@ function sumOf({ told: a }: Dated, { told: b }: Dated): NoticeFacts | null {
       awayMs: Math.max(one.awayMs, other.awayMs),
     };
   if (one.what !== 'memberDown' || other.what !== 'memberDown') return null;
+  if (one.isUnobserved !== other.isUnobserved) return null;
   const name = `${one.name}, ${other.name}`;
   if (one.awayMs === undefined && other.awayMs === undefined) return { ...one, name };
   if (one.awayMs === undefined || other.awayMs === undefined) return null;

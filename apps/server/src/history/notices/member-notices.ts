@@ -1,5 +1,5 @@
 import type { Change, EventView, FailoverSummary, NoticeFacts, StandingView } from '@vivarium/contract';
-import { hasQuorum, type Suspension } from '@vivarium/timeline';
+import { type EnsembleView, hasQuorum, type Suspension } from '@vivarium/timeline';
 import type { EnsembleViewModel } from '../../source/ensemble/view-model.ts';
 import type { Hub } from '../../stream/hub.ts';
 import { Outages } from './outages.ts';
@@ -25,6 +25,8 @@ export class MemberNotices {
   #suspension: Suspension | undefined;
   /** Since when the servers have held the other tree that was last reported. */
   #otherTreeMs: number | undefined;
+  /** Start of the latest time without sight that was reported. */
+  #unobservedMs: number | undefined;
   readonly #outages = new Outages();
   readonly #unfollow: () => void;
 
@@ -33,6 +35,7 @@ export class MemberNotices {
     this.#wasLed = hasQuorum(viewModel.current.verdict) === true;
     this.#unfollow = hub.follow((changes) => {
       this.#suspended(viewModel.current.suspension);
+      this.#sightReturned(viewModel.current);
       if (viewModel.current.otherTree?.sinceMs !== this.#otherTreeMs) this.#treeLost(viewModel.standing());
       for (const change of changes ?? []) this.#apply(change, hub.nowMs);
     });
@@ -58,7 +61,7 @@ export class MemberNotices {
   #apply(change: Change, nowMs: number): void {
     if (change.kind === 'event') this.#member(change.event);
     else if (change.kind === 'failover') this.#election(change.failover, nowMs);
-    else if (change.kind === 'standing') this.#quorum(change.standing.verdict.kind, nowMs);
+    else if (change.kind === 'standing') this.#quorum(change.standing, nowMs);
   }
 
   #suspended(suspension: Suspension | undefined): void {
@@ -68,6 +71,15 @@ export class MemberNotices {
     this.#notify({ what: 'suspended', forMs, hasSlept }, sinceMs + forMs);
   }
 
+  /** Reports a time without sight in which nobody was elected. An election has an event of its own. */
+  #sightReturned({ unobserved }: EnsembleView): void {
+    const span = unobserved?.at(-1);
+    if (span?.hadElection !== false || span.untilMs === null || span.sinceMs === this.#unobservedMs) return;
+    const { sinceMs, untilMs, hadWrites } = span;
+    this.#unobservedMs = sinceMs;
+    this.#notify({ what: 'unobserved', forMs: untilMs - sinceMs, hadWrites }, untilMs);
+  }
+
   #treeLost({ otherTree }: StandingView): void {
     this.#otherTreeMs = otherTree?.sinceMs;
     if (otherTree === undefined) return;
@@ -75,9 +87,9 @@ export class MemberNotices {
     this.#notify({ what: 'treeLost', ...zxids }, sinceMs);
   }
 
-  #quorum(verdict: StandingView['verdict']['kind'], nowMs: number): void {
-    if (verdict === 'led' || verdict === 'leaderUnseen') this.#wasLed = true;
-    if (verdict !== 'noQuorum') this.#outages.end(QUORUM, nowMs);
+  #quorum({ verdict }: StandingView, nowMs: number): void {
+    if (verdict.kind === 'led' || verdict.kind === 'leaderUnseen') this.#wasLed = true;
+    if (verdict.kind !== 'noQuorum' || verdict.isUncertain) this.#outages.end(QUORUM, nowMs);
     else if (this.#wasLed)
       this.#outages.begin(QUORUM, nowMs, { onBegun: () => this.#notify({ what: 'quorumLost' }, nowMs) });
   }
@@ -87,11 +99,13 @@ export class MemberNotices {
     if (what === 'memberUp') {
       this.#seen.add(member);
       this.#outages.end(member, atMs);
-    } else if (what === 'memberDown' && this.#seen.has(member))
+    } else if ((what === 'memberDown' || what === 'memberUnreachable') && this.#seen.has(member)) {
+      const facts = { what: 'memberDown', name: member, cause: detail, reason: reason ?? null } as const;
       this.#outages.begin(member, atMs, {
-        onBegun: () => this.#notify({ what, name: member, cause: detail, reason: reason ?? null }, atMs),
+        onBegun: () => this.#notify(what === 'memberDown' ? facts : { ...facts, isUnobserved: true }, atMs),
         onEnded: (endMs) => this.#notify({ what: 'memberBack', name: member, awayMs: endMs - atMs }, endMs),
       });
+    }
   }
 
   #election(failover: FailoverSummary, nowMs: number): void {
@@ -100,7 +114,7 @@ export class MemberNotices {
     if (!isRunning) this.#elected(failover, nowMs);
   }
 
-  #elected({ id, toLeader, toEpoch, fromLeader, gapMs }: FailoverSummary, nowMs: number): void {
+  #elected({ id, toLeader, toEpoch, fromLeader, gapMs, isUnobserved }: FailoverSummary, nowMs: number): void {
     // Followers show a later epoch, but not who leads.
     if ((toLeader === null && toEpoch === null) || this.#elections.has(id)) return;
     this.#elections.add(id);
@@ -109,7 +123,8 @@ export class MemberNotices {
     const { nameOf } = this.#viewModel;
     const from = fromLeader === null ? null : nameOf(fromLeader);
     const name = toLeader === null ? '' : nameOf(toLeader);
-    this.#notify({ what: 'elected', name, epoch: toEpoch, from, gapMs }, nowMs, id);
+    const facts = { what: 'elected', name, epoch: toEpoch, from, gapMs } as const;
+    this.#notify(isUnobserved ? { ...facts, isUnobserved } : facts, nowMs, id);
   }
 
   #notify(facts: NoticeFacts, atMs: number, failover: number | null = null): void {

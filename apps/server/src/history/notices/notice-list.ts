@@ -41,9 +41,11 @@ function keyOf(facts: NoticeFacts): string {
       return `elected ${facts.epoch ?? ''} ${facts.name}`;
     case 'quorumLost':
     case 'suspended':
+    case 'unobserved':
     case 'treeLost':
       return facts.what;
     case 'memberDown':
+      return `${facts.isUnobserved ? 'memberUnreachable' : facts.what} ${facts.name}`;
     case 'memberBack':
       return `${facts.what} ${facts.name}`;
     case 'joined':

@@ -31,8 +31,13 @@ export function ensembleFamilies({ members, standing, failovers, client }: Ensem
   const isLeaderUnseen = standing.verdict.kind === 'leaderUnseen';
   const isServing = hasQuorum(standing.verdict);
   return [
-    gauge('up', 'Whether the member answers.', ({ state }) =>
-      state === 'unknown' ? null : Number(state === 'up'),
+    gauge('up', 'Whether the member answers.', ({ state, unreachableSinceMs }) =>
+      state === 'unknown' && unreachableSinceMs === undefined ? null : Number(state === 'up'),
+    ),
+    gauge(
+      'observed',
+      'Whether the member is known to be up or down; 0 if it is not reachable from here.',
+      ({ state }) => Number(state !== 'unknown'),
     ),
     gauge('leader', 'Whether the member is the leader.', ({ state, mode, isShared }) =>
       mode === null || state !== 'up' || isShared || (mode === 'looking' && isLeaderUnseen)
@@ -75,6 +80,7 @@ export function ensembleFamilies({ members, standing, failovers, client }: Ensem
       'Whether the ensemble has a leader that serves requests.',
       isServing === null ? null : Number(isServing),
     ),
+    single('ensemble_observed', 'Whether it is known if the ensemble serves.', Number(isServing !== null)),
     single('ensemble_epoch', 'The highest epoch that was established.', standing.epoch),
     single(
       'writes_blocked',

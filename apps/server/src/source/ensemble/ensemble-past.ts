@@ -10,8 +10,9 @@ const PAUSE_MS = 2_000;
 
 /** A time in which the ensemble did not serve as usual, or was not observed. */
 export interface Spell {
-  readonly kind: 'noQuorum' | 'electing' | 'pause' | 'unobserved';
-  /** The name of the member that paused. */
+  /** `cutOff`: the network did not lead to a member, or to any. A paused process still accepts connections. */
+  readonly kind: 'noQuorum' | 'electing' | 'pause' | 'unobserved' | 'cutOff';
+  /** The name of the member that paused or was cut off; null for the whole ensemble. */
   readonly member: string | null;
   readonly fromMs: number;
   /** Null while it lasts. */
@@ -98,14 +99,20 @@ export class EnsemblePastRecorder {
   }
 }
 
-function troublesIn({ verdict, members }: EnsembleView): Pick<Spell, 'kind' | 'member'>[] {
-  const paused = members.flatMap(({ thread, name }) =>
-    thread === 'paused' ? [{ kind: 'pause', member: name } as const] : [],
-  );
+type Trouble = Pick<Spell, 'kind' | 'member'>;
+
+function troublesIn({ verdict, members }: EnsembleView): Trouble[] {
+  const troubles = members.flatMap(({ thread, name, failure }): Trouble[] => {
+    if (thread === 'paused') return [{ kind: 'pause', member: name }];
+    const code = failure?.reason.code;
+    return code === 'noConnection' || code === 'connectionFailed' ? [{ kind: 'cutOff', member: name }] : [];
+  });
+  // A tunnel accepts connections even while it leads nowhere.
+  if (verdict.kind === 'unreachable' && verdict.isUncertain) troubles.push({ kind: 'cutOff', member: null });
   const isServing = hasQuorum(verdict);
-  if (isServing === true) return paused;
+  if (isServing === true) return troubles;
   // If no member answers, the fault may be our own network. Servers that are no ensemble have no common state.
   const isUnknown = isServing === null || verdict.kind === 'unreachable' || verdict.kind === 'split';
   const kind = isUnknown ? 'unobserved' : verdict.kind === 'electing' ? 'electing' : 'noQuorum';
-  return [...paused, { kind, member: null }];
+  return [...troubles, { kind, member: null }];
 }

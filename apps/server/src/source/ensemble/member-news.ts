@@ -1,12 +1,18 @@
-import { type EnsembleView, isSilent, type Mode, type TimelineEvent } from '@vivarium/timeline';
+import {
+  type EnsembleView,
+  isSilent,
+  isUnreachable,
+  type Mode,
+  type TimelineEvent,
+} from '@vivarium/timeline';
 import type { Hub } from '../../stream/hub.ts';
 
 interface Known {
-  readonly isUp: boolean;
+  readonly what: 'memberUp' | 'memberDown' | 'memberUnreachable';
   readonly mode: Mode | null;
 }
 
-/** Adds an entry to the event list when a member goes up or down or changes its mode. */
+/** Adds an entry to the event list when a member goes up, down or out of reach, or changes its mode. */
 export class MemberNews {
   readonly #hub: Hub;
   readonly #known = new Map<number, Known>();
@@ -19,18 +25,19 @@ export class MemberNews {
   update(event: TimelineEvent, view: EnsembleView): void {
     const member = view.members.find(({ id }) => id === event.member);
     if (member === undefined || (member.mode === null && member.failure === null)) return;
-    const before = this.#known.get(member.id) ?? { isUp: false, mode: null };
+    const before = this.#known.get(member.id);
     const isUp = !isSilent(member);
+    const what = isUp ? 'memberUp' : isUnreachable(member) ? 'memberUnreachable' : 'memberDown';
     const { mode, name } = member;
-    if (before.isUp === isUp && (before.mode === mode || !isUp) && this.#known.has(member.id)) return;
-    this.#known.set(member.id, { isUp, mode });
+    if (before?.what === what && (before.mode === mode || !isUp)) return;
+    this.#known.set(member.id, { what, mode });
     if (!isUp) {
       const { failure } = member;
       const why = failure === null ? {} : { detail: failure.cause, reason: failure.reason };
-      this.#hub.addEvent('memberDown', { member: name, ...why });
+      this.#hub.addEvent(what, { member: name, ...why });
       return;
     }
-    if (!before.isUp) this.#hub.addEvent('memberUp', { member: name });
+    if (before?.what !== what) this.#hub.addEvent(what, { member: name });
     if (member.isShared === true && mode !== 'looking') return;
     const now = mode === null ? {} : { mode };
     this.#hub.addEvent('modeChanged', { member: name, detail: `Mode: ${mode ?? 'unknown'}`, ...now });

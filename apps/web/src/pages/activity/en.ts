@@ -102,6 +102,7 @@ export const en = {
   'event.quorumLost': 'Quorum lost',
   'event.treeLost': 'The tree was lost or replaced',
   'event.memberDown': '\0 stopped answering',
+  'event.memberUnreachable': '\0 could not be reached from here',
   'event.memberBack': '\0 is reachable again',
   'event.backAfter': ({ took }) => `reachable again after ${took}`,
   'event.away': ({ took }) => `was unreachable for ${took}`,

@@ -2,6 +2,7 @@ import {
   Bell,
   Boxes,
   CircleAlert,
+  EyeOff,
   KeyRound,
   ListChecks,
   type LucideIcon,
@@ -46,7 +47,9 @@ function signOf(entry: Single): [LucideIcon, string | undefined] {
   const { facts, job } = entry;
   switch (facts.what) {
     case 'memberDown':
-      return [Unplug, css.bad];
+      return facts.isUnobserved ? [EyeOff, undefined] : [Unplug, css.bad];
+    case 'unobserved':
+      return [EyeOff, undefined];
     case 'memberBack':
       return [Plug, css.good];
     case 'quorumLost':

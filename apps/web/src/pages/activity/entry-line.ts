@@ -147,6 +147,7 @@ export function eventLine({ facts, who, job, writes }: EventEntry, speech: Speec
       const isReplaced = from !== null && from !== name;
       const details = [
         ...(epoch === null ? [] : [at('event.epoch', { epoch })]),
+        ...(facts.isUnobserved ? [t('unobserved.election')] : []),
         ...(gapMs === null ? [] : [at('event.gap', { took: formatTook(gapMs, t) })]),
       ];
       const detail = details.join(' · ');
@@ -165,7 +166,8 @@ export function eventLine({ facts, who, job, writes }: EventEntry, speech: Speec
     case 'memberDown': {
       const { name, awayMs } = facts;
       const back = awayMs === undefined ? [] : [at('event.backAfter', { took: formatTook(awayMs, t) })];
-      return memberLine('event.memberDown', name, [explain(facts), ...back].join(' · '), at);
+      const key = facts.isUnobserved ? 'event.memberUnreachable' : 'event.memberDown';
+      return memberLine(key, name, [explain(facts), ...back].join(' · '), at);
     }
     case 'memberBack':
       return memberLine(
@@ -178,6 +180,11 @@ export function eventLine({ facts, who, job, writes }: EventEntry, speech: Speec
       const text = t('cause.suspended', { took: formatTook(facts.forMs, t) });
       const detail = t(facts.hasSlept ? 'suspended.slept' : 'suspended.stopped');
       return { text, name: '', look: 'plain', detail, doer: at('vivarium'), from: '' };
+    }
+    case 'unobserved': {
+      const text = t('unobserved.for', { took: formatTook(facts.forMs, t) });
+      const detail = t(facts.hadWrites ? 'unobserved.written' : 'unobserved.calm');
+      return { text, name: '', look: 'plain', detail, doer: at('ensemble'), from: '' };
     }
     case 'treeLost': {
       const detail = `zxid ${facts.expectedZxid} → ${facts.foundZxid}`;
@@ -205,7 +212,7 @@ export function eventLine({ facts, who, job, writes }: EventEntry, speech: Speec
 }
 
 function memberLine(
-  key: 'event.memberDown' | 'event.memberBack',
+  key: 'event.memberDown' | 'event.memberUnreachable' | 'event.memberBack',
   name: string,
   detail: string,
   at: ActivityTranslate,

@@ -101,6 +101,7 @@ export const zh: Record<keyof typeof en, Message> = {
   'event.quorumLost': '失去多数派',
   'event.treeLost': '节点树已丢失或被替换',
   'event.memberDown': '\0 停止应答',
+  'event.memberUnreachable': '从本机连接不到 \0',
   'event.memberBack': '\0 恢复应答',
   'event.backAfter': ({ took }) => `已恢复，历时 ${took}`,
   'event.away': ({ took }) => `无应答持续了 ${took}`,

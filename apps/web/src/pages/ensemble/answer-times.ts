@@ -12,14 +12,14 @@ type AnswerTimes = ReadonlyMap<number, readonly (number | null)[]>;
 const times = createStore<AnswerTimes>(new Map());
 const polledAt = new Map<number, number | null>();
 
-// Not every member update comes from a poll. Add a point only after a new poll, or if the member is down.
-changes.on('member', ({ member: { id, state, answerMs, polledAtMs } }) => {
-  const isDown = state === 'down';
-  if (!isDown && polledAt.get(id) === polledAtMs) return;
+// Not every member update comes from a poll. Add a point only after a new poll, or if the member is silent.
+changes.on('member', ({ member: { id, state, answerMs, polledAtMs, unreachableSinceMs } }) => {
+  const isSilent = state === 'down' || unreachableSinceMs !== undefined;
+  if (!isSilent && polledAt.get(id) === polledAtMs) return;
   polledAt.set(id, polledAtMs);
   const known = times.get().get(id) ?? [];
-  if (isDown && known.at(-1) === null) return;
-  times.set(new Map(times.get()).set(id, [...known, isDown ? null : answerMs].slice(-KEPT)));
+  if (isSilent && known.at(-1) === null) return;
+  times.set(new Map(times.get()).set(id, [...known, isSilent ? null : answerMs].slice(-KEPT)));
 });
 
 export function useAnswerTimes(): AnswerTimes {

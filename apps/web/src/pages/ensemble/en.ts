@@ -21,6 +21,7 @@ export const en = {
   'reason.weighted':
     'The voters that are reachable have no quorum by the groups and weights of the configuration.',
   'reason.uncertain': 'The members that are not observed may have a leader and a quorum of their own.',
+  'reason.unobserved': 'The ensemble may still serve its clients. The figures below are the last known ones.',
   'reason.mayLead': ({ name }) =>
     `${name} answers but serves no clients. It is the leader with leaderServes=no, or it is still joining.`,
   'reason.stray': ({ name }) =>
@@ -30,6 +31,7 @@ export const en = {
   'margin.none': 'Cannot lose another voter.',
   'margin.some': ({ n }) => `Can lose ${many(n, 'more voter', 'more voters')}.`,
   'reason.silent': ({ name, cause }) => `${name} does not answer: ${cause}`,
+  'reason.unreachable': ({ name }) => `${name} is not reachable from here.`,
   'reason.killed': ({ name }) => `${name} is not running.`,
   'reason.paused': ({ name }) => `${name} is paused.`,
   'reason.isolated': ({ name }) => `${name} is isolated: all its links to other members are cut.`,

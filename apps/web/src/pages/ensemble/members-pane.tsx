@@ -8,6 +8,7 @@ import {
   glyphOf,
   isSilent,
   isUnobserved,
+  isUnreachable,
   lagShare,
   lagText,
   leads,
@@ -201,7 +202,7 @@ function StopNote({ ensemble, member }: { readonly ensemble: EnsembleView; reado
     { members, cuts, leader, isLeaderUnseen: verdict.kind === 'leaderUnseen' },
     member.id,
   );
-  if (safety === null) return <Age member={member} />;
+  if (safety === null || isUnreachable(member)) return <Age member={member} />;
   const { outcome, after, needed, margin = after - needed } = safety;
   // Head counts explain the outcome only if all voters are observed and weigh the same.
   const isCounted = safety.margin === undefined;
@@ -235,7 +236,7 @@ function Lag({ member }: { readonly member: MemberView }) {
  * for the largest lag of any member, or for 10 transactions if that is more.
  */
 function LagBar({ ensemble, member, kind }: { ensemble: EnsembleView; member: MemberView; kind: string }) {
-  const share = lagShare(member, ensemble.members);
+  const share = isUnreachable(member) ? null : lagShare(member, ensemble.members);
   return (
     <svg className={css.bar} viewBox="0 0 100 5" preserveAspectRatio="none" aria-hidden="true">
       <rect width="100" height="5" className={css.track} />

@@ -1,6 +1,6 @@
 import type { EnsembleView, Finding, ReasonView } from '@vivarium/contract';
 import type { Explain } from '../../shared/i18n/language.ts';
-import { nameOfMember } from '../../shared/member/appearance.ts';
+import { isUnreachable, nameOfMember } from '../../shared/member/appearance.ts';
 import type { EnsembleTranslate } from './en.ts';
 
 /** Rules whose findings this page states from the members' status, without the rules' grace period. */
@@ -20,7 +20,9 @@ export function reasonSentences(ensemble: EnsembleView, et: EnsembleTranslate, e
 
 function ofVerdict(ensemble: EnsembleView, et: EnsembleTranslate): string[] {
   const { verdict } = ensemble.standing;
-  if ('isUncertain' in verdict) return [et('reason.uncertain')];
+  if (verdict.kind === 'leaderUnseen') return [];
+  if ('isUncertain' in verdict)
+    return [et(verdict.kind === 'unreachable' ? 'reason.unobserved' : 'reason.uncertain')];
   if (verdict.kind === 'electing') {
     if (verdict.isWeighted || verdict.unobserved !== undefined) return [];
     return [et('reason.noLeader', { n: verdict.answering, needed: verdict.needed })];
@@ -50,6 +52,8 @@ function ofMembers(ensemble: EnsembleView, et: EnsembleTranslate, explain: Expla
     if (thread === 'paused') return [et('reason.paused', { name })];
     if (member.isolated) return [et('reason.isolated', { name })];
     if (state === 'down') return [et('reason.silent', { name, cause: explain(member) })];
+    if (isUnreachable(member))
+      return standing.verdict.kind === 'unreachable' ? [] : [et('reason.unreachable', { name })];
     if (member.server === null && !member.isShared) return [et('reason.stray', { name })];
     if (standing.verdict.kind === 'leaderUnseen' && member.mode === 'looking' && phase === null)
       return [et('reason.mayLead', { name })];

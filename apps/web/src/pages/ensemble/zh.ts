@@ -16,6 +16,7 @@ export const zh: Record<keyof typeof en, Message> = {
   vote: ({ group, weight }) => `分组 ${group}，权重 ${weight}`,
   'reason.weighted': '按配置的分组和权重计算，可达的投票成员无法构成多数派。',
   'reason.uncertain': '未观测的成员可能仍有 leader 和多数派。',
+  'reason.unobserved': '集群可能仍在为客户端服务。下方是最后已知的数据。',
   'reason.mayLead': ({ name }) =>
     `${name} 有应答但不服务客户端：它是设置了 leaderServes=no 的 leader，或者仍在加入集群。`,
   'reason.stray': ({ name }) => `${name} 无法对应到独立的 server 配置行，因此不计为投票成员。`,
@@ -24,6 +25,7 @@ export const zh: Record<keyof typeof en, Message> = {
   'margin.none': '无法再容忍故障。',
   'margin.some': ({ n }) => `还能容忍 ${n} 个投票成员故障。`,
   'reason.silent': ({ name, cause }) => `${name} 没有应答：${cause}`,
+  'reason.unreachable': ({ name }) => `从本机连接不到 ${name}。`,
   'reason.killed': ({ name }) => `${name} 未运行。`,
   'reason.paused': ({ name }) => `${name} 已暂停。`,
   'reason.isolated': ({ name }) => `${name} 已被隔离：它与其他成员的所有链路都已切断。`,

@@ -1,12 +1,12 @@
 import type { EnsembleView, MembersView, MemberView } from '@vivarium/contract';
 import { marginOf as marginOfVerdict } from '@vivarium/timeline';
-import { isInStep, isSilent } from '../../shared/member/appearance.ts';
+import { isInStep, isSilent, isUnreachable } from '../../shared/member/appearance.ts';
 import { type Configuration, marginOf, readConfiguration, votersOf } from './plan.ts';
 
 /** The configured members with their observed state, by server id. */
 export interface MemberStates {
   readonly configuration: Configuration;
-  /** Live state by server id; members that Vivarium does not monitor are missing. */
+  /** Live state by server id; members that Vivarium does not monitor or cannot reach are missing. */
   readonly views: ReadonlyMap<number, MemberView>;
   /** Whether Vivarium monitors every configured voter. Only then can it compute how many voters may fail. */
   readonly seesAllVoters: boolean;
@@ -22,7 +22,7 @@ export interface MemberStates {
 export function memberStates({ members, standing }: EnsembleView, view: MembersView): MemberStates {
   const found = view.observed.flatMap(({ server, member }) => {
     const seen = members.find(({ id }) => id === member);
-    return seen === undefined || seen.isShared ? [] : [[server, seen] as const];
+    return seen === undefined || seen.isShared || isUnreachable(seen) ? [] : [[server, seen] as const];
   });
   const isServing = (each: MemberView): boolean =>
     isInStep(each, standing) || (each.mode === 'observer' && !isSilent(each));

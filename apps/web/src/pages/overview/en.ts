@@ -87,6 +87,7 @@ export const en = {
   'ensemble.losable': ({ n }) =>
     Number(n) === 0 ? 'no voter to spare' : `can lose ${many(n, 'more voter', 'more voters')}`,
   'ensemble.partly': 'partly observed',
+  'ensemble.unobserved': 'not observed',
   'ensemble.split': 'not one ensemble',
   'ensemble.differ': 'the member lists differ',
   'ensemble.noLeader': 'no leader',

@@ -2,14 +2,7 @@ import { Link } from '@tanstack/react-router';
 import type { EnsembleView, MemberView } from '@vivarium/contract';
 import { marginOf } from '@vivarium/timeline';
 import { useLanguage, useTranslate } from '../../shared/i18n/language.ts';
-import {
-  areVotersDisputed,
-  glyphOf,
-  isSilent,
-  isUnobserved,
-  lagText,
-  leads,
-} from '../../shared/member/appearance.ts';
+import { areVotersDisputed, glyphOf, isSilent, lagText, leads } from '../../shared/member/appearance.ts';
 import { useShorten } from '../../shared/stores/member-names.ts';
 import { Glyph } from '../../shared/ui/glyph.tsx';
 import { Pane } from '../../shared/ui/pane.tsx';
@@ -57,7 +50,7 @@ function Members({ ensemble: { members, standing } }: { readonly ensemble: Ensem
   const ct = useOverviewTexts();
   const language = useLanguage();
   const roleOf = (member: MemberView): string => {
-    if (isSilent(member)) return isUnobserved(member) ? t('member.unobserved') : ct('members.silent');
+    if (isSilent(member)) return member.state === 'unknown' ? t('member.unobserved') : ct('members.silent');
     const kind = glyphOf(member, standing);
     return t(member.isShared && kind === 'follower' ? 'member.shared' : `glyph.${kind}`);
   };
@@ -100,6 +93,8 @@ function captionOf({ standing }: EnsembleView, ct: OverviewTranslate): string | 
   const { verdict } = standing;
   if (verdict.kind === 'split') return ct('ensemble.split');
   if (areVotersDisputed(standing)) return ct('ensemble.differ');
+  if (verdict.kind === 'unknown' || (verdict.kind === 'unreachable' && verdict.isUncertain))
+    return ct('ensemble.unobserved');
   const n = marginOf(verdict);
   if (n !== null) return ct('ensemble.losable', { n });
   if (verdict.kind === 'led' || verdict.kind === 'leaderUnseen' || 'isUncertain' in verdict)

@@ -1,7 +1,7 @@
 import { Link } from '@tanstack/react-router';
 import type { EnsembleView, MemberView } from '@vivarium/contract';
 import { useLanguage, useTranslate } from '../../shared/i18n/language.ts';
-import { glyphOf, isSilent, isUnobserved, lagText } from '../../shared/member/appearance.ts';
+import { glyphOf, isSilent, lagText } from '../../shared/member/appearance.ts';
 import { diagramNames } from '../../shared/short-names.ts';
 import { Glyph } from '../../shared/ui/glyph.tsx';
 import { here } from '../../shared/wire/address.ts';
@@ -17,7 +17,7 @@ export function MemberStrip({ ensemble }: { readonly ensemble: EnsembleView }) {
   const names = diagramNames(members.map(({ name }) => name));
   const longest = Math.max(...names.map(({ length }) => length));
   const wordOf = (member: MemberView, kind: ReturnType<typeof glyphOf>): string => {
-    if (isUnobserved(member)) return t('member.unobserved');
+    if (member.state === 'unknown') return t('member.unobserved');
     if (isSilent(member)) return ct('members.silent');
     if (kind !== 'follower' && kind !== 'observer') return t(`glyph.${kind}`);
     if (member.isShared) return t('member.shared');

@@ -82,6 +82,7 @@ export const zh: Record<keyof typeof en, Message> = {
   'app.simulated': ({ name }) => `${name}（模拟）`,
   'ensemble.losable': ({ n }) => (Number(n) === 0 ? '无法再容忍故障' : `还能容忍 ${count(n)} 个故障`),
   'ensemble.partly': '仅观测部分成员',
+  'ensemble.unobserved': '未观测',
   'ensemble.split': '不是同一个集群',
   'ensemble.differ': '成员列表不一致',
   'ensemble.noLeader': '没有 leader',

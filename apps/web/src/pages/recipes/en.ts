@@ -120,7 +120,8 @@ export const en = {
   'state.standsBy': ({ age }) => `waiting for ${age}`,
   'state.unconfirmed.lock': 'last known holder',
   'state.unconfirmed.election': 'last known leader',
-  'unconfirmed.why': 'Without a quorum, the current state cannot be read.',
+  'unconfirmed.why':
+    'The current state cannot be read, because no member that is reachable from here serves.',
   'access.read': 'reader',
   'access.write': 'writer',
   watches: ({ name }) => `watches ${name}`,

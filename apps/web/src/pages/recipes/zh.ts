@@ -117,7 +117,7 @@ export const zh: Record<keyof typeof en, Message> = {
   'state.standsBy': ({ age }) => `已等待 ${age}`,
   'state.unconfirmed.lock': '最后已知的持有者',
   'state.unconfirmed.election': '最后已知的主节点',
-  'unconfirmed.why': '没有多数派时，无法读取当前状态。',
+  'unconfirmed.why': '本机能连接到的成员都不在服务，无法读取当前状态。',
   'access.read': '读',
   'access.write': '写',
   watches: ({ name }) => `watch ${name}`,

@@ -1,13 +1,10 @@
 import { useStore } from '../../shared/store.ts';
-import { live } from '../../shared/stores/live.ts';
+import { isLeaderless, live } from '../../shared/stores/live.ts';
 
 /**
  * Returns whether session expiry is suspended because the ensemble has no leader. A standalone server needs no leader
  * to expire sessions.
  */
 export function useLeaderless(): boolean {
-  return useStore(live, ({ ensemble }) => {
-    const kind = ensemble?.standing.verdict.kind;
-    return kind === 'electing' || kind === 'noQuorum' || kind === 'unreachable';
-  });
+  return useStore(live, isLeaderless);
 }

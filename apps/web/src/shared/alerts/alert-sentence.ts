@@ -15,9 +15,9 @@ function localized(text: LocalText | undefined, at: AlertTranslate): string | un
 /** Describes an alert in one sentence. If the alert is resolved, the sentence says so. */
 export function alertSentence(alert: AlertView, at: AlertTranslate): string {
   const { rule, about, value, endedMs } = alert;
-  const text = isPlain(rule)
-    ? at(`alert.${rule}`, { about: about ?? '', value: value ?? 0 })
-    : (localized(alert.text, at) ?? rule);
+  const text =
+    localized(alert.text, at) ??
+    (isPlain(rule) ? at(`alert.${rule}`, { about: about ?? '', value: value ?? 0 }) : rule);
   return endedMs === null ? text : at(alert.isUnconfirmed === true ? 'unconfirmed' : 'over', { text });
 }
 

@@ -1,6 +1,6 @@
 import type { EnsembleCard, LocalText } from '@vivarium/contract';
 import { marginOf } from '@vivarium/timeline';
-import { shortNames } from '../short-names.ts';
+import { shortenerOf, shortNames } from '../short-names.ts';
 import type { EnsemblesTranslate } from './en.ts';
 
 type Localize = (text: LocalText) => string;
@@ -70,7 +70,8 @@ function standingText(card: EnsembleCard, et: EnsemblesTranslate, local: Localiz
       const silent = silentIn(card);
       if (silent.length > 0) return et('state.silent', { names: namesOf(silent, et) });
       const [finding] = card.findings ?? [];
-      if (finding !== undefined) return local(finding.text);
+      if (finding !== undefined) return shortenerOf(members.map(({ name }) => name))(local(finding.text));
+      if ('isUncertain' in verdict) return et('state.leaderUnobserved');
       if (verdict.kind === 'standalone') return et('state.standalone');
       const { unobserved = 0, voters: all } = verdict;
       if (unobserved > 0) return et('state.partly', { n: unobserved, all });
@@ -98,7 +99,9 @@ export function whyText(card: EnsembleCard, et: EnsemblesTranslate, local: Local
   }
   if (verdict.kind === 'split') return et('why.split');
   // Do not repeat the headline from `stateText`, which names the silent members, or else the first finding.
-  const findings = (card.findings ?? []).filter(({ rule }) => rule !== 'member-silent');
+  const findings = (card.findings ?? []).filter(
+    ({ rule }) => rule !== 'member-silent' || silent.length === 0,
+  );
   for (const [at, { text, consequence }] of findings.entries())
     parts.push(
       at === 0 && silent.length === 0 ? local(consequence) : et('why.sentence', { text: local(text) }),

@@ -30,10 +30,11 @@ export const en = {
   'for.d': ({ d }) => `${d} d`,
 
   'state.connecting': 'Connecting to its members',
-  'state.unknown': 'Unknown: no member answers',
+  'state.unknown': 'Not observed: no member answers',
   'state.noQuorum': ({ n, all }) => `No quorum: ${voters(n, all)} ${answer(n)}`,
   'state.electing': ({ n, all }) => `Electing a leader: ${voters(n, all)} ${answer(n)}`,
   'state.uncertain': 'No observed member has a leader',
+  'state.leaderUnobserved': 'The leader is not observed',
   'state.partly': ({ n, all }) => `Quorum held, ${voters(n, all)} not observed`,
   'state.leaderUnseen': 'Quorum held, leader not seen',
   'state.led': ({ n, all }) => `${voters(n, all)} in sync`,

@@ -84,15 +84,17 @@ export const en = {
   'verdict.held': 'Quorum held',
   'verdict.heldBy': ({ n, voters }) => ` by ${n} of ${many(voters, 'voter', 'voters')}. `,
   'verdict.short': ({ n, voters }) => `leads, ${n} of ${many(voters, 'voter', 'voters')}`,
+  'verdict.short.partly': ({ n }) => `leads, ${many(n, 'voter', 'voters')} not observed`,
   'verdict.leads': ({ name }) => `${name} leads.`,
   'verdict.fewInSync': ({ name, n, voters }) =>
     `${name} reports as leader, but only ${n} of ${voters} voters confirmed in sync.`,
   'verdict.disputed': ' The member lists differ.',
   'verdict.stop': '. ',
   'verdict.leaderUnseen': 'Leader not seen.',
+  'verdict.leaderUnseen.uncertain': 'The leader is not observed. It is not known yet whether writes work.',
   'verdict.unobserved': ({ n, voters }) => ` ${n} of ${voters} voters not observed.`,
   'verdict.electing.uncertain': 'No observed member has a leader.',
-  'verdict.down.uncertain': 'No observed member answers.',
+  'verdict.down.uncertain': 'Not observed: no member is reachable from here.',
   'verdict.noQuorum.weighted': ({ n, voters }) =>
     `No quorum: ${n} of ${voters} voters can be reached, too few by groups and weights.`,
   'verdict.electing': ({ n, voters }) =>
@@ -117,6 +119,7 @@ export const en = {
   'kind.ttl-sequential': 'Persistent sequential with TTL',
 
   'member.unobserved': 'not observed',
+  'member.unreachable': 'not reachable from here',
   'member.noMode': 'Mode: unknown',
   'member.age': ({ s }) => `answered ${s} s ago`,
   'member.ageNow': 'answered just now',
@@ -138,6 +141,7 @@ export const en = {
   'event.znodeChanged': 'changed',
   'event.memberUp': ({ member }) => `${member} is reachable`,
   'event.memberDown': ({ member, detail }) => `${member} does not answer: ${detail}`,
+  'event.memberUnreachable': ({ member, detail }) => `${member} is not reachable from here: ${detail}`,
   'event.modeChanged': ({ member, detail }) =>
     detail === 'looking' ? `${member} is electing a leader` : `${member} is now ${detail}`,
   'event.sessionOpened': 'the dashboard’s ZooKeeper session opened',
@@ -152,7 +156,7 @@ export const en = {
   'timeline.openActivity': 'Open in Activity',
   'timeline.txns': ({ n }) => many(n, 'txn', 'txns'),
   'timeline.noTxn': 'no transactions',
-  'timeline.noAnswer': 'no data (write outage, or ZooKeeper did not answer)',
+  'timeline.noAnswer': 'no data (write outage, or not observed)',
   'timeline.fault': ({ id }) => `Failover ${id}: open its record`,
   'timeline.zxid': 'zxid',
   'timeline.rate': ({ n }) => `${n} txn/s`,
@@ -264,6 +268,7 @@ export const en = {
   'failover.forward': 'One event forward',
   'failover.allVotes': ({ n }) => `All ${many(n, 'event', 'events')}`,
   'phase.down': 'down',
+  'phase.unobserved': 'not observed',
   'phase.paused': 'paused',
   'phase.election': 'election',
   'phase.discovery': 'discovery',
@@ -283,6 +288,10 @@ export const en = {
   'cause.meanwhile': ({ began, took }) => `${began} (Vivarium then did not run for ${took})`,
   'suspended.slept': 'the machine slept, or its clock was set forward',
   'suspended.stopped': 'the process was stopped or got no CPU time',
+  'unobserved.for': ({ took }) => `Not observed for ${took}`,
+  'unobserved.election': 'during a time that was not observed',
+  'unobserved.calm': 'nobody was elected',
+  'unobserved.written': 'nobody was elected, and writes were committed',
   'cause.then': ({ began, leader }) => `${began}, ${leader} became leader`,
   'mark.looking': ({ member, round }) => `${member} starts an election, round ${round}`,
   'mark.voteSent': ({ member, to, vote, round }) =>

@@ -21,12 +21,18 @@ export function isUnobserved({ isPolled, state }: MemberView): boolean {
   return isPolled === false && state === 'unknown';
 }
 
+/** Returns whether the member does not answer, while nothing shows that it is down. Its mode is the last known one. */
+export function isUnreachable({ unreachableSinceMs }: MemberView): boolean {
+  return unreachableSinceMs !== undefined;
+}
+
 /** Returns a member's icon. If the member is killed, paused or isolated, the icon shows that instead of its mode. */
 export function glyphOf(member: MemberView, standing: StandingView): GlyphKind {
   if (member.thread === 'killed') return 'down';
   if (member.thread === 'paused') return 'paused';
   if (member.isolated) return 'isolated';
   if (member.state === 'down') return 'unreachable';
+  if (isUnreachable(member)) return 'unknown';
   if (member.thread === 'starting') return 'looking';
   if (member.phase === 'discovery' || member.phase === 'synchronization') return 'syncing';
   if (member.mode === null) return 'unknown';
@@ -46,6 +52,7 @@ export function lagText(lagTxns: number, t: Translate, language: Language): stri
 /** Returns the last line that `zkServer.sh status` would print (`Mode: …`), or why the member reports no mode. */
 export function modeLine(member: MemberView, t: Translate): string {
   if (member.thread === 'killed') return t('member.notRunning');
+  if (isUnreachable(member)) return t('member.unreachable');
   if (member.state === 'unknown') return t(isUnobserved(member) ? 'member.unobserved' : 'member.noMode');
   if (isSilent(member)) return t('member.noAnswer');
   if (member.mode === null || member.mode === 'looking') return t('member.notServing');
@@ -54,7 +61,7 @@ export function modeLine(member: MemberView, t: Translate): string {
 
 /** Returns the member's role in one or two words, for the ring diagram. */
 export function roleWord(member: MemberView, standing: StandingView, t: Translate): string {
-  if (isUnobserved(member)) return t('member.unobserved');
+  if (isUnobserved(member) || isUnreachable(member)) return t('member.unobserved');
   const kind = glyphOf(member, standing);
   if (kind === 'follower' && member.isShared) return t('member.shared');
   if (kind !== 'looking') return t(`glyph.${kind}`);

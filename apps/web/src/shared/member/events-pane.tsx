@@ -1,6 +1,6 @@
 import { Link } from '@tanstack/react-router';
 import type { EventView } from '@vivarium/contract';
-import { CircleDot, CirclePlus, CircleX, Ellipsis, Pencil, RefreshCw, Unplug } from 'lucide-react';
+import { CircleDot, CirclePlus, CircleX, Ellipsis, EyeOff, Pencil, RefreshCw, Unplug } from 'lucide-react';
 import { memo, type ReactNode, useDeferredValue, useMemo, useState } from 'react';
 import { type Explain, type Translate, useExplain, useTranslate } from '../i18n/language.ts';
 import { readable, shortPath } from '../path.ts';
@@ -20,6 +20,7 @@ const ICONS = {
   znodeChanged: Pencil,
   memberUp: CircleDot,
   memberDown: Unplug,
+  memberUnreachable: EyeOff,
   modeChanged: CircleDot,
   sessionOpened: CircleDot,
   sessionLost: Unplug,

@@ -4,9 +4,9 @@ import { type Translate, useTranslate } from '../i18n/language.ts';
 import { sourceHas } from '../source.ts';
 import { useStore } from '../store.ts';
 import { useNowMs } from '../stores/clock.ts';
-import { live } from '../stores/live.ts';
+import { live, showsNoQuorum } from '../stores/live.ts';
 import { useShorten } from '../stores/member-names.ts';
-import { areVotersDisputed, isUnobserved } from './appearance.ts';
+import { areVotersDisputed } from './appearance.ts';
 import css from './member.module.css';
 
 export interface VerdictProps {
@@ -27,7 +27,7 @@ export function Verdict({ first = null, answer, after, caption }: VerdictProps) 
   const ensemble = useStore(live, (now) => now.ensemble);
   const kind = ensemble?.standing.verdict.kind;
   if (!sourceHas('status')) return null;
-  const isBad = kind === 'noQuorum' || kind === 'unreachable' || kind === 'split';
+  const isBad = showsNoQuorum(ensemble?.standing.verdict) || kind === 'split';
   return (
     <div className="heading">
       <h1 className={isBad ? css.bad : undefined} data-testid="verdict" data-kind={kind ?? 'unknown'}>
@@ -45,9 +45,10 @@ export function Verdict({ first = null, answer, after, caption }: VerdictProps) 
 }
 
 function isWhole(verdict: VerdictView | undefined): boolean {
-  if (verdict?.kind === 'leaderUnseen') return verdict.silent.length === 0;
+  if (verdict?.kind === 'leaderUnseen') return verdict.silent.length === 0 && !verdict.isUncertain;
   if (verdict?.kind !== 'led') return verdict?.kind === 'standalone';
-  return verdict.inStep + (verdict.unobserved ?? 0) === verdict.voters;
+  const unpolled = verdict.silent.length === 0 ? (verdict.unobserved ?? 0) : 0;
+  return verdict.inStep + unpolled === verdict.voters;
 }
 
 function Sentence({
@@ -102,6 +103,7 @@ export function verdictSentence(verdict: VerdictView, t: Translate): string {
         unobserved(verdict, t)
       );
     case 'leaderUnseen':
+      if (verdict.isUncertain) return t('verdict.leaderUnseen.uncertain');
       return t('verdict.held') + t('verdict.stop') + t('verdict.leaderUnseen') + unobserved(verdict, t);
     case 'electing':
       return (
@@ -110,6 +112,7 @@ export function verdictSentence(verdict: VerdictView, t: Translate): string {
           : t('verdict.electing', { n: verdict.answering, voters: verdict.voters })) + unobserved(verdict, t)
       );
     case 'noQuorum':
+      if (verdict.isUncertain) return t('verdict.electing.uncertain') + unobserved(verdict, t);
       return (
         t(verdict.isWeighted ? 'verdict.noQuorum.weighted' : 'verdict.noQuorum', {
           n: verdict.answering,
@@ -159,9 +162,9 @@ function Counts({ ensemble }: { readonly ensemble: EnsembleView | null }) {
   );
   if (counted.length === 0 || ensemble.standing.verdict.kind === 'split') return null;
   const nodes = Math.max(...counted.map(({ nodeCount }) => nodeCount ?? 0));
-  const connections = ensemble.members.reduce((sum, each) => sum + (each.connections ?? 0), 0);
+  const connections = counted.reduce((sum, each) => sum + (each.connections ?? 0), 0);
   const isPartial = ensemble.members.some(
-    (each) => isUnobserved(each) || (each.state === 'up' && each.connections === null),
+    (each) => each.state === 'unknown' || (each.state === 'up' && each.connections === null),
   );
   return (
     <span className="caption">{t('verdict.counts', { nodes, connections, least: Number(isPartial) })}</span>

@@ -71,6 +71,12 @@ export function isQuorumLost({ ensemble }: Live): boolean {
   return showsNoQuorum(ensemble?.standing.verdict);
 }
 
+/** Returns whether the ensemble is known to have no leader: the quorum is lost or an election is running. */
+export function isLeaderless({ ensemble }: Live): boolean {
+  const verdict = ensemble?.standing.verdict;
+  return showsNoQuorum(verdict) || (verdict?.kind === 'electing' && !verdict.isUncertain);
+}
+
 /** Returns the number of findings that need action now. */
 export const urgentCountOf = ({ health }: Live): number => health?.verdict.now ?? 0;
 

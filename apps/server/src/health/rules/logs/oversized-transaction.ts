@@ -1,7 +1,7 @@
 import type { MemberView } from '@vivarium/contract';
 import { defineRule, type Found } from '../../engine/rule.ts';
 import { serverLogs } from '../../facts/server-logs.ts';
-import { isDown, status } from '../../facts/status.ts';
+import { isSilent, status } from '../../facts/status.ts';
 import { OPEN_FILES } from '../../fixes/look.ts';
 import { maxBufferSteps } from '../../fixes/max-buffer.ts';
 import { withSteps } from '../../fixes/steps.ts';
@@ -25,7 +25,7 @@ export const oversizedTransaction = defineRule({
     const unloaded = unresolved(facts, 'cannot-load');
     // A member exits only if it fails on its own files. On a record from the leader it starts another election.
     const isOnDisk = (member: MemberView): boolean =>
-      isDown(member) || unloaded.some((each) => each.member?.id === member.id);
+      isSilent(member) || unloaded.some((each) => each.member?.id === member.id);
     const unread = all.flatMap(({ member, event: { bytes } }) =>
       member === null ? [] : { member, bytes, isOnDisk: isOnDisk(member) },
     );

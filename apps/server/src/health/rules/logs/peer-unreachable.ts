@@ -1,11 +1,11 @@
 import type { MemberView } from '@vivarium/contract';
 import { defineRule, type Found } from '../../engine/rule.ts';
 import { serverLogs } from '../../facts/server-logs.ts';
-import { isDown, isServing, status } from '../../facts/status.ts';
+import { isServing, isSilent, status } from '../../facts/status.ts';
 import { aboutWriters, distinct, outcome, unresolved } from './logged.ts';
 import { say } from './say.ts';
 
-const isElecting = (member: MemberView): boolean => !isDown(member) && !isServing(member);
+const isElecting = (member: MemberView): boolean => !isSilent(member) && !isServing(member);
 
 export const peerUnreachable = defineRule({
   id: 'peer-unreachable',

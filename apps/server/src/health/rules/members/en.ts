@@ -2,6 +2,8 @@ import { count, many, span, type Wording } from '../../../base/texts.ts';
 import { LATEST, LISTED_IN } from './known-faults.ts';
 
 const STATUS = 'srvr of each member';
+const CHECK_DNS =
+  'Check the spelling of the host name, and the DNS server and VPN of this machine. In Kubernetes, the name of a pod resolves only inside the cluster, and only while the pod exists.';
 const PAUSED = {
   consequence: 'Its clients wait and can lose their sessions. A leader that pauses stops all writes.',
   fix: 'Look for long garbage collections, swapping and a CPU limit. For a JVM, run this on that host:',
@@ -31,12 +33,16 @@ export const en = {
       consequence: 'Its clients can neither read nor write.',
       fix: 'Read the end of its log. A server answers like this while it loads its data, and while its ensemble has no leader ("Cannot open channel").',
     }),
-    unreachable: (silent: string): Wording => ({
-      text: 'No member can be reached',
-      evidence: `No answer from ${silent}.`,
+    unreachable: (v: { silent: string; isUncertain: boolean; isUnresolved: boolean }): Wording => ({
+      text: v.isUncertain
+        ? 'The ensemble is not observed: no member is reachable from here'
+        : 'No member can be reached',
+      evidence: `No answer from ${v.silent}.`,
       source: STATUS,
       consequence: 'It is not known whether clients can read and write.',
-      fix: 'Check the addresses, whether the servers run, and whether this machine can connect to them.',
+      fix: v.isUnresolved
+        ? CHECK_DNS
+        : 'Check the addresses, whether the servers run, and whether this machine can connect to them.',
     }),
   },
   twoLeaders: {
@@ -70,6 +76,20 @@ export const en = {
             ? 'If one more voter fails, nothing can be written.'
             : `Writes still work, but they stop if ${v.losable + 1} more voters fail.`,
       fix: 'Check whether its process runs or is paused, and whether this machine can reach it. If it has stopped, the end of its log says why.',
+    }),
+    unreachable: (name: string, isCounted: boolean) => ({
+      text: `${name} is not reachable from here`,
+      consequence: isCounted
+        ? 'The other members have not lost it, so the fault is probably between this machine and the member.'
+        : 'It is not known whether it serves its clients and counts towards the quorum.',
+    }),
+    unresolved: (host: string) => ({ evidence: `DNS returns no address for ${host}.`, fix: CHECK_DNS }),
+    missing: (n: number, names: string): Wording => ({
+      text: `${many(n, 'follower is', 'followers are')} not in sync with the leader`,
+      evidence: `The leader does not say which. Not observed from here: ${names}.`,
+      source: 'zk_synced_followers in mntr',
+      consequence: 'Fewer voters may fail before writes stop.',
+      fix: 'Check whether these members run, from a machine that can reach them.',
     }),
   },
   notServing: {

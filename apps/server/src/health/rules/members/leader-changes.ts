@@ -1,6 +1,7 @@
+import { isElection } from '@vivarium/timeline';
 import { defineRule } from '../../engine/rule.ts';
 import { aboutEnsemble } from '../../engine/subjects.ts';
-import { isDown, status, unanswered } from '../../facts/status.ts';
+import { isSilent, status, unanswered } from '../../facts/status.ts';
 import { say } from './say.ts';
 
 /** Time in which leader changes are counted, ms. */
@@ -15,10 +16,11 @@ export const leaderChanges = defineRule({
   alert: { forMs: 0, calmMs: 60_000 },
   needs: { status },
   check({ status: { members, failovers } }, { nowMs, limit, watchedMs }) {
-    const { length: value } = failovers.filter(({ cause, toLeader, fromLeader, toEpoch, startedAtMs }) => {
-      const isSilence = toEpoch === null && toLeader === fromLeader;
-      const isChange = cause.kind !== 'started' && (toLeader !== null || toEpoch !== null) && !isSilence;
-      return isChange && nowMs - startedAtMs < WINDOW_MS;
+    const { length: value } = failovers.filter((each) => {
+      const hasResult = each.toLeader !== null || each.toEpoch !== null;
+      return (
+        each.cause.kind !== 'started' && hasResult && isElection(each) && nowMs - each.startedAtMs < WINDOW_MS
+      );
     });
     if (value > limit)
       return {
@@ -31,7 +33,7 @@ export const leaderChanges = defineRule({
           },
         ],
       };
-    if (members.every(isDown)) return { gaps: unanswered('srvr', members) };
+    if (members.every(isSilent)) return { gaps: unanswered('srvr', members) };
     return { summary: say((t) => t.leaderChanges.summary(value, Math.min(watchedMs, WINDOW_MS))) };
   },
 });

@@ -1,8 +1,18 @@
-import { marginOf } from '@vivarium/timeline';
+import { hostOf, type MemberView } from '@vivarium/contract';
+import { isVoter, marginOf } from '@vivarium/timeline';
 import { plain, reasonText } from '../../../base/texts.ts';
 import { defineRule, type Found } from '../../engine/rule.ts';
-import { aboutMember } from '../../engine/subjects.ts';
-import { isAwaited, isDown, status, unanswered } from '../../facts/status.ts';
+import { aboutEnsemble, aboutMember, namesOf } from '../../engine/subjects.ts';
+import {
+  isAwaited,
+  isServing,
+  isSilent,
+  isUnreachable,
+  isUnresolved,
+  type StatusFact,
+  status,
+  unanswered,
+} from '../../facts/status.ts';
 import { controlSteps } from '../../fixes/embedded.ts';
 import { startSteps } from '../../fixes/plans.ts';
 import { withSteps } from '../../fixes/steps.ts';
@@ -15,32 +25,69 @@ export const memberSilent = defineRule({
   id: 'member-silent',
   level: 'now',
   title: say((t) => t.memberSilent.title),
-  when: 'a member does not answer; 15 s if it accepts connections',
+  when: 'a member is down or not reachable from here; 15 s if it accepts connections',
   // Enough for a member to restart or join.
   holdMs: 5_000,
   alert: { forMs: 60_000, calmMs: 10_000 },
   isOutage: true,
   needs: { status },
-  check({ status: { members, standing } }) {
-    const losable = marginOf(standing.verdict);
-    const found = members.filter(isDown).map((member): Found => {
-      const { id, name, cause, reason } = member;
-      const why = reason === null ? null : reasonText(reason);
-      const words = say((t, language) =>
-        t.memberSilent.found({ name, why: why?.[language] ?? null, losable }),
-      );
-      return {
-        ...aboutMember(member),
-        ...withSteps(words, [...controlSteps(standing, [member]), ...startSteps(members, [member])]),
-        ...(reason?.code === 'noAnswer' ? { holdMs: SLOW_MS } : {}),
-        item: (sinceMs) => ({ code: 'memberDown', member: id, name, cause, reason, sinceMs, losable }),
-      };
-    });
-    const unknown = members.filter(({ state }) => state === 'unknown');
+  check({ status: fact }) {
+    const { members } = fact;
+    const unknown = members.filter((each) => each.state === 'unknown' && !isSilent(each));
     return {
-      found,
+      found: [...members.filter(isSilent).map((each) => silence(each, fact)), ...missingFollowers(fact)],
       gaps: unanswered('srvr', unknown).map((gap) => ({ ...gap, isPending: unknown.some(isAwaited) })),
       summary: plain(`${members.length}/${members.length}`),
     };
   },
 });
+
+function silence(member: MemberView, fact: StatusFact): Found {
+  const { members, standing } = fact;
+  const { id, name, cause, reason } = member;
+  const losable = marginOf(standing.verdict);
+  const isUnobserved = isUnreachable(member);
+  const isCounted = isUnobserved && isCountedByOthers(member, fact);
+  const words = say((t, language) => {
+    const why = reason === null ? null : reasonText(reason)[language];
+    const found = t.memberSilent.found({ name, why, losable });
+    return {
+      ...found,
+      ...(isUnobserved ? t.memberSilent.unreachable(name, isCounted) : {}),
+      ...(isUnresolved(member) ? t.memberSilent.unresolved(hostOf(member.address)) : {}),
+    };
+  });
+  return {
+    ...aboutMember(member),
+    ...withSteps(words, [...controlSteps(standing, [member]), ...startSteps(members, [member])]),
+    ...(reason?.code === 'noAnswer' ? { holdMs: SLOW_MS } : {}),
+    isUnobserved,
+    level: isCounted ? 'soon' : 'now',
+    item: (sinceMs) => ({ code: 'memberDown', member: id, name, cause, reason, sinceMs, losable }),
+  };
+}
+
+/** Whether the others have not lost a voter: they all follow, so it must lead, or their leader misses nobody. */
+function isCountedByOthers(member: MemberView, fact: StatusFact): boolean {
+  if (!isVoter(member)) return false;
+  if (fact.standing.verdict.kind !== 'leaderUnseen') return missedByLeader(fact) === 0;
+  const others = fact.members.filter((each) => each !== member && isVoter(each));
+  return others.every((each) => isServing(each) && each.mode === 'follower');
+}
+
+/** Returns how many voters the leader does not count as in sync; null if it does not say. */
+function missedByLeader({ members, standing: { verdict } }: StatusFact): number | null {
+  if (verdict.kind !== 'led') return null;
+  const inSync = members.find(({ id }) => id === verdict.leader)?.figures?.followersInSync;
+  return inSync === undefined ? null : verdict.voters - 1 - inSync;
+}
+
+/** Finds followers that the leader misses among the voters that are not polled, as behind one forwarded port. */
+function missingFollowers(fact: StatusFact): Found[] {
+  const out = fact.members.filter((each) => isVoter(each) && !isServing(each));
+  const unpolled = out.filter(({ isPolled, state }) => isPolled === false && state === 'unknown');
+  const n = (missedByLeader(fact) ?? 0) - (out.length - unpolled.length);
+  if (unpolled.length === 0 || n <= 0) return [];
+  const words = say((t) => t.memberSilent.missing(n, namesOf(unpolled)));
+  return [{ ...aboutEnsemble(fact.members), words, isUnobserved: true, holdMs: SLOW_MS }];
+}

@@ -1,7 +1,7 @@
 import { defineRule } from '../../engine/rule.ts';
 import { aboutEnsemble, namesOf } from '../../engine/subjects.ts';
 import { conf } from '../../facts/commands.ts';
-import { isDown, status, unanswered } from '../../facts/status.ts';
+import { isSilent, status, unanswered } from '../../facts/status.ts';
 import { splitSteps } from '../../fixes/split-brain.ts';
 import { withSteps } from '../../fixes/steps.ts';
 import { say } from './say.ts';
@@ -17,7 +17,7 @@ export const notOneEnsemble = defineRule({
     const { verdict } = standing;
     if (members.length < 2) return { isUnused: true };
     const alone = members.filter(({ id }) => verdict.kind === 'split' && verdict.standalone.includes(id));
-    if (alone.length === 0) return { gaps: unanswered('srvr', members.filter(isDown)) };
+    if (alone.length === 0) return { gaps: unanswered('srvr', members.filter(isSilent)) };
     const words = say((t) => t.notOneEnsemble.found(namesOf(alone)));
     return { found: [{ ...aboutEnsemble(members), ...withSteps(words, splitSteps(members, confs)) }] };
   },

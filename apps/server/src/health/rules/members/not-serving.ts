@@ -1,7 +1,7 @@
 import { defineRule } from '../../engine/rule.ts';
 import { sayCommon } from '../../engine/say.ts';
 import { aboutMember } from '../../engine/subjects.ts';
-import { isDown, status } from '../../facts/status.ts';
+import { isSilent, status } from '../../facts/status.ts';
 import { controlSteps } from '../../fixes/embedded.ts';
 import { withSteps } from '../../fixes/steps.ts';
 import { say } from './say.ts';
@@ -19,7 +19,7 @@ export const notServing = defineRule({
     if (standing.verdict.kind !== 'led' && standing.verdict.kind !== 'leaderUnseen')
       return { gaps: [{ reason: sayCommon((t) => t.noLeader) }] };
     const outside = members.filter(
-      (each) => !isDown(each) && (each.mode === 'looking' || each.mode === 'read-only'),
+      (each) => !isSilent(each) && (each.mode === 'looking' || each.mode === 'read-only'),
     );
     return {
       found: outside.map((member) => ({

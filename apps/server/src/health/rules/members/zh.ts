@@ -3,6 +3,8 @@ import type { en } from './en.ts';
 import { LATEST, LISTED_IN } from './known-faults.ts';
 
 const STATUS = '各成员的 srvr';
+const CHECK_DNS =
+  '请检查主机名的拼写，以及本机的 DNS 服务器和 VPN。在 Kubernetes 中，pod 的域名只能在集群内部解析，pod 不存在时也无法解析。';
 const PAUSED = {
   consequence: '它的客户端只能等待，会话可能过期。leader 停顿时所有写入都会中断。',
   fix: '请检查是否有长时间的垃圾回收、swap 或 CPU 限额。如果是 JVM，请在该主机上运行：',
@@ -27,12 +29,12 @@ export const zh: typeof en = {
       consequence: '它的客户端无法读写。',
       fix: '请查看其日志的末尾。服务器在加载数据时，或所在集群没有 leader 时（“Cannot open channel”），都会这样应答。',
     }),
-    unreachable: (silent) => ({
-      text: '连接不到任何成员',
-      evidence: `${silent} 无应答。`,
+    unreachable: (v) => ({
+      text: v.isUncertain ? '集群未观测：从本机连接不到任何成员' : '连接不到任何成员',
+      evidence: `${v.silent} 无应答。`,
       source: STATUS,
       consequence: '无法得知客户端能否读写。',
-      fix: '请检查地址是否正确、服务器是否在运行，以及本机能否连接到它们。',
+      fix: v.isUnresolved ? CHECK_DNS : '请检查地址是否正确、服务器是否在运行，以及本机能否连接到它们。',
     }),
   },
   twoLeaders: {
@@ -66,6 +68,20 @@ export const zh: typeof en = {
             ? '再失去一个投票成员，就无法写入。'
             : `目前仍可写入；再有 ${v.losable + 1} 个投票成员故障，写入就会中断。`,
       fix: '请检查其进程是否在运行或已暂停，以及本机能否连接到它。如果它已停止，原因见其日志的末尾。',
+    }),
+    unreachable: (name, isCounted) => ({
+      text: `从本机连接不到 ${name}`,
+      consequence: isCounted
+        ? '其他成员与它的连接仍在，问题很可能出在本机与该成员之间。'
+        : '无法得知它是否仍在为客户端服务、是否计入法定人数。',
+    }),
+    unresolved: (host) => ({ evidence: `DNS 没有返回 ${host} 的地址。`, fix: CHECK_DNS }),
+    missing: (n, names) => ({
+      text: `${count(n)} 个 follower 未与 leader 同步`,
+      evidence: `leader 不会报告具体是哪个成员。本机未观测的成员：${names}。`,
+      source: 'mntr 的 zk_synced_followers',
+      consequence: '集群还能容忍的投票成员故障数减少了。',
+      fix: '请在能连接到这些成员的机器上检查它们是否在运行。',
     }),
   },
   notServing: {

@@ -8,7 +8,7 @@ import { type JoinAttempts, joinAttempts } from '../../facts/join-attempts.ts';
 import { type MemberAnswer, rise } from '../../facts/member-history.ts';
 import { type Metrics, metric, mntr } from '../../facts/mntr.ts';
 import { type MemberLogFact, newestLogOf, serverLogs } from '../../facts/server-logs.ts';
-import { isAwaited, isDown, isServing, status } from '../../facts/status.ts';
+import { isAwaited, isServing, isSilent, status } from '../../facts/status.ts';
 import type { JoinFailure } from './en.ts';
 import { say } from './say.ts';
 
@@ -49,7 +49,7 @@ export const joinLoop = defineRule({
     );
     const gaps: Gap[] = [];
     for (const member of members.filter(
-      (each) => !isAwaited(each) && !isDown(each) && each.isPolled !== false,
+      (each) => !isAwaited(each) && !isSilent(each) && each.isPolled !== false,
     )) {
       const log = newestLogOf(logs, member.id);
       const own = metrics?.find((each) => each.member.id === member.id);

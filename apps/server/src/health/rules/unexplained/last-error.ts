@@ -4,7 +4,7 @@ import type { Gap } from '../../engine/collector.ts';
 import { defineRule, type Found } from '../../engine/rule.ts';
 import { aboutEnsemble, aboutMember, namesOf } from '../../engine/subjects.ts';
 import { type MemberLogFact, newestLogOf, serverLogs } from '../../facts/server-logs.ts';
-import { isAwaited, isDown, isServing, status } from '../../facts/status.ts';
+import { isAwaited, isServing, isSilent, status } from '../../facts/status.ts';
 import { say } from './say.ts';
 
 /** A warning counts if it was last logged this long before the end of the log. */
@@ -71,7 +71,7 @@ function errorIn(log: MemberLogFact): LoggedError | null {
   if (trouble === undefined || has(log, CAUSES)) return null;
   const recent = trouble.warnings.filter(({ atMs }) => atMs === null || (untilMs ?? atMs) - atMs < RECENT_MS);
   // A process that was killed has logged nothing about it.
-  const mayGuess = !isNamed(log) && (member === null || !isDown(member));
+  const mayGuess = !isNamed(log) && (member === null || !isSilent(member));
   const complaint =
     recent.find(({ meaning }) => meaning !== null) ??
     recent.find(({ count }) => mayGuess && count >= REPEATS_MIN);
@@ -100,7 +100,10 @@ function findingOf(key: string, group: readonly LoggedError[], members: readonly
 function gapOf(member: MemberView, log: MemberLogFact | undefined, logs: readonly MemberLogFact[]): Gap {
   const { name, address } = member;
   if (log !== undefined)
-    return { reason: say((t) => (isDown(member) ? t.killed(name) : t.quiet(name))), members: [name] };
+    return {
+      reason: say((t) => (isSilent(member) ? t.killed(name) : t.quiet(name))),
+      members: [name],
+    };
   const setting = `--server-log ${logs.some((each) => each.member === null) ? `${address}=` : ''}FILE`;
   return { reason: say((t) => t.noLog(name)), members: [name], setting };
 }

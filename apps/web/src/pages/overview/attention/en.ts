@@ -11,7 +11,7 @@ export const en = {
   'outage.start.weighted':
     'Electing a leader needs more than half of the weight in more than half of the groups.',
   'outage.uncertain':
-    'No observed member answers; the others may still serve. Check the observed members and the connection to them.',
+    'The ensemble may still serve its clients. Check this machine’s network, VPN or tunnel first, and then the members.',
   'outage.start.one': ({ needed, voters }) =>
     `Starting one member is enough: electing a leader needs ${needed} of ${voters} voters.`,
   'outage.start.more': ({ n, needed, voters }) =>

@@ -20,7 +20,7 @@ export function OutagePane({ ensemble }: { readonly ensemble: EnsembleView }) {
   if (verdict.kind !== 'noQuorum' && verdict.kind !== 'unreachable') return null;
   const observers = ensemble.members.filter(({ role }) => role === 'observer').map(({ id }) => id);
   const advice =
-    verdict.kind === 'noQuorum'
+    verdict.kind === 'noQuorum' && !verdict.isUncertain
       ? verdict.isWeighted
         ? weightedAdvice(ensemble.members, at, t)
         : startAdvice(verdict, observers, at, t)

@@ -9,7 +9,7 @@ export const zh: Record<keyof typeof en, Message> = {
   'outage.start': ({ names }) => `启动 ${names}`,
   'outage.start.some': ({ n, names }) => `启动 ${names} 中的 ${n} 个`,
   'outage.start.weighted': '选出 leader 需要在过半数的分组中各获得过半权重。',
-  'outage.uncertain': '已观测的成员均无应答，其他成员可能仍在服务。请检查这些成员及其连接。',
+  'outage.uncertain': '集群可能仍在为客户端服务。请先检查本机的网络、VPN 或隧道，再检查各成员。',
   'outage.start.one': ({ needed, voters }) =>
     `启动其中一个即可：选出 leader 需要 ${voters} 个投票成员中的 ${needed} 个。`,
   'outage.start.more': ({ n, needed, voters }) =>

@@ -17,6 +17,7 @@ export const en = {
   quorumLost: 'Quorum lost',
   treeLost: 'The tree was lost or replaced',
   memberDown: ({ name }) => `${name} stopped answering`,
+  memberUnreachable: ({ name }) => `${name} could not be reached from here`,
   memberBack: ({ name }) => `${name} is answering again`,
   'memberBack.away': ({ took }) => `did not answer for ${took}`,
   roleTaken: ({ name, path }) => `Client ${name} won the election at ${path}`,

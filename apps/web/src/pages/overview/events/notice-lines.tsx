@@ -2,6 +2,7 @@ import { Link } from '@tanstack/react-router';
 import type { NoticeFacts } from '@vivarium/contract';
 import {
   Crown,
+  EyeOff,
   type LucideIcon,
   Moon,
   Pencil,
@@ -30,6 +31,7 @@ const ICONS: Readonly<Record<Exclude<NoticeFacts['what'], 'elected'>, LucideIcon
   quorumLost: TriangleAlert,
   treeLost: TriangleAlert,
   suspended: Moon,
+  unobserved: EyeOff,
   memberDown: Unplug,
   memberBack: Plug,
   roleTaken: Crown,
@@ -73,12 +75,13 @@ const Line = memo(function Line({ notice, burst }: NoticeLine) {
       : [et('configured.many', { n: burst.size }), shortened(burst.path)];
   const often =
     count === 1 || burst !== null ? '' : et('times', { n: count, span: spanText(atMs - firstAtMs, et) });
-  const Icon = facts.what === 'elected' ? null : ICONS[facts.what];
+  const what = facts.what === 'memberDown' && facts.isUnobserved ? 'unobserved' : facts.what;
+  const Icon = what === 'elected' ? null : ICONS[what];
   const path = burst?.path ?? ('path' in facts ? facts.path : null);
   const title = 'name' in facts ? `${path}\n${facts.name}` : (path ?? '');
   const isToday = Date.now() - atMs < DAY_MS;
   return (
-    <li className={css.line} data-what={facts.what}>
+    <li className={css.line} data-what={what}>
       <time className="mono" title={formatStamp(atMs)}>
         {isToday ? formatTime(atMs, language) : formatStamp(atMs).slice(5, 10)}
       </time>

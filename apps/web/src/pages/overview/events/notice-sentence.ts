@@ -27,6 +27,7 @@ export function noticeSentence(
       const { name, epoch, gapMs } = facts;
       const details = [
         ...(epoch === null ? [] : [et('elected.epoch', { epoch })]),
+        ...(facts.isUnobserved ? [t('unobserved.election')] : []),
         ...(gapMs === null ? [] : [et('elected.gap', { took: formatTook(gapMs, t) })]),
       ];
       return [name === '' ? et('elected.unseen') : et('elected', { name }), details.join(' · ')];
@@ -40,8 +41,16 @@ export function noticeSentence(
         t('cause.suspended', { took: formatTook(facts.forMs, t) }),
         t(facts.hasSlept ? 'suspended.slept' : 'suspended.stopped'),
       ];
+    case 'unobserved':
+      return [
+        t('unobserved.for', { took: formatTook(facts.forMs, t) }),
+        t(facts.hadWrites ? 'unobserved.written' : 'unobserved.calm'),
+      ];
     case 'memberDown':
-      return [et('memberDown', { name: facts.name }), explain(facts)];
+      return [
+        et(facts.isUnobserved ? 'memberUnreachable' : 'memberDown', { name: facts.name }),
+        explain(facts),
+      ];
     case 'memberBack':
       return [
         et('memberBack', { name: facts.name }),

@@ -17,6 +17,7 @@ export const zh: Record<keyof typeof en, Message> = {
   quorumLost: '失去多数派',
   treeLost: '节点树已丢失或被替换',
   memberDown: ({ name }) => `${name} 停止应答`,
+  memberUnreachable: ({ name }) => `从本机连接不到 ${name}`,
   memberBack: ({ name }) => `${name} 恢复应答`,
   'memberBack.away': ({ took }) => `无应答持续了 ${took}`,
   roleTaken: ({ name, path }) => `客户端 ${name} 在 ${path} 的选举中当选`,
