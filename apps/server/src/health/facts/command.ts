@@ -78,13 +78,12 @@ export function blocked(
 ): Gap[] {
   const [first] = members;
   if (first === undefined) return [];
-  words.whitelist.add(word);
   words.probeWhitelist(first.id, pace === 'hurried' ? 'atOnce' : 'inTurn');
   return [
     {
       reason: sayCommon((t) => t.blocked(word, namesOf(members))),
       members: members.map(({ name }) => name),
-      // Computed when it is read, because other commands add to it.
+      // Computed when it is read, because the probe may add to it.
       get setting() {
         return words.lineFor(first.id);
       },
