@@ -1,3 +1,4 @@
+export { hasCode, MISSING, nullIf } from './expected-errors.ts';
 export {
   allowedFileName,
   directWriteFlag,

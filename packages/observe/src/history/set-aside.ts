@@ -1,6 +1,6 @@
 import { mkdir, mkdtemp, readdir, rm, stat } from 'node:fs/promises';
 import { basename, dirname, join } from 'node:path';
-import { rename } from '@vivarium/platform';
+import { MISSING, nullIf, rename } from '@vivarium/platform';
 
 const EARLIER = 'earlier';
 /** Number of earlier histories that are kept besides the newest one. */
@@ -21,19 +21,21 @@ export async function setAside(logs: string, nowMs: number, ageMaxMs: number): P
   const stamp = new Date(nowMs).toISOString().slice(0, 19).replaceAll(':', '-');
   await rename(logs, join(await mkdtemp(join(earlier, `${stamp}Z-`)), basename(logs)));
   await mkdir(logs, { mode: 0o700 });
-  const others = await Promise.all(
+  const measured = await Promise.allSettled(
     folders.map(async ({ name }) => {
       const path = join(earlier, name);
       const isOld = nowMs - (await stat(path)).mtimeMs > ageMaxMs;
       return { path, isOld, bytes: await bytesIn(join(path, basename(logs))) };
     }),
   );
+  // A folder that cannot be measured may hold the longest history, so it stays.
+  const others = measured.flatMap((each) => (each.status === 'fulfilled' ? [each.value] : []));
   others.sort((a, b) => Number(a.isOld) - Number(b.isOld) || b.bytes - a.bytes);
   for (const { path } of others.slice(OTHERS_KEPT)) await rm(path, { recursive: true, force: true });
 }
 
 async function bytesIn(folder: string): Promise<number> {
-  const names = await readdir(folder).catch(() => []);
+  const names = (await readdir(folder).catch(nullIf(...MISSING))) ?? [];
   const files = await Promise.all(names.map((name) => stat(join(folder, name))));
   return files.reduce((sum, { size }) => sum + size, 0);
 }

@@ -18,7 +18,7 @@ import {
   ZERO_ZXID,
   type Zxid,
 } from '@vivarium/jute';
-import { rename } from '@vivarium/platform';
+import { MISSING, nullIf, rename } from '@vivarium/platform';
 import { englishReason, type Reason } from '@vivarium/timeline';
 import { type HistoryFiles, listHistoryFiles } from './history-files.ts';
 import { HistoryReader } from './history-reader.ts';
@@ -298,7 +298,7 @@ export class TreeHistory extends HistoryReader {
   private async files(): Promise<HistoryFile[]> {
     const files: HistoryFile[] = [];
     for (const name of await readdir(this.directory)) {
-      const found = await stat(join(this.directory, name)).catch(() => null);
+      const found = await stat(join(this.directory, name)).catch(nullIf(...MISSING));
       if (found !== null) files.push({ name, bytes: found.size, writtenMs: found.mtimeMs });
     }
     return files;

@@ -1,6 +1,6 @@
 import { mkdir, open, readdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { rename } from '@vivarium/platform';
+import { MISSING, nullIf, rename } from '@vivarium/platform';
 import { DeletedSubtrees } from './deleted-subtrees.ts';
 import { type IndexedOp, RowFlag } from './indexed-op.ts';
 import { readHead, SEGMENT_ROWS, type SegmentHead, TxnSegment, type Writer } from './txn-segment.ts';
@@ -276,7 +276,7 @@ async function readPart(directory: string, name: string) {
 }
 
 async function readRows(directory: string, name: string, isOpen: boolean): Promise<TxnSegment | null> {
-  const bytes = await readFile(join(directory, name)).catch(() => null);
+  const bytes = await readFile(join(directory, name)).catch(nullIf(...MISSING));
   const head = bytes === null ? null : readHead(bytes);
   return bytes === null || head === null ? null : TxnSegment.decode(bytes, head, isOpen);
 }

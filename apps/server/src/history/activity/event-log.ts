@@ -1,6 +1,8 @@
 import { join } from 'node:path';
 import type { AlertView, ApplicationEntry, LocalText, NoticeFacts } from '@vivarium/contract';
+import { nullIf } from '@vivarium/platform';
 import Type from 'typebox';
+import { StoredFileError } from '../../base/faults.ts';
 import type { KnownClient } from '../../features/applications/tracker/known-clients.ts';
 import type { EnsembleAt } from '../../source/ensemble/ensemble-at.ts';
 import { JsonLines } from '../../storage/files/json-lines.ts';
@@ -66,7 +68,8 @@ export class EventLog {
 
   static async open(directory: string, wallMs: () => number): Promise<EventLog> {
     const file = new JsonLines(join(directory, 'events.jsonl'), { version: 1, schema });
-    return new EventLog(file, await file.read().catch(() => []), wallMs);
+    // The file itself reports to the pages that it cannot be read.
+    return new EventLog(file, (await file.read().catch(nullIf(StoredFileError))) ?? [], wallMs);
   }
 
   /** All events that are kept, oldest first. */

@@ -1,4 +1,5 @@
 import { CANARY_PATH } from '@vivarium/observe';
+import { MISSING, nullIf } from '@vivarium/platform';
 import { type JsonObject, parseObject } from '../../base/json.ts';
 import { auditFiles } from '../../storage/audit/audit-files.ts';
 import type { AuditLog } from '../../storage/audit/audit-log.ts';
@@ -44,10 +45,12 @@ export class PersonActions {
     this.#wallMs = wallMs;
   }
 
-  /** Returns the actions that did not fail, oldest first. */
+  /** Returns the actions that did not fail, oldest first. @throws if the audit log cannot be read */
   async between(fromMs: number, toMs: number): Promise<readonly PersonAction[]> {
-    this.#reading = this.#reading.then(() => this.#read()).catch(() => undefined);
-    await this.#reading;
+    const read = () => this.#read();
+    this.#reading = this.#reading.then(read, read);
+    // A file that was rotated during the reading is found by the next one.
+    await this.#reading.catch(nullIf(...MISSING));
     return this.#actions.filter(
       ({ atMs, seq }) => atMs >= fromMs - LATE_MS && atMs <= toMs + EARLY_MS && !this.#failed.has(seq),
     );

@@ -1,3 +1,4 @@
+import { ZooKeeperError } from '@vivarium/client';
 import { type ChildrenPage, DIFFERENCES_MAX, PAGE_ROWS, type PastChanges } from '@vivarium/contract';
 import { compareNames, isWithin, joinPath } from '@vivarium/jute';
 import {
@@ -123,7 +124,8 @@ export class Comparisons {
 function statOf(then: PastTree, later: Later, path: string) {
   try {
     return then.reader.node(path).stat;
-  } catch {
+  } catch (error) {
+    if (!(error instanceof ZooKeeperError)) throw error;
     return later.reader.node(path).stat;
   }
 }

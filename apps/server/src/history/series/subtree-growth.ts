@@ -1,7 +1,9 @@
 import { join, posix } from 'node:path';
 import type { GrowthView } from '@vivarium/contract';
 import type { SubtreeCounts } from '@vivarium/observe';
+import { nullIf } from '@vivarium/platform';
 import Type, { type Static } from 'typebox';
+import { StoredFileError } from '../../base/faults.ts';
 import { JsonFile } from '../../storage/files/json-file.ts';
 import type { SampleClock } from './sampler.ts';
 
@@ -117,7 +119,7 @@ export class SubtreeGrowth {
 }
 
 async function readRecords(file: JsonFile<typeof schema>): Promise<SizeRecord[]> {
-  return (await file.read().catch(() => null))?.records ?? [];
+  return (await file.read().catch(nullIf(StoredFileError)))?.records ?? [];
 }
 
 /** Returns the subtrees that grew, fastest first. */

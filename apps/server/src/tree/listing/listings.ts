@@ -1,5 +1,5 @@
 import { randomBytes } from 'node:crypto';
-import { type Visit, walk } from '@vivarium/client';
+import { type Visit, walk, ZooKeeperError } from '@vivarium/client';
 import { LISTING_MAX, LISTING_UNASKED_MAX, type ListingView } from '@vivarium/contract';
 import { joinPath, type Stat, sortByName } from '@vivarium/jute';
 import { refuse } from '../../base/faults.ts';
@@ -140,8 +140,9 @@ export class Listings {
     const dataOf = (name: string): Uint8Array | null => {
       try {
         return replica.node(joinPath(path, name)).data ?? null;
-      } catch {
-        return null;
+      } catch (error) {
+        if (error instanceof ZooKeeperError) return null;
+        throw error;
       }
     };
     return { parent, children, dataOf };
