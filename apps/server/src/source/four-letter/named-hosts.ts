@@ -24,8 +24,10 @@ export interface JsonAnswer {
 }
 
 export interface NamedHostsOptions {
-  /** Servers that the user specified. Only their hosts are contacted, even if the ensemble reports other members. */
+  /** Servers that the user specified. */
   readonly named: readonly Where[];
+  /** Returns the members that are polled. Only their hosts and those in `named` are contacted. */
+  readonly polled?: () => readonly Where[];
   /** Returns the dashboard's own ports, so that it does not query itself if it runs on a member's host. */
   readonly ownPorts: () => readonly number[];
   readonly route?: Route;
@@ -45,9 +47,11 @@ export class NamedHosts {
     this.#options = options;
   }
 
-  /** Returns how many of the servers in `named` are on this host. */
+  /** Returns how many of the named and the polled servers are on this host. */
   serversOn(host: string): number {
-    return this.#options.named.filter((each) => each.host === host).length;
+    const { named, polled } = this.#options;
+    const here = [...named, ...(polled?.() ?? [])].filter((each) => each.host === host);
+    return new Set(here.map(({ port }) => port)).size;
   }
 
   /**
