@@ -19,18 +19,19 @@ beforeEach(async () => {
   directory = await mkdtemp(join(tmpdir(), 'vivarium-activity-'));
 });
 afterEach(async () => {
-  for (const log of logs.splice(0)) await log.close();
+  for (const store of stores.splice(0)) await store.close();
   await rm(directory, { recursive: true });
 });
-const logs: EventLog[] = [];
+const stores: (EventLog | TxnIndex)[] = [];
 
 /** Creates an `ActivityReader` for an ensemble in which `/secret` cannot be listed. */
 async function opened({ hasTap = true, brokers = [] as readonly bigint[] } = {}) {
   const onFault = (cause: string) => expect.fail(cause);
   const wallMs = () => 3 * DAY_MS;
   const log = await EventLog.open(directory, wallMs);
-  logs.push(log);
+  stores.push(log);
   const index = await TxnIndex.open({ directory: join(directory, 'index'), wallMs, onFault });
+  stores.push(index);
   const aliases = await SessionAliases.open(join(directory, 'alias.key'));
   const isOwn = (id: bigint) => id === OWN;
   const clientOf = (alias: string) =>
