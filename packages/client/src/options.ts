@@ -16,6 +16,12 @@ export interface ZooKeeperOptions {
    * Apache's client of 3.9. Default: false; the client reconnects until a server says what became of the session.
    */
   readonly expireWhenUnreachable?: boolean;
+  /**
+   * If true, the client reconnects without its persistent watches when it cannot keep up with their events, which
+   * Apache's server would queue without limit. The session stays. The watches are lost with the cause `fell-behind`,
+   * and their iterators throw THROTTLEDOP. Default: false.
+   */
+  readonly dropWatchesWhenBehind?: boolean;
   /** Longest time to wait for each reply, including the wait for a connection. Default: 30 s. */
   readonly requestDeadlineMs?: number;
   /**

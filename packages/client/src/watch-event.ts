@@ -1,6 +1,6 @@
 import { EventType } from '@vivarium/jute';
 
-export type WatchLoss = 'expired' | 'auth-failed' | 'closed' | 'removed' | 'unsupported';
+export type WatchLoss = 'expired' | 'auth-failed' | 'closed' | 'removed' | 'unsupported' | 'fell-behind';
 
 /** Events of a watch. A `lost` event is always the last one. */
 export type WatchEvent =
@@ -14,7 +14,8 @@ export type WatchEvent =
   /** Persistent watches only: the connection was lost and restored. Changes may have been missed, so read again. */
   | { readonly type: 'restored' }
   /**
-   * The watch will never fire: the session or the client ended, the watch was removed, or the server is too old for it.
+   * The watch will never fire: the session or the client ended, the watch was removed, the server is too old for it, or
+   * the client could not keep up with its events.
    */
   | { readonly type: 'lost'; readonly cause: WatchLoss };
 

@@ -80,5 +80,6 @@ function lossError(cause: WatchLoss, path: string): Error | null {
   if (cause === 'expired') return new ZooKeeperError(ErrorCode.sessionExpired, path);
   if (cause === 'auth-failed') return new ZooKeeperError(ErrorCode.authFailed, path);
   if (cause === 'unsupported') return new ZooKeeperError(ErrorCode.unimplemented, path);
+  if (cause === 'fell-behind') return new ZooKeeperError(ErrorCode.throttledOp, path);
   return null;
 }

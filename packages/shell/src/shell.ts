@@ -9,6 +9,8 @@ import { eventOfState, eventOfWatch, type ShellEvent } from './watch-lines.ts';
 import { splitWords } from './words.ts';
 
 const HISTORY_SHOWN = 10;
+const FELL_BEHIND =
+  'The watches of addWatch were removed, because this shell could not keep up with their events. Watch a smaller subtree.';
 
 export interface ShellOptions {
   /**
@@ -338,6 +340,7 @@ export class Shell {
       if (event.type === 'lost' && event.cause === 'removed') this.removedKinds.add(kind);
       if (event === this.lastEvent) return;
       this.lastEvent = event;
+      if (event.type === 'lost' && event.cause === 'fell-behind') this.err(FELL_BEHIND);
       const told = eventOfWatch(event);
       if (told !== null) this.tell(told);
     };

@@ -50,6 +50,7 @@ class CliSession {
         new ZooKeeper(servers, {
           sessionTimeoutMs: args.timeoutMs,
           acceptReadOnly: args.acceptReadOnly,
+          dropWatchesWhenBehind: true,
           ...options,
         }),
       connectString,

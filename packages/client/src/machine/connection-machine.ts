@@ -347,6 +347,7 @@ export class ConnectionMachine<R extends Request> {
     if (this.phase !== 'greeting') this.lastContactMs = this.nowMs;
     try {
       this.splitter.push(bytes, this.onFrame);
+      if (this.phase === 'live') this.endWith(this.talk.checkLag(bytes.length, this.ticket.timeoutMs));
     } catch (error) {
       if (error instanceof LoginRefused) this.refused(error);
       else if (error instanceof JuteError)
@@ -433,6 +434,7 @@ export class ConnectionMachine<R extends Request> {
     if (ending === 'closed') this.finish('closed', 'the session is closed');
     else if (ending === 'auth-refused') this.finish('auth-failed', `${serverName} refused the credentials`);
     else if (ending === 'too-old') this.drop(`${serverName} is too old for a request`, true);
+    else if (ending === 'behind') this.drop(`the watch events of ${serverName} arrive too late`, true);
     else this.drop(`${serverName} requires a login with one of its enforced schemes`, true);
   }
 

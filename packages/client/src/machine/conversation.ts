@@ -17,13 +17,14 @@ import type { MachineLimits } from './limits.ts';
 import type { Request, Watcher } from './request.ts';
 import { RequestQueues } from './request-queues.ts';
 import { VersionGate } from './version-gate.ts';
+import { WatchLag } from './watch-lag.ts';
 import { WatchRestore } from './watch-restore.ts';
 import { WatchTable } from './watch-table.ts';
 
 const MAX_XID = 0x7fff_ffff;
 
-/** Why the connection must be closed after a reply. */
-export type Ending = 'closed' | 'auth-refused' | 'too-old' | 'login-required';
+/** Why the connection must be closed after something has arrived on it. */
+export type Ending = 'closed' | 'auth-refused' | 'too-old' | 'login-required' | 'behind';
 
 /**
  * Requests and replies of a session, across connections. Replies are delivered in the order of the requests, and watch
@@ -48,6 +49,7 @@ export class Conversation<R extends Request> {
   lastSentMs = 0;
   private readonly limits: MachineLimits;
   private readonly restore = new WatchRestore(this.watches, this.gate);
+  private lag = new WatchLag();
   private isLive = false;
   private serverName = '';
 
@@ -59,6 +61,20 @@ export class Conversation<R extends Request> {
   ping(): void {
     writePing(this.outgoing);
     this.sent(Xid.ping);
+    this.lag.pinged(this.nowMs);
+  }
+
+  /**
+   * Gives up the persistent watches if the connection is behind. Call it after `bytes` received bytes were handled, not
+   * from a timer: after a pause of this process, the awaited answer may be in the socket already.
+   */
+  checkLag(bytes: number, timeoutMs: number): Ending | null {
+    if (this.limits.dropWatchesWhenBehind !== true || !this.watches.hasLasting) return null;
+    this.lag.received(bytes);
+    if (this.lag.isPingDue(this.nowMs)) this.ping();
+    if (!this.lag.isBehind(this.nowMs, timeoutMs)) return null;
+    this.notice({ notice: 'fell-behind', watchers: this.watches.takeLasting() });
+    return 'behind';
   }
 
   private sent(xid: number): void {
@@ -174,10 +190,13 @@ export class Conversation<R extends Request> {
    * @throws JuteError when the frame is malformed
    */
   hear(reader: ByteReader): Ending | null {
+    const bytes = reader.remaining();
     const xid = reader.i32();
     const zxid = reader.i64() as Zxid;
     const err = reader.i32();
     this.confirmation.answered(xid);
+    if (xid === Xid.notification) this.lag.event(bytes, this.nowMs);
+    else this.lag.replied(xid === Xid.ping);
     if (xid > 0) return this.answered(reader, xid, zxid, err);
     if (xid === Xid.notification) {
       const { type: eventType, path } = watcherEvent.read(reader);
@@ -250,6 +269,7 @@ export class Conversation<R extends Request> {
   /** Resets the state that belongs to the lost connection. */
   leave(): void {
     this.isLive = false;
+    this.lag = new WatchLag();
     this.outgoing.reset();
   }
 

@@ -48,6 +48,8 @@ export type WatchNotice =
   | 'restored'
   /** The client's persistent watches were removed, because the connected server is too old to support them. */
   | 'unsupported'
+  /** The client's persistent watches were removed, because it could not keep up with their events. */
+  | 'fell-behind'
   /** The session or the client ended: no more events will follow. */
   | 'expired'
   | 'auth-failed'

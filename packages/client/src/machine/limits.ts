@@ -3,6 +3,8 @@ export interface MachineLimits {
   readonly sessionTimeoutMs: number;
   /** Whether to give up a session when no server has answered for 4/3 of its timeout. */
   readonly expireWhenUnreachable?: boolean;
+  /** Whether to give up the persistent watches, and the connection, when their events arrive too late. */
+  readonly dropWatchesWhenBehind?: boolean;
   /** Whether to accept a member that has no quorum. Its reads may be stale, and it refuses writes. */
   readonly acceptReadOnly: boolean;
   /** Longest reply in bytes; a longer one closes the connection. */
@@ -21,6 +23,7 @@ export function limitsOf(options: Partial<MachineLimits>): MachineLimits {
   return {
     sessionTimeoutMs: options.sessionTimeoutMs ?? 30_000,
     expireWhenUnreachable: options.expireWhenUnreachable ?? false,
+    dropWatchesWhenBehind: options.dropWatchesWhenBehind ?? false,
     acceptReadOnly: options.acceptReadOnly ?? false,
     maxReplyBytes: options.maxReplyBytes ?? 64 * 1024 * 1024,
     maxRequestBytes: options.maxRequestBytes ?? 0xf_ffff,

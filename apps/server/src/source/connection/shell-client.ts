@@ -11,7 +11,7 @@ export class ShellClient extends ZooKeeper {
   readonly #digestIds: string[] = [];
 
   constructor(connectString: string, options: ZooKeeperOptions, mayWrite: () => boolean) {
-    super(connectString, options);
+    super(connectString, { ...options, dropWatchesWhenBehind: true });
     this.#digestIds.push(...digestIdsIn(options));
     this.#mayWrite = mayWrite;
   }
