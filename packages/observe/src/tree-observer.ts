@@ -1,18 +1,28 @@
 import {
   type ClientState,
-  type WatchEvent,
+  type ReadOptions,
   type WatchStream,
   type ZooKeeper,
   ZooKeeperError,
 } from '@vivarium/client';
 import { ErrorCode, parentOf, type Stat, sortByName } from '@vivarium/jute';
+import { type Clock, systemClock } from './clock.ts';
 import { Gate } from './gate.ts';
+import { type ChangeEvent, OneShotWatches } from './tree-one-shots.ts';
+import { Widening } from './tree-widening.ts';
 
 /** Number of stats requested at the same time. */
 export const STAT_CONCURRENCY = 16;
 const MAX_WINDOW = 1_000;
 /** Retry delay after a failed login. */
 const LOGIN_AGAIN_MS = 10_000;
+/** While narrowed, the ensemble's write rate is sampled at this interval, ms. */
+const SAMPLE_MS = 5_000;
+/** While narrowed, the listener is asked to reload at this interval, because most changes are not reported, ms. */
+const RELOAD_MS = 30_000;
+
+/** `fell-behind` begins a narrowed period, `narrowed` repeats during it, and `widened` ends it. */
+type ResetCause = 'connected' | 'reconnected' | 'new-session' | 'fell-behind' | 'narrowed' | 'widened';
 
 /** A change, in the order in which the server reported it. */
 export type TreeChange =
@@ -23,7 +33,7 @@ export type TreeChange =
       readonly zxid: number | null;
     }
   /** Watch events may have been missed: the listener must reload every path that it shows. */
-  | { readonly type: 'reset'; readonly cause: 'connected' | 'reconnected' | 'new-session' | 'fell-behind' }
+  | { readonly type: 'reset'; readonly cause: ResetCause }
   | { readonly type: 'state'; readonly state: ClientState };
 
 export interface ListedChild {
@@ -42,7 +52,9 @@ export interface Listing {
 }
 
 export interface TreeObserverOptions {
-  /** Creates a client that is not connected yet. Called again after a session is lost. */
+  /**
+   * Creates a client that is not connected yet, best with `dropWatchesWhenBehind`. Called again after a session is lost.
+   */
   readonly open: () => ZooKeeper;
   readonly onChange: (change: TreeChange) => void;
   /**
@@ -51,16 +63,23 @@ export interface TreeObserverOptions {
    * old session would never reconnect.
    */
   readonly freshAfterMs?: number;
+  readonly clock?: Clock;
 }
 
 /**
  * Watches the tree for the dashboard: reports changed paths and lists pages of children with their stats. It keeps one
  * persistent recursive watch on the root. Servers before 3.6 do not support such watches, so on them each listing sets
- * one-shot watches. It never loads the whole tree.
+ * one-shot watches. The observer also narrows to those while its client cannot keep up with the recursive watch. It
+ * never loads the whole tree.
  */
 export class TreeObserver {
   private readonly options: TreeObserverOptions;
   private readonly gate = new Gate(STAT_CONCURRENCY);
+  private readonly clock: Clock;
+  private readonly oneShots: OneShotWatches;
+  private readonly widening = new Widening();
+  /** `reloadedAtMs` is null until the listener has learnt of the narrowing. */
+  private narrowed: { reloadedAtMs: number | null; readonly stopSampling: () => void } | null = null;
   private client: ZooKeeper;
   private stream: WatchStream | null = null;
   private watchKind: 'unknown' | 'recursive' | 'one-shot' = 'unknown';
@@ -69,6 +88,11 @@ export class TreeObserver {
 
   constructor(options: TreeObserverOptions) {
     this.options = options;
+    this.clock = options.clock ?? systemClock;
+    this.oneShots = new OneShotWatches(this.clock, (event) => {
+      // Watches that are left from a narrowed period repeat what the recursive watch reports.
+      if (this.watchKind === 'one-shot') this.tell(event);
+    });
     this.client = options.open();
   }
 
@@ -77,9 +101,14 @@ export class TreeObserver {
     return this.client;
   }
 
-  /** Kind of watch that is used to detect changes; `unknown` until the first connection. */
+  /** Kind of watch that is used to detect changes; `unknown` until the server has answered the request for one. */
   get watching(): 'unknown' | 'recursive' | 'one-shot' {
     return this.watchKind;
+  }
+
+  /** Whether the recursive watch is given up because the client could not keep up with it. */
+  get isNarrowed(): boolean {
+    return this.narrowed !== null;
   }
 
   start(): void {
@@ -89,6 +118,8 @@ export class TreeObserver {
   async stop(): Promise<void> {
     this.stopped = true;
     this.forgetFreshTimer();
+    this.narrowed?.stopSampling();
+    this.oneShots.stop();
     await this.client.close();
   }
 
@@ -101,39 +132,34 @@ export class TreeObserver {
     { offset = 0, limit = 200 }: { offset?: number; limit?: number } = {},
   ): Promise<Listing> {
     const { client } = this;
-    const { children, stat } = await client.getChildren(path, this.oneShot());
-    sortByName(children);
-    const names = children.slice(offset, offset + Math.min(limit, MAX_WINDOW));
-    const prefix = path === '/' ? '/' : `${path}/`;
-    const listed = await Promise.all(
-      names.map((name) =>
-        this.gate.run(async () => ({ name, stat: await this.statOf(client, prefix + name) })),
-      ),
-    );
-    return { path, stat, total: children.length, offset, children: listed };
+    return this.withWatches(async (options) => {
+      const { children, stat } = await client.getChildren(path, options);
+      sortByName(children);
+      const names = children.slice(offset, offset + Math.min(limit, MAX_WINDOW));
+      const prefix = path === '/' ? '/' : `${path}/`;
+      const listed = await Promise.all(
+        names.map((name) =>
+          this.gate.run(async () => ({ name, stat: await statOf(client, prefix + name, options) })),
+        ),
+      );
+      return { path, stat, total: children.length, offset, children: listed };
+    });
   }
 
-  private async statOf(client: ZooKeeper, path: string): Promise<Stat | null> {
-    try {
-      return await client.exists(path, this.oneShot());
-    } catch (error) {
-      if (error instanceof ZooKeeperError && error.code === ErrorCode.noAuth) return null;
-      throw error;
-    }
+  /** Makes sure that the next change of a znode's data is reported. Call it before reading the znode. */
+  watchNode(path: string): void {
+    if (this.watchKind !== 'one-shot' || !this.isConnected) return;
+    // The caller's own read meets the same error, and a lost connection ends with a reset.
+    this.oneShots.read((options) => this.client.exists(path, options)).catch(unlessFromZooKeeper);
   }
 
-  private oneShot(): { watch?: (event: WatchEvent) => void } {
-    return this.watchKind === 'one-shot' ? { watch: this.onOneShot } : {};
+  private withWatches<T>(read: (options: ReadOptions) => Promise<T>): Promise<T> {
+    return this.watchKind === 'one-shot' ? this.oneShots.read(read) : read({});
   }
 
-  /**
-   * Callback for one-shot watches. All watches share this one function, so that a change is reported only once even if
-   * the children of a path were fetched, and therefore watched, twice.
-   */
-  private readonly onOneShot = (event: WatchEvent): void => {
-    if (event.type === 'restored' || event.type === 'lost') return;
-    this.tell(event.type, event.path, event.zxid);
-  };
+  private get isConnected(): boolean {
+    return this.client.state.name === 'connected' || this.client.state.name === 'read-only';
+  }
 
   private follow(client: ZooKeeper, cause: 'connected' | 'new-session'): void {
     let sessions = 0;
@@ -143,9 +169,10 @@ export class TreeObserver {
       if (state.name === 'connected' || state.name === 'read-only') {
         this.forgetFreshTimer();
         sessions += 1;
-        if (sessions === 1) void this.watch(client, cause);
-        else if (this.watchKind === 'one-shot')
-          this.options.onChange({ type: 'reset', cause: 'reconnected' });
+        if (this.narrowed?.reloadedAtMs === null) this.reset('fell-behind');
+        else if (sessions === 1 && this.isNarrowed) this.reset(cause);
+        else if (sessions === 1) void this.watch(client, cause);
+        else if (this.watchKind === 'one-shot') this.reset('reconnected');
         else if (this.stream === null) void this.watch(client, 'reconnected');
       } else if (state.name === 'disconnected') {
         this.freshTimer ??= setTimeout(() => this.replaceSession(), this.options.freshAfterMs ?? 60_000);
@@ -180,35 +207,72 @@ export class TreeObserver {
     this.follow(this.client, 'new-session');
   }
 
-  private async watch(client: ZooKeeper, cause: 'connected' | 'reconnected' | 'new-session'): Promise<void> {
+  private async watch(client: ZooKeeper, cause: ResetCause): Promise<void> {
     try {
-      const stream = await client.addWatch('/', 'persistentRecursive');
+      const stream = await client.addWatch('/', 'persistentRecursive', {
+        deadlineMs: Number.POSITIVE_INFINITY,
+      });
       this.watchKind = 'recursive';
       this.stream = stream;
-      this.options.onChange({ type: 'reset', cause });
+      this.reset(cause);
       await this.read(client, stream);
     } catch (error) {
       if (!(error instanceof ZooKeeperError)) throw error;
+      if (error.code === ErrorCode.throttledOp) this.narrow();
       // Ignore connection and session loss: the state listener sets up the watch again after reconnecting.
       if (error.code !== ErrorCode.unimplemented) return;
       this.watchKind = 'one-shot';
-      this.options.onChange({ type: 'reset', cause });
+      this.reset(cause);
     }
   }
 
   private async read(client: ZooKeeper, stream: WatchStream): Promise<void> {
     for await (const event of stream) {
       if (this.client !== client) return;
-      if (event.type === 'restored') this.options.onChange({ type: 'reset', cause: 'reconnected' });
-      else if (event.type !== 'lost') this.tell(event.type, event.path, event.zxid);
+      this.widening.noteEvent(this.clock.nowMs());
+      if (event.type === 'restored') this.reset('reconnected');
+      else if (event.type !== 'lost') this.tell(event);
     }
   }
 
-  private tell(
-    type: 'created' | 'deleted' | 'dataChanged' | 'childrenChanged',
-    path: string,
-    zxid: number | null,
-  ): void {
+  private narrow(): void {
+    if (this.stopped) return;
+    this.stream = null;
+    this.watchKind = 'one-shot';
+    this.widening.noteNarrowed(this.clock.nowMs());
+    // A sample that fails is made up for by the next one.
+    const stopSampling = this.clock.every(SAMPLE_MS, () => void this.sample().catch(unlessFromZooKeeper));
+    this.narrowed = { reloadedAtMs: null, stopSampling };
+    // An overloaded server can refuse the watch with the same code, and keeps the connection.
+    if (this.isConnected) this.reset('fell-behind');
+  }
+
+  private async sample(): Promise<void> {
+    if (!this.isConnected) return;
+    const { client } = this;
+    // Every reply carries the server's newest zxid.
+    await statOf(client, '/', {});
+    const { narrowed } = this;
+    if (narrowed === null || client !== this.client) return;
+    const nowMs = this.clock.nowMs();
+    this.widening.noteZxid(client.lastZxid, nowMs);
+    // Before ZooKeeper 3.9, a one-shot watch on the root that arrived after the recursive one would replace it.
+    if (this.widening.isDue && !this.oneShots.isReading) {
+      narrowed.stopSampling();
+      this.narrowed = null;
+      this.watchKind = 'unknown';
+      void this.watch(client, 'widened');
+    } else if (nowMs - (narrowed.reloadedAtMs ?? nowMs) >= RELOAD_MS) {
+      this.reset('narrowed');
+    }
+  }
+
+  private reset(cause: ResetCause): void {
+    if (this.narrowed !== null) this.narrowed.reloadedAtMs = this.clock.nowMs();
+    this.options.onChange({ type: 'reset', cause });
+  }
+
+  private tell({ type, path, zxid }: ChangeEvent): void {
     const { onChange } = this.options;
     if (type === 'dataChanged') onChange({ type: 'data', path, zxid });
     else if (type === 'childrenChanged') onChange({ type: 'children', path, zxid });
@@ -219,4 +283,17 @@ export class TreeObserver {
         onChange({ type: 'children', path: parentOf(path), zxid });
     }
   }
+}
+
+async function statOf(client: ZooKeeper, path: string, options: ReadOptions): Promise<Stat | null> {
+  try {
+    return await client.exists(path, options);
+  } catch (error) {
+    if (error instanceof ZooKeeperError && error.code === ErrorCode.noAuth) return null;
+    throw error;
+  }
+}
+
+function unlessFromZooKeeper(error: unknown): void {
+  if (!(error instanceof ZooKeeperError)) throw error;
 }

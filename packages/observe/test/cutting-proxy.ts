@@ -1,7 +1,8 @@
 import { connect, createServer, type Server, type Socket } from 'node:net';
-import { OpCode } from '@vivarium/jute';
+import { OpCode, Xid } from '@vivarium/jute';
 
 const NOT_IMPLEMENTED = -6;
+const PING_BYTES = 12;
 
 /**
  * A proxy between clients and a server. It can cut connections, switch to another server, and imitate a server before
@@ -10,6 +11,8 @@ const NOT_IMPLEMENTED = -6;
 export class CuttingProxy {
   target: number;
   old = false;
+  /** While true, pings are lost. To a client, their answers seem to wait behind the events that still arrive. */
+  dropsPings = false;
   private readonly server: Server;
   private readonly pairs = new Set<readonly [Socket, Socket]>();
 
@@ -58,7 +61,7 @@ export class CuttingProxy {
         reply.writeInt32BE(chunk.readInt32BE(4), 4);
         reply.writeInt32BE(NOT_IMPLEMENTED, 16);
         client.end(reply);
-      } else {
+      } else if (!this.dropsPings || chunk.length !== PING_BYTES || chunk.readInt32BE(4) !== Xid.ping) {
         server.write(chunk);
       }
     });

@@ -3,9 +3,11 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { ZooKeeper } from '@vivarium/client';
 import { lineLogger, type RunningServer, startServer, zooConfigFrom } from '@vivarium/host';
-import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import { systemClock } from '../src/clock.ts';
 import { type TreeChange, TreeObserver } from '../src/index.ts';
 import { CuttingProxy } from './cutting-proxy.ts';
+import { ManualClock } from './manual-clock.ts';
 
 let folder: string;
 const ends: (() => Promise<unknown>)[] = [];
@@ -35,7 +37,12 @@ async function serverIn(name: string): Promise<RunningServer> {
  * Creates an observer that connects through a proxy, and a second client that connects directly. Records the changes
  * that the observer reports.
  */
-async function rig({ old = false, freshAfterMs = 30_000 } = {}) {
+async function rig({
+  old = false,
+  freshAfterMs = 30_000,
+  clock = systemClock,
+  sessionTimeoutMs = 4_000,
+} = {}) {
   const server = await serverIn('one');
   const proxy = await CuttingProxy.before(server.clientPort as number);
   proxy.old = old;
@@ -46,7 +53,8 @@ async function rig({ old = false, freshAfterMs = 30_000 } = {}) {
   const told: TreeChange[] = [];
   let wake: () => void = () => undefined;
   const tree = new TreeObserver({
-    open: () => new ZooKeeper(`127.0.0.1:${proxy.port}`, { sessionTimeoutMs: 4_000 }),
+    open: () => new ZooKeeper(`127.0.0.1:${proxy.port}`, { sessionTimeoutMs, dropWatchesWhenBehind: true }),
+    clock,
     freshAfterMs,
     onChange: (change) => {
       if (change.type !== 'state') told.push(change);
@@ -177,4 +185,45 @@ describe('TreeObserver', () => {
     await other.create('/d');
     expect(await until((lines) => lines.length > 0)).toEqual(['children /']);
   });
+});
+
+it('narrows to what is read when it falls behind, asks for reloads, and widens when the writes end', async () => {
+  const clock = new ManualClock();
+  const { proxy, other, tree, until } = await rig({ clock, sessionTimeoutMs: 10_000 });
+  const busy = await other.createNode('/busy'.padEnd(4_000, 'x'));
+  await other.create('/open');
+  tree.start();
+  await until((lines) => lines.length > 0);
+  const { session } = tree;
+  const pass = async (ms: number): Promise<void> => {
+    // A sync waits for the reads and events that are under way.
+    await session.sync('/');
+    await session.sync('/');
+    clock.pass(ms);
+  };
+  const write = async (path: string): Promise<void> => {
+    await pass(1_000);
+    await other.setData(path, 'x');
+  };
+
+  proxy.dropsPings = true;
+  await vi.waitUntil(() => other.setData(busy, 'x').then(() => tree.isNarrowed), { timeout: 60_000 });
+  proxy.dropsPings = false;
+  await until((lines) => lines.includes('reset fell-behind'));
+  expect(tree.watching).toBe('one-shot');
+
+  for (let round = 0; round < 2; round++) {
+    tree.watchNode('/open');
+    await write(busy);
+    await write('/open');
+    expect(await until((lines) => lines.length > 0)).toEqual(['data /open']);
+  }
+
+  tree.watchNode('/open');
+  for (let seconds = 0; seconds < 40; seconds++) await pass(1_000);
+  expect(await until((lines) => lines.length > 1)).toEqual(['reset narrowed', 'reset widened']);
+  await write('/open');
+  await write(busy);
+  expect(await until((lines) => lines.length > 1)).toEqual(['data /open', `data ${busy}`]);
+  expect([tree.watching, tree.isNarrowed, tree.session === session]).toEqual(['recursive', false, true]);
 });

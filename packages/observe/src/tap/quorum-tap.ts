@@ -8,6 +8,7 @@ import {
   type Reason,
   type TimelineEvent,
 } from '@vivarium/timeline';
+import { BackOff } from '../back-off.ts';
 import { type Clock, systemClock } from '../clock.ts';
 import { isRefused, proxyReason } from '../four-letter-word.ts';
 import type { TreeHistory } from '../history/tree-history.ts';
@@ -15,6 +16,7 @@ import { isItself } from '../is-itself.ts';
 import { isSameState } from '../is-same-state.ts';
 import type { TreeReplica } from '../replica/tree-replica.ts';
 import { addressOf } from '../status-poller.ts';
+import { TapBacklog } from './tap-backlog.ts';
 import { LagMeter, type TapLag } from './tap-lag.ts';
 
 /** Minimum time between two full syncs (SNAP), because each one makes the leader read its whole tree. */
@@ -37,6 +39,8 @@ const TELL_MS = 50;
  * that stays too slow would fill the leader's heap.
  */
 const LAG_MAX_MS = 30_000;
+/** It also disconnects when this many transactions wait for it, which a busy ensemble reaches sooner. */
+const BACKLOG_MAX = 40_000;
 /** Maximum size of a packet from the leader. Far above the limit that members apply themselves. */
 const PACKET_BYTES_MAX = 64 * 1024 * 1024;
 
@@ -84,6 +88,8 @@ export class QuorumTap {
   private seq = 0;
   private busyUntilMs = 0;
   private streamed: { readonly member: number; readonly epoch: number; readonly lag: LagMeter } | null = null;
+  private backlog = new TapBacklog();
+  private readonly backOff = new BackOff();
   private toldAtMs = Number.NEGATIVE_INFINITY;
   private copies = 0;
   /** True if catching up needs a full sync (SNAP), but `COPY_INTERVAL_MS` has not passed since the last one. */
@@ -113,6 +119,7 @@ export class QuorumTap {
   /** Call with the newest committed zxid whenever a member reports it. */
   noteCommitted(zxid: number): void {
     const { streamed } = this;
+    this.backlog.report(zxid);
     // The first zxid of an epoch belongs to no transaction, so the replica never reaches it.
     if (
       streamed?.epoch === epochOf(zxid as Zxid) &&
@@ -174,7 +181,8 @@ export class QuorumTap {
       }
       if (attempt.outcome !== 'streamed') this.reportState({ name: 'failed', ...because(attempt.reason) });
       const isBusy = attempt.outcome !== 'lost' && this.clock.nowMs() < this.busyUntilMs;
-      await this.sleep(isBusy ? BUSY_MS : IDLE_MS);
+      if (attempt.reason.code === 'tapTooSlow') await this.sleep(this.backOff.next(this.clock.nowMs()));
+      else await this.sleep(isBusy ? BUSY_MS : IDLE_MS);
     }
   }
 
@@ -183,7 +191,7 @@ export class QuorumTap {
     for (const target of this.options.targets()) {
       if (!this.running) break;
       const attempt = await this.converse(target);
-      if (attempt.outcome === 'streamed') return attempt;
+      if (attempt.outcome === 'streamed' || attempt.reason.code === 'tapTooSlow') return attempt;
       // Report a lost connection rather than a refused one. Only the leader accepts connections, so a refusal from a
       // follower is normal.
       if (said.outcome !== 'lost') said = attempt;
@@ -198,6 +206,8 @@ export class QuorumTap {
       const where = addressOf(target);
       const socket = dial({ host, port }, this.options.route);
       this.socket = socket;
+      this.backlog = new TapBacklog();
+      const dialledAtMs = this.clock.nowMs();
       let tap: ObserverTap | null = null;
       let why: Reason | null = null;
       const timer = setTimeout(() => {
@@ -206,7 +216,7 @@ export class QuorumTap {
       }, CONNECT_TIMEOUT_MS);
       const ticking = setInterval(() => {
         tap?.tick(this.instant());
-        if ((this.lag?.ms ?? 0) >= LAG_MAX_MS) why = { code: 'tapTooSlow', seconds: LAG_MAX_MS / 1_000 };
+        why ??= this.tooSlow(dialledAtMs);
         if (tap?.endReason != null || why?.code === 'tapTooSlow') socket.destroy();
       }, TICK_MS);
       socket.once('connect', () => {
@@ -240,6 +250,14 @@ export class QuorumTap {
     });
   }
 
+  /** Returns the reason to disconnect if the leader has queued too much for the tap. */
+  private tooSlow(dialledAtMs: number): Reason | null {
+    const lagMs = this.lag?.ms;
+    if ((lagMs ?? 0) < LAG_MAX_MS && this.backlog.after(this.options.replica.zxid) < BACKLOG_MAX) return null;
+    const behindMs = lagMs ?? this.clock.nowMs() - dialledAtMs;
+    return { code: 'tapTooSlow', seconds: Math.max(1, Math.floor(behindMs / 1_000)) };
+  }
+
   private ended(tap: ObserverTap | null, why: Reason | null, where: string): Attempt {
     this.socket = null;
     const wasStreaming = this.streamed !== null;
@@ -256,7 +274,7 @@ export class QuorumTap {
       return { outcome: 'streamed', reason };
     }
     const { phase } = tap;
-    if (phase === 'copying') this.cutOffAt = where;
+    if (phase === 'copying' && why?.code !== 'tapTooSlow') this.cutOffAt = where;
     const closed: Reason =
       phase === 'greeting'
         ? { code: 'quorumPortClosedAtGreeting', at: where }

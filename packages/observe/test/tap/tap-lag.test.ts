@@ -1,6 +1,7 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { setTimeout as delay } from 'node:timers/promises';
 import { makeZxid } from '@vivarium/jute';
 import type { TimelineEvent } from '@vivarium/timeline';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
@@ -77,4 +78,14 @@ it('disconnects when it is 30 s behind, so that the leader can free what it has 
   await until(() => expect([leader.isConnected(), lagsAtEnd]).toEqual([false, [30_000]]));
   const states = events.flatMap((event) => (event.type === 'meansChanged' ? [event.state] : []));
   expect(states[1]).toMatchObject({ name: 'failed', reason: { code: 'tapTooSlow', seconds: 30 } });
+});
+
+it('disconnects sooner when 40,000 transactions wait for it, and does not come back at once', async () => {
+  tap.noteCommitted(makeZxid(1, 1));
+  clock.pass(4_000);
+  tap.noteCommitted(makeZxid(1, 40_001));
+  await until(() => expect([leader.isConnected(), lagsAtEnd]).toEqual([false, [4_000]]));
+  // The mock leader refuses a second connection, which would change the state.
+  await delay(200);
+  expect(tap.state).toMatchObject({ name: 'failed', reason: { code: 'tapTooSlow', seconds: 4 } });
 });
