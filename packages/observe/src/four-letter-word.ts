@@ -25,11 +25,12 @@ export interface Where {
 
 /**
  * Result of a four-letter command: the reply text, or the reason it failed. If the server answers "not currently
- * serving requests", `rest` holds any further lines of that answer.
+ * serving requests", `rest` holds any further lines of that answer. `cutOffAt` is the number of bytes that had arrived
+ * when an answer reached its limit of time or size.
  */
 export type Answer =
   | { readonly outcome: 'text'; readonly text: string }
-  | ({ readonly outcome: FailureKind; readonly rest?: string } & Caused);
+  | ({ readonly outcome: FailureKind; readonly rest?: string; readonly cutOffAt?: number } & Caused);
 
 /** Sends one command to one server. Never rejects. */
 export type Ask = (where: Where, word: string) => Promise<Answer>;
@@ -86,7 +87,8 @@ function converse(
   const heard = () => readAnswer(Buffer.concat(chunks).toString('utf8'), where);
   const stopTimer = afterAwake(limits.timeoutMs, () => {
     const code = connected ? 'noAnswer' : 'noConnection';
-    end({ outcome: 'timeout', ...because({ code, at, withinMs: limits.timeoutMs }) });
+    const cutOff = bytes === 0 ? {} : { cutOffAt: bytes };
+    end({ outcome: 'timeout', ...cutOff, ...because({ code, at, withinMs: limits.timeoutMs }) });
   });
   socket.on(tls === undefined ? 'connect' : 'secureConnect', () => {
     if (route.proxy === undefined && isStranger(where)) {
@@ -100,7 +102,7 @@ function converse(
     bytes += chunk.length;
     if (bytes > limits.maxBytes) {
       const reason: Reason = { code: 'answerTooLong', at, command: word, maxBytes: limits.maxBytes };
-      end({ outcome: 'not-zookeeper', ...because(reason) });
+      end({ outcome: 'not-zookeeper', cutOffAt: bytes, ...because(reason) });
     } else {
       chunks.push(chunk);
     }
