@@ -44,7 +44,7 @@ export class ClientConnection {
 
   /**
    * Sends the bytes.
-   * @returns true if the kernel took all of them, so that the writer's array can be reused
+   * @returns true if the writer's array can be reused
    */
   send(writer: ByteWriter): boolean {
     const { socket } = this;
@@ -53,13 +53,16 @@ export class ClientConnection {
     const sent = socket.writableLength === 0 ? writeDirectly(this.descriptor, bytes, length) : 0;
     if (sent === length) return true;
     // Pass a Buffer, because the stream would otherwise create one itself.
-    socket.write(Buffer.from(bytes.buffer, bytes.byteOffset + sent, length - sent));
+    const rest = Buffer.from(bytes.buffer, bytes.byteOffset + sent, length - sent);
+    // Queue a copy of a short message. A view would keep the whole array alive, which the limits do not count.
+    const isCopied = socket.writableLength > 0 && rest.length < bytes.length / 2;
+    socket.write(isCopied ? Buffer.from(rest) : rest);
     if (socket.writableLength === 0) return true;
     if (socket.writableLength > UNSENT_PAUSE_BYTES && !this.pausedByOutput) {
       this.pausedByOutput = true;
       socket.pause();
     }
-    return false;
+    return isCopied;
   }
 
   /** Sends text or bytes, then ends the connection. */
