@@ -55,21 +55,20 @@ test('an ensemble that runs elsewhere shows its data sources, and hides what the
     await card.locator('button[aria-expanded]').click();
     await expect(card.getByRole('button', { name: 'Kill' })).toHaveCount(0);
     await card.getByRole('button', { name: 'mntr' }).click();
-    await expect(page.getByTestId('member-panel')).toContainText(
-      'blocks mntr. To allow it, set this in zoo.cfg',
-    );
-    await expect(page.getByTestId('member-panel')).toContainText('4lw.commands.whitelist=srvr, mntr');
+    await expect(page.getByTestId('member-panel')).toContainText(/Blocked on .*: mntr\. How to see more/);
     await page.getByTestId('member-panel').getByRole('button', { name: '4lw' }).click();
     await expect(page.getByTestId('word-pairs')).toContainText('Zookeeper version');
 
     await page.getByTitle('Failover (G F)').click();
     await expect(chip('status-poll')).toBeVisible();
     await openPage(page, 'Sessions');
-    await expect(page.getByTestId('blind')).toContainText('4lw.commands.whitelist=srvr, cons, dump');
+    await expect(page.getByTestId('blind')).toContainText(': cons, dump.');
+    await expect(page.getByRole('main')).not.toContainText('whitelist=');
     await openPage(page, 'Watches');
     await expect(page.getByText('No member reports its number of watches.')).toBeVisible();
-    await openPage(page, 'Settings');
-    await expect(page.getByTestId('data-source-election-probe')).toContainText('with --probe');
+    await page.getByRole('link', { name: 'How to see more' }).click();
+    await expect(page.getByTestId('unseen-commands')).toContainText(/whitelist=srvr, mntr, .*cons, dump/);
+    await expect(page.getByTestId('unseen-election-probe')).toContainText('--probe');
     await expect(page.getByTestId('safe-mode')).toHaveText('Confirm first');
   } finally {
     await vivarium.discard();

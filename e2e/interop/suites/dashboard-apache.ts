@@ -120,9 +120,9 @@ async function sameModes(page: Page, vivarium: Vivarium, ensemble: Ensemble): Pr
 async function saysWhatIsHidden(page: Page, vivarium: Vivarium): Promise<void> {
   await page.goto(`${vivarium.origin}/c/local/connections`);
   const main = page.getByRole('main');
-  await expect(main).toContainText('Start Vivarium with --probe to see votes and states during elections.', {
+  await expect(page.getByTestId('unseen-election-probe')).toContainText('--probe', {
     timeout: PATIENCE_MS,
   });
-  await expect(main).toContainText('Start Vivarium with --tap to see every transaction.');
+  await expect(page.getByTestId('unseen-observer-tap')).toContainText('--tap');
   await expect(main).toContainText('4lw.commands.whitelist=srvr, mntr', { timeout: PATIENCE_MS });
 }

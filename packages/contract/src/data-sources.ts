@@ -58,6 +58,16 @@ export const refusedWord = Type.Object(
   closed,
 );
 
+/** The commands that members refused when they were last asked, and the line of configuration that allows them. */
+const whitelistView = Type.Object(
+  {
+    blocked: Type.Array(Type.Object({ id: Type.Integer(), word: Type.String() }, closed)),
+    line: Type.String(),
+  },
+  closed,
+);
+export type WhitelistView = Static<typeof whitelistView>;
+
 /** The connected ensemble and its data sources. */
 export const connectionView = Type.Object(
   {
@@ -65,6 +75,7 @@ export const connectionView = Type.Object(
     embedded: Type.Boolean(),
     means: Type.Array(dataSourceView),
     refusedWords: Type.Array(refusedWord),
+    whitelist: Type.Optional(whitelistView),
     /**
      * The dashboard's local copy of the znode tree, fed by the leader's transactions (observer tap); null if no tap
      * runs.

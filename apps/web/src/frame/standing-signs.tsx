@@ -1,7 +1,7 @@
 import { Link } from '@tanstack/react-router';
 import { TriangleAlert } from 'lucide-react';
 import { useEffect, useState } from 'react';
-import { formatTook } from '../shared/i18n/format.ts';
+import { outageText } from '../shared/failover/outage-text.ts';
 import { useTranslate } from '../shared/i18n/language.ts';
 import { verdictSentence } from '../shared/member/verdict.tsx';
 import { useStore } from '../shared/store.ts';
@@ -51,7 +51,7 @@ export function GapNote() {
   return (
     <div className={css.note} data-testid="gap-note">
       <TriangleAlert size={16} strokeWidth={1.75} aria-hidden="true" />
-      <span>{t('gap.over', { took: formatTook(last.gapMs, t) })}</span>
+      <span>{t('gap.over', { took: outageText(last, t) ?? '' })}</span>
       <Link
         to="/c/$conn/failover/$id"
         params={{ conn: here, id: String(last.id) }}

@@ -65,17 +65,23 @@ it('the Ensemble page adds the findings about members that it does not state its
   expect(memberProblems([finding('member-silent'), finding('lag'), znode])).toEqual([finding('lag')]);
 });
 
-it('checks that could not run share one whitelist line, and the others are grouped by reason', () => {
+it('checks that could not run share one link to the whitelist line, and the others are grouped by reason', () => {
   const blocked = (rule: string, words: string): UncheckedRule =>
     unchecked(rule, { setting: `4lw.commands.whitelist=${words}` });
   const groups = groupUnchecked([
     unchecked('a'),
     blocked('b', 'srvr, mntr'),
     unchecked('c'),
-    blocked('d', 'srvr, cons\n4lw.commands.whitelist=srvr, conf'),
+    blocked('d', 'srvr, cons\n--server-log FILE'),
   ]);
-  expect(groups.map(({ rules, setting }) => [rules.map(({ rule }) => rule), setting])).toEqual([
-    [['b', 'd'], '4lw.commands.whitelist=srvr, mntr, cons, conf'],
-    [['a', 'c'], null],
+  expect(
+    groups.map(({ rules, isOnSettings, settings }) => [
+      rules.map(({ rule }) => rule),
+      isOnSettings,
+      settings,
+    ]),
+  ).toEqual([
+    [['b', 'd'], true, ['--server-log FILE']],
+    [['a', 'c'], false, []],
   ]);
 });

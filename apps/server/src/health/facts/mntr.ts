@@ -30,7 +30,6 @@ export const mntr: Collector<readonly MemberAnswer<Metrics>[]> = {
           parsed.set(answer, known);
           return [{ ...known, member }];
         });
-        if (value.length > 0) sessions.words.whitelist.add('mntr');
         const others = answers.filter(({ member }) => !value.some((each) => each.member === member));
         const refusing = others.flatMap(({ member, answer }) =>
           answer?.outcome === 'not-whitelisted' ? member : [],

@@ -6,6 +6,7 @@ import { isWithinNetworks } from '../../base/networks.ts';
 import type { EnsembleClients } from '../../source/connection/ensemble-clients.ts';
 import { reachStranger } from '../../source/connection/reach-stranger.ts';
 import { checkServer } from '../../source/connection/server-check.ts';
+import type { FourLetterClient } from '../../source/four-letter/ask-members.ts';
 import type { Status } from '../../source/source.ts';
 import { implement, type Routes } from './implement.ts';
 
@@ -13,6 +14,7 @@ const HOSTS_MAX = 16;
 
 interface ConnectionRouteDeps extends Served {
   readonly status: Status;
+  readonly words: FourLetterClient;
   readonly clients: EnsembleClients;
   /** Returns the disk space that the data folder occupies. */
   readonly storage: () => Promise<StorageView>;
@@ -20,7 +22,10 @@ interface ConnectionRouteDeps extends Served {
 
 export const connectionRoutes = (deps: ConnectionRouteDeps): Routes =>
   implement('connections', {
-    'GET /api/connections': () => deps.status.connection(),
+    'GET /api/connections': async () => ({
+      ...(await deps.status.connection()),
+      whitelist: deps.words.whitelist(),
+    }),
     'GET /api/connections/storage': () => deps.storage(),
     'POST /api/connections/reach': async ({ body }) => {
       const { hosts: servers, chroot } = read(body.hosts);

@@ -1,8 +1,8 @@
 import type { Route } from '@vivarium/client';
-import { type BlindSpot, WORDS, type Word } from '@vivarium/contract';
+import { type BlindSpot, type WhitelistView, WORDS, type Word } from '@vivarium/contract';
 import { type Answer, type Ask, fourLetterWord, type PolledMember } from '@vivarium/observe';
 import type { AdminAnswer, AdminServers } from './admin-server.ts';
-import { emptyAnswer, isEmpty, isRefusal, keeperAllows, keeperLine, whitelistLine } from './refusals.ts';
+import { emptyAnswer, isEmpty, isRefusal, keeperAllows, keeperLine } from './refusals.ts';
 
 const LIMITS = { timeoutMs: 5_000, maxBytes: 1_048_576 };
 /** Timeout and response size limit, chosen to fit the session and watch lists of a large ensemble. */
@@ -13,8 +13,8 @@ const LIST_LIMITS = { timeoutMs: 5_000, maxBytes: 16 * 1_048_576 };
  */
 const REFUSAL_KEPT_MS = 20_000;
 
-/** Cheap commands that scripts and probes of operators often use, and that no rule may have asked for. */
-const COMMONLY_ALLOWED: readonly Word[] = ['ruok', 'stat', 'isro', 'wchs', 'envi', 'dirs'];
+/** The commands that Vivarium sends, and `ruok`, without which the usual liveness probes would restart a member. */
+const SUGGESTED: readonly Word[] = WORDS.filter((word) => word !== 'stat' && word !== 'gtmk');
 
 /** The versions that lack a command. They take it for the length of a huge request, and log a warning. */
 const UNKNOWN_IN: Partial<Record<Word, RegExp>> = { hash: /^3\.[0-5]\./, dirs: /^3\.([0-4]\.|5\.0\b)/ };
@@ -72,8 +72,10 @@ export interface FourLetterClientOptions {
  */
 export class FourLetterClient {
   readonly members: readonly PolledMember[];
-  /** The commands that members have answered, and those that a caller needs. See `lineFor`. */
-  readonly whitelist = new Set<Word>(['srvr']);
+  /** The suggested commands, and any other that a member has answered or a user has asked for. */
+  readonly #whitelist = new Set(SUGGESTED);
+  /** By member, the commands that it last refused and that its AdminServer did not answer either. */
+  readonly #blocked = new Map<number, Set<Word>>();
   readonly #inTurn: FourLetterClientOptions['inTurn'];
   /** The line that the last refusal of a ClickHouse Keeper suggested. */
   #keeperLine: string | null = null;
@@ -109,8 +111,9 @@ export class FourLetterClient {
   async ask(id: number, word: Word): Promise<(Heard & { readonly admin: AdminAnswer | null }) | null> {
     const member = this.members.find((each) => each.id === id);
     if (member === undefined) return null;
+    this.#whitelist.add(word);
     const heard = await this.#hear(this.#ask, member, word);
-    return { ...heard, admin: isRefusal(heard.answer) ? await this.#askAdmin(member, word) : null };
+    return { ...heard, admin: await this.#fallBack(member, word, heard) };
   }
 
   /**
@@ -124,7 +127,7 @@ export class FourLetterClient {
       this.members.map(async (member) => {
         const { id } = member;
         const { answer, line } = await this.#hearList(member, word, timing);
-        const admin = isRefusal(answer) ? await this.#askAdmin(member, word) : null;
+        const admin = await this.#fallBack(member, word, { answer, line });
         const atMs = Date.now();
         if (answer.outcome === 'text')
           told.push({ member: id, list: text(answer.text), atMs, source: 'fourLetter' });
@@ -139,23 +142,37 @@ export class FourLetterClient {
     };
   }
 
-  /** Finds out, once, which common commands a member allows, so that `lineFor` keeps them. */
+  /** Finds out, once, whether a member allows `stat`, which operators' scripts often use, so that `lineFor` keeps it. */
   probeWhitelist(id: number, timing: Timing): void {
     const member = this.members.find((each) => each.id === id);
     if (this.#hasProbed || member === undefined || this.#isKeeper(id)) return;
     this.#hasProbed = true;
-    for (const word of COMMONLY_ALLOWED)
-      if (!this.whitelist.has(word)) void this.#hearList(member, word, timing);
+    void this.#hearList(member, 'stat', timing);
   }
 
-  /** Returns the line of a member's configuration that allows the commands in `whitelist`. */
+  /** Returns the line of a member's configuration that allows every command that Vivarium uses. */
   lineFor(id: number): string {
     const line = this.#isKeeper(id) ? (this.#keeperLine ?? keeperLine('mntr', null)) : null;
-    return line ?? `4lw.commands.whitelist=${WORDS.filter((word) => this.whitelist.has(word)).join(', ')}`;
+    return line ?? `4lw.commands.whitelist=${WORDS.filter((word) => this.#whitelist.has(word)).join(', ')}`;
   }
 
-  async #askAdmin(member: PolledMember, word: Word): Promise<AdminAnswer | null> {
-    return this.#isKeeper(member.id) ? null : (this.#admin?.ask(member, word) ?? null);
+  /** Returns the commands that are known to be blocked, and the line that allows them. It sends nothing. */
+  whitelist(): WhitelistView {
+    const blocked = this.members.flatMap(({ id }) =>
+      [...(this.#blocked.get(id) ?? [])].map((word) => ({ id, word })),
+    );
+    return { blocked, line: this.lineFor((blocked[0] ?? this.members[0])?.id ?? 0) };
+  }
+
+  /** Asks the AdminServer if the member has refused a command, and notes whether the command stays blocked. */
+  async #fallBack(member: PolledMember, word: Word, { answer, line }: Heard): Promise<AdminAnswer | null> {
+    const isAsked = isRefusal(answer) && !this.#isKeeper(member.id);
+    const admin = isAsked ? ((await this.#admin?.ask(member, word)) ?? null) : null;
+    const blocked = this.#blocked.get(member.id) ?? new Set();
+    if (line !== null && admin === null) this.#blocked.set(member.id, blocked.add(word));
+    // The member has another configuration, so its other refusals are outdated too.
+    else if (blocked.has(word) && (answer.outcome === 'text' || admin !== null)) blocked.clear();
+    return admin;
   }
 
   async #hearList(member: PolledMember, word: Word, timing: Timing): Promise<Heard> {
@@ -167,8 +184,7 @@ export class FourLetterClient {
     const inTurn = timing === 'inTurn' ? this.#inTurn : undefined;
     const ask: Ask = inTurn === undefined ? this.#askList : (_, each) => inTurn(member, each, this.#askList);
     const heard = await this.#hear(ask, member, word);
-    if (heard.answer.outcome === 'text') this.whitelist.add(word);
-    if (this.#isKeeper(member.id)) this.#keeperLine = heard.line ?? this.#keeperLine;
+    if (heard.answer.outcome === 'text') this.#whitelist.add(word);
     if (isRefusal(heard.answer))
       this.#refusals.set(key, { heard, untilMs: performance.now() + REFUSAL_KEPT_MS });
     else this.#refusals.delete(key);
@@ -193,11 +209,13 @@ export class FourLetterClient {
     if (!this.#isKeeper(member.id)) {
       // A member without digests prints nothing, not even a line end.
       if (word === 'hash' && isEmpty(answer)) return { answer: { outcome: 'text', text: '' }, line: null };
-      return { answer, line: isRefusal(answer) ? whitelistLine(word) : null };
+      return { answer, line: isRefusal(answer) ? this.lineFor(member.id) : null };
     }
     if (!isEmpty(answer)) return { answer, line: null };
     const allowed = word === 'conf' ? null : keeperAllows(await ask(member, 'conf'));
     const meant = emptyAnswer(word, member, allowed);
-    return { answer: meant, line: isRefusal(meant) ? keeperLine(word, allowed) : null };
+    const line = isRefusal(meant) ? keeperLine(word, allowed) : null;
+    this.#keeperLine = line ?? this.#keeperLine;
+    return { answer: meant, line };
   }
 }

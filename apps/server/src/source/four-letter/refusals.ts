@@ -42,11 +42,6 @@ export function isRefusal({ outcome }: Answer): boolean {
   return outcome === 'not-whitelisted';
 }
 
-/** Returns the line for zoo.cfg that allows the command `word` in addition to `srvr`, which is allowed by default. */
-export function whitelistLine(word: string): string {
-  return `4lw.commands.whitelist=${word === 'srvr' ? 'srvr' : `srvr, ${word}`}`;
-}
-
 /**
  * Returns a configuration line for ClickHouse Keeper's `keeper_server` section. The line adds `word`, `dump`, `wchc`
  * and `wchp` to the allowed four-letter commands. Returns null if Keeper does not implement `word`.

@@ -1,7 +1,10 @@
-import type { Fault, SessionList, WatchList, WordView } from '@vivarium/contract';
+import type { ConnectionView, Fault, SessionList, WatchList, WordView } from '@vivarium/contract';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { Asker } from '../../asker.ts';
 import { startTestDashboard, type TestDashboard } from '../../dashboard.ts';
+
+const LINE =
+  '4lw.commands.whitelist=srvr, mntr, conf, envi, ruok, isro, cons, dump, wchs, wchp, wchc, dirs, hash';
 
 let page: TestDashboard;
 let asker: Asker;
@@ -16,13 +19,18 @@ it('reports unavailable session data with the setting that would allow them, ins
   const { sessions, blind } = (await asker.get('/api/sessions')).json<SessionList>();
   expect(sessions).toMatchObject([{ own: true, ephemeralCount: null, expiresMs: null }]);
   expect(blind.map(({ word, line }) => [word, line])).toEqual([
-    ['cons', '4lw.commands.whitelist=srvr, cons'],
-    ['dump', '4lw.commands.whitelist=srvr, dump'],
+    ['cons', LINE],
+    ['dump', LINE],
   ]);
   const watches = (await asker.get('/api/watches?rows=path')).json<WatchList>();
   expect([watches.totals, watches.blind.map(({ word }) => word)]).toEqual([null, ['wchs', 'wchc']]);
   const word = (await asker.get('/api/words?member=1&word=mntr')).json<WordView>();
-  expect([word.raw, word.line]).toEqual([null, '4lw.commands.whitelist=srvr, mntr']);
+  expect([word.raw, word.line]).toEqual([null, LINE]);
+  const { whitelist } = (await asker.get('/api/connections')).json<ConnectionView>();
+  expect(whitelist?.line).toBe(LINE);
+  expect(whitelist?.blocked.map((each) => each.word)).toEqual(
+    expect.arrayContaining(['cons', 'dump', 'wchc']),
+  );
 });
 
 it('refuses to close sessions of an ensemble that runs elsewhere', async () => {

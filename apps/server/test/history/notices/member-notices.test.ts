@@ -135,3 +135,22 @@ it('reports an election whose leader is not seen, once its epoch is known', asyn
   await failover({ id: 1, fromLeader: null, toLeader: null, toEpoch: 4 });
   expect(told).toEqual([[{ what: 'elected', name: '', epoch: 4, from: null, gapMs: 178 }, 1]]);
 });
+
+it('reports a member out of reach as not observed, and a time without sight once it has ended', async () => {
+  const { members, viewModel, after } = watchMembers();
+  const told: object[] = [];
+  members.listen((facts) => told.push(facts));
+  await after(0, 'memberUp');
+  await after(1_000, 'memberUnreachable');
+  await vi.advanceTimersByTimeAsync(20_000);
+  const span = { sinceMs: START_MS, untilMs: START_MS + 20_000, hadElection: false, hadWrites: true };
+  viewModel.update({ ...viewModel.current, unobserved: [span] });
+  await after(0, 'memberUp');
+  await after(5_000, 'modeChanged');
+  await vi.advanceTimersByTimeAsync(1_000);
+  expect(told).toMatchObject([
+    { what: 'memberDown', isUnobserved: true },
+    { what: 'unobserved', forMs: 20_000, hadWrites: true },
+    { what: 'memberBack' },
+  ]);
+});

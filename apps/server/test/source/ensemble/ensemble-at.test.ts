@@ -87,4 +87,21 @@ describe('ZooKeeper before a change of an application', () => {
     elect(300, 312, { toEpoch: null, toLeader: 1 });
     expect(say(312)).toBe("pause 7: ZooKeeper's leader did not answer for 12 s at that time.");
   });
+
+  it.each([
+    ['all members', { verdict: { kind: 'unreachable', isUncertain: true } }],
+    ['that member', { members: [{ name: 'zk-2', failure: { reason: { code: 'noConnection' } } }] }],
+  ])('was not observed if a member seemed to pause while Vivarium was cut off from %s', (_, cutOff) => {
+    const { at, say } = watched();
+    at(105, {}, { type: 'statusUnavailable', reason: { code: 'noAnswer', withinMs: 5_000 } });
+    at(108, cutOff);
+    at(125, { verdict: { kind: 'led' }, members: [] });
+    expect(say(126)).toMatch(/^unobserved null/);
+  });
+
+  it('does not date an election that was not observed', () => {
+    const { elect, say } = watched();
+    elect(100, 400, { isUnobserved: true });
+    expect(say(401)).toMatch(/^unobserved 7/);
+  });
 });

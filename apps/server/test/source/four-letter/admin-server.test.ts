@@ -118,7 +118,10 @@ it('returns the values of a refused mntr by name, with their source', async () =
     url: expect.stringMatching(/^http:\/\/127\.0\.0\.1:\d+\/commands\/monitor$/),
   });
   const refused = (await asker.get('/api/words?member=1&word=hash')).json<WordView>();
-  expect([refused.raw, refused.line]).toEqual([null, '4lw.commands.whitelist=srvr, hash']);
+  expect([refused.raw, refused.line]).toEqual([
+    null,
+    expect.stringMatching(/^4lw\.commands\.whitelist=srvr, .*, hash$/),
+  ]);
   expect(
     asked.every((url) =>
       /^\/commands\/(server_stats|monitor|configuration|connections|dump|watches|watch_summary)$/.test(url),

@@ -1,4 +1,4 @@
-import { Link, useNavigate, useSearch } from '@tanstack/react-router';
+import { useNavigate, useSearch } from '@tanstack/react-router';
 import { Download, Link2 } from 'lucide-react';
 import { useState } from 'react';
 import { TapBehindNote } from '../../shared/connection/tap-behind.tsx';
@@ -13,6 +13,7 @@ import { FaultNote } from '../../shared/ui/fault-note.tsx';
 import { usePageTitle } from '../../shared/ui/page-title.ts';
 import { Pane } from '../../shared/ui/pane.tsx';
 import { saveText } from '../../shared/ui/save-file.ts';
+import { SightLink } from '../../shared/ui/sight-link.tsx';
 import { say } from '../../shared/ui/toast.ts';
 import type { ActivitySearch } from '../../shared/url/activity-search.ts';
 import { here } from '../../shared/wire/address.ts';
@@ -98,11 +99,7 @@ export function ActivityPage() {
           {page?.writesBy === 'count' && !isOnlyChanges ? (
             <p className="note">
               {isKeeper ? at('noTap.keeper') : `${at('noTap')} ${at('noTap.failed')}`}{' '}
-              {hasMemberEvents || isKeeper ? null : (
-                <Link to="/c/$conn/connections" params={{ conn: here }}>
-                  {at('setUp')}
-                </Link>
-              )}
+              {hasMemberEvents || isKeeper ? null : <SightLink />}
             </p>
           ) : null}
           {page?.writesBy === 'tap' && sourceHas('changes') ? <TapBehindNote /> : null}

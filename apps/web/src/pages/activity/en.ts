@@ -15,9 +15,7 @@ export const en = {
   reading: 'Reading the history…',
   'noTap.keeper':
     'ClickHouse Keeper does not report single writes. The counts are too high: they come from its zxid, which also counts the pings of idle clients.',
-  noTap:
-    'Writes by other clients are counted but not listed. To list them, Vivarium must connect as a ZooKeeper observer (--tap). Elections, member and session events, and actions taken in Vivarium are still listed.',
-  setUp: 'How to list all writes',
+  noTap: 'Writes by other clients are counted but not listed, because the tap is not running.',
   'noTap.failed': 'The counts include failed writes, and the starts and ends of sessions.',
   'tap.failed': 'Failed writes are neither listed nor counted.',
   quiet: ({ from, to }) => `No notable event was recorded between ${from} and ${to}`,

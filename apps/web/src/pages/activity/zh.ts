@@ -14,9 +14,7 @@ export const zh: Record<keyof typeof en, Message> = {
   reading: '正在读取历史记录…',
   'noTap.keeper':
     'ClickHouse Keeper 不提供逐条的写入记录。这里的次数偏高：它们由 zxid 算出，而空闲客户端的心跳也会占用 zxid。',
-  noTap:
-    '其他客户端的写入只统计次数，不逐条列出。要逐条列出，Vivarium 须以 ZooKeeper observer 的身份连接（--tap）。选举、成员和会话事件，以及在 Vivarium 中执行的操作仍会列出。',
-  setUp: '如何列出所有写入',
+  noTap: 'tap 未运行，其他客户端的写入只统计次数，不逐条列出。',
   'noTap.failed': '次数中包含失败的写入，以及会话的建立和结束。',
   'tap.failed': '失败的写入不会列出，也不计入次数。',
   quiet: ({ from, to }) => `${from} 到 ${to} 之间没有记录到值得注意的事件`,

@@ -5,7 +5,6 @@ import { useGuardTexts } from '../../shared/guard/en.ts';
 import { GuardButton } from '../../shared/guard/guard-button.tsx';
 import { formatBytes, formatCount } from '../../shared/i18n/format.ts';
 import { useExplain, useLanguage, useTranslate } from '../../shared/i18n/language.ts';
-import { UnobservedNote } from '../../shared/member/unobserved-note.tsx';
 import { Verdict } from '../../shared/member/verdict.tsx';
 import { visible } from '../../shared/path.ts';
 import { useStore } from '../../shared/store.ts';
@@ -20,6 +19,7 @@ import { faultOf } from '../../shared/wire/fault.ts';
 import css from './connections.module.css';
 import { DataSourceList } from './data-source-list.tsx';
 import { ReachPane } from './reach-pane.tsx';
+import { SightPane } from './sight-pane.tsx';
 import { StoragePane } from './storage-pane.tsx';
 
 /** Page that shows the current connection and its data sources. It also has a connection test for other servers. */
@@ -32,6 +32,7 @@ export function ConnectionsPage() {
     <>
       <Verdict />
       <Panes className={css.columns}>
+        {data?.embedded === false ? <SightPane view={data} /> : null}
         <WhatPane />
         <GuardPane />
         <Pane title={ct('sources')} className={css.wide}>
@@ -77,7 +78,6 @@ function WhatPane() {
           <Fact name={ct('tree')}>{ct(`tree.${treeMeans}`)}</Fact>
         </Facts>
       </div>
-      <UnobservedNote />
     </Pane>
   );
 }

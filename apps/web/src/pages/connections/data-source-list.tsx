@@ -1,13 +1,12 @@
 import type { ConnectionView, DataSourceView } from '@vivarium/contract';
-import type { ReasonCode } from '@vivarium/timeline';
 import { DataSourceMark } from '../../shared/connection/data-source-chips.tsx';
 import { useConnectionTexts } from '../../shared/connection/en.ts';
 import { stateName } from '../../shared/connection/source-state.ts';
-import { BlindList } from '../../shared/four-letter/blind-list.tsx';
-import { type Explain, useExplain, useTranslate } from '../../shared/i18n/language.ts';
+import { useExplain, useTranslate } from '../../shared/i18n/language.ts';
 import { useMemberName } from '../../shared/stores/member-names.ts';
 import { Table } from '../../shared/ui/table/table.tsx';
 import css from './connections.module.css';
+import { whyNotOn } from './why-not-on.ts';
 
 /** Lists all data sources. Each shows its state, the reason if it is not fully available, and its state per member. */
 export function DataSourceList({ view }: { readonly view: ConnectionView }) {
@@ -18,14 +17,9 @@ export function DataSourceList({ view }: { readonly view: ConnectionView }) {
     if (state !== 'on' || every === null) return text;
     return `${text} · ${ct(every.idle === every.busy ? 'every' : 'everyBusy', { ms: every.idle, busy: every.busy })}`;
   };
-  const blind = view.refusedWords.map(({ id, word, cause, reason }) => {
-    const line = reason.code === 'notWhitelisted' ? `4lw.commands.whitelist=srvr, ${word}` : null;
-    return { member: id, word, cause, reason, line };
-  });
   return (
     <>
       {view.embedded ? null : <p className="note">{ct('cost')}</p>}
-      <BlindList blind={blind} />
       <Table
         label={ct('sources')}
         rows={view.means}
@@ -72,26 +66,4 @@ function Details({ source }: { readonly source: DataSourceView }) {
       )}
     </div>
   );
-}
-
-type ConnectionTranslate = ReturnType<typeof useConnectionTexts>;
-
-/** Reason codes for which this page overrides the default explanation. */
-const SENTENCES: Partial<Record<ReasonCode, Parameters<ConnectionTranslate>[0]>> = {
-  membersElsewhere: 'off.member-feed',
-  probeNotStarted: 'off.election-probe',
-  tapNotStarted: 'off.observer-tap',
-  singleServer: 'off.alone',
-  sslQuorum: 'off.sslQuorum',
-  belowChroot: 'off.chroot',
-  oldProtocol: 'off.old',
-  observersCounted: 'off.counted',
-  nextCopy: 'waiting.copy',
-  copyCutOff: 'waiting.cutOff',
-};
-
-function whyNotOn({ cause, reason }: DataSourceView, ct: ConnectionTranslate, explain: Explain): string {
-  const sentence = reason === null ? undefined : SENTENCES[reason.code];
-  if (sentence === undefined) return explain({ cause, reason });
-  return ct(sentence, reason !== null && 'minutes' in reason ? { minutes: reason.minutes } : {});
 }

@@ -225,7 +225,9 @@ const AIR_MS = 200;
 
 /** Returns the time range to draw, in whole ms: from the cause of the failover to its last event, plus padding. */
 export function extentOf(view: FailoverView): readonly [number, number] {
+  const { isUnobserved, startedAtMs, endedAtMs } = view.summary;
   const times = view.marks.map((mark) => mark.tMs);
+  if (isUnobserved && endedAtMs !== null) times.push(endedAtMs - startedAtMs);
   const from = Math.min(0, ...times);
   const to = Math.max(50, ...times);
   const air = Math.min((to - from) * 0.03, AIR_MS);
@@ -233,8 +235,8 @@ export function extentOf(view: FailoverView): readonly [number, number] {
 }
 
 function gapOf(view: FailoverView, clamp: (tMs: number) => number): DiagramShape['gap'] {
-  const { gapSinceMs, gapMs, startedAtMs } = view.summary;
-  if (gapSinceMs === null) return null;
+  const { gapSinceMs, gapMs, startedAtMs, state } = view.summary;
+  if (gapSinceMs === null || (gapMs === null && state === 'ended')) return null;
   const from = gapSinceMs - startedAtMs;
   const x = clamp(from);
   return { x, width: Math.max(1, clamp(gapMs === null ? Number.POSITIVE_INFINITY : from + gapMs) - x) };

@@ -6,6 +6,7 @@ import { formatTook } from '../../shared/i18n/format.ts';
 import { useExplain, useTranslate } from '../../shared/i18n/language.ts';
 import { GlyphMark } from '../../shared/ui/glyph.tsx';
 import { useSize } from '../../shared/ui/use-size.ts';
+import { DiagramLegend } from './diagram-legend.tsx';
 import { diagramShape, markAt, type ShapedSessions, type ShapedVote } from './diagram-shape.ts';
 import { useFailoverTexts } from './en.ts';
 import css from './failover.module.css';
@@ -158,6 +159,7 @@ export function FailoverDiagram({
           </g>
         ))}
       </svg>
+      <DiagramLegend shape={shape} />
     </div>
   );
 }

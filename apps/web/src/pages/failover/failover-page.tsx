@@ -2,8 +2,9 @@ import { Link, useNavigate, useParams, useSearch } from '@tanstack/react-router'
 import type { EnsembleView, FailoverSummary, FailoverView } from '@vivarium/contract';
 import { DataSourceChips } from '../../shared/connection/data-source-chips.tsx';
 import { causeSentence, FailoverNumbers } from '../../shared/failover/failover-summary.tsx';
+import { outageText } from '../../shared/failover/outage-text.ts';
 import { useFailover } from '../../shared/failover/use-failover.ts';
-import { formatTime, formatTook } from '../../shared/i18n/format.ts';
+import { formatTime } from '../../shared/i18n/format.ts';
 import { type Translate, useLanguage, useTranslate } from '../../shared/i18n/language.ts';
 import { nameOfMember } from '../../shared/member/appearance.ts';
 import { Verdict } from '../../shared/member/verdict.tsx';
@@ -19,9 +20,11 @@ import { faultOf } from '../../shared/wire/fault.ts';
 import { ElectionCost } from './election-cost.tsx';
 import { useFailoverTexts } from './en.ts';
 import css from './failover.module.css';
+import { NextRecord } from './next-record.tsx';
 import { OpenedFile, OpenFile } from './open-file.tsx';
 import { openedRecording } from './opened-file.ts';
 import { RecordPlayer } from './record-player.tsx';
+import { UnobservedSpans } from './unobserved-spans.tsx';
 
 /** Shows recorded elections: what happened, why a member won, and how long writes were unavailable. */
 export function FailoverPage() {
@@ -51,9 +54,7 @@ export function FailoverPage() {
             {ensemble === null ? (
               <p className={`note ${css.wait}`}>{t('verdict.connecting')}</p>
             ) : (
-              <p className={`note ${css.wait}`}>
-                <strong>{t('failover.none')}</strong> {t('failover.noneNext')}
-              </p>
+              <NextRecord ensemble={ensemble} />
             )}
           </Pane>
         ) : (
@@ -70,7 +71,7 @@ function Heading({ ensemble }: { readonly ensemble: EnsembleView | null }) {
   const last = ensemble?.failovers.at(-1);
   if (ensemble === null || last === undefined || last.state === 'running' || last.cause.kind === 'started')
     return <Verdict />;
-  const { gapMs } = last;
+  const took = outageText(last, t);
   return (
     <Verdict
       answer={
@@ -78,7 +79,7 @@ function Heading({ ensemble }: { readonly ensemble: EnsembleView | null }) {
           <strong>
             {t('failover.heading', { what: causeSentence(last, (id) => nameOfMember(ensemble, id), t) })}
           </strong>
-          {gapMs === null ? null : t('failover.lastGap', { took: formatTook(gapMs, t) })}
+          {took === null ? null : t('failover.lastGap', { took })}
         </>
       }
     />
@@ -105,7 +106,7 @@ function Records({ ensemble, id }: { readonly ensemble: EnsembleView; readonly i
   const cause = (each: FailoverSummary) => (
     <>
       {causeSentence(each, (member) => nameOfMember(ensemble, member), t)}
-      <p className="label">{gapText(each, t)}</p>
+      <p className="label">{gapText(each, ensemble, t)}</p>
     </>
   );
   return (
@@ -128,6 +129,7 @@ function Records({ ensemble, id }: { readonly ensemble: EnsembleView; readonly i
           { head: ft('column.cause'), cell: cause, fit: 'wrap' },
         ]}
       />
+      <UnobservedSpans standing={ensemble.standing} />
     </Pane>
   );
 }
@@ -135,9 +137,12 @@ function Records({ ensemble, id }: { readonly ensemble: EnsembleView; readonly i
 const linkTo = ({ id }: FailoverSummary) =>
   ({ to: '/c/$conn/failover/$id', params: { conn: here, id: String(id) } }) as const;
 
-function gapText(summary: FailoverSummary, t: Translate): string {
-  if (summary.gapMs !== null) return t('failover.gapShort', { took: formatTook(summary.gapMs, t) });
-  return t(summary.gapSinceMs === null ? 'failover.noGapShort' : 'failover.runs');
+function gapText(summary: FailoverSummary, { standing }: EnsembleView, t: Translate): string {
+  const took = outageText(summary, t);
+  if (took !== null) return t('failover.gapShort', { took });
+  return t(
+    summary.state === 'running' && standing.gapSinceMs !== null ? 'failover.runs' : 'failover.noGapShort',
+  );
 }
 
 function Record({ ensemble, id }: { readonly ensemble: EnsembleView; readonly id: number }) {

@@ -13,6 +13,7 @@ import { extentOf } from './diagram-shape.ts';
 import { useFailoverTexts } from './en.ts';
 import css from './failover.module.css';
 import { FailoverDiagram } from './failover-diagram.tsx';
+import { LaneFigures } from './lane-figures.tsx';
 import { phaseStep } from './phase-step.ts';
 import { recordingName, recordingText } from './recording-file.ts';
 import { SPEEDS, usePlayer } from './use-player.ts';
@@ -134,6 +135,7 @@ export function RecordPlayer({ view, search, onGo, others }: RecordPlayerProps) 
         </Button>
         <span className={`label ${css.keys}`}>{ft('keys')}</span>
       </div>
+      <LaneFigures view={view} />
       <MarkList view={view} marks={marks} current={at} onChoose={choose} />
     </>
   );

@@ -1,11 +1,11 @@
 import type { HealthView, UncheckedRule } from '@vivarium/contract';
 import { Check, CircleHelp, Hourglass } from 'lucide-react';
 import { Fragment } from 'react';
-import { WHITELIST_KEY } from '../../shared/four-letter/join-blind.ts';
 import { Copyable, useShortText } from '../../shared/health/finding-parts.tsx';
 import { formatTime } from '../../shared/i18n/format.ts';
 import { useLanguage } from '../../shared/i18n/language.ts';
 import { Pane } from '../../shared/ui/pane.tsx';
+import { SightLink } from '../../shared/ui/sight-link.tsx';
 import { useHealthTexts } from './en.ts';
 import css from './health.module.css';
 import { groupUnchecked } from './unchecked-groups.ts';
@@ -19,7 +19,7 @@ export function UncheckedPane({ rules }: { readonly rules: readonly UncheckedRul
   if (rules.length === 0) return null;
   return (
     <Pane title={ht('unchecked')} caption={rules.length}>
-      {groupUnchecked(rules).map(({ rules: group, setting }) => (
+      {groupUnchecked(rules).map(({ rules: group, isOnSettings, settings }) => (
         <div key={group[0]?.rule} className={css.group}>
           <ul className={css.checks}>
             {group.map(({ rule, title }) => (
@@ -32,13 +32,10 @@ export function UncheckedPane({ rules }: { readonly rules: readonly UncheckedRul
           {[...new Set(group.map(({ reason }) => local(reason)))].map((reason) => (
             <p key={reason}>{reason}</p>
           ))}
-          {setting?.split('\n').map((line) => (
+          {isOnSettings ? <SightLink /> : null}
+          {settings.map((line) => (
             <Fragment key={line}>
-              <p>
-                {ht(
-                  line.startsWith(WHITELIST_KEY) ? 'whitelist' : line.startsWith('--') ? 'flag' : 'setting',
-                )}
-              </p>
+              <p>{ht(line.startsWith('--') ? 'flag' : 'setting')}</p>
               <Copyable text={line} />
             </Fragment>
           ))}

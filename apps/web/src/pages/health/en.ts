@@ -42,7 +42,6 @@ export const en = {
   unchecked: 'Could not be checked',
   setting: 'This line in zoo.cfg allows it after a restart:',
   flag: 'Start Vivarium with this option to allow it:',
-  whitelist: 'This line in zoo.cfg allows it after a restart. Keep any other commands that you have listed.',
   pending: 'In progress',
   passed: 'Passed',
   'passed.none': 'No check has passed yet.',

@@ -1,28 +1,30 @@
 import type { UncheckedRule } from '@vivarium/contract';
-import { mergeLines, WHITELIST_KEY } from '../../shared/four-letter/join-blind.ts';
+
+/** Matches the remedies that Settings offers: the list of allowed commands, and the tap. */
+const ON_SETTINGS = /^(4lw\.commands\.whitelist=|<four_letter_word_allow_list>|--tap$)/;
 
 /** Checks that could not run, and that the same setting would allow or that have the same reason. */
 export interface UncheckedGroup {
   readonly rules: readonly UncheckedRule[];
-  readonly setting: string | null;
+  /** Whether Settings has a remedy. `settings` lists only the others. */
+  readonly isOnSettings: boolean;
+  readonly settings: readonly string[];
 }
 
-/**
- * Groups checks by their remedy; those that have a setting come first. All that need the whitelist share one line,
- * because a second line in zoo.cfg would override the first.
- */
+const settingsOf = ({ setting }: UncheckedRule): string[] => setting?.split('\n') ?? [];
+const isOnSettings = (rule: UncheckedRule): boolean =>
+  settingsOf(rule).some((line) => ON_SETTINGS.test(line));
+
+/** Groups checks by their remedy; those that have a setting come first. */
 export function groupUnchecked(rules: readonly UncheckedRule[]): UncheckedGroup[] {
   const groups = new Map<string, UncheckedRule[]>();
   for (const rule of rules.toSorted((a, b) => Number(a.setting === null) - Number(b.setting === null))) {
-    const key = rule.setting?.includes(WHITELIST_KEY) ? WHITELIST_KEY : (rule.setting ?? rule.reason.en);
+    const key = isOnSettings(rule) ? 'Settings' : (rule.setting ?? rule.reason.en);
     groups.set(key, [...(groups.get(key) ?? []), rule]);
   }
-  return [...groups.values()].map((each) => ({ rules: each, setting: settingOf(each) }));
-}
-
-function settingOf(rules: readonly UncheckedRule[]): string | null {
-  const lines = [...new Set(rules.flatMap(({ setting }) => setting?.split('\n') ?? []))];
-  const whitelists = lines.filter((line) => line.startsWith(WHITELIST_KEY));
-  const others = lines.filter((line) => !whitelists.includes(line));
-  return [...(whitelists.length === 0 ? [] : [whitelists.reduce(mergeLines)]), ...others].join('\n') || null;
+  return [...groups.values()].map((each) => ({
+    rules: each,
+    isOnSettings: each.some(isOnSettings),
+    settings: [...new Set(each.flatMap(settingsOf))].filter((line) => !ON_SETTINGS.test(line)),
+  }));
 }

@@ -40,7 +40,6 @@ export const zh: Record<keyof typeof en, Message> = {
   unchecked: '无法检查',
   setting: '在 zoo.cfg 中写入这一行并重启后即可检查：',
   flag: '用以下参数启动 Vivarium 即可检查：',
-  whitelist: '在 zoo.cfg 中写入这一行并重启后即可检查。请保留已列出的其他命令。',
   pending: '进行中',
   passed: '已通过',
   'passed.none': '还没有检查通过。',

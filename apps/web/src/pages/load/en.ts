@@ -56,8 +56,7 @@ export const en = {
   'writers.rest': ({ n }) => many(n, 'other row', 'other rows'),
   'writers.source': 'From the tap. ZooKeeper logs no path for a failed write.',
   'writers.none': 'No client wrote during the last measurement.',
-  'writers.needs':
-    'Needs the tap, which is not running. Start Vivarium with --tap; Settings shows its state.',
+  'writers.needs': 'Needs the tap, which is not running.',
   'writers.waiting': 'Rates appear 10 s after the tap is in sync with the leader.',
   'writers.open': 'Show in Activity',
   'paths.title': 'Reads and writes by top-level path',

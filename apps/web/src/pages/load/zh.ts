@@ -55,7 +55,7 @@ export const zh: Record<keyof typeof en, Message> = {
   'writers.rest': ({ n }) => `其他 ${count(n)} 行`,
   'writers.source': '来自 tap。ZooKeeper 只记录失败写入的会话和错误，不记录路径。',
   'writers.none': '上一次测量期间没有客户端写入。',
-  'writers.needs': '需要 tap，但它未运行。请用 --tap 启动 Vivarium；其状态见“设置”。',
+  'writers.needs': '需要 tap，但它未运行。',
   'writers.waiting': 'tap 与 leader 同步 10 秒后显示速率。',
   'writers.open': '在活动中查看',
   'paths.title': '各顶层路径的读写',

@@ -45,7 +45,7 @@ export const en = {
   'tree.sort.newest': 'Newest created first',
   'tree.sort.oldest': 'Oldest created first',
   'tree.sort.changed': 'Recently changed first',
-  'tree.unsorted': 'Sorted by name. Sorting by time needs Vivarium to be started with --tap.',
+  'tree.unsorted': 'Sorted by name. Sorting by time needs the tap.',
   'tree.above': ({ n }) => `${many(n, 'new node', 'new nodes')} further up`,
   'tree.keys':
     'Arrow keys: select. Enter: edit. Insert: create. F2: rename. Del: delete. Ctrl Z: undo. Shift F10: menu. Slash (/): filter.',
@@ -223,8 +223,7 @@ export const en = {
   'quota.set': 'Quota saved',
   'quota.gone': 'Quota removed',
   'history.reading': 'Reading the history…',
-  'history.none':
-    'No history yet. Vivarium records changes only while it is connected as a ZooKeeper observer. Start it with --tap for that.',
+  'history.none': 'No history yet. Vivarium records changes only while the tap is on.',
   'history.from': ({ zxid }) => `The history starts at zxid ${zxid}.`,
   'history.more': 'Older versions are not listed.',
   'history.created': 'created',

@@ -8,6 +8,7 @@ import { useTree } from '../../shared/stores/tree-context.ts';
 import { AgedNote } from '../../shared/ui/aged-note.tsx';
 import { Button } from '../../shared/ui/button.tsx';
 import { Pane } from '../../shared/ui/pane.tsx';
+import { SightLink } from '../../shared/ui/sight-link.tsx';
 import { useIsPhone } from '../../shared/ui/use-is-phone.ts';
 import { SORTS, type Sort } from '../../shared/url/tree-search.ts';
 import { usePlace } from '../../shared/url/use-place.ts';
@@ -99,7 +100,11 @@ export function TreePane({ onAct }: TreePaneProps) {
       }
     >
       <AgedNote readAtMs={readAtMs} />
-      {isUnsorted ? <p className={css.unsorted}>{nt('tree.unsorted')}</p> : null}
+      {isUnsorted ? (
+        <p className={css.unsorted}>
+          {nt('tree.unsorted')} <SightLink />
+        </p>
+      ) : null}
       <div className={`label ${css.columns}`} aria-hidden="true">
         <span>{nt('column.name')}</span>
         <span>{nt('column.children')}</span>

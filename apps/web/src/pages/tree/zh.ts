@@ -43,7 +43,7 @@ export const zh: Record<keyof typeof en, Message> = {
   'tree.sort.newest': '最新创建在前',
   'tree.sort.oldest': '最早创建在前',
   'tree.sort.changed': '最近改动在前',
-  'tree.unsorted': '当前按名称排序。要按时间排序，启动 Vivarium 时须加上 --tap。',
+  'tree.unsorted': '当前按名称排序。按时间排序需要 tap。',
   'tree.above': ({ n }) => `上方新增 ${count(n)} 个节点`,
   'tree.keys':
     '方向键选择节点，Enter 编辑，Insert 新建，F2 重命名，Del 删除，Ctrl Z 撤销，Shift F10 菜单，/ 筛选',
@@ -210,7 +210,7 @@ export const zh: Record<keyof typeof en, Message> = {
   'quota.set': '已设置配额',
   'quota.gone': '已移除配额',
   'history.reading': '正在读取历史…',
-  'history.none': '暂无历史。Vivarium 只在以 observer 身份连接期间记录更改，启动时加上 --tap 即可。',
+  'history.none': '暂无历史。Vivarium 只在 tap 开启期间记录更改。',
   'history.from': ({ zxid }) => `历史从 zxid ${zxid} 开始。`,
   'history.more': '更早的版本未列出。',
   'history.created': '创建',

@@ -21,8 +21,8 @@ export const en = {
     `The tap is ${seconds} s behind the leader, so the newest writes are not listed yet. Until it catches up, Vivarium reads the tree from the members.`,
   'state.failed': 'failed',
   'off.member-feed': 'Only members that Vivarium has started report their events directly.',
-  'off.election-probe': 'Start Vivarium with --probe to see votes and states during elections.',
-  'off.observer-tap': 'Start Vivarium with --tap to see every transaction.',
+  'off.election-probe': 'The probe is switched off.',
+  'off.observer-tap': 'The tap is switched off.',
   'off.alone': 'Off because a standalone server has no election port or quorum port to connect to.',
   'off.sslQuorum':
     'The members use TLS among themselves (sslQuorum), which this data source does not support.',
@@ -99,6 +99,25 @@ export const en = {
   'column.source': 'Data source',
   'column.state': 'State',
   'column.gives': 'Provides',
+  'column.missing': 'Not seen',
+  'column.change': 'What would help',
+  sight: 'What this connection cannot see',
+  'sight.none': 'Nothing is known to be missing.',
+  'sight.members': 'Modes and figures of members',
+  'sight.members.which': ({ names }) => `Not observed: ${names}.`,
+  'sight.members.check':
+    'Check the network, VPN or tunnel of this machine, and whether these members run. Vivarium keeps trying.',
+  'sight.members.add':
+    'Vivarium knows no address at which it can reach them. Add one for each to this connection, such as a forwarded port, or connect through a SOCKS proxy.',
+  'sight.commands': 'Answers to four-letter commands',
+  'sight.commands.which': ({ words, names }) =>
+    `Clients, Metrics and Health use them. Last refused by ${names}: ${words}.`,
+  'sight.commands.allow': ({ where }) =>
+    `Set this in ${where} of each member, and keep any other commands that you have listed. Then restart the members one by one, the leader last.`,
+  'sight.observer-tap': 'Single transactions',
+  'sight.observer-tap.which': 'Who wrote what, and the tree as it was earlier.',
+  'sight.election-probe': 'Votes',
+  'sight.election-probe.which': 'Who voted for whom in an election.',
 } satisfies Catalogue;
 
 export const useConnectionTexts = createTexts(en, async () => (await import('./zh.ts')).zh);

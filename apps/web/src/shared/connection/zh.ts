@@ -21,8 +21,8 @@ export const zh: Record<keyof typeof en, Message> = {
     `observer 订阅落后 leader ${seconds} 秒，最新的写入尚未列出。追上之前，Vivarium 改从成员读取节点树。`,
   'state.failed': '失败',
   'off.member-feed': '只有由 Vivarium 启动的成员才会直接上报事件。',
-  'off.election-probe': '启动 Vivarium 时加上 --probe，即可看到选举期间的投票与状态。',
-  'off.observer-tap': '启动 Vivarium 时加上 --tap，即可看到每个事务。',
+  'off.election-probe': 'probe 未开启。',
+  'off.observer-tap': 'tap 未开启。',
   'off.alone': '单机模式的服务器没有选举端口和 quorum 端口，因此不启用。',
   'off.sslQuorum': '成员之间使用 TLS（sslQuorum），此数据来源不支持 TLS。',
   'off.chroot': '此连接设有 chroot，因此不启用：Vivarium 作为 observer 会看到整棵树。',
@@ -94,4 +94,22 @@ export const zh: Record<keyof typeof en, Message> = {
   'column.source': '数据来源',
   'column.state': '状态',
   'column.gives': '提供的信息',
+  'column.missing': '看不到的内容',
+  'column.change': '解决办法',
+  sight: '此连接看不到的内容',
+  'sight.none': '目前没有发现缺失的内容。',
+  'sight.members': '成员的模式和数据',
+  'sight.members.which': ({ names }) => `未观测：${names}。`,
+  'sight.members.check': '请检查本机的网络、VPN 或隧道，以及这些成员是否在运行。Vivarium 会持续重试。',
+  'sight.members.add':
+    'Vivarium 没有能连接到这些成员的地址。请在此连接中为每个成员添加一个地址（例如转发的端口），或通过 SOCKS 代理连接。',
+  'sight.commands': '四字命令的应答',
+  'sight.commands.which': ({ words, names }) =>
+    `客户端、指标和健康检查会用到它们。${names} 最近拒绝了：${words}。`,
+  'sight.commands.allow': ({ where }) =>
+    `在每个成员的 ${where} 中写入以下配置，并保留已列出的其他命令。然后逐个重启成员，最后重启 leader。`,
+  'sight.observer-tap': '逐条事务',
+  'sight.observer-tap.which': '谁写入了什么，以及节点树的历史状态。',
+  'sight.election-probe': '选票',
+  'sight.election-probe.which': '选举中谁投票给了谁。',
 };

@@ -1,14 +1,18 @@
 import type { FailoverSummary } from '@vivarium/contract';
-import { formatTook } from '../i18n/format.ts';
-import { type Translate, useTranslate } from '../i18n/language.ts';
+import { isElection } from '@vivarium/timeline';
+import { formatTime, formatTook } from '../i18n/format.ts';
+import { type Translate, useLanguage, useTranslate } from '../i18n/language.ts';
 import { useStore } from '../store.ts';
 import { live } from '../stores/live.ts';
 import { useTickMs } from '../stores/tick.ts';
-import { Figures } from '../ui/facts.tsx';
+import { Fact, Figures } from '../ui/facts.tsx';
 import { formatMs, type NameOf } from './mark-sentence.ts';
+import { outageText } from './outage-text.ts';
 
 /** Describes what started the election and who won it. */
 export function causeSentence(summary: FailoverSummary, nameOf: NameOf, t: Translate): string {
+  if (summary.isUnobserved)
+    return t('cause.unobserved', { leader: summary.toLeader === null ? '' : nameOf(summary.toLeader) });
   const name = summary.cause.member === null ? '' : nameOf(summary.cause.member);
   const took = formatTook(summary.suspendedMs ?? 0, t);
   const isUnseen = summary.cause.kind === 'leaderLost' && summary.cause.member === null;
@@ -16,6 +20,7 @@ export function causeSentence(summary: FailoverSummary, nameOf: NameOf, t: Trans
   const wasInterrupted = summary.suspendedMs !== undefined && summary.cause.kind !== 'suspended';
   const began = wasInterrupted ? t('cause.meanwhile', { began: cause, took }) : cause;
   if (summary.toLeader === null) return began;
+  if (summary.state === 'ended' && !isElection(summary)) return t('cause.stalled', { began });
   if (summary.toLeader === summary.cause.member && summary.cause.kind !== 'started')
     return t('cause.again', { began });
   return t('cause.then', { began, leader: nameOf(summary.toLeader) });
@@ -24,16 +29,24 @@ export function causeSentence(summary: FailoverSummary, nameOf: NameOf, t: Trans
 /** Shows how long the election took and how long writes were unavailable. */
 export function FailoverNumbers({ summary }: { readonly summary: FailoverSummary }) {
   const t = useTranslate();
+  const language = useLanguage();
   // The first election after the ensemble starts does not interrupt any writes.
   const showsGap = summary.cause.kind !== 'started' || summary.gapMs !== null || summary.gapSinceMs !== null;
   return (
     <Figures data-testid="failover-numbers" data-id={summary.id} data-state={summary.state}>
-      <div>
-        <dt>{t('failover.election')}</dt>
-        <dd className="mono" data-testid="election-ms" data-ms={summary.electionMs ?? ''}>
-          {summary.electionMs === null ? '—' : formatTook(summary.electionMs, t)}
-        </dd>
-      </div>
+      {summary.isUnobserved && summary.endedAtMs !== null ? (
+        <Fact name={t('failover.between')}>
+          {formatTime(summary.startedAtMs, language)} – {formatTime(summary.endedAtMs, language)}
+        </Fact>
+      ) : null}
+      {summary.electionMs === null && summary.state === 'ended' ? null : (
+        <div>
+          <dt>{t('failover.election')}</dt>
+          <dd className="mono" data-testid="election-ms" data-ms={summary.electionMs ?? ''}>
+            {summary.electionMs === null ? '—' : formatTook(summary.electionMs, t)}
+          </dd>
+        </div>
+      )}
       {showsGap ? (
         <div>
           <dt>{t('failover.gap')}</dt>
@@ -54,9 +67,11 @@ export function FailoverNumbers({ summary }: { readonly summary: FailoverSummary
 function Gap({ summary }: { readonly summary: FailoverSummary }) {
   const t = useTranslate();
   const skewMs = useStore(live, (now) => now.skewMs);
-  const isOpen = summary.gapMs === null && summary.gapSinceMs !== null;
+  const isBlocked = useStore(live, (now) => (now.ensemble?.standing.gapSinceMs ?? null) !== null);
+  const took = outageText(summary, t);
+  const isOpen = took === null && summary.state === 'running' && isBlocked;
   const nowMs = useTickMs(isOpen);
-  if (summary.gapMs !== null) return formatTook(summary.gapMs, t);
-  if (summary.gapSinceMs === null) return t('failover.noGap');
+  if (took !== null) return took;
+  if (!isOpen || summary.gapSinceMs === null) return t('failover.noGap');
   return t('failover.gapRuns', { took: formatTook(Math.max(0, nowMs + skewMs - summary.gapSinceMs), t) });
 }

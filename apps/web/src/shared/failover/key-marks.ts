@@ -18,8 +18,14 @@ const KEY_KINDS: readonly FailoverMark['kind'][] = [
 /** Returns the important events, oldest first. A received vote counts only if it changed the receiver's own vote. */
 export function keyMarks(view: FailoverView): FailoverMark[] {
   return inOrder(view.marks).filter(
-    (mark) => KEY_KINDS.includes(mark.kind) || (mark.kind === 'voteReceived' && mark.won),
+    (mark) =>
+      KEY_KINDS.includes(mark.kind) || (mark.kind === 'voteReceived' && mark.won) || isPolledEnd(mark),
   );
+}
+
+/** Polls see no votes, so the end of a member's role is their only sign that it has joined the election. */
+function isPolledEnd({ kind, means }: FailoverMark): boolean {
+  return kind === 'roleEnded' && means === 'status-poll';
 }
 
 export function inOrder(marks: readonly FailoverMark[]): FailoverMark[] {

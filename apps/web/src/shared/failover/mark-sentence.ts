@@ -74,7 +74,9 @@ export function markSentence(mark: FailoverMark, name: NameOf, t: Translate, exp
     case 'serving':
       return t('mark.serving', { member, mode: mark.mode });
     case 'roleEnded':
-      return t('mark.roleEnded', { member, cause: explain(mark) });
+      return mark.means === 'status-poll'
+        ? t(mark.reason.code === 'notServing' ? 'mark.notServing' : 'mark.silent', { member })
+        : t('mark.roleEnded', { member, cause: explain(mark) });
     case 'thread':
       return t(THREADS.get(mark.state) ?? 'mark.thread', { member, state: mark.state });
     case 'link':
@@ -131,6 +133,8 @@ export function markGlyph(mark: FailoverMark, view: FailoverView): GlyphKind {
       return mark.mode === 'leader' || mark.mode === 'observer' ? mark.mode : 'follower';
     case 'thread':
       return mark.state === 'killed' ? 'down' : mark.state === 'paused' ? 'paused' : 'looking';
+    case 'roleEnded':
+      return mark.reason.code === 'notServing' ? 'looking' : 'unreachable';
     case 'gapClosed':
     case 'sessionBack':
       return 'standalone';

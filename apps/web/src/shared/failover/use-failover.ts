@@ -27,7 +27,10 @@ export function useFailover(id: number | null) {
       clearTimeout(waiting);
     };
   }, [queries, id]);
-  const stamp = summary === undefined ? '' : `${summary.state} ${summary.gapMs} ${summary.electionMs}`;
+  const stamp =
+    summary === undefined
+      ? ''
+      : `${summary.state} ${summary.gapMs} ${summary.electionMs} ${summary.toLeader} ${summary.membersWithFigures}`;
   // biome-ignore lint/correctness/useExhaustiveDependencies: a changed summary means that the record has changed.
   useEffect(() => {
     if (id !== null) void invalidateFailover(queries, id);

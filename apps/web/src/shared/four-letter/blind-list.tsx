@@ -1,18 +1,17 @@
 import type { BlindSpot } from '@vivarium/contract';
-import { Copy, TriangleAlert } from 'lucide-react';
-import { useExplain, useTranslate } from '../i18n/language.ts';
-import { useMemberName } from '../stores/member-names.ts';
-import { Button } from '../ui/button.tsx';
-import { copyText } from '../ui/copy.ts';
-import { say } from '../ui/toast.ts';
+import { TriangleAlert } from 'lucide-react';
+import { useExplain } from '../i18n/language.ts';
+import { useMemberName, useShorten } from '../stores/member-names.ts';
+import { SightLink } from '../ui/sight-link.tsx';
 import css from './blind-list.module.css';
 import { useWordTexts } from './en.ts';
 import { joinBlind } from './join-blind.ts';
 
-/** Lists the four-letter commands that members did not answer, and the configuration line that would allow them. */
+/** Lists the four-letter commands that members did not answer. */
 export function BlindList({ blind }: { readonly blind: readonly BlindSpot[] }) {
   const wt = useWordTexts();
   const explain = useExplain();
+  const shorten = useShorten();
   const nameOf = useMemberName();
   if (blind.length === 0) return null;
   const sentenceOf = (code: string, facts: { member: string; word: string; cause: string }): string => {
@@ -22,37 +21,24 @@ export function BlindList({ blind }: { readonly blind: readonly BlindSpot[] }) {
   };
   return (
     <ul className={css.blind} aria-label={wt('blind')} data-testid="blind">
-      {joinBlind(blind).map(({ words, cause, reason, line, ids }) => {
+      {joinBlind(blind).map(({ words, cause, reason, isBlocked, ids }) => {
         const member = ids.map(nameOf).join(', ');
         const word = words.join(', ');
         return (
-          <li key={`${word} ${line} ${cause}`}>
+          <li key={`${word} ${member} ${cause}`}>
             <TriangleAlert size={15} strokeWidth={1.75} aria-hidden="true" />
-            {line === null ? (
-              <span>{sentenceOf(reason.code, { member, word, cause: explain({ cause, reason }) })}</span>
+            {isBlocked ? (
+              <span>
+                {wt('refused', { member, word })} <SightLink />
+              </span>
             ) : (
-              <>
-                <span>{wt(line.startsWith('<') ? 'refusedByKeeper' : 'refused', { member, word })}</span>
-                <CopyLine line={line} />
-              </>
+              <span>
+                {sentenceOf(reason.code, { member, word, cause: shorten(explain({ cause, reason })) })}
+              </span>
             )}
           </li>
         );
       })}
     </ul>
-  );
-}
-
-function CopyLine({ line }: { readonly line: string }) {
-  const t = useTranslate();
-  const wt = useWordTexts();
-  const copy = async () => say((await copyText(line)) ? wt('copied') : t('path.copyFailed'));
-  return (
-    <span className={css.line}>
-      <code className="mono">{line}</code>
-      <Button look="quiet" aria-label={wt('copyLine')} title={wt('copyLine')} onClick={() => void copy()}>
-        <Copy size={13} strokeWidth={1.75} aria-hidden="true" />
-      </Button>
-    </span>
   );
 }

@@ -20,11 +20,7 @@ export const en = {
   readAt: ({ age }) => `read ${age}`,
   notParsed: 'This answer is plain text.',
   filter: 'Filter names',
-  copyLine: 'Copy this setting',
-  copied: 'Copied',
-  refused: ({ member, word }) => `${member} blocks ${word}. To allow it, set this in zoo.cfg:`,
-  refusedByKeeper: ({ member, word }) =>
-    `${member} blocks ${word}. To allow it, set this in <keeper_server>:`,
+  refused: ({ member, word }) => `Blocked on ${member}: ${word}.`,
   byAdminServer: ({ word, url }) =>
     `${word} is not allowed as a four-letter command. This answer is from the AdminServer at ${url}`,
   silent: ({ member, word, cause }) => `${member} did not answer ${word}: ${cause}`,

@@ -78,6 +78,7 @@ export const en = {
 
   'version.newer': 'A newer version of the dashboard is available.',
   'part.fault': 'This part of the page could not be loaded. Reload the page to try again.',
+  'sight.link': 'How to see more',
 
   'verdict.connecting': 'Connecting to the members…',
   'verdict.standalone': 'Standalone server, running.',
@@ -242,9 +243,7 @@ export const en = {
 
   'failover.title': 'Failover',
   'failover.last': 'Last failover',
-  'failover.none': 'No election since Vivarium connected.',
-  'failover.noneNext':
-    'The next election is recorded here: who voted for whom, how each member caught up, which sessions came back, and how long writes were unavailable.',
+  'failover.none': 'No election seen since Vivarium connected.',
   'failover.noneShort': 'None yet.',
   'failover.open': 'Open details',
   'failover.records': 'Elections',
@@ -257,6 +256,9 @@ export const en = {
   'failover.gapShort': ({ took }) => `${took} write outage`,
   'failover.runs': 'writes still unavailable',
   'failover.gapRuns': ({ took }) => `${took} so far`,
+  'failover.gapRange': ({ min, max }) => `${min} to ${max}`,
+  'failover.gapAtMost': ({ max }) => `at most ${max}`,
+  'failover.between': 'Elected between',
   'failover.by.canary': ({ ms }) => `measured by test writes, ± ${ms} ms`,
   'failover.by.commit': ({ ms }) => `estimated from the times of commits, ± ${ms} ms`,
   'failover.by.tap': ({ ms }) => `estimated from what Vivarium received as a ZooKeeper observer, ± ${ms} ms`,
@@ -283,6 +285,9 @@ export const en = {
   'cause.unseen': 'A leader that was not seen was lost',
   'cause.leaderLost': ({ name }) => `${name} stopped answering`,
   'cause.again': ({ began }) => `${began}, and was elected again`,
+  'cause.stalled': ({ began }) => `${began}, but nobody was elected`,
+  'cause.unobserved': ({ leader }) =>
+    `${leader || 'A leader'} was elected while the ensemble was not observed`,
   'cause.handedOver': ({ name }) => `${name} handed over leadership`,
   'cause.suspended': ({ took }) => `Vivarium did not run for ${took}`,
   'cause.meanwhile': ({ began, took }) => `${began} (Vivarium then did not run for ${took})`,
@@ -317,6 +322,8 @@ export const en = {
   'mark.established': ({ member, epoch }) => `the new epoch ${epoch} is established on ${member}`,
   'mark.serving': ({ member, mode }) => `${member} begins serving, Mode: ${mode}`,
   'mark.roleEnded': ({ member, cause }) => `${member} gives up its role: ${cause}`,
+  'mark.notServing': ({ member }) => `${member} stops serving`,
+  'mark.silent': ({ member }) => `${member} stops answering`,
   'mark.thread': ({ member, state }) => `${member} changes its state to ${state}`,
   'mark.thread.starting': ({ member }) => `${member} starts`,
   'mark.thread.running': ({ member }) => `${member} is running`,

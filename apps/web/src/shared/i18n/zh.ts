@@ -76,6 +76,7 @@ export const zh = {
 
   'version.newer': '仪表盘有新版本可用。',
   'part.fault': '无法加载页面的这一部分。请重新加载页面后再试。',
+  'sight.link': '如何看到更多',
 
   'verdict.connecting': '正在连接成员…',
   'verdict.standalone': '单机服务器，正在运行。',
@@ -234,9 +235,7 @@ export const zh = {
 
   'failover.title': '故障切换',
   'failover.last': '最近一次切换',
-  'failover.none': 'Vivarium 连接以来没有发生选举。',
-  'failover.noneNext':
-    '下一次选举会记录在这里：谁投了谁的票、各成员如何同步、哪些会话恢复，以及写入中断了多久。',
+  'failover.none': 'Vivarium 连接以来没有观测到选举。',
   'failover.noneShort': '暂无。',
   'failover.open': '打开详情',
   'failover.records': '选举记录',
@@ -249,6 +248,9 @@ export const zh = {
   'failover.gapShort': ({ took }) => `写入中断 ${took}`,
   'failover.runs': '写入仍然中断',
   'failover.gapRuns': ({ took }) => `已持续 ${took}`,
+  'failover.gapRange': ({ min, max }) => `${min} 至 ${max}`,
+  'failover.gapAtMost': ({ max }) => `最多 ${max}`,
+  'failover.between': '选举时间范围',
   'failover.by.canary': ({ ms }) => `由 Vivarium 的探测会话测得，± ${ms} ms`,
   'failover.by.commit': ({ ms }) => `根据提交时间估算，± ${ms} ms`,
   'failover.by.tap': ({ ms }) => `根据 observer 订阅的数据估算，± ${ms} ms`,
@@ -275,6 +277,9 @@ export const zh = {
   'cause.unseen': '未观测到的 leader 已失效',
   'cause.leaderLost': ({ name }) => `${name} 失去响应`,
   'cause.again': ({ began }) => `${began}，随后再次当选 leader`,
+  'cause.stalled': ({ began }) => `${began}，但没有发生选举`,
+  'cause.unobserved': ({ leader }) =>
+    leader ? `${leader} 在集群未观测期间当选` : '集群未观测期间发生了选举',
   'cause.handedOver': ({ name }) => `${name} 移交了 leader 角色`,
   'cause.suspended': ({ took }) => `Vivarium 停止运行了 ${took}`,
   'cause.meanwhile': ({ began, took }) => `${began}（随后 Vivarium 停止运行了 ${took}）`,
@@ -305,6 +310,8 @@ export const zh = {
   'mark.established': ({ member, epoch }) => `新的 epoch ${epoch} 已在 ${member} 上确立`,
   'mark.serving': ({ member, mode }) => `${member} 开始服务，Mode: ${mode}`,
   'mark.roleEnded': ({ member, cause }) => `${member} 放弃角色：${cause}`,
+  'mark.notServing': ({ member }) => `${member} 停止服务`,
+  'mark.silent': ({ member }) => `${member} 停止应答`,
   'mark.thread': ({ member, state }) => `${member} 的状态变为 ${state}`,
   'mark.thread.starting': ({ member }) => `${member} 启动`,
   'mark.thread.running': ({ member }) => `${member} 开始运行`,

@@ -1,28 +1,27 @@
 import { useTranslate } from '../i18n/language.ts';
 import { useStore } from '../store.ts';
 import { live } from '../stores/live.ts';
-import { isUnobserved } from './appearance.ts';
+import { SightLink } from '../ui/sight-link.tsx';
+import { isUnobserved, nameOfMember } from './appearance.ts';
 import { useUnobservedTexts } from './unobserved-en.ts';
 import css from './unobserved-note.module.css';
 
-/** Names the configured members that Vivarium does not observe, and says how to add them. */
+/** Names the configured members that Vivarium does not observe, and says what the leader knows of them. */
 export function UnobservedNote() {
   const t = useTranslate();
   const ut = useUnobservedTexts();
-  const members = useStore(live, (now) => now.ensemble?.members) ?? [];
-  const names = members.filter(isUnobserved).map(({ name }) => name);
+  const ensemble = useStore(live, (now) => now.ensemble);
+  if (ensemble === null) return null;
+  const { members, standing } = ensemble;
+  const names = members.filter(isUnobserved).map(({ id }) => nameOfMember(ensemble, id));
   if (names.length === 0) return null;
-  const addresses = members.filter(({ server }) => server !== null).map(({ address }) => address);
+  const { verdict, leader } = standing;
+  const n = members.find(({ id }) => id === leader)?.figures?.followersInSync;
   return (
-    <div className={css.note} data-testid="unobserved">
-      <p>
-        <strong>{ut('which', { names: names.join(t('between.items')) })}</strong> {ut('how')}
-      </p>
-      {addresses.includes('') ? null : (
-        <p>
-          {ut('example')} <code className="mono">{addresses.join(',')}</code>
-        </p>
-      )}
-    </div>
+    <p className={css.note} data-testid="unobserved">
+      <strong>{ut('which', { names: names.join(t('between.items')) })}</strong>{' '}
+      {verdict.kind === 'led' && n !== undefined ? ut('inSync', { n, all: verdict.voters - 1 }) : null}{' '}
+      <SightLink />
+    </p>
   );
 }

@@ -10,6 +10,7 @@ import { useStore } from '../store.ts';
 import { useNowMs } from '../stores/clock.ts';
 import { live } from '../stores/live.ts';
 import { Button } from '../ui/button.tsx';
+import { SightLink } from '../ui/sight-link.tsx';
 import { useTravel } from '../url/moment-search.ts';
 import type { PastMoment } from '../url/past-moment.ts';
 import { here } from '../wire/address.ts';
@@ -188,6 +189,7 @@ export function NoTapBand({ onLive }: { readonly onLive: () => void }) {
   const t = usePastTexts();
   return (
     <Band title={t('noTap.title')} caption={t('noTap.why')} onLive={onLive}>
+      <SightLink />
       <Link to="/c/$conn/audit" params={{ conn: here }} className={css.link}>
         {t('noTap.audit')}
       </Link>

@@ -29,7 +29,7 @@ export const en = {
   'gap.why': 'The transactions of that time are missing from Vivarium’s history.',
   'noTap.title': 'Past states are not recorded',
   'noTap.why':
-    'You see the live tree. To record its past, Vivarium must connect as a ZooKeeper observer (--tap). The Audit page lists changes made through Vivarium.',
+    'You see the live tree. Recording its past needs the tap. The Audit page lists changes made through Vivarium.',
   'noTap.audit': 'Open Audit',
   fuzzy: 'not exact: a snapshot was being written, so the tree has some later changes',
   'live@files': 'Back to the last state',

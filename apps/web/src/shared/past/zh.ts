@@ -28,8 +28,7 @@ export const zh: Record<keyof typeof en, Message> = {
   'gap.title': '那一时刻 Vivarium 没有在记录',
   'gap.why': 'Vivarium 的历史中缺少当时的事务。',
   'noTap.title': '未记录历史状态',
-  'noTap.why':
-    '当前显示的是实时节点树。要记录历史状态，Vivarium 须以 ZooKeeper observer 身份连接（--tap）。通过 Vivarium 所做的更改见“审计”页。',
+  'noTap.why': '当前显示的是实时节点树。记录历史状态需要 tap。通过 Vivarium 所做的更改见“审计”页。',
   'noTap.audit': '打开审计',
   fuzzy: '并非精确状态：当时正在写快照，树中含有部分之后的修改',
   'live@files': '回到最后状态',

@@ -10,14 +10,14 @@ const refused = (member: number, word: string) => ({
 });
 
 describe('commands that members refused', () => {
-  it('are joined into one zoo.cfg line for all commands of the same members', () => {
+  it('are joined into one sentence for all commands of the same members', () => {
     const blind = [refused(1, 'cons'), refused(2, 'cons'), refused(1, 'dump'), refused(2, 'dump')];
     expect(joinBlind(blind)).toEqual([
       {
         words: ['cons', 'dump'],
         ids: [1, 2],
         ...because({ code: 'quoted', text: 'not in the whitelist' }),
-        line: '4lw.commands.whitelist=srvr, cons, dump',
+        isBlocked: true,
       },
     ]);
   });
@@ -30,7 +30,7 @@ describe('commands that members refused', () => {
       [['dump'], [2]],
       [['cons'], [3]],
     ]);
-    expect(joined[2]?.line).toBeNull();
+    expect(joined[2]?.isBlocked).toBe(false);
   });
 
   it('have one cause for a member that answered none of them', () => {

@@ -10,7 +10,7 @@ export const en = {
   loading: 'Reading the children…',
   reading: ({ done, total }) => `Reading the children: ${count(done)} of ${count(total)}`,
   unread: ({ n }) =>
-    `The table must read each of the ${count(n)} children from the ensemble. With --tap, it reads none.`,
+    `The table must read each of the ${count(n)} children from the ensemble. With the tap, it reads none.`,
   readAll: ({ n }) => `Read ${count(n)} children`,
   tooMany: ({ n, most }) =>
     `This znode has ${count(n)} children; the table holds at most ${count(most)}. Use Search, or clean up by rule.`,
@@ -26,7 +26,7 @@ export const en = {
   undated: ({ n }) =>
     `Left out: ${many(n, 'child', 'children')} whose own children changed at an unknown time.`,
   unsearched: ({ n }) =>
-    `Not searched: ${many(n, 'value', 'values')} (masked, unreadable, or too large without --tap).`,
+    `Not searched: ${many(n, 'value', 'values')} (masked, unreadable, or too large without the tap).`,
   'filter.label': 'Find children',
   'filter.text': 'Name or value',
   'filter.hint':

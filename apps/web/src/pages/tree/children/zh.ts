@@ -7,7 +7,7 @@ export const zh: Record<keyof typeof en, Message> = {
   ...SPAN_ZH,
   loading: '正在读取子节点…',
   reading: ({ done, total }) => `正在读取子节点：${count(done)} / ${count(total)}`,
-  unread: ({ n }) => `表格需要从集群读取全部 ${count(n)} 个子节点。使用 --tap 则无需读取。`,
+  unread: ({ n }) => `表格需要从集群读取全部 ${count(n)} 个子节点。使用 tap 则无需读取。`,
   readAll: ({ n }) => `读取 ${count(n)} 个子节点`,
   tooMany: ({ n, most }) =>
     `此节点有 ${count(n)} 个子节点，而表格最多容纳 ${count(most)} 个。请使用搜索，或按规则清理。`,
@@ -21,7 +21,7 @@ export const zh: Record<keyof typeof en, Message> = {
   noMatch: ({ n }) => `${count(n)} 个子节点均不匹配。`,
   clearFilters: '清除筛选条件',
   undated: ({ n }) => `未列出 ${count(n)} 个子节点：其下级的变更时间未知。`,
-  unsearched: ({ n }) => `未搜索 ${count(n)} 个值（已隐藏、无权读取，或未使用 --tap 时过大）。`,
+  unsearched: ({ n }) => `未搜索 ${count(n)} 个值（已隐藏、无权读取，或未使用 tap 时过大）。`,
   'filter.label': '查找子节点',
   'filter.text': '名称或值',
   'filter.hint': '输入名称或值的一部分，或用通配符匹配完整内容：* 代表任意文本，? 代表一个字符',

@@ -9,6 +9,7 @@ import { drafts } from '../../../shared/stores/drafts.ts';
 import { useWriteBlock } from '../../../shared/stores/write-block.ts';
 import { Button } from '../../../shared/ui/button.tsx';
 import { FaultNote } from '../../../shared/ui/fault-note.tsx';
+import { SightLink } from '../../../shared/ui/sight-link.tsx';
 import { usePlace } from '../../../shared/url/use-place.ts';
 import { bytesOfBase64 } from '../../../shared/wire/bytes.ts';
 import { faultOf } from '../../../shared/wire/fault.ts';
@@ -52,7 +53,13 @@ export function HistoryPart({ node, canWrite }: HistoryPartProps) {
     <section className={css.scroll} tabIndex={0} aria-label={nt('tab.history')} data-testid="history">
       <div className={css.sheet}>
         <p className={css.soft}>
-          {keptFrom === null ? nt('history.none') : nt('history.from', { zxid: keptFrom })}
+          {keptFrom === null ? (
+            <>
+              {nt('history.none')} <SightLink />
+            </>
+          ) : (
+            nt('history.from', { zxid: keptFrom })
+          )}
           {more ? ` ${nt('history.more')}` : ''}
         </p>
         <ol className={css.versions}>

@@ -1,0 +1,88 @@
+import type { EnsembleView, MemberView } from '@vivarium/contract';
+import { because, type Reason } from '@vivarium/timeline';
+import { describe, expect, it } from 'vitest';
+import { AlertEvaluator } from '../../src/health/alerts/alert-evaluator.ts';
+import { alertText } from '../../src/health/alerts/alert-text.ts';
+import { memberSilent } from '../../src/health/rules/members/member-silent.ts';
+import { noLeader } from '../../src/health/rules/members/no-leader.ts';
+import { ensembleFamilies } from '../../src/http/metrics/ensemble-families.ts';
+import { judge, member, statusOf } from './rule-bench.ts';
+import { Scene, staged } from './scene.ts';
+
+const TIMEOUT: Reason = { code: 'noConnection', at: 'zk:2181', withinMs: 2_000 };
+const NO_ADDRESS: Reason = { code: 'connectionFailed', at: 'zk:2181', error: 'getaddrinfo ENOTFOUND zk' };
+
+const unreachable = (id: number, reason: Reason = TIMEOUT): MemberView =>
+  member(id, { state: 'unknown', unreachableSinceMs: 0, ...because(reason) });
+const leader = (followersInSync: number): MemberView => member(1, { figures: { followersInSync } });
+const standing = (verdict: object) => ({ standing: { verdict, reasons: [], gapSinceMs: null } });
+
+describe('an ensemble of which no member is reachable', () => {
+  const status = statusOf(
+    [1, 2, 3].map((id) => unreachable(id)),
+    standing({ kind: 'unreachable', isUncertain: true }),
+  );
+
+  it('is an urgent finding that claims no outage', () => {
+    expect(judge(noLeader, { status }).findings).toMatchObject([
+      { level: 'now', text: { en: 'The ensemble is not observed: no member is reachable from here' } },
+    ]);
+  });
+
+  it('has no metrics about its quorum or its writes', () => {
+    const families = ensembleFamilies(status as unknown as EnsembleView);
+    expect(Object.fromEntries(families.map(({ name, samples }) => [name, samples[0]?.value]))).toMatchObject({
+      vivarium_ensemble_observed: 0,
+      vivarium_member_observed: 0,
+      vivarium_member_up: 0,
+      vivarium_member_leader: null,
+      vivarium_quorum: null,
+      vivarium_writes_blocked: null,
+    });
+  });
+
+  it('alerts with the text of its finding, and once more if the outage turns out to be real', () => {
+    const scene = new Scene({ 'no-leader': { alertAfterMs: 0 } });
+    const alerts = new AlertEvaluator();
+    const sent = [true, true, false, true, false].map((isUnobserved, second) => {
+      const { results, view } = scene.at(1_000 * second, {
+        found: [staged('no-leader', undefined, { isUnobserved })],
+      });
+      return alerts.step(results, view).map(({ alert }) => alertText(alert));
+    });
+    expect(sent).toEqual([['no-leader'], [], ['No leader can be reached'], [], []]);
+  });
+});
+
+describe('a member that is not reachable from here', () => {
+  it.each([
+    ['now', 'nothing else is known', statusOf([member(1), member(2), unreachable(3)])],
+    ['soon', 'the leader misses nobody', statusOf([leader(2), member(2), unreachable(3)])],
+    [
+      'soon',
+      'the others follow it',
+      statusOf([unreachable(1), member(2), member(3)], standing({ kind: 'leaderUnseen' })),
+    ],
+  ])('has the level %s if %s', (level, _, status) => {
+    expect(judge(memberSilent, { status }).findings).toMatchObject([
+      { level, text: { en: expect.stringMatching(/^zk-\d is not reachable from here$/) } },
+    ]);
+    expect(judge(noLeader, { status }).findings).toEqual([]);
+  });
+
+  it('gets advice about DNS if its name does not resolve', () => {
+    const status = statusOf([member(1), member(2), { ...unreachable(3, NO_ADDRESS), address: 'zk:2181' }]);
+    const [finding] = judge(memberSilent, { status }).findings;
+    expect(finding?.evidence.en).toBe('DNS returns no address for zk.');
+    expect(finding?.fix.en).toContain('DNS server');
+  });
+});
+
+it('reports members that are not polled only if the leader misses one of them', () => {
+  const others = [2, 3].map((id) => member(id, { state: 'unknown', mode: null, isPolled: false }));
+  const found = (inSync: number): string[] =>
+    judge(memberSilent, { status: statusOf([leader(inSync), ...others]) }).findings.map(
+      ({ text }) => text.en,
+    );
+  expect([found(2), found(1)]).toEqual([[], ['1 follower is not in sync with the leader']]);
+});

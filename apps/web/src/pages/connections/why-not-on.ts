@@ -1,0 +1,31 @@
+import type { DataSourceView } from '@vivarium/contract';
+import type { ReasonCode } from '@vivarium/timeline';
+import type { useConnectionTexts } from '../../shared/connection/en.ts';
+import type { Explain } from '../../shared/i18n/language.ts';
+
+type ConnectionTranslate = ReturnType<typeof useConnectionTexts>;
+
+/** Reason codes for which this page overrides the default explanation. */
+const SENTENCES: Partial<Record<ReasonCode, Parameters<ConnectionTranslate>[0]>> = {
+  membersElsewhere: 'off.member-feed',
+  probeNotStarted: 'off.election-probe',
+  tapNotStarted: 'off.observer-tap',
+  singleServer: 'off.alone',
+  sslQuorum: 'off.sslQuorum',
+  belowChroot: 'off.chroot',
+  oldProtocol: 'off.old',
+  observersCounted: 'off.counted',
+  nextCopy: 'waiting.copy',
+  copyCutOff: 'waiting.cutOff',
+};
+
+/** Explains why a data source is off, waits or has failed. */
+export function whyNotOn(
+  { cause, reason }: DataSourceView,
+  ct: ConnectionTranslate,
+  explain: Explain,
+): string {
+  const sentence = reason === null ? undefined : SENTENCES[reason.code];
+  if (sentence === undefined) return explain({ cause, reason });
+  return ct(sentence, reason !== null && 'minutes' in reason ? { minutes: reason.minutes } : {});
+}

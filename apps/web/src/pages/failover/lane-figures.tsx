@@ -1,0 +1,39 @@
+import type { FailoverView } from '@vivarium/contract';
+import { namesOf } from '../../shared/failover/mark-sentence.ts';
+import { formatTook } from '../../shared/i18n/format.ts';
+import { useTranslate } from '../../shared/i18n/language.ts';
+import { Table } from '../../shared/ui/table/table.tsx';
+import type { Column } from '../../shared/ui/table/types.ts';
+import { useFailoverTexts } from './en.ts';
+import css from './failover.module.css';
+
+type Lane = FailoverView['lanes'][number];
+
+/** Shows the durations that the members measured themselves; nothing if none has published any. */
+export function LaneFigures({ view }: { readonly view: FailoverView }) {
+  const t = useTranslate();
+  const ft = useFailoverTexts();
+  const nameOf = namesOf(view);
+  const lanes = view.lanes.filter(({ figures }) => figures !== undefined);
+  if (lanes.length === 0) return null;
+  const column = (figure: keyof NonNullable<Lane['figures']>, metric: string): Column<Lane> => ({
+    head: ft(`figures.${figure}`),
+    hint: metric,
+    look: 'number',
+    cell: ({ figures }) => (figures?.[figure] === undefined ? '—' : formatTook(figures[figure], t)),
+  });
+  return (
+    <div className={css.figures}>
+      <Table
+        label={ft('figures')}
+        rows={lanes}
+        columns={[
+          { head: ft('figures.member'), cell: ({ member }) => nameOf(member), look: 'mono' },
+          column('electionMs', 'election_time'),
+          column('syncMs', 'follower_sync_time'),
+          column('unavailableMs', 'unavailable_time'),
+        ]}
+      />
+    </div>
+  );
+}
