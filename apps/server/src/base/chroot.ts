@@ -9,3 +9,11 @@ export function seenFrom(root: string, top: string): string[] {
   if (isWithin(root, top)) return ['/'];
   return isWithin(top, root) ? [top.slice(root.length)] : [];
 }
+
+/**
+ * Returns the paths to protect. The dashboard uses paths relative to the chroot. A configured path could be meant
+ * as relative or as absolute, so it is returned both as written and as seen from the chroot.
+ */
+export function protectedBelow(chroot: string, paths: readonly string[]): string[] {
+  return [...new Set([...paths, ...paths.flatMap((path) => seenFrom(chroot || '/', path))])];
+}

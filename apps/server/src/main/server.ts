@@ -12,6 +12,7 @@ import { lazyCompilers } from '../http/lazy-compilers.ts';
 import { type AssembleOptions, assemble, type Services } from './assemble.ts';
 import { AddedEnsembles } from './ensembles/added-ensembles.ts';
 import { openShared, type Shared, type SharedOptions } from './shared.ts';
+import type { GuardFlags } from './write-services.ts';
 
 export interface EnsembleOptions extends AssembleOptions {
   /** Demo to start together with the ensemble. Default: none. On embedded members, a demo can also be started later. */
@@ -31,6 +32,7 @@ interface Running extends ServedEnsemble {
 export interface ServerOptions extends Omit<SharedOptions, 'port'> {
   /** Whether users may add ensembles on the page. Default: false. */
   readonly canAdd?: boolean;
+  readonly guardFlags?: GuardFlags;
   /** For a server of opened files: returns the name of the copy that pages open by default. */
   readonly firstCopy?: () => Promise<string>;
 }
@@ -42,6 +44,7 @@ export class DashboardServer {
   readonly added: AddedEnsembles | null;
   readonly #front: Front;
   readonly #stack: CloseStack;
+  readonly #guardFlags: GuardFlags;
   /** The served ensembles by name, in start order unless `arrange` has reordered them. */
   readonly #running = new Map<string, Running>();
   #port = 0;
@@ -54,6 +57,7 @@ export class DashboardServer {
     this.shared = shared;
     this.#front = front;
     this.#stack = stack;
+    this.#guardFlags = options.guardFlags ?? {};
     stack.defer(() => this.#removeAll());
     this.added = canAdd ? stack.use(new AddedEnsembles({ server: this, dataDir, print, log })) : null;
     // When the configuration changes, apply its masks and the write guard's state to open pages immediately.
@@ -159,7 +163,7 @@ export class DashboardServer {
 
   #add({ demo = false, ...options }: EnsembleOptions): Promise<ServedEnsemble> {
     return CloseStack.open(async (stack) => {
-      const deps = await assemble(options, this.shared, stack);
+      const deps = await assemble({ ...options, guardFlags: this.#guardFlags }, this.shared, stack);
       const app = stack.use(await appOf(dashboard(deps), this.shared));
       const running = { name: deps.name, deps, close: () => stack.close() };
       this.#running.set(deps.name, running);

@@ -76,7 +76,9 @@ async function start(
       stack.defer(claimPort(clientPort, () => ensemble.holds(clientPort)));
     stack.defer(() => ensemble.stop());
   }
-  const server = stack.use(await DashboardServer.open({ dataDir, log, print, canAdd: true }));
+  const server = stack.use(
+    await DashboardServer.open({ dataDir, log, print, canAdd: true, guardFlags: options }),
+  );
   if (ensemble !== null) await openEmbedded(server, ensemble, { ...options, dataDir, log, print });
   if (external !== null) await openConnected(server, external, { ...options, dataDir, log, print });
   for (const { name } of server.ensembles)

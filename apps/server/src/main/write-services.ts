@@ -3,8 +3,10 @@ import { type GuardView, JOB_NODES_MAX, keeperReleaseOf } from '@vivarium/contra
 import { maySeeHashes } from '../auth/access/acl-hashes.ts';
 import { hiddenFrom } from '../auth/access/masks.ts';
 import { GUARDED_TAG } from '../auth/access/rules.ts';
+import { protectedBelow } from '../base/chroot.ts';
 import { ApplicationOwners } from '../features/applications/ownership/application-owners.ts';
 import type { WatchedEnsemble } from '../source/ensemble/watch-ensemble.ts';
+import { strictest } from '../storage/state/guard-file.ts';
 import { missingFrom } from '../storage/state/missing-record.ts';
 import { type Side, Sides } from '../writes/compare/sides.ts';
 import { Approvals } from '../writes/guard/approvals.ts';
@@ -27,6 +29,9 @@ import type { EnsembleContext } from './context.ts';
 import type { History } from './history-services.ts';
 import type { Readers } from './read-services.ts';
 
+/** `--safe-mode` and `--protect`. They hold for every ensemble of the process, and never loosen its own settings. */
+export type GuardFlags = Pick<WriteOptions, 'safeMode' | 'protectedPrefixes'>;
+
 export interface WriteOptions {
   readonly watched: Pick<WatchedEnsemble, 'check' | 'canary'>;
   /** Describes an ensemble in a message. Default: its name alone. */
@@ -38,6 +43,9 @@ export interface WriteOptions {
   readonly safeMode?: GuardView['mode'];
   /** Paths that are always protected, in addition to `/zookeeper`. */
   readonly protectedPrefixes?: readonly string[];
+  readonly guardFlags?: GuardFlags;
+  /** What users type to unlock. Default: the label, or the ensemble's name if each person unlocks separately. */
+  readonly unlockName?: string | undefined;
 }
 
 /** Creates the write guard, and the services that make single writes through it. */
@@ -46,15 +54,17 @@ export async function openGuard(context: EnsembleContext, options: WriteOptions)
   const { status, writer, znodes: reader } = source;
   const { client, clients } = writer;
   const missing = missingFrom(dataDir, state, options.describe ?? ((name) => name));
+  const { safeMode: ownMode = null, protectedPrefixes = [], guardFlags: flags = {} } = options;
+  const usualMode = source.sandbox === undefined ? 'review' : 'open';
   const safeMode = await SafeMode.open({
     file: join(state.dir, 'guard.json'),
-    connection: rules().isPersonal ? state.name : connection,
+    connection: options.unlockName ?? (rules().isPersonal ? state.name : connection),
     root: state.root,
-    otherwise: rules().tag === GUARDED_TAG ? 'locked' : source.sandbox === undefined ? 'review' : 'open',
+    otherwise: ownMode ?? (rules().tag === GUARDED_TAG ? 'locked' : usualMode),
     rules,
     may,
-    least: options.safeMode,
-    prefixes: options.protectedPrefixes ?? [],
+    least: strictest([ownMode, flags.safeMode ?? null]),
+    prefixes: [...protectedPrefixes, ...protectedBelow(state.root, flags.protectedPrefixes ?? [])],
     check: options.watched.check ?? null,
     wallMs,
     onChange: (guard) => hub.publish({ kind: 'guard', guard }),

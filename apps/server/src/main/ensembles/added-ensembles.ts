@@ -52,7 +52,12 @@ export class AddedEnsembles {
 
   /** Opens all stored ensembles, without waiting for those that cannot be reached. */
   start(): void {
-    for (const each of this.#file.usableEntries()) void this.#reopen(each);
+    const { server, print } = this.#options;
+    for (const each of this.#file.usableEntries()) {
+      if (server.ensembles.some(({ name }) => name === each.name))
+        print(`The command line replaces the saved connection "${each.title}" in this run`);
+      else void this.#reopen(each);
+    }
   }
 
   close(): void {

@@ -14,7 +14,7 @@ import {
 } from '@vivarium/config';
 import type { SafeMode } from '@vivarium/contract';
 import { loadClientConnection } from '@vivarium/host';
-import { seenFrom } from '../../base/chroot.ts';
+import { protectedBelow } from '../../base/chroot.ts';
 import { EnsembleClients, type EnsembleConnection } from './ensemble-clients.ts';
 import { readBudget } from './read-budget.ts';
 
@@ -119,7 +119,7 @@ export async function connectedEnsemble(
     auditLogs: options.zookeeperAudit ?? [],
     serverLogs: options.serverLog ?? [],
     ...(safeMode === undefined ? {} : { safeMode }),
-    protectedPrefixes: below(clients.chroot, options.protectedPrefixes ?? []),
+    protectedPrefixes: protectedBelow(clients.chroot, options.protectedPrefixes ?? []),
     unused: [],
   };
 }
@@ -166,7 +166,10 @@ export async function declaredEnsemble(
     auditLogs: options.zookeeperAudit ?? watch.zookeeperAudit,
     serverLogs: options.serverLog ?? watch.serverLog ?? [],
     ...(safeMode === null ? {} : { safeMode }),
-    protectedPrefixes: below(clients.chroot, [...(options.protectedPrefixes ?? []), ...writes.protect]),
+    protectedPrefixes: protectedBelow(clients.chroot, [
+      ...(options.protectedPrefixes ?? []),
+      ...writes.protect,
+    ]),
     ...(ensemble.backups === undefined ? {} : { backups: ensemble.backups }),
     ...(ensemble.applications === undefined ? {} : { applications: ensemble.applications }),
     unused: Object.entries(unused).flatMap(([key, isSet]) => (isSet ? [key] : [])),
@@ -176,12 +179,4 @@ export async function declaredEnsemble(
 /** Returns the text that stands for an ensemble on the page, such as `Payments · PROD`. */
 export function labelOf(title: string, tag: string | null): string {
   return tag === null ? title : `${title} · ${tag}`;
-}
-
-/**
- * Returns the paths to protect. The dashboard uses paths relative to the chroot. A configured path could be meant
- * as relative or as absolute, so it is returned both as written and as seen from the chroot.
- */
-function below(chroot: string, paths: readonly string[]): string[] {
-  return [...new Set([...paths, ...paths.flatMap((path) => seenFrom(chroot || '/', path))])];
 }

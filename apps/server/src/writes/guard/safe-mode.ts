@@ -22,10 +22,10 @@ export interface SafeModeOptions {
   readonly connection: string;
   /** Chroot of the connection; `/` if there is no chroot. Paths stored in `file` include the chroot. */
   readonly root: string;
-  /** Default mode, used until somebody chooses one. Ignored if `least` is set. */
+  /** Default mode, used until somebody chooses one. Ignored if `rules` name a minimum. */
   readonly otherwise: Mode;
   /** Minimum safe mode, given when the server starts. Users may choose a stricter mode, but not a looser one. */
-  readonly least?: Mode | undefined;
+  readonly least?: Mode | null;
   /** Paths that are always protected, in addition to `/zookeeper`. */
   readonly prefixes: readonly string[];
   /**
@@ -82,9 +82,8 @@ export class SafeMode {
   }
 
   get #mode(): Mode {
-    const { otherwise } = this.#options;
-    const least = this.#least;
-    return strictest([this.#choice.mode ?? least ?? otherwise, least]) ?? otherwise;
+    const { otherwise, rules } = this.#options;
+    return strictest([this.#choice.mode ?? rules?.().least ?? otherwise, this.#least]) ?? otherwise;
   }
 
   get #prefixes(): readonly string[] {

@@ -1,0 +1,35 @@
+import type { GuardView } from '@vivarium/contract';
+import { expect, it } from 'vitest';
+import { Desktop, startStandalone } from './desktop.ts';
+
+const SLOW = { timeout: 120_000 };
+
+it('applies --safe-mode and --protect to every ensemble, however it was added', SLOW, async () => {
+  const first = await startStandalone('first');
+  const both = await startStandalone('both');
+  const saved = await startStandalone('saved');
+  const desktop = await Desktop.start({ connect: first.address });
+  const names = [await desktop.add(both.address), await desktop.add(saved.address)];
+  for (const name of names) await desktop.ask(`/c/${name}/guard`, { action: 'mode', mode: 'open' });
+
+  await desktop.restart({ connect: both.address, safeMode: 'locked', protectedPrefixes: ['/app'] });
+  names.push(await desktop.add(first.address));
+  for (const name of names) {
+    await desktop.connected(name);
+    const { mode, prefixes, connection } = await desktop.ask<GuardView>(`/c/${name}/guard`);
+    expect([mode, prefixes]).toEqual(['locked', ['/zookeeper', '/app']]);
+    const write = { path: '/written', data: '', kind: 'persistent', guard: { reviewed: true } };
+    expect((await desktop.send(`/c/${name}/tree/create`, write)).json()).toMatchObject({ code: 'LOCKED' });
+    await desktop.ask(`/c/${name}/guard`, { action: 'unlock', name: connection });
+    const loosened = await desktop.send(`/c/${name}/guard`, { action: 'mode', mode: 'review' });
+    expect(loosened.json()).toMatchObject({ code: 'SET_AT_START' });
+  }
+});
+
+it('loosens only the ensemble of the command line with --safe-mode open', SLOW, async () => {
+  const { address } = await startStandalone('app');
+  const desktop = await Desktop.start({ connect: address, name: 'given', safeMode: 'open' });
+  const names = ['given', await desktop.add(address), await desktop.add(address, { tag: 'PROD' })];
+  const guards = await Promise.all(names.map((name) => desktop.ask<GuardView>(`/c/${name}/guard`)));
+  expect(guards.map(({ mode }) => mode)).toEqual(['open', 'review', 'locked']);
+});
