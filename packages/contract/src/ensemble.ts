@@ -137,6 +137,8 @@ export const clientView = Type.Object(
     sinceMs: wallMs,
     /** Set while the session is on a member in read-only mode. */
     isReadOnly: Type.Optional(Type.Literal(true)),
+    /** Set while the dashboard watches only the open znodes, because it could not keep up with all changes. */
+    narrowedSinceMs: Type.Optional(wallMs),
     /**
      * Why the dashboard cannot connect, or cannot read over its connection. Absent if there is no problem or the reason
      * is unknown.

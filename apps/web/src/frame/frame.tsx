@@ -12,6 +12,7 @@ import { DoubtBanner } from './doubt-banner.tsx';
 import css from './frame.module.css';
 import { LinkBanner } from './link-banner.tsx';
 import { Logo } from './logo.tsx';
+import { NarrowedNote } from './narrowed-note.tsx';
 import { NoEnsemble } from './not-found.tsx';
 import { usePageKeys } from './page-keys.ts';
 import { PageTabs } from './page-tabs.tsx';
@@ -79,6 +80,7 @@ export function Frame() {
       <main className={css.main}>
         {isMissing ? null : <LinkBanner />}
         <DoubtBanner />
+        <NarrowedNote />
         {hasProblem ? (
           <Suspense fallback={null}>
             <ProblemNote />

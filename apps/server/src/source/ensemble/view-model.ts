@@ -103,13 +103,14 @@ export class EnsembleViewModel {
   }
 
   client(state: ClientView['state'], session: string | null, wallMs: number, isReadOnly = false): ClientView {
-    const { problem } = this.#client;
+    const { problem, narrowedSinceMs } = this.#client;
     this.#client = {
       state,
       session,
       sinceMs: wallMs,
       ...(isReadOnly ? { isReadOnly } : {}),
       ...(problem === undefined ? {} : { problem }),
+      ...(narrowedSinceMs === undefined ? {} : { narrowedSinceMs }),
     };
     return this.#client;
   }
@@ -118,6 +119,13 @@ export class EnsembleViewModel {
   problem(problem: ConnectionProblem | null): ClientView {
     const { problem: _before, ...client } = this.#client;
     this.#client = problem === null ? client : { ...client, problem };
+    return this.#client;
+  }
+
+  /** Records since when only the open znodes are watched. Pass null once the whole tree is watched again. */
+  narrowed(sinceMs: number | null): ClientView {
+    const { narrowedSinceMs: _before, ...client } = this.#client;
+    this.#client = sinceMs === null ? client : { ...client, narrowedSinceMs: sinceMs };
     return this.#client;
   }
 

@@ -76,6 +76,9 @@ export const en = {
   'link.reload': 'Reload the page',
   'link.asOf': ({ time, s }) => `Everything below is as of ${time}, ${s} s ago.`,
 
+  'narrowed.title': 'Only open znodes are watched',
+  'narrowed.text': ({ time }) =>
+    `At ${time}, znodes changed faster than Vivarium could follow. Other znodes and applications are updated late until the writes calm down.`,
   'version.newer': 'A newer version of the dashboard is available.',
   'part.fault': 'This part of the page could not be loaded. Reload the page to try again.',
   'sight.link': 'How to see more',

@@ -74,6 +74,9 @@ export const zh = {
   'link.reload': '重新加载页面',
   'link.asOf': ({ time, s }) => `以下内容截至 ${time}，即 ${s} 秒前。`,
 
+  'narrowed.title': '目前只 watch 已打开的 znode',
+  'narrowed.text': ({ time }) =>
+    `${time} 时 znode 变更过快，Vivarium 来不及接收。写入回落之前，其他 znode 和应用的信息会延迟更新。`,
   'version.newer': '仪表盘有新版本可用。',
   'part.fault': '无法加载页面的这一部分。请重新加载页面后再试。',
   'sight.link': '如何看到更多',

@@ -154,7 +154,10 @@ function withMember(ensemble: EnsembleView | null, member: MemberView): Ensemble
 }
 
 function withClient(ensemble: EnsembleView | null, client: ClientView): EnsembleView | null {
-  return ensemble === null ? null : { ...ensemble, client };
+  if (ensemble === null) return null;
+  if (client.narrowedSinceMs === ensemble.client.narrowedSinceMs) return { ...ensemble, client };
+  const treeMeans = client.narrowedSinceMs === undefined ? 'recursive watch' : 'watches on what is open';
+  return { ...ensemble, client, treeMeans };
 }
 
 /** Adds a failover to the ensemble's list, or replaces the entry with the same id. The list is sorted oldest first. */
