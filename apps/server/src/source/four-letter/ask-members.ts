@@ -26,6 +26,15 @@ export type Timing = 'atOnce' | 'inTurn';
 export interface Answers<T> {
   readonly told: Told<T>[];
   readonly blind: BlindSpot[];
+  /** One entry for each answer of which anything arrived. */
+  readonly costs?: readonly AnswerCost[];
+}
+
+export interface AnswerCost {
+  readonly bytes: number;
+  /** Without the wait for a turn. */
+  readonly tookMs: number;
+  readonly isCutOff: boolean;
 }
 
 /** A command that returns a list, with parsers for its four-letter text and its AdminServer JSON. */
@@ -123,11 +132,16 @@ export class FourLetterClient {
   async askAll<T>({ word, text, json }: ListReader<T>, timing: Timing = 'atOnce'): Promise<Answers<T>> {
     const told: Told<T>[] = [];
     const blind: BlindSpot[] = [];
+    const costs: AnswerCost[] = [];
+    const send = measured(this.#askList, costs);
     await Promise.all(
       this.members.map(async (member) => {
         const { id } = member;
-        const { answer, line } = await this.#hearList(member, word, timing);
+        const { answer, line } = await this.#hearList(member, word, timing, send);
+        const heardAtMs = performance.now();
         const admin = await this.#fallBack(member, word, { answer, line });
+        if (admin !== null)
+          costs.push({ bytes: admin.raw.length, tookMs: performance.now() - heardAtMs, isCutOff: false });
         const atMs = Date.now();
         if (answer.outcome === 'text')
           told.push({ member: id, list: text(answer.text), atMs, source: 'fourLetter' });
@@ -139,6 +153,7 @@ export class FourLetterClient {
     return {
       told: told.sort((a, b) => a.member - b.member),
       blind: blind.sort((a, b) => a.member - b.member),
+      costs,
     };
   }
 
@@ -175,14 +190,14 @@ export class FourLetterClient {
     return admin;
   }
 
-  async #hearList(member: PolledMember, word: Word, timing: Timing): Promise<Heard> {
+  async #hearList(member: PolledMember, word: Word, timing: Timing, send = this.#askList): Promise<Heard> {
     const key = `${word} ${member.host} ${member.port}`;
     const kept = this.#refusals.get(key);
     if (kept !== undefined && performance.now() < kept.untilMs) return kept.heard;
     const instead = await this.#unlessKnown(member, word);
     if (instead !== null) return { answer: instead, line: null };
     const inTurn = timing === 'inTurn' ? this.#inTurn : undefined;
-    const ask: Ask = inTurn === undefined ? this.#askList : (_, each) => inTurn(member, each, this.#askList);
+    const ask: Ask = inTurn === undefined ? send : (_, each) => inTurn(member, each, send);
     const heard = await this.#hear(ask, member, word);
     if (heard.answer.outcome === 'text') this.#whitelist.add(word);
     if (isRefusal(heard.answer))
@@ -218,4 +233,16 @@ export class FourLetterClient {
     this.#keeperLine = line ?? this.#keeperLine;
     return { answer: meant, line };
   }
+}
+
+/** Wraps `ask` so that it adds the cost of each answer to `costs`. */
+function measured(ask: Ask, costs: AnswerCost[]): Ask {
+  return async (where, word) => {
+    const startedMs = performance.now();
+    const answer = await ask(where, word);
+    const isCutOff = answer.outcome !== 'text';
+    const bytes = isCutOff ? (answer.cutOffAt ?? 0) : answer.text.length;
+    if (bytes > 0) costs.push({ bytes, tookMs: performance.now() - startedMs, isCutOff });
+    return answer;
+  };
 }
