@@ -8,6 +8,7 @@ import { REPAIR_HELP } from './repair-help.ts';
 import { RESTORE_HELP } from './restore-help.ts';
 import { SERVER_HELP } from './server/server-arguments.ts';
 import { serverCommand } from './server/server-command.ts';
+import { STATUS_HELP } from './status-help.ts';
 import { ACCESS_HELP, CHECK_HELP, SCHEMA_HELP, SERVE_HELP } from './team/team-help.ts';
 import { UP_HELP } from './up-help.ts';
 
@@ -27,6 +28,11 @@ export const COMMANDS: Readonly<Record<string, Command>> = {
     summary: 'start an ensemble and its page, or only the page of a running ensemble',
     help: UP_HELP,
     run: async (args) => (await import('./up.ts')).upCommand(args),
+  },
+  status: {
+    summary: 'print the mode, zxid and clients of every member of a running ensemble',
+    help: STATUS_HELP,
+    run: async (args) => (await import('./status.ts')).statusCommand(args),
   },
   doctor: {
     summary: 'watch a running ensemble for some seconds, and print what is wrong and how to fix it',

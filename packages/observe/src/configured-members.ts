@@ -2,6 +2,8 @@ import { type MemberAddress, type Membership, readMembership } from '@vivarium/e
 import type { ConfiguredMember } from '@vivarium/timeline';
 import { addressOf } from './status-poller.ts';
 
+/** Wildcard listen addresses, which cannot be used to connect to a server. */
+export const EVERYWHERE: ReadonlySet<string> = new Set(['0.0.0.0', '::', '0:0:0:0:0:0:0:0', '']);
 /** A line of /keeper/config. Source: ClickHouse Keeper's RaftServerConfig.h. */
 const KEEPER_LINE = /^server\.(\d+)=(.+):(\d+);(participant|learner)(?:;-?\d+)?\r?$/gm;
 /** Added to the server id of a member that is not polled, unless the polled members have their server ids as ids. */
@@ -68,6 +70,7 @@ function nameOf(
   isKeeper: boolean,
 ): { name: string; address: string } {
   if (isKeeper) return { name: addressOf({ host, port: quorumPort }), address: '' };
+  if (EVERYWHERE.has(host)) return { name: `server.${sid}`, address: '' };
   if (client === null) return { name: `server.${sid} (${host})`, address: '' };
   const address = addressOf({ host, port: client.port });
   return { name: address, address };

@@ -1,6 +1,6 @@
 import type { MemberAddress } from '@vivarium/engine';
 import { englishReason, type Reason } from '@vivarium/timeline';
-import { readConfiguration } from './configured-members.ts';
+import { EVERYWHERE, readConfiguration } from './configured-members.ts';
 import type { Ask, Where } from './four-letter-word.ts';
 
 /** The members of a running ensemble, and the server id of each address that was queried. */
@@ -22,8 +22,6 @@ export interface DiscoveryOptions {
   readonly config: () => Promise<string | null>;
 }
 
-/** Wildcard listen addresses, which cannot be used to connect to a server. */
-export const EVERYWHERE: ReadonlySet<string> = new Set(['0.0.0.0', '::', '']);
 const HERE: ReadonlySet<string> = new Set(['localhost', '127.0.0.1', '::1']);
 
 /**

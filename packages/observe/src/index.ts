@@ -1,8 +1,8 @@
 export { fixAcl } from '@vivarium/engine';
 export { CANARY_PATH, Canary, type CanaryOptions } from './canary.ts';
 export { type Clock, systemClock } from './clock.ts';
-export { configuredMembers, readConfiguration } from './configured-members.ts';
-export { type Discovery, discoverEnsemble, EVERYWHERE, reachableMembers } from './discover-ensemble.ts';
+export { configuredMembers, EVERYWHERE, readConfiguration } from './configured-members.ts';
+export { type Discovery, discoverEnsemble, reachableMembers } from './discover-ensemble.ts';
 export {
   type EnsembleListener,
   EnsembleObserver,

@@ -28,11 +28,13 @@ export async function openLiveSource(
   const { adminPorts, members: named, ensemble, embedded } = watched;
   const clients = watched.clients ?? EnsembleClients.plain(named);
   const { route } = clients;
-  const hosts = new NamedHosts({ named, route, ownPorts: () => [port()] });
+  let polled = named;
+  const hosts = new NamedHosts({ named, polled: () => polled, route, ownPorts: () => [port()] });
   const admin = adminPorts === undefined ? null : new AdminServers(hosts, adminPorts.zookeeper);
   const ask = admin === null ? clients.ask : askOrAdmin(clients.ask, admin);
   const watch = await watchEnsemble(watched, hub, wallMs, ask, hides);
   const { status, transactions, writer } = watch;
+  polled = status.members;
   const versionOf = (id: number) => status.viewModel.current.members.find((each) => each.id === id)?.version;
   const isKeeper = (id: number) => versionOf(id)?.startsWith('ClickHouse Keeper') === true;
   const endKeepers =

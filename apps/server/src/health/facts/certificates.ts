@@ -1,3 +1,4 @@
+import { formatEndpoint } from '@vivarium/client';
 import { type CertificateEnd, certificateEnds } from '../../source/connection/certificate-ends.ts';
 import type { Collector } from '../engine/collector.ts';
 import { unanswered } from './status.ts';
@@ -10,16 +11,10 @@ export const certificates: Collector<readonly CertificateEnd[] | null> = {
     everyMs: 6 * 3_600_000,
     async read() {
       if (writer.clients.login.tls === undefined) return { value: null };
-      const value = await certificateEnds(writer.clients);
-      const named = status.viewModel.view().members.slice(0, writer.clients.servers.length);
-      const silent = named.filter(({ address }) => !value.some(({ name }) => name === address));
-      return {
-        value,
-        gaps: unanswered(
-          'TLS',
-          silent.map(({ address }) => ({ name: address })),
-        ),
-      };
+      const polled = [...status.members];
+      const value = await certificateEnds(writer.clients, polled);
+      const silent = polled.filter((member) => !value.some(({ name }) => name === formatEndpoint(member)));
+      return { value, gaps: unanswered('TLS', silent) };
     },
   }),
 };

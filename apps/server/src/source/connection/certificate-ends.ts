@@ -16,7 +16,11 @@ export interface CertificateEnd {
  * Returns the expiry times of the ZooKeeper servers' certificates and of our client certificate. Servers that do not
  * answer over TLS are omitted. Nothing is sent after the handshake.
  */
-export async function certificateEnds({ login, servers, route }: EnsembleClients): Promise<CertificateEnd[]> {
+export async function certificateEnds(
+  clients: EnsembleClients,
+  servers: readonly Endpoint[] = clients.servers,
+): Promise<CertificateEnd[]> {
+  const { login, route } = clients;
   let options: ConnectionOptions | undefined;
   try {
     options = typeof login.tls === 'function' ? login.tls() : login.tls;

@@ -1,4 +1,3 @@
-import { lookup } from 'node:dns/promises';
 import {
   type ClientState,
   type ConnectString,
@@ -12,6 +11,7 @@ import {
   type ZooKeeperOptions,
 } from '@vivarium/client';
 import { type Ask, fourLetterWord, type Where } from '@vivarium/observe';
+import { MemberResolver } from './member-resolver.ts';
 import { OwnReads } from './own-reads.ts';
 import { OwnSessions } from './own-sessions.ts';
 import { digestIdsIn, ShellClient } from './shell-client.ts';
@@ -29,6 +29,8 @@ export interface EnsembleConnection {
     ZooKeeperOptions,
     'tls' | 'proxy' | 'resolve' | 'auth' | 'sasl' | 'kerberos' | 'beforeRead'
   >;
+  /** The dashboard's own ports, at which it never looks for a member. */
+  readonly ownPorts?: readonly number[];
 }
 
 /** Creates every ZooKeeper client of the dashboard, so that all have the same servers, chroot, proxy, TLS and logins. */
@@ -44,14 +46,17 @@ export class EnsembleClients {
   readonly ask: Ask;
   /** Shared with the clients that `anonymousAt` and `below` return. */
   readonly own: { readonly sessions: OwnSessions; readonly reads: OwnReads };
+  /** Shared like `own`. */
+  readonly resolver: MemberResolver;
   readonly #quietUntilMs = new Map<string, number>();
   /** Receives the cause of a failed Kerberos login, for the terminal or the log. */
   onKerberosFault: (cause: string) => void = () => {};
 
   /** @throws TypeError for an invalid connect string */
   constructor(
-    { connectString, options }: EnsembleConnection,
+    { connectString, options, ownPorts }: EnsembleConnection,
     own = { sessions: new OwnSessions(), reads: new OwnReads() },
+    resolver?: MemberResolver,
   ) {
     this.own = own;
     const parsed: ConnectString = parseConnectString(connectString);
@@ -60,9 +65,10 @@ export class EnsembleClients {
     this.connectString = formatConnectString(parsed);
     this.login = options;
     const { proxy, resolve } = options;
-    this.route = resolve === undefined ? { proxy } : { proxy, lookup: rotatingLookup(resolve) };
+    this.resolver = resolver ?? new MemberResolver(this.servers, ownPorts, resolve);
+    this.route = { proxy, lookup: rotatingLookup(this.resolver.forStatus) };
     // Take a name's addresses in turn, so that the status poll notices if they are different servers.
-    this.ask = fourLetterWord({}, { proxy, lookup: rotatingLookup(resolve) });
+    this.ask = fourLetterWord({}, { proxy, lookup: rotatingLookup(this.resolver.forStatus) });
   }
 
   /** Creates clients without TLS, login or chroot, for members that run inside this process. */
@@ -73,15 +79,22 @@ export class EnsembleClients {
     });
   }
 
-  /** Returns clients without TLS, login or chroot for a member that these clients may not connect to. */
-  anonymousAt(member: Endpoint): EnsembleClients {
-    const { proxy, resolve } = this.login;
+  /** The servers of the connect string, with the TLS options that a four-letter command to them needs. */
+  get targets(): Where[] {
+    const { tls } = this.login;
+    return this.servers.map((server) => (tls === undefined ? server : { ...server, tls }));
+  }
+
+  /** Returns clients without login or chroot for a member that these clients may not connect to. */
+  anonymousAt({ host, port, tls }: Where): EnsembleClients {
+    const { proxy } = this.login;
     return new EnsembleClients(
       {
-        connectString: formatConnectString({ hosts: [member], chroot: '' }),
-        options: { ...(proxy === undefined ? {} : { proxy }), ...(resolve === undefined ? {} : { resolve }) },
+        connectString: formatConnectString({ hosts: [{ host, port }], chroot: '' }),
+        options: { ...(proxy === undefined ? {} : { proxy }), ...(tls === undefined ? {} : { tls }) },
       },
       this.own,
+      this.resolver,
     );
   }
 
@@ -90,12 +103,12 @@ export class EnsembleClients {
     this.route.proxy !== undefined || (await this.addressesOf(host).catch(() => null)) !== null;
 
   /** Resolves a host name as these clients do for a direct connection. */
-  readonly addressesOf: ResolveHost = (host) => this.login.resolve?.(host) ?? lookup(host, { all: true });
+  readonly addressesOf: ResolveHost = (host) => this.resolver.current(host);
 
   /** Returns clients for the same servers and logins with another chroot. */
   below(chroot: string): EnsembleClients {
     const connectString = formatConnectString({ hosts: this.servers, chroot });
-    return new EnsembleClients({ connectString, options: this.login }, this.own);
+    return new EnsembleClients({ connectString, options: this.login }, this.own, this.resolver);
   }
 
   /**
@@ -116,13 +129,13 @@ export class EnsembleClients {
   }
 
   /**
-   * Whether these clients may connect to a member. The clients and the member's port must both use TLS, or neither; a
-   * port known only from the ensemble's configuration counts as plain text. Clients with credentials connect only to
-   * servers in the connect string, so that somebody who can add a member cannot capture the credentials.
+   * Whether these clients may connect to a member. The member must need the same TLS options as they have. Clients
+   * with credentials connect only to servers in the connect string, so that somebody who can add a member cannot
+   * capture the credentials.
    */
   reaches({ host, port, tls }: Where): boolean {
     const { auth, sasl, kerberos } = this.login;
-    if ((tls === undefined) !== (this.login.tls === undefined)) return false;
+    if (tls !== this.login.tls) return false;
     const hasLogin = (auth?.length ?? 0) > 0 || sasl !== undefined || kerberos !== undefined;
     return !hasLogin || this.servers.some((server) => server.host === host && server.port === port);
   }
@@ -134,7 +147,11 @@ export class EnsembleClients {
 
   /** Creates a client for a page's shell. It writes only while `mayWrite` returns true. */
   openShell(mayWrite: () => boolean): ShellClient {
-    return new ShellClient(this.connectString, this.login, mayWrite);
+    return new ShellClient(
+      this.connectString,
+      { ...this.login, resolve: this.resolver.forSessions },
+      mayWrite,
+    );
   }
 
   /** Reports each cause at most once an hour, because the clients keep trying. */
@@ -157,6 +174,7 @@ export class EnsembleClients {
       new ZooKeeper(connectString, {
         ...options,
         ...this.login,
+        resolve: this.resolver.forSessions,
         sessionTimeoutMs,
         onSibling: follow,
         onRead: (path) => reads.count(path),

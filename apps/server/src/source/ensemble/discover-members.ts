@@ -1,4 +1,3 @@
-import { setTimeout as delay } from 'node:timers/promises';
 import type { ZooKeeper } from '@vivarium/client';
 import {
   type Discovery,
@@ -17,6 +16,8 @@ import {
 import type { EnsembleClients } from '../connection/ensemble-clients.ts';
 import { speaksTls } from '../connection/speaks-tls.ts';
 import { configOf } from './config-of.ts';
+import type { Membership } from './membership.ts';
+import { pause } from './pause.ts';
 import type { QuorumObserver } from './quorum-observer.ts';
 import { unsafeDataSources } from './safe-data-sources.ts';
 
@@ -28,9 +29,9 @@ const TRIES_FOR_NAMES = 5;
 const GLANCE_MS = 250;
 
 export interface Search {
+  /** The polled members; `membership` changes this list. */
   readonly members: readonly PolledMember[];
-  /** Called with the new list when further members or server ids are discovered. */
-  readonly relist: (members: readonly PolledMember[]) => void;
+  readonly membership: Membership;
   readonly quorumObserver: QuorumObserver;
   /** Returns the ZooKeeper client; throws if it is not connected. */
   readonly client: () => ZooKeeper;
@@ -56,12 +57,14 @@ export function discoverMembers(search: Search): () => void {
 }
 
 async function seek(search: Search, signal: AbortSignal): Promise<void> {
-  const { members, relist, quorumObserver, wanted, report, clients } = search;
+  const { membership, quorumObserver, wanted, report, clients } = search;
   let told = '';
   let isTapStarted = false;
   for (let tries = 1; !signal.aborted; tries += 1) {
     const failing = failingOf(search).join();
-    const found = await discover(search);
+    await membership.refresh();
+    const members = [...search.members];
+    const found = await discover({ ...search, members });
     if (signal.aborted) return;
     const isNamed = found.reason === null;
     const state = found.reason === null ? null : stateWithout(found.reason, search);
@@ -89,7 +92,8 @@ async function seek(search: Search, signal: AbortSignal): Promise<void> {
       if (wanted.tap && unsafe.tap !== null)
         report({ type: 'meansChanged', means: 'observer-tap', state: off(unsafe.tap) });
       const reachable = { ...found, members: await reachableMembers(found, members, clients.resolves) };
-      if (isNamed) relist(named(members, reachable));
+      if (isNamed) await membership.useServerIds(members, found.sids);
+      if (signal.aborted) return;
       await quorumObserver.start(reachable, isNamed, {
         probe: unsafe.probe === null,
         tap: unsafe.tap === null && !isTapStarted,
@@ -127,36 +131,22 @@ async function isQuorumSecured({ members }: Discovery, { route }: EnsembleClient
   return first !== undefined && speaksTls({ host: first.host, port: first.electionPort }, route);
 }
 
-async function discover({ members, states, client, clients }: Search): Promise<Discovery> {
+async function discover({ members, membership, states, client, clients }: Search): Promise<Discovery> {
   const found = await discoverEnsemble({
     targets: members,
-    ask: clients.ask,
+    ask: async (where, word) => {
+      const answer = await clients.ask(where, word);
+      if (answer.outcome === 'text') membership.offer(answer.text);
+      return answer;
+    },
     config: () => configOf(client),
   });
   // `conf` names whichever server answered at a shared address.
   const at = states().flatMap(({ address, isShared }) => (isShared === true ? [address] : []));
-  if (at.length === 0 || found.members.size === 0) return found;
-  return { ...found, sids: members.map(() => null), ...because({ code: 'sharedAddress', at }) };
-}
-
-/**
- * Returns the members to poll, each with its server id as `id`. The list contains the given `members`, plus every other
- * server whose `server.N` line has a client port.
- */
-export function named(members: readonly PolledMember[], { members: known, sids }: Discovery): PolledMember[] {
-  const polled: PolledMember[] = [];
-  for (const [sid, { host, role, client }] of known) {
-    const at = sids.indexOf(sid);
-    const told = at < 0 ? undefined : members[at];
-    const part = role === 'observer' ? 'observer' : 'voter';
-    if (told !== undefined) polled.push({ ...told, id: sid, role: part });
-    else if (client !== null)
-      polled.push({ id: sid, name: `${host}:${client.port}`, host, port: client.port, role: part });
+  if (found.members.size === 0) return found;
+  if (at.length === 0) {
+    const hasServerIds = members.every(({ role }) => role !== undefined);
+    return hasServerIds ? { ...found, sids: members.map(({ id }) => id), cause: null, reason: null } : found;
   }
-  return polled;
-}
-
-/** Resolves after `ms`, or as soon as the signal aborts. */
-export function pause(ms: number, signal: AbortSignal): Promise<void> {
-  return delay(ms, undefined, { signal }).catch(() => undefined);
+  return { ...found, sids: members.map(() => null), ...because({ code: 'sharedAddress', at }) };
 }

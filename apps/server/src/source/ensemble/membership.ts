@@ -1,10 +1,20 @@
-import type { ZooKeeper } from '@vivarium/client';
-import { configuredMembers, type PolledMember, reachableMembers } from '@vivarium/observe';
-import type { EventBody } from '@vivarium/timeline';
+import type { LookupAddress } from 'node:dns';
+import { formatEndpoint, type ZooKeeper } from '@vivarium/client';
+import {
+  configuredMembers,
+  type EnsembleObserver,
+  type PolledMember,
+  readConfiguration,
+  type Where,
+} from '@vivarium/observe';
+import type { EventBody, MemberView, TimelineEvent } from '@vivarium/timeline';
 import type { EnsembleClients } from '../connection/ensemble-clients.ts';
+import { identifyServer, type ServerIdentity } from '../connection/same-ensemble.ts';
 import { configOf, keeperConfigOf } from './config-of.ts';
-import { named, pause } from './discover-members.ts';
-import { addressOf } from './observe-members.ts';
+import { addressesBehind } from './member-addresses.ts';
+import { type GivenAddress, MemberFinder } from './member-finder.ts';
+import { membersToPoll, withAddresses } from './members-to-poll.ts';
+import { pause } from './pause.ts';
 import type { ServerIds } from './server-ids.ts';
 
 /** Intervals at which the configuration is read, ms: until the first answer, and if `reconfig` can change it. */
@@ -18,37 +28,48 @@ const NO_SERVER = -1;
 const LISTED = /^server\.\d+=/m;
 
 export interface MembershipOptions {
-  /** The polled members; `relist` changes this list in place. */
+  /** The polled members, at first those of the connect string. The list is changed in place. */
   readonly members: PolledMember[];
-  /** Whether to poll the members that a dynamic configuration names with a client port. */
+  /** Whether to look for the members that the connect string lacks. */
   readonly follows: boolean;
   readonly clients: EnsembleClients;
   /** Returns the ZooKeeper client; throws if it is not connected. */
   readonly client: () => ZooKeeper;
   readonly serverIds: ServerIds;
-  readonly isKeeper: () => boolean;
-  /** Whether several servers answer at the address of a polled member. */
-  readonly isShared: (id: number) => boolean;
-  readonly poll: (members: readonly PolledMember[]) => void;
+  readonly observer: Pick<EnsembleObserver, 'view' | 'relist' | 'subscribe'>;
   readonly report: (body: EventBody) => void;
   /** Called when the list of members has changed. */
-  readonly onListed: () => void;
+  readonly onListed?: () => void;
 }
 
-/** Reads the ensemble's configuration regularly, and reports which of its members are polled and which are not. */
+/** Reads the ensemble's configuration regularly, decides where each member is polled, and reports those that are not. */
 export class Membership {
   readonly #options: MembershipOptions;
+  readonly #given: readonly PolledMember[];
+  readonly #finder: MemberFinder;
   readonly #abort = new AbortController();
-  /** Server ids by address. They are kept, because a member that is down cannot be asked again. */
+  /** Server ids of the given addresses. They are kept, because a member that is down cannot be asked again. */
   readonly #sids = new Map<string, number>();
+  /** Addresses at which several servers answered when they were last polled. */
+  readonly #shared = new Set<string>();
+  #refreshed: Promise<void> = Promise.resolve();
   #text: string | null = null;
   #offered: string | null = null;
   #isFromZnode = false;
+  #isDynamic = false;
+  #usesServerIds = false;
   #reported = '';
   #unpolled = '';
 
   constructor(options: MembershipOptions) {
     this.#options = options;
+    this.#given = [...options.members];
+    this.#finder = new MemberFinder({
+      addressesOf: (host) => this.#addressesOf(host),
+      identify: (where) => this.#identify(where),
+      nowMs: () => performance.now(),
+    });
+    options.observer.subscribe(({ event }) => this.#notice(event));
   }
 
   start(): void {
@@ -64,73 +85,114 @@ export class Membership {
     if (LISTED.test(text)) this.#offered = text;
   }
 
-  /** Polls these members from now on. Their ids are server ids. */
-  relist(found: readonly PolledMember[]): void {
-    const { members, poll, onListed } = this.#options;
-    members.splice(0, members.length, ...found);
-    for (const { id, host, port } of found) this.#sids.set(addressOf(host, port), id);
-    poll(found);
-    this.#reported = '';
-    this.report();
-    onListed();
+  /** Reads the configuration and looks for missing members, after any such round that is under way. */
+  refresh(): Promise<void> {
+    this.#refreshed = this.#refreshed.then(() => (this.#abort.signal.aborted ? undefined : this.#refresh()));
+    return this.#refreshed;
+  }
+
+  /** Makes server ids the members' ids from now on, as in votes. `sids` has the server id of each of `members`. */
+  useServerIds(members: readonly PolledMember[], sids: readonly (number | null)[]): Promise<void> {
+    this.#noteSids(members, sids);
+    this.#usesServerIds = true;
+    return this.refresh();
   }
 
   async #run(signal: AbortSignal): Promise<void> {
-    const { clients, client, isKeeper } = this.#options;
     while (!signal.aborted) {
-      const wasKeeper = isKeeper();
-      const read = wasKeeper ? await keeperConfigOf(clients, client) : await configOf(client);
-      const isListed = read !== null && LISTED.test(read);
-      this.#isFromZnode ||= isListed;
-      const text = isListed ? read : this.#isFromZnode ? this.#text : this.#offered;
-      const isDynamic = isListed && !wasKeeper && !/^version=0$/m.test(read);
-      if (text !== null && !signal.aborted) await this.#take(text, isDynamic);
-      let waitMs = isListed && !isDynamic ? STATIC_MS : DYNAMIC_MS;
-      if (wasKeeper && clients.chroot !== '' && isListed) waitMs = KEEPER_CHROOT_MS;
-      await pause(this.#text === null && !this.#isConnected() ? FIRST_MS : waitMs, signal);
+      await this.refresh();
+      await pause(this.#intervalMs(), signal);
     }
   }
 
-  #isConnected(): boolean {
-    try {
-      return this.#options.client().state.name === 'connected';
-    } catch {
-      return false;
-    }
+  #intervalMs(): number {
+    if (this.#text === null && this.#session() === null) return FIRST_MS;
+    if (!this.#isFromZnode || this.#isDynamic) return DYNAMIC_MS;
+    return this.#isKeeper() && this.#options.clients.chroot !== '' ? KEEPER_CHROOT_MS : STATIC_MS;
   }
 
-  async #take(text: string, isDynamic: boolean): Promise<void> {
-    const { members, serverIds, follows, isShared } = this.#options;
-    if (text === this.#text && !this.#sidsOf(members).includes(null)) return;
-    const asked = [...members];
-    const found = await serverIds.of(asked, text);
-    for (const [at, { host, port, role }] of asked.entries()) {
-      const sid = found.sids[at] ?? null;
-      // A member with a role was listed from the configuration, so its server id is known.
-      if (sid !== null && role === undefined) this.#sids.set(addressOf(host, port), sid);
-    }
-    const sids = this.#sidsOf(asked);
-    const isFollowed = follows && isDynamic && !asked.some(({ id }) => isShared(id));
-    const { resolves } = this.#options.clients;
-    const reachable = isFollowed ? await reachableMembers({ ...found, sids }, asked, resolves) : new Map();
-    if (this.#abort.signal.aborted) return;
+  async #refresh(): Promise<void> {
+    const { clients, client, follows } = this.#options;
+    const isKeeper = this.#isKeeper();
+    const hasSession = this.#session() !== null;
+    const read = isKeeper ? await keeperConfigOf(clients, client) : await configOf(client);
+    const isListed = read !== null && LISTED.test(read);
+    this.#isFromZnode ||= isListed;
+    if (isListed) this.#isDynamic = !isKeeper && !/^version=0$/m.test(read);
+    const text = isListed ? read : this.#isFromZnode ? this.#text : this.#offered;
+    if (text !== null) await this.#follow(text, follows && !isKeeper);
+    else if (follows && !this.#isKeeper()) await this.#spread(hasSession);
+  }
+
+  async #follow(text: string, searches: boolean): Promise<void> {
+    const { serverIds, members } = this.#options;
+    const polled = this.#given.filter((each) => this.#text === null || members.some(isAt(each)));
+    if (text !== this.#text || polled.some((each) => !this.#sids.has(formatEndpoint(each))))
+      this.#noteSids(polled, (await serverIds.of(polled, text)).sids);
+    const isFirst = this.#text === null;
     this.#text = text;
-    const next = named(asked, { ...found, members: reachable, sids });
-    const isComplete = next.length > 0 && next.length === found.members.size;
-    if (isComplete && listOf(next) !== listOf(members)) this.relist(next);
-    else this.report();
+    // The search can take seconds. Until it ends, the given addresses must not pass for the whole ensemble.
+    if (isFirst) this.#report();
+    const lines = readConfiguration(text).members;
+    const given = this.#given.map((member): GivenAddress => {
+      const isShared = this.#shared.has(formatEndpoint(member));
+      return { member, isShared, sid: isShared ? null : this.#sidOf(member) };
+    });
+    const located = searches ? await this.#finder.find(lines, given) : { found: [], given };
+    const next = membersToPoll(lines, located, {
+      isDynamic: searches && this.#isDynamic,
+      usesServerIds: this.#usesServerIds,
+    });
+    this.#usesServerIds ||= next.some(({ role }) => role !== undefined);
+    this.#poll(next);
   }
 
-  #sidsOf(members: readonly PolledMember[]): (number | null)[] {
-    return members.map(({ host, port }) => this.#sids.get(addressOf(host, port)) ?? null);
+  /** Without a quorum, and in ZooKeeper 3.4, there are no server lines. Each address of a single name is polled then. */
+  async #spread(hasSession: boolean): Promise<void> {
+    const { members, observer } = this.#options;
+    const [only, ...others] = this.#given;
+    if (only === undefined || others.length > 0) return;
+    const isSpread = !members.some(isAt(only));
+    const hidesOthers = ({ isShared, mode, failure }: MemberView): boolean =>
+      hasSession ? isShared === true && mode !== 'standalone' : failure?.kind === 'not-serving';
+    if (!isSpread && !observer.view.members.some(hidesOthers)) return;
+    const behind = addressesBehind(only, await this.#addressesOf(only.host));
+    if (behind.length > 0) this.#poll(withAddresses(isSpread ? members : [], behind));
+  }
+
+  #poll(next: readonly PolledMember[]): void {
+    const { members, observer, onListed } = this.#options;
+    if (this.#abort.signal.aborted) return;
+    const hasChanged = listOf(next) !== listOf(members);
+    if (hasChanged) {
+      members.splice(0, members.length, ...next);
+      observer.relist(next);
+      this.#reported = '';
+    }
+    this.#report();
+    if (hasChanged) onListed?.();
+  }
+
+  #notice(event: TimelineEvent): void {
+    const member = this.#options.members.find(({ id }) => id === event.member);
+    if (member === undefined) return;
+    if (event.type === 'statusUnavailable' && event.kind !== 'not-serving')
+      this.#finder.doubt(formatEndpoint(member));
+    if (event.type !== 'addressShared') return;
+    if (event.isShared) this.#shared.add(formatEndpoint(member));
+    else this.#shared.delete(formatEndpoint(member));
+    this.#finder.doubt(formatEndpoint(member));
+    queueMicrotask(() => this.#report());
   }
 
   /** Reports the members again if anything has changed. */
-  report(): void {
-    const { members, isShared, report, onListed } = this.#options;
-    if (this.#text === null) return;
+  #report(): void {
+    const { members, report, onListed } = this.#options;
+    if (this.#text === null || this.#abort.signal.aborted) return;
     // An address in front of several servers is none of them.
-    const sids = this.#sidsOf(members).map((sid, at) => (isShared(members[at]?.id ?? 0) ? NO_SERVER : sid));
+    const sids = members.map((each) =>
+      this.#shared.has(formatEndpoint(each)) ? NO_SERVER : this.#sidOf(each),
+    );
     const configured = configuredMembers(this.#text, members, sids);
     const reported = JSON.stringify(configured);
     if (reported === this.#reported) return;
@@ -139,11 +201,58 @@ export class Membership {
     const unpolled = configured.members
       .flatMap((each) => (each.unpolled === undefined ? [] : [each.id]))
       .join();
-    if (unpolled !== this.#unpolled) onListed();
+    if (unpolled !== this.#unpolled) onListed?.();
     this.#unpolled = unpolled;
+  }
+
+  /** A member with a role was listed from the configuration, so its id is its server id. */
+  #sidOf(member: PolledMember): number | null {
+    return member.role === undefined ? (this.#sids.get(formatEndpoint(member)) ?? null) : member.id;
+  }
+
+  #noteSids(members: readonly PolledMember[], sids: readonly (number | null)[]): void {
+    for (const [at, member] of members.entries()) {
+      const sid = sids[at] ?? null;
+      const isSettled = this.#options.members.find(isAt(member))?.role !== undefined;
+      if (sid !== null && !isSettled) this.#sids.set(formatEndpoint(member), sid);
+    }
+  }
+
+  /** Only the proxy, if there is one, resolves names. */
+  async #addressesOf(host: string): Promise<readonly LookupAddress[]> {
+    const { route, resolver } = this.#options.clients;
+    return route.proxy === undefined ? resolver.forStatus(host).catch(() => []) : [];
+  }
+
+  async #identify(where: Where): Promise<ServerIdentity> {
+    const { clients } = this.#options;
+    if (!(await clients.resolver.allows(where))) return { kind: 'foreign' };
+    const session = this.#abort.signal.aborted ? null : this.#session();
+    return session === null ? { kind: 'unknown' } : identifyServer(clients, session, where);
+  }
+
+  #session(): ZooKeeper | null {
+    try {
+      const client = this.#options.client();
+      return client.state.name === 'connected' ? client : null;
+    } catch {
+      return null;
+    }
+  }
+
+  #isKeeper(): boolean {
+    return this.#options.observer.view.members.some(({ version }) =>
+      version?.startsWith('ClickHouse Keeper'),
+    );
   }
 }
 
+function isAt({ host, port }: Where): (other: Where) => boolean {
+  return (other) => other.host === host && other.port === port;
+}
+
 function listOf(members: readonly PolledMember[]): string {
-  return members.map(({ id, host, port, role }) => `${id} ${host} ${port} ${role ?? 'voter'}`).join();
+  return JSON.stringify(
+    members.map(({ id, name, host, port, role, isForwarded }) => [id, name, host, port, role, isForwarded]),
+  );
 }

@@ -1,6 +1,8 @@
 import { ZooKeeperError } from '@vivarium/client';
 import { type Ask, type Discovery, discoverEnsemble, type PolledMember } from '@vivarium/observe';
 import type { EnsembleClients } from '../connection/ensemble-clients.ts';
+import { serverIdByte } from '../connection/same-ensemble.ts';
+import { type ServerLines, serverIdOf } from './member-addresses.ts';
 import { addressOf } from './observe-members.ts';
 
 /**
@@ -28,30 +30,29 @@ export class ServerIds {
   async of(observed: readonly PolledMember[], text: string): Promise<Discovery> {
     const config = async () => text;
     const found = await discoverEnsemble({ targets: observed, ask: unasked, config });
+    // A member with a role was listed from the configuration, so its id is its server id.
+    if (observed.every(({ role }) => role !== undefined))
+      return { ...found, sids: observed.map(({ id }) => id) };
     if (found.reason === null) return found;
     const key = `${observed.map(({ host, port }) => `${host} ${port}`).join()} ${text}`;
     const last = this.#last?.key === key ? this.#last : null;
     const isDue = last === null || performance.now() - last.atMs > ASK_AGAIN_MS;
     if (isDue && last?.sids.every((sid) => sid !== null) !== true) {
       const { members, sids } = await discoverEnsemble({ targets: observed, ask: this.#clients.ask, config });
-      const all = sids.map((sid, at) => sid ?? this.#bySession([...members.keys()], observed[at]));
+      const all = sids.map((sid, at) => sid ?? this.#bySession(members, observed[at]));
       this.#last = { key, atMs: performance.now(), sids: await Promise.all(all) };
     }
     return { ...found, sids: this.#last?.sids ?? found.sids };
   }
 
-  async #bySession(known: readonly number[], member: PolledMember | undefined): Promise<number | null> {
+  async #bySession(lines: ServerLines, member: PolledMember | undefined): Promise<number | null> {
     if (member === undefined || !this.#clients.reaches(member)) return null;
     const client = this.#clients.openAt(addressOf(member.host, member.port), {
       requestDeadlineMs: CONNECT_MS,
     });
     try {
       await client.connect();
-      const { state } = client;
-      if (!('sessionId' in state)) return null;
-      const firstByte = Number(BigInt.asUintN(64, BigInt(state.sessionId)) >> 56n);
-      const fitting = known.filter((sid) => sid % 256 === firstByte);
-      return fitting.length === 1 ? (fitting[0] ?? null) : null;
+      return serverIdOf(serverIdByte(client), lines);
     } catch (error) {
       if (error instanceof ZooKeeperError) return null;
       throw error;

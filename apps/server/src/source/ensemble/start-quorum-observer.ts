@@ -3,6 +3,7 @@ import type { EnsembleObserver, PolledMember } from '@vivarium/observe';
 import type { EventBody } from '@vivarium/timeline';
 import type { EnsembleClients } from '../connection/ensemble-clients.ts';
 import { discoverMembers } from './discover-members.ts';
+import type { Membership } from './membership.ts';
 import { membershipOf } from './membership-of.ts';
 import type { QuorumObserver } from './quorum-observer.ts';
 import type { WatchedEnsemble } from './watch-ensemble.ts';
@@ -12,7 +13,8 @@ interface Parts {
   readonly client: () => ZooKeeper;
   readonly clients: EnsembleClients;
   readonly observer: EnsembleObserver;
-  readonly relist: (members: readonly PolledMember[]) => void;
+  readonly members: readonly PolledMember[];
+  readonly membership: Membership;
   readonly report: (body: EventBody) => void;
 }
 
@@ -23,7 +25,7 @@ interface Parts {
  */
 export function startQuorumObserver(
   watched: WatchedEnsemble,
-  { quorumObserver, client, clients, observer, relist, report }: Parts,
+  { quorumObserver, client, clients, observer, members, membership, report }: Parts,
 ): () => void {
   const { ensemble, quorumObserver: wanted } = watched;
   if (wanted === undefined || (!wanted.probe && !wanted.tap)) return () => {};
@@ -32,13 +34,13 @@ export function startQuorumObserver(
     return () => {};
   }
   return discoverMembers({
-    members: watched.members,
+    members,
     quorumObserver,
     client,
     wanted,
     states: () => observer.view.members,
     clients,
-    relist,
+    membership,
     report,
   });
 }

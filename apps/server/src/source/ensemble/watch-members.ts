@@ -27,24 +27,27 @@ export interface MembersWatch {
   stop(): void;
 }
 
+/** Returns a function that passes events about the whole ensemble to its observer. */
+export function reporterTo(observer: EnsembleObserver): (body: EventBody) => void {
+  let seq = 0;
+  return (body) => {
+    seq += 1;
+    observer.accept({ seq, atMs: performance.now(), wallMs: Date.now(), member: 0, ...body });
+  };
+}
+
 /** Starts all that observes the members: status poll, reading of the configuration, election probe and observer tap. */
 export function watchMembers(watched: WatchedEnsemble, parts: Parts): MembersWatch {
   const { members, clients, client, observer, quorumObserver, viewModel, hub } = parts;
   const serverIds = new ServerIds(clients);
-  let seq = 0;
-  const report = (body: EventBody): void => {
-    seq += 1;
-    observer.accept({ seq, atMs: performance.now(), wallMs: Date.now(), member: 0, ...body });
-  };
+  const report = reporterTo(observer);
   const membership = new Membership({
     members,
     follows: watched.follows ?? false,
     clients,
     client,
     serverIds,
-    isKeeper: () => observer.view.members.some(({ version }) => version?.startsWith('ClickHouse Keeper')),
-    isShared: (id) => observer.view.members.some((each) => each.id === id && each.isShared === true),
-    poll: (found) => observer.relist(found),
+    observer,
     report,
     onListed: () => hub.renew(),
   });
@@ -59,18 +62,15 @@ export function watchMembers(watched: WatchedEnsemble, parts: Parts): MembersWat
         onConf: (text) => membership.offer(text),
       })
     : null;
-  observer.subscribe(({ event }) => {
-    if (event.type === 'addressShared') queueMicrotask(() => membership.report());
-  });
   observer.start();
   if (isExternal) membership.start();
-  const relist = (found: readonly PolledMember[]): void => membership.relist(found);
   const endSearch = startQuorumObserver(watched, {
     quorumObserver,
     client,
     clients,
     observer,
-    relist,
+    members,
+    membership,
     report,
   });
   return {

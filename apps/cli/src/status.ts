@@ -1,0 +1,43 @@
+import { operatorMessage } from '@vivarium/host';
+import { runStatus, type StatusReport } from '@vivarium/server';
+import { noEnsemble, parseWithConnection } from './connection-flags.ts';
+import { COULD_NOT_CHECK } from './progress-line.ts';
+import { UsageError } from './usage-error.ts';
+
+const EXIT_CODES = { serving: 0, partial: 1, broken: 2, unknown: COULD_NOT_CHECK } as const;
+const HEADINGS = ['ID', 'MEMBER', 'MODE', 'ZXID', 'CLIENTS'];
+
+/** Runs `vivarium status`. */
+export async function statusCommand(args: readonly string[]): Promise<number> {
+  const print = (line: string): void => void process.stderr.write(`${line}\n`);
+  try {
+    const { values, connection } = parseWithConnection(args, { json: { type: 'boolean' } });
+    if (connection === null) throw noEnsemble();
+    const report = await runStatus({ ...connection, print });
+    process.stdout.write(`${values.json === true ? JSON.stringify(report, null, 2) : textOf(report)}\n`);
+    return EXIT_CODES[report.state];
+  } catch (error) {
+    const known = error instanceof UsageError ? error.message : operatorMessage(error);
+    print(`vivarium status: ${known ?? (error as Error).stack}`);
+    return COULD_NOT_CHECK;
+  }
+}
+
+function textOf({ members, summary }: StatusReport): string {
+  const rows = members.map(({ server, name, mode, state, zxid, clients }) =>
+    [server, name, mode ?? state, zxid, clients].map((cell) => String(cell ?? '-')),
+  );
+  const widths = HEADINGS.map((heading, at) =>
+    Math.max(heading.length, ...rows.map((row) => row[at]?.length ?? 0)),
+  );
+  const table = [HEADINGS, ...rows].map((row) =>
+    row
+      .map((cell, at) => cell.padEnd(widths[at] ?? 0))
+      .join('  ')
+      .trimEnd(),
+  );
+  const causes = members.flatMap(({ server, name, cause }) =>
+    cause === null ? [] : [`${server === null ? name : `Server ${server}`}: ${cause}`],
+  );
+  return [...table, '', summary, ...causes].join('\n');
+}

@@ -1,0 +1,14 @@
+import { type StatusReport, statusReportOf } from '../health/report/status-report.ts';
+import { connectedEnsemble } from '../source/connection/connected-ensemble.ts';
+import { observeOnce } from '../source/ensemble/observe-once.ts';
+import type { DashboardOptions } from './dashboard-options.ts';
+
+/**
+ * Runs `vivarium status`. Of the options of `vivarium up`, those that describe the connection apply.
+ * @throws TypeError without a connection, ConfigError for an invalid file
+ */
+export async function runStatus(options: DashboardOptions): Promise<StatusReport> {
+  const external = await connectedEnsemble(options, (warning) => options.print?.(`Warning: ${warning}`));
+  if (external === null) throw new TypeError('connect or connectConfig is required');
+  return statusReportOf(await observeOnce(external.clients));
+}
