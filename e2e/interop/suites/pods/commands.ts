@@ -1,0 +1,34 @@
+import { expect } from '@playwright/test';
+import type { StatusReport } from '@vivarium/server';
+import type { Pod } from '../../../harness/stateful-set.ts';
+import type { Watcher } from './watcher.ts';
+
+/** Checks the rows and the exit code of `vivarium status`, and returns how long it took, ms. */
+export async function checkStatus(watcher: Watcher, leader: Pod): Promise<number> {
+  const { code, stdout, durationMs } = await watcher.run('status', '--json');
+  const { members } = JSON.parse(stdout) as StatusReport;
+  const seen = watcher.visible.filter(({ server }) => server !== null);
+  expect(members.map(({ server }) => server).sort(), stdout).toEqual([1, 2, 3]);
+  expect(
+    members.filter(({ state }) => state === 'serving'),
+    stdout,
+  ).toMatchObject(seen.map((pod) => ({ server: pod.sid, mode: pod === leader ? 'leader' : 'follower' })));
+  expect(code, stdout).toBe(seen.length === 3 ? 0 : 1);
+  return durationMs;
+}
+
+/** Expects `vivarium doctor` to raise an alarm about the missing pod, if there is one, and about no other member. */
+export async function checkDoctor(watcher: Watcher, missing: Pod | null): Promise<void> {
+  const { code, stdout } = await watcher.run('doctor', '--json');
+  const { findings } = JSON.parse(stdout) as { findings: { rule: string; level: string }[] };
+  const alarms = findings.filter(
+    ({ rule, level }) => ABSENCE.test(rule) && (level === 'now' || level === 'soon'),
+  );
+  expect(alarms.map((each) => JSON.stringify(each))).toEqual(
+    missing === null ? [] : [expect.stringContaining(missing.name)],
+  );
+  expect(missing === null ? [0, 1] : [1, 2], JSON.stringify(findings)).toContain(code);
+}
+
+/** Rules about absent members. Others, such as that of a slow disk, may rightly fire on a busy machine. */
+const ABSENCE = /^(member-down|member-unreachable|not-observed|no-quorum)$/;
