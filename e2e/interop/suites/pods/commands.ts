@@ -31,4 +31,4 @@ export async function checkDoctor(watcher: Watcher, missing: Pod | null): Promis
 }
 
 /** Rules about absent members. Others, such as that of a slow disk, may rightly fire on a busy machine. */
-const ABSENCE = /^(member-down|member-unreachable|not-observed|no-quorum)$/;
+const ABSENCE = /^(member-silent|not-serving|no-leader)$/;

@@ -1,11 +1,5 @@
 import type { ZooKeeper } from '@vivarium/client';
-import {
-  type Discovery,
-  discoverEnsemble,
-  EVERYWHERE,
-  type PolledMember,
-  reachableMembers,
-} from '@vivarium/observe';
+import { type Discovery, discoverEnsemble, type PolledMember, reachableMembers } from '@vivarium/observe';
 import {
   because,
   type DataSourceState,
@@ -74,8 +68,9 @@ async function seek(search: Search, signal: AbortSignal): Promise<void> {
       if (wanted.tap && found.members.size === 0 && !isTapStarted)
         report({ type: 'meansChanged', means: 'observer-tap', state });
     }
+    const reachable = await contactable(found, members, clients);
     // If clients use TLS, the members might also use it with each other.
-    if (clients.login.tls !== undefined && (await isQuorumSecured(found, clients))) {
+    if (clients.login.tls !== undefined && (await isQuorumSecured(reachable, clients))) {
       if (wanted.probe) report({ type: 'meansChanged', means: 'election-probe', state: SECURED });
       if (wanted.tap) report({ type: 'meansChanged', means: 'observer-tap', state: SECURED });
       return;
@@ -91,7 +86,6 @@ async function seek(search: Search, signal: AbortSignal): Promise<void> {
         report({ type: 'meansChanged', means: 'election-probe', state: off(unsafe.probe) });
       if (wanted.tap && unsafe.tap !== null)
         report({ type: 'meansChanged', means: 'observer-tap', state: off(unsafe.tap) });
-      const reachable = { ...found, members: await reachableMembers(found, members, clients.resolves) };
       if (isNamed) await membership.useServerIds(members, found.sids);
       if (signal.aborted) return;
       await quorumObserver.start(reachable, isNamed, {
@@ -106,6 +100,19 @@ async function seek(search: Search, signal: AbortSignal): Promise<void> {
     for (let ms = 0; ms < restMs && !signal.aborted && failingOf(search).join() === failing; ms += GLANCE_MS)
       await pause(GLANCE_MS, signal);
   }
+}
+
+/** Keeps the members whose election and quorum ports this connection may contact, with hosts that work from here. */
+async function contactable(
+  found: Discovery,
+  polled: readonly PolledMember[],
+  { resolves, resolver }: EnsembleClients,
+): Promise<Discovery> {
+  const members = await reachableMembers(found, polled, resolves);
+  for (const [sid, { host, electionPort, quorumPort }] of members)
+    for (const port of [electionPort, quorumPort])
+      if (!(await resolver.allows({ host, port }))) members.delete(sid);
+  return { ...found, members };
 }
 
 /** Returns the addresses of the members that do not serve. These do not answer `conf` either. */
@@ -127,7 +134,7 @@ function stateWithout(reason: Reason, search: Search): DataSourceState {
  * logs a warning for it.
  */
 async function isQuorumSecured({ members }: Discovery, { route }: EnsembleClients): Promise<boolean> {
-  const first = [...members.values()].find(({ host }) => !EVERYWHERE.has(host));
+  const [first] = members.values();
   return first !== undefined && speaksTls({ host: first.host, port: first.electionPort }, route);
 }
 
