@@ -75,6 +75,11 @@ export class Network implements Medium {
     return this.baseUs + this.prng.below(this.baseUs + slowUs);
   }
 
+  /** Whether a machine has no power. */
+  isDark(node: string): boolean {
+    return this.nodeOf(node).isDark;
+  }
+
   isBlocked(from: string, to: string): boolean {
     return this.blocked.size > 0 && this.blocked.has(`${from}>${to}`);
   }

@@ -1,0 +1,64 @@
+import { type EnsembleView, hasQuorum, type MemberView, stateOf } from '@vivarium/timeline';
+import type { Report } from './invariants.ts';
+import type { Period, TrueMember, Truth } from './truth.ts';
+
+/** A statement may be this old: a poll interval, and the timeouts of `mntr` and `srvr`, ms. */
+export const STALE_MS = 18_000;
+/** Members themselves need syncLimit ticks to notice a silent peer, ms. */
+const NOTICE_MS = 12_000;
+/** The leader's count of its followers is read at every fourth poll, ms. */
+const COUNT_MS = 30_000;
+
+const trueOf = ({ id }: MemberView, { members }: Period): TrueMember => members[id - 1] as TrueMember;
+
+/** Checks that everything the view states was true at some moment since `sinceMs`. */
+export function checkStatements(view: EnsembleView, truth: Truth, sinceMs: number, report: Report): void {
+  for (const member of view.members) {
+    const { id, mode, failure } = member;
+    const was = (fromMs: number, holds: (real: TrueMember) => boolean): boolean =>
+      truth.wasSince(fromMs, (period) => holds(trueOf(member, period)));
+    const state = stateOf(member);
+    const downSinceMs = failure?.isConfirmed === true ? sinceMs - COUNT_MS : sinceMs;
+    if (state === 'down' && !was(downSinceMs, ({ isInTouch }) => !isInTouch))
+      report('O5', `member ${id} serves, and is called down (${failure?.kind})`);
+    if (state === 'up' && !was(sinceMs, (real) => real.mode === mode))
+      report('O8', `member ${id} is still shown as ${mode}`);
+  }
+  const { kind } = view.verdict;
+  const isServing = hasQuorum(view.verdict);
+  if (kind === 'split') report('O6', 'one ensemble is called split');
+  if (isServing === false && !truth.wasSince(sinceMs, ({ leader }) => leader === null))
+    report('O6', `writes work, and the verdict is ${kind}`);
+  if (isServing === true && !truth.wasSince(sinceMs - NOTICE_MS, ({ leader }) => leader !== null))
+    report('O8', `writes fail, and the verdict is ${kind}`);
+}
+
+/** Checks that the view is complete. Call when sight and the ensemble have been steady for `STALE_MS`. */
+export function checkSteadyPicture(view: EnsembleView, now: Period, report: Report): void {
+  const polled = view.members.filter(({ isPolled }) => isPolled !== false);
+  for (const member of polled) {
+    const { mode, isInTouch } = trueOf(member, now);
+    if (isInTouch && (stateOf(member) !== 'up' || member.mode !== mode))
+      report('O7', `member ${member.id} is ${mode}, and shown as ${stateOf(member)}, ${member.mode}`);
+  }
+  const { verdict, gap, failovers, unobserved } = view;
+  if (!polled.some(({ id }) => id === now.leader)) return;
+  if (verdict.kind !== 'led' || verdict.leader !== now.leader)
+    report('O7', `member ${now.leader} leads, and the verdict is ${verdict.kind}`);
+  if (gap !== null || failovers.at(-1)?.state === 'running' || unobserved?.at(-1)?.untilMs === null)
+    report('O7', 'an outage, an election or a time without sight has not ended');
+}
+
+/** Checks that a steady view calls killed members down, and the ensemble leaderless if they were its quorum. */
+export function checkKilled(
+  view: EnsembleView,
+  killed: readonly number[],
+  voters: number,
+  report: Report,
+): void {
+  const seen = view.members.filter(({ id, isPolled }) => isPolled !== false && killed.includes(id));
+  for (const member of seen)
+    if (stateOf(member) !== 'down') report('O7', `member ${member.id} refuses, and is not called down`);
+  if (seen.filter(({ id }) => id <= voters).length > voters / 2 && hasQuorum(view.verdict) !== false)
+    report('O7', 'most voters refuse, and the ensemble is not called leaderless');
+}

@@ -1,0 +1,103 @@
+import { type EnsembleView, type FailoverRecord, gapBoundsOf, isElection } from '@vivarium/timeline';
+import type { Report } from './invariants.ts';
+import type { Truth } from './truth.ts';
+
+/** A leader serves one round trip before its followers do, and they apply a commit that much later, ms. */
+const SLACK_MS = 50;
+
+/** Checks a record that has ended. `noticedMs` is when the observer created it. */
+export function checkRecord(record: FailoverRecord, noticedMs: number, truth: Truth, report: Report): void {
+  const about: Report = (invariant, message) => report(invariant, `record ${record.id}: ${message}`);
+  checkElection(record, truth, about);
+  checkOutage(record, noticedMs, truth, about);
+  checkConsistency(record, about);
+  checkFigures(record, truth, about);
+}
+
+function checkElection(record: FailoverRecord, { epochs }: Truth, report: Report): void {
+  if (!isElection(record)) return;
+  const { fromEpoch, toEpoch, fromLeader, toLeader, startedMs, endedMs } = record;
+  for (const [epoch, leader] of [
+    [fromEpoch, fromLeader],
+    [toEpoch, toLeader],
+  ] as const) {
+    if (epoch === null) continue;
+    const real = epochs.get(epoch)?.leader;
+    if (real === undefined || (leader ?? real) !== real)
+      report('O1', `${real} led epoch ${epoch}, not ${leader}`);
+  }
+  const earliestMs = record.isUnobserved === true ? startedMs : startedMs - (gapBoundsOf(record)?.max ?? 0);
+  const isInTime = (atMs: number): boolean => atMs >= earliestMs - SLACK_MS && atMs <= (endedMs ?? atMs);
+  if (![...epochs].some(([epoch, { atMs }]) => epoch === (toEpoch ?? epoch) && isInTime(atMs)))
+    report('O1', `epoch ${toEpoch} did not begin between ${startedMs} and ${endedMs}`);
+}
+
+function checkOutage(record: FailoverRecord, noticedMs: number, truth: Truth, report: Report): void {
+  const bounds = gapBoundsOf(record);
+  if (bounds === null) {
+    if (isElection(record)) report('O3', 'the outage has no bounds');
+    return;
+  }
+  const withinMs =
+    record.isUnobserved === true ? (truth.epochs.get(record.toEpoch ?? 0)?.atMs ?? 0) : noticedMs;
+  const outage = truth.outages.findLast(({ fromMs }) => fromMs <= withinMs);
+  const isRelated = outage !== undefined && outage.toMs >= record.startedMs - bounds.max;
+  const trueMs = isRelated ? outage.toMs - outage.fromMs : 0;
+  if (!isRelated || trueMs < bounds.min - SLACK_MS || trueMs > bounds.max + SLACK_MS)
+    report('O3', `writes stopped for ${trueMs} ms, not ${bounds.min} to ${bounds.max}`);
+}
+
+function checkConsistency(record: FailoverRecord, report: Report): void {
+  const { gapMs, marks, lanes, fromEpoch, toEpoch } = record;
+  const bounds = gapBoundsOf(record);
+  const times = marks
+    .filter(({ kind }) => kind === 'gapOpened' || kind === 'gapClosed')
+    .map(({ tMs }) => tMs);
+  const [openedMs = 0, closedMs = 0] = times;
+  if (times.length !== (gapMs === null ? 0 : 2) || Math.abs(closedMs - openedMs - (gapMs ?? 0)) > 1)
+    report('O4', `an outage of ${gapMs} ms has marks at ${times}`);
+  if (gapMs !== null && bounds !== null && (gapMs < bounds.min - 1 || gapMs > bounds.max + 1))
+    report('O4', `an outage of ${gapMs} ms is outside its own bounds`);
+  if (fromEpoch !== null && toEpoch !== null && toEpoch <= fromEpoch) report('O4', 'the epoch does not rise');
+  for (const { member, bands } of lanes) {
+    const isWhole = bands.every(
+      ({ fromTMs, toTMs }, at) => fromTMs === (bands[at - 1]?.toTMs ?? 0) && (toTMs ?? fromTMs) >= fromTMs,
+    );
+    if (!isWhole || bands.length === 0) report('O4', `the lane of member ${member} has a hole`);
+  }
+}
+
+function checkFigures(record: FailoverRecord, { elections }: Truth, report: Report): void {
+  const fromMs = record.startedMs - (gapBoundsOf(record)?.max ?? 0);
+  for (const { member, figures } of record.lanes) {
+    if (!figures?.electionMs) continue;
+    const own = elections.filter(
+      ({ sid, atMs }) => sid === member && atMs >= fromMs && atMs <= (record.endedMs ?? atMs),
+    );
+    if (!own.some(({ ms }) => ms === figures.electionMs))
+      report('O10', `member ${member} had no election of ${figures.electionMs} ms`);
+  }
+}
+
+/** Checks that each epoch after `first`, up to `last`, belongs to exactly one record. */
+export function checkEpochs(
+  records: readonly FailoverRecord[],
+  first: number,
+  last: number,
+  report: Report,
+): void {
+  for (let epoch = first + 1; epoch <= last; epoch++) {
+    const { length } = records.filter(
+      ({ fromEpoch, toEpoch }) => toEpoch !== null && (fromEpoch ?? first) < epoch && epoch <= toEpoch,
+    );
+    if (length !== 1) report('O2', `epoch ${epoch} is in ${length} records`);
+  }
+}
+
+export function checkSpans({ unobserved = [] }: EnsembleView, { epochs }: Truth, report: Report): void {
+  for (const { sinceMs, untilMs, hadElection } of unobserved) {
+    if (untilMs === null || hadElection === null) continue;
+    const hasElection = [...epochs.values()].some(({ atMs }) => atMs >= sinceMs && atMs <= untilMs);
+    if (hasElection && !hadElection) report('O9', `the election between ${sinceMs} and ${untilMs} is denied`);
+  }
+}

@@ -1,0 +1,136 @@
+import type { MemberHost } from '../../src/host/member-host.ts';
+import type { Prng } from '../../src/prng/prng.ts';
+import type { World } from '../../src/run/world.ts';
+import { DASHBOARD, type DashboardMachine } from './dashboard-machine.ts';
+import { type DashboardNetwork, NOWHERE, SINK } from './dashboard-network.ts';
+import type { StatusPort } from './status-port.ts';
+import type { Truth } from './truth.ts';
+
+const SECOND_US = 1_000_000;
+
+/** Starts a fault that lasts `forUs`, and returns the function that ends it. */
+type Fault = (victims: readonly MemberHost[], forUs: number) => () => void;
+
+export interface Stage {
+  readonly world: World;
+  readonly truth: Truth;
+  readonly machine: DashboardMachine;
+  readonly ports: readonly StatusPort[];
+  readonly way: DashboardNetwork;
+  readonly log: (line: string) => void;
+}
+
+/** Makes a fault from a switch that is turned on and off for each victim. */
+function toggling(set: (host: MemberHost, isOn: boolean) => void): Fault {
+  return (victims) => {
+    for (const host of victims) set(host, true);
+    return () => {
+      for (const host of victims) set(host, false);
+    };
+  };
+}
+
+function blocking({ network }: World, directions: (node: string) => [string, string][]): Fault {
+  return toggling(({ node }, isOn) => {
+    for (const [from, to] of directions(node)) network[isOn ? 'block' : 'unblock'](from, to);
+  });
+}
+
+const bothWays = (a: string, b: string): [string, string][] =>
+  a === b
+    ? []
+    : [
+        [a, b],
+        [b, a],
+      ];
+
+function ensembleFaults({ world }: Stage): Record<string, Fault> {
+  return {
+    kill: toggling((host, isOn) => (isOn ? host.crash('signal') : host.start())),
+    power: toggling((host, isOn) => (isOn ? host.crash('power') : host.start())),
+    pause: toggling((host, isOn) => (isOn ? host.pause() : host.resume())),
+    partition: blocking(world, (node) => world.hosts.flatMap((other) => bothWays(node, other.node))),
+  };
+}
+
+function sightFaults({ world, machine, way }: Stage): Record<string, Fault> {
+  const resolvingTo = (target: string | null): Fault =>
+    toggling(({ node }, isOn) => (isOn ? way.wrongNames.set(node, target) : way.wrongNames.delete(node)));
+  const suspending =
+    (how: 'sleep' | 'stop'): Fault =>
+    (_victims, forUs) => {
+      machine.suspend(how, forUs);
+      return () => {};
+    };
+  return {
+    cut: blocking(world, (node) => bothWays(DASHBOARD, node)),
+    lostRequests: blocking(world, (node) => [[DASHBOARD, node]]),
+    lostAnswers: blocking(world, (node) => [[node, DASHBOARD]]),
+    slow: toggling((_host, isOn) => world.network.slow(DASHBOARD, isOn ? 1.5 * SECOND_US : 0)),
+    reset: toggling(({ node }) => world.network.resetBetween(DASHBOARD, node)),
+    silent: resolvingTo(SINK),
+    nameFails: resolvingTo(null),
+    nameChanged: resolvingTo(NOWHERE),
+    sleep: suspending('sleep'),
+    stop: suspending('stop'),
+  };
+}
+
+/** Runs two independent series of faults: one in the ensemble, and one between it and the dashboard. */
+export class Faults {
+  count = 0;
+  /** Since when the dashboard has had full sight, ms; infinite during a fault of sight. */
+  sightSinceMs = 0;
+  readonly #stage: Stage;
+  readonly #prng: Prng;
+  readonly #untilUs: number;
+
+  constructor(stage: Stage, prng: Prng, untilUs: number) {
+    this.#stage = stage;
+    this.#prng = prng;
+    this.#untilUs = untilUs;
+  }
+
+  start(): void {
+    const { truth, machine, ports } = this.#stage;
+    this.#series(ensembleFaults(this.#stage), () => {
+      truth.update();
+      for (const port of ports) port.update();
+    });
+    this.#series(sightFaults(this.#stage), (isOn) => {
+      this.sightSinceMs = isOn ? Number.POSITIVE_INFINITY : machine.wallMs();
+    });
+  }
+
+  #series(faults: Record<string, Fault>, changed: (isOn: boolean) => void): void {
+    const { world, log } = this.#stage;
+    const { schedule } = world;
+    const [name, fault] = this.#prng.pick(Object.entries(faults));
+    const [restUs, forUs] = [this.#durationUs(), this.#durationUs()];
+    if (schedule.nowUs + restUs + forUs > this.#untilUs) return;
+    schedule.after(restUs, () => {
+      const victims = this.#victims();
+      log(`fault ${name} of ${victims.map(({ sid }) => sid)} for ${forUs / SECOND_US} s`);
+      const end = fault(victims, forUs);
+      this.count += 1;
+      changed(true);
+      schedule.after(forUs, () => {
+        log(`end of ${name}`);
+        end();
+        changed(false);
+        this.#series(faults, changed);
+      });
+    });
+  }
+
+  #durationUs(): number {
+    return this.#prng.between(2 * SECOND_US, this.#prng.pick([6, 20, 50]) * SECOND_US);
+  }
+
+  #victims(): readonly MemberHost[] {
+    const { world, truth } = this.#stage;
+    const { leader } = truth.now;
+    if (leader !== null && this.#prng.chance(2, 5)) return [world.host(leader)];
+    return this.#prng.shuffled(world.hosts).slice(0, this.#prng.pick([1, 1, 2, world.hosts.length]));
+  }
+}

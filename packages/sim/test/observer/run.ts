@@ -1,0 +1,30 @@
+// `npm run sim -- --dashboard A..B` lets the observer watch the runs of these seeds. One seed prints its whole course.
+import { OBSERVER_INVARIANTS } from './invariants.ts';
+import { simulateObserver } from './simulate-observer.ts';
+
+const [, from, to = from] = /^(\d+)(?:\.\.(\d+))?$/.exec(process.argv[2] ?? '') ?? [];
+if (from === undefined || Number(to) < Number(from)) {
+  console.error('sim: --dashboard takes a seed, or a range such as 1..200');
+  process.exit(1);
+}
+
+const sums = { passed: 0, failed: 0, faults: 0, records: 0, unobserved: 0 };
+for (let seed = Number(from); seed <= Number(to); seed++) {
+  const { violations, records, faults } = await simulateObserver(
+    seed,
+    from === to ? { log: console.log } : {},
+  );
+  if (from === to)
+    for (const { lanes: _lanes, marks: _marks, ...rest } of records) console.log(JSON.stringify(rest));
+  for (const [invariant, message] of violations)
+    console.log(`seed ${seed}  ${invariant} (${OBSERVER_INVARIANTS[invariant]}) ${message}`);
+  sums[violations.size === 0 ? 'passed' : 'failed'] += 1;
+  sums.faults += faults;
+  sums.records += records.length;
+  sums.unobserved += records.filter(({ isUnobserved }) => isUnobserved).length;
+}
+console.log(
+  `${sums.faults} faults, ${sums.records} failovers recorded, ${sums.unobserved} of them as unobserved`,
+);
+console.log(`${sums.passed} passed, ${sums.failed} failed`);
+process.exitCode = sums.failed === 0 ? 0 : 2;

@@ -1,0 +1,85 @@
+import { hex64 } from '@vivarium/jute';
+import type { MemberHost, SimMember } from '../../src/host/member-host.ts';
+import type { Wire } from '../../src/links/wire.ts';
+
+export const STATUS_PORT = 'status';
+/** A request of a monitoring session. The answer is the member's zxid. */
+export const READ = 'read';
+
+/** Answers `srvr`, `mntr` and the reads of monitoring sessions from the state of a simulated member. */
+export class StatusPort {
+  readonly #host: MemberHost;
+  readonly #whitelist: readonly string[];
+  readonly #sessions = new Set<Wire>();
+  /** Requests that arrived while the member was paused. */
+  #backlog: (() => void)[] = [];
+
+  constructor(host: MemberHost, whitelist: readonly string[]) {
+    this.#host = host;
+    this.#whitelist = whitelist;
+  }
+
+  /** Call after the member has started, paused, resumed or changed its mode. */
+  update(): void {
+    const { member, node, parts } = this.#host;
+    if (member === null) return;
+    parts.network.listen(node, STATUS_PORT, (wire) => ({
+      opened: () => {},
+      received: (bytes) => this.#answer(wire, Buffer.from(bytes).toString()),
+      closed: () => this.#sessions.delete(wire),
+    }));
+    for (const answer of this.#backlog.splice(0)) answer();
+    if (member.view().serving) return;
+    for (const wire of this.#sessions) wire.close(1);
+    this.#sessions.clear();
+  }
+
+  #answer(wire: Wire, request: string): void {
+    const { member, isPaused } = this.#host;
+    if (member === null) return;
+    if (isPaused) {
+      this.#backlog.push(() => this.#answer(wire, request));
+      return;
+    }
+    const { serving, zxid } = member.view();
+    if (request === READ && serving) {
+      this.#sessions.add(wire);
+      wire.sendWhole(1, Buffer.from(String(zxid)));
+      return;
+    }
+    if (request !== READ) wire.sendWhole(1, Buffer.from(`${this.#linesOf(member, request).join('\n')}\n`));
+    wire.close(1);
+  }
+
+  #linesOf(member: SimMember, command: string): string[] {
+    if (!this.#whitelist.includes(command))
+      return [`${command} is not executed because it is not in the whitelist.`];
+    if (!member.view().serving) return ['This ZooKeeper instance is not currently serving requests'];
+    return command === 'srvr' ? srvr(member) : mntr(member);
+  }
+}
+
+function srvr(member: SimMember): string[] {
+  const view = member.view();
+  return [
+    'Zookeeper version: 3.9.6',
+    'Latency min/avg/max: 0/0.0/0',
+    `Received: ${view.received}`,
+    `Sent: ${view.sent}`,
+    `Connections: ${view.connections}`,
+    `Outstanding: ${view.outstanding}`,
+    `Zxid: ${hex64(view.zxid)}`,
+    `Mode: ${view.mode}`,
+    `Node count: ${view.nodeCount}`,
+  ];
+}
+
+function mntr(member: SimMember): string[] {
+  const quorum = member.quorumView?.();
+  if (quorum === undefined) return [];
+  return [
+    `zk_cnt_election_time\t${quorum.electionMs.count}`,
+    `zk_sum_election_time\t${quorum.electionMs.sum}`,
+    ...(quorum.leading === null ? [] : [`zk_synced_followers\t${quorum.leading.syncedFollowers}`]),
+  ];
+}
