@@ -6,6 +6,7 @@ import {
   foldEvent,
   History,
   type HistoryEntry,
+  isFailingOver,
   type TimelineEvent,
 } from '@vivarium/timeline';
 import { AddressSurvey } from './address-survey.ts';
@@ -60,7 +61,8 @@ export type EnsembleListener = (entry: HistoryEntry, view: EnsembleView) => void
 export class EnsembleObserver {
   private readonly options: EnsembleObserverOptions;
   private readonly given: readonly string[];
-  private poller: StatusPoller;
+  private members: readonly PolledMember[];
+  private readonly poller: StatusPoller;
   private readonly links: MemberLinks | null;
   private linkSeq = 0;
   /** By address, so that a survey outlasts `relist`. */
@@ -75,6 +77,7 @@ export class EnsembleObserver {
     this.given = options.members.map(addressOf);
     this.current = { ...EMPTY_VIEW, failovers: options.failovers ?? [] };
     this.history = new History(options.historyCapacity ?? 10_000);
+    this.members = options.members;
     this.poller = this.pollerOf(options.members);
     const { openLink: open, clock = systemClock } = options;
     this.links = open === undefined ? null : this.linksBy(open, clock);
@@ -89,13 +92,15 @@ export class EnsembleObserver {
       mntrIntervalMs,
       ...(busyIntervalMs === undefined ? {} : { busyIntervalMs }),
       clock,
-      ask,
+      // Notice a suspension before an answer from before it is taken for news.
+      ask: (where, word) => ask(where, word).finally(() => this.suspensions?.check()),
+      isFailingOver: () => isFailingOver(this.current),
       tellsFaults,
       ...(this.options.findsSharedAddresses === true ? { surveyOf: (member) => this.surveyOf(member) } : {}),
       onEvent: (event) => {
         if (onPolled === undefined) this.accept(event);
         else onPolled(event);
-        const member = members.find(({ id }) => id === event.member);
+        const member = this.members.find(({ id }) => id === event.member);
         if (event.type === 'statusPolled' && member !== undefined)
           this.links?.serves(member, event.status.zxid);
       },
@@ -115,17 +120,24 @@ export class EnsembleObserver {
   }
 
   private linksBy(open: MemberLinksOptions['open'], clock: Clock): MemberLinks {
+    const stamp = (member: number) => ({
+      seq: ++this.linkSeq,
+      atMs: clock.nowMs(),
+      wallMs: clock.wallMs(),
+      member,
+    });
     return new MemberLinks({
       open,
       clock,
-      onAnswer: (id, zxid) => {
+      onAnswer: (id, zxid, askedAtMs) => {
         this.poller.heard(id);
         if (zxid === null || this.current.members.find((member) => member.id === id)?.zxid === zxid) return;
-        this.linkSeq += 1;
-        const stamp = { seq: this.linkSeq, atMs: clock.nowMs(), wallMs: clock.wallMs(), member: id };
-        this.accept({ ...stamp, type: 'zxidSeen', zxid });
+        this.accept({ ...stamp(id), askedAtMs, type: 'zxidSeen', zxid });
       },
-      onSilent: (id, since) => this.poller.silent(id, since),
+      onSilent: (id, since) => {
+        this.accept({ ...stamp(id), ...since, type: 'sessionSilent' });
+        this.poller.silent(id, since);
+      },
       mayBeShared: (member) => this.isAlone(member),
       onCreated: (member, serverId) => {
         const survey = this.surveyOf(member);
@@ -146,9 +158,10 @@ export class EnsembleObserver {
   }
 
   start(): void {
-    this.suspensions ??= new SuspensionWatch(this.options.clock ?? systemClock, (event) =>
-      this.accept(event),
-    );
+    this.suspensions ??= new SuspensionWatch(this.options.clock ?? systemClock, (event) => {
+      this.poller.forget();
+      this.accept(event);
+    });
     this.poller.start();
   }
 
@@ -185,15 +198,14 @@ export class EnsembleObserver {
    */
   relist(members: readonly PolledMember[]): void {
     const { clock = systemClock } = this.options;
-    this.poller.stop();
+    this.members = members;
     for (const { id } of this.current.members) {
       if (members.some((member) => member.id === id)) continue;
       const stamp = { seq: 0, atMs: clock.nowMs(), wallMs: clock.wallMs(), member: id };
       this.accept({ ...stamp, type: 'memberUnlisted', ...because({ code: 'serverIdKnown' }) });
     }
     this.links?.relist(members);
-    this.poller = this.pollerOf(members);
-    this.poller.start();
+    this.poller.relist(members);
   }
 
   /** Applies an event from any data source to the view and notifies the subscribers. */
@@ -203,6 +215,7 @@ export class EnsembleObserver {
     this.current = foldEvent(this.current, event);
     const { verdict } = this.current;
     this.links?.led(verdict.kind === 'led' ? verdict.leader : null);
+    if (isFailingOver(this.current)) this.poller.hurry();
     for (const listener of [...this.listeners]) listener(entry, this.current);
   }
 

@@ -35,7 +35,7 @@ export interface MemberLinksOptions {
    * Called when a member answers a read. If the read was sent to all members at once, `zxid` is this member's last zxid
    * and can be compared with theirs. If only the leader was asked, `zxid` is null.
    */
-  readonly onAnswer: (id: number, zxid: number | null) => void;
+  readonly onAnswer: (id: number, zxid: number | null, askedAtMs: number) => void;
   /** Called when a member's connection closes or a read times out; not called again until the member answers. */
   readonly onSilent: (id: number, since: Since) => void;
   /**
@@ -54,6 +54,7 @@ interface Link {
   connectedAtMs: number | null;
   /** When the unanswered read was sent; null if all are answered. */
   askedAtMs: number | null;
+  /** When the last answered read was sent: the member ran at that time or later. */
   answeredAtMs: number;
   /**
    * Whether a read was answered on this connection. A member may accept a session and close it at the first
@@ -209,11 +210,11 @@ export class MemberLinks {
     const heard = (): void => {
       if (link.client !== client || link.askedAtMs !== askedAtMs) return;
       link.askedAtMs = null;
-      link.answeredAtMs = this.options.clock.nowMs();
+      link.answeredAtMs = askedAtMs;
       link.isSilent = false;
       link.hasAnswered = true;
       link.retryMs = FIRST_RETRY_MS;
-      this.options.onAnswer(link.member.id, isRound ? client.lastZxid : null);
+      this.options.onAnswer(link.member.id, isRound ? client.lastZxid : null, askedAtMs);
     };
     // A NOAUTH error also counts as an answer, because its reply header contains the zxid.
     client.exists('/', { deadlineMs: Number.POSITIVE_INFINITY }).then(heard, (error: unknown) => {

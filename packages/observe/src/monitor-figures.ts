@@ -1,4 +1,4 @@
-import type { MonitorFigures, TimedCount } from '@vivarium/timeline';
+import type { LaneFigures, MonitorFigures, TimedCount } from '@vivarium/timeline';
 import { readNumber } from './parse-key-values.ts';
 
 type Values = ReadonlyMap<string, string>;
@@ -28,6 +28,23 @@ export function monitorFigures(values: Values, atMs: number): MonitorFigures {
   };
   const known = Object.entries(found).filter(([, value]) => value !== null);
   return { atMs, ...Object.fromEntries(known) };
+}
+
+/** Returns the durations of the one election between two readings of one process; null if there was none, or several. */
+export function electionBetween(before: MonitorFigures, after: MonitorFigures): LaneFigures | null {
+  const addedMs = (name: 'elections' | 'unavailable' | 'syncs'): number | null => {
+    const [old, now] = [before[name], after[name]];
+    return old !== undefined && now?.count === old.count + 1 && now.sumMs >= old.sumMs
+      ? now.sumMs - old.sumMs
+      : null;
+  };
+  const found = {
+    electionMs: addedMs('elections'),
+    unavailableMs: addedMs('unavailable'),
+    syncMs: addedMs('syncs'),
+  };
+  const known = Object.entries(found).filter(([, value]) => value !== null);
+  return known.length === 0 ? null : Object.fromEntries(known);
 }
 
 /** Returns the value of the metric `zk_<name>`; null if it is missing or negative (-1 means unknown). */

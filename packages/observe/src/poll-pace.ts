@@ -16,6 +16,8 @@ export interface PollPaceOptions {
   /** Poll interval during an election, ms. Default: `intervalMs`. */
   readonly busyIntervalMs?: number;
   readonly clock: Clock;
+  /** Whether fast polling must go on, although nobody has called `hurry` lately. */
+  readonly isUnsettled: () => boolean;
   readonly turn: (isBusy: boolean) => void;
 }
 
@@ -23,7 +25,8 @@ export interface PollPaceOptions {
 export class PollPace {
   private readonly options: PollPaceOptions;
   private cancel: (() => void) | null = null;
-  private busySinceMs = 0;
+  /** Start of the fast polling; null at the normal rate. */
+  private busySinceMs: number | null = null;
   private busyUntilMs = Number.NEGATIVE_INFINITY;
 
   constructor(options: PollPaceOptions) {
@@ -43,14 +46,20 @@ export class PollPace {
     this.cancel = null;
   }
 
+  /** Like `hurry`, but also returns to the fastest rate if a long outage has slowed the polls. */
+  restart(): void {
+    const { clock, busyIntervalMs = 0 } = this.options;
+    if (this.busyMs(clock.nowMs()) > busyIntervalMs) this.busySinceMs = null;
+    this.hurry();
+  }
+
   /** Polls now, then at the fast rate for at least half a second. */
   hurry(): void {
     const { clock, busyIntervalMs } = this.options;
     if (this.cancel === null || busyIntervalMs === undefined) return;
     const nowMs = clock.nowMs();
-    const wasBusy = nowMs < this.busyUntilMs;
-    this.busyUntilMs = nowMs + Math.max(BUSY_FOR_MS, wasBusy ? 2 * this.busyMs(nowMs) : 0);
-    if (wasBusy) return;
+    this.busyUntilMs = nowMs + Math.max(BUSY_FOR_MS, 2 * this.busyMs(nowMs));
+    if (this.busySinceMs !== null) return;
     this.busySinceMs = nowMs;
     this.turn();
   }
@@ -60,14 +69,15 @@ export class PollPace {
     this.cancel?.();
     const { clock, intervalMs } = this.options;
     const nowMs = clock.nowMs();
-    const isBusy = nowMs < this.busyUntilMs;
+    const isBusy = this.busySinceMs !== null && (nowMs < this.busyUntilMs || this.options.isUnsettled());
+    if (!isBusy) this.busySinceMs = null;
     this.cancel = clock.after(isBusy ? this.busyMs(nowMs) : intervalMs, () => this.turn());
     this.options.turn(isBusy);
   }
 
   private busyMs(nowMs: number): number {
     const { intervalMs, busyIntervalMs = intervalMs } = this.options;
-    const outageMs = nowMs - this.busySinceMs;
+    const outageMs = nowMs - (this.busySinceMs ?? nowMs);
     return Math.min(Math.max(busyIntervalMs, outageMs / QUESTIONS_PER_OUTAGE), intervalMs, BUSY_MAX_MS);
   }
 }

@@ -2,18 +2,17 @@ import {
   because,
   type DataSourceState,
   type EventBody,
-  type MemberStatus,
   type Mode,
   type TimelineEvent,
 } from '@vivarium/timeline';
 import type { AddressSurvey, Polled, SessionSign } from './address-survey.ts';
 import type { Clock } from './clock.ts';
 import type { Answer, Ask, Where } from './four-letter-word.ts';
-import { monitorFigures } from './monitor-figures.ts';
+import { MonitorReading } from './monitor-reading.ts';
 import { parseFaults, parseFullDisk } from './parse-faults.ts';
-import { parseMntr, readNumber, wholeNumber } from './parse-key-values.ts';
 import { parseSrvr } from './parse-srvr.ts';
 import { PollPace } from './poll-pace.ts';
+import { SessionSigns } from './session-signs.ts';
 import { between, type Since } from './since.ts';
 
 export interface PolledMember extends Where {
@@ -21,6 +20,8 @@ export interface PolledMember extends Where {
   readonly name: string;
   /** The member's role; absent if the ensemble's configuration is unknown. */
   readonly role?: 'voter' | 'observer';
+  /** Set if the address is the near end of a tunnel. A refusal there says nothing about the member. */
+  readonly isForwarded?: boolean;
 }
 
 export interface StatusPollerOptions {
@@ -44,34 +45,32 @@ export interface StatusPollerOptions {
    * false for embedded members, which emit this event themselves. Default: true.
    */
   readonly tellsFaults?: boolean;
+  /** Whether an election or a write outage lasts. Members are then polled at the fast rate. */
+  readonly isFailingOver?: () => boolean;
   /** Returns the survey that notices several servers at a member's address. By default, an address is one server. */
   readonly surveyOf?: (member: PolledMember) => AddressSurvey;
 }
 
 /** If `mntr` is not whitelisted, retry after this many poll rounds: an operator may have allowed it meanwhile. */
 const ROUNDS_BETWEEN_REFUSED_ASKS = 60;
+const SPARED_ROUNDS_BETWEEN_REFUSED_ASKS = 5;
 /**
  * If `busyIntervalMs` is set, one in this many polls sends `mntr` instead of `srvr`. `mntr` is sent less often to a
  * member that has refused it.
  */
 const TURNS_BETWEEN_MNTR = 4;
-const SPARED_ROUNDS_BETWEEN_REFUSED_ASKS = 5;
-/** If a member answered a read within this time, assume that it serves clients even if `srvr` gets no answer. */
-const HEARD_MS = 2_000;
+/** After a break of its session or its role, a member that runs is polled fast for up to this time, ms. */
+const UNSETTLED_MS = 5_000;
+/** Apache's servers publish the durations of an election a moment after they begin to serve, ms. */
+const PUBLISHED_MS = 200;
+/** Answers to commands that were sent within this time describe the same moment, ms. */
+const SAME_MOMENT_MS = 150;
 /**
  * Number of lines that a 3.4 server logs per four-letter command; later versions log one. To compensate, the poll
  * interval of a 3.4 server is multiplied by this number. That applies only if `busyIntervalMs` is set, and not during
  * fast polling.
  */
 const LINES_OF_3_4 = 3;
-/**
- * Minimum time between updates of the `mntr` metrics. It limits memory use, because the event history retains each
- * distinct reading.
- */
-const FIGURES_KEPT_MS = 4_000;
-
-/** Parts of a member's status that `srvr` does not contain. */
-type Beside = Pick<MemberStatus, 'sessions' | 'uptimeMs' | 'answerMs' | 'figures'>;
 
 /** A four-letter command queued by `inTurn`, to be sent in place of a `srvr` poll. */
 interface Waiting {
@@ -81,17 +80,16 @@ interface Waiting {
 }
 
 interface Watched {
-  readonly member: PolledMember;
+  member: PolledMember;
   busy: boolean;
   mode: Mode | null;
   /** Whether the address was last reported as shared by several servers. */
   isShared: boolean;
   /** Outcome of the last `srvr`. */
   last: Answer['outcome'] | null;
-  mntr: Answer | null;
-  beside: Beside;
-  /** When the values in `beside` were read from `mntr`. */
-  besideAtMs: number;
+  readonly mntr: MonitorReading;
+  /** When to read `mntr` out of turn, because the member has taken a new role. */
+  mntrDueAtMs: number | null;
   /** Configuration problems that the member reported last, as text. */
   faults: string;
   /** Whether the member's last answer reported a full disk. */
@@ -99,10 +97,11 @@ interface Watched {
   roundsUntilMntr: number;
   /** Send time of the last `srvr` that the member answered; null until the member has answered once. */
   askedAtMs: number | null;
-  /** When the member's client connection closed or it stopped answering reads; null while it answers. */
-  silence: Since | null;
-  /** When the member last answered a read on the monitoring session (see MemberLinks). */
-  heardAtMs: number;
+  readonly session: SessionSigns;
+  /** When the member last seemed to lose its role. */
+  shakenAtMs: number;
+  /** Send time of the first `srvr` that found the member absent, while that waits to be reported. */
+  absentAtMs: number | null;
   linesPerCommand: number;
   turns: number;
   waiting: Waiting[];
@@ -114,7 +113,7 @@ interface Watched {
  */
 export class StatusPoller {
   private readonly options: StatusPollerOptions;
-  private readonly watched: readonly Watched[];
+  private watched: readonly Watched[];
   private readonly pace: PollPace;
   private sourceState: DataSourceState = { name: 'off' };
   private seq = 0;
@@ -127,6 +126,8 @@ export class StatusPoller {
       clock,
       intervalMs,
       ...(busyIntervalMs === undefined ? {} : { busyIntervalMs }),
+      isUnsettled: () =>
+        options.isFailingOver?.() === true || this.watched.some((each) => this.isUnsettled(each)),
       turn: (isBusy) => {
         for (const each of this.watched) void this.poll(each, isBusy);
       },
@@ -151,6 +152,29 @@ export class StatusPoller {
     this.reportState({ name: 'off' });
   }
 
+  /** Replaces the members and polls them now. Those that keep their id and address keep their state. */
+  relist(members: readonly PolledMember[]): void {
+    const old = this.watched;
+    this.watched = members.map((member) => {
+      const kept = old.find(
+        (each) => each.member.id === member.id && addressOf(each.member) === addressOf(member),
+      );
+      return kept === undefined ? watch(member) : Object.assign(kept, { member });
+    });
+    for (const each of old) if (!this.watched.includes(each)) this.dropWaiting(each);
+    this.pace.stop();
+    this.start();
+  }
+
+  /** Drops all answers, including those on their way. Call after this process was suspended. */
+  forget(): void {
+    this.watched = this.watched.map(({ member, isShared, faults, waiting, askedAtMs }) => ({
+      ...watch(member),
+      ...{ isShared, faults, waiting, askedAtMs },
+    }));
+    this.pace.restart();
+  }
+
   /** Polls all members now, then at the fast rate for half a second. Does nothing without `busyIntervalMs`. */
   hurry(): void {
     this.pace.hurry();
@@ -162,14 +186,15 @@ export class StatusPoller {
    */
   silent(id: number, silence: Since): void {
     const each = this.watched.find(({ member }) => member.id === id);
-    if (each !== undefined) each.silence ??= silence;
-    this.hurry();
+    if (each === undefined) return;
+    each.session.silent(silence, this.options.clock.nowMs());
+    this.shake(each);
   }
 
   /** Records that a member answered a read request on our monitoring session. */
   heard(id: number): void {
     const each = this.watched.find(({ member }) => member.id === id);
-    if (each !== undefined) Object.assign(each, { silence: null, heardAtMs: this.options.clock.nowMs() });
+    each?.session.heard(this.options.clock.nowMs());
   }
 
   /** Queues a four-letter command for a member. It replaces a `srvr` poll, so it adds no load. */
@@ -181,7 +206,23 @@ export class StatusPoller {
 
   /** Last answer of a member to `mntr`, or why there is none; null before the first. */
   mntr(id: number): Answer | null {
-    return this.watched.find(({ member }) => member.id === id)?.mntr ?? null;
+    return this.watched.find(({ member }) => member.id === id)?.mntr.answer ?? null;
+  }
+
+  private shake(each: Watched): void {
+    each.shakenAtMs = this.options.clock.nowMs();
+    this.pace.restart();
+  }
+
+  private isUnsettled(each: Watched): boolean {
+    if (each.absentAtMs !== null || each.mntrDueAtMs !== null) return true;
+    const isChanging =
+      each.last === 'not-serving' || (each.last === 'text' && this.sessionSign(each) === 'broken');
+    return isChanging && this.options.clock.nowMs() - each.shakenAtMs < UNSETTLED_MS;
+  }
+
+  private isWatching(each: Watched): boolean {
+    return this.pace.isRunning && this.watched.includes(each);
   }
 
   private async poll(each: Watched, isBusy: boolean): Promise<void> {
@@ -192,11 +233,13 @@ export class StatusPoller {
     each.busy = true;
     try {
       if (isSpared && !isBusy && (await this.tookTurn(each))) return;
+      if (each.mntrDueAtMs !== null && each.mntrDueAtMs <= this.options.clock.nowMs())
+        await this.monitor(each);
       const survey = this.options.surveyOf?.(each.member);
       const ask = (): Promise<Polled> => this.askStatus(each);
       const { answer, askedAtMs, answeredAtMs } = await (survey?.poll(ask, this.sessionSign(each)) ?? ask());
       if (answer.outcome === 'text' && this.isMntrDue(each)) await this.monitor(each);
-      if (!this.pace.isRunning) return;
+      if (!this.isWatching(each)) return;
       this.tellShared(each, survey?.isShared === true);
       this.take(each, answer, askedAtMs, answeredAtMs);
     } finally {
@@ -207,26 +250,30 @@ export class StatusPoller {
   private async askStatus({ member }: Watched): Promise<Polled> {
     const { ask, clock } = this.options;
     const askedAtMs = clock.nowMs();
-    const answer = await ask(member, 'srvr');
+    const given = await ask(member, 'srvr');
+    const isOfTunnel = given.outcome === 'refused' && member.isForwarded === true;
+    const answer: Answer = isOfTunnel ? { ...given, outcome: 'unreachable' } : given;
     return { answer, askedAtMs, answeredAtMs: clock.nowMs() };
   }
 
-  private sessionSign({ silence, heardAtMs }: Watched): SessionSign {
-    if (silence !== null) return 'broken';
-    return this.options.clock.nowMs() - heardAtMs < HEARD_MS ? 'held' : 'none';
+  private sessionSign({ session }: Watched): SessionSign {
+    return session.signAt(this.options.clock.nowMs());
   }
 
   private tellShared(each: Watched, isShared: boolean): void {
     if (each.isShared === isShared) return;
-    Object.assign(each, { isShared, beside: {} });
+    each.isShared = isShared;
+    each.mntr.forget();
     this.emit(each.member.id, { type: 'addressShared', isShared });
   }
 
   /** Whether to send `mntr` right after a `srvr` that the member has answered. */
-  private isMntrDue({ mntr, last, besideAtMs }: Watched): boolean {
+  private isMntrDue({ mntr, last }: Watched): boolean {
     const { busyIntervalMs, mntrIntervalMs = 0, clock } = this.options;
-    if (busyIntervalMs !== undefined) return mntr === null;
-    return last !== 'text' || mntr?.outcome !== 'text' || clock.nowMs() - besideAtMs >= mntrIntervalMs;
+    if (busyIntervalMs !== undefined) return mntr.answer === null;
+    return (
+      last !== 'text' || mntr.answer?.outcome !== 'text' || clock.nowMs() - mntr.readAtMs >= mntrIntervalMs
+    );
   }
 
   /** If a queued command or `mntr` is due, sends it in place of `srvr`. Returns true if the member answered it. */
@@ -235,6 +282,7 @@ export class StatusPoller {
       if (each.last !== null) this.dropWaiting(each);
       return false;
     }
+    if (this.sessionSign(each) === 'broken') return false;
     // Queued commands get every second turn, so that they displace neither `mntr` nor all of `srvr`.
     const next = (each.turns / each.linesPerCommand) % 2 === 1 ? each.waiting.shift() : undefined;
     if (next !== undefined) {
@@ -243,12 +291,13 @@ export class StatusPoller {
       return hasAnswered(answer);
     }
     if (each.isShared || (each.turns / each.linesPerCommand) % TURNS_BETWEEN_MNTR !== 0) return false;
-    const before = each.mntr;
+    const before = each.mntr.answer;
     await this.monitor(each);
-    return each.mntr !== before && hasAnswered(each.mntr);
+    return each.mntr.answer !== before && hasAnswered(each.mntr.answer);
   }
 
   private take(each: Watched, answer: Answer, askedAtMs: number, answeredAtMs: number): void {
+    if (this.awaitsOthers(each, answer, askedAtMs)) return;
     // A server that stops serving closes our session, so "not serving" beside a live session came from another server.
     const isOfAnother = answer.outcome === 'not-serving' && this.options.surveyOf !== undefined;
     if ((isMissed(answer) || isOfAnother) && this.sessionSign(each) === 'held') return;
@@ -258,48 +307,75 @@ export class StatusPoller {
       this.reportState({ name: 'failed', ...because(answer.reason) });
       return;
     }
-    // A status change must have happened between the previous request and this answer.
-    const seen = between(each.askedAtMs ?? askedAtMs, answeredAtMs);
-    each.askedAtMs = askedAtMs;
+    // A status change must have happened between the previous answered request and this answer.
+    const seen = { ...between(each.askedAtMs ?? askedAtMs, answeredAtMs), askedAtMs };
+    const hadServed = each.last === 'text';
+    if (!isMissed(answer)) each.askedAtMs = askedAtMs;
+    this.planMntr(each, answer);
     this.tell(each, answer, answeredAtMs - askedAtMs, seen);
-    if (answer.outcome === 'text' && (each.silence?.sinceAtMs ?? 0) <= askedAtMs) each.silence = null;
+    if (answer.outcome === 'text') each.session.served(askedAtMs);
+    else if (hadServed && isAbsent(answer.outcome)) this.shake(each);
     this.updateState();
+  }
+
+  /**
+   * Holds back the news that a member is absent until the other absent members were asked again. They may be back, as
+   * in a rolling restart, and the old answers together with the new one would look like a lost quorum.
+   */
+  private awaitsOthers(each: Watched, { outcome }: Answer, askedAtMs: number): boolean {
+    const isNews = isAbsent(outcome) && !isAbsent(each.last) && this.options.busyIntervalMs !== undefined;
+    const sinceAtMs = each.absentAtMs ?? askedAtMs;
+    const isOutdated = (other: Watched): boolean =>
+      isAbsent(other.last) && (other.askedAtMs ?? 0) < sinceAtMs - SAME_MOMENT_MS;
+    const isWaiting = isNews && this.watched.some(isOutdated);
+    each.absentAtMs = isWaiting ? sinceAtMs : null;
+    if (isWaiting) this.pace.restart();
+    return isWaiting;
+  }
+
+  /** Schedules a reading of `mntr` for a member that serves again, so that its figures reach the failover's record. */
+  private planMntr(each: Watched, { outcome }: Answer): void {
+    if (outcome !== 'text') {
+      each.mntrDueAtMs = null;
+      if (outcome !== 'not-serving') each.mntr.forget();
+      return;
+    }
+    const { busyIntervalMs, clock } = this.options;
+    const isBack = each.last !== null && (each.last !== 'text' || this.sessionSign(each) === 'broken');
+    const isAllowed = each.mntr.answer?.outcome !== 'not-whitelisted' && each.last !== 'not-zookeeper';
+    if (isBack && isAllowed && !each.isShared && busyIntervalMs !== undefined)
+      each.mntrDueAtMs = clock.nowMs() + PUBLISHED_MS;
   }
 
   /** Reads the values that only `mntr` contains. */
   private async monitor(each: Watched): Promise<void> {
+    const { ask, clock, busyIntervalMs } = this.options;
+    const isAfterElection = each.mntrDueAtMs !== null;
+    each.mntrDueAtMs = null;
     if (each.roundsUntilMntr > 0) {
       each.roundsUntilMntr -= 1;
       return;
     }
-    each.mntr = await this.options.ask(each.member, 'mntr');
-    const { figures: before } = each.beside;
-    each.beside = {};
-    if (each.mntr.outcome !== 'text') {
-      // Back off only if `mntr` is not whitelisted; a member that is starting or busy will answer soon.
-      if (each.mntr.outcome !== 'not-whitelisted') return;
-      const isSpared = this.options.busyIntervalMs !== undefined;
-      each.roundsUntilMntr = isSpared ? SPARED_ROUNDS_BETWEEN_REFUSED_ASKS : ROUNDS_BETWEEN_REFUSED_ASKS;
-      return;
-    }
-    const values = parseMntr(each.mntr.text);
-    const global = wholeNumber(values, 'zk_global_sessions');
-    const uptimeMs = Math.floor(readNumber(values.get('zk_uptime')) ?? Number.NaN);
-    each.besideAtMs = this.options.clock.nowMs();
-    const isFresh = before !== undefined && each.besideAtMs - before.atMs < FIGURES_KEPT_MS;
-    each.beside = {
-      figures: isFresh ? before : monitorFigures(values, each.besideAtMs),
-      ...(global === null ? {} : { sessions: global + (wholeNumber(values, 'zk_local_sessions') ?? 0) }),
-      ...(uptimeMs >= 0 ? { uptimeMs } : {}),
-    };
+    const answer = await ask(each.member, 'mntr');
+    const figures = each.mntr.accept(answer, clock.nowMs());
+    if (figures !== null && isAfterElection && this.isWatching(each))
+      this.emit(each.member.id, { type: 'electionMeasured', figures });
+    // Back off only if `mntr` is not whitelisted; a member that is starting or busy will answer soon.
+    if (answer.outcome !== 'not-whitelisted') return;
+    each.roundsUntilMntr =
+      busyIntervalMs === undefined ? ROUNDS_BETWEEN_REFUSED_ASKS : SPARED_ROUNDS_BETWEEN_REFUSED_ASKS;
   }
 
   private tell(each: Watched, answer: Answer, answerMs: number, seen: Since): void {
     const { id } = each.member;
+    // The session's silence dates the end of the member's role, but not a later restart or loss of sight.
+    const isDatedBySession = !isAbsent(each.last) || answer.outcome === 'refused';
+    const unbroken =
+      each.last === 'text' && this.sessionSign(each) === 'held' ? { isUnbroken: true as const } : {};
     each.last = answer.outcome;
     this.tellFaults(each, answer);
     if (answer.outcome !== 'text') {
-      const since = each.silence ?? seen;
+      const since = isDatedBySession ? { ...seen, ...each.session.silence } : seen;
       if (answer.outcome === 'not-serving') this.changeMode(each, 'looking', since);
       if (this.tellFullDisk(each, answer.rest ?? '', since)) return;
       const { outcome: kind, cause, reason } = answer;
@@ -317,16 +393,10 @@ export class StatusPoller {
     // A shared address stands for "a member that serves", whichever role the server that answered has.
     const isAnyMember = each.isShared && (parsed.value.mode === 'leader' || parsed.value.mode === 'observer');
     const mode = isAnyMember ? 'follower' : parsed.value.mode;
-    const status = { ...parsed.value, ...this.besideNow(each), mode, answerMs };
+    const status = { ...parsed.value, ...each.mntr.valuesAt(this.options.clock.nowMs()), mode, answerMs };
     each.linesPerCommand = parsed.value.version.startsWith('3.4.') ? LINES_OF_3_4 : 1;
     this.changeMode(each, mode, seen);
-    this.emit(id, { type: 'statusPolled', status }, seen);
-  }
-
-  private besideNow({ beside, besideAtMs }: Watched): Beside {
-    const { uptimeMs } = beside;
-    if (uptimeMs === undefined) return beside;
-    return { ...beside, uptimeMs: Math.floor(uptimeMs + this.options.clock.nowMs() - besideAtMs) };
+    this.emit(id, { type: 'statusPolled', status, ...unbroken }, seen);
   }
 
   /** Emits the member's configuration problems if they changed. If it did not answer, the previous list stays valid. */
@@ -388,15 +458,15 @@ function watch(member: PolledMember): Watched {
     mode: null,
     isShared: false,
     last: null,
-    mntr: null,
-    beside: {},
-    besideAtMs: 0,
+    mntr: new MonitorReading(),
+    mntrDueAtMs: null,
     faults: '[]',
     isDiskFull: false,
     roundsUntilMntr: 0,
     askedAtMs: null,
-    silence: null,
-    heardAtMs: Number.NEGATIVE_INFINITY,
+    session: new SessionSigns(),
+    shakenAtMs: Number.NEGATIVE_INFINITY,
+    absentAtMs: null,
     linesPerCommand: 1,
     turns: 0,
     waiting: [],
@@ -405,6 +475,11 @@ function watch(member: PolledMember): Watched {
 
 function hasAnswered(answer: Answer | null): boolean {
   return answer?.outcome === 'text' || answer?.outcome === 'not-whitelisted';
+}
+
+/** Whether an outcome proves that the member does not serve. */
+function isAbsent(outcome: Answer['outcome'] | null): boolean {
+  return outcome === 'refused' || outcome === 'not-serving';
 }
 
 /** Whether the command got no answer at all, for example because the member's connection limit is reached. */

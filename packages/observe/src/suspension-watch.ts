@@ -4,6 +4,8 @@ import type { Clock } from './clock.ts';
 const TICK_MS = 1_000;
 /** Shortest reported suspension, ms. An overloaded machine delays a process by seconds, but not by this much. */
 const SUSPENDED_MS = 30_000;
+/** Shortest reported sleep, ms. No load makes the two clocks differ. */
+const SLEPT_MS = 1_500;
 
 /**
  * Detects that this process did not run: it was stopped, or the machine slept. In a sleep only the wall clock advances,
@@ -33,9 +35,9 @@ export class SuspensionWatch {
     const forMs = Math.max(countedMs, wallMs - this.wallMs);
     this.atMs = atMs;
     this.wallMs = wallMs;
-    if (forMs < SUSPENDED_MS) return;
+    const hasSlept = forMs - countedMs >= SLEPT_MS;
+    if (forMs < SUSPENDED_MS && !hasSlept) return;
     this.seq += 1;
-    const hasSlept = countedMs < SUSPENDED_MS;
     this.onEvent({ seq: this.seq, atMs, wallMs, member: 0, type: 'suspended', forMs, hasSlept });
   }
 }

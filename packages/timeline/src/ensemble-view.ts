@@ -8,6 +8,7 @@ import type {
   ThreadState,
   VoteFacts,
 } from './event.ts';
+import type { Evidence } from './evidence.ts';
 import type { FailoverRecord, Suspension } from './failover.ts';
 import type { MonitorFigures } from './figures.ts';
 import type { Seat } from './quorum.ts';
@@ -24,6 +25,8 @@ export interface MemberFailure {
   readonly sinceMs: number;
   /** Set if the member cannot be reached from here, and the leader does not count it among its followers either. */
   readonly isConfirmed?: true;
+  /** Set if the member's address refuses us, although the ensemble has made writes that need this member. */
+  readonly isDisputed?: true;
 }
 
 /** Phases of the Zab protocol, which a member goes through to join an epoch. */
@@ -138,6 +141,8 @@ export interface EnsembleView {
   readonly canary: CanaryView | null;
   /** The latest time in which the observing process did not run, if there was one. */
   readonly suspension?: Suspension;
+  /** Absent for embedded members, and until the ensemble was seen to serve. */
+  readonly evidence?: Evidence;
   /** The latest times in which the ensemble was not observed, oldest first; absent if there were none. */
   readonly unobserved?: readonly UnobservedSpan[];
   /** Set while the servers hold another tree than before and nobody has accepted it. `sinceMs` is by the wall clock. */
@@ -159,6 +164,16 @@ export const EMPTY_VIEW: EnsembleView = {
   canary: null,
   failovers: [],
 };
+
+/** Whether the members run in this process, and so report their own events. */
+export function isEmbedded({ members }: EnsembleView): boolean {
+  return members.some(({ thread }) => thread !== null);
+}
+
+/** Whether an election or a write outage lasts. */
+export function isFailingOver({ gap, failovers }: EnsembleView): boolean {
+  return gap !== null || failovers.at(-1)?.state === 'running';
+}
 
 export function unknownMember(id: number): MemberView {
   return {

@@ -1,4 +1,4 @@
-import type { MonitorFigures } from './figures.ts';
+import type { LaneFigures, MonitorFigures } from './figures.ts';
 import type { Caused } from './reason/english-reasons.ts';
 import type { Reason } from './reason/reason.ts';
 import type { StandingFault } from './standing-fault.ts';
@@ -26,12 +26,14 @@ export interface EventStamp {
   /** Data source that observed the event from outside; absent if the member itself reported the event. */
   readonly means?: DataSourceName;
   /**
-   * Earliest time at which the event may have happened, by the same clock as `atMs`: polling only shows that it
+   * Estimated time of the change that the event reports, by the same clock as `atMs`: polling only shows that it
    * happened between two polls. Default: `atMs`.
    */
   readonly sinceAtMs?: number;
   /** Uncertainty of the event's time if it was observed from outside the member, ± ms. */
   readonly resolutionMs?: number;
+  /** When the request that this event answers was sent. The answer was true at some moment between then and `atMs`. */
+  readonly askedAtMs?: number;
 }
 
 /** A vote of the leader election. */
@@ -164,7 +166,12 @@ export type EventBody =
   | { readonly type: 'snapshotStarted'; readonly zxid: number }
   | { readonly type: 'snapshotFinished'; readonly zxid: number; readonly bytes: number }
   | ({ readonly type: 'diskFailed' } & Caused)
-  | { readonly type: 'statusPolled'; readonly status: MemberStatus }
+  /** `isUnbroken` is set if our session at the member has held since its previous status, so it joined no election. */
+  | { readonly type: 'statusPolled'; readonly status: MemberStatus; readonly isUnbroken?: true }
+  /** Our session at the member was closed, or got no answer. The next poll shows why. */
+  | { readonly type: 'sessionSilent' }
+  /** The member's metrics count one more election than at the previous reading. */
+  | { readonly type: 'electionMeasured'; readonly figures: LaneFigures }
   | ({ readonly type: 'statusUnavailable'; readonly kind: FailureKind } & Caused)
   /** Newest transaction of a member, read together with its status. */
   | { readonly type: 'zxidSeen'; readonly zxid: number }

@@ -1,7 +1,7 @@
 import type { EnsembleView } from './ensemble-view.ts';
 import { epochOf } from './epoch-of.ts';
 import type { CutLink, TimelineEvent, VoteFacts } from './event.ts';
-import type { FailoverRecord, MarkFacts } from './failover.ts';
+import { FAILOVER_MARKS_MAX, type FailoverMark, type FailoverRecord, type MarkFacts } from './failover.ts';
 import { isElectionNew, isEpochNew } from './fold-probe.ts';
 import { isVoter } from './quorum.ts';
 import { isCut } from './reach.ts';
@@ -10,6 +10,15 @@ import { compareVotes } from './vote-order.ts';
 
 /** Limits the search for the `voteSent` entry that matches a received vote to this many recent timeline entries. */
 const LOOK_BACK = 400;
+
+type Unnumbered = FailoverMark extends infer M ? (M extends FailoverMark ? Omit<M, 'n'> : never) : never;
+
+export function addMark(record: FailoverRecord, mark: Unnumbered): FailoverRecord {
+  const markCount = record.markCount + 1;
+  if (record.marks.length >= FAILOVER_MARKS_MAX) return { ...record, markCount };
+  const marks = [...record.marks, { ...mark, n: record.marks.length } as FailoverMark];
+  return { ...record, marks, markCount };
+}
 
 /**
  * Returns the marks (timeline entries) that an event adds to the record of an election. `before` is the ensemble's
@@ -53,6 +62,8 @@ export function marksOf(
       return [{ kind: 'roleEnded', cause: event.cause, reason: event.reason }];
     case 'modeChanged':
       return event.mode === 'looking' ? [] : [{ kind: 'serving', mode: event.mode }];
+    case 'statusUnavailable':
+      return stoppedServing(record, before, event);
     case 'threadChanged':
       return [{ kind: 'thread', state: event.state }];
     case 'linksChanged':
@@ -94,6 +105,21 @@ function firstCommit(record: FailoverRecord, event: TimelineEvent & { type: 'com
   const isLater = record.fromEpoch !== null && epochOf(zxid) > record.fromEpoch;
   if (means !== 'observer-tap' || !isLater) return [];
   return record.marks.some(({ kind }) => kind === 'firstCommit') ? [] : [{ kind: 'firstCommit', zxid }];
+}
+
+/** Returns a timeline entry for the first poll that finds an external member gone or electing. */
+function stoppedServing(
+  { marks }: FailoverRecord,
+  before: EnsembleView,
+  { member: id, kind, cause, reason, askedAtMs }: TimelineEvent & { type: 'statusUnavailable' },
+): MarkFacts[] {
+  const member = before.members.find((each) => each.id === id);
+  if (askedAtMs === undefined || member?.thread !== null || (kind !== 'refused' && kind !== 'not-serving'))
+    return [];
+  const isKnown =
+    member.failure?.kind === 'refused' ||
+    marks.some((mark) => mark.member === id && mark.kind === 'roleEnded');
+  return isKnown ? [] : [{ kind: 'roleEnded', cause, reason }];
 }
 
 /** Returns a timeline entry for an expired session. Every member reports the same expiry, so repeats are ignored. */

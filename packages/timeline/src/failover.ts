@@ -1,4 +1,5 @@
 import type { DataSourceName, PeerState, VoteFacts } from './event.ts';
+import type { LaneFigures } from './figures.ts';
 import type { Caused } from './reason/english-reasons.ts';
 import type { VoteDecision } from './vote-order.ts';
 
@@ -111,18 +112,16 @@ export interface LaneBand {
   readonly toTMs: number | null;
 }
 
-/** Durations that a member measured itself in one election, ms. A field is absent if the member did not publish it. */
-export interface LaneFigures {
-  readonly electionMs?: number;
-  readonly unavailableMs?: number;
-  readonly syncMs?: number;
-}
-
 export interface Lane {
   readonly member: number;
   readonly name: string;
   readonly bands: readonly LaneBand[];
   readonly figures?: LaneFigures;
+}
+
+export interface Bounds {
+  readonly min: number;
+  readonly max: number;
 }
 
 /** One election, from its cause until all running members have joined the new leader. */
@@ -166,6 +165,8 @@ export interface FailoverRecord {
    * is as precise as the interval of the status polls or of the dashboard's periodic test writes.
    */
   readonly gapResolutionMs: number | null;
+  /** Read it with `gapBoundsOf`. Unlike `gapResolutionMs`, it allows for what may have happened out of sight. */
+  readonly gapBoundsMs?: Bounds;
   /** Set if the observing process did not run just before or during the election. */
   readonly suspension?: Suspension;
   /** Set if only the result of the election was seen. It took place between `startedMs` and `endedMs`. */
@@ -189,11 +190,11 @@ export function electionMsOf({ lookingTMs, establishedTMs, lanes, toLeader }: Fa
 }
 
 /** Returns the shortest and the longest write outage that fit what was seen from outside; null if there are no bounds. */
-export function gapBoundsOf(record: FailoverRecord): { min: number; max: number } | null {
-  const { gapMs, gapResolutionMs, isUnobserved, startedMs, endedMs } = record;
-  if (gapMs !== null && gapResolutionMs !== null)
-    return { min: Math.max(0, gapMs - gapResolutionMs), max: gapMs + gapResolutionMs };
-  return isUnobserved === true && endedMs !== null ? { min: 0, max: endedMs - startedMs } : null;
+export function gapBoundsOf(record: FailoverRecord): Bounds | null {
+  const { gapMs, gapResolutionMs, gapBoundsMs } = record;
+  if (gapBoundsMs !== undefined) return gapBoundsMs;
+  if (gapMs === null || gapResolutionMs === null) return null;
+  return { min: Math.max(0, gapMs - gapResolutionMs), max: gapMs + gapResolutionMs };
 }
 
 /** Whether a record is of an election, and not of a leader that was silent for a while and then went on. */

@@ -30,3 +30,10 @@ export interface MonitorFigures {
   /** `follower_sync_time`: synchronizations with a leader. */
   readonly syncs?: TimedCount;
 }
+
+/** Durations that a member measured itself in one election, ms. A field is absent if the member did not publish it. */
+export interface LaneFigures {
+  readonly electionMs?: number;
+  readonly unavailableMs?: number;
+  readonly syncMs?: number;
+}

@@ -2,6 +2,11 @@ import { type MemberView, unknownMember } from './ensemble-view.ts';
 import type { TimelineEvent } from './event.ts';
 import { isVoter } from './quorum.ts';
 
+/** Whether an event changes only which members are known, and so says nothing about their health. */
+export function isListing({ type }: TimelineEvent): boolean {
+  return type === 'memberListed' || type === 'memberUnlisted' || type === 'membersConfigured';
+}
+
 /** Returns the members with their roles, groups and weights, and with the configured members that are not polled. */
 export function configured(
   members: readonly MemberView[],

@@ -1,10 +1,9 @@
 import type { MemberView } from './ensemble-view.ts';
 import type { TimelineEvent } from './event.ts';
+import { HUNG_MS } from './evidence.ts';
 
 /** Followers notice at once that their leader has closed its connections. The rest is room for a busy machine. */
 const CLOSED_MS = 5_000;
-/** Followers notice a hung leader only after syncLimit ticks, which are 10 s in Apache's sample configuration. */
-const HUNG_MS = 30_000;
 
 const follows = ({ mode }: MemberView): boolean => mode === 'follower' || mode === 'observer';
 const leads = ({ mode, failure }: MemberView): boolean => mode === 'leader' && failure === null;

@@ -1,11 +1,15 @@
-import { type EnsembleView, type MemberView, unknownMember } from './ensemble-view.ts';
+import { crossCheck } from './cross-check.ts';
+import { type EnsembleView, isEmbedded, type MemberView, unknownMember } from './ensemble-view.ts';
 import { epochOf } from './epoch-of.ts';
 import type { FailureKind, MemberStatus, TimelineEvent } from './event.ts';
 import { configured, withKeeperModes } from './fold-configuration.ts';
 import { doubtFollowers, settleDoubt } from './fold-doubt.ts';
+import { foldEvidence } from './fold-evidence.ts';
 import { foldFailovers } from './fold-failover.ts';
 import { foldGap } from './fold-gap.ts';
+import { foldOutageBounds } from './fold-outage-bounds.ts';
 import { probed, tapped } from './fold-probe.ts';
+import { foldUnobserved } from './fold-unobserved.ts';
 import { type ReleasedEvent, withReason } from './reason/read-released.ts';
 import type { Reason } from './reason/reason.ts';
 import { verdictOf } from './verdict.ts';
@@ -20,9 +24,14 @@ export const POLLED_MODE = 'status poll';
 export function foldEvent(view: EnsembleView, given: TimelineEvent | ReleasedEvent): EnsembleView {
   const event = withReason(given);
   if (isToldBetter(view, event)) return view;
-  if (isProxyLost(event)) return withoutStatus(foldStanding(view, event));
   let next = foldStanding(view, event);
+  if (isProxyLost(event) || (event.type === 'suspended' && !isEmbedded(view))) next = withoutStatus(next);
+  next = foldEvidence(view, next, event);
+  const members = crossCheck(next, event);
+  if (members !== next.members) next = withMembers(next, members);
   next = foldGap(view, next, event);
+  next = foldOutageBounds(view, next, event);
+  next = foldUnobserved(view, next, event);
   const failovers = foldFailovers(view, next, event);
   return failovers === next.failovers ? next : { ...next, failovers };
 }
@@ -71,6 +80,9 @@ function foldStanding(view: EnsembleView, event: TimelineEvent): EnsembleView {
       const { forMs, hasSlept, wallMs, atMs } = event;
       return { ...view, suspension: { sinceMs: wallMs - forMs, untilAtMs: atMs, forMs, hasSlept } };
     }
+    case 'sessionSilent':
+    case 'electionMeasured':
+      return view;
     case 'treeDoubted':
       return doubted(view, event);
     case 'canaryChanged': {
@@ -217,6 +229,8 @@ function foldMember(member: MemberView, event: TimelineEvent): MemberView {
     }
     case 'modeChanged': {
       const isPolled = event.reason.code === 'statusPoll';
+      // The status follows at once. Without its zxid, a new leader would seem to be a second one in the old epoch.
+      if (event.askedAtMs !== undefined && event.mode !== 'looking') return member;
       if (isStopped(member) || (isPolled && member.phase === 'election')) return member;
       return { ...member, mode: event.mode, asOfMs: event.wallMs, failure: null };
     }

@@ -1,41 +1,17 @@
-import type { EnsembleView, MemberView } from './ensemble-view.ts';
+import type { EnsembleView } from './ensemble-view.ts';
 import { epochOf } from './epoch-of.ts';
 import type { TimelineEvent } from './event.ts';
-import {
-  FAILOVER_MARKS_MAX,
-  FAILOVERS_KEPT,
-  type FailoverCause,
-  type FailoverMark,
-  type FailoverRecord,
-  isElection,
-  type Lane,
-  type LanePhase,
-} from './failover.ts';
-import { marksOf } from './failover-marks.ts';
-import { blameSuspension, gapLengthMs, gapStartMs, withSuspension } from './fold-suspension.ts';
+import { FAILOVERS_KEPT, type FailoverCause, type FailoverRecord, isElection } from './failover.ts';
+import { openLane, openLanes, withFigures, withLanes } from './failover-lanes.ts';
+import { addMark, marksOf } from './failover-marks.ts';
+import { withOutage, withoutFalseOutage } from './failover-outage.ts';
+import { blameSuspension, withSuspension } from './fold-suspension.ts';
 import { isVoter } from './quorum.ts';
-import { isSilent, isUnobserved } from './verdict.ts';
+import { isSilent, isUnobserved, stateOf } from './verdict.ts';
 import { hasQuorum } from './verdict-facts.ts';
 
 /** An election counts as ended this long after the new epoch was established, even if a voter has not joined yet. */
 const STRAGGLERS_MS = 5_000;
-
-/**
- * Default uncertainty of the end time of a write outage, ms. It equals the interval between the test writes ("canary"
- * writes) that measure outages.
- */
-const CLOSED_WITHIN_MS = 20;
-
-/**
- * Maps each event that can end a write outage to the data source that detected the end (`gapBy`). Any other event is
- * attributed to the status poll (`poll`).
- */
-const GAP_ENDS: { readonly [T in TimelineEvent['type']]?: FailoverRecord['gapBy'] } = {
-  writeAcknowledged: 'canary',
-  committed: 'commit',
-  voteSeen: 'probe',
-  epochEstablished: 'tap',
-};
 
 /**
  * Applies an event to the list of recorded elections. A new record begins when a serving leader can no longer commit,
@@ -47,58 +23,100 @@ export function foldFailovers(
   after: EnsembleView,
   event: TimelineEvent,
 ): readonly FailoverRecord[] {
-  const records = after.failovers;
-  const last = records.at(-1);
-  if (last?.state === 'running') {
-    const next = advance(last, before, after, event);
-    return next === last ? records : [...records.slice(0, -1), next];
+  const last = after.failovers.at(-1);
+  const next = last === undefined || last.isKept === true ? last : update(last, before, after, event);
+  const records =
+    next === undefined || next === last ? after.failovers : [...after.failovers.slice(0, -1), next];
+  if (next?.state === 'running') return records;
+  const id = (last?.id ?? 0) + 1;
+  if (begins(before, after, event)) {
+    const begun = blameSuspension(begin(id, before, after, event), after);
+    return [...records, advance(begun, before, after, event)].slice(-FAILOVERS_KEPT);
   }
-  const isOfThisRun = last !== undefined && last.isKept !== true;
-  if (isOfThisRun && event.type === 'committed' && last.toEpoch === epochOf(event.zxid)) {
-    // The first transaction of the new epoch may be observed after the election's record was closed.
-    const next = withMarks(last, before, event, event.atMs - last.startedAtMs);
-    return next === last ? records : [...records.slice(0, -1), next];
-  }
-  if (!begins(before, after, event)) return withRisenEpoch(before, after, event);
-  const begun = blameSuspension(begin((last?.id ?? 0) + 1, before, after, event), after);
-  const record = advance(begun, before, after, event);
-  return [...records, record].slice(-FAILOVERS_KEPT);
+  const isRecorded = next !== last && next?.toEpoch === after.epoch;
+  if (isRecorded || !hasEpochRisen(before, after)) return records;
+  return [...records, withFigures(unobserved(id, before, after, event), after)].slice(-FAILOVERS_KEPT);
 }
 
-/**
- * Records an election of which only the result was seen: a later epoch. Its times stay unknown. If the last record still
- * lacks its epoch, this is the same election.
- */
-function withRisenEpoch(
+/** Applies an event to the latest record. */
+function update(
+  record: FailoverRecord,
   before: EnsembleView,
   after: EnsembleView,
   event: TimelineEvent,
-): readonly FailoverRecord[] {
-  const { failovers: records, epoch: toEpoch, verdict, members } = after;
-  if (before.epoch === null || toEpoch === null || toEpoch <= before.epoch) return records;
-  if (members.some(({ thread }) => thread !== null)) return records;
-  const toLeader = verdict.kind === 'led' ? verdict.leader : null;
-  const last = records.at(-1);
-  if (last !== undefined && last.isKept !== true && last.toEpoch === null && isElection(last))
-    return [...records.slice(0, -1), { ...last, toEpoch, toLeader: last.toLeader ?? toLeader }];
-  // A member that does not answer keeps its last mode.
-  const fromLeader =
-    before.members.find(({ mode, epoch }) => mode === 'leader' && epoch === before.epoch)?.id ?? null;
+): FailoverRecord {
+  if (record.state === 'ended') return withFigures(completed(record, before, after, event), after);
+  // A record of external members holds one outage. If it only waits for stragglers, the next election ends it.
+  const isWaiting = after.evidence !== undefined && before.gap === null;
+  const isNext = after.gap !== null || (hasEpochRisen(before, after) && !awaitsEpoch(record, after));
+  return withFigures(
+    isWaiting && isNext ? ended(record, before, event) : advance(record, before, after, event),
+    after,
+  );
+}
+
+/** Adds what shows only after a record has ended: the first transaction, and the epoch or leader if they were unseen. */
+function completed(
+  record: FailoverRecord,
+  before: EnsembleView,
+  after: EnsembleView,
+  event: TimelineEvent,
+): FailoverRecord {
+  if (event.type === 'committed' && record.toEpoch === epochOf(event.zxid))
+    return withMarks(record, before, event, event.atMs - record.startedAtMs);
+  const next =
+    hasEpochRisen(before, after) && awaitsEpoch(record, after) ? { ...record, toEpoch: after.epoch } : record;
+  return next.toLeader === null && next.toEpoch !== null && next.toEpoch === after.epoch
+    ? withLeader(next, after)
+    : next;
+}
+
+function hasEpochRisen(before: EnsembleView, { epoch, evidence }: EnsembleView): boolean {
+  return evidence !== undefined && before.epoch !== null && epoch !== null && epoch > before.epoch;
+}
+
+/** Whether the view's epoch must be the result of this election. A later one may be that of an unseen election. */
+function awaitsEpoch(record: FailoverRecord, { epoch }: EnsembleView): boolean {
+  return (
+    record.toEpoch === null &&
+    isElection(record) &&
+    record.fromEpoch !== null &&
+    epoch === record.fromEpoch + 1
+  );
+}
+
+/** Creates the record of an election of which only the result was seen: a later epoch. */
+function unobserved(
+  id: number,
+  before: EnsembleView,
+  after: EnsembleView,
+  event: TimelineEvent,
+): FailoverRecord {
+  const spanMs = Math.max(0, event.wallMs - (before.evidence?.writableMs ?? event.wallMs));
   const record: FailoverRecord = {
-    ...begin((last?.id ?? 0) + 1, after, after, event),
-    cause: { kind: 'leaderLost', member: fromLeader, text: '' },
+    ...begin(id, before, after, event),
+    cause: { kind: 'leaderLost', member: leaderOf(before), text: '' },
     state: 'ended',
+    isUnobserved: true,
+    startedMs: event.wallMs - spanMs,
+    startedAtMs: event.atMs - spanMs,
     endedMs: event.wallMs,
-    fromEpoch: before.epoch,
-    toEpoch,
-    fromLeader,
-    toLeader,
+    toEpoch: after.epoch,
+    gapBoundsMs: { min: 0, max: spanMs },
+    lanes: after.members.map((member) => openLane(member, 'unobserved')),
   };
-  return [...records, record].slice(-FAILOVERS_KEPT);
+  return withLeader(record, after);
+}
+
+/** Returns the current leader, which may be out of sight; null if it is unknown. */
+function leaderOf({ verdict, evidence }: EnsembleView): number | null {
+  return verdict.kind === 'led' ? verdict.leader : (evidence?.leader ?? null);
 }
 
 function begins(before: EnsembleView, after: EnsembleView, event: TimelineEvent): boolean {
-  if (before.gap === null && after.gap !== null && before.verdict.kind !== 'standalone') return true;
+  // A standalone server holds no elections. It keeps its last mode while it is out of sight.
+  const isAlone = before.members.length === 1 && (before.members[0]?.mode ?? 'standalone') === 'standalone';
+  if (before.gap === null && after.gap !== null && !isAlone) return true;
   return event.type === 'electionStarted' && after.verdict.kind !== 'led' && isVoterOf(after, event.member);
 }
 
@@ -114,16 +132,17 @@ function begin(
   event: TimelineEvent,
 ): FailoverRecord {
   const isGapNew = before.gap === null && gap !== null;
+  const startedMs = isGapNew ? gap.sinceMs : event.wallMs;
   return {
     id,
     cause: causeOf(before, event),
     state: 'running',
-    startedMs: isGapNew ? gap.sinceMs : event.wallMs,
+    startedMs,
     startedAtMs: isGapNew ? gap.sinceAtMs : event.atMs,
     endedMs: null,
     fromEpoch: before.epoch,
     toEpoch: null,
-    fromLeader: before.verdict.kind === 'led' ? before.verdict.leader : null,
+    fromLeader: leaderOf(before),
     toLeader: null,
     round: null,
     lookingTMs: null,
@@ -132,16 +151,10 @@ function begin(
     gapSinceMs: null,
     gapBy: null,
     gapResolutionMs: null,
-    lanes: before.members.map((member) => openLane(member)),
+    lanes: openLanes(before, startedMs),
     marks: [],
     markCount: 0,
   };
-}
-
-function openLane(member: MemberView): Lane {
-  const phase = lanePhaseOf(member);
-  const bands = phase === null ? [] : [{ phase, fromTMs: 0, toTMs: null }];
-  return { member: member.id, name: member.name, bands };
 }
 
 function causeOf(before: EnsembleView, event: TimelineEvent): FailoverCause {
@@ -161,7 +174,8 @@ function causeOf(before: EnsembleView, event: TimelineEvent): FailoverCause {
     case 'modeChanged':
     case 'diskFailed':
     case 'voteSeen': {
-      const isFirst = before.epoch === null && hasQuorum(before.verdict) !== true;
+      const isFirst =
+        before.epoch === null && before.evidence === undefined && hasQuorum(before.verdict) !== true;
       if (event.type !== 'voteSeen' && event.reason.code === 'handedOver')
         return { ...leaderLost(before, member), kind: 'handedOver' };
       const text = event.type === 'voteSeen' ? `${event.state} (election probe)` : event.cause;
@@ -173,12 +187,12 @@ function causeOf(before: EnsembleView, event: TimelineEvent): FailoverCause {
 }
 
 /**
- * Creates the failover cause `leaderLost`. The cause names the known leader if there is one, and `member` otherwise.
- * `member` is often just the first member to notice the loss.
+ * Creates the failover cause `leaderLost`. The cause names the known leader if there is one, and otherwise `member`
+ * if it is embedded. `member` is often just the first member to notice the loss.
  */
-function leaderLost({ verdict }: EnsembleView, member: number): FailoverCause {
-  const seen = member === 0 || verdict.kind === 'leaderUnseen' ? null : member;
-  return { kind: 'leaderLost', member: verdict.kind === 'led' ? verdict.leader : seen, text: '' };
+function leaderLost(view: EnsembleView, member: number): FailoverCause {
+  const seen = member === 0 || view.evidence !== undefined ? null : member;
+  return { kind: 'leaderLost', member: leaderOf(view) ?? seen, text: '' };
 }
 
 function advance(
@@ -187,35 +201,31 @@ function advance(
   after: EnsembleView,
   event: TimelineEvent,
 ): FailoverRecord {
-  if (event.type === 'suspended') return withSuspension(record, after);
+  if (event.type === 'suspended')
+    return withLanes(
+      withSuspension(record, after, event),
+      after,
+      event.wallMs - event.forMs - record.startedMs,
+    );
   const tMs = event.atMs - record.startedAtMs;
   let next = withMarks(record, before, event, tMs);
-  next = withLanes(next, after, Math.max(0, (event.sinceAtMs ?? event.atMs) - record.startedAtMs));
+  // A member that was out of sight is known again only from this answer on.
+  const wasUnseen = before.members.some((each) => each.id === event.member && stateOf(each) === 'unknown');
+  const changedAtMs = (wasUnseen ? event.askedAtMs : event.sinceAtMs) ?? event.atMs;
+  next = withLanes(next, after, Math.max(0, changedAtMs - record.startedAtMs));
   next = withFacts(next, after, event, tMs);
-  next = withGap(next, before, after, event, tMs);
-  if (!isOver(next, after, tMs)) return next;
-  next = { ...next, toEpoch: epochReached(next, after) };
-  return {
-    ...(wasOnlyHidden(next, after) ? withoutOutage(next) : next),
-    state: 'ended',
-    endedMs: event.wallMs,
-  };
+  next = withOutage(next, before, after, event);
+  return isOver(next, after, tMs) ? ended(next, after, event) : next;
+}
+
+function ended(record: FailoverRecord, view: EnsembleView, { wallMs }: TimelineEvent): FailoverRecord {
+  const reached = { ...record, toEpoch: epochReached(record, view) };
+  return { ...withoutFalseOutage(reached, view), state: 'ended', endedMs: wallMs };
 }
 
 /** Returns the epoch that the election led to. A poll may show it only after the new leader, or without one. */
 function epochReached({ fromEpoch, toEpoch }: FailoverRecord, { epoch }: EnsembleView): number | null {
   return toEpoch ?? (fromEpoch !== null && epoch !== null && epoch > fromEpoch ? epoch : null);
-}
-
-/** Whether the followers served throughout, so that the leader is still there and only stopped answering us. */
-function wasOnlyHidden({ lanes, toEpoch, fromLeader }: FailoverRecord, { verdict }: EnsembleView): boolean {
-  if (verdict.kind !== 'leaderUnseen' || toEpoch !== null || fromLeader === null) return false;
-  return lanes.every(({ bands }) => bands.every(({ phase }) => phase !== 'election'));
-}
-
-function withoutOutage(record: FailoverRecord): FailoverRecord {
-  const gap = { gapMs: null, gapSinceMs: null, gapBy: null, gapResolutionMs: null };
-  return { ...record, ...gap, toLeader: record.fromLeader };
 }
 
 function withMarks(
@@ -228,42 +238,6 @@ function withMarks(
   const { member, means, resolutionMs } = event;
   const seen = means === undefined ? {} : { means, resolutionMs: resolutionMs ?? 0 };
   return facts.reduce((each, fact) => addMark(each, { ...fact, ...seen, tMs, member }), record);
-}
-
-type Unnumbered = FailoverMark extends infer M ? (M extends FailoverMark ? Omit<M, 'n'> : never) : never;
-
-function addMark(record: FailoverRecord, mark: Unnumbered): FailoverRecord {
-  const markCount = record.markCount + 1;
-  if (record.marks.length >= FAILOVER_MARKS_MAX) return { ...record, markCount };
-  const marks = [...record.marks, { ...mark, n: record.marks.length } as FailoverMark];
-  return { ...record, marks, markCount };
-}
-
-function withLanes(record: FailoverRecord, { members }: EnsembleView, tMs: number): FailoverRecord {
-  let changed = false;
-  const lanes = members.map((member) => {
-    const lane = record.lanes.find((each) => each.member === member.id) ?? openLane(member);
-    const phase = lanePhaseOf(member);
-    const current = lane.bands.at(-1);
-    if (phase === null || current?.phase === phase) return lane;
-    changed = true;
-    const fromTMs = Math.max(tMs, current?.fromTMs ?? 0);
-    const closed = lane.bands.map((band) => (band === current ? { ...band, toTMs: fromTMs } : band));
-    return { ...lane, bands: [...closed, { phase, fromTMs, toTMs: null }] };
-  });
-  return changed ? { ...record, lanes } : record;
-}
-
-/** Returns the phase to draw on a member's row of the election chart; null if unknown (the row stays as it is). */
-function lanePhaseOf(member: MemberView): LanePhase | null {
-  if (member.thread === 'killed') return 'down';
-  if (member.thread === 'paused') return 'paused';
-  if (member.phase !== null) return member.phase;
-  if (isSilent(member)) return 'down';
-  if (member.mode === 'looking') return 'election';
-  return member.mode === 'leader' || member.mode === 'follower' || member.mode === 'observer'
-    ? 'broadcast'
-    : null;
 }
 
 function withFacts(
@@ -301,7 +275,8 @@ function withFacts(
       // A status poll reveals only who the new leader is and, from a zxid, the new epoch.
       const isLater = after.epoch !== null && after.epoch > (record.fromEpoch ?? -1);
       const toEpoch = isLater ? after.epoch : record.toEpoch;
-      if (verdict.kind !== 'led' || record.toLeader === verdict.leader) return record;
+      if (verdict.kind !== 'led' || (record.toLeader === verdict.leader && record.toEpoch === toEpoch))
+        return record;
       return { ...record, toLeader: verdict.leader, toEpoch };
     }
   }
@@ -326,45 +301,16 @@ function withEpochSeen(
   return { ...record, toEpoch: epoch, toLeader, establishedTMs: tMs };
 }
 
-function withGap(
-  record: FailoverRecord,
-  before: EnsembleView,
-  after: EnsembleView,
-  event: TimelineEvent,
-  tMs: number,
-): FailoverRecord {
-  if (before.gap === after.gap) return record;
-  if (after.gap !== null) {
-    const gap = {
-      gapSinceMs: gapStartMs(record, after, after.gap),
-      gapMs: null,
-      gapBy: null,
-      gapResolutionMs: null,
-    };
-    if (before.gap !== null) return { ...record, ...gap };
-    return addMark({ ...record, ...gap }, { kind: 'gapOpened', tMs, member: 0 });
-  }
-  if (before.gap === null) return record;
-  const gapMs = gapLengthMs(record, after, before.gap, event);
-  const gapBy = GAP_ENDS[event.type] ?? 'poll';
-  const gapSinceMs = gapStartMs(record, after, before.gap);
-  const { resolutionMs: sinceMs } = before.gap;
-  // Sum the uncertainties of the outage's start and end. Events reported by members are exact (no `resolutionMs`).
-  const gapResolutionMs =
-    event.resolutionMs === undefined && sinceMs === undefined
-      ? null
-      : (sinceMs ?? 0) + (event.resolutionMs ?? CLOSED_WITHIN_MS);
-  const closed: FailoverRecord = { ...record, gapMs, gapBy, gapSinceMs, gapResolutionMs };
-  return addMark(closed, { kind: 'gapClosed', gapMs, tMs, member: 0 });
-}
-
 /**
  * Whether the election is over: a leader serves, writes are acknowledged, and either every running member has joined or
  * STRAGGLERS_MS has passed.
  */
 function isOver(record: FailoverRecord, after: EnsembleView, tMs: number): boolean {
   const { kind } = after.verdict;
-  if (after.gap !== null || (kind !== 'led' && kind !== 'leaderUnseen')) return false;
+  if (after.gap !== null) return false;
+  const servedTMs = record.marks.findLast((mark) => mark.kind === 'gapClosed')?.tMs ?? 0;
+  if (kind !== 'led' && kind !== 'leaderUnseen')
+    return after.evidence !== undefined && hasQuorum(after.verdict) === null;
   const settled = after.members.every(
     (member) =>
       isSilent(member) ||
@@ -373,9 +319,8 @@ function isOver(record: FailoverRecord, after: EnsembleView, tMs: number): boole
       member.mode === 'follower' ||
       member.mode === 'observer',
   );
-  if (kind === 'led') return settled || tMs - (record.establishedTMs ?? 0) >= STRAGGLERS_MS;
+  if (kind === 'led') return settled || tMs - (record.establishedTMs ?? servedTMs) >= STRAGGLERS_MS;
   // Wait for the epoch, and for members that may yet turn out to lead.
-  const servedTMs = record.marks.filter((mark) => mark.kind === 'gapClosed').at(-1)?.tMs ?? 0;
   const isJoining = after.members.some((each) => !isSilent(each) && each.phase === 'discovery');
   return (settled && !isJoining && epochReached(record, after) !== null) || tMs - servedTMs >= STRAGGLERS_MS;
 }

@@ -1,6 +1,9 @@
-import type { EnsembleView, Gap } from './ensemble-view.ts';
+import { type EnsembleView, type Gap, isEmbedded } from './ensemble-view.ts';
 import { epochOf } from './epoch-of.ts';
 import type { TimelineEvent } from './event.ts';
+import { clamp } from './event-times.ts';
+import { HUNG_MS } from './evidence.ts';
+import { isListing } from './fold-configuration.ts';
 import { hasQuorum } from './verdict-facts.ts';
 
 /**
@@ -11,7 +14,8 @@ import { hasQuorum } from './verdict-facts.ts';
  * `before` is the view before the event; `after` is the view with the event applied to members and links.
  */
 export function foldGap(before: EnsembleView, after: EnsembleView, event: TimelineEvent): EnsembleView {
-  const couldWrite = isLed(before);
+  // An outage may also come to light after a time without sight.
+  const couldWrite = hasQuorum(before.verdict) ?? before.evidence !== undefined;
   const canWrite = isLed(after);
   const isWrite = event.type === 'committed' || event.type === 'writeAcknowledged';
   const lastWriteAtMs = isWrite
@@ -21,9 +25,10 @@ export function foldGap(before: EnsembleView, after: EnsembleView, event: Timeli
   const { gap } = after;
   if (gap === null) {
     if (!couldWrite || !isOutage(after, event)) return noted;
-    return { ...noted, gap: beginningOf(event, noted.lastWriteAtMs) };
+    return { ...noted, gap: withEvidence(beginningOf(event, noted.lastWriteAtMs), noted, event) };
   }
-  if (isEarlierEnd(after, event, gap)) return { ...noted, gap: beginningOf(event, noted.lastWriteAtMs) };
+  if (isEarlierEnd(before, event, gap))
+    return { ...noted, gap: withEvidence(beginningOf(event, noted.lastWriteAtMs), noted, event) };
   // If the dashboard has no way to observe writes, end the outage as soon as there is a serving leader.
   if (canWrite && !hasWitness(after)) return { ...noted, gap: null };
   if (!isWrite || event.atMs < gap.sinceAtMs) return noted;
@@ -46,6 +51,18 @@ function beginningOf(event: TimelineEvent, lastWriteAtMs: number | null): Gap {
 }
 
 /**
+ * Moves the start of an outage back to when the leader fell silent, because followers notice a hung leader much later.
+ * The start is never before a time at which the ensemble could still commit.
+ */
+function withEvidence(gap: Gap, { evidence }: EnsembleView, { wallMs }: TimelineEvent): Gap {
+  if (evidence === undefined) return gap;
+  const { leaderSilentMs, writableMs } = evidence;
+  const hasHung = leaderSilentMs !== null && gap.sinceMs - leaderSilentMs <= HUNG_MS;
+  const sinceMs = clamp(hasHung ? Math.min(leaderSilentMs, gap.sinceMs) : gap.sinceMs, writableMs, wallMs);
+  return { ...gap, sinceMs, sinceAtMs: gap.sinceAtMs + (sinceMs - gap.sinceMs) };
+}
+
+/**
  * Whether `event` is a failed poll which shows that the leader stopped before the recorded start of the outage. This
  * can happen because the other members may start an election before the poll of the dead leader fails.
  */
@@ -56,7 +73,9 @@ function isEarlierEnd({ failovers, members }: EnsembleView, event: TimelineEvent
   if (event.type !== 'statusUnavailable' || !isOfLeader || sinceAtMs === undefined) return false;
   // Correct the start of the outage only if the leader is an external server. A leader that runs inside this process
   // has already reported when it stopped.
-  const isSeen = members.some(({ id, thread }) => id === member && thread === null);
+  const isSeen = members.some(
+    ({ id, thread, failure }) => id === member && thread === null && failure === null,
+  );
   return isSeen && sinceAtMs + resolutionMs < gap.sinceAtMs;
 }
 
@@ -77,14 +96,13 @@ function isLed({ verdict }: EnsembleView): boolean {
 
 /** Whether the view shows that writes have stopped. It does not if unobserved voters may go on without the others. */
 function isOutage({ verdict }: EnsembleView, event: TimelineEvent): boolean {
-  if (event.type === 'membersConfigured' || (verdict.kind === 'split' && verdict.standalone.length > 0))
-    return false;
+  if (isListing(event) || (verdict.kind === 'split' && verdict.standalone.length > 0)) return false;
   return hasQuorum(verdict) === false;
 }
 
 /**
  * Whether writes can be observed: through the canary session's test writes, or because members report their commits.
  */
-function hasWitness({ canary, members }: EnsembleView): boolean {
-  return canary?.enabled === true || members.some(({ thread }) => thread !== null);
+function hasWitness(view: EnsembleView): boolean {
+  return view.canary?.enabled === true || isEmbedded(view);
 }

@@ -1,16 +1,14 @@
-import type { EnsembleView, Gap } from './ensemble-view.ts';
+import { type EnsembleView, type Gap, isEmbedded } from './ensemble-view.ts';
 import type { TimelineEvent } from './event.ts';
 import type { FailoverRecord } from './failover.ts';
 
 /** A leader that is lost within this time after the process runs again was lost because of the suspension, ms. */
 const AFTERMATH_MS = 10_000;
 
-/** Names the suspension as the cause of a new record, if this is the first loss of a leader right after it. */
-export function blameSuspension(
-  record: FailoverRecord,
-  { suspension, failovers }: EnsembleView,
-): FailoverRecord {
-  if (suspension === undefined || record.cause.kind !== 'leaderLost') return record;
+/** Names the suspension as the cause of a new record, if this is the first loss of an embedded leader right after it. */
+export function blameSuspension(record: FailoverRecord, view: EnsembleView): FailoverRecord {
+  const { suspension, failovers } = view;
+  if (suspension === undefined || !isEmbedded(view) || record.cause.kind !== 'leaderLost') return record;
   const isUsed = failovers.at(-1)?.suspension?.untilAtMs === suspension.untilAtMs;
   if (isUsed || record.startedAtMs - suspension.untilAtMs > AFTERMATH_MS) return record;
   const text = `Vivarium did not run for ${Math.round(suspension.forMs / 1_000)} s`;
@@ -18,19 +16,27 @@ export function blameSuspension(
 }
 
 /** Adds the view's new suspension to the record of an election that was running at that time. */
-export function withSuspension(record: FailoverRecord, { suspension }: EnsembleView): FailoverRecord {
+export function withSuspension(
+  record: FailoverRecord,
+  view: EnsembleView,
+  event: TimelineEvent,
+): FailoverRecord {
+  const { suspension } = view;
   if (suspension === undefined) return record;
   const { sinceMs, forMs } = record.suspension ?? { sinceMs: suspension.sinceMs, forMs: 0 };
-  return { ...record, suspension: { ...suspension, sinceMs, forMs: forMs + suspension.forMs } };
+  // External members went on while the monotonic clock stood still.
+  const startedAtMs = isEmbedded(view) ? record.startedAtMs : event.atMs - (event.wallMs - record.startedMs);
+  return { ...record, startedAtMs, suspension: { ...suspension, sinceMs, forMs: forMs + suspension.forMs } };
 }
 
 /**
  * Returns the wall-clock start of a record's write outage. Members in this process served nothing while it did not run;
  * of other members, that is unknown.
  */
-export function gapStartMs({ suspension }: FailoverRecord, { members }: EnsembleView, gap: Gap): number {
-  const isEmbedded = members.some(({ thread }) => thread !== null);
-  return suspension !== undefined && isEmbedded ? Math.min(gap.sinceMs, suspension.sinceMs) : gap.sinceMs;
+export function gapStartMs({ suspension }: FailoverRecord, view: EnsembleView, gap: Gap): number {
+  return suspension !== undefined && isEmbedded(view)
+    ? Math.min(gap.sinceMs, suspension.sinceMs)
+    : gap.sinceMs;
 }
 
 /** Returns the length of the write outage that `event` ends, ms. */

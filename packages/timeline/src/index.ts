@@ -11,6 +11,7 @@ export {
   EMPTY_VIEW,
   type EnsembleView,
   type Gap,
+  isFailingOver,
   type MemberFailure,
   type MemberView,
   type Phase,
@@ -50,7 +51,7 @@ export {
   type LanePhase,
   type Suspension,
 } from './failover.ts';
-export type { MonitorFigures, TimedCount } from './figures.ts';
+export type { LaneFigures, MonitorFigures, TimedCount } from './figures.ts';
 export { foldEvent, POLLED_MODE } from './fold-event.ts';
 export { History, type HistoryEntry } from './history.ts';
 export { isVoter, neededOf, Quorum } from './quorum.ts';

@@ -87,8 +87,11 @@ function knowledgeOf(ensemble: StoppableEnsemble): Knowledge {
     const isServing = isLeaderUnseen || sure.length > 0;
     return { quorum, sure, open, worst: isServing ? quorum.possible(sure, open, isLeaderUnseen) : [] };
   };
-  if (!isLeaderUnseen) return knowing(others.filter(({ state, mode }) => state !== 'down' && mode === null));
-  // A leader with leaderServes=no answers like a member that is electing. A member that does not answer counts as lost,
+  if (!isLeaderUnseen)
+    return knowing(
+      others.filter(({ state, mode }) => state === 'unknown' || (state === 'up' && mode === null)),
+    );
+  // A leader with leaderServes=no answers like a member that is electing. A member that is down counts as lost,
   // unless nothing else explains the followers: then only our way to it is broken.
   const likely = knowing(others.filter(({ state, phase }) => state !== 'down' && phase !== 'election'));
   return likely.worst.length > 0 ? likely : knowing(others);

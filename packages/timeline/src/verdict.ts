@@ -69,9 +69,9 @@ export function isSilent(member: MemberView): member is MemberView & { failure: 
  */
 export function isUnreachable({ failure, thread }: MemberView): boolean {
   if (failure === null || thread !== null || failure.isConfirmed === true) return false;
-  const { kind, reason } = failure;
+  const { kind, reason, isDisputed = false } = failure;
   if (reason.code === 'unheardByLeader') return false;
-  return kind === 'timeout' || kind === 'unreachable' || reason.code === 'notForwarded';
+  return kind === 'timeout' || kind === 'unreachable' || reason.code === 'notForwarded' || isDisputed;
 }
 
 /** Whether a member is known only from the configuration. */
@@ -79,21 +79,20 @@ export function isUnobserved({ isPolled, mode, failure }: MemberView): boolean {
   return isPolled === false && mode === null && failure === null;
 }
 
-/** Returns `up` if a member answers, `down` if it does not, and `unknown` if nothing was heard of it. */
+/** Returns `up` if a member answers, `down` on evidence that it does not run or serve, and otherwise `unknown`. */
 export function stateOf(member: MemberView): StoppableMember['state'] {
-  if (isSilent(member)) return 'down';
+  if (isSilent(member)) return isUnreachable(member) ? 'unknown' : 'down';
   return member.mode === null && member.failure === null ? 'unknown' : 'up';
 }
 
 export function verdictOf(members: readonly MemberView[], cuts: readonly CutLink[] = []): Verdict {
-  const heard = members.filter((member) => stateOf(member) !== 'unknown');
+  const heard = members.filter((member) => member.mode !== null || member.failure !== null);
   if (heard.length === 0) return { kind: 'unknown' };
   const silent = heard.filter(isSilent).map(({ id, name, failure }) => ({ id, name, failure }));
   const quorum = new Quorum(members);
-  const open = members.filter(
-    (each) => isVoter(each) && each.mode === null && each.thread === null && !isSilent(each),
-  );
-  const doubt = quorum.holds(open) ? { isUncertain: true as const } : {};
+  const open = members.filter((each) => isVoter(each) && mayServeUnseen(each));
+  // Without a configuration, an observer's address may be all that is known.
+  const doubt = quorum.holds(open) || members.every(mayServeUnseen) ? { isUncertain: true as const } : {};
   if (members.every((each) => isSilent(each) || isUnobserved(each)))
     return { kind: 'unreachable', silent, ...doubt };
   const serving = heard.filter((member) => member.failure === null);
@@ -117,11 +116,12 @@ export function verdictOf(members: readonly MemberView[], cuts: readonly CutLink
       leaders: leaders.map(({ id }) => id),
     };
   }
+  const unobserved = open.filter((each) => stateOf(each) !== 'down').length;
   const count: Count = {
     voters: quorum.voters,
     needed: quorum.needed,
     ...(quorum.isWeighted ? { isWeighted: true } : {}),
-    ...(open.length > 0 ? { unobserved: open.length } : {}),
+    ...(unobserved > 0 ? { unobserved } : {}),
     silent,
   };
   const marginUnder = (leader: number | null): number | null => {
@@ -133,22 +133,43 @@ export function verdictOf(members: readonly MemberView[], cuts: readonly CutLink
     const inStep = supportersOf(leader, present, cuts).filter(
       ({ mode }) => mode === 'leader' || mode === 'follower',
     ).length;
-    const margin = quorum.isWeighted || open.length > 0 ? { margin: marginUnder(leader.id) } : {};
+    const margin = quorum.isWeighted || unobserved > 0 ? { margin: marginUnder(leader.id) } : {};
     return { kind: 'led', leader: leader.id, leaderName: leader.name, inStep, ...margin, ...count };
   }
-  if (leaders.length === 0 && serving.some(provesLeader)) {
+  const following = leaders.length === 0 ? serving.filter(isFollowing) : [];
+  const isProven = following.some(({ doubtedUntilMs }) => doubtedUntilMs === undefined);
+  // A leader that does not answer us may hang, or only our way to it may be broken.
+  const isPossible =
+    following.length > 0 &&
+    open.some(({ mode }) => mode === 'leader') &&
+    quorum.holds([...following, ...open]);
+  if (isProven || isPossible) {
     const inStep = serving.filter((each) => isVoter(each) && each.mode === 'follower').length;
-    return { kind: 'leaderUnseen', inStep, margin: marginUnder(null), ...count };
+    const certainty = isProven ? { margin: marginUnder(null) } : { margin: null, isUncertain: true as const };
+    return { kind: 'leaderUnseen', inStep, ...certainty, ...count };
   }
   if (present.length === 0) return { kind: 'unknown' };
-  const kind = marginOfNext(quorum, [...present, ...open], cuts) >= 0 ? 'electing' : 'noQuorum';
+  const kind =
+    marginOfNext(
+      quorum,
+      members.filter((each) => present.includes(each) || (open.includes(each) && !isSilent(each))),
+      cuts,
+    ) >= 0
+      ? 'electing'
+      : 'noQuorum';
   return { kind, answering: present.filter(isVoter).length, ...doubt, ...count };
 }
 
+/** Whether a member may serve without our seeing it. One that the leader found missing may have come back since. */
+function mayServeUnseen(member: MemberView): boolean {
+  if (isSilent(member)) return isUnreachable(member) || member.failure.isConfirmed === true;
+  return member.mode === null && member.thread === null;
+}
+
 /** A follower or observer stops serving when it loses its leader. Embedded members need no such conclusion. */
-function provesLeader({ mode, thread, phase, doubtedUntilMs }: MemberView): boolean {
+function isFollowing({ mode, thread, phase }: MemberView): boolean {
   const isSettled = thread === null && (phase === null || phase === 'broadcast');
-  return (mode === 'follower' || mode === 'observer') && isSettled && doubtedUntilMs === undefined;
+  return (mode === 'follower' || mode === 'observer') && isSettled;
 }
 
 /**
@@ -156,8 +177,8 @@ function provesLeader({ mode, thread, phase, doubtedUntilMs }: MemberView): bool
  * that are joining or have joined an epoch later than this leader's.
  */
 function followersOf(leader: MemberView, present: readonly MemberView[]): MemberView[] {
-  return present.filter(({ thread, phase, epoch }) => {
-    if (thread !== null || phase === null) return true;
+  return present.filter(({ thread, mode, phase, epoch }) => {
+    if (thread !== null || (phase === null && mode !== 'looking')) return true;
     if (phase === 'broadcast') return (epoch ?? -1) <= (leader.epoch ?? Number.POSITIVE_INFINITY);
     return phase !== 'election' && (epoch ?? -1) < (leader.epoch ?? 0);
   });

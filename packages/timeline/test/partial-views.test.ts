@@ -157,8 +157,11 @@ describe('a leader that is named but not seen to lead', () => {
   });
 
   it('does not believe followers that have not yet noticed the loss of their leader', () => {
-    const { view } = led().fails(3, 'timeout').wait(9_000).says(1, 'follower');
-    expect([view.verdict.kind, view.failovers.length]).toEqual(['electing', 1]);
+    const watched = led().fails(3, 'timeout').wait(9_000).says(1, 'follower');
+    expect([hasQuorum(watched.view.verdict), watched.view.failovers]).toEqual([null, []]);
+    const { view } = watched.fails(1, 'not-serving').fails(2, 'not-serving');
+    expect([view.verdict.kind, hasQuorum(view.verdict)]).toEqual(['electing', false]);
+    expect(view.failovers).toMatchObject([{ fromLeader: 3, gapSinceMs: view.members[2]?.failure?.sinceMs }]);
   });
 
   it('reports no outage if the followers outlast the silence of their leader', () => {

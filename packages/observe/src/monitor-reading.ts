@@ -1,0 +1,55 @@
+import type { LaneFigures, MemberStatus, MonitorFigures } from '@vivarium/timeline';
+import type { Answer } from './four-letter-word.ts';
+import { electionBetween, monitorFigures } from './monitor-figures.ts';
+import { parseMntr, readNumber, wholeNumber } from './parse-key-values.ts';
+
+/**
+ * Minimum time between updates of the `mntr` metrics. It limits memory use, because the event history retains each
+ * distinct reading.
+ */
+const FIGURES_KEPT_MS = 4_000;
+
+/** Parts of a member's status that `srvr` does not contain. */
+type Values = Pick<MemberStatus, 'sessions' | 'uptimeMs' | 'figures'>;
+
+/** Holds what one member last answered to `mntr`. */
+export class MonitorReading {
+  answer: Answer | null = null;
+  readAtMs = 0;
+  #values: Values = {};
+  /** The figures to compare the next ones with; null if the member may have restarted since. */
+  #baseline: MonitorFigures | null = null;
+
+  /** Stores an answer. Returns what the member measured in its election, if it had one since the previous answer. */
+  accept(answer: Answer, nowMs: number): LaneFigures | null {
+    const { figures: kept } = this.#values;
+    this.answer = answer;
+    this.#values = {};
+    if (answer.outcome !== 'text') return null;
+    const values = parseMntr(answer.text);
+    const figures = monitorFigures(values, nowMs);
+    const global = wholeNumber(values, 'zk_global_sessions');
+    const uptimeMs = Math.floor(readNumber(values.get('zk_uptime')) ?? Number.NaN);
+    this.readAtMs = nowMs;
+    this.#values = {
+      figures: kept !== undefined && nowMs - kept.atMs < FIGURES_KEPT_MS ? kept : figures,
+      ...(global === null ? {} : { sessions: global + (wholeNumber(values, 'zk_local_sessions') ?? 0) }),
+      ...(uptimeMs >= 0 ? { uptimeMs } : {}),
+    };
+    const election = this.#baseline === null ? null : electionBetween(this.#baseline, figures);
+    this.#baseline = figures;
+    return election;
+  }
+
+  valuesAt(nowMs: number): Values {
+    const { uptimeMs } = this.#values;
+    if (uptimeMs === undefined) return this.#values;
+    return { ...this.#values, uptimeMs: Math.floor(uptimeMs + nowMs - this.readAtMs) };
+  }
+
+  /** Call when the next answer may come from another process. */
+  forget(): void {
+    this.#values = {};
+    this.#baseline = null;
+  }
+}

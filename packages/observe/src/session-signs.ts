@@ -1,0 +1,37 @@
+import type { SessionSign } from './address-survey.ts';
+import type { Since } from './since.ts';
+
+/** If a member answered a read within this time, assume that it serves clients even if `srvr` gets no answer. */
+const HEARD_MS = 2_000;
+
+/** Tracks what the monitoring session at one member (see MemberLinks) says about the time since its last status. */
+export class SessionSigns {
+  /** When the connection closed or reads went unanswered; null while the member answers. */
+  silence: Since | null = null;
+  /** When a break was noticed that no status has followed yet. A member may return from it in another role. */
+  #brokenAtMs: number | null = null;
+  #heardAtMs = Number.NEGATIVE_INFINITY;
+
+  silent(silence: Since, nowMs: number): void {
+    this.silence ??= silence;
+    this.#brokenAtMs = nowMs;
+  }
+
+  heard(nowMs: number): void {
+    this.silence = null;
+    this.#heardAtMs = nowMs;
+  }
+
+  /** Notes that the member answered a `srvr` that was sent at `askedAtMs` with its status. */
+  served(askedAtMs: number): void {
+    if (this.#brokenAtMs === null || this.#brokenAtMs > askedAtMs) return;
+    if (this.silence !== null) this.#heardAtMs = Number.NEGATIVE_INFINITY;
+    this.silence = null;
+    this.#brokenAtMs = null;
+  }
+
+  signAt(nowMs: number): SessionSign {
+    if (this.#brokenAtMs !== null) return 'broken';
+    return nowMs - this.#heardAtMs < HEARD_MS ? 'held' : 'none';
+  }
+}

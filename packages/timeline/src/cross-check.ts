@@ -1,0 +1,71 @@
+import type { EnsembleView, MemberFailure, MemberView } from './ensemble-view.ts';
+import type { TimelineEvent } from './event.ts';
+import type { Evidence } from './evidence.ts';
+import { isVoter } from './quorum.ts';
+import { isSilent, isUnreachable } from './verdict.ts';
+import { hasQuorum } from './verdict-facts.ts';
+
+/** Time in which commits that were on their way when a member failed have arrived, ms. */
+const IN_FLIGHT_MS = 500;
+/** A follower that the leader has dropped stops serving within this time, ms. */
+const DROPPED_MS = 3_000;
+
+/** Corrects what is believed of members that do not answer by what the others show. Returns the same list if nothing changes. */
+export function crossCheck(view: EnsembleView, event: TimelineEvent): readonly MemberView[] {
+  const { members, evidence } = view;
+  if (evidence === undefined || !members.some(isSilent)) return members;
+  const hasWrittenSince = (atMs: number | undefined): boolean =>
+    atMs !== undefined && evidence.writableMs > atMs + IN_FLIGHT_MS;
+  const leader = members.find(({ id }) => id === evidence.leader);
+  const isLeaderAlive = hasWrittenSince(leader?.failure?.sinceMs);
+  const isOutageFalse = hasQuorum(view.verdict) === false && hasWrittenSince(evidence.outage?.latestMs);
+  const count = leadersCount(view, evidence, event);
+  const checked = members.map((member): MemberView => {
+    if (!isSilent(member)) return isLeaderAlive ? withoutDoubt(member) : member;
+    const { failure } = member;
+    // Without epochs, the writes may be those of the next leader.
+    const isNeeded = view.epoch !== null && (isOutageFalse || (isLeaderAlive && member === leader));
+    if (isNeeded && failure.kind === 'refused' && failure.isDisputed !== true)
+      return { ...member, failure: { ...failure, isDisputed: true } };
+    return withCount(member, count);
+  });
+  return checked.every((each, at) => each === members[at]) ? members : checked;
+}
+
+function withoutDoubt(member: MemberView): MemberView {
+  const { doubtedUntilMs, ...trusted } = member;
+  return doubtedUntilMs === undefined ? member : trusted;
+}
+
+interface Count {
+  readonly readMs: number;
+  /** Whether the followers that answer us are known to be the ones that the leader counted. */
+  readonly isSettled: boolean;
+}
+
+/** Returns when the leader counted no more followers than answer us (`zk_synced_followers`); null if it did not. */
+function leadersCount(
+  { members, verdict }: EnsembleView,
+  evidence: Evidence,
+  event: TimelineEvent,
+): Count | null {
+  const figures = members.find(({ id }) => verdict.kind === 'led' && id === verdict.leader)?.figures;
+  const followers = members.filter(
+    (each) => isVoter(each) && each.mode === 'follower' && each.failure === null,
+  );
+  if (figures?.followersInSync === undefined || figures.followersInSync > followers.length) return null;
+  const readMs = event.wallMs - (event.atMs - figures.atMs);
+  const counted = followers.filter(({ id }) => {
+    const known = evidence.members[id];
+    return known?.isServing === true && known.sinceMs <= readMs && known.askedMs >= readMs + DROPPED_MS;
+  });
+  return { readMs, isSettled: figures.followersInSync <= counted.length };
+}
+
+function withCount(member: MemberView & { failure: MemberFailure }, count: Count | null): MemberView {
+  const { isConfirmed, ...failure } = member.failure;
+  if (count === null) return isConfirmed === true ? { ...member, failure } : member;
+  const isMissing =
+    count.isSettled && count.readMs >= failure.sinceMs && isVoter(member) && isUnreachable(member);
+  return isMissing ? { ...member, failure: { ...failure, isConfirmed: true } } : member;
+}

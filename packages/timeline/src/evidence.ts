@@ -1,0 +1,44 @@
+import type { LaneFigures } from './figures.ts';
+
+/**
+ * Members notice a silent peer only after syncLimit ticks, which are 10 s in Apache's sample configuration. Until then a
+ * leader without followers, or a follower without a leader, answers as usual. This is the longest time assumed, ms.
+ */
+export const HUNG_MS = 30_000;
+
+/** What the answers of external members have proved so far. Times are by the wall clock, which also counts a sleep. */
+export interface Evidence {
+  /** The leader of the latest known epoch, if it was seen. */
+  readonly leader: number | null;
+  /** When a member last served in that epoch. */
+  readonly servedMs: number;
+  /** The ensemble could commit at this time or later, so no outage began before it. */
+  readonly writableMs: number;
+  /** Estimate of when the leader stopped answering; null while it answers. */
+  readonly leaderSilentMs: number | null;
+  /** Highest zxid that a member has shown. */
+  readonly zxid: number;
+  readonly members: Readonly<Record<number, MemberEvidence>>;
+  /** Null unless a write outage lasts. */
+  readonly outage: OutageEvidence | null;
+}
+
+export type MemberEvidence =
+  /** The member refused the connection, or said that it does not serve. */
+  | { readonly isServing: false; readonly askedMs: number }
+  | {
+      readonly isServing: true;
+      readonly askedMs: number;
+      /** Time of the first answer in this role. */
+      readonly sinceMs: number;
+      /** What it measured in the election that gave it this role. */
+      readonly figures?: LaneFigures;
+    };
+
+export interface OutageEvidence {
+  /** The outage began between these two times. */
+  readonly earliestMs: number;
+  readonly latestMs: number;
+  /** It lasted at least until this time. */
+  readonly provenMs: number;
+}

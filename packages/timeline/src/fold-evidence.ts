@@ -1,0 +1,132 @@
+import { type EnsembleView, isEmbedded } from './ensemble-view.ts';
+import { epochOf } from './epoch-of.ts';
+import type { TimelineEvent } from './event.ts';
+import { timesOf } from './event-times.ts';
+import { type Evidence, HUNG_MS, type MemberEvidence } from './evidence.ts';
+import { hasQuorum } from './verdict-facts.ts';
+
+/** Adds what an event proves about external members. `after` is the view with the event applied to the members. */
+export function foldEvidence(before: EnsembleView, after: EnsembleView, event: TimelineEvent): EnsembleView {
+  if (isEmbedded(after)) {
+    const { evidence, unobserved: _unobserved, ...rest } = after;
+    return evidence === undefined ? after : rest;
+  }
+  if (after.evidence === undefined && hasQuorum(after.verdict) !== true) return after;
+  const known = after.evidence ?? firstEvidence(timesOf(event, after).askedMs);
+  const evidence = withEvent(withLeader(known, before, after, event), before, after, event);
+  return evidence === after.evidence ? after : { ...after, evidence };
+}
+
+function firstEvidence(servedMs: number): Evidence {
+  const nothing = { leader: null, leaderSilentMs: null, zxid: 0, members: {}, outage: null };
+  return { ...nothing, servedMs, writableMs: servedMs - HUNG_MS };
+}
+
+function withLeader(
+  evidence: Evidence,
+  before: EnsembleView,
+  after: EnsembleView,
+  event: TimelineEvent,
+): Evidence {
+  const { verdict, epoch } = after;
+  // An id moves to another server when ids are replaced by server ids.
+  const isRelisted = event.type === 'memberListed' && event.member === evidence.leader;
+  const isReplaced =
+    epoch !== before.epoch || isRelisted || (before.gap !== null && hasQuorum(verdict) === true);
+  const leader = verdict.kind === 'led' ? verdict.leader : isReplaced ? null : evidence.leader;
+  return leader === evidence.leader ? evidence : { ...evidence, leader, leaderSilentMs: null };
+}
+
+function withEvent(
+  evidence: Evidence,
+  before: EnsembleView,
+  after: EnsembleView,
+  event: TimelineEvent,
+): Evidence {
+  const { member: id } = event;
+  const { askedMs, sinceMs } = timesOf(event, after);
+  const known = evidence.members[id];
+  switch (event.type) {
+    case 'statusPolled':
+      return withStatus(evidence, before, after, event);
+    case 'zxidSeen':
+      if (known?.isServing !== true) return evidence;
+      return withMember(withZxid(evidence, known, event.zxid), id, { ...known, askedMs });
+    case 'sessionSilent':
+      return withMember(withSilence(evidence, id, sinceMs), id, known?.isServing === false ? known : null);
+    case 'statusUnavailable': {
+      const isAbsent =
+        event.askedAtMs !== undefined && (event.kind === 'refused' || event.kind === 'not-serving');
+      return withMember(
+        withSilence(evidence, id, sinceMs),
+        id,
+        isAbsent ? { isServing: false, askedMs } : null,
+      );
+    }
+    case 'electionMeasured':
+      return known?.isServing ? withMember(evidence, id, { ...known, figures: event.figures }) : evidence;
+    case 'writeAcknowledged': {
+      const sentMs = event.wallMs - (event.atMs - event.sentAtMs);
+      // During an outage, the write may belong to an epoch that no poll has shown yet.
+      return before.verdict.kind === 'led' && evidence.leaderSilentMs === null
+        ? writable(evidence, sentMs)
+        : evidence;
+    }
+    case 'suspended':
+      return { ...evidence, members: {} };
+    case 'treeDoubted':
+      return { ...evidence, zxid: 0, members: {} };
+    default:
+      return evidence;
+  }
+}
+
+function withStatus(
+  evidence: Evidence,
+  before: EnsembleView,
+  after: EnsembleView,
+  event: TimelineEvent & { type: 'statusPolled' },
+): Evidence {
+  const { member: id, status, wallMs } = event;
+  const { askedMs, earliestMs } = timesOf(event, after);
+  if (status.mode === 'read-only') return withMember(evidence, id, { isServing: false, askedMs });
+  const known = evidence.members[id];
+  const isSameRole =
+    known?.isServing === true && before.members.some((each) => each.id === id && each.mode === status.mode);
+  const role = isSameRole ? known : { isServing: true as const, sinceMs: wallMs };
+  const next = withMember(withZxid(evidence, known, status.zxid), id, { ...role, askedMs });
+  if (id === evidence.leader && status.mode === 'leader')
+    return { ...served(next, askedMs), leaderSilentMs: null };
+  // A follower's zxid shows a new epoch only after a write, but an election would have closed our session.
+  const hasStayed =
+    event.isUnbroken === true && earliestMs <= next.servedMs + 1 && after.verdict.kind !== 'led';
+  return hasStayed || status.mode === 'standalone' ? served(next, askedMs) : next;
+}
+
+/** A zxid that nobody has shown before was committed after the member's previous answer. */
+function withZxid(evidence: Evidence, previous: MemberEvidence | undefined, zxid: number): Evidence {
+  if (zxid <= evidence.zxid) return evidence;
+  if (previous?.isServing !== true) return { ...evidence, zxid };
+  const next = { ...served(evidence, previous.askedMs), zxid };
+  return epochOf(zxid) === epochOf(evidence.zxid) ? writable(next, previous.askedMs) : next;
+}
+
+function served(evidence: Evidence, atMs: number): Evidence {
+  return { ...writable(evidence, atMs - HUNG_MS), servedMs: Math.max(evidence.servedMs, atMs) };
+}
+
+function writable(evidence: Evidence, atMs: number): Evidence {
+  return atMs > evidence.writableMs ? { ...evidence, writableMs: atMs } : evidence;
+}
+
+function withSilence(evidence: Evidence, id: number, sinceMs: number): Evidence {
+  return id === evidence.leader && evidence.leaderSilentMs === null
+    ? { ...evidence, leaderSilentMs: sinceMs }
+    : evidence;
+}
+
+function withMember(evidence: Evidence, id: number, next: MemberEvidence | null): Evidence {
+  const { [id]: known = null, ...others } = evidence.members;
+  if (known === next) return evidence;
+  return { ...evidence, members: next === null ? others : { ...others, [id]: next } };
+}

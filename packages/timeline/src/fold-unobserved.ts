@@ -1,0 +1,63 @@
+import type { EnsembleView, UnobservedSpan } from './ensemble-view.ts';
+import { epochOf } from './epoch-of.ts';
+import type { TimelineEvent } from './event.ts';
+import { clamp, timesOf } from './event-times.ts';
+import { isListing } from './fold-configuration.ts';
+import { hasQuorum } from './verdict-facts.ts';
+
+const SPANS_KEPT = 20;
+
+/** Tracks the times in which it was unknown whether the ensemble served, and what was learned about them afterwards. */
+export function foldUnobserved(
+  before: EnsembleView,
+  after: EnsembleView,
+  event: TimelineEvent,
+): EnsembleView {
+  const { evidence, unobserved: spans = [] } = after;
+  if (evidence === undefined) return after;
+  const last = spans.at(-1);
+  if (last?.untilMs !== null && losesSight(before, after, event)) {
+    const lostMs = event.type === 'suspended' ? event.wallMs - event.forMs : timesOf(event, after).sinceMs;
+    const knownMs = Math.max(last?.untilMs ?? 0, evidence.servedMs, evidence.outage?.provenMs ?? 0);
+    const span = {
+      sinceMs: clamp(lostMs, knownMs, event.wallMs),
+      untilMs: null,
+      hadElection: null,
+      hadWrites: false,
+    };
+    return { ...after, unobserved: [...spans, span].slice(-SPANS_KEPT) };
+  }
+  if (last === undefined || (last.untilMs !== null && last.hadElection !== null)) return after;
+  const next = corrected(last, before, after, event);
+  const isSame =
+    next.untilMs === last.untilMs &&
+    next.hadElection === last.hadElection &&
+    next.hadWrites === last.hadWrites;
+  return isSame ? after : { ...after, unobserved: [...spans.slice(0, -1), next] };
+}
+
+function losesSight(before: EnsembleView, after: EnsembleView, event: TimelineEvent): boolean {
+  if (hasQuorum(after.verdict) !== null || isListing(event)) return false;
+  return hasQuorum(before.verdict) !== null || after.verdict.kind === 'unreachable';
+}
+
+function corrected(
+  span: UnobservedSpan,
+  before: EnsembleView,
+  after: EnsembleView,
+  event: TimelineEvent,
+): UnobservedSpan {
+  const { askedMs } = timesOf(event, after);
+  const untilMs =
+    span.untilMs ?? (hasQuorum(after.verdict) === null ? null : Math.max(span.sinceMs, askedMs));
+  const [oldZxid = 0, zxid = 0] = [before.evidence?.zxid, after.evidence?.zxid];
+  // A new leader shows the first zxid of its epoch without any write.
+  const isWrite = zxid > oldZxid && epochOf(zxid - 1) === epochOf(zxid);
+  const hadWrites = span.hadWrites || (span.untilMs === null && isWrite);
+  const known = { ...span, untilMs, hadWrites };
+  if (before.epoch === null || span.hadElection !== null) return known;
+  if (after.epoch !== before.epoch) return { ...known, hadElection: true };
+  return untilMs !== null && (after.evidence?.servedMs ?? 0) >= untilMs
+    ? { ...known, hadElection: false }
+    : known;
+}
