@@ -42,6 +42,7 @@ import { memberLoginsSuite } from './suites/member-logins.ts';
 import { membersWithTlsSuite } from './suites/members-with-tls.ts';
 import { observingSuite } from './suites/observing.ts';
 import { openedFoldersSuite } from './suites/opened-folders.ts';
+import { podsSuite } from './suites/pods/suite.ts';
 import { recipesCuratorSuite } from './suites/recipes-curator.ts';
 import { recipesScenariosSuite } from './suites/recipes-scenarios.ts';
 import { reconfigRequestsSuite } from './suites/reconfig-requests.ts';
@@ -108,6 +109,7 @@ const lanes: readonly (readonly Suite[])[] = [
     memberChangesSuite,
     handOversSuite,
     ensembleFaultsSuite,
+    podsSuite,
   ],
   [
     ensembleKazooSuite,

@@ -48,6 +48,7 @@ export const SLOW_TESTS = {
     'apps/server/test/main/failed-start.test.ts',
     'apps/server/test/source/connection/secured-dashboard.test.ts',
     'apps/server/test/source/ensemble/connected-hand-over.test.ts',
+    'apps/server/test/source/ensemble/one-address.test.ts',
     'apps/server/test/source/ensemble/embedded.test.ts',
     'apps/server/test/source/ensemble/keeper.test.ts',
     'apps/server/test/source/ensemble/quorum-observer.test.ts',

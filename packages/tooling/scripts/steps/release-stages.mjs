@@ -240,6 +240,13 @@ export const STAGES = [
     arguments: interop('leader kills'),
   },
   {
+    name: 'pods, watched in every way to connect',
+    units: 1,
+    seeds: 0,
+    counts: { 'pairs of an event in pods and a way to connect': 52 },
+    arguments: interop('pods'),
+  },
+  {
     name: 'clean-up among locks in use',
     units: 1,
     seeds: 0,
