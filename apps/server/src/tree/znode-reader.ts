@@ -44,7 +44,7 @@ export interface ZnodeReaderDeps {
   readonly replica: ReplicaSource;
   readonly wallMs: () => number;
   /** Not needed for a tree that never changes. */
-  readonly observer?: Pick<TreeObserver, 'watching' | 'list'>;
+  readonly observer?: Pick<TreeObserver, 'watching' | 'list' | 'watchNode'>;
   readonly lastKnown?: LastKnownSource;
   /** Returns the server that answers `tree` at this moment. */
   readonly server?: () => NodeView['server'];
@@ -70,6 +70,7 @@ export class ZnodeReader {
 
   /** Returns a node for viewing. While no member answers, returns its last known state, without its ACL. */
   async node(path: string): Promise<NodeView> {
+    this.#deps.observer?.watchNode(path);
     const now = this.read(path).then(({ view }) => view);
     return this.#orLastKnown(now, async ({ replica, inSyncAtMs }) => {
       const read = orThrow(
@@ -170,7 +171,7 @@ export class ZnodeReader {
    * is older than the state that the client connection sees.
    */
   async #fromReplica(path: string, wanted: ChildrenAsked): Promise<ChildrenPage | null> {
-    // Before ZooKeeper 3.6, children must be listed through `TreeObserver`, which sets the one-shot watches.
+    // Without the recursive watch, children must be listed through `TreeObserver`, which sets the one-shot watches.
     if (this.#deps.replica() === null || this.#deps.observer?.watching === 'one-shot') return null;
     // Get the stat from the ensemble first: the result must include our latest writes and respect our permissions.
     const known = unlessMissing(await this.#deps.tree.stat(path));
@@ -198,7 +199,7 @@ export class ZnodeReader {
     const from = after === undefined ? 0 : firstAfter(names, after);
     const page = names.slice(from, from + PAGE_ROWS);
     const { observer, wallMs } = this.#deps;
-    // Before ZooKeeper 3.6, list through `TreeObserver`, which sets the one-shot watches.
+    // Without the recursive watch, list through `TreeObserver`, which sets the one-shot watches.
     const rows =
       observer?.watching === 'one-shot'
         ? await this.#observedRows(observer, path, from)

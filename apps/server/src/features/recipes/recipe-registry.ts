@@ -209,6 +209,7 @@ export class RecipeRegistry {
   }
 
   #markAllDirty(): void {
+    this.#isOverlooked = true;
     for (const key of this.#memories.keys()) this.#dirty.add(key);
   }
 

@@ -14,6 +14,7 @@ import { ProblemWatch } from '../connection/problem-watch.ts';
 import { TreeFeed } from './tree-feed.ts';
 import type { EnsembleViewModel } from './view-model.ts';
 
+/** Also limits how long a server queues watch events for a dashboard that is suspended. */
 const SESSION_TIMEOUT_MS = 15_000;
 /** Deadline of a ZooKeeper request, ms. Shorter than the page's timeout, so that the page gets the actual error. */
 const REQUEST_DEADLINE_MS = 8_000;
@@ -52,6 +53,7 @@ export function watchTree(
         sessionTimeoutMs: SESSION_TIMEOUT_MS,
         requestDeadlineMs: REQUEST_DEADLINE_MS,
         acceptReadOnly: true,
+        dropWatchesWhenBehind: true,
       }),
     onChange: (change) => onChange(change),
   });
@@ -64,7 +66,12 @@ export function watchTree(
   const ensembleTree = clientTree(client);
   const server = () => tree.session.peer ?? undefined;
   const reader = new ZnodeReader({ tree: ensembleTree, observer: tree, wallMs, replica, lastKnown, server });
-  const feed = new TreeFeed(hub, changedNodes(replica, ensembleTree, hides));
+  const readChanged = changedNodes(replica, ensembleTree, hides);
+  const feed = new TreeFeed(hub, (path, zxid, wantsData) => {
+    tree.watchNode(path);
+    // A one-shot watch has missed the changes after `zxid`, and the replica may lack them too.
+    return readChanged(path, tree.watching === 'one-shot' ? null : zxid, wantsData);
+  });
   const onChange = (change: TreeChange): void => {
     if (change.type === 'state') {
       onState(change.state, tree.session);
@@ -75,9 +82,14 @@ export function watchTree(
       return;
     }
     const isRecursive = tree.watching !== 'one-shot';
+    if (change.type !== 'reset') {
+      feed.add(change, isRecursive);
+      return;
+    }
     viewModel.setWatchKind(isRecursive ? 'recursive watch' : 'watches on what is open');
-    if (change.type === 'reset') feed.reread(change.cause !== 'connected');
-    else feed.add(change, isRecursive);
+    if (tree.isNarrowed !== (viewModel.view().client.narrowedSinceMs !== undefined))
+      hub.publish({ kind: 'client', client: viewModel.narrowed(tree.isNarrowed ? wallMs() : null) });
+    feed.reread(change.cause !== 'connected' && change.cause !== 'narrowed');
   };
   const problems = new ProblemWatch({
     clients,
