@@ -101,6 +101,8 @@ export const sessionPage = Type.Object(
     ...aboutList,
     /** Time since the members were asked, ms. */
     ageMs: Type.Integer(),
+    /** The members are not asked again before their answers have this age. It grows with the cost of `dump`. */
+    keptMs: Type.Optional(Type.Integer()),
     /** Whether a data source reports sessions at present. If not, see `orLastKnown`. */
     hasSource: Type.Boolean(),
     isLastKnown: Type.Boolean(),

@@ -18,6 +18,8 @@ import type { SessionReading, SessionRegistry } from './session-registry.ts';
 const MATCHES_DEFAULT = 500;
 /** Time between two readings for the page Applications, which shows only the member of a session, ms. */
 const MEMBERS_MS = 15_000;
+/** Somebody who has the session list open waits only this share of the pause after a costly reading. */
+const OPEN_PAUSE_SHARE = 1 / 10;
 const GROUPS_MAX = 500;
 /** Rows that the collapsed groups share, and the least and most that one of them gets. */
 const SHARED_ROWS = 400;
@@ -31,6 +33,8 @@ export interface SessionPagesDeps {
   readonly nameOf: (member: number) => string;
   readonly wallMs: () => number;
 }
+
+const keptMsOf = ({ pauseMs }: SessionReading): number => Math.round(pauseMs * OPEN_PAUSE_SHARE);
 
 /** Filters, groups, sorts and pages the session list. Keeps the last reading, so that paging does not ask the members. */
 export class SessionPages {
@@ -59,6 +63,7 @@ export class SessionPages {
       blind,
       sources,
       ageMs: Math.max(0, Math.round(this.#deps.wallMs() - current.readAtMs)),
+      keptMs: keptMsOf(current),
       hasSource: current.hasSource,
       isLastKnown: reading !== current,
       hasIds: withIds,
@@ -78,7 +83,7 @@ export class SessionPages {
     const nowMs = wallMs();
     if (Math.abs(nowMs - this.#members.askedAtMs) >= MEMBERS_MS) {
       this.#members.askedAtMs = nowMs;
-      this.#reading({ maxAgeMs: MEMBERS_MS }).then(
+      this.#reading({ maxAgeMs: Math.max(MEMBERS_MS, this.#latest?.pauseMs ?? 0) }).then(
         (reading) => {
           const { sessions } = reading.list(false);
           this.#members.names = new Map(
@@ -99,7 +104,8 @@ export class SessionPages {
     const latest = this.#latest;
     if (latest !== null) {
       const isLarge = latest.count > MANY_SESSIONS;
-      if (Math.abs(wallMs() - latest.readAtMs) < (isLarge ? largeMaxAgeMs : maxAgeMs)) return latest;
+      const keptMs = Math.max(isLarge ? largeMaxAgeMs : maxAgeMs, keptMsOf(latest));
+      if (Math.abs(wallMs() - latest.readAtMs) < keptMs) return latest;
     }
     const reading = sessions.read().then((read) => {
       this.#latest = read;

@@ -50,6 +50,8 @@ export interface SessionReading {
   /** Whether any data source reported sessions. Members without a leader report none. */
   readonly hasSource: boolean;
   readonly count: number;
+  /** See `SessionsFound.pauseMs`. */
+  readonly pauseMs: number;
   list(withIds: boolean): SessionList;
   find(body: FindSessionsBody): Promise<FoundSessions>;
 }
@@ -92,6 +94,7 @@ export class SessionRegistry {
       readAtMs,
       hasSource: found.sources.length > 0,
       count: sessions.size + missing.length,
+      pauseMs: found.pauseMs,
       list(withIds) {
         const key = withIds ? 'ids' : 'aliases';
         views[key] ??= viewsOf(withIds);

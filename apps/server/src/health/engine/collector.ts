@@ -24,6 +24,8 @@ export interface Reading<T> {
   readonly gaps?: readonly Gap[];
   /** How much was read, if the collector has a budget. */
   readonly coverage?: LocalText;
+  /** Least time until the next read is due, ms, at any pace and despite gaps. Set it after a costly read. */
+  readonly pauseMs?: number;
 }
 
 /** `rest`: nobody looks. `watched`: a page shows the findings. `hurried`: `vivarium doctor`, or "check now". */

@@ -90,10 +90,12 @@ export class FactStore {
     return running;
   }
 
-  #isDue({ collector, reader, current, startedAtMs, failures }: Running, { nowMs, pace }: Round): boolean {
+  #isDue(each: Running, { nowMs, pace }: Round): boolean {
+    const { collector, reader, current, startedAtMs, failures, reading, readAtMs } = each;
     // At rest a command can wait a minute for its turn, which is too long for somebody who has opened a page.
     if (current !== null) return collector.cost === 'commands' && current.pace === 'rest' && pace !== 'rest';
     if (pace === 'rest' && collector.cost !== 'none' && nowMs - this.#openedMs < QUIET_START_MS) return false;
+    if (readAtMs !== null && Math.abs(nowMs - readAtMs) < (reading.pauseMs ?? 0)) return false;
     const everyMs = intervalOf(reader, pace);
     const waitMs = failures === 0 ? everyMs : Math.min(everyMs, RETRY_MS * 2 ** (failures - 1));
     return nowMs - startedAtMs >= waitMs || nowMs < startedAtMs;

@@ -1,6 +1,12 @@
 import type { Word } from '@vivarium/contract';
 import { reasonText } from '../../base/texts.ts';
-import type { Answers, FourLetterClient, ListReader, Timing } from '../../source/four-letter/ask-members.ts';
+import type {
+  AnswerCost,
+  Answers,
+  FourLetterClient,
+  ListReader,
+  Timing,
+} from '../../source/four-letter/ask-members.ts';
 import type { LiveSource } from '../../source/source.ts';
 import type { Collector, Gap, Pace } from '../engine/collector.ts';
 import { sayCommon } from '../engine/say.ts';
@@ -16,6 +22,8 @@ export interface CommandOptions<T> extends Partial<Keeping> {
   /** Unless hurried, all commands together get at most five turns of the status poll a minute. */
   readonly everyMs: Readonly<Record<Pace, number>>;
   readonly ask: (source: LiveSource, timing: Timing) => Promise<Answers<T>>;
+  /** Returns the least time until the command is sent again, ms. Default: only `everyMs` applies. */
+  readonly pauseAfter?: (costs?: readonly AnswerCost[]) => number;
 }
 
 /** Returns `word` and `ask` for a command that needs nothing but its parsers. */
@@ -38,7 +46,7 @@ export function command<T>(options: CommandOptions<T>): Collector<readonly Membe
         async read({ pace, nowMs }) {
           watchedSinceMs = pace === 'rest' ? null : (watchedSinceMs ?? nowMs);
           const isAtOnce = pace === 'hurried' || nowMs - (watchedSinceMs ?? -Infinity) < AT_ONCE_MS;
-          const { told, blind } = await options.ask(source, isAtOnce ? 'atOnce' : 'inTurn');
+          const { told, blind, costs } = await options.ask(source, isAtOnce ? 'atOnce' : 'inTurn');
           const { members } = source.status.viewModel.view();
           const withId = (id: number) => members.filter((each) => each.id === id);
           const value = told.flatMap(({ member, list, atMs }) =>
@@ -62,7 +70,8 @@ export function command<T>(options: CommandOptions<T>): Collector<readonly Membe
               isServing(member) ? explained(word, member, reason) : [],
             ),
           ];
-          return value.length === 0 ? { gaps } : { value, gaps };
+          const pauseMs = options.pauseAfter?.(costs) ?? 0;
+          return value.length === 0 ? { gaps, pauseMs } : { value, gaps, pauseMs };
         },
       };
     },

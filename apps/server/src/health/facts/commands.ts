@@ -1,6 +1,7 @@
 import type { Word } from '@vivarium/contract';
 import { answerPairs } from '../../source/four-letter/answer-pairs.ts';
 import type { ListReader } from '../../source/four-letter/ask-members.ts';
+import { pauseAfter } from '../../source/sessions/dump-pause.ts';
 import { command, parsedBy } from './command.ts';
 
 const S = 1_000;
@@ -19,6 +20,7 @@ export const cons = command({
 export const dump = command({
   word: 'dump',
   ask: ({ sessions }, timing) => sessions.dumps(timing),
+  pauseAfter,
   everyMs: { rest: 5 * MIN, watched: 15 * S, hurried: 3 * S },
 });
 

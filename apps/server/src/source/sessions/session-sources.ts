@@ -9,6 +9,7 @@ import { type ConnectionLine, parseCons } from '../four-letter/parse-cons.ts';
 import { type Dump, parseDump } from '../four-letter/parse-dump.ts';
 import { parseWchc } from '../four-letter/parse-watches.ts';
 import { mergeDumps, timedDump } from '../four-letter/timed-dump.ts';
+import { pauseAfter } from './dump-pause.ts';
 import { unaskedOf } from './unasked-members.ts';
 import { type HeldWatch, WatchIndex } from './watch-index.ts';
 
@@ -65,6 +66,8 @@ export interface SessionsFound {
   readonly sources: readonly SessionSource[];
   /** Whether sessions can currently expire, that is, whether a leader reports expiry times. */
   readonly timeoutsCount: boolean;
+  /** How long to wait before reading again in the background, ms. It grows with the cost of `dump`. */
+  readonly pauseMs: number;
 }
 
 export interface SessionSourcesOptions {
@@ -182,6 +185,7 @@ export class SessionSources {
         ...(tapped.size === 0 ? [] : [{ name: 'tap' as const, members: [] }]),
       ],
       timeoutsCount: [...merged.expiries.values()].some((expiresMs) => expiresMs !== null),
+      pauseMs: pauseAfter(dumps.costs),
     };
   }
 

@@ -10,14 +10,14 @@ const SESSIONS = Array.from({ length: 10_000 }, (_, at) =>
   }),
 );
 
-function open(sessions = SESSIONS) {
+function open(sessions = SESSIONS, pauseMs = 0) {
   const state = { reads: 0, nowMs: 4_000, hasSource: true };
   const read = async () => {
     const { nowMs: readAtMs, hasSource } = state;
     state.reads += 1;
     const list = () => ({ readAtMs, sessions: hasSource ? sessions : [], timeoutsCount: true, blind: [] });
     const count = list().sessions.length;
-    return { readAtMs, hasSource, count, list, find: async () => ({ aliases: [] }) };
+    return { readAtMs, hasSource, count, pauseMs, list, find: async () => ({ aliases: [] }) };
   };
   const deps = { sessions: { read }, applications: () => null, nameOf: (id: number) => `zk-${id}` };
   return { state, pages: new SessionPages({ ...deps, wallMs: () => state.nowMs }) };
@@ -78,4 +78,14 @@ it('answers a visit from the reading that is under way for it, without asking th
     pages.page({ by: 'application', largeMaxAgeMs: 300_000 }, false),
   ]);
   expect([state.reads, ahead.matches?.sessions, visit.counts.all]).toEqual([1, [], 10_000]);
+});
+
+it('repeats a costly reading after its pause in the background, and ten times as often for the open list', async () => {
+  const readsInTenMinutes = async (ask: (pages: SessionPages) => unknown): Promise<number> => {
+    const { state, pages } = open(SESSIONS.slice(0, 3), 300_000);
+    for (state.nowMs = 0; state.nowMs < 600_000; state.nowMs += 5_000) await ask(pages);
+    return state.reads;
+  };
+  expect(await readsInTenMinutes((pages) => pages.members())).toBe(2);
+  expect(await readsInTenMinutes((pages) => pages.page({}, false))).toBe(20);
 });

@@ -25,7 +25,8 @@ export function readSessionsAhead(): void {
 
 /**
  * A part of the session list, with the search text `q` that it answers. It is renewed when the members' answers are 5 s
- * old. `roleCount` makes it load again when applications are recognised, which changes the groups.
+ * old, or later if they were costly. `roleCount` makes it load again when applications are recognised, which changes
+ * the groups.
  */
 export const sessionPageQuery = (body: SessionPageBody, roleCount: number) =>
   queryOptions({
@@ -40,8 +41,10 @@ export const sessionPageQuery = (body: SessionPageBody, roleCount: number) =>
       if (page.hasSource) knownAtMs = performance.now();
       return { ...page, q: body.q };
     },
-    refetchInterval: ({ state }) =>
-      state.error === null ? Math.max(200, POLL_MS - (state.data?.ageMs ?? 0)) : POLL_MS,
+    refetchInterval: ({ state }) => {
+      const { ageMs = 0, keptMs = 0 } = state.data ?? {};
+      return state.error === null ? Math.max(200, Math.max(POLL_MS, keptMs) - ageMs) : POLL_MS;
+    },
     staleTime: POLL_MS,
     gcTime: 0,
   });

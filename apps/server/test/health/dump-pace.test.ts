@@ -1,0 +1,43 @@
+import { once } from 'node:events';
+import { type AddressInfo, createServer } from 'node:net';
+import { expect, it, onTestFinished } from 'vitest';
+import type { CollectorDeps } from '../../src/health/engine/collector.ts';
+import { FactStore } from '../../src/health/engine/fact-store.ts';
+import { dump } from '../../src/health/facts/commands.ts';
+import { FourLetterClient } from '../../src/source/four-letter/ask-members.ts';
+import { pauseAfter } from '../../src/source/sessions/dump-pause.ts';
+import { SessionSources } from '../../src/source/sessions/session-sources.ts';
+import { member } from './rule-bench.ts';
+
+it.each([
+  { kB: 1, times: 20 },
+  { kB: 4_000, times: 1 },
+  { kB: 17_000, times: 1 },
+])('lets doctor fetch a dump of $kB kB $times times in a minute', async ({ kB, times }) => {
+  const answer = `Sessions with Ephemerals (1):\n0x1:\n${`${'\t/'.padEnd(999, 'x')}\n`.repeat(kB)}`;
+  let asked = 0;
+  const server = createServer((socket) => {
+    asked += 1;
+    socket.on('error', () => socket.destroy()).once('data', () => socket.end(answer));
+  }).listen(0, '127.0.0.1');
+  onTestFinished(() => void server.close());
+  await once(server, 'listening');
+  const { port } = server.address() as AddressInfo;
+  const words = new FourLetterClient({ members: [{ id: 1, name: 'one', host: '127.0.0.1', port }] });
+  const status = { viewModel: { view: () => ({ members: [member(1)] }) } };
+  const deps = { source: { sessions: new SessionSources({ words }), status } };
+  let nowMs = 0;
+  const store = new FactStore([dump], deps as unknown as CollectorDeps, () => nowMs);
+  for (; nowMs < 60_000; nowMs += 1_000) await store.readDue('hurried');
+  expect(asked).toBe(times);
+  nowMs += 3_600_000;
+  await store.readDue('hurried');
+  expect(asked).toBe(times + 1);
+});
+
+it('pauses by the size of all answers, by the time of the slowest, and long after one was cut off', () => {
+  const cost = { bytes: 1_000_000, tookMs: 100, isCutOff: false };
+  expect(pauseAfter([cost, cost, cost])).toBe(60_000);
+  expect(pauseAfter([cost, { ...cost, tookMs: 4_000 }])).toBe(80_000);
+  expect(pauseAfter([{ bytes: 40_000, tookMs: 5_000, isCutOff: true }])).toBe(600_000);
+});
