@@ -146,7 +146,12 @@ export class DashboardClient {
 
   /** Calls `use` while the server sees an open Overview. */
   withOverview<T>(use: () => Promise<T>): Promise<T> {
-    return this.#onStream([OVERVIEW], async (socket) => {
+    return this.withPage({ open: [], focus: null }, use);
+  }
+
+  /** Like `withOverview`, for a page that also shows the children of `open` and the data of `focus`. */
+  withPage<T>(shown: { open: string[]; focus: string | null }, use: () => Promise<T>): Promise<T> {
+    return this.#onStream([{ ...OVERVIEW, ...shown }], async (socket) => {
       const result = await use();
       if (socket.readyState !== socket.OPEN) throw new Error('the stream ended');
       return result;

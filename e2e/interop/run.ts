@@ -55,6 +55,7 @@ import { scriptsSuite } from './suites/scripts.ts';
 import { securedEnsemblesSuite } from './suites/secured-ensembles.ts';
 import { serverDetailsSuite } from './suites/server-details.ts';
 import { serverVersionsSuite } from './suites/server-versions.ts';
+import { slowLinksSuite } from './suites/slow-links.ts';
 import { socksProxySuite } from './suites/socks-proxy.ts';
 import { subtreeReadingSuite } from './suites/subtree-reading.ts';
 import { tlsSuite } from './suites/tls.ts';
@@ -88,6 +89,7 @@ const lanes: readonly (readonly Suite[])[] = [
     killsSuite,
     clientRestartsSuite,
     cleanupSuite,
+    slowLinksSuite,
     applicationsSuite,
   ],
   [

@@ -247,6 +247,13 @@ export const STAGES = [
     arguments: interop('pods'),
   },
   {
+    name: 'dashboards behind slow links',
+    units: 1,
+    seeds: 0,
+    counts: { 'minutes of 3,000 writes a second': 10 },
+    arguments: interop('slow links'),
+  },
+  {
     name: 'clean-up among locks in use',
     units: 1,
     seeds: 0,
