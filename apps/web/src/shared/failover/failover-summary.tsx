@@ -6,7 +6,7 @@ import { useStore } from '../store.ts';
 import { live } from '../stores/live.ts';
 import { useTickMs } from '../stores/tick.ts';
 import { Fact, Figures } from '../ui/facts.tsx';
-import { formatMs, type NameOf } from './mark-sentence.ts';
+import type { NameOf } from './mark-sentence.ts';
 import { outageText } from './outage-text.ts';
 
 /** Describes what started the election and who won it. */
@@ -30,6 +30,7 @@ export function causeSentence(summary: FailoverSummary, nameOf: NameOf, t: Trans
 export function FailoverNumbers({ summary }: { readonly summary: FailoverSummary }) {
   const t = useTranslate();
   const language = useLanguage();
+  const bounds = summary.gapBoundsMs;
   // The first election after the ensemble starts does not interrupt any writes.
   const showsGap = summary.cause.kind !== 'started' || summary.gapMs !== null || summary.gapSinceMs !== null;
   return (
@@ -55,7 +56,9 @@ export function FailoverNumbers({ summary }: { readonly summary: FailoverSummary
           </dd>
           {summary.gapBy === null ? null : (
             <dd className="label">
-              {t(`failover.by.${summary.gapBy}`, { ms: formatMs(summary.gapResolutionMs ?? 0) })}
+              {t(`failover.by.${summary.gapBy}`)}
+              {bounds &&
+                t('failover.gapRange', { min: formatTook(bounds.min, t), max: formatTook(bounds.max, t) })}
             </dd>
           )}
         </div>

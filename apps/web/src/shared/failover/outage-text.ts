@@ -2,13 +2,13 @@ import type { FailoverSummary } from '@vivarium/contract';
 import { formatTook } from '../i18n/format.ts';
 import type { Translate } from '../i18n/language.ts';
 
-/** An outage whose bounds are this close is shown as one number, ms. */
+/** An outage whose bounds are further apart is called an estimate, ms. */
 const EXACT_MS = 500;
 
-/** Formats the length of a write outage that has ended, as a range if it is known only roughly; null if it is unknown. */
+/** Formats the length of a write outage that has ended, only as exactly as it is known; null if it is unknown. */
 export function outageText({ gapMs, gapBoundsMs: bounds }: FailoverSummary, t: Translate): string | null {
-  if (bounds === undefined || (gapMs !== null && bounds.max - bounds.min <= EXACT_MS))
-    return gapMs === null ? null : formatTook(gapMs, t);
-  const range = { min: formatTook(bounds.min, t), max: formatTook(bounds.max, t) };
-  return t(bounds.min === 0 ? 'failover.gapAtMost' : 'failover.gapRange', range);
+  if (gapMs === null)
+    return bounds === undefined ? null : t('failover.gapAtMost', { max: formatTook(bounds.max, t) });
+  const took = formatTook(gapMs, t);
+  return bounds !== undefined && bounds.max - bounds.min > EXACT_MS ? t('failover.gapAbout', { took }) : took;
 }

@@ -18,7 +18,7 @@ it.each<[string, Partial<FailoverSummary>]>([
 
 it.each([
   ['412 ms', 412, 380, 444],
-  ['1,000 ms to 11.0 s', 6_000, 1_000, 11_000],
+  ['about 6,000 ms', 6_000, 1_000, 11_000],
   ['at most 40.0 s', null, 0, 40_000],
 ])('states an outage only as exactly as it is known: %s', (text, gapMs, min, max) => {
   expect(outageText({ ...summary, gapMs, gapBoundsMs: { min, max } }, english)).toBe(text);
