@@ -1,5 +1,7 @@
+import { StartError } from '@vivarium/host';
 import { makePrivateFolder } from '@vivarium/platform';
 import type { CloseStack } from '../base/close-stack.ts';
+import { hasCode } from '../base/expected-errors.ts';
 import { refuseNewer } from '../storage/files/refuse-newer.ts';
 import { FolderLock } from '../storage/state/folder-lock.ts';
 
@@ -12,12 +14,21 @@ export async function openDataFolder(
   stack: CloseStack,
   print: (line: string) => void,
 ): Promise<FolderLock> {
-  if (!(await makePrivateFolder(dataDir)))
+  if (!(await makePrivateFolder(dataDir).catch(explainFullDisk(dataDir))))
     print(
       `Warning: icacls could not restrict ${dataDir}, so other users may read the keys in it. Use a folder in your profile`,
     );
-  const lock = await FolderLock.acquire(dataDir);
+  const lock = await FolderLock.acquire(dataDir).catch(explainFullDisk(dataDir));
   stack.defer(() => lock.release());
   await refuseNewer(dataDir);
   return lock;
+}
+
+/** Creates a handler for `catch` that rethrows the error of a full disk as a message for the operator. */
+export function explainFullDisk(dataDir: string): (error: unknown) => never {
+  return (error) => {
+    if (!hasCode(error, 'ENOSPC', 'EDQUOT')) throw error;
+    const message = `the disk of the data folder ${dataDir} is full. Free some space on it, and start again`;
+    throw new StartError(message, { cause: error });
+  };
 }

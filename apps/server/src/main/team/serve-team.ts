@@ -1,5 +1,5 @@
 import { CloseStack } from '../../base/close-stack.ts';
-import { openDataFolder } from '../data-folder.ts';
+import { explainFullDisk, openDataFolder } from '../data-folder.ts';
 import { jsonLines } from './log-lines.ts';
 import { RunningTeam } from './running-team.ts';
 import { TeamFile } from './team-file.ts';
@@ -29,10 +29,11 @@ export interface TeamServer {
 export async function serveTeam({ file, write, print }: TeamOptions): Promise<TeamServer> {
   const logEvent = jsonLines(write);
   const settings = await TeamFile.open(file, (text) => logEvent('config-warning', { text }));
+  const { dataDir } = settings.current().server;
   return CloseStack.open(async (stack) => {
-    const lock = await openDataFolder(settings.current().server.dataDir, stack, print);
+    const lock = await openDataFolder(dataDir, stack, print);
     const team = await RunningTeam.start(settings, { logEvent, print }, stack);
     await lock.serves(settings.current().server.publicUrl.href);
     return { port: team.port, reload: () => team.reload(), close: () => stack.close() };
-  });
+  }).catch(explainFullDisk(dataDir));
 }

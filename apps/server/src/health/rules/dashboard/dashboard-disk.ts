@@ -1,0 +1,33 @@
+import { bytes, plain } from '../../../base/texts.ts';
+import { defineRule } from '../../engine/rule.ts';
+import { freeSpace } from '../../facts/free-space.ts';
+import { say } from './say.ts';
+
+const MIB = 1_048_576;
+/** With less, the undo record of one large znode does not fit. */
+const FULL_BYTES = 2 * MIB;
+
+export const dashboardDisk = defineRule({
+  id: 'dashboard-disk',
+  level: 'soon',
+  title: say((t) => t.title),
+  when: 'the disk of the dashboard’s data folder has fewer MiB free than the limit; urgent below 2 MiB',
+  limit: 100,
+  isAboutDashboard: true,
+  needs: { freeSpace },
+  check({ freeSpace: { freeBytes } }, { limit }) {
+    if (freeBytes === null) return { isUnused: true };
+    if (freeBytes >= limit * MIB) return { summary: plain(bytes(freeBytes)) };
+    const isFull = freeBytes < FULL_BYTES;
+    return {
+      found: [
+        {
+          subject: { kind: 'ensemble', name: 'Vivarium' },
+          level: isFull ? 'now' : 'soon',
+          value: Math.floor(freeBytes / MIB),
+          words: say((t) => t.found(freeBytes, isFull)),
+        },
+      ],
+    };
+  },
+});
