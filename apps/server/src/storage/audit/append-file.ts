@@ -1,7 +1,8 @@
 import { type FileHandle, open, stat, truncate } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import { syncDirectory } from '@vivarium/platform';
-import { type FaultError, refuse } from '../../base/faults.ts';
+import { nullIf, nullIfSystemError } from '../../base/expected-errors.ts';
+import { FaultError, refuse } from '../../base/faults.ts';
 import { diskFault } from '../files/disk-fault.ts';
 
 /**
@@ -84,14 +85,15 @@ export class AppendFile {
   }
 
   async close(): Promise<void> {
-    if (this.#unsynced !== '') await this.append('').catch(() => undefined);
+    if (this.#unsynced !== '') await this.append('').catch(nullIf(FaultError));
     await this.#drop();
   }
 
   async #drop(): Promise<void> {
     const handle = this.#handle;
     this.#handle = null;
-    await handle?.close().catch(() => undefined);
+    // What must be on disk has been synced, or is written again.
+    await handle?.close().catch(nullIfSystemError);
   }
 
   #failed(error: unknown): FaultError {

@@ -1,5 +1,6 @@
 import { readdir } from 'node:fs/promises';
 import { join, parse } from 'node:path';
+import { MISSING, nullIf } from '../../base/expected-errors.ts';
 
 /**
  * Returns the audit log's files, oldest first: `audit.jsonl` if it exists, then one file per month, such as
@@ -7,7 +8,7 @@ import { join, parse } from 'node:path';
  */
 export async function auditFiles(base: string): Promise<string[]> {
   const { dir, name, ext } = parse(base);
-  const names = new Set(await readdir(dir).catch(() => []));
+  const names = new Set(await readdir(dir).catch(nullIf(...MISSING)));
   const months = [...names].filter((each) => monthIn(each, name, ext) !== null).sort();
   return [...(names.has(`${name}${ext}`) ? [`${name}${ext}`] : []), ...months].map((each) => join(dir, each));
 }

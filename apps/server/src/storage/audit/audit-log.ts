@@ -2,6 +2,7 @@ import { createHash } from 'node:crypto';
 import { existsSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import type { ControlOp, GuardOp, JobKind, WriteOp } from '@vivarium/contract';
+import { FaultError } from '../../base/faults.ts';
 import type { JsonObject } from '../../base/json.ts';
 import { readBack } from '../files/whole-lines.ts';
 import { AppendFile } from './append-file.ts';
@@ -168,7 +169,7 @@ export class AuditLog {
     return this.#append([{ kind: 'job', ...entry }]);
   }
 
-  /** Records the outcomes of actions: `ok` or an error code. */
+  /** Records the outcomes of actions: `ok` or an error code. If the disk fails, they are written with the next record. */
   end(outcomes: readonly AuditOutcome[]): Promise<void> {
     return this.#writer.end(outcomes);
   }
@@ -294,8 +295,9 @@ class AuditWriter {
       try {
         await file.append('');
         this.#end = { seq: this.#seq, hash: this.#last };
-      } catch {
+      } catch (error) {
         // The next record reports why the log cannot be written.
+        if (!(error instanceof FaultError)) throw error;
       }
       const { seq, hash } = this.#end;
       // Storing would recreate a deleted data folder, and so allow writes with an empty log.

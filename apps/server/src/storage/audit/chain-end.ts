@@ -1,6 +1,8 @@
 import { existsSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import Type from 'typebox';
+import { nullIf } from '../../base/expected-errors.ts';
+import { StoredFileError } from '../../base/faults.ts';
 import { reportProblem } from '../files/data-file.ts';
 import { JsonFile } from '../files/json-file.ts';
 import type { Chained } from './chain-check.ts';
@@ -23,7 +25,7 @@ export class ChainEndFile extends JsonFile<typeof schema> {
    * remembered one: the next record links to it, so the loss stays visible as a break in the chain.
    */
   async compare(newest: Chained): Promise<{ readonly end: Chained; readonly isStored: boolean }> {
-    const stored = await this.read().catch(() => null);
+    const stored = await this.read().catch(nullIf(StoredFileError));
     if (stored === null || stored.seq < newest.seq) return { end: newest, isStored: newest.seq === 0 };
     if (stored.hash !== newest.hash) {
       const path = join(dirname(this.path), stored.file);

@@ -1,4 +1,6 @@
 import Type, { type Static } from 'typebox';
+import { nullIf, nullIfSystemError } from '../../base/expected-errors.ts';
+import { StoredFileError } from '../../base/faults.ts';
 import { JsonLines } from '../files/json-lines.ts';
 
 const labelLine = Type.Object({ label: Type.String(), ensembles: Type.Array(Type.String()) });
@@ -49,6 +51,7 @@ export class KnownLabels {
     // The file reports a failed write itself, and the next start adds the labels again.
     await this.#file
       .append([...added].map(([label, names]) => ({ label, ensembles: names })))
-      .catch(() => false);
+      .catch(nullIf(StoredFileError))
+      .catch(nullIfSystemError);
   }
 }

@@ -1,6 +1,7 @@
 import { lstat, readdir, statfs } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { StorageView } from '@vivarium/contract';
+import { MISSING, nullIf } from '../../base/expected-errors.ts';
 
 type Part = Exclude<keyof StorageView, 'folder' | 'freeBytes'>;
 
@@ -19,7 +20,7 @@ export async function folderUse(folder: string): Promise<StorageView> {
   const use = { members: 0, history: 0, records: 0, audit: 0, log: 0 };
   for (const path of await readdir(folder, { recursive: true })) {
     // A file may have been deleted since the folder was read.
-    const found = await lstat(join(folder, path)).catch(() => null);
+    const found = await lstat(join(folder, path)).catch(nullIf(...MISSING));
     if (found === null || !found.isFile()) continue;
     const name = path.replaceAll('\\', '/');
     use[PARTS.find(([pattern]) => pattern.test(name))?.[1] ?? 'records'] += found.blocks * BLOCK_BYTES;

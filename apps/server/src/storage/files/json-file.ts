@@ -1,6 +1,8 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import type { Static, TSchema } from 'typebox';
+import { nullIf, nullIfSystemError } from '../../base/expected-errors.ts';
+import { StoredFileError } from '../../base/faults.ts';
 import { fits } from '../../base/fits.ts';
 import { type JsonObject, parseObject } from '../../base/json.ts';
 import { DataFile, isNewer } from './data-file.ts';
@@ -60,8 +62,8 @@ export class JsonFile<Schema extends TSchema> extends DataFile {
   }
 
   /** Like `write`, but a failure is only reported. For records that can also live in memory. */
-  save(content: Static<Schema> & object): Promise<void> {
-    return this.write(content).catch(() => undefined);
+  async save(content: Static<Schema> & object): Promise<void> {
+    await this.write(content).catch(nullIf(StoredFileError)).catch(nullIfSystemError);
   }
 
   #decode(text: string | null): Static<Schema> | null {

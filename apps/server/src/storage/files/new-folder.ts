@@ -1,6 +1,7 @@
 import { chmod, lstat, mkdir, readdir, rmdir } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { isWindows, rename, syncDirectory } from '@vivarium/platform';
+import { MISSING, nullIf, nullIfSystemError } from '../../base/expected-errors.ts';
 import { openScratch, sweepScratch } from './scratch.ts';
 
 /**
@@ -9,7 +10,7 @@ import { openScratch, sweepScratch } from './scratch.ts';
  * @throws an error with the code EEXIST if anything has that name, even an empty folder
  */
 export async function writeNewFolder(to: string, fill: (folder: string) => Promise<void>): Promise<void> {
-  if ((await lstat(to).catch(() => null)) !== null)
+  if ((await lstat(to).catch(nullIf(...MISSING))) !== null)
     throw Object.assign(new Error(`${to} exists`), { code: 'EEXIST', syscall: 'mkdir', path: to });
   await mkdir(dirname(to), { recursive: true });
   await sweepScratch(dirname(to));
@@ -21,7 +22,7 @@ export async function writeNewFolder(to: string, fill: (folder: string) => Promi
     await mkdir(to, { mode: 0o700 });
     if (isWindows()) await rmdir(to);
     await rename(partial, to).catch(async (error: unknown) => {
-      await rmdir(to).catch(() => undefined);
+      await rmdir(to).catch(nullIfSystemError);
       throw error;
     });
     await syncDirectory(dirname(to));

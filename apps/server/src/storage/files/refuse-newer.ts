@@ -2,6 +2,8 @@ import { readdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import { FILE_PROBLEM_TEXTS } from '@vivarium/contract';
 import { StartError } from '@vivarium/host';
+import { MISSING, nullIf } from '../../base/expected-errors.ts';
+import { StoredFileError } from '../../base/faults.ts';
 import { auditFiles } from '../audit/audit-files.ts';
 import { AUDIT_VERSION, newestRecord } from '../audit/audit-log.ts';
 import { ENSEMBLES, ensembleFolder } from '../state/ensemble-state.ts';
@@ -18,10 +20,10 @@ import { isNewer } from './data-file.ts';
 export async function refuseNewer(dataDir: string): Promise<void> {
   const log = join(dataDir, 'audit.jsonl');
   if (isNewer((await newestRecord(log)).v, AUDIT_VERSION)) refuse((await auditFiles(log)).at(-1) ?? log);
-  for (const name of await readdir(join(dataDir, ENSEMBLES)).catch(() => [])) {
+  for (const name of (await readdir(join(dataDir, ENSEMBLES)).catch(nullIf(...MISSING))) ?? []) {
     const dir = ensembleFolder(dataDir, name);
     for (const file of [ensembleFile(dir), new GuardFile(join(dir, 'guard.json'))]) {
-      await file.read().catch(() => null);
+      await file.read().catch(nullIf(StoredFileError));
       if (file.problem === 'newer') refuse(file.path);
     }
   }

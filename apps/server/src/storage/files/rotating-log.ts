@@ -1,5 +1,6 @@
 import { appendFile, stat } from 'node:fs/promises';
 import { rename } from '@vivarium/platform';
+import { MISSING, nullIf, nullIfSystemError } from '../../base/expected-errors.ts';
 
 export interface RotatingLogOptions {
   /** Size at which a new file begins. */
@@ -39,16 +40,14 @@ export class RotatingLog {
     while (this.#waiting !== '') {
       const text = this.#waiting;
       this.#waiting = '';
-      await this.#append(text).catch(() => undefined);
+      // A log that cannot be written has no place to say so.
+      await this.#append(text).catch(nullIfSystemError);
     }
     this.#writing = null;
   }
 
   async #append(text: string): Promise<void> {
-    const size = await stat(this.#path).then(
-      (found) => found.size,
-      () => 0,
-    );
+    const size = (await stat(this.#path).catch(nullIf(...MISSING)))?.size ?? 0;
     if (size > 0 && size + Buffer.byteLength(text) > this.#options.bytesMax) await this.#rotate();
     await appendFile(this.#path, text);
   }
@@ -56,7 +55,8 @@ export class RotatingLog {
   async #rotate(): Promise<void> {
     for (let at = this.#options.files - 1; at > 0; at -= 1) {
       const newer = at === 1 ? this.#path : `${this.#path}.${at - 1}`;
-      await rename(newer, `${this.#path}.${at}`).catch(() => undefined);
+      // The file may not exist yet, or be open in another program on Windows. Logging must go on.
+      await rename(newer, `${this.#path}.${at}`).catch(nullIfSystemError);
     }
   }
 }

@@ -2,6 +2,7 @@ import { createHash, randomBytes } from 'node:crypto';
 import { readdir, rm, stat, utimes } from 'node:fs/promises';
 import { join } from 'node:path';
 import { isRunning, makePrivateFolder, processSpace, processStart, rename } from '@vivarium/platform';
+import { nullIfSystemError } from '../../base/expected-errors.ts';
 
 const PREFIX = '.vivarium-unfinished-';
 const TOUCH_MS = 30_000;
@@ -11,7 +12,7 @@ const ABANDONED_MS = 900_000;
 /** A private folder for unfinished work. If its process is killed, `sweepScratch` removes it later. */
 export interface Scratch {
   readonly dir: string;
-  /** Removes the folder, unless it was renamed. Never rejects. */
+  /** Removes the folder, unless it was renamed. What cannot be removed, such as another user's work, stays. */
   release(): Promise<void>;
 }
 
@@ -50,13 +51,14 @@ export async function openScratch(parent: string): Promise<Scratch> {
     claim.release();
     throw error;
   });
-  const touch = () => void utimes(dir, new Date(), new Date()).catch(() => undefined);
+  const touch = () => void utimes(dir, new Date(), new Date()).catch(nullIfSystemError);
   const timer = setInterval(touch, TOUCH_MS).unref();
   return {
     dir,
     async release() {
       clearInterval(timer);
-      await rm(dir, { recursive: true, force: true, maxRetries: 3 }).catch(() => undefined);
+      // The next sweep removes what is left.
+      await rm(dir, { recursive: true, force: true, maxRetries: 3 }).catch(nullIfSystemError);
       claim.release();
     },
   };
@@ -64,11 +66,11 @@ export async function openScratch(parent: string): Promise<Scratch> {
 
 /** Removes the abandoned work in a folder. Never rejects. */
 export async function sweepScratch(parent: string): Promise<void> {
-  for (const name of await readdir(parent).catch(() => [])) {
+  for (const name of (await readdir(parent).catch(nullIfSystemError)) ?? []) {
     if (!name.startsWith(PREFIX)) continue;
-    const found = await stat(join(parent, name)).catch(() => null);
+    const found = await stat(join(parent, name)).catch(nullIfSystemError);
     if (found !== null && (await isAbandoned(name, found.mtimeMs)))
-      await removeWhole(parent, name).catch(() => undefined);
+      await removeWhole(parent, name).catch(nullIfSystemError);
   }
 }
 

@@ -4,6 +4,7 @@ import { setTimeout as delay } from 'node:timers/promises';
 import { StartError } from '@vivarium/host';
 import { makePrivateFolder } from '@vivarium/platform';
 import Type, { type Static, type TSchema } from 'typebox';
+import { MISSING, nullIf } from '../../base/expected-errors.ts';
 import { StoredFileError } from '../../base/faults.ts';
 import { JsonFile } from './json-file.ts';
 
@@ -84,7 +85,7 @@ async function lock(path: string): Promise<() => Promise<void>> {
       return () => rm(path, { force: true });
     } catch (error) {
       if ((error as NodeJS.ErrnoException).code !== 'EEXIST') throw error;
-      const made = await stat(path).catch(() => null);
+      const made = await stat(path).catch(nullIf(...MISSING));
       if (made !== null && Date.now() - made.mtimeMs > LOCK_MS) await rm(path, { force: true });
       else if (tries === LOCK_TRIES)
         throw new StartError(`another program is changing this file: ${path} exists`);

@@ -1,4 +1,5 @@
 import { type FileHandle, open } from 'node:fs/promises';
+import { nullIfSystemError } from '../../base/expected-errors.ts';
 
 const CHUNK = 262_144;
 /**
@@ -73,7 +74,7 @@ export async function* readBack(path: string, end?: number): AsyncGenerator<Piec
 
 /** Whether a file is empty or ends inside a line. False if it cannot be opened: its reader reports that. */
 export async function endsEarly(path: string): Promise<boolean> {
-  const file = await open(path, 'r').catch(() => null);
+  const file = await open(path, 'r').catch(nullIfSystemError);
   if (file === null) return false;
   try {
     const found = await file.stat();

@@ -4,6 +4,7 @@ import { mkdir, readdir, readFile, rmdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { rename } from '@vivarium/platform';
+import { MISSING, nullIf, nullIfSystemError } from '../../base/expected-errors.ts';
 import { parseObject } from '../../base/json.ts';
 import type { EnsembleState } from './ensemble-state.ts';
 import { hostsIn, type KnownEnsembles } from './known-ensembles.ts';
@@ -54,7 +55,7 @@ export async function moveFirstLayout(
   for (const name of undo) await move('undo', name);
   for (const name of jobs) await move('jobs', name);
   // Remove the old folders if they are empty. `rmdir` fails on a non-empty folder, and that error is ignored.
-  for (const kind of KINDS) await rmdir(join(dataDir, kind)).catch(() => undefined);
+  for (const kind of KINDS) await rmdir(join(dataDir, kind)).catch(nullIfSystemError);
   if (unassigned > 0)
     log(
       `${unassigned} files of earlier undo records, jobs and uploads name no ensemble; they are in ${join(dataDir, UNASSIGNED)}`,
@@ -74,7 +75,7 @@ export async function moveFirstHistory(dataDir: string, { dir }: EnsembleState, 
   await rename(join(dataDir, 'history', folder), target).catch((error: NodeJS.ErrnoException) => {
     if (error.code !== 'ENOENT') throw error;
   });
-  await rmdir(join(dataDir, 'history')).catch(() => undefined);
+  await rmdir(join(dataDir, 'history')).catch(nullIfSystemError);
 }
 
 async function stateFor(label: string, known: KnownEnsembles): Promise<EnsembleState> {
@@ -102,7 +103,7 @@ async function labelsOf(dataDir: string, ids: ReadonlySet<string>): Promise<Map<
 
 /** Returns the id of the uploaded file that a stored job refers to; null if the job has no upload. */
 async function uploadOf(jobFile: string): Promise<string | null> {
-  const text = await readFile(jobFile, 'utf8').catch(() => '');
+  const text = (await readFile(jobFile, 'utf8').catch(nullIf(...MISSING))) ?? '';
   const { spec } = (parseObject(text) ?? {}) as { spec?: { body?: { upload?: unknown } } };
   const upload = spec?.body?.upload;
   return typeof upload === 'string' ? upload : null;

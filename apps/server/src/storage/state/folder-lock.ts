@@ -5,6 +5,7 @@ import { setTimeout as pause } from 'node:timers/promises';
 import { StartError } from '@vivarium/host';
 import { isRunning, processSpace, processStart, rename } from '@vivarium/platform';
 import Type, { type Static } from 'typebox';
+import { MISSING, nullIf, nullIfSystemError } from '../../base/expected-errors.ts';
 import { fits } from '../../base/fits.ts';
 import { parseObject } from '../../base/json.ts';
 
@@ -46,7 +47,7 @@ export class FolderLock {
     this.#touching = setInterval(() => {
       const now = new Date();
       // Ignore errors: if the data folder was deleted, the next write to it reports that.
-      void utimes(file, now, now).catch(() => undefined);
+      void utimes(file, now, now).catch(nullIfSystemError);
     }, TOUCH_MS);
     this.#touching.unref();
   }
@@ -96,7 +97,7 @@ export class FolderLock {
 
   async release(): Promise<void> {
     clearInterval(this.#touching);
-    await this.#writing.catch(() => undefined);
+    await this.#writing.catch(nullIfSystemError);
     const holder = await readHolder(this.#file);
     if (typeof holder === 'object' && holder?.id === this.#holder.id) await rm(this.#file, { force: true });
   }
@@ -148,11 +149,7 @@ async function isHeld(file: string, holder: Holder | null, silentMs: number): Pr
 
 /** Waits up to `silentMs`, and returns true if the file's modification time changes in that period. */
 async function isTouched(file: string, silentMs: number): Promise<boolean> {
-  const timeOf = (): Promise<number | null> =>
-    stat(file).then(
-      ({ mtimeMs }) => mtimeMs,
-      () => null,
-    );
+  const timeOf = (): Promise<number | null> => stat(file).then(({ mtimeMs }) => mtimeMs, nullIf(...MISSING));
   const before = await timeOf();
   for (let waitedMs = 0; waitedMs < silentMs; waitedMs += SETTLE_MS) {
     await pause(SETTLE_MS);

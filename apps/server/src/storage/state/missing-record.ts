@@ -1,6 +1,7 @@
 import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import type { FaultCode } from '@vivarium/contract';
+import { hasCode, MISSING } from '../../base/expected-errors.ts';
 import { type FaultError, refuse } from '../../base/faults.ts';
 import { ENSEMBLES, type EnsembleState, ensembleFolder } from './ensemble-state.ts';
 
@@ -37,7 +38,8 @@ export function missingFrom(
 function foldersIn(folder: string): string[] {
   try {
     return readdirSync(folder);
-  } catch {
-    return [];
+  } catch (error) {
+    if (hasCode(error, ...MISSING)) return [];
+    throw error;
   }
 }

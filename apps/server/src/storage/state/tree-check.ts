@@ -1,7 +1,8 @@
 import { type ClientState, type ZooKeeper, ZooKeeperError } from '@vivarium/client';
 import type { TreeDoubt } from '@vivarium/contract';
 import { ErrorCode, hex64, type Stat } from '@vivarium/jute';
-import { refuse } from '../../base/faults.ts';
+import { nullIf, nullIfSystemError } from '../../base/expected-errors.ts';
+import { refuse, StoredFileError } from '../../base/faults.ts';
 import { misfitOf, readTreeFacts, type TreeFacts, type TreeSight } from './tree-facts.ts';
 
 /** Interval between checks for added or removed top-level znodes, ms. */
@@ -193,7 +194,7 @@ export class TreeCheck {
   async #learn(sight: TreeSight): Promise<void> {
     this.#known = sight;
     // If storing fails, the fingerprint stays in memory until this process ends.
-    await this.#options.store(sight).catch(() => undefined);
+    await this.#options.store(sight).catch(nullIf(StoredFileError)).catch(nullIfSystemError);
   }
 
   #settle(doubt: Doubt | null): void {

@@ -60,12 +60,12 @@ export class EnsembleControls {
           : error instanceof FaultError
             ? error.fault.code
             : 'failed';
-      await this.#audit.end([[record, code]]).catch(() => 0);
+      await this.#audit.end([[record, code]]);
       if (error instanceof ControlError) throw refuse(error.code);
       throw error;
     }
     // Ignore a failure to record the outcome, because the action has already happened.
-    await this.#audit.end([[record, 'ok']]).catch(() => 0);
+    await this.#audit.end([[record, 'ok']]);
     return {
       consequence: { ...consequence, cutOff: [...consequence.cutOff] },
       ...(gapMs === null ? {} : { gapMs }),

@@ -4,6 +4,7 @@ import { pipeline } from 'node:stream';
 import { TextDecoder } from 'node:util';
 import { createGunzip } from 'node:zlib';
 import { UPLOAD_BYTES_MAX } from '@vivarium/contract';
+import { hasCode } from '../../base/expected-errors.ts';
 import { refuse, tooLarge } from '../../base/faults.ts';
 import { fromLegacy, type LegacyEncoding, NotUtf8 } from './legacy-encoding.ts';
 
@@ -45,7 +46,8 @@ async function* unpacked(chunks: AsyncIterable<Buffer>): AsyncGenerator<Buffer> 
       if (bytes > UPLOAD_BYTES_MAX) break;
       yield chunk;
     }
-  } catch {
+  } catch (error) {
+    if (!hasCode(error, 'Z_DATA_ERROR', 'Z_BUF_ERROR')) throw error;
     throw refuse('BAD_UPLOAD', { about: 'GZIP' });
   }
   if (bytes > UPLOAD_BYTES_MAX) throw tooLarge('UPLOAD');
