@@ -31,6 +31,8 @@ export interface TestDashboardOptions {
   /** Is called with each request of the dashboard, which waits for it. */
   readonly onRequest?: OnRequest;
   readonly alerts?: DeclaredAlerts;
+  /** Default: writes to stderr. */
+  readonly log?: (text: string) => void;
 }
 
 /** Starts a real member and a dashboard that watches it, both on free loopback ports with a fresh directory. */
@@ -40,6 +42,7 @@ export async function startTestDashboard({
   delayMs = 0,
   onRequest,
   alerts,
+  log = (text) => void process.stderr.write(`${text}\n`),
 }: TestDashboardOptions = {}): Promise<TestDashboard> {
   const dataDir = await mkdtemp(join(tmpdir(), 'vivarium-server-'));
   const start = (clientPort: number): Promise<RunningServer> =>
@@ -71,7 +74,7 @@ export async function startTestDashboard({
       ...(adminPort === undefined ? {} : { adminPorts: { zookeeper: adminPort, keeper: adminPort } }),
     },
     ...(alerts === undefined ? {} : { alerts }),
-    log: (text) => process.stderr.write(`${text}\n`),
+    log,
   });
   const started = {
     serving,

@@ -338,6 +338,10 @@ export const FAULT_TEXTS = {
     meaning: 'Vivarium has no record of this moment.',
     next: 'Choose a later moment, or go back to the live view.',
   },
+  NO_UNDO: {
+    meaning: 'Nothing was written: this job could not be undone, and no preview has said so.',
+    next: 'Make a preview, and start the job from it. A script sends the preview’s id as “plan”.',
+  },
   NOT_UNDOABLE: {
     meaning: 'This cannot be undone: it was already undone, is too old, or was too large.',
     next: 'Restore the data from an export or from the history, if you have one.',

@@ -51,8 +51,8 @@ export const STORE_TEXTS = {
   },
   export: { lost: 'The export is incomplete and cannot be downloaded.', fix: 'Export the znodes again.' },
   undo: {
-    lost: 'This undo is refused; only a job that a crash interrupted can be undone up to its last complete step.',
-    fix: 'Restore the znodes from the history or from an export, and delete the file.',
+    lost: 'This undo is partial: it applies only the steps that are complete.',
+    fix: 'Keep the file if you need the undo. Restore the other znodes from the history or from an export.',
   },
   upload: { lost: 'The upload cannot be imported.', fix: 'Delete it, and upload the file again.' },
   history: {

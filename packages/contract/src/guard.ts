@@ -170,6 +170,10 @@ export const undoView = Type.Object(
     counters: Type.Optional(counterPlan),
     /** Number of znodes whose earlier ACL permits something that the current one does not; absent if 0. */
     wider: Type.Optional(Type.Integer()),
+    /** Least number of steps that a damaged record has lost, so that the undo is partial; absent if 0. */
+    lost: Type.Optional(Type.Integer()),
+    /** Set if the undo is too large to be undone in turn. */
+    isFinal: Type.Optional(Type.Boolean()),
     /** Up to ten parents that have been deleted since, so that the znodes below them cannot come back. */
     missingParents: Type.Optional(Type.Array(znodePath)),
     steps: Type.Array(

@@ -89,6 +89,14 @@ export type JobPlan = Static<typeof jobPlan>;
  * is left alone, and counts as `changedSince`. Except in a clean-up it also counts as `failed`, and is a `failed` item
  * whose `detail` is BADVERSION, RECREATED, NODEEXISTS, NONODE, NOTEMPTY or PARENT_CHANGED.
  *
+ * Every plan counts `undoable`: 1 if all of its job can be undone. If that is 0, another count says why:
+ * - undoTooLarge: the undo record would exceed UNDO_BYTES_MAX, so none is stored.
+ * - changesTooLarge: the same, except in an import that does not overwrite.
+ * - noUndo: the rows with that warning. The others can be undone.
+ *
+ * A job whose record still becomes too large stops, and counts the rest as `undoFull`. The undo of a damaged record is
+ * partly done, and counts the steps that are known to be missing as `undoLost`.
+ *
  * Jobs that create znodes, and their plans, also have these counts of sequence counters if they are above 0:
  * - countersDue (plans), countersRestored: parents whose counter is raised; counterSteps: by how much in all.
  * - countersLost: parents whose counter is left alone, because it is more than COUNTER_STEPS_MAX too low. Each is an

@@ -66,7 +66,7 @@ export const APPROVAL_MS = 1_800_000;
 /** How long the Undo button is shown after an action, ms. After that, undo is available from the audit log. */
 export const UNDO_OFFER_MS = 10_000;
 /** Maximum bytes stored to undo one action. A larger action cannot be undone, and its plan warns about that. */
-export const UNDO_BYTES_MAX = 10_485_760;
+export const UNDO_BYTES_MAX = 52_428_800;
 /** Number of jobs kept with their results. */
 export const JOBS_KEPT = 100;
 
@@ -279,3 +279,11 @@ export const SHELL_READ_MS = 20_000;
 export const SHELL_WRITE_MS = 120_000;
 /** Maximum number of output lines for one shell command; further lines are dropped. */
 export const SHELL_LINES_MAX = 2_000;
+
+/**
+ * Whether the counts of a plan say that its job stores no undo record.
+ * @param overwrites false for an import that leaves out the changes of its plan
+ */
+export function isTooLargeToUndo(counts: readonly (readonly [string, number])[], overwrites = true): boolean {
+  return counts.some(([name]) => name === 'undoTooLarge' || (overwrites && name === 'changesTooLarge'));
+}

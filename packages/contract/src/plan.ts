@@ -21,6 +21,8 @@ const planWarning = Type.Union([
   Type.Literal('schemeUnverified'),
   /** The znode has a TTL, which servers refuse without `extendedTypesEnabled`. */
   Type.Literal('ttlUnverified'),
+  /** The write cannot be undone, because the data or the ACL that it destroys cannot be read in full. */
+  Type.Literal('noUndo'),
 ]);
 export type PlanWarning = Static<typeof planWarning>;
 

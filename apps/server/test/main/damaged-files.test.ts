@@ -2,7 +2,7 @@ import { mkdtemp, readdir, readFile, rm, truncate, writeFile } from 'node:fs/pro
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { ZooKeeper } from '@vivarium/client';
-import type { AuditCheck, GuardView, JobView, UploadResult } from '@vivarium/contract';
+import type { AuditCheck, GuardView, JobView, UndoView, UploadResult } from '@vivarium/contract';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 import { type Dashboard, startDashboard } from '../../src/main/start-dashboard.ts';
 import { serveTeam } from '../../src/main/team/serve-team.ts';
@@ -86,7 +86,7 @@ describe('vivarium up on a folder with damaged files', () => {
       [`${OWN}/jobs/${sizes.id}/job.json`]: 'job is not listed',
       [`${OWN}/jobs/${listed.id}/items.jsonl`]: 'results of the job are missing',
       [`${OWN}/jobs/${exported.id}/export.jsonl`]: 'cannot be downloaded',
-      [`${OWN}/undo/${copied.id}.jsonl`]: 'undo is refused',
+      [`${OWN}/undo/${copied.id}.jsonl`]: 'undo is partial',
       [`${OWN}/uploads/${upload}.jsonl`]: 'cannot be imported',
     };
     for (const file of Object.keys(damaged)) await cutInsideLine(join(dataDir, file));
@@ -98,10 +98,11 @@ describe('vivarium up on a folder with damaged files', () => {
     await rm(dataDir, { recursive: true });
   });
 
-  it('refuses the export, the undo and the import whose files were cut', async () => {
+  it('refuses the export and the import whose files were cut, and calls the undo partial', async () => {
     expect(refusalOf(await asker.get(`/api/jobs/file?id=${exported.id}`))).toEqual([409, 'FILE_DAMAGED']);
     expect(await asker.job(exported.id)).toMatchObject({ fileBytes: null, fault: { code: 'FILE_DAMAGED' } });
-    expect(refusalOf(await asker.get(`/api/undo?id=${copied.id}`))).toEqual([409, 'FILE_DAMAGED']);
+    const { writes, lost = 0 } = (await asker.get(`/api/undo?id=${copied.id}`)).json<UndoView>();
+    expect([lost > 0, writes + lost]).toEqual([true, copied.undo?.writes]);
     expect(refusalOf(await asker.post('/api/transfer/import-plan', { upload }))).toEqual([
       409,
       'FILE_DAMAGED',

@@ -25,26 +25,35 @@ interface UndoRouteDeps {
 export const undoRoutes = (deps: UndoRouteDeps): Routes =>
   implement('undo', {
     'GET /api/undo': async ({ query: { id } }) => {
-      const steps = await deps.undo.read(id);
+      const { steps, lost } = await deps.undo.record(id);
       const shown = steps.slice(0, STEPS_SHOWN).map((step) => ({
         op: step.op,
         path: step.path,
         expectsVersion: 'version' in step ? step.version : null,
         ...(step.op === 'setACL' && step.isWider === true ? { isWider: true } : {}),
       }));
-      return { id, writes: steps.length, steps: shown, ...(await undoLimits(steps, deps.reader)) };
+      return {
+        id,
+        writes: steps.length,
+        steps: shown,
+        ...(lost === 0 ? {} : { lost }),
+        ...(await undoLimits(steps, deps.reader)),
+      };
     },
     'POST /api/undo': async (request) => {
       const { body } = request;
       const { id, guard } = body;
       const author = { ...authorOf(request, guard), undoes: id };
-      const steps = await deps.undo.read(id);
+      const { steps, lost } = await deps.undo.record(id);
       const [step] = steps;
       if (step === undefined) throw refuse('NOT_UNDOABLE');
       const spec: JobSpec = { kind: 'undo', ...undoScope(steps), target: null, query: id, body, author };
-      // A killed job may not have sent the write of its only step. An undo job counts such a step as needing no change.
-      const wasKilled = deps.jobs.list().some((job) => job.id === id && job.state === 'interrupted');
-      if (steps.length > 1 || needsJob(step) || wasKilled) return { job: (await deps.jobs.start(spec)).id };
+      // A stopped job may not have sent the write of its only step. An undo job counts that step as needing no change.
+      const wasStopped = deps.jobs
+        .list()
+        .some((job) => job.id === id && ['interrupted', 'failed'].includes(job.state));
+      if (steps.length + lost > 1 || needsJob(step) || wasStopped)
+        return { job: (await deps.jobs.start(spec)).id };
       // One step is a single write: it passes the same checks, but needs neither a job nor an approval.
       deps.checks.permit(spec);
       const undo =

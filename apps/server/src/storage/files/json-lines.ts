@@ -1,17 +1,21 @@
-import { appendFile } from 'node:fs/promises';
+import { appendFile, open } from 'node:fs/promises';
 import { dirname } from 'node:path';
+import { syncDirectory } from '@vivarium/platform';
 import type { Static, TSchema } from 'typebox';
 import { fits } from '../../base/fits.ts';
 import { type JsonObject, parseObject } from '../../base/json.ts';
 import { DataFile, isNewer, type ReadProblem } from './data-file.ts';
 import { makeFolder } from './make-folder.ts';
 
+/** Width of a count that `commit` overwrites in place. */
+const COUNT_WIDTH = 10;
+
 export interface LinesFormat<Schema extends TSchema> {
   /** Written in the header line if there is one, otherwise as the field `v` of each line. Default: no version. */
   readonly version?: number;
   /** Name of the format in the header line. A file without that line is read as an older version. */
   readonly header?: string;
-  /** Whether a rewrite stores the number of lines in the header, so that a cut between two lines is noticed. */
+  /** Whether the header has the number of lines, so that a cut between two lines is noticed. Add lines with `commit`. */
   readonly isCounted?: boolean;
   /** Schema of one line. */
   readonly schema: Schema;
@@ -32,6 +36,9 @@ export class JsonLines<Schema extends TSchema> extends DataFile {
   #bytes = 0;
   /** Whether the file may end inside a line, so that the next append must start a new one. */
   #isLineOpen = false;
+  #lost = 0;
+  /** The count in the header; null unless the file is ready for `commit`. */
+  #committed: number | null = null;
 
   constructor(path: string, format: LinesFormat<Schema>) {
     super(path);
@@ -42,6 +49,11 @@ export class JsonLines<Schema extends TSchema> extends DataFile {
   /** Size of the file without its newer lines, which no rewrite can remove. */
   get bytes(): number {
     return this.#bytes;
+  }
+
+  /** Least number of lines that a counted file has lost. They stay in its count, so a rewrite does not hide the loss. */
+  get lost(): number {
+    return this.#lost;
   }
 
   /** Returns the usable entries; `problem` says whether there are other lines. @throws StartError if unreadable */
@@ -74,6 +86,24 @@ export class JsonLines<Schema extends TSchema> extends DataFile {
     });
   }
 
+  /**
+   * Appends entries to a counted file, and syncs them to disk. Returns false if they exceed `maxBytes`. The count is
+   * raised last, so the torn line of a crash or a full disk lies beyond it, and is no loss.
+   */
+  commit(entries: readonly Static<Schema>[]): Promise<boolean> {
+    const text = this.#encode(entries);
+    return this.enqueue(async () => {
+      const count = (this.#committed ?? (await this.#prepareCommits())) + entries.length;
+      const bytes = this.#bytes + Buffer.byteLength(text);
+      if (bytes > (this.#format.maxBytes ?? bytes)) return false;
+      this.#committed = null;
+      await extend(this.path, this.#bytes, text, headerOf(this.#format, count, COUNT_WIDTH));
+      this.#committed = count;
+      this.#bytes = bytes;
+      return true;
+    });
+  }
+
   /** Replaces all entries atomically. Returns false if they exceed `maxBytes`. */
   replace(entries: readonly Static<Schema>[]): Promise<boolean> {
     const text = this.#encode(entries);
@@ -95,13 +125,28 @@ export class JsonLines<Schema extends TSchema> extends DataFile {
     });
   }
 
-  async #rewrite(lines: Line<unknown>[], selected: ReadonlySet<unknown>, added: string): Promise<void> {
+  /** Rewrites the file with room for its count to grow. Returns the count. */
+  async #prepareCommits(): Promise<number> {
+    const lines = await this.#readLines();
+    const entries = entriesOf(lines);
+    await this.#rewrite(lines, new Set(entries), '', COUNT_WIDTH);
+    await syncDirectory(dirname(this.path));
+    return entries.length + this.#lost;
+  }
+
+  async #rewrite(
+    lines: Line<unknown>[],
+    selected: ReadonlySet<unknown>,
+    added: string,
+    countWidth = 0,
+  ): Promise<void> {
     if (this.#header !== '' && this.problem === 'newer') this.throwProblem();
     const staying = lines.filter((line) =>
       line.kind === 'valid' ? selected.has(line.entry) : line.kind === 'newer',
     );
     const count = staying.length + added.split('\n').length - 1;
-    const text = headerOf(this.#format, count) + textOf(staying) + added;
+    this.#committed = null;
+    const text = headerOf(this.#format, count + this.#lost, countWidth) + textOf(staying) + added;
     await this.replaceText(text, textOf(lines.filter(({ kind }) => kind === 'damaged' || kind === 'cut')));
     this.#track(text, staying);
   }
@@ -110,7 +155,7 @@ export class JsonLines<Schema extends TSchema> extends DataFile {
     this.#isLineOpen = true;
     const stored = await this.readText();
     const text = stored ?? '';
-    const { header, version = Number.POSITIVE_INFINITY, schema, migrate } = this.#format;
+    const { header, version = Number.POSITIVE_INFINITY, schema, migrate, isCounted } = this.#format;
     const texts = text.split('\n');
     const head = parseObject(texts[0] ?? '');
     const hasHeader = header !== undefined && head?.format === header;
@@ -122,8 +167,12 @@ export class JsonLines<Schema extends TSchema> extends DataFile {
       if (fits(schema, entry)) return [{ kind: 'valid', text, entry }];
       return [{ kind: at === texts.length - 1 ? 'cut' : 'damaged', text }];
     });
-    const isShort = hasHeader && entriesOf(lines).length < Number(head.lines ?? 0);
+    const count = hasHeader && typeof head.lines === 'number' ? head.lines : null;
+    const valid = entriesOf(lines).length;
+    const isShort = hasHeader && valid < (count ?? 0);
+    if (count !== null && !isShort && lines.at(-1)?.kind === 'cut') lines.pop();
     const isEmptied = header !== undefined && stored === '';
+    if (isCounted) this.#lost = isEmptied ? 1 : Math.max(count ?? 0, lines.length) - valid;
     this.#track(
       text,
       lines,
@@ -147,10 +196,32 @@ export class JsonLines<Schema extends TSchema> extends DataFile {
   }
 }
 
+/** Writes `text` at the `end` of a file and syncs it, then overwrites the header with one of the same length. */
+async function extend(path: string, end: number, text: string, header: string): Promise<void> {
+  const file = await open(path, 'r+');
+  try {
+    const bytes = Buffer.from(text);
+    for (let at = 0; at < bytes.length; )
+      at += (await file.write(bytes, at, bytes.length - at, end + at)).bytesWritten;
+    await file.datasync();
+    await file.write(header, 0);
+  } catch (error) {
+    await file.truncate(end);
+    throw error;
+  } finally {
+    await file.close();
+  }
+}
+
 /** Returns the header line of a file with `count` further lines; empty if the format has no header. */
-function headerOf({ header, version, isCounted }: LinesFormat<TSchema>, count?: number): string {
+function headerOf(
+  { header, version, isCounted }: LinesFormat<TSchema>,
+  count?: number,
+  countWidth = 0,
+): string {
   if (header === undefined) return '';
-  return `${JSON.stringify({ format: header, version, lines: isCounted ? count : undefined })}\n`;
+  const padding = ''.padEnd(countWidth - String(count).length);
+  return `${JSON.stringify({ format: header, version, lines: isCounted ? count : undefined })}${padding}\n`;
 }
 
 function entriesOf<Entry>(lines: readonly Line<Entry>[]): Entry[] {

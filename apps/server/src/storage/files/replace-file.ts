@@ -1,4 +1,4 @@
-import { open } from 'node:fs/promises';
+import { open, rm } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import { rename } from '@vivarium/platform';
 import { makeFolder } from './make-folder.ts';
@@ -11,6 +11,10 @@ export async function replaceFile(file: string, text: string | Buffer): Promise<
   try {
     await handle.writeFile(text);
     await handle.datasync();
+  } catch (error) {
+    // The part would keep the last free space of a full disk.
+    await rm(part, { force: true });
+    throw error;
   } finally {
     await handle.close();
   }

@@ -92,6 +92,6 @@ export class Approvals {
     const op = alone === null ? 'approve' : 'goAlone';
     const why = alone === null ? {} : { reason: alone };
     const seq = await audit.beginGuard({ who, from, connection, op, about: spec.path, job: id, ...why });
-    await audit.end([[seq, 'ok']]).catch(() => undefined);
+    await audit.end([[seq, 'ok']]);
   }
 }

@@ -1,7 +1,9 @@
+import { ZooKeeperError } from '@vivarium/client';
 import type { StandingView } from '@vivarium/contract';
 import { CANARY_PATH, Canary, type PolledMember } from '@vivarium/observe';
 import { type EnsembleView, hasQuorum } from '@vivarium/timeline';
 import type { Author } from '../../base/author.ts';
+import { FaultError } from '../../base/faults.ts';
 import { addressOf } from '../../source/ensemble/observe-members.ts';
 import { isFailingOver } from '../../source/ensemble/quorum-observer.ts';
 import type { Status, Writer } from '../../source/source.ts';
@@ -84,7 +86,8 @@ export class GuardedCanary {
       this.#check(this.#author);
       this.#record ??= await this.#begin();
       return true;
-    } catch {
+    } catch (error) {
+      if (!(error instanceof FaultError || error instanceof ZooKeeperError)) throw error;
       await this.#end();
       return false;
     }
@@ -94,7 +97,7 @@ export class GuardedCanary {
   async #end(): Promise<void> {
     const record = this.#record;
     this.#record = null;
-    if (record !== null) await this.#deps.audit.end([[record, 'ok']]).catch(() => undefined);
+    if (record !== null) await this.#deps.audit.end([[record, 'ok']]);
   }
 
   /**

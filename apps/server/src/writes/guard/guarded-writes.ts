@@ -5,6 +5,7 @@ import type { Author } from '../../base/author.ts';
 import { FaultError, refuse } from '../../base/faults.ts';
 import type { MayHere } from '../../base/principal.ts';
 import type { AuditLog, AuditOutcome, WriteEntry } from '../../storage/audit/audit-log.ts';
+import { diskFault } from '../../storage/files/disk-fault.ts';
 import type { TreeCheck } from '../../storage/state/tree-check.ts';
 import type { SafeMode } from './safe-mode.ts';
 
@@ -22,7 +23,7 @@ export interface PlannedWrite<T> {
   readonly intent: WriteIntent;
   /** Right that the author needs for this write. Default: `edit`. */
   readonly right?: WriteRight;
-  /** Called with the audit record's sequence number before the write is sent. Its errors are ignored. */
+  /** Called with the audit record's sequence number before the write is sent. If it fails, the write does. */
   readonly before?: (seq: number) => Promise<void>;
   readonly write: () => Promise<T>;
   /** For a sequential create, whose `intent.path` ends in `UNKNOWN_COUNTER`: returns the path that it made. */
@@ -120,8 +121,8 @@ export class GuardedWrites {
       ...(undoes === undefined ? {} : { undoes }),
     };
     const first = await this.#audit.begin(planned.map(({ intent }) => ({ ...intent, ...about })));
-    await Promise.all(planned.map(({ before }, at) => before?.(first + at).catch(() => undefined)));
-    const written = await Promise.all(planned.map(({ write }, at) => settle(write, first + at, check)));
+    const sends = await Promise.all(planned.map((each, at) => prepare(each, first + at)));
+    const written = await Promise.all(sends.map((send, at) => settle(send, first + at, check)));
     const outcomes = written.map(
       (each, at): AuditOutcome => [
         each.seq,
@@ -129,9 +130,18 @@ export class GuardedWrites {
         each.ok ? planned[at]?.madePath?.(each.value) : undefined,
       ],
     );
-    // Ignore a failure to record the outcomes, because the writes have already been sent.
-    await this.#audit.end(outcomes).catch(() => undefined);
+    await this.#audit.end(outcomes);
     return written;
+  }
+}
+
+/** Runs `before`. Returns the function that sends the write, or one that rejects with the error of `before`. */
+async function prepare<T>({ before, write }: PlannedWrite<T>, seq: number): Promise<() => Promise<T>> {
+  try {
+    await before?.(seq);
+    return write;
+  } catch (error) {
+    return () => Promise.reject(diskFault(error) ?? error);
   }
 }
 

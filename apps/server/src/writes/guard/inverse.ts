@@ -6,6 +6,8 @@ import { type Counted, sequenceCounterOf } from '../../tree/line-name.ts';
 import type { NodeKind } from '../../tree/node-kind.ts';
 
 const hex = Type.String();
+/** Size of the data that a job wrote, which its undo stores in turn. */
+const sentBytes = Type.Optional(Type.Integer());
 
 /** A write that undoes an earlier write. It applies only if the znode is still as the earlier write left it. */
 export const inverse = Type.Union([
@@ -29,12 +31,14 @@ export const inverse = Type.Union([
     czxid: hex,
     /** Set until the write is confirmed: the hash of its data. Another client may have written this version instead. */
     sentSha256: Type.Optional(Type.String()),
+    sentBytes,
   }),
   Type.Object({
     op: Type.Literal('delete'),
     path: Type.String(),
     version: Type.Integer(),
     aversion: Type.Optional(Type.Integer()),
+    sentBytes,
     czxid: hex,
   }),
   /**
@@ -48,6 +52,7 @@ export const inverse = Type.Union([
     czxid: Type.Null(),
     madeAfter: hex,
     dataSha256: Type.String(),
+    sentBytes,
   }),
   Type.Object({
     op: Type.Literal('setACL'),
@@ -58,6 +63,8 @@ export const inverse = Type.Union([
     czxid: hex,
     /** Set if `acl` permits something that the ACL which it replaces does not. */
     isWider: Type.Optional(Type.Boolean()),
+    /** Set until the write is confirmed: its ACL. Another client may have written this version instead. */
+    sentAcl: Type.Optional(Type.Array(aclView)),
   }),
   Type.Object({
     op: Type.Literal('setQuota'),

@@ -35,12 +35,20 @@ export function lockOutOf(acl: readonly AclView[], us: Standing): LockOut | null
 /** Whether an ACL may grant a session all of `perms`. What cannot be known counts as granted. */
 export function permits(acl: readonly AclView[], perms: number, us: Standing): boolean {
   if (acl.length === 0 || us.identities?.some(({ scheme }) => scheme === 'super') === true) return true;
+  const ours = acl.filter((entry) => mayBeOurs(entry, us));
+  return (perms & ~ours.reduce((all, entry) => all | entry.perms, 0)) === 0;
+}
+
+/** Whether an entry that a server has shown may apply to a session. */
+export function mayBeOurs(entry: AclView, us: Standing): boolean {
   // Servers may hide the hash of a digest id, so compare its user.
   const users = us.digestIds.map((id) => id.replace(/:.*/s, ':x'));
-  const ours = acl.filter(
-    (entry) => isOurs(entry, us) || (entry.scheme === 'digest' && users.includes(entry.id)),
-  );
-  return (perms & ~ours.reduce((all, entry) => all | entry.perms, 0)) === 0;
+  return isOurs(entry, us) || (entry.scheme === 'digest' && users.includes(entry.id));
+}
+
+/** Returns a standing to which no entry applies merely because the servers cannot name the session's identities. */
+export function proven(us: Standing): Standing {
+  return { ...us, identities: us.identities ?? [] };
 }
 
 /**

@@ -5,9 +5,15 @@ import type { Inverse } from './inverse.ts';
 export interface LedgerFile {
   /** Undo steps that earlier runs of this job stored. */
   readonly earlier: readonly Inverse[];
-  append(steps: readonly Inverse[]): Promise<void>;
-  /** Replaces the stored undo steps with `steps`. If they are too large, stores nothing and returns null. */
-  replace(steps: readonly Inverse[]): Promise<UndoOffer | null>;
+  /** Resolves when the steps are on disk; to false if the record has no room for them. */
+  append(steps: readonly Inverse[]): Promise<boolean>;
+  /** Replaces the stored steps with `steps`, or keeps them if that fails. */
+  close(steps: readonly Inverse[]): Promise<UndoOffer | null>;
+}
+
+/** An undo record has reached its maximum size. */
+export class UndoFull extends Error {
+  override readonly name = 'UndoFull';
 }
 
 /**
@@ -23,17 +29,18 @@ export class UndoLedger {
   #written: ReadonlySet<string> | undefined;
   #created: ReadonlySet<string> | undefined;
 
-  /** `file` is null for a job whose undo steps are too large to store, or whose earlier steps are damaged. */
+  /** `file` is null for a job whose plan says that it is too large for an undo. */
   constructor(file: LedgerFile | null) {
     this.#file = file;
   }
 
   /**
-   * Stores undo steps (`inverses`) before the job sends the writes that they would undo. Storage errors are ignored, so
-   * that the job continues.
+   * Stores undo steps (`inverses`) before the job sends the writes that they would undo.
+   * @throws UndoFull and the errors of the disk; the writes must not be sent then
    */
   async plan(inverses: readonly Inverse[]): Promise<void> {
-    if (inverses.length > 0) await this.#file?.append(inverses).catch(() => undefined);
+    if (this.#file === null || inverses.length === 0) return;
+    if (!(await this.#file.append(inverses))) throw new UndoFull();
   }
 
   /** Records that a write of the job has completed. `inverse` is the write that would undo it, if there is one. */
@@ -66,6 +73,6 @@ export class UndoLedger {
 
   async close(): Promise<UndoOffer | null> {
     if (this.#file === null) return null;
-    return this.#file.replace([...this.#file.earlier, ...this.#done]).catch(() => null);
+    return this.#file.close([...this.#file.earlier, ...this.#done]);
   }
 }

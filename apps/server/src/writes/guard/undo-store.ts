@@ -1,6 +1,7 @@
 import { mkdir, readdir, rm, stat } from 'node:fs/promises';
 import { join } from 'node:path';
 import { UNDO_BYTES_MAX, UNDO_OFFER_MS, type UndoOffer } from '@vivarium/contract';
+import { nullIf, nullIfSystemError } from '../../base/expected-errors.ts';
 import { FaultError, refuse, StoredFileError } from '../../base/faults.ts';
 import { JsonLines } from '../../storage/files/json-lines.ts';
 import { endsEarly } from '../../storage/files/whole-lines.ts';
@@ -10,10 +11,10 @@ import { UndoLedger } from './undo-ledger.ts';
 /** Maximum total size of the stored undo steps, bytes. Above it, the oldest are deleted first. */
 const STORE_BYTES_MAX = 268_435_456;
 /**
- * Maximum size of one undo file, bytes. It is a multiple of the data limit `UNDO_BYTES_MAX`, because Base64 adds a
- * third, and the paths and ACLs of 100,000 empty znodes need space too.
+ * Maximum size of one undo file, bytes. It leaves room beyond what a plan promises, because a resumed job stores some
+ * steps twice.
  */
-export const UNDO_FILE_BYTES_MAX = 5 * UNDO_BYTES_MAX;
+export const UNDO_FILE_BYTES_MAX = 2 * UNDO_BYTES_MAX;
 /** Number of the newest files whose end is checked at the start. Older ones are checked when they are used. */
 const CHECKED_AT_START = 500;
 const FILE = /^([a-z0-9-]{1,40})\.jsonl$/;
@@ -27,6 +28,13 @@ const FORMAT = {
 };
 type UndoFile = JsonLines<typeof inverse>;
 
+export interface UndoRecord {
+  /** The writes of the undo, in the order in which to send them. */
+  readonly steps: Inverse[];
+  /** Least number of further steps that were lost, because the file is damaged. */
+  readonly lost: number;
+}
+
 /** Stores undo steps on disk, keyed by job id or, for a single write, by `w` plus its audit sequence number. */
 export class UndoStore {
   readonly #dir: string;
@@ -34,8 +42,8 @@ export class UndoStore {
   readonly #missing: (id: string) => FaultError;
   /** File size in bytes for each undo id, oldest first. */
   readonly #sizes: Map<string, number>;
-  /** Jobs that were interrupted while they appended steps. Only their files may end inside a line. */
-  readonly #interrupted = new Set<string>();
+  /** Jobs that still add steps. Their records are never deleted for space. */
+  readonly #running = new Set<string>();
   #bytes = 0;
 
   private constructor(
@@ -70,7 +78,7 @@ export class UndoStore {
     for (const { id } of found.slice(-CHECKED_AT_START)) {
       const file = store.#file(id);
       // Reading reports the problem.
-      if (await endsEarly(file.path)) await file.read().catch(() => null);
+      if (await endsEarly(file.path)) await file.read().catch(nullIf(StoredFileError));
     }
     return store;
   }
@@ -81,7 +89,7 @@ export class UndoStore {
 
   /**
    * Stores the undo steps of a job or a single write. Pass them in the order of the original writes. Returns null if
-   * there are no steps or they are too large.
+   * there are no steps.
    */
   async keep(id: string, inverses: readonly Inverse[]): Promise<UndoOffer | null> {
     const file = this.#file(id);
@@ -98,32 +106,25 @@ export class UndoStore {
     const file = this.#file(id);
     const earlier = this.has(id) ? await file.read() : [];
     if (file.problem === 'newer') throw refuse('NEWER_FORMAT');
-    // A rewrite would remove the damaged lines, and the remaining steps would then look complete.
-    if (this.#hasLostSteps(id, file)) return new UndoLedger(null);
-    // Remove a line that a crash left incomplete. Its write was never sent.
-    if (file.problem === 'cut') await file.replace(earlier);
+    this.#running.add(id);
     return new UndoLedger({
       earlier,
-      append: async (steps) => {
-        if (await file.append(steps)) this.#setSize(id, file.bytes);
+      append: (steps) => file.commit(steps).finally(() => this.#setSize(id, file.bytes)),
+      close: async (steps) => {
+        this.#running.delete(id);
+        // The rewrite needs the space twice. The appended steps undo the job as well, as they do after a crash.
+        await this.#replace(id, file, steps).catch(nullIfSystemError);
+        return steps.length === 0 ? null : this.offer(id, steps.length);
       },
-      replace: (steps) => this.#replace(id, file, steps),
     });
   }
 
   async #replace(id: string, file: UndoFile, steps: readonly Inverse[]): Promise<UndoOffer | null> {
     if (file.problem === 'newer') return null;
-    if (steps.length === 0 || !(await file.replace(steps))) {
-      await this.forget(id);
-      return null;
-    }
-    this.#setSize(id, file.bytes);
-    await this.#makeRoom();
-    return this.offer(id, steps.length);
-  }
-
-  #hasLostSteps(id: string, { problem }: UndoFile): boolean {
-    return problem === 'damaged' || (problem === 'cut' && !this.#interrupted.has(id));
+    if (steps.length + file.lost === 0) await this.forget(id);
+    else if (await file.replace(steps)) this.#setSize(id, file.bytes);
+    await this.#makeRoom(id);
+    return steps.length > 0 && this.has(id) ? this.offer(id, steps.length) : null;
   }
 
   #setSize(id: string, bytes: number): void {
@@ -145,42 +146,42 @@ export class UndoStore {
    */
   async offerOf(id: string): Promise<UndoOffer | null> {
     if (!this.has(id)) return null;
-    this.#interrupted.add(id);
-    try {
-      return this.offer(id, (await this.read(id)).length);
-    } catch (error) {
-      if (error instanceof FaultError || error instanceof StoredFileError) return null;
-      throw error;
-    }
+    const steps = await this.read(id).catch(nullIf(FaultError, StoredFileError));
+    return steps && this.offer(id, steps.length);
+  }
+
+  /** Returns the steps of `record`. */
+  async read(id: string): Promise<Inverse[]> {
+    return (await this.record(id)).steps;
   }
 
   /**
-   * Returns the writes that undo a job or a single write, in the order in which to send them.
-   * @throws NOT_UNDOABLE, OTHER_ENSEMBLE, NEWER_FORMAT, FILE_DAMAGED
+   * Returns what undoes a job or a single write. Of a damaged file, it has the complete lines.
+   * @throws NOT_UNDOABLE, OTHER_ENSEMBLE, NEWER_FORMAT; FILE_DAMAGED if no line is complete
    */
-  async read(id: string): Promise<Inverse[]> {
+  async record(id: string): Promise<UndoRecord> {
     if (!this.#sizes.has(id)) throw this.#missing(id);
     const file = this.#file(id);
     const steps = await file.read();
     if (file.problem === 'newer') throw refuse('NEWER_FORMAT');
-    if (this.#hasLostSteps(id, file)) throw refuse('FILE_DAMAGED', { about: `undo/${id}.jsonl` });
+    if (steps.length === 0 && file.lost > 0) throw refuse('FILE_DAMAGED', { about: `undo/${id}.jsonl` });
     if (steps.length === 0) throw refuse('NOT_UNDOABLE');
-    // A retried write stores its undo step twice, so drop duplicates.
-    return [...new Map(steps.reverse().map((step) => [JSON.stringify(step), step])).values()];
+    // A resumed job stores again the steps whose writes it had not sent, so drop duplicates.
+    const unique = new Map(steps.reverse().map((step) => [JSON.stringify(step), step]));
+    return { steps: [...unique.values()], lost: file.lost };
   }
 
   /** Deletes the undo steps of a job or write, so that it cannot be undone twice. */
   async forget(id: string): Promise<void> {
     this.#bytes -= this.#sizes.get(id) ?? 0;
     this.#sizes.delete(id);
-    this.#interrupted.delete(id);
     await rm(this.#file(id).path, { force: true });
   }
 
-  async #makeRoom(): Promise<void> {
+  async #makeRoom(newest: string): Promise<void> {
     for (const id of this.#sizes.keys()) {
       if (this.#bytes <= STORE_BYTES_MAX) return;
-      await this.forget(id);
+      if (id !== newest && !this.#running.has(id)) await this.forget(id);
     }
   }
 }

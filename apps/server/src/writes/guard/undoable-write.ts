@@ -1,5 +1,6 @@
 import { ZooKeeperError } from '@vivarium/client';
 import type { Author } from '../../base/author.ts';
+import { nullIfSystemError } from '../../base/expected-errors.ts';
 import type { GuardedWrites, PlannedWrite } from './guarded-writes.ts';
 import type { Inverse } from './inverse.ts';
 import type { UndoStore } from './undo-store.ts';
@@ -26,7 +27,8 @@ export async function undoableWrite<T>(
     return await writes.run({ ...planned, before }, author);
   } catch (error) {
     const isUnheard = error instanceof ZooKeeperError && error.outcomeUnknown;
-    if (id !== null && !isUnheard) await undo.forget(id).catch(() => undefined);
+    // The user needs the write's error, even if the file cannot be deleted.
+    if (id !== null && !isUnheard) await undo.forget(id).catch(nullIfSystemError);
     throw error;
   }
 }

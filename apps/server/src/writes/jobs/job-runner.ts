@@ -215,14 +215,12 @@ export class JobRunner {
     let record: number | null = null;
     try {
       record = await this.#record(job);
-      await kept.catch((error: unknown) => {
-        throw diskFault(error) ?? error;
-      });
+      await kept;
       await this.#options.checks?.admit(job);
       await work(job);
       job.end(null);
     } catch (error) {
-      job.end(error);
+      job.end(diskFault(error) ?? error);
       if (job.view.fault?.code === 'INTERNAL') {
         this.#options.log(`job ${job.id} failed: ${error instanceof Error ? error.stack : String(error)}`);
       }
@@ -230,12 +228,12 @@ export class JobRunner {
     if (record !== null) {
       const { state, fault } = job.view;
       const outcome = fault?.code ?? (state === 'done' ? 'ok' : state);
-      await this.#options.audit.end([[record, outcome]]).catch(() => undefined);
+      await this.#options.audit.end([[record, outcome]]);
     }
     this.#running.delete(job.id);
-    await this.#keep(job).catch(() => undefined);
+    await this.#keep(job).catch(this.#logFailure);
     this.#publish(this.#jobs.get(job.id) ?? job);
-    if (!this.#isClosing) await this.#makeRoom();
+    if (!this.#isClosing) await this.#makeRoom().catch(this.#logFailure);
   }
 
   /** Stores the audit record before the job reads or writes anything. */
@@ -283,8 +281,13 @@ export class JobRunner {
     this.#options.onChange(job.view);
     const keptAtMs = this.#keptAtMs.get(job.id) ?? 0;
     if (job.isOver || this.#options.wallMs() - keptAtMs < KEEP_MS) return;
-    this.#keep(job).catch(() => undefined);
+    this.#keep(job).catch(this.#logFailure);
   }
+
+  /** Logs an error that no request waits for. */
+  readonly #logFailure = (error: unknown): void => {
+    this.#options.log(`the stored jobs could not be updated: ${String(error)}`);
+  };
 }
 
 /**

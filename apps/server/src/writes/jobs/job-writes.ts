@@ -37,8 +37,8 @@ export type JobWritten<T> = { readonly value: T } | { readonly code: string };
  * whether the write happened before it tries again. A refused write does not stop the others. The
  * ledger gets the undo step of each write that has happened, also if the job is cancelled meanwhile.
  *
- * @throws errors that affect all writes: NO_RIGHT, LOCKED, REVIEW_NEEDED, AUDIT_FAILED; the signal's reason if
- * cancelled
+ * @throws errors that affect all writes: NO_RIGHT, LOCKED, REVIEW_NEEDED, AUDIT_FAILED and those of
+ * `UndoLedger.plan`; the signal's reason if cancelled
  */
 export async function writeAll<T>(
   job: Job,
@@ -52,12 +52,12 @@ export async function writeAll<T>(
     if (code !== null) results.set(each, { code });
     return code === null;
   });
-  while (left.length > 0) {
+  for (let attempt = 1; left.length > 0; attempt += 1) {
     // Wait for a connection first, so that no audit records are stored for writes that cannot be sent.
     const connected = await job.patiently(async () => client());
     job.signal.throwIfAborted();
     const { lastZxid } = connected;
-    await ledger.plan(left.flatMap(({ back }) => back(lastZxid) ?? []));
+    if (attempt === 1) await ledger.plan(left.flatMap(({ back }) => back(lastZxid) ?? []));
     const written = await writes.batch(withLastCheck(connected, left), job.author);
     const settle = (write: JobWrite<T>, value: T): void => {
       results.set(write, { value });
@@ -99,21 +99,13 @@ function withLastCheck<T>(client: ZooKeeper, all: readonly JobWrite<T>[]): Plann
   let synced: Promise<unknown> | undefined;
   return all.map(({ intent, expects, write }) => {
     if (expects === undefined) return { intent, write: () => write(client) };
-    let obstacle: unknown = null;
     const check = async (): Promise<void> => {
       synced ??= client.sync('/');
       const [, stat] = await Promise.all([synced, orRefusal(() => client.exists(intent.path))]);
       const code = stat === null ? 'NONODE' : typeof stat === 'string' ? null : mismatch(expects, stat);
       if (code !== null) throw refuse(code);
     };
-    return {
-      intent,
-      before: () =>
-        check().catch((error: unknown) => {
-          obstacle = error;
-        }),
-      write: () => (obstacle === null ? write(client) : Promise.reject(obstacle)),
-    };
+    return { intent, before: check, write: () => write(client) };
   });
 }
 

@@ -110,11 +110,12 @@ export class Job {
       digest: this.#digest,
       fault: this.#fault,
       fileBytes: this.#fileBytes,
-      // The same plan would meet the same changes again.
+      // The same plan would meet the same obstacle again.
       canResume:
         isOver &&
         this.#state !== 'done' &&
         this.#fault?.code !== 'SUBTREE_CHANGED' &&
+        this.#fault?.code !== 'NO_UNDO' &&
         RESUMABLE.includes(kind),
       undo: this.#undo,
       ...(holdsBack === undefined ? {} : { holdsBack }),

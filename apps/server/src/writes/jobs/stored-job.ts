@@ -1,7 +1,8 @@
 import { join } from 'node:path';
 import { type JobItem, type JobView, jobItem, jobView } from '@vivarium/contract';
 import Type, { type TSchema } from 'typebox';
-import { asFaultError, faultOf } from '../../base/faults.ts';
+import { nullIf } from '../../base/expected-errors.ts';
+import { asFaultError, faultOf, StoredFileError } from '../../base/faults.ts';
 import { fits } from '../../base/fits.ts';
 import type { JsonObject } from '../../base/json.ts';
 import { reportProblem } from '../../storage/files/data-file.ts';
@@ -75,9 +76,7 @@ export async function writeStoredJob(dir: string, job: Job): Promise<void> {
  * know the job's kind.
  */
 export async function readStoredJob(dir: string): Promise<StoredJob | null> {
-  const stored = await jobFile(dir)
-    .read()
-    .catch(() => null);
+  const stored = await jobFile(dir).read().catch(nullIf(StoredFileError));
   if (stored === null) return null;
   const { view } = stored;
   const { path } = itemsFile(dir);
@@ -89,11 +88,9 @@ export async function readStoredJob(dir: string): Promise<StoredJob | null> {
   );
 }
 
-/** Reads the results of a job, without damaged lines. */
+/** Reads the results of a job, without damaged lines. @throws StoredFileError if they cannot be read */
 export function readItems(dir: string): Promise<JobItem[]> {
-  return itemsFile(dir)
-    .read()
-    .catch(() => []);
+  return itemsFile(dir).read();
 }
 
 /** Copies the fields that the schema declares from `value`. Missing or invalid fields are taken from `defaults`. */

@@ -4,7 +4,8 @@ import { join } from 'node:path';
 import type { Readable } from 'node:stream';
 import { UPLOAD_BYTES_MAX, type UploadResult } from '@vivarium/contract';
 import { rename } from '@vivarium/platform';
-import { type FaultError, refuse, tooLarge } from '../../base/faults.ts';
+import { nullIf, nullIfSystemError } from '../../base/expected-errors.ts';
+import { FaultError, refuse, tooLarge } from '../../base/faults.ts';
 import { diskFault } from '../../storage/files/disk-fault.ts';
 import { makeFolder } from '../../storage/files/make-folder.ts';
 import { endsEarly, readOn } from '../../storage/files/whole-lines.ts';
@@ -41,8 +42,10 @@ export class Uploads {
     // Remove partial files that were left because the server was killed while receiving or converting an upload.
     const names = (await readdir(dir)).filter((name) => !name.endsWith('.jsonl'));
     await Promise.all(names.map((name) => rm(join(dir, name), { force: true })));
+    // Reading reports a damaged file. An import of it is refused, so it need not stop the start.
     for (const name of await readdir(dir))
-      if (await endsEarly(join(dir, name))) await checkedHead(join(dir, name)).catch(() => null);
+      if (await endsEarly(join(dir, name)))
+        await checkedHead(join(dir, name)).catch(nullIf(FaultError)).catch(nullIfSystemError);
     return new Uploads(dir, wallMs, missing);
   }
 

@@ -1,4 +1,5 @@
-import { type AclView, comparableAcls } from '@vivarium/contract';
+import { type AclView, comparableAcls, isSameAcl } from '@vivarium/contract';
+import { mayBeOurs, type Standing } from '../guard/lock-out.ts';
 
 /**
  * Whether `acl` may permit somebody something that `than` does not. Only `world` is known to include other identities,
@@ -19,6 +20,16 @@ export function isWider(acl: readonly AclView[], than: readonly AclView[]): bool
 /** Whether an ACL has the scheme `auth`, which the server replaces with the identities of the session that sets it. */
 export function hasAuth(acl: readonly AclView[]): boolean {
   return acl.some(({ scheme }) => scheme === 'auth');
+}
+
+/** Whether `stored` is what a server makes of the ACL `sent` by the session `us`. */
+export function isStoredAs(stored: readonly AclView[], sent: readonly AclView[], us: Standing): boolean {
+  const logins = stored.filter((entry) => !['world', 'ip'].includes(entry.scheme) && mayBeOurs(entry, us));
+  const expanded = sent.flatMap((entry) => {
+    const made = entry.scheme === 'auth' ? logins.filter(({ perms }) => perms === entry.perms) : [];
+    return made.length === 0 ? [entry] : made;
+  });
+  return isSameAcl(stored, expanded);
 }
 
 /** Masks the hash of a digest id as ZooKeeper does. People also write `user:password` as the id of an `auth` entry. */

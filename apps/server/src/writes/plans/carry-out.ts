@@ -1,35 +1,31 @@
 import { setTimeout as delay } from 'node:timers/promises';
-import type { WritingJob } from '@vivarium/contract';
+import { isTooLargeToUndo, type WritingJob } from '@vivarium/contract';
 import { inParallel } from '../../base/in-parallel.ts';
-import type { UndoLedger } from '../guard/undo-ledger.ts';
-import { UNDO_FILE_BYTES_MAX } from '../guard/undo-store.ts';
+import { UndoFull, type UndoLedger } from '../guard/undo-ledger.ts';
 import type { Job } from '../jobs/job.ts';
 import { WRITES_AT_ONCE } from '../jobs/job-writes.ts';
 import { catchUp } from '../jobs/read-subtree.ts';
 import type { Tools } from '../jobs/works/tools.ts';
 import { changed, type Obstacle } from './judge-step.ts';
 import { Outcome } from './outcome.ts';
-import { type JobSteps, stepsOf } from './plan-of-job.ts';
+import { type JobSteps, overwrites, stepsOf } from './plan-of-job.ts';
 import { type CounterStep, type DeleteStep, mismatch, type WriteStep, withoutChildren } from './step.ts';
-import { type Judged, StepRunner } from './step-runner.ts';
-import { recreationOf } from './step-writes.ts';
+import { StepRunner } from './step-runner.ts';
 import { TreeMaker } from './tree-maker.ts';
-
-/** Allowance for the header of the undo file, bytes. */
-const HEADER_BYTES = 1_024;
 
 export interface RunOptions {
   /** Most steps per second. Default: no limit. */
   readonly perSecond?: number;
-  /** Whether to store an undo record. Default: unless the plan says that it would be too large. */
-  readonly isUndoable?: boolean;
-  /** Whether to stop before the undo record becomes too large to store. */
-  readonly keepsUndo?: boolean;
+  /** Whether to leave out all deletes, because they might remove the only copy of a znode. */
+  readonly sparesDeletes?: boolean;
   /** Is told each step whose znode is now as planned. */
   readonly onSettled?: (step: WriteStep) => void;
 }
 
-/** Carries out a job's plan and nothing else. Every job that writes does so here. */
+/**
+ * Carries out a job's plan and nothing else. Every job that writes does so here. Unless the plan says that there is no
+ * undo, the job stops before the first write whose inverse cannot be stored.
+ */
 export async function carryOut(
   job: Job,
   tools: Tools,
@@ -38,7 +34,10 @@ export async function carryOut(
 ): Promise<void> {
   const { plan } = steps;
   await plan.verify();
-  const ledger = await tools.undo.begin(job.id, options.isUndoable ?? plan.counted('undoable') !== 0);
+  const ledger = await tools.undo.begin(
+    job.id,
+    !isTooLargeToUndo(plan.summary.counts, overwrites(steps.spec)),
+  );
   const maker = new TreeMaker(job, tools, ledger);
   try {
     await new Run(job, tools, ledger, maker, steps, options).all();
@@ -65,9 +64,8 @@ class Run {
   #hasCreates = false;
   #isDeleting = false;
   /** Set if a create was left undone. The deletes of the plan would then remove the only copy. */
-  #sparesDeletes = false;
+  #sparesDeletes: boolean;
   #dueMs = 0;
-  #undoBytes = HEADER_BYTES;
 
   constructor(
     job: Job,
@@ -81,6 +79,7 @@ class Run {
     this.#maker = maker;
     this.#steps = steps;
     this.#options = options;
+    this.#sparesDeletes = options.sparesDeletes ?? false;
     this.#outcome = new Outcome(job, job.spec.kind as WritingJob, options.onSettled ?? (() => undefined));
     this.#runner = new StepRunner(job, tools, ledger, maker, this.#outcome);
     this.#hasDeleted = steps.isResumed && ledger.mayHaveDeleted;
@@ -91,19 +90,27 @@ class Run {
     const job = this.#job;
     const { plan } = this.#steps;
     const same = plan.counted('same') ?? 0;
-    job.restart(plan.summary.znodes + same);
-    if (same > 0) job.add('same', same);
-    job.advance(same);
+    const total = plan.summary.znodes + same;
+    job.restart(total);
+    // The plan of an earlier release only counts the znodes that need no write.
+    const unchecked = same - (plan.summary.checks ?? 0);
+    if (unchecked > 0) job.add('same', unchecked);
+    job.advance(unchecked);
     // A killed job may have left its temporary ACL entry on some znodes.
     if (job.spec.kind === 'undo') await this.#maker.identify();
-    if (job.spec.kind !== 'move' || (await this.#isSourceIntact())) await this.#runSteps();
+    try {
+      if (job.spec.kind !== 'move' || (await this.#isSourceIntact())) await this.#runSteps();
+    } catch (error) {
+      if (!(error instanceof UndoFull)) throw error;
+      // After the last step, final ACLs may still be left.
+      job.add('undoFull', Math.max(1, total - job.view.done));
+    }
     this.#outcome.conclude();
   }
 
   async #runSteps(): Promise<void> {
     let subtree: DeleteStep[] = [];
     for await (const step of stepsOf(this.#steps)) {
-      if (this.#job.counted('undoFull') > 0) return;
       if (step.op === 'none') this.#outcome.leaveOut(step);
       else if (step.op === 'counter') this.#counters.push(step);
       else if (step.op !== 'delete') await this.#queue(step);
@@ -172,19 +179,14 @@ class Run {
     const job = this.#job;
     const steps = [...this.#batch.values()];
     this.#batch.clear();
-    if (steps.length === 0 || job.counted('undoFull') > 0) return;
-    const { perSecond, keepsUndo } = this.#options;
+    if (steps.length === 0) return;
+    const { perSecond } = this.#options;
     if (perSecond !== undefined) {
       // Wait before the check, so that the write follows it at once.
       await delay(Math.max(0, this.#dueMs - performance.now()), undefined, { signal: job.signal });
       this.#dueMs = performance.now() + (steps.length * 1_000) / perSecond;
     }
-    const batch = await this.#runner.judge(steps);
-    // The plan has not read the ACLs. If they are long, stop here instead of losing the undo that it promised.
-    if (keepsUndo === true) this.#undoBytes += undoBytesOf(batch);
-    if (this.#undoBytes > UNDO_FILE_BYTES_MAX)
-      job.add('undoFull', this.#steps.plan.summary.znodes - job.view.done);
-    else await this.#runner.write(batch);
+    await this.#runner.run(steps);
   }
 
   /** Completes the steps so far: their last batch, the sequence counters and the final ACLs. */
@@ -197,12 +199,4 @@ class Run {
       this.#job.spec.kind === 'undo' && this.#runner.incomplete.has(path);
     await this.#maker.finish(counters, isRetried);
   }
-}
-
-function undoBytesOf(batch: readonly Judged[]): number {
-  let bytes = 0;
-  for (const { step, now, verdict } of batch)
-    if (verdict.is === 'due' && now !== null && now !== 'NOAUTH')
-      bytes += Buffer.byteLength(JSON.stringify(recreationOf(step.path, now))) + 1;
-  return bytes;
 }

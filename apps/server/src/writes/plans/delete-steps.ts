@@ -1,14 +1,14 @@
-import type { AclView } from '@vivarium/contract';
+import { type AclView, isMaskedAcl } from '@vivarium/contract';
 import { Perms, parentOf, type Stat } from '@vivarium/jute';
 import { inParallel } from '../../base/in-parallel.ts';
 import { replicaTree } from '../../tree/replica-tree.ts';
-import { orNull } from '../../tree/tree-reader.ts';
+import { orNull, type TreeReader } from '../../tree/tree-reader.ts';
 import type { Planning } from './plan-draft.ts';
 import type { Expected } from './step.ts';
 import { type StepChecks, warned } from './step-checks.ts';
 
 const CHUNK = 1_024;
-const IN_FLIGHT = 32;
+const IN_FLIGHT = 128;
 
 export interface Doomed {
   readonly path: string;
@@ -33,23 +33,44 @@ export async function planDeletes(
   for (let from = 0; from < all.length; from += CHUNK) {
     const chunk = all.slice(from, from + CHUNK);
     const acls = new Map<string, readonly AclView[] | null>();
-    await inParallel([...new Set(chunk.map(({ path }) => parentOf(path)))], IN_FLIGHT, async (parent) => {
-      acls.set(parent, orNull(await job.patiently(() => tree.acl(parent)))?.acl ?? null);
+    const paths = new Set(chunk.flatMap(({ path }) => [parentOf(path), path]));
+    await inParallel([...paths], IN_FLIGHT, async (path) => {
+      acls.set(path, orNull(await job.patiently(() => tree.acl(path)))?.acl ?? null);
     });
-    for (const node of chunk) {
+    const hidden = await inParallel(chunk, IN_FLIGHT, ({ path }) =>
+      job.patiently(() => isHidden(tools.tree, checks, path, acls.get(path) ?? null)),
+    );
+    for (const [at, node] of chunk.entries()) {
       const { path, stat } = node;
       const subtree = sizes.get(node);
       const warnings = checks.warningsOf({ path, perms: Perms.delete, of: acls.get(parentOf(path)) ?? null });
       if (stat === null && !warnings.includes('denied')) warnings.push('denied');
+      if (hidden[at]) warnings.push('noUndo');
       const expects = stat === null ? { czxid: -1 } : expectedOf(stat);
-      draft.add({
-        op: 'delete',
-        path,
-        expects,
-        ...(subtree === undefined ? {} : { subtree }),
-        ...warned(warnings),
-      });
+      draft.add(
+        {
+          op: 'delete',
+          path,
+          expects,
+          ...(subtree === undefined ? {} : { subtree }),
+          ...warned(warnings),
+        },
+        { bytes: stat?.dataLength, acl: acls.get(path) ?? null },
+      );
     }
     await draft.flush();
   }
+}
+
+/** Whether the ensemble withholds the data or a part of the ACL, without which no undo can create a znode again. */
+async function isHidden(
+  ensemble: TreeReader,
+  checks: StepChecks,
+  path: string,
+  acl: readonly AclView[] | null,
+): Promise<boolean> {
+  if (acl !== null && !isMaskedAcl(acl) && checks.isReadable(acl)) return false;
+  // Only the servers know all logins, and whether they check ACLs at all.
+  const [data, list] = await Promise.all([ensemble.data(path), ensemble.acl(path)]);
+  return data === 'NOAUTH' || list === 'NOAUTH' || isMaskedAcl(orNull(list)?.acl ?? []);
 }

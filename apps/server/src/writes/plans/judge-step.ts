@@ -1,7 +1,8 @@
-import { type AclView, isSameAcl } from '@vivarium/contract';
+import type { AclView } from '@vivarium/contract';
 import { sha256 } from '../../storage/audit/audit-log.ts';
 import { isUnheard } from '../guard/inverse.ts';
-import { hasAuth } from './acl-rules.ts';
+import { proven, type Standing } from '../guard/lock-out.ts';
+import { isStoredAs } from './acl-rules.ts';
 import { isSameData, type Live, type LiveNode } from './live-node.ts';
 import {
   bytesOf,
@@ -36,31 +37,31 @@ export const failed = (code: string): Obstacle => ({ is: 'failed', code });
  * Compares a step with its znode.
  * @param mayCompare false for a masked value, whose equality would confirm a guess
  */
-export function judgeStep(step: WriteStep, now: Live, mayCompare: boolean): Verdict {
+export function judgeStep(step: WriteStep, now: Live, mayCompare: boolean, us: Standing): Verdict {
   if (now === 'NOAUTH') return failed(now);
-  if (step.op === 'create') return now === null ? { is: 'due' } : judgeExisting(step, now, mayCompare);
+  if (step.op === 'create') return now === null ? { is: 'due' } : judgeExisting(step, now, mayCompare, us);
   if (step.op === 'delete') return now === null ? { is: 'gone' } : judgeDelete(step, now);
-  return now === null ? changed('NONODE') : judgeChange(step, now, mayCompare);
+  return now === null ? changed('NONODE') : judgeChange(step, now, mayCompare, us);
 }
 
 /** Whether a znode has an ACL, or will have it once its temporary entry is removed. */
-export function hasAcl(now: LiveNode, acl: readonly AclView[]): boolean {
-  return now.acl !== null && (hasAuth(acl) || isSameAcl(now.acl, acl));
+export function hasAcl(now: LiveNode, acl: readonly AclView[], us: Standing): boolean {
+  return now.acl !== null && isStoredAs(now.acl, acl, proven(us));
 }
 
 function hasData({ data }: LiveNode, stored: string | null, mayCompare: boolean): boolean {
   return data !== undefined && (mayCompare || !data?.length) && isSameData(data, bytesOf(stored));
 }
 
-function judgeExisting(step: CreateStep, now: LiveNode, mayCompare: boolean): Verdict {
+function judgeExisting(step: CreateStep, now: LiveNode, mayCompare: boolean, us: Standing): Verdict {
   const isSame =
     now.made.kind !== 'ephemeral' &&
     hasData(now, step.data, mayCompare) &&
-    (now.isUnfinished || hasAcl(now, step.acl));
+    (now.isUnfinished || hasAcl(now, step.acl, us));
   return isSame ? { is: 'same' } : changed('NODEEXISTS');
 }
 
-function judgeChange(step: ChangeStep, now: LiveNode, mayCompare: boolean): Verdict {
+function judgeChange(step: ChangeStep, now: LiveNode, mayCompare: boolean, us: Standing): Verdict {
   const { stat } = now;
   const { czxid, version = stat.version, aversion = stat.aversion } = step.expects;
   if (stat.czxid !== czxid) return changed('RECREATED');
@@ -69,9 +70,17 @@ function judgeChange(step: ChangeStep, now: LiveNode, mayCompare: boolean): Verd
   if (stat.version < version || stat.aversion < aversion) return { is: 'same' };
   if (step.sentSha256 !== undefined && stat.version === version && sha256(now.data ?? '') !== step.sentSha256)
     return { is: 'same' };
+  if (
+    step.sentAcl &&
+    stat.aversion === aversion &&
+    now.acl !== null &&
+    !isStoredAs(now.acl, step.sentAcl, us)
+  )
+    return changed('BADVERSION');
   const isDataKnown =
     stat.version === version || (step.data !== undefined && hasData(now, step.data.after, mayCompare));
-  const isAclKnown = stat.aversion === aversion || (step.acl !== undefined && hasAcl(now, step.acl.after));
+  const isAclKnown =
+    stat.aversion === aversion || (step.acl !== undefined && hasAcl(now, step.acl.after, us));
   if (!isDataKnown || !isAclKnown) return changed('BADVERSION');
   const data = step.data !== undefined && stat.version === version;
   const acl = step.acl !== undefined && stat.aversion === aversion;

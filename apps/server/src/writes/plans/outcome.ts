@@ -3,7 +3,7 @@ import { type FaultError, refuse } from '../../base/faults.ts';
 import type { Job } from '../jobs/job.ts';
 import { changed, failed, type Obstacle } from './judge-step.ts';
 import { isAboutZnode } from './plan-draft.ts';
-import type { LeftOut, WriteStep } from './step.ts';
+import { isCheck, type LeftOut, type WriteStep } from './step.ts';
 
 /** The counts that a kind of job always has, in display order, and its names for the results of steps. */
 interface Names extends Partial<Record<WriteStep['op'] | 'gone', string>> {
@@ -59,7 +59,7 @@ export class Outcome {
   }
 
   settle(step: WriteStep, how: 'written' | 'same' | 'gone'): void {
-    this.#settled += 1;
+    if (!isCheck(step)) this.#settled += 1;
     this.#job.add(how === 'same' ? how : (this.#names[how === 'gone' ? how : step.op] ?? how));
     if (how === 'gone' && this.#job.spec.kind === 'cleanup') this.#job.item(how, step.path);
     this.#onSettled(step);

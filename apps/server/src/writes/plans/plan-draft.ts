@@ -1,6 +1,7 @@
 import type { Job } from '../jobs/job.ts';
 import type { Tools } from '../jobs/works/tools.ts';
-import type { LeftOut, Step } from './step.ts';
+import type { Expected, LeftOut, Step } from './step.ts';
+import { type Replaced, UndoSize } from './undo-size.ts';
 
 /** The inputs of a planner. `job` is a preview, or a job that writes and was started without one. */
 export interface Planning {
@@ -19,24 +20,38 @@ export type Report = Pick<Job, 'names' | 'add' | 'counted' | 'item' | 'counts'>;
 export class PlanDraft {
   readonly report: Report;
   readonly #store: (steps: readonly Step[]) => Promise<void> | void;
+  readonly #undoSize = new UndoSize();
   #unstored: Step[] = [];
   #znodes = 0;
+  #checks = 0;
 
   constructor(report: Report, store: (steps: readonly Step[]) => Promise<void> | void) {
     this.report = report;
     this.#store = store;
   }
 
-  /** Number of steps, without those for sequence counters. */
+  /** Number of steps, without checks and those for sequence counters. */
   get znodes(): number {
     return this.#znodes;
   }
 
+  get checks(): number {
+    return this.#checks;
+  }
+
   /** Adds a step and counts its warnings. The caller counts and lists the step itself. */
-  add(step: Step): void {
+  add(step: Step, replaced?: Replaced): void {
+    if (step.op !== 'none' && step.op !== 'counter') this.#undoSize.add(step, replaced);
     this.#unstored.push(step);
     if (isAboutZnode(step)) this.#znodes += 1;
     for (const warning of step.warnings ?? []) this.report.add(warning);
+  }
+
+  /** Counts a znode that needs no write, and makes the job check that it is still as expected. */
+  addSame(path: string, expects: Expected): void {
+    this.#unstored.push({ op: 'change', path, expects, isCheck: true });
+    this.#checks += 1;
+    this.report.add('same');
   }
 
   /** Adds, counts and lists something that the job will not write. */
@@ -44,6 +59,14 @@ export class PlanDraft {
     this.add({ op: 'none', what, path, detail });
     this.report.add(what);
     this.report.item(what, path, { detail });
+  }
+
+  /** Stores the last steps, and counts whether the plan can be undone. */
+  async finish(): Promise<void> {
+    const { excess } = this.#undoSize;
+    if (excess !== null) this.report.add(excess);
+    this.report.add('undoable', excess === null && this.report.counted('noUndo') === 0 ? 1 : 0);
+    await this.flush();
   }
 
   /** Stores the steps so far, so that their data need not stay in memory. */

@@ -3,6 +3,7 @@ import { createReadStream } from 'node:fs';
 import { copyFile, type FileHandle, link, open, rm, stat } from 'node:fs/promises';
 import { join } from 'node:path';
 import Type, { type Static } from 'typebox';
+import { MISSING, nullIf } from '../../base/expected-errors.ts';
 import { refuse } from '../../base/faults.ts';
 import { reportProblem } from '../../storage/files/data-file.ts';
 import { JsonFile } from '../../storage/files/json-file.ts';
@@ -16,8 +17,9 @@ const KEPT_BYTES_MAX = 536_870_912;
 
 const summary = Type.Object({
   counts: Type.Array(Type.Tuple([Type.String(), Type.Integer()])),
-  /** Number of steps, without those for sequence counters. */
+  /** Number of steps, without checks and those for sequence counters. */
   znodes: Type.Integer(),
+  checks: Type.Optional(Type.Integer()),
   /** Hash of the file of steps. */
   sha256: Type.String(),
 });
@@ -121,6 +123,7 @@ export class StoredPlan {
   async shareWith(dir: string): Promise<StoredPlan> {
     await clear(dir);
     const path = join(dir, STEPS_FILE);
+    // File systems without hard links answer with various codes. Any other problem makes the copy fail too.
     await link(this.#path, path).catch(() => copyFile(this.#path, path));
     await summaryFile(dir).write(this.summary);
     return new StoredPlan(dir, this.summary);
@@ -138,7 +141,7 @@ export async function prunePlans(dirs: readonly string[]): Promise<void> {
 }
 
 async function sizeOf(dir: string): Promise<number | null> {
-  return (await stat(join(dir, STEPS_FILE)).catch(() => null))?.size ?? null;
+  return (await stat(join(dir, STEPS_FILE)).catch(nullIf(...MISSING)))?.size ?? null;
 }
 
 async function clear(dir: string): Promise<void> {

@@ -1,6 +1,6 @@
 import { type ImportBody, isReadOnlyJob } from '@vivarium/contract';
+import { nullIfSystemError } from '../../base/expected-errors.ts';
 import { refuse } from '../../base/faults.ts';
-import { diskFault } from '../../storage/files/disk-fault.ts';
 import type { Job, JobSpec } from '../jobs/job.ts';
 import type { JobRunner } from '../jobs/job-runner.ts';
 import type { Tools } from '../jobs/works/tools.ts';
@@ -24,16 +24,25 @@ export async function makePlan(job: Job, tools: Tools, planner: Planner): Promis
   try {
     const draft = new PlanDraft(report, (steps) => writer.append(steps));
     await planner({ job, tools, draft });
-    await draft.flush();
-    const plan = await writer.complete({ counts: report.counts, znodes: draft.znodes });
+    await draft.finish();
+    if (report.counted('undoable') === 0 && !mayLackUndo(job.spec, jobs)) throw refuse('NO_UNDO');
+    const plan = await writer.complete({ counts: report.counts, znodes: draft.znodes, checks: draft.checks });
     job.expect(job.view.done);
     const ended = jobs.list().filter(({ endedAtMs, canResume }) => endedAtMs !== null && !canResume);
     await prunePlans([job, ...ended.reverse()].map(({ id }) => jobs.folder(id)));
     return plan;
   } catch (error) {
-    await writer.discard().catch(() => undefined);
-    throw diskFault(error) ?? error;
+    // The first error says why there is no plan.
+    await writer.discard().catch(nullIfSystemError);
+    throw error;
   }
+}
+
+/** Whether the user learns that a new plan has no undo before it is carried out. `GET /api/undo` previews an undo. */
+function mayLackUndo(spec: JobSpec, jobs: JobRunner): boolean {
+  if (isReadOnlyJob(spec.kind) || spec.kind === 'undo') return true;
+  const preview = previewOf(spec);
+  return preview !== undefined && new Map(jobs.view(preview).counts).get('undoable') === 0;
 }
 
 /** Returns the id of the preview that a job's request names. */
@@ -72,9 +81,14 @@ export async function storedPlanOf(jobs: JobRunner, id: string): Promise<JobStep
   return { plan, spec, isResumed: false };
 }
 
-/** Returns a step as a job takes it: an import that does not overwrite leaves out the changes of its preview. */
-export function stepFor({ kind, body }: JobSpec, step: Step): Step {
-  const isKept = step.op === 'change' && kind === 'import' && !(body as ImportBody).overwrite;
+/** False for an import that leaves out the changes of its preview. */
+export function overwrites({ kind, body }: JobSpec): boolean {
+  return kind !== 'import' || (body as ImportBody).overwrite;
+}
+
+/** Returns a step as a job takes it. */
+export function stepFor(spec: JobSpec, step: Step): Step {
+  const isKept = step.op === 'change' && !step.isCheck && !overwrites(spec);
   return isKept ? { op: 'none', what: 'kept', path: step.path, detail: 'change' } : step;
 }
 

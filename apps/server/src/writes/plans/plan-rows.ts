@@ -6,6 +6,9 @@ import { showNew, showOld } from './excerpt.ts';
 import { type JobSteps, stepFor } from './plan-of-job.ts';
 import type { Expected, Step } from './step.ts';
 
+/** Marks the line of a check, which is no row. No path or value can contain it, because JSON escapes their quotes. */
+const CHECK = '"isCheck":true';
+
 /** Returns a page of a plan as a preview shows it. `hidesSource` has the masks of a copy's source. */
 export async function planRows(
   { plan, spec }: JobSteps,
@@ -19,7 +22,8 @@ export async function planRows(
   let seen = 0;
   for await (const lines of plan.lines())
     for (const line of lines) {
-      // Without a filter each line is a row, so the lines of earlier pages need not be parsed.
+      if (line.includes(CHECK)) continue;
+      // Without a filter each other line is a row, so the lines of earlier pages need not be parsed.
       if (only === undefined && seen++ < from) continue;
       const step = stepFor(spec, plan.parse(line));
       const isWanted =

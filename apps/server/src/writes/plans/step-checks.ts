@@ -1,8 +1,8 @@
 import { type AclView, isMaskedAcl, type PlanWarning, type QuotaView, storedAcl } from '@vivarium/contract';
-import { isWithin } from '@vivarium/jute';
+import { isWithin, Perms } from '@vivarium/jute';
 import { fixAcl } from '@vivarium/observe';
 import type { GuardedWrites } from '../guard/guarded-writes.ts';
-import { permits, type Standing } from '../guard/lock-out.ts';
+import { permits, proven, type Standing } from '../guard/lock-out.ts';
 import type { Job } from '../jobs/job.ts';
 import type { Tools } from '../jobs/works/tools.ts';
 import { hasAuth } from './acl-rules.ts';
@@ -61,6 +61,11 @@ export class StepChecks {
     return this.#writes.isKeeperSystem(path);
   }
 
+  /** Whether an ACL is known to let the dashboard read. */
+  isReadable(acl: readonly AclView[]): boolean {
+    return permits(acl, Perms.read, proven(this.#us));
+  }
+
   /** Returns why an ACL cannot be set; null if it can. */
   refusalOf(acl: readonly AclView[]): 'INVALIDACL' | null {
     const known = acl.filter(({ scheme }) => KNOWN.has(scheme) && scheme !== 'auth');
@@ -83,6 +88,7 @@ export class StepChecks {
   warningsOf({ path, perms, of, acl, nodes = 0, bytes = 0 }: Needs): PlanWarning[] {
     const warnings: PlanWarning[] = [];
     if (of !== null && !permits(of, perms, this.#us)) warnings.push('denied');
+    else if (perms & Perms.admin && (of === null || isMaskedAcl(of))) warnings.push('noUndo');
     const prefix = this.#writes.safeMode.protecting(path);
     // A request confirms only the protected path that contains its root.
     if (prefix !== null && !this.#roots.some((root) => isWithin(root, prefix)))

@@ -11,7 +11,7 @@ import { changed, failed, hasAcl, judgeStep, type Obstacle, type Verdict } from 
 import type { Live, LiveNode } from './live-node.ts';
 import type { Outcome } from './outcome.ts';
 import { type ChangeStep, type CreateStep, type DeleteStep, mismatch, type WriteStep } from './step.ts';
-import { dataWrite, deleteWrite } from './step-writes.ts';
+import { dataWrite, deleteWrite, isIrreversible } from './step-writes.ts';
 import type { TreeMaker } from './tree-maker.ts';
 
 const IN_FLIGHT = 32;
@@ -19,7 +19,7 @@ const IN_FLIGHT = 32;
 const CHANGES = ['BADVERSION', 'RECREATED', 'NODEEXISTS', 'NOTEMPTY', 'NONODE'];
 
 /** A step with its znode as it was just read. */
-export interface Judged<Step extends WriteStep = WriteStep> {
+interface Judged<Step extends WriteStep = WriteStep> {
   readonly step: Step;
   readonly now: Live;
   readonly verdict: Verdict;
@@ -60,13 +60,18 @@ export class StepRunner {
     return this.#closed.has(path);
   }
 
-  /** Reads and judges a batch in which no path occurs twice. */
-  async judge(steps: readonly WriteStep[]): Promise<Judged[]> {
+  /** Carries out a batch in which no path occurs twice. */
+  async run(steps: readonly WriteStep[]): Promise<void> {
+    await this.#write(await this.#judge(steps));
+  }
+
+  async #judge(steps: readonly WriteStep[]): Promise<Judged[]> {
     const { author, spec } = this.#job;
     // The author may lose a right at the source, or a mask may be added there, while the job runs.
     const hides = hiddenFrom(this.#tools.sides.sourceOf(spec), author);
     if (steps.some((step) => step.op === 'create' && step.from && hides(step.from)))
       throw refuse('NO_RIGHT', { about: 'reveal' });
+    await this.#maker.learnIdentities(steps);
     await catchUp(this.#job, this.#maker);
     const parents = new Map<string, Promise<Live>>();
     return inParallel(steps, IN_FLIGHT, async (step): Promise<Judged> => {
@@ -83,7 +88,7 @@ export class StepRunner {
   }
 
   /** Writes what is due of a judged batch. Changes come first, because a new ACL may permit the creates. */
-  async write(batch: readonly Judged[]): Promise<void> {
+  async #write(batch: readonly Judged[]): Promise<void> {
     const changes: Due<ChangeStep>[] = [];
     const creates: CreateStep[] = [];
     const deletes: Due<DeleteStep>[] = [];
@@ -107,7 +112,12 @@ export class StepRunner {
       return changed('NONODE');
     // A resumed job may compare what it has written itself, and an undo compares no value of the user's.
     const isOwn = now !== null && now !== 'NOAUTH' && this.#ledger.wroteEarlier(step.path, now.stat.version);
-    return judgeStep(step, now, isOwn || spec.kind === 'undo' || !this.#tools.hides(author, step.path));
+    const mayCompare = isOwn || spec.kind === 'undo' || !this.#tools.hides(author, step.path);
+    const verdict = judgeStep(step, now, mayCompare, this.#maker.us);
+    if (verdict.is !== 'due' || now === null || now === 'NOAUTH') return verdict;
+    // An undo destroys only what its job wrote.
+    const isAccepted = spec.kind === 'undo' || step.warnings?.includes('noUndo') === true;
+    return isAccepted || !isIrreversible(step, now) ? verdict : failed('NOAUTH');
   }
 
   async #change(all: readonly Due<ChangeStep>[]): Promise<void> {
@@ -186,7 +196,9 @@ export class StepRunner {
   #mayEnter(step: CreateStep, now: Live): boolean {
     const { kind } = this.#job.spec;
     if (now === null || now === 'NOAUTH' || kind === 'copy' || kind === 'move') return false;
-    return !this.#closed.has(parentOf(step.path)) && (kind === 'undo' || hasAcl(now, step.acl));
+    return (
+      !this.#closed.has(parentOf(step.path)) && (kind === 'undo' || hasAcl(now, step.acl, this.#maker.us))
+    );
   }
 }
 

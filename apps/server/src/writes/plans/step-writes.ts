@@ -1,16 +1,17 @@
 import type { ZooKeeper } from '@vivarium/client';
-import { type AclView, isMaskedAcl, isSameAcl } from '@vivarium/contract';
+import { type AclView, isMaskedAcl } from '@vivarium/contract';
 import { hex64, type Stat } from '@vivarium/jute';
 import { sha256 } from '../../storage/audit/audit-log.ts';
 import { clientTree } from '../../tree/client-tree.ts';
 import { dataOrStat, orNull } from '../../tree/tree-reader.ts';
 import { type Inverse, traitsOf, unheardCreate } from '../guard/inverse.ts';
+import type { Standing } from '../guard/lock-out.ts';
 import type { JobWrite } from '../jobs/job-writes.ts';
 import { hasMark, withoutMark } from '../jobs/unfinished-mark.ts';
 import { createOptions } from '../znodes/create-options.ts';
-import { hasAuth, isWider } from './acl-rules.ts';
+import { isStoredAs, isWider, withoutSecrets } from './acl-rules.ts';
 import { isSameData, type LiveNode } from './live-node.ts';
-import { base64, bytesOf, type CreateStep, type Expected } from './step.ts';
+import { base64, bytesOf, type CreateStep, type Expected, type WriteStep } from './step.ts';
 
 // The four writes of a step. After a lost reply, each recognises its own result by the content and not by the version
 // alone. Otherwise its undo could revert the write of another client.
@@ -22,11 +23,12 @@ export function createWrite(step: CreateStep, acl: readonly AclView[]): JobWrite
   const options = createOptions(kind, ttlMs, acl);
   // Removing the temporary entry is a change of the ACL.
   const aversion = hasMark(acl) ? 1 : 0;
+  const sentBytes = data?.length ?? 0;
   return {
     intent: { op: 'create', path, expectsVersion: null, oldSha256: null, newSha256: sha256(data ?? '') },
     write: async (client) => (await client.create(path, data, options)).stat,
-    back: (lastZxid) => unheardCreate(path, data, lastZxid),
-    undo: ({ czxid }) => ({ op: 'delete', path, version: 0, aversion, czxid: hex64(czxid) }),
+    back: (lastZxid) => ({ ...unheardCreate(path, data, lastZxid), sentBytes }),
+    undo: ({ czxid }) => ({ op: 'delete', path, version: 0, aversion, czxid: hex64(czxid), sentBytes }),
     checkOutcome: (client) => ifHolds(client, path, data, { version: 0 }),
   };
 }
@@ -36,7 +38,14 @@ export function dataWrite(path: string, now: LiveNode, stored: string | null): J
   const data = bytesOf(stored);
   const sent = sha256(data ?? '');
   const old = base64(now.data ?? null);
-  const inverse = { op: 'setData', path, data: old, version: version + 1, czxid: hex64(czxid) } as const;
+  const inverse = {
+    op: 'setData',
+    path,
+    data: old,
+    version: version + 1,
+    czxid: hex64(czxid),
+    sentBytes: data?.length ?? 0,
+  } as const;
   return {
     intent: {
       op: 'setData',
@@ -65,6 +74,7 @@ export interface AclTarget {
 export function aclWrite(
   { path, czxid, aversion, before }: AclTarget,
   acl: readonly AclView[],
+  us: Standing,
 ): JobWrite<Stat> {
   const wanted = withoutMark(acl);
   const inverse: Inverse | null =
@@ -89,14 +99,14 @@ export function aclWrite(
     },
     expects: { czxid },
     write: (client) => client.setACL(path, acl, { version: aversion }),
-    back: () => inverse,
+    back: () => inverse && { ...inverse, sentAcl: withoutSecrets(wanted) },
     undo: () => inverse,
     checkOutcome: async (client) => {
       const tree = clientTree(() => client);
       const list = orNull(await tree.acl(path));
       // The new ACL may forbid reading it.
       const stat = list?.stat ?? orNull(await tree.stat(path));
-      const isOurs = list === null || hasAuth(acl) || isSameAcl(withoutMark(list.acl), wanted);
+      const isOurs = list === null || isStoredAs(withoutMark(list.acl), wanted, us);
       return stat?.czxid === czxid && stat.aversion === aversion + 1 && isOurs ? { value: stat } : null;
     },
   };
@@ -119,10 +129,17 @@ export function deleteWrite(path: string, now: LiveNode, isLeaf: boolean): JobWr
 }
 
 /** Returns the undo step for a delete; null if the znode is ephemeral, or if its data or its whole ACL is unknown. */
-export function recreationOf(path: string, { stat, made, data, acl }: LiveNode): Inverse | null {
+function recreationOf(path: string, { stat, made, data, acl }: LiveNode): Inverse | null {
   const { kind, ttlMs } = made;
   if (kind === 'ephemeral' || data === undefined || acl === null || isMaskedAcl(acl)) return null;
   return { op: 'create', path, data: base64(data), acl: [...acl], kind, ttlMs, ...traitsOf(stat, made) };
+}
+
+/** Whether a step would destroy something that cannot be read. Ephemerals do not count: no undo brings them back. */
+export function isIrreversible(step: WriteStep, { made, data, acl }: LiveNode): boolean {
+  const isAclHidden = acl === null || isMaskedAcl(acl);
+  if (step.op === 'delete') return made.kind !== 'ephemeral' && (isAclHidden || data === undefined);
+  return step.op === 'change' && step.acl !== undefined && isAclHidden;
 }
 
 /** Returns the stat of a znode if it has this data and these fields. Unreadable data counts as the same. */

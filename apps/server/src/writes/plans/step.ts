@@ -60,6 +60,10 @@ export interface ChangeStep extends Common, Parenthood {
   readonly acl?: { readonly before: readonly AclView[] | null; readonly after: readonly AclView[] };
   /** For the undo of a write that may not have been sent: the hash of the data that it had. */
   readonly sentSha256?: string | undefined;
+  /** Likewise, the ACL that it had. */
+  readonly sentAcl?: readonly AclView[] | undefined;
+  /** Set for a step that sets nothing. It checks that a znode which needed no write in the plan still needs none. */
+  readonly isCheck?: true;
 }
 
 export interface DeleteStep extends Common {
@@ -88,6 +92,10 @@ export interface LeftOut extends Common {
 
 export type WriteStep = CreateStep | ChangeStep | DeleteStep;
 export type Step = WriteStep | CounterStep | LeftOut;
+
+export function isCheck(step: Step): boolean {
+  return step.op === 'change' && step.isCheck === true;
+}
 
 /** Returns what identifies a znode with its data and its ACL. */
 export function contentOf({ czxid, version, aversion }: Stat): Expected {

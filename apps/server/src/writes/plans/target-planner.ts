@@ -173,7 +173,7 @@ export class TargetPlanner {
       (typeof acl !== 'string' && !now.isUnfinished && now.acl !== null && isSameAcl(acl, now.acl));
     const isKindSame = hasSameKind(node, now);
     if (isDataSame && isAclSame && isKindSame) {
-      this.#draft.report.add('same');
+      this.#draft.addSame(path, contentOf(now.stat));
       return existing(now);
     }
     if (kind === 'copy') return { ...this.#leaveOut('failed', node, 'NODEEXISTS', now), state: 'taken' };

@@ -1,9 +1,11 @@
 import { type ZooKeeper, ZooKeeperError } from '@vivarium/client';
 import type { AclView } from '@vivarium/contract';
 import { ErrorCode, Perms, type Stat } from '@vivarium/jute';
+import { nullIf } from '../../base/expected-errors.ts';
 import { inParallel } from '../../base/in-parallel.ts';
 import { clientTree } from '../../tree/client-tree.ts';
 import type { TreeReader } from '../../tree/tree-reader.ts';
+import type { Standing } from '../guard/lock-out.ts';
 import type { UndoLedger } from '../guard/undo-ledger.ts';
 import type { Job } from '../jobs/job.ts';
 import { type JobWrite, type JobWritten, WRITES_AT_ONCE, writeAll } from '../jobs/job-writes.ts';
@@ -39,6 +41,7 @@ export class TreeMaker {
    */
   #session: ZooKeeper | null = null;
   #identified: Promise<boolean> | null = null;
+  #us: Standing | null = null;
 
   constructor(job: Job, tools: Tools, ledger: UndoLedger) {
     this.#job = job;
@@ -51,7 +54,8 @@ export class TreeMaker {
     if (this.#session === null) return this.#tools.client();
     if (['expired', 'closed'].includes(this.#session.state.name)) {
       this.#session = this.#session.sibling();
-      this.#session.connect().catch(() => undefined);
+      // The job waits and calls this again for as long as there is no connection.
+      this.#session.connect().catch(nullIf(ZooKeeperError));
     }
     if (this.#session.state.name !== 'connected') throw new ZooKeeperError(ErrorCode.connectionLoss);
     return this.#session;
@@ -70,6 +74,17 @@ export class TreeMaker {
         return session !== null;
       });
     return this.#identified;
+  }
+
+  /** The dashboard's identities; none until `learnIdentities` has needed them. */
+  get us(): Standing {
+    return this.#us ?? { identities: [], digestIds: [] };
+  }
+
+  /** Reads what the scheme `auth` stands for, if a step has it. */
+  async learnIdentities(steps: readonly WriteStep[]): Promise<void> {
+    if (steps.some((step) => hasAuth(comparedEntries(step))))
+      this.#us ??= await this.#job.patiently(() => this.#tools.identity.standing());
   }
 
   /** Reads as much of a step's znode as is needed to judge the step and to undo it. */
@@ -114,7 +129,7 @@ export class TreeMaker {
     const acls = await this.#aclsForNow(all.map(({ step }) => [step.acl?.after ?? [], step]));
     const results = await this.send(
       all.map(({ step: { path }, now: { stat, acl } }, at) =>
-        aclWrite({ path, czxid: stat.czxid, aversion: stat.aversion, before: acl }, acls[at] ?? []),
+        aclWrite({ path, czxid: stat.czxid, aversion: stat.aversion, before: acl }, acls[at] ?? [], this.us),
       ),
     );
     for (const [at, { step }] of all.entries()) {
@@ -198,7 +213,7 @@ export class TreeMaker {
     const writes = await inParallel(batch, IN_FLIGHT, async (node) => {
       // The server has expanded `auth` to concrete identities, so read such an ACL back.
       const now = hasAuth(node.acl) ? await this.readAcl(node.path) : null;
-      return aclWrite(node, (now === 'NOAUTH' ? null : now?.acl) ?? node.acl);
+      return aclWrite(node, (now === 'NOAUTH' ? null : now?.acl) ?? node.acl, this.us);
     });
     const results = await this.send(writes);
     const again: Unfinished[] = [];
@@ -217,6 +232,12 @@ export class TreeMaker {
     }
     return again;
   }
+}
+
+/** Returns the ACL entries with which a step's znode is compared. */
+function comparedEntries(step: WriteStep): readonly AclView[] {
+  if (step.op === 'delete') return [];
+  return step.op === 'create' ? step.acl : [...(step.acl?.after ?? []), ...(step.sentAcl ?? [])];
 }
 
 /**

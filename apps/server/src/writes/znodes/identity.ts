@@ -66,7 +66,7 @@ export class Identity {
     const record = await audit.beginGuard(entry);
     await own.addAuth(scheme, auth);
     if (scheme === 'digest') this.#digestIds.push(digestIdOf(auth));
-    await audit.end([[record, 'ok']]).catch(() => undefined);
+    await audit.end([[record, 'ok']]);
     return this.read();
   }
 }

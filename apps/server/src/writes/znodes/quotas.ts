@@ -2,6 +2,7 @@ import { type Visit, walk, type ZooKeeper, ZooKeeperError } from '@vivarium/clie
 import type { QuotaBody, QuotaLimits, QuotaView, UndoOffer } from '@vivarium/contract';
 import { joinPath, parentOrNull } from '@vivarium/jute';
 import type { Author } from '../../base/author.ts';
+import { nullIf } from '../../base/expected-errors.ts';
 import { isPassing, refuse } from '../../base/faults.ts';
 import { sha256 } from '../../storage/audit/audit-log.ts';
 import { clientTree } from '../../tree/client-tree.ts';
@@ -133,7 +134,8 @@ async function remove(client: ZooKeeper, path: string): Promise<void> {
   for (const name of [LIMITS, STATS]) await unlessGone(client.delete(`${at}/${name}`));
   // Also delete the parent nodes that are now empty, up to /zookeeper/quota.
   for (let place: string | null = at; place !== null && place !== ROOT; place = parentOrNull(place)) {
-    const children = await client.getChildren(place).catch(() => null);
+    // The quota is gone by now, and an empty parent that stays has no effect.
+    const children = await client.getChildren(place).catch(nullIf(ZooKeeperError));
     if (children === null || children.children.length > 0) return;
     await unlessGone(client.delete(place));
   }

@@ -11,7 +11,8 @@ import {
 } from '@vivarium/contract';
 import { hex64, parentOrNull } from '@vivarium/jute';
 import type { Author } from '../../base/author.ts';
-import { type FaultError, refuse } from '../../base/faults.ts';
+import { nullIf, nullIfSystemError } from '../../base/expected-errors.ts';
+import { type FaultError, refuse, StoredFileError } from '../../base/faults.ts';
 import { sha256, UNKNOWN_COUNTER } from '../../storage/audit/audit-log.ts';
 import { statViewOf } from '../../tree/stat-view.ts';
 import type { NodeRead, ZnodeReader } from '../../tree/znode-reader.ts';
@@ -217,9 +218,11 @@ export class ZnodeWriter {
   }
 
   async #kept<T>(value: T, seq: number, inverse: Inverse): Promise<Done<T>> {
-    // The write succeeded; a failure to store its undo record must not fail the request.
-    const undo = await this.#options.undo.keep(undoId(seq), [inverse]).catch(() => null);
-    return undo === null ? { value } : { value, undo };
+    const { undo } = this.#options;
+    const id = undoId(seq);
+    // The write has succeeded. If this fails, the inverse that was stored before the write still undoes it.
+    await undo.keep(id, [inverse]).catch(nullIf(StoredFileError)).catch(nullIfSystemError);
+    return undo.has(id) ? { value, undo: undo.offer(id, 1) } : { value };
   }
 
   /**

@@ -3,6 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import type { Inverse } from '../../../src/writes/guard/inverse.ts';
+import { UndoFull } from '../../../src/writes/guard/undo-ledger.ts';
 import { UNDO_FILE_BYTES_MAX, UndoStore } from '../../../src/writes/guard/undo-store.ts';
 
 let dir: string;
@@ -62,25 +63,40 @@ describe('stored inverses of a job', () => {
     await appendFile(join(dir, 'job.jsonl'), '{"op":"del');
     const after = await open();
     expect(await after.offerOf('job')).toMatchObject({ writes: 1 });
-    expect(await paths(after, 'job')).toEqual(['/a']);
+    expect(await after.record('job')).toEqual({ steps: [taken('/a')], lost: 0 });
   });
 
   it.each([
     ['inside a line', (text: string) => text.slice(0, -9)],
     ['between two lines', (text: string) => text.replace(/[^\n]*\n$/, '')],
-    ['to nothing', () => ''],
     ['and has no count, as released', (text: string) => text.replace(',"lines":3', '').slice(0, -9)],
-  ])('are refused if the file of an ended job was cut %s, also after the job is resumed', async (_, cut) => {
+  ])('are partial if the file of an ended job was cut %s, also after the job is resumed', async (_, cut) => {
     await (await open()).keep('job', [taken('/a'), taken('/b'), taken('/c')]);
     const file = join(dir, 'job.jsonl');
     await writeFile(file, cut(await readFile(file, 'utf8')));
     const store = await open();
-    await expect(store.read('job')).rejects.toThrow('FILE_DAMAGED');
+    expect(await store.record('job')).toEqual({ steps: ['/b', '/a'].map(taken), lost: 1 });
     const ledger = await store.begin('job');
     await ledger.plan([taken('/d')]);
     ledger.did(taken('/d'));
-    expect(await ledger.close()).toBeNull();
-    await expect(store.read('job')).rejects.toThrow('FILE_DAMAGED');
+    expect(await ledger.close()).toMatchObject({ writes: 3 });
+    expect(await store.record('job')).toEqual({ steps: ['/d', '/b', '/a'].map(taken), lost: 1 });
+  });
+
+  it('keep every complete line and count the lost ones, wherever the file of a killed job is cut', async () => {
+    const ledger = await (await open()).begin('job');
+    const steps = ['/a', '/b', '/c'].map(taken);
+    for (const step of steps) await ledger.plan([step]);
+    const file = join(dir, 'job.jsonl');
+    const text = await readFile(file, 'utf8');
+    const store = await open();
+    for (let end = 0; end <= text.length; end += 1) {
+      const part = text.slice(0, end);
+      await writeFile(file, part);
+      const whole = steps.filter((step) => part.includes(JSON.stringify(step))).reverse();
+      if (whole.length === 0) await expect(store.record('job')).rejects.toThrow('FILE_DAMAGED');
+      else expect(await store.record('job')).toEqual({ steps: whole, lost: 3 - whole.length });
+    }
   });
 
   it.each(['', '{"format":"vivarium-un', '{"format":"vivarium-undo","version":2}\n{"op":"del'])(
@@ -95,33 +111,34 @@ describe('stored inverses of a job', () => {
     },
   );
 
-  it('are refused as a whole if a line in the middle is damaged, also after the job is resumed', async () => {
+  it('are partial if a line in the middle is damaged, also after the job is resumed', async () => {
     await (await open()).keep('job', [taken('/a')]);
     await appendFile(join(dir, 'job.jsonl'), `{"op":"del\n${JSON.stringify(taken('/c'))}\n`);
     const store = await open();
-    expect(await store.offerOf('job')).toBeNull();
+    expect(await store.offerOf('job')).toMatchObject({ writes: 2 });
     const ledger = await store.begin('job');
     await ledger.plan([taken('/d')]);
     ledger.did(taken('/d'));
-    expect(await ledger.close()).toBeNull();
-    await expect(store.read('job')).rejects.toThrow('FILE_DAMAGED');
+    await ledger.close();
+    expect(await store.record('job')).toEqual({ steps: ['/d', '/c', '/a'].map(taken), lost: 1 });
   });
 
-  it('are deleted if no write happened, or if they are too large', async () => {
+  it('are deleted if no write happened', async () => {
     const store = await open();
     const ledger = await store.begin('job');
     await ledger.plan([unheard('/a')]);
     expect([await ledger.close(), store.has('job')]).toEqual([null, false]);
-    const large = await store.begin('large');
-    const data = Buffer.alloc(UNDO_FILE_BYTES_MAX / 4).toString('base64');
-    for (const path of ['/a', '/b', '/c', '/d']) {
-      const inverse: Inverse = { op: 'create', path, data, acl: [], kind: 'persistent', ttlMs: null };
-      await large.plan([inverse]);
-      large.did(inverse);
-    }
-    expect([await large.close(), store.has('large')]).toEqual([null, false]);
-    await expect(store.read('large')).rejects.toThrow(
-      expect.objectContaining({ message: expect.anything() }),
-    );
+  });
+
+  it('stay if further ones do not fit', async () => {
+    const store = await open();
+    const ledger = await store.begin('job');
+    await ledger.plan([taken('/a')]);
+    ledger.did(taken('/a'));
+    const data = 'A'.repeat(UNDO_FILE_BYTES_MAX);
+    const large: Inverse = { op: 'create', path: '/b', data, acl: [], kind: 'persistent', ttlMs: null };
+    await expect(ledger.plan([large])).rejects.toThrow(UndoFull);
+    expect(await ledger.close()).toMatchObject({ writes: 1 });
+    expect(await store.record('job')).toEqual({ steps: [taken('/a')], lost: 0 });
   });
 });

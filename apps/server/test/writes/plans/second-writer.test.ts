@@ -1,20 +1,16 @@
-// Each kind of bulk write runs against a second client. The dashboard's requests pass a proxy, which records its
-// writes and lets that client write before any of them. VIVARIUM_PLAN_RUNS and VIVARIUM_PLAN_SEED ask for other runs.
-import { join } from 'node:path';
 import { ZooKeeper } from '@vivarium/client';
-import type { JobView, PlanRow, UndoResult, UploadResult } from '@vivarium/contract';
+import type { JobView, PlanRow, UndoResult } from '@vivarium/contract';
 import { isWithin, OpCode, parentOf } from '@vivarium/jute';
 import fc from 'fast-check';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { Asker, countOf } from '../../asker.ts';
 import { startTestDashboard, type TestDashboard } from '../../dashboard.ts';
-import { writeBackup } from '../../history/past/written-backup.ts';
+import { NAMES, PREVIEWS, type Preview, shape, treeAt } from './job-kinds.ts';
 import { RIVAL_OPS, Rival } from './rival.ts';
-import { entriesOf, exportOf, OPEN, plant, RESTRICTED, readTree, type Tree } from './trees.ts';
+import { entriesOf, OPEN, plant, readTree, type Tree } from './trees.ts';
 
 const RUNS = Number(process.env.VIVARIUM_PLAN_RUNS ?? 12);
 const SEED = Number(process.env.VIVARIUM_PLAN_SEED ?? 1);
-const NAMES = ['', '/a', '/b', '/c', '/a/x', '/a/y', '/b/x', '/a/x/deep'];
 const WRITES: Readonly<Record<number, string>> = {
   [OpCode.create]: 'create',
   [OpCode.create2]: 'create',
@@ -41,65 +37,6 @@ afterAll(async () => {
   await dashboard.close();
 });
 
-/** `here` is the subtree that a job changes or moves. `there` is the target of a copy, or the source of Apply. */
-interface Scene {
-  readonly here: string;
-  readonly there: string;
-  /** The source tree of an import or a restore, with paths below `here`. */
-  readonly wanted: Tree;
-}
-/** Makes a preview, and returns it with the request that carries it out. */
-type Preview = (scene: Scene) => Promise<[JobView, string, object]>;
-
-async function previewImport({ upload }: UploadResult): ReturnType<Preview> {
-  const plan = await asker.run('/api/transfer/import-plan', { upload });
-  return [plan, '/api/transfer/import', { plan: plan.id, overwrite: true }];
-}
-
-async function previewWith(route: string, request: object, run = route): ReturnType<Preview> {
-  const plan = await asker.run(`${route}-plan`, request);
-  return [plan, run, { ...request, plan: plan.id }];
-}
-
-const PREVIEWS: Readonly<Record<string, Preview>> = {
-  import: async ({ wanted }) => previewImport((await asker.upload(exportOf(wanted))).json()),
-  async apply({ here, there }) {
-    const { id } = await asker.run('/api/transfer/compare', { path: here, otherPath: there });
-    const paths = (await asker.items(id)).filter(({ what }) => what !== 'onlyHere').map(({ path }) => path);
-    fc.pre(paths.length > 0);
-    return previewImport(
-      (await asker.post('/api/transfer/choose-differences', { id, paths, withAcls: true })).json(),
-    );
-  },
-  async restore({ here, wanted }) {
-    const znodes = Object.entries(wanted).map(([path, { data, acl }]) => [
-      path,
-      { data, acl: entriesOf(acl) },
-    ]);
-    const folder = join(dashboard.dataDir, 'ensembles', 'test', 'backups');
-    const at = `backup:${await writeBackup(folder, { [parentOf(here)]: '', ...Object.fromEntries(znodes) })}`;
-    const [plan, route, request] = await previewWith('/api/past/restore', { path: here, at, below: true });
-    return [plan, route, { ...request, digest: plan.digest }];
-  },
-  copy: ({ here, there }) => previewWith('/api/bulk/copy', { kind: 'copy', path: here, target: there }),
-  move: ({ here, there }) => previewWith('/api/bulk/copy', { kind: 'move', path: here, target: there }),
-  acl: ({ here }) => previewWith('/api/bulk/acl', { path: here, acl: entriesOf(RESTRICTED) }),
-  async delete({ here }) {
-    const plan = await asker.run('/api/bulk/delete-plan', { path: here });
-    return [plan, '/api/bulk/delete', { plan: plan.id, digest: plan.digest }];
-  },
-  async cleanup({ here }) {
-    const rule = { days: 0, anyDepth: true, anyChildless: true };
-    const plan = await asker.run('/api/bulk/cleanup-plan', { path: here, rule });
-    return [plan, '/api/bulk/cleanup', { plan: plan.id, perSecond: 5_000 }];
-  },
-};
-
-const znode = fc.record({
-  data: fc.constantFrom('', 'one', 'two'),
-  acl: fc.constantFrom(OPEN, OPEN, RESTRICTED),
-});
-const shape = fc.array(fc.option(znode, { freq: 5 }), { minLength: NAMES.length, maxLength: NAMES.length });
 /** `at` counts the job's syncs and writes that come before it; below 0 it comes before the job. */
 const rivalWrite = fc.record({
   op: fc.constantFrom(...RIVAL_OPS),
@@ -110,15 +47,6 @@ const rivalWrite = fc.record({
 const rivalWrites = fc.array(rivalWrite, { maxLength: 4 });
 const scenario = fc.record({ before: shape, wanted: shape, inJob: rivalWrites, inUndo: rivalWrites });
 type Scenario = typeof scenario extends fc.Arbitrary<infer Value> ? Value : never;
-
-function treeAt(top: string, nodes: Scenario['before']): Tree {
-  const tree: Tree = { [top]: { data: '', acl: OPEN } };
-  for (const [at, name] of NAMES.entries()) {
-    const node = nodes[at];
-    if (node && (name === '' || parentOf(top + name) in tree)) tree[top + name] = node;
-  }
-  return tree;
-}
 
 /** Runs a job while the rival writes. Returns the job, and its writes as `OP PATH`. */
 async function contested(
@@ -189,6 +117,8 @@ async function runScenario(kind: string, { before: nodes, wanted, inJob, inUndo 
   if (kind === 'apply') await plant(zk, treeAt(there, wanted));
   const before = await readTree(zk, root);
   const [plan, route, request] = await (PREVIEWS[kind] as Preview)({
+    asker,
+    dataDir: dashboard.dataDir,
     here,
     there,
     wanted: treeAt(here, wanted),

@@ -51,8 +51,8 @@ export const zh: Record<keyof typeof en, Message> = {
     plan: { lost: '该计划无法执行或继续。', fix: '请重新预览任务，并删除该文件。' },
     export: { lost: '导出文件不完整，无法下载。', fix: '请重新导出。' },
     undo: {
-      lost: '此撤销会被拒绝；只有因崩溃而中断的任务，才能撤销到最后一个完整的步骤。',
-      fix: '请从历史记录或导出文件恢复这些 znode，并删除该文件。',
+      lost: '只能撤销一部分：仅执行记录完整的步骤。',
+      fix: '如需撤销，请保留该文件。其余 znode 请从历史记录或导出文件恢复。',
     },
     upload: { lost: '此上传文件无法导入。', fix: '请删除它并重新上传。' },
     history: {

@@ -9,7 +9,7 @@ import { useGuardTexts } from './en.ts';
 
 /**
  * Shows a message about a finished write, with an Undo button for ten seconds. The undo fails if the node has changed
- * since the write. An undo that would widen ACLs says so first, and needs a second click.
+ * since the write. An undo that would widen ACLs, or is final, says so first, and needs a second click.
  */
 export function useOfferUndo() {
   const t = useGuardTexts();
@@ -19,12 +19,12 @@ export function useOfferUndo() {
       say(text);
       return;
     }
-    const undo = async (mayWiden: boolean): Promise<void> => {
+    const undo = async (isConfirmed: boolean): Promise<void> => {
       try {
-        const { wider = 0 } = mayWiden ? {} : await readUndo(offer.id);
-        if (wider > 0) {
+        const { wider = 0, isFinal = false } = isConfirmed ? {} : await readUndo(offer.id);
+        if (wider > 0 || isFinal) {
           say(
-            t('undo.wider', { n: wider }),
+            wider > 0 ? t('undo.wider', { n: wider }) : t('undo.final'),
             { text: t('undo.anyway'), run: () => void undo(true) },
             UNDO_OFFER_MS,
           );

@@ -50,6 +50,7 @@ export const zh: Record<keyof typeof en, Message> = {
   'protected.type': ({ prefix }) => `输入 ${prefix} 以确认`,
   undo: '撤销',
   'undo.wider': ({ n }) => `尚未撤销：撤销会重新放宽 ${n} 个节点的 ACL。`,
+  'undo.final': '尚未撤销：涉及的数据太大，执行后无法再撤销。',
   'undo.anyway': '仍然撤销',
   undone: '已撤销',
   'undo.incomplete': '未能全部撤销，详情和原因见“任务”页。',

@@ -220,6 +220,10 @@ export const zhFaults: Record<FaultCode, FaultText> = {
   PLAN_NOT_READY: { meaning: '计划不存在、尚未完成或没有成功。', next: '请重新生成计划。' },
   TOO_MANY_NODES: { meaning: '单个任务或上传的文件最多包含 2,000,000 个节点。', next: '请选择更小的子树。' },
   TARGET_INSIDE: { meaning: '目标就是该节点本身或在其内部。', next: '请选择子树之外的路径。' },
+  NO_UNDO: {
+    meaning: '未写入任何内容：此任务执行后无法撤销，而此前没有预览提示过这一点。',
+    next: '请先预览，再从预览启动任务。脚本需通过 plan 传入预览的 ID。',
+  },
   NOT_UNDOABLE: {
     meaning: '无法撤销：该更改已撤销、时间太久或数据量太大。',
     next: '如有导出文件或历史记录，可以从中恢复。',

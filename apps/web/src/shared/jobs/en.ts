@@ -59,9 +59,11 @@ export const en = {
     `The job could not handle ${many(n, 'znode', 'znodes')}. The list gives the reasons.`,
   'says.halfMoved':
     'The move is not complete: some znodes are still at the old path. Check both the old path and the new one.',
+  'says.undoLost': ({ n }) =>
+    `This undo is partial: its record is damaged, and lacks at least ${many(n, 'step', 'steps')}. Restore the rest from the history, a backup or an export.`,
   'says.undone': 'The writes of this job have been undone.',
   'says.undoing': 'Another job is undoing the writes of this one.',
-  'says.partlyUndone': 'Only some writes of this job have been undone. The undo’s own job lists the others.',
+  'says.partlyUndone': 'Only some writes of this job have been undone. The undo’s own job says why.',
   'says.unlisted': ({ n }) => `The job could not handle ${many(n, 'znode', 'znodes')}.`,
   'says.changed': ({ n }) =>
     `${many(n, 'znode has', 'znodes have')} changed since the preview, and ${Number(n) === 1 ? 'was' : 'were'} left alone.`,
@@ -166,6 +168,10 @@ export const en = {
     `Access widens: ${many(n, 'znode gets', 'znodes get')} an ACL that permits more than the current one.`,
   'warn.widerThanParent': ({ n }) =>
     `Access widens: ${many(n, 'new znode gets', 'new znodes get')} an ACL that permits more than the parent’s.`,
+  'warn.undoTooLarge':
+    'This cannot be undone: the znodes are too many or too large. Export them first, or work on a smaller subtree.',
+  'warn.noUndo': ({ n }) =>
+    `${many(n, 'write', 'writes')} cannot be undone: the dashboard may not read all of the old data or ACL.`,
   'warn.denied': ({ n }) =>
     `Expect ${many(n, 'write', 'writes')} to fail: the ACLs do not give the dashboard the permission.`,
   'warn.belowProtected': ({ n }) =>
@@ -187,6 +193,7 @@ export const en = {
   'flag.overHardQuota': 'exceeds a hard quota',
   'flag.overSoftQuota': 'exceeds a soft quota',
   'flag.schemeUnverified': 'the server may refuse the scheme',
+  'flag.noUndo': 'cannot be undone',
   'flag.ttlUnverified': 'the server may refuse the TTL',
   'op.create': 'create',
   'op.change': 'change',
@@ -290,7 +297,7 @@ export const en = {
   'count.changedLater': 'changed since, left alone',
   'count.refused': 'cannot be written',
   'count.differing': 'different, not overwritten',
-  'count.undoFull': 'not deleted, because the undo record is full',
+  'count.undoFull': 'left, because the undo record is full',
   'count.kept': 'unchanged',
   'count.nodes': 'znodes',
   'count.hashless': 'without password hashes, so they cannot be imported with their ACL',

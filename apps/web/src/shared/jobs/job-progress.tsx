@@ -65,7 +65,9 @@ function Outcome({ job }: { readonly job: JobView }) {
   const isOver = job.endedAtMs !== null;
   const changed = isOver ? sumOf(counts, 'changedSince', 'changedLater') : 0;
   const left = isOver ? sumOf(counts, 'failed', 'missed', 'undoFull') : 0;
-  const isExplained = job.state === 'waiting' || (job.fault?.code === 'PARTLY_DONE' && changed + left > 0);
+  const lost = sumOf(counts, 'undoLost');
+  const isExplained =
+    job.state === 'waiting' || (job.fault?.code === 'PARTLY_DONE' && changed + left + lost > 0);
   return (
     <>
       <JobCounts counts={counts} />
@@ -82,6 +84,7 @@ function Outcome({ job }: { readonly job: JobView }) {
       {left === 0 ? null : (
         <p className={css.warn}>{t(job.items > 0 ? 'says.partial' : 'says.unlisted', { n: left })}</p>
       )}
+      {lost === 0 ? null : <p className={css.warn}>{t('says.undoLost', { n: lost })}</p>}
       {job.kind === 'move' && stateKey(job) === 'state.partial' ? (
         <p className={css.warn}>{t('says.halfMoved')}</p>
       ) : null}

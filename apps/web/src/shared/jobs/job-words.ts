@@ -98,6 +98,9 @@ export function cancelSentence(job: JobView, t: TranslateJob): string {
 /** Counts that the page states in sentences. */
 const IN_SENTENCES: readonly string[] = [
   'undoable',
+  'undoTooLarge',
+  'changesTooLarge',
+  'undoLost',
   'counters',
   'kindUnknown',
   'likelyContainers',

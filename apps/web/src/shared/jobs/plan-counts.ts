@@ -5,6 +5,7 @@ import { isReadOnlyJob } from '@vivarium/contract';
 const WIDENS: Readonly<Record<PlanWarning, boolean>> = {
   wider: true,
   widerThanParent: true,
+  noUndo: false,
   denied: false,
   belowProtected: false,
   overHardQuota: false,

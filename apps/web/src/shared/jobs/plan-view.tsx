@@ -1,6 +1,8 @@
-import type { JobKind, JobView } from '@vivarium/contract';
+import { isTooLargeToUndo, type JobKind, type JobView } from '@vivarium/contract';
+import { TriangleAlert } from 'lucide-react';
 import { useState } from 'react';
 import { LossNotes } from '../undo/loss-notes.tsx';
+import { useJobTexts } from './en.ts';
 import { JobCounts } from './job-counts.tsx';
 import { countersOf } from './job-words.ts';
 import css from './plan.module.css';
@@ -31,15 +33,26 @@ export function PlanView({ job, overwrite = true }: PlanViewProps) {
   return (
     <div className={css.view} data-testid="plan">
       {job.plan === undefined ? <JobCounts counts={shownCounts(counts)} /> : null}
+      {isTooLargeToUndo(counts, overwrite) ? <NoUndo /> : null}
       <PlanWarnings counts={counts} isDeleting={isDeleting} only={only} onFilter={setOnly} />
       <PlanList key={only} job={job} preview={preview} items={items} only={only} overwrite={overwrite} />
-      {isDeleting && sumOf(counts, 'undoable') === 0 ? null : (
+      {isDeleting && isTooLargeToUndo(counts) ? null : (
         <LossNotes
           by={isDeleting || job.kind === 'undo' ? 'undo' : 'plan'}
           counters={countersOf({ counts }, items)}
           containers={sumOf(counts, 'likelyContainers')}
         />
       )}
+    </div>
+  );
+}
+
+function NoUndo() {
+  const t = useJobTexts();
+  return (
+    <div className={css.warning} data-level="danger" data-warning="undoTooLarge">
+      <TriangleAlert size={16} strokeWidth={1.75} aria-hidden="true" />
+      <p>{t('warn.undoTooLarge')}</p>
     </div>
   );
 }

@@ -13,6 +13,7 @@ import { useUndoTexts } from '../undo/en.ts';
 import { LossNotes } from '../undo/loss-notes.tsx';
 import css from '../undo/undo.module.css';
 import { faultOf } from '../wire/fault.ts';
+import { useJobTexts } from './en.ts';
 import { JobReport } from './job-report.tsx';
 import { isComplete } from './outcome.ts';
 import { useJob, useJobEnd } from './use-job.ts';
@@ -28,6 +29,7 @@ export interface UndoDialogProps {
  */
 export function UndoDialog({ id, onClose }: UndoDialogProps) {
   const ut = useUndoTexts();
+  const jt = useJobTexts();
   const { data, error } = useQuery(undoQuery(id));
   const draft = useGuardDraft(...(data?.steps.map(({ path }) => path) ?? []));
   const { submit, isPending, fault, data: sent } = useSubmit(undoMutation);
@@ -62,6 +64,10 @@ export function UndoDialog({ id, onClose }: UndoDialogProps) {
               {ut('wider', { n: data.wider })}
             </p>
           )}
+          {data.lost === undefined ? null : (
+            <p className={css.warn}>{jt('says.undoLost', { n: data.lost })}</p>
+          )}
+          {data.isFinal ? <p className={css.warn}>{ut('final')}</p> : null}
           {data.missingParents === undefined ? null : (
             <p className={css.warn}>
               {ut('missingParents')}{' '}

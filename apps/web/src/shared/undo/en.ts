@@ -13,7 +13,8 @@ export const en = {
   wider: ({ n }) =>
     `Access widens: ${many(n, 'znode gets', 'znodes get')} back an ACL that permits more than the current one.`,
   'step.wider': '(wider ACL)',
-  missingParents: 'Some znodes cannot be brought back, because their parents have been deleted since:',
+  final: 'This undo is too large to be undone in turn.',
+  missingParents: 'Some znodes cannot be brought back until you create their missing parents:',
   'loss.containers': ({ n }) =>
     `${many(n, 'parent', 'parents')} of ephemeral or sequential znodes may be ${Number(n) === 1 ? 'a container' : 'containers'}.`,
   'loss.kinds':

@@ -12,7 +12,8 @@ export const zh: Record<keyof typeof en, Message> = {
   expects: '期望版本',
   wider: ({ n }) => `权限将放宽：${count(n)} 个节点恢复后的 ACL 比现在更宽松。`,
   'step.wider': '（ACL 更宽松）',
-  missingParents: '以下父节点此后已被删除，其下的节点无法恢复：',
+  final: '此次撤销涉及的数据太大，执行后无法再撤销。',
+  missingParents: '以下父节点已不存在，需先创建，其下的节点才能恢复：',
   'loss.containers': ({ n }) => `${count(n)} 个节点下有临时节点或顺序节点，可能是容器节点。`,
   'loss.kinds':
     '副本是持久节点，变空后 ZooKeeper 不会自动删除。使用 --tap 时，容器节点和 TTL 节点的类型会保持不变。',

@@ -15,13 +15,13 @@ export async function planAcls({ job, tools, draft }: Planning): Promise<void> {
   for await (const chunk of readSubtree(job, tools, top, { data: false, acl: true })) {
     for (const { acl } of chunk) checks.see(acl ?? null);
     for (const { path, stat, hasStat, acl: before = null, fault } of chunk) {
-      if (before !== null && !isMaskedAcl(before) && isSameAcl(before, after)) report.add('same');
+      // The data may change meanwhile: otherwise a subtree in use could never be restricted as a whole.
+      const expects = { czxid: stat.czxid, aversion: stat.aversion };
+      if (before !== null && !isMaskedAcl(before) && isSameAcl(before, after)) draft.addSame(path, expects);
       else if (refusal !== null || !hasStat) draft.leaveOut('failed', path, refusal ?? 'NOAUTH');
       else {
         const warnings = checks.warningsOf({ path, perms: Perms.admin, of: before ?? [], acl: after });
         if (before === null || isWider(after, before)) warnings.unshift('wider');
-        // The data may change meanwhile: otherwise a subtree in use could never be restricted as a whole.
-        const expects = { czxid: stat.czxid, aversion: stat.aversion };
         draft.add({ op: 'change', path, expects, acl: { before, after }, ...warned(warnings) });
         report.add('change');
         report.item('change', path, { detail: 'acl' });

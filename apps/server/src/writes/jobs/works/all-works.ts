@@ -1,4 +1,4 @@
-import { CLEANUP_RATE, type CleanupBody, UNDO_BYTES_MAX, type WritingJob } from '@vivarium/contract';
+import { CLEANUP_RATE, type CleanupBody, type WritingJob } from '@vivarium/contract';
 import { compareTrees } from '../../compare/compare-trees.ts';
 import { carryOut } from '../../plans/carry-out.ts';
 import type { Planner } from '../../plans/plan-draft.ts';
@@ -54,18 +54,13 @@ export function allWorks(tools: Tools): Works {
     restorePlan: preview('restore'),
     acl: write,
     copy: write,
+    delete: write,
     import: write,
     move: write,
     restore: write,
-    async delete(job) {
-      const steps = await planFor(job, tools);
-      // Unreadable znodes cannot come back, but the others can.
-      await carryOut(job, tools, steps, { isUndoable: (steps.plan.counted('bytes') ?? 0) <= UNDO_BYTES_MAX });
-    },
     async cleanup(job) {
       const { perSecond = CLEANUP_RATE } = job.spec.body as CleanupBody;
-      const steps = await planFor(job, tools);
-      await carryOut(job, tools, steps, { perSecond, keepsUndo: steps.plan.counted('undoable') === 1 });
+      await carryOut(job, tools, await planFor(job, tools), { perSecond });
     },
     undo: async (job) => undoAll(job, tools, await planFor(job, tools)),
   };

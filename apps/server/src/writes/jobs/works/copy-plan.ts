@@ -1,4 +1,4 @@
-import { type CopyPlanBody, isMaskedAcl, UNDO_BYTES_MAX } from '@vivarium/contract';
+import { type CopyPlanBody, isMaskedAcl } from '@vivarium/contract';
 import { isWithin, movedPath } from '@vivarium/jute';
 import { hiddenFrom } from '../../../auth/access/masks.ts';
 import { refuse } from '../../../base/faults.ts';
@@ -37,7 +37,6 @@ export async function planCopy(planning: Planning): Promise<void> {
   const containers = new LikelyContainers();
   const except = [systemPathOf(side)];
   const source: Doomed[] = [];
-  let bytes = 0;
   for await (const chunk of readSubtree(job, side, from, { data: true, acl: true, except })) {
     const hidesSource = hiddenFrom(side, job.author);
     if (chunk.some(({ path }) => hidesSource(path))) throw refuse('NO_RIGHT', { about: 'reveal' });
@@ -49,7 +48,6 @@ export async function planCopy(planning: Planning): Promise<void> {
       if (kind !== 'move') continue;
       if (made.kind === 'ephemeral') throw refuse('EPHEMERALS_INSIDE');
       source.push({ path, stat });
-      bytes += stat.dataLength;
     }
     const aliasOf = isForeign ? null : tools.aliasOf;
     await planner.add(chunk.map((node) => copyOf(node, movedPath(node.path, from, target), aliasOf)));
@@ -58,7 +56,6 @@ export async function planCopy(planning: Planning): Promise<void> {
   }
   await planner.finish();
   if (kind !== 'move') return;
-  report.add('undoable', bytes <= UNDO_BYTES_MAX ? 1 : 0);
   if (report.counted('failed') > 0) return;
   for (const { at } of await job.patiently(() => tools.quotas.around(from)))
     if (at !== null && isWithin(at, from)) report.add('quotasLeft');

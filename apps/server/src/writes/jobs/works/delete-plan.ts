@@ -1,5 +1,5 @@
 import { createHash, type Hash } from 'node:crypto';
-import { type DeleteTreeBody, UNDO_BYTES_MAX } from '@vivarium/contract';
+import type { DeleteTreeBody } from '@vivarium/contract';
 import { refuse } from '../../../base/faults.ts';
 import { statViewOf } from '../../../tree/stat-view.ts';
 import { type Doomed, planDeletes } from '../../plans/delete-steps.ts';
@@ -38,7 +38,6 @@ export async function planDelete(planning: Planning): Promise<void> {
     job.advance(chunk.length);
   }
   report.add('owners', owners.size);
-  report.add('undoable', report.counted('bytes') <= UNDO_BYTES_MAX && report.counted('hidden') === 0 ? 1 : 0);
   const lost = (await counters.planned()).filter(isTooFar).length;
   if (lost > 0) report.add('countersLost', lost);
   const watches = await tools.watchesOn(nodes.map(({ path }) => path));

@@ -6,7 +6,7 @@ import { refuse } from '../../../base/faults.ts';
 import type { Replica } from '../../../tree/replica.ts';
 import { type Live, liveReaderOf, readLive, readReplica } from '../../plans/live-node.ts';
 import { Counts, PlanDraft, type Planning } from '../../plans/plan-draft.ts';
-import type { LeftOut, Step } from '../../plans/step.ts';
+import { isCheck, type LeftOut, type Step } from '../../plans/step.ts';
 import { StepChecks } from '../../plans/step-checks.ts';
 import { type TargetOptions, TargetPlanner } from '../../plans/target-planner.ts';
 import { catchUp, upToDate } from '../read-subtree.ts';
@@ -64,6 +64,7 @@ export async function countRestore(restore: Restore): Promise<RestorePlan> {
   const list: RestorePlan['list'] = [];
   const lostPaths: string[] = [];
   const note = (step: Step): void => {
+    if (isCheck(step)) return;
     const { op, path } = step;
     const listed = op === 'none' ? LEFT_OUT[step.what] : op === 'create' || op === 'change' ? op : undefined;
     if (listed !== undefined && list.length < RESTORE_LISTED) list.push({ path, step: listed });

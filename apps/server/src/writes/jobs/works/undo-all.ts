@@ -1,4 +1,4 @@
-import type { UndoBody } from '@vivarium/contract';
+import type { JobKind, UndoBody } from '@vivarium/contract';
 import { carryOut } from '../../plans/carry-out.ts';
 import type { JobSteps } from '../../plans/plan-of-job.ts';
 import type { WriteStep } from '../../plans/step.ts';
@@ -6,17 +6,27 @@ import type { Job } from '../job.ts';
 import type { Tools } from './tools.ts';
 import { parentsIn, stepOf } from './undo-plan.ts';
 
+/** Kinds of jobs that delete nothing. */
+const ADDING: readonly JobKind[] = ['copy', 'import', 'restore'];
+
 /** Carries out an undo, and keeps the steps that were left in its record, so that it can be repeated for them. */
 export async function undoAll(job: Job, tools: Tools, steps: JobSteps): Promise<void> {
   const { id } = job.spec.body as UndoBody;
+  const record = await tools.undo.record(id);
+  if (record.lost > 0) {
+    job.add('undoLost', record.lost);
+    job.endsPartly();
+  }
+  // A lost step may be the one that brings back the source of a move.
+  const sparesDeletes = record.lost > 0 && !ADDING.some((kind) => kind === tools.jobs.spec(id)?.kind);
   const settled = new Set<string>();
-  await carryOut(job, tools, steps, { onSettled: (step) => settled.add(keyOf(step)) });
-  const all = (await tools.undo.read(id)).filter((each) => each.op !== 'setQuota');
+  await carryOut(job, tools, steps, { sparesDeletes, onSettled: (step) => settled.add(keyOf(step)) });
+  const all = record.steps.filter((each) => each.op !== 'setQuota');
   const left = new Set(all.filter((each) => !settled.has(keyOf(stepOf(each, new Set())))));
   // The parent of a znode that is still missing has kept its temporary ACL entry, which the next undo must remove.
   const unfinished = parentsIn([...left]);
   const again = all.filter((each) => left.has(each) || (each.op === 'create' && unfinished.has(each.path)));
-  await (again.length === 0 ? tools.undo.forget(id) : tools.undo.keep(id, again.reverse()));
+  await (again.length + record.lost === 0 ? tools.undo.forget(id) : tools.undo.keep(id, again.reverse()));
 }
 
 function keyOf(step: WriteStep): string {

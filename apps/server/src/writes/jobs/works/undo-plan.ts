@@ -1,11 +1,15 @@
+import { ZooKeeperError } from '@vivarium/client';
 import type { UndoBody, UndoView } from '@vivarium/contract';
 import { parentOrNull } from '@vivarium/jute';
+import { nullIf } from '../../../base/expected-errors.ts';
+import { FaultError } from '../../../base/faults.ts';
 import { inParallel } from '../../../base/in-parallel.ts';
 import type { ZnodeReader } from '../../../tree/znode-reader.ts';
 import type { Inverse, NodeInverse } from '../../guard/inverse.ts';
 import { planCounters } from '../../plans/counter-steps.ts';
 import type { Planning } from '../../plans/plan-draft.ts';
 import type { WriteStep } from '../../plans/step.ts';
+import { type Replaced, UndoSize } from '../../plans/undo-size.ts';
 import { lookUpIn } from '../raise-counters.ts';
 import { counterPlan, SequenceCounters } from '../sequence-counters.ts';
 
@@ -25,7 +29,7 @@ export async function planUndo({ job, tools, draft }: Planning): Promise<void> {
   const lastCreate = all.findLast(({ op }) => op === 'create');
   for (const inverse of all as NodeInverse[]) {
     const step = stepOf(inverse, parents);
-    draft.add(step);
+    draft.add(step, replacedBy(inverse));
     report.add(step.op);
     if (inverse.op === 'create' && inverse.kindKnown === false) report.add('kindUnknown');
     if (inverse === lastCreate) planCounters(draft, shortfalls);
@@ -58,7 +62,14 @@ export function stepOf(inverse: NodeInverse, parents: ReadonlySet<string>): Writ
     case 'setACL': {
       const acl = { before: null, after: inverse.acl };
       const warnings = inverse.isWider === true ? (['wider'] as const) : [];
-      return { op: 'change', path, expects: { czxid, aversion: version }, acl, warnings };
+      return {
+        op: 'change',
+        path,
+        expects: { czxid, aversion: version },
+        acl,
+        warnings,
+        sentAcl: inverse.sentAcl,
+      };
     }
   }
 }
@@ -68,16 +79,28 @@ export function parentsIn(steps: readonly Inverse[]): Set<string> {
   return new Set(steps.flatMap(({ op, path }) => (op === 'create' ? (parentOrNull(path) ?? []) : [])));
 }
 
-/** Whether even a single step must run as a job, because raising a sequence counter can take long. */
+/** Whether even a single step must run as a job: its write may not have been sent, or a counter can take long. */
 export function needsJob(step: Inverse): boolean {
-  return step.op === 'create' && step.counter !== undefined;
+  return 'sentSha256' in step || 'sentAcl' in step || (step.op === 'create' && step.counter !== undefined);
+}
+
+function replacedBy(inverse: NodeInverse): Replaced {
+  return { bytes: 'sentBytes' in inverse ? inverse.sentBytes : 0 };
+}
+
+/** Whether an undo is too large to be undone in turn. */
+function isFinal(steps: readonly Inverse[]): boolean {
+  const size = new UndoSize();
+  const parents = parentsIn(steps);
+  for (const step of steps) if (step.op !== 'setQuota') size.add(stepOf(step, parents), replacedBy(step));
+  return size.excess !== null;
 }
 
 /** Returns what an undo cannot bring back, and how many ACLs it widens. */
 export async function undoLimits(
   steps: readonly Inverse[],
   reader: ZnodeReader,
-): Promise<Pick<UndoView, 'kindUnknown' | 'counters' | 'wider' | 'missingParents'>> {
+): Promise<Pick<UndoView, 'kindUnknown' | 'counters' | 'wider' | 'missingParents' | 'isFinal'>> {
   const shortfalls = await countersOf(steps).planned();
   const kindUnknown = steps.filter((step) => step.op === 'create' && step.kindKnown === false).length;
   const wider = new Set(steps.flatMap((step) => (step.op === 'setACL' && step.isWider ? step.path : [])))
@@ -88,6 +111,7 @@ export async function undoLimits(
     ...(shortfalls.length === 0 ? {} : { counters: counterPlan(shortfalls) }),
     ...(wider === 0 ? {} : { wider }),
     ...(missingParents.length === 0 ? {} : { missingParents }),
+    ...(isFinal(steps) ? { isFinal: true } : {}),
   };
 }
 
@@ -95,8 +119,10 @@ async function missingParentsOf(steps: readonly Inverse[], reader: ZnodeReader):
   const needed = parentsIn(steps);
   for (const { op, path } of steps) if (op === 'create') needed.delete(path);
   // The record can also be shown without a connection, and the undo itself checks again.
-  const stats = await inParallel([...needed], IN_FLIGHT, (path) => reader.stat(path)).catch(() => []);
-  return [...needed].filter((_, at) => stats[at] === null).slice(0, PATHS_LISTED);
+  const stats = await inParallel([...needed], IN_FLIGHT, (path) => reader.stat(path)).catch(
+    nullIf(ZooKeeperError, FaultError),
+  );
+  return [...needed].filter((_, at) => stats?.[at] === null).slice(0, PATHS_LISTED);
 }
 
 function countersOf(steps: readonly Inverse[]): SequenceCounters {

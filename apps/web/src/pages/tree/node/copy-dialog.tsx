@@ -163,12 +163,5 @@ function Findings({ kind, plan }: { readonly kind: 'copy' | 'move'; readonly pla
   const jt = useJobTexts();
   if (isBlocked(kind, plan)) return <p className={nodeCss.warn}>{nt('move.blocked')}</p>;
   if (!hasWrites(plan)) return <p>{jt('preview.nothing')}</p>;
-  return (
-    <>
-      {countOf(plan, 'quotasLeft') > 0 ? <p className={nodeCss.warn}>{nt('move.quota')}</p> : null}
-      {kind === 'move' && countOf(plan, 'undoable') === 0 ? (
-        <p className={nodeCss.warn}>{nt('move.notUndoable')}</p>
-      ) : null}
-    </>
-  );
+  return countOf(plan, 'quotasLeft') > 0 ? <p className={nodeCss.warn}>{nt('move.quota')}</p> : null;
 }

@@ -102,15 +102,13 @@ export function DeleteTree({ path, onClose, onGone }: DeleteTreeProps) {
   );
 }
 
-/** Says what the delete leaves, and whether it can be undone. */
+/** Says what the delete leaves, and that it can be undone. If it cannot, the plan has a warning. */
 function Limits({ plan }: { readonly plan: JobView }) {
   const nt = useNodeTexts();
   return (
     <>
       {countOf(plan, 'hidden') > 0 ? <p className={nodeCss.warn}>{nt('delete.hidden')}</p> : null}
-      <p className={countOf(plan, 'undoable') === 1 ? css.note : nodeCss.warn}>
-        {nt(countOf(plan, 'undoable') === 1 ? 'delete.undoable' : 'delete.notUndoable')}
-      </p>
+      {countOf(plan, 'undoable') === 1 ? <p className={css.note}>{nt('delete.undoable')}</p> : null}
     </>
   );
 }

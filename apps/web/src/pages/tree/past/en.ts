@@ -67,7 +67,7 @@ export const en = {
   'dialog.nothing': 'Nothing to restore: everything is as it was.',
   'dialog.changedSince': ({ version, time }) =>
     `This znode has changed since then: it is at version ${version}, set at ${time}. Restoring overwrites that version.`,
-  'dialog.stay': 'Znodes that were created since then are kept. You can undo the restore.',
+  'dialog.stay': 'Znodes that were created since then are kept.',
   'dialog.anew': 'Deleted znodes come back with version 0.',
   'dialog.now': 'Now',
   'dialog.then': 'At that time',

@@ -67,7 +67,7 @@ export const zh: Record<keyof typeof en, Message> = {
   'dialog.nothing': '无需恢复：一切都与当时相同。',
   'dialog.changedSince': ({ version, time }) =>
     `此 znode 在那之后已更改：现为版本 ${version}，写入于 ${time}。恢复会覆盖该版本。`,
-  'dialog.stay': '此后创建的 znode 会保留。此操作可以撤销。',
+  'dialog.stay': '此后创建的 znode 会保留。',
   'dialog.anew': '已删除的 znode 恢复后版本为 0。',
   'dialog.now': '现在',
   'dialog.then': '当时',
