@@ -7,6 +7,7 @@ export const SLOW_TESTS = {
   fuzz: [
     'packages/engine/test/fuzz/*.test.ts',
     'apps/server/test/backups/year.test.ts',
+    'apps/server/test/writes/plans/failing-disk.test.ts',
     'apps/server/test/writes/plans/second-writer.test.ts',
     'packages/client/test/recipes/chaos.test.ts',
     'packages/engine/test/quorum/return.test.ts',
@@ -67,6 +68,7 @@ export const SLOW_TESTS = {
     'apps/server/test/writes/keeper-counters.test.ts',
     'apps/server/test/writes/keeper.test.ts',
     'apps/server/test/writes/plans/previews.test.ts',
+    'apps/server/test/writes/plans/undo-promise.test.ts',
     'apps/server/test/writes/transfer/formats.test.ts',
     'packages/client/test/recipes/hold.test.ts',
     'packages/host/test/embedded/embedded-ensemble.test.ts',

@@ -13,7 +13,7 @@ import { DEFAULT_DATA_DIR } from '../storage/state/ensemble-state.ts';
 import { openEmbeddedState } from '../storage/state/open-state.ts';
 import { withFlags } from './backup-services.ts';
 import type { DashboardOptions } from './dashboard-options.ts';
-import { openDataFolder } from './data-folder.ts';
+import { explainFullDisk, openDataFolder } from './data-folder.ts';
 import { openConnected, type PageOptions } from './open-connected.ts';
 import { DashboardServer } from './server.ts';
 
@@ -54,7 +54,7 @@ export async function startDashboard(given: DashboardOptions = {}): Promise<Dash
   const declaredBackups = await withFlags(external?.backups, options.backups);
   return CloseStack.open((stack) =>
     start(stack, dataDir, external, { ...options, ...alerts, declaredBackups }),
-  );
+  ).catch(explainFullDisk(dataDir));
 }
 
 async function start(

@@ -130,6 +130,14 @@ export const STAGES = [
     arguments: () => vitest('apps/server/test/writes/plans/second-writer'),
   },
   {
+    name: 'bulk writes on a failing disk',
+    units: 5,
+    seeds: 1,
+    counts: { 'random trees with each storage call failing': 1 },
+    environment: (seed) => ({ VIVARIUM_PLAN_SEED: `${seed}` }),
+    arguments: () => vitest('apps/server/test/writes/plans/failing-disk'),
+  },
+  {
     name: 'a year of backups with faults',
     units: 20,
     seeds: 1,

@@ -1,4 +1,4 @@
-import type { JobItem, JobView, PlanRow } from '@vivarium/contract';
+import { isTooLargeToUndo, type JobItem, type JobView, type PlanRow } from '@vivarium/contract';
 import { count, many } from '../../base/texts.ts';
 
 const ROWS_SHOWN = 50;
@@ -19,6 +19,7 @@ const WARNINGS: Readonly<Record<PlanRow['warnings'][number], string>> = {
   overHardQuota: 'exceeds a hard quota',
   overSoftQuota: 'exceeds a soft quota',
   schemeUnverified: "the servers may not know its ACL's scheme",
+  noUndo: 'cannot be undone',
   ttlUnverified: 'needs extendedTypesEnabled',
 };
 
@@ -52,6 +53,7 @@ export function previewLines(
     ...(more || rows.length > ROWS_SHOWN ? [`  … these are the first ${ROWS_SHOWN} steps`] : []),
     `${of('create')} to create, ${of('change')} to change, ${of('same')} unchanged, ${of('skipped')} ephemeral. Znodes that were created later stay.`,
     ...leftOutLines(preview),
+    ...(isTooLargeToUndo(preview.counts) ? ['Warning: this restore is too large to be undone.'] : []),
     ...Object.entries(WARNINGS)
       .filter(([name]) => counted(preview, name) > 0)
       .map(([name, text]) => `Warning for ${many(counted(preview, name), 'znode')}: ${text}.`),

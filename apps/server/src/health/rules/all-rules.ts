@@ -1,6 +1,7 @@
 import type { Rule } from '../engine/rule.ts';
 import { APPLICATION_RULES } from './applications/list.ts';
 import { CLIENT_RULES } from './clients/list.ts';
+import { dashboardDisk } from './dashboard/dashboard-disk.ts';
 import { LOG_RULES } from './logs/list.ts';
 import { MEMBER_RULES } from './members/list.ts';
 import { heapUse } from './memory/heap-use.ts';
@@ -17,6 +18,7 @@ export const RULES: readonly Rule[] = [
   ...MEMBER_RULES,
   heapUse,
   ...STORAGE_RULES,
+  dashboardDisk,
   ...CLIENT_RULES,
   ...APPLICATION_RULES,
   ...TREE_RULES,

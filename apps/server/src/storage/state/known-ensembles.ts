@@ -1,6 +1,8 @@
 import { mkdir, readdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import Type, { type Static } from 'typebox';
+import { nullIf } from '../../base/expected-errors.ts';
+import { StoredFileError } from '../../base/faults.ts';
 import { JsonFile } from '../files/json-file.ts';
 import {
   EMBEDDED_NAME,
@@ -205,7 +207,7 @@ export class KnownEnsembles {
    */
   async #load(name: string): Promise<void> {
     const file = ensembleFile(ensembleFolder(this.#dataDir, name));
-    const stored = await file.read().catch(() => null);
+    const stored = await file.read().catch(nullIf(StoredFileError));
     this.#files.set(name, file);
     this.#known.set(name, { hosts: [], seenAtMs: 0, trees: [], ...stored, name });
   }

@@ -268,8 +268,6 @@ export const en = {
   'delete.hidden':
     'The dashboard has no permission to read some nodes. Those nodes and their ancestors will not be deleted.',
   'delete.undoable': 'You can undo this.',
-  'delete.notUndoable':
-    'This cannot be undone: the data is too large to back up, or some of it cannot be read. Export the subtree first.',
   'delete.ephemerals': ({ n, owners }) =>
     `Also delete the ${many(n, 'ephemeral node', 'ephemeral nodes')} of ${many(owners, 'live session', 'live sessions')}. These nodes cannot be restored.`,
   'delete.type': ({ name, n }) => `Type ${name} to delete ${many(n, 'znode', 'znodes')}`,
@@ -297,7 +295,6 @@ export const en = {
   'move.note': 'ZooKeeper cannot move or rename, so Vivarium makes a copy and then deletes the original.',
   'move.quota': 'A quota does not move with its znode. Set it again at the new path.',
   'move.blocked': 'The subtree cannot be moved, because some of its znodes cannot be copied.',
-  'move.notUndoable': 'This cannot be undone: the data is too large to back up.',
   'copy.done': ({ path, target }) => `Copied ${path} to ${target}`,
   'move.done': ({ path, target }) => `Moved ${path} to ${target}`,
   'copy.submit': 'Copy',

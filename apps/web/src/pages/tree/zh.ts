@@ -254,7 +254,6 @@ export const zh: Record<keyof typeof en, Message> = {
   'delete.all': ({ n, path }) => `已删除子树 ${path}，共 ${count(n)} 个节点`,
   'delete.hidden': '仪表盘无权读取部分节点，这些节点及其上级节点不会被删除。',
   'delete.undoable': '此操作可以撤销。',
-  'delete.notUndoable': '无法撤销：数据过大无法备份，或部分数据无法读取。请先导出该子树。',
   'delete.ephemerals': ({ n, owners }) =>
     `一并删除 ${count(owners)} 个在线会话的 ${count(n)} 个临时节点。这些节点无法恢复。`,
   'delete.type': ({ name, n }) => `输入 ${name} 以删除 ${count(n)} 个节点`,
@@ -280,7 +279,6 @@ export const zh: Record<keyof typeof en, Message> = {
   'move.note': 'ZooKeeper 不支持移动和重命名，因此 Vivarium 会先复制，再删除原节点。',
   'move.quota': '配额不会随节点移动，请在新路径上重新设置。',
   'move.blocked': '部分节点无法复制，因此不能移动该子树。',
-  'move.notUndoable': '数据过大无法备份，此操作不能撤销。',
   'copy.done': ({ path, target }) => `已将 ${path} 复制到 ${target}`,
   'move.done': ({ path, target }) => `已将 ${path} 移动到 ${target}`,
   'copy.submit': '复制',

@@ -98,7 +98,7 @@ export const zh: Record<keyof typeof en, Message> = {
     '节点被删除后，其顺序计数器随之丢失。若客户端重新创建该节点，其顺序子节点将从 0 开始编号。',
   undo: '撤销',
   'undo.yes': '可在任务页面撤销。恢复的节点会有新的版本号和创建时间。',
-  'undo.no': '无法撤销：节点过多或过大。请先导出。',
+  'undo.no': '无法撤销：节点过多、过大或无法完整读取。请先导出。',
   'application.known': ({ name, path }) => `${name} 的状态保存在 ${path} 下。`,
   'application.maybe': ({ name, path }) =>
     `${name} 的状态直接保存在 ${path} 下，因此那里的其他节点也可能属于它。`,
