@@ -3,6 +3,8 @@ import { reasonData } from './reason.ts';
 import { closed, hex64, isMasked, orNull, wallMs, znodePath } from './scalars.ts';
 
 const name = Type.String({ maxLength: 200 });
+/** The name of a member. Activity joins those of members that fail together, so it can be of any length. */
+const memberNames = Type.String();
 
 /** An important event, which is kept for NOTICES_KEPT_MS. */
 export const noticeFacts = Type.Union([
@@ -30,7 +32,7 @@ export const noticeFacts = Type.Union([
   Type.Object(
     {
       what: Type.Literal('memberDown'),
-      name,
+      name: memberNames,
       /** Why the member is down: as English text in `cause`, and as structured data in `reason`. */
       cause: orNull(Type.String()),
       reason: orNull(reasonData),
@@ -41,7 +43,7 @@ export const noticeFacts = Type.Union([
     },
     closed,
   ),
-  Type.Object({ what: Type.Literal('memberBack'), name, awayMs: Type.Number() }, closed),
+  Type.Object({ what: Type.Literal('memberBack'), name: memberNames, awayMs: Type.Number() }, closed),
   /** An election recipe has a new leader. `how` is the way that the previous leader lost its role; null if unknown. */
   Type.Object(
     {

@@ -1,4 +1,5 @@
-import type { AlertView, NoticeFacts } from '@vivarium/contract';
+import { type AlertView, type NoticeFacts, noticeView } from '@vivarium/contract';
+import Value from 'typebox/value';
 import { expect, it } from 'vitest';
 import { joinOutages } from '../../../src/history/activity/join-outages.ts';
 import type { Dated } from '../../../src/history/activity/list-parts.ts';
@@ -53,4 +54,13 @@ it('shows a resolved problem only once, at the time at which it ended', () => {
     '61000 alert zk-2 until null',
     '89000 alert zk-1 until 89000',
   ]);
+});
+
+it('joins the long names of pods into an entry that the API can send', () => {
+  const pod = (n: number): string =>
+    `orders-zookeeper-${n}.orders-zookeeper-headless.shop.svc.cluster.local:2181`;
+  const joined = joinOutages([0, 1, 2].map((n) => down(1_000, pod(n))));
+  const isValid = ({ told }: Dated): boolean =>
+    told.kind === 'event' && Value.Check(noticeView.properties.facts, told.facts);
+  expect(joined.map(isValid)).toEqual([true]);
 });
