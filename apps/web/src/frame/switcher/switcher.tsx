@@ -1,11 +1,12 @@
 import { useLocation } from '@tanstack/react-router';
+import { hasQuorum } from '@vivarium/timeline';
 import { ChevronDown, Layers } from 'lucide-react';
 import { lazy, useEffect } from 'react';
 import { noteOpened } from '../../shared/ensembles/last-opened.ts';
 import { Tag } from '../../shared/ensembles/tag.tsx';
 import { useTranslate } from '../../shared/i18n/language.ts';
 import { useStore } from '../../shared/store.ts';
-import { live } from '../../shared/stores/live.ts';
+import { type Live, live } from '../../shared/stores/live.ts';
 import { useLabel } from '../../shared/stores/use-label.ts';
 import { Button } from '../../shared/ui/button.tsx';
 import { fetched } from '../../shared/ui/fetched.ts';
@@ -24,6 +25,7 @@ export function Switcher() {
   const label = useLabel();
   const tag = useStore(live, (now) => now.guard?.tag ?? null);
   const link = useStore(live, (now) => now.link.state);
+  const sight = useStore(live, sightOf);
   const { button, popup } = usePopup();
   const address = useLocation({ select: ({ href }) => href });
   useEffect(() => {
@@ -37,7 +39,7 @@ export function Switcher() {
         {isHome ? (
           <Layers size={14} strokeWidth={1.75} aria-hidden="true" />
         ) : (
-          <span className={css.dot} aria-hidden="true" />
+          <span className={css.dot} data-sight={sight} aria-hidden="true" />
         )}
         {isHome || tag === null ? null : <Tag tag={tag} />}
         <span className="cut">
@@ -54,6 +56,14 @@ export function Switcher() {
       )}
     </div>
   );
+}
+
+/** Returns whether the ensemble serves and all polled members answer, or that is not so, or it is not known. */
+function sightOf({ ensemble }: Live): 'whole' | 'impaired' | 'unobserved' {
+  const verdict = ensemble?.standing.verdict ?? { kind: 'unknown' };
+  const isServing = hasQuorum(verdict);
+  if (isServing === null) return 'unobserved';
+  return isServing && !('silent' in verdict && verdict.silent.length > 0) ? 'whole' : 'impaired';
 }
 
 /** Returns the label of the ensemble without its tag, which is shown as a separate badge. */

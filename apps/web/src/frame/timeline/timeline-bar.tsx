@@ -13,7 +13,7 @@ import { here } from '../../shared/wire/address.ts';
 import { FaultClock } from './fault-clock.tsx';
 import css from './timeline-bar.module.css';
 import { TimelineField } from './timeline-field.tsx';
-import { type Fault, TIMELINE_PX, timelineShape } from './timeline-shape.ts';
+import { type Fault, TIMELINE_PX, type TimelineShape, timelineShape } from './timeline-shape.ts';
 
 /** Padding on each side of the clickable area of an outage, px. Outages are often too narrow to tap without it. */
 const FAULT_MORE_PX = 9;
@@ -66,7 +66,7 @@ export function TimelineBar() {
           {zxid ?? '—'}
         </span>
         <span className="label" title={title}>
-          {t('timeline.rate', { n: shape.perSecond })}
+          {t('timeline.rate', { n: buckets.at(-1)?.txns === null ? '—' : shape.perSecond })}
           {poll ? <span className={css.each}>{` · ${t('timeline.each', { ms: span })}`}</span> : null}
         </span>
       </div>
@@ -93,17 +93,6 @@ export function TimelineBar() {
           preserveAspectRatio="none"
           aria-hidden="true"
         >
-          <defs>
-            <pattern
-              id="fault"
-              width="6"
-              height="6"
-              patternUnits="userSpaceOnUse"
-              patternTransform="rotate(30)"
-            >
-              <path d="M1 0v6" className={css.hatch} />
-            </pattern>
-          </defs>
           {shape.epochs.map((epoch) => (
             <g key={`${epoch.epoch}@${epoch.fromPx}`}>
               <rect
@@ -115,16 +104,8 @@ export function TimelineBar() {
               />
             </g>
           ))}
-          {shape.gaps.map((gap) => (
-            <rect
-              key={gap.fromPx}
-              x={gap.fromPx}
-              y={16}
-              width={gap.toPx - gap.fromPx}
-              height={TIMELINE_PX - 16}
-              fill="url(#fault)"
-            />
-          ))}
+          <Hatching id="unobserved" spans={shape.gaps} />
+          <Hatching id="fault" spans={shape.outages} />
           {(isKeeper ? [] : shape.labels).map((label) => (
             <text key={label.x} x={label.x} y={11} className={css.epoch}>
               {t('timeline.epoch', { epoch: label.epoch })}
@@ -144,5 +125,32 @@ export function TimelineBar() {
         </span>
       </div>
     </section>
+  );
+}
+
+/** Hatches spans of the timeline: grey where nothing was observed, and red on top of that for a known outage. */
+function Hatching({
+  id,
+  spans,
+}: {
+  readonly id: 'unobserved' | 'fault';
+  readonly spans: TimelineShape['gaps'];
+}) {
+  return (
+    <>
+      <pattern id={id} width="6" height="6" patternUnits="userSpaceOnUse" patternTransform="rotate(30)">
+        <path d="M1 0v6" className={css.hatch} data-kind={id} />
+      </pattern>
+      {spans.map(({ fromPx, toPx }) => (
+        <rect
+          key={fromPx}
+          x={fromPx}
+          y={16}
+          width={toPx - fromPx}
+          height={TIMELINE_PX - 16}
+          fill={`url(#${id})`}
+        />
+      ))}
+    </>
   );
 }

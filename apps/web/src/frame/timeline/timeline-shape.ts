@@ -34,6 +34,8 @@ export interface TimelineShape {
   readonly labels: readonly EpochLabel[];
   /** Periods in which no member answered or writes were unavailable. */
   readonly gaps: readonly { readonly fromPx: number; readonly toPx: number }[];
+  /** Those parts of `gaps` in which writes are known to have been unavailable. */
+  readonly outages: TimelineShape['gaps'];
   /** Horizontal range of each recorded failover on the timeline. The page draws a link to the failover there. */
   readonly faultLines: readonly { readonly id: number; readonly fromPx: number; readonly toPx: number }[];
   readonly peak: number;
@@ -77,10 +79,11 @@ export function timelineShape(
     else even += bar;
   }
   const faultLines: { id: number; fromPx: number; toPx: number }[] = [];
+  const outages: Gap[] = [];
   for (const fault of faults) {
     const laid = layFault(buckets, fault);
     if (laid === null) continue;
-    gaps.push(laid);
+    outages.push(laid);
     if (fault.id != null) faultLines.push({ id: fault.id, ...laid });
   }
   const widthPx = buckets.length * BAR_PX;
@@ -91,7 +94,8 @@ export function timelineShape(
     even,
     epochs,
     labels,
-    gaps: merged(gaps),
+    gaps: merged([...gaps, ...outages]),
+    outages: merged(outages),
     faultLines,
     peak,
     perSecond: rateOf(buckets),

@@ -136,7 +136,11 @@ function MemberCard({ ensemble, member, isOpen, panel, onPanel, onToggle }: Memb
       <p className={`label ${css.foot}`}>
         <StopNote ensemble={ensemble} member={member} />
 
-        {member.address === shorten(member.name) ? <span /> : <span className="mono">{member.address}</span>}
+        {member.address === shorten(member.name) ? (
+          <span />
+        ) : (
+          <span className={member.embedded ? 'mono' : `mono ${css.address}`}>{member.address}</span>
+        )}
         <Vote member={member} />
         {keeper === null ? null : <span data-testid="keeper">{keeper}</span>}
         {member.cause === null ? null : (

@@ -78,7 +78,14 @@ export function diagramShape(
 ): DiagramShape {
   const names = diagramNames(view.lanes.map(({ name }) => name));
   const namePx = Math.max(NAME_PX, ...names.map(({ length }) => Math.ceil((length + 1) * CHAR_PX)));
-  const scale = foldScale(newsTimes(view.marks), [from, to], [namePx + 6, Math.max(namePx + 60, width - 36)]);
+  const phaseTimes = view.lanes
+    .flatMap(({ bands }) => bands.map(({ fromTMs }) => fromTMs))
+    .filter((tMs) => tMs >= from && tMs <= to);
+  const scale = foldScale(
+    [...newsTimes(view.marks), ...phaseTimes].sort((a, b) => a - b),
+    [from, to],
+    [namePx + 6, Math.max(namePx + 60, width - 36)],
+  );
   const clamp = scale;
   const y = new Map(view.lanes.map((lane, index) => [lane.member, TOP_PX + index * LANE_PX + BAND_PX]));
   const bottom = TOP_PX + view.lanes.length * LANE_PX;

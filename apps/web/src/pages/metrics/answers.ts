@@ -24,6 +24,8 @@ const EXCEEDED = ['oversized-request', 'oversized-transaction'];
 
 export interface Checks extends Pick<HealthView, 'passed' | 'unchecked'> {
   readonly findings: readonly Finding[];
+  /** Set while it is not known whether the ensemble serves. */
+  readonly isUnobserved?: boolean;
 }
 
 /** The answer of the checks to one question. It is `fine` only if all of its checks have passed. */
@@ -32,6 +34,8 @@ export interface Answer extends Checks {
 }
 
 export function answerOf(question: Question, checks: Checks): Answer {
+  if (question === 'pace' && checks.isUnobserved)
+    return { is: 'unknown', findings: [], passed: [], unchecked: [] };
   const isOwn = ({ rule }: Pick<Finding, 'rule'>): boolean => RULES[question].includes(rule);
   // A finding with a date is about a limit, whichever rule made it. The date of a client is its session's expiry.
   const isLimit = ({ rule, dueMs, subject }: Finding): boolean =>

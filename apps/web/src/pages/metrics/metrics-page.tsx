@@ -91,7 +91,11 @@ function Charts({ page, search, go, tools }: ChartsProps) {
   const t = useTranslate();
   const failovers = useStore(live, (now) => now.ensemble?.failovers);
   const present = usePresentChecks();
-  const checks = search.from === undefined ? present : null;
+  const isUnobserved = useStore(
+    live,
+    ({ ensemble }) => ensemble !== null && 'isUncertain' in ensemble.standing.verdict,
+  );
+  const checks = search.from === undefined && present !== null ? { ...present, isUnobserved } : null;
   const local = useShortText();
   const growth = useGrowth();
   const { fromMs, stepMs, count, sinceMs } = page;

@@ -1,4 +1,5 @@
 import type { FailoverMark, FailoverView } from '@vivarium/contract';
+import type { ReasonCode } from '@vivarium/timeline';
 
 const KEY_KINDS: readonly FailoverMark['kind'][] = [
   'looking',
@@ -15,6 +16,8 @@ const KEY_KINDS: readonly FailoverMark['kind'][] = [
   'sessionExpired',
 ];
 
+const FAILED_POLLS: readonly ReasonCode[] = ['notServing', 'nothingListens'];
+
 /** Returns the important events, oldest first. A received vote counts only if it changed the receiver's own vote. */
 export function keyMarks(view: FailoverView): FailoverMark[] {
   return inOrder(view.marks).filter(
@@ -24,8 +27,8 @@ export function keyMarks(view: FailoverView): FailoverMark[] {
 }
 
 /** Polls see no votes, so the end of a member's role is their only sign that it has joined the election. */
-function isPolledEnd({ kind, means }: FailoverMark): boolean {
-  return kind === 'roleEnded' && means === 'status-poll';
+export function isPolledEnd(mark: FailoverMark): boolean {
+  return mark.kind === 'roleEnded' && FAILED_POLLS.includes(mark.reason.code);
 }
 
 export function inOrder(marks: readonly FailoverMark[]): FailoverMark[] {

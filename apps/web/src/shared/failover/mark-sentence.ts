@@ -3,6 +3,7 @@ import { formatTook } from '../i18n/format.ts';
 import type { Explain, Key, Translate } from '../i18n/language.ts';
 import { shortNames } from '../short-names.ts';
 import type { GlyphKind } from '../ui/glyph.tsx';
+import { isPolledEnd } from './key-marks.ts';
 
 export type NameOf = (id: number) => string;
 
@@ -74,7 +75,7 @@ export function markSentence(mark: FailoverMark, name: NameOf, t: Translate, exp
     case 'serving':
       return t('mark.serving', { member, mode: mark.mode });
     case 'roleEnded':
-      return mark.means === 'status-poll'
+      return isPolledEnd(mark)
         ? t(mark.reason.code === 'notServing' ? 'mark.notServing' : 'mark.silent', { member })
         : t('mark.roleEnded', { member, cause: explain(mark) });
     case 'thread':
@@ -141,9 +142,4 @@ export function markGlyph(mark: FailoverMark, view: FailoverView): GlyphKind {
     default:
       return 'unreachable';
   }
-}
-
-/** Rounds to whole milliseconds and adds thousands separators, as in `1,412`. */
-export function formatMs(ms: number): string {
-  return Math.round(ms).toLocaleString('en');
 }

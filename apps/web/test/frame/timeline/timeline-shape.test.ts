@@ -20,6 +20,7 @@ describe('transaction timeline', () => {
     ]);
     expect(shape.epochs.map((epoch) => epoch.epoch)).toEqual([1, 2]);
     expect(shape.gaps).toEqual([{ fromPx: 3, toPx: 9 }]);
+    expect(shape.outages).toEqual([]);
   });
 
   it('draws an outage over the bars of its time, also if it still lasts', () => {

@@ -112,7 +112,10 @@ export const en = {
           : `The step "${v.step}" fails at ${v.server}: ${v.kind}${v.about === null ? '' : ` (${v.about})`}.`,
       source: 'Vivarium’s own connection',
       consequence: 'The tree cannot be read or checked. Other clients may be refused too.',
-      fix: 'Check the address, the TLS settings and the login of this connection, and maxClientCnxns for this host.',
+      fix:
+        v?.step === 'resolve'
+          ? CHECK_DNS
+          : 'Check the address, the TLS settings and the login of this connection, and maxClientCnxns for this host.',
     }),
   },
   leaderChanges: {

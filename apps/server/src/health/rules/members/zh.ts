@@ -104,7 +104,10 @@ export const zh: typeof en = {
           : `在 ${v.server} 上，“${v.step}”这一步失败：${v.kind}${v.about === null ? '' : `（${v.about}）`}。`,
       source: 'Vivarium 自己的连接',
       consequence: '无法读取或检查节点树。其他客户端也可能被拒绝。',
-      fix: '请检查此连接的地址、TLS 设置和登录信息，以及本机是否达到 maxClientCnxns。',
+      fix:
+        v?.step === 'resolve'
+          ? CHECK_DNS
+          : '请检查此连接的地址、TLS 设置和登录信息，以及本机是否达到 maxClientCnxns。',
     }),
   },
   leaderChanges: {

@@ -36,7 +36,7 @@ export function OutagePane({ ensemble }: { readonly ensemble: EnsembleView }) {
           <strong>
             {advice ? shorten(advice.title) : at(verdict.isUncertain ? 'outage.uncertain' : 'outage.none')}
           </strong>
-          {advice === null ? null : <p>{advice.text}</p>}
+          {advice === null ? null : <p>{advice.text}</p>}{' '}
           <Link to="/c/$conn/ensemble" params={conn}>
             {at('outage.next')}
           </Link>

@@ -13,7 +13,7 @@ export const en = {
   elected: ({ name }) => `${name} became leader`,
   'elected.unseen': 'A leader that is not observed was elected',
   'elected.epoch': ({ epoch }) => `epoch ${epoch}`,
-  'elected.gap': ({ took }) => `no writes for ${took}`,
+  'elected.gap': ({ took }) => `no writes for about ${took}`,
   quorumLost: 'Quorum lost',
   treeLost: 'The tree was lost or replaced',
   memberDown: ({ name }) => `${name} stopped answering`,

@@ -13,7 +13,7 @@ export const zh: Record<keyof typeof en, Message> = {
   elected: ({ name }) => `${name} 成为 leader`,
   'elected.unseen': '选出了新的 leader（未观测到是哪个成员）',
   'elected.epoch': ({ epoch }) => `epoch ${epoch}`,
-  'elected.gap': ({ took }) => `写入中断 ${took}`,
+  'elected.gap': ({ took }) => `写入中断约 ${took}`,
   quorumLost: '失去多数派',
   treeLost: '节点树已丢失或被替换',
   memberDown: ({ name }) => `${name} 停止应答`,
