@@ -12,7 +12,9 @@ import { useLocalText } from '../../shared/health/finding-parts.tsx';
 import { formatTime } from '../../shared/i18n/format.ts';
 import { type Translate, useLanguage, useTranslate } from '../../shared/i18n/language.ts';
 import { visible } from '../../shared/path.ts';
+import { useStore } from '../../shared/store.ts';
 import { can } from '../../shared/stores/capabilities.ts';
+import { live } from '../../shared/stores/live.ts';
 import { useMotion } from '../../shared/stores/motion.ts';
 import { Button, Choice } from '../../shared/ui/button.tsx';
 import { isTyping } from '../../shared/ui/is-typing.ts';
@@ -56,6 +58,12 @@ export function ApplicationsPane({ ensemble, outline, troubles, search, onGo }: 
   const isNarrow = useIsPhone();
   const isList = search.as === 'list';
   const state = treeStateOf(ensemble);
+  // The server draws the outline from what it has cached, also while it cannot read.
+  const seenUntilMs = useStore(
+    live,
+    ({ ensemble }) =>
+      ensemble?.standing.unobserved?.find(({ untilMs }) => untilMs === null)?.sinceMs ?? Infinity,
+  );
   const isFrozen = state === 'frozen' || state === 'stale';
   const says = (application: OutlineApplication) => {
     const isSimulated = demo?.actors.some(
@@ -98,7 +106,9 @@ export function ApplicationsPane({ ensemble, outline, troubles, search, onGo }: 
       {/* biome-ignore lint/a11y/noStaticElementInteractions: L is a shortcut for the choice above. */}
       <div className={css.body} onKeyDown={onKey} data-plants>
         {state !== 'live' && outline !== null ? (
-          <p className={css.old}>{ct(state, { time: formatTime(outline.readAtMs, language) })}</p>
+          <p className={css.old}>
+            {ct(state, { time: formatTime(Math.min(outline.readAtMs, seenUntilMs), language) })}
+          </p>
         ) : null}
         {outline === null ? (
           <p className={css.wait}>{ct(isUnreadable(ensemble) ? 'unreadable' : 'reading')}</p>
