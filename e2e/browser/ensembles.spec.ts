@@ -1,10 +1,15 @@
+import { readFile } from 'node:fs/promises';
 import { mayRepeat } from './may-repeat.ts';
 import { expectClean } from './page-checks.ts';
 import { expect, row, runCommand, test } from './vivarium.ts';
 
 mayRepeat('waits for a second ensemble to connect');
 
-test('an ensemble can be added, found, switched to and removed', async ({ page, vivarium, other }) => {
+test('an ensemble can be added, found, switched to, changed and removed', async ({
+  page,
+  vivarium,
+  other,
+}) => {
   await other.create('/payments');
   await vivarium.open(page);
   await expect(page).toHaveURL(/\/c\/local$/);
@@ -14,7 +19,7 @@ test('an ensemble can be added, found, switched to and removed', async ({ page, 
   const servers = page.getByLabel('Connection string, or the text of a configuration file');
   await servers.fill(new URL(vivarium.origin).host);
   await page.getByRole('button', { name: 'Test and add' }).click();
-  await expect(page.getByText('Nothing was added')).toBeVisible();
+  await expect(page.getByText('Nothing was saved')).toBeVisible();
   await expect(page.getByTestId('reach-host').locator('[data-ok="false"]')).toHaveCount(1);
   await servers.fill(`zookeeper.connect=${vivarium.members.join(',')}\nzookeeper.session.timeout.ms=6000`);
   await expect(page.getByTestId('understood')).toContainText(
@@ -22,13 +27,17 @@ test('an ensemble can be added, found, switched to and removed', async ({ page, 
   );
   await page.getByLabel('Display name (optional)').fill('Payments');
   await page.getByRole('button', { name: 'STAGING' }).click();
+  await page.getByText('Tap, probe, logs and AdminServer').click();
+  await page.getByLabel('AdminServer port').fill('0');
   await expectClean(page);
   await page.getByRole('button', { name: 'Test and add' }).click();
 
-  await expect(page).toHaveURL(`${vivarium.origin}/`);
+  await expect(page).toHaveURL(/\/c\/zk_\w+$/);
+  const payments = page.url();
+  await page.goto(vivarium.origin);
   const rows = page.getByTestId(/^ensemble-/);
   await expect(rows).toHaveCount(2);
-  await expect(page.getByTestId('ensemble-payments')).toContainText('voters in sync');
+  await expect(rows.filter({ hasText: 'Payments' })).toContainText('voters in sync');
   await expectClean(page);
   await page.keyboard.press('/');
   await page.keyboard.type('payments');
@@ -36,9 +45,9 @@ test('an ensemble can be added, found, switched to and removed', async ({ page, 
   await expect(page).toHaveURL(/\?q=payments$/);
   await page.keyboard.press('ArrowDown');
   await page.keyboard.press('Enter');
-  await expect(page).toHaveURL(/\/c\/payments$/);
+  await expect(page).toHaveURL(payments);
 
-  await page.goto(`${vivarium.origin}/c/payments/tree?path=/payments`);
+  await page.goto(`${payments}/tree?path=/payments`);
   await page.getByRole('button', { name: /Payments$/ }).click();
   await page.getByRole('dialog').getByRole('combobox').fill('local');
   await expect(page.getByRole('dialog').getByRole('option', { selected: true })).toContainText(/^local/);
@@ -51,7 +60,7 @@ test('an ensemble can be added, found, switched to and removed', async ({ page, 
   await page.getByRole('option', { name: /^local/ }).click();
   await expect(page).toHaveURL(/\/c\/local\/tree\?path=\/payments$/);
   await expect(row(page, '/payments')).toBeVisible();
-  await page.goto(`${vivarium.origin}/c/payments/compare?path=/copy&other=/payments&ensemble=local`);
+  await page.goto(`${payments}/compare?path=/copy&other=/payments&ensemble=local`);
   await page.getByLabel('Select /copy').check();
   await page.getByRole('button', { name: 'Apply 1 here…' }).click();
   await expect(page.getByRole('dialog')).toContainText(
@@ -61,7 +70,22 @@ test('an ensemble can be added, found, switched to and removed', async ({ page, 
   await expect(row(page, '/payments')).toBeVisible();
   await other.delete('/payments');
   await runCommand(page, 'Go to Payments');
-  await expect(page).toHaveURL(/\/c\/payments\/tree$/);
+  await expect(page).toHaveURL(`${payments}/tree`);
+
+  await runCommand(page, 'Edit connection');
+  await page.getByLabel('Display name (optional)').fill('Payments 线上');
+  await page.getByRole('button', { name: 'Save' }).click();
+  await expect(page).toHaveURL(payments);
+  await expect(page.getByRole('button', { name: /Payments 线上$/ })).toBeVisible();
+  await runCommand(page, 'Connect your ensemble');
+  const downloading = page.waitForEvent('download');
+  await page.getByRole('button', { name: 'Export' }).click();
+  expect(await readFile(await (await downloading).path(), 'utf8')).toContain('title: Payments 线上');
+  await page.getByRole('button', { name: 'Disconnect' }).click();
+  await expect(page.getByTestId('saved-connection')).toContainText('Disconnected.');
+  await page.goto(`${payments}/tree`);
+  await page.getByRole('button', { name: 'Connect', exact: true }).click();
+  await expect(row(page, '/zookeeper')).toBeVisible();
 
   await page.goto(`${vivarium.origin}/add`);
   await page.getByRole('button', { name: 'Remove Payments' }).click();

@@ -8,7 +8,7 @@ import { UsageError } from './usage-error.ts';
 /** Flags of `up` that are about its page or its own members. Every other one describes the connection. */
 const ONLY_FOR_UP: readonly string[] = [
   ...['port', 'open', 'data', 'host', 'published-on-loopback', 'safe-mode', 'protect', 'demo', 'no-demo'],
-  ...['members', 'observers', 'client-port', 'quorum-port', 'set', 'keep-snapshots'],
+  ...['members', 'observers', 'client-port', 'quorum-port', 'set', 'keep-snapshots', 'saved'],
   ...Object.keys(BACKUP_OPTIONS),
 ];
 

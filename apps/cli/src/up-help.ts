@@ -1,14 +1,16 @@
 /** Printed by `vivarium up --help`. Kept out of `up.ts`, so that printing it does not load the web server. */
 export const UP_HELP = `Usage: vivarium up [options]
 
-Starts an ensemble and its page on this machine, until Ctrl C. With --connect, starts only the page.
+Starts an ensemble and its page on this machine, until Ctrl C. With --saved or --connect, starts only
+the page.
 
 The page
   --port 8080                  port of the page; without it, 8080 or the next free one
   --open                       opens the page in your browser
   --data DIR                   data folder; without it, .vivarium in the working folder
   --safe-mode open|review|locked
-                               what the page needs before it writes; with --connect the default is review
+                               the least that the page needs before it writes to any ensemble; for existing
+                               servers the default is review
   --protect /a,/b              paths whose writes must be confirmed, in addition to /zookeeper
   --alerts FILE                sends alerts as configured in the "alerts:" section of a YAML file
 
@@ -39,6 +41,7 @@ An ensemble on this machine
                                deleted every hour
 
 Existing servers
+  --saved                      opens only the connections that you made on the page
   --connect HOST:PORT,…/CHROOT
   --connect-config FILE        the same, with TLS and logins from a YAML file (docs/connecting.md)
                                or from a zoo.cfg, server.properties, hbase-site.xml, ClickHouse's XML or solr.in.sh

@@ -23,7 +23,16 @@ export async function upCommand(args: readonly string[]): Promise<number> {
 export function parseUpArguments(args: readonly string[]): DashboardOptions {
   const options = parsed(args);
   const { data, connect, members, observers } = options;
-  const page = pageOptionsOf(options);
+  const page = {
+    ...pageOptionsOf(options),
+    ...(data === undefined ? {} : { dataDir: data }),
+    ...guardOf(options),
+    ...(options.alerts === undefined ? {} : { alertsFile: options.alerts }),
+  };
+  if (options.saved === true) {
+    checkSaved(options);
+    return { ...page, isSavedOnly: true };
+  }
   const connectConfig = options['connect-config'];
   checkConnect(connect, connectConfig, options.ensemble);
   const isElsewhere = connect !== undefined || connectConfig !== undefined;
@@ -31,7 +40,9 @@ export function parseUpArguments(args: readonly string[]): DashboardOptions {
     throw new UsageError('--connect cannot be combined with --members or --observers');
   const { probe = false, tap = false } = options;
   if (!isElsewhere && (probe || tap))
-    throw new UsageError('--probe and --tap need --connect; the embedded ensemble is always observed');
+    throw new UsageError(
+      '--probe and --tap need --connect; the embedded ensemble is always observed, and a saved connection has switches in Settings',
+    );
   const adminPort = options['admin-port'];
   if (adminPort !== undefined) checkPort('--admin-port', adminPort, 0);
   const clientPort = options['client-port'];
@@ -58,7 +69,6 @@ export function parseUpArguments(args: readonly string[]): DashboardOptions {
     throw new UsageError('--name needs --connect; the embedded ensemble is always called "local"');
   return {
     ...page,
-    ...(data === undefined ? {} : { dataDir: data }),
     ...(connect === undefined ? {} : { connect }),
     ...(connectConfig === undefined
       ? {}
@@ -74,13 +84,29 @@ export function parseUpArguments(args: readonly string[]): DashboardOptions {
     ...(quorumPort === undefined ? {} : { quorumPort: Number(quorumPort) }),
     ...(zookeeperAudit === undefined ? {} : { zookeeperAudit }),
     ...(serverLog === undefined ? {} : { serverLog }),
-    ...guardOf(options),
     ...backupsOf(options, 'backup-'),
     ...sizeOf(members, observers),
     ...snapshotsOf(options, isElsewhere),
     ...settingsOf(options, isElsewhere),
-    ...(options.alerts === undefined ? {} : { alertsFile: options.alerts }),
   };
+}
+
+/** @throws UsageError for a flag that describes one ensemble */
+function checkSaved(options: Parsed): void {
+  const allowed = [
+    ...Object.keys(PAGE_OPTIONS),
+    'saved',
+    'data',
+    'safe-mode',
+    'protect',
+    'alerts',
+    'no-demo',
+  ];
+  const other = Object.keys(options).find((flag) => !allowed.includes(flag));
+  if (other !== undefined)
+    throw new UsageError(
+      `--saved cannot be combined with --${other}: it opens only the connections of the page, with their own settings`,
+    );
 }
 
 /** @throws UsageError, or ConfigError if the keytab cannot be read */
@@ -225,6 +251,7 @@ export const OPTIONS = {
   demo: { type: 'string' },
   'no-demo': { type: 'boolean' },
   data: { type: 'string' },
+  saved: { type: 'boolean' },
   connect: { type: 'string' },
   'connect-config': { type: 'string' },
   'client-config': { type: 'string', multiple: true },

@@ -63,6 +63,13 @@ export function proxyOfFlag(
   return { proxy: proxyOptions({ ...address, password }, '--proxy', env) };
 }
 
+/** Parses the address of a proxy that was typed into a form. @throws ConfigError */
+export function proxyAddress(written: string): ProxyAddress {
+  const address = addressIn(written, 'type it into its own field');
+  if (typeof address === 'string') throw new ConfigError(`proxy: ${address}`);
+  return address;
+}
+
 /** Reads the password once now, so that a mistake shows at startup. @throws ConfigError */
 export function proxyOptions(
   { password: source, ...address }: DeclaredProxy,

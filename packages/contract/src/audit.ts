@@ -16,7 +16,7 @@ export type ControlOp =
   | 'forget'
   | `backup ${'start' | 'pin' | 'unpin' | 'accept' | 'delete' | 'download'}`
   | `demo ${'on' | 'off' | 'pause' | 'resume' | 'remove'}`
-  | `ensemble ${'add' | 'remove'}`;
+  | `ensemble ${'add' | 'edit' | 'remove'}`;
 
 /** Operations of audit records of the kind `guard`. */
 export type GuardOp =

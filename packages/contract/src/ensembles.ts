@@ -1,6 +1,6 @@
 import Type, { type Static } from 'typebox';
 import { alertView } from './alerts.ts';
-import { reachResult } from './connection.ts';
+import { connectionProblem, reachResult } from './connection.ts';
 import { embeddedSize, modeView, verdictView } from './ensemble.ts';
 import { finding, healthVerdict } from './health.ts';
 import { localText } from './local-text.ts';
@@ -106,6 +106,34 @@ export const ensembleHours = Type.Object(
 );
 export type EnsembleHours = Static<typeof ensembleHours>;
 
+const line = Type.String({ minLength: 1, maxLength: 1_000 });
+const lines = Type.Array(line, { maxItems: 64 });
+
+/** Settings of a connection that hold no secret. Each means the same as the flag of that name. */
+export const connectionOptions = Type.Object(
+  {
+    probe: Type.Optional(Type.Boolean()),
+    tap: Type.Optional(Type.Boolean()),
+    adminPort: Type.Optional(Type.Integer({ minimum: 0, maximum: 65_535 })),
+    proxy: Type.Optional(line),
+    kerberos: Type.Optional(
+      Type.Object(
+        {
+          principal: Type.Optional(line),
+          keytab: Type.Optional(line),
+          ticketCache: Type.Optional(line),
+          servicePrincipal: Type.Optional(line),
+        },
+        closed,
+      ),
+    ),
+    serverLog: Type.Optional(lines),
+    zookeeperAudit: Type.Optional(lines),
+  },
+  closed,
+);
+export type ConnectionOptions = Static<typeof connectionOptions>;
+
 /** Request to add an ensemble from the web UI of `vivarium up`. */
 export const addEnsembleBody = Type.Object(
   {
@@ -128,14 +156,20 @@ export const addEnsembleBody = Type.Object(
     ),
     /**
      * TLS settings; null for plain TCP. `ca` holds the CA certificates, `own` the client certificate and its key. Both
-     * are PEM text and may be empty.
+     * are PEM text and may be empty. `serverName` is the name in the servers' certificates.
      */
     tls: orNull(
       Type.Object(
-        { ca: Type.String({ maxLength: 32_768 }), own: Type.String({ maxLength: 32_768 }) },
+        {
+          ca: Type.String({ maxLength: 32_768 }),
+          own: Type.String({ maxLength: 32_768 }),
+          serverName: Type.Optional(line),
+        },
         closed,
       ),
     ),
+    options: Type.Optional(connectionOptions),
+    proxyPassword: Type.Optional(line),
   },
   closed,
 );
@@ -179,11 +213,87 @@ export const readConnectionResult = Type.Object(
 );
 export type ReadConnectionResult = Static<typeof readConnectionResult>;
 
-/** Results of the connection test for each server. If no server passed, nothing was added and `name` is null. */
+/** Results of the connection test for each server. If nothing was saved, `name` is null. */
 export const addEnsembleResult = Type.Object(
-  { name: orNull(Type.String()), hosts: reachResult.properties.hosts },
+  {
+    name: orNull(Type.String()),
+    hosts: reachResult.properties.hosts,
+    /** Why the servers were not tested. */
+    refusal: Type.Optional(
+      Type.Union([
+        /** These servers belong to another ensemble than the first that answers. */
+        Type.Object({ kind: Type.Literal('foreign'), addresses: Type.Array(Type.String()) }, closed),
+        /** These addresses would get a saved login for the first time. Repeat the edit with them in `trusted`. */
+        Type.Object({ kind: Type.Literal('untrusted'), addresses: Type.Array(Type.String()) }, closed),
+        /** A setting is unusable. The text is English. */
+        Type.Object({ kind: Type.Literal('mistake'), text: Type.String() }, closed),
+      ]),
+    ),
+  },
   closed,
 );
 export type AddEnsembleResult = Static<typeof addEnsembleResult>;
 
 export const removeEnsembleBody = Type.Object({ name: Type.String({ maxLength: 63 }) }, closed);
+
+const secretKind = Type.Union([
+  Type.Literal('digest'),
+  Type.Literal('sasl'),
+  Type.Literal('certificate'),
+  Type.Literal('proxy'),
+]);
+export type SecretKind = Static<typeof secretKind>;
+
+/** Request to replace the settings of a saved connection. It gets a new name if it then leads to another ensemble. */
+export const editEnsembleBody = Type.Object(
+  {
+    ...removeEnsembleBody.properties,
+    ...addEnsembleBody.properties,
+    /** Saved secrets that stay, unless the request replaces them. */
+    keep: Type.Array(secretKind, { maxItems: 4 }),
+    /** New addresses that may get the saved secrets. */
+    trusted: Type.Optional(lines),
+  },
+  closed,
+);
+export type EditEnsembleBody = Static<typeof editEnsembleBody>;
+
+export const switchEnsembleBody = Type.Object(
+  {
+    ...removeEnsembleBody.properties,
+    part: Type.Union([Type.Literal('connection'), Type.Literal('probe'), Type.Literal('tap')]),
+    isOn: Type.Boolean(),
+  },
+  closed,
+);
+export type SwitchEnsembleBody = Static<typeof switchEnsembleBody>;
+
+/** A connection that was made on the page, without its secrets. */
+export const savedConnection = Type.Object(
+  {
+    name: Type.String(),
+    /** Its name before it led to another ensemble. */
+    formerName: orNull(Type.String()),
+    title: Type.String(),
+    tag: orNull(Type.String()),
+    connect: Type.String(),
+    tls: orNull(Type.Object({ ca: Type.String(), serverName: Type.String() }, closed)),
+    options: connectionOptions,
+    /** Which secrets are saved. `user` is empty for those that are no login. */
+    secrets: Type.Array(Type.Object({ kind: secretKind, user: Type.String() }, closed)),
+    status: Type.Union([
+      Type.Object({ kind: Type.Literal('connected') }, closed),
+      Type.Object({ kind: Type.Literal('connecting') }, closed),
+      Type.Object({ kind: Type.Literal('disconnected') }, closed),
+      /** The command line opened this ensemble, with its own settings. */
+      Type.Object({ kind: Type.Literal('replaced') }, closed),
+      Type.Object({ kind: Type.Literal('problem'), problem: connectionProblem }, closed),
+      /** Its dashboard cannot start. The text is English. */
+      Type.Object({ kind: Type.Literal('failed'), fault: Type.String() }, closed),
+    ]),
+    /** The connection as a vivarium.yaml. */
+    yaml: Type.String(),
+  },
+  closed,
+);
+export type SavedConnection = Static<typeof savedConnection>;

@@ -102,6 +102,7 @@ export type * from './ensembles.ts';
 export {
   addEnsembleBody,
   addEnsembleResult,
+  connectionOptions,
   ensembleCard,
   ensembleHours,
   ensembleList,

@@ -83,20 +83,28 @@ export async function checkedAddress(
   ownPorts: readonly number[],
   resolve: Resolve = resolveName,
 ): Promise<CheckedAddress | null> {
-  return (await checkedAddresses(host, [port], ownPorts, resolve))[0] ?? null;
+  const found = await checkedResolver([{ host, port }], ownPorts, resolve)(host).catch(() => []);
+  return found[0] ?? null;
 }
 
-/** Like `checkedAddress`, but returns all addresses of the name, or none, for connections to any of `ports`. */
-export async function checkedAddresses(
-  host: string,
-  ports: readonly number[],
+/**
+ * Returns a resolver for connections to `servers` and to the hosts that they name. It passes on the errors of DNS, and
+ * rejects with ENOTFOUND if the dashboard may not connect to one of a host's addresses.
+ */
+export function checkedResolver(
+  servers: readonly { readonly host: string; readonly port: number }[],
   ownPorts: readonly number[],
   resolve: Resolve = resolveName,
-): Promise<CheckedAddress[]> {
-  // Resolvers accept `0x7f.1` and `2130706433` as addresses, which `isIP` does not know. Refuse such notations.
-  if (isNumeric(host) && isIP(host) === 0) return [];
-  const found = await resolve(host).catch(() => []);
-  const isOwnPort = ports.some((port) => ownPorts.includes(port));
-  const areFit = found.every(({ address }) => isDiallable(address) && !(isOwnPort && isOwnAddress(address)));
-  return areFit ? found.map(({ address, family }) => ({ address, family: family === 6 ? 6 : 4 })) : [];
+): (host: string) => Promise<CheckedAddress[]> {
+  return async (host) => {
+    // Resolvers accept `0x7f.1` and `2130706433` as addresses, which `isIP` does not know. Refuse such notations.
+    const found = isNumeric(host) && isIP(host) === 0 ? [] : await resolve(host);
+    const isOwnPort = servers.some((server) => server.host === host && ownPorts.includes(server.port));
+    const areFit = found.every(
+      ({ address }) => isDiallable(address) && !(isOwnPort && isOwnAddress(address)),
+    );
+    if (found.length === 0 || !areFit)
+      throw Object.assign(new Error(`${host} has no address that may be used`), { code: 'ENOTFOUND' });
+    return found.map(({ address, family }) => ({ address, family: family === 6 ? 6 : 4 }));
+  };
 }

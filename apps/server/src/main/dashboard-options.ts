@@ -2,7 +2,7 @@ import type { DeclaredBackups, DeclaredKerberos } from '@vivarium/config';
 import type { SafeMode } from '@vivarium/contract';
 import type { EnsembleSize } from '@vivarium/host';
 import type { DemoSize } from '../features/demo/demo-runner.ts';
-import type { ConnectConfig } from '../source/connection/connected-ensemble.ts';
+import type { ConnectConfig } from '../source/connection/connection-description.ts';
 
 /** Flags about backups. They have priority over `backups:` in the file of the connection. */
 export type BackupFlags = {
@@ -49,6 +49,8 @@ export interface DashboardOptions {
    * an embedded ensemble is started.
    */
   readonly connect?: string;
+  /** Whether to open only the connections that were made on the page, and start no embedded ensemble. */
+  readonly isSavedOnly?: boolean;
   /** Alternative to `connect`: a file that declares an external ensemble with its TLS settings and logins. */
   readonly connectConfig?: ConnectConfig;
   /** Kerberos login at the external ensemble. It has priority over the SASL login in `connectConfig`. */
@@ -84,8 +86,8 @@ export interface DashboardOptions {
    */
   readonly name?: string;
   /**
-   * Least strict safe mode (write protection) that users may choose. If this is not set, users may choose any mode, and
-   * the default is `open` for an embedded ensemble and `review` for an external one.
+   * Least strict safe mode (write protection) that users may choose, in every ensemble. Without it, the
+   * default is `open` for an embedded ensemble and `review` for an external one.
    */
   readonly safeMode?: SafeMode;
   /** Paths at and below which writes must be confirmed. `/zookeeper` is always protected in this way. */

@@ -3,19 +3,22 @@ import { formatEndpoint } from '@vivarium/client';
 import type { DeclaredAlerts, DeclaredBackups } from '@vivarium/config';
 import type { ConnectedEnsemble } from '../source/connection/connected-ensemble.ts';
 import { connectedWatch } from '../source/ensemble/watched-ensembles.ts';
+import { isRandomName } from '../storage/state/ensemble-state.ts';
 import { type OpenedState, openConnectedState, openSeparateState } from '../storage/state/open-state.ts';
 import type { Separate } from './assemble.ts';
 import type { DashboardServer, EnsembleOptions, ServedEnsemble } from './server.ts';
 
 export interface PageOptions {
   readonly dataDir: string;
-  /** See `DashboardOptions.adminPort`. */
-  readonly adminPort?: number;
-  readonly alerts?: DeclaredAlerts;
+  readonly alerts?: DeclaredAlerts | undefined;
   /** Default: as the ensemble declares them. */
   readonly declaredBackups?: DeclaredBackups;
   /** See `HealthOptions.checkUpMs`. */
   readonly checkUpMs?: number;
+  /** Whether the dashboard takes the place of the running one with the same name. */
+  readonly isRestart?: boolean;
+  /** Default: the page address stays, and gets fresh state until the process ends. */
+  readonly separate?: Separate;
   /** Prints lines for the person who runs the server. */
   readonly print: (line: string) => void;
   readonly log: (text: string) => void;
@@ -27,15 +30,16 @@ export async function openConnected(
   external: ConnectedEnsemble,
   {
     dataDir,
-    adminPort = external.adminPort,
     alerts,
     declaredBackups: backups = external.backups,
     checkUpMs,
+    isRestart = false,
+    separate: ownSeparate,
     print,
     log,
   }: PageOptions,
 ): Promise<ServedEnsemble> {
-  const { clients, safeMode, protectedPrefixes, tag, title } = external;
+  const { clients, adminPort, safeMode, protectedPrefixes, tag, title } = external;
   clients.onKerberosFault = (cause) => print(`Warning: ${cause}`);
   const opened = await openConnectedState({ dataDir, log: print }, clients, external.name);
   const { name } = opened.state;
@@ -48,13 +52,15 @@ export async function openConnected(
     protectedPrefixes,
     ...(safeMode === undefined ? {} : { safeMode }),
     ...(tag === null ? {} : { tag }),
-    ...(title === undefined ? {} : { title }),
+    title,
+    // A random name would not remind anybody which ensemble they unlock.
+    unlockName: isRandomName(name) ? title : undefined,
     ...(alerts === undefined ? {} : { alerts }),
     ...(checkUpMs === undefined ? {} : { checkUpMs }),
     ...(backups === undefined ? {} : { backups }),
     applications: external.applications ?? [],
     isNamed: external.name !== undefined,
-    separate,
+    separate: ownSeparate ?? separate,
     log,
   });
   // Called when the user confirms that a different ensemble now answers at the same addresses. Rebuilds the dashboard
@@ -70,5 +76,5 @@ export async function openConnected(
         (error: Error) => print(`The dashboard has stopped: ${error.message}. Start Vivarium again`),
       );
   };
-  return server.add(pageOf(opened));
+  return isRestart ? server.replace(name, pageOf(opened)) : server.add(pageOf(opened));
 }

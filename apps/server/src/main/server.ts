@@ -1,10 +1,12 @@
 import { mkdir } from 'node:fs/promises';
+import type { DeclaredAlerts } from '@vivarium/config';
 import type { Right } from '@vivarium/contract';
 import Fastify, { type FastifyInstance, type FastifyPluginAsync } from 'fastify';
 import { entryUrl } from '../auth/entry-url.ts';
 import { addressOf, basePathOf } from '../auth/public-address.ts';
 import { CloseStack } from '../base/close-stack.ts';
 import { STRICT } from '../base/fits.ts';
+import { Turns } from '../base/turns.ts';
 import type { DemoSize } from '../features/demo/demo-runner.ts';
 import { dashboard, home } from '../http/app.ts';
 import { Front } from '../http/front/front.ts';
@@ -32,6 +34,10 @@ interface Running extends ServedEnsemble {
 export interface ServerOptions extends Omit<SharedOptions, 'port'> {
   /** Whether users may add ensembles on the page. Default: false. */
   readonly canAdd?: boolean;
+  /** Alerts of the ensembles that users add. */
+  readonly alerts?: DeclaredAlerts | undefined;
+  /** Whether all ensembles are added on the page, so that the name `local` stands for none of them. */
+  readonly isSavedOnly?: boolean;
   readonly guardFlags?: GuardFlags;
   /** For a server of opened files: returns the name of the copy that pages open by default. */
   readonly firstCopy?: () => Promise<string>;
@@ -48,18 +54,18 @@ export class DashboardServer {
   /** The served ensembles by name, in start order unless `arrange` has reordered them. */
   readonly #running = new Map<string, Running>();
   #port = 0;
-  /** Promise chain that makes ensembles start and stop one at a time. */
-  #turn: Promise<unknown> = Promise.resolve();
+  /** Ensembles start and stop one at a time. */
+  readonly #turns = new Turns();
   #isClosed = false;
 
   private constructor(options: ServerOptions, shared: Shared, front: Front, stack: CloseStack) {
-    const { canAdd = false, dataDir, log, print = () => undefined } = options;
+    const { canAdd = false, alerts, dataDir, log, print = () => undefined } = options;
     this.shared = shared;
     this.#front = front;
     this.#stack = stack;
     this.#guardFlags = options.guardFlags ?? {};
     stack.defer(() => this.#removeAll());
-    this.added = canAdd ? stack.use(new AddedEnsembles({ server: this, dataDir, print, log })) : null;
+    this.added = canAdd ? stack.use(new AddedEnsembles(this, { alerts, dataDir, print, log })) : null;
     // When the configuration changes, apply its masks and the write guard's state to open pages immediately.
     shared.team?.onChange(() => {
       for (const { deps } of this.ensembles) {
@@ -85,6 +91,7 @@ export class DashboardServer {
       });
       const front = new Front(stack.use(await appOf(routes, shared)), {
         basePath: basePathOf(shared),
+        isFirstLocal: options.isSavedOnly !== true,
         tls: shared.team?.current().server.tls ?? null,
         onRenewed: (fault) =>
           fault === null
@@ -114,7 +121,7 @@ export class DashboardServer {
 
   /** Starts serving the dashboard of an ensemble. Its members need not be running yet. */
   add(options: EnsembleOptions): Promise<ServedEnsemble> {
-    return this.#inTurn(() => this.#add(options));
+    return this.#turns.run(() => this.#add(options));
   }
 
   /** Serves routes below `/api/c/NAME` that belong to no running ensemble. Close the result before the server. */
@@ -126,16 +133,16 @@ export class DashboardServer {
 
   /** Stops serving an ensemble. */
   remove(name: string): Promise<void> {
-    return this.#inTurn(() => this.#remove(name));
+    return this.#turns.run(() => this.#remove(name));
   }
 
-  /** Replaces the served ensemble `name` with the one in `options`. Does nothing once the server is closed. */
-  replace(name: string, options: EnsembleOptions): Promise<void> {
-    return this.#inTurn(async () => {
-      if (this.#isClosed) return;
+  /** Replaces the served ensemble `name` with the one in `options`. Rejects once the server is closed. */
+  replace(name: string, options: EnsembleOptions): Promise<ServedEnsemble> {
+    return this.#turns.run(async () => {
+      if (this.#isClosed) throw new Error('the server is closed');
       this.#front.set(name, null);
       await this.#running.get(name)?.close();
-      await this.#add(options);
+      return this.#add(options);
     });
   }
 
@@ -176,7 +183,7 @@ export class DashboardServer {
   }
 
   #removeAll(): Promise<void> {
-    return this.#inTurn(async () => {
+    return this.#turns.run(async () => {
       for (const name of [...this.#running.keys()]) await this.#remove(name);
     });
   }
@@ -185,12 +192,6 @@ export class DashboardServer {
     await this.#running.get(name)?.close();
     this.#front.remove(name);
     this.#running.delete(name);
-  }
-
-  #inTurn<T>(act: () => Promise<T>): Promise<T> {
-    const mine = this.#turn.then(act);
-    this.#turn = mine.catch(() => undefined);
-    return mine;
   }
 }
 

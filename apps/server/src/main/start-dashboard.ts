@@ -63,12 +63,12 @@ async function start(
   external: ConnectedEnsemble | null,
   options: DashboardOptions & Pick<PageOptions, 'alerts' | 'declaredBackups' | 'print'>,
 ): Promise<Dashboard> {
-  const { print } = options;
+  const { print, alerts, isSavedOnly = false } = options;
   const lock = await openDataFolder(dataDir, stack, print);
   // Members log to a file beside their data, because the user does not need their output in the terminal.
   const { add: log } = stack.use(openServerLog(dataDir));
   const taken: number[] = [];
-  const ensemble = external === null ? await prepare(options, dataDir, log, taken) : null;
+  const ensemble = external === null && !isSavedOnly ? await prepare(options, dataDir, log, taken) : null;
   if (ensemble !== null) {
     // Register the client ports, so that clients in this process never talk to another program that binds the port of
     // a stopped member.
@@ -77,7 +77,15 @@ async function start(
     stack.defer(() => ensemble.stop());
   }
   const server = stack.use(
-    await DashboardServer.open({ dataDir, log, print, canAdd: true, guardFlags: options }),
+    await DashboardServer.open({
+      dataDir,
+      log,
+      print,
+      alerts,
+      isSavedOnly,
+      canAdd: true,
+      guardFlags: options,
+    }),
   );
   if (ensemble !== null) await openEmbedded(server, ensemble, { ...options, dataDir, log, print });
   if (external !== null) await openConnected(server, external, { ...options, dataDir, log, print });
@@ -85,7 +93,7 @@ async function start(
     for (const line of unusedRules(options.alerts ?? null, name, external?.tag ?? null))
       print(`Warning: ${line}`);
   await listen(server, options, taken);
-  server.added?.start();
+  const opening = server.added?.start();
   // Not earlier: a file that stops the start is named by the error.
   server.shared.fileNotices.follow(({ message }) => print(message));
   await lock.serves(`http://127.0.0.1:${server.port}`);
@@ -93,10 +101,13 @@ async function start(
   const early = setTimeout(() => print(`Vivarium is at ${url}`), SLOW_START_MS);
   await ensemble?.start().finally(() => clearTimeout(early));
   clearTimeout(early);
+  await opening;
   const member = external?.clients.connectString ?? connectStringOf(ensemble);
   if (taken.length > 0)
     print(`Other programs use port ${taken.join(', ')}; --port and --client-port choose others`);
-  print(`ZooKeeper clients connect to ${member}; data are in ${dataDir}`);
+  print(
+    isSavedOnly ? `Data are in ${dataDir}` : `ZooKeeper clients connect to ${member}; data are in ${dataDir}`,
+  );
   for (const line of remarks(external, options)) print(line);
   print(`Vivarium is at ${url}`);
   return {

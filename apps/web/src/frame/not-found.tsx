@@ -1,11 +1,18 @@
 import { Link, useLocation } from '@tanstack/react-router';
+import { lazy, Suspense } from 'react';
 import { useEnsembles, worstFirst } from '../shared/ensembles/use-ensembles.ts';
+import { useSavedConnections } from '../shared/ensembles/use-saved.ts';
 import { useTranslate } from '../shared/i18n/language.ts';
 import { visible } from '../shared/path.ts';
+import { fetched } from '../shared/ui/fetched.ts';
 import { usePageTitle } from '../shared/ui/page-title.ts';
 import { Pane } from '../shared/ui/pane.tsx';
 import { here, isHome, pageAddress } from '../shared/wire/address.ts';
 import css from './not-found.module.css';
+
+const ClosedConnection = lazy(async () => ({
+  default: (await fetched(() => import('./closed-connection.tsx'))).ClosedConnection,
+}));
 
 /** Shown for URLs without a page; links to the main pages. */
 export function NotFound() {
@@ -37,6 +44,15 @@ export function NotFound() {
 export function NoEnsemble() {
   const t = useTranslate();
   const { data } = useEnsembles();
+  const { connections, error } = useSavedConnections();
+  if (connections === undefined && error === null) return null;
+  const saved = connections?.find(({ name, formerName }) => here === name || here === formerName);
+  if (saved !== undefined)
+    return (
+      <Suspense>
+        <ClosedConnection saved={saved} />
+      </Suspense>
+    );
   return (
     <Missing text={t('notFound.connection', { name: visible(here) })}>
       {worstFirst(data?.ensembles ?? []).map(({ name, title }) => (

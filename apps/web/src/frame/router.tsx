@@ -15,6 +15,7 @@ import { validateCompareSearch } from '../shared/url/compare-search.ts';
 import { validateMetricsSearch } from '../shared/url/metrics-search.ts';
 import { keepMoment } from '../shared/url/moment-search.ts';
 import {
+  validateAddSearch,
   validateApplicationsSearch,
   validateAuditSearch,
   validateBackupsSearch,
@@ -83,7 +84,7 @@ const noSearch = () => ({});
 // biome-ignore format: a table, with one line for each address
 const ROUTES = [
   page('/', lazy(() => import('../pages/ensembles/ensembles-page.tsx'), 'EnsemblesPage'), validateEnsemblesSearch),
-  page('/add', lazy(() => import('../pages/ensembles/add-page.tsx'), 'AddPage'), noSearch),
+  page('/add', lazy(() => import('../pages/ensembles/add-page.tsx'), 'AddPage'), validateAddSearch),
   page('/c/$conn', lazy(() => import('../pages/overview/overview-page.tsx'), 'OverviewPage'), validateOverviewSearch, KEEPS_MOMENT),
   page('/c/$conn/tree', lazy(() => import('../pages/tree/tree-page.tsx'), 'TreePage'), validateTreeSearch, KEEPS_MOMENT),
   page('/c/$conn/ensemble', lazy(() => import('../pages/ensemble/ensemble-page.tsx'), 'EnsemblePage'), validateEnsembleSearch),

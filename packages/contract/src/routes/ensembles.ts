@@ -2,15 +2,18 @@ import Type from 'typebox';
 import {
   addEnsembleBody,
   addEnsembleResult,
+  editEnsembleBody,
   ensembleHours,
   ensembleList,
   readConnectionBody,
   readConnectionResult,
   removeEnsembleBody,
+  savedConnection,
+  switchEnsembleBody,
 } from '../ensembles.ts';
 import type { RouteTable } from './route.ts';
 
-/** The server's ensembles. If it was started with `vivarium up`, `add` and `remove` change the list. */
+/** The server's ensembles. If it was started with `vivarium up`, the page can make and change connections. */
 export const ensemblesRoutes = {
   'GET /api/server/ensembles': { right: 'view', response: ensembleList, allowsTrailingSlash: true },
   // Each ensemble's chart data for the last hour.
@@ -24,6 +27,22 @@ export const ensemblesRoutes = {
     right: 'connections',
     body: addEnsembleBody,
     response: addEnsembleResult,
+    timeout: 'patient',
+  },
+  'GET /api/server/ensembles/saved': {
+    right: 'connections',
+    response: Type.Object({ connections: Type.Array(savedConnection) }),
+  },
+  'POST /api/server/ensembles/edit': {
+    right: 'connections',
+    body: editEnsembleBody,
+    response: addEnsembleResult,
+    timeout: 'patient',
+  },
+  'POST /api/server/ensembles/switch': {
+    right: 'connections',
+    body: switchEnsembleBody,
+    response: Type.Object({}),
     timeout: 'patient',
   },
   'POST /api/server/ensembles/remove': {

@@ -15,6 +15,8 @@ const OF_SERVER = /^\/(?!api\/|metrics\b)|^\/api\/(server\/|ticket\b|leave\b)/;
 export interface FrontOptions {
   /** Path at which browsers reach the server, with a slash at both ends. Default: `/`. */
   readonly basePath?: string;
+  /** Whether the name `local` falls back to the first ensemble. Default: true. */
+  readonly isFirstLocal?: boolean;
   /** Default: plain HTTP. */
   readonly tls?: CertificateFiles | null;
   /** Called with null when a renewed certificate is loaded, or with the reason why it cannot be used. */
@@ -33,6 +35,7 @@ export class Front {
   readonly #ensembles = new Map<string, FastifyInstance | null>();
 
   readonly #basePath: string;
+  readonly #isFirstLocal: boolean;
   readonly #certificate: Certificate | null;
 
   /**
@@ -40,9 +43,13 @@ export class Front {
    *
    * @throws StartError for unusable certificates
    */
-  constructor(home: FastifyInstance, { basePath = '/', tls = null, onRenewed }: FrontOptions = {}) {
+  constructor(
+    home: FastifyInstance,
+    { basePath = '/', isFirstLocal = true, tls = null, onRenewed }: FrontOptions = {},
+  ) {
     this.#home = home;
     this.#basePath = basePath;
+    this.#isFirstLocal = isFirstLocal;
     const { http, requestTimeout, connectionTimeout } = CONNECTION_LIMITS;
     const limits = { ...http, requestTimeout, maxHeaderSize: HEADER_BYTES_MAX };
     const answer = (request: IncomingMessage, response: ServerResponse): void =>
@@ -126,7 +133,8 @@ export class Front {
     const [begin, name] = NAMED.exec(url) ?? [];
     if (begin === undefined || name === undefined) return OF_SERVER.test(url) ? this.#home : first;
     // URLs from earlier releases call every ensemble `local`, so that name falls back to the first ensemble.
-    const found = this.#ensembles.has(name) || name !== 'local' ? this.#ensembles.get(name) : first;
+    const isAlias = name === 'local' && this.#isFirstLocal && !this.#ensembles.has(name);
+    const found = isAlias ? first : this.#ensembles.get(name);
     if (found === undefined) return this.#home;
     request.url = `/api${url.slice(begin.length)}`;
     return found;

@@ -2,8 +2,11 @@ import type {
   AddEnsembleBody,
   AddEnsembleResult,
   ControlOp,
+  EditEnsembleBody,
   ReadConnectionBody,
   ReadConnectionResult,
+  SavedConnection,
+  SwitchEnsembleBody,
 } from '@vivarium/contract';
 import type { FastifyRequest } from 'fastify';
 import { refuse } from '../../base/faults.ts';
@@ -25,9 +28,12 @@ interface ListedEnsemble {
 }
 
 interface AddedEnsembles {
-  has(name: string): boolean;
+  readonly names: readonly string[];
+  list(): Promise<SavedConnection[]>;
   describe(body: ReadConnectionBody): Promise<ReadConnectionResult>;
   add(body: AddEnsembleBody): Promise<AddEnsembleResult>;
+  edit(body: EditEnsembleBody): Promise<AddEnsembleResult>;
+  switch(body: SwitchEnsembleBody): Promise<void>;
   remove(name: string): Promise<void>;
 }
 
@@ -49,7 +55,9 @@ const visibleTo = (deps: EnsemblesRouteDeps, principal: Principal) =>
 /** Returns the name of the only ensemble that a person may see; null if there are more, or none. */
 export function onlyEnsemble(deps: EnsemblesRouteDeps, principal: Principal): string | null {
   const [first, second] = visibleTo(deps, principal);
-  return first === undefined || second !== undefined ? null : first.name;
+  if (first === undefined || second !== undefined) return null;
+  // A disconnected ensemble is shown only in the list.
+  return deps.added()?.names.some((name) => name !== first.name) ? null : first.name;
 }
 
 export const ensemblesRoutes = (deps: EnsemblesRouteDeps): Routes =>
@@ -64,7 +72,7 @@ export const ensemblesRoutes = (deps: EnsemblesRouteDeps): Routes =>
         return {
           ...card,
           openBy: isShown ? hub.people.filter((name) => name !== principal.person?.name) : [],
-          isAdded: deps.added()?.has(summary.name) === true,
+          isAdded: deps.added()?.names.includes(summary.name) === true,
         };
       }),
       kinds: KIND_NAMES,
@@ -83,7 +91,34 @@ export const ensemblesRoutes = (deps: EnsemblesRouteDeps): Routes =>
     'POST /api/server/ensembles/read': ({ body }) => addedIn(deps).describe(body),
     'POST /api/server/ensembles/add': (request) => {
       const added = addedIn(deps);
-      return recorded(deps, request, 'ensemble add', request.body.title, () => added.add(request.body));
+      return recorded(
+        deps,
+        request,
+        'ensemble add',
+        request.body.title,
+        () => added.add(request.body),
+        isSaved,
+      );
+    },
+    'GET /api/server/ensembles/saved': async () => ({ connections: (await deps.added()?.list()) ?? [] }),
+    'POST /api/server/ensembles/edit': (request) => {
+      const added = addedIn(deps);
+      const { name, title } = request.body;
+      return recorded(
+        deps,
+        request,
+        'ensemble edit',
+        `${name} (${title})`,
+        () => added.edit(request.body),
+        isSaved,
+      );
+    },
+    'POST /api/server/ensembles/switch': async (request) => {
+      const added = addedIn(deps);
+      const { name, part, isOn } = request.body;
+      const about = `${name} (${part} ${isOn ? 'on' : 'off'})`;
+      await recorded(deps, request, 'ensemble edit', about, () => added.switch(request.body));
+      return {};
     },
     'POST /api/server/ensembles/remove': async (request) => {
       const { name } = request.body;
@@ -103,6 +138,8 @@ function addedIn(deps: EnsemblesRouteDeps): AddedEnsembles {
   return added;
 }
 
+const isSaved = ({ name }: AddEnsembleResult): boolean => name !== null;
+
 /** Runs `act` and audits it: writes a record before it starts, and the outcome afterwards. */
 async function recorded<T>(
   { audit }: EnsemblesRouteDeps,
@@ -110,12 +147,13 @@ async function recorded<T>(
   op: ControlOp,
   about: string,
   act: () => Promise<T>,
+  isDone: (result: T) => boolean = () => true,
 ): Promise<T> {
   const { who, from } = authorOf(request);
   const record = await audit.beginControl({ who, from, connection: '', op, about, members: [], forMs: null });
   try {
     const result = await act();
-    await audit.end([[record, 'ok']]).catch(() => undefined);
+    await audit.end([[record, isDone(result) ? 'ok' : 'failed']]).catch(() => undefined);
     return result;
   } catch (error) {
     await audit.end([[record, 'failed']]).catch(() => undefined);

@@ -1,183 +1,223 @@
 import { join } from 'node:path';
-import { setTimeout as delay } from 'node:timers/promises';
-import { type Endpoint, formatEndpoint, parseConnectString } from '@vivarium/client';
-import type { AddEnsembleBody, AddEnsembleResult, ReachResult } from '@vivarium/contract';
-import Type, { type Static } from 'typebox';
+import { formatEndpoint, parseConnectString } from '@vivarium/client';
+import { ConfigError } from '@vivarium/config';
+import type {
+  AddEnsembleBody,
+  AddEnsembleResult,
+  EditEnsembleBody,
+  SavedConnection,
+  SwitchEnsembleBody,
+} from '@vivarium/contract';
 import { refuse } from '../../base/faults.ts';
-import { type ConnectedEnsemble, labelOf } from '../../source/connection/connected-ensemble.ts';
-import { checkServer } from '../../source/connection/server-check.ts';
+import { Turns } from '../../base/turns.ts';
+import { declaredEnsemble } from '../../source/connection/connected-ensemble.ts';
 import { SharedList } from '../../storage/files/shared-list.ts';
-import { openConnected } from '../open-connected.ts';
+import { KnownEnsembles } from '../../storage/state/known-ensembles.ts';
+import { nameConnection } from '../../storage/state/open-state.ts';
+import type { TreeSight } from '../../storage/state/tree-facts.ts';
+import { openConnected, type PageOptions } from '../open-connected.ts';
 import type { DashboardServer } from '../server.ts';
-import { describePasted, readPasted } from './pasted-text.ts';
-import { type Pinned, pinnedClients } from './pinned-clients.ts';
+import { connectsAlike, newRecipients, readForm, withKept } from './connection-form.ts';
+import { connectionYaml } from './connection-yaml.ts';
+import { describeSaved } from './describe-saved.ts';
+import { describePasted } from './pasted-text.ts';
+import {
+  type ConnectionSettings,
+  type StoredConnection,
+  storedConnection,
+  withoutSecrets,
+} from './stored-connection.ts';
+import { tryConnection } from './try-connection.ts';
 
-/** Retry delay for an ensemble whose host names do not resolve to a usable address, ms. */
+/** Retry interval for a dashboard that cannot start, ms. One whose servers do not answer starts, and reconnects itself. */
 const RETRY_MS = 30_000;
 
-/** Stored settings of an ensemble that the user added in the browser. Its secrets are never sent to the browser. */
-const storedEnsemble = Type.Object({
-  name: Type.String(),
-  title: Type.String(),
-  tag: Type.Union([Type.String(), Type.Null()]),
-  connect: Type.String(),
-  /** `user:password` for the scheme digest. */
-  login: Type.Union([Type.String(), Type.Null()]),
-  sasl: Type.Optional(Type.Object({ username: Type.String(), password: Type.String() })),
-  /**
-   * Certificates as PEM text; null if TLS is not used. `ca` holds the CA certificates, and `own` holds our client
-   * certificate with its key. Either string may be empty.
-   */
-  tls: Type.Union([Type.Object({ ca: Type.String(), own: Type.String() }), Type.Null()]),
-});
-export type StoredEnsemble = Static<typeof storedEnsemble>;
-
-export interface AddedEnsemblesOptions {
-  readonly server: DashboardServer;
-  readonly dataDir: string;
-  readonly print: (line: string) => void;
-  readonly log: (text: string) => void;
-}
-
-/** The ensembles that the user added on the page in single-user mode. They are reopened at the next start. */
+/** The connections that the user made on the page of `vivarium up`. Keeps their dashboards in line with their file. */
 export class AddedEnsembles {
-  readonly #options: AddedEnsemblesOptions;
-  readonly #file: SharedList<typeof storedEnsemble>;
-  readonly #closing = new AbortController();
+  readonly #server: DashboardServer;
+  readonly #page: PageOptions;
+  readonly #file: SharedList<typeof storedConnection>;
+  readonly #turns = new Turns();
+  /** Names of the dashboards that run. */
+  readonly #opened = new Set<string>();
+  /** Why a dashboard cannot start, by name. */
+  readonly #faults = new Map<string, string>();
+  /** Names of the ensembles of the command line, which have priority. */
+  #given: readonly string[] = [];
+  #retrying: NodeJS.Timeout | undefined;
+  #isClosed = false;
 
-  constructor(options: AddedEnsemblesOptions) {
-    this.#options = options;
-    this.#file = new SharedList(join(options.dataDir, 'added-ensembles.json'), storedEnsemble, false);
+  constructor(server: DashboardServer, page: PageOptions) {
+    this.#server = server;
+    this.#page = page;
+    this.#file = new SharedList(join(page.dataDir, 'added-ensembles.json'), storedConnection, false);
   }
 
-  /** Opens all stored ensembles, without waiting for those that cannot be reached. */
-  start(): void {
-    const { server, print } = this.#options;
-    for (const each of this.#file.usableEntries()) {
-      if (server.ensembles.some(({ name }) => name === each.name))
-        print(`The command line replaces the saved connection "${each.title}" in this run`);
-      else void this.#reopen(each);
-    }
+  /** Opens all saved connections, whether their servers answer or not. */
+  start(): Promise<void> {
+    this.#given = this.#server.ensembles.map(({ name }) => name);
+    for (const { name, title } of this.#file.usableEntries())
+      if (this.#given.includes(name))
+        this.#page.print(`The command line replaces the saved connection "${title}" in this run`);
+    this.#retrying = setInterval(() => void this.#openMissing(), RETRY_MS).unref();
+    return this.#openMissing();
   }
 
-  close(): void {
-    this.#closing.abort();
+  close(): Promise<void> {
+    this.#isClosed = true;
+    return this.#turns.run(async () => clearInterval(this.#retrying));
   }
 
-  has(name: string): boolean {
-    return this.#file.usableEntries().some((each) => each.name === name);
+  get names(): string[] {
+    return this.#file.usableEntries().map(({ name }) => name);
+  }
+
+  list(): Promise<SavedConnection[]> {
+    return Promise.all(
+      this.#file.usableEntries().map(async (stored) => ({
+        ...withoutSecrets(stored),
+        status: this.#statusOf(stored),
+        yaml: await connectionYaml(stored),
+      })),
+    );
   }
 
   readonly describe = describePasted;
 
-  /** Tests each server and adds the ensemble if at least one passes. Otherwise the result's `name` is null. */
-  async add(body: AddEnsembleBody): Promise<AddEnsembleResult> {
-    const wanted = await this.#read(body);
-    const pinned = await pinnedClients(wanted, [this.#options.server.port]);
-    const { hosts } = await test(pinned);
-    if (!hosts.some(({ steps }) => steps.every(({ ok }) => ok))) return { name: null, hosts };
-    await this.#open(wanted, pinned);
+  add(form: AddEnsembleBody): Promise<AddEnsembleResult> {
+    return this.#turns.run(async () => this.#tryAndSave(await readForm(form), null)).catch(asMistake);
+  }
+
+  edit(form: EditEnsembleBody): Promise<AddEnsembleResult> {
+    return this.#turns.run(() => this.#edit(form)).catch(asMistake);
+  }
+
+  /** Turns the connection, its probe or its tap on or off. */
+  switch({ name, part, isOn }: SwitchEnsembleBody): Promise<void> {
+    return this.#turns.run(async () => {
+      const saved = this.#find(name);
+      const change =
+        part === 'connection' ? { isDisconnected: !isOn } : { options: { ...saved.options, [part]: isOn } };
+      await this.#save({ ...saved, ...change }, saved);
+    });
+  }
+
+  /** Closes a connection and deletes its settings. The ensemble's records stay in the data folder. */
+  remove(name: string): Promise<void> {
+    return this.#turns.run(async () => {
+      this.#find(name);
+      await this.#file.change((entries) => entries.filter((each) => each.name !== name));
+      await this.#stop(name);
+    });
+  }
+
+  async #edit({ name, keep, trusted = [], ...form }: EditEnsembleBody): Promise<AddEnsembleResult> {
+    const saved = this.#find(name);
+    const typed = await readForm(form);
+    const addresses = newRecipients(typed, saved, keep);
+    if (addresses.some((address) => !trusted.includes(address)))
+      return { name: null, hosts: [], refusal: { kind: 'untrusted', addresses } };
+    const settings = withKept(typed, saved, keep);
+    if (!connectsAlike(settings, saved)) return this.#tryAndSave(settings, saved);
+    await this.#save({ ...saved, ...settings }, saved);
+    return { name, hosts: [] };
+  }
+
+  async #tryAndSave(
+    settings: ConnectionSettings,
+    saved: StoredConnection | null,
+  ): Promise<AddEnsembleResult> {
+    const { clients, ...result } = await tryConnection(settings, [this.#server.port]);
+    if (clients === null) return { name: null, ...result };
+    const name = await nameConnection({ ...this.#page, log: this.#page.print }, clients, saved?.name ?? null);
+    const former = saved === null || saved.name === name ? {} : { formerName: saved.name };
+    await this.#save({ ...settings, name, ...former }, saved);
+    return { name, ...result };
+  }
+
+  async #save(next: StoredConnection, saved: StoredConnection | null): Promise<void> {
+    await this.#store(next, saved);
+    await this.#apply(next);
+  }
+
+  #store(next: StoredConnection, saved: StoredConnection | null): Promise<void> {
+    return this.#file.change((entries) =>
+      saved === null ? [...entries, next] : entries.map((each) => (each.name === saved.name ? next : each)),
+    );
+  }
+
+  #openMissing(): Promise<void> {
+    return this.#turns.run(async () => {
+      const missing = this.#file.usableEntries().filter(({ name }) => !this.#opened.has(name));
+      // Open them in parallel, because an unreachable ensemble takes seconds.
+      await Promise.all(missing.map((each) => this.#apply(each)));
+    });
+  }
+
+  /** Starts, restarts or stops the dashboard of a connection. A failure becomes its status. */
+  async #apply(stored: StoredConnection): Promise<void> {
+    const { name, formerName, title, isDisconnected = false } = stored;
+    if (this.#isClosed || this.#given.includes(name)) return;
     try {
-      await this.#file.change((entries) => [...entries.filter(({ name }) => name !== wanted.name), wanted]);
+      await (isDisconnected ? this.#stop(name) : this.#open(stored));
+      this.#faults.delete(name);
     } catch (error) {
-      await this.#options.server.remove(wanted.name);
-      throw error;
+      const { message } = error as Error;
+      if (this.#faults.get(name) !== message) this.#page.print(`${title} cannot be opened: ${message}`);
+      this.#faults.set(name, message);
+      await this.#stop(name);
     }
-    return { name: wanted.name, hosts };
+    if (formerName !== undefined) await this.#stop(formerName);
   }
 
-  /** Closes an ensemble's dashboard and deletes its connection settings. Its records stay in the data folder. */
-  async remove(name: string): Promise<void> {
-    if (!this.has(name)) throw refuse('NOT_FOUND');
-    await this.#file.change((entries) => entries.filter((each) => each.name !== name));
-    await this.#options.server.remove(name);
+  async #open(stored: StoredConnection): Promise<void> {
+    const { name } = stored;
+    const description = await describeSaved(stored, [this.#server.port]);
+    if (description === null) throw new ConfigError(`${stored.connect} has no address that may be used`);
+    await openConnected(this.#server, await declaredEnsemble({ ...description, name }), {
+      ...this.#page,
+      isRestart: this.#opened.has(name),
+      separate: (tree) => this.#turns.run(() => this.#separate(name, tree)),
+    });
+    this.#opened.add(name);
   }
 
-  /** @throws BAD_REQUEST if the text names no servers */
-  async #read({ servers, title, tag, login, sasl, tls }: AddEnsembleBody): Promise<StoredEnsemble> {
-    const pasted = await readPasted(servers, tls !== null);
-    if (typeof pasted === 'string' || pasted.connect === null) throw refuse('BAD_REQUEST');
-    const { connect } = pasted;
-    const shown = title.trim() || formatEndpoint(parseConnectString(connect).hosts[0] as Endpoint);
-    // The fields of the form have priority over the text.
-    const saslLogin = sasl ?? pasted.sasl;
-    return {
-      name: this.#freeName(shown),
-      title: shown,
-      tag,
-      connect,
-      login: login ?? pasted.digest,
-      ...(saslLogin === null ? {} : { sasl: saslLogin }),
-      tls: tls ?? (pasted.isTls ? { ca: '', own: '' } : null),
-    };
+  async #stop(name: string): Promise<void> {
+    if (this.#opened.delete(name)) await this.#server.remove(name);
   }
 
-  /** Returns an unused slug of the title, for use in URLs and folder names. */
-  #freeName(title: string): string {
-    const plain = title
-      .toLowerCase()
-      .replace(/[^a-z0-9]+/g, '-')
-      .replace(/^-+|-+$/g, '')
-      .slice(0, 40);
-    const base = plain === '' || plain === 'local' ? 'ensemble' : plain;
-    const taken = new Set([
-      ...this.#options.server.ensembles.map(({ name }) => name),
-      ...this.#file.usableEntries().map(({ name }) => name),
+  /** Renames a connection whose addresses another ensemble took over, because browsers keep drafts by that name. */
+  async #separate(formerName: string, tree: TreeSight): Promise<() => void> {
+    const saved = this.#find(formerName);
+    const known = await KnownEnsembles.open(this.#page.dataDir, Date.now);
+    const name = await known.register(parseConnectString(saved.connect).hosts.map(formatEndpoint), tree, [
+      formerName,
     ]);
-    for (let number = 1; ; number += 1) {
-      const name = number === 1 ? base : `${base}-${number}`;
-      if (!taken.has(name)) return name;
-    }
+    await this.#store({ ...saved, name, formerName }, saved);
+    return () => void this.#openMissing();
   }
 
-  async #reopen(stored: StoredEnsemble): Promise<void> {
-    const { signal } = this.#closing;
-    const { server, print, log } = this.#options;
-    for (let tries = 1; !signal.aborted && this.has(stored.name); tries += 1) {
-      try {
-        const pinned = await pinnedClients(stored, [server.port]);
-        if (pinned.clients !== null) return await this.#open(stored, pinned);
-        if (tries === 1) print(`${stored.title} has no address that can be used; trying again every 30 s`);
-      } catch (error) {
-        log(`${stored.name} cannot start: ${(error as Error).stack}`);
-      }
-      await delay(RETRY_MS, undefined, { signal, ref: false }).catch(() => undefined);
-    }
-  }
-
-  async #open({ name, title, tag }: StoredEnsemble, { clients }: Pinned): Promise<void> {
-    if (clients === null || this.#closing.signal.aborted) return;
-    const { server, dataDir, print, log } = this.#options;
-    const external: ConnectedEnsemble = {
-      clients,
-      label: labelOf(title, tag),
-      title,
-      tag,
-      name,
-      pollMs: null,
-      // Contact only the servers that the user entered. Probing election ports, joining as an observer (`tap`) and
-      // following a `reconfig` would all connect to unchecked addresses that the ensemble reports.
-      probe: false,
-      tap: false,
-      isPinned: true,
-      protectedPrefixes: [],
-      unused: [],
-      auditLogs: [],
+  #statusOf({ name, isDisconnected = false }: StoredConnection): SavedConnection['status'] {
+    if (this.#given.includes(name)) return { kind: 'replaced' };
+    if (isDisconnected) return { kind: 'disconnected' };
+    const fault = this.#faults.get(name);
+    if (fault !== undefined) return { kind: 'failed', fault };
+    const client = this.#server.ensembles.find((each) => each.name === name)?.deps.viewModel.view().client;
+    if (client?.problem !== undefined) return { kind: 'problem', problem: client.problem };
+    return {
+      kind: client?.state === 'connected' || client?.state === 'read-only' ? 'connected' : 'connecting',
     };
-    await openConnected(server, external, { dataDir, adminPort: 0, print, log });
+  }
+
+  /** @throws NOT_FOUND */
+  #find(name: string): StoredConnection {
+    const found = this.#file.entries().find((each) => each.name === name);
+    if (found === undefined) throw refuse('NOT_FOUND');
+    return found;
   }
 }
 
-/** Runs the connection check on every server of an ensemble, including the checks of login and permissions. */
-async function test({ servers, clients }: Pinned): Promise<ReachResult> {
-  const hosts = await Promise.all(
-    servers.map(async ({ name, server }) => ({
-      host: name,
-      steps:
-        server === null || clients === null
-          ? [{ step: 'resolve' as const, ok: false, tookMs: 0, text: null }]
-          : await checkServer(clients, server, true),
-    })),
-  );
-  return { hosts };
+function asMistake(error: unknown): AddEnsembleResult {
+  if (!(error instanceof ConfigError)) throw error;
+  return { name: null, hosts: [], refusal: { kind: 'mistake', text: error.message } };
 }

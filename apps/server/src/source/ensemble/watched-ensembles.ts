@@ -52,7 +52,7 @@ export function embeddedWatch(ensemble: EmbeddedEnsemble, history: string): Watc
  * outages) is off, so nothing is written unless a user asks.
  */
 export function connectedWatch(
-  { clients, label, pollMs, probe, tap, auditLogs, serverLogs = [], isPinned = false }: ConnectedEnsemble,
+  { clients, label, pollMs, probe, tap, auditLogs, serverLogs = [] }: ConnectedEnsemble,
   adminPort: number | undefined,
   history: string,
 ): WatchedEnsemble {
@@ -63,6 +63,7 @@ export function connectedWatch(
     ...server,
     ...(tls === undefined ? {} : { tls }),
   }));
+  const adminPorts = adminPortsOf(adminPort);
   return {
     members,
     clients,
@@ -77,9 +78,13 @@ export function connectedWatch(
     // The observer tap receives every transaction from the leader, including those outside a chroot. So turn the tap
     // off if the connection has a chroot.
     quorumObserver: { probe, tap: tap && clients.chroot === '', directory: history },
-    follows: !isPinned,
-    ...(adminPort === 0
-      ? {}
-      : { adminPorts: adminPort === undefined ? ADMIN_PORTS : { zookeeper: adminPort, keeper: adminPort } }),
+    follows: true,
+    ...(adminPorts === null ? {} : { adminPorts }),
   };
+}
+
+/** Returns the HTTP ports to ask for the setting `adminPort`; null if it turns them off. */
+export function adminPortsOf(adminPort: number | undefined): typeof ADMIN_PORTS | null {
+  if (adminPort === undefined) return ADMIN_PORTS;
+  return adminPort === 0 ? null : { zookeeper: adminPort, keeper: adminPort };
 }

@@ -1,4 +1,4 @@
-import { createHash } from 'node:crypto';
+import { createHash, randomBytes } from 'node:crypto';
 import { join } from 'node:path';
 
 /** The dashboard's data folder, unless another is named. */
@@ -23,6 +23,15 @@ export interface EnsembleState {
    * own folder.
    */
   readonly recordsDir: string;
+}
+
+/** Returns a name that no data folder has used. A browser keeps drafts by name, whichever folder the server runs in. */
+export function randomName(): string {
+  return `zk_${randomBytes(5).toString('hex')}`;
+}
+
+export function isRandomName(name: string): boolean {
+  return /^zk_[0-9a-f]{10}$/.test(name);
 }
 
 export function ensembleFolder(dataDir: string, name: string): string {

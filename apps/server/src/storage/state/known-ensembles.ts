@@ -10,10 +10,11 @@ import {
   type EnsembleState,
   ensembleFolder,
   NAME,
+  randomName,
   stateOf,
 } from './ensemble-state.ts';
 import { firstGuard, GuardFile, mergeChoices } from './guard-file.ts';
-import { compareTrees, type Fit, type TreeFacts, type TreeSight, treeFacts } from './tree-facts.ts';
+import { compareTrees, type Fit, misfitOf, type TreeFacts, type TreeSight, treeFacts } from './tree-facts.ts';
 
 const HOSTS_MAX = 64;
 
@@ -139,6 +140,40 @@ export class KnownEnsembles {
   }
 
   /**
+   * Registers an ensemble under a random name, and returns it. It inherits the write protections of `predecessors` and
+   * of known ensembles with the same tree. A shared address says nothing, because forwarded ports are used again.
+   */
+  async register(
+    hosts: readonly string[],
+    tree: TreeSight | null,
+    predecessors: readonly string[] = [],
+  ): Promise<string> {
+    const name = randomName();
+    const alike = [...this.#known.values()].filter((known) =>
+      ['same', 'rewound'].includes(fitOf(known, tree).fit),
+    );
+    await this.#create(
+      name,
+      hosts.map(addressKey),
+      [...predecessors, ...alike.map((known) => known.name)],
+      () => false,
+    );
+    await this.#update(name, [], tree);
+    return name;
+  }
+
+  /** Whether servers with this tree are the ensemble `name`, seen from the same chroot, and not a copy of it. */
+  isSame(name: string, hosts: readonly string[], tree: TreeSight): boolean {
+    const known = this.#known.get(name);
+    if (known === undefined) return false;
+    const sharesHost = hosts.some((host) => known.hosts.includes(addressKey(host)));
+    const facts = this.factsOf({ name, root: tree.root });
+    if (facts === null) return sharesHost && known.trees.length === 0;
+    const { fit, isSameSetUp } = fitOf(known, tree);
+    return sharesHost ? misfitOf(facts, tree) === null : fit === 'same' && isSameSetUp;
+  }
+
+  /**
    * Returns the latest fingerprint of an ensemble's tree (path, czxid and ctime of the top-level znodes) for the chroot
    * `root`. Returns null if the tree was never read.
    */
@@ -192,7 +227,10 @@ export class KnownEnsembles {
       related.map((each) => new GuardFile(join(ensembleFolder(this.#dataDir, each), 'guard.json')).read()),
     );
     const choices = [
-      ...guards.filter((guard) => guard !== null),
+      // Only a lock is inherited: any other mode could be looser than the new ensemble's default.
+      ...guards.flatMap((guard) =>
+        guard === null ? [] : { ...guard, mode: guard.mode === 'locked' ? guard.mode : null },
+      ),
       ...(await firstGuard(this.#dataDir, isMine)),
     ];
     // Write the guard settings before registering the ensemble, so that a crash in between cannot leave the ensemble

@@ -15,6 +15,8 @@ import { readTreeFacts, type TreeSight } from './tree-facts.ts';
 
 /** Timeout for reading the tree at startup, ms. After it, the ensemble is recognized by its hosts alone. */
 const READ_TIMEOUT_MS = 2_000;
+/** The same for servers that have just passed a test, ms. */
+const TESTED_TIMEOUT_MS = 15_000;
 
 export interface OpenedState {
   readonly state: EnsembleState;
@@ -75,6 +77,25 @@ export async function openConnectedState(
   return { state, known, check: checkOf(known, state) };
 }
 
+/**
+ * Returns the name for a connection that was made or changed on the page: `current` if it still leads to that
+ * ensemble, otherwise one that was never used.
+ *
+ * @throws ZooKeeperError if the tree cannot be read to compare it
+ */
+export async function nameConnection(
+  options: StateOptions,
+  clients: ClientFactory,
+  current: string | null,
+): Promise<string> {
+  const known = await openKnown(options);
+  const hosts = clients.servers.map(formatEndpoint);
+  const tree = await connectAndRead(clients, clients.chroot || '/', TESTED_TIMEOUT_MS);
+  if (current === null) return known.register(hosts, tree);
+  if (tree === null) throw new ZooKeeperError(ErrorCode.connectionLoss);
+  return known.isSame(current, hosts, tree) ? current : known.register(hosts, tree);
+}
+
 /** Creates empty stored state for an ensemble that has replaced another one at the same hosts. */
 export async function openSeparateState(
   { known }: Pick<OpenedState, 'known'>,
@@ -100,8 +121,12 @@ async function openKnown({ dataDir, log }: StateOptions): Promise<KnownEnsembles
 }
 
 /** Connects and reads the facts that identify the znode tree (see `treeFacts`). Null if no server answers. */
-async function connectAndRead(clients: ClientFactory, root: string): Promise<TreeSight | null> {
-  const client = clients.open({ acceptReadOnly: true, requestDeadlineMs: READ_TIMEOUT_MS });
+async function connectAndRead(
+  clients: ClientFactory,
+  root: string,
+  timeoutMs = READ_TIMEOUT_MS,
+): Promise<TreeSight | null> {
+  const client = clients.open({ acceptReadOnly: true, requestDeadlineMs: timeoutMs });
   // Stop waiting once every server has failed, so that the page can show the reason.
   const failed = new AbortController();
   let failures = 0;
@@ -110,7 +135,7 @@ async function connectAndRead(clients: ClientFactory, root: string): Promise<Tre
     if (failures >= clients.servers.length) failed.abort(new ZooKeeperError(ErrorCode.connectionLoss));
   });
   try {
-    await client.connect({ deadlineMs: READ_TIMEOUT_MS, signal: failed.signal });
+    await client.connect({ deadlineMs: timeoutMs, signal: failed.signal });
     return await readTreeFacts(client, root);
   } catch (error) {
     if (error instanceof ZooKeeperError) return null;

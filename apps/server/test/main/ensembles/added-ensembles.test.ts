@@ -16,7 +16,7 @@ const log = () => undefined;
 async function open(): Promise<void> {
   server = await DashboardServer.open({ dataDir, log, canAdd: true });
   await server.listen(0);
-  server.added?.start();
+  await server.added?.start();
 }
 
 beforeAll(async () => {
@@ -49,6 +49,7 @@ const ensemble = (servers: string) => ({
   tag: 'STAGING',
   login: 'ada:a secret',
   tls: null,
+  options: { adminPort: 0 },
 });
 
 it('adds an ensemble after its test, opens it again at the next start, and removes it', {
@@ -68,7 +69,7 @@ it('adds an ensemble after its test, opens it again at the next start, and remov
     'login',
     'permissions',
   ]);
-  expect(name).toBe('payments-staging');
+  expect(name).toMatch(/^zk_[0-9a-f]{10}$/);
 
   const file = join(dataDir, 'added-ensembles.json');
   expect((await stat(file)).mode & 0o777).toBe(0o600);
@@ -76,11 +77,7 @@ it('adds an ensemble after its test, opens it again at the next start, and remov
 
   await server.close();
   await open();
-  let list = await asked<EnsembleList>('');
-  while (list.ensembles.length === 0) {
-    await new Promise((resolve) => setTimeout(resolve, 50));
-    list = await asked<EnsembleList>('');
-  }
+  const list = await asked<EnsembleList>('');
   expect(JSON.stringify(list)).not.toContain('secret');
   const [card] = list.ensembles;
   expect([card?.name, card?.title, card?.tag, card?.isAdded, list.canAdd]).toEqual([

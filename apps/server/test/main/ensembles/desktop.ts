@@ -2,7 +2,7 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { ZooKeeper } from '@vivarium/client';
-import type { AddEnsembleBody, AddEnsembleResult } from '@vivarium/contract';
+import type { AddEnsembleBody, AddEnsembleResult, SavedConnection } from '@vivarium/contract';
 import { lineLogger, startServer, zooConfigFrom } from '@vivarium/host';
 import { expect, onTestFinished } from 'vitest';
 import type { DashboardOptions } from '../../../src/main/dashboard-options.ts';
@@ -11,8 +11,9 @@ import { enter } from '../../dashboard.ts';
 import { type Sent, send } from '../../send.ts';
 
 export const PATIENT = { timeout: 30_000 };
+export const SAVED = { isSavedOnly: true };
 
-async function temporaryFolder(): Promise<string> {
+export async function temporaryFolder(): Promise<string> {
   const folder = await mkdtemp(join(tmpdir(), 'vivarium-connections-'));
   onTestFinished(() => rm(folder, { recursive: true, maxRetries: 5 }));
   return folder;
@@ -52,13 +53,12 @@ export async function startStandalone(name: string, wantedPort = 0): Promise<Sta
 
 /** Returns what the page sends for a form in which only `fields` are filled in. */
 export function formOf(servers: string, fields: Partial<AddEnsembleBody> = {}): AddEnsembleBody {
-  return { servers, title: '', tag: null, login: null, tls: null, ...fields };
+  return { servers, title: '', tag: null, login: null, tls: null, options: { adminPort: 0 }, ...fields };
 }
 
 /** Runs of `vivarium up` in one data folder, with a signed-in user. */
 export class Desktop {
   readonly dataDir: string;
-  readonly printed: string[] = [];
   #dashboard: Dashboard | null = null;
   #headers = { cookie: '', origin: '' };
 
@@ -75,7 +75,7 @@ export class Desktop {
 
   async restart(options: DashboardOptions): Promise<void> {
     await this.#dashboard?.close();
-    const print = (line: string): void => void this.printed.push(line);
+    const print = (): void => undefined;
     const serving = await startDashboard({ port: 0, adminPort: 0, dataDir: this.dataDir, print, ...options });
     this.#dashboard = serving;
     const base = `http://127.0.0.1:${serving.port}`;
@@ -104,6 +104,10 @@ export class Desktop {
     if (result.name === null) throw new Error(`not added: ${JSON.stringify(result)}`);
     await this.connected(result.name);
     return result.name;
+  }
+
+  async saved(): Promise<SavedConnection[]> {
+    return (await this.ask<{ connections: SavedConnection[] }>('/server/ensembles/saved')).connections;
   }
 
   async connected(name: string): Promise<void> {

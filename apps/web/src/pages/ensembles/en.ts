@@ -54,7 +54,7 @@ export const en = {
 
   emptyTeam:
     'You are signed in, but have no access to any ensemble yet. Ask the people who run this Vivarium server.',
-  emptyOwn: 'Add the first ensemble by entering its address.',
+  emptyOwn: 'The address of one ZooKeeper server is enough.',
   badConfig: 'The configuration file has an error; the last valid version still applies.',
   lost: ({ time }) => `Vivarium server unreachable. Last response: ${time}.`,
   retry: ({ s }) => `Retrying in ${s} s.`,

@@ -1,5 +1,6 @@
 import { Link, useSearch } from '@tanstack/react-router';
 import { useRef, useState } from 'react';
+import { ConnectLink } from '../../shared/ensembles/connect-link.tsx';
 import { needsAttention, useEnsembles, worstFirst } from '../../shared/ensembles/use-ensembles.ts';
 import { useLanguage } from '../../shared/i18n/language.ts';
 import { useNowMs } from '../../shared/stores/clock.ts';
@@ -8,6 +9,7 @@ import { Button } from '../../shared/ui/button.tsx';
 import { useListKeys } from '../../shared/ui/list-keys.ts';
 import { Pane } from '../../shared/ui/pane.tsx';
 import { Table } from '../../shared/ui/table/table.tsx';
+import { AddedList } from './added-list.tsx';
 import { useListTexts } from './en.ts';
 import { addressOf, useEnsembleColumns } from './ensemble-columns.tsx';
 import css from './ensembles.module.css';
@@ -87,13 +89,19 @@ export function EnsemblesPage() {
                 <p>
                   {lt('none')} <Link to="/">{lt('clear')}</Link>
                 </p>
+              ) : list?.canAdd ? (
+                <>
+                  <p>{lt('emptyOwn')}</p>
+                  <ConnectLink />
+                </>
               ) : (
-                lt(list?.canAdd ? 'emptyOwn' : 'emptyTeam')
+                lt('emptyTeam')
               )
             }
           />
         </div>
       </Pane>
+      <AddedList className={css.saved} />
     </div>
   );
 }

@@ -8,6 +8,7 @@ import type {
 import type { KeyboardEvent } from 'react';
 import { useApplications, useApplicationsFollow } from '../../shared/applications/use-applications.ts';
 import { useIsDemoAbsent, usePresentDemo, useStartDemo } from '../../shared/demo/demo-store.ts';
+import { ConnectLink } from '../../shared/ensembles/connect-link.tsx';
 import { useLocalText } from '../../shared/health/finding-parts.tsx';
 import { formatTime } from '../../shared/i18n/format.ts';
 import { type Translate, useLanguage, useTranslate } from '../../shared/i18n/language.ts';
@@ -16,6 +17,7 @@ import { useStore } from '../../shared/store.ts';
 import { can } from '../../shared/stores/capabilities.ts';
 import { live } from '../../shared/stores/live.ts';
 import { useMotion } from '../../shared/stores/motion.ts';
+import { useRightBlock } from '../../shared/stores/write-block.ts';
 import { Button, Choice } from '../../shared/ui/button.tsx';
 import { isTyping } from '../../shared/ui/is-typing.ts';
 import { Pane } from '../../shared/ui/pane.tsx';
@@ -212,12 +214,14 @@ function Tools({
   readonly onSelect: (path: string) => void;
 }) {
   const ct = useOverviewTexts();
+  const block = useRightBlock('connections');
   if (ensemble === null || !can(ensemble, 'sandbox')) return null;
   return (
     <div className={css.foot}>
       <strong>{ct('try')}</strong>
       <KillLeader ensemble={ensemble} />
       <TryDemo onSelect={onSelect} />
+      {block === null ? <ConnectLink /> : null}
     </div>
   );
 }

@@ -51,6 +51,7 @@ export const en = {
   'demo remove': 'Data of the demo workload \0 removed',
   'demo remove:all': 'All demo data removed',
   'ensemble add': 'Ensemble \0 added',
+  'ensemble edit': 'Connection \0 changed',
   'ensemble remove': 'Ensemble \0 removed',
   mode: 'Safe mode set to \0',
   'mode:open': 'Safe mode set to “Direct”',

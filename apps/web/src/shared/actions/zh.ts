@@ -45,6 +45,7 @@ export const zh: Record<keyof typeof en, Message> = {
   'demo remove': '删除了演示负载 \0 的数据',
   'demo remove:all': '删除了全部演示数据',
   'ensemble add': '添加了集群 \0',
+  'ensemble edit': '修改了连接 \0',
   'ensemble remove': '移除了集群 \0',
   mode: '将安全模式设为 \0',
   'mode:open': '将安全模式设为“直接写入”',

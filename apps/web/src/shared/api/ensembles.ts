@@ -1,5 +1,10 @@
 import { mutationOptions, type QueryClient, queryOptions } from '@tanstack/react-query';
-import type { AddEnsembleBody, ReadConnectionBody } from '@vivarium/contract';
+import type {
+  AddEnsembleBody,
+  EditEnsembleBody,
+  ReadConnectionBody,
+  SwitchEnsembleBody,
+} from '@vivarium/contract';
 import { get, post } from '../wire/call.ts';
 
 /** Polling interval of the ensemble list, ms. */
@@ -26,6 +31,13 @@ export const ensembleHoursQuery = queryOptions({
   refetchInterval: HOURS_MS,
 });
 
+export const savedConnectionsQuery = queryOptions({
+  queryKey: [...ENSEMBLES, 'saved'],
+  queryFn: ({ signal }) => get('/api/server/ensembles/saved', {}, signal),
+  staleTime: 1_000,
+  refetchInterval: LIST_MS,
+});
+
 /** The server's reading of pasted text. The text may hold passwords, so it is not kept after its use. */
 export const readConnectionQuery = (body: ReadConnectionBody) =>
   queryOptions({
@@ -38,10 +50,15 @@ export const readConnectionQuery = (body: ReadConnectionBody) =>
 
 const invalidateEnsembles = (queries: QueryClient) => queries.invalidateQueries({ queryKey: ENSEMBLES });
 
-/** Tests the servers and adds the ensemble. If the test fails, the result's `name` is null and nothing is added. */
-export const addEnsembleMutation = mutationOptions({
-  mutationFn: (body: AddEnsembleBody) => post('/api/server/ensembles/add', body),
-  onSuccess: ({ name }, _body, _, { client }) => (name === null ? undefined : invalidateEnsembles(client)),
+/** Adds or changes a connection. If its test fails, the result's `name` is null and nothing is saved. */
+export const saveEnsembleMutation = mutationOptions({
+  mutationFn: (body: AddEnsembleBody | EditEnsembleBody) =>
+    'name' in body ? post('/api/server/ensembles/edit', body) : post('/api/server/ensembles/add', body),
+});
+
+export const switchEnsembleMutation = mutationOptions({
+  mutationFn: (body: SwitchEnsembleBody) => post('/api/server/ensembles/switch', body),
+  onSuccess: (_result, _body, _, { client }) => invalidateEnsembles(client),
 });
 
 export const removeEnsembleMutation = mutationOptions({

@@ -18,6 +18,11 @@ export function validateEnsemblesSearch(search: Record<string, unknown>): Ensemb
   return texts(search, 'tag', 'use', 'q');
 }
 
+/** State of the connection form: the name of the connection to edit. */
+export function validateAddSearch(search: Record<string, unknown>): { edit?: string | undefined } {
+  return texts(search, 'edit');
+}
+
 /** URL state of the Overview: the selected znode, and whether applications are listed instead of drawn. */
 export interface OverviewSearch extends MomentSearch {
   sel?: string;

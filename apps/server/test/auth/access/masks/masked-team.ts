@@ -61,7 +61,7 @@ export function startMaskedTeam(stored: NoticeFacts): Promise<MaskedTeam> {
     await mkdir(state.dir, { recursive: true });
     await writeFile(join(state.dir, 'events.json'), JSON.stringify({ version: 1, events: [event] }));
     const watched = connectedWatch(
-      await declaredEnsemble(ensemble, { tap: true }),
+      await declaredEnsemble({ ...ensemble, watch: { ...ensemble.watch, tap: true } }),
       0,
       join(state.dir, 'history'),
     );

@@ -1,7 +1,8 @@
 import { once } from 'node:events';
 import { type AddressInfo, createServer, type Server } from 'node:net';
 import { afterEach, describe, expect, it } from 'vitest';
-import { pinnedClients } from '../../../src/main/ensembles/pinned-clients.ts';
+import { describeSaved } from '../../../src/main/ensembles/describe-saved.ts';
+import { declaredEnsemble } from '../../../src/source/connection/connected-ensemble.ts';
 import { checkServer } from '../../../src/source/connection/server-check.ts';
 
 let server: Server;
@@ -19,9 +20,16 @@ async function open() {
   const known = new Set(['zk1.test']);
   const ownPorts: number[] = [];
   const resolve = async (host: string) => (known.has(host) ? [{ address: '127.0.0.1', family: 4 }] : []);
-  const stored = { connect: `zk1.test:${port},zk2.test:${port}`, login: null, tls: null };
-  const { clients } = await pinnedClients(stored, ownPorts, resolve);
-  if (clients === null) throw new Error('no name resolved');
+  const stored = {
+    title: '',
+    tag: null,
+    connect: `zk1.test:${port},zk2.test:${port}`,
+    login: null,
+    tls: null,
+  };
+  const description = await describeSaved(stored, ownPorts, resolve);
+  if (description === null) throw new Error('all addresses are forbidden');
+  const { clients } = await declaredEnsemble(description);
   const ask = async (host: string) => (await clients.ask({ host, port }, 'ruok')).outcome;
   return { seen, port, known, ownPorts, clients, ask };
 }

@@ -1,0 +1,11 @@
+/** Runs asynchronous actions one at a time, in the order of the calls. */
+export class Turns {
+  #last: Promise<unknown> = Promise.resolve();
+
+  run<T>(act: () => Promise<T>): Promise<T> {
+    const mine = this.#last.then(act);
+    // The caller gets the error, and the next action runs anyway.
+    this.#last = mine.catch(() => undefined);
+    return mine;
+  }
+}

@@ -1,0 +1,85 @@
+import { isDeepStrictEqual } from 'node:util';
+import { type Endpoint, formatEndpoint, parseConnectString } from '@vivarium/client';
+import { proxyAddress } from '@vivarium/config';
+import type { AddEnsembleBody, SecretKind } from '@vivarium/contract';
+import { refuse } from '../../base/faults.ts';
+import { adminPortsOf } from '../../source/ensemble/watched-ensembles.ts';
+import { readPasted } from './pasted-text.ts';
+import { type ConnectionSettings, withoutKeys } from './stored-connection.ts';
+
+/** Reads the form, whose fields have priority over the pasted text. @throws BAD_REQUEST if it names no servers */
+export async function readForm(form: AddEnsembleBody): Promise<ConnectionSettings> {
+  const { servers, title, tag, login, tls, proxyPassword, options = {} } = form;
+  const pasted = await readPasted(servers, tls !== null);
+  if (typeof pasted === 'string' || pasted.connect === null) throw refuse('BAD_REQUEST');
+  const { connect } = pasted;
+  const sasl = form.sasl ?? pasted.sasl;
+  return {
+    title: title.trim() || formatEndpoint(parseConnectString(connect).hosts[0] as Endpoint),
+    tag,
+    connect,
+    login: login ?? pasted.digest,
+    // A session has one SASL login.
+    ...(sasl === null || options.kerberos !== undefined ? {} : { sasl }),
+    tls: tls ?? (pasted.isTls ? { ca: '', own: '' } : null),
+    ...(proxyPassword === undefined ? {} : { proxyPassword }),
+    options,
+  };
+}
+
+/** Adds the saved secrets that the user keeps, unless the form replaces them or has no use for them. */
+export function withKept(
+  typed: ConnectionSettings,
+  saved: ConnectionSettings,
+  keep: readonly SecretKind[],
+): ConnectionSettings {
+  const settings = structuredClone(typed);
+  const { kerberos, proxy } = typed.options ?? {};
+  if (keep.includes('digest')) settings.login ??= saved.login;
+  if (keep.includes('sasl') && saved.sasl && !kerberos) settings.sasl ??= saved.sasl;
+  if (keep.includes('certificate') && saved.tls && settings.tls) settings.tls.own ||= saved.tls.own;
+  if (keep.includes('proxy') && saved.proxyPassword && proxy) settings.proxyPassword ??= saved.proxyPassword;
+  return settings;
+}
+
+/**
+ * Returns the addresses that would get a saved login for the first time. Behind another proxy, or with other trust in
+ * certificates, every server counts as new.
+ *
+ * @throws ConfigError for an invalid proxy
+ */
+export function newRecipients(
+  typed: ConnectionSettings,
+  saved: ConnectionSettings,
+  keep: readonly SecretKind[],
+): string[] {
+  const settings = withKept(typed, saved, keep);
+  const keepsKerberos = saved.options?.kerberos !== undefined && typed.options?.kerberos !== undefined;
+  if (isDeepStrictEqual(settings, typed) && !keepsKerberos) return [];
+  const known = isDeepStrictEqual(routeOf(saved), routeOf(typed)) ? addressesOf(saved) : [];
+  const added = addressesOf(typed).filter((address) => !known.includes(address));
+  // A backup sends the digest login to the AdminServer.
+  const adminPort = adminPortsOf(typed.options?.adminPort)?.zookeeper;
+  const isNewPort = adminPort !== undefined && typed.options?.adminPort !== saved.options?.adminPort;
+  if (!isNewPort || settings.login === typed.login) return added;
+  const { hosts } = parseConnectString(typed.connect);
+  return [...new Set([...added, ...hosts.map(({ host }) => formatEndpoint({ host, port: adminPort }))])];
+}
+
+/** Whether two settings open the same sessions, so that the change needs no test and works offline. */
+export function connectsAlike(one: ConnectionSettings, other: ConnectionSettings): boolean {
+  const [first, second] = [one, other].map((each) => {
+    const { connect, login, sasl, tls, proxyPassword, options } = each;
+    return [connect, routeOf(each), login, sasl, tls?.own, proxyPassword, options?.kerberos];
+  });
+  return isDeepStrictEqual(first, second);
+}
+
+function routeOf({ options, tls }: ConnectionSettings): unknown {
+  return [options?.proxy, tls && withoutKeys(tls.ca), tls?.serverName];
+}
+
+function addressesOf({ connect, options }: ConnectionSettings): string[] {
+  const proxies = options?.proxy === undefined ? [] : [proxyAddress(options.proxy)];
+  return [...parseConnectString(connect).hosts, ...proxies].map(formatEndpoint);
+}

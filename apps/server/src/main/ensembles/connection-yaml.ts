@@ -1,0 +1,39 @@
+import type { StoredConnection } from './stored-connection.ts';
+
+const HEADING = ` Start with: vivarium up --connect-config vivarium.yaml
+ Passwords and certificates are left out. Provide the variables and files that are named below, if any.`;
+
+/** Returns a vivarium.yaml for a saved connection. It keeps the name, and with it the ensemble's records. */
+export async function connectionYaml(stored: StoredConnection): Promise<string> {
+  const { name, title, tag, connect, login, sasl, tls, options = {} } = stored;
+  const { proxy, kerberos, ...watch } = options;
+  const auth = [
+    ...(login === null ? [] : [{ scheme: 'digest', secret: { env: 'ZK_DIGEST_USER_AND_PASSWORD' } }]),
+    ...(sasl ? [{ scheme: 'sasl', username: sasl.username, secret: { env: 'ZK_SASL_PASSWORD' } }] : []),
+  ];
+  const files = tls && {
+    ca: tls.ca === '' ? undefined : 'ca.pem',
+    cert: tls.own === '' ? undefined : 'client.pem',
+    serverName: tls.serverName,
+  };
+  const ensemble = {
+    name,
+    title,
+    tag: tag ?? undefined,
+    connect,
+    auth: unlessEmpty(auth),
+    kerberos: kerberos && (unlessEmpty(kerberos) ?? true),
+    tls: files === null ? undefined : (unlessEmpty(files) ?? true),
+    proxy: proxy?.includes('@') ? { url: proxy, password: { env: 'VIVARIUM_PROXY_PASSWORD' } } : proxy,
+    watch: unlessEmpty(watch),
+  };
+  // Imported on demand, because nothing at startup needs it.
+  const { Document } = await import('yaml');
+  const document = new Document({ version: 1, ensembles: [ensemble] });
+  document.commentBefore = HEADING;
+  return document.toString({ lineWidth: 0 });
+}
+
+function unlessEmpty<Values extends object>(values: Values): Values | undefined {
+  return Object.values(values).some((value) => value !== undefined) ? values : undefined;
+}

@@ -1,0 +1,123 @@
+import { formatConnectString, parseConnectString } from '@vivarium/client';
+import {
+  ConfigError,
+  type DeclaredEnsemble,
+  type DeclaredKerberos,
+  isClientFile,
+  loadEnsemble,
+  proxyOfFlag,
+} from '@vivarium/config';
+import type { SafeMode } from '@vivarium/contract';
+import { loadClientConnection } from '@vivarium/host';
+import type { EnsembleConnection } from './ensemble-clients.ts';
+
+/** A connection as an entry of vivarium.yaml describes it. Flags and the page produce the same description. */
+export interface ConnectionDescription extends Omit<DeclaredEnsemble, 'name'> {
+  /** Null if the ensemble is recognised by its hosts and its tree. */
+  readonly name: string | null;
+  /** What vivarium.yaml cannot hold, such as a typed password or a JAAS file's login. It has priority. */
+  readonly clientOptions?: EnsembleConnection['options'];
+  /** The dashboard's own ports, at which it never looks for a member. */
+  readonly ownPorts?: readonly number[];
+}
+
+/** A file and the name of an ensemble in it. `ensemble` is null if the file describes only one. */
+export interface ConnectConfig {
+  readonly file: string;
+  readonly ensemble: string | null;
+}
+
+/** Settings that a flag or a field of the page replaces. `DashboardOptions` explains them. */
+interface Overrides {
+  readonly name?: string;
+  readonly probe?: boolean;
+  readonly tap?: boolean;
+  readonly adminPort?: number;
+  readonly zookeeperAudit?: readonly string[];
+  readonly serverLog?: readonly string[];
+  readonly safeMode?: SafeMode;
+  readonly protectedPrefixes?: readonly string[];
+}
+
+export interface ConnectionFlags extends Overrides {
+  readonly connect?: string;
+  readonly connectConfig?: ConnectConfig;
+  readonly kerberos?: DeclaredKerberos;
+  /** `socks5://HOST:PORT`. */
+  readonly proxy?: string;
+  readonly clientFiles?: readonly string[];
+}
+
+/** Returns the description of a connection that has only addresses. */
+export function plainConnection(connect: string): ConnectionDescription {
+  return {
+    name: null,
+    title: formatConnectString(parseConnectString(connect)),
+    tag: null,
+    connect,
+    auth: [],
+    tls: null,
+    watch: { pollMs: null, probe: null, tap: null, maxReadsPerSecond: null, zookeeperAudit: [] },
+    writes: { mode: null, protect: [], isReasonRequired: false, approval: 'none' },
+    mask: [],
+  };
+}
+
+export function withOverrides(
+  description: ConnectionDescription,
+  overrides: Overrides,
+): ConnectionDescription {
+  const { name, title, watch, writes } = description;
+  const { adminPort, serverLog, protectedPrefixes = [] } = overrides;
+  return {
+    ...description,
+    name: overrides.name ?? name?.toLowerCase() ?? null,
+    title: title ?? name,
+    watch: {
+      ...watch,
+      probe: overrides.probe ?? watch.probe,
+      tap: overrides.tap ?? watch.tap,
+      zookeeperAudit: overrides.zookeeperAudit ?? watch.zookeeperAudit,
+      ...(serverLog === undefined ? {} : { serverLog }),
+      ...(adminPort === undefined ? {} : { adminPort }),
+    },
+    writes: {
+      ...writes,
+      mode: overrides.safeMode ?? writes.mode,
+      protect: [...protectedPrefixes, ...writes.protect],
+    },
+  };
+}
+
+/**
+ * Describes the connection of a command line; null if it names none. Flags have priority over the files.
+ *
+ * @throws TypeError for an invalid connect string, ConfigError for an invalid file
+ */
+export async function describeFlags(
+  flags: ConnectionFlags,
+  warn?: (warning: string) => void,
+): Promise<ConnectionDescription | null> {
+  const { connect, connectConfig, kerberos, clientFiles = [] } = flags;
+  if (connect === undefined && connectConfig === undefined) return null;
+  const { file = null, ensemble = null } = connectConfig ?? {};
+  const isOwn = file !== null && (ensemble !== null || !isClientFile(file));
+  const own = isOwn ? await loadEnsemble(file, ensemble, parseConnectString, warn) : null;
+  const found = await loadClientConnection({
+    files: [...(file === null || isOwn ? [] : [file]), ...clientFiles],
+    connect: own?.connect ?? connect,
+    kerberos,
+    warn: (warning) => warn?.(warning),
+  });
+  if (found.connect === null)
+    throw new ConfigError(`${file} names no server: use --connect HOST:PORT --client-config ${file}`);
+  try {
+    parseConnectString(found.connect);
+  } catch (cause) {
+    throw file === null ? cause : new ConfigError(`${file}: ${(cause as Error).message}`, { cause });
+  }
+  return {
+    ...withOverrides(own ?? plainConnection(found.connect), flags),
+    clientOptions: { ...found.options, ...proxyOfFlag(flags.proxy) },
+  };
+}

@@ -1,0 +1,135 @@
+import type { AddEnsembleResult, CreateResult, GuardView, ReachResult, SafeMode } from '@vivarium/contract';
+import { expect, it } from 'vitest';
+import { Desktop, formOf, SAVED, type Standalone, startStandalone } from './desktop.ts';
+
+const TITLES = ['测试', '线上', 'Payments', 'payments', 'local', ''];
+const STEPS = 16;
+
+interface Connection {
+  readonly name: string;
+  readonly server: Standalone;
+  readonly tag: string;
+  readonly user: string | null;
+  readonly mode: SafeMode;
+}
+
+/** A user who adds, edits and removes connections at random, and what each connection must then have. */
+class User {
+  readonly #desktop: Desktop;
+  readonly #servers: Standalone[];
+  readonly #connections = new Map<string, Connection>();
+  /** A browser keeps drafts and bookmarks by these names, so none may be used twice. */
+  readonly #usedNames = new Set(['local']);
+  /** The connection of each undo record. */
+  readonly #undos = new Map<string, string>();
+  readonly #locked = new Set<Standalone>();
+  #seed: number;
+
+  constructor(desktop: Desktop, servers: Standalone[], seed: number) {
+    this.#desktop = desktop;
+    this.#servers = servers;
+    this.#seed = seed;
+  }
+
+  step(): Promise<void> {
+    if (this.#connections.size === 0) return this.#add();
+    const some = this.#pick([...this.#connections.values()]);
+    return this.#pick([
+      () => this.#add(),
+      () => this.#edit(some),
+      () => this.#edit(some),
+      () => this.#remove(some),
+      () => this.#remove(some),
+      () => this.#desktop.restart(SAVED),
+    ])();
+  }
+
+  async check(): Promise<void> {
+    const desktop = this.#desktop;
+    for (const { name, server, user, mode } of this.#connections.values()) {
+      await desktop.connected(name);
+      const guard = await desktop.ask<GuardView>(`/c/${name}/guard`);
+      expect([guard.mode, guard.doubt]).toEqual([mode, undefined]);
+      const { hosts } = await desktop.ask<ReachResult>(`/c/${name}/connections/reach`, {
+        hosts: server.address,
+      });
+      const login = hosts[0]?.steps.find(({ step }) => step === 'login');
+      expect([login?.ok, login?.text?.match(/user\d+/)?.[0] ?? null]).toEqual([true, user]);
+      for (const [id, owner] of this.#undos)
+        expect((await desktop.send(`/c/${name}/undo?id=${id}`)).status === 200).toBe(owner === name);
+    }
+    for (const name of this.#usedNames)
+      expect((await desktop.send(`/c/${name}/guard`)).status, name).toBe(
+        this.#connections.has(name) ? 200 : 404,
+      );
+  }
+
+  async #add(): Promise<void> {
+    const server = this.#pick(this.#servers);
+    const tag = this.#pick(['DEV', 'PROD']);
+    const user = this.#pick([null, `user${this.#usedNames.size}`]);
+    const name = await this.#desktop.add(server.address, {
+      title: this.#pick(TITLES),
+      tag,
+      login: user && `${user}:secret`,
+    });
+    await this.#begin({ name, server, tag, user });
+  }
+
+  async #edit(before: Connection): Promise<void> {
+    const { name, tag } = before;
+    const server = this.#pick(this.#servers);
+    const form = { ...formOf(server.address, { title: this.#pick(TITLES), tag }), name };
+    const edit = (keep: string[]) =>
+      this.#desktop.ask<AddEnsembleResult>('/server/ensembles/edit', { ...form, keep });
+    if (server === before.server) return expect((await edit(['digest'])).name).toBe(name);
+    if (before.user !== null) expect((await edit(['digest'])).refusal?.kind).toBe('untrusted');
+    this.#connections.delete(name);
+    await this.#begin({ name: String((await edit([])).name), server, tag, user: null });
+  }
+
+  /** Removes a connection. Another ensemble takes over an unused address, as behind a forwarded port. */
+  async #remove({ name, server }: Connection): Promise<void> {
+    await this.#desktop.ask('/server/ensembles/remove', { name });
+    this.#connections.delete(name);
+    if ([...this.#connections.values()].some((each) => each.server === server)) return;
+    await server.stop();
+    this.#servers[this.#servers.indexOf(server)] = await startStandalone('app', server.port);
+  }
+
+  /** Checks that a new connection starts afresh, and gives it an undo record and a safe mode. */
+  async #begin(made: Omit<Connection, 'mode'>): Promise<void> {
+    const { name, server, tag } = made;
+    const ask = <T>(path: string, body?: object) => this.#desktop.ask<T>(`/c/${name}${path}`, body);
+    expect([...this.#usedNames]).not.toContain(name);
+    this.#usedNames.add(name);
+    await this.#desktop.connected(name);
+    const guard = await ask<GuardView>('/guard');
+    expect(guard.mode).toBe(tag === 'PROD' || this.#locked.has(server) ? 'locked' : 'review');
+    await ask('/guard', { action: 'unlock', name: guard.connection, reason: 'to try a first write' });
+    const write = { path: `/app/${name}`, data: '', kind: 'persistent', guard: { reviewed: true } };
+    this.#undos.set(String((await ask<CreateResult>('/tree/create', write)).undo?.id), name);
+    const mode = this.#pick<SafeMode>(['open', 'open', 'review', 'locked']);
+    await ask('/guard', { action: 'mode', mode });
+    if (mode === 'locked') this.#locked.add(server);
+    this.#connections.set(name, { ...made, mode });
+  }
+
+  #pick<T>(choices: readonly T[]): T {
+    this.#seed = (Math.imul(this.#seed, 1_664_525) + 1_013_904_223) >>> 0;
+    return choices[Math.floor((this.#seed / 2 ** 32) * choices.length)] as T;
+  }
+}
+
+it.each([1, 2, 3])(
+  'passes no name, safe mode, login or undo record to another ensemble (seed %i)',
+  { timeout: 300_000 },
+  async (seed) => {
+    const servers = [await startStandalone('app'), await startStandalone('app')];
+    const user = new User(await Desktop.start(SAVED), servers, seed);
+    for (let step = 0; step < STEPS; step += 1) {
+      await user.step();
+      await user.check();
+    }
+  },
+);

@@ -1,0 +1,44 @@
+import type { SavedConnection } from '@vivarium/contract';
+import { switchEnsembleMutation } from '../shared/api/ensembles.ts';
+import { useSubmit } from '../shared/api/use-submit.ts';
+import { EditConnectionLink } from '../shared/connection/edit-link.tsx';
+import { useSavedTexts } from '../shared/connection/saved-en.ts';
+import { SavedStatus } from '../shared/connection/saved-status.tsx';
+import { Button, buttonLook } from '../shared/ui/button.tsx';
+import { FaultNote } from '../shared/ui/fault-note.tsx';
+import { usePageTitle } from '../shared/ui/page-title.ts';
+import { Pane } from '../shared/ui/pane.tsx';
+import { here, pageAddress } from '../shared/wire/address.ts';
+import css from './not-found.module.css';
+
+/** Shown at the address of a saved connection that is disconnected, cannot start, or leads to another ensemble now. */
+export function ClosedConnection({ saved: { name, title, status } }: { readonly saved: SavedConnection }) {
+  const st = useSavedTexts();
+  const { submit, isPending, fault } = useSubmit(switchEnsembleMutation);
+  usePageTitle(title);
+  const isClosed = name === here && (status.kind === 'disconnected' || status.kind === 'failed');
+  const connect = () =>
+    submit({ name, part: 'connection', isOn: true }, { onSuccess: () => location.reload() });
+  return (
+    <div className={css.page}>
+      <Pane title={title} className={css.pane}>
+        <div className={css.body}>
+          {name === here ? <SavedStatus status={status} /> : <p>{st('moved')}</p>}
+          <div className="row">
+            {isClosed ? (
+              <Button look="primary" disabled={isPending} onClick={() => void connect()}>
+                {st('connect')}
+              </Button>
+            ) : (
+              <a href={pageAddress(`/c/${name}`)} className={buttonLook('primary')}>
+                {st('open')}
+              </a>
+            )}
+            <EditConnectionLink />
+          </div>
+          {fault === null ? null : <FaultNote fault={fault} />}
+        </div>
+      </Pane>
+    </div>
+  );
+}

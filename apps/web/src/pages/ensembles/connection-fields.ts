@@ -1,0 +1,102 @@
+import type { AddEnsembleBody, ConnectionOptions, SavedConnection } from '@vivarium/contract';
+
+/** The values of the connection form. An empty text stands for the default. */
+export interface ConnectionFields {
+  readonly servers: string;
+  readonly title: string;
+  readonly tag: string;
+  readonly scheme: 'digest' | 'sasl';
+  readonly user: string;
+  readonly password: string;
+  readonly isKerberos: boolean;
+  readonly principal: string;
+  readonly keytab: string;
+  readonly ticketCache: string;
+  readonly servicePrincipal: string;
+  readonly isTls: boolean;
+  readonly ca: string;
+  readonly own: string;
+  readonly serverName: string;
+  readonly proxy: string;
+  readonly proxyPassword: string;
+  readonly probe: boolean;
+  readonly tap: boolean;
+  readonly adminPort: string;
+  /** One file a line. */
+  readonly serverLog: string;
+  readonly zookeeperAudit: string;
+}
+
+/** Returns the first values of the form. Secrets start empty, because the server does not send them. */
+export function fieldsOf(saved: Partial<SavedConnection> = {}): ConnectionFields {
+  const { connect = '', title = '', tag, tls = null, options = {}, secrets = [] } = saved;
+  const { kerberos, proxy = '', probe = false, tap = false, serverLog = [], zookeeperAudit = [] } = options;
+  return {
+    servers: connect,
+    title,
+    tag: tag ?? '',
+    scheme: secrets[0]?.kind === 'sasl' ? 'sasl' : 'digest',
+    user: '',
+    password: '',
+    isKerberos: kerberos !== undefined,
+    principal: '',
+    keytab: '',
+    ticketCache: '',
+    servicePrincipal: '',
+    ...kerberos,
+    isTls: tls !== null,
+    ca: '',
+    own: '',
+    serverName: '',
+    ...tls,
+    proxy,
+    proxyPassword: '',
+    probe,
+    tap,
+    adminPort: String(options.adminPort ?? ''),
+    serverLog: serverLog.join('\n'),
+    zookeeperAudit: zookeeperAudit.join('\n'),
+  };
+}
+
+export function bodyOf(fields: ConnectionFields): AddEnsembleBody {
+  const { servers, title, tag, scheme, user, password, isTls, ca, own, serverName, proxyPassword } = fields;
+  return {
+    servers,
+    title,
+    tag: tag === '' ? null : tag,
+    login: user !== '' && scheme === 'digest' ? `${user}:${password}` : null,
+    ...(user !== '' && scheme === 'sasl' ? { sasl: { username: user, password } } : {}),
+    tls: isTls ? { ca, own, ...filledIn({ serverName }) } : null,
+    ...(proxyPassword === '' ? {} : { proxyPassword }),
+    options: optionsOf(fields),
+  };
+}
+
+function optionsOf(fields: ConnectionFields): ConnectionOptions {
+  const { probe, tap, adminPort, proxy, isKerberos, principal, keytab, ticketCache, servicePrincipal } =
+    fields;
+  const serverLog = linesOf(fields.serverLog);
+  const zookeeperAudit = linesOf(fields.zookeeperAudit);
+  return {
+    probe,
+    tap,
+    ...filledIn({ proxy }),
+    ...(adminPort === '' ? {} : { adminPort: Number(adminPort) }),
+    ...(isKerberos ? { kerberos: filledIn({ principal, keytab, ticketCache, servicePrincipal }) } : {}),
+    ...(serverLog.length === 0 ? {} : { serverLog }),
+    ...(zookeeperAudit.length === 0 ? {} : { zookeeperAudit }),
+  };
+}
+
+function filledIn<Texts extends Record<string, string>>(texts: Texts): Partial<Texts> {
+  const entries = Object.entries(texts).map(([name, text]) => [name, text.trim()]);
+  return Object.fromEntries(entries.filter(([, text]) => text !== ''));
+}
+
+function linesOf(text: string): string[] {
+  return text
+    .split('\n')
+    .map((line) => line.trim())
+    .filter((line) => line !== '');
+}

@@ -1,0 +1,155 @@
+import { keepPreviousData, useQuery } from '@tanstack/react-query';
+import { Link } from '@tanstack/react-router';
+import type { AddEnsembleResult, ReadConnectionResult, SavedConnection } from '@vivarium/contract';
+import { type FormEvent, useEffect, useState } from 'react';
+import { readConnectionQuery, saveEnsembleMutation } from '../../shared/api/ensembles.ts';
+import { useSubmit } from '../../shared/api/use-submit.ts';
+import { ReachSteps } from '../../shared/connection/reach-steps.tsx';
+import { useSavedTexts } from '../../shared/connection/saved-en.ts';
+import { Button, buttonLook, Choice } from '../../shared/ui/button.tsx';
+import { Dialog, dialogCss } from '../../shared/ui/dialog.tsx';
+import { FaultNote } from '../../shared/ui/fault-note.tsx';
+import { Pane } from '../../shared/ui/pane.tsx';
+import { pageAddress } from '../../shared/wire/address.ts';
+import { useAddTexts } from './add-en.ts';
+import css from './add-page.module.css';
+import { bodyOf, fieldsOf } from './connection-fields.ts';
+import { type FormState, Line, Lines, OptionGroups } from './option-groups.tsx';
+import { Understood } from './understood.tsx';
+
+const PAUSE_MS = 250;
+const TAGS = ['', 'PROD', 'STAGING', 'DEV'];
+
+/** Form that adds a connection, or changes `saved`, and then opens the ensemble. */
+export function ConnectionForm({ saved }: { readonly saved?: SavedConnection }) {
+  const at = useAddTexts();
+  const st = useSavedTexts();
+  const [typed, setTyped] = useState(() => fieldsOf(saved));
+  const [keep, setKeep] = useState(saved?.secrets.map(({ kind }) => kind) ?? []);
+  const read = useUnderstood(typed.servers, typed.isTls);
+  const fields = { ...typed, isTls: typed.isTls || read?.isTls === true };
+  const form: FormState = { fields, change: (changed) => setTyped((before) => ({ ...before, ...changed })) };
+  const { submit, isPending, data: result, fault, reset } = useSubmit(saveEnsembleMutation);
+  const save = (trusted: string[]): void =>
+    void submit(
+      saved === undefined ? bodyOf(fields) : { ...bodyOf(fields), name: saved.name, keep, trusted },
+      {
+        onSuccess: ({ name }) => name !== null && location.assign(pageAddress(`/c/${name}`)),
+      },
+    );
+  const onSubmit = (event: FormEvent): void => {
+    event.preventDefault();
+    save([]);
+  };
+  const isBusy = isPending || typeof result?.name === 'string';
+  return (
+    <Pane title={at('how')} className={css.pane}>
+      <form className={css.form} onSubmit={onSubmit}>
+        <Lines form={form} field="servers" placeholder="zk1.example.com:2181" />
+        <div aria-live="polite">
+          {read === undefined ? <p className={css.note}>{at('formats')}</p> : <Understood read={read} />}
+        </div>
+        <div className={css.pair}>
+          <Line form={form} field="title" maxLength={80} />
+          <div className={css.field}>
+            <span className="label">{at('field.tag')}</span>
+            <Choice
+              label={at('field.tag')}
+              value={fields.tag}
+              onChoose={(tag) => form.change({ tag })}
+              options={TAGS.map((value) => ({ value, text: value === '' ? at('noTag') : value }))}
+            />
+          </div>
+        </div>
+        {saved?.secrets.map(({ kind, user }) => (
+          <label key={kind} className={css.check}>
+            <input
+              type="checkbox"
+              checked={keep.includes(kind)}
+              onChange={({ target }) =>
+                setKeep(target.checked ? [...keep, kind] : keep.filter((each) => each !== kind))
+              }
+            />
+            {at(`keep.${kind}`, { user })}
+          </label>
+        ))}
+        <OptionGroups form={form} />
+        <p className={css.note}>{saved === undefined ? at('kept') : st('reconnects')}</p>
+        <div className="row">
+          <Button type="submit" look="primary" disabled={isBusy || fields.servers.trim() === ''}>
+            {isBusy ? at('testing') : at(saved === undefined ? 'add' : 'save')}
+          </Button>
+          {saved === undefined ? null : (
+            <Link to="/add" className={buttonLook()}>
+              {at('cancel')}
+            </Link>
+          )}
+        </div>
+      </form>
+      {fault === null ? null : (
+        <div className={css.result}>
+          {fault.code === 'BAD_REQUEST' && read?.connect === null ? (
+            <p role="alert">{at('unreadable')}</p>
+          ) : (
+            <FaultNote fault={fault} />
+          )}
+        </div>
+      )}
+      {result?.name === null ? <NotSaved result={result} onTrust={save} onCancel={reset} /> : null}
+    </Pane>
+  );
+}
+
+/** Returns what the server reads in the text, shortly after the last key press. */
+function useUnderstood(text: string, isTls: boolean): ReadConnectionResult | undefined {
+  const [servers, setServers] = useState(text);
+  useEffect(() => {
+    const timer = setTimeout(() => setServers(text), PAUSE_MS);
+    return () => clearTimeout(timer);
+  }, [text]);
+  const { data } = useQuery({
+    ...readConnectionQuery({ servers, isTls }),
+    placeholderData: keepPreviousData,
+  });
+  return servers.trim() === '' ? undefined : data;
+}
+
+interface NotSavedProps {
+  readonly result: AddEnsembleResult;
+  readonly onTrust: (addresses: string[]) => void;
+  readonly onCancel: () => void;
+}
+
+/** Says why nothing was saved, or asks whether new addresses may get the saved login. */
+function NotSaved({ result: { hosts, refusal }, onTrust, onCancel }: NotSavedProps) {
+  const at = useAddTexts();
+  if (refusal?.kind === 'untrusted')
+    return (
+      <Dialog title={at('trust.title')} onClose={onCancel}>
+        <p className={dialogCss.note}>{at('trust.note', { addresses: refusal.addresses.join(', ') })}</p>
+        <div className={dialogCss.actions}>
+          <Button onClick={onCancel}>{at('cancel')}</Button>
+          <Button look="danger" onClick={() => onTrust(refusal.addresses)}>
+            {at('trust.send')}
+          </Button>
+        </div>
+      </Dialog>
+    );
+  return (
+    <div className={css.result}>
+      <p role="alert">
+        {refusal === undefined ? at('notSaved.failed') : null}
+        {refusal?.kind === 'foreign'
+          ? at('notSaved.foreign', { addresses: refusal.addresses.join(', ') })
+          : null}
+        {refusal?.kind === 'mistake' ? at('notSaved.mistake', { text: refusal.text }) : null}
+      </p>
+      {hosts.map(({ host, steps }) => (
+        <section key={host} aria-label={host} data-testid="reach-host">
+          <span className="mono">{host}</span>
+          <ReachSteps host={host} steps={steps} />
+        </section>
+      ))}
+    </div>
+  );
+}

@@ -1,0 +1,16 @@
+import { useSavedHere } from '../ensembles/use-saved.ts';
+import { buttonLook } from '../ui/button.tsx';
+import { pageAddress } from '../wire/address.ts';
+import { useSavedTexts } from './saved-en.ts';
+
+/** Link to the form of this page's connection, if the user may change it. */
+export function EditConnectionLink() {
+  const st = useSavedTexts();
+  const saved = useSavedHere();
+  if (saved === null || saved === undefined) return null;
+  return (
+    <a href={pageAddress(`/add?edit=${saved.name}`)} className={buttonLook()}>
+      {st('edit')}
+    </a>
+  );
+}

@@ -1,0 +1,30 @@
+import type { Catalogue } from '../i18n/message.ts';
+import { createTexts } from '../i18n/texts.ts';
+
+export const en = {
+  'cost.tap':
+    'The tap connects to the leader’s quorum port. It costs the leader one copy of its tree, at most every 10 minutes, and Vivarium keeps that tree in memory.',
+  'cost.probe':
+    'The probe asks each election port for its vote every 500 ms, and every 20 ms during an election. It changes no vote.',
+  'on.tap': 'Turn on the tap',
+  'off.tap': 'Turn off the tap',
+  'on.probe': 'Turn on the probe',
+  'off.probe': 'Turn off the probe',
+  byFlag: ({ source }) => `Start Vivarium with --${source}, or set watch.${source} in vivarium.yaml.`,
+  noTapInChroot: 'The tap sees the whole tree, so it needs a connection without a chroot.',
+  reconnects: 'A change reconnects, which stops running jobs.',
+  connectYours: 'Connect your ensemble',
+  edit: 'Edit connection',
+  connect: 'Connect',
+  disconnect: 'Disconnect',
+  open: 'Open',
+  moved: 'This connection now leads to another ensemble, which has its own page address.',
+  'status.connected': 'Connected.',
+  'status.connecting': 'Connecting…',
+  'status.disconnected': 'Disconnected. Vivarium does not contact these servers.',
+  'status.replaced': 'In this run, the command line sets how this ensemble is reached.',
+  'status.failed': ({ fault }) => `Cannot be opened: ${fault}. Vivarium tries again every 30 s.`,
+  'status.unknown': 'State unknown: the Vivarium server does not answer.',
+} satisfies Catalogue;
+
+export const useSavedTexts = createTexts(en, async () => (await import('./saved-zh.ts')).zh);

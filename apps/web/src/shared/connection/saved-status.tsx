@@ -1,0 +1,15 @@
+import type { SavedConnection } from '@vivarium/contract';
+import { ProblemText } from './problem-note.tsx';
+import { useSavedTexts } from './saved-en.ts';
+
+/** Says whether a saved connection works, and why not. */
+export function SavedStatus({ status }: Pick<SavedConnection, 'status'>) {
+  const st = useSavedTexts();
+  if (status.kind === 'failed') return <p>{st('status.failed', { fault: status.fault })}</p>;
+  if (status.kind !== 'problem') return <p className="soft">{st(`status.${status.kind}`)}</p>;
+  return (
+    <p>
+      <ProblemText server={status.problem.server} problem={status.problem} />
+    </p>
+  );
+}

@@ -1,0 +1,44 @@
+import { switchEnsembleMutation } from '../api/ensembles.ts';
+import { useSubmit } from '../api/use-submit.ts';
+import { useSavedHere } from '../ensembles/use-saved.ts';
+import { Button } from '../ui/button.tsx';
+import { FaultNote } from '../ui/fault-note.tsx';
+import { useSavedTexts } from './saved-en.ts';
+
+interface SourceSwitchProps {
+  readonly source: 'probe' | 'tap';
+  /** Whether the source is turned off, rather than working or failing. Default: true. */
+  readonly isOff?: boolean;
+}
+
+/** Turns the probe or the tap on and off. If the user cannot change the connection here, says where it is set. */
+export function SourceSwitch({ source, isOff = true }: SourceSwitchProps) {
+  const st = useSavedTexts();
+  const saved = useSavedHere();
+  const { submit, isPending, fault } = useSubmit(switchEnsembleMutation);
+  if (saved === undefined) return null;
+  if (saved === null)
+    return isOff ? (
+      <p>
+        {st('byFlag', { source })} {st(`cost.${source}`)}
+      </p>
+    ) : null;
+  if (source === 'tap' && saved.connect.includes('/')) return <p>{st('noTapInChroot')}</p>;
+  const isOn = saved.options[source] === true;
+  // The server restarts this ensemble's dashboard, with other capabilities.
+  const toggle = () =>
+    submit({ name: saved.name, part: source, isOn: !isOn }, { onSuccess: () => location.reload() });
+  return (
+    <div className="row">
+      {isOn ? null : (
+        <p>
+          {st(`cost.${source}`)} <span className="soft">{st('reconnects')}</span>
+        </p>
+      )}
+      <Button disabled={isPending} title={st('reconnects')} onClick={() => void toggle()}>
+        {st(isOn ? `off.${source}` : `on.${source}`)}
+      </Button>
+      {fault === null ? null : <FaultNote fault={fault} />}
+    </div>
+  );
+}
