@@ -1,3 +1,4 @@
+import { EditConnectionLink } from '../../shared/connection/edit-link.tsx';
 import { useConnectionTexts } from '../../shared/connection/en.ts';
 import { TapBehindNote } from '../../shared/connection/tap-behind.tsx';
 import { useConnection } from '../../shared/connection/use-connection.ts';
@@ -58,7 +59,7 @@ function WhatPane() {
   if (ensemble === null) return null;
   const { embedded, members, client, treeMeans } = ensemble;
   return (
-    <Pane title={ct('what')}>
+    <Pane title={ct('what')} end={<EditConnectionLink />}>
       <div className={css.body}>
         <p>{ct(embedded ? 'embedded' : 'connected')}</p>
         <Facts>

@@ -2,6 +2,7 @@ import type { ConnectionView, DataSourceView } from '@vivarium/contract';
 import { DataSourceMark } from '../../shared/connection/data-source-chips.tsx';
 import { useConnectionTexts } from '../../shared/connection/en.ts';
 import { stateName } from '../../shared/connection/source-state.ts';
+import { SourceSwitch } from '../../shared/connection/source-switch.tsx';
 import { useExplain, useTranslate } from '../../shared/i18n/language.ts';
 import { useMemberName } from '../../shared/stores/member-names.ts';
 import { Table } from '../../shared/ui/table/table.tsx';
@@ -53,6 +54,9 @@ function Details({ source }: { readonly source: DataSourceView }) {
     <div className="soft">
       <p>{ct(`gives.${name}`)}</p>
       {cause === null ? null : <p>{whyNotOn(source, ct, explain)}</p>}
+      {source.state !== 'off' && (name === 'observer-tap' || name === 'election-probe') ? (
+        <SourceSwitch source={name === 'observer-tap' ? 'tap' : 'probe'} isOff={false} />
+      ) : null}
       {seen.length === 0 ? null : (
         <ul className="row" aria-label={t('members.title')}>
           {seen.map((each) => (

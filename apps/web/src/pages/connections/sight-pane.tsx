@@ -3,6 +3,7 @@ import { type ConnectionView, WORDS } from '@vivarium/contract';
 import { type ReactNode, useEffect } from 'react';
 import { invalidateConnection } from '../../shared/api/connection.ts';
 import { useConnectionTexts } from '../../shared/connection/en.ts';
+import { SourceSwitch } from '../../shared/connection/source-switch.tsx';
 import { Copyable } from '../../shared/health/finding-parts.tsx';
 import { useExplain, useTranslate } from '../../shared/i18n/language.ts';
 import { isUnobserved, isUnreachable } from '../../shared/member/appearance.ts';
@@ -101,6 +102,9 @@ function useSourceGaps({ means }: ConnectionView): Gap[] {
   return (['observer-tap', 'election-probe'] as const).flatMap((kind): Gap[] => {
     const source = means.find(({ name }) => name === kind);
     if (source === undefined || source.state === 'on') return [];
-    return [{ kind, detail: ct(`sight.${kind}.which`), change: whyNotOn(source, ct, explain) }];
+    const part = kind === 'observer-tap' ? 'tap' : 'probe';
+    const isSwitchedOff = source.reason?.code === `${part}NotStarted`;
+    const change = isSwitchedOff ? <SourceSwitch source={part} /> : whyNotOn(source, ct, explain);
+    return [{ kind, detail: ct(`sight.${kind}.which`), change }];
   });
 }
