@@ -19,8 +19,6 @@ export interface Where {
   readonly port: number;
   /** TLS options, or a function that returns them and is called for each connection. */
   readonly tls?: ConnectionOptions | (() => ConnectionOptions);
-  /** Set for the local end of a tunnel. A refused connection then says nothing about the server. */
-  readonly isForwarded?: true;
 }
 
 /**
@@ -131,10 +129,7 @@ export function isRefused({ code }: NodeJS.ErrnoException): boolean {
 function failure(error: NodeJS.ErrnoException, where: Where): Answer {
   const at = whereText(where);
   if (error.code === 'ECONNREFUSED')
-    return {
-      outcome: where.isForwarded ? 'unreachable' : 'refused',
-      ...because({ code: 'nothingListens', at }),
-    };
+    return { outcome: 'refused', ...because({ code: 'nothingListens', at }) };
   if (error.code === NOT_FORWARDED) return { outcome: 'refused', ...because({ code: 'notForwarded', at }) };
   const ofProxy = proxyReason(error);
   if (ofProxy !== null) return { outcome: 'unreachable', ...because(ofProxy) };
