@@ -170,7 +170,7 @@ async function throughTunnel(report: SuiteReport, stage: Stage): Promise<void> {
     });
     await report.check('an ensemble that is added with pasted files logs in by SASL', async () => {
       const servers = `ZK_HOST="${ensemble.voters[2]?.server.address}"\n${JAAS}`;
-      const body = { servers, title: 'pasted', tag: null, login: null, tls: null };
+      const body = { servers, title: 'pasted', tag: null, login: null, tls: null, options: { adminPort: 0 } };
       const { hosts } = await dashboard.post<AddEnsembleResult>('/api/server/ensembles/add', body);
       assert.match(hosts[0]?.steps.find(({ step }) => step === 'login')?.text ?? '', /sasl:app/);
     });

@@ -41,7 +41,9 @@ describe('clients of an ensemble that was added on the page', () => {
     expect([await ask('zk1.test'), await ask('zk2.test')]).toEqual(['text', 'unreachable']);
     known.clear();
     known.add('zk2.test');
-    expect([await ask('zk1.test'), await ask('zk2.test')]).toEqual(['unreachable', 'text']);
+    expect(await ask('zk2.test')).toBe('text');
+    // Only the status poll goes on with the last good address.
+    await expect(clients.resolver.forSessions('zk1.test')).rejects.toMatchObject({ code: 'ENOTFOUND' });
   });
 
   it('do not connect once a name leads to a forbidden address', async () => {

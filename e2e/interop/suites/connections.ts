@@ -1,0 +1,167 @@
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { expect as expectAtOnce, type Page } from '@playwright/test';
+import { ZooKeeper } from '@vivarium/client';
+import type { AddEnsembleResult, ConnectionView, HealthView } from '@vivarium/contract';
+import { startChromium } from '../../harness/chromium.ts';
+import { DashboardClient } from '../../harness/dashboard-client.ts';
+import { freePort, freshDirectory, installAdminServer, installApacheVersion } from '../../harness/index.ts';
+import { forward, type NetworkHost, whyNoNamespaces } from '../../harness/network.ts';
+import { HEADLESS, StatefulSet } from '../../harness/stateful-set.ts';
+import { Vivarium } from '../../harness/vivarium-up.ts';
+import type { Suite } from '../report.ts';
+
+const ROOT = fileURLToPath(new URL('../../..', import.meta.url));
+const PATIENCE_MS = 120_000;
+const expect = expectAtOnce.configure({ timeout: PATIENCE_MS });
+
+/** Connects to Apache's members with their defaults: only `srvr` is allowed, and the AdminServer is on port 8080. */
+export const connectionsSuite: Suite = {
+  name: 'connections',
+  async run(report) {
+    const obstacle = await whyNoNamespaces();
+    if (obstacle !== null) return report.note(`SKIPPED connections: ${obstacle}`);
+    await Promise.all([installApacheVersion('3.9.6'), installAdminServer()]);
+    const set = await StatefulSet.start('apache-3.9.6', ['admin.enableServer=true']);
+    const other = new ZooKeeper(set.pods.map(({ port }) => `127.0.0.1:${port}`).join());
+    const browser = await startChromium();
+    try {
+      await set.untilLed();
+      await other.create('/flag', 'before');
+      await report.check('a flag, a file and the page give the same capabilities and checks', async () =>
+        report.note(await compareWays(set)),
+      );
+      const laptop = await laptopIn(set);
+      const viewport = { width: 1440, height: 900 };
+      const page = await browser.newPage({ locale: 'en-US', reducedMotion: 'reduce', viewport });
+      page.setDefaultTimeout(PATIENCE_MS);
+      await report.check('after npm start, one pasted address gives all modes, the tap and an edit', async () => {
+        await npmStart(laptop, [], ({ url }) => connectAndEdit(page, url));
+        await other.sync('/flag');
+        expect(Buffer.from((await other.getData('/flag')).data ?? []).toString()).toBe('after');
+      });
+      await report.check('the connection is still there without a network, and comes back by itself', async () => {
+        await laptop.host.shell('ip link set eth0 down');
+        await npmStart(laptop, ['--saved'], ({ url }) => findAgain(page, url, laptop));
+      });
+    } finally {
+      await Promise.all([browser.close(), other.close()]);
+      await set.end();
+    }
+  },
+};
+
+interface Laptop {
+  readonly host: NetworkHost;
+  readonly port: number;
+  readonly dataDir: string;
+}
+
+async function laptopIn(set: StatefulSet): Promise<Laptop> {
+  return { host: await set.addClient(), port: await freePort(), dataDir: freshDirectory('connections') };
+}
+
+async function npmStart<T>({ host, port, dataDir }: Laptop, flags: readonly string[], use: (vivarium: Vivarium) => Promise<T>): Promise<T> {
+  const args = ['start', '--no-update-notifier', '--', '--port', String(port), '--data', dataDir, ...flags];
+  const child = host.spawn('npm', args, { cwd: ROOT, stdio: ['ignore', 'pipe', 'inherit'] });
+  const vivarium = await Vivarium.of(child, dataDir, '');
+  const endForward = forward({ port }, { host, port });
+  try {
+    await expect(() => fetch(vivarium.origin)).toPass({ timeout: PATIENCE_MS });
+    return await use(vivarium);
+  } finally {
+    await vivarium.stop();
+    await endForward();
+  }
+}
+
+async function compareWays(set: StatefulSet): Promise<string> {
+  const servers = set.pods.map(({ name }) => name).join();
+  const file = join(freshDirectory('connections'), 'vivarium.yaml');
+  writeFileSync(file, `ensembles:\n  - name: orders\n    connect: ${servers}\n`);
+  return npmStart(await laptopIn(set), ['--connect', servers], async (first) =>
+    npmStart(await laptopIn(set), ['--connect-config', file], async (second) => {
+      const byFlag = await DashboardClient.enter(first);
+      const byFile = await DashboardClient.enter(second);
+      const form = { servers, title: '订单', tag: null, login: null, tls: null };
+      const { name } = await byFile.post<AddEnsembleResult>('/api/server/ensembles/add', form);
+      let summary = '';
+      await expect(async () => {
+        const expected = await sightOf(byFlag);
+        expect(expected.checked.length).toBeGreaterThan(40);
+        expect(await sightOf(byFile)).toEqual(expected);
+        expect(await sightOf(byFile.at(String(name)))).toEqual(expected);
+        summary = `each way runs ${expected.checked.length} checks, and cannot run ${expected.unchecked.length}`;
+      }).toPass({ timeout: PATIENCE_MS });
+      return summary;
+    }),
+  );
+}
+
+/** Returns what a dashboard can see and check. Whether a check passes may differ with the moment. */
+async function sightOf(dashboard: DashboardClient) {
+  const { passed, findings, unchecked } = await dashboard.post<HealthView>('/api/health/check', {});
+  const { capabilities, members } = await dashboard.view();
+  const { means } = await dashboard.get<ConnectionView>('/api/connections');
+  const rulesOf = (results: readonly { readonly rule: string }[]) => [...new Set(results.map(({ rule }) => rule))].sort();
+  return {
+    capabilities,
+    modes: members.map(({ mode }) => mode),
+    sources: means.map(({ name, state }) => `${name} ${state}`),
+    checked: rulesOf([...passed, ...findings]),
+    unchecked: rulesOf(unchecked),
+  };
+}
+
+const open = (page: Page, name: string): Promise<void> =>
+  page.getByRole('navigation').first().getByRole('link', { name }).first().click();
+
+const press = (page: Page, name: string): Promise<void> =>
+  page.getByRole('button', { name, exact: true }).click();
+
+async function expectAllModes(page: Page): Promise<void> {
+  await open(page, 'Ensemble');
+  const modes = page.getByTestId(/^member-card-/).getByTestId('mode');
+  await expect
+    .poll(async () => (await modes.allTextContents()).sort())
+    .toEqual(['Mode: follower', 'Mode: follower', 'Mode: leader']);
+}
+
+async function connectAndEdit(page: Page, url: string): Promise<void> {
+  await page.goto(url);
+  await page.getByRole('link', { name: 'Connect your ensemble' }).click();
+  await page.getByLabel(/^Connection string/).fill(HEADLESS);
+  await press(page, 'Test and add');
+  await page.waitForURL(/\/c\/zk_/);
+  await expectAllModes(page);
+
+  await open(page, 'Settings');
+  await expect(page.getByTestId('unseen-observer-tap')).toContainText('costs the leader one copy of its tree');
+  await Promise.all([page.waitForEvent('load'), press(page, 'Turn on the tap')]);
+  await expect(page.getByTestId('data-source-observer-tap')).toHaveAttribute('data-state', 'on');
+
+  await open(page, 'Tree');
+  await page.locator('[role=treeitem][data-path="/flag"]').click();
+  await expect(page.locator('.cm-content')).toHaveText('before');
+  await page.locator('.cm-content').fill('after');
+  await press(page, 'Review changes');
+  await press(page, 'Save');
+  await expect(page.getByTestId('node-version')).toHaveText('version 1');
+}
+
+async function findAgain(page: Page, url: string, { host }: Laptop): Promise<void> {
+  const savedLink = page.url();
+  await page.goto(url);
+  await expect(page.getByTestId('connection-problem')).toContainText(HEADLESS);
+  await page.goto(new URL('/add', url).href);
+  await expect(page.getByTestId('saved-connection')).toHaveAttribute('data-status', 'problem');
+  await page.goto(savedLink);
+  await expect(page.getByTestId('connection-problem')).toBeVisible();
+
+  await host.shell('ip link set eth0 up');
+  await expect(page.locator('.cm-content')).toHaveText('after');
+  await expectAllModes(page);
+  await open(page, 'Settings');
+  await expect(page.getByTestId('data-source-observer-tap')).toHaveAttribute('data-state', 'on');
+}
