@@ -15,6 +15,7 @@ import { behindProxySuite } from './suites/behind-proxy.ts';
 import { cleanupSuite } from './suites/cleanup.ts';
 import { cliMtSuite } from './suites/cli-mt.ts';
 import { clientRestartsSuite } from './suites/client-restarts.ts';
+import { connectionsSuite } from './suites/connections.ts';
 import { containersSuite } from './suites/containers.ts';
 import { curatorSuite } from './suites/curator.ts';
 import { damagedFoldersSuite } from './suites/damaged-folders.ts';
@@ -74,6 +75,7 @@ const lanes: readonly (readonly Suite[])[] = [
     installSuite,
     relayAndWipeSuite,
     viewsSuite,
+    connectionsSuite,
   ],
   [
     zkCliSuite,
