@@ -36,15 +36,21 @@ export const connectionsSuite: Suite = {
       const viewport = { width: 1440, height: 900 };
       const page = await browser.newPage({ locale: 'en-US', reducedMotion: 'reduce', viewport });
       page.setDefaultTimeout(PATIENCE_MS);
-      await report.check('after npm start, one pasted address gives all modes, the tap and an edit', async () => {
-        await npmStart(laptop, [], ({ url }) => connectAndEdit(page, url));
-        await other.sync('/flag');
-        expect(Buffer.from((await other.getData('/flag')).data ?? []).toString()).toBe('after');
-      });
-      await report.check('the connection is still there without a network, and comes back by itself', async () => {
-        await laptop.host.shell('ip link set eth0 down');
-        await npmStart(laptop, ['--saved'], ({ url }) => findAgain(page, url, laptop));
-      });
+      await report.check(
+        'after npm start, one pasted address gives all modes, the tap and an edit',
+        async () => {
+          await npmStart(laptop, [], ({ url }) => connectAndEdit(page, url));
+          await other.sync('/flag');
+          expect(Buffer.from((await other.getData('/flag')).data ?? []).toString()).toBe('after');
+        },
+      );
+      await report.check(
+        'the connection is still there without a network, and comes back by itself',
+        async () => {
+          await laptop.host.shell('ip link set eth0 down');
+          await npmStart(laptop, ['--saved'], ({ url }) => findAgain(page, url, laptop));
+        },
+      );
     } finally {
       await Promise.all([browser.close(), other.close()]);
       await set.end();
@@ -62,7 +68,11 @@ async function laptopIn(set: StatefulSet): Promise<Laptop> {
   return { host: await set.addClient(), port: await freePort(), dataDir: freshDirectory('connections') };
 }
 
-async function npmStart<T>({ host, port, dataDir }: Laptop, flags: readonly string[], use: (vivarium: Vivarium) => Promise<T>): Promise<T> {
+async function npmStart<T>(
+  { host, port, dataDir }: Laptop,
+  flags: readonly string[],
+  use: (vivarium: Vivarium) => Promise<T>,
+): Promise<T> {
   const args = ['start', '--no-update-notifier', '--', '--port', String(port), '--data', dataDir, ...flags];
   const child = host.spawn('npm', args, { cwd: ROOT, stdio: ['ignore', 'pipe', 'inherit'] });
   const vivarium = await Vivarium.of(child, dataDir, '');
@@ -104,7 +114,8 @@ async function sightOf(dashboard: DashboardClient) {
   const { passed, findings, unchecked } = await dashboard.post<HealthView>('/api/health/check', {});
   const { capabilities, members } = await dashboard.view();
   const { means } = await dashboard.get<ConnectionView>('/api/connections');
-  const rulesOf = (results: readonly { readonly rule: string }[]) => [...new Set(results.map(({ rule }) => rule))].sort();
+  const rulesOf = (results: readonly { readonly rule: string }[]) =>
+    [...new Set(results.map(({ rule }) => rule))].sort();
   return {
     capabilities,
     modes: members.map(({ mode }) => mode),
@@ -137,7 +148,9 @@ async function connectAndEdit(page: Page, url: string): Promise<void> {
   await expectAllModes(page);
 
   await open(page, 'Settings');
-  await expect(page.getByTestId('unseen-observer-tap')).toContainText('costs the leader one copy of its tree');
+  await expect(page.getByTestId('unseen-observer-tap')).toContainText(
+    'costs the leader one copy of its tree',
+  );
   await Promise.all([page.waitForEvent('load'), press(page, 'Turn on the tap')]);
   await expect(page.getByTestId('data-source-observer-tap')).toHaveAttribute('data-state', 'on');
 

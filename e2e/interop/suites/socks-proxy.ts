@@ -164,6 +164,18 @@ async function throughTunnel(report: SuiteReport, stage: Stage): Promise<void> {
         ['down', 'up', 'up'],
       );
     });
+    await report.check('a connection that is made on the page uses the proxy and TLS', async () => {
+      const { hosts, name } = await dashboard.post<AddEnsembleResult>('/api/server/ensembles/add', {
+        servers: `localhost:${ensemble.voters[2]?.server.port}`,
+        title: '',
+        tag: null,
+        login: null,
+        tls: { ca: readFileSync(join(folder, 'ca.crt'), 'utf8'), own: '' },
+        options: { adminPort, proxy: `socks5://127.0.0.1:${tunnel.port}` },
+      });
+      assert.ok(name !== null && hosts[0]?.steps.some(({ step }) => step === 'tls'), JSON.stringify(hosts));
+      await dashboard.at(name).until('a session', ({ client }) => client.state === 'connected');
+    });
     await report.check('nothing bypasses the proxy, and no name is resolved here', async () => {
       const dialled = new Set(readFileSync(join(folder, 'dialled'), 'utf8').trim().split('\n'));
       assert.deepEqual([...dialled], [`port ${tunnel.port}`]);

@@ -1,7 +1,7 @@
 import { Link, useLocation } from '@tanstack/react-router';
 import { lazy, Suspense } from 'react';
+import { useSavedConnections } from '../shared/connection/use-saved.ts';
 import { useEnsembles, worstFirst } from '../shared/ensembles/use-ensembles.ts';
-import { useSavedConnections } from '../shared/ensembles/use-saved.ts';
 import { useTranslate } from '../shared/i18n/language.ts';
 import { visible } from '../shared/path.ts';
 import { fetched } from '../shared/ui/fetched.ts';

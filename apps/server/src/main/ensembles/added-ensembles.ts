@@ -56,7 +56,7 @@ export class AddedEnsembles {
   /** Opens all saved connections, whether their servers answer or not. */
   start(): Promise<void> {
     this.#given = this.#server.ensembles.map(({ name }) => name);
-    for (const { name, title } of this.#file.usableEntries())
+    for (const { name, title } of this.#entries)
       if (this.#given.includes(name))
         this.#page.print(`The command line replaces the saved connection "${title}" in this run`);
     this.#retrying = setInterval(() => void this.#openMissing(), RETRY_MS).unref();
@@ -69,12 +69,12 @@ export class AddedEnsembles {
   }
 
   get names(): string[] {
-    return this.#file.usableEntries().map(({ name }) => name);
+    return this.#entries.map(({ name }) => name);
   }
 
   list(): Promise<SavedConnection[]> {
     return Promise.all(
-      this.#file.usableEntries().map(async (stored) => ({
+      this.#entries.map(async (stored) => ({
         ...withoutSecrets(stored),
         status: this.#statusOf(stored),
         yaml: await connectionYaml(stored),
@@ -148,7 +148,7 @@ export class AddedEnsembles {
 
   #openMissing(): Promise<void> {
     return this.#turns.run(async () => {
-      const missing = this.#file.usableEntries().filter(({ name }) => !this.#opened.has(name));
+      const missing = this.#entries.filter(({ name }) => !this.#opened.has(name));
       // Open them in parallel, because an unreachable ensemble takes seconds.
       await Promise.all(missing.map((each) => this.#apply(each)));
     });
@@ -209,9 +209,14 @@ export class AddedEnsembles {
     };
   }
 
+  /** Earlier releases stored no options and used no AdminServer, so it must not get their login without an edit. */
+  get #entries(): StoredConnection[] {
+    return this.#file.usableEntries().map((stored) => ({ options: { adminPort: 0 }, ...stored }));
+  }
+
   /** @throws NOT_FOUND */
   #find(name: string): StoredConnection {
-    const found = this.#file.entries().find((each) => each.name === name);
+    const found = this.#entries.find((each) => each.name === name);
     if (found === undefined) throw refuse('NOT_FOUND');
     return found;
   }

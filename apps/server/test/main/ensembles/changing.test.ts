@@ -104,6 +104,19 @@ describe('a saved connection', { timeout: 120_000 }, () => {
     expect(await desktop.ask(`/c/${name}/guard`)).toMatchObject({ connection: '测试', mode: 'locked' });
   });
 
+  it('of an earlier release keeps its name through an edit, and uses no AdminServer', async () => {
+    const { server, desktop, edit } = await start();
+    const entry = { name: 'shop', title: 'Shop', tag: null, connect: server.address, login: null, tls: null };
+    await writeFile(
+      join(desktop.dataDir, 'added-ensembles.json'),
+      JSON.stringify({ version: 1, entries: [entry] }),
+    );
+    await desktop.restart(SAVED);
+    await desktop.connected('shop');
+    expect(await desktop.saved()).toMatchObject([{ name: 'shop', options: { adminPort: 0 } }]);
+    expect((await edit({ name: 'shop', title: '商店', login: 'ada:new' })).name).toBe('shop');
+  });
+
   it('stays with the reason if its dashboard cannot start', async () => {
     const { desktop, name, status } = await start();
     const guardFile = join(desktop.dataDir, 'ensembles', name, 'guard.json');

@@ -1,6 +1,6 @@
 import { useSearch } from '@tanstack/react-router';
+import { useSavedConnections } from '../../shared/connection/use-saved.ts';
 import { useEnsembles } from '../../shared/ensembles/use-ensembles.ts';
-import { useSavedConnections } from '../../shared/ensembles/use-saved.ts';
 import { FaultNote } from '../../shared/ui/fault-note.tsx';
 import { usePageTitle } from '../../shared/ui/page-title.ts';
 import { Panes } from '../../shared/ui/pane.tsx';

@@ -5,8 +5,8 @@ import { removeEnsembleMutation, switchEnsembleMutation } from '../../shared/api
 import { useSubmit } from '../../shared/api/use-submit.ts';
 import { useSavedTexts } from '../../shared/connection/saved-en.ts';
 import { SavedStatus } from '../../shared/connection/saved-status.tsx';
+import { useSavedConnections } from '../../shared/connection/use-saved.ts';
 import { Tag } from '../../shared/ensembles/tag.tsx';
-import { useSavedConnections } from '../../shared/ensembles/use-saved.ts';
 import { Button, buttonLook } from '../../shared/ui/button.tsx';
 import { Dialog, dialogCss } from '../../shared/ui/dialog.tsx';
 import { FaultNote } from '../../shared/ui/fault-note.tsx';

@@ -1,7 +1,7 @@
-import { useSavedHere } from '../ensembles/use-saved.ts';
 import { buttonLook } from '../ui/button.tsx';
 import { pageAddress } from '../wire/address.ts';
 import { useSavedTexts } from './saved-en.ts';
+import { useSavedHere } from './use-saved.ts';
 
 /** Link to the form of this page's connection, if the user may change it. */
 export function EditConnectionLink() {

@@ -1,9 +1,9 @@
 import { switchEnsembleMutation } from '../api/ensembles.ts';
 import { useSubmit } from '../api/use-submit.ts';
-import { useSavedHere } from '../ensembles/use-saved.ts';
 import { Button } from '../ui/button.tsx';
 import { FaultNote } from '../ui/fault-note.tsx';
 import { useSavedTexts } from './saved-en.ts';
+import { useSavedHere } from './use-saved.ts';
 
 interface SourceSwitchProps {
   readonly source: 'probe' | 'tap';

@@ -1,8 +1,7 @@
 import { useQuery } from '@tanstack/react-query';
 import type { SavedConnection } from '@vivarium/contract';
-import { savedConnectionsQuery } from '../api/ensembles.ts';
+import { ensemblesQuery, savedConnectionsQuery } from '../api/ensembles.ts';
 import { here } from '../wire/address.ts';
-import { useEnsembles } from './use-ensembles.ts';
 
 interface SavedConnections {
   /** Undefined until they are read. */
@@ -12,7 +11,7 @@ interface SavedConnections {
 
 /** Polls the connections that this user may change. */
 export function useSavedConnections(): SavedConnections {
-  const list = useEnsembles();
+  const list = useQuery(ensemblesQuery);
   const canAdd = list.data?.canAdd;
   const { data, error } = useQuery({ ...savedConnectionsQuery, enabled: canAdd === true });
   return { connections: canAdd === false ? [] : data?.connections, error: error ?? list.error };
