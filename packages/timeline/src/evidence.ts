@@ -10,7 +10,8 @@ export const HUNG_MS = 30_000;
 export interface Evidence {
   /** The leader of the latest known epoch, if it was seen. */
   readonly leader: number | null;
-  /** When a member last served in that epoch. */
+  /** When that epoch was first seen, and when a member last served in it. */
+  readonly epochSeenMs: number;
   readonly servedMs: number;
   /** The ensemble could commit at this time or later, so no outage began before it. */
   readonly writableMs: number;

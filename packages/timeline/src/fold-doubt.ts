@@ -1,4 +1,4 @@
-import type { MemberView } from './ensemble-view.ts';
+import type { EnsembleView, MemberView } from './ensemble-view.ts';
 import type { TimelineEvent } from './event.ts';
 import { HUNG_MS } from './evidence.ts';
 
@@ -34,4 +34,12 @@ export function settleDoubt(before: MemberView, after: MemberView, event: Timeli
   if (before.failure !== null)
     return { ...after, doubtedUntilMs: Math.max(doubtedUntilMs, event.wallMs + CLOSED_MS) };
   return event.wallMs >= doubtedUntilMs ? trusted : after;
+}
+
+/** Forgets the mode of a leader that has not answered since it lost its quorum: members that return may follow another. */
+export function withoutOutdatedLeader({ members, verdict, evidence }: EnsembleView): readonly MemberView[] {
+  const lostMs = evidence?.outage?.latestMs;
+  if (lostMs === undefined || verdict.kind !== 'led') return members;
+  const outdated = members.find(({ id, asOfMs }) => id === verdict.leader && (asOfMs ?? 0) < lostMs);
+  return outdated === undefined ? members : members.map((each) => (each === outdated ? { ...each, mode: null } : each));
 }

@@ -3,7 +3,7 @@ import { type EnsembleView, isEmbedded, type MemberView, unknownMember } from '.
 import { epochOf } from './epoch-of.ts';
 import type { FailureKind, MemberStatus, TimelineEvent } from './event.ts';
 import { configured, withKeeperModes } from './fold-configuration.ts';
-import { doubtFollowers, settleDoubt } from './fold-doubt.ts';
+import { doubtFollowers, settleDoubt, withoutOutdatedLeader } from './fold-doubt.ts';
 import { foldEvidence } from './fold-evidence.ts';
 import { foldFailovers } from './fold-failover.ts';
 import { foldGap } from './fold-gap.ts';
@@ -26,9 +26,9 @@ export function foldEvent(view: EnsembleView, given: TimelineEvent | ReleasedEve
   if (isToldBetter(view, event)) return view;
   let next = foldStanding(view, event);
   if (isProxyLost(event) || (event.type === 'suspended' && !isEmbedded(view))) next = withoutStatus(next);
+  next = withMembers(next, withoutOutdatedLeader(next));
   next = foldEvidence(view, next, event);
-  const members = crossCheck(next, event);
-  if (members !== next.members) next = withMembers(next, members);
+  next = withMembers(next, crossCheck(next, event));
   next = foldGap(view, next, event);
   next = foldOutageBounds(view, next, event);
   next = foldUnobserved(view, next, event);
@@ -152,12 +152,13 @@ function epochOfFollower(
   before: MemberView,
   after: MemberView,
 ): number | null {
-  if (verdict.kind !== 'leaderUnseen' || after.epoch === null || after.zxid === null) return null;
+  if (verdict.kind === 'led' || after.thread !== null || after.epoch === null || after.zxid === null) return null;
   if (after.failure !== null || (after.mode !== 'follower' && after.mode !== 'observer')) return null;
   return epoch !== null || after.zxid > (before.zxid ?? after.zxid) ? epochOf(after.zxid) : null;
 }
 
 function withMembers(view: EnsembleView, given: readonly MemberView[]): EnsembleView {
+  if (given === view.members) return view;
   const members = withKeeperModes(given);
   const sameVerdict =
     members.length === view.members.length &&
@@ -236,7 +237,10 @@ function foldMember(member: MemberView, event: TimelineEvent): MemberView {
     }
     case 'zxidSeen': {
       const zxid = Math.max(member.zxid ?? 0, event.zxid);
-      return zxid === member.zxid || member.mode === null ? member : { ...member, zxid };
+      if (zxid === member.zxid || member.mode === null) return member;
+      if (member.epoch === null || member.thread !== null || epochOf(zxid) <= member.epoch) return { ...member, zxid };
+      // Only a status can show whether a former leader also leads the later epoch.
+      return member.mode === 'leader' ? member : { ...member, zxid, epoch: epochOf(zxid) };
     }
     case 'voteSeen':
       return probed(member, event);

@@ -12,14 +12,16 @@ export function foldEvidence(before: EnsembleView, after: EnsembleView, event: T
     return evidence === undefined ? after : rest;
   }
   if (after.evidence === undefined && hasQuorum(after.verdict) !== true) return after;
-  const known = after.evidence ?? firstEvidence(timesOf(event, after).askedMs);
+  const { askedMs } = timesOf(event, after);
+  let known = after.evidence ?? firstEvidence(askedMs);
+  if (after.epoch !== before.epoch) known = { ...known, epochSeenMs: askedMs };
   const evidence = withEvent(withLeader(known, before, after, event), before, after, event);
   return evidence === after.evidence ? after : { ...after, evidence };
 }
 
 function firstEvidence(servedMs: number): Evidence {
   const nothing = { leader: null, leaderSilentMs: null, zxid: 0, members: {}, outage: null };
-  return { ...nothing, servedMs, writableMs: servedMs - HUNG_MS };
+  return { ...nothing, epochSeenMs: servedMs, servedMs, writableMs: servedMs - HUNG_MS };
 }
 
 function withLeader(
@@ -33,7 +35,9 @@ function withLeader(
   const isRelisted = event.type === 'memberListed' && event.member === evidence.leader;
   const isReplaced =
     epoch !== before.epoch || isRelisted || (before.gap !== null && hasQuorum(verdict) === true);
-  const leader = verdict.kind === 'led' ? verdict.leader : isReplaced ? null : evidence.leader;
+  const seen = after.members.find(({ id }) => verdict.kind === 'led' && id === verdict.leader);
+  const isCurrent = seen !== undefined && (seen.epoch ?? epoch) === epoch;
+  const leader = isCurrent ? seen.id : isReplaced ? null : evidence.leader;
   return leader === evidence.leader ? evidence : { ...evidence, leader, leaderSilentMs: null };
 }
 
@@ -50,7 +54,7 @@ function withEvent(
     case 'statusPolled':
       return withStatus(evidence, before, after, event);
     case 'zxidSeen':
-      if (known?.isServing !== true) return evidence;
+      if (known?.isServing !== true || epochOf(event.zxid) > (after.epoch ?? 0)) return evidence;
       return withMember(withZxid(evidence, known, event.zxid), id, { ...known, askedMs });
     case 'sessionSilent':
       return withMember(withSilence(evidence, id, sinceMs), id, known?.isServing === false ? known : null);

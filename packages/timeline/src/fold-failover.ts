@@ -110,7 +110,8 @@ function unobserved(
 
 /** Returns the current leader, which may be out of sight; null if it is unknown. */
 function leaderOf({ verdict, evidence }: EnsembleView): number | null {
-  return verdict.kind === 'led' ? verdict.leader : (evidence?.leader ?? null);
+  if (evidence !== undefined) return evidence.leader;
+  return verdict.kind === 'led' ? verdict.leader : null;
 }
 
 function begins(before: EnsembleView, after: EnsembleView, event: TimelineEvent): boolean {
@@ -271,20 +272,17 @@ function withFacts(
       return { ...record, toEpoch: event.epoch, toLeader, establishedTMs: tMs };
     }
     default: {
-      const { verdict } = after;
       // A status poll reveals only who the new leader is and, from a zxid, the new epoch.
-      const isLater = after.epoch !== null && after.epoch > (record.fromEpoch ?? -1);
-      const toEpoch = isLater ? after.epoch : record.toEpoch;
-      if (verdict.kind !== 'led' || (record.toLeader === verdict.leader && record.toEpoch === toEpoch))
-        return record;
-      return { ...record, toLeader: verdict.leader, toEpoch };
+      const isLater = after.epoch !== null && after.epoch > (record.toEpoch ?? record.fromEpoch ?? -1);
+      const isKnown = after.verdict.kind === 'led' || (after.gap === null && record.fromEpoch !== null);
+      return withLeader(isLater && isKnown ? { ...record, toEpoch: after.epoch, toLeader: null } : record, after);
     }
   }
 }
 
-function withLeader(record: FailoverRecord, { verdict }: EnsembleView): FailoverRecord {
-  if (verdict.kind !== 'led' || record.toLeader === verdict.leader) return record;
-  return { ...record, toLeader: verdict.leader };
+function withLeader(record: FailoverRecord, view: EnsembleView): FailoverRecord {
+  const toLeader = view.verdict.kind === 'led' ? leaderOf(view) : null;
+  return toLeader === null || toLeader === record.toLeader ? record : { ...record, toLeader };
 }
 
 /**

@@ -57,7 +57,7 @@ function corrected(
   const known = { ...span, untilMs, hadWrites };
   if (before.epoch === null || span.hadElection !== null) return known;
   if (after.epoch !== before.epoch) return { ...known, hadElection: true };
-  return untilMs !== null && (after.evidence?.servedMs ?? 0) >= untilMs
-    ? { ...known, hadElection: false }
-    : known;
+  const { epochSeenMs = 0, servedMs = 0 } = after.evidence ?? {};
+  const isSameEpoch = untilMs !== null && epochSeenMs <= span.sinceMs && servedMs >= untilMs;
+  return isSameEpoch ? { ...known, hadElection: false } : known;
 }

@@ -97,7 +97,9 @@ export function verdictOf(members: readonly MemberView[], cuts: readonly CutLink
     return { kind: 'unreachable', silent, ...doubt };
   const serving = heard.filter((member) => member.failure === null);
   const standalone = serving.filter((member) => member.mode === 'standalone');
-  const leaders = serving.filter((member) => member.mode === 'leader');
+  // A follower in a later epoch proves that a leader is deposed, whatever that leader last said.
+  const followed = Math.max(0, ...serving.filter(isFollowing).map(({ epoch }) => epoch ?? 0));
+  const leaders = serving.filter(({ mode, epoch }) => mode === 'leader' && (epoch ?? followed) >= followed);
   const [only] = standalone;
   if (only !== undefined && members.length === 1) return { kind: 'standalone', id: only.id, name: only.name };
   const present = heard.filter((member) => !isSilent(member));

@@ -52,11 +52,11 @@ export function checkSteadyPicture(view: EnsembleView, now: Period, report: Repo
 /** Checks that a steady view calls killed members down, and the ensemble leaderless if they were its quorum. */
 export function checkKilled(
   view: EnsembleView,
-  killed: readonly number[],
+  now: Period,
   voters: number,
   report: Report,
 ): void {
-  const seen = view.members.filter(({ id, isPolled }) => isPolled !== false && killed.includes(id));
+  const seen = view.members.filter((each) => each.isPolled !== false && trueOf(each, now).mode === 'killed');
   for (const member of seen)
     if (stateOf(member) !== 'down') report('O7', `member ${member.id} refuses, and is not called down`);
   if (seen.filter(({ id }) => id <= voters).length > voters / 2 && hasQuorum(view.verdict) !== false)

@@ -1,9 +1,11 @@
 import { type EnsembleView, type FailoverRecord, gapBoundsOf, isElection } from '@vivarium/timeline';
 import type { Report } from './invariants.ts';
-import type { Truth } from './truth.ts';
+import type { Outage, Truth } from './truth.ts';
 
 /** A leader serves one round trip before its followers do, and they apply a commit that much later, ms. */
 const SLACK_MS = 50;
+/** With sight, the bounds of an outage after a kill are this close, plus a fiftieth of its length, ms. */
+const PRECISION_MS = 500;
 
 /** Checks a record that has ended. `noticedMs` is when the observer created it. */
 export function checkRecord(record: FailoverRecord, noticedMs: number, truth: Truth, report: Report): void {
@@ -15,8 +17,12 @@ export function checkRecord(record: FailoverRecord, noticedMs: number, truth: Tr
 }
 
 function checkElection(record: FailoverRecord, { epochs }: Truth, report: Report): void {
-  if (!isElection(record)) return;
   const { fromEpoch, toEpoch, fromLeader, toLeader, startedMs, endedMs } = record;
+  if (!isElection(record)) {
+    const next = epochs.get((fromEpoch ?? 0) + 1)?.atMs ?? Number.POSITIVE_INFINITY;
+    if (next > startedMs && next < startedMs + (record.gapMs ?? 5_000)) report('O2', 'an election is denied');
+    return;
+  }
   for (const [epoch, leader] of [
     [fromEpoch, fromLeader],
     [toEpoch, toLeader],
@@ -77,6 +83,14 @@ function checkFigures(record: FailoverRecord, { elections }: Truth, report: Repo
     if (!own.some(({ ms }) => ms === figures.electionMs))
       report('O10', `member ${member} had no election of ${figures.electionMs} ms`);
   }
+}
+
+/** Checks that an outage in full sight was measured closely, so that wide bounds are no way out. */
+export function checkPrecision(records: readonly FailoverRecord[], outage: Outage, report: Report): void {
+  const record = records.find(({ startedMs }) => Math.abs(startedMs - outage.fromMs) < PRECISION_MS);
+  const bounds = record === undefined ? null : gapBoundsOf(record);
+  if (bounds === null || bounds.max - bounds.min > PRECISION_MS + (outage.toMs - outage.fromMs) / 50)
+    report('O7', `the outage between ${outage.fromMs} and ${outage.toMs} is recorded as ${bounds?.min} to ${bounds?.max}`);
 }
 
 /** Checks that each epoch after `first`, up to `last`, belongs to exactly one record. */

@@ -5,7 +5,7 @@ import { settingsOf } from '../../src/run/settings.ts';
 import { production } from '../../src/run/simulate.ts';
 import { World } from '../../src/run/world.ts';
 import { checkKilled, checkStatements, checkSteadyPicture, STALE_MS } from './check-picture.ts';
-import { checkEpochs, checkRecord, checkSpans } from './check-records.ts';
+import { checkEpochs, checkPrecision, checkRecord, checkSpans } from './check-records.ts';
 import { DashboardMachine } from './dashboard-machine.ts';
 import { DashboardNetwork } from './dashboard-network.ts';
 import { Faults, type Stage } from './faults.ts';
@@ -51,6 +51,8 @@ export async function simulateObserver(seed: number, options: ObserverRunOptions
   let { verdict } = observer.view;
   /** The latest seconds in which the dashboard ran. Time in which it was suspended does not age its statements. */
   const awakeMs: number[] = [];
+  /** The seconds in which it had a steady network and a session at every member. */
+  const fullSightMs: number[] = [];
   const staleSinceMs = (): number => awakeMs.at(-STALE_MS / 1_000) ?? 0;
   observer.subscribe(({ event }, view) => {
     firstEpoch ??= view.epoch;
@@ -66,15 +68,14 @@ export async function simulateObserver(seed: number, options: ObserverRunOptions
     if (!machine.isAwake) continue;
     awakeMs.push(machine.wallMs());
     checkStatements(observer.view, truth, staleSinceMs(), report);
-    if (Math.max(faults.sightSinceMs, truth.now.fromMs) >= staleSinceMs()) continue;
+    if (faults.sightSinceMs >= staleSinceMs()) continue;
+    if (observer.sessions.length === world.hosts.length) fullSightMs.push(machine.wallMs());
+    if (truth.now.fromMs >= staleSinceMs()) continue;
+    const kill = truth.lastLeaderKill();
+    const wasInSight = kill !== null && faults.sightSinceMs < kill.fromMs && fullSightMs.some((atMs) => atMs < kill.fromMs && atMs > kill.fromMs - 1_000);
+    if (wasInSight) checkPrecision(observer.view.failovers, kill, report);
     checkSteadyPicture(observer.view, truth.now, report);
-    const killed = world.hosts.filter(({ isUp, node }) => !isUp && !world.network.isDark(node));
-    checkKilled(
-      observer.view,
-      killed.map(({ sid }) => sid),
-      world.settings.members,
-      report,
-    );
+    checkKilled(observer.view, truth.now, world.settings.members, report);
   }
 
   const { view } = observer;

@@ -2,9 +2,11 @@ import type { Mode } from '@vivarium/timeline';
 import type { HostObserver, MemberHost } from '../../src/host/member-host.ts';
 import type { World } from '../../src/run/world.ts';
 
+const CALM_MS = 10_000;
+
 export interface TrueMember {
-  /** `looking` for a member that runs but does not serve. */
-  readonly mode: Mode | 'dead';
+  /** `looking` for a member that runs but does not serve. A `killed` one refuses connections; one that is `off` is silent. */
+  readonly mode: Mode | 'killed' | 'off';
   readonly epoch: number;
   /** Whether it runs, serves, and exchanges packets with a leader that does. */
   readonly isInTouch: boolean;
@@ -51,6 +53,16 @@ export class Truth implements HostObserver {
     return this.periods.some((period) => period.toMs >= fromMs && holds(period));
   }
 
+  /** Returns the latest outage if it is over, and began with the kill of a leader whose ensemble had been calm. */
+  lastLeaderKill(): Outage | null {
+    const outage = this.outages.at(-1);
+    const at = this.periods.findIndex(({ fromMs }) => fromMs === outage?.fromMs);
+    const [before, first] = [this.periods[at - 1], this.periods[at]];
+    if (outage === undefined || before?.leader == null || this.now.leader === null) return null;
+    const isKill = first?.members[before.leader - 1]?.mode === 'killed';
+    return isKill && before.toMs - before.fromMs > CALM_MS ? outage : null;
+  }
+
   /** Call whenever a member or a link between members may have changed. */
   update(): void {
     const { hosts, schedule, settings } = this.#world();
@@ -73,7 +85,7 @@ export class Truth implements HostObserver {
   #read(host: MemberHost, atMs: number): TrueMember {
     const { member, sid } = host;
     const quorum = member?.quorumView?.();
-    if (member === null || quorum === undefined) return { mode: 'dead', epoch: 0, isInTouch: false };
+    if (member === null || quorum === undefined) return { mode: host.parts.network.isDark(host.node) ? 'off' : 'killed', epoch: 0, isInTouch: false };
     const { mode, serving } = member.view();
     const { epoch, leader, electionMs } = quorum;
     const ms = electionMs.sum - (this.#electionSums.get(sid) ?? 0);
