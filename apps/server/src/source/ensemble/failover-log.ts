@@ -20,6 +20,8 @@ export class FailoverLog {
   /** Number of records in the file. */
   #count: number;
   #lastId: number;
+  /** A record that is corrected later is another object, and is stored again. */
+  readonly #written = new WeakSet<FailoverRecord>();
   #records: readonly FailoverRecord[] = [];
   #timer: ReturnType<typeof setTimeout> | undefined;
 
@@ -39,7 +41,7 @@ export class FailoverLog {
     const file =
       directory === null ? null : new JsonLines(join(directory, 'elections.jsonl'), { version: 1, schema });
     const lines = (await file?.read().catch(() => null)) ?? [];
-    const stored = lines.map(({ record }) => record);
+    const stored = newestOfEach(lines).map(({ record }) => record);
     return new FailoverLog(file, stored, wallMs);
   }
 
@@ -61,8 +63,8 @@ export class FailoverLog {
     await this.#file?.settled();
   }
 
-  #isNew({ id, state }: FailoverRecord): boolean {
-    return id > this.#lastId && state === 'ended';
+  #isNew(record: FailoverRecord): boolean {
+    return record.state === 'ended' && record.isKept !== true && !this.#written.has(record);
   }
 
   /** If a write fails, the file reports that, and the records stay in memory until this process exits. */
@@ -71,11 +73,18 @@ export class FailoverLog {
     this.#timer = undefined;
     const ended = this.#records.filter((record) => this.#isNew(record));
     if (this.#file === null || ended.length === 0) return;
-    this.#lastId = ended.at(-1)?.id ?? this.#lastId;
-    this.#count += ended.length;
+    const added = ended.filter(({ id }) => id > this.#lastId);
+    this.#lastId = added.at(-1)?.id ?? this.#lastId;
+    this.#count += added.length;
+    for (const record of ended) this.#written.add(record);
     void this.#file.append(ended.map((record) => ({ record })));
-    if (this.#count <= 2 * FAILOVERS_KEPT) return;
-    this.#count = FAILOVERS_KEPT;
-    void this.#file.compact((lines) => lines.slice(-FAILOVERS_KEPT));
+    if (added.length === ended.length && this.#count <= 2 * FAILOVERS_KEPT) return;
+    this.#count = Math.min(this.#count, FAILOVERS_KEPT);
+    void this.#file.compact((lines) => newestOfEach(lines).slice(-FAILOVERS_KEPT));
   }
+}
+
+/** Drops the lines that a corrected record has replaced. Ids alone repeat after a run that could not read the file. */
+function newestOfEach<Line extends { record: FailoverRecord }>(lines: readonly Line[]): Line[] {
+  return [...new Map(lines.map((line) => [`${line.record.id} ${line.record.startedMs}`, line])).values()];
 }

@@ -50,6 +50,17 @@ it('keeps an election that already has a leader when the dashboard stops', async
   ]);
 });
 
+it('replaces a stored record that is corrected when sight returns', async () => {
+  const log = await FailoverLog.open(directory, Date.now);
+  const first = ended(1);
+  for (const toLeader of [null, 3]) {
+    log.update({ ...EMPTY_VIEW, failovers: [first, { ...ended(2), toLeader }] });
+    await log.close();
+  }
+  expect(await run()).toMatchObject([{ id: 1 }, { id: 2, toLeader: 3 }]);
+  expect((await readFile(join(directory, 'elections.jsonl'), 'utf8')).match(/"id":2/g)).toHaveLength(1);
+});
+
 it('keeps as many as the page shows', async () => {
   for (let id = 1; id <= 3 * FAILOVERS_KEPT; id += 1) await run(ended(id));
   const ids = (await run()).map(({ id }) => id);
