@@ -236,7 +236,8 @@ function withMarks(
   tMs: number,
 ): FailoverRecord {
   const facts = marksOf(record, before, event);
-  const { member, means, resolutionMs } = event;
+  const { member, askedAtMs, resolutionMs } = event;
+  const means = event.means ?? (askedAtMs === undefined ? undefined : ('status-poll' as const));
   const seen = means === undefined ? {} : { means, resolutionMs: resolutionMs ?? 0 };
   return facts.reduce((each, fact) => addMark(each, { ...fact, ...seen, tMs, member }), record);
 }
@@ -275,7 +276,10 @@ function withFacts(
       // A status poll reveals only who the new leader is and, from a zxid, the new epoch.
       const isLater = after.epoch !== null && after.epoch > (record.toEpoch ?? record.fromEpoch ?? -1);
       const isKnown = after.verdict.kind === 'led' || (after.gap === null && record.fromEpoch !== null);
-      return withLeader(isLater && isKnown ? { ...record, toEpoch: after.epoch, toLeader: null } : record, after);
+      return withLeader(
+        isLater && isKnown ? { ...record, toEpoch: after.epoch, toLeader: null } : record,
+        after,
+      );
     }
   }
 }

@@ -19,6 +19,11 @@ export function foldOutageBounds(
 ): EnsembleView {
   const { evidence, gap } = after;
   if (evidence === undefined) return after;
+  if (gap === null && event.member === evidence.leader && isSuddenEnd(before, event)) {
+    // The outage is not certain yet, because some voters are out of sight.
+    const writableMs = Math.max(evidence.writableMs, timesOf(event, after).earliestMs);
+    return { ...after, evidence: { ...evidence, writableMs, outage: null } };
+  }
   if (gap === null)
     return evidence.outage === null ? after : { ...after, evidence: { ...evidence, outage: null } };
   const latestMs = event.wallMs;

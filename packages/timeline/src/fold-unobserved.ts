@@ -6,6 +6,8 @@ import { isListing } from './fold-configuration.ts';
 import { hasQuorum } from './verdict-facts.ts';
 
 const SPANS_KEPT = 20;
+/** A shorter span is only the wait for the next answer, ms. */
+const SPAN_MIN_MS = 1_000;
 
 /** Tracks the times in which it was unknown whether the ensemble served, and what was learned about them afterwards. */
 export function foldUnobserved(
@@ -29,6 +31,8 @@ export function foldUnobserved(
   }
   if (last === undefined || (last.untilMs !== null && last.hadElection !== null)) return after;
   const next = corrected(last, before, after, event);
+  if (next.untilMs !== null && next.untilMs - next.sinceMs < SPAN_MIN_MS)
+    return { ...after, unobserved: spans.slice(0, -1) };
   const isSame =
     next.untilMs === last.untilMs &&
     next.hadElection === last.hadElection &&
@@ -56,7 +60,9 @@ function corrected(
   const hadWrites = span.hadWrites || (span.untilMs === null && isWrite);
   const known = { ...span, untilMs, hadWrites };
   if (before.epoch === null || span.hadElection !== null) return known;
-  if (after.epoch !== before.epoch) return { ...known, hadElection: true };
+  // A later epoch says nothing about a span that ended before the old one was last able to commit.
+  const mayHaveElected = untilMs === null || untilMs >= (before.evidence?.writableMs ?? 0);
+  if (after.epoch !== before.epoch) return mayHaveElected ? { ...known, hadElection: true } : known;
   const { epochSeenMs = 0, servedMs = 0 } = after.evidence ?? {};
   const isSameEpoch = untilMs !== null && epochSeenMs <= span.sinceMs && servedMs >= untilMs;
   return isSameEpoch ? { ...known, hadElection: false } : known;

@@ -140,11 +140,8 @@ export function verdictOf(members: readonly MemberView[], cuts: readonly CutLink
   }
   const following = leaders.length === 0 ? serving.filter(isFollowing) : [];
   const isProven = following.some(({ doubtedUntilMs }) => doubtedUntilMs === undefined);
-  // A leader that does not answer us may hang, or only our way to it may be broken.
-  const isPossible =
-    following.length > 0 &&
-    open.some(({ mode }) => mode === 'leader') &&
-    quorum.holds([...following, ...open]);
+  // The followers may have lost their leader without noticing, or follow one that is out of our sight.
+  const isPossible = following.length > 0 && open.length > 0 && quorum.holds([...following, ...open]);
   if (isProven || isPossible) {
     const inStep = serving.filter((each) => isVoter(each) && each.mode === 'follower').length;
     const certainty = isProven ? { margin: marginUnder(null) } : { margin: null, isUncertain: true as const };

@@ -226,3 +226,56 @@ describe('a ClickHouse Keeper that says "Mode: standalone"', () => {
     expect(new Watched([{}], [1]).says(1, 'standalone', 9, KEEPER).view.verdict.kind).toBe('standalone');
   });
 });
+
+describe('members that are not reachable from here', () => {
+  const led = (): Watched =>
+    new Watched(THREE, [1, 2, 3]).says(3, 'leader').says(1, 'follower').says(2, 'follower');
+  const blind = (): Watched => led().fails(3, 'timeout').fails(1, 'timeout').fails(2, 'timeout').wait(40_000);
+
+  it('leave a span that was not observed, and no failover, if the epoch stays', () => {
+    const watched = blind();
+    expect(watched.view.members.map(stateOf)).toEqual(['unknown', 'unknown', 'unknown']);
+    const { view } = watched.says(3, 'leader', zxidIn(1, 90));
+    expect(view).toMatchObject({ failovers: [], unobserved: [{ hadElection: false, hadWrites: true }] });
+  });
+
+  it('leave an unobserved election if the epoch rises, whose leader is added when it answers', () => {
+    const watched = blind().says(1, 'follower', zxidIn(2));
+    const record = { isUnobserved: true, fromLeader: 3, toEpoch: 2, toLeader: null, gapMs: null };
+    expect(watched.view).toMatchObject({ failovers: [record], unobserved: [{ hadElection: true }] });
+    expect(watched.says(2, 'leader', zxidIn(2)).view.failovers).toMatchObject([{ toLeader: 2 }]);
+  });
+
+  it.each([
+    [1, 'down'],
+    [2, 'unknown'],
+  ])('are, if the leader counts %i followers and one answers, %s', (followersInSync, state) => {
+    const watched = led().fails(1, 'timeout').wait(2_000);
+    watched.says(3, 'leader', zxidIn(1), { figures: { atMs: 2_000, followersInSync } });
+    expect(watched.wait(6_000).says(2, 'follower').view.members.map(stateOf)).toEqual([state, 'up', 'up']);
+  });
+
+  it('include those that refuse us while the writes that need them go on', () => {
+    const watched = led().fails(1, 'refused').fails(2, 'refused');
+    const { view } = watched.wait(1_000).says(3, 'leader').says(3, 'leader', zxidIn(1, 2));
+    expect([view.verdict.kind, ...view.members.map(stateOf)]).toEqual(['led', 'unknown', 'unknown', 'up']);
+    expect(view.failovers).toMatchObject([{ state: 'ended', toLeader: 3, toEpoch: null, gapMs: null }]);
+  });
+});
+
+it('divides the lane of a polled member into phases by the durations that it publishes', () => {
+  const watched = new Watched(THREE, [1, 2, 3]).says(3, 'leader').says(1, 'follower').says(2, 'follower');
+  watched.fails(3, 'refused').fails(1, 'not-serving').fails(2, 'not-serving').wait(300);
+  const figures = { electionMs: 200, unavailableMs: 300, syncMs: 40 };
+  watched.says(2, 'leader', zxidIn(2)).says(1, 'follower').fold(1, { type: 'electionMeasured', figures });
+  expect(watched.view.failovers[0]?.lanes[0]).toMatchObject({
+    figures,
+    bands: [
+      { phase: 'broadcast', fromTMs: 0 },
+      { phase: 'election', fromTMs: 50 },
+      { phase: 'discovery', fromTMs: 400 },
+      { phase: 'synchronization', fromTMs: 460 },
+      { phase: 'broadcast', fromTMs: 500 },
+    ],
+  });
+});

@@ -33,13 +33,20 @@ export function failoverSummaryOf(record: FailoverRecord): FailoverSummary {
     gapMs: record.gapMs,
     gapSinceMs: record.gapSinceMs,
     gapBy,
-    gapResolutionMs: gapBy === null ? null : (record.gapResolutionMs ?? RESOLUTION_MS[gapBy]),
+    gapResolutionMs: resolutionOf(record),
     ...(gapBoundsMs === null ? {} : { gapBoundsMs }),
     ...(isUnobserved === undefined ? {} : { isUnobserved }),
     ...(membersWithFigures === 0 ? {} : { membersWithFigures }),
     ...(record.suspension === undefined ? {} : { suspendedMs: record.suspension.forMs }),
     marks: record.markCount,
   };
+}
+
+/** Returns the uncertainty of `gapMs` in ± ms, which reaches to the further of its bounds. */
+function resolutionOf({ gapMs, gapBy, gapBoundsMs, gapResolutionMs }: FailoverRecord): number | null {
+  if (gapBy === null || gapMs === null) return null;
+  if (gapBoundsMs === undefined) return gapResolutionMs ?? RESOLUTION_MS[gapBy];
+  return Math.max(gapMs - gapBoundsMs.min, gapBoundsMs.max - gapMs);
 }
 
 export function failoverViewOf(record: FailoverRecord): FailoverView {

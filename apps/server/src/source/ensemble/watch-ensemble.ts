@@ -17,7 +17,7 @@ import { fillTxnBuckets } from './fill-txn-buckets.ts';
 import { LostTreeWatch } from './lost-tree-watch.ts';
 import { MemberNews } from './member-news.ts';
 import { observeMembers } from './observe-members.ts';
-import { idsOf, isFailingOver, QuorumObserver, type QuorumObserverOptions } from './quorum-observer.ts';
+import { idsOf, QuorumObserver, type QuorumObserverOptions } from './quorum-observer.ts';
 import { EnsembleViewModel } from './view-model.ts';
 import { watchMembers } from './watch-members.ts';
 import { watchTree } from './watch-tree.ts';
@@ -109,7 +109,6 @@ export async function watchEnsemble(
     failovers.update(view);
     news.update(event, view);
     quorumObserver.update(view);
-    if (isFailingOver(view)) observer.hurry();
   });
   const publishing = setInterval(publish, PUBLISH_MS);
   const stopFilling = fillTxnBuckets(

@@ -1,0 +1,71 @@
+import type { Mode } from '@vivarium/timeline';
+import type { Answer, Ask, Where } from './four-letter-word.ts';
+import { MonitorReading } from './monitor-reading.ts';
+import { SessionSigns } from './session-signs.ts';
+
+export interface PolledMember extends Where {
+  readonly id: number;
+  readonly name: string;
+  /** The member's role; absent if the ensemble's configuration is unknown. */
+  readonly role?: 'voter' | 'observer';
+  /** Set if the address is the near end of a tunnel. A refusal there says nothing about the member. */
+  readonly isForwarded?: boolean;
+}
+
+/** A four-letter command queued by `inTurn`, to be sent in place of a `srvr` poll. */
+interface Waiting {
+  readonly word: string;
+  readonly ask: Ask;
+  readonly answered: (answer: Answer) => void;
+}
+
+/** What the status poller remembers of one member. */
+export interface Watched {
+  member: PolledMember;
+  busy: boolean;
+  mode: Mode | null;
+  /** Whether the address was last reported as shared by several servers. */
+  isShared: boolean;
+  /** Outcome of the last `srvr`. */
+  last: Answer['outcome'] | null;
+  readonly mntr: MonitorReading;
+  /** When to read `mntr` out of turn, because the member has taken a new role. */
+  mntrDueAtMs: number | null;
+  /** Configuration problems that the member reported last, as text. */
+  faults: string;
+  /** Whether the member's last answer reported a full disk. */
+  isDiskFull: boolean;
+  roundsUntilMntr: number;
+  /** Send time of the last `srvr` that the member answered; null until the member has answered once. */
+  askedAtMs: number | null;
+  readonly session: SessionSigns;
+  /** When the member last seemed to lose its role. */
+  shakenAtMs: number;
+  /** Send time of the first `srvr` that found the member absent, while that waits to be reported. */
+  absentAtMs: number | null;
+  linesPerCommand: number;
+  turns: number;
+  waiting: Waiting[];
+}
+
+export function watch(member: PolledMember): Watched {
+  return {
+    member,
+    busy: false,
+    mode: null,
+    isShared: false,
+    last: null,
+    mntr: new MonitorReading(),
+    mntrDueAtMs: null,
+    faults: '[]',
+    isDiskFull: false,
+    roundsUntilMntr: 0,
+    askedAtMs: null,
+    session: new SessionSigns(),
+    shakenAtMs: Number.NEGATIVE_INFINITY,
+    absentAtMs: null,
+    linesPerCommand: 1,
+    turns: 0,
+    waiting: [],
+  };
+}
