@@ -4,10 +4,12 @@ import { swarm } from './swarm.mjs';
 
 const USAGE = `usage: npm run sim -- [--seed N | --seeds A..B] [--minutes M] [--members 1|3|5] [--observers N] [--reconfig] [--hand-over] [--twice] [--verbose]
        npm run sim -- --ci [--origin TEXT]
+       npm run sim -- --dashboard N | A..B
 
 Runs the member's own code under a seeded simulator: equal seeds give equal runs. With --ci it runs a fixed list of seeds
 on all cores; --origin replaces 200 of them by seeds that follow from TEXT. With --reconfig members join, leave and change roles;
-with --hand-over the leader is asked to hand over every few seconds.
+with --hand-over the leader is asked to hand over every few seconds. With --dashboard the dashboard's observer watches
+the ensemble through a faulty network.
 Exit codes: 0 passed, 1 usage, 2 an invariant is broken, 3 not live after healing, 4 the tester itself fell, 5 void.`;
 const EXIT = { passed: 0, violation: 2, stuck: 3, void: 5 };
 const FELL = 4;

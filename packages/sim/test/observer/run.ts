@@ -8,7 +8,7 @@ if (from === undefined || Number(to) < Number(from)) {
   process.exit(1);
 }
 
-const sums = { passed: 0, failed: 0, faults: 0, records: 0, unobserved: 0 };
+const sums = { passed: 0, failed: 0, faults: 0, records: 0, unobserved: 0, measured: 0 };
 for (let seed = Number(from); seed <= Number(to); seed++) {
   const { violations, records, faults } = await simulateObserver(
     seed,
@@ -19,12 +19,13 @@ for (let seed = Number(from); seed <= Number(to); seed++) {
   for (const [invariant, message] of violations)
     console.log(`seed ${seed}  ${invariant} (${OBSERVER_INVARIANTS[invariant]}) ${message}`);
   sums[violations.size === 0 ? 'passed' : 'failed'] += 1;
+  sums.measured += records.filter(({ lanes }) => lanes.some(({ figures }) => figures !== undefined)).length;
   sums.faults += faults;
   sums.records += records.length;
   sums.unobserved += records.filter(({ isUnobserved }) => isUnobserved).length;
 }
 console.log(
-  `${sums.faults} faults, ${sums.records} failovers recorded, ${sums.unobserved} of them as unobserved`,
+  `${sums.faults} faults, ${sums.records} failovers recorded, ${sums.unobserved} as unobserved, ${sums.measured} with figures`,
 );
 console.log(`${sums.passed} passed, ${sums.failed} failed`);
 process.exitCode = sums.failed === 0 ? 0 : 2;

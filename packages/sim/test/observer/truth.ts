@@ -85,7 +85,8 @@ export class Truth implements HostObserver {
   #read(host: MemberHost, atMs: number): TrueMember {
     const { member, sid } = host;
     const quorum = member?.quorumView?.();
-    if (member === null || quorum === undefined) return { mode: host.parts.network.isDark(host.node) ? 'off' : 'killed', epoch: 0, isInTouch: false };
+    if (member === null || quorum === undefined)
+      return { mode: host.parts.network.isDark(host.node) ? 'off' : 'killed', epoch: 0, isInTouch: false };
     const { mode, serving } = member.view();
     const { epoch, leader, electionMs } = quorum;
     const ms = electionMs.sum - (this.#electionSums.get(sid) ?? 0);
@@ -99,7 +100,7 @@ export class Truth implements HostObserver {
   }
 
   stepped({ outbox }: MemberHost): void {
-    if (outbox.events.some(({ type }) => type !== 'committed')) this.update();
+    if (outbox.events.some(({ type }) => type !== 'committed' && !type.startsWith('vote'))) this.update();
   }
 
   failed(_host: MemberHost, error: unknown): void {

@@ -1,0 +1,23 @@
+import { describe, expect, it } from 'vitest';
+import { PLANTED_BUGS } from './planted-bugs.ts';
+import { simulateObserver } from './simulate-observer.ts';
+
+/** Seeds that once found a bug, beyond the range that CI runs. */
+const PINNED = [108, 140, 281, 315];
+
+describe('the observer in the simulator', { timeout: 300_000 }, () => {
+  it.each(PINNED)('says nothing false in the run of seed %i', async (seed) => {
+    const { violations, faults } = await simulateObserver(seed);
+    expect([...violations]).toEqual([]);
+    expect(faults).toBeGreaterThan(0);
+  });
+
+  it('runs the same way for the same seed', async () => {
+    expect(await simulateObserver(17)).toEqual(await simulateObserver(17));
+  });
+
+  it.each(PLANTED_BUGS)('is caught by $breaks if it $name', async ({ create, breaks, seed }) => {
+    const { violations } = await simulateObserver(seed, { create });
+    expect([...violations.keys()]).toContain(breaks);
+  });
+});

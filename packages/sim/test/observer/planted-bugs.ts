@@ -1,0 +1,81 @@
+import { EnsembleObserver, type EnsembleObserverOptions } from '@vivarium/observe';
+import type { TimelineEvent } from '@vivarium/timeline';
+import type { ObserverInvariant } from './invariants.ts';
+
+type Create = (options: EnsembleObserverOptions) => EnsembleObserver;
+
+interface PlantedBug {
+  readonly name: string;
+  readonly breaks: ObserverInvariant;
+  /** The first seed whose run shows the bug. */
+  readonly seed: number;
+  readonly create: Create;
+}
+
+/** Creates observers that change each event on its way to the fold. Null drops the event. */
+function distorting(
+  change: (event: TimelineEvent, observer: EnsembleObserver) => TimelineEvent | null,
+): Create {
+  class Distorting extends EnsembleObserver {
+    override accept(event: TimelineEvent): void {
+      const changed = change(event, this);
+      if (changed !== null) super.accept(changed);
+    }
+  }
+  return (options) => new Distorting(options);
+}
+
+export const PLANTED_BUGS: readonly PlantedBug[] = [
+  {
+    name: 'takes a timeout for a dead member',
+    breaks: 'O5',
+    seed: 1,
+    create: distorting((event) =>
+      event.type === 'statusUnavailable' && event.kind === 'timeout' ? { ...event, kind: 'refused' } : event,
+    ),
+  },
+  {
+    name: 'takes a member that it cannot reach for one that elects',
+    breaks: 'O6',
+    seed: 1,
+    create: distorting((event) =>
+      event.type === 'statusUnavailable' && event.kind === 'timeout'
+        ? { ...event, kind: 'not-serving' }
+        : event,
+    ),
+  },
+  {
+    name: 'never calls a member down',
+    breaks: 'O7',
+    seed: 1,
+    create: distorting((event) =>
+      event.type === 'statusUnavailable' && event.kind === 'refused'
+        ? { ...event, kind: 'unreachable' }
+        : event,
+    ),
+  },
+  {
+    name: 'keeps the last mode of a silent member',
+    breaks: 'O8',
+    seed: 12,
+    create: distorting((event) =>
+      event.type === 'statusUnavailable' && event.kind === 'timeout' ? null : event,
+    ),
+  },
+  {
+    name: 'reads the epoch only once',
+    breaks: 'O2',
+    seed: 1,
+    create: distorting((event, { view }) => {
+      if (event.type === 'zxidSeen') return null;
+      if (event.type !== 'statusPolled' || view.epoch === null) return event;
+      return { ...event, status: { ...event.status, hasPlainZxid: true } };
+    }),
+  },
+  {
+    name: 'dates a change by the answer that shows it',
+    breaks: 'O3',
+    seed: 1,
+    create: distorting((event) => ({ ...event, sinceAtMs: event.atMs, resolutionMs: 0 })),
+  },
+];
