@@ -14,6 +14,7 @@ export const SLOW_TESTS = {
     'packages/host/test/storage/crash-points.test.ts',
     'packages/jute/test/property.test.ts',
     'packages/sim/test/checkers/mutations.test.ts',
+    'packages/sim/test/observer/observer.test.ts',
     'packages/sim/test/planted-bugs.test.ts',
     'packages/sim/test/simulate.test.ts',
   ],

@@ -41,6 +41,7 @@ const SOAK_SECONDS = process.env.VIVARIUM_SOAK_SECONDS ?? '3600';
 const STORM_FRAMES = 500_000;
 const PLAN_RUNS = 100;
 const HUNT_SEEDS = 600;
+const OBSERVER_SEEDS = 250;
 const DAY_HOURS = 24;
 
 function vitest(...paths) {
@@ -106,6 +107,17 @@ export const STAGES = [
         'packages/observe/test/history/simulated-day.test.ts',
         'packages/host/test/embedded/simulated-day.test.ts',
       ),
+  },
+  {
+    name: "simulator, the dashboard's observer",
+    units: 8,
+    seeds: OBSERVER_SEEDS,
+    counts: { 'observed runs of 3 minutes': OBSERVER_SEEDS },
+    arguments: (seed) => [
+      ...FROM_SOURCE,
+      'packages/sim/test/observer/run.ts',
+      `${seed}..${seed + OBSERVER_SEEDS - 1}`,
+    ],
   },
   {
     name: 'simulator, changing members',

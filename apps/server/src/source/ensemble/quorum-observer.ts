@@ -15,7 +15,13 @@ import {
   TreeReplica,
   type TxnListener,
 } from '@vivarium/observe';
-import { because, type EnsembleView, type Reason, type TimelineEvent } from '@vivarium/timeline';
+import {
+  because,
+  type EnsembleView,
+  isFailingOver,
+  type Reason,
+  type TimelineEvent,
+} from '@vivarium/timeline';
 import { reportProblem } from '../../storage/files/data-file.ts';
 import type { AgedReplica, Replica } from '../../tree/replica.ts';
 import { zxidOf } from './txn-buckets.ts';
@@ -311,11 +317,6 @@ export class QuorumObserver {
       .catch(() => undefined);
     return sid;
   }
-}
-
-/** Whether writes are stalled or an election is running. Observers then sample more often. */
-export function isFailingOver({ gap, failovers }: EnsembleView): boolean {
-  return gap !== null || failovers.at(-1)?.state === 'running';
 }
 
 /**

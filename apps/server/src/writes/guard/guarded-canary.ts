@@ -1,11 +1,10 @@
 import { ZooKeeperError } from '@vivarium/client';
 import type { StandingView } from '@vivarium/contract';
 import { CANARY_PATH, Canary, type PolledMember } from '@vivarium/observe';
-import { type EnsembleView, hasQuorum } from '@vivarium/timeline';
+import { type EnsembleView, hasQuorum, isFailingOver } from '@vivarium/timeline';
 import type { Author } from '../../base/author.ts';
 import { FaultError } from '../../base/faults.ts';
 import { addressOf } from '../../source/ensemble/observe-members.ts';
-import { isFailingOver } from '../../source/ensemble/quorum-observer.ts';
 import type { Status, Writer } from '../../source/source.ts';
 import type { AuditLog } from '../../storage/audit/audit-log.ts';
 import type { GuardedWrites } from './guarded-writes.ts';
