@@ -103,8 +103,8 @@ function useSourceGaps({ means }: ConnectionView): Gap[] {
     const source = means.find(({ name }) => name === kind);
     if (source === undefined || source.state === 'on') return [];
     const part = kind === 'observer-tap' ? 'tap' : 'probe';
-    const isSwitchedOff = source.reason?.code === `${part}NotStarted`;
-    const change = isSwitchedOff ? <SourceSwitch source={part} /> : whyNotOn(source, ct, explain);
+    const isOff = source.reason?.code === `${part}NotStarted`;
+    const change = isOff ? <SourceSwitch key={part} source={part} /> : whyNotOn(source, ct, explain);
     return [{ kind, detail: ct(`sight.${kind}.which`), change }];
   });
 }
