@@ -36,8 +36,8 @@ function textOf({ members, summary }: StatusReport): string {
       .join('  ')
       .trimEnd(),
   );
-  const causes = members.flatMap(({ server, name, cause }) =>
-    cause === null ? [] : [`${server === null ? name : `Server ${server}`}: ${cause}`],
+  const causes = members.flatMap(({ name, cause }) =>
+    cause === null ? [] : [cause.includes(name) ? cause : `${name}: ${cause}`],
   );
   return [...table, '', summary, ...causes].join('\n');
 }
