@@ -143,10 +143,10 @@ export const STAGES = [
   },
   {
     name: 'bulk writes on a failing disk',
-    units: 5,
+    units: 2,
     seeds: 1,
     counts: { 'random trees with each storage call failing': 1 },
-    environment: (seed) => ({ VIVARIUM_PLAN_SEED: `${seed}` }),
+    environment: (seed) => ({ VIVARIUM_PLAN_SEED: `${seed}`, VIVARIUM_DISK_STRIDE: '1' }),
     arguments: () => vitest('apps/server/test/writes/plans/failing-disk'),
   },
   {
