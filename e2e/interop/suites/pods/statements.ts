@@ -59,7 +59,7 @@ export function falseStatements(views: readonly EnsembleView[], happened: Happen
     if (view.members.length !== 3) found.add(`there are ${view.members.length} members`);
     // Two members always run and reach each other.
     if (hasQuorum(verdict) === false && !(wasElected && verdict.kind === 'electing'))
-      found.add(`the verdict is ${verdict.kind}`);
+      found.add(`the verdict is ${JSON.stringify(verdict)}`);
     if (!wasElected && gapSinceMs !== null) found.add('writes have stopped');
     if (!wasElected && recordsSince(views[0]!, view).length > 0) found.add('there is a failover');
   }
