@@ -208,7 +208,9 @@ export class StatusPoller {
     const { ask, clock } = this.options;
     const askedAtMs = clock.nowMs();
     const given = await ask(member, 'srvr');
-    const isOfTunnel = given.outcome === 'refused' && member.isForwarded === true;
+    // `ssh -D` does not say whether a port was closed or a name unknown.
+    const isOfTunnel =
+      given.outcome === 'refused' && (member.isForwarded === true || given.reason.code === 'notForwarded');
     const answer: Answer = isOfTunnel ? { ...given, outcome: 'unreachable' } : given;
     return { answer, askedAtMs, answeredAtMs: clock.nowMs() };
   }
@@ -294,7 +296,9 @@ export class StatusPoller {
   private planMntr(each: Watched, { outcome }: Answer): void {
     if (outcome !== 'text') {
       each.mntrDueAtMs = null;
-      if (outcome !== 'not-serving') each.mntr.forget();
+      // A member that leaves its role closes a pending command unanswered.
+      const isLeaving = outcome === 'not-serving' || (outcome === 'unreachable' && each.last === 'text');
+      if (!isLeaving) each.mntr.forget();
       return;
     }
     const { busyIntervalMs, clock } = this.options;

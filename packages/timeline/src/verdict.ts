@@ -71,7 +71,7 @@ export function isUnreachable({ failure, thread }: MemberView): boolean {
   if (failure === null || thread !== null || failure.isConfirmed === true) return false;
   const { kind, reason, isDisputed = false } = failure;
   if (reason.code === 'unheardByLeader') return false;
-  return kind === 'timeout' || kind === 'unreachable' || reason.code === 'notForwarded' || isDisputed;
+  return kind === 'timeout' || kind === 'unreachable' || isDisputed;
 }
 
 /** Whether a member is known only from the configuration. */
@@ -148,14 +148,7 @@ export function verdictOf(members: readonly MemberView[], cuts: readonly CutLink
     return { kind: 'leaderUnseen', inStep, ...certainty, ...count };
   }
   if (present.length === 0) return { kind: 'unknown' };
-  const kind =
-    marginOfNext(
-      quorum,
-      members.filter((each) => present.includes(each) || (open.includes(each) && !isSilent(each))),
-      cuts,
-    ) >= 0
-      ? 'electing'
-      : 'noQuorum';
+  const kind = marginOfNext(quorum, [...present, ...open], cuts) >= 0 ? 'electing' : 'noQuorum';
   return { kind, answering: present.filter(isVoter).length, ...doubt, ...count };
 }
 

@@ -1,4 +1,4 @@
-import { type EnsembleView, hasQuorum, type MemberView, stateOf } from '@vivarium/timeline';
+import { type EnsembleView, hasQuorum, isVoter, type MemberView, stateOf } from '@vivarium/timeline';
 import type { Report } from './invariants.ts';
 import type { Period, TrueMember, Truth } from './truth.ts';
 
@@ -10,6 +10,11 @@ const NOTICE_MS = 12_000;
 const COUNT_MS = 30_000;
 
 const trueOf = ({ id }: MemberView, { members }: Period): TrueMember => members[id - 1] as TrueMember;
+
+function lacksVoters({ members }: EnsembleView, period: Period): boolean {
+  const modes = members.filter(isVoter).map((each) => trueOf(each, period).mode);
+  return modes.filter((mode) => mode === 'killed' || mode === 'off').length >= modes.length / 2;
+}
 
 /** Checks that everything the view states was true at some moment since `sinceMs`. */
 export function checkStatements(view: EnsembleView, truth: Truth, sinceMs: number, report: Report): void {
@@ -29,6 +34,8 @@ export function checkStatements(view: EnsembleView, truth: Truth, sinceMs: numbe
   if (kind === 'split') report('O6', 'one ensemble is called split');
   if (isServing === false && !truth.wasSince(sinceMs, ({ leader }) => leader === null))
     report('O6', `writes work, and the verdict is ${kind}`);
+  if (kind === 'noQuorum' && !truth.wasSince(sinceMs, (period) => lacksVoters(view, period)))
+    report('O6', 'enough voters run, and the verdict is noQuorum');
   if (isServing === true && !truth.wasSince(sinceMs - NOTICE_MS, ({ leader }) => leader !== null))
     report('O8', `writes fail, and the verdict is ${kind}`);
 }
