@@ -156,13 +156,18 @@ async function throughTunnel(report: SuiteReport, stage: Stage): Promise<void> {
       await untilObserved(dashboard);
       assert.deepEqual((await dashboard.view()).failovers, []);
     });
-    await report.check('a member that ends is down, and the proxy is not blamed', async () => {
+    await report.check('a member that ends is not reachable, and the proxy is not blamed', async () => {
       await ensemble.voters[0]?.server.kill();
-      const { members } = await dashboard.until('a member down', (view) => view.members[0]?.state === 'down');
-      assert.deepEqual(
-        members.map(({ state }) => state),
-        ['down', 'up', 'up'],
+      const { members, standing } = await dashboard.until(
+        'a member that the proxy cannot reach, beside two that serve',
+        ({ members: [ended, ...others] }) =>
+          ended?.reason?.code === 'notForwarded' && others.every(({ cause }) => cause === null),
       );
+      assert.deepEqual(
+        members.map(({ state }) => state === 'up'),
+        [false, true, true],
+      );
+      assert.notEqual(standing.verdict.kind, 'unknown');
     });
     await report.check('a connection that is made on the page uses the proxy and TLS', async () => {
       const { hosts, name } = await dashboard.post<AddEnsembleResult>('/api/server/ensembles/add', {
