@@ -12,8 +12,12 @@ const QUICK = [
   'packages/engine/test/!(fuzz)/**/*.test.ts',
   'apps/web/test/**/*.test.{ts,tsx}',
 ];
-/** Tests that need a process of their own: the fuzz tests measure memory, and the faked systems patch `node:fs`. */
-const ISOLATED = ['packages/engine/test/fuzz/*.test.ts', 'packages/platform/test/branches.test.ts'];
+/** Tests that need a process of their own: the fuzz tests measure memory, and the others patch `node:fs`. */
+const ISOLATED = [
+  'packages/engine/test/fuzz/*.test.ts',
+  'packages/platform/test/branches.test.ts',
+  'apps/server/test/backups/failed-reads.test.ts',
+];
 const isQuick = process.env.VIVARIUM_QUICK === '1';
 /** `main` for `npm test`, or a stage of `npm run test:slow`. Without it, all files can be selected. */
 const stage = process.env.VIVARIUM_STAGE;

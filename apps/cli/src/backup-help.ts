@@ -18,10 +18,12 @@ unless it is encrypted.
   --json                       prints JSON instead of text
 
 These make no backup. Without --connect, they cover all ensembles in the place.
-  --list                       lists the backups
+  --list                       lists the backups, the times that they can restore, and their keys
   --verify                     reads each backup and its transactions again, and remembers the result
   --identity FILE              secret keys of age, with which --verify also loads encrypted backups
-  --max-age 26h                fails if the last verified backup is older, or if there is none
+  --max-age 26h                fails if the last verified backup is older, if there is none, or if stored
+                               transactions are more than 2 minutes late
+  --no-transactions            lets --max-age check only the backups
   --accept ID                  accepts the tree of a backup that is marked as lost, replaced or shrunk
 
 Exit codes: 0 verified; 1 failed, incomplete, too old, or the tree has changed; 2 invalid arguments.

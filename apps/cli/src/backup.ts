@@ -19,6 +19,7 @@ const OWN = {
   verify: { type: 'boolean' },
   identity: { type: 'string', multiple: true },
   'max-age': { type: 'string' },
+  'no-transactions': { type: 'boolean' },
   accept: { type: 'string' },
 } as const;
 const SOURCES = { tap: 'tap', admin: 'AdminServer', walk: 'client’s walk' } as const;
@@ -33,6 +34,8 @@ export async function backupCommand(args: readonly string[]): Promise<number> {
   const isReading = ['list', 'verify', 'max-age', 'accept'].some((name) => values[name] !== undefined);
   if (values.identity !== undefined && values.verify !== true)
     throw new UsageError('--identity is only for --verify');
+  if (values['no-transactions'] === true && values['max-age'] === undefined)
+    throw new UsageError('--no-transactions is only for --max-age');
   if (connection === null && !isReading) throw noEnsemble();
   if ((values.to ?? values.s3 ?? values['connect-config']) === undefined)
     throw new UsageError('say where the backups are with --to DIR or --s3 FILE');
@@ -99,8 +102,10 @@ function summaryOf(backup: Backup): string {
   return `${stateOf(backup)}: ${count}${sizeOf(bytes)}, ${moment} (${SOURCES[source]})`;
 }
 
-function stateOf({ problem, treeChange }: Backup): string {
-  const titles = [problem, treeChange?.problem].flatMap((each) => each?.title.en ?? []);
+function stateOf({ problem, treeChange, transactions }: Backup): string {
+  const titles = [problem, treeChange?.problem, transactions?.problem].flatMap(
+    (each) => each?.title.en ?? [],
+  );
   return titles.join(', ') || 'Verified';
 }
 
@@ -124,6 +129,7 @@ function listLines({ store, backups }: BackupList, hasKeys: boolean): string[] {
     (each) => backups.find(({ ensemble }) => ensemble === each.ensemble) === each,
   );
   const notes = newest.flatMap((each) => changeText(each) ?? []);
+  notes.push(...new Set(backups.flatMap(({ transactions }) => transactions?.problem?.text.en ?? [])));
   if (!hasKeys && backups.some(({ isEncrypted }) => isEncrypted)) notes.push(ENCRYPTED_LIST);
   return [...table(backups), ...notes.flatMap((note) => ['', note])];
 }
@@ -144,8 +150,9 @@ const COLUMNS: readonly Column[] = [
   ['Checked', ({ checkedAtMs }) => (checkedAtMs === undefined ? '' : timeOf(checkedAtMs).slice(0, 16))],
   [
     'Transactions until',
-    ({ transactions: all }) => (all ? timeOf(all.untilMs) + (all.hasGap ? ', then a gap' : '') : ''),
+    ({ transactions: all }) => (all ? timeOf(all.completeUntilMs) + (all.hasGap ? ', then a gap' : '') : ''),
   ],
+  ['Keys', ({ recipients = [] }) => recipients.map((key) => `${printable(key.slice(0, 12))}…`).join(' ')],
   ['Ensemble', ({ ensemble }) => printable(ensemble)],
 ];
 

@@ -87,8 +87,13 @@ async function intoEnsemble(
     if (isDry === true || write === true) return isDry !== true;
     printLine(printable(`To write this, type ${name} and press Enter:`));
     const lines = createInterface({ input: process.stdin, signal: source.signal });
-    for await (const line of lines) return line.trim() === name;
-    return false;
+    try {
+      for await (const line of lines) return line.trim() === name;
+      return false;
+    } finally {
+      // An open terminal would keep the process alive.
+      lines.close();
+    }
   };
   const withData = { ...connection, ...(data !== undefined && { dataDir: data }) };
   const outcome = await restoreSubtree({ ...source, path, connection: withData, print: printLine, confirm });

@@ -1,9 +1,11 @@
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
 import { mkdtempSync, readdirSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { ZooKeeper } from '@vivarium/client';
 import { lineLogger, startServer, zooConfigFrom } from '@vivarium/host';
-import { afterAll, beforeAll, expect, it } from 'vitest';
+import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest';
 import { launcher, run } from './built.ts';
 
 const dir = mkdtempSync(join(tmpdir(), 'vivarium-subtree-'));
@@ -76,4 +78,22 @@ it('names a subtree that the backup does not have', async () => {
     code: 1,
     stderr: expect.stringContaining('has no znode /nothing'),
   });
+}, 60_000);
+
+it('exits after a typed answer while its input stays open, and names what another client has changed', async () => {
+  await target.zk.setData('/app/a', 'before the preview');
+  const flags = ['--connect', target.connect, '--admin-port', '0', '--data', join(dir, 'state')];
+  const child = spawn(process.execPath, [launcher, 'restore', place, '--subtree', '/app', ...flags]);
+  onTestFinished(() => void child.kill());
+  let stdout = '';
+  child.stdout.setEncoding('utf8').on('data', (text: string) => {
+    stdout += text;
+  });
+  while (!stdout.includes('press Enter')) await once(child.stdout, 'data');
+  await target.zk.setData('/app/a', 'after the preview');
+  child.stdin.write('app\n');
+  expect(await once(child, 'close')).toEqual([1, null]);
+  expect(stdout.match(/Not restored.*/g)).toEqual([
+    'Not restored: 1 znode, changed by another client since the preview.',
+  ]);
 }, 60_000);

@@ -106,7 +106,7 @@ export async function loseTheSite(report: SuiteReport, { s3File, objects }: Buck
       },
     );
     await report.check('the deletes mark the last backup, until the smaller tree is accepted', async () => {
-      const check = () => backup(...from, '--verify', '--max-age', '1h');
+      const check = () => backup(...from, '--verify', '--max-age', '1h', '--no-transactions');
       const marked = await check();
       const id = /Since the backup (\S+), the tree is much smaller/.exec(marked.stderr)?.[1] ?? '';
       same([marked.code, id === ''], [1, false]);

@@ -58,6 +58,25 @@ const backupView = Type.Object(
     /** Last time at which the stored file had its checksum. Without a secret key, an encrypted one is not loaded again. */
     checkedAtMs: Type.Optional(wallMs),
     isEncrypted: Type.Optional(Type.Boolean()),
+    /** Public keys of age. The secret key of any of them restores it and its transactions. */
+    recipients: Type.Optional(Type.Array(Type.String())),
+    /** Set if transactions are stored with it. */
+    transactions: Type.Optional(
+      Type.Object(
+        {
+          /** The last transaction that can be restored. */
+          untilZxid: hex64,
+          untilMs: wallMs,
+          /** Every moment from the backup up to this time can be restored. */
+          completeUntilMs: wallMs,
+          /** Whether they have a problem, or do not lead to the next backup that has some. */
+          hasGap: Type.Boolean(),
+          /** Set if some of them are missing, damaged or unreadable. */
+          problem: orNull(backupProblem),
+        },
+        closed,
+      ),
+    ),
     /** The software that held the tree, such as `Apache ZooKeeper 3.9.4`. */
     server: Type.Optional(Type.String()),
     /** Null if `state` is `verified`. */

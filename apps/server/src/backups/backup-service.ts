@@ -12,6 +12,7 @@ import type {
 import type { Author } from '../base/author.ts';
 import { asFaultError } from '../base/faults.ts';
 import type { AuditLog } from '../storage/audit/audit-log.ts';
+import { isEncryptedFor } from '../storage/backup-manifest.ts';
 import { viewsOf } from './backup-view.ts';
 import { backUpAndPrune, checkListed, isCheckDue } from './cycle.ts';
 import type { TreeSource } from './make/capture.ts';
@@ -20,6 +21,9 @@ import type { TransactionCopier } from './make/transaction-copier.ts';
 import { type Schedule, scheduleOf } from './schedule.ts';
 import { archiveOf } from './store/archive.ts';
 import type { ManagedStore, StoredBackup } from './store/backup-store.ts';
+import { startOf } from './store/pieces.ts';
+import { SpanCache } from './store/span-cache.ts';
+import { hasLoss, LATE_MS, SKEW_MS, type Span } from './store/spans.ts';
 import { asBackupError, BackupError, changeProblem, isVerified, stateOf } from './verify/problems.ts';
 import { treeChangesOf } from './verify/tree-changes.ts';
 
@@ -29,11 +33,8 @@ const DEFAULT_KEEP: BackupRetention = { allMs: 2 * DAY_MS, dailyMs: 7 * DAY_MS, 
 const LOOK_MS = 300_000;
 /** Delay after a failed backup, ms. It doubles with each failure in a row. */
 const RETRY_MS = 60_000;
-/** Clocks of two machines may differ by so much, ms. A backup from further in the future proves nothing. */
-const SKEW_MS = 300_000;
-/** Time between two copies of the transactions, and their age from which they count as late, ms. */
+/** Time between two copies of the transactions, ms. */
 const COPY_MS = 30_000;
-const LATE_MS = 120_000;
 /** Least time between two backups that are made because the transactions have a gap, ms. */
 const REBASE_MS = 300_000;
 /** Least time between two checks of a backup that cannot be read, ms. */
@@ -66,7 +67,7 @@ export interface BackupStanding {
   readonly failure: Failure | null;
   /** Set if the newest backup is marked, because its tree was lost or replaced, or has shrunk. */
   readonly treeChange: { readonly id: string; readonly problem: BackupProblem } | null;
-  /** Ids of the damaged backups, other than the newest, which `failure` covers. */
+  /** Ids of the damaged backups, other than the newest, which `failure` covers, and of those that lost transactions. */
   readonly damaged: readonly string[];
   readonly transactions: BackupsView['transactions'];
 }
@@ -80,6 +81,8 @@ export class BackupService {
   readonly #closing = new AbortController();
   readonly #notes = new Map<BackupSource, BackupsView['sources'][number]['note']>();
   #listed: StoredBackup[] | null = null;
+  readonly #spanCache: SpanCache;
+  #spans: readonly Span[] = [];
   #listFailure: Failure | null = null;
   #failure: Failure | null = null;
   #failuresInRow = 0;
@@ -98,6 +101,7 @@ export class BackupService {
   constructor(deps: BackupServiceDeps) {
     this.#deps = deps;
     this.store = deps.store;
+    this.#spanCache = new SpanCache(deps.store);
     this.#schedule = scheduleOf(deps.declared);
     this.#keep = deps.declared.keep ?? (this.#schedule === null ? null : DEFAULT_KEEP);
     this.#startedAtMs = deps.wallMs();
@@ -234,16 +238,25 @@ export class BackupService {
     const { signal } = this.#closing;
     if (signal.aborted) return;
     this.#copySoon(COPY_MS);
-    if (await copier.copy(async () => this.#listed ?? this.store.list(), signal)) return;
+    const hasBase = await copier.copy(async () => this.#listed ?? this.store.list(), signal);
+    if (hasBase && this.#brokenSpan() === undefined) return;
     const nowMs = this.#deps.wallMs();
     if (this.#running !== null || Math.abs(nowMs - this.#rebasedAtMs) < REBASE_MS) return;
     this.#rebasedAtMs = nowMs;
     void this.#run('scheduled', 'tap');
   }
 
+  /** Returns the span that is being copied to, if it has lost a piece. Only a new backup makes later ones usable. */
+  #brokenSpan(): Span | undefined {
+    const span = this.#spans.find(({ backup }) => startOf(backup) !== null);
+    return span !== undefined && hasLoss(span) ? span : undefined;
+  }
+
   #transactions(): BackupsView['transactions'] {
     const { copier, wallMs } = this.#deps;
     if (copier === null) return undefined;
+    const broken = this.#brokenSpan();
+    if (broken !== undefined) return { copiedAtMs: broken.completeMs, isLate: true, problem: broken.problem };
     const { copiedAtMs, problem } = copier;
     return { copiedAtMs, isLate: wallMs() - (copiedAtMs ?? this.#startedAtMs) > LATE_MS, problem };
   }
@@ -252,8 +265,12 @@ export class BackupService {
   #dueAtMs(schedule: Schedule): number {
     const nowMs = this.#deps.wallMs();
     const { lastMs, nextMs } = schedule.around(nowMs);
+    // After a change of the keys, the earlier secret key may be lost.
+    const withKeys = this.#past().filter(({ manifest }) =>
+      isEncryptedFor(manifest, this.#deps.encryptTo ?? []),
+    );
     // Trying again would not complete an incomplete backup.
-    if (this.#past().some((each) => each.manifest.atMs >= lastMs && stateOf(each).state !== 'damaged'))
+    if (withKeys.some((each) => each.manifest.atMs >= lastMs && stateOf(each).state !== 'damaged'))
       return nextMs;
     const failedAtMs = this.#failure?.atMs ?? 0;
     return failedAtMs < lastMs
@@ -320,16 +337,19 @@ export class BackupService {
   async #list(): Promise<BackupView[]> {
     const { wallMs } = this.#deps;
     try {
-      this.#listed = await this.store.list();
+      const listed = await this.store.list();
+      this.#listed = listed;
+      this.#spans = await this.#spanCache.of(listed, wallMs());
       this.#listFailure = null;
-      this.#found = findingsIn(this.#past());
-      return viewsOf(this.#listed, this.#keep, wallMs());
+      this.#found = findingsIn(this.#past(), this.#spans);
+      return viewsOf(listed, this.#keep, wallMs(), this.#spans);
     } catch (error) {
       this.#listFailure = { atMs: wallMs(), problem: asBackupError(error, this.store.place.label).problem };
       return [];
     }
   }
 
+  /** A backup from the future proves nothing. */
   #past(): StoredBackup[] {
     const latestMs = this.#deps.wallMs() + SKEW_MS;
     return this.#listed?.filter(({ manifest }) => manifest.atMs <= latestMs) ?? [];
@@ -345,7 +365,7 @@ export class BackupService {
 
   /** Acts only after the audit record is on disk. */
   async #audited<T>(op: ControlOp, about: string, { who, from }: Who, act: () => Promise<T>): Promise<T> {
-    const { audit, connection } = this.#deps;
+    const { audit, connection, log } = this.#deps;
     const record = await audit.beginControl({ who, from, connection, op, about, members: [], forMs: null });
     let outcome = 'ok';
     try {
@@ -354,17 +374,25 @@ export class BackupService {
       outcome = asFaultError(error).fault.code;
       throw error;
     } finally {
-      await audit.end([[record, outcome]]).catch(() => undefined);
+      await audit
+        .end([[record, outcome]])
+        .catch((error: Error) => log(`the outcome of ${op} is not in the audit log: ${error.message}`));
     }
   }
 }
 
-function findingsIn(backups: readonly StoredBackup[]): Pick<BackupStanding, 'treeChange' | 'damaged'> {
+function findingsIn(
+  backups: readonly StoredBackup[],
+  spans: readonly Span[],
+): Pick<BackupStanding, 'treeChange' | 'damaged'> {
   const newest = backups.find(({ manifest }) => manifest.loaded !== null);
   const change = newest && treeChangesOf(backups).get(newest);
-  const damaged = backups.slice(1).filter((each) => stateOf(each).state === 'damaged');
+  const lossy = new Set(spans.filter(hasLoss).map(({ backup }) => backup.manifest.id));
+  const damaged = backups.filter(
+    (each, at) => lossy.has(each.manifest.id) || (at > 0 && stateOf(each).state === 'damaged'),
+  );
   return {
-    treeChange: newest && change ? { id: newest.manifest.id, problem: changeProblem(newest, change) } : null,
+    treeChange: newest && change ? { id: newest.manifest.id, problem: changeProblem(change) } : null,
     // A backup that never loaded was reported as a failure when it was made.
     damaged: damaged.filter(({ manifest }) => manifest.loaded !== null).map(({ manifest }) => manifest.id),
   };

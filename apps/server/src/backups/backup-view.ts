@@ -1,16 +1,23 @@
 import type { BackupRetention, BackupView } from '@vivarium/contract';
+import { hex64 } from '@vivarium/jute';
 import type { StoredBackup } from './store/backup-store.ts';
+import { startOf } from './store/pieces.ts';
 import { planRetention } from './store/retention.ts';
+import { leadsTo, type Span } from './store/spans.ts';
 import { changeProblem, checkedAtMsOf, stateOf } from './verify/problems.ts';
 import { treeChangesOf } from './verify/tree-changes.ts';
 
 const SERVERS = { apache: 'Apache ZooKeeper', keeper: 'ClickHouse Keeper', vivarium: 'Vivarium' } as const;
 
-/** @param backups newest first */
+/**
+ * @param backups of one ensemble, newest first
+ * @param spans theirs; without them, the views say nothing about transactions
+ */
 export function viewsOf(
   backups: readonly StoredBackup[],
   keep: BackupRetention | null,
   nowMs: number,
+  spans: readonly Span[] = [],
 ): BackupView[] {
   const changes = treeChangesOf(backups);
   return [...planRetention(backups, keep, nowMs)].map(([backup, kept]) => {
@@ -26,12 +33,14 @@ export function viewsOf(
       verifiedAtMs: state.state === 'damaged' ? null : (backup.loadedAtMs ?? loaded?.atMs ?? null),
       ...(state.state === 'damaged' ? {} : { checkedAtMs: checkedAtMsOf(backup) }),
       isEncrypted: encryption !== undefined,
+      ...(encryption && { recipients: encryption.recipients }),
+      ...transactionsOf(id, spans),
       ...(server && { server: `${SERVERS[server.kind]} ${server.version ?? ''}`.trim() }),
       ...(change && {
         treeChange: {
           kind: change.kind,
           lastGoodId: change.lastGood?.manifest.id ?? null,
-          problem: changeProblem(backup, change),
+          problem: changeProblem(change),
         },
       }),
       isPinned: backup.isPinned,
@@ -39,4 +48,23 @@ export function viewsOf(
       applications,
     };
   });
+}
+
+function transactionsOf(id: string, spans: readonly Span[]): Pick<BackupView, 'transactions'> {
+  const at = spans.findIndex(({ backup }) => backup.manifest.id === id);
+  const span = spans[at];
+  if (span === undefined) return {};
+  const { from, until, pieces, completeMs, problem } = span;
+  if (pieces.length === 0 && completeMs === from.timeMs && problem === null) return {};
+  const next = spans.slice(0, at).findLast(({ backup }) => startOf(backup) !== null);
+  const isContinued = next !== undefined && leadsTo(span, next);
+  return {
+    transactions: {
+      untilZxid: hex64(until.zxid),
+      untilMs: until.timeMs,
+      completeUntilMs: isContinued ? Math.max(completeMs, next.from.timeMs) : completeMs,
+      hasGap: problem !== null || (next !== undefined && !isContinued),
+      problem,
+    },
+  };
 }

@@ -2,6 +2,7 @@ import type { BackupRetention } from '@vivarium/contract';
 import { FaultError } from '../base/faults.ts';
 import type { ManagedStore, StoredBackup } from './store/backup-store.ts';
 import { startOf } from './store/pieces.ts';
+import { recordsIn, removeRecords } from './store/records.ts';
 import { dayOf, lastResorts, planRetention, weekOf } from './store/retention.ts';
 import {
   asBackupError,
@@ -145,17 +146,24 @@ async function pruneTransactions(
   { failures }: Pruned,
 ): Promise<void> {
   const bases = staying.filter((each) => startOf(each) !== null);
-  const stored = new Set((await place.pieces()).map(({ id }) => id));
+  const recorded = bases.filter(({ records = [] }) => records.length > 0).map(({ manifest }) => manifest);
+  const stored = new Set([...(await place.pieces()), ...recorded].map(({ id }) => id));
   if (stored.size === 0) return;
   const firstNeeded = bases.findIndex((each) => each.manifest.atMs <= sinceMs && isVerified(each));
   const old = firstNeeded < 0 ? [] : bases.slice(firstNeeded + 1).filter((each) => !isSpared(each));
   // A backup exists before its first piece, so this order of the two lists cannot mistake a new one for an orphan.
-  const existing = new Set((await place.entries()).map(({ id }) => id));
-  for (const id of stored)
-    if (!existing.has(id) || old.some(({ manifest }) => manifest.id === id))
-      await place
-        .removePieces(id)
-        .catch((error: unknown) => failures.push(notDeleted(`transactions/${id}`, error)));
+  const entries = new Map((await place.entries()).map((entry) => [entry.id, entry]));
+  for (const id of stored) {
+    const entry = entries.get(id);
+    if (entry !== undefined && !old.some(({ manifest }) => manifest.id === id)) continue;
+    try {
+      // A record without its pieces would mean that they were lost.
+      if (entry !== undefined) await removeRecords(place, id, recordsIn(entry));
+      await place.removePieces(id);
+    } catch (error) {
+      failures.push(notDeleted(`transactions/${id}`, error));
+    }
+  }
 }
 
 function isFault(error: unknown, ...codes: readonly string[]): boolean {

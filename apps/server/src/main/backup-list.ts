@@ -1,20 +1,34 @@
 import { ConfigError } from '@vivarium/config';
-import type { BackupView } from '@vivarium/contract';
-import { hex64 } from '@vivarium/jute';
+import type { BackupView, LocalText } from '@vivarium/contract';
 import { viewsOf } from '../backups/backup-view.ts';
+import { timeText } from '../backups/choose/restore-point.ts';
 import { checkListed } from '../backups/cycle.ts';
-import { loadIdentities, NoIdentityError } from '../backups/store/age.ts';
+import { loadIdentities } from '../backups/store/age.ts';
 import { ManagedStore, type StoredBackup } from '../backups/store/backup-store.ts';
 import {
-  type Chain,
-  chainOf,
   checkedPiece,
+  listPieces,
   type Piece,
-  passes,
+  PieceError,
   readPiece,
   startOf,
 } from '../backups/store/pieces.ts';
-import { asBackupError, isVerified, MANIFEST_FAULTS, stateOf } from '../backups/verify/problems.ts';
+import { ignorePlaceError } from '../backups/store/place.ts';
+import {
+  LATE_MS,
+  lastCopied,
+  type PieceFaults,
+  SKEW_MS,
+  type Span,
+  spansOf,
+} from '../backups/store/spans.ts';
+import {
+  asBackupError,
+  isVerified,
+  keyNeeded,
+  MANIFEST_FAULTS,
+  stateOf,
+} from '../backups/verify/problems.ts';
 import { byEnsemble } from '../backups/verify/tree-changes.ts';
 import { FaultError } from '../base/faults.ts';
 import { inParallel } from '../base/in-parallel.ts';
@@ -22,15 +36,13 @@ import { type EnsembleMark, ensembleLabel, isSameEnsemble } from '../storage/bac
 import { type BackupOnceOptions, prepare } from './backup-once.ts';
 
 const IN_FLIGHT = 8;
-/** Clocks of two machines may differ by so much, ms. */
-const SKEW_MS = 300_000;
 
 export interface ListOptions extends BackupOnceOptions {
   /** Reads each backup and its transactions again. */
   readonly verify?: boolean;
   /** Files with secret keys of age, with which `verify` also loads encrypted backups. */
   readonly identityFiles?: readonly string[];
-  /** Reports a fault if the last verified backup is older. */
+  /** Reports a fault if the last verified backup is older, or if a copy of the transactions has stopped. */
   readonly maxAgeMs?: number | undefined;
   /** Id of a backup whose tree is accepted as the right one. */
   readonly accept?: string | undefined;
@@ -39,8 +51,6 @@ export interface ListOptions extends BackupOnceOptions {
 export interface ListedBackup extends BackupView {
   /** Its name, or else its first server. */
   readonly ensemble: string;
-  /** Set if transactions are stored with it. `hasGap` says that they do not lead to the next backup that has some. */
-  readonly transactions?: { readonly untilZxid: string; readonly untilMs: number; readonly hasGap: boolean };
 }
 
 export interface BackupList {
@@ -51,8 +61,7 @@ export interface BackupList {
 }
 
 /**
- * Lists the backups of the ensemble without connecting to it. If none is named, or the place has none under its
- * addresses, lists all.
+ * Lists the backups of the ensemble without connecting to it. If none is named, lists all.
  *
  * @throws ConfigError
  */
@@ -64,39 +73,35 @@ export async function listBackups(options: ListOptions): Promise<BackupList> {
   const faults: string[] = [];
   const isOwn = ({ manifest }: StoredBackup) =>
     ensemble === null || isSameEnsemble(manifest.ensemble, ensemble);
-  const shown = (all: StoredBackup[]) => (all.some(isOwn) ? all.filter(isOwn) : all);
   try {
     if (options.accept !== undefined) await accept(store, options.accept);
-    if (options.verify === true) faults.push(...(await verify(store, shown(await store.list()), options)));
+    const checked = options.verify === true ? await verify(store, isOwn, options) : null;
+    faults.push(...(checked?.faults ?? []));
     const all = await store.list((id, why) => {
       const text = `${id} is left out: ${MANIFEST_FAULTS[why]}`;
       if (options.verify === true && why !== 'archived') faults.push(`${text}.`);
       else options.print?.(text);
     });
-    const others = [
-      ...new Set(all.filter((each) => !isOwn(each)).map(({ manifest }) => ensembleLabel(manifest.ensemble))),
-    ];
-    if (others.length > 0)
+    const own = all.filter(isOwn);
+    const others = new Set(
+      all.filter((each) => !isOwn(each)).map(({ manifest }) => ensembleLabel(manifest.ensemble)),
+    );
+    if (others.size > 0)
       options.print?.(
-        all.some(isOwn)
-          ? `There are also backups of ${others.join(', ')}. List without --connect to see them.`
-          : 'No backup was made under the name or the addresses of this ensemble, so all are listed.',
+        `There are ${own.length > 0 ? 'also' : 'only'} backups of ${[...others].join(', ')}. List without --connect to see them.`,
       );
-    const names = await place.pieces();
-    const groups = byEnsemble(shown(all)).map((group) => {
-      const chains = group.map((each) => chainOf(each, names));
+    const pieces = await listPieces(store);
+    const groups = byEnsemble(own).map((group): ListedBackup[] => {
+      const spans = spansOf(group, pieces, checked?.pieceFaults);
+      if (checked !== null) faults.push(...spans.flatMap(spanFaults));
+      if (options.maxAgeMs !== undefined && declared.transactions !== false)
+        faults.push(...copyFaults(spans));
       const label = ensembleLabel(group[0]?.manifest.ensemble as EnsembleMark);
-      return viewsOf(group, declared.keep, Date.now()).map(
-        (view, at): ListedBackup => ({
-          ...view,
-          ensemble: label,
-          ...transactionsOf(group, at, chains[at] ?? null),
-        }),
-      );
+      return viewsOf(group, declared.keep, Date.now(), spans).map((view) => ({ ...view, ensemble: label }));
     });
-    if (options.verify === true) faults.push(...stateFaults(shown(all), place.label));
+    if (checked !== null) faults.push(...stateFaults(own, place.label));
     if (options.maxAgeMs !== undefined)
-      faults.push(...ageFaults(all.some(isOwn) ? groups : [[]], options.maxAgeMs, place.label));
+      faults.push(...ageFaults(own.length > 0 ? groups : [[]], options.maxAgeMs, place.label));
     return {
       store: place.label,
       backups: groups.flat().sort((a, b) => b.atMs - a.atMs),
@@ -118,50 +123,61 @@ async function accept(store: ManagedStore, id: string): Promise<void> {
   });
 }
 
-/** Checks backups and their transactions. Returns the faults that the state of a backup does not show. */
+/** Reads backups and their pieces again. `faults` are those that the state of a backup does not show. */
 async function verify(
   store: ManagedStore,
-  backups: readonly StoredBackup[],
+  isOwn: (backup: StoredBackup) => boolean,
   { signal }: ListOptions,
-): Promise<string[]> {
+): Promise<{ readonly faults: string[]; readonly pieceFaults: PieceFaults }> {
   const faults: string[] = [];
-  for (const backup of backups) {
-    const { id } = backup.manifest;
-    const noKey = `${id} is not loaded: none of the secret keys fits it.`;
+  const pieceFaults = new Map<string, LocalText>();
+  const backups = await store.list((id, why) => {
+    if (why !== 'archived') faults.push(`${id} is left out: ${MANIFEST_FAULTS[why]}.`);
+  });
+  for (const backup of backups.filter(isOwn)) {
+    const { id, encryption } = backup.manifest;
+    let hasKey = store.identities.length > 0;
+    const notChecked = (error: unknown) =>
+      `${id} is not checked. ${asBackupError(error, store.place.label).message}`;
     await checkListed({ store, wallMs: Date.now, signal }, backup).catch((error: unknown) => {
       signal?.throwIfAborted();
-      const isKey = error instanceof FaultError && error.fault.code === 'BACKUP_ENCRYPTED';
-      faults.push(isKey ? noKey : `${id} is not checked. ${asBackupError(error, store.place.label).message}`);
-    });
-    const chain = startOf(backup) && chainOf(backup, await store.place.pieces(id));
-    const check = (piece: Piece) =>
-      (store.identities.length > 0 ? readPiece : checkedPiece)(store, piece, signal).then(
-        () => [],
-        (error: Error) =>
-          error instanceof NoIdentityError
-            ? noKey
-            : `${id} has lost the transactions after zxid ${hex64(piece.after)}: ${error.message}.`,
-      );
-    faults.push(...(await inParallel(chain?.pieces ?? [], IN_FLIGHT, check)).flat().slice(0, 1));
-    signal?.throwIfAborted();
-    if (chain?.isBroken === true)
+      const lacksKey = error instanceof FaultError && error.fault.code === 'BACKUP_ENCRYPTED';
+      hasKey &&= !lacksKey;
       faults.push(
-        `${id} has lost the transactions after zxid ${hex64(chain.until.zxid)}: a piece is missing.`,
+        lacksKey ? `${id} is not loaded: ${keyNeeded(encryption?.recipients ?? [])}.` : notChecked(error),
       );
+    });
+    const check = async (piece: Piece): Promise<void> => {
+      try {
+        await (hasKey ? readPiece : checkedPiece)(store, piece, signal);
+        if (backup.damagedPieces?.includes(piece.sha256) === true)
+          await store.place.mark(id, `damaged-piece-${piece.sha256}`, false).catch(ignorePlaceError);
+      } catch (error) {
+        if (!(error instanceof PieceError)) throw error;
+        pieceFaults.set(piece.sha256, error.reason);
+      }
+    };
+    const pieces = startOf(backup) === null ? [] : await listPieces(store, id);
+    if (pieces instanceof Error) faults.push(notChecked(pieces));
+    else await inParallel(pieces, IN_FLIGHT, check);
+    signal?.throwIfAborted();
   }
-  return faults;
+  return { faults, pieceFaults };
 }
 
-function transactionsOf(
-  group: readonly StoredBackup[],
-  at: number,
-  chain: Chain | null,
-): Pick<ListedBackup, 'transactions'> {
-  const starts = group.map(startOf);
-  const [start, next] = [starts[at], starts.slice(0, at).findLast((each) => each !== null)];
-  if (chain === null || chain.pieces.length === 0 || start == null) return {};
-  const hasGap = chain.isBroken || (next !== undefined && !passes(start, chain.until, next));
-  return { transactions: { untilZxid: hex64(chain.until.zxid), untilMs: chain.until.timeMs, hasGap } };
+function spanFaults({ backup, problem }: Span): string[] {
+  return problem === null ? [] : [`${backup.manifest.id}: ${problem.text.en}`];
+}
+
+/** Reports a copy of the transactions that has stopped, or whose newest ones cannot be restored. */
+function copyFaults(spans: readonly Span[]): string[] {
+  const nowMs = Date.now();
+  const span = lastCopied(spans.filter(({ from }) => from.timeMs <= nowMs + SKEW_MS));
+  if (span === undefined) return [];
+  if (span.problem !== null || nowMs - span.completeMs <= LATE_MS) return spanFaults(span);
+  return [
+    `The transactions of ${ensembleLabel(span.backup.manifest.ensemble)} are complete only until ${timeText(span.completeMs)}. Check the dashboard that copies them. If none should, add --no-transactions.`,
+  ];
 }
 
 function stateFaults(backups: readonly StoredBackup[], label: string): string[] {

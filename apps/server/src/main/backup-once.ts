@@ -9,6 +9,7 @@ import { folderPlace } from '../backups/store/folder-place.ts';
 import { S3Place } from '../backups/store/s3-place.ts';
 import { BackupError } from '../backups/verify/problems.ts';
 import { CloseStack } from '../base/close-stack.ts';
+import { FaultError } from '../base/faults.ts';
 import { type ConnectedEnsemble, connectedEnsemble } from '../source/connection/connected-ensemble.ts';
 import { connectedWatch } from '../source/ensemble/watched-ensembles.ts';
 import { openLiveSource } from '../source/live-source.ts';
@@ -46,9 +47,14 @@ export async function backUpOnce(options: BackupOnceOptions): Promise<BackupOutc
   const outcome = { store: place.label, backup: null, deleted, error: errors.join(' ') || null };
   if (made instanceof BackupError) return outcome;
   // A key that may only write cannot list. `made` has the paths that the manifest of an encrypted backup leaves out.
-  const others = (await store.list().catch(() => [])).filter(
-    ({ manifest }) => manifest.id !== made.manifest.id,
-  );
+  const listed = await store.list().catch((error: unknown) => {
+    if (!(error instanceof FaultError)) throw error;
+    options.print?.(
+      `Warning: the tree is not compared with earlier backups, which cannot be listed: ${error.fault.about}`,
+    );
+    return [];
+  });
+  const others = listed.filter(({ manifest }) => manifest.id !== made.manifest.id);
   const views = viewsOf(
     [made, ...others].sort((a, b) => b.manifest.atMs - a.manifest.atMs),
     keep,

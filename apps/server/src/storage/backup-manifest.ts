@@ -57,7 +57,10 @@ const manifest = Type.Object({
     Type.Object({ recipients: Type.Array(Type.String()), paths: Type.Optional(Type.String()) }),
   ),
   /** Result of loading the stored file again; null if that failed, and `damage` says why. */
-  loaded: Type.Union([Type.Object({ atMs: count, znodes: count, highestZxid: hex }), Type.Null()]),
+  loaded: Type.Union([
+    Type.Object({ atMs: count, znodes: count, ephemerals: Type.Optional(count), highestZxid: hex }),
+    Type.Null(),
+  ]),
   damage: Type.Optional(Type.Object({ code: Type.String(), detail: Type.String() })),
   /** Znodes whose data, children or ACL a walk could not read, or whose ACL a snapshot lacks, with the first paths. */
   unread: Type.Object({ count, paths: Type.Array(Type.String()), lacks: Type.Optional(Type.Literal('acl')) }),
@@ -73,7 +76,8 @@ export type Manifest = Static<typeof manifest>;
 export function parseManifest(text: string): Manifest | 'damaged' | 'newer' {
   const content = parseObject(text.replace(/^\uFEFF/, ''));
   if (isNewer(content?.version, VERSION)) return 'newer';
-  return fits(manifest, content) ? content : 'damaged';
+  if (!fits(manifest, content)) return 'damaged';
+  return content.file.path.endsWith('.age') === (content.encryption !== undefined) ? content : 'damaged';
 }
 
 export function manifestText(content: Manifest): string {
@@ -91,6 +95,12 @@ export function newBackupId(atMs: number): string {
 
 export function isBackupId(name: string): boolean {
   return fits(backupId, name);
+}
+
+/** Whether a backup is encrypted for exactly these public keys; without any, whether it is not encrypted. */
+export function isEncryptedFor({ encryption }: Manifest, recipients: readonly string[]): boolean {
+  const own = encryption?.recipients ?? [];
+  return own.every((key) => recipients.includes(key)) && recipients.every((key) => own.includes(key));
 }
 
 /** Names decide if both have one, so that the servers may change; otherwise one common server does. */

@@ -109,6 +109,6 @@ describe('backups of a team’s server', () => {
     const admin = served.as('admin');
     const isFound = async () =>
       (await admin.get('/api/health')).json<HealthView>().findings.find(({ rule }) => rule === 'backup');
-    expect((await vi.waitUntil(isFound, PATIENTLY)).evidence.en).toContain(folder);
+    await vi.waitFor(async () => expect((await isFound())?.evidence.en).toContain(folder), PATIENTLY);
   });
 });

@@ -1,7 +1,10 @@
+import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { appendRecord, DataTree, Replay } from '@vivarium/engine';
 import { snapshotChunks } from '@vivarium/host';
 import {
   ByteWriter,
+  createSessionTxn,
   createTxn,
   deleteTxn,
   fileHeader,
@@ -13,6 +16,7 @@ import {
   type Zxid,
 } from '@vivarium/jute';
 import type { TreeSource } from '../../src/backups/make/capture.ts';
+import type { Tapped } from '../../src/backups/make/tap-source.ts';
 
 const OPEN = [{ perms: 31, scheme: 'world', id: 'anyone' }];
 const ITEMS = 40;
@@ -28,8 +32,10 @@ export function contentOf(tree: DataTree): string {
 
 /** The tree and the log of an ensemble whose one application keeps a queue. It remembers every state that it had. */
 export class ModelEnsemble {
-  /** For each state, the number of the tree that it belonged to. The empty one belongs to none. */
-  readonly states = new Map<string, number>([['', -1]]);
+  /** Every state that it had, with the time from which it had it. */
+  readonly states = [{ timeMs: 0, zxid: 0, content: '' }];
+  /** Folder of the tap's history. */
+  readonly history: string;
   /** Counts the losses of the tree. */
   generation = -1;
   #tree = new DataTree();
@@ -37,17 +43,30 @@ export class ModelEnsemble {
   #next = 0;
   #lastMs = 0;
   #log: Uint8Array[] = [];
-  #logAfter = 0;
 
-  constructor() {
-    this.lose();
+  constructor(history: string) {
+    this.history = history;
+    this.lose(0);
   }
 
-  lose(): void {
+  lose(nowMs: number): void {
     this.generation += 1;
     this.#tree = new DataTree();
     this.#replay = new Replay(this.#tree, new Map(), makeZxid(1, 0));
-    [this.#next, this.#log, this.#logAfter] = [0, [], makeZxid(1, 0)];
+    this.#next = 0;
+    rmSync(this.history, { recursive: true, force: true });
+    mkdirSync(join(this.history, 'version-2'), { recursive: true });
+    this.connect(nowMs);
+  }
+
+  /** Opens a session, as each backup does. */
+  connect(nowMs: number): void {
+    this.#commit(nowMs, OpCode.createSession, (entry) => createSessionTxn.write(entry, { timeoutMs: 1 }));
+    this.#writeLog();
+  }
+
+  contentAt(timeMs: number): string | undefined {
+    return this.states.findLast((each) => each.timeMs <= timeMs)?.content;
   }
 
   /** Adds items to the queue, and removes the oldest. The first call on a tree starts the application. */
@@ -64,28 +83,44 @@ export class ModelEnsemble {
       if (this.#next >= ITEMS)
         this.#commit(nowMs, OpCode.delete, (entry) => deleteTxn.write(entry, { path }));
     }
+    this.#writeLog();
   }
 
-  /** Returns the transactions since the last call as a log; null if there are none. */
-  takeLog() {
-    if (this.#log.length === 0) return null;
+  source(name: 'tap' | 'walk'): TreeSource {
+    return {
+      name,
+      standing: () => ({ isUsable: true, note: null }),
+      read: ({ wallMs }, write) => {
+        const zxid = this.#replay.lastZxid;
+        const chunks = snapshotChunks({ tree: this.#tree, sessions: new Map(), lastZxid: zxid });
+        const lastTxnMs = name === 'tap' ? this.#lastMs : undefined;
+        return write({ zxid, atMs: wallMs(), lastTxnMs, chunks, isExact: () => name === 'tap' });
+      },
+    };
+  }
+
+  /** Returns a tap that is never behind. */
+  tap(): Tapped {
+    const current = () => {
+      const reader = { zxid: this.#replay.lastZxid, reaches: async () => true };
+      return { reader, tree: this.#tree, replica: () => reader };
+    };
+    return {
+      status: { dataSources: () => [{ name: 'observer-tap', state: 'on' }] },
+      writer: { client: () => ({ sync: async () => {}, lastZxid: this.#replay.lastZxid }) },
+      get transactions() {
+        return current();
+      },
+    } as unknown as Tapped;
+  }
+
+  #writeLog(): void {
+    const first = this.#replay.lastZxid - this.#log.length + 1;
     const log = new ByteWriter();
     fileHeader.write(log, { magic: LOG_MAGIC, version: 2, dbId: 0 });
     for (const entry of this.#log.splice(0)) appendRecord(log, entry);
-    const after = this.#logAfter;
-    this.#logAfter = this.#replay.lastZxid;
-    return { log: log.view(), after, last: { zxid: this.#logAfter, timeMs: this.#lastMs } };
+    writeFileSync(join(this.history, 'version-2', `log.${first.toString(16)}`), log.view());
   }
-
-  readonly source: TreeSource = {
-    name: 'tap',
-    standing: () => ({ isUsable: true, note: null }),
-    read: ({ wallMs }, write) => {
-      const zxid = this.#replay.lastZxid;
-      const chunks = snapshotChunks({ tree: this.#tree, sessions: new Map(), lastZxid: zxid });
-      return write({ zxid, atMs: wallMs(), lastTxnMs: this.#lastMs, chunks, isExact: () => true });
-    },
-  };
 
   #commit(nowMs: number, type: number, write: (entry: ByteWriter) => void): void {
     const entry = new ByteWriter();
@@ -95,6 +130,6 @@ export class ModelEnsemble {
     write(entry);
     this.#replay.accept(entry.view(), 'model', 0);
     this.#log.push(entry.view());
-    this.states.set(contentOf(this.#tree), this.generation);
+    this.states.push({ timeMs: this.#lastMs, zxid, content: contentOf(this.#tree) });
   }
 }

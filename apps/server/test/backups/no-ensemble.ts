@@ -1,6 +1,8 @@
+import { ZooKeeperError } from '@vivarium/client';
 import type { BackupDeps, BackupRun } from '../../src/backups/make/take-backup.ts';
 
-const refuse = () => Promise.reject(new Error('no ensemble'));
+const CONNECTION_LOSS = -4;
+const refuse = () => Promise.reject(new ZooKeeperError(CONNECTION_LOSS));
 const done = async () => {};
 const client = {
   connect: done,

@@ -37,7 +37,7 @@ describe('a restore from a place of backups', () => {
       { before: 9 * 2 ** 32 + 500 },
       { timeMs: daysAgo(1.5) },
     ])
-      expect((await restore(place, { wanted })).from).toContain(good);
+      expect((await restore(place, { wanted, acceptsLoss: true })).from).toContain(good);
     expect(await restore(join(place, good))).toMatchObject({ why: 'you named it', losses: [], znodes: 44 });
     expect((await restore(join(place, empty))).warnings.join()).toContain(good);
     expect((await restore(place, { acceptsLoss: true })).losses.join()).toContain(good);
@@ -47,7 +47,7 @@ describe('a restore from a place of backups', () => {
     const place = fresh();
     for (const days of [3, 2, 1]) await writeBackup(place, TREE, { atMs: daysAgo(days) });
     expect((await restore(place)).why).toBe('it is the newest of 3 backups');
-    const { why } = await restore(place, { wanted: { timeMs: daysAgo(1.5) } });
+    const { why } = await restore(place, { wanted: { timeMs: daysAgo(1.5) }, acceptsLoss: true });
     expect(why).toBe('it is the last of 3 backups before that moment');
   });
 
@@ -80,7 +80,16 @@ describe('a restore from a place of backups', () => {
     });
     writeFileSync(join(place, `${ids[2]}/manifest.json`), '{');
     await expect(restore(place)).rejects.toThrow(`${ids[2]} is skipped`);
-    expect((await restore(place, { wanted: { timeMs: daysAgo(1.5) } })).losses).toEqual([]);
+    expect((await restore(place, { wanted: { zxid: 0x700000064 } })).losses).toEqual([]);
+  });
+
+  it('needs the flag for a time after a backup that has no transactions', async () => {
+    const place = fresh();
+    const id = await writeBackup(place, TREE, { atMs: daysAgo(2) });
+    for (const source of [place, join(place, id)])
+      await expect(restore(source, { wanted: { timeMs: daysAgo(1) } })).rejects.toThrow(
+        `${id} is complete until`,
+      );
   });
 
   it("leaves no container in a tree for Keeper's converter", async () => {

@@ -110,6 +110,15 @@ describe('a backup by a client’s walk', () => {
     expect(backup?.problem?.text.en).toMatch(/of 2 znodes: (?=.*\/closed)(?=.*\/hashed)/);
   });
 
+  it('is not marked after clients with many ephemerals have left', async () => {
+    const paths = Array.from({ length: 60 }, (_, at) => `/client-${at}`);
+    await Promise.all(paths.map((path) => zk.create(path, null, { mode: 'ephemeral' })));
+    await backUp();
+    await Promise.all(paths.map((path) => zk.delete(path)));
+    const { backup } = await backUp();
+    expect([backup?.state, backup?.treeChange]).toEqual(['verified', undefined]);
+  });
+
   it('is marked after most of the tree was deleted, and so is the next one, until it is accepted', async () => {
     const paths = Array.from({ length: 20 }, (_, at) => `/many-${at}`);
     await Promise.all(paths.map((path) => zk.create(path, null)));
@@ -195,7 +204,7 @@ describe('an encrypted backup', () => {
     const summed = (await verify()).backups[0]!;
     expect([summed.verifiedAtMs, summed.checkedAtMs! > made.checkedAtMs!]).toEqual([made.verifiedAtMs, true]);
     expect((await verify(other.file)).faults).toEqual([
-      `${made.id} is not loaded: none of the secret keys fits it.`,
+      `${made.id} is not loaded: it is encrypted, and needs --identity FILE with the secret key of ${own.recipient}.`,
     ]);
     const { backups, faults } = await verify(own.file);
     expect([faults, backups[0]!.verifiedAtMs! > made.verifiedAtMs!]).toEqual([[], true]);
@@ -257,13 +266,13 @@ describe('backups in a folder', () => {
     expect((await readdir(to)).filter((name) => name.startsWith('.'))).toEqual([working]);
   });
 
-  it('are listed under other addresses, which do not satisfy a monitor', async () => {
+  it('are not listed for other addresses, and do not satisfy a monitor', async () => {
     await backUp();
     const lines: string[] = [];
     const moved = { ...optionsOf(), connect: '127.0.0.1:1', print: (line: string) => lines.push(line) };
     const { backups, faults } = await listBackups({ ...moved, maxAgeMs: 3_600_000 });
-    expect([backups.length, faults]).toEqual([1, [`${to} has no verified backup.`]]);
-    expect(lines.join()).toContain('so all are listed');
+    expect([backups.length, faults]).toEqual([0, [`${to} has no verified backup.`]]);
+    expect(lines.join()).toContain('List without --connect');
   });
 
   it('stop counting when their file is cut off or changed', async () => {

@@ -3,11 +3,12 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { parseBackupKeep } from '@vivarium/config';
 import { DataTree } from '@vivarium/engine';
-import { ZERO_ZXID, type Zxid } from '@vivarium/jute';
-import { listHistoryFiles, ReplicaReader, TreeHistory, TreeReplica } from '@vivarium/observe';
+import { ZERO_ZXID } from '@vivarium/jute';
+import { ReplicaReader, TreeHistory, TreeReplica } from '@vivarium/observe';
 import { generateIdentity, identityToRecipient } from 'age-encryption';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { Entries } from '../../../../packages/observe/test/entries.ts';
+import { fromStore } from '../../src/backups/choose/from-backups.ts';
 import type { Wanted } from '../../src/backups/choose/restore-point.ts';
 import { backUpAndPrune } from '../../src/backups/cycle.ts';
 import { takeBackup } from '../../src/backups/make/take-backup.ts';
@@ -15,9 +16,7 @@ import { type Tapped, tapSource } from '../../src/backups/make/tap-source.ts';
 import { TransactionCopier } from '../../src/backups/make/transaction-copier.ts';
 import { ManagedStore, type StoredBackup } from '../../src/backups/store/backup-store.ts';
 import { folderPlace } from '../../src/backups/store/folder-place.ts';
-import { assembleMoment } from '../../src/backups/store/transactions.ts';
 import { listBackups } from '../../src/main/backup-list.ts';
-import { historyOf } from '../../src/source/files/member-files.ts';
 import { NO_ENSEMBLE, RUN } from './no-ensemble.ts';
 
 const HOUR_MS = 3_600_000;
@@ -50,6 +49,7 @@ async function start(): Promise<void> {
   const reader = new ReplicaReader(replica, () => []);
   live = {
     status: { dataSources: () => [{ name: 'observer-tap', state: 'on' }] },
+    writer: { client: () => ({ sync: async () => {}, lastZxid: replica.zxid }) },
     get transactions() {
       return { history, reader, tree: replica.tree, replica: () => reader };
     },
@@ -77,14 +77,15 @@ async function backUp(): Promise<StoredBackup> {
   return made;
 }
 
-/** Returns how the assembled files end, and the letters in the tree that they give. */
-async function assembled(base: StoredBackup, wanted: Wanted = null): Promise<string> {
-  const { folder, end, release } = (await assembleMoment(store, [base], wanted, RUN.signal))!;
-  const files = historyOf(await listHistoryFiles(folder));
-  const at = wanted !== null && 'zxid' in wanted ? files.stateAt(wanted.zxid as Zxid) : files.lastState();
-  const { tree, damage } = (await at.finally(release))!;
-  expect(damage).toBeNull();
-  return `${end} ${[...'abcdefgh'].filter((letter) => tree.find(`/${letter}`) >= 0).join('')}`;
+/** Returns whether a restore from a backup lacks writes, and the letters in its tree. Default: the present. */
+async function restored(
+  { manifest: { id } }: StoredBackup,
+  wanted: Wanted = { timeMs: nowMs },
+): Promise<string> {
+  const { state, losses } = await fromStore(store, { id, wanted, acceptsLoss: true, signal: RUN.signal });
+  const letters = [...'abcdefgh'].filter((letter) => state.tree.find(`/${letter}`) >= 0);
+  const end = losses.length === 0 ? 'whole' : /a piece/.test(losses.join()) ? 'damaged' : 'gap';
+  return `${end} ${letters.join('')}`;
 }
 
 beforeEach(async () => {
@@ -115,12 +116,12 @@ describe('transactions in the place of the backups', () => {
     for (const name of await readdir(piecesOf(base)))
       expect(await readFile(join(piecesOf(base), name), 'latin1')).toMatch(/^age-encryption(?!.*secret)/s);
     await rm(join(dir, 'history'), { recursive: true });
-    await expect(assembled(base)).rejects.toThrow('BACKUP_ENCRYPTED');
+    await expect(restored(base)).rejects.toThrow(encryptTo[0]);
     store = new ManagedStore(store.place, null, { identities: [identity] });
-    expect(await assembled(base, { zxid })).toBe('reached ab');
-    expect(await assembled(base, { timeMs })).toBe('reached abc');
-    expect(await assembled(base)).toBe('end abcd');
-    expect(await assembleMoment(store, [base], { timeMs: 1 }, RUN.signal)).toBeNull();
+    expect(await restored(base, { zxid })).toBe('whole ab');
+    expect(await restored(base, { timeMs })).toBe('whole ab');
+    expect(await restored(base)).toBe('whole abcd');
+    await expect(restored(base, { timeMs: 1 })).rejects.toThrow('no usable backup');
   });
 
   it('are completed after an outage of the place and a restart, also past a later backup', async () => {
@@ -136,10 +137,10 @@ describe('transactions in the place of the backups', () => {
     await history.close();
     await start();
     await copy();
-    expect(await assembled(first)).toBe('end abcd');
+    expect(await restored(first)).toBe('whole abcd');
     await store.remove(first.manifest.id);
-    expect([await assembled(second), await readdir(join(piecesOf(first), '..'))]).toEqual([
-      'end abcd',
+    expect([await restored(second), await readdir(join(piecesOf(first), '..'))]).toEqual([
+      'whole abcd',
       [second.manifest.id],
     ]);
   });
@@ -156,7 +157,7 @@ describe('transactions in the place of the backups', () => {
     const next = await backUp();
     create('g');
     expect(await copy()).toBe(true);
-    expect([await assembled(old), await assembled(next)]).toEqual(['gap ab', 'end efg']);
+    expect([await restored(old), await restored(next)]).toEqual(['gap ab', 'whole efg']);
   });
 
   it('do not bridge the transactions that a copy from the leader has replaced, and the list shows the gap', async () => {
@@ -172,7 +173,7 @@ describe('transactions in the place of the backups', () => {
     expect(await copy()).toBe(false);
     create('e');
     await backUp();
-    expect(await assembled(old, { timeMs })).toBe('gap ab');
+    expect(await restored(old, { timeMs })).toBe('gap ab');
     const { backups } = await listBackups({ backups: { to: join(dir, 'place') } });
     expect(backups[1]?.transactions).toMatchObject({ untilZxid: '0x100000002', hasGap: true });
   });
@@ -187,9 +188,18 @@ describe('transactions in the place of the backups', () => {
       await copy();
     }
     await damage(join(piecesOf(base), (await readdir(piecesOf(base))).sort()[1]!));
-    expect(await assembled(base)).toBe('damaged ab');
+    expect(await restored(base)).toBe('damaged ab');
     const { faults } = await listBackups({ backups: { to: join(dir, 'place') }, verify: true });
-    expect(faults).toEqual([expect.stringContaining('lost the transactions after zxid 0x100000002')]);
+    expect(faults).toEqual([expect.stringContaining('after zxid 0x100000002 cannot be restored')]);
+  });
+
+  it('are copied, but not called complete, while the tap is behind', async () => {
+    const base = await backUp();
+    create('b');
+    nowMs += HOUR_MS;
+    vi.spyOn(replica, 'reaches').mockResolvedValue(false);
+    await copy();
+    expect([await restored(base), copier.copiedAtMs]).toEqual(['gap ab', null]);
   });
 
   it('ask for another backup once theirs is deleted, although nothing is written', async () => {

@@ -1,50 +1,28 @@
-import { createHash } from 'node:crypto';
 import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { lineLogger, type RunningServer, StartError, startServer, zooConfigFrom } from '@vivarium/host';
+import { StartError } from '@vivarium/host';
 import { historyFilesAmong } from '@vivarium/observe';
-import { afterAll, beforeAll, expect, it } from 'vitest';
-import type { Wanted } from '../../src/backups/choose/restore-point.ts';
+import { afterAll, expect, it } from 'vitest';
 import { backUpAndPrune } from '../../src/backups/cycle.ts';
-import { takeBackup } from '../../src/backups/make/take-backup.ts';
-import { restoreFolder } from '../../src/backups/restore/restore-folder.ts';
+import { type RestoreOptions, restoreFolder } from '../../src/backups/restore/restore-folder.ts';
 import { ManagedStore } from '../../src/backups/store/backup-store.ts';
 import { folderPlace } from '../../src/backups/store/folder-place.ts';
-import { storePiece } from '../../src/backups/store/pieces.ts';
 import type { Place } from '../../src/backups/store/place.ts';
-import { type ConnectedEnsemble, connectedEnsemble } from '../../src/source/connection/connected-ensemble.ts';
 import { historyOf } from '../../src/source/files/member-files.ts';
-import { contentOf, ModelEnsemble } from './model-ensemble.ts';
+import { contentOf } from './model-ensemble.ts';
+import { ModelSite, seeded } from './model-site.ts';
+import { NO_ENSEMBLE } from './no-ensemble.ts';
 
 const SEEDS = (process.env.VIVARIUM_YEAR_SEEDS ?? '1').split(',').map(Number);
 /** Without seeds, as in CI, only a season is simulated. */
 const DAYS = process.env.VIVARIUM_YEAR_SEEDS === undefined ? 100 : 365;
 const DAY_MS = 86_400_000;
 const KEEP = { allMs: 2 * DAY_MS, dailyMs: 7 * DAY_MS, weeklyMs: 28 * DAY_MS };
-const ENSEMBLE = { name: 'model', servers: [], chroot: '' };
 const signal = new AbortController().signal;
 
 const root = mkdtempSync(join(tmpdir(), 'vivarium-year-'));
-/** A backup opens a session, although the tree comes from the model. */
-let member: RunningServer;
-let connected: ConnectedEnsemble;
-
-beforeAll(async () => {
-  const config = { dataDir: join(root, 'member'), clientPortAddress: '127.0.0.1', clientPort: '0' };
-  member = await startServer(zooConfigFrom(config), { logger: lineLogger(() => undefined) });
-  connected = (await connectedEnsemble({ connect: `127.0.0.1:${member.clientPort}` }, () => undefined))!;
-});
-afterAll(async () => {
-  await member.stop();
-  rmSync(root, { recursive: true });
-});
-
-/** Returns a function that draws whole numbers below its argument. */
-function seeded(seed: number): (below: number) => number {
-  let drawn = 0;
-  return (below) => createHash('sha256').update(`${seed} ${drawn++}`).digest().readUInt32BE() % below;
-}
+afterAll(() => rmSync(root, { recursive: true }));
 
 /** Returns a place whose calls, and those of its drafts, first pass `check`, which may throw. */
 function faulty<T extends object>(place: T, check: (call: string) => void): T {
@@ -65,7 +43,7 @@ function faulty<T extends object>(place: T, check: (call: string) => void): T {
 function killedAfter(place: Place, calls: number): Place {
   let left = calls;
   return faulty(place, () => {
-    if (left-- <= 0) throw new Error('killed');
+    if (left-- <= 0) throw Object.assign(new Error('killed'), { errno: -5 });
   });
 }
 
@@ -74,7 +52,7 @@ function full(place: Place, isFreedByDeleting: boolean): Place {
   return faulty(place, (call) => {
     if (call === 'remove' && isFreedByDeleting) isFull = false;
     if (isFull && ['store', 'commit', 'mark', 'putPiece'].includes(call))
-      throw Object.assign(new Error('no space left on device'), { code: 'ENOSPC' });
+      throw Object.assign(new Error('no space left on device'), { code: 'ENOSPC', errno: -28 });
   });
 }
 
@@ -87,10 +65,13 @@ function filesOf(folder: string, id: string): string | null {
   return files.map((file) => readFileSync(file, 'latin1')).join();
 }
 
-function flipByte(folder: string, draw: (below: number) => number): void {
+/** @param mayMislead whether a manifest may stay valid JSON with a wrong figure, which no checksum would show */
+function flipByte(folder: string, draw: (below: number) => number, mayMislead: boolean): void {
   const files = readdirSync(folder, { recursive: true, encoding: 'utf8' })
     .map((name) => join(folder, name))
-    .filter((file) => /(manifest\.json|snapshot\.\w+|log\.[\w-]+)$/.test(file) && statSync(file).size > 0)
+    .filter(
+      (file) => /(manifest\.json|snapshot\.\w+|log\.[\w-]+)(\.age)?$/.test(file) && statSync(file).size > 0,
+    )
     .sort();
   // Prefer the newest files, on which a restore relies.
   const backups = files.filter((file) => !file.includes('transactions'));
@@ -98,16 +79,16 @@ function flipByte(folder: string, draw: (below: number) => number): void {
   const file = among[draw(Math.max(1, among.length))];
   if (file === undefined) return;
   const bytes = readFileSync(file);
-  const at = draw(bytes.length);
+  const at = mayMislead || !file.endsWith('.json') ? draw(bytes.length) : 0;
   bytes[at] = bytes[at]! ^ (1 << draw(8));
   writeFileSync(file, bytes);
 }
 
 /** Returns the content of the restored tree, or the refusal. */
-async function restored(folder: string, wanted: Wanted, acceptsLoss: boolean): Promise<string | StartError> {
+async function restored(options: Omit<RestoreOptions, 'to' | 'signal'>): Promise<string | StartError> {
   const to = join(root, 'restored');
   try {
-    await restoreFolder({ source: folder, to, wanted, acceptsLoss, signal });
+    await restoreFolder({ ...options, to, signal });
     const files = join(to, 'version-2');
     return contentOf((await historyOf(historyFilesAmong(files, readdirSync(files))).lastState())!.tree);
   } catch (error) {
@@ -122,61 +103,62 @@ class Year {
   readonly counts = { restored: 0, refused: 0, deleted: 0, failed: 0 };
   readonly #draw: (below: number) => number;
   readonly #folder: string;
-  readonly #model = new ModelEnsemble();
+  readonly #site: ModelSite;
+  /** Whether the times in the place are right. Otherwise a restore can only promise some tree that existed. */
+  readonly #hasTrueTimes: boolean;
   /** The bytes of each backup when it was made, and the number of its tree; -1 for an empty one. */
   readonly #made = new Map<string, { readonly files: string | null; readonly tree: number }>();
-  #nowMs = Date.now() - 400 * DAY_MS;
-  #skewMs = 0;
-  #base: string | null = null;
   #idleDays = 0;
+  #deadDays = 0;
 
-  constructor(seed: number) {
+  constructor(seed: number, hasTrueTimes: boolean) {
+    const dir = mkdtempSync(join(root, 'site-'));
     this.#draw = seeded(seed);
-    this.#folder = join(root, `place-${seed}`);
+    this.#folder = join(dir, 'place');
+    this.#site = new ModelSite(dir, folderPlace(this.#folder), Date.UTC(2024, 0, 1));
+    this.#hasTrueTimes = hasTrueTimes;
   }
 
   async day(label: string): Promise<void> {
-    const draw = this.#draw;
-    this.#nowMs += DAY_MS;
-    if (draw(25) === 0) this.#skewMs = [0, 0, 1 / 24, -3, 45, -45][draw(6)]! * DAY_MS;
+    const [draw, site] = [this.#draw, this.#site];
+    site.nowMs += DAY_MS;
+    if (draw(25) === 0 && !this.#hasTrueTimes) site.skewMs = [0, 0, 1 / 24, -3, 45, -45][draw(6)]! * DAY_MS;
     if (draw(50) === 0) {
-      this.#model.lose();
-      [this.#base, this.#idleDays] = [null, draw(40)];
+      site.model.lose(site.nowMs);
+      this.#idleDays = draw(40);
     }
-    if (this.#idleDays-- <= 0) await this.#work();
-    if (draw(5) === 0 && existsSync(this.#folder)) flipByte(this.#folder, draw);
+    if (draw(20) === 0) await site.changeKey();
+    if (draw(10) === 0) {
+      site.kill();
+      this.#deadDays = 1 + draw(3);
+    }
+    this.#idleDays -= 1;
+    this.#deadDays -= 1;
+    await this.#work();
+    if (draw(5) === 0 && existsSync(this.#folder)) flipByte(this.#folder, draw, !this.#hasTrueTimes);
     const before = this.#goodTrees();
-    await this.#backUp();
+    await this.#backUp(this.#deadDays >= 0 || draw(3) === 0 ? 'walk' : 'tap');
     const after = this.#goodTrees();
     // Backups of an emptied ensemble must not push out the last good one.
     if (before.length > 0) expect(Math.max(-2, ...after), label).toBeGreaterThanOrEqual(Math.max(...before));
-    if (existsSync(this.#folder)) await this.#restore(label, after);
+    await this.#work();
+    if (existsSync(this.#folder)) await this.#restore(label, this.#goodTrees());
   }
 
   async #work(): Promise<void> {
-    this.#model.work(this.#nowMs, 1 + this.#draw(4));
-    const { log, ...piece } = this.#model.takeLog()!;
-    if (this.#base === null || this.#draw(15) === 0) return;
-    const store = new ManagedStore(folderPlace(this.#folder), ENSEMBLE);
-    await storePiece(store, { id: this.#base, ...piece }, log, { encryptTo: [], signal });
+    if (this.#idleDays < 0) this.#site.work(1 + this.#draw(4));
+    if (this.#deadDays < 0 && !(await this.#site.copy())) await this.#backUp('tap');
   }
 
-  async #backUp(): Promise<void> {
+  async #backUp(source: 'tap' | 'walk'): Promise<void> {
+    const { wallMs, model, store } = this.#site;
     const plain = folderPlace(this.#folder);
     const fate = this.#draw(8);
     const place =
       fate === 0 ? killedAfter(plain, this.#draw(14)) : fate === 1 ? full(plain, this.#draw(2) === 0) : plain;
-    const wallMs = (): number => this.#nowMs + this.#skewMs + 60_000;
-    const run = {
-      sources: [this.#model.source],
-      trigger: 'command',
-      signal,
-      onProgress() {},
-      onSkipped() {},
-    } as const;
-    const make = () => takeBackup({ place, ensemble: ENSEMBLE, clients: connected.clients, wallMs }, run);
+    const make = () => this.#site.backUp(source, place);
     const { made, deleted } = await backUpAndPrune({
-      store: new ManagedStore(place, ENSEMBLE),
+      store: new ManagedStore(place, NO_ENSEMBLE.ensemble),
       keep: KEEP,
       wallMs,
       make,
@@ -188,10 +170,9 @@ class Year {
     }
     const { id } = made.manifest;
     const isEmpty = this.#idleDays >= 0;
-    this.#made.set(id, { files: filesOf(this.#folder, id), tree: isEmpty ? -1 : this.#model.generation });
-    this.#base = id;
+    this.#made.set(id, { files: filesOf(this.#folder, id), tree: isEmpty ? -1 : model.generation });
     // The operator accepts a new tree once its application has run for a while.
-    if (!isEmpty && this.#draw(4) === 0) await new ManagedStore(plain, ENSEMBLE).accept(id);
+    if (!isEmpty && this.#draw(4) === 0) await store.accept(id);
   }
 
   #goodTrees(): number[] {
@@ -200,32 +181,49 @@ class Year {
   }
 
   async #restore(label: string, goodTrees: readonly number[]): Promise<void> {
-    const wanted = this.#draw(2) === 0 ? null : { timeMs: this.#nowMs - this.#draw(3 * DAY_MS) };
-    const acceptsLoss = this.#draw(4) === 0;
-    const result = await restored(this.#folder, wanted, acceptsLoss);
+    const draw = this.#draw;
+    const { model, nowMs, storedMs, keyFiles } = this.#site;
+    const wanted =
+      draw(2) === 0 ? null : { timeMs: nowMs + 30_000 - draw(draw(2) === 0 ? 3 * DAY_MS : 300_000) };
+    const acceptsLoss = draw(4) === 0;
+    const identityFiles = [keyFiles, keyFiles, keyFiles.slice(-1), keyFiles.slice(0, -1)][draw(4)];
+    const result = await restored({ source: this.#folder, wanted, acceptsLoss, identityFiles });
     if (result instanceof StartError) {
       this.counts.refused += 1;
       expect(result.message, label).toMatch(
-        /--accept-loss|no usable backup|no backup from before|--ensemble|is empty/,
+        /--accept-loss|no usable backup|no backup from before|--ensemble|is empty|--identity/,
       );
       return;
     }
     this.counts.restored += 1;
-    expect(this.#model.states.has(result), `${label}: ${result}`).toBe(true);
+    expect(
+      model.states.some(({ content }) => content === result),
+      `${label}: ${result}`,
+    ).toBe(true);
+    if (this.#hasTrueTimes && !acceptsLoss)
+      expect(result, label).toBe(model.contentAt(wanted?.timeMs ?? storedMs));
     if (wanted === null && !acceptsLoss && goodTrees.some((tree) => tree >= 0))
       expect(result, `${label}: the empty tree was restored`).not.toBe('');
   }
 }
 
+async function simulate(seed: number, hasTrueTimes: boolean): Promise<void> {
+  const year = new Year(seed, hasTrueTimes);
+  for (let day = 1; day <= DAYS; day++) await year.day(`seed ${seed}, day ${day}`);
+  const { restored: done, refused, deleted, failed } = year.counts;
+  expect(Math.min(done / 5, refused, deleted / 5, failed), JSON.stringify(year.counts)).toBeGreaterThan(
+    DAYS / 40,
+  );
+}
+
 it.each(SEEDS)(
   'keeps a good backup through months of kills, full disks, flipped bytes, lost trees and clock changes (seed %i)',
-  async (seed) => {
-    const year = new Year(seed);
-    for (let day = 1; day <= DAYS; day++) await year.day(`seed ${seed}, day ${day}`);
-    const { restored: done, refused, deleted, failed } = year.counts;
-    expect(Math.min(done / 5, refused, deleted / 5, failed), JSON.stringify(year.counts)).toBeGreaterThan(
-      DAYS / 40,
-    );
-  },
+  (seed) => simulate(seed, false),
+  600_000,
+);
+
+it.each(SEEDS)(
+  'restores exactly the wanted moment or refuses, through months with walks, key changes and a dead copier (seed %i)',
+  (seed) => simulate(seed, true),
   600_000,
 );

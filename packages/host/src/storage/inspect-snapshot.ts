@@ -8,6 +8,8 @@ const SLICE_NODES = 100_000;
 export interface SnapshotFacts {
   /** The root counts once. */
   readonly znodes: number;
+  /** The number of ephemerals among them. */
+  readonly ephemerals: number;
   /** Highest zxid in any Stat. A fuzzy snapshot can have one above that in its name. */
   readonly highestZxid: number;
   /** The server's last zxid when it had written all znodes; null unless the file has this trailer of 3.9. */
@@ -48,6 +50,7 @@ export async function inspectSnapshot(
   }
   return {
     znodes: tree.nodeCount - 1,
+    ephemerals: tree.ephemeralsCount,
     highestZxid,
     endZxid: lastProcessedZxid,
     unknownAcls,

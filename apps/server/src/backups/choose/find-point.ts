@@ -16,12 +16,14 @@ import { folderPlace } from '../store/folder-place.ts';
 import { openBackup } from '../store/open-backup.ts';
 import type { Place } from '../store/place.ts';
 import { S3Place } from '../store/s3-place.ts';
-import { MANIFEST_FAULTS } from '../verify/problems.ts';
-import { epochsOf, fromBackup, isBy } from './from-backup.ts';
+import { isAfter, spanOf } from '../store/spans.ts';
+import { keyNeeded, MANIFEST_FAULTS } from '../verify/problems.ts';
+import { epochsOf, fromBackup } from './from-backup.ts';
 import { type BackupChoice, fromStore } from './from-backups.ts';
 import { ensembleIn, fromDashboard, namesIn, recordingsIn } from './from-dashboard.ts';
 import { fromHistory, Recording } from './from-history.ts';
-import { accepted, type RestorePoint } from './restore-point.ts';
+import { accepted, type RestorePoint, timeText } from './restore-point.ts';
+import { shortfallOf } from './shortfall.ts';
 
 const PATHS_SHOWN = 20;
 
@@ -42,6 +44,7 @@ export async function findPoint(source: RestoreSource): Promise<RestorePoint> {
   await sweepScratch(tmpdir());
   const identities = await loadIdentities([...(source.identityFiles ?? [])]);
   const point = await readSource(source, identities).catch((error: unknown) => {
+    if (error instanceof Error && 'errno' in error) throw new StartError(error.message, { cause: error });
     throw error instanceof FaultError ? new StartError(`${error.fault.meaning} ${error.fault.next}`) : error;
   });
   const closed = point.state.unknownAcls;
@@ -72,8 +75,9 @@ async function readSource(
   if (names.includes('ensemble.json')) return fromDashboard(path, choice, identities);
   if (names.includes('earlier')) return fromHistory(await recordingsIn(path), choice);
   if (names.some(isBackupId)) return fromStore(storeAt(folderPlace(resolve(path))), choice);
-  if (names.includes(MANIFEST)) return fromLoose(resolve(path), path, choice, identities);
-  const located = await locateFiles(path);
+  if (names.includes(MANIFEST))
+    return fromLoose({ dir: resolve(path), shown: path, isUnpacked: false }, choice, identities);
+  const located = await locateFiles(path, { allowsEncrypted: true });
   try {
     const [member, ...others] = located.members;
     if (member === undefined || others.length > 0)
@@ -82,7 +86,11 @@ async function readSource(
       );
     return await (member.manifest === null
       ? fromMember(member, path, choice)
-      : fromLoose(dirname(member.manifest.path), path, choice, identities));
+      : fromLoose(
+          { dir: dirname(member.manifest.path), shown: path, isUnpacked: member.archive !== null },
+          choice,
+          identities,
+        ));
   } finally {
     await located.close();
   }
@@ -107,8 +115,7 @@ async function fromMember(member: MemberFiles, shown: string, choice: BackupChoi
 
 /** Reads a backup that was named itself: its folder, under any name, or its download. */
 async function fromLoose(
-  dir: string,
-  shown: string,
+  { dir, shown, isUnpacked }: { readonly dir: string; readonly shown: string; readonly isUnpacked: boolean },
   choice: BackupChoice,
   identities: readonly string[],
 ): Promise<RestorePoint> {
@@ -117,12 +124,34 @@ async function fromLoose(
     throw new StartError(
       `${shown}: ${MANIFEST_FAULTS[manifest]}. To restore it unchecked, name its snapshot file as SOURCE`,
     );
+  const span = spanOf({ manifest, isPinned: false, storedBytes: manifest.file.bytes });
+  if (isAfter(span.from, choice.wanted))
+    throw new StartError(
+      `${shown} is of ${timeText(span.from.timeMs)}, zxid ${manifest.zxid}, and holds no earlier moment`,
+    );
   // In its place, the other backups show how far the epoch has come, and transactions may lead to a later moment.
   const store = new ManagedStore(folderPlace(dirname(dir)), manifest.ensemble, { identities });
-  const beside = (await store.list().catch(() => [])).map((each) => each.manifest);
-  if (basename(dir) === manifest.id && beside.length > 0 && isBy(manifest, choice.wanted))
+  const warnings: string[] = [];
+  const beside = await store.list().catch((error: unknown) => {
+    if (!(error instanceof FaultError)) throw error;
+    warnings.push(
+      `The backups beside it, which may have a higher epoch, cannot be listed: ${error.fault.about}.`,
+    );
+    return [];
+  });
+  if (!isUnpacked && basename(dir) === manifest.id && beside.length > 0)
     return fromStore(store, { ...choice, id: manifest.id });
-  const { snapshot, release } = await openBackup(dir, manifest, identities);
+  const { losses } = shortfallOf(span, choice);
+  const { snapshot, release } = await openBackup(dir, manifest, identities).catch((error: unknown) => {
+    const lacksKey = error instanceof FaultError && error.fault.code === 'BACKUP_ENCRYPTED';
+    throw lacksKey ? new StartError(`${shown}: ${keyNeeded(span.recipients)}`) : error;
+  });
   const point = await fromBackup(manifest, snapshot, shown, choice).finally(release);
-  return { ...point, ...epochsOf([manifest, ...beside]), why: 'you named it' };
+  return {
+    ...point,
+    ...epochsOf([manifest, ...beside.map((each) => each.manifest)]),
+    why: 'you named it',
+    losses: [...losses, ...point.losses],
+    warnings: [...warnings, ...point.warnings],
+  };
 }

@@ -1,15 +1,16 @@
 import { readdir } from 'node:fs/promises';
 import { basename, dirname } from 'node:path';
 import { StartError } from '@vivarium/host';
-import { epochOf, hex64, type Zxid } from '@vivarium/jute';
+import { epochOf, type Zxid } from '@vivarium/jute';
 import { historyFilesAmong } from '@vivarium/observe';
 import { count, many } from '../../base/texts.ts';
 import { historyOf } from '../../source/files/member-files.ts';
 import type { Manifest } from '../../storage/backup-manifest.ts';
-import type { Assembled } from '../store/transactions.ts';
-import { hasShrunk } from '../verify/tree-changes.ts';
+import type { StoredBackup } from '../store/backup-store.ts';
+import { covers, type Span } from '../store/spans.ts';
+import { countsOf, hasShrunk } from '../verify/tree-changes.ts';
 import { Recording } from './from-history.ts';
-import { accepted, type Choice, type RestorePoint, timeText, type Wanted } from './restore-point.ts';
+import { accepted, type Choice, type RestorePoint } from './restore-point.ts';
 
 /** The margin counts at most this much of the time before a place's last backup, so that pins do not use up epochs. */
 const MARGIN_SPAN_MS = 35 * 86_400_000;
@@ -27,13 +28,6 @@ export function epochsOf(manifests: readonly Manifest[]): Pick<RestorePoint, 'la
   return { lastEpoch, marginFromMs: Math.max(oldestMs, lastMs - MARGIN_SPAN_MS) };
 }
 
-/** Whether a backup is not after the wanted moment. */
-export function isBy({ atMs, zxid }: Manifest, wanted: Wanted): boolean {
-  if (wanted === null) return true;
-  if ('timeMs' in wanted) return atMs <= wanted.timeMs;
-  return 'zxid' in wanted ? Number(zxid) <= wanted.zxid : Number(zxid) < wanted.before;
-}
-
 /** Loads one backup, whose checksum the caller has verified. @throws StartError */
 export async function fromBackup(
   manifest: Manifest,
@@ -41,18 +35,13 @@ export async function fromBackup(
   shown: string,
   choice: Choice,
 ): Promise<BackupPoint> {
-  const { wanted, signal } = choice;
-  const { atMs, zxid, isExact, source, unread, ensemble, server } = manifest;
-  if (!isBy(manifest, wanted))
-    throw new StartError(`${shown} is of ${timeText(atMs)}, zxid ${zxid}, and holds no earlier moment`);
+  const { signal } = choice;
+  const { atMs, isExact, source, unread, ensemble, server } = manifest;
   const files = historyFilesAmong(dirname(snapshot), [basename(snapshot)]);
   const state = await historyOf(files).lastState(() => signal.throwIfAborted());
   if (state === null) throw new StartError(`the snapshot of ${shown} does not load. Use another backup`);
-  const isAsked = wanted === null || ('zxid' in wanted && wanted.zxid === Number(zxid));
   const isKeeper = server?.kind === 'keeper';
   const warnings = [
-    !isAsked &&
-      'No transactions are stored with this backup, so any changes between it and the moment that you chose are missing.',
     !isExact && 'This backup is not of one moment: it was read while writes went on.',
     source === 'walk' &&
       'A client cannot recognise containers and TTL nodes, so they are persistent znodes now.',
@@ -79,44 +68,29 @@ export async function fromBackup(
   };
 }
 
-/**
- * Replays the transactions that were stored after a backup.
- * @param later the backups of the same tree that follow it
- * @throws StartError
- */
+/** Replays the assembled files of a span up to the wanted moment, or else to their end. @throws StartError */
 export async function fromTransactions(
-  { folder, base, until, end, warnings }: Assembled,
-  later: readonly Manifest[],
+  span: Span,
+  folder: string,
   shown: string,
   choice: Choice,
 ): Promise<BackupPoint> {
-  const { wanted } = choice;
   const from = `the backup ${shown} and the transactions after it`;
-  const losses: string[] = [];
-  const last = `zxid ${hex64(until.zxid)}, ${timeText(until.timeMs)}`;
-  const isZxidMissed =
-    wanted !== null &&
-    !('timeMs' in wanted) &&
-    until.zxid < ('zxid' in wanted ? wanted.zxid : wanted.before - 1);
-  const hasGap = wanted !== null && (isZxidMissed || later.some(({ zxid }) => Number(zxid) > until.zxid));
-  if (end === 'damaged' || (end !== 'reached' && hasGap)) {
-    const why =
-      end === 'damaged' ? 'those after it are damaged or missing' : 'those after it were not stored';
-    const advice = `The last good tree is --at ${hex64(until.zxid)}.`;
-    losses.push(accepted(choice, `The transactions end at ${last}: ${why}.`, advice));
-  }
   const recording = new Recording(from, historyFilesAmong(folder, await readdir(folder)));
-  const point = await recording.read(losses.length > 0 ? { ...choice, wanted: null } : choice);
-  const [had, has] = [base.manifest.loaded?.znodes ?? 0, point.state.tree.nodeCount];
-  if (wanted === null && hasShrunk(had, has)) {
-    const shrunk = `The transactions after the backup ${base.manifest.id} leave ${count(has)} of its ${count(had)} znodes.`;
-    losses.push(
-      accepted(
-        choice,
-        shrunk,
-        'Name that backup as SOURCE, or choose a moment before the deletes with --at.',
-      ),
-    );
-  }
-  return { ...point, losses: [...losses, ...point.losses], warnings: [...warnings, ...point.warnings] };
+  if (choice.wanted !== null && covers(span, choice.wanted)) return recording.read(choice);
+  return { ...(await recording.read({ ...choice, wanted: null })), completeMs: span.completeMs };
+}
+
+/** Returns a loss if the transactions after a backup have deleted most of its tree. @throws StartError */
+export function shrinkageSince(
+  backup: StoredBackup,
+  { state: { tree } }: BackupPoint,
+  choice: Choice,
+): string[] {
+  const [had, has] = countsOf([backup], { znodes: tree.nodeCount - 1, ephemerals: tree.ephemeralsCount });
+  if (!hasShrunk(had, has)) return [];
+  const shrunk = `The transactions after the backup ${backup.manifest.id} leave ${count(has)} of its ${count(had)} znodes.`;
+  return [
+    accepted(choice, shrunk, 'Name that backup as SOURCE, or choose a moment before the deletes with --at.'),
+  ];
 }

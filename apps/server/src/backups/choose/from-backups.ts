@@ -1,13 +1,20 @@
+import type { LocalText } from '@vivarium/contract';
 import { StartError } from '@vivarium/host';
 import { FaultError } from '../../base/faults.ts';
 import { many } from '../../base/texts.ts';
-import { ensembleLabel, idTime, type Manifest } from '../../storage/backup-manifest.ts';
+import { ensembleLabel } from '../../storage/backup-manifest.ts';
+import { recipientsOf } from '../store/age.ts';
 import type { ManagedStore, StoredBackup } from '../store/backup-store.ts';
+import { listPieces, type Piece, PieceError } from '../store/pieces.ts';
+import { isPlaceError } from '../store/place.ts';
+import { covers, type Span, spansOf } from '../store/spans.ts';
 import { assembleMoment } from '../store/transactions.ts';
-import { changeProblem, MANIFEST_FAULTS } from '../verify/problems.ts';
-import { byEnsemble, changeFrom, treeChangesOf } from '../verify/tree-changes.ts';
-import { type BackupPoint, epochsOf, fromBackup, fromTransactions, isBy } from './from-backup.ts';
+import { changeProblem, keyNeeded, MANIFEST_FAULTS, transactionsUnlisted } from '../verify/problems.ts';
+import { byEnsemble, treeChangesOf } from '../verify/tree-changes.ts';
+import { type BackupPoint, epochsOf, fromBackup, fromTransactions, shrinkageSince } from './from-backup.ts';
+import { contains, rankSpans } from './rank-spans.ts';
 import { accepted, type Choice, type RestorePoint, timeText } from './restore-point.ts';
+import { shortfallOf, skipTexts } from './shortfall.ts';
 
 export interface BackupChoice extends Choice {
   /** Name or one server of the ensemble, if the store has backups of several. */
@@ -15,13 +22,14 @@ export interface BackupChoice extends Choice {
   readonly id?: string | undefined;
 }
 
-/** A backup that would have been preferred, and the reason why it was not used. */
-interface Skipped {
-  readonly id: string;
-  readonly why: string;
-  /** Unknown if its manifest cannot be read. */
-  readonly zxid?: number;
+/** The span that was read, its tree, and all spans as that reading has left them. */
+interface Taken {
+  readonly span: Span;
+  readonly point: BackupPoint;
+  readonly spans: readonly Span[];
 }
+
+const NAME_ONE = 'Name the backup that you want as SOURCE; "vivarium backup --list" shows them.';
 
 /** Faults of one backup, after which another may still work. */
 const SKIPPED_FOR: Readonly<Record<string, string>> = {
@@ -31,69 +39,78 @@ const SKIPPED_FOR: Readonly<Record<string, string>> = {
 };
 
 /**
- * Chooses the backup that an operator would: the last one before the wanted moment, unless it is damaged, lacks znodes
- * or holds a tree that was lost. Each of these cases loses writes, so it needs the backup's id or `acceptsLoss`.
+ * Reads the wanted moment from the backup whose span covers it, or else the newest tree. Anything less, and a tree that
+ * was lost, needs `acceptsLoss`. A backup that is named without a moment is taken alone.
  * @throws StartError
  */
 export async function fromStore(store: ManagedStore, choice: BackupChoice): Promise<RestorePoint> {
   const { id, wanted } = choice;
-  const unreadable: Skipped[] = [];
+  const skipped = new Map<string, string>();
   const listed = await store.list((each, why) => {
-    if ((id ?? each) === each) unreadable.push({ id: each, why: MANIFEST_FAULTS[why] });
+    if ((id ?? each) === each) skipped.set(each, MANIFEST_FAULTS[why]);
   });
   const all = ofOneEnsemble(listed, store.place.label, choice);
-  const candidates = all.filter(
-    ({ manifest }) => (id ?? manifest.id) === manifest.id && isBy(manifest, wanted),
-  );
-  // A tree that was lost begins again with low zxids, so the time does not say which backup is nearest to a zxid.
-  if (wanted !== null && !('timeMs' in wanted)) candidates.sort((a, b) => zxidOf(b) - zxidOf(a));
-  const changes = treeChangesOf(all);
-  const skipped: Skipped[] = [];
-  for (const [at, backup] of candidates.entries()) {
-    const { manifest } = backup;
-    const skip = (why: string) => skipped.push({ id: manifest.id, why, zxid: zxidOf(backup) });
-    const change = changes.get(backup);
-    const changed = change === undefined ? [] : [changeProblem(backup, change).text.en];
-    const advice = `Name the backup that you want as SOURCE; "vivarium backup --list" shows them.`;
-    const losses = id === undefined ? changed.map((text) => accepted(choice, text, advice)) : [];
-    const isWhole = (each: StoredBackup) => each.manifest.unread.count === 0;
-    if (!isWhole(backup) && candidates.slice(at).some(isWhole)) {
-      skip('it lacks znodes');
-      continue;
-    }
-    const point = await read(store, backup, all, choice);
-    if (typeof point === 'string') {
-      skip(point);
-      continue;
-    }
-    const passed = passedOver([...unreadable, ...skipped], manifest, point, choice);
-    return {
-      ...point,
-      ...epochsOf(all.map((each) => each.manifest)),
-      why: whyOf(choice, all.length, passed.losses.length + skipped.length > 0),
-      losses: [...losses, ...passed.losses, ...point.losses],
-      warnings: [
-        ...(id === undefined ? [] : changed),
-        ...passed.warnings,
-        ...misdated(backup, candidates),
-        ...point.warnings,
-      ],
-    };
-  }
-  const oldest = all.at(-1)?.manifest;
-  const why =
-    candidates.length === 0 && oldest !== undefined && id === undefined
-      ? `has no backup from before that moment; the oldest is of ${timeText(oldest.atMs)}`
-      : `has no usable backup${id === undefined ? '' : ` ${id}`}`;
-  throw new StartError(
-    [`${store.place.label} ${why}.`, ...[...unreadable, ...skipped].map(skipText)].join(' '),
-  );
+  const isAlone = id !== undefined && wanted === null;
+  const pieces = isAlone ? [] : await listPieces(store);
+  const unlisted =
+    pieces instanceof Error ? [accepted(choice, transactionsUnlisted(pieces).text.en, NAME_ONE)] : [];
+  const taken = await readBest(store, all, pieces, skipped, choice);
+  const { span, point, spans } = taken;
+  const ids = new Set(listed.map(({ manifest }) => manifest.id));
+  const strays = pieces instanceof Error ? [] : pieces.filter((piece) => !ids.has(piece.id));
+  for (const stray of strays)
+    if (!skipped.has(stray.id)) skipped.set(stray.id, 'only its transactions are left');
+  const notes = [
+    treeChangeOf(taken, all, choice),
+    ...(isAlone ? [] : [shortfallOf(span, choice, { spans, skipped, strays })]),
+    point,
+  ];
+  return {
+    ...point,
+    ...epochsOf(all.map(({ manifest }) => manifest)),
+    restores: {
+      lastEpoch: Math.max(0, ...all.flatMap(({ restoredEpochs = [] }) => restoredEpochs)),
+      note: (epoch) => store.place.mark(span.backup.manifest.id, `restored-${epoch}`, true),
+    },
+    why: whyOf(taken, choice, skipped.size > 0),
+    losses: [...unlisted, ...notes.flatMap(({ losses }) => losses)],
+    warnings: notes.flatMap(({ warnings }) => warnings),
+  };
 }
 
-const zxidOf = ({ manifest }: StoredBackup): number => Number(manifest.zxid);
-const skipText = ({ id, why }: Skipped): string => `The backup ${id} is skipped: ${why}.`;
-const isSameTree = (a: StoredBackup, b: StoredBackup): boolean =>
-  [null, 'shrunk'].includes(changeFrom([a], b));
+/**
+ * Reads the best span that works, and adds the backups that do not to `skipped`. A piece that fails shortens its span,
+ * so the spans are ranked again. Remembered damage is tried too, because the file may have been put back.
+ * @throws StartError
+ */
+async function readBest(
+  store: ManagedStore,
+  all: readonly StoredBackup[],
+  pieces: readonly Piece[] | Error,
+  skipped: Map<string, string>,
+  choice: BackupChoice,
+  faults = new Map<string, LocalText>(),
+): Promise<Taken> {
+  const spans = spansOf(all, pieces, faults);
+  const candidates = rankSpans(spans, choice.wanted).filter(
+    ({ backup: { manifest } }) => (choice.id ?? manifest.id) === manifest.id && !skipped.has(manifest.id),
+  );
+  const isWhole = ({ backup }: Span): boolean => backup.manifest.unread.count === 0;
+  for (const [at, span] of candidates.entries()) {
+    const isOutdone = !isWhole(span) && candidates.slice(at).some(isWhole);
+    const point = isOutdone ? 'it lacks znodes' : await read(store, span, choice);
+    if (point instanceof PieceError)
+      return readBest(store, all, pieces, skipped, choice, faults.set(point.piece.sha256, point.reason));
+    if (typeof point !== 'string') return { span, point, spans };
+    skipped.set(span.backup.manifest.id, point);
+  }
+  const oldest = spans.at(-1);
+  const why =
+    candidates.length + faults.size === 0 && oldest !== undefined && choice.id === undefined
+      ? `has no backup from before that moment; the oldest is of ${timeText(oldest.from.timeMs)}`
+      : `has no usable backup${choice.id === undefined ? '' : ` ${choice.id}`}`;
+  throw new StartError([`${store.place.label} ${why}.`, ...skipTexts(skipped)].join(' '));
+}
 
 function ofOneEnsemble(
   all: readonly StoredBackup[],
@@ -117,69 +134,63 @@ function ofOneEnsemble(
   return one;
 }
 
-/** Returns the tree, or the reason why this backup gives none. A backup that is named without a moment is taken alone. */
+/** Returns the tree, the reason why this backup gives none, or the first piece that cannot be used. */
 async function read(
   store: ManagedStore,
-  backup: StoredBackup,
-  all: readonly StoredBackup[],
+  span: Span,
   choice: BackupChoice,
-): Promise<BackupPoint | string> {
-  const { id, wanted, signal } = choice;
+): Promise<BackupPoint | string | PieceError> {
+  const { wanted, signal } = choice;
+  const { backup, recipients, pieces } = span;
   const shown = `${store.place.label}/${backup.manifest.id}`;
+  const keys = await recipientsOf(store.identities);
+  const hasKey = recipients.length === 0 || recipients.some((each) => keys.includes(each.toLowerCase()));
+  // A named backup is tried anyway, because no checksum protects the keys in its manifest.
+  if (!hasKey && choice.id === undefined) return keyNeeded(recipients);
   try {
-    const assembled =
-      id !== undefined && wanted === null ? null : await assembleMoment(store, [backup], wanted, signal);
-    if (assembled !== null) {
-      const later = all.slice(0, all.indexOf(backup)).filter((each) => isSameTree(backup, each));
-      const manifests = later.map(({ manifest }) => manifest);
-      return await fromTransactions(assembled, manifests, shown, choice).finally(assembled.release);
+    if (pieces.length > 0) {
+      const { dir, release } = await assembleMoment(store, span, wanted, signal);
+      return await fromTransactions(span, dir, shown, choice).finally(release);
     }
-    const { manifest, snapshot, release } = await store.fetch(backup.manifest.id);
+    const { manifest, snapshot, release } = await store.fetch(backup.manifest.id, signal);
     return await fromBackup(manifest, snapshot, shown, choice).finally(release);
   } catch (error) {
+    if (error instanceof PieceError) return error;
+    if (isPlaceError(error))
+      throw new StartError(`${shown} cannot be loaded: ${error.message}`, { cause: error });
     if (!(error instanceof FaultError)) throw error;
     const { code, about } = error.fault;
+    if (code === 'BACKUP_ENCRYPTED') return keyNeeded(recipients);
     const why = code === 'BACKUP_STORE' ? `it cannot be read (${about})` : SKIPPED_FOR[code];
     if (why === undefined) throw error;
     return why;
   }
 }
 
-/** Sorts the skipped backups into those that have writes which the tree lacks, and the others. @throws StartError */
-function passedOver(skipped: readonly Skipped[], taken: Manifest, point: BackupPoint, choice: BackupChoice) {
-  const { wanted } = choice;
-  const [reached, end] = [
-    point.timeMs ?? taken.atMs,
-    wanted !== null && 'timeMs' in wanted ? wanted.timeMs : null,
-  ];
-  const isReached =
-    wanted !== null && (point.next !== null || ('zxid' in wanted && wanted.zxid === point.state.zxid));
-  const mayHaveMore = ({ id, zxid }: Skipped): boolean =>
-    zxid === undefined
-      ? !isReached && id > idTime(reached) && (end === null || id <= `${idTime(end)}~`)
-      : zxid > point.state.zxid || (id > taken.id && zxid < Number(taken.zxid));
-  const newer = skipped.filter(mayHaveMore);
-  const loss = `${newer.map(skipText).join(' ')} The next one, ${taken.id}, lacks what was written after ${timeText(reached)}.`;
-  return {
-    losses: newer.length === 0 ? [] : [accepted(choice, loss, 'Name the backup that you want as SOURCE.')],
-    warnings: skipped.filter((each) => !newer.includes(each)).map(skipText),
-  };
+/** Says whether the tree was lost or has shrunk, in the backup or in the transactions after it. @throws StartError */
+function treeChangeOf(
+  { span, point, spans }: Taken,
+  all: readonly StoredBackup[],
+  choice: BackupChoice,
+): Pick<RestorePoint, 'losses' | 'warnings'> {
+  const isNewest = choice.wanted === null && span.pieces.length > 0;
+  // The transactions may lead past a backup whose smaller tree an operator has accepted.
+  const isPassed = (each: Span): boolean =>
+    isNewest && each.from.zxid > span.from.zxid && contains(span, each);
+  const passed = spans.find((each) => each.backup.isAccepted === true && isPassed(each));
+  const { backup } = passed ?? span;
+  const change = treeChangesOf(all).get(backup);
+  const changed = change === undefined ? [] : [changeProblem(change).text.en];
+  if (choice.id !== undefined) return { losses: [], warnings: changed };
+  const losses = changed.map((text) => accepted(choice, text, NAME_ONE));
+  return { losses: isNewest ? [...losses, ...shrinkageSince(backup, point, choice)] : losses, warnings: [] };
 }
 
-/** Names a backup of the same tree that is dated earlier, but has later transactions. */
-function misdated(taken: StoredBackup, candidates: readonly StoredBackup[]): string[] {
-  const other = candidates
-    .slice(candidates.indexOf(taken))
-    .find((each) => zxidOf(each) > zxidOf(taken) && isSameTree(each, taken));
-  if (other === undefined) return [];
-  return [
-    `The backup ${other.manifest.id} is dated earlier, but has a higher zxid. A clock was wrong, or the ensemble was set back.`,
-  ];
-}
-
-function whyOf({ id, wanted }: BackupChoice, backups: number, hasSkipped: boolean): string {
+function whyOf({ span, spans }: Taken, { id, wanted }: BackupChoice, hasSkipped: boolean): string {
   if (id !== undefined) return 'you named it';
-  if (backups === 1) return 'it is the only backup';
-  const which = `${hasSkipped ? 'usable one of' : 'of'} ${many(backups, 'backup')}`;
+  if (spans.length === 1) return `it is the only ${hasSkipped ? 'usable ' : ''}backup`;
+  if (span.pieces.length > 0)
+    return `its transactions reach ${wanted !== null && covers(span, wanted) ? 'that moment' : 'furthest'}`;
+  const which = `${hasSkipped ? 'usable one of' : 'of'} ${many(spans.length, 'backup')}`;
   return wanted === null ? `it is the newest ${which}` : `it is the last ${which} before that moment`;
 }

@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { StartError } from '@vivarium/host';
 import { historyFilesAmong } from '@vivarium/observe';
 import { unreadable, VERSION_FOLDER } from '../../source/files/find-folders.ts';
+import { idTime } from '../../storage/backup-manifest.ts';
 import { ENSEMBLES, ensembleFolder } from '../../storage/state/ensemble-state.ts';
 import { ManagedStore } from '../store/backup-store.ts';
 import { folderPlace } from '../store/folder-place.ts';
@@ -64,15 +65,15 @@ export async function fromDashboard(
   const { wanted } = choice;
   const recordings = await recordingsIn(join(dir, 'history'));
   const store = new ManagedStore(folderPlace(join(dir, 'backups')), null, { identities });
-  const manifests = (await store.list()).map(({ manifest }) => manifest);
+  const unlisted: string[] = [];
+  const manifests = (await store.list((id) => unlisted.push(id))).map(({ manifest }) => manifest);
   const [current] = recordings;
   const [newest] = manifests;
-  if (current === undefined && newest === undefined) throw new StartError(nothingIn(dir));
-  const isOutdated =
-    wanted === null &&
-    newest !== undefined &&
-    Number(newest.zxid) > ((await current?.lastZxid()) ?? 0) &&
-    newest.atMs > ((await current?.lastTxn())?.timeMs ?? 0);
+  if (current === undefined && manifests.length + unlisted.length === 0) throw new StartError(nothingIn(dir));
+  const lastMs = (await current?.lastTxn())?.timeMs ?? 0;
+  const hasLater =
+    newest !== undefined && Number(newest.zxid) > ((await current?.lastZxid()) ?? 0) && newest.atMs > lastMs;
+  const isOutdated = wanted === null && (hasLater || unlisted.some((id) => id > `${idTime(lastMs)}~`));
   if (current === undefined || isOutdated) return fromStore(store, { ...choice, ensemble: undefined });
   const point = await fromHistory(recordings, choice).catch((error: unknown) => {
     if (!(error instanceof StartError) || newest === undefined) throw error;

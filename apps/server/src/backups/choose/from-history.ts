@@ -91,8 +91,6 @@ export class Recording {
     const warnings = [];
     if (!isExact) warnings.push(FUZZY);
     if (loss?.isTorn === true) warnings.push(TORN);
-    if (wanted !== null && 'timeMs' in wanted && next === null && losses.length === 0)
-      warnings.push('The files end before that time. Any changes after their last transaction are missing.');
     const why =
       wanted === null
         ? 'it is the last tree that these files have'
@@ -182,6 +180,12 @@ export async function fromHistory(recordings: readonly Recording[], choice: Choi
     else notes.warnings.push(`${lost} ${advice}`);
   }
   const point = await chosen.read(choice);
+  const isPastEnd =
+    wanted !== null && 'timeMs' in wanted && point.next === null && wanted.timeMs !== point.timeMs;
+  if (isPastEnd && point.losses.length === 0) {
+    const lost = `The files end before that time: ${await chosen.span()}. Whatever was written after that is missing.`;
+    notes.losses.push(accepted(choice, lost, `Their last tree is --at ${hex64(point.state.zxid)}.`));
+  }
   const highest = ends.reduce((most, each) => (each.epoch > most.epoch ? each : most));
   return {
     ...point,

@@ -24,6 +24,10 @@ export interface RestorePoint {
   readonly lastEpoch: number;
   /** The time from which the margin above `lastEpoch` grows. It is the same for every moment of one source. */
   readonly marginFromMs: number | null;
+  /** Set if the source is a place of backups, which remembers the epochs of its restores. */
+  readonly restores?: { readonly lastEpoch: number; note(epoch: number): Promise<void> };
+  /** Set for the newest tree of a place with transactions: no write up to this time is missing. */
+  readonly completeMs?: number;
   /** Acknowledged writes that are known to be missing, although the user did not ask to leave them out. */
   readonly losses: readonly string[];
   readonly warnings: readonly string[];
@@ -56,11 +60,17 @@ export function timeText(ms: number): string {
 }
 
 /** Returns the lines that say which tree was chosen, and why. */
-export function pointLines({ from, why, timeMs, next }: Omit<RestorePoint, 'state'>, zxid: number): string[] {
+export function pointLines(
+  { from, why, timeMs, next, completeMs }: Omit<RestorePoint, 'state'>,
+  zxid: number,
+): string[] {
   return [
     `  From:      ${from}`,
     `  Because:   ${why}`,
     `  Moment:    zxid ${hex64(zxid)}${timeMs === null ? '' : `, ${timeText(timeMs)}`}`,
+    ...(completeMs === undefined
+      ? []
+      : [`  Complete:  until ${timeText(completeMs)}; nothing later can be restored`]),
     ...(next === null
       ? []
       : [`  Left out:  everything from zxid ${hex64(next.zxid)}, ${timeText(next.timeMs)}`]),

@@ -1,4 +1,5 @@
-import type { ZooKeeper } from '@vivarium/client';
+import { type ZooKeeper, ZooKeeperError } from '@vivarium/client';
+import { nullIf } from '../../base/expected-errors.ts';
 import type { EnsembleClients } from '../../source/connection/ensemble-clients.ts';
 import type { Manifest } from '../../storage/backup-manifest.ts';
 
@@ -13,7 +14,7 @@ export async function serverOf(
     const server = answer.outcome === 'text' ? serverIn(answer.text) : null;
     if (server !== null) return { server };
   }
-  const root = await client.exists('/').catch(() => null);
+  const root = await client.exists('/').catch(nullIf(ZooKeeperError));
   return root?.isKeeper === true ? { server: { kind: 'keeper', version: null } } : {};
 }
 

@@ -21,7 +21,7 @@ import { LimitedSample } from '../../tree/tree-sample.ts';
 import { encrypt, encryptBytes } from '../store/age.ts';
 import type { StoredBackup } from '../store/backup-store.ts';
 import { loadStored, sha256Of } from '../store/open-backup.ts';
-import type { Draft, Place } from '../store/place.ts';
+import { type Draft, ignorePlaceError, type Place } from '../store/place.ts';
 import { asBackupError, noSession, noSource, SourceError } from '../verify/problems.ts';
 import type { Capture, TreeSource } from './capture.ts';
 import { serverOf } from './server-kind.ts';
@@ -77,7 +77,7 @@ export async function takeBackup(deps: BackupDeps, run: BackupRun): Promise<Stor
         throw noSession(clients.connectString, error.message.replace(/\.$/, ''));
       });
     // A store that allows no deletes must still get its backup.
-    await place.sweep().catch(() => undefined);
+    await place.sweep().catch(ignorePlaceError);
     const id = newBackupId(wallMs());
     draft = await place.begin(id, signal);
     const made = await fromBest(deps, run, client, draft);
@@ -151,7 +151,8 @@ async function writeAndVerify(
     return { ...made, damage: { code, detail: message } };
   }
   try {
-    const loaded = { atMs: wallMs(), znodes: facts.znodes, highestZxid: hex64(facts.highestZxid) };
+    const { znodes, ephemerals } = facts;
+    const loaded = { atMs: wallMs(), znodes, ephemerals, highestZxid: hex64(facts.highestZxid) };
     return { ...made, isExact: capture.isExact(facts), loaded, ...lineageOf(facts), ...unknownAclsOf(facts) };
   } catch (error) {
     await draft.unstore(file.path);
@@ -230,7 +231,7 @@ function lineageOf({ children }: SnapshotFacts): Pick<Manifest, 'lineage' | 'ori
   };
 }
 
-/** Returns the kinds of the recognised applications. A backup is good without them, so a failure gives none. */
+/** Returns the kinds of the recognised applications. They are only a hint, so no error here may cost the backup. */
 async function applicationsOf(client: ZooKeeper): Promise<string[]> {
   const tree = new LimitedSample(inBulk(clientTree(() => client)), SEARCH_READS);
   const found = await findApplications(tree).catch(() => null);

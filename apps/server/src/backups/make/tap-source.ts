@@ -1,9 +1,11 @@
 import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
-import type { ZooKeeper } from '@vivarium/client';
+import { type ZooKeeper, ZooKeeperError } from '@vivarium/client';
 import { snapshotChunks } from '@vivarium/host';
 import { counterOf, type Zxid } from '@vivarium/jute';
 import { listHistoryFiles, positionOf } from '@vivarium/observe';
+import { nullIf } from '../../base/expected-errors.ts';
+import { FaultError } from '../../base/faults.ts';
 import { VERSION_FOLDER } from '../../source/files/find-folders.ts';
 import type { LiveSource } from '../../source/source.ts';
 import { SourceError } from '../verify/problems.ts';
@@ -14,8 +16,9 @@ const STEP_MS = 100;
 const START_MS = 120_000;
 const FAULT_MS = 5_000;
 const CATCH_UP_MS = 30_000;
+const CONFIRM_MS = 5_000;
 
-export type Tapped = Pick<LiveSource, 'status' | 'transactions'>;
+export type Tapped = Pick<LiveSource, 'status' | 'transactions' | 'writer'>;
 
 const stateOf = (live: Tapped | null) =>
   live?.status.dataSources().find(({ name }) => name === 'observer-tap');
@@ -48,13 +51,9 @@ export function tapSource(live: Tapped | null, chroot: string, history: string |
           throw new SourceError((t) => t.tapAlone);
         await delay(STEP_MS, undefined, { signal });
       }
-      const newest = client.lastZxid as Zxid;
-      const { transactions } = live;
-      // The first zxid of an epoch belongs to no transaction, so the replica never reaches it.
-      const hasAll =
-        isOn() && (counterOf(newest) === 0 || (await transactions.reader?.reaches(newest, CATCH_UP_MS)));
-      const { tree, reader } = transactions;
-      if (hasAll !== true || !isOn() || tree === null || reader === null) throw whyNot();
+      const hasAll = await catchesUp(live, client, CATCH_UP_MS);
+      const { tree, reader } = live.transactions;
+      if (!hasAll || !isOn() || tree === null || reader === null) throw whyNot();
       const sessions = new Map([...reader.sessions()].map(([id, { timeoutMs }]) => [id, timeoutMs]));
       const zxid = reader.zxid as Zxid;
       const rest = snapshotChunks({ tree, sessions, lastZxid: zxid });
@@ -75,9 +74,31 @@ export function tapSource(live: Tapped | null, chroot: string, history: string |
   };
 }
 
+/** Resolves to whether the tap has, or gets in time, every transaction that a client has seen. */
+async function catchesUp(live: Tapped, { lastZxid }: ZooKeeper, withinMs: number): Promise<boolean> {
+  if (!isTapOn(live)) return false;
+  // The first zxid of an epoch belongs to no transaction, so the replica never reaches it.
+  return (
+    counterOf(lastZxid as Zxid) === 0 ||
+    (await live.transactions.reader?.reaches(lastZxid, withinMs)) === true
+  );
+}
+
+/** Resolves to whether the tap has every write that was acknowledged before the call. Its silence does not show that. */
+export async function isTapCurrent(live: Tapped): Promise<boolean> {
+  try {
+    const client = live.writer.client();
+    await client.sync('/');
+    return await catchesUp(live, client, CONFIRM_MS);
+  } catch (error) {
+    if (error instanceof ZooKeeperError || error instanceof FaultError) return false;
+    throw error;
+  }
+}
+
 /** Returns the number of members in the ensemble's configuration; 0 if it cannot be read. */
 async function serverLinesOf(client: ZooKeeper): Promise<number> {
-  const config = await client.getConfig().catch(() => null);
+  const config = await client.getConfig().catch(nullIf(ZooKeeperError));
   const text = Buffer.from(config?.data ?? []).toString();
   return text.match(/^server\./gm)?.length ?? 0;
 }
@@ -87,7 +108,7 @@ export async function historyWritten({ transactions }: Tapped): Promise<void> {
   await transactions.history?.oldestState();
 }
 
-/** A backup is good without this time, so a history that fails gives none. */
+/** A backup is good without this time, so a history that fails gives none. The copier then reports that it has no base. */
 async function timeOf(live: Tapped, history: string, zxid: Zxid): Promise<number | undefined> {
   try {
     await historyWritten(live);

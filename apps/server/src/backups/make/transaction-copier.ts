@@ -3,11 +3,15 @@ import { join } from 'node:path';
 import type { BackupProblem, LocalText } from '@vivarium/contract';
 import { hex64 } from '@vivarium/jute';
 import { listHistoryFiles, type Position, stretchAfter } from '@vivarium/observe';
+import { MISSING, nullIf } from '../../base/expected-errors.ts';
 import { VERSION_FOLDER } from '../../source/files/find-folders.ts';
+import { isEncryptedFor } from '../../storage/backup-manifest.ts';
 import type { ManagedStore, StoredBackup } from '../store/backup-store.ts';
-import { chainOf, passes, startOf, storePiece } from '../store/pieces.ts';
+import { listPieces, passes, startOf, storePiece } from '../store/pieces.ts';
+import { addRecord } from '../store/records.ts';
+import { spanOf } from '../store/spans.ts';
 import { asBackupError, isUsable, notCopied, say } from '../verify/problems.ts';
-import { historyWritten, isTapOn, type Tapped, tapDown } from './tap-source.ts';
+import { historyWritten, isTapCurrent, isTapOn, type Tapped, tapDown } from './tap-source.ts';
 
 const PIECE_BYTES = 8 * 1_048_576;
 
@@ -33,7 +37,7 @@ interface Base {
  * place says how far it has come, so it has no state to lose in a restart or an outage.
  */
 export class TransactionCopier {
-  /** The place has every transaction that the tap had at this time; null before the first success. */
+  /** The place has every transaction up to this time; null before the first success. */
   copiedAtMs: number | null = null;
   problem: BackupProblem | null = null;
   readonly #deps: CopierDeps;
@@ -56,17 +60,17 @@ export class TransactionCopier {
    * @param list returns the backups of the ensemble, newest first
    */
   async copy(list: () => Promise<readonly StoredBackup[]>, signal: AbortSignal): Promise<boolean> {
-    const { live, store, wallMs } = this.#deps;
+    const { live, store, wallMs, encryptTo } = this.#deps;
     const fail = (cause: LocalText): void => {
       this.problem = notCopied(cause);
     };
     const [startedAtMs, isOn] = [wallMs(), isTapOn(live)];
-    const { tree, reader } = live.transactions;
-    const wanted = reader?.zxid ?? Infinity;
     try {
+      const isCurrent = isOn && (await isTapCurrent(live));
+      const { tree, reader } = live.transactions;
+      const wanted = reader?.zxid ?? Infinity;
       const backups = await list();
-      // A restart may have come before the last but one was completed.
-      this.#bases ??= basesOf(backups).slice(0, 2).reverse();
+      this.#bases ??= resumed(backups, encryptTo);
       const [only, next] = this.#bases;
       const listed = backups.find(({ manifest }) => manifest.id === this.#bases?.at(-1)?.backup.manifest.id);
       const isIdle =
@@ -76,13 +80,16 @@ export class TransactionCopier {
         only?.until?.zxid === wanted;
       if (!isIdle) await historyWritten(live);
       const isWhole = isIdle || (await this.#copyAll(this.#bases, wanted, isOn, signal));
+      const [base] = this.#bases;
+      if (isWhole && base !== undefined) await this.#record(base, isCurrent ? startedAtMs : undefined);
       // The transactions still help an earlier backup, but they need a usable one of their own.
       const isLost = listed !== undefined && !isUsable(listed);
       if (!isOn) fail(tapDown(live).reason);
       else if (!isWhole || isLost) {
         fail(say((t) => t.noBase));
         return false;
-      } else [this.copiedAtMs, this.problem, this.#copiedTree] = [startedAtMs, null, tree];
+      } else if (!isCurrent) fail(say((t) => t.tapUnconfirmed));
+      else [this.copiedAtMs, this.problem, this.#copiedTree] = [startedAtMs, null, tree];
     } catch (error) {
       fail(asBackupError(error, store.place.label).problem.text);
     }
@@ -95,6 +102,7 @@ export class TransactionCopier {
       const next = bases[1];
       const isCurrent = await this.#copyAfter(base, next?.start, signal);
       if (next === undefined && isCurrent && (base.until?.zxid ?? -1) >= wanted) return true;
+      await this.#record(base);
       // A tap that is starting may still get the transactions that its history lost in a crash.
       if (next === undefined && !isOn) return false;
       if (bases[1] === undefined && base.until !== undefined)
@@ -106,15 +114,27 @@ export class TransactionCopier {
     return false;
   }
 
+  /** Records how far the transactions of a backup are stored. Without `completeMs`, more may follow the last at once. */
+  async #record({ backup, until }: Base, completeMs?: number): Promise<void> {
+    const { place } = this.#deps.store;
+    const [entry] = await place.entries(backup.manifest.id);
+    if (entry === undefined || until === undefined) return;
+    await addRecord(place, entry, { zxid: until.zxid, timeMs: completeMs ?? until.timeMs - 1 });
+  }
+
   /** Copies the transactions after a backup, up to `goal`. Returns true if they lead to the end of today's history. */
   async #copyAfter(base: Base, goal: Position | undefined, signal: AbortSignal): Promise<boolean> {
     const { store, history, encryptTo } = this.#deps;
     const { id } = base.backup.manifest;
     // Somebody may have deleted the backup, or the whole place.
     if ((await store.place.entries(id)).length === 0) return false;
-    base.until ??= chainOf(base.backup, await store.place.pieces(id))?.until ?? base.start;
+    if (base.until === undefined) {
+      const pieces = await listPieces(store, id);
+      if (pieces instanceof Error) throw pieces;
+      base.until = spanOf(base.backup, pieces).until;
+    }
     // The last transactions before a loss of the tree are in a history that was set aside.
-    const earlier = await readdir(join(history, 'earlier')).catch(() => []);
+    const earlier = (await readdir(join(history, 'earlier')).catch(nullIf(...MISSING))) ?? [];
     for (const dir of [
       history,
       ...earlier
@@ -122,7 +142,7 @@ export class TransactionCopier {
         .reverse()
         .map((name) => join(history, 'earlier', name)),
     ]) {
-      const files = await listHistoryFiles(join(dir, VERSION_FOLDER)).catch(() => null);
+      const files = await listHistoryFiles(join(dir, VERSION_FOLDER)).catch(nullIf(...MISSING));
       while (files !== null) {
         if (goal !== undefined && passes(base.start, base.until, goal)) return false;
         const stretch = await stretchAfter(files, base.until, {
@@ -139,6 +159,15 @@ export class TransactionCopier {
     }
     return false;
   }
+}
+
+/**
+ * Returns the backups to go on with after a restart, which may have come before the last but one was completed.
+ * Transactions always have the keys of their backup, so that one secret key restores both.
+ */
+function resumed(newestFirst: readonly StoredBackup[], encryptTo: readonly string[]): Base[] {
+  const bases = basesOf(newestFirst).slice(0, 2).reverse();
+  return bases.slice(bases.findLastIndex(({ backup }) => !isEncryptedFor(backup.manifest, encryptTo)) + 1);
 }
 
 function basesOf(backups: readonly StoredBackup[]): Base[] {

@@ -5,14 +5,17 @@ const EPOCH_MAX = 2 ** 21 - 2;
 /** Elections that a restored ensemble can have at least. */
 const ROOM = 1_000;
 const MARGIN = 1_000;
+/** Elections that the ensemble of an earlier restore may have had. */
+const STEP = 100;
 
 /**
  * Returns the epoch of a restored folder. A server refuses clients that have seen a later zxid than its own, and the
  * old ensemble may have had elections after `known`. The margin grows by one for each minute of `ageMs`, which counts
- * from the same time for every moment of a source. So a second restore is above the first, whichever moment it takes.
+ * from the same time for every moment of a source.
+ * @param restored the highest epoch of an earlier restore, if the source remembers it
  * @throws StartError
  */
-export function newEpoch(known: number, ageMs: number, chosen: number | undefined): number {
+export function newEpoch(known: number, ageMs: number, chosen: number | undefined, restored = 0): number {
   const highest = EPOCH_MAX - ROOM;
   if (known >= highest)
     throw new StartError(
@@ -23,5 +26,6 @@ export function newEpoch(known: number, ageMs: number, chosen: number | undefine
       `--epoch ${chosen}: must be from ${known + 1} to ${highest}, because the source has reached epoch ${known}`,
     );
   const margin = MARGIN + Math.floor(Math.max(0, ageMs) / 60_000);
-  return chosen ?? known + Math.min(margin, Math.ceil((highest - known) / 2));
+  const raised = known + Math.min(margin, Math.ceil((highest - known) / 2));
+  return chosen ?? Math.max(raised, Math.min(restored + STEP, highest));
 }

@@ -13,6 +13,7 @@ import { replicaTree } from '../../tree/replica-tree.ts';
 import { LimitedSample } from '../../tree/tree-sample.ts';
 import { findPoint, type RestoreSource } from '../choose/find-point.ts';
 import type { RestorePoint } from '../choose/restore-point.ts';
+import { ignorePlaceError } from '../store/place.ts';
 import { newEpoch } from './new-epoch.ts';
 
 /** Limit on the local reads that look for applications. */
@@ -28,7 +29,7 @@ export interface RestoreOptions extends RestoreSource {
   readonly isForKeeper?: boolean | undefined;
 }
 
-export interface RestoredFolder extends Omit<RestorePoint, 'state'>, FreshTree {
+export interface RestoredFolder extends Omit<RestorePoint, 'state' | 'restores'>, FreshTree {
   readonly folder: string;
   /** The last transaction of the old ensemble that the tree has. */
   readonly zxid: number;
@@ -40,15 +41,18 @@ export interface RestoredFolder extends Omit<RestorePoint, 'state'>, FreshTree {
 export async function restoreFolder(options: RestoreOptions): Promise<RestoredFolder> {
   const folder = resolve(options.to);
   await isEmptyFolder(folder);
-  const { state, ...point } = await findPoint(options);
+  const { state, restores, ...point } = await findPoint(options);
   const lastEpoch = Math.max(point.lastEpoch, epochOf(state.zxid), epochOf(highestZxid(state.tree)));
-  const epoch = newEpoch(lastEpoch, Date.now() - (point.marginFromMs ?? Date.now()), options.epoch);
+  const ageMs = Date.now() - (point.marginFromMs ?? Date.now());
+  const epoch = newEpoch(lastEpoch, ageMs, options.epoch, restores?.lastEpoch);
   // Some applications are recognised by their ephemerals, so look before those are removed.
   const applications = await warningsOf(state);
   const isKeeper = point.isKeeper === true || options.isForKeeper === true;
   // Keeper's converter takes TTL nodes for ephemerals, and containers too in all but its latest releases.
   const fresh = makeFresh(state.tree, epoch, options.isPlain === true || isKeeper);
   await publish(folder, (dir) => writeFreshFolder(dir, state.tree, epoch, options.signal));
+  // A read-only place must restore too. A chosen epoch is not noted, so that a trial cannot use up the epochs.
+  if (options.epoch === undefined) await restores?.note(epoch).catch(ignorePlaceError);
   return { ...point, ...fresh, folder, zxid: state.zxid, lastEpoch, epoch, applications, isKeeper };
 }
 

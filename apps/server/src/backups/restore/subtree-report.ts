@@ -5,9 +5,10 @@ const ROWS_SHOWN = 50;
 
 /** The counts of a preview and of its job that mean znodes which are not restored. */
 const LEFT_OUT = {
-  conflict: 'of another kind now, or changed since the preview',
+  conflict: 'of another kind now',
   kept: 'of another kind now',
   hidden: 'not readable with this login',
+  changedSince: 'changed by another client since the preview',
   failed: 'refused',
 } as const;
 
@@ -25,15 +26,20 @@ const WARNINGS: Readonly<Record<PlanRow['warnings'][number], string>> = {
 
 const counted = ({ counts }: JobView, name: string): number => new Map(counts).get(name) ?? 0;
 
+/** A job counts the znodes that another client has changed among the failed ones too. */
+function leftOutFor(job: JobView, name: string): number {
+  return counted(job, name) - (name === 'failed' ? counted(job, 'changedSince') : 0);
+}
+
 /** Returns the number of znodes that a preview or a job leaves out. Ephemerals are never restored, and do not count. */
 export function leftOutOf(job: JobView): number {
-  return Object.keys(LEFT_OUT).reduce((sum, name) => sum + counted(job, name), 0);
+  return Object.keys(LEFT_OUT).reduce((sum, name) => sum + leftOutFor(job, name), 0);
 }
 
 function leftOutLines(job: JobView): string[] {
   return Object.entries(LEFT_OUT)
-    .filter(([name]) => counted(job, name) > 0)
-    .map(([name, why]) => `Not restored: ${many(counted(job, name), 'znode')}, ${why}.`);
+    .filter(([name]) => leftOutFor(job, name) > 0)
+    .map(([name, why]) => `Not restored: ${many(leftOutFor(job, name), 'znode')}, ${why}.`);
 }
 
 function rowLine({ op, path, data, acl, what, detail, warnings }: PlanRow): string {

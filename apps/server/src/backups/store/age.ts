@@ -30,6 +30,11 @@ export async function loadIdentities(files: readonly string[]): Promise<string[]
   return identities;
 }
 
+/** Returns the public keys of secret keys. */
+export function recipientsOf(identities: readonly string[]): Promise<string[]> {
+  return Promise.all(identities.map(async (identity) => (await library()).identityToRecipient(identity)));
+}
+
 function whyNoIdentity(text: string): string {
   if (/^age-encryption\.org\/|BEGIN AGE ENCRYPTED FILE/.test(text))
     return 'is protected by a passphrase. Decrypt it first with "age -d"';

@@ -1,4 +1,5 @@
 import { join } from 'node:path';
+import type { Position } from '@vivarium/observe';
 import { FaultError, refuse } from '../../base/faults.ts';
 import {
   type EnsembleMark,
@@ -10,7 +11,15 @@ import {
 import type { Scratch } from '../../storage/files/scratch.ts';
 import { NoIdentityError } from './age.ts';
 import { decrypted, type FetchedBackup, loadStored, sha256Of } from './open-backup.ts';
-import { ArchivedError, type Entry, type Finding, type Place, type Unavailable } from './place.ts';
+import {
+  ArchivedError,
+  type Entry,
+  type Finding,
+  ignorePlaceError,
+  type Place,
+  type Unavailable,
+} from './place.ts';
+import { recordsIn } from './records.ts';
 
 export { type FetchedBackup, sha256Of };
 
@@ -31,6 +40,12 @@ export interface StoredBackup {
   /** Times of the last check that loaded it, and of the last one that could only compare its checksum. */
   readonly loadedAtMs?: number | undefined;
   readonly summedAtMs?: number | undefined;
+  /** How far its transactions were stored; see records.ts. Earlier releases wrote none. */
+  readonly records?: readonly Position[];
+  /** Checksums of its pieces that were found damaged. */
+  readonly damagedPieces?: readonly string[];
+  /** The epochs that restores have noted here. */
+  readonly restoredEpochs?: readonly number[];
 }
 
 /** Why a backup is left out of a list. */
@@ -152,7 +167,7 @@ export class ManagedStore implements BackupStore {
     this.#unsaved.delete(id);
     for (const listener of this.#onRemove) listener(id);
     // The retention removes whatever is left of them.
-    if (backup.manifest.lastTxnMs !== undefined) await this.place.removePieces(id).catch(() => undefined);
+    if (backup.manifest.lastTxnMs !== undefined) await this.place.removePieces(id).catch(ignorePlaceError);
   }
 
   onRemove(listener: (id: string) => void): void {
@@ -212,6 +227,8 @@ export class ManagedStore implements BackupStore {
   async #find(id: string): Promise<{ entry: Entry; backup: StoredBackup }> {
     const [entry] = isBackupId(id) ? await this.#ask(() => this.place.entries(id)) : [];
     if (entry?.unavailable === 'archived') throw refuse('BACKUP_ARCHIVED', { about: id });
+    if (entry?.unavailable === 'unreadable')
+      throw refuse('BACKUP_STORE', { about: `${this.place.label}/${id}` });
     const backup = entry === undefined ? null : this.#backupOf(entry);
     if (entry === undefined || backup === null) throw refuse('NOT_FOUND');
     return { entry, backup };
@@ -232,6 +249,8 @@ export class ManagedStore implements BackupStore {
         .map((each) => Number(each.slice(prefix.length)));
       return numbers.length === 0 ? undefined : Math.max(...numbers);
     };
+    const marked = (pattern: RegExp): string[] =>
+      [...files.keys()].flatMap((name) => pattern.exec(name)?.[1] ?? []);
     const isArchived = entry.archived?.includes(manifest.file.path) === true || found.includes('archived');
     return {
       manifest,
@@ -244,6 +263,9 @@ export class ManagedStore implements BackupStore {
       lackedAcls: numberOf('lacks-acls-'),
       loadedAtMs: numberOf('loaded-'),
       summedAtMs: numberOf('summed-'),
+      records: recordsIn(entry),
+      damagedPieces: marked(/^damaged-piece-([0-9a-f]{64})$/),
+      restoredEpochs: marked(/^restored-(\d{1,10})$/).map(Number),
     };
   }
 

@@ -1,11 +1,12 @@
 import { mkdir, open, readdir, readFile, rm, stat } from 'node:fs/promises';
 import { join } from 'node:path';
 import { rename, syncDirectory } from '@vivarium/platform';
+import { MISSING, nullIf } from '../../base/expected-errors.ts';
 import { inParallel } from '../../base/in-parallel.ts';
 import { isBackupId, MANIFEST } from '../../storage/backup-manifest.ts';
 import { makeFolder } from '../../storage/files/make-folder.ts';
 import { openScratch, removeWhole, sweepScratch } from '../../storage/files/scratch.ts';
-import { type Entry, type Place, TRANSACTIONS } from './place.ts';
+import { type Entry, isPlaceError, type Place, TRANSACTIONS } from './place.ts';
 
 const IN_FLIGHT = 8;
 
@@ -28,8 +29,11 @@ export function folderPlace(folder: string): Place {
       // Another process may just be deleting one.
       const read = (id: string) =>
         entry(id)
-          .catch(nullIf('ENOENT', 'ENOTDIR'))
-          .catch((): Entry => ({ id, manifest: '', unavailable: 'unreadable', files: new Map() }));
+          .catch(nullIf(...MISSING))
+          .catch((error: unknown): Entry => {
+            if (!isPlaceError(error)) throw error;
+            return { id, manifest: '', unavailable: 'unreadable', files: new Map() };
+          });
       return (await inParallel(names.filter(isBackupId), IN_FLIGHT, read)).filter((each) => each !== null);
     },
     async begin(id) {
@@ -69,8 +73,7 @@ export function folderPlace(folder: string): Place {
 
 function folderPieces(folder: string): Pick<Place, 'pieces' | 'putPiece' | 'getPiece' | 'removePieces'> {
   const top = join(folder, TRANSACTIONS);
-  const namesIn = async (dir: string) =>
-    (await readdir(dir).catch(nullIf('ENOENT', 'ENOTDIR', 'EACCES'))) ?? [];
+  const namesIn = async (dir: string) => (await readdir(dir).catch(nullIf(...MISSING))) ?? [];
   return {
     async pieces(only) {
       const ids = only === undefined ? (await namesIn(top)).filter(isBackupId) : [only];
@@ -92,13 +95,6 @@ function folderPieces(folder: string): Pick<Place, 'pieces' | 'putPiece' | 'getP
     },
     getPiece: ({ id, name }) => readFile(join(top, id, name)),
     removePieces: (id) => rm(join(top, id), { recursive: true, force: true }),
-  };
-}
-
-function nullIf(...codes: readonly string[]): (error: NodeJS.ErrnoException) => null {
-  return (error) => {
-    if (codes.includes(error.code ?? '')) return null;
-    throw error;
   };
 }
 

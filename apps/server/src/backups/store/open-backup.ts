@@ -4,6 +4,7 @@ import { mkdir, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { basename, dirname, join } from 'node:path';
 import { inspectSnapshot, type SnapshotFacts } from '@vivarium/host';
+import { MISSING, nullIf } from '../../base/expected-errors.ts';
 import { refuse } from '../../base/faults.ts';
 import type { Manifest } from '../../storage/backup-manifest.ts';
 import { openScratch, sweepScratch } from '../../storage/files/scratch.ts';
@@ -45,7 +46,7 @@ export async function openBackup(
   identities: readonly string[],
 ): Promise<FetchedBackup> {
   const snapshot = join(dir, manifest.file.path);
-  if ((await sha256Of(snapshot).catch(() => null)) !== manifest.file.sha256)
+  if ((await sha256Of(snapshot).catch(nullIf(...MISSING))) !== manifest.file.sha256)
     throw refuse('BACKUP_DAMAGED', { about: manifest.id });
   return decrypted({ manifest, dir, snapshot, release: async () => {} }, identities);
 }

@@ -1,7 +1,17 @@
+import { ConfigError } from '@vivarium/config';
 import type { Scratch } from '../../storage/files/scratch.ts';
 
 /** Empty files beside a manifest, which itself never changes. */
-export type Marker = 'pinned' | 'accepted' | Finding;
+export type Marker =
+  | 'pinned'
+  | 'accepted'
+  | Finding
+  // How far the transactions are stored; see records.ts.
+  | `complete-${string}-${number}`
+  // The checksum that a piece should have, and has lost.
+  | `damaged-piece-${string}`
+  // The epoch that a restore has given to its folder.
+  | `restored-${number}`;
 
 /** Markers for the result of the last check. `loaded-` and `summed-` have its time in ms, `lacks-acls-` a count. */
 export type Finding =
@@ -13,8 +23,25 @@ export type Finding =
 /** Why a file that exists cannot be read. */
 export type Unavailable = 'archived' | 'unreadable';
 
+/** A remote place has refused a request, or has not answered. */
+export class PlaceError extends Error {}
+
 /** The object is in an archive class of S3. */
-export class ArchivedError extends Error {}
+export class ArchivedError extends PlaceError {}
+
+/** Whether an error comes from the storage, and not from a mistake in this program. */
+export function isPlaceError(error: unknown): error is Error {
+  return (
+    error instanceof PlaceError ||
+    error instanceof ConfigError ||
+    (error instanceof Error && 'errno' in error)
+  );
+}
+
+/** Handles the failure of a step that a place may refuse without harm, such as cleaning up. */
+export function ignorePlaceError(error: unknown): void {
+  if (!isPlaceError(error)) throw error;
+}
 
 /** The folder beside the backups that has a folder of transactions for each of them. */
 export const TRANSACTIONS = 'transactions';

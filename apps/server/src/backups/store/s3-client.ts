@@ -3,7 +3,7 @@ import { setTimeout as delay } from 'node:timers/promises';
 import { type DeclaredS3, readSecret } from '@vivarium/config';
 import { AwsV4Signer } from 'aws4fetch';
 import { outgoingFetch } from '../../base/outgoing-fetch.ts';
-import { ArchivedError } from './place.ts';
+import { ArchivedError, PlaceError } from './place.ts';
 
 const TRIES = 3;
 const RETRY_MS = 500;
@@ -40,7 +40,7 @@ export interface S3Object {
 }
 
 /** A refusal by the server; `status` is 0 if it did not answer. The message contains no secret. */
-export class S3Error extends Error {
+export class S3Error extends PlaceError {
   readonly status: number;
   readonly s3Code: string | null;
 
@@ -83,7 +83,12 @@ export class S3Client {
     const objects = await this.#list(prefix, {});
     // A restored object keeps its class. Not every service knows this header, so it is sent only if it matters.
     if (!objects.some(({ isArchived }) => isArchived)) return objects;
-    return this.#list(prefix, { 'x-amz-optional-object-attributes': 'RestoreStatus' }).catch(() => objects);
+    return this.#list(prefix, { 'x-amz-optional-object-attributes': 'RestoreStatus' }).catch(
+      (error: unknown) => {
+        if (error instanceof S3Error && [400, 403, 501].includes(error.status)) return objects;
+        throw error;
+      },
+    );
   }
 
   async #list(prefix: string, headers: Readonly<Record<string, string>>): Promise<S3Object[]> {

@@ -15,6 +15,7 @@ import {
   ArchivedError,
   type Draft,
   type Entry,
+  ignorePlaceError,
   type Marker,
   type PieceName,
   type Place,
@@ -93,7 +94,7 @@ export class S3Place implements Place {
         void (await this.#s3.send({ method: 'PUT', key: this.#key(id, MANIFEST), body })),
       async release() {
         await scratch.release();
-        await end().catch(() => undefined);
+        await end().catch(ignorePlaceError);
       },
     };
   }
@@ -127,7 +128,7 @@ export class S3Place implements Place {
       return true;
     } finally {
       // If the bucket refuses this, the claim stays, and a later sweep tries again.
-      await end().catch(() => undefined);
+      await end().catch(ignorePlaceError);
     }
   }
 
@@ -162,7 +163,7 @@ export class S3Place implements Place {
     await sweepScratch(this.#spool);
     for (const [id, objects] of await this.#folders())
       for (const [name, { modifiedMs }] of objects)
-        if (await isAbandoned(name, modifiedMs)) await this.#tidy(id, name).catch(() => undefined);
+        if (await isAbandoned(name, modifiedMs)) await this.#tidy(id, name).catch(ignorePlaceError);
   }
 
   /** Marks a backup as being worked on. Returns the function that ends this. */
@@ -173,7 +174,7 @@ export class S3Place implements Place {
       release();
       throw error;
     });
-    const timer = setInterval(() => void touch().catch(() => undefined), TOUCH_MS).unref();
+    const timer = setInterval(() => void touch().catch(ignorePlaceError), TOUCH_MS).unref();
     return () => {
       clearInterval(timer);
       return this.#tidy(id, name).finally(release);
@@ -185,7 +186,7 @@ export class S3Place implements Place {
     const objects: Objects = (await this.#folders(id)).get(id) ?? new Map();
     if (!objects.has(MANIFEST)) {
       // A policy may not allow this; the bucket's lifecycle rule then has to.
-      await abortUploads(this.#s3, this.#key(id, '')).catch(() => undefined);
+      await abortUploads(this.#s3, this.#key(id, '')).catch(ignorePlaceError);
       for (const [path, { key }] of objects)
         if (path !== claim) await this.#s3.send({ method: 'DELETE', key });
     }

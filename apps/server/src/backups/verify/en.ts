@@ -78,6 +78,19 @@ export const en = {
   ],
   notCopied: (cause: string): Problem => ['Not copied', `The transactions cannot be copied. ${cause}`],
   noBase: 'They need a backup from the tap that they follow without a gap, and there is none yet.',
+  tapUnconfirmed: 'The tap is behind, or no member has confirmed that it has every transaction.',
+  transactionsLost: (zxid: string, cause: string): Problem => [
+    'Transactions unusable',
+    `The stored transactions after zxid ${zxid} cannot be restored: ${cause}.`,
+  ],
+  transactionsUnlisted: (cause: string): Problem => [
+    'Transactions unreadable',
+    `The stored transactions cannot be listed: ${cause}.`,
+  ],
+  pieceMissing: 'a piece is missing',
+  pieceChanged: 'a piece has a wrong checksum',
+  pieceEncrypted: 'none of the secret keys fits a piece. If the key was changed, give both with --identity',
+  pieceUnreadable: (cause: string) => `a piece cannot be read (${cause})`,
   treeChanged: (
     kind: TreeChangeKind,
     since: string,

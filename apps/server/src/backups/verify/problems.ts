@@ -1,4 +1,5 @@
 import type { BackupProblem, BackupSource, BackupView, LocalText } from '@vivarium/contract';
+import { hex64 } from '@vivarium/jute';
 import { FaultError } from '../../base/faults.ts';
 import type { ManifestFault, StoredBackup } from '../store/backup-store.ts';
 import { en } from './en.ts';
@@ -63,6 +64,19 @@ export function notCopied(cause: LocalText): BackupProblem {
   return problem((t, language) => t.notCopied(cause[language]));
 }
 
+export function transactionsLost(after: number, cause: LocalText): BackupProblem {
+  return problem((t, language) => t.transactionsLost(hex64(after), cause[language]));
+}
+
+export function transactionsUnlisted({ message }: Error): BackupProblem {
+  return problem((t) => t.transactionsUnlisted(message));
+}
+
+/** Says, as a clause, which key a backup needs. */
+export function keyNeeded(recipients: readonly string[]): string {
+  return `it is encrypted, and needs --identity FILE with the secret key of ${recipients.join(' or ')}`;
+}
+
 function causeOf(error: unknown): string {
   return (error instanceof FaultError ? error.fault.about : undefined) ?? (error as Error).message;
 }
@@ -111,9 +125,8 @@ export function isUsable(backup: StoredBackup): boolean {
 }
 
 /** Explains the mark of a backup, and names the one to restore instead. */
-export function changeProblem({ manifest }: StoredBackup, change: TreeChange): BackupProblem {
-  const { kind, since, lastGood, znodesBefore } = change;
-  const znodes = manifest.loaded?.znodes ?? 0;
+export function changeProblem(change: TreeChange): BackupProblem {
+  const { kind, since, lastGood, znodesBefore, znodes } = change;
   return problem((t) =>
     t.treeChanged(kind, since.manifest.id, znodesBefore, znodes, lastGood?.manifest.id ?? null),
   );

@@ -17,9 +17,12 @@ export interface TreeChange {
   readonly since: StoredBackup;
   /** The newest usable backup before `since`, a verified one if possible; null if all are damaged. */
   readonly lastGood: StoredBackup | null;
-  /** Number of znodes before the change. */
+  /** Numbers of znodes before the change and in the marked backup. */
   readonly znodesBefore: number;
+  readonly znodes: number;
 }
+
+type Size = Pick<NonNullable<Manifest['loaded']>, 'znodes' | 'ephemerals'>;
 
 /**
  * Returns the marks of the backups whose tree was lost, replaced, or has shrunk a lot. The following backups get the
@@ -67,8 +70,8 @@ function changesIn(oldestFirst: readonly StoredBackup[]): Map<StoredBackup, Tree
     if (kind !== 'replaced' && run.length === 0 && isBlinder) continue;
     run.push(backup);
     const lastGood = good.findLast(isVerified) ?? good.findLast((each) => stateOf(each).state !== 'damaged');
-    const znodesBefore = Math.max(...compared.map(znodesOf));
-    changes.set(backup, { kind, since: run[0] ?? backup, lastGood: lastGood ?? null, znodesBefore });
+    const [znodesBefore, znodes] = countsOf(compared, sizeOf(backup));
+    changes.set(backup, { kind, since: run[0] ?? backup, lastGood: lastGood ?? null, znodesBefore, znodes });
   }
   return changes;
 }
@@ -83,7 +86,20 @@ export function changeFrom(
   if (last === undefined) return null;
   if (isOtherTree(last, later))
     return marksOf(last.manifest, later.manifest)[1].length === 0 ? 'lost' : 'replaced';
-  return hasShrunk(Math.max(...before.map(znodesOf)), znodesOf(later), share) ? 'shrunk' : null;
+  return hasShrunk(...countsOf(before, sizeOf(later)), share) ? 'shrunk' : null;
+}
+
+/**
+ * Returns the number of znodes in the largest of some backups, and in a later tree. A restore drops ephemerals, so they
+ * are left out, unless one side is of a release that did not count them.
+ */
+export function countsOf(before: readonly StoredBackup[], later: Size): [had: number, has: number] {
+  const sizes = before.map(sizeOf);
+  const counted = sizes.filter(({ ephemerals }) => ephemerals !== undefined);
+  if (counted.length === 0 || later.ephemerals === undefined)
+    return [Math.max(...sizes.map(({ znodes }) => znodes)), later.znodes];
+  const lasting = ({ znodes, ephemerals = 0 }: Size): number => znodes - ephemerals;
+  return [Math.max(...counted.map(lasting)), lasting(later)];
 }
 
 /** Whether a tree that had `had` znodes has lost so many that an operator should know. */
@@ -92,7 +108,7 @@ export function hasShrunk(had: number, has: number, share = SHRUNK_SHARE): boole
 }
 
 /** Whether none of the oldest top-level znodes of `earlier` is left in `later`. */
-function isOtherTree(earlier: StoredBackup, later: StoredBackup): boolean {
+export function isOtherTree(earlier: StoredBackup, later: StoredBackup): boolean {
   const [had, has] = marksOf(earlier.manifest, later.manifest);
   return had.length > 0 && !had.some((each) => has.includes(each));
 }
@@ -103,8 +119,8 @@ function marksOf(a: Manifest, b: Manifest): readonly [readonly unknown[], readon
   return a.origins !== undefined && b.origins !== undefined ? [a.origins, b.origins] : [[], []];
 }
 
-function znodesOf({ manifest }: StoredBackup): number {
-  return manifest.loaded?.znodes ?? 0;
+function sizeOf({ manifest }: StoredBackup): Size {
+  return manifest.loaded ?? { znodes: 0 };
 }
 
 function unreadOf({ manifest: { unread } }: StoredBackup): number {

@@ -54,6 +54,13 @@ export const zh: typeof en = {
   ],
   notCopied: (cause) => ['未能复制', `无法复制事务。${cause}`],
   noBase: '事务必须无间断地接在一个来自 tap 的备份之后，而目前还没有这样的备份。',
+  tapUnconfirmed: 'tap 落后了，或者没有成员确认它已收到全部事务。',
+  transactionsLost: (zxid, cause) => ['事务不可用', `zxid ${zxid} 之后已保存的事务无法恢复：${cause}。`],
+  transactionsUnlisted: (cause) => ['事务无法读取', `无法列出已保存的事务：${cause}。`],
+  pieceMissing: '缺少一个事务文件',
+  pieceChanged: '一个事务文件的校验和不对',
+  pieceEncrypted: '给出的私钥都打不开其中一个事务文件。如果更换过密钥，请用 --identity 同时给出新旧私钥',
+  pieceUnreadable: (cause) => `一个事务文件无法读取（${cause}）`,
   treeChanged: (kind, since, before, now, good) => [
     { lost: '节点树已丢失', replaced: '节点树已被替换', shrunk: '节点树大幅缩小' }[kind],
     `从备份 ${since} 起，${

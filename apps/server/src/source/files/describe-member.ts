@@ -3,8 +3,9 @@ import { access, readFile, stat } from 'node:fs/promises';
 import { basename, dirname, join } from 'node:path';
 import { StartError } from '@vivarium/host';
 import { historyFilesAmong, type StoredFile } from '@vivarium/observe';
+import { hasCode, MISSING, nullIf } from '../../base/expected-errors.ts';
 import { type FileKind, isKeeperFile } from './file-kind.ts';
-import { type FoundFolder, ofKeeper, unreadable, VERSION_FOLDER } from './find-folders.ts';
+import { DENIED, type FoundFolder, ofKeeper, unreadable, VERSION_FOLDER } from './find-folders.ts';
 import type { DataFile, MemberFile, MemberFiles, MemberFolder } from './member-files.ts';
 import type { FolderPair } from './pair-folders.ts';
 
@@ -20,6 +21,13 @@ async function fileIn(folder: MemberFolder, name: string): Promise<MemberFile> {
   } catch (error) {
     throw unreadable(shown, error);
   }
+}
+
+function optionalIn(folder: MemberFolder, name: string): Promise<MemberFile | null> {
+  return fileIn(folder, name).catch((error: StartError) => {
+    if (hasCode(error.cause, ...MISSING)) return null;
+    throw error;
+  });
 }
 
 async function readableIn(folder: MemberFolder, name: string): Promise<MemberFile> {
@@ -41,7 +49,7 @@ export async function describeFolders({ data, logs }: FolderPair): Promise<Unnam
   const epoch = (name: string) => (data.names.includes(name) ? readableIn(data, name) : null);
   const isVersion = basename(data.path) === VERSION_FOLDER;
   const dataDir = isVersion ? { path: dirname(data.path), shown: join(data.shown, '..') } : data;
-  const beside = (name: string) => fileIn(dataDir, name).catch(() => null);
+  const beside = (name: string) => optionalIn(dataDir, name);
   const known = {
     snapshots: await listed(data, 'snapshots'),
     logs: await listed(logs, 'logs'),
@@ -53,7 +61,7 @@ export async function describeFolders({ data, logs }: FolderPair): Promise<Unnam
   for (const folder of new Set([data, logs]))
     for (const name of folder.names)
       if (!used.has(join(folder.path, name)) && !name.startsWith('.'))
-        others.push(await fileIn(folder, name).catch(() => null));
+        others.push(await optionalIn(folder, name));
   const manifest = await beside('manifest.json');
   return {
     ...known,
@@ -69,7 +77,8 @@ export async function describeFolders({ data, logs }: FolderPair): Promise<Unnam
 
 async function readMyid(file: MemberFile | null): Promise<number | null> {
   if (file === null || file.bytes === 0 || file.bytes > MYID_BYTES_MAX) return null;
-  const text = await readFile(file.path, 'latin1').catch(() => '');
+  const text = await readFile(file.path, 'latin1').catch(nullIf(...DENIED));
+  if (text === null) return null;
   const digits = /^\W*(\d+)\s*$/.exec(text.replaceAll('\0', ''))?.[1];
   return digits === undefined ? null : Number(digits);
 }

@@ -1,5 +1,6 @@
 import { open } from 'node:fs/promises';
 import { constants, gunzipSync } from 'node:zlib';
+import { hasCode } from '../../base/expected-errors.ts';
 
 /** Enough for a gzip header with a file name and the first tar header behind it. */
 const HEAD_BYTES = 4096;
@@ -43,8 +44,9 @@ export async function kindOfFile(path: string): Promise<FileKind> {
   try {
     const inner = kindOfHead(gunzipSync(head, { finishFlush: constants.Z_SYNC_FLUSH }));
     return inner === 'snapshot' || inner === 'log' || inner === 'tar' ? `${inner}.gz` : 'other';
-  } catch {
-    return 'other';
+  } catch (error) {
+    if (hasCode(error, 'Z_DATA_ERROR', 'Z_BUF_ERROR')) return 'other';
+    throw error;
   }
 }
 

@@ -1,11 +1,14 @@
+import type { Stats } from 'node:fs';
 import { readdir, realpath, stat } from 'node:fs/promises';
 import { basename, dirname, join } from 'node:path';
 import { StartError } from '@vivarium/host';
 import { historyFilesAmong } from '@vivarium/observe';
+import { hasCode, MISSING } from '../../base/expected-errors.ts';
 import { isKeeperFile } from './file-kind.ts';
 import type { MemberFolder } from './member-files.ts';
 
 export const VERSION_FOLDER = 'version-2';
+export const DENIED = ['EACCES', 'EPERM'] as const;
 const DEPTH_MAX = 8;
 const FOLDERS_MAX = 5_000;
 const SKIPPED = new Set(['__MACOSX', 'lost+found', 'node_modules', '.git', '.snapshot']);
@@ -32,7 +35,8 @@ export async function findFolders(top: MemberFolder, archive: string | null): Pr
       throw new StartError(`${top.shown} has more than ${FOLDERS_MAX} folders. Name the data folder itself`);
     const entries = await readdir(path, { withFileTypes: true }).catch((error: unknown) => {
       // A folder of another user is a stray, unless it is the one that was asked for.
-      if (depth === 0 || basename(path) === VERSION_FOLDER) throw unreadable(shown, error);
+      const isAskedFor = depth === 0 || basename(path) === VERSION_FOLDER;
+      if (isAskedFor || !hasCode(error, ...MISSING, ...DENIED)) throw unreadable(shown, error);
       return null;
     });
     const real = entries === null ? path : await realpath(path);
@@ -41,7 +45,7 @@ export async function findFolders(top: MemberFolder, archive: string | null): Pr
     const names: string[] = [];
     for (const entry of entries.sort((a, b) => a.name.localeCompare(b.name, 'en', { numeric: true }))) {
       const { name } = entry;
-      const target = entry.isSymbolicLink() ? await stat(join(path, name)).catch(() => null) : entry;
+      const target = entry.isSymbolicLink() ? await targetOf({ path, shown }, name) : entry;
       if (target?.isFile()) names.push(name);
       else if (target?.isDirectory() && depth < DEPTH_MAX && !SKIPPED.has(name))
         queue.push({ path: join(path, name), shown: join(shown, name), depth: depth + 1 });
@@ -60,6 +64,17 @@ export async function findFolders(top: MemberFolder, archive: string | null): Pr
   }
   if (found.length === 0) throw new StartError(nothingIn(top.shown, files));
   return found;
+}
+
+/** Follows a link. One that leads nowhere is a stray, unless it stands for ZooKeeper's data. @throws StartError */
+function targetOf({ path, shown }: MemberFolder, name: string): Promise<Stats | null> {
+  return stat(join(path, name)).catch((error: unknown) => {
+    const { snapshots, logs } = historyFilesAmong(path, [name]);
+    const isData =
+      name === VERSION_FOLDER || (basename(path) === VERSION_FOLDER && snapshots.length + logs.length > 0);
+    if (isData || !hasCode(error, ...MISSING, ...DENIED, 'ELOOP')) throw unreadable(join(shown, name), error);
+    return null;
+  });
 }
 
 function nothingIn(shown: string, files: readonly string[]): string {

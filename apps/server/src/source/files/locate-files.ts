@@ -3,6 +3,7 @@ import { homedir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { StartError } from '@vivarium/host';
 import { CloseStack } from '../../base/close-stack.ts';
+import { hasCode, MISSING } from '../../base/expected-errors.ts';
 import { describeFile, describeFolders, type UnnamedMember } from './describe-member.ts';
 import { kindOfFile } from './file-kind.ts';
 import { type FoundFolder, findFolders, unreadable } from './find-folders.ts';
@@ -16,6 +17,8 @@ const MEMBERS_MAX = 64;
 export interface LocateOptions {
   /** Limit on the unpacked size of each archive. Default: 8 GiB. */
   readonly unpackedBytesMax?: number;
+  /** Also returns an encrypted backup, whose list of snapshots is empty. */
+  readonly allowsEncrypted?: boolean;
   /** Called before an archive is unpacked, which can take a while. */
   readonly onUnpack?: (archive: string) => void;
 }
@@ -61,7 +64,12 @@ export function locateFiles(
     for (const each of chosen) members.push('data' in each ? await describeFolders(each) : each);
     const isEmpty = (each: UnnamedMember): boolean =>
       each.snapshots.length + each.logs.length === 0 && (each.currentEpoch ?? each.acceptedEpoch) === null;
-    if (members.every(isEmpty))
+    const hasEncrypted = members.some(isEncrypted);
+    if (members.every(isEmpty) && hasEncrypted && options.allowsEncrypted !== true)
+      throw new StartError(
+        `${all} is encrypted. Give its secret key to "vivarium open" or "vivarium restore" with --identity FILE`,
+      );
+    if (members.every(isEmpty) && !hasEncrypted)
       throw new StartError(
         `${all}: version-2 holds no snapshot and no transaction log: this member never ran, or its data were cleared`,
       );
@@ -71,6 +79,10 @@ export function locateFiles(
       close: () => stack.close(),
     };
   });
+}
+
+function isEncrypted({ kind, others }: UnnamedMember): boolean {
+  return kind === 'backup' && others.some(({ name }) => name.endsWith('.age'));
 }
 
 function namingPath({ kind, archive, snapshotFolder, snapshots, logs }: UnnamedMember): string {
@@ -84,7 +96,7 @@ function namingPath({ kind, archive, snapshotFolder, snapshots, logs }: UnnamedM
 const exists = (path: string): Promise<boolean> =>
   stat(path).then(
     () => true,
-    (error: NodeJS.ErrnoException) => error.code === 'EACCES',
+    (error: unknown) => !hasCode(error, ...MISSING, 'ENAMETOOLONG'),
   );
 
 /** Splits `DATA,LOGS`. Returns null for one path, also if its name has a comma. */

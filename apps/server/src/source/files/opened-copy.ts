@@ -60,6 +60,7 @@ export class OpenedCopy implements Recorded {
 
   /** Returns the highest zxid in the files, without loading a tree. */
   async lastZxid(): Promise<number> {
+    // This only picks the copy to show first. Its page shows why the logs cannot be read.
     const logs = await this.logs.get().catch(() => null);
     return Math.max(Number(logs?.lastZxid ?? 0), this.files.snapshots.at(-1)?.zxid ?? 0);
   }
@@ -94,7 +95,7 @@ export class OpenedCopy implements Recorded {
   async #readManifest(): Promise<Manifest | null> {
     const { manifest } = this.files;
     if (manifest === null || manifest.bytes > MANIFEST_BYTES_MAX) return null;
-    const content = parseManifest(await readFile(manifest.path, 'utf8').catch(() => ''));
+    const content = parseManifest(await readFile(manifest.path, 'utf8'));
     return typeof content === 'string' ? null : content;
   }
 

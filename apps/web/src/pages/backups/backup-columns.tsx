@@ -24,9 +24,9 @@ export function useBackupColumns(
   const tt = useTranslate();
   const local = useLocalText();
   const { source } = useBackupWords();
-  const verdictOf = ({ problem, treeChange }: BackupView) => {
-    const flaw = problem ?? treeChange?.problem;
-    return flaw === undefined ? t('verified') : local(flaw.title);
+  const verdictOf = ({ problem, treeChange, transactions }: BackupView) => {
+    const flaw = problem ?? treeChange?.problem ?? transactions?.problem;
+    return flaw == null ? t('verified') : local(flaw.title);
   };
   const actions = (backup: BackupView) => {
     const at = backupMoment(backup.id);
@@ -86,7 +86,10 @@ export function useBackupColumns(
       head: t('column.verified'),
       value: verdictOf,
       cell: (backup) => {
-        const isSound = backup.state === 'verified' && backup.treeChange === undefined;
+        const isSound =
+          backup.state === 'verified' &&
+          backup.treeChange === undefined &&
+          backup.transactions?.problem == null;
         const look = isSound ? 'verified' : backup.state === 'damaged' ? 'damaged' : 'incomplete';
         return (
           <span className={css.mark} data-state={look}>

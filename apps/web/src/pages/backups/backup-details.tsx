@@ -5,7 +5,7 @@ import { backupFileMutation, deleteBackupMutation, pinBackupMutation } from '../
 import { useSubmit } from '../../shared/api/use-submit.ts';
 import { useKindName } from '../../shared/applications/use-applications.ts';
 import { useLocalText } from '../../shared/health/finding-parts.tsx';
-import { formatCount } from '../../shared/i18n/format.ts';
+import { formatCount, formatStamp } from '../../shared/i18n/format.ts';
 import { useFaultText, useLanguage, useTranslate } from '../../shared/i18n/language.ts';
 import { Button } from '../../shared/ui/button.tsx';
 import { Dialog, dialogCss } from '../../shared/ui/dialog.tsx';
@@ -21,6 +21,8 @@ import { useBackupTexts } from './en.ts';
 import { minuteText, shortTime } from './use-backup-words.ts';
 
 const ICON = { size: 13, strokeWidth: 1.75, 'aria-hidden': true } as const;
+/** Enough characters of a public key to tell it from others. */
+const KEY_SHOWN = 20;
 
 export interface BackupProps {
   readonly backup: BackupView;
@@ -65,6 +67,7 @@ export function BackupDetails({ backup, view }: BackupProps) {
           <Fact name={t('checksum')}>{t('checksum.at', { time: shortTime(checkedAtMs, backup.atMs) })}</Fact>
         )}
         {server === undefined ? null : <Fact name={t('server')}>{server}</Fact>}
+        <Reach backup={backup} />
         <Fact name={t('keptUntil')}>{keptUntilMs === null ? t(forever) : minuteText(keptUntilMs)}</Fact>
       </Facts>
       <Flaws backup={backup} isChangeShown={changedBackup(view) === backup} />
@@ -93,9 +96,33 @@ export function BackupDetails({ backup, view }: BackupProps) {
   );
 }
 
-/** Says why a backup is not verified, that its tree has changed, or that it is not of one moment. */
+/** The moments that a backup can restore, and the keys that this needs. */
+function Reach({ backup: { state, transactions, recipients = [] } }: Pick<BackupProps, 'backup'>) {
+  const t = useBackupTexts();
+  if (state === 'damaged' || state === 'unavailable') return null;
+  return (
+    <>
+      <Fact name={t('reach')}>
+        {transactions === undefined
+          ? t('reach.own')
+          : t(transactions.hasGap ? 'reach.gap' : 'reach.until', {
+              time: formatStamp(transactions.completeUntilMs),
+            })}
+      </Fact>
+      {recipients.map((key) => (
+        <Fact key={key} name={t('recipient')}>
+          <span className="mono" title={key}>
+            {key.slice(0, KEY_SHOWN)}…
+          </span>
+        </Fact>
+      ))}
+    </>
+  );
+}
+
+/** Says why a backup is not verified, that its transactions are unusable, that its tree has changed, or that it is not of one moment. */
 export function Flaws({
-  backup: { problem, state, isExact, treeChange },
+  backup: { problem, state, isExact, treeChange, transactions },
   isChangeShown = false,
 }: Pick<BackupProps, 'backup'> & { readonly isChangeShown?: boolean }) {
   const t = useBackupTexts();
@@ -108,6 +135,11 @@ export function Flaws({
           title={t('sentence', { text: local(problem.title) })}
         >
           {local(problem.text)}
+        </Callout>
+      )}
+      {transactions?.problem == null ? null : (
+        <Callout tone="caution" title={t('sentence', { text: local(transactions.problem.title) })}>
+          {local(transactions.problem.text)}
         </Callout>
       )}
       {treeChange === undefined || isChangeShown ? null : (

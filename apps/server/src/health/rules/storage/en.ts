@@ -56,7 +56,8 @@ export const en = {
       text: ids.length === 1 ? '1 stored backup is damaged' : `${ids.length} stored backups are damaged`,
       evidence: `Damaged since they were verified: ${ids.slice(0, 5).join(', ')}${ids.length > 5 ? ', …' : ''}.`,
       source: `backups in ${store}`,
-      consequence: 'They cannot be restored, and whatever changed them may change other backups too.',
+      consequence:
+        'They or their transactions cannot be restored, and whatever changed them may change other backups too.',
       fix: 'Check the storage. vivarium backup --verify reads all backups again, and the Backups page marks the damaged ones.',
     }),
     late: (last: string | null, cause: string | null, store: string): Wording => ({

@@ -36,7 +36,7 @@ export const zh: typeof en = {
       text: `${ids.length} 个已存储的备份已损坏`,
       evidence: `通过验证之后损坏的备份：${ids.slice(0, 5).join('、')}${ids.length > 5 ? ' 等' : ''}。`,
       source: `${store} 中的备份`,
-      consequence: '它们无法用于恢复，造成损坏的原因也可能波及其他备份。',
+      consequence: '这些备份或它们的事务无法用于恢复，造成损坏的原因也可能波及其他备份。',
       fix: '请检查存储。vivarium backup --verify 会重新读取所有备份，“备份”页面会标出损坏的备份。',
     }),
     late: (last, cause, store) => ({

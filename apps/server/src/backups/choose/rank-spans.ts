@@ -1,0 +1,34 @@
+import { covers, extended, isAfter, SKEW_MS, type Span } from '../store/spans.ts';
+import { isOtherTree } from '../verify/tree-changes.ts';
+import type { Wanted } from './restore-point.ts';
+
+/**
+ * Returns the extended spans from which a moment could be restored, best first: those that cover it, then those that
+ * come closest. Among equals, the later backup has less to replay.
+ *
+ * @param spans of one ensemble, newest first
+ */
+export function rankSpans(spans: readonly Span[], wanted: Wanted): Span[] {
+  const candidates = extended(spans).filter(({ from }) => !isAfter(from, wanted));
+  // A tree that was lost begins again with low zxids, so the time does not say which backup is nearest to a zxid.
+  const isByZxid = wanted !== null && !('timeMs' in wanted);
+  const reachOf = (span: Span): number => {
+    if (wanted !== null && covers(span, wanted)) return Number.MAX_SAFE_INTEGER;
+    if (isByZxid) return span.until.zxid;
+    // A backup from cron has the time of another clock, which must not put it ahead of later transactions.
+    const longer = candidates.find((other) => other.until.zxid > span.until.zxid && contains(other, span));
+    return Math.min(span.completeMs, (longer?.completeMs ?? Infinity) - 1);
+  };
+  return candidates
+    .map((span) => ({ span, reach: reachOf(span) }))
+    .sort((a, b) => b.reach - a.reach)
+    .map(({ span }) => span);
+}
+
+/** Whether a span can restore the last tree that was stored with another. */
+export function contains(span: Span, { backup, stored }: Span): boolean {
+  const { from, until, completeMs } = span;
+  if (stored.zxid < from.zxid || stored.zxid > until.zxid || isOtherTree(span.backup, backup)) return false;
+  // An earlier zxid at a much later time is that of an ensemble that was set back.
+  return stored.zxid === until.zxid || stored.timeMs <= completeMs + SKEW_MS;
+}

@@ -1,0 +1,124 @@
+import { mkdtemp, readdir, readFile, rm, writeFile } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import { findPoint, type RestoreSource } from '../../src/backups/choose/find-point.ts';
+import { restoreFolder } from '../../src/backups/restore/restore-folder.ts';
+import { archiveOf } from '../../src/backups/store/archive.ts';
+import { folderPlace } from '../../src/backups/store/folder-place.ts';
+import { type ListOptions, listBackups } from '../../src/main/backup-list.ts';
+import { contentOf } from './model-ensemble.ts';
+import { ModelSite } from './model-site.ts';
+import { RUN } from './no-ensemble.ts';
+
+const HOUR_MS = 3_600_000;
+const { signal } = RUN;
+
+let dir: string;
+let to: string;
+let site: ModelSite;
+/** Id of the first backup, which one piece follows. */
+let id: string;
+
+const list = (more: Partial<ListOptions> = {}) => listBackups({ backups: { to }, ...more });
+const present = () => site.model.contentAt(Infinity);
+const restored = async (more: Partial<RestoreSource> = {}) =>
+  contentOf((await findPoint({ source: to, wanted: null, signal, ...more })).state.tree);
+
+beforeEach(async () => {
+  dir = await mkdtemp(join(tmpdir(), 'vivarium-spans-'));
+  to = join(dir, 'place');
+  site = new ModelSite(dir, folderPlace(to), Date.now());
+  vi.spyOn(Date, 'now').mockImplementation(() => site.nowMs);
+  site.work();
+  id = (await site.backUp('tap')).manifest.id;
+  site.work();
+  await site.copy();
+});
+afterEach(async () => {
+  vi.restoreAllMocks();
+  await rm(dir, { recursive: true });
+});
+
+describe('a place of backups', () => {
+  it.each([0, 270_000])(
+    'restores the transactions after a walk whose clock is %i ms ahead',
+    async (skewMs) => {
+      site.skewMs = skewMs;
+      await site.backUp('walk');
+      site.skewMs = 0;
+      const timeMs = site.work();
+      await site.copy();
+      expect([await restored(), await restored({ wanted: { timeMs } })]).toEqual([present(), present()]);
+    },
+  );
+
+  it('tells a quiet ensemble from a dead copier', async () => {
+    for (let hours = 0; hours < 3; hours++) {
+      site.nowMs += HOUR_MS;
+      await site.copy();
+    }
+    const [completeMs, quiet, maxAgeMs] = [site.nowMs, present(), 7 * HOUR_MS];
+    expect(await restored({ wanted: { timeMs: completeMs } })).toBe(quiet);
+    expect((await list({ maxAgeMs })).faults).toEqual([]);
+    const wanted = { timeMs: site.work() };
+    site.nowMs += 180_000;
+    await expect(restored({ wanted })).rejects.toThrow(/complete until .* --accept-loss/);
+    expect(await restored({ wanted, acceptsLoss: true })).toBe(quiet);
+    expect(await list({ maxAgeMs })).toMatchObject({
+      faults: [expect.stringContaining('complete only until')],
+      backups: [{ transactions: { completeUntilMs: completeMs } }],
+    });
+    expect((await list({ maxAgeMs, backups: { to, transactions: false } })).faults).toEqual([]);
+    expect((await readdir(join(to, id))).filter((name) => name.startsWith('complete-'))).toHaveLength(2);
+  });
+
+  it('notices that all pieces of a backup are gone', async () => {
+    await rm(join(to, 'transactions'), { recursive: true });
+    await expect(restored()).rejects.toThrow('a piece is missing');
+    for (const check of [{ verify: true }, { maxAgeMs: HOUR_MS }])
+      expect((await list(check)).faults).toEqual([expect.stringContaining('a piece is missing')]);
+  });
+
+  it('remembers a damaged piece until a check finds it whole again', async () => {
+    const file = join(to, 'transactions', id, (await readdir(join(to, 'transactions', id)))[0]!);
+    const bytes = await readFile(file);
+    await writeFile(file, 'other');
+    await list({ verify: true });
+    const { zxid, transactions } = (await list()).backups[0]!;
+    expect([transactions?.untilZxid, transactions?.problem?.text.en]).toEqual([
+      zxid,
+      expect.stringContaining('checksum'),
+    ]);
+    await writeFile(file, bytes);
+    expect(await restored()).toBe(present());
+    await list({ verify: true });
+    expect((await list()).backups[0]?.transactions?.problem).toBeNull();
+  });
+
+  it('restores the newest tree with only the newest key, and names that key to others', async () => {
+    for (let changes = 0; changes < 2; changes++) {
+      await site.changeKey();
+      if (!(await site.copy())) await site.backUp('tap');
+      site.work();
+      await site.copy();
+    }
+    expect(await restored({ identityFiles: site.keyFiles.slice(1) })).toBe(present());
+    await expect(restored({ identityFiles: site.keyFiles.slice(0, 1) })).rejects.toThrow(site.encryptTo[0]);
+  });
+
+  it('gives an encrypted download that restores without unpacking', async () => {
+    await site.changeKey();
+    const { manifest } = await site.backUp('tap');
+    const source = join(dir, 'download.tar.gz');
+    await writeFile(source, await archiveOf(await site.store.fetchStored(manifest.id)));
+    expect(await restored({ source, identityFiles: site.keyFiles })).toBe(present());
+    await expect(restored({ source })).rejects.toThrow(site.encryptTo[0]);
+  });
+
+  it('gives a second restore of the same minute a higher epoch', async () => {
+    const first = await restoreFolder({ source: to, to: join(dir, 'a'), wanted: null, signal });
+    const second = await restoreFolder({ source: join(to, id), to: join(dir, 'b'), wanted: null, signal });
+    expect(second.epoch).toBe(first.epoch + 100);
+  });
+});
