@@ -7,6 +7,7 @@ export const SLOW_TESTS = {
   fuzz: [
     'packages/engine/test/fuzz/*.test.ts',
     'apps/server/test/backups/year.test.ts',
+    'apps/server/test/health/fixes/planner-model.test.ts',
     'apps/server/test/writes/plans/failing-disk.test.ts',
     'apps/server/test/writes/plans/second-writer.test.ts',
     'packages/client/test/recipes/chaos.test.ts',

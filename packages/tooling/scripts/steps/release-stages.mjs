@@ -320,6 +320,7 @@ export const STAGES = [
   ...['3.9.6', '3.6.4', '3.4.14'].map((version) =>
     drills(`fixes followed on Apache ${version}`, { 'runs of all fixes': 1 }, 'fix', '--server', version),
   ),
+  drills('fixes of two faults at once', { 'pairs of faults': 10 }, 'pairs', '1'),
   drills('drills, all commands allowed', { 'runs of all drills': 1 }, 'check'),
   drills(
     "drills, Apache's default whitelist",
