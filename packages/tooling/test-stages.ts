@@ -6,6 +6,7 @@ export const SLOW_TESTS = {
   /** Fuzzers, planted bugs and other tests with many random runs. */
   fuzz: [
     'packages/engine/test/fuzz/*.test.ts',
+    'apps/server/test/backups/failed-reads.test.ts',
     'apps/server/test/backups/year.test.ts',
     'apps/server/test/health/fixes/planner-model.test.ts',
     'apps/server/test/writes/plans/failing-disk.test.ts',

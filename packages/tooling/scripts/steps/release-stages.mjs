@@ -155,7 +155,7 @@ export const STAGES = [
     seeds: 1,
     counts: { 'simulated years of backups': 1 },
     environment: (seed) => ({ VIVARIUM_YEAR_SEEDS: `${seed}` }),
-    arguments: () => vitest('apps/server/test/backups/year'),
+    arguments: () => [...vitest('apps/server/test/backups/year'), 'apps/server/test/backups/failed-reads'],
   },
   {
     name: 'hostile clients of a member',
