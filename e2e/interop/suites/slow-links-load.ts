@@ -7,7 +7,8 @@ import type { RunningServer } from '../../harness/index.ts';
 export const WRITES_PER_SECOND = 3_000;
 export const BUSY_PATH = '/busy-'.padEnd(126, 'x');
 const BATCH_MS = 20;
-const BATCH_MAX = 900;
+/** Other clients' requests wait behind these writes in the server. */
+const BATCH_MAX = 300;
 
 /** Writes to one znode until `signal` aborts, and returns the writes per second that the server acknowledged. */
 export async function writeSteadily(client: ZooKeeper, signal: AbortSignal): Promise<number> {

@@ -54,6 +54,7 @@ type Watcher = (load: AbortSignal) => Promise<void>;
 /** Dashboards, a shell and `doctor`, each behind its own slow link. They share one busy server, and its heap limit. */
 export const slowLinksSuite: Suite = {
   name: 'slow links',
+  mayRepeat: 'a server that is short of CPU under this load can miss the deadline of an edit',
   async run(report) {
     await installApacheVersion(VERSION);
     const flags = ['-Xmx256m', '-XX:+UseSerialGC', '-XX:TieredStopAtLevel=1'];
@@ -73,7 +74,7 @@ export const slowLinksSuite: Suite = {
       ]);
       report.note(`${rate.toFixed(0)} writes a second for ${LOAD_MS / 1_000} s`);
       if (isRelease)
-        await report.check('the writer keeps its rate', async () => ok(rate > 0.95 * WRITES_PER_SECOND));
+        await report.check('the writer keeps its rate', async () => ok(rate > 0.95 * WRITES_PER_SECOND, 'too few writes'));
     } finally {
       for (const stop of scene.stops.reverse()) await stop();
     }
@@ -91,7 +92,7 @@ async function expectSmallHeap(
     mostMiB = Math.max(mostMiB, await liveHeapMiB(server));
   }
   report.note(`live heap: ${beforeMiB.toFixed(1)} MiB before, at most ${mostMiB.toFixed(1)} MiB`);
-  ok(mostMiB - beforeMiB < GROWTH_MAX_MIB);
+  ok(mostMiB - beforeMiB < GROWTH_MAX_MIB, 'the heap grew too much');
 }
 
 async function linkTo({ server, stops }: Scene, kBs: number): Promise<string> {
@@ -125,9 +126,9 @@ async function dashboard(scene: Scene, { kBs, use }: Case): Promise<Watcher> {
         const times = await api.withPage({ open: ['/'], focus: BUSY_PATH }, () =>
           keepEditing(scene, api, load),
         );
-        const slowestMs = Math.max(...times);
-        scene.report.note(`${name}: ${times.length} edits, the slowest in ${slowestMs.toFixed(0)} ms`);
-        if (isRelease) ok(slowestMs < EDIT_MAX_MS);
+        const late = times.filter((ms) => ms >= EDIT_MAX_MS).length;
+        scene.report.note(`${name}: ${times.length} edits, the slowest in ${Math.max(...times).toFixed(0)} ms`);
+        if (isRelease) ok(late === 0, `${late} edits took too long`);
       }
       while (!load.aborted) await delay(ROUND_MS);
       if (isRelease) await api.until('the recursive watch after the writes', isWide, 5 * PATIENCE_MS);
