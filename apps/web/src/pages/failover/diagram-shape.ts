@@ -237,7 +237,7 @@ export function extentOf(view: FailoverView): readonly [number, number] {
   if (isUnobserved && endedAtMs !== null) times.push(endedAtMs - startedAtMs);
   const from = Math.min(0, ...times);
   const to = Math.max(50, ...times);
-  const air = Math.min((to - from) * 0.03, AIR_MS);
+  const air = isUnobserved ? 0 : Math.min((to - from) * 0.03, AIR_MS);
   return [Math.floor(from - air), Math.ceil(to + air)];
 }
 
