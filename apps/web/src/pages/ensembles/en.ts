@@ -14,7 +14,7 @@ export const en = {
     Number(n) === 1 ? 'The ensemble is healthy.' : `All ${count(n)} ensembles are healthy.`,
   'head.unconfirmed': 'No problems found so far.',
   unchecked: ({ n }) => `; ${many(n, 'check', 'checks')} could not run`,
-  'head.none': 'No ensemble yet',
+  'head.none': 'No ensemble to show',
   'head.reading': 'Reading the ensembles…',
   well: ({ n, all, members }) =>
     `${count(n)} of ${many(all, 'ensemble', 'ensembles')} ${Number(n) === 1 ? 'is' : 'are'} healthy, ${many(members, 'member', 'members')} in total`,

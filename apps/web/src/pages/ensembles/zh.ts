@@ -13,7 +13,7 @@ export const zh: Record<keyof typeof en, Message> = {
   'head.well': ({ n }) => (Number(n) === 1 ? '集群正常。' : `${count(n)} 个集群全部正常。`),
   'head.unconfirmed': '目前尚未发现问题。',
   unchecked: ({ n }) => `；${count(n)} 项无法检查`,
-  'head.none': '还没有集群',
+  'head.none': '没有可显示的集群',
   'head.reading': '正在读取集群…',
   well: ({ n, all, members }) => `${count(all)} 个集群中 ${count(n)} 个正常，共 ${count(members)} 个成员`,
 
