@@ -38,6 +38,8 @@ export async function restoreCommand(args: readonly string[]): Promise<number> {
   const flags = values as Flags;
   const stop = new AbortController();
   onStopSignal(() => stop.abort());
+  // A closed pipe must not end the process in the middle of a restore.
+  for (const output of [process.stdout, process.stderr]) output.on('error', () => undefined);
   const source = { ...sourceOf(flags, positionals), acceptsLoss: flags['accept-loss'], signal: stop.signal };
   const { subtree } = flags;
   const misplaced = Object.keys(subtree === undefined ? FOR_SUBTREE : FOR_FOLDER).find(
