@@ -43,7 +43,7 @@ export function Switcher() {
         )}
         {isHome || tag === null ? null : <Tag tag={tag} />}
         <span className="cut">
-          {isHome ? t('nav.ensembles') : (titleOf(label, tag) ?? t('link.connecting'))}
+          {titleOf(label, tag) ?? t(isHome || link === 'refused' ? 'nav.ensembles' : 'link.connecting')}
         </span>
         <ChevronDown size={14} strokeWidth={1.75} aria-hidden="true" />
       </Button>
