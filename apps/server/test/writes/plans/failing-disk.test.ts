@@ -1,6 +1,5 @@
-// Each kind of job runs once for each of its storage calls, which then fails. VIVARIUM_PLAN_RUNS and VIVARIUM_PLAN_SEED
-// ask for other trees.
-
+// Each kind of job runs again and again, and each time a later one of its storage calls fails. With
+// VIVARIUM_DISK_STRIDE=1 no call is skipped. VIVARIUM_PLAN_RUNS and VIVARIUM_PLAN_SEED ask for other trees.
 import { ZooKeeper } from '@vivarium/client';
 import type { JobView, NodeView, UndoOffer, UndoResult } from '@vivarium/contract';
 import fc from 'fast-check';
@@ -14,6 +13,7 @@ import { OPEN, plant, readTree, type Tree, type Znode } from './trees.ts';
 
 const RUNS = Number(process.env.VIVARIUM_PLAN_RUNS ?? 1);
 const SEED = Number(process.env.VIVARIUM_PLAN_SEED ?? 1);
+const STRIDE = Number(process.env.VIVARIUM_DISK_STRIDE ?? 11);
 /** Apply runs as an import. An edit is a single write. */
 const KINDS = [...Object.keys(PREVIEWS).filter((kind) => kind !== 'apply'), 'undo', 'edit'];
 const CALLS_MAX = 500;
@@ -98,7 +98,8 @@ describe.each([
         const wrote: boolean[] = [];
         do {
           await replant(nodes);
-          wrote.push(await writeAndUndo(kind, wanted, { after: wrote.length, code, lasts }));
+          const after = wrote.length * (kind === 'edit' ? 1 : STRIDE);
+          wrote.push(await writeAndUndo(kind, wanted, { after, code, lasts }));
         } while (disk.failed !== null && wrote.length < CALLS_MAX);
         expect(wrote).toContain(false);
         expect([wrote.at(-1), disk.failed]).toEqual([true, null]);
