@@ -1,3 +1,4 @@
+import { setMaxListeners } from 'node:events';
 import { setTimeout as delay } from 'node:timers/promises';
 import type { BulkOptions, HoldBack } from '@vivarium/client';
 import {
@@ -83,6 +84,8 @@ export class Job {
     this.#onChange = onChange;
     this.#startedAtMs = wallMs();
     this.#pace = new WriteRate(wallMs());
+    // Each of the job's parallel reads listens while it waits for a connection.
+    setMaxListeners(0, this.signal);
   }
 
   get view(): JobView {
