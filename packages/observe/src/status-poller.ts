@@ -55,6 +55,8 @@ const TURNS_BETWEEN_MNTR = 4;
 const UNSETTLED_MS = 5_000;
 /** Apache's servers publish the durations of an election a moment after they begin to serve, ms. */
 const PUBLISHED_MS = 200;
+/** Time in which a member closes its connections when it leaves its role. No restart is as quick, ms. */
+const LEAVING_MS = 500;
 /** Answers to commands that were sent within this time describe the same moment, ms. */
 const SAME_MOMENT_MS = 150;
 /**
@@ -297,7 +299,8 @@ export class StatusPoller {
     if (outcome !== 'text') {
       each.mntrDueAtMs = null;
       // A member that leaves its role closes a pending command unanswered.
-      const isLeaving = outcome === 'not-serving' || (outcome === 'unreachable' && each.last === 'text');
+      const isSudden = each.last === 'text' && this.options.clock.nowMs() - each.shakenAtMs < LEAVING_MS;
+      const isLeaving = outcome === 'not-serving' || (outcome === 'unreachable' && isSudden);
       if (!isLeaving) each.mntr.forget();
       return;
     }

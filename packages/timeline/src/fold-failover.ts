@@ -12,6 +12,8 @@ import { hasQuorum } from './verdict-facts.ts';
 
 /** An election counts as ended this long after the new epoch was established, even if a voter has not joined yet. */
 const STRAGGLERS_MS = 5_000;
+/** A leader resigns within about a tick after its followers have left it, ms. */
+const DEPOSED_MS = 2_000;
 
 /**
  * Applies an event to the list of recorded elections. A new record begins when a serving leader can no longer commit,
@@ -64,8 +66,8 @@ function completed(
 ): FailoverRecord {
   if (event.type === 'committed' && record.toEpoch === epochOf(event.zxid))
     return withMarks(record, before, event, event.atMs - record.startedAtMs);
-  const next =
-    hasEpochRisen(before, after) && awaitsEpoch(record, after) ? { ...record, toEpoch: after.epoch } : record;
+  const isResult = hasEpochRisen(before, after) && awaitsEpoch(record, after);
+  const next = isResult ? { ...record, toEpoch: after.epoch, toLeader: null } : record;
   return next.toLeader === null && next.toEpoch !== null && next.toEpoch === after.epoch
     ? withLeader(next, after)
     : next;
@@ -76,13 +78,12 @@ function hasEpochRisen(before: EnsembleView, { epoch, evidence }: EnsembleView):
 }
 
 /** Whether the view's epoch must be the result of this election. A later one may be that of an unseen election. */
-function awaitsEpoch(record: FailoverRecord, { epoch }: EnsembleView): boolean {
-  return (
-    record.toEpoch === null &&
-    isElection(record) &&
-    record.fromEpoch !== null &&
-    epoch === record.fromEpoch + 1
-  );
+function awaitsEpoch(record: FailoverRecord, { epoch, evidence }: EnsembleView): boolean {
+  const { fromEpoch, toEpoch, gapMs, endedMs } = record;
+  if (toEpoch !== null || fromEpoch === null || epoch !== fromEpoch + 1) return false;
+  // A leader that is cut off still answers for a moment, so that its followers seem to have returned to it.
+  const isRecent = endedMs === null || (evidence?.epochSeenMs ?? 0) - endedMs < DEPOSED_MS;
+  return isElection(record) || (gapMs !== null && isRecent);
 }
 
 /** Creates the record of an election of which only the result was seen: a later epoch. */

@@ -57,12 +57,7 @@ export function checkSteadyPicture(view: EnsembleView, now: Period, report: Repo
 }
 
 /** Checks that a steady view calls killed members down, and the ensemble leaderless if they were its quorum. */
-export function checkKilled(
-  view: EnsembleView,
-  now: Period,
-  voters: number,
-  report: Report,
-): void {
+export function checkKilled(view: EnsembleView, now: Period, voters: number, report: Report): void {
   const seen = view.members.filter((each) => each.isPolled !== false && trueOf(each, now).mode === 'killed');
   for (const member of seen)
     if (stateOf(member) !== 'down') report('O7', `member ${member.id} refuses, and is not called down`);
