@@ -16,6 +16,8 @@ export interface Running {
   breakIt(): Promise<Expected>;
   /** Does what the finding says, with the names that it gives. Returns what was done, for the table. */
   follow(finding: Finding): Promise<string>;
+  /** Counts the rows, records or documents that were acknowledged, and those of them that the application returns. */
+  count?(): Promise<{ readonly acknowledged: number; readonly found: number }>;
 }
 
 /** Starts, breaks and repairs one real application. */

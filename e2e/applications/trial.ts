@@ -114,7 +114,11 @@ class Trial {
     await this.#untilFindings('the finding ends', (all) => all.length === 0, 2 * FINDING_MS);
     const after = secondsSince(startMs);
     await this.#untilWorking();
-    return `after ${after}; it works`;
+    if (this.application.count === undefined) return `after ${after}; it works`;
+    const { acknowledged, found } = await this.application.count();
+    const rows = `${found} of ${acknowledged} acknowledged rows`;
+    if (acknowledged === 0 || found !== acknowledged) throw new Error(`the application has ${rows}`);
+    return `after ${after}; it works, with ${rows}`;
   }
 
   #untilWorking(): Promise<boolean> {

@@ -18,11 +18,19 @@ const VERSION = '4.1.5';
 const PYTHON = '/usr/bin/python3';
 const POSTGRESQL = '/usr/lib/postgresql';
 const MEMBERS = ['pg1', 'pg2'];
+const HISTORY = '/service/pg/history';
+const ROWS = 510;
+
+interface Addresses {
+  /** Of Patroni's REST API. */
+  readonly api: string;
+  readonly database: string;
+}
 
 export const patroni: Driver = {
   kind: 'patroni',
   name: `Patroni ${VERSION}`,
-  outage: 'only a replica that is not synchronous runs',
+  outage: 'both members are stopped, and the former leader has missed rows',
   async start(site) {
     if (!existsSync(POSTGRESQL))
       throw new Error("Patroni needs Debian's packages postgresql and python3-pip");
@@ -35,33 +43,49 @@ export const patroni: Driver = {
     if (user !== undefined) chownSync(home, user.uid, user.gid);
     const packages = [`patroni[zookeeper]==${VERSION}`, 'psycopg2-binary'];
     await site.complete(PYTHON, ['-m', 'pip', 'install', '-q', '--target', join(home, 'lib'), ...packages]);
-    const apis = new Map<string, string>();
-    for (const name of MEMBERS) apis.set(name, await configure(site, home, name));
+    const addresses = new Map<string, Addresses>();
+    for (const name of MEMBERS) addresses.set(name, await configure(site, home, name));
     const env = { PATH: '/usr/bin:/bin', HOME: home, PYTHONPATH: join(home, 'lib') };
     const start = (name: string) =>
       site.start(name, PYTHON, ['-m', 'patroni', join(home, `${name}.yml`)], { ...user, env, cwd: home });
-    const is = async (name: string, role: string) => (await ask(`http://${apis.get(name)}/${role}`)) !== null;
+    const is = async (name: string, role: string) =>
+      (await ask(`http://${addresses.get(name)?.api}/${role}`)) !== null;
     start('pg1');
     await until('pg1 leads', () => is('pg1', 'primary'));
     start('pg2');
-    await until('pg2 is synchronous', () => is('pg2', 'synchronous'));
+    await until('pg2 replicates', () => is('pg2', 'replica'));
+    const sql = async (name: string, statement: string): Promise<string> => {
+      const url = `postgresql://postgres@${addresses.get(name)?.database}/postgres`;
+      const { code, stdout, stderr } = await run('psql', ['-XAt', url, '-c', statement]);
+      if (code !== 0) throw new Error(stderr);
+      return stdout;
+    };
+    const byRole = async (): Promise<[string, string]> =>
+      (await is('pg1', 'primary')) ? ['pg1', 'pg2'] : ['pg2', 'pg1'];
     return {
       works: async () => (await is('pg1', 'primary')) || is('pg2', 'primary'),
       async breakIt() {
-        const [leader, replica] = (await is('pg1', 'primary')) ? ['pg1', 'pg2'] : ['pg2', 'pg1'];
-        await site.stop(replica, 'SIGTERM');
-        await until(`${replica} is not synchronous`, async () => {
-          const { data } = await site.zookeeper.getData('/service/pg/sync');
-          return !Buffer.from(data ?? []).includes(replica);
+        const [former, last] = await byRole();
+        await sql(former, 'CREATE TABLE orders AS SELECT generate_series(1, 10)');
+        await site.stop(former, 'SIGTERM');
+        await until(`${last} records its promotion`, async () => {
+          if ((await site.zookeeper.exists(HISTORY)) === null) return false;
+          return Buffer.from((await site.zookeeper.getData(HISTORY)).data ?? []).includes(`"${last}"]]`);
         });
-        await site.stop(leader, 'SIGTERM');
-        start(replica);
-        return { rule: 'application-no-leader', names: [leader] };
+        await sql(last, `INSERT INTO orders SELECT generate_series(11, ${ROWS})`);
+        await site.stop(last, 'SIGTERM');
+        return { rule: 'application-gone', names: [last] };
       },
       async follow(finding) {
-        const name = fromFix(finding, /Start Patroni and PostgreSQL on (\w+)/);
+        const name = fromFix(finding, /Start Patroni on (\w+), the last leader/);
         start(name);
-        return `started ${name}`;
+        await until(`${name} leads`, () => is(name, 'primary'));
+        for (const other of MEMBERS) if (other !== name) start(other);
+        return `started ${name}, and the other member when it led`;
+      },
+      async count() {
+        const [leader] = await byRole();
+        return { acknowledged: ROWS, found: Number(await sql(leader, 'SELECT count(*) FROM orders')) };
       },
     };
   },
@@ -86,8 +110,8 @@ function removeHome(home: string): void {
   rmSync(home, { recursive: true, force: true, maxRetries: 5 });
 }
 
-/** Writes a member's configuration, as JSON, which is YAML too. Returns the address of its REST API. */
-async function configure(site: Site, home: string, name: string): Promise<string> {
+/** Writes a member's configuration, as JSON, which is YAML too. */
+async function configure(site: Site, home: string, name: string): Promise<Addresses> {
   const [api, address] = [`127.0.0.1:${await freePort()}`, `127.0.0.1:${await freePort()}`];
   const newest = Math.max(...readdirSync(POSTGRESQL).map(Number));
   const settings = {
@@ -97,7 +121,7 @@ async function configure(site: Site, home: string, name: string): Promise<string
     zookeeper: { hosts: site.connectString.split(',') },
     watchdog: { mode: 'off' },
     bootstrap: {
-      dcs: { ttl: 20, loop_wait: 2, retry_timeout: 8, synchronous_mode: true },
+      dcs: { ttl: 20, loop_wait: 2, retry_timeout: 8 },
       initdb: ['no-sync'],
     },
     postgresql: {
@@ -115,5 +139,5 @@ async function configure(site: Site, home: string, name: string): Promise<string
     },
   };
   writeFileSync(join(home, `${name}.yml`), JSON.stringify(settings));
-  return api;
+  return { api, database: address };
 }

@@ -38,18 +38,22 @@ export const solr: Driver = {
     const layout = 'name=books&numShards=2&replicationFactor=2&collection.configName=books';
     const created = await fetch(`${urlOf(fresh)}/admin/collections?action=CREATE&${layout}`);
     if (!created.ok) throw new Error(await created.text());
-    let [batches, acknowledged] = [0, 0];
+    let batches = 0;
+    const ids: string[] = [];
+    const books = () => `${urlOf(site.isRunning(stale) ? stale : fresh)}/books`;
+    const count = async () => {
+      const listed = (await ask(`${books()}/select?q=*:*&fl=id&rows=${batches * BATCH}`)) ?? '';
+      return { acknowledged: ids.length, found: ids.filter((id) => listed.includes(`"${id}"`)).length };
+    };
     /** Writes documents, and checks that all that were ever acknowledged are found. */
     const works = async () => {
-      const url = `${urlOf(site.isRunning(stale) ? stale : fresh)}/books`;
       batches += 1;
-      const body = JSON.stringify(Array.from({ length: BATCH }, (_, n) => ({ id: `${batches}-${n}` })));
+      const documents = Array.from({ length: BATCH }, (_, n) => ({ id: `${batches}-${n}` }));
+      const body = JSON.stringify(documents);
       const update = { method: 'POST', headers: { 'content-type': 'application/json' }, body };
-      if ((await ask(`${url}/update?commit=true`, update)) === null) return false;
-      acknowledged += BATCH;
-      return (
-        Number(/"numFound":(\d+)/.exec((await ask(`${url}/select?q=*:*&rows=0`)) ?? '')?.[1]) >= acknowledged
-      );
+      if ((await ask(`${books()}/update?commit=true`, update)) === null) return false;
+      ids.push(...documents.map(({ id }) => id));
+      return (await count()).found === ids.length;
     };
     const kill = async (node: string) => {
       await site.stop(node, 'SIGKILL');
@@ -60,6 +64,7 @@ export const solr: Driver = {
     };
     return {
       works,
+      count,
       async breakIt() {
         await kill(stale);
         await until('the other node takes writes', works);

@@ -53,7 +53,7 @@ it('counts many marks from their folders, and does not count folders that are le
 it('gives only advice about a bookie that is down if recovery has nothing to do', async () => {
   const tree = healthy().delete(`${ROOT}/available/${SECOND}`);
   expect(await problems(tree)).toMatchObject([
-    { level: 'advice', copy: expect.stringContaining(`-bookieid ${SECOND}`) },
+    { level: 'advice', copy: expect.stringContaining('listunderreplicated') },
   ]);
   expect(await problems(tree.add(`${ROOT}/underreplication/disable`))).toMatchObject([
     { kind: 'failoverOff' },

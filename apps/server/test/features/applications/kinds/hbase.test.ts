@@ -89,11 +89,13 @@ it('names the dead server whose HBase queue nobody has taken over, and counts a 
   expect(taken.map(({ words }) => words.en.text)).toEqual(['HBase: replication/dr is stuck']);
 });
 
-it('reports an HBase queue whose peer does not exist', async () => {
-  const [problem] = await problems(
-    withPeer().add(`/hbase/replication/rs/${SERVER}/old/${logOf(SERVER, NOW_MS)}`),
-  );
-  expect(problem?.words.en.evidence).toContain('peer old does not exist');
+it('asks HBase about an unlisted peer, and only if no running server has a queue for it', async () => {
+  const queueOf = (server: string) =>
+    problems(withPeer().add(`/hbase/replication/rs/${server}/old/${logOf(server, NOW_MS)}`));
+  expect(await queueOf(SERVER)).toEqual([]);
+  const [problem] = await queueOf('rs-9,16020,1');
+  expect(problem?.words.en.evidence).toContain('peer old is not listed');
+  expect(problem?.words.en.fix).toMatch(/^Ask HBase/);
 });
 
 it('reports a region that HBase 1 keeps in transition for long', async () => {

@@ -28,9 +28,34 @@ it('does not take any znode with members and config for Patroni', async () => {
 
 it('names the member to start if synchronous mode lets no replica lead, also after its session ended', async () => {
   const tree = RecordedTree.exported('patroni-no-leader');
-  const expected = [expect.stringMatching(/^now .*no leader.*Start Patroni and PostgreSQL on pg1\./)];
-  expect(await findings(tree)).toEqual(expected);
-  expect(await findings(tree.delete(`${ROOT}/members/pg1`))).toEqual(expected);
+  expect(await findings(tree)).toEqual([
+    expect.stringMatching(/^now .*no leader.*Patroni runs on pg1, the last leader/),
+  ]);
+  expect(await findings(tree.delete(`${ROOT}/members/pg1`))).toEqual([
+    expect.stringMatching(/^now .*no leader.*Start Patroni on pg1,/),
+  ]);
+});
+
+it.each([
+  ['history and slots agree', ['pg-1', 'pg-2'], 20, /Start Patroni on pg-2, .*patronictl list pg$/],
+  ['another slot is ahead', ['pg-2'], 5, /Start none yet.*pg_controldata/],
+  ['nobody was ever promoted', [], 20, /Start none yet.*pg_controldata/],
+  ['the last promotion has no name', ['pg-2', undefined], 20, /Start none yet.*pg_controldata/],
+])('names the last asynchronous leader only with proof: %s', async (_, promoted, position, fix) => {
+  const history = promoted.map((name, at) => [
+    at + 1,
+    1,
+    'no recovery target specified',
+    '2026',
+    ...(name ? [name] : []),
+  ]);
+  const tree = new RecordedTree({
+    [`${ROOT}/members`]: {},
+    [`${ROOT}/initialize`]: { text: '7' },
+    [`${ROOT}/history`]: json(history),
+    [`${ROOT}/status`]: json({ slots: { pg_1: 10, pg_2: position }, retain_slots: ['pg_1', 'pg_2'] }),
+  });
+  expect(await findings(tree)).toEqual([expect.stringMatching(fix)]);
 });
 
 it('does not call a member the leader while it holds the lock with PostgreSQL stopped', async () => {

@@ -118,6 +118,6 @@ export const en = {
     consequence: isRecovered
       ? 'The cluster has one bookie less for new ledgers and for recovery.'
       : 'Its ledgers may lack a copy, and automatic recovery is not known to replace it.',
-    fix: `Start ${name}. If it is gone for good, decommission it, which needs automatic recovery:`,
+    fix: `Start ${name}. If it is gone for good, keep its disks while any ledger lacks a copy. List those ledgers:`,
   }),
 };

@@ -13,7 +13,7 @@ import {
   processAt,
   textIn,
 } from '../../model/reading.ts';
-import { decommission } from './commands.ts';
+import { LIST_UNDER_REPLICATED } from './commands.ts';
 import { en } from './en.ts';
 import { zh } from './zh.ts';
 
@@ -93,7 +93,7 @@ function bookieDown({ name, path }: Process, isRecovered: boolean): OwnProblem {
     level: isRecovered ? 'advice' : 'soon',
     path,
     words: say((t) => t.bookieDown(name, isRecovered)),
-    copy: decommission(name),
+    copy: LIST_UNDER_REPLICATED,
     holdMs: RESTART_MS,
   };
 }

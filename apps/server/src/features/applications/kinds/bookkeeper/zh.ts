@@ -114,6 +114,6 @@ export const zh: typeof en = {
     consequence: isRecovered
       ? '可用于新 ledger 和自动恢复的 bookie 少了一个。'
       : '它的 ledger 可能缺少副本，且无法确认自动恢复会补上。',
-    fix: `请启动 ${name}。如果它已永久下线，请将其退役（需要自动恢复在运行）：`,
+    fix: `请启动 ${name}。如果它已永久下线，只要还有 ledger 缺少副本，就请保留它的磁盘。列出这些 ledger：`,
   }),
 };

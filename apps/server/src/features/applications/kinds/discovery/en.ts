@@ -25,7 +25,7 @@ export const en: Words<Znode> = {
         consequence: `Clients find no instance to call, so requests to ${units.length > 1 ? 'these services' : name} fail.`,
         fix:
           disabled === undefined
-            ? `Start an instance of ${name}. If the service was retired, delete its empty znode, or forget its instances on the page Applications.`
+            ? `Start an instance of ${name}. If the service was retired, forget its instances on the page Applications.`
             : `The instance ${disabled.process} of ${name} is out of service. Start another one, or ${ENABLE}.`,
       };
     },

@@ -23,7 +23,7 @@ export const zh: Words<Znode> = {
         consequence: `客户端找不到可调用的实例，发往${units.length > 1 ? '这些服务' : ` ${name} `}的请求会失败。`,
         fix:
           disabled === undefined
-            ? `请启动 ${name} 的实例。如果该服务已停用，请删除它留下的空 znode，或在“应用”页面忘记它的实例。`
+            ? `请启动 ${name} 的实例。如果该服务已停用，请在“应用”页面忘记它的实例。`
             : `${name} 的实例 ${disabled.process} 已下线。请另启一个实例，或${ENABLE}。`,
       };
     },

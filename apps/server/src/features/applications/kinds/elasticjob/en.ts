@@ -30,7 +30,7 @@ export const en: Words<Znode> = {
         consequence: `${units.length > 1 ? 'These jobs do' : `${name} does`} not run.`,
         fix:
           disabled === undefined
-            ? `Start the application that contains ${name}. If the job was retired, remove it in the ElasticJob console.`
+            ? `Start the application that contains ${name}. The ElasticJob console shows the state of the job.`
             : `The server ${disabled} is disabled for ${name}. Unless that is intended, enable it in the ElasticJob console, or set ${path}/servers/${disabled} to ENABLED.`,
       };
     },

@@ -28,7 +28,7 @@ export const zh: Words<Znode> = {
         consequence: `${units.length > 1 ? '这些作业' : `${name} `}不会运行。`,
         fix:
           disabled === undefined
-            ? `请启动包含 ${name} 的应用。如果该作业已停用，请在 ElasticJob 控制台中删除它。`
+            ? `请启动包含 ${name} 的应用。作业的状态可在 ElasticJob 控制台中查看。`
             : `服务器 ${disabled} 已对 ${name} 禁用。如非有意，请在 ElasticJob 控制台中启用它，或把 ${path}/servers/${disabled} 的值改为 ENABLED。`,
       };
     },

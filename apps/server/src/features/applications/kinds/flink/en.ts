@@ -21,7 +21,7 @@ function ifUnrecoverable(units: readonly Unit[] = []): string {
   const [job] = units;
   if (job === undefined) return '';
   const file = typeof job.cells?.file === 'string' ? `: for ${job.name} it is ${job.cells.file}` : '';
-  return ` If it exits with "Could not recover job", the stored file of that job is missing${file}. Restore the file. If it is lost, stop all JobManagers, delete the job's znode, such as ${job.path}, and submit the job again from its last checkpoint or savepoint; without one, its state is lost.`;
+  return ` If it exits with "Could not recover job", the stored file of that job is missing${file}. Restore the file. Keep the job's znodes: they name its last checkpoint.`;
 }
 
 const plan = ({ job }: Names) => ({

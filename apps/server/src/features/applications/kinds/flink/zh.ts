@@ -20,7 +20,7 @@ function ifUnrecoverable(units: readonly Unit[] = []): string {
   const [job] = units;
   if (job === undefined) return '';
   const file = typeof job.cells?.file === 'string' ? `（${job.name} 的文件是 ${job.cells.file}）` : '';
-  return `如果它报“Could not recover job”后退出，说明该作业保存的文件不见了${file}，请恢复这个文件。如果文件已丢失，请停止所有 JobManager，删除该作业的 znode（例如 ${job.path}），再从最近的 checkpoint 或 savepoint 重新提交；两者都没有时，作业状态会丢失。`;
+  return `如果它报“Could not recover job”后退出，说明该作业保存的文件不见了${file}，请恢复这个文件。请保留该作业的 znode，其中记录着最近的 checkpoint。`;
 }
 
 const plan = ({ job }: Names) => ({

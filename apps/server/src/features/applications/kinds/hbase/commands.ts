@@ -1,6 +1,7 @@
 import { shellWord } from '../../../../base/shell-word.ts';
 import type { Model } from '../../model/model.ts';
 
+export const LIST_PEERS = 'echo list_peers | hbase shell -n';
 export const START_MASTER = 'hbase-daemon.sh start master';
 export const START_REGION_SERVER = 'hbase-daemon.sh start regionserver';
 

@@ -1,10 +1,10 @@
 import type { Words } from '../../application.ts';
-import { hasLive, inShell, START_MASTER, START_REGION_SERVER } from './commands.ts';
+import { hasLive, inShell, LIST_PEERS, START_MASTER, START_REGION_SERVER } from './commands.ts';
 import type { Znode } from './znodes.ts';
 
 export const enTexts = {
   disabled: (peer: string) => `peer ${peer} is disabled`,
-  removed: (peer: string) => `peer ${peer} does not exist`,
+  removed: (peer: string) => `peer ${peer} is not listed in ZooKeeper`,
   shutDown: 'The znode running is missing, which means that the cluster was told to shut down.',
 };
 
@@ -40,7 +40,7 @@ export const en: Words<Znode> = {
   advice: {
     gone: () => ({
       consequence: 'No table can be read or written.',
-      fix: 'Start the master, then the region servers.',
+      fix: 'Start the master and the region servers.',
       copy: 'start-hbase.sh',
     }),
     noLeader: ({ model }) => ({
@@ -90,13 +90,14 @@ export const en: Words<Znode> = {
       if (cells.state === 'disabled')
         return {
           consequence: LOGS_KEPT,
-          fix: `Enable the peer ${cells.peer}. If it is retired, remove_peer discards the edits that wait for it.`,
+          fix: `Enable the peer ${cells.peer}, unless it is disabled on purpose.`,
           copy: inShell('enable_peer', String(cells.peer)),
         };
       if (cells.state === 'removed')
         return {
           consequence: 'HBase keeps the logs of these queues in oldWALs, where they fill the disks.',
-          fix: 'Remove the leftover queues: with hbck -fixReplication in HBase 1, or with the command replication --fix of HBCK2.',
+          fix: 'Ask HBase whether the peer exists, because it can keep its peers in files. If it does, these queues hold edits that the peer still needs.',
+          copy: LIST_PEERS,
         };
       return {
         consequence: LOGS_KEPT,

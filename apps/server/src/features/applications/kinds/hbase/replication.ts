@@ -72,7 +72,8 @@ export async function readReplication(root: string, tree: ModelTree, live: Reado
     const own = queues.filter((queue) => queue.peer === peer);
     const sum = (of: (queue: (typeof own)[number]) => number) => own.reduce((all, each) => all + of(each), 0);
     const oldestMs = Math.min(...own.map((each) => (each.isDead ? each.oldestMs : each.oldestClosedMs)));
-    const isRemoved = peers?.includes(peer) === false;
+    // HBase can keep its peers in files. A running server drops its queue when a peer is removed.
+    const isRemoved = peers?.includes(peer) === false && own.every(({ isDead }) => isDead);
     const stored = isRemoved ? 'absent' : await tree.node(joinPath(peersPath, `${peer}/peer-state`));
     const state = isRemoved ? 'removed' : numberIn(messageIn(stored), 1) === DISABLED ? 'disabled' : null;
     return {

@@ -1,11 +1,11 @@
 import type { Words } from '../../application.ts';
-import { hasLive, inShell, START_MASTER, START_REGION_SERVER } from './commands.ts';
+import { hasLive, inShell, LIST_PEERS, START_MASTER, START_REGION_SERVER } from './commands.ts';
 import type { enTexts } from './en.ts';
 import type { Znode } from './znodes.ts';
 
 export const zhTexts: typeof enTexts = {
   disabled: (peer) => `peer ${peer} 已禁用`,
-  removed: (peer) => `peer ${peer} 不存在`,
+  removed: (peer) => `peer ${peer} 未登记在 ZooKeeper 中`,
   shutDown: 'znode running 不存在，表示集群已收到关闭指令。',
 };
 
@@ -35,7 +35,7 @@ export const zh: Words<Znode> = {
   advice: {
     gone: () => ({
       consequence: '所有表都无法读写。',
-      fix: '请先启动 master，再启动 region server。',
+      fix: '请启动 master 和 region server。',
       copy: 'start-hbase.sh',
     }),
     noLeader: ({ model }) => ({
@@ -84,13 +84,14 @@ export const zh: Words<Znode> = {
       if (cells.state === 'disabled')
         return {
           consequence: LOGS_KEPT,
-          fix: `请启用 peer ${cells.peer}。如果它已不再使用，可用 remove_peer 删除，等待复制的修改会被丢弃。`,
+          fix: `如果不是有意禁用，请启用 peer ${cells.peer}。`,
           copy: inShell('enable_peer', String(cells.peer)),
         };
       if (cells.state === 'removed')
         return {
           consequence: '这些队列中的日志会留在 oldWALs 中，逐渐占满磁盘。',
-          fix: '请清除残留的队列：HBase 1 用 hbck -fixReplication，HBase 2 用 HBCK2 的 replication --fix。',
+          fix: 'HBase 也可能把 peer 保存在文件中，请向 HBase 查询该 peer 是否存在。如果存在，这些队列中还有它需要的修改。',
+          copy: LIST_PEERS,
         };
       return {
         consequence: LOGS_KEPT,

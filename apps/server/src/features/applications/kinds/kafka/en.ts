@@ -216,6 +216,6 @@ export const en = {
     evidence: `${path} says that the metadata was copied, but no KRaft controller leads.`,
     source: 'the znodes controller and migration',
     consequence: 'Another migration would skip copying the metadata.',
-    fix: `If the KRaft controllers are stopped for good, delete ${path} before you migrate again.`,
+    fix: `Check with kafka-metadata-quorum.sh whether the KRaft controllers still run. They need ${path} until the migration is finished or rolled back as Kafka’s guide describes.`,
   }),
 };

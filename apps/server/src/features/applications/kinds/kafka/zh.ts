@@ -203,6 +203,6 @@ export const zh: typeof en = {
     evidence: `${path} 表明元数据已经复制，但当前没有 KRaft controller。`,
     source: 'controller 和 migration 节点',
     consequence: '再次迁移时，Kafka 会跳过元数据的复制。',
-    fix: `如果 KRaft controller 已彻底停用，请在再次迁移前删除 ${path}。`,
+    fix: `请用 kafka-metadata-quorum.sh 确认 KRaft controller 是否仍在运行。在按 Kafka 的指南完成或回滚迁移之前，它们需要 ${path}。`,
   }),
 };

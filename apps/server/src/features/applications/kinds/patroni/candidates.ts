@@ -1,20 +1,17 @@
 import type { Model } from '../../model/model.ts';
+import { patronictl, SHOW_CONTROL_DATA } from './commands.ts';
 
-/** Returns the members that decide how a cluster without a leader recovers. */
-export function candidatesOf({ processes, failoverOff }: Model) {
+/** Returns what decides how a cluster without a leader recovers. */
+export function candidatesOf({ processes, failoverOff }: Model, root: string) {
   const all = processes ?? [];
   const inSync = all.filter(({ cells }) => cells?.sync != null);
-  const last = inSync.find(({ cells }) => cells?.sync === 'leader');
+  const last = all.find(({ cells }) => cells?.last === 'leader');
   return {
     isPaused: failoverOff !== undefined,
     /** Set if synchronous mode lets none of the running members lead. */
-    isBlocked: last !== undefined && inSync.every(({ state }) => state !== 'live'),
-    /** The last leader if it is known, otherwise the members that do not run. */
-    toStart: (last !== undefined && last.state !== 'live'
-      ? [last]
-      : all.filter(({ state }) => state !== 'live')
-    )
-      .map(({ name }) => name)
-      .join(', '),
+    isBlocked: inSync.length > 0 && inSync.every(({ state }) => state !== 'live'),
+    /** The last leader, if the znodes prove it. Only it is sure to have every committed transaction. */
+    last,
+    copy: last === undefined ? SHOW_CONTROL_DATA : patronictl('list', root),
   };
 }

@@ -1,5 +1,7 @@
 import { shellWord } from '../../../../base/shell-word.ts';
 
+export const SHOW_CONTROL_DATA = "pg_controldata DATA_DIR | grep -E 'cluster state|TimeLineID'";
+
 /** Returns a command for the cluster at `NAMESPACE/SCOPE`, or at `NAMESPACE/SCOPE/GROUP` with Citus (ctl.py). */
 export function patronictl(verb: 'list' | 'resume' | 'remove', root: string): string {
   const names = root.split('/').slice(1);

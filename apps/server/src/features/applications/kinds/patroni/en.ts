@@ -1,5 +1,6 @@
 import type { Wording } from '../../../../base/texts.ts';
 import type { Words } from '../../application.ts';
+import type { Process } from '../../model/model.ts';
 import { candidatesOf } from './candidates.ts';
 import { patronictl } from './commands.ts';
 import type { Znode } from './znodes.ts';
@@ -7,6 +8,17 @@ import type { Znode } from './znodes.ts';
 const source = 'Patroni’s znodes';
 const NO_WRITES = 'PostgreSQL accepts no writes.';
 const FORCED = 'Forcing a replica to lead with patronictl failover can lose committed transactions.';
+
+function recovery(last: Process | undefined, isPaused: boolean): string {
+  if (last === undefined)
+    return 'The znodes do not show which member led last, and one with older data can promote itself. Start none yet. Run this on each: the last leader has the highest timeline among those whose state is not "in recovery" or "in archive recovery". Start the others only when it leads.';
+  const { name, state } = last;
+  if (isPaused && state !== 'live')
+    return `Start PostgreSQL on ${name}, the last leader, and its Patroni if that is stopped. Resume the cluster only when ${name} leads.`;
+  return state === 'gone'
+    ? `Start Patroni on ${name}, the last leader. Start other members only when ${name} leads.`
+    : `Patroni runs on ${name}, the last leader. Read its log to see why it does not lead, and start no other member yet.`;
+}
 
 export const enTexts = {
   bootstrapping: 'A member is creating the database.',
@@ -51,30 +63,28 @@ export const en: Words<Znode> = {
   leaders: { leader: 'leader' },
   columns: { postgres: 'PostgreSQL', timeline: 'Timeline' },
   advice: {
-    gone: ({ model }) => ({
-      consequence: 'No member reports a running PostgreSQL, and nothing fails over.',
-      fix: `Start Patroni and PostgreSQL on ${candidatesOf(model).toStart || 'the last leader'} first, then on the other members.`,
-    }),
+    gone: ({ model, root }) => {
+      const { isPaused, last, copy } = candidatesOf(model, root);
+      return {
+        consequence: 'No member reports a running PostgreSQL, and nothing fails over.',
+        fix: recovery(last, isPaused),
+        copy,
+      };
+    },
     noLeader: ({ model, root }) => {
-      const { isPaused, isBlocked, toStart } = candidatesOf(model);
-      const copy = patronictl(isPaused ? 'resume' : 'list', root);
+      const { isPaused, isBlocked, last, copy } = candidatesOf(model, root);
+      const advice = { fix: `${recovery(last, isPaused)} ${FORCED}`, copy };
       if (isPaused)
         return {
+          ...advice,
           consequence: `${NO_WRITES} The cluster is paused, so Patroni neither starts PostgreSQL nor promotes a replica.`,
-          fix: `Start PostgreSQL on ${toStart || 'the last leader'}, or resume the cluster when the maintenance is over.`,
-          copy,
         };
       if (isBlocked)
         return {
+          ...advice,
           consequence: `${NO_WRITES} In synchronous mode only the last leader or a synchronous standby may lead, and none of them runs.`,
-          fix: `Start Patroni and PostgreSQL on ${toStart}. ${FORCED}`,
-          copy,
         };
-      return {
-        consequence: NO_WRITES,
-        fix: `Start ${toStart || 'the last leader'}. The log of each replica says why it is not promoted, such as its lag or the tag nofailover. ${FORCED}`,
-        copy,
-      };
+      return { ...advice, consequence: NO_WRITES };
     },
     leaderChanges: () => ({
       consequence:

@@ -16,6 +16,7 @@ import {
 } from '../../model/reading.ts';
 import { patronictl } from './commands.ts';
 import { enTexts } from './en.ts';
+import { lastLeaderOf, slotOf } from './last-leader.ts';
 import { zhTexts } from './zh.ts';
 
 const say = sayIn({ en: enTexts, zh: zhTexts });
@@ -50,6 +51,7 @@ function processesOf(
   members: readonly Member[],
   sync: JsonObject,
   status: JsonObject,
+  lastLeader: string | null,
 ): Process[] {
   // In synchronous mode only these members may be promoted (is_healthiest_node in ha.py).
   const inSync = [sync.leader, ...(textOf(sync.sync_standby) ?? '').split(',')].map((name) =>
@@ -57,6 +59,7 @@ function processesOf(
   );
   const cellsOf = (name: string) => ({
     sync: name === inSync[0] ? 'leader' : inSync.includes(name) ? 'standby' : null,
+    ...(name === lastLeader && { last: 'leader' }),
   });
   const present = members.map((member) => ({
     ...processAt(member, ROLE, member.name),
@@ -67,8 +70,7 @@ function processesOf(
       timeline: numberOf(member.json.timeline),
     },
   }));
-  // `retain_slots` holds the names of slots, not of members (slot_name_from_member_name in dcs/__init__.py).
-  const slotOf = (name: string) => name.toLowerCase().replace(/[-.]/g, '_');
+  // `retain_slots` holds the names of slots, not of members.
   const known = new Set(members.map(({ name }) => slotOf(name)));
   const absent = (key: string, names: readonly unknown[]) =>
     names.flatMap((name) => {
@@ -77,7 +79,12 @@ function processesOf(
       return [{ ...goneProcess(joinPath(root, key), ROLE, name), cells: cellsOf(name) }];
     });
   const retained = Array.isArray(status.retain_slots) ? status.retain_slots : [];
-  return [...present, ...absent('sync', inSync), ...absent('status', retained)];
+  return [
+    ...present,
+    ...absent('sync', inSync),
+    ...absent('history', [lastLeader]),
+    ...absent('status', retained),
+  ];
 }
 
 function lagOf(replica: Member, leader: Member, position: number | null): Backlog {
@@ -118,17 +125,19 @@ function problemsOf(
 export async function readPatroni(root: string, tree: ModelTree): Promise<Model> {
   const read = (name: string) => tree.node(joinPath(root, name));
   const objectAt = async (name: string) => jsonIn(await read(name)) ?? {};
-  const [lock, children, config, sync, status, initialize] = await Promise.all([
+  const [lock, children, config, sync, status, initialize, history] = await Promise.all([
     leadershipAt(tree, joinPath(root, 'leader'), 'leader', (node) => textIn(node) || null),
     childrenOf(tree, joinPath(root, 'members')),
     objectAt('config'),
     objectAt('sync'),
     objectAt('status'),
     read('initialize'),
+    read('history'),
   ]);
   const members = children?.map((child) => ({ ...child, json: jsonIn(child.node) ?? {} }));
-  const processes = members === undefined ? null : processesOf(root, members, sync, status);
   const holder = members?.find(({ name }) => lock.holder.is === 'held' && lock.holder.by === name);
+  const lastLeader = holder?.name ?? lastLeaderOf(textIn(history) ?? '', sync, status);
+  const processes = members === undefined ? null : processesOf(root, members, sync, status, lastLeader);
   const isIdle = holder !== undefined && !['live', 'unknown'].includes(stateOf(holder));
   const isBootstrapping = textIn(initialize) === '';
   const leader: Leadership = {

@@ -1,4 +1,5 @@
 import type { Words } from '../../application.ts';
+import type { Process } from '../../model/model.ts';
 import { candidatesOf } from './candidates.ts';
 import { patronictl } from './commands.ts';
 import type { enTexts } from './en.ts';
@@ -7,6 +8,17 @@ import type { Znode } from './znodes.ts';
 const source = 'Patroni 的 znode';
 const NO_WRITES = 'PostgreSQL 无法写入。';
 const FORCED = '用 patronictl failover 强制提升备库，可能丢失已提交的事务。';
+
+function recovery(last: Process | undefined, isPaused: boolean): string {
+  if (last === undefined)
+    return '从 znode 无法确定上一任 leader，而数据较旧的成员可能自行提升为主库，因此先不要启动任何成员。请在每个成员上运行此命令：状态不含“recovery”的成员中，时间线最高的就是上一任 leader。等它成为 leader 后，再启动其他成员。';
+  const { name, state } = last;
+  if (isPaused && state !== 'live')
+    return `请在上一任 leader ${name} 上启动 PostgreSQL；如果 Patroni 已停止，也一并启动。等 ${name} 成为 leader 后再恢复集群。`;
+  return state === 'gone'
+    ? `请在上一任 leader ${name} 上启动 Patroni。等 ${name} 成为 leader 后，再启动其他成员。`
+    : `上一任 leader ${name} 上的 Patroni 仍在运行。请在它的日志中查看未能成为 leader 的原因，先不要启动其他成员。`;
+}
 
 export const zhTexts: typeof enTexts = {
   bootstrapping: '有成员正在初始化数据库。',
@@ -50,30 +62,28 @@ export const zh: Words<Znode> = {
   leaders: { leader: 'leader' },
   columns: { postgres: 'PostgreSQL', timeline: '时间线' },
   advice: {
-    gone: ({ model }) => ({
-      consequence: '没有成员报告 PostgreSQL 在运行，也不会发生故障转移。',
-      fix: `请先在 ${candidatesOf(model).toStart || '上一任 leader'} 上启动 Patroni 和 PostgreSQL，再启动其他成员。`,
-    }),
+    gone: ({ model, root }) => {
+      const { isPaused, last, copy } = candidatesOf(model, root);
+      return {
+        consequence: '没有成员报告 PostgreSQL 在运行，也不会发生故障转移。',
+        fix: recovery(last, isPaused),
+        copy,
+      };
+    },
     noLeader: ({ model, root }) => {
-      const { isPaused, isBlocked, toStart } = candidatesOf(model);
-      const copy = patronictl(isPaused ? 'resume' : 'list', root);
+      const { isPaused, isBlocked, last, copy } = candidatesOf(model, root);
+      const advice = { fix: recovery(last, isPaused) + FORCED, copy };
       if (isPaused)
         return {
+          ...advice,
           consequence: `${NO_WRITES}集群已暂停，Patroni 既不会启动 PostgreSQL，也不会提升备库。`,
-          fix: `请在 ${toStart || '上一任 leader'} 上启动 PostgreSQL，或在维护结束后恢复集群。`,
-          copy,
         };
       if (isBlocked)
         return {
+          ...advice,
           consequence: `${NO_WRITES}同步模式下只有上一任 leader 或同步备库可以成为 leader，而它们都没有运行。`,
-          fix: `请在 ${toStart} 上启动 Patroni 和 PostgreSQL。${FORCED}`,
-          copy,
         };
-      return {
-        consequence: NO_WRITES,
-        fix: `请启动 ${toStart || '上一任 leader'}。各备库的日志会说明它未被提升的原因，例如延迟过大或带有 nofailover 标签。${FORCED}`,
-        copy,
-      };
+      return { ...advice, consequence: NO_WRITES };
     },
     leaderChanges: () => ({
       consequence: '每次切换都会断开主库的连接，还可能丢失尚未复制的事务。',

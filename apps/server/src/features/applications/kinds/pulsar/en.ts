@@ -20,7 +20,7 @@ export const en: Words<Znode> = {
     ...storage.advice,
     gone: () => ({
       consequence: 'Producers and consumers fail.',
-      fix: 'Start the bookies, then the brokers.',
+      fix: 'Start the bookies and the brokers.',
     }),
     noLeader: (problem) => {
       const own = problem.leader.role === 'auditor' ? storage.advice.noLeader?.(problem) : undefined;

@@ -14,7 +14,7 @@ export const zh: Words<Znode> = {
   columns: { url: '服务地址', version: '版本', ...storage.columns },
   advice: {
     ...storage.advice,
-    gone: () => ({ consequence: '生产和消费都会失败。', fix: '请先启动 bookie，再启动 broker。' }),
+    gone: () => ({ consequence: '生产和消费都会失败。', fix: '请启动 bookie 和 broker。' }),
     noLeader: (problem) => {
       const own = problem.leader.role === 'auditor' ? storage.advice.noLeader?.(problem) : undefined;
       if (own !== undefined) return own;

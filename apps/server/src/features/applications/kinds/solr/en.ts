@@ -74,7 +74,7 @@ export const en: Words<Znode> = {
       consequence: 'These shards still work, but have fewer replicas to take over and to answer queries.',
       fix:
         gone.length > 0
-          ? `Start ${listed(gone)}. If a node is retired, add replicas on other nodes with ADDREPLICA, then remove its own with DELETEREPLICA.`
+          ? `Start ${listed(gone)}. If a node is retired, add replicas on other nodes with ADDREPLICA.`
           : 'Wait for replicas that are recovering. For replicas that stay down, look in the log of their node for the reason.',
       copy: statusOf(model, units[0]),
     }),

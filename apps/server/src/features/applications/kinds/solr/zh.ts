@@ -70,7 +70,7 @@ export const zh: Words<Znode> = {
       consequence: '这些分片仍可工作，但能接管和分担查询的副本变少了。',
       fix:
         gone.length > 0
-          ? `请启动 ${listed(gone)}。如果节点已下线不用，先用 ADDREPLICA 在其他节点添加副本，再用 DELETEREPLICA 删除它的副本。`
+          ? `请启动 ${listed(gone)}。如果节点已下线不用，请用 ADDREPLICA 在其他节点添加副本。`
           : '正在恢复的副本只需等待。副本一直不可用时，请在所在节点的日志中查找原因。',
       copy: statusOf(model, units[0]),
     }),
