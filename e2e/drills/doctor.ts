@@ -6,6 +6,7 @@ export interface DoctorStep {
   readonly action: FixAction;
   readonly text: string;
   readonly command?: string;
+  readonly check?: string;
   readonly isLossy: boolean;
 }
 

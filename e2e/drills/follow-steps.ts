@@ -19,6 +19,8 @@ export interface Following {
   readonly tasks?: Tasks;
   /** Maps the paths in a step to the member's own, because all members share this machine. */
   readonly localise?: (text: string, member: DrillMember) => string;
+  /** What the operator does with the znodes that a comparison lists. Without it, the fix fails there. */
+  readonly ifMissing?: 'restore' | 'giveUp';
 }
 
 const PATIENCE_MS = 180_000;
@@ -89,22 +91,21 @@ async function follow(scene: Scene, step: DoctorStep, members: Members, how: Fol
       for (const member of members) member.kind = `apache-${action.release}`;
       return;
     case 'run':
-      if (members.length === 0) return shell(command, scene.dir);
+      if (command.startsWith('vivarium compare ')) return compare(scene, command, members, how);
+      // Asked to choose, this operator keeps the tree of the last member.
+      if (members.length === 0)
+        return shell(command.replace('CHOSEN', `saved/*-${scene.members.at(-1)?.ports.client}`), scene.dir);
       for (const member of members) {
-        const { dataDir = join(member.dir, 'data'), dataLogDir = dataDir } = member.config;
+        const [dataDir, dataLogDir] = foldersOf(member);
         if (action.isIfSeparate && dataLogDir === dataDir) continue;
         await shell(
-          local(member),
+          withFolders(local(member), scene, member),
           action.folder === null ? member.dir : { dataDir, dataLogDir }[action.folder],
         );
       }
       return;
-    case 'export': {
-      // The step asks for the login, which only a file can give. An unrelated server may listen on the admin port.
-      const logIn = (_: string, address: string) =>
-        `--connect-config ${loginFile(scene, address)} --admin-port 0`;
-      return shell(command.replace(/--connect (\S+)/, logIn), scene.dir);
-    }
+    case 'export':
+      return shell(withLogin(scene, command), scene.dir);
     case 'byHand':
       return (how.tasks?.[action.task] ?? assert.fail(`the drill has no task ${action.task}`))(
         scene,
@@ -112,6 +113,49 @@ async function follow(scene: Scene, step: DoctorStep, members: Members, how: Fol
       );
     case 'control':
       return assert.fail('Vivarium has not started the members of a drill');
+  }
+}
+
+function foldersOf({ dir, config }: DrillMember): [string, string] {
+  const { dataDir = join(dir, 'data'), dataLogDir = dataDir } = config;
+  return [dataDir, dataLogDir];
+}
+
+/** Fills in the placeholders for folders. Backups and restored folders are in the folder of the scene. */
+function withFolders(command: string, scene: Scene, member: DrillMember): string {
+  const [DATA_DIR, DATA_LOG_DIR] = foldersOf(member);
+  const folders = {
+    DATA_DIR,
+    DATA_LOG_DIR,
+    RESTORED: join(scene.dir, 'restored'),
+    COPY: join(scene.dir, `copy-${member.id}`),
+  };
+  return Object.entries(folders).reduce(
+    (line, [name, folder]) => line.replaceAll(name, `'${folder}'`),
+    command,
+  );
+}
+
+async function compare(
+  scene: Scene,
+  command: string,
+  members: Members,
+  { ifMissing }: Following,
+): Promise<void> {
+  const ofAll = (source: string): string =>
+    members.map((member) => withFolders(source, scene, member)).join(' ');
+  const run = (line: string) => shell(withLogin(scene, line), scene.dir);
+  try {
+    await run(command.replace(/DATA_DIR,DATA_LOG_DIR|COPY/, ofAll));
+  } catch (error) {
+    const restores = (error as Error).message.match(/vivarium restore .* --subtree(?= PATH)/g);
+    if (restores === null || ifMissing === undefined) throw error;
+    if (ifMissing === 'giveUp') return;
+    for (const restore of restores)
+      await run(`${restore} / --write ${/--connect \S+/.exec(command)}`).catch((failure: Error) => {
+        // It rightly refuses znodes that clients have changed since its preview.
+        if (!/Not restored: \d+ znodes?, refused\./.test(failure.message)) throw failure;
+      });
   }
 }
 
@@ -151,17 +195,19 @@ async function raise(
     return;
   }
   if (limit === 'heap' && flagOf(member, /^-Xmx(\d+)m$/) > (to ?? 0)) return;
-  const highest = Math.max(to ?? 0, ...scene.members.map(maxBufferOf));
-  const edited = line.replace(/(?<=jute\.maxbuffer=)\w+/, `${highest}`);
+  const edited = line.replace('VALUE', `${Math.max(...scene.members.map(maxBufferOf))}`);
   const flags = await shell(`SERVER_JVMFLAGS=; ${edited}; echo "$SERVER_JVMFLAGS"`, member.dir);
   member.jvmFlags.push(...flags.trim().split(' '));
 }
 
-function loginFile(scene: Scene, connect: string): string {
+/** Adds the login, which only a file can give. An unrelated server may listen on the admin port. */
+function withLogin(scene: Scene, command: string): string {
   writeFileSync(join(scene.dir, 'secret'), LOGIN, { mode: 0o600 });
   const auth = 'auth: [{ scheme: digest, secret: { file: secret } }]';
-  writeFileSync(join(scene.dir, 'login.yaml'), `name: drill\nconnect: ${connect}\n${auth}\n`);
-  return 'login.yaml';
+  return command.replace(/--connect (\S+:(\d+))/g, (_, address: string, port: string) => {
+    writeFileSync(join(scene.dir, `login-${port}.yaml`), `name: drill\nconnect: ${address}\n${auth}\n`);
+    return `--connect-config login-${port}.yaml --admin-port 0`;
+  });
 }
 
 /** Runs a line of `sh`, in which `vivarium` is this checkout's, and returns its output. Rejects if it fails. */

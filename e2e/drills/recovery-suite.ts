@@ -88,11 +88,16 @@ function withActions(scene: Scene, steps: readonly Step[]): DoctorStep[] {
   return steps.flatMap(({ text, command }): DoctorStep[] => {
     if (command === null) return [];
     const step = { text, command, isLossy: false };
-    if (command.startsWith('vivarium ')) return [{ ...step, action: { kind: 'run', command, folder: null } }];
+    if (command.startsWith('vivarium repair'))
+      return [{ ...step, action: { kind: 'run', command, folder: null } }];
     if (/every member/i.test(text)) members = scene.addresses;
     else if (!/the same there/.test(text))
       members = scene.members.flatMap((each) => (text.includes(nameOf(each)) ? each.address : []));
     assert.ok(members.length > 0, `this step names no member: ${text}`);
+    if (command.startsWith('vivarium compare')) {
+      const line = command.replace('HOST:PORT', `${scene.addresses.find((each) => !members.includes(each))}`);
+      return [{ ...step, members, command: line, action: { kind: 'run', command: line, folder: null } }];
+    }
     const kind = VERBS[command];
     if (kind !== undefined) return [{ ...step, members, action: { kind } }];
     const folder = (['dataLogDir', 'dataDir'] as const).find((name) => text.includes(name));

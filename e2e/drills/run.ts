@@ -6,6 +6,7 @@ import type { Drill } from './drill.ts';
 import { fixDrillNamed, fixDrillsOn } from './fixes/catalog.ts';
 import type { FixDrill } from './fixes/fix-drill.ts';
 import { followFix } from './fixes/follow-fix.ts';
+import { drawPairs } from './fixes/pairs.ts';
 import { ruleTable } from './fixes/rule-table.ts';
 import type { Setup } from './scene.ts';
 import { withDrill } from './with-drill.ts';
@@ -16,6 +17,7 @@ const HELP = `Stages ZooKeeper incidents on loopback addresses (Linux).
   stage NAME       starts one, and prints its connection flags and logs
   check [NAME…]    runs "vivarium doctor" against each and prints a table; all drills if none is named
   fix [NAME…]      carries out the steps that doctor prints; all fixes for --server if none is named
+  pairs SEED       the same for ten pairs of faults that the seed draws
   fixes            every rule, with the drills that follow its fix
   soak NAME        watches healthy, demo or kafka; fails at any finding of level now or soon
 
@@ -24,7 +26,7 @@ const HELP = `Stages ZooKeeper incidents on loopback addresses (Linux).
   --whitelist LIST     4lw.commands.whitelist; default: *; Apache's default is srvr
   --members N          servers of a drill that needs no certain number; default: 1; the tap needs 3
   --ways LIST          check: some of ${WAYS.join(',')}; default: all
-  --at-once N          check, fix: drills side by side; default: 2
+  --at-once N          check, fix, pairs: drills side by side; default: 2
   --allow-unchecked    check: accept "could not be checked"`;
 /** Time from the end of staging to an incident that strikes later. */
 const STRIKE_MS = 20_000;
@@ -96,7 +98,9 @@ async function fix(drills: readonly FixDrill[], setup: Setup, atOnce: number): P
         failed += 1;
         return `FAILED ${String(error)}`;
       });
-      print([`${drill.name} (${drill.rule}, ${setup.kind}): ${result}`, ...steps].join('\n    '));
+      print(
+        [`${drill.name} (${drill.rule ?? 'all rules'}, ${setup.kind}): ${result}`, ...steps].join('\n    '),
+      );
     }
   };
   await Promise.all(Array.from({ length: atOnce }, work));
@@ -119,7 +123,7 @@ async function main(): Promise<number> {
     },
   });
   const [verb, ...names] = values.help ? [] : positionals;
-  const drills = verb === 'fix' ? [] : names.map(drillNamed);
+  const drills = verb === 'fix' || verb === 'pairs' ? [] : names.map(drillNamed);
   const only = drills.length === 1 ? drills[0] : undefined;
   const seconds = (usual: string): number => positive('for', values.for ?? usual);
   const kind = values.server === 'vivarium' ? 'vivarium' : (`apache-${values.server}` as const);
@@ -137,6 +141,8 @@ async function main(): Promise<number> {
     const chosen = names.length === 0 ? fixDrillsOn(values.server) : names.map(fixDrillNamed);
     return fix(chosen, setup, positive('at-once', values['at-once']));
   }
+  if (verb === 'pairs' && names[0] !== undefined)
+    return fix(drawPairs(names[0]), setup, positive('at-once', values['at-once']));
   if (verb === 'stage' && only !== undefined) return stage(only, setup, seconds('600'));
   if (verb === 'check') {
     const allowsUnchecked = values['allow-unchecked'];

@@ -1,5 +1,6 @@
 import { BACKUP_HELP } from './backup-help.ts';
 import { CLI_USAGE } from './cli/cli-arguments.ts';
+import { COMPARE_HELP } from './compare-help.ts';
 import { DOCTOR_HELP } from './doctor-help.ts';
 import { ACCOUNT_HELP, TOKEN_HELP } from './login/login-help.ts';
 import { OPEN_HELP } from './open-help.ts';
@@ -48,6 +49,11 @@ export const COMMANDS: Readonly<Record<string, Command>> = {
     summary: 'back up a running ensemble into a folder or to S3, or list the backups',
     help: BACKUP_HELP,
     run: async (args) => (await import('./backup.ts')).backupCommand(args),
+  },
+  compare: {
+    summary: 'list the znodes of a backup or a data folder that a running ensemble lacks',
+    help: COMPARE_HELP,
+    run: async (args) => (await import('./compare.ts')).compareCommand(args),
   },
   repair: {
     summary: 'write a data folder that starts from one that does not, and list what is lost',

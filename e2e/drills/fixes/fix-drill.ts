@@ -6,7 +6,9 @@ import type { Scene } from '../scene.ts';
 export interface FixDrill extends Following {
   readonly name: string;
   /** Id of the rule whose steps are followed. */
-  readonly rule: string;
+  readonly rule?: string;
+  /** Set if several things are wrong. The steps of the first finding that has any are followed, until none is left. */
+  readonly isStaged?: boolean;
   /** The name of an incident of the catalogue, or an incident that only this drill needs. */
   readonly drill: string | Pick<Drill, 'members' | 'stage'>;
   /** The key of the finding, as words in its text, if the rule reports several things. */
@@ -15,8 +17,10 @@ export interface FixDrill extends Following {
   readonly alsoOn?: readonly string[];
   /** How long each `doctor` watches, if the rule needs more than a few seconds. */
   readonly seconds?: number;
-  /** Set if a side of a split is given up. Its writes must then be in an export that the steps ordered. */
-  readonly isSplit?: boolean;
+  /** Set if the plan may end at `vivarium open`. Every acknowledged write must then be in a member's files. */
+  readonly mayStop?: boolean;
+  /** Ids of the members that have a writer before the fix. Default: all. */
+  readonly writersAt?: readonly number[];
   /** Rules that may still raise an alarm after the fix, because they remember the incident. */
   readonly lingering?: readonly string[];
   /** Checks more than health and writes after the fix. */

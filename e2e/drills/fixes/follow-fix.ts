@@ -1,4 +1,6 @@
 import assert from 'node:assert/strict';
+import { rmSync } from 'node:fs';
+import { join } from 'node:path';
 import { drillNamed } from '../catalog.ts';
 import {
   askDoctor,
@@ -13,11 +15,12 @@ import { followSteps, maxBufferOf, until, untilServing } from '../follow-steps.t
 import type { Scene, Setup } from '../scene.ts';
 import { withDrill } from '../with-drill.ts';
 import type { FixDrill } from './fix-drill.ts';
-import { expectWrites, exportedPaths, startWriters, stopClients } from './writes.ts';
+import { expectLogged, expectWrites, startWriters, stopClients } from './writes.ts';
 
 const SECONDS = 6;
 /** Runs of `doctor` in which an incident may develop, or its traces may fade. */
 const ROUNDS = 4;
+const STAGES_MAX = 5;
 /** Rules that rightly report a busy machine, the restarts of a fix, or the clients that these have dropped. */
 const TOLERATED = [
   ...['slow-disk', 'slow-requests', 'member-pauses', 'outstanding', 'leader-changes'],
@@ -32,7 +35,10 @@ export function followFix(fix: FixDrill, setup: Setup, note: (line: string) => v
   const { name, rule, drill, about = /./, seconds = SECONDS } = fix;
   const incident = typeof drill === 'string' ? drillNamed(drill) : { ...drill, name };
   return withDrill(incident, setup, async ({ scene, connection, logFlags, strike }) => {
-    startWriters(scene);
+    startWriters(
+      scene,
+      fix.writersAt?.map((id) => scene.member(id)),
+    );
     await strike?.();
     const isOwn = (finding: DoctorFinding): boolean => finding.rule === rule && about.test(finding.text);
     const ask = async (what: string, holds: (report: DoctorReport) => boolean): Promise<DoctorReport> => {
@@ -43,31 +49,60 @@ export function followFix(fix: FixDrill, setup: Setup, note: (line: string) => v
         assert.ok(round < ROUNDS, [`doctor does not report ${what}:`, ...listed].join('\n'));
       }
     };
-    const hasSteps = (finding: DoctorFinding): boolean => isOwn(finding) && finding.steps !== undefined;
-    const before = await ask(`${rule} with steps`, ({ findings }) => findings.some(hasSteps));
-    const steps = before.findings.find(hasSteps)?.steps ?? [];
-    for (const [at, { text, command = '' }] of steps.entries()) note(`${at + 1}. ${text}  ${command}`);
-    expectSavedFirst(steps);
-
-    const limits = scene.members.map(maxBufferOf);
-    const tasks = { stopClients, startClients: startWriters, ...fix.tasks };
-    await followSteps(scene, steps, { ...fix, tasks });
-    assert.ok(
-      scene.members.every((member, at) => maxBufferOf(member) >= (limits[at] ?? 0)),
-      'a limit was lowered',
-    );
-    await expectOneEnsemble(scene);
-    await fix.verify?.(scene);
-
     const tolerated = [...TOLERATED, ...(fix.lingering ?? [])];
     const isLeft = (each: DoctorFinding): boolean =>
       isOwn(each) || (isAlarm(each) && !tolerated.includes(each.rule));
-    await ask('a healthy ensemble', ({ findings }) => !findings.some(isLeft));
-    const saved = fix.isSplit ? await exportedPaths(scene, steps) : new Set<string>();
-    const [kept, onlySaved] = await expectWrites(scene, saved);
-    assert.ok(!fix.isSplit || onlySaved > 0, 'the side that was given up had no writes of its own');
-    return `${steps.length} steps; ${kept} acknowledged writes in the tree${fix.isSplit ? `, ${onlySaved} in the export` : ''}`;
+    // Advice counts only if it is the drill's own: the folders of all drills may lie in /tmp.
+    const isDue = (each: DoctorFinding): boolean => (fix.isStaged ? isLeft(each) : isOwn(each));
+    const stepsIn = ({ findings }: DoctorReport) =>
+      findings.find((each) => isDue(each) && each.steps?.some(isWork))?.steps;
+    const isHealthy = ({ findings }: DoctorReport): boolean => !findings.some(isLeft);
+
+    let steps = stepsIn(
+      await ask(`${rule ?? 'a finding'} with steps`, (report) => stepsIn(report) !== undefined),
+    );
+    const lengths: number[] = [];
+    while (steps !== undefined) {
+      assert.ok(lengths.push(steps.length) <= STAGES_MAX, 'the stages do not end');
+      for (const [at, { text, command = '' }] of steps.entries()) note(`${at + 1}. ${text}  ${command}`);
+      if (!(await followStage(scene, steps, fix)))
+        return `stopped at "vivarium open"; all ${await expectLogged(scene)} acknowledged writes are in the files`;
+      const hasMore = (report: DoctorReport): boolean =>
+        fix.isStaged === true && stepsIn(report) !== undefined;
+      steps = stepsIn(await ask('a healthy ensemble', (report) => isHealthy(report) || hasMore(report)));
+    }
+    await expectOneEnsemble(scene);
+    await fix.verify?.(scene);
+    return `${lengths.join(' + ')} steps; all ${await expectWrites(scene)} acknowledged writes are served`;
   });
+}
+
+const opensFiles = ({ command }: DoctorStep): boolean => command?.startsWith('vivarium open') === true;
+
+/** Whether a step is more than a note that the fix has to wait. */
+const isWork = (step: DoctorStep): boolean => step.action.kind !== 'look' || opensFiles(step);
+
+/** Resolves to false if the stage rightly ends at the members' files. */
+async function followStage(scene: Scene, steps: readonly DoctorStep[], fix: FixDrill): Promise<boolean> {
+  if (fix.mayStop && steps.every(opensFiles)) return false;
+  expectSavedFirst(steps);
+  // Each stage asks for an empty folder to work in.
+  for (const name of ['saved', 'restored', ...scene.members.map(({ id }) => `copy-${id}`)])
+    rmSync(join(scene.dir, name), { recursive: true, force: true });
+  const limits = scene.members.map(maxBufferOf);
+  const tasks = { stopClients, startClients: () => startWriters(scene), ...fix.tasks };
+  for (const step of steps)
+    try {
+      await followSteps(scene, [step], { ...fix, tasks });
+    } catch (error) {
+      if (fix.mayStop && step.check?.includes('vivarium open')) return false;
+      throw error;
+    }
+  assert.ok(
+    scene.members.every((member, at) => maxBufferOf(member) >= (limits[at] ?? 0)),
+    'a limit was lowered',
+  );
+  return true;
 }
 
 function expectSavedFirst(steps: readonly DoctorStep[]): void {

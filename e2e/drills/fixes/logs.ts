@@ -3,10 +3,11 @@ import { readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Staged } from '../drill.ts';
 import { maxBufferOf } from '../follow-steps.ts';
-import { startWithFollower } from '../incidents/faults.ts';
+import { startWithFollower, tearLog } from '../incidents/faults.ts';
 import type { Scene } from '../scene.ts';
 import { CULPRIT, startWithShop } from '../shop.ts';
 import type { FixDrill } from './fix-drill.ts';
+import { writeOrders } from './writes.ts';
 
 const RAISED = 16 * 2 ** 20;
 /** A log's header of 16 bytes is followed by the checksum of its first record, and then by its length. */
@@ -69,6 +70,42 @@ export const logFixes: readonly FixDrill[] = [
     lingering: ['large-znode'],
     verify: expectEqualLimits,
     alsoOn: ['3.4.14'],
+  },
+  {
+    name: 'maxbuffer-one-down',
+    rule: 'oversized-transaction',
+    isStaged: true,
+    drill: {
+      members: 3,
+      async stage(scene) {
+        await writeLarge(scene, 2, [3_000_000, 12_000_000]);
+        await writeOrders(scene, scene.member(3), 50);
+        await scene.wait(3_000);
+        await scene.member(2).kill();
+        return { subjects: [] };
+      },
+    },
+    lingering: ['large-znode'],
+    verify: (scene) => assert.deepEqual(limitsOf(scene), [RAISED, RAISED, RAISED]),
+  },
+  {
+    name: 'newest-damaged',
+    rule: 'cannot-load',
+    drill: {
+      members: 3,
+      async stage(scene) {
+        const [stale, emptied, newest] = [await startWithFollower(scene), scene.member(2), scene.member(3)];
+        await stale.kill();
+        await writeOrders(scene, newest, 200);
+        await scene.kill();
+        tearLog(newest);
+        emptied.wipe();
+        await scene.failToStart(newest);
+        await scene.start([stale, emptied]);
+        return { subjects: [] };
+      },
+    },
+    ifMissing: 'restore',
   },
   {
     name: 'plausible-length',

@@ -6,6 +6,7 @@ import { launchThrough, startWithFollower } from '../incidents/faults.ts';
 import type { Scene } from '../scene.ts';
 import { numbered, openShop, startWithShop } from '../shop.ts';
 import type { FixDrill } from './fix-drill.ts';
+import { writeOrders } from './writes.ts';
 
 async function stopFirst(scene: Scene, count: number): Promise<Staged> {
   await startWithFollower(scene);
@@ -25,7 +26,7 @@ async function startApart(scene: Scene, alone: number): Promise<Staged> {
 
 /** Fixes of the members' processes and settings. */
 export const memberFixes: readonly FixDrill[] = [
-  { name: 'two-quorums', rule: 'two-leaders', drill: 'two-quorums', isSplit: true, alsoOn: ['3.6.4'] },
+  { name: 'two-quorums', rule: 'two-leaders', drill: 'two-quorums', ifMissing: 'restore', alsoOn: ['3.6.4'] },
   {
     name: 'three-standalones',
     rule: 'not-one-ensemble',
@@ -38,14 +39,30 @@ export const memberFixes: readonly FixDrill[] = [
         return startApart(scene, 3);
       },
     },
-    isSplit: true,
+    ifMissing: 'restore',
     alsoOn: ['3.4.14'],
   },
   {
     name: 'one-standalone',
     rule: 'not-one-ensemble',
     drill: { members: 3, stage: (scene) => startApart(scene, 1) },
-    isSplit: true,
+    ifMissing: 'restore',
+  },
+  {
+    name: 'grown-from-one',
+    rule: 'not-one-ensemble',
+    drill: {
+      members: 3,
+      async stage(scene) {
+        const old = scene.member(1);
+        for (const { id } of scene.members) delete old.config[`server.${id}`];
+        scene.clientMembers = [old];
+        await startWithShop(scene);
+        await writeOrders(scene, old, 300);
+        return { subjects: [] };
+      },
+    },
+    writersAt: [1],
   },
   {
     name: 'stale-server-line',

@@ -4,10 +4,11 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import type { Staged } from '../drill.ts';
 import type { DrillMember } from '../drill-member.ts';
-import { seedBlobs } from '../incidents/faults.ts';
+import { deleteFilesIn, seedBlobs, startWithFollower } from '../incidents/faults.ts';
 import type { Scene } from '../scene.ts';
 import { openShop, startWithShop } from '../shop.ts';
 import type { FixDrill } from './fix-drill.ts';
+import { writeOrders } from './writes.ts';
 
 const CACHE = fileURLToPath(new URL('../../../.cache', import.meta.url));
 /** Another name for `/`. The clone may itself lie in /tmp, and the rule judges a folder by the start of its path. */
@@ -49,8 +50,36 @@ export const storageFixes: readonly FixDrill[] = [
     localise,
     alsoOn: ['3.4.14', '3.6.4'],
   },
+  {
+    name: 'tmp-cleaned',
+    rule: 'temporary-folder',
+    isStaged: true,
+    drill: {
+      members: 1,
+      async stage(scene) {
+        await startInTmp(scene, false);
+        await writeOrders(scene, scene.member(1), 300);
+        deleteFilesIn(`${scene.member(1).config.dataDir}/version-2`);
+        return { subjects: [] };
+      },
+    },
+    localise,
+    verify: (scene) => assert.match(`${scene.member(1).config.dataDir}`, /zookeeper\/data-/),
+  },
+  {
+    name: 'logs-deleted',
+    rule: 'files-missing',
+    drill: {
+      members: 3,
+      async stage(scene) {
+        deleteFilesIn((await startWithFollower(scene)).txnLogs);
+        return { subjects: [] };
+      },
+    },
+    seconds: 10,
+  },
   { name: 'no-purge', rule: 'no-purge', drill: 'no-purge', alsoOn: ['3.6.4'] },
-  { name: 'diverged', rule: 'data-differs', drill: 'diverged', seconds: 10 },
+  { name: 'diverged', rule: 'data-differs', drill: 'diverged', seconds: 10, ifMissing: 'giveUp' },
   {
     name: 'small-heap',
     rule: 'small-heap',

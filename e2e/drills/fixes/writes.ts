@@ -1,10 +1,11 @@
 import assert from 'node:assert/strict';
 import { readdirSync } from 'node:fs';
-import { join, posix } from 'node:path';
+import { posix } from 'node:path';
 import { ZooKeeper } from '@vivarium/client';
-import type { DoctorStep } from '../doctor.ts';
+import type { DrillMember } from '../drill-member.ts';
 import { shell } from '../follow-steps.ts';
 import type { Scene } from '../scene.ts';
+import { numbered } from '../shop.ts';
 
 /** Last number in the address of the first writer. */
 const FIRST_WRITER = 201;
@@ -14,8 +15,8 @@ const PATIENCE_MS = 180_000;
 let serial = 0;
 
 /** Starts a client at each member that keeps creating znodes, so that each side of a split has writes of its own. */
-export function startWriters(scene: Scene): void {
-  for (const member of scene.members) {
+export function startWriters(scene: Scene, members = scene.members): void {
+  for (const member of members) {
     const client = scene.client(FIRST_WRITER + member.id, { members: [member] });
     scene.every(PAUSE_MS, () => client.create(`/written-${serial++}`));
   }
@@ -25,20 +26,31 @@ export function stopClients(scene: Scene): void {
   for (const client of scene.clients) client.halt();
 }
 
-/**
- * Checks that each member has every znode whose creation was acknowledged to any client of the drill. Only `saved` may
- * be missing. Returns the numbers of znodes in the tree, and of those that are only saved.
- */
-export async function expectWrites(scene: Scene, saved: ReadonlySet<string>): Promise<[number, number]> {
+/** Creates znodes below /orders through one member. */
+export async function writeOrders(scene: Scene, member: DrillMember, count: number): Promise<void> {
+  const client = scene.client(FIRST_WRITER - 1, { members: [member] });
+  await client.createAll(['/orders', ...numbered(count, (at) => `/orders/${at}`)]);
+  await client.closeSession();
+}
+
+/** Returns the znodes whose creation was acknowledged to any client of the drill. */
+function acknowledged(scene: Scene): string[] {
   const paths = [...new Set(scene.clients.flatMap(({ created }) => [...created]))];
-  const missing: string[][] = [];
-  for (const { address } of scene.members) missing.push(await missingAt(address, paths));
-  const [first = []] = missing;
-  for (const each of missing) assert.deepEqual(each, first, 'the members lack different znodes');
-  const lost = first.filter((path) => !saved.has(path));
-  assert.deepEqual(lost, [], 'acknowledged writes are lost');
-  assert.ok(paths.length > first.length, 'no acknowledged write is in the tree');
-  return [paths.length - first.length, first.length];
+  assert.ok(paths.length > 0, 'no write was acknowledged');
+  return paths;
+}
+
+/** Checks that each member serves every acknowledged write. Returns their number. */
+export async function expectWrites(scene: Scene): Promise<number> {
+  const paths = acknowledged(scene);
+  for (const { address } of scene.members) {
+    const lost = await missingAt(address, paths);
+    assert.ok(
+      lost.length === 0,
+      `${address} lacks ${lost.length} of ${paths.length} writes, such as ${lost[0]}`,
+    );
+  }
+  return paths.length;
 }
 
 async function missingAt(address: string, paths: readonly string[]): Promise<string[]> {
@@ -57,17 +69,18 @@ async function missingAt(address: string, paths: readonly string[]): Promise<str
   }
 }
 
-/** Returns the paths in the backups that the steps ordered. */
-export async function exportedPaths(scene: Scene, steps: readonly DoctorStep[]): Promise<Set<string>> {
-  const paths = new Set<string>();
-  for (const { action } of steps) {
-    if (action.kind !== 'export') continue;
-    const folder = join(scene.dir, action.to);
-    const files = readdirSync(folder, { recursive: true, encoding: 'utf8' });
-    for (const file of files.filter((name) => /snapshot\.[\da-f]+$/.test(name))) {
-      const printed = await shell(`vivarium snapshot print ${file}`, folder);
-      for (const [quoted] of printed.matchAll(/^".*"(?= czxid )/gm)) paths.add(JSON.parse(quoted));
-    }
-  }
-  return paths;
+/** Checks that every acknowledged write is in the transaction log of some member. Returns their number. */
+export async function expectLogged(scene: Scene): Promise<number> {
+  const paths = acknowledged(scene);
+  let printed = '';
+  // The command prints a torn log as far as it goes, and then fails.
+  for (const { txnLogs } of scene.members)
+    for (const name of readdirSync(txnLogs))
+      printed += await shell(`vivarium log print ${name} || true`, txnLogs);
+  assert.deepEqual(
+    paths.filter((path) => !printed.includes(`"${path}"`)),
+    [],
+    'acknowledged writes are lost',
+  );
+  return paths.length;
 }

@@ -21,7 +21,7 @@ const fixAction = Type.Union([
   Type.Object({ ...kind('configure'), set: lines, add: lines, remove: Type.Array(Type.String()) }, closed),
   /**
    * Raises a limit of the process to at least `to`: bytes for `maxBuffer`, MiB for `heap`. `maxBuffer` becomes the
-   * highest value that any member has if that is higher, or if `to` is null.
+   * highest value that any member has if `to` is null.
    */
   Type.Object(
     {
@@ -44,7 +44,7 @@ const fixAction = Type.Union([
     },
     closed,
   ),
-  /** Stores the tree that the member serves as a backup in the folder `to`. */
+  /** Stores the tree that each member serves as a backup below the folder `to`. */
   Type.Object({ ...kind('export'), to: Type.String() }, closed),
   /** Installs a release for the next start. */
   Type.Object({ ...kind('install'), release: Type.String() }, closed),

@@ -55,6 +55,7 @@ export type { Effect, Problem, ProblemKind } from './inspect/problem.ts';
 export { type LostRecord, type RepairedState, repairedState } from './inspect/repaired-state.ts';
 export { lengthLimitOf, listFolder, MAX_BUFFER_DEFAULT, scanFolder } from './inspect/scan-folder.ts';
 export type { FolderScan, Run, ScannedFile, ScanOptions, TxnMark } from './inspect/scan-types.ts';
+export { type StoredZnode, storedZnodes, znodesOf } from './inspect/stored-znodes.ts';
 export type { EventListener, MemberEvent } from './server/event-feed.ts';
 export { type Logger, lineLogger, printable, stderrLogger } from './server/logger.ts';
 export type { RunningServer } from './server/running-server.ts';

@@ -56,3 +56,12 @@ it('lets no rule print a shell command that writes, outside of steps', () => {
   const reading = /^'(get|getAcl|getAllChildrenNumber|listquota|ls|stat)'$/;
   expect(commands.filter((command) => !reading.test(command))).toEqual([]);
 });
+
+it('lets only the planner stop or start a member, or move its data', () => {
+  const importersOf = (name: string): string[] =>
+    sources.filter((file) =>
+      importsOf(file).some((each) => posix.join(posix.dirname(file), each) === `${HEALTH}/fixes/${name}`),
+    );
+  expect(importersOf('operations.ts')).toEqual([`${HEALTH}/fixes/stages.ts`]);
+  expect(importersOf('stages.ts')).toEqual([`${HEALTH}/fixes/planner.ts`]);
+});

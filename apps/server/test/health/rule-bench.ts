@@ -41,7 +41,7 @@ export function metricsOf(values: Readonly<Record<string, number>>): Map<string,
 export function judge(rule: Rule, facts: Readonly<Record<string, unknown>>, nowMs = 0, limit?: number) {
   const named = Object.entries({ ...rule.uses, ...rule.needs });
   const latest = <T>(collector: Collector<T>): Reading<T> => {
-    const name = named.find(([, each]) => each === collector)?.[0] ?? '';
+    const name = named.find(([, each]) => each === collector)?.[0] ?? collector.name;
     return name in facts ? { value: facts[name] as T } : {};
   };
   const results = new Evaluator([settingOf(rule, limit)], 0).step(latest, nowMs);

@@ -224,6 +224,8 @@ export const en = {
       `On ${list(names)}, check that the disk of dataDir has room for ${bytes(size)} more.`,
     stop: (names: Names) => `Stop ${list(names)}, also any automatic restart.`,
     stopAll: 'Stop every member, also any automatic restart.',
+    onlyHere: (names: Names) =>
+      `Compare the files of ${list(names)} with the tree that the others serve. If znodes are listed, restore those that you need before you go on.`,
     aside: (names: Names) => `On ${list(names)}, move the files in dataDir aside. Keep myid.`,
     asideAll: 'On every member, move the files in dataDir aside. Keep myid.',
     asideLogs: 'If dataLogDir is another folder, do the same there.',

@@ -191,6 +191,8 @@ export const zh: FileTexts = {
     room: (names, size) => `在 ${list(names)} 上，确认 dataDir 所在磁盘还有 ${bytes(size)} 空间。`,
     stop: (names) => `停止 ${list(names)}，并关闭自动重启。`,
     stopAll: '停止所有成员，并关闭自动重启。',
+    onlyHere: (names) =>
+      `把 ${list(names)} 的文件与其他成员当前的树进行比较。如果列出了 znode，请先恢复需要的部分，再继续。`,
     aside: (names) => `在 ${list(names)} 上，把 dataDir 中的文件移到一旁，保留 myid。`,
     asideAll: '在每个成员上，把 dataDir 中的文件移到一旁，保留 myid。',
     asideLogs: '如果 dataLogDir 是另一个目录，在那里也这样做。',

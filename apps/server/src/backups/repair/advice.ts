@@ -205,6 +205,7 @@ function syncing({ copies, fit, unfit, hasQuorum }: Situation): Route {
       // The member stores the leader's snapshot, and sets aside 64 MiB for its first log.
       step((t) => t.room(names, (64 + Math.ceil(Math.max(0, ...sizes) / MIB)) * MIB), 'df -h .'),
       step((t) => t.stop(names), STOP),
+      step((t) => t.onlyHere(names), 'vivarium compare DATA_DIR,DATA_LOG_DIR --connect HOST:PORT'),
       ...asideSteps((t) => t.aside(names)),
       step((t) => t.startSync(names), START),
       step((t) => t.check, STATUS),

@@ -1,4 +1,8 @@
 import type { FindingLevel } from '@vivarium/contract';
+import { conf } from '../facts/commands.ts';
+import { status } from '../facts/status.ts';
+import { plan } from '../fixes/planner.ts';
+import { withSteps } from '../fixes/steps.ts';
 import type { Collector, Gap, Reading } from './collector.ts';
 import type { Found, Outcome, Rule, RuleContext } from './rule.ts';
 import { sayCommon } from './say.ts';
@@ -73,8 +77,21 @@ export class Evaluator {
       return { ...setting, ...rest, observed, gaps };
     });
     this.#firstSeenMs = firstSeenMs;
-    return results;
+    return withPlans(results, latest);
   }
+}
+
+/** Adds the steps to findings that have a goal. Problems that are muted or have not lasted yet restrict them too. */
+function withPlans(results: RuleResult[], latest: Latest): RuleResult[] {
+  const goals = results.flatMap(({ observed }) => observed.flatMap(({ found }) => found.goal ?? []));
+  if (goals.length === 0) return results;
+  const situation = { members: latest(status).value?.members ?? [], confs: latest(conf).value ?? [], goals };
+  const planned = (found: Found): Found =>
+    found.goal === undefined ? found : { ...found, ...withSteps(found.words, plan(found.goal, situation)) };
+  return results.map((result) => ({
+    ...result,
+    observed: result.observed.map((each) => ({ ...each, found: planned(each.found) })),
+  }));
 }
 
 function outcomeOf(rule: Rule, latest: Latest, context: RuleContext): Outcome {

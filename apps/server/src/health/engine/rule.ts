@@ -8,6 +8,7 @@ import type {
   LocalText,
 } from '@vivarium/contract';
 import type { Local, Wording } from '../../base/texts.ts';
+import type { Goal } from '../fixes/goal.ts';
 import type { Collector, Gap } from './collector.ts';
 
 /** A problem as a rule reports it. Outside `item` it has no session id, and of znode data only names. */
@@ -28,7 +29,9 @@ export interface Found {
   readonly level?: FindingLevel;
   /** A command or a line of configuration that belongs to the fix. */
   readonly copy?: string;
-  /** The fix in the order in which it is carried out. Required if it changes something. */
+  /** What should be different on which members. The planner turns it into `steps`. */
+  readonly goal?: Goal;
+  /** The fix in the order in which it is carried out. */
   readonly steps?: readonly FixStep[];
   readonly link?: FindingLink;
   /** The measured value that the rule compares with its limit. */

@@ -1,3 +1,11 @@
+/** The figures of one of several trees; null if unknown. */
+export interface Side {
+  readonly name: string;
+  readonly znodes: number | null;
+  readonly zxid: string | null;
+  readonly clients: number | null;
+}
+
 export const en = {
   stop: (names: string) => `Stop ${names}, and any automatic restart.`,
   start: (name: string) => `Start ${name}.`,
@@ -8,7 +16,52 @@ export const en = {
     `Restart ${names}, in this order. Wait until each serves again before you restart the next.`,
   wait: (names: string) => `Go on only when this command prints a mode on ${names}.`,
   serves: '"zkServer.sh status" prints a mode.',
-  onlyServer: 'This is the only server that Vivarium sees. Choose a time at which its clients can wait.',
+  started:
+    '"zkServer.sh status" prints a mode. If not, run "vivarium doctor" with --server-log, keep any backup, and do the remaining steps once it serves.',
+  stopClients:
+    'Stop every application that writes, so that the backup has all writes. Restart no server yet.',
+  startClients: 'Start the applications again.',
+  again:
+    'Run "vivarium doctor" again, or press Check now. Follow no other steps until you have the new findings.',
+  postponed: {
+    split: 'This has to wait until the servers are one ensemble. Restart none of them for it.',
+    missing: (names: string) =>
+      `This has to wait until all members serve. Bring back ${names} first, and stop no other member. If no finding names the cause, add the logs:`,
+    unsafe: (names: string) => `This has to wait: the data of ${names} come first. Restart no member for it.`,
+    unseen:
+      'Vivarium does not see all members, so it cannot tell whether one may stop. Run it where it reaches them all:',
+    noSpare:
+      'The other members are no majority, so this one cannot copy their tree. Keep it running, and look at its tree:',
+  },
+  openAll: (names: string) =>
+    `The newest writes may be only on ${names}. Start, stop and delete nothing. Copy the folders of all members to one machine, and open them together, with one argument for each member:`,
+  hasLogs: (names: string) =>
+    `On ${names}, check that the transaction logs are still there: run this in dataLogDir, or in dataDir if there is none. Skip only a machine that is switched off.`,
+  logsListed:
+    'It lists a file on each. Otherwise start and stop nothing, because a member without its files can make an old tree win: run "vivarium open" on the folders of all members together.',
+  copyFiles: (names: string) =>
+    `On ${names}, back up the files. COPY is a new folder outside dataDir, on a disk with enough room.`,
+  compare: {
+    copies: (names: string) => `Compare each COPY from ${names} with the tree that is served.`,
+    saved: (names: string, serving: string) =>
+      `Compare the tree that was saved from ${names} with the one that ${serving} serves.`,
+    files: (names: string) =>
+      `Check whether the files of ${names} hold writes that the ensemble lacks. Run this with that member's folders, or with a copy of them.`,
+    onlySaved:
+      'Nothing is missing. Otherwise the listed znodes are in the backup: go on only when you have restored those that you need, as the command describes.',
+    onlyInFiles:
+      'Nothing is missing. Otherwise the listed znodes may be only in these files: go on only when you have copied the folders, and restored the znodes that you need.',
+  },
+  side: ({ name, znodes, zxid, clients }: Side) =>
+    `${name}: znodes ${znodes ?? 'unknown'}, zxid ${zxid ?? 'unknown'}, client connections ${clients ?? 'unknown'}.`,
+  restore: (name: string | null) =>
+    `${
+      name === null
+        ? 'More than one side may have data, so you choose the tree that stays. Write a data folder from it, with its folder below "saved" as CHOSEN.'
+        : `The tree of ${name} stays. Write a data folder from its backup.`
+    } All sessions end, and containers and TTL nodes become persistent znodes.`,
+  installRestored: (names: string) =>
+    `Copy the folder "restored" to ${names}. Then run this in dataDir, with the path of that copy as RESTORED.`,
   configure: (names: string, lines: number, removed: string) =>
     `In zoo.cfg on ${names}, ${[
       removed && `remove any line for ${removed}`,
@@ -17,15 +70,15 @@ export const en = {
       .filter(Boolean)
       .join(', and ')}.`,
   addLines: (names: string) => `In zoo.cfg on ${names}, add each of these lines whose key is missing.`,
-  raiseMaxBuffer: (names: string) =>
-    `On ${names}, add this line to conf/java.env. If any member already has a higher value, use that one.`,
+  raiseMaxBuffer: (names: string) => `On ${names}, add this line to conf/java.env.`,
   sameMaxBuffer: (names: string) =>
     `On ${names}, add this line to conf/java.env, with the highest value that any member has as VALUE.`,
   raiseHeap: (names: string) =>
     `On ${names}, add this line to conf/java.env, unless the heap is already larger. The machine or container must have that much memory to spare.`,
   raiseOpenFiles: (names: string, files: number) =>
     `On ${names}, add this line to the systemd unit, and run "systemctl daemon-reload". Without systemd, run "ulimit -n ${files}" before the start.`,
-  exportTree: (name: string) => `Save the tree of ${name}. Add the options for your login and TLS.`,
+  exportTree: (name: string) =>
+    `Save the tree of ${name}. Work in a new, empty folder, and add the options for your login and TLS to each command with --connect.`,
   exported: 'The backup is verified. If it is incomplete, repeat it with a login that may read everything.',
   install: (names: string, release: string) =>
     `On ${names}, install ${release} beside the running release, with the same configuration, and use it for the next start.`,
@@ -36,9 +89,8 @@ export const en = {
       ? 'If dataLogDir is another folder, do the same there.'
       : `Do the same in dataLogDir (${folder}).`,
   whyStopped: (names: string) =>
-    `Nothing listens on the port of ${names}. See in the log why it stopped, and check that dataDir still has its files. If the process runs, check the address instead, and stop here.`,
-  othersHaveAll: (name: string) =>
-    `The other members serve, so ${name} can copy the tree from the leader. If you want to see the damage first, open its folders.`,
+    `Nothing listens on the port of ${names}. See in the log why it stopped. If the process runs, check the address instead, and stop here.`,
+  seeDamage: (names: string) => `If you want to see the damage first, open the folders of ${names}.`,
   upgradeNotes: (release: string) => `Read the release notes up to ${release}.`,
   intendedSettings: (name: string) =>
     `Check that the settings of the other members are meant for ${name} too.`,
@@ -48,8 +100,8 @@ export const en = {
     'Check on the Sessions page whether one host holds most connections. If so, a higher limit only buys time.',
   growingHeap: 'Check whether the tree or the watches keep growing. If so, a larger heap only buys time.',
   quietTime: 'Choose a quiet time: writes wait during the election. The counter then begins at 0.',
-  othersRight: (name: string) =>
-    `Compare the named znodes on the members. Go on only if the others are right and ${name} is wrong.`,
+  othersRight: (name: string, sides: readonly string[]) =>
+    `${sides.join(' ')} Compare the named znodes, and choose: go on only if the tree of ${name} is the one to give up.`,
   embedded: {
     restart: (name: string) => `Vivarium runs ${name}, and it is stopped. Start it; it keeps its data.`,
     resume: (name: string) => `Vivarium runs ${name}, and it is paused. Resume it.`,
@@ -61,22 +113,16 @@ export const en = {
       `Check that the list of the leader ${leader} is the intended one. If ${name} has the newer list of a change under way, stop here.`,
   },
   split: {
-    intended:
-      'Check that these servers are meant to be one ensemble. If they are not, correct the connect string, and stop here.',
-    stopClients:
-      'Stop every application that writes. Restart no server yet: each side has writes that the other lacks.',
+    intended: (sides: readonly string[]) =>
+      `${sides.join(' ')} Check that these servers are meant to be one ensemble. If they are not, correct the connect string, and stop here.`,
     compare:
-      'Compare the server lines of all members, and the saved trees. When the sides join, only one tree stays. With all members running and "conf" allowed, Vivarium prints the remaining steps if the lists show one way to join.',
-    kept: (name: string, emptied: string, isNewList: boolean) =>
-      `The tree of ${name} stays, because ${isNewList ? 'it has the most znodes' : 'its server list has all members'}. Writes that only ${emptied} received will be in the backups alone.${
-        isNewList ? ' Check that the servers reach each other at the hosts and ports of the lines below.' : ''
-      }`,
+      'Compare the server lines of all members. When the sides join, only one tree stays, so copy the folders of a stopped member before you start it. With all members running and "conf" allowed, Vivarium prints the remaining steps if the lists show one way to join.',
+    newList: 'Check that the servers reach each other at the hosts and ports of the lines below.',
     myid: (name: string) => `On ${name}, run this in dataDir.`,
-    bringBack: (name: string, folder: string) =>
-      `Open the saved tree of ${name}, and look for znodes that the ensemble lacks. "vivarium restore ${folder} --subtree PATH --connect …" previews how to bring them back.`,
-    startClients: 'Start the applications again.',
   },
   maxBuffer: {
+    atLeast: (bytes: number) =>
+      `Run this on the other members. Each needs at least ${bytes} before its next start; no output means the default, 1048575.`,
     ofOthers: (name: string) =>
       `The other members serve, so leave them as they are. Run this on ${name} to see their limit; no output means the default, 1048575.`,
   },

@@ -1,42 +1,37 @@
-import type { FixStep, MemberView } from '@vivarium/contract';
-import { isServing } from '../facts/status.ts';
+import type { MemberName } from '../engine/subjects.ts';
+import type { Change, Read, Unread } from './goal.ts';
 import { look } from './look.ts';
-import { damageStep, restartSteps, resyncSteps } from './plans.ts';
 import { say } from './say.ts';
-import { hasCopy, hasZooCfg, inQuorum } from './situation.ts';
+import { among, canSpare, except, isWorking, type Situation } from './situation.ts';
 import { MAX_BUFFER_END, raiseMaxBuffer } from './steps.ts';
 
-/** A record that a member could not read. */
-export interface Unread {
-  readonly member: MemberView;
-  readonly bytes: number;
-  /** Whether it was in the member's own files, where its length may be damaged. */
-  readonly isOnDisk: boolean;
+const MIB = 2 ** 20;
+const SHOW_LIMIT = "pgrep -af QuorumPeerMain | grep -o 'jute.maxbuffer=[^ ]*'";
+
+/** Raises the limit of members that cannot read a record; null if its length may be damage, and no other is known. */
+export function largerBuffer({ members: unread }: Read, situation: Situation): Change | null {
+  const [reader] = except(situation.members, unread).filter(isWorking);
+  const broken = among(situation.members, unread);
+  const isProven = reader !== undefined && (!broken.some(isWorking) || canSpare(situation, broken));
+  return isProven ? likeOthers(broken, reader) : forLongest(unread, situation);
 }
 
-const MIB = 2 ** 20;
+/** A quorum reads everything without these members, so its value is enough. The logged length is not used. */
+function likeOthers(members: readonly MemberName[], reader: MemberName): Change {
+  const text = say((t) => t.maxBuffer.ofOthers(reader.name));
+  return { kind: 'change', members, edits: [look(text, SHOW_LIMIT), raiseMaxBuffer(members, null)] };
+}
 
-/** Returns the steps for members that cannot read a long record; none if the length may be the only damaged copy. */
-export function maxBufferSteps(members: readonly MemberView[], unread: readonly Unread[]): FixStep[] {
-  if (!hasZooCfg(members) || unread.length === 0) return [];
-  const broken = members.filter((member) => unread.some((each) => each.member.id === member.id));
-  const [healthy] = inQuorum(members).filter((each) => !broken.includes(each));
-  if (healthy !== undefined && hasCopy(members, broken)) {
-    // The others read everything, so their value is enough and they stay untouched. The logged length is not used.
-    const text = say((t) => t.maxBuffer.ofOthers(healthy.name));
-    const mayBeDamaged = unread.some(({ member, isOnDisk }) => isOnDisk && !isServing(member));
-    return [
-      look(text, "pgrep -af QuorumPeerMain | grep -o 'jute.maxbuffer=[^ ]*'"),
-      raiseMaxBuffer(broken, null),
-      ...(mayBeDamaged
-        ? [damageStep(broken), ...resyncSteps(members, broken)]
-        : restartSteps(members, broken)),
-    ];
-  }
-  const isConfirmed = ({ member, bytes, isOnDisk }: Unread): boolean =>
-    !isOnDisk || unread.some((other) => other.member.id !== member.id && other.bytes === bytes);
-  const longest = Math.max(0, ...unread.filter(isConfirmed).map(({ bytes }) => bytes));
-  const limit = (Math.ceil(longest / MIB) + 1) * MIB;
-  if (longest === 0 || limit >= MAX_BUFFER_END) return [];
-  return [raiseMaxBuffer(members, limit), ...restartSteps(members, members)];
+/** Only members that failed on a shorter record get the value, so it lowers no limit. */
+function forLongest(unread: readonly Unread[], situation: Situation): Change | null {
+  const confirmed = unread.filter(
+    ({ id, bytes, isOnDisk }) =>
+      !isOnDisk || unread.some((other) => other.id !== id && other.bytes === bytes),
+  );
+  const limit = (Math.ceil(Math.max(0, ...confirmed.map(({ bytes }) => bytes)) / MIB) + 1) * MIB;
+  if (confirmed.length === 0 || limit >= MAX_BUFFER_END) return null;
+  const members = among(situation.members, confirmed);
+  const text = say((t) => t.maxBuffer.atLeast(limit));
+  const afterwards = members.length < situation.members.length ? [look(text, SHOW_LIMIT)] : [];
+  return { kind: 'change', members, edits: [raiseMaxBuffer(members, limit)], afterwards };
 }

@@ -1,11 +1,11 @@
 import type { FixStep, MemberView } from '@vivarium/contract';
 import type { MemberName } from '../engine/subjects.ts';
 import { isServing, type StatusFact } from '../facts/status.ts';
+import type { Change } from './goal.ts';
 import { look } from './look.ts';
-import { restartSteps } from './plans.ts';
 import { say } from './say.ts';
-import { type Confs, confOf, hasZooCfg } from './situation.ts';
-import { configure, exportTree } from './steps.ts';
+import { type Confs, confOf } from './situation.ts';
+import { configure } from './steps.ts';
 
 /** The `server.N` lines of a member, by their keys. */
 export type ServerList = ReadonlyMap<string, string>;
@@ -58,25 +58,20 @@ export function listSteps(members: readonly MemberName[], wanted: ServerList, co
   return [...edits.values()].map(({ members: some, ...edit }) => configure(some, edit));
 }
 
-export function epochOf({ zxid }: MemberView): bigint | null {
+function epochOf({ zxid }: MemberView): bigint | null {
   return zxid ? BigInt(zxid) >> 32n : null;
 }
 
-/** Returns the steps that give a follower the list of its leader; none unless it evidently follows that leader. */
-export function leadersListSteps(
-  { members, standing }: StatusFact,
-  odd: MemberView,
-  confs: Confs,
-): FixStep[] {
+/** Gives a follower the list of its leader; null unless it evidently follows that leader. */
+export function leadersList({ members, standing }: StatusFact, odd: MemberView, confs: Confs): Change | null {
   const leader = members.find((each) => isServing(each) && each.mode === 'leader');
-  if (standing.verdict.kind !== 'led' || leader === undefined || leader === odd || !hasZooCfg(members))
-    return [];
+  if (standing.verdict.kind !== 'led' || leader === undefined || leader === odd) return null;
   const wanted = sharedListOf(confs, leader);
   const isListed = wanted?.has(`server.${confOf(confs, odd)?.get('serverId')}`) === true;
-  if (wanted === null || !isListed || listOf(confs, odd) === null) return [];
-  if (!isServing(odd) || epochOf(odd) !== epochOf(leader)) return [];
+  if (wanted === null || !isListed || listOf(confs, odd) === null) return null;
+  if (!isServing(odd) || epochOf(odd) !== epochOf(leader)) return null;
   const edits = listSteps([odd], wanted, confs);
-  if (edits.length === 0) return [];
+  if (edits.length === 0) return null;
   const intended = look(say((t) => t.lists.intended(leader.name, odd.name)));
-  return [intended, exportTree(odd), ...edits, ...restartSteps(members, [odd])];
+  return { kind: 'change', members: [odd], edits: [intended, ...edits] };
 }

@@ -2,9 +2,17 @@ import { keeperReleaseOf, type MemberView } from '@vivarium/contract';
 import type { MemberName } from '../engine/subjects.ts';
 import type { MemberAnswer } from '../facts/member-history.ts';
 import { isServing } from '../facts/status.ts';
+import type { Goal } from './goal.ts';
 
 /** The members' answers to `conf`. */
 export type Confs = readonly MemberAnswer<ReadonlyMap<string, string>>[];
+
+/** All that the planner knows. The goals of all findings say what is wrong with each member's memory and files. */
+export interface Situation {
+  readonly members: readonly MemberView[];
+  readonly confs: Confs;
+  readonly goals: readonly Goal[];
+}
 
 /** The folders of a member as zoo.cfg names them. */
 export interface Layout {
@@ -40,29 +48,52 @@ export function hasZooCfg(members: readonly MemberView[]): boolean {
   );
 }
 
-/** Sorts members for a rolling restart: those that do not serve first, the leader last. */
+/** Sorts members for a rolling restart, which ends with the leader. */
 export function inRestartOrder(members: readonly MemberView[]): MemberView[] {
-  const rank = (member: MemberView): number => (isServing(member) ? 1 + Number(member.mode === 'leader') : 0);
-  return members.toSorted((a, b) => rank(a) - rank(b));
+  return members.toSorted((a, b) => Number(isHead(a)) - Number(isHead(b)));
 }
 
-/** Returns the members that serve in a quorum, which a standalone or read-only server does not. */
-export function inQuorum(members: readonly MemberView[]): MemberView[] {
-  return members.filter(
-    (member) => isServing(member) && ['leader', 'follower', 'observer'].includes(member.mode ?? ''),
+/** Whether a member accepts writes, which a read-only one does not. */
+export function isWorking(member: MemberView): boolean {
+  return isServing(member) && member.mode !== 'read-only';
+}
+
+/** Whether a member decides what its tree is: a leader or a standalone server. */
+export function isHead(member: MemberView): boolean {
+  return isWorking(member) && (member.mode === 'leader' || isAlone(member));
+}
+
+export function isAlone({ mode }: MemberView): boolean {
+  return mode === 'standalone';
+}
+
+export function isStopped({ reason }: MemberView): boolean {
+  return reason?.code === 'nothingListens';
+}
+
+export function votes({ role, mode }: MemberView): boolean {
+  return role !== 'observer' && mode !== 'observer';
+}
+
+export function among<T extends MemberName>(all: readonly T[], some: readonly MemberName[]): T[] {
+  return all.filter(({ address }) => some.some((each) => each.address === address));
+}
+
+export function except<T extends MemberName>(all: readonly T[], some: readonly MemberName[]): T[] {
+  return all.filter(({ address }) => !some.some((each) => each.address === address));
+}
+
+/** Whether the members other than `out` are surely a quorum. With groups and weights, a majority may be none. */
+export function canSpare({ members }: Situation, out: readonly MemberName[]): boolean {
+  const voters = members.filter(votes);
+  const left = except(voters, out).length;
+  return voters.some(({ group }) => group !== undefined) ? left === voters.length : left > voters.length / 2;
+}
+
+/** Returns the members that have a goal of one of these kinds. */
+export function membersThatShould({ members, goals }: Situation, ...kinds: Goal['kind'][]): MemberView[] {
+  return among(
+    members,
+    goals.flatMap((goal) => (kinds.includes(goal.kind) ? goal.members : [])),
   );
-}
-
-/** Whether other members than `emptied` serve as one ensemble, so that they have every acknowledged write. */
-export function hasCopy(members: readonly MemberView[], emptied: readonly MemberName[]): boolean {
-  const serving = inQuorum(members);
-  const others = serving.filter(({ address }) => !emptied.some((each) => each.address === address));
-  const isSplit =
-    serving.filter(({ mode }) => mode === 'leader').length > 1 ||
-    members.some((member) => isServing(member) && member.mode === 'standalone');
-  if (others.length === 0 || isSplit) return false;
-  // A quorum that needs none of the emptied members is proved if none of them serves.
-  const voters = (some: readonly MemberView[]): number =>
-    some.filter(({ role, mode }) => role !== 'observer' && mode !== 'observer').length;
-  return others.length === serving.length || voters(others) > voters(members) / 2;
 }

@@ -1,25 +1,37 @@
 import type { ControlBody, FixAction, FixStep, LocalText } from '@vivarium/contract';
-import { shellWord } from '../../base/shell-word.ts';
 import type { Language, Local, Wording } from '../../base/texts.ts';
 import type { Found } from '../engine/rule.ts';
 import { type MemberName, namesOf } from '../engine/subjects.ts';
+import type { Goal } from './goal.ts';
 import type { Reading } from './look.ts';
 import { say } from './say.ts';
 
 type Members = readonly MemberName[];
 type Of<Kind> = Extract<FixAction, { kind: Kind }>;
+type Words = Local<Omit<Wording, 'fix'> & { readonly fix?: string }>;
 type More = Partial<Pick<FixStep, 'copy' | 'check' | 'isLossy'>>;
 
 /** Apache adds `jute.maxbuffer` to itself as a 32-bit number, and reads nothing from here on (ZOOKEEPER-4843). */
 export const MAX_BUFFER_END = 2 ** 30;
 
 /**
+ * Returns the parts of a finding whose steps the planner adds. If it adds none, the finding keeps the `fix` of `words`
+ * and gets `otherwise` to copy. A rule that imports this file needs a drill in e2e/drills/fixes.
+ */
+export function wanting(
+  words: Words,
+  goal: Goal | null,
+  otherwise?: Reading,
+): Pick<Found, 'words' | 'copy' | 'goal'> {
+  return { ...withSteps(words, [], otherwise), ...(goal && { goal }) };
+}
+
+/**
  * Returns the parts of a finding whose fix is these steps. `fix` and `copy` repeat them for programs that do not know
  * steps. Without steps, the finding keeps the `fix` of `words` and gets `otherwise` to copy; both must change nothing.
- * A rule that imports this file needs a drill in e2e/drills/fixes.
  */
 export function withSteps(
-  words: Local<Omit<Wording, 'fix'> & { readonly fix?: string }>,
+  words: Words,
   steps: readonly FixStep[],
   otherwise?: Reading,
 ): Pick<Found, 'words' | 'copy' | 'steps'> {
@@ -45,31 +57,9 @@ export function withSteps(
   return { words: { en: worded('en'), zh: worded('zh') }, steps, ...(copy ? { copy } : {}) };
 }
 
-function step(members: Members, action: FixAction, text: LocalText, more: More = {}): FixStep {
+export function step(members: Members, action: FixAction, text: LocalText, more: More = {}): FixStep {
   const addresses = members.map(({ address }) => address);
   return { members: addresses, action, text, copy: null, check: null, isLossy: false, ...more };
-}
-
-export function stop(members: Members): FixStep {
-  const text = say((t) => t.stop(namesOf(members)));
-  return step(members, { kind: 'stop' }, text, { copy: 'zkServer.sh stop' });
-}
-
-export function start(members: Members): FixStep {
-  const text = say((t) => (members.length > 1 ? t.startInTurn : t.start)(namesOf(members)));
-  return step(members, { kind: 'start' }, text, { copy: 'zkServer.sh start', check: say((t) => t.serves) });
-}
-
-/** Restarts members in the given order. `inRestartOrder` puts the leader last. */
-export function restart(members: Members): FixStep {
-  const text = say((t) => (members.length > 1 ? t.restartInTurn : t.restart)(namesOf(members)));
-  const check = say((t) => t.serves);
-  return step(members, { kind: 'restart' }, text, { copy: 'zkServer.sh restart', check });
-}
-
-export function waitUntilServing(members: Members): FixStep {
-  const text = say((t) => t.wait(namesOf(members)));
-  return step(members, { kind: 'wait' }, text, { copy: 'zkServer.sh status' });
 }
 
 /** Edits zoo.cfg. Use a step of its own for `add`, whose lines are written only if their keys are missing. */
@@ -120,18 +110,6 @@ export function run(
 ): FixStep {
   const action: Of<'run'> = { kind: 'run', command, folder, ...(isIfSeparate && { isIfSeparate }) };
   return step(members, action, text, { ...more, copy: command });
-}
-
-export function exportFolderOf({ address }: MemberName): string {
-  return `saved-${address.replace(/[^\w.-]+/g, '-')}`;
-}
-
-/** Stores the tree as one member serves it. A walk reads that member, whereas the tap would read the leader. */
-export function exportTree(member: MemberName): FixStep {
-  const to = exportFolderOf(member);
-  const copy = `vivarium backup --connect ${shellWord(member.address)} --source walk --to ${to}`;
-  const text = say((t) => t.exportTree(member.name));
-  return step([member], { kind: 'export', to }, text, { copy, check: say((t) => t.exported) });
 }
 
 export function install(members: Members, release: string): FixStep {

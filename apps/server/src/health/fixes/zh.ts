@@ -8,20 +8,57 @@ export const zh: typeof en = {
   restartInTurn: (names) => `按此顺序重启 ${names}。每个成员恢复服务后，再重启下一个。`,
   wait: (names) => `在 ${names} 上运行此命令，输出了模式才能继续。`,
   serves: '“zkServer.sh status”会输出模式。',
-  onlyServer: 'Vivarium 只看到这一台服务器，请选择客户端可以等待的时间操作。',
+  started:
+    '“zkServer.sh status”会输出模式。否则请加上 --server-log 运行“vivarium doctor”，保留已有的备份，恢复服务后再完成其余步骤。',
+  stopClients: '停止所有会写入的应用，让备份包含全部写入。先不要重启任何服务器。',
+  startClients: '重新启动各应用。',
+  again: '再次运行“vivarium doctor”，或点击“立即检查”。得到新的结果之前，不要执行其他步骤。',
+  postponed: {
+    split: '请等这些服务器合并为一个集群后再处理，不要为此重启任何一台。',
+    missing: (names) =>
+      `请等所有成员都恢复服务后再处理。先恢复 ${names}，不要停止其他成员。如果检查结果没有指出原因，请加上日志：`,
+    unsafe: (names) => `请先处理 ${names} 的数据问题，不要为此重启任何成员。`,
+    unseen: 'Vivarium 看不到全部成员，无法判断能否停止其中一个。请在能连接所有成员的机器上运行：',
+    noSpare: '其余成员不过半，该成员无法从它们复制节点树。请让它继续运行，并查看它的树：',
+  },
+  openAll: (names) =>
+    `最新的写入可能只在 ${names} 上。不要启动或停止成员，也不要删除文件。请把所有成员的数据目录复制到一台机器上一起打开，每个成员一个参数：`,
+  hasLogs: (names) =>
+    `在 ${names} 上确认事务日志还在：在 dataLogDir（未设置时为 dataDir）中运行此命令。只有已关机的机器可以跳过。`,
+  logsListed:
+    '每个成员上都列出了文件。否则不要启动或停止任何成员，因为丢失文件的成员可能让旧的树胜出：请用“vivarium open”一起打开所有成员的数据目录。',
+  copyFiles: (names) => `在 ${names} 上备份文件。COPY 是 dataDir 之外的新目录，所在磁盘要有足够空间。`,
+  compare: {
+    copies: (names) => `把 ${names} 的每个 COPY 与当前的树进行比较。`,
+    saved: (names, serving) => `把从 ${names} 保存的树与 ${serving} 当前的树进行比较。`,
+    files: (names) => `检查 ${names} 的文件中是否有集群缺少的写入。请对该成员的数据目录或其副本运行此命令。`,
+    onlySaved: '没有缺失。否则列出的 znode 在备份中：请先按命令的提示恢复需要的部分，再继续。',
+    onlyInFiles:
+      '没有缺失。否则列出的 znode 可能只存在于这些文件中：请先复制这些目录并恢复需要的 znode，再继续。',
+  },
+  side: ({ name, znodes, zxid, clients }) =>
+    `${name}：znode 数 ${znodes ?? '未知'}，zxid ${zxid ?? '未知'}，客户端连接数 ${clients ?? '未知'}。`,
+  restore: (name) =>
+    `${
+      name === null
+        ? '可能不止一方有数据，保留哪棵树由你决定。把 CHOSEN 换成它在“saved”下的目录，生成数据目录。'
+        : `保留 ${name} 的树。用它的备份生成数据目录。`
+    }所有会话都会结束，容器节点和 TTL 节点会变为持久节点。`,
+  installRestored: (names) =>
+    `把“restored”目录复制到 ${names}，然后在 dataDir 中运行此命令，RESTORED 是该副本的路径。`,
   configure: (names, lines, removed) =>
     `在 ${names} 的 zoo.cfg 中${[removed && `删除 ${removed} 所在的行（如有）`, lines > 0 && '设置以下内容']
       .filter(Boolean)
       .join('，并')}。`,
   addLines: (names) => `在 ${names} 的 zoo.cfg 中补上以下配置项，已有的保持不变。`,
-  raiseMaxBuffer: (names) =>
-    `在 ${names} 的 conf/java.env 中加入此行。如果某个成员已设置更大的值，请改用该值。`,
+  raiseMaxBuffer: (names) => `在 ${names} 的 conf/java.env 中加入此行。`,
   sameMaxBuffer: (names) => `在 ${names} 的 conf/java.env 中加入此行，并把 VALUE 换成所有成员中最大的值。`,
   raiseHeap: (names) =>
     `在 ${names} 的 conf/java.env 中加入此行；如果堆已经更大，则不要修改。机器或容器必须有这么多空闲内存。`,
   raiseOpenFiles: (names, files) =>
     `在 ${names} 的 systemd 单元中加入此行，再运行“systemctl daemon-reload”。不使用 systemd 时，在启动前运行“ulimit -n ${files}”。`,
-  exportTree: (name) => `保存 ${name} 上的树。请加上登录和 TLS 所需的选项。`,
+  exportTree: (name) =>
+    `保存 ${name} 上的树。请在一个新的空目录中操作，带 --connect 的命令都要加上登录和 TLS 所需的选项。`,
   exported: '备份显示为已验证。如果不完整，请换用能读取全部 znode 的账号重做。',
   install: (names, release) => `在 ${names} 上另行安装 ${release}，沿用现有配置，下次启动时使用新版本。`,
   aside: (names, folder) =>
@@ -31,9 +68,8 @@ export const zh: typeof en = {
       ? '如果 dataLogDir 是另一个目录，在那里也执行一次。'
       : `在 dataLogDir（${folder}）中也执行一次。`,
   whyStopped: (names) =>
-    `${names} 的端口上没有进程监听。请在日志中查看停止的原因，并确认 dataDir 中的文件还在。如果进程仍在运行，请改为检查地址，不要继续。`,
-  othersHaveAll: (name) =>
-    `其他成员在正常服务，${name} 可以从 leader 复制节点树。如果想先查看损坏情况，可以打开它的数据目录。`,
+    `${names} 的端口上没有进程监听。请在日志中查看停止的原因。如果进程仍在运行，请改为检查地址，不要继续。`,
+  seeDamage: (names) => `如果想先查看损坏情况，可以打开 ${names} 的数据目录。`,
   upgradeNotes: (release) => `阅读截至 ${release} 的发行说明。`,
   intendedSettings: (name) => `确认其他成员的配置同样适用于 ${name}。`,
   higherSettings: (name, keys) =>
@@ -41,7 +77,8 @@ export const zh: typeof en = {
   leakedFiles: '在“会话”页面查看是否有某台主机占了大部分连接。如果是，调高上限只能争取时间。',
   growingHeap: '检查节点树或 watch 是否在持续增长。如果是，调大堆只能争取时间。',
   quietTime: '请选择业务低峰：选举期间写入需要等待。之后计数器从 0 开始。',
-  othersRight: (name) => `在各成员上比较列出的 znode。确认其他成员正确、${name} 有误之后再继续。`,
+  othersRight: (name, sides) =>
+    `${sides.join('')}请比较列出的 znode 并做出选择：确定放弃 ${name} 的树之后再继续。`,
   embedded: {
     restart: (name) => `${name} 由 Vivarium 运行，目前已停止。请启动它，数据会保留。`,
     resume: (name) => `${name} 由 Vivarium 运行，目前已暂停。请让它继续运行。`,
@@ -52,20 +89,16 @@ export const zh: typeof en = {
       `确认 leader ${leader} 的服务器列表才是想要的。如果正在变更成员，而 ${name} 用的是新列表，请不要继续。`,
   },
   split: {
-    intended: '确认这些服务器本应属于同一个集群。如果不是，请更正连接串，不要继续。',
-    stopClients: '停止所有会写入的应用。先不要重启任何服务器：每一方都有对方没有的写入。',
+    intended: (sides) =>
+      `${sides.join('')}确认这些服务器本应属于同一个集群。如果不是，请更正连接串，不要继续。`,
     compare:
-      '比较所有成员的 server 行和保存下来的树。各方合并时只有一棵树能保留。所有成员都在运行、允许“conf”且从列表能确定合并方式时，Vivarium 会给出后续步骤。',
-    kept: (name, emptied, isNewList) =>
-      `保留 ${name} 的树，因为它的${isNewList ? ' znode 最多' : '服务器列表包含所有成员'}。只写到 ${emptied} 的数据将只存在于备份中。${
-        isNewList ? '请确认各服务器能通过下面配置中的主机和端口互相连接。' : ''
-      }`,
+      '比较所有成员的 server 行。各方合并时只有一棵树能保留，因此启动已停止的成员之前，请先复制它的数据目录。所有成员都在运行、允许“conf”且从列表能确定合并方式时，Vivarium 会给出后续步骤。',
+    newList: '确认各服务器能通过下面配置中的主机和端口互相连接。',
     myid: (name) => `在 ${name} 的 dataDir 中运行此命令。`,
-    bringBack: (name, folder) =>
-      `打开 ${name} 保存下来的树，查找集群中缺少的 znode。“vivarium restore ${folder} --subtree PATH --connect …”会先预览再恢复。`,
-    startClients: '重新启动各应用。',
   },
   maxBuffer: {
+    atLeast: (bytes) =>
+      `在其他成员上运行此命令。每个成员下次启动前都需要至少 ${bytes}；没有输出表示默认值 1048575。`,
     ofOthers: (name) =>
       `其他成员在正常服务，不要改动它们。在 ${name} 上运行此命令查看其上限；没有输出表示默认值 1048575。`,
   },

@@ -2,6 +2,7 @@ import type { Rule } from '../engine/rule.ts';
 import { APPLICATION_RULES } from './applications/list.ts';
 import { CLIENT_RULES } from './clients/list.ts';
 import { dashboardDisk } from './dashboard/dashboard-disk.ts';
+import { filesMissing } from './files/files-missing.ts';
 import { LOG_RULES } from './logs/list.ts';
 import { MEMBER_RULES } from './members/list.ts';
 import { heapUse } from './memory/heap-use.ts';
@@ -12,6 +13,7 @@ import { lastError } from './unexplained/last-error.ts';
 
 /** All rules. Findings of the same level appear in this order. */
 export const RULES: readonly Rule[] = [
+  filesMissing,
   ...LOG_RULES,
   lastError,
   ...QUORUM_RULES,

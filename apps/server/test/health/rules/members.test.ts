@@ -69,7 +69,11 @@ it('names the member whose settings or heap differ, even if it leads', () => {
   });
   expect(findings).toMatchObject([
     { level: 'soon', subject: { member: 1 }, evidence: { en: 'tickTime is 3000, but 2000 on zk-2, zk-3.' } },
-    { level: 'soon', subject: { member: 3 }, copy: 'SERVER_JVMFLAGS="$SERVER_JVMFLAGS -Xmx989m"' },
+    {
+      level: 'soon',
+      subject: { member: 3 },
+      fix: { en: expect.stringContaining('SERVER_JVMFLAGS="$SERVER_JVMFLAGS -Xmx989m"') },
+    },
   ]);
 });
 

@@ -2,8 +2,7 @@ import { defineRule, type Found } from '../../engine/rule.ts';
 import { serverLogs } from '../../facts/server-logs.ts';
 import { status } from '../../facts/status.ts';
 import { OPEN_FILES } from '../../fixes/look.ts';
-import { damagedSteps } from '../../fixes/plans.ts';
-import { withSteps } from '../../fixes/steps.ts';
+import { wanting } from '../../fixes/steps.ts';
 import { outcome, unresolved } from './logged.ts';
 import { say } from './say.ts';
 
@@ -20,8 +19,8 @@ export const epochFiles = defineRule({
           event.kind === 'epoch-ahead' ? t.ahead({ ...where, ...event }) : t.found({ ...where, ...event }),
         );
         // A member that is ahead of its leader may be the only one with the right data.
-        const steps = event.kind === 'epoch-ahead' ? [] : damagedSteps(facts.status.members, member);
-        return { ...about, ...withSteps(words, steps, OPEN_FILES) };
+        const kind = event.kind === 'epoch-ahead' ? 'keep' : 'load';
+        return { ...about, ...wanting(words, member && { kind, members: [member] }, OPEN_FILES) };
       },
     );
     return outcome(facts, found, 'is older than the last zxid');

@@ -1,8 +1,8 @@
 import { defineRule, type Found } from '../../engine/rule.ts';
 import { serverLogs } from '../../facts/server-logs.ts';
 import { status } from '../../facts/status.ts';
-import { autopurgeSteps } from '../../fixes/data-folders.ts';
-import { withSteps } from '../../fixes/steps.ts';
+import { autopurge } from '../../fixes/data-folders.ts';
+import { wanting } from '../../fixes/steps.ts';
 import type { Warning } from './en.ts';
 import { aboutWriters, isRecent, logged, outcome } from './logged.ts';
 import { say } from './say.ts';
@@ -34,14 +34,14 @@ export const logWarnings = defineRule({
       );
       const { about, name } = aboutWriters(facts, all);
       const writers = all.flatMap(({ member }) => member ?? []);
-      const steps = kind === 'purge-off' ? autopurgeSteps(facts.status.members, [...new Set(writers)]) : [];
+      const goal = kind === 'purge-off' ? autopurge(facts.status.members, [...new Set(writers)]) : null;
       return all.slice(-1).map(
         ({ where }): Found => ({
           ...about,
           key: kind,
-          ...withSteps(
+          ...wanting(
             say((t) => t.logWarnings.found(kind, { ...where, name })),
-            steps,
+            goal,
           ),
         }),
       );

@@ -1,14 +1,15 @@
-import type { FixStep, MemberView } from '@vivarium/contract';
+import type { MemberView } from '@vivarium/contract';
 import { defineRule, type Found } from '../../engine/rule.ts';
 import { envi } from '../../facts/commands.ts';
 import { heapBytes } from '../../facts/releases.ts';
 import { serverLogs } from '../../facts/server-logs.ts';
 import { status } from '../../facts/status.ts';
-import { diskFullSteps } from '../../fixes/data-folders.ts';
-import { heapSteps } from '../../fixes/limits.ts';
+import { freeSpace } from '../../fixes/data-folders.ts';
+import type { Change } from '../../fixes/goal.ts';
+import { largerHeap } from '../../fixes/limits.ts';
 import type { Reading } from '../../fixes/look.ts';
 import type { Confs } from '../../fixes/situation.ts';
-import { withSteps } from '../../fixes/steps.ts';
+import { wanting } from '../../fixes/steps.ts';
 import { isRecent, isUnresolved, type Logged, logged, outcome } from './logged.ts';
 import { say } from './say.ts';
 
@@ -34,9 +35,9 @@ export const memberFault = defineRule({
           if (event.kind === 'cannot-listen') return t.cannotListen({ ...where, ...event });
           return event.kind === 'disk-full' ? t.diskFull(where) : t.outOfMemory(where);
         });
-        const steps = member === null ? [] : stepsOf(event, member, facts.status.members, facts.envi ?? []);
+        const goal = member && goalOf(event, member, facts.status.members, facts.envi ?? []);
         const key = [about.key, event.kind].filter(Boolean).join(' ');
-        return { ...about, key, ...withSteps(words, steps, lookFor(event)) };
+        return { ...about, key, ...wanting(words, goal, lookFor(event)) };
       });
     return outcome(facts, found, 'Severe unrecoverable error');
   },
@@ -44,13 +45,18 @@ export const memberFault = defineRule({
 
 type Fault = Logged<'disk-full' | 'out-of-memory' | 'cannot-listen'>['event'];
 
-function stepsOf(fault: Fault, member: MemberView, members: readonly MemberView[], envis: Confs): FixStep[] {
-  if (fault.kind === 'disk-full') return diskFullSteps(members, member);
+function goalOf(
+  fault: Fault,
+  member: MemberView,
+  members: readonly MemberView[],
+  envis: Confs,
+): Change | null {
+  if (fault.kind === 'disk-full') return freeSpace(members, member);
   // A larger heap leaves even less memory for threads and buffers.
-  if (fault.kind !== 'out-of-memory' || !/heap space|GC overhead/.test(fault.what ?? '')) return [];
+  if (fault.kind !== 'out-of-memory' || !/heap space|GC overhead/.test(fault.what ?? '')) return null;
   // A member that has exited does not report its heap, so the others stand in for it.
   const largest = Math.max(0, ...envis.map(({ value }) => heapBytes(value) ?? 0));
-  return largest === 0 ? [] : heapSteps(members, member, 2 * largest);
+  return largest === 0 ? null : largerHeap(member, 2 * largest);
 }
 
 function lookFor(fault: Fault): Reading | undefined {

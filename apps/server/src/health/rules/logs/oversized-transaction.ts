@@ -2,9 +2,9 @@ import type { MemberView } from '@vivarium/contract';
 import { defineRule, type Found } from '../../engine/rule.ts';
 import { serverLogs } from '../../facts/server-logs.ts';
 import { isSilent, status } from '../../facts/status.ts';
+import type { Goal } from '../../fixes/goal.ts';
 import { OPEN_FILES } from '../../fixes/look.ts';
-import { maxBufferSteps } from '../../fixes/max-buffer.ts';
-import { withSteps } from '../../fixes/steps.ts';
+import { wanting } from '../../fixes/steps.ts';
 import { aboutWriters, isRecent, isUnresolved, logged, outcome, unresolved } from './logged.ts';
 import { say } from './say.ts';
 
@@ -27,17 +27,17 @@ export const oversizedTransaction = defineRule({
     const isOnDisk = (member: MemberView): boolean =>
       isSilent(member) || unloaded.some((each) => each.member?.id === member.id);
     const unread = all.flatMap(({ member, event: { bytes } }) =>
-      member === null ? [] : { member, bytes, isOnDisk: isOnDisk(member) },
+      member === null ? [] : { ...member, bytes, isOnDisk: isOnDisk(member) },
     );
     // The steps would leave out a member whose log is not matched to it.
-    const steps = unread.length < all.length ? [] : maxBufferSteps(facts.status.members, unread);
+    const goal: Goal | null = unread.length < all.length ? null : { kind: 'read', members: unread };
     const found = all.slice(0, 1).map(
       ({ where, event: { bytes } }): Found => ({
         ...about,
         value: bytes,
-        ...withSteps(
+        ...wanting(
           say((t) => t.oversizedTransaction.found({ ...where, name, size: bytes })),
-          steps,
+          goal,
           OPEN_FILES,
         ),
       }),

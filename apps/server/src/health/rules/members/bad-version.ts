@@ -1,14 +1,13 @@
-import type { FixStep, MemberView } from '@vivarium/contract';
+import type { MemberView } from '@vivarium/contract';
 import { plain } from '../../../base/texts.ts';
 import { defineRule, type Found } from '../../engine/rule.ts';
 import { aboutEnsemble, aboutMember, namesOf } from '../../engine/subjects.ts';
 import { apacheRelease, isOurs, isWithin, ordinal } from '../../facts/releases.ts';
 import { isServing, status, unanswered } from '../../facts/status.ts';
+import type { Change } from '../../fixes/goal.ts';
 import { look } from '../../fixes/look.ts';
-import { restartSteps } from '../../fixes/plans.ts';
 import { say as sayFix } from '../../fixes/say.ts';
-import { hasZooCfg } from '../../fixes/situation.ts';
-import { exportTree, install, withSteps } from '../../fixes/steps.ts';
+import { install, wanting } from '../../fixes/steps.ts';
 import { LATEST, LISTED_IN, LOSES_DATA, OLDEST_SUPPORTED, VULNERABILITIES } from './known-faults.ts';
 import { say } from './say.ts';
 
@@ -18,19 +17,14 @@ const lineOf = (release: string): number => Math.floor(ordinal(release) / 1_000)
 const DIRECT_FROM = '3.6.0';
 const RELEASES = 'https://zookeeper.apache.org/releases.html';
 
-function upgradeSteps(
-  members: readonly MemberView[],
-  running: readonly MemberView[],
-  release: string,
-): FixStep[] {
+function upgrade(running: readonly MemberView[], release: string): Change | null {
   const isDirect = ordinal(release) >= ordinal(DIRECT_FROM) && ordinal(release) < ordinal(LATEST);
-  const [first] = running;
-  if (first === undefined || !isDirect || !hasZooCfg(members) || !running.every(isServing)) return [];
+  if (!isDirect || !running.every(isServing)) return null;
   const notes = look(
     sayFix((t) => t.upgradeNotes(LATEST)),
     RELEASES,
   );
-  return [notes, exportTree(first), install(running, LATEST), ...restartSteps(members, running)];
+  return { kind: 'change', members: running, edits: [notes, install(running, LATEST)] };
 }
 
 export const badVersion = defineRule({
@@ -63,9 +57,9 @@ export const badVersion = defineRule({
           ...(only !== undefined && running.length === 1 ? aboutMember(only) : aboutEnsemble(running)),
           key: release,
           level: faults.losesData || lineOf(release) < lineOf(newest) ? 'soon' : 'advice',
-          ...withSteps(
+          ...wanting(
             say((t) => t.badVersion.found({ names: namesOf(running), release, ...faults })),
-            upgradeSteps(members, running, release),
+            upgrade(running, release),
             RELEASES,
           ),
         },

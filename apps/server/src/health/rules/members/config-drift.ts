@@ -1,4 +1,4 @@
-import type { FixStep, MemberView } from '@vivarium/contract';
+import type { MemberView } from '@vivarium/contract';
 import { bytes } from '../../../base/texts.ts';
 import { defineRule, type Found } from '../../engine/rule.ts';
 import { sayCommon } from '../../engine/say.ts';
@@ -7,11 +7,10 @@ import { conf, envi } from '../../facts/commands.ts';
 import { outliers } from '../../facts/majority.ts';
 import { heapBytes } from '../../facts/releases.ts';
 import { status } from '../../facts/status.ts';
+import type { Change } from '../../fixes/goal.ts';
 import { look } from '../../fixes/look.ts';
-import { restartSteps } from '../../fixes/plans.ts';
 import { say as sayFix } from '../../fixes/say.ts';
-import { hasZooCfg } from '../../fixes/situation.ts';
-import { configure, raiseHeap, withSteps } from '../../fixes/steps.ts';
+import { configure, raiseHeap, wanting } from '../../fixes/steps.ts';
 import { say } from './say.ts';
 
 /** Settings that must be equal; the last four are Keeper's. `member-set-up` compares the server lists. */
@@ -84,7 +83,7 @@ export const configDrift = defineRule({
       if (own.length === 0) return [];
       const level = own.some(({ isHarmful }) => isHarmful) ? 'soon' : 'advice';
       const words = say((t) => t.configDrift.found(member.name, own));
-      return [{ ...aboutMember(member), level, ...withSteps(words, stepsOf(members, member, own)) }];
+      return [{ ...aboutMember(member), level, ...wanting(words, goalOf(member, own)) }];
     });
     const gaps = [...gapsOf(conf), ...gapsOf(envi)];
     if (gaps.length === 0 && confs.length < 2) gaps.push({ reason: sayCommon((t) => t.pending('conf')) });
@@ -92,22 +91,22 @@ export const configDrift = defineRule({
   },
 });
 
-/** Returns the steps that raise a member's limits to those of the others. Higher ones are only named. */
-function stepsOf(members: readonly MemberView[], member: MemberView, drifts: readonly Drift[]): FixStep[] {
+/** Raises a member's limits to those of the others. Higher ones are only named. */
+function goalOf(member: MemberView, drifts: readonly Drift[]): Change | null {
   const tick = Number(drifts.find(({ name }) => name === 'tickTime')?.own);
   const explicit = drifts.filter(({ name, own }) => Number(own) !== tick * (TICKS[name] ?? Number.NaN));
   const raised = explicit.filter(({ isHigher }) => !isHigher);
-  if (raised.length === 0 || !hasZooCfg(members)) return [];
+  if (raised.length === 0) return null;
   const heap = raised.find(({ name }) => name === 'heap');
   const lines = raised.filter((each) => each !== heap).map(({ name, wanted }) => [name, wanted]);
   const higher = explicit.flatMap(({ name, isHigher }) => (isHigher ? name : [])).join(', ');
-  return [
+  const edits = [
     look(sayFix((t) => t.intendedSettings(member.name))),
     ...(lines.length === 0 ? [] : [configure([member], { set: Object.fromEntries(lines) })]),
     ...(heap === undefined ? [] : [raiseHeap([member], Number(heap.wanted))]),
-    ...restartSteps(members, [member]),
-    ...(higher === '' ? [] : [look(sayFix((t) => t.higherSettings(member.name, higher)))]),
   ];
+  const afterwards = higher === '' ? [] : [look(sayFix((t) => t.higherSettings(member.name, higher)))];
+  return { kind: 'change', members: [member], edits, afterwards };
 }
 
 type Values<T> = readonly { readonly member: MemberName; readonly value: T }[];

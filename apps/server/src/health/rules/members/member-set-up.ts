@@ -3,9 +3,9 @@ import { defineRule, type Found } from '../../engine/rule.ts';
 import { aboutEnsemble, aboutMember, namesOf } from '../../engine/subjects.ts';
 import { conf } from '../../facts/commands.ts';
 import { status } from '../../facts/status.ts';
-import { leadersListSteps } from '../../fixes/server-lists.ts';
-import { splitSteps } from '../../fixes/split-brain.ts';
-import { withSteps } from '../../fixes/steps.ts';
+import type { Goal } from '../../fixes/goal.ts';
+import { leadersList } from '../../fixes/server-lists.ts';
+import { wanting } from '../../fixes/steps.ts';
 import { say } from './say.ts';
 
 export const memberSetUp = defineRule({
@@ -29,9 +29,9 @@ export const memberSetUp = defineRule({
           const words = say((t) =>
             t.memberSetUp.lists({ ...reason, name: odd?.name ?? `${reason.by}`, seers }),
           );
-          const ofOdd = odd === undefined ? [] : leadersListSteps(facts, odd, confs);
-          const steps = standing.verdict.kind === 'split' ? splitSteps(members, confs) : ofOdd;
-          return [{ ...about, key: `server.${reason.sid}`, ...withSteps(words, steps) }];
+          const ofOdd = odd === undefined ? null : leadersList(facts, odd, confs);
+          const goal: Goal | null = standing.verdict.kind === 'split' ? { kind: 'unite', members } : ofOdd;
+          return [{ ...about, key: `server.${reason.sid}`, ...wanting(words, goal) }];
         }
         case 'sidTwice': {
           const words = say((t) => t.memberSetUp.sidTwice(reason.sid, seers));

@@ -14,7 +14,6 @@ import {
   unanswered,
 } from '../../facts/status.ts';
 import { controlSteps } from '../../fixes/embedded.ts';
-import { startSteps } from '../../fixes/plans.ts';
 import { withSteps } from '../../fixes/steps.ts';
 import { say } from './say.ts';
 
@@ -43,7 +42,7 @@ export const memberSilent = defineRule({
 });
 
 function silence(member: MemberView, fact: StatusFact): Found {
-  const { members, standing } = fact;
+  const { standing } = fact;
   const { id, name, cause, reason } = member;
   const losable = marginOf(standing.verdict);
   const isUnobserved = isUnreachable(member);
@@ -59,7 +58,8 @@ function silence(member: MemberView, fact: StatusFact): Found {
   });
   return {
     ...aboutMember(member),
-    ...withSteps(words, [...controlSteps(standing, [member]), ...startSteps(members, [member])]),
+    ...withSteps(words, controlSteps(standing, [member])),
+    goal: { kind: 'run', members: [member] },
     ...(reason?.code === 'noAnswer' ? { holdMs: SLOW_MS } : {}),
     isUnobserved,
     level: isCounted ? 'soon' : 'now',

@@ -3,7 +3,6 @@ import { sayCommon } from '../../engine/say.ts';
 import { aboutEnsemble, namesOf } from '../../engine/subjects.ts';
 import { acceptsWrites, isSilent, isUnresolved, status } from '../../facts/status.ts';
 import { controlSteps } from '../../fixes/embedded.ts';
-import { startSteps } from '../../fixes/plans.ts';
 import { withSteps } from '../../fixes/steps.ts';
 import { say } from './say.ts';
 
@@ -35,8 +34,11 @@ export const noLeader = defineRule({
           : t.noLeader.found({ silent, electing, isEnough, isUncertain }),
     );
     // If nothing answers, the addresses may be wrong; if enough members run, starting more does not help.
-    const starting = kind === 'unreachable' || isEnough ? [] : startSteps(members, members.filter(isSilent));
-    const steps = [...controlSteps(standing, members), ...starting];
-    return { found: [{ ...aboutEnsemble(members), ...withSteps(words, steps), isUnobserved: isUncertain }] };
+    const starting = kind === 'unreachable' || isEnough ? [] : members.filter(isSilent);
+    const goal = { kind: 'run', members: starting } as const;
+    const steps = controlSteps(standing, members);
+    return {
+      found: [{ ...aboutEnsemble(members), ...withSteps(words, steps), goal, isUnobserved: isUncertain }],
+    };
   },
 });

@@ -1,9 +1,7 @@
 import { defineRule } from '../../engine/rule.ts';
 import { aboutEnsemble, namesOf } from '../../engine/subjects.ts';
-import { conf } from '../../facts/commands.ts';
 import { isSilent, status, unanswered } from '../../facts/status.ts';
-import { splitSteps } from '../../fixes/split-brain.ts';
-import { withSteps } from '../../fixes/steps.ts';
+import { wanting } from '../../fixes/steps.ts';
 import { say } from './say.ts';
 
 export const notOneEnsemble = defineRule({
@@ -12,13 +10,12 @@ export const notOneEnsemble = defineRule({
   title: say((t) => t.notOneEnsemble.title),
   when: 'one of several servers runs standalone',
   needs: { status },
-  uses: { conf },
-  check({ status: { members, standing }, conf: confs = [] }) {
+  check({ status: { members, standing } }) {
     const { verdict } = standing;
     if (members.length < 2) return { isUnused: true };
     const alone = members.filter(({ id }) => verdict.kind === 'split' && verdict.standalone.includes(id));
     if (alone.length === 0) return { gaps: unanswered('srvr', members.filter(isSilent)) };
     const words = say((t) => t.notOneEnsemble.found(namesOf(alone)));
-    return { found: [{ ...aboutEnsemble(members), ...withSteps(words, splitSteps(members, confs)) }] };
+    return { found: [{ ...aboutEnsemble(members), ...wanting(words, { kind: 'unite', members }) }] };
   },
 });

@@ -2,9 +2,9 @@ import { count, plain } from '../../../base/texts.ts';
 import { defineRule, type Found } from '../../engine/rule.ts';
 import { aboutMember } from '../../engine/subjects.ts';
 import { metric, mntr } from '../../facts/mntr.ts';
-import { notReported, status } from '../../facts/status.ts';
-import { openFilesSteps } from '../../fixes/limits.ts';
-import { withSteps } from '../../fixes/steps.ts';
+import { notReported } from '../../facts/status.ts';
+import { moreOpenFiles } from '../../fixes/limits.ts';
+import { wanting } from '../../fixes/steps.ts';
 import { say } from './say.ts';
 
 /** From this percentage on, the next clients may be refused. */
@@ -18,8 +18,7 @@ export const openFiles = defineRule({
   limit: 85,
   alert: { forMs: 60_000, calmMs: 300_000 },
   needs: { mntr },
-  uses: { status },
-  check({ mntr, status: { members } = { members: [] } }, { limit }) {
+  check({ mntr }, { limit }) {
     const uses = mntr.flatMap(({ member, value }) => {
       const open = metric(value, 'open_file_descriptor_count');
       const most = metric(value, 'max_file_descriptor_count');
@@ -32,9 +31,9 @@ export const openFiles = defineRule({
           ...aboutMember(member),
           level: use.percent >= FULL ? 'now' : 'soon',
           value: Math.round(use.percent),
-          ...withSteps(
+          ...wanting(
             say((t) => t.openFiles.found({ name: member.name, ...use })),
-            openFilesSteps(members, member, use.most),
+            moreOpenFiles(member, use.most),
           ),
         }),
       );

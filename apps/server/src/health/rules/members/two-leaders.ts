@@ -1,9 +1,7 @@
 import { defineRule } from '../../engine/rule.ts';
 import { aboutEnsemble, namesOf } from '../../engine/subjects.ts';
-import { conf } from '../../facts/commands.ts';
 import { isServing, status, unanswered } from '../../facts/status.ts';
-import { splitSteps } from '../../fixes/split-brain.ts';
-import { withSteps } from '../../fixes/steps.ts';
+import { wanting } from '../../fixes/steps.ts';
 import { say } from './say.ts';
 
 export const twoLeaders = defineRule({
@@ -15,14 +13,13 @@ export const twoLeaders = defineRule({
   holdMs: 15_000,
   alert: { forMs: 15_000, calmMs: 15_000 },
   needs: { status },
-  uses: { conf },
-  check({ status: { members }, conf: confs = [] }) {
+  check({ status: { members } }) {
     const leaders = members.filter(
       ({ state, mode, thread }) => state === 'up' && mode === 'leader' && (thread ?? 'running') === 'running',
     );
     if (leaders.length < 2) return { gaps: members.some(isServing) ? [] : unanswered('srvr', members) };
     const words = say((t) => t.twoLeaders.found(namesOf(leaders)));
-    const fix = withSteps(words, splitSteps(members, confs));
+    const fix = wanting(words, { kind: 'unite', members });
     return { found: [{ ...aboutEnsemble(members), value: leaders.length, ...fix }] };
   },
 });

@@ -1,16 +1,13 @@
-import type { FixStep, MemberView } from '@vivarium/contract';
+import type { MemberView } from '@vivarium/contract';
 import type { Gap } from '../../engine/collector.ts';
 import { defineRule, type Found } from '../../engine/rule.ts';
 import { sayCommon } from '../../engine/say.ts';
 import { aboutEnsemble, aboutMember, type MemberName, namesOf } from '../../engine/subjects.ts';
-import { conf, hash } from '../../facts/commands.ts';
+import { hash } from '../../facts/commands.ts';
 import { type Differences, differences } from '../../facts/differences.ts';
 import { isServing, status, unanswered } from '../../facts/status.ts';
-import { look } from '../../fixes/look.ts';
-import { resyncSteps } from '../../fixes/plans.ts';
-import { say as sayFix } from '../../fixes/say.ts';
-import { type Confs, hasCopy, hasZooCfg } from '../../fixes/situation.ts';
-import { exportTree, withSteps } from '../../fixes/steps.ts';
+import type { Goal } from '../../fixes/goal.ts';
+import { wanting } from '../../fixes/steps.ts';
 import { say } from './say.ts';
 
 /** Znodes that a finding names. */
@@ -22,12 +19,12 @@ export const dataDiffers = defineRule({
   title: say((t) => t.dataDiffers.title),
   when: 'members have different digests or znode counts at one zxid, or different znodes after a sync',
   needs: { status, differences },
-  uses: { hash, conf },
-  check({ status: { members, standing }, differences: facts, conf: confs = [] }, { gapsOf }) {
+  uses: { hash },
+  check({ status: { members, standing }, differences: facts }, { gapsOf }) {
     const { kind } = standing.verdict;
     if (members.length < 2 || kind === 'split') return { isUnused: true };
     const { comparison, agreeing, isComparing, error } = facts;
-    const found = findingsOf(facts, members, confs);
+    const found = findingsOf(facts, members);
     const gaps: Gap[] = [];
     if (isComparing && comparison === null)
       gaps.push({ reason: say((t) => t.dataDiffers.comparing), isPending: true });
@@ -49,7 +46,6 @@ export const dataDiffers = defineRule({
 function findingsOf(
   { signs, comparison, isComparing }: Differences,
   members: readonly MemberView[],
-  confs: Confs,
 ): Found[] {
   const all = comparison?.differences ?? [];
   const isCleared =
@@ -77,14 +73,8 @@ function findingsOf(
     );
     const about = member === null ? aboutEnsemble(members) : aboutMember(member);
     const link = own[0] === undefined ? about.link : { page: 'tree', search: { path: own[0].path } };
-    const steps = member !== null && level === 'now' ? stepsOf(members, member, confs) : [];
-    return [{ ...about, link, level, ...withSteps(words, steps) }];
+    const goal: Goal | null =
+      member !== null && level === 'now' ? { kind: 'agree', members: [member] } : null;
+    return [{ ...about, link, level, ...wanting(words, goal) }];
   });
-}
-
-/** The member may be the only one that has some writes, so its tree is saved before it copies the leader's. */
-function stepsOf(members: readonly MemberView[], member: MemberView, confs: Confs): FixStep[] {
-  if (!hasZooCfg(members) || !isServing(member) || !hasCopy(members, [member])) return [];
-  const compared = look(sayFix((t) => t.othersRight(member.name)));
-  return [compared, exportTree(member), ...resyncSteps(members, [member], { confs, isLossy: true })];
 }

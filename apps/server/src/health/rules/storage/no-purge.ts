@@ -6,8 +6,8 @@ import { type MemberAnswer, rise } from '../../facts/member-history.ts';
 import { type Metrics, metric, mntr, summary } from '../../facts/mntr.ts';
 import { apacheRelease, isWithin } from '../../facts/releases.ts';
 import { notReported, status } from '../../facts/status.ts';
-import { autopurgeSteps } from '../../fixes/data-folders.ts';
-import { withSteps } from '../../fixes/steps.ts';
+import { autopurge } from '../../fixes/data-folders.ts';
+import { wanting } from '../../fixes/steps.ts';
 import { say } from './say.ts';
 
 const MIB = 2 ** 20;
@@ -59,7 +59,7 @@ export const noPurge = defineRule({
         ...aboutMember(member),
         level: isGrowing ? 'soon' : 'advice',
         value: Math.round(pile.kept),
-        ...withSteps(words, autopurgeSteps(members, [member])),
+        ...wanting(words, autopurge(members, [member])),
       });
     }
     const gaps = notReported(

@@ -5,9 +5,9 @@ import { aboutMember } from '../../engine/subjects.ts';
 import { envi } from '../../facts/commands.ts';
 import { metric, mntr } from '../../facts/mntr.ts';
 import { heapBytes, isOurs } from '../../facts/releases.ts';
-import { notReported, status } from '../../facts/status.ts';
-import { heapSteps } from '../../fixes/limits.ts';
-import { withSteps } from '../../fixes/steps.ts';
+import { notReported } from '../../facts/status.ts';
+import { largerHeap } from '../../fixes/limits.ts';
+import { wanting } from '../../fixes/steps.ts';
 import { say } from './say.ts';
 
 /** Estimated heap for a znode without its path and data: its objects, and its entries in two hash tables. */
@@ -20,8 +20,7 @@ export const smallHeap = defineRule({
   when: 'the tree needs a higher percentage of a member’s Java heap than the limit, by estimate',
   limit: 50,
   needs: { envi, mntr },
-  uses: { status },
-  check({ envi, mntr, status: { members } = { members: [] } }, { limit }) {
+  check({ envi, mntr }, { limit }) {
     const java = envi.filter(({ value }) => !isOurs(value.get('zookeeper.version')));
     if (java.length === 0) return { isUnused: true };
     const found: Found[] = [];
@@ -42,7 +41,7 @@ export const smallHeap = defineRule({
       found.push({
         ...aboutMember(member),
         value: percent,
-        ...withSteps(words, heapSteps(members, member, Math.max(3 * needed, 1.5 * heap))),
+        ...wanting(words, largerHeap(member, Math.max(3 * needed, 1.5 * heap))),
       });
     }
     return { found, gaps, summary: plain(`${count(most)} %`) };

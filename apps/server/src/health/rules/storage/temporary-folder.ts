@@ -2,9 +2,9 @@ import { defineRule, type Found } from '../../engine/rule.ts';
 import { aboutMember } from '../../engine/subjects.ts';
 import { conf } from '../../facts/commands.ts';
 import { notReported, status } from '../../facts/status.ts';
-import { moveSteps } from '../../fixes/data-folders.ts';
-import { confOf, layoutOf } from '../../fixes/situation.ts';
-import { withSteps } from '../../fixes/steps.ts';
+import { permanentFolders } from '../../fixes/data-folders.ts';
+import { confOf, isWorking, layoutOf } from '../../fixes/situation.ts';
+import { wanting } from '../../fixes/steps.ts';
 import { say } from './say.ts';
 
 const KEEPERS = ['snapshot_storage_path', 'log_storage_path'];
@@ -29,8 +29,9 @@ export const temporaryFolder = defineRule({
       );
       if (lines.length === 0) return [];
       const words = say((t) => t.temporaryFolder.found(member.name, lines.join(', ')));
-      const steps = layout === null ? [] : moveSteps(members, member, layout, isTemporary);
-      return [{ ...aboutMember(member), ...withSteps(words, steps) }];
+      const goal =
+        layout !== null && isWorking(member) ? permanentFolders(member, layout, isTemporary) : null;
+      return [{ ...aboutMember(member), ...wanting(words, goal) }];
     });
     const silent = conf.flatMap(({ member, value }) =>
       FOLDERS.some((name) => value.has(name)) ? [] : member,

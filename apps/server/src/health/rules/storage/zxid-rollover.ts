@@ -6,10 +6,8 @@ import { aboutEnsemble } from '../../engine/subjects.ts';
 import { isServing, status } from '../../facts/status.ts';
 import { zxids } from '../../facts/zxid-counter.ts';
 import { look } from '../../fixes/look.ts';
-import { restartSteps } from '../../fixes/plans.ts';
 import { say as sayFix } from '../../fixes/say.ts';
-import { hasZooCfg } from '../../fixes/situation.ts';
-import { withSteps } from '../../fixes/steps.ts';
+import { wanting } from '../../fixes/steps.ts';
 import { say } from './say.ts';
 
 const END = 2 ** 32;
@@ -48,8 +46,7 @@ export const zxidRollover = defineRule({
     const zxid = `0x${last.value.toString(16)}`;
     const words = say((t) => t.zxidRollover.found({ zxid, left, perSecond, spanMs, leftMs }));
     const leaders = members.filter((each) => isServing(each) && each.mode === 'leader');
-    const canRestart = leaders.length === 1 && hasZooCfg(members);
-    const steps = canRestart ? [look(sayFix((t) => t.quietTime)), ...restartSteps(members, leaders)] : [];
+    const edits = [look(sayFix((t) => t.quietTime))];
     return {
       found: [
         {
@@ -57,7 +54,7 @@ export const zxidRollover = defineRule({
           level,
           value: Math.floor(percent),
           ...(leftMs < 3_650 * 24 * HOUR_MS ? { dueMs: Math.round(last.atMs + leftMs) } : {}),
-          ...withSteps(words, steps),
+          ...wanting(words, { kind: 'change', members: leaders, edits }),
         },
       ],
     };

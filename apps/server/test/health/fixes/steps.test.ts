@@ -1,18 +1,19 @@
 import type { Finding, MemberView } from '@vivarium/contract';
 import { describe, expect, it } from 'vitest';
-import type { Rule } from '../../src/health/engine/rule.ts';
-import { raiseMaxBuffer } from '../../src/health/fixes/steps.ts';
-import { cannotLoad } from '../../src/health/rules/logs/cannot-load.ts';
-import { logWarnings } from '../../src/health/rules/logs/log-warnings.ts';
-import { memberFault } from '../../src/health/rules/logs/member-fault.ts';
-import { oversizedTransaction } from '../../src/health/rules/logs/oversized-transaction.ts';
-import { configDrift } from '../../src/health/rules/members/config-drift.ts';
-import { memberSilent } from '../../src/health/rules/members/member-silent.ts';
-import { notOneEnsemble } from '../../src/health/rules/members/not-one-ensemble.ts';
-import { twoLeaders } from '../../src/health/rules/members/two-leaders.ts';
-import { temporaryFolder } from '../../src/health/rules/storage/temporary-folder.ts';
-import { readLogText } from '../../src/source/server-logs/log-reader.ts';
-import { answersOf, judge, member, statusOf } from './rule-bench.ts';
+import type { Rule } from '../../../src/health/engine/rule.ts';
+import { raiseMaxBuffer } from '../../../src/health/fixes/steps.ts';
+import { filesMissing } from '../../../src/health/rules/files/files-missing.ts';
+import { cannotLoad } from '../../../src/health/rules/logs/cannot-load.ts';
+import { logWarnings } from '../../../src/health/rules/logs/log-warnings.ts';
+import { memberFault } from '../../../src/health/rules/logs/member-fault.ts';
+import { oversizedTransaction } from '../../../src/health/rules/logs/oversized-transaction.ts';
+import { configDrift } from '../../../src/health/rules/members/config-drift.ts';
+import { memberSilent } from '../../../src/health/rules/members/member-silent.ts';
+import { notOneEnsemble } from '../../../src/health/rules/members/not-one-ensemble.ts';
+import { twoLeaders } from '../../../src/health/rules/members/two-leaders.ts';
+import { temporaryFolder } from '../../../src/health/rules/storage/temporary-folder.ts';
+import { readLogText } from '../../../src/source/server-logs/log-reader.ts';
+import { answersOf, judge, member, statusOf } from '../rule-bench.ts';
 
 const KEEPER = 'ClickHouse Keeper v25.8.1';
 const AT = '2026-03-04T10:00:00.000Z';
@@ -52,12 +53,13 @@ describe('a split brain', () => {
     sides.map(({ id }) => confOf(id, { ...(id < 3 ? ofOld : listOf(1, 2, 3, 4, 5)), ...more }));
   const found = (conf: unknown, members = sides) =>
     judge(twoLeaders, { status: statusOf(members), conf }).findings[0];
-  const SAVING = ['byHand', 'export 2', 'export 5'];
+  const SAVING = ['byHand', 'export 1,2,3,4,5'];
 
-  it('stops the writers and saves both sides before it empties the side with the old list', () => {
+  it('stops the writers and saves every tree before it empties a member, and edits only the old lists', () => {
     expect(changes(found(lists(listOf(1, 2, 3))))).toEqual([
       ...SAVING,
-      ...['stop 1,2', 'run 1,2 lossy', 'run 1,2 lossy', 'configure 1,2', 'start 1,2', 'byHand'],
+      ...['run', 'stop 1,2,3,4,5', 'run 1,2,3,4,5 lossy', 'run 1,2,3,4,5 lossy', 'run 1,2,3,4,5'],
+      ...['configure 1,2', 'start 1,2,3,4,5', 'run', 'byHand'],
     ]);
   });
 
@@ -81,11 +83,15 @@ describe('a split brain', () => {
     expect(copies(found(conf))).not.toContain('0.0.0.0');
   });
 
-  it('keeps the largest of several standalone trees, and starts its server first', () => {
-    const members = [5, 90, 7].map((nodeCount, at) => member(at + 1, { mode: 'standalone', nodeCount }));
+  it.each([
+    [[5, 90, 5], 'saved/10.0.0.2-2181'],
+    [[5, 90, 7], 'CHOSEN'],
+    [[5, 90, null], 'CHOSEN'],
+  ])('of standalone trees with %j znodes, keeps %s', (counts, kept) => {
+    const members = counts.map((nodeCount, at) => member(at + 1, { mode: 'standalone', nodeCount }));
     const standing = { verdict: { kind: 'split', standalone: [1, 2, 3], leaders: [] }, reasons: [] };
     const [finding] = judge(notOneEnsemble, { status: statusOf(members, { standing }) }).findings;
-    expect(changes(finding)).toEqual(expect.arrayContaining(['run 3,1 lossy', 'start 2,3,1']));
+    expect(copies(finding)).toContain(`vivarium restore ${kept} `);
     expect(copies(finding)).toContain('server.1=10.0.0.1:2888:3888');
   });
 });
@@ -97,7 +103,7 @@ describe('a record above jute.maxbuffer', () => {
     const finding = logging(oversizedTransaction, [member(1), member(2), member(3, { mode: 'looking' })], {
       3: tooLong(3_000_141),
     });
-    expect(changes(finding)).toEqual(['raise 3', 'stop 3', 'start 3']);
+    expect(changes(finding)).toEqual(['stop 3', 'run 3', 'raise 3', 'start 3']);
     expect(copies(finding)).not.toMatch(/maxbuffer=\d/);
   });
 
@@ -118,7 +124,10 @@ describe('a record above jute.maxbuffer', () => {
 
 describe('a temporary folder', () => {
   const found = (lines: Record<string, string>, more: Partial<MemberView> = {}) =>
-    judge(temporaryFolder, { status: statusOf([member(1, more)]), conf: [confOf(1, lines)] }).findings[0];
+    judge(temporaryFolder, {
+      status: statusOf([member(1, { mode: 'standalone', ...more })]),
+      conf: [confOf(1, lines)],
+    }).findings[0];
 
   it('stays one folder, although conf prints dataLogDir', () => {
     const finding = found({ dataDir: '/tmp/zookeeper/version-2', dataLogDir: '/tmp/zookeeper/version-2' });
@@ -148,14 +157,26 @@ describe('old files', () => {
     const stepsOn = (version: string) =>
       logging(
         logWarnings,
-        [1, 2].map((id) => member(id, { version })),
+        [1, 2, 3].map((id) => member(id, { version })),
         {
           1: 'Purge task is not scheduled.',
           2: 'Purge task is not scheduled.',
         },
       );
-    expect(changes(stepsOn('3.5.10-x'))).toEqual(['export 1', 'configure 1,2 lossy', 'restart 2,1']);
-    expect(changes(stepsOn('3.6.4-x'))).toEqual(['configure 1,2', 'restart 2,1']);
+    expect(changes(stepsOn('3.5.10-x'))).toEqual([
+      'export 2',
+      'configure 1,2 lossy',
+      'wait 3',
+      'restart 2,1',
+      'run',
+    ]);
+    expect(changes(stepsOn('3.6.4-x'))).toEqual([
+      'export 2',
+      'configure 1,2',
+      'wait 3',
+      'restart 2,1',
+      'run',
+    ]);
     expect(copies(stepsOn('3.6.4-x'))).not.toContain('snapRetainCount');
   });
 
@@ -170,14 +191,25 @@ describe('old files', () => {
 it('empties a damaged member only while one ensemble serves without it', () => {
   const damaged = (...others: MemberView[]) =>
     changes(logging(cannotLoad, [...others, down(3)], { 3: 'java.io.IOException: CRC check failed' }));
-  expect(damaged(member(1), member(2))).toEqual(['stop 3', 'wait 1,2', 'run 3', 'run 3', 'start 3']);
+  expect(damaged(member(1), member(2))).toEqual([
+    'export 1',
+    'stop 3',
+    'run 3',
+    'run 3',
+    'run 3',
+    'start 3',
+    'run',
+  ]);
   expect(damaged(member(1, { mode: 'looking' }), down(2))).toEqual([]);
-  expect(damaged(member(1), member(2, { mode: 'leader' }))).toEqual([]);
-  expect(damaged(member(1, { mode: 'standalone' }), member(2, { mode: 'read-only' }))).toEqual([]);
+  expect(damaged(member(1), member(2, { mode: 'leader' }))).toEqual(['byHand', 'export 1,2']);
+  expect(damaged(member(1, { mode: 'standalone' }), member(2, { mode: 'read-only' }))).toEqual([
+    'byHand',
+    'export 1',
+  ]);
 });
 
 it.each([
-  ['20', ['configure 3', 'wait 1,2', 'restart 3']],
+  ['20', ['export 3', 'configure 3', 'wait 1,2', 'restart 3', 'run']],
   ['500', []],
   ['0', []],
 ])('raises maxClientCnxns=%s to the others’ 60, but never lowers it', (own, expected) => {
@@ -200,4 +232,33 @@ it('offers the controls for a member that Vivarium started', () => {
     { kind: 'control', controls: [{ action: 'restart', member: 3 }] },
     { kind: 'control', controls: [{ action: 'heal', a: 1, b: 3 }] },
   ]);
+});
+
+describe('a tree that is only in memory', () => {
+  const LOG = 2 ** 26;
+  const found = (dataBytes: number, logBytes: number, hasLogged: boolean, ids = [1, 2, 3]) => {
+    const status = statusOf(ids.map((id) => member(id, { version: '3.9.6' })));
+    const storedFiles = [{ member: member(2), dataBytes, logBytes, hasLogged, znodes: 5_000 }];
+    return judge(filesMissing, { status, storedFiles }).findings[0];
+  };
+
+  it.each([
+    ['all files are gone', 0, 0, false],
+    ['the folder of the logs is empty', 900_000, 0, true],
+    ['only the epoch files and the logs are left', 2, LOG, true],
+    ['one folder has only an early snapshot', 5_000, 5_000, true],
+  ])('is urgent if %s', (_, ...sizes) => {
+    expect(found(...sizes)).toMatchObject({
+      level: 'now',
+      text: { en: expect.stringContaining('Do not restart zk-2') },
+    });
+  });
+
+  it('is not reported for a young member, or for one that has just copied its tree', () => {
+    expect([found(457, LOG, true), found(900_000, 0, false)]).toEqual([undefined, undefined]);
+  });
+
+  it('is only saved if the other members are no quorum', () => {
+    expect(changes(found(0, 0, true, [1, 2]))).toEqual(['export 2']);
+  });
 });

@@ -1,0 +1,16 @@
+import { printable } from '@vivarium/host';
+import { compareCopies } from '@vivarium/server';
+import { readingFiles } from './check-files.ts';
+import { noEnsemble, parseWithConnection } from './connection-flags.ts';
+import { printLine } from './serve-page.ts';
+import { UsageError } from './usage-error.ts';
+
+/** Runs `vivarium compare`. */
+export async function compareCommand(args: readonly string[]): Promise<number> {
+  const { positionals: sources, connection } = parseWithConnection(args, {}, true);
+  if (sources.length === 0) throw new UsageError('name a backup or a data folder');
+  if (connection === null) throw noEnsemble();
+  const print = (line: string): void => printLine(printable(line));
+  const hasAll = await readingFiles(({ signal }) => compareCopies({ sources, connection, print, signal }));
+  return hasAll ? 0 : 1;
+}

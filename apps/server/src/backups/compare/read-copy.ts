@@ -1,0 +1,59 @@
+import { readdir } from 'node:fs/promises';
+import { basename } from 'node:path';
+import { listFolder, StartError, type StoredZnode, scanFolder, storedZnodes, znodesOf } from '@vivarium/host';
+import { locateFiles } from '../../source/files/locate-files.ts';
+import { isBackupId, MANIFEST } from '../../storage/backup-manifest.ts';
+import { findPoint } from '../choose/find-point.ts';
+import { namesIn } from '../choose/from-dashboard.ts';
+
+/** The member's own jute.maxbuffer is unknown, so every record counts whose checksum is right. */
+const ANY_LENGTH = 2 ** 30;
+
+interface Copy {
+  readonly znodes: ReadonlyMap<string, StoredZnode>;
+  /** Whether some of its files cannot be read to their end. */
+  readonly isDamaged: boolean;
+}
+
+/** Reads a backup, the newest of several, or the files of one member. @throws StartError */
+export async function readCopy(source: string, signal: AbortSignal): Promise<Copy> {
+  if ((await namesIn(source)).some((name) => name === MANIFEST || isBackupId(name))) {
+    const { state } = await findPoint({ source, wanted: null, signal });
+    return { znodes: znodesOf(state.tree), isDamaged: false };
+  }
+  if (await isEmptyMember(source.split(','))) return { znodes: new Map(), isDamaged: false };
+  const located = await locateFiles(source);
+  try {
+    const [member, ...others] = located.members;
+    if (member?.kind !== 'folder' || others.length > 0)
+      throw new StartError(`${source}: must be a backup, or the folders of one member as DATA or DATA,LOGS`);
+    if (member.logs.length === 0 && !source.includes(','))
+      throw new StartError(
+        `${source} has no transaction log. Name dataLogDir too, even if it is the same: DATA,LOGS`,
+      );
+    const options = { limit: ANY_LENGTH, onRead: () => signal.throwIfAborted() };
+    const folder = await listFolder({
+      snapshotFolder: member.snapshotFolder.path,
+      logFolder: member.logFolder.path,
+    });
+    const scan = await scanFolder(folder, options);
+    const isDamaged =
+      scan.snapshots.some(({ isSound }) => !isSound) ||
+      scan.logs.some(({ parts }) => parts.some(({ kind }) => kind !== 'run'));
+    return { znodes: await storedZnodes(scan, options), isDamaged };
+  } finally {
+    await located.close();
+  }
+}
+
+/** Whether folders have a server id and no data, as on a new disk. Without the id, they may be the wrong folders. */
+async function isEmptyMember(folders: readonly string[]): Promise<boolean> {
+  const [data = ''] = folders;
+  if (!(await namesIn(data)).includes('myid')) return false;
+  // `locateFiles` explains a folder that cannot be listed.
+  const lists = await Promise.allSettled(folders.map((folder) => readdir(folder, { recursive: true })));
+  return lists.every(
+    (list) =>
+      list.status === 'fulfilled' && !list.value.some((file) => /^(snapshot|log)\./.test(basename(file))),
+  );
+}

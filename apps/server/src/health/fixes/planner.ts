@@ -1,0 +1,163 @@
+import type { FixStep, MemberView } from '@vivarium/contract';
+import { type MemberName, namesOf } from '../engine/subjects.ts';
+import { trustLogs } from './data-folders.ts';
+import type { Side } from './en.ts';
+import type { Change, Goal } from './goal.ts';
+import { look, OPEN_FILES } from './look.ts';
+import { largerBuffer } from './max-buffer.ts';
+import { mergerEdits } from './merger.ts';
+import { STOP_CLIENTS, save, savedFolderOf } from './safeguards.ts';
+import { say } from './say.ts';
+import {
+  among,
+  canSpare,
+  except,
+  hasZooCfg,
+  inRestartOrder,
+  isAlone,
+  isHead,
+  isStopped,
+  isWorking,
+  membersThatShould,
+  type Situation,
+  votes,
+} from './situation.ts';
+import { coldStart, rebuild, rejoin, resync, rollOut } from './stages.ts';
+
+/** The most znodes that `srvr` counts in a tree to which nobody has written. */
+const EMPTY_TREE = 5;
+
+/**
+ * Returns the next stage on the way to a goal, or the step that says why it must wait. Faults are treated in this
+ * order: a split, missing members, trees that differ, trees that are only in memory, settings.
+ */
+export function plan(goal: Goal, situation: Situation): FixStep[] {
+  const { members } = situation;
+  if (goal.kind === 'unite') return unite(situation);
+  // Only a refused connection shows that a member needs a start.
+  const own = among(members, goal.members).filter((each) => goal.kind !== 'run' || isStopped(each));
+  if (!hasZooCfg(members) || own.length === 0) return [];
+  const heads = members.filter(isHead);
+  if (heads.length > 1 || (heads.some(isAlone) && members.length > 1))
+    return membersThatShould(situation, 'unite').length > 0
+      ? [look(say((t) => t.postponed.split))]
+      : unite(situation);
+  const missing = own.filter((each) => !isWorking(each));
+  if (missing.length === 0) return changeWorking(goal, own, situation);
+  const working = heads[0] ?? members.find(isWorking);
+  return working === undefined ? regainQuorum(situation) : bringBack(missing, working, situation);
+}
+
+/** Plans for members that serve. */
+function changeWorking(goal: Goal, own: readonly MemberView[], situation: Situation): FixStep[] {
+  const obstacle = absenceIn(situation);
+  if (obstacle !== null) return goal.kind === 'persist' ? [save(own), obstacle] : [obstacle];
+  const urgent = (['agree', 'persist'] as const).find(
+    (kind) => membersThatShould(situation, kind).length > 0,
+  );
+  if (urgent !== undefined && urgent !== goal.kind)
+    return [look(say((t) => t.postponed.unsafe(namesOf(membersThatShould(situation, urgent)))))];
+  const [change] = changesFor([goal], situation);
+  if (change !== undefined) return rollOut(change, situation);
+  const [member] = inRestartOrder(own);
+  if (member === undefined || urgent === undefined) return [];
+  if (isAlone(member)) return rebuild(member, [], situation);
+  const [other] = except(situation.members, [member, ...membersThatShould(situation, 'agree')]).filter(votes);
+  if (other === undefined || !canSpare(situation, [member]))
+    return [
+      save([member]),
+      look(
+        say((t) => t.postponed.noSpare),
+        `vivarium open ${savedFolderOf(member)}`,
+      ),
+    ];
+  const choice = say((t) => t.othersRight(member.name, [member, other].map(figuresOf).map(t.side)));
+  return [...(goal.kind === 'agree' ? [look(choice)] : []), ...resync(member, other, situation)];
+}
+
+/** Returns the step that asks about voters that are not seen to serve; null if all do. */
+function absenceIn({ members }: Situation): FixStep | null {
+  const missing = members.filter((each) => votes(each) && !isWorking(each));
+  if (!members.some(isHead) || missing.some(({ state }) => state === 'unknown'))
+    return look(
+      say((t) => t.postponed.unseen),
+      'vivarium doctor --connect HOST1:PORT,HOST2:PORT,HOST3:PORT',
+    );
+  if (missing.length > 0)
+    return look(
+      say((t) => t.postponed.missing(namesOf(missing))),
+      '--server-log FILE',
+    );
+  return null;
+}
+
+/** Plans for members that are missing while others serve. It treats all that is known to be wrong with them. */
+function bringBack(missing: readonly MemberView[], working: MemberView, situation: Situation): FixStep[] {
+  const kept = among(missing, membersThatShould(situation, 'keep'));
+  if (kept.length > 0) return [openAll(kept)];
+  const goals = situation.goals.filter(({ members }) => among(missing, members).length > 0);
+  const suspects = goals.flatMap((goal) =>
+    goal.kind === 'read' ? goal.members.filter(({ isOnDisk }) => isOnDisk) : [],
+  );
+  const damaged = among(missing, [...membersThatShould(situation, 'load', 'snapshot'), ...suspects]);
+  return rejoin({ members: missing, damaged, changes: changesFor(goals, situation) }, working, situation);
+}
+
+/** Plans for an ensemble in which nobody serves. No data are moved, because nothing shows which are the newest. */
+function regainQuorum(situation: Situation): FixStep[] {
+  const { members, goals } = situation;
+  const faulty = membersThatShould(situation, 'load', 'snapshot', 'keep', 'read', 'change');
+  const intact = except(members, faulty).filter(isStopped);
+  const unusable = membersThatShould(situation, 'load', 'keep');
+  if (intact.length > 0 && canSpare(situation, faulty))
+    return coldStart({ members: intact, damaged: unusable, changes: [] }, situation);
+  const unsnapped = membersThatShould(situation, 'snapshot');
+  const changes = [...changesFor(goals, situation), ...(unsnapped.length > 0 ? [trustLogs(unsnapped)] : [])];
+  const changed = except(
+    among(
+      members,
+      changes.flatMap((each) => each.members),
+    ),
+    unusable,
+  );
+  const damaged = except(faulty, changed);
+  if (changed.length === 0 || !canSpare(situation, damaged)) return [openAll(faulty)];
+  return coldStart({ members: [...intact, ...changed], damaged, changes }, situation);
+}
+
+/** Plans for several leaders or standalone servers. If the sides are not known exactly, it ends with their backups. */
+function unite(situation: Situation): FixStep[] {
+  const { members, confs } = situation;
+  const heads = members.filter(isHead);
+  const sides = look(say((t) => t.split.intended(heads.map(figuresOf).map(t.side))));
+  const edits = hasZooCfg(members) && members.every(isWorking) ? mergerEdits(members, confs) : null;
+  if (edits === null) {
+    const lists = look(
+      say((t) => t.split.compare),
+      hasZooCfg(members) ? "grep '^server' zoo.cfg*" : null,
+    );
+    return [sides, STOP_CLIENTS, save(members.filter(isWorking)), lists];
+  }
+  const [only = null, ...more] = heads.filter(
+    ({ nodeCount }) => nodeCount === null || nodeCount > EMPTY_TREE,
+  );
+  return [sides, ...rebuild(more.length === 0 ? only : null, edits, situation)];
+}
+
+function changesFor(goals: readonly Goal[], situation: Situation): Change[] {
+  return goals.flatMap((goal) => {
+    if (goal.kind === 'read') return largerBuffer(goal, situation) ?? [];
+    return goal.kind === 'change' ? goal : [];
+  });
+}
+
+function openAll(members: readonly MemberName[]): FixStep {
+  return look(
+    say((t) => t.openAll(namesOf(members))),
+    OPEN_FILES,
+  );
+}
+
+function figuresOf({ name, nodeCount, zxid, connections }: MemberView): Side {
+  return { name, znodes: nodeCount, zxid, clients: connections };
+}

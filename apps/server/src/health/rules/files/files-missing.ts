@@ -1,0 +1,51 @@
+import { defineRule } from '../../engine/rule.ts';
+import { aboutEnsemble, aboutMember, namesOf } from '../../engine/subjects.ts';
+import { apacheRelease } from '../../facts/releases.ts';
+import { isServing, status } from '../../facts/status.ts';
+import { type StoredFiles, storedFiles } from '../../facts/stored-files.ts';
+import { wanting } from '../../fixes/steps.ts';
+import { say } from './say.ts';
+
+/** More than the epoch files, and less than any snapshot. */
+const SNAPSHOT_BYTES_MIN = 64;
+/** Apache keeps at least this much padding at the end of a log. */
+const LOG_BYTES_MIN = 4_096;
+/** A znode takes more than this even in a compressed snapshot. */
+const ZNODE_BYTES_MIN = 2;
+
+/** Some releases swap the two sizes, and one folder for both is counted twice, so neither is judged by its name. */
+function areTooSmall({ dataBytes, logBytes, hasLogged, znodes }: StoredFiles): boolean {
+  const [smaller, larger] = [Math.min(dataBytes, logBytes), Math.max(dataBytes, logBytes)];
+  // A member that has just copied its tree rightly has no log.
+  if (!hasLogged) return larger < SNAPSHOT_BYTES_MIN;
+  return smaller < SNAPSHOT_BYTES_MIN || larger < Math.max(LOG_BYTES_MIN, ZNODE_BYTES_MIN * znodes);
+}
+
+export const filesMissing = defineRule({
+  id: 'files-missing',
+  level: 'now',
+  title: say((t) => t.title),
+  when: 'a member of Apache ZooKeeper serves, but its data folders are too small to hold its tree',
+  needs: { status },
+  uses: { storedFiles },
+  check({ status, storedFiles: all = [] }, { gapsOf }) {
+    const judged = status.members.filter(
+      ({ version, isShared }) => !isShared && apacheRelease(version) !== null,
+    );
+    if (judged.length === 0) return { isUnused: true };
+    const gaps = gapsOf(storedFiles);
+    const serving = judged.filter(isServing).map(({ address }) => address);
+    const emptied = all.filter((each) => serving.includes(each.member.address) && areTooSmall(each));
+    const members = emptied.map(({ member }) => member);
+    const [only, ...more] = members;
+    if (only === undefined) return { gaps };
+    const words = say((t) =>
+      t.found(
+        namesOf(members),
+        emptied.map(({ member, dataBytes, logBytes }) => t.sizes(member.name, dataBytes, logBytes)),
+      ),
+    );
+    const about = more.length === 0 ? aboutMember(only) : aboutEnsemble(members);
+    return { found: [{ ...about, isSummary: true, ...wanting(words, { kind: 'persist', members }) }], gaps };
+  },
+});

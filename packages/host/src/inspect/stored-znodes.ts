@@ -1,0 +1,90 @@
+import { type DataTree, readEntry, type TxnBody } from '@vivarium/engine';
+import { ByteReader, OpCode, parentOf } from '@vivarium/jute';
+import { chainsOf } from './chain.ts';
+import { treeOf } from './chain-tree.ts';
+import { readRun } from './scan-log.ts';
+import type { FolderScan, ScanOptions } from './scan-types.ts';
+
+/** The last state of a znode that some files hold. */
+export interface StoredZnode {
+  readonly data: Uint8Array | null;
+  readonly version: number;
+  readonly ctime: number;
+  readonly mtime: number;
+  readonly isEphemeral: boolean;
+  /** Number of its children that were ever deleted. */
+  readonly deletes: number;
+}
+
+/** Returns the znodes of a tree by their paths. */
+export function znodesOf(tree: DataTree): Map<string, StoredZnode> {
+  const znodes = new Map<string, StoredZnode>();
+  for (const node of tree.subtree(tree.find('/'))) {
+    const { version, ctime, mtime, ephemeralOwner, cversion, numChildren } = tree.stat(node);
+    const deletes = (cversion - numChildren) / 2;
+    znodes.set(tree.path(node), {
+      data: tree.dataView(node),
+      version,
+      ctime,
+      mtime,
+      isEphemeral: ephemeralOwner !== 0n,
+      deletes,
+    });
+  }
+  return znodes;
+}
+
+/** Returns the znodes in a member's files, with the writes that are still readable behind damage or a gap. */
+export async function storedZnodes(
+  scan: FolderScan,
+  options: ScanOptions,
+): Promise<Map<string, StoredZnode>> {
+  const [chain] = chainsOf(scan);
+  const built = chain === undefined ? null : await treeOf(chain, options);
+  const znodes = built === null ? new Map<string, StoredZnode>() : znodesOf(built.tree);
+  let last = built?.lastZxid ?? 0;
+  for (const { path, parts } of scan.logs)
+    for (const run of parts) {
+      if (run.kind !== 'run' || run.last.zxid <= last) continue;
+      await readRun(path, run, options.onRead, (entry) => {
+        // The znodes keep views of these bytes, and the reader uses its buffer again.
+        const { header, body } = readEntry(new ByteReader(Uint8Array.from(entry)));
+        if (header.zxid > last) apply(znodes, body, header.timeMs);
+      });
+      last = run.last.zxid;
+    }
+  return znodes;
+}
+
+/** Applies a write whether or not the earlier ones are known. */
+function apply(znodes: Map<string, StoredZnode>, body: TxnBody, mtime: number): void {
+  const change = (path: string, to: (znode: StoredZnode) => Partial<StoredZnode>): void => {
+    const znode = znodes.get(path);
+    if (znode !== undefined) znodes.set(path, { ...znode, ...to(znode) });
+  };
+  switch (body.type) {
+    case OpCode.multi:
+      for (const each of body.ops) apply(znodes, each, mtime);
+      return;
+    case OpCode.create:
+    case OpCode.create2:
+    case OpCode.createContainer:
+    case OpCode.createTTL:
+      znodes.set(body.path, {
+        data: body.data,
+        version: 0,
+        ctime: mtime,
+        mtime,
+        isEphemeral: 'ephemeral' in body && body.ephemeral,
+        deletes: 0,
+      });
+      return;
+    case OpCode.setData:
+      change(body.path, () => ({ data: body.data, version: body.version, mtime }));
+      return;
+    case OpCode.delete:
+    case OpCode.deleteContainer:
+      znodes.delete(body.path);
+      change(parentOf(body.path), ({ deletes }) => ({ deletes: deletes + 1 }));
+  }
+}
