@@ -154,7 +154,7 @@ async function compare(
     for (const restore of restores)
       await run(`${restore} / --write ${/--connect \S+/.exec(command)}`).catch((failure: Error) => {
         // It rightly refuses znodes that clients have changed since its preview.
-        if (!/Not restored: \d+ znodes?, refused\./.test(failure.message)) throw failure;
+        if (!/Not restored: \d+ znodes?, changed by another client/.test(failure.message)) throw failure;
       });
   }
 }
