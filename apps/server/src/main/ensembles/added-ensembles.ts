@@ -205,7 +205,7 @@ export class AddedEnsembles {
     const client = this.#server.ensembles.find((each) => each.name === name)?.deps.viewModel.view().client;
     if (client?.problem !== undefined) return { kind: 'problem', problem: client.problem };
     return {
-      kind: client?.state === 'connected' || client?.state === 'read-only' ? 'connected' : 'connecting',
+      kind: client?.state === 'connected' ? 'connected' : 'connecting',
     };
   }
 

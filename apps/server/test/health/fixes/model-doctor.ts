@@ -63,7 +63,7 @@ function viewOf(server: ModelServer, isCounted: boolean): MemberView {
     return member(id, {
       state: 'down',
       mode: null,
-      reason: { code: 'nothingListens', address } as MemberView['reason'],
+      reason: { code: 'nothingListens', at: address },
     });
   const role = head === server ? 'leader' : 'follower';
   const mode = head === null ? 'looking' : active.isAlone ? 'standalone' : role;
