@@ -23,9 +23,9 @@ export const en = {
   noAnswer: 'no answer',
   limit: ({ value }) => `limit ${value}`,
   electionShort: 'election',
-  restartShort: 'restart',
+  restartShort: 'back',
   election: ({ time }) => `election ${time}`,
-  restart: ({ name }) => `${name} restart`,
+  restart: ({ name }) => `${name} restart or rejoin`,
   step: ({ span }) =>
     `Each point covers ${span}: the average for durations and sizes, the maximum for requests and connections.`,
   keys: 'Press ← or → to move the cursor. To zoom in, drag or press +. To zoom out, double-click or press −.',

@@ -12,7 +12,7 @@ export type Mark =
 
 /**
  * Returns the elections and restarts to mark on the time axis. Elections come from the failover recordings and from
- * leader changes in the metrics. Restarts are inferred from drops in uptime.
+ * leader changes in the metrics. Restarts are inferred from drops in uptime that no election explains.
  */
 export function marksOf(page: SeriesPage, failovers: readonly FailoverSummary[]): readonly Mark[] {
   const { fromMs, stepMs, count, members } = page;
@@ -22,20 +22,25 @@ export function marksOf(page: SeriesPage, failovers: readonly FailoverSummary[])
     // Skip recordings in which the leader only stopped answering for a while and no election took place.
     .filter(({ fromLeader, toLeader, toEpoch }) => toEpoch !== null || fromLeader !== toLeader)
     .map(({ startedAtMs: atMs, id }): Mark => ({ kind: 'election', atMs, failover: id }));
-  const isRecorded = (atMs: number) => recorded.some((mark) => Math.abs(mark.atMs - atMs) <= 2 * stepMs);
+  const isNear = (marks: readonly Mark[], atMs: number) =>
+    marks.some((mark) => Math.abs(mark.atMs - atMs) <= 2 * stepMs);
   const found: Mark[] = [...recorded];
   let leader: number | null = null;
   for (let step = 0; step < count; step += 1) {
     const now = leaderAt(page, step);
     const atMs = fromMs + step * stepMs;
-    if (now !== null && leader !== null && now !== leader && !isRecorded(atMs))
+    if (now !== null && leader !== null && now !== leader && !isNear(recorded, atMs))
       found.push({ kind: 'election', atMs, failover: null });
     leader = now ?? leader;
   }
   const names = diagramNames(members.map(({ name }) => name));
+  const elections = [...found];
   for (const [at, { averages }] of members.entries())
-    for (const step of fallsIn(averages.uptimeMs ?? []))
-      found.push({ kind: 'restart', atMs: fromMs + step * stepMs, member: names[at] ?? '' });
+    for (const step of fallsIn(averages.uptimeMs ?? [])) {
+      const atMs = fromMs + step * stepMs;
+      const wasAway = averages.uptimeMs?.[step - 1] === null;
+      if (wasAway || !isNear(elections, atMs)) found.push({ kind: 'restart', atMs, member: names[at] ?? '' });
+    }
   return found.sort((a, b) => a.atMs - b.atMs);
 }
 
@@ -44,7 +49,7 @@ export function leaderAt({ members }: SeriesPage, step: number): number | null {
   return members.find(({ averages }) => (averages.leads?.[step] ?? 0) > 0.5)?.id ?? null;
 }
 
-/** Returns the time steps in which a member's uptime dropped, which means that it restarted. */
+/** Returns the time steps in which a member's uptime dropped. It restarted, or joined a leader again. */
 function fallsIn(uptimes: Values): number[] {
   const falls: number[] = [];
   let before: number | null = null;

@@ -23,9 +23,9 @@ export const zh: Record<keyof typeof en, Message> = {
   noAnswer: '无应答',
   limit: ({ value }) => `上限 ${value}`,
   electionShort: '选举',
-  restartShort: '重启',
+  restartShort: '恢复',
   election: ({ time }) => `选举 ${time}`,
-  restart: ({ name }) => `${name} 重启`,
+  restart: ({ name }) => `${name} 重启或重新加入`,
   step: ({ span }) => `每个点代表 ${span}：耗时和大小取平均值，请求数和连接数取最大值。`,
   keys: '左右方向键移动光标。拖动或按 + 放大，双击或按 − 缩小。',
 

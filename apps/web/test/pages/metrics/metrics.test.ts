@@ -156,6 +156,14 @@ describe('charts', () => {
 });
 
 describe('marks', () => {
+  it('show no restart of a member whose uptime was reset by an election', () => {
+    const uptimeMs = [10, 11, 12, 1, 2, 3, 4, 5, 1, 2].map((minutes) => minutes * 60_000);
+    expect(marksOf(page(member(1, { uptimeMs })), [failover(7, 185_000, 5)])).toEqual([
+      { kind: 'election', atMs: 185_000, failover: 7 },
+      { kind: 'restart', atMs: 480_000, member: 'zk-1' },
+    ]);
+  });
+
   it('are the recorded elections, and what older figures show', () => {
     const one = member(1, { leads: [1, 1, 1, 0, 0, 0, 0, 0, 1, 1], uptimeMs: same(null) });
     const two = member(2, {
