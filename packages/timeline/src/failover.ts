@@ -197,6 +197,14 @@ export function gapBoundsOf(record: FailoverRecord): Bounds | null {
   return { min: Math.max(0, gapMs - gapResolutionMs), max: gapMs + gapResolutionMs };
 }
 
+/** The bounds of an outage in full sight are closer than this, even those after a hung leader, ms. */
+const VAGUE_MS = 60_000;
+
+/** Whether so much of an outage was not observed that its estimated length says nothing. */
+export function isVague(bounds: Bounds | undefined): boolean {
+  return bounds !== undefined && bounds.max - bounds.min > VAGUE_MS;
+}
+
 /** Whether a record is of an election, and not of a leader that was silent for a while and then went on. */
 export function isElection(record: Pick<FailoverRecord, 'fromLeader' | 'toLeader' | 'toEpoch'>): boolean {
   return record.toEpoch !== null || record.toLeader === null || record.toLeader !== record.fromLeader;

@@ -46,6 +46,7 @@ export {
   type FailoverRecord,
   gapBoundsOf,
   isElection,
+  isVague,
   type Lane,
   type LaneBand,
   type LanePhase,

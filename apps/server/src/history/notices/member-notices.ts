@@ -1,5 +1,5 @@
 import type { Change, EventView, FailoverSummary, NoticeFacts, StandingView } from '@vivarium/contract';
-import { type EnsembleView, hasQuorum, type Suspension } from '@vivarium/timeline';
+import { type EnsembleView, hasQuorum, isVague, type Suspension } from '@vivarium/timeline';
 import type { EnsembleViewModel } from '../../source/ensemble/view-model.ts';
 import type { Hub } from '../../stream/hub.ts';
 import { Outages } from './outages.ts';
@@ -16,6 +16,8 @@ export class MemberNotices {
   readonly #listeners = new Set<MemberListener>();
   /** Members that have answered at least once. The others count as starting, not as down. */
   readonly #seen = new Set<string>();
+  /** The latest failure of each member. A process that ends may reset a connection before it refuses the next. */
+  readonly #failures = new Map<string, NoticeFacts>();
   readonly #elections = new Set<number>();
   /** The latest election, or null once it has finished (members have joined and a write has been acknowledged). */
   #running: FailoverSummary | null = null;
@@ -101,8 +103,9 @@ export class MemberNotices {
       this.#outages.end(member, atMs);
     } else if ((what === 'memberDown' || what === 'memberUnreachable') && this.#seen.has(member)) {
       const facts = { what: 'memberDown', name: member, cause: detail, reason: reason ?? null } as const;
+      this.#failures.set(member, what === 'memberDown' ? facts : { ...facts, isUnobserved: true });
       this.#outages.begin(member, atMs, {
-        onBegun: () => this.#notify(what === 'memberDown' ? facts : { ...facts, isUnobserved: true }, atMs),
+        onBegun: () => this.#notify(this.#failures.get(member) ?? facts, atMs),
         onEnded: (endMs) => this.#notify({ what: 'memberBack', name: member, awayMs: endMs - atMs }, endMs),
       });
     }
@@ -114,15 +117,17 @@ export class MemberNotices {
     if (!isRunning) this.#elected(failover, nowMs);
   }
 
-  #elected({ id, toLeader, toEpoch, fromLeader, gapMs, isUnobserved }: FailoverSummary, nowMs: number): void {
+  #elected(failover: FailoverSummary, nowMs: number): void {
+    const { id, toLeader, toEpoch, fromLeader, isUnobserved } = failover;
     // Followers show a later epoch, but not who leads.
     if ((toLeader === null && toEpoch === null) || this.#elections.has(id)) return;
-    this.#elections.add(id);
     // If the epoch and the leader are unchanged, the leader was only briefly unresponsive. Do not report an election.
     if (toEpoch === null && toLeader === fromLeader) return;
+    this.#elections.add(id);
     const { nameOf } = this.#viewModel;
     const from = fromLeader === null ? null : nameOf(fromLeader);
     const name = toLeader === null ? '' : nameOf(toLeader);
+    const gapMs = isVague(failover.gapBoundsMs) ? null : failover.gapMs;
     const facts = { what: 'elected', name, epoch: toEpoch, from, gapMs } as const;
     this.#notify(isUnobserved ? { ...facts, isUnobserved } : facts, nowMs, id);
   }

@@ -154,3 +154,35 @@ it('reports a member out of reach as not observed, and a time without sight once
     { what: 'memberBack' },
   ]);
 });
+
+it('reports a member as down if it refuses right after a broken connection', async () => {
+  const { members, after } = watchMembers();
+  const listener = vi.fn();
+  members.listen(listener);
+  await after(0, 'memberUp');
+  await after(1_000, 'memberUnreachable');
+  await after(50, 'memberDown');
+  await vi.advanceTimersByTimeAsync(5_000);
+  expect(listener.mock.lastCall?.[0]).toEqual({
+    what: 'memberDown',
+    name: 'zk-1',
+    cause: 'refused',
+    reason: null,
+  });
+});
+
+it('reports an election whose epoch shows only after its record has ended', async () => {
+  const { told, failover } = watchMembers();
+  await failover({ id: 1, fromLeader: 3, toLeader: 3, toEpoch: null });
+  await failover({ id: 1, fromLeader: 3, toLeader: 2, toEpoch: 2 });
+  expect(told.map(([what]) => what)).toEqual(['elected']);
+});
+
+it('gives no length for an outage that ended in a long time without sight', async () => {
+  const { members, failover } = watchMembers();
+  const listener = vi.fn();
+  members.listen(listener);
+  const outage = { gapMs: 1_800_000, gapBoundsMs: { min: 200, max: 3_600_000 } };
+  await failover({ id: 1, fromLeader: 3, toLeader: 2, toEpoch: 2, ...outage });
+  expect(listener.mock.lastCall?.[0]).toMatchObject({ what: 'elected', gapMs: null });
+});

@@ -1,5 +1,6 @@
 import { Link } from '@tanstack/react-router';
 import type { EnsembleView } from '@vivarium/contract';
+import { isVague } from '@vivarium/timeline';
 import { useMemo } from 'react';
 import { formatSpan, formatTime } from '../../shared/i18n/format.ts';
 import { useLanguage, useTranslate } from '../../shared/i18n/language.ts';
@@ -21,9 +22,10 @@ const FAULT_MORE_PX = 9;
 /** Returns all recorded periods in which writes were unavailable, including an ongoing one. */
 function faultsOf(failovers: EnsembleView['failovers'], gapSinceMs: number | null): Fault[] {
   const faults: Fault[] = [];
-  for (const { id, gapSinceMs, gapMs } of failovers) {
-    if (gapSinceMs !== null && gapMs !== null)
-      faults.push({ id, fromMs: gapSinceMs, toMs: gapSinceMs + gapMs });
+  for (const { id, gapSinceMs, gapMs, gapBoundsMs: bounds } of failovers) {
+    const knownMs = bounds !== undefined && isVague(bounds) ? bounds.min : gapMs;
+    if (gapSinceMs !== null && knownMs !== null)
+      faults.push({ id, fromMs: gapSinceMs, toMs: gapSinceMs + knownMs });
   }
   if (gapSinceMs !== null) faults.push({ fromMs: gapSinceMs, toMs: null });
   return faults;

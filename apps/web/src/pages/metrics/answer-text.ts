@@ -1,6 +1,6 @@
 import type { LocalText } from '@vivarium/contract';
+import { outageText } from '../../shared/failover/outage-text.ts';
 import { needsAction } from '../../shared/health/findings.ts';
-import { formatTook } from '../../shared/i18n/format.ts';
 import type { Translate } from '../../shared/i18n/language.ts';
 import { spanText } from '../../shared/i18n/span-text.ts';
 import { type Answer, answerOf, type Checks, type Recorded } from './answers.ts';
@@ -76,8 +76,10 @@ function checksText({ passed, unchecked }: Answer, { mt, t, local }: Words): str
 
 function recordedText(question: Question, recorded: Recorded, { mt, t, window }: Words): AnswerText | null {
   const { gap, slowDisk, subtree, znodes } = recorded;
-  if (question === 'pace' && gap !== null)
-    return plain(mt('pace.gap', { took: formatTook(gap.ms, t), time: momentText(gap.atMs, window) }));
+  if (question === 'pace' && gap !== null) {
+    const took = outageText({ gapMs: gap.ms, gapBoundsMs: gap.boundsMs }, t) ?? '';
+    return plain(mt('pace.gap', { took, time: momentText(gap.atMs, window) }));
+  }
   if (question === 'slow' && slowDisk !== null) {
     const short = mt('slow.was', { member: slowDisk.member, time: momentText(slowDisk.untilMs, window) });
     return { tone: 'bad', short, more: mt('slow.disk', { ms: valueText(slowDisk.ms, 'ms', t) }) };

@@ -50,7 +50,11 @@ export function answerOf(question: Question, checks: Checks): Answer {
 /** Facts from the samples of the displayed range. The checks know only the present. */
 export interface Recorded {
   /** The longest write outage. */
-  readonly gap: { readonly ms: number; readonly atMs: number } | null;
+  readonly gap: {
+    readonly ms: number;
+    readonly atMs: number;
+    readonly boundsMs?: FailoverSummary['gapBoundsMs'];
+  } | null;
   /** The last period in which a member's fsync was above the limit of the rule `slow-disk`. */
   readonly slowDisk: { readonly member: string; readonly ms: number; readonly untilMs: number } | null;
   /** Change in the number of znodes between the first and the last sample. */
@@ -84,8 +88,12 @@ function longestGap(
 ): Recorded['gap'] {
   const longest = failovers
     .filter(({ startedAtMs }) => startedAtMs >= fromMs && startedAtMs < fromMs + count * stepMs)
-    .map(({ gapMs, startedAtMs }) => ({ ms: gapMs ?? 0, atMs: startedAtMs }))
-    .reduce((one, other) => (other.ms > one.ms ? other : one), { ms: 0, atMs: 0 });
+    .map(({ gapMs, gapBoundsMs, startedAtMs }) => ({
+      ms: gapMs ?? 0,
+      atMs: startedAtMs,
+      boundsMs: gapBoundsMs,
+    }))
+    .reduce((one, other) => (other.ms > one.ms ? other : one), { ms: 0, atMs: 0, boundsMs: undefined });
   return longest.ms > 0 ? longest : null;
 }
 

@@ -1,14 +1,22 @@
 import type { FailoverSummary } from '@vivarium/contract';
+import { isVague } from '@vivarium/timeline';
 import { formatTook } from '../i18n/format.ts';
 import type { Translate } from '../i18n/language.ts';
 
 /** An outage whose bounds are further apart is called an estimate, ms. */
 const EXACT_MS = 500;
 
+interface Outage {
+  readonly gapMs: number | null;
+  readonly gapBoundsMs?: FailoverSummary['gapBoundsMs'];
+}
+
 /** Formats the length of a write outage that has ended, only as exactly as it is known; null if it is unknown. */
-export function outageText({ gapMs, gapBoundsMs: bounds }: FailoverSummary, t: Translate): string | null {
+export function outageText({ gapMs, gapBoundsMs: bounds }: Outage, t: Translate): string | null {
   if (gapMs === null)
     return bounds === undefined ? null : t('failover.gapAtMost', { max: formatTook(bounds.max, t) });
+  if (bounds !== undefined && isVague(bounds))
+    return t('failover.gapFromTo', { min: formatTook(bounds.min, t), max: formatTook(bounds.max, t) });
   const took = formatTook(gapMs, t);
   return bounds !== undefined && bounds.max - bounds.min > EXACT_MS ? t('failover.gapAbout', { took }) : took;
 }

@@ -260,6 +260,7 @@ export const en = {
   'failover.runs': 'writes still unavailable',
   'failover.gapRuns': ({ took }) => `${took} so far`,
   'failover.gapRange': ({ min, max }) => `, between ${min} and ${max}`,
+  'failover.gapFromTo': ({ min, max }) => `${min} to ${max}`,
   'failover.gapAbout': ({ took }) => `about ${took}`,
   'failover.gapAtMost': ({ max }) => `at most ${max}`,
   'failover.between': 'Elected between',

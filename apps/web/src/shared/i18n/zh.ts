@@ -252,6 +252,7 @@ export const zh = {
   'failover.runs': '写入仍然中断',
   'failover.gapRuns': ({ took }) => `已持续 ${took}`,
   'failover.gapRange': ({ min, max }) => `，介于 ${min} 和 ${max} 之间`,
+  'failover.gapFromTo': ({ min, max }) => `${min} 至 ${max}`,
   'failover.gapAbout': ({ took }) => `约 ${took}`,
   'failover.gapAtMost': ({ max }) => `最多 ${max}`,
   'failover.between': '选举时间范围',

@@ -3,6 +3,7 @@ import { expect, it } from 'vitest';
 import { recordedParts } from '../../../src/pages/failover/recorded-parts.ts';
 import { causeSentence } from '../../../src/shared/failover/failover-summary.tsx';
 import { outageText } from '../../../src/shared/failover/outage-text.ts';
+import { formatTook } from '../../../src/shared/i18n/format.ts';
 import { english } from '../../english.ts';
 import { member } from '../ensemble/members.ts';
 import { summary } from './failovers.ts';
@@ -19,6 +20,7 @@ it.each<[string, Partial<FailoverSummary>]>([
 it.each([
   ['412 ms', 412, 380, 444],
   ['about 6,000 ms', 6_000, 1_000, 11_000],
+  [`200 ms to ${formatTook(3_600_000, english)}`, 1_800_000, 200, 3_600_000],
   ['at most 40.0 s', null, 0, 40_000],
 ])('states an outage only as exactly as it is known: %s', (text, gapMs, min, max) => {
   expect(outageText({ ...summary, gapMs, gapBoundsMs: { min, max } }, english)).toBe(text);
