@@ -5,6 +5,7 @@ import { AlertEvaluator } from '../../src/health/alerts/alert-evaluator.ts';
 import { alertText } from '../../src/health/alerts/alert-text.ts';
 import { memberSilent } from '../../src/health/rules/members/member-silent.ts';
 import { noLeader } from '../../src/health/rules/members/no-leader.ts';
+import { noSession } from '../../src/health/rules/members/no-session.ts';
 import { ensembleFamilies } from '../../src/http/metrics/ensemble-families.ts';
 import { judge, member, statusOf } from './rule-bench.ts';
 import { Scene, staged } from './scene.ts';
@@ -29,8 +30,18 @@ describe('an ensemble of which no member is reachable', () => {
     ]);
   });
 
+  it('is one finding, with advice about DNS, if the names do not resolve', () => {
+    const problem = { step: 'resolve', server: 'zk:2181', kind: 'unknownHost', about: null };
+    const unresolved = statusOf([unreachable(1, NO_ADDRESS)], {
+      ...standing({ kind: 'unreachable', isUncertain: true }),
+      client: { state: 'connecting', problem },
+    });
+    expect(judge(noLeader, { status: unresolved }).findings[0]?.fix.en).toContain('DNS server');
+    expect(judge(noSession, { status: unresolved }).findings).toEqual([]);
+  });
+
   it('has no metrics about its quorum or its writes', () => {
-    const families = ensembleFamilies(status as unknown as EnsembleView);
+    const families = ensembleFamilies(status as unknown as EnsembleView, 0);
     expect(Object.fromEntries(families.map(({ name, samples }) => [name, samples[0]?.value]))).toMatchObject({
       vivarium_ensemble_observed: 0,
       vivarium_member_observed: 0,

@@ -14,7 +14,7 @@ const fresh =
     member.state === 'up' && member.cause === null ? of(member) : null;
 
 /** Returns Prometheus metrics for the ensemble state that the page shows. Unknown values are omitted. */
-export function ensembleFamilies({ members, standing, failovers, client }: EnsembleView): Family[] {
+export function ensembleFamilies({ members, standing, client }: EnsembleView, elections: number): Family[] {
   const gauge = (name: string, text: string, of: (member: MemberView) => number | null): Family => ({
     name: `vivarium_member_${name}`,
     type: 'gauge',
@@ -97,7 +97,7 @@ export function ensembleFamilies({ members, standing, failovers, client }: Ensem
       name: 'vivarium_elections_total',
       type: 'counter',
       text: 'Elections recorded since the dashboard started.',
-      samples: [{ value: failovers.at(-1)?.id ?? 0 }],
+      samples: [{ value: elections }],
     },
   ];
 }

@@ -58,7 +58,7 @@ export function dashboardFamilies({
       samples: [{ value: lag === null ? null : Math.round(lag.ms) / 1_000 }],
     },
     ...requests.families(),
-    ...ensembleFamilies(viewModel.view()),
+    ...ensembleFamilies(viewModel.view(), viewModel.elections),
     ...healthFamilies(health.view),
     ...(backups === undefined ? [] : backupFamilies(backups)),
   ];

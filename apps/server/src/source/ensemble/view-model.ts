@@ -8,7 +8,7 @@ import type {
   StandingView,
   TxnBucket,
 } from '@vivarium/contract';
-import { EMPTY_VIEW, type EnsembleView, type FailoverRecord } from '@vivarium/timeline';
+import { EMPTY_VIEW, type EnsembleView, type FailoverRecord, isElection } from '@vivarium/timeline';
 import { failoverSummaryOf, failoverViewOf, markForPage } from './failover-views.ts';
 import { memberForPage, standingForPage } from './member-views.ts';
 import { TxnBuckets } from './txn-buckets.ts';
@@ -36,6 +36,7 @@ export class EnsembleViewModel {
   #publishedDerived: readonly ReasonView[] = [];
   #client: ClientView;
   #watchKind: EnsembleForPage['treeMeans'] = 'recursive watch';
+  #elections = { count: 0, lastId: 0 };
 
   /** @param failovers elections that were recorded before this process started */
   constructor(options: ViewModelOptions, wallMs: number, failovers: readonly FailoverRecord[] = []) {
@@ -48,6 +49,11 @@ export class EnsembleViewModel {
 
   get current(): EnsembleView {
     return this.#view;
+  }
+
+  /** Number of elections that have ended since this process started. The view keeps only the latest records. */
+  get elections(): number {
+    return this.#elections.count;
   }
 
   /** Returns the name of a member by its id. */
@@ -130,7 +136,16 @@ export class EnsembleViewModel {
   }
 
   update(view: EnsembleView): void {
+    if (view.failovers !== this.#view.failovers) this.#countElections(view.failovers);
     this.#view = view;
+  }
+
+  #countElections(records: readonly FailoverRecord[]): void {
+    for (const record of records) {
+      const { count, lastId } = this.#elections;
+      const isNew = record.id > lastId && record.state === 'ended' && record.isKept !== true;
+      if (isNew && isElection(record)) this.#elections = { count: count + 1, lastId: record.id };
+    }
   }
 
   failover(id: number): FailoverView | null {

@@ -1,4 +1,4 @@
-import { because, EMPTY_VIEW, type EnsembleView, foldEvent } from '@vivarium/timeline';
+import { because, EMPTY_VIEW, type EnsembleView, type FailoverRecord, foldEvent } from '@vivarium/timeline';
 import { expect, it } from 'vitest';
 import { ensembleFamilies } from '../../../src/http/metrics/ensemble-families.ts';
 import { prometheusText } from '../../../src/http/metrics/prometheus.ts';
@@ -19,7 +19,7 @@ const STATUS = {
 function metricsOf(view: EnsembleView): string {
   const viewModel = new EnsembleViewModel({ label: 'x', embedded: false, pollIntervalMs: 1_000 }, 0);
   viewModel.update(view);
-  return prometheusText(ensembleFamilies(viewModel.view()));
+  return prometheusText(ensembleFamilies(viewModel.view(), viewModel.elections));
 }
 
 const stamp = (seq: number) => ({ seq, atMs: seq, wallMs: seq, member: 1 });
@@ -43,5 +43,23 @@ it('metrics omit the last values of a member that no longer answers', () => {
   const samples = metricsOf(lost)
     .split('\n')
     .filter((line) => line.startsWith('vivarium_member_'));
-  expect(samples).toEqual(['vivarium_member_up{member="1",name="member 1"} 0']);
+  expect(samples).toEqual([
+    'vivarium_member_up{member="1",name="member 1"} 0',
+    'vivarium_member_observed{member="1",name="member 1"} 1',
+  ]);
+});
+
+it('metrics count each election of this run once, and no record in which nobody was elected', () => {
+  const viewModel = new EnsembleViewModel({ label: 'x', embedded: false, pollIntervalMs: 1_000 }, 0);
+  const countAfter = (facts: Partial<FailoverRecord>): number => {
+    const record = { state: 'ended', fromLeader: 1, toLeader: 1, toEpoch: null, ...facts } as FailoverRecord;
+    viewModel.update({ ...EMPTY_VIEW, failovers: [record] });
+    return viewModel.elections;
+  };
+  expect(countAfter({ id: 7, toEpoch: 2, isKept: true })).toBe(0);
+  expect(countAfter({ id: 8, toLeader: null, state: 'running' })).toBe(0);
+  expect(countAfter({ id: 8 })).toBe(0);
+  expect(countAfter({ id: 8, toEpoch: 3, toLeader: null })).toBe(1);
+  expect(countAfter({ id: 8, toEpoch: 3, toLeader: 2 })).toBe(1);
+  expect(countAfter({ id: 9, toEpoch: 4 })).toBe(2);
 });

@@ -1,7 +1,7 @@
 import { defineRule } from '../../engine/rule.ts';
 import { sayCommon } from '../../engine/say.ts';
 import { aboutEnsemble } from '../../engine/subjects.ts';
-import { acceptsWrites, status } from '../../facts/status.ts';
+import { acceptsWrites, isUnresolved, status } from '../../facts/status.ts';
 import { say } from './say.ts';
 
 export const noSession = defineRule({
@@ -16,7 +16,9 @@ export const noSession = defineRule({
     const { state, problem } = client;
     if (state === 'connected' && problem === undefined) return {};
     // Without a leader nobody gets a session, which `no-leader` reports. A failed handshake or login says more.
-    const isTelling = problem !== undefined && ['resolve', 'tls', 'login'].includes(problem.step);
+    const isDnsReported = standing.verdict.kind === 'unreachable' && members.some(isUnresolved);
+    const tellingSteps = isDnsReported ? ['tls', 'login'] : ['resolve', 'tls', 'login'];
+    const isTelling = problem !== undefined && tellingSteps.includes(problem.step);
     if (!acceptsWrites(standing.verdict) && !isTelling)
       return { gaps: [{ reason: sayCommon((t) => t.noLeader) }] };
     const step = problem && { ...problem, kind: problem.kind.replace(/[A-Z]/g, ' $&').toLowerCase() };
