@@ -1,4 +1,5 @@
 import type { ReadOptions, WatchEvent } from '@vivarium/client';
+import { parentOf } from '@vivarium/jute';
 import type { Clock } from './clock.ts';
 
 const PAUSE_MS = 1_000;
@@ -55,6 +56,20 @@ export class OneShotWatches {
       this.cancelPause = null;
       this.release();
     });
-    for (const event of this.held.splice(0)) this.onEvent(event);
+    for (const event of withParentsLast(this.held.splice(0))) this.onEvent(event);
   }
+}
+
+/**
+ * Ends the events with one `childrenChanged` for each parent that they concern. A deleted znode may exist again by now,
+ * and only a listing that the listener begins after the news of the deletion brings it back.
+ */
+function withParentsLast(events: readonly ChangeEvent[]): ChangeEvent[] {
+  const parents = new Map<string, ChangeEvent>();
+  for (const { type, path, zxid } of events) {
+    if (type !== 'deleted' && type !== 'childrenChanged') continue;
+    const parent = type === 'deleted' ? parentOf(path) : path;
+    parents.set(parent, { type: 'childrenChanged', path: parent, zxid });
+  }
+  return [...events.filter(({ type }) => type !== 'childrenChanged'), ...parents.values()];
 }
