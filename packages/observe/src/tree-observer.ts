@@ -5,7 +5,7 @@ import {
   type ZooKeeper,
   ZooKeeperError,
 } from '@vivarium/client';
-import { ErrorCode, parentOf, type Stat, sortByName } from '@vivarium/jute';
+import { compareNames, ErrorCode, parentOf, type Stat, sortByName } from '@vivarium/jute';
 import { type Clock, systemClock } from './clock.ts';
 import { Gate } from './gate.ts';
 import { type ChangeEvent, OneShotWatches } from './tree-one-shots.ts';
@@ -49,6 +49,13 @@ export interface Listing {
   readonly total: number;
   readonly offset: number;
   readonly children: readonly ListedChild[];
+}
+
+interface ListOptions {
+  /** Begins after this name, which need not exist, instead of at `offset`. */
+  readonly after?: string | undefined;
+  readonly offset?: number;
+  readonly limit?: number;
 }
 
 export interface TreeObserverOptions {
@@ -127,22 +134,21 @@ export class TreeObserver {
    * Returns one page of a znode's children, sorted by name, with their stats. The page starts at `offset` and has up to
    * `limit` children, at most 1000. Rejects with NONODE and the other errors of a read.
    */
-  async list(
-    path: string,
-    { offset = 0, limit = 200 }: { offset?: number; limit?: number } = {},
-  ): Promise<Listing> {
+  async list(path: string, { after, offset = 0, limit = 200 }: ListOptions = {}): Promise<Listing> {
     const { client } = this;
     return this.withWatches(async (options) => {
       const { children, stat } = await client.getChildren(path, options);
       sortByName(children);
-      const names = children.slice(offset, offset + Math.min(limit, MAX_WINDOW));
+      const from =
+        after === undefined ? offset : children.findLastIndex((name) => compareNames(name, after) <= 0) + 1;
+      const names = children.slice(from, from + Math.min(limit, MAX_WINDOW));
       const prefix = path === '/' ? '/' : `${path}/`;
       const listed = await Promise.all(
         names.map((name) =>
           this.gate.run(async () => ({ name, stat: await statOf(client, prefix + name, options) })),
         ),
       );
-      return { path, stat, total: children.length, offset, children: listed };
+      return { path, stat, total: children.length, offset: from, children: listed };
     });
   }
 
@@ -157,7 +163,7 @@ export class TreeObserver {
     return this.watchKind === 'one-shot' ? this.oneShots.read(read) : read({});
   }
 
-  private get isConnected(): boolean {
+  get isConnected(): boolean {
     return this.client.state.name === 'connected' || this.client.state.name === 'read-only';
   }
 

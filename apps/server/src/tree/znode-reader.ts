@@ -44,7 +44,7 @@ export interface ZnodeReaderDeps {
   readonly replica: ReplicaSource;
   readonly wallMs: () => number;
   /** Not needed for a tree that never changes. */
-  readonly observer?: Pick<TreeObserver, 'watching' | 'list' | 'watchNode'>;
+  readonly observer?: Pick<TreeObserver, 'watching' | 'isConnected' | 'list' | 'watchNode'>;
   readonly lastKnown?: LastKnownSource;
   /** Returns the server that answers `tree` at this moment. */
   readonly server?: () => NodeView['server'];
@@ -195,15 +195,15 @@ export class ZnodeReader {
   }
 
   async #fromTree(path: string, after: string | undefined): Promise<ChildrenPage> {
+    const { observer, wallMs } = this.#deps;
+    // Without the recursive watch, list through `TreeObserver`, which sets the one-shot watches. While disconnected, it
+    // would wait for a connection, whereas the tree fails at once.
+    if (observer?.watching === 'one-shot' && observer.isConnected)
+      return this.#fromObserver(observer, path, after);
     const { names, stat } = await this.#names(path, after !== undefined);
     const from = after === undefined ? 0 : firstAfter(names, after);
     const page = names.slice(from, from + PAGE_ROWS);
-    const { observer, wallMs } = this.#deps;
-    // Without the recursive watch, list through `TreeObserver`, which sets the one-shot watches.
-    const rows =
-      observer?.watching === 'one-shot'
-        ? await this.#observedRows(observer, path, from)
-        : await inParallel(page, STATS_IN_FLIGHT, (name) => this.#row(path, name));
+    const rows = await inParallel(page, STATS_IN_FLIGHT, (name) => this.#row(path, name));
     return {
       path,
       stat: statViewOf(stat),
@@ -220,20 +220,29 @@ export class ZnodeReader {
     return stat === null ? null : statViewOf(stat);
   }
 
-  async #observedRows(
+  async #fromObserver(
     observer: Pick<TreeObserver, 'list'>,
     path: string,
-    offset: number,
-  ): Promise<ChildRow[]> {
-    const { children } = await observer.list(path, { offset, limit: PAGE_ROWS });
+    after: string | undefined,
+  ): Promise<ChildrenPage> {
+    const { stat, total, offset, children } = await observer.list(path, { after, limit: PAGE_ROWS });
     // Only the tree reader counts the children of ClickHouse Keeper's system tree.
-    return Promise.all(
+    const rows = await Promise.all(
       children.map((child) =>
         child.stat !== null && isKeeperTop(joinPath(path, child.name), child.stat)
           ? this.#row(path, child.name)
           : rowOf(child),
       ),
     );
+    return {
+      path,
+      stat: statViewOf({ ...stat, numChildren: total }),
+      total,
+      rows,
+      more: offset + rows.length < total,
+      readFrom: 'connection',
+      readAtMs: this.#deps.wallMs(),
+    };
   }
 
   async #row(parent: string, name: string): Promise<ChildRow> {
