@@ -23,6 +23,7 @@ export const SLOW_TESTS = {
   /** Tests that start many servers or processes, or wait for their timeouts. */
   servers: [
     'packages/host/test/server/without-dns.test.ts',
+    'packages/observe/test/tree-observer.test.ts',
     'e2e/released/{data-*,interface}.test.ts',
     'apps/cli/test/cli.test.ts',
     'apps/cli/test/command-line.test.ts',

@@ -74,7 +74,9 @@ export const slowLinksSuite: Suite = {
       ]);
       report.note(`${rate.toFixed(0)} writes a second for ${LOAD_MS / 1_000} s`);
       if (isRelease)
-        await report.check('the writer keeps its rate', async () => ok(rate > 0.95 * WRITES_PER_SECOND, 'too few writes'));
+        await report.check('the writer keeps its rate', async () =>
+          ok(rate > 0.95 * WRITES_PER_SECOND, 'too few writes'),
+        );
     } finally {
       for (const stop of scene.stops.reverse()) await stop();
     }
@@ -108,6 +110,7 @@ async function dashboard(scene: Scene, { kBs, use }: Case): Promise<Watcher> {
   const vivarium = await Vivarium.connectedTo(await linkTo(scene, kBs));
   scene.stops.push(() => vivarium.discard());
   const api = await DashboardClient.enter(vivarium);
+  await api.until('the mode', ({ members }) => members[0]?.mode === 'standalone');
   const before = await api.until('a session', isWide);
   const name = `${kBs} kB/s, ${use}`;
   return (load) =>
@@ -127,7 +130,9 @@ async function dashboard(scene: Scene, { kBs, use }: Case): Promise<Watcher> {
           keepEditing(scene, api, load),
         );
         const late = times.filter((ms) => ms >= EDIT_MAX_MS).length;
-        scene.report.note(`${name}: ${times.length} edits, the slowest in ${Math.max(...times).toFixed(0)} ms`);
+        scene.report.note(
+          `${name}: ${times.length} edits, the slowest in ${Math.max(...times).toFixed(0)} ms`,
+        );
         if (isRelease) ok(late === 0, `${late} edits took too long`);
       }
       while (!load.aborted) await delay(ROUND_MS);
@@ -202,6 +207,6 @@ function doctor(scene: Scene): Watcher {
       const connection = ['--connect', await linkTo(scene, SLOWEST_KB_S), '--admin-port', '0'];
       const run = start(scene, 'doctor', ...connection, '--for', `${LOAD_MS / 2_000}s`, '--json');
       // On a busy machine, the short run may end before its walk of the tree.
-      await run.printed(isRelease ? /All \d+ readable znodes/ : /"source": "tree"/, LOAD_MS + PATIENCE_MS);
+      await run.printed(isRelease ? /All \d+ readable znodes/ : /"coverage": \[/, LOAD_MS + PATIENCE_MS);
     });
 }
