@@ -1,8 +1,10 @@
-import { mkdtemp, readdir, readFile, rm, writeFile } from 'node:fs/promises';
+import { mkdtemp, readdir, readFile, rm, symlink, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { parseBackupKeep } from '@vivarium/config';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { findPoint, type RestoreSource } from '../../src/backups/choose/find-point.ts';
+import { backUpAndPrune } from '../../src/backups/cycle.ts';
 import { restoreFolder } from '../../src/backups/restore/restore-folder.ts';
 import { archiveOf } from '../../src/backups/store/archive.ts';
 import { folderPlace } from '../../src/backups/store/folder-place.ts';
@@ -73,12 +75,51 @@ describe('a place of backups', () => {
     expect((await readdir(join(to, id))).filter((name) => name.startsWith('complete-'))).toHaveLength(2);
   });
 
+  it('advises a way to the last good tree, although a later tree has the same zxid', async () => {
+    const [lastGood, timeMs] = [present(), site.work()];
+    site.model.lose(timeMs);
+    site.work();
+    await site.store.accept((await site.backUp('tap')).manifest.id);
+    site.work(5);
+    await site.copy();
+    const refusal = await restored({ wanted: { timeMs } }).catch((error: Error) => error.message);
+    const [, named = ''] = /The backup (\S+) .* name it as SOURCE/.exec(refusal) ?? [];
+    const zxid = Number(/--at (0x\w+)/.exec(refusal)?.[1]);
+    expect(await restored({ wanted: { zxid } })).not.toBe(lastGood);
+    expect(await restored({ source: join(to, named), wanted: { zxid } })).toBe(lastGood);
+  });
+
   it('notices that all pieces of a backup are gone', async () => {
     await rm(join(to, 'transactions'), { recursive: true });
     await expect(restored()).rejects.toThrow('a piece is missing');
     for (const check of [{ verify: true }, { maxAgeMs: HOUR_MS }])
       expect((await list(check)).faults).toEqual([expect.stringContaining('a piece is missing')]);
   });
+
+  it('fails each check while the pieces cannot be listed', async () => {
+    const folder = join(to, 'transactions');
+    await rm(folder, { recursive: true });
+    await symlink(folder, folder);
+    for (const check of [{ verify: true }, { maxAgeMs: HOUR_MS }])
+      expect((await list(check)).faults).toContainEqual(expect.stringContaining('cannot be listed'));
+  });
+
+  it.each(['tap', 'walk'] as const)(
+    'keeps an old backup after one by %s, until its transactions are old too',
+    async (source) => {
+      const { store, wallMs } = site;
+      const make = () => site.backUp(source);
+      const cycle = () => backUpAndPrune({ store, keep: parseBackupKeep('2h'), wallMs, make });
+      site.nowMs += 3 * HOUR_MS;
+      const [timeMs, then] = [site.work(), present()];
+      site.work();
+      await site.copy();
+      await cycle();
+      expect(await restored({ wanted: { timeMs } })).toBe(then);
+      site.nowMs += 2 * HOUR_MS;
+      expect((await cycle()).deleted).toContain(id);
+    },
+  );
 
   it('remembers a damaged piece until a check finds it whole again', async () => {
     const file = join(to, 'transactions', id, (await readdir(join(to, 'transactions', id)))[0]!);

@@ -45,7 +45,8 @@ export function shortfallOf(
       ? [`is complete until ${end}`, 'For its own tree, name it as SOURCE, without a moment.']
       : [
           `and its transactions are complete until ${end}`,
-          `The last good tree is --at ${hex64(until.zxid)}.`,
+          // After a loss of the tree, the same zxid can occur twice in a place.
+          `For the last good tree, name it as SOURCE, with --at ${hex64(until.zxid)}.`,
         ];
   const lack = `The backup ${backup.manifest.id} ${extent}. Whatever was written after that is missing.`;
   return { losses: [accepted(choice, [...skips, ...problems, lack].join(' '), advice)], warnings: [] };

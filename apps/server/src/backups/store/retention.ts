@@ -39,8 +39,10 @@ export function planRetention(
   const plan = new Map<StoredBackup, { readonly tier: Kept['tier']; untilMs: number }>();
   for (const backup of backups) {
     const { atMs } = backup.manifest;
+    // Its transactions cannot be restored without it, so the first period counts from their end.
+    const lastMs = (backup.records ?? []).reduce((ms, { timeMs }) => Math.max(ms, timeMs), atMs);
     const ends = [
-      { tier: 'all', untilMs: atMs + keep.allMs },
+      { tier: 'all', untilMs: lastMs + keep.allMs },
       ...(daily.has(backup) ? [{ tier: 'daily', untilMs: atMs + keep.dailyMs } as const] : []),
       ...(weekly.has(backup) ? [{ tier: 'weekly', untilMs: atMs + keep.weeklyMs } as const] : []),
     ] as const;

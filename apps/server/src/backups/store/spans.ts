@@ -46,6 +46,7 @@ export function spansOf(
   if (listed instanceof Error)
     return backups.map((backup) => ({
       ...spanOf({ ...backup, records: [] }),
+      backup,
       problem: startOf(backup) === null ? null : transactionsUnlisted(listed),
     }));
   const byBackup = grouped(listed, ({ id }) => id);
