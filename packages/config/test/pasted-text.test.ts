@@ -26,12 +26,8 @@ describe('a pasted wildcard address', () => {
     },
   );
 
-  it.each([
-    ['0.0.0.0:2181', null],
-    ['zookeeper://0.0.0.0:2181/app', null],
-    ['clientPort=2181\ndataDir=/data', null],
-    ['10.0.0.0:2181, 0.0.0.0:2181/app', '10.0.0.0:2181/app'],
-  ])('in %j is no host', (text, connect) => expectRead(text, { connect, skipped: [{ why: 'noHost' }] }));
+  it('is also what a port alone means', () =>
+    expectRead('clientPort=2181\ndataDir=/data', { connect: null, skipped: [{ why: 'noHost' }] }));
 });
 
 describe('a pasted file of Dubbo or Spring', () => {
@@ -59,6 +55,11 @@ describe('a pasted file of Dubbo or Spring', () => {
       { connect: 'zookeeper://zk1:2181', digest: 'ann:012' },
     ));
 
+  it('is not seen in a file of ClickHouse that has a user named spring', async () => {
+    const text = 'clickhouse:\n  zookeeper:\n    node: { host: zk1, port: 2181 }\n  users:\n    spring: {}';
+    expect((await readPastedConnection(text, false)).connect).toBe('zk1:2181');
+  });
+
   it('does not take the default of a variable for the address', () =>
     expectRead('dubbo:\n  registry:\n    address: zookeeper://${ZK:127.0.0.1}:2181', {
       connect: null,
@@ -68,6 +69,8 @@ describe('a pasted file of Dubbo or Spring', () => {
   it.each([
     'dubbo.registry.address: zookeeper://test:2181\n---\ndubbo.registry.address: zookeeper://prod:2181',
     'dubbo.registries.a.address=zookeeper://test:2181\ndubbo.registries.b.address=zookeeper://prod:2181',
+    'dubbo.registry.address=zookeeper://test:2181|zookeeper://prod:2181',
+    'dubbo.registry.address=zookeeper://test:2181\n#---\ndubbo.registry.address=zookeeper://prod:2181',
   ])('is questioned if it names two ensembles: %j', async (text) => {
     await expect(readPastedConnection(text, false)).rejects.toThrow('different ZooKeeper addresses');
   });

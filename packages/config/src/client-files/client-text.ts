@@ -5,7 +5,13 @@ import { systemProperties } from '../java/java-flags.ts';
 import { MalformedEscape, parseProperties } from '../java/properties.ts';
 import { elementsOfYaml, readClickHouse } from './clickhouse.ts';
 import { readClientKeys } from './client-keys.ts';
-import { propertiesOfBeans, propertiesOfYaml, requireOneAddress, SPRING_YAML } from './spring.ts';
+import {
+  profilesOfProperties,
+  propertiesOfBeans,
+  propertiesOfYaml,
+  requireOneAddress,
+  SPRING_YAML,
+} from './spring.ts';
 import { type Found, skip, WHOLE_FILE, type WrittenSetting } from './written-setting.ts';
 import { childOf, parseXml, type XmlElement } from './xml.ts';
 import { isZooCfg, readZooCfg } from './zoo-cfg.ts';
@@ -18,6 +24,7 @@ export interface ClientText extends Found {
 const DOCUMENTS_MAX = 50;
 const XML = /^\s*</;
 const CLICKHOUSE_YAML = /^(?:(?:clickhouse|yandex):[\s\S]*^ +)?zookeeper:[ \t]*(?:[#{].*)?$/m;
+const SPRING_AT_TOP = /^(?:spring|dubbo)[.:]/m;
 const ASSIGNMENT =
   /^[ \t]*(?:(?:export|set)[ \t]+"?)?[\w.-]+[ \t]*=|^[ \t]*zookeeper\.(?:connect|ssl\.[\w.]+|client\.secure)[ \t:]/im;
 const JAAS_START = /^[ \t]*"?[\w.-]+"?\s*\{/m;
@@ -29,7 +36,7 @@ export function isClientFile(path: string): boolean {
   const text = tidy(decodedText(path)).replace(COMMENT_LINE, '');
   if (XML.test(text) || CLICKHOUSE_YAML.test(text) || hasJaas(text)) return true;
   // A Spring file has keys such as `name` too, but vivarium.yaml has neither of these at its top.
-  if (/^(?:spring|dubbo)[.:]/m.test(text)) return true;
+  if (SPRING_AT_TOP.test(text)) return true;
   if (/^[ \t-]*"?(?:name|connect|ensembles|version)"?:(?:\s|$)/m.test(text)) return false;
   return ASSIGNMENT.test(text) || /^[\w.[][^\s{]*:\d+(?:[,/].*)?$/.test(text.trim());
 }
@@ -50,7 +57,9 @@ export async function readClientText(given: string, source: string, wantsTls = f
 }
 
 async function readAnyFormat(text: string, source: string, wantsTls: boolean): Promise<ClientText> {
-  const isSpring = SPRING_YAML.test(text) && !/^[\w.-]+[ \t]*=/m.test(text);
+  requireOneAddress(profilesOfProperties(text).map((part) => addressOf(parseClientText(part, source))));
+  const isClickHouse = /^(?:clickhouse|yandex):/m.test(text) && !SPRING_AT_TOP.test(text);
+  const isSpring = SPRING_YAML.test(text) && !/^[\w.-]+[ \t]*=/m.test(text) && !isClickHouse;
   if (XML.test(text) || !(isSpring || CLICKHOUSE_YAML.test(text)))
     return parseClientText(text, source, wantsTls);
   const documents = await parseYaml(text, source);
@@ -62,10 +71,12 @@ async function readAnyFormat(text: string, source: string, wantsTls: boolean): P
   // Spring's first document holds for every profile, and each further one for its own.
   const [common = [], ...others] = documents.map((each) => propertiesOfYaml(each, source));
   const profiles = [[], ...others].map((own) => readClientKeys(withVariables([...common, ...own])));
-  const addresses = profiles.map(({ settings }) => new Map(settings).get('connect')?.value);
+  const addresses = profiles.map(addressOf);
   requireOneAddress(addresses);
   return profiles[Math.max(0, addresses.findIndex(Boolean))] as Found;
 }
+
+const addressOf = ({ settings }: Found): string | undefined => new Map(settings).get('connect')?.value;
 
 async function parseYaml(text: string, source: string): Promise<unknown[]> {
   const { parseAllDocuments } = await import('yaml');

@@ -15,7 +15,6 @@ export interface PastedConnection extends Pick<ClientSettings, 'isTls' | 'sasl' 
   readonly digest: string | null;
 }
 
-const WILDCARD_SERVER = /^(?:0\.0\.0\.0|\[::\])(?::\d+)?$/;
 const USED = ['connect', 'digest', 'client.secure', 'sasl.client', 'sasl.clientconfig'];
 /** Parts of a setting that is reported already: of a store, or of a Kerberos login. */
 const PARTS = /^ssl\..*Store\.(?:password|type)$|^(?:keytab|principal)$/;
@@ -52,13 +51,11 @@ export async function readPastedConnection(text: string, wantsTls: boolean): Pro
 /** Leaves out servers without a host. They would mean this machine, where another ensemble may run. */
 function namedServers(
   connect: WrittenSetting | undefined,
-  assumedLocal: readonly WrittenSetting[],
+  unnamed: readonly WrittenSetting[],
 ): Pick<PastedConnection, 'connect' | 'skipped'> {
   if (connect === undefined) return { connect: null, skipped: [] };
-  const { scheme, hosts, rest } = splitServers(connect.value);
-  const wildcards = hosts.filter((host) => WILDCARD_SERVER.test(host));
-  const unnamed = [...assumedLocal, ...wildcards.map((value) => ({ ...connect, key: value, value }))];
   if (unnamed.length === 0) return { connect: connect.value, skipped: [] };
+  const { scheme, hosts, rest } = splitServers(connect.value);
   const left = new Set(unnamed.map(({ value }) => value));
   const named = hosts.filter((host) => !left.has(host));
   return {

@@ -18,6 +18,12 @@ export function propertiesOfYaml(value: unknown, place: string, key = ''): Writt
   );
 }
 
+/** Returns the profiles of an application.properties, which `#---` separates; none if the text has no such parts. */
+export function profilesOfProperties(text: string): string[] {
+  const parts = text.split(/^[#!]---$/m);
+  return parts.length > 1 && /^(?:spring|dubbo)\.[\w.-]+[ \t]*=/m.test(text) ? parts : [];
+}
+
 /** Returns the attributes of each `<dubbo:registry>` as properties. */
 export function propertiesOfBeans(elements: readonly XmlElement[]): WrittenSetting[] {
   return elements
@@ -46,7 +52,7 @@ export function withOneRegistry(written: readonly WrittenSetting[]): WrittenSett
     else registries.set(name, (registries.get(name) ?? new Map()).set(part, each));
   }
   const found = [...registries.values()].filter(isZooKeeper);
-  requireOneAddress(found.map((parts) => parts.get('address')?.value));
+  requireOneAddress(found.flatMap((parts) => parts.get('address')?.value.split('|') ?? []));
   return [
     ...others,
     ...[...(found.find((parts) => parts.has('address')) ?? [])].map(([part, each]) => ({

@@ -1,8 +1,9 @@
-import { formatConnectString, parseConnectString } from '@vivarium/client';
+import { formatConnectString, formatEndpoint, parseConnectString } from '@vivarium/client';
 import { ConfigError, type PastedConnection, readPastedConnection } from '@vivarium/config';
 import type { ReadConnectionBody, ReadConnectionResult } from '@vivarium/contract';
 
 const HOSTS_MAX = 16;
+const WILDCARD = /^(?:0\.0\.0\.0|[0:]+)$/;
 
 /** Reads the text of "Add an ensemble". Returns what is wrong with it as a string. */
 export async function readPasted(text: string, isTls: boolean): Promise<PastedConnection | string> {
@@ -11,7 +12,15 @@ export async function readPasted(text: string, isTls: boolean): Promise<PastedCo
     if (pasted.connect === null) return pasted;
     const parsed = parseConnectString(pasted.connect);
     if (parsed.hosts.length > HOSTS_MAX) return `the text names more than ${HOSTS_MAX} servers`;
-    return { ...pasted, connect: formatConnectString(parsed) };
+    const hosts = parsed.hosts.filter(({ host }) => !WILDCARD.test(host));
+    const unnamed = parsed.hosts
+      .filter((server) => !hosts.includes(server))
+      .map((server) => ({ key: formatEndpoint(server), place: 'text', why: 'noHost' as const }));
+    return {
+      ...pasted,
+      connect: hosts.length === 0 ? null : formatConnectString({ ...parsed, hosts }),
+      skipped: [...unnamed, ...pasted.skipped],
+    };
   } catch (error) {
     if (error instanceof ConfigError || error instanceof TypeError) return error.message;
     throw error;

@@ -15,9 +15,9 @@ const COMMENTS_MAX = 100;
 const JSON_START = /^(\[|\{\s*(["}]|$))/;
 /** A colon that would make the line an entry of a YAML map. */
 const YAML_COLON = /:(?:\s|$)/;
-/** A command of zkCli with its options and the start of its path, also after zkCli's prompt. */
+/** A command of zkCli with its options and the start of its path, also after zkCli's prompt or its name. */
 const COMMAND =
-  /^\s*(?:\[zk: [^\]]*\]\s*)?(?:create|set|setAcl|delete|deleteall|rmr|get|ls)(?:\s+(?:-\w|\d+))*\s+["']?\//i;
+  /^\s*(?:\[zk: [^\]]*\]\s*|[^\s=:]*zkCli(?:\.\w+)?\s+(?:-server\s+\S+\s+)?)?(?:create|set|setAcl|delete|deleteall|rmr|get|ls)(?:\s+(?:-\w|\d+))*\s+["']?\//i;
 
 const READERS = {
   vivarium: vivariumLines,
