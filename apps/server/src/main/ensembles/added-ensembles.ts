@@ -17,7 +17,7 @@ import { nameConnection } from '../../storage/state/open-state.ts';
 import type { TreeSight } from '../../storage/state/tree-facts.ts';
 import { openConnected, type PageOptions } from '../open-connected.ts';
 import type { DashboardServer } from '../server.ts';
-import { connectsAlike, newRecipients, readForm, withKept } from './connection-form.ts';
+import { connectsAlike, defaultTitle, newRecipients, readForm, withKept } from './connection-form.ts';
 import { connectionYaml } from './connection-yaml.ts';
 import { describeSaved } from './describe-saved.ts';
 import { describePasted } from './pasted-text.ts';
@@ -113,7 +113,9 @@ export class AddedEnsembles {
 
   async #edit({ name, keep, trusted = [], ...form }: EditEnsembleBody): Promise<AddEnsembleResult> {
     const saved = this.#find(name);
-    const typed = await readForm(form);
+    // The old address must not remain the title of other servers.
+    const title = form.title === defaultTitle(saved.connect) ? '' : form.title;
+    const typed = await readForm({ ...form, title });
     const addresses = newRecipients(typed, saved, keep);
     if (addresses.some((address) => !trusted.includes(address)))
       return { name: null, hosts: [], refusal: { kind: 'untrusted', addresses } };

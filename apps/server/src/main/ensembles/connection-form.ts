@@ -15,7 +15,7 @@ export async function readForm(form: AddEnsembleBody): Promise<ConnectionSetting
   const { connect } = pasted;
   const sasl = form.sasl ?? pasted.sasl;
   return {
-    title: title.trim() || formatEndpoint(parseConnectString(connect).hosts[0] as Endpoint),
+    title: title.trim() || defaultTitle(connect),
     tag,
     connect,
     login: login ?? pasted.digest,
@@ -25,6 +25,11 @@ export async function readForm(form: AddEnsembleBody): Promise<ConnectionSetting
     ...(proxyPassword === undefined ? {} : { proxyPassword }),
     options,
   };
+}
+
+/** Returns the first address. */
+export function defaultTitle(connect: string): string {
+  return formatEndpoint(parseConnectString(connect).hosts[0] as Endpoint);
 }
 
 /** Adds the saved secrets that the user keeps, unless the form replaces them or has no use for them. */

@@ -60,6 +60,14 @@ describe('a saved connection', { timeout: 120_000 }, () => {
     ]);
   });
 
+  it('is not titled with an address that it has left', async () => {
+    const { server, desktop, edit } = await start();
+    const other = await startStandalone('other');
+    await edit({ title: '' });
+    await edit({ servers: other.address, title: server.address, keep: [] });
+    expect(await desktop.saved()).toMatchObject([{ title: other.address }]);
+  });
+
   it('refuses servers of different ensembles and an invalid proxy, and keeps its settings', async () => {
     const { server, desktop, edit } = await start();
     const other = await startStandalone('app');
