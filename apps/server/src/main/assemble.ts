@@ -114,6 +114,7 @@ export async function assemble(options: AssembleOptions, shared: Shared, stack: 
     ...history,
     ...jobs,
     name,
+    browserScope: state.browserScope,
     connection,
     audit,
     may,

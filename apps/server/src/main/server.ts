@@ -6,11 +6,13 @@ import { entryUrl } from '../auth/entry-url.ts';
 import { addressOf, basePathOf } from '../auth/public-address.ts';
 import { CloseStack } from '../base/close-stack.ts';
 import { STRICT } from '../base/fits.ts';
+import type { Principal } from '../base/principal.ts';
 import { Turns } from '../base/turns.ts';
 import type { DemoSize } from '../features/demo/demo-runner.ts';
 import { dashboard, home } from '../http/app.ts';
 import { Front } from '../http/front/front.ts';
 import { lazyCompilers } from '../http/lazy-compilers.ts';
+import { EMBEDDED_NAME } from '../storage/state/ensemble-state.ts';
 import { type AssembleOptions, assemble, type Services } from './assemble.ts';
 import { AddedEnsembles } from './ensembles/added-ensembles.ts';
 import { openShared, type Shared, type SharedOptions } from './shared.ts';
@@ -87,6 +89,7 @@ export class DashboardServer {
         may: (principal, right) => shared.may(principal, right, null),
         ensembles: () => server.ensembles,
         added: () => server.added,
+        browserScopeOf: (name, principal) => server.#browserScopeOf(name, principal),
         firstCopy: options.firstCopy,
       });
       const front = new Front(stack.use(await appOf(routes, shared)), {
@@ -166,6 +169,11 @@ export class DashboardServer {
     this.#isClosed = true;
     this.#front.refuse();
     return this.#stack.close();
+  }
+
+  #browserScopeOf(name: string, principal: Principal): string | undefined {
+    const served = this.#running.get(name) ?? (name === EMBEDDED_NAME ? this.ensembles[0] : undefined);
+    return served?.deps.may(principal, 'view') ? served.deps.browserScope : undefined;
   }
 
   #add({ demo = false, ...options }: EnsembleOptions): Promise<ServedEnsemble> {

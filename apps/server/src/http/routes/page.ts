@@ -27,6 +27,8 @@ interface PageRouteDeps extends Served {
   readonly webRoot: string | null;
   /** Present if the server shows opened files. Returns the name of the copy that pages open by default. */
   readonly firstCopy?: (() => Promise<string>) | undefined;
+  /** Returns the key of the browser's storage for the ensemble at `/c/NAME`; undefined if this user sees none there. */
+  readonly browserScopeOf: (name: string, principal: Principal) => string | undefined;
 }
 
 /**
@@ -58,7 +60,7 @@ export const pageRoutes =
       );
     }
     for (const url of PAGES) {
-      app.get(url, { config }, async ({ principal }, reply) => {
+      app.get<{ Params: { '*'?: string } }>(url, { config }, async ({ principal, params }, reply) => {
         if (firstCopy !== undefined && url !== '/c/*')
           return reply
             .header('cache-control', 'no-store')
@@ -69,8 +71,14 @@ export const pageRoutes =
           return reply.header('cache-control', 'no-store').redirect(`c/${encodeURIComponent(only)}`);
         const nonce = randomBytes(16).toString('base64');
         const built = await readFile(join(webRoot, 'index.html'), 'utf8');
-        // The page chooses its frame and its menu by these, before its first request.
-        const document = built.replace('<html', `<html data-capabilities="${capabilities.join(' ')}"`);
+        const [name = ''] = (params['*'] ?? '').split('/');
+        const scope = url === '/c/*' ? deps.browserScopeOf(name, principal) : undefined;
+        const ofEnsemble = scope === undefined ? '' : ` data-scope="${scope}"`;
+        // The page chooses its frame, its menu and its storage by these, before its first request.
+        const document = built.replace(
+          '<html',
+          `<html data-capabilities="${capabilities.join(' ')}"${ofEnsemble}`,
+        );
         return reply
           .header('cache-control', 'no-store')
           .header('content-security-policy', contentPolicy(nonce))

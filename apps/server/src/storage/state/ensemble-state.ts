@@ -23,6 +23,8 @@ export interface EnsembleState {
    * own folder.
    */
   readonly recordsDir: string;
+  /** The key under which browsers keep drafts and bookmarks. */
+  readonly browserScope: string;
 }
 
 /** Returns a name that no data folder has used. A browser keeps drafts by name, whichever folder the server runs in. */
@@ -38,9 +40,12 @@ export function ensembleFolder(dataDir: string, name: string): string {
   return join(dataDir, ENSEMBLES, name);
 }
 
-export function stateOf(dataDir: string, name: string, root = '/'): EnsembleState {
+export function stateOf(dataDir: string, name: string, root = '/', id = name): EnsembleState {
   const dir = ensembleFolder(dataDir, name);
-  return { name, root, dir, recordsDir: root === '/' ? dir : join(dir, 'roots', folderOf(root)) };
+  if (root === '/') return { name, root, dir, recordsDir: dir, browserScope: id };
+  // Under any other name, a browser may hold the bookmarks of an earlier release, which ignored the chroot.
+  const browserScope = isRandomName(id) ? `${id}.${folderOf(root)}` : id;
+  return { name, root, dir, recordsDir: join(dir, 'roots', folderOf(root)), browserScope };
 }
 
 /**

@@ -17,9 +17,12 @@ import { firstGuard, GuardFile, mergeChoices } from './guard-file.ts';
 import { compareTrees, type Fit, misfitOf, type TreeFacts, type TreeSight, treeFacts } from './tree-facts.ts';
 
 const HOSTS_MAX = 64;
+const NUMBERED_NAME = /^ensemble-\d+$/;
 
 const knownShape = Type.Object({
   name: Type.String(),
+  /** Stands for a numbered name in browsers, because every data folder has its own `ensemble-1`. */
+  id: Type.Optional(Type.String({ pattern: NAME.source })),
   /**
    * `host:port` of every server through which the ensemble was reached, latest first. Empty for the embedded ensemble.
    */
@@ -128,7 +131,7 @@ export class KnownEnsembles {
       if (like !== undefined && name === undefined) note = noteOf(chosen, like.known, like.fit);
     }
     await this.#update(chosen, addresses, isContradicted ? null : tree);
-    return { state: stateOf(this.#dataDir, chosen, root), note };
+    return { state: stateOf(this.#dataDir, chosen, root, this.#known.get(chosen)?.id), note };
   }
 
   /**
@@ -205,7 +208,7 @@ export class KnownEnsembles {
     if (known === undefined) return;
     const { isSynced: _isSynced, ...facts } = tree ?? { isSynced: false };
     await this.#store({
-      name,
+      ...known,
       hosts: [...new Set([...addresses, ...known.hosts])].slice(0, HOSTS_MAX),
       seenAtMs: this.#wallMs(),
       trees:
@@ -236,7 +239,8 @@ export class KnownEnsembles {
     // Write the guard settings before registering the ensemble, so that a crash in between cannot leave the ensemble
     // unprotected.
     if (choices.length > 0) await new GuardFile(join(dir, 'guard.json')).write(mergeChoices(choices));
-    await this.#store({ name, hosts: [...hosts], seenAtMs: this.#wallMs(), trees: [] });
+    const id = NUMBERED_NAME.test(name) ? { id: randomName() } : {};
+    await this.#store({ name, ...id, hosts: [...hosts], seenAtMs: this.#wallMs(), trees: [] });
   }
 
   /**

@@ -1,4 +1,5 @@
 import { createStore } from '../store.ts';
+import { scope } from '../wire/address.ts';
 import { changes } from './changes.ts';
 import { drafts } from './drafts.ts';
 
@@ -15,7 +16,8 @@ export function watchVersion(): void {
 
 /**
  * Checks whether the server has a different build of the page, and updates `isOutdated`. It fetches the page's HTML, in
- * which the script's file name identifies the build.
+ * which the script's file name identifies the build. If the address leads to another ensemble by now, it reloads the
+ * page, so that drafts and bookmarks stay with their own ensemble.
  */
 export async function isNewerServed(): Promise<boolean> {
   const own = document.querySelector('script[type=module][src]')?.getAttribute('src');
@@ -23,6 +25,8 @@ export async function isNewerServed(): Promise<boolean> {
   try {
     const answer = await fetch(location.pathname, { cache: 'no-store' });
     const text = await answer.text();
+    const servedScope = /<html[^>]* data-scope="([^"]+)"/.exec(text)?.[1] ?? scope;
+    if (servedScope !== scope) location.reload();
     if (answer.ok && text.includes('id="root"') && !text.includes(`"${own}"`)) isOutdated.set(true);
   } catch {
     // The server is not reachable; the connection banner says so.

@@ -20,12 +20,15 @@ export const isHome: boolean = shown === null;
 /** Name of the ensemble that this page shows. Constant, because switching ensembles reloads the page. */
 export const here: string = shown ?? FIRST;
 
+/** Identifies the ensemble in browser storage. Its name does not, because another run may give it to another ensemble. */
+export const scope: string = globalThis.document?.documentElement.dataset.scope ?? here;
+
 /**
  * Returns a browser storage key scoped to this ensemble. For the default ensemble, `local`, the key is unchanged, so
  * that values stored by earlier releases are still found.
  */
 export function keyHere(key: string): string {
-  return here === FIRST ? key : `${key}@${here}`;
+  return scope === FIRST ? key : `${key}@${scope}`;
 }
 
 /** Returns the URL of a page, given as `/c/NAME/…`. */

@@ -1,7 +1,7 @@
 // @vitest-environment happy-dom
-import { afterEach, describe, expect, it } from 'vitest';
+import { afterEach, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { drafts } from '../../../src/shared/stores/drafts.ts';
-import { isTextAtStake } from '../../../src/shared/stores/version.ts';
+import { isNewerServed, isTextAtStake } from '../../../src/shared/stores/version.ts';
 
 const draft = { view: 'text', baseText: '', baseVersion: 0, baseCzxid: '0x1' } as const;
 
@@ -35,4 +35,20 @@ describe('input that a reload would lose', () => {
     drafts.delete('/a');
     expect(isTextAtStake()).toBe(false);
   });
+});
+
+it.each([
+  ['data-scope="zk_0123456789"', 1],
+  ['data-scope="local"', 0],
+  ['lang="en"', 0],
+])('reloads only a page whose address leads to another ensemble: %s', async (attribute, reloads) => {
+  const reload = vi.fn();
+  onTestFinished(() => void vi.unstubAllGlobals());
+  const page = document.createElement('div');
+  page.innerHTML = '<script type="module" src="main.js"></script>';
+  vi.spyOn(document, 'querySelector').mockReturnValueOnce(page.firstElementChild);
+  vi.stubGlobal('location', { pathname: '/c/local', reload });
+  vi.stubGlobal('fetch', async () => new Response(`<html ${attribute}>`));
+  await isNewerServed();
+  expect(reload).toHaveBeenCalledTimes(reloads);
 });
