@@ -4,6 +4,7 @@ import { reachMutation } from '../../shared/api/connection.ts';
 import { useSubmit } from '../../shared/api/use-submit.ts';
 import { useConnectionTexts } from '../../shared/connection/en.ts';
 import { ReachSteps } from '../../shared/connection/reach-steps.tsx';
+import { useEnsembles } from '../../shared/ensembles/use-ensembles.ts';
 import { useStore } from '../../shared/store.ts';
 import { type Live, live } from '../../shared/stores/live.ts';
 import { useRightBlock } from '../../shared/stores/write-block.ts';
@@ -13,6 +14,7 @@ import { FaultNote } from '../../shared/ui/fault-note.tsx';
 import { Field } from '../../shared/ui/field.tsx';
 import { Pane } from '../../shared/ui/pane.tsx';
 import { say } from '../../shared/ui/toast.ts';
+import { pageAddress } from '../../shared/wire/address.ts';
 import css from './connections.module.css';
 import { ensembleYaml } from './ensemble-yaml.ts';
 
@@ -20,6 +22,7 @@ import { ensembleYaml } from './ensemble-yaml.ts';
 export function ReachPane({ isWide }: { readonly isWide: boolean }) {
   const ct = useConnectionTexts();
   const block = useRightBlock('connections');
+  const canAdd = useEnsembles().data?.canAdd === true;
   const own = useStore(live, ownServers);
   const [typed, setHosts] = useState<string | null>(null);
   const hosts = typed ?? own;
@@ -57,11 +60,9 @@ export function ReachPane({ isWide }: { readonly isWide: boolean }) {
               {steps.every(({ ok }) => ok) && !isOwn(steps) ? (
                 <p className="soft">
                   {ct(steps.some(({ step }) => step === 'tls') ? 'fineTls' : 'fine')}{' '}
-                  <code className="mono">
-                    {steps.some(({ step }) => step === 'tls')
-                      ? 'vivarium up --connect-config FILE'
-                      : `vivarium up --connect ${host}`}
-                  </code>
+                  {canAdd ? (
+                    <a href={pageAddress(`/add?servers=${encodeURIComponent(host)}`)}>{ct('connectTo')}</a>
+                  ) : null}
                 </p>
               ) : null}
             </li>

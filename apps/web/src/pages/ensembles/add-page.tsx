@@ -13,11 +13,12 @@ import { ConnectionForm } from './connection-form.tsx';
 /** Page that adds a connection, or edits the one that its address names. */
 export function AddPage() {
   const at = useAddTexts();
-  const { edit } = useSearch({ from: '/add' });
+  const { edit, servers = '' } = useSearch({ from: '/add' });
   const { data } = useEnsembles();
   const title = at(edit === undefined ? 'title' : 'editTitle');
   usePageTitle(title);
-  const form = edit === undefined ? <ConnectionForm /> : <EditForm key={edit} name={edit} />;
+  const form =
+    edit === undefined ? <ConnectionForm servers={servers} /> : <EditForm key={edit} name={edit} />;
   return (
     <Panes>
       <h1>{title}</h1>

@@ -20,11 +20,17 @@ import { Understood } from './understood.tsx';
 const PAUSE_MS = 250;
 const TAGS = ['', 'PROD', 'STAGING', 'DEV'];
 
+interface ConnectionFormProps {
+  readonly saved?: SavedConnection;
+  /** The first text of a new connection's servers. */
+  readonly servers?: string;
+}
+
 /** Form that adds a connection, or changes `saved`, and then opens the ensemble. */
-export function ConnectionForm({ saved }: { readonly saved?: SavedConnection }) {
+export function ConnectionForm({ saved, servers = '' }: ConnectionFormProps) {
   const at = useAddTexts();
   const st = useSavedTexts();
-  const [typed, setTyped] = useState(() => fieldsOf(saved));
+  const [typed, setTyped] = useState(() => fieldsOf(saved ?? { connect: servers }));
   const [keep, setKeep] = useState(saved?.secrets.map(({ kind }) => kind) ?? []);
   const read = useUnderstood(typed.servers, typed.isTls);
   const fields = { ...typed, isTls: typed.isTls || read?.isTls === true };

@@ -75,11 +75,11 @@ export const en = {
   'fix.resolve': 'This host name does not resolve to an allowed address. Check the spelling and the DNS.',
   'fix.srvr':
     'No answer to srvr. Check the port and the firewall, and that srvr is in 4lw.commands.whitelist.',
-  fine: 'The server answers. To connect Vivarium to it, run:',
+  fine: 'The server answers.',
+  connectTo: 'Add as a connection…',
   copyYaml: 'Copy as YAML',
   copiedYaml: 'Copied. Paste it under “ensembles:” in vivarium.yaml',
-  fineTls:
-    'The server answers over TLS. To connect Vivarium to it, list the certificates under “tls:” in a config file and run:',
+  fineTls: 'The server answers over TLS. Turn on TLS in a connection to it.',
   storage: 'Vivarium’s data folder',
   storageCaption: 'disk space that Vivarium uses',
   'storage.members': 'Members’ data',

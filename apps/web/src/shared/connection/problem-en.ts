@@ -34,7 +34,7 @@ export const en = {
   'fix.ownFiles':
     'Fix the certificate, key or password file named in the connection’s config file. Vivarium rereads it automatically.',
   wantsTls: ({ server }) => `${server} requires TLS, but this connection does not use it.`,
-  'fix.wantsTls': 'Set tls in the file you pass to --connect-config, or connect to a port without TLS.',
+  'fix.wantsTls': 'Turn on TLS in the connection’s form or config file, or connect to a port without TLS.',
   closed: ({ server }) => `${server} closed the connection without an answer.`,
   'fix.closed': 'The server may have reached its limit of connections per host. If so, raise maxClientCnxns.',
   notZooKeeper: ({ server }) => `The server at ${server} is not ZooKeeper.`,
@@ -44,7 +44,8 @@ export const en = {
   'fix.notServing':
     'Start any member that is down. If all run, search their logs for "Cannot open channel" and "Unreasonable length".',
   credentials: ({ server }) => `${server} refused the login: wrong user name or password.`,
-  'fix.credentials': 'Correct the user name or the secret under auth in the connection’s config file.',
+  'fix.credentials':
+    'Correct the user name or the secret in the connection’s form, or under auth in its config file.',
   noSasl: ({ server }) => `${server} offers no SASL login by DIGEST-MD5.`,
   'fix.noSasl':
     'Add a "Server" section to the server’s JAAS file. ZooKeeper 3.9 and later also need -Dzookeeper.fips-mode=false.',
@@ -78,7 +79,7 @@ export const en = {
   'fix.kerberosOther': 'Start Vivarium with KRB5_TRACE=/dev/stderr to see the steps of the login.',
   loginRequired: ({ server }) => `${server} accepts no requests without a login.`,
   'fix.loginRequired':
-    'Set auth or kerberos in the file you pass to --connect-config. Use a scheme listed in the server’s enforce.auth.schemes.',
+    'Enter a login in the connection’s form, or set auth or kerberos in its config file. Use a scheme listed in the server’s enforce.auth.schemes.',
   noChroot: ({ about }) => `The chroot ${about} does not exist in this ensemble.`,
   'fix.noChroot': 'Correct the chroot, or create this node.',
   mayNotRead: ({ about }) => `This login has no permission to read ${about}.`,

@@ -31,7 +31,7 @@ export const zh: Record<keyof typeof en, Message> = {
   ownFiles: ({ about }) => `此连接的证书、密钥或密码无法使用。${about}`,
   'fix.ownFiles': '请更正此连接的配置文件中引用的证书、密钥或密码文件，之后会自动重新读取。',
   wantsTls: ({ server }) => `${server} 要求 TLS，但此连接未启用 TLS。`,
-  'fix.wantsTls': '请在 --connect-config 指定的文件中设置 tls，或改连不使用 TLS 的端口。',
+  'fix.wantsTls': '请在此连接的表单或配置文件中启用 TLS，或改连不使用 TLS 的端口。',
   closed: ({ server }) => `${server} 没有应答就关闭了连接。`,
   'fix.closed': '可能已达到服务器对单台主机的连接数上限。若是如此，请调高 maxClientCnxns。',
   notZooKeeper: ({ server }) => `在 ${server} 应答的不是 ZooKeeper。`,
@@ -40,7 +40,7 @@ export const zh: Record<keyof typeof en, Message> = {
   'fix.notServing':
     '如有成员已停止，请启动它。如果都在运行，请在日志中查找“Cannot open channel”和“Unreasonable length”。',
   credentials: ({ server }) => `${server} 拒绝登录：用户名或密码错误。`,
-  'fix.credentials': '请更正此连接的配置文件中 auth 的用户名或密码。',
+  'fix.credentials': '请在此连接的表单中，或在其配置文件的 auth 下更正用户名或密码。',
   noSasl: ({ server }) => `${server} 不提供 SASL DIGEST-MD5 登录。`,
   'fix.noSasl':
     '请在服务器的 JAAS 文件中添加 "Server" 配置段；ZooKeeper 3.9 及以上版本还需要 -Dzookeeper.fips-mode=false。',
@@ -71,7 +71,7 @@ export const zh: Record<keyof typeof en, Message> = {
   'fix.kerberosOther': '请设置 KRB5_TRACE=/dev/stderr 后启动 Vivarium，查看登录的各个步骤。',
   loginRequired: ({ server }) => `${server} 不处理未登录客户端的请求。`,
   'fix.loginRequired':
-    '请在 --connect-config 指定的文件中设置 auth 或 kerberos，scheme 须在服务器的 enforce.auth.schemes 之中。',
+    '请在此连接的表单中填写登录信息，或在其配置文件中设置 auth 或 kerberos，scheme 须在服务器的 enforce.auth.schemes 之中。',
   noChroot: ({ about }) => `集群中不存在 chroot ${about}。`,
   'fix.noChroot': '请更正 chroot，或新建这个节点。',
   mayNotRead: ({ about }) => `当前登录身份无权读取 ${about}。`,

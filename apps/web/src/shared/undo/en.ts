@@ -18,9 +18,9 @@ export const en = {
   'loss.containers': ({ n }) =>
     `${many(n, 'parent', 'parents')} of ephemeral or sequential znodes may be ${Number(n) === 1 ? 'a container' : 'containers'}.`,
   'loss.kinds':
-    'The copies are persistent znodes, which ZooKeeper does not delete when they become empty. With --tap, containers and TTL nodes keep their kind.',
+    'The copies are persistent znodes, which ZooKeeper does not delete when they become empty. With the tap (see Settings), containers and TTL nodes keep their kind.',
   'loss.kinds.undo':
-    'An undo creates persistent znodes, which ZooKeeper does not delete when they become empty. With --tap, containers and TTL nodes keep their kind.',
+    'An undo creates persistent znodes, which ZooKeeper does not delete when they become empty. With the tap (see Settings), containers and TTL nodes keep their kind.',
   'loss.counters.plan': ({ n, max }) =>
     `The sequence counter of ${many(n, 'parent', 'parents')} will not be restored, because it would have to rise by more than ${count(max)}.`,
   'loss.counters.undo': ({ n, max }) =>

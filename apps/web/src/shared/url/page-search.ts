@@ -18,9 +18,12 @@ export function validateEnsemblesSearch(search: Record<string, unknown>): Ensemb
   return texts(search, 'tag', 'use', 'q');
 }
 
-/** State of the connection form: the name of the connection to edit. */
-export function validateAddSearch(search: Record<string, unknown>): { edit?: string | undefined } {
-  return texts(search, 'edit');
+/** State of the connection form: the name of the connection to edit, or the servers of a new one. */
+export function validateAddSearch(search: Record<string, unknown>): {
+  edit?: string | undefined;
+  servers?: string | undefined;
+} {
+  return texts(search, 'edit', 'servers');
 }
 
 /** URL state of the Overview: the selected znode, and whether applications are listed instead of drawn. */
