@@ -74,6 +74,11 @@ describe('a member that is not reachable from here', () => {
       'the others follow it',
       statusOf([unreachable(1), member(2), member(3)], standing({ kind: 'leaderUnseen' })),
     ],
+    [
+      'now',
+      'its followers may not have noticed its end yet',
+      statusOf([unreachable(1), member(2), member(3)], standing({ kind: 'leaderUnseen', isUncertain: true })),
+    ],
   ])('has the level %s if %s', (level, _, status) => {
     expect(judge(memberSilent, { status }).findings).toMatchObject([
       { level, text: { en: expect.stringMatching(/^zk-\d is not reachable from here$/) } },

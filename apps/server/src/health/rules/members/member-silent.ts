@@ -69,7 +69,8 @@ function silence(member: MemberView, fact: StatusFact): Found {
 
 /** Whether the others have not lost a voter: they all follow, so it must lead, or their leader misses nobody. */
 function isCountedByOthers(member: MemberView, fact: StatusFact): boolean {
-  if (!isVoter(member)) return false;
+  // Followers notice a dead leader only after syncLimit ticks. Until then the verdict is uncertain.
+  if (!isVoter(member) || 'isUncertain' in fact.standing.verdict) return false;
   if (fact.standing.verdict.kind !== 'leaderUnseen') return missedByLeader(fact) === 0;
   const others = fact.members.filter((each) => each !== member && isVoter(each));
   return others.every((each) => isServing(each) && each.mode === 'follower');
