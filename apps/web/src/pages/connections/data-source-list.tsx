@@ -3,11 +3,11 @@ import { DataSourceMark } from '../../shared/connection/data-source-chips.tsx';
 import { useConnectionTexts } from '../../shared/connection/en.ts';
 import { stateName } from '../../shared/connection/source-state.ts';
 import { SourceSwitch } from '../../shared/connection/source-switch.tsx';
+import { whyNotOn } from '../../shared/connection/why-not-on.ts';
 import { useExplain, useTranslate } from '../../shared/i18n/language.ts';
 import { useMemberName } from '../../shared/stores/member-names.ts';
 import { Table } from '../../shared/ui/table/table.tsx';
 import css from './connections.module.css';
-import { whyNotOn } from './why-not-on.ts';
 
 /** Lists all data sources. Each shows its state, the reason if it is not fully available, and its state per member. */
 export function DataSourceList({ view }: { readonly view: ConnectionView }) {

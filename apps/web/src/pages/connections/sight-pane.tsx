@@ -4,6 +4,7 @@ import { type ReactNode, useEffect } from 'react';
 import { invalidateConnection } from '../../shared/api/connection.ts';
 import { useConnectionTexts } from '../../shared/connection/en.ts';
 import { SourceSwitch } from '../../shared/connection/source-switch.tsx';
+import { whyNotOn } from '../../shared/connection/why-not-on.ts';
 import { Copyable } from '../../shared/health/finding-parts.tsx';
 import { useExplain, useTranslate } from '../../shared/i18n/language.ts';
 import { isUnobserved, isUnreachable } from '../../shared/member/appearance.ts';
@@ -14,7 +15,6 @@ import { everyWhileSeen } from '../../shared/stores/while-seen.ts';
 import { Pane } from '../../shared/ui/pane.tsx';
 import { Table } from '../../shared/ui/table/table.tsx';
 import css from './connections.module.css';
-import { whyNotOn } from './why-not-on.ts';
 
 /** The stream does not report refused commands, so they are fetched at this interval, ms. */
 const REFETCH_MS = 10_000;

@@ -6,6 +6,7 @@ import css from './data-source-chips.module.css';
 import { useConnectionTexts } from './en.ts';
 import { stateName } from './source-state.ts';
 import { useConnection } from './use-connection.ts';
+import { whyNotOn } from './why-not-on.ts';
 
 /** Lists the data sources and their states. The dashboard shows only values that one of these sources provides. */
 export function DataSourceChips() {
@@ -25,7 +26,7 @@ export function DataSourceChips() {
               className={css.chip}
               data-source={source.name}
               data-state={source.state}
-              title={source.cause === null ? undefined : explain(source)}
+              title={source.cause === null ? undefined : whyNotOn(source, ct, explain)}
             >
               <DataSourceMark state={source.state} />
               {ct(`source.${source.name}`)}

@@ -1,7 +1,7 @@
 import type { DataSourceView } from '@vivarium/contract';
 import type { ReasonCode } from '@vivarium/timeline';
-import type { useConnectionTexts } from '../../shared/connection/en.ts';
-import type { Explain } from '../../shared/i18n/language.ts';
+import type { Explain } from '../i18n/language.ts';
+import type { useConnectionTexts } from './en.ts';
 
 type ConnectionTranslate = ReturnType<typeof useConnectionTexts>;
 
