@@ -32,12 +32,8 @@ export async function carryOut(
   steps: JobSteps,
   options: RunOptions = {},
 ): Promise<void> {
-  const { plan } = steps;
-  await plan.verify();
-  const ledger = await tools.undo.begin(
-    job.id,
-    !isTooLargeToUndo(plan.summary.counts, overwrites(steps.spec)),
-  );
+  await steps.plan.verify();
+  const ledger = await tools.undo.begin(job.id, hasRecord(steps));
   const maker = new TreeMaker(job, tools, ledger);
   try {
     await new Run(job, tools, ledger, maker, steps, options).all();
@@ -46,6 +42,14 @@ export async function carryOut(
     // Offer an undo even if the job was cancelled, so that the writes so far can be reverted.
     job.offer(await ledger.close());
   }
+}
+
+/** Whether a job stores an undo record. */
+function hasRecord({ plan, spec }: JobSteps): boolean {
+  const { counts, checks } = plan.summary;
+  if (checks !== undefined) return !isTooLargeToUndo(counts, overwrites(spec));
+  // The plan of an earlier release does not say why it has no undo. Without hidden znodes, it is too large.
+  return plan.counted('undoable') !== 0 || (plan.counted('hidden') ?? 0) > 0;
 }
 
 /** One run through the steps of a plan. It forms their batches, and keeps together what belongs together. */

@@ -10,7 +10,15 @@ import type { Tools } from '../jobs/works/tools.ts';
 import { changed, failed, hasAcl, judgeStep, type Obstacle, type Verdict } from './judge-step.ts';
 import type { Live, LiveNode } from './live-node.ts';
 import type { Outcome } from './outcome.ts';
-import { type ChangeStep, type CreateStep, type DeleteStep, mismatch, type WriteStep } from './step.ts';
+import { overwrites } from './plan-of-job.ts';
+import {
+  type ChangeStep,
+  type CreateStep,
+  type DeleteStep,
+  isCheck,
+  mismatch,
+  type WriteStep,
+} from './step.ts';
 import { dataWrite, deleteWrite, isIrreversible } from './step-writes.ts';
 import type { TreeMaker } from './tree-maker.ts';
 
@@ -181,7 +189,10 @@ export class StepRunner {
   }
 
   #obstruct(step: WriteStep, now: Live, obstacle: Obstacle): void {
-    this.#outcome.obstruct(step.path, obstacle);
+    // An import that does not overwrite asks only that the znode exists.
+    if (isCheck(step) && now !== null && !overwrites(this.#job.spec))
+      this.#outcome.leaveOut({ op: 'none', what: 'kept', path: step.path, detail: 'change' });
+    else this.#outcome.obstruct(step.path, obstacle);
     if (step.op === 'delete' && obstacle.is === 'failed') this.#occupied.add(parentOf(step.path));
     if (step.op !== 'create') return;
     if (now === null) this.incomplete.add(parentOf(step.path));

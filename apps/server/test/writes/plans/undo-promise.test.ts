@@ -96,6 +96,16 @@ describe('a plan', () => {
     });
   });
 
+  it('of an earlier release that promised no undo is not limited by a record', async () => {
+    await plant(zk, treeOf('/earlier'));
+    const { id, digest } = await asker.run('/api/bulk/delete-plan', { path: '/earlier' });
+    const file = join(dashboard.dataDir, 'ensembles', 'test', 'jobs', id, 'plan.json');
+    const summary = JSON.parse(await readFile(file, 'utf8'));
+    await writeFile(file, JSON.stringify({ ...summary, checks: undefined, counts: [['undoable', 0]] }));
+    const job = await asker.run('/api/bulk/delete', { plan: id, digest });
+    expect(job).toMatchObject({ fault: null, undo: null });
+  });
+
   it('of an undo says that it is too large to be undone in turn', async () => {
     await plant(zk, treeOf('/original', MEGABYTE, FORTY));
     const job = await asker.run('/api/bulk/copy', { kind: 'copy', path: '/original', target: '/twin' });
@@ -136,6 +146,17 @@ describe('a job counts a znode as the same', () => {
     const job = await asker.run('/api/transfer/import', { plan: plan.id, overwrite: true });
     expect(Object.fromEntries(job.counts)).toMatchObject({ same: 2, changedSince: 1 });
     expect(job.fault?.code).toBe('SUBTREE_CHANGED');
+  });
+
+  it('or as kept, if it has changed and the import does not overwrite', async () => {
+    await plant(zk, treeOf('/seeded'));
+    const plan = await previewImport(treeOf('/seeded'));
+    const run = () => asker.run('/api/transfer/import', { plan: plan.id, overwrite: false });
+    await zk.setData('/seeded/a', 'other');
+    const job = await run();
+    expect([job.fault, countOf(job, 'same'), countOf(job, 'kept')]).toEqual([null, 2, 1]);
+    await zk.delete('/seeded/b');
+    expect((await run()).fault?.code).toBe('SUBTREE_CHANGED');
   });
 
   const ann = `digest:${digestIdOf('ann:secret')}`;
