@@ -116,7 +116,7 @@ export const en = {
   'restore.subtree': 'A subtree',
   'restore.folder': 'The whole ensemble',
   'subtree.effect':
-    'Writes a subtree back into the running ensemble, without its ephemeral znodes. You review each change first, and the job can be undone.',
+    'Writes a subtree back into the running ensemble, without its ephemeral znodes. You review each change first, and are warned if it cannot be undone.',
   'subtree.encrypted':
     'This server cannot read an encrypted backup. Run this on a machine that has the backup and the secret key. It shows a preview before it writes.',
   'subtree.path': 'Path of the subtree',

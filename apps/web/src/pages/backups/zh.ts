@@ -114,7 +114,8 @@ export const zh: Record<keyof typeof en, Message> = {
   'restore.way': '恢复范围',
   'restore.subtree': '一棵子树',
   'restore.folder': '整个集群',
-  'subtree.effect': '把一棵子树写回正在运行的集群，不含临时节点。写入前可以逐项审阅，任务可以撤销。',
+  'subtree.effect':
+    '把一棵子树写回正在运行的集群，不含临时节点。写入前可以逐项审阅；如果无法撤销，会事先警告。',
   'subtree.encrypted':
     '此服务器无法读取加密的备份。请在同时有备份和私钥的机器上运行以下命令，它会先显示预览再写入。',
   'subtree.path': '子树的路径',

@@ -137,6 +137,7 @@ export const en = {
   'create.hasSlash': 'The name must not begin or end with / or contain //.',
   'delete.title': 'Delete this node?',
   'delete.op': ({ path, version }) => `delete ${path}, expects version ${version}`,
+  'delete.noUndo': 'This cannot be undone: the dashboard may not read the whole ACL.',
   'delete.ephemeral':
     'This node is ephemeral. Its client may rely on it for a lock or a registration, and may not create it again.',
   'delete.raw': 'Exact bytes of the name',

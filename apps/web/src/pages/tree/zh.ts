@@ -135,6 +135,7 @@ export const zh: Record<keyof typeof en, Message> = {
   'create.hasSlash': '名称不能以 / 开头或结尾，也不能包含 //。',
   'delete.title': '删除此节点？',
   'delete.op': ({ path, version }) => `delete ${path}，期望版本 ${version}`,
+  'delete.noUndo': '此操作无法撤销：无权读取完整的 ACL。',
   'delete.ephemeral': '这是临时节点。其客户端可能靠它持有锁或注册服务，且不一定会重新创建它。',
   'delete.raw': '名称的确切字节',
   'delete.submit': '删除',

@@ -52,6 +52,8 @@ export const en = {
   'protected.type': ({ prefix }) => `Type ${prefix} to confirm`,
   undo: 'Undo',
   'undo.wider': ({ n }) => `Not undone yet: it would give ${many(n, 'znode', 'znodes')} a wider ACL again.`,
+  'undo.widerFinal': ({ n }) =>
+    `Not undone yet: it would give ${many(n, 'znode', 'znodes')} a wider ACL again, and is too large to be undone in turn.`,
   'undo.final': 'Not undone yet: this undo is too large to be undone in turn.',
   'undo.anyway': 'Undo anyway',
   undone: 'Undone',

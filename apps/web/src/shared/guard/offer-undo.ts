@@ -24,7 +24,7 @@ export function useOfferUndo() {
         const { wider = 0, isFinal = false } = isConfirmed ? {} : await readUndo(offer.id);
         if (wider > 0 || isFinal) {
           say(
-            wider > 0 ? t('undo.wider', { n: wider }) : t('undo.final'),
+            wider > 0 ? t(isFinal ? 'undo.widerFinal' : 'undo.wider', { n: wider }) : t('undo.final'),
             { text: t('undo.anyway'), run: () => void undo(true) },
             UNDO_OFFER_MS,
           );

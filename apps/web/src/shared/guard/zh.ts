@@ -50,6 +50,8 @@ export const zh: Record<keyof typeof en, Message> = {
   'protected.type': ({ prefix }) => `输入 ${prefix} 以确认`,
   undo: '撤销',
   'undo.wider': ({ n }) => `尚未撤销：撤销会重新放宽 ${n} 个节点的 ACL。`,
+  'undo.widerFinal': ({ n }) =>
+    `尚未撤销：撤销会重新放宽 ${n} 个节点的 ACL，而且数据太大，执行后无法再撤销。`,
   'undo.final': '尚未撤销：涉及的数据太大，执行后无法再撤销。',
   'undo.anyway': '仍然撤销',
   undone: '已撤销',

@@ -49,6 +49,11 @@ export function hasWrites(plan: JobView | undefined, overwrite = true): boolean 
   return sumOf(planCounts(plan, overwrite), 'create', 'change', 'delete', 'countersDue') > 0;
 }
 
+/** Whether a preview has found every znode as wanted, and has left none out. */
+export function isAllSame({ counts }: JobView): boolean {
+  return counts.every(([name, n]) => name === 'same' || name === 'undoable' || n === 0);
+}
+
 /** Whether a plan copies or moves a single znode, and has neither a warning nor a note. */
 export function isPlainSingle({ counts }: JobView): boolean {
   const remarks = sumOf(counts, ...PLAN_WARNINGS, 'failed', 'skipped', 'quotasLeft', 'countersLost');

@@ -2,6 +2,7 @@ import { FAULT_TEXTS, type JobItem, type JobView } from '@vivarium/contract';
 import { expect, it } from 'vitest';
 import { stateKey } from '../../../src/shared/jobs/job-words.ts';
 import { isChangedItem, isComplete, isOutdated, resultCounts } from '../../../src/shared/jobs/outcome.ts';
+import { isAllSame } from '../../../src/shared/jobs/plan-counts.ts';
 import { heldJob } from './held-job.ts';
 
 const ended = (kind: JobView['kind'], counts: Record<string, number>): JobView => ({
@@ -46,4 +47,9 @@ it('blames another writer for a failure only if the job has counted changed znod
   expect(isChangedItem(raced, failure('NOAUTH'))).toBe(false);
   expect(isChangedItem(refused, failure('NODEEXISTS'))).toBe(false);
   expect([isOutdated(raced, null), isOutdated(refused, null)]).toEqual([true, false]);
+});
+
+it('finds everything as it was only if the preview of a restore has left nothing out', () => {
+  expect(isAllSame(ended('restorePlan', { same: 3, hidden: 0, undoable: 1 }))).toBe(true);
+  expect(isAllSame(ended('restorePlan', { same: 2, hidden: 1, undoable: 1 }))).toBe(false);
 });

@@ -1,4 +1,4 @@
-import { COUNTER_STEPS_MAX, counterBoundsOf, type NodeView } from '@vivarium/contract';
+import { COUNTER_STEPS_MAX, counterBoundsOf, isMaskedAcl, type NodeView } from '@vivarium/contract';
 import { useState } from 'react';
 import { deleteNodeMutation } from '../../../shared/api/tree.ts';
 import { useSubmit } from '../../../shared/api/use-submit.ts';
@@ -16,6 +16,7 @@ import { bytesOfText } from '../../../shared/wire/bytes.ts';
 import { useNodeTexts } from '../en.ts';
 import { ownerKind } from '../owner-kind.ts';
 import { DeleteTree } from './delete-tree.tsx';
+import nodeCss from './node.module.css';
 
 export interface DeleteDialogProps {
   readonly node: NodeView;
@@ -76,6 +77,9 @@ function DeleteOne({ node, onClose, onGone, onChildren }: DeleteOneProps) {
       <RawName path={node.path} />
       {ownerKind(seen.ephemeralOwner) === 'session' ? (
         <p className={css.note}>{nt('delete.ephemeral')}</p>
+      ) : null}
+      {node.aclFault === 'NOAUTH' || isMaskedAcl(node.acl) ? (
+        <p className={nodeCss.warn}>{nt('delete.noUndo')}</p>
       ) : null}
       <LossNotes
         by="undo"

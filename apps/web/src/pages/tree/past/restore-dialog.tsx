@@ -10,7 +10,7 @@ import { useJobTexts } from '../../../shared/jobs/en.ts';
 import { JobReport } from '../../../shared/jobs/job-report.tsx';
 import { countOf } from '../../../shared/jobs/job-words.ts';
 import { isComplete, isOutdated } from '../../../shared/jobs/outcome.ts';
-import { hasWrites } from '../../../shared/jobs/plan-counts.ts';
+import { hasWrites, isAllSame } from '../../../shared/jobs/plan-counts.ts';
 import { PreviewPart } from '../../../shared/jobs/preview-part.tsx';
 import { useJobEnd, useJobSubmit } from '../../../shared/jobs/use-job.ts';
 import { usePreview } from '../../../shared/jobs/use-preview.ts';
@@ -110,8 +110,7 @@ function Effect({ plan }: { readonly plan: JobView }) {
         {t('dialog.stay')} {countOf(plan, 'create') > 0 ? t('dialog.anew') : null}
       </p>
     );
-  const isSame = plan.counts.every(([name, n]) => name === 'same' || n === 0);
-  return <p>{isSame ? t('dialog.nothing') : jt('preview.nothing')}</p>;
+  return <p>{isAllSame(plan) ? t('dialog.nothing') : jt('preview.nothing')}</p>;
 }
 
 /** Shows a diff between the current data and the data to restore. */
