@@ -41,6 +41,13 @@ describe('a cause', () => {
     expect(findings[1]).not.toHaveProperty('steps');
   });
 
+  it('of a failing audit log is the dashboard’s disk only if that is full', () => {
+    const beside = (level: 'now' | 'soon') =>
+      outline([staged('audit'), staged('dashboard-disk', undefined, { level })]);
+    expect(beside('now')).toEqual(['dashboard-disk', '  audit']);
+    expect(beside('soon')).toEqual(['audit', 'dashboard-disk']);
+  });
+
   it('does not absorb what another member suffers from', () => {
     expect(outline([staged('member-fault', 1), staged('member-silent', 2)])).toEqual([
       'member-fault zk-1',

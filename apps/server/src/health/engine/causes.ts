@@ -122,6 +122,9 @@ export const EXPLANATIONS: readonly Explanation[] = [
   { causes: ['session-expired'], symptoms: ['log-warnings:session-expired'], scope: 'ensemble' },
   { causes: ['no-purge'], symptoms: ['log-warnings:purge-off'], scope: 'ensemble' },
 
+  // The dashboard itself.
+  { causes: ['dashboard-disk'], only: isUrgent, symptoms: ['audit'], scope: 'ensemble' },
+
   // Within an application.
   { causes: ['application-no-leader'], symptoms: ['application-leader-changes'], scope: 'application' },
   {
