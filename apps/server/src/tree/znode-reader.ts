@@ -120,13 +120,14 @@ export class ZnodeReader {
     return { path, stat: stat === 'NOAUTH' ? null : statViewOf(stat), ...list };
   }
 
-  /** Returns the ACL. If the ACL cannot be read, returns the error code in `aclFault`. */
+  /** Returns the ACL. If the server refuses it, returns the error code in `aclFault`. */
   async #acl(path: string): Promise<Pick<NodeView, 'acl' | 'aclFault'>> {
     try {
       const { acl } = orThrow(await this.#deps.tree.acl(path));
       return { acl: acl.map(({ scheme, id, perms }) => ({ scheme, id, perms })), aclFault: null };
     } catch (error) {
-      if (error instanceof ZooKeeperError) return { acl: [], aclFault: error.codeName };
+      // A write would take a lost reply for a hidden ACL, and go ahead without an undo.
+      if (error instanceof ZooKeeperError && !isPassing(error)) return { acl: [], aclFault: error.codeName };
       throw error;
     }
   }

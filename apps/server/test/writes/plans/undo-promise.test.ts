@@ -1,9 +1,9 @@
 import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { ZooKeeper } from '@vivarium/client';
+import { ZooKeeper, ZooKeeperError } from '@vivarium/client';
 import type { JobView, UndoResult, UploadResult } from '@vivarium/contract';
-import { digestIdOf } from '@vivarium/jute';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { digestIdOf, ErrorCode, hex64 } from '@vivarium/jute';
+import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 import { Asker, countOf } from '../../asker.ts';
 import { startTestDashboard, type TestDashboard } from '../../dashboard.ts';
 import { entriesOf, exportOf, OPEN, plant, RESTRICTED, readTree, type Tree } from './trees.ts';
@@ -113,6 +113,16 @@ describe('a plan', () => {
     expect(await undo(job)).toMatchObject({ fault: null, undo: null });
     expect(await zk.exists('/twin')).toBeNull();
   });
+});
+
+it('deletes no single znode without an undo because the reply with its ACL was lost', async () => {
+  const { path, stat } = await zk.create('/unanswered', 'old');
+  const lost = new ZooKeeperError(ErrorCode.connectionLoss);
+  const getAcl = vi.spyOn(ZooKeeper.prototype, 'getACL').mockRejectedValue(lost);
+  const request = { path, version: 0, czxid: hex64(stat.czxid) };
+  const answer = await asker.post('/api/tree/delete', request).finally(() => getAcl.mockRestore());
+  expect(answer.json()).toMatchObject({ code: 'CONNECTIONLOSS' });
+  expect(await zk.exists(path)).not.toBeNull();
 });
 
 describe('the undo of a damaged record', () => {
