@@ -1,4 +1,4 @@
-import { ZooKeeperError } from '@vivarium/client';
+import { formatEndpoint, ZooKeeperError } from '@vivarium/client';
 import type { StandingView } from '@vivarium/contract';
 import { CANARY_PATH, Canary, type PolledMember } from '@vivarium/observe';
 import { type EnsembleView, hasQuorum, isFailingOver } from '@vivarium/timeline';
@@ -38,11 +38,13 @@ export class GuardedCanary {
     this.#deps = deps;
     this.#canary = new Canary({
       permit: () => this.#permit(),
-      candidates: () =>
-        byLikelihood(
-          viewModel.current,
-          members.filter((member) => clients.reaches(member)),
-        ),
+      candidates: () => {
+        // Members that were found behind a name get no login, but the name itself does.
+        const reached = members.filter((member) => clients.reaches(member));
+        return reached.length > 0
+          ? byLikelihood(viewModel.current, reached)
+          : clients.servers.map(formatEndpoint);
+      },
       open: (candidate, options) => clients.openAt(candidate, options),
       onEvent: report,
     });
