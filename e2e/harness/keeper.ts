@@ -246,7 +246,7 @@ export class Keeper {
     socket.on('close', () => this.#sockets.delete(socket));
     socket.once('data', (first: Buffer) => {
       const word = first.toString('latin1', 0, 4);
-      if (/^[a-z]{4}$/.test(word)) void this.#answer(socket, word);
+      if (/^[a-z]{4}$/.test(word)) this.#answer(socket, word).catch(() => socket.destroy());
       else this.#greet(socket, first);
     });
   }
