@@ -53,6 +53,8 @@ export const failoverSummary = Type.Object(
     toEpoch: orNull(Type.Integer()),
     fromLeader: orNull(Type.Integer()),
     toLeader: orNull(Type.Integer()),
+    /** The members at the time of the election. By now, the same id may belong to another member. */
+    members: Type.Optional(Type.Array(Type.Object({ id: Type.Integer(), name: Type.String() }, closed))),
     /** Highest election round observed. */
     round: orNull(Type.Integer()),
     /**

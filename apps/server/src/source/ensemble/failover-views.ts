@@ -28,6 +28,7 @@ export function failoverSummaryOf(record: FailoverRecord): FailoverSummary {
     toEpoch: record.toEpoch,
     fromLeader: record.fromLeader,
     toLeader: record.toLeader,
+    members: record.lanes.map(({ member, name }) => ({ id: member, name })),
     round: record.round,
     electionMs: electionMsOf(record),
     gapMs: record.gapMs,

@@ -7,8 +7,8 @@ import type { FoundMembers } from './member-finder.ts';
 const STRAY_IDS = 2_000;
 
 /**
- * Returns the members to poll. Their ids are their positions in the connect string, under which their history is
- * stored, until members are found or can change. From then on they are server ids.
+ * Returns the members to poll. Their ids are their positions in the connect string, until members are found or can
+ * change. From then on they are server ids.
  */
 export function membersToPoll(
   lines: ServerLines,

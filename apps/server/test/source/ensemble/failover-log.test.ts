@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { EMPTY_VIEW, FAILOVERS_KEPT, type FailoverRecord } from '@vivarium/timeline';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { FailoverLog } from '../../../src/source/ensemble/failover-log.ts';
+import { failoverSummaryOf } from '../../../src/source/ensemble/failover-views.ts';
 import { openServerLog } from '../../../src/storage/files/server-log.ts';
 
 let directory: string;
@@ -59,6 +60,11 @@ it('replaces a stored record that is corrected when sight returns', async () => 
   }
   expect(await run()).toMatchObject([{ id: 1 }, { id: 2, toLeader: 3 }]);
   expect((await readFile(join(directory, 'elections.jsonl'), 'utf8')).match(/"id":2/g)).toHaveLength(1);
+});
+
+it('summarises a stored record with the names that its ids had then', async () => {
+  await run({ ...ended(1), lanes: [{ member: 1, name: 'zk-3:2181', bands: [] }] });
+  expect((await run()).map(failoverSummaryOf)).toMatchObject([{ members: [{ id: 1, name: 'zk-3:2181' }] }]);
 });
 
 it('keeps as many as the page shows', async () => {

@@ -1,12 +1,11 @@
 import { Link } from '@tanstack/react-router';
 import type { EnsembleView } from '@vivarium/contract';
 import { useMemo } from 'react';
-import { causeSentence, FailoverNumbers } from '../../shared/failover/failover-summary.tsx';
+import { causeSentence, FailoverNumbers, recordedNames } from '../../shared/failover/failover-summary.tsx';
 import { keyMarks } from '../../shared/failover/key-marks.ts';
 import { MarkList } from '../../shared/failover/mark-list.tsx';
 import { useFailover } from '../../shared/failover/use-failover.ts';
 import { useTranslate } from '../../shared/i18n/language.ts';
-import { nameOfMember } from '../../shared/member/appearance.ts';
 import { Pane } from '../../shared/ui/pane.tsx';
 import { here } from '../../shared/wire/address.ts';
 import css from './ensemble.module.css';
@@ -27,7 +26,7 @@ export function LastFailover({ ensemble }: { readonly ensemble: EnsembleView }) 
   return (
     <Pane
       title={t('failover.last')}
-      caption={causeSentence(last, (id) => nameOfMember(ensemble, id), t)}
+      caption={causeSentence(last, recordedNames(last, ensemble), t)}
       className={css.last}
       end={
         <Link to="/c/$conn/failover/$id" params={{ conn: here, id: String(last.id) }} className={css.open}>

@@ -1,12 +1,11 @@
 import { Link, useNavigate, useParams, useSearch } from '@tanstack/react-router';
 import type { EnsembleView, FailoverSummary, FailoverView } from '@vivarium/contract';
 import { DataSourceChips } from '../../shared/connection/data-source-chips.tsx';
-import { causeSentence, FailoverNumbers } from '../../shared/failover/failover-summary.tsx';
+import { causeSentence, FailoverNumbers, recordedNames } from '../../shared/failover/failover-summary.tsx';
 import { outageText } from '../../shared/failover/outage-text.ts';
 import { useFailover } from '../../shared/failover/use-failover.ts';
 import { formatTime } from '../../shared/i18n/format.ts';
 import { type Translate, useLanguage, useTranslate } from '../../shared/i18n/language.ts';
-import { nameOfMember } from '../../shared/member/appearance.ts';
 import { Verdict } from '../../shared/member/verdict.tsx';
 import { useStore } from '../../shared/store.ts';
 import { live } from '../../shared/stores/live.ts';
@@ -77,7 +76,7 @@ function Heading({ ensemble }: { readonly ensemble: EnsembleView | null }) {
       answer={
         <>
           <strong>
-            {t('failover.heading', { what: causeSentence(last, (id) => nameOfMember(ensemble, id), t) })}
+            {t('failover.heading', { what: causeSentence(last, recordedNames(last, ensemble), t) })}
           </strong>
           {took === null ? null : t('failover.lastGap', { took })}
         </>
@@ -105,7 +104,7 @@ function Records({ ensemble, id }: { readonly ensemble: EnsembleView; readonly i
   );
   const cause = (each: FailoverSummary) => (
     <>
-      {causeSentence(each, (member) => nameOfMember(ensemble, member), t)}
+      {causeSentence(each, recordedNames(each, ensemble), t)}
       <p className="label">{gapText(each, ensemble, t)}</p>
     </>
   );
@@ -152,7 +151,7 @@ function Record({ ensemble, id }: { readonly ensemble: EnsembleView; readonly id
   return (
     <Pane
       title={t('failover.title')}
-      caption={summary === undefined ? null : causeSentence(summary, (id) => nameOfMember(ensemble, id), t)}
+      caption={summary === undefined ? null : causeSentence(summary, recordedNames(summary, ensemble), t)}
       className={css.record}
     >
       {summary === undefined ? null : <FailoverNumbers summary={summary} />}

@@ -1,13 +1,19 @@
-import type { FailoverSummary } from '@vivarium/contract';
+import type { EnsembleView, FailoverSummary } from '@vivarium/contract';
 import { isElection } from '@vivarium/timeline';
 import { formatTime, formatTook } from '../i18n/format.ts';
 import { type Translate, useLanguage, useTranslate } from '../i18n/language.ts';
+import { shortNameIn } from '../short-names.ts';
 import { useStore } from '../store.ts';
 import { live } from '../stores/live.ts';
 import { useTickMs } from '../stores/tick.ts';
 import { Fact, Figures } from '../ui/facts.tsx';
 import type { NameOf } from './mark-sentence.ts';
 import { outageText } from './outage-text.ts';
+
+/** Names the members as they were recorded, because ids change when Vivarium finds further members. */
+export function recordedNames(summary: FailoverSummary, ensemble: Pick<EnsembleView, 'members'>): NameOf {
+  return (id) => shortNameIn(summary.members ?? ensemble.members, id);
+}
 
 /** Describes what started the election and who won it. */
 export function causeSentence(summary: FailoverSummary, nameOf: NameOf, t: Translate): string {

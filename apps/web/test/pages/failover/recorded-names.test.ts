@@ -1,0 +1,11 @@
+import { expect, it } from 'vitest';
+import { recordedNames } from '../../../src/shared/failover/failover-summary.tsx';
+import { member } from '../ensemble/members.ts';
+import { summary } from './failovers.ts';
+
+it('names the members of a stored failover as recorded, after their ids have moved to other members', () => {
+  const byPosition = ['zk-3', 'zk-1'].map((name, at) => ({ id: at + 1, name }));
+  const byServerId = [1, 2, 3].map((id) => member(id));
+  const nameOf = recordedNames({ ...summary, members: byPosition }, { members: byServerId });
+  expect([nameOf(1), nameOf(2)]).toEqual(['zk-3', 'zk-1']);
+});
