@@ -148,14 +148,16 @@ async function compare(
   try {
     await run(command.replace(/DATA_DIR,DATA_LOG_DIR|COPY/, ofAll));
   } catch (error) {
-    const restores = (error as Error).message.match(/vivarium restore .* --subtree(?= PATH)/g);
-    if (restores === null || ifMissing === undefined) throw error;
+    const reports = [
+      ...(error as Error).message.matchAll(/lacks([\s\S]*?)(vivarium restore .* --subtree) PATH/g),
+    ];
+    if (reports.length === 0 || ifMissing === undefined) throw error;
     if (ifMissing === 'giveUp') return;
-    for (const restore of restores)
-      await run(`${restore} / --write ${/--connect \S+/.exec(command)}`).catch((failure: Error) => {
-        // It rightly refuses znodes that clients have changed since its preview.
-        if (!/Not restored: \d+ znodes?, changed by another client/.test(failure.message)) throw failure;
-      });
+    for (const [, list = '', restore] of reports) {
+      // While the clients are stopped, this operator takes all of the other side, values included.
+      const paths = command.endsWith('--exact') ? ['/'] : (list.match(/(?<=^ +missing +)\/.*/gm) ?? []);
+      for (const path of paths) await run(`${restore} ${path} --write ${/--connect \S+/.exec(command)}`);
+    }
   }
 }
 

@@ -8,6 +8,7 @@ Ephemeral znodes do not count, nor do those that were changed or deleted in the 
   --connect HOST:PORT,…
   --connect-config FILE        the same, with TLS and logins from a YAML file. All other options under
                                "Existing servers" in "vivarium up --help" apply too
+  --exact                      no client has written since, so changed and deleted znodes count too
 
 Exit codes: 0 nothing is missing; 1 something is missing or could not be compared; 2 invalid arguments.
 `;

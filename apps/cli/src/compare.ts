@@ -7,10 +7,16 @@ import { UsageError } from './usage-error.ts';
 
 /** Runs `vivarium compare`. */
 export async function compareCommand(args: readonly string[]): Promise<number> {
-  const { positionals: sources, connection } = parseWithConnection(args, {}, true);
+  const {
+    values,
+    positionals: sources,
+    connection,
+  } = parseWithConnection(args, { exact: { type: 'boolean' } }, true);
   if (sources.length === 0) throw new UsageError('name a backup or a data folder');
   if (connection === null) throw noEnsemble();
   const print = (line: string): void => printLine(printable(line));
-  const hasAll = await readingFiles(({ signal }) => compareCopies({ sources, connection, print, signal }));
+  const hasAll = await readingFiles(({ signal }) =>
+    compareCopies({ sources, connection, isExact: values.exact === true, print, signal }),
+  );
   return hasAll ? 0 : 1;
 }

@@ -55,7 +55,7 @@ export function followFix(fix: FixDrill, setup: Setup, note: (line: string) => v
     // Advice counts only if it is the drill's own: the folders of all drills may lie in /tmp.
     const isDue = (each: DoctorFinding): boolean => (fix.isStaged ? isLeft(each) : isOwn(each));
     const stepsIn = ({ findings }: DoctorReport) =>
-      findings.find((each) => isDue(each) && each.steps?.some(isWork))?.steps;
+      findings.find((each) => isDue(each) && isReady(each.steps ?? []))?.steps;
     const isHealthy = ({ findings }: DoctorReport): boolean => !findings.some(isLeft);
 
     let steps = stepsIn(
@@ -79,8 +79,10 @@ export function followFix(fix: FixDrill, setup: Setup, note: (line: string) => v
 
 const opensFiles = ({ command }: DoctorStep): boolean => command?.startsWith('vivarium open') === true;
 
-/** Whether a step is more than a note that the fix has to wait. */
-const isWork = (step: DoctorStep): boolean => step.action.kind !== 'look' || opensFiles(step);
+/** Whether steps can be followed, and do not send the operator to another finding first. */
+function isReady(steps: readonly DoctorStep[]): boolean {
+  return steps.length > 0 && !steps.some(({ text }) => text.startsWith('This has to wait'));
+}
 
 /** Resolves to false if the stage rightly ends at the members' files. */
 async function followStage(scene: Scene, steps: readonly DoctorStep[], fix: FixDrill): Promise<boolean> {

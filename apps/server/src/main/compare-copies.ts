@@ -1,6 +1,7 @@
 import { ZooKeeperError } from '@vivarium/client';
 import { ConfigError } from '@vivarium/config';
 import { StartError } from '@vivarium/host';
+import { parentOf } from '@vivarium/jute';
 import { type Fates, fatesOf } from '../backups/compare/missing-writes.ts';
 import { readCopy } from '../backups/compare/read-copy.ts';
 import { shellWord } from '../base/shell-word.ts';
@@ -18,6 +19,8 @@ interface CompareOptions {
   readonly sources: readonly string[];
   /** Of the options of `vivarium up`, those that describe the connection apply. */
   readonly connection: DashboardOptions;
+  /** Set if no client has written since the copies were made. */
+  readonly isExact: boolean;
   readonly print: (line: string) => void;
   readonly signal: AbortSignal;
 }
@@ -26,6 +29,7 @@ interface CompareOptions {
 export async function compareCopies({
   sources,
   connection,
+  isExact,
   print,
   signal,
 }: CompareOptions): Promise<boolean> {
@@ -45,9 +49,10 @@ export async function compareCopies({
           clientTree(() => client),
           { signal },
         ),
+        isExact,
       );
       for (const line of linesOf(source, fates, isDamaged)) print(line);
-      hasAll &&= lacking(fates).length === 0;
+      hasAll &&= fates.missing.length + fates.different.length + fates.unreadable.length === 0;
     } catch (error) {
       throw error instanceof ZooKeeperError
         ? new StartError(`cannot read ${external.label}: ${error.message}`)
@@ -59,29 +64,38 @@ export async function compareCopies({
   return hasAll;
 }
 
-function lacking(fates: Fates): string[] {
-  return (['missing', 'different', 'unreadable'] as const).flatMap((fate) =>
-    fates[fate].map((path) => `  ${fate.padEnd(10)} ${path}`),
-  );
+/** Returns the paths whose parent is not among them. */
+function topmost(paths: readonly string[]): string[] {
+  const all = new Set(paths);
+  return paths.filter((path) => path === '/' || !all.has(parentOf(path)));
+}
+
+function listed(label: string, paths: readonly string[], most = LISTED_MAX): string[] {
+  const more = paths.length > most ? [`and ${count(paths.length - most)} more`] : [];
+  return [...paths.slice(0, most), ...more].map((path) => `  ${label.padEnd(10)} ${path}`);
+}
+
+function verdictOf({ superseded, missing, different, unreadable }: Fates): string {
+  const lost = missing.length + different.length;
+  if (lost > 0) return `the ensemble lacks ${many(lost, 'znode')}`;
+  if (unreadable.length > 0) return 'not all znodes could be compared';
+  return superseded.length > 0 ? 'nothing is known to be missing' : 'nothing is missing';
 }
 
 function linesOf(source: string, fates: Fates, isDamaged: boolean): string[] {
   const { same, superseded, missing, different, unreadable } = fates;
-  const listed = lacking(fates);
-  const lost = missing.length + different.length;
-  const verdict =
-    lost > 0
-      ? `the ensemble lacks ${many(lost, 'znode')}`
-      : unreadable.length > 0
-        ? 'not all znodes could be compared'
-        : 'nothing is missing';
+  const restore = `vivarium restore ${shellWord(source)}${isDamaged ? ' --accept-loss' : ''} --subtree PATH --connect …`;
   return [
-    `${source}: ${verdict}. Equal: ${count(same.length)}. Changed or deleted since: ${count(superseded.length)}.`,
-    ...listed.slice(0, LISTED_MAX),
-    listed.length > LISTED_MAX && `  and ${count(listed.length - LISTED_MAX)} more`,
+    `${source}: ${verdictOf(fates)}. Equal: ${count(same.length)}. Superseded: ${count(superseded.length)}.`,
+    ...listed('missing', topmost(missing), Number.POSITIVE_INFINITY),
+    ...listed('different', different),
+    ...listed('unreadable', unreadable),
+    ...listed('superseded', topmost(superseded)),
+    superseded.length > 0 &&
+      'Superseded znodes seem to have been changed or deleted since. If no client did that, they are lost, so keep this copy.',
     isDamaged && 'Some files are damaged. Only their readable records were compared, so keep them.',
     unreadable.length > 0 && 'Repeat this with a login that may read everything.',
-    lost > 0 &&
-      `To bring znodes back, with a preview: vivarium restore ${shellWord(source)}${isDamaged ? ' --accept-loss' : ''} --subtree PATH --connect …`,
+    missing.length + different.length > 0 &&
+      `Restore a missing PATH with this command. Any other PATH gets the copy's values, even over newer ones: ${restore}`,
   ].filter((line) => line !== false);
 }

@@ -49,3 +49,9 @@ it.each<[string, Tree, object]>([
   const none = { superseded: [], missing: [], different: [], unreadable: [] };
   expect(await fatesOf(stored, readerOf(served))).toMatchObject({ ...none, ...expected });
 });
+
+it('lets no delete or later version hide a write in an exact comparison', async () => {
+  const stored = new Map(['/', '/x', '/y'].map((path) => [path, USUAL]));
+  const served = readerOf({ '/': { deletes: 5 }, '/y': { data: OTHER, version: 9 } });
+  expect(await fatesOf(stored, served, true)).toMatchObject({ missing: ['/x'], different: ['/y'] });
+});

@@ -16,6 +16,9 @@ export interface StoredZnode {
   readonly deletes: number;
 }
 
+/** Stands in for a znode whose creation is in no readable file. */
+const UNKNOWN = { ctime: 0, isEphemeral: false, deletes: 0 };
+
 /** Returns the znodes of a tree by their paths. */
 export function znodesOf(tree: DataTree): Map<string, StoredZnode> {
   const znodes = new Map<string, StoredZnode>();
@@ -58,10 +61,6 @@ export async function storedZnodes(
 
 /** Applies a write whether or not the earlier ones are known. */
 function apply(znodes: Map<string, StoredZnode>, body: TxnBody, mtime: number): void {
-  const change = (path: string, to: (znode: StoredZnode) => Partial<StoredZnode>): void => {
-    const znode = znodes.get(path);
-    if (znode !== undefined) znodes.set(path, { ...znode, ...to(znode) });
-  };
   switch (body.type) {
     case OpCode.multi:
       for (const each of body.ops) apply(znodes, each, mtime);
@@ -80,11 +79,18 @@ function apply(znodes: Map<string, StoredZnode>, body: TxnBody, mtime: number): 
       });
       return;
     case OpCode.setData:
-      change(body.path, () => ({ data: body.data, version: body.version, mtime }));
+      znodes.set(body.path, {
+        ...(znodes.get(body.path) ?? UNKNOWN),
+        data: body.data,
+        version: body.version,
+        mtime,
+      });
       return;
     case OpCode.delete:
-    case OpCode.deleteContainer:
+    case OpCode.deleteContainer: {
       znodes.delete(body.path);
-      change(parentOf(body.path), ({ deletes }) => ({ deletes: deletes + 1 }));
+      const parent = znodes.get(parentOf(body.path));
+      if (parent !== undefined) znodes.set(parentOf(body.path), { ...parent, deletes: parent.deletes + 1 });
+    }
   }
 }

@@ -19,14 +19,19 @@ const OF_SERVER = /^\/zookeeper(\/|$)/;
 
 /**
  * Finds the writes of a copy that a serving tree lacks. Clients may have written since, so a znode counts as superseded
- * if it has a later version, or if its parent has counted enough deletes for all its children that are gone.
+ * if it has a later version, or if its parent has counted enough deletes for all its children that are gone. That is
+ * no proof if the copy is from another side of a split. With `isExact`, nothing counts as superseded.
  */
-export async function fatesOf(stored: ReadonlyMap<string, StoredZnode>, served: TreeReader): Promise<Fates> {
+export async function fatesOf(
+  stored: ReadonlyMap<string, StoredZnode>,
+  served: TreeReader,
+  isExact = false,
+): Promise<Fates> {
   const paths = [...stored.keys()].filter((path) => !OF_SERVER.test(path)).sort();
   const matches = new Map<string, Match>();
   const visit = async (path: string) => {
     const read = await served.data(path);
-    matches.set(path, matchOf(stored.get(path) as StoredZnode, read));
+    matches.set(path, matchOf(stored.get(path) as StoredZnode, read, isExact));
     return { found: null, next: [], bytes: typeof read === 'string' ? 0 : read.stat.dataLength };
   };
   const readAll = async (some: readonly string[]): Promise<void> => {
@@ -51,13 +56,13 @@ export async function fatesOf(stored: ReadonlyMap<string, StoredZnode>, served: 
   return fates;
 }
 
-function matchOf(stored: StoredZnode, read: DataRead | 'NONODE' | 'NOAUTH'): Match {
+function matchOf(stored: StoredZnode, read: DataRead | 'NONODE' | 'NOAUTH', isExact: boolean): Match {
   if (read === 'NONODE') return { fate: 'missing', isGone: true, deletes: 0 };
   if (read === 'NOAUTH') return { fate: 'unreadable', isGone: false, deletes: 0 };
   const { ctime, mtime, version, cversion, numChildren } = read.stat;
   const isGone = ctime !== stored.ctime;
   const isSame = Buffer.compare(read.data ?? new Uint8Array(), stored.data ?? new Uint8Array()) === 0;
-  const isLater = !isGone && version > stored.version && mtime >= stored.mtime;
-  const deletes = isGone ? 0 : (cversion - numChildren) / 2 - stored.deletes;
+  const isLater = !isExact && !isGone && version > stored.version && mtime >= stored.mtime;
+  const deletes = isGone || isExact ? 0 : (cversion - numChildren) / 2 - stored.deletes;
   return { fate: isSame ? 'same' : isLater ? 'superseded' : 'different', isGone, deletes };
 }

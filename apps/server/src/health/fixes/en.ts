@@ -40,7 +40,7 @@ export const en = {
   logsListed:
     'It lists a file on each. Otherwise start and stop nothing, because a member without its files can make an old tree win: run "vivarium open" on the folders of all members together.',
   copyFiles: (names: string) =>
-    `On ${names}, back up the files. COPY is a new folder outside dataDir, on a disk with enough room.`,
+    `On ${names}, back up the files, if there are any. COPY is a new folder outside dataDir, on a disk with enough room.`,
   compare: {
     copies: (names: string) => `Compare each COPY from ${names} with the tree that is served.`,
     saved: (names: string, serving: string) =>

@@ -24,8 +24,10 @@ import {
 } from './situation.ts';
 import { coldStart, rebuild, rejoin, resync, rollOut } from './stages.ts';
 
-/** The most znodes that `srvr` counts in a tree to which nobody has written. */
-const EMPTY_TREE = 5;
+const UNSEEN = look(
+  say((t) => t.postponed.unseen),
+  'vivarium doctor --connect HOST1:PORT,HOST2:PORT,HOST3:PORT',
+);
 
 /**
  * Returns the next stage on the way to a goal, or the step that says why it must wait. Faults are treated in this
@@ -34,6 +36,9 @@ const EMPTY_TREE = 5;
 export function plan(goal: Goal, situation: Situation): FixStep[] {
   const { members } = situation;
   if (goal.kind === 'unite') return unite(situation);
+  // Without steps, this finding keeps its own advice to make a backup at once.
+  const isBlocked = !members.some(isWorking) || membersThatShould(situation, 'unite', 'agree').length > 0;
+  if (goal.kind === 'persist' && isBlocked) return [];
   // Only a refused connection shows that a member needs a start.
   const own = among(members, goal.members).filter((each) => goal.kind !== 'run' || isStopped(each));
   if (!hasZooCfg(members) || own.length === 0) return [];
@@ -44,6 +49,9 @@ export function plan(goal: Goal, situation: Situation): FixStep[] {
       : unite(situation);
   const missing = own.filter((each) => !isWorking(each));
   if (missing.length === 0) return changeWorking(goal, own, situation);
+  // A member that is out of reach may be serving, whatever its log once said.
+  const faulty = membersThatShould(situation, 'load', 'snapshot', 'read', 'change');
+  if (faulty.some(({ state }) => state === 'unknown')) return [UNSEEN];
   const working = heads[0] ?? members.find(isWorking);
   return working === undefined ? regainQuorum(situation) : bringBack(missing, working, situation);
 }
@@ -78,11 +86,7 @@ function changeWorking(goal: Goal, own: readonly MemberView[], situation: Situat
 /** Returns the step that asks about voters that are not seen to serve; null if all do. */
 function absenceIn({ members }: Situation): FixStep | null {
   const missing = members.filter((each) => votes(each) && !isWorking(each));
-  if (!members.some(isHead) || missing.some(({ state }) => state === 'unknown'))
-    return look(
-      say((t) => t.postponed.unseen),
-      'vivarium doctor --connect HOST1:PORT,HOST2:PORT,HOST3:PORT',
-    );
+  if (!members.some(isHead) || missing.some(({ state }) => state === 'unknown')) return UNSEEN;
   if (missing.length > 0)
     return look(
       say((t) => t.postponed.missing(namesOf(missing))),
@@ -138,10 +142,13 @@ function unite(situation: Situation): FixStep[] {
     );
     return [sides, STOP_CLIENTS, save(members.filter(isWorking)), lists];
   }
-  const [only = null, ...more] = heads.filter(
-    ({ nodeCount }) => nodeCount === null || nodeCount > EMPTY_TREE,
-  );
+  const [only = null, ...more] = heads.filter(mayHaveData);
   return [sides, ...rebuild(more.length === 0 ? only : null, edits, situation)];
+}
+
+/** In a tree to which nobody has written, `srvr` counts 5 znodes, and 4 before there was `/zookeeper/config`. */
+function mayHaveData({ nodeCount, version }: MemberView): boolean {
+  return nodeCount === null || nodeCount > (version?.startsWith('3.4.') ? 4 : 5);
 }
 
 function changesFor(goals: readonly Goal[], situation: Situation): Change[] {

@@ -40,10 +40,10 @@ export function save(members: Members): FixStep {
   return step(members, { kind: 'export', to: SAVED }, text, { copy, check: say((t) => t.exported) });
 }
 
-/** Checks that `serving` has all that was saved from `members`. */
-export function compareSaved(members: Members, serving: MemberName): FixStep {
+/** Checks that `serving` has all that was saved from `members`. `isExact` says that nobody has written since. */
+export function compareSaved(members: Members, serving: MemberName, { isExact = false } = {}): FixStep {
   const text = say((t) => t.compare.saved(namesOf(members), serving.name));
-  const command = compare(members.map(savedFolderOf).join(' '), serving);
+  const command = compare(members.map(savedFolderOf).join(' '), serving) + (isExact ? ' --exact' : '');
   return run([], text, command, { check: say((t) => t.compare.onlySaved) });
 }
 

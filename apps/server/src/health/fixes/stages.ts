@@ -47,6 +47,8 @@ export function rollOut(
   const [first] = members;
   if (first === undefined) return [];
   const others = except(situation.members, members).filter(votes);
+  // Nothing proves that files hold the tree, so without another serving copy the backup must have every write.
+  const isOutage = members.some((each) => !canSpare(situation, [each]));
   const steps = [
     save([first]),
     ...edits,
@@ -55,10 +57,8 @@ export function rollOut(
       ? [restart(members)]
       : [stop([first]), ...moveFolders(first, moves, situation.confs), start([first])]),
     ...afterwards,
-    compareSaved([first], first),
+    compareSaved([first], first, { isExact: isOutage }),
   ];
-  // Nothing proves that files hold the tree, so without another serving copy the backup must have every write.
-  const isOutage = members.some((each) => !canSpare(situation, [each]));
   return isOutage ? [STOP_CLIENTS, ...steps, START_CLIENTS, AGAIN] : [...steps, AGAIN];
 }
 
@@ -96,7 +96,7 @@ export function rebuild(
     installRestored(members),
     ...edits,
     start(members),
-    compareSaved(members, first),
+    compareSaved(members, first, { isExact: true }),
     START_CLIENTS,
     AGAIN,
   ];
@@ -109,9 +109,12 @@ export function rejoin(
   { confs }: Situation,
 ): FixStep[] {
   const [emptied] = damaged;
+  const kept = except(members, damaged);
   const isIntact = emptied === undefined && changes.length === 0 && members.every(isStopped);
   const steps = [
     isIntact ? whyStopped(members) : stop(members),
+    // The comparison can take a lost write for one that was deleted since.
+    ...(kept.length === 0 ? [] : [copyFiles(kept)]),
     compareFiles(members, working),
     ...changes.flatMap(({ edits }) => edits),
     ...(emptied === undefined ? [] : moveAside(damaged, confs)),

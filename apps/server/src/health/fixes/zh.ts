@@ -27,7 +27,8 @@ export const zh: typeof en = {
     `在 ${names} 上确认事务日志还在：在 dataLogDir（未设置时为 dataDir）中运行此命令。只有已关机的机器可以跳过。`,
   logsListed:
     '每个成员上都列出了文件。否则不要启动或停止任何成员，因为丢失文件的成员可能让旧的树胜出：请用“vivarium open”一起打开所有成员的数据目录。',
-  copyFiles: (names) => `在 ${names} 上备份文件。COPY 是 dataDir 之外的新目录，所在磁盘要有足够空间。`,
+  copyFiles: (names) =>
+    `在 ${names} 上备份文件（如有）。COPY 是 dataDir 之外的新目录，所在磁盘要有足够空间。`,
   compare: {
     copies: (names) => `把 ${names} 的每个 COPY 与当前的树进行比较。`,
     saved: (names, serving) => `把从 ${names} 保存的树与 ${serving} 当前的树进行比较。`,

@@ -103,7 +103,7 @@ describe('a record above jute.maxbuffer', () => {
     const finding = logging(oversizedTransaction, [member(1), member(2), member(3, { mode: 'looking' })], {
       3: tooLong(3_000_141),
     });
-    expect(changes(finding)).toEqual(['stop 3', 'run 3', 'raise 3', 'start 3']);
+    expect(changes(finding)).toEqual(['stop 3', 'run 3', 'run 3', 'raise 3', 'start 3']);
     expect(copies(finding)).not.toMatch(/maxbuffer=\d/);
   });
 
@@ -261,4 +261,12 @@ describe('a tree that is only in memory', () => {
   it('is only saved if the other members are no quorum', () => {
     expect(changes(found(0, 0, true, [1, 2]))).toEqual(['export 2']);
   });
+});
+
+it('does not stop a member that is out of reach because of its log', () => {
+  const unseen = member(3, { state: 'unknown', unreachableSinceMs: 0 });
+  const finding = logging(cannotLoad, [member(1), down(2), unseen], {
+    3: 'java.io.IOException: CRC check failed',
+  });
+  expect([changes(finding), finding?.copy]).toEqual([[], expect.stringContaining('vivarium doctor')]);
 });

@@ -16,5 +16,6 @@ export function lastLeaderOf(history: string, sync: JsonObject, status: JsonObje
   // A leader can stop before it has written its name. Its slot is then ahead of that of the member named.
   const slots = new Map(Object.entries(status.slots ?? {}));
   const own = Number(slots.get(slotOf(name)));
+  if (Number.isNaN(own)) return textOf(sync.leader) || null;
   return [...slots.values()].some((position) => Number(position) > own) ? null : name;
 }

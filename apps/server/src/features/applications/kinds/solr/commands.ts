@@ -28,11 +28,11 @@ export const uploadConfig = (name: string) => `bin/solr zk upconfig -n ${shellWo
 export function nodesToStart({ units, gone, lives }: Problems['unitsDown'] & Situation) {
   const isGone = (node: string) => (lives?.get(node) ?? 'gone') === 'gone';
   const needed = new Set<string>();
-  let areNewest = false;
+  let areNewest = true;
   for (const { cells, copies } of units) {
     const newest = typeof cells?.newest === 'string' ? cells.newest.split('/') : [];
     const isAwaited = newest.length > 0 && newest.every(isGone);
-    areNewest ||= isAwaited;
+    areNewest &&= isAwaited;
     for (const node of isAwaited ? newest : copies.map(({ process }) => process)) needed.add(node);
   }
   return { nodes: gone.filter((node) => needed.has(node)), areNewest };
