@@ -51,7 +51,7 @@ async function start(): Promise<void> {
     status: { dataSources: () => [{ name: 'observer-tap', state: 'on' }] },
     writer: { client: () => ({ sync: async () => {}, lastZxid: replica.zxid }) },
     get transactions() {
-      return { history, reader, tree: replica.tree, replica: () => reader };
+      return { epoch: 1, history, reader, tree: replica.tree, replica: () => reader };
     },
   } as unknown as Tapped;
   copier = new TransactionCopier({ store, live, history: directory, encryptTo, wallMs, log: () => {} });
@@ -200,6 +200,13 @@ describe('transactions in the place of the backups', () => {
     vi.spyOn(replica, 'reaches').mockResolvedValue(false);
     await copy();
     expect([await restored(base), copier.copiedAtMs]).toEqual(['gap ab', null]);
+  });
+
+  it('are not called complete while the tap follows a deposed leader', async () => {
+    await backUp();
+    vi.spyOn(live.writer, 'client').mockReturnValue({ sync: async () => {}, lastZxid: 0x200000000 } as never);
+    await copy();
+    expect(copier.copiedAtMs).toBeNull();
   });
 
   it('ask for another backup once theirs is deleted, although nothing is written', async () => {

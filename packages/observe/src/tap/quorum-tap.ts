@@ -111,6 +111,11 @@ export class QuorumTap {
     return this.streamed?.member ?? null;
   }
 
+  /** Epoch of that leader; null if there is none. */
+  get epoch(): number | null {
+    return this.streamed?.epoch ?? null;
+  }
+
   /** How far the replica is behind the zxids passed to `noteCommitted`; null unless the leader is streaming. */
   get lag(): TapLag | null {
     return this.streamed?.lag.at(this.options.replica.zxid, this.clock.nowMs()) ?? null;

@@ -2,7 +2,7 @@ import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { type ZooKeeper, ZooKeeperError } from '@vivarium/client';
 import { snapshotChunks } from '@vivarium/host';
-import { counterOf, type Zxid } from '@vivarium/jute';
+import { counterOf, epochOf, type Zxid } from '@vivarium/jute';
 import { listHistoryFiles, positionOf } from '@vivarium/observe';
 import { nullIf } from '../../base/expected-errors.ts';
 import { FaultError } from '../../base/faults.ts';
@@ -77,11 +77,11 @@ export function tapSource(live: Tapped | null, chroot: string, history: string |
 /** Resolves to whether the tap has, or gets in time, every transaction that a client has seen. */
 async function catchesUp(live: Tapped, { lastZxid }: ZooKeeper, withinMs: number): Promise<boolean> {
   if (!isTapOn(live)) return false;
-  // The first zxid of an epoch belongs to no transaction, so the replica never reaches it.
-  return (
-    counterOf(lastZxid as Zxid) === 0 ||
-    (await live.transactions.reader?.reaches(lastZxid, withinMs)) === true
-  );
+  const { epoch, reader } = live.transactions;
+  // The first zxid of an epoch belongs to no transaction, so the replica never reaches it. A tap that still follows
+  // the former leader may lack that leader's last writes.
+  if (counterOf(lastZxid as Zxid) === 0) return (epoch ?? 0) >= epochOf(lastZxid as Zxid);
+  return (await reader?.reaches(lastZxid, withinMs)) === true;
 }
 
 /** Resolves to whether the tap has every write that was acknowledged before the call. Its silence does not show that. */

@@ -236,6 +236,11 @@ export class QuorumObserver {
     return this.#isStreaming;
   }
 
+  /** Epoch of the leader that the tap follows; null unless the tap is streaming. */
+  get epoch(): number | null {
+    return this.#tap?.epoch ?? null;
+  }
+
   /** How far the local copy of the tree is behind the leader; null unless the tap is streaming. */
   get lag(): TapLag | null {
     return this.#tap?.lag ?? null;
