@@ -89,41 +89,22 @@ export const ensemblesRoutes = (deps: EnsemblesRouteDeps): Routes =>
       return { toMs, hours: Object.fromEntries(hours) };
     },
     'POST /api/server/ensembles/read': ({ body }) => addedIn(deps).describe(body),
-    'POST /api/server/ensembles/add': (request) => {
-      const added = addedIn(deps);
-      return recorded(
-        deps,
-        request,
-        'ensemble add',
-        request.body.title,
-        () => added.add(request.body),
-        isSaved,
-      );
-    },
+    'POST /api/server/ensembles/add': (request) =>
+      recorded(deps, request, 'ensemble add', request.body.title, (all) => all.add(request.body), isSaved),
     'GET /api/server/ensembles/saved': async () => ({ connections: (await deps.added()?.list()) ?? [] }),
     'POST /api/server/ensembles/edit': (request) => {
-      const added = addedIn(deps);
-      const { name, title } = request.body;
-      return recorded(
-        deps,
-        request,
-        'ensemble edit',
-        `${name} (${title})`,
-        () => added.edit(request.body),
-        isSaved,
-      );
+      const about = `${request.body.name} (${request.body.title})`;
+      return recorded(deps, request, 'ensemble edit', about, (added) => added.edit(request.body), isSaved);
     },
     'POST /api/server/ensembles/switch': async (request) => {
-      const added = addedIn(deps);
       const { name, part, isOn } = request.body;
       const about = `${name} (${part} ${isOn ? 'on' : 'off'})`;
-      await recorded(deps, request, 'ensemble edit', about, () => added.switch(request.body));
+      await recorded(deps, request, 'ensemble edit', about, (added) => added.switch(request.body));
       return {};
     },
     'POST /api/server/ensembles/remove': async (request) => {
       const { name } = request.body;
-      const added = addedIn(deps);
-      await recorded(deps, request, 'ensemble remove', name, () => added.remove(name));
+      await recorded(deps, request, 'ensemble remove', name, (added) => added.remove(name));
       return {};
     },
   });
@@ -142,17 +123,19 @@ const isSaved = ({ name }: AddEnsembleResult): boolean => name !== null;
 
 /** Runs `act` and audits it: writes a record before it starts, and the outcome afterwards. */
 async function recorded<T>(
-  { audit }: EnsemblesRouteDeps,
+  deps: EnsemblesRouteDeps,
   request: FastifyRequest,
   op: ControlOp,
   about: string,
-  act: () => Promise<T>,
+  act: (added: AddedEnsembles) => Promise<T>,
   isDone: (result: T) => boolean = () => true,
 ): Promise<T> {
+  const { audit } = deps;
+  const added = addedIn(deps);
   const { who, from } = authorOf(request);
   const record = await audit.beginControl({ who, from, connection: '', op, about, members: [], forMs: null });
   try {
-    const result = await act();
+    const result = await act(added);
     await audit.end([[record, isDone(result) ? 'ok' : 'failed']]).catch(() => undefined);
     return result;
   } catch (error) {
