@@ -12,8 +12,7 @@ const MOUNT_AND_RUN =
 
 /** Returns why this process cannot make network namespaces; null if it can. */
 export async function whyNoNamespaces(): Promise<string | null> {
-  if (process.platform !== 'linux' || process.getuid?.() !== 0)
-    return 'network namespaces need root on Linux';
+  if (process.getuid?.() !== 0) return 'network namespaces need root on Linux';
   const trial = 'ip link add br0 type bridge && ip link add type veth && mount --bind /etc/hosts /etc/hosts';
   const { code, stderr } = await run('unshare', ['--net', '--mount', 'sh', '-c', trial]);
   return code === 0 ? null : `network namespaces cannot be made here: ${stderr.trim()}`;

@@ -91,7 +91,6 @@ const lanes: readonly (readonly Suite[])[] = [
     killsSuite,
     clientRestartsSuite,
     cleanupSuite,
-    slowLinksSuite,
     applicationsSuite,
   ],
   [
@@ -139,6 +138,9 @@ const lanes: readonly (readonly Suite[])[] = [
   ],
 ];
 
+/** Suites that run after the lanes, because they keep the processor busy. */
+const alone: readonly Suite[] = [slowLinksSuite];
+
 /** Suites that only run when named, because they need more time or memory than CI has. */
 const onRequest: readonly Suite[] = [npmStartSuite, kafkaSuite, goZkSuite, backupsS3Suite];
 
@@ -147,7 +149,7 @@ const isCi = process.env.CI !== undefined;
 async function main(): Promise<number> {
   const names = process.argv.slice(2).filter((argument) => !argument.startsWith('--'));
   const unknown = names.filter(
-    (name) => ![...lanes.flat(), ...onRequest].some((suite) => suite.name === name),
+    (name) => ![...lanes.flat(), ...alone, ...onRequest].some((suite) => suite.name === name),
   );
   if (unknown.length > 0) {
     process.stdout.write(`no suite is called ${unknown.join(', ')}\n`);
@@ -171,6 +173,7 @@ async function main(): Promise<number> {
       ? lanes
       : [...lanes, onRequest].map((lane) => lane.filter(({ name }) => names.includes(name)));
   const reports = (await Promise.all(chosen.map(runLane))).flat();
+  reports.push(...(await runLane(alone.filter(({ name }) => names.length === 0 || names.includes(name)))));
   return conclude(reports);
 }
 

@@ -40,9 +40,9 @@ export const solr: Driver = {
     if (!created.ok) throw new Error(await created.text());
     let batches = 0;
     const ids: string[] = [];
-    const books = () => `${urlOf(site.isRunning(stale) ? stale : fresh)}/books`;
+    const collectionUrl = () => `${urlOf(site.isRunning(stale) ? stale : fresh)}/books`;
     const count = async () => {
-      const listed = (await ask(`${books()}/select?q=*:*&fl=id&rows=${batches * BATCH}`)) ?? '';
+      const listed = (await ask(`${collectionUrl()}/select?q=*:*&fl=id&rows=${batches * BATCH}`)) ?? '';
       return { acknowledged: ids.length, found: ids.filter((id) => listed.includes(`"${id}"`)).length };
     };
     /** Writes documents, and checks that all that were ever acknowledged are found. */
@@ -51,7 +51,7 @@ export const solr: Driver = {
       const documents = Array.from({ length: BATCH }, (_, n) => ({ id: `${batches}-${n}` }));
       const body = JSON.stringify(documents);
       const update = { method: 'POST', headers: { 'content-type': 'application/json' }, body };
-      if ((await ask(`${books()}/update?commit=true`, update)) === null) return false;
+      if ((await ask(`${collectionUrl()}/update?commit=true`, update)) === null) return false;
       ids.push(...documents.map(({ id }) => id));
       return (await count()).found === ids.length;
     };

@@ -4,7 +4,9 @@ import { startNarrowLink } from '../../harness/narrow-link.ts';
 import { test } from '../reused-page.ts';
 import { editor, expect, treeUrl, Vivarium } from '../vivarium.ts';
 
-test('says so when it falls behind on a slow link, keeps the open znode current, and saves', async ({ page }) => {
+test('says so when it falls behind on a slow link, keeps the open znode current, and saves', async ({
+  page,
+}) => {
   const server = await startServer({ kind: 'vivarium' });
   const link = await startNarrowLink(server.port, 30_000);
   const client = new ZooKeeper(server.address);

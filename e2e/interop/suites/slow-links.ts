@@ -54,7 +54,6 @@ type Watcher = (load: AbortSignal) => Promise<void>;
 /** Dashboards, a shell and `doctor`, each behind its own slow link. They share one busy server, and its heap limit. */
 export const slowLinksSuite: Suite = {
   name: 'slow links',
-  mayRepeat: 'a server that is short of CPU under this load can miss the deadline of an edit',
   async run(report) {
     await installApacheVersion(VERSION);
     const flags = ['-Xmx256m', '-XX:+UseSerialGC', '-XX:TieredStopAtLevel=1'];

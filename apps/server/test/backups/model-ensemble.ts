@@ -103,7 +103,7 @@ export class ModelEnsemble {
   tap(): Tapped {
     const current = () => {
       const reader = { zxid: this.#replay.lastZxid, reaches: async () => true };
-      return { reader, tree: this.#tree, replica: () => reader };
+      return { epoch: 1, reader, tree: this.#tree, replica: () => reader };
     };
     return {
       status: { dataSources: () => [{ name: 'observer-tap', state: 'on' }] },

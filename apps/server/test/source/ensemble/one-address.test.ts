@@ -72,10 +72,8 @@ it('reports a member that was down before the search, and then the lost quorum',
   const members = ['serving', 'down', 'serving'].map((state) => ({ state }));
   await expect.poll(status, PATIENT).toMatchObject({ state: 'partial', members });
   await ours.kill(3);
-  await expect
-    .poll(status, PATIENT)
-    .toMatchObject({
-      members: [{ state: 'not serving' }],
-      summary: expect.stringContaining('there may be others'),
-    });
+  await expect.poll(status, PATIENT).toMatchObject({
+    members: [{ state: 'not serving' }],
+    summary: expect.stringContaining('there may be others'),
+  });
 });
