@@ -28,7 +28,7 @@ interface PageRouteDeps extends Served {
   /** Present if the server shows opened files. Returns the name of the copy that pages open by default. */
   readonly firstCopy?: (() => Promise<string>) | undefined;
   /** Returns the key of the browser's storage for the ensemble at `/c/NAME`; undefined if this user sees none there. */
-  readonly browserScopeOf: (name: string, principal: Principal) => string | undefined;
+  readonly browserScopeOf?: (name: string, principal: Principal) => string | undefined;
 }
 
 /**
@@ -72,7 +72,7 @@ export const pageRoutes =
         const nonce = randomBytes(16).toString('base64');
         const built = await readFile(join(webRoot, 'index.html'), 'utf8');
         const [name = ''] = (params['*'] ?? '').split('/');
-        const scope = url === '/c/*' ? deps.browserScopeOf(name, principal) : undefined;
+        const scope = url === '/c/*' ? deps.browserScopeOf?.(name, principal) : undefined;
         const ofEnsemble = scope === undefined ? '' : ` data-scope="${scope}"`;
         // The page chooses its frame, its menu and its storage by these, before its first request.
         const document = built.replace(
