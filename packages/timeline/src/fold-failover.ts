@@ -14,6 +14,8 @@ import { hasQuorum } from './verdict-facts.ts';
 const STRAGGLERS_MS = 5_000;
 /** A leader resigns within about a tick after its followers have left it, ms. */
 const DEPOSED_MS = 2_000;
+/** An epoch that shows this soon after the end of an outage is the one that ended it, ms. */
+const RESULT_MS = 2_000;
 
 /**
  * Applies an event to the list of recorded elections. A new record begins when a serving leader can no longer commit,
@@ -79,10 +81,14 @@ function hasEpochRisen(before: EnsembleView, { epoch, evidence }: EnsembleView):
 
 /** Whether the view's epoch must be the result of this election. A later one may be that of an unseen election. */
 function awaitsEpoch(record: FailoverRecord, { epoch, evidence }: EnsembleView): boolean {
-  const { fromEpoch, toEpoch, gapMs, endedMs } = record;
-  if (toEpoch !== null || fromEpoch === null || epoch !== fromEpoch + 1) return false;
+  const { fromEpoch, toEpoch, gapSinceMs, gapMs, endedMs } = record;
+  if (toEpoch !== null || fromEpoch === null) return false;
+  const seenMs = evidence?.epochSeenMs ?? 0;
+  // An attempt that fails uses up an epoch, so one election can skip some.
+  if (epoch !== fromEpoch + 1)
+    return gapSinceMs !== null && gapMs !== null && seenMs - (gapSinceMs + gapMs) < RESULT_MS;
   // A leader that is cut off still answers for a moment, so that its followers seem to have returned to it.
-  const isRecent = endedMs === null || (evidence?.epochSeenMs ?? 0) - endedMs < DEPOSED_MS;
+  const isRecent = endedMs === null || seenMs - endedMs < DEPOSED_MS;
   return isElection(record) || (gapMs !== null && isRecent);
 }
 

@@ -156,6 +156,18 @@ describe('a leader that is named but not seen to lead', () => {
     expect(view.failovers).toMatchObject([{ state: 'ended', fromLeader: 3, toLeader: 2, toEpoch: 2 }]);
   });
 
+  it.each([2, 3, 5])('records one election of epoch %i if a follower answers before its leader', (toEpoch) => {
+    const watched = led().fails(3, 'refused').fails(1, 'not-serving').fails(2, 'not-serving');
+    const { view } = watched.says(1, 'follower').says(2, 'leader', zxidIn(toEpoch));
+    expect(view.failovers).toMatchObject([{ state: 'ended', fromEpoch: 1, toEpoch, toLeader: 2, gapMs: 150 }]);
+  });
+
+  it('takes a skipped epoch that shows long after the outage for another election', () => {
+    const watched = led().fails(3, 'refused').fails(1, 'not-serving').fails(2, 'not-serving');
+    const { view } = watched.says(1, 'follower').wait(30_000).says(2, 'leader', zxidIn(3));
+    expect(view.failovers).toMatchObject([{ toEpoch: null }, { toEpoch: 3, isUnobserved: true }]);
+  });
+
   it('does not believe followers that have not yet noticed the loss of their leader', () => {
     const watched = led().fails(3, 'timeout').wait(9_000).says(1, 'follower');
     expect([hasQuorum(watched.view.verdict), watched.view.failovers]).toEqual([null, []]);
