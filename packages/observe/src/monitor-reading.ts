@@ -1,3 +1,4 @@
+import { epochOf, type Zxid } from '@vivarium/jute';
 import type { LaneFigures, MemberStatus, MonitorFigures } from '@vivarium/timeline';
 import type { Answer } from './four-letter-word.ts';
 import { electionBetween, monitorFigures } from './monitor-figures.ts';
@@ -19,6 +20,7 @@ export class MonitorReading {
   #values: Values = {};
   /** The figures to compare the next ones with; null if the member may have restarted since. */
   #baseline: MonitorFigures | null = null;
+  #epoch: number | null = null;
 
   /** Stores an answer. Returns what the member measured in its election, if it had one since the previous answer. */
   accept(answer: Answer, nowMs: number): LaneFigures | null {
@@ -45,6 +47,13 @@ export class MonitorReading {
     const { uptimeMs } = this.#values;
     if (uptimeMs === undefined) return this.#values;
     return { ...this.#values, uptimeMs: Math.floor(uptimeMs + nowMs - this.readAtMs) };
+  }
+
+  /** Call with each polled zxid. A new epoch may be the only sign of a restart between two polls. */
+  noteZxid(zxid: number, mayHaveRestarted: boolean): void {
+    const epoch = epochOf(zxid as Zxid);
+    if (mayHaveRestarted && epoch !== (this.#epoch ?? epoch)) this.#baseline = null;
+    this.#epoch = epoch;
   }
 
   /** Call when the next answer may come from another process. */

@@ -354,6 +354,8 @@ export class StatusPoller {
       this.emit(id, { type: 'statusUnavailable', kind: 'not-zookeeper', cause, reason });
       return;
     }
+    const wasUnwatched = this.sessionSign(each) === 'none' && seen.resolutionMs > LEAVING_MS;
+    each.mntr.noteZxid(parsed.value.zxid, wasUnwatched && each.mntrDueAtMs === null);
     // A shared address stands for "a member that serves", whichever role the server that answered has.
     const isAnyMember = each.isShared && (parsed.value.mode === 'leader' || parsed.value.mode === 'observer');
     const mode = isAnyMember ? 'follower' : parsed.value.mode;

@@ -19,6 +19,8 @@ export interface Evidence {
   readonly leaderSilentMs: number | null;
   /** Highest zxid that a member has shown. */
   readonly zxid: number;
+  /** That zxid was committed after this time, but perhaps only by the next leader. A further one rules that out. */
+  readonly roseAfterMs?: number;
   readonly members: Readonly<Record<number, MemberEvidence>>;
   /** Null unless a write outage lasts. */
   readonly outage: OutageEvidence | null;

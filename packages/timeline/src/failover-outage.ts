@@ -5,6 +5,7 @@ import type { FailoverRecord } from './failover.ts';
 import { addMark } from './failover-marks.ts';
 import { boundsOf } from './fold-outage-bounds.ts';
 import { gapLengthMs, gapStartMs } from './fold-suspension.ts';
+import { isVoter } from './quorum.ts';
 
 /**
  * Default uncertainty of the end time of a write outage, ms. It equals the interval between the test writes ("canary"
@@ -81,15 +82,22 @@ function closed(
  */
 export function withoutFalseOutage(
   record: FailoverRecord,
-  { verdict, evidence }: EnsembleView,
+  { verdict, evidence, members }: EnsembleView,
 ): FailoverRecord {
-  const { lanes, toEpoch, fromEpoch, fromLeader, toLeader } = record;
+  const { lanes, toEpoch, fromEpoch, fromLeader, toLeader, startedMs } = record;
   if (evidence === undefined || toEpoch !== null) return record;
   const isSameEpoch = verdict.kind === 'led' && fromEpoch !== null;
   const leader = fromLeader ?? (isSameEpoch ? toLeader : null);
   const hasElecting = lanes.some(({ bands }) => bands.some(({ phase }) => phase === 'election'));
   const hasServedThroughout = lanes.some(({ bands }) => bands.every(({ phase }) => phase === 'broadcast'));
-  const isSameLeader = toLeader === null ? hasServedThroughout : isSameEpoch && toLeader === leader;
+  // An election fits between two polls, so a voter that has not answered since may be the next leader.
+  const mayHaveSuccessor =
+    evidence.servedMs <= startedMs &&
+    members
+      .filter(isVoter)
+      .some(({ id }) => id !== leader && (evidence.members[id]?.askedMs ?? 0) < startedMs);
+  const isSameLeader =
+    toLeader === null ? hasServedThroughout && !mayHaveSuccessor : isSameEpoch && toLeader === leader;
   if (leader === null || hasElecting || !isSameLeader) return { ...record, fromLeader: leader };
   const { gapBoundsMs: _gapBoundsMs, ...rest } = record;
   const marks = record.marks

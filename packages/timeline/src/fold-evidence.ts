@@ -98,7 +98,9 @@ function withStatus(
   const isSameRole =
     known?.isServing === true && before.members.some((each) => each.id === id && each.mode === status.mode);
   const role = isSameRole ? known : { isServing: true as const, sinceMs: wallMs };
-  const next = withMember(withZxid(evidence, known, status.zxid), id, { ...role, askedMs });
+  const mayHaveRejoined = event.isUnbroken !== true && after.verdict.kind === 'leaderUnseen';
+  const risen = (mayHaveRejoined ? withDoubtfulZxid : withZxid)(evidence, known, status.zxid);
+  const next = withMember(risen, id, { ...role, askedMs });
   if (id === evidence.leader && status.mode === 'leader')
     return { ...served(next, askedMs), leaderSilentMs: null };
   // A follower's zxid shows a new epoch only after a write, but an election would have closed our session.
@@ -113,6 +115,15 @@ function withZxid(evidence: Evidence, previous: MemberEvidence | undefined, zxid
   if (previous?.isServing !== true) return { ...evidence, zxid };
   const next = { ...served(evidence, previous.askedMs), zxid };
   return epochOf(zxid) === epochOf(evidence.zxid) ? writable(next, previous.askedMs) : next;
+}
+
+/** A new leader commits what the old one had proposed, so the last rise of an epoch proves nothing. The one before does. */
+function withDoubtfulZxid(evidence: Evidence, previous: MemberEvidence | undefined, zxid: number): Evidence {
+  const isRise = zxid > evidence.zxid && epochOf(zxid) === epochOf(evidence.zxid);
+  if (!isRise || previous?.isServing !== true) return withZxid(evidence, previous, zxid);
+  const { roseAfterMs } = evidence;
+  const proven = roseAfterMs === undefined ? evidence : writable(served(evidence, roseAfterMs), roseAfterMs);
+  return { ...proven, zxid, roseAfterMs: previous.askedMs };
 }
 
 function served(evidence: Evidence, atMs: number): Evidence {

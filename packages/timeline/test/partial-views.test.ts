@@ -156,11 +156,16 @@ describe('a leader that is named but not seen to lead', () => {
     expect(view.failovers).toMatchObject([{ state: 'ended', fromLeader: 3, toLeader: 2, toEpoch: 2 }]);
   });
 
-  it.each([2, 3, 5])('records one election of epoch %i if a follower answers before its leader', (toEpoch) => {
-    const watched = led().fails(3, 'refused').fails(1, 'not-serving').fails(2, 'not-serving');
-    const { view } = watched.says(1, 'follower').says(2, 'leader', zxidIn(toEpoch));
-    expect(view.failovers).toMatchObject([{ state: 'ended', fromEpoch: 1, toEpoch, toLeader: 2, gapMs: 150 }]);
-  });
+  it.each([2, 3, 5])(
+    'records one election of epoch %i if a follower answers before its leader',
+    (toEpoch) => {
+      const watched = led().fails(3, 'refused').fails(1, 'not-serving').fails(2, 'not-serving');
+      const { view } = watched.says(1, 'follower').says(2, 'leader', zxidIn(toEpoch));
+      expect(view.failovers).toMatchObject([
+        { state: 'ended', fromEpoch: 1, toEpoch, toLeader: 2, gapMs: 150 },
+      ]);
+    },
+  );
 
   it('takes a skipped epoch that shows long after the outage for another election', () => {
     const watched = led().fails(3, 'refused').fails(1, 'not-serving').fails(2, 'not-serving');

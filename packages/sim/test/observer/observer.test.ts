@@ -3,7 +3,7 @@ import { PLANTED_BUGS } from './planted-bugs.ts';
 import { simulateObserver } from './simulate-observer.ts';
 
 /** Seeds that once found a bug, beyond the range that CI runs. */
-const PINNED = [108, 140, 281, 315, 663, 744];
+const PINNED = [108, 140, 281, 315, 663, 744, 1088, 1238, 1503];
 
 describe('the observer in the simulator', { timeout: 300_000 }, () => {
   it.each(PINNED)('says nothing false in the run of seed %i', async (seed) => {
