@@ -41,5 +41,7 @@ export function withoutOutdatedLeader({ members, verdict, evidence }: EnsembleVi
   const lostMs = evidence?.outage?.latestMs;
   if (lostMs === undefined || verdict.kind !== 'led') return members;
   const outdated = members.find(({ id, asOfMs }) => id === verdict.leader && (asOfMs ?? 0) < lostMs);
-  return outdated === undefined ? members : members.map((each) => (each === outdated ? { ...each, mode: null } : each));
+  return outdated === undefined
+    ? members
+    : members.map((each) => (each === outdated ? { ...each, mode: null } : each));
 }

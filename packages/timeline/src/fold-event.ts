@@ -152,7 +152,8 @@ function epochOfFollower(
   before: MemberView,
   after: MemberView,
 ): number | null {
-  if (verdict.kind === 'led' || after.thread !== null || after.epoch === null || after.zxid === null) return null;
+  if (verdict.kind === 'led' || after.thread !== null || after.epoch === null || after.zxid === null)
+    return null;
   if (after.failure !== null || (after.mode !== 'follower' && after.mode !== 'observer')) return null;
   return epoch !== null || after.zxid > (before.zxid ?? after.zxid) ? epochOf(after.zxid) : null;
 }
@@ -238,7 +239,8 @@ function foldMember(member: MemberView, event: TimelineEvent): MemberView {
     case 'zxidSeen': {
       const zxid = Math.max(member.zxid ?? 0, event.zxid);
       if (zxid === member.zxid || member.mode === null) return member;
-      if (member.epoch === null || member.thread !== null || epochOf(zxid) <= member.epoch) return { ...member, zxid };
+      if (member.epoch === null || member.thread !== null || epochOf(zxid) <= member.epoch)
+        return { ...member, zxid };
       // Only a status can show whether a former leader also leads the later epoch.
       return member.mode === 'leader' ? member : { ...member, zxid, epoch: epochOf(zxid) };
     }

@@ -90,7 +90,10 @@ export function checkPrecision(records: readonly FailoverRecord[], outage: Outag
   const record = records.find(({ startedMs }) => Math.abs(startedMs - outage.fromMs) < PRECISION_MS);
   const bounds = record === undefined ? null : gapBoundsOf(record);
   if (bounds === null || bounds.max - bounds.min > PRECISION_MS + (outage.toMs - outage.fromMs) / 50)
-    report('O7', `the outage between ${outage.fromMs} and ${outage.toMs} is recorded as ${bounds?.min} to ${bounds?.max}`);
+    report(
+      'O7',
+      `the outage between ${outage.fromMs} and ${outage.toMs} is recorded as ${bounds?.min} to ${bounds?.max}`,
+    );
 }
 
 /** Checks that each epoch after `first`, up to `last`, belongs to exactly one record. */

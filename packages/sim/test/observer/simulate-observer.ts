@@ -4,8 +4,8 @@ import { Prng } from '../../src/prng/prng.ts';
 import { settingsOf } from '../../src/run/settings.ts';
 import { production } from '../../src/run/simulate.ts';
 import { World } from '../../src/run/world.ts';
-import { checkKilled, checkStatements, checkSteadyPicture, STALE_MS } from './check-picture.ts';
 import { checkEpochs, checkPrecision, checkRecord, checkSpans } from './check-records.ts';
+import { checkKilled, checkStatements, checkSteadyView, STALE_MS } from './check-view.ts';
 import { DashboardMachine } from './dashboard-machine.ts';
 import { DashboardNetwork } from './dashboard-network.ts';
 import { Faults, type Stage } from './faults.ts';
@@ -72,9 +72,12 @@ export async function simulateObserver(seed: number, options: ObserverRunOptions
     if (observer.sessions.length === world.hosts.length) fullSightMs.push(machine.wallMs());
     if (truth.now.fromMs >= staleSinceMs()) continue;
     const kill = truth.lastLeaderKill();
-    const wasInSight = kill !== null && faults.sightSinceMs < kill.fromMs && fullSightMs.some((atMs) => atMs < kill.fromMs && atMs > kill.fromMs - 1_000);
+    const wasInSight =
+      kill !== null &&
+      faults.sightSinceMs < kill.fromMs &&
+      fullSightMs.some((atMs) => atMs < kill.fromMs && atMs > kill.fromMs - 1_000);
     if (wasInSight) checkPrecision(observer.view.failovers, kill, report);
-    checkSteadyPicture(observer.view, truth.now, report);
+    checkSteadyView(observer.view, truth.now, report);
     checkKilled(observer.view, truth.now, world.settings.members, report);
   }
 

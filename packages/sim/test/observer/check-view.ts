@@ -41,7 +41,7 @@ export function checkStatements(view: EnsembleView, truth: Truth, sinceMs: numbe
 }
 
 /** Checks that the view is complete. Call when sight and the ensemble have been steady for `STALE_MS`. */
-export function checkSteadyPicture(view: EnsembleView, now: Period, report: Report): void {
+export function checkSteadyView(view: EnsembleView, now: Period, report: Report): void {
   const polled = view.members.filter(({ isPolled }) => isPolled !== false);
   for (const member of polled) {
     const { mode, isInTouch } = trueOf(member, now);
