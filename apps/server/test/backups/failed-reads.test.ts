@@ -1,9 +1,10 @@
-import { mkdtempSync, rmSync } from 'node:fs';
+import fs, { mkdtempSync, rmSync } from 'node:fs';
+import { syncBuiltinESMExports } from 'node:module';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { loadS3 } from '@vivarium/config';
 import { StartError } from '@vivarium/host';
-import { afterAll, describe, expect, it, vi } from 'vitest';
+import { afterAll, describe, expect, it } from 'vitest';
 import { findPoint, type RestoreSource } from '../../src/backups/choose/find-point.ts';
 import { folderPlace } from '../../src/backups/store/folder-place.ts';
 import type { Place } from '../../src/backups/store/place.ts';
@@ -15,7 +16,7 @@ import { RUN } from './no-ensemble.ts';
 
 const SEEDS = (process.env.VIVARIUM_YEAR_SEEDS ?? '1,2').split(',').map(Number);
 
-const reads = vi.hoisted(() => ({
+const reads = {
   /** The number of reads of the place before the one that fails; negative once it has failed. */
   left: Infinity,
   failed: '',
@@ -32,27 +33,22 @@ const reads = vi.hoisted(() => ({
         syscall: call,
       });
   },
-}));
+};
 
-vi.mock('node:fs/promises', async (original) => {
-  const real = await original<Record<string, (...args: unknown[]) => unknown>>();
-  const failing = ['readdir', 'readFile', 'stat', 'open', 'copyFile'].map((call) => [
-    call,
-    async (...args: unknown[]) => {
-      reads.check(call, args[0]);
-      return real[call]?.(...args);
-    },
-  ]);
-  return { ...real, ...Object.fromEntries(failing) };
-});
-vi.mock('node:fs', async (original) => {
-  const real = await original<typeof import('node:fs')>();
-  const createReadStream: typeof real.createReadStream = (path, options) => {
-    reads.check('read', path);
-    return real.createReadStream(path, options);
+/** Changes Node's own module, because `vi.mock` does not reach the compiled modules that `npm test` imports. */
+function makeFail(module: object, call: string): void {
+  const calls = module as Record<string, (...args: unknown[]) => unknown>;
+  const real = calls[call];
+  const checked = (...args: unknown[]): unknown => {
+    reads.check(call, args[0]);
+    return real?.(...args);
   };
-  return { ...real, createReadStream };
-});
+  calls[call] = module === fs.promises ? async (...args) => checked(...args) : checked;
+}
+
+for (const call of ['readdir', 'readFile', 'stat', 'open', 'copyFile']) makeFail(fs.promises, call);
+makeFail(fs, 'createReadStream');
+syncBuiltinESMExports();
 
 const root = mkdtempSync(join(tmpdir(), 'vivarium-reads-'));
 afterAll(() => rmSync(root, { recursive: true }));
