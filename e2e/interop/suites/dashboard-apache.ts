@@ -100,6 +100,9 @@ async function edit(page: Page, vivarium: Vivarium, other: ZooKeeper): Promise<v
   await expect(page.getByTestId('node-version')).toHaveText(`version ${version + 1}`, {
     timeout: PATIENCE_MS,
   });
+  // Leaving before the answer would keep the draft, which the next visit would show as a conflict.
+  const state = page.getByTestId('editor-state');
+  await expect(state).toHaveAttribute('data-state', 'clean', { timeout: PATIENCE_MS });
   const { data } = await other.getData('/seen');
   expect(Buffer.from(data ?? []).toString()).toBe(text);
 }
