@@ -19,7 +19,7 @@ export interface Following {
   readonly tasks?: Tasks;
   /** Maps the paths in a step to the member's own, because all members share this machine. */
   readonly localise?: (text: string, member: DrillMember) => string;
-  /** What the operator does with the znodes that a comparison lists. Without it, the fix fails there. */
+  /** The operator's action on the znodes that a comparison lists. Without it, the fix fails there. */
   readonly ifMissing?: 'restore' | 'giveUp';
 }
 

@@ -19,7 +19,7 @@ export interface Evidence {
   readonly leaderSilentMs: number | null;
   /** Highest zxid that a member has shown. */
   readonly zxid: number;
-  /** That zxid was committed after this time, but perhaps only by the next leader. A further one rules that out. */
+  /** Time after which that zxid was committed, but perhaps only by the next leader. A further one rules that out. */
   readonly roseAfterMs?: number;
   readonly members: Readonly<Record<number, MemberEvidence>>;
   /** Null unless a write outage lasts. */
@@ -34,7 +34,7 @@ export type MemberEvidence =
       readonly askedMs: number;
       /** Time of the first answer in this role. */
       readonly sinceMs: number;
-      /** What it measured in the election that gave it this role. */
+      /** Its figures for the election that gave it this role. */
       readonly figures?: LaneFigures;
     };
 

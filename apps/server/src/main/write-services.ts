@@ -44,7 +44,7 @@ export interface WriteOptions {
   /** Paths that are always protected, in addition to `/zookeeper`. */
   readonly protectedPrefixes?: readonly string[];
   readonly guardFlags?: GuardFlags;
-  /** What users type to unlock. Default: the label, or the ensemble's name if each person unlocks separately. */
+  /** Text to type to unlock. Default: the label, or the ensemble's name if each person unlocks separately. */
   readonly unlockName?: string | undefined;
 }
 

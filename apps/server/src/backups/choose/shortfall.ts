@@ -8,7 +8,7 @@ import { isOtherTree } from '../verify/tree-changes.ts';
 import { contains } from './rank-spans.ts';
 import { accepted, type Choice, type RestorePoint, timeText } from './restore-point.ts';
 
-/** What a place holds besides the span that is restored. */
+/** The contents of a place besides the span that is restored. */
 export interface Alternatives {
   /** The spans of the same ensemble. */
   readonly spans: readonly Span[];

@@ -29,7 +29,7 @@ export interface Found {
   readonly level?: FindingLevel;
   /** A command or a line of configuration that belongs to the fix. */
   readonly copy?: string;
-  /** What should be different on which members. The planner turns it into `steps`. */
+  /** The wanted change and its members. The planner turns it into `steps`. */
   readonly goal?: Goal;
   /** The fix in the order in which it is carried out. */
   readonly steps?: readonly FixStep[];

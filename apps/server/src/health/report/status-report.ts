@@ -14,7 +14,7 @@ export interface MemberRow {
   readonly cause: string | null;
 }
 
-/** What `vivarium status --json` prints. */
+/** The output of `vivarium status --json`. */
 export interface StatusReport {
   /** `partial`: the ensemble serves, but not every member is seen to. */
   readonly state: 'serving' | 'partial' | 'broken' | 'unknown';

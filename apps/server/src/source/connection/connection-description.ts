@@ -15,7 +15,7 @@ import type { EnsembleConnection } from './ensemble-clients.ts';
 export interface ConnectionDescription extends Omit<DeclaredEnsemble, 'name'> {
   /** Null if the ensemble is recognised by its hosts and its tree. */
   readonly name: string | null;
-  /** What vivarium.yaml cannot hold, such as a typed password or a JAAS file's login. It has priority. */
+  /** Settings that vivarium.yaml cannot hold, such as a typed password or a JAAS file's login. They have priority. */
   readonly clientOptions?: EnsembleConnection['options'];
   /** The dashboard's own ports, at which it never looks for a member. */
   readonly ownPorts?: readonly number[];

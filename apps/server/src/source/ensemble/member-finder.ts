@@ -187,7 +187,7 @@ export class MemberFinder {
   }
 
   /**
-   * Where the server lines hold from here, a member that does not answer at its line is polled all the same, so that
+   * If the server lines are valid here, a member that does not answer at its line is polled all the same, so that
    * its absence is reported. Elsewhere, as behind a port-forward, its silence says nothing.
    */
   async #presume(

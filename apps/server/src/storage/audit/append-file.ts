@@ -92,7 +92,7 @@ export class AppendFile {
   async #drop(): Promise<void> {
     const handle = this.#handle;
     this.#handle = null;
-    // What must be on disk has been synced, or is written again.
+    // Required data have been synced, or are written again.
     await handle?.close().catch(nullIfSystemError);
   }
 

@@ -11,7 +11,7 @@ type Order = 'first' | 'last';
 
 const STAGES_MAX = 8;
 const TIMEOUT_MS = 600_000;
-/** What `doctor` cannot see, and with which of its findings the operator begins. */
+/** The facts withheld from `doctor`, and the finding with which the operator begins. */
 const VIEWS: readonly [Withheld[], Order][] = [
   [[], 'first'],
   [[], 'last'],

@@ -11,7 +11,7 @@ const USUAL = { hasWildcard: true, hasPorts: true, resolvesPods: true };
 
 /** Five pods `zk-N` behind the name `headless`, and a finder that looks for them. */
 class Cluster {
-  /** What answers at each IP address: a server id, or a server of another ensemble. */
+  /** The server at each IP address: a server id, or a server of another ensemble. */
   readonly servers = new Map<string, number | 'foreign'>(SIDS.map((sid) => [`192.0.2.${sid}`, sid]));
   readonly asked: string[] = [];
   readonly finder: MemberFinder;
