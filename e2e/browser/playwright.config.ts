@@ -1,24 +1,8 @@
-import { existsSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
-import { delimiter, join } from 'node:path';
 import { defineConfig } from '@playwright/test';
 import { isWindows } from '@vivarium/platform';
+import { chromiumOptions } from '../harness/chromium.ts';
 
-/**
- * Finds the browser: the one named by the environment, else a Chromium on the PATH, else the one Playwright
- * installed. The headless shell comes first, because it needs half the CPU time.
- */
-function chromium(): string | undefined {
-  const named = process.env.VIVARIUM_CHROMIUM;
-  if (named !== undefined && named !== '') return named;
-  const folders = (process.env.PATH ?? '').split(delimiter);
-  const paths = ['chromium-headless-shell', 'chromium'].flatMap((name) =>
-    folders.map((folder) => join(folder, name)),
-  );
-  return paths.find((path) => existsSync(path));
-}
-
-const executablePath = chromium();
 /** Each of these workers runs a `vivarium up`, which uses CPU time even while it is idle. So more workers are slower. */
 const sharingWorkers = Math.max(2, Math.floor(availableParallelism() / 2));
 /** These workers run the tests that start their own servers, and use the time in which the other workers wait. */
@@ -50,22 +34,6 @@ export default defineConfig({
     viewport: { width: 1440, height: 900 },
     // Turn animations off, because without a GPU they take most of the run time. Tests of animations turn them on.
     contextOptions: { reducedMotion: 'reduce' },
-    launchOptions: {
-      ...(executablePath === undefined ? {} : { executablePath }),
-      args: [
-        '--no-sandbox',
-        '--disable-gpu',
-        '--disable-dev-shm-usage',
-        '--disable-background-networking',
-        '--disable-component-update',
-        '--disable-sync',
-        '--no-first-run',
-        // Keep one renderer process across navigations, and start no spare one.
-        '--disable-site-isolation-trials',
-        '--renderer-process-limit=1',
-        // A page lives for seconds, so the optimizing compiler and frequent garbage collection do not pay off.
-        '--js-flags=--no-turbofan --no-flush-bytecode --single-threaded-gc --min-semi-space-size=32',
-      ],
-    },
+    launchOptions: chromiumOptions(),
   },
 });

@@ -1,8 +1,9 @@
 import assert from 'node:assert/strict';
-import { existsSync, symlinkSync } from 'node:fs';
+import { symlinkSync } from 'node:fs';
 import { join } from 'node:path';
-import { type Browser, chromium } from '@playwright/test';
+import type { Browser } from '@playwright/test';
 import { ZooKeeper } from '@vivarium/client';
+import { startChromium } from '../harness/chromium.ts';
 import { Vivarium } from '../harness/vivarium-up.ts';
 import type { Suite, SuiteReport } from '../interop/report.ts';
 import { drillNamed } from './catalog.ts';
@@ -12,7 +13,6 @@ import { followSteps, until } from './follow-steps.ts';
 import type { Scene } from './scene.ts';
 import { withDrill } from './with-drill.ts';
 
-const CHROMIUM = [process.env.VIVARIUM_CHROMIUM, '/usr/bin/chromium'];
 const PATIENCE_MS = 180_000;
 /** Each drill, and the cause that the page must name. CI runs the first. */
 const DRILLS = Object.entries({
@@ -39,9 +39,7 @@ const nameOf = ({ id }: DrillMember): string => `zk-${id}`;
 export const recoverySuite: Suite = {
   name: 'recovery drills',
   async run(report) {
-    const executablePath = CHROMIUM.find((path) => path !== undefined && path !== '' && existsSync(path));
-    if (executablePath === undefined) throw new Error("Debian's chromium is not installed");
-    const browser = await chromium.launch({ executablePath, args: ['--no-sandbox', '--disable-gpu'] });
+    const browser = await startChromium();
     try {
       await Promise.all(
         DRILLS.map(([name, cause]) =>

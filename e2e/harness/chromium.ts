@@ -1,11 +1,42 @@
 import { existsSync } from 'node:fs';
-import { type Browser, chromium } from '@playwright/test';
+import { delimiter, join } from 'node:path';
+import { type Browser, chromium, type LaunchOptions } from '@playwright/test';
 
-/** Starts the browser that `VIVARIUM_CHROMIUM` names, or Debian's Chromium. */
-export async function startChromium(...args: readonly string[]): Promise<Browser> {
-  const executablePath = [process.env.VIVARIUM_CHROMIUM, '/usr/bin/chromium'].find(
-    (path) => path !== undefined && path !== '' && existsSync(path),
+const FLAGS = [
+  '--no-sandbox',
+  '--disable-gpu',
+  '--disable-dev-shm-usage',
+  '--disable-background-networking',
+  '--disable-component-update',
+  '--disable-sync',
+  '--no-first-run',
+  // Keep one renderer process across navigations, and start no spare one.
+  '--disable-site-isolation-trials',
+  '--renderer-process-limit=1',
+  // A page lives for seconds, so the optimizing compiler and frequent garbage collection do not pay off.
+  '--js-flags=--no-turbofan --no-flush-bytecode --single-threaded-gc --min-semi-space-size=32',
+];
+
+/**
+ * Finds the browser: the one named by the environment, else a Chromium on the PATH, else the one Playwright
+ * installed. The headless shell comes first, because it needs half the CPU time.
+ */
+function findChromium(): string | undefined {
+  const named = process.env.VIVARIUM_CHROMIUM;
+  if (named !== undefined && named !== '') return named;
+  const folders = (process.env.PATH ?? '').split(delimiter);
+  const paths = ['chromium-headless-shell', 'chromium'].flatMap((name) =>
+    folders.map((folder) => join(folder, name)),
   );
-  if (executablePath === undefined) throw new Error("Debian's chromium is not installed");
-  return chromium.launch({ executablePath, args: ['--no-sandbox', '--disable-gpu', ...args] });
+  return paths.find((path) => existsSync(path));
+}
+
+/** Returns the options with which all tests start Chromium. `flags` are added to the usual ones. */
+export function chromiumOptions(...flags: readonly string[]): LaunchOptions {
+  const executablePath = findChromium();
+  return { ...(executablePath === undefined ? {} : { executablePath }), args: [...FLAGS, ...flags] };
+}
+
+export function startChromium(...flags: readonly string[]): Promise<Browser> {
+  return chromium.launch(chromiumOptions(...flags));
 }

@@ -4,6 +4,7 @@ import { recoverySuite } from '../drills/recovery-suite.ts';
 import { drillsSuite } from '../drills/suite.ts';
 import { fuzzSuite } from '../fuzz/suite.ts';
 import { isAvailable, removeWorkDirectories, workDirectory } from '../harness/index.ts';
+import { useQuickJava } from '../harness/quick-java.ts';
 import { installMissingPackages } from './debian-packages.ts';
 import { inOneLine, type Suite, SuiteReport } from './report.ts';
 import { subject } from './subject.ts';
@@ -168,6 +169,7 @@ async function main(): Promise<number> {
     process.stdout.write('the server is not built: run npm run build first\n');
     return 1;
   }
+  if (!process.argv.includes('--release')) useQuickJava();
   const chosen =
     names.length === 0
       ? lanes

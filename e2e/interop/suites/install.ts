@@ -100,7 +100,7 @@ async function opensPage(file: string, words: readonly string[], cwd = freshDire
   );
   const browser = await startChromium();
   try {
-    const page = await (await browser.newContext({ locale: 'en-US' })).newPage();
+    const page = await (await browser.newContext({ locale: 'en-US', reducedMotion: 'reduce' })).newPage();
     const errors: string[] = [];
     page.on('pageerror', ({ message }) => errors.push(message));
     await page.goto(vivarium.url);
