@@ -19,6 +19,7 @@ export default defineConfig({
   resolve: { conditions: ['@vivarium/source', 'module', 'browser', 'development|production'] },
   build: {
     target: 'es2023',
+    license: { fileName: 'THIRD-PARTY-NOTICES.md' },
     // An inlined font would be a data: URL, which the page's Content-Security-Policy forbids.
     assetsInlineLimit: 0,
     modulePreload: { polyfill: false },

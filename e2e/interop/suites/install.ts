@@ -32,6 +32,10 @@ export const installSuite: Suite = {
     const project = emptyProject('project');
     await command('npm', ['install', tarball], { cwd: project });
     await examples(report, project);
+    await report.check('the package has the licence of each bundled library and font', async () => {
+      checkNotices(join(project, 'node_modules/vivarium/apps/cli/dist/packed'), 'apps/server');
+      checkNotices(join(project, 'node_modules/vivarium/apps/web/dist'), 'apps/web');
+    });
     await report.check('npm install git+file://CLONE gives npx a command whose page opens', async () => {
       const folder = emptyProject('git');
       // Set git's `safe.directory`, because the checkout may belong to a different user than the one running the tests.
@@ -71,6 +75,20 @@ async function packed(): Promise<string> {
     cwd: root,
   });
   return join(folder, /^vivarium-.*\.tgz$/m.exec(stdout)![0]);
+}
+
+/** Checks that the notices of a bundle name the dependencies of its workspace, and quote a licence for each package. */
+function checkNotices(bundle: string, workspace: string): void {
+  const dependenciesOf = (folder: string): string[] =>
+    Object.keys(JSON.parse(readFileSync(join(root, folder, 'package.json'), 'utf8')).dependencies);
+  const installedByNpm = dependenciesOf('.');
+  const bundled = dependenciesOf(workspace).filter(
+    (name) => !name.startsWith('@vivarium/') && !installedByNpm.includes(name),
+  );
+  const text = readFileSync(join(bundle, 'THIRD-PARTY-NOTICES.md'), 'utf8');
+  const [, ...notices] = text.split(/^## (?=\S+ - \d)/m);
+  expect(bundled.filter((name) => !notices.some((notice) => notice.startsWith(`${name} `)))).toEqual([]);
+  expect(notices.filter((notice) => !/copyright|licen[cs]e/i.test(notice))).toEqual([]);
 }
 
 function emptyProject(label: string): string {

@@ -66,6 +66,7 @@ async function pack(folder) {
       emptyOutDir: true,
       copyPublicDir: false,
       minify: false,
+      license: { fileName: 'THIRD-PARTY-NOTICES.md' },
       reportCompressedSize: false,
       rolldownOptions: {
         input: Object.fromEntries(Object.entries(ENTRIES).map(([name, entry]) => [name, sourceOf(entry)])),
