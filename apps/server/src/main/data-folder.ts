@@ -1,7 +1,6 @@
 import { StartError } from '@vivarium/host';
-import { makePrivateFolder } from '@vivarium/platform';
+import { hasCode, makePrivateFolder } from '@vivarium/platform';
 import type { CloseStack } from '../base/close-stack.ts';
-import { hasCode } from '../base/expected-errors.ts';
 import { refuseNewer } from '../storage/files/refuse-newer.ts';
 import { FolderLock } from '../storage/state/folder-lock.ts';
 

@@ -13,5 +13,5 @@ export async function recordReveal(
   const { reason, ticket } = guard;
   const why = { ...(reason === undefined ? {} : { reason }), ...(ticket === undefined ? {} : { ticket }) };
   const seq = await audit.beginGuard({ who, from, connection, ...why, op: 'reveal', about: path });
-  await audit.end([[seq, 'ok']]).catch(() => undefined);
+  await audit.end([[seq, 'ok']]);
 }

@@ -1,5 +1,5 @@
 import { type ZooKeeper, ZooKeeperError } from '@vivarium/client';
-import { nullIf } from '../../base/expected-errors.ts';
+import { nullIf } from '@vivarium/platform';
 import type { EnsembleClients } from '../../source/connection/ensemble-clients.ts';
 import type { Manifest } from '../../storage/backup-manifest.ts';
 

@@ -4,7 +4,7 @@ import { type ZooKeeper, ZooKeeperError } from '@vivarium/client';
 import { snapshotChunks } from '@vivarium/host';
 import { counterOf, epochOf, type Zxid } from '@vivarium/jute';
 import { listHistoryFiles, positionOf } from '@vivarium/observe';
-import { nullIf } from '../../base/expected-errors.ts';
+import { nullIf } from '@vivarium/platform';
 import { FaultError } from '../../base/faults.ts';
 import { VERSION_FOLDER } from '../../source/files/find-folders.ts';
 import type { LiveSource } from '../../source/source.ts';

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import type { BackupProblem, LocalText } from '@vivarium/contract';
 import { hex64 } from '@vivarium/jute';
 import { listHistoryFiles, type Position, stretchAfter } from '@vivarium/observe';
-import { MISSING, nullIf } from '../../base/expected-errors.ts';
+import { MISSING, nullIf } from '@vivarium/platform';
 import { VERSION_FOLDER } from '../../source/files/find-folders.ts';
 import { isEncryptedFor } from '../../storage/backup-manifest.ts';
 import type { ManagedStore, StoredBackup } from '../store/backup-store.ts';

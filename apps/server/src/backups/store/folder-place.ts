@@ -1,7 +1,6 @@
 import { mkdir, open, readdir, readFile, rm, stat } from 'node:fs/promises';
 import { join } from 'node:path';
-import { rename, syncDirectory } from '@vivarium/platform';
-import { MISSING, nullIf } from '../../base/expected-errors.ts';
+import { MISSING, nullIf, rename, syncDirectory } from '@vivarium/platform';
 import { inParallel } from '../../base/in-parallel.ts';
 import { isBackupId, MANIFEST } from '../../storage/backup-manifest.ts';
 import { makeFolder } from '../../storage/files/make-folder.ts';

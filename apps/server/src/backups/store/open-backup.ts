@@ -4,7 +4,7 @@ import { mkdir, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { basename, dirname, join } from 'node:path';
 import { inspectSnapshot, type SnapshotFacts } from '@vivarium/host';
-import { MISSING, nullIf } from '../../base/expected-errors.ts';
+import { MISSING, nullIf } from '@vivarium/platform';
 import { refuse } from '../../base/faults.ts';
 import type { Manifest } from '../../storage/backup-manifest.ts';
 import { openScratch, sweepScratch } from '../../storage/files/scratch.ts';

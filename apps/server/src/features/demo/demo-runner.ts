@@ -169,10 +169,10 @@ export class DemoRunner {
     try {
       await order(demo);
     } catch (error) {
-      await audit.end([[record, 'failed']]).catch(() => undefined);
+      await audit.end([[record, 'failed']]);
       throw error;
     }
-    await audit.end([[record, 'ok']]).catch(() => undefined);
+    await audit.end([[record, 'ok']]);
   }
 
   #publish(): void {

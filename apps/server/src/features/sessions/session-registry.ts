@@ -205,10 +205,10 @@ export class SessionRegistry {
     try {
       wasThere = await closeSession(member.port, facts.id);
     } catch {
-      await audit.end([[record, 'UNKNOWN_OUTCOME']]).catch(() => undefined);
+      await audit.end([[record, 'UNKNOWN_OUTCOME']]);
       throw refuse('UNKNOWN_OUTCOME');
     }
-    await audit.end([[record, wasThere ? 'ok' : 'NO_SUCH_SESSION']]).catch(() => undefined);
+    await audit.end([[record, wasThere ? 'ok' : 'NO_SUCH_SESSION']]);
     if (!wasThere) throw refuse('NO_SUCH_SESSION');
     return { alias, vanished: facts.ephemerals?.length ?? null };
   }

@@ -88,7 +88,7 @@ export class Mutes {
         await this.#file.write({ mutes: [...this.#others(id), ...(next === null ? [] : [next])] });
         outcome = 'ok';
       } finally {
-        await audit.end([[record, outcome]]).catch(() => undefined);
+        await audit.end([[record, outcome]]);
       }
       if (next === null) this.#mutes.delete(id);
       else this.#mutes.set(id, next);

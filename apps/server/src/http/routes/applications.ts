@@ -63,7 +63,7 @@ export const applicationRoutes = (deps: ApplicationDeps): Routes =>
         await applications.forget(id, process);
         outcome = 'ok';
       } finally {
-        await audit.end([[record, outcome]]).catch(() => undefined);
+        await audit.end([[record, outcome]]);
       }
       return detailsOf(await applications.state(id));
     },

@@ -136,10 +136,10 @@ async function recorded<T>(
   const record = await audit.beginControl({ who, from, connection: '', op, about, members: [], forMs: null });
   try {
     const result = await act(added);
-    await audit.end([[record, isDone(result) ? 'ok' : 'failed']]).catch(() => undefined);
+    await audit.end([[record, isDone(result) ? 'ok' : 'failed']]);
     return result;
   } catch (error) {
-    await audit.end([[record, 'failed']]).catch(() => undefined);
+    await audit.end([[record, 'failed']]);
     throw error;
   }
 }

@@ -52,12 +52,10 @@ async function change(
     else if (body.action === 'lock') await safeMode.lock(author);
     else if (body.action === 'accept') afterwards = await accept(deps, body.ensemble);
     else await safeMode.protect(body.prefixes, author);
-    await deps.audit.end([[seq, 'ok']]).catch(() => undefined);
+    await deps.audit.end([[seq, 'ok']]);
     return afterwards;
   } catch (error) {
-    await deps.audit
-      .end([[seq, error instanceof FaultError ? error.fault.code : 'failed']])
-      .catch(() => undefined);
+    await deps.audit.end([[seq, error instanceof FaultError ? error.fault.code : 'failed']]);
     throw error;
   }
 }

@@ -3,7 +3,7 @@ import { access, readFile, stat } from 'node:fs/promises';
 import { basename, dirname, join } from 'node:path';
 import { StartError } from '@vivarium/host';
 import { historyFilesAmong, type StoredFile } from '@vivarium/observe';
-import { hasCode, MISSING, nullIf } from '../../base/expected-errors.ts';
+import { hasCode, MISSING, nullIf } from '@vivarium/platform';
 import { type FileKind, isKeeperFile } from './file-kind.ts';
 import { DENIED, type FoundFolder, ofKeeper, unreadable, VERSION_FOLDER } from './find-folders.ts';
 import type { DataFile, MemberFile, MemberFiles, MemberFolder } from './member-files.ts';

@@ -1,6 +1,6 @@
 import { open } from 'node:fs/promises';
 import { constants, gunzipSync } from 'node:zlib';
-import { hasCode } from '../../base/expected-errors.ts';
+import { hasCode } from '@vivarium/platform';
 
 /** Enough for a gzip header with a file name and the first tar header behind it. */
 const HEAD_BYTES = 4096;

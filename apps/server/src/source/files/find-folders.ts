@@ -3,7 +3,7 @@ import { readdir, realpath, stat } from 'node:fs/promises';
 import { basename, dirname, join } from 'node:path';
 import { StartError } from '@vivarium/host';
 import { historyFilesAmong } from '@vivarium/observe';
-import { hasCode, MISSING } from '../../base/expected-errors.ts';
+import { hasCode, MISSING } from '@vivarium/platform';
 import { isKeeperFile } from './file-kind.ts';
 import type { MemberFolder } from './member-files.ts';
 

@@ -1,7 +1,6 @@
 import { type FileHandle, open, stat, truncate } from 'node:fs/promises';
 import { dirname } from 'node:path';
-import { syncDirectory } from '@vivarium/platform';
-import { nullIf, nullIfSystemError } from '../../base/expected-errors.ts';
+import { nullIf, nullIfSystemError, syncDirectory } from '@vivarium/platform';
 import { FaultError, refuse } from '../../base/faults.ts';
 import { diskFault } from '../files/disk-fault.ts';
 

@@ -1,6 +1,6 @@
 import { readdir } from 'node:fs/promises';
 import { join, parse } from 'node:path';
-import { MISSING, nullIf } from '../../base/expected-errors.ts';
+import { MISSING, nullIf } from '@vivarium/platform';
 
 /**
  * Returns the audit log's files, oldest first: `audit.jsonl` if it exists, then one file per month, such as

@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
 import { dirname, join } from 'node:path';
+import { nullIf } from '@vivarium/platform';
 import Type from 'typebox';
-import { nullIf } from '../../base/expected-errors.ts';
 import { StoredFileError } from '../../base/faults.ts';
 import { reportProblem } from '../files/data-file.ts';
 import { JsonFile } from '../files/json-file.ts';

@@ -1,5 +1,5 @@
+import { nullIf, nullIfSystemError } from '@vivarium/platform';
 import Type, { type Static } from 'typebox';
-import { nullIf, nullIfSystemError } from '../../base/expected-errors.ts';
 import { StoredFileError } from '../../base/faults.ts';
 import { JsonLines } from '../files/json-lines.ts';
 

@@ -1,7 +1,7 @@
 import { lstat, readdir, statfs } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { StorageView } from '@vivarium/contract';
-import { MISSING, nullIf } from '../../base/expected-errors.ts';
+import { MISSING, nullIf } from '@vivarium/platform';
 
 type Part = Exclude<keyof StorageView, 'folder' | 'freeBytes'>;
 

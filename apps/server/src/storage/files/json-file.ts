@@ -1,7 +1,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
+import { nullIf, nullIfSystemError } from '@vivarium/platform';
 import type { Static, TSchema } from 'typebox';
-import { nullIf, nullIfSystemError } from '../../base/expected-errors.ts';
 import { StoredFileError } from '../../base/faults.ts';
 import { fits } from '../../base/fits.ts';
 import { type JsonObject, parseObject } from '../../base/json.ts';

@@ -1,7 +1,6 @@
 import { chmod, lstat, mkdir, readdir, rmdir } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
-import { isWindows, rename, syncDirectory } from '@vivarium/platform';
-import { MISSING, nullIf, nullIfSystemError } from '../../base/expected-errors.ts';
+import { isWindows, MISSING, nullIf, nullIfSystemError, rename, syncDirectory } from '@vivarium/platform';
 import { openScratch, sweepScratch } from './scratch.ts';
 
 /**

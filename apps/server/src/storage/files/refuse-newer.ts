@@ -2,7 +2,7 @@ import { readdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import { FILE_PROBLEM_TEXTS } from '@vivarium/contract';
 import { StartError } from '@vivarium/host';
-import { MISSING, nullIf } from '../../base/expected-errors.ts';
+import { MISSING, nullIf } from '@vivarium/platform';
 import { StoredFileError } from '../../base/faults.ts';
 import { auditFiles } from '../audit/audit-files.ts';
 import { AUDIT_VERSION, newestRecord } from '../audit/audit-log.ts';

@@ -1,6 +1,5 @@
 import { appendFile, stat } from 'node:fs/promises';
-import { rename } from '@vivarium/platform';
-import { MISSING, nullIf, nullIfSystemError } from '../../base/expected-errors.ts';
+import { MISSING, nullIf, nullIfSystemError, rename } from '@vivarium/platform';
 
 export interface RotatingLogOptions {
   /** Size at which a new file begins. */

@@ -1,8 +1,7 @@
 import { createHash, randomBytes } from 'node:crypto';
 import { readdir, rm, stat, utimes } from 'node:fs/promises';
 import { join } from 'node:path';
-import { isRunning, makePrivateFolder, processSpace, processStart, rename } from '@vivarium/platform';
-import { nullIfSystemError } from '../../base/expected-errors.ts';
+import { isRunning, makePrivateFolder, nullIfSystemError, processSpace, processStart, rename } from '@vivarium/platform';
 
 const PREFIX = '.vivarium-unfinished-';
 const TOUCH_MS = 30_000;

@@ -2,9 +2,8 @@ import { chown, open, rm, stat } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { StartError } from '@vivarium/host';
-import { makePrivateFolder } from '@vivarium/platform';
+import { makePrivateFolder, MISSING, nullIf } from '@vivarium/platform';
 import Type, { type Static, type TSchema } from 'typebox';
-import { MISSING, nullIf } from '../../base/expected-errors.ts';
 import { StoredFileError } from '../../base/faults.ts';
 import { JsonFile } from './json-file.ts';
 

@@ -1,5 +1,5 @@
 import { type FileHandle, open } from 'node:fs/promises';
-import { nullIfSystemError } from '../../base/expected-errors.ts';
+import { nullIfSystemError } from '@vivarium/platform';
 
 const CHUNK = 262_144;
 /**

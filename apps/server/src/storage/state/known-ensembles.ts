@@ -1,7 +1,7 @@
 import { mkdir, readdir } from 'node:fs/promises';
 import { join } from 'node:path';
+import { nullIf } from '@vivarium/platform';
 import Type, { type Static } from 'typebox';
-import { nullIf } from '../../base/expected-errors.ts';
 import { StoredFileError } from '../../base/faults.ts';
 import { JsonFile } from '../files/json-file.ts';
 import {

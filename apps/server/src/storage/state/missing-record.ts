@@ -1,7 +1,7 @@
 import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import type { FaultCode } from '@vivarium/contract';
-import { hasCode, MISSING } from '../../base/expected-errors.ts';
+import { hasCode, MISSING } from '@vivarium/platform';
 import { type FaultError, refuse } from '../../base/faults.ts';
 import { ENSEMBLES, type EnsembleState, ensembleFolder } from './ensemble-state.ts';
 

@@ -1,7 +1,7 @@
 import { type ClientState, type ZooKeeper, ZooKeeperError } from '@vivarium/client';
 import type { TreeDoubt } from '@vivarium/contract';
 import { ErrorCode, hex64, type Stat } from '@vivarium/jute';
-import { nullIf, nullIfSystemError } from '../../base/expected-errors.ts';
+import { nullIf, nullIfSystemError } from '@vivarium/platform';
 import { refuse, StoredFileError } from '../../base/faults.ts';
 import { misfitOf, readTreeFacts, type TreeFacts, type TreeSight } from './tree-facts.ts';
 

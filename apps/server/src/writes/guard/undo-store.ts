@@ -1,7 +1,7 @@
 import { mkdir, readdir, rm, stat } from 'node:fs/promises';
 import { join } from 'node:path';
 import { UNDO_BYTES_MAX, UNDO_OFFER_MS, type UndoOffer } from '@vivarium/contract';
-import { nullIf, nullIfSystemError } from '../../base/expected-errors.ts';
+import { nullIf, nullIfSystemError } from '@vivarium/platform';
 import { FaultError, refuse, StoredFileError } from '../../base/faults.ts';
 import { JsonLines } from '../../storage/files/json-lines.ts';
 import { endsEarly } from '../../storage/files/whole-lines.ts';

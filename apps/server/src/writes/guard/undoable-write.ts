@@ -1,6 +1,6 @@
 import { ZooKeeperError } from '@vivarium/client';
+import { nullIfSystemError } from '@vivarium/platform';
 import type { Author } from '../../base/author.ts';
-import { nullIfSystemError } from '../../base/expected-errors.ts';
 import type { GuardedWrites, PlannedWrite } from './guarded-writes.ts';
 import type { Inverse } from './inverse.ts';
 import type { UndoStore } from './undo-store.ts';

@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import { type JobItem, type JobView, jobItem, jobView } from '@vivarium/contract';
+import { nullIf } from '@vivarium/platform';
 import Type, { type TSchema } from 'typebox';
-import { nullIf } from '../../base/expected-errors.ts';
 import { asFaultError, faultOf, StoredFileError } from '../../base/faults.ts';
 import { fits } from '../../base/fits.ts';
 import type { JsonObject } from '../../base/json.ts';

@@ -1,5 +1,5 @@
 import { type ImportBody, isReadOnlyJob } from '@vivarium/contract';
-import { nullIfSystemError } from '../../base/expected-errors.ts';
+import { nullIfSystemError } from '@vivarium/platform';
 import { refuse } from '../../base/faults.ts';
 import type { Job, JobSpec } from '../jobs/job.ts';
 import type { JobRunner } from '../jobs/job-runner.ts';

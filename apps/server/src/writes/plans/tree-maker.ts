@@ -1,7 +1,7 @@
 import { type ZooKeeper, ZooKeeperError } from '@vivarium/client';
 import type { AclView } from '@vivarium/contract';
 import { ErrorCode, Perms, type Stat } from '@vivarium/jute';
-import { nullIf } from '../../base/expected-errors.ts';
+import { nullIf } from '@vivarium/platform';
 import { inParallel } from '../../base/in-parallel.ts';
 import { clientTree } from '../../tree/client-tree.ts';
 import type { TreeReader } from '../../tree/tree-reader.ts';

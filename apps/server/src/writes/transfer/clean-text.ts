@@ -4,7 +4,7 @@ import { pipeline } from 'node:stream';
 import { TextDecoder } from 'node:util';
 import { createGunzip } from 'node:zlib';
 import { UPLOAD_BYTES_MAX } from '@vivarium/contract';
-import { hasCode } from '../../base/expected-errors.ts';
+import { hasCode } from '@vivarium/platform';
 import { refuse, tooLarge } from '../../base/faults.ts';
 import { fromLegacy, type LegacyEncoding, NotUtf8 } from './legacy-encoding.ts';
 

@@ -1,8 +1,8 @@
 import { type Visit, walk, type ZooKeeper, ZooKeeperError } from '@vivarium/client';
 import type { QuotaBody, QuotaLimits, QuotaView, UndoOffer } from '@vivarium/contract';
 import { joinPath, parentOrNull } from '@vivarium/jute';
+import { nullIf } from '@vivarium/platform';
 import type { Author } from '../../base/author.ts';
-import { nullIf } from '../../base/expected-errors.ts';
 import { isPassing, refuse } from '../../base/faults.ts';
 import { sha256 } from '../../storage/audit/audit-log.ts';
 import { clientTree } from '../../tree/client-tree.ts';

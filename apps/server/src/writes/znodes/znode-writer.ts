@@ -10,8 +10,8 @@ import {
   type UndoOffer,
 } from '@vivarium/contract';
 import { hex64, parentOrNull } from '@vivarium/jute';
+import { nullIf, nullIfSystemError } from '@vivarium/platform';
 import type { Author } from '../../base/author.ts';
-import { nullIf, nullIfSystemError } from '../../base/expected-errors.ts';
 import { type FaultError, refuse, StoredFileError } from '../../base/faults.ts';
 import { sha256, UNKNOWN_COUNTER } from '../../storage/audit/audit-log.ts';
 import { statViewOf } from '../../tree/stat-view.ts';

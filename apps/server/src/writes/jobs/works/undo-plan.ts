@@ -1,7 +1,7 @@
 import { ZooKeeperError } from '@vivarium/client';
 import type { UndoBody, UndoView } from '@vivarium/contract';
 import { parentOrNull } from '@vivarium/jute';
-import { nullIf } from '../../../base/expected-errors.ts';
+import { nullIf } from '@vivarium/platform';
 import { FaultError } from '../../../base/faults.ts';
 import { inParallel } from '../../../base/in-parallel.ts';
 import type { ZnodeReader } from '../../../tree/znode-reader.ts';
