@@ -1,3 +1,4 @@
+import { declaredApplication, isSecret } from '@vivarium/applications';
 import type { DeclaredApplication } from '@vivarium/config';
 import { TXN_BUCKETS_KEPT } from '@vivarium/contract';
 import { Masks } from '../auth/access/masks.ts';
@@ -5,8 +6,6 @@ import { rulesNow } from '../auth/access/rules.ts';
 import { addressOf } from '../auth/public-address.ts';
 import type { CloseStack } from '../base/close-stack.ts';
 import type { MayHere } from '../base/principal.ts';
-import { declaredApplication } from '../features/applications/kinds/declared/declared.ts';
-import { isSecret } from '../features/applications/meanings/secrets.ts';
 import { DemoRunner } from '../features/demo/demo-runner.ts';
 import { EnsembleSummary } from '../health/ensemble-summary.ts';
 import { type HealthOptions, openHealth } from '../health/open-health.ts';

@@ -1,3 +1,4 @@
+import { inParallel } from '@vivarium/base';
 import { ConfigError } from '@vivarium/config';
 import type { BackupView, LocalText } from '@vivarium/contract';
 import { viewsOf } from '../backups/backup-view.ts';
@@ -31,7 +32,6 @@ import {
 } from '../backups/verify/problems.ts';
 import { byEnsemble } from '../backups/verify/tree-changes.ts';
 import { FaultError } from '../base/faults.ts';
-import { inParallel } from '../base/in-parallel.ts';
 import { type EnsembleMark, ensembleLabel, isSameEnsemble } from '../storage/backup-manifest.ts';
 import { type BackupOnceOptions, prepare } from './backup-once.ts';
 

@@ -1,3 +1,4 @@
+import { inParallel } from '@vivarium/base';
 import { ZooKeeperError } from '@vivarium/client';
 import {
   type AccessView,
@@ -13,7 +14,6 @@ import type { Stat } from '@vivarium/jute';
 import { compareNames, joinPath, sortByName } from '@vivarium/jute';
 import type { TreeObserver } from '@vivarium/observe';
 import { isPassing, refuse } from '../base/faults.ts';
-import { inParallel } from '../base/in-parallel.ts';
 import { isKeeperTop } from './client-tree.ts';
 import { HIDES_NOTHING, type Hides, maskedTree } from './masked-tree.ts';
 import { type KindSource, kindIn, kindsOf, type NodeKind } from './node-kind.ts';

@@ -1,5 +1,5 @@
+import { grouped } from '@vivarium/base';
 import { hex64 } from '@vivarium/jute';
-import { grouped } from '../../base/grouped.ts';
 import { many } from '../../base/texts.ts';
 import { idTime } from '../../storage/backup-manifest.ts';
 import type { Piece } from '../store/pieces.ts';

@@ -1,10 +1,10 @@
 import { setTimeout as delay } from 'node:timers/promises';
+import { storedCounterOf } from '@vivarium/base';
 import { type Visit, type WalkOptions, walk, type ZooKeeperError } from '@vivarium/client';
 import { snapshotChunks, TreeBuilder } from '@vivarium/host';
 import { type Acl, joinPath, type StatPersisted, ZERO_ZXID, type Zxid } from '@vivarium/jute';
 import { isPassing } from '../../base/faults.ts';
 import { clientTree, isKeeperTop } from '../../tree/client-tree.ts';
-import { storedCounterOf } from '../../tree/line-name.ts';
 import { inBulk, orNull, type TreeReader, valueBytes } from '../../tree/tree-reader.ts';
 import { SourceError } from '../verify/problems.ts';
 import type { TreeSource } from './capture.ts';

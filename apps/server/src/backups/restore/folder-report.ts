@@ -1,4 +1,4 @@
-import { shellWord } from '../../base/shell-word.ts';
+import { shellWord } from '@vivarium/base';
 import { many } from '../../base/texts.ts';
 import { pointLines, warningLines } from '../choose/restore-point.ts';
 import type { RestoredFolder, RestoreOptions } from './restore-folder.ts';

@@ -1,7 +1,7 @@
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import { inParallel } from '@vivarium/base';
 import type { DeclaredS3 } from '@vivarium/config';
-import { inParallel } from '../../base/in-parallel.ts';
 import { isBackupId, MANIFEST } from '../../storage/backup-manifest.ts';
 import { makeFolder } from '../../storage/files/make-folder.ts';
 import {

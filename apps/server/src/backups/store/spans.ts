@@ -1,6 +1,6 @@
+import { grouped } from '@vivarium/base';
 import type { BackupProblem, LocalText } from '@vivarium/contract';
 import type { Position } from '@vivarium/observe';
-import { grouped } from '../../base/grouped.ts';
 import type { Wanted } from '../choose/restore-point.ts';
 import { say, transactionsLost, transactionsUnlisted } from '../verify/problems.ts';
 import type { StoredBackup } from './backup-store.ts';

@@ -1,13 +1,11 @@
 import { setTimeout as delay } from 'node:timers/promises';
+import { idOf, type Located, MANY_NAMES, meaningsOf } from '@vivarium/applications';
+import { inParallel } from '@vivarium/base';
 import type { EndedSession, RecognisedApplications, ZnodeMeanings } from '@vivarium/contract';
 import type { Masks } from '../../auth/access/masks.ts';
 import { Cached } from '../../base/cached.ts';
 import { refuse } from '../../base/faults.ts';
-import { inParallel } from '../../base/in-parallel.ts';
 import { inBulk, type TreeReader } from '../../tree/tree-reader.ts';
-import { MANY_NAMES } from '../../tree/tree-sample.ts';
-import { idOf, type Located } from './application.ts';
-import { meaningsOf } from './meanings/meanings.ts';
 import { ApplicationOwners } from './ownership/application-owners.ts';
 import { ApplicationSearch } from './search/application-search.ts';
 import { ChangeFeed, type ChangeFeedDeps } from './tracker/change-feed.ts';

@@ -1,7 +1,6 @@
+import { type Located, productOf, say } from '@vivarium/applications';
 import type { RestoreWarning } from '@vivarium/contract';
 import { isWithin } from '@vivarium/jute';
-import { type Located, productOf } from './application.ts';
-import { say } from './problems/wording.ts';
 
 /** Returns a warning for each application of an earlier tree that a restore of the subtree at `path` would affect. */
 export function oldTreeWarnings(applications: readonly Located[], path: string): RestoreWarning[] {

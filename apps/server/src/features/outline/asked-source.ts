@@ -1,5 +1,5 @@
+import { inParallel } from '@vivarium/base';
 import { joinPath } from '@vivarium/jute';
-import { inParallel } from '../../base/in-parallel.ts';
 import type { KnownNodes } from './plant/known-nodes.ts';
 import type { PartSize, TreeSource } from './tree-source.ts';
 

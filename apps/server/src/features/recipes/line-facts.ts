@@ -1,3 +1,4 @@
+import { accessOf, type LineName, lineName } from '@vivarium/base';
 import {
   type ElectionFacts,
   type LockFacts,
@@ -5,7 +6,6 @@ import {
   type RecipeParticipant,
 } from '@vivarium/contract';
 import { hex64, joinPath } from '@vivarium/jute';
-import { accessOf, type LineName, lineName } from '../../tree/line-name.ts';
 import { type NodeFacts, shownValue } from './node-facts.ts';
 import type { RecipeMemory } from './recipe-memory.ts';
 import type { EndOf } from './reign-end.ts';

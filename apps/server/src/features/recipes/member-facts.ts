@@ -1,3 +1,4 @@
+import { lineName } from '@vivarium/base';
 import {
   type ConfigurationFacts,
   type GroupFacts,
@@ -5,7 +6,6 @@ import {
   RECIPE_ROWS_MAX,
 } from '@vivarium/contract';
 import { hex64, type Stat } from '@vivarium/jute';
-import { lineName } from '../../tree/line-name.ts';
 import type { AliasOf } from './line-facts.ts';
 import { type NodeFacts, shownValue } from './node-facts.ts';
 import type { RecipeMemory } from './recipe-memory.ts';

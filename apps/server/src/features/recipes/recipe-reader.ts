@@ -1,8 +1,7 @@
+import { type Counted, inParallel, lineName } from '@vivarium/base';
 import { RECIPE_ROWS_MAX, type RecipeKind, type RecipeView } from '@vivarium/contract';
 import type { Stat } from '@vivarium/jute';
 import { joinPath } from '@vivarium/jute';
-import { inParallel } from '../../base/in-parallel.ts';
-import { type Counted, lineName } from '../../tree/line-name.ts';
 import { isSession } from '../../tree/node-kind.ts';
 import type { ReplicaSource } from '../../tree/replica.ts';
 import { replicaTree } from '../../tree/replica-tree.ts';

@@ -1,5 +1,5 @@
+import { type Counted, givenBelow, type LineName, lineName } from '@vivarium/base';
 import type { RecipeConfidence, RecipeEvidence, RecipeKind } from '@vivarium/contract';
-import { type Counted, givenBelow, type LineName, lineName } from '../../tree/line-name.ts';
 
 /** The facts about a znode that are used to recognize which recipe, such as a lock or a queue, it belongs to. */
 export interface Shape {

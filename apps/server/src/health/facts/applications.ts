@@ -1,7 +1,7 @@
+import { labelOf } from '@vivarium/applications';
 import type { RecognisedApplication } from '@vivarium/contract';
 import { isWithin } from '@vivarium/jute';
 import { DEMO_ROOT, isDemoMark } from '@vivarium/scenarios';
-import { labelOf } from '../../features/applications/problems/wording.ts';
 import { READS_A_MINUTE } from '../../features/applications/tracker/read-budget.ts';
 import { type ApplicationState, isComplete } from '../../features/applications/tracker/state.ts';
 import { unreadOf } from '../../features/applications/views/summary.ts';

@@ -1,10 +1,9 @@
+import type { Owner } from '@vivarium/applications';
+import { inParallel, sequenceCounterOf } from '@vivarium/base';
 import { parentOf, type Stat } from '@vivarium/jute';
-import { inParallel } from '../../base/in-parallel.ts';
 import { ApplicationOwners } from '../../features/applications/ownership/application-owners.ts';
-import { sequenceCounterOf } from '../../tree/line-name.ts';
 import { ChangeTimes } from '../../tree/listing/change-times.ts';
 import { orNull } from '../../tree/tree-reader.ts';
-import type { Owner } from '../../tree/unused.ts';
 import type { Collector } from '../engine/collector.ts';
 import { sayCommon } from '../engine/say.ts';
 import { IN_FLIGHT, LISTED_MAX, type TreeWalk, treeWalk, type WalkedNode } from './tree-walk.ts';

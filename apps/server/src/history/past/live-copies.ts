@@ -1,3 +1,4 @@
+import { storedCounterOf } from '@vivarium/base';
 import { type Visit, walk, type ZooKeeper } from '@vivarium/client';
 import { JOB_NODES_MAX, maskDigests } from '@vivarium/contract';
 import { TreeBuilder } from '@vivarium/host';
@@ -5,7 +6,6 @@ import { type Acl, joinPath, type SessionId, type Stat, type Zxid } from '@vivar
 import { DENY_ALL, hideIn, type PastTree, ReplicaReader, TreeReplica } from '@vivarium/observe';
 import { refuse } from '../../base/faults.ts';
 import type { Writer } from '../../source/source.ts';
-import { storedCounterOf } from '../../tree/line-name.ts';
 import { isSession } from '../../tree/node-kind.ts';
 import { inBulk, orNull, type TreeReader, valueBytes } from '../../tree/tree-reader.ts';
 import { NO_STAT } from '../../writes/jobs/read-subtree.ts';

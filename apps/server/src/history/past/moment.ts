@@ -1,6 +1,6 @@
+import type { Located } from '@vivarium/applications';
 import type { OutlineView } from '@vivarium/contract';
 import { isWithin } from '@vivarium/jute';
-import type { Located } from '../../features/applications/application.ts';
 import { ApplicationRegistry } from '../../features/applications/application-registry.ts';
 import { countedSource } from '../../features/outline/counted-source.ts';
 import { KnownNodes } from '../../features/outline/plant/known-nodes.ts';

@@ -1,3 +1,4 @@
+import type { Located } from '@vivarium/applications';
 import {
   backupOfMoment,
   type ChildrenPage,
@@ -11,7 +12,6 @@ import { hex64, type Zxid } from '@vivarium/jute';
 import { type PastTree, subtreeSteps } from '@vivarium/observe';
 import type { Masks } from '../../auth/access/masks.ts';
 import { refuse } from '../../base/faults.ts';
-import type { Located } from '../../features/applications/application.ts';
 import { snapshotSource } from '../../source/snapshot-source.ts';
 import type { Status, Transactions, Writer } from '../../source/source.ts';
 import type { SessionAliases } from '../../storage/session-aliases.ts';

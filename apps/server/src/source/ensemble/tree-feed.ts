@@ -1,8 +1,8 @@
 import { setTimeout as delay } from 'node:timers/promises';
+import { inParallel } from '@vivarium/base';
 import { ZooKeeperError } from '@vivarium/client';
 import type { EventView, ZnodeChange } from '@vivarium/contract';
 import { CANARY_PATH, type TreeChange } from '@vivarium/observe';
-import { inParallel } from '../../base/in-parallel.ts';
 import type { Hub } from '../../stream/hub.ts';
 import type { ChangedNodes } from '../../tree/changed-nodes.ts';
 

@@ -1,9 +1,9 @@
+import { inParallel } from '@vivarium/base';
 import { type ZooKeeper, ZooKeeperError } from '@vivarium/client';
 import type { TreeDoubt } from '@vivarium/contract';
 import { hex64, joinPath, type Stat } from '@vivarium/jute';
 import Type, { type Static } from 'typebox';
 import { isPassing } from '../../base/faults.ts';
-import { inParallel } from '../../base/in-parallel.ts';
 
 const NODES_MAX = 1_000;
 const IN_FLIGHT = 32;

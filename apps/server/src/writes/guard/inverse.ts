@@ -1,8 +1,8 @@
+import { type Counted, sequenceCounterOf } from '@vivarium/base';
 import { aclView, createKind, quotaLimits } from '@vivarium/contract';
 import { hex64, type Stat } from '@vivarium/jute';
 import Type, { type Static } from 'typebox';
 import { sha256 } from '../../storage/audit/audit-log.ts';
-import { type Counted, sequenceCounterOf } from '../../tree/line-name.ts';
 import type { NodeKind } from '../../tree/node-kind.ts';
 
 const hex = Type.String();

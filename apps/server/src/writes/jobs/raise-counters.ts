@@ -1,7 +1,7 @@
+import { inParallel } from '@vivarium/base';
 import { counterBoundsOf } from '@vivarium/contract';
 import { joinPath } from '@vivarium/jute';
 import { FaultError } from '../../base/faults.ts';
-import { inParallel } from '../../base/in-parallel.ts';
 import { clientTree } from '../../tree/client-tree.ts';
 import { orNull } from '../../tree/tree-reader.ts';
 import type { UndoLedger } from '../guard/undo-ledger.ts';

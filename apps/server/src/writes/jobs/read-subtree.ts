@@ -1,9 +1,9 @@
+import { sequenceCounterOf } from '@vivarium/base';
 import { type Visit, type WalkOptions, walk } from '@vivarium/client';
 import { type AclView, JOB_NODES_MAX } from '@vivarium/contract';
 import type { Stat } from '@vivarium/jute';
 import { joinPath, NO_SESSION, ZERO_ZXID } from '@vivarium/jute';
 import { refuse } from '../../base/faults.ts';
-import { sequenceCounterOf } from '../../tree/line-name.ts';
 import { kindIn, type NodeKind } from '../../tree/node-kind.ts';
 import type { Replica, ReplicaNode } from '../../tree/replica.ts';
 import {

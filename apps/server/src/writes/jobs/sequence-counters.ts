@@ -1,7 +1,6 @@
+import { inParallel, lineName } from '@vivarium/base';
 import { COUNTER_STEPS_MAX, type CounterPlan, type CreateKind, counterBoundsOf } from '@vivarium/contract';
 import { nameOf, parentOrNull, type Stat } from '@vivarium/jute';
-import { inParallel } from '../../base/in-parallel.ts';
-import { lineName } from '../../tree/line-name.ts';
 import type { NodeKind } from '../../tree/node-kind.ts';
 
 const IN_FLIGHT = 32;

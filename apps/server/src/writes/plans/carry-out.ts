@@ -1,6 +1,6 @@
 import { setTimeout as delay } from 'node:timers/promises';
+import { inParallel } from '@vivarium/base';
 import { isTooLargeToUndo, type WritingJob } from '@vivarium/contract';
-import { inParallel } from '../../base/in-parallel.ts';
 import { UndoFull, type UndoLedger } from '../guard/undo-ledger.ts';
 import type { Job } from '../jobs/job.ts';
 import { WRITES_AT_ONCE } from '../jobs/job-writes.ts';

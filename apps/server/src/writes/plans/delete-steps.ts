@@ -1,6 +1,6 @@
+import { inParallel } from '@vivarium/base';
 import { type AclView, isMaskedAcl } from '@vivarium/contract';
 import { Perms, parentOf, type Stat } from '@vivarium/jute';
-import { inParallel } from '../../base/in-parallel.ts';
 import { replicaTree } from '../../tree/replica-tree.ts';
 import { orNull, type TreeReader } from '../../tree/tree-reader.ts';
 import type { Planning } from './plan-draft.ts';

@@ -1,5 +1,5 @@
+import { lineName } from '@vivarium/base';
 import { nameOf, parentOf } from '@vivarium/jute';
-import { lineName } from '../../tree/line-name.ts';
 import type { Walked } from '../jobs/read-subtree.ts';
 
 /**

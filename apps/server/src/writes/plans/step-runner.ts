@@ -1,7 +1,7 @@
+import { inParallel } from '@vivarium/base';
 import { parentOf, type Stat } from '@vivarium/jute';
 import { hiddenFrom } from '../../auth/access/masks.ts';
 import { refuse } from '../../base/faults.ts';
-import { inParallel } from '../../base/in-parallel.ts';
 import type { UndoLedger } from '../guard/undo-ledger.ts';
 import type { Job } from '../jobs/job.ts';
 import type { JobWritten } from '../jobs/job-writes.ts';

@@ -1,7 +1,7 @@
+import { inParallel } from '@vivarium/base';
 import { OPEN_ACL } from '@vivarium/client';
 import { type AclView, isMaskedAcl, isOpenEntry, isSameAcl, type PlanWarning } from '@vivarium/contract';
 import { Perms, parentOf, parentOrNull } from '@vivarium/jute';
-import { inParallel } from '../../base/in-parallel.ts';
 import type { Hides } from '../../tree/masked-tree.ts';
 import { SequenceCounters } from '../jobs/sequence-counters.ts';
 import { fitsCreate, fitsSet, limitOfPath } from '../znodes/write-limits.ts';

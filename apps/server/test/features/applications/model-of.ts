@@ -1,10 +1,14 @@
-import type { Application } from '../../../src/features/applications/application.ts';
-import type { Model } from '../../../src/features/applications/model/model.ts';
-import { livesOf, statusOfUnit } from '../../../src/features/applications/model/unit-status.ts';
-import { type Report, reportsOf } from '../../../src/features/applications/problems/reports.ts';
+import {
+  type Application,
+  livesOf,
+  type Model,
+  type Report,
+  reportsOf,
+  statusOfUnit,
+  type TreeSample,
+} from '@vivarium/applications';
 import { Retirement } from '../../../src/features/applications/tracker/retirement.ts';
 import { TrackedApplication } from '../../../src/features/applications/tracker/tracked-application.ts';
-import type { TreeSample } from '../../../src/tree/tree-sample.ts';
 import type { RecordedTree } from './recorded-tree.ts';
 
 /** Computes the model of the application at `root`, without a budget. */

@@ -1,6 +1,6 @@
 import { readdirSync } from 'node:fs';
+import { meaningsOf } from '@vivarium/applications';
 import { describe, expect, it } from 'vitest';
-import { meaningsOf } from '../../../src/features/applications/meanings/meanings.ts';
 import { ApplicationOwners } from '../../../src/features/applications/ownership/application-owners.ts';
 import { detailsOf } from '../../../src/features/applications/views/details.ts';
 import { backlogRows, processRows, unitRows } from '../../../src/features/applications/views/rows.ts';

@@ -1,12 +1,8 @@
 import { readFileSync } from 'node:fs';
+import type { SampledNode, TreeSample, Unread } from '@vivarium/applications';
 import type { Stat } from '@vivarium/jute';
 import type { TreeReader } from '../../../src/tree/tree-reader.ts';
-import {
-  LimitedSample,
-  type SampledNode,
-  type TreeSample,
-  type Unread,
-} from '../../../src/tree/tree-sample.ts';
+import { LimitedSample } from '../../../src/tree/tree-sample.ts';
 
 /** Data as text or base64, and the owner of an ephemeral node. */
 interface RecordedNode {

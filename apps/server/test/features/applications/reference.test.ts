@@ -1,7 +1,5 @@
+import { APPLICATIONS, type Application, type Names, productOf, secretsOf } from '@vivarium/applications';
 import { expect, it } from 'vitest';
-import { type Application, type Names, productOf } from '../../../src/features/applications/application.ts';
-import { APPLICATIONS } from '../../../src/features/applications/kinds/all.ts';
-import { secretsOf } from '../../../src/features/applications/meanings/secrets.ts';
 
 const ELECTOR = '`ActiveStandbyElectorLock` or `ActiveBreadCrumb`';
 

@@ -1,6 +1,5 @@
+import { isSecret, matchZnode } from '@vivarium/applications';
 import { expect, it } from 'vitest';
-import { isSecret } from '../../../src/features/applications/meanings/secrets.ts';
-import { matchZnode } from '../../../src/features/applications/meanings/znode-pattern.ts';
 
 it.each([
   ['collections/:name/state.json', '/solr', '/solr/collections/a/state.json', { name: 'a' }],

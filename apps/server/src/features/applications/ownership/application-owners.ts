@@ -1,9 +1,7 @@
+import { APPLICATIONS, type Located, type Owner, type Owners, productOf } from '@vivarium/applications';
 import { isWithin, nameOf, parentOf } from '@vivarium/jute';
 import type { TreeReader } from '../../../tree/tree-reader.ts';
 import { LimitedSample } from '../../../tree/tree-sample.ts';
-import type { Owner, Owners } from '../../../tree/unused.ts';
-import { type Located, productOf } from '../application.ts';
-import { APPLICATIONS } from '../kinds/all.ts';
 import { type Claims, claimsAt } from './claims.ts';
 
 /**

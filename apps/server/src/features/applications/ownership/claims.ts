@@ -1,10 +1,7 @@
+import { APPLICATIONS, type Application, group, type Owner, productOf } from '@vivarium/applications';
 import { nameOf } from '@vivarium/jute';
 import type { Refusal, TreeReader } from '../../../tree/tree-reader.ts';
 import { LimitedSample } from '../../../tree/tree-sample.ts';
-import type { Owner } from '../../../tree/unused.ts';
-import { type Application, productOf } from '../application.ts';
-import { APPLICATIONS } from '../kinds/all.ts';
-import { group } from '../kinds/group/group.ts';
 
 /** Below the limit at which ClickHouse's recogniser stops looking for a table, so that its giving up is noticed. */
 const READS_MAX = 50;

@@ -1,8 +1,8 @@
+import { idOf, type Located, MANY_NAMES, type TreeSample } from '@vivarium/applications';
+import { lineName } from '@vivarium/base';
 import { isWithin, nameOf, parentOf } from '@vivarium/jute';
-import { lineName } from '../../../tree/line-name.ts';
 import type { TreeReader } from '../../../tree/tree-reader.ts';
-import { LimitedSample, MANY_NAMES, type TreeSample } from '../../../tree/tree-sample.ts';
-import { idOf, type Located } from '../application.ts';
+import { LimitedSample } from '../../../tree/tree-sample.ts';
 import { byRoot, DEPTH_MAX, type Found, findApplications } from './find-applications.ts';
 
 /** Reads of one search: from the members, each of which sends at most two requests, and from memory. */

@@ -1,9 +1,7 @@
+import { APPLICATIONS, type Located, MANY_NAMES, type TreeSample } from '@vivarium/applications';
 import { joinPath, parentOf } from '@vivarium/jute';
 import { CANARY_PATH } from '@vivarium/observe';
-import { MANY_NAMES, type TreeSample } from '../../../tree/tree-sample.ts';
 import { collect } from '../../../tree/walk.ts';
-import type { Located } from '../application.ts';
-import { APPLICATIONS } from '../kinds/all.ts';
 
 /** Roots down to this depth are found, such as `/chroot/service/pg`, or the result says that it is partial. */
 const SURE_DEPTH = 3;

@@ -1,9 +1,14 @@
+import {
+  type en,
+  type Leadership,
+  nounsOf,
+  type Process,
+  productOf,
+  say,
+  type Unit,
+} from '@vivarium/applications';
 import type { LocalText } from '@vivarium/contract';
 import type { Language } from '../../../base/texts.ts';
-import { productOf } from '../application.ts';
-import type { Leadership, Process, Unit } from '../model/model.ts';
-import type { en } from '../problems/en.ts';
-import { nounsOf, say } from '../problems/wording.ts';
 import type { ApplicationState } from './state.ts';
 
 /** Something that happened to an application between two reads of its model. */

@@ -1,9 +1,9 @@
 import { setImmediate as nextTurn } from 'node:timers/promises';
+import type { ModelTree, PartReader, TreeSample } from '@vivarium/applications';
+import { inParallel } from '@vivarium/base';
 import { isWithin, parentOf } from '@vivarium/jute';
-import { inParallel } from '../../../base/in-parallel.ts';
 import type { TreeReader } from '../../../tree/tree-reader.ts';
-import { LimitedSample, type TreeSample } from '../../../tree/tree-sample.ts';
-import type { ModelTree, PartReader } from '../model/model-tree.ts';
+import { LimitedSample } from '../../../tree/tree-sample.ts';
 import type { Allowance, ReadBudget } from './read-budget.ts';
 
 /** Results whose changes are not followed, or only age them, are read again after this time, ms. */

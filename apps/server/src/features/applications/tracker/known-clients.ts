@@ -1,5 +1,5 @@
+import { APPLICATIONS } from '@vivarium/applications';
 import type { EndedSession } from '@vivarium/contract';
-import { APPLICATIONS } from '../kinds/all.ts';
 
 /** Maximum number of sessions whose role (such as Kafka broker) is remembered, including sessions that have ended. */
 const REMEMBERED_MAX = 5_000;

@@ -1,4 +1,4 @@
-import type { Model, Process, Unit } from '../model/model.ts';
+import type { Model, Process, Unit } from '@vivarium/applications';
 import type { Moves } from './changes.ts';
 import { keyOf } from './state.ts';
 

@@ -1,8 +1,5 @@
+import type { Located, Process, Situation, Symptom } from '@vivarium/applications';
 import type { UnitStatus } from '@vivarium/contract';
-import type { Located } from '../application.ts';
-import type { Process } from '../model/model.ts';
-import type { Situation } from '../model/problem.ts';
-import type { Symptom } from '../problems/symptoms.ts';
 import type { Coverage } from './kept-tree.ts';
 
 /** One application at one time: its model, and what follows from it and from the earlier ones. */

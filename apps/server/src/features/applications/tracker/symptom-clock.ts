@@ -1,7 +1,13 @@
+import {
+  backlogSign,
+  CHANGES_WINDOW_MS,
+  type Leadership,
+  type Model,
+  reasonOf,
+  type Sign,
+  type Symptom,
+} from '@vivarium/applications';
 import { GrowthWatch } from '../../../base/growth.ts';
-import type { Leadership, Model } from '../model/model.ts';
-import { CHANGES_WINDOW_MS } from '../problems/reports.ts';
-import { backlogSign, reasonOf, type Sign, type Symptom } from '../problems/symptoms.ts';
 
 /** A holder that keeps its role for less than this does not end a vacancy, ms. */
 const SETTLE_MS = 5_000;

@@ -1,7 +1,13 @@
-import { idOf, type Located } from '../application.ts';
-import type { Model } from '../model/model.ts';
-import { livesOf, statusOfUnit } from '../model/unit-status.ts';
-import { type Sign, type Symptom, signsOf } from '../problems/symptoms.ts';
+import {
+  idOf,
+  type Located,
+  livesOf,
+  type Model,
+  type Sign,
+  type Symptom,
+  signsOf,
+  statusOfUnit,
+} from '@vivarium/applications';
 import { type ApplicationChange, changesOf, type Moves } from './changes.ts';
 import { type Coverage, KeptTree, type Pass } from './kept-tree.ts';
 import { ProcessMemory } from './process-memory.ts';

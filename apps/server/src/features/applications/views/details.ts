@@ -1,7 +1,5 @@
+import { isUnitProblem, nounsOf, productOf, say } from '@vivarium/applications';
 import type { ApplicationDetails } from '@vivarium/contract';
-import { productOf } from '../application.ts';
-import { isUnitProblem } from '../problems/symptoms.ts';
-import { nounsOf, say } from '../problems/wording.ts';
 import type { ApplicationState } from '../tracker/state.ts';
 import { problemsOf } from './problems.ts';
 import { summaryOf, unreadOf } from './summary.ts';

@@ -1,8 +1,5 @@
+import { APPLICATIONS, type Application, type Process, productOf, say } from '@vivarium/applications';
 import type { LocalText, RecognisedApplication, RecognisedApplications } from '@vivarium/contract';
-import { type Application, productOf } from '../application.ts';
-import { APPLICATIONS } from '../kinds/all.ts';
-import type { Process } from '../model/model.ts';
-import { say } from '../problems/wording.ts';
 import type { ApplicationState } from '../tracker/state.ts';
 import { problemsOf } from './problems.ts';
 import { summaryOf } from './summary.ts';

@@ -1,3 +1,14 @@
+import {
+  type Cells,
+  isUnitProblem,
+  isWorking,
+  type Model,
+  nounsOf,
+  type Process,
+  say,
+  stateOfCopy,
+  type Unit,
+} from '@vivarium/applications';
 import type {
   ApplicationRowsQuery,
   BacklogRow,
@@ -8,10 +19,6 @@ import type {
   UnitStatus,
 } from '@vivarium/contract';
 import { compareNames } from '@vivarium/jute';
-import type { Cells, Model, Process, Unit } from '../model/model.ts';
-import { isWorking, stateOfCopy } from '../model/unit-status.ts';
-import { isUnitProblem } from '../problems/symptoms.ts';
-import { nounsOf, say } from '../problems/wording.ts';
 import { type ApplicationState, keyOf } from '../tracker/state.ts';
 
 const ROWS_DEFAULT = 100;

@@ -1,7 +1,5 @@
+import { type en, type Leadership, nounsOf, say } from '@vivarium/applications';
 import type { LocalText } from '@vivarium/contract';
-import type { Leadership } from '../model/model.ts';
-import type { en } from '../problems/en.ts';
-import { nounsOf, say } from '../problems/wording.ts';
 import { type ApplicationState, isComplete } from '../tracker/state.ts';
 
 /** Says who is live and who leads. */

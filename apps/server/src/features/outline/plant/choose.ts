@@ -1,5 +1,5 @@
+import { type LineName, lineName } from '@vivarium/base';
 import { PLANT_SIBLINGS_MAX } from '@vivarium/contract';
-import { type LineName, lineName } from '../../../tree/line-name.ts';
 import type { Recency } from './recency.ts';
 
 /**

@@ -1,5 +1,4 @@
-import { reportsOf } from '../../../features/applications/problems/reports.ts';
-import { backlogSign, type Symptom } from '../../../features/applications/problems/symptoms.ts';
+import { backlogSign, reportsOf, type Symptom } from '@vivarium/applications';
 import type { ApplicationState } from '../../../features/applications/tracker/state.ts';
 import { ruleOf } from '../../../features/applications/views/problems.ts';
 import { defineRule, type Found } from '../../engine/rule.ts';

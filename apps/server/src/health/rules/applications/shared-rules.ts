@@ -1,6 +1,5 @@
+import { type Report, reportsOf, type Symptom, type SymptomKind } from '@vivarium/applications';
 import type { FindingLevel } from '@vivarium/contract';
-import { type Report, reportsOf } from '../../../features/applications/problems/reports.ts';
-import type { Symptom, SymptomKind } from '../../../features/applications/problems/symptoms.ts';
 import type { ApplicationState } from '../../../features/applications/tracker/state.ts';
 import { findingKey, RULE_IDS, ruleOf } from '../../../features/applications/views/problems.ts';
 import {

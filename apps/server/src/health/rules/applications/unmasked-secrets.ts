@@ -1,5 +1,4 @@
-import { productOf } from '../../../features/applications/application.ts';
-import { secretsOf } from '../../../features/applications/meanings/secrets.ts';
+import { productOf, secretsOf } from '@vivarium/applications';
 import type { Collector } from '../../engine/collector.ts';
 import { defineRule } from '../../engine/rule.ts';
 import { aboutZnode } from '../../engine/subjects.ts';

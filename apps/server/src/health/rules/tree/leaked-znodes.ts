@@ -1,5 +1,5 @@
+import { sequenceCounterOf } from '@vivarium/base';
 import { DEFAULT_MAX_BUFFER_BYTES } from '../../../source/ensemble/quorum-observer.ts';
-import { sequenceCounterOf } from '../../../tree/line-name.ts';
 import { UnusedJudge } from '../../../tree/unused.ts';
 import { defineRule, type Found } from '../../engine/rule.ts';
 import { aboutZnode } from '../../engine/subjects.ts';

@@ -1,4 +1,6 @@
 import { setImmediate as pause } from 'node:timers/promises';
+import type { Owner, Owners } from '@vivarium/applications';
+import { inParallel } from '@vivarium/base';
 import {
   type ChildSelection,
   type CleanupPlanBody,
@@ -8,11 +10,10 @@ import {
 } from '@vivarium/contract';
 import { isWithin, joinPath, parentOf, type Stat } from '@vivarium/jute';
 import { asFaultError, refuse } from '../../../base/faults.ts';
-import { inParallel } from '../../../base/in-parallel.ts';
 import { ChangeTimes } from '../../../tree/listing/change-times.ts';
 import { replicaTree } from '../../../tree/replica-tree.ts';
 import { orNull, type TreeReader } from '../../../tree/tree-reader.ts';
-import { type Owner, type Owners, UnusedJudge, whyOwned } from '../../../tree/unused.ts';
+import { UnusedJudge, whyOwned } from '../../../tree/unused.ts';
 import { collect, type Visit } from '../../../tree/walk.ts';
 import { ALWAYS_PROTECTED } from '../../guard/safe-mode.ts';
 import { everythingOf, mismatch } from '../../plans/step.ts';

@@ -1,4 +1,5 @@
-import { familyOf, type Judged, type Owner } from '../../../tree/unused.ts';
+import type { Owner } from '@vivarium/applications';
+import { familyOf, type Judged } from '../../../tree/unused.ts';
 import type { Job } from '../job.ts';
 
 const APPLICATIONS_MAX = 20;

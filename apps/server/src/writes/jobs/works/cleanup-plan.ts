@@ -1,5 +1,5 @@
+import { sequenceCounterOf } from '@vivarium/base';
 import { type CleanupBody, COUNTER_STEPS_MAX } from '@vivarium/contract';
-import { sequenceCounterOf } from '../../../tree/line-name.ts';
 import { planDeletes } from '../../plans/delete-steps.ts';
 import type { Planning } from '../../plans/plan-draft.ts';
 import { everythingOf } from '../../plans/step.ts';

@@ -1,7 +1,7 @@
+import { sequenceCounterOf } from '@vivarium/base';
 import { KEEPER_SYSTEM_PATH } from '@vivarium/contract';
 import { isWithin, parentOrNull } from '@vivarium/jute';
 import type { PastTree } from '@vivarium/observe';
-import { sequenceCounterOf } from '../../../tree/line-name.ts';
 import { kindIn } from '../../../tree/node-kind.ts';
 import type { ReplicaNode } from '../../../tree/replica.ts';
 import type { WantedNode } from '../../plans/wanted-node.ts';

@@ -1,3 +1,4 @@
+import type { Owners } from '@vivarium/applications';
 import type { ZooKeeper } from '@vivarium/client';
 import type { PastTree } from '@vivarium/observe';
 import type { Author } from '../../../base/author.ts';
@@ -5,7 +6,6 @@ import type { Listings } from '../../../tree/listing/listings.ts';
 import type { KindSource } from '../../../tree/node-kind.ts';
 import type { ReplicaSource } from '../../../tree/replica.ts';
 import type { TreeReader } from '../../../tree/tree-reader.ts';
-import type { Owners } from '../../../tree/unused.ts';
 import type { Sides } from '../../compare/sides.ts';
 import type { GuardedWrites } from '../../guard/guarded-writes.ts';
 import type { UndoStore } from '../../guard/undo-store.ts';

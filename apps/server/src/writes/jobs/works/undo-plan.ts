@@ -1,9 +1,9 @@
+import { inParallel } from '@vivarium/base';
 import { ZooKeeperError } from '@vivarium/client';
 import type { UndoBody, UndoView } from '@vivarium/contract';
 import { parentOrNull } from '@vivarium/jute';
 import { nullIf } from '@vivarium/platform';
 import { FaultError } from '../../../base/faults.ts';
-import { inParallel } from '../../../base/in-parallel.ts';
 import type { ZnodeReader } from '../../../tree/znode-reader.ts';
 import type { Inverse, NodeInverse } from '../../guard/inverse.ts';
 import { planCounters } from '../../plans/counter-steps.ts';

@@ -1,5 +1,5 @@
+import type { TreeSample } from '@vivarium/applications';
 import { findApplications } from '../../../../src/features/applications/search/find-applications.ts';
-import type { TreeSample } from '../../../../src/tree/tree-sample.ts';
 import { modelOf } from '../model-of.ts';
 
 /** Returns the applications in a tree, with a client for each session of each process. Aliases are `s-<id in hex>`. */

@@ -1,5 +1,5 @@
+import { bookkeeper } from '@vivarium/applications';
 import { expect, it } from 'vitest';
-import { bookkeeper } from '../../../../src/features/applications/kinds/bookkeeper/bookkeeper.ts';
 import { modelOf, problemsIn } from '../model-of.ts';
 import { RecordedTree } from '../recorded-tree.ts';
 import { applicationsIn } from './applications-in.ts';

@@ -1,6 +1,5 @@
+import { clickhouse, PLACE } from '@vivarium/applications';
 import { expect, it } from 'vitest';
-import { clickhouse } from '../../../../src/features/applications/kinds/clickhouse/clickhouse.ts';
-import { PLACE } from '../../../../src/features/applications/kinds/clickhouse/tables.ts';
 import { clickhouseTree, LAYOUTS } from '../large-trees.ts';
 import { modelOf, problemsIn, statusesOf } from '../model-of.ts';
 import { RecordedTree } from '../recorded-tree.ts';

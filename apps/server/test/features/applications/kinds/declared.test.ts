@@ -1,5 +1,5 @@
+import { declaredApplication } from '@vivarium/applications';
 import { expect, it } from 'vitest';
-import { declaredApplication } from '../../../../src/features/applications/kinds/declared/declared.ts';
 import { modelOf } from '../model-of.ts';
 import { RecordedTree } from '../recorded-tree.ts';
 import { certaintyOf, findingsOf } from './findings-of.ts';

@@ -1,6 +1,5 @@
+import { discovery, dubbo } from '@vivarium/applications';
 import { expect, it } from 'vitest';
-import { discovery } from '../../../../src/features/applications/kinds/discovery/discovery.ts';
-import { dubbo } from '../../../../src/features/applications/kinds/dubbo/dubbo.ts';
 import { modelOf, statusesOf } from '../model-of.ts';
 import { RecordedTree } from '../recorded-tree.ts';
 import { certaintyOf, findingsOf } from './findings-of.ts';

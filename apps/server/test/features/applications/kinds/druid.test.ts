@@ -1,5 +1,5 @@
+import { druid } from '@vivarium/applications';
 import { expect, it } from 'vitest';
-import { druid } from '../../../../src/features/applications/kinds/druid/druid.ts';
 import { modelOf, problemsIn } from '../model-of.ts';
 import { RecordedTree } from '../recorded-tree.ts';
 import { applicationsIn } from './applications-in.ts';

@@ -1,5 +1,5 @@
+import { elasticjob } from '@vivarium/applications';
 import { expect, it } from 'vitest';
-import { elasticjob } from '../../../../src/features/applications/kinds/elasticjob/elasticjob.ts';
 import { modelOf, statusesOf } from '../model-of.ts';
 import { RecordedTree } from '../recorded-tree.ts';
 import { certaintyOf, findingsOf } from './findings-of.ts';

@@ -1,4 +1,4 @@
-import type { Application } from '../../../../src/features/applications/application.ts';
+import type { Application } from '@vivarium/applications';
 import { problemsIn } from '../model-of.ts';
 import type { RecordedTree } from '../recorded-tree.ts';
 

@@ -1,5 +1,5 @@
+import { flink } from '@vivarium/applications';
 import { expect, it } from 'vitest';
-import { flink } from '../../../../src/features/applications/kinds/flink/flink.ts';
 import { modelOf, problemsIn, statusesOf } from '../model-of.ts';
 import { RecordedTree } from '../recorded-tree.ts';
 

@@ -1,5 +1,5 @@
+import { group } from '@vivarium/applications';
 import { expect, it } from 'vitest';
-import { group } from '../../../../src/features/applications/kinds/group/group.ts';
 import { modelOf } from '../model-of.ts';
 import { RecordedTree } from '../recorded-tree.ts';
 import { certaintyOf } from './findings-of.ts';

@@ -1,6 +1,5 @@
+import { hdfs, yarn } from '@vivarium/applications';
 import { expect, it } from 'vitest';
-import { hdfs } from '../../../../src/features/applications/kinds/hdfs/hdfs.ts';
-import { yarn } from '../../../../src/features/applications/kinds/yarn/yarn.ts';
 import { modelOf, problemsIn } from '../model-of.ts';
 import { RecordedTree } from '../recorded-tree.ts';
 

@@ -1,6 +1,5 @@
+import { hbase, inShell } from '@vivarium/applications';
 import { expect, it } from 'vitest';
-import { inShell } from '../../../../src/features/applications/kinds/hbase/commands.ts';
-import { hbase } from '../../../../src/features/applications/kinds/hbase/hbase.ts';
 import { modelOf, problemsIn } from '../model-of.ts';
 import { RecordedTree } from '../recorded-tree.ts';
 

@@ -1,6 +1,6 @@
 import { gzipSync } from 'node:zlib';
+import { helix } from '@vivarium/applications';
 import { expect, it } from 'vitest';
-import { helix } from '../../../../src/features/applications/kinds/helix/helix.ts';
 import { modelOf, problemsIn, statusesOf } from '../model-of.ts';
 import { RecordedTree } from '../recorded-tree.ts';
 

@@ -1,6 +1,5 @@
+import { ASSIGNED, kafka } from '@vivarium/applications';
 import { expect, it } from 'vitest';
-import { kafka } from '../../../../src/features/applications/kinds/kafka/kafka.ts';
-import { ASSIGNED } from '../../../../src/features/applications/kinds/kafka/topics.ts';
 import { modelOf, problemsIn, statusesOf } from '../model-of.ts';
 import { RecordedTree } from '../recorded-tree.ts';
 import { applicationsIn } from './applications-in.ts';

@@ -1,5 +1,5 @@
+import { patroni } from '@vivarium/applications';
 import { expect, it } from 'vitest';
-import { patroni } from '../../../../src/features/applications/kinds/patroni/patroni.ts';
 import { modelOf } from '../model-of.ts';
 import { RecordedTree } from '../recorded-tree.ts';
 import { certaintyOf, findingsOf } from './findings-of.ts';

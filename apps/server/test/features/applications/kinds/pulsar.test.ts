@@ -1,5 +1,5 @@
+import { pulsar } from '@vivarium/applications';
 import { expect, it } from 'vitest';
-import { pulsar } from '../../../../src/features/applications/kinds/pulsar/pulsar.ts';
 import { modelOf, problemsIn } from '../model-of.ts';
 import { RecordedTree } from '../recorded-tree.ts';
 import { applicationsIn } from './applications-in.ts';

@@ -1,5 +1,5 @@
+import { solr } from '@vivarium/applications';
 import { expect, it } from 'vitest';
-import { solr } from '../../../../src/features/applications/kinds/solr/solr.ts';
 import { modelOf, problemsIn, statusesOf } from '../model-of.ts';
 import { RecordedTree } from '../recorded-tree.ts';
 

@@ -1,6 +1,6 @@
 import { gzipSync } from 'node:zlib';
+import { storm } from '@vivarium/applications';
 import { expect, it } from 'vitest';
-import { storm } from '../../../../src/features/applications/kinds/storm/storm.ts';
 import { modelOf, problemsIn, statusesOf } from '../model-of.ts';
 import { RecordedTree } from '../recorded-tree.ts';
 import { applicationsIn } from './applications-in.ts';

@@ -1,5 +1,0 @@
-import { shellWord } from '../../../../base/shell-word.ts';
-
-/** Returns the command that lists the state of each NameNode. The root is named after the name service. */
-export const statesOf = (root: string): string =>
-  `hdfs haadmin -ns ${shellWord(root.slice(root.lastIndexOf('/') + 1))} -getAllServiceState`;

@@ -1,0 +1,44 @@
+export { type Application, idOf, type Located, type Names, productOf } from './application.ts';
+export { APPLICATIONS } from './kinds/all.ts';
+export { bookkeeper } from './kinds/bookkeeper/bookkeeper.ts';
+export { clickhouse } from './kinds/clickhouse/clickhouse.ts';
+export { PLACE } from './kinds/clickhouse/tables.ts';
+export { declaredApplication } from './kinds/declared/declared.ts';
+export { discovery } from './kinds/discovery/discovery.ts';
+export { druid } from './kinds/druid/druid.ts';
+export { dubbo } from './kinds/dubbo/dubbo.ts';
+export { elasticjob } from './kinds/elasticjob/elasticjob.ts';
+export { flink } from './kinds/flink/flink.ts';
+export { group } from './kinds/group/group.ts';
+export { inShell } from './kinds/hbase/commands.ts';
+export { hbase } from './kinds/hbase/hbase.ts';
+export { hdfs } from './kinds/hdfs/hdfs.ts';
+export { helix } from './kinds/helix/helix.ts';
+export { kafka } from './kinds/kafka/kafka.ts';
+export { ASSIGNED } from './kinds/kafka/topics.ts';
+export { patroni } from './kinds/patroni/patroni.ts';
+export { pulsar } from './kinds/pulsar/pulsar.ts';
+export { solr } from './kinds/solr/solr.ts';
+export { storm } from './kinds/storm/storm.ts';
+export { yarn } from './kinds/yarn/yarn.ts';
+export { meaningsOf } from './meanings/meanings.ts';
+export type { Owner, Owners } from './meanings/owners.ts';
+export { isSecret, secretsOf } from './meanings/secrets.ts';
+export { matchZnode } from './meanings/znode-pattern.ts';
+export type { Backlog, Cells, Leadership, Model, Process, Unit } from './model/model.ts';
+export type { ModelTree, PartReader } from './model/model-tree.ts';
+export type { Situation } from './model/problem.ts';
+export { MANY_NAMES, type SampledNode, type TreeSample, type Unread } from './model/tree-sample.ts';
+export { isWorking, livesOf, stateOfCopy, statusOfUnit } from './model/unit-status.ts';
+export type { en } from './problems/en.ts';
+export { CHANGES_WINDOW_MS, type Report, reportsOf } from './problems/reports.ts';
+export {
+  backlogSign,
+  isUnitProblem,
+  reasonOf,
+  type Sign,
+  type Symptom,
+  type SymptomKind,
+  signsOf,
+} from './problems/symptoms.ts';
+export { labelOf, nounsOf, say } from './problems/wording.ts';

@@ -1,0 +1,58 @@
+import { joinPath } from '@vivarium/jute';
+import { MANY_NAMES, type TreeSample } from '../../model/tree-sample.ts';
+import type { Application } from '../../application.ts';
+import { removalOf } from './commands.ts';
+import { en } from './en.ts';
+import { readClickHouse } from './read.ts';
+import { DEPTH_MAX, foldersIn, isTable } from './tables.ts';
+import { zh } from './zh.ts';
+import { ZNODES, type Znode } from './znodes.ts';
+
+const LISTS_MAX = 60;
+/** Dropped tables can leave many empty parents behind. Search longer if there is a DDL queue. */
+const LIKELY_LISTS_MAX = 140;
+
+/** ClickHouse with replicated tables. StorageReplicatedMergeTree.cpp creates their znodes. */
+export const clickhouse = {
+  kind: 'clickhouse',
+  name: 'ClickHouse',
+  ruleIds: { backlog: 'replication-queue' },
+  parts: ['tables', 'task_queue'],
+  traces: {
+    named: [['clickhouse']],
+    marks: [
+      ['block_numbers', 'replicas'],
+      ['max_log_ptr', 'replicas'],
+      ['tables', 'task_queue'],
+    ],
+  },
+  async recognise(root, names, tree) {
+    if (!names.has('tables')) return null;
+    const isLikely = names.has('task_queue');
+    if (await hasTable(joinPath(root, 'tables'), tree, isLikely ? LIKELY_LISTS_MAX : LISTS_MAX))
+      return 'certain';
+    return isLikely && typeof (await tree.node(joinPath(root, 'task_queue/ddl'))) !== 'string'
+      ? 'probable'
+      : null;
+  },
+  read: readClickHouse,
+  columns: { units: { behind: 'count', lostParts: 'count' } },
+  znodes: ZNODES,
+  removalOf,
+  words: { en: en.words, zh: zh.words },
+} satisfies Application<Znode>;
+
+/** Searches depth-first, so that the first table costs a few reads however many there are. */
+async function hasTable(top: string, tree: TreeSample, listsMax: number): Promise<boolean> {
+  const stack = [{ path: top, depth: 0 }];
+  for (let lists = 0; lists < listsMax; lists += 1) {
+    const next = stack.pop();
+    if (next === undefined) break;
+    const names = await tree.names(next.path, MANY_NAMES);
+    if (typeof names === 'string') continue;
+    if (isTable(names)) return true;
+    for (const name of next.depth < DEPTH_MAX ? foldersIn(names).slice(0, listsMax).reverse() : [])
+      stack.push({ path: `${next.path}/${name}`, depth: next.depth + 1 });
+  }
+  return false;
+}

@@ -1,0 +1,72 @@
+import { lineName } from '@vivarium/base';
+import { joinPath } from '@vivarium/jute';
+import type { Application, Words } from '../../application.ts';
+import { childrenOf, processAt } from '../../model/reading.ts';
+
+type Znode = 'root' | 'member';
+
+/** Minimum size of a group. Two ephemeral siblings are too weak a sign of group membership. */
+const MEMBERS_MIN = 3;
+
+const en: Words<Znode> = {
+  process: ['group member', 'group members'],
+  roles: { member: { noun: 'member', label: 'group member', impact: 'It leaves the group.' } },
+  advice: {},
+  znodes: {
+    root: () => ({
+      is: 'a group whose members each hold an ephemeral child.',
+      ifDeleted: 'All members seem to have left, although they keep running.',
+    }),
+    member: ({ member }) => ({
+      is: `the sign that ${member} is running.`,
+      ifDeleted: `${member} seems to have left the group, although it keeps running.`,
+    }),
+  },
+};
+
+const zh: Words<Znode> = {
+  process: ['组成员'],
+  roles: { member: { noun: '成员', label: '组成员', impact: '它会离开该组。' } },
+  advice: {},
+  znodes: {
+    root: () => ({
+      is: '一个组，每个成员各持有一个临时子节点。',
+      ifDeleted: '所有成员仍在运行，但会被视为已离开。',
+    }),
+    member: ({ member }) => ({
+      is: `表示 ${member} 正在运行。`,
+      ifDeleted: `${member} 仍在运行，但会被视为已离开该组。`,
+    }),
+  },
+};
+
+/**
+ * Group membership: a znode whose children are ephemeral znodes of different sessions. Sequential children do not
+ * count, because they indicate a lock, election or queue, which the page Recipes shows.
+ */
+export const group = {
+  kind: 'group',
+  name: { en: 'Group membership', zh: '组成员管理' },
+  parts: [],
+  isGeneral: true,
+  async recognise(root, names, tree) {
+    if (root === '/' || names.size < MEMBERS_MIN) return null;
+    const first = [...names].slice(0, MEMBERS_MIN);
+    if (first.some((name) => lineName(name) !== null)) return null;
+    const nodes = await Promise.all(first.map((name) => tree.node(joinPath(root, name))));
+    const sessions = nodes.map((node) => (typeof node === 'string' ? null : node.session));
+    return sessions.includes(null) || new Set(sessions).size < MEMBERS_MIN ? null : 'certain';
+  },
+  async read(root, tree) {
+    const children = await childrenOf(tree, root);
+    const members = children?.filter(({ node }) => node === 'unknown' || node.session !== null);
+    return {
+      facts: { kind: 'group', members: members?.length ?? null },
+      processes: members?.map((child) => processAt(child, 'member', child.name)) ?? null,
+      // Only its owner knows whether the group may be empty, and can declare that in vivarium.yaml.
+      isAtRest: true,
+    };
+  },
+  znodes: { root: { path: '', risk: 'harmful' }, member: { path: ':member', risk: 'harmful' } },
+  words: { en, zh },
+} satisfies Application<Znode>;

@@ -1,0 +1,16 @@
+import { shellWord } from '@vivarium/base';
+import type { Model } from '../../model/model.ts';
+
+export const LIST_PEERS = 'echo list_peers | hbase shell -n';
+export const START_MASTER = 'hbase-daemon.sh start master';
+export const START_REGION_SERVER = 'hbase-daemon.sh start regionserver';
+
+/** Returns a command of HBase's shell. Its argument is a Ruby string in single quotes, in which nothing expands. */
+export function inShell(command: string, argument: string): string {
+  const line = `${command} '${argument.replace(/['\\]/g, '\\$&')}'`;
+  const quoted = /^[\w ':.-]+$/.test(line) ? `echo "${line}"` : `printf '%s\\n' ${shellWord(line)}`;
+  return `${quoted} | hbase shell -n`;
+}
+
+export const hasLive = ({ processes }: Model, role: string): boolean =>
+  processes?.some((each) => each.role === role && each.state === 'live') === true;

@@ -1,0 +1,39 @@
+import { shellWord } from '@vivarium/base';
+import type { Model, Unit } from '../../model/model.ts';
+import type { Problems, Situation } from '../../model/problem.ts';
+
+/** Stands in a command if no node is known. */
+const ANY_NODE = 'http://HOST:8983/solr';
+
+type Query = Readonly<Record<string, string | undefined>>;
+
+/** Returns a call of one of Solr's admin APIs, such as `collections`. */
+export function adminCall(api: string, query: Query, url = ANY_NODE): string {
+  const pairs = Object.entries(query).map(([key, value = '']) => `${key}=${encodeURIComponent(value)}`);
+  return `curl ${shellWord(`${url}/admin/${api}?${pairs.join('&')}`)}`;
+}
+
+/** Returns a call of the Collections API on a live node; undefined if there is none. */
+export function askLiveNode({ processes }: Model, query: Query): string | undefined {
+  const url = processes?.find(({ state }) => state === 'live')?.cells?.url;
+  return typeof url === 'string' ? adminCall('collections', query, url) : undefined;
+}
+
+export const statusOf = (model: Model, { name }: Unit) =>
+  askLiveNode(model, { action: 'CLUSTERSTATUS', collection: name });
+
+export const uploadConfig = (name: string) => `bin/solr zk upconfig -n ${shellWord(name)} -d FOLDER`;
+
+/** Returns the stopped nodes that the shards wait for, and whether the terms show that they have the newest data. */
+export function nodesToStart({ units, gone, lives }: Problems['unitsDown'] & Situation) {
+  const isGone = (node: string) => (lives?.get(node) ?? 'gone') === 'gone';
+  const needed = new Set<string>();
+  let areNewest = true;
+  for (const { cells, copies } of units) {
+    const newest = typeof cells?.newest === 'string' ? cells.newest.split('/') : [];
+    const isAwaited = newest.length > 0 && newest.every(isGone);
+    areNewest &&= isAwaited;
+    for (const node of isAwaited ? newest : copies.map(({ process }) => process)) needed.add(node);
+  }
+  return { nodes: gone.filter((node) => needed.has(node)), areNewest };
+}

@@ -1,0 +1,93 @@
+import { type Local, plain, sayIn } from '@vivarium/base';
+import type { ZnodeMeaning, ZnodeMeanings } from '@vivarium/contract';
+import { isWithin, joinPath } from '@vivarium/jute';
+import type { Owners } from './owners.ts';
+import { idOf, type Located, type MeaningWords, productOf, type ZnodeKind } from '../application.ts';
+import { APPLICATIONS } from '../kinds/all.ts';
+import { group } from '../kinds/group/group.ts';
+import { en } from './en.ts';
+import { zh } from './zh.ts';
+import { matchZnode } from './znode-pattern.ts';
+
+const say = sayIn({ en, zh });
+
+const BELOW_MAX = 50;
+
+type Place = Omit<Located, 'certainty'>;
+
+/** Returns what a znode is to the application that owns it, and which applications lie below it. */
+export async function meaningsOf(
+  path: string,
+  located: readonly Located[],
+  owners: Owners,
+): Promise<ZnodeMeanings> {
+  const deepestFirst = located.toSorted((a, b) => b.root.length - a.root.length);
+  const candidates = deepestFirst.filter((each) => owns(each, path) || kindOf(each, path) !== null);
+  const [owner] = candidates;
+  const isBelow = (each: Located): boolean =>
+    each !== owner && each.application !== group && isWithin(each.root, path);
+  return {
+    own: owner === undefined ? await traced(path, owners) : meaningOf(owner, path),
+    below: located
+      .filter(isBelow)
+      .slice(0, BELOW_MAX)
+      .map((each) => ({
+        ...meaningOf(each, each.root),
+        text: say((t, language) => t.inside(productOf(each.application)[language], each.root)),
+      })),
+  };
+}
+
+function owns({ application, root }: Place, path: string): boolean {
+  // A group says nothing about the znodes that are not its members, and applications share `/`.
+  if (application === group) return false;
+  return root === '/'
+    ? application.parts.some((part) => isWithin(path, joinPath(root, part)))
+    : isWithin(path, root);
+}
+
+function kindOf({ application, root }: Place, path: string) {
+  // A pattern must not claim the neighbours of an application that shares `/`.
+  if (root === '/' && !owns({ application, root }, path)) return null;
+  for (const [id, kind] of Object.entries(application.znodes)) {
+    const names = matchZnode(kind.path, root, path);
+    if (names !== null) return { id, kind, names };
+  }
+  return null;
+}
+
+function meaningOf(place: Place, path: string): ZnodeMeaning {
+  const { application, root } = place;
+  const name = productOf(application);
+  const found = kindOf(place, path);
+  const words = say((t, language): MeaningWords => {
+    const own = found && application.words[language].znodes[found.id]?.(found.names);
+    return own ?? t[path === root ? 'root' : 'other'](name[language]);
+  });
+  const command = found?.kind.command?.(found.names) ?? null;
+  return { id: idOf(place), root, command, ...effectsOf(name, words, found?.kind.risk ?? 'harmful') };
+}
+
+/** Returns the meaning of a znode whose application the search has not found, because it is damaged or far down. */
+async function traced(path: string, owners: Owners): Promise<ZnodeMeaning | null> {
+  const owner = await owners.within(path);
+  if (owner?.isKnown !== true || owner.name === null) return null;
+  const { root } = owner;
+  const application = APPLICATIONS.find((each) => productOf(each).en === owner.name);
+  if (application !== undefined) return { ...meaningOf({ application, root }, path), id: null };
+  const name = plain(owner.name);
+  const words = say((t) => t.other(name.en));
+  return { id: null, root, command: null, ...effectsOf(name, words, 'harmful') };
+}
+
+function effectsOf(name: Local<string>, words: Local<MeaningWords>, risk: ZnodeKind['risk']) {
+  // An application does not repair a wrong value just because it would create a missing znode again.
+  const changeRisk = risk === 'safe' ? risk : 'harmful';
+  return {
+    name,
+    text: say((t, l) => t.line(name[l], words[l].is)),
+    ifDeleted: { risk, text: say((_, l) => words[l].ifDeleted) },
+    ifChanged: { risk: changeRisk, text: say((t, l) => words[l].ifChanged ?? t.ifChanged(name[l])) },
+    ifAclChanged: { risk: changeRisk, text: say((t, l) => t.ifAclChanged(name[l])) },
+  } satisfies Partial<ZnodeMeaning>;
+}

@@ -1,0 +1,127 @@
+import type { Local, Wording } from '@vivarium/base';
+import type {
+  CopyState,
+  FindingLevel,
+  LocalText,
+  ProcessState,
+  RecognisedFacts,
+  RoleHolder,
+} from '@vivarium/contract';
+
+/** The value of one of an application's own columns; null if it is unknown. */
+export type Cell = string | number | LocalText | null;
+export type Cells = Readonly<Record<string, Cell>>;
+
+/** A running or expected part of an application, such as a Kafka broker. */
+export interface Process {
+  /** Unique among the processes of its role, and the same after a restart. Copies and leaders refer to it. */
+  readonly name: string;
+  /** Its name on other pages if that differs, such as the application of a Dubbo provider. */
+  readonly clientName?: string;
+  /** A key of the application's `roles`. */
+  readonly role: string;
+  /** Only an ephemeral znode proves life. A process is `gone` if stored znodes name it and it has none. */
+  readonly state: ProcessState;
+  /** The znode that proves life; for a process that is gone, one that names it. */
+  readonly path: string;
+  /** The sessions that it holds; the first one owns `path`. */
+  readonly sessions: readonly bigint[];
+  /** When it registered, by the leader's clock. */
+  readonly sinceMs: number | null;
+  readonly cells?: Cells;
+}
+
+/** A role that one process holds for the whole application, such as Kafka's controller. */
+export interface Leadership {
+  /** A key of the application's `leaders`. */
+  readonly role: string;
+  readonly path: string;
+  /** `vacant` also if a candidate or the holder of a lock has not become active. `by` is a process's name if it has one. */
+  readonly holder: RoleHolder;
+  readonly sinceMs: number | null;
+  /** A counter that rises by one with each new holder, such as an epoch. It reveals changes between two reads. */
+  readonly term?: number | undefined;
+  /** Level of the finding if nobody holds it. Default: `now`. Null if the application works without a holder. */
+  readonly level?: FindingLevel | null;
+}
+
+export interface Copy {
+  readonly process: string;
+  /** The stored state. Whatever it says, the copy counts as down if its process is not live; see `stateOfCopy`. */
+  readonly state: CopyState;
+}
+
+/** A thing that an application serves: a shard, partition, table, service or job. */
+export interface Unit {
+  /** Such as the collection or topic. */
+  readonly name: string;
+  /** Such as the shard or partition; unique together with `name`. */
+  readonly part?: string;
+  readonly path: string;
+  readonly copies: readonly Copy[];
+  /**
+   * `leader`: one copy must lead. `copy`: one copy must work. `provider`: one copy must work if it has `consumers`.
+   * `nothing`: it is switched off, or is being created or deleted. `unknown`: its znodes could not be read.
+   */
+  readonly needs: 'leader' | 'copy' | 'provider' | 'nothing' | 'unknown';
+  /** The number of copies that should work. Default: those that are listed and not `disabled`. */
+  readonly wanted?: number;
+  readonly consumers?: number;
+  /** Since when its stored state has lacked a copy, if a znode's time shows that. */
+  readonly degradedMs?: number;
+  /** Shown beside the state, such as "being deleted". */
+  readonly note?: LocalText;
+  readonly cells?: Cells;
+}
+
+/** Work that waits, such as a replication queue. */
+export interface Backlog {
+  /** Unique in the application. */
+  readonly name: string;
+  readonly path: string;
+  /** Null if it is unknown. */
+  readonly waiting: number | null;
+  readonly isBytes?: boolean;
+  /** When the oldest entry was added. */
+  readonly oldestMs: number | null;
+  /** It is a problem with this many entries. From a tenth of it on, lasting growth is a problem too. */
+  readonly limit?: number;
+  /** It is a problem if the oldest entry is older than this, ms. */
+  readonly ageLimitMs?: number;
+  /** Why nothing works it off, such as "peer dr is disabled". It is then a problem with any entry. */
+  readonly stopped?: LocalText;
+  /** Level of its finding. Default: `soon`. */
+  readonly level?: FindingLevel;
+  /** For the application's advice. */
+  readonly cells?: Cells;
+}
+
+/** A problem that only this application can have. */
+export interface OwnProblem {
+  /** Unique in the application, and the same while the problem lasts. */
+  readonly key: string;
+  readonly level: FindingLevel;
+  readonly path: string;
+  readonly words: Local<Wording>;
+  readonly copy?: string;
+  /** How long it must last, ms. Default: as long as a failover may take. */
+  readonly holdMs?: number;
+}
+
+/** The state of one application, as far as its znodes show it. */
+export interface Model {
+  /** The figures that `GET /api/applications` promises. */
+  readonly facts: RecognisedFacts;
+  /** Null if they could not be listed. Every copy is then in an unknown state. */
+  readonly processes: readonly Process[] | null;
+  readonly leaders?: readonly Leadership[];
+  readonly units?: readonly Unit[];
+  readonly backlogs?: readonly Backlog[];
+  /** The znode that switches automatic failover or recovery off. */
+  readonly failoverOff?: string | undefined;
+  /** Set if having no live process is no outage: it was shut down cleanly, has nothing to run, or has left ZooKeeper. */
+  readonly isAtRest?: boolean;
+  readonly problems?: readonly OwnProblem[];
+  /** Sentences for the page that are no problem, such as the stage of a migration. */
+  readonly notes?: readonly LocalText[];
+}

@@ -1,0 +1,199 @@
+import { bytes, type Language, type Local, span, type Wording } from '@vivarium/base';
+import type { FindingLevel } from '@vivarium/contract';
+import { type Application, productOf } from '../application.ts';
+import type { Unit } from '../model/model.ts';
+import type { Advice, Adviser, Problems, Situation } from '../model/problem.ts';
+import type { en } from './en.ts';
+import { levelOfLeader, type Symptom, type SymptomKind, type UnitProblem } from './symptoms.ts';
+import { labelOf, listed, type Nouns, nounsOf, say } from './wording.ts';
+
+/** Leader changes are counted over this time, ms. */
+export const CHANGES_WINDOW_MS = 600_000;
+/** An application that has been gone for this long was probably retired, and is only advice, ms. */
+const RETIRED_MS = 7 * 86_400_000;
+
+/** The symptoms of one kind in one application, worded as one problem. */
+export interface Report {
+  readonly kind: SymptomKind;
+  /** Distinguishes the reports of one kind. */
+  readonly key?: string;
+  readonly level: FindingLevel;
+  readonly words: Local<Wording>;
+  readonly copy?: string;
+  readonly value?: number;
+  readonly sinceMs: number;
+}
+
+export interface Subject extends Situation {
+  readonly application: Application;
+}
+
+type Of<Kind extends SymptomKind> = Symptom & { readonly kind: Kind };
+type General = (t: typeof en, nouns: Nouns, language: Language) => Omit<Wording, 'source'>;
+
+const unitName = ({ name, part }: Unit): string => (part === undefined ? name : `${name} ${part}`);
+
+/** Words these symptoms. Units with the same problem are one report, and so are backlogs. */
+export function reportsOf(subject: Subject, symptoms: readonly Symptom[], nowMs: number): Report[] {
+  const of = <Kind extends SymptomKind>(wanted: Kind) =>
+    symptoms.filter((each): each is Of<Kind> => each.kind === wanted);
+  return [
+    ...of('gone').map((symptom) => gone(subject, symptom, nowMs)),
+    ...of('noLeader').map((symptom) => noLeader(subject, symptom)),
+    ...of('leaderChanges').map((symptom) => leaderChanges(subject, symptom)),
+    ...(['unitsDown', 'noProvider', 'copiesMissing'] as const).flatMap((kind) =>
+      units(subject, kind, of(kind)),
+    ),
+    ...backlogs(subject, of('backlog'), nowMs),
+    ...of('failoverOff').map((symptom) => failoverOff(subject, symptom)),
+    ...of('own').map(({ problem: { key, level, words, copy }, sinceMs }): Report => {
+      const named = say((t, l) => ({ ...words[l], text: titled(subject, words[l].text, t, l) }));
+      return { kind: 'own', key, level, words: named, sinceMs, ...(copy === undefined ? {} : { copy }) };
+    }),
+  ];
+}
+
+/** Makes sure that a text names the application, and its root if that is unusual. */
+function titled(subject: Subject, text: string, t: typeof en, language: Language): string {
+  const [name, label] = [productOf(subject.application)[language], labelOf(subject, language)];
+  if (!text.startsWith(name)) return t.about(label, text);
+  return label === name || text.includes(subject.root) ? text : `${text} (${subject.root})`;
+}
+
+/** Returns the application's own advice, and the general words wherever it has none. */
+function advised<Kind extends keyof Problems>(
+  subject: Subject,
+  kind: Kind,
+  problem: Problems[Kind],
+  general: General,
+): Pick<Report, 'kind' | 'words' | 'copy'> {
+  const { application, root, model, lives } = subject;
+  const own = say((_, language): Advice | undefined => {
+    const adviser: Adviser[Kind] = application.words[language].advice[kind];
+    return adviser?.({ ...problem, root, model, lives });
+  });
+  const words = say((t, language): Wording => {
+    const all = general(t, nounsOf(application.words[language], t), language);
+    const { text = all.text, evidence = all.evidence, consequence, fix } = own[language] ?? all;
+    return { text: titled(subject, text, t, language), evidence, source: t.source(root), consequence, fix };
+  });
+  const copy = own.en?.copy;
+  return { kind, words, ...(copy === undefined ? {} : { copy }) };
+}
+
+function gone(subject: Subject, { sinceMs }: Symptom, nowMs: number): Report {
+  const names = [...new Set(subject.model.processes?.map(({ name }) => name))].filter((name) => name !== '');
+  const { words, ...rest } = advised(subject, 'gone', {}, (t, { process }) => ({
+    ...t.gone,
+    text: t.gone.text(process),
+    evidence: t.gone.evidence(names.length === 0 ? null : listed(names, t)),
+  }));
+  return {
+    ...rest,
+    words: say((t, l) => ({ ...words[l], fix: t.sentences([words[l].fix, t.gone.retired]) })),
+    level: nowMs - sinceMs >= RETIRED_MS ? 'advice' : 'now',
+    sinceMs,
+  };
+}
+
+const roleOf = ({ application }: Subject, role: string, language: Language): string =>
+  application.words[language].leaders?.[role] ?? role;
+
+function noLeader(subject: Subject, { leader, sinceMs }: Of<'noLeader'>): Report {
+  const general: General = (t, _, language) => ({
+    ...t.noLeader,
+    text: t.noLeader.text(roleOf(subject, leader.role, language)),
+    evidence: t.noLeader.evidence(leader.path),
+  });
+  const level = levelOfLeader(leader) ?? 'advice';
+  return { ...advised(subject, 'noLeader', { leader }, general), key: leader.role, level, sinceMs };
+}
+
+function leaderChanges(subject: Subject, { leader, changes, sinceMs }: Of<'leaderChanges'>): Report {
+  const general: General = (t, _, language) => ({
+    ...t.leaderChanges,
+    text: t.leaderChanges.text(roleOf(subject, leader.role, language)),
+    evidence: t.leaderChanges.evidence(changes, CHANGES_WINDOW_MS / 60_000),
+  });
+  const advice = advised(subject, 'leaderChanges', { leader, changes }, general);
+  return { ...advice, key: leader.role, level: levelOfLeader(leader) ?? 'soon', value: changes, sinceMs };
+}
+
+function failoverOff(subject: Subject, { sinceMs }: Symptom): Report {
+  const path = subject.model.failoverOff ?? subject.root;
+  const general: General = (t) => ({ ...t.failoverOff, evidence: t.failoverOff.evidence(path) });
+  return { ...advised(subject, 'failoverOff', {}, general), level: 'soon', sinceMs };
+}
+
+const earliest = (symptoms: readonly Symptom[]): number =>
+  symptoms.reduce((first, { sinceMs }) => Math.min(first, sinceMs), Number.POSITIVE_INFINITY);
+
+/** Returns the processes that are gone and hold copies of these units, most copies first. */
+function goneOf(all: readonly Unit[], { lives }: Situation): string[] {
+  const counts = new Map<string, number>();
+  for (const { copies } of all)
+    for (const { process } of copies)
+      if ((lives?.get(process) ?? 'gone') === 'gone') counts.set(process, (counts.get(process) ?? 0) + 1);
+  return [...counts].sort(([, a], [, b]) => b - a).map(([process]) => process);
+}
+
+function units(subject: Subject, kind: UnitProblem, symptoms: readonly Of<UnitProblem>[]): Report[] {
+  const [first, ...others] = symptoms.map(({ unit }) => unit);
+  if (first === undefined) return [];
+  const all = [first, ...others] as const;
+  const gone = goneOf(all, subject);
+  const hasCopies = symptoms.some(({ status }) => status === 'noLeader');
+  const general: General = (t, { unit, copy }) => {
+    const goneNames = gone.length === 0 ? null : listed(gone, t);
+    const lacks = hasCopies ? t.status.noLeader : t.status.noCopy(copy);
+    return {
+      text:
+        kind === 'unitsDown'
+          ? t.unitsDown.text(all.length, unit, lacks)
+          : t[kind].text(all.length, unit, copy),
+      evidence: t.units.evidence(listed(all.slice(0, 3).map(unitName), t, all.length), goneNames),
+      consequence: t[kind].consequence,
+      fix: t.units.fix(goneNames),
+    };
+  };
+  const advice = advised(subject, kind, { units: all, gone }, general);
+  return [
+    {
+      ...advice,
+      level: kind === 'copiesMissing' ? 'soon' : 'now',
+      value: all.length,
+      sinceMs: earliest(symptoms),
+    },
+  ];
+}
+
+const SEVERITY: Readonly<Record<FindingLevel, number>> = { now: 2, soon: 1, advice: 0 };
+
+function backlogs(subject: Subject, symptoms: readonly Of<'backlog'>[], nowMs: number): Report[] {
+  const [worst, ...others] = symptoms.toSorted(
+    ({ backlog: a }, { backlog: b }) =>
+      SEVERITY[b.level ?? 'soon'] - SEVERITY[a.level ?? 'soon'] || (b.waiting ?? 0) - (a.waiting ?? 0),
+  );
+  if (worst === undefined) return [];
+  const { backlog, reason } = worst;
+  const { name, oldestMs, stopped, level = 'soon' } = backlog;
+  const value = backlog.waiting ?? 0;
+  const { words, ...rest } = advised(subject, 'backlog', { backlog }, (t, _, language) => ({
+    ...t.backlog,
+    text: t.backlog.text[reason](name),
+    evidence: t.sentences([
+      backlog.isBytes ? t.backlog.bytes(bytes(value)) : t.backlog.entries(value),
+      ...(oldestMs === null || oldestMs > nowMs ? [] : [t.backlog.oldest(span(nowMs - oldestMs, language))]),
+      ...(stopped === undefined ? [] : [t.backlog.stopped(stopped[language])]),
+    ]),
+  }));
+  const names = others.map((each) => each.backlog.name);
+  const withOthers = say((t, l) => ({
+    ...words[l],
+    evidence: t.sentences([
+      words[l].evidence,
+      ...(names.length === 0 ? [] : [t.backlog.others(listed(names, t))]),
+    ]),
+  }));
+  return [{ ...rest, words: withOthers, level, value, sinceMs: earliest(symptoms) }];
+}

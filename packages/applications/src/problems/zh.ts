@@ -1,0 +1,127 @@
+import { count } from '@vivarium/base';
+import type { Noun } from '../application.ts';
+import type { en } from './en.ts';
+
+/** Puts spaces around a Latin word or a number, as Chinese typography wants. */
+const spaced = (word: string): string => word.replace(/^(?=[!-~])|(?<=[!-~])$/g, ' ');
+const joined = (...words: string[]): string =>
+  words
+    .map(spaced)
+    .join('')
+    .replace(/ +/g, ' ')
+    .replace(/ ?([，。；：]) ?/g, '$1')
+    .trim();
+const counted = (n: number, [noun]: Noun): string => joined(count(n), '个', noun);
+
+export const zh: typeof en = {
+  unit: ['单元'],
+  copy: ['副本'],
+  title: ([noun]) => noun,
+  heading: ([noun]) => noun,
+  list: (names, more) => (more === null ? names.join('、') : `${names.join('、')} 和另外 ${more} 个`),
+  sentences: (all) => all.join(''),
+  about: (label, text) => `${label}：${text}`,
+  source: (root) => `${root} 下的 znode`,
+
+  summary: {
+    unknown: ([noun]) => joined('无法读取它的', noun, '。'),
+    none: ([noun]) => joined('没有在线的', noun, '。'),
+    live: (n, noun) => joined(counted(n, noun), '在线。'),
+    some: (n, of, noun) => joined(counted(of, noun), '中有', count(n), '个在线。'),
+    atLeast: (n, noun) => joined('至少', counted(n, noun), '在线。'),
+    held: (by, role) => joined(role, '是', by, '。'),
+    vacant: (role) => joined('当前没有', role, '。'),
+    masked: (role) => joined(role, '的名称已被遮蔽。'),
+    unread: (role) => joined(role, '未知。'),
+  },
+  leads: (role) => joined('它是', role, '，如果有备用进程，将由其接管。'),
+  holds: (name, root) => `${root} 下有 ${name} 的元数据。`,
+  unread: {
+    parts: (read, of) => `${count(of)} 个子树中目前只读取了 ${count(read)} 个，其余的状态未知。`,
+    budget: '目前只读取了它的一部分 znode。',
+    units: (n, noun) => joined(counted(n, noun), '的状态未知：相关 znode 被遮蔽、不可读或格式未知。'),
+    znodes: '它的部分 znode 被遮蔽、不可读或格式未知。',
+    outdated: 'ZooKeeper 没有响应，这里显示的是最后已知的状态。',
+  },
+  status: {
+    noCopy: ([copy]) => joined('没有可用的', copy),
+    noLeader: '没有 leader',
+    noProvider: ([copy]) => joined('没有', copy),
+    some: (n, of) => `${count(n)}/${count(of)} 正常`,
+    unknown: '未知',
+    ok: '正常',
+    served: '可调用',
+    noConsumer: '没有消费者',
+    idle: '未使用',
+    noted: (status, note) => `${status}；${note}`,
+  },
+
+  gone: {
+    text: ([noun]) => joined('没有任何', noun, '在运行'),
+    evidence: (names) =>
+      names === null ? '它的 znode 还在，但没有进程持有对应的会话。' : `已离线：${names}。`,
+    consequence: '应用已停止，或者连不上 ZooKeeper。',
+    fix: '启动它；如果再次退出，请查看它的日志。',
+    retired: '如果它已经下线不用，请在“应用”页面选择“忘记”。',
+  },
+  noLeader: {
+    text: (role) => joined('没有', role),
+    evidence: (path) => `${path} 显示没有进程处于活动状态。`,
+    consequence: '依赖它的工作都无法进行。',
+    fix: '确认至少有一个候选进程在运行，并查看它的日志。',
+  },
+  leaderChanges: {
+    text: (role) => joined(role, '频繁切换'),
+    evidence: (n, minutes) => `${minutes} 分钟内切换了 ${count(n)} 次。`,
+    consequence: '每次切换都会中断应用。',
+    fix: '在候选进程的日志中查找原因，例如崩溃、长时间停顿或会话过期。',
+  },
+  unitsDown: {
+    text: (n, unit, lacks) => joined(counted(n, unit), lacks),
+    consequence: '它们无法处理请求。',
+  },
+  copiesMissing: {
+    text: (n, unit, [copy]) => joined(counted(n, unit), '的可用', copy, '少于预期'),
+    consequence: '再发生一次故障，它们就可能不可用。',
+  },
+  noProvider: {
+    text: (n, unit, [copy]) => joined(counted(n, unit), '有消费者，却没有', copy),
+    consequence: '对它们的调用会失败。',
+  },
+  units: {
+    evidence: (names, gone) => `受影响：${names}。${gone === null ? '' : `已离线：${gone}。`}`,
+    fix: (gone) => (gone === null ? '查看负责它们的进程的日志。' : `启动 ${gone}。`),
+  },
+  backlog: {
+    text: {
+      stopped: (name) => `${name} 无人处理`,
+      old: (name) => `${name} 已停滞`,
+      long: (name) => `${name} 严重积压`,
+      growing: (name) => `${name} 持续增长`,
+    },
+    entries: (n) => `有 ${count(n)} 个条目在等待。`,
+    bytes: (amount) => `落后 ${amount}。`,
+    oldest: (age) => `最早的一个已等待 ${age}。`,
+    stopped: (why) => `原因：${why}。`,
+    others: (names) => `同样积压的还有：${names}。`,
+    consequence: '工作被延迟，积压还会占用 ZooKeeper 的空间。',
+    fix: '确认处理它的进程在运行，并查看该进程的日志。',
+  },
+  failoverOff: {
+    text: '自动故障转移已关闭',
+    evidence: (path) => `依据是 ${path}。`,
+    consequence: '进程发生故障时，不会有其他进程接管。',
+    fix: '维护结束后重新开启。',
+  },
+
+  change: {
+    left: (who) => joined(who, '离线'),
+    joined: (who) => joined(who, '上线'),
+    returned: (who) => joined(who, '重新上线'),
+    leader: (who, role) => (who === null ? joined('产生了新的', role) : joined(who, '成为', role)),
+    noLeader: (role) => joined(role, '已空缺'),
+    unitsMoved: (n, unit) => joined(counted(n, unit), '更换了 leader'),
+    unitsDown: (n, unit) => joined(counted(n, unit), '变为不可用'),
+    unitsBack: (n, unit) => joined(counted(n, unit), '恢复可用'),
+  },
+};

@@ -1,0 +1,24 @@
+export { grouped } from './grouped.ts';
+export { inParallel } from './in-parallel.ts';
+export {
+  accessOf,
+  type Counted,
+  givenBelow,
+  type LineName,
+  lineName,
+  sequenceCounterOf,
+  storedCounterOf,
+} from './line-name.ts';
+export { shellWord } from './shell-word.ts';
+export {
+  bytes,
+  count,
+  type Language,
+  type Local,
+  many,
+  plain,
+  reasonText,
+  sayIn,
+  span,
+  type Wording,
+} from './texts.ts';

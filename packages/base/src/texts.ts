@@ -1,0 +1,61 @@
+import type { LocalText } from '@vivarium/contract';
+import { englishReason, type Reason, textOf, zhReasons } from '@vivarium/timeline';
+
+export type Language = keyof LocalText;
+export type Local<T> = Readonly<Record<Language, T>>;
+
+/** The texts of one finding. `text` names the cause in one line, without a full stop; `source` is a short phrase. */
+export interface Wording {
+  readonly text: string;
+  readonly evidence: string;
+  readonly source: string;
+  readonly consequence: string;
+  readonly fix: string;
+}
+
+/** Returns a function that renders a text of these catalogues in every language: `say((t) => t.title)`. */
+export function sayIn<Texts>(
+  catalogues: Local<Texts>,
+): <T>(pick: (t: Texts, language: Language) => T) => Local<T> {
+  return (pick) => ({ en: pick(catalogues.en, 'en'), zh: pick(catalogues.zh, 'zh') });
+}
+
+/** Returns a text that is the same in every language, such as "2.8 ms". */
+export function plain(text: string): LocalText {
+  return { en: text, zh: text };
+}
+
+export function reasonText(reason: Reason): LocalText {
+  return { en: englishReason(reason), zh: textOf(zhReasons, reason) };
+}
+
+const WHOLE = new Intl.NumberFormat('en', { maximumFractionDigits: 0 });
+
+/** Formats a rounded number: "1,503". */
+export function count(n: number): string {
+  return WHOLE.format(n);
+}
+
+/** Formats a number with its English noun: "1 client", "2 clients". */
+export function many(n: number, one: string, other = `${one}s`): string {
+  return `${count(n)} ${Math.round(n) === 1 ? one : other}`;
+}
+
+export function bytes(n: number): string {
+  const power = Math.min(4, Math.floor(Math.log2(Math.max(1, n)) / 10));
+  const unit = ['B', 'KiB', 'MiB', 'GiB', 'TiB'][power];
+  return `${Number((n / 1_024 ** power).toFixed(power < 2 ? 0 : 2))} ${unit}`;
+}
+
+const UNITS = [
+  { ms: 86_400_000, en: 'days', zh: '天' },
+  { ms: 3_600_000, en: 'h', zh: '小时' },
+  { ms: 60_000, en: 'min', zh: '分钟' },
+] as const;
+const SECONDS = { ms: 1_000, en: 's', zh: '秒' } as const;
+
+/** Formats a duration in the largest unit of which it has at least two: "90 s", "5 min". */
+export function span(ms: number, language: Language): string {
+  const unit = UNITS.find((each) => ms >= 2 * each.ms) ?? SECONDS;
+  return `${count(ms / unit.ms)} ${unit[language]}`;
+}
