@@ -1,15 +1,17 @@
 # Three voters, an observer and the dashboard: docker compose up --build, then open the URL in the dashboard's log.
 # The page and the client ports are published on the loopback address of this machine only.
 x-member: &member
-  build:
-    context: .
-    dockerfile: apps/server/Dockerfile
   image: vivarium
+  pull_policy: never
   restart: unless-stopped
 
 services:
   zk1:
     <<: *member
+    # Only one service builds the image: parallel builds of one tag can fail.
+    build:
+      context: .
+      dockerfile: apps/server/Dockerfile
     hostname: zk1
     command: ["member", "1"]
     ports: ["127.0.0.1:2181:2181"]

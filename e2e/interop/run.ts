@@ -13,6 +13,7 @@ import { auditAddressesSuite } from './suites/audit-addresses.ts';
 import { backupsSuite } from './suites/backups.ts';
 import { backupsS3Suite } from './suites/backups-s3.ts';
 import { behindProxySuite } from './suites/behind-proxy.ts';
+import { chartSuite } from './suites/chart/suite.ts';
 import { cleanupSuite } from './suites/cleanup.ts';
 import { cliMtSuite } from './suites/cli-mt.ts';
 import { clientRestartsSuite } from './suites/client-restarts.ts';
@@ -143,7 +144,7 @@ const lanes: readonly (readonly Suite[])[] = [
 const alone: readonly Suite[] = [slowLinksSuite];
 
 /** Suites that only run when named, because they need more time or memory than CI has. */
-const onRequest: readonly Suite[] = [npmStartSuite, kafkaSuite, goZkSuite, backupsS3Suite];
+const onRequest: readonly Suite[] = [npmStartSuite, kafkaSuite, goZkSuite, backupsS3Suite, chartSuite];
 
 const isCi = process.env.CI !== undefined;
 

@@ -13,6 +13,16 @@ data=${ZOO_DATA_DIR:-/data}
 datalog=${ZOO_DATA_LOG_DIR:-/datalog}
 logs=${ZOO_LOG_DIR:-/logs}
 user=1000
+host=${HOSTNAME:-$(hostname)}
+
+fail() {
+  echo "$1" >&2
+  exit 1
+}
+
+usage() {
+  fail "usage: member N | dashboard HOST:PORT,… | vivarium serve | zkServer.sh start-foreground"
+}
 
 # If this is root, gives the folders to the user of the image and runs this script again as that user.
 leave_root() {
@@ -27,9 +37,7 @@ leave_root() {
 need_writable() {
   for folder; do
     mkdir -p "$folder" 2>/dev/null || true
-    [ -w "$folder" ] && continue
-    echo "vivarium: user $(id -u) may not write to $folder; on the host, give the mounted folder to that user" >&2
-    exit 1
+    [ -w "$folder" ] || fail "vivarium: user $(id -u) may not write to $folder; mount a volume there that this user may write to"
   done
 }
 
@@ -50,7 +58,13 @@ write_config() {
 
 # Prints the id of the server line that names this host. All pods of a StatefulSet have the same variables.
 own_id() {
-  sed -n "s/^server\.\([0-9]*\)=${HOSTNAME:-$(hostname)}[.:].*/\1/p" "$conf/zoo.cfg" | head -n 1
+  sed -n "s/^server\.\([0-9]*\)=${host}[.:].*/\1/p" "$conf/zoo.cfg" | head -n 1
+}
+
+# Succeeds if the server lines name other pods of this StatefulSet, such as zk-0 for zk-3.
+has_siblings() {
+  case ${host##*-} in '' | *[!0-9]*) return 1 ;; esac
+  grep -qs "^server\.[0-9]*=${host%-*}-[0-9][0-9]*[.:]" "$conf/zoo.cfg"
 }
 
 # Writes zoo.cfg and myid unless they exist. A read-only folder is passed over, because not every command needs them.
@@ -59,7 +73,8 @@ configure() {
   if [ ! -f "$conf/zoo.cfg" ] && [ -w "$conf" ]; then write_config >"$conf/zoo.cfg"; fi
   if [ ! -f "$data/myid" ] && [ -w "$data" ]; then
     id=${ZOO_MY_ID:-$(own_id 2>/dev/null)}
-    echo "${id:-1}" >"$data/myid"
+    # A surplus replica must not take the id of the first pod.
+    if [ -n "$id" ] || ! has_siblings; then echo "${id:-1}" >"$data/myid"; fi
   fi
   export ZOOCFGDIR="$conf"
 }
@@ -68,18 +83,26 @@ case "${1:-}" in
   zkServer.sh | */zkServer.sh)
     leave_root "$@"
     need_writable "$data" "$datalog"
-    [ -f "$conf/zoo.cfg" ] || need_writable "$conf"
+    mkdir -p "$conf" 2>/dev/null || true
+    if [ ! -f "$conf/zoo.cfg" ] && [ ! -w "$conf" ]; then
+      # With a read-only root, zoo.cfg lies on the volume. Write it at each start, so that changed variables apply.
+      conf=$data/generated-conf
+      case "${2:-}" in start*) rm -f "$conf/zoo.cfg" ;; esac
+    fi
     configure
+    [ -f "$data/myid" ] || fail "vivarium: no server line names the host $host; add one to ZOO_SERVERS, or set ZOO_MY_ID"
     shift
     exec "$bin/zkServer.sh" "$@"
     ;;
   member)
+    [ $# -ge 2 ] || usage
     leave_root "$@"
     need_writable "$data" "$datalog"
     printf '%s' "$2" >"$data/myid"
     exec "$bin/zkServer.sh" start-foreground "$here/zoo.cfg"
     ;;
   dashboard)
+    [ $# -ge 2 ] || usage
     leave_root "$@"
     need_writable "$data"
     exec node "$bin/vivarium.js" up --connect "$2" --data "$data" --port 8080 --host 0.0.0.0 --published-on-loopback
@@ -96,8 +119,7 @@ case "${1:-}" in
       configure
       exit 0
     fi
-    echo "usage: member N | dashboard HOST:PORT,… | zkServer.sh start-foreground" >&2
-    exit 1
+    usage
     ;;
   *)
     configure

@@ -69,6 +69,8 @@ spec:
                 server.2=zookeeper-1.zookeeper-members:2888:3888;2181
                 server.3=zookeeper-2.zookeeper-members:2888:3888;2181
             - { name: ZOO_AUTOPURGE_PURGEINTERVAL, value: "1" }
+            # A new pod can open its ports before DNS knows its address.
+            - { name: ZOO_CFG_EXTRA, value: quorumListenOnAllIPs=true }
           ports:
             - { name: client, containerPort: 2181 }
             - { name: quorum, containerPort: 2888 }
@@ -91,6 +93,16 @@ spec:
         accessModes: [ReadWriteOnce]
         resources:
           requests: { storage: 10Gi }
+---
+# Keeps the dashboard's undo records, jobs and audit log when its pod moves.
+apiVersion: v1
+kind: PersistentVolumeClaim
+metadata:
+  name: vivarium
+spec:
+  accessModes: [ReadWriteOnce]
+  resources:
+    requests: { storage: 5Gi }
 ---
 apiVersion: apps/v1
 kind: Deployment
@@ -120,5 +132,4 @@ spec:
           volumeMounts:
             - { name: data, mountPath: /data }
       volumes:
-        # Undo records, jobs and the audit log. Use a PersistentVolumeClaim to keep them when the pod moves.
-        - { name: data, emptyDir: {} }
+        - { name: data, persistentVolumeClaim: { claimName: vivarium } }

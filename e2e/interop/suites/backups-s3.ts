@@ -1,16 +1,15 @@
 import { strict as assert } from 'node:assert';
-import { existsSync, writeFileSync } from 'node:fs';
+import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
-import { fileURLToPath } from 'node:url';
 import { ZooKeeper } from '@vivarium/client';
 import { AwsClient } from 'aws4fetch';
-import { freePort, freshDirectory, run, spawnGroup, startServer } from '../../harness/index.ts';
+import { condaProgram } from '../../harness/conda.ts';
+import { freePort, freshDirectory, spawnGroup, startServer } from '../../harness/index.ts';
 import { backup, killedWhen, verified } from '../backup-command.ts';
 import type { Suite, SuiteReport } from '../report.ts';
 import { loseTheSite } from './backups-lost-site.ts';
 
-const INSTALLED = fileURLToPath(new URL('../../../.cache/seaweedfs', import.meta.url));
 const KEYS = { accessKeyId: 'vivarium', secretAccessKey: 'not-a-secret' };
 /** Megabytes in the tree: three parts of an upload. */
 const BALLAST = 36;
@@ -24,15 +23,6 @@ const LOCK = `<ObjectLockConfiguration xmlns="http://s3.amazonaws.com/doc/2006-0
 
 /** Backs up to SeaweedFS on loopback. It needs `age`, and `micromamba` or the program's path in `VIVARIUM_WEED`. */
 export const backupsS3Suite: Suite = { name: 'backups to S3', run: backUpToSeaweed };
-
-async function installWeed(): Promise<string> {
-  const weed = process.env.VIVARIUM_WEED ?? join(INSTALLED, 'bin', 'weed');
-  if (existsSync(weed)) return weed;
-  const args = ['create', '-y', '-p', INSTALLED, '-c', 'conda-forge', 'seaweedfs'];
-  const { code, stderr } = await run('micromamba', args, { timeoutMs: 600_000 });
-  assert.equal(code, 0, stderr);
-  return weed;
-}
 
 async function startSeaweed(dir: string) {
   const credentials = [{ accessKey: KEYS.accessKeyId, secretKey: KEYS.secretAccessKey }];
@@ -51,7 +41,7 @@ async function startSeaweed(dir: string) {
   args.push('-master.volumeSizeLimitMB=64', `-filer.localSocket=${dir}/f`, `-s3.localSocket=${dir}/s`);
   for (const part of ['master', 'volume', 'filer']) args.push(`-${part}.port=${await freePort()}`);
   for (const part of ['master', 'volume', 'filer', 's3']) args.push(`-${part}.port.grpc=${await freePort()}`);
-  const child = spawnGroup(await installWeed(), args, { cwd: dir, stdio: 'ignore' });
+  const child = spawnGroup(await condaProgram('weed', 'seaweedfs'), args, { cwd: dir, stdio: 'ignore' });
   return { child, endpoint: `http://127.0.0.1:${port}` };
 }
 

@@ -37,7 +37,7 @@ async function compose(report: SuiteReport): Promise<void> {
       else members.push(container);
     }
     let leader: Container | undefined;
-    await report.check('docker-compose.yml and kubernetes.yaml fit their schemas', checkManifests);
+    await report.check('docker-compose.yml and kubernetes.yaml fit their schemas', () => checkManifests(text('apps/server/container/kubernetes.yaml')));
     await report.check('one leads, two follow, one observes', async () => {
       const modes = await untilModes(members);
       leader = members[modes.indexOf('leader')];
@@ -97,7 +97,7 @@ const HEALTH_CHECKS = [
 
 /**
  * Starts three servers as people start the official image: the first by the default command, the second by the manifest
- * official-image.yaml. If the servers have separate hosts, the third must find its id by its host name.
+ * official-image.yaml. The third cannot write to /conf, and finds its id by its name if it has a host of its own.
  */
 async function likeOfficial(
   report: SuiteReport,
@@ -134,11 +134,12 @@ async function likeOfficial(
       });
       containers.push(container);
       await container.create();
+      if (at === 2) await container.output(['chmod', '555', '/conf']);
       await container.start(at === 1 ? command : [...ENTRYPOINT, ...commandOf('CMD')]);
     }
     await report.check('servers start with the variables of the official image, and leave root', async () => {
       for (const container of containers) await container.untilHealthy();
-      const modes = await Promise.all(containers.map((container) => container.mode('/conf/zoo.cfg')));
+      const modes = await Promise.all(containers.map((container, at) => container.mode(`${at === 2 ? '/data/generated-conf' : '/conf'}/zoo.cfg`)));
       if (modes.toSorted().join() !== 'follower,follower,leader') throw new Error(`modes: ${modes}`);
       for (const { name, hasLeftRoot } of containers)
         if (!hasLeftRoot) throw new Error(`${name} runs as root`);
@@ -204,7 +205,7 @@ async function settingsFor(names: readonly string[], { members }: Hosts): Promis
   const pagePort = await freePort();
   const replaced: [string, string][] = [
     ['--port 8080', `--port ${pagePort}`],
-    ['127.0.0.1:8080', `127.0.0.1:${pagePort}`],
+    ['127.0.0.1:8080 127.0.0.1:8443', `127.0.0.1:${pagePort}`],
   ];
   for (const [at, name] of names.entries()) {
     const { peerAddress, clientPort } = members[at]!;

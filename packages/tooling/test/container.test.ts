@@ -44,10 +44,11 @@ describe('the containers', () => {
     const used = new Set<string>();
     for (const [name, service] of Object.entries<Service>(services)) {
       expect(service.image, name).toBe('vivarium');
-      expect(service.build, name).toEqual({ context: '.', dockerfile: 'apps/server/Dockerfile' });
       for (const needed of service.depends_on ?? []) expect(Object.keys(services), name).toContain(needed);
       for (const volume of service.volumes) used.add(volume.split(':')[0] as string);
     }
+    const builds = Object.values<Service>(services).flatMap(({ build }) => build ?? []);
+    expect(builds).toEqual([{ context: '.', dockerfile: 'apps/server/Dockerfile' }]);
     expect([...used].sort()).toEqual(Object.keys(volumes).sort());
   });
 
@@ -62,10 +63,4 @@ describe('the containers', () => {
       expect({ status, stderr }).toEqual({ status: 0, stderr: '' });
     },
   );
-
-  it('print their usage if the start script gets no arguments', { tags: ['needs-posix'] }, () => {
-    const { status, stderr } = spawnSync('sh', ['apps/server/container/entrypoint.sh'], { cwd: root });
-    expect(status).toBe(1);
-    expect(String(stderr)).toContain('usage: member N | dashboard HOST:PORT');
-  });
 });

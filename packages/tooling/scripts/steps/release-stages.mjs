@@ -288,6 +288,13 @@ export const STAGES = [
     arguments: () => [`${HERE}/other-node.mjs`, major],
   })),
   {
+    name: 'the Helm chart',
+    units: 1,
+    seeds: 0,
+    counts: { 'journeys through the main uses': 1 },
+    arguments: interop('chart'),
+  },
+  {
     name: 'backups to S3',
     units: 1,
     seeds: 0,

@@ -1,0 +1,48 @@
+# Required: the image that you built from apps/server/Dockerfile, such as registry.example.com/vivarium:1.
+image: ""
+imagePullSecrets: []
+
+# Required: the address at which people open the dashboard, such as https://zk.example.com. Other hosts are refused.
+publicUrl: ""
+# Required: the networks of the ingress controller, such as 10.244.0.0/16. Only they may name a visitor's address.
+trustedProxies: []
+
+# Required: each ensemble has `name` and `connect`, and can have `title` and `tag`. A headless name finds all members.
+#   - { name: orders, connect: orders-zookeeper-headless, tag: PROD }
+ensembles: []
+
+admin:
+  user: admin
+  # The name of an existing Secret whose key `password` has at least 10 characters. Required unless `env` sets a login.
+  passwordSecret: ""
+
+# Further variables, as in a container's `env`. Every key of vivarium.yaml has one: docs/variables.md.
+env: []
+# Names of existing Secrets with logins or certificates. Each is mounted as /secrets/NAME.
+secrets: []
+
+ingress:
+  enabled: true
+  className: ""
+  # The name of an existing Secret with the certificate for `publicUrl`.
+  tlsSecret: ""
+  # Imports and large values exceed the default body limit, and exports the default timeout.
+  annotations:
+    nginx.ingress.kubernetes.io/proxy-body-size: "0"
+    nginx.ingress.kubernetes.io/proxy-read-timeout: "3600"
+
+# The volume for accounts, the audit log, undo records and history. `helm uninstall` keeps it.
+storage:
+  size: 5Gi
+  className: ""
+
+# If the platform assigns the ids, as OpenShift does, set `runAsUser` and `fsGroup` to null.
+podSecurityContext:
+  runAsNonRoot: true
+  runAsUser: 1000
+  fsGroup: 1000
+  fsGroupChangePolicy: OnRootMismatch
+  seccompProfile: { type: RuntimeDefault }
+
+resources:
+  requests: { cpu: 100m, memory: 256Mi }

@@ -1,0 +1,38 @@
+import { spawnSync } from 'node:child_process';
+import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { describe, expect, it, onTestFinished } from 'vitest';
+import { root } from './sources.ts';
+
+const ENTRYPOINT = join(root, 'apps/server/container/entrypoint.sh');
+const ZOO_SERVERS = [0, 1, 10].map((pod) => `server.${pod + 1}=zk-${pod}.zk-members:2888:3888;2181`).join(' ');
+
+/** Returns the id that the entry point writes with these variables; null if it writes none. */
+function idWith(variables: Readonly<Record<string, string>>): string | null {
+  const folder = mkdtempSync(join(tmpdir(), 'entrypoint-'));
+  onTestFinished(() => rmSync(folder, { recursive: true }));
+  const env = { PATH: process.env.PATH, ZOO_CONF_DIR: folder, ZOO_DATA_DIR: folder, ...variables };
+  expect(spawnSync('sh', [ENTRYPOINT, 'true'], { env }).status).toBe(0);
+  const file = join(folder, 'myid');
+  return existsSync(file) ? readFileSync(file, 'utf8').trim() : null;
+}
+
+describe("the image's entry point", { tags: ['needs-posix'] }, () => {
+  it.each(['', 'member', 'dashboard'])('prints its usage for the incomplete command "%s"', (command) => {
+    const { status, stderr } = spawnSync('sh', [ENTRYPOINT, command], { encoding: 'utf8' });
+    expect(status).toBe(1);
+    expect(stderr).toContain('usage: member N | dashboard HOST:PORT');
+  });
+
+  it('gives each pod the id of its server line, and none to a pod without a line', () => {
+    const ids = [0, 1, 2, 10, 100].map((pod) => idWith({ ZOO_SERVERS, HOSTNAME: `zk-${pod}` }));
+    expect(ids).toEqual(['1', '2', null, '11', null]);
+  });
+
+  it('uses ZOO_MY_ID or 1 for other hosts, like the official image', () => {
+    expect(idWith({ ZOO_SERVERS, HOSTNAME: 'zk-2', ZOO_MY_ID: '7' })).toBe('7');
+    expect(idWith({ ZOO_SERVERS, HOSTNAME: '4f2a9c1d' })).toBe('1');
+    expect(idWith({ HOSTNAME: 'zk-2' })).toBe('1');
+  });
+});
