@@ -80,7 +80,7 @@ export const en = {
     unreachable: (name: string, isCounted: boolean) => ({
       text: `${name} is not reachable from here`,
       consequence: isCounted
-        ? 'The other members have not lost it, so the fault is probably between this machine and the member.'
+        ? 'At the last check the other members had not lost it, so the fault is probably between this machine and the member.'
         : 'It is not known whether it serves its clients and counts towards the quorum.',
     }),
     unresolved: (host: string) => ({ evidence: `DNS returns no address for ${host}.`, fix: CHECK_DNS }),

@@ -72,7 +72,7 @@ export const zh: typeof en = {
     unreachable: (name, isCounted) => ({
       text: `从本机连接不到 ${name}`,
       consequence: isCounted
-        ? '其他成员与它的连接仍在，问题很可能出在本机与该成员之间。'
+        ? '上次检查时，其他成员与它的连接仍在，问题很可能出在本机与该成员之间。'
         : '无法得知它是否仍在为客户端服务、是否计入法定人数。',
     }),
     unresolved: (host) => ({ evidence: `DNS 没有返回 ${host} 的地址。`, fix: CHECK_DNS }),
