@@ -24,6 +24,7 @@ import { preferReplica, replicaTree } from '../tree/replica-tree.ts';
 import { unlessMissing } from '../tree/tree-reader.ts';
 import type { GuardedWrites } from '../writes/guard/guarded-writes.ts';
 import type { EnsembleContext } from './context.ts';
+import { openIndex } from './open-index.ts';
 
 export type Readers = ReturnType<typeof openReaders>;
 
@@ -33,6 +34,7 @@ export function openReaders(context: EnsembleContext) {
   const { znodes, transactions, status } = source;
   const { tree } = source.writer;
   const replica = () => transactions.replica();
+  const index = openIndex(context);
   const observation = stack.use(new Observation({ hub, transactions, aliases, hides: masks.hides }));
   const endOf: EndOf = (reigned) => reignEnd(reigned, observation.latest());
   const aliasOf = (owner: bigint) => aliases.of(owner);
@@ -75,6 +77,7 @@ export function openReaders(context: EnsembleContext) {
     recipes.forgetValues(isAffected);
   });
   return {
+    index,
     reader: znodes,
     listings,
     observation,

@@ -1,0 +1,57 @@
+import type { ClientView } from '@vivarium/contract';
+import { OpCode } from '@vivarium/jute';
+import { factsOf } from '@vivarium/observe';
+import { SideSession } from '../source/connection/side-session.ts';
+import { TreeIndex } from '../tree/index/tree-index.ts';
+import { maskedTree } from '../tree/masked-tree.ts';
+import { preferReplica } from '../tree/replica-tree.ts';
+import type { TreeReader } from '../tree/tree-reader.ts';
+import type { EnsembleContext } from './context.ts';
+
+const PATIENCE_MS = 1_000;
+
+/** Creates the index of a running ensemble's tree, which the tap or the recursive watch keeps current. */
+export function openIndex({ stack, hub, source, masks, wallMs }: EnsembleContext): TreeIndex {
+  const { transactions, status, writer } = source;
+  const replica = () => transactions.replica();
+  // Models ask for many znodes that do not exist, and the tap reports those that the replica does not have yet.
+  const shown = (tree: TreeReader) =>
+    maskedTree(preferReplica(replica, tree, { trustsAbsence: true }), masks.hides);
+  /** The client's state when the recursive watch was set; null while there is none. */
+  let watch: ClientView | null = null;
+  const index = new TreeIndex({
+    tree: shown(writer.tree),
+    ...(status.isFreeToAsk ? {} : { aside: shown(stack.use(new SideSession(writer)).tree) }),
+    // A snapshot from the leader replaces the replica's tree without any transaction.
+    feed: () => (replica() && transactions.tree) ?? watch,
+    isFree: () => replica() !== null,
+    patienceMs: PATIENCE_MS,
+    wallMs,
+  });
+  const noteWatch = (): void => {
+    const { client, treeMeans } = status.viewModel.view();
+    // A member without a quorum does not learn of changes.
+    const isSet = treeMeans === 'recursive watch' && client.state === 'connected' && !client.isReadOnly;
+    watch = isSet ? (watch ?? client) : null;
+  };
+  noteWatch();
+  stack.defer(
+    hub.followEach((change) => {
+      if (change.kind === 'reread') noteWatch();
+      else if (change.kind === 'client' && change.client.sinceMs !== watch?.sinceMs) watch = null;
+      else if (change.kind === 'znode' && change.change !== 'stat')
+        index.changed(change.path, change.change === 'created' || change.change === 'deleted');
+    }),
+  );
+  transactions.listen({
+    before(txn, bytes) {
+      const { type } = txn.body;
+      // Before ZooKeeper 3.6, the end of a session does not name the znodes that it deletes.
+      const owned = type === OpCode.closeSession ? transactions.tree?.ephemeralsOf(txn.header.sessionId) : null;
+      for (const path of owned ?? factsOf(txn, bytes).paths) index.changed(path, type !== OpCode.setData);
+    },
+    after: () => undefined,
+  });
+  masks.onChange(() => index.forgetValues());
+  return stack.use(index);
+}

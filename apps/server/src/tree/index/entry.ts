@@ -1,0 +1,97 @@
+import type { AclRead } from '@vivarium/client';
+import type { Stat } from '@vivarium/jute';
+import { dataOrStat, namesOf, type Refusal, type TreeReader } from '../tree-reader.ts';
+import type { Read } from './read-queue.ts';
+
+/** Estimated memory of an entry with its stat and its links to a computation, and of an item of a list, bytes. */
+const ENTRY_BYTES = 700;
+const ITEM_BYTES = 32;
+
+export type Facet = 'stat' | 'data' | 'names' | 'acl';
+
+/** A computation that has read an entry. */
+export interface EntryUser {
+  /** @param cause the changed znode, which is the entry's or a child of it; null if events were lost */
+  outdate(sinceMs: number, cause: string | null): void;
+}
+
+/** The index's knowledge of one znode. A facet is undefined until it is read, and again once the stat refutes it. */
+export class Entry {
+  readonly path: string;
+  stat: Stat | Refusal | undefined;
+  data: Uint8Array | null | 'masked' | 'NOAUTH' | undefined;
+  names: readonly string[] | Refusal | undefined;
+  acl: AclRead['acl'] | Refusal | undefined;
+  /** Rises whenever the znode is found to have changed. */
+  revision = 0;
+  /** When the stat was last requested. */
+  readAtMs = Number.NEGATIVE_INFINITY;
+  staleSinceMs: number | null = null;
+  /** Whether the stat must be read before the entry is used again. */
+  isDue = true;
+  pending: (Read & { readonly done: Promise<void> }) | null = null;
+  users: readonly EntryUser[] = [];
+  /** The memory that the store has counted for it. */
+  countedBytes = 0;
+
+  constructor(path: string) {
+    this.path = path;
+  }
+
+  get memoryBytes(): number {
+    const items = listIn(this.names).length + 4 * listIn(this.acl).length;
+    return ENTRY_BYTES + this.path.length + this.bytesOf('data') + this.bytesOf('names') + items * ITEM_BYTES;
+  }
+
+  /** Returns the size of the value or of the names, as far as they are held. */
+  bytesOf(facet: Facet): number {
+    if (facet === 'data') return this.data instanceof Uint8Array ? this.data.length : 0;
+    return facet === 'names' ? listIn(this.names).reduce((sum, name) => sum + name.length + 4, 0) : 0;
+  }
+
+  /** Reads one facet. The data comes with the stat. The others must be read after the stat, which vouches for them. */
+  async read(facet: Facet, tree: TreeReader): Promise<void> {
+    if (facet === 'stat') this.#setStat(await tree.stat(this.path));
+    else if (facet === 'names') this.names = await namesOf(tree, this.path);
+    else if (facet === 'acl') {
+      const read = await tree.acl(this.path);
+      this.acl = typeof read === 'string' ? read : read.acl;
+    } else {
+      const read = await dataOrStat(tree, this.path);
+      this.#setStat(typeof read === 'string' ? read : read.stat);
+      if (typeof read === 'string' || this.data !== undefined) return;
+      this.data = read.isMasked ? 'masked' : read.data === undefined ? 'NOAUTH' : read.data;
+    }
+  }
+
+  /** Drops refusals. Another session may have other permissions, which no stat shows. */
+  forgetRefusals(): void {
+    for (const facet of ['data', 'names', 'acl'] as const) {
+      if (this[facet] !== 'NOAUTH') continue;
+      this[facet] = undefined;
+      this.revision += 1;
+    }
+  }
+
+  #setStat(stat: Stat | Refusal): void {
+    const before = this.stat;
+    const differs = (...fields: (keyof Stat)[]): boolean =>
+      typeof before === 'object' && typeof stat === 'object'
+        ? fields.some((field) => before[field] !== stat[field])
+        : before !== stat;
+    // A restored ensemble can use a zxid again, but not at the same time.
+    const isOther = differs('czxid', 'ctime', 'aversion');
+    const hasOtherData = isOther || differs('mzxid', 'mtime', 'version');
+    const hasOtherNames = isOther || differs('pzxid', 'cversion', 'numChildren');
+    if (!hasOtherData && !hasOtherNames) return;
+    if (isOther) this.acl = undefined;
+    if (hasOtherData) this.data = undefined;
+    if (hasOtherNames) this.names = undefined;
+    this.stat = stat;
+    this.revision += 1;
+  }
+}
+
+function listIn<T>(facet: readonly T[] | Refusal | undefined): readonly T[] {
+  return typeof facet === 'object' ? facet : [];
+}

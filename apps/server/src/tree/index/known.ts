@@ -1,0 +1,25 @@
+import { ZooKeeperError } from '@vivarium/client';
+import { ErrorCode } from '@vivarium/jute';
+import { refuse } from '../../base/faults.ts';
+
+/** An answer of the index. `error` is the failure of the last attempt to read. */
+export type Known<T> =
+  | { readonly is: 'current'; readonly value: T }
+  | {
+      readonly is: 'stale';
+      readonly value: T;
+      /** Changes from this time on may be missing. */
+      readonly sinceMs: number;
+      /** Whether events were lost, or the value is older than the index's usual delay explains. */
+      readonly isOverdue: boolean;
+      readonly error?: Error;
+    }
+  | { readonly is: 'denied' }
+  | { readonly is: 'unread'; readonly error?: Error };
+
+/** Returns the value, even if it is stale. @throws the reason why there is none */
+export function lastValue<T>(known: Known<T>): T {
+  if (known.is === 'denied') throw new ZooKeeperError(ErrorCode.noAuth);
+  if (known.is === 'unread') throw known.error ?? refuse('CONNECTIONLOSS');
+  return known.value;
+}

@@ -1,0 +1,175 @@
+import type { TreeReader } from '../tree-reader.ts';
+import { Computation, type Terms } from './computation.ts';
+import { type EntryStore, IndexFullError } from './entry-store.ts';
+
+const PARTS_IN_FLIGHT = 256;
+
+/** Reads one of many similar subtrees. Its results are kept under this object, so create it once. */
+export interface PartSource<T> {
+  read(path: string, tree: TreeReader): Promise<T>;
+  /** Matches frequent changes that may wait for some seconds, by their path relative to the subtree. */
+  readonly agedBy?: RegExp | undefined;
+}
+
+class Part extends Computation<unknown> {
+  readonly compute: (tree: TreeReader) => Promise<unknown>;
+  isBusy = false;
+  isWanted = true;
+  /** Its znodes must have been read at this time or later; see `Parts.confirms`. */
+  doubtedAtMs = Number.NEGATIVE_INFINITY;
+
+  constructor(store: EntryStore, source: PartSource<unknown>, path: string) {
+    const { agedBy } = source;
+    super(store, agedBy && ((changed) => agedBy.test(changed.slice(path.length))));
+    this.staleSinceMs = store.wallMs();
+    this.compute = (tree) => source.read(path, tree);
+  }
+}
+
+/** Parts that wait to be read, oldest first, and the workers that read them. */
+class Line {
+  readonly waiting = new Set<Part>();
+  readonly workers = new Set<Promise<void>>();
+}
+
+/** The parts of one view. Each is computed by itself, so a change costs only its own part. */
+export class Parts {
+  /** The parts whose new result the view has not used yet, with the time since which the used one is stale. */
+  readonly #unused = new Map<Part, number>();
+  #failure: unknown;
+  readonly #store: EntryStore;
+  readonly #terms: Terms;
+  readonly #bySource = new Map<PartSource<unknown>, Map<string, Part>>();
+  readonly #all = new Set<Part>();
+  /** A reported change has its own line, so that it does not wait for a sweep. */
+  readonly #changed = new Line();
+  readonly #swept = new Line();
+
+  constructor(store: EntryStore, terms: Terms) {
+    this.#store = store;
+    this.#terms = terms;
+  }
+
+  get all(): ReadonlySet<Computation<unknown>> {
+    return this.#all;
+  }
+
+  get hasNews(): boolean {
+    return this.#unused.size > 0;
+  }
+
+  /** The age of the results that the view has used. A part without a result is stale since it was requested. */
+  get age(): Pick<Computation<unknown>, 'staleSinceMs' | 'hasMissed'> {
+    let [staleSinceMs, hasMissed] = [Number.POSITIVE_INFINITY, false];
+    for (const sinceMs of this.#unused.values()) staleSinceMs = Math.min(staleSinceMs, sinceMs);
+    for (const part of this.#all) {
+      staleSinceMs = Math.min(staleSinceMs, part.staleSinceMs);
+      hasMissed ||= part.hasMissed;
+    }
+    return { staleSinceMs, hasMissed };
+  }
+
+  /** Starts reading the parts that are due, and waits for them until `patience` ends. @throws errors of their reads */
+  async refresh(patience: () => Promise<void>): Promise<void> {
+    const nowMs = this.#store.wallMs();
+    for (const part of this.#all) {
+      if (part.dueMs <= nowMs) this.#schedule(part, this.#changed);
+      else if (part.needsSweep(this.#terms.fromMs)) this.#schedule(part, this.#swept);
+    }
+    await this.#wait(patience);
+  }
+
+  /** Returns the result for each path; null for those that are not read when `patience` ends. @throws as `refresh` */
+  async results<T>(source: PartSource<T>, paths: readonly string[], patience: () => Promise<void>) {
+    const known = this.#bySource.get(source) ?? new Map<string, Part>();
+    this.#bySource.set(source, known);
+    const parts = paths.map((path) => {
+      const part = known.get(path) ?? new Part(this.#store, source, path);
+      known.set(path, part);
+      this.#all.add(part);
+      part.isWanted = true;
+      if (part.result === null) this.#schedule(part, this.#swept);
+      return part;
+    });
+    if (parts.some(({ result }) => result === null)) await this.#wait(patience);
+    return parts.map((part) => {
+      this.#unused.delete(part);
+      return part.result === null ? null : (part.result.value as T);
+    });
+  }
+
+  /** Drops the parts for which `results` was not called since the last call. */
+  dropUnwanted(): void {
+    for (const known of this.#bySource.values())
+      for (const [path, part] of known) {
+        if (!part.isWanted) {
+          part.close();
+          known.delete(path);
+          for (const all of [this.#all, this.#unused, this.#changed.waiting, this.#swept.waiting]) all.delete(part);
+        }
+        part.isWanted = false;
+      }
+  }
+
+  close(): void {
+    for (const part of this.#all) part.isWanted = false;
+    this.dropUnwanted();
+  }
+
+  /** Returns whether the parts that hold a znode were current at `atMs` or later. If not, they are read first. */
+  confirms(path: string, atMs: number): boolean {
+    let isConfirmed = true;
+    for (const known of this.#bySource.values())
+      for (let end = path.length; end > 0; end = path.lastIndexOf('/', end - 1)) {
+        const part = known.get(path.slice(0, end));
+        if (part?.result == null || (this.#unused.get(part) ?? part.staleSinceMs) >= atMs) continue;
+        isConfirmed = false;
+        if (!this.#store.isFollowed) part.doubtedAtMs = atMs;
+        part.dueMs = Number.NEGATIVE_INFINITY;
+      }
+    return isConfirmed;
+  }
+
+  async #wait(patience: () => Promise<void>): Promise<void> {
+    const workers = [...this.#changed.workers, ...this.#swept.workers];
+    if (workers.length > 0) await Promise.race([Promise.all(workers), patience()]);
+    const failure = this.#failure;
+    this.#failure = undefined;
+    if (failure !== undefined) throw failure;
+  }
+
+  #schedule(part: Part, line: Line): void {
+    if (part.isBusy || !this.#hasRoomFor(part)) return;
+    line.waiting.add(part);
+    if (line.workers.size >= PARTS_IN_FLIGHT) return;
+    const worker = this.#work(line).finally(() => line.workers.delete(worker));
+    line.workers.add(worker);
+  }
+
+  #hasRoomFor(part: Part): boolean {
+    return part.result !== null || this.#store.hasRoomForParts;
+  }
+
+  async #work(line: Line): Promise<void> {
+    for (const part of line.waiting) {
+      for (const { waiting } of [this.#changed, this.#swept]) waiting.delete(part);
+      if (!this.#hasRoomFor(part)) continue;
+      const priority = line === this.#swept ? 'sweep' : 'verdict';
+      const terms: Terms = { priority, fromMs: Math.max(this.#terms.fromMs, part.doubtedAtMs) };
+      part.isBusy = true;
+      try {
+        if (await part.verify(terms)) continue;
+        const sinceMs = Math.min(part.staleSinceMs, this.#unused.get(part) ?? this.#store.wallMs());
+        await part.run(part.compute, terms);
+        if (this.#all.has(part)) this.#unused.set(part, sinceMs);
+      } catch (error) {
+        if (error instanceof IndexFullError || !this.#all.has(part)) continue;
+        // The other parts would fail too. They stay due, so the next refresh tries them again.
+        line.waiting.clear();
+        this.#failure = error;
+      } finally {
+        part.isBusy = false;
+      }
+    }
+  }
+}

@@ -1,0 +1,179 @@
+import { setTimeout as delay } from 'node:timers/promises';
+import { ZooKeeperError } from '@vivarium/client';
+import type { TreeReader } from '../tree-reader.ts';
+import { Computation } from './computation.ts';
+import type { Entry } from './entry.ts';
+import { type EntryStore, IndexFullError } from './entry-store.ts';
+import type { Known } from './known.ts';
+import { type PartSource, Parts } from './parts.ts';
+
+/** While changes are not reported, znodes are checked at this age, which grows with the index, ms. */
+const POLL_MS = { least: 20_000, perZnode: 10, most: 60_000 };
+/** A result is overdue once it has been stale for this much longer than its polls and pauses explain, ms. */
+const GRACE_MS = 30_000;
+const NEVER = Number.POSITIVE_INFINITY;
+
+/** The tree as a view's function sees it. It withholds masked values. */
+export interface IndexedTree extends TreeReader {
+  /** Returns the result for each path, in order; null for those that are not read yet. */
+  parts<T>(source: PartSource<T>, paths: readonly string[]): Promise<(T | null)[]>;
+}
+
+export interface Demand {
+  readonly priority: 'user' | 'verdict' | 'background';
+  /** Shortest time between two refreshes, ms. */
+  readonly pauseMs?: number;
+  /** Age at which znodes are checked again while changes are not reported, ms. Default: 20 to 60 s. */
+  readonly pollMs?: number;
+  /** Age at which znodes are checked again in any case, ms. A change of an ACL sends no event. */
+  readonly maxAgeMs?: number;
+}
+
+export interface ViewDeps {
+  readonly store: EntryStore;
+  /** A refresh waits this long for parts, so that the first rows need not wait for the last, ms. Default: no limit. */
+  readonly patienceMs: number | undefined;
+  /** Is called before each read, and may forbid it. */
+  readonly admits: (demand: Demand) => boolean;
+  readonly onClose: () => void;
+}
+
+/** A function of the tree, whose result is kept until a znode that it has read changes. */
+export class View<T> {
+  readonly #compute: (tree: IndexedTree) => Promise<T>;
+  readonly #deps: ViewDeps;
+  readonly #terms = { priority: 'background' as Demand['priority'], fromMs: -NEVER };
+  #own: Computation<T>;
+  #parts: Parts;
+  #refreshing: Promise<void> | null = null;
+  #refreshedAtMs = -NEVER;
+  #askedAtMs = -NEVER;
+  #usualDelayMs = 0;
+  /** Since when the function must run again whatever its znodes say, and the same for the run in progress. */
+  #invalidSinceMs = NEVER;
+  #replacedSinceMs = NEVER;
+  #error: Error | null = null;
+  #isClosed = false;
+
+  constructor(compute: (tree: IndexedTree) => Promise<T>, deps: ViewDeps) {
+    this.#compute = compute;
+    this.#deps = deps;
+    this.#own = new Computation(deps.store);
+    this.#parts = new Parts(deps.store, this.#terms);
+  }
+
+  /** The time since it was last read. */
+  get idleMs(): number {
+    return this.#refreshing === null ? this.#deps.store.wallMs() - this.#askedAtMs : 0;
+  }
+
+  /** The present answer, without any read. */
+  get latest(): Known<T> {
+    const { store } = this.#deps;
+    store.checkFeed();
+    const [own, error] = [this.#own, this.#error];
+    if (error instanceof ZooKeeperError && error.codeName === 'NOAUTH') return { is: 'denied' };
+    if (own.result === null) return { is: 'unread', ...(error && { error }) };
+    const { value } = own.result;
+    const parts = this.#parts.age;
+    const sinceMs = Math.min(own.staleSinceMs, parts.staleSinceMs, this.#invalidSinceMs, this.#replacedSinceMs);
+    if (sinceMs === NEVER) return { is: 'current', value };
+    const isOld = store.wallMs() - sinceMs > this.#usualDelayMs + GRACE_MS;
+    const isOverdue = isOld || own.hasMissed || parts.hasMissed;
+    return { is: 'stale', value, sinceMs, isOverdue, ...(error && { error }) };
+  }
+
+  /** Reads what has changed, and returns the answer. A failed read is part of the answer. @throws the function's bugs */
+  async read(demand: Demand): Promise<Known<T>> {
+    const { store, admits } = this.#deps;
+    store.checkFeed();
+    if (this.#isClosed || !admits(demand)) return this.latest;
+    const own = this.#own;
+    if (this.#refreshing === null || demand.priority === 'user') this.#terms.priority = demand.priority;
+    this.#refreshing ??= this.#refresh(demand).finally(() => {
+      this.#refreshing = null;
+      this.#askedAtMs = store.wallMs();
+    });
+    await this.#refreshing;
+    const isReset = own !== this.#own || (own.result === null && this.#error === null);
+    return isReset ? this.read(demand) : this.latest;
+  }
+
+  /** Makes the function run again. Call it when an input other than the tree has changed. */
+  invalidate(): void {
+    this.#invalidSinceMs = Math.min(this.#invalidSinceMs, this.#deps.store.wallMs());
+  }
+
+  /** See `Parts.confirms`. */
+  confirms(path: string, atMs: number): boolean {
+    return this.#parts.confirms(path, atMs);
+  }
+
+  *entries(): Generator<Entry, undefined> {
+    yield* this.#own.entries;
+    for (const part of this.#parts.all) yield* part.entries;
+  }
+
+  /** Drops the result and releases its znodes. */
+  reset(): void {
+    this.#own.close();
+    this.#parts.close();
+    this.#own = new Computation(this.#deps.store);
+    this.#parts = new Parts(this.#deps.store, this.#terms);
+    this.#error = null;
+  }
+
+  close(): void {
+    this.#isClosed = true;
+    this.reset();
+    this.#deps.onClose();
+  }
+
+  async #refresh({ pauseMs = 0, pollMs, maxAgeMs = NEVER }: Demand): Promise<void> {
+    const { store } = this.#deps;
+    const [own, parts, nowMs] = [this.#own, this.#parts, store.wallMs()];
+    const sizedMs = Math.min(Math.max(store.size.znodes * POLL_MS.perZnode, POLL_MS.least), POLL_MS.most);
+    const everyMs = pollMs ?? sizedMs;
+    this.#usualDelayMs = pauseMs + (store.isFollowed ? 0 : everyMs);
+    const isPausing = Math.abs(nowMs - this.#refreshedAtMs) < pauseMs;
+    if (isPausing && own.result !== null && this.#error === null) return;
+    this.#terms.fromMs = nowMs - Math.min(maxAgeMs, store.isFollowed ? NEVER : everyMs);
+    try {
+      await this.#update(own, parts, nowMs);
+      this.#error = null;
+    } catch (error) {
+      if (!(error instanceof ZooKeeperError || error instanceof IndexFullError)) throw error;
+      if (own === this.#own) this.#error = error;
+    } finally {
+      // A run that a reset has overtaken may have added parts.
+      if (parts !== this.#parts) parts.close();
+    }
+  }
+
+  async #update(own: Computation<T>, parts: Parts, nowMs: number): Promise<void> {
+    const patience = patienceOf(this.#deps.patienceMs);
+    const isDue = own.dueMs <= nowMs || own.needsSweep(this.#terms.fromMs);
+    if (isDue) this.#refreshedAtMs = nowMs;
+    const holds = !isDue || (await own.verify(this.#terms));
+    await parts.refresh(patience);
+    const invalidSinceMs = Math.min(this.#invalidSinceMs, this.#replacedSinceMs);
+    if (holds && !parts.hasNews && invalidSinceMs === NEVER) return;
+    this.#replacedSinceMs = Math.min(invalidSinceMs, parts.age.staleSinceMs, nowMs);
+    this.#invalidSinceMs = NEVER;
+    await own.run(
+      (tree) => this.#compute({ ...tree, parts: (source, paths) => parts.results(source, paths, patience) }),
+      this.#terms,
+    );
+    this.#replacedSinceMs = NEVER;
+    parts.dropUnwanted();
+  }
+}
+
+/** Returns a function whose promise resolves `ms` after the first call. */
+function patienceOf(ms: number | undefined): () => Promise<void> {
+  let end: Promise<void> | undefined;
+  return () => {
+    end ??= ms === undefined ? new Promise(() => undefined) : delay(ms, undefined, { ref: false });
+    return end;
+  };
+}
