@@ -50,6 +50,8 @@ export interface WatchedEnsemble {
   readonly auditLogs?: readonly string[];
   /** See `Source.serverLogs`. */
   readonly serverLogs?: readonly string[];
+  /** See `Source.readsInBackground`. */
+  readonly readsInBackground?: boolean;
   /** Whether the canary, a periodic test write that measures latency, is enabled at startup. */
   readonly canary: boolean;
   /** Detects that another ensemble has taken over the servers' addresses. Runs for each new ZooKeeper session. */
