@@ -28,12 +28,15 @@ export { matchZnode } from './meanings/znode-pattern.ts';
 export type { Backlog, Cells, Leadership, Model, Process, Unit } from './model/model.ts';
 export type { ModelTree, PartReader } from './model/model-tree.ts';
 export type { Situation } from './model/problem.ts';
+export { candidateName, inLine, mayLive } from './model/recipes.ts';
 export { MANY_NAMES, type SampledNode, type TreeSample, type Unread } from './model/tree-sample.ts';
 export { isWorking, livesOf, stateOfCopy, statusOfUnit } from './model/unit-status.ts';
 export type { en } from './problems/en.ts';
 export { CHANGES_WINDOW_MS, type Report, reportsOf } from './problems/reports.ts';
 export {
   backlogSign,
+  drainsFrom,
+  GROWS_FOR_MS,
   isUnitProblem,
   reasonOf,
   type Sign,

@@ -9,6 +9,7 @@ export {
   sequenceCounterOf,
   storedCounterOf,
 } from './line-name.ts';
+export { type Keeping, Samples, type Timed } from './samples.ts';
 export { shellWord } from './shell-word.ts';
 export {
   bytes,
@@ -22,3 +23,4 @@ export {
   span,
   type Wording,
 } from './texts.ts';
+export { dueIn, type Trend, Trends } from './trends.ts';

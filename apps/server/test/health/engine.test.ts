@@ -1,3 +1,4 @@
+import { Samples } from '@vivarium/base';
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -12,7 +13,7 @@ import { healthOf } from '../../src/health/engine/health-view.ts';
 import { Mutes } from '../../src/health/engine/mutes.ts';
 import { defineRule, type Outcome, type Rule } from '../../src/health/engine/rule.ts';
 import { aboutZnode } from '../../src/health/engine/subjects.ts';
-import { MemberHistory, rise } from '../../src/health/facts/member-history.ts';
+import { rise, withHistory } from '../../src/health/facts/member-history.ts';
 import { exitCodeOf, printReport } from '../../src/health/report/print-report.ts';
 import { reportOf } from '../../src/health/report/report.ts';
 import { slowDisk } from '../../src/health/rules/members/slow-disk.ts';
@@ -118,8 +119,8 @@ describe('a collector', () => {
   });
 
   it('keeps spaced answers for rates, and does not count across a restart', () => {
-    const history = new MemberHistory<number>({ kept: 3, apartMs: 10 });
-    const add = (atMs: number, value: number) => history.add(member(1), { atMs, value });
+    const history = new Samples<number>({ kept: 3, apartMs: 10 });
+    const add = (atMs: number, value: number) => withHistory(history, member(1), { atMs, value });
     const [first, , , fourth] = [add(0, 100), add(4, 104), add(10, 110), add(12, 112)];
     expect(rise(first, Number, 60)).toBeNull();
     expect(fourth.history.map(({ atMs }) => atMs)).toEqual([0, 10, 12]);

@@ -84,8 +84,12 @@ export interface Backlog {
   readonly isBytes?: boolean;
   /** When the oldest entry was added. */
   readonly oldestMs: number | null;
-  /** It is a problem with this many entries. From a tenth of it on, lasting growth is a problem too. */
+  /** It is a problem with this many entries. */
   readonly limit?: number;
+  /** From this length on, it is a problem if it does not shrink for minutes. Default: a tenth of `limit`. */
+  readonly drainsFrom?: number;
+  /** Set if it need not shrink: the growth per second that is still no problem. */
+  readonly mayGrowBy?: number;
   /** It is a problem if the oldest entry is older than this, ms. */
   readonly ageLimitMs?: number;
   /** Why nothing works it off, such as "peer dr is disabled". It is then a problem with any entry. */

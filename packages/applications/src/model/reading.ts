@@ -1,8 +1,8 @@
-import { inParallel, lineName } from '@vivarium/base';
+import { inParallel } from '@vivarium/base';
 import type { RoleHolder } from '@vivarium/contract';
 import { joinPath } from '@vivarium/jute';
 import { MANY_NAMES, type SampledNode, type TreeSample, type Unread } from './tree-sample.ts';
-import type { Backlog, Leadership, Process } from './model.ts';
+import type { Leadership, Process } from './model.ts';
 
 const READS_IN_FLIGHT = 64;
 /** Replaces invalid bytes instead of refusing them. */
@@ -101,22 +101,4 @@ export async function leadershipAt(
   const node = await tree.node(path);
   const sinceMs = typeof node === 'string' ? null : node.createdMs;
   return { role, path, holder: holderIn(node, nameIn), sinceMs };
-}
-
-/** Returns the sequential ones of these children by their number, as Curator orders an election or a queue. */
-export function inLine<T extends { readonly name: string }>(children: readonly T[]): T[] {
-  const numbered = children.flatMap((child) => {
-    const number = lineName(child.name)?.number;
-    return number === undefined ? [] : [{ child, number }];
-  });
-  return numbered.sort((a, b) => a.number - b.number).map(({ child }) => child);
-}
-
-/** Reads the length of a queue of sequential znodes, and the time of its first entry. */
-export async function queueAt(tree: TreeSample, path: string, name: string): Promise<Backlog> {
-  const waiting = await countBelow(tree, path);
-  const names = waiting === 0 ? [] : await tree.names(path);
-  const [first] = typeof names === 'string' ? [] : inLine(names.map((each) => ({ name: each })));
-  const oldest = first === undefined ? 'absent' : await tree.node(joinPath(path, first.name));
-  return { name, path, waiting, oldestMs: typeof oldest === 'string' ? null : oldest.createdMs };
 }

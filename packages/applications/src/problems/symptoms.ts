@@ -1,3 +1,4 @@
+import { type Trend } from '@vivarium/base';
 import type { FindingLevel, UnitStatus } from '@vivarium/contract';
 import type { Backlog, Leadership, OwnProblem, Unit } from '../model/model.ts';
 import type { Situation } from '../model/problem.ts';
@@ -9,6 +10,8 @@ const FAILOVER_MS = 30_000;
 const RESTART_MS = 300_000;
 /** A burst may keep a backlog above its limit for this long, ms. */
 const BURST_MS = 120_000;
+/** A backlog may go without shrinking for this long, ms. */
+export const GROWS_FOR_MS = 300_000;
 
 export type UnitProblem = 'unitsDown' | 'copiesMissing' | 'noProvider';
 export type BacklogReason = 'stopped' | 'old' | 'long' | 'growing';
@@ -94,13 +97,21 @@ export function signsOf(
   return [...signs, ...own];
 }
 
-/** Returns why a backlog is a problem by its present state; null if it is none. */
-export function reasonOf(backlog: Backlog, nowMs: number): BacklogReason | null {
+/** Returns the length from which a backlog must shrink now and then. */
+export const drainsFrom = ({ drainsFrom, limit = Infinity }: Backlog): number => drainsFrom ?? limit / 10;
+
+/**
+ * Returns why a backlog is a problem; null if it is none.
+ * @param trend of its length over `GROWS_FOR_MS`
+ */
+export function reasonOf(backlog: Backlog, trend: Trend | null, nowMs: number): BacklogReason | null {
   const { waiting, oldestMs, stopped, limit = Infinity, ageLimitMs = Infinity } = backlog;
   if (waiting === null || waiting === 0) return null;
   if (stopped !== undefined) return 'stopped';
   if (oldestMs !== null && nowMs - oldestMs > ageLimitMs) return 'old';
-  return waiting >= limit ? 'long' : null;
+  if (waiting >= limit) return 'long';
+  if (trend === null || trend.spanMs < GROWS_FOR_MS || trend.from < drainsFrom(backlog)) return null;
+  return trend.perSecond > (backlog.mayGrowBy ?? -Infinity) ? 'growing' : null;
 }
 
 export function backlogSign(backlog: Backlog, reason: BacklogReason, perSecond = 0): Sign {

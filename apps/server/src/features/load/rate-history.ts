@@ -1,7 +1,13 @@
+import { Samples } from '@vivarium/base';
 import type { LoadRate } from '@vivarium/contract';
 
 const MINUTE_MS = 60_000;
-const KEPT_MS = 360 * MINUTE_MS;
+/** The spans that are kept, each with the length up to which its measurements are merged. */
+const RESOLUTIONS = [
+  { windowMs: 15 * MINUTE_MS, longestMs: 0 },
+  { windowMs: 60 * MINUTE_MS, longestMs: MINUTE_MS },
+  { windowMs: 360 * MINUTE_MS, longestMs: 6 * MINUTE_MS },
+];
 const POINTS = 60;
 /** Only the highest rates of a sample are kept, so that memory does not grow with the number of clients. */
 const KEYS_MAX = 100;
@@ -20,10 +26,10 @@ interface Sample extends Period {
   readonly others: 0 | null;
 }
 
-/** Keeps six hours of rates by key. Older samples are merged into longer ones. */
+/** Turns measured rates into curves by key, over up to six hours. */
 export class RateHistory {
   readonly #absent: 0 | null;
-  #samples: Sample[] = [];
+  readonly #resolutions = RESOLUTIONS.map((each) => ({ ...each, samples: new Samples<Sample>(each) }));
 
   /** @param absent the rate of a key that a measurement does not have: 0, or null if that means unknown */
   constructor(absent: 0 | null) {
@@ -34,21 +40,12 @@ export class RateHistory {
   add({ fromMs, toMs }: Period, rates: ReadonlyMap<string, number>, total?: number): void {
     const sum = total ?? [...rates.values()].reduce((all, each) => all + each, 0);
     const added = limited({ fromMs, toMs, total: sum, rates, others: this.#absent });
-    const kept: Sample[] = [];
-    for (const sample of this.#samples) {
-      const ageMs = toMs - sample.toMs;
-      if (ageMs > KEPT_MS || ageMs <= 0) continue;
-      const last = kept.at(-1);
-      const longestMs = ageMs > 60 * MINUTE_MS ? 6 * MINUTE_MS : ageMs > 15 * MINUTE_MS ? MINUTE_MS : 0;
-      if (
-        last !== undefined &&
-        sample.fromMs - last.toMs < ADJACENT_MS &&
-        sample.toMs - last.fromMs <= longestMs
-      )
-        kept[kept.length - 1] = merged(last, sample);
-      else kept.push(sample);
+    for (const { samples, longestMs } of this.#resolutions) {
+      const last = samples.of().at(-1)?.value;
+      const isAdjacent = last !== undefined && toMs > last.toMs && fromMs - last.toMs < ADJACENT_MS;
+      const value = isAdjacent && toMs - last.fromMs <= longestMs ? merged(last, added) : added;
+      samples.add({ atMs: value.fromMs, value });
     }
-    this.#samples = [...kept, added];
   }
 
   of(key: string, perSecond: number, period: Period): LoadRate {
@@ -56,14 +53,20 @@ export class RateHistory {
   }
 
   total(period: Period): LoadRate {
-    const perSecond = rounded(this.#samples.at(-1)?.total ?? 0);
+    const perSecond = rounded(this.#covering(0).at(-1)?.total ?? 0);
     return { perSecond, curve: this.#curve(period, ({ total }) => total) };
+  }
+
+  /** Returns the finest samples that cover a span, or else those that cover the most. */
+  #covering(spanMs: number): Sample[] {
+    const chosen = this.#resolutions.find(({ windowMs }) => windowMs >= spanMs) ?? this.#resolutions.at(-1);
+    return chosen?.samples.of().map(({ value }) => value) ?? [];
   }
 
   #curve({ fromMs, toMs }: Period, rateOf: (sample: Sample) => number | null): (number | null)[] {
     const stepMs = (toMs - fromMs) / POINTS;
     const points = Array.from({ length: POINTS }, () => ({ sum: 0, ms: 0 }));
-    for (const sample of this.#samples) {
+    for (const sample of this.#covering(toMs - fromMs)) {
       const rate = rateOf(sample);
       if (rate === null) continue;
       for (let at = Math.max(0, Math.floor((sample.fromMs - fromMs) / stepMs)); at < POINTS; at++) {

@@ -1,3 +1,4 @@
+import { candidateName } from '@vivarium/applications';
 import type { GroupFacts, RecipeParticipant, RecipeState, RecipeView } from '@vivarium/contract';
 
 const NAME_MAX = 200;
@@ -42,9 +43,6 @@ function sharedSessionsOf({ members, total }: GroupFacts): { sessions?: number |
   return { sessions: members.length === total ? sessions : null };
 }
 
-/** Returns a participant's display name: its znode's data if that is one line of text, else the znode's name. */
 function nameOf(participant: RecipeParticipant | null | undefined): string | null {
-  if (participant === null || participant === undefined) return null;
-  const said = participant.text?.trim() ?? '';
-  return (said === '' || said.includes('\n') ? participant.name : said).slice(0, NAME_MAX);
+  return participant ? candidateName(participant).slice(0, NAME_MAX) : null;
 }

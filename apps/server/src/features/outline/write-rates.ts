@@ -1,3 +1,4 @@
+import { Samples } from '@vivarium/base';
 import { OUTLINE_STEP_MS, type WriteSum, type ZnodeChange } from '@vivarium/contract';
 import { parentOrNull } from '@vivarium/jute';
 
@@ -19,21 +20,18 @@ const FEW_WRITES = 20;
 
 type Kind = 'created' | 'deleted' | 'changed';
 
-interface Entry {
-  /** Index of the newest counting interval: the number of `OUTLINE_STEP_MS` intervals since 1970. */
-  step: number;
+/** The number of changes of each kind, and of their transactions, in one counting interval. */
+interface Counts extends Record<Kind | 'txns', number> {
   writtenAtMs: number;
   /** Zxid of the last write; null if the server does not send it. */
   zxid: number | null;
-  /** Number of changes of each kind, and of their transactions, per interval, oldest first. */
-  readonly counts: Readonly<Record<Kind | 'txns', number[]>>;
 }
 
-const emptyMinute = (): number[] => new Array<number>(STEPS).fill(0);
+const NONE: Readonly<Counts> = { created: 0, deleted: 0, changed: 0, txns: 0, writtenAtMs: 0, zxid: null };
 
 /** Counts the writes of the last minute per subtree. Only subtrees near the root are tracked (see `DEPTH_MAX`). */
 export class WriteRates {
-  readonly #entries = new Map<string, Entry>();
+  readonly #samples = new Samples<Counts>({ kept: STEPS });
 
   /** @param zxid shows which changes belong to one multi; without it, each change counts as a transaction */
   note(path: string, change: ZnodeChange, atMs: number, zxid: number | null = null): void {
@@ -42,29 +40,27 @@ export class WriteRates {
     for (let at: string | null = path; at !== null; at = parentOrNull(at)) ways.push(at);
     for (const [index, at] of ways.reverse().entries()) {
       if (index > (at === path ? SELF_DEPTH_MAX : DEPTH_MAX)) break;
-      const entry = this.#entryOf(at, atMs);
-      if (entry === null) break;
-      const { [change]: counts, txns } = entry.counts;
-      counts[STEPS - 1] = (counts[STEPS - 1] ?? 0) + 1;
-      if (zxid === null || zxid !== entry.zxid) txns[STEPS - 1] = (txns[STEPS - 1] ?? 0) + 1;
-      entry.zxid = zxid;
-      entry.writtenAtMs = atMs;
+      const counts = this.#current(at, atMs);
+      if (counts === null) break;
+      counts[change] += 1;
+      if (zxid === null || zxid !== counts.zxid) counts.txns += 1;
+      counts.zxid = zxid;
+      counts.writtenAtMs = atMs;
     }
   }
 
   /** Returns the last minute's write counts for a path and the time of its last write; null if it is not tracked. */
   of(path: string, nowMs: number): (WriteSum & { readonly writtenAtMs: number }) | null {
-    const entry = this.#entries.get(path);
-    if (entry === undefined) return null;
-    move(entry, nowMs);
-    const { counts, writtenAtMs } = entry;
-    const sum = (kind: Kind): number => counts[kind].reduce((all, each) => all + each, 0);
+    const writtenAtMs = this.#samples.of(path).at(-1)?.value.writtenAtMs;
+    if (writtenAtMs === undefined) return null;
+    const minute = this.#minute(path, nowMs);
+    const sum = (kind: Kind): number => minute.reduce((all, counts) => all + counts[kind], 0);
     return {
       path,
       created: sum('created'),
       deleted: sum('deleted'),
       changed: sum('changed'),
-      pace: counts.created.map((n, at) => n + (counts.deleted[at] ?? 0) + (counts.changed[at] ?? 0)),
+      pace: minute.map(({ created, deleted, changed }) => created + deleted + changed),
       writtenAtMs,
     };
   }
@@ -76,10 +72,7 @@ export class WriteRates {
    * @param watchedMs time since counting began
    */
   perMinute(path: string, nowMs: number, watchedMs: number): number {
-    const entry = this.#entries.get(path);
-    if (entry === undefined) return 0;
-    move(entry, nowMs);
-    const pace = [...entry.counts.txns];
+    const pace = this.#minute(path, nowMs).map(({ txns }) => txns);
     let writes = pace.pop() ?? 0;
     let spanMs = nowMs % OUTLINE_STEP_MS;
     for (const count of pace.reverse()) {
@@ -92,40 +85,33 @@ export class WriteRates {
 
   /** Returns the children of a path at or below which writes are counted. */
   below(parent: string): string[] {
-    return [...this.#entries.keys()].filter((path) => parentOrNull(path) === parent);
+    return [...this.#samples.series.keys()].filter((path) => parentOrNull(path) === parent);
   }
 
-  #entryOf(path: string, atMs: number): Entry | null {
-    const known = this.#entries.get(path);
-    if (known !== undefined) {
-      move(known, atMs);
-      return known;
-    }
-    if (this.#entries.size >= PATHS_MAX) this.#forgetIdle(atMs);
-    if (this.#entries.size >= PATHS_MAX) return null;
-    const entry = {
-      step: stepOf(atMs),
-      writtenAtMs: atMs,
-      zxid: null,
-      counts: { created: emptyMinute(), deleted: emptyMinute(), changed: emptyMinute(), txns: emptyMinute() },
-    };
-    this.#entries.set(path, entry);
-    return entry;
+  /** Returns the counts of each interval of the last minute, oldest first. */
+  #minute(path: string, nowMs: number): Readonly<Counts>[] {
+    const counted = new Map(this.#samples.of(path).map(({ atMs, value }) => [atMs, value]));
+    const firstMs = startOf(nowMs) - (STEPS - 1) * OUTLINE_STEP_MS;
+    return Array.from({ length: STEPS }, (_, at) => counted.get(firstMs + at * OUTLINE_STEP_MS) ?? NONE);
   }
 
-  #forgetIdle(nowMs: number): void {
-    for (const [path, { writtenAtMs }] of this.#entries)
-      if (nowMs - writtenAtMs > STEPS * OUTLINE_STEP_MS) this.#entries.delete(path);
+  /** Returns the counts that a write adds to; null if too many paths are counted. */
+  #current(path: string, atMs: number): Counts | null {
+    const last = this.#samples.of(path).at(-1);
+    if (last?.atMs === startOf(atMs)) return last.value;
+    if (last === undefined && !this.#makeRoom(atMs)) return null;
+    const value = { ...NONE, zxid: last?.value.zxid ?? null };
+    this.#samples.add({ atMs: startOf(atMs), value }, path);
+    return value;
+  }
+
+  #makeRoom(nowMs: number): boolean {
+    const { series } = this.#samples;
+    if (series.size < PATHS_MAX) return true;
+    for (const [path, samples] of series)
+      if (nowMs - (samples.at(-1)?.atMs ?? 0) > STEPS * OUTLINE_STEP_MS) this.#samples.forget(path);
+    return series.size < PATHS_MAX;
   }
 }
 
-const stepOf = (atMs: number): number => Math.floor(atMs / OUTLINE_STEP_MS);
-
-/** Drops the intervals that are older than a minute. */
-function move(entry: Entry, nowMs: number): void {
-  const passed = stepOf(nowMs) - entry.step;
-  if (passed <= 0) return;
-  entry.step += passed;
-  const dropped = Math.min(STEPS, passed);
-  for (const counts of Object.values(entry.counts)) counts.copyWithin(0, dropped).fill(0, STEPS - dropped);
-}
+const startOf = (atMs: number): number => Math.floor(atMs / OUTLINE_STEP_MS) * OUTLINE_STEP_MS;

@@ -1,4 +1,5 @@
-import { accessOf, type LineName, lineName } from '@vivarium/base';
+import { inLine as byNumber } from '@vivarium/applications';
+import { accessOf, type LineName } from '@vivarium/base';
 import {
   type ElectionFacts,
   type LockFacts,
@@ -20,11 +21,10 @@ export interface InLine extends LineName {
  * child is a reader, which indicates a read-write lock.
  */
 export function inLine(names: readonly string[]): InLine[] {
-  const line = names.map(lineName).filter((name) => name !== null);
+  const line = byNumber(names.map((name) => ({ name })));
   const isReadWrite = line.some((name) => accessOf(name) === 'read');
   return line
-    .map((name) => ({ ...name, access: isReadWrite ? accessOf(name) : null }))
-    .sort((a, b) => a.number - b.number);
+    .map((name) => ({ ...name, access: isReadWrite ? accessOf(name) : null }));
 }
 
 /**

@@ -1,4 +1,5 @@
-import { lineName } from '@vivarium/base';
+import { isSession } from '../../tree/node-kind.ts';
+import { inLine, mayLive } from '@vivarium/applications';
 import {
   type ConfigurationFacts,
   type GroupFacts,
@@ -32,7 +33,7 @@ export function queueFacts(
   nowMs: number,
   aliasOf: AliasOf,
 ): QueueFacts {
-  const items = names.filter((name) => lineName(name) !== null);
+  const items = inLine(names.map((name) => ({ name })));
   // ClickHouse Keeper also raises `cversion` when an item is written, which would look like items that come and go.
   const isBlurred = stat.isKeeper === true && [...nodes.values()].some((node) => node.stat.version > 0);
   if (isBlurred) memory.forgetRates();
@@ -40,7 +41,7 @@ export function queueFacts(
   return {
     kind: 'queue',
     depth: items.length,
-    items: items.slice(0, RECIPE_ROWS_MAX).flatMap((name) => {
+    items: items.slice(0, RECIPE_ROWS_MAX).flatMap(({ name, number }) => {
       const node = nodes.get(name);
       if (node === undefined) return [];
       const claim = claims?.stats.get(name);
@@ -48,7 +49,7 @@ export function queueFacts(
         {
           name,
           path: node.path,
-          number: lineName(name)?.number ?? 0,
+          number,
           sinceMs: node.stat.ctime,
           dataLength: node.stat.dataLength,
           ...shownValue(node),
@@ -65,20 +66,23 @@ export function queueFacts(
 }
 
 export function groupFacts(
-  names: readonly string[],
+  children: readonly string[],
   nodes: ReadonlyMap<string, NodeFacts>,
   memory: RecipeMemory,
   nowMs: number,
   aliasOf: AliasOf,
 ): GroupFacts {
+  const names = children.filter((name) => {
+    const owner = nodes.get(name)?.stat.ephemeralOwner;
+    return mayLive(owner === undefined ? 'unknown' : { session: isSession(owner) ? owner : null });
+  });
   return {
     kind: 'group',
     members: names.slice(0, RECIPE_ROWS_MAX).flatMap((id) => {
       const node = nodes.get(id);
       if (node === undefined) return [];
       const { stat, path } = node;
-      const session = stat.ephemeralOwner === 0n ? null : aliasOf(stat.ephemeralOwner);
-      return [{ id, path, session, sinceMs: stat.ctime, ...shownValue(node) }];
+      return [{ id, path, session: aliasOf(stat.ephemeralOwner), sinceMs: stat.ctime, ...shownValue(node) }];
     }),
     total: names.length,
     moves: memory.moves(new Set(names), nowMs),

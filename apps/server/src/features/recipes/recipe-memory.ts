@@ -1,3 +1,4 @@
+import { Samples } from '@vivarium/base';
 import {
   type ConfigurationVersion,
   type GroupFacts,
@@ -10,12 +11,6 @@ import type { Recognised } from './shape.ts';
 interface Held {
   readonly sinceMs: number;
   readonly kind: 'seen' | 'atLeast';
-}
-
-interface Sample {
-  readonly atMs: number;
-  readonly cversion: number;
-  readonly depth: number;
 }
 
 const RATES_OVER_MS = 10_000;
@@ -41,7 +36,7 @@ export class RecipeMemory {
   private members: ReadonlySet<string> | null = null;
   private readonly moved: GroupFacts['moves'] = [];
   private readonly published: ConfigurationVersion[] = [];
-  private readonly samples: Sample[] = [];
+  private readonly samples = new Samples<{ cversion: number; depth: number }>({ windowMs: RATES_OVER_MS });
 
   constructor(sinceMs: number) {
     this.sinceMs = sinceMs;
@@ -105,7 +100,7 @@ export class RecipeMemory {
 
   /** Makes `rates` start again with the next sample. */
   forgetRates(): void {
-    this.samples.length = 0;
+    this.samples.forget();
   }
 
   /**
@@ -113,17 +108,13 @@ export class RecipeMemory {
    * `cversion` counts creates plus deletes of children, and `depth` is creates minus deletes.
    */
   rates(cversion: number, depth: number, nowMs: number): { in: number; out: number; overMs: number } | null {
-    const last = this.samples.at(-1);
     // If `cversion` has decreased, the queue's znode was recreated, so the earlier samples no longer apply.
-    if (last !== undefined && cversion < last.cversion) this.samples.length = 0;
-    this.samples.push({ atMs: nowMs, cversion, depth });
-    while (this.samples[1] !== undefined && this.samples[1].atMs <= nowMs - RATES_OVER_MS)
-      this.samples.shift();
-    const first = this.samples[0] as Sample;
+    if (cversion < (this.samples.of().at(-1)?.value.cversion ?? cversion)) this.forgetRates();
+    const [first] = this.samples.add({ atMs: nowMs, value: { cversion, depth } });
+    if (first === undefined || nowMs - first.atMs < RATES_LEAST_MS) return null;
     const overMs = nowMs - first.atMs;
-    if (overMs < RATES_LEAST_MS) return null;
-    const turns = cversion - first.cversion;
-    const grown = depth - first.depth;
+    const turns = cversion - first.value.cversion;
+    const grown = depth - first.value.depth;
     const perSecond = (items: number) => Math.max(0, (items / 2 / overMs) * 1_000);
     return { in: perSecond(turns + grown), out: perSecond(turns - grown), overMs };
   }

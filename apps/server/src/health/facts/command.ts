@@ -1,3 +1,4 @@
+import { type Keeping, Samples } from '@vivarium/base';
 import type { Word } from '@vivarium/contract';
 import { reasonText } from '../../base/texts.ts';
 import type {
@@ -11,13 +12,13 @@ import type { LiveSource } from '../../source/source.ts';
 import type { Collector, Gap, Pace } from '../engine/collector.ts';
 import { sayCommon } from '../engine/say.ts';
 import { type MemberName, namesOf } from '../engine/subjects.ts';
-import { type Keeping, type MemberAnswer, MemberHistory } from './member-history.ts';
+import { type MemberAnswer, withHistory } from './member-history.ts';
 import { isServing, unanswered } from './status.ts';
 
 /** For this long after a page was opened, commands skip the queue, so that rates are known soon. It may stay open for weeks. */
 const AT_ONCE_MS = 35_000;
 
-export interface CommandOptions<T> extends Partial<Keeping> {
+export interface CommandOptions<T> extends Pick<Keeping, 'kept' | 'apartMs'> {
   readonly word: Word;
   /** Unless hurried, all commands together get at most five turns of the status poll a minute. */
   readonly everyMs: Readonly<Record<Pace, number>>;
@@ -38,7 +39,7 @@ export function command<T>(options: CommandOptions<T>): Collector<readonly Membe
     name: word,
     cost: 'commands',
     open({ source }) {
-      const history = new MemberHistory<T>({ kept, apartMs });
+      const samples = new Samples<T>({ kept, apartMs });
       const { words } = source.sessions;
       let watchedSinceMs: number | null = null;
       return {
@@ -50,7 +51,7 @@ export function command<T>(options: CommandOptions<T>): Collector<readonly Membe
           const { members } = source.status.viewModel.view();
           const withId = (id: number) => members.filter((each) => each.id === id);
           const value = told.flatMap(({ member, list, atMs }) =>
-            withId(member).map((each) => history.add(each, { atMs, value: list })),
+            withId(member).map((each) => withHistory(samples, each, { atMs, value: list })),
           );
           const refusing = blind.flatMap(({ member, line }) => (line === null ? [] : withId(member)));
           const failed = blind.flatMap(({ member, line, reason }) =>

@@ -1,10 +1,5 @@
+import { type Samples, type Timed } from '@vivarium/base';
 import type { MemberName } from '../engine/subjects.ts';
-
-export interface Timed<T> {
-  /** When the answer arrived, by our wall clock. */
-  readonly atMs: number;
-  readonly value: T;
-}
 
 /** One member's latest answer to a command. `history` is oldest first, and ends with that answer. */
 export interface MemberAnswer<T> extends Timed<T> {
@@ -12,31 +7,13 @@ export interface MemberAnswer<T> extends Timed<T> {
   readonly history: readonly Timed<T>[];
 }
 
-/** How many answers of a member are kept, and how far apart. The latest one is always kept. */
-export interface Keeping {
-  readonly kept: number;
-  readonly apartMs: number;
-}
-
-/** Keeps earlier answers of each member, for rates. */
-export class MemberHistory<T> {
-  readonly #keeping: Keeping;
-  /** By address, because ids change when the server ids become known. */
-  readonly #histories = new Map<string, readonly Timed<T>[]>();
-
-  constructor(keeping: Keeping) {
-    this.#keeping = keeping;
-  }
-
-  add({ id, name, address }: MemberName, answer: Timed<T>): MemberAnswer<T> {
-    const { kept, apartMs } = this.#keeping;
-    const earlier = (this.#histories.get(address) ?? []).filter(({ atMs }) => atMs < answer.atMs);
-    const [before, last] = earlier.slice(-2);
-    const isClose = before !== undefined && last !== undefined && last.atMs - before.atMs < apartMs;
-    const history = [...(isClose ? earlier.slice(0, -1) : earlier), answer].slice(-kept);
-    this.#histories.set(address, history);
-    return { member: { id, name, address }, ...answer, history };
-  }
+/** Adds an answer to a member's history. The key is the address, because ids change when the server ids become known. */
+export function withHistory<T>(
+  samples: Samples<T>,
+  { id, name, address }: MemberName,
+  answer: Timed<T>,
+): MemberAnswer<T> {
+  return { member: { id, name, address }, ...answer, history: samples.add(answer, address) };
 }
 
 /**

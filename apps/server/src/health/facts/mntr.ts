@@ -1,8 +1,9 @@
+import { Samples } from '@vivarium/base';
 import type { MemberView } from '@vivarium/contract';
 import { type Answer, parseMntr, readNumber } from '@vivarium/observe';
 import type { Collector } from '../engine/collector.ts';
 import { blocked } from './command.ts';
-import { type MemberAnswer, MemberHistory } from './member-history.ts';
+import { type MemberAnswer, withHistory } from './member-history.ts';
 import { isAwaited, isServing, unanswered } from './status.ts';
 
 /** An answer to `mntr`. Names begin with `zk_`. */
@@ -16,7 +17,7 @@ export const mntr: Collector<readonly MemberAnswer<Metrics>[]> = {
   name: 'mntr',
   cost: 'none',
   open({ source: { status, sessions } }) {
-    const history = new MemberHistory<Metrics>({ kept: 10, apartMs: 10_000 });
+    const samples = new Samples<Metrics>({ kept: 10, apartMs: 10_000 });
     const parsed = new WeakMap<Answer, MemberAnswer<Metrics>>();
     return {
       everyMs: 0,
@@ -26,7 +27,7 @@ export const mntr: Collector<readonly MemberAnswer<Metrics>[]> = {
         const value = answers.flatMap(({ member, answer }) => {
           if (answer?.outcome !== 'text' || !isServing(member)) return [];
           const known =
-            parsed.get(answer) ?? history.add(member, { atMs: nowMs, value: parseMntr(answer.text) });
+            parsed.get(answer) ?? withHistory(samples, member, { atMs: nowMs, value: parseMntr(answer.text) });
           parsed.set(answer, known);
           return [{ ...known, member }];
         });

@@ -1,6 +1,7 @@
+import { GROWS_FOR_MS } from '@vivarium/applications';
 import { keeperReleaseOf, LARGE_ZNODE_SHARE, type RecipeView } from '@vivarium/contract';
 import type { LargeNode } from '@vivarium/observe';
-import { type Growth, GrowthWatch } from '../../base/growth.ts';
+import { type Trend, Trends } from '@vivarium/base';
 import type { QueueDepth, Surveyed } from '../../features/recipes/recipe-survey.ts';
 import { DEFAULT_MAX_BUFFER_BYTES } from '../../source/ensemble/quorum-observer.ts';
 import type { Collector, CollectorDeps } from '../engine/collector.ts';
@@ -83,8 +84,8 @@ export const heldLocks: Collector<readonly HeldLock[]> = {
 export interface QueueFact {
   readonly path: string;
   readonly depth: number;
-  /** Null unless the queue has not shrunk for several minutes. */
-  readonly grows: Growth | null;
+  /** Of its depth, since it last fell. */
+  readonly grows: Trend | null;
 }
 
 export const queues: Collector<readonly QueueFact[]> = {
@@ -92,12 +93,13 @@ export const queues: Collector<readonly QueueFact[]> = {
   cost: 'reads',
   open(deps, follow) {
     const surveyed = follow(survey);
-    const growth = new GrowthWatch();
+    const growth = new Trends(GROWS_FOR_MS);
     return {
       everyMs: FOLLOWED_MS,
       read({ nowMs }) {
         const { value: found, gaps = [] } = surveyed();
         if (found === undefined) return { gaps };
+        growth.nextRound();
         const value = running<QueueDepth>(deps, found.queues).flatMap(({ path, facts }) =>
           facts.kind === 'queue'
             ? [{ path, depth: facts.depth, grows: growth.note(path, facts.depth, nowMs) }]

@@ -1,5 +1,5 @@
 import type { Collector } from '../engine/collector.ts';
-import type { Timed } from './member-history.ts';
+import type { Timed } from '@vivarium/base';
 import { metric, mntr } from './mntr.ts';
 import { type SessionFact, type SessionsFact, sessions } from './sessions.ts';
 

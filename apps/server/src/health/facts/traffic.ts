@@ -6,7 +6,7 @@ import type { Collector } from '../engine/collector.ts';
 import { sayCommon } from '../engine/say.ts';
 import type { MemberName } from '../engine/subjects.ts';
 import { cons } from './commands.ts';
-import type { Timed } from './member-history.ts';
+import type { Timed } from '@vivarium/base';
 
 /** Answers to `cons` that are kept of each member. */
 const KEPT = 5;

@@ -7,7 +7,7 @@ import { orNull } from '../../tree/tree-reader.ts';
 import type { Collector } from '../engine/collector.ts';
 import { sayCommon } from '../engine/say.ts';
 import { IN_FLIGHT, LISTED_MAX, type TreeWalk, treeWalk, type WalkedNode } from './tree-walk.ts';
-import { type Trend, Trends } from './trends.ts';
+import { type Trend, Trends } from '@vivarium/base';
 
 /** Znodes that are reread between two walks: this many with the highest counters, and as many with the most children. */
 const FOLLOWED_MAX = 50;

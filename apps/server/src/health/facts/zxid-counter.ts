@@ -1,15 +1,13 @@
 import type { Collector } from '../engine/collector.ts';
-import { MemberHistory, type Timed } from './member-history.ts';
+import { Samples, type Timed } from '@vivarium/base';
 import { isServing } from './status.ts';
-
-const ALL = { id: 0, name: '', address: '' };
 
 /** The highest zxid of the serving members, over the last day. Empty while no member serves. */
 export const zxids: Collector<readonly Timed<bigint>[]> = {
   name: 'zxid',
   cost: 'none',
   open({ source: { status } }) {
-    const history = new MemberHistory<bigint>({ kept: 288, apartMs: 300_000 });
+    const history = new Samples<bigint>({ kept: 288, apartMs: 300_000 });
     return {
       everyMs: 0,
       read({ nowMs }) {
@@ -20,7 +18,7 @@ export const zxids: Collector<readonly Timed<bigint>[]> = {
             zxid === null ? [] : { atMs: polledAtMs ?? nowMs, value: BigInt(zxid) },
           )
           .sort((a, b) => Number(b.value - a.value) || b.atMs - a.atMs);
-        return { value: latest === undefined ? [] : history.add(ALL, latest).history };
+        return { value: latest === undefined ? [] : history.add(latest) };
       },
     };
   },

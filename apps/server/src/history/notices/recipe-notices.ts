@@ -1,3 +1,4 @@
+import { candidateName } from '@vivarium/applications';
 import type { NoticeFacts, RecipeView } from '@vivarium/contract';
 import type { Departures } from './departures.ts';
 
@@ -53,7 +54,7 @@ function compared(
     const { leader, lineage } = facts;
     if (leader === null) return { last: before?.last ?? '', found: [] };
     if (leader.token === before?.last) return { last: leader.token, found: [] };
-    const name = (leader.text?.trim() || leader.name).slice(0, NAME_MAX);
+    const name = candidateName(leader).slice(0, NAME_MAX);
     const how = lineage.at(-2)?.end?.how ?? null;
     return { last: leader.token, found: [{ what: 'roleTaken', path, name, how }] };
   }

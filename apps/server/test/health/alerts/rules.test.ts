@@ -1,3 +1,4 @@
+import { type CollectorDeps } from '../../../src/health/engine/collector.ts';
 import type { DeclaredRule } from '@vivarium/config';
 import type { AlertRule, Finding, MemberView } from '@vivarium/contract';
 import { describe, expect, it } from 'vitest';
@@ -6,7 +7,7 @@ import { AlertEvaluator, type Firing, REPEAT_MS } from '../../../src/health/aler
 import { alertText } from '../../../src/health/alerts/alert-text.ts';
 import type { Collector, Reading } from '../../../src/health/engine/collector.ts';
 import { Evaluator } from '../../../src/health/engine/evaluator.ts';
-import { dayAgo, withCount } from '../../../src/health/facts/hourly-counts.ts';
+import { znodeCount } from '../../../src/health/facts/znode-count.ts';
 import { settingsFor } from '../../../src/health/rule-settings.ts';
 import { answersOf, member, metricsOf, statusOf } from '../rule-bench.ts';
 
@@ -190,10 +191,17 @@ it('ends problems of members that have left the ensemble', () => {
   expect(run(MIN, () => ({}), evaluator)).toEqual(['10 member-silent zk-9 ends']);
 });
 
-it('keeps one count an hour, and finds the one of a day ago', () => {
-  let counts: ReturnType<typeof withCount> = [];
-  for (let ms = 0; ms <= 3 * DAY; ms += 10 * MIN) counts = withCount(counts, START + ms, ms / HOUR);
-  expect(counts.length).toBeLessThan(28);
-  expect(dayAgo(counts, START + 3 * DAY)).toBe(48);
-  expect(dayAgo(counts.slice(-5), START + 3 * DAY)).toBeNull();
+it('stores one count an hour, and finds the one of a day ago after a restart', async () => {
+  const znodeCounts = { hourly: [] };
+  const dayAgo = async (ms: number) => {
+    const view = () => ({ members: [{ state: 'up', nodeCount: ms / HOUR }] });
+    const deps = { source: { status: { viewModel: { view } } }, znodeCounts } as unknown as CollectorDeps;
+    const reader = znodeCount.open(deps, () => () => ({}));
+    return (await reader.read({ nowMs: START + ms, pace: 'rest' })).value?.dayAgo;
+  };
+  expect(await dayAgo(HOUR)).toBeNull();
+  for (let ms = HOUR; ms < 3 * DAY; ms += 10 * MIN) await dayAgo(ms);
+  expect(znodeCounts.hourly.length).toBeLessThan(28);
+  expect(await dayAgo(3 * DAY)).toBe(48);
+  expect(await dayAgo(5 * DAY)).toBeNull();
 });

@@ -53,6 +53,10 @@ describe('a queue', () => {
     ]);
   });
 
+  it('needs no attention for a burst after a long quiet time', async () => {
+    expect((await queue((nowMs) => (nowMs < 480_000 ? 0 : 500))).isEverFound).toBe(false);
+  });
+
   it('needs no attention if it shrinks now and then, or keeps its length', async () => {
     expect((await queue((nowMs) => (nowMs / 1_000) % 200)).isEverFound).toBe(false);
     expect((await queue((nowMs) => Math.min(60, nowMs / 1_000))).last).toEqual([]);

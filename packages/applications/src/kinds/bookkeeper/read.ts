@@ -2,17 +2,8 @@ import { sayIn } from '@vivarium/base';
 import { joinPath } from '@vivarium/jute';
 import type { SampledNode, TreeSample, Unread } from '../../model/tree-sample.ts';
 import type { Backlog, Leadership, Model, OwnProblem, Process } from '../../model/model.ts';
-import {
-  type Child,
-  childrenOf,
-  countBelow,
-  goneProcess,
-  holderIn,
-  inLine,
-  namesBelow,
-  processAt,
-  textIn,
-} from '../../model/reading.ts';
+import { type Child, childrenOf, countBelow, goneProcess, holderIn, namesBelow, processAt, textIn } from '../../model/reading.ts';
+import { firstInLine } from '../../model/recipes.ts';
 import { LIST_UNDER_REPLICATED } from './commands.ts';
 import { en } from './en.ts';
 import { zh } from './zh.ts';
@@ -107,8 +98,7 @@ const fieldsIn = (node: SampledNode | Unread, field: string): string[] =>
 async function auditorAt(path: string, tree: TreeSample): Promise<Leadership | null> {
   const votes = await tree.names(path);
   if (votes === 'absent') return null;
-  const [first] = votes === 'unknown' ? [] : inLine(votes.map((name) => ({ name })));
-  const node = votes === 'unknown' ? votes : first ? await tree.node(`${path}/${first.name}`) : 'absent';
+  const node = await firstInLine(tree, path, votes);
   const holder = holderIn(node, (vote) => fieldsIn(vote, 'bookieId')[0] ?? null);
   return { role: 'auditor', path, holder, sinceMs: typeof node === 'string' ? null : node.createdMs };
 }

@@ -4,15 +4,12 @@ import type { RoleHolder } from '@vivarium/contract';
 import { nameOf } from '@vivarium/jute';
 import type { TreeSample } from '../../model/tree-sample.ts';
 import type { Model, OwnProblem, Process } from '../../model/model.ts';
-import { type Child, childrenOf, inLine, processAt, queueAt, textIn } from '../../model/reading.ts';
+import { type Child, childrenOf, processAt, textIn } from '../../model/reading.ts';
+import { candidateName, groupAt, inLine, mayLive, queueAt } from '../../model/recipes.ts';
 import { en } from './en.ts';
 import { zh } from './zh.ts';
 
 const say = sayIn({ en, zh });
-/** A value counts as a name if it is one short line. */
-const NAME = /^[^\p{Cc}\uFFFD]{1,80}$/u;
-
-const mayLive = ({ node }: Child): boolean => node === 'unknown' || node.session !== null;
 
 /** Returns the znodes that compete for the lead, the leader's first; null if they are unknown. */
 async function candidatesOf(
@@ -30,8 +27,8 @@ async function candidatesOf(
 
 /** Returns the member that holds a candidate's znode, or else a process named after the znode's value or name. */
 function processOf(candidate: Child, members: readonly Process[]): Process {
-  const value = textIn(candidate.node)?.trim() ?? '';
-  const one = processAt(candidate, 'declaredCandidate', NAME.test(value) ? value : candidate.name);
+  const name = candidateName({ name: candidate.name, text: textIn(candidate.node) });
+  const one = processAt(candidate, 'declaredCandidate', name);
   const [session] = one.sessions;
   return members.find(({ sessions }) => session !== undefined && sessions.includes(session)) ?? one;
 }
@@ -50,16 +47,14 @@ export async function readDeclared(declaration: Declaration, tree: TreeSample): 
   const { name, members: group, queues } = declaration;
   const leaderPath = declaration.leader ?? declaration.election;
   const candidates = await candidatesOf(declaration, tree);
-  const children = group === null ? [] : await childrenOf(tree, group.path);
-  const members = (children ?? [])
-    .filter(mayLive)
-    .map((child) => processAt(child, 'declaredMember', child.name));
-  const running = (candidates ?? []).filter(mayLive).map((candidate) => processOf(candidate, members));
+  const listed = group === null ? [] : await groupAt(tree, group.path, 'declaredMember');
+  const members = listed ?? [];
+  const running = (candidates ?? []).filter(({ node }) => mayLive(node)).map((candidate) => processOf(candidate, members));
   const all = [...new Set([...members, ...running])];
   const processes = withUniqueNames(all);
 
   const [first] = candidates ?? [];
-  const isStored = first !== undefined && !mayLive(first);
+  const isStored = first !== undefined && !mayLive(first.node);
   const by = processes[all.indexOf(running[0] as Process)]?.name;
   const known: RoleHolder = by === undefined ? { is: 'vacant' } : { is: 'held', by };
   const holder: RoleHolder = candidates === null || isStored ? { is: 'unknown' } : known;
@@ -74,7 +69,7 @@ export async function readDeclared(declaration: Declaration, tree: TreeSample): 
   // If nothing runs, the finding that every process is gone says so.
   if (
     group !== null &&
-    children !== null &&
+    listed !== null &&
     members.length < group.atLeast &&
     (all.length > 0 || holder.is === 'unknown')
   ) {
@@ -84,10 +79,10 @@ export async function readDeclared(declaration: Declaration, tree: TreeSample): 
   return {
     facts: {
       kind: 'declared',
-      ...(group === null ? {} : { members: children === null ? null : members.length }),
+      ...(group === null ? {} : { members: listed === null ? null : members.length }),
       ...(leaderPath === null ? {} : { leader: holder }),
     },
-    processes: children === null ? null : processes,
+    processes: listed === null ? null : processes,
     leaders: leaderPath === null ? [] : [{ role: 'leader', path: leaderPath, holder, sinceMs }],
     backlogs: await Promise.all(
       queues.map(async ({ path, limit }) => ({ ...(await queueAt(tree, path, path)), limit })),

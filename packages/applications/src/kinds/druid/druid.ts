@@ -3,7 +3,8 @@ import { joinPath } from '@vivarium/jute';
 import type { TreeSample } from '../../model/tree-sample.ts';
 import type { Application } from '../../application.ts';
 import type { Backlog, Leadership, Model, OwnProblem } from '../../model/model.ts';
-import { childrenOf, holderIn, inLine, namesBelow, processAt, textIn } from '../../model/reading.ts';
+import { childrenOf, namesBelow, processAt, textIn } from '../../model/reading.ts';
+import { electionAt } from '../../model/recipes.ts';
 import { en } from './en.ts';
 import { zh } from './zh.ts';
 import { ZNODES, type Znode } from './znodes.ts';
@@ -94,11 +95,6 @@ async function read(root: string, tree: TreeSample): Promise<Model> {
 }
 
 /** Reads a Curator latch, in which each participant's data are its URL (DiscoveryModule.java). */
-async function leaderAt(tree: TreeSample, path: string, role: string): Promise<Leadership> {
-  const names = await namesBelow(tree, path);
-  const [first] = inLine((names ?? []).map((name) => ({ name })));
-  const node = names === null ? 'unknown' : first ? await tree.node(`${path}/${first.name}`) : 'absent';
-  const holder = holderIn(node, (own) => /^https?:\/\/(\S+)$/.exec(textIn(own) ?? '')?.[1] ?? null);
-  // A participant's znode is as old as its wait, so it does not show since when it leads.
-  return { role, path, holder, sinceMs: null };
+function leaderAt(tree: TreeSample, path: string, role: string): Promise<Leadership> {
+  return electionAt(tree, path, role, (own) => /^https?:\/\/(\S+)$/.exec(textIn(own) ?? '')?.[1] ?? null);
 }

@@ -1,7 +1,7 @@
 import { lineName } from '@vivarium/base';
 import { joinPath } from '@vivarium/jute';
 import type { Application, Words } from '../../application.ts';
-import { childrenOf, processAt } from '../../model/reading.ts';
+import { groupAt } from '../../model/recipes.ts';
 
 type Znode = 'root' | 'member';
 
@@ -58,11 +58,10 @@ export const group = {
     return sessions.includes(null) || new Set(sessions).size < MEMBERS_MIN ? null : 'certain';
   },
   async read(root, tree) {
-    const children = await childrenOf(tree, root);
-    const members = children?.filter(({ node }) => node === 'unknown' || node.session !== null);
+    const members = await groupAt(tree, root, 'member');
     return {
       facts: { kind: 'group', members: members?.length ?? null },
-      processes: members?.map((child) => processAt(child, 'member', child.name)) ?? null,
+      processes: members,
       // Only its owner knows whether the group may be empty, and can declare that in vivarium.yaml.
       isAtRest: true,
     };

@@ -3,16 +3,8 @@ import { joinPath, nameOf } from '@vivarium/jute';
 import type { TreeSample } from '../../model/tree-sample.ts';
 import type { Leadership, Model, Process, Unit } from '../../model/model.ts';
 import type { ModelTree, PartReader } from '../../model/model-tree.ts';
-import {
-  childrenOf,
-  goneProcess,
-  holderIn,
-  inLine,
-  namesBelow,
-  processAt,
-  textIn,
-  textOf,
-} from '../../model/reading.ts';
+import { childrenOf, goneProcess, namesBelow, processAt, textIn, textOf } from '../../model/reading.ts';
+import { electionAt } from '../../model/recipes.ts';
 import { en } from './en.ts';
 import { type Struct, structIn } from './thrift.ts';
 import { zh } from './zh.ts';
@@ -137,10 +129,6 @@ function topologyAt(path: string, base: Struct | null, supervisors: readonly str
  * Reads the Curator latch of LeaderElectorImp.java. A participant's data are `HOST:PORT`, in newer releases with the TLS
  * port after it, while `nimbuses` names only the host.
  */
-async function leaderAt(path: string, tree: TreeSample): Promise<Leadership> {
-  const names = await namesBelow(tree, path);
-  const [first] = inLine((names ?? []).map((name) => ({ name })));
-  const node = names === null ? 'unknown' : first ? await tree.node(`${path}/${first.name}`) : 'absent';
-  const holder = holderIn(node, (own) => /^(\S+?)(:\d+){1,2}$/.exec(textIn(own) ?? '')?.[1] ?? null);
-  return { role: 'nimbus', path, holder, sinceMs: null };
+function leaderAt(path: string, tree: TreeSample): Promise<Leadership> {
+  return electionAt(tree, path, 'nimbus', (own) => /^(\S+?)(:\d+){1,2}$/.exec(textIn(own) ?? '')?.[1] ?? null);
 }

@@ -1,13 +1,15 @@
 import {
   backlogSign,
   CHANGES_WINDOW_MS,
+  drainsFrom,
+  GROWS_FOR_MS,
   type Leadership,
   type Model,
   reasonOf,
   type Sign,
   type Symptom,
 } from '@vivarium/applications';
-import { GrowthWatch } from '../../../base/growth.ts';
+import { Trends } from '@vivarium/base';
 
 /** A holder that keeps its role for less than this does not end a vacancy, ms. */
 const SETTLE_MS = 5_000;
@@ -16,8 +18,6 @@ const SETTLE_MS = 5_000;
  * another holder.
  */
 const REPEATED_TERMS = 3;
-/** Growth counts from this share of a backlog's limit on. */
-const GROWING_SHARE = 0.1;
 
 interface Term {
   readonly atMs: number;
@@ -36,20 +36,18 @@ export class SymptomClock {
   /** Vacancies that have ended less than `SETTLE_MS` ago. */
   readonly #lingering = new Map<string, { readonly sinceMs: number; readonly endMs: number }>();
   readonly #reigns = new Map<string, Reign>();
-  readonly #growth = new GrowthWatch();
+  readonly #trends = new Trends(GROWS_FOR_MS);
 
   /** Returns the signs that depend on the time or on earlier models. */
   timed({ leaders = [], backlogs = [] }: Model, nowMs: number): Sign[] {
     const signs = leaders.flatMap((leader) => this.#changes(leader, nowMs));
+    this.#trends.nextRound();
     for (const backlog of backlogs) {
-      const { name, waiting, limit = Number.POSITIVE_INFINITY } = backlog;
-      const growth =
-        waiting !== null && waiting >= limit * GROWING_SHARE ? this.#growth.note(name, waiting, nowMs) : null;
-      if (growth === null && waiting !== null && waiting < limit * GROWING_SHARE) this.#growth.forget(name);
-      // A backlog of entries that does not shrink is stuck. A lag in bytes may be steady.
-      const isGrowing = growth !== null && (growth.perSecond > 0 || backlog.isBytes !== true);
-      const reason = reasonOf(backlog, nowMs) ?? (isGrowing ? 'growing' : null);
-      if (reason !== null) signs.push(backlogSign(backlog, reason, growth?.perSecond));
+      const { name, waiting } = backlog;
+      const isLong = waiting !== null && waiting >= drainsFrom(backlog);
+      const trend = isLong ? this.#trends.note(name, waiting, nowMs) : null;
+      const reason = reasonOf(backlog, trend, nowMs);
+      if (reason !== null) signs.push(backlogSign(backlog, reason, trend?.perSecond));
     }
     return signs;
   }

@@ -1,3 +1,4 @@
+import { candidateName } from '@vivarium/applications';
 import { defineRule, type Found } from '../../engine/rule.ts';
 import { aboutZnode } from '../../engine/subjects.ts';
 import { heldLocks } from '../../facts/recipes.ts';
@@ -20,7 +21,7 @@ export const heldLock = defineRule({
           waiting > 0 && nowMs - sinceMs >= Math.max(HELD_MS, UNUSUAL * usualMs),
       )
       .map(({ path, holder: { name, text, session: alias }, waiting, sinceMs }): Found => {
-        const holder = text?.trim() || name;
+        const holder = candidateName({ name, text });
         return {
           ...aboutZnode(path),
           link: { page: 'recipes/locks', search: { path } },

@@ -1,7 +1,8 @@
+import { type Timed } from '@vivarium/base';
 import type { LocalText } from '@vivarium/contract';
 import { type NamespaceRates, namespaceRates } from '../../../source/four-letter/load-rates.ts';
 import type { MemberName } from '../../engine/subjects.ts';
-import type { MemberAnswer, Timed } from '../../facts/member-history.ts';
+import type { MemberAnswer } from '../../facts/member-history.ts';
 import type { Metrics } from '../../facts/mntr.ts';
 import type { ProcessOf } from '../../facts/process-names.ts';
 import type { ClientTraffic } from '../../facts/traffic.ts';

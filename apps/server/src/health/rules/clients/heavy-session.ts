@@ -6,7 +6,7 @@ import { aboutClient, aboutZnode } from '../../engine/subjects.ts';
 import { owners } from '../../facts/owners.ts';
 import { processNames } from '../../facts/process-names.ts';
 import { status } from '../../facts/status.ts';
-import { dueIn } from '../../facts/trends.ts';
+import { dueIn } from '@vivarium/base';
 import { shellLine } from '../shell-line.ts';
 import { say } from './say.ts';
 

@@ -5,7 +5,7 @@ import { defineRule, type Found } from '../../engine/rule.ts';
 import { aboutZnode } from '../../engine/subjects.ts';
 import { type FollowedNode, type TreeTrends, treeTrends } from '../../facts/tree-trends.ts';
 import type { WalkedNode } from '../../facts/tree-walk.ts';
-import { dueIn } from '../../facts/trends.ts';
+import { dueIn } from '@vivarium/base';
 import { shellLine } from '../shell-line.ts';
 import { say } from './say.ts';
 

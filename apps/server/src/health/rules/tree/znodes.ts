@@ -1,7 +1,7 @@
 import { count, plain } from '../../../base/texts.ts';
 import { defineRule } from '../../engine/rule.ts';
 import { aboutEnsemble } from '../../engine/subjects.ts';
-import { znodeCount } from '../../facts/hourly-counts.ts';
+import { znodeCount } from '../../facts/znode-count.ts';
 import { status } from '../../facts/status.ts';
 import { say } from './say.ts';
 

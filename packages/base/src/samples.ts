@@ -1,0 +1,49 @@
+export interface Timed<T> {
+  readonly atMs: number;
+  readonly value: T;
+}
+
+/** The samples that a series keeps. The latest one is always among them. */
+export interface Keeping {
+  /** Maximum number of samples. */
+  readonly kept?: number;
+  /** Time that the samples cover, ms. Only one sample is this old or older. */
+  readonly windowMs?: number;
+  /** Least time between two samples before the latest, ms. */
+  readonly apartMs?: number;
+}
+
+/** Keeps a series of samples for each key, oldest first, from which rates are computed. */
+export class Samples<T> {
+  readonly #keeping: Keeping;
+  readonly #series = new Map<string, readonly Timed<T>[]>();
+
+  constructor(keeping: Keeping) {
+    this.#keeping = keeping;
+  }
+
+  get series(): ReadonlyMap<string, readonly Timed<T>[]> {
+    return this.#series;
+  }
+
+  of(key = ''): readonly Timed<T>[] {
+    return this.#series.get(key) ?? [];
+  }
+
+  /** Adds a sample in place of any that are not older, as after the clock was set back. Returns the series. */
+  add(sample: Timed<T>, key = ''): readonly Timed<T>[] {
+    const { kept = Infinity, windowMs = Infinity, apartMs = 0 } = this.#keeping;
+    const series = this.of(key).filter(({ atMs }) => atMs < sample.atMs);
+    const [before, last] = series.slice(-2);
+    if (before !== undefined && last !== undefined && last.atMs - before.atMs < apartMs) series.pop();
+    series.push(sample);
+    const outdated = series.findLastIndex(({ atMs }) => sample.atMs - atMs >= windowMs);
+    series.splice(0, Math.max(outdated, series.length - kept));
+    this.#series.set(key, series);
+    return series;
+  }
+
+  forget(key = ''): void {
+    this.#series.delete(key);
+  }
+}
