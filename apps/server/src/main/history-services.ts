@@ -29,10 +29,10 @@ export async function openHistory(
   backups: BackupStore,
 ) {
   const { stack, hub, source, masks, state, audit, aliases, wallMs, log } = context;
-  const { status, transactions, writer } = source;
+  const { status, transactions, sessionEnds, writer } = source;
   const dir = join(state.dir, 'metrics');
   const series = stack.use(await openSeries({ dir, status, transactions, sessions, largest, wallMs, log }));
-  const events = { hub, status, transactions, sessions: source.sessions, members: notices, alerts };
+  const events = { hub, status, transactions, sessions: source.sessions, sessionEnds, members: notices, alerts };
   const activity = await openActivity(
     { ...events, dir: state.dir, writer, auditLogs, applications, masks, aliases, audit, wallMs, log },
     stack,

@@ -7,8 +7,7 @@ import { openOutline } from '../features/outline/open-outline.ts';
 import { Plant } from '../features/outline/plant/plant.ts';
 import { RecipeReader } from '../features/recipes/recipe-reader.ts';
 import { RecipeRegistry } from '../features/recipes/recipe-registry.ts';
-import { type EndOf, reignEnd } from '../features/recipes/reign-end.ts';
-import { EndedSessions } from '../features/sessions/ended-sessions.ts';
+import { explainLosses } from '../features/recipes/reign-end.ts';
 import { SessionPages } from '../features/sessions/session-pages.ts';
 import { SessionRegistry } from '../features/sessions/session-registry.ts';
 import type { HealthEngine } from '../health/engine/engine.ts';
@@ -36,7 +35,7 @@ export function openReaders(context: EnsembleContext) {
   const replica = () => transactions.replica();
   const index = openIndex(context);
   const observation = stack.use(new Observation({ hub, transactions, aliases, hides: masks.hides }));
-  const endOf: EndOf = (reigned) => reignEnd(reigned, observation.latest());
+  const { endOf, departureOf } = explainLosses(source.sessionEnds, aliases, () => observation.latest());
   const aliasOf = (owner: bigint) => aliases.of(owner);
   const recipeReader = new RecipeReader({ replica, aliasOf, wallMs, endOf, tree });
   const lastReplica = () => {
@@ -81,7 +80,7 @@ export function openReaders(context: EnsembleContext) {
     reader: znodes,
     listings,
     observation,
-    endOf,
+    departureOf,
     applications,
     recipes,
     plant: stack.use(new Plant(hub, tree, znodes.kindOf)),
@@ -114,14 +113,14 @@ export function openSessions(
   { safeMode }: GuardedWrites,
   applications: ApplicationRegistry,
 ): SessionRegistry {
-  const { status, transactions, writer, closeSession } = source;
+  const { status, sessionEnds, writer, closeSession } = source;
   const isOwn = isOwnIn(source);
   const clientOf = (alias: string) => applications.clientOf(alias);
   return new SessionRegistry({
     sources: source.sessions,
     ownIds: status.ownSessions,
     isOwn,
-    ended: new EndedSessions({ transactions, aliases, isOwn, clientOf, wallMs }),
+    ended: { sessionEnds, aliases, clientOf, wallMs },
     ownerOf: async (path) => unlessMissing(await writer.tree.stat(path))?.ephemeralOwner ?? null,
     closeSession,
     safeMode,
@@ -138,7 +137,7 @@ export function openSessions(
  */
 export async function openOverview(
   { stack, hub, source, masks, state, audit, wallMs }: EnsembleContext,
-  { applications, recipes, endOf }: Readers,
+  { applications, recipes, departureOf }: Readers,
   { health, notices: members }: { health: HealthEngine; notices: MemberNotices },
 ): Promise<() => void> {
   const outline = stack.use(openOutline(hub, source, applications, recipes, wallMs));
@@ -149,7 +148,7 @@ export async function openOverview(
   const noted = () => recipes.latestBelow('/').filter(isNoted);
   const { hidesBelow } = masks;
   const notices = stack.use(
-    await Notices.open({ hub, members, dir: state.dir, recipes: noted, hidesBelow, endOf }),
+    await Notices.open({ hub, members, dir: state.dir, recipes: noted, hidesBelow, departureOf }),
   );
   masks.onChange(() => {
     outline.forgetValues();

@@ -1,3 +1,4 @@
+import { SessionEnds } from './sessions/session-ends.ts';
 import type { Hub } from '../stream/hub.ts';
 import type { Hides } from '../tree/masked-tree.ts';
 import { EnsembleClients } from './connection/ensemble-clients.ts';
@@ -63,6 +64,7 @@ export async function openLiveSource(
   return {
     ...watch,
     sessions,
+    sessionEnds: new SessionEnds({ status, transactions, sessions, writer }),
     serverLogs: watched.serverLogs ?? [],
     ...(ensemble === undefined ? {} : { controls: ensemble }),
     ...(embedded ? { closeSession, sandbox: { connectString: writer.clients.connectString } } : {}),

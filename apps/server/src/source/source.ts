@@ -1,3 +1,4 @@
+import { type SessionEnds } from './sessions/session-ends.ts';
 import type { ZooKeeper } from '@vivarium/client';
 import type { Capability, ConnectionView, DataSourceView } from '@vivarium/contract';
 import type { EmbeddedEnsemble } from '@vivarium/host';
@@ -26,6 +27,7 @@ export interface Source {
   readonly status?: Status;
   readonly transactions?: Transactions;
   readonly sessions?: SessionSources;
+  readonly sessionEnds?: SessionEnds;
   readonly writer?: Writer;
   /** Log files of the members, each as `FILE` or `HOST:PORT=FILE`. */
   readonly serverLogs?: readonly string[];
@@ -38,7 +40,7 @@ export interface Source {
 }
 
 /** A running ensemble. */
-export type LiveSource = Source & Required<Pick<Source, 'status' | 'transactions' | 'sessions' | 'writer'>>;
+export type LiveSource = Source & Required<Pick<Source, 'status' | 'transactions' | 'sessions' | 'sessionEnds' | 'writer'>>;
 
 /** A tree at one moment. */
 export type SnapshotSource = Source & Required<Pick<Source, 'snapshot'>>;

@@ -1,31 +1,38 @@
-import type { RecipeReign, TxnView } from '@vivarium/contract';
+import { hostOf, type NoticeFacts, type RecipeReign, type TxnView } from '@vivarium/contract';
+import type { SessionEnds } from '../../source/sessions/session-ends.ts';
+import type { SessionAliases } from '../../storage/session-aliases.ts';
 
-/** A former leader of an election recipe. */
-export type Reigned = Pick<RecipeReign, 'path' | 'session' | 'token'>;
+/** Returns how the leader of an election lost its znode; null if that is unknown. */
+export type EndOf = (reigned: Pick<RecipeReign, 'path' | 'session' | 'token'>) => RecipeReign['end'];
 
-/**
- * Searches the observed transactions for how the leader of an election recipe lost its node. Returns null if that is
- * unknown.
- */
-export type EndOf = (reigned: Reigned) => RecipeReign['end'];
+/** Returns why the session with this alias lost its znode in a group at `atMs`, as far as that is known. */
+export type DepartureOf = (
+  path: string,
+  session: string,
+  atMs: number,
+) => Pick<Extract<NoticeFacts, { what: 'left' }>, 'how' | 'host'>;
 
 const DELETES = new Set(['delete', 'deleteContainer', 'multi']);
-/** The cxid of a closeSession transaction caused by expiry. Clients number their own requests from 1. */
-export const NOBODY_ASKED = 0;
 
-/**
- * Returns how a leader lost its node: by a delete, or because its session closed or expired. `txns` holds the most
- * recent transactions, oldest first. Returns null if the transaction that removed the node is not among them.
- */
-export function reignEnd({ path, session, token }: Reigned, txns: readonly TxnView[]): RecipeReign['end'] {
-  const sinceZxid = BigInt(token);
-  for (let at = txns.length - 1; at >= 0; at -= 1) {
-    const txn = txns[at] as TxnView;
-    if (BigInt(txn.zxid) <= sinceZxid) return null;
-    if (txn.op === 'closeSession' && txn.session === session)
-      return { how: txn.cxid === NOBODY_ASKED ? 'expired' : 'closed', by: null };
-    if (DELETES.has(txn.op) && txn.paths.includes(path))
-      return { how: 'deleted', by: txn.session === session ? null : txn.session };
-  }
-  return null;
+/** Explains the loss of a znode by the end of its session, or else by a delete among the `latest` transactions. */
+export function explainLosses(
+  ends: SessionEnds,
+  aliases: Pick<SessionAliases, 'idOf'>,
+  latest: () => readonly TxnView[],
+): { readonly endOf: EndOf; readonly departureOf: DepartureOf } {
+  const endOf: EndOf = ({ path, session, token }) => {
+    const id = session === null ? null : aliases.idOf(session);
+    const how = id === null ? null : ends.endOf(id);
+    if (how !== null) return { how, by: null };
+    const txn = latest().findLast(({ op, paths }) => DELETES.has(op) && paths.includes(path));
+    if (txn === undefined || BigInt(txn.zxid) <= BigInt(token)) return null;
+    return { how: 'deleted', by: txn.session === session ? null : txn.session };
+  };
+  const departureOf: DepartureOf = (path, session, atMs) => {
+    const id = aliases.idOf(session);
+    const unheard = id === null ? null : ends.unheardAt(id, atMs);
+    const how = endOf({ path, session, token: '0x0' })?.how ?? (unheard && 'silent');
+    return { ...(how && { how }), ...(unheard?.address ? { host: hostOf(unheard.address) } : {}) };
+  };
+  return { endOf, departureOf };
 }

@@ -23,7 +23,7 @@ import type { AuditLog } from '../../storage/audit/audit-log.ts';
 import type { SessionAliases } from '../../storage/session-aliases.ts';
 import { nodeKind } from '../../tree/node-kind.ts';
 import type { SafeMode } from '../../writes/guard/safe-mode.ts';
-import type { EndedSessions } from './ended-sessions.ts';
+import { type EndedSessionsDeps, endedSessions } from './ended-sessions.ts';
 
 export interface SessionRegistryOptions {
   readonly sources: SessionSources;
@@ -35,7 +35,7 @@ export interface SessionRegistryOptions {
    * the dashboard has lost, because members list it until it expires.
    */
   readonly isOwn: (id: bigint) => boolean;
-  readonly ended: Pick<EndedSessions, 'view'>;
+  readonly ended: EndedSessionsDeps;
   readonly ownerOf: (path: string) => Promise<bigint | null>;
   readonly safeMode: SafeMode;
   readonly audit: AuditLog;
@@ -98,7 +98,7 @@ export class SessionRegistry {
       list(withIds) {
         const key = withIds ? 'ids' : 'aliases';
         views[key] ??= viewsOf(withIds);
-        const past = ended.view(withIds);
+        const past = endedSessions(ended, withIds);
         return {
           readAtMs,
           sessions: views[key],

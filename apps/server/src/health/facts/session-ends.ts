@@ -1,5 +1,6 @@
+import { type SessionEnds } from '../../source/sessions/session-ends.ts';
 import type { Collector } from '../engine/collector.ts';
-import type { Timed } from '@vivarium/base';
+import { grouped, type Timed } from '@vivarium/base';
 import { metric, mntr } from './mntr.ts';
 import { type SessionFact, type SessionsFact, sessions } from './sessions.ts';
 
@@ -14,6 +15,11 @@ const REPORTED_MS = 1_000;
 /** The leader's count of an expiry can arrive this long after Vivarium has lost the session, ms. */
 const COUNTED_MS = 120_000;
 
+/** A session counts as unheard after being silent for this fraction of its timeout. Clients ping after a third. */
+const SILENT_SHARE = 2 / 3;
+/** Sessions with a shorter timeout expire before anybody could react, ms. */
+const TIMEOUT_MIN_MS = 15_000;
+
 /**
  * A silent session's state in `cons`. `open`: its connection outlasted a missed heartbeat, as that of a paused
  * process does. `closed`: it had none, like a process that has ended.
@@ -21,7 +27,7 @@ const COUNTED_MS = 120_000;
 export type Silence = 'open' | 'closed' | 'unknown';
 
 /** A session that has left `dump` after the time at which it was due to expire. It may have been closed instead. */
-export interface SessionEnd extends Pick<SessionFact, 'alias' | 'isOwn' | 'address' | 'timeoutMs'> {
+export interface SessionEnd extends Pick<SessionFact, 'id' | 'alias' | 'isOwn' | 'address' | 'timeoutMs'> {
   readonly ephemerals: number;
   /** Times of the last `dump` with the session, and of the first without it. */
   readonly fromMs: number;
@@ -31,11 +37,15 @@ export interface SessionEnd extends Pick<SessionFact, 'alias' | 'isOwn' | 'addre
   readonly silence: Silence;
 }
 
-export interface SessionEnds {
+type Counted = Readonly<Record<'fromMs' | 'atMs' | 'by', number>>;
+
+export interface ExpirySigns {
   /** Null unless a leader's `dump` is available. */
   readonly ends: readonly SessionEnd[] | null;
+  /** Those of `ends` that have expired rather than been closed. */
+  readonly confirmed: readonly SessionEnd[];
   /** Rises of `stale_sessions_expired`; null if no leader reports it. */
-  readonly expired: readonly { readonly fromMs: number; readonly atMs: number; readonly by: number }[] | null;
+  readonly expired: readonly Counted[] | null;
   /** Number of sessions of this process that have expired, or may have, and are not in `ends`. */
   readonly ownUnlisted: number;
 }
@@ -45,8 +55,14 @@ export function isOverdue({ expiresMs, timeoutMs }: SessionFact, atMs: number): 
   return expiresMs !== null && timeoutMs !== null && expiresMs - atMs < timeoutMs / 2;
 }
 
-/** The signs of sessions that have expired in the last minutes. */
-export const sessionEnds: Collector<SessionEnds> = {
+/** Whether a session is close to its expiry, with time left to react. */
+export function isUnheard({ expiresMs, timeoutMs }: SessionFact, atMs: number): boolean {
+  if (expiresMs === null || timeoutMs === null || timeoutMs < TIMEOUT_MIN_MS) return false;
+  return atMs - (expiresMs - timeoutMs) > SILENT_SHARE * timeoutMs;
+}
+
+/** The signs of expiries that `dump` and `mntr` showed in the last minutes. They are added to the record of ends. */
+export const sessionEnds: Collector<ExpirySigns> = {
   name: 'session-ends',
   cost: 'commands',
   open({ source, aliases }, follow) {
@@ -54,13 +70,14 @@ export const sessionEnds: Collector<SessionEnds> = {
     const counts = new Map<string, Timed<number>>();
     let before: SessionsFact | undefined;
     let ends: SessionEnd[] = [];
-    let expired: NonNullable<SessionEnds['expired']> = [];
+    let expired: readonly Counted[] = [];
     return {
       everyMs: Number.POSITIVE_INFINITY,
       read({ nowMs }) {
         const now = listed().value;
         if (now !== undefined && before !== undefined && now !== before)
           ends = ends.concat(ended(before, now));
+        if (now !== undefined && now !== before) noteUnheard(now, source.sessionEnds);
         before = now;
         let isCounted = false;
         for (const { member, atMs, value: all } of metrics().value ?? []) {
@@ -80,11 +97,34 @@ export const sessionEnds: Collector<SessionEnds> = {
           ({ id, atMs }) =>
             nowMs - atMs < ENDS_KEPT_MS + COUNTED_MS && (id === null || !known.has(aliases.of(id))),
         ).length;
-        return { value: { ends: isListed ? ends : null, expired: isCounted ? expired : null, ownUnlisted } };
+        for (const { id } of counted(ends, expired)) source.sessionEnds.inferExpiry(id);
+        const confirmed = (isListed ? ends : []).filter(({ id, wasSilent }) => {
+          const how = source.sessionEnds.endOf(id);
+          return how === null ? wasSilent && !isCounted : how === 'expired';
+        });
+        return { value: { ends: isListed ? ends : null, confirmed, expired: isCounted ? expired : null, ownUnlisted } };
       },
     };
   },
 };
+
+function noteUnheard({ expiriesAtMs: atMs, sessions: all }: SessionsFact, record: SessionEnds): void {
+  for (const session of all) {
+    const { id, address, expiresMs } = session;
+    if (atMs !== null && expiresMs !== null)
+      record.noteUnheard(id, isUnheard(session, atMs) ? { address, expiresMs } : null);
+  }
+}
+
+/** Returns the ends for which the leader has counted enough expiries at the same time. */
+function counted(ends: readonly SessionEnd[], expired: readonly Counted[]): SessionEnd[] {
+  const together = grouped(ends, ({ atMs }) => atMs);
+  return ends.filter(({ fromMs, atMs, wasSilent }) => {
+    const meanwhile = expired.filter((each) => each.atMs >= fromMs && each.fromMs <= atMs);
+    const count = meanwhile.reduce((sum, { by }) => sum + by, 0);
+    return count >= (wasSilent ? 1 : (together.get(atMs)?.length ?? 1));
+  });
+}
 
 function ended({ expiriesAtMs: fromMs, sessions: earlier }: SessionsFact, now: SessionsFact): SessionEnd[] {
   const atMs = now.expiriesAtMs;
@@ -96,6 +136,7 @@ function ended({ expiriesAtMs: fromMs, sessions: earlier }: SessionsFact, now: S
     if (alive.has(id) || expiresMs === null || expiresMs > atMs + CLOCK_ERROR_MS) return [];
     const state = { wasSilent: isOverdue(session, fromMs), silence: silenceOf(session, fromMs) };
     return {
+      id,
       alias,
       isOwn,
       address,

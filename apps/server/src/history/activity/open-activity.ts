@@ -23,7 +23,6 @@ import { EventLog, type LoggedEvent } from './event-log.ts';
 import { feedIndex } from './feed-index.ts';
 import { PersonActions } from './person-actions.ts';
 import { ChangeRecorder } from './record-changes.ts';
-import { SessionFates } from './session-fates.ts';
 import { type EventSources, watchEvents } from './watch-events.ts';
 
 /** The record of what happened in an ensemble, and who did it. */
@@ -93,7 +92,7 @@ function recordChanges(deps: ActivityDeps, log: EventLog, stack: CloseStack): Ch
   const recorder = new ChangeRecorder({
     log,
     applications,
-    fates: stack.use(new SessionFates(deps)),
+    sessionEnds: deps.sessionEnds,
     past: () => ensemble.past,
     hasWatches: () => status.viewModel.view().treeMeans === 'recursive watch',
   });

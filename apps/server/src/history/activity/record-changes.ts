@@ -6,7 +6,7 @@ import { type ApplicationState, isComplete } from '../../features/applications/t
 import { EXPIRY_LATE_MS, ensembleAt, USUAL_TIMEOUT_MS } from '../../source/ensemble/ensemble-at.ts';
 import type { EnsemblePast } from '../../source/ensemble/ensemble-past.ts';
 import type { EventLog, LoggedChange } from './event-log.ts';
-import type { SessionFates } from './session-fates.ts';
+import type { SessionEnds } from '../../source/sessions/session-ends.ts';
 
 /** A change is stored after this long, because the news of an election or an expiry can come after it, ms. */
 const SETTLE_MS = 2_000;
@@ -20,7 +20,7 @@ const GIVE_UP_MS = 120_000;
 export interface ChangeRecorderDeps {
   readonly log: Pick<EventLog, 'add'>;
   readonly applications: Pick<ApplicationRegistry, 'states'>;
-  readonly fates: Pick<SessionFates, 'timeoutOf' | 'endOf'>;
+  readonly sessionEnds: Pick<SessionEnds, 'timeoutOf' | 'endOf'>;
   readonly past: () => EnsemblePast;
   readonly hasWatches: () => boolean;
 }
@@ -81,14 +81,14 @@ export class ChangeRecorder {
   }
 
   #store(past: EnsemblePast, untilMs: number): void {
-    const { log, fates } = this.#deps;
+    const { log, sessionEnds } = this.#deps;
     const due = this.#noticed.filter(({ change }) => change.atMs <= untilMs);
     this.#noticed = this.#noticed.filter(({ change }) => change.atMs > untilMs);
     for (const { change, masked, more } of due) {
       const { application, name, root, kind: what, text, session, atMs } = change;
       const id = session === null ? null : BigInt.asUintN(64, session);
-      const how = id === null || what === 'joined' ? null : fates.endOf(id);
-      const timeoutMs = (id === null ? null : fates.timeoutOf(id)) ?? this.#longestTimeoutMs([application]);
+      const how = id === null || what === 'joined' ? null : sessionEnds.endOf(id);
+      const timeoutMs = (id === null ? null : sessionEnds.timeoutOf(id)) ?? this.#longestTimeoutMs([application]);
       const zookeeper = ensembleAt(past, atMs, timeoutMs + this.#lateMs);
       const facts = {
         application,
@@ -142,12 +142,12 @@ export class ChangeRecorder {
 
   /** Returns the longest session timeout among the processes of some applications. An unknown one counts as usual. */
   #longestTimeoutMs(applications: readonly string[]): number {
-    const { fates, applications: registry } = this.#deps;
+    const { sessionEnds, applications: registry } = this.#deps;
     let longestMs = 0;
     for (const { id, model } of registry.states)
       for (const { sessions } of applications.includes(id) ? (model.processes ?? []) : [])
         for (const session of sessions)
-          longestMs = Math.max(longestMs, fates.timeoutOf(BigInt.asUintN(64, session)) ?? USUAL_TIMEOUT_MS);
+          longestMs = Math.max(longestMs, sessionEnds.timeoutOf(BigInt.asUintN(64, session)) ?? USUAL_TIMEOUT_MS);
     return longestMs || USUAL_TIMEOUT_MS;
   }
 }

@@ -1,3 +1,4 @@
+import { type SessionEnds } from '../../source/sessions/session-ends.ts';
 import type { AlertView } from '@vivarium/contract';
 import { hex64 } from '@vivarium/jute';
 import type { SessionSources } from '../../source/sessions/session-sources.ts';
@@ -20,6 +21,7 @@ export interface EventSources {
   readonly status: Status;
   readonly transactions: Transactions;
   readonly sessions: SessionSources;
+  readonly sessionEnds: SessionEnds;
   readonly members: MemberNotices;
   readonly alerts: { onAlert(listener: (alert: AlertView) => void): () => void };
 }
@@ -31,12 +33,11 @@ export interface EventSources {
  * @returns a function that stops recording
  */
 export function watchEvents(
-  { hub, status, transactions, sessions, members, alerts }: EventSources,
+  { hub, status, transactions, sessions, sessionEnds, members, alerts }: EventSources,
   log: EventLog,
   clients: ClientRegistry,
 ): () => void {
   const { viewModel } = status;
-  const gone = new GoneSessions();
   const noteOwn = (session: string | null): void => {
     if (session !== null) clients.isOwn(BigInt(session));
   };
@@ -62,17 +63,13 @@ export function watchEvents(
     ),
     status.subscribe((event) => {
       if (event.type === 'sessionOpened') clients.note(BigInt(event.session), event.address);
-      // If the dashboard receives transactions from the leader, its transaction index already has the closed session.
-      if (event.type === 'sessionClosed' && transactions.history === null)
-        log.add({ kind: 'sessionEnded', session: event.session, how: event.cause });
     }),
     alerts.onAlert((alert) => log.add({ kind: 'alert', alert })),
-    sessions.listen((connections, isWhole) => {
+    sessions.listen((connections) => {
       for (const { session, address } of connections) clients.note(session, address);
-      if (status.hasMemberEvents || transactions.history !== null || !isWhole) return;
-      for (const session of gone.update(connections))
-        log.add({ kind: 'sessionEnded', session: hex64(session), how: 'closed' });
     }),
+    // Activity shows `closed` as "disconnected", which is also all that is known of an end without a cause.
+    sessionEnds.listen((session, how) => log.add({ kind: 'sessionEnded', session: hex64(session), how: how ?? 'closed' })),
   ];
   let marked: { readonly zxid: string; readonly atMs: number } | null = null;
   const timer = setInterval(() => {
@@ -86,21 +83,4 @@ export function watchEvents(
     clearInterval(timer);
     for (const end of ends) end();
   };
-}
-
-/** Detects ended sessions. A session must be missing from two polls in a row, because clients move between members. */
-class GoneSessions {
-  /** Maps each known session id to whether it was missing from the last poll. */
-  #known = new Map<bigint, boolean>();
-
-  update(connections: readonly { readonly session: bigint }[]): bigint[] {
-    const listed = new Set(connections.map(({ session }) => session));
-    const gone = [...this.#known].flatMap(([id, isMissing]) => (isMissing && !listed.has(id) ? [id] : []));
-    const waiting = [...this.#known.keys()].filter((id) => !listed.has(id) && !gone.includes(id));
-    this.#known = new Map([
-      ...[...listed].map((id) => [id, false] as const),
-      ...waiting.map((id) => [id, true] as const),
-    ]);
-    return gone;
-  }
 }

@@ -8,10 +8,9 @@ import {
 } from '@vivarium/contract';
 import Type from 'typebox';
 import { fits } from '../../base/fits.ts';
-import type { EndOf } from '../../features/recipes/reign-end.ts';
+import type { DepartureOf } from '../../features/recipes/reign-end.ts';
 import { JsonFile } from '../../storage/files/json-file.ts';
 import type { Hub } from '../../stream/hub.ts';
-import { Departures } from './departures.ts';
 import type { MemberNotices } from './member-notices.ts';
 import { NoticeList } from './notice-list.ts';
 import { RecipeNotices } from './recipe-notices.ts';
@@ -32,8 +31,7 @@ export interface NoticesDeps {
   readonly recipes: () => readonly RecipeView[];
   /** Whether the subtree at a path can contain a masked value. */
   readonly hidesBelow: (path: string) => boolean;
-  /** Finds the transaction that removed a client's znode. */
-  readonly endOf?: EndOf;
+  readonly departureOf?: DepartureOf;
 }
 
 /**
@@ -56,12 +54,10 @@ export class Notices {
     this.#file = file;
     this.#list = list;
     this.#watchedFromMs = deps.hub.nowMs;
-    const departures = new Departures(deps.endOf ?? (() => null));
     this.#unfollow = [
       deps.members.listen((facts, atMs) => this.add(facts, atMs)),
       deps.hub.follow((changes) => {
         for (const each of changes ?? []) {
-          if (each.kind === 'attention') departures.note(each.items, deps.hub.nowMs);
           if (each.kind !== 'znode') continue;
           if (each.change === 'created') this.#subtrees.created(each.path);
           else if (each.change === 'deleted') this.#subtrees.deleted(each.path, deps.hub.nowMs);
@@ -69,7 +65,7 @@ export class Notices {
       }),
     ];
     this.#checking = setInterval(() => {
-      for (const facts of this.#recipes.update(deps.recipes(), departures)) this.add(facts);
+      for (const facts of this.#recipes.update(deps.recipes(), deps.departureOf)) this.add(facts);
       for (const { facts, atMs } of this.#subtrees.take(deps.hub.nowMs)) this.add(facts, atMs);
     }, CHECK_MS);
   }

@@ -1,6 +1,6 @@
 import { candidateName } from '@vivarium/applications';
 import type { NoticeFacts, RecipeView } from '@vivarium/contract';
-import type { Departures } from './departures.ts';
+import type { DepartureOf } from '../../features/recipes/reign-end.ts';
 
 const NAME_MAX = 200;
 
@@ -17,12 +17,12 @@ interface Known {
 export class RecipeNotices {
   #known = new Map<string, Known>();
 
-  update(views: readonly RecipeView[], departures?: Departures): NoticeFacts[] {
+  update(views: readonly RecipeView[], departureOf?: DepartureOf): NoticeFacts[] {
     const notices: NoticeFacts[] = [];
     const known = new Map<string, Known>();
     for (const view of views) {
       const before = this.#known.get(view.path);
-      const { last, found } = compared(view, before, departures);
+      const { last, found } = compared(view, before, departureOf);
       if (last !== null) known.set(view.path, { last, facts: view.facts });
       // The first read of a recipe is only the baseline, so report nothing for it.
       if (before !== undefined) notices.push(...found);
@@ -35,18 +35,18 @@ export class RecipeNotices {
 function compared(
   { path, facts }: RecipeView,
   before: Known | undefined,
-  departures: Departures | undefined,
+  departureOf: DepartureOf | undefined,
 ): { readonly last: string | number | null; readonly found: readonly NoticeFacts[] } {
   if (facts.kind === 'group') {
     const since = Number(before?.last ?? 0);
     const moves = facts.moves.filter(({ atMs }) => atMs > since);
     const found = moves.map(({ id, what, atMs }): NoticeFacts => {
       const name = id.slice(0, NAME_MAX);
-      if (what === 'joined' || departures === undefined || before?.facts.kind !== 'group')
+      if (what === 'joined' || departureOf === undefined || before?.facts.kind !== 'group')
         return { what, path, name };
       const member = before.facts.members.find((each) => each.id === id);
       if (member === undefined || member.session === null) return { what, path, name };
-      return { what, path, name, ...departures.of(member.path, member.session, atMs) };
+      return { what, path, name, ...departureOf(member.path, member.session, atMs) };
     });
     return { last: Math.max(since, ...moves.map(({ atMs }) => atMs)), found };
   }

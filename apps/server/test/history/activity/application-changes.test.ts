@@ -33,7 +33,7 @@ async function recording() {
   const recorder = new ChangeRecorder({
     log,
     applications: { states: [state as unknown as ApplicationState] },
-    fates: { timeoutOf: () => 10_000, endOf: (session) => (session === 1n ? 'expired' : null) },
+    sessionEnds: { timeoutOf: () => 10_000, endOf: (session) => (session === 1n ? 'expired' : null) },
     past: () => ({ fromMs: 0, spells: [], elections }),
     hasWatches: () => true,
   });

@@ -1,9 +1,11 @@
+import { type SessionEnds } from '../../../src/source/sessions/session-ends.ts';
+import { endsBench } from '../../source/ends-bench.ts';
 import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { NoticeView, RecipeView } from '@vivarium/contract';
 import { afterEach, describe, expect, it, vi } from 'vitest';
-import { Departures } from '../../../src/history/notices/departures.ts';
+import { explainLosses } from '../../../src/features/recipes/reign-end.ts';
 import { MemberNotices } from '../../../src/history/notices/member-notices.ts';
 import { NoticeList } from '../../../src/history/notices/notice-list.ts';
 import { Notices } from '../../../src/history/notices/notices.ts';
@@ -56,35 +58,32 @@ it('reports a new leader, a member of a group and a changed configuration, but n
 
 describe('a member that left its group', () => {
   const members = [{ id: 'w', path: '/group/w', session: 's-1' }];
-  const silent = { alias: 's-1', role: null, address: '10.0.0.7:5000', lastSeenMs: 0, ephemerals: 1 };
-  const warning = { code: 'sessionSilent', ...silent, expiresMs: 18_000 } as const;
+  const unheard = { address: '10.0.0.7:5000', expiresMs: 18_000 };
   const left = { what: 'left', path: '/group', name: 'w' };
 
-  function leave(departures: Departures) {
+  function leave(ends: SessionEnds) {
+    const { departureOf } = explainLosses(ends, { idOf: () => 1n }, () => []);
     const notices = new RecipeNotices();
     const views = (facts: object) => [{ path: '/group', facts: { kind: 'group', ...facts } }] as RecipeView[];
-    notices.update(views({ members, moves: [] }), departures);
+    notices.update(views({ members, moves: [] }), departureOf);
     return notices.update(
       views({ members: [], moves: [{ atMs: 19_000, id: 'w', what: 'left' }] }),
-      departures,
+      departureOf,
     );
   }
 
-  it.each([
-    [null, 'silent'],
-    [{ how: 'expired', by: null } as const, 'expired'],
-  ])('has the host of its silent client, and the end %j gives "%s"', (end, how) => {
-    const departures = new Departures(() => end);
-    departures.note([warning], 13_000);
-    departures.note([], 18_500);
-    expect(leave(departures)).toEqual([{ ...left, how, host: '10.0.0.7' }]);
+  it.each(['silent', 'expired'] as const)('has the host of its silent client, and the cause "%s"', (how) => {
+    const { ends, tap } = endsBench();
+    ends.noteUnheard(1n, unheard);
+    if (how === 'expired') tap(1n, how);
+    expect(leave(ends)).toEqual([{ ...left, how, host: '10.0.0.7' }]);
   });
 
   it('has no cause if its client came back in time', () => {
-    const departures = new Departures(() => null);
-    departures.note([warning], 12_000);
-    departures.note([], 13_000);
-    expect(leave(departures)).toEqual([left]);
+    const { ends } = endsBench();
+    ends.noteUnheard(1n, unheard);
+    ends.noteUnheard(1n, null);
+    expect(leave(ends)).toEqual([left]);
   });
 });
 

@@ -4,7 +4,7 @@ import { defineRule, type Found } from '../../engine/rule.ts';
 import { aboutClient, aboutEnsemble } from '../../engine/subjects.ts';
 import { mntr } from '../../facts/mntr.ts';
 import { type ProcessOf, processNames } from '../../facts/process-names.ts';
-import { isOverdue, type SessionEnd, type SessionEnds, sessionEnds } from '../../facts/session-ends.ts';
+import { isOverdue, type SessionEnd, sessionEnds } from '../../facts/session-ends.ts';
 import { sessions } from '../../facts/sessions.ts';
 import { status } from '../../facts/status.ts';
 import { lookAt } from '../../fixes/look.ts';
@@ -33,7 +33,7 @@ export const sessionExpired = defineRule({
       const gaps = [...context.gapsOf(sessions), ...context.gapsOf(mntr)];
       return { gaps: gaps.length > 0 ? gaps : [{ reason: say((t) => t.silentSession.noExpiries) }] };
     }
-    const expired = confirmed(signs);
+    const expired = signs.confirmed;
     const hosts = new Map<string, SessionEnd[]>();
     for (const end of expired) {
       if (end.isOwn || end.address === null) continue;
@@ -82,18 +82,6 @@ export const sessionExpired = defineRule({
     return { found, gaps };
   },
 });
-
-/** Returns the sessions that have expired rather than been closed. */
-export function confirmed({ ends, expired }: SessionEnds): SessionEnd[] {
-  const together = new Map<number, number>();
-  for (const { atMs } of ends ?? []) together.set(atMs, (together.get(atMs) ?? 0) + 1);
-  return (ends ?? []).filter(({ fromMs, atMs, wasSilent }) => {
-    if (expired === null) return wasSilent;
-    const meanwhile = expired.filter((each) => each.atMs >= fromMs && each.fromMs <= atMs);
-    const count = meanwhile.reduce((sum, { by }) => sum + by, 0);
-    return count >= (wasSilent ? 1 : (together.get(atMs) ?? 1));
-  });
-}
 
 function ofHost(host: string, ends: readonly SessionEnd[], nameOf: ProcessOf): Found {
   const silence =

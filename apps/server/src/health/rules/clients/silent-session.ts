@@ -2,15 +2,10 @@ import { defineRule, type Found } from '../../engine/rule.ts';
 import { aboutClient } from '../../engine/subjects.ts';
 import { applications } from '../../facts/applications.ts';
 import { processNames } from '../../facts/process-names.ts';
-import { silenceOf } from '../../facts/session-ends.ts';
+import { isUnheard, silenceOf } from '../../facts/session-ends.ts';
 import { sessions } from '../../facts/sessions.ts';
 import { inOneLine } from './one-line.ts';
 import { say } from './say.ts';
-
-/** A session is reported after being silent for this fraction of its timeout. Clients ping after a third. */
-const SILENT_SHARE = 2 / 3;
-/** Sessions with a shorter timeout expire before anybody could react, ms. */
-const TIMEOUT_MIN_MS = 15_000;
 
 export const silentSession = defineRule({
   id: 'silent-session',
@@ -28,11 +23,11 @@ export const silentSession = defineRule({
     if (atMs === null) return { gaps: [{ reason: say((t) => t.silentSession.noExpiries) }] };
     const found = sessions.flatMap((session): Found[] => {
       const { alias, isOwn, address, timeoutMs, expiresMs } = session;
-      if (isOwn || timeoutMs === null || expiresMs === null || timeoutMs < TIMEOUT_MIN_MS) return [];
+      if (isOwn || timeoutMs === null || expiresMs === null || expiresMs <= nowMs) return [];
+      if (!isUnheard(session, atMs)) return [];
       const lastSeenMs = expiresMs - timeoutMs;
       // The silence is known only up to the time of the answer.
       const silentMs = atMs - lastSeenMs;
-      if (silentMs <= SILENT_SHARE * timeoutMs || expiresMs <= nowMs) return [];
       const client = applications.flatMap(({ clients }) => clients).find((each) => each.session === alias);
       const role = client === undefined ? null : { role: client.role, name: client.name, path: client.path };
       const ephemerals = session.ephemerals.length;

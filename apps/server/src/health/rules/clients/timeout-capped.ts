@@ -6,7 +6,6 @@ import { status } from '../../facts/status.ts';
 import { traffic } from '../../facts/traffic.ts';
 import { lookAt } from '../../fixes/look.ts';
 import { say } from './say.ts';
-import { confirmed } from './session-expired.ts';
 
 /** Up to this minimum, which usual values of `tickTime` give, clients often ask for exactly that much, ms. */
 const USUAL_MIN_MS = 10_000;
@@ -21,10 +20,7 @@ export const timeoutCapped = defineRule({
   check({ traffic, conf: configs, status: { members }, sessionEnds: signs }) {
     // ClickHouse Keeper names its limits differently.
     if (!configs.some(({ value }) => value.has('maxSessionTimeout'))) return { isUnused: true };
-    const paused =
-      signs === undefined
-        ? []
-        : confirmed(signs).filter(({ isOwn, silence }) => !isOwn && silence === 'open');
+    const paused = (signs?.confirmed ?? []).filter(({ isOwn, silence }) => !isOwn && silence === 'open');
     const found = (['maxSessionTimeout', 'minSessionTimeout'] as const).flatMap((setting): Found[] => {
       const isMax = setting === 'maxSessionTimeout';
       const limits = new Map(configs.map(({ member, value }) => [member.id, Number(value.get(setting))]));
