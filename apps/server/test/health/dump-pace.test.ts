@@ -1,5 +1,8 @@
+import { NamedHosts } from '../../src/source/four-letter/named-hosts.ts';
+import { AdminServers } from '../../src/source/four-letter/admin-server.ts';
+import { createServer as createHttpServer } from 'node:http';
 import { once } from 'node:events';
-import { type AddressInfo, createServer } from 'node:net';
+import { type AddressInfo, createServer, type Server } from 'node:net';
 import { expect, it, onTestFinished } from 'vitest';
 import type { CollectorDeps } from '../../src/health/engine/collector.ts';
 import { FactStore } from '../../src/health/engine/fact-store.ts';
@@ -8,6 +11,12 @@ import { FourLetterClient } from '../../src/source/four-letter/ask-members.ts';
 import { pauseAfter } from '../../src/source/sessions/dump-pause.ts';
 import { SessionSources } from '../../src/source/sessions/session-sources.ts';
 import { member } from './rule-bench.ts';
+
+async function listening(server: Server): Promise<number> {
+  onTestFinished(() => void server.close());
+  await once(server.listen(0, '127.0.0.1'), 'listening');
+  return (server.address() as AddressInfo).port;
+}
 
 it.each([
   { kB: 1, times: 20 },
@@ -19,10 +28,8 @@ it.each([
   const server = createServer((socket) => {
     asked += 1;
     socket.on('error', () => socket.destroy()).once('data', () => socket.end(answer));
-  }).listen(0, '127.0.0.1');
-  onTestFinished(() => void server.close());
-  await once(server, 'listening');
-  const { port } = server.address() as AddressInfo;
+  });
+  const port = await listening(server);
   const words = new FourLetterClient({ members: [{ id: 1, name: 'one', host: '127.0.0.1', port }] });
   const status = { viewModel: { view: () => ({ members: [member(1)] }) } };
   const deps = { source: { sessions: new SessionSources({ words }), status } };
@@ -33,6 +40,23 @@ it.each([
   nowMs += 3_600_000;
   await store.readDue('hurried');
   expect(asked).toBe(times + 1);
+});
+
+it.each([
+  { answer: 'too long', status: 200, sent: 17_000_000, length: 17_000_000, pauseMs: 600_000 },
+  { answer: 'broken off', status: 200, sent: 1_000, length: 2_000, pauseMs: 600_000 },
+  { answer: 'an error page', status: 404, sent: 1_000, length: 1_000, pauseMs: 0 },
+])('pauses $pauseMs ms if the dump of the AdminServer is $answer', async ({ status, sent, length, pauseMs }) => {
+  const refusing = createServer((socket) =>
+    socket.once('data', () => socket.end('dump is not executed because it is not in the whitelist.\n')),
+  );
+  const http = createHttpServer((_, response) =>
+    response.writeHead(status, { 'content-length': length, connection: 'close' }).end(' '.repeat(sent)),
+  );
+  const members = [{ id: 1, name: 'one', host: '127.0.0.1', port: await listening(refusing) }];
+  const admin = new AdminServers(new NamedHosts({ named: members, ownPorts: () => [] }), await listening(http));
+  const { told, costs } = await new SessionSources({ words: new FourLetterClient({ members, admin }) }).dumps();
+  expect([told, pauseAfter(costs)]).toEqual([[], pauseMs]);
 });
 
 it('pauses by the size of all answers, by the time of the slowest, and long after one was cut off', () => {

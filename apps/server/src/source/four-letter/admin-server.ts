@@ -1,3 +1,4 @@
+import { type AnswerCost } from './ask-members.ts';
 import type { Where } from '@vivarium/observe';
 import type { JsonAnswer, NamedHosts } from './named-hosts.ts';
 
@@ -45,9 +46,9 @@ export class AdminServers {
    * Runs the AdminServer's equivalent of the four-letter command `word`. Returns null if there is no equivalent or no
    * AdminServer answers. Never rejects.
    */
-  async ask(where: Where, word: string): Promise<AdminAnswer | null> {
+  async ask(where: Where, word: string, costs?: AnswerCost[]): Promise<AdminAnswer | null> {
     if (!(word in COMMANDS) || !(await this.#belongsTo(where))) return null;
-    return this.#get(where.host, COMMANDS[word as Asked]);
+    return this.#get(where.host, COMMANDS[word as Asked], costs);
   }
 
   /**
@@ -64,8 +65,8 @@ export class AdminServers {
     return this.#clientPorts.get(host) === port;
   }
 
-  async #get(host: string, command: string): Promise<AdminAnswer | null> {
-    const answer = await this.#hosts.read(host, this.#port, `/commands/${command}`, 'command');
+  async #get(host: string, command: string, costs?: AnswerCost[]): Promise<AdminAnswer | null> {
+    const answer = await this.#hosts.read(host, this.#port, `/commands/${command}`, 'command', costs);
     return answer?.json.error === null ? answer : null;
   }
 }

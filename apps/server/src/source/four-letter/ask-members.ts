@@ -138,10 +138,7 @@ export class FourLetterClient {
       this.members.map(async (member) => {
         const { id } = member;
         const { answer, line } = await this.#hearList(member, word, timing, send);
-        const heardAtMs = performance.now();
-        const admin = await this.#fallBack(member, word, { answer, line });
-        if (admin !== null)
-          costs.push({ bytes: admin.raw.length, tookMs: performance.now() - heardAtMs, isCutOff: false });
+        const admin = await this.#fallBack(member, word, { answer, line }, costs);
         const atMs = Date.now();
         if (answer.outcome === 'text')
           told.push({ member: id, list: text(answer.text), atMs, source: 'fourLetter' });
@@ -180,9 +177,9 @@ export class FourLetterClient {
   }
 
   /** Asks the AdminServer if the member has refused a command, and notes whether the command stays blocked. */
-  async #fallBack(member: PolledMember, word: Word, { answer, line }: Heard): Promise<AdminAnswer | null> {
+  async #fallBack(member: PolledMember, word: Word, { answer, line }: Heard, costs?: AnswerCost[]): Promise<AdminAnswer | null> {
     const isAsked = isRefusal(answer) && !this.#isKeeper(member.id);
-    const admin = isAsked ? ((await this.#admin?.ask(member, word)) ?? null) : null;
+    const admin = isAsked ? ((await this.#admin?.ask(member, word, costs)) ?? null) : null;
     const blocked = this.#blocked.get(member.id) ?? new Set();
     if (line !== null && admin === null) this.#blocked.set(member.id, blocked.add(word));
     // The member has another configuration, so its other refusals are outdated too.

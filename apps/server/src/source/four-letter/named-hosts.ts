@@ -1,3 +1,4 @@
+import { type AnswerCost } from './ask-members.ts';
 import { get, type IncomingMessage, type RequestOptions } from 'node:http';
 import { dial, type Route } from '@vivarium/client';
 import type { Where } from '@vivarium/observe';
@@ -57,13 +58,15 @@ export class NamedHosts {
   /**
    * Fetches JSON from `path`. Returns null if nothing answers. Also returns null if the JSON has no property `key`,
    * which means that some other program answered. Never rejects.
+   *
+   * @param costs receives the cost of the answer, also of one that was cut off
    */
-  async read(host: string, port: number, path: string, key: string): Promise<JsonAnswer | null> {
+  async read(host: string, port: number, path: string, key: string, costs: AnswerCost[] = []): Promise<JsonAnswer | null> {
     const { route = {}, nowMs = () => performance.now() } = this.#options;
     const at = `${host}:${port}`;
     if (this.serversOn(host) === 0 || nowMs() < (this.#silentUntilMs.get(at) ?? 0)) return null;
     const address = await this.#addressOf(host, port);
-    const raw = address === undefined ? null : await bodyOf(address, port, path, route);
+    const raw = address === undefined ? null : await bodyOf(address, port, path, route, costs);
     const json = raw === null ? null : parseExactJson(raw);
     if (raw === null || json === null || !(key in json)) {
       const pauseMs = this.#known.has(at) ? ASK_KNOWN_AGAIN_MS : ASK_AGAIN_MS;
@@ -98,24 +101,25 @@ export class NamedHosts {
 }
 
 /** Sends a GET request. Returns the response body if the status is 200, otherwise null. Does not follow redirects. */
-function bodyOf(host: string, port: number, path: string, route: Route): Promise<string | null> {
-  return new Promise((resolve) => {
+async function bodyOf(host: string, port: number, path: string, route: Route, costs: AnswerCost[]): Promise<string | null> {
+  const startedMs = performance.now();
+  const chunks: Buffer[] = [];
+  let bytes = 0;
+  const isWhole = await new Promise<boolean>((resolve) => {
     const signal = AbortSignal.timeout(TIMEOUT_MS);
     const createConnection = () => dial({ host, port }, route);
     const request = get({ host, port, path, signal, createConnection }, (response) => {
-      const chunks: Buffer[] = [];
-      let bytes = 0;
+      const isOk = response.statusCode === 200;
       response.on('data', (chunk: Buffer) => {
-        bytes += chunk.length;
-        if (bytes > MAX_BYTES) request.destroy();
+        if (isOk) bytes += chunk.length;
+        if (!isOk || bytes > MAX_BYTES) request.destroy();
         else chunks.push(chunk);
       });
-      response.on('error', () => resolve(null));
-      response.on('close', () => {
-        const isWhole = response.complete && response.statusCode === 200;
-        resolve(isWhole ? Buffer.concat(chunks).toString('utf8') : null);
-      });
+      response.on('error', () => resolve(false));
+      response.on('close', () => resolve(isOk && response.complete && bytes <= MAX_BYTES));
     });
-    request.on('error', () => resolve(null));
+    request.on('error', () => resolve(false));
   });
+  if (bytes > 0) costs.push({ bytes, tookMs: performance.now() - startedMs, isCutOff: !isWhole });
+  return isWhole ? Buffer.concat(chunks).toString('utf8') : null;
 }
