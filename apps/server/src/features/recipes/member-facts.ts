@@ -1,4 +1,3 @@
-import { isSession } from '../../tree/node-kind.ts';
 import { inLine, mayLive } from '@vivarium/applications';
 import {
   type ConfigurationFacts,
@@ -74,7 +73,7 @@ export function groupFacts(
 ): GroupFacts {
   const names = children.filter((name) => {
     const owner = nodes.get(name)?.stat.ephemeralOwner;
-    return mayLive(owner === undefined ? 'unknown' : { session: isSession(owner) ? owner : null });
+    return mayLive(owner === undefined ? 'unknown' : { session: owner === 0n ? null : owner });
   });
   return {
     kind: 'group',

@@ -135,17 +135,8 @@ function ended({ expiriesAtMs: fromMs, sessions: earlier }: SessionsFact, now: S
     const { id, alias, isOwn, address, timeoutMs, expiresMs } = session;
     if (alive.has(id) || expiresMs === null || expiresMs > atMs + CLOCK_ERROR_MS) return [];
     const state = { wasSilent: isOverdue(session, fromMs), silence: silenceOf(session, fromMs) };
-    return {
-      id,
-      alias,
-      isOwn,
-      address,
-      timeoutMs,
-      ephemerals: session.ephemerals.length,
-      fromMs,
-      atMs,
-      ...state,
-    };
+    const ephemerals = session.ephemerals.length;
+    return { id, alias, isOwn, address, timeoutMs, ephemerals, fromMs, atMs, ...state };
   });
 }
 

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { queueFacts } from '../../../src/features/recipes/member-facts.ts';
+import { groupFacts, queueFacts } from '../../../src/features/recipes/member-facts.ts';
 import { RecipeMemory } from '../../../src/features/recipes/recipe-memory.ts';
 import { NO_STAT } from '../../../src/writes/jobs/read-subtree.ts';
 
@@ -76,4 +76,15 @@ it.each([
   };
   read(1, 0);
   expect(read(21, 2_000).inPerSecond).toBe(rate);
+});
+
+it('does not count a persistent child as a member of a group', () => {
+  const nodes = new Map(
+    Object.entries({ config: 0n, worker: 7n }).map(([name, ephemeralOwner]) => [
+      name,
+      { name, path: `/g/${name}`, stat: { ...NO_STAT, ephemeralOwner } as typeof NO_STAT, data: null },
+    ]),
+  );
+  const facts = groupFacts([...nodes.keys()], nodes, new RecipeMemory(0), 0, String);
+  expect(facts).toMatchObject({ total: 1, members: [{ id: 'worker', session: '7' }] });
 });

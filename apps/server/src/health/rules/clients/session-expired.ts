@@ -1,3 +1,4 @@
+import { grouped } from '@vivarium/base';
 import { hostOf } from '@vivarium/contract';
 import type { Gap } from '../../engine/collector.ts';
 import { defineRule, type Found } from '../../engine/rule.ts';
@@ -34,13 +35,9 @@ export const sessionExpired = defineRule({
       return { gaps: gaps.length > 0 ? gaps : [{ reason: say((t) => t.silentSession.noExpiries) }] };
     }
     const expired = signs.confirmed;
-    const hosts = new Map<string, SessionEnd[]>();
-    for (const end of expired) {
-      if (end.isOwn || end.address === null) continue;
-      hosts.set(hostOf(end.address), [...(hosts.get(hostOf(end.address)) ?? []), end]);
-    }
+    const named = expired.filter(({ isOwn, address }) => !isOwn && address !== null);
+    const hosts = grouped(named, ({ address }) => hostOf(address ?? ''));
     const parts = [...hosts].map(([host, ends]) => ofHost(host, ends, nameOf));
-    const named = [...hosts.values()].flat();
     const many = {
       hosts: [...hosts.keys()],
       processes: named.flatMap(({ alias }) => nameOf(alias) ?? []),
