@@ -1,9 +1,9 @@
 import { type Local, plain } from '@vivarium/base';
 import type { ApplicationColumnType, ZnodeRisk } from '@vivarium/contract';
-import type { TreeSample } from './model/tree-sample.ts';
 import type { Model } from './model/model.ts';
 import type { ModelTree } from './model/model-tree.ts';
 import type { Adviser, Problems } from './model/problem.ts';
+import type { TreeSample } from './model/tree-sample.ts';
 
 /** `probable` if other software could create the same znodes. */
 export type Certainty = 'certain' | 'probable';

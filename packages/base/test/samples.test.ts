@@ -25,7 +25,9 @@ it('measures a steady rate exactly, at any interval, from the last fall on', () 
   const property = fc.property(fc.nat(50), fc.integer({ min: 1, max: 400 }), (perSecond, seconds) => {
     const trends = new Trends(300_000);
     trends.note('a', 1, -1_000);
-    const all = Array.from({ length: 50 }, (_, n) => trends.note('a', n * seconds * perSecond, n * seconds * 1_000));
+    const all = Array.from({ length: 50 }, (_, n) =>
+      trends.note('a', n * seconds * perSecond, n * seconds * 1_000),
+    );
     expect(all[0]).toBeNull();
     expect(all.at(-1)).toMatchObject({ perSecond, sinceMs: 0, rises: perSecond === 0 ? 0 : 49 });
   });

@@ -32,7 +32,15 @@ export async function openHistory(
   const { status, transactions, sessionEnds, writer } = source;
   const dir = join(state.dir, 'metrics');
   const series = stack.use(await openSeries({ dir, status, transactions, sessions, largest, wallMs, log }));
-  const events = { hub, status, transactions, sessions: source.sessions, sessionEnds, members: notices, alerts };
+  const events = {
+    hub,
+    status,
+    transactions,
+    sessions: source.sessions,
+    sessionEnds,
+    members: notices,
+    alerts,
+  };
   const activity = await openActivity(
     { ...events, dir: state.dir, writer, auditLogs, applications, masks, aliases, audit, wallMs, log },
     stack,

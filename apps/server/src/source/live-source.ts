@@ -1,4 +1,3 @@
-import { SessionEnds } from './sessions/session-ends.ts';
 import type { Hub } from '../stream/hub.ts';
 import type { Hides } from '../tree/masked-tree.ts';
 import { EnsembleClients } from './connection/ensemble-clients.ts';
@@ -9,6 +8,7 @@ import { AdminServers } from './four-letter/admin-server.ts';
 import { FourLetterClient } from './four-letter/ask-members.ts';
 import { NamedHosts } from './four-letter/named-hosts.ts';
 import { closeSession } from './sessions/close-session.ts';
+import { SessionEnds } from './sessions/session-ends.ts';
 import { SessionSources } from './sessions/session-sources.ts';
 import type { LiveSource } from './source.ts';
 

@@ -1,4 +1,3 @@
-import { type SessionEnds } from './sessions/session-ends.ts';
 import type { ZooKeeper } from '@vivarium/client';
 import type { Capability, ConnectionView, DataSourceView } from '@vivarium/contract';
 import type { EmbeddedEnsemble } from '@vivarium/host';
@@ -11,6 +10,7 @@ import type { Membership } from './ensemble/membership.ts';
 import type { QuorumObserver } from './ensemble/quorum-observer.ts';
 import type { ServerIds } from './ensemble/server-ids.ts';
 import type { EnsembleViewModel } from './ensemble/view-model.ts';
+import type { SessionEnds } from './sessions/session-ends.ts';
 import type { SessionSources } from './sessions/session-sources.ts';
 
 /**
@@ -40,7 +40,8 @@ export interface Source {
 }
 
 /** A running ensemble. */
-export type LiveSource = Source & Required<Pick<Source, 'status' | 'transactions' | 'sessions' | 'sessionEnds' | 'writer'>>;
+export type LiveSource = Source &
+  Required<Pick<Source, 'status' | 'transactions' | 'sessions' | 'sessionEnds' | 'writer'>>;
 
 /** A tree at one moment. */
 export type SnapshotSource = Source & Required<Pick<Source, 'snapshot'>>;

@@ -1,13 +1,13 @@
-import { NamedHosts } from '../../src/source/four-letter/named-hosts.ts';
-import { AdminServers } from '../../src/source/four-letter/admin-server.ts';
-import { createServer as createHttpServer } from 'node:http';
 import { once } from 'node:events';
+import { createServer as createHttpServer } from 'node:http';
 import { type AddressInfo, createServer, type Server } from 'node:net';
 import { expect, it, onTestFinished } from 'vitest';
 import type { CollectorDeps } from '../../src/health/engine/collector.ts';
 import { FactStore } from '../../src/health/engine/fact-store.ts';
 import { dump } from '../../src/health/facts/commands.ts';
+import { AdminServers } from '../../src/source/four-letter/admin-server.ts';
 import { FourLetterClient } from '../../src/source/four-letter/ask-members.ts';
+import { NamedHosts } from '../../src/source/four-letter/named-hosts.ts';
 import { pauseAfter } from '../../src/source/sessions/dump-pause.ts';
 import { SessionSources } from '../../src/source/sessions/session-sources.ts';
 import { member } from './rule-bench.ts';
@@ -46,18 +46,26 @@ it.each([
   { answer: 'too long', status: 200, sent: 17_000_000, length: 17_000_000, pauseMs: 600_000 },
   { answer: 'broken off', status: 200, sent: 1_000, length: 2_000, pauseMs: 600_000 },
   { answer: 'an error page', status: 404, sent: 1_000, length: 1_000, pauseMs: 0 },
-])('pauses $pauseMs ms if the dump of the AdminServer is $answer', async ({ status, sent, length, pauseMs }) => {
-  const refusing = createServer((socket) =>
-    socket.once('data', () => socket.end('dump is not executed because it is not in the whitelist.\n')),
-  );
-  const http = createHttpServer((_, response) =>
-    response.writeHead(status, { 'content-length': length, connection: 'close' }).end(' '.repeat(sent)),
-  );
-  const members = [{ id: 1, name: 'one', host: '127.0.0.1', port: await listening(refusing) }];
-  const admin = new AdminServers(new NamedHosts({ named: members, ownPorts: () => [] }), await listening(http));
-  const { told, costs } = await new SessionSources({ words: new FourLetterClient({ members, admin }) }).dumps();
-  expect([told, pauseAfter(costs)]).toEqual([[], pauseMs]);
-});
+])(
+  'pauses $pauseMs ms if the dump of the AdminServer is $answer',
+  async ({ status, sent, length, pauseMs }) => {
+    const refusing = createServer((socket) =>
+      socket.once('data', () => socket.end('dump is not executed because it is not in the whitelist.\n')),
+    );
+    const http = createHttpServer((_, response) =>
+      response.writeHead(status, { 'content-length': length, connection: 'close' }).end(' '.repeat(sent)),
+    );
+    const members = [{ id: 1, name: 'one', host: '127.0.0.1', port: await listening(refusing) }];
+    const admin = new AdminServers(
+      new NamedHosts({ named: members, ownPorts: () => [] }),
+      await listening(http),
+    );
+    const { told, costs } = await new SessionSources({
+      words: new FourLetterClient({ members, admin }),
+    }).dumps();
+    expect([told, pauseAfter(costs)]).toEqual([[], pauseMs]);
+  },
+);
 
 it('pauses by the size of all answers, by the time of the slowest, and long after one was cut off', () => {
   const cost = { bytes: 1_000_000, tookMs: 100, isCutOff: false };

@@ -1,7 +1,7 @@
-import { Samples } from '@vivarium/base';
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { Samples } from '@vivarium/base';
 import type { FindingLevel } from '@vivarium/contract';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import type { Author } from '../../src/base/author.ts';

@@ -6,14 +6,17 @@ import { endsBench } from './ends-bench.ts';
 /** Negative as a signed number, like the ids of members above 127. */
 const ID = 0xf000_0000_0000_0001n;
 
-it.each(['tap', 'member'] as const)('prefers the cause from the %s to an inferred one, in either order', (source) => {
-  const bench = endsBench();
-  bench.ends.inferExpiry(ID);
-  expect(bench.ends.endOf(ID)).toBe('expired');
-  bench[source](ID, 'closed');
-  bench.ends.inferExpiry(ID);
-  expect(bench.ends.endOf(ID)).toBe('closed');
-});
+it.each(['tap', 'member'] as const)(
+  'prefers the cause from the %s to an inferred one, in either order',
+  (source) => {
+    const bench = endsBench();
+    bench.ends.inferExpiry(ID);
+    expect(bench.ends.endOf(ID)).toBe('expired');
+    bench[source](ID, 'closed');
+    bench.ends.inferExpiry(ID);
+    expect(bench.ends.endOf(ID)).toBe('closed');
+  },
+);
 
 it('announces once a client that two whole answers to cons lack, with its cause if that is known', () => {
   const { ends, cons } = endsBench();
@@ -44,7 +47,8 @@ it.each([
   const { ends, tap } = endsBench();
   const source = { sessionEnds: ends, writer: { clients: { own: { sessions: { expired: [] } } } } };
   const facts = new Map<string, unknown>();
-  const follow = (({ name }) => () => ({ value: facts.get(name) })) as Follow;
+  const follow = (({ name }) =>
+    () => ({ value: facts.get(name) })) as Follow;
   const reader = sessionEnds.open({ source } as unknown as CollectorDeps, follow);
   const read = (atMs: number, sessions: object[], expired: number) => {
     const metrics = { zk_server_state: 'leader', zk_stale_sessions_expired: String(expired) };

@@ -1,10 +1,10 @@
 import type { RoleHolder } from '@vivarium/contract';
 import { joinPath } from '@vivarium/jute';
 import { protobufBytes, utf8 } from '@vivarium/values';
-import type { SampledNode, TreeSample, Unread } from '../model/tree-sample.ts';
 import type { Certainty } from '../application.ts';
 import type { Model, Process } from '../model/model.ts';
 import { holderIn, processAt } from '../model/reading.ts';
+import type { SampledNode, TreeSample, Unread } from '../model/tree-sample.ts';
 
 /*
  * The election of ActiveStandbyElector.java, which HDFS and YARN share. The winner creates the lock, fences the server

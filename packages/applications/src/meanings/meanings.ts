@@ -1,11 +1,11 @@
 import { type Local, plain, sayIn } from '@vivarium/base';
 import type { ZnodeMeaning, ZnodeMeanings } from '@vivarium/contract';
 import { isWithin, joinPath } from '@vivarium/jute';
-import type { Owners } from './owners.ts';
 import { idOf, type Located, type MeaningWords, productOf, type ZnodeKind } from '../application.ts';
 import { APPLICATIONS } from '../kinds/all.ts';
 import { group } from '../kinds/group/group.ts';
 import { en } from './en.ts';
+import type { Owners } from './owners.ts';
 import { zh } from './zh.ts';
 import { matchZnode } from './znode-pattern.ts';
 

@@ -1,8 +1,8 @@
 import { inParallel } from '@vivarium/base';
 import type { RoleHolder } from '@vivarium/contract';
 import { joinPath } from '@vivarium/jute';
-import { MANY_NAMES, type SampledNode, type TreeSample, type Unread } from './tree-sample.ts';
 import type { Leadership, Process } from './model.ts';
+import { MANY_NAMES, type SampledNode, type TreeSample, type Unread } from './tree-sample.ts';
 
 const READS_IN_FLIGHT = 64;
 /** Replaces invalid bytes instead of refusing them. */

@@ -17,7 +17,13 @@ export function inLine<T extends { readonly name: string }>(children: readonly T
 }
 
 /** Returns the name of a candidate or a holder: the value of its znode if that is one short line, else the znode's name. */
-export function candidateName({ name, text }: { readonly name: string; readonly text: string | null }): string {
+export function candidateName({
+  name,
+  text,
+}: {
+  readonly name: string;
+  readonly text: string | null;
+}): string {
   const value = text?.trim() ?? '';
   return ONE_SHORT_LINE.test(value) ? value : name;
 }

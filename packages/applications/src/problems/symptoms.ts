@@ -1,4 +1,4 @@
-import { type Trend } from '@vivarium/base';
+import type { Trend } from '@vivarium/base';
 import type { FindingLevel, UnitStatus } from '@vivarium/contract';
 import type { Backlog, Leadership, OwnProblem, Unit } from '../model/model.ts';
 import type { Situation } from '../model/problem.ts';

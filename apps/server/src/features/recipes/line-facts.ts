@@ -23,8 +23,7 @@ export interface InLine extends LineName {
 export function inLine(names: readonly string[]): InLine[] {
   const line = byNumber(names.map((name) => ({ name })));
   const isReadWrite = line.some((name) => accessOf(name) === 'read');
-  return line
-    .map((name) => ({ ...name, access: isReadWrite ? accessOf(name) : null }));
+  return line.map((name) => ({ ...name, access: isReadWrite ? accessOf(name) : null }));
 }
 
 /**

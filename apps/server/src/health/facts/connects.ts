@@ -1,6 +1,6 @@
+import type { Timed } from '@vivarium/base';
 import type { Collector } from '../engine/collector.ts';
 import type { MemberName } from '../engine/subjects.ts';
-import type { Timed } from '@vivarium/base';
 import { type Metrics, metric, mntr, summary } from './mntr.ts';
 
 const KEPT_MS = 60_000;

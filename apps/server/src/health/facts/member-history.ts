@@ -1,4 +1,4 @@
-import { type Samples, type Timed } from '@vivarium/base';
+import type { Samples, Timed } from '@vivarium/base';
 import type { MemberName } from '../engine/subjects.ts';
 
 /** One member's latest answer to a command. `history` is oldest first, and ends with that answer. */

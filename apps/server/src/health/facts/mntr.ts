@@ -27,7 +27,8 @@ export const mntr: Collector<readonly MemberAnswer<Metrics>[]> = {
         const value = answers.flatMap(({ member, answer }) => {
           if (answer?.outcome !== 'text' || !isServing(member)) return [];
           const known =
-            parsed.get(answer) ?? withHistory(samples, member, { atMs: nowMs, value: parseMntr(answer.text) });
+            parsed.get(answer) ??
+            withHistory(samples, member, { atMs: nowMs, value: parseMntr(answer.text) });
           parsed.set(answer, known);
           return [{ ...known, member }];
         });

@@ -1,8 +1,8 @@
+import { type Trend, Trends } from '@vivarium/base';
 import type { Collector } from '../engine/collector.ts';
 import { sayCommon } from '../engine/say.ts';
 import { cons, dump } from './commands.ts';
 import { type SessionFact, sessions } from './sessions.ts';
-import { type Trend, Trends } from '@vivarium/base';
 
 /** A transaction stores the length of each path in this many bytes. */
 const LENGTH_BYTES = 4;

@@ -1,7 +1,7 @@
 import { GROWS_FOR_MS } from '@vivarium/applications';
+import { type Trend, Trends } from '@vivarium/base';
 import { keeperReleaseOf, LARGE_ZNODE_SHARE, type RecipeView } from '@vivarium/contract';
 import type { LargeNode } from '@vivarium/observe';
-import { type Trend, Trends } from '@vivarium/base';
 import type { QueueDepth, Surveyed } from '../../features/recipes/recipe-survey.ts';
 import { DEFAULT_MAX_BUFFER_BYTES } from '../../source/ensemble/quorum-observer.ts';
 import type { Collector, CollectorDeps } from '../engine/collector.ts';

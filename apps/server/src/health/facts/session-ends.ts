@@ -1,6 +1,6 @@
-import { type SessionEnds } from '../../source/sessions/session-ends.ts';
-import type { Collector } from '../engine/collector.ts';
 import { grouped, type Timed } from '@vivarium/base';
+import type { SessionEnds } from '../../source/sessions/session-ends.ts';
+import type { Collector } from '../engine/collector.ts';
 import { metric, mntr } from './mntr.ts';
 import { type SessionFact, type SessionsFact, sessions } from './sessions.ts';
 
@@ -102,7 +102,14 @@ export const sessionEnds: Collector<ExpirySigns> = {
           const how = source.sessionEnds.endOf(id);
           return how === null ? wasSilent && !isCounted : how === 'expired';
         });
-        return { value: { ends: isListed ? ends : null, confirmed, expired: isCounted ? expired : null, ownUnlisted } };
+        return {
+          value: {
+            ends: isListed ? ends : null,
+            confirmed,
+            expired: isCounted ? expired : null,
+            ownUnlisted,
+          },
+        };
       },
     };
   },

@@ -1,3 +1,4 @@
+import type { Timed } from '@vivarium/base';
 import { hostOf } from '@vivarium/contract';
 import { isOwnTimeout } from '../../source/connection/own-sessions.ts';
 import { connectionRates } from '../../source/four-letter/load-rates.ts';
@@ -6,7 +7,6 @@ import type { Collector } from '../engine/collector.ts';
 import { sayCommon } from '../engine/say.ts';
 import type { MemberName } from '../engine/subjects.ts';
 import { cons } from './commands.ts';
-import type { Timed } from '@vivarium/base';
 
 /** Answers to `cons` that are kept of each member. */
 const KEPT = 5;

@@ -1,5 +1,5 @@
 import type { Owner } from '@vivarium/applications';
-import { inParallel, sequenceCounterOf } from '@vivarium/base';
+import { inParallel, sequenceCounterOf, type Trend, Trends } from '@vivarium/base';
 import { parentOf, type Stat } from '@vivarium/jute';
 import { ApplicationOwners } from '../../features/applications/ownership/application-owners.ts';
 import { ChangeTimes } from '../../tree/listing/change-times.ts';
@@ -7,7 +7,6 @@ import { orNull } from '../../tree/tree-reader.ts';
 import type { Collector } from '../engine/collector.ts';
 import { sayCommon } from '../engine/say.ts';
 import { IN_FLIGHT, LISTED_MAX, type TreeWalk, treeWalk, type WalkedNode } from './tree-walk.ts';
-import { type Trend, Trends } from '@vivarium/base';
 
 /** Znodes that are reread between two walks: this many with the highest counters, and as many with the most children. */
 const FOLLOWED_MAX = 50;

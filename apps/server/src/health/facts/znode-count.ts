@@ -13,19 +13,21 @@ export const znodeCount: Collector<{ readonly now: number; readonly dayAgo: numb
     const samples = new Samples<number>({ windowMs: DAY_MS, apartMs: HOUR_MS });
     for (const { atMs, count } of znodeCounts.hourly) samples.add({ atMs, value: count });
     return {
-    everyMs: 5_000,
-    read({ nowMs }) {
-      const { members } = source.status.viewModel.view();
-      const now = Math.max(
-        0,
-        ...members.map(({ state, nodeCount }) => (state === 'up' ? (nodeCount ?? 0) : 0)),
-      );
-      if (now === 0) return { gaps: unanswered('srvr', members) };
-      const series = samples.add({ atMs: nowMs, value: now });
-      znodeCounts.hourly = series.map(({ atMs, value }) => ({ atMs, count: value }));
-      const dayAgo = series.find(({ atMs }) => nowMs - atMs >= DAY_MS && nowMs - atMs < DAY_MS + 2 * HOUR_MS);
-      return { value: { now, dayAgo: dayAgo?.value ?? null } };
-    },
-  };
-},
+      everyMs: 5_000,
+      read({ nowMs }) {
+        const { members } = source.status.viewModel.view();
+        const now = Math.max(
+          0,
+          ...members.map(({ state, nodeCount }) => (state === 'up' ? (nodeCount ?? 0) : 0)),
+        );
+        if (now === 0) return { gaps: unanswered('srvr', members) };
+        const series = samples.add({ atMs: nowMs, value: now });
+        znodeCounts.hourly = series.map(({ atMs, value }) => ({ atMs, count: value }));
+        const dayAgo = series.find(
+          ({ atMs }) => nowMs - atMs >= DAY_MS && nowMs - atMs < DAY_MS + 2 * HOUR_MS,
+        );
+        return { value: { now, dayAgo: dayAgo?.value ?? null } };
+      },
+    };
+  },
 };

@@ -1,5 +1,5 @@
-import type { Collector } from '../engine/collector.ts';
 import { Samples, type Timed } from '@vivarium/base';
+import type { Collector } from '../engine/collector.ts';
 import { isServing } from './status.ts';
 
 /** The highest zxid of the serving members, over the last day. Empty while no member serves. */

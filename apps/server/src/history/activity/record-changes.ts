@@ -5,8 +5,8 @@ import type { ApplicationChange } from '../../features/applications/tracker/chan
 import { type ApplicationState, isComplete } from '../../features/applications/tracker/state.ts';
 import { EXPIRY_LATE_MS, ensembleAt, USUAL_TIMEOUT_MS } from '../../source/ensemble/ensemble-at.ts';
 import type { EnsemblePast } from '../../source/ensemble/ensemble-past.ts';
-import type { EventLog, LoggedChange } from './event-log.ts';
 import type { SessionEnds } from '../../source/sessions/session-ends.ts';
+import type { EventLog, LoggedChange } from './event-log.ts';
 
 /** A change is stored after this long, because the news of an election or an expiry can come after it, ms. */
 const SETTLE_MS = 2_000;
@@ -88,7 +88,8 @@ export class ChangeRecorder {
       const { application, name, root, kind: what, text, session, atMs } = change;
       const id = session === null ? null : BigInt.asUintN(64, session);
       const how = id === null || what === 'joined' ? null : sessionEnds.endOf(id);
-      const timeoutMs = (id === null ? null : sessionEnds.timeoutOf(id)) ?? this.#longestTimeoutMs([application]);
+      const timeoutMs =
+        (id === null ? null : sessionEnds.timeoutOf(id)) ?? this.#longestTimeoutMs([application]);
       const zookeeper = ensembleAt(past, atMs, timeoutMs + this.#lateMs);
       const facts = {
         application,
@@ -147,7 +148,10 @@ export class ChangeRecorder {
     for (const { id, model } of registry.states)
       for (const { sessions } of applications.includes(id) ? (model.processes ?? []) : [])
         for (const session of sessions)
-          longestMs = Math.max(longestMs, sessionEnds.timeoutOf(BigInt.asUintN(64, session)) ?? USUAL_TIMEOUT_MS);
+          longestMs = Math.max(
+            longestMs,
+            sessionEnds.timeoutOf(BigInt.asUintN(64, session)) ?? USUAL_TIMEOUT_MS,
+          );
     return longestMs || USUAL_TIMEOUT_MS;
   }
 }

@@ -1,6 +1,6 @@
-import { type SessionEnds } from '../../source/sessions/session-ends.ts';
 import type { AlertView } from '@vivarium/contract';
 import { hex64 } from '@vivarium/jute';
+import type { SessionEnds } from '../../source/sessions/session-ends.ts';
 import type { SessionSources } from '../../source/sessions/session-sources.ts';
 import type { Status, Transactions } from '../../source/source.ts';
 import type { Hub } from '../../stream/hub.ts';
@@ -69,7 +69,9 @@ export function watchEvents(
       for (const { session, address } of connections) clients.note(session, address);
     }),
     // Activity shows `closed` as "disconnected", which is also all that is known of an end without a cause.
-    sessionEnds.listen((session, how) => log.add({ kind: 'sessionEnded', session: hex64(session), how: how ?? 'closed' })),
+    sessionEnds.listen((session, how) =>
+      log.add({ kind: 'sessionEnded', session: hex64(session), how: how ?? 'closed' }),
+    ),
   ];
   let marked: { readonly zxid: string; readonly atMs: number } | null = null;
   const timer = setInterval(() => {

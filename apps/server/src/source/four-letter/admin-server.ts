@@ -1,5 +1,5 @@
-import { type AnswerCost } from './ask-members.ts';
 import type { Where } from '@vivarium/observe';
+import type { AnswerCost } from './ask-members.ts';
 import type { JsonAnswer, NamedHosts } from './named-hosts.ts';
 
 /**

@@ -177,7 +177,12 @@ export class FourLetterClient {
   }
 
   /** Asks the AdminServer if the member has refused a command, and notes whether the command stays blocked. */
-  async #fallBack(member: PolledMember, word: Word, { answer, line }: Heard, costs?: AnswerCost[]): Promise<AdminAnswer | null> {
+  async #fallBack(
+    member: PolledMember,
+    word: Word,
+    { answer, line }: Heard,
+    costs?: AnswerCost[],
+  ): Promise<AdminAnswer | null> {
     const isAsked = isRefusal(answer) && !this.#isKeeper(member.id);
     const admin = isAsked ? ((await this.#admin?.ask(member, word, costs)) ?? null) : null;
     const blocked = this.#blocked.get(member.id) ?? new Set();

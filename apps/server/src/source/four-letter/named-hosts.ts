@@ -1,8 +1,8 @@
-import { type AnswerCost } from './ask-members.ts';
 import { get, type IncomingMessage, type RequestOptions } from 'node:http';
 import { dial, type Route } from '@vivarium/client';
 import type { Where } from '@vivarium/observe';
 import { checkedAddress } from '../../base/address-policy.ts';
+import type { AnswerCost } from './ask-members.ts';
 import { parseExactJson } from './exact-json.ts';
 
 const TIMEOUT_MS = 5_000;
@@ -61,7 +61,13 @@ export class NamedHosts {
    *
    * @param costs receives the cost of the answer, also of one that was cut off
    */
-  async read(host: string, port: number, path: string, key: string, costs: AnswerCost[] = []): Promise<JsonAnswer | null> {
+  async read(
+    host: string,
+    port: number,
+    path: string,
+    key: string,
+    costs: AnswerCost[] = [],
+  ): Promise<JsonAnswer | null> {
     const { route = {}, nowMs = () => performance.now() } = this.#options;
     const at = `${host}:${port}`;
     if (this.serversOn(host) === 0 || nowMs() < (this.#silentUntilMs.get(at) ?? 0)) return null;
@@ -101,7 +107,13 @@ export class NamedHosts {
 }
 
 /** Sends a GET request. Returns the response body if the status is 200, otherwise null. Does not follow redirects. */
-async function bodyOf(host: string, port: number, path: string, route: Route, costs: AnswerCost[]): Promise<string | null> {
+async function bodyOf(
+  host: string,
+  port: number,
+  path: string,
+  route: Route,
+  costs: AnswerCost[],
+): Promise<string | null> {
   const startedMs = performance.now();
   const chunks: Buffer[] = [];
   let bytes = 0;

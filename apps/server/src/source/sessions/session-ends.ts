@@ -100,14 +100,16 @@ export class SessionEnds {
 
   #onTxn({ header, body }: Parameters<TxnListener['before']>[0]): void {
     this.#tappedSinceMs ??= header.timeMs;
-    if (body.type === OpCode.createSession) keep(this.#timeouts, header.sessionId, body.timeoutMs, TIMEOUTS_MAX);
+    if (body.type === OpCode.createSession)
+      keep(this.#timeouts, header.sessionId, body.timeoutMs, TIMEOUTS_MAX);
     if (body.type !== OpCode.closeSession) return;
     const { transactions, writer, status } = this.#sources;
     const session = BigInt.asUintN(64, header.sessionId);
     const how = header.cxid === NOBODY_ASKED ? 'expired' : 'closed';
     keep(this.#ends, session, how, ENDS_MAX);
     const held = transactions.tree?.ephemeralsOf(header.sessionId) ?? [];
-    if (held.length === 0 || writer.clients.hasOpened(session) || status.ownSessions().includes(session)) return;
+    if (held.length === 0 || writer.clients.hasOpened(session) || status.ownSessions().includes(session))
+      return;
     const paths = held.slice(0, PATHS_MAX).filter((path) => transactions.reader?.maySee(path) === true);
     const owner: EndedOwner = { session, atMs: header.timeMs, how, paths, ephemeralCount: held.length };
     keep(this.#owners, session, owner, OWNERS_MAX);

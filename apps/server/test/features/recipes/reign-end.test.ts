@@ -1,7 +1,7 @@
-import { endsBench } from '../../source/ends-bench.ts';
 import type { TxnView } from '@vivarium/contract';
 import { expect, it } from 'vitest';
 import { explainLosses } from '../../../src/features/recipes/reign-end.ts';
+import { endsBench } from '../../source/ends-bench.ts';
 
 const LEADER = { path: '/e/master-1', session: 's-leader', token: '0x10' };
 

@@ -1,4 +1,3 @@
-import { endsBench, OWN_SESSION } from '../../source/ends-bench.ts';
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -6,6 +5,7 @@ import type { EndedSession } from '@vivarium/contract';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { endedSessions } from '../../../src/features/sessions/ended-sessions.ts';
 import { SessionAliases } from '../../../src/storage/session-aliases.ts';
+import { endsBench, OWN_SESSION } from '../../source/ends-bench.ts';
 
 const NOW_MS = 1_800_000_000_000;
 const HELD: Readonly<Record<string, readonly string[]>> = {

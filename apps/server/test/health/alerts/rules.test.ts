@@ -1,11 +1,10 @@
-import { type CollectorDeps } from '../../../src/health/engine/collector.ts';
 import type { DeclaredRule } from '@vivarium/config';
 import type { AlertRule, Finding, MemberView } from '@vivarium/contract';
 import { describe, expect, it } from 'vitest';
 import { plain } from '../../../src/base/texts.ts';
 import { AlertEvaluator, type Firing, REPEAT_MS } from '../../../src/health/alerts/alert-evaluator.ts';
 import { alertText } from '../../../src/health/alerts/alert-text.ts';
-import type { Collector, Reading } from '../../../src/health/engine/collector.ts';
+import type { Collector, CollectorDeps, Reading } from '../../../src/health/engine/collector.ts';
 import { Evaluator } from '../../../src/health/engine/evaluator.ts';
 import { znodeCount } from '../../../src/health/facts/znode-count.ts';
 import { settingsFor } from '../../../src/health/rule-settings.ts';

@@ -1,5 +1,3 @@
-import { type SessionEnds } from '../../../src/source/sessions/session-ends.ts';
-import { endsBench } from '../../source/ends-bench.ts';
 import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -12,7 +10,9 @@ import { Notices } from '../../../src/history/notices/notices.ts';
 import { RecipeNotices } from '../../../src/history/notices/recipe-notices.ts';
 import { SubtreeNotices } from '../../../src/history/notices/subtree-notices.ts';
 import { EnsembleViewModel } from '../../../src/source/ensemble/view-model.ts';
+import type { SessionEnds } from '../../../src/source/sessions/session-ends.ts';
 import { Hub } from '../../../src/stream/hub.ts';
+import { endsBench } from '../../source/ends-bench.ts';
 
 const DAY_MS = 86_400_000;
 

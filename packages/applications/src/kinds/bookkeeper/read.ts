@@ -1,9 +1,18 @@
 import { sayIn } from '@vivarium/base';
 import { joinPath } from '@vivarium/jute';
-import type { SampledNode, TreeSample, Unread } from '../../model/tree-sample.ts';
 import type { Backlog, Leadership, Model, OwnProblem, Process } from '../../model/model.ts';
-import { type Child, childrenOf, countBelow, goneProcess, holderIn, namesBelow, processAt, textIn } from '../../model/reading.ts';
+import {
+  type Child,
+  childrenOf,
+  countBelow,
+  goneProcess,
+  holderIn,
+  namesBelow,
+  processAt,
+  textIn,
+} from '../../model/reading.ts';
 import { firstInLine } from '../../model/recipes.ts';
+import type { SampledNode, TreeSample, Unread } from '../../model/tree-sample.ts';
 import { LIST_UNDER_REPLICATED } from './commands.ts';
 import { en } from './en.ts';
 import { zh } from './zh.ts';

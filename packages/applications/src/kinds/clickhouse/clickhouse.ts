@@ -1,6 +1,6 @@
 import { joinPath } from '@vivarium/jute';
-import { MANY_NAMES, type TreeSample } from '../../model/tree-sample.ts';
 import type { Application } from '../../application.ts';
+import { MANY_NAMES, type TreeSample } from '../../model/tree-sample.ts';
 import { removalOf } from './commands.ts';
 import { en } from './en.ts';
 import { readClickHouse } from './read.ts';

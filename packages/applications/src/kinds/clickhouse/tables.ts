@@ -1,9 +1,9 @@
 import { sayIn } from '@vivarium/base';
 import type { CopyState } from '@vivarium/contract';
-import { MANY_NAMES, type SampledNode, type TreeSample, type Unread } from '../../model/tree-sample.ts';
 import type { Backlog, Unit } from '../../model/model.ts';
 import type { PartReader } from '../../model/model-tree.ts';
 import { namesBelow, textIn } from '../../model/reading.ts';
+import { MANY_NAMES, type SampledNode, type TreeSample, type Unread } from '../../model/tree-sample.ts';
 import { en } from './en.ts';
 import { zh } from './zh.ts';
 

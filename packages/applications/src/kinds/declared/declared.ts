@@ -1,5 +1,5 @@
-import type { Declaration } from './declaration.ts';
 import type { Application, ZnodeKind } from '../../application.ts';
+import type { Declaration } from './declaration.ts';
 import { en } from './en.ts';
 import { readDeclared } from './read.ts';
 import { wordsOf } from './words.ts';

@@ -1,21 +1,18 @@
 import { sayIn } from '@vivarium/base';
-import type { Declaration } from './declaration.ts';
 import type { RoleHolder } from '@vivarium/contract';
 import { nameOf } from '@vivarium/jute';
-import type { TreeSample } from '../../model/tree-sample.ts';
 import type { Model, OwnProblem, Process } from '../../model/model.ts';
 import { type Child, childrenOf, processAt, textIn } from '../../model/reading.ts';
 import { candidateName, groupAt, inLine, mayLive, queueAt } from '../../model/recipes.ts';
+import type { TreeSample } from '../../model/tree-sample.ts';
+import type { Declaration } from './declaration.ts';
 import { en } from './en.ts';
 import { zh } from './zh.ts';
 
 const say = sayIn({ en, zh });
 
 /** Returns the znodes that compete for the lead, the leader's first; null if they are unknown. */
-async function candidatesOf(
-  { leader, election }: Declaration,
-  tree: TreeSample,
-): Promise<Child[] | null> {
+async function candidatesOf({ leader, election }: Declaration, tree: TreeSample): Promise<Child[] | null> {
   if (election !== null) {
     const children = await childrenOf(tree, election);
     return children === null ? null : inLine(children);
@@ -49,7 +46,9 @@ export async function readDeclared(declaration: Declaration, tree: TreeSample): 
   const candidates = await candidatesOf(declaration, tree);
   const listed = group === null ? [] : await groupAt(tree, group.path, 'declaredMember');
   const members = listed ?? [];
-  const running = (candidates ?? []).filter(({ node }) => mayLive(node)).map((candidate) => processOf(candidate, members));
+  const running = (candidates ?? [])
+    .filter(({ node }) => mayLive(node))
+    .map((candidate) => processOf(candidate, members));
   const all = [...new Set([...members, ...running])];
   const processes = withUniqueNames(all);
 

@@ -1,5 +1,5 @@
-import type { Declaration } from './declaration.ts';
 import type { Words } from '../../application.ts';
+import type { Declaration } from './declaration.ts';
 import type { en } from './en.ts';
 
 /** Returns the words of a declared application. `kinds` pairs each key of its `znodes` with what that znode is. */

@@ -1,7 +1,7 @@
 import { joinPath, nameOf } from '@vivarium/jute';
-import type { TreeSample } from '../../model/tree-sample.ts';
 import type { PartReader } from '../../model/model-tree.ts';
 import { type Child, childrenOf, type JsonObject, jsonIn, objectOf, textOf } from '../../model/reading.ts';
+import type { TreeSample } from '../../model/tree-sample.ts';
 
 /** Number of children that decide whether a znode is a registry. */
 const TRIED_MAX = 3;

@@ -1,10 +1,10 @@
 import { sayIn } from '@vivarium/base';
 import { joinPath } from '@vivarium/jute';
-import type { TreeSample } from '../../model/tree-sample.ts';
 import type { Application } from '../../application.ts';
 import type { Backlog, Leadership, Model, OwnProblem } from '../../model/model.ts';
 import { childrenOf, namesBelow, processAt, textIn } from '../../model/reading.ts';
 import { electionAt } from '../../model/recipes.ts';
+import type { TreeSample } from '../../model/tree-sample.ts';
 import { en } from './en.ts';
 import { zh } from './zh.ts';
 import { ZNODES, type Znode } from './znodes.ts';

@@ -1,7 +1,7 @@
 import { joinPath } from '@vivarium/jute';
-import type { TreeSample } from '../../model/tree-sample.ts';
 import type { ModelTree, PartReader } from '../../model/model-tree.ts';
 import { childrenOf, jsonIn, namesBelow, objectOf, textIn, textOf } from '../../model/reading.ts';
+import type { TreeSample } from '../../model/tree-sample.ts';
 import type { Instance } from '../discovery/instances.ts';
 import type { Registered } from './interfaces.ts';
 import type { Interface, Offer } from './units.ts';

@@ -1,7 +1,7 @@
 import { joinPath, nameOf, parentOf } from '@vivarium/jute';
-import type { TreeSample } from '../../model/tree-sample.ts';
 import type { Application } from '../../application.ts';
 import { namesBelow } from '../../model/reading.ts';
+import type { TreeSample } from '../../model/tree-sample.ts';
 import { registrarsAt, triedOf } from '../discovery/instances.ts';
 import { en } from './en.ts';
 import { FOLDERS, readDubbo } from './read.ts';

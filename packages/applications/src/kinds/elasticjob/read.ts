@@ -1,7 +1,6 @@
 import { grouped, sayIn } from '@vivarium/base';
 import type { CopyState } from '@vivarium/contract';
 import { joinPath, nameOf } from '@vivarium/jute';
-import type { SampledNode, Unread } from '../../model/tree-sample.ts';
 import type { Copy, Model, Process, Unit } from '../../model/model.ts';
 import type { ModelTree, PartReader } from '../../model/model-tree.ts';
 import {
@@ -13,6 +12,7 @@ import {
   processAt,
   textIn,
 } from '../../model/reading.ts';
+import type { SampledNode, Unread } from '../../model/tree-sample.ts';
 import { enTexts } from './en.ts';
 import { zhTexts } from './zh.ts';
 

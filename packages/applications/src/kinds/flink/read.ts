@@ -1,11 +1,19 @@
 import { sayIn } from '@vivarium/base';
 import { joinPath } from '@vivarium/jute';
 import { latin1 } from '@vivarium/values';
-import type { SampledNode, TreeSample, Unread } from '../../model/tree-sample.ts';
 import type { Model, OwnProblem, Process, Unit } from '../../model/model.ts';
 import type { ModelTree, PartReader } from '../../model/model-tree.ts';
-import { type Child, childrenOf, holderIn, namesBelow, processAt, UTF8, viewOf } from '../../model/reading.ts';
+import {
+  type Child,
+  childrenOf,
+  holderIn,
+  namesBelow,
+  processAt,
+  UTF8,
+  viewOf,
+} from '../../model/reading.ts';
 import { inLine } from '../../model/recipes.ts';
+import type { SampledNode, TreeSample, Unread } from '../../model/tree-sample.ts';
 import { checkpointsOf } from './commands.ts';
 import { enTexts } from './en.ts';
 import { zhTexts } from './zh.ts';

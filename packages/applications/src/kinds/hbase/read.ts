@@ -1,9 +1,9 @@
 import { sayIn } from '@vivarium/base';
 import { joinPath } from '@vivarium/jute';
-import type { SampledNode, Unread } from '../../model/tree-sample.ts';
 import type { Backlog, Model, Process, Unit } from '../../model/model.ts';
 import type { ModelTree, PartReader } from '../../model/model-tree.ts';
 import { childrenOf, countBelow, goneProcess, holderIn, namesBelow, processAt } from '../../model/reading.ts';
+import type { SampledNode, Unread } from '../../model/tree-sample.ts';
 import { enTexts } from './en.ts';
 import { readReplication } from './replication.ts';
 import { addressOf, messageIn, numberIn, serverIn, versionIn } from './values.ts';

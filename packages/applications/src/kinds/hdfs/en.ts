@@ -54,8 +54,7 @@ export const en: Words<Znode> = {
   znodes: {
     lock: () => ({
       is: "the lock of the active NameNode's failover controller. Its holder is active only if the breadcrumb names it too.",
-      ifDeleted:
-        'An election starts. If another NameNode wins, it fences the active one, which can kill it.',
+      ifDeleted: 'An election starts. If another NameNode wins, it fences the active one, which can kill it.',
     }),
     breadcrumb: () => ({
       is: 'the name of the last active NameNode, which the next one must fence.',

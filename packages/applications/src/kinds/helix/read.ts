@@ -1,5 +1,4 @@
 import { joinPath } from '@vivarium/jute';
-import type { SampledNode } from '../../model/tree-sample.ts';
 import type { Backlog, Model, Process, Unit } from '../../model/model.ts';
 import type { ModelTree } from '../../model/model-tree.ts';
 import {
@@ -13,6 +12,7 @@ import {
   processAt,
   textOf,
 } from '../../model/reading.ts';
+import type { SampledNode } from '../../model/tree-sample.ts';
 import { isEnabled, type Participant, partitionsOf, type Resource } from './partitions.ts';
 import { CURRENT, hasBuckets, RECORD, recordIn, type ZnRecord } from './records.ts';
 

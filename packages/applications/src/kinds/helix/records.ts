@@ -1,6 +1,6 @@
-import type { SampledNode, Unread } from '../../model/tree-sample.ts';
 import type { PartReader } from '../../model/model-tree.ts';
 import { childrenOf, type JsonObject, jsonIn, objectOf } from '../../model/reading.ts';
+import type { SampledNode, Unread } from '../../model/tree-sample.ts';
 import { unpacked } from '../../model/unpacked.ts';
 
 /** The value of every znode of Helix. */

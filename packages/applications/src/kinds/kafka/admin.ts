@@ -1,7 +1,7 @@
 import { joinPath } from '@vivarium/jute';
-import type { TreeSample } from '../../model/tree-sample.ts';
 import type { Backlog } from '../../model/model.ts';
 import { type Child, childrenOf, namesBelow } from '../../model/reading.ts';
+import type { TreeSample } from '../../model/tree-sample.ts';
 import { tasksIn } from './formats.ts';
 
 /** A deletion or an election takes seconds. A reassignment can take days, so it has no limit. */

@@ -1,5 +1,5 @@
-import type { SampledNode, Unread } from '../../model/tree-sample.ts';
 import { type JsonObject, jsonIn, objectOf } from '../../model/reading.ts';
+import type { SampledNode, Unread } from '../../model/tree-sample.ts';
 
 export interface Broker {
   readonly endpoints: readonly string[];

@@ -1,7 +1,6 @@
 import { sayIn } from '@vivarium/base';
 import { type KraftMigration, kraftMigrationOf, type LocalText } from '@vivarium/contract';
 import { joinPath } from '@vivarium/jute';
-import type { SampledNode, TreeSample, Unread } from '../../model/tree-sample.ts';
 import type { Backlog, Leadership, Model, OwnProblem, Process, Unit } from '../../model/model.ts';
 import type { ModelTree } from '../../model/model-tree.ts';
 import {
@@ -14,6 +13,7 @@ import {
   processAt,
   textIn,
 } from '../../model/reading.ts';
+import type { SampledNode, TreeSample, Unread } from '../../model/tree-sample.ts';
 import { type Admin, readAdmin } from './admin.ts';
 import { en } from './en.ts';
 import { brokerIn, controllerIn } from './formats.ts';

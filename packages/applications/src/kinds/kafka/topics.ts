@@ -1,9 +1,9 @@
 import { inParallel, sayIn } from '@vivarium/base';
 import type { CopyState, LocalText } from '@vivarium/contract';
 import { nameOf } from '@vivarium/jute';
-import type { SampledNode, Unread } from '../../model/tree-sample.ts';
 import type { Copy, Unit } from '../../model/model.ts';
 import type { PartReader } from '../../model/model-tree.ts';
+import type { SampledNode, Unread } from '../../model/tree-sample.ts';
 import { en } from './en.ts';
 import { type Assignment, assignmentsIn, type PartitionState, stateIn } from './formats.ts';
 import { zh } from './zh.ts';

@@ -95,7 +95,16 @@ function lagOf(replica: Member, leader: Member, position: number | null): Backlo
   const reportsState = (textOf(json.version) ?? '').localeCompare('3.0.4', 'en', { numeric: true }) >= 0;
   const isCutOff = reportsState && json.replication_state === undefined;
   const stopped = isCutOff ? { stopped: say((t) => t.notStreaming(name, leader.name)) } : {};
-  return { name, path, waiting, isBytes: true, oldestMs: null, limit: LAG_LIMIT_BYTES, mayGrowBy: 0, ...stopped };
+  return {
+    name,
+    path,
+    waiting,
+    isBytes: true,
+    oldestMs: null,
+    limit: LAG_LIMIT_BYTES,
+    mayGrowBy: 0,
+    ...stopped,
+  };
 }
 
 function problemsOf(

@@ -1,8 +1,8 @@
 import { joinPath } from '@vivarium/jute';
-import type { SampledNode, TreeSample } from '../../model/tree-sample.ts';
 import type { Application } from '../../application.ts';
 import type { Leadership, Model, Process } from '../../model/model.ts';
 import { type Child, childrenOf, jsonIn, leadershipAt, processAt, textOf } from '../../model/reading.ts';
+import type { SampledNode, TreeSample } from '../../model/tree-sample.ts';
 import { readBookies } from '../bookkeeper/read.ts';
 import { en } from './en.ts';
 import { zh } from './zh.ts';

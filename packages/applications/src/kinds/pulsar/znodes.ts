@@ -1,5 +1,5 @@
 import type { ZnodeKind } from '../../application.ts';
-import { ZNODES as OF_BOOKKEEPER, type Znode as LedgerZnode } from '../bookkeeper/znodes.ts';
+import { type Znode as LedgerZnode, ZNODES as OF_BOOKKEEPER } from '../bookkeeper/znodes.ts';
 
 /** Pulsar's ledgers must be removed through their topics, so BookKeeper's command for them is left out. */
 const IN_LEDGERS = Object.fromEntries(

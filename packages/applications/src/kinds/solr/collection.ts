@@ -1,10 +1,10 @@
 import { sayIn } from '@vivarium/base';
 import type { CopyState } from '@vivarium/contract';
 import { joinPath } from '@vivarium/jute';
-import type { SampledNode, TreeSample, Unread } from '../../model/tree-sample.ts';
 import type { Unit } from '../../model/model.ts';
 import type { PartReader } from '../../model/model-tree.ts';
 import { type JsonObject, jsonIn, namesBelow, objectOf, textOf } from '../../model/reading.ts';
+import type { SampledNode, TreeSample, Unread } from '../../model/tree-sample.ts';
 import { enTexts } from './en.ts';
 import { zhTexts } from './zh.ts';
 

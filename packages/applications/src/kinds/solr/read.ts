@@ -1,10 +1,21 @@
 import { sayIn } from '@vivarium/base';
 import { joinPath } from '@vivarium/jute';
-import type { SampledNode } from '../../model/tree-sample.ts';
 import type { Model, OwnProblem, Process, Unit } from '../../model/model.ts';
 import type { ModelTree, PartReader } from '../../model/model-tree.ts';
-import { childrenOf, countBelow, goneProcess, type JsonObject, jsonIn, leadershipAt, namesBelow, objectOf, processAt, textOf } from '../../model/reading.ts';
+import {
+  childrenOf,
+  countBelow,
+  goneProcess,
+  type JsonObject,
+  jsonIn,
+  leadershipAt,
+  namesBelow,
+  objectOf,
+  processAt,
+  textOf,
+} from '../../model/reading.ts';
 import { queueAt } from '../../model/recipes.ts';
+import type { SampledNode } from '../../model/tree-sample.ts';
 import { addressOf, COLLECTION, type Collection, shardsOf, unknownShards } from './collection.ts';
 import { uploadConfig } from './commands.ts';
 import { enTexts } from './en.ts';

@@ -1,10 +1,10 @@
 import { sayIn } from '@vivarium/base';
 import { joinPath, nameOf } from '@vivarium/jute';
-import type { TreeSample } from '../../model/tree-sample.ts';
 import type { Leadership, Model, Process, Unit } from '../../model/model.ts';
 import type { ModelTree, PartReader } from '../../model/model-tree.ts';
 import { childrenOf, goneProcess, namesBelow, processAt, textIn, textOf } from '../../model/reading.ts';
 import { electionAt } from '../../model/recipes.ts';
+import type { TreeSample } from '../../model/tree-sample.ts';
 import { en } from './en.ts';
 import { type Struct, structIn } from './thrift.ts';
 import { zh } from './zh.ts';
@@ -130,5 +130,10 @@ function topologyAt(path: string, base: Struct | null, supervisors: readonly str
  * port after it, while `nimbuses` names only the host.
  */
 function leaderAt(path: string, tree: TreeSample): Promise<Leadership> {
-  return electionAt(tree, path, 'nimbus', (own) => /^(\S+?)(:\d+){1,2}$/.exec(textIn(own) ?? '')?.[1] ?? null);
+  return electionAt(
+    tree,
+    path,
+    'nimbus',
+    (own) => /^(\S+?)(:\d+){1,2}$/.exec(textIn(own) ?? '')?.[1] ?? null,
+  );
 }

@@ -1,8 +1,8 @@
-import type { TreeSample } from '../../model/tree-sample.ts';
 import type { Application } from '../../application.ts';
 import type { Model } from '../../model/model.ts';
 import { childrenOf, holderIn, processAt, textIn } from '../../model/reading.ts';
 import { inLine } from '../../model/recipes.ts';
+import type { TreeSample } from '../../model/tree-sample.ts';
 import { BREADCRUMB, isBelowDefaultParent, LOCK, readElector, recogniseElector } from '../hadoop-elector.ts';
 import { en } from './en.ts';
 import { zh } from './zh.ts';

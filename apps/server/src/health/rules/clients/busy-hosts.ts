@@ -1,4 +1,4 @@
-import { type Timed } from '@vivarium/base';
+import type { Timed } from '@vivarium/base';
 import type { LocalText } from '@vivarium/contract';
 import { type NamespaceRates, namespaceRates } from '../../../source/four-letter/load-rates.ts';
 import type { MemberName } from '../../engine/subjects.ts';

@@ -1,3 +1,4 @@
+import { dueIn } from '@vivarium/base';
 import { keeperReleaseOf } from '@vivarium/contract';
 import { bytes, plain } from '../../../base/texts.ts';
 import { DEFAULT_MAX_BUFFER_BYTES } from '../../../source/ensemble/quorum-observer.ts';
@@ -6,7 +7,6 @@ import { aboutClient, aboutZnode } from '../../engine/subjects.ts';
 import { owners } from '../../facts/owners.ts';
 import { processNames } from '../../facts/process-names.ts';
 import { status } from '../../facts/status.ts';
-import { dueIn } from '@vivarium/base';
 import { shellLine } from '../shell-line.ts';
 import { say } from './say.ts';
 

@@ -1,8 +1,8 @@
+import { dueIn } from '@vivarium/base';
 import type { FindingLevel } from '@vivarium/contract';
 import { defineRule, type Found } from '../../engine/rule.ts';
 import { aboutZnode } from '../../engine/subjects.ts';
 import { treeTrends } from '../../facts/tree-trends.ts';
-import { dueIn } from '@vivarium/base';
 import { shellLine } from '../shell-line.ts';
 import { say } from './say.ts';
 

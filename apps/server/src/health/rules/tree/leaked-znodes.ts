@@ -1,11 +1,10 @@
-import { sequenceCounterOf } from '@vivarium/base';
+import { dueIn, sequenceCounterOf } from '@vivarium/base';
 import { DEFAULT_MAX_BUFFER_BYTES } from '../../../source/ensemble/quorum-observer.ts';
 import { UnusedJudge } from '../../../tree/unused.ts';
 import { defineRule, type Found } from '../../engine/rule.ts';
 import { aboutZnode } from '../../engine/subjects.ts';
 import { type FollowedNode, type TreeTrends, treeTrends } from '../../facts/tree-trends.ts';
 import type { WalkedNode } from '../../facts/tree-walk.ts';
-import { dueIn } from '@vivarium/base';
 import { shellLine } from '../shell-line.ts';
 import { say } from './say.ts';
 

@@ -1,8 +1,8 @@
 import { count, plain } from '../../../base/texts.ts';
 import { defineRule } from '../../engine/rule.ts';
 import { aboutEnsemble } from '../../engine/subjects.ts';
-import { znodeCount } from '../../facts/znode-count.ts';
 import { status } from '../../facts/status.ts';
+import { znodeCount } from '../../facts/znode-count.ts';
 import { say } from './say.ts';
 
 /** Yesterday's tree counts as having at least this many znodes, or any new data in a small tree would be growth. */
