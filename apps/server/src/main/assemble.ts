@@ -80,7 +80,7 @@ export async function assemble(options: AssembleOptions, shared: Shared, stack: 
   const readers = openReaders(context);
   const guard = await openGuard(writing, options);
   const { writes } = guard;
-  const sessions = openSessions(context, writes, readers.applications);
+  const sessions = openSessions(context, writes, readers);
   const connectString = source.sandbox?.connectString ?? null;
   const demo = stack.use(new DemoRunner({ connectString, hub, audit, aliases, connection, wallMs }));
   const pageUrl = () => addressOf(shared);

@@ -24,12 +24,12 @@ export type History = Awaited<ReturnType<typeof openHistory>>;
 export async function openHistory(
   context: EnsembleContext,
   { watched: { auditLogs = [] } }: HistoryOptions,
-  { applications, largest }: Readers,
+  { applications, largest, sessionEnds }: Readers,
   { sessions, notices, alerts }: { sessions: SessionRegistry; notices: MemberNotices; alerts: Alerts },
   backups: BackupStore,
 ) {
   const { stack, hub, source, masks, state, audit, aliases, wallMs, log } = context;
-  const { status, transactions, sessionEnds, writer } = source;
+  const { status, transactions, writer } = source;
   const dir = join(state.dir, 'metrics');
   const series = stack.use(await openSeries({ dir, status, transactions, sessions, largest, wallMs, log }));
   const events = {

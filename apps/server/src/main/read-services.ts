@@ -15,6 +15,7 @@ import { actionNotice } from '../history/notices/action-notice.ts';
 import type { MemberNotices } from '../history/notices/member-notices.ts';
 import { Notices } from '../history/notices/notices.ts';
 import { Observation } from '../source/ensemble/observation.ts';
+import { SessionEnds } from '../source/sessions/session-ends.ts';
 import { LargestNodesList } from '../tree/largest-nodes.ts';
 import { Listings } from '../tree/listing/listings.ts';
 import { maskedTree } from '../tree/masked-tree.ts';
@@ -35,7 +36,8 @@ export function openReaders(context: EnsembleContext) {
   const replica = () => transactions.replica();
   const index = openIndex(context);
   const observation = stack.use(new Observation({ hub, transactions, aliases, hides: masks.hides }));
-  const { endOf, departureOf } = explainLosses(source.sessionEnds, aliases, () => observation.latest());
+  const sessionEnds = new SessionEnds(source);
+  const { endOf, departureOf } = explainLosses(sessionEnds, aliases, () => observation.latest());
   const aliasOf = (owner: bigint) => aliases.of(owner);
   const recipeReader = new RecipeReader({ replica, aliasOf, wallMs, endOf, tree });
   const lastReplica = () => {
@@ -80,6 +82,7 @@ export function openReaders(context: EnsembleContext) {
     reader: znodes,
     listings,
     observation,
+    sessionEnds,
     departureOf,
     applications,
     recipes,
@@ -111,9 +114,9 @@ export function openClientViews(
 export function openSessions(
   { source, aliases, audit, connection, wallMs }: EnsembleContext,
   { safeMode }: GuardedWrites,
-  applications: ApplicationRegistry,
+  { applications, sessionEnds }: Readers,
 ): SessionRegistry {
-  const { status, sessionEnds, writer, closeSession } = source;
+  const { status, writer, closeSession } = source;
   const isOwn = isOwnIn(source);
   const clientOf = (alias: string) => applications.clientOf(alias);
   return new SessionRegistry({

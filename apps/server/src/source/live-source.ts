@@ -8,7 +8,6 @@ import { AdminServers } from './four-letter/admin-server.ts';
 import { FourLetterClient } from './four-letter/ask-members.ts';
 import { NamedHosts } from './four-letter/named-hosts.ts';
 import { closeSession } from './sessions/close-session.ts';
-import { SessionEnds } from './sessions/session-ends.ts';
 import { SessionSources } from './sessions/session-sources.ts';
 import type { LiveSource } from './source.ts';
 
@@ -64,7 +63,6 @@ export async function openLiveSource(
   return {
     ...watch,
     sessions,
-    sessionEnds: new SessionEnds({ status, transactions, sessions, writer }),
     serverLogs: watched.serverLogs ?? [],
     ...(ensemble === undefined ? {} : { controls: ensemble }),
     ...(embedded ? { closeSession, sandbox: { connectString: writer.clients.connectString } } : {}),

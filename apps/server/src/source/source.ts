@@ -10,7 +10,6 @@ import type { Membership } from './ensemble/membership.ts';
 import type { QuorumObserver } from './ensemble/quorum-observer.ts';
 import type { ServerIds } from './ensemble/server-ids.ts';
 import type { EnsembleViewModel } from './ensemble/view-model.ts';
-import type { SessionEnds } from './sessions/session-ends.ts';
 import type { SessionSources } from './sessions/session-sources.ts';
 
 /**
@@ -27,7 +26,6 @@ export interface Source {
   readonly status?: Status;
   readonly transactions?: Transactions;
   readonly sessions?: SessionSources;
-  readonly sessionEnds?: SessionEnds;
   readonly writer?: Writer;
   /** Log files of the members, each as `FILE` or `HOST:PORT=FILE`. */
   readonly serverLogs?: readonly string[];
@@ -40,8 +38,7 @@ export interface Source {
 }
 
 /** A running ensemble. */
-export type LiveSource = Source &
-  Required<Pick<Source, 'status' | 'transactions' | 'sessions' | 'sessionEnds' | 'writer'>>;
+export type LiveSource = Source & Required<Pick<Source, 'status' | 'transactions' | 'sessions' | 'writer'>>;
 
 /** A tree at one moment. */
 export type SnapshotSource = Source & Required<Pick<Source, 'snapshot'>>;

@@ -45,11 +45,11 @@ it.each([
   { reported: 'expired', counted: 0, how: 'expired' },
 ] as const)('agrees with Health on a silent session: tap $reported, $counted counted', async (given) => {
   const { ends, tap } = endsBench();
-  const source = { sessionEnds: ends, writer: { clients: { own: { sessions: { expired: [] } } } } };
+  const source = { writer: { clients: { own: { sessions: { expired: [] } } } } };
   const facts = new Map<string, unknown>();
   const follow = (({ name }) =>
     () => ({ value: facts.get(name) })) as Follow;
-  const reader = sessionEnds.open({ source } as unknown as CollectorDeps, follow);
+  const reader = sessionEnds.open({ source, sessionEnds: ends } as unknown as CollectorDeps, follow);
   const read = (atMs: number, sessions: object[], expired: number) => {
     const metrics = { zk_server_state: 'leader', zk_stale_sessions_expired: String(expired) };
     facts.set('sessions', { expiriesAtMs: atMs, sessions });

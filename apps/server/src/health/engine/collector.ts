@@ -3,6 +3,7 @@ import type { BackupService } from '../../backups/backup-service.ts';
 import type { ApplicationRegistry } from '../../features/applications/application-registry.ts';
 import type { DemoRunner } from '../../features/demo/demo-runner.ts';
 import type { RecipeRegistry } from '../../features/recipes/recipe-registry.ts';
+import type { SessionEnds } from '../../source/sessions/session-ends.ts';
 import type { LiveSource } from '../../source/source.ts';
 import type { AuditLog } from '../../storage/audit/audit-log.ts';
 import type { SessionAliases } from '../../storage/session-aliases.ts';
@@ -53,6 +54,7 @@ export interface CollectorDeps {
   readonly source: LiveSource;
   readonly applications: ApplicationRegistry;
   readonly recipes: RecipeRegistry;
+  readonly sessionEnds: SessionEnds;
   readonly demo: Pick<DemoRunner, 'view'>;
   readonly backups?: Pick<BackupService, 'standing'>;
   /** Returns the setting `maskSecrets`; undefined if the dashboard has a single user. */

@@ -65,7 +65,7 @@ export function isUnheard({ expiresMs, timeoutMs }: SessionFact, atMs: number): 
 export const sessionEnds: Collector<ExpirySigns> = {
   name: 'session-ends',
   cost: 'commands',
-  open({ source, aliases }, follow) {
+  open({ source, aliases, sessionEnds: record }, follow) {
     const [listed, metrics] = [follow(sessions), follow(mntr)];
     const counts = new Map<string, Timed<number>>();
     let before: SessionsFact | undefined;
@@ -77,7 +77,7 @@ export const sessionEnds: Collector<ExpirySigns> = {
         const now = listed().value;
         if (now !== undefined && before !== undefined && now !== before)
           ends = ends.concat(ended(before, now));
-        if (now !== undefined && now !== before) noteUnheard(now, source.sessionEnds);
+        if (now !== undefined && now !== before) noteUnheard(now, record);
         before = now;
         let isCounted = false;
         for (const { member, atMs, value: all } of metrics().value ?? []) {
@@ -97,9 +97,9 @@ export const sessionEnds: Collector<ExpirySigns> = {
           ({ id, atMs }) =>
             nowMs - atMs < ENDS_KEPT_MS + COUNTED_MS && (id === null || !known.has(aliases.of(id))),
         ).length;
-        for (const { id } of counted(ends, expired)) source.sessionEnds.inferExpiry(id);
+        for (const { id } of counted(ends, expired)) record.inferExpiry(id);
         const confirmed = (isListed ? ends : []).filter(({ id, wasSilent }) => {
-          const how = source.sessionEnds.endOf(id);
+          const how = record.endOf(id);
           return how === null ? wasSilent && !isCounted : how === 'expired';
         });
         return {

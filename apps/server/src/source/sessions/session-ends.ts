@@ -30,14 +30,12 @@ interface Unheard {
   readonly expiresMs: number;
 }
 
-type Sources = Pick<LiveSource, 'status' | 'transactions' | 'sessions' | 'writer'>;
-
 /**
  * The record of how sessions ended, by unsigned id. The tap and embedded members report the cause. Without them, an
  * expiry is inferred from `dump` and `mntr`, and `cons` shows only that a client has left.
  */
 export class SessionEnds {
-  readonly #sources: Sources;
+  readonly #sources: LiveSource;
   readonly #ends = new Map<bigint, End>();
   /** Limited separately, so that the sessions of short commands cannot push them out. */
   readonly #owners = new Map<bigint, EndedOwner>();
@@ -48,7 +46,7 @@ export class SessionEnds {
   #missing: readonly bigint[] = [];
   #tappedSinceMs: number | null = null;
 
-  constructor(sources: Sources) {
+  constructor(sources: LiveSource) {
     this.#sources = sources;
     sources.transactions.listen({ before: (txn) => this.#onTxn(txn), after() {} });
     sources.sessions.listen((lines, isWhole) => this.#onConnections(lines, isWhole));
