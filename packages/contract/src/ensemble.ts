@@ -26,6 +26,8 @@ export type VoteView = Static<typeof voteView>;
 /** The plain numbers among a member's metrics from `mntr`. A field is absent if the member does not report it. */
 const memberFigures = Type.Partial(
   Type.Object({
+    /** When the member's process first served, ms since 1970. An election does not change it. */
+    startedMs: Type.Number(),
     dataBytes: Type.Number(),
     watches: Type.Number(),
     ephemerals: Type.Number(),
@@ -47,6 +49,8 @@ export const memberView = Type.Object(
     state: Type.Union([Type.Literal('unknown'), Type.Literal('up'), Type.Literal('down')]),
     /** Present while the member is not reachable from here. Its `state` is then `unknown`. */
     unreachableSinceMs: Type.Optional(wallMs),
+    /** Present if the leader still counts such a member, although it has had the time to notice a loss. */
+    isCounted: Type.Optional(Type.Literal(true)),
     /** Why the member gives no status, as English text (`cause`) and as structured data (`reason`); null while it is up. */
     cause: orNull(Type.String()),
     reason: orNull(reasonData),
@@ -57,7 +61,7 @@ export const memberView = Type.Object(
     /** Number of sessions; null if the member does not report it (`srvr` does not). */
     sessions: orNull(Type.Integer()),
     outstanding: orNull(Type.Integer()),
-    /** Uptime at the last poll; null if the member does not report it. */
+    /** Uptime at the last poll, which Apache's servers count from their last election; null if it is not reported. */
     uptimeMs: orNull(Type.Number()),
     /** Response time of `srvr`. */
     answerMs: orNull(Type.Number()),
@@ -272,7 +276,7 @@ export const reasonView = Type.Union([
 export type ReasonView = Static<typeof reasonView>;
 
 /** A time in which it was unknown whether the ensemble served. */
-const unobservedSpan = Type.Object(
+export const unobservedSpan = Type.Object(
   {
     sinceMs: wallMs,
     /** Null while the span lasts. */

@@ -94,6 +94,7 @@ export {
   modeView,
   reasonView,
   standingView,
+  unobservedSpan,
   verdictView,
   voteView,
   znodeChange,

@@ -1,8 +1,10 @@
 import { epochOf, type Zxid } from '@vivarium/jute';
 import type { LaneFigures, MemberStatus, MonitorFigures } from '@vivarium/timeline';
+import type { Clock } from './clock.ts';
 import type { Answer } from './four-letter-word.ts';
 import { electionBetween, monitorFigures } from './monitor-figures.ts';
 import { parseMntr, readNumber, wholeNumber } from './parse-key-values.ts';
+import { showsStart, type UptimeReading } from './process-start.ts';
 
 /**
  * Minimum time between updates of the `mntr` metrics. It limits memory use, because the event history retains each
@@ -21,17 +23,22 @@ export class MonitorReading {
   /** The figures to compare the next ones with; null if the member may have restarted since. */
   #baseline: MonitorFigures | null = null;
   #epoch: number | null = null;
+  /** The latest figures with an uptime, of whichever process. */
+  #latest: MonitorFigures | null = null;
 
   /** Stores an answer. Returns what the member measured in its election, if it had one since the previous answer. */
-  accept(answer: Answer, nowMs: number): LaneFigures | null {
+  accept(answer: Answer, askedAtMs: number, clock: Clock): LaneFigures | null {
+    const nowMs = clock.nowMs();
     const { figures: kept } = this.#values;
     this.answer = answer;
     this.#values = {};
     if (answer.outcome !== 'text') return null;
     const values = parseMntr(answer.text);
-    const figures = monitorFigures(values, nowMs);
     const global = wholeNumber(values, 'zk_global_sessions');
     const uptimeMs = Math.floor(readNumber(values.get('zk_uptime')) ?? Number.NaN);
+    const read = monitorFigures(values, nowMs);
+    const figures =
+      uptimeMs >= 0 ? this.#withStart({ figures: read, uptimeMs, askedAtMs }, clock.wallMs()) : read;
     this.readAtMs = nowMs;
     this.#values = {
       figures: kept !== undefined && nowMs - kept.atMs < FIGURES_KEPT_MS ? kept : figures,
@@ -41,6 +48,13 @@ export class MonitorReading {
     const election = this.#baseline === null ? null : electionBetween(this.#baseline, figures);
     this.#baseline = figures;
     return election;
+  }
+
+  #withStart(reading: UptimeReading, wallMs: number): MonitorFigures {
+    const { figures, uptimeMs } = reading;
+    const startedMs = showsStart(this.#latest, reading) ? wallMs - uptimeMs : this.#latest?.startedMs;
+    this.#latest = startedMs === undefined ? figures : { ...figures, startedMs };
+    return this.#latest;
   }
 
   valuesAt(nowMs: number): Values {

@@ -320,8 +320,9 @@ export class StatusPoller {
       each.roundsUntilMntr -= 1;
       return;
     }
+    const askedAtMs = clock.nowMs();
     const answer = await ask(each.member, 'mntr');
-    const figures = each.mntr.accept(answer, clock.nowMs());
+    const figures = each.mntr.accept(answer, askedAtMs, clock);
     if (figures !== null && isAfterElection && this.isWatching(each))
       this.emit(each.member.id, { type: 'electionMeasured', figures });
     // Back off only if `mntr` is not whitelisted; a member that is starting or busy will answer soon.

@@ -11,6 +11,8 @@ export interface TimedCount {
 export interface MonitorFigures {
   /** When these metrics were read, by the same clock as the event's `atMs`. */
   readonly atMs: number;
+  /** When the member's process first served, by the wall clock; absent if an election has hidden that. */
+  readonly startedMs?: number;
   readonly dataBytes?: number;
   readonly watches?: number;
   readonly ephemerals?: number;

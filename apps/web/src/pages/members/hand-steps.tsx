@@ -1,7 +1,7 @@
-import type { MemberView } from '@vivarium/contract';
 import { useStore } from '../../shared/store.ts';
 import { live } from '../../shared/stores/live.ts';
 import { Button } from '../../shared/ui/button.tsx';
+import { SightLink } from '../../shared/ui/sight-link.tsx';
 import type { MembersSearch } from '../../shared/url/page-search.ts';
 import { CopyLines } from './copy-lines.tsx';
 import { useMembersTexts } from './en.ts';
@@ -31,12 +31,12 @@ export function HandSteps({ states, change, since, onGo }: HandStepsProps) {
   const { servers, steps } = handPlanOf(configuration, change, inSync, leader);
   const restarts = steps.filter(({ kind }) => kind === 'restart').map(({ id }) => id);
   const isDone = (id: number): boolean => {
-    const startedMs = startedAtMs(views.get(id));
-    return sinceMs !== null && startedMs !== null && startedMs >= sinceMs;
+    const startedMs = views.get(id)?.figures?.startedMs;
+    return sinceMs !== null && startedMs !== undefined && startedMs >= sinceMs;
   };
   const missing = restarts.filter((id) => !inSync.has(id));
   const unobserved = missing.filter((id) => !views.has(id));
-  const blocked = restarts.filter((id) => inSync.has(id) && startedAtMs(views.get(id)) === null);
+  const blocked = restarts.filter((id) => inSync.has(id) && (views.get(id)?.uptimeMs ?? null) === null);
   const isReady = sinceMs !== null && missing.length === 0 && blocked.length === 0;
   const next = isReady ? restarts.find((id) => !isDone(id)) : undefined;
   return (
@@ -74,14 +74,12 @@ export function HandSteps({ states, change, since, onGo }: HandStepsProps) {
           <span>{mt('waits', { ids: missing.join(', ') })}</span>
         ) : null}
         {unobserved.length === 0 ? null : <span>{mt('unobserved', { ids: unobserved.join(', ') })}</span>}
-        {blocked.length === 0 ? null : <span>{mt('hand.blocked', { ids: blocked.join(', ') })}</span>}
+        {blocked.length === 0 ? null : (
+          <span>
+            {mt('hand.blocked', { ids: blocked.join(', ') })} <SightLink />
+          </span>
+        )}
       </div>
     </>
   );
-}
-
-/** When a member was started, ms since 1970; null if it does not report its uptime. */
-function startedAtMs(member: MemberView | undefined): number | null {
-  const { polledAtMs = null, uptimeMs = null } = member ?? {};
-  return polledAtMs === null || uptimeMs === null ? null : polledAtMs - uptimeMs;
 }
