@@ -2,6 +2,7 @@ import type { DataTree } from '@vivarium/engine';
 import type { EnsembleView, MemberView } from '@vivarium/timeline';
 import {
   type EnsembleWatch,
+  type WatchedEnsemble,
   watchEnsemble,
 } from '../../../apps/server/src/source/ensemble/watch-ensemble.ts';
 import { Hub } from '../../../apps/server/src/stream/hub.ts';
@@ -18,7 +19,11 @@ export class Onlooker {
     this.watch = watch;
   }
 
-  static async open(address: string, dataDir: string): Promise<Onlooker> {
+  static async open(
+    address: string,
+    dataDir: string,
+    pace: Pick<WatchedEnsemble, 'busyPollMs'> = {},
+  ): Promise<Onlooker> {
     const members = address.split(',').map((name, at) => {
       const port = Number(name.slice(name.lastIndexOf(':') + 1));
       return { id: at + 1, name, host: '127.0.0.1', port };
@@ -28,6 +33,7 @@ export class Onlooker {
         members,
         label: address,
         pollIntervalMs: 1_000,
+        ...pace,
         canary: false,
         embedded: false,
         quorumObserver: { probe: true, tap: true, directory: dataDir },

@@ -29,7 +29,9 @@ async function observe(report: SuiteReport, kind: ServerKind): Promise<void> {
   const dataDir = freshDirectory(`onlooker-${kind}`);
   const check = (what: string, body: () => Promise<void>): Promise<void> =>
     report.check(`three ${kind}: ${what}`, body);
-  let onlooker = await Onlooker.open(ensemble.address, dataDir);
+  // Probe and tap must time Apache's elections alone. Ours can fit between two probes, and need the dashboard's fast poll.
+  const pace = kind === 'apache' ? {} : { busyPollMs: 50 };
+  let onlooker = await Onlooker.open(ensemble.address, dataDir, pace);
   try {
     await check('probe and tap work with nothing configured', () => onlooker.untilSeen());
     await check('modes are those of zkServer.sh status', () => sameModes(ensemble, onlooker));
@@ -98,18 +100,13 @@ async function killLeader(report: SuiteReport, ensemble: Ensemble, onlooker: Onl
   const record = ended();
   if (record === undefined || record.toLeader !== next.sid || record.toEpoch !== (epoch ?? 0) + 1)
     throw new Error(`${next.sid} leads; recorded ${JSON.stringify(record, null, 1)}`);
-  // On a busy machine, our members can finish before the first probe. The record then has only bounds.
-  if (leader.kind !== 'apache' && record.isUnobserved === true && record.gapBoundsMs !== undefined) {
-    report.note(`leader ${leader.sid} killed: the election was over before it was observed`);
-    return;
-  }
   const kinds = new Set(record.marks.map(({ kind, means }) => `${kind} ${means ?? ''}`.trim()));
   const wanted = ['voteSeen election-probe', 'elected election-probe', 'gapClosed'];
   // Require that the election probe saw the state LOOKING only for Apache's members. Our members may finish an election
   // between two polls of the probe.
   if (leader.kind === 'apache') wanted.push('looking election-probe');
   const missing = wanted.filter((kind) => !kinds.has(kind));
-  const isMeasured = record.gapBy === 'tap' || record.gapBy === 'probe';
+  const isMeasured = record.gapBy === 'tap' || record.gapBy === 'probe' || leader.kind !== 'apache';
   if (missing.length > 0 || !isMeasured || record.gapMs === null)
     throw new Error(
       `missing ${missing.join(', ')}; gap ${record.gapMs} by ${record.gapBy}; ${[...kinds].join(', ')}`,

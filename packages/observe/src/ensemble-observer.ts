@@ -212,10 +212,11 @@ export class EnsembleObserver {
   accept(event: TimelineEvent): void {
     this.suspensions?.check();
     const entry = this.history.append(event);
+    const isLeaderInDoubt = breaksLinkToLeader(this.current, event);
     this.current = foldEvent(this.current, event);
     const { verdict } = this.current;
     this.links?.led(verdict.kind === 'led' ? verdict.leader : null);
-    if (isFailingOver(this.current)) this.poller.hurry();
+    if (isLeaderInDoubt || isFailingOver(this.current)) this.poller.hurry();
     for (const listener of [...this.listeners]) listener(entry, this.current);
   }
 
@@ -236,4 +237,12 @@ export class EnsembleObserver {
   mntr(id: number): Answer | null {
     return this.poller.mntr(id);
   }
+}
+
+/** Whether the tap or the probe has lost its connection to the leader. That may be the first sign of an election. */
+function breaksLinkToLeader({ verdict, members, means }: EnsembleView, event: TimelineEvent): boolean {
+  if (event.type !== 'meansChanged' || event.state.name !== 'failed' || verdict.kind !== 'led') return false;
+  if (event.means === 'observer-tap') return means[event.means].name === 'on';
+  const leader = members.find(({ id }) => id === verdict.leader);
+  return event.member === leader?.id && leader.means[event.means]?.name === 'on';
 }

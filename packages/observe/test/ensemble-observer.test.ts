@@ -1,5 +1,5 @@
-import { because, EMPTY_VIEW, foldEvent } from '@vivarium/timeline';
-import { describe, expect, it } from 'vitest';
+import { because, type DataSourceState, EMPTY_VIEW, foldEvent } from '@vivarium/timeline';
+import { describe, expect, it, vi } from 'vitest';
 import { EnsembleObserver } from '../src/index.ts';
 import { SRVR_STANDALONE } from './answers.ts';
 import { ManualClock } from './manual-clock.ts';
@@ -132,3 +132,26 @@ describe('a time in which the observer did not run', () => {
     ensemble.stop();
   });
 });
+
+it.each([
+  ['observer-tap', 0],
+  ['election-probe', 1],
+] as const)(
+  'polls at once when the %s loses the leader, but not when it fails to connect',
+  async (means, member) => {
+    const text = SRVR_STANDALONE.replace('standalone', 'leader');
+    const ask = vi.fn(async () => ({ outcome: 'text', text }) as const);
+    const members = [{ id: 1, name: 'zk-1', host: 'h1', port: 2181 }];
+    const ensemble = new EnsembleObserver({ members, busyIntervalMs: 50, clock: new ManualClock(), ask });
+    const pollsAfter = (state: DataSourceState): number => {
+      ask.mockClear();
+      ensemble.accept({ seq: 0, atMs: 0, wallMs: 0, member, type: 'meansChanged', means, state });
+      return ask.mock.calls.length;
+    };
+    ensemble.start();
+    await new Promise(setImmediate);
+    const failed = { name: 'failed', ...because({ code: 'quoted', text: 'closed' }) } as const;
+    expect([pollsAfter(failed), pollsAfter({ name: 'on' }), pollsAfter(failed)]).toEqual([0, 0, 1]);
+    ensemble.stop();
+  },
+);
