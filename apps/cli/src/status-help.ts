@@ -9,7 +9,7 @@ if the other members can be reached from here. The clients include this command'
                                a proxy in "vivarium up --help" apply too
   --json                       prints JSON instead of a table
 
-Exit codes: 0 every member serves, 1 the ensemble serves but a member does not or is not observed,
+Exit codes: 0 every member serves, 1 the ensemble serves but a member does not, is not observed or may be unknown,
 2 no leader, or not one ensemble, 3 could not check.
 For the server of a zoo.cfg on this machine, see "vivarium server status".
 `;

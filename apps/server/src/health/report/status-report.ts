@@ -16,7 +16,7 @@ export interface MemberRow {
 
 /** The output of `vivarium status --json`. */
 export interface StatusReport {
-  /** `partial`: the ensemble serves, but not every member is seen to. */
+  /** `partial`: the ensemble serves, but not every member is seen to, or the list of members is unknown. */
   readonly state: 'serving' | 'partial' | 'broken' | 'unknown';
   readonly summary: string;
   /** The voters that the leader counts as in sync, without itself; null without its `mntr`. */
@@ -36,7 +36,7 @@ export function statusReportOf(view: EnsembleView): StatusReport {
   if (followersInSync !== null && verdict.kind === 'led' && isListed)
     sentences.push(`It reports ${followersInSync} of ${verdict.voters - 1} followers in sync.`);
   if (!isListed) sentences.push('The list of members could not be read, so there may be others.');
-  const served = isWhole && verdict.kind !== 'leaderUnseen' ? 'serving' : 'partial';
+  const served = isWhole && isListed && verdict.kind !== 'leaderUnseen' ? 'serving' : 'partial';
   const state = serves === null ? 'unknown' : serves ? served : 'broken';
   return { state, summary: sentences.join(' '), followersInSync, members };
 }
