@@ -1,5 +1,5 @@
 import type { Finding } from '@vivarium/contract';
-import { Level, Subject, useLocalText, useShortText } from '../../shared/health/finding-parts.tsx';
+import { Level, Subject, useShortText } from '../../shared/health/finding-parts.tsx';
 import { Fix } from '../../shared/health/fix-steps.tsx';
 import { MuteButton, MutedBy, minuteText, useMuting } from '../../shared/health/muting.tsx';
 import type { Column } from '../../shared/ui/table/table.tsx';
@@ -8,7 +8,6 @@ import { useHealthTexts } from './en.ts';
 /** Returns the columns of the findings, their row menu, and the failure of the last attempt to unmute one. */
 export function useFindingColumns(onMute: (finding: Finding) => void) {
   const ht = useHealthTexts();
-  const local = useLocalText();
   const short = useShortText();
   const { muting, fault } = useMuting(onMute);
   const what = (finding: Finding) => {
@@ -37,12 +36,12 @@ export function useFindingColumns(onMute: (finding: Finding) => void) {
       fit: 'wrap',
       cell: ({ evidence, source }) => (
         <>
-          {local(evidence)}
-          <small>{ht('source', { source: local(source) })}</small>
+          {short(evidence)}
+          <small>{ht('source', { source: short(source) })}</small>
         </>
       ),
     },
-    { head: ht('column.consequence'), fit: 'wrap', cell: ({ consequence }) => local(consequence) },
+    { head: ht('column.consequence'), fit: 'wrap', cell: ({ consequence }) => short(consequence) },
     {
       head: ht('column.fix'),
       fit: 'wrap',

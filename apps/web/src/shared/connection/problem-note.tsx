@@ -4,6 +4,7 @@ import { Unplug } from 'lucide-react';
 import { createTexts } from '../i18n/texts.ts';
 import { useStore } from '../store.ts';
 import { live } from '../stores/live.ts';
+import { useShorten } from '../stores/member-names.ts';
 import css from '../ui/banner.module.css';
 import { ManualLink } from '../ui/manual-link.tsx';
 import { here } from '../wire/address.ts';
@@ -15,12 +16,14 @@ const useProblemTexts = createTexts(en, async () => (await import('./problem-zh.
 export function ProblemNote() {
   const pt = useProblemTexts();
   const problem = useStore(live, (now) => now.ensemble?.client.problem);
+  const shorten = useShorten();
   if (problem === undefined) return null;
+  const isAboutName = problem.kind === 'noAddress' || problem.kind === 'noNameServer';
   return (
     <div className={css.banner}>
       <div role="alert" className={css.line} data-testid="connection-problem" data-kind={problem.kind}>
         <Unplug size={16} strokeWidth={1.75} aria-hidden="true" />
-        <ProblemText server={problem.server} problem={problem} />
+        <ProblemText server={isAboutName ? problem.server : shorten(problem.server)} problem={problem} />
         <Link to="/c/$conn/connections" params={{ conn: here }}>
           {pt('details')}
         </Link>

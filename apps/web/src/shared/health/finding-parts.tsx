@@ -20,7 +20,7 @@ export function useLocalText(): (text: LocalText) => string {
   return (text) => visible(text[language]);
 }
 
-/** Like `useLocalText`, with the short names of members. Evidence and fixes keep the whole addresses. */
+/** Like `useLocalText`, with the short names of members. Fixes keep the whole addresses. */
 export function useShortText(): (text: LocalText) => string {
   const local = useLocalText();
   const shorten = useShorten();
