@@ -9,6 +9,8 @@ import { hasQuorum } from './verdict-facts.ts';
 const IN_FLIGHT_MS = 500;
 /** A follower that the leader has dropped stops serving within this time, ms. */
 const DROPPED_MS = 3_000;
+/** A leader counts a silent follower for syncLimit ticks. This is twice their length in Apache's sample configuration, ms. */
+const NOTICED_MS = 20_000;
 
 /** Corrects what is believed of members that do not answer by what the others show. Returns the same list if nothing changes. */
 export function crossCheck(view: EnsembleView, event: TimelineEvent): readonly MemberView[] {
@@ -20,6 +22,7 @@ export function crossCheck(view: EnsembleView, event: TimelineEvent): readonly M
   const isLeaderAlive = hasWrittenSince(leader?.failure?.sinceMs);
   const isOutageFalse = hasQuorum(view.verdict) === false && hasWrittenSince(evidence.outage?.latestMs);
   const count = leadersCount(view, evidence, event);
+  const completeMs = completeCountMs(view, event);
   const checked = members.map((member): MemberView => {
     if (!isSilent(member)) return isLeaderAlive ? withoutDoubt(member) : member;
     const { failure } = member;
@@ -27,7 +30,7 @@ export function crossCheck(view: EnsembleView, event: TimelineEvent): readonly M
     const isNeeded = view.epoch !== null && (isOutageFalse || (isLeaderAlive && member === leader));
     if (isNeeded && failure.kind === 'refused' && failure.isDisputed !== true)
       return { ...member, failure: { ...failure, isDisputed: true } };
-    return withCount(member, count);
+    return withCount(withCompleteCount(member, completeMs), count);
   });
   return checked.every((each, at) => each === members[at]) ? members : checked;
 }
@@ -37,6 +40,28 @@ function withoutDoubt(member: MemberView): MemberView {
   return doubtedUntilMs === undefined ? member : trusted;
 }
 
+type FailedMember = MemberView & { readonly failure: MemberFailure };
+
+function leadersFigures({ members, verdict }: EnsembleView): MemberView['figures'] {
+  return members.find(({ id }) => verdict.kind === 'led' && id === verdict.leader)?.figures ?? null;
+}
+
+/** Returns when the leader counted all other voters as in sync; null if its last count was another. */
+function completeCountMs(view: EnsembleView, { wallMs, atMs }: TimelineEvent): number | null {
+  const figures = leadersFigures(view);
+  const followers = view.members.filter(isVoter).length - 1;
+  return figures?.followersInSync === followers ? wallMs - (atMs - figures.atMs) : null;
+}
+
+function withCompleteCount(member: FailedMember, readMs: number | null): FailedMember {
+  const { isCounted: wasCounted = false, ...failure } = member.failure;
+  const isCounted =
+    readMs !== null && readMs >= failure.sinceMs + NOTICED_MS && isVoter(member) && isUnreachable(member);
+  return isCounted === wasCounted
+    ? member
+    : { ...member, failure: isCounted ? { ...failure, isCounted } : failure };
+}
+
 interface Count {
   readonly readMs: number;
   /** Whether the followers that answer us are known to be the ones that the leader counted. */
@@ -44,13 +69,9 @@ interface Count {
 }
 
 /** Returns when the leader counted no more followers than answer us (`zk_synced_followers`); null if it did not. */
-function leadersCount(
-  { members, verdict }: EnsembleView,
-  evidence: Evidence,
-  event: TimelineEvent,
-): Count | null {
-  const figures = members.find(({ id }) => verdict.kind === 'led' && id === verdict.leader)?.figures;
-  const followers = members.filter(
+function leadersCount(view: EnsembleView, evidence: Evidence, event: TimelineEvent): Count | null {
+  const figures = leadersFigures(view);
+  const followers = view.members.filter(
     (each) => isVoter(each) && each.mode === 'follower' && each.failure === null,
   );
   if (figures?.followersInSync === undefined || figures.followersInSync > followers.length) return null;
@@ -62,7 +83,7 @@ function leadersCount(
   return { readMs, isSettled: figures.followersInSync <= counted.length };
 }
 
-function withCount(member: MemberView & { failure: MemberFailure }, count: Count | null): MemberView {
+function withCount(member: FailedMember, count: Count | null): MemberView {
   const { isConfirmed, ...failure } = member.failure;
   if (count === null) return isConfirmed === true ? { ...member, failure } : member;
   const isMissing =

@@ -25,6 +25,8 @@ export interface MemberFailure {
   readonly sinceMs: number;
   /** Set if the member cannot be reached from here, and the leader does not count it among its followers either. */
   readonly isConfirmed?: true;
+  /** Set if the member cannot be reached from here, and the leader still counted it long after that began. */
+  readonly isCounted?: true;
   /** Set if the member's address refuses us, although the ensemble has made writes that need this member. */
   readonly isDisputed?: true;
 }

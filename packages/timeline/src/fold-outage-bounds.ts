@@ -32,7 +32,7 @@ export function foldOutageBounds(
     latestMs,
     provenMs: latestMs,
   };
-  if (isSuddenEnd(before, event))
+  if (isSuddenEnd(before, event) || isForwardedEnd(before, event))
     outage = {
       ...outage,
       earliestMs: clamp(timesOf(event, after).earliestMs, outage.earliestMs, outage.latestMs),
@@ -61,6 +61,21 @@ function isSuddenEnd(before: EnsembleView, event: TimelineEvent): boolean {
   const isInTime = event.wallMs - (before.evidence?.outage?.latestMs ?? event.wallMs) <= SUDDEN_MS;
   if (event.member === before.evidence?.leader) return isInTime;
   return before.verdict.kind === 'led' && !before.members.some(isUnreachable);
+}
+
+/**
+ * Whether the leader's forwarded port, such as Docker's, closed just before its followers lost it. Without their
+ * election, only the tunnel might have ended.
+ */
+function isForwardedEnd(before: EnsembleView, event: TimelineEvent): boolean {
+  if (event.type !== 'statusUnavailable' || event.member !== before.evidence?.leader) return false;
+  const { earliestMs } = timesOf(event, before);
+  const isClosed = event.kind === 'unreachable' && event.reason.code === 'nothingListens';
+  return (
+    isClosed &&
+    earliestMs <= (before.evidence.outage?.latestMs ?? 0) &&
+    event.wallMs - earliestMs <= SUDDEN_MS
+  );
 }
 
 /** Returns the latest time at which so many members did not serve that the others were no quorum; 0 if there is none. */

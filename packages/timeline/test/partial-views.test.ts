@@ -296,3 +296,39 @@ it('divides the lane of a polled member into phases by the durations that it pub
     ],
   });
 });
+
+describe('a member that is not reachable from here', () => {
+  const led = (): Watched =>
+    new Watched(THREE, [1, 2, 3]).says(1, 'leader').says(2, 'follower').says(3, 'follower');
+
+  it('is counted by the leader only according to a count from long after it fell silent', () => {
+    const watched = led().fails(3, 'timeout').wait(60_000);
+    const isCounted = (atMs: number, followersInSync: number): boolean =>
+      watched.says(1, 'leader', zxidIn(1), { figures: { atMs, followersInSync } }).view.members[2]?.failure
+        ?.isCounted === true;
+    expect([isCounted(0, 2), isCounted(9_000, 2), isCounted(30_000, 2), isCounted(54_000, 1)]).toEqual([
+      false,
+      false,
+      true,
+      false,
+    ]);
+  });
+
+  it('dates the outage by its forwarded port if it led, and its followers elect at once', () => {
+    const closed = {
+      type: 'statusUnavailable',
+      kind: 'unreachable',
+      sinceAtMs: 60_400,
+      ...because({ code: 'nothingListens', at: 'localhost:2181' }),
+    } as const;
+    const watched = led().wait(60_000).says(1, 'leader').fold(1, closed);
+    expect(watched.view.failovers).toEqual([]);
+    watched
+      .fails(2, 'not-serving')
+      .fails(3, 'not-serving')
+      .fold(1, closed)
+      .says(2, 'leader', zxidIn(2, 0))
+      .says(3, 'follower');
+    expect(watched.view.failovers[0]?.gapBoundsMs?.max).toBeLessThan(1_000);
+  });
+});

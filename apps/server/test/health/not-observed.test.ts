@@ -68,7 +68,12 @@ describe('an ensemble of which no member is reachable', () => {
 describe('a member that is not reachable from here', () => {
   it.each([
     ['now', 'nothing else is known', statusOf([member(1), member(2), unreachable(3)])],
-    ['soon', 'the leader misses nobody', statusOf([leader(2), member(2), unreachable(3)])],
+    ['now', 'the count of the leader may be older', statusOf([leader(2), member(2), unreachable(3)])],
+    [
+      'soon',
+      'the leader still counts it',
+      statusOf([leader(2), member(2), { ...unreachable(3), isCounted: true }]),
+    ],
     [
       'soon',
       'the others follow it',

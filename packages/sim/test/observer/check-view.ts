@@ -26,6 +26,8 @@ export function checkStatements(view: EnsembleView, truth: Truth, sinceMs: numbe
     const downSinceMs = failure?.isConfirmed === true ? sinceMs - COUNT_MS : sinceMs;
     if (state === 'down' && !was(downSinceMs, ({ isInTouch }) => !isInTouch))
       report('O5', `member ${id} serves, and is called down (${failure?.kind})`);
+    if (failure?.isCounted === true && !was(failure.sinceMs, ({ isInTouch }) => isInTouch))
+      report('O8', `member ${id} is lost, and the leader is said to count it`);
     if (state === 'up' && !was(sinceMs, (real) => real.mode === mode))
       report('O8', `member ${id} is still shown as ${mode}`);
   }

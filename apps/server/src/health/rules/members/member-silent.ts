@@ -71,7 +71,7 @@ function silence(member: MemberView, fact: StatusFact): Found {
 function isCountedByOthers(member: MemberView, fact: StatusFact): boolean {
   // Followers notice a dead leader only after syncLimit ticks. Until then the verdict is uncertain.
   if (!isVoter(member) || 'isUncertain' in fact.standing.verdict) return false;
-  if (fact.standing.verdict.kind !== 'leaderUnseen') return missedByLeader(fact) === 0;
+  if (fact.standing.verdict.kind !== 'leaderUnseen') return member.isCounted === true;
   const others = fact.members.filter((each) => each !== member && isVoter(each));
   return others.every((each) => isServing(each) && each.mode === 'follower');
 }
