@@ -5,7 +5,7 @@ import { clamp, timesOf } from './event-times.ts';
 import { isListing } from './fold-configuration.ts';
 import { hasQuorum } from './verdict-facts.ts';
 
-const SPANS_KEPT = 20;
+export const SPANS_KEPT = 20;
 /** A shorter span is only the wait for the next answer, ms. */
 const SPAN_MIN_MS = 1_000;
 

@@ -16,6 +16,7 @@ export {
   type MemberView,
   type Phase,
   type SyncView,
+  type UnobservedSpan,
   unknownMember,
 } from './ensemble-view.ts';
 export type {
@@ -54,6 +55,7 @@ export {
 } from './failover.ts';
 export type { LaneFigures, MonitorFigures, TimedCount } from './figures.ts';
 export { foldEvent, POLLED_MODE } from './fold-event.ts';
+export { SPANS_KEPT } from './fold-unobserved.ts';
 export { History, type HistoryEntry } from './history.ts';
 export { isVoter, neededOf, Quorum } from './quorum.ts';
 export { isCut, largestGroup, supportersOf } from './reach.ts';

@@ -30,6 +30,7 @@ export function memberForPage(member: MemberView, view: EnsembleView, embedded: 
     embedded,
     state: stateOf(member),
     ...(failure !== null && isUnreachable(member) ? { unreachableSinceMs: failure.sinceMs } : {}),
+    ...(failure?.isCounted === true ? { isCounted: true } : {}),
     cause: failure === null ? null : failure.cause,
     reason: failure === null ? null : failure.reason,
     mode: member.mode,
@@ -89,7 +90,7 @@ function isIsolated(member: MemberView, { members, cuts }: EnsembleView): boolea
  * by comparing the members' configurations.
  */
 export function standingForPage(view: EnsembleView, derived: readonly ReasonView[] = []): StandingView {
-  const { verdict, canary, gap, otherTree, unobserved } = view;
+  const { verdict, canary, gap, otherTree } = view;
   return {
     verdict: verdictForPage(verdict),
     reasons: reasonsOf(view, derived),
@@ -97,7 +98,6 @@ export function standingForPage(view: EnsembleView, derived: readonly ReasonView
     leader: verdict.kind === 'led' ? verdict.leader : null,
     cuts: view.cuts.map(({ a, b }): CutLink => ({ a, b })),
     gapSinceMs: gap === null || hasQuorum(verdict) === null ? null : gap.sinceMs,
-    ...(unobserved === undefined ? {} : { unobserved: [...unobserved] }),
     ...(otherTree === undefined
       ? {}
       : {

@@ -8,7 +8,14 @@ import type {
   StandingView,
   TxnBucket,
 } from '@vivarium/contract';
-import { EMPTY_VIEW, type EnsembleView, type FailoverRecord, isElection } from '@vivarium/timeline';
+import {
+  EMPTY_VIEW,
+  type EnsembleView,
+  type FailoverRecord,
+  isElection,
+  SPANS_KEPT,
+  type UnobservedSpan,
+} from '@vivarium/timeline';
 import { failoverSummaryOf, failoverViewOf, markForPage } from './failover-views.ts';
 import { memberForPage, standingForPage } from './member-views.ts';
 import { TxnBuckets } from './txn-buckets.ts';
@@ -29,6 +36,7 @@ const MARKS_AT_ONCE = 200;
 export class EnsembleViewModel {
   readonly #options: ViewModelOptions;
   readonly #txnBuckets: TxnBuckets;
+  readonly #earlierSpans: readonly UnobservedSpan[];
   #view: EnsembleView;
   /** State of the ensemble at the last call of `changes`; the next call reports the differences from it. */
   #published: EnsembleView;
@@ -38,8 +46,14 @@ export class EnsembleViewModel {
   #watchKind: EnsembleForPage['treeMeans'] = 'recursive watch';
   #elections = { count: 0, lastId: 0 };
 
-  /** @param failovers elections that were recorded before this process started */
-  constructor(options: ViewModelOptions, wallMs: number, failovers: readonly FailoverRecord[] = []) {
+  /** `failovers` and `unobserved` were recorded before this process started. */
+  constructor(
+    options: ViewModelOptions,
+    wallMs: number,
+    failovers: readonly FailoverRecord[] = [],
+    unobserved: readonly UnobservedSpan[] = [],
+  ) {
+    this.#earlierSpans = unobserved;
     this.#options = options;
     this.#view = { ...EMPTY_VIEW, failovers };
     this.#published = this.#view;
@@ -84,7 +98,11 @@ export class EnsembleViewModel {
   }
 
   standing(): StandingView {
-    return standingForPage(this.#view, this.#derived);
+    const unobserved = [...this.#earlierSpans, ...(this.#view.unobserved ?? [])].slice(-SPANS_KEPT);
+    return {
+      ...standingForPage(this.#view, this.#derived),
+      ...(unobserved.length === 0 ? {} : { unobserved }),
+    };
   }
 
   /** Replaces the list of problems found by comparing the members' configurations. */

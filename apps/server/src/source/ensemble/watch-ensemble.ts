@@ -18,6 +18,7 @@ import { LostTreeWatch } from './lost-tree-watch.ts';
 import { MemberNews } from './member-news.ts';
 import { observeMembers } from './observe-members.ts';
 import { idsOf, QuorumObserver, type QuorumObserverOptions } from './quorum-observer.ts';
+import { UnobservedLog } from './unobserved-log.ts';
 import { EnsembleViewModel } from './view-model.ts';
 import { watchMembers } from './watch-members.ts';
 import { watchTree } from './watch-tree.ts';
@@ -88,8 +89,10 @@ export async function watchEnsemble(
   const { pollIntervalMs, ensemble, embedded } = watched;
   const members = [...watched.members];
   const clients = watched.clients ?? EnsembleClients.plain(members);
-  const failovers = await FailoverLog.open(watched.quorumObserver?.directory ?? null, wallMs);
-  const viewModel = new EnsembleViewModel(watched, wallMs(), failovers.earlier);
+  const directory = watched.quorumObserver?.directory ?? null;
+  const failovers = await FailoverLog.open(directory, wallMs);
+  const unobserved = await UnobservedLog.open(directory);
+  const viewModel = new EnsembleViewModel(watched, wallMs(), failovers.earlier, unobserved.earlier);
   const observer = observeMembers(watched, members, clients, ask ?? clients.ask, failovers.earlier);
   const news = new MemberNews(hub);
   let identities: readonly Identity[] = [];
@@ -109,6 +112,7 @@ export async function watchEnsemble(
   observer.subscribe(({ event }, view) => {
     viewModel.update(view);
     failovers.update(view);
+    unobserved.update(view);
     news.update(event, view);
     quorumObserver.update(view);
   });
@@ -183,7 +187,7 @@ export async function watchEnsemble(
       stop();
       nudge.stop();
       await Promise.all([observer.close(), tree.stop(), quorumObserver.close(), failovers.close()]);
-      await clients.own.sessions.stop();
+      await Promise.all([clients.own.sessions.stop(), unobserved.close(wallMs())]);
       endFeed?.();
     },
   };

@@ -16,6 +16,7 @@ import { Table } from '../../shared/ui/table/table.tsx';
 import type { FailoverSearch } from '../../shared/url/page-search.ts';
 import { here } from '../../shared/wire/address.ts';
 import { faultOf } from '../../shared/wire/fault.ts';
+import { EarlierDay } from './earlier-day.tsx';
 import { ElectionCost } from './election-cost.tsx';
 import { useFailoverTexts } from './en.ts';
 import css from './failover.module.css';
@@ -99,6 +100,7 @@ function Records({ ensemble, id }: { readonly ensemble: EnsembleView; readonly i
       <Link {...linkTo(each)} onClick={() => openedRecording.set(null)}>
         {formatTime(each.startedAtMs, language)}
       </Link>
+      <EarlierDay atMs={each.startedAtMs} />
       {each.toEpoch === null ? null : <p className="label">epoch {each.toEpoch}</p>}
     </>
   );

@@ -2,6 +2,7 @@ import type { StandingView } from '@vivarium/contract';
 import { formatTime, formatTook } from '../../shared/i18n/format.ts';
 import { useLanguage, useTranslate } from '../../shared/i18n/language.ts';
 import { Table } from '../../shared/ui/table/table.tsx';
+import { EarlierDay } from './earlier-day.tsx';
 import { useFailoverTexts } from './en.ts';
 
 type Span = NonNullable<StandingView['unobserved']>[number];
@@ -13,6 +14,12 @@ export function UnobservedSpans({ standing: { unobserved = [] } }: { readonly st
   const language = useLanguage();
   const spans = unobserved.filter(({ hadElection }) => hadElection !== true);
   if (spans.length === 0) return null;
+  const time = ({ sinceMs }: Span) => (
+    <>
+      {formatTime(sinceMs, language)}
+      <EarlierDay atMs={sinceMs} />
+    </>
+  );
   const outcome = ({ sinceMs, untilMs, hadElection, hadWrites }: Span) => (
     <>
       {untilMs === null ? ft('unobserved.lasts') : formatTook(untilMs - sinceMs, t)}
@@ -27,7 +34,7 @@ export function UnobservedSpans({ standing: { unobserved = [] } }: { readonly st
       rows={spans.toReversed()}
       rowKey={({ sinceMs }) => sinceMs}
       columns={[
-        { head: ft('column.time'), cell: ({ sinceMs }) => formatTime(sinceMs, language), look: 'mono' },
+        { head: ft('column.time'), cell: time, look: 'mono' },
         { head: ft('unobserved'), cell: outcome, fit: 'wrap' },
       ]}
     />
