@@ -20,7 +20,7 @@ import { LargestNodesList } from '../tree/largest-nodes.ts';
 import { Listings } from '../tree/listing/listings.ts';
 import { maskedTree } from '../tree/masked-tree.ts';
 import { NameFinder } from '../tree/name-finder.ts';
-import { preferReplica, replicaTree } from '../tree/replica-tree.ts';
+import { replicaTree } from '../tree/replica-tree.ts';
 import { unlessMissing } from '../tree/tree-reader.ts';
 import type { GuardedWrites } from '../writes/guard/guarded-writes.ts';
 import type { EnsembleContext } from './context.ts';
@@ -55,13 +55,9 @@ export function openReaders(context: EnsembleContext) {
       });
   const applications = stack.use(
     new ApplicationRegistry({
-      // Models ask for many znodes that do not exist, and a watch reports those that the replica does not have yet.
-      tree: maskedTree(preferReplica(replica, tree, { trustsAbsence: true }), masks.hides),
+      index,
       live: {
-        hub,
         dir: state.dir,
-        isFree: () => replica() !== null,
-        isFollowed: () => status.viewModel.view().treeMeans === 'recursive watch',
         isConnected: () => status.viewModel.view().client.state === 'connected',
       },
       declared,

@@ -1,23 +1,47 @@
 import type { SampledNode, TreeSample, Unread } from '@vivarium/applications';
 import { isSession } from './node-kind.ts';
-import { dataOrStat, type Refusal, type TreeReader } from './tree-reader.ts';
+import { dataOrStat, namesOf, type Refusal, type TreeReader } from './tree-reader.ts';
 
 /** Maximum number of child names to read. If a node has more children, only their count is available. */
 const NAMES_MAX = 1_000;
 
 const UNREAD: Readonly<Record<Refusal, Unread>> = { NONODE: 'absent', NOAUTH: 'unknown' };
 
+/** Returns a tree in the form that the models of applications read. */
+export function sampleOf(tree: TreeReader): TreeSample {
+  return {
+    async node(path) {
+      const read = await dataOrStat(tree, path);
+      if (typeof read === 'string') return UNREAD[read];
+      const owner = BigInt.asUintN(64, read.stat.ephemeralOwner);
+      const { isMasked = false } = read;
+      const data = isMasked || read.data === undefined ? null : (read.data ?? new Uint8Array());
+      const { numChildren: childCount, mtime: changedMs, ctime: createdMs } = read.stat;
+      const { version, cversion: childChanges } = read.stat;
+      const session = isSession(owner) ? owner : null;
+      return { data, isMasked, session, childCount, changedMs, createdMs, version, childChanges };
+    },
+    async names(path, max = NAMES_MAX) {
+      const stat = await tree.stat(path);
+      if (typeof stat === 'string') return UNREAD[stat];
+      if (stat.numChildren > max) return 'unknown';
+      const read = stat.numChildren === 0 ? [] : await namesOf(tree, path);
+      return typeof read === 'string' ? UNREAD[read] : read.sort();
+    },
+  };
+}
+
 /** Wraps a tree in a cache and a budget: each result is read once, and reads beyond `readsMax` return 'unknown'. */
 export class LimitedSample implements TreeSample {
-  readonly #tree: TreeReader;
+  readonly #sample: TreeSample;
   readonly #nodes = new Map<string, Promise<SampledNode | Unread>>();
   readonly #names = new Map<string, Promise<readonly string[] | Unread>>();
-  /** Number of children of the znodes that had too many for a caller. A caller with a higher limit reads again. */
-  readonly #tooMany = new Map<string, number>();
+  /** The highest limit with which each list was requested. */
+  readonly #limits = new Map<string, number>();
   #left: number;
 
   constructor(tree: TreeReader, readsMax: number) {
-    this.#tree = tree;
+    this.#sample = sampleOf(tree);
     this.#left = readsMax;
   }
 
@@ -27,33 +51,15 @@ export class LimitedSample implements TreeSample {
   }
 
   node(path: string): Promise<SampledNode | Unread> {
-    return this.#once(this.#nodes, path, async () => {
-      const read = await dataOrStat(this.#tree, path);
-      if (typeof read === 'string') return UNREAD[read];
-      const owner = BigInt.asUintN(64, read.stat.ephemeralOwner);
-      const { isMasked = false } = read;
-      const data = isMasked || read.data === undefined ? null : (read.data ?? new Uint8Array());
-      const { numChildren: childCount, mtime: changedMs, ctime: createdMs } = read.stat;
-      const { version, cversion: childChanges } = read.stat;
-      const session = isSession(owner) ? owner : null;
-      return { data, isMasked, session, childCount, changedMs, createdMs, version, childChanges };
-    });
+    return this.#once(this.#nodes, path, () => this.#sample.node(path));
   }
 
-  names(path: string, max = NAMES_MAX): Promise<readonly string[] | Unread> {
-    if (max >= (this.#tooMany.get(path) ?? Number.POSITIVE_INFINITY)) {
-      this.#tooMany.delete(path);
+  async names(path: string, max = NAMES_MAX): Promise<readonly string[] | Unread> {
+    if (max > (this.#limits.get(path) ?? max) && (await this.#names.get(path)) === 'unknown')
       this.#names.delete(path);
-    }
-    return this.#once(this.#names, path, async () => {
-      const stat = await this.#tree.stat(path);
-      if (typeof stat === 'string') return UNREAD[stat];
-      if (stat.numChildren > max) {
-        this.#tooMany.set(path, stat.numChildren);
-        return 'unknown';
-      }
-      const read = stat.numChildren === 0 ? { children: [] } : await this.#tree.children(path);
-      return typeof read === 'string' ? UNREAD[read] : read.children.sort();
+    return this.#once(this.#names, path, () => {
+      this.#limits.set(path, max);
+      return this.#sample.names(path, max);
     });
   }
 

@@ -35,7 +35,8 @@ export const en = {
   unread: {
     parts: (read: number, of: number) =>
       `Only ${count(read)} of ${count(of)} subtrees have been read so far. The others count as unknown.`,
-    budget: 'Only a part of its znodes has been read so far.',
+    stale: (seconds: number) =>
+      `Its znodes are being read again. Changes of the last ${count(seconds)} s may be missing.`,
     units: (n: number, noun: Noun) =>
       `The state of ${counted(n, noun)} is unknown, because znodes are masked, unreadable or in an unknown format.`,
     znodes: 'Some of its znodes are masked, unreadable or in an unknown format.',

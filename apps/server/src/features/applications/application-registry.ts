@@ -3,37 +3,32 @@ import { idOf, type Located, MANY_NAMES, meaningsOf } from '@vivarium/applicatio
 import { inParallel } from '@vivarium/base';
 import type { EndedSession, RecognisedApplications, ZnodeMeanings } from '@vivarium/contract';
 import type { Masks } from '../../auth/access/masks.ts';
-import { Cached } from '../../base/cached.ts';
 import { refuse } from '../../base/faults.ts';
-import { inBulk, type TreeReader } from '../../tree/tree-reader.ts';
+import { lastValue } from '../../tree/index/known.ts';
+import type { TreeIndex } from '../../tree/index/tree-index.ts';
+import type { View } from '../../tree/index/view.ts';
 import { ApplicationOwners } from './ownership/application-owners.ts';
 import { ApplicationSearch } from './search/application-search.ts';
-import { ChangeFeed, type ChangeFeedDeps } from './tracker/change-feed.ts';
 import type { ApplicationChange } from './tracker/changes.ts';
 import { type KnownClient, KnownClients, type StoreClient } from './tracker/known-clients.ts';
-import { ReadBudget } from './tracker/read-budget.ts';
 import { Retirement } from './tracker/retirement.ts';
 import type { ApplicationState } from './tracker/state.ts';
 import { TrackedApplication } from './tracker/tracked-application.ts';
 import { clientsOf, listOf } from './views/list.ts';
 
-/** One update reads the parts of an application for at most this long, ms. The next one continues. */
-const PASS_MS = 1_000;
+const REST_MAX_MS = 1_000;
 /** A request waits this long for an update, and is then answered from the previous one, ms. */
 const PATIENCE_MS = 200;
 /** A request counts as somebody waiting for this long, ms. */
 const WATCHED_MS = 10_000;
-/** Tree asks for the meaning of each selected znode, so the examined ancestors are kept for this long, ms. */
-const OWNERS_MS = 30_000;
+const MEANINGS_KEPT_MS = 30_000;
 const APPLICATIONS_IN_FLIGHT = 4;
 
 export interface ApplicationRegistryDeps {
-  /** Withholds masked values. */
-  readonly tree: TreeReader;
+  readonly index: TreeIndex;
   /** Absent if the tree never changes and is in memory. */
-  readonly live?: ChangeFeedDeps & {
-    /** Whether `tree` reads from the replica at present. */
-    readonly isFree: () => boolean;
+  readonly live?: {
+    readonly isConnected: () => boolean;
     /** The ensemble's folder. */
     readonly dir: string | null;
   };
@@ -49,14 +44,13 @@ type ChangeListener = (changes: readonly ApplicationChange[]) => void;
 /** Knows which applications use a tree, and the state of each. It has no timer: requests and Health update it. */
 export class ApplicationRegistry {
   readonly #deps: ApplicationRegistryDeps;
-  readonly #search = new ApplicationSearch();
-  readonly #budget = new ReadBudget();
+  readonly #search: ApplicationSearch;
   readonly #retirement: Retirement;
   readonly #clients: KnownClients;
-  readonly #owners: Cached<ApplicationOwners>;
-  readonly #feed: ChangeFeed | null;
   readonly #listeners = new Set<ChangeListener>();
   #tracked = new Map<string, TrackedApplication>();
+  /** Keeps the ancestors of the selected znode in the index, because the next one mostly has the same. */
+  #lastMeanings: View<ZnodeMeanings> | null = null;
   #updating: Promise<void> | null = null;
   /** The last update; null if there was none, or if it failed or the masks have changed. */
   #last: { readonly atMs: number; readonly isPartial: boolean } | null = null;
@@ -65,30 +59,14 @@ export class ApplicationRegistry {
   #askedAtMs = Number.NEGATIVE_INFINITY;
 
   constructor(deps: ApplicationRegistryDeps) {
-    const { live, masks, wallMs } = deps;
+    const { index, live, masks } = deps;
     this.#deps = deps;
     this.#retirement = new Retirement(live?.dir ?? null);
     this.#clients = new KnownClients(masks.hidesBelow);
-    const read = async () => new ApplicationOwners(inBulk(deps.tree), MANY_NAMES, []);
-    this.#owners = new Cached({ keptMs: OWNERS_MS, nowMs: wallMs, read });
-    const listener = {
-      changed: (path: string, isCreatedOrDeleted: boolean): boolean => {
-        if (isCreatedOrDeleted) this.#search.changed(path);
-        let isHit = false;
-        for (const { kept } of this.#tracked.values())
-          isHit = kept.changed(path, isCreatedOrDeleted) || isHit;
-        return isHit;
-      },
-      missed: () => {
-        this.#search.changed(null);
-        for (const { kept } of this.#tracked.values()) kept.recheck();
-      },
-    };
-    this.#feed = live === undefined ? null : new ChangeFeed(live, listener, wallMs);
+    this.#search = new ApplicationSearch(index);
   }
 
   async close(): Promise<void> {
-    this.#feed?.close();
     await this.#retirement.close();
   }
 
@@ -112,17 +90,17 @@ export class ApplicationRegistry {
     return this.#last?.isPartial ?? true;
   }
 
-  /** Reads what has changed, within the budget. @throws errors of the ZooKeeper reads */
+  /** Reads what has changed. @throws errors of the ZooKeeper reads */
   update(isWatched = false): Promise<void> {
     if (isWatched) this.#askedAtMs = this.#deps.wallMs();
     if (this.#updating !== null) return this.#updating;
-    const { wallMs } = this.#deps;
+    const { live, wallMs } = this.#deps;
     const startedMs = wallMs();
     const isResting = Math.abs(startedMs - this.#rest.fromMs) < this.#rest.forMs;
-    if (this.#last !== null && (this.#feed === null || isResting)) return Promise.resolve();
+    if (this.#last !== null && (live === undefined || isResting)) return Promise.resolve();
     this.#updating = this.#update().finally(() => {
       const fromMs = wallMs();
-      this.#rest = { fromMs, forMs: Math.min(fromMs - startedMs, PASS_MS) };
+      this.#rest = { fromMs, forMs: Math.min(fromMs - startedMs, REST_MAX_MS) };
       this.#updating = null;
     });
     return this.#updating;
@@ -154,22 +132,25 @@ export class ApplicationRegistry {
 
   /** Returns the applications without reading their models. @throws errors of the ZooKeeper reads */
   async located(): Promise<readonly Located[]> {
-    return (await this.#find(true)).applications;
+    return (await this.#search.find('user', this.declared)).applications;
   }
 
   /** Returns the root paths of the subtrees that belong to recognised applications. @throws as `located` */
   async owned(): Promise<readonly string[]> {
-    return (await this.#find(true)).owned;
+    return (await this.#search.find('user', this.declared)).owned;
   }
 
   /** Returns what a znode means to the applications. @throws errors of the ZooKeeper reads */
   async meanings(path: string): Promise<ZnodeMeanings> {
-    try {
-      return await meaningsOf(path, await this.located(), await this.#owners.get());
-    } catch (error) {
-      this.#owners.clear();
-      throw error;
-    }
+    const located = await this.located();
+    const view = this.#deps.index.view(
+      (tree) => meaningsOf(path, located, new ApplicationOwners(tree, MANY_NAMES, [])),
+      { keptMs: MEANINGS_KEPT_MS },
+    );
+    const known = await view.read({ priority: 'user' });
+    this.#lastMeanings?.close();
+    this.#lastMeanings = view;
+    return lastValue(known);
   }
 
   /** Like `owned`, but returns the result of the last search without reading anything. */
@@ -202,7 +183,6 @@ export class ApplicationRegistry {
   /** Drops the models, which contain names that were read from znode data. */
   forgetValues(): void {
     for (const each of this.#tracked.values()) each.forgetValues();
-    this.#search.changed(null);
     this.#last = null;
   }
 
@@ -224,33 +204,18 @@ export class ApplicationRegistry {
     if (this.#last === null) await this.update(true);
   }
 
-  #find(isWatched: boolean) {
-    const { tree, live, wallMs, declared } = this.#deps;
-    const isFree = live?.isFree() ?? true;
-    return this.#search.find({ tree: inBulk(tree), nowMs: wallMs(), isFree, isWatched, declared });
-  }
-
   async #update(): Promise<void> {
-    const { tree, live, wallMs } = this.#deps;
-    const isWatched = Math.abs(wallMs() - this.#askedAtMs) < WATCHED_MS;
+    const { live, wallMs, declared } = this.#deps;
+    const priority = Math.abs(wallMs() - this.#askedAtMs) < WATCHED_MS ? 'user' : 'verdict';
     try {
-      if (this.#feed?.isConnected === false) throw refuse('CONNECTIONLOSS');
-      const { applications, isPartial } = await this.#find(isWatched);
+      if (live?.isConnected() === false) throw refuse('CONNECTIONLOSS');
+      const { applications, isPartial } = await this.#search.find(priority, declared);
       this.#track(applications);
-      const [nowMs, isFree] = [wallMs(), live?.isFree() ?? true];
-      this.#budget.refill(nowMs, isWatched);
-      this.#feed?.echo(nowMs, isFree);
-      const pass = {
-        tree: inBulk(tree),
-        nowMs,
-        budget: isFree ? null : this.#budget,
-        followedSinceMs: this.#feed?.followedSinceMs ?? Number.NEGATIVE_INFINITY,
-        limitMs: live === undefined ? Number.POSITIVE_INFINITY : PASS_MS,
-      };
+      const nowMs = wallMs();
       const all = [...this.#tracked.values()];
       await inParallel(all, APPLICATIONS_IN_FLIGHT, async (each) => {
         const before = each.state?.model;
-        const changes = await each.update(pass);
+        const changes = await each.update({ priority }, nowMs);
         if (each.state !== null && each.state.model !== before) this.#remember(each.state);
         if (changes.length > 0) for (const listener of this.#listeners) listener(changes);
       });
@@ -267,11 +232,14 @@ export class ApplicationRegistry {
     for (const located of found) {
       const known = this.#tracked.get(idOf(located));
       const isSame = known?.located.application === located.application;
-      const each = isSame ? known : new TrackedApplication(located, this.#retirement);
+      const each = isSame ? known : new TrackedApplication(located, this.#deps.index, this.#retirement);
       each.located = located;
       tracked.set(each.id, each);
     }
-    for (const each of this.#tracked.values()) if (each.isRemembered) tracked.set(each.id, each);
+    for (const each of this.#tracked.values()) {
+      if (each.isRemembered) tracked.set(each.id, each);
+      else if (tracked.get(each.id) !== each) each.close();
+    }
     this.#tracked = tracked;
   }
 

@@ -2,7 +2,6 @@ import { labelOf } from '@vivarium/applications';
 import type { RecognisedApplication } from '@vivarium/contract';
 import { isWithin } from '@vivarium/jute';
 import { DEMO_ROOT, isDemoMark } from '@vivarium/scenarios';
-import { READS_A_MINUTE } from '../../features/applications/tracker/read-budget.ts';
 import { type ApplicationState, isComplete } from '../../features/applications/tracker/state.ts';
 import { unreadOf } from '../../features/applications/views/summary.ts';
 import { orNull } from '../../tree/tree-reader.ts';
@@ -25,7 +24,7 @@ export const applicationStates: Collector<readonly ApplicationState[]> = {
         const value: ApplicationState[] = [];
         for (const state of applications.states)
           if (!state.isForgotten && !(await isStoppedDemo(state.root))) value.push(state);
-        return { value, coverage: say((t) => t.coverage(READS_A_MINUTE, applications.isPartial)) };
+        return { value, coverage: say((t) => t.coverage(applications.isPartial)) };
       },
     };
   },
@@ -50,7 +49,8 @@ export function gapsOf(states: readonly ApplicationState[]): Gap[] {
     const unread = unreadOf(state);
     if (unread === null) return [];
     const reason = say((t, language) => t.unread(labelOf(state, language), unread[language]));
-    return [isComplete(state.coverage) ? { reason } : { reason, setting: '--tap' }];
+    const isRead = isComplete(state.coverage) && state.overdueSinceMs === null;
+    return [isRead ? { reason } : { reason, setting: '--tap', isPending: true }];
   });
   return gaps.slice(0, NAMED_MAX);
 }

@@ -1,3 +1,4 @@
+import { TreeIndex } from '../../tree/index/tree-index.ts';
 import type { Located } from '@vivarium/applications';
 import type { OutlineView } from '@vivarium/contract';
 import { isWithin } from '@vivarium/jute';
@@ -40,7 +41,8 @@ export function readersOf(
   const { tree, znodes: reader, snapshot } = maskedSource(source, hides);
   const { reader: replica, counts, timeMs } = snapshot;
   const deps = { tree, replica: () => replica, wallMs: () => timeMs ?? 0 };
-  const applications = new ApplicationRegistry({ ...deps, declared, aliasOf, masks: { hidesBelow: hides } });
+  const index = new TreeIndex(deps);
+  const applications = new ApplicationRegistry({ ...deps, index, declared, aliasOf, masks: { hidesBelow: hides } });
   const recipes = new PastRecipes({ ...deps, aliasOf, endOf: () => null }, () => applications.owned());
   const outline = async (): Promise<OutlineView> => {
     const roots = new Set((await applications.located()).map(({ root }) => root));

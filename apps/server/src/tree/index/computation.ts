@@ -113,7 +113,7 @@ export class Computation<T> implements EntryUser {
         if (!using.has(entry)) using.set(entry, null);
         await this.#store.fill(entry, facet, terms.priority, terms.fromMs);
         using.set(entry, using.get(entry) ?? entry.revision);
-        const answer = typeof entry.stat === 'object' ? pick(entry, entry.stat) : entry.stat;
+        const answer = typeof entry.stat === 'string' ? entry.stat : pick(entry, entry.stat);
         if (answer !== undefined) return answer;
       }
       throw new ZooKeeperError(ErrorCode.connectionLoss);
@@ -121,18 +121,19 @@ export class Computation<T> implements EntryUser {
     return {
       stat: (path) => read(path, 'stat', (_, stat) => stat),
       data: (path) => read(path, 'data', dataOf),
+      names: (path) => read(path, 'names', ({ names }) => (typeof names === 'object' ? [...names] : names)),
       children: (path) =>
-        read(path, 'names', ({ names }, stat) =>
-          typeof names === 'object' ? { children: [...names], stat } : names,
+        read(path, 'children', ({ children }, stat) =>
+          typeof children === 'object' ? stat && { children: [...children], stat } : children,
         ),
-      acl: (path) => read(path, 'acl', ({ acl }, stat) => (typeof acl === 'object' ? { acl, stat } : acl)),
+      acl: (path) => read(path, 'acl', ({ acl }, stat) => (typeof acl === 'object' ? stat && { acl, stat } : acl)),
     };
   }
 }
 
-type Picker<R> = (entry: Entry, stat: Stat) => R | Refusal | undefined;
+type Picker<R> = (entry: Entry, stat: Stat | undefined) => R | Refusal | undefined;
 
-function dataOf({ data }: Entry, stat: Stat): DataRead | Refusal | undefined {
-  if (data === 'masked') return { data: null, stat, isMasked: true };
-  return typeof data === 'object' ? { data, stat } : data;
+function dataOf({ data }: Entry, stat: Stat | undefined): DataRead | Refusal | undefined {
+  if (data === 'masked') return stat && { data: null, stat, isMasked: true };
+  return typeof data === 'object' ? stat && { data, stat } : data;
 }

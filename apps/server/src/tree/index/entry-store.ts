@@ -1,14 +1,15 @@
 import { parentOf } from '@vivarium/jute';
 import type { TreeReader } from '../tree-reader.ts';
-import { Entry, type EntryUser, type Facet } from './entry.ts';
+import { Entry, type EntryUser, type Facet, isList } from './entry.ts';
 import { type Priority, ReadQueue, type ReadQueueDeps } from './read-queue.ts';
 
 const MEMORY_BYTES_MAX = 256 * 1024 * 1024;
-/** Parts leave the rest of the memory to the few znodes that decide. */
-const PARTS_SHARE = 0.9;
+/** Shares of the memory at which no further part is begun, and at which sweeps fail. The rest is for what decides. */
+const PARTS_SHARE = 0.8;
+const SWEEPS_SHARE = 0.9;
 /** Bytes of a request and its reply, without the path and the content. */
 const READ_BYTES = 110;
-/** A value up to this size is read again in place of its stat, because such reads can share a request. */
+/** A value up to this size may be read in place of its stat. */
 const SMALL_BYTES = 512;
 /** The size expected of a value or a name is the largest recent one. It fades by this factor with each smaller one. */
 const FADING = 0.98;
@@ -117,15 +118,26 @@ export class EntryStore {
       if (entry.pending !== null) {
         this.#queue.raise(entry.pending, priority);
         await entry.pending.done;
-      } else if (!isChecked && (entry.isDue || entry.readAtMs < fromMs)) {
+        continue;
+      }
+      const isKnown = entry[facet] !== undefined || typeof entry.stat === 'string';
+      const isDoubtful = !isChecked && (entry.isDue || entry.readAtMs < fromMs);
+      if (isKnown && !isDoubtful) return;
+      if (isDoubtful || typeof entry.stat !== 'object') {
         isChecked = true;
-        const isSmall = entry.data instanceof Uint8Array && entry.data.length <= SMALL_BYTES;
-        const withData = this.#queue.isFast && (isSmall || (facet === 'data' && entry.data === undefined));
-        await this.#load(entry, withData ? 'data' : 'stat', priority);
-      } else if (typeof entry.stat !== 'object' || entry[facet] !== undefined) return;
-      else if (facet === 'names' && entry.stat.numChildren === 0) entry.names = [];
+        await this.#load(entry, this.#checkOf(entry, facet, priority), priority);
+      } else if (isList(facet) && entry.names === undefined && entry.stat.numChildren === 0) entry.names = [];
       else await this.#load(entry, facet, priority);
     }
+  }
+
+  /** Chooses the read that checks an entry. A stat is small, but values and names can share a request. */
+  #checkOf({ stat, data, names }: Entry, facet: Facet, priority: Priority): Facet {
+    if (!this.#queue.isFast || stat === 'NOAUTH' || data === 'NOAUTH') return 'stat';
+    if (facet === 'data' && data === undefined) return facet;
+    if (facet === 'names' && stat === undefined && names === undefined) return facet;
+    const isSmall = typeof stat !== 'object' || stat.dataLength <= SMALL_BYTES;
+    return isSmall && (data !== undefined || priority === 'sweep') ? 'data' : 'stat';
   }
 
   #load(entry: Entry, facet: Facet, priority: Priority): Promise<void> {
@@ -138,7 +150,7 @@ export class EntryStore {
       done,
       expectedBytes: () => overhead + this.#expectedBytes(entry, facet),
       send: (tree) => {
-        const result = this.#read(entry, facet, tree);
+        const result = this.#read(entry, facet, tree, priority === 'sweep' ? SWEEPS_SHARE : 1);
         settle(result);
         return result.then(
           () => overhead + this.#noteBytes(entry, facet),
@@ -150,48 +162,48 @@ export class EntryStore {
     return done;
   }
 
-  async #read(entry: Entry, facet: Facet, tree: TreeReader): Promise<void> {
+  async #read(entry: Entry, facet: Facet, tree: TreeReader, share: number): Promise<void> {
     const { revision, readAtMs } = entry;
     const nowMs = this.wallMs();
-    const hasStat = facet === 'stat' || facet === 'data';
+    const isCheck = facet === 'stat' || facet === 'data' || entry.stat === undefined;
     // An event that arrives during the read makes the entry due again.
-    if (hasStat) entry.isDue = false;
+    if (isCheck) entry.isDue = false;
     try {
       if (entry.users.length > 0) await entry.read(facet, tree);
       if (revision > 0 && entry.revision !== revision)
         for (const user of entry.users) user.outdate(entry.staleSinceMs ?? readAtMs, entry.path);
-      if (entry.users.length > 0) this.#count(entry);
-      if (!hasStat) return;
+      if (entry.users.length > 0) this.#count(entry, share);
+      if (!isCheck) return;
       entry.readAtMs = nowMs;
       entry.staleSinceMs = entry.isDue || !this.isFollowed ? nowMs : null;
     } catch (error) {
       entry.isDue = true;
-      if (error instanceof IndexFullError && facet !== 'stat') entry[facet] = undefined;
+      if (error instanceof IndexFullError) [entry.data, entry.names, entry.acl] = [undefined, undefined, undefined];
       throw error;
     } finally {
       entry.pending = null;
     }
   }
 
-  #count(entry: Entry): void {
+  #count(entry: Entry, share = 1): void {
     const growth = entry.memoryBytes - entry.countedBytes;
-    if (this.#bytes + growth > this.#bytesMax) throw new IndexFullError();
+    if (growth > 0 && this.#bytes + growth > share * this.#bytesMax) throw new IndexFullError();
     this.#bytes += growth;
     entry.countedBytes += growth;
   }
 
   #expectedBytes({ stat }: Entry, facet: Facet): number {
     if (facet === 'data') return typeof stat === 'object' ? stat.dataLength : this.#valueBytes;
-    return facet === 'names' && typeof stat === 'object' ? stat.numChildren * this.#nameBytes : 0;
+    return isList(facet) && typeof stat === 'object' ? stat.numChildren * this.#nameBytes : 0;
   }
 
   /** Returns the size of what was read, and learns from it. */
   #noteBytes(entry: Entry, facet: Facet): number {
-    if (typeof entry.stat !== 'object') return 0;
+    if (typeof entry.stat !== 'object') return entry.bytesOf(facet);
     const { dataLength, numChildren } = entry.stat;
     const bytes = facet === 'data' ? dataLength : entry.bytesOf(facet);
     if (facet === 'data') this.#valueBytes = Math.max(bytes, this.#valueBytes * FADING, SMALL_BYTES);
-    if (facet === 'names') this.#nameBytes = Math.max(bytes / numChildren, this.#nameBytes * FADING);
+    if (isList(facet) && numChildren > 0) this.#nameBytes = Math.max(bytes / numChildren, this.#nameBytes * FADING);
     return bytes;
   }
 }

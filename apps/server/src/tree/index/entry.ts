@@ -7,7 +7,8 @@ import type { Read } from './read-queue.ts';
 const ENTRY_BYTES = 700;
 const ITEM_BYTES = 32;
 
-export type Facet = 'stat' | 'data' | 'names' | 'acl';
+/** `children` are the names with the stat of the same moment. Unlike `names`, their read cannot share a request. */
+export type Facet = 'stat' | 'data' | 'names' | 'children' | 'acl';
 
 /** A computation that has read an entry. */
 export interface EntryUser {
@@ -33,9 +34,14 @@ export class Entry {
   users: readonly EntryUser[] = [];
   /** The memory that the store has counted for it. */
   countedBytes = 0;
+  #areNamesNewer = false;
 
   constructor(path: string) {
     this.path = path;
+  }
+
+  get children(): Entry['names'] {
+    return this.#areNamesNewer ? undefined : this.names;
   }
 
   get memoryBytes(): number {
@@ -46,14 +52,22 @@ export class Entry {
   /** Returns the size of the value or of the names, as far as they are held. */
   bytesOf(facet: Facet): number {
     if (facet === 'data') return this.data instanceof Uint8Array ? this.data.length : 0;
-    return facet === 'names' ? listIn(this.names).reduce((sum, name) => sum + name.length + 4, 0) : 0;
+    return isList(facet) ? listIn(this.names).reduce((sum, name) => sum + name.length + 4, 0) : 0;
   }
 
-  /** Reads one facet. The data comes with the stat. The others must be read after the stat, which vouches for them. */
+  /** Reads one facet. No facet is ever older than the stat, so an unchanged stat vouches for all of them. */
   async read(facet: Facet, tree: TreeReader): Promise<void> {
     if (facet === 'stat') this.#setStat(await tree.stat(this.path));
-    else if (facet === 'names') this.names = await namesOf(tree, this.path);
-    else if (facet === 'acl') {
+    else if (facet === 'names') {
+      this.names = await namesOf(tree, this.path);
+      this.#areNamesNewer = true;
+      this.revision ||= 1;
+    } else if (facet === 'children') {
+      const read = await tree.children(this.path);
+      if (read !== 'NOAUTH') this.#setStat(read === 'NONODE' ? read : read.stat);
+      this.names = typeof read === 'string' ? read : read.children;
+      this.#areNamesNewer = false;
+    } else if (facet === 'acl') {
       const read = await tree.acl(this.path);
       this.acl = typeof read === 'string' ? read : read.acl;
     } else {
@@ -83,6 +97,7 @@ export class Entry {
     const isOther = differs('czxid', 'ctime', 'aversion');
     const hasOtherData = isOther || differs('mzxid', 'mtime', 'version');
     const hasOtherNames = isOther || differs('pzxid', 'cversion', 'numChildren');
+    this.#areNamesNewer = false;
     if (!hasOtherData && !hasOtherNames) return;
     if (isOther) this.acl = undefined;
     if (hasOtherData) this.data = undefined;
@@ -91,6 +106,8 @@ export class Entry {
     this.revision += 1;
   }
 }
+
+export const isList = (facet: Facet): boolean => facet === 'names' || facet === 'children';
 
 function listIn<T>(facet: readonly T[] | Refusal | undefined): readonly T[] {
   return typeof facet === 'object' ? facet : [];

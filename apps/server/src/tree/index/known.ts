@@ -23,3 +23,9 @@ export function lastValue<T>(known: Known<T>): T {
   if (known.is === 'unread') throw known.error ?? refuse('CONNECTIONLOSS');
   return known.value;
 }
+
+/** Like `lastValue`, but also throws if the last attempt to refresh the value has failed. */
+export function unlessFailed<T>(known: Known<T>): T {
+  if (known.is === 'stale' && known.error !== undefined) throw known.error;
+  return lastValue(known);
+}

@@ -107,7 +107,7 @@ export class TreeIndex {
     const before = entry.stat;
     // After a failure the entry is due, and the next view that uses it reports the error.
     await this.#store.fill(entry, 'stat', 'background', nowMs).catch(() => undefined);
-    if (aclVersionOf(entry.stat) === aclVersionOf(before)) return;
+    if (before === undefined || aclVersionOf(entry.stat) === aclVersionOf(before)) return;
     for (const each of view.entries()) this.#store.outdate(each, nowMs, null);
   }
 
@@ -117,7 +117,7 @@ export class TreeIndex {
       this.#views.set(view, opened);
       const entry = opened.unchecked.next().value;
       if (entry === undefined) opened.unchecked = view.entries();
-      else if (entry.stat !== undefined) return { view, entry };
+      else if (entry.revision > 0) return { view, entry };
     }
     return null;
   }

@@ -1,4 +1,4 @@
-import type { AttentionItem, Change, Finding, HealthView } from '@vivarium/contract';
+import type { AttentionItem, Finding, HealthView } from '@vivarium/contract';
 import { ApplicationRegistry } from '../../../src/features/applications/application-registry.ts';
 import type { CollectorDeps } from '../../../src/health/engine/collector.ts';
 import { Evaluator } from '../../../src/health/engine/evaluator.ts';
@@ -8,6 +8,7 @@ import { applicationStates } from '../../../src/health/facts/applications.ts';
 import { replicationQueue } from '../../../src/health/rules/applications/replication-queue.ts';
 import { SHARED_RULES } from '../../../src/health/rules/applications/shared-rules.ts';
 import { shrunkIsr } from '../../../src/health/rules/applications/shrunk-isr.ts';
+import { TreeIndex } from '../../../src/tree/index/tree-index.ts';
 import type { TreeReader } from '../../../src/tree/tree-reader.ts';
 import { settingOf } from '../../health/rule-bench.ts';
 import type { RecordedTree } from './recorded-tree.ts';
@@ -19,6 +20,8 @@ interface BenchOptions {
   readonly isFollowed?: boolean;
   /** Length of a run of `doctor`, s. Without it, nobody has a page open. */
   readonly doctorS?: number;
+  /** Set it to let an update end while reads are held. */
+  readonly patienceMs?: number;
   readonly dir?: string;
   readonly startMs?: number;
 }
@@ -35,8 +38,10 @@ export class ApplicationBench {
   readonly everFound = new Set<string>();
   /** The English text of each change so far. */
   readonly changes: string[] = [];
-  isConnected = true;
-  publish: (change: Change) => void = () => undefined;
+  /** Null while disconnected. Assign a new object to connect again. */
+  connection: object | null = {};
+  /** Reads of the paths that match wait for `until`. */
+  held: { readonly paths: RegExp; readonly until: Promise<void> } | null = null;
   readonly #facts: FactStore;
   readonly #evaluator: Evaluator;
   readonly #pace;
@@ -45,22 +50,21 @@ export class ApplicationBench {
     const { isFree = false, isFollowed = true, doctorS, dir = null, startMs = 0 } = options;
     const wallMs = () => this.nowMs;
     this.nowMs = startMs;
-    const followEach = (listener: (change: Change, zxid: null) => void) => {
-      this.publish = (change) => listener(change, null);
-      return () => undefined;
-    };
+    const index = new TreeIndex({
+      ...options,
+      tree: this.#counted(tree.reader),
+      feed: () => (isFollowed ? this.connection : null),
+      isFree: () => isFree,
+      clock: { waitedMs: () => 0, rest: async () => undefined },
+      wallMs,
+    });
+    const isConnected = () => this.connection !== null;
     tree.onChange = (path, change) => {
-      if (isFollowed && this.isConnected) this.publish({ kind: 'znode', change, path, stat: null });
+      if (isFollowed && isConnected()) index.changed(path, change !== 'changed');
     };
     const applications = new ApplicationRegistry({
-      tree: this.#counted(tree.reader),
-      live: {
-        hub: { followEach },
-        dir,
-        isFree: () => isFree,
-        isFollowed: () => isFollowed,
-        isConnected: () => this.isConnected,
-      },
+      index,
+      live: { dir, isConnected },
       declared: [],
       masks: { hidesBelow: () => false },
       aliasOf: (session) => `s-${session}`,
@@ -72,7 +76,7 @@ export class ApplicationBench {
     const demo = { view: () => ({ isAvailable: false, actors: [] }) };
     this.#facts = new FactStore(
       [applicationStates],
-      { applications, demo } as unknown as CollectorDeps,
+      { applications, demo, index } as unknown as CollectorDeps,
       wallMs,
     );
     const settings = [...SHARED_RULES, replicationQueue, shrunkIsr].map((rule) => settingOf(rule));
@@ -99,7 +103,7 @@ export class ApplicationBench {
       <T>(read: (path: string) => Promise<T>) =>
       (path: string): Promise<T> => {
         this.reads += 1;
-        return read(path);
+        return this.held?.paths.test(path) ? this.held.until.then(() => read(path)) : read(path);
       };
     return {
       stat: counted(tree.stat),

@@ -9,6 +9,7 @@ import {
 } from '@vivarium/applications';
 import { Retirement } from '../../../src/features/applications/tracker/retirement.ts';
 import { TrackedApplication } from '../../../src/features/applications/tracker/tracked-application.ts';
+import { TreeIndex } from '../../../src/tree/index/tree-index.ts';
 import type { RecordedTree } from './recorded-tree.ts';
 
 /** Computes the model of the application at `root`, without a budget. */
@@ -37,8 +38,9 @@ export async function problemsIn(
   root: string,
   nowMs = 0,
 ): Promise<Report[]> {
-  const tracked = new TrackedApplication({ application, root, certainty: 'certain' }, new Retirement(null));
-  await tracked.update({ tree: tree.reader, nowMs, budget: null, followedSinceMs: 0, limitMs: Infinity });
+  const index = new TreeIndex({ tree: tree.reader, wallMs: () => nowMs });
+  const tracked = new TrackedApplication({ application, root, certainty: 'certain' }, index, new Retirement(null));
+  await tracked.update({ priority: 'user' }, nowMs);
   const { state } = tracked;
   return state === null ? [] : reportsOf(state, state.symptoms, nowMs);
 }

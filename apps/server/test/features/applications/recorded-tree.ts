@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import type { SampledNode, TreeSample, Unread } from '@vivarium/applications';
-import type { Stat } from '@vivarium/jute';
+import { parentOf, type Stat } from '@vivarium/jute';
 import type { TreeReader } from '../../../src/tree/tree-reader.ts';
 import { LimitedSample } from '../../../src/tree/tree-sample.ts';
 
@@ -25,6 +25,8 @@ export class RecordedTree implements TreeSample {
   readonly #children = new Map<string, Set<string>>();
   readonly #masked = new Set<string>();
   readonly #secret = new Set<string>();
+  /** The last change of each node, and of its list of children. */
+  readonly #zxids = { last: 0, own: new Map<string, number>(), children: new Map<string, number>() };
   /** Is called for each changed znode, like a recursive watch. */
   onChange: (path: string, change: 'created' | 'deleted' | 'changed') => void = () => undefined;
 
@@ -60,7 +62,7 @@ export class RecordedTree implements TreeSample {
   /** Removes a node and everything below. */
   delete(path: string): this {
     for (const name of this.#children.get(path) ?? []) this.delete(`${path}/${name}`);
-    if (this.#nodes.delete(path)) this.onChange(path, 'deleted');
+    if (this.#nodes.delete(path)) this.#changed(path, 'deleted');
     const slash = path.lastIndexOf('/');
     this.#children.get(path.slice(0, slash) || '/')?.delete(path.slice(slash + 1));
     return this;
@@ -116,7 +118,8 @@ export class RecordedTree implements TreeSample {
       if (typeof node === 'string') return 'NONODE';
       const { createdMs: ctime, changedMs: mtime, version, childChanges: cversion } = node;
       const counts = { ctime, mtime, version, cversion, numChildren: node.childCount };
-      const stat = { ...counts, ephemeralOwner: node.session ?? 0n } as Stat;
+      const zxids = { mzxid: this.#zxids.own.get(path), pzxid: this.#zxids.children.get(path) };
+      const stat = { ...counts, ...zxids, dataLength: node.data?.length ?? 0, ephemeralOwner: node.session ?? 0n } as Stat;
       return node.data === null
         ? { data: null, isMasked: true as const, stat }
         : { data: Buffer.from(node.data), stat };
@@ -138,7 +141,7 @@ export class RecordedTree implements TreeSample {
   add(path: string, node: RecordedNode = {}): this {
     const change = this.#nodes.has(path) ? 'changed' : 'created';
     this.#nodes.set(path, node);
-    this.onChange(path, change);
+    this.#changed(path, change);
     if (path === '/') return this;
     const slash = path.lastIndexOf('/');
     const parent = path.slice(0, slash) || '/';
@@ -146,5 +149,12 @@ export class RecordedTree implements TreeSample {
     const siblings = this.#children.get(parent) ?? new Set();
     this.#children.set(parent, siblings.add(path.slice(slash + 1)));
     return this;
+  }
+
+  #changed(path: string, change: 'created' | 'deleted' | 'changed'): void {
+    const zxid = ++this.#zxids.last;
+    this.#zxids.own.set(path, zxid);
+    if (change !== 'changed' && path !== '/') this.#zxids.children.set(parentOf(path), zxid);
+    this.onChange(path, change);
   }
 }

@@ -1,8 +1,8 @@
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { setImmediate as nextTurn } from 'node:timers/promises';
 import { describe, expect, it, onTestFinished } from 'vitest';
-import { READS_A_MINUTE } from '../../../src/features/applications/tracker/read-budget.ts';
 import { detailsOf } from '../../../src/features/applications/views/details.ts';
 import { ApplicationBench } from './application-bench.ts';
 import { clickhouseTree, LAYOUTS } from './large-trees.ts';
@@ -126,37 +126,77 @@ describe('with no page open', () => {
 });
 
 describe('a large application', () => {
-  it('is read within the budget, says so meanwhile, and then costs reads only for what changes', async () => {
-    const kafka = new Kafka(12_000);
+  it('says so while it is unread, and while it catches up after a lost connection', async () => {
+    const bench = new ApplicationBench(new Kafka(3).tree, { patienceMs: 1 });
+    const unread = async () => {
+      await bench.run(1);
+      return bench.registry.states.map((state) => detailsOf(state).unread?.en ?? 'nothing').join();
+    };
+    for (const text of [/^Only \d of \d subtrees/, /Changes of the last \d+ s may be missing/]) {
+      let release = (): void => undefined;
+      const until = new Promise<void>((resolve) => {
+        release = resolve;
+      });
+      bench.held = { paths: /t2\/partitions/, until };
+      bench.connection = {};
+      expect(await unread()).toMatch(text);
+      expect(bench.unchecked).toContainEqual(expect.objectContaining({ rule: 'shrunk-isr', setting: '--tap' }));
+      release();
+      await expect.poll(unread, { timeout: 30_000 }).toBe('nothing');
+    }
+  });
+
+  it('costs 120 reads in ten minutes at rest, and one read for a change', async () => {
+    const kafka = new Kafka(2_000);
     const bench = new ApplicationBench(kafka.tree);
-    expect(await bench.run(1)).toEqual([]);
-    expect(detailsOf(await bench.registry.state('kafka:/kafka')).unread?.en).toMatch(
-      /^Only [\d,]+ of [\d,]+ subtrees/,
-    );
-    expect(bench.unchecked).toContainEqual(expect.objectContaining({ rule: 'shrunk-isr', setting: '--tap' }));
-    await bench.run(60, 30);
-    bench.reads = 0;
-    await bench.run(60, 30);
-    expect(bench.reads).toBeLessThanOrEqual(READS_A_MINUTE);
-    for (let round = 0; round < 100 && bench.unchecked.length > 0; round += 1) await bench.run(60, 60);
+    await bench.run(1);
     expect(bench.unchecked).toEqual([]);
     bench.reads = 0;
-    kafka.state(11_999, -1, []);
-    expect(await bench.run(40, 10)).toEqual(['application-unit-down']);
-    expect(bench.reads).toBeLessThan(50);
+    for (let step = 0; step < 120; step += 1) await bench.run(5, 5).then(() => nextTurn());
+    expect(bench.reads).toBe(120);
+    kafka.state(1_999, -1, []);
+    await bench.run(1);
+    expect(bench.reads).toBe(121);
+    expect(await bench.run(30, 10)).toEqual(['application-unit-down']);
+  });
+
+  it.each([
+    { isFollowed: true, withinS: 35 },
+    { isFollowed: false, withinS: 100 },
+  ])('has a unit found that broke without an event: %o', async ({ isFollowed, withinS }) => {
+    const kafka = new Kafka(3_000);
+    const bench = new ApplicationBench(kafka.tree, { isFollowed });
+    await bench.run(1);
+    bench.connection = null;
+    kafka.state(2_999, -1, []);
+    bench.connection = {};
+    expect(await bench.run(withinS, 5)).toEqual(['application-unit-down']);
+  });
+
+  it('has the long queue of its last table found while all tables take inserts', async () => {
+    const layout = LAYOUTS['{uuid}/{shard}'];
+    const tree = clickhouseTree('/clickhouse', 200, layout);
+    const bench = new ApplicationBench(tree);
+    const queueOf = (at: number): string => `/clickhouse/tables/${layout(at)}/replicas/ch-2/queue`;
+    await bench.run(1);
+    for (let entry = 0; entry < 2_000; entry += 1) tree.add(`${queueOf(199)}/queue-${entry}`);
+    for (let step = 0; step < 6; step += 1) {
+      for (let at = 0; at < 200; at += 1) tree.add(`${queueOf(at)}/queue-x`).delete(`${queueOf(at)}/queue-x`);
+      await bench.run(10, 5);
+    }
+    expect(bench.items).toMatchObject([{ code: 'replicationQueue', entries: 2_000 }]);
   });
 
   it('is not called broken for a state that changed while the connection was lost', async () => {
     const kafka = new Kafka(2_000);
     const bench = new ApplicationBench(kafka.tree);
     await bench.run(30, 5);
-    bench.isConnected = false;
+    bench.connection = null;
     kafka.stop(1);
     for (let at = 0; at < 2_000; at += 1) kafka.state(at, 2, [2]);
     await bench.run(10);
     expect(detailsOf(await bench.registry.state('kafka:/kafka')).unread?.en).toMatch(/last known/);
-    bench.isConnected = true;
-    bench.publish({ kind: 'reread' });
+    bench.connection = {};
     await bench.run(120, 5);
     expect([...bench.everFound]).toEqual([]);
   });

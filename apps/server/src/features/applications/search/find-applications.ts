@@ -6,7 +6,7 @@ import { collect } from '../../../tree/walk.ts';
 /** Roots down to this depth are found, such as `/chroot/service/pg`, or the result says that it is partial. */
 const SURE_DEPTH = 3;
 /** Deeper roots are found down to this depth, as far as the reads last. */
-export const DEPTH_MAX = 5;
+const DEPTH_MAX = 5;
 /** Maximum number of children of each znode that are searched. */
 const WIDTH_MAX = 300;
 const LEVEL_MAX = 5_000;

@@ -1,6 +1,11 @@
 import type { Located, Process, Situation, Symptom } from '@vivarium/applications';
 import type { UnitStatus } from '@vivarium/contract';
-import type { Coverage } from './kept-tree.ts';
+
+/** How many subtrees a model has asked for, and how many of them are not read yet. */
+export interface Coverage {
+  readonly parts: number;
+  readonly unreadParts: number;
+}
 
 /** One application at one time: its model, and what follows from it and from the earlier ones. */
 export interface ApplicationState extends Located, Situation {
@@ -17,8 +22,10 @@ export interface ApplicationState extends Located, Situation {
   readonly isForgotten: boolean;
   /** Set while ZooKeeper cannot be read. */
   readonly isOutdated: boolean;
+  /** The time from which changes may be missing, if the index is behind; otherwise null. */
+  readonly overdueSinceMs: number | null;
 }
 
 export const keyOf = ({ role, name }: Pick<Process, 'role' | 'name'>): string => `${role} ${name}`;
 
-export const isComplete = ({ unreadParts, isCut }: Coverage): boolean => unreadParts === 0 && !isCut;
+export const isComplete = ({ unreadParts }: Coverage): boolean => unreadParts === 0;

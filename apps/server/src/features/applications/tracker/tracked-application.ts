@@ -8,8 +8,11 @@ import {
   signsOf,
   statusOfUnit,
 } from '@vivarium/applications';
+import { type Known, unlessFailed } from '../../../tree/index/known.ts';
+import type { TreeIndex } from '../../../tree/index/tree-index.ts';
+import type { Demand, View } from '../../../tree/index/view.ts';
 import { type ApplicationChange, changesOf, type Moves } from './changes.ts';
-import { type Coverage, KeptTree, type Pass } from './kept-tree.ts';
+import { modelView, type ReadModel } from './model-view.ts';
 import { ProcessMemory } from './process-memory.ts';
 import type { Retirement } from './retirement.ts';
 import { type ApplicationState, isComplete } from './state.ts';
@@ -21,21 +24,21 @@ const NO_MOVES: Moves = { left: [], joined: [] };
 export class TrackedApplication {
   readonly id: string;
   located: Located;
-  kept: KeptTree;
+  readonly #view: View<ReadModel>;
   readonly #retirement: Retirement;
   #memory: ProcessMemory;
   readonly #clock = new SymptomClock();
   /** The model as it was read, without what is only remembered. */
-  #read: { readonly value: Model; readonly coverage: Coverage } | null = null;
+  #read: ReadModel | null = null;
   #state: ApplicationState | null = null;
   /** The symptoms of the model itself. The others depend on the time, and are found again in each update. */
   #standing: readonly Symptom[] = [];
   readonly #timedClock = new SymptomClock();
 
-  constructor(located: Located, retirement: Retirement) {
+  constructor(located: Located, index: TreeIndex, retirement: Retirement) {
     this.id = idOf(located);
     this.located = located;
-    this.kept = new KeptTree(located.root);
+    this.#view = modelView(index, located);
     this.#retirement = retirement;
     this.#memory = new ProcessMemory(located.application.unitsVanish === true);
   }
@@ -51,23 +54,20 @@ export class TrackedApplication {
   }
 
   /** Reads what has changed. Returns what has happened since the last update. @throws errors of the ZooKeeper reads */
-  async update(pass: Pass): Promise<ApplicationChange[]> {
-    const { nowMs, followedSinceMs } = pass;
-    const { application, root } = this.located;
-    const { kept } = this;
+  async update(demand: Demand, nowMs: number): Promise<ApplicationChange[]> {
+    const known = await this.#view.read(demand);
+    const read = unlessFailed(known);
     let changes: ApplicationChange[] = [];
-    if (this.#state === null || this.#state.isOutdated || kept.needsPass(nowMs)) {
-      const read = await kept.run(pass, (tree) => application.read(root, tree));
-      // The masks have changed meanwhile.
-      if (kept !== this.kept) return [];
+    if (read !== this.#read || this.#state?.isOutdated) {
       this.#read = read;
-      changes = this.#judge(this.#memory.note(read.value, isComplete(read.coverage), nowMs), nowMs);
-      this.#standing = this.#standing.filter(
-        (each) => !('unit' in each) || kept.confirms(each.unit.path, each.sinceMs, followedSinceMs),
-      );
+      changes = this.#judge(this.#memory.note(read.model, isComplete(read.coverage), nowMs), nowMs);
     }
-    this.#addTimed(nowMs);
+    this.#addTimed(nowMs, known);
     return changes;
+  }
+
+  close(): void {
+    this.#view.close();
   }
 
   /** Marks the state as the last known one. Its problems may end while ZooKeeper cannot be read. */
@@ -77,7 +77,6 @@ export class TrackedApplication {
 
   /** Drops everything that was read from values, and all names that came from them. */
   forgetValues(): void {
-    this.kept = new KeptTree(this.located.root);
     this.#memory = new ProcessMemory(this.located.application.unitsVanish === true);
     this.#read = null;
     this.#state = null;
@@ -87,15 +86,15 @@ export class TrackedApplication {
   forget(name: string | undefined, nowMs: number): boolean {
     const isKnown = this.#memory.forget(name);
     this.#judge(NO_MOVES, nowMs);
-    this.#addTimed(nowMs);
+    this.#addTimed(nowMs, this.#view.latest);
     return isKnown;
   }
 
   #judge(moves: Moves, nowMs: number): ApplicationChange[] {
     if (this.#read === null) return [];
-    const { value, coverage } = this.#read;
+    const { coverage } = this.#read;
     const before = this.#state;
-    const { model, remembered } = this.#memory.complete(value);
+    const { model, remembered } = this.#memory.complete(this.#read.model);
     const lives = livesOf(model);
     const statuses = (model.units ?? []).map((unit) => statusOfUnit(unit, lives));
     const situation = { root: this.located.root, model, lives };
@@ -116,17 +115,23 @@ export class TrackedApplication {
       symptoms: this.#standing,
       isForgotten: this.#retirement.isForgotten(this.id),
       isOutdated: false,
+      overdueSinceMs: null,
     };
     return before === null ? [] : changesOf(before, this.#state, moves);
   }
 
-  #addTimed(nowMs: number): void {
+  #addTimed(nowMs: number, known: Known<ReadModel>): void {
     if (this.#state === null) return;
     const signs = this.#clock.timed(this.#state.model, nowMs);
     const isGone = this.#standing[0]?.kind === 'gone';
     const timed = this.#timedClock.date(isGone ? [] : signs, nowMs);
-    const symptoms = timed.length === 0 ? this.#standing : [...this.#standing, ...timed];
-    this.#state = { ...this.#state, readAtMs: nowMs, symptoms };
+    // A stale unit can seem broken beside a current list of processes.
+    const isConfirmed = (each: Symptom): boolean =>
+      !('unit' in each) || this.#view.confirms(each.unit.path, each.sinceMs);
+    const standing = known.is === 'current' ? this.#standing : this.#standing.filter(isConfirmed);
+    const symptoms = timed.length === 0 ? standing : [...standing, ...timed];
+    const overdueSinceMs = known.is === 'stale' && known.isOverdue ? known.sinceMs : null;
+    this.#state = { ...this.#state, readAtMs: nowMs, symptoms, overdueSinceMs };
   }
 }
 

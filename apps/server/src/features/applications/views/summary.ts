@@ -37,11 +37,11 @@ function holderText({ holder }: Leadership, role: string, t: typeof en): string 
 
 /** Says what the model lacks; null if it is complete. */
 export function unreadOf(state: ApplicationState): LocalText | null {
-  const { application, model, coverage, statuses, isOutdated } = state;
-  const { parts, unreadParts, isCut } = coverage;
+  const { application, model, coverage, statuses, isOutdated, overdueSinceMs, readAtMs } = state;
+  const { parts, unreadParts } = coverage;
   if (isOutdated) return say((t) => t.unread.outdated);
   if (unreadParts > 0) return say((t) => t.unread.parts(parts - unreadParts, parts));
-  if (isCut) return say((t) => t.unread.budget);
+  if (overdueSinceMs !== null) return say((t) => t.unread.stale(Math.ceil((readAtMs - overdueSinceMs) / 1_000)));
   const unknown = statuses.reduce((sum, status) => sum + (status === 'unknown' ? 1 : 0), 0);
   if (unknown > 0) return say((t, l) => t.unread.units(unknown, nounsOf(application.words[l], t).unit));
   const isUnread =

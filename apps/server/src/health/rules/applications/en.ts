@@ -16,8 +16,8 @@ export const en = {
   shrunkIsr: 'Kafka replicas are in sync',
   notLong: (text: string) => `Seen, but not yet for long: ${text}.`,
   unread: (label: string, why: string) => `${label}: ${why}`,
-  coverage: (reads: number, isPartial: boolean) =>
-    `Reads what has changed: without the tap at most ${count(reads)} reads a minute at rest.${isPartial ? ' The tree is too large to be searched whole, so an application may be missing.' : ''}`,
+  coverage: (isPartial: boolean) =>
+    `Reads the znodes that have changed.${isPartial ? ' The tree is too large to be searched whole, so an application may be missing.' : ''}`,
   unmaskedSecrets: {
     title: 'Secrets of applications are masked',
     found: (names: readonly string[]): Wording => ({

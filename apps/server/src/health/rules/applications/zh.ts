@@ -17,8 +17,8 @@ export const zh: typeof en = {
   shrunkIsr: 'Kafka 副本保持同步',
   notLong: (text) => `已发现，但持续时间还不长：${text}。`,
   unread: (label, why) => `${label}：${why}`,
-  coverage: (reads, isPartial) =>
-    `只读取有变化的部分：没有 tap 时，空闲状态下每分钟最多读取 ${count(reads)} 次。${isPartial ? '树太大，未能完整搜索，可能遗漏了应用。' : ''}`,
+  coverage: (isPartial) =>
+    `只读取有变化的 znode。${isPartial ? '树太大，未能完整搜索，可能遗漏了应用。' : ''}`,
   unmaskedSecrets: {
     title: '应用的密钥已被遮蔽',
     found: (names) => ({

@@ -1,0 +1,106 @@
+import { describe, expect, it } from 'vitest';
+import { lastValue } from '../../src/tree/index/known.ts';
+import { type Priority, ReadQueue } from '../../src/tree/index/read-queue.ts';
+import { TreeIndex, type TreeIndexDeps } from '../../src/tree/index/tree-index.ts';
+import { maskedTree } from '../../src/tree/masked-tree.ts';
+import { orThrow, type TreeReader } from '../../src/tree/tree-reader.ts';
+import { ModelTree } from './model-tree.ts';
+
+const USER = { priority: 'user' } as const;
+const INSTANT = { waitedMs: () => 0, rest: async () => undefined };
+const SIZE = { read: async (path: string, tree: TreeReader) => orThrow(await tree.data(path)).data?.length };
+
+/** Returns a view of the sizes of znodes that have values of these sizes. */
+function sizesIn(sizes: readonly number[], deps: (tree: ModelTree) => Partial<TreeIndexDeps> = () => ({})) {
+  const tree = new ModelTree();
+  const paths = sizes.map((_, at) => `/n${at}`);
+  for (const [at, size] of sizes.entries()) tree.create(`/n${at}`, 'x'.repeat(size));
+  const index = new TreeIndex({ tree: tree.reader(), clock: INSTANT, wallMs: () => 7, ...deps(tree) });
+  return { tree, index, view: index.view((indexed) => indexed.parts(SIZE, paths)) };
+}
+
+describe('the index of the tree', () => {
+  it('says whether an answer is unread, current, stale or denied', async () => {
+    const { tree, index, view } = sizesIn([1]);
+    expect(view.latest).toEqual({ is: 'unread' });
+    expect(await view.read(USER)).toEqual({ is: 'current', value: [1] });
+    tree.toggleAcl('/n0');
+    index.changed('/n0', false);
+    expect(view.latest).toEqual({ is: 'stale', value: [1], sinceMs: 7, isOverdue: false });
+    expect(await view.read(USER)).toEqual({ is: 'denied' });
+  });
+
+  it('reads only for a user if background reads are off', async () => {
+    const { index, view } = sizesIn([1], () => ({ readsInBackground: false }));
+    expect(await view.read({ priority: 'verdict' })).toEqual({ is: 'unread' });
+    expect(index.size.znodes).toBe(0);
+    expect(await view.read(USER)).toEqual({ is: 'current', value: [1] });
+  });
+
+  it('drops a value that is masked while it is being read', async () => {
+    let isMasked = false;
+    const { index } = sizesIn([5], (tree) => ({ tree: maskedTree(tree.reader(), () => isMasked) }));
+    const view = index.view(async (tree) => {
+      const read = await tree.data('/n0');
+      if (!isMasked) index.forgetValues();
+      isMasked = true;
+      return read;
+    });
+    expect(await view.read(USER)).toMatchObject({ is: 'current', value: { data: null, isMasked: true } });
+  });
+
+  it('leaves unread what does not fit into its memory, and does not keep requesting it', async () => {
+    let reads = 0;
+    const { index, view } = sizesIn(Array(600).fill(10_000), (tree) => ({
+      tree: tree.reader(() => reads++),
+      memoryBytesMax: 1_000_000,
+    }));
+    const known = await view.read(USER);
+    expect(known.is).toBe('stale');
+    expect(new Set(lastValue(known))).toEqual(new Set([10_000, null]));
+    expect(index.size.bytes).toBeLessThanOrEqual(1_000_000);
+    reads = 0;
+    await view.read(USER);
+    expect(reads).toBe(0);
+    expect((await index.once((tree) => tree.children('/'), USER)).is).toBe('current');
+  });
+
+  it('never occupies a link of 30 kB/s for more than 1.2 s, whatever the sizes of the values', async () => {
+    const sizes = Array.from({ length: 900 }, (_, at) => (at % 100 === 99 ? 900_000 : at < 600 ? 80 : 20_000));
+    const link = { nowMs: 0, bytes: 0, longestMs: 0 };
+    const waitedMs = (): number => {
+      link.longestMs = Math.max(link.longestMs, link.bytes / 30);
+      link.nowMs += 100 + link.bytes / 30;
+      link.bytes = 0;
+      return link.nowMs;
+    };
+    const { view } = sizesIn(sizes, (tree) => ({
+      tree: tree.reader((_, bytes) => {
+        link.bytes += bytes;
+      }),
+      aside: tree.reader(),
+      clock: { ...INSTANT, waitedMs },
+    }));
+    expect(await view.read(USER)).toEqual({ is: 'current', value: sizes });
+    expect(link.longestMs).toBeLessThan(1_200);
+  });
+});
+
+it('the read queue serves users, then verdicts, and in every fourth round the oldest read', async () => {
+  const queue = new ReadQueue({ tree: new ModelTree().reader(), clock: INSTANT });
+  const sent: Priority[] = [];
+  const read = (priority: Priority) =>
+    new Promise<void>((resolve) => {
+      const send = async () => {
+        sent.push(priority);
+        resolve();
+        return 0;
+      };
+      queue.add({ expectedBytes: () => 1e9, send }, priority);
+    });
+  const user = async () => {
+    for (let count = 0; count < 7; count += 1) await read('user');
+  };
+  await Promise.all([read('background'), read('verdict'), user()]);
+  expect(sent.join(' ')).toBe('user user user verdict user user user background user');
+});
