@@ -60,6 +60,7 @@ Existing servers
                                changes no vote, but each server keeps an entry for the probe
   --tap                        observes over the leader's quorum port: sees every transaction, and costs the
                                leader one copy of its tree, at most every 10 minutes
+  --no-background-reads        reads the tree only for an open page, so faults of applications raise no alert
   --admin-port 8080            port of the servers' AdminServer, used when a four-letter command is blocked;
                                0 turns this off
   --zookeeper-audit FILE       a server's audit log, which names the addresses of clients for the Activity page;

@@ -65,6 +65,8 @@ export function parseUpArguments(args: readonly string[]): DashboardOptions {
   const serverLog = options['server-log'];
   if (!isElsewhere && serverLog !== undefined)
     throw new UsageError('--server-log needs --connect; the embedded members report their own faults');
+  if (!isElsewhere && options['no-background-reads'])
+    throw new UsageError('--no-background-reads needs --connect; the embedded tree is read from memory');
   if (!isElsewhere && options.name !== undefined)
     throw new UsageError('--name needs --connect; the embedded ensemble is always called "local"');
   return {
@@ -79,6 +81,7 @@ export function parseUpArguments(args: readonly string[]): DashboardOptions {
     ...routeOf(options, isElsewhere),
     ...(probe ? { probe } : {}),
     ...(tap ? { tap } : {}),
+    ...(options['no-background-reads'] ? { backgroundReads: false } : {}),
     ...(adminPort === undefined ? {} : { adminPort: Number(adminPort) }),
     ...(clientPort === undefined ? {} : { clientPort: Number(clientPort) }),
     ...(quorumPort === undefined ? {} : { quorumPort: Number(quorumPort) }),
@@ -264,6 +267,7 @@ export const OPTIONS = {
   'keep-snapshots': { type: 'string' },
   probe: { type: 'boolean' },
   tap: { type: 'boolean' },
+  'no-background-reads': { type: 'boolean' },
   'admin-port': { type: 'string' },
   'zookeeper-audit': { type: 'string', multiple: true },
   'server-log': { type: 'string', multiple: true },

@@ -29,6 +29,7 @@ it.each([
   [['--connect', 'zk1:2181,zk2:2181,[::1]:2183'], { connect: 'zk1:2181,zk2:2181,[::1]:2183' }],
   [['--connect', 'zk1:2181', '--probe', '--tap'], { connect: 'zk1:2181', probe: true, tap: true }],
   [['--connect', 'zk1:2181', '--admin-port', '0'], { connect: 'zk1:2181', adminPort: 0 }],
+  [['--connect', 'zk1:2181', '--no-background-reads'], { connect: 'zk1:2181', backgroundReads: false }],
   [
     ['--connect', 'zk1:2181', '--zookeeper-audit', 'a.log', '--zookeeper-audit', 'b.log'],
     { connect: 'zk1:2181', zookeeperAudit: ['a.log', 'b.log'] },
@@ -91,6 +92,7 @@ it.each([
   [['--name', 'prod']],
   [['--tap', '--members', '3']],
   [['--admin-port', '8080']],
+  [['--no-background-reads']],
   [['--zookeeper-audit', 'audit.log']],
   [['--server-log', 'zk.log']],
   [['--connect', 'zk1:2181', '--admin-port', 'x']],

@@ -95,6 +95,9 @@ export const ensemble = mapping('An ensemble that runs elsewhere.', {
     poll: duration('Interval of four-letter commands. Default: 6s.').as('pollMs'),
     probe: flag('Turns on the probe, which asks for votes at the election ports.'),
     tap: flag('Turns on the tap, which receives every transaction from the leader.'),
+    backgroundReads: flag(
+      'Reads the tree also while no page is open, which alerts about applications need. Default: true.',
+    ),
     maxReadsPerSecond: count(
       'Most reads per second that pages, jobs and shells send together. Default: no limit.',
     ),
@@ -116,11 +119,12 @@ export const ensemble = mapping('An ensemble that runs elsewhere.', {
       )
       .map(Number),
   }).map(
-    ({ adminPort, serverLog, ...keys }) =>
+    ({ adminPort, serverLog, backgroundReads, ...keys }) =>
       ({
         ...keys,
         ...(serverLog.length === 0 ? {} : { serverLog }),
         ...(adminPort === null ? {} : { adminPort }),
+        ...(backgroundReads === null ? {} : { backgroundReads }),
       }) as const,
   ),
   writes: mapping('Safeguards for writes.', {

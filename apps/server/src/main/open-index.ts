@@ -25,6 +25,7 @@ export function openIndex({ stack, hub, source, masks, wallMs }: EnsembleContext
     // A snapshot from the leader replaces the replica's tree without any transaction.
     feed: () => (replica() && transactions.tree) ?? watch,
     isFree: () => replica() !== null,
+    readsInBackground: source.readsInBackground ?? true,
     patienceMs: PATIENCE_MS,
     wallMs,
   });
@@ -47,7 +48,8 @@ export function openIndex({ stack, hub, source, masks, wallMs }: EnsembleContext
     before(txn, bytes) {
       const { type } = txn.body;
       // Before ZooKeeper 3.6, the end of a session does not name the znodes that it deletes.
-      const owned = type === OpCode.closeSession ? transactions.tree?.ephemeralsOf(txn.header.sessionId) : null;
+      const owned =
+        type === OpCode.closeSession ? transactions.tree?.ephemeralsOf(txn.header.sessionId) : null;
       for (const path of owned ?? factsOf(txn, bytes).paths) index.changed(path, type !== OpCode.setData);
     },
     after: () => undefined,

@@ -64,6 +64,7 @@ export async function openLiveSource(
     ...watch,
     sessions,
     serverLogs: watched.serverLogs ?? [],
+    readsInBackground: watched.readsInBackground ?? true,
     ...(ensemble === undefined ? {} : { controls: ensemble }),
     ...(embedded ? { closeSession, sandbox: { connectString: writer.clients.connectString } } : {}),
     async close() {

@@ -29,6 +29,8 @@ export interface Source {
   readonly writer?: Writer;
   /** Log files of the members, each as `FILE` or `HOST:PORT=FILE`. */
   readonly serverLogs?: readonly string[];
+  /** If false, the tree is read only while somebody waits for the result. Default: true. */
+  readonly readsInBackground?: boolean;
   /** Kills, pauses and cuts off members. */
   readonly controls?: EmbeddedEnsemble;
   /** Closes a session at the member with this client port. Resolves to false if the member does not know it. */

@@ -26,7 +26,11 @@ const PART = { read: values, agedBy: /^\/y/ };
 const FUNCTIONS: ((tree: IndexedTree) => Promise<unknown>)[] = [
   (tree) => names('/', tree),
   (tree) => values('/a', tree),
-  async (tree) => tree.parts(PART, (orNull(await namesOf(tree, '/')) ?? []).filter((name) => name !== 'c').map((name) => `/${name}`)),
+  async (tree) =>
+    tree.parts(
+      PART,
+      (orNull(await namesOf(tree, '/')) ?? []).filter((name) => name !== 'c').map((name) => `/${name}`),
+    ),
 ];
 
 /** An index behind a connection that delivers replies and events in order, at random times. */
@@ -57,7 +61,10 @@ class World {
 
   /** Writes to a random znode. A change of an ACL is reported, as it is by the tap. */
   write(): void {
-    const [path, how] = [this.pick(PATHS), this.pick(['create', 'create', 'delete', 'set', 'toggleAcl'] as const)];
+    const [path, how] = [
+      this.pick(PATHS),
+      this.pick(['create', 'create', 'delete', 'set', 'toggleAcl'] as const),
+    ];
     if (this.tree[how](path, String(this.#state)) && typeof this.link === 'object')
       this.wire.push((isLost) => isLost || this.index.changed(path, how === 'create' || how === 'delete'));
   }
@@ -92,13 +99,15 @@ class World {
 
   truth(): Promise<unknown[]> {
     const tree = this.tree.reader();
-    const parts: IndexedTree['parts'] = (source, paths) => Promise.all(paths.map((path) => source.read(path, tree)));
+    const parts: IndexedTree['parts'] = (source, paths) =>
+      Promise.all(paths.map((path) => source.read(path, tree)));
     return Promise.all(FUNCTIONS.map((compute) => compute({ ...tree, parts })));
   }
 
   #reply(): Promise<void> {
     return new Promise((resolve, reject) => {
-      const deliver = (isLost: boolean) => (isLost ? reject(new ZooKeeperError(ErrorCode.connectionLoss)) : resolve());
+      const deliver = (isLost: boolean) =>
+        isLost ? reject(new ZooKeeperError(ErrorCode.connectionLoss)) : resolve();
       if (this.link === 'lost') deliver(true);
       else this.wire.push(deliver);
     });
@@ -115,7 +124,8 @@ async function disturb(world: World): Promise<number> {
     else if (chance < 33) world.relink(world.pick([{}, {}, {}, 'lost', 'unwatched'] as const));
     else if (chance < 34) world.index.forgetValues();
     else if (chance < 38) await world.speedUp();
-    else if (chance < 80) void world.pick(world.views).read({ priority: world.pick(['user', 'background'] as const) });
+    else if (chance < 80)
+      void world.pick(world.views).read({ priority: world.pick(['user', 'background'] as const) });
     else for (const deliver of world.wire.splice(0, world.pick([1, 3, 50]))) deliver(false);
     await nextTurn();
     if (world.wire.length > 0) continue;

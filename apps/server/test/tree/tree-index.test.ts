@@ -66,7 +66,9 @@ describe('the index of the tree', () => {
   });
 
   it('never occupies a link of 30 kB/s for more than 1.2 s, whatever the sizes of the values', async () => {
-    const sizes = Array.from({ length: 900 }, (_, at) => (at % 100 === 99 ? 900_000 : at < 600 ? 80 : 20_000));
+    const sizes = Array.from({ length: 900 }, (_, at) =>
+      at % 100 === 99 ? 900_000 : at < 600 ? 80 : 20_000,
+    );
     const link = { nowMs: 0, bytes: 0, longestMs: 0 };
     const waitedMs = (): number => {
       link.longestMs = Math.max(link.longestMs, link.bytes / 30);

@@ -2,7 +2,7 @@ import { labelOf } from '@vivarium/applications';
 import type { RecognisedApplication } from '@vivarium/contract';
 import { isWithin } from '@vivarium/jute';
 import { DEMO_ROOT, isDemoMark } from '@vivarium/scenarios';
-import { type ApplicationState, isComplete } from '../../features/applications/tracker/state.ts';
+import { type ApplicationState, isUpToDate } from '../../features/applications/tracker/state.ts';
 import { unreadOf } from '../../features/applications/views/summary.ts';
 import { orNull } from '../../tree/tree-reader.ts';
 import type { Collector, CollectorDeps, Gap } from '../engine/collector.ts';
@@ -49,8 +49,7 @@ export function gapsOf(states: readonly ApplicationState[]): Gap[] {
     const unread = unreadOf(state);
     if (unread === null) return [];
     const reason = say((t, language) => t.unread(labelOf(state, language), unread[language]));
-    const isRead = isComplete(state.coverage) && state.overdueSinceMs === null;
-    return [isRead ? { reason } : { reason, setting: '--tap', isPending: true }];
+    return [isUpToDate(state) ? { reason } : { reason, setting: '--tap', isPending: true }];
   });
   return gaps.slice(0, NAMED_MAX);
 }

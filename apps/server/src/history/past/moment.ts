@@ -1,4 +1,3 @@
-import { TreeIndex } from '../../tree/index/tree-index.ts';
 import type { Located } from '@vivarium/applications';
 import type { OutlineView } from '@vivarium/contract';
 import { isWithin } from '@vivarium/jute';
@@ -11,6 +10,7 @@ import { PastRecipes } from '../../features/recipes/past-recipes.ts';
 import type { RecipeRegistry } from '../../features/recipes/recipe-registry.ts';
 import { maskedSource } from '../../source/masked-source.ts';
 import type { SnapshotSource } from '../../source/source.ts';
+import { TreeIndex } from '../../tree/index/tree-index.ts';
 import type { Hides } from '../../tree/masked-tree.ts';
 import type { ZnodeReader } from '../../tree/znode-reader.ts';
 
@@ -42,7 +42,13 @@ export function readersOf(
   const { reader: replica, counts, timeMs } = snapshot;
   const deps = { tree, replica: () => replica, wallMs: () => timeMs ?? 0 };
   const index = new TreeIndex(deps);
-  const applications = new ApplicationRegistry({ ...deps, index, declared, aliasOf, masks: { hidesBelow: hides } });
+  const applications = new ApplicationRegistry({
+    ...deps,
+    index,
+    declared,
+    aliasOf,
+    masks: { hidesBelow: hides },
+  });
   const recipes = new PastRecipes({ ...deps, aliasOf, endOf: () => null }, () => applications.owned());
   const outline = async (): Promise<OutlineView> => {
     const roots = new Set((await applications.located()).map(({ root }) => root));

@@ -28,6 +28,7 @@ export interface ConnectedEnsemble {
   /** Paths of the ZooKeeper servers' audit logs, which contain the addresses of their clients. */
   readonly auditLogs: readonly string[];
   readonly serverLogs?: readonly string[];
+  readonly readsInBackground?: boolean;
   readonly safeMode?: SafeMode;
   readonly protectedPrefixes: readonly string[];
   readonly backups?: DeclaredBackups;
@@ -84,6 +85,7 @@ export async function declaredEnsemble(ensemble: ConnectionDescription): Promise
     tap: watch.tap ?? false,
     auditLogs: watch.zookeeperAudit,
     serverLogs: watch.serverLog ?? [],
+    ...(watch.backgroundReads === false ? { readsInBackground: false } : {}),
     ...(writes.mode === null ? {} : { safeMode: writes.mode }),
     protectedPrefixes: protectedBelow(clients.chroot, writes.protect),
     ...(ensemble.backups === undefined ? {} : { backups: ensemble.backups }),

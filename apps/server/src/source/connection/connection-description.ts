@@ -32,6 +32,7 @@ interface Overrides {
   readonly name?: string;
   readonly probe?: boolean;
   readonly tap?: boolean;
+  readonly backgroundReads?: boolean;
   readonly adminPort?: number;
   readonly zookeeperAudit?: readonly string[];
   readonly serverLog?: readonly string[];
@@ -68,7 +69,7 @@ export function withOverrides(
   overrides: Overrides,
 ): ConnectionDescription {
   const { name, title, watch, writes } = description;
-  const { adminPort, serverLog, protectedPrefixes = [] } = overrides;
+  const { adminPort, serverLog, backgroundReads, protectedPrefixes = [] } = overrides;
   return {
     ...description,
     name: overrides.name ?? name?.toLowerCase() ?? null,
@@ -80,6 +81,7 @@ export function withOverrides(
       zookeeperAudit: overrides.zookeeperAudit ?? watch.zookeeperAudit,
       ...(serverLog === undefined ? {} : { serverLog }),
       ...(adminPort === undefined ? {} : { adminPort }),
+      ...(backgroundReads === undefined ? {} : { backgroundReads }),
     },
     writes: {
       ...writes,

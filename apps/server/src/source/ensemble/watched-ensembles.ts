@@ -52,7 +52,16 @@ export function embeddedWatch(ensemble: EmbeddedEnsemble, history: string): Watc
  * outages) is off, so nothing is written unless a user asks.
  */
 export function connectedWatch(
-  { clients, label, pollMs, probe, tap, auditLogs, serverLogs = [] }: ConnectedEnsemble,
+  {
+    clients,
+    label,
+    pollMs,
+    probe,
+    tap,
+    auditLogs,
+    serverLogs = [],
+    readsInBackground = true,
+  }: ConnectedEnsemble,
   adminPort: number | undefined,
   history: string,
 ): WatchedEnsemble {
@@ -74,6 +83,7 @@ export function connectedWatch(
     canary: false,
     auditLogs,
     serverLogs,
+    readsInBackground,
     embedded: false,
     // The observer tap receives every transaction from the leader, including those outside a chroot. So turn the tap
     // off if the connection has a chroot.

@@ -126,7 +126,8 @@ export class Computation<T> implements EntryUser {
         read(path, 'children', ({ children }, stat) =>
           typeof children === 'object' ? stat && { children: [...children], stat } : children,
         ),
-      acl: (path) => read(path, 'acl', ({ acl }, stat) => (typeof acl === 'object' ? stat && { acl, stat } : acl)),
+      acl: (path) =>
+        read(path, 'acl', ({ acl }, stat) => (typeof acl === 'object' ? stat && { acl, stat } : acl)),
     };
   }
 }

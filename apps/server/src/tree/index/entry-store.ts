@@ -13,6 +13,8 @@ const READ_BYTES = 110;
 const SMALL_BYTES = 512;
 /** The size expected of a value or a name is the largest recent one. It fades by this factor with each smaller one. */
 const FADING = 0.98;
+/** A smaller step back of the clock only delays a poll, ms. */
+const CLOCK_STEP_MS = 5_000;
 
 export interface EntryStoreDeps extends ReadQueueDeps {
   readonly wallMs: () => number;
@@ -62,18 +64,18 @@ export class EntryStore {
     return this.#feed !== null;
   }
 
-  /** Makes everything stale if events may have been lost since the last call. */
+  /** Makes everything stale if events may have been lost since the last call, or the clock was set back. */
   checkFeed(): void {
-    const feed = this.#deps.feed?.();
-    if (feed !== this.#feed) {
+    const [feed, nowMs] = [this.#deps.feed?.(), this.wallMs()];
+    if (feed !== this.#feed || nowMs < this.#feedSeenAtMs - CLOCK_STEP_MS) {
       this.#queue.forgetLink();
       for (const entry of this.#entries.values()) {
         entry.forgetRefusals();
-        this.outdate(entry, this.#feedSeenAtMs, null);
+        this.outdate(entry, Math.min(nowMs, this.#feedSeenAtMs), null);
       }
     }
     this.#feed = feed;
-    this.#feedSeenAtMs = this.wallMs();
+    this.#feedSeenAtMs = nowMs;
   }
 
   changed(path: string, isCreatedOrDeleted: boolean): void {
@@ -178,7 +180,8 @@ export class EntryStore {
       entry.staleSinceMs = entry.isDue || !this.isFollowed ? nowMs : null;
     } catch (error) {
       entry.isDue = true;
-      if (error instanceof IndexFullError) [entry.data, entry.names, entry.acl] = [undefined, undefined, undefined];
+      if (error instanceof IndexFullError)
+        [entry.data, entry.names, entry.acl] = [undefined, undefined, undefined];
       throw error;
     } finally {
       entry.pending = null;
@@ -203,7 +206,8 @@ export class EntryStore {
     const { dataLength, numChildren } = entry.stat;
     const bytes = facet === 'data' ? dataLength : entry.bytesOf(facet);
     if (facet === 'data') this.#valueBytes = Math.max(bytes, this.#valueBytes * FADING, SMALL_BYTES);
-    if (isList(facet) && numChildren > 0) this.#nameBytes = Math.max(bytes / numChildren, this.#nameBytes * FADING);
+    if (isList(facet) && numChildren > 0)
+      this.#nameBytes = Math.max(bytes / numChildren, this.#nameBytes * FADING);
     return bytes;
   }
 }

@@ -105,7 +105,8 @@ export class Parts {
         if (!part.isWanted) {
           part.close();
           known.delete(path);
-          for (const all of [this.#all, this.#unused, this.#changed.waiting, this.#swept.waiting]) all.delete(part);
+          for (const all of [this.#all, this.#unused, this.#changed.waiting, this.#swept.waiting])
+            all.delete(part);
         }
         part.isWanted = false;
       }

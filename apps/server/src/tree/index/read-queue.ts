@@ -112,7 +112,8 @@ export class ReadQueue {
         lane.delete(read);
         const bytes = read.expectedBytes();
         leftBytes -= bytes;
-        if (this.#aside === undefined || bytes <= Math.max(ASIDE_BYTES, 2 * this.#roundBytes)) reads.push(read);
+        if (this.#aside === undefined || bytes <= Math.max(ASIDE_BYTES, 2 * this.#roundBytes))
+          reads.push(read);
         else void read.send(this.#aside);
       }
     return reads;

@@ -76,7 +76,12 @@ export class View<T> {
     if (own.result === null) return { is: 'unread', ...(error && { error }) };
     const { value } = own.result;
     const parts = this.#parts.age;
-    const sinceMs = Math.min(own.staleSinceMs, parts.staleSinceMs, this.#invalidSinceMs, this.#replacedSinceMs);
+    const sinceMs = Math.min(
+      own.staleSinceMs,
+      parts.staleSinceMs,
+      this.#invalidSinceMs,
+      this.#replacedSinceMs,
+    );
     if (sinceMs === NEVER) return { is: 'current', value };
     const isOld = store.wallMs() - sinceMs > this.#usualDelayMs + GRACE_MS;
     const isOverdue = isOld || own.hasMissed || parts.hasMissed;

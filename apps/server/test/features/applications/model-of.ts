@@ -39,7 +39,11 @@ export async function problemsIn(
   nowMs = 0,
 ): Promise<Report[]> {
   const index = new TreeIndex({ tree: tree.reader, wallMs: () => nowMs });
-  const tracked = new TrackedApplication({ application, root, certainty: 'certain' }, index, new Retirement(null));
+  const tracked = new TrackedApplication(
+    { application, root, certainty: 'certain' },
+    index,
+    new Retirement(null),
+  );
   await tracked.update({ priority: 'user' }, nowMs);
   const { state } = tracked;
   return state === null ? [] : reportsOf(state, state.symptoms, nowMs);

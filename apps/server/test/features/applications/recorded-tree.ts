@@ -119,7 +119,12 @@ export class RecordedTree implements TreeSample {
       const { createdMs: ctime, changedMs: mtime, version, childChanges: cversion } = node;
       const counts = { ctime, mtime, version, cversion, numChildren: node.childCount };
       const zxids = { mzxid: this.#zxids.own.get(path), pzxid: this.#zxids.children.get(path) };
-      const stat = { ...counts, ...zxids, dataLength: node.data?.length ?? 0, ephemeralOwner: node.session ?? 0n } as Stat;
+      const stat = {
+        ...counts,
+        ...zxids,
+        dataLength: node.data?.length ?? 0,
+        ephemeralOwner: node.session ?? 0n,
+      } as Stat;
       return node.data === null
         ? { data: null, isMasked: true as const, stat }
         : { data: Buffer.from(node.data), stat };

@@ -140,7 +140,9 @@ describe('a large application', () => {
       bench.held = { paths: /t2\/partitions/, until };
       bench.connection = {};
       expect(await unread()).toMatch(text);
-      expect(bench.unchecked).toContainEqual(expect.objectContaining({ rule: 'shrunk-isr', setting: '--tap' }));
+      expect(bench.unchecked).toContainEqual(
+        expect.objectContaining({ rule: 'shrunk-isr', setting: '--tap' }),
+      );
       release();
       await expect.poll(unread, { timeout: 30_000 }).toBe('nothing');
     }

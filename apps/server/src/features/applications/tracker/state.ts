@@ -29,3 +29,6 @@ export interface ApplicationState extends Located, Situation {
 export const keyOf = ({ role, name }: Pick<Process, 'role' | 'name'>): string => `${role} ${name}`;
 
 export const isComplete = ({ unreadParts }: Coverage): boolean => unreadParts === 0;
+
+export const isUpToDate = ({ coverage, isOutdated, overdueSinceMs }: ApplicationState): boolean =>
+  isComplete(coverage) && !isOutdated && overdueSinceMs === null;

@@ -41,7 +41,8 @@ export function unreadOf(state: ApplicationState): LocalText | null {
   const { parts, unreadParts } = coverage;
   if (isOutdated) return say((t) => t.unread.outdated);
   if (unreadParts > 0) return say((t) => t.unread.parts(parts - unreadParts, parts));
-  if (overdueSinceMs !== null) return say((t) => t.unread.stale(Math.ceil((readAtMs - overdueSinceMs) / 1_000)));
+  if (overdueSinceMs !== null)
+    return say((t) => t.unread.stale(Math.ceil((readAtMs - overdueSinceMs) / 1_000)));
   const unknown = statuses.reduce((sum, status) => sum + (status === 'unknown' ? 1 : 0), 0);
   if (unknown > 0) return say((t, l) => t.unread.units(unknown, nounsOf(application.words[l], t).unit));
   const isUnread =
