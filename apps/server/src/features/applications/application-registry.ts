@@ -12,7 +12,7 @@ import { ApplicationSearch } from './search/application-search.ts';
 import type { ApplicationChange } from './tracker/changes.ts';
 import { type KnownClient, KnownClients, type StoreClient } from './tracker/known-clients.ts';
 import { Retirement } from './tracker/retirement.ts';
-import type { ApplicationState } from './tracker/state.ts';
+import { type ApplicationState, isComplete } from './tracker/state.ts';
 import { TrackedApplication } from './tracker/tracked-application.ts';
 import { clientsOf, listOf } from './views/list.ts';
 
@@ -100,7 +100,9 @@ export class ApplicationRegistry {
     if (this.#last !== null && (live === undefined || isResting)) return Promise.resolve();
     this.#updating = this.#update().finally(() => {
       const fromMs = wallMs();
-      this.#rest = { fromMs, forMs: Math.min(fromMs - startedMs, REST_MAX_MS) };
+      // During a first read, an update spends its time waiting for replies.
+      const isRead = this.states.every(({ coverage }) => isComplete(coverage));
+      this.#rest = { fromMs, forMs: isRead ? Math.min(fromMs - startedMs, REST_MAX_MS) : 0 };
       this.#updating = null;
     });
     return this.#updating;

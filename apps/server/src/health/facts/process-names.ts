@@ -16,7 +16,7 @@ export const processNames: Collector<ProcessOf> = {
     const value: ProcessOf = (alias) => {
       const client = registry.clientOf(alias);
       if (client === null) return null;
-      if (!(client.role in labels)) labels = registry.latest()?.roles ?? labels;
+      if (!(client.role in labels)) labels = registry.listed.roles ?? labels;
       const { en = client.role, zh = client.role } = labels[client.role] ?? {};
       return { en: `${en} ${client.name}`.trim(), zh: `${zh} ${client.name}`.trim() };
     };

@@ -2,7 +2,7 @@ import type { FailoverSummary } from '@vivarium/contract';
 import { hex64 } from '@vivarium/jute';
 import type { ApplicationRegistry } from '../../features/applications/application-registry.ts';
 import type { ApplicationChange } from '../../features/applications/tracker/changes.ts';
-import { type ApplicationState, isComplete } from '../../features/applications/tracker/state.ts';
+import { type ApplicationState, isComplete, isUpToDate } from '../../features/applications/tracker/state.ts';
 import { EXPIRY_LATE_MS, ensembleAt, USUAL_TIMEOUT_MS } from '../../source/ensemble/ensemble-at.ts';
 import type { EnsemblePast } from '../../source/ensemble/ensemble-past.ts';
 import type { SessionEnds } from '../../source/sessions/session-ends.ts';
@@ -128,7 +128,7 @@ export class ChangeRecorder {
     const isRead = applications.every((application) => {
       const state = states.find((each) => each.id === application);
       return (
-        state !== undefined && !state.isOutdated && isComplete(state.coverage) && state.readAtMs > untilMs
+        state !== undefined && isUpToDate(state) && state.readAtMs > untilMs
       );
     });
     const isOver = isRead && nowMs > untilMs && this.#noticed.every(({ change }) => change.atMs > untilMs);

@@ -26,7 +26,8 @@ async function recording() {
     id: SOLR,
     readAtMs: 0,
     isOutdated: false,
-    coverage: { unreadParts: 0, isCut: false },
+    overdueSinceMs: null,
+    coverage: { unreadParts: 0 },
     application: {},
     model: { processes: [{ role: 'node', path: '/solr/live_nodes/a', sessions: [9n] }] },
   };

@@ -47,7 +47,6 @@ export interface Table {
 export type Place = { readonly table: Table } | { readonly folders: readonly string[] | null };
 
 export const PLACE: PartReader<Place> = {
-  decidedBy: /^(\/[^/]+|\/replicas\/[^/]+(\/(is_active|is_lost|host))?)?$/,
   // Every insert changes these.
   agedBy: /^\/(log\/|replicas\/[^/]+\/(queue|log_pointer))/,
   async read(path, tree) {

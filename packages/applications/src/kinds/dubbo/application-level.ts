@@ -45,7 +45,6 @@ async function definitionsBelow(tree: TreeSample, path: string, depth: number): 
 }
 
 const DEFINITIONS: PartReader<Definition[]> = {
-  decidedBy: /^(?!.*\/consumer(\/|$))/,
   read: (path, tree) => definitionsBelow(tree, path, 2),
 };
 

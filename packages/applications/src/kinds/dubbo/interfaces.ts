@@ -65,7 +65,6 @@ function offerOf(url: DubboUrl, rules: readonly DubboUrl[]): Offer {
 
 /** Reads a child of the root: an interface, or an application if the registry has a `group` (CuratorFrameworkUtils.java). */
 export const ENTRY: PartReader<Registered | Service> = {
-  decidedBy: /^(?!\/routers)/,
   async read(path, tree) {
     const [offered, asked, ruled] = [`${path}/providers`, `${path}/consumers`, `${path}/configurators`];
     const lists = await Promise.all([tree.names(offered, MANY_NAMES), tree.names(asked, MANY_NAMES)]);

@@ -41,8 +41,6 @@ interface Job {
 }
 
 const JOB: PartReader<Job> = {
-  // Each run writes below `sharding`, and below the rest of `leader`.
-  decidedBy: /^(\/config|\/instances.*|\/servers.*|\/leader\/election\/instance)?$/,
   async read(path, tree) {
     const [config, instances, leader] = await Promise.all([
       tree.node(`${path}/config`),

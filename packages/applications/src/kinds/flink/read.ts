@@ -68,7 +68,6 @@ const PLAN: PartReader<{ readonly file: string | null; readonly isLocked: boolea
 
 /** Reads the newest completed checkpoint. Its znode is named after its id. */
 const CHECKPOINTS: PartReader<{ readonly id: number | null; readonly atMs: number | null }> = {
-  decidedBy: /^$/,
   agedBy: /^\/[^/]+$/,
   async read(path, tree) {
     const name = (await namesBelow(tree, path))?.findLast((each) => /^\d+$/.test(each));

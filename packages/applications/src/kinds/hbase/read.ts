@@ -18,7 +18,6 @@ const TRANSITIONS_SAMPLED = 20;
 
 /** Reads the regions in transition, which only HBase 1 keeps in ZooKeeper. The age comes from a sample of them. */
 const TRANSITIONS: PartReader<Backlog> = {
-  decidedBy: /^$/,
   agedBy: /^\/[^/]+$/,
   async read(path, tree) {
     const names = await namesBelow(tree, path);

@@ -30,7 +30,6 @@ interface Queue {
 
 /** Reads `replication/rs/SERVER/QUEUE/LOG` (ZKReplicationQueueStorage.java). `queues` is null if any is unreadable. */
 const QUEUES: PartReader<{ readonly queues: readonly Queue[] | null }> = {
-  decidedBy: /^(\/[^/]+)?$/,
   agedBy: /^\/[^/]+\/[^/]+$/,
   async read(path, tree) {
     const ids = await namesBelow(tree, path);

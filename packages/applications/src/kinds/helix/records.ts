@@ -28,7 +28,6 @@ export const textsOf = (value: unknown): string[] =>
 
 /** Reads one znode. `record` is null if it is unreadable or in an unknown format. */
 export const RECORD: PartReader<{ readonly record: ZnRecord | 'absent' | null }> = {
-  decidedBy: /^$/,
   async read(path, tree) {
     const node = await tree.node(path);
     return { record: node === 'absent' ? node : recordIn(node) };

@@ -93,7 +93,6 @@ function withoutPartitions(path: string, node: SampledNode | Unread, isParsed: b
 
 /** Costs one read for a topic, and proves that a partition is down if all its brokers are gone. */
 export const ASSIGNED: PartReader<Assigned> = {
-  decidedBy: /^$/,
   async read(path, tree) {
     const node = await tree.node(path);
     const all = assignmentsIn(node);

@@ -50,7 +50,6 @@ export const unknownShards = (name: string, path: string): Unit[] => [
 ];
 
 export const COLLECTION: PartReader<Collection> = {
-  decidedBy: /^(\/(state\.json|leaders|terms)(\/.*)?)?$/,
   async read(path, tree) {
     const name = path.slice(path.lastIndexOf('/') + 1);
     const stateNode = await tree.node(joinPath(path, 'state.json'));

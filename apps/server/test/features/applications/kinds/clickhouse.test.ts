@@ -155,10 +155,9 @@ it('keeps a table through an insert, and reads it again when a replica stops', (
     '/replicas/r/parts/1_0_0_0',
     '/temp/x',
   ];
-  expect([...insert, ...other].filter((path) => PLACE.decidedBy?.test(path))).toEqual([]);
   expect([...insert, ...other].filter((path) => PLACE.agedBy?.test(path))).toEqual(insert);
   for (const path of ['', '/replicas/r', '/replicas/r/is_active', '/replicas/r/is_lost', '/lost_part_count'])
-    expect(path).toMatch(PLACE.decidedBy as RegExp);
+    expect(path).not.toMatch(PLACE.agedBy as RegExp);
 });
 
 it('names the statement that removes a replica only if it is inactive, and quotes its name', async () => {
