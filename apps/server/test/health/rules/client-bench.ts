@@ -124,7 +124,7 @@ export async function watch(
     aliases: { of: (id: bigint) => `s-${id}`, idOf: (alias: string) => BigInt(alias.slice(2)) },
     applications: {
       list: async () => ({ applications: [] }),
-      latest: () => ({ roles: { solrNode: { en: 'Solr node', zh: 'Solr 节点' } } }),
+      listed: { roles: { solrNode: { en: 'Solr node', zh: 'Solr 节点' } } },
       clientOf(alias: string) {
         const name = nodes[Number(alias.slice(2))];
         return name === undefined ? null : { role: 'solrNode', name };
