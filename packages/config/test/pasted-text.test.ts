@@ -75,3 +75,27 @@ describe('a pasted file of Dubbo or Spring', () => {
     await expect(readPastedConnection(text, false)).rejects.toThrow('different ZooKeeper addresses');
   });
 });
+
+describe.each<[string, (addresses: string[]) => string]>([
+  ['Dubbo YAML', (all) => all.map((each) => `dubbo.registry.address: ${each}`).join('\n---\n')],
+  ['Spring YAML', (all) => ['spring.application.name: a', ...all.map((each) => `spring.cloud.zookeeper.connect-string: ${each}`)].join('\n---\n')],
+  ['properties', (all) => all.map((each) => `spring.cloud.zookeeper.connect-string=${each}`).join('\n#---\n')],
+  ['XML', (all) => `<beans>${all.map((each, at) => `<beans profile="p${at}"><dubbo:registry address="${each}"/></beans>`).join('')}</beans>`],
+])('two pasted profiles in %s', (_, fileOf) => {
+  const addresses = ['test:2181', 'prod:2181', '${ZK}', '${ZK_HOST:test}:2181'];
+
+  it.each(addresses.flatMap((one) => addresses.map((other) => [one, other] as const)))(
+    'give an address only if it is certain: %s and %s',
+    async (one, other) => {
+      const read = readPastedConnection(fileOf([one, other]), false);
+      if (one !== other) return expect(read).rejects.toThrow('different ZooKeeper addresses');
+      const { connect, skipped } = await read;
+      expect([connect, skipped[0]?.why]).toEqual(one.includes('$') ? [null, 'variable'] : [one, undefined]);
+    },
+  );
+});
+
+it('reads a pasted address whose variable only a profile defines', async () => {
+  const { connect } = await readPastedConnection('dubbo.registry.address: ${at}\n---\nat: zk1:2181', false);
+  expect(connect).toBe('zk1:2181');
+});

@@ -76,6 +76,7 @@ const CONCERNS_FLAGS =
 export function readClientKeys(written: readonly WrittenSetting[], areFlags = false): Found {
   const settings = new Map<string, WrittenSetting>();
   const skipped: SkippedSetting[] = [];
+  let unresolved: Pick<Found, 'variableAddress'> = {};
   // In Kafka's files, `ssl.protocol` and the like configure the broker's own listeners.
   const isKafkas = written.some(({ key }) => /^(?:zookeeper\.connect|broker\.id|listeners)$/i.test(key));
   for (const each of withOneRegistry(written)) {
@@ -86,8 +87,10 @@ export function readClientKeys(written: readonly WrittenSetting[], areFlags = fa
         settings.set('kerberos.expected', each);
       else if ((areFlags ? CONCERNS_FLAGS : CONCERNS_FILE).test(spelling))
         skipped.push(skip(each, UNSUPPORTED.test(spelling) ? 'unsupported' : 'unknown'));
-    } else if (/\$\{[^{}]+\}/.test(each.value)) skipped.push(skip(each, 'variable'));
-    else if (spelling.endsWith('.algorithm'))
+    } else if (/\$\{[^{}]+\}/.test(each.value)) {
+      skipped.push(skip(each, 'variable'));
+      if (key === 'connect') unresolved = { variableAddress: each.value };
+    } else if (spelling.endsWith('.algorithm'))
       settings.set(key, { ...each, value: String(each.value !== '') });
     else if (each.value !== '' || key !== 'connect') {
       const earlier = settings.get(key);
@@ -105,7 +108,7 @@ export function readClientKeys(written: readonly WrittenSetting[], areFlags = fa
     settings.set('digest', { ...user, value: `${user.value}:${password.value}` });
   else for (const half of [user, password]) if (half !== undefined) skipped.push(skip(half, 'unsupported'));
   for (const part of ['port', 'digest.user', 'digest.password', 'clientCnxnSocket']) settings.delete(part);
-  return { settings: [...settings], skipped };
+  return { settings: [...settings], skipped, ...unresolved };
 }
 
 /** Also reads the variables of container images, such as KAFKA_CFG_ZOOKEEPER_CONNECT. */

@@ -71,12 +71,15 @@ async function readAnyFormat(text: string, source: string, wantsTls: boolean): P
   // Spring's first document holds for every profile, and each further one for its own.
   const [common = [], ...others] = documents.map((each) => propertiesOfYaml(each, source));
   const profiles = [[], ...others].map((own) => readClientKeys(withVariables([...common, ...own])));
-  const addresses = profiles.map(addressOf);
-  requireOneAddress(addresses);
-  return profiles[Math.max(0, addresses.findIndex(Boolean))] as Found;
+  // The common address may use a variable that only the profiles define.
+  const completed = readClientKeys(withVariables(common, others.flat()));
+  requireOneAddress([completed, ...profiles.slice(1)].map(addressOf));
+  return profiles.find(connectOf) ?? profiles.find(addressOf) ?? completed;
 }
 
-const addressOf = ({ settings }: Found): string | undefined => new Map(settings).get('connect')?.value;
+const connectOf = ({ settings }: Found): string | undefined => new Map(settings).get('connect')?.value;
+/** A variable counts as an address of its own, because it can name any ensemble. */
+const addressOf = (found: Found): string | undefined => found.variableAddress ?? connectOf(found);
 
 async function parseYaml(text: string, source: string): Promise<unknown[]> {
   const { parseAllDocuments } = await import('yaml');
@@ -188,7 +191,7 @@ function readElements(top: readonly XmlElement[], source: string): Found {
   const elements = [...top, ...top.flatMap(({ children }) => children)];
   const zookeeper = elements.findLast(({ name }) => name === 'zookeeper');
   if (zookeeper !== undefined) return readClickHouse(zookeeper, elements);
-  const registries = propertiesOfBeans(elements);
+  const registries = propertiesOfBeans(top);
   if (registries.length > 0) return readClientKeys(registries);
   const written = elements
     .filter(({ name }) => name === 'property')
@@ -204,7 +207,7 @@ function readElements(top: readonly XmlElement[], source: string): Found {
   return readClientKeys(withVariables(written));
 }
 
-function withVariables(written: readonly WrittenSetting[]): WrittenSetting[] {
-  const known = new Map(written.map(({ key, value }) => [key, value]));
+function withVariables(written: readonly WrittenSetting[], defaults: readonly WrittenSetting[] = []): WrittenSetting[] {
+  const known = new Map([...defaults, ...written].map(({ key, value }) => [key, value]));
   return written.map((each) => ({ ...each, value: substituted(each.value, known) }));
 }

@@ -24,8 +24,11 @@ export function profilesOfProperties(text: string): string[] {
   return parts.length > 1 && /^(?:spring|dubbo)\.[\w.-]+[ \t]*=/m.test(text) ? parts : [];
 }
 
-/** Returns the attributes of each `<dubbo:registry>` as properties. */
-export function propertiesOfBeans(elements: readonly XmlElement[]): WrittenSetting[] {
+/** Returns the attributes of each `<dubbo:registry>` as properties, also inside a `<beans profile>`. */
+export function propertiesOfBeans(top: readonly XmlElement[]): WrittenSetting[] {
+  const elements = [...top];
+  // The loop also visits the elements that it appends.
+  for (const { children } of elements) for (const child of children) elements.push(child);
   return elements
     .filter(({ name }) => name === 'dubbo:registry')
     .flatMap((registry, index) =>

@@ -49,6 +49,8 @@ export function skippedText({ key, place, why }: SkippedSetting): string {
 export interface Found {
   readonly settings: readonly (readonly [key: string, setting: WrittenSetting])[];
   readonly skipped: readonly SkippedSetting[];
+  /** An address that is skipped because it contains a variable, as it is written. */
+  readonly variableAddress?: string;
   /** Servers of `connect` that are right only on the machine that the file is from, as the values of their settings. */
   readonly assumedLocal?: readonly WrittenSetting[];
 }
