@@ -173,7 +173,9 @@ export class DashboardServer {
 
   #browserScopeOf(name: string, principal: Principal): string | undefined {
     const served = this.#running.get(name) ?? (name === EMBEDDED_NAME ? this.ensembles[0] : undefined);
-    return served?.deps.may(principal, 'view') ? served.deps.browserScope : undefined;
+    if (!served?.deps.may(principal, 'view')) return undefined;
+    // A team's names are fixed by its configuration, and outlast a data folder that is not on a volume.
+    return this.shared.team === null ? served.deps.browserScope : served.name;
   }
 
   #add({ demo = false, ...options }: EnsembleOptions): Promise<ServedEnsemble> {

@@ -23,11 +23,11 @@ export interface EnsembleState {
    * own folder.
    */
   readonly recordsDir: string;
-  /** The key under which browsers keep drafts and bookmarks. */
+  /** The key under which browsers keep drafts and bookmarks. With `NAME~` in front, they adopt those of NAME. */
   readonly browserScope: string;
 }
 
-/** Returns a name that no data folder has used. A browser keeps drafts by name, whichever folder the server runs in. */
+/** Returns a name that no data folder has used. */
 export function randomName(): string {
   return `zk_${randomBytes(5).toString('hex')}`;
 }
@@ -43,9 +43,8 @@ export function ensembleFolder(dataDir: string, name: string): string {
 export function stateOf(dataDir: string, name: string, root = '/', id = name): EnsembleState {
   const dir = ensembleFolder(dataDir, name);
   if (root === '/') return { name, root, dir, recordsDir: dir, browserScope: id };
-  // Under any other name, a browser may hold the bookmarks of an earlier release, which ignored the chroot.
-  const browserScope = isRandomName(id) ? `${id}.${folderOf(root)}` : id;
-  return { name, root, dir, recordsDir: join(dir, 'roots', folderOf(root)), browserScope };
+  const folder = folderOf(root);
+  return { name, root, dir, recordsDir: join(dir, 'roots', folder), browserScope: `${id}.${folder}` };
 }
 
 /**

@@ -17,12 +17,13 @@ import { firstGuard, GuardFile, mergeChoices } from './guard-file.ts';
 import { compareTrees, type Fit, misfitOf, type TreeFacts, type TreeSight, treeFacts } from './tree-facts.ts';
 
 const HOSTS_MAX = 64;
-const NUMBERED_NAME = /^ensemble-\d+$/;
 
 const knownShape = Type.Object({
   name: Type.String(),
-  /** Stands for a numbered name in browsers, because every data folder has its own `ensemble-1`. */
+  /** Stands for the name in browsers, because every data folder can have its own `prod` or `ensemble-1`. */
   id: Type.Optional(Type.String({ pattern: NAME.source })),
+  /** Set if browsers knew the ensemble by its name before it got an id. */
+  isIdLate: Type.Optional(Type.Boolean()),
   /**
    * `host:port` of every server through which the ensemble was reached, latest first. Empty for the embedded ensemble.
    */
@@ -131,7 +132,7 @@ export class KnownEnsembles {
       if (like !== undefined && name === undefined) note = noteOf(chosen, like.known, like.fit);
     }
     await this.#update(chosen, addresses, isContradicted ? null : tree);
-    return { state: stateOf(this.#dataDir, chosen, root, this.#known.get(chosen)?.id), note };
+    return { state: stateOf(this.#dataDir, chosen, root, await this.#scopeOf(chosen)), note };
   }
 
   /**
@@ -203,6 +204,16 @@ export class KnownEnsembles {
     return [...this.#known.keys()];
   }
 
+  /** Returns the start of `EnsembleState.browserScope`. Assigns an id if an earlier release stored none. */
+  async #scopeOf(name: string): Promise<string> {
+    let known = this.#known.get(name) as Known;
+    if (known.id === undefined) {
+      known = { ...known, id: randomName(), isIdLate: true };
+      await this.#store(known);
+    }
+    return `${known.isIdLate ? `${name}~` : ''}${known.id}`;
+  }
+
   async #update(name: string, addresses: readonly string[], tree: TreeSight | null): Promise<void> {
     const known = this.#known.get(name);
     if (known === undefined) return;
@@ -239,8 +250,7 @@ export class KnownEnsembles {
     // Write the guard settings before registering the ensemble, so that a crash in between cannot leave the ensemble
     // unprotected.
     if (choices.length > 0) await new GuardFile(join(dir, 'guard.json')).write(mergeChoices(choices));
-    const id = NUMBERED_NAME.test(name) ? { id: randomName() } : {};
-    await this.#store({ name, ...id, hosts: [...hosts], seenAtMs: this.#wallMs(), trees: [] });
+    await this.#store({ name, id: randomName(), hosts: [...hosts], seenAtMs: this.#wallMs(), trees: [] });
   }
 
   /**

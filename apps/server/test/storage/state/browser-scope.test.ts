@@ -18,18 +18,19 @@ async function scopeIn(dataDir: string, sighting: Partial<Sighting> = {}): Promi
   return (await known.recognise({ hosts, root: '/', tree: null, ...sighting })).state.browserScope;
 }
 
-it('gives the ensemble-1 of each data folder and chroot its own lasting drafts and bookmarks', async () => {
+it.each([
+  { name: 'ensemble-1', given: {}, isOld: false },
+  { name: 'ensemble-1', given: {}, isOld: true },
+  { name: 'prod', given: { name: 'prod' }, isOld: false },
+  { name: 'prod', given: { name: 'prod' }, isOld: true },
+])('gives $name its own lasting drafts in each data folder and chroot (earlier release: $isOld)', async ({ name, given, isOld }) => {
   const [one, other] = [await dataFolder(), await dataFolder()];
-  const scopes = [await scopeIn(one), await scopeIn(other), await scopeIn(one, { root: '/app' })];
+  for (const dataDir of isOld ? [one, other] : []) {
+    await scopeIn(dataDir, given);
+    await ensembleFile(ensembleFolder(dataDir, name)).write({ name, hosts, seenAtMs: 0, trees: [] });
+  }
+  const scopes = [await scopeIn(one, given), await scopeIn(other, given), await scopeIn(one, { ...given, root: '/app' })];
   expect(new Set(scopes).size).toBe(3);
-  expect(await scopeIn(one)).toBe(scopes[0]);
-});
-
-it('keeps the bookmarks of a named ensemble, and of one that an earlier release numbered', async () => {
-  const dataDir = await dataFolder();
-  const name = 'ensemble-1';
-  await scopeIn(dataDir);
-  await ensembleFile(ensembleFolder(dataDir, name)).write({ name, hosts, seenAtMs: 0, trees: [] });
-  expect(await scopeIn(dataDir, { root: '/app' })).toBe(name);
-  expect(await scopeIn(dataDir, { root: '/app', name: 'prod' })).toBe('prod');
+  expect(await scopeIn(one, given)).toBe(scopes[0]);
+  for (const scope of scopes) expect(scope.startsWith(`${name}~`)).toBe(isOld);
 });

@@ -1,4 +1,5 @@
 import type { RoutePath, RouteQuery } from '@vivarium/contract';
+import { adoptFormerKeys } from './former-keys.ts';
 
 /** Default ensemble name. Earlier releases used it in URLs for the first ensemble. */
 const FIRST = 'local';
@@ -22,6 +23,7 @@ export const here: string = shown ?? FIRST;
 
 /** Identifies the ensemble in browser storage. Its name does not, because another run may give it to another ensemble. */
 export const scope: string = globalThis.document?.documentElement.dataset.scope ?? here;
+adoptFormerKeys(scope);
 
 /**
  * Returns a browser storage key scoped to this ensemble. For the default ensemble, `local`, the key is unchanged, so
