@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import { formatEndpoint } from '@vivarium/client';
 import type { DeclaredAlerts, DeclaredBackups } from '@vivarium/config';
-import type { ConnectedEnsemble } from '../source/connection/connected-ensemble.ts';
+import { type ConnectedEnsemble, labelOf } from '../source/connection/connected-ensemble.ts';
 import { connectedWatch } from '../source/ensemble/watched-ensembles.ts';
 import { isRandomName } from '../storage/state/ensemble-state.ts';
 import { type OpenedState, openConnectedState, openSeparateState } from '../storage/state/open-state.ts';
@@ -39,16 +39,19 @@ export async function openConnected(
     log,
   }: PageOptions,
 ): Promise<ServedEnsemble> {
-  const { clients, adminPort, safeMode, protectedPrefixes, tag, title } = external;
+  const { clients, adminPort, safeMode, protectedPrefixes, title } = external;
   clients.onKerberosFault = (cause) => print(`Warning: ${cause}`);
   const opened = await openConnectedState({ dataDir, log: print }, clients, external.name);
   const { name } = opened.state;
+  // If flags replace a saved connection, keep its tag, because PROD locks writes.
+  const tag = external.tag ?? server.added?.tagOf(name) ?? null;
+  const labelled = { ...external, label: labelOf(title, tag) };
   const pageOf = ({ state, known, check }: OpenedState): EnsembleOptions => ({
     name,
     dataDir,
     state,
     describe: (each) => known.describe(each),
-    watched: { ...connectedWatch(external, adminPort, join(state.dir, 'history')), check },
+    watched: { ...connectedWatch(labelled, adminPort, join(state.dir, 'history')), check },
     protectedPrefixes,
     ...(safeMode === undefined ? {} : { safeMode }),
     ...(tag === null ? {} : { tag }),

@@ -72,6 +72,11 @@ export class AddedEnsembles {
     return this.#entries.map(({ name }) => name);
   }
 
+  /** Returns the tag of the saved connection `name`; null if there is no such connection or tag. */
+  tagOf(name: string): string | null {
+    return this.#entries.find((each) => each.name === name)?.tag ?? null;
+  }
+
   list(): Promise<SavedConnection[]> {
     return Promise.all(
       this.#entries.map(async (stored) => ({

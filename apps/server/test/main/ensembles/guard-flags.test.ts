@@ -33,3 +33,14 @@ it('loosens only the ensemble of the command line with --safe-mode open', SLOW, 
   const guards = await Promise.all(names.map((name) => desktop.ask<GuardView>(`/c/${name}/guard`)));
   expect(guards.map(({ mode }) => mode)).toEqual(['open', 'review', 'locked']);
 });
+
+it('keeps a saved PROD ensemble locked when --connect leads to it', SLOW, async () => {
+  const { address, port } = await startStandalone('app');
+  const desktop = await Desktop.start({ isSavedOnly: true });
+  const name = await desktop.add(address, { tag: 'PROD' });
+  for (const connect of [address, `localhost:${port}/app`]) {
+    await desktop.restart({ connect });
+    expect(await desktop.saved()).toMatchObject([{ status: { kind: 'replaced' } }]);
+    expect(await desktop.ask(`/c/${name}/guard`)).toMatchObject({ mode: 'locked', tag: 'PROD' });
+  }
+});
