@@ -49,6 +49,21 @@ test('a conflict keeps the text that was typed', async ({ page, vivarium, other 
   expect(Buffer.from((await other.getData('/conflict')).data ?? []).toString()).toBe('mine');
 });
 
+test('a reload before the answer to a save shows no conflict', async ({ page, vivarium, other }) => {
+  await other.create('/unanswered', 'base');
+  await vivarium.open(page, treeUrl('/unanswered'));
+  await editor(page).fill('mine');
+  await page.route('**/tree/set', () => other.setData('/unanswered', 'mine'));
+  await page.getByRole('button', { name: 'Review' }).click();
+  await page.getByRole('button', { name: 'Save' }).click();
+  await expect(page.getByTestId('node-version')).toHaveText('version 1');
+  await page.reload();
+  await expect(page.getByText('Version 1 already has your changes')).toBeVisible();
+  await expect(editor(page)).toHaveText('mine');
+  await expect(page.getByTestId('conflict')).toHaveCount(0);
+  await expect(row(page, '/unanswered')).not.toContainText('unsaved changes');
+});
+
 test('a draft is kept while another node is open, and when its node is deleted', async ({
   page,
   vivarium,

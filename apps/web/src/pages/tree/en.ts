@@ -81,6 +81,7 @@ export const en = {
   'editor.saved': ({ version }) => `Saved as version ${version}`,
   'editor.send': 'Save',
   'editor.back': 'Back',
+  'editor.stored': ({ version }) => `Version ${version} already has your changes`,
   'editor.discarded': 'Your changes were discarded',
   'editor.restore': 'Restore my changes',
   'editor.discard': 'Discard my changes',
@@ -155,7 +156,7 @@ export const en = {
   'review.unasked': ({ names }) => `Clients of ${names} may be notified: their watches could not be read.`,
   'review.membersUnknown': 'Clients of other members may be notified: the list of members is unknown.',
   'review.watchesBlocked':
-    'Vivarium cannot tell who watches this node, because 4lw.commands.whitelist does not allow wchc.',
+    'Vivarium cannot tell who watches this node, because the members refuse wchc.',
   'review.watchesUnknown':
     'Vivarium cannot tell who watches this node, because no member listed its watches.',
   'review.label': 'What will change',

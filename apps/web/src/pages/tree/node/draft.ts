@@ -2,7 +2,7 @@ import type { NodeView } from '@vivarium/contract';
 import { type Bytes, replacement } from '@vivarium/values';
 import type { Draft } from '../../../shared/stores/drafts.ts';
 import type { View } from '../../../shared/url/tree-search.ts';
-import { bytesOfBase64 } from '../../../shared/wire/bytes.ts';
+import { base64OfBytes, bytesOfBase64 } from '../../../shared/wire/bytes.ts';
 
 export type DraftState = 'clean' | 'dirty' | 'conflict' | 'recreated';
 
@@ -20,6 +20,11 @@ export function draftState(draft: Draft, node: NodeView): DraftState {
   if (!isEdited(draft)) return 'clean';
   if (draft.baseCzxid !== node.stat.czxid) return 'recreated';
   return draft.baseVersion === node.stat.version ? 'dirty' : 'conflict';
+}
+
+/** Returns whether the node already holds the `bytes` of a draft, as after a save whose answer was lost. */
+export function isStored(draft: Draft, bytes: Bytes, node: NodeView): boolean {
+  return savesNull(draft) === (node.isNull === true) && base64OfBytes(bytes) === node.data;
 }
 
 export function draftOf(node: NodeView, text: string, view: View): Draft {

@@ -9,7 +9,7 @@ import { drafts } from '../../../shared/stores/drafts.ts';
 import { say } from '../../../shared/ui/toast.ts';
 import { base64OfBytes } from '../../../shared/wire/bytes.ts';
 import { useNodeTexts } from '../en.ts';
-import { draftOf, draftState, isEdited, rebased, savesNull } from './draft.ts';
+import { draftOf, draftState, isEdited, isStored, rebased, savesNull } from './draft.ts';
 
 type Step = 'edit' | 'review' | 'saving';
 
@@ -76,6 +76,12 @@ export function useDraft({ node, text, opened, opensReview, onDraft }: DraftSour
     setStep('edit');
     setDraft(next);
   };
+  useLayoutEffect(() => {
+    if (kept !== 'conflict' || step === 'saving' || isTyping) return;
+    if (encoded === null || 'cause' in encoded || !isStored(draft, encoded, node)) return;
+    settle(draftOf(node, text, view));
+    say(nt('editor.stored', { version: node.stat.version }));
+  });
   return {
     draft,
     state: isClean && isTyping ? 'dirty' : kept,
