@@ -8,13 +8,13 @@ const listed = (n: number, paths: readonly string[]): string =>
 const UNUSABLE = 'It cannot be restored: use another backup, and check the storage.';
 
 export const en = {
-  noTap: 'The tap is off. It needs --tap or watch.tap, and an ensemble of several members.',
+  noTap: 'The tap is off, or the ensemble has only one member.',
   tapDown: (cause: string | null) =>
     `The tap does not follow the ensemble${cause === null ? '.' : `: ${cause.replace(/\.$/, '')}.`}`,
   chroot: (source: 'tap' | 'admin'): string =>
     `The ${source === 'tap' ? 'tap' : 'AdminServer'} is not used with a chroot, because it would copy the whole tree.`,
-  tapAlone: 'The tap cannot follow an ensemble of one member. Leave out --tap, or add members.',
-  adminOff: 'No AdminServer is asked: its port is 0, or the ensemble is embedded or was added on the page.',
+  tapAlone: 'The tap cannot follow an ensemble of one member. Use another source, or add members.',
+  adminOff: 'No AdminServer is asked: its port is 0, or the ensemble is embedded.',
   adminNeeds: 'Needs the AdminServer of ZooKeeper 3.9, and all permissions on /.',
   adminSilent: (port: number) => `No AdminServer of these servers answers on port ${port}.`,
   adminRefused: (at: string, status: number): string =>

@@ -6,12 +6,12 @@ const listed = (n: number, paths: readonly string[]): string =>
 const UNUSABLE = '它无法用于恢复：请改用其他备份，并检查存储。';
 
 export const zh: typeof en = {
-  noTap: 'tap 未开启。它需要 --tap 或 watch.tap，且集群须有多个成员。',
+  noTap: 'tap 未开启，或集群只有一个成员。',
   tapDown: (cause) => `tap 没有跟上集群${cause === null ? '' : `：${cause.replace(/\.$/, '')}`}。`,
   chroot: (source) =>
     `连接带有 chroot 时不使用 ${source === 'tap' ? 'tap' : 'AdminServer'}，因为它会复制整棵树。`,
-  tapAlone: 'tap 无法跟随只有一个成员的集群。请去掉 --tap，或增加成员。',
-  adminOff: '不访问 AdminServer：端口设为 0，或集群是内嵌的、在页面上添加的。',
+  tapAlone: 'tap 无法跟随只有一个成员的集群。请改用其他来源，或增加成员。',
+  adminOff: '不访问 AdminServer：端口设为 0，或集群是内嵌的。',
   adminNeeds: '需要 ZooKeeper 3.9 的 AdminServer，以及 / 上的全部权限。',
   adminSilent: (port) => `这些服务器的 AdminServer 在端口 ${port} 上没有响应。`,
   adminRefused: (at, status) =>

@@ -5,6 +5,7 @@ import { visible } from '../../shared/path.ts';
 import { Button } from '../../shared/ui/button.tsx';
 import { Fact, Facts } from '../../shared/ui/facts.tsx';
 import { Pane } from '../../shared/ui/pane.tsx';
+import { SightLink } from '../../shared/ui/sight-link.tsx';
 import css from './backups.module.css';
 import { useBackupTexts } from './en.ts';
 import { minuteText, useBackupWords } from './use-backup-words.ts';
@@ -80,7 +81,8 @@ export function SourcesPane({ sources }: Pick<BackupsView, 'sources'>) {
                 {t(`usable.${usable}`)}
               </span>
               <p className={css.soft}>
-                {t(`about.${source}`)} {note === null ? null : local(note)}
+                {t(`about.${source}`)} {note === null ? null : local(note)}{' '}
+{source === 'tap' && isUsable === false ? <SightLink /> : null}
               </p>
             </li>
           );

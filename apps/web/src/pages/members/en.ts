@@ -77,7 +77,7 @@ export const en = {
   'hand.begin':
     'Click “Track restarts” before the first restart. Vivarium then marks each member that has restarted.',
   'hand.blocked': ({ ids }) =>
-    `Server ${ids} does not report when it started. To see its restart here, allow mntr in 4lw.commands.whitelist.`,
+    `Server ${ids} does not report when it started, so its restart is not marked here.`,
   copy: 'Copy',
   copied: 'Copied',
   copyFailed: 'The browser did not allow copying. Select the lines instead.',

@@ -75,7 +75,7 @@ export const zh: Record<keyof typeof en, Message> = {
   'hand.since': '跟踪重启',
   'hand.begin': '请在第一次重启前点击“跟踪重启”，之后 Vivarium 会标出已重启的成员。',
   'hand.blocked': ({ ids }) =>
-    `服务器 ${ids} 不报告启动时间。要在这里看到它的重启，请在 4lw.commands.whitelist 中允许 mntr。`,
+    `服务器 ${ids} 不报告启动时间，因此这里无法标记它的重启。`,
   copy: '复制',
   copied: '已复制',
   copyFailed: '浏览器不允许复制。请手动选择这些行。',

@@ -8,7 +8,7 @@ export const zh: Record<keyof typeof en, Message> = {
   sources: ({ parts }) => `数据来源：${parts}`,
   'source.fourLetter': ({ members }) => `cons 和 dump（${members}）`,
   'source.adminServer': ({ members }) => `AdminServer（${members}）`,
-  'source.tap': 'leader 的事务（observer 订阅），含会话、超时和临时节点，不含客户端地址',
+  'source.tap': 'leader 的事务（tap），含会话、超时和临时节点，不含客户端地址',
   noneTold: '没有 leader 时，成员不提供会话列表。',
   caption: ({ n }) => `${n} 个会话`,
   'heading.late': ({ n }) => `${n} 个会话即将过期。`,

@@ -10,7 +10,7 @@ export const en = {
   'off.tap': 'Turn off the tap',
   'on.probe': 'Turn on the probe',
   'off.probe': 'Turn off the probe',
-  byFlag: ({ source }) => `Start Vivarium with --${source}, or set watch.${source} in vivarium.yaml.`,
+  byFlag: ({ source }) => `The page cannot change this connection. Set watch.${source} in its configuration, or add --${source} to vivarium up.`,
   noTapInChroot: 'The tap sees the whole tree, so it needs a connection without a chroot.',
   reconnects: 'A change reconnects, which stops running jobs.',
   connectYours: 'Connect your ensemble',

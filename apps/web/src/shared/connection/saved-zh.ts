@@ -3,14 +3,14 @@ import type { en } from './saved-en.ts';
 
 export const zh: Record<keyof typeof en, Message> = {
   'cost.tap':
-    'observer 订阅会连接 leader 的 quorum 端口。leader 需要发送一份完整的节点树（最多每 10 分钟一次），Vivarium 会将其保存在内存中。',
+    'tap 会连接 leader 的 quorum 端口。leader 需要发送一份完整的节点树（最多每 10 分钟一次），Vivarium 会将其保存在内存中。',
   'cost.probe': '选举探测每 500 毫秒向各选举端口查询一次投票，选举期间每 20 毫秒一次，不会改变任何投票。',
-  'on.tap': '开启 observer 订阅',
-  'off.tap': '关闭 observer 订阅',
+  'on.tap': '开启 tap',
+  'off.tap': '关闭 tap',
   'on.probe': '开启选举探测',
   'off.probe': '关闭选举探测',
-  byFlag: ({ source }) => `启动 Vivarium 时加上 --${source}，或在 vivarium.yaml 中设置 watch.${source}。`,
-  noTapInChroot: 'observer 订阅会看到整棵节点树，因此只能用于不带 chroot 的连接。',
+  byFlag: ({ source }) => `此连接不能在页面上更改。请在它的配置中设置 watch.${source}，或给 vivarium up 加上 --${source}。`,
+  noTapInChroot: 'tap 会看到整棵节点树，因此只能用于不带 chroot 的连接。',
   reconnects: '更改后会重新连接，正在运行的任务将被中止。',
   connectYours: '连接你的集群',
   edit: '编辑连接',

@@ -258,7 +258,7 @@ export const zh = {
   'failover.between': '选举时间范围',
   'failover.by.canary': '由 Vivarium 的探测会话测得',
   'failover.by.commit': '根据提交时间估算',
-  'failover.by.tap': '根据 observer 订阅的数据估算',
+  'failover.by.tap': '根据 tap 的数据估算',
   'failover.by.probe': '通过轮询选举端口估算',
   'failover.by.poll': '根据状态轮询估算',
   'failover.marks': '发生了什么',

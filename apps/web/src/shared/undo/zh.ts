@@ -16,9 +16,9 @@ export const zh: Record<keyof typeof en, Message> = {
   missingParents: '以下父节点已不存在，需先创建，其下的节点才能恢复：',
   'loss.containers': ({ n }) => `${count(n)} 个节点下有临时节点或顺序节点，可能是容器节点。`,
   'loss.kinds':
-    '副本是持久节点，变空后 ZooKeeper 不会自动删除。开启 observer 订阅（见“设置”）后，容器节点和 TTL 节点的类型会保持不变。',
+    '副本是持久节点，变空后 ZooKeeper 不会自动删除。开启 tap（见“设置”）后，容器节点和 TTL 节点的类型会保持不变。',
   'loss.kinds.undo':
-    '撤销会将其恢复为持久节点，变空后 ZooKeeper 不会自动删除。开启 observer 订阅（见“设置”）后，容器节点和 TTL 节点的类型会保持不变。',
+    '撤销会将其恢复为持久节点，变空后 ZooKeeper 不会自动删除。开启 tap（见“设置”）后，容器节点和 TTL 节点的类型会保持不变。',
   'loss.counters.plan': ({ n, max }) =>
     `${count(n)} 个父节点的顺序计数器不会恢复，因为需要增加的值超过 ${count(max)}。`,
   'loss.counters.undo': ({ n, max }) =>

@@ -214,7 +214,7 @@ export const en = {
       evidence: `An estimated ${count(failed)} writes/s change no znode.`,
       source: 'mntr: updatelatency against write_per_namespace',
       consequence: FAILED_WRITES,
-      fix: 'Start Vivarium with the tap, which shows failed writes by client. Check whether that client waits between retries.',
+      fix: 'With the tap, Load shows failed writes by client; Settings says how to turn it on. Check whether that client waits between retries.',
     }),
   },
   failingClient: {

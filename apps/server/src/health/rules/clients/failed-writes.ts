@@ -6,7 +6,6 @@ import { type Metrics, metric, mntr, summary } from '../../facts/mntr.ts';
 import { processNames } from '../../facts/process-names.ts';
 import { notReported, status } from '../../facts/status.ts';
 import { traffic } from '../../facts/traffic.ts';
-import { lookAt } from '../../fixes/look.ts';
 import {
   byHost,
   namesOfClients,
@@ -69,7 +68,6 @@ export const failedWrites = defineRule({
         link,
         value: Math.round(failed),
         words,
-        ...lookAt('--probe --tap'),
       });
     }
     return { found, gaps: gapsOf(traffic) };

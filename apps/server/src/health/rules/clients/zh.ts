@@ -148,7 +148,7 @@ export const zh: typeof en = {
       evidence: `估计每秒有 ${count(failed)} 次写入没有改变任何 znode。`,
       source: 'mntr：updatelatency 与 write_per_namespace 之差',
       consequence: FAILED_WRITES,
-      fix: '请启用 tap 来按客户端查看失败的写入，并检查该客户端在重试之间是否等待。',
+      fix: '开启 tap（见“设置”）后，“负载”页会按客户端显示失败的写入。请检查该客户端在重试之间是否等待。',
     }),
   },
   failingClient: {

@@ -4,6 +4,7 @@ import { freshNodeSessionsQuery } from '../../../shared/api/sessions.ts';
 import { useTranslate } from '../../../shared/i18n/language.ts';
 import { useIsKeeper } from '../../../shared/stores/keeper.ts';
 import { useMemberName } from '../../../shared/stores/member-names.ts';
+import { SightLink } from '../../../shared/ui/sight-link.tsx';
 import { useNodeTexts } from '../en.ts';
 import css from './node.module.css';
 
@@ -14,11 +15,10 @@ export function Told({ path }: { readonly path: string }) {
   const isKeeper = useIsKeeper();
   const nameOf = useMemberName();
   const { data, isError } = useQuery(freshNodeSessionsQuery(path));
+  const isBlocked = data?.blind.some(({ line }) => line !== null) ?? false;
   const sentencesOf = ({ toldOfData, possiblyWatchedBy = [], blind }: ZnodeSessions): string[] => {
-    if (toldOfData === undefined) {
-      const isBlocked = blind.some(({ line }) => line !== null);
+    if (toldOfData === undefined)
       return [nt(isBlocked ? 'review.watchesBlocked' : 'review.watchesUnknown')];
-    }
     // `wchc` omits only child watches, which a change of data does not fire.
     const gaps = blind.filter(({ reason }) => reason.code !== 'watchesIncomplete');
     const unasked = gaps.filter(({ reason }) => reason.code !== 'membersUnknown');
@@ -36,6 +36,7 @@ export function Told({ path }: { readonly path: string }) {
   return (
     <p className={css.told} data-testid="told">
       {sentences.join(t('between.sentences'))}
+      {isBlocked ? <> <SightLink /></> : null}
     </p>
   );
 }
