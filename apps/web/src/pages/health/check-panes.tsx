@@ -1,6 +1,7 @@
 import type { HealthView, UncheckedRule } from '@vivarium/contract';
 import { Check, CircleHelp, Hourglass } from 'lucide-react';
-import { Fragment } from 'react';
+import { EditConnectionLink } from '../../shared/connection/edit-link.tsx';
+import { useSavedHere } from '../../shared/connection/use-saved.ts';
 import { Copyable, useShortText } from '../../shared/health/finding-parts.tsx';
 import { formatTime } from '../../shared/i18n/format.ts';
 import { useLanguage } from '../../shared/i18n/language.ts';
@@ -10,6 +11,7 @@ import { useHealthTexts } from './en.ts';
 import css from './health.module.css';
 import { groupUnchecked } from './unchecked-groups.ts';
 
+const LOG_FLAG = '--server-log ';
 const ICON = { size: 13, strokeWidth: 1.75, 'aria-hidden': true } as const;
 
 /** Lists the checks that could not run, with the reason and the setting that would allow them. */
@@ -34,14 +36,31 @@ export function UncheckedPane({ rules }: { readonly rules: readonly UncheckedRul
           ))}
           {isOnSettings ? <SightLink /> : null}
           {settings.map((line) => (
-            <Fragment key={line}>
-              <p>{ht(line.startsWith('--') ? 'flag' : 'setting')}</p>
-              <Copyable text={line} />
-            </Fragment>
+            <Setting key={line} line={line} />
           ))}
         </div>
       ))}
     </Pane>
+  );
+}
+
+/** Shows a line for zoo.cfg or a flag. A saved connection ignores the flag for logs, and has a field instead. */
+function Setting({ line }: { readonly line: string }) {
+  const ht = useHealthTexts();
+  const saved = useSavedHere();
+  if (saved && line.startsWith(LOG_FLAG))
+    return (
+      <>
+        <p>{ht('logField')}</p>
+        <Copyable text={line.slice(LOG_FLAG.length)} />
+        <p><EditConnectionLink /></p>
+      </>
+    );
+  return (
+    <>
+      <p>{ht(line.startsWith('--') ? 'flag' : 'setting')}</p>
+      <Copyable text={line} />
+    </>
   );
 }
 
