@@ -39,4 +39,5 @@ export type { DeclaredServer } from './server.ts';
 export type { DeclaredSignIn } from './sign-in.ts';
 export type { StoreContents } from './store-contents.ts';
 export { type DeclaredTeam, TEAM_SCHEMA } from './team.ts';
+export { adminOf, hasTeamVariables, type TeamSource, yamlOfVariables } from './team-variables.ts';
 export { yamlMistakeOf } from './yaml-mistake.ts';

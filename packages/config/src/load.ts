@@ -1,17 +1,22 @@
 // Each function throws a ConfigError with file, line, column and how to fix it.
 import { alerts, type DeclaredAlerts } from './alerts.ts';
 import { type DeclaredS3, s3 } from './backups.ts';
+import { ConfigError } from './config-error.ts';
 import { destinationAddress, destinationSecret } from './destination-address.ts';
 import { type DeclaredEnsemble, ensemble } from './ensemble.ts';
+import type { Environment } from './read-secret.ts';
+import { signIn } from './sign-in.ts';
 import { type DeclaredTeam, SECTIONS, team } from './team.ts';
+import { type TeamSource, yamlOfVariables } from './team-variables.ts';
 import type { Parsers, YamlValue } from './yaml-value.ts';
 
 /** Top-level keys that are allowed in a file of which only `alerts:` or `ensembles:` is read. */
 const SKIPPED_SECTIONS = [...SECTIONS, 'audit'];
 
-/** Reads a vivarium.yaml. */
-export async function loadTeam(path: string, parsers: Parsers): Promise<DeclaredTeam> {
-  const root = await rootOf(path, parsers);
+/** Reads a vivarium.yaml, or the variables that stand for one. */
+export async function loadTeam(source: TeamSource, parsers: Parsers): Promise<DeclaredTeam> {
+  if (typeof source !== 'string') return loadVariables(source.env, parsers);
+  const root = await rootOf(source, parsers);
   if (root.kind === 'none') throw root.wrong('the file is empty: begin with "version: 1" and "ensembles:"');
   return team.read(withOnly(SECTIONS, root));
 }
@@ -61,6 +66,22 @@ export async function loadS3(path: string): Promise<DeclaredS3> {
   return s3.read(
     root.kind === 'mapping' && root.keys().includes('s3') ? withOnly(['s3'], root).key('s3') : root,
   );
+}
+
+/** Requires a login even on loopback, because a container's log would publish the printed sign-in address. */
+async function loadVariables(env: Environment, parsers: Parsers): Promise<DeclaredTeam> {
+  const { readVariables } = await import('./yaml-value.ts');
+  const root = readVariables(await yamlOfVariables(env), parsers);
+  if (root.key('ensembles').isMissing)
+    throw new ConfigError(
+      'no ensemble is declared: set VIVARIUM_ENSEMBLES_0_NAME and VIVARIUM_ENSEMBLES_0_CONNECT',
+    );
+  const { local, oidc, proxy } = signIn.read(root.key('login'));
+  if (!local && oidc === null && proxy === null)
+    throw new ConfigError(
+      'nobody could sign in: set VIVARIUM_ADMIN_PASSWORD_FILE to a file with a password, or turn on a login with VIVARIUM_LOGIN_…',
+    );
+  return team.read(root);
 }
 
 async function rootOf(path: string, parsers: Parsers): Promise<YamlValue> {

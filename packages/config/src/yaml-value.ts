@@ -2,6 +2,7 @@ import { dirname } from 'node:path';
 import { isMap, isScalar, isSeq, LineCounter, type Node, parseDocument, type YAMLMap } from 'yaml';
 import { ConfigError } from './config-error.ts';
 import { decodedText } from './decoded-text.ts';
+import { variableOf } from './variable-names.ts';
 import { lookalikeIn, yamlMistakeOf } from './yaml-mistake.ts';
 
 /** Parsers that the rules of the keys need from other packages. */
@@ -15,7 +16,8 @@ export interface Parsers {
 }
 
 interface YamlFile extends Parsers {
-  readonly name: string;
+  /** Null if the text was made from variables. */
+  readonly name: string | null;
   /** Relative paths are resolved against this folder. */
   readonly folder: string;
   readonly lines: LineCounter;
@@ -30,6 +32,12 @@ export function readYaml(name: string, parsers: Parsers): YamlValue {
   const mistake = lookalikeIn(text) ?? (errors[0] === undefined ? null : yamlMistakeOf(errors[0], text));
   if (mistake !== null) throw errorAt(file, mistake.offset, mistake.message);
   return new YamlValue(file, contents, '', false);
+}
+
+/** Returns the top-level value of a text from `yamlOfVariables`. Its errors name a variable instead of a line. */
+export function readVariables(text: string, parsers: Parsers): YamlValue {
+  const file = { ...parsers, name: null, folder: '.', lines: new LineCounter() };
+  return new YamlValue(file, parseDocument(text, { lineCounter: file.lines }).contents, '', false);
 }
 
 /** A value in a YAML file, or the place where one is missing. Its errors have the line and column. */
@@ -112,6 +120,8 @@ export class YamlValue {
   }
 
   wrong(message: string): ConfigError {
+    if (this.file.name === null)
+      return new ConfigError(`${this.node?.comment?.trim() ?? variableOf(this.path)}: ${message}`);
     const text = this.path === '' ? message : `${this.path}: ${message}`;
     return errorAt(this.file, this.node?.range?.[0] ?? 0, text);
   }

@@ -124,3 +124,22 @@ it('gives the recorded value or message for every key of vivarium.yaml, as writt
   }
   await expect(`${lines.join('\n')}\n`).toMatchFileSnapshot('every-key.txt');
 });
+
+it('reads every key from a variable as it does from the file', async () => {
+  const content = { ...SAMPLE, ensembles: [SAMPLE.ensembles] };
+  const variables = entriesOf(content)
+    .filter(([, value]) => typeof value !== 'object')
+    .map(([path, value]) => [
+      `VIVARIUM_${path.join('_').replace(/[A-Z]/g, '_$&').toUpperCase()}`,
+      String(value),
+    ]);
+  writeFileSync(file, stringify(content));
+  const parsers = { parseConnect: () => ({ chroot: '' }), rules: new Map([['fsync', true]]) };
+  const plain = (team: unknown, base: string): unknown =>
+    JSON.parse(JSON.stringify(team), (key, value) => {
+      if (key === 'line') return undefined;
+      return typeof value === 'string' ? value.replace(base + sep, '') : value;
+    });
+  const fromVariables = await loadTeam({ env: Object.fromEntries(variables.reverse()) }, parsers);
+  expect(plain(fromVariables, process.cwd())).toEqual(plain(await loadTeam(file, parsers), folder));
+});

@@ -78,9 +78,23 @@ describe('a pasted file of Dubbo or Spring', () => {
 
 describe.each<[string, (addresses: string[]) => string]>([
   ['Dubbo YAML', (all) => all.map((each) => `dubbo.registry.address: ${each}`).join('\n---\n')],
-  ['Spring YAML', (all) => ['spring.application.name: a', ...all.map((each) => `spring.cloud.zookeeper.connect-string: ${each}`)].join('\n---\n')],
-  ['properties', (all) => all.map((each) => `spring.cloud.zookeeper.connect-string=${each}`).join('\n#---\n')],
-  ['XML', (all) => `<beans>${all.map((each, at) => `<beans profile="p${at}"><dubbo:registry address="${each}"/></beans>`).join('')}</beans>`],
+  [
+    'Spring YAML',
+    (all) =>
+      [
+        'spring.application.name: a',
+        ...all.map((each) => `spring.cloud.zookeeper.connect-string: ${each}`),
+      ].join('\n---\n'),
+  ],
+  [
+    'properties',
+    (all) => all.map((each) => `spring.cloud.zookeeper.connect-string=${each}`).join('\n#---\n'),
+  ],
+  [
+    'XML',
+    (all) =>
+      `<beans>${all.map((each, at) => `<beans profile="p${at}"><dubbo:registry address="${each}"/></beans>`).join('')}</beans>`,
+  ],
 ])('two pasted profiles in %s', (_, fileOf) => {
   const addresses = ['test:2181', 'prod:2181', '${ZK}', '${ZK_HOST:test}:2181'];
 

@@ -9,7 +9,7 @@ within a second. "add" and "password" ask for the password, or read it from stan
 link that works once, within 3 days: the person chooses the password there.
 
   --link          print the link without asking
-  --config FILE   the server's configuration; default: vivarium.yaml
+  --config FILE   the server's configuration; default: its variables if they are set, or else vivarium.yaml
   --data DIR      the server's data folder, instead of --config
 `;
 
@@ -25,6 +25,6 @@ Scripts use tokens to call the API of a team server:
 The server stores only a digest, so a token is printed once.
 
   --days N        lifetime, from 1 to 3650; default: 90
-  --config FILE   the server's configuration; default: vivarium.yaml
+  --config FILE   the server's configuration; default: its variables if they are set, or else vivarium.yaml
   --data DIR      the server's data folder, instead of --config
 `;

@@ -1,6 +1,7 @@
 import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { readTeamFile } from '@vivarium/server';
+import { teamSource } from '../team/team-source.ts';
 import { UsageError } from '../usage-error.ts';
 
 const DEFAULT_CONFIG = 'vivarium.yaml';
@@ -14,7 +15,7 @@ export interface LoginPlace {
   readonly publicUrl: URL | null;
 }
 
-/** Returns the server's data folder, from `--data` or the configuration file. @throws UsageError, ConfigError */
+/** Returns the server's data folder, from `--data` or its configuration. @throws UsageError, ConfigError */
 export async function loginPlace({
   config,
   data,
@@ -24,8 +25,8 @@ export async function loginPlace({
 }): Promise<LoginPlace> {
   if (data !== undefined && config === undefined) return { dataDir: resolve(data), publicUrl: null };
   if (data !== undefined) throw new UsageError('--data cannot be combined with --config');
-  const file = config ?? DEFAULT_CONFIG;
-  if (config === undefined && !existsSync(file))
+  const file = teamSource(config) ?? DEFAULT_CONFIG;
+  if (config === undefined && typeof file === 'string' && !existsSync(file))
     throw new UsageError(`there is no ${file} here: name the server's file with --config FILE`);
   const { server } = await readTeamFile(file);
   return { dataDir: server.dataDir, publicUrl: server.publicUrl };

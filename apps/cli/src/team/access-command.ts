@@ -1,6 +1,7 @@
 import { parseArgs } from 'node:util';
 import { explainAccess, RIGHTS } from '@vivarium/server';
 import { UsageError } from '../usage-error.ts';
+import { teamSource } from './team-source.ts';
 
 const EXPLAIN = 'write "vivarium access explain USER [RIGHT] [ENSEMBLE] [PATH] --config vivarium.yaml"';
 
@@ -8,7 +9,8 @@ const EXPLAIN = 'write "vivarium access explain USER [RIGHT] [ENSEMBLE] [PATH] -
 export async function accessCommand(args: readonly string[]): Promise<number> {
   const { positionals, values } = read(args);
   const [verb, user, right, ensemble, path, ...more] = positionals;
-  const { config, group = [] } = values;
+  const { group = [] } = values;
+  const config = teamSource(values.config);
   if (verb !== 'explain' || user === undefined || config === undefined || more.length > 0)
     throw new UsageError(EXPLAIN);
   const known = RIGHTS.find((each) => each === right);

@@ -1,17 +1,21 @@
+import { yamlOfVariables } from '@vivarium/config';
 import { checkTeam } from '@vivarium/server';
 import { UsageError } from '../usage-error.ts';
+import { teamSource } from './team-source.ts';
 
-/** Runs `vivarium check FILE`. */
+/** Runs `vivarium check [FILE]`. */
 export async function checkCommand(args: readonly string[]): Promise<number> {
   const [file, ...more] = args;
-  if (file === undefined || more.length > 0) throw new UsageError('write "vivarium check vivarium.yaml"');
-  const { team, missing, warnings = [] } = await checkTeam(file);
+  const source = teamSource(file);
+  if (source === undefined || more.length > 0) throw new UsageError('write "vivarium check vivarium.yaml"');
+  const { team, missing, warnings = [] } = await checkTeam(source);
   const names = team.ensembles.map(({ name }) => name).join(', ');
   const count = warnings.length === 1 ? '1 warning' : `${warnings.length} warnings`;
   const verdict = warnings.length === 0 ? 'has no mistakes' : `can be served, with ${count}`;
   const lines = [
+    ...(typeof source === 'string' ? [] : [await yamlOfVariables(source.env)]),
     ...warnings.map((warning) => `Warning: ${warning}`),
-    `${file} ${verdict}. Ensembles: ${names}. Access lines: ${team.access.length}.`,
+    `${file ?? 'This configuration'} ${verdict}. Ensembles: ${names}. Access lines: ${team.access.length}.`,
     ...missing.map((reason) => `Missing on this machine: ${reason}`),
   ];
   process.stdout.write(`${lines.join('\n')}\n`);

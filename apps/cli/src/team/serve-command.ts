@@ -1,12 +1,14 @@
 import { parseArgs } from 'node:util';
+import type { TeamSource } from '@vivarium/config';
 import { onStopSignal } from '@vivarium/platform';
 import { serveTeam } from '@vivarium/server';
 import { UsageError } from '../usage-error.ts';
+import { teamSource } from './team-source.ts';
 
 /** Timeout for a graceful shutdown, ms. */
 const STOP_MS = 10_000;
 
-/** Runs `vivarium serve`: serves the dashboards of all ensembles in a configuration file, until SIGTERM or SIGINT. */
+/** Runs `vivarium serve`: serves the dashboards of all ensembles in a file or in variables, until SIGTERM or SIGINT. */
 export async function serveCommand(args: readonly string[]): Promise<number> {
   const file = configIn(args);
   const told = new Promise<void>(onStopSignal);
@@ -30,13 +32,17 @@ export async function serveCommand(args: readonly string[]): Promise<number> {
 }
 
 /** @throws UsageError */
-function configIn(args: readonly string[]): string {
+function configIn(args: readonly string[]): TeamSource {
   let config: string | undefined;
   try {
     ({ config } = parseArgs({ args: [...args], options: { config: { type: 'string' } } }).values);
   } catch (error) {
     throw new UsageError((error as Error).message);
   }
-  if (config === undefined) throw new UsageError('write "vivarium serve --config vivarium.yaml"');
-  return config;
+  const source = teamSource(config);
+  if (source === undefined)
+    throw new UsageError(
+      'write "vivarium serve --config vivarium.yaml", or set the variables that --help names',
+    );
+  return source;
 }

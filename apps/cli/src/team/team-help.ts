@@ -1,5 +1,5 @@
 /** Printed by `vivarium serve --help`. */
-export const SERVE_HELP = `Usage: vivarium serve --config FILE
+export const SERVE_HELP = `Usage: vivarium serve [--config FILE]
 
 Serves one page for a team, until SIGTERM: all ensembles, logins and roles of FILE, a vivarium.yaml
 (docs/team.md). The file is read again on SIGHUP and when it changes.
@@ -12,14 +12,21 @@ The smallest file:
   ensembles:
     - name: prod
       connect: zk1:2181,zk2:2181,zk3:2181
+
+Without --config, variables stand for the keys of that file (docs/variables.md). The smallest set:
+
+  VIVARIUM_ENSEMBLES_0_NAME=prod
+  VIVARIUM_ENSEMBLES_0_CONNECT=zk1:2181,zk2:2181,zk3:2181
+  VIVARIUM_ADMIN_PASSWORD_FILE=/run/secrets/admin
 `;
 
 /** Printed by `vivarium check --help`. */
-export const CHECK_HELP = `Usage: vivarium check FILE
+export const CHECK_HELP = `Usage: vivarium check [FILE]
 
 Reads FILE as "vivarium serve" does, without connecting to anything. Prints a mistake with its line, its column and
 how to fix it. Also names secrets and certificates that this machine does not have, which do not count as mistakes.
 A warning names a probable mistake with which the server still starts.
+Without FILE, it checks the variables of "vivarium serve", and prints the file that they stand for.
 Exit code: 0 without mistakes, also with warnings; 1 otherwise.
 `;
 

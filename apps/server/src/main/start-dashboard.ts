@@ -90,7 +90,11 @@ async function start(
   if (ensemble !== null) await openEmbedded(server, ensemble, { ...options, dataDir, log, print });
   if (external !== null) await openConnected(server, external, { ...options, dataDir, log, print });
   for (const { name } of server.ensembles)
-    for (const line of unusedRules(options.alerts ?? null, name, external?.tag ?? server.added?.tagOf(name) ?? null))
+    for (const line of unusedRules(
+      options.alerts ?? null,
+      name,
+      external?.tag ?? server.added?.tagOf(name) ?? null,
+    ))
       print(`Warning: ${line}`);
   await listen(server, options, taken);
   const opening = server.added?.start();

@@ -207,7 +207,10 @@ function readElements(top: readonly XmlElement[], source: string): Found {
   return readClientKeys(withVariables(written));
 }
 
-function withVariables(written: readonly WrittenSetting[], defaults: readonly WrittenSetting[] = []): WrittenSetting[] {
+function withVariables(
+  written: readonly WrittenSetting[],
+  defaults: readonly WrittenSetting[] = [],
+): WrittenSetting[] {
   const known = new Map([...defaults, ...written].map(({ key, value }) => [key, value]));
   return written.map((each) => ({ ...each, value: substituted(each.value, known) }));
 }

@@ -1,4 +1,4 @@
-import type { DeclaredTeam } from '@vivarium/config';
+import type { DeclaredTeam, TeamSource } from '@vivarium/config';
 import type { AccessStep, Right } from '@vivarium/contract';
 import { answer, rowsOf } from '../../auth/access/explain.ts';
 import { type KnownPerson, readPeople } from '../../auth/access/people.ts';
@@ -6,8 +6,8 @@ import type { Person } from '../../base/principal.ts';
 import { readTeamFile } from './team-file.ts';
 
 export interface AccessQuestion {
-  /** The configuration file. */
-  readonly file: string;
+  /** The configuration file, or the variables that stand for it. */
+  readonly file: TeamSource;
   /** The person's id, such as `local:ada` or `user:ada@example.com`. The prefix up to the colon may be omitted. */
   readonly user: string;
   /** Groups to assume in addition to those that the user had at their last sign-in. */

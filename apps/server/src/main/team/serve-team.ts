@@ -1,12 +1,14 @@
+import type { TeamSource } from '@vivarium/config';
 import { CloseStack } from '../../base/close-stack.ts';
 import { explainFullDisk, openDataFolder } from '../data-folder.ts';
+import { readFirstAccount, storeFirstAccount } from './first-account.ts';
 import { jsonLines } from './log-lines.ts';
 import { RunningTeam } from './running-team.ts';
 import { TeamFile } from './team-file.ts';
 
 export interface TeamOptions {
-  /** The configuration file. */
-  readonly file: string;
+  /** The configuration file, or the variables that stand for it. */
+  readonly file: TeamSource;
   /** Receives the machine-readable event log, one JSON line per event. */
   readonly write: (line: string) => void;
   /** Prints lines for the person who runs the server, such as a sign-in URL if no sign-in method is set up. */
@@ -30,8 +32,10 @@ export async function serveTeam({ file, write, print }: TeamOptions): Promise<Te
   const logEvent = jsonLines(write);
   const settings = await TeamFile.open(file, (text) => logEvent('config-warning', { text }));
   const { dataDir } = settings.current().server;
+  const account = readFirstAccount(file);
   return CloseStack.open(async (stack) => {
     const lock = await openDataFolder(dataDir, stack, print);
+    if (account !== null) await storeFirstAccount(dataDir, account);
     const team = await RunningTeam.start(settings, { logEvent, print }, stack);
     await lock.serves(settings.current().server.publicUrl.href);
     return { port: team.port, reload: () => team.reload(), close: () => stack.close() };

@@ -1,7 +1,7 @@
 import { readFile } from 'node:fs/promises';
 import { setTimeout as delay } from 'node:timers/promises';
 import { parseConnectString } from '@vivarium/client';
-import { type DeclaredTeam, loadTeam } from '@vivarium/config';
+import { type DeclaredTeam, loadTeam, type TeamSource } from '@vivarium/config';
 import type { TeamSettings } from '../../base/team-settings.ts';
 import { KNOWN_RULES } from '../../health/rule-settings.ts';
 
@@ -11,17 +11,17 @@ const LOOK_MS = 10_000;
 const SETTLE_MS = 200;
 
 /**
- * Reads a vivarium.yaml.
+ * Reads a vivarium.yaml, or the variables that stand for one.
  *
  * @param warn receives each probable mistake that does not stop the start
  * @throws ConfigError with file, line, column and how to fix it
  */
-export const readTeamFile = (path: string, warn?: (warning: string) => void): Promise<DeclaredTeam> =>
-  loadTeam(path, { parseConnect: parseConnectString, rules: KNOWN_RULES, warn });
+export const readTeamFile = (source: TeamSource, warn?: (warning: string) => void): Promise<DeclaredTeam> =>
+  loadTeam(source, { parseConnect: parseConnectString, rules: KNOWN_RULES, warn });
 
 /** The configuration file of a team, and its last valid content. */
 export class TeamFile implements TeamSettings {
-  readonly #path: string;
+  readonly #source: TeamSource;
   readonly #warn: (warning: string) => void;
   readonly #listeners: ((team: DeclaredTeam) => void)[] = [];
   #team: DeclaredTeam;
@@ -30,17 +30,17 @@ export class TeamFile implements TeamSettings {
   #fault: string | null = null;
   #looking: ReturnType<typeof setInterval> | undefined;
 
-  private constructor(path: string, team: DeclaredTeam, seen: string, warn: (warning: string) => void) {
-    this.#path = path;
+  private constructor(source: TeamSource, team: DeclaredTeam, seen: string, warn: (warning: string) => void) {
+    this.#source = source;
     this.#warn = warn;
     this.#team = team;
     this.#seen = seen;
   }
 
   /** Calls `warn` for each probable mistake, also at every reload. @throws ConfigError */
-  static async open(path: string, warn: (warning: string) => void): Promise<TeamFile> {
-    const seen = await contentOf(path);
-    return new TeamFile(path, await readTeamFile(path, warn), seen, warn);
+  static async open(source: TeamSource, warn: (warning: string) => void): Promise<TeamFile> {
+    const seen = await contentOf(source);
+    return new TeamFile(source, await readTeamFile(source, warn), seen, warn);
   }
 
   readonly current = (): DeclaredTeam => this.#team;
@@ -57,10 +57,10 @@ export class TeamFile implements TeamSettings {
   /** Calls `act` after each change of the content. */
   watch(act: () => void, everyMs = LOOK_MS): void {
     this.#looking = setInterval(async () => {
-      const content = await contentOf(this.#path);
+      const content = await contentOf(this.#source);
       if (content === this.#seen) return;
       await delay(SETTLE_MS);
-      if (content === (await contentOf(this.#path))) act();
+      if (content === (await contentOf(this.#source))) act();
     }, everyMs);
     this.#looking.unref();
   }
@@ -74,9 +74,9 @@ export class TeamFile implements TeamSettings {
    * @throws ConfigError
    */
   async reload(check: (team: DeclaredTeam) => Promise<void>): Promise<{ readonly needsRestart: boolean }> {
-    this.#seen = await contentOf(this.#path);
+    this.#seen = await contentOf(this.#source);
     try {
-      const read = await readTeamFile(this.#path, this.#warn);
+      const read = await readTeamFile(this.#source, this.#warn);
       await check(read);
       const { server } = this.#team;
       this.#team = { ...read, server };
@@ -95,6 +95,7 @@ export class TeamFile implements TeamSettings {
 }
 
 /** Reads a file only to detect changes. Returns its content, or the error code if it is unreadable. */
-function contentOf(path: string): Promise<string> {
-  return readFile(path, 'latin1').catch(({ code }: NodeJS.ErrnoException) => `${code}`);
+async function contentOf(source: TeamSource): Promise<string> {
+  if (typeof source !== 'string') return '';
+  return readFile(source, 'latin1').catch(({ code }: NodeJS.ErrnoException) => `${code}`);
 }

@@ -23,14 +23,21 @@ it.each([
   { name: 'ensemble-1', given: {}, isOld: true },
   { name: 'prod', given: { name: 'prod' }, isOld: false },
   { name: 'prod', given: { name: 'prod' }, isOld: true },
-])('gives $name its own lasting drafts in each data folder and chroot (earlier release: $isOld)', async ({ name, given, isOld }) => {
-  const [one, other] = [await dataFolder(), await dataFolder()];
-  for (const dataDir of isOld ? [one, other] : []) {
-    await scopeIn(dataDir, given);
-    await ensembleFile(ensembleFolder(dataDir, name)).write({ name, hosts, seenAtMs: 0, trees: [] });
-  }
-  const scopes = [await scopeIn(one, given), await scopeIn(other, given), await scopeIn(one, { ...given, root: '/app' })];
-  expect(new Set(scopes).size).toBe(3);
-  expect(await scopeIn(one, given)).toBe(scopes[0]);
-  for (const scope of scopes) expect(scope.startsWith(`${name}~`)).toBe(isOld);
-});
+])(
+  'gives $name its own lasting drafts in each data folder and chroot (earlier release: $isOld)',
+  async ({ name, given, isOld }) => {
+    const [one, other] = [await dataFolder(), await dataFolder()];
+    for (const dataDir of isOld ? [one, other] : []) {
+      await scopeIn(dataDir, given);
+      await ensembleFile(ensembleFolder(dataDir, name)).write({ name, hosts, seenAtMs: 0, trees: [] });
+    }
+    const scopes = [
+      await scopeIn(one, given),
+      await scopeIn(other, given),
+      await scopeIn(one, { ...given, root: '/app' }),
+    ];
+    expect(new Set(scopes).size).toBe(3);
+    expect(await scopeIn(one, given)).toBe(scopes[0]);
+    for (const scope of scopes) expect(scope.startsWith(`${name}~`)).toBe(isOld);
+  },
+);

@@ -82,7 +82,7 @@ export function SourcesPane({ sources }: Pick<BackupsView, 'sources'>) {
               </span>
               <p className={css.soft}>
                 {t(`about.${source}`)} {note === null ? null : local(note)}{' '}
-{source === 'tap' && isUsable === false ? <SightLink /> : null}
+                {source === 'tap' && isUsable === false ? <SightLink /> : null}
               </p>
             </li>
           );

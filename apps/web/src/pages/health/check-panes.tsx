@@ -53,7 +53,9 @@ function Setting({ line }: { readonly line: string }) {
       <>
         <p>{ht('logField')}</p>
         <Copyable text={line.slice(LOG_FLAG.length)} />
-        <p><EditConnectionLink /></p>
+        <p>
+          <EditConnectionLink />
+        </p>
       </>
     );
   return (

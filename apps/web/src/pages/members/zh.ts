@@ -74,8 +74,7 @@ export const zh: Record<keyof typeof en, Message> = {
   'hand.next': '（接下来重启这一台）',
   'hand.since': '跟踪重启',
   'hand.begin': '请在第一次重启前点击“跟踪重启”，之后 Vivarium 会标出已重启的成员。',
-  'hand.blocked': ({ ids }) =>
-    `服务器 ${ids} 不报告启动时间，因此这里无法标记它的重启。`,
+  'hand.blocked': ({ ids }) => `服务器 ${ids} 不报告启动时间，因此这里无法标记它的重启。`,
   copy: '复制',
   copied: '已复制',
   copyFailed: '浏览器不允许复制。请手动选择这些行。',

@@ -155,8 +155,7 @@ export const en = {
   'review.watchesNone': 'No client watches the data of this node.',
   'review.unasked': ({ names }) => `Clients of ${names} may be notified: their watches could not be read.`,
   'review.membersUnknown': 'Clients of other members may be notified: the list of members is unknown.',
-  'review.watchesBlocked':
-    'Vivarium cannot tell who watches this node, because the members refuse wchc.',
+  'review.watchesBlocked': 'Vivarium cannot tell who watches this node, because the members refuse wchc.',
   'review.watchesUnknown':
     'Vivarium cannot tell who watches this node, because no member listed its watches.',
   'review.label': 'What will change',

@@ -10,7 +10,8 @@ export const en = {
   'off.tap': 'Turn off the tap',
   'on.probe': 'Turn on the probe',
   'off.probe': 'Turn off the probe',
-  byFlag: ({ source }) => `The page cannot change this connection. Set watch.${source} in its configuration, or add --${source} to vivarium up.`,
+  byFlag: ({ source }) =>
+    `The page cannot change this connection. Set watch.${source} in its configuration, or add --${source} to vivarium up.`,
   noTapInChroot: 'The tap sees the whole tree, so it needs a connection without a chroot.',
   reconnects: 'A change reconnects, which stops running jobs.',
   connectYours: 'Connect your ensemble',

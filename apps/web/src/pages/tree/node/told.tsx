@@ -17,8 +17,7 @@ export function Told({ path }: { readonly path: string }) {
   const { data, isError } = useQuery(freshNodeSessionsQuery(path));
   const isBlocked = data?.blind.some(({ line }) => line !== null) ?? false;
   const sentencesOf = ({ toldOfData, possiblyWatchedBy = [], blind }: ZnodeSessions): string[] => {
-    if (toldOfData === undefined)
-      return [nt(isBlocked ? 'review.watchesBlocked' : 'review.watchesUnknown')];
+    if (toldOfData === undefined) return [nt(isBlocked ? 'review.watchesBlocked' : 'review.watchesUnknown')];
     // `wchc` omits only child watches, which a change of data does not fire.
     const gaps = blind.filter(({ reason }) => reason.code !== 'watchesIncomplete');
     const unasked = gaps.filter(({ reason }) => reason.code !== 'membersUnknown');
@@ -36,7 +35,12 @@ export function Told({ path }: { readonly path: string }) {
   return (
     <p className={css.told} data-testid="told">
       {sentences.join(t('between.sentences'))}
-      {isBlocked ? <> <SightLink /></> : null}
+      {isBlocked ? (
+        <>
+          {' '}
+          <SightLink />
+        </>
+      ) : null}
     </p>
   );
 }

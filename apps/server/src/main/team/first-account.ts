@@ -1,0 +1,30 @@
+import { adminOf, ConfigError, readSecret, type TeamSource } from '@vivarium/config';
+import { Accounts, accountName } from '../../auth/login/accounts.ts';
+import { PASSWORD_MIN } from '../../auth/login/passwords.ts';
+
+interface FirstAccount {
+  readonly name: string;
+  readonly password: string;
+}
+
+/** Reads the account that variables declare; null if there is none. @throws ConfigError */
+export function readFirstAccount(source: TeamSource): FirstAccount | null {
+  const admin = typeof source === 'string' ? null : adminOf(source.env);
+  if (admin === null) return null;
+  const name = accountName(admin.name);
+  if (name === null)
+    throw new ConfigError(
+      'VIVARIUM_ADMIN_USER: write up to 63 of a-z 0-9 . _ @ + -, the first a letter or digit',
+    );
+  const place = 'VIVARIUM_ADMIN_PASSWORD_FILE';
+  const password = readSecret({ file: admin.passwordFile }, place);
+  if (password.length < PASSWORD_MIN || /[\r\n]/.test(password))
+    throw new ConfigError(`${place}: the password must be one line of at least ${PASSWORD_MIN} characters`);
+  return { name, password };
+}
+
+/** Creates the account. Also replaces another password, so that renewing the secret revokes the old one. */
+export async function storeFirstAccount(dataDir: string, { name, password }: FirstAccount): Promise<void> {
+  const accounts = new Accounts(dataDir, Date.now);
+  if ((await accounts.check(name, password)) === null) await accounts.setPassword(name, password);
+}
