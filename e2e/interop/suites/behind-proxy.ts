@@ -8,6 +8,8 @@ import { startChromium } from '../../harness/chromium.ts';
 import { freePort, freshDirectory, run, spawnGroup, startServer } from '../../harness/index.ts';
 import { makeCertificates } from '../certificates.ts';
 import type { Suite, SuiteReport } from '../report.ts';
+import { startNginx } from '../nginx.ts';
+import { checkProxyFaults } from './proxy-faults.ts';
 
 const LAUNCHER = fileURLToPath(new URL('../../../apps/cli/bin/vivarium.js', import.meta.url));
 const PATIENCE_MS = 60_000;
@@ -42,15 +44,7 @@ export const behindProxySuite: Suite = {
     });
     const events: Event[] = [];
     createInterface({ input: server.stdout! }).on('line', (line) => events.push(JSON.parse(line) as Event));
-    writeFileSync(join(folder, 'nginx.conf'), proxyOf(ports, folder, certificates));
-    const proxy = spawnGroup('/usr/sbin/nginx', [
-      '-p',
-      folder,
-      '-c',
-      join(folder, 'nginx.conf'),
-      '-e',
-      'stderr',
-    ]);
+    const proxy = startNginx(folder, serversOf(ports, certificates));
     const browser = await startChromium(`--host-resolver-rules=MAP ${HOST} 127.0.0.1`);
     const other = new ZooKeeper(member.address);
     try {
@@ -62,6 +56,7 @@ export const behindProxySuite: Suite = {
       const page = await context.newPage();
       page.setDefaultTimeout(PATIENCE_MS);
       await visit(report, page, other, ports, events);
+      await checkProxyFaults(report, page, member.address);
     } finally {
       await other.close();
       await browser.close();
@@ -132,11 +127,11 @@ server:
   publicUrl: https://${HOST}:${proxy}/zk/
   trustedProxies: [${PROXY}]
 login: { local: true }
-ensembles: [{ name: one, connect: "${member}" }]
+ensembles: [{ name: one, connect: "${member}", watch: { adminPort: 0 } }]
 access: [{ role: admin, to: ['local:ada'], on: ['*'] }]
 `;
 
-function proxyOf({ own, proxy, careless }: Ports, folder: string, certificates: string): string {
+function serversOf({ own, proxy, careless }: Ports, certificates: string): string {
   const server = (port: number, host: string): string => `
   server {
     listen 127.0.0.1:${port} ssl;
@@ -152,15 +147,5 @@ function proxyOf({ own, proxy, careless }: Ports, folder: string, certificates: 
       proxy_set_header Connection $http_connection;
     }
   }`;
-  const temporary = ['client_body', 'proxy', 'fastcgi', 'uwsgi', 'scgi']
-    .map((name) => `${name}_temp_path ${folder}/${name};`)
-    .join(' ');
-  return `daemon off;
-pid ${folder}/nginx.pid;
-events {}
-http {
-  access_log off;
-  ${temporary}${server(proxy, 'proxy_set_header Host $http_host;')}${server(careless, '')}
-}
-`;
+  return server(proxy, 'proxy_set_header Host $http_host;') + server(careless, '');
 }

@@ -7,6 +7,18 @@ export const CALL_FAULT_TEXTS = {
     meaning: 'The Vivarium server does not answer.',
     next: 'Check that `vivarium up` is still running; this page reconnects by itself.',
   },
+  PROXY_NO_WEBSOCKET: {
+    meaning: 'Vivarium answers, but its WebSocket does not open, so this page gets no updates and is read-only. A proxy probably does not forward WebSockets.',
+    next: 'In nginx, add `proxy_http_version 1.1; proxy_set_header Upgrade $http_upgrade; proxy_set_header Connection $http_connection;`',
+  },
+  PROXY_BODY_LIMIT: {
+    meaning: 'A proxy in front of Vivarium refused this request as too large. Nothing was written.',
+    next: 'Lift its limit, because Vivarium has its own. In nginx, set `client_max_body_size 0;`',
+  },
+  PROXY_TIMEOUT: {
+    meaning: 'A proxy stopped waiting for Vivarium’s answer. A write may still have been applied.',
+    next: 'Check the result before you retry. If Vivarium is running, raise the proxy’s timeout. In nginx, set `proxy_read_timeout 1h;`',
+  },
   INTERNAL: {
     meaning: 'The Vivarium server had an internal error.',
     next: 'See its output for details. No write was confirmed.',

@@ -387,8 +387,7 @@ export const FAULT_TEXTS = {
     meaning: 'This page has sent too many requests.',
     next: 'Wait a second, then try again.',
   },
-  UNREACHABLE: CALL_FAULT_TEXTS.UNREACHABLE,
-  INTERNAL: CALL_FAULT_TEXTS.INTERNAL,
+  ...CALL_FAULT_TEXTS,
 } as const satisfies Record<string, FaultText>;
 
 export type FaultCode = keyof typeof FAULT_TEXTS;

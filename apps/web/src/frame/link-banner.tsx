@@ -8,6 +8,7 @@ import { useTree } from '../shared/stores/tree-context.ts';
 import css from '../shared/ui/banner.module.css';
 import { Button } from '../shared/ui/button.tsx';
 import { FaultNote } from '../shared/ui/fault-note.tsx';
+import { callFault } from '../shared/wire/fault.ts';
 import { signInAgain } from './sign-in-again.ts';
 
 /** Banner for a lost connection to the Vivarium server: shows the time of the last update and the next retry. */
@@ -33,10 +34,10 @@ export function LinkBanner() {
       </div>
     );
   }
-  if (link.state === 'refused') {
+  if (link.state === 'refused' || (link.state === 'lost' && link.isBlocked)) {
     return (
       <div className={css.banner}>
-        <FaultNote fault={link.fault} />
+        <FaultNote fault={link.state === 'refused' ? link.fault : callFault('PROXY_NO_WEBSOCKET')} />
       </div>
     );
   }

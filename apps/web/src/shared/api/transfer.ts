@@ -1,10 +1,8 @@
 import { mutationOptions } from '@tanstack/react-query';
 import {
-  CALL_FAULT_TEXTS,
   type ChooseDifferencesBody,
   type CompareBody,
   type ExportBody,
-  type Fault,
   type ImportBody,
   type ImportPlanBody,
   type JobResult,
@@ -14,7 +12,7 @@ import {
 } from '@vivarium/contract';
 import { postAddress } from '../wire/address.ts';
 import { post } from '../wire/call.ts';
-import { ApiFault } from '../wire/fault.ts';
+import { ApiFault, callFault, responseError } from '../wire/fault.ts';
 import { keyHeaders } from '../wire/key.ts';
 
 export const exportMutation = mutationOptions({
@@ -55,22 +53,17 @@ export const importMutation = mutationOptions({
 function upload({ file, choice, onProgress }: Upload): Promise<UploadResult> {
   return new Promise((resolve, reject) => {
     const request = new XMLHttpRequest();
-    const fail = (fault: Fault, status?: number) => reject(new ApiFault(fault, status));
     request.open('POST', postAddress('/api/transfer/upload', choice));
     request.setRequestHeader('content-type', UPLOAD_TYPE);
     for (const [name, value] of Object.entries(keyHeaders())) request.setRequestHeader(name, value);
     request.responseType = 'json';
     request.upload.onprogress = ({ loaded, total }) => onProgress(total === 0 ? 1 : loaded / total);
-    request.onerror = () => fail({ code: 'UNREACHABLE', ...CALL_FAULT_TEXTS.UNREACHABLE });
+    request.onerror = () => reject(new ApiFault(callFault('UNREACHABLE')));
     request.onload = () => {
       if (request.status === 200) resolve(request.response as UploadResult);
-      else if (isFault(request.response)) fail(request.response, request.status);
-      else fail({ code: 'INTERNAL', ...CALL_FAULT_TEXTS.INTERNAL });
+      else reject(responseError(request.status, request.response));
     };
     request.send(file);
   });
 }
 
-function isFault(body: unknown): body is Fault {
-  return typeof body === 'object' && body !== null && 'code' in body && 'meaning' in body;
-}

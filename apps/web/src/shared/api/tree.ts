@@ -119,7 +119,7 @@ export const setDataMutation = mutationOptions({
   onError: (error, { path }, _, { client }) => {
     const { current, code } = faultOf(error);
     if (current) cacheNode(client, path, current);
-    else if (code === 'UNKNOWN_OUTCOME') void invalidateNode(client, path);
+    else if (code === 'UNKNOWN_OUTCOME' || code === 'PROXY_TIMEOUT') void invalidateNode(client, path);
   },
 });
 

@@ -258,6 +258,18 @@ export const zhFaults: Record<FaultCode, FaultText> = {
     meaning: 'Vivarium 服务没有应答。',
     next: '检查 `vivarium up` 是否仍在运行；页面会自动重连。',
   },
+  PROXY_NO_WEBSOCKET: {
+    meaning: 'Vivarium 有应答，但 WebSocket 无法建立，因此页面收不到更新，且处于只读状态。很可能是代理没有转发 WebSocket。',
+    next: '在 nginx 中添加 `proxy_http_version 1.1; proxy_set_header Upgrade $http_upgrade; proxy_set_header Connection $http_connection;`',
+  },
+  PROXY_BODY_LIMIT: {
+    meaning: '请求过大，被 Vivarium 前面的代理拒绝。没有写入任何内容。',
+    next: 'Vivarium 自己会限制大小，可以取消代理的限制。在 nginx 中设置 `client_max_body_size 0;`',
+  },
+  PROXY_TIMEOUT: {
+    meaning: '代理等待 Vivarium 的应答超时。写入仍有可能已经生效。',
+    next: '重试前请先确认结果。如果 Vivarium 仍在运行，请调高代理的超时时间。在 nginx 中设置 `proxy_read_timeout 1h;`',
+  },
   INTERNAL: { meaning: 'Vivarium 服务发生内部错误。', next: '详情见其输出。没有任何写入得到确认。' },
 };
 

@@ -23,7 +23,8 @@ export type Link =
   | { readonly state: 'live' }
   /** The socket is open, but the server has been silent for two heartbeat intervals. */
   | { readonly state: 'stale' }
-  | { readonly state: 'lost'; readonly retryAtMs: number }
+  /** `isBlocked`: the server answers requests, but no WebSocket opens. */
+  | { readonly state: 'lost'; readonly retryAtMs: number; readonly isBlocked?: boolean }
   | { readonly state: 'refused'; readonly fault: Fault };
 
 export interface Live {

@@ -7,6 +7,8 @@ import { foldMessage, live } from './live.ts';
 import { FIGURES_MS, isMotionPaused, onMotion } from './motion.ts';
 
 const BACKOFF_MS = [1_000, 2_000, 4_000, 8_000, 16_000];
+/** One socket can fail because the server stopped right after it sent the ticket. */
+const BLOCKED_AFTER = 2;
 
 /**
  * The message that describes to the server what the page displays. It lacks `figuresMs` and `hidden`, which apply to
@@ -23,6 +25,8 @@ export class Session {
   #since: Since | null = null;
   #stream = '';
   #failures = 0;
+  /** Attempts in a row that got a ticket, but whose socket did not open. */
+  #unopened = 0;
   #retry: ReturnType<typeof setTimeout> | undefined;
   #watchdog: ReturnType<typeof setTimeout> | undefined;
   #look: Look = { open: ['/'], focus: null };
@@ -77,6 +81,7 @@ export class Session {
     try {
       ticket = await fetchTicket();
     } catch (error) {
+      this.#unopened = 0;
       if (!(error instanceof ApiFault) || error.isPassing) return this.#lost();
       live.set({ ...live.get(), link: { state: 'refused', fault: error.fault } });
       return;
@@ -85,7 +90,9 @@ export class Session {
     this.#entered?.postMessage(null);
     const socket = new WebSocket(streamAddress());
     this.#socket = socket;
+    this.#unopened += 1;
     socket.onopen = () => {
+      this.#unopened = 0;
       this.#send({ type: 'hello', ticket, ...(this.#since ? { since: this.#since } : {}) });
       this.#sendLook();
       this.#watch();
@@ -120,7 +127,8 @@ export class Session {
     this.#failures += 1;
     // Jitter keeps many pages from reconnecting at the same moment after a restart.
     const waitMs = pauseMs * (0.8 + Math.random() * 0.4);
-    live.set({ ...live.get(), link: { state: 'lost', retryAtMs: Date.now() + waitMs } });
+    const isBlocked = this.#unopened >= BLOCKED_AFTER;
+    live.set({ ...live.get(), link: { state: 'lost', retryAtMs: Date.now() + waitMs, isBlocked } });
     this.#retry = setTimeout(() => void this.#connect(), waitMs);
   }
 

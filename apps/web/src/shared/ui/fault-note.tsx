@@ -1,5 +1,6 @@
 import type { Fault } from '@vivarium/contract';
 import { CircleAlert, Lock } from 'lucide-react';
+import type { ReactNode } from 'react';
 import { useFaultText, useTranslate } from '../i18n/language.ts';
 import { whyAddress } from '../url/access-search.ts';
 import { pageAddress } from '../wire/address.ts';
@@ -28,7 +29,7 @@ export function FaultNote({ fault, cause = null }: FaultNoteProps) {
         <span className={css.next}>
           {fault.needs === undefined ? (
             <>
-              {t('fault.next')} {text.next}
+              {t('fault.next')} {withCode(text.next)}
             </>
           ) : (
             <>
@@ -49,4 +50,9 @@ export function FaultNote({ fault, cause = null }: FaultNoteProps) {
       )}
     </div>
   );
+}
+
+/** Sets the parts between backticks as code, so that they can be copied exactly. */
+function withCode(text: string): ReactNode[] {
+  return text.split(/`([^`]+)`/).map((part, at) => (at % 2 === 0 ? part : <code key={part} className="mono">{part}</code>));
 }

@@ -1,12 +1,10 @@
 import {
-  CALL_FAULT_TEXTS,
-  type Fault,
   type RouteBody,
   type RoutePath,
   type RouteResponse,
 } from '@vivarium/contract';
 import { getAddress, postAddress, type QueryArguments } from './address.ts';
-import { ApiFault } from './fault.ts';
+import { ApiFault, callFault, responseError } from './fault.ts';
 import { keyHeaders } from './key.ts';
 
 interface Ask extends RequestInit {
@@ -29,17 +27,12 @@ async function send(address: string, init: Ask): Promise<Response> {
       redirect: 'error',
     });
   } catch {
-    throw new ApiFault({ code: 'UNREACHABLE', ...CALL_FAULT_TEXTS.UNREACHABLE });
+    throw new ApiFault(callFault('UNREACHABLE'));
   }
   if (response.ok) return response;
-  const body: unknown = await response.json().catch(() => null);
-  if (isFault(body)) throw new ApiFault(body, response.status);
-  throw new ApiFault({ code: 'INTERNAL', ...CALL_FAULT_TEXTS.INTERNAL });
+  throw responseError(response.status, await response.json().catch(() => null));
 }
 
-function isFault(body: unknown): body is Fault {
-  return typeof body === 'object' && body !== null && 'code' in body && 'meaning' in body && 'next' in body;
-}
 
 /** Paths of the GET routes that answer with JSON. */
 export type GetPath = RoutePath<'GET', { response: object }>;

@@ -1,5 +1,16 @@
 import { CALL_FAULT_TEXTS, type Fault } from '@vivarium/contract';
 
+type CallFaultCode = keyof typeof CALL_FAULT_TEXTS;
+
+/** Meaning of a status that comes without one of Vivarium's faults, and so from a proxy. 524 is Cloudflare's timeout. */
+const PROXY_CODES: Readonly<Record<number, CallFaultCode>> = {
+  413: 'PROXY_BODY_LIMIT',
+  502: 'UNREACHABLE',
+  503: 'UNREACHABLE',
+  504: 'PROXY_TIMEOUT',
+  524: 'PROXY_TIMEOUT',
+};
+
 /** A failed API call. `fault` explains the error and what the user can do about it. */
 export class ApiFault extends Error {
   readonly fault: Fault;
@@ -15,5 +26,19 @@ export class ApiFault extends Error {
 }
 
 export function faultOf(error: unknown): Fault {
-  return error instanceof ApiFault ? error.fault : { code: 'INTERNAL', ...CALL_FAULT_TEXTS.INTERNAL };
+  return error instanceof ApiFault ? error.fault : callFault('INTERNAL');
+}
+
+export function callFault(code: CallFaultCode): Fault {
+  return { code, ...CALL_FAULT_TEXTS[code] };
+}
+
+/** Returns the error for a failed response. `body` is its JSON, or null. */
+export function responseError(status: number, body: unknown): ApiFault {
+  if (isFault(body)) return new ApiFault(body, status);
+  return new ApiFault(callFault(PROXY_CODES[status] ?? 'INTERNAL'));
+}
+
+function isFault(body: unknown): body is Fault {
+  return typeof body === 'object' && body !== null && 'code' in body && 'meaning' in body && 'next' in body;
 }
