@@ -25,6 +25,11 @@ export function dial({ host, port }: Endpoint, { proxy, lookup }: Route = {}): D
   return connectTcp({ host, port, noDelay: true, ...directOptions(lookup) });
 }
 
+/** Returns the TCP socket that carries a connection from `dial`. */
+export function socketOf(connection: Dialled): Socket | null {
+  return connection instanceof SocksTunnel ? connection.socket : (connection as Socket);
+}
+
 /**
  * Opens a TLS connection to a server.
  * @throws Error if the TLS options are unusable

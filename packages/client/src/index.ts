@@ -24,7 +24,7 @@ export {
   connectionFault,
   type Progress,
 } from './connection-cause.ts';
-export { type Dialled, dial, dialTls, type Route, startTls } from './dial.ts';
+export { type Dialled, dial, dialTls, type Route, socketOf, startTls } from './dial.ts';
 export { type HandOverReport, handOver, measureHandOver } from './hand-over.ts';
 export type { AuthCredentials, SaslCredentials, Secret } from './login/credentials.ts';
 export type { KerberosCredentials } from './login/kerberos-credentials.ts';

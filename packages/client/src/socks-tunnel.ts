@@ -65,6 +65,11 @@ export class SocksTunnel extends Duplex {
     );
   }
 
+  /** The connection to the proxy. */
+  get socket(): Socket | null {
+    return this.#socket;
+  }
+
   override _read(): void {
     if (this.#isOpen) this.#socket?.resume();
   }

@@ -16,6 +16,7 @@ import { isItself } from '../is-itself.ts';
 import { isSameState } from '../is-same-state.ts';
 import type { TreeReplica } from '../replica/tree-replica.ts';
 import { addressOf } from '../status-poller.ts';
+import { CopyWatchdog } from './copy-watchdog.ts';
 import { TapBacklog } from './tap-backlog.ts';
 import { LagMeter, type TapLag } from './tap-lag.ts';
 
@@ -72,6 +73,8 @@ interface Attempt {
   readonly reason: Reason;
 }
 
+type CopyFailure = { readonly code: 'copyCutOff'; readonly at: string } | { readonly code: 'copyTooSlow' };
+
 /**
  * Connects to the leader's quorum port as an observer, and reconnects to the new leader after a failover. Only a leader
  * listens on that port, so the members are tried one by one. All transactions go to the replica and the history; the
@@ -94,8 +97,10 @@ export class QuorumTap {
   private copies = 0;
   /** True if catching up needs a full sync (SNAP), but `COPY_INTERVAL_MS` has not passed since the last one. */
   private needsCopy = false;
-  /** Address of the leader that closed the connection during the last full sync (SNAP); null if that sync completed. */
-  private cutOffAt: string | null = null;
+  /** Why the last full sync (SNAP) did not complete; null if it did. */
+  private copyFailure: CopyFailure | null = null;
+  /** Exists during a full sync. */
+  private watchdog: CopyWatchdog | null = null;
 
   constructor(options: QuorumTapOptions) {
     this.options = options;
@@ -172,10 +177,9 @@ export class QuorumTap {
       const attempt = await this.tryAll();
       while (this.running && this.needsCopy && this.waitMs() > 0) {
         const minutes = Math.ceil(this.waitMs() / MINUTE_MS);
-        const at = this.cutOffAt;
         this.reportState({
           name: 'waiting',
-          ...because(at === null ? { code: 'nextCopy', minutes } : { code: 'copyCutOff', at, minutes }),
+          ...because({ ...(this.copyFailure ?? { code: 'nextCopy' }), minutes }),
         });
         await this.sleep(Math.min(this.waitMs(), MINUTE_MS));
       }
@@ -231,8 +235,9 @@ export class QuorumTap {
       });
       socket.on('data', (chunk) => {
         if (tap === null) return;
+        if (this.watchdog !== null) why ??= this.tooSlow(dialledAtMs);
         try {
-          tap.received(chunk, this.instant());
+          if (why === null) tap.received(chunk, this.instant());
         } catch (error) {
           const code = error instanceof JuteError ? 'malformedPacket' : 'tapFailed';
           why = { code, error: error instanceof Error ? error.message : String(error) };
@@ -250,21 +255,25 @@ export class QuorumTap {
       socket.once('close', () => {
         clearTimeout(timer);
         clearInterval(ticking);
+        // A connection that the watchdog has ended looks as if the leader had closed it.
+        if (this.watchdog !== null) why = this.tooSlow(dialledAtMs) ?? why;
         resolve(this.ended(tap, why, where));
       });
     });
   }
 
-  /** Returns the reason to disconnect if the leader has queued too much for the tap. */
+  /** Returns the reason to disconnect if the leader has queued too much for the tap. Also feeds the watchdog. */
   private tooSlow(dialledAtMs: number): Reason | null {
     const lagMs = this.lag?.ms;
-    if ((lagMs ?? 0) < LAG_MAX_MS && this.backlog.after(this.options.replica.zxid) < BACKLOG_MAX) return null;
+    const keepsUp = (lagMs ?? 0) < LAG_MAX_MS && this.backlog.after(this.options.replica.zxid) < BACKLOG_MAX;
+    if (keepsUp && (this.watchdog?.beat() ?? true)) return null;
     const behindMs = lagMs ?? this.clock.nowMs() - dialledAtMs;
     return { code: 'tapTooSlow', seconds: Math.max(1, Math.floor(behindMs / 1_000)) };
   }
 
   private ended(tap: ObserverTap | null, why: Reason | null, where: string): Attempt {
     this.socket = null;
+    this.stopWatchdog();
     const wasStreaming = this.streamed !== null;
     const lagMs = this.lag?.ms ?? 0;
     this.streamed = null;
@@ -279,7 +288,10 @@ export class QuorumTap {
       return { outcome: 'streamed', reason };
     }
     const { phase } = tap;
-    if (phase === 'copying' && why?.code !== 'tapTooSlow') this.cutOffAt = where;
+    if (phase === 'copying' && why?.code === 'tapTooSlow') {
+      this.copyFailure = { code: 'copyTooSlow' };
+      this.needsCopy = this.waitMs() > 0;
+    } else if (phase === 'copying') this.copyFailure = { code: 'copyCutOff', at: where };
     const closed: Reason =
       phase === 'greeting'
         ? { code: 'quorumPortClosedAtGreeting', at: where }
@@ -288,6 +300,11 @@ export class QuorumTap {
       outcome: phase === 'greeting' && over === null ? 'refused' : 'lost',
       reason: over ?? why ?? closed,
     };
+  }
+
+  private stopWatchdog(): void {
+    this.watchdog?.stop();
+    this.watchdog = null;
   }
 
   private open(socket: Dialled, { id }: TapTarget): ObserverTap {
@@ -311,10 +328,15 @@ export class QuorumTap {
         this.needsCopy = this.waitMs() > 0;
         return this.needsCopy ? { code: 'onlyWholeCopy' } : null;
       },
-      copying: () => history.noteCopy(this.clock.wallMs()),
+      copying: () => {
+        this.watchdog ??= new CopyWatchdog(socket);
+        history.noteCopy(this.clock.wallMs());
+      },
       replaced: (state) => {
+        // Keep a watchdog that may have taken bytes, so that the next check ends the connection.
+        if (this.watchdog?.beat() === true) this.stopWatchdog();
         this.copies += 1;
-        this.cutOffAt = null;
+        this.copyFailure = null;
         history.replace(state, state.lastZxid <= replica.zxid);
         replica.replace(state);
       },

@@ -8,18 +8,22 @@ export function packetBytes(type: number, zxid: Zxid, data: Uint8Array | null = 
   return writer.copy();
 }
 
-/** Mock leader of epoch 1. It admits one observer with an empty tree, and sends a transaction only when told to. */
-export async function slowLeader() {
+/**
+ * Mock leader of epoch 1. It admits one observer with an empty tree, and sends a transaction only when told to. With
+ * `snap`, it announces a snapshot that never comes.
+ */
+export async function slowLeader(sync: 'diff' | 'snap' = 'diff') {
   let observer: Socket | null = null;
   const server = createServer((socket) => {
     observer = socket;
     server.close();
     socket.on('error', () => undefined);
     socket.write(packetBytes(PacketType.leaderInfo, makeZxid(1, 0), Uint8Array.of(0, 1, 0, 0)));
-    socket.write(packetBytes(PacketType.diff, ZERO_ZXID));
+    socket.write(packetBytes(PacketType[sync], ZERO_ZXID));
+    socket.resume();
+    if (sync === 'snap') return;
     socket.write(packetBytes(PacketType.newLeader, makeZxid(1, 0)));
     socket.write(packetBytes(PacketType.upToDate, -1 as Zxid));
-    socket.resume();
   }).listen(0, '127.0.0.1');
   await once(server, 'listening');
   return {

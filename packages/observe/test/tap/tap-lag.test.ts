@@ -89,3 +89,14 @@ it('disconnects sooner when 40,000 transactions wait for it, and does not come b
   await delay(200);
   expect(tap.state).toMatchObject({ name: 'failed', reason: { code: 'tapTooSlow', seconds: 4 } });
 });
+
+it('gives up a full sync behind which 40,000 transactions wait, and says so until the next attempt', async () => {
+  await tap.stop();
+  leader = await slowLeader('snap');
+  tap.start();
+  await until(() => expect(history.lastCopyMs).toBeGreaterThan(0));
+  tap.noteCommitted(makeZxid(1, 1));
+  tap.noteCommitted(makeZxid(1, 40_001));
+  await until(() => expect(leader.isConnected()).toBe(false));
+  expect(tap.state).toMatchObject({ name: 'waiting', reason: { code: 'copyTooSlow', minutes: 10 } });
+});

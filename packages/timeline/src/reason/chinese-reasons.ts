@@ -106,6 +106,7 @@ export const zhReasons: ReasonTexts = {
   tapBehind: ({ seconds }) => `tap 落后 leader ${seconds} 秒`,
   tapTooSlow: ({ seconds }) => `tap 落后 leader 达 ${seconds} 秒，已主动断开`,
   nextCopy: ({ minutes }) => `${minutes} 分钟后进行下一次全量同步`,
+  copyTooSlow: ({ minutes }) => `全量同步跟不上写入，已主动中止，${minutes} 分钟后重试`,
   copyCutOff: ({ at, minutes }) => `${at} 在全量同步期间关闭了连接，${minutes} 分钟后重试`,
   historySetAside: ({ error }) => `原有历史已损坏并另存，现重新开始记录：“${error}”`,
   historyUnwritable: ({ directory, error }) => `无法在 ${directory} 中保存历史：“${error}”`,

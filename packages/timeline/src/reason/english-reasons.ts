@@ -114,6 +114,8 @@ const ENGLISH: ReasonTexts = {
   tapBehind: ({ seconds }) => `the tap is ${seconds} s behind the leader`,
   tapTooSlow: ({ seconds }) => `the tap disconnected because it was ${seconds} s behind the leader`,
   nextCopy: ({ minutes }) => `next copy in ${minutes} min`,
+  copyTooSlow: ({ minutes }) =>
+    `the tap gave up a full sync that was too slow for the writes; retrying in ${minutes} min`,
   copyCutOff: ({ at, minutes }) => `${at} closed the connection during the copy; next copy in ${minutes} min`,
   historySetAside: ({ error }) => error,
   historyUnwritable: ({ directory, error }) => `no history can be kept in ${directory}: ${error}`,

@@ -110,7 +110,7 @@ type SourceReason =
     }
   | { readonly code: 'quorumPortClosedWhile'; readonly at: string; readonly phase: string }
   | { readonly code: 'tapBehind' | 'tapTooSlow'; readonly seconds: number }
-  | { readonly code: 'nextCopy'; readonly minutes: number }
+  | { readonly code: 'nextCopy' | 'copyTooSlow'; readonly minutes: number }
   | { readonly code: 'copyCutOff'; readonly at: string; readonly minutes: number }
   | { readonly code: 'historyUnwritable'; readonly directory: string; readonly error: string }
   /** The transaction history on disk was damaged. It was moved aside, and a new history was started. */

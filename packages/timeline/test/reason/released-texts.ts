@@ -117,6 +117,9 @@ export const RELEASED_TEXTS: Samples = {
   tapBehind: [[{ seconds: 4 }, 'the tap is 4 s behind the leader']],
   tapTooSlow: [[{ seconds: 30 }, 'the tap disconnected because it was 30 s behind the leader']],
   nextCopy: [[{ minutes: 9 }, 'next copy in 9 min']],
+  copyTooSlow: [
+    [{ minutes: 9 }, 'the tap gave up a full sync that was too slow for the writes; retrying in 9 min'],
+  ],
   copyCutOff: [
     [{ at: 'zk1:2888', minutes: 9 }, 'zk1:2888 closed the connection during the copy; next copy in 9 min'],
   ],

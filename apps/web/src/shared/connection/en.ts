@@ -33,6 +33,8 @@ export const en = {
     'Unavailable before ZooKeeper 3.5.4: older versions would wrongly count Vivarium, an observer, towards the quorum for a new epoch (ZOOKEEPER-2959).',
   'waiting.copy': ({ minutes }) =>
     `Vivarium copies the tree from the leader again in ${minutes} min. It waits, because each copy makes the leader read its whole tree.`,
+  'waiting.tooSlow': ({ minutes }) =>
+    `Vivarium gave up copying the tree, because it took too long: the leader keeps all new writes in memory meanwhile. Next attempt in ${minutes} min. If this repeats, give Vivarium a faster link or more CPU time, or turn the tap off.`,
   'waiting.cutOff': ({ minutes }) =>
     `The leader closed the connection while Vivarium was copying the tree. A tree of this size may need a higher initLimit. Next attempt in ${minutes} min.`,
   cost: 'Load on each server: one session with one read a second (ten on the leader), and one srvr or mntr command about every 6 s (every 50 ms during an election). Each command adds a line to the server’s log.',

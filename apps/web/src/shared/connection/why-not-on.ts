@@ -16,6 +16,7 @@ const SENTENCES: Partial<Record<ReasonCode, Parameters<ConnectionTranslate>[0]>>
   oldProtocol: 'off.old',
   observersCounted: 'off.counted',
   nextCopy: 'waiting.copy',
+  copyTooSlow: 'waiting.tooSlow',
   copyCutOff: 'waiting.cutOff',
 };
 

@@ -31,6 +31,8 @@ export const zh: Record<keyof typeof en, Message> = {
     'ZooKeeper 3.5.4 之前不可用：旧版本会误把作为 observer 的 Vivarium 计入确定新 epoch 的多数派（ZOOKEEPER-2959）。',
   'waiting.copy': ({ minutes }) =>
     `${minutes} 分钟后进行下一次全量同步。每次同步 leader 都要读一遍整棵树，因此间隔较长。`,
+  'waiting.tooSlow': ({ minutes }) =>
+    `全量同步耗时过长，其间 leader 要把所有新写入留在内存里，因此已主动中止，${minutes} 分钟后重试。如果反复出现，请为 Vivarium 提供更快的网络或更多 CPU，或者关闭 tap。`,
   'waiting.cutOff': ({ minutes }) =>
     `上次全量同步时，leader 关闭了连接。节点树较大时可能需要调高 initLimit。${minutes} 分钟后重试。`,
   cost: '对每台服务器的开销：一个会话，每秒读取 1 次（leader 上 10 次）；另外约每 6 秒一条 srvr 或 mntr 命令（选举期间每 50 毫秒一条）。每条命令会在服务器日志中写入一行。',
