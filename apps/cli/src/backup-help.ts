@@ -23,7 +23,7 @@ These make no backup. Without --connect, they cover all ensembles in the place.
   --identity FILE              secret keys of age, with which --verify also loads encrypted backups
   --max-age 26h                fails if the last verified backup is older, if there is none, or if stored
                                transactions are more than 2 minutes late
-  --no-transactions            lets --max-age check only the backups
+  --no-transactions            lets --max-age and --verify pass although no transactions are copied
   --accept ID                  accepts the tree of a backup that is marked as lost, replaced or shrunk
 
 Exit codes: 0 verified; 1 failed, incomplete, too old, or the tree has changed; 2 invalid arguments.

@@ -34,8 +34,8 @@ export async function backupCommand(args: readonly string[]): Promise<number> {
   const isReading = ['list', 'verify', 'max-age', 'accept'].some((name) => values[name] !== undefined);
   if (values.identity !== undefined && values.verify !== true)
     throw new UsageError('--identity is only for --verify');
-  if (values['no-transactions'] === true && values['max-age'] === undefined)
-    throw new UsageError('--no-transactions is only for --max-age');
+  if (values['no-transactions'] === true && values['max-age'] === undefined && values.verify !== true)
+    throw new UsageError('--no-transactions is only for --max-age and --verify');
   if (connection === null && !isReading) throw noEnsemble();
   if ((values.to ?? values.s3 ?? values['connect-config']) === undefined)
     throw new UsageError('say where the backups are with --to DIR or --s3 FILE');

@@ -2,7 +2,7 @@ import type { BackupRetention } from '@vivarium/contract';
 import { FaultError } from '../base/faults.ts';
 import type { ManagedStore, StoredBackup } from './store/backup-store.ts';
 import { startOf } from './store/pieces.ts';
-import { recordsIn, removeRecords } from './store/records.ts';
+import { removeRecords } from './store/records.ts';
 import { dayOf, lastResorts, planRetention, weekOf } from './store/retention.ts';
 import {
   asBackupError,
@@ -158,7 +158,7 @@ async function pruneTransactions(
     if (entry !== undefined && !old.some(({ manifest }) => manifest.id === id)) continue;
     try {
       // A record without its pieces would mean that they were lost.
-      if (entry !== undefined) await removeRecords(place, id, recordsIn(entry));
+      if (entry !== undefined) await removeRecords(place, entry);
       await place.removePieces(id);
     } catch (error) {
       failures.push(notDeleted(`transactions/${id}`, error));

@@ -38,7 +38,7 @@ import { type BackupOnceOptions, prepare } from './backup-once.ts';
 const IN_FLIGHT = 8;
 
 export interface ListOptions extends BackupOnceOptions {
-  /** Reads each backup and its transactions again. */
+  /** Reads each backup and its transactions again. Also reports a copy of the transactions that has stopped. */
   readonly verify?: boolean;
   /** Files with secret keys of age, with which `verify` also loads encrypted backups. */
   readonly identityFiles?: readonly string[];
@@ -77,6 +77,8 @@ export async function listBackups(options: ListOptions): Promise<BackupList> {
     if (options.accept !== undefined) await accept(store, options.accept);
     const checked = options.verify === true ? await verify(store, isOwn, options) : null;
     faults.push(...(checked?.faults ?? []));
+    // Listing many pieces takes time, which must not make their copy look late.
+    const listedAtMs = Date.now();
     const all = await store.list((id, why) => {
       const text = `${id} is left out: ${MANIFEST_FAULTS[why]}`;
       if (options.verify === true && why !== 'archived') faults.push(`${text}.`);
@@ -94,8 +96,8 @@ export async function listBackups(options: ListOptions): Promise<BackupList> {
     const groups = byEnsemble(own).map((group): ListedBackup[] => {
       const spans = spansOf(group, pieces, checked?.pieceFaults);
       if (checked !== null) faults.push(...spans.flatMap(spanFaults));
-      if (options.maxAgeMs !== undefined && declared.transactions !== false)
-        faults.push(...copyFaults(spans));
+      if ((checked !== null || options.maxAgeMs !== undefined) && declared.transactions !== false)
+        faults.push(...copyFaults(spans, listedAtMs));
       const label = ensembleLabel(group[0]?.manifest.ensemble as EnsembleMark);
       return viewsOf(group, declared.keep, Date.now(), spans).map((view) => ({ ...view, ensemble: label }));
     });
@@ -170,8 +172,7 @@ function spanFaults({ backup, problem }: Span): string[] {
 }
 
 /** Reports a copy of the transactions that has stopped, or whose newest ones cannot be restored. */
-function copyFaults(spans: readonly Span[]): string[] {
-  const nowMs = Date.now();
+function copyFaults(spans: readonly Span[], nowMs: number): string[] {
   const span = lastCopied(spans.filter(({ from }) => from.timeMs <= nowMs + SKEW_MS));
   if (span === undefined) return [];
   if (span.problem !== null || nowMs - span.completeMs <= LATE_MS) return spanFaults(span);

@@ -1,16 +1,18 @@
 import { mkdtemp, readdir, readFile, rm, symlink, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { parseBackupKeep } from '@vivarium/config';
+import { loadS3, parseBackupKeep } from '@vivarium/config';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { findPoint, type RestoreSource } from '../../src/backups/choose/find-point.ts';
 import { backUpAndPrune } from '../../src/backups/cycle.ts';
 import { restoreFolder } from '../../src/backups/restore/restore-folder.ts';
 import { archiveOf } from '../../src/backups/store/archive.ts';
 import { folderPlace } from '../../src/backups/store/folder-place.ts';
+import { S3Place } from '../../src/backups/store/s3-place.ts';
 import { type ListOptions, listBackups } from '../../src/main/backup-list.ts';
+import { fakeS3 } from './fake-s3.ts';
 import { contentOf } from './model-ensemble.ts';
-import { ModelSite } from './model-site.ts';
+import { ModelSite, seeded } from './model-site.ts';
 import { RUN } from './no-ensemble.ts';
 
 const HOUR_MS = 3_600_000;
@@ -71,8 +73,52 @@ describe('a place of backups', () => {
       faults: [expect.stringContaining('complete only until')],
       backups: [{ transactions: { completeUntilMs: completeMs } }],
     });
-    expect((await list({ maxAgeMs, backups: { to, transactions: false } })).faults).toEqual([]);
-    expect((await readdir(join(to, id))).filter((name) => name.startsWith('complete-'))).toHaveLength(2);
+    expect((await list({ verify: true })).faults).toEqual([expect.stringContaining('complete only until')]);
+    expect((await list({ maxAgeMs, verify: true, backups: { to, transactions: false } })).faults).toEqual([]);
+  });
+
+  it('gathers no records in a bucket that refuses deletes', async () => {
+    const s3 = await fakeS3(dir);
+    s3.refuse = (method) => (method === 'DELETE' ? [403, 'AccessDenied'] : undefined);
+    const place = new S3Place(await loadS3(s3.s3File), dir);
+    site = new ModelSite(dir, place, site.nowMs);
+    site.work();
+    await site.backUp('tap');
+    for (let rounds = 0; rounds < 4; rounds++) await site.copy();
+    expect((await site.store.list())[0]?.records).toMatchObject([{ timeMs: site.nowMs }]);
+  });
+
+  it('does not believe a changed record, and still reads the markers of earlier releases', async () => {
+    const file = join(to, id, 'complete');
+    const wanted = { timeMs: site.nowMs + HOUR_MS };
+    const changed = (await readFile(file, 'utf8')).replace(`${site.nowMs}`, `${wanted.timeMs}`);
+    await writeFile(file, changed);
+    await expect(restored({ wanted })).rejects.toThrow('--accept-loss');
+    await writeFile(join(to, id, changed.split(' ')[0]!), '');
+    expect(await restored({ wanted })).toBe(present());
+  });
+
+  it.each([1, 2, 3])('refuses exactly the zxids that it has stored of two trees (seed %i)', async (seed) => {
+    const draw = seeded(seed);
+    const { states } = site.model;
+    const first = Number((await site.store.list())[0]?.manifest.zxid);
+    site.work(2 + draw(3));
+    await site.copy();
+    const stored = states.filter(({ zxid }) => zxid >= first);
+    site.model.lose(site.work());
+    site.work();
+    site.work(1 + draw(2));
+    await site.store.accept((await site.backUp('tap')).manifest.id);
+    const second = states.length - 1;
+    site.work(1 + draw(4));
+    await site.copy();
+    stored.push(...states.slice(second));
+    for (const { zxid, content } of stored) {
+      const result = restored({ wanted: { zxid } });
+      if (stored.filter((each) => each.zxid === zxid).length > 1)
+        await expect(result).rejects.toThrow('twice');
+      else expect(await result).toBe(content);
+    }
   });
 
   it('advises a way to the last good tree, although a later tree has the same zxid', async () => {
@@ -85,7 +131,7 @@ describe('a place of backups', () => {
     const refusal = await restored({ wanted: { timeMs } }).catch((error: Error) => error.message);
     const [, named = ''] = /The backup (\S+) .* name it as SOURCE/.exec(refusal) ?? [];
     const zxid = Number(/--at (0x\w+)/.exec(refusal)?.[1]);
-    expect(await restored({ wanted: { zxid } })).not.toBe(lastGood);
+    await expect(restored({ wanted: { zxid } })).rejects.toThrow(named);
     expect(await restored({ source: join(to, named), wanted: { zxid } })).toBe(lastGood);
   });
 

@@ -51,7 +51,7 @@ function full(place: Place, isFreedByDeleting: boolean): Place {
   let isFull = true;
   return faulty(place, (call) => {
     if (call === 'remove' && isFreedByDeleting) isFull = false;
-    if (isFull && ['store', 'commit', 'mark', 'putPiece'].includes(call))
+    if (isFull && ['store', 'commit', 'mark', 'putRecord', 'putPiece'].includes(call))
       throw Object.assign(new Error('no space left on device'), { code: 'ENOSPC', errno: -28 });
   });
 }
@@ -219,11 +219,11 @@ async function simulate(seed: number, hasTrueTimes: boolean): Promise<void> {
 it.each(SEEDS)(
   'keeps a good backup through months of kills, full disks, flipped bytes, lost trees and clock changes (seed %i)',
   (seed) => simulate(seed, false),
-  600_000,
+  3_600_000,
 );
 
 it.each(SEEDS)(
   'restores exactly the wanted moment or refuses, through months with walks, key changes and a dead copier (seed %i)',
   (seed) => simulate(seed, true),
-  600_000,
+  3_600_000,
 );

@@ -12,7 +12,7 @@ import { assembleMoment } from '../store/transactions.ts';
 import { changeProblem, keyNeeded, MANIFEST_FAULTS, transactionsUnlisted } from '../verify/problems.ts';
 import { byEnsemble, treeChangesOf } from '../verify/tree-changes.ts';
 import { type BackupPoint, epochsOf, fromBackup, fromTransactions, shrinkageSince } from './from-backup.ts';
-import { contains, rankSpans } from './rank-spans.ts';
+import { contains, rankSpans, rivalOf } from './rank-spans.ts';
 import { accepted, type Choice, type RestorePoint, timeText } from './restore-point.ts';
 import { shortfallOf, skipTexts } from './shortfall.ts';
 
@@ -56,6 +56,11 @@ export async function fromStore(store: ManagedStore, choice: BackupChoice): Prom
     pieces instanceof Error ? [accepted(choice, transactionsUnlisted(pieces).text.en, NAME_ONE)] : [];
   const taken = await readBest(store, all, pieces, skipped, choice);
   const { span, point, spans } = taken;
+  const rival = id === undefined ? rivalOf(span, spans, wanted) : undefined;
+  if (rival !== undefined)
+    throw new StartError(
+      `That zxid occurs twice, because the tree was lost or set back: with the backup ${span.backup.manifest.id} and with ${rival.backup.manifest.id}. Name one of them as SOURCE, or give --at a time`,
+    );
   const ids = new Set(listed.map(({ manifest }) => manifest.id));
   const strays = pieces instanceof Error ? [] : pieces.filter((piece) => !ids.has(piece.id));
   for (const stray of strays)

@@ -32,3 +32,20 @@ export function contains(span: Span, { backup, stored }: Span): boolean {
   // An earlier zxid at a much later time is that of an ensemble that was set back.
   return stored.zxid === until.zxid || stored.timeMs <= completeMs + SKEW_MS;
 }
+
+/** Returns a span in which the wanted zxid belongs to another transaction than in `taken`. */
+export function rivalOf(taken: Span, spans: readonly Span[], wanted: Wanted): Span | undefined {
+  if (wanted === null || 'timeMs' in wanted) return undefined;
+  const zxid = 'zxid' in wanted ? wanted.zxid : wanted.before - 1;
+  return spans
+    .filter(({ from, stored }) => from.zxid <= zxid && zxid <= stored.zxid)
+    .find((span) => repeatsZxids(taken, span) || repeatsZxids(span, taken));
+}
+
+/** Whether `later` begins after the end of `earlier` with zxids that were used: the tree was lost, or set back. */
+function repeatsZxids({ backup, stored }: Span, later: Span): boolean {
+  const { zxid, timeMs } = later.from;
+  return isOtherTree(backup, later.backup)
+    ? zxid <= stored.zxid && timeMs > stored.timeMs
+    : zxid < stored.zxid && timeMs > stored.timeMs + SKEW_MS;
+}

@@ -212,14 +212,15 @@ export class ManagedStore implements BackupStore {
     return this.#unsaved.get(id) ?? [...files.keys()].filter(isFinding);
   }
 
-  /** Replaces the findings of a backup. Never rejects. */
+  /** Replaces the findings of a backup, in memory if the place refuses them. */
   async #remember({ id, files }: Entry, found: readonly Finding[]): Promise<void> {
     const stored = [...files.keys()].filter(isFinding);
     try {
       for (const name of found) if (!stored.includes(name)) await this.place.mark(id, name, true);
       for (const name of stored) if (!found.includes(name)) await this.place.mark(id, name, false);
       this.#unsaved.delete(id);
-    } catch {
+    } catch (error) {
+      ignorePlaceError(error);
       this.#unsaved.set(id, found);
     }
   }

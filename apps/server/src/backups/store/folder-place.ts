@@ -5,7 +5,7 @@ import { inParallel } from '../../base/in-parallel.ts';
 import { isBackupId, MANIFEST } from '../../storage/backup-manifest.ts';
 import { makeFolder } from '../../storage/files/make-folder.ts';
 import { openScratch, removeWhole, sweepScratch } from '../../storage/files/scratch.ts';
-import { type Entry, isPlaceError, type Place, TRANSACTIONS } from './place.ts';
+import { type Entry, isPlaceError, type Place, RECORD, TRANSACTIONS } from './place.ts';
 
 const IN_FLIGHT = 8;
 
@@ -14,12 +14,15 @@ export function folderPlace(folder: string): Place {
   const entry = async (id: string): Promise<Entry | null> => {
     const dir = join(folder, id);
     const files = new Map<string, number>();
-    for (const path of await readdir(dir, { recursive: true })) {
-      // A check by another process replaces markers.
-      const found = await stat(join(dir, path)).catch(nullIf('ENOENT'));
-      if (found !== null) files.set(path.replaceAll('\\', '/'), found.size);
+    for (const listed of await readdir(dir, { recursive: true })) {
+      const path = listed.replaceAll('\\', '/');
+      const found = path.includes('/') ? await stat(join(dir, path)).catch(nullIf('ENOENT')) : { size: 0 };
+      if (found !== null) files.set(path, found.size);
     }
-    return { id, manifest: await readFile(join(dir, MANIFEST), 'utf8'), files };
+    const record = files.has(RECORD)
+      ? await readFile(join(dir, RECORD), 'utf8').catch(nullIf('ENOENT'))
+      : null;
+    return { id, manifest: await readFile(join(dir, MANIFEST), 'utf8'), record, files };
   };
   return {
     label: folder,
@@ -58,6 +61,7 @@ export function folderPlace(folder: string): Place {
       await (isSet ? writePrivate(file, '') : rm(file, { force: true }));
       await syncDirectory(join(folder, id));
     },
+    putRecord: (id, text) => putWhole(folder, join(folder, id), RECORD, text),
     async remove(id) {
       const isPinned = async (dir: string) =>
         (await stat(join(dir, 'pinned')).catch(nullIf('ENOENT'))) !== null;
@@ -81,20 +85,30 @@ function folderPieces(folder: string): Pick<Place, 'pieces' | 'putPiece' | 'getP
     },
     async putPiece({ id, name }, bytes) {
       const dir = join(top, id);
-      const scratch = await openScratch(folder);
-      try {
-        await writePrivate(join(scratch.dir, name), bytes);
-        if ((await mkdir(dir, { recursive: true, mode: 0o700 })) !== undefined)
-          for (const parent of [top, folder]) await syncDirectory(parent);
-        await rename(join(scratch.dir, name), join(dir, name));
-        await syncDirectory(dir);
-      } finally {
-        await scratch.release();
-      }
+      if ((await mkdir(dir, { recursive: true, mode: 0o700 })) !== undefined)
+        for (const parent of [top, folder]) await syncDirectory(parent);
+      await putWhole(folder, dir, name, bytes);
     },
     getPiece: ({ id, name }) => readFile(join(top, id, name)),
     removePieces: (id) => rm(join(top, id), { recursive: true, force: true }),
   };
+}
+
+/** Writes a file of the place `folder` so that it appears in `dir` whole or not at all. */
+async function putWhole(
+  folder: string,
+  dir: string,
+  name: string,
+  content: string | Uint8Array,
+): Promise<void> {
+  const scratch = await openScratch(folder);
+  try {
+    await writePrivate(join(scratch.dir, name), content);
+    await rename(join(scratch.dir, name), join(dir, name));
+    await syncDirectory(dir);
+  } finally {
+    await scratch.release();
+  }
 }
 
 async function writePrivate(file: string, content: string | Uint8Array): Promise<void> {

@@ -1,12 +1,15 @@
 import { ConfigError } from '@vivarium/config';
 import type { Scratch } from '../../storage/files/scratch.ts';
 
-/** Empty files beside a manifest, which itself never changes. */
+/** The file beside a manifest that says how far the transactions are stored; see records.ts. */
+export const RECORD = 'complete';
+
+/** Files beside a manifest, which itself never changes. All but the record are empty. */
 export type Marker =
   | 'pinned'
   | 'accepted'
   | Finding
-  // How far the transactions are stored; see records.ts.
+  | typeof RECORD
   | `complete-${string}-${number}`
   // The checksum that a piece should have, and has lost.
   | `damaged-piece-${string}`
@@ -57,10 +60,12 @@ export interface Entry {
   readonly id: string;
   /** Text of the manifest; empty if `unavailable` is set. */
   readonly manifest: string;
+  /** Text of the file `RECORD`, if there is one. */
+  readonly record?: string | null;
   readonly unavailable?: Unavailable;
   /** Paths of the files that the place lists as archived. */
   readonly archived?: readonly string[];
-  /** Sizes by path relative to the folder. */
+  /** Sizes by path relative to the folder. A place may give 0 for the manifest and the files beside it. */
   readonly files: ReadonlyMap<string, number>;
 }
 
@@ -88,6 +93,8 @@ export interface Place {
   /** Returns a local folder with the manifest and the file at `path`. @throws ArchivedError */
   local(entry: Entry, path: string, signal?: AbortSignal): Promise<Scratch>;
   mark(id: string, marker: Marker, isSet: boolean): Promise<void>;
+  /** Replaces the file `RECORD` atomically. */
+  putRecord(id: string, text: string): Promise<void>;
   /** Returns false, and removes nothing, if the backup is pinned. */
   remove(id: string): Promise<boolean>;
   /** Lists the files of transactions: all, or those of one backup. */

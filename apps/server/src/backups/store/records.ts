@@ -1,32 +1,39 @@
+import { createHash } from 'node:crypto';
 import type { Position } from '@vivarium/observe';
-import { type Entry, ignorePlaceError, type Marker, type Place } from './place.ts';
+import { type Entry, type Marker, type Place, RECORD } from './place.ts';
 
-// A record is a marker complete-ZXID-TIME: the pieces up to that zxid were stored, and hold every write up to that
-// time. It lies beside the manifest, so that it also shows the loss of all pieces.
+// A record complete-ZXID-TIME says that the pieces up to that zxid were stored, and hold every write up to that time.
+// It lies beside the manifest, so that it also shows the loss of all pieces. Each round overwrites one file with it and
+// its checksum, so nothing gathers in a bucket that allows no deletes. An earlier release stored records as markers.
 
 const NAME = /^complete-([0-9a-f]{1,14})-(\d{1,15})$/;
+/** A damaged record shows that transactions were copied, but vouches for none. */
+const DAMAGED = 'complete-0-0';
 
-const markerOf = ({ zxid, timeMs }: Position): Marker => `complete-${zxid.toString(16)}-${timeMs}`;
+const lineOf = (name: string): string => `${name} ${createHash('sha256').update(name).digest('hex')}\n`;
 
-/** Returns the records of a backup, oldest first. */
-export function recordsIn({ files }: Entry): Position[] {
-  return [...files.keys()]
-    .flatMap((name) => {
-      const [, zxid, timeMs] = NAME.exec(name) ?? [];
-      return zxid === undefined ? [] : { zxid: Number(`0x${zxid}`), timeMs: Number(timeMs) };
-    })
-    .sort((a, b) => a.zxid - b.zxid || a.timeMs - b.timeMs);
+/** Returns the records of a backup. */
+export function recordsIn({ files, record = null }: Entry): Position[] {
+  return [...files.keys(), ...(record === null ? [] : [nameIn(record)])].flatMap((name) => {
+    const [, zxid, timeMs] = NAME.exec(name) ?? [];
+    return zxid === undefined ? [] : { zxid: Number(`0x${zxid}`), timeMs: Number(timeMs) };
+  });
 }
 
-/** Adds a record. The one before it stays, so that a list that runs meanwhile finds at least one. */
-export async function addRecord(place: Place, entry: Entry, record: Position): Promise<void> {
-  const before = recordsIn(entry);
-  if (before.some(({ zxid, timeMs }) => zxid >= record.zxid && timeMs >= record.timeMs)) return;
-  await place.mark(entry.id, markerOf(record), true);
-  // Older records stay true in a bucket that allows no deletes.
-  await removeRecords(place, entry.id, before.slice(0, -1)).catch(ignorePlaceError);
+/** Stores a record, unless the backup has one that reaches further. */
+export async function addRecord(place: Place, entry: Entry, { zxid, timeMs }: Position): Promise<void> {
+  const isFurther = (known: Position): boolean =>
+    known.zxid === zxid ? known.timeMs >= timeMs : known.zxid > zxid;
+  if (recordsIn(entry).some(isFurther)) return;
+  await place.putRecord(entry.id, lineOf(`complete-${zxid.toString(16)}-${timeMs}`));
 }
 
-export async function removeRecords(place: Place, id: string, records: readonly Position[]): Promise<void> {
-  for (const record of records) await place.mark(id, markerOf(record), false);
+export async function removeRecords(place: Place, { id, files }: Entry): Promise<void> {
+  for (const name of files.keys())
+    if (name === RECORD || NAME.test(name)) await place.mark(id, name as Marker, false);
+}
+
+function nameIn(line: string): string {
+  const [name = ''] = line.split(' ');
+  return line === lineOf(name) ? name : DAMAGED;
 }

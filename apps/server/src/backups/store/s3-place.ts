@@ -2,6 +2,7 @@ import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { inParallel } from '@vivarium/base';
 import type { DeclaredS3 } from '@vivarium/config';
+import { nullIf } from '@vivarium/platform';
 import { isBackupId, MANIFEST } from '../../storage/backup-manifest.ts';
 import { makeFolder } from '../../storage/files/make-folder.ts';
 import {
@@ -19,6 +20,7 @@ import {
   type Marker,
   type PieceName,
   type Place,
+  RECORD,
   TRANSACTIONS,
 } from './place.ts';
 import { S3Client, S3Error, type S3Object } from './s3-client.ts';
@@ -41,8 +43,8 @@ export class S3Place implements Place {
   readonly #s3: S3Client;
   readonly #prefix: string;
   readonly #spool: string;
-  /** Texts of manifests, so that a list costs one request. */
-  readonly #manifests = new Map<string, { readonly etag: string; readonly text: string }>();
+  /** Texts of manifests and records by key, so that a list costs one request. */
+  readonly #texts = new Map<string, { readonly id: string; readonly etag: string; readonly text: string }>();
 
   /** @param spool local folder for files on their way */
   constructor(declared: DeclaredS3, spool: string) {
@@ -55,14 +57,16 @@ export class S3Place implements Place {
   async entries(only?: string): Promise<Entry[]> {
     const folders = await this.#folders(only);
     if (only === undefined)
-      for (const id of this.#manifests.keys()) if (!folders.has(id)) this.#manifests.delete(id);
+      for (const [key, { id }] of this.#texts) if (!folders.has(id)) this.#texts.delete(key);
     const failures: unknown[] = [];
     const read = async ([id, objects]: [string, Objects]): Promise<Entry[]> => {
       const files = new Map([...objects].map(([path, { bytes }]) => [path, bytes]));
       const archived = [...objects].flatMap(([path, { isArchived }]) => (isArchived ? path : []));
       try {
-        const manifest = await this.#manifest(id, objects.get(MANIFEST));
-        return manifest === null ? [] : [{ id, manifest, files, archived }];
+        const manifest = await this.#text(id, objects.get(MANIFEST));
+        // A snapshot that was brought back from the archive must be usable without its record.
+        const record = await this.#text(id, objects.get(RECORD)).catch(nullIf(ArchivedError));
+        return manifest === null ? [] : [{ id, manifest, record, files, archived }];
       } catch (error) {
         if (error instanceof ArchivedError) return [{ id, manifest: '', files, unavailable: 'archived' }];
         failures.push(error);
@@ -118,6 +122,10 @@ export class S3Place implements Place {
 
   async mark(id: string, marker: Marker, isSet: boolean): Promise<void> {
     await this.#s3.send({ method: isSet ? 'PUT' : 'DELETE', key: this.#key(id, marker) });
+  }
+
+  async putRecord(id: string, body: string): Promise<void> {
+    await this.#s3.send({ method: 'PUT', key: this.#key(id, RECORD), body });
   }
 
   async remove(id: string): Promise<boolean> {
@@ -203,13 +211,13 @@ export class S3Place implements Place {
     return folders;
   }
 
-  async #manifest(id: string, object: S3Object | undefined): Promise<string | null> {
+  async #text(id: string, object: S3Object | undefined): Promise<string | null> {
     if (object === undefined) return null;
-    const known = this.#manifests.get(id);
-    if (known?.etag === object.etag) return known.text;
+    const known = this.#texts.get(object.key);
+    if (object.etag !== '' && known?.etag === object.etag) return known.text;
     try {
       const text = (await this.#s3.send({ method: 'GET', key: object.key })).body.toString();
-      this.#manifests.set(id, { etag: object.etag, text });
+      this.#texts.set(object.key, { id, etag: object.etag, text });
       return text;
     } catch (error) {
       if (error instanceof S3Error && error.s3Code === 'NoSuchKey') return null;
