@@ -174,7 +174,7 @@ export const undoView = Type.Object(
     lost: Type.Optional(Type.Integer()),
     /** Set if the undo is too large to be undone in turn. */
     isFinal: Type.Optional(Type.Boolean()),
-    /** Up to ten parents that have been deleted since, so that the znodes below them cannot come back. */
+    /** Up to ten parents that do not exist. With `lost`, the undo creates them; otherwise their children cannot return. */
     missingParents: Type.Optional(Type.Array(znodePath)),
     steps: Type.Array(
       Type.Object(

@@ -52,6 +52,8 @@ export const inverse = Type.Union([
     czxid: Type.Null(),
     madeAfter: hex,
     dataSha256: Type.String(),
+    /** For an ephemeral node: the hash of the id of the session that sent the create. */
+    ownerSha256: Type.Optional(Type.String()),
     sentBytes,
   }),
   Type.Object({
@@ -97,13 +99,17 @@ export function unheardCreate(path: string, data: Uint8Array | null, lastZxid: n
   return { op: 'delete', path, version: 0, czxid: null, madeAfter, dataSha256: sha256(data ?? '') };
 }
 
+export function sessionHash(session: bigint): string {
+  return sha256(String(BigInt.asUintN(64, session)));
+}
+
 /** Returns whether a znode matches what a create request would have made. Used when the request's reply was lost. */
 export function isUnheard(step: UnheardCreate, data: Uint8Array | null, stat: Stat): boolean {
   const { czxid, version, ephemeralOwner } = stat;
   return (
     BigInt(czxid) > BigInt(step.madeAfter) &&
     version === 0 &&
-    ephemeralOwner === 0n &&
+    step.ownerSha256 === (ephemeralOwner === 0n ? undefined : sessionHash(ephemeralOwner)) &&
     sha256(data ?? '') === step.dataSha256
   );
 }

@@ -7,8 +7,7 @@ import type { UndoStore } from './undo-store.ts';
 
 /**
  * Sends one write after storing its inverse `back`, so that the write can be undone even if the server is killed.
- * `back` is null if the write cannot be undone, or if the inverse depends on the reply. If the write is refused, the
- * stored inverse is deleted.
+ * `back` is null if the write cannot be undone. If the write is refused, the stored inverse is deleted.
  */
 export async function undoableWrite<T>(
   writes: GuardedWrites,

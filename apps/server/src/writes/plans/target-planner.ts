@@ -235,6 +235,6 @@ function existing(now: LiveNode | 'NOAUTH'): Parent {
 }
 
 /** Returns the ACL of a restricted parent; null if the parent is open, or its ACL cannot be read in full. */
-function inheritable(acl: readonly AclView[] | null): readonly AclView[] | null {
+export function inheritable(acl: readonly AclView[] | null): readonly AclView[] | null {
   return acl === null || acl.length === 0 || acl.some(isOpenEntry) || isMaskedAcl(acl) ? null : acl;
 }

@@ -17,9 +17,11 @@ import { sha256, UNKNOWN_COUNTER } from '../../storage/audit/audit-log.ts';
 import { statViewOf } from '../../tree/stat-view.ts';
 import type { NodeRead, ZnodeReader } from '../../tree/znode-reader.ts';
 import type { GuardedWrites, PlannedWrite } from '../guard/guarded-writes.ts';
-import { type Inverse, isUnheard, type NodeInverse, traitsOf, unheardCreate } from '../guard/inverse.ts';
+import { type Inverse, isUnheard, type NodeInverse, traitsOf } from '../guard/inverse.ts';
 import type { UndoStore } from '../guard/undo-store.ts';
 import { undoableWrite, undoId } from '../guard/undoable-write.ts';
+import { withoutSecrets } from '../plans/acl-rules.ts';
+import { inverseOfCreate } from './create-inverse.ts';
 import { createOptions } from './create-options.ts';
 
 /** Number of parents created in one batch. The limit keeps the last create of a batch from timing out. */
@@ -70,12 +72,11 @@ export class ZnodeWriter {
       write: () => client.create(body.path, data, options),
       madePath: ({ path }: { readonly path: string }) => (isSequential ? path : undefined),
     } as const;
-    // Prepare the undo in advance, in case the reply is lost. Skip sequential nodes, whose name is not known yet, and
-    // ephemeral nodes, which are deleted with our session.
-    const isPlain = !isSequential && body.kind !== 'ephemeral';
-    const back = isPlain ? unheardCreate(body.path, data, client.lastZxid) : null;
+    const back = await inverseOfCreate(client, body, data);
     const { writes, undo } = this.#options;
     const { value: made, seq } = await undoableWrite(writes, undo, planned, back, author);
+    // The expected name belongs to another client's znode, so its step must not outlast a failure to store the right one.
+    if (made.path !== back.path) await undo.forget(undoId(seq)).catch(nullIfSystemError);
     const czxid = statViewOf(made.stat).czxid;
     return this.#kept(made.path, seq, { op: 'delete', path: made.path, version: 0, czxid });
   }
@@ -86,14 +87,15 @@ export class ZnodeWriter {
     const { view: before } = await this.#expect(body);
     const client = this.#options.client();
     const { path, czxid } = body;
-    const back = (version: number): Inverse => ({
+    const back = (version: number): Extract<Inverse, { op: 'setData' }> => ({
       op: 'setData',
       path,
       data: storedData(before),
       version,
       czxid,
     });
-    const { value: stat, seq } = await this.#atVersion(body.path, author, back(body.version + 1), {
+    const unconfirmed = { ...back(body.version + 1), sentSha256: sha256(data ?? '') };
+    const { value: stat, seq } = await this.#atVersion(body.path, author, unconfirmed, {
       intent: {
         op: 'setData',
         path: body.path,
@@ -142,9 +144,15 @@ export class ZnodeWriter {
     const isHidden = before.aclFault !== null || isMaskedAcl(before.acl);
     const { path, acl } = before;
     const { czxid } = body;
-    const back = (version: number): Inverse | null =>
-      isHidden ? null : { op: 'setACL', path, acl, version, czxid };
-    const { value: stat, seq } = await this.#atVersion(body.path, author, back(body.aversion + 1), {
+    const back = (version: number): Extract<Inverse, { op: 'setACL' }> => ({
+      op: 'setACL',
+      path,
+      acl,
+      version,
+      czxid,
+    });
+    const unconfirmed = isHidden ? null : { ...back(body.aversion + 1), sentAcl: withoutSecrets(body.acl) };
+    const { value: stat, seq } = await this.#atVersion(body.path, author, unconfirmed, {
       intent: {
         op: 'setACL',
         path: body.path,
@@ -155,8 +163,7 @@ export class ZnodeWriter {
       write: () => client.setACL(body.path, body.acl, { version: body.aversion }),
     });
     const view = statViewOf(stat);
-    const inverse = back(view.aversion);
-    return inverse === null ? { value: view } : this.#kept(view, seq, inverse);
+    return isHidden ? { value: view } : this.#kept(view, seq, back(view.aversion));
   }
 
   /**

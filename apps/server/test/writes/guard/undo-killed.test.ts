@@ -102,9 +102,12 @@ it('each single write that happened before a kill -9 can be undone', async () =>
   const second = await begin();
   const state = `${member.dataDir}/killed/ensembles/ensemble-1`;
   const ids = (await readdir(`${state}/undo`)).map((name) => name.replace('.jsonl', ''));
-  // Try to undo each write. If a write was never sent, its undo must fail, because the node does not have the state
+  // Try to undo each write. If a write was never sent, its undo changes nothing, because the node lacks the state
   // that the write would have left.
-  for (const id of ids.filter((each) => each.startsWith('w'))) await second.post('/api/undo', { id });
+  for (const id of ids.filter((each) => each.startsWith('w'))) {
+    const { job } = (await second.post('/api/undo', { id })).json<Partial<UndoResult>>();
+    if (job) await second.until(job);
+  }
   for (const path of changed) expect([path, await text(path)]).toEqual([path, 'before']);
   for (const path of made) expect([path, await other.exists(path)]).toEqual([path, null]);
   for (let at = 0; at < SINGLE; at += 1) expect(await text(`/single/n${at}`)).toBe('before');

@@ -14,8 +14,10 @@ import { OPEN, plant, readTree, type Tree, type Znode } from './trees.ts';
 const RUNS = Number(process.env.VIVARIUM_PLAN_RUNS ?? 1);
 const SEED = Number(process.env.VIVARIUM_PLAN_SEED ?? 1);
 const STRIDE = Number(process.env.VIVARIUM_DISK_STRIDE ?? 11);
-/** Apply runs as an import. An edit is a single write. */
-const KINDS = [...Object.keys(PREVIEWS).filter((kind) => kind !== 'apply'), 'undo', 'edit'];
+const CREATES = ['persistent-sequential', 'ephemeral'];
+const SINGLE_WRITES = ['edit', ...CREATES];
+/** Apply runs as an import. */
+const KINDS = [...Object.keys(PREVIEWS).filter((kind) => kind !== 'apply'), 'undo', ...SINGLE_WRITES];
 const CALLS_MAX = 500;
 const [ROOT, HERE, THERE] = ['/run', '/run/here', '/run/there'];
 
@@ -55,6 +57,7 @@ async function write(route: string, request: object): Promise<UndoOffer | null> 
 /** Returns the route and the request of a write whose plan, if it has one, does not rule out an undo. */
 async function prepare(kind: string, wanted: Tree): Promise<[string, object]> {
   if (kind === 'undo') return ['/api/undo', { id: (await write(...(await prepare('move', wanted))))?.id }];
+  if (CREATES.includes(kind)) return ['/api/tree/create', { path: `${HERE}/new`, data: '', kind }];
   if (kind === 'edit') {
     const { czxid, version } = (await asker.get(`/api/tree/node?path=${HERE}`)).json<NodeView>().stat;
     return ['/api/tree/set', { path: HERE, data: btoa('edited'), czxid, version }];
@@ -98,7 +101,7 @@ describe.each([
         const wrote: boolean[] = [];
         do {
           await replant(nodes);
-          const after = wrote.length * (kind === 'edit' ? 1 : STRIDE);
+          const after = wrote.length * (SINGLE_WRITES.includes(kind) ? 1 : STRIDE);
           wrote.push(await writeAndUndo(kind, wanted, { after, code, lasts }));
         } while (disk.failed !== null && wrote.length < CALLS_MAX);
         expect(wrote).toContain(false);

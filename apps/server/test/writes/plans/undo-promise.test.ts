@@ -4,6 +4,7 @@ import { ZooKeeper, ZooKeeperError } from '@vivarium/client';
 import type { JobView, UndoResult, UploadResult } from '@vivarium/contract';
 import { digestIdOf, ErrorCode, hex64 } from '@vivarium/jute';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
+import { UndoStore } from '../../../src/writes/guard/undo-store.ts';
 import { Asker, countOf } from '../../asker.ts';
 import { startTestDashboard, type TestDashboard } from '../../dashboard.ts';
 import { entriesOf, exportOf, OPEN, plant, RESTRICTED, readTree, type Tree } from './trees.ts';
@@ -125,8 +126,28 @@ it('deletes no single znode without an undo because the reply with its ACL was l
   expect(await zk.exists(path)).not.toBeNull();
 });
 
+it.each([
+  ['setData', 'set', { version: 0, data: btoa('ours') }],
+  ['setACL', 'acl', { aversion: 0, acl: entriesOf('ip:127.0.0.1:cdrwa,world:anyone:ra') }],
+] as const)('does not undo the write of another client in place of a lost %s', async (call, route, body) => {
+  const { path, stat } = await zk.create(`/unsent-${route}`, 'old');
+  const kept = vi.spyOn(UndoStore.prototype, 'keep');
+  const lost = Object.assign(new ZooKeeperError(ErrorCode.connectionLoss), { outcomeUnknown: true });
+  vi.spyOn(ZooKeeper.prototype, call).mockRejectedValue(lost);
+  await asker.post(`/api/tree/${route}`, { path, czxid: hex64(stat.czxid), ...body });
+  const id = kept.mock.lastCall?.[0] ?? '';
+  vi.restoreAllMocks();
+  await zk.setData(path, 'theirs');
+  await zk.setACL(path, entriesOf(RESTRICTED));
+  const answer = await asker.post('/api/undo', { id });
+  expect(answer.status).toBe(200);
+  const { job } = answer.json<UndoResult>();
+  if (job !== null) await asker.until(job);
+  expect(await readTree(zk, path)).toEqual({ [path]: { data: 'theirs', acl: RESTRICTED } });
+});
+
 describe('the undo of a damaged record', () => {
-  it('says that it is partial, and brings back the children once their parent exists', async () => {
+  it('says that it is partial, and keeps a lost parent that was created again', async () => {
     await plant(zk, treeOf('/cut'));
     const [, job] = await deleteTree('/cut');
     await dropLastSteps(job, 1);
@@ -136,6 +157,20 @@ describe('the undo of a damaged record', () => {
     const undone = await undo(job);
     expect([undone.fault?.code, countOf(undone, 'undoLost')]).toEqual(['PARTLY_DONE', 1]);
     expect(await readTree(zk, '/cut')).toEqual(treeOf('/cut'));
+  });
+
+  it.each([1, 2, 3, 4])('brings back every complete line if the last %i are lost', async (lost) => {
+    const top = `/lost${lost}`;
+    const paths = ['', '/a', '/a/b', '/a/b/c', '/a/b/c/d'].map((name) => top + name);
+    const treeWithout = (emptied: number): Tree =>
+      Object.fromEntries(
+        paths.map((path, at) => [path, { data: at < emptied ? '' : 'old', acl: RESTRICTED }]),
+      );
+    await plant(zk, treeWithout(0));
+    const [, job] = await deleteTree(top);
+    await dropLastSteps(job, lost);
+    expect((await undo(job)).fault?.code).toBe('PARTLY_DONE');
+    expect(await readTree(zk, top)).toEqual(treeWithout(lost));
   });
 
   it('keeps the copies of a move whose source it cannot bring back', async () => {

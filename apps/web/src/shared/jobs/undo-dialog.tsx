@@ -70,7 +70,7 @@ export function UndoDialog({ id, onClose }: UndoDialogProps) {
           {data.isFinal ? <p className={css.warn}>{ut('final')}</p> : null}
           {data.missingParents === undefined ? null : (
             <p className={css.warn}>
-              {ut('missingParents')}{' '}
+              {ut(data.lost === undefined ? 'missingParents' : 'lostParents')}{' '}
               <span className={`mono ${css.paths}`}>{data.missingParents.map(visible).join(', ')}</span>
             </p>
           )}

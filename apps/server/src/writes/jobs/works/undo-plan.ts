@@ -12,14 +12,17 @@ import type { WriteStep } from '../../plans/step.ts';
 import { type Replaced, UndoSize } from '../../plans/undo-size.ts';
 import { lookUpIn } from '../raise-counters.ts';
 import { counterPlan, SequenceCounters } from '../sequence-counters.ts';
+import { withLostParents } from './lost-parents.ts';
 
 const IN_FLIGHT = 32;
 const PATHS_LISTED = 10;
 
 /** Plans an undo from its record. A step applies only if the znode is still as the undone write left it. */
 export async function planUndo({ job, tools, draft }: Planning): Promise<void> {
+  const { steps, lost } = await tools.undo.record((job.spec.body as UndoBody).id);
   // Jobs never set quotas, so this filter only narrows the type.
-  const all = (await tools.undo.read((job.spec.body as UndoBody).id)).filter(({ op }) => op !== 'setQuota');
+  const stored = steps.filter((step) => step.op !== 'setQuota');
+  const all = lost === 0 ? stored : await job.patiently(() => withLostParents(stored, tools.tree));
   const { report } = draft;
   report.names('create', 'change', 'delete');
   const parents = parentsIn(all);
@@ -27,7 +30,7 @@ export async function planUndo({ job, tools, draft }: Planning): Promise<void> {
   const lookUp = lookUpIn(job, tools);
   const shortfalls = await countersOf(all).planned(async (path) => (created.has(path) ? null : lookUp(path)));
   const lastCreate = all.findLast(({ op }) => op === 'create');
-  for (const inverse of all as NodeInverse[]) {
+  for (const inverse of all) {
     const step = stepOf(inverse, parents);
     draft.add(step, replacedBy(inverse));
     report.add(step.op);

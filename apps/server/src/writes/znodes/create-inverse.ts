@@ -1,0 +1,30 @@
+import { sequenceCounterOf } from '@vivarium/base';
+import { type ZooKeeper, ZooKeeperError } from '@vivarium/client';
+import type { CreateBody } from '@vivarium/contract';
+import { parentOf } from '@vivarium/jute';
+import { nullIf } from '@vivarium/platform';
+import { refuse } from '../../base/faults.ts';
+import { sessionHash, type UnheardCreate, unheardCreate } from '../guard/inverse.ts';
+
+const COUNTER_DIGITS = 10;
+
+/** Returns the step that undoes a create which is about to be sent. @throws CONNECTIONLOSS */
+export async function inverseOfCreate(
+  client: ZooKeeper,
+  { path, kind }: CreateBody,
+  data: Uint8Array | null,
+): Promise<UnheardCreate> {
+  const expected = kind.includes('sequential') ? await nextSequential(client, path) : path;
+  const step = unheardCreate(expected, data, client.lastZxid);
+  if (!kind.includes('ephemeral')) return step;
+  const { state } = client;
+  if (!('sessionId' in state) || state.sessionId === null) throw refuse('CONNECTIONLOSS');
+  return { ...step, ownerSha256: sessionHash(BigInt(state.sessionId)) };
+}
+
+/** Returns the path that a sequential create gets, unless another client creates a sibling first. */
+async function nextSequential(client: ZooKeeper, prefix: string): Promise<string> {
+  // An ACL can allow the create without allowing this read. The create itself reports any other obstacle.
+  const parent = await client.exists(parentOf(`${prefix}0`)).catch(nullIf(ZooKeeperError));
+  return prefix + String(parent === null ? 0 : sequenceCounterOf(parent)).padStart(COUNTER_DIGITS, '0');
+}
