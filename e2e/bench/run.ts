@@ -12,6 +12,7 @@ import { measureReading } from './reading/run.ts';
 import { measureSimulation } from './simulation-cell.ts';
 import { measureChildren, measureNodes, measureSessions, measureStart, type Sizes } from './special-cells.ts';
 import { type Subjects, startSubject } from './subject.ts';
+import { measureWatching } from './watching/run.ts';
 
 const HELP = `Measures Apache ZooKeeper 3.8.0 and ours in turn, in one run.
   client         instead: our client and those of the registry, which are installed in a temporary folder
@@ -20,6 +21,9 @@ const HELP = `Measures Apache ZooKeeper 3.8.0 and ours in turn, in one run.
                  applications or one of applications-solr, -kafka, -clickhouse, -dubbo; only if named: memory)
   reading        instead: reading a whole tree of Apache 3.9.6 and 3.4.14, against a bare reader; 3 repetitions, quick 1
                  (cells: search, backup, link, guest, growth, old)
+  watching       instead: what watching four large applications costs Apache 3.9.6 and 3.4.14, without the tap
+                 (cells: first, rest, outage, old, dump; for one tree add -solr, -kafka, -clickhouse or -dubbo)
+  --against DIR  with watching: a built checkout of release cb1d5ac6, to compare the CPU time at rest with
   --cells TEXT   only cells whose name contains this; may be given more than once
                  (special ones: sessions, children, nodes, start, failover, hand-over, simulator)
   --members N    1 (default) or 3: servers of each kind, clients spread over them; with 3 also failover and hand-over
@@ -38,6 +42,7 @@ async function main(): Promise<number> {
       cells: { type: 'string', multiple: true, default: [] },
       members: { type: 'string', default: '1' },
       quick: { type: 'boolean', default: false },
+      against: { type: 'string' },
       reps: { type: 'string' },
       generators: { type: 'string', default: '2' },
       help: { type: 'boolean', default: false },
@@ -46,6 +51,13 @@ async function main(): Promise<number> {
   if (values.help) {
     console.log(HELP);
     return 0;
+  }
+  const names = values.cells;
+  const wanted = (name: string) => names.length === 0 || names.some((each) => name.includes(each));
+  if (positionals.includes('watching')) {
+    const isReached = await measureWatching(values.quick, wanted, values.against);
+    removeWorkDirectories();
+    return isReached ? 0 : 1;
   }
   const isForDashboard = positionals.includes('dashboard');
   const isForReading = positionals.includes('reading');
@@ -57,8 +69,6 @@ async function main(): Promise<number> {
   }
   const members = Number(values.members);
   if (members !== 1 && members !== 3) throw new Error(`--members takes 1 or 3, not ${values.members}`);
-  const names = values.cells;
-  const wanted = (name: string) => names.length === 0 || names.some((each) => name.includes(each));
   if (isForDashboard || isForReading) {
     const isReached = isForReading
       ? await measureReading(values.quick, Number(values.reps ?? (values.quick ? 1 : 3)), wanted)

@@ -8,6 +8,8 @@ export class Gate {
   readonly #target: number;
   readonly #server: Server;
   readonly #sockets = new Set<Socket>();
+  /** Called with both sockets of each forwarded connection, before any data flows. */
+  onJoin: (client: Socket, server: Socket) => void = () => {};
   #held: Socket[] | null = null;
 
   private constructor(target: number) {
@@ -53,6 +55,7 @@ export class Gate {
     if (client.destroyed) return;
     const server = connect({ host: '127.0.0.1', port: this.#target, noDelay: true });
     this.#keep(server);
+    this.onJoin(client, server);
     client.pipe(server);
     server.pipe(client);
     client.on('close', () => server.destroy());

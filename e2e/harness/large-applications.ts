@@ -87,13 +87,18 @@ export function* clickhouseTable(path: string, servers: readonly string[]): Iter
   }
 }
 
+/** Returns the path and the replicas of the nth table. */
+export function tableAt(root: string, at: number): { path: string; servers: string[] } {
+  const shard = at % (SERVERS / 2);
+  const path = `${root}/tables/${String(at).padStart(8, '0')}-7d1e-4b52-9a3c-0e8f6d2b1a47/0${shard}`;
+  return { path, servers: [`ch-${2 * shard}`, `ch-${2 * shard + 1}`] };
+}
+
 /** Each table lies at the default path, and has two replicas and the ten log entries that ClickHouse keeps. */
 function* clickhouse(root: string, tables: number): Iterable<Znode> {
   yield [`${root}/task_queue/ddl`];
   for (const at of upTo(tables)) {
-    const shard = at % (SERVERS / 2);
-    const path = `${root}/tables/${String(at).padStart(8, '0')}-7d1e-4b52-9a3c-0e8f6d2b1a47/0${shard}`;
-    const servers = [`ch-${2 * shard}`, `ch-${2 * shard + 1}`];
+    const { path, servers } = tableAt(root, at);
     yield* clickhouseTable(path, servers);
     yield [`${path}/lost_part_count`];
     for (const entry of upTo(10)) yield [`${path}/log/log-000000000${entry}`];

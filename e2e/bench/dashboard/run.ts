@@ -33,7 +33,6 @@ const FULL = {
   tapMs: 60_000,
   memoryMs: 2_400_000,
   applicationShare: 1,
-  readsMs: 60_000,
 };
 const QUICK = {
   children: 20_000,
@@ -50,7 +49,6 @@ const QUICK = {
   tapMs: 15_000,
   memoryMs: 60_000,
   applicationShare: 0.1,
-  readsMs: 20_000,
 };
 const LIVE_CASES = [
   'children',

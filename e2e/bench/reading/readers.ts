@@ -45,14 +45,22 @@ export async function grow(address: string, from: number, to: number): Promise<v
   }
 }
 
-/** Runs the bare reader, and returns the time of its whole process, ms. */
-export async function bare(tree: Tree, purpose: Purpose): Promise<number> {
-  const args = [BARE_READER, tree.address, purpose, tree.hasMultiRead ? 'multi' : 'single', NEEDLE];
+/** Runs the bare reader on any tree. `ms` is the time of its whole process. */
+export async function readBare(
+  { address, hasMultiRead }: Omit<Tree, 'znodes'>,
+  purpose: Purpose,
+): Promise<{ readonly ms: number; readonly znodes: number; readonly hits: number }> {
+  const args = [BARE_READER, address, purpose, hasMultiRead ? 'multi' : 'single', NEEDLE];
   const { code, stdout, stderr, durationMs } = await run(process.execPath, args, { timeoutMs: TIMEOUT_MS });
   assert.equal(code, 0, stderr);
-  const { znodes, hits } = JSON.parse(stdout) as { znodes: number; hits: number };
-  assert.ok(znodes > tree.znodes && hits === hitsIn(tree), stdout);
-  return durationMs;
+  return { ms: durationMs, ...(JSON.parse(stdout) as { znodes: number; hits: number }) };
+}
+
+/** Runs the bare reader on a tree from `grow`, checks its result, and returns its time, ms. */
+export async function bare(tree: Tree, purpose: Purpose): Promise<number> {
+  const { ms, znodes, hits } = await readBare(tree, purpose);
+  assert.ok(znodes > tree.znodes && hits === hitsIn(tree), `${znodes} znodes, ${hits} hits`);
+  return ms;
 }
 
 /** Runs `vivarium cli grep`, and returns the time and the peak memory of its whole process. */

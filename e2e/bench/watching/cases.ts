@@ -1,0 +1,144 @@
+import { randomInt } from 'node:crypto';
+import { join } from 'node:path';
+import { setTimeout as delay } from 'node:timers/promises';
+import { freshDirectory, run, vivariumCommand } from '../../harness/index.ts';
+import type { Znode } from '../../harness/large-applications.ts';
+import { ms, type Outcomes, quantile } from '../dashboard/outcome.ts';
+import { cpuSeconds } from '../dashboard/stage.ts';
+import { readBare } from '../reading/readers.ts';
+import { GIVE_UP_MS, OUTAGE_GIVE_UP_MS, timeText, timeUntil } from './dashboard.ts';
+import type { Site, Watcher } from './site.ts';
+import type { WatchedTree } from './trees.ts';
+
+/** After this time, a dashboard has run its first health checks and has noticed that no page is open, ms. */
+const SETTLE_MS = 60_000;
+/** An election disconnects clients for about this long, ms. */
+const CUT_MS = 3_000;
+const TIMED_POLL_MS = 100;
+const POLL_MS = 1_000;
+
+export interface Scene {
+  readonly site: Site;
+  readonly tree: WatchedTree;
+  readonly outcomes: Outcomes;
+}
+
+const count = (value: number): string => Math.round(value).toLocaleString('en-US');
+const megabytes = (bytes: number): string => `${(bytes / 1e6).toFixed(1)} MB`;
+
+function note({ tree, outcomes }: Scene, name: string, value: number, goal: number | null, figure: string): void {
+  outcomes.add({
+    name: `${tree.name}, ${count(tree.count)} ${tree.noun}: ${name}`,
+    reach: goal === null ? '' : `<= ${goal}`,
+    figure,
+    isReached: goal === null ? null : value <= goal,
+  });
+}
+
+function noteRatio(scene: Scene, name: string, goal: number, [ours, other]: [number, number], shown = ms): void {
+  note(scene, name, ours / other, goal, `${(ours / other).toFixed(2)}: ${shown(ours)} against ${shown(other)}`);
+}
+
+/** Measures the first read of a tenth of the tree, and then of the whole tree. */
+export async function measureFirstRead(scene: Scene): Promise<void> {
+  const { site, tree } = scene;
+  const readAt = async (units: number) => {
+    await site.processes.fill(tree.nodes(tree.root, units));
+    const bare = () => readBare({ address: site.server.address, hasMultiRead: true }, 'search');
+    // The first run lets the JVM compile its read path.
+    const { znodes } = await bare();
+    const bareMs = [(await bare()).ms, (await bare()).ms];
+    const { dashboard, tally, firstReadMs } = await site.watch({ ...tree, count: units }, TIMED_POLL_MS);
+    const { residentMiB } = dashboard;
+    await dashboard.close();
+    bareMs.push((await bare()).ms);
+    return { znodes, tally, firstReadMs, residentMiB, bareMs: quantile(bareMs, 0.5) };
+  };
+  const [small, large] = [await readAt(tree.count / 10), await readAt(tree.count)];
+  const { reads, replyBytes } = large.tally;
+  const cost = `${count(reads)} reads and ${megabytes(replyBytes)} for ${count(large.znodes)} znodes`;
+  note(scene, 'cost of the first read', reads, null, cost);
+  noteRatio(scene, 'first read, against the bare reader', 5, [large.firstReadMs, large.bareMs]);
+  noteRatio(scene, 'first read, against a tenth of the tree', 12, [large.firstReadMs, small.firstReadMs]);
+  const inMiB = (value: number) => `${value} MiB`;
+  noteRatio(scene, 'memory, against a tenth of the tree', 3, [large.residentMiB, small.residentMiB], inMiB);
+}
+
+/** Measures an unchanged tree with no page open. The dashboard of the checkout `against` runs at the same time. */
+export async function measureRest(scene: Scene, restMs: number, against: string | undefined): Promise<void> {
+  const { site, tree } = scene;
+  await site.processes.fill(tree.nodes(tree.root, tree.count));
+  const [ours, other] = await Promise.all([
+    site.watch(tree, POLL_MS),
+    against === undefined ? null : site.watch(tree, POLL_MS, [join(against, 'apps/cli/bin/vivarium.js')]),
+  ]);
+  await delay(SETTLE_MS);
+  const costOf = async ({ tally, dashboard }: Watcher) => {
+    const before = cpuSeconds(dashboard.pid);
+    tally.reset();
+    await delay(restMs);
+    return { reads: tally.reads, cpuMs: 1_000 * (cpuSeconds(dashboard.pid) - before) };
+  };
+  const [{ reads, cpuMs }, theirs] = await Promise.all([costOf(ours), other && costOf(other)]);
+  const when = `in ${restMs / 60_000} min at rest`;
+  note(scene, `reads ${when}`, reads, 200, count(reads) + (theirs ? ` against ${count(theirs.reads)}` : ''));
+  if (theirs === null) note(scene, `CPU time ${when}`, cpuMs, null, ms(cpuMs));
+  else noteRatio(scene, `CPU time ${when}, against the other checkout`, 0.5, [cpuMs, theirs.cpuMs]);
+}
+
+/** Breaks a random unit of the working application. Of two dashboards, one is disconnected at that moment. */
+export async function measureOutage(scene: Scene, goalSeconds: number): Promise<void> {
+  const { site, tree } = scene;
+  const { kind } = site.server;
+  const client = site.processes.client();
+  await site.processes.fill(tree.nodes(tree.root, tree.count));
+  const [connected, cut] = await Promise.all([site.watch(tree, POLL_MS), site.watch(tree, POLL_MS)]);
+  const end = new AbortController();
+  const working = tree.work?.(client, tree, end.signal);
+  await delay(SETTLE_MS);
+  for (const { dashboard } of [connected, cut])
+    if (await dashboard.hasOutage()) throw new Error(`${tree.name}: the healthy tree has a finding`);
+  const unit = randomInt(tree.count);
+  const measureFinding = async ({ dashboard }: Watcher, how: string) => {
+    const tookMs = await timeUntil(() => dashboard.hasOutage(), OUTAGE_GIVE_UP_MS, POLL_MS);
+    const figure = `${timeText(tookMs, OUTAGE_GIVE_UP_MS)} for unit ${unit}`;
+    note(scene, `seconds to the finding, ${kind}, ${how}`, tookMs / 1_000, goalSeconds, figure);
+  };
+  const measureCost = async ({ tally }: Watcher) => {
+    tally.reset();
+    await delay(1_000 * goalSeconds);
+    const [reads, bytes] = [(60 * tally.reads) / goalSeconds, (60 * tally.replyBytes) / goalSeconds];
+    note(scene, `cost of a minute meanwhile, ${kind}`, reads, null, `${count(reads)} reads, ${megabytes(bytes)}`);
+  };
+  cut.gate.hold();
+  await tree.breakUnit(client, tree.root, unit);
+  await Promise.all([
+    delay(CUT_MS).then(() => cut.gate.open()),
+    measureFinding(connected, 'connected'),
+    measureFinding(cut, 'disconnected'),
+    measureCost(connected),
+  ]);
+  end.abort();
+  await working;
+}
+
+/** Measures `doctor` on a Dubbo registry, whose ephemerals have the longest paths. Each interface has five. */
+export async function measureDump(scene: Scene): Promise<void> {
+  const { site, tree } = scene;
+  const nodes = [...tree.nodes(tree.root, tree.count)].flatMap(([path, text = '', owner]): Znode[] => {
+    if (owner === undefined) return [[path, text]];
+    const owners = owner === 'web' ? ['web', 'api', 'batch'] : [owner];
+    return owners.map((each) => [path.replaceAll(owner, each), text, each]);
+  });
+  await site.processes.fill(nodes);
+  const { gate, tally } = await site.link();
+  const args = ['doctor', '--connect', gate.address, '--admin-port', '0', '--for', '60s'];
+  const { stdout, stderr } = await run(vivariumCommand.file, [...vivariumCommand.args, ...args], {
+    cwd: freshDirectory('doctor'),
+    timeoutMs: GIVE_UP_MS,
+  });
+  if (tally.dumpBytes === 0) throw new Error(`doctor sent no dump:\n${stdout}${stderr}`);
+  const ephemerals = nodes.filter(([, , owner]) => owner !== undefined).length;
+  const name = `MB of dump in doctor --for 60s, ${count(ephemerals)} ephemerals`;
+  note(scene, name, tally.dumpBytes / 1e6, 35, megabytes(tally.dumpBytes));
+}

@@ -1,0 +1,104 @@
+import { setTimeout as delay } from 'node:timers/promises';
+import type { ApplicationDetails, ConnectionView } from '@vivarium/contract';
+import { freshDirectory, spawnGroup, vivariumCommand } from '../../harness/index.ts';
+import type { LargeApplication } from '../../harness/large-applications.ts';
+import { Vivarium } from '../../harness/vivarium-up.ts';
+import { ms } from '../dashboard/outcome.ts';
+import { residentKiB } from '../process-memory.ts';
+
+export const GIVE_UP_MS = 600_000;
+export const OUTAGE_GIVE_UP_MS = 180_000;
+const POLL_MS = 500;
+
+/** A dashboard, and the requests that its page and Prometheus would send. */
+export class Dashboard {
+  readonly #vivarium: Vivarium;
+  readonly #cookie: string;
+  readonly #application: LargeApplication;
+
+  private constructor(vivarium: Vivarium, cookie: string, application: LargeApplication) {
+    this.#vivarium = vivarium;
+    this.#cookie = cookie;
+    this.#application = application;
+  }
+
+  /** Runs `vivarium up` with `flags`. `launcher` selects another checkout's command. */
+  static async start(
+    application: LargeApplication,
+    flags: readonly string[],
+    launcher = vivariumCommand.args,
+  ): Promise<Dashboard> {
+    const dir = freshDirectory('dashboard');
+    const args = [...launcher, 'up', '--port', '0', '--admin-port', '0', '--data', dir, ...flags];
+    const child = spawnGroup(vivariumCommand.file, args, { stdio: ['ignore', 'pipe', 'inherit'] });
+    const vivarium = await Vivarium.of(child, dir);
+    const cookie = (await fetch(vivarium.url)).headers.get('set-cookie')?.split(';', 1)[0];
+    if (cookie === undefined) throw new Error('the printed address opened no session');
+    return new Dashboard(vivarium, cookie, application);
+  }
+
+  close(): Promise<void> {
+    return this.#vivarium.discard();
+  }
+
+  get pid(): number | undefined {
+    return this.#vivarium.process.pid;
+  }
+
+  get residentMiB(): number {
+    return Math.round(residentKiB(this.pid) / 1_024);
+  }
+
+  #get(path: string): Promise<Response> {
+    return fetch(`${this.#vivarium.origin}${path}`, { headers: { cookie: this.#cookie } });
+  }
+
+  async isTapped(): Promise<boolean> {
+    return (
+      ((await (await this.#get('/api/connections')).json()) as ConnectionView).replica?.streaming === true
+    );
+  }
+
+  /** Fetches the heading and the first units, as the page does. Returns null while there are no rows. */
+  async open(): Promise<ApplicationDetails | null> {
+    const { kind, root } = this.#application;
+    const query = new URLSearchParams({ id: `${kind}:${root}` });
+    const [details, units] = await Promise.all([
+      this.#get(`/api/applications/details?${query}`),
+      this.#get(`/api/applications/units?${query}`),
+    ]);
+    const [heading, page] = await Promise.all([details.json(), units.json()]);
+    return details.ok && units.ok && (page as { total: number }).total > 0
+      ? (heading as ApplicationDetails)
+      : null;
+  }
+
+  async isComplete(): Promise<boolean> {
+    return (await this.open())?.unread === null;
+  }
+
+  /** Asks as Prometheus does, which does not count as an open page. */
+  async hasOutage(): Promise<boolean> {
+    const lines = (await (await this.#get('/metrics')).text()).split('\n');
+    const labels = ['vivarium_finding{', 'level="now"', `subject="${this.#application.root}`];
+    return lines.some((line) => labels.every((label) => line.includes(label)));
+  }
+}
+
+/** Returns how long it takes until a condition holds, ms; infinite if it does not within the limit. */
+export async function timeUntil(
+  holds: () => Promise<boolean>,
+  limitMs = GIVE_UP_MS,
+  pollMs = POLL_MS,
+): Promise<number> {
+  const startMs = performance.now();
+  while (!(await holds())) {
+    if (performance.now() - startMs > limitMs) return Number.POSITIVE_INFINITY;
+    await delay(pollMs);
+  }
+  return performance.now() - startMs;
+}
+
+export const timeText = (time: number, limitMs = GIVE_UP_MS): string =>
+  Number.isFinite(time) ? ms(time) : `over ${limitMs / 1_000} s`;
+

@@ -1,0 +1,59 @@
+import { Gate, type RunningServer, startServer } from '../../harness/index.ts';
+import { Dashboard, GIVE_UP_MS, timeUntil } from './dashboard.ts';
+import { Processes } from './processes.ts';
+import { Tally } from './tally.ts';
+import type { WatchedTree } from './trees.ts';
+
+/** A way to the server that can be cut, and whose traffic is counted. */
+interface Link {
+  readonly gate: Gate;
+  readonly tally: Tally;
+}
+
+export interface Watcher extends Link {
+  readonly dashboard: Dashboard;
+  /** Time from signing in, right after the start, until the page had no unread unit, ms. */
+  readonly firstReadMs: number;
+}
+
+/** One standalone Apache server, the application on it, and its dashboards. */
+export class Site {
+  readonly server: RunningServer;
+  readonly processes: Processes;
+  readonly #opened: { close(): Promise<void> }[] = [];
+
+  private constructor(server: RunningServer) {
+    this.server = server;
+    this.processes = new Processes(server.address);
+  }
+
+  static async during(version: string, use: (site: Site) => Promise<void>): Promise<void> {
+    const config = { maxClientCnxns: '0', forceSync: 'no' };
+    const site = new Site(await startServer({ kind: `apache-${version}`, config, readyTimeoutMs: GIVE_UP_MS }));
+    try {
+      await use(site);
+    } finally {
+      for (const each of site.#opened.reverse()) await each.close();
+      await site.processes.stop();
+      await site.server.kill();
+    }
+  }
+
+  async link(): Promise<Link> {
+    const [gate, tally] = [await Gate.before(this.server.port), new Tally()];
+    gate.onJoin = tally.follow;
+    this.#opened.push(gate);
+    return { gate, tally };
+  }
+
+  /** Starts a dashboard, and asks for the application's page every `pollMs` until all of it is read. */
+  async watch(tree: WatchedTree, pollMs: number, launcher?: readonly string[]): Promise<Watcher> {
+    const { gate, tally } = await this.link();
+    const dashboard = await Dashboard.start(tree, ['--connect', gate.address], launcher);
+    this.#opened.push(dashboard);
+    const firstReadMs = await timeUntil(() => dashboard.isComplete(), GIVE_UP_MS, pollMs);
+    if (!Number.isFinite(firstReadMs)) throw new Error(`${tree.name} was never read in full`);
+    if (tally.reads < tree.count) throw new Error(`${tree.name} is called complete after ${tally.reads} reads`);
+    return { gate, tally, dashboard, firstReadMs };
+  }
+}

@@ -1,0 +1,65 @@
+import type { Socket } from 'node:net';
+import { OpCode } from '@vivarium/jute';
+
+const READS = new Set<number>([
+  OpCode.exists,
+  OpCode.getData,
+  OpCode.getACL,
+  OpCode.getChildren,
+  OpCode.getChildren2,
+  OpCode.getAllChildrenNumber,
+  OpCode.getEphemerals,
+]);
+const LENGTH_BYTES = 4;
+const REQUEST_HEADER_BYTES = 8;
+const MULTI_HEADER_BYTES = 9;
+
+/**
+ * Counts what arrives at a server's port. The server's own counters would not do: they count a `multiRead` as one
+ * request, and the heartbeat like any read.
+ */
+export class Tally {
+  /** Each operation of a `multiRead` counts. The heartbeat, which is `exists /`, does not. */
+  reads = 0;
+  /** Bytes that the server has sent to sessions, including watch events. */
+  replyBytes = 0;
+  dumpBytes = 0;
+
+  /** Follows one connection; see `Gate.onJoin`. */
+  readonly follow = (client: Socket, server: Socket): void => {
+    let rest = Buffer.alloc(0);
+    let frames = 0;
+    let command: string | undefined;
+    client.on('data', (chunk: Buffer) => {
+      rest = Buffer.concat([rest, chunk]);
+      if (frames === 0) command = /^[a-z]{4}/.exec(rest.toString('latin1', 0, 4))?.[0];
+      while (rest.length >= LENGTH_BYTES && rest.length >= LENGTH_BYTES + rest.readInt32BE()) {
+        const end = LENGTH_BYTES + rest.readInt32BE();
+        // The first frame is the handshake.
+        if (frames++ > 0) this.reads += readsIn(rest.subarray(LENGTH_BYTES, end));
+        rest = rest.subarray(end);
+      }
+    });
+    server.on('data', ({ length }: Buffer) => {
+      if (command === undefined) this.replyBytes += length;
+      if (command === 'dump') this.dumpBytes += length;
+    });
+  };
+
+  reset(): void {
+    this.reads = 0;
+    this.replyBytes = 0;
+    this.dumpBytes = 0;
+  }
+}
+
+function readsIn(request: Buffer): number {
+  const op = request.readInt32BE(4);
+  if (op === OpCode.exists && request.readInt32BE(REQUEST_HEADER_BYTES) === '/'.length) return 0;
+  if (op !== OpCode.multiRead) return Number(READS.has(op));
+  let reads = 0;
+  // Each operation has a header, a path and a watch flag. A header of type -1 ends the list.
+  for (let at = REQUEST_HEADER_BYTES; request.readInt32BE(at) !== -1; reads += 1)
+    at += MULTI_HEADER_BYTES + LENGTH_BYTES + request.readInt32BE(at + MULTI_HEADER_BYTES) + 1;
+  return reads;
+}
