@@ -74,10 +74,7 @@ async function measureTapped(scene: Scene, dashboard: Dashboard): Promise<void> 
   await measureOutage(scene, dashboard);
 }
 
-async function measureOutage(
-  { title, application, processes, outcomes }: Scene,
-  dashboard: Dashboard,
-) {
+async function measureOutage({ title, application, processes, outcomes }: Scene, dashboard: Dashboard) {
   if (await dashboard.hasOutage()) throw new Error(`${title}: the healthy tree has a finding`);
   await processes.stop(application.victims);
   const tookMs = await timeUntil(() => dashboard.hasOutage(), OUTAGE_GIVE_UP_MS);

@@ -26,7 +26,13 @@ export interface Scene {
 const count = (value: number): string => Math.round(value).toLocaleString('en-US');
 const megabytes = (bytes: number): string => `${(bytes / 1e6).toFixed(1)} MB`;
 
-function note({ tree, outcomes }: Scene, name: string, value: number, goal: number | null, figure: string): void {
+function note(
+  { tree, outcomes }: Scene,
+  name: string,
+  value: number,
+  goal: number | null,
+  figure: string,
+): void {
   outcomes.add({
     name: `${tree.name}, ${count(tree.count)} ${tree.noun}: ${name}`,
     reach: goal === null ? '' : `<= ${goal}`,
@@ -35,8 +41,20 @@ function note({ tree, outcomes }: Scene, name: string, value: number, goal: numb
   });
 }
 
-function noteRatio(scene: Scene, name: string, goal: number, [ours, other]: [number, number], shown = ms): void {
-  note(scene, name, ours / other, goal, `${(ours / other).toFixed(2)}: ${shown(ours)} against ${shown(other)}`);
+function noteRatio(
+  scene: Scene,
+  name: string,
+  goal: number,
+  [ours, other]: [number, number],
+  shown = ms,
+): void {
+  note(
+    scene,
+    name,
+    ours / other,
+    goal,
+    `${(ours / other).toFixed(2)}: ${shown(ours)} against ${shown(other)}`,
+  );
 }
 
 /** Measures the first read of a tenth of the tree, and then of the whole tree. */
@@ -108,7 +126,13 @@ export async function measureOutage(scene: Scene, goalSeconds: number): Promise<
     tally.reset();
     await delay(1_000 * goalSeconds);
     const [reads, bytes] = [(60 * tally.reads) / goalSeconds, (60 * tally.replyBytes) / goalSeconds];
-    note(scene, `cost of a minute meanwhile, ${kind}`, reads, null, `${count(reads)} reads, ${megabytes(bytes)}`);
+    note(
+      scene,
+      `cost of a minute meanwhile, ${kind}`,
+      reads,
+      null,
+      `${count(reads)} reads, ${megabytes(bytes)}`,
+    );
   };
   cut.gate.hold();
   await tree.breakUnit(client, tree.root, unit);

@@ -101,4 +101,3 @@ export async function timeUntil(
 
 export const timeText = (time: number, limitMs = GIVE_UP_MS): string =>
   Number.isFinite(time) ? ms(time) : `over ${limitMs / 1_000} s`;
-

@@ -29,7 +29,9 @@ export class Site {
 
   static async during(version: string, use: (site: Site) => Promise<void>): Promise<void> {
     const config = { maxClientCnxns: '0', forceSync: 'no' };
-    const site = new Site(await startServer({ kind: `apache-${version}`, config, readyTimeoutMs: GIVE_UP_MS }));
+    const site = new Site(
+      await startServer({ kind: `apache-${version}`, config, readyTimeoutMs: GIVE_UP_MS }),
+    );
     try {
       await use(site);
     } finally {
@@ -53,7 +55,8 @@ export class Site {
     this.#opened.push(dashboard);
     const firstReadMs = await timeUntil(() => dashboard.isComplete(), GIVE_UP_MS, pollMs);
     if (!Number.isFinite(firstReadMs)) throw new Error(`${tree.name} was never read in full`);
-    if (tally.reads < tree.count) throw new Error(`${tree.name} is called complete after ${tally.reads} reads`);
+    if (tally.reads < tree.count)
+      throw new Error(`${tree.name} is called complete after ${tally.reads} reads`);
     return { gate, tally, dashboard, firstReadMs };
   }
 }

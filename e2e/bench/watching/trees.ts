@@ -21,7 +21,12 @@ const numbered = (prefix: string, number: number): string => prefix + String(num
 
 async function replaceIn(client: ZooKeeper, path: string, old: RegExp, text: string): Promise<void> {
   const { data } = await client.getData(path);
-  await client.setData(path, Buffer.from(data ?? []).toString().replace(old, text));
+  await client.setData(
+    path,
+    Buffer.from(data ?? [])
+      .toString()
+      .replace(old, text),
+  );
 }
 
 const BEHAVIOURS: Readonly<Record<string, Behaviour>> = {

@@ -17,6 +17,7 @@ import type { LazyRead } from '../source/files/lazy-read.ts';
 import { type OpenedCopy, OWNER_OF_FILES } from '../source/files/opened-copy.ts';
 import { snapshotSource } from '../source/snapshot-source.ts';
 import { Hub } from '../stream/hub.ts';
+import { TreeIndex } from '../tree/index/tree-index.ts';
 import { LargestNodesList } from '../tree/largest-nodes.ts';
 import { Listings } from '../tree/listing/listings.ts';
 import { NameFinder } from '../tree/name-finder.ts';
@@ -120,7 +121,7 @@ function openTreeServices(
   );
   const past = openPastReader({ trees, transactions: copy, masks, aliases });
   const listings = stack.use(new Listings({ tree, replica, hides, wallMs }));
-  const names = new NameFinder({ tree, replica, wallMs });
+  const names = new NameFinder(new TreeIndex({ tree, wallMs }), replica);
   const largest = new LargestNodesList({
     replica,
     counts: () => copy.last.value?.tree.counts ?? null,

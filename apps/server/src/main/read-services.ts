@@ -1,6 +1,5 @@
 import type { RecipeView } from '@vivarium/contract';
 import { isWithin } from '@vivarium/jute';
-import { refuse } from '../base/faults.ts';
 import { ApplicationRegistry } from '../features/applications/application-registry.ts';
 import { LoadMeter } from '../features/load/load-meter.ts';
 import { openOutline } from '../features/outline/open-outline.ts';
@@ -18,9 +17,7 @@ import { Observation } from '../source/ensemble/observation.ts';
 import { SessionEnds } from '../source/sessions/session-ends.ts';
 import { LargestNodesList } from '../tree/largest-nodes.ts';
 import { Listings } from '../tree/listing/listings.ts';
-import { maskedTree } from '../tree/masked-tree.ts';
 import { NameFinder } from '../tree/name-finder.ts';
-import { replicaTree } from '../tree/replica-tree.ts';
 import { unlessMissing } from '../tree/tree-reader.ts';
 import type { GuardedWrites } from '../writes/guard/guarded-writes.ts';
 import type { EnsembleContext } from './context.ts';
@@ -39,20 +36,6 @@ export function openReaders(context: EnsembleContext) {
   const sessionEnds = new SessionEnds(source);
   const { endOf, departureOf } = explainLosses(sessionEnds, aliases, () => observation.latest());
   const aliasOf = (owner: bigint) => aliases.of(owner);
-  const recipeReader = new RecipeReader({ replica, aliasOf, wallMs, endOf, tree });
-  const lastReplica = () => {
-    if (transactions.reader === null) throw refuse('CONNECTIONLOSS');
-    return transactions.reader;
-  };
-  const background = status.isFreeToAsk
-    ? recipeReader
-    : new RecipeReader({
-        replica,
-        aliasOf,
-        wallMs,
-        endOf,
-        tree: maskedTree(replicaTree(lastReplica, { showsAllStats: true }), masks.hides),
-      });
   const applications = stack.use(
     new ApplicationRegistry({
       index,
@@ -66,7 +49,10 @@ export function openReaders(context: EnsembleContext) {
       wallMs,
     }),
   );
-  const recipes = stack.use(new RecipeRegistry(hub, recipeReader, () => applications.owned(), background));
+  const reader = new RecipeReader({ aliasOf, wallMs, endOf });
+  const { isFreeToAsk } = status;
+  const owned = () => applications.owned();
+  const recipes = stack.use(new RecipeRegistry({ hub, index, reader, tree, replica, isFreeToAsk, owned }));
   const listings = stack.use(new Listings({ tree, replica, hides: masks.hides, wallMs }));
   masks.onChange((isAffected) => {
     listings.forgetValues();
@@ -82,8 +68,8 @@ export function openReaders(context: EnsembleContext) {
     departureOf,
     applications,
     recipes,
-    plant: stack.use(new Plant(hub, tree, znodes.kindOf)),
-    names: new NameFinder({ tree, replica, wallMs }),
+    plant: stack.use(new Plant(hub, index, znodes.kindOf)),
+    names: new NameFinder(index, replica),
     largest: new LargestNodesList({ replica, counts: () => transactions.counts, wallMs }),
   };
 }
@@ -136,10 +122,10 @@ export function openSessions(
  */
 export async function openOverview(
   { stack, hub, source, masks, state, audit, wallMs }: EnsembleContext,
-  { applications, recipes, departureOf }: Readers,
+  { index, applications, recipes, departureOf }: Readers,
   { health, notices: members }: { health: HealthEngine; notices: MemberNotices },
 ): Promise<() => void> {
-  const outline = stack.use(openOutline(hub, source, applications, recipes, wallMs));
+  const outline = stack.use(openOutline(hub, source, index, applications, recipes, wallMs));
   // Skip configuration znodes of a recognised application such as Solr, because they change constantly. The state of a
   // Solr collection is one example.
   const isNoted = ({ path, facts }: RecipeView): boolean =>

@@ -1,8 +1,10 @@
 import { FOUND_NODES_MAX, type FoundNodes } from '@vivarium/contract';
 import { joinPath, nameOf } from '@vivarium/jute';
-import { Cached } from '../base/cached.ts';
+import { unlessFailed } from './index/known.ts';
+import type { TreeIndex } from './index/tree-index.ts';
+import type { View } from './index/view.ts';
 import type { Replica, ReplicaSource } from './replica.ts';
-import { inBulk, namesOf, orNull, type TreeReader } from './tree-reader.ts';
+import { namesOf, orNull, type TreeReader } from './tree-reader.ts';
 import { collect } from './walk.ts';
 
 /** Maximum number of matches to collect from the replica before ranking them. */
@@ -10,36 +12,30 @@ const HITS_MAX = 5_000;
 /** Maximum number of child lists to read in the breadth-first search that is used without a replica. */
 const READS_MAX = 50_000;
 const READS_IN_FLIGHT = 256;
-/** How long the znode names are cached for further searches, ms. */
-const KEPT_MS = 30_000;
+/** The index keeps the names for this long after the last search, ms. */
+const KEPT_MS = 120_000;
+/** A tree that keeps changing is not walked again for each key that is typed. */
+const DEMAND = { priority: 'user', pauseMs: 30_000, pollMs: 30_000 } as const;
 
 interface Listing {
   readonly paths: readonly string[];
   readonly isComplete: boolean;
 }
 
-export interface NameFinderParts {
-  /** Walked while there is no replica. */
-  readonly tree: TreeReader;
-  readonly replica: ReplicaSource;
-  readonly wallMs: () => number;
-}
-
 /** Search-as-you-type for znode names. Results may be incomplete; the search job covers the whole tree. */
 export class NameFinder {
-  readonly #parts: NameFinderParts;
-  /** Cache of znode names fetched from the ensemble. Used when there is no local replica of the tree. */
-  readonly #listing: Cached<Listing>;
+  readonly #replica: ReplicaSource;
+  /** Used while there is no replica. */
+  readonly #listing: View<Listing>;
 
-  constructor(parts: NameFinderParts) {
-    this.#parts = parts;
-    const read = () => readNames(inBulk(parts.tree));
-    this.#listing = new Cached({ keptMs: KEPT_MS, nowMs: parts.wallMs, read });
+  constructor(index: TreeIndex, replica: ReplicaSource) {
+    this.#replica = replica;
+    this.#listing = index.view(readNames, { keptMs: KEPT_MS });
   }
 
   /** Returns the best matches first; among equally good matches, shorter paths come first. Ignores letter case. */
   async find(text: string): Promise<FoundNodes> {
-    const replica = this.#parts.replica();
+    const replica = this.#replica();
     const found = replica === null ? await this.#inListing(text) : await inReplica(replica, text);
     const ranked = found.paths
       .map((path) => ({ path, fit: fitOf(nameOf(path).toLowerCase(), text.toLowerCase()) }))
@@ -51,7 +47,7 @@ export class NameFinder {
   }
 
   async #inListing(text: string): Promise<Listing> {
-    const { paths, isComplete } = await this.#listing.get();
+    const { paths, isComplete } = unlessFailed(await this.#listing.read(DEMAND));
     const wanted = text.toLowerCase();
     return { paths: paths.filter((path) => nameOf(path).toLowerCase().includes(wanted)), isComplete };
   }

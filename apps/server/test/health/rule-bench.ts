@@ -76,7 +76,8 @@ export class RuleBench {
 export function recipeDeps(recipes: () => readonly object[]): object {
   return {
     demo: { view: () => ({ isPaused: false }) },
-    recipes: { survey: () => null, latestBelow: recipes },
+    index: { view: () => null },
+    recipes: { latestBelow: recipes },
     source: { transactions: { replica: () => ({}), maxBufferBytes: null } },
   };
 }

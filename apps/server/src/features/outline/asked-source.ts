@@ -23,7 +23,7 @@ export interface Asked {
  * Reads subtree sizes from the ensemble, for use when there is no local copy of the tree. Znode counts can be five
  * minutes old, and data sizes are unknown.
  */
-export function askedSource(known: KnownNodes, { count, mayCount, wallMs }: Asked): TreeSource {
+export function askedSource({ count, mayCount, wallMs }: Asked): (known: KnownNodes) => TreeSource {
   const counts = new Map<string, { readonly atMs: number; readonly znodes: number | null }>();
   const countBelow = async (path: string): Promise<number | null> => {
     const kept = counts.get(path);
@@ -35,6 +35,10 @@ export function askedSource(known: KnownNodes, { count, mayCount, wallMs }: Aske
     counts.set(path, { atMs: wallMs(), znodes });
     return znodes;
   };
+  return (known) => sourceOf(known, countBelow);
+}
+
+function sourceOf(known: KnownNodes, countBelow: Asked['count']): TreeSource {
   const size = async (path: string): Promise<PartSize | null> => {
     const found = await known.read(path);
     if (found === null) return null;

@@ -1,13 +1,12 @@
 import { ZooKeeperError } from '@vivarium/client';
 import type { LiveSource } from '../../source/source.ts';
 import type { Hub } from '../../stream/hub.ts';
+import type { TreeIndex } from '../../tree/index/tree-index.ts';
 import type { ApplicationRegistry } from '../applications/application-registry.ts';
 import type { RecipeRegistry } from '../recipes/recipe-registry.ts';
 import { askedSource } from './asked-source.ts';
 import { countedSource } from './counted-source.ts';
 import { Outline } from './outline.ts';
-import type { KnownNodes } from './plant/known-nodes.ts';
-import type { TreeSource } from './tree-source.ts';
 
 /**
  * Interval between searches of the tree for recipes and for applications such as Kafka, ms. The searches run only while
@@ -25,7 +24,8 @@ const COUNTED_MAX = 200_000;
  */
 export function openOutline(
   hub: Hub,
-  { znodes, status: { viewModel }, transactions, writer: { client, tree } }: LiveSource,
+  { znodes, status: { viewModel }, transactions, writer: { client } }: LiveSource,
+  index: TreeIndex,
   applications: ApplicationRegistry,
   recipes: RecipeRegistry,
   wallMs: () => number,
@@ -34,18 +34,16 @@ export function openOutline(
     const counts = viewModel.current.members.flatMap(({ nodeCount: count }) => count ?? []);
     return counts.length === 0 ? null : Math.max(...counts);
   };
-  let asked: TreeSource | null = null;
-  const askedAbout = (known: KnownNodes): TreeSource =>
-    askedSource(known, {
-      count: (path) => client().getAllChildrenNumber(path).catch(nullIfRefused),
-      mayCount: () => (nodeCount() ?? Number.POSITIVE_INFINITY) <= COUNTED_MAX,
-      wallMs,
-    });
+  const asked = askedSource({
+    count: (path) => client().getAllChildrenNumber(path).catch(nullIfRefused),
+    mayCount: () => (nodeCount() ?? Number.POSITIVE_INFINITY) <= COUNTED_MAX,
+    wallMs,
+  });
   let roots: ReadonlySet<string> = new Set();
   let searchedAtMs = Number.NEGATIVE_INFINITY;
   return new Outline({
     hub,
-    tree,
+    index,
     kindOf: znodes.kindOf,
     nodeCount,
     async sizes(known) {
@@ -54,8 +52,7 @@ export function openOutline(
         await counts.ready();
         return countedSource(counts);
       }
-      asked ??= askedAbout(known);
-      return asked;
+      return asked(known);
     },
     areWritesReported: () => viewModel.view().treeMeans === 'recursive watch',
     isApplication: (path) => roots.has(path),

@@ -1,9 +1,9 @@
 import type { OutlineView, RecipeView } from '@vivarium/contract';
 import { CANARY_PATH } from '@vivarium/observe';
 import type { Hub } from '../../stream/hub.ts';
+import type { TreeIndex } from '../../tree/index/tree-index.ts';
 import type { KindSource } from '../../tree/node-kind.ts';
-import type { TreeReader } from '../../tree/tree-reader.ts';
-import { KnownNodes } from './plant/known-nodes.ts';
+import type { KnownNodes } from './plant/known-nodes.ts';
 import { Recency } from './plant/recency.ts';
 import { Redrawer } from './plant/redrawer.ts';
 import { readOutline } from './read-outline.ts';
@@ -21,7 +21,7 @@ const MINUTE_MS = 60_000;
 
 export interface OutlineDeps {
   readonly hub: Hub;
-  readonly tree: TreeReader;
+  readonly index: TreeIndex;
   readonly kindOf: KindSource;
   /** Returns an object that supplies subtree sizes. Used if the tree is too large to read completely. */
   readonly sizes: (known: KnownNodes) => Promise<TreeSource>;
@@ -42,10 +42,9 @@ export interface OutlineDeps {
  */
 export class Outline {
   readonly #deps: OutlineDeps;
-  readonly #known: KnownNodes;
   readonly #recency = new Recency();
   readonly #rates = new WriteRates();
-  readonly #redrawer: Redrawer;
+  readonly #redrawer: Redrawer<OutlineView>;
   readonly #idle: ReturnType<typeof setInterval>;
   readonly #unfollow: () => void;
   readonly #startedMs: number;
@@ -54,19 +53,16 @@ export class Outline {
   #drawnAtMs = Number.NEGATIVE_INFINITY;
   #view: OutlineView | null = null;
   #text = '';
-  /** Number of calls of `forgetValues`. An update that began before a call is discarded. */
-  #forgotten = 0;
 
   constructor(deps: OutlineDeps) {
     this.#deps = deps;
-    this.#known = new KnownNodes(deps.tree, deps.kindOf);
     this.#redrawer = new Redrawer({
-      hub: deps.hub,
-      known: this.#known,
+      ...deps,
       recency: this.#recency,
       isSeen: () => deps.hub.isOutlineSeen(),
       delayMs: () => Math.max(0, REDRAW_MS - (performance.now() - this.#drawnAtMs)),
-      draw: () => this.#draw(),
+      draw: (known) => this.#read(known),
+      show: (view) => this.#show(view),
     });
     this.#startedMs = deps.hub.nowMs;
     this.#wholeFromMs = this.#startedMs;
@@ -88,7 +84,6 @@ export class Outline {
   forgetValues(): void {
     this.#view = null;
     this.#text = '';
-    this.#forgotten += 1;
   }
 
   close(): void {
@@ -97,11 +92,7 @@ export class Outline {
     this.#redrawer.close();
   }
 
-  async #draw(): Promise<void> {
-    this.#drawnAtMs = performance.now();
-    const forgotten = this.#forgotten;
-    const view = await this.#read();
-    if (forgotten !== this.#forgotten) return;
+  #show(view: OutlineView): void {
     this.#deps.onUpdate(view.znodes);
     const text = JSON.stringify({ ...view, readAtMs: 0 });
     this.#view = view;
@@ -109,13 +100,14 @@ export class Outline {
     this.#text = text;
   }
 
-  #read(): Promise<OutlineView> {
+  #read(known: KnownNodes): Promise<OutlineView> {
+    this.#drawnAtMs = performance.now();
     const { hub, nodeCount, sizes, isApplication, recipesBelow } = this.#deps;
     const hasWrites = this.#deps.areWritesReported();
     const watchedMs = hub.nowMs - this.#startedMs;
     return readOutline({
       atMs: hub.nowMs,
-      known: this.#known,
+      known,
       recency: this.#recency,
       nodeCount: nodeCount(),
       sizes,

@@ -31,8 +31,8 @@ export async function readSmallTree(known: KnownNodes, recency: Recency): Promis
     isTooWide || found.length + level.length > OUTLINE_NODES_MAX + 1 ? [] : level,
   );
   if (isTooWide || isPartial) return null;
-  known.keepOnly(new Set(read.map(({ path }) => path)));
-  return { nodes: read.map(({ path, found }) => known.draw(path, found, recency)), source: sourceOf(read) };
+  const nodes = await Promise.all(read.map(({ path, found }) => known.draw(path, found, recency)));
+  return { nodes, source: sourceOf(read) };
 }
 
 /** Builds a `TreeSource` by summing subtree sizes over the znodes that were read. */

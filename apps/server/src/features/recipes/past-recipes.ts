@@ -6,26 +6,31 @@ import {
   withSummary,
 } from '@vivarium/contract';
 import { refuse } from '../../base/faults.ts';
+import type { TreeReader } from '../../tree/tree-reader.ts';
 import { RecipeMemory } from './recipe-memory.ts';
 import { RecipeReader, type RecipeReaderDeps } from './recipe-reader.ts';
 import { isInternal, searchRecipes } from './search-recipes.ts';
 
 /** Maximum number of recipes in one list that get a summary. Further recipes are listed without a summary. */
 const SUMMARISED_MAX = 200;
-const NO_MEMORY = { recognisedAt: () => null, onFound: () => undefined };
 
 /**
  * Reads the recipes (locks, queues and so on) as they were at one past time. Rates and earlier lock holders are
  * unknown, because they can only be found by observing a recipe over time.
  */
 export class PastRecipes {
+  readonly #tree: TreeReader;
   readonly #reader: RecipeReader;
   readonly #nowMs: () => number;
   readonly #owned: () => Promise<readonly string[]>;
   #search: Promise<Omit<FoundRecipes, 'atMs'>> | null = null;
 
   /** `owned` returns the root paths of recognised products, such as Kafka. Recipes below those paths are hidden. */
-  constructor(deps: RecipeReaderDeps, owned: () => Promise<readonly string[]>) {
+  constructor(
+    deps: RecipeReaderDeps & { readonly tree: TreeReader },
+    owned: () => Promise<readonly string[]>,
+  ) {
+    this.#tree = deps.tree;
     this.#reader = new RecipeReader(deps);
     this.#nowMs = deps.wallMs;
     this.#owned = owned;
@@ -33,7 +38,7 @@ export class PastRecipes {
 
   /** @throws NONODE */
   async view(path: string, as: RecipeKind | null): Promise<RecipeView> {
-    const view = await this.#reader.read(path, as, new RecipeMemory(this.#nowMs()));
+    const view = await this.#reader.read(this.#tree, path, as, new RecipeMemory(this.#nowMs()));
     if (view === null) throw refuse('NONODE');
     return view;
   }
@@ -58,7 +63,7 @@ export class PastRecipes {
   }
 
   #searched(): Promise<Omit<FoundRecipes, 'atMs'>> {
-    this.#search ??= searchRecipes(this.#reader, true, NO_MEMORY);
+    this.#search ??= searchRecipes(this.#tree).then(({ found }) => found);
     return this.#search;
   }
 

@@ -3,9 +3,7 @@ import { RECIPE_ROWS_MAX, type RecipeKind, type RecipeView } from '@vivarium/con
 import type { Stat } from '@vivarium/jute';
 import { joinPath } from '@vivarium/jute';
 import { isSession } from '../../tree/node-kind.ts';
-import type { ReplicaSource } from '../../tree/replica.ts';
-import { replicaTree } from '../../tree/replica-tree.ts';
-import { dataOrStat, inBulk, orNull, type TreeReader } from '../../tree/tree-reader.ts';
+import { dataOrStat, orNull, type TreeReader } from '../../tree/tree-reader.ts';
 import { CLAIM_SUFFIXES } from './claims-path.ts';
 import { type AliasOf, electionFacts, inLine, lockFacts } from './line-facts.ts';
 import { type Claims, configurationFacts, groupFacts, queueFacts } from './member-facts.ts';
@@ -17,10 +15,8 @@ import { type Recognised, recognise } from './shape.ts';
 const READS_IN_FLIGHT = 32;
 /** Number of children that are sampled to recognize which recipe a znode belongs to. */
 const SAMPLED = 8;
-/** Maximum number of a znode's children that are read from the local copy of the tree. */
+/** Maximum number of a znode's children that a search looks at. */
 const CHILDREN_MAX = 100_000;
-/** Number of reads from the local copy of the tree after which a search yields to the event loop. */
-const EXAMINED_AT_ONCE = 200;
 
 /** Result of examining one znode during a search for recipes. */
 interface Examined {
@@ -39,61 +35,42 @@ interface Listed {
 }
 
 export interface RecipeReaderDeps {
-  /** The tree in which recipes are read. It is searched only while there is no replica. */
-  readonly tree: TreeReader;
-  readonly replica: ReplicaSource;
   readonly aliasOf: AliasOf;
   readonly wallMs: () => number;
   readonly endOf: EndOf;
 }
 
-/** Recognises and reads recipes. Searches for recipes use the local copy of the tree if there is one. */
+/** Returns a znode's children and the recipe recognized there; null if the znode does not exist. */
+export async function examine(tree: TreeReader, path: string): Promise<Examined | null> {
+  const read = orNull(await tree.children(path));
+  const stat = read?.stat ?? orNull(await tree.stat(path));
+  if (stat === null) return null;
+  const names = sorted(read?.children.slice(0, CHILDREN_MAX) ?? []);
+  return { names, stat, recognised: await recogniseAt(tree, path, stat, names, stat) };
+}
+
+/** Reads the state of recipes. */
 export class RecipeReader {
   readonly #deps: RecipeReaderDeps;
-  readonly #searched: TreeReader;
-  #examined = 0;
 
   constructor(deps: RecipeReaderDeps) {
     this.#deps = deps;
-    this.#searched = inBulk(deps.tree);
-  }
-
-  /** Whether the local copy of the tree is available, so that a search sends no requests to the ensemble. */
-  get hasReplica(): boolean {
-    return this.#deps.replica() !== null;
-  }
-
-  /**
-   * Returns a node's children and the recipe recognized at the node; null if the node does not exist. Uses the local
-   * copy of the tree if there is one. Otherwise it sends only one request for a leaf, which matters because a search
-   * visits many leaves.
-   */
-  async examine(path: string): Promise<Examined | null> {
-    const replica = this.#deps.replica();
-    if (replica !== null && ++this.#examined % EXAMINED_AT_ONCE === 0) await new Promise(setImmediate);
-    // Unlike `preferReplica`, never ask the ensemble for what the replica refuses: a search must send no requests.
-    const tree = replica === null ? this.#searched : replicaTree(() => replica);
-    const read = orNull(await tree.children(path));
-    const stat = read?.stat ?? orNull(await tree.stat(path));
-    if (stat === null) return null;
-    const names = sorted(read?.children.slice(0, replica === null ? undefined : CHILDREN_MAX) ?? []);
-    return { names, stat, recognised: await recogniseAt(tree, path, stat, names, stat) };
-  }
-
-  /** Returns the stat of a node, with one request; null if the node does not exist. */
-  async stat(path: string): Promise<Stat | null> {
-    return orNull(await this.#deps.tree.stat(path));
   }
 
   /** Reads the recipe at a path and updates `memory`; null if the znode does not exist. `as` forces a recipe kind. */
-  async read(path: string, as: RecipeKind | null, memory: RecipeMemory): Promise<RecipeView | null> {
-    const listed = await this.#list(path);
+  async read(
+    tree: TreeReader,
+    path: string,
+    as: RecipeKind | null,
+    memory: RecipeMemory,
+  ): Promise<RecipeView | null> {
+    const listed = await listAt(tree, path);
     if (listed === null) return null;
     const { node, names, counted } = listed;
-    const found = (await recogniseAt(this.#deps.tree, path, node.stat, names, counted)) ?? memory.recognised;
+    const found = (await recogniseAt(tree, path, node.stat, names, counted)) ?? memory.recognised;
     memory.recognised = found;
     const kind = as ?? found?.kind ?? null;
-    const facts = kind === null ? ({ kind: 'none' } as const) : await this.#facts(kind, listed, memory);
+    const facts = kind === null ? ({ kind: 'none' } as const) : await this.#facts(tree, kind, listed, memory);
     const told = as !== null && as !== found?.kind;
     return {
       path,
@@ -105,36 +82,29 @@ export class RecipeReader {
     };
   }
 
-  async #list(path: string): Promise<Listed | null> {
-    const [node, read] = await Promise.all([this.#node(path), this.#deps.tree.children(path).then(orNull)]);
-    if (node === null) return null;
-    return { node, names: sorted(read?.children ?? []), counted: read?.stat ?? node.stat };
-  }
-
-  /** Reads a node; null if it does not exist. If its data may not be read, only the stat is known. */
-  async #node(path: string): Promise<NodeFacts | null> {
-    const name = path.slice(path.lastIndexOf('/') + 1);
-    const read = orNull(await dataOrStat(this.#deps.tree, path));
-    return read === null ? null : { name, path, data: null, ...read };
-  }
-
-  async #facts(kind: RecipeKind, listed: Listed, memory: RecipeMemory): Promise<RecipeView['facts']> {
+  async #facts(
+    tree: TreeReader,
+    kind: RecipeKind,
+    listed: Listed,
+    memory: RecipeMemory,
+  ): Promise<RecipeView['facts']> {
     const { node, names } = listed;
     const { path } = node;
     const { wallMs, aliasOf, endOf } = this.#deps;
     if (kind === 'configuration') return configurationFacts(node, memory);
     if (kind === 'group') {
-      const nodes = await this.#nodes(path, names);
+      const nodes = await nodesBelow(tree, path, names);
       return groupFacts(names, nodes, memory, wallMs(), aliasOf);
     }
     if (kind === 'queue') {
-      const nodes = await this.#nodes(path, names);
-      const claims = await this.#claims(path);
+      const nodes = await nodesBelow(tree, path, names);
+      const claims = await claimsOf(tree, path);
       const read = { stat: node.stat, names, nodes, claims };
       return queueFacts(read, memory, wallMs(), aliasOf);
     }
     const line = inLine(names);
-    const nodes = await this.#nodes(
+    const nodes = await nodesBelow(
+      tree,
       path,
       line.map(({ name }) => name),
     );
@@ -143,23 +113,40 @@ export class RecipeReader {
     const read = { path, line: there, nodes, nowMs: wallMs(), aliasOf };
     return kind === 'lock' ? lockFacts(read, memory) : electionFacts(read, memory, endOf);
   }
+}
 
-  async #claims(path: string): Promise<Claims | null> {
-    for (const suffix of CLAIM_SUFFIXES) {
-      const claimsPath = `${path}${suffix}`;
-      const names = orNull(await this.#deps.tree.children(claimsPath))?.children;
-      if (names === undefined) continue;
-      const claimed = sorted(names.filter((name) => lineName(name) !== null)).slice(0, RECIPE_ROWS_MAX);
-      return { path: claimsPath, stats: await statsOf(this.#deps.tree, claimsPath, claimed) };
-    }
-    return null;
-  }
+async function listAt(tree: TreeReader, path: string): Promise<Listed | null> {
+  const [node, read] = await Promise.all([nodeAt(tree, path), tree.children(path).then(orNull)]);
+  if (node === null) return null;
+  return { node, names: sorted(read?.children ?? []), counted: read?.stat ?? node.stat };
+}
 
-  async #nodes(path: string, names: readonly string[]): Promise<ReadonlyMap<string, NodeFacts>> {
-    const listed = names.slice(0, RECIPE_ROWS_MAX);
-    const nodes = await inParallel(listed, READS_IN_FLIGHT, (name) => this.#node(joinPath(path, name)));
-    return new Map(nodes.filter((node) => node !== null).map((node) => [node.name, node]));
+/** Reads a node; null if it does not exist. If its data may not be read, only the stat is known. */
+async function nodeAt(tree: TreeReader, path: string): Promise<NodeFacts | null> {
+  const name = path.slice(path.lastIndexOf('/') + 1);
+  const read = orNull(await dataOrStat(tree, path));
+  return read === null ? null : { name, path, data: null, ...read };
+}
+
+async function claimsOf(tree: TreeReader, path: string): Promise<Claims | null> {
+  for (const suffix of CLAIM_SUFFIXES) {
+    const claimsPath = `${path}${suffix}`;
+    const names = orNull(await tree.children(claimsPath))?.children;
+    if (names === undefined) continue;
+    const claimed = sorted(names.filter((name) => lineName(name) !== null)).slice(0, RECIPE_ROWS_MAX);
+    return { path: claimsPath, stats: await statsOf(tree, claimsPath, claimed) };
   }
+  return null;
+}
+
+async function nodesBelow(
+  tree: TreeReader,
+  path: string,
+  names: readonly string[],
+): Promise<ReadonlyMap<string, NodeFacts>> {
+  const listed = names.slice(0, RECIPE_ROWS_MAX);
+  const nodes = await inParallel(listed, READS_IN_FLIGHT, (name) => nodeAt(tree, joinPath(path, name)));
+  return new Map(nodes.filter((node) => node !== null).map((node) => [node.name, node]));
 }
 
 /** Returns the stats of those children that exist and may be read, by name. */

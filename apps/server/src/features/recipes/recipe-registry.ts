@@ -1,22 +1,28 @@
+import { ZooKeeperError } from '@vivarium/client';
 import {
   type Change,
   type FollowedRecipe,
-  type FoundRecipe,
   type FoundRecipes,
-  RECIPE_KINDS,
+  RECIPE_SEARCH_NODES_MAX,
   type RecipeKind,
   type RecipeView,
   withSummary,
 } from '@vivarium/contract';
 import { isWithin, parentOrNull } from '@vivarium/jute';
 import { CANARY_PATH } from '@vivarium/observe';
+import { nullIf } from '@vivarium/platform';
 import { Cached } from '../../base/cached.ts';
-import { refuse } from '../../base/faults.ts';
+import { FaultError, refuse } from '../../base/faults.ts';
 import type { Hub } from '../../stream/hub.ts';
+import { unlessFailed } from '../../tree/index/known.ts';
+import type { TreeIndex } from '../../tree/index/tree-index.ts';
+import type { Demand, View } from '../../tree/index/view.ts';
+import type { ReplicaSource } from '../../tree/replica.ts';
+import { replicaTree } from '../../tree/replica-tree.ts';
+import { inBulk, orNull, type TreeReader } from '../../tree/tree-reader.ts';
 import { CLAIM_SUFFIXES, isIdleLine } from './claims-path.ts';
 import { RecipeMemory } from './recipe-memory.ts';
 import type { RecipeReader } from './recipe-reader.ts';
-import { RecipeSurvey } from './recipe-survey.ts';
 import { isInternal, searchRecipes } from './search-recipes.ts';
 
 /** Shortest time between two reads of a recipe, ms. */
@@ -30,8 +36,16 @@ const REFRESH_MS = 2_000;
 const SEARCH_MS = 30_000;
 /** Shortest time for which search results are reused, ms. */
 const FOUND_FOR_MS = 2_000;
-/** The result of a recipe search is cached for this many times as long as the search took, to keep the load low. */
+/** A limited search rests this long for each znode that it has examined, ms. */
+const REST_MS_PER_ZNODE = 0.2;
+/** The index keeps the znodes of a search for this long after the last request, ms. */
+const KEPT_MS = 120_000;
+/** While changes are not reported, a recipe that no page shows is checked at this age, ms. */
+const UNSEEN_POLL_MS = 120_000;
+/** The result of a search of the whole tree is cached for this many times as long as the search took, to keep the load low. */
 const REST = 5;
+/** A request waits this long for a replica that is behind, ms. */
+const CATCH_UP_MS = 5_000;
 /** Maximum number of recipes whose history is kept in memory. */
 const REMEMBERED_MAX = 500;
 
@@ -39,10 +53,24 @@ const REMEMBERED_MAX = 500;
 interface Remembered {
   readonly recipe: FollowedRecipe;
   readonly memory: RecipeMemory;
-  /** Reader for this recipe: the background reader at first, the regular one once a user requests the recipe. */
-  reader: RecipeReader;
-  /** Latest state of the recipe; null before the first read. */
-  view: RecipeView | null;
+  /** Its value is null if the znode does not exist. */
+  readonly state: View<RecipeView | null>;
+  /** If false, it is read only while that costs the ensemble nothing. */
+  isRequested: boolean;
+  /** The state that pages have last received; undefined if one of them waits for it. */
+  sent?: RecipeView | null | undefined;
+}
+
+export interface RecipeRegistryDeps {
+  readonly hub: Hub;
+  readonly index: TreeIndex;
+  readonly reader: RecipeReader;
+  /** A search of the whole tree reads the replica, or else `tree`. It could exceed the memory of the index. */
+  readonly tree: TreeReader;
+  readonly replica: ReplicaSource;
+  readonly isFreeToAsk: boolean;
+  /** Returns the root paths of the subtrees that belong to recognised applications, such as Kafka. */
+  readonly owned: () => Promise<readonly string[]>;
 }
 
 const keyOf = ({ path, as }: FollowedRecipe): string => `${as ?? ''} ${path}`;
@@ -55,103 +83,85 @@ const keyOf = ({ path, as }: FollowedRecipe): string => `${as ?? ''} ${path}`;
  * read until a user opens a recipe page.
  */
 export class RecipeRegistry {
-  readonly #hub: Hub;
-  readonly #reader: RecipeReader;
-  /** Returns the root paths of the subtrees that belong to recognised applications, such as Kafka. */
-  readonly #owned: () => Promise<readonly string[]>;
-  readonly #memories = new Map<string, Remembered>();
-  readonly #dirty = new Set<string>();
+  readonly reader: RecipeReader;
+  readonly #deps: RecipeRegistryDeps;
+  readonly #remembered = new Map<string, Remembered>();
+  readonly #limited: View<FoundRecipes>;
+  readonly #whole: Cached<FoundRecipes>;
   readonly #unfollow: () => void;
-  /** Cached search results: `all` for the whole tree, `some` for a size-limited search. */
-  readonly #found: { readonly all: Cached<FoundRecipes>; readonly some: Cached<FoundRecipes> };
+  readonly #refreshing = setInterval(() => this.refresh(), REFRESH_MS);
   #reading: ReturnType<typeof setTimeout> | undefined;
-  readonly #refreshing: ReturnType<typeof setInterval>;
-  #isReading = false;
-  /** Whether znodes outside the known recipes were created or deleted since the last search for recipes. */
+  /** Whether znodes outside the known recipes were created or deleted since the last search in the background. */
   #isOverlooked = true;
-  readonly #searching: ReturnType<typeof setInterval>;
+  #searchedAtMs: number;
 
-  /**
-   * @param background reader for the recipes that no user has requested. For an embedded ensemble, it is the same as
-   * `reader`. For an external ensemble, it reads only the local copy of the tree.
-   */
-  constructor(
-    hub: Hub,
-    reader: RecipeReader,
-    owned: () => Promise<readonly string[]>,
-    background: RecipeReader,
-  ) {
-    this.#owned = owned;
-    this.#hub = hub;
-    this.#reader = reader;
-    const keptMs = (tookMs: number) => Math.max(FOUND_FOR_MS, REST * tookMs);
-    const search = (by: RecipeReader, isAll: boolean) =>
-      new Cached({ keptMs, nowMs: () => hub.nowMs, read: () => this.#search(by, isAll || by.hasReplica) });
-    this.#found = { all: search(reader, true), some: search(reader, false) };
-    const unrequested = background === reader ? this.#found.some : search(background, true);
-    this.#refreshing = setInterval(() => this.refresh(), REFRESH_MS);
-    this.#searching = setInterval(() => {
-      // Reread the recipes whose reader uses the local copy of the tree. They were last read right after a watch event,
-      // when the copy may not have contained the change yet.
-      for (const [key, known] of this.#memories) if (known.reader !== reader) this.#dirty.add(key);
-      if (!this.#isOverlooked || !this.#canRead(background)) return;
-      Promise.all([unrequested.get(), owned()]).catch(() => {
-        this.#isOverlooked = true;
-      });
-    }, SEARCH_MS);
-    this.#unfollow = hub.follow((changes) => this.#follow(changes));
+  constructor(deps: RecipeRegistryDeps) {
+    const { hub, index } = deps;
+    this.reader = deps.reader;
+    this.#deps = deps;
+    this.#searchedAtMs = hub.nowMs;
+    this.#limited = index.view((tree) => this.#search(tree, { nodesMax: RECIPE_SEARCH_NODES_MAX }), {
+      keptMs: KEPT_MS,
+    });
+    this.#whole = new Cached({
+      keptMs: (tookMs) => Math.max(FOUND_FOR_MS, REST * tookMs),
+      nowMs: () => hub.nowMs,
+      read: () => {
+        const replica = deps.replica();
+        return this.#search(replica === null ? inBulk(deps.tree) : replicaTree(() => replica));
+      },
+    });
+    this.#unfollow = hub.followEach((change) => this.#onChange(change));
   }
 
   /** Rereads and sends the recipes that pages show. Called periodically, and when a page subscribes to a recipe. */
   refresh(): void {
-    for (const recipe of this.#hub.followedRecipes()) {
-      this.#remember(recipe);
-      this.#dirty.add(keyOf(recipe));
-    }
+    for (const recipe of this.#deps.hub.followedRecipes()) this.#request(recipe);
     this.#schedule();
+    void this.#searchIfFree();
   }
 
   /** Returns the current state of a recipe. @throws NONODE, and the errors of a read */
   async view(path: string, as: RecipeKind | null): Promise<RecipeView> {
-    const recipe = { path, as };
-    const view = await this.#reader.read(path, as, this.#remember(recipe));
-    if (view !== null) return view;
-    this.#memories.delete(keyOf(recipe));
-    throw refuse('NONODE');
+    // The index may read from the replica, which can lack a write that the user has just made.
+    const stat = orNull(await this.#deps.tree.stat(path));
+    if (stat !== null) await this.#deps.replica()?.reaches(Math.max(stat.mzxid, stat.pzxid), CATCH_UP_MS);
+    const state = this.#request({ path, as });
+    const view = unlessFailed(await state.read({ priority: 'user', maxAgeMs: 0 }));
+    if (view === null) throw refuse('NONODE');
+    return view;
   }
 
   /** Returns the last known state of each recognized recipe at and below a path. Sends no requests. */
   latestBelow(path: string): RecipeView[] {
-    const views: RecipeView[] = [];
-    for (const { recipe, view } of this.#memories.values())
-      if (recipe.as === null && view !== null && view.facts.kind !== 'none' && isWithin(recipe.path, path))
-        views.push(view);
-    return views;
+    return [...this.#remembered.values()]
+      .filter(({ recipe }) => recipe.as === null && isWithin(recipe.path, path))
+      .flatMap(({ recipe }) => this.#latestOf(recipe) ?? [])
+      .filter(({ facts }) => facts.kind !== 'none');
   }
 
   /** Searches for recipes of `kind` (null: any kind). With `isAll`, searches the whole tree, however large it is. */
   async found(kind: RecipeKind | null, isAll = false): Promise<FoundRecipes> {
-    const search = isAll ? this.#found.all : this.#found.some;
-    const [{ recipes, ...rest }, owned] = await Promise.all([search.get(), this.#owned()]);
+    const [{ recipes, ...rest }, owned] = await Promise.all([this.#find(isAll, 'user'), this.#deps.owned()]);
+    for (const known of this.#remembered.values()) known.isRequested = true;
+    this.#readAll('user');
     const wanted = recipes.filter(
       (recipe) => (kind === null || recipe.kind === kind) && !isInternal(recipe, owned),
     );
-    return { ...rest, recipes: wanted.map((recipe) => this.#summarised(recipe)) };
+    return {
+      ...rest,
+      recipes: wanted.map((each) => withSummary(each, this.#latestOf({ ...each, as: null }))),
+    };
   }
 
-  /** Creates a `RecipeSurvey` of the same ensemble. `RecipeRegistry` does not track the recipes that the survey finds. */
-  survey(largeBytes: number): RecipeSurvey {
-    return new RecipeSurvey(this.#reader, largeBytes);
-  }
-
-  /** Drops the state and history of the affected recipes, which contain znode data, and reads them again. */
+  /** Drops the history of the affected recipes, which contains znode data, and reads them again. */
   forgetValues(isAffected: (path: string) => boolean): void {
-    for (const [key, known] of this.#memories) {
-      if (!isAffected(known.recipe.path)) continue;
-      const memory = new RecipeMemory(this.#hub.nowMs);
-      memory.recognised = known.memory.recognised;
-      this.#memories.set(key, { ...known, memory, view: null });
-      this.#dirty.add(key);
+    for (const { recipe, memory, isRequested } of [...this.#remembered.values()]) {
+      if (!isAffected(recipe.path)) continue;
+      this.#forget(keyOf(recipe));
+      const fresh = this.#remember(recipe);
+      fresh.memory.recognised = memory.recognised;
+      fresh.isRequested = isRequested;
     }
     this.#schedule();
   }
@@ -159,112 +169,111 @@ export class RecipeRegistry {
   close(): void {
     clearTimeout(this.#reading);
     clearInterval(this.#refreshing);
-    clearInterval(this.#searching);
     this.#unfollow();
   }
 
-  #summarised(recipe: FoundRecipe): FoundRecipe {
-    const view = this.#memories.get(keyOf({ path: recipe.path, as: null }))?.view ?? null;
-    return withSummary(recipe, view);
+  get #isFree(): boolean {
+    return this.#deps.isFreeToAsk || this.#deps.replica() !== null;
   }
 
-  #canRead(reader: RecipeReader): boolean {
-    return reader === this.#reader || reader.hasReplica;
+  #latestOf(recipe: FollowedRecipe): RecipeView | null {
+    const known = this.#remembered.get(keyOf(recipe))?.state.latest;
+    if (known?.is !== 'stale') return known?.is === 'current' ? known.value : null;
+    // Without reading in the background, nothing will renew an overdue state.
+    return known.isOverdue && !this.#deps.index.readsInBackground ? null : known.value;
   }
 
-  #remember(recipe: FollowedRecipe, reader = this.#reader): RecipeMemory {
-    const key = keyOf(recipe);
-    const known = this.#memories.get(key);
-    if (known !== undefined) {
-      if (reader === this.#reader) known.reader = reader;
-      return known.memory;
-    }
-    const oldest = this.#memories.keys().next();
-    if (this.#memories.size >= REMEMBERED_MAX && !oldest.done) this.#memories.delete(oldest.value);
-    const memory = new RecipeMemory(this.#hub.nowMs);
-    this.#memories.set(key, { recipe, memory, reader, view: null });
-    return memory;
+  /** Returns the state of a recipe that a user wants. It is computed anew, because its rates depend on the time. */
+  #request(recipe: FollowedRecipe): Remembered['state'] {
+    const known = this.#remember(recipe);
+    known.isRequested = true;
+    known.sent = undefined;
+    known.state.invalidate();
+    return known.state;
   }
 
-  #follow(changes: readonly Change[] | null): void {
-    if (changes === null) this.#markAllDirty();
-    else for (const change of changes) this.#onChange(change);
-    this.#schedule();
+  #remember(recipe: FollowedRecipe): Remembered {
+    const known = this.#remembered.get(keyOf(recipe));
+    if (known !== undefined) return known;
+    const [oldest = ''] = this.#remembered.keys();
+    if (this.#remembered.size >= REMEMBERED_MAX) this.#forget(oldest);
+    const memory = new RecipeMemory(this.#deps.hub.nowMs);
+    const state = this.#deps.index.view((tree) => this.reader.read(tree, recipe.path, recipe.as, memory));
+    const added = { recipe, memory, state, isRequested: false };
+    this.#remembered.set(keyOf(recipe), added);
+    return added;
+  }
+
+  #forget(key: string): void {
+    this.#remembered.get(key)?.state.close();
+    this.#remembered.delete(key);
   }
 
   #onChange(change: Change): void {
-    if (change.kind === 'reread') this.#markAllDirty();
+    if (change.kind === 'reread') this.#isOverlooked = true;
     if (change.kind !== 'znode' || change.change === 'stat' || change.path === CANARY_PATH) return;
-    let isKnown = change.change === 'changed';
-    for (const path of concerned(change.path)) {
-      if (isIdleLine(path)) isKnown = true;
-      for (const as of [null, ...RECIPE_KINDS]) {
-        const key = keyOf({ path, as });
-        if (!this.#memories.has(key)) continue;
-        this.#dirty.add(key);
-        isKnown = true;
-      }
-    }
-    if (!isKnown) this.#isOverlooked = true;
-  }
-
-  #markAllDirty(): void {
-    this.#isOverlooked = true;
-    for (const key of this.#memories.keys()) this.#dirty.add(key);
+    const isKnown = (path: string) => isIdleLine(path) || this.#remembered.has(keyOf({ path, as: null }));
+    this.#isOverlooked ||= change.change !== 'changed' && !concerned(change.path).some(isKnown);
+    this.#schedule();
   }
 
   #schedule(): void {
-    if (this.#dirty.size === 0 || this.#isReading || this.#reading !== undefined) return;
-    this.#reading = setTimeout(() => {
+    if (this.#remembered.size === 0) return;
+    this.#reading ??= setTimeout(() => {
       this.#reading = undefined;
-      void this.#readDirty();
+      this.#readAll('background');
     }, READ_MS);
   }
 
-  async #readDirty(): Promise<void> {
-    this.#isReading = true;
-    const keys = [...this.#dirty];
-    this.#dirty.clear();
-    try {
-      const followed = new Set(this.#hub.followedRecipes().map(keyOf));
-      for (const key of keys) {
-        const known = this.#memories.get(key);
-        if (known === undefined) continue;
-        if (!this.#canRead(known.reader)) {
-          known.view = null;
-          continue;
-        }
-        const { path, as } = known.recipe;
-        const view = await known.reader.read(path, as, known.memory);
-        // Discard a read that began before `forgetValues`.
-        if (this.#memories.get(key) !== known) continue;
-        known.view = view;
-        if (view === null && !followed.has(key)) this.#memories.delete(key);
-        if (!followed.has(key)) continue;
-        const gone = { path, atMs: this.#hub.nowMs, as, confidence: 'possible', evidence: [] } as const;
-        const recipe = view ?? { ...gone, evidence: [], facts: { kind: 'none' } };
-        this.#hub.publish({ kind: 'recipe', recipe });
-      }
-    } catch {
-      // If a read fails, as when disconnected, mark the recipes as dirty so that they are read again after a reconnect.
-      for (const key of keys) this.#dirty.add(key);
-    } finally {
-      this.#isReading = false;
-      this.#schedule();
+  /** Reads the recipes that have changed. `priority` applies to those that no page follows. */
+  #readAll(priority: Demand['priority']): void {
+    const followed = new Set(this.#deps.hub.followedRecipes().map(keyOf));
+    for (const [key, known] of this.#remembered) {
+      const { latest } = known.state;
+      if (followed.has(key)) void this.#send(known);
+      else if (!known.isRequested && !this.#isFree) known.state.reset();
+      else if ('value' in latest && latest.value === null) this.#forget(key);
+      else if (latest.is !== 'current') void known.state.read({ priority, pollMs: UNSEEN_POLL_MS });
     }
   }
 
-  async #search(reader: RecipeReader, isAll: boolean): Promise<FoundRecipes> {
-    this.#isOverlooked = false;
-    const found = await searchRecipes(reader, isAll, {
-      recognisedAt: (path) => this.#memories.get(keyOf({ path, as: null }))?.memory.recognised ?? null,
-      onFound: (path, recognised) => {
-        this.#remember({ path, as: null }, reader).recognised = recognised;
-        this.#dirty.add(keyOf({ path, as: null }));
-      },
+  async #send(known: Remembered): Promise<void> {
+    const { hub } = this.#deps;
+    const answer = await known.state.read({ priority: 'user', pollMs: REFRESH_MS / 2 });
+    if (!('value' in answer) || 'error' in answer || answer.value === known.sent) return;
+    known.sent = answer.value;
+    const gone = { ...known.recipe, atMs: hub.nowMs, confidence: 'possible' } as const;
+    hub.publish({
+      kind: 'recipe',
+      recipe: answer.value ?? { ...gone, evidence: [], facts: { kind: 'none' } },
     });
-    this.#schedule();
-    return { atMs: this.#hub.nowMs, ...found };
+  }
+
+  async #searchIfFree(): Promise<void> {
+    const { hub, index } = this.#deps;
+    const isDue = this.#isOverlooked && Math.abs(hub.nowMs - this.#searchedAtMs) >= SEARCH_MS;
+    if (!isDue || !this.#isFree || !index.readsInBackground) return;
+    this.#isOverlooked = false;
+    this.#searchedAtMs = hub.nowMs;
+    const done = await this.#find(false, 'background').catch(nullIf(ZooKeeperError, FaultError));
+    this.#isOverlooked ||= done === null;
+  }
+
+  async #find(isAll: boolean, priority: Demand['priority']): Promise<FoundRecipes> {
+    if (isAll || this.#deps.replica() !== null) return this.#whole.get();
+    const { latest } = this.#limited;
+    const pauseMs = Math.max(FOUND_FOR_MS, 'value' in latest ? REST_MS_PER_ZNODE * latest.value.looked : 0);
+    const known = await this.#limited.read({ priority, pauseMs, pollMs: pauseMs });
+    return known.is === 'current' ? { ...known.value, atMs: this.#deps.hub.nowMs } : unlessFailed(known);
+  }
+
+  async #search(tree: TreeReader, limit: { readonly nodesMax?: number } = {}): Promise<FoundRecipes> {
+    const recognisedAt = (path: string) =>
+      this.#remembered.get(keyOf({ path, as: null }))?.memory.recognised ?? null;
+    const { found } = await searchRecipes(tree, { ...limit, recognisedAt });
+    for (const recipe of found.recipes.slice(0, REMEMBERED_MAX))
+      this.#remember({ path: recipe.path, as: null }).memory.recognised = recipe;
+    return { atMs: this.#deps.hub.nowMs, ...found };
   }
 }
 

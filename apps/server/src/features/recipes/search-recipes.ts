@@ -1,46 +1,65 @@
-import { type FoundRecipe, type FoundRecipes, RECIPE_SEARCH_NODES_MAX } from '@vivarium/contract';
+import { setImmediate as nextTurn } from 'node:timers/promises';
+import type { FoundRecipe, FoundRecipes } from '@vivarium/contract';
 import { isWithin, joinPath, parentOf } from '@vivarium/jute';
 import { CANARY_PATH } from '@vivarium/observe';
 import { isSession } from '../../tree/node-kind.ts';
+import type { TreeReader } from '../../tree/tree-reader.ts';
 import { collect, type Visit } from '../../tree/walk.ts';
 import { isIdleLine } from './claims-path.ts';
-import type { RecipeReader } from './recipe-reader.ts';
+import { examine } from './recipe-reader.ts';
 import type { Recognised } from './shape.ts';
 
-/** Maximum depth of a search, unless `isAll` is set. */
+/** Maximum depth of a limited search. */
 const DEPTH_MAX = 12;
 const IN_FLIGHT = 128;
-/** Maximum number of children examined per node, unless `isAll` is set. */
+/** Maximum number of children examined per node in a limited search. */
 const WIDTH_MAX = 200;
+const LARGE_MAX = 10;
+/** Size of the length prefix of each name in a serialized list of children, bytes. */
+const LENGTH_BYTES = 4;
 
 /** Internal znodes of ZooKeeper and of the dashboard, which the search skips. */
 const NOT_SEARCHED = new Set(['/zookeeper', parentOf(CANARY_PATH)]);
 
-/** Remembers recognised recipes from one search to the next. */
-export interface SearchMemory {
+interface SearchOptions {
+  /** Limits the search, also in depth and width. Default: the whole tree. */
+  readonly nodesMax?: number;
   /** Returns the recipe found at `path` earlier. A lock, election or queue cannot be recognised while it is empty. */
-  recognisedAt(path: string): Recognised | null;
-  onFound(path: string, recognised: Recognised): void;
+  readonly recognisedAt?: (path: string) => Recognised | null;
+  /** Size from which data or a list of children is noted in `large`. */
+  readonly largeBytes?: number;
+}
+
+export interface Searched {
+  readonly found: Omit<FoundRecipes, 'atMs'>;
+  /** The largest znodes on the way. `entryBytes` is the mean encoded size of a child's name. */
+  readonly large: { readonly path: string; readonly bytes: number; readonly entryBytes: number }[];
 }
 
 /** Searches the tree for recipes, breadth-first. Those near the root are found even if the search stops early. */
 export async function searchRecipes(
-  reader: Pick<RecipeReader, 'examine'>,
-  isAll: boolean,
-  memory: SearchMemory,
-  nodesMax = RECIPE_SEARCH_NODES_MAX,
-): Promise<Omit<FoundRecipes, 'atMs'>> {
+  tree: TreeReader,
+  { nodesMax, recognisedAt, largeBytes = Number.POSITIVE_INFINITY }: SearchOptions = {},
+): Promise<Searched> {
+  const isAll = nodesMax === undefined;
+  const large: Searched['large'] = [];
   const widthMax = isAll ? Number.POSITIVE_INFINITY : WIDTH_MAX;
+  let started = 0;
   let isCut = false;
   const visit: Visit<FoundRecipe | null> = async (path) => {
-    const examined = await reader.examine(path);
+    // A tree in memory answers at once, and would block the event loop.
+    if (++started % IN_FLIGHT === 0) await nextTurn();
+    const examined = await examine(tree, path);
     if (examined === null) return null;
     const { names, stat } = examined;
-    const recognised = examined.recognised ?? memory.recognisedAt(path);
+    const listBytes = names.reduce((sum, name) => sum + LENGTH_BYTES + Buffer.byteLength(name), 0);
+    const entryBytes = listBytes / Math.max(1, names.length);
+    const bytes = Math.max(stat.dataLength, entryBytes * stat.numChildren);
+    if (bytes >= largeBytes) large.push({ path, bytes, entryBytes });
+    const recognised = examined.recognised ?? recognisedAt?.(path) ?? null;
     // Do not list a configuration recipe whose confidence is only 'possible': any leaf whose data changed would match.
     const isListed =
       recognised !== null && !(recognised.kind === 'configuration' && recognised.confidence === 'possible');
-    if (isListed) memory.onFound(path, recognised);
     const size = recognised?.kind === 'configuration' ? 0 : names.length;
     const found = isListed ? { path, ...recognised, size } : null;
     // Do not descend into a recognised recipe such as a lock or a queue, which contains only its items.
@@ -54,7 +73,10 @@ export async function searchRecipes(
     if (isAll) return level;
     return depth > DEPTH_MAX ? [] : level.slice(0, nodesMax - visits);
   });
-  return { recipes: found.filter((each) => each !== null), looked: visits, isPartial: isPartial || isCut };
+  return {
+    found: { recipes: found.filter((each) => each !== null), looked: visits, isPartial: isPartial || isCut },
+    large: large.sort((a, b) => b.bytes - a.bytes).slice(0, LARGE_MAX),
+  };
 }
 
 /**

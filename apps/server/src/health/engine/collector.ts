@@ -7,6 +7,7 @@ import type { SessionEnds } from '../../source/sessions/session-ends.ts';
 import type { LiveSource } from '../../source/source.ts';
 import type { AuditLog } from '../../storage/audit/audit-log.ts';
 import type { SessionAliases } from '../../storage/session-aliases.ts';
+import type { TreeIndex } from '../../tree/index/tree-index.ts';
 
 /** Why a fact, or a part of it, is missing. */
 export interface Gap {
@@ -52,6 +53,7 @@ export interface FactReader<T> {
 export interface CollectorDeps {
   /** Withholds masked values. */
   readonly source: LiveSource;
+  readonly index: TreeIndex;
   readonly applications: ApplicationRegistry;
   readonly recipes: RecipeRegistry;
   readonly sessionEnds: SessionEnds;

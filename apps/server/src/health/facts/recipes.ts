@@ -1,36 +1,11 @@
 import { GROWS_FOR_MS } from '@vivarium/applications';
 import { type Trend, Trends } from '@vivarium/base';
-import { keeperReleaseOf, LARGE_ZNODE_SHARE, type RecipeView } from '@vivarium/contract';
+import { keeperReleaseOf, type RecipeView } from '@vivarium/contract';
 import type { LargeNode } from '@vivarium/observe';
-import type { QueueDepth, Surveyed } from '../../features/recipes/recipe-survey.ts';
-import { DEFAULT_MAX_BUFFER_BYTES } from '../../source/ensemble/quorum-observer.ts';
 import type { Collector, CollectorDeps } from '../engine/collector.ts';
-import { sayCommon } from '../engine/say.ts';
+import { type QueueDepth, recipeSearch } from './recipe-search.ts';
 
 const FOLLOWED_MS = 10_000;
-
-/** Reads from the members in one round. */
-const ASKED_READS = 200;
-
-/** Locks, queues and large znodes from a search on the ensemble. Empty while there is a replica, which has them all. */
-const survey: Collector<Surveyed> = {
-  name: 'recipe-search',
-  cost: 'reads',
-  open({ source: { transactions, writer }, recipes }) {
-    const search = recipes.survey(
-      LARGE_ZNODE_SHARE * (transactions.maxBufferBytes ?? DEFAULT_MAX_BUFFER_BYTES),
-    );
-    return {
-      everyMs: { rest: 120_000, watched: 30_000, hurried: 5_000 },
-      async read({ nowMs }) {
-        if (transactions.replica() !== null) return { value: { locks: [], queues: [], large: [] } };
-        // Fail here if there is no session: after a failure in `read`, the tree is not searched for ten minutes.
-        writer.client();
-        return { value: await search.read(nowMs, ASKED_READS), coverage: sayCommon((t) => t.surveyed) };
-      },
-    };
-  },
-};
 
 /** Returns the recipes that pages follow, and the others that the search has found. */
 function running<T extends { readonly path: string }>(
@@ -57,7 +32,7 @@ export const heldLocks: Collector<readonly HeldLock[]> = {
   name: 'locks',
   cost: 'reads',
   open(deps, follow) {
-    const surveyed = follow(survey);
+    const surveyed = follow(recipeSearch);
     let before = new Map<string, HeldLock>();
     return {
       everyMs: FOLLOWED_MS,
@@ -92,7 +67,7 @@ export const queues: Collector<readonly QueueFact[]> = {
   name: 'queues',
   cost: 'reads',
   open(deps, follow) {
-    const surveyed = follow(survey);
+    const surveyed = follow(recipeSearch);
     const growth = new Trends(GROWS_FOR_MS);
     return {
       everyMs: FOLLOWED_MS,
@@ -123,7 +98,7 @@ export const largeZnodes: Collector<LargeZnodes | null> = {
   name: 'sizes',
   cost: 'reads',
   open({ source: { status, transactions } }, follow) {
-    const surveyed = follow(survey);
+    const surveyed = follow(recipeSearch);
     return {
       everyMs: { rest: 30_000, watched: 5_000, hurried: 2_000 },
       async read() {

@@ -1,12 +1,14 @@
 import type { Owner } from '@vivarium/applications';
-import { inParallel, sequenceCounterOf, type Trend, Trends } from '@vivarium/base';
+import { sequenceCounterOf, type Trend, Trends } from '@vivarium/base';
 import { parentOf, type Stat } from '@vivarium/jute';
 import { ApplicationOwners } from '../../features/applications/ownership/application-owners.ts';
+import { unlessFailed } from '../../tree/index/known.ts';
 import { ChangeTimes } from '../../tree/listing/change-times.ts';
 import { orNull } from '../../tree/tree-reader.ts';
 import type { Collector } from '../engine/collector.ts';
 import { sayCommon } from '../engine/say.ts';
-import { IN_FLIGHT, LISTED_MAX, type TreeWalk, treeWalk, type WalkedNode } from './tree-walk.ts';
+import { BACKGROUND_OFF, demandAt } from './indexed.ts';
+import { LISTED_MAX, type TreeWalk, treeWalk, type WalkedNode } from './tree-walk.ts';
 
 /** Znodes that are reread between two walks: this many with the highest counters, and as many with the most children. */
 const FOLLOWED_MAX = 50;
@@ -48,40 +50,39 @@ export interface TreeTrends {
 export const treeTrends: Collector<TreeTrends> = {
   name: 'tree-trends',
   cost: 'reads',
-  open({ source: { tree, transactions }, applications }, follow) {
+  open({ source: { transactions }, index, applications }, follow) {
     const walked = follow(treeWalk);
     const trends = new Trends();
-    /** Kept until the next walk, because finding an owner lists the znode's children and those of its ancestors. */
-    let known: { walk: TreeWalk; owners: ApplicationOwners; times: ChangeTimes } | null = null;
+    let chosenIn: TreeWalk | undefined;
+    // Read only after a walk, because finding an owner lists the znode's children and those of its ancestors.
+    const chosen = index.view((tree) => {
+      const owners = new ApplicationOwners(tree, LISTED_MAX, applications.declared);
+      const paths = notableIn(walked().value?.nodes ?? []);
+      return Promise.all(paths.map(async (path) => ({ path, owner: await owners.within(path) })));
+    });
+    const current = index.view((tree) =>
+      Promise.all(
+        unlessFailed(chosen.latest).map(async (each) => ({
+          ...each,
+          stat: orNull(await tree.stat(each.path)),
+        })),
+      ),
+    );
     return {
       everyMs: { rest: 300_000, watched: 15_000, hurried: 4_000 },
-      async read({ nowMs: atMs }) {
+      async read({ nowMs: atMs, pace }) {
         const { value: walk, gaps = [] } = walked();
         if (walk === undefined) return { gaps };
-        const highest = (stat: Stat): number => Math.max(...countersOf(stat).map(({ value }) => value));
-        const paths = new Set([
-          ...top(walk.nodes, highest, COUNTER_MIN),
-          ...top(walk.nodes, ({ numChildren }) => numChildren, CHILDREN_MIN),
-        ]);
-        if (known?.walk !== walk)
-          known = {
-            walk,
-            owners: new ApplicationOwners(tree, LISTED_MAX, applications.declared),
-            times: timesOf(walk),
-          };
-        const { owners, times } = known;
-        const ownerOf = (path: string): Promise<Owner | null> =>
-          owners.within(path).catch(() => {
-            known = null;
-            return { name: null, isKnown: false, root: path };
-          });
-        const reread = async (path: string) => ({
-          path,
-          stat: orNull(await tree.stat(path)),
-          owner: await ownerOf(path),
-        });
-        const stats = await inParallel([...paths], IN_FLIGHT, reread);
-        const samples = new Map([...paths].map((path) => [path, [] as WalkedNode[]]));
+        const demand = demandAt(pace, index);
+        if (demand === null) return BACKGROUND_OFF;
+        if (chosenIn !== walk) {
+          chosen.invalidate();
+          await chosen.read(demand);
+          current.invalidate();
+        }
+        const stats = unlessFailed(await current.read(demand));
+        chosenIn = walk;
+        const samples = new Map(stats.map(({ path }) => [path, [] as WalkedNode[]]));
         for (const node of walk.nodes) if (node.path !== '/') samples.get(parentOf(node.path))?.push(node);
         trends.nextRound();
         const followed = stats.flatMap(({ path, stat, owner }): FollowedNode[] => {
@@ -97,7 +98,7 @@ export const treeTrends: Collector<TreeTrends> = {
             followed,
             walked: walk.nodes.length,
             walkedAtMs: walk.atMs,
-            times,
+            times: timesOf(walk),
             atMs,
             limitBytes: transactions.maxBufferBytes,
           },
@@ -107,6 +108,12 @@ export const treeTrends: Collector<TreeTrends> = {
     };
   },
 };
+
+function notableIn(nodes: readonly WalkedNode[]): string[] {
+  const highest = (stat: Stat): number => Math.max(...countersOf(stat).map(({ value }) => value));
+  const widest = top(nodes, ({ numChildren }) => numChildren, CHILDREN_MIN);
+  return [...new Set([...top(nodes, highest, COUNTER_MIN), ...widest])];
+}
 
 function timesOf({ nodes }: TreeWalk): ChangeTimes {
   const times = new ChangeTimes();

@@ -1,9 +1,11 @@
 import { setImmediate as pause } from 'node:timers/promises';
-import { type AclRead, walk } from '@vivarium/client';
+import type { AclRead } from '@vivarium/client';
 import { joinPath, type Stat } from '@vivarium/jute';
-import { inBulk, orNull, type TreeReader } from '../../tree/tree-reader.ts';
+import { unlessFailed } from '../../tree/index/known.ts';
+import { orNull, type TreeReader } from '../../tree/tree-reader.ts';
 import type { Collector } from '../engine/collector.ts';
 import { sayCommon } from '../engine/say.ts';
+import { BACKGROUND_OFF, demandAt } from './indexed.ts';
 
 /** Budgets in znodes, for the replica and for the ensemble. A znode costs up to three reads. */
 const FREE = 20_000;
@@ -18,8 +20,6 @@ const EARLY = 24;
 /** Longer lists of children are not requested, because the reply would burden the member. */
 export const LISTED_MAX = 200_000;
 const BATCH = 500;
-/** Nobody waits for these reads, so few run at a time. */
-export const IN_FLIGHT = 32;
 
 export interface WalkedNode {
   readonly path: string;
@@ -40,17 +40,28 @@ export interface TreeWalk {
 export const treeWalk: Collector<TreeWalk> = {
   name: 'tree',
   cost: 'reads',
-  open: ({ source: { tree, transactions } }) => ({
-    everyMs: { rest: 1_800_000, watched: 300_000, hurried: 60_000 },
-    async read({ nowMs: atMs }) {
-      const budget = transactions.replica() === null ? ASKED : FREE;
-      const { nodes, isWhole, refused } = await walkWithin(inBulk(tree), budget);
-      // Without the children of the root, nothing was checked.
-      if (refused.includes('/')) return { gaps: [{ reason: sayCommon((t) => t.rootRefused) }] };
-      const coverage = sayCommon((t) => t.walked(nodes.length, isWhole, budget));
-      return { value: { nodes, isWhole, atMs }, coverage };
-    },
-  }),
+  open({ index }) {
+    const walk = index.view(async (tree) => {
+      const budget = index.isFree ? FREE : ASKED;
+      return { budget, ...(await walkWithin(tree, budget)) };
+    });
+    return {
+      everyMs: { rest: 1_800_000, watched: 300_000, hurried: 60_000 },
+      async read({ nowMs: atMs, pace }) {
+        const demand = demandAt(pace, index);
+        if (demand === null) return BACKGROUND_OFF;
+        // A change of an ACL sends no event, so check each znode for somebody who looks.
+        const maxAgeMs = pace === 'rest' ? Number.POSITIVE_INFINITY : 0;
+        // The budget depends on the tap.
+        walk.invalidate();
+        const { nodes, isWhole, refused, budget } = unlessFailed(await walk.read({ ...demand, maxAgeMs }));
+        // Without the children of the root, nothing was checked.
+        if (refused.includes('/')) return { gaps: [{ reason: sayCommon((t) => t.rootRefused) }] };
+        const coverage = sayCommon((t) => t.walked(nodes.length, isWhole, budget));
+        return { value: { nodes, isWhole, atMs }, coverage };
+      },
+    };
+  },
 };
 
 /** A znode to visit. Its `rank` is the product of its own and its ancestors' places among their siblings. */
@@ -88,15 +99,12 @@ async function walkWithin(
       rank: isSampled && at < EARLY ? rank : rank * Math.max(at + 1, Math.min(names.length, EQUALS) / 2),
     }));
   };
-  const alone = async (candidate: Candidate) => ({ found: await visit(candidate), next: [] });
   let waiting: Candidate[] = [{ path: '/', rank: 1 }];
   for (let left = budget; left > 0 && waiting.length > 0; await pause()) {
     const most = 2 * (waiting[0]?.rank ?? 0);
     const batch = waiting.slice(0, Math.min(left, BATCH)).filter(({ rank }) => rank <= most);
     left -= batch.length;
-    waiting = waiting.slice(batch.length);
-    for await (const { found } of walk(batch, alone, { size: IN_FLIGHT }))
-      waiting = waiting.concat(found.flat());
+    waiting = waiting.slice(batch.length).concat(...(await Promise.all(batch.map(visit))));
     waiting.sort((a, b) => a.rank - b.rank);
     if (waiting.length > left) isWhole = false;
     waiting = waiting.slice(0, left);

@@ -1,14 +1,17 @@
+import { isWithin } from '@vivarium/jute';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import type { RecipeReader } from '../../../src/features/recipes/recipe-reader.ts';
+import { RecipeReader } from '../../../src/features/recipes/recipe-reader.ts';
 import { RecipeRegistry } from '../../../src/features/recipes/recipe-registry.ts';
-import type { Hub } from '../../../src/stream/hub.ts';
+import { Hub } from '../../../src/stream/hub.ts';
+import { TreeIndex } from '../../../src/tree/index/tree-index.ts';
+import type { Replica } from '../../../src/tree/replica.ts';
+import { preferReplica, replicaTree } from '../../../src/tree/replica-tree.ts';
 
 const DEEP_LOCK = '/a'.repeat(14);
-const hub = { nowMs: 0, follow: () => () => undefined, followedRecipes: () => [] } as unknown as Hub;
 let registry: RecipeRegistry;
 
 beforeEach(() => {
-  vi.useFakeTimers();
+  vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout', 'setInterval', 'clearInterval', 'Date'] });
 });
 
 afterEach(() => {
@@ -16,45 +19,49 @@ afterEach(() => {
   vi.useRealTimers();
 });
 
-/**
- * Creates a `RecipeRegistry` for an external ensemble that has one lock. Returns the two mock readers: `ensemble` reads
- * from the servers, and `replica` reads from the dashboard's copy of the tree.
- */
+/** Creates a `RecipeRegistry` for an external ensemble that has one lock. `asked` records the reads from its servers. */
 function open(hasReplica: boolean) {
-  const reader = () => ({
-    hasReplica,
-    examine: vi.fn(async (path: string) => ({
-      names: ['a'],
-      stat: { ephemeralOwner: 0n },
-      recognised: path === DEEP_LOCK ? { kind: 'lock', confidence: 'certain', evidence: [] } : null,
-    })),
-    read: vi.fn(async (path: string) => ({ path, facts: { kind: 'lock', holders: [], total: 0 } })),
-  });
-  const [ensemble, replica] = [reader(), reader()];
-  registry = new RecipeRegistry(
+  const ensemble = { hasReplica, holders: ['lock-0000000000'] };
+  const names = (path: string) =>
+    path === DEEP_LOCK ? [...ensemble.holders] : isWithin(path, DEEP_LOCK) ? [] : ['a'];
+  const node = (path: string) => {
+    const counts = { czxid: 1, version: 0, cversion: 1, dataLength: 0, numChildren: names(path).length };
+    return { isReadable: true, stat: { ...counts, ephemeralOwner: path.includes('lock-') ? 7n : 0n } };
+  };
+  const copy = { names, node, reaches: async () => true } as unknown as Replica;
+  const asked = vi.fn(() => copy);
+  const tree = replicaTree(asked);
+  const replica = () => (ensemble.hasReplica ? copy : null);
+  const wallMs = () => Date.now();
+  const index = new TreeIndex({ tree: preferReplica(replica, tree), wallMs });
+  const reader = new RecipeReader({ aliasOf: String, wallMs, endOf: () => null });
+  const hub = new Hub(wallMs);
+  registry = new RecipeRegistry({
     hub,
-    ensemble as unknown as RecipeReader,
-    async () => [],
-    replica as unknown as RecipeReader,
-  );
-  return { ensemble, replica };
+    index,
+    reader,
+    tree,
+    replica,
+    isFreeToAsk: false,
+    owned: async () => [],
+  });
+  return { ensemble, index, asked };
 }
 
 it('finds and reads the locks of a connected ensemble in its replica, for as long as there is one', async () => {
-  const { ensemble, replica } = open(true);
+  const { ensemble, asked } = open(true);
   await vi.advanceTimersByTimeAsync(35_000);
-  expect(registry.latestBelow('/')).toMatchObject([{ path: DEEP_LOCK }]);
-  replica.hasReplica = false;
+  await vi.waitFor(() => expect(registry.latestBelow('/')).toMatchObject([{ path: DEEP_LOCK }]), 30_000);
+  ensemble.hasReplica = false;
   await vi.advanceTimersByTimeAsync(30_000);
   expect(registry.latestBelow('/')).toEqual([]);
-  expect(ensemble.examine).not.toHaveBeenCalled();
-  expect(ensemble.read).not.toHaveBeenCalled();
+  expect(asked).not.toHaveBeenCalled();
 });
 
 it('does not search a connected ensemble for recipes in the background without a replica', async () => {
-  const { ensemble, replica } = open(false);
+  const { asked } = open(false);
   await vi.advanceTimersByTimeAsync(35_000);
-  for (const { examine } of [ensemble, replica]) expect(examine).not.toHaveBeenCalled();
+  expect(asked).not.toHaveBeenCalled();
 });
 
 it('marks a recipe search that stops at the depth limit as partial, and scans all levels on request', async () => {
@@ -67,9 +74,11 @@ it('marks a recipe search that stops at the depth limit as partial, and scans al
 });
 
 it('lists a recipe with the size of its latest read, not of the cached search', async () => {
-  open(true);
+  const { ensemble, index } = open(true);
   expect((await registry.found(null)).recipes).toMatchObject([{ size: 1 }]);
-  await vi.advanceTimersByTimeAsync(500);
+  await registry.view(DEEP_LOCK, null);
+  index.changed(`${DEEP_LOCK}/${ensemble.holders.pop()}`, true);
+  await registry.view(DEEP_LOCK, null);
   expect((await registry.found(null)).recipes).toMatchObject([
     { size: 0, summary: { by: null, waiting: 0 } },
   ]);

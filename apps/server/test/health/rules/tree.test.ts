@@ -8,6 +8,8 @@ import { counterOverflow } from '../../../src/health/rules/tree/counter-overflow
 import { largeZnode } from '../../../src/health/rules/tree/large-znode.ts';
 import { leakedZnodes } from '../../../src/health/rules/tree/leaked-znodes.ts';
 import { openAcls } from '../../../src/health/rules/tree/open-acls.ts';
+import { TreeIndex } from '../../../src/tree/index/tree-index.ts';
+import type { TreeReader } from '../../../src/tree/tree-reader.ts';
 import { judge, RuleBench } from '../rule-bench.ts';
 
 const NOW_MS = 100 * 86_400_000;
@@ -42,14 +44,22 @@ async function benchOf(rule: Rule, nodes: Nodes) {
     stat: async (path: string) => stat(path),
     data: async (path: string) => ({ stat: stat(path), data: null }),
     acl: async (path: string) => ({ stat: stat(path), acl: nodes[path]?.isOpen ? OPEN_ACL : readOnly }),
-    children: async (path: string) => ({ children: [...(children.get(path) ?? [])] }),
+    children: async (path: string) => ({ stat: stat(path), children: [...(children.get(path) ?? [])] }),
   };
+  let nowMs = 0;
   const bench = new RuleBench(rule, {
-    source: { tree, transactions: { replica: () => null, maxBufferBytes: null } },
+    index: new TreeIndex({
+      tree: tree as unknown as TreeReader,
+      wallMs: () => nowMs,
+      feed: () => null,
+      isFree: () => false,
+    }),
+    source: { transactions: { replica: () => null, maxBufferBytes: null } },
     applications: { declared: [] },
   });
   const after = async (seconds: number) => {
-    await bench.run(NOW_MS + 1_000 * seconds);
+    nowMs = NOW_MS + 1_000 * seconds;
+    await bench.run(nowMs);
     return bench.findings.map(({ id, level }) => `${level} ${id}`);
   };
   // The first round only walks; the trends follow in the next.

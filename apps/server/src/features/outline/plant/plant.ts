@@ -1,11 +1,11 @@
 import { PLANT_NODES_MAX, type PlantNode, type PlantView } from '@vivarium/contract';
 import { joinPath, nameOf, parentOrNull } from '@vivarium/jute';
 import type { Hub } from '../../../stream/hub.ts';
+import type { TreeIndex } from '../../../tree/index/tree-index.ts';
 import type { KindSource } from '../../../tree/node-kind.ts';
-import type { TreeReader } from '../../../tree/tree-reader.ts';
 import { collect } from '../../../tree/walk.ts';
 import { chooseChildren } from './choose.ts';
-import { type Known, KnownNodes, LISTED_CHILDREN_MAX } from './known-nodes.ts';
+import { type Known, type KnownNodes, LISTED_CHILDREN_MAX } from './known-nodes.ts';
 import { Recency } from './recency.ts';
 import { Redrawer } from './redrawer.ts';
 
@@ -23,21 +23,21 @@ const DEPTH_MAX = 8;
 export class Plant {
   readonly #hub: Hub;
   readonly #recency = new Recency();
-  readonly #known: KnownNodes;
-  readonly #redrawer: Redrawer;
+  readonly #redrawer: Redrawer<PlantNode[]>;
   #view: PlantView | null = null;
 
-  constructor(hub: Hub, tree: TreeReader, kindOf: KindSource) {
+  constructor(hub: Hub, index: TreeIndex, kindOf: KindSource) {
     this.#hub = hub;
-    this.#known = new KnownNodes(tree, kindOf);
     this.#redrawer = new Redrawer({
       hub,
-      known: this.#known,
+      index,
+      kindOf,
       recency: this.#recency,
       isSeen: () => hub.isPlantSeen(),
       delayMs: () => REDRAW_MS,
-      draw: async () => {
-        this.#view = { nodes: await this.#nodes(), readAtMs: hub.nowMs };
+      draw: (known) => this.#nodes(known),
+      show: (nodes) => {
+        this.#view = { nodes, readAtMs: hub.nowMs };
         hub.publish({ kind: 'plant', plant: this.#view });
       },
     });
@@ -53,19 +53,18 @@ export class Plant {
     this.#redrawer.close();
   }
 
-  async #nodes(): Promise<PlantNode[]> {
+  async #nodes(known: KnownNodes): Promise<PlantNode[]> {
     const alive = this.#alive();
     const visit = async (path: string) => {
-      const node = await this.#known.read(path);
+      const node = await known.read(path);
       if (node === null) return null;
-      return { found: this.#known.draw(path, node, this.#recency), next: this.#branches(path, node, alive) };
+      return { found: await known.draw(path, node, this.#recency), next: this.#branches(path, node, alive) };
     };
     const { found: drawn } = await collect(visit, READS_IN_FLIGHT, (level, { depth, found }) => {
       // If there is not enough room, recently changed nodes come first.
       level.sort((a, b) => Number(alive.has(b)) - Number(alive.has(a)));
       return depth > DEPTH_MAX ? [] : level.slice(0, PLANT_NODES_MAX - found.length);
     });
-    this.#known.keepOnly(new Set(drawn.map(({ path }) => path)));
     return drawn;
   }
 

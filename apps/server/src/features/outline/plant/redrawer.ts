@@ -1,32 +1,43 @@
 import type { Change } from '@vivarium/contract';
 import { CANARY_PATH } from '@vivarium/observe';
 import type { Hub } from '../../../stream/hub.ts';
-import type { KnownNodes } from './known-nodes.ts';
+import type { TreeIndex } from '../../../tree/index/tree-index.ts';
+import type { View } from '../../../tree/index/view.ts';
+import type { KindSource } from '../../../tree/node-kind.ts';
+import { KnownNodes } from './known-nodes.ts';
 import type { Recency } from './recency.ts';
 
-export interface RedrawerOptions {
+/** A change of an ACL sends no event, so the drawn znodes are checked at this age, ms. */
+const MAX_AGE_MS = 60_000;
+
+export interface RedrawerOptions<T> {
   readonly hub: Hub;
-  readonly known: KnownNodes;
+  readonly index: TreeIndex;
+  readonly kindOf: KindSource;
   readonly recency: Recency;
   /** Whether a page shows the drawing. */
   readonly isSeen: () => boolean;
   /** Returns how long to wait before the next update, ms. */
   readonly delayMs: () => number;
-  readonly draw: () => Promise<void>;
+  readonly draw: (known: KnownNodes) => Promise<T>;
+  readonly show: (drawing: T) => void;
 }
 
-/** Applies the tree's changes to `known` and `recency`, and then calls `draw`: one call at a time, and only if seen. */
-export class Redrawer {
-  readonly #options: RedrawerOptions;
+/** Applies the tree's changes to `recency`, and then updates a drawing: one update at a time, and only if seen. */
+export class Redrawer<T> {
+  readonly #options: RedrawerOptions<T>;
+  readonly #drawing: View<T>;
   readonly #unfollow: () => void;
   #isDirty = true;
   /** Set from the scheduling of an update until its end. */
   #timer: ReturnType<typeof setTimeout> | undefined;
 
-  constructor(options: RedrawerOptions) {
+  constructor(options: RedrawerOptions<T>) {
+    const { index, kindOf, draw } = options;
     this.#options = options;
+    this.#drawing = index.view((tree) => draw(new KnownNodes(tree, kindOf)), { keptMs: MAX_AGE_MS });
     this.#unfollow = options.hub.follow((changes) => {
-      if (changes === null) this.#forgetAll();
+      if (changes === null) this.#isDirty = true;
       else for (const change of changes) this.#apply(change);
       this.#schedule();
     });
@@ -44,28 +55,24 @@ export class Redrawer {
   }
 
   #apply(change: Change): void {
-    if (change.kind === 'reread') this.#forgetAll();
+    if (change.kind === 'reread') this.#isDirty = true;
     if (change.kind !== 'znode' || change.change === 'stat' || change.path === CANARY_PATH) return;
-    const { hub, known, recency } = this.#options;
+    const { hub, recency } = this.#options;
     if (change.change === 'deleted') recency.forget(change.path);
     else if (change.change !== 'children') recency.touch(change.path, hub.nowMs);
-    known.evict(change);
-    this.#isDirty = true;
-  }
-
-  #forgetAll(): void {
-    this.#options.known.clear();
     this.#isDirty = true;
   }
 
   #schedule(): void {
-    const { known, isSeen, delayMs, draw } = this.#options;
+    const { isSeen, delayMs, show } = this.#options;
     if (!this.#isDirty || this.#timer !== undefined || !isSeen()) return;
     this.#timer = setTimeout(async () => {
       this.#isDirty = false;
+      this.#drawing.invalidate();
+      const known = await this.#drawing.read({ priority: 'user', maxAgeMs: MAX_AGE_MS });
       // If reading fails, for example while disconnected, pages keep the last drawing and show its age. The next change
       // in the tree triggers another update.
-      await draw().catch(() => known.clear());
+      if ('value' in known && !('error' in known)) show(known.value);
       this.#timer = undefined;
       this.#schedule();
     }, delayMs());

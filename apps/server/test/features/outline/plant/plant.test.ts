@@ -3,6 +3,7 @@ import type { SessionId, Stat, Zxid } from '@vivarium/jute';
 import { afterEach, describe, expect, it } from 'vitest';
 import { Plant } from '../../../../src/features/outline/plant/plant.ts';
 import { Hub } from '../../../../src/stream/hub.ts';
+import { TreeIndex } from '../../../../src/tree/index/tree-index.ts';
 import { kindsOf } from '../../../../src/tree/node-kind.ts';
 import type { TreeReader } from '../../../../src/tree/tree-reader.ts';
 
@@ -40,8 +41,8 @@ class MemoryTree implements TreeReader {
   }
 
   async children(path: string) {
-    this.reads += 1;
-    return { children: this.childNames(path), stat: STAT };
+    const stat = await this.stat(path);
+    return stat === 'NONODE' ? stat : { children: this.childNames(path), stat };
   }
 
   readonly data = () => Promise.reject(new Error('the drawing must not read data'));
@@ -83,9 +84,11 @@ describe('background of the overview', () => {
   const garden = () => {
     const reader = new MemoryTree();
     const hub = new Hub(() => 7);
+    const index = new TreeIndex({ tree: reader, wallMs: () => 7 });
+    hub.followEach((change) => change.kind === 'znode' && index.changed(change.path, true));
     const plant = new Plant(
       hub,
-      reader,
+      index,
       kindsOf(() => null),
     );
     ends.push(() => {
