@@ -53,7 +53,8 @@ export function decodedName(name: string): string | null {
   if (!/%[0-9A-Fa-f]{2}/.test(name)) return null;
   try {
     return decodeURIComponent(name);
-  } catch {
+  } catch (error) {
+    if (!(error instanceof URIError)) throw error;
     return null;
   }
 }

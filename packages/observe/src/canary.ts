@@ -1,5 +1,6 @@
 import { ZooKeeper, ZooKeeperError, type ZooKeeperOptions } from '@vivarium/client';
 import { ErrorCode, parentOf } from '@vivarium/jute';
+import { nullIf } from '@vivarium/platform';
 import type { EventBody, TimelineEvent } from '@vivarium/timeline';
 import { type Clock, systemClock } from './clock.ts';
 
@@ -92,7 +93,7 @@ export class Canary {
     // Delete the znode explicitly, because it may belong to one of the canary's earlier sessions. Without a connection,
     // the znode stays until the session that owns it expires.
     const isOpen = client?.state.name === 'connected' && (await this.options.permit?.()) !== false;
-    if (isOpen) await client.delete(CANARY_PATH).catch(() => undefined);
+    if (isOpen) await client.delete(CANARY_PATH).catch(nullIf(ZooKeeperError));
     await client?.close({ deadlineMs: 1_000 });
     this.show(false);
   }

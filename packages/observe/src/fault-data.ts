@@ -82,7 +82,8 @@ export function readFaultData(json: string): ReportedFault | null {
 function parseJson(json: string): unknown {
   try {
     return JSON.parse(json);
-  } catch {
+  } catch (error) {
+    if (!(error instanceof SyntaxError)) throw error;
     return null;
   }
 }

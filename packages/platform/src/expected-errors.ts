@@ -6,6 +6,11 @@ export function hasCode(error: unknown, ...codes: readonly string[]): boolean {
   return codes.includes((error as NodeJS.ErrnoException | null)?.code ?? '');
 }
 
+/** Whether an error comes from a failed system call. */
+export function isSystemError(error: unknown): boolean {
+  return error instanceof Error && 'syscall' in error;
+}
+
 /** Creates a handler for `catch` that returns null for the named codes and classes of errors, and throws all others. */
 export function nullIf(
   ...expected: readonly (string | (abstract new (...args: never[]) => Error))[]
@@ -19,6 +24,6 @@ export function nullIf(
 
 /** Like `nullIf`, for every failed system call. Use it only for work that may be left out, and say why it may. */
 export function nullIfSystemError(error: unknown): null {
-  if (error instanceof Error && 'syscall' in error) return null;
+  if (isSystemError(error)) return null;
   throw error;
 }

@@ -2,6 +2,7 @@ import { execFile } from 'node:child_process';
 import fs from 'node:fs';
 import { resolve } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
+import { nullIfSystemError } from './expected-errors.ts';
 import { codeOf, isLinux, isWindows, windowsProgram } from './system.ts';
 
 /** Errors of Windows for a folder that cannot be flushed. libuv maps ERROR_INVALID_FUNCTION to EISDIR. */
@@ -68,7 +69,7 @@ export async function rename(from: string, to: string): Promise<void> {
 }
 
 async function isFolder(path: string): Promise<boolean> {
-  return (await fs.promises.lstat(path).catch(() => null))?.isDirectory() === true;
+  return (await fs.promises.lstat(path).catch(nullIfSystemError))?.isDirectory() === true;
 }
 
 /** Returns a name from another machine, such as one with a time of day, in a form that this system allows for a file. */

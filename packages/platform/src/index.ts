@@ -1,4 +1,4 @@
-export { hasCode, MISSING, nullIf, nullIfSystemError } from './expected-errors.ts';
+export { hasCode, isSystemError, MISSING, nullIf, nullIfSystemError } from './expected-errors.ts';
 export {
   allowedFileName,
   directWriteFlag,

@@ -2,6 +2,7 @@ import { execFileSync, spawn } from 'node:child_process';
 import { readdirSync, readFileSync } from 'node:fs';
 import { readFile, readlink } from 'node:fs/promises';
 import { hostname } from 'node:os';
+import { MISSING, nullIf } from './expected-errors.ts';
 import { isLinux, isMac, isWindows, windowsProgram } from './system.ts';
 
 /**
@@ -40,13 +41,17 @@ export function openPage(url: string, failed: (program: string) => void): void {
   child.unref();
 }
 
+/** Handles an entry of `/proc` that is absent or hidden. A passing error such as EMFILE must not look like that. */
+const nullIfNotShown = nullIf(...MISSING, 'ESRCH', 'EACCES', 'EPERM', 'EINVAL');
+
 /**
  * Returns an id of this process's pid namespace, because containers on one machine can use the same pids. The id
  * changes when the machine reboots.
  */
 export async function processSpace(): Promise<string> {
-  const boot = await readFile('/proc/sys/kernel/random/boot_id', 'utf8').catch(() => hostname());
-  const namespace = await readlink('/proc/self/ns/pid').catch(() => '');
+  const boot =
+    (await readFile('/proc/sys/kernel/random/boot_id', 'utf8').catch(nullIfNotShown)) ?? hostname();
+  const namespace = (await readlink('/proc/self/ns/pid').catch(nullIfNotShown)) ?? '';
   return `${boot.trim()} ${namespace}`.trim();
 }
 
@@ -55,7 +60,7 @@ export async function processSpace(): Promise<string> {
  * a pid is not reused within one tick. Returns null if there is no such process, or no `/proc`.
  */
 export async function processStart(pid: number): Promise<string | null> {
-  const stat = await readFile(`/proc/${pid}/stat`, 'utf8').catch(() => null);
+  const stat = await readFile(`/proc/${pid}/stat`, 'utf8').catch(nullIfNotShown);
   // The second field is the program's name in brackets, which may itself contain spaces and brackets.
   const fields = stat?.slice(stat.lastIndexOf(')') + 2).split(' ');
   // An ended process remains as a zombie until its parent reads its exit code.

@@ -24,7 +24,8 @@ const url: Charset = {
   decode: (bytes) => {
     try {
       return decodeURIComponent(utf8.decode(bytes) ?? '%');
-    } catch {
+    } catch (error) {
+      if (!(error instanceof URIError)) throw error;
       return null;
     }
   },

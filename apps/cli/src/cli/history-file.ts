@@ -1,4 +1,5 @@
 import { appendFile, readFile, writeFile } from 'node:fs/promises';
+import { nullIfSystemError } from '@vivarium/platform';
 
 const LINES_KEPT = 1_000;
 
@@ -14,11 +15,11 @@ export class HistoryFile {
 
   /** Reads the history. If the file is missing or unreadable, the history is empty. */
   static async open(path: string): Promise<HistoryFile> {
-    const text = await readFile(path, 'utf8').catch(() => '');
+    const text = (await readFile(path, 'utf8').catch(nullIfSystemError)) ?? '';
     const lines = text.split('\n').filter((line) => line !== '');
     if (lines.length > LINES_KEPT * 2) {
       const kept = lines.slice(-LINES_KEPT);
-      await writeFile(path, `${kept.join('\n')}\n`, { mode: 0o600 }).catch(() => undefined);
+      await writeFile(path, `${kept.join('\n')}\n`, { mode: 0o600 }).catch(nullIfSystemError);
       return new HistoryFile(path, kept);
     }
     return new HistoryFile(path, lines);
@@ -33,6 +34,6 @@ export class HistoryFile {
   async add(line: string): Promise<void> {
     if (line.trim() === '' || /^\s*addauth\b/.test(line) || line === this.#lines.at(-1)) return;
     this.#lines.push(line);
-    await appendFile(this.#path, `${line}\n`, { mode: 0o600 }).catch(() => undefined);
+    await appendFile(this.#path, `${line}\n`, { mode: 0o600 }).catch(nullIfSystemError);
   }
 }

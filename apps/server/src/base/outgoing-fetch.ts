@@ -1,3 +1,4 @@
+import { hasCode } from '@vivarium/platform';
 import type { ProxyAgent } from 'undici';
 import { isWithinNetworks } from './networks.ts';
 
@@ -47,8 +48,9 @@ function isExcepted({ protocol, hostname, port }: URL, exception: string): boole
   const address = hostname.replace(/^\[|\]$/g, '');
   try {
     if (isWithinNetworks([exception], address)) return true;
-  } catch {
-    // The exception is a name.
+  } catch (error) {
+    // The exception is a name, or has no valid prefix length.
+    if (!hasCode(error, 'ERR_INVALID_ADDRESS', 'ERR_OUT_OF_RANGE')) throw error;
   }
   const name = exception.replace(/^\*?\./, '');
   const hosts = [hostname, `${hostname}:${port || (protocol === 'https:' ? 443 : 80)}`];

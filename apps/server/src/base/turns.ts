@@ -8,4 +8,9 @@ export class Turns {
     this.#last = mine.catch(() => undefined);
     return mine;
   }
+
+  /** Resolves when the actions so far have ended, whether or not they succeeded. */
+  async settled(): Promise<void> {
+    await this.#last;
+  }
 }

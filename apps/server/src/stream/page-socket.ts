@@ -15,6 +15,7 @@ import { parentOf } from '@vivarium/jute';
 import type { WebSocket } from 'ws';
 import { faultOf } from '../base/faults.ts';
 import { fits } from '../base/fits.ts';
+import { parseObject } from '../base/json.ts';
 import { batchBytes, textOf } from './batch-text.ts';
 import type { Hub, PageState, Subscriber } from './hub.ts';
 import { merged, Throttle } from './throttle.ts';
@@ -332,10 +333,6 @@ export class PageSocket implements Subscriber {
 }
 
 function parse(text: string): PageMessage | null {
-  try {
-    const message: unknown = JSON.parse(text);
-    return fits(pageMessage, message) ? message : null;
-  } catch {
-    return null;
-  }
+  const message: unknown = parseObject(text);
+  return fits(pageMessage, message) ? message : null;
 }

@@ -1,3 +1,4 @@
+import { lastingStorage } from '../shared/browser-storage.ts';
 import { createStore, useStore } from '../shared/store.ts';
 import { base, here } from '../shared/wire/address.ts';
 
@@ -17,11 +18,7 @@ export function useNotifications(): boolean {
 export async function switchNotifications(on: boolean): Promise<boolean> {
   const isGranted = !on || (await Notification.requestPermission()) === 'granted';
   wanted.set(on && isGranted);
-  try {
-    localStorage.setItem(STORED, String(on && isGranted));
-  } catch {
-    // If localStorage is unavailable, the setting lasts only until the page is closed.
-  }
+  lastingStorage.set(STORED, String(on && isGranted));
   return isGranted;
 }
 
@@ -45,9 +42,5 @@ function isAllowed(): boolean {
 }
 
 function isStored(): boolean {
-  try {
-    return localStorage.getItem(STORED) === 'true';
-  } catch {
-    return false;
-  }
+  return lastingStorage.get(STORED) === 'true';
 }

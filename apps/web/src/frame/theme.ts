@@ -1,3 +1,4 @@
+import { lastingStorage } from '../shared/browser-storage.ts';
 import { createStore, useStore } from '../shared/store.ts';
 
 export type Theme = 'system' | 'light' | 'dark';
@@ -14,10 +15,6 @@ export function chooseTheme(next: Theme): void {
   theme.set(next);
   if (next === 'system') delete document.documentElement.dataset.theme;
   else document.documentElement.dataset.theme = next;
-  try {
-    if (next === 'system') localStorage.removeItem('vivarium.theme');
-    else localStorage.setItem('vivarium.theme', next);
-  } catch {
-    // Storage may be forbidden; then the choice lasts until the page is closed.
-  }
+  if (next === 'system') lastingStorage.remove('vivarium.theme');
+  else lastingStorage.set('vivarium.theme', next);
 }

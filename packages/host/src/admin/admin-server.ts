@@ -153,7 +153,8 @@ function commandIn(path: string, commandUrl: string): string | null {
   if (path !== commandUrl && !path.startsWith(`${commandUrl}/`)) return null;
   try {
     return decodeURIComponent(path.slice(commandUrl.length + 1));
-  } catch {
+  } catch (error) {
+    if (!(error instanceof URIError)) throw error;
     return null;
   }
 }

@@ -1,5 +1,6 @@
 import { readdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
+import { nullIfSystemError } from '@vivarium/platform';
 import type { ZooConfig } from '../config/zoo-config.ts';
 import { storageFolders } from '../storage/data-directory.ts';
 
@@ -16,7 +17,7 @@ function sizeOf(directory: string): number {
     for (const name of readdirSync(directory))
       bytes += statSync(join(directory, name), { throwIfNoEntry: false })?.size ?? 0;
     return bytes;
-  } catch {
-    return -1;
+  } catch (error) {
+    return nullIfSystemError(error) ?? -1;
   }
 }

@@ -1,5 +1,6 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import type { ConnectionView, LearnerTraffic, MemberView, SessionView, WatchView } from '@vivarium/engine';
+import { nullIf } from '@vivarium/platform';
 import { isDiskFull } from '../storage/storage-error.ts';
 import { now } from './clock.ts';
 import { DiskFullError } from './disk-full-error.ts';
@@ -196,7 +197,7 @@ export class LastingServer implements RunningServer {
   private async nextMember(delayMs: number): Promise<MemberServer | null> {
     const { signal } = this.leaving;
     for (let waitMs = delayMs; ; waitMs = this.lookMs) {
-      await delay(waitMs, null, { signal }).catch(() => null);
+      await delay(waitMs, null, { signal }).catch(nullIf('ABORT_ERR'));
       if (signal.aborted) return null;
       try {
         return await this.startMember((server) => this.prepare(server));

@@ -18,7 +18,7 @@ import {
   ZERO_ZXID,
   type Zxid,
 } from '@vivarium/jute';
-import { MISSING, nullIf, rename } from '@vivarium/platform';
+import { MISSING, nullIf, nullIfSystemError, rename } from '@vivarium/platform';
 import { englishReason, type Reason } from '@vivarium/timeline';
 import { type HistoryFiles, listHistoryFiles } from './history-files.ts';
 import { HistoryReader } from './history-reader.ts';
@@ -105,7 +105,9 @@ export class TreeHistory extends HistoryReader {
   static async open(options: TreeHistoryOptions): Promise<TreeHistory> {
     const directory = join(options.directory, FOLDER);
     await mkdir(directory, { recursive: true, mode: 0o700 });
-    const copied = Number(await readFile(join(options.directory, LAST_COPY), 'utf8').catch(() => '0'));
+    const copied = Number(
+      await readFile(join(options.directory, LAST_COPY), 'utf8').catch(nullIfSystemError),
+    );
     const lastCopyMs = Number.isFinite(copied) ? copied : 0;
     try {
       const recovered = await recoverHistory(directory, options.hashSeed, options.onDamaged);

@@ -39,7 +39,8 @@ export function isJson(text: string): boolean {
   try {
     JSON.parse(text.startsWith('\ufeff') ? text.slice(1) : text);
     return true;
-  } catch {
+  } catch (error) {
+    if (!(error instanceof SyntaxError)) throw error;
     return false;
   }
 }

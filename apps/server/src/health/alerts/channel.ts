@@ -1,6 +1,12 @@
 import { setTimeout as delay } from 'node:timers/promises';
-import { type DeclaredDestination, destinationAddress, destinationSecret } from '@vivarium/config';
+import {
+  ConfigError,
+  type DeclaredDestination,
+  destinationAddress,
+  destinationSecret,
+} from '@vivarium/config';
 import type { AlertDelivery, DeliveryReason } from '@vivarium/contract';
+import { nullIf } from '@vivarium/platform';
 import { CHAT_SERVICES } from './chat-services.ts';
 import { deliveryOutcome } from './delivery-outcome.ts';
 import { postOnce } from './post-once.ts';
@@ -57,7 +63,8 @@ export class Channel {
   get host(): string {
     try {
       return destinationAddress(this.destination).host;
-    } catch {
+    } catch (error) {
+      if (!(error instanceof ConfigError)) throw error;
       return this.destination.place;
     }
   }
@@ -126,7 +133,7 @@ export class Channel {
       const waitMs = timeOf(next) - performance.now();
       this.#wake = new AbortController();
       if (waitMs <= 0) await this.#send(next);
-      else await delay(waitMs, null, { signal: this.#wake.signal, ref: false }).catch(() => undefined);
+      else await delay(waitMs, null, { signal: this.#wake.signal, ref: false }).catch(nullIf('ABORT_ERR'));
     }
     this.#sending = null;
   }

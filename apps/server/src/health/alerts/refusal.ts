@@ -48,7 +48,8 @@ export function refusalText({ code, message }: BodyVerdict, address: URL, secret
 function decoded(part: string): string {
   try {
     return decodeURIComponent(part);
-  } catch {
+  } catch (error) {
+    if (!(error instanceof URIError)) throw error;
     return part;
   }
 }

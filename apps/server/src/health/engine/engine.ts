@@ -4,7 +4,7 @@ import type { Author } from '../../base/author.ts';
 import { refuse } from '../../base/faults.ts';
 import type { Hub } from '../../stream/hub.ts';
 import type { CollectorDeps, Pace } from './collector.ts';
-import { Evaluator, type RuleResult, type RuleSetting } from './evaluator.ts';
+import { collectorsOf, Evaluator, type RuleResult, type RuleSetting } from './evaluator.ts';
 import { FactStore } from './fact-store.ts';
 import { attentionOf, healthOf } from './health-view.ts';
 import type { Mutes } from './mutes.ts';
@@ -42,9 +42,8 @@ export class HealthEngine {
 
   constructor(options: EngineOptions) {
     const { settings, deps, wallMs, checkUpMs = Number.POSITIVE_INFINITY } = options;
-    const collectors = settings.flatMap(({ rule }) => Object.values({ ...rule.needs, ...rule.uses }));
     this.#options = options;
-    this.#facts = new FactStore(collectors, deps, wallMs);
+    this.#facts = new FactStore(collectorsOf(settings), deps, wallMs);
     this.#evaluator = new Evaluator(settings, checkUpMs / 2);
     this.#view = this.evaluate();
     this.#timer = setInterval(() => this.#step(), STEP_MS);

@@ -37,6 +37,11 @@ export interface RuleResult extends RuleSetting, Pick<Outcome, 'summary' | 'isUn
   readonly gaps: readonly Gap[];
 }
 
+/** Returns the collectors that an evaluation reads: those of the rules, and those from which fixes are planned. */
+export function collectorsOf(settings: readonly RuleSetting[]): Collector<unknown>[] {
+  return [...settings.flatMap(({ rule }) => Object.values({ ...rule.needs, ...rule.uses })), status, conf];
+}
+
 type Latest = <T>(collector: Collector<T>) => Reading<T>;
 
 /** Applies the rules to the latest facts, and remembers how long each problem has lasted. It reads no clock. */

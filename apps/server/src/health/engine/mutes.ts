@@ -3,6 +3,7 @@ import { type Finding, findingLevel, type MuteBody, muteView } from '@vivarium/c
 import Type, { type Static } from 'typebox';
 import type { Author } from '../../base/author.ts';
 import { refuse } from '../../base/faults.ts';
+import { Turns } from '../../base/turns.ts';
 import type { AuditLog } from '../../storage/audit/audit-log.ts';
 import { JsonFile } from '../../storage/files/json-file.ts';
 import type { MuteOf } from './health-view.ts';
@@ -26,7 +27,7 @@ export class Mutes {
   readonly #deps: MutesDeps;
   readonly #file: JsonFile<typeof schema>;
   readonly #mutes: Map<string, Stored>;
-  #turn: Promise<unknown> = Promise.resolve();
+  readonly #turns = new Turns();
 
   private constructor(deps: MutesDeps, file: JsonFile<typeof schema>, mutes: readonly Stored[]) {
     this.#deps = deps;
@@ -45,7 +46,7 @@ export class Mutes {
     if (known === undefined || known.mute.untilMs <= this.#deps.wallMs()) return null;
     if (!isWorse(level, known.level)) return known.mute;
     this.#mutes.delete(id);
-    this.#turn = this.#turn.then(() => this.#file.save({ mutes: this.#others(id) }));
+    void this.#turns.run(() => this.#file.save({ mutes: this.#others(id) }));
     return null;
   };
 
@@ -67,7 +68,7 @@ export class Mutes {
   }
 
   async close(): Promise<void> {
-    await this.#turn;
+    await this.#turns.settled();
   }
 
   #others(id: string): Stored[] {
@@ -81,7 +82,7 @@ export class Mutes {
       next === null
         ? ({ op: 'unmute', forMs: null } as const)
         : ({ op: 'mute', forMs: next.mute.untilMs - next.mute.atMs, reason: next.mute.reason } as const);
-    const done = this.#turn.then(async () => {
+    return this.#turns.run(async () => {
       const record = await audit.beginControl({ who, from, connection, about: id, members: [], ...what });
       let outcome = 'failed';
       try {
@@ -93,7 +94,5 @@ export class Mutes {
       if (next === null) this.#mutes.delete(id);
       else this.#mutes.set(id, next);
     });
-    this.#turn = done.catch(() => undefined);
-    return done;
   }
 }

@@ -1,4 +1,6 @@
 import { statfs } from 'node:fs/promises';
+import { isSystemError } from '@vivarium/platform';
+import { FaultError } from '../../base/faults.ts';
 import type { Collector } from '../engine/collector.ts';
 
 const EVERY_MS = 60_000;
@@ -18,7 +20,8 @@ export const canAudit: Collector<boolean> = {
           if (nowMs - openedMs >= EVERY_MS) await audit.check();
           // `audit.check()` writes zero bytes, and so succeeds even on a full disk.
           return { value: (await statfs(dataDir)).bavail > 0 };
-        } catch {
+        } catch (error) {
+          if (!(error instanceof FaultError || isSystemError(error))) throw error;
           return { value: false };
         }
       },

@@ -107,7 +107,7 @@ class Comparer {
   }
 
   close(): void {
-    for (const client of this.#clients.splice(0)) client.close().catch(() => undefined);
+    for (const client of this.#clients.splice(0)) void client.close();
   }
 
   async #compare(serving: readonly MemberView[], budget: number): Promise<void> {

@@ -1,6 +1,7 @@
 import { readdir, rm, stat } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { MemberSeries, SeriesPage } from '@vivarium/contract';
+import { MISSING, nullIf } from '@vivarium/platform';
 import type { SampleValues } from './member-sample.ts';
 import { pickRing, type Resolution } from './resolution.ts';
 import { RingFile } from './ring-file.ts';
@@ -107,7 +108,7 @@ export class Recorder {
 
 /** Deletes metrics files that have not been written for `UNUSED_MS`. They belong to former members. */
 export async function dropUnused(dir: string, nowMs: number): Promise<void> {
-  for (const name of await readdir(dir).catch(() => [])) {
+  for (const name of (await readdir(dir).catch(nullIf(...MISSING))) ?? []) {
     const file = join(dir, name);
     const { mtimeMs } = await stat(file);
     if (nowMs - mtimeMs > UNUSED_MS) await rm(file, { force: true });

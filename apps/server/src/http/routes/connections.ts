@@ -50,7 +50,8 @@ function read(text: string): ReturnType<typeof parseConnectString> {
   try {
     const parsed = parseConnectString(text);
     if (parsed.hosts.length <= HOSTS_MAX) return parsed;
-  } catch {
+  } catch (error) {
+    if (!(error instanceof TypeError)) throw error;
     // Fall through to the error below, which has a message for the page.
   }
   throw refuse('BAD_REQUEST');

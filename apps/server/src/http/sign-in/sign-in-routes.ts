@@ -2,6 +2,7 @@ import { createReadStream } from 'node:fs';
 import { readdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { FastifyPluginAsyncTypebox } from '@fastify/type-provider-typebox';
+import { MISSING, nullIf } from '@vivarium/platform';
 import type { FastifyReply, FastifyRequest } from 'fastify';
 import Type from 'typebox';
 import { accountName } from '../../auth/login/accounts.ts';
@@ -70,7 +71,9 @@ export const signInRoutes =
     );
     const { webRoot } = deps;
     if (webRoot === null) return;
-    const font = (await readdir(join(webRoot, 'assets')).catch(() => [])).find((name) => FONT.test(name));
+    const font = ((await readdir(join(webRoot, 'assets')).catch(nullIf(...MISSING))) ?? []).find((name) =>
+      FONT.test(name),
+    );
     app.get('/sign-in/font.woff2', { config: OPEN }, (_request, reply) => {
       if (font === undefined) throw refuse('NOT_FOUND');
       return reply

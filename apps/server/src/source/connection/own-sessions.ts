@@ -1,5 +1,6 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import type { ClientState, Endpoint, ZooKeeperOptions } from '@vivarium/client';
+import { nullIf } from '@vivarium/platform';
 
 /**
  * Every session timeout that Vivarium asks for ends in this many ms. Members print timeouts in `cons`, `dump` and their
@@ -97,7 +98,9 @@ export class OwnSessions {
       if (session.sessionId !== null) this.#keep(BigInt(session.sessionId));
       if (outcome !== 'failed' || (at + 1) % servers.length > 0) continue;
       if (isCrowded || this.#stopping.signal.aborted || performance.now() > untilMs) break;
-      await delay(ROUND_MS, undefined, { ref: false, signal: this.#stopping.signal }).catch(() => undefined);
+      await delay(ROUND_MS, undefined, { ref: false, signal: this.#stopping.signal }).catch(
+        nullIf('ABORT_ERR'),
+      );
     }
     if (outcome !== 'closed')
       this.#noteExpired(session.sessionId === null ? null : BigInt(session.sessionId));

@@ -1,4 +1,5 @@
-import type { ZooKeeper } from '@vivarium/client';
+import { type ZooKeeper, ZooKeeperError } from '@vivarium/client';
+import { FaultError } from '../../base/faults.ts';
 import type { EnsembleClients } from '../connection/ensemble-clients.ts';
 
 const CONFIG_DEADLINE_MS = 2_000;
@@ -8,7 +9,8 @@ export async function configOf(client: () => ZooKeeper): Promise<string | null> 
   try {
     const { data } = await client().getConfig({ deadlineMs: CONFIG_DEADLINE_MS });
     return Buffer.from(data ?? []).toString('utf8');
-  } catch {
+  } catch (error) {
+    if (!(error instanceof ZooKeeperError || error instanceof FaultError)) throw error;
     return null;
   }
 }

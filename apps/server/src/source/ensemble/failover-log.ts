@@ -1,6 +1,8 @@
 import { join } from 'node:path';
+import { nullIf } from '@vivarium/platform';
 import { type EnsembleView, FAILOVERS_KEPT, type FailoverRecord } from '@vivarium/timeline';
 import Type from 'typebox';
+import { StoredFileError } from '../../base/faults.ts';
 import { JsonLines } from '../../storage/files/json-lines.ts';
 
 /** Time to wait for late events of an election after it has ended, ms. */
@@ -40,7 +42,7 @@ export class FailoverLog {
   static async open(directory: string | null, wallMs: () => number): Promise<FailoverLog> {
     const file =
       directory === null ? null : new JsonLines(join(directory, 'elections.jsonl'), { version: 1, schema });
-    const lines = (await file?.read().catch(() => null)) ?? [];
+    const lines = (await file?.read().catch(nullIf(StoredFileError))) ?? [];
     const stored = newestOfEach(lines).map(({ record }) => record);
     return new FailoverLog(file, stored, wallMs);
   }

@@ -15,6 +15,7 @@ import {
   TreeReplica,
   type TxnListener,
 } from '@vivarium/observe';
+import { nullIfSystemError } from '@vivarium/platform';
 import {
   because,
   type EnsembleView,
@@ -313,13 +314,13 @@ export class QuorumObserver {
   async #sid(): Promise<number> {
     const { directory } = this.#options;
     const file = join(directory, 'sid');
-    const kept = Number(await readFile(file, 'utf8').catch(() => ''));
+    const kept = Number(await readFile(file, 'utf8').catch(nullIfSystemError));
     if (Number.isSafeInteger(kept) && kept >= SID_MIN) return kept;
     const sid = SID_MIN + randomInt(SID_MAX - SID_MIN);
     // Ignore write errors; the server id then lasts only until this process exits.
     await mkdir(directory, { recursive: true, mode: 0o700 })
       .then(() => writeFile(file, String(sid), { mode: 0o600 }))
-      .catch(() => undefined);
+      .catch(nullIfSystemError);
     return sid;
   }
 }

@@ -12,7 +12,9 @@ export function parseExactJson(text: string): Readonly<Record<string, unknown>> 
     return typeof value === 'object' && value !== null && !Array.isArray(value)
       ? (value as Record<string, unknown>)
       : null;
-  } catch {
-    return null;
+  } catch (error) {
+    // A string of many megabytes overflows the stack of the regular expression.
+    if (error instanceof SyntaxError || error instanceof RangeError) return null;
+    throw error;
   }
 }

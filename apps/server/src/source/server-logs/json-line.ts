@@ -1,3 +1,5 @@
+import { parseObject } from '../../base/json.ts';
+
 /** A record of a log in JSON, as the lines that a plain layout would have printed. */
 export interface JsonRecord {
   /** The host that journald names; '' for other formats. */
@@ -23,7 +25,7 @@ const CAUSES_MAX = 10;
 /** Reads a line that is one JSON object with a message; null for any other line. */
 export function jsonRecordOf(text: string): JsonRecord | null {
   if (!text.startsWith('{') || !text.endsWith('}')) return null;
-  const fields = parsed(text);
+  const fields = parseObject(text);
   const message = first(fields, NAMES.message);
   if (fields === null || typeof message !== 'string') return null;
   const [level, thread, myid] = [NAMES.level, NAMES.thread, NAMES.myid].map((names) => scalar(fields, names));
@@ -35,14 +37,6 @@ export function jsonRecordOf(text: string): JsonRecord | null {
     time: timeOf(fields),
     lines: lines.flatMap((line) => line.split(/[\r\n]+/)),
   };
-}
-
-function parsed(text: string): Fields | null {
-  try {
-    return JSON.parse(text) as Fields;
-  } catch {
-    return null;
-  }
 }
 
 /** Returns the first of the fields that exists. A name with dots may also stand for nested objects. */

@@ -1,3 +1,4 @@
+import { parseObject } from '../../base/json.ts';
 import { jsonRecordOf } from './json-line.ts';
 
 /** A time in a log. */
@@ -92,11 +93,7 @@ function cleaned(text: string): string {
 
 /** Unpacks a line of Docker's json-file driver; returns any other line as it is. */
 function fromDockerJson(raw: string): { text: string; time: LogTime | null } {
-  if (!raw.startsWith('{"log":"')) return { text: raw, time: null };
-  try {
-    const { log, time } = JSON.parse(raw) as { readonly log: unknown; readonly time?: unknown };
-    return { text: String(log), time: timeIn(String(time)) };
-  } catch {
-    return { text: raw, time: null };
-  }
+  const fields = raw.startsWith('{"log":"') ? parseObject(raw) : null;
+  if (fields === null) return { text: raw, time: null };
+  return { text: String(fields.log), time: timeIn(String(fields.time)) };
 }

@@ -4,6 +4,7 @@ import { basename, dirname, join } from 'node:path';
 import type { ControlOp, GuardOp, JobKind, WriteOp } from '@vivarium/contract';
 import { FaultError } from '../../base/faults.ts';
 import type { JsonObject } from '../../base/json.ts';
+import { Turns } from '../../base/turns.ts';
 import { readBack } from '../files/whole-lines.ts';
 import { AppendFile } from './append-file.ts';
 import { auditFiles, monthFile, monthOf } from './audit-files.ts';
@@ -221,7 +222,7 @@ class AuditWriter {
   readonly #begun = new Map<number, AuditedAction>();
   readonly #listeners = new Set<(action: AuditedAction) => void>();
   /** Promise chain that runs appends one at a time, because each line contains the hash of the previous line. */
-  #turn: Promise<unknown> = Promise.resolve();
+  readonly #turns = new Turns();
 
   private constructor(
     path: string,
@@ -258,7 +259,7 @@ class AuditWriter {
 
   /** Checks that records can be written, without writing one. */
   check(): Promise<void> {
-    return this.#inTurn(async () => (await this.#ready()).append(''));
+    return this.#turns.run(async () => (await this.#ready()).append(''));
   }
 
   /**
@@ -271,7 +272,7 @@ class AuditWriter {
       this.#begun.delete(of);
       if (action !== undefined && outcome === 'ok') for (const listener of this.#listeners) listener(action);
     }
-    return this.#inTurn(async () => {
+    return this.#turns.run(async () => {
       const lines = this.#chain(
         outcomes.map(([of, outcome, path]) => ({ kind: 'outcome', of, outcome, path })),
       );
@@ -289,7 +290,7 @@ class AuditWriter {
     clearTimeout(this.#endTimer);
     const isDue = this.#endTimer !== undefined;
     this.#endTimer = undefined;
-    return this.#inTurn(async () => {
+    return this.#turns.run(async () => {
       const file = this.#file;
       if (file === null || !isDue) return this.#end;
       try {
@@ -307,14 +308,14 @@ class AuditWriter {
   }
 
   async close(): Promise<void> {
-    await this.#turn;
+    await this.#turns.settled();
     await this.syncEnd();
     await this.#endFile.settled();
     await this.#file?.close();
   }
 
   append(entries: readonly AuditedAction[]): Promise<number> {
-    return this.#inTurn(async () => {
+    return this.#turns.run(async () => {
       const file = await this.#ready();
       const first = this.#seq + 1;
       const lines = this.#chain(entries.map((entry) => ({ ...entry })));
@@ -369,12 +370,6 @@ class AuditWriter {
     this.#seq = seq;
     this.#last = hash;
     this.#endTimer ??= setTimeout(() => void this.syncEnd(), NOTE_END_MS).unref();
-  }
-
-  #inTurn<T>(act: () => Promise<T>): Promise<T> {
-    const mine = this.#turn.then(act);
-    this.#turn = mine.catch(() => undefined);
-    return mine;
   }
 }
 

@@ -1,7 +1,14 @@
 import { createHash, randomBytes } from 'node:crypto';
 import { readdir, rm, stat, utimes } from 'node:fs/promises';
 import { join } from 'node:path';
-import { isRunning, makePrivateFolder, nullIfSystemError, processSpace, processStart, rename } from '@vivarium/platform';
+import {
+  isRunning,
+  makePrivateFolder,
+  nullIfSystemError,
+  processSpace,
+  processStart,
+  rename,
+} from '@vivarium/platform';
 
 const PREFIX = '.vivarium-unfinished-';
 const TOUCH_MS = 30_000;
@@ -68,7 +75,7 @@ export async function sweepScratch(parent: string): Promise<void> {
   for (const name of (await readdir(parent).catch(nullIfSystemError)) ?? []) {
     if (!name.startsWith(PREFIX)) continue;
     const found = await stat(join(parent, name)).catch(nullIfSystemError);
-    if (found !== null && (await isAbandoned(name, found.mtimeMs)))
+    if (found !== null && (await isAbandoned(name, found.mtimeMs).catch(nullIfSystemError)))
       await removeWhole(parent, name).catch(nullIfSystemError);
   }
 }

@@ -214,7 +214,8 @@ function beginningOf(value: Buffer): string | null {
   try {
     // As a stream, the decoder accepts a character that the cut has split.
     return new TextDecoder('utf-8', { fatal: true }).decode(start, { stream: start.length === SHOWN_BYTES });
-  } catch {
+  } catch (error) {
+    if (!(error instanceof TypeError)) throw error;
     return null;
   }
 }

@@ -82,7 +82,8 @@ function isWithinRange(address: string, range: string): boolean {
   const list = new BlockList();
   try {
     list.addSubnet(network, Number(bits), family);
-  } catch {
+  } catch (error) {
+    if (!(error instanceof RangeError)) throw error;
     return false;
   }
   return list.check(address, family);

@@ -12,6 +12,7 @@ import {
 } from '@vivarium/contract';
 import type { Author } from '../../base/author.ts';
 import { type FaultError, refuse } from '../../base/faults.ts';
+import { Turns } from '../../base/turns.ts';
 import type { AuditLog } from '../../storage/audit/audit-log.ts';
 import { diskFault } from '../../storage/files/disk-fault.ts';
 import type { JobChecks } from '../guard/job-checks.ts';
@@ -58,7 +59,7 @@ export class JobRunner {
   readonly #running = new Map<string, Promise<void>>();
   readonly #unpublished = new Map<string, ReturnType<typeof setTimeout>>();
   readonly #keptAtMs = new Map<string, number>();
-  #keeping: Promise<void> = Promise.resolve();
+  readonly #keeping = new Turns();
   readonly #works: Partial<Works>;
   #isClosing = false;
 
@@ -187,7 +188,7 @@ export class JobRunner {
     for (const job of this.#jobs.values()) if (!job.isOver) job.interrupt();
     await Promise.all(this.#running.values());
     for (const timer of this.#unpublished.values()) clearTimeout(timer);
-    await this.#keeping;
+    await this.#keeping.settled();
   }
 
   async #begin(id: string, spec: JobSpec): Promise<JobView> {
@@ -252,9 +253,7 @@ export class JobRunner {
   /** Stores jobs one at a time, because two calls at once could write the same file. The files report errors. */
   #keep(job: Job): Promise<void> {
     this.#keptAtMs.set(job.id, this.#options.wallMs());
-    const mine = this.#keeping.then(() => writeStoredJob(this.folder(job.id), job));
-    this.#keeping = mine.catch(() => undefined);
-    return mine;
+    return this.#keeping.run(() => writeStoredJob(this.folder(job.id), job));
   }
 
   async #makeRoom(): Promise<void> {

@@ -9,6 +9,7 @@ import {
 import { FULL_VERSION } from '@vivarium/host';
 import { type Completions, complete, type Line, type Outcome, type Plan, Shell } from '@vivarium/shell';
 import { refuse } from '../../base/faults.ts';
+import { Turns } from '../../base/turns.ts';
 import type { EnsembleClients } from '../../source/connection/ensemble-clients.ts';
 import type { ShellClient } from '../../source/connection/shell-client.ts';
 import { type LockOut, lockOutOf } from '../guard/lock-out.ts';
@@ -62,7 +63,7 @@ export class ShellSession {
   #watches = false;
   #connected: Promise<void> | null = null;
   /** Promise chain that runs command lines one at a time. */
-  #turn: Promise<unknown> = Promise.resolve();
+  readonly #turns = new Turns();
   #onLine: (() => void) | null = null;
 
   constructor(
@@ -114,7 +115,7 @@ export class ShellSession {
    * @throws BAD_REQUEST, and ZooKeeperError if no session could be opened
    */
   run(line: string, plan: Plan | null): Promise<Answer> {
-    return this.#inTurn(async () => {
+    return this.#turns.run(async () => {
       await this.#connect();
       const now = this.#shell.plan(line);
       if (now !== null && now.right !== 'view' && !isSame(now, plan)) throw refuse('BAD_REQUEST');
@@ -181,12 +182,6 @@ export class ShellSession {
       throw error;
     });
     return this.#connected;
-  }
-
-  #inTurn<T>(work: () => Promise<T>): Promise<T> {
-    const mine = this.#turn.then(work);
-    this.#turn = mine.catch(() => undefined);
-    return mine;
   }
 
   #answer(outcome: Outcome | null): Answer {

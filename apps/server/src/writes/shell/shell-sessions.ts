@@ -228,7 +228,8 @@ const reachesBelow = ({ command, options }: Plan): boolean =>
 function knownZone(timeZone: string | undefined): string {
   try {
     return new Intl.DateTimeFormat('en', { timeZone: timeZone ?? 'UTC' }).resolvedOptions().timeZone;
-  } catch {
+  } catch (error) {
+    if (!(error instanceof RangeError)) throw error;
     return 'UTC';
   }
 }

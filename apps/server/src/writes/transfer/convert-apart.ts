@@ -3,6 +3,7 @@ import { rm } from 'node:fs/promises';
 import { getHeapStatistics } from 'node:v8';
 import type { Fault } from '@vivarium/contract';
 import { FaultError, tooLarge } from '../../base/faults.ts';
+import { Turns } from '../../base/turns.ts';
 import type { UploadChoice } from './found-node.ts';
 import type { Conversion } from './upload-file.ts';
 
@@ -16,8 +17,8 @@ const ABORTED = 134;
 /** The one message that the process sends. */
 export type Converted = { readonly head: Conversion } | { readonly fault: Fault } | { readonly bug: string };
 
-/** Settles when the last conversion has ended. They run one at a time, so that their memory does not add up. */
-let last: Promise<unknown> = Promise.resolve();
+/** Conversions run one at a time, so that their memory does not add up. */
+const turns = new Turns();
 
 /**
  * Runs `convertUpload` in a process of its own, with the same heap limit as this one. So no file can block or end the
@@ -26,9 +27,7 @@ let last: Promise<unknown> = Promise.resolve();
  * @throws the errors of `convertUpload`; disk errors such as DISK_FULL; TOO_LARGE if memory or time run out
  */
 export function convertApart(from: string, to: string, choice: UploadChoice = {}): Promise<Conversion> {
-  const mine = last.then(() => run(from, to, choice)).finally(() => rm(`${to}.scratch`, { force: true }));
-  last = mine.catch(() => undefined);
-  return mine;
+  return turns.run(() => run(from, to, choice).finally(() => rm(`${to}.scratch`, { force: true })));
 }
 
 function run(from: string, to: string, choice: UploadChoice): Promise<Conversion> {

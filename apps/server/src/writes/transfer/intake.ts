@@ -8,7 +8,7 @@ import {
   PATH_BYTES_MAX,
 } from '@vivarium/contract';
 import { isWithin, parentOf, parentOrNull } from '@vivarium/jute';
-import { checkPath } from '@vivarium/shell';
+import { checkPath, ShellError } from '@vivarium/shell';
 import { tooLarge } from '../../base/faults.ts';
 import { ALWAYS_PROTECTED } from '../guard/safe-mode.ts';
 import { fitsCreate, limitOfPath } from '../znodes/write-limits.ts';
@@ -196,7 +196,8 @@ export function isPath(path: string): boolean {
   try {
     checkPath(path);
     return true;
-  } catch {
+  } catch (error) {
+    if (!(error instanceof ShellError)) throw error;
     return false;
   }
 }

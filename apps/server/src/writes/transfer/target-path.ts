@@ -1,4 +1,4 @@
-import { checkPath } from '@vivarium/shell';
+import { checkPath, ShellError } from '@vivarium/shell';
 import { refuse } from '../../base/faults.ts';
 import { checkNewPath } from '../znodes/write-limits.ts';
 
@@ -11,7 +11,8 @@ export function targetPath(typed: string): string {
   const path = typed.trimStart().replace(/(?<=.)\/+$/, '');
   try {
     checkPath(path);
-  } catch {
+  } catch (error) {
+    if (!(error instanceof ShellError)) throw error;
     throw refuse('BADARGUMENTS', { about: typed });
   }
   return path;

@@ -1,6 +1,7 @@
 import { sequenceCounterOf } from '@vivarium/base';
 import { OPEN_ACL } from '@vivarium/client';
 import { refuse } from '../../base/faults.ts';
+import { parseObject } from '../../base/json.ts';
 import type { Findings, FormatReader, FoundNode } from './found-node.ts';
 import { LineReader } from './line-reader.ts';
 import { aclEntry, aclOf, bytesOf } from './node-line.ts';
@@ -114,13 +115,8 @@ function entryOf(entry: unknown) {
  * Parses an object; null for anything else. Ignores surplus commas, which remain when people delete a line or a field.
  */
 function parse(text: string): Fields | null {
-  for (const each of [text, withoutLastCommas(text)]) {
-    try {
-      const value: unknown = JSON.parse(each);
-      return typeof value === 'object' && value !== null && !Array.isArray(value) ? (value as Fields) : null;
-    } catch {}
-  }
-  return null;
+  const value = parseObject(text) ?? parseObject(withoutLastCommas(text));
+  return Array.isArray(value) ? null : value;
 }
 
 /** Removes a comma before and after the closing brace. One pattern for both would backtrack over runs of spaces. */

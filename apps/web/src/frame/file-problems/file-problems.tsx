@@ -1,6 +1,7 @@
 import type { FileProblem } from '@vivarium/contract';
 import { FileWarning } from 'lucide-react';
 import { useState } from 'react';
+import { lastingStorage } from '../../shared/browser-storage.ts';
 import { formatStamp } from '../../shared/i18n/format.ts';
 import { useStore } from '../../shared/store.ts';
 import { live } from '../../shared/stores/live.ts';
@@ -25,11 +26,7 @@ export function FileProblems() {
   const dismiss = (): void => {
     const keys = [...dismissed, ...problems.map(keyOf)].slice(-DISMISSED_MAX);
     setDismissed(keys);
-    try {
-      localStorage.setItem(STORED, keys.join('\n'));
-    } catch {
-      // Without localStorage, the banner returns when the page is reloaded.
-    }
+    lastingStorage.set(STORED, keys.join('\n'));
   };
   return (
     <section className={banner.banner} aria-labelledby="file-problems" data-testid="file-problems">
@@ -59,9 +56,5 @@ export function FileProblems() {
 }
 
 function readDismissed(): readonly string[] {
-  try {
-    return localStorage.getItem(STORED)?.split('\n') ?? [];
-  } catch {
-    return [];
-  }
+  return lastingStorage.get(STORED)?.split('\n') ?? [];
 }

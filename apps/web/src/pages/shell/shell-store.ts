@@ -1,5 +1,6 @@
 import type { Fault, ShellLine, ShellResult, WriteGuard } from '@vivarium/contract';
 import { runShellLine } from '../../shared/api/shell.ts';
+import { tabStorage } from '../../shared/browser-storage.ts';
 import type { MeaningCheck } from '../../shared/meaning/use-meaning.ts';
 import { createStore } from '../../shared/store.ts';
 import { keyHere } from '../../shared/wire/address.ts';
@@ -143,24 +144,13 @@ function change(id: number, fields: Partial<Entry>): void {
 }
 
 function stored(): Pick<ShellState, 'session' | 'history'> {
-  try {
-    const kept = JSON.parse(sessionStorage.getItem(STORED) ?? 'null') as {
-      session: string;
-      lines: string[];
-    } | null;
-    if (kept !== null) return { session: kept.session, history: { ...emptyHistory, lines: kept.lines } };
-  } catch {
-    // If storage is blocked or contains unexpected data, the shell starts empty.
-  }
+  const kept = tabStorage.getJson(STORED) as { session: string; lines: string[] } | null;
+  if (kept !== null) return { session: kept.session, history: { ...emptyHistory, lines: kept.lines } };
   return { session: null, history: emptyHistory };
 }
 
 function store(): void {
   const { session, history } = shell.get();
-  try {
-    const lines = history.lines.filter(isKeepable);
-    sessionStorage.setItem(STORED, JSON.stringify({ session, lines }));
-  } catch {
-    // Storage is unavailable. The only effect is that the shell is empty after a reload.
-  }
+  const lines = history.lines.filter(isKeepable);
+  tabStorage.set(STORED, JSON.stringify({ session, lines }));
 }

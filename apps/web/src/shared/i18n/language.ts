@@ -1,5 +1,6 @@
 import type { Fault, FaultText } from '@vivarium/contract';
 import { plainReason, type Reason, type ReasonTexts } from '@vivarium/timeline';
+import { lastingStorage } from '../browser-storage.ts';
 import { createStore, useStore } from '../store.ts';
 import { en } from './en.ts';
 import { type Fill, type Message, translate } from './message.ts';
@@ -42,7 +43,7 @@ export async function withWords<T>(code: Promise<T>): Promise<T> {
 /** Switches the language. All Chinese texts are loaded before the switch, so that nothing flickers. */
 export async function speak(language: Language, remember: boolean): Promise<void> {
   // Store the choice first, so that it survives a reload while the texts are loading.
-  if (remember) store(language);
+  if (remember) lastingStorage.set('vivarium.language', language);
   if (language === 'zh') {
     const [{ zh }, { zhFaultText }, { zhReasons }] = await Promise.all([
       import('./zh.ts'),
@@ -53,14 +54,6 @@ export async function speak(language: Language, remember: boolean): Promise<void
     speech.set({ language, messages: zh, faults: zhFaultText, reasons: zhReasons });
   } else speech.set(english);
   document.documentElement.lang = language === 'zh' ? 'zh-CN' : 'en';
-}
-
-function store(language: Language): void {
-  try {
-    localStorage.setItem('vivarium.language', language);
-  } catch {
-    // Storage may be forbidden; then the choice lasts until the page is closed.
-  }
 }
 
 /** The language that `theme.js` set before the first paint. */

@@ -1,3 +1,4 @@
+import { tabStorage } from '../browser-storage.ts';
 import { createStore, useStore } from '../store.ts';
 import type { View } from '../url/tree-search.ts';
 import { keyHere } from '../wire/address.ts';
@@ -25,13 +26,7 @@ const edited = createStore<ReadonlySet<string>>(new Set(keptPaths()));
 export const useHasDraft = (path: string): boolean => useStore(edited, (paths) => paths.has(path));
 
 function keptPaths(): string[] {
-  try {
-    return Object.keys(sessionStorage).flatMap((key) =>
-      key.startsWith(PREFIX) ? key.slice(PREFIX.length) : [],
-    );
-  } catch {
-    return [];
-  }
+  return tabStorage.keys().flatMap((key) => (key.startsWith(PREFIX) ? key.slice(PREFIX.length) : []));
 }
 
 /** Unsaved edits by path. They survive closing the node and, within this tab, a reload. */
@@ -47,26 +42,17 @@ class Drafts {
     this.#drafts.set(path, draft);
     this.#unkept.add(path);
     if (!edited.get().has(path)) edited.set(new Set(edited.get()).add(path));
-    try {
-      // An older copy must not come back after a reload, as if it were the whole draft.
-      sessionStorage.removeItem(PREFIX + path);
-      if (draft.text.length + draft.baseText.length > KEPT_CHARS_MAX) return;
-      sessionStorage.setItem(PREFIX + path, JSON.stringify(draft));
-      this.#unkept.delete(path);
-    } catch {
-      // `sessionStorage` is full or blocked. The draft stays in memory until the page is closed or reloaded.
-    }
+    // An older copy must not come back after a reload, as if it were the whole draft.
+    tabStorage.remove(PREFIX + path);
+    if (draft.text.length + draft.baseText.length > KEPT_CHARS_MAX) return;
+    if (tabStorage.set(PREFIX + path, JSON.stringify(draft))) this.#unkept.delete(path);
   }
 
   delete(path: string): void {
     this.#drafts.delete(path);
     edited.set(new Set([...edited.get()].filter((each) => each !== path)));
     this.#unkept.delete(path);
-    try {
-      sessionStorage.removeItem(PREFIX + path);
-    } catch {
-      // The browser denies access to `sessionStorage`, so there is no stored draft to remove.
-    }
+    tabStorage.remove(PREFIX + path);
   }
 
   /** Returns whether any draft exists only in memory, so that a reload would lose it. */
@@ -75,13 +61,8 @@ class Drafts {
   }
 
   #read(path: string): Draft | undefined {
-    try {
-      const kept = sessionStorage.getItem(PREFIX + path);
-      // Trust the type: only this class writes these entries.
-      return kept === null ? undefined : (JSON.parse(kept) as Draft);
-    } catch {
-      return undefined;
-    }
+    // Trust the type: only this class writes these entries.
+    return (tabStorage.getJson(PREFIX + path) as Draft | null) ?? undefined;
   }
 }
 

@@ -1,3 +1,4 @@
+import { lastingStorage } from '../browser-storage.ts';
 import { createStore, type Store } from '../store.ts';
 
 /** Creates a store whose value is saved in localStorage. The default is the first of `options`. */
@@ -10,24 +11,12 @@ export function keptValue<T extends string | number>(
   key: string,
   parse: (text: string | null) => T,
 ): Store<T> {
-  const store = createStore(parse(stored(key)));
+  const store = createStore(parse(lastingStorage.get(key)));
   return {
     ...store,
     set(next) {
       store.set(next);
-      try {
-        localStorage.setItem(key, String(next));
-      } catch {
-        // The browser may block localStorage. In that case the choice lasts only until the page is closed.
-      }
+      lastingStorage.set(key, String(next));
     },
   };
-}
-
-function stored(key: string): string | null {
-  try {
-    return localStorage.getItem(key);
-  } catch {
-    return null;
-  }
 }

@@ -12,23 +12,23 @@ interface Ask extends RequestInit {
 }
 
 async function call<T>(address: string, init: Ask): Promise<T> {
-  return (await send(address, init)).json().catch(() => null);
+  return (await send(address, init)).json().catch(throwUnreachable);
+}
+
+/** Also stands for an answer that is cut off, or that is the page of a proxy in place of JSON. */
+function throwUnreachable(): never {
+  throw new ApiFault(callFault('UNREACHABLE'));
 }
 
 /** Resolves to a successful response, whose body is still unread. */
 async function send(address: string, init: Ask): Promise<Response> {
-  let response: Response;
-  try {
-    response = await fetch(address, {
-      ...init,
-      headers: { ...init.headers, ...keyHeaders() },
-      credentials: 'same-origin',
-      cache: 'no-store',
-      redirect: 'error',
-    });
-  } catch {
-    throw new ApiFault(callFault('UNREACHABLE'));
-  }
+  const response = await fetch(address, {
+    ...init,
+    headers: { ...init.headers, ...keyHeaders() },
+    credentials: 'same-origin',
+    cache: 'no-store',
+    redirect: 'error',
+  }).catch(throwUnreachable);
   if (response.ok) return response;
   throw responseError(response.status, await response.json().catch(() => null));
 }
@@ -53,7 +53,7 @@ export async function getText<Path extends RoutePath<'GET'>>(
   path: Path,
   ...query: QueryArguments<Path, [ensemble: string]>
 ): Promise<string> {
-  return (await send(getAddress(path, ...query), { method: 'GET' })).text();
+  return (await send(getAddress(path, ...query), { method: 'GET' })).text().catch(throwUnreachable);
 }
 
 /** Sends a POST request, for changes and for queries that are too long for a URL. Rejects with `ApiFault`. */

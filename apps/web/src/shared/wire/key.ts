@@ -1,4 +1,5 @@
 import { KEY_HEADER, KEY_STORED } from '@vivarium/contract';
+import { lastingStorage } from '../browser-storage.ts';
 
 /**
  * Returns the header with the secret key, which proves that a request comes from this page. The key is kept in browser
@@ -6,21 +7,9 @@ import { KEY_HEADER, KEY_STORED } from '@vivarium/contract';
  * stored, the header is sent empty; its presence still tells the server that the request comes from a page.
  */
 export function keyHeaders(): Readonly<Record<string, string>> {
-  return { [KEY_HEADER]: storedKey() ?? '' };
+  return { [KEY_HEADER]: lastingStorage.get(KEY_STORED) ?? '' };
 }
 
 export function forgetKey(): void {
-  try {
-    localStorage.removeItem(KEY_STORED);
-  } catch {
-    // If the browser blocks storage, there is no key to remove.
-  }
-}
-
-function storedKey(): string | null {
-  try {
-    return localStorage.getItem(KEY_STORED);
-  } catch {
-    return null;
-  }
+  lastingStorage.remove(KEY_STORED);
 }

@@ -38,6 +38,13 @@ describe('the API client', () => {
     ]);
   });
 
+  it.each(['', '{"children":["a"', '<html>'])('rejects the incomplete answer %j', async (body) => {
+    stubFetch().mockResolvedValue(new Response(body));
+    await expect(get('/api/tree/node', { path: '/' })).rejects.toMatchObject({
+      fault: { code: 'UNREACHABLE' },
+    });
+  });
+
   // `npm run check` compiles this file, and fails if a line below an `@ts-expect-error` compiles.
   it('compiles only calls that match a route', async () => {
     stubFetch();
