@@ -19,7 +19,7 @@ import { NO_ENSEMBLE, RUN } from './no-ensemble.ts';
 
 const HOUR_MS = 3_600_000;
 const DAY_MS = 24 * HOUR_MS;
-const FULL = Object.assign(new Error('no space'), { code: 'ENOSPC' });
+const FULL = Object.assign(new Error('no space'), { code: 'ENOSPC', errno: -28 });
 
 let to: string;
 let store: ManagedStore;

@@ -79,7 +79,7 @@ describe('writes from the page', () => {
     const handle = await open(join(page.dataDir, 'any'), 'w');
     const files = Object.getPrototypeOf(handle) as { appendFile: unknown; writeFile: unknown };
     await handle.close();
-    const fail = () => Promise.reject(Object.assign(new Error(errno), { code: errno }));
+    const fail = () => Promise.reject(Object.assign(new Error(errno), { code: errno, syscall: 'write' }));
     vi.spyOn(files as { appendFile(): Promise<void> }, 'appendFile').mockImplementation(fail);
     vi.spyOn(files as { writeFile(): Promise<void> }, 'writeFile').mockImplementation(fail);
     await expectRefusals(code);

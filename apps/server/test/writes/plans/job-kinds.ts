@@ -33,6 +33,7 @@ async function previewWith(asker: Asker, route: string, request: object, run = r
 
 /** Each upload starts a process, so a tree is uploaded once. */
 const uploads = new WeakMap<Tree, UploadResult>();
+const backupIds = new WeakMap<Tree, string>();
 
 export const PREVIEWS: Readonly<Record<string, Preview>> = {
   async import({ asker, wanted }) {
@@ -55,7 +56,9 @@ export const PREVIEWS: Readonly<Record<string, Preview>> = {
       { data, acl: entriesOf(acl) },
     ]);
     const folder = join(dataDir, 'ensembles', 'test', 'backups');
-    const at = `backup:${await writeBackup(folder, { [parentOf(here)]: '', ...Object.fromEntries(znodes) })}`;
+    const tree = { [parentOf(here)]: '', ...Object.fromEntries(znodes) };
+    if (!backupIds.has(wanted)) backupIds.set(wanted, await writeBackup(folder, tree));
+    const at = `backup:${backupIds.get(wanted)}`;
     const [plan, route, request] = await previewWith(asker, '/api/past/restore', {
       path: here,
       at,
