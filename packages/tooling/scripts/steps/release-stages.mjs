@@ -277,6 +277,13 @@ export const STAGES = [
     counts: { 'minutes of 3,000 writes a second': 10 },
     arguments: interop('slow links'),
   },
+  ...['first', 'rest', 'outage', 'old', 'dump'].map((cell) => ({
+    name: `cost of watching large applications: ${cell}`,
+    units: 1,
+    seeds: 0,
+    counts: { 'large trees': cell === 'dump' ? 1 : 4 },
+    arguments: () => [...FROM_SOURCE, 'e2e/bench/run.ts', 'watching', '--cells', cell],
+  })),
   {
     name: 'clean-up among locks in use',
     units: 1,
