@@ -1,3 +1,4 @@
+import zlib from 'node:zlib';
 import type { SampledNode, TreeSample, Unread } from '@vivarium/applications';
 import { isSession } from './node-kind.ts';
 import { dataOrStat, namesOf, type Refusal, type TreeReader } from './tree-reader.ts';
@@ -6,6 +7,15 @@ import { dataOrStat, namesOf, type Refusal, type TreeReader } from './tree-reade
 const NAMES_MAX = 1_000;
 
 const UNREAD: Readonly<Record<Refusal, Unread>> = { NONODE: 'absent', NOAUTH: 'unknown' };
+
+const ZSTD_MAGIC = [0x28, 0xb5, 0x2f, 0xfd];
+
+/** Returns the function that unpacks a value, if it is packed with zstd. Node.js can do that from 22.15 on. */
+function zstdOf(data: Uint8Array | null): Pick<SampledNode, 'unzstd'> | null {
+  if (data === null || ZSTD_MAGIC.some((byte, at) => data[at] !== byte)) return null;
+  const { zstdDecompressSync } = zlib as { zstdDecompressSync?: typeof zlib.gunzipSync };
+  return { unzstd: (maxOutputLength) => zstdDecompressSync?.(data, { maxOutputLength }) ?? null };
+}
 
 /** Returns a tree in the form that the models of applications read. */
 export function sampleOf(tree: TreeReader): TreeSample {
@@ -19,7 +29,8 @@ export function sampleOf(tree: TreeReader): TreeSample {
       const { numChildren: childCount, mtime: changedMs, ctime: createdMs } = read.stat;
       const { version, cversion: childChanges } = read.stat;
       const session = isSession(owner) ? owner : null;
-      return { data, isMasked, session, childCount, changedMs, createdMs, version, childChanges };
+      const zstd = zstdOf(data);
+      return { data, isMasked, session, childCount, changedMs, createdMs, version, childChanges, ...zstd };
     },
     async names(path, max = NAMES_MAX) {
       const stat = await tree.stat(path);

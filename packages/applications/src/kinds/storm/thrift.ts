@@ -2,6 +2,7 @@ import { UTF8, viewOf } from '../../model/reading.ts';
 import type { SampledNode, Unread } from '../../model/tree-sample.ts';
 import { unpacked } from '../../model/unpacked.ts';
 
+const UNPACKED_MAX = 16 * 1_024 * 1_024;
 const DEPTH_MAX = 16;
 
 /** The types of Thrift's binary protocol that are not numbers of a fixed size. */
@@ -16,7 +17,8 @@ export type Struct = ReadonlyMap<number, unknown>;
 export function structIn(node: SampledNode | Unread): Struct | null {
   if (typeof node === 'string' || node.data === null) return null;
   try {
-    const bytes = unpacked(node.data);
+    // Storm packs its values with gzip, and newer releases with zstd.
+    const bytes = node.unzstd ? node.unzstd(UNPACKED_MAX) : unpacked(node.data, UNPACKED_MAX);
     return bytes === null ? null : parse(bytes);
   } catch {
     return null;

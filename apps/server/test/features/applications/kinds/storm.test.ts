@@ -1,4 +1,5 @@
-import { gzipSync } from 'node:zlib';
+import { sampleOf } from '../../../../src/tree/tree-sample.ts';
+import zlib, { gzipSync } from 'node:zlib';
 import { storm } from '@vivarium/applications';
 import { expect, it } from 'vitest';
 import { modelOf, problemsIn, statusesOf } from '../model-of.ts';
@@ -107,4 +108,13 @@ it('counts a topology as unknown if its assignment is masked or cannot be parsed
 
 it('names the command that kills a topology by its name', () => {
   expect(storm.znodes.topology.command({ id: 'my words-12-1798000000' })).toBe("storm kill 'my words'");
+});
+
+it('reads a value that is packed with zstd if Node.js can unpack it, and else calls it unknown', async () => {
+  const value = struct([2, 8, i32(1)]);
+  // A frame of RFC 8878 with one raw block.
+  const frame = Buffer.of(0x28, 0xb5, 0x2f, 0xfd, 0x20, value.length, 8 * value.length + 1, 0, 0, ...value);
+  const tree = healthy().add(`/storm/storms/${ID}`, { base64: frame.toString('base64') });
+  const model = await modelOf(storm, sampleOf(tree.reader), '/storm');
+  expect(Object.values(statusesOf(model))).toEqual(['zstdDecompressSync' in zlib ? 'ok' : 'unknown']);
 });
