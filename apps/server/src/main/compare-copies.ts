@@ -4,7 +4,7 @@ import { StartError } from '@vivarium/host';
 import { parentOf } from '@vivarium/jute';
 import { type Fates, fatesOf } from '../backups/compare/missing-writes.ts';
 import { readCopy } from '../backups/compare/read-copy.ts';
-import { shellWord } from '../base/shell-word.ts';
+import { shellWord } from '@vivarium/base';
 import { count, many } from '../base/texts.ts';
 import { connectedEnsemble } from '../source/connection/connected-ensemble.ts';
 import { clientTree } from '../tree/client-tree.ts';

@@ -1,7 +1,7 @@
 import { existsSync, realpathSync } from 'node:fs';
 import { homedir, tmpdir } from 'node:os';
 import { basename, dirname, join, resolve, sep } from 'node:path';
-import { shellWord } from '../../base/shell-word.ts';
+import { shellWord } from '@vivarium/base';
 import type { MemberFiles } from '../../source/files/member-files.ts';
 import type { Copy } from '../examine/examine.ts';
 

@@ -1,5 +1,5 @@
 import type { AdviceStep } from '@vivarium/contract';
-import { shellWord } from '../../base/shell-word.ts';
+import { shellWord } from '@vivarium/base';
 import type { FileTexts } from '../examine/en.ts';
 import type { Copy } from '../examine/examine.ts';
 import { say } from '../examine/say.ts';

@@ -1,6 +1,6 @@
 import { posix } from 'node:path';
 import type { FixStep } from '@vivarium/contract';
-import { shellWord } from '../../base/shell-word.ts';
+import { shellWord } from '@vivarium/base';
 import { type MemberName, namesOf } from '../engine/subjects.ts';
 import type { Move } from './goal.ts';
 import { savedFolderOf } from './safeguards.ts';

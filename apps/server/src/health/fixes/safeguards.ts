@@ -1,5 +1,5 @@
 import type { FixStep } from '@vivarium/contract';
-import { shellWord } from '../../base/shell-word.ts';
+import { shellWord } from '@vivarium/base';
 import { type MemberName, namesOf } from '../engine/subjects.ts';
 import { say } from './say.ts';
 import { byHand, run, step } from './steps.ts';
