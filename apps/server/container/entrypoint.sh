@@ -56,15 +56,22 @@ write_config() {
   for line in ${ZOO_SERVERS:-server.1=localhost:2888:3888;2181} ${ZOO_CFG_EXTRA:-}; do echo "$line"; done
 }
 
+# Prints zoo.cfg, also if it could not be written.
+config() {
+  if [ -f "$conf/zoo.cfg" ]; then cat "$conf/zoo.cfg"; else write_config; fi
+}
+
 # Prints the id of the server line that names this host. All pods of a StatefulSet have the same variables.
 own_id() {
-  sed -n "s/^server\.\([0-9]*\)=${host}[.:].*/\1/p" "$conf/zoo.cfg" | head -n 1
+  config | sed -n "s/^server\.\([0-9]*\)=${host}[.:].*/\1/p" | head -n 1
 }
 
 # Succeeds if the server lines name other pods of this StatefulSet, such as zk-0 for zk-3.
 has_siblings() {
   case ${host##*-} in '' | *[!0-9]*) return 1 ;; esac
-  grep -qs "^server\.[0-9]*=${host%-*}-[0-9][0-9]*[.:]" "$conf/zoo.cfg"
+  # A line with the wildcard address is this pod's own.
+  if config | grep -q '^server\.[0-9]*=0\.0\.0\.0:'; then return 1; fi
+  config | grep -q "^server\.[0-9]*=${host%-*}-[0-9][0-9]*[.:]"
 }
 
 # Writes zoo.cfg and myid unless they exist. A read-only folder is passed over, because not every command needs them.
@@ -90,7 +97,9 @@ case "${1:-}" in
       case "${2:-}" in start*) rm -f "$conf/zoo.cfg" ;; esac
     fi
     configure
-    [ -f "$data/myid" ] || fail "vivarium: no server line names the host $host; add one to ZOO_SERVERS, or set ZOO_MY_ID"
+    if [ ! -f "$data/myid" ] && [ -n "${ZOO_SERVERS:-}" ]; then
+      fail "vivarium: no server line names the host $host; add one to ZOO_SERVERS, or set ZOO_MY_ID"
+    fi
     shift
     exec "$bin/zkServer.sh" "$@"
     ;;

@@ -34,5 +34,10 @@ describe("the image's entry point", { tags: ['needs-posix'] }, () => {
     expect(idWith({ ZOO_SERVERS, HOSTNAME: 'zk-2', ZOO_MY_ID: '7' })).toBe('7');
     expect(idWith({ ZOO_SERVERS, HOSTNAME: '4f2a9c1d' })).toBe('1');
     expect(idWith({ HOSTNAME: 'zk-2' })).toBe('1');
+    expect(idWith({ ZOO_SERVERS: ZOO_SERVERS.replace('zk-0.zk-members', '0.0.0.0'), HOSTNAME: 'zk-0' })).toBe('1');
+  });
+
+  it('finds the id of a pod whose zoo.cfg cannot be written', () => {
+    expect(idWith({ ZOO_SERVERS, HOSTNAME: 'zk-1', ZOO_CONF_DIR: '/dev/null/conf' })).toBe('2');
   });
 });
