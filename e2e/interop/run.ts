@@ -58,6 +58,7 @@ import { scriptsSuite } from './suites/scripts.ts';
 import { securedEnsemblesSuite } from './suites/secured-ensembles.ts';
 import { serverDetailsSuite } from './suites/server-details.ts';
 import { serverVersionsSuite } from './suites/server-versions.ts';
+import { slowIndexSuite } from './suites/slow-index.ts';
 import { slowLinksSuite } from './suites/slow-links.ts';
 import { socksProxySuite } from './suites/socks-proxy.ts';
 import { subtreeReadingSuite } from './suites/subtree-reading.ts';
@@ -144,7 +145,14 @@ const lanes: readonly (readonly Suite[])[] = [
 const alone: readonly Suite[] = [slowLinksSuite];
 
 /** Suites that only run when named, because they need more time or memory than CI has. */
-const onRequest: readonly Suite[] = [npmStartSuite, kafkaSuite, goZkSuite, backupsS3Suite, chartSuite];
+const onRequest: readonly Suite[] = [
+  slowIndexSuite,
+  npmStartSuite,
+  kafkaSuite,
+  goZkSuite,
+  backupsS3Suite,
+  chartSuite,
+];
 
 const isCi = process.env.CI !== undefined;
 

@@ -1,4 +1,3 @@
-import type { ClientView } from '@vivarium/contract';
 import { OpCode } from '@vivarium/jute';
 import { factsOf } from '@vivarium/observe';
 import { SideSession } from '../source/connection/side-session.ts';
@@ -11,19 +10,21 @@ import type { EnsembleContext } from './context.ts';
 const PATIENCE_MS = 1_000;
 
 /** Creates the index of a running ensemble's tree, which the tap or the recursive watch keeps current. */
-export function openIndex({ stack, hub, source, masks, wallMs }: EnsembleContext): TreeIndex {
+export function openIndex({ stack, hub, source, masks, audit, wallMs }: EnsembleContext): TreeIndex {
   const { transactions, status, writer } = source;
   const replica = () => transactions.replica();
   // Models ask for many znodes that do not exist, and the tap reports those that the replica does not have yet.
   const shown = (tree: TreeReader) =>
     maskedTree(preferReplica(replica, tree, { trustsAbsence: true }), masks.hides);
-  /** The client's state when the recursive watch was set; null while there is none. */
-  let watch: ClientView | null = null;
+  /** Another object after each gap in the events of the recursive watch; null while there is no such watch. */
+  let watch: object | null = null;
+  let connectedAtMs = status.viewModel.view().client.sinceMs;
   const index = new TreeIndex({
     tree: shown(writer.tree),
     ...(status.isFreeToAsk ? {} : { aside: shown(stack.use(new SideSession(writer)).tree) }),
     // A snapshot from the leader replaces the replica's tree without any transaction.
     feed: () => (replica() && transactions.tree) ?? watch,
+    connection: () => connectedAtMs,
     isFree: () => replica() !== null,
     readsInBackground: source.readsInBackground ?? true,
     patienceMs: PATIENCE_MS,
@@ -33,15 +34,24 @@ export function openIndex({ stack, hub, source, masks, wallMs }: EnsembleContext
     const { client, treeMeans } = status.viewModel.view();
     // A member without a quorum does not learn of changes.
     const isSet = treeMeans === 'recursive watch' && client.state === 'connected' && !client.isReadOnly;
-    watch = isSet ? (watch ?? client) : null;
+    watch = isSet ? (watch ?? {}) : null;
   };
   noteWatch();
   stack.defer(
     hub.followEach((change) => {
       if (change.kind === 'reread') noteWatch();
-      else if (change.kind === 'client' && change.client.sinceMs !== watch?.sinceMs) watch = null;
-      else if (change.kind === 'znode' && change.change !== 'stat')
+      else if (change.kind === 'event' && change.event.what === 'changesMissed') watch = null;
+      else if (change.kind === 'client' && change.client.sinceMs !== connectedAtMs) {
+        connectedAtMs = change.client.sinceMs;
+        watch = null;
+      } else if (change.kind === 'znode' && change.change !== 'stat')
         index.changed(change.path, change.change === 'created' || change.change === 'deleted');
+    }),
+  );
+  stack.defer(
+    audit.listen((action) => {
+      // A change of an ACL sends no event.
+      if (action.kind === 'write' && action.op === 'setACL') index.changed(action.path, false);
     }),
   );
   transactions.listen({

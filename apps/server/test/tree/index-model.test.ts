@@ -76,7 +76,9 @@ class World {
 
   /** Reads enough to prove the link fast, after which the index chooses other requests. */
   async speedUp(): Promise<void> {
-    await this.finish(this.index.once((tree) => tree.stat(`/${'x'.repeat(40_000)}`), { priority: 'user' }));
+    const view = this.index.view((tree) => tree.stat(`/${'x'.repeat(40_000)}`));
+    await this.finish(view.read({ priority: 'user' }));
+    view.close();
   }
 
   async finish<T>(work: Promise<T>): Promise<T> {

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { lastValue } from '../../src/tree/index/known.ts';
 import { type Priority, ReadQueue } from '../../src/tree/index/read-queue.ts';
-import { TreeIndex, type TreeIndexDeps } from '../../src/tree/index/tree-index.ts';
+import { SPOT_CHECK_MS, TreeIndex, type TreeIndexDeps } from '../../src/tree/index/tree-index.ts';
 import { maskedTree } from '../../src/tree/masked-tree.ts';
 import { orThrow, type TreeReader } from '../../src/tree/tree-reader.ts';
 import { ModelTree } from './model-tree.ts';
@@ -62,17 +62,32 @@ describe('the index of the tree', () => {
     reads = 0;
     await view.read(USER);
     expect(reads).toBe(0);
-    expect((await index.once((tree) => tree.children('/'), USER)).is).toBe('current');
+    expect((await index.view((tree) => tree.children('/')).read(USER)).is).toBe('current');
   });
 
-  it('never occupies a link of 30 kB/s for more than 1.2 s, whatever the sizes of the values', async () => {
-    const sizes = Array.from({ length: 900 }, (_, at) =>
-      at % 100 === 99 ? 900_000 : at < 600 ? 80 : 20_000,
-    );
+  it('notices that an unreadable znode was deleted, which sends no event', async () => {
+    let nowMs = 0;
+    const { tree, index } = sizesIn(Array(100).fill(1), () => ({ isFree: () => false, wallMs: () => nowMs }));
+    tree.toggleAcl('/n99');
+    const view = index.view(async (indexed) => {
+      for (let at = 0; at < 100; at += 1) await indexed.data(`/n${at}`);
+      return orThrow(await indexed.children('/')).children.length;
+    });
+    await view.read(USER);
+    tree.delete('/n99');
+    nowMs += SPOT_CHECK_MS;
+    await expect.poll(() => view.read(USER), { timeout: 30_000 }).toEqual({ is: 'current', value: 99 });
+  });
+
+  it.each([
+    { kBs: 30, sizeAt: (at: number) => (at % 100 === 99 ? 900_000 : at < 600 ? 80 : 20_000) },
+    { kBs: 1_000, sizeAt: () => 50_000 },
+  ])('never occupies a link of $kBs kB/s for more than 1.2 s', async ({ kBs, sizeAt }) => {
+    const sizes = Array.from({ length: 900 }, (_, at) => sizeAt(at));
     const link = { nowMs: 0, bytes: 0, longestMs: 0 };
     const waitedMs = (): number => {
-      link.longestMs = Math.max(link.longestMs, link.bytes / 30);
-      link.nowMs += 100 + link.bytes / 30;
+      link.longestMs = Math.max(link.longestMs, link.bytes / kBs);
+      link.nowMs += 100 + link.bytes / kBs;
       link.bytes = 0;
       return link.nowMs;
     };
@@ -80,7 +95,9 @@ describe('the index of the tree', () => {
       tree: tree.reader((_, bytes) => {
         link.bytes += bytes;
       }),
-      aside: tree.reader(),
+      aside: tree.reader((_, bytes) => {
+        link.nowMs += bytes / kBs;
+      }),
       clock: { ...INSTANT, waitedMs },
     }));
     expect(await view.read(USER)).toEqual({ is: 'current', value: sizes });
@@ -96,7 +113,7 @@ it('the read queue serves users, then verdicts, and in every fourth round the ol
       const send = async () => {
         sent.push(priority);
         resolve();
-        return 0;
+        return 1;
       };
       queue.add({ expectedBytes: () => 1e9, send }, priority);
     });

@@ -7,6 +7,7 @@ import { unreadOf } from '../../features/applications/views/summary.ts';
 import { orNull } from '../../tree/tree-reader.ts';
 import type { Collector, CollectorDeps, Gap } from '../engine/collector.ts';
 import { say } from '../rules/applications/say.ts';
+import { BACKGROUND_OFF, demandAt } from './indexed.ts';
 
 const NAMED_MAX = 3;
 
@@ -20,6 +21,7 @@ export const applicationStates: Collector<readonly ApplicationState[]> = {
     return {
       everyMs: 1_000,
       async read({ pace }) {
+        if (demandAt(pace, deps.index) === null) return BACKGROUND_OFF;
         await applications.update(pace !== 'rest');
         const value: ApplicationState[] = [];
         for (const state of applications.states)
@@ -45,7 +47,9 @@ function stoppedDemoIn({ demo, source }: CollectorDeps): (root: string) => Promi
 
 /** Returns what these applications' models lack. */
 export function gapsOf(states: readonly ApplicationState[]): Gap[] {
-  const gaps = states.flatMap((state): Gap[] => {
+  // A pending gap withholds the verdict, so it must be among the named ones.
+  const behindFirst = states.toSorted((a, b) => Number(isUpToDate(a)) - Number(isUpToDate(b)));
+  const gaps = behindFirst.flatMap((state): Gap[] => {
     const unread = unreadOf(state);
     if (unread === null) return [];
     const reason = say((t, language) => t.unread(labelOf(state, language), unread[language]));
@@ -61,6 +65,7 @@ export const applications: Collector<readonly RecognisedApplication[]> = {
   open: (deps) => ({
     everyMs: 10_000,
     async read({ pace }) {
+      if (demandAt(pace, deps.index) === null) return BACKGROUND_OFF;
       await deps.applications.update(pace !== 'rest');
       return { value: deps.applications.listed.applications };
     },

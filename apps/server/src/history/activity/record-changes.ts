@@ -13,7 +13,7 @@ const SETTLE_MS = 2_000;
 /** Of one kind of change that one read has found, this many are stored. The others are counted. */
 const STORED_MAX = 50;
 /** Without recursive watches, a change can be noticed this late, ms. */
-const POLLED_LATE_MS = 20_000;
+const POLLED_LATE_MS = 60_000;
 /** If the applications are not read this long after the last session could expire, the cost stays unknown, ms. */
 const GIVE_UP_MS = 120_000;
 
@@ -127,9 +127,7 @@ export class ChangeRecorder {
     const untilMs = endedAtMs + this.#longestTimeoutMs(applications) + this.#lateMs + EXPIRY_LATE_MS;
     const isRead = applications.every((application) => {
       const state = states.find((each) => each.id === application);
-      return (
-        state !== undefined && isUpToDate(state) && state.readAtMs > untilMs
-      );
+      return state !== undefined && isUpToDate(state) && state.readAtMs > untilMs;
     });
     const isOver = isRead && nowMs > untilMs && this.#noticed.every(({ change }) => change.atMs > untilMs);
     if (isOver)

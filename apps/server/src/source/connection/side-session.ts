@@ -54,7 +54,7 @@ export class SideSession {
     const session = this.#session;
     try {
       if (isNew) await session.connect({ deadlineMs: CONNECT_MS });
-      if (session.lastZxid < first.lastZxid) await session.sync('/', { deadlineMs: CONNECT_MS });
+      await session.sync('/', { deadlineMs: CONNECT_MS });
       return session;
     } catch {
       if (isNew) this.#refusedAt = first.state;

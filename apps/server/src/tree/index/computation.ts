@@ -61,9 +61,7 @@ export class Computation<T> implements EntryUser {
   async verify(terms: Terms): Promise<boolean> {
     if (this.result === null) return false;
     const startedMs = this.#store.wallMs();
-    const doubtful = [...this.entries].filter(
-      ({ isDue, pending, readAtMs }) => isDue || pending !== null || readAtMs < terms.fromMs,
-    );
+    const doubtful = [...this.entries].filter((entry) => entry.isDoubtful(terms.fromMs));
     await inParallel(doubtful, CHECKS_IN_FLIGHT, (entry) =>
       this.#store.fill(entry, 'stat', terms.priority, terms.fromMs),
     );
@@ -100,7 +98,7 @@ export class Computation<T> implements EntryUser {
       this.readAtMs = Math.min(this.readAtMs, entry.readAtMs);
       this.staleSinceMs = Math.min(this.staleSinceMs, entry.staleSinceMs ?? NEVER);
       const isAwaited = entry.pending !== null && entry.staleSinceMs !== null;
-      if (entry.isDue || isAwaited || entry.revision !== revision) this.outdate(startedMs, entry.path);
+      if (entry.isDue || isAwaited || entry.revision !== revision) this.outdate(startedMs, entry.cause);
     }
   }
 
@@ -111,7 +109,8 @@ export class Computation<T> implements EntryUser {
         const entry = this.#store.hold(path, this);
         if (!this.#used.has(entry)) this.#used.set(entry, null);
         if (!using.has(entry)) using.set(entry, null);
-        await this.#store.fill(entry, facet, terms.priority, terms.fromMs);
+        if (!entry.has(facet) || entry.isDoubtful(terms.fromMs))
+          await this.#store.fill(entry, facet, terms.priority, terms.fromMs);
         using.set(entry, using.get(entry) ?? entry.revision);
         const answer = typeof entry.stat === 'string' ? entry.stat : pick(entry, entry.stat);
         if (answer !== undefined) return answer;

@@ -1,18 +1,15 @@
 import { parentOf } from '@vivarium/jute';
 import type { TreeReader } from '../tree-reader.ts';
 import { Entry, type EntryUser, type Facet, isList } from './entry.ts';
-import { type Priority, ReadQueue, type ReadQueueDeps } from './read-queue.ts';
+import { type Priority, type Read, ReadQueue, type ReadQueueDeps } from './read-queue.ts';
+import { ReplySizes } from './reply-sizes.ts';
 
 const MEMORY_BYTES_MAX = 256 * 1024 * 1024;
 /** Shares of the memory at which no further part is begun, and at which sweeps fail. The rest is for what decides. */
 const PARTS_SHARE = 0.8;
 const SWEEPS_SHARE = 0.9;
-/** Bytes of a request and its reply, without the path and the content. */
-const READ_BYTES = 110;
 /** A value up to this size may be read in place of its stat. */
 const SMALL_BYTES = 512;
-/** The size expected of a value or a name is the largest recent one. It fades by this factor with each smaller one. */
-const FADING = 0.98;
 /** A smaller step back of the clock only delays a poll, ms. */
 const CLOCK_STEP_MS = 5_000;
 
@@ -23,6 +20,8 @@ export interface EntryStoreDeps extends ReadQueueDeps {
    * not reported. Absent if none is ever lost.
    */
   readonly feed?: () => object | null;
+  /** Identifies the connection. Another one may have other permissions and another speed. */
+  readonly connection?: () => unknown;
   readonly memoryBytesMax?: number;
 }
 
@@ -38,12 +37,14 @@ export class EntryStore {
   readonly #deps: EntryStoreDeps;
   readonly #queue: ReadQueue;
   readonly #entries = new Map<string, Entry>();
+  /** The entries that hold a refusal, in the order of their next checks. */
+  readonly #refused = new Set<Entry>();
+  readonly #sizes = new ReplySizes();
   readonly #bytesMax: number;
   #bytes = 0;
   #feed: object | null | undefined;
   #feedSeenAtMs = 0;
-  #valueBytes = SMALL_BYTES;
-  #nameBytes = 40;
+  #connection: unknown;
 
   constructor(deps: EntryStoreDeps) {
     this.wallMs = deps.wallMs;
@@ -66,8 +67,12 @@ export class EntryStore {
 
   /** Makes everything stale if events may have been lost since the last call, or the clock was set back. */
   checkFeed(): void {
-    const [feed, nowMs] = [this.#deps.feed?.(), this.wallMs()];
-    if (feed !== this.#feed || nowMs < this.#feedSeenAtMs - CLOCK_STEP_MS) {
+    const [feed, connection, nowMs] = [this.#deps.feed?.(), this.#deps.connection?.(), this.wallMs()];
+    if (
+      feed !== this.#feed ||
+      connection !== this.#connection ||
+      nowMs < this.#feedSeenAtMs - CLOCK_STEP_MS
+    ) {
       this.#queue.forgetLink();
       for (const entry of this.#entries.values()) {
         entry.forgetRefusals();
@@ -75,6 +80,7 @@ export class EntryStore {
       }
     }
     this.#feed = feed;
+    this.#connection = connection;
     this.#feedSeenAtMs = nowMs;
   }
 
@@ -87,8 +93,18 @@ export class EntryStore {
 
   outdate(entry: Entry, sinceMs: number, cause: string | null): void {
     entry.isDue = true;
+    entry.cause = cause ?? entry.path;
     entry.staleSinceMs ??= sinceMs;
     for (const user of entry.users) user.outdate(entry.staleSinceMs, cause);
+  }
+
+  /** Returns the refused znodes that have waited longest for a check, and their parents. */
+  nextRefused(count: number): Entry[] {
+    const refused = [...this.#refused].slice(0, count);
+    const parents = refused.flatMap(({ path }) =>
+      path === '/' ? [] : (this.#entries.get(parentOf(path)) ?? []),
+    );
+    return [...new Set([...refused, ...parents])];
   }
 
   /** Returns the entry of a znode, and keeps it until `release`. @throws IndexFullError */
@@ -107,6 +123,7 @@ export class EntryStore {
     entry.users = entry.users.filter((each) => each !== user);
     if (entry.users.length > 0) return;
     this.#entries.delete(entry.path);
+    this.#refused.delete(entry);
     this.#bytes -= entry.countedBytes;
   }
 
@@ -122,9 +139,8 @@ export class EntryStore {
         await entry.pending.done;
         continue;
       }
-      const isKnown = entry[facet] !== undefined || typeof entry.stat === 'string';
-      const isDoubtful = !isChecked && (entry.isDue || entry.readAtMs < fromMs);
-      if (isKnown && !isDoubtful) return;
+      const isDoubtful = !isChecked && entry.isDoubtful(fromMs);
+      if (entry.has(facet) && !isDoubtful) return;
       if (isDoubtful || typeof entry.stat !== 'object') {
         isChecked = true;
         await this.#load(entry, this.#checkOf(entry, facet, priority), priority);
@@ -143,23 +159,20 @@ export class EntryStore {
   }
 
   #load(entry: Entry, facet: Facet, priority: Priority): Promise<void> {
-    let settle: (result: Promise<void>) => void;
-    const done = new Promise<void>((resolve) => {
-      settle = resolve;
+    const share = priority === 'sweep' ? SWEEPS_SHARE : 1;
+    let send!: Read['send'];
+    const done = new Promise<void>((resolve, reject) => {
+      send = async (tree) => {
+        try {
+          resolve(await this.#read(entry, facet, tree, share));
+          return this.#sizes.note(entry, facet);
+        } catch (error) {
+          reject(error);
+          return null;
+        }
+      };
     });
-    const overhead = READ_BYTES + entry.path.length;
-    entry.pending = {
-      done,
-      expectedBytes: () => overhead + this.#expectedBytes(entry, facet),
-      send: (tree) => {
-        const result = this.#read(entry, facet, tree, priority === 'sweep' ? SWEEPS_SHARE : 1);
-        settle(result);
-        return result.then(
-          () => overhead + this.#noteBytes(entry, facet),
-          () => 0,
-        );
-      },
-    };
+    entry.pending = { done, send, expectedBytes: () => this.#sizes.expected(entry, facet) };
     this.#queue.add(entry.pending, priority);
     return done;
   }
@@ -173,8 +186,11 @@ export class EntryStore {
     try {
       if (entry.users.length > 0) await entry.read(facet, tree);
       if (revision > 0 && entry.revision !== revision)
-        for (const user of entry.users) user.outdate(entry.staleSinceMs ?? readAtMs, entry.path);
-      if (entry.users.length > 0) this.#count(entry, share);
+        for (const user of entry.users) user.outdate(entry.staleSinceMs ?? readAtMs, entry.cause);
+      if (entry.users.length === 0) return;
+      this.#count(entry, share);
+      this.#refused.delete(entry);
+      if (entry.isRefused) this.#refused.add(entry);
       if (!isCheck) return;
       entry.readAtMs = nowMs;
       entry.staleSinceMs = entry.isDue || !this.isFollowed ? nowMs : null;
@@ -193,21 +209,5 @@ export class EntryStore {
     if (growth > 0 && this.#bytes + growth > share * this.#bytesMax) throw new IndexFullError();
     this.#bytes += growth;
     entry.countedBytes += growth;
-  }
-
-  #expectedBytes({ stat }: Entry, facet: Facet): number {
-    if (facet === 'data') return typeof stat === 'object' ? stat.dataLength : this.#valueBytes;
-    return isList(facet) && typeof stat === 'object' ? stat.numChildren * this.#nameBytes : 0;
-  }
-
-  /** Returns the size of what was read, and learns from it. */
-  #noteBytes(entry: Entry, facet: Facet): number {
-    if (typeof entry.stat !== 'object') return entry.bytesOf(facet);
-    const { dataLength, numChildren } = entry.stat;
-    const bytes = facet === 'data' ? dataLength : entry.bytesOf(facet);
-    if (facet === 'data') this.#valueBytes = Math.max(bytes, this.#valueBytes * FADING, SMALL_BYTES);
-    if (isList(facet) && numChildren > 0)
-      this.#nameBytes = Math.max(bytes / numChildren, this.#nameBytes * FADING);
-    return bytes;
   }
 }

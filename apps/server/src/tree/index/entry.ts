@@ -30,6 +30,8 @@ export class Entry {
   staleSinceMs: number | null = null;
   /** Whether the stat must be read before the entry is used again. */
   isDue = true;
+  /** The znode of the last event that concerned it: its own, or a child. */
+  cause: string;
   pending: (Read & { readonly done: Promise<void> }) | null = null;
   users: readonly EntryUser[] = [];
   /** The memory that the store has counted for it. */
@@ -38,6 +40,11 @@ export class Entry {
 
   constructor(path: string) {
     this.path = path;
+    this.cause = path;
+  }
+
+  get isRefused(): boolean {
+    return this.stat === 'NOAUTH' || this.data === 'NOAUTH' || this.names === 'NOAUTH';
   }
 
   get children(): Entry['names'] {
@@ -47,6 +54,15 @@ export class Entry {
   get memoryBytes(): number {
     const items = listIn(this.names).length + 4 * listIn(this.acl).length;
     return ENTRY_BYTES + this.path.length + this.bytesOf('data') + this.bytesOf('names') + items * ITEM_BYTES;
+  }
+
+  has(facet: Facet): boolean {
+    return this[facet] !== undefined || typeof this.stat === 'string';
+  }
+
+  /** Whether it has changed, is being read, or was read before `fromMs`. */
+  isDoubtful(fromMs: number): boolean {
+    return this.isDue || this.pending !== null || this.readAtMs < fromMs;
   }
 
   /** Returns the size of the value or of the names, as far as they are held. */

@@ -1,8 +1,11 @@
+import { ZooKeeperError } from '@vivarium/client';
 import type { TreeReader } from '../tree-reader.ts';
 import { Computation, type Terms } from './computation.ts';
 import { type EntryStore, IndexFullError } from './entry-store.ts';
 
 const PARTS_IN_FLIGHT = 256;
+/** A part that is too large for the link or the memory is tried again after this time, ms. */
+const RETRY_MS = 60_000;
 
 /** Reads one of many similar subtrees. Its results are kept under this object, so create it once. */
 export interface PartSource<T> {
@@ -15,6 +18,7 @@ class Part extends Computation<unknown> {
   readonly compute: (tree: TreeReader) => Promise<unknown>;
   isBusy = false;
   isWanted = true;
+  retryAtMs = Number.NEGATIVE_INFINITY;
   /** Its znodes must have been read at this time or later; see `Parts.confirms`. */
   doubtedAtMs = Number.NEGATIVE_INFINITY;
 
@@ -23,6 +27,11 @@ class Part extends Computation<unknown> {
     super(store, agedBy && ((changed) => agedBy.test(changed.slice(path.length))));
     this.staleSinceMs = store.wallMs();
     this.compute = (tree) => source.read(path, tree);
+  }
+
+  override outdate(sinceMs: number, cause: string | null): void {
+    super.outdate(sinceMs, cause);
+    if (cause === null) this.retryAtMs = Number.NEGATIVE_INFINITY;
   }
 }
 
@@ -38,20 +47,24 @@ export class Parts {
   readonly #unused = new Map<Part, number>();
   #failure: unknown;
   readonly #store: EntryStore;
-  readonly #terms: Terms;
+  /** See `Terms.fromMs`. */
+  #fromMs = Number.NEGATIVE_INFINITY;
   readonly #bySource = new Map<PartSource<unknown>, Map<string, Part>>();
   readonly #all = new Set<Part>();
-  /** A reported change has its own line, so that it does not wait for a sweep. */
+  /** Changes that decide have their own line, so that they wait neither for a sweep nor for frequent changes. */
   readonly #changed = new Line();
   readonly #swept = new Line();
 
-  constructor(store: EntryStore, terms: Terms) {
+  constructor(store: EntryStore) {
     this.#store = store;
-    this.#terms = terms;
   }
 
   get all(): ReadonlySet<Computation<unknown>> {
     return this.#all;
+  }
+
+  get isSweeping(): boolean {
+    return this.#swept.workers.size > 0;
   }
 
   get hasNews(): boolean {
@@ -70,11 +83,12 @@ export class Parts {
   }
 
   /** Starts reading the parts that are due, and waits for them until `patience` ends. @throws errors of their reads */
-  async refresh(patience: () => Promise<void>): Promise<void> {
+  async refresh(fromMs: number, patience: () => Promise<void>): Promise<void> {
+    this.#fromMs = fromMs;
     const nowMs = this.#store.wallMs();
     for (const part of this.#all) {
-      if (part.dueMs <= nowMs) this.#schedule(part, this.#changed);
-      else if (part.needsSweep(this.#terms.fromMs)) this.#schedule(part, this.#swept);
+      if (part.dueMs === Number.NEGATIVE_INFINITY) this.#schedule(part, this.#changed);
+      else if (part.dueMs <= nowMs || part.needsSweep(this.#fromMs)) this.#schedule(part, this.#swept);
     }
     await this.#wait(patience);
   }
@@ -140,7 +154,7 @@ export class Parts {
   }
 
   #schedule(part: Part, line: Line): void {
-    if (part.isBusy || !this.#hasRoomFor(part)) return;
+    if (part.isBusy || part.retryAtMs > this.#store.wallMs() || !this.#hasRoomFor(part)) return;
     line.waiting.add(part);
     if (line.workers.size >= PARTS_IN_FLIGHT) return;
     const worker = this.#work(line).finally(() => line.workers.delete(worker));
@@ -156,7 +170,7 @@ export class Parts {
       for (const { waiting } of [this.#changed, this.#swept]) waiting.delete(part);
       if (!this.#hasRoomFor(part)) continue;
       const priority = line === this.#swept ? 'sweep' : 'verdict';
-      const terms: Terms = { priority, fromMs: Math.max(this.#terms.fromMs, part.doubtedAtMs) };
+      const terms: Terms = { priority, fromMs: Math.max(this.#fromMs, part.doubtedAtMs) };
       part.isBusy = true;
       try {
         if (await part.verify(terms)) continue;
@@ -164,7 +178,8 @@ export class Parts {
         await part.run(part.compute, terms);
         if (this.#all.has(part)) this.#unused.set(part, sinceMs);
       } catch (error) {
-        if (error instanceof IndexFullError || !this.#all.has(part)) continue;
+        if (isTooLarge(error)) part.retryAtMs = this.#store.wallMs() + RETRY_MS;
+        if (isTooLarge(error) || !this.#all.has(part)) continue;
         // The other parts would fail too. They stay due, so the next refresh tries them again.
         line.waiting.clear();
         this.#failure = error;
@@ -173,4 +188,10 @@ export class Parts {
       }
     }
   }
+}
+
+function isTooLarge(error: unknown): boolean {
+  return (
+    error instanceof IndexFullError || (error instanceof ZooKeeperError && error.codeName.endsWith('TIMEOUT'))
+  );
 }

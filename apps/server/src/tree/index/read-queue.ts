@@ -19,8 +19,8 @@ const FAIR_EVERY = 4;
 
 export interface Read {
   readonly expectedBytes: () => number;
-  /** Sends the read, and returns the bytes that it has moved. Must not reject. */
-  readonly send: (tree: TreeReader) => Promise<number>;
+  /** Sends the read, and returns the bytes that it has moved; null if it has failed. */
+  readonly send: (tree: TreeReader) => Promise<number | null>;
 }
 
 export interface QueueClock {
@@ -56,6 +56,7 @@ export class ReadQueue {
   /** The fastest round so far, which counts as the delay of the link. */
   #delayMs = Number.POSITIVE_INFINITY;
   #isRunning = false;
+  #isAsideBusy = false;
 
   constructor({ tree, aside, clock = SYSTEM_CLOCK }: ReadQueueDeps) {
     this.#tree = inBulk(tree);
@@ -90,11 +91,12 @@ export class ReadQueue {
     // Let the callers run before each round, so that their next reads can join it.
     for (await nextTurn(); this.#lanes.some(({ size }) => size > 0); await nextTurn()) {
       const reads = this.#take();
-      if (reads.length === 0) continue;
+      if (reads.length === 0) break;
       const startedMs = this.#clock.waitedMs();
       const sizes = await Promise.all(reads.map((read) => read.send(this.#tree)));
-      const bytes = sizes.reduce((sum, size) => sum + size, 0);
-      if (bytes > 0) await this.#pace(bytes, this.#clock.waitedMs() - startedMs);
+      const bytes = sizes.reduce((sum: number, size) => sum + (size ?? 0), 0);
+      if (sizes.includes(null)) this.#roundBytes = ROUND_BYTES.least;
+      else await this.#pace(bytes, this.#clock.waitedMs() - startedMs);
     }
     this.#isRunning = false;
   }
@@ -109,17 +111,28 @@ export class ReadQueue {
     for (const lane of lanes)
       for (const read of lane.keys()) {
         if (leftBytes <= 0 || reads.length >= ROUND_READS) return reads;
-        lane.delete(read);
         const bytes = read.expectedBytes();
-        leftBytes -= bytes;
-        if (this.#aside === undefined || bytes <= Math.max(ASIDE_BYTES, 2 * this.#roundBytes))
+        const aside = bytes > Math.max(ASIDE_BYTES, 2 * this.#roundBytes) ? this.#aside : undefined;
+        if (aside !== undefined && this.#isAsideBusy) continue;
+        lane.delete(read);
+        if (aside === undefined) {
           reads.push(read);
-        else void read.send(this.#aside);
+          leftBytes -= bytes;
+        } else void this.#sendAside(read, aside);
       }
     return reads;
   }
 
-  /** Sizes the next round. If the link limits the reads, leaves it free for half of the time. */
+  async #sendAside(read: Read, aside: TreeReader): Promise<void> {
+    this.#isAsideBusy = true;
+    const startedMs = this.#clock.waitedMs();
+    const bytes = await read.send(aside);
+    if (bytes !== null) await this.#pace(bytes, this.#clock.waitedMs() - startedMs);
+    this.#isAsideBusy = false;
+    if (!this.#isRunning) void this.#run();
+  }
+
+  /** Sizes the next round. If the link limits the reads, leaves it free for a while. */
   async #pace(bytes: number, tookMs: number): Promise<void> {
     const busyMs = tookMs - (this.#delayMs <= tookMs ? this.#delayMs : 0);
     this.#delayMs = Math.min(this.#delayMs, tookMs);

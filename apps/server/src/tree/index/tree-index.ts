@@ -1,10 +1,12 @@
 import type { Entry } from './entry.ts';
 import { EntryStore, type EntryStoreDeps } from './entry-store.ts';
-import type { Known } from './known.ts';
 import { type Demand, type IndexedTree, View } from './view.ts';
 
 /** Time between two spot checks, ms. */
 export const SPOT_CHECK_MS = 5_000;
+/** Refused znodes in each spot check. ZooKeeper may send no event about them, not even when they are deleted. */
+const REFUSED_CHECKS = { user: 100, verdict: 5, background: 5 };
+const KINDS = ['own', 'parts'] as const;
 
 export interface TreeIndexDeps extends EntryStoreDeps {
   /** Whether `tree` reads from memory at present. Default: true. */
@@ -15,8 +17,10 @@ export interface TreeIndexDeps extends EntryStoreDeps {
   readonly patienceMs?: number;
 }
 
-interface Opened {
-  readonly keptMs: number;
+/** A group of znodes that takes its turn in the spot checks. */
+interface Turn {
+  readonly view: View<unknown>;
+  readonly kind: (typeof KINDS)[number];
   /** The znodes that have not had a spot check in this cycle. */
   unchecked: Iterator<Entry, undefined>;
 }
@@ -29,8 +33,9 @@ export class TreeIndex {
   readonly readsInBackground: boolean;
   readonly #deps: TreeIndexDeps;
   readonly #store: EntryStore;
-  /** In the order of their next spot checks. */
-  readonly #views = new Map<View<unknown>, Opened>();
+  /** The `keptMs` of each view. */
+  readonly #views = new Map<View<unknown>, number>();
+  readonly #turns = new Set<Turn>();
   #tendedAtMs: number;
 
   constructor(deps: TreeIndexDeps) {
@@ -56,20 +61,15 @@ export class TreeIndex {
       store: this.#store,
       patienceMs: this.#deps.patienceMs,
       admits: (demand) => this.#admits(demand),
-      onClose: () => this.#views.delete(view),
+      onClose: () => {
+        this.#views.delete(view);
+        for (const turn of turns) this.#turns.delete(turn);
+      },
     });
-    this.#views.set(view, { keptMs, unchecked: view.entries() });
+    const turns = KINDS.map((kind) => ({ view, kind, unchecked: view.entries(kind) }));
+    for (const turn of turns) this.#turns.add(turn);
+    this.#views.set(view, keptMs);
     return view;
-  }
-
-  /** Computes one result. It uses the znodes that views hold, and keeps no others. */
-  async once<T>(compute: (tree: IndexedTree) => Promise<T>, demand: Demand): Promise<Known<T>> {
-    const view = this.view(compute);
-    try {
-      return await view.read(demand);
-    } finally {
-      view.close();
-    }
   }
 
   changed(path: string, isCreatedOrDeleted: boolean): void {
@@ -90,8 +90,8 @@ export class TreeIndex {
     const nowMs = this.#deps.wallMs();
     if (Math.abs(nowMs - this.#tendedAtMs) >= SPOT_CHECK_MS) {
       this.#tendedAtMs = nowMs;
-      for (const [view, { keptMs }] of this.#views) if (view.idleMs > keptMs) view.reset();
-      if (isAdmitted && this.#store.isFollowed && !this.isFree) void this.#spotCheck(nowMs);
+      for (const [view, keptMs] of this.#views) if (view.idleMs > keptMs) view.reset();
+      if (isAdmitted && this.#store.isFollowed && !this.isFree) void this.#spotCheck(nowMs, priority);
     }
     return isAdmitted;
   }
@@ -100,23 +100,27 @@ export class TreeIndex {
    * Checks the next znode of the next view, because a change of an ACL sends no event. ACLs are mostly set for whole
    * subtrees, so one such change makes all znodes of the view stale.
    */
-  async #spotCheck(nowMs: number): Promise<void> {
+  async #spotCheck(nowMs: number, priority: Demand['priority']): Promise<void> {
+    // After a failure the entry is due, and the next view that uses it reports the error.
+    const check = (entry: Entry) =>
+      this.#store.fill(entry, 'stat', 'background', nowMs).catch(() => undefined);
+    for (const entry of this.#store.nextRefused(REFUSED_CHECKS[priority])) void check(entry);
     const next = this.#nextToCheck();
     if (next === null) return;
     const { view, entry } = next;
     const before = entry.stat;
-    // After a failure the entry is due, and the next view that uses it reports the error.
-    await this.#store.fill(entry, 'stat', 'background', nowMs).catch(() => undefined);
+    await check(entry);
     if (before === undefined || aclVersionOf(entry.stat) === aclVersionOf(before)) return;
-    for (const each of view.entries()) this.#store.outdate(each, nowMs, null);
+    for (const kind of KINDS) for (const each of view.entries(kind)) this.#store.outdate(each, nowMs, null);
   }
 
   #nextToCheck(): { view: View<unknown>; entry: Entry } | null {
-    for (const [view, opened] of [...this.#views]) {
-      this.#views.delete(view);
-      this.#views.set(view, opened);
-      const entry = opened.unchecked.next().value;
-      if (entry === undefined) opened.unchecked = view.entries();
+    for (const turn of [...this.#turns]) {
+      const { view, kind, unchecked } = turn;
+      this.#turns.delete(turn);
+      this.#turns.add(turn);
+      const entry = unchecked.next().value;
+      if (entry === undefined) turn.unchecked = view.entries(kind);
       else if (entry.revision > 0) return { view, entry };
     }
     return null;

@@ -7,10 +7,12 @@ import { type EntryStore, IndexFullError } from './entry-store.ts';
 import type { Known } from './known.ts';
 import { type PartSource, Parts } from './parts.ts';
 
-/** While changes are not reported, znodes are checked at this age, which grows with the index, ms. */
+/** While changes are not reported, znodes are checked at this age, ms. For parts, it grows with the index. */
 const POLL_MS = { least: 20_000, perZnode: 10, most: 60_000 };
 /** A result is overdue once it has been stale for this much longer than its polls and pauses explain, ms. */
 const GRACE_MS = 30_000;
+/** Each refresh computes the whole result, so it waits this many times as long for a sweep that is under way. */
+const SWEEP_PATIENCE = 5;
 const NEVER = Number.POSITIVE_INFINITY;
 
 /** The tree as a view's function sees it. It withholds masked values. */
@@ -48,6 +50,7 @@ export class View<T> {
   #refreshing: Promise<void> | null = null;
   #refreshedAtMs = -NEVER;
   #askedAtMs = -NEVER;
+  #doubtedAtMs = -NEVER;
   #usualDelayMs = 0;
   /** Since when the function must run again whatever its znodes say, and the same for the run in progress. */
   #invalidSinceMs = NEVER;
@@ -59,7 +62,7 @@ export class View<T> {
     this.#compute = compute;
     this.#deps = deps;
     this.#own = new Computation(deps.store);
-    this.#parts = new Parts(deps.store, this.#terms);
+    this.#parts = new Parts(deps.store);
   }
 
   /** The time since it was last read. */
@@ -109,14 +112,15 @@ export class View<T> {
     this.#invalidSinceMs = Math.min(this.#invalidSinceMs, this.#deps.store.wallMs());
   }
 
-  /** See `Parts.confirms`. */
+  /** Like `Parts.confirms`, and the same must hold for the znodes that the function has read itself. */
   confirms(path: string, atMs: number): boolean {
-    return this.#parts.confirms(path, atMs);
+    if (!this.#deps.store.isFollowed) this.#doubtedAtMs = Math.max(this.#doubtedAtMs, atMs);
+    return this.#parts.confirms(path, atMs) && this.#own.staleSinceMs >= atMs;
   }
 
-  *entries(): Generator<Entry, undefined> {
-    yield* this.#own.entries;
-    for (const part of this.#parts.all) yield* part.entries;
+  /** Yields the znodes that the function has read itself, or those of its parts. */
+  *entries(kind: 'own' | 'parts'): Generator<Entry, undefined> {
+    for (const each of kind === 'own' ? [this.#own] : this.#parts.all) yield* each.entries;
   }
 
   /** Drops the result and releases its znodes. */
@@ -124,7 +128,7 @@ export class View<T> {
     this.#own.close();
     this.#parts.close();
     this.#own = new Computation(this.#deps.store);
-    this.#parts = new Parts(this.#deps.store, this.#terms);
+    this.#parts = new Parts(this.#deps.store);
     this.#error = null;
   }
 
@@ -142,9 +146,10 @@ export class View<T> {
     this.#usualDelayMs = pauseMs + (store.isFollowed ? 0 : everyMs);
     const isPausing = Math.abs(nowMs - this.#refreshedAtMs) < pauseMs;
     if (isPausing && own.result !== null && this.#error === null) return;
-    this.#terms.fromMs = nowMs - Math.min(maxAgeMs, store.isFollowed ? NEVER : everyMs);
+    const fromMsAt = (ageMs: number): number => nowMs - Math.min(maxAgeMs, store.isFollowed ? NEVER : ageMs);
+    this.#terms.fromMs = Math.max(fromMsAt(pollMs ?? POLL_MS.least), Math.min(this.#doubtedAtMs, nowMs));
     try {
-      await this.#update(own, parts, nowMs);
+      await this.#update(own, parts, nowMs, fromMsAt(everyMs));
       this.#error = null;
     } catch (error) {
       if (!(error instanceof ZooKeeperError || error instanceof IndexFullError)) throw error;
@@ -155,12 +160,13 @@ export class View<T> {
     }
   }
 
-  async #update(own: Computation<T>, parts: Parts, nowMs: number): Promise<void> {
-    const patience = patienceOf(this.#deps.patienceMs);
+  async #update(own: Computation<T>, parts: Parts, nowMs: number, partsFromMs: number): Promise<void> {
+    const { patienceMs } = this.#deps;
+    const patience = patienceOf(patienceMs && patienceMs * (parts.isSweeping ? SWEEP_PATIENCE : 1));
     const isDue = own.dueMs <= nowMs || own.needsSweep(this.#terms.fromMs);
     if (isDue) this.#refreshedAtMs = nowMs;
     const holds = !isDue || (await own.verify(this.#terms));
-    await parts.refresh(patience);
+    await parts.refresh(partsFromMs, patience);
     const invalidSinceMs = Math.min(this.#invalidSinceMs, this.#replacedSinceMs);
     if (holds && !parts.hasNews && invalidSinceMs === NEVER) return;
     this.#replacedSinceMs = Math.min(invalidSinceMs, parts.age.staleSinceMs, nowMs);

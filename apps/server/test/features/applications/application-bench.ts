@@ -22,6 +22,7 @@ interface BenchOptions {
   readonly doctorS?: number;
   /** Set it to let an update end while reads are held. */
   readonly patienceMs?: number;
+  readonly readsInBackground?: boolean;
   readonly dir?: string;
   readonly startMs?: number;
 }

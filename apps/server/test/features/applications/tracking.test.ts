@@ -67,6 +67,13 @@ describe('with no page open', () => {
     },
   );
 
+  it('nothing is read or judged if background reads are off', async () => {
+    const bench = new ApplicationBench(new Kafka().tree, { readsInBackground: false });
+    expect(await bench.run(60, 10)).toEqual([]);
+    expect(bench.reads).toBe(0);
+    expect(bench.unchecked[0]?.reason.en).toMatch(/background/);
+  });
+
   it('a rolling restart with a failover at each step raises nothing', async () => {
     const kafka = new Kafka();
     const bench = new ApplicationBench(kafka.tree);

@@ -122,6 +122,7 @@ export async function watch(
   const deps = {
     source,
     aliases: { of: (id: bigint) => `s-${id}`, idOf: (alias: string) => BigInt(alias.slice(2)) },
+    index: { readsInBackground: true },
     applications: {
       list: async () => ({ applications: [] }),
       listed: { roles: { solrNode: { en: 'Solr node', zh: 'Solr 节点' } } },

@@ -17,7 +17,7 @@ export interface ApplicationChange {
   readonly application: string;
   readonly name: LocalText;
   readonly root: string;
-  /** When it was noticed. That is about a second late, or up to 20 s if the server has no recursive watches. */
+  /** When it was noticed. That is about a second late, or up to 60 s if the server has no recursive watches. */
   readonly atMs: number;
   readonly kind: 'left' | 'joined' | 'leader' | 'noLeader' | 'unitsMoved' | 'unitsDown' | 'unitsBack';
   /** The znode of the process or leadership; the root for units. */
