@@ -277,6 +277,13 @@ export const STAGES = [
     counts: { 'minutes of 3,000 writes a second': 10 },
     arguments: interop('slow links'),
   },
+  {
+    name: 'a first read behind a slow link',
+    units: 1,
+    seeds: 0,
+    counts: { 'topics read at 30 kB/s': 1_000 },
+    arguments: interop('first read over a narrow link'),
+  },
   ...['first', 'rest', 'outage', 'old', 'dump'].map((cell) => ({
     name: `cost of watching large applications: ${cell}`,
     units: 1,
