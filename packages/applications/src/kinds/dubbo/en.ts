@@ -23,7 +23,7 @@ const noProvider: Adviser['noProvider'] = ({ units }) => {
       text,
       evidence: `The mapping of ${first.name} is missing or incomplete. Running without a registration of this interface: ${unmapped}.`,
       consequence: `A consumer that starts without the mapping cannot find the providing application. ${FAILS}`,
-      fix: `If the providing application runs (${unmapped}), restart one of its instances, which writes the mapping again. Otherwise start it.`,
+      fix: `If the providing application runs (${unmapped}), look in its log for why it has not written the mapping. Otherwise start it.`,
     };
   if (disabled !== undefined)
     return {

@@ -24,7 +24,7 @@ const noProvider: Adviser['noProvider'] = ({ units }) => {
       text,
       evidence: `${first.name} 的映射缺失或不完整。正在运行但未注册该接口的应用：${unmapped}。`,
       consequence: `没有映射时启动的消费者找不到提供该服务的应用。${FAILS}`,
-      fix: `如果提供该服务的应用正在运行（${unmapped}），请重启它的一个实例，以重新写入映射；否则请启动它。`,
+      fix: `如果提供该服务的应用正在运行（${unmapped}），请在它的日志中查找未写入映射的原因；否则请启动它。`,
     };
   if (disabled !== undefined)
     return {

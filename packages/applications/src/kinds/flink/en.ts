@@ -71,7 +71,7 @@ export const en: Words<Znode> = {
     }),
     noLeader: ({ model: { units } }) => ({
       consequence: 'No job runs, and none can be submitted.',
-      fix: `A JobManager is in the election, but has not published its address. Read its log, and restart it.${ifUnrecoverable(units)}`,
+      fix: `A JobManager is in the election, but has not published its address. Read its log.${ifUnrecoverable(units)}`,
     }),
     leaderChanges: () => ({
       consequence: 'Each change restarts all jobs from their last checkpoints.',

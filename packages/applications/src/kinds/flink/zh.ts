@@ -68,7 +68,7 @@ export const zh: Words<Znode> = {
     }),
     noLeader: ({ model: { units } }) => ({
       consequence: '所有作业都没有运行，也无法提交新作业。',
-      fix: `有 JobManager 参加了选举，但没有发布自己的地址。请查看它的日志并重启它。${ifUnrecoverable(units)}`,
+      fix: `有 JobManager 参加了选举，但没有发布自己的地址。请查看它的日志。${ifUnrecoverable(units)}`,
     }),
     leaderChanges: () => ({
       consequence: '每次切换都会让所有作业从最近的 checkpoint 重启。',

@@ -47,7 +47,7 @@ export const en: Words<Znode> = {
       consequence:
         'Open regions still serve, but the regions of a failed server stay offline, and tables cannot be created or changed.',
       fix: hasLive(model, 'standby')
-        ? 'A standby master is registered, but does not take over. Read its log, and restart it.'
+        ? 'A standby master is registered, but does not take over. Read its log.'
         : 'Start a master. If it stops again, its log says why.',
       copy: hasLive(model, 'standby') ? undefined : START_MASTER,
     }),
@@ -60,7 +60,7 @@ export const en: Words<Znode> = {
       if (units[0].cells?.cluster === 'down')
         return {
           consequence,
-          fix: 'The znode running is missing, so region servers stop. Restart the master, which creates it again. Then start the region servers.',
+          fix: 'The znode running is missing, so region servers stop. Look in the log of the master for a shutdown of the cluster.',
         };
       if (!hasLive(model, 'regionServer'))
         return {

@@ -41,7 +41,7 @@ export const zh: Words<Znode> = {
     noLeader: ({ model }) => ({
       consequence: '已打开的 region 仍可服务，但故障服务器上的 region 会一直离线，也无法建表或改表。',
       fix: hasLive(model, 'standby')
-        ? '备用 master 已注册，却没有接管。请查看它的日志并重启它。'
+        ? '备用 master 已注册，却没有接管。请查看它的日志。'
         : '请启动一个 master。如果它再次停止，日志中会有原因。',
       copy: hasLive(model, 'standby') ? undefined : START_MASTER,
     }),
@@ -54,7 +54,7 @@ export const zh: Words<Znode> = {
       if (units[0].cells?.cluster === 'down')
         return {
           consequence,
-          fix: 'znode running 不存在，region server 因此停止。请重启 master 以重建它，再启动 region server。',
+          fix: 'znode running 不存在，region server 因此停止。请在 master 的日志中查看集群是否被关闭过。',
         };
       if (!hasLive(model, 'regionServer'))
         return {

@@ -12,8 +12,8 @@ function admin(root: string, option: string, ...words: string[]): string {
 export const dropResource = (root: string, resource: string): string =>
   admin(root, '--dropResource', resource);
 export const dropInstance = (root: string, instance: string): string => admin(root, '--dropNode', instance);
-export const resetResource = (root: string, resource: string): string =>
-  admin(root, '--resetResource', resource);
+export const showResource = (root: string, resource: string): string =>
+  admin(root, '--listResourceInfo', resource);
 export const resume = (root: string): string => admin(root, '--enableCluster', 'true');
 
 /** Returns the first resource with a replica in the state ERROR, which stays until it is reset. */

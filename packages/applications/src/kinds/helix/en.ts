@@ -1,6 +1,6 @@
 import type { Words } from '../../application.ts';
 import type { Unit } from '../../model/model.ts';
-import { inError, resetResource, resume } from './commands.ts';
+import { inError, resume, showResource } from './commands.ts';
 import type { Znode } from './znodes.ts';
 
 function repair(root: string, units: readonly Unit[], gone: readonly string[]) {
@@ -10,8 +10,8 @@ function repair(root: string, units: readonly Unit[], gone: readonly string[]) {
   if (failed === undefined)
     return { fix: 'Check that the controller runs and the participants are enabled, and read their logs.' };
   return {
-    fix: 'A state transition has failed. Find the reason in the participant’s log and remove it, then let Helix try again:',
-    copy: resetResource(root, failed),
+    fix: 'A state transition has failed. Find the reason in the participant’s log. List the states of the replicas:',
+    copy: showResource(root, failed),
   };
 }
 

@@ -1,6 +1,6 @@
 import type { Words } from '../../application.ts';
 import type { Unit } from '../../model/model.ts';
-import { inError, resetResource, resume } from './commands.ts';
+import { inError, resume, showResource } from './commands.ts';
 import type { en } from './en.ts';
 import type { Znode } from './znodes.ts';
 
@@ -11,8 +11,8 @@ function repair(root: string, units: readonly Unit[], gone: readonly string[]) {
   if (failed === undefined)
     return { fix: '请确认 controller 在运行、participant 已启用，并查看它们的日志。' };
   return {
-    fix: '有状态转换失败。请在 participant 的日志中找到原因并排除，然后让 Helix 重试：',
-    copy: resetResource(root, failed),
+    fix: '有状态转换失败。请在 participant 的日志中查找原因，并列出各副本的状态：',
+    copy: showResource(root, failed),
   };
 }
 

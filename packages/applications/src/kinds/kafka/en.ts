@@ -56,7 +56,7 @@ const words: Words<Znode> = {
     }),
     noLeader: () => ({
       consequence: 'No partition gets a new leader, and topics cannot be created or deleted.',
-      fix: 'Look in controller.log of the brokers for why the election fails, then restart one broker.',
+      fix: 'Look in controller.log of the brokers for why the election fails.',
     }),
     leaderChanges: () => ({
       consequence: 'Each new controller loads all metadata again. Failovers of partitions wait meanwhile.',

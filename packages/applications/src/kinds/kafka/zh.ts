@@ -52,7 +52,7 @@ const words: Words<Znode> = {
     }),
     noLeader: () => ({
       consequence: '分区无法选出新的 leader，也无法创建或删除 topic。',
-      fix: '请在各 broker 的 controller.log 中查找选举失败的原因，然后重启一个 broker。',
+      fix: '请在各 broker 的 controller.log 中查找选举失败的原因。',
     }),
     leaderChanges: () => ({
       consequence: '每个新 controller 都要重新加载全部元数据，其间分区无法故障转移。',

@@ -11,10 +11,10 @@ const FORCED = 'Forcing a replica to lead with patronictl failover can lose comm
 
 function recovery(last: Process | undefined, isPaused: boolean): string {
   if (last === undefined)
-    return 'The znodes do not show which member led last, and one with older data can promote itself. Start none yet. Run this on each: the last leader has the highest timeline among those whose state is not "in recovery" or "in archive recovery". Start the others only when it leads.';
+    return 'The znodes do not show which member led last, and one with older data can promote itself. Start none yet. Find the last leader in the logs of Patroni, and see the state of each database with this command.';
   const { name, state } = last;
   if (isPaused && state !== 'live')
-    return `Start PostgreSQL on ${name}, the last leader, and its Patroni if that is stopped. Resume the cluster only when ${name} leads.`;
+    return `PostgreSQL is not seen to run on ${name}, the last leader. Find out why the cluster was paused. If you resume it now, a replica with older data can promote itself.`;
   return state === 'gone'
     ? `Start Patroni on ${name}, the last leader. Start other members only when ${name} leads.`
     : `Patroni runs on ${name}, the last leader. Read its log to see why it does not lead, and start no other member yet.`;

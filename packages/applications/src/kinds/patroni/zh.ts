@@ -11,10 +11,10 @@ const FORCED = '用 patronictl failover 强制提升备库，可能丢失已提�
 
 function recovery(last: Process | undefined, isPaused: boolean): string {
   if (last === undefined)
-    return '从 znode 无法确定上一任 leader，而数据较旧的成员可能自行提升为主库，因此先不要启动任何成员。请在每个成员上运行此命令：状态不含“recovery”的成员中，时间线最高的就是上一任 leader。等它成为 leader 后，再启动其他成员。';
+    return '从 znode 无法确定上一任 leader，而数据较旧的成员可能自行提升为主库，因此先不要启动任何成员。请在 Patroni 的日志中查找上一任 leader，并用此命令查看每个数据库的状态。';
   const { name, state } = last;
   if (isPaused && state !== 'live')
-    return `请在上一任 leader ${name} 上启动 PostgreSQL；如果 Patroni 已停止，也一并启动。等 ${name} 成为 leader 后再恢复集群。`;
+    return `上一任 leader ${name} 上未见 PostgreSQL 运行。请先查明集群为何暂停；现在恢复集群，数据较旧的备库可能自行提升。`;
   return state === 'gone'
     ? `请在上一任 leader ${name} 上启动 Patroni。等 ${name} 成为 leader 后，再启动其他成员。`
     : `上一任 leader ${name} 上的 Patroni 仍在运行。请在它的日志中查看未能成为 leader 的原因，先不要启动其他成员。`;

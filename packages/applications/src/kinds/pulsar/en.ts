@@ -33,7 +33,7 @@ export const en: Words<Znode> = {
           }
         : {
             consequence: 'Load is not balanced, and topics without an owner may get none.',
-            fix: 'Look in the logs of the brokers for why the election fails, then restart one broker.',
+            fix: 'Look in the logs of the brokers for why the election fails.',
           };
     },
   },

@@ -22,7 +22,7 @@ export const zh: Words<Znode> = {
         ? { text: '没有运行中的 broker', consequence: '生产和消费都会失败。', fix: '请启动 broker。' }
         : {
             consequence: '负载不再均衡，没有 owner 的 topic 可能无法分配。',
-            fix: '请在 broker 的日志中查找选举失败的原因，然后重启一个 broker。',
+            fix: '请在 broker 的日志中查找选举失败的原因。',
           };
     },
   },

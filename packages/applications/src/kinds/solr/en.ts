@@ -44,12 +44,12 @@ export const en: Words<Znode> = {
       const nodes = (model.processes ?? []).map(({ name }) => name);
       return {
         consequence: 'Solr answers no queries and accepts no updates.',
-        fix: `Start ${nodes.length > 0 ? listed(nodes) : 'the Solr nodes'}. Start all nodes together, so that the replicas with the newest data become the leaders.`,
+        fix: `Start ${nodes.length > 0 ? listed(nodes) : 'the Solr nodes'}. If a node stays down, a replica with older data can become the leader.`,
       };
     },
     noLeader: ({ model }) => ({
       consequence: 'Changes of replica states are not recorded, and calls of the Collections API time out.',
-      fix: 'Restart the node that has the lowest number below overseer_elect/election; the next one then takes over. Check the result:',
+      fix: 'Read the log of the node that has the lowest number below overseer_elect/election, which should take over. Ask Solr for the state:',
       copy: askLiveNode(model, { action: 'OVERSEERSTATUS' }),
     }),
     leaderChanges: () => ({
@@ -80,7 +80,7 @@ export const en: Words<Znode> = {
     }),
     backlog: ({ model }) => ({
       consequence: 'Replicas become active late, and calls of the Collections API time out.',
-      fix: "Look in the overseer's log for the entry that it is working on, and restart that node if it is stuck. Do not delete entries while any node runs.",
+      fix: "Look in the overseer's log for the entry that it is working on. Do not delete entries.",
       copy: askLiveNode(model, { action: 'OVERSEERSTATUS' }),
     }),
   },

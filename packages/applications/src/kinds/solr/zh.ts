@@ -41,12 +41,12 @@ export const zh: Words<Znode> = {
       const nodes = (model.processes ?? []).map(({ name }) => name);
       return {
         consequence: 'Solr 无法查询，也无法写入。',
-        fix: `请启动 ${nodes.length > 0 ? listed(nodes) : 'Solr 节点'}。所有节点应同时启动，让数据最新的副本成为 leader。`,
+        fix: `请启动 ${nodes.length > 0 ? listed(nodes) : 'Solr 节点'}。如果有节点没有启动，数据较旧的副本可能成为 leader。`,
       };
     },
     noLeader: ({ model }) => ({
       consequence: '副本状态的变化无法记录，Collections API 的调用会超时。',
-      fix: '请重启 overseer_elect/election 下序号最小的节点，让下一个节点接管，然后检查结果：',
+      fix: 'overseer_elect/election 下序号最小的节点应当接管，请查看它的日志，并向 Solr 查询状态：',
       copy: askLiveNode(model, { action: 'OVERSEERSTATUS' }),
     }),
     leaderChanges: () => ({
@@ -76,7 +76,7 @@ export const zh: Words<Znode> = {
     }),
     backlog: ({ model }) => ({
       consequence: '副本迟迟不能变为 active，Collections API 的调用会超时。',
-      fix: '请在 overseer 的日志中查看它正在处理哪一项；如果卡住，就重启该节点。只要还有节点在运行，就不要删除队列中的条目。',
+      fix: '请在 overseer 的日志中查看它正在处理哪一项。不要删除队列中的条目。',
       copy: askLiveNode(model, { action: 'OVERSEERSTATUS' }),
     }),
   },

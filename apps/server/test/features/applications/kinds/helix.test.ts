@@ -64,7 +64,10 @@ it('does not believe the frozen view about a participant that has restarted', as
 it('names the command that resets a replica in ERROR, with the chroot', async () => {
   const tree = customized({ ...BOTH, localhost_2: 'ERROR' }).move(ROOT, '/prod/shop');
   expect(await problemsIn(helix, tree, '/prod/shop')).toMatchObject([
-    { kind: 'copiesMissing', copy: 'helix-admin.sh --zkSvr ZOOKEEPER:2181/prod --resetResource shop films' },
+    {
+      kind: 'copiesMissing',
+      copy: 'helix-admin.sh --zkSvr ZOOKEEPER:2181/prod --listResourceInfo shop films',
+    },
   ]);
 });
 
