@@ -146,7 +146,8 @@ async function compare(
     members.map((member) => withFolders(source, scene, member)).join(' ');
   const run = (line: string) => shell(withLogin(scene, line), scene.dir);
   try {
-    await run(command.replace(/DATA_DIR,DATA_LOG_DIR|COPY/, ofAll));
+    // Exit code 3 lists only changed znodes, and the clients of a drill keep writing.
+    await run(`${command.replace(/DATA_DIR,DATA_LOG_DIR|COPY/, ofAll)} || test $? = 3`);
   } catch (error) {
     const reports = [
       ...(error as Error).message.matchAll(/lacks([\s\S]*?)(vivarium restore .* --subtree) PATH/g),

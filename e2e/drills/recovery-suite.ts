@@ -3,11 +3,11 @@ import { symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Browser } from '@playwright/test';
 import { ZooKeeper } from '@vivarium/client';
+import type { FixAction } from '@vivarium/contract';
 import { startChromium } from '../harness/chromium.ts';
 import { Vivarium } from '../harness/vivarium-up.ts';
 import type { Suite, SuiteReport } from '../interop/report.ts';
 import { drillNamed } from './catalog.ts';
-import type { DoctorStep } from './doctor.ts';
 import type { DrillMember } from './drill-member.ts';
 import { followSteps, until } from './follow-steps.ts';
 import type { Scene } from './scene.ts';
@@ -27,10 +27,9 @@ interface Step {
   readonly command: string | null;
 }
 
-const VERBS: Readonly<Record<string, 'stop' | 'start' | 'wait'>> = {
+const VERBS: Readonly<Record<string, 'stop' | 'start'>> = {
   'zkServer.sh stop': 'stop',
   'zkServer.sh start': 'start',
-  'zkServer.sh status': 'wait',
 };
 
 const nameOf = ({ id }: DrillMember): string => `zk-${id}`;
@@ -72,7 +71,7 @@ function recover(name: string, cause: RegExp, browser: Browser, report: SuiteRep
       [`${name}: ${verdict}`, ...steps.map(({ text, command }) => `  ${text}  ${command ?? ''}`)].join('\n'),
     );
     assert.match(verdict, cause);
-    await followSteps(scene, withActions(scene, steps));
+    await follow(scene, steps);
     await expectServing(scene);
   });
 }
@@ -81,27 +80,43 @@ function recover(name: string, cause: RegExp, browser: Browser, report: SuiteRep
  * Reads the members and the folder of each command from its text, as a person must: opened files have no addresses. A
  * step that does not name them fails.
  */
-function withActions(scene: Scene, steps: readonly Step[]): DoctorStep[] {
-  let members: readonly string[] = [];
-  return steps.flatMap(({ text, command }): DoctorStep[] => {
-    if (command === null) return [];
-    const step = { text, command, isLossy: false };
-    if (command.startsWith('vivarium repair'))
-      return [{ ...step, action: { kind: 'run', command, folder: null } }];
-    if (/every member/i.test(text)) members = scene.addresses;
-    else if (!/the same there/.test(text))
-      members = scene.members.flatMap((each) => (text.includes(nameOf(each)) ? each.address : []));
-    assert.ok(members.length > 0, `this step names no member: ${text}`);
-    if (command.startsWith('vivarium compare')) {
-      const line = command.replace('HOST:PORT', `${scene.addresses.find((each) => !members.includes(each))}`);
-      return [{ ...step, members, command: line, action: { kind: 'run', command: line, folder: null } }];
+async function follow(scene: Scene, steps: readonly Step[]): Promise<void> {
+  let members: readonly DrillMember[] = [];
+  for (const { text, command: printed } of steps) {
+    if (printed === null) continue;
+    if (!/the same there/.test(text)) members = membersIn(scene, text);
+    if (printed === 'zkServer.sh status') {
+      const shouldServe = text.includes('Each prints a mode');
+      for (const member of members)
+        await until(scene, text, async () => Boolean(await member.mode()) === shouldServe);
+      continue;
     }
-    const kind = VERBS[command];
-    if (kind !== undefined) return [{ ...step, members, action: { kind } }];
-    const folder = (['dataLogDir', 'dataDir'] as const).find((name) => text.includes(name));
-    assert.ok(folder, `this step names no folder: ${text}`);
-    return [{ ...step, members, action: { kind: 'run', command, folder } }];
-  });
+    const [, folder] = /^Copy the folder "(.*?)"/.exec(text) ?? [];
+    if (folder !== undefined) symlinkSync(folder, join(scene.dir, 'restored'));
+    const leader = printed.includes('HOST:PORT') ? (await scene.leader()).address : '';
+    const command = printed.replace(/HOST(\d?):PORT/, (_, id) =>
+      id ? scene.member(Number(id)).address : leader,
+    );
+    assert.ok(members.length > 0 || command.startsWith('vivarium'), `this step names no member: ${text}`);
+    const addresses = members.map(({ address }) => address);
+    await followSteps(scene, [
+      { text, command, members: addresses, action: actionOf(text, command), isLossy: false },
+    ]);
+  }
+}
+
+function membersIn({ members }: Scene, text: string): readonly DrillMember[] {
+  const named = members.filter((each) => text.includes(` ${nameOf(each)}`));
+  return text.includes('every member') ? members.filter((each) => !named.includes(each)) : named;
+}
+
+function actionOf(text: string, command: string): FixAction {
+  const kind = VERBS[command];
+  if (kind !== undefined) return { kind };
+  if (command.startsWith('vivarium backup')) return { kind: 'export', to: 'saved' };
+  const folder = (['dataLogDir', 'dataDir'] as const).find((name) => text.includes(name)) ?? null;
+  assert.ok(folder !== null || command.startsWith('vivarium'), `this step names no folder: ${text}`);
+  return { kind: 'run', command, folder };
 }
 
 /** Opens the folders of all members, whether they run or not, and reads the verdict and the steps. */

@@ -8,6 +8,7 @@ export const SLOW_TESTS = {
     'packages/engine/test/fuzz/*.test.ts',
     'apps/server/test/backups/failed-reads.test.ts',
     'apps/server/test/backups/year.test.ts',
+    'apps/server/test/health/fixes/planner-guards.test.ts',
     'apps/server/test/health/fixes/planner-model.test.ts',
     'apps/server/test/writes/plans/failing-disk.test.ts',
     'apps/server/test/writes/plans/second-writer.test.ts',

@@ -15,8 +15,11 @@ export async function compareCommand(args: readonly string[]): Promise<number> {
   if (sources.length === 0) throw new UsageError('name a backup or a data folder');
   if (connection === null) throw noEnsemble();
   const print = (line: string): void => printLine(printable(line));
+  const outcomes = new Set<string>();
+  const onCompared = (outcome: string): void => void outcomes.add(outcome);
   const hasAll = await readingFiles(({ signal }) =>
-    compareCopies({ sources, connection, isExact: values.exact === true, print, signal }),
+    compareCopies({ sources, connection, isExact: values.exact === true, print, onCompared, signal }),
   );
-  return hasAll ? 0 : 1;
+  if (hasAll) return 0;
+  return outcomes.has('incomplete') ? 1 : 3;
 }

@@ -20,7 +20,7 @@ import { expectLogged, expectWrites, startWriters, stopClients } from './writes.
 const SECONDS = 6;
 /** Runs of `doctor` in which an incident may develop, or its traces may fade. */
 const ROUNDS = 4;
-const STAGES_MAX = 5;
+const PLANS_MAX = 5;
 /** Rules that rightly report a busy machine, the restarts of a fix, or the clients that these have dropped. */
 const TOLERATED = [
   ...['slow-disk', 'slow-requests', 'member-pauses', 'outstanding', 'leader-changes'],
@@ -63,9 +63,9 @@ export function followFix(fix: FixDrill, setup: Setup, note: (line: string) => v
     );
     const lengths: number[] = [];
     while (steps !== undefined) {
-      assert.ok(lengths.push(steps.length) <= STAGES_MAX, 'the stages do not end');
+      assert.ok(lengths.push(steps.length) <= PLANS_MAX, 'the plans do not end');
       for (const [at, { text, command = '' }] of steps.entries()) note(`${at + 1}. ${text}  ${command}`);
-      if (!(await followStage(scene, steps, fix)))
+      if (!(await followPlan(scene, steps, fix)))
         return `stopped at "vivarium open"; all ${await expectLogged(scene)} acknowledged writes are in the files`;
       const hasMore = (report: DoctorReport): boolean =>
         fix.isStaged === true && stepsIn(report) !== undefined;
@@ -84,11 +84,11 @@ function isReady(steps: readonly DoctorStep[]): boolean {
   return steps.length > 0 && !steps.some(({ text }) => text.startsWith('This has to wait'));
 }
 
-/** Resolves to false if the stage rightly ends at the members' files. */
-async function followStage(scene: Scene, steps: readonly DoctorStep[], fix: FixDrill): Promise<boolean> {
+/** Resolves to false if the plan rightly ends at the members' files. */
+async function followPlan(scene: Scene, steps: readonly DoctorStep[], fix: FixDrill): Promise<boolean> {
   if (fix.mayStop && steps.every(opensFiles)) return false;
   expectSavedFirst(steps);
-  // Each stage asks for an empty folder to work in.
+  // Each plan asks for an empty folder to work in.
   for (const name of ['saved', 'restored', ...scene.members.map(({ id }) => `copy-${id}`)])
     rmSync(join(scene.dir, name), { recursive: true, force: true });
   const limits = scene.members.map(maxBufferOf);

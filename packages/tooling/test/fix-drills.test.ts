@@ -65,3 +65,11 @@ it('lets only the planner stop or start a member, or move its data', () => {
   expect(importersOf('operations.ts')).toEqual([`${HEALTH}/fixes/stages.ts`]);
   expect(importersOf('stages.ts')).toEqual([`${HEALTH}/fixes/planner.ts`]);
 });
+
+it('has the commands that stop a member or move its data in one file', () => {
+  const printing = sources.filter(
+    (file) =>
+      file.startsWith('apps/server/src/') && /zkServer\.sh (stop|restart)|mv version-2/.test(text(file)),
+  );
+  expect(printing).toEqual([`${HEALTH}/fixes/operations.ts`]);
+});

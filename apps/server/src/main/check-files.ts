@@ -1,8 +1,8 @@
 import type { FilesView } from '@vivarium/contract';
 import { printable, StartError } from '@vivarium/host';
-import { FilesCheck } from '../backups/repair/files-check.ts';
 import { Repair } from '../backups/repair/repair.ts';
 import { CloseStack } from '../base/close-stack.ts';
+import { FilesCheck } from '../health/files/files-check.ts';
 import { type FilesReport, filesReport } from '../health/report/files-report.ts';
 import { type LocateOptions, locateFiles } from '../source/files/locate-files.ts';
 import type { MemberFiles } from '../source/files/member-files.ts';

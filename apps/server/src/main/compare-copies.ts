@@ -2,7 +2,7 @@ import { ZooKeeperError } from '@vivarium/client';
 import { ConfigError } from '@vivarium/config';
 import { StartError } from '@vivarium/host';
 import { parentOf } from '@vivarium/jute';
-import { type Fates, fatesOf } from '../backups/compare/missing-writes.ts';
+import { type Fates, fatesOf, type Outcome, outcomeOf } from '../backups/compare/missing-writes.ts';
 import { readCopy } from '../backups/compare/read-copy.ts';
 import { shellWord } from '@vivarium/base';
 import { count, many } from '../base/texts.ts';
@@ -12,7 +12,7 @@ import { inBulk } from '../tree/tree-reader.ts';
 import type { DashboardOptions } from './dashboard-options.ts';
 
 const CONNECT_MS = 30_000;
-const LISTED_MAX = 20;
+const UNREADABLE_MAX = 20;
 
 interface CompareOptions {
   /** Backups, or the folders of members. */
@@ -22,15 +22,18 @@ interface CompareOptions {
   /** Set if no client has written since the copies were made. */
   readonly isExact: boolean;
   readonly print: (line: string) => void;
+  /** Called once for each source. */
+  readonly onCompared?: (outcome: Outcome) => void;
   readonly signal: AbortSignal;
 }
 
-/** Prints the writes of each source that the ensemble lacks. Resolves to true if it lacks none. @throws StartError, ConfigError */
+/** Prints the writes of each source that the ensemble lacks. Resolves to true if it surely lacks none. @throws StartError, ConfigError */
 export async function compareCopies({
   sources,
   connection,
   isExact,
   print,
+  onCompared,
   signal,
 }: CompareOptions): Promise<boolean> {
   const external = await connectedEnsemble(connection, (warning) => print(`Warning: ${warning}`));
@@ -52,7 +55,9 @@ export async function compareCopies({
         isExact,
       );
       for (const line of linesOf(source, fates, isDamaged)) print(line);
-      hasAll &&= fates.missing.length + fates.different.length + fates.unreadable.length === 0;
+      const outcome = outcomeOf(fates);
+      onCompared?.(outcome);
+      hasAll &&= outcome === 'complete';
     } catch (error) {
       throw error instanceof ZooKeeperError
         ? new StartError(`cannot read ${external.label}: ${error.message}`)
@@ -70,29 +75,35 @@ function topmost(paths: readonly string[]): string[] {
   return paths.filter((path) => path === '/' || !all.has(parentOf(path)));
 }
 
-function listed(label: string, paths: readonly string[], most = LISTED_MAX): string[] {
+function listed(label: string, paths: readonly string[], most = paths.length): string[] {
   const more = paths.length > most ? [`and ${count(paths.length - most)} more`] : [];
   return [...paths.slice(0, most), ...more].map((path) => `  ${label.padEnd(10)} ${path}`);
 }
 
-function verdictOf({ superseded, missing, different, unreadable }: Fates): string {
+function verdictOf({ changed, missing, different, undeleted, unreadable }: Fates): string {
   const lost = missing.length + different.length;
-  if (lost > 0) return `the ensemble lacks ${many(lost, 'znode')}`;
+  if (lost > 0) return `the ensemble lacks writes to ${many(lost, 'znode')}`;
+  if (undeleted.length > 0) return `the ensemble may lack ${many(undeleted.length, 'delete')}`;
   if (unreadable.length > 0) return 'not all znodes could be compared';
-  return superseded.length > 0 ? 'nothing is known to be missing' : 'nothing is missing';
+  return changed.length > 0
+    ? `cannot tell whether writes to ${many(changed.length, 'znode')} are missing`
+    : 'nothing is missing';
 }
 
 function linesOf(source: string, fates: Fates, isDamaged: boolean): string[] {
-  const { same, superseded, missing, different, unreadable } = fates;
+  const { same, changed, missing, different, undeleted, unreadable } = fates;
   const restore = `vivarium restore ${shellWord(source)}${isDamaged ? ' --accept-loss' : ''} --subtree PATH --connect …`;
   return [
-    `${source}: ${verdictOf(fates)}. Equal: ${count(same.length)}. Superseded: ${count(superseded.length)}.`,
-    ...listed('missing', topmost(missing), Number.POSITIVE_INFINITY),
+    `${source}: ${verdictOf(fates)}. Equal: ${count(same.length)}. Changed: ${count(changed.length)}.`,
+    ...listed('changed', changed),
+    ...listed('missing', topmost(missing)),
     ...listed('different', different),
-    ...listed('unreadable', unreadable),
-    ...listed('superseded', topmost(superseded)),
-    superseded.length > 0 &&
-      'Superseded znodes seem to have been changed or deleted since. If no client did that, they are lost, so keep this copy.',
+    ...listed('undeleted', undeleted),
+    ...listed('unreadable', unreadable, UNREADABLE_MAX),
+    changed.length > 0 &&
+      'Changed znodes seem to have been written or deleted since, but a lost write can look the same. Keep this copy unless your clients did that.',
+    undeleted.length > 0 &&
+      'The copy lacks the undeleted znodes. Either their deletes are lost, or another side of a split created them.',
     isDamaged && 'Some files are damaged. Only their readable records were compared, so keep them.',
     unreadable.length > 0 && 'Repeat this with a login that may read everything.',
     missing.length + different.length > 0 &&

@@ -17,7 +17,7 @@ import { recoverDirectory, storageFolders } from '@vivarium/host';
 import { isWindows } from '@vivarium/platform';
 import { Value } from 'typebox/value';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { FilesCheck } from '../../src/backups/repair/files-check.ts';
+import { FilesCheck } from '../../src/health/files/files-check.ts';
 import { filesReport } from '../../src/health/report/files-report.ts';
 import { exitCodeOf, printReport } from '../../src/health/report/print-report.ts';
 import { repairFiles } from '../../src/main/check-files.ts';
@@ -77,14 +77,14 @@ describe('the verdict on data folders', () => {
       false,
     ]);
     expect(printReport(filesReport(await check.result(), 'zh'), 'markdown', 'zh')).toMatch(
-      /zk-2 无法启动[\s\S]*mv version-2 version-2.damaged/,
+      /zk-2 无法启动[\s\S]*vivarium compare[\s\S]*mv version-2 /,
     );
   });
 
   it('starts the one intact copy first if it is no quorum, and repairs a damaged copy that is newer', async () => {
     const [offsets = []] = THREE.map((name) => writeMember(at(name)));
     for (const name of ['zk-1', 'zk-2']) spoil(at(name), offsets[7]);
-    expect((await open(THREE)).advice.title.en).toBe('Start from zk-3, and let the others sync.');
+    expect((await open(THREE)).advice.title.en).toBe('Start all members from the tree of zk-3.');
     writeMember(at('zk-3'), { creates: 3 });
     const { advice } = await open(THREE);
     expect([advice.repair?.copy, advice.repair?.isAdvised, advice.loss.en]).toEqual([
@@ -104,7 +104,9 @@ describe('the verdict on data folders', () => {
     for (const name of ['zk-1', 'zk-2']) spoil(at(name), writeMember(at(name))[name === 'zk-1' ? 3 : 7]);
     const { advice } = await open(['zk-1', 'zk-2']);
     expect(advice.repair).toMatchObject({ copy: 'zk-2', isAdvised: true });
-    expect(advice.steps[0]?.text.en).toContain('Open the folders of all members');
+    expect(advice.steps.map(({ text }) => text.en)).toEqual([
+      expect.stringContaining('Open the folders of all members'),
+    ]);
     expect((await open(['zk-1'])).advice.title.en).toBe('Clear the data of zk-1 and let it sync.');
   });
 

@@ -1,7 +1,9 @@
 import type { StoredZnode } from '@vivarium/host';
+import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { fatesOf } from '../../src/backups/compare/missing-writes.ts';
+import { fatesOf, outcomeOf } from '../../src/backups/compare/missing-writes.ts';
 import type { TreeReader } from '../../src/tree/tree-reader.ts';
+import * as model from '../health/fixes/model-tree.ts';
 
 type Tree = Readonly<Record<string, Partial<StoredZnode> | 'NOAUTH'>>;
 
@@ -12,6 +14,7 @@ const USUAL: StoredZnode = {
   mtime: 5,
   isEphemeral: false,
   deletes: 0,
+  pzxid: 0,
 };
 const OTHER = Buffer.from('b');
 const COPY = { '/': {}, '/x': {}, '/x/y': {}, '/lock': { isEphemeral: true } };
@@ -32,9 +35,9 @@ function readerOf(tree: Tree): TreeReader {
 it.each<[string, Tree, object]>([
   ['an equal tree', COPY, {}],
   ['an empty tree', { '/': {} }, { missing: ['/x', '/x/y'] }],
-  ['a subtree that a client has deleted', { '/': { deletes: 2 } }, { superseded: ['/x', '/x/y'] }],
+  ['a subtree that a client has deleted', { '/': { deletes: 2 } }, { changed: ['/x', '/x/y'] }],
   ['a delete that was that of an ephemeral', { '/': { deletes: 1 } }, { missing: ['/x', '/x/y'] }],
-  ['a later value', { ...COPY, '/x': { data: OTHER, version: 4, mtime: 6 } }, { superseded: ['/x'] }],
+  ['a later value', { ...COPY, '/x': { data: OTHER, version: 4, mtime: 6 } }, { changed: ['/x'] }],
   ['an earlier value', { ...COPY, '/x': { data: OTHER, version: 2 } }, { different: ['/x'] }],
   ['another value of the same version', { ...COPY, '/x': { data: OTHER } }, { different: ['/x'] }],
   ['a restored znode', { ...COPY, '/x/y': { ctime: 9, version: 0 } }, {}],
@@ -46,7 +49,7 @@ it.each<[string, Tree, object]>([
   ['a znode that the login cannot read', { ...COPY, '/x': 'NOAUTH' }, { unreadable: ['/x'] }],
 ])('compares a copy with %s', async (_, served, expected) => {
   const stored = new Map(Object.entries(COPY).map(([path, more]) => [path, { ...USUAL, ...more }]));
-  const none = { superseded: [], missing: [], different: [], unreadable: [] };
+  const none = { changed: [], missing: [], different: [], unreadable: [] };
   expect(await fatesOf(stored, readerOf(served))).toMatchObject({ ...none, ...expected });
 });
 
@@ -54,4 +57,43 @@ it('lets no delete or later version hide a write in an exact comparison', async 
   const stored = new Map(['/', '/x', '/y'].map((path) => [path, USUAL]));
   const served = readerOf({ '/': { deletes: 5 }, '/y': { data: OTHER, version: 9 } });
   expect(await fatesOf(stored, served, true)).toMatchObject({ missing: ['/x'], different: ['/y'] });
+});
+
+const writes = fc.array(
+  fc.record({
+    op: fc.constantFrom('create', 'set', 'delete'),
+    path: fc.constantFrom('/jobs/a', '/jobs/b', '/jobs/c'),
+  }),
+);
+
+/** Continues a history by those of the writes that a server would accept. */
+function continued(
+  history: readonly model.Write[],
+  wanted: readonly Omit<model.Write, 'zxid'>[],
+  zxid: number,
+): model.Write[] {
+  const all = [...history];
+  for (const write of wanted)
+    if (model.treeOf(all).has(write.path) !== (write.op === 'create'))
+      all.push({ ...write, zxid: zxid + all.length });
+  return all;
+}
+
+it('never passes a tree that has lost a write, and never fails one that has only moved on', async () => {
+  const property = fc.asyncProperty(writes, writes, writes, async (first, lost, later) => {
+    const common = continued([], first, 1);
+    const [before, copy, served] = [
+      model.treeOf(common),
+      model.treeOf(continued(common, lost, 100)),
+      model.treeOf(continued(common, later, 200)),
+    ];
+    const isWriteLost = [...copy.values()].some(({ mtime }) => mtime >= 100);
+    const isDeleteLost = [...before].some(
+      ([path, { ctime }]) => !copy.has(path) && served.get(path)?.ctime === ctime,
+    );
+    expect(outcomeOf(await fatesOf(before, model.readerOf(served)))).not.toBe('incomplete');
+    if (isWriteLost || isDeleteLost)
+      expect(outcomeOf(await fatesOf(copy, model.readerOf(served)))).not.toBe('complete');
+  });
+  await fc.assert(property, { seed: 1, numRuns: 500 });
 });

@@ -14,16 +14,18 @@ export interface StoredZnode {
   readonly isEphemeral: boolean;
   /** Number of its children that were ever deleted. */
   readonly deletes: number;
+  /** The zxid up to which its children are known. */
+  readonly pzxid: number;
 }
 
 /** Stands in for a znode whose creation is in no readable file. */
-const UNKNOWN = { ctime: 0, isEphemeral: false, deletes: 0 };
+const UNKNOWN = { ctime: 0, isEphemeral: false, deletes: 0, pzxid: 0 };
 
 /** Returns the znodes of a tree by their paths. */
 export function znodesOf(tree: DataTree): Map<string, StoredZnode> {
   const znodes = new Map<string, StoredZnode>();
   for (const node of tree.subtree(tree.find('/'))) {
-    const { version, ctime, mtime, ephemeralOwner, cversion, numChildren } = tree.stat(node);
+    const { version, ctime, mtime, ephemeralOwner, cversion, numChildren, pzxid } = tree.stat(node);
     const deletes = (cversion - numChildren) / 2;
     znodes.set(tree.path(node), {
       data: tree.dataView(node),
@@ -32,6 +34,7 @@ export function znodesOf(tree: DataTree): Map<string, StoredZnode> {
       mtime,
       isEphemeral: ephemeralOwner !== 0n,
       deletes,
+      pzxid,
     });
   }
   return znodes;
@@ -52,7 +55,7 @@ export async function storedZnodes(
       await readRun(path, run, options.onRead, (entry) => {
         // The znodes keep views of these bytes, and the reader uses its buffer again.
         const { header, body } = readEntry(new ByteReader(Uint8Array.from(entry)));
-        if (header.zxid > last) apply(znodes, body, header.timeMs);
+        if (header.zxid > last) apply(znodes, body, header.timeMs, header.zxid);
       });
       last = run.last.zxid;
     }
@@ -60,10 +63,10 @@ export async function storedZnodes(
 }
 
 /** Applies a write whether or not the earlier ones are known. */
-function apply(znodes: Map<string, StoredZnode>, body: TxnBody, mtime: number): void {
+function apply(znodes: Map<string, StoredZnode>, body: TxnBody, mtime: number, zxid: number): void {
   switch (body.type) {
     case OpCode.multi:
-      for (const each of body.ops) apply(znodes, each, mtime);
+      for (const each of body.ops) apply(znodes, each, mtime, zxid);
       return;
     case OpCode.create:
     case OpCode.create2:
@@ -76,6 +79,7 @@ function apply(znodes: Map<string, StoredZnode>, body: TxnBody, mtime: number): 
         mtime,
         isEphemeral: 'ephemeral' in body && body.ephemeral,
         deletes: 0,
+        pzxid: zxid,
       });
       return;
     case OpCode.setData:
@@ -90,7 +94,8 @@ function apply(znodes: Map<string, StoredZnode>, body: TxnBody, mtime: number): 
     case OpCode.deleteContainer: {
       znodes.delete(body.path);
       const parent = znodes.get(parentOf(body.path));
-      if (parent !== undefined) znodes.set(parentOf(body.path), { ...parent, deletes: parent.deletes + 1 });
+      if (parent !== undefined)
+        znodes.set(parentOf(body.path), { ...parent, deletes: parent.deletes + 1, pzxid: zxid });
     }
   }
 }

@@ -345,6 +345,14 @@ export const STAGES = [
   ...['3.9.6', '3.6.4', '3.4.14'].map((version) =>
     drills(`fixes followed on Apache ${version}`, { 'runs of all fixes': 1 }, 'fix', '--server', version),
   ),
+  {
+    name: 'fixes of every pair of faults on a model',
+    units: 1,
+    seeds: 0,
+    counts: { 'runs of all pairs': 1 },
+    environment: () => ({ VIVARIUM_MODEL_STRIDE: '1' }),
+    arguments: () => vitest('apps/server/test/health/fixes/planner-model'),
+  },
   drills('fixes of two faults at once', { 'pairs of faults': 10 }, 'pairs', '1'),
   drills('drills, all commands allowed', { 'runs of all drills': 1 }, 'check'),
   drills(

@@ -1,10 +1,31 @@
 import { walk } from '@vivarium/client';
 import type { StoredZnode } from '@vivarium/host';
-import { parentOf } from '@vivarium/jute';
-import { type DataRead, type TreeReader, valueBytes } from '../../tree/tree-reader.ts';
+import { joinPath, parentOf } from '@vivarium/jute';
+import {
+  type DataRead,
+  namesOf,
+  orNull,
+  type Refusal,
+  type TreeReader,
+  valueBytes,
+} from '../../tree/tree-reader.ts';
 
-/** The persistent znodes of a copy, by what has become of them in a serving tree. */
-export type Fates = Record<'same' | 'superseded' | 'missing' | 'different' | 'unreadable', string[]>;
+/**
+ * The persistent znodes of a copy, by what has become of them in a serving tree.
+ *
+ * - `changed`: it has a later version, or its parent has counted enough deletes for all children that are gone. A client
+ *   may have done that, but two trees cannot prove it: unrelated writes make a lost one look the same.
+ * - `undeleted`: it is served and older than the copy, which lacks it and has counted deletes there.
+ */
+export type Fates = Record<
+  'same' | 'changed' | 'missing' | 'different' | 'undeleted' | 'unreadable',
+  string[]
+>;
+
+/** `unproven` if clients may have caused all differences. */
+export type Outcome = 'complete' | 'unproven' | 'incomplete';
+
+type Stored = ReadonlyMap<string, StoredZnode>;
 
 /** A stored znode against the one that is served at its path. */
 interface Match {
@@ -17,16 +38,8 @@ interface Match {
 
 const OF_SERVER = /^\/zookeeper(\/|$)/;
 
-/**
- * Finds the writes of a copy that a serving tree lacks. Clients may have written since, so a znode counts as superseded
- * if it has a later version, or if its parent has counted enough deletes for all its children that are gone. That is
- * no proof if the copy is from another side of a split. With `isExact`, nothing counts as superseded.
- */
-export async function fatesOf(
-  stored: ReadonlyMap<string, StoredZnode>,
-  served: TreeReader,
-  isExact = false,
-): Promise<Fates> {
+/** Finds the writes of a copy that a serving tree lacks. `isExact` says that no client has written since. */
+export async function fatesOf(stored: Stored, served: TreeReader, isExact = false): Promise<Fates> {
   const paths = [...stored.keys()].filter((path) => !OF_SERVER.test(path)).sort();
   const matches = new Map<string, Match>();
   const visit = async (path: string) => {
@@ -44,19 +57,49 @@ export async function fatesOf(
   // A child may have been deleted after its parent was read.
   await readAll([...goneBelow.keys()].filter((path) => matches.has(path)));
 
-  const fates: Fates = { same: [], superseded: [], missing: [], different: [], unreadable: [] };
+  const undeleted = await undeletedBelow(
+    paths.filter((path) => stored.get(path)?.deletes !== 0 && !matches.get(path)?.isGone),
+    stored,
+    served,
+  );
+  const fates: Fates = { same: [], changed: [], missing: [], different: [], undeleted, unreadable: [] };
   const deleted = new Set<string>();
   for (const path of paths) {
     const { fate, isGone } = matches.get(path) as Match;
     const parent = path === '/' ? '' : parentOf(path);
     const isCounted = (matches.get(parent)?.deletes ?? 0) >= (goneBelow.get(parent) ?? 1);
     if (isGone && (isCounted || deleted.has(parent))) deleted.add(path);
-    if (stored.get(path)?.isEphemeral === false) fates[deleted.has(path) ? 'superseded' : fate].push(path);
+    if (stored.get(path)?.isEphemeral === false) fates[deleted.has(path) ? 'changed' : fate].push(path);
   }
   return fates;
 }
 
-function matchOf(stored: StoredZnode, read: DataRead | 'NONODE' | 'NOAUTH', isExact: boolean): Match {
+export function outcomeOf({ changed, missing, different, undeleted, unreadable }: Fates): Outcome {
+  if ([missing, different, undeleted, unreadable].some(({ length }) => length > 0)) return 'incomplete';
+  return changed.length > 0 ? 'unproven' : 'complete';
+}
+
+async function undeletedBelow(
+  parents: readonly string[],
+  stored: Stored,
+  served: TreeReader,
+): Promise<string[]> {
+  const undeleted: string[] = [];
+  const visit = async (path: string) => {
+    if (stored.has(path)) {
+      const children = (orNull(await namesOf(served, path)) ?? []).map((name) => joinPath(path, name));
+      return { found: null, next: children.filter((each) => !stored.has(each) && !OF_SERVER.test(each)) };
+    }
+    const stat = orNull(await served.stat(path));
+    const { pzxid } = stored.get(parentOf(path)) as StoredZnode;
+    if (stat?.ephemeralOwner === 0n && stat.czxid < pzxid) undeleted.push(path);
+    return { found: null, next: [] };
+  };
+  for await (const _ of walk(parents, visit));
+  return undeleted.sort();
+}
+
+function matchOf(stored: StoredZnode, read: DataRead | Refusal, isExact: boolean): Match {
   if (read === 'NONODE') return { fate: 'missing', isGone: true, deletes: 0 };
   if (read === 'NOAUTH') return { fate: 'unreadable', isGone: false, deletes: 0 };
   const { ctime, mtime, version, cversion, numChildren } = read.stat;
@@ -64,5 +107,5 @@ function matchOf(stored: StoredZnode, read: DataRead | 'NONODE' | 'NOAUTH', isEx
   const isSame = Buffer.compare(read.data ?? new Uint8Array(), stored.data ?? new Uint8Array()) === 0;
   const isLater = !isExact && !isGone && version > stored.version && mtime >= stored.mtime;
   const deletes = isGone || isExact ? 0 : (cversion - numChildren) / 2 - stored.deletes;
-  return { fate: isSame ? 'same' : isLater ? 'superseded' : 'different', isGone, deletes };
+  return { fate: isSame ? 'same' : isLater ? 'changed' : 'different', isGone, deletes };
 }

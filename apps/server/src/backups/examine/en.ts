@@ -170,7 +170,7 @@ export const en = {
   loss: {
     none: 'no transaction is lost',
     acknowledged: 'no acknowledged transaction is lost',
-    ifServing: 'no transaction is lost if the others serve',
+    compared: 'a comparison shows what would be lost',
     session: 'only the ephemeral znodes of one session are removed',
     after: (zxid: number) => `transactions after ${hex(zxid)} are lost`,
     unknown: 'the loss is unknown',
@@ -192,8 +192,8 @@ export const en = {
     sync: (names: Names) =>
       `Clear the data of ${list(names)} and let ${names.length === 1 ? 'it' : 'them'} sync.`,
     syncWhy: (fit: Names) => `${is(fit, 'is', 'are')} intact, and enough for a quorum.`,
-    syncIfWhy: 'This is safe while a quorum of the other members serves. Their folders were not opened.',
-    seed: (copy: string) => `Start from ${copy}, and let the others sync.`,
+    syncIfWhy: 'This works only while the other members serve. Their folders were not opened.',
+    seed: (copy: string) => `Start all members from the tree of ${copy}.`,
     seedWhy: (copy: string) =>
       `${copy} is intact and has the newest data, but too few intact members are left for a quorum.`,
     repair: (copy: string) => `Repair ${copy} into a copy, and start from that.`,
@@ -210,49 +210,27 @@ export const en = {
     advised: 'The plan lists what is lost before anything is written.',
   },
   steps: {
+    checked: (text: string, check: string) => `${text} Check: ${check}`,
     open: 'Open the folder that contains this log.',
     stray: (copy: string, file: string) => `On ${copy}, move ${file} out of version-2.`,
     look: 'Look at the tree on the Tree page, and compare it with what your applications expect.',
-    start: (names: Names) => `Start ${list(names)}.`,
-    startAll: 'Start every member.',
-    serving: (names: Names) =>
-      `Check that ${is(names, 'runs', 'run')} and that a member leads. Start any that is stopped.`,
-    othersServing:
-      'Check that the other members run and that one of them leads. If none leads, stop here, and open the folders of all members together.',
-    openAll: 'Open the folders of all members together first. Another one may be intact, or newer.',
     room: (names: Names, size: number) =>
       `On ${list(names)}, check that the disk of dataDir has room for ${bytes(size)} more.`,
-    stop: (names: Names) => `Stop ${list(names)}, also any automatic restart.`,
-    stopAll: 'Stop every member, also any automatic restart.',
-    onlyHere: (names: Names) =>
-      `Compare the files of ${list(names)} with the tree that the others serve. If znodes are listed, restore those that you need before you go on.`,
-    aside: (names: Names) => `On ${list(names)}, move the files in dataDir aside. Keep myid.`,
-    asideAll: 'On every member, move the files in dataDir aside. Keep myid.',
-    asideLogs: 'If dataLogDir is another folder, do the same there.',
-    startSync: (names: Names) => `Start ${list(names)}. The leader sends the whole tree.`,
-    startInTurn: (names: Names) =>
-      `Start ${list(names)}, one at a time. Once a majority runs, wait for a leader before you start the next: empty members alone would elect an empty tree.`,
-    startLater:
-      'Start the remaining members one at a time. Once a majority runs, wait for a leader before you start the next.',
-    repair: 'Write the repaired copy. The command lists each transaction that is lost.',
-    notIfServing:
-      'If a quorum of the other members serves, do not use this copy: move the damaged version-2 aside, and start the member empty.',
-    install: 'In dataDir, put the copy in place, and give it the old owner.',
-    installAll:
-      'On every member, put the copy into dataDir, and give it the old owner. Bring it to other machines first, for example with scp.',
-    check: 'Check that every member reports its mode.',
-    checkOne: 'Check that it reports its mode.',
+    repair: 'Write the new data folder. The command lists each transaction that is lost.',
     client:
       'Make the application spread its ephemeral znodes over several sessions, or shorten their paths. Otherwise this happens again.',
-    limit: 'On every member, add this line to conf/java.env. Keep it there.',
     myid: (copy: string) => `On ${copy}, write its number from zoo.cfg into myid, as plain digits.`,
     misplaced: (copy: string) =>
       `On ${copy}, move all log files to version-2 in dataLogDir, and all snapshots to version-2 in dataDir.`,
     restore: 'Write a new data folder from your newest backup.',
+    newest: (copy: string) =>
+      `Open the folders of all members together. If one is newer than ${copy}, follow those steps instead.`,
     sameEnsemble: 'Check that all these folders belong to one ensemble.',
-    compare: 'Compare the trees on the Tree page, and choose the copy that is right.',
-    asideWrong: 'On every other member, move the files in dataDir aside. Keep myid.',
-    startRight: 'Start the member whose copy is right.',
+    limit:
+      'Check that no member has a higher limit already. If one has, stop here, and open the files with that value as --jute-maxbuffer.',
+    side: (copy: string, znodes: number, zxid: number) => `${copy}: znodes ${znodes}, zxid ${hex(zxid)}.`,
+    choose: (sides: Names) =>
+      `${sides.join(' ')} Compare the trees on the Tree page, and choose the one that stays. Write a data folder from it, with that member's folders as CHOSEN.`,
   },
   repair: {
     summary: (zxid: number, lost: number, isMore: boolean) =>

@@ -14,6 +14,8 @@ import {
 } from '@vivarium/host';
 import type { MemberFiles } from '../../source/files/member-files.ts';
 
+type CountedTree = TreeFacts & { readonly znodes: number };
+
 /** The files of one member, and all that was learned about them. */
 export interface Copy {
   readonly name: string;
@@ -22,7 +24,7 @@ export interface Copy {
   readonly start: ApacheStart;
   /** The longest history without a gap, and the tree at its end; null if the files yield no tree. */
   readonly chain: Chain | null;
-  readonly tree: TreeFacts | null;
+  readonly tree: CountedTree | null;
   /** Its tree against that of `Examined.reference`, at the last zxid that both have; null if there is none. */
   readonly comparison: { readonly zxid: number; readonly isSame: boolean } | null;
 }
@@ -76,7 +78,7 @@ export async function examine(members: readonly MemberFiles[], options: ExamineO
     1,
     scanned.reduce((sum, { chains }) => sum + chainBytes(chains[0]), 0),
   );
-  const trees: (TreeFacts | null)[] = [];
+  const trees: (CountedTree | null)[] = [];
   for (const [at, each] of scanned.entries()) {
     const zxids = (each === reference ? common : [common[at]]).filter((zxid) => typeof zxid === 'number');
     trees.push(await treeFacts(each.chains, zxids, building));
@@ -135,7 +137,7 @@ async function treeFacts(
   chains: readonly Chain[],
   zxids: readonly number[],
   options: ScanOptions,
-): Promise<TreeFacts | null> {
+): Promise<CountedTree | null> {
   const [best] = chains;
   if (best === undefined) return null;
   const wanted = new Map<Chain, number[]>([[best, []]]);
@@ -144,14 +146,15 @@ async function treeFacts(
     wanted.set(chain, [...(wanted.get(chain) ?? []), zxid]);
   }
   const digests = new Map<number, bigint>();
-  let facts: TreeFacts | null = null;
+  let facts: CountedTree | null = null;
   for (const [chain, digestsAt] of wanted) {
     const until = chain === best ? best.last : Math.max(...digestsAt);
     const built = await treeOf(chain, { ...options, digestsAt, until });
     if (built === null) continue;
     for (const [zxid, digest] of built.digests) digests.set(zxid, digest);
     const { lastZxid, fitsDigest, heavy, voters } = built;
-    if (chain === best) facts = { lastZxid, fitsDigest, heavy, voters, digests };
+    if (chain === best)
+      facts = { lastZxid, fitsDigest, heavy, voters, digests, znodes: built.tree.nodeCount };
   }
   return facts;
 }

@@ -7,6 +7,7 @@ export interface Side {
 }
 
 export const en = {
+  everyMember: 'every member',
   stop: (names: string) => `Stop ${names}, and any automatic restart.`,
   start: (name: string) => `Start ${name}.`,
   startInTurn: (names: string) =>
@@ -23,6 +24,23 @@ export const en = {
   startClients: 'Start the applications again.',
   again:
     'Run "vivarium doctor" again, or press Check now. Follow no other steps until you have the new findings.',
+  stageEnd: (stage: number, stages: number) =>
+    `Run "vivarium doctor" again. This ends stage ${stage} of ${stages}.`,
+  unchanged:
+    'No member has begun or ceased to serve by itself. Then go on with the next step of this list. Otherwise keep the backups, and follow the new findings.',
+  files: {
+    unopened:
+      'A member whose files were not opened may have newer data, so use "vivarium repair" only if its disk is lost. Open the folders of all members together, with one argument for each member:',
+    outage: 'Files do not show who serves, so run this on every member.',
+    noMode:
+      'None prints a mode, and none runs with its logs deleted. Otherwise its memory may be the only copy: stop nothing, and run "vivarium doctor" with --server-log.',
+    others: (names: string) =>
+      `Run this on every member except ${names}. HOST:PORT below is the address of the leader.`,
+    noneServes: (names: string) =>
+      ` If one of ${names} serves too, stop here, and run "vivarium doctor" with --server-log.`,
+    othersServe:
+      'Each prints a mode, and one leads. Otherwise stop here, and bring them back first: run "vivarium open" on their folders alone.',
+  },
   postponed: {
     split: 'This has to wait until the servers are one ensemble. Restart none of them for it.',
     missing: (names: string) =>
@@ -42,15 +60,18 @@ export const en = {
   copyFiles: (names: string) =>
     `On ${names}, back up the files, if there are any. COPY is a new folder outside dataDir, on a disk with enough room.`,
   compare: {
-    copies: (names: string) => `Compare each COPY from ${names} with the tree that is served.`,
+    copies: (names: string, serving: string) =>
+      `For ${names}, compare COPY with the tree that ${serving} serves. Skip a COPY that is empty.`,
     saved: (names: string, serving: string) =>
       `Compare the tree that was saved from ${names} with the one that ${serving} serves.`,
     files: (names: string) =>
       `Check whether the files of ${names} hold writes that the ensemble lacks. Run this with that member's folders, or with a copy of them.`,
+    exact:
+      'Nothing is missing. Otherwise the backup has the listed writes: go on only when you have restored those that you need, as the command describes.',
     onlySaved:
-      'Nothing is missing. Otherwise the listed znodes are in the backup: go on only when you have restored those that you need, as the command describes.',
+      'Nothing is listed, or only znodes that your clients have "changed" since; do not restore those. Otherwise restore the writes that you need before you go on. Keep the backup.',
     onlyInFiles:
-      'Nothing is missing. Otherwise the listed znodes may be only in these files: go on only when you have copied the folders, and restored the znodes that you need.',
+      'Nothing is listed, or only znodes that your clients have "changed" since; do not restore those. Other writes may be only in these files: restore those that you need before you go on.',
   },
   side: ({ name, znodes, zxid, clients }: Side) =>
     `${name}: znodes ${znodes ?? 'unknown'}, zxid ${zxid ?? 'unknown'}, client connections ${clients ?? 'unknown'}.`,
@@ -59,9 +80,9 @@ export const en = {
       name === null
         ? 'More than one side may have data, so you choose the tree that stays. Write a data folder from it, with its folder below "saved" as CHOSEN.'
         : `The tree of ${name} stays. Write a data folder from its backup.`
-    } All sessions end, and containers and TTL nodes become persistent znodes.`,
-  installRestored: (names: string) =>
-    `Copy the folder "restored" to ${names}. Then run this in dataDir, with the path of that copy as RESTORED.`,
+    } All sessions end, and containers and TTL nodes become persistent znodes. Go on with this list, not with the one that the command prints.`,
+  installRestored: (names: string, folder: string) =>
+    `Copy the folder "${folder}" to ${names}. Then run this in dataDir, with the path of that copy as RESTORED.`,
   configure: (names: string, lines: number, removed: string) =>
     `In zoo.cfg on ${names}, ${[
       removed && `remove any line for ${removed}`,

@@ -48,3 +48,34 @@ interface State {
 
 /** What a rule wants to be different, and on which members. The planner decides how and when. */
 export type Goal = Change | Read | State;
+
+/** Members should start on the opened files. They are listed with the newest data first. */
+interface Start {
+  readonly kind: 'start' | 'restart';
+  readonly members: readonly MemberName[];
+  /** Whether a voter's files were not opened, and may be newer. */
+  readonly hasUnopened: boolean;
+  readonly edits: readonly FixStep[];
+}
+
+/** Members should give up the opened files for the tree of the others. */
+interface Follow {
+  readonly kind: 'follow';
+  readonly members: readonly MemberName[];
+  /** Checks of their machines. */
+  readonly edits: readonly FixStep[];
+}
+
+/** Members should all have the tree of a new data folder. */
+export interface Replace {
+  readonly kind: 'replace';
+  readonly members: readonly MemberName[];
+  readonly folder: string;
+  /** The steps that choose the source, and write the folder. */
+  readonly writing: readonly FixStep[];
+  readonly hasUnopened: boolean;
+  readonly afterwards: readonly FixStep[];
+}
+
+/** The goal of a verdict on opened files, which show neither who runs nor what is in memory. */
+export type FilesGoal = Start | Follow | Replace;

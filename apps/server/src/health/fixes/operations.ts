@@ -1,10 +1,9 @@
 import { posix } from 'node:path';
 import type { FixStep } from '@vivarium/contract';
-import { shellWord } from '@vivarium/base';
-import { type MemberName, namesOf } from '../engine/subjects.ts';
+import type { MemberName } from '../engine/subjects.ts';
 import type { Move } from './goal.ts';
 import { savedFolderOf } from './safeguards.ts';
-import { say } from './say.ts';
+import { say, sayOf } from './say.ts';
 import { type Confs, layoutOf } from './situation.ts';
 import { configure, run, step } from './steps.ts';
 
@@ -16,18 +15,18 @@ type Members = readonly MemberName[];
 const ASIDE = 'test ! -e version-2 || mv version-2 "version-2.$(date +%Y%m%d-%H%M%S)"';
 
 export function stop(members: Members): FixStep {
-  const text = say((t) => t.stop(namesOf(members)));
+  const text = sayOf(members, (t) => t.stop);
   return step(members, { kind: 'stop' }, text, { copy: 'zkServer.sh stop' });
 }
 
 export function start(members: Members): FixStep {
-  const text = say((t) => (members.length > 1 ? t.startInTurn : t.start)(namesOf(members)));
+  const text = sayOf(members, (t) => (members.length > 1 ? t.startInTurn : t.start));
   return step(members, { kind: 'start' }, text, { copy: 'zkServer.sh start', check: say((t) => t.started) });
 }
 
 /** Restarts members in the given order. `inRestartOrder` puts the leader last. */
 export function restart(members: Members): FixStep {
-  const text = say((t) => (members.length > 1 ? t.restartInTurn : t.restart)(namesOf(members)));
+  const text = sayOf(members, (t) => (members.length > 1 ? t.restartInTurn : t.restart));
   const check = say((t) => t.serves);
   return step(members, { kind: 'restart' }, text, { copy: 'zkServer.sh restart', check });
 }
@@ -36,9 +35,9 @@ export function restart(members: Members): FixStep {
 export function moveAside(members: Members, confs: Confs, isLossy = false): FixStep[] {
   const layouts = members.map((member) => layoutOf(confs, member));
   const only = members.length === 1 ? layouts[0] : null;
-  const text = say((t) => t.aside(namesOf(members), only?.dataDir ?? null));
+  const text = sayOf(members, (t) => (names) => t.aside(names, only?.dataDir ?? null));
   const first = run(members, text, ASIDE, { folder: 'dataDir', isLossy });
-  if (layouts.every((layout) => layout?.dataLogDir === null)) return [first];
+  if (layouts.length > 0 && layouts.every((layout) => layout?.dataLogDir === null)) return [first];
   const again = say((t) => t.asideLogs(only?.dataLogDir ?? null));
   return [first, run(members, again, ASIDE, { folder: 'dataLogDir', isIfSeparate: true, isLossy })];
 }
@@ -74,8 +73,8 @@ export function restoreSaved(source: MemberName | null): FixStep {
   );
 }
 
-export function installRestored(members: Members): FixStep {
-  const text = say((t) => t.installRestored(namesOf(members)));
+export function installRestored(members: Members, folder: string): FixStep {
+  const text = sayOf(members, (t) => (names) => t.installRestored(names, folder));
   const command = 'cp -R RESTORED/version-2 . && chown -R --reference=. version-2';
   return run(members, text, command, { folder: 'dataDir' });
 }

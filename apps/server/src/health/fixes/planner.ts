@@ -1,13 +1,13 @@
-import type { FixStep, MemberView } from '@vivarium/contract';
+import { type FixStep, keeperReleaseOf, type MemberView } from '@vivarium/contract';
 import { type MemberName, namesOf } from '../engine/subjects.ts';
 import { trustLogs } from './data-folders.ts';
 import type { Side } from './en.ts';
-import type { Change, Goal } from './goal.ts';
+import type { Change, FilesGoal, Goal } from './goal.ts';
 import { look, OPEN_FILES } from './look.ts';
 import { largerBuffer } from './max-buffer.ts';
 import { mergerEdits } from './merger.ts';
-import { STOP_CLIENTS, save, savedFolderOf } from './safeguards.ts';
-import { say } from './say.ts';
+import { EXPECT_OUTAGE, expectLogs, expectOthers, STOP_CLIENTS, save, savedFolderOf } from './safeguards.ts';
+import { EVERY_MEMBER, say } from './say.ts';
 import {
   among,
   canSpare,
@@ -22,12 +22,19 @@ import {
   type Situation,
   votes,
 } from './situation.ts';
-import { coldStart, rebuild, rejoin, resync, rollOut } from './stages.ts';
+import { coldRebuild, coldStart, rebuild, rejoin, resync, rollOut } from './stages.ts';
 
 const UNSEEN = look(
   say((t) => t.postponed.unseen),
   'vivarium doctor --connect HOST1:PORT,HOST2:PORT,HOST3:PORT',
 );
+const UNOPENED = look(
+  say((t) => t.files.unopened),
+  OPEN_FILES,
+);
+
+/** Stands for a member that serves, whose address opened files do not show. */
+const SERVING: MemberName = { id: 0, name: 'HOST:PORT', address: 'HOST:PORT' };
 
 /**
  * Returns the next stage on the way to a goal, or the step that says why it must wait. Faults are treated in this
@@ -56,6 +63,23 @@ export function plan(goal: Goal, situation: Situation): FixStep[] {
   return working === undefined ? regainQuorum(situation) : bringBack(missing, working, situation);
 }
 
+/** Returns the steps to a goal if only files are known. Before a member stops, a check finds out who serves. */
+export function planForFiles(goal: FilesGoal): FixStep[] {
+  const needsAll = goal.kind === 'replace' || goal.kind === 'restart';
+  if (needsAll && goal.hasUnopened) return [UNOPENED];
+  if (goal.kind === 'replace') return coldRebuild(goal, SERVING);
+  const { members } = goal;
+  const comeback = { members, running: members, changes: [goal] };
+  switch (goal.kind) {
+    case 'start':
+      return coldStart({ ...comeback, checks: [], running: [] }, goal.hasUnopened ? EVERY_MEMBER : members);
+    case 'restart':
+      return coldStart({ ...comeback, checks: [EXPECT_OUTAGE] }, members);
+    case 'follow':
+      return rejoin({ ...comeback, checks: [expectOthers(members)] }, members, SERVING, []);
+  }
+}
+
 /** Plans for members that serve. */
 function changeWorking(goal: Goal, own: readonly MemberView[], situation: Situation): FixStep[] {
   const obstacle = absenceIn(situation);
@@ -69,7 +93,7 @@ function changeWorking(goal: Goal, own: readonly MemberView[], situation: Situat
   if (change !== undefined) return rollOut(change, situation);
   const [member] = inRestartOrder(own);
   if (member === undefined || urgent === undefined) return [];
-  if (isAlone(member)) return rebuild(member, [], situation);
+  if (isAlone(member)) return rebuild(member, { checks: [], edits: [] }, situation);
   const [other] = except(situation.members, [member, ...membersThatShould(situation, 'agree')]).filter(votes);
   if (other === undefined || !canSpare(situation, [member]))
     return [
@@ -80,7 +104,7 @@ function changeWorking(goal: Goal, own: readonly MemberView[], situation: Situat
       ),
     ];
   const choice = say((t) => t.othersRight(member.name, [member, other].map(figuresOf).map(t.side)));
-  return [...(goal.kind === 'agree' ? [look(choice)] : []), ...resync(member, other, situation)];
+  return resync(member, other, goal.kind === 'agree' ? [look(choice)] : [], situation);
 }
 
 /** Returns the step that asks about voters that are not seen to serve; null if all do. */
@@ -104,7 +128,14 @@ function bringBack(missing: readonly MemberView[], working: MemberView, situatio
     goal.kind === 'read' ? goal.members.filter(({ isOnDisk }) => isOnDisk) : [],
   );
   const damaged = among(missing, [...membersThatShould(situation, 'load', 'snapshot'), ...suspects]);
-  return rejoin({ members: missing, damaged, changes: changesFor(goals, situation) }, working, situation);
+  const changes = changesFor(goals, situation);
+  const isUnexplained = damaged.length + changes.length === 0 && missing.every(isStopped);
+  const checks = [
+    ...(isUnexplained ? [whyStopped(missing)] : []),
+    ...(damaged.length > 0 ? [seeDamage(damaged)] : []),
+  ];
+  const running = isUnexplained ? [] : missing;
+  return rejoin({ members: missing, checks, running, changes }, damaged, working, situation.confs);
 }
 
 /** Plans for an ensemble in which nobody serves. No data are moved, because nothing shows which are the newest. */
@@ -113,8 +144,7 @@ function regainQuorum(situation: Situation): FixStep[] {
   const faulty = membersThatShould(situation, 'load', 'snapshot', 'keep', 'read', 'change');
   const intact = except(members, faulty).filter(isStopped);
   const unusable = membersThatShould(situation, 'load', 'keep');
-  if (intact.length > 0 && canSpare(situation, faulty))
-    return coldStart({ members: intact, damaged: unusable, changes: [] }, situation);
+  if (intact.length > 0 && canSpare(situation, faulty)) return startQuorum(intact, unusable, [], situation);
   const unsnapped = membersThatShould(situation, 'snapshot');
   const changes = [...changesFor(goals, situation), ...(unsnapped.length > 0 ? [trustLogs(unsnapped)] : [])];
   const changed = except(
@@ -126,7 +156,25 @@ function regainQuorum(situation: Situation): FixStep[] {
   );
   const damaged = except(faulty, changed);
   if (changed.length === 0 || !canSpare(situation, damaged)) return [openAll(faulty)];
-  return coldStart({ members: [...intact, ...changed], damaged, changes }, situation);
+  return startQuorum([...intact, ...changed], damaged, changes, situation);
+}
+
+function startQuorum(
+  members: readonly MemberView[],
+  damaged: readonly MemberView[],
+  changes: readonly Change[],
+  situation: Situation,
+): FixStep[] {
+  const changed = among(
+    members,
+    changes.flatMap((each) => each.members),
+  );
+  // A member that votes but cannot sync makes the others lead in turn, and neither gets a quorum.
+  const disruptive = membersThatShould(situation, 'read').filter((each) => !isStopped(each));
+  const running = among(situation.members, [...changed, ...disruptive]);
+  const voters = except(situation.members, damaged).filter(votes);
+  const checks = [...(changed.length === 0 ? [whyStopped(members)] : []), expectLogs(voters)];
+  return coldStart({ members, checks, running, changes }, voters);
 }
 
 /** Plans for several leaders or standalone servers. If the sides are not known exactly, it ends with their backups. */
@@ -134,16 +182,18 @@ function unite(situation: Situation): FixStep[] {
   const { members, confs } = situation;
   const heads = members.filter(isHead);
   const sides = look(say((t) => t.split.intended(heads.map(figuresOf).map(t.side))));
-  const edits = hasZooCfg(members) && members.every(isWorking) ? mergerEdits(members, confs) : null;
-  if (edits === null) {
+  const edits = mergerEdits(members, confs);
+  if (edits === null || !hasZooCfg(members) || !members.every(isWorking)) {
     const lists = look(
       say((t) => t.split.compare),
-      hasZooCfg(members) ? "grep '^server' zoo.cfg*" : null,
+      keeperReleaseOf(members) === null ? "grep '^server' zoo.cfg*" : null,
     );
     return [sides, STOP_CLIENTS, save(members.filter(isWorking)), lists];
   }
   const [only = null, ...more] = heads.filter(mayHaveData);
-  return [sides, ...rebuild(more.length === 0 ? only : null, edits, situation)];
+  const merger = { checks: [sides], edits };
+  if (more.length > 0) return rebuild(null, merger, situation);
+  return rebuild(only, merger, situation);
 }
 
 /** In a tree to which nobody has written, `srvr` counts 5 znodes, and 4 before there was `/zookeeper/config`. */
@@ -162,6 +212,20 @@ function openAll(members: readonly MemberName[]): FixStep {
   return look(
     say((t) => t.openAll(namesOf(members))),
     OPEN_FILES,
+  );
+}
+
+function seeDamage(members: readonly MemberName[]): FixStep {
+  return look(
+    say((t) => t.seeDamage(namesOf(members))),
+    OPEN_FILES,
+  );
+}
+
+function whyStopped(members: readonly MemberName[]): FixStep {
+  return look(
+    say((t) => t.whyStopped(namesOf(members))),
+    'tail -n 50 zookeeper*.log',
   );
 }
 

@@ -1,7 +1,7 @@
 import type { FixStep } from '@vivarium/contract';
 import { shellWord } from '@vivarium/base';
 import { type MemberName, namesOf } from '../engine/subjects.ts';
-import { say } from './say.ts';
+import { EVERY_MEMBER, say, sayOf } from './say.ts';
 import { byHand, run, step } from './steps.ts';
 
 // The steps that find the data, save them and check them. A fix ends at the first one that fails.
@@ -20,7 +20,7 @@ export const START_CLIENTS = byHand(
 );
 
 export function waitUntilServing(members: Members): FixStep {
-  const text = say((t) => t.wait(namesOf(members)));
+  const text = sayOf(members, (t) => t.wait);
   return step(members, { kind: 'wait' }, text, { copy: 'zkServer.sh status' });
 }
 
@@ -36,7 +36,7 @@ export function save(members: Members): FixStep {
         `vivarium backup --connect ${shellWord(each.address)} --source walk --to ${savedFolderOf(each)}`,
     )
     .join(' &&\n');
-  const text = say((t) => t.exportTree(namesOf(members)));
+  const text = sayOf(members, (t) => t.exportTree);
   return step(members, { kind: 'export', to: SAVED }, text, { copy, check: say((t) => t.exported) });
 }
 
@@ -44,19 +44,19 @@ export function save(members: Members): FixStep {
 export function compareSaved(members: Members, serving: MemberName, { isExact = false } = {}): FixStep {
   const text = say((t) => t.compare.saved(namesOf(members), serving.name));
   const command = compare(members.map(savedFolderOf).join(' '), serving) + (isExact ? ' --exact' : '');
-  return run([], text, command, { check: say((t) => t.compare.onlySaved) });
+  return run([], text, command, { check: say((t) => (isExact ? t.compare.exact : t.compare.onlySaved)) });
 }
 
 /** Checks that `serving` has all that is in the files of `members`. A member that joins drops what its leader lacks. */
 export function compareFiles(members: Members, serving: MemberName): FixStep {
-  const text = say((t) => t.compare.files(namesOf(members)));
+  const text = sayOf(members, (t) => t.compare.files);
   const command = compare('DATA_DIR,DATA_LOG_DIR', serving);
   return run(members, text, command, { check: say((t) => t.compare.onlyInFiles) });
 }
 
 /** Copies the files of members that do not serve, so that no election can cut writes from the only logs that have them. */
 export function copyFiles(members: Members): FixStep {
-  const text = say((t) => t.copyFiles(namesOf(members)));
+  const text = sayOf(members, (t) => t.copyFiles);
   return run(
     members,
     text,
@@ -66,7 +66,7 @@ export function copyFiles(members: Members): FixStep {
 
 /** Checks that `serving` has all that `copyFiles` has kept. */
 export function compareCopies(members: Members, serving: MemberName): FixStep {
-  const text = say((t) => t.compare.copies(namesOf(members)));
+  const text = sayOf(members, (t) => (names) => t.compare.copies(names, serving.name));
   return run(members, text, compare('COPY', serving), { check: say((t) => t.compare.onlySaved) });
 }
 
@@ -76,6 +76,26 @@ function compare(sources: string, { address }: MemberName): string {
 
 /** Checks that no member has lost its disk. A snapshot proves nothing, because an empty member writes one at its start. */
 export function expectLogs(members: Members): FixStep {
-  const text = say((t) => t.hasLogs(namesOf(members)));
+  const text = sayOf(members, (t) => t.hasLogs);
   return run(members, text, 'ls version-2/log.*', { folder: 'dataLogDir', check: say((t) => t.logsListed) });
+}
+
+/** Checks that no member has a tree in memory that its files may lack. */
+export const EXPECT_OUTAGE = step(
+  EVERY_MEMBER,
+  { kind: 'byHand', task: 'expectOutage' },
+  say((t) => t.files.outage),
+  {
+    copy: 'zkServer.sh status',
+    check: say((t) => t.files.noMode),
+  },
+);
+
+/** Checks that all members but these serve. Of several, none may serve, because it would stop while another is missing. */
+export function expectOthers(members: Members): FixStep {
+  const text = sayOf(members, (t) => t.files.others);
+  const check = say(
+    (t) => t.files.othersServe + (members.length > 1 ? t.files.noneServes(namesOf(members)) : ''),
+  );
+  return step(members, { kind: 'byHand', task: 'expectOthers' }, text, { copy: 'zkServer.sh status', check });
 }

@@ -4,7 +4,7 @@ import type { Found } from '../engine/rule.ts';
 import { type MemberName, namesOf } from '../engine/subjects.ts';
 import type { Goal } from './goal.ts';
 import type { Reading } from './look.ts';
-import { say } from './say.ts';
+import { say, sayOf } from './say.ts';
 
 type Members = readonly MemberName[];
 type Of<Kind> = Extract<FixAction, { kind: Kind }>;
@@ -79,7 +79,7 @@ export function configure(
 /** Raises `jute.maxbuffer` to `bytes`, or without a number to the value of the other members. */
 export function raiseMaxBuffer(members: Members, bytes: number | null): FixStep {
   if (bytes !== null && bytes >= MAX_BUFFER_END) throw new RangeError(`jute.maxbuffer=${bytes} is unusable`);
-  const text = say((t) => (bytes === null ? t.sameMaxBuffer : t.raiseMaxBuffer)(namesOf(members)));
+  const text = sayOf(members, (t) => (bytes === null ? t.sameMaxBuffer : t.raiseMaxBuffer));
   const copy = javaEnvLine(`-Djute.maxbuffer=${bytes ?? 'VALUE'}`);
   return step(members, { kind: 'raise', limit: 'maxBuffer', to: bytes }, text, { copy });
 }

@@ -1,6 +1,7 @@
 import type { en } from './en.ts';
 
 export const zh: typeof en = {
+  everyMember: '每个成员',
   stop: (names) => `停止 ${names}，并关闭自动重启。`,
   start: (name) => `启动 ${name}。`,
   startInTurn: (names) => `按此顺序启动 ${names}。过半成员运行后，先等它们开始服务，再启动下一个。`,
@@ -13,6 +14,20 @@ export const zh: typeof en = {
   stopClients: '停止所有会写入的应用，让备份包含全部写入。先不要重启任何服务器。',
   startClients: '重新启动各应用。',
   again: '再次运行“vivarium doctor”，或点击“立即检查”。得到新的结果之前，不要执行其他步骤。',
+  stageEnd: (stage, stages) => `再次运行“vivarium doctor”。第 ${stage} 阶段到此结束，共 ${stages} 个阶段。`,
+  unchanged: '没有成员自行开始或停止服务，此时继续本列表的下一步。否则请保留备份，改按新的检查结果处理。',
+  files: {
+    unopened:
+      '未打开的成员可能有更新的数据，只有它的磁盘已丢失时才使用“vivarium repair”。请一起打开所有成员的数据目录，每个成员一个参数：',
+    outage: '从文件看不出谁在服务，请在每个成员上运行此命令。',
+    noMode:
+      '都没有输出模式，也没有成员在事务日志被删后仍在运行。否则它的内存可能是唯一的副本：不要停止任何成员，请加上 --server-log 运行“vivarium doctor”。',
+    others: (names) => `在 ${names} 以外的每个成员上运行此命令。下文的 HOST:PORT 是 leader 的地址。`,
+    noneServes: (names) =>
+      `如果 ${names} 中也有成员在服务，请不要继续，加上 --server-log 运行“vivarium doctor”。`,
+    othersServe:
+      '都输出了模式，且其中一个是 leader。否则不要继续，先恢复这些成员：用“vivarium open”只打开它们的数据目录。',
+  },
   postponed: {
     split: '请等这些服务器合并为一个集群后再处理，不要为此重启任何一台。',
     missing: (names) =>
@@ -30,12 +45,14 @@ export const zh: typeof en = {
   copyFiles: (names) =>
     `在 ${names} 上备份文件（如有）。COPY 是 dataDir 之外的新目录，所在磁盘要有足够空间。`,
   compare: {
-    copies: (names) => `把 ${names} 的每个 COPY 与当前的树进行比较。`,
+    copies: (names, serving) => `把 ${names} 的 COPY 与 ${serving} 当前的树进行比较，空的 COPY 可以跳过。`,
     saved: (names, serving) => `把从 ${names} 保存的树与 ${serving} 当前的树进行比较。`,
     files: (names) => `检查 ${names} 的文件中是否有集群缺少的写入。请对该成员的数据目录或其副本运行此命令。`,
-    onlySaved: '没有缺失。否则列出的 znode 在备份中：请先按命令的提示恢复需要的部分，再继续。',
+    exact: '没有缺失。否则列出的写入在备份中：请先按命令的提示恢复需要的部分，再继续。',
+    onlySaved:
+      '没有列出 znode，或只有客户端此后写过的“changed”项（不要恢复它们）。否则请先恢复需要的写入，再继续。请保留备份。',
     onlyInFiles:
-      '没有缺失。否则列出的 znode 可能只存在于这些文件中：请先复制这些目录并恢复需要的 znode，再继续。',
+      '没有列出 znode，或只有客户端此后写过的“changed”项（不要恢复它们）。其他写入可能只存在于这些文件中：请先恢复需要的部分，再继续。',
   },
   side: ({ name, znodes, zxid, clients }) =>
     `${name}：znode 数 ${znodes ?? '未知'}，zxid ${zxid ?? '未知'}，客户端连接数 ${clients ?? '未知'}。`,
@@ -44,9 +61,9 @@ export const zh: typeof en = {
       name === null
         ? '可能不止一方有数据，保留哪棵树由你决定。把 CHOSEN 换成它在“saved”下的目录，生成数据目录。'
         : `保留 ${name} 的树。用它的备份生成数据目录。`
-    }所有会话都会结束，容器节点和 TTL 节点会变为持久节点。`,
-  installRestored: (names) =>
-    `把“restored”目录复制到 ${names}，然后在 dataDir 中运行此命令，RESTORED 是该副本的路径。`,
+    }所有会话都会结束，容器节点和 TTL 节点会变为持久节点。之后请继续本列表，不要执行该命令输出的步骤。`,
+  installRestored: (names, folder) =>
+    `把“${folder}”目录复制到 ${names}，然后在 dataDir 中运行此命令，RESTORED 是该副本的路径。`,
   configure: (names, lines, removed) =>
     `在 ${names} 的 zoo.cfg 中${[removed && `删除 ${removed} 所在的行（如有）`, lines > 0 && '设置以下内容']
       .filter(Boolean)

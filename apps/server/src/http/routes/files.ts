@@ -1,6 +1,6 @@
 import type { CopyPart, OpenedCopyView } from '@vivarium/contract';
-import type { FilesCheck } from '../../backups/repair/files-check.ts';
 import { refuse } from '../../base/faults.ts';
+import type { FilesCheck } from '../../health/files/files-check.ts';
 import { filesReport } from '../../health/report/files-report.ts';
 import { implement, type Routes } from './implement.ts';
 import { sendReport } from './send-report.ts';

@@ -1,34 +1,54 @@
 import type { Finding, MemberView } from '@vivarium/contract';
 import type { Collector, Reading } from '../../../src/health/engine/collector.ts';
-import { Evaluator } from '../../../src/health/engine/evaluator.ts';
+import { Evaluator, type RuleResult } from '../../../src/health/engine/evaluator.ts';
 import { healthOf } from '../../../src/health/engine/health-view.ts';
 import { conf } from '../../../src/health/facts/commands.ts';
 import { differences } from '../../../src/health/facts/differences.ts';
 import { serverLogs } from '../../../src/health/facts/server-logs.ts';
 import { status } from '../../../src/health/facts/status.ts';
 import { storedFiles } from '../../../src/health/facts/stored-files.ts';
+import * as realPlanner from '../../../src/health/fixes/planner.ts';
+import type { Situation } from '../../../src/health/fixes/situation.ts';
 import { RULES } from '../../../src/health/rules/all-rules.ts';
 import { readLogText } from '../../../src/source/server-logs/log-reader.ts';
 import { member, settingOf, statusOf } from '../rule-bench.ts';
 import type { ModelEnsemble, ModelServer } from './model-ensemble.ts';
 
-/** `counts` are the znodes of `srvr`, and `peers` are all members but the first. */
-export type Withheld = 'logs' | 'conf' | 'dirs' | 'counts' | 'peers';
+/**
+ * - `counts`: the znodes of `srvr`.
+ * - `peers`: all members but the first.
+ * - `identity`: which server answers at an address.
+ * - `split`: the finding about a split, whose rule can be switched off.
+ */
+export type Withheld = 'logs' | 'conf' | 'dirs' | 'counts' | 'peers' | 'identity' | 'split';
+export type Planner = typeof realPlanner;
 
 const AT = '2026-03-04T10:00:00.000Z';
+const OF_SPLIT = ['not-one-ensemble', 'two-leaders'];
 const IDS = [
+  ...OF_SPLIT,
   ...['files-missing', 'cannot-load', 'epoch-files', 'member-fault', 'oversized-transaction', 'no-leader'],
-  ...['member-silent', 'not-serving', 'not-one-ensemble', 'config-drift', 'data-differs', 'temporary-folder'],
+  ...['member-silent', 'not-serving', 'config-drift', 'data-differs', 'temporary-folder'],
 ];
 const SETTINGS = RULES.filter(({ id }) => IDS.includes(id)).map((rule) => settingOf(rule));
 const parsed = new Map<string, unknown>();
 
 /** Applies the real rules and the planner to what can be seen of a model from outside. */
-export function diagnose(ensemble: ModelEnsemble, withheld: readonly Withheld[]): Finding[] {
+export function diagnose(
+  ensemble: ModelEnsemble,
+  withheld: readonly Withheld[],
+  planner: Planner = realPlanner,
+): Finding[] {
   const unless = <T>(fact: Withheld, value: T): T | undefined =>
     withheld.includes(fact) ? undefined : value;
   const servers = unless('peers', ensemble.servers) ?? ensemble.servers.slice(0, 1);
-  const seen = servers.map((server) => ({ server, member: viewOf(server, !withheld.includes('counts')) }));
+  const seen = servers.map((server) => ({
+    server,
+    member: {
+      ...viewOf(server, !withheld.includes('counts')),
+      ...(withheld.includes('identity') && { isShared: true as const }),
+    },
+  }));
   const serving = seen.filter(({ server }) => server.isReachable && server.head !== null);
   const members = seen.map((each) => each.member);
   const logs = seen.map(({ server, member }) => ({
@@ -36,7 +56,10 @@ export function diagnose(ensemble: ModelEnsemble, withheld: readonly Withheld[])
     member,
     problems: problemsIn(server.lastError),
   }));
-  const confs = serving.map(({ server, member }) => ({ member, value: confOf(server, ensemble) }));
+  // The last answer of a member outlasts the connection to it.
+  const confs = seen
+    .filter(({ server }) => server.head !== null)
+    .map(({ server, member }) => ({ member, value: confOf(server, ensemble) }));
   const sizes = serving.map(({ server, member }) => {
     const bytes = server.isUnlinked ? 0 : 2 ** 26;
     return { member, dataBytes: bytes, logBytes: bytes, hasLogged: true, znodes: 5 };
@@ -52,8 +75,30 @@ export function diagnose(ensemble: ModelEnsemble, withheld: readonly Withheld[])
     [differences, { signs: [], comparison, agreeing: [], isComparing: false, error: null }],
   ]);
   const latest = <T>(collector: Collector<T>): Reading<T> => ({ value: facts.get(collector) as T });
-  const results = new Evaluator(SETTINGS, 0).step(latest, Date.parse(AT));
+  const settings = unless('split', SETTINGS) ?? SETTINGS.filter(({ rule }) => !OF_SPLIT.includes(rule.id));
+  const planned = new Evaluator(settings, 0).step(latest, Date.parse(AT));
+  const results =
+    planner === realPlanner
+      ? planned
+      : replanned(planned, planner, { members, confs: latest(conf).value ?? [] });
   return healthOf({ results, muteOf: () => null, isUnreachable: false }).findings;
+}
+
+/** Replaces the steps of the real planner by those of another. */
+function replanned(
+  results: readonly RuleResult[],
+  { plan }: Planner,
+  facts: Omit<Situation, 'goals'>,
+): RuleResult[] {
+  const goals = results.flatMap(({ observed }) => observed.flatMap(({ found }) => found.goal ?? []));
+  return results.map((result) => ({
+    ...result,
+    observed: result.observed.map((each) => {
+      const { steps: _, ...found } = each.found;
+      const steps = found.goal === undefined ? [] : plan(found.goal, { ...facts, goals });
+      return { ...each, found: steps.length > 0 ? { ...found, steps } : found };
+    }),
+  }));
 }
 
 function viewOf(server: ModelServer, isCounted: boolean): MemberView {
@@ -66,7 +111,7 @@ function viewOf(server: ModelServer, isCounted: boolean): MemberView {
       reason: { code: 'nothingListens', at: address },
     });
   const role = head === server ? 'leader' : 'follower';
-  const mode = head === null ? 'looking' : active.isAlone ? 'standalone' : role;
+  const mode = head === null ? 'looking' : active.isAlone && !server.hasOwnList ? 'standalone' : role;
   return member(id, { mode, version: '3.9.6', nodeCount: isCounted ? 5 + memory.size : null });
 }
 
@@ -74,7 +119,7 @@ function verdictOf(members: readonly MemberView[]): object {
   const inMode = (wanted: string): number[] => members.flatMap(({ id, mode }) => (mode === wanted ? id : []));
   const [standalone, leaders] = [inMode('standalone'), inMode('leader')];
   const answering = members.filter(({ state }) => state === 'up').length;
-  const count = { voters: members.length, needed: (members.length + 1) / 2, inStep: answering };
+  const count = { voters: members.length, needed: Math.floor(members.length / 2) + 1, inStep: answering };
   if (standalone.length > 0)
     return { kind: members.length > 1 ? 'split' : 'standalone', standalone, leaders };
   if (leaders.length > 0) return { kind: 'led', leader: leaders[0], ...count };
@@ -82,11 +127,11 @@ function verdictOf(members: readonly MemberView[]): object {
   return answering === 0 ? { kind: 'unreachable' } : { kind: 'noQuorum', answering, ...count };
 }
 
-function confOf({ id, active }: ModelServer, { servers }: ModelEnsemble): Map<string, string> {
+function confOf({ id, active, hasOwnList }: ModelServer, { servers }: ModelEnsemble): Map<string, string> {
   const { maxClientCnxns, dataDir, isAlone } = active;
-  const lines = isAlone
-    ? []
-    : servers.map((each) => [`server.${each.id}`, `10.0.0.${each.id}:2888:3888`] as const);
+  const lines = servers
+    .filter((each) => !isAlone || (hasOwnList && each.id === id))
+    .map((each) => [`server.${each.id}`, `10.0.0.${each.id}:2888:3888`] as const);
   return new Map([...Object.entries({ serverId: `${id}`, maxClientCnxns, dataDir }), ...lines]);
 }
 

@@ -1,8 +1,7 @@
-/** A tree, as the names of the writes in it. */
-export type Writes = Set<string>;
+import type { Write, Writes } from './model-tree.ts';
 
 /** A write that needs more than the default `jute.maxbuffer`. */
-export const LARGE = 'large';
+export const LARGE: Write = { op: 'create', path: '/large', zxid: 1 };
 export const LARGE_BYTES = 3_000_000;
 export const DEFAULT_BUFFER = 0xfffff;
 
@@ -23,6 +22,8 @@ export class ModelServer {
   isUnlinked = false;
   isDiskFull = false;
   isReachable = true;
+  /** Set if its server list has only itself, so that it calls itself the leader while it is alone. */
+  hasOwnList = false;
   /** The settings for the next start, and those of the running process. */
   settings = {
     maxBuffer: 16 * 2 ** 20,
@@ -39,6 +40,11 @@ export class ModelServer {
   constructor(id: number) {
     this.id = id;
     this.address = `10.0.0.${id}:2181`;
+  }
+
+  /** Whether it has accepted a later epoch than the others have. */
+  get isAhead(): boolean {
+    return this.damage?.includes('accepted epoch') === true;
   }
 
   start(): void {
@@ -65,7 +71,12 @@ export class ModelServer {
     return fits;
   }
 
-  hold(writes: Iterable<string>): void {
+  apply(write: Write): void {
+    this.memory?.add(write);
+    if (!this.isUnlinked) this.disk = (this.disk ?? new Set(this.memory)).add(write);
+  }
+
+  hold(writes: Iterable<Write>): void {
     this.memory = new Set(writes);
     if (!this.isUnlinked) this.disk = new Set(writes);
   }
@@ -76,7 +87,7 @@ export class ModelEnsemble {
   readonly servers: readonly ModelServer[];
   readonly acknowledged: Writes = new Set();
   hasClients = true;
-  #serial = 0;
+  #zxid = LARGE.zxid;
 
   constructor(size: number) {
     this.servers = Array.from({ length: size }, (_, at) => new ModelServer(at + 1));
@@ -86,6 +97,7 @@ export class ModelEnsemble {
     }
     this.settle();
     for (const head of this.heads) this.write(head, LARGE);
+    this.settle();
   }
 
   get heads(): ModelServer[] {
@@ -103,21 +115,38 @@ export class ModelEnsemble {
 
   get state(): string {
     const flat = (key: string, value: unknown) =>
-      key === 'head' ? (value as ModelServer | null)?.id : value instanceof Set ? [...value] : value;
+      key === 'head'
+        ? (value as ModelServer | null)?.id
+        : value instanceof Set
+          ? [...value].map(({ zxid }) => zxid).join()
+          : value;
     return JSON.stringify(this.servers, flat);
   }
 
-  write(head: ModelServer, name = `write ${this.#serial++}`): void {
-    for (const each of this.servers) if (each.head === head) each.hold([...(each.memory ?? []), name]);
-    this.acknowledged.add(name);
+  next(op: Write['op'], path: string): Write {
+    return { op, path, zxid: ++this.#zxid };
   }
 
-  /** Lets the members elect and join, and the clients write once to each tree that is in use. */
+  write(head: ModelServer, write: Write): void {
+    for (const each of this.servers) if (each.head === head) each.apply(write);
+    this.acknowledged.add(write);
+  }
+
+  /** Lets the members elect and join, and the clients write to each tree that is in use. */
   settle(): void {
     const running = this.servers.filter(({ memory }) => memory !== null);
     for (const each of running) if (each.active.isAlone) each.head = each;
     this.#elect(running.filter(({ active }) => !active.isAlone));
-    for (const head of this.heads) if (this.hasClients && head.memory?.size) this.write(head);
+    for (const head of this.heads) if (this.hasClients && head.memory?.size) this.#work(head);
+  }
+
+  /** Adds an order, changes a value, and replaces the job in a queue. */
+  #work(head: ModelServer): void {
+    const job = [...(head.memory ?? [])].findLast(({ path }) => path.startsWith('/jobs/'));
+    this.write(head, this.next('create', `/orders/${this.#zxid}`));
+    if (head.memory?.has(LARGE)) this.write(head, this.next('set', LARGE.path));
+    if (job?.op === 'create') this.write(head, this.next('delete', job.path));
+    this.write(head, this.next('create', `/jobs/${this.#zxid}`));
   }
 
   #elect(peers: readonly ModelServer[]): void {

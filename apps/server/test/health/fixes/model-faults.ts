@@ -55,6 +55,10 @@ export const FAULTS: Readonly<Record<string, Fault>> = {
     for (const each of othersOf(server, ensemble)) restarted(() => each.empty())(each, ensemble);
   },
   standalone: alone,
+  'second leader': (server, ensemble) => {
+    server.hasOwnList = ensemble.servers.length > 1;
+    alone(server, ensemble);
+  },
   'all standalone': everywhere(alone),
   'sole holder': soleHolder,
   outvoted: (server, ensemble) => {
@@ -62,7 +66,7 @@ export const FAULTS: Readonly<Record<string, Fault>> = {
     for (const each of othersOf(server, ensemble)) each.start();
   },
   'cannot read the leader': (server, ensemble) => {
-    server.disk?.delete(LARGE);
+    for (const write of server.disk ?? []) if (write.path === LARGE.path) server.disk?.delete(write);
     smallBuffer(server, ensemble);
   },
   'cannot read its files': smallBuffer,
@@ -78,12 +82,16 @@ export const FAULTS: Readonly<Record<string, Fault>> = {
   'no snapshot': noSnapshot,
   'no snapshots': everywhere(noSnapshot),
   'full disk': restarted((server) => Object.assign(server, { isDiskFull: true })),
-  diverged: (server, { acknowledged }) => {
+  diverged: (server, ensemble) => {
     if (server.head === null || server.head === server) return;
-    server.hold([...(server.memory ?? []), `only on ${server.id}`]);
-    acknowledged.add(`only on ${server.id}`);
+    const write = ensemble.next('create', `/orders/only-on-${server.id}`);
+    server.apply(write);
+    ensemble.acknowledged.add(write);
   },
   'files deleted': cleaned,
   'all files deleted': everywhere(cleaned),
   unreachable: (server) => Object.assign(server, { isReachable: false }),
+  'others unreachable': (server, ensemble) => {
+    for (const each of othersOf(server, ensemble)) each.isReachable = false;
+  },
 };

@@ -58,8 +58,15 @@ describe('a split brain', () => {
   it('stops the writers and saves every tree before it empties a member, and edits only the old lists', () => {
     expect(changes(found(lists(listOf(1, 2, 3))))).toEqual([
       ...SAVING,
-      ...['run', 'stop 1,2,3,4,5', 'run 1,2,3,4,5 lossy', 'run 1,2,3,4,5 lossy', 'run 1,2,3,4,5'],
-      ...['configure 1,2', 'start 1,2,3,4,5', 'run', 'byHand'],
+      ...[
+        'run',
+        'configure 1,2',
+        'stop 1,2,3,4,5',
+        'run 1,2,3,4,5 lossy',
+        'run 1,2,3,4,5 lossy',
+        'run 1,2,3,4,5',
+      ],
+      ...['start 1,2,3,4,5', 'run', 'byHand'],
     ]);
   });
 
@@ -103,7 +110,7 @@ describe('a record above jute.maxbuffer', () => {
     const finding = logging(oversizedTransaction, [member(1), member(2), member(3, { mode: 'looking' })], {
       3: tooLong(3_000_141),
     });
-    expect(changes(finding)).toEqual(['stop 3', 'run 3', 'run 3', 'raise 3', 'start 3']);
+    expect(changes(finding)).toEqual(['export 1', 'stop 3', 'run 3', 'run 3', 'raise 3', 'start 3', 'run']);
     expect(copies(finding)).not.toMatch(/maxbuffer=\d/);
   });
 

@@ -82,9 +82,9 @@ it('ignores the description of an earlier version if the provider registers only
   expect(await statuses(tree)).toEqual({ [`${ORDERS} 1.0.0`]: 'noProvider', [`${ORDERS} 2.0.0`]: 'idle' });
 });
 
-it('names the application to restart if its mapping is missing', async () => {
+it('names the providing application if its mapping is missing', async () => {
   const tree = RecordedTree.exported('dubbo-mapping-missing');
-  const expected = [expect.stringMatching(/^now .*shop-provider.*writes the mapping again/)];
+  const expected = [expect.stringMatching(/^now .*shop-provider.*has not written the mapping/)];
   expect(await findings(tree)).toEqual(expected);
   const described = RecordedTree.exported('dubbo-application-level').delete('/dubbo/mapping');
   expect(await findings(described)).toEqual(expected);

@@ -10,15 +10,14 @@ import type {
   RepairResult,
 } from '@vivarium/contract';
 import { lengthLimitOf, MAX_BUFFER_DEFAULT, operatorMessage } from '@vivarium/host';
+import { type Copy, type Examined, examine } from '../../backups/examine/examine.ts';
+import { say } from '../../backups/examine/say.ts';
+import { Repair } from '../../backups/repair/repair.ts';
+import { isInOpened, type OpenedFiles, repairCommand } from '../../backups/repair/repair-command.ts';
 import { refuse } from '../../base/faults.ts';
 import { plain } from '../../base/texts.ts';
-import { type Copy, type Examined, examine } from '../examine/examine.ts';
-import { say } from '../examine/say.ts';
-import { isEnsembleMember } from '../examine/standing.ts';
-import { Repair } from './repair.ts';
-import { isInOpened, type OpenedFiles, repairCommand } from './repair-command.ts';
-import { installSteps, step } from './steps.ts';
-import { verdictOf } from './verdict.ts';
+import { goalAfterRepair } from './advice.ts';
+import { stepsTo, verdictOf } from './verdict.ts';
 
 export interface FilesCheckOptions extends OpenedFiles {
   readonly onProgress?: (progress: FilesView['progress']) => void;
@@ -122,8 +121,7 @@ export class FilesCheck {
       if ((error as NodeJS.ErrnoException).syscall === undefined) throw error;
       return refused(this.refusalOf(to) ?? say((t) => t.repair.failed(to, causeOf(error))));
     }
-    const warning = isEnsembleMember(copy) ? [step((t) => t.notIfServing)] : [];
-    return { refusal: null, to, steps: [...warning, ...installSteps(copy, to)] };
+    return { refusal: null, to, steps: stepsTo(goalAfterRepair(copy, to)) };
   }
 
   /** Ends the reading, and waits until an unfinished copy is removed. */

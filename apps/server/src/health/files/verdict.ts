@@ -1,13 +1,17 @@
-import type { FilesVerdict } from '@vivarium/contract';
-import { checksOf } from '../examine/checks.ts';
-import { copyView } from '../examine/copy-views.ts';
-import type { Copy, Examined } from '../examine/examine.ts';
-import { type Found, findingsOf } from '../examine/findings.ts';
-import { say } from '../examine/say.ts';
-import { fitCopies, newestOf } from '../examine/standing.ts';
-import { ZxidAxis } from '../examine/zxid-axis.ts';
+import type { AdviceStep, FilesVerdict } from '@vivarium/contract';
+import { checksOf } from '../../backups/examine/checks.ts';
+import { copyView } from '../../backups/examine/copy-views.ts';
+import type { Copy, Examined } from '../../backups/examine/examine.ts';
+import { type Found, findingsOf } from '../../backups/examine/findings.ts';
+import { say } from '../../backups/examine/say.ts';
+import { fitCopies, newestOf } from '../../backups/examine/standing.ts';
+import { ZxidAxis } from '../../backups/examine/zxid-axis.ts';
+import type { RepairCommand } from '../../backups/repair/repair-command.ts';
+import type { FilesGoal } from '../fixes/goal.ts';
+import { planForFiles } from '../fixes/planner.ts';
 import { adviceOf } from './advice.ts';
-import type { RepairCommand } from './repair-command.ts';
+
+const OPEN_FOLDER: AdviceStep = { text: say((t) => t.steps.open), command: 'vivarium open DATA_DIR' };
 
 export function verdictOf(examined: Examined, commandOf: RepairCommand): FilesVerdict {
   const { copies } = examined;
@@ -16,6 +20,7 @@ export function verdictOf(examined: Examined, commandOf: RepairCommand): FilesVe
   const axis = new ZxidAxis(copies.map(({ scan }) => scan));
   const compared = copies.flatMap(({ comparison }) => comparison ?? []);
   const level = found[0]?.level ?? 'advice';
+  const { goal, ...advice } = adviceOf(examined, commandOf);
   return {
     state: level === 'advice' ? 'healthy' : level,
     headline: headlineOf(copies, found, newest),
@@ -29,8 +34,16 @@ export function verdictOf(examined: Examined, commandOf: RepairCommand): FilesVe
     })),
     checks: checksOf(examined),
     coverage: say((t) => t.coverage),
-    advice: adviceOf(examined, commandOf),
+    advice: { ...advice, steps: goal === null ? [OPEN_FOLDER] : stepsTo(goal) },
   };
+}
+
+/** Returns the planner's steps in the form of a verdict, whose texts include the checks. */
+export function stepsTo(goal: FilesGoal): AdviceStep[] {
+  return planForFiles(goal).map(({ text, copy, check }) => ({
+    text: check === null ? text : say((t, language) => t.steps.checked(text[language], check[language])),
+    command: copy,
+  }));
 }
 
 function headlineOf(
