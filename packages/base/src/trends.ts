@@ -32,6 +32,11 @@ export class Trends {
     for (const key of this.#samples.series.keys()) if (!this.#noted.delete(key)) this.#samples.forget(key);
   }
 
+  /** Keeps the samples of a count that is unknown in this round. */
+  skip(key: string): void {
+    if (this.#samples.series.has(key)) this.#noted.add(key);
+  }
+
   /** Records a sample. Returns null until a rate is known. */
   note(key: string, count: number, atMs: number): Trend | null {
     this.#noted.add(key);

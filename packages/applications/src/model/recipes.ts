@@ -5,7 +5,7 @@ import type { Backlog, Leadership, Process } from './model.ts';
 import { childrenOf, countBelow, holderIn, namesBelow, processAt } from './reading.ts';
 import type { SampledNode, TreeSample, Unread } from './tree-sample.ts';
 
-const ONE_SHORT_LINE = /^[^\p{Cc}\uFFFD]{1,80}$/u;
+const ONE_SHORT_LINE = /^[^\p{Cc}\uFFFD]{1,200}$/u;
 
 /** Returns the sequential ones of these children by their number. The first leads an election, or is next in a queue. */
 export function inLine<T extends { readonly name: string }>(children: readonly T[]): (T & LineName)[] {

@@ -71,10 +71,13 @@ export function groupFacts(
   nowMs: number,
   aliasOf: AliasOf,
 ): GroupFacts {
-  const names = children.filter((name) => {
+  const live = children.filter((name) => {
     const owner = nodes.get(name)?.stat.ephemeralOwner;
     return mayLive(owner === undefined ? 'unknown' : { session: owner === 0n ? null : owner });
   });
+  // Keep all children of a static registry, and of a group that is too large to read each of them.
+  const isStatic = live.length === 0 && memory.recognised?.kind !== 'group';
+  const names = isStatic || children.length > RECIPE_ROWS_MAX ? children : live;
   return {
     kind: 'group',
     members: names.slice(0, RECIPE_ROWS_MAX).flatMap((id) => {

@@ -98,9 +98,10 @@ export const sessionEnds: Collector<ExpirySigns> = {
             nowMs - atMs < ENDS_KEPT_MS + COUNTED_MS && (id === null || !known.has(aliases.of(id))),
         ).length;
         for (const { id } of counted(ends, expired)) record.inferExpiry(id);
-        const confirmed = (isListed ? ends : []).filter(({ id, wasSilent }) => {
-          const how = record.endOf(id);
-          return how === null ? wasSilent && !isCounted : how === 'expired';
+        const confirmed = (isListed ? ends : []).filter((end) => {
+          const how = record.endOf(end.id);
+          const isLikely = end.wasSilent && (!isCounted || expiriesDuring(end, expired) > 0);
+          return how === null ? isLikely : how === 'expired';
         });
         return {
           value: {
@@ -126,11 +127,12 @@ function noteUnheard({ expiriesAtMs: atMs, sessions: all }: SessionsFact, record
 /** Returns the ends for which the leader has counted enough expiries at the same time. */
 function counted(ends: readonly SessionEnd[], expired: readonly Counted[]): SessionEnd[] {
   const together = grouped(ends, ({ atMs }) => atMs);
-  return ends.filter(({ fromMs, atMs, wasSilent }) => {
-    const meanwhile = expired.filter((each) => each.atMs >= fromMs && each.fromMs <= atMs);
-    const count = meanwhile.reduce((sum, { by }) => sum + by, 0);
-    return count >= (wasSilent ? 1 : (together.get(atMs)?.length ?? 1));
-  });
+  return ends.filter((end) => expiriesDuring(end, expired) >= (together.get(end.atMs)?.length ?? 1));
+}
+
+function expiriesDuring({ fromMs, atMs }: SessionEnd, expired: readonly Counted[]): number {
+  const meanwhile = expired.filter((each) => each.atMs >= fromMs && each.fromMs <= atMs);
+  return meanwhile.reduce((sum, { by }) => sum + by, 0);
 }
 
 function ended({ expiriesAtMs: fromMs, sessions: earlier }: SessionsFact, now: SessionsFact): SessionEnd[] {

@@ -44,6 +44,7 @@ export class SymptomClock {
     this.#trends.nextRound();
     for (const backlog of backlogs) {
       const { name, waiting } = backlog;
+      if (waiting === null) this.#trends.skip(name);
       const isLong = waiting !== null && waiting >= drainsFrom(backlog);
       const trend = isLong ? this.#trends.note(name, waiting, nowMs) : null;
       const reason = reasonOf(backlog, trend, nowMs);
