@@ -93,6 +93,7 @@ describe('a place of backups', () => {
     const wanted = { timeMs: site.nowMs + HOUR_MS };
     const changed = (await readFile(file, 'utf8')).replace(`${site.nowMs}`, `${wanted.timeMs}`);
     await writeFile(file, changed);
+    expect((await list({ verify: true })).faults).toEqual([expect.stringContaining('damaged or unreadable')]);
     await expect(restored({ wanted })).rejects.toThrow('--accept-loss');
     await writeFile(join(to, id, changed.split(' ')[0]!), '');
     expect(await restored({ wanted })).toBe(present());

@@ -6,6 +6,7 @@ import { isBackupId, MANIFEST } from '../../storage/backup-manifest.ts';
 import { makeFolder } from '../../storage/files/make-folder.ts';
 import { openScratch, removeWhole, sweepScratch } from '../../storage/files/scratch.ts';
 import { type Entry, isPlaceError, type Place, RECORD, TRANSACTIONS } from './place.ts';
+import { unreadableRecord } from './records.ts';
 
 const IN_FLIGHT = 8;
 
@@ -20,7 +21,7 @@ export function folderPlace(folder: string): Place {
       if (found !== null) files.set(path, found.size);
     }
     const record = files.has(RECORD)
-      ? await readFile(join(dir, RECORD), 'utf8').catch(nullIf('ENOENT'))
+      ? await readFile(join(dir, RECORD), 'utf8').catch(nullIf('ENOENT')).catch(unreadableRecord)
       : null;
     return { id, manifest: await readFile(join(dir, MANIFEST), 'utf8'), record, files };
   };

@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto';
 import type { Position } from '@vivarium/observe';
-import { type Entry, type Marker, type Place, RECORD } from './place.ts';
+import { type Entry, ignorePlaceError, type Marker, type Place, RECORD } from './place.ts';
 
 // A record complete-ZXID-TIME says that the pieces up to that zxid were stored, and hold every write up to that time.
 // It lies beside the manifest, so that it also shows the loss of all pieces. Each round overwrites one file with it and
@@ -18,6 +18,16 @@ export function recordsIn({ files, record = null }: Entry): Position[] {
     const [, zxid, timeMs] = NAME.exec(name) ?? [];
     return zxid === undefined ? [] : { zxid: Number(`0x${zxid}`), timeMs: Number(timeMs) };
   });
+}
+
+export function isDamagedRecord({ timeMs }: Position): boolean {
+  return timeMs === 0;
+}
+
+/** Handles a failed read of a record. It counts as damaged, so that the snapshot beside it stays usable. */
+export function unreadableRecord(error: unknown): string {
+  ignorePlaceError(error);
+  return DAMAGED;
 }
 
 /** Stores a record, unless the backup has one that reaches further. */

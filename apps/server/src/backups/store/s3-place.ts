@@ -23,6 +23,7 @@ import {
   RECORD,
   TRANSACTIONS,
 } from './place.ts';
+import { unreadableRecord } from './records.ts';
 import { S3Client, S3Error, type S3Object } from './s3-client.ts';
 import { abortUploads, download, upload } from './s3-files.ts';
 
@@ -65,7 +66,9 @@ export class S3Place implements Place {
       try {
         const manifest = await this.#text(id, objects.get(MANIFEST));
         // A snapshot that was brought back from the archive must be usable without its record.
-        const record = await this.#text(id, objects.get(RECORD)).catch(nullIf(ArchivedError));
+        const record = await this.#text(id, objects.get(RECORD))
+          .catch(nullIf(ArchivedError))
+          .catch(unreadableRecord);
         return manifest === null ? [] : [{ id, manifest, record, files, archived }];
       } catch (error) {
         if (error instanceof ArchivedError) return [{ id, manifest: '', files, unavailable: 'archived' }];

@@ -5,6 +5,7 @@ import type { Wanted } from '../choose/restore-point.ts';
 import { say, transactionsLost, transactionsUnlisted } from '../verify/problems.ts';
 import type { StoredBackup } from './backup-store.ts';
 import { chainOf, type Piece, passes, startOf } from './pieces.ts';
+import { isDamagedRecord } from './records.ts';
 
 /** Age from which a copy of the transactions counts as late, ms. */
 export const LATE_MS = 120_000;
@@ -70,8 +71,9 @@ export function spanOf(
   const completeMs = Math.max(fulfilled.timeMs, until.timeMs - 1);
   const stored = [...records, ...own.map(({ last }) => last)].reduce(further, from);
   const next = own.find(({ after, last }) => after <= until.zxid && until.zxid < last.zxid);
-  const cause = (next && faults.get(next.sha256)) ?? say((t) => t.pieceMissing);
-  const problem = stored.zxid > until.zxid ? transactionsLost(until.zxid, cause) : null;
+  const isLost = stored.zxid > until.zxid;
+  const cause = (next && faults.get(next.sha256)) ?? say((t) => (isLost ? t.pieceMissing : t.recordDamaged));
+  const problem = isLost || records.some(isDamagedRecord) ? transactionsLost(until.zxid, cause) : null;
   const recipients = manifest.encryption?.recipients ?? [];
   return { backup, recipients, from, pieces, until, completeMs, stored, problem };
 }

@@ -87,6 +87,7 @@ export const en = {
     'Transactions unreadable',
     `The stored transactions cannot be listed: ${cause}.`,
   ],
+  recordDamaged: 'the file "complete", which says whether there are any, is damaged or unreadable',
   pieceMissing: 'a piece is missing',
   pieceChanged: 'a piece has a wrong checksum',
   pieceEncrypted: 'none of the secret keys fits a piece. If the key was changed, give both with --identity',

@@ -57,6 +57,7 @@ export const zh: typeof en = {
   tapUnconfirmed: 'tap 落后了，或者没有成员确认它已收到全部事务。',
   transactionsLost: (zxid, cause) => ['事务不可用', `zxid ${zxid} 之后已保存的事务无法恢复：${cause}。`],
   transactionsUnlisted: (cause) => ['事务无法读取', `无法列出已保存的事务：${cause}。`],
+  recordDamaged: '记录其后是否还有事务的文件 complete 已损坏或无法读取',
   pieceMissing: '缺少一个事务文件',
   pieceChanged: '一个事务文件的校验和不对',
   pieceEncrypted: '给出的私钥都打不开其中一个事务文件。如果更换过密钥，请用 --identity 同时给出新旧私钥',

@@ -1,10 +1,10 @@
 import { storedCounterOf } from '@vivarium/base';
-import { type Visit, walk, type ZooKeeper, ZooKeeperError } from '@vivarium/client';
+import { type Visit, walk, type ZooKeeper } from '@vivarium/client';
 import { JOB_NODES_MAX, maskDigests } from '@vivarium/contract';
 import { TreeBuilder } from '@vivarium/host';
 import { type Acl, joinPath, type SessionId, type Stat, type Zxid } from '@vivarium/jute';
 import { DENY_ALL, hideIn, type PastTree, ReplicaReader, TreeReplica } from '@vivarium/observe';
-import { FaultError, refuse } from '../../base/faults.ts';
+import { refuse } from '../../base/faults.ts';
 import type { Writer } from '../../source/source.ts';
 import { isSession } from '../../tree/node-kind.ts';
 import { inBulk, orNull, type TreeReader, valueBytes } from '../../tree/tree-reader.ts';
@@ -86,8 +86,7 @@ export class LiveCopies {
       const { tree } = await this.#walk(backup, entry);
       const replica = new TreeReplica({ tree, sessions: new Map(), lastZxid: zxid });
       entry.copy = { tree, zxid, client, reader: new ReplicaReader(replica, () => backup.reader.identities) };
-    } catch (error) {
-      if (!(error instanceof ZooKeeperError || error instanceof FaultError)) throw error;
+    } catch {
       // A backup must open while the ensemble is down. The requests that need the live tree then fail by themselves.
       entry.copy = null;
       if (!this.isTooLarge(backup)) return;

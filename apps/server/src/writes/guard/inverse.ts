@@ -54,6 +54,8 @@ export const inverse = Type.Union([
     dataSha256: Type.String(),
     /** For an ephemeral node: the hash of the id of the session that sent the create. */
     ownerSha256: Type.Optional(Type.String()),
+    /** Set for a sequential create: `path` has the number that was next. */
+    isGuessed: Type.Optional(Type.Boolean()),
     sentBytes,
   }),
   Type.Object({

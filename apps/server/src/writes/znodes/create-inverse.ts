@@ -14,12 +14,20 @@ export async function inverseOfCreate(
   { path, kind }: CreateBody,
   data: Uint8Array | null,
 ): Promise<UnheardCreate> {
-  const expected = kind.includes('sequential') ? await nextSequential(client, path) : path;
-  const step = unheardCreate(expected, data, client.lastZxid);
+  const step = kind.includes('sequential')
+    ? { ...unheardCreate(await nextSequential(client, path), data, client.lastZxid), isGuessed: true }
+    : unheardCreate(path, data, client.lastZxid);
   if (!kind.includes('ephemeral')) return step;
   const { state } = client;
   if (!('sessionId' in state) || state.sessionId === null) throw refuse('CONNECTIONLOSS');
   return { ...step, ownerSha256: sessionHash(BigInt(state.sessionId)) };
+}
+
+/** Whether a guessed name may belong to another client, because later numbers were given out too. */
+export async function isInDoubt(client: ZooKeeper, { path, isGuessed }: UnheardCreate): Promise<boolean> {
+  if (isGuessed !== true) return false;
+  const parent = await client.exists(parentOf(path));
+  return parent === null || sequenceCounterOf(parent) !== Number(path.slice(-COUNTER_DIGITS)) + 1;
 }
 
 /** Returns the path that a sequential create gets, unless another client creates a sibling first. */

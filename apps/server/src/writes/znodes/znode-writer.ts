@@ -21,7 +21,7 @@ import { type Inverse, isUnheard, type NodeInverse, traitsOf } from '../guard/in
 import type { UndoStore } from '../guard/undo-store.ts';
 import { undoableWrite, undoId } from '../guard/undoable-write.ts';
 import { withoutSecrets } from '../plans/acl-rules.ts';
-import { inverseOfCreate } from './create-inverse.ts';
+import { inverseOfCreate, isInDoubt } from './create-inverse.ts';
 import { createOptions } from './create-options.ts';
 
 /** Number of parents created in one batch. The limit keeps the last create of a batch from timing out. */
@@ -195,8 +195,9 @@ export class ZnodeWriter {
         throw await this.#conflict('BADVERSION', step.path);
       return step.czxid;
     }
-    const { data, stat } = await this.#options.client().getData(step.path);
-    if (!isUnheard(step, data, stat)) throw refuse('NOT_UNDOABLE');
+    const client = this.#options.client();
+    const { data, stat } = await client.getData(step.path);
+    if (!isUnheard(step, data, stat) || (await isInDoubt(client, step))) throw refuse('NOT_UNDOABLE');
     return hex64(stat.czxid);
   }
 
