@@ -84,7 +84,8 @@ export function groupFacts(
       const node = nodes.get(id);
       if (node === undefined) return [];
       const { stat, path } = node;
-      return [{ id, path, session: aliasOf(stat.ephemeralOwner), sinceMs: stat.ctime, ...shownValue(node) }];
+      const session = stat.ephemeralOwner === 0n ? null : aliasOf(stat.ephemeralOwner);
+      return [{ id, path, session, sinceMs: stat.ctime, ...shownValue(node) }];
     }),
     total: names.length,
     moves: memory.moves(new Set(names), nowMs),
