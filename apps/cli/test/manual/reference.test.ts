@@ -94,7 +94,7 @@ it('lists the commands in docs/commands.md; renew it with --update', async () =>
       const further = FURTHER_OPTIONS[name];
       return `\n## vivarium ${name}\n${block(help)}${further ? `\nFurther details:\n${block(further)}` : ''}`;
     }),
-    '\n## Environment variables\n\nA secret in a YAML file can also name any variable, as `{ env: NAME }`.\n',
+    '\n## Environment variables\n\nA secret in a YAML file can also name any variable, as `{ env: NAME }`. [A team server](variables.md) has variables of its own.\n',
     table(
       ['Variable', 'Default', 'Meaning'],
       VARIABLES.map(([name, ...cells]) => [`\`${name}\``, ...cells]),
