@@ -1,5 +1,6 @@
 import type { BackupsView } from '@vivarium/contract';
 import { useState } from 'react';
+import { useSavedHere } from '../../shared/connection/use-saved.ts';
 import { Copyable } from '../../shared/health/finding-parts.tsx';
 import { Button, Choice } from '../../shared/ui/button.tsx';
 import { Dialog, dialogCss } from '../../shared/ui/dialog.tsx';
@@ -22,6 +23,9 @@ export function ScheduleDialog({ view, onClose }: ScheduleDialogProps) {
   const current = schedule && (schedule.at === null ? `${schedule.everyMs / HOUR_MS}h` : 'daily');
   const [interval, choose] = useState<Interval>(INTERVALS.find((each) => each === current) ?? '6h');
   const [time, setTime] = useState(schedule?.at ?? NIGHT);
+  // The flags for backups apply only to the ensemble of the command line.
+  const saved = useSavedHere();
+  const setting = scheduleSetting(view, interval, time || NIGHT);
   return (
     <Dialog title={t('schedule.title')} onClose={onClose}>
       <div>
@@ -36,8 +40,8 @@ export function ScheduleDialog({ view, onClose }: ScheduleDialogProps) {
         <Field label={t('schedule.time')} type="time" value={time} onText={setTime} />
       ) : null}
       <div>
-        <p>{t(`schedule.${configuredBy}`)}</p>
-        <Copyable text={scheduleSetting(view, interval, time || NIGHT)} />
+        <p>{t(saved ? 'schedule.saved' : `schedule.${configuredBy}`)}</p>
+        <Copyable text={saved ? `--connect-config vivarium.yaml ${setting}` : setting} />
       </div>
       {retention === null ? <p>{t('schedule.keep')}</p> : null}
       <p className={dialogCss.note}>{t(`schedule.${configuredBy}More`)}</p>

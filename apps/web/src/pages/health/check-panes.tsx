@@ -52,7 +52,7 @@ function Setting({ line }: { readonly line: string }) {
     return (
       <>
         <p>{ht('logField')}</p>
-        <Copyable text={line.slice(LOG_FLAG.length)} />
+        {line.includes('=') ? <Copyable text={line.slice(LOG_FLAG.length)} /> : null}
         <p>
           <EditConnectionLink />
         </p>

@@ -41,7 +41,7 @@ export const en = {
 
   unchecked: 'Could not be checked',
   setting: 'This line in zoo.cfg allows it after a restart:',
-  logField: 'To allow it, enter this under the server logs of this connection:',
+  logField: 'To allow it, add the log files to this connection:',
   flag: 'Start Vivarium with this option to allow it:',
   pending: 'In progress',
   passed: 'Passed',

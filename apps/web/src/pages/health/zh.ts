@@ -39,7 +39,7 @@ export const zh: Record<keyof typeof en, Message> = {
 
   unchecked: '无法检查',
   setting: '在 zoo.cfg 中写入这一行并重启后即可检查：',
-  logField: '在此连接的服务器日志一栏中按以下格式填写即可检查：',
+  logField: '在此连接中添加服务器日志文件即可检查：',
   flag: '用以下参数启动 Vivarium 即可检查：',
   pending: '进行中',
   passed: '已通过',
