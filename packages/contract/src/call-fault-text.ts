@@ -5,7 +5,7 @@
 export const CALL_FAULT_TEXTS = {
   UNREACHABLE: {
     meaning: 'The Vivarium server does not answer.',
-    next: 'Check that `vivarium up` is still running; this page reconnects by itself.',
+    next: 'Check that Vivarium is still running; this page reconnects by itself. A write that was under way may have been applied.',
   },
   PROXY_NO_WEBSOCKET: {
     meaning: 'Vivarium answers, but its WebSocket does not open, so this page gets no updates and is read-only. A proxy probably does not forward WebSockets.',

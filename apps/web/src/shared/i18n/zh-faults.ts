@@ -256,7 +256,7 @@ export const zhFaults: Record<FaultCode, FaultText> = {
   SLOW_DOWN: { meaning: '此页面的请求过于频繁。', next: '请稍等一秒再试。' },
   UNREACHABLE: {
     meaning: 'Vivarium 服务没有应答。',
-    next: '检查 `vivarium up` 是否仍在运行；页面会自动重连。',
+    next: '检查 Vivarium 是否仍在运行；页面会自动重连。正在进行的写入有可能已经生效。',
   },
   PROXY_NO_WEBSOCKET: {
     meaning: 'Vivarium 有应答，但 WebSocket 无法建立，因此页面收不到更新，且处于只读状态。很可能是代理没有转发 WebSocket。',
