@@ -1,4 +1,5 @@
 import { posix } from 'node:path';
+import { shellWord } from '@vivarium/base';
 import type { FixStep } from '@vivarium/contract';
 import type { MemberName } from '../engine/subjects.ts';
 import type { Move } from './goal.ts';
