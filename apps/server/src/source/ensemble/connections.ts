@@ -14,6 +14,8 @@ export interface Connected {
   readonly label: string;
   readonly embedded: boolean;
   readonly pollIntervalMs: number;
+  /** Poll interval during an election. Default: `pollIntervalMs`. */
+  readonly busyPollMs?: number | undefined;
   /** The reason for each data source that is turned off. */
   readonly off: Readonly<Partial<Record<DataSourceName, Reason>>>;
   /** Whether the members run in this process and report their events directly. */
@@ -55,10 +57,13 @@ export function dataSourcesOf(
   });
 }
 
-function resolutionOf(name: DataSourceName, { pollIntervalMs }: Connected): DataSourceView['resolutionMs'] {
+function resolutionOf(
+  name: DataSourceName,
+  { pollIntervalMs, busyPollMs = pollIntervalMs }: Connected,
+): DataSourceView['resolutionMs'] {
   if (name === 'member-feed') return FEED_RESOLUTION_MS;
   if (name === 'election-probe') return { idle: PROBE_IDLE_MS, busy: PROBE_BUSY_MS };
-  return name === 'observer-tap' ? TAP_RESOLUTION_MS : { idle: pollIntervalMs, busy: pollIntervalMs };
+  return name === 'observer-tap' ? TAP_RESOLUTION_MS : { idle: pollIntervalMs, busy: busyPollMs };
 }
 
 function membersOf(name: DataSourceName, members: readonly MemberView[]): DataSourceView['members'] {

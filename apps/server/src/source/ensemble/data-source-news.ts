@@ -7,7 +7,7 @@ import type { WatchedEnsemble } from './watch-ensemble.ts';
 
 /** Returns a description of the connection, including which data sources are turned off and why. */
 export function connectedBy(watched: WatchedEnsemble): Connected {
-  const { label, embedded, pollIntervalMs, quorumObserver, ensemble, members, clients } = watched;
+  const { label, embedded, pollIntervalMs, busyPollMs, quorumObserver, ensemble, members, clients } = watched;
   const off: Partial<Record<DataSourceName, Reason>> = {};
   if (ensemble === undefined) off['member-feed'] = { code: 'membersElsewhere' };
   const isAlone = ensemble !== undefined && members.length === 1;
@@ -15,7 +15,7 @@ export function connectedBy(watched: WatchedEnsemble): Connected {
   if (quorumObserver?.probe !== true) off['election-probe'] = { code: 'probeNotStarted' };
   if (quorumObserver?.tap !== true) off['observer-tap'] = { code: 'tapNotStarted' };
   if ((clients?.chroot ?? '') !== '') off['observer-tap'] = { code: 'belowChroot' };
-  return { label, embedded, pollIntervalMs, off, fed: ensemble !== undefined };
+  return { label, embedded, pollIntervalMs, busyPollMs, off, fed: ensemble !== undefined };
 }
 
 /** Sends the state of the data sources to the connected browsers whenever that state changes. */

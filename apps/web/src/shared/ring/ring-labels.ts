@@ -105,7 +105,7 @@ function costOf({ box }: Label, spot: Spot, taken: readonly Box[], around: Surro
 }
 
 /**
- * Returns eight possible positions for a member's label, around the circle that represents the member. Positions on the
+ * Returns the possible positions for a member's label, around the circle that represents the member. Positions on the
  * outer side of the ring of members come first.
  */
 function candidates(spot: Spot, lines: readonly (readonly [LineKind, string])[], measure: Measure): Label[] {
@@ -131,6 +131,8 @@ function candidates(spot: Spot, lines: readonly (readonly [LineKind, string])[],
     side(!isRight, gap, middle),
     side(!isRight, slant, spot.y + slant - 8),
     side(!isRight, slant, spot.y - slant - height + 8),
+    // On a phone, a long name clears the ring only one line lower.
+    upright(below.box.top + LINE_PX.name),
   ];
 }
 

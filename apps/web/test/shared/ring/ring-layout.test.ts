@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { boxAround, boxesOverlap, isInside } from '../../../src/shared/ring/geometry.ts';
+import { boxAround, boxesOverlap, circleCrossesBox, isInside } from '../../../src/shared/ring/geometry.ts';
 import { type RingMember, ringLayout } from '../../../src/shared/ring/ring-layout.ts';
 import type { Size } from '../../../src/shared/ui/use-size.ts';
 
@@ -39,6 +39,16 @@ describe('ensemble diagram', () => {
     ]);
     expect(reach.slice(0, 3).every((each) => Math.abs(each - radius) <= 1)).toBe(true);
     expect(reach[3]).toBeGreaterThan(radius + 60);
+  });
+
+  it('keeps long names off the ring on a phone', () => {
+    const pods = members(3, 0).map((each) => ({
+      ...each,
+      name: `zookeeper-${each.id}`,
+      caption: 'in sync with zookeeper-2',
+    }));
+    const { bodies, centre, radius } = ringLayout(pods, { width: 368, height: 460 }, measure);
+    expect(bodies.filter(({ label }) => circleCrossesBox(centre, radius, label.box))).toEqual([]);
   });
 
   for (const size of SIZES) {
