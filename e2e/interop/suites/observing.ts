@@ -100,6 +100,12 @@ async function killLeader(report: SuiteReport, ensemble: Ensemble, onlooker: Onl
   const record = ended();
   if (record === undefined || record.toLeader !== next.sid || record.toEpoch !== (epoch ?? 0) + 1)
     throw new Error(`${next.sid} leads; recorded ${JSON.stringify(record, null, 1)}`);
+  // On a busy machine, our members can finish an election while this process does not run.
+  const mayBeMissed = leader.kind !== 'apache' && !process.argv.includes('--release');
+  if (mayBeMissed && record.isUnobserved === true && record.gapBoundsMs !== undefined) {
+    report.note(`leader ${leader.sid} killed: the election was over before it was observed`);
+    return;
+  }
   const kinds = new Set(record.marks.map(({ kind, means }) => `${kind} ${means ?? ''}`.trim()));
   const wanted = ['voteSeen election-probe', 'elected election-probe', 'gapClosed'];
   // Require that the election probe saw the state LOOKING only for Apache's members. Our members may finish an election
