@@ -12,15 +12,15 @@ export interface UptimeReading {
 
 /**
  * Whether the uptime counts from a start of the process that the earlier figures did not show. Apache's servers also
- * reset their uptime in each election (ServerStats), but keep their totals (ServerMetrics).
+ * reset their uptime in each election (ServerStats), but keep their totals (ServerMetrics). Observers count no elections.
  */
 export function showsStart(
   before: MonitorFigures | null,
   { figures, uptimeMs, askedAtMs }: UptimeReading,
 ): boolean {
   const elections = figures.elections?.count ?? 0;
-  if (before === null) return elections <= 1;
+  if (before === null) return elections === 1;
   if (askedAtMs - uptimeMs <= before.atMs) return false;
   const hasFallen = TOTALS.some((name) => (figures[name]?.count ?? 0) < (before[name]?.count ?? 0));
-  return hasFallen || elections === (before.elections?.count ?? 0);
+  return hasFallen || (elections > 0 && elections === before.elections?.count);
 }

@@ -34,3 +34,14 @@ it('names no start for a member that is first seen after its second election', (
   reading.accept({ outcome: 'text', text }, 0, new ManualClock());
   expect(reading.valuesAt(0).figures).toEqual({ atMs: 0, elections: { count: 2, sumMs: 9 } });
 });
+
+it('tells the restart of an observer, which counts no elections, by its other totals', () => {
+  const [clock, reading] = [new ManualClock(), new MonitorReading()];
+  const starts = [10, 20, 1].map((reads) => {
+    clock.pass(10_000);
+    const text = `zk_uptime\t5\nzk_cnt_readlatency\t${reads}\nzk_sum_readlatency\t0`;
+    reading.accept({ outcome: 'text', text }, clock.nowMs(), clock);
+    return reading.valuesAt(clock.nowMs()).figures?.startedMs;
+  });
+  expect(starts).toEqual([undefined, undefined, clock.wallMs() - 5]);
+});
