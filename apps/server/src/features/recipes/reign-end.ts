@@ -13,8 +13,9 @@ export type DepartureOf = (
 ) => Pick<Extract<NoticeFacts, { what: 'left' }>, 'how' | 'host'>;
 
 const DELETES = new Set(['delete', 'deleteContainer', 'multi']);
+const NO_TOKEN = '0x0';
 
-/** Explains the loss of a znode by the end of its session, or else by a delete among the `latest` transactions. */
+/** Explains the loss of a znode by a delete among the `latest` transactions, or else by the end of its session. */
 export function explainLosses(
   ends: SessionEnds,
   aliases: Pick<SessionAliases, 'idOf'>,
@@ -23,15 +24,17 @@ export function explainLosses(
   const endOf: EndOf = ({ path, session, token }) => {
     const id = session === null ? null : aliases.idOf(session);
     const how = id === null ? null : ends.endOf(id);
-    if (how !== null) return { how, by: null };
+    const ended = how === null ? null : { how, by: null };
     const txn = latest().findLast(({ op, paths }) => DELETES.has(op) && paths.includes(path));
-    if (txn === undefined || BigInt(txn.zxid) <= BigInt(token)) return null;
+    if (txn === undefined || BigInt(txn.zxid) <= BigInt(token)) return ended;
+    // A multi may only have changed the znode. Without a token, the delete may be that of an earlier znode.
+    if (ended !== null && (txn.op === 'multi' || token === NO_TOKEN)) return ended;
     return { how: 'deleted', by: txn.session === session ? null : txn.session };
   };
   const departureOf: DepartureOf = (path, session, atMs) => {
     const id = aliases.idOf(session);
     const unheard = id === null ? null : ends.unheardAt(id, atMs);
-    const how = endOf({ path, session, token: '0x0' })?.how ?? (unheard && 'silent');
+    const how = endOf({ path, session, token: NO_TOKEN })?.how ?? (unheard && 'silent');
     return { ...(how && { how }), ...(unheard?.address ? { host: hostOf(unheard.address) } : {}) };
   };
   return { endOf, departureOf };
