@@ -42,6 +42,10 @@ export class Computation<T> implements EntryUser {
     this.#isOnlyAgedBy = isOnlyAgedBy;
   }
 
+  get znodes(): number {
+    return this.#used.size;
+  }
+
   get entries(): Iterable<Entry> {
     return this.#used.keys();
   }

@@ -3,7 +3,8 @@ import type { TreeReader } from '../tree-reader.ts';
 import { Computation, type Terms } from './computation.ts';
 import { type EntryStore, IndexFullError } from './entry-store.ts';
 
-const PARTS_IN_FLIGHT = 256;
+/** Fewer large parts run at a time, because reads that only wait in the queue burden the garbage collector. */
+const IN_FLIGHT = { least: 16, most: 256, znodes: 1_024 };
 /** A part that is too large for the link or the memory is tried again after this time, ms. */
 const RETRY_MS = 60_000;
 
@@ -39,6 +40,9 @@ class Part extends Computation<unknown> {
 class Line {
   readonly waiting = new Set<Part>();
   readonly workers = new Set<Promise<void>>();
+  /** The number of parts that are being read, and its limit. */
+  busy = 0;
+  width = IN_FLIGHT.most;
 }
 
 /** The parts of one view. Each is computed by itself, so a change costs only its own part. */
@@ -156,7 +160,7 @@ export class Parts {
   #schedule(part: Part, line: Line): void {
     if (part.isBusy || part.retryAtMs > this.#store.wallMs() || !this.#hasRoomFor(part)) return;
     line.waiting.add(part);
-    if (line.workers.size >= PARTS_IN_FLIGHT) return;
+    if (line.busy >= line.width) return;
     const worker = this.#work(line).finally(() => line.workers.delete(worker));
     line.workers.add(worker);
   }
@@ -167,11 +171,13 @@ export class Parts {
 
   async #work(line: Line): Promise<void> {
     for (const part of line.waiting) {
+      if (line.busy >= line.width) return;
       for (const { waiting } of [this.#changed, this.#swept]) waiting.delete(part);
       if (!this.#hasRoomFor(part)) continue;
       const priority = line === this.#swept ? 'sweep' : 'verdict';
       const terms: Terms = { priority, fromMs: Math.max(this.#fromMs, part.doubtedAtMs) };
       part.isBusy = true;
+      line.busy += 1;
       try {
         if (await part.verify(terms)) continue;
         const sinceMs = Math.min(part.staleSinceMs, this.#unused.get(part) ?? this.#store.wallMs());
@@ -185,6 +191,9 @@ export class Parts {
         this.#failure = error;
       } finally {
         part.isBusy = false;
+        line.busy -= 1;
+        const fitting = Math.min(Math.max(IN_FLIGHT.znodes / part.znodes, IN_FLIGHT.least), IN_FLIGHT.most);
+        line.width += Math.sign(fitting - line.width);
       }
     }
   }
