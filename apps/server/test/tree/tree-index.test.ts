@@ -30,6 +30,19 @@ describe('the index of the tree', () => {
     expect(await view.read(USER)).toEqual({ is: 'denied' });
   });
 
+  it('does not keep a refusal of a value whose ACL was opened during the read', async () => {
+    let isOpened = false;
+    const { tree, view } = sizesIn([3], (model) => ({
+      tree: model.reader((_, bytes) => {
+        // Only the reply to `data` counts the value's bytes.
+        if (bytes > 110 + '/n0'.length) isOpened ||= model.toggleAcl('/n0');
+      }),
+    }));
+    tree.guardsStats = false;
+    tree.toggleAcl('/n0');
+    expect(await view.read(USER)).toEqual({ is: 'current', value: [3] });
+  });
+
   it('reads only for a user if background reads are off', async () => {
     const { index, view } = sizesIn([1], () => ({ readsInBackground: false }));
     expect(await view.read({ priority: 'verdict' })).toEqual({ is: 'unread' });

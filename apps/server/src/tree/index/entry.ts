@@ -87,10 +87,14 @@ export class Entry {
       const read = await tree.acl(this.path);
       this.acl = typeof read === 'string' ? read : read.acl;
     } else {
+      const before = typeof this.stat === 'object' ? this.stat : null;
       const read = await dataOrStat(tree, this.path);
       this.#setStat(typeof read === 'string' ? read : read.stat);
       if (typeof read === 'string' || this.data !== undefined) return;
-      this.data = read.isMasked ? 'masked' : read.data === undefined ? 'NOAUTH' : read.data;
+      if (read.data !== undefined) this.data = read.isMasked ? 'masked' : read.data;
+      // The refusal is older than this stat, so it counts only if the ACL was the same before it.
+      else if (before?.czxid === read.stat.czxid && before.aversion === read.stat.aversion)
+        this.data = 'NOAUTH';
     }
   }
 
