@@ -9,6 +9,9 @@ export function startNginx(folder: string, servers: string): ChildProcess {
     .map((name) => `${name}_temp_path ${folder}/${name};`)
     .join(' ');
   const file = join(folder, 'nginx.conf');
-  writeFileSync(file, `daemon off; pid ${folder}/nginx.pid; events {} http { access_log off; ${temporary} ${servers} }`);
+  writeFileSync(
+    file,
+    `daemon off; pid ${folder}/nginx.pid; events {} http { access_log off; ${temporary} ${servers} }`,
+  );
   return spawnGroup('/usr/sbin/nginx', ['-p', folder, '-c', file, '-e', 'stderr']);
 }

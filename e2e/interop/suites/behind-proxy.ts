@@ -7,8 +7,8 @@ import { ZooKeeper } from '@vivarium/client';
 import { startChromium } from '../../harness/chromium.ts';
 import { freePort, freshDirectory, run, spawnGroup, startServer } from '../../harness/index.ts';
 import { makeCertificates } from '../certificates.ts';
-import type { Suite, SuiteReport } from '../report.ts';
 import { startNginx } from '../nginx.ts';
+import type { Suite, SuiteReport } from '../report.ts';
 import { checkProxyFaults } from './proxy-faults.ts';
 
 const LAUNCHER = fileURLToPath(new URL('../../../apps/cli/bin/vivarium.js', import.meta.url));

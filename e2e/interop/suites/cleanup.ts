@@ -32,7 +32,11 @@ export const cleanupSuite: Suite = {
     try {
       await client.connect();
       await leak(client);
-      const page = await browser.newPage({ locale: 'en-US', reducedMotion: 'reduce', viewport: { width: 1440, height: 900 } });
+      const page = await browser.newPage({
+        locale: 'en-US',
+        reducedMotion: 'reduce',
+        viewport: { width: 1440, height: 900 },
+      });
       page.setDefaultTimeout(PATIENCE_MS);
       await vivarium.open(page);
       const address = `${vivarium.origin}/c/local/tree?path=/locks`;

@@ -37,7 +37,9 @@ async function compose(report: SuiteReport): Promise<void> {
       else members.push(container);
     }
     let leader: Container | undefined;
-    await report.check('docker-compose.yml and kubernetes.yaml fit their schemas', () => checkManifests(text('apps/server/container/kubernetes.yaml')));
+    await report.check('docker-compose.yml and kubernetes.yaml fit their schemas', () =>
+      checkManifests(text('apps/server/container/kubernetes.yaml')),
+    );
     await report.check('one leads, two follow, one observes', async () => {
       const modes = await untilModes(members);
       leader = members[modes.indexOf('leader')];
@@ -139,7 +141,11 @@ async function likeOfficial(
     }
     await report.check('servers start with the variables of the official image, and leave root', async () => {
       for (const container of containers) await container.untilHealthy();
-      const modes = await Promise.all(containers.map((container, at) => container.mode(`${at === 2 ? '/data/generated-conf' : '/conf'}/zoo.cfg`)));
+      const modes = await Promise.all(
+        containers.map((container, at) =>
+          container.mode(`${at === 2 ? '/data/generated-conf' : '/conf'}/zoo.cfg`),
+        ),
+      );
       if (modes.toSorted().join() !== 'follower,follower,leader') throw new Error(`modes: ${modes}`);
       for (const { name, hasLeftRoot } of containers)
         if (!hasLeftRoot) throw new Error(`${name} runs as root`);

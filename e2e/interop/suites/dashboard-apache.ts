@@ -32,7 +32,10 @@ export const dashboardApacheSuite: Suite = {
       await tell(report, ensemble, vivarium, browser);
       await report.check(`a member of Apache ${DYNAMIC} is replaced through the page`, async () => {
         await installApacheVersion(DYNAMIC);
-        await replaceMember(await browser.newPage({ locale: 'en-US', reducedMotion: 'reduce' }), `apache-${DYNAMIC}`);
+        await replaceMember(
+          await browser.newPage({ locale: 'en-US', reducedMotion: 'reduce' }),
+          `apache-${DYNAMIC}`,
+        );
       });
     } finally {
       await browser.close();
@@ -48,7 +51,11 @@ async function tell(
   vivarium: Vivarium,
   browser: Browser,
 ): Promise<void> {
-  const context = await browser.newContext({ locale: 'en-US', reducedMotion: 'reduce', viewport: { width: 1440, height: 900 } });
+  const context = await browser.newContext({
+    locale: 'en-US',
+    reducedMotion: 'reduce',
+    viewport: { width: 1440, height: 900 },
+  });
   const page = await context.newPage();
   page.setDefaultTimeout(PATIENCE_MS);
   const other = new ZooKeeper(ensemble.address, { sessionTimeoutMs: 10_000 });

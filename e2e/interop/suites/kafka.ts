@@ -49,7 +49,11 @@ interface Trial {
 async function tryKafka(report: SuiteReport, { vivarium, zookeeper, kafka, browser }: Trial): Promise<void> {
   const layout = ['--partitions', `${PARTITIONS}`, '--replication-factor', '3'];
   await kafka.tool('TopicCommand', '--create', '--topic', TOPIC, ...layout);
-  const context = await browser.newContext({ locale: 'en-US', reducedMotion: 'reduce', viewport: { width: 1440, height: 900 } });
+  const context = await browser.newContext({
+    locale: 'en-US',
+    reducedMotion: 'reduce',
+    viewport: { width: 1440, height: 900 },
+  });
   const page = await context.newPage();
   page.setDefaultTimeout(PATIENCE_MS);
   await vivarium.open(page, `/c/local/kafka?topic=${TOPIC}`);

@@ -33,8 +33,7 @@ export async function checkManifests(resources: string): Promise<void> {
   for (const [at, document] of documents.entries()) {
     const resource = document.toJS();
     const module = MODULES[resource.apiVersion];
-    if (module === undefined)
-      throw new Error(`no schema for apiVersion ${resource.apiVersion}`);
+    if (module === undefined) throw new Error(`no schema for apiVersion ${resource.apiVersion}`);
     lines.push(
       declaration(`resource${at}`, `import('kubernetes-types/${module}').${resource.kind}`, resource),
     );

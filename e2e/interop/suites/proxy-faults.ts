@@ -21,16 +21,21 @@ export async function checkProxyFaults(report: SuiteReport, page: Page, member: 
   const server = serve(folder, own, origin, member);
   let lines = `proxy_pass http://127.0.0.1:${own}; proxy_set_header Host $http_host;`;
   const start = (ofSave: string) =>
-    startNginx(folder, `server { listen 127.0.0.1:${port}; location / { ${lines} } location ~ /tree/set$ { ${lines} ${ofSave} } }`);
+    startNginx(
+      folder,
+      `server { listen 127.0.0.1:${port}; location / { ${lines} } location ~ /tree/set$ { ${lines} ${ofSave} } }`,
+    );
   let proxy = start('');
-  const untilServed = () => expect(async () => expect((await fetch(origin)).status).not.toBe(502)).toPass(PATIENT);
+  const untilServed = () =>
+    expect(async () => expect((await fetch(origin)).status).not.toBe(502)).toPass(PATIENT);
   const restart = async (ofSave = ''): Promise<void> => {
     proxy.kill('SIGTERM');
     await once(proxy, 'exit');
     proxy = start(ofSave);
     await untilServed();
   };
-  const adviceFor = (code: string): Promise<string> => page.getByRole('alert').filter({ hasText: code }).locator('code').innerText();
+  const adviceFor = (code: string): Promise<string> =>
+    page.getByRole('alert').filter({ hasText: code }).locator('code').innerText();
   const review = async (name: string, text: string): Promise<void> => {
     await page.goto(`${origin}/c/one/tree?path=/${name}`);
     await page.locator('.cm-content[contenteditable=true]').fill(text);
@@ -40,7 +45,9 @@ export async function checkProxyFaults(report: SuiteReport, page: Page, member: 
   const saved = () => expect(page.getByTestId('node-version')).toHaveText('version 1');
   const savePaused = async <T>(until: () => Promise<T>): Promise<T> => {
     server.kill('SIGSTOP');
-    return save().then(until).finally(() => server.kill('SIGCONT'));
+    return save()
+      .then(until)
+      .finally(() => server.kill('SIGCONT'));
   };
   const other = new ZooKeeper(member);
   try {

@@ -8,7 +8,8 @@ const script = new URL('../transcripts/zkcli.txt', import.meta.url);
 export const zkCli = '/usr/share/zookeeper/bin/zkCli.sh';
 
 export const zkCliEnv = {
-  CLIENT_JVMFLAGS: '-Dfile.encoding=UTF-8 -Dsun.stdout.encoding=UTF-8 -XX:TieredStopAtLevel=1 -XX:+UseSerialGC',
+  CLIENT_JVMFLAGS:
+    '-Dfile.encoding=UTF-8 -Dsun.stdout.encoding=UTF-8 -XX:TieredStopAtLevel=1 -XX:+UseSerialGC',
   LC_ALL: 'C.UTF-8',
   TZ: 'UTC',
 };

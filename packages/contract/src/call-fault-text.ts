@@ -8,7 +8,8 @@ export const CALL_FAULT_TEXTS = {
     next: 'Check that Vivarium is still running; this page reconnects by itself. A write that was under way may have been applied.',
   },
   PROXY_NO_WEBSOCKET: {
-    meaning: 'Vivarium answers, but its WebSocket does not open, so this page gets no updates and is read-only. A proxy probably does not forward WebSockets.',
+    meaning:
+      'Vivarium answers, but its WebSocket does not open, so this page gets no updates and is read-only. A proxy probably does not forward WebSockets.',
     next: 'In nginx, add `proxy_http_version 1.1; proxy_set_header Upgrade $http_upgrade; proxy_set_header Connection $http_connection;`',
   },
   PROXY_BODY_LIMIT: {

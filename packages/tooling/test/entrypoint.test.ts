@@ -6,7 +6,9 @@ import { describe, expect, it, onTestFinished } from 'vitest';
 import { root } from './sources.ts';
 
 const ENTRYPOINT = join(root, 'apps/server/container/entrypoint.sh');
-const ZOO_SERVERS = [0, 1, 10].map((pod) => `server.${pod + 1}=zk-${pod}.zk-members:2888:3888;2181`).join(' ');
+const ZOO_SERVERS = [0, 1, 10]
+  .map((pod) => `server.${pod + 1}=zk-${pod}.zk-members:2888:3888;2181`)
+  .join(' ');
 
 /** Returns the id that the entry point writes with these variables; null if it writes none. */
 function idWith(variables: Readonly<Record<string, string>>): string | null {
@@ -34,7 +36,9 @@ describe("the image's entry point", { tags: ['needs-posix'] }, () => {
     expect(idWith({ ZOO_SERVERS, HOSTNAME: 'zk-2', ZOO_MY_ID: '7' })).toBe('7');
     expect(idWith({ ZOO_SERVERS, HOSTNAME: '4f2a9c1d' })).toBe('1');
     expect(idWith({ HOSTNAME: 'zk-2' })).toBe('1');
-    expect(idWith({ ZOO_SERVERS: ZOO_SERVERS.replace('zk-0.zk-members', '0.0.0.0'), HOSTNAME: 'zk-0' })).toBe('1');
+    expect(idWith({ ZOO_SERVERS: ZOO_SERVERS.replace('zk-0.zk-members', '0.0.0.0'), HOSTNAME: 'zk-0' })).toBe(
+      '1',
+    );
   });
 
   it('finds the id of a pod whose zoo.cfg cannot be written', () => {

@@ -44,7 +44,11 @@ export const chartSuite: Suite = {
       const pod = new DashboardPod(await set.addClient(), containerOf(rendered), FILES);
       startNginx(ingress, port, certificates, pod.addressOf('http'));
       await untilReady(pod);
-      const page = await browser.newPage({ locale: 'en-US', reducedMotion: 'reduce', ignoreHTTPSErrors: true });
+      const page = await browser.newPage({
+        locale: 'en-US',
+        reducedMotion: 'reduce',
+        ignoreHTTPSErrors: true,
+      });
       await useDashboard(report, page, url, set);
       await report.check('the account and the failover outlive the pod', async () => {
         expect(await pod.stop()).toBe(0);
@@ -53,9 +57,15 @@ export const chartSuite: Suite = {
         await expect(page.getByTestId('failover-numbers')).toHaveAttribute('data-state', 'ended');
       });
       await report.check('the probes pass if the dashboard itself uses TLS', async () => {
-        const env = ['CERT', 'KEY'].map((part) => ({ name: `VIVARIUM_SERVER_TLS_${part}`, value: '/secrets/tls/pem' }));
+        const env = ['CERT', 'KEY'].map((part) => ({
+          name: `VIVARIUM_SERVER_TLS_${part}`,
+          value: '/secrets/tls/pem',
+        }));
         const spec = containerOf(await render({ publicUrl: url, env, secrets: ['tls'] }));
-        const files = { ...FILES, '/secrets/tls/pem': readFileSync(join(certificates, 'server.pem'), 'utf8') };
+        const files = {
+          ...FILES,
+          '/secrets/tls/pem': readFileSync(join(certificates, 'server.pem'), 'utf8'),
+        };
         await untilReady(new DashboardPod(await set.addClient(), spec, files));
       });
     } finally {
@@ -137,7 +147,8 @@ async function useDashboard(report: SuiteReport, page: Page, url: string, set: S
       await page.goto(`${url}c/orders/tree?path=/flag`);
       await expect(page.locator('.cm-content')).toHaveText('before');
       await page.locator('.cm-content').fill('after');
-      for (const name of ['Review changes', 'Save']) await page.getByRole('button', { name, exact: true }).click();
+      for (const name of ['Review changes', 'Save'])
+        await page.getByRole('button', { name, exact: true }).click();
       await expect(page.getByTestId('node-version')).toHaveText('version 1');
       expect(Buffer.from((await other.getData('/flag')).data ?? []).toString()).toBe('after');
     } finally {

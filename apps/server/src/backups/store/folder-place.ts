@@ -1,7 +1,7 @@
 import { mkdir, open, readdir, readFile, rm, stat } from 'node:fs/promises';
 import { join } from 'node:path';
-import { MISSING, nullIf, rename, syncDirectory } from '@vivarium/platform';
 import { inParallel } from '@vivarium/base';
+import { MISSING, nullIf, rename, syncDirectory } from '@vivarium/platform';
 import { isBackupId, MANIFEST } from '../../storage/backup-manifest.ts';
 import { makeFolder } from '../../storage/files/make-folder.ts';
 import { openScratch, removeWhole, sweepScratch } from '../../storage/files/scratch.ts';

@@ -1,5 +1,5 @@
-import type { FixStep } from '@vivarium/contract';
 import { shellWord } from '@vivarium/base';
+import type { FixStep } from '@vivarium/contract';
 import { type MemberName, namesOf } from '../engine/subjects.ts';
 import { EVERY_MEMBER, say, sayOf } from './say.ts';
 import { byHand, run, step } from './steps.ts';

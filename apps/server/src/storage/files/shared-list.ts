@@ -2,7 +2,7 @@ import { chown, open, rm, stat } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { StartError } from '@vivarium/host';
-import { makePrivateFolder, MISSING, nullIf } from '@vivarium/platform';
+import { MISSING, makePrivateFolder, nullIf } from '@vivarium/platform';
 import Type, { type Static, type TSchema } from 'typebox';
 import { StoredFileError } from '../../base/faults.ts';
 import { JsonFile } from './json-file.ts';

@@ -3,7 +3,15 @@ import { link, readFile, rm, stat, utimes, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 import { StartError } from '@vivarium/host';
-import { isRunning, MISSING, nullIf, nullIfSystemError, processSpace, processStart, rename } from '@vivarium/platform';
+import {
+  isRunning,
+  MISSING,
+  nullIf,
+  nullIfSystemError,
+  processSpace,
+  processStart,
+  rename,
+} from '@vivarium/platform';
 import Type, { type Static } from 'typebox';
 import { fits } from '../../base/fits.ts';
 import { parseObject } from '../../base/json.ts';

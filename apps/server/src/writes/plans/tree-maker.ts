@@ -1,8 +1,8 @@
+import { inParallel } from '@vivarium/base';
 import { type ZooKeeper, ZooKeeperError } from '@vivarium/client';
 import type { AclView } from '@vivarium/contract';
 import { ErrorCode, Perms, type Stat } from '@vivarium/jute';
 import { nullIf } from '@vivarium/platform';
-import { inParallel } from '@vivarium/base';
 import { clientTree } from '../../tree/client-tree.ts';
 import type { TreeReader } from '../../tree/tree-reader.ts';
 import type { Standing } from '../guard/lock-out.ts';

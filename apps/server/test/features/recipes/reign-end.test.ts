@@ -36,12 +36,15 @@ it('reports which session deleted the leader’s node, unless it was its own', (
   });
 });
 
-it.each(['expired', 'closed'] as const)('reports the delete of a leader whose session has %s since', (how) => {
-  const bench = endsBench();
-  bench.tap(1n, how);
-  const deleted = txn('0x11', 'delete', { paths: [LEADER.path], session: 's-x' });
-  expect(reignEnd([deleted], bench)).toEqual({ how: 'deleted', by: 's-x' });
-});
+it.each(['expired', 'closed'] as const)(
+  'reports the delete of a leader whose session has %s since',
+  (how) => {
+    const bench = endsBench();
+    bench.tap(1n, how);
+    const deleted = txn('0x11', 'delete', { paths: [LEADER.path], session: 's-x' });
+    expect(reignEnd([deleted], bench)).toEqual({ how: 'deleted', by: 's-x' });
+  },
+);
 
 it('returns null for the end of a leader’s time that was not observed', () => {
   const elsewhere = txn('0x12', 'delete', { paths: ['/e/other'] });

@@ -147,7 +147,8 @@ export const en = {
   'schedule.none': 'only on request',
   'schedule.time': 'Time of day, by the clock of the Vivarium server',
   'schedule.flags': 'Start vivarium up again with:',
-  'schedule.saved': 'Export this connection on the page “Add an ensemble”, provide any secrets that the file names, and start vivarium up again with:',
+  'schedule.saved':
+    'Export this connection on the page “Add an ensemble”, provide any secrets that the file names, and start vivarium up again with:',
   'schedule.keep':
     'This keeps all backups for 2 days, one a day for 7 days, and one a week for 4 weeks. Older ones are deleted unless they are pinned.',
   'schedule.flagsMore': 'vivarium up --help lists the flags for the folder and the retention.',

@@ -145,7 +145,8 @@ export const zh: Record<keyof typeof en, Message> = {
   'schedule.none': '仅手动',
   'schedule.time': '时间（按 Vivarium 服务器的时钟）',
   'schedule.flags': '加上以下参数重新启动 vivarium up：',
-  'schedule.saved': '请先在“添加集群”页导出此连接，并提供文件中列出的密码和证书，再用以下参数重新启动 vivarium up：',
+  'schedule.saved':
+    '请先在“添加集群”页导出此连接，并提供文件中列出的密码和证书，再用以下参数重新启动 vivarium up：',
   'schedule.keep':
     '这样会把全部备份保留 2 天，每天一个保留 7 天，每周一个保留 4 周。更早且未固定的备份会被删除。',
   'schedule.flagsMore': '存储目录和保留期限的参数见 vivarium up --help。',

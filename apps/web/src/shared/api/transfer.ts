@@ -66,4 +66,3 @@ function upload({ file, choice, onProgress }: Upload): Promise<UploadResult> {
     request.send(file);
   });
 }
-

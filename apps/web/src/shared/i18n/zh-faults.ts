@@ -259,7 +259,8 @@ export const zhFaults: Record<FaultCode, FaultText> = {
     next: '检查 Vivarium 是否仍在运行；页面会自动重连。正在进行的写入有可能已经生效。',
   },
   PROXY_NO_WEBSOCKET: {
-    meaning: 'Vivarium 有应答，但 WebSocket 无法建立，因此页面收不到更新，且处于只读状态。很可能是代理没有转发 WebSocket。',
+    meaning:
+      'Vivarium 有应答，但 WebSocket 无法建立，因此页面收不到更新，且处于只读状态。很可能是代理没有转发 WebSocket。',
     next: '在 nginx 中添加 `proxy_http_version 1.1; proxy_set_header Upgrade $http_upgrade; proxy_set_header Connection $http_connection;`',
   },
   PROXY_BODY_LIMIT: {

@@ -54,5 +54,13 @@ export function FaultNote({ fault, cause = null }: FaultNoteProps) {
 
 /** Sets the parts between backticks as code, so that they can be copied exactly. */
 function withCode(text: string): ReactNode[] {
-  return text.split(/`([^`]+)`/).map((part, at) => (at % 2 === 0 ? part : <code key={part} className="mono">{part}</code>));
+  return text.split(/`([^`]+)`/).map((part, at) =>
+    at % 2 === 0 ? (
+      part
+    ) : (
+      <code key={part} className="mono">
+        {part}
+      </code>
+    ),
+  );
 }

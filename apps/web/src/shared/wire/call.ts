@@ -1,8 +1,4 @@
-import {
-  type RouteBody,
-  type RoutePath,
-  type RouteResponse,
-} from '@vivarium/contract';
+import type { RouteBody, RoutePath, RouteResponse } from '@vivarium/contract';
 import { getAddress, postAddress, type QueryArguments } from './address.ts';
 import { ApiFault, callFault, responseError } from './fault.ts';
 import { keyHeaders } from './key.ts';
@@ -32,7 +28,6 @@ async function send(address: string, init: Ask): Promise<Response> {
   if (response.ok) return response;
   throw responseError(response.status, await response.json().catch(() => null));
 }
-
 
 /** Paths of the GET routes that answer with JSON. */
 export type GetPath = RoutePath<'GET', { response: object }>;

@@ -9,5 +9,6 @@ it.each([
 ])('reads status %i as %s only if Vivarium sent no fault', (status, code) => {
   const own = { code: 'OWN', meaning: 'a', next: 'b' };
   expect(responseError(status, own).fault).toBe(own);
-  for (const body of [null, { message: 'of a gateway' }]) expect(responseError(status, body).fault.code).toBe(code);
+  for (const body of [null, { message: 'of a gateway' }])
+    expect(responseError(status, body).fault.code).toBe(code);
 });

@@ -1,7 +1,7 @@
-import { sampleOf } from '../../../../src/tree/tree-sample.ts';
 import zlib, { gzipSync } from 'node:zlib';
 import { storm } from '@vivarium/applications';
 import { expect, it } from 'vitest';
+import { sampleOf } from '../../../../src/tree/tree-sample.ts';
 import { modelOf, problemsIn, statusesOf } from '../model-of.ts';
 import { RecordedTree } from '../recorded-tree.ts';
 import { applicationsIn } from './applications-in.ts';
