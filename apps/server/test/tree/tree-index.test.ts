@@ -35,7 +35,7 @@ describe('the index of the tree', () => {
     const { tree, view } = sizesIn([3], (model) => ({
       tree: model.reader((_, bytes) => {
         // Only the reply to `data` counts the value's bytes.
-        if (bytes > 110 + '/n0'.length) isOpened ||= model.toggleAcl('/n0');
+        if (!isOpened && bytes > 110 + '/n0'.length) isOpened = model.toggleAcl('/n0');
       }),
     }));
     tree.guardsStats = false;
