@@ -52,7 +52,7 @@ export class TxnFeed implements TxnListener {
   readonly #hub: Hub;
   readonly #views: TxnViews;
   readonly #reader: () => ReplicaReader | null;
-  readonly #timer: NodeJS.Timeout;
+  #timer: NodeJS.Timeout | undefined;
   #kept: Seen[] = [];
   #fresh: Seen[] = [];
   #left = 0;
@@ -66,7 +66,6 @@ export class TxnFeed implements TxnListener {
     this.#hub = hub;
     this.#views = views;
     this.#reader = reader;
-    this.#timer = setInterval(() => this.#publish(), TELL_MS);
   }
 
   before(txn: Txn, bytes: number): void {
@@ -79,6 +78,7 @@ export class TxnFeed implements TxnListener {
     if (this.#kept.length > 2 * KEPT) this.#kept = this.#kept.slice(-KEPT);
     if (this.#fresh.length < TOLD_AT_ONCE) this.#fresh.push(seen);
     else this.#left += 1;
+    this.#timer ??= setTimeout(() => this.#publish(), TELL_MS);
   }
 
   /** Returns the newest transactions, oldest first. */
@@ -87,7 +87,7 @@ export class TxnFeed implements TxnListener {
   }
 
   close(): void {
-    clearInterval(this.#timer);
+    clearTimeout(this.#timer);
   }
 
   #visibleOf(paths: readonly string[]): readonly string[] {
@@ -103,7 +103,7 @@ export class TxnFeed implements TxnListener {
   }
 
   #publish(): void {
-    if (this.#fresh.length === 0) return;
+    this.#timer = undefined;
     this.#hub.publish({ kind: 'txns', txns: this.#viewsOf(this.#fresh), left: this.#left });
     this.#fresh = [];
     this.#left = 0;
