@@ -1,3 +1,4 @@
+import { IndexFullError } from './index/entry-store.ts';
 import { FOUND_NODES_MAX, type FoundNodes } from '@vivarium/contract';
 import { joinPath, nameOf } from '@vivarium/jute';
 import { unlessFailed } from './index/known.ts';
@@ -47,7 +48,9 @@ export class NameFinder {
   }
 
   async #inListing(text: string): Promise<Listing> {
-    const { paths, isComplete } = unlessFailed(await this.#listing.read(DEMAND));
+    const known = await this.#listing.read(DEMAND);
+    if ('error' in known && known.error instanceof IndexFullError) return { paths: [], isComplete: false };
+    const { paths, isComplete } = unlessFailed(known);
     const wanted = text.toLowerCase();
     return { paths: paths.filter((path) => nameOf(path).toLowerCase().includes(wanted)), isComplete };
   }

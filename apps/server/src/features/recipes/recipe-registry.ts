@@ -1,3 +1,5 @@
+import { detach } from '../../base/detach.ts';
+import { IndexFullError } from '../../tree/index/entry-store.ts';
 import { ZooKeeperError } from '@vivarium/client';
 import {
   type Change,
@@ -44,6 +46,8 @@ const KEPT_MS = 120_000;
 const UNSEEN_POLL_MS = 120_000;
 /** The result of a search of the whole tree is cached for this many times as long as the search took, to keep the load low. */
 const REST = 5;
+/** The last state of a recipe outlasts a lost connection by this long, so that an election does not erase it, ms. */
+const BRIDGED_MS = 30_000;
 /** A request waits this long for a replica that is behind, ms. */
 const CATCH_UP_MS = 5_000;
 /** Maximum number of recipes whose history is kept in memory. */
@@ -118,7 +122,7 @@ export class RecipeRegistry {
   refresh(): void {
     for (const recipe of this.#deps.hub.followedRecipes()) this.#request(recipe);
     this.#schedule();
-    void this.#searchIfFree();
+    detach(this.#searchIfFree());
   }
 
   /** Returns the current state of a recipe. @throws NONODE, and the errors of a read */
@@ -127,7 +131,10 @@ export class RecipeRegistry {
     const stat = orNull(await this.#deps.tree.stat(path));
     if (stat !== null) await this.#deps.replica()?.reaches(Math.max(stat.mzxid, stat.pzxid), CATCH_UP_MS);
     const state = this.#request({ path, as });
-    const view = unlessFailed(await state.read({ priority: 'user', maxAgeMs: 0 }));
+    const read = () => state.read({ priority: 'user', maxAgeMs: 0 });
+    const first = await read();
+    // The first read may have joined one that began before this request.
+    const view = unlessFailed(first.is === 'stale' && first.error === undefined ? await read() : first);
     if (view === null) throw refuse('NONODE');
     return view;
   }
@@ -179,8 +186,7 @@ export class RecipeRegistry {
   #latestOf(recipe: FollowedRecipe): RecipeView | null {
     const known = this.#remembered.get(keyOf(recipe))?.state.latest;
     if (known?.is !== 'stale') return known?.is === 'current' ? known.value : null;
-    // Without reading in the background, nothing will renew an overdue state.
-    return known.isOverdue && !this.#deps.index.readsInBackground ? null : known.value;
+    return known.isOverdue && this.#deps.hub.nowMs - known.sinceMs > BRIDGED_MS ? null : known.value;
   }
 
   /** Returns the state of a recipe that a user wants. It is computed anew, because its rates depend on the time. */
@@ -230,10 +236,10 @@ export class RecipeRegistry {
     const followed = new Set(this.#deps.hub.followedRecipes().map(keyOf));
     for (const [key, known] of this.#remembered) {
       const { latest } = known.state;
-      if (followed.has(key)) void this.#send(known);
+      if (followed.has(key)) detach(this.#send(known));
       else if (!known.isRequested && !this.#isFree) known.state.reset();
       else if ('value' in latest && latest.value === null) this.#forget(key);
-      else if (latest.is !== 'current') void known.state.read({ priority, pollMs: UNSEEN_POLL_MS });
+      else if (latest.is !== 'current') detach(known.state.read({ priority, pollMs: UNSEEN_POLL_MS }));
     }
   }
 
@@ -264,6 +270,8 @@ export class RecipeRegistry {
     const { latest } = this.#limited;
     const pauseMs = Math.max(FOUND_FOR_MS, 'value' in latest ? REST_MS_PER_ZNODE * latest.value.looked : 0);
     const known = await this.#limited.read({ priority, pauseMs, pollMs: pauseMs });
+    if ('error' in known && known.error instanceof IndexFullError)
+      return { atMs: this.#deps.hub.nowMs, recipes: [], looked: 0, isPartial: true };
     return known.is === 'current' ? { ...known.value, atMs: this.#deps.hub.nowMs } : unlessFailed(known);
   }
 

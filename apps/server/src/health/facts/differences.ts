@@ -39,7 +39,7 @@ export interface Differences {
 export const differences: Collector<Differences> = {
   name: 'comparison of members',
   cost: 'reads',
-  open({ source }, follow) {
+  open({ source, index }, follow) {
     const [digests, metrics] = [follow(hash), follow(mntr)];
     const counts = new CountWatch();
     const comparer = new Comparer(source);
@@ -59,7 +59,7 @@ export const differences: Collector<Differences> = {
         const isEmbedded = serving.every(({ embedded }) => Boolean(embedded));
         const isWanted = pace === 'hurried' || (pace === 'watched' && isEmbedded);
         const isAsked = isWanted && !isEarly && agreeing.length < serving.length;
-        if (serving.length > 1)
+        if (serving.length > 1 && (pace !== 'rest' || index.readsInBackground))
           comparer.step(serving, { nowMs, pace, isSuspected: signs.length > 0, isAsked, isEmbedded });
         const { comparison, isComparing, error } = comparer;
         const value = { signs, agreeing, comparison, isComparing, error };

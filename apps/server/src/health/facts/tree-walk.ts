@@ -20,6 +20,8 @@ const EARLY = 24;
 /** Longer lists of children are not requested, because the reply would burden the member. */
 export const LISTED_MAX = 200_000;
 const BATCH = 500;
+/** At rest, a znode without any event is checked at this age, ms. */
+const RECHECK_MS = 86_400_000;
 
 export interface WalkedNode {
   readonly path: string;
@@ -51,7 +53,7 @@ export const treeWalk: Collector<TreeWalk> = {
         const demand = demandAt(pace, index);
         if (demand === null) return BACKGROUND_OFF;
         // A change of an ACL sends no event, so check each znode for somebody who looks.
-        const maxAgeMs = pace === 'rest' ? Number.POSITIVE_INFINITY : 0;
+        const maxAgeMs = pace === 'rest' ? RECHECK_MS : 0;
         // The budget depends on the tap.
         walk.invalidate();
         const { nodes, isWhole, refused, budget } = unlessFailed(await walk.read({ ...demand, maxAgeMs }));

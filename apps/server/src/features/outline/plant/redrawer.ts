@@ -1,3 +1,4 @@
+import { detach } from '../../../base/detach.ts';
 import type { Change } from '@vivarium/contract';
 import { CANARY_PATH } from '@vivarium/observe';
 import type { Hub } from '../../../stream/hub.ts';
@@ -64,17 +65,22 @@ export class Redrawer<T> {
   }
 
   #schedule(): void {
-    const { isSeen, delayMs, show } = this.#options;
+    const { isSeen, delayMs } = this.#options;
     if (!this.#isDirty || this.#timer !== undefined || !isSeen()) return;
-    this.#timer = setTimeout(async () => {
+    this.#timer = setTimeout(() => detach(this.#update()), delayMs());
+  }
+
+  async #update(): Promise<void> {
+    try {
       this.#isDirty = false;
       this.#drawing.invalidate();
       const known = await this.#drawing.read({ priority: 'user', maxAgeMs: MAX_AGE_MS });
       // If reading fails, for example while disconnected, pages keep the last drawing and show its age. The next change
       // in the tree triggers another update.
-      if ('value' in known && !('error' in known)) show(known.value);
+      if ('value' in known && !('error' in known)) this.#options.show(known.value);
+    } finally {
       this.#timer = undefined;
       this.#schedule();
-    }, delayMs());
+    }
   }
 }
