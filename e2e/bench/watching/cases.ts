@@ -113,7 +113,8 @@ export async function measureOutage(scene: Scene, goalSeconds: number): Promise<
   const [connected, cut] = await Promise.all([site.watch(tree, POLL_MS), site.watch(tree, POLL_MS)]);
   const end = new AbortController();
   const working = tree.work?.(client, tree, end.signal);
-  await delay(SETTLE_MS);
+  // Meet the dashboards at any phase of their polls.
+  await delay(SETTLE_MS / 2 + randomInt(SETTLE_MS));
   for (const { dashboard } of [connected, cut])
     if (await dashboard.hasOutage()) throw new Error(`${tree.name}: the healthy tree has a finding`);
   const unit = randomInt(tree.count);

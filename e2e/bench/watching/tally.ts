@@ -10,6 +10,10 @@ const READS = new Set<number>([
   OpCode.getAllChildrenNumber,
   OpCode.getEphemerals,
 ]);
+const POLLS = new Map<number, string>([
+  [OpCode.exists, '/'],
+  [OpCode.getData, '/zookeeper/config'],
+]);
 const LENGTH_BYTES = 4;
 const REQUEST_HEADER_BYTES = 8;
 const MULTI_HEADER_BYTES = 9;
@@ -19,7 +23,7 @@ const MULTI_HEADER_BYTES = 9;
  * request, and the heartbeat like any read.
  */
 export class Tally {
-  /** Each operation of a `multiRead` counts. The heartbeat, which is `exists /`, does not. */
+  /** Each operation of a `multiRead` counts. The heartbeat and the poll of the configuration do not. */
   reads = 0;
   /** Bytes that the server has sent to sessions, including watch events. */
   replyBytes = 0;
@@ -55,8 +59,12 @@ export class Tally {
 
 function readsIn(request: Buffer): number {
   const op = request.readInt32BE(4);
-  if (op === OpCode.exists && request.readInt32BE(REQUEST_HEADER_BYTES) === '/'.length) return 0;
-  if (op !== OpCode.multiRead) return Number(READS.has(op));
+  if (READS.has(op)) {
+    const start = REQUEST_HEADER_BYTES + LENGTH_BYTES;
+    const path = request.toString('utf8', start, start + request.readInt32BE(REQUEST_HEADER_BYTES));
+    return Number(POLLS.get(op) !== path);
+  }
+  if (op !== OpCode.multiRead) return 0;
   let reads = 0;
   // Each operation has a header, a path and a watch flag. A header of type -1 ends the list.
   for (let at = REQUEST_HEADER_BYTES; request.readInt32BE(at) !== -1; reads += 1)
