@@ -23,6 +23,9 @@ import type { WatchCallback, WatchEvent } from './watch-event.ts';
 import { watchEventName } from './watch-event.ts';
 
 const TICK_MS = 50;
+/** An idle session ticks this rarely, if its timeout is at least `IDLE_TIMEOUT_MIN_MS`. */
+const IDLE_TICK_MS = 500;
+const IDLE_TIMEOUT_MIN_MS = 6_000;
 /**
  * When this many bytes are buffered, write them immediately instead of at the end of the event loop turn, so that a
  * burst does not grow one huge buffer.
@@ -88,6 +91,10 @@ export class SessionDriver {
   private abilities = new ServerAbilities();
   private probing: Connection | null = null;
   private ticking: NodeJS.Timeout | null = null;
+  private tickMs = 0;
+  private isConnected = false;
+  /** Time that the ticks have covered since the server last sent something, ms. */
+  private silentMs = 0;
   /** Whether a new session was requested on the connection, and the server has not answered yet. */
   private isGreeting = false;
   private started = false;
@@ -111,10 +118,7 @@ export class SessionDriver {
   start(): void {
     if (this.started) return;
     this.started = true;
-    this.ticking = setInterval(() => {
-      this.step({ type: 'tick', nowMs: this.nowMs() });
-      this.confirmation.check();
-    }, TICK_MS);
+    this.tickEvery(TICK_MS);
     this.step({ type: 'tick', nowMs: this.nowMs() });
     this.step({ type: 'start' });
   }
@@ -139,6 +143,12 @@ export class SessionDriver {
   }
 
   step(input: MachineInput<Call>): void {
+    if (this.tickMs === IDLE_TICK_MS && input.type !== 'tick') {
+      // The machine dates each input by its last tick.
+      this.tickEvery(TICK_MS);
+      this.step({ type: 'tick', nowMs: this.nowMs() });
+    }
+    if (input.type === 'received') this.silentMs = 0;
     const { machine, outbox } = this;
     const { onRead, onAbandon } = this.options;
     if (onRead !== undefined && input.type === 'request') reportReads(input, onRead);
@@ -177,6 +187,26 @@ export class SessionDriver {
     if (server === null || this.connection === null) return null;
     const host = this.connection.remoteAddress ?? server.host;
     return { address: formatEndpoint(server), resolved: formatEndpoint({ ...server, host }) };
+  }
+
+  private tickEvery(tickMs: number): void {
+    if (tickMs === this.tickMs || this.machine.final !== null) return;
+    if (this.ticking !== null) clearInterval(this.ticking);
+    this.tickMs = tickMs;
+    this.ticking = setInterval(() => {
+      this.silentMs += tickMs;
+      this.step({ type: 'tick', nowMs: this.nowMs() });
+      this.confirmation.check();
+      this.tickEvery(this.isIdle ? IDLE_TICK_MS : TICK_MS);
+    }, tickMs);
+  }
+
+  /** Whether no deadline is near: no request waits, and the server has been heard recently. */
+  private get isIdle(): boolean {
+    const { outstanding, ticket } = this.machine;
+    const hasTime =
+      ticket.timeoutMs >= IDLE_TIMEOUT_MIN_MS && this.silentMs + IDLE_TICK_MS < ticket.timeoutMs / 3;
+    return this.isConnected && outstanding === 0 && hasTime;
   }
 
   /** Passes on the session, or the handshake, that the last step has given up. */
@@ -363,6 +393,7 @@ export class SessionDriver {
   }
 
   private stateChanged(state: ClientState): void {
+    this.isConnected = state.name === 'connected';
     if (state.name === 'expired' || state.name === 'auth-failed' || state.name === 'closed') {
       if (this.ticking !== null) clearInterval(this.ticking);
       this.ticking = null;

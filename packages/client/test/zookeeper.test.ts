@@ -12,7 +12,7 @@ import {
   watchedRequest,
   watcherTypeRequest,
 } from '@vivarium/jute';
-import { afterEach, describe, expect, it } from 'vitest';
+import { afterEach, describe, expect, it, vi } from 'vitest';
 import {
   type ClientState,
   MultiError,
@@ -225,6 +225,23 @@ describe('a request whose caller stops waiting', () => {
     unsent.connect().catch(() => undefined);
     const never = await waiting;
     expect([never.codeName, never.outcomeUnknown]).toEqual(['REQUESTTIMEOUT', false]);
+  });
+
+  it('keeps a short deadline after an idle time, in which its timer runs rarely', async () => {
+    vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval', 'performance'] });
+    const client = clientOf((await serverWith()).address);
+    await client.connect();
+    vi.advanceTimersByTime(400);
+    const failed = vi.fn();
+    client.create('/a', null, { deadlineMs: 75 }).catch(failed);
+    const failuresAfter = async (ms: number): Promise<number> => {
+      await vi.advanceTimersByTimeAsync(ms);
+      return failed.mock.calls.length;
+    };
+    const failures = [await failuresAfter(50), await failuresAfter(50)];
+    await Promise.all([client.close({ deadlineMs: 100 }), vi.advanceTimersByTimeAsync(200)]);
+    vi.useRealTimers();
+    expect(failures).toEqual([0, 1]);
   });
 
   it('reports why there is no connection', async () => {

@@ -1,6 +1,6 @@
-import { IndexFullError } from './index/entry-store.ts';
 import { FOUND_NODES_MAX, type FoundNodes } from '@vivarium/contract';
 import { joinPath, nameOf } from '@vivarium/jute';
+import { IndexFullError } from './index/entry-store.ts';
 import { unlessFailed } from './index/known.ts';
 import type { TreeIndex } from './index/tree-index.ts';
 import type { View } from './index/view.ts';

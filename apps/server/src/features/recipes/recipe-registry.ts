@@ -1,5 +1,3 @@
-import { detach } from '../../base/detach.ts';
-import { IndexFullError } from '../../tree/index/entry-store.ts';
 import { ZooKeeperError } from '@vivarium/client';
 import {
   type Change,
@@ -14,8 +12,10 @@ import { isWithin, parentOrNull } from '@vivarium/jute';
 import { CANARY_PATH } from '@vivarium/observe';
 import { nullIf } from '@vivarium/platform';
 import { Cached } from '../../base/cached.ts';
+import { detach } from '../../base/detach.ts';
 import { FaultError, refuse } from '../../base/faults.ts';
 import type { Hub } from '../../stream/hub.ts';
+import { IndexFullError } from '../../tree/index/entry-store.ts';
 import { unlessFailed } from '../../tree/index/known.ts';
 import type { TreeIndex } from '../../tree/index/tree-index.ts';
 import type { Demand, View } from '../../tree/index/view.ts';

@@ -1,5 +1,5 @@
 import { setTimeout as delay } from 'node:timers/promises';
-import type { HealthState, HealthView, MuteBody } from '@vivarium/contract';
+import type { Change, HealthState, HealthView, MuteBody } from '@vivarium/contract';
 import type { Author } from '../../base/author.ts';
 import { refuse } from '../../base/faults.ts';
 import type { Hub } from '../../stream/hub.ts';
@@ -10,6 +10,11 @@ import { attentionOf, healthOf } from './health-view.ts';
 import type { Mutes } from './mutes.ts';
 
 const STEP_MS = 1_000;
+/** After this many steps without news, a page or an urgent finding, only one step in `CALM_STRIDE` is taken. */
+const CALM_AFTER_STEPS = 45;
+const CALM_STRIDE = 5;
+/** Changes that are published although nothing has happened. A member that fails also changes the `standing`. */
+const ROUTINE: ReadonlySet<Change['kind']> = new Set(['stratum', 'member', 'means', 'health', 'attention']);
 /** A request for the report counts as an open page for this long, ms. */
 const WATCHED_MS = 30_000;
 /** "Check now" asks the members at most this often, and waits at most this long for them, ms. */
@@ -18,7 +23,7 @@ const CHECK_NOW_MS = 10_000;
 export interface EngineOptions {
   readonly settings: readonly RuleSetting[];
   readonly deps: CollectorDeps;
-  readonly hub: Pick<Hub, 'publish' | 'isOutlineSeen'>;
+  readonly hub: Pick<Hub, 'publish' | 'isOutlineSeen' | 'followEach' | 'size'>;
   readonly mutes: Mutes;
   readonly wallMs: () => number;
   /** Length of a run of `vivarium doctor`, ms. Facts are then read often, and a problem must last half of it at most. */
@@ -35,6 +40,8 @@ export class HealthEngine {
   readonly #listeners = new Set<StepListener>();
   readonly #timer: ReturnType<typeof setInterval>;
   readonly #published = new Map<string, string>([['attention', '{"kind":"attention","items":[]}']]);
+  readonly #unfollow: () => void;
+  #calmSteps = 0;
   #view: HealthView;
   #watchedAtMs = Number.NEGATIVE_INFINITY;
   #check: { readonly atMs: number; readonly done: Promise<unknown> } | null = null;
@@ -46,7 +53,10 @@ export class HealthEngine {
     this.#facts = new FactStore(collectorsOf(settings), deps, wallMs);
     this.#evaluator = new Evaluator(settings, checkUpMs / 2);
     this.#view = this.evaluate();
-    this.#timer = setInterval(() => this.#step(), STEP_MS);
+    this.#timer = setInterval(() => this.#tick(), STEP_MS);
+    this.#unfollow = options.hub.followEach(({ kind }) => {
+      if (!ROUTINE.has(kind)) this.#calmSteps = 0;
+    });
   }
 
   get view(): HealthView {
@@ -125,6 +135,7 @@ export class HealthEngine {
   close(): void {
     this.#isClosed = true;
     clearInterval(this.#timer);
+    this.#unfollow();
     this.#facts.close();
   }
 
@@ -132,6 +143,16 @@ export class HealthEngine {
     const { hub, wallMs, checkUpMs } = this.#options;
     if (checkUpMs !== undefined) return 'hurried';
     return hub.isOutlineSeen() || wallMs() - this.#watchedAtMs < WATCHED_MS ? 'watched' : 'rest';
+  }
+
+  #tick(): void {
+    const { hub, deps } = this.#options;
+    const isUnseen = this.#pace === 'rest' && hub.size === 0;
+    const isSettled = ['healthy', 'soon'].includes(this.#view.verdict.state);
+    // Without a recursive watch, a change of the tree is no news until a step reads it.
+    const isFollowed = deps.source.status.viewModel.view().treeMeans === 'recursive watch';
+    this.#calmSteps = isUnseen && isSettled && isFollowed ? this.#calmSteps + 1 : 0;
+    if (this.#calmSteps < CALM_AFTER_STEPS || this.#calmSteps % CALM_STRIDE === 0) this.#step();
   }
 
   #step(): void {

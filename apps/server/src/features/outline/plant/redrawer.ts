@@ -1,6 +1,6 @@
-import { detach } from '../../../base/detach.ts';
 import type { Change } from '@vivarium/contract';
 import { CANARY_PATH } from '@vivarium/observe';
+import { detach } from '../../../base/detach.ts';
 import type { Hub } from '../../../stream/hub.ts';
 import type { TreeIndex } from '../../../tree/index/tree-index.ts';
 import type { View } from '../../../tree/index/view.ts';

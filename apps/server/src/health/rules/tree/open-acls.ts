@@ -2,11 +2,13 @@ import { isWithin, Perms, parentOf } from '@vivarium/jute';
 import { CANARY_PATH } from '@vivarium/observe';
 import { defineRule, type Found } from '../../engine/rule.ts';
 import { aboutZnode } from '../../engine/subjects.ts';
-import { treeWalk } from '../../facts/tree-walk.ts';
+import { treeWalk, type WalkedNode } from '../../facts/tree-walk.ts';
 import { shellLine } from '../shell-line.ts';
 import { say } from './say.ts';
 
 const SHOWN_MAX = 5;
+/** The rule runs every second, but a walk lasts for minutes. */
+const foundByWalk = new WeakMap<readonly WalkedNode[], Found[]>();
 
 export const openAcls = defineRule({
   id: 'open-acls',
@@ -15,29 +17,34 @@ export const openAcls = defineRule({
   when: '`world:anyone` has more than the right to read; one finding for each of the five largest such subtrees',
   needs: { treeWalk },
   check({ treeWalk: { nodes } }) {
-    const topOf = new Map<string, string>();
-    const sizes = new Map<string, number>();
-    for (const { path, acl } of nodes) {
-      const isOpen = acl?.some(
-        ({ scheme, id, perms }) => scheme === 'world' && id === 'anyone' && perms & ~Perms.read,
-      );
-      // ZooKeeper's own znodes are open in every ensemble, and the canary's are Vivarium's.
-      if (!isOpen || isWithin(path, '/zookeeper') || isWithin(path, parentOf(CANARY_PATH))) continue;
-      const top = topOf.get(parentOf(path)) ?? path;
-      topOf.set(path, top);
-      sizes.set(top, (sizes.get(top) ?? 0) + 1);
-    }
-    const found = [...sizes]
-      .sort(([a, m], [b, n]) => n - m || (a < b ? -1 : 1))
-      .slice(0, SHOWN_MAX)
-      .map(
-        ([path, n]): Found => ({
-          ...aboutZnode(path),
-          value: n,
-          words: say((t) => t.openAcls.found({ path, n, open: topOf.size, walked: nodes.length })),
-          ...shellLine('getAcl', path),
-        }),
-      );
+    const found = foundByWalk.get(nodes) ?? findOpen(nodes);
+    foundByWalk.set(nodes, found);
     return { found, summary: say((t) => t.checked(nodes.length)) };
   },
 });
+
+function findOpen(nodes: readonly WalkedNode[]): Found[] {
+  const topOf = new Map<string, string>();
+  const sizes = new Map<string, number>();
+  for (const { path, acl } of nodes) {
+    const isOpen = acl?.some(
+      ({ scheme, id, perms }) => scheme === 'world' && id === 'anyone' && perms & ~Perms.read,
+    );
+    // ZooKeeper's own znodes are open in every ensemble, and the canary's are Vivarium's.
+    if (!isOpen || isWithin(path, '/zookeeper') || isWithin(path, parentOf(CANARY_PATH))) continue;
+    const top = topOf.get(parentOf(path)) ?? path;
+    topOf.set(path, top);
+    sizes.set(top, (sizes.get(top) ?? 0) + 1);
+  }
+  return [...sizes]
+    .sort(([a, m], [b, n]) => n - m || (a < b ? -1 : 1))
+    .slice(0, SHOWN_MAX)
+    .map(
+      ([path, n]): Found => ({
+        ...aboutZnode(path),
+        value: n,
+        words: say((t) => t.openAcls.found({ path, n, open: topOf.size, walked: nodes.length })),
+        ...shellLine('getAcl', path),
+      }),
+    );
+}
