@@ -1,4 +1,4 @@
-import { nameOf, parentOf, type Stat } from '@vivarium/jute';
+import { nameOf, parentOf, type Stat, type Zxid } from '@vivarium/jute';
 import type { Refusal, TreeReader } from '../../src/tree/tree-reader.ts';
 
 interface ModelNode {
@@ -32,7 +32,7 @@ export class ModelTree {
   set(path: string, text: string): boolean {
     return this.#change(path, (node) => {
       node.data = Buffer.from(text);
-      return { mzxid: ++this.#zxid, dataLength: text.length };
+      return { mzxid: ++this.#zxid as Zxid, dataLength: text.length };
     });
   }
 
@@ -70,7 +70,7 @@ export class ModelTree {
   #list(path: string, how: 'add' | 'delete'): boolean {
     return this.#change(parentOf(path), ({ names }) => {
       names[how](nameOf(path));
-      return { pzxid: ++this.#zxid, numChildren: names.size };
+      return { pzxid: ++this.#zxid as Zxid, numChildren: names.size };
     });
   }
 
