@@ -1,11 +1,10 @@
-import { shellWord } from '@vivarium/base';
+import { count, many, shellWord } from '@vivarium/base';
 import { ZooKeeperError } from '@vivarium/client';
 import { ConfigError } from '@vivarium/config';
 import { StartError } from '@vivarium/host';
 import { parentOf } from '@vivarium/jute';
 import { type Fates, fatesOf, type Outcome, outcomeOf } from '../backups/compare/missing-writes.ts';
 import { readCopy } from '../backups/compare/read-copy.ts';
-import { count, many } from '../base/texts.ts';
 import { connectedEnsemble } from '../source/connection/connected-ensemble.ts';
 import { clientTree } from '../tree/client-tree.ts';
 import { inBulk } from '../tree/tree-reader.ts';

@@ -1,6 +1,6 @@
+import { plain } from '@vivarium/base';
 import type { FixStep } from '@vivarium/contract';
 import { describe, expect, it } from 'vitest';
-import { plain } from '../../src/base/texts.ts';
 import { aboutClient } from '../../src/health/engine/subjects.ts';
 import { exitCodeOf, printReport } from '../../src/health/report/print-report.ts';
 import { reportOf } from '../../src/health/report/report.ts';

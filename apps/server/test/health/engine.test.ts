@@ -1,11 +1,10 @@
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { Samples } from '@vivarium/base';
+import { plain, Samples } from '@vivarium/base';
 import type { FindingLevel } from '@vivarium/contract';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import type { Author } from '../../src/base/author.ts';
-import { plain } from '../../src/base/texts.ts';
 import type { Collector, CollectorDeps, Pace, Reading } from '../../src/health/engine/collector.ts';
 import { HealthEngine } from '../../src/health/engine/engine.ts';
 import { Evaluator } from '../../src/health/engine/evaluator.ts';

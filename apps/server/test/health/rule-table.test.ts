@@ -1,5 +1,5 @@
+import { span } from '@vivarium/base';
 import { expect, it } from 'vitest';
-import { span } from '../../src/base/texts.ts';
 import { alertOf } from '../../src/health/rule-settings.ts';
 import { RULES } from '../../src/health/rules/all-rules.ts';
 

@@ -1,5 +1,5 @@
+import { plain } from '@vivarium/base';
 import type { FindingLevel, HealthView, MuteView } from '@vivarium/contract';
-import { plain } from '../../src/base/texts.ts';
 import type { Gap } from '../../src/health/engine/collector.ts';
 import { Evaluator, type RuleResult, type RuleSetting } from '../../src/health/engine/evaluator.ts';
 import { healthOf } from '../../src/health/engine/health-view.ts';

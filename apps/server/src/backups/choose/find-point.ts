@@ -1,10 +1,10 @@
 import { readFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { basename, dirname, resolve } from 'node:path';
+import { many } from '@vivarium/base';
 import { loadS3 } from '@vivarium/config';
 import { StartError } from '@vivarium/host';
 import { FaultError } from '../../base/faults.ts';
-import { many } from '../../base/texts.ts';
 import { locateFiles } from '../../source/files/locate-files.ts';
 import type { MemberFiles } from '../../source/files/member-files.ts';
 import { isBackupId, MANIFEST, parseManifest } from '../../storage/backup-manifest.ts';

@@ -1,9 +1,9 @@
 import { readdir } from 'node:fs/promises';
 import { basename, dirname } from 'node:path';
+import { count, many } from '@vivarium/base';
 import { StartError } from '@vivarium/host';
 import { epochOf, type Zxid } from '@vivarium/jute';
 import { historyFilesAmong } from '@vivarium/observe';
-import { count, many } from '../../base/texts.ts';
 import { historyOf } from '../../source/files/member-files.ts';
 import type { Manifest } from '../../storage/backup-manifest.ts';
 import type { StoredBackup } from '../store/backup-store.ts';

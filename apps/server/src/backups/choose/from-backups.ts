@@ -1,7 +1,7 @@
+import { many } from '@vivarium/base';
 import type { LocalText } from '@vivarium/contract';
 import { StartError } from '@vivarium/host';
 import { FaultError } from '../../base/faults.ts';
-import { many } from '../../base/texts.ts';
 import { ensembleLabel } from '../../storage/backup-manifest.ts';
 import { recipientsOf } from '../store/age.ts';
 import type { ManagedStore, StoredBackup } from '../store/backup-store.ts';

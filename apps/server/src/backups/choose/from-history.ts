@@ -1,8 +1,8 @@
 import { stat } from 'node:fs/promises';
+import { many } from '@vivarium/base';
 import { StartError } from '@vivarium/host';
 import { epochOf, hex64, type Zxid } from '@vivarium/jute';
 import { type FileHistory, type FileState, type HistoryFiles, highestZxid } from '@vivarium/observe';
-import { many } from '../../base/texts.ts';
 import { historyOf } from '../../source/files/member-files.ts';
 import { firstLoss, type Loss } from '../examine/first-loss.ts';
 import { accepted, type Choice, type RestorePoint, timeText, type Wanted } from './restore-point.ts';

@@ -1,6 +1,5 @@
-import { grouped } from '@vivarium/base';
+import { grouped, many } from '@vivarium/base';
 import { hex64 } from '@vivarium/jute';
-import { many } from '../../base/texts.ts';
 import { idTime } from '../../storage/backup-manifest.ts';
 import type { Piece } from '../store/pieces.ts';
 import { covers, SKEW_MS, type Span } from '../store/spans.ts';

@@ -1,6 +1,6 @@
+import { count } from '@vivarium/base';
 import type { FileCheck } from '@vivarium/contract';
 import type { ProblemKind } from '@vivarium/host';
-import { count } from '../../base/texts.ts';
 import type { FileTexts } from './en.ts';
 import type { Copy, Examined } from './examine.ts';
 import { say } from './say.ts';

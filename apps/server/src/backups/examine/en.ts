@@ -1,5 +1,5 @@
+import { bytes, count, many } from '@vivarium/base';
 import type { Effect, HeavySession, Problem, ProblemKind, TxnMark } from '@vivarium/host';
-import { bytes, count, many } from '../../base/texts.ts';
 import { clock, countOf, hex, type Missing, opOf } from './wording.ts';
 
 type Names = readonly string[];

@@ -1,7 +1,7 @@
 import { basename } from 'node:path';
+import { plain } from '@vivarium/base';
 import type { FileFinding, FindingLevel, LocalText } from '@vivarium/contract';
 import type { Effect, Problem, ProblemKind } from '@vivarium/host';
-import { plain } from '../../base/texts.ts';
 import type { FileTexts } from './en.ts';
 import { type Copy, type Examined, shownPath } from './examine.ts';
 import { say } from './say.ts';

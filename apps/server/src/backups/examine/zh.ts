@@ -1,4 +1,4 @@
-import { bytes, count } from '../../base/texts.ts';
+import { bytes, count } from '@vivarium/base';
 import type { FileTexts } from './en.ts';
 import { clock, countOf, hex, type Missing, opOf } from './wording.ts';
 

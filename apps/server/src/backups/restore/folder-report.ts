@@ -1,5 +1,4 @@
-import { shellWord } from '@vivarium/base';
-import { many } from '../../base/texts.ts';
+import { many, shellWord } from '@vivarium/base';
 import { pointLines, warningLines } from '../choose/restore-point.ts';
 import type { RestoredFolder, RestoreOptions } from './restore-folder.ts';
 

@@ -1,5 +1,5 @@
+import { count, many } from '@vivarium/base';
 import { isTooLargeToUndo, type JobItem, type JobView, type PlanRow } from '@vivarium/contract';
-import { count, many } from '../../base/texts.ts';
 
 const ROWS_SHOWN = 50;
 

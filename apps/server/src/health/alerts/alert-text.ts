@@ -1,5 +1,5 @@
+import type { Language } from '@vivarium/base';
 import type { AlertView, Finding } from '@vivarium/contract';
-import type { Language } from '../../base/texts.ts';
 import { sayCommon } from '../engine/say.ts';
 import { fixLines, type Line } from '../report/fix-lines.ts';
 import { reportedFindings } from '../report/report.ts';

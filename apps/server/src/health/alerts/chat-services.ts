@@ -1,6 +1,6 @@
 import { createHmac } from 'node:crypto';
+import type { Language } from '@vivarium/base';
 import type { AlertDestinationKind } from '@vivarium/contract';
-import type { Language } from '../../base/texts.ts';
 import type { Rate } from './send-rate.ts';
 
 /** A message for a group chat, as plain text. */

@@ -1,5 +1,5 @@
+import { count } from '@vivarium/base';
 import type { AlertView, FindingLevel } from '@vivarium/contract';
-import { count } from '../../base/texts.ts';
 
 export const en = {
   /** Messages whose wording is fixed, because receivers may match it. Other alerts use the text of their finding. */

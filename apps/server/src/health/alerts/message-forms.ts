@@ -1,6 +1,6 @@
+import type { Language } from '@vivarium/base';
 import type { DeclaredDestination } from '@vivarium/config';
 import type { AlertView, Finding, FindingLevel } from '@vivarium/contract';
-import type { Language } from '../../base/texts.ts';
 import type { Line } from '../report/fix-lines.ts';
 import { visible } from '../report/print-report.ts';
 import { reportedFindings } from '../report/report.ts';

@@ -1,4 +1,4 @@
-import { count } from '../../base/texts.ts';
+import { count } from '@vivarium/base';
 import type { en } from './en.ts';
 
 export const zh: typeof en = {

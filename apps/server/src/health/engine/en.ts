@@ -1,5 +1,5 @@
+import { count, many, span } from '@vivarium/base';
 import type { FindingLevel } from '@vivarium/contract';
-import { count, many, span } from '../../base/texts.ts';
 
 export const en = {
   pending: (source: string) => `Waiting for the first reading of ${source}.`,

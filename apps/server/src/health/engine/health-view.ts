@@ -1,3 +1,4 @@
+import type { Wording } from '@vivarium/base';
 import type {
   AttentionItem,
   Finding,
@@ -8,7 +9,6 @@ import type {
   MuteView,
   UncheckedRule,
 } from '@vivarium/contract';
-import type { Wording } from '../../base/texts.ts';
 import { absorbSymptoms, type Candidate } from './absorb.ts';
 import type { Gap } from './collector.ts';
 import type { Observed, RuleResult } from './evaluator.ts';

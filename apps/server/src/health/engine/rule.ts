@@ -1,3 +1,4 @@
+import type { Local, Wording } from '@vivarium/base';
 import type {
   AttentionItem,
   CheckCost,
@@ -7,7 +8,6 @@ import type {
   FixStep,
   LocalText,
 } from '@vivarium/contract';
-import type { Local, Wording } from '../../base/texts.ts';
 import type { Goal } from '../fixes/goal.ts';
 import type { Collector, Gap } from './collector.ts';
 

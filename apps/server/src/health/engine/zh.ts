@@ -1,4 +1,4 @@
-import { count, span } from '../../base/texts.ts';
+import { count, span } from '@vivarium/base';
 import { NOT_TEXT } from '../../storage/files/packed-text.ts';
 import type { en } from './en.ts';
 

@@ -1,6 +1,5 @@
-import { type Keeping, Samples } from '@vivarium/base';
+import { type Keeping, reasonText, Samples } from '@vivarium/base';
 import type { Word } from '@vivarium/contract';
-import { reasonText } from '../../base/texts.ts';
 import type {
   AnswerCost,
   Answers,

@@ -1,6 +1,7 @@
 import { lstatSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { resolve } from 'node:path';
+import { plain } from '@vivarium/base';
 import type {
   FilesVerdict,
   FilesView,
@@ -15,7 +16,6 @@ import { say } from '../../backups/examine/say.ts';
 import { Repair } from '../../backups/repair/repair.ts';
 import { isInOpened, type OpenedFiles, repairCommand } from '../../backups/repair/repair-command.ts';
 import { refuse } from '../../base/faults.ts';
-import { plain } from '../../base/texts.ts';
 import { goalAfterRepair } from './advice.ts';
 import { stepsTo, verdictOf } from './verdict.ts';
 

@@ -1,5 +1,5 @@
+import { sayIn } from '@vivarium/base';
 import type { LocalText } from '@vivarium/contract';
-import { sayIn } from '../../base/texts.ts';
 import { type MemberName, namesOf } from '../engine/subjects.ts';
 import { en } from './en.ts';
 import { zh } from './zh.ts';

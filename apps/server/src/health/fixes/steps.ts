@@ -1,5 +1,5 @@
+import type { Language, Local, Wording } from '@vivarium/base';
 import type { ControlBody, FixAction, FixStep, LocalText } from '@vivarium/contract';
-import type { Language, Local, Wording } from '../../base/texts.ts';
 import type { Found } from '../engine/rule.ts';
 import { type MemberName, namesOf } from '../engine/subjects.ts';
 import type { Goal } from './goal.ts';

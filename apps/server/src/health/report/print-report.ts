@@ -1,4 +1,4 @@
-import type { Language } from '../../base/texts.ts';
+import type { Language } from '@vivarium/base';
 import { sayCommon } from '../engine/say.ts';
 import { fixLines } from './fix-lines.ts';
 import type { Report, ReportedFinding } from './report.ts';

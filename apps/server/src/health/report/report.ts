@@ -1,3 +1,4 @@
+import type { Language } from '@vivarium/base';
 import type {
   CheckCost,
   Finding,
@@ -6,7 +7,6 @@ import type {
   HealthVerdict,
   HealthView,
 } from '@vivarium/contract';
-import type { Language } from '../../base/texts.ts';
 
 /** A step of a fix in one language. */
 export interface ReportedStep {

@@ -1,5 +1,5 @@
+import type { Language } from '@vivarium/base';
 import type { FastifyReply } from 'fastify';
-import type { Language } from '../../base/texts.ts';
 import { printReport } from '../../health/report/print-report.ts';
 import type { Report } from '../../health/report/report.ts';
 

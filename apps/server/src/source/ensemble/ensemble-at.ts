@@ -1,5 +1,5 @@
+import { type Language, sayIn, span } from '@vivarium/base';
 import type { EnsembleAtChange, FailoverSummary } from '@vivarium/contract';
-import { type Language, sayIn, span } from '../../base/texts.ts';
 import type { EnsemblePast, Spell } from './ensemble-past.ts';
 
 /** The longest session timeout that members grant by default, ms. */

@@ -1,7 +1,7 @@
+import { plain } from '@vivarium/base';
 import type { DeclaredDestination } from '@vivarium/config';
 import type { AlertDelivery, AlertView, FixStep } from '@vivarium/contract';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { plain } from '../../../src/base/texts.ts';
 import { Channel } from '../../../src/health/alerts/channel.ts';
 import { messageFor, testMessageFor } from '../../../src/health/alerts/message-forms.ts';
 import { SendRate } from '../../../src/health/alerts/send-rate.ts';

@@ -1,5 +1,5 @@
+import { plain } from '@vivarium/base';
 import { describe, expect, it } from 'vitest';
-import { plain } from '../../../src/base/texts.ts';
 import { AlertEvaluator, UNSEEN_MAX_MS } from '../../../src/health/alerts/alert-evaluator.ts';
 import { settingsFor } from '../../../src/health/rule-settings.ts';
 import { type Moment, Scene, staged } from '../scene.ts';

@@ -1,7 +1,7 @@
+import { plain } from '@vivarium/base';
 import type { DeclaredRule } from '@vivarium/config';
 import type { AlertRule, Finding, MemberView } from '@vivarium/contract';
 import { describe, expect, it } from 'vitest';
-import { plain } from '../../../src/base/texts.ts';
 import { AlertEvaluator, type Firing, REPEAT_MS } from '../../../src/health/alerts/alert-evaluator.ts';
 import { alertText } from '../../../src/health/alerts/alert-text.ts';
 import type { Collector, CollectorDeps, Reading } from '../../../src/health/engine/collector.ts';

@@ -1,9 +1,9 @@
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { plain } from '@vivarium/base';
 import type { FailoverSummary } from '@vivarium/contract';
 import { describe, expect, it, onTestFinished } from 'vitest';
-import { plain } from '../../../src/base/texts.ts';
 import type { ApplicationChange } from '../../../src/features/applications/tracker/changes.ts';
 import type { ApplicationState } from '../../../src/features/applications/tracker/state.ts';
 import { applicationEntries, type ChangesAsked } from '../../../src/history/activity/application-entries.ts';

@@ -7,8 +7,8 @@ import {
   say,
   type Unit,
 } from '@vivarium/applications';
+import type { Language } from '@vivarium/base';
 import type { LocalText } from '@vivarium/contract';
-import type { Language } from '../../../base/texts.ts';
 import type { ApplicationState } from './state.ts';
 
 /** Something that happened to an application between two reads of its model. */

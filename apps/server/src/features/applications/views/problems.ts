@@ -1,6 +1,6 @@
 import { type Report, reportsOf, type SymptomKind } from '@vivarium/applications';
+import type { Wording } from '@vivarium/base';
 import type { ApplicationDetails, FindingLevel } from '@vivarium/contract';
-import type { Wording } from '../../../base/texts.ts';
 import type { ApplicationState } from '../tracker/state.ts';
 
 const LEVELS: readonly FindingLevel[] = ['now', 'soon', 'advice'];

@@ -1,4 +1,4 @@
-import { count, many, type Wording } from '../../../base/texts.ts';
+import { count, many, type Wording } from '@vivarium/base';
 
 export const en = {
   titles: {

@@ -1,5 +1,5 @@
+import { bytes, count, many, span, type Wording } from '@vivarium/base';
 import type { LocalText } from '@vivarium/contract';
-import { bytes, count, many, span, type Wording } from '../../../base/texts.ts';
 import type { Silence } from '../../facts/session-ends.ts';
 import { limitsEn } from './limits-en.ts';
 import { listing } from './listing.ts';

@@ -1,6 +1,5 @@
-import { dueIn } from '@vivarium/base';
+import { bytes, dueIn, plain } from '@vivarium/base';
 import { keeperReleaseOf } from '@vivarium/contract';
-import { bytes, plain } from '../../../base/texts.ts';
 import { DEFAULT_MAX_BUFFER_BYTES } from '../../../source/ensemble/quorum-observer.ts';
 import { defineRule, type Found } from '../../engine/rule.ts';
 import { aboutClient, aboutZnode } from '../../engine/subjects.ts';

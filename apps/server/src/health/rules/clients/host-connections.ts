@@ -1,4 +1,4 @@
-import { count, plain } from '../../../base/texts.ts';
+import { count, plain } from '@vivarium/base';
 import { connectionsByHost } from '../../../source/sessions/connections-by-host.ts';
 import { defineRule, type Found } from '../../engine/rule.ts';
 import type { MemberName } from '../../engine/subjects.ts';

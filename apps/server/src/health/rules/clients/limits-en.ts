@@ -1,4 +1,4 @@
-import { bytes, count, many, span, type Wording } from '../../../base/texts.ts';
+import { bytes, count, many, span, type Wording } from '@vivarium/base';
 import { listing } from './listing.ts';
 import type { CounterName } from './refusal-counters.ts';
 

@@ -1,4 +1,4 @@
-import { bytes, count, span } from '../../../base/texts.ts';
+import { bytes, count, span } from '@vivarium/base';
 import type { limitsEn, Meaning } from './limits-en.ts';
 import { listing } from './listing.ts';
 import type { CounterName } from './refusal-counters.ts';

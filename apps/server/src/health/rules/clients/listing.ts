@@ -1,5 +1,5 @@
+import { count, type Language } from '@vivarium/base';
 import type { LocalText } from '@vivarium/contract';
-import { count, type Language } from '../../../base/texts.ts';
 
 const NAMED_MAX = 3;
 

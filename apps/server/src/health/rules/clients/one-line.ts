@@ -1,4 +1,4 @@
-import type { Local, Wording } from '../../../base/texts.ts';
+import type { Local, Wording } from '@vivarium/base';
 import type { Found } from '../../engine/rule.ts';
 import { aboutClients } from '../logs/logged.ts';
 

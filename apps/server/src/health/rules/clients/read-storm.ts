@@ -1,4 +1,4 @@
-import { count, plain } from '../../../base/texts.ts';
+import { count, plain } from '@vivarium/base';
 import { ensembleRates } from '../../../source/four-letter/load-rates.ts';
 import { defineRule, type Found } from '../../engine/rule.ts';
 import { aboutClient } from '../../engine/subjects.ts';

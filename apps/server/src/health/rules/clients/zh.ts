@@ -1,5 +1,5 @@
+import { bytes, count, span } from '@vivarium/base';
 import type { LocalText } from '@vivarium/contract';
-import { bytes, count, span } from '../../../base/texts.ts';
 import type { en } from './en.ts';
 import { limitsZh } from './limits-zh.ts';
 import { listing } from './listing.ts';

@@ -1,4 +1,4 @@
-import { bytes, plain } from '../../../base/texts.ts';
+import { bytes, plain } from '@vivarium/base';
 import { defineRule } from '../../engine/rule.ts';
 import { freeSpace } from '../../facts/free-space.ts';
 import { say } from './say.ts';

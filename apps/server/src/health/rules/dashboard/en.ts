@@ -1,4 +1,4 @@
-import { bytes, type Wording } from '../../../base/texts.ts';
+import { bytes, type Wording } from '@vivarium/base';
 
 export const en = {
   title: 'Free space for Vivarium’s data',

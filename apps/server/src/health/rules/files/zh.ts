@@ -1,4 +1,4 @@
-import { bytes } from '../../../base/texts.ts';
+import { bytes } from '@vivarium/base';
 import type { en } from './en.ts';
 
 export const zh: typeof en = {

@@ -1,4 +1,4 @@
-import { bytes, many, type Wording } from '../../../base/texts.ts';
+import { bytes, many, type Wording } from '@vivarium/base';
 import type { LogProblem } from '../../../source/server-logs/log-event.ts';
 
 /** The member's name or else its log, the log, and the entry. */

@@ -1,4 +1,4 @@
-import { bytes, count } from '../../../base/texts.ts';
+import { bytes, count } from '@vivarium/base';
 import type { en, Warning } from './en.ts';
 
 const OUT = '该成员不提供服务，集群可容忍的故障成员少了一个。';

@@ -1,5 +1,5 @@
+import { plain } from '@vivarium/base';
 import type { MemberView } from '@vivarium/contract';
-import { plain } from '../../../base/texts.ts';
 import { defineRule, type Found } from '../../engine/rule.ts';
 import { aboutEnsemble, aboutMember, namesOf } from '../../engine/subjects.ts';
 import { apacheRelease, isOurs, isWithin, ordinal } from '../../facts/releases.ts';

@@ -1,4 +1,4 @@
-import { span } from '../../../base/texts.ts';
+import { span } from '@vivarium/base';
 import { defineRule, type Found } from '../../engine/rule.ts';
 import { certificates } from '../../facts/certificates.ts';
 import { say } from './say.ts';

@@ -1,5 +1,5 @@
+import { bytes } from '@vivarium/base';
 import type { MemberView } from '@vivarium/contract';
-import { bytes } from '../../../base/texts.ts';
 import { defineRule, type Found } from '../../engine/rule.ts';
 import { sayCommon } from '../../engine/say.ts';
 import { aboutMember, type MemberName, namesOf } from '../../engine/subjects.ts';

@@ -1,4 +1,4 @@
-import { count, many, span, type Wording } from '../../../base/texts.ts';
+import { count, many, span, type Wording } from '@vivarium/base';
 import { LATEST, LISTED_IN } from './known-faults.ts';
 
 const STATUS = 'srvr of each member';

@@ -1,4 +1,4 @@
-import { reasonText } from '../../../base/texts.ts';
+import { reasonText } from '@vivarium/base';
 import { defineRule, type Found } from '../../engine/rule.ts';
 import { aboutEnsemble, aboutMember, namesOf } from '../../engine/subjects.ts';
 import { conf } from '../../facts/commands.ts';

@@ -1,6 +1,6 @@
+import { plain, reasonText } from '@vivarium/base';
 import { hostOf, type MemberView } from '@vivarium/contract';
 import { isVoter, marginOf } from '@vivarium/timeline';
-import { plain, reasonText } from '../../../base/texts.ts';
 import { defineRule, type Found } from '../../engine/rule.ts';
 import { aboutEnsemble, aboutMember, namesOf } from '../../engine/subjects.ts';
 import {

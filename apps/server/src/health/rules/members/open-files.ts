@@ -1,4 +1,4 @@
-import { count, plain } from '../../../base/texts.ts';
+import { count, plain } from '@vivarium/base';
 import { defineRule, type Found } from '../../engine/rule.ts';
 import { aboutMember } from '../../engine/subjects.ts';
 import { metric, mntr } from '../../facts/mntr.ts';

@@ -1,4 +1,4 @@
-import { reasonText } from '../../../base/texts.ts';
+import { reasonText } from '@vivarium/base';
 import { defineRule } from '../../engine/rule.ts';
 import { proxy } from '../../facts/proxy.ts';
 import { say } from './say.ts';

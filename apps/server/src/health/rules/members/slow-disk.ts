@@ -1,4 +1,4 @@
-import { plain } from '../../../base/texts.ts';
+import { plain } from '@vivarium/base';
 import type { Gap } from '../../engine/collector.ts';
 import { defineRule, type Found } from '../../engine/rule.ts';
 import { aboutMember } from '../../engine/subjects.ts';

@@ -1,4 +1,4 @@
-import { count, span } from '../../../base/texts.ts';
+import { count, span } from '@vivarium/base';
 import type { en } from './en.ts';
 import { LATEST, LISTED_IN } from './known-faults.ts';
 

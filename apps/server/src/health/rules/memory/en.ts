@@ -1,4 +1,4 @@
-import { bytes, count, many, type Wording } from '../../../base/texts.ts';
+import { bytes, count, many, type Wording } from '@vivarium/base';
 
 export interface HeapUse {
   readonly name: string;

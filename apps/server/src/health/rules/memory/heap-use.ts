@@ -1,5 +1,5 @@
+import { count, plain } from '@vivarium/base';
 import { hostOf } from '@vivarium/contract';
-import { count, plain } from '../../../base/texts.ts';
 import type { ConnectionLine } from '../../../source/four-letter/parse-cons.ts';
 import type { Gap } from '../../engine/collector.ts';
 import { defineRule, type Found } from '../../engine/rule.ts';

@@ -1,4 +1,4 @@
-import { bytes, count } from '../../../base/texts.ts';
+import { bytes, count } from '@vivarium/base';
 import type { en } from './en.ts';
 
 export const zh: typeof en = {

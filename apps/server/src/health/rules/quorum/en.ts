@@ -1,4 +1,4 @@
-import { count, many, span, type Wording } from '../../../base/texts.ts';
+import { count, many, span, type Wording } from '@vivarium/base';
 
 export type JoinFailure = 'connect' | 'handshake' | 'too-slow' | 'copy';
 

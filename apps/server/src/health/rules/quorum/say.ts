@@ -1,4 +1,4 @@
-import { sayIn } from '../../../base/texts.ts';
+import { sayIn } from '@vivarium/base';
 import { en } from './en.ts';
 import { zh } from './zh.ts';
 

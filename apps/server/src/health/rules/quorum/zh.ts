@@ -1,4 +1,4 @@
-import { count, span } from '../../../base/texts.ts';
+import { count, span } from '@vivarium/base';
 import type { en, JoinFailure } from './en.ts';
 
 const OUT = '它无法为客户端提供服务，也不计入 quorum。每次同步还会加重 leader 的负担。';

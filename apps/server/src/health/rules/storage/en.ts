@@ -1,4 +1,4 @@
-import { bytes, count, many, span, type Wording } from '../../../base/texts.ts';
+import { bytes, count, many, span, type Wording } from '@vivarium/base';
 import type { Comparison, Difference } from '../../facts/compare-members.ts';
 import type { Sign } from '../../facts/data-signs.ts';
 

@@ -1,4 +1,4 @@
-import { bytes, plain } from '../../../base/texts.ts';
+import { bytes, plain } from '@vivarium/base';
 import { defineRule, type Found } from '../../engine/rule.ts';
 import { aboutMember } from '../../engine/subjects.ts';
 import { dirs } from '../../facts/commands.ts';

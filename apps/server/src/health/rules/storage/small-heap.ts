@@ -1,4 +1,4 @@
-import { count, plain } from '../../../base/texts.ts';
+import { count, plain } from '@vivarium/base';
 import type { Gap } from '../../engine/collector.ts';
 import { defineRule, type Found } from '../../engine/rule.ts';
 import { aboutMember } from '../../engine/subjects.ts';

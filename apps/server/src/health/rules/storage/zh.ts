@@ -1,4 +1,4 @@
-import { bytes, count, span } from '../../../base/texts.ts';
+import { bytes, count, span } from '@vivarium/base';
 import type { Sign } from '../../facts/data-signs.ts';
 import type { en } from './en.ts';
 

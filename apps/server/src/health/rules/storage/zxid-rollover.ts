@@ -1,5 +1,5 @@
+import { plain } from '@vivarium/base';
 import { type FindingLevel, keeperReleaseOf } from '@vivarium/contract';
-import { plain } from '../../../base/texts.ts';
 import { defineRule } from '../../engine/rule.ts';
 import { sayCommon } from '../../engine/say.ts';
 import { aboutEnsemble } from '../../engine/subjects.ts';

@@ -1,5 +1,5 @@
 import type { Owner } from '@vivarium/applications';
-import { bytes, count, many, type Wording } from '../../../base/texts.ts';
+import { bytes, count, many, type Wording } from '@vivarium/base';
 import type { CounterName } from '../../facts/tree-trends.ts';
 
 export interface Size {

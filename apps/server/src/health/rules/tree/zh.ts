@@ -1,5 +1,5 @@
 import type { Owner } from '@vivarium/applications';
-import { bytes, count } from '../../../base/texts.ts';
+import { bytes, count } from '@vivarium/base';
 import type { en, Size } from './en.ts';
 
 const limitOf = ({ size, limit, isAssumed }: Size): string =>

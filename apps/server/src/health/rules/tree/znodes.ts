@@ -1,4 +1,4 @@
-import { count, plain } from '../../../base/texts.ts';
+import { count, plain } from '@vivarium/base';
 import { defineRule } from '../../engine/rule.ts';
 import { aboutEnsemble } from '../../engine/subjects.ts';
 import { status } from '../../facts/status.ts';

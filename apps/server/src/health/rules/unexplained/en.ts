@@ -1,4 +1,4 @@
-import { many, type Wording } from '../../../base/texts.ts';
+import { many, type Wording } from '@vivarium/base';
 import type { Meaning } from '../../../source/server-logs/meanings.ts';
 
 /** The cause, and what to look at. */

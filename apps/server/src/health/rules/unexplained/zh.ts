@@ -1,4 +1,4 @@
-import { count } from '../../../base/texts.ts';
+import { count } from '@vivarium/base';
 import type { en, Meanings } from './en.ts';
 
 const MEANINGS: Meanings = {
