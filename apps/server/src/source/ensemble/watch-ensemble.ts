@@ -25,6 +25,8 @@ import { watchTree } from './watch-tree.ts';
 
 /** Interval at which changes of the ensemble's state are sent to open pages, ms. */
 const PUBLISH_MS = 50;
+/** The tap's lag and the problems of the configuration change without an event. */
+const IDLE_PUBLISH_MS = 500;
 const NOTHING_WANTED: QuorumObserverOptions = { probe: false, tap: false, directory: '' };
 
 export interface WatchedEnsemble {
@@ -105,7 +107,9 @@ export async function watchEnsemble(
   });
   const connected = connectedBy(watched);
   const sourceNews = new DataSourceNews(hub, connected);
+  let due: NodeJS.Timeout | undefined;
   const publish = (): void => {
+    due = undefined;
     for (const change of viewModel.changes()) hub.publish(change);
     sourceNews.update(observer.view, quorumObserver.lag);
   };
@@ -115,8 +119,9 @@ export async function watchEnsemble(
     unobserved.update(view);
     news.update(event, view);
     quorumObserver.update(view);
+    due ??= setTimeout(publish, PUBLISH_MS).unref();
   });
-  const publishing = setInterval(publish, PUBLISH_MS);
+  const publishing = setInterval(publish, IDLE_PUBLISH_MS);
   const stopFilling = fillTxnBuckets(
     hub,
     viewModel,
@@ -183,6 +188,7 @@ export async function watchEnsemble(
     },
     async close() {
       clearInterval(publishing);
+      clearTimeout(due);
       stopFilling();
       stop();
       nudge.stop();
