@@ -7,6 +7,7 @@ import { healthOf } from '../../../src/health/engine/health-view.ts';
 import { CLIENT_RULES } from '../../../src/health/rules/clients/list.ts';
 import { parseCons } from '../../../src/source/four-letter/parse-cons.ts';
 import { parseDump } from '../../../src/source/four-letter/parse-dump.ts';
+import { endsBench } from '../../source/ends-bench.ts';
 import { member, settingOf, statusOf } from '../rule-bench.ts';
 
 export const START_MS = Date.UTC(2026, 11, 26, 10, 0, 0);
@@ -122,6 +123,7 @@ export async function watch(
   const deps = {
     source,
     aliases: { of: (id: bigint) => `s-${id}`, idOf: (alias: string) => BigInt(alias.slice(2)) },
+    sessionEnds: endsBench().ends,
     index: { readsInBackground: true },
     applications: {
       list: async () => ({ applications: [] }),
