@@ -39,12 +39,13 @@ export interface Moves {
 type Wording = (t: typeof en, language: Language, isMasked: boolean) => string;
 type Part = Pick<ApplicationChange, 'kind' | 'path' | 'session'> & { readonly words: Wording };
 
+/** Returns the changes of processes and leaders. */
 export function changesOf(
   before: ApplicationState,
   after: ApplicationState,
   moves: Moves,
 ): ApplicationChange[] {
-  const { id, application, root, readAtMs: atMs } = after;
+  const { application } = after;
   const ofProcess = (kind: 'left' | 'joined', process: Process, verb: typeof kind | 'returned'): Part => ({
     kind,
     path: process.path,
@@ -54,14 +55,19 @@ export function changesOf(
       return t.change[verb](isMasked ? noun : `${noun} ${process.name}`.trim());
     },
   });
-  const parts = [
+  return worded(after, [
     ...moves.left.map((process) => ofProcess('left', process, 'left')),
     ...moves.joined.map(({ process, isBack }) =>
       ofProcess('joined', process, isBack ? 'returned' : 'joined'),
     ),
     ...(after.model.leaders ?? []).flatMap((leader) => leaderChange(before, after, leader)),
-    ...unitChanges(before, after),
-  ];
+  ]);
+}
+
+function worded(
+  { id, application, root, readAtMs: atMs }: ApplicationState,
+  parts: readonly Part[],
+): ApplicationChange[] {
   return parts.map(({ words, ...part }) => ({
     ...part,
     application: id,
@@ -92,7 +98,8 @@ const leaderOf = ({ copies }: Unit): string | undefined =>
 const isDown = (status: string | undefined): boolean =>
   status === 'noCopy' || status === 'noLeader' || status === 'noProvider';
 
-function unitChanges(before: ApplicationState, after: ApplicationState): Part[] {
+export function unitChangesOf(before: ApplicationState, after: ApplicationState): ApplicationChange[] {
+  if (before.statuses === after.statuses) return [];
   const counts = { unitsDown: 0, unitsBack: 0, unitsMoved: 0 };
   const earlier = before.model.units ?? [];
   const key = ({ name, part }: Unit): string => `${name}\n${part}`;
@@ -108,13 +115,16 @@ function unitChanges(before: ApplicationState, after: ApplicationState): Part[] 
     else if (!isDown(now) && old !== unit && unit.needs === 'leader' && leaderOf(old) !== leaderOf(unit))
       counts.unitsMoved += 1;
   }
-  return (['unitsDown', 'unitsBack', 'unitsMoved'] as const)
+  const parts = (['unitsDown', 'unitsBack', 'unitsMoved'] as const)
     .filter((kind) => counts[kind] > 0)
-    .map((kind) => ({
-      kind,
-      path: after.root,
-      session: null,
-      words: (t, language) =>
-        t.change[kind](counts[kind], nounsOf(after.application.words[language], t).unit),
-    }));
+    .map(
+      (kind): Part => ({
+        kind,
+        path: after.root,
+        session: null,
+        words: (t, language) =>
+          t.change[kind](counts[kind], nounsOf(after.application.words[language], t).unit),
+      }),
+    );
+  return worded(after, parts);
 }

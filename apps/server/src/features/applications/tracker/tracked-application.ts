@@ -11,7 +11,7 @@ import {
 import { type Known, unlessFailed } from '../../../tree/index/known.ts';
 import type { TreeIndex } from '../../../tree/index/tree-index.ts';
 import type { Demand, View } from '../../../tree/index/view.ts';
-import { type ApplicationChange, changesOf, type Moves } from './changes.ts';
+import { type ApplicationChange, changesOf, type Moves, unitChangesOf } from './changes.ts';
 import { modelView, type ReadModel } from './model-view.ts';
 import { ProcessMemory } from './process-memory.ts';
 import type { Retirement } from './retirement.ts';
@@ -31,6 +31,8 @@ export class TrackedApplication {
   /** The model as it was read, without what is only remembered. */
   #read: ReadModel | null = null;
   #state: ApplicationState | null = null;
+  /** The last state in which the index was not behind. */
+  #caughtUp: ApplicationState | null = null;
   /** The symptoms of the model itself. The others depend on the time, and are found again in each update. */
   #standing: readonly Symptom[] = [];
   readonly #timedClock = new SymptomClock();
@@ -63,7 +65,7 @@ export class TrackedApplication {
       changes = this.#judge(this.#memory.note(read.model, isComplete(read.coverage), nowMs), nowMs);
     }
     this.#addTimed(nowMs, known);
-    return changes;
+    return [...changes, ...this.#unitChanges()];
   }
 
   close(): void {
@@ -80,6 +82,7 @@ export class TrackedApplication {
     this.#memory = new ProcessMemory(this.located.application.unitsVanish === true);
     this.#read = null;
     this.#state = null;
+    this.#caughtUp = null;
   }
 
   /** Forgets processes that have left; see `ProcessMemory.forget`. */
@@ -87,6 +90,8 @@ export class TrackedApplication {
     const isKnown = this.#memory.forget(name);
     this.#judge(NO_MOVES, nowMs);
     this.#addTimed(nowMs, this.#view.latest);
+    // Forgetting is no event of the application.
+    this.#unitChanges();
     return isKnown;
   }
 
@@ -118,6 +123,14 @@ export class TrackedApplication {
       overdueSinceMs: null,
     };
     return before === null ? [] : changesOf(before, this.#state, moves);
+  }
+
+  /** Compares units only when the index has caught up, because a stale one can seem unavailable. */
+  #unitChanges(): ApplicationChange[] {
+    const [before, after] = [this.#caughtUp, this.#state];
+    if (after === null || after.overdueSinceMs !== null) return [];
+    this.#caughtUp = after;
+    return before === null ? [] : unitChangesOf(before, after);
   }
 
   #addTimed(nowMs: number, known: Known<ReadModel>): void {
