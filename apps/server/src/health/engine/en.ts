@@ -5,6 +5,7 @@ export const en = {
   pending: (source: string) => `Waiting for the first reading of ${source}.`,
   readFailed: (source: string, error: string) => `Reading ${source} failed: ${error}.`,
   noSession: 'Vivarium has no session, so it cannot read znodes.',
+  planFailed: (error: string) => `The steps could not be planned: ${error}. This is a bug in Vivarium.`,
   ruleFailed: (error: string) => `The rule failed: ${error}. This is a bug in Vivarium.`,
   suspected: (text: string) => `${text}. It is reported if it lasts.`,
   fixCause: (cause: string) => `Fix the cause first: ${cause}.`,

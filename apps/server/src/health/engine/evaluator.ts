@@ -91,8 +91,17 @@ function withPlans(results: RuleResult[], latest: Latest): RuleResult[] {
   const goals = results.flatMap(({ observed }) => observed.flatMap(({ found }) => found.goal ?? []));
   if (goals.length === 0) return results;
   const situation = { members: latest(status).value?.members ?? [], confs: latest(conf).value ?? [], goals };
-  const planned = (found: Found): Found =>
-    found.goal === undefined ? found : { ...found, ...withSteps(found.words, plan(found.goal, situation)) };
+  const planned = (found: Found): Found => {
+    if (found.goal === undefined) return found;
+    try {
+      return { ...found, ...withSteps(found.words, plan(found.goal, situation)) };
+    } catch (error) {
+      // The dashboard must keep running, and report the problem, even if it has no steps for it.
+      const fix = sayCommon((t) => t.planFailed(String(error)));
+      const { en, zh } = found.words;
+      return { ...found, words: { en: { ...en, fix: fix.en }, zh: { ...zh, fix: fix.zh } } };
+    }
+  };
   return results.map((result) => ({
     ...result,
     observed: result.observed.map((each) => ({ ...each, found: planned(each.found) })),

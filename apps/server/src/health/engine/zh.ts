@@ -13,6 +13,7 @@ export const zh: typeof en = {
   pending: (source) => `正在等待首次读取 ${source}。`,
   readFailed: (source, error) => `读取 ${source} 失败：${error}。`,
   noSession: 'Vivarium 没有会话，无法读取 znode。',
+  planFailed: (error) => `无法生成修复步骤：${error}。这是 Vivarium 的缺陷。`,
   ruleFailed: (error) => `规则执行失败：${error}。这是 Vivarium 的缺陷。`,
   suspected: (text) => `${text}。若持续存在则会报告。`,
   fixCause: (cause) => `请先解决根因：${cause}。`,
