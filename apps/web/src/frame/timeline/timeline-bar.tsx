@@ -56,6 +56,7 @@ export function TimelineBar() {
   const [field, { width: seenPx }] = useSize<HTMLDivElement>(UNMEASURED);
   const shape = useMemo(() => timelineShape(buckets, faults, seenPx), [buckets, faults, seenPx]);
   const zxid = buckets.findLast((bucket) => bucket.zxid !== null)?.zxid ?? null;
+  const isCounted = typeof buckets.at(-1)?.txns === 'number';
   const span = poll ? formatSpan(poll.stratumMs ?? poll.intervalMs) : '';
   const title = poll
     ? `${t('timeline.peak', { n: shape.peak, ms: span })} · ${poll.stratumMs === undefined ? t('timeline.resolution', { command: pollCommands(poll, t), ms: span }) : t('timeline.reads', { ms: span })}`
@@ -68,7 +69,7 @@ export function TimelineBar() {
           {zxid ?? '—'}
         </span>
         <span className="label" title={title}>
-          {t('timeline.rate', { n: buckets.at(-1)?.txns === null ? '—' : shape.perSecond })}
+          {t('timeline.rate', { n: link === 'live' && isCounted ? shape.perSecond : '—' })}
           {poll ? <span className={css.each}>{` · ${t('timeline.each', { ms: span })}`}</span> : null}
         </span>
       </div>
@@ -116,7 +117,7 @@ export function TimelineBar() {
           <path d={shape.odd} className={css.odd} />
           <path d={shape.even} className={css.even} />
         </svg>
-        {shape.peak === 0 ? <span className={`label ${css.quiet}`}>{t('timeline.quiet')}</span> : null}
+        {isCounted && shape.peak === 0 ? <span className={`label ${css.quiet}`}>{t('timeline.quiet')}</span> : null}
         <FaultClock />
       </TimelineField>
       <div className={css.now}>
