@@ -264,6 +264,13 @@ export const STAGES = [
     arguments: interop('leader kills'),
   },
   {
+    name: 'elections as the probe and the tap see them',
+    units: 1,
+    seeds: 0,
+    counts: { 'leaders killed': 2 },
+    arguments: interop('observing'),
+  },
+  {
     name: 'pods, watched in every way to connect',
     units: 1,
     seeds: 0,
