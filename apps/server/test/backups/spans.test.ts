@@ -99,6 +99,19 @@ describe('a place of backups', () => {
     expect(await restored({ wanted })).toBe(present());
   });
 
+  it.each(['whole', 'lost'])(
+    'does not take an older backup for the end of a damaged record (snapshot %s)',
+    async (snapshot) => {
+      const { manifest } = await site.backUp('tap');
+      site.work();
+      await site.copy();
+      await writeFile(join(to, manifest.id, 'complete'), 'damaged');
+      await rm(join(to, 'transactions', manifest.id), { recursive: true });
+      if (snapshot === 'lost') await rm(join(to, manifest.id, manifest.file.path));
+      await expect(restored()).rejects.toThrow(/damaged or unreadable.*--accept-loss/);
+    },
+  );
+
   it.each([1, 2, 3])('refuses exactly the zxids that it has stored of two trees (seed %i)', async (seed) => {
     const draw = seeded(seed);
     const { states } = site.model;

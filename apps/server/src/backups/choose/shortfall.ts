@@ -2,7 +2,8 @@ import { grouped, many } from '@vivarium/base';
 import { hex64 } from '@vivarium/jute';
 import { idTime } from '../../storage/backup-manifest.ts';
 import type { Piece } from '../store/pieces.ts';
-import { covers, SKEW_MS, type Span } from '../store/spans.ts';
+import { isDamagedRecord } from '../store/records.ts';
+import { covers, lastCopied, SKEW_MS, type Span } from '../store/spans.ts';
 import { isOtherTree } from '../verify/tree-changes.ts';
 import { contains } from './rank-spans.ts';
 import { accepted, type Choice, type RestorePoint, timeText } from './restore-point.ts';
@@ -62,8 +63,12 @@ export function skipTexts(skipped: Alternatives['skipped']): string[] {
 
 /** Returns the spans that would have given a later tree, had they been usable. */
 function spansAhead(taken: Span, { spans, skipped }: Alternatives): Span[] {
+  const last = lastCopied(spans);
   return spans.filter((span) => {
-    const { backup, stored, problem } = span;
+    const { backup, from, stored, problem } = span;
+    // With a damaged record, nothing says how far the latest copy reached.
+    if (span === last && backup.records?.some(isDamagedRecord) && from.timeMs >= taken.from.timeMs)
+      return true;
     const isFaulty = problem !== null || skipped.has(backup.manifest.id);
     const hasLaterZxid = stored.zxid > taken.until.zxid && !isOtherTree(backup, taken.backup);
     const isLater = stored.timeMs > taken.completeMs - (hasLaterZxid ? SKEW_MS : 0);
