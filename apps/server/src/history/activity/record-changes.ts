@@ -125,6 +125,8 @@ export class ChangeRecorder {
     const applications = this.#watched.get(id);
     if (applications === undefined || endedAtMs === null) return;
     const untilMs = endedAtMs + this.#longestTimeoutMs(applications) + this.#lateMs + EXPIRY_LATE_MS;
+    // A change that the index finds after this time is not put down to the election, so the cost stays unknown.
+    const isBehind = states.some((each) => applications.includes(each.id) && each.overdueSinceMs !== null);
     const isRead = applications.every((application) => {
       const state = states.find((each) => each.id === application);
       return state !== undefined && isUpToDate(state) && state.readAtMs > untilMs;
@@ -132,7 +134,7 @@ export class ChangeRecorder {
     const isOver = isRead && nowMs > untilMs && this.#noticed.every(({ change }) => change.atMs > untilMs);
     if (isOver)
       this.#deps.log.add({ kind: 'electionWatched', failover: id, applications: applications.length }, nowMs);
-    if (isOver || nowMs > untilMs + GIVE_UP_MS) this.#watched.delete(id);
+    if (isOver || nowMs > untilMs + (isBehind ? 0 : GIVE_UP_MS)) this.#watched.delete(id);
   }
 
   get #lateMs(): number {

@@ -26,7 +26,7 @@ async function recording() {
     id: SOLR,
     readAtMs: 0,
     isOutdated: false,
-    overdueSinceMs: null,
+    overdueSinceMs: null as number | null,
     coverage: { unreadParts: 0 },
     application: {},
     model: { processes: [{ role: 'node', path: '/solr/live_nodes/a', sessions: [9n] }] },
@@ -48,6 +48,7 @@ async function recording() {
     }).flatMap(({ told }) => (told.kind === 'application' ? told : []));
   return {
     recorder,
+    state,
     list,
     lines: (asked?: Partial<ChangesAsked>) => list(asked).map(({ text }) => text.en),
     watched: () => log.events.filter(({ kind }) => kind === 'electionWatched'),
@@ -143,6 +144,20 @@ describe('the cost of an election', () => {
     expect(recorder.watchedAfter(1)).toBeUndefined();
     expect(watched()).toMatchObject([{ failover: 1, applications: 1 }]);
     expect(lines({ failover: '1' })).toEqual(['node 1 left; its session expired']);
+  });
+
+  it.each([
+    [110, 1],
+    [170, 0],
+  ])('is known only if the index catches up in time (behind until second %i)', async (second, records) => {
+    const { state, until, elect, watched } = await recording();
+    until(50);
+    elect(100);
+    state.overdueSinceMs = 100_000;
+    until(second);
+    state.overdueSinceMs = null;
+    until(175);
+    expect(watched()).toHaveLength(records);
   });
 
   it('stays unknown if the application was first read after it', async () => {
