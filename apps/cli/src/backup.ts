@@ -24,7 +24,7 @@ const OWN = {
 } as const;
 const SOURCES = { tap: 'tap', admin: 'AdminServer', walk: 'client’s walk' } as const;
 const ENCRYPTED =
-  'Encrypted. It was decrypted and loaded with its own key, which is not kept. To test your secret key, run --verify --identity FILE.';
+  'Encrypted. It was decrypted and loaded with its own key, which is not kept. To test your secret key, run --verify --identity FILE --no-transactions.';
 const ENCRYPTED_LIST =
   'An encrypted backup is loaded when it is made. Later checks compare only its checksum, unless --verify gets --identity FILE.';
 

@@ -64,7 +64,10 @@ describe('the verdict', () => {
   it('keeps a finding whose steps cannot be planned', () => {
     const goal = new Proxy({} as Goal, { get: () => JSON.parse('{') });
     const found = (problem('/a').found ?? []).map((each) => ({ ...each, goal }));
-    const [health] = healthAt(ruleOf(() => ({ found })), [0]);
+    const [health] = healthAt(
+      ruleOf(() => ({ found })),
+      [0],
+    );
     expect(health?.findings).toMatchObject([
       { text: { en: '/a is bad' }, fix: { en: expect.stringContaining('could not be planned') } },
     ]);

@@ -182,7 +182,7 @@ export const zh: FileTexts = {
     checked: (text, check) => `${text}检查：${check}`,
     open: '打开此日志所在的目录。',
     stray: (copy, file) => `在 ${copy} 上，把 ${file} 移出 version-2。`,
-    look: '在“树”页面查看，并与应用预期的内容核对。',
+    look: '在“节点树”页面查看，并与应用预期的内容核对。',
     room: (names, size) => `在 ${list(names)} 上，确认 dataDir 所在磁盘还有 ${bytes(size)} 空间。`,
     repair: '写出新的数据目录。该命令会列出每个丢失的事务。',
     client: '让应用把临时节点分散到多个会话，或缩短路径，否则还会再次发生。',
@@ -195,7 +195,7 @@ export const zh: FileTexts = {
     limit: '确认没有成员已经设置了更高的上限。如果有，请不要继续，用 --jute-maxbuffer 传入该值后重新打开。',
     side: (copy, znodes, zxid) => `${copy}：znode 数 ${znodes}，zxid ${hex(zxid)}。`,
     choose: (sides) =>
-      `${sides.join('')}请在“树”页面比较，选出要保留的树。把 CHOSEN 换成该成员的目录，生成新的数据目录。`,
+      `${sides.join('')}请在“节点树”页面比较，选出要保留的树。把 CHOSEN 换成该成员的目录，生成新的数据目录。`,
   },
   repair: {
     summary: (zxid, lost, isMore) =>

@@ -117,7 +117,9 @@ export function TimelineBar() {
           <path d={shape.odd} className={css.odd} />
           <path d={shape.even} className={css.even} />
         </svg>
-        {isCounted && shape.peak === 0 ? <span className={`label ${css.quiet}`}>{t('timeline.quiet')}</span> : null}
+        {isCounted && shape.peak === 0 ? (
+          <span className={`label ${css.quiet}`}>{t('timeline.quiet')}</span>
+        ) : null}
         <FaultClock />
       </TimelineField>
       <div className={css.now}>

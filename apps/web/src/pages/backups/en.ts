@@ -85,7 +85,7 @@ export const en = {
   encrypted: 'encrypted',
   'encrypted.title': 'Encrypted with age.',
   'encrypted.why':
-    'Vivarium decrypted and loaded it when it was made, with a key that it did not keep. Later checks compare its checksum. Only vivarium backup --verify --identity FILE shows that your secret key opens it.',
+    'Vivarium decrypted and loaded it when it was made, with a key that it did not keep. Later checks compare its checksum. Only vivarium backup --verify --identity FILE --no-transactions shows that your secret key opens it.',
   'change.good': 'Show the last good backup',
   'change.accept': 'Accept the new tree…',
   'change.title': 'Accept the new tree',

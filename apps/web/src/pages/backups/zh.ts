@@ -84,7 +84,7 @@ export const zh: Record<keyof typeof en, Message> = {
   encrypted: '已加密',
   'encrypted.title': '已用 age 加密。',
   'encrypted.why':
-    '生成备份时，Vivarium 用一个不予保留的密钥解密并加载过它，此后的检查只核对校验和。要确认你的私钥能打开它，请运行 vivarium backup --verify --identity FILE。',
+    '生成备份时，Vivarium 用一个不予保留的密钥解密并加载过它，此后的检查只核对校验和。要确认你的私钥能打开它，请运行 vivarium backup --verify --identity FILE --no-transactions。',
   'change.good': '查看最后一个完好的备份',
   'change.accept': '接受新的节点树…',
   'change.title': '接受新的节点树',
