@@ -10,8 +10,12 @@ import { example } from './documented-shell.ts';
 
 const root = fileURLToPath(new URL('../../../', import.meta.url));
 /** Timeout for installing from git: npm downloads the build tools, and other suites use the CPU meanwhile. */
-const GIT_MS = 600_000;
+const GIT_MS = 1_200_000;
 const PATIENCE_MS = 60_000;
+/** The source imports only types from this dependency, so nothing of it is bundled. */
+const TYPES_ONLY = '@fastify/type-provider-typebox';
+/** This package ships no licence file, so its notice only names the licence. */
+const WITHOUT_TEXT = /^abstract-logging - \S+ \(MIT\)/;
 
 /** Follows a new user's steps in empty folders outside the checkout: install, open the page, use the library. */
 export const installSuite: Suite = {
@@ -81,14 +85,15 @@ async function packed(): Promise<string> {
 function checkNotices(bundle: string, workspace: string): void {
   const dependenciesOf = (folder: string): string[] =>
     Object.keys(JSON.parse(readFileSync(join(root, folder, 'package.json'), 'utf8')).dependencies);
-  const installedByNpm = dependenciesOf('.');
+  const unbundled = [...dependenciesOf('.'), TYPES_ONLY];
   const bundled = dependenciesOf(workspace).filter(
-    (name) => !name.startsWith('@vivarium/') && !installedByNpm.includes(name),
+    (name) => !name.startsWith('@vivarium/') && !unbundled.includes(name),
   );
   const text = readFileSync(join(bundle, 'THIRD-PARTY-NOTICES.md'), 'utf8');
   const [, ...notices] = text.split(/^## (?=\S+ - \d)/m);
   expect(bundled.filter((name) => !notices.some((notice) => notice.startsWith(`${name} `)))).toEqual([]);
-  expect(notices.filter((notice) => !/copyright|licen[cs]e/i.test(notice))).toEqual([]);
+  const bare = notices.filter((notice) => !/copyright|licen[cs]e/i.test(notice));
+  expect(bare.filter((notice) => !WITHOUT_TEXT.test(notice))).toEqual([]);
 }
 
 function emptyProject(label: string): string {
