@@ -9,6 +9,7 @@ import { freePort, freshDirectory, run, spawnGroup, startServer } from '../../ha
 import { makeCertificates } from '../certificates.ts';
 import { startNginx } from '../nginx.ts';
 import type { Suite, SuiteReport } from '../report.ts';
+import { submitSignIn } from '../sign-in.ts';
 import { checkProxyFaults } from './proxy-faults.ts';
 
 const LAUNCHER = fileURLToPath(new URL('../../../apps/cli/bin/vivarium.js', import.meta.url));
@@ -86,9 +87,7 @@ async function visit(
   });
   await report.check('people sign in below the path, and arrive where they wanted to go', async () => {
     await page.goto(`${base}c/one/tree?path=/`);
-    await page.locator('input[name=name]').fill('ada');
-    await page.locator('input[name=password]').fill(PASSWORD);
-    await page.locator('button.primary').click();
+    await submitSignIn(page, 'ada', PASSWORD);
     await page.waitForURL(`${base}c/one/tree?**`);
   });
   await report.check('changes arrive through the proxy by the socket', async () => {

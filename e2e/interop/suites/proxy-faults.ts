@@ -8,6 +8,7 @@ import { ZooKeeper } from '@vivarium/client';
 import { freePort, freshDirectory, spawnGroup } from '../../harness/index.ts';
 import { startNginx } from '../nginx.ts';
 import type { SuiteReport } from '../report.ts';
+import { submitSignIn } from '../sign-in.ts';
 
 const LAUNCHER = fileURLToPath(new URL('../../../apps/cli/bin/vivarium.js', import.meta.url));
 const PASSWORD = 'correct horse battery';
@@ -55,9 +56,7 @@ export async function checkProxyFaults(report: SuiteReport, page: Page, member: 
     await untilServed();
     await report.check('the first account of a server from variables signs in', async () => {
       await page.goto(`${origin}/c/one/tree?path=/`);
-      await page.locator('input[name=name]').fill('admin');
-      await page.locator('input[name=password]').fill(PASSWORD);
-      await page.locator('button.primary').click();
+      await submitSignIn(page, 'admin', PASSWORD);
       await page.waitForURL(`${origin}/c/one/tree?**`);
     });
     await report.check('a proxy without WebSockets is named, and the advised lines mend it', async () => {

@@ -11,6 +11,7 @@ import { forward, type NetworkHost, SUBNET, whyNoNamespaces } from '../../../har
 import { HEADLESS, StatefulSet } from '../../../harness/stateful-set.ts';
 import { makeCertificates } from '../../certificates.ts';
 import type { Suite, SuiteReport } from '../../report.ts';
+import { submitSignIn } from '../../sign-in.ts';
 import { checkManifests } from '../manifests.ts';
 import { type ContainerSpec, DashboardPod } from './pod.ts';
 
@@ -125,9 +126,7 @@ http {
 
 async function signIn(page: Page, url: string): Promise<void> {
   await page.goto(url);
-  await page.locator('input[name=name]').fill('admin');
-  await page.locator('input[name=password]').fill(PASSWORD);
-  await page.locator('button.primary').click();
+  await submitSignIn(page, 'admin', PASSWORD);
   await page.waitForURL(`${url}**`);
 }
 
