@@ -69,6 +69,10 @@ export interface Unit {
   readonly consumers?: number;
   /** Since when its stored state has lacked a copy, if a znode's time shows that. */
   readonly degradedMs?: number;
+  /** Set if it has too few copies to accept writes, which is an outage even with a leader. */
+  readonly refusesWrites?: boolean;
+  /** How long its problem must last if routine work looks the same, ms. */
+  readonly holdMs?: number;
   /** Shown beside the state, such as "being deleted". */
   readonly note?: LocalText;
   readonly cells?: Cells;
@@ -125,6 +129,8 @@ export interface Model {
   readonly failoverOff?: string | undefined;
   /** Set if having no live process is no outage: it was shut down cleanly, has nothing to run, or has left ZooKeeper. */
   readonly isAtRest?: boolean;
+  /** Why processes or units are unknown although all their znodes were read. */
+  readonly whyUnknown?: LocalText | undefined;
   readonly problems?: readonly OwnProblem[];
   /** Sentences for the page that are no problem, such as the stage of a migration. */
   readonly notes?: readonly LocalText[];
