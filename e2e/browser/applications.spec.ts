@@ -1,6 +1,6 @@
 import type { Page } from '@playwright/test';
 import { createKafka, createTopic, registerBroker } from './kafka-tree.ts';
-import { expectClean, inBothStyles, PHONE, WIDE } from './page-checks.ts';
+import { expectClean, inBothStyles, PHONE, prefer, WIDE } from './page-checks.ts';
 import { editor, expect, recording, test, treeUrl } from './vivarium.ts';
 
 const pageOf = (root: string) => `/c/local/applications?app=${encodeURIComponent(`kafka:${root}`)}`;
@@ -32,7 +32,7 @@ test('an outage of an application appears, is found in the past, and ends @journ
     await expectClean(page);
     await page.setViewportSize(WIDE);
   });
-  await page.getByRole('button', { name: 'English', exact: true }).click();
+  await prefer(page, 'English');
 
   await registerBroker(other, '/outage', 2);
   await expect(pane(page, 'Partitions').locator('tr[data-status=ok]')).toHaveCount(2);

@@ -134,7 +134,7 @@ test('isolating members loses the quorum, and reconnecting them restores it', as
   await expect(page.getByTestId('gap-clock')).toContainText(/write outage: \d+\.\d s/);
   await expect.poll(() => amber(page, 'body *')).toBe(0);
   await vivarium.open(page, treeUrl('/quorum'));
-  await expect(page.getByRole('heading', { level: 1 })).toContainText('No quorum');
+  await expect(page.getByTestId('verdict')).toContainText('No quorum');
   const create = page.getByRole('button', { name: 'Create child' });
   await expect(create).toBeDisabled();
   await expect(create).toHaveAttribute('title', /Writing is off/);

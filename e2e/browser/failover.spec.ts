@@ -77,5 +77,5 @@ test('a failover is replayed, compared with another, saved as a file and opened 
   await page.getByRole('combobox', { name: 'Znode, session, page or command' }).fill(`Start ${killed}`);
   await page.keyboard.press('Enter');
   // Once all voters are in sync, the page heading reports the last failover.
-  await expect(page.getByTestId('verdict')).toContainText(/became leader|elected again/);
+  await expect(page.getByRole('heading', { level: 1 })).toContainText(/became leader|elected again/);
 });

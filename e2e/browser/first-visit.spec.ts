@@ -20,7 +20,7 @@ test('the tree page names the leader and the member that was read', async ({ pag
   await vivarium.open(page, treeUrl('/'));
   const answers = await Promise.all(vivarium.members.map((member) => vivarium.ask('srvr', member)));
   const leader = answers.findIndex((answer) => answer.includes('Mode: leader')) + 1;
-  await expect(page.getByTestId('leader-note')).toHaveText(`zk-${leader} leads, 3 of 3 voters`);
+  await expect(page.getByTestId('verdict')).toContainText(`zk-${leader} leads.`);
   const { server } = await (await page.request.get(`${vivarium.origin}/api/tree/node?path=/`)).json();
   await expect(page.getByTestId('read-from')).toHaveText(
     `read from zk-${vivarium.members.indexOf(server.address) + 1}`,

@@ -55,7 +55,7 @@ test('a phone has the main entries in a bar, all other pages and settings behind
   const more = tabs.getByRole('button', { name: '更多' });
   await more.click();
   const pages = page.getByRole('dialog', { name: '页面' });
-  await expect(pages.getByRole('link')).toHaveCount(11);
+  await expect(pages.getByRole('link')).toHaveCount(12);
   await pages.getByRole('link', { name: /^应用/ }).click();
   await expect(pages).toHaveCount(0);
   await page.getByRole('link', { name: /^队列/ }).click();
@@ -102,8 +102,11 @@ test('the transaction timeline explains each bar by pointer and keyboard, and li
   await expect(page.getByTestId('timeline-zxid')).toContainText('0x');
   await other.create('/timeline');
   const slider = page.getByRole('slider', { name: /^Transaction history/ });
+  const height = async () => (await slider.boundingBox())?.height;
+  await expect.poll(height).toBe(24);
   await slider.focus();
   await page.keyboard.press('End');
+  await expect.poll(height).toBe(75);
   await expect(slider).toHaveAttribute('aria-valuetext', /^\d\d:\d\d:\d\d/);
   await page.keyboard.press('Shift+Home');
   await expect(slider).toHaveAttribute('aria-valuetext', /^\S+ – \S+ · [\d,]+ txns? · 0x[0-9a-f]+/);
@@ -112,7 +115,7 @@ test('the transaction timeline explains each bar by pointer and keyboard, and li
   await expect(page.getByTestId('timeline-words')).toHaveCount(0);
   const box = await slider.boundingBox();
   if (box === null) throw new Error('the transaction timeline is not drawn');
-  await page.mouse.move(box.x + box.width - 6, box.y + 40);
+  await page.mouse.move(box.x + box.width - 6, box.y + box.height - 10);
   await expect(page.getByTestId('timeline-words')).toBeVisible();
   await page.mouse.move(5, 5);
   await expect(page.getByTestId('timeline-words')).toHaveCount(0);
@@ -132,8 +135,8 @@ test('the transaction timeline explains each bar by pointer and keyboard, and li
       data: { action: 'restart', member: leader },
     });
   await expect.poll(async () => (await restart()).status()).toBe(200);
-  // Once all voters are in sync, the page heading reports the last failover.
-  await expect(verdict).toContainText(/became leader|elected again/);
+  await expect(verdict).toContainText('by 3 of 3 voters');
+  await expect(page.getByRole('heading', { level: 1 })).toContainText(/became leader|elected again/);
 });
 
 test('a page in Chinese stays visible until the next one is ready', async ({ browser, vivarium }) => {

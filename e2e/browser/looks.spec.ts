@@ -1,5 +1,5 @@
 import { mayRepeat } from './may-repeat.ts';
-import { accessibilityProblems, expectFitting, PHONE } from './page-checks.ts';
+import { accessibilityProblems, expectFitting, PHONE, prefer } from './page-checks.ts';
 import { editor, expect, row, test, treeUrl } from './vivarium.ts';
 
 mayRepeat('measures the layout of a live page');
@@ -9,10 +9,10 @@ test('theme and language can be changed and persist after a reload', async ({ pa
   await expect(row(page, '/zookeeper')).toBeVisible();
   const ground = () => page.evaluate(() => getComputedStyle(document.documentElement).backgroundColor);
   const dark = await ground();
-  await page.getByRole('button', { name: 'Light' }).click();
+  await prefer(page, 'Light');
   await expect.poll(ground).not.toBe(dark);
   const light = await ground();
-  await page.getByRole('button', { name: '简体中文' }).click();
+  await prefer(page, '简体中文');
   await expect(page.getByRole('region', { name: '节点树' })).toBeVisible();
   await expect(page.locator('html')).toHaveAttribute('lang', 'zh-CN');
   await page.reload();

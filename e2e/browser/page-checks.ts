@@ -34,6 +34,14 @@ export async function expectClean(page: Page): Promise<void> {
   await expectFitting(page);
 }
 
+/** Chooses a theme or a language in the menu of the top bar, and closes the menu. */
+export async function prefer(page: Page, name: string): Promise<void> {
+  const menu = page.getByTestId('preferences');
+  await menu.click();
+  await page.getByRole('button', { name, exact: true }).click();
+  await menu.click();
+}
+
 /** A theme and a language. The two styles cover both themes and both languages. */
 export type Style = 'English, dark' | 'Chinese, light';
 
@@ -42,7 +50,7 @@ export async function inBothStyles(page: Page, check: (style: Style) => Promise<
   const isChinese = (await page.locator('html').getAttribute('lang')) === 'zh-CN';
   await check(isChinese ? 'Chinese, light' : 'English, dark');
   await page.emulateMedia({ colorScheme: isChinese ? 'dark' : 'light' });
-  await page.getByRole('button', { name: isChinese ? 'English' : '简体中文', exact: true }).click();
+  await prefer(page, isChinese ? 'English' : '简体中文');
   await expect(page.locator('html')).toHaveAttribute('lang', isChinese ? 'en' : 'zh-CN');
   await check(isChinese ? 'English, dark' : 'Chinese, light');
 }

@@ -90,9 +90,10 @@ test('a new leader is named in the title of the tab, and in a notification if th
   await keepMessages(page);
   await vivarium.open(page, '/c/local/ensemble');
   await expect(verdict(page)).toContainText('Quorum held by 3 of 3 voters.');
-  const notify = page.getByRole('button', { name: 'Notify me about new leaders and a lost quorum' });
+  await page.getByTestId('preferences').click();
+  const notify = page.getByRole('checkbox', { name: 'Notify me about new leaders and a lost quorum' });
   await notify.click();
-  await expect(notify).toHaveAttribute('aria-pressed', 'true');
+  await expect(notify).toBeChecked();
   const leader = Number(await found(verdict(page), /(?<=zk-)\d(?= leads)/));
   try {
     await control(page, vivarium, { action: 'kill', member: leader });

@@ -86,8 +86,9 @@ test('a person signs in at an OpenID provider, opens the wanted page, and signs 
   await page.getByRole('link', { name: 'Sign in as Ada' }).click();
   await page.waitForURL('**/c/prod');
 
-  await page.getByRole('button', { name: 'Ada: Sign out' }).click();
-  await page.getByRole('dialog').getByRole('button', { name: 'Sign out' }).click();
+  await page.getByTestId('preferences').click();
+await page.getByRole('button', { name: 'Ada: Sign out' }).click();
+  await page.locator('dialog').getByRole('button', { name: 'Sign out' }).click();
   await expect(page.getByText('You are signed out.')).toBeVisible();
   expect(provider.ended).toBe(1);
   await page.goto(`${origin}/c/prod`);

@@ -47,8 +47,9 @@ test('the printed URL signs a browser in, and other ports cannot use its cookie'
     expect(await status(`${origin}/api/tree/node?path=/`, { cookie, origin })).toBe(401);
     expect(await status(`${origin}/api/ticket`, { cookie, origin }, 'POST')).toBe(401);
 
+    await page.getByTestId('preferences').click();
     await page.getByRole('button', { name: 'Sign out' }).click();
-    await page.getByRole('dialog').getByRole('button', { name: 'Sign out' }).click();
+    await page.locator('dialog').getByRole('button', { name: 'Sign out' }).click();
     await expect(page.getByRole('heading', { name: 'No session' })).toBeVisible();
     await expect(page.context().cookies()).resolves.toEqual([]);
   } finally {

@@ -2,6 +2,7 @@ import type { ManualTopic } from '../src/shared/ui/manual-link.tsx';
 
 /** The section in docs/ for each topic that the page links to. Without a Chinese one, the English one is shown. */
 export const SECTIONS: Readonly<Record<ManualTopic, { readonly en: string; readonly zh?: string }>> = {
+  start: { en: 'first-steps.md', zh: 'first-steps.zh.md' },
   errors: { en: 'error-codes.md#error-codes' },
   connectionLoss: { en: 'troubleshooting.md#connectionloss', zh: 'troubleshooting.zh.md#connectionloss' },
   connecting: { en: 'connecting.md', zh: 'connecting.zh.md' },

@@ -63,13 +63,15 @@ test('the Overview and Health name a stopped member, and what to do without a qu
   await other.create('/orchard');
   await vivarium.open(page, '/c/local');
   const verdict = page.getByTestId('verdict');
-  await expect(verdict).toContainText('Healthy. Quorum held by 3 of 3 voters.');
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText('Healthy.');
+  await expect(verdict).toContainText('Quorum held by 3 of 3 voters.');
   await expect(page.getByRole('region', { name: 'Needs attention' })).toHaveCount(0);
   await expect(page.getByTestId('check-counts')).toContainText(/^\d+ checks passed/);
   const kill = page.getByRole('button', { name: 'Kill the leader' });
   await kill.click();
   await confirm(page);
-  await expect(verdict).toContainText('1 problem needs action now. Quorum held by 2 of 3 voters.');
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText('1 problem needs action now.');
+  await expect(verdict).toContainText('Quorum held by 2 of 3 voters.');
   const attention = page.getByRole('region', { name: 'Needs attention' });
   await expect(attention).toContainText(/zk-\d does not answer/);
   await expect(attention).toContainText('If one more voter fails, nothing can be written.');

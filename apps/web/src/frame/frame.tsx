@@ -1,26 +1,28 @@
 import { Outlet } from '@tanstack/react-router';
 import { lazy, Suspense } from 'react';
+import { GuardButton } from '../shared/guard/guard-button.tsx';
 import { useStore } from '../shared/store.ts';
 import { isLeaderless, isQuorumLost, type Live, LOUD_TAG, live } from '../shared/stores/live.ts';
 import { useMotion } from '../shared/stores/motion.ts';
 import { fetched } from '../shared/ui/fetched.ts';
-import { ToastLine } from '../shared/ui/toast-line.tsx';
 import { useIsPhone } from '../shared/ui/use-is-phone.ts';
 import { useAt } from '../shared/url/moment-search.ts';
 import { ControlPrompt } from './control-prompt.tsx';
+import { DemoButton, useDemo } from './demo/demo-button.tsx';
 import { DoubtBanner } from './doubt-banner.tsx';
-import css from './frame.module.css';
+import { JobsButton } from './jobs/jobs-button.tsx';
 import { LinkBanner } from './link-banner.tsx';
-import { Logo } from './logo.tsx';
 import { NarrowedNote } from './narrowed-note.tsx';
 import { NoEnsemble } from './not-found.tsx';
 import { usePageKeys } from './page-keys.ts';
 import { PageTabs } from './page-tabs.tsx';
 import { PhoneTabs } from './phone/phone-tabs.tsx';
+import { QuorumState } from './quorum-state.tsx';
 import { Rail } from './rail.tsx';
+import { Shell } from './shell.tsx';
 import { GapNote, useStandingSigns } from './standing-signs.tsx';
+import { Switcher } from './switcher/switcher.tsx';
 import { TimelineBar } from './timeline/timeline-bar.tsx';
-import { TopBar } from './top-bar.tsx';
 import { VersionNote } from './version-note.tsx';
 
 /** Loaded lazily, because its texts are only needed when something is wrong. */
@@ -46,9 +48,6 @@ const isUnreached = ({ ensemble }: Live): boolean => ensemble?.client.problem !=
 export function Frame() {
   const isLost = useStore(live, isQuorumLost);
   const isDark = useStore(live, isLeaderless);
-  const hasProblem = useStore(live, isUnreached);
-  const isShared = useStore(live, (now) => now.ensemble?.members.some((each) => each.isShared) === true);
-  const hasFileProblems = useStore(live, (now) => now.fileProblems.length > 0);
   const isMissing = useStore(live, ({ link }) => link.state === 'refused' && link.fault.code === 'NOT_FOUND');
   const standing = useStandingSigns();
   const isLoud = useStore(live, (now) => now.guard?.tag === LOUD_TAG);
@@ -56,6 +55,7 @@ export function Frame() {
   const at = useAt();
   const { isMoving } = useMotion();
   usePageKeys();
+  useDemo();
   const page = (
     <>
       <PageTabs />
@@ -63,52 +63,62 @@ export function Frame() {
     </>
   );
   return (
-    <div
-      className={css.frame}
-      data-quorum={isLost ? 'lost' : 'held'}
-      data-lamp={isDark ? 'out' : 'lit'}
-      data-still={!isMoving}
-    >
-      <header className={css.top} data-band={isLoud}>
-        <div className={css.logo}>
-          <Logo isDark={isDark} />
-          <span className="unseen-on-phone">Vivarium</span>
-        </div>
-        <TopBar />
-      </header>
-      {isPhone ? null : <Rail />}
-      <main className={css.main}>
-        {isMissing ? null : <LinkBanner />}
-        <DoubtBanner />
-        <NarrowedNote />
-        {hasProblem ? (
-          <Suspense fallback={null}>
-            <ProblemNote />
-          </Suspense>
-        ) : null}
-        {isShared ? (
-          <Suspense fallback={null}>
-            <SharedNote />
-          </Suspense>
-        ) : null}
-        {hasFileProblems ? (
-          <Suspense fallback={null}>
-            <FileProblems />
-          </Suspense>
-        ) : null}
-        <VersionNote />
-        <GapNote />
-        <Suspense fallback={null}>
-          {isMissing ? <NoEnsemble /> : at === null ? page : <PastView at={at}>{page}</PastView>}
-        </Suspense>
-      </main>
-      <TimelineBar />
-      {isPhone ? <PhoneTabs /> : null}
+    <>
       <div aria-live={isLost ? 'assertive' : 'polite'} className="unseen">
         {standing}
       </div>
-      <ToastLine />
+      <Shell
+        isLeaderless={isDark}
+        isLoud={isLoud}
+        data-quorum={isLost ? 'lost' : 'held'}
+        data-still={!isMoving}
+        bar={
+          <>
+            <Switcher />
+            <GuardButton />
+            {isPhone ? null : <DemoButton />}
+            {isMissing || at !== null ? null : <QuorumState />}
+            <JobsButton />
+          </>
+        }
+        rail={<Rail />}
+        phoneTabs={<PhoneTabs />}
+        banners={isMissing ? null : <Banners />}
+        timeline={<TimelineBar />}
+      >
+        {isMissing ? <NoEnsemble /> : at === null ? page : <PastView at={at}>{page}</PastView>}
+      </Shell>
       <ControlPrompt />
-    </div>
+    </>
+  );
+}
+
+function Banners() {
+  const hasProblem = useStore(live, isUnreached);
+  const isShared = useStore(live, (now) => now.ensemble?.members.some((each) => each.isShared) === true);
+  const hasFileProblems = useStore(live, (now) => now.fileProblems.length > 0);
+  return (
+    <>
+      <LinkBanner />
+      <DoubtBanner />
+      <NarrowedNote />
+      {hasProblem ? (
+        <Suspense fallback={null}>
+          <ProblemNote />
+        </Suspense>
+      ) : null}
+      {isShared ? (
+        <Suspense fallback={null}>
+          <SharedNote />
+        </Suspense>
+      ) : null}
+      {hasFileProblems ? (
+        <Suspense fallback={null}>
+          <FileProblems />
+        </Suspense>
+      ) : null}
+      <VersionNote />
+      <GapNote />
+    </>
   );
 }

@@ -1,6 +1,5 @@
 import { useEffect } from 'react';
 import { useTranslate } from '../shared/i18n/language.ts';
-import { Verdict } from '../shared/member/verdict.tsx';
 import { useStore } from '../shared/store.ts';
 import { isOutdated, isTextAtStake } from '../shared/stores/version.ts';
 import css from '../shared/ui/banner.module.css';
@@ -20,7 +19,7 @@ export function PageFault({ error }: { readonly error: unknown }) {
   }, [isNewer]);
   return (
     <>
-      <Verdict />
+      <h1 className="unseen">{t('page.title')}</h1>
       {isNewer ? null : (
         <div className={css.banner}>
           <FaultNote fault={faultOf(error)} />

@@ -6,13 +6,11 @@ import { meQuery, signOutMutation } from '../shared/api/sign-in.ts';
 import { useSubmit } from '../shared/api/use-submit.ts';
 import { useGuardTexts } from '../shared/guard/en.ts';
 import { formatStamp } from '../shared/i18n/format.ts';
-import { initialsOf } from '../shared/initials.ts';
 import { Button } from '../shared/ui/button.tsx';
 import { Dialog, dialogCss } from '../shared/ui/dialog.tsx';
 import { FaultNote } from '../shared/ui/fault-note.tsx';
 import { base } from '../shared/wire/address.ts';
 import { forgetKey } from '../shared/wire/key.ts';
-import css from './sign-out.module.css';
 
 /** Shows who is signed in, and ends the session of this browser. */
 export function SignOut() {
@@ -28,14 +26,10 @@ export function SignOut() {
     });
   return (
     <>
-      <Button
-        className={name === null ? undefined : css.who}
-        aria-label={name === null ? t('signOut') : `${name}: ${t('signOut')}`}
-        title={name ?? t('signOut')}
-        onClick={() => setOpen(true)}
-      >
-        {name === null ? <LogOut size={15} strokeWidth={1.75} aria-hidden="true" /> : initialsOf(name)}
-      </Button>
+      <Button onClick={() => setOpen(true)}>
+<LogOut size={15} strokeWidth={1.75} aria-hidden="true" />
+<span className="cut">{name === null ? t('signOut') : `${name}: ${t('signOut')}`}</span>
+</Button>
       {isOpen ? (
         <Dialog title={name ?? t('signOut.title')} onClose={() => setOpen(false)}>
           <p className={dialogCss.note}>

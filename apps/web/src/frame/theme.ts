@@ -1,7 +1,8 @@
 import { lastingStorage } from '../shared/browser-storage.ts';
 import { createStore, useStore } from '../shared/store.ts';
 
-export type Theme = 'system' | 'light' | 'dark';
+export const THEMES = ['system', 'light', 'dark'] as const;
+export type Theme = (typeof THEMES)[number];
 
 const chosen = document.documentElement.dataset.theme;
 const theme = createStore<Theme>(chosen === 'light' || chosen === 'dark' ? chosen : 'system');

@@ -1,25 +1,19 @@
 import { useQuery } from '@tanstack/react-query';
 import { Navigate, Outlet, useLocation, useMatches } from '@tanstack/react-router';
 import { ChevronDown, FolderOpen, Lock } from 'lucide-react';
-import { Suspense, useLayoutEffect } from 'react';
+import { useLayoutEffect } from 'react';
 import { openedCopyQuery } from '../../shared/api/opened-copy.ts';
 import { Menu } from '../../shared/ui/menu.tsx';
-import { ToastLine } from '../../shared/ui/toast-line.tsx';
-import { useIsPhone } from '../../shared/ui/use-is-phone.ts';
 import { here } from '../../shared/wire/address.ts';
-import frameCss from '../frame.module.css';
 import { JobsButton } from '../jobs/jobs-button.tsx';
 import { LinkBanner } from '../link-banner.tsx';
-import { Logo } from '../logo.tsx';
 import { usePageKeys } from '../page-keys.ts';
 import { PageTabs } from '../page-tabs.tsx';
 import { pageAt } from '../pages.ts';
-import { PaletteButton } from '../palette/palette-button.tsx';
 import { PhoneTabs } from '../phone/phone-tabs.tsx';
 import { Rail } from '../rail.tsx';
-import { Settings } from '../settings.tsx';
+import { Shell } from '../shell.tsx';
 import { samePage } from '../switcher/same-page.ts';
-import barCss from '../top-bar.module.css';
 import { VersionNote } from '../version-note.tsx';
 import { useFilesFrameTexts } from './en.ts';
 import css from './files-frame.module.css';
@@ -31,17 +25,13 @@ const ICON = { size: 15, strokeWidth: 1.75, 'aria-hidden': true } as const;
 /** Layout around the pages of `vivarium open`, which show files and no running ensemble. */
 export function FilesFrame() {
   const t = useFilesFrameTexts();
-  const isPhone = useIsPhone();
   usePageKeys();
   useLayoutEffect(() => document.documentElement.setAttribute('data-past', ''), []);
   return (
-    <div className={frameCss.frame} data-lamp="out">
-      <header className={frameCss.top}>
-        <div className={frameCss.logo}>
-          <Logo isDark />
-          <span className="unseen-on-phone">Vivarium</span>
-        </div>
-        <div className={barCss.bar}>
+    <Shell
+      isLeaderless
+      bar={
+        <>
           <Copies />
           <span className={css.chip} title={t('readOnly.why')}>
             <Lock {...ICON} />
@@ -49,26 +39,20 @@ export function FilesFrame() {
           </span>
           <Path />
           <JobsButton />
-          <PaletteButton />
-          {isPhone ? null : (
-            <div className={barCss.switches}>
-              <Settings />
-            </div>
-          )}
-        </div>
-      </header>
-      {isPhone ? null : <Rail />}
-      <main className={frameCss.main}>
-        <LinkBanner />
-        <VersionNote />
-        <Suspense fallback={null}>
-          <Content />
-        </Suspense>
-      </main>
-      <FilesTimeline />
-      {isPhone ? <PhoneTabs /> : null}
-      <ToastLine />
-    </div>
+        </>
+      }
+      rail={<Rail />}
+      phoneTabs={<PhoneTabs />}
+      banners={
+        <>
+          <LinkBanner />
+          <VersionNote />
+        </>
+      }
+      timeline={<FilesTimeline />}
+    >
+      <Content />
+    </Shell>
   );
 }
 
@@ -122,8 +106,8 @@ function Copies() {
 function Path() {
   const path = useQuery(openedCopyQuery(null)).data?.copies.find(({ name }) => name === here)?.path;
   return (
-    <span className={`mono ${barCss.leader}`} title={path}>
-      <span>{path}</span>
+    <span className="mono soft cut unseen-on-phone" title={path}>
+      {path}
     </span>
   );
 }

@@ -30,14 +30,12 @@ export function FilesTimeline() {
   return (
     <section aria-label={tt('timeline.label')} className={barCss.bar}>
       <div className={barCss.side}>
-        <span className={`label ${barCss.zxidLabel} cut ${css.name}`}>
-          {t('timeline.zxid', { name: here })}
-        </span>
+        <span className={`label ${barCss.detail} cut ${css.name}`}>{t('timeline.zxid', { name: here })}</span>
         <span className={`mono ${barCss.zxid}`} data-testid="timeline-zxid">
           {logs?.lastZxid ?? '—'}
         </span>
         {logs === null || bars.length === 0 ? null : (
-          <span className={`label ${barCss.each}`}>
+          <span className={`label ${barCss.detail}`}>
             {t('timeline.each', {
               span: formatTook(Math.ceil((logs.toMs - logs.fromMs + 1) / bars.length), tt),
             })}
@@ -49,9 +47,11 @@ export function FilesTimeline() {
         {bars.length === 0 ? null : <Field bars={bars} />}
       </div>
       <div className={barCss.now}>
-        <span className="label">{t('timeline.last')}</span>
+        <span className={`label ${barCss.detail}`}>{t('timeline.last')}</span>
         <span className="mono">{logs === null ? '—' : formatTime(logs.toMs, language)}</span>
-        <span className="label">{logs === null ? '' : formatDate(logs.toMs, language)}</span>
+        <span className={`label ${barCss.detail}`}>
+          {logs === null ? '' : formatDate(logs.toMs, language)}
+        </span>
       </div>
     </section>
   );

@@ -5,7 +5,7 @@ import { Button } from '../../shared/ui/button.tsx';
 import { Dialog, dialogCss } from '../../shared/ui/dialog.tsx';
 import moreCss from '../phone/more-pages.module.css';
 import css from '../phone/phone-tabs.module.css';
-import { Settings } from '../settings.tsx';
+import { Preferences } from '../preferences.tsx';
 import { HomePages } from './home-pages.tsx';
 
 /** Bottom tab bar on phones for the pages that belong to no ensemble. The last tab opens the settings. */
@@ -22,7 +22,7 @@ export function HomeTabs() {
       {isOpen ? (
         <Dialog title={t('nav.more')} onClose={() => setOpen(false)}>
           <div className={moreCss.settings}>
-            <Settings />
+            <Preferences />
           </div>
           <div className={dialogCss.actions}>
             <Button onClick={() => setOpen(false)}>{t('action.close')}</Button>

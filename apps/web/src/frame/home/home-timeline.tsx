@@ -7,6 +7,7 @@ import { useLanguage, useTranslate } from '../../shared/i18n/language.ts';
 import { count } from '../../shared/i18n/plural.ts';
 import { useNowMs } from '../../shared/stores/clock.ts';
 import { pageAddress } from '../../shared/wire/address.ts';
+import barCss from '../timeline/timeline-bar.module.css';
 import css from './home-timeline.module.css';
 
 const HOUR_MS = 3_600_000;
@@ -41,11 +42,11 @@ export function HomeTimeline() {
     .join('');
   const writes = cards.reduce((sum, { writesPerSecond }) => sum + (writesPerSecond ?? 0), 0);
   return (
-    <section aria-label={et('hour')} className={css.bar}>
-      <div className={css.side}>
-        <span className="label">{t('nav.ensembles')}</span>
-        <span className={`mono ${css.sum}`}>{et('writes', { n: count(Math.round(writes)) })}</span>
-        <span className="label">{et('hour')}</span>
+    <section aria-label={et('hour')} className={barCss.bar}>
+      <div className={barCss.side}>
+        <span className={`label ${barCss.detail}`}>{t('nav.ensembles')}</span>
+        <span className={`mono ${barCss.zxid}`}>{et('writes', { n: count(Math.round(writes)) })}</span>
+        <span className={`label ${barCss.detail}`}>{et('hour')}</span>
       </div>
       <div className={css.field}>
         <svg viewBox={`0 0 ${2 * MINUTES} ${HEIGHT}`} preserveAspectRatio="none" aria-hidden="true">
@@ -67,8 +68,8 @@ export function HomeTimeline() {
           </a>
         ))}
       </div>
-      <div className={css.side}>
-        <span className="label">{t('timeline.now')}</span>
+      <div className={barCss.side}>
+        <span className={`label ${barCss.detail}`}>{t('timeline.now')}</span>
         <span className="mono">{formatTime(nowMs, language)}</span>
         <span className={`mono ${css.link}`} data-lost={isError}>
           {isError ? et('lost') : t('link.live')}

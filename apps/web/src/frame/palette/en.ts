@@ -10,6 +10,7 @@ export const en = {
   search: ({ text }) => `Search all names and data for “${text}”`,
   go: ({ page }) => `Go to ${page}`,
   theme: ({ theme }) => `Theme: ${theme}`,
+  manual: 'Help: open the manual',
   copyLink: 'Copy the link to this view',
   linkCopied: 'Link copied',
   keys: 'Keyboard shortcuts',

@@ -12,10 +12,11 @@ import { live } from '../../shared/stores/live.ts';
 import { pauseMotion, useMotion } from '../../shared/stores/motion.ts';
 import { useRightBlock } from '../../shared/stores/write-block.ts';
 import { copyText } from '../../shared/ui/copy.ts';
+import { manualAddress } from '../../shared/ui/manual-link.tsx';
 import { say } from '../../shared/ui/toast.ts';
 import { here, isHome } from '../../shared/wire/address.ts';
 import { linkTo, MENU, PAGES } from '../pages.ts';
-import { chooseTheme } from '../theme.ts';
+import { chooseTheme, THEMES } from '../theme.ts';
 import type { Command } from './commands.ts';
 import { usePaletteTexts } from './en.ts';
 
@@ -50,7 +51,7 @@ export function useFrameCommands(onHelp: () => void): readonly Command[] {
         void navigate({ to: '/c/$conn/ensemble', params: { conn: here }, search: { member: String(id) } }),
     }));
     const looks: Command[] = [
-      ...(['system', 'light', 'dark'] as const).map((theme) => ({
+      ...THEMES.map((theme) => ({
         id: `theme ${theme}`,
         text: pt('theme', { theme: t(`theme.${theme}`) }),
         run: () => chooseTheme(theme),
@@ -71,6 +72,11 @@ export function useFrameCommands(onHelp: () => void): readonly Command[] {
         id: 'link',
         text: pt('copyLink'),
         run: async () => say((await copyText(location.href)) ? pt('linkCopied') : t('path.copyFailed')),
+      },
+      {
+        id: 'manual',
+        text: pt('manual'),
+        run: () => void window.open(manualAddress('start', language), '_blank', 'noreferrer'),
       },
       { id: 'keys', text: pt('keys'), keys: '?', run: onHelp },
     ];

@@ -9,6 +9,7 @@ export const zh: Record<keyof typeof en, Message> = {
   search: ({ text }) => `在所有名称和数据中搜索“${text}”`,
   go: ({ page }) => `前往${/^[A-Za-z]/.test(String(page)) ? ' ' : ''}${page}`,
   theme: ({ theme }) => `主题：${theme}`,
+  manual: '帮助：打开手册',
   copyLink: '复制当前视图的链接',
   linkCopied: '链接已复制',
   keys: '快捷键',

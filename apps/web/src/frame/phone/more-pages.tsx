@@ -7,7 +7,7 @@ import { DemoButton } from '../demo/demo-button.tsx';
 import { HomePages } from '../home/home-pages.tsx';
 import { PageGroups } from '../page-groups.tsx';
 import { MENU } from '../pages.ts';
-import { Settings } from '../settings.tsx';
+import { Preferences } from '../preferences.tsx';
 import css from './more-pages.module.css';
 
 /** Navigation menu for phones. It lists the entries that the bottom bar lacks, and the settings that larger screens show in the top bar. */
@@ -30,7 +30,7 @@ export function MorePages({ onClose }: { readonly onClose: () => void }) {
       </div>
       <div className={css.settings}>
         {sourceHas('writes') ? <DemoButton /> : null}
-        <Settings />
+        <Preferences />
       </div>
       <div className={dialogCss.actions}>
         <Button onClick={onClose}>{t('action.close')}</Button>

@@ -64,13 +64,13 @@ export function TimelineBar() {
   return (
     <section aria-label={t('timeline.label')} className={css.bar}>
       <div className={css.side}>
-        <span className={`label ${css.zxidLabel}`}>{t('timeline.zxid')}</span>
+        <span className={`label ${css.detail}`}>{t('timeline.zxid')}</span>
         <span className={`mono ${css.zxid}`} data-testid="timeline-zxid">
           {zxid ?? '—'}
         </span>
         <span className="label" title={title}>
           {t('timeline.rate', { n: link === 'live' && isCounted ? shape.perSecond : '—' })}
-          {poll ? <span className={css.each}>{` · ${t('timeline.each', { ms: span })}`}</span> : null}
+          {poll ? <span className={css.detail}>{` · ${t('timeline.each', { ms: span })}`}</span> : null}
         </span>
       </div>
       <TimelineField
@@ -123,7 +123,7 @@ export function TimelineBar() {
         <FaultClock />
       </TimelineField>
       <div className={css.now}>
-        <span className="label">{t('timeline.now')}</span>
+        <span className={`label ${css.detail}`}>{t('timeline.now')}</span>
         <span className="mono">{formatTime(nowMs + skewMs, language)}</span>
         <span className={`mono ${css.live}`} data-link={link}>
           {link === 'live' ? t('link.live') : link === 'connecting' ? t('link.connecting') : '—'}

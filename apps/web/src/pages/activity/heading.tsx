@@ -1,9 +1,9 @@
 import type { ActivityEntry, ActivityKind, ActivityPage } from '@vivarium/contract';
 import type { ReactNode } from 'react';
 import { formatTime } from '../../shared/i18n/format.ts';
-import { Verdict } from '../../shared/member/verdict.tsx';
 import { useStore } from '../../shared/store.ts';
 import { isQuorumLost, live } from '../../shared/stores/live.ts';
+import { PageHeading } from '../../shared/ui/page-heading.tsx';
 import css from './activity.module.css';
 import { type EntryLine, entryLine, isLoss, type Single, type Speech } from './entry-line.ts';
 import { EntryText } from './entry-text.tsx';
@@ -28,7 +28,7 @@ export function Heading({
   const speech = useSpeech();
   const isLost = useStore(live, isQuorumLost);
   const verdict = useStore(live, ({ ensemble }) => ensemble?.standing.verdict.kind);
-  if (isLost) return <Verdict />;
+  if (isLost) return <PageHeading />;
   const { at } = speech;
   const serious = seriousFirst(page?.entries ?? []);
   // Deduplicate, because the same event can happen to the same client several times.
@@ -44,7 +44,7 @@ export function Heading({
   const lines = [...said.values()].sort((a, b) => timeOf(a.entry) - timeOf(b.entry));
   // An outage that began before Vivarium did has no entry.
   const isOut = verdict === 'electing' || verdict === 'unreachable' || verdict === 'split';
-  if (isLive && isOut && lines.length === 0) return <Verdict />;
+  if (isLive && isOut && lines.length === 0) return <PageHeading />;
   const text: ReactNode =
     page === undefined
       ? at('reading')

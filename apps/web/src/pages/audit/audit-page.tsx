@@ -4,9 +4,9 @@ import { AUDIT_PAGE } from '@vivarium/contract';
 import { useEffect } from 'react';
 import { auditQuery, invalidateAudit } from '../../shared/api/audit.ts';
 import { formatStamp } from '../../shared/i18n/format.ts';
-import { Verdict } from '../../shared/member/verdict.tsx';
 import { changes } from '../../shared/stores/changes.ts';
 import { Button } from '../../shared/ui/button.tsx';
+import { UnseenHeading } from '../../shared/ui/page-heading.tsx';
 import { usePageTitle } from '../../shared/ui/page-title.ts';
 import { Pane } from '../../shared/ui/pane.tsx';
 import type { AuditSearch } from '../../shared/url/page-search.ts';
@@ -56,7 +56,7 @@ export function AuditPage() {
   const isFiltered = Object.keys(query).length > 0;
   return (
     <>
-      <Verdict />
+      <UnseenHeading />
       <div className={`page ${css.page}`} data-open={open !== undefined}>
         <Pane
           title={at('title')}

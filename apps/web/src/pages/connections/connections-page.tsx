@@ -6,7 +6,6 @@ import { useGuardTexts } from '../../shared/guard/en.ts';
 import { GuardButton } from '../../shared/guard/guard-button.tsx';
 import { formatBytes, formatCount } from '../../shared/i18n/format.ts';
 import { useExplain, useLanguage, useTranslate } from '../../shared/i18n/language.ts';
-import { Verdict } from '../../shared/member/verdict.tsx';
 import { visible } from '../../shared/path.ts';
 import { useStore } from '../../shared/store.ts';
 import { live } from '../../shared/stores/live.ts';
@@ -14,6 +13,7 @@ import { useMemberName } from '../../shared/stores/member-names.ts';
 import { useLabel } from '../../shared/stores/use-label.ts';
 import { Fact, Facts } from '../../shared/ui/facts.tsx';
 import { FaultNote } from '../../shared/ui/fault-note.tsx';
+import { UnseenHeading } from '../../shared/ui/page-heading.tsx';
 import { usePageTitle } from '../../shared/ui/page-title.ts';
 import { Pane, Panes } from '../../shared/ui/pane.tsx';
 import { faultOf } from '../../shared/wire/fault.ts';
@@ -31,7 +31,7 @@ export function ConnectionsPage() {
   usePageTitle(t('nav.connections'));
   return (
     <>
-      <Verdict />
+      <UnseenHeading />
       <Panes className={css.columns}>
         {data?.embedded === false ? <SightPane view={data} /> : null}
         <WhatPane />

@@ -1,15 +1,14 @@
 import { useNavigate, useSearch } from '@tanstack/react-router';
 import { DataSourceChips } from '../../shared/connection/data-source-chips.tsx';
 import { useTranslate } from '../../shared/i18n/language.ts';
-import { Verdict } from '../../shared/member/verdict.tsx';
 import { useStore } from '../../shared/store.ts';
 import { live } from '../../shared/stores/live.ts';
+import { PageHeading } from '../../shared/ui/page-heading.tsx';
 import { usePageTitle } from '../../shared/ui/page-title.ts';
 import { Pane } from '../../shared/ui/pane.tsx';
 import type { EnsembleSearch } from '../../shared/url/page-search.ts';
 import css from './ensemble.module.css';
 import { MemberPanel } from './four-letter/member-panel.tsx';
-import { LastFailover } from './last-failover.tsx';
 import { MembersPane } from './members-pane.tsx';
 import { Reasons } from './reasons.tsx';
 import { RingPane } from './ring-pane.tsx';
@@ -33,7 +32,7 @@ export function EnsemblePage() {
   if (ensemble === null) {
     return (
       <>
-        <Verdict />
+        <PageHeading />
         <div className={`page ${css.page}`}>
           <Pane title={t('ensemble.title')}>
             <p className="note">{t('verdict.connecting')}</p>
@@ -45,7 +44,6 @@ export function EnsemblePage() {
   const member = ensemble.members.find(({ id, isPolled }) => id === selected && isPolled !== false);
   return (
     <>
-      <Verdict />
       <Reasons ensemble={ensemble} />
       <DataSourceChips />
       <div className={`page ${css.page}`}>
@@ -70,7 +68,6 @@ export function EnsemblePage() {
             onSelect={select}
             onPanel={(panel) => go({ panel, as: undefined })}
           />
-          <LastFailover ensemble={ensemble} />
         </div>
       </div>
     </>

@@ -4,7 +4,7 @@ import { failureMarginOf, marginOf } from '@vivarium/timeline';
 import { TriangleAlert } from 'lucide-react';
 import { useLocalText } from '../../shared/health/finding-parts.tsx';
 import { useProblems } from '../../shared/health/findings.ts';
-import { useExplain } from '../../shared/i18n/language.ts';
+import { useExplain, useTranslate } from '../../shared/i18n/language.ts';
 import { areVotersDisputed } from '../../shared/member/appearance.ts';
 import { can } from '../../shared/stores/capabilities.ts';
 import { useShorten } from '../../shared/stores/member-names.ts';
@@ -18,6 +18,7 @@ const PROBLEMS_MAX = 5;
 
 /** Shows how many more voters can fail without losing the quorum, and lists the ensemble's problems. */
 export function Reasons({ ensemble }: { readonly ensemble: EnsembleView }) {
+  const t = useTranslate();
   const et = useEnsembleTexts();
   const shorten = useShorten();
   const { members, standing } = ensemble;
@@ -30,11 +31,13 @@ export function Reasons({ ensemble }: { readonly ensemble: EnsembleView }) {
     isLed && verdict.margin === undefined ? failureMarginOf({ members, cuts, leader }) : marginOf(verdict);
   const none = isLed && verdict.isWeighted ? 'margin.weighted' : 'margin.none';
   return (
-    <div className={css.reasons} data-testid="reasons">
-      {!isLed || areVotersDisputed(standing) ? null : (
-        <span data-testid="margin" data-margin={margin}>
+    <div className={`heading ${css.reasons}`} data-testid="reasons">
+      {!isLed || areVotersDisputed(standing) ? (
+        <h1>{t('nav.ensemble')}</h1>
+      ) : (
+        <h1 data-testid="margin" data-margin={margin}>
           {margin === null ? et('margin.unknown') : et(margin > 0 ? 'margin.some' : none, { n: margin })}
-        </span>
+        </h1>
       )}
       {sentences.length + problems.length === 0 ? (
         <span className="soft">

@@ -6,10 +6,10 @@ import { outageText } from '../../shared/failover/outage-text.ts';
 import { useFailover } from '../../shared/failover/use-failover.ts';
 import { formatTime } from '../../shared/i18n/format.ts';
 import { type Translate, useLanguage, useTranslate } from '../../shared/i18n/language.ts';
-import { Verdict } from '../../shared/member/verdict.tsx';
 import { useStore } from '../../shared/store.ts';
 import { live } from '../../shared/stores/live.ts';
 import { FaultNote } from '../../shared/ui/fault-note.tsx';
+import { PageHeading } from '../../shared/ui/page-heading.tsx';
 import { usePageTitle } from '../../shared/ui/page-title.ts';
 import { Pane } from '../../shared/ui/pane.tsx';
 import { Table } from '../../shared/ui/table/table.tsx';
@@ -70,19 +70,17 @@ function Heading({ ensemble }: { readonly ensemble: EnsembleView | null }) {
   const t = useTranslate();
   const last = ensemble?.failovers.at(-1);
   if (ensemble === null || last === undefined || last.state === 'running' || last.cause.kind === 'started')
-    return <Verdict />;
+    return <PageHeading />;
   const took = outageText(last, t);
   return (
-    <Verdict
-      answer={
-        <>
-          <strong>
-            {t('failover.heading', { what: causeSentence(last, recordedNames(last, ensemble), t) })}
-          </strong>
-          {took === null ? null : t('failover.lastGap', { took })}
-        </>
-      }
-    />
+    <div className="heading">
+      <h1>
+        <strong>
+          {t('failover.heading', { what: causeSentence(last, recordedNames(last, ensemble), t) })}
+        </strong>
+        {took === null ? null : t('failover.lastGap', { took })}
+      </h1>
+    </div>
   );
 }
 

@@ -11,9 +11,9 @@ import css from '../../shared/jobs/jobs.module.css';
 import { hasPlan, isPreview } from '../../shared/jobs/plan-counts.ts';
 import { PlanView } from '../../shared/jobs/plan-view.tsx';
 import { useJobItems } from '../../shared/jobs/use-job.ts';
-import { Verdict } from '../../shared/member/verdict.tsx';
 import { useStore } from '../../shared/store.ts';
 import { live } from '../../shared/stores/live.ts';
+import { PageHeading } from '../../shared/ui/page-heading.tsx';
 import { usePageTitle } from '../../shared/ui/page-title.ts';
 import { Pane } from '../../shared/ui/pane.tsx';
 import { Table } from '../../shared/ui/table/table.tsx';
@@ -30,7 +30,7 @@ export function JobsPage() {
   usePageTitle(job === undefined ? t('title') : jobTitle(job, t));
   return (
     <>
-      {isKnown ? <Verdict answer={<strong>{heading}</strong>} /> : <Verdict />}
+      {isKnown ? <PageHeading answer={<strong>{heading}</strong>} /> : <PageHeading />}
       <div
         className={css.page}
         data-one={id !== undefined}

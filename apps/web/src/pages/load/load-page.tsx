@@ -6,7 +6,6 @@ import { loadQuery } from '../../shared/api/load.ts';
 import { useSessionRoles } from '../../shared/applications/session-roles.ts';
 import { formatAge, formatTime } from '../../shared/i18n/format.ts';
 import { useLanguage, useTranslate } from '../../shared/i18n/language.ts';
-import { Verdict } from '../../shared/member/verdict.tsx';
 import { useStore } from '../../shared/store.ts';
 import { useNowMs } from '../../shared/stores/clock.ts';
 import { live } from '../../shared/stores/live.ts';
@@ -14,6 +13,7 @@ import { BesideTabs } from '../../shared/ui/beside-tabs.tsx';
 import { Choice } from '../../shared/ui/button.tsx';
 import { FaultNote } from '../../shared/ui/fault-note.tsx';
 import { useListKeys } from '../../shared/ui/list-keys.ts';
+import { PageHeading } from '../../shared/ui/page-heading.tsx';
 import { usePageTitle } from '../../shared/ui/page-title.ts';
 import { LOAD_SPANS, type LoadSearch } from '../../shared/url/page-search.ts';
 import { faultOf } from '../../shared/wire/fault.ts';
@@ -79,7 +79,7 @@ function Heading({ view }: { readonly view: LoadView | undefined }) {
   const nameOf = useClientName();
   const nowMs = useNowMs() + useStore(live, (now) => now.skewMs);
   const clients = view?.clients ?? null;
-  if (view === undefined || clients === null) return <Verdict />;
+  if (view === undefined || clients === null) return <PageHeading />;
   const isWhole = clients.unmeasured === 0 && !view.blind.some(({ word }) => word === 'cons');
   const total = clients.requests.perSecond;
   const first = standingOut(clients);
@@ -87,7 +87,7 @@ function Heading({ view }: { readonly view: LoadView | undefined }) {
   const perSecond = first?.requests.perSecond ?? 0;
   const share = formatShare(perSecond, total);
   return (
-    <Verdict
+    <PageHeading
       answer={
         <>
           <strong>

@@ -3,11 +3,11 @@ import { Link, useNavigate, useSearch } from '@tanstack/react-router';
 import { type ReactNode, useEffect } from 'react';
 import { membersQuery } from '../../shared/api/members.ts';
 import { useTranslate } from '../../shared/i18n/language.ts';
-import { Verdict } from '../../shared/member/verdict.tsx';
 import { useStore } from '../../shared/store.ts';
 import { can } from '../../shared/stores/capabilities.ts';
 import { live } from '../../shared/stores/live.ts';
 import { everyWhileSeen } from '../../shared/stores/while-seen.ts';
+import { UnseenHeading } from '../../shared/ui/page-heading.tsx';
 import { usePageTitle } from '../../shared/ui/page-title.ts';
 import { Pane, Panes } from '../../shared/ui/pane.tsx';
 import type { MembersSearch } from '../../shared/url/page-search.ts';
@@ -107,7 +107,7 @@ function EvenVoters({ configuration, change }: EvenVotersProps) {
 function Page({ children }: { readonly children: ReactNode }) {
   return (
     <>
-      <Verdict />
+      <UnseenHeading />
       <Panes>{children}</Panes>
     </>
   );

@@ -7,12 +7,12 @@ import { useFindings } from '../../shared/health/findings.ts';
 import { useChecks } from '../../shared/health/use-checks.ts';
 import { useTranslate } from '../../shared/i18n/language.ts';
 import { spanText } from '../../shared/i18n/span-text.ts';
-import { Verdict } from '../../shared/member/verdict.tsx';
 import { useStore } from '../../shared/store.ts';
 import { isQuorumLost, live } from '../../shared/stores/live.ts';
 import { Button, Choice } from '../../shared/ui/button.tsx';
 import { FaultNote } from '../../shared/ui/fault-note.tsx';
 import { ManualLink } from '../../shared/ui/manual-link.tsx';
+import { PageHeading } from '../../shared/ui/page-heading.tsx';
 import { usePageTitle } from '../../shared/ui/page-title.ts';
 import type { MetricRange, MetricsSearch } from '../../shared/url/metrics-search.ts';
 import { faultOf } from '../../shared/wire/fault.ts';
@@ -178,7 +178,7 @@ function Heading({
 }) {
   const t = useTranslate();
   const isLost = useStore(live, isQuorumLost);
-  if (isLost) return <Verdict caption={tools} />;
+  if (isLost) return <PageHeading caption={tools} />;
   return (
     <div className="heading">
       <h1 data-testid="metrics-summary">

@@ -1,5 +1,5 @@
 import type { FoundRecipe, RecipeKind } from '@vivarium/contract';
-import { Verdict } from '../../shared/member/verdict.tsx';
+import { PageHeading } from '../../shared/ui/page-heading.tsx';
 import type { RecipeTranslate } from './en.ts';
 
 export interface HeadingProps {
@@ -13,13 +13,13 @@ export interface HeadingProps {
 export function Heading({ kind, recipes, rt }: HeadingProps) {
   const summaries = recipes.flatMap(({ summary }) => (summary === undefined ? [] : [summary]));
   const isIncomplete = kind !== 'configuration' && summaries.length < recipes.length;
-  if (recipes.length === 0 || isIncomplete) return <Verdict />;
+  if (recipes.length === 0 || isIncomplete) return <PageHeading />;
   const total = recipes.length;
   const taken = summaries.filter(({ by }) => by !== null).length;
   const waiting = summaries.reduce((sum, each) => sum + each.waiting, 0);
   const n = kind === 'lock' || kind === 'election' ? taken : waiting;
   return (
-    <Verdict
+    <PageHeading
       answer={
         <>
           <strong>{rt(`heading.${kind}`, { n, total })}</strong>

@@ -5,10 +5,10 @@ import { searchMutation } from '../../shared/api/jobs.ts';
 import { ItemList } from '../../shared/jobs/item-list.tsx';
 import { JobProgress } from '../../shared/jobs/job-progress.tsx';
 import { useJob, useJobItems, useJobSubmit } from '../../shared/jobs/use-job.ts';
-import { Verdict } from '../../shared/member/verdict.tsx';
 import { useStore } from '../../shared/store.ts';
 import { live } from '../../shared/stores/live.ts';
 import { FaultNote } from '../../shared/ui/fault-note.tsx';
+import { UnseenHeading } from '../../shared/ui/page-heading.tsx';
 import { usePageTitle } from '../../shared/ui/page-title.ts';
 import { Pane } from '../../shared/ui/pane.tsx';
 import { usePastMoment } from '../../shared/url/past-moment.ts';
@@ -41,7 +41,7 @@ export function SearchPage() {
   usePageTitle(search.q === undefined || isSizes ? t('title') : `${t('title')} “${search.q}”`);
   return (
     <>
-      {past === null ? <Verdict /> : null}
+      {past === null ? <UnseenHeading /> : null}
       <div className={`page ${css.page}`}>
         <Pane title={t('title')} caption={t('caption')} className={css.form}>
           <SearchForm

@@ -1,5 +1,5 @@
 import type { SessionPage } from '@vivarium/contract';
-import { Verdict } from '../../shared/member/verdict.tsx';
+import { PageHeading } from '../../shared/ui/page-heading.tsx';
 import { useSessionTexts } from './en.ts';
 
 export interface SessionsHeadingProps {
@@ -10,13 +10,13 @@ export interface SessionsHeadingProps {
 /** Page heading that says whether any session is about to expire. */
 export function SessionsHeading({ list }: SessionsHeadingProps) {
   const st = useSessionTexts();
-  // Sessions do not expire while there is no leader, so show the health of the ensemble instead.
-  if (list === null || !list.timeoutsCount) return <Verdict />;
+  // Sessions do not expire while there is no leader.
+  if (list === null || !list.timeoutsCount) return <PageHeading />;
   const { all, own: ownCount, late, withExpiry, hosts } = list.counts;
   const clients = all - ownCount;
   const others = clients - late;
   return (
-    <Verdict
+    <PageHeading
       answer={
         late > 0 ? (
           <>

@@ -1,11 +1,10 @@
 import { Eraser } from 'lucide-react';
 import { type RefObject, useCallback, useEffect, useRef } from 'react';
 import { fetchShellEvents } from '../../shared/api/shell.ts';
-import { Verdict } from '../../shared/member/verdict.tsx';
 import { useStore } from '../../shared/store.ts';
-import { isQuorumLost, live } from '../../shared/stores/live.ts';
 import { Button } from '../../shared/ui/button.tsx';
 import { isTyping } from '../../shared/ui/is-typing.ts';
+import { UnseenHeading } from '../../shared/ui/page-heading.tsx';
 import { usePageTitle } from '../../shared/ui/page-title.ts';
 import { Pane } from '../../shared/ui/pane.tsx';
 import { say } from '../../shared/ui/toast.ts';
@@ -25,7 +24,6 @@ export function ShellPage() {
   const t = useShellTexts();
   usePageTitle(t('title'));
   const entries = useStore(shell, (now) => now.entries);
-  const isLost = useStore(live, isQuorumLost);
   const end = useRef<HTMLDivElement>(null);
   const field = useRef<HTMLTextAreaElement>(null);
   useGreeting();
@@ -51,7 +49,7 @@ export function ShellPage() {
   };
   return (
     <>
-      {isLost ? <Verdict /> : <h1 className="unseen">{t('title')}</h1>}
+      <UnseenHeading />
       <div className="page">
         <Pane
           title={t('title')}

@@ -7,12 +7,12 @@ import { watchesQuery } from '../../shared/api/watches.ts';
 import { BlindList } from '../../shared/four-letter/blind-list.tsx';
 import { formatAge, formatCount } from '../../shared/i18n/format.ts';
 import { useLanguage, useTranslate } from '../../shared/i18n/language.ts';
-import { Verdict } from '../../shared/member/verdict.tsx';
 import { useStore } from '../../shared/store.ts';
 import { useNowMs } from '../../shared/stores/clock.ts';
 import { live } from '../../shared/stores/live.ts';
 import { Button, Choice } from '../../shared/ui/button.tsx';
 import { FaultNote } from '../../shared/ui/fault-note.tsx';
+import { PageHeading } from '../../shared/ui/page-heading.tsx';
 import { usePageTitle } from '../../shared/ui/page-title.ts';
 import { Pane } from '../../shared/ui/pane.tsx';
 import { Loading } from '../../shared/ui/table/table.tsx';
@@ -134,9 +134,9 @@ function PathForm({ path, onAsk }: { readonly path: string; readonly onAsk: (pat
 function Heading({ list }: { readonly list: WatchList | undefined }) {
   const wt = useWatchTexts();
   const totals = list?.totals ?? null;
-  if (totals === null) return <Verdict />;
+  if (totals === null) return <PageHeading />;
   return (
-    <Verdict answer={<strong>{wt('heading', { n: totals.sessions, watches: totals.watches })}</strong>} />
+    <PageHeading answer={<strong>{wt('heading', { n: totals.sessions, watches: totals.watches })}</strong>} />
   );
 }
 

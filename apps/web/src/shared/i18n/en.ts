@@ -53,6 +53,7 @@ export const en = {
   'label.embedded': ({ voters, observers }) =>
     `local · ${many(Number(voters) + Number(observers ?? 0), 'embedded server', 'embedded servers')}`,
   'poll.and': ' and ',
+  'preferences.label': 'Preferences and help',
   'theme.label': 'Theme',
   'theme.system': 'System',
   'theme.light': 'Light',
@@ -87,8 +88,7 @@ export const en = {
   'verdict.standalone': 'Standalone server, running.',
   'verdict.held': 'Quorum held',
   'verdict.heldBy': ({ n, voters }) => ` by ${n} of ${many(voters, 'voter', 'voters')}. `,
-  'verdict.short': ({ n, voters }) => `leads, ${n} of ${many(voters, 'voter', 'voters')}`,
-  'verdict.short.partly': ({ n }) => `leads, ${many(n, 'voter', 'voters')} not observed`,
+  'verdict.stale': ({ sentence }) => `Last known: ${sentence}`,
   'verdict.leads': ({ name }) => `${name} leads.`,
   'verdict.fewInSync': ({ name, n, voters }) =>
     `${name} reports as leader, but only ${n} of ${voters} voters confirmed in sync.`,
@@ -108,9 +108,6 @@ export const en = {
   'verdict.down': ({ n }) =>
     Number(n) === 1 ? 'The only member is unreachable.' : `All ${n} members are unreachable.`,
   'verdict.split': ({ n }) => `These ${n} servers do not form an ensemble; each runs standalone.`,
-  'verdict.down.since': ({ s }) => `Last answer ${s} s ago`,
-  'verdict.counts': ({ nodes, connections, least }) =>
-    `${many(nodes, 'znode', 'znodes')}, ${least ? 'at least ' : ''}${many(connections, 'connection', 'connections')}`,
 
   'tree.children': ({ n }) => many(n, 'child', 'children'),
 

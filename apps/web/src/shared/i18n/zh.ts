@@ -51,6 +51,7 @@ export const zh = {
   'label.embedded': ({ voters, observers }) =>
     `本地 · ${Number(voters) + Number(observers ?? 0)} 个内嵌服务器`,
   'poll.and': ' 与 ',
+  'preferences.label': '偏好与帮助',
   'theme.label': '主题',
   'theme.system': '跟随系统',
   'theme.light': '浅色',
@@ -85,8 +86,7 @@ export const zh = {
   'verdict.standalone': '单机服务器，正在运行。',
   'verdict.held': '多数派正常',
   'verdict.heldBy': ({ n, voters }) => `：${n}/${voters}\u00a0个投票成员已同步，`,
-  'verdict.short': ({ n, voters }) => `是 leader，投票成员 ${n}/${voters}`,
-  'verdict.short.partly': ({ n }) => `是 leader，${n} 个投票成员未观测`,
+  'verdict.stale': ({ sentence }) => `最后已知状态：${sentence}`,
   'verdict.leads': ({ name }) => `${name} 为 leader。`,
   'verdict.fewInSync': ({ name, n, voters }) =>
     `${name} 自称 leader，但 ${voters} 个投票成员中只有 ${n} 个确认已同步。`,
@@ -104,9 +104,6 @@ export const zh = {
     `失去多数派：${n} / ${voters} 个投票成员可达，需要 ${needed} 个。`,
   'verdict.down': ({ n }) => (Number(n) === 1 ? '唯一的成员不可达。' : `${n} 个成员均不可达。`),
   'verdict.split': ({ n }) => `这 ${n} 台服务器不属于同一集群，各自单机运行。`,
-  'verdict.down.since': ({ s }) => `上次应答在 ${s} 秒前`,
-  'verdict.counts': ({ nodes, connections, least }) =>
-    `${count(nodes)} 个 znode，${least ? '至少 ' : ''}${count(connections)} 个连接`,
 
   'tree.children': ({ n }) => `${count(n)} 个子节点`,
 

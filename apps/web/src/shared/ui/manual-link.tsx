@@ -1,9 +1,10 @@
-import { useLanguage, useTranslate } from '../i18n/language.ts';
+import { type Language, useLanguage, useTranslate } from '../i18n/language.ts';
 import { base } from '../wire/address.ts';
 import css from './fault-note.module.css';
 
 /** `apps/web/manual/sections.ts` gives the section of each topic. */
 export type ManualTopic =
+  | 'start'
   | 'errors'
   | 'connectionLoss'
   | 'connecting'
@@ -18,10 +19,13 @@ export type ManualTopic =
   | 'metrics'
   | 'recipes';
 
+export const manualAddress = (topic: ManualTopic, language: Language): string =>
+  `${base}${import.meta.env.MANUAL_FOLDER}/to-${topic}.${language}.html`;
+
 /** Links to a section of the manual. It opens a new tab, so that an open form keeps its input. */
 export function ManualLink({ topic }: { readonly topic: ManualTopic }) {
   const t = useTranslate();
-  const href = `${base}${import.meta.env.MANUAL_FOLDER}/to-${topic}.${useLanguage()}.html`;
+  const href = manualAddress(topic, useLanguage());
   return (
     // biome-ignore lint/a11y/useAnchorContent: the style sheet shows the label, so that a copied message leaves it out
     <a className={css.manual} href={href} target="_blank" rel="noreferrer" aria-label={t('manual')} />

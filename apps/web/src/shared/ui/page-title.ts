@@ -1,4 +1,4 @@
-import { useEffect } from 'react';
+import { useEffect, useLayoutEffect } from 'react';
 import { useTranslate } from '../i18n/language.ts';
 import { createStore, useStore } from '../store.ts';
 import { isQuorumLost, LOUD_TAG, live, urgentCountOf } from '../stores/live.ts';
@@ -6,6 +6,9 @@ import { useLabel } from '../stores/use-label.ts';
 
 /** News that precedes the title for a while, such as the name of a new leader. */
 export const titleNews = createStore<string | null>(null);
+
+/** The name of the open page. */
+export const pageName = createStore('Vivarium');
 
 /** Sets the title of the browser tab. It begins with a lost quorum, news, or the number of urgent problems. */
 export function usePageTitle(what: string): void {
@@ -19,6 +22,7 @@ export function usePageTitle(what: string): void {
     ? [t('title.noQuorum'), label, what]
     : [news ?? (n > 0 && t('title.problems', { n })), what, t('page.title')];
   const title = [tag === LOUD_TAG && tag, ...parts].filter(Boolean).join(' · ');
+  useLayoutEffect(() => pageName.set(what), [what]);
   useEffect(() => {
     document.title = title;
   }, [title]);

@@ -6,6 +6,7 @@ import type { ReactNode } from 'react';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { Heading } from '../../../src/pages/activity/heading.tsx';
 import { live } from '../../../src/shared/stores/live.ts';
+import { pageName } from '../../../src/shared/ui/page-title.ts';
 
 const before = live.get();
 
@@ -23,7 +24,7 @@ it('replaces the heading of Activity while the quorum is lost', () => {
   const verdict = { kind: 'noQuorum', answering: 1, voters: 3, needed: 2 };
   live.set({ ...before, ensemble: { members: [], standing: { verdict } } as unknown as EnsembleView });
   render(<Heading page={undefined} isLive isFiltered={false} />);
-  expect(screen.getByRole('heading').dataset.kind).toBe('noQuorum');
+  expect(screen.getByRole('heading').textContent).toBe(pageName.get());
 });
 
 const counts = { writes: 0, sessions: 0, members: 0, elections: 0, alerts: 0, applications: 0 };
@@ -50,5 +51,5 @@ it('does not call Activity quiet while all members run without a leader', () => 
   const verdict = { kind: 'electing', answering: 3, voters: 3, needed: 2 };
   live.set({ ...before, ensemble: { members: [], standing: { verdict } } as unknown as EnsembleView });
   render(<Heading page={quiet} isLive isFiltered={false} />);
-  expect(screen.getByRole('heading').dataset.kind).toBe('electing');
+  expect(screen.getByRole('heading').textContent).toBe(pageName.get());
 });

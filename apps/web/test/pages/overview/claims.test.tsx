@@ -16,7 +16,6 @@ import { Pace } from '../../../src/pages/overview/pace.tsx';
 import { isUnreadable, treeStateOf } from '../../../src/pages/overview/tree-state.ts';
 import { useApplicationsFollow } from '../../../src/shared/applications/use-applications.ts';
 import { translate } from '../../../src/shared/i18n/message.ts';
-import { Verdict } from '../../../src/shared/member/verdict.tsx';
 import { live } from '../../../src/shared/stores/live.ts';
 
 const before = live.get();
@@ -26,11 +25,11 @@ afterEach(() => {
   live.set(before);
 });
 
-const ensembleOf = (verdict: object, more: object = {}, reasons: object[] = []) =>
+const ensembleOf = (verdict: object, more: object = {}) =>
   ({
     members: [],
     client: { state: 'connected' },
-    standing: { verdict, reasons },
+    standing: { verdict },
     ...more,
   }) as unknown as EnsembleView;
 
@@ -51,30 +50,6 @@ it.each([
   [{ state: 'connected' }, false],
 ])('with the session %j, the tree is unreadable: %s', (client, is) => {
   expect(isUnreadable(ensembleOf({ kind: 'unknown' }, { client }))).toBe(is);
-});
-
-const led = { kind: 'led', leaderName: 'zk-1', inStep: 3, voters: 4 };
-const member = { state: 'up', mode: 'leader', polledAtMs: 1, nodeCount: 12, connections: 3 };
-
-function heading(ensemble: EnsembleView): string | null {
-  live.set({ ...before, ensemble });
-  return render(<Verdict />).container.textContent;
-}
-
-it('shows no counts that no member reported', () => {
-  const members = [{ ...member, mode: 'looking', nodeCount: null, connections: 0 }];
-  const verdict = { kind: 'electing', answering: 3, voters: 3 };
-  expect(heading(ensembleOf(verdict, { members }))).toBe('No leader: 3 of 3 voters are electing one.');
-});
-
-it('marks the number of connections as a lower bound if a member does not report its own', () => {
-  const members = [member, { ...member, nodeCount: null, connections: null }];
-  expect(heading(ensembleOf(led, { members }))).toContain('12 znodes, at least 3 connections');
-});
-
-it('counts no voters while the members disagree about who they are', () => {
-  const reasons = [{ kind: 'listsDiffer', sid: 4, theirs: null, ours: 'zk4:2888:3888' }];
-  expect(heading(ensembleOf(led, {}, reasons))).toBe('Quorum held. zk-1 leads. The member lists differ.');
 });
 
 it.each([

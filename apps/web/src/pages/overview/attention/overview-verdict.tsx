@@ -3,31 +3,26 @@ import { useFindingTexts } from '../../../shared/health/en.ts';
 import { shownStateOf } from '../../../shared/health/findings.ts';
 import { countsText, stateText } from '../../../shared/health/verdict-text.ts';
 import { useTranslate } from '../../../shared/i18n/language.ts';
-import { Verdict } from '../../../shared/member/verdict.tsx';
 import { useStore } from '../../../shared/store.ts';
 import { live } from '../../../shared/stores/live.ts';
 import { here } from '../../../shared/wire/address.ts';
 
-/** Heading of the Overview: the verdict of the checks, the quorum, and how many checks could not run. */
+/** Heading of the Overview: the verdict of the checks, and how many checks could not run. */
 export function OverviewVerdict() {
   const t = useTranslate();
   const ft = useFindingTexts();
   const state = useStore(live, shownStateOf);
   const verdict = useStore(live, ({ health }) => health?.verdict);
-  const kind = useStore(live, ({ ensemble }) => ensemble?.standing.verdict.kind);
-  // During an outage, the sentence about the quorum says the most and stands alone.
-  if (verdict === undefined || (kind !== 'led' && kind !== 'leaderUnseen' && kind !== 'standalone'))
-    return <Verdict />;
   return (
-    <Verdict
-      first={state === 'unconfirmed' ? null : stateText(state, verdict, ft) + t('between.sentences')}
-      after={
-        state === 'now' ? null : (
-          <Link to="/c/$conn/health" params={{ conn: here }} data-testid="check-counts">
-            {countsText(verdict, ft, t)}
-          </Link>
-        )
-      }
-    />
+    <div className="heading">
+      <h1>
+        <strong>{stateText(state, verdict, ft)}</strong>
+      </h1>
+      {verdict === undefined || state === 'now' ? null : (
+        <Link to="/c/$conn/health" params={{ conn: here }} data-testid="check-counts">
+          {countsText(verdict, ft, t)}
+        </Link>
+      )}
+    </div>
   );
 }

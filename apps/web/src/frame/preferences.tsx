@@ -1,0 +1,82 @@
+import { useQuery } from '@tanstack/react-query';
+import { meQuery } from '../shared/api/sign-in.ts';
+import { initialsOf } from '../shared/initials.ts';
+import { SignOut } from './sign-out.tsx';
+import { EllipsisVertical } from 'lucide-react';
+import { speak, useLanguage, useTranslate } from '../shared/i18n/language.ts';
+import { sourceHas } from '../shared/source.ts';
+import { Button, Choice } from '../shared/ui/button.tsx';
+import { manualAddress } from '../shared/ui/manual-link.tsx';
+import { Popup, usePopup } from '../shared/ui/popup.tsx';
+import { say } from '../shared/ui/toast.ts';
+import { canNotify, switchNotifications, useNotifications } from './notifications.ts';
+import css from './preferences.module.css';
+import { chooseTheme, THEMES, useTheme } from './theme.ts';
+
+/** Button in the top bar that opens the preferences. It shows the initials of the person who is signed in. */
+export function PreferencesMenu() {
+  const label = useTranslate()('preferences.label');
+  const { button, popup } = usePopup();
+const name = useQuery(meQuery).data?.name;
+  return (
+    <>
+      <Button aria-label={label} title={label} data-testid="preferences" {...button}>
+        {name ? initialsOf(name) : null}
+<EllipsisVertical size={15} strokeWidth={1.75} aria-hidden="true" />
+      </Button>
+      {popup && (
+        <Popup {...popup} label={label} className={css.menu}>
+          <Preferences />
+        </Popup>
+      )}
+    </>
+  );
+}
+
+/** Theme, language, notifications, the link to the manual, and signing out. */
+export function Preferences() {
+  const t = useTranslate();
+  const theme = useTheme();
+  const language = useLanguage();
+  return (
+    <div className={css.preferences}>
+      <span>{t('theme.label')}</span>
+      <Choice
+        label={t('theme.label')}
+        value={theme}
+        onChoose={chooseTheme}
+        options={THEMES.map((value) => ({ value, text: t(`theme.${value}`) }))}
+      />
+      <span>{t('language.label')}</span>
+      <Choice
+        label={t('language.label')}
+        value={language}
+        onChoose={(next) => void speak(next, true)}
+        options={[
+          { value: 'en', text: 'English' },
+          { value: 'zh', text: <span lang="zh-CN">简体中文</span> },
+        ]}
+      />
+      {canNotify && sourceHas('status') ? <Notifications /> : null}
+      <div className={css.foot}><a href={manualAddress('start', language)} target="_blank" rel="noreferrer">
+        {t('manual')}
+      </a><SignOut /></div>
+    </div>
+  );
+}
+
+/** Control that turns browser notifications about a new leader or a lost quorum on and off. */
+function Notifications() {
+  const t = useTranslate();
+  const isOn = useNotifications();
+  const toggle = async () => {
+    const isDone = await switchNotifications(!isOn);
+    say(t(!isDone ? 'notify.refused' : isOn ? 'notify.isOff' : 'notify.isOn'));
+  };
+  return (
+    <label>
+      <input type="checkbox" checked={isOn} onChange={() => void toggle()} />
+      {t('notify.label')}
+    </label>
+  );
+}

@@ -1,0 +1,32 @@
+import { TriangleAlert } from 'lucide-react';
+import { useTranslate } from '../shared/i18n/language.ts';
+import { areVotersDisputed } from '../shared/member/appearance.ts';
+import { isWhole, verdictSentence } from '../shared/member/verdict.tsx';
+import { useStore } from '../shared/store.ts';
+import { live, showsNoQuorum } from '../shared/stores/live.ts';
+import { useShorten } from '../shared/stores/member-names.ts';
+import { Glyph } from '../shared/ui/glyph.tsx';
+import css from './shell.module.css';
+
+/** Says in the top bar whether the quorum holds, and which member leads. */
+export function QuorumState() {
+  const t = useTranslate();
+  const shorten = useShorten();
+  const standing = useStore(live, (now) => now.ensemble?.standing);
+  const isLive = useStore(live, (now) => now.link.state === 'live');
+  const verdict = standing?.verdict ?? { kind: 'unknown' };
+  const isDisputed = standing !== undefined && areVotersDisputed(standing);
+  const sentence = verdictSentence(verdict, t, isDisputed);
+  const isKnown = verdict.kind !== 'unknown';
+  const isAmiss = isLive && isKnown && (isDisputed || !isWhole(verdict));
+  const tone = showsNoQuorum(verdict) || verdict.kind === 'split' ? 'down' : 'warn';
+  return (
+    <p className={css.quorum} title={sentence} data-tone={isAmiss ? tone : undefined}>
+      {isAmiss ? <TriangleAlert size={14} strokeWidth={1.75} aria-hidden="true" /> : null}
+      {isLive && !isAmiss && verdict.kind === 'led' ? <Glyph kind="leader" size={14} /> : null}
+      <span data-testid="verdict" data-kind={verdict.kind}>
+        {shorten(isKnown && !isLive ? t('verdict.stale', { sentence }) : sentence)}
+      </span>
+    </p>
+  );
+}

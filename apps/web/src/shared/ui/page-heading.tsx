@@ -1,0 +1,30 @@
+import type { ReactNode } from 'react';
+import { isWhole } from '../member/verdict.tsx';
+import { sourceHas } from '../source.ts';
+import { useStore } from '../store.ts';
+import { live } from '../stores/live.ts';
+import { pageName } from './page-title.ts';
+
+export interface PageHeadingProps {
+  /** The page's summary. It is left out while a voter is missing, because its figures may then be partial or old. */
+  readonly answer?: ReactNode;
+  readonly caption?: ReactNode;
+}
+
+/** Heads a page about a running ensemble with its summary, or else with its name. */
+export function PageHeading({ answer, caption }: PageHeadingProps) {
+  const name = useStore(pageName, (now) => now);
+  const isComplete = useStore(live, ({ ensemble }) => isWhole(ensemble?.standing.verdict));
+  if (!sourceHas('status')) return null;
+  return (
+    <div className="heading">
+      <h1>{answer !== undefined && isComplete ? answer : name}</h1>
+      {caption}
+    </div>
+  );
+}
+
+/** Names a page for screen readers, if the titles of its panes say enough on the screen. */
+export function UnseenHeading() {
+  return <h1 className="unseen">{useStore(pageName, (now) => now)}</h1>;
+}

@@ -1,0 +1,29 @@
+// @vitest-environment happy-dom
+import { cleanup, render } from '@testing-library/react';
+import { afterEach, expect, it } from 'vitest';
+import { QuorumState } from '../../src/frame/quorum-state.tsx';
+import { type Live, live } from '../../src/shared/stores/live.ts';
+
+const before = live.get();
+
+afterEach(() => {
+  cleanup();
+  live.set(before);
+});
+
+const led = { kind: 'led', leaderName: 'zk-1', inStep: 3, voters: 3, needed: 2, silent: [] };
+const lost = { kind: 'noQuorum', answering: 1, voters: 3, needed: 2 };
+const differ = { kind: 'listsDiffer', sid: 4, theirs: null, ours: 'zk4:2888:3888' };
+
+it.each([
+  ['Quorum held by 3 of 3 voters. zk-1 leads.', undefined, led, [], 'live'],
+  ['Quorum held by 2 of 3 voters. zk-1 leads.', 'warn', { ...led, inStep: 2 }, [], 'live'],
+  ['Quorum held. zk-1 leads. The member lists differ.', 'warn', led, [differ], 'live'],
+  ['No quorum: 1 of 3 voters can be reached, 2 are needed.', 'down', lost, [], 'live'],
+  ['Last known: Quorum held by 3 of 3 voters. zk-1 leads.', undefined, led, [], 'connecting'],
+])('the top bar says "%s" with the tone %s', (text, tone, verdict, reasons, state) => {
+  const ensemble = { members: [], standing: { verdict, reasons } };
+  live.set({ ...before, link: { state }, ensemble } as unknown as Live);
+  const shown = render(<QuorumState />).getByRole('paragraph');
+  expect([shown.textContent, shown.dataset.tone]).toEqual([text, tone]);
+});
