@@ -32,6 +32,9 @@ test('without reconfigEnabled the page shows what to write into zoo.cfg, and fol
     const restart = (sid: number) => page.getByTestId(`restart-${sid}`);
     await expect(restart(3)).toContainText('Restart server 3, the leader, last');
     await expect(restart(1)).toContainText('cannot lose any of its 4 voters');
+    await expect(page.getByRole('list').filter({ has: restart(1) })).toContainText(
+      /vivarium backup.*Restart server 1.*vivarium compare/s,
+    );
     await page.getByRole('button', { name: 'Track restarts' }).click();
     await expect(restart(1)).toContainText('restart this one next');
     await ensemble.member(1).server.restart();

@@ -1,3 +1,4 @@
+import { Copyable } from '../../shared/health/finding-parts.tsx';
 import { useStore } from '../../shared/store.ts';
 import { live } from '../../shared/stores/live.ts';
 import { Button } from '../../shared/ui/button.tsx';
@@ -21,7 +22,7 @@ interface HandStepsProps {
 
 /**
  * Shows how to change the membership by hand when `reconfigEnabled` is off: the lines for zoo.cfg, and the order in
- * which to restart the servers.
+ * which to restart the servers. As in a fix, the tree is saved before and compared afterwards.
  */
 export function HandSteps({ states, change, since, onGo }: HandStepsProps) {
   const mt = useMembersTexts();
@@ -39,10 +40,19 @@ export function HandSteps({ states, change, since, onGo }: HandStepsProps) {
   const blocked = restarts.filter((id) => inSync.has(id) && (views.get(id)?.uptimeMs ?? null) === null);
   const isReady = sinceMs !== null && missing.length === 0 && blocked.length === 0;
   const next = isReady ? restarts.find((id) => !isDone(id)) : undefined;
+  // The members that stay count as serving, so that these steps do not come and go with each restart.
+  const planned = handPlanOf(configuration, change, new Set([...inSync, ...restarts]), leader);
+  const isOutage = planned.steps.some(({ during }) => during < 0);
   return (
     <>
       <p className={css.note}>{mt('byHand')}</p>
       <ol className={css.steps}>
+        <li>{mt('hand.doctor')}</li>
+        {isOutage ? <li>{mt('hand.stopClients')}</li> : null}
+        <li>
+          <p>{mt('hand.save')}</p>
+          <Copyable text="vivarium backup --connect HOST:PORT --source walk --to saved" />
+        </li>
         <li>
           <p>{mt('hand.lines')}</p>
           <CopyLines lines={servers.map((each) => lineOf({ ...each, client: null }))} />
@@ -60,6 +70,11 @@ export function HandSteps({ states, change, since, onGo }: HandStepsProps) {
             </li>
           );
         })}
+        <li>
+          <p>{mt('hand.compare')}</p>
+          <Copyable text={`vivarium compare saved --connect HOST:PORT${isOutage ? ' --exact' : ''}`} />
+        </li>
+        {isOutage ? <li>{mt('hand.startClients')}</li> : null}
       </ol>
       <div className={css.end}>
         {sinceMs === null ? (
@@ -70,9 +85,7 @@ export function HandSteps({ states, change, since, onGo }: HandStepsProps) {
             <span>{mt('hand.begin')}</span>
           </>
         ) : null}
-        {sinceMs !== null && missing.length > 0 ? (
-          <span>{mt('waits', { ids: missing.join(', ') })}</span>
-        ) : null}
+        {missing.length > 0 ? <span>{mt('waits', { ids: missing.join(', ') })}</span> : null}
         {unobserved.length === 0 ? null : <span>{mt('unobserved', { ids: unobserved.join(', ') })}</span>}
         {blocked.length === 0 ? null : (
           <span>

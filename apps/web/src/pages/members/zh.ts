@@ -66,6 +66,12 @@ export const zh: Record<keyof typeof en, Message> = {
   addEnsemble: '连接集群…',
   byHand:
     '此集群没有设置 reconfigEnabled=true，变更成员需要滚动重启。每次只重启一个成员，等所有成员都同步后再重启下一个。',
+  'hand.doctor':
+    '运行“vivarium doctor”。只要有要保留的成员缺席，或检查结果提示不要重启，就不要停止任何服务器',
+  'hand.stopClients': '停止所有会写入的应用，因为下面有一步会使在线成员不过半',
+  'hand.save': '保存节点树，备份通过校验后才能继续。请在命令中加上登录和 TLS 选项',
+  'hand.compare': '把节点树与备份比较，恢复缺失的写入，然后再次运行“vivarium doctor”',
+  'hand.startClients': '重新启动各应用',
   'hand.lines': '在每个成员的 zoo.cfg 中，用以下内容替换 server 行',
   'hand.stop': ({ id }) => `永久停止服务器 ${id}`,
   'hand.start': ({ id }) => `启动新的服务器 ${id}，并在它的 myid 文件中写入 ${id}`,
