@@ -13,6 +13,8 @@ export interface StoredFiles {
   readonly hasLogged: boolean;
   /** 0 if unknown. */
   readonly znodes: number;
+  /** The size of all paths and values; 0 if unknown. */
+  readonly treeBytes: number;
 }
 
 /** Pairs each answer to `dirs` with the `mntr` before it. Sizes can be minutes old, so later writes prove nothing. */
@@ -37,7 +39,9 @@ export const storedFiles: Collector<readonly StoredFiles[]> = {
           const before = earlier.get(answer) ?? new Map();
           // The counter begins again with each process.
           const hasLogged = syncsOf(before) > 0 && own !== undefined && syncsOf(own.value) >= syncsOf(before);
-          return [{ member, dataBytes, logBytes, hasLogged, znodes: metric(before, 'znode_count') ?? 0 }];
+          const znodes = metric(before, 'znode_count') ?? 0;
+          const treeBytes = metric(before, 'approximate_data_size') ?? 0;
+          return [{ member, dataBytes, logBytes, hasLogged, znodes, treeBytes }];
         });
         const unsized = answers.flatMap(({ member }) =>
           value.some((each) => each.member === member) ? [] : member,

@@ -3,6 +3,7 @@ import { aboutEnsemble, aboutMember, namesOf } from '../../engine/subjects.ts';
 import { apacheRelease } from '../../facts/releases.ts';
 import { isServing, status } from '../../facts/status.ts';
 import { type StoredFiles, storedFiles } from '../../facts/stored-files.ts';
+import { lookAt } from '../../fixes/look.ts';
 import { wanting } from '../../fixes/steps.ts';
 import { say } from './say.ts';
 
@@ -12,6 +13,11 @@ const SNAPSHOT_BYTES_MIN = 64;
 const LOG_BYTES_MIN = 4_096;
 /** A znode takes more than this even in a compressed snapshot. */
 const ZNODE_BYTES_MIN = 2;
+/** The size of a new log, unless `preAllocSize` is set. No command reports that setting. */
+const USUAL_LOG_BYTES = 64 * 2 ** 20;
+/** A snapshot takes this much for a znode beside its path and value. */
+const ZNODE_BYTES = 76;
+const USUAL_SNAPSHOTS_MAX = 10;
 
 /** Some releases swap the two sizes, and one folder for both is counted twice, so neither is judged by its name. */
 function areTooSmall({ dataBytes, logBytes, hasLogged, znodes }: StoredFiles): boolean {
@@ -19,6 +25,12 @@ function areTooSmall({ dataBytes, logBytes, hasLogged, znodes }: StoredFiles): b
   // A member that has just copied its tree rightly has no log.
   if (!hasLogged) return larger < SNAPSHOT_BYTES_MIN;
   return smaller < SNAPSHOT_BYTES_MIN || larger < Math.max(LOG_BYTES_MIN, ZNODE_BYTES_MIN * znodes);
+}
+
+/** Whether a single folder has no room for a usual log, and snapshots alone would explain its size. */
+function mayLackLogs({ dataBytes, logBytes, hasLogged, znodes, treeBytes }: StoredFiles): boolean {
+  const snapshotsBytes = USUAL_SNAPSHOTS_MAX * (treeBytes + ZNODE_BYTES * znodes);
+  return hasLogged && dataBytes === logBytes && logBytes < Math.min(USUAL_LOG_BYTES, snapshotsBytes);
 }
 
 export const filesMissing = defineRule({
@@ -35,10 +47,19 @@ export const filesMissing = defineRule({
     if (judged.length === 0) return { isUnused: true };
     const gaps = gapsOf(storedFiles);
     const serving = judged.filter(isServing).map(({ address }) => address);
-    const emptied = all.filter((each) => serving.includes(each.member.address) && areTooSmall(each));
+    const stored = all.filter(({ member }) => serving.includes(member.address));
+    const emptied = stored.filter(areTooSmall);
+    const doubts = stored
+      .filter((each) => !emptied.includes(each) && mayLackLogs(each))
+      .map(({ member, logBytes }) => ({
+        ...aboutMember(member),
+        level: 'soon' as const,
+        words: say((t) => t.doubt(member.name, logBytes)),
+        ...lookAt('ls version-2/log.*'),
+      }));
     const members = emptied.map(({ member }) => member);
     const [only, ...more] = members;
-    if (only === undefined) return { gaps };
+    if (only === undefined) return { found: doubts, gaps };
     const words = say((t) =>
       t.found(
         namesOf(members),
@@ -46,6 +67,7 @@ export const filesMissing = defineRule({
       ),
     );
     const about = more.length === 0 ? aboutMember(only) : aboutEnsemble(members);
-    return { found: [{ ...about, isSummary: true, ...wanting(words, { kind: 'persist', members }) }], gaps };
+    const urgent = { ...about, isSummary: true, ...wanting(words, { kind: 'persist', members }) };
+    return { found: [urgent, ...doubts], gaps };
   },
 });
