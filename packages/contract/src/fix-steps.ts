@@ -68,6 +68,8 @@ export const fixStep = Type.Object(
     check: orNull(localText),
     /** Whether it can lose data. An earlier step then saves them. */
     isLossy: Type.Boolean(),
+    /** The stage of a long fix, counted from 1. Each stage ends with a run of `doctor`. */
+    stage: Type.Optional(Type.Integer({ minimum: 1 })),
   },
   closed,
 );

@@ -111,6 +111,7 @@ export {
 } from './ensembles.ts';
 export type * from './file-problem.ts';
 export type * from './files.ts';
+export * from './fix-stages.ts';
 export type * from './fix-steps.ts';
 export type * from './health.ts';
 export { findingLevel, muteView } from './health.ts';

@@ -8,16 +8,21 @@ const STAGE_MAX = 7;
 const AGAIN = look(say((t) => t.again));
 
 /**
- * Joins steps into stages that end with `doctor`. The `preparation` must not change who serves, so that a run of
- * `doctor` between its stages shows whether the plan still applies. The `action` is never interrupted.
+ * Makes a stage that ends with `doctor` of each part, unless all fit into one. Only the last part may start members or
+ * move data, and it is never divided.
  */
-export function inStages(preparation: readonly FixStep[], action: readonly FixStep[]): FixStep[] {
-  if (preparation.length + action.length <= STAGE_MAX) return [...preparation, ...action, AGAIN];
-  const count = Math.ceil(preparation.length / STAGE_MAX);
-  const length = Math.ceil(preparation.length / count);
-  const stages = Array.from({ length: count }, (_, at) => [
-    ...preparation.slice(at * length, (at + 1) * length),
-    { ...look(say((t) => t.stageEnd(at + 1, count + 1))), check: say((t) => t.unchanged) },
-  ]);
-  return [...stages.flat(), ...action, AGAIN];
+export function inStages(...parts: (readonly FixStep[])[]): FixStep[] {
+  if (parts.flat().length <= STAGE_MAX) return [...parts.flat(), AGAIN];
+  const stages = [...parts.slice(0, -1).flatMap(shortened), ...parts.slice(-1)];
+  return stages.flatMap((steps, at) => {
+    const stage = at + 1;
+    const pause = { ...look(say((t) => t.stageEnd(stage, stages.length))), check: say((t) => t.unchanged) };
+    return [...steps, stage < stages.length ? pause : AGAIN].map((step) => ({ ...step, stage }));
+  });
+}
+
+function shortened(steps: readonly FixStep[]): (readonly FixStep[])[] {
+  if (steps.length <= STAGE_MAX) return steps.length > 0 ? [steps] : [];
+  const half = Math.ceil(steps.length / 2);
+  return [steps.slice(0, half), steps.slice(half)].flatMap(shortened);
 }

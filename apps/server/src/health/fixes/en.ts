@@ -26,10 +26,13 @@ export const en = {
   stageEnd: (stage: number, stages: number) =>
     `Run "vivarium doctor" again. This ends stage ${stage} of ${stages}.`,
   unchanged:
-    'No member has begun or ceased to serve by itself. Then go on with the next step of this list. Otherwise keep the backups, and follow the new findings.',
+    'No member has begun or ceased to serve by itself. Then go on with the next stage. Otherwise keep the backups, and follow the new findings.',
   files: {
     unopened:
       'A member whose files were not opened may have newer data, so use "vivarium repair" only if its disk is lost. Open the folders of all members together, with one argument for each member:',
+    saveAny:
+      'Run this for every member that still serves, in a new folder, with its address and your options for login and TLS. If a member runs with its logs deleted and does not serve, stop here, and run "vivarium doctor".',
+    compareAny: 'If you saved trees, list their writes that are undone, and restore those that you need.',
     outage: 'Files do not show who serves, so run this on every member.',
     noMode:
       'None prints a mode, and none runs with its logs deleted. Otherwise its memory may be the only copy: stop nothing, and run "vivarium doctor" with --server-log.',

@@ -77,5 +77,5 @@ export interface Replace {
   readonly afterwards: readonly FixStep[];
 }
 
-/** The goal of a verdict on opened files, which show neither who runs nor what is in memory. */
-export type FilesGoal = Start | Follow | Replace;
+/** The goal of a verdict on opened files, or of a restored backup. Neither shows who runs or what is in memory. */
+export type FilesGoal = Start | Follow | Replace | { readonly kind: 'restore'; readonly folder: string };

@@ -7,7 +7,7 @@ import { look, OPEN_FILES } from './look.ts';
 import { largerBuffer } from './max-buffer.ts';
 import { mergerEdits } from './merger.ts';
 import { EXPECT_OUTAGE, expectLogs, expectOthers, STOP_CLIENTS, save, savedFolderOf } from './safeguards.ts';
-import { EVERY_MEMBER, say } from './say.ts';
+import { EVERY_MEMBER, SERVING, say } from './say.ts';
 import {
   among,
   canSpare,
@@ -22,7 +22,7 @@ import {
   type Situation,
   votes,
 } from './situation.ts';
-import { coldRebuild, coldStart, rebuild, rejoin, resync, rollOut } from './stages.ts';
+import { coldRebuild, coldStart, rebuild, rejoin, resync, rollBack, rollOut } from './stages.ts';
 
 const UNSEEN = look(
   say((t) => t.postponed.unseen),
@@ -32,9 +32,6 @@ const UNOPENED = look(
   say((t) => t.files.unopened),
   OPEN_FILES,
 );
-
-/** Stands for a member that serves, whose address opened files do not show. */
-const SERVING: MemberName = { id: 0, name: 'HOST:PORT', address: 'HOST:PORT' };
 
 /**
  * Returns the next stage on the way to a goal, or the step that says why it must wait. Faults are treated in this
@@ -65,9 +62,10 @@ export function plan(goal: Goal, situation: Situation): FixStep[] {
 
 /** Returns the steps to a goal if only files are known. Before a member stops, a check finds out who serves. */
 export function planForFiles(goal: FilesGoal): FixStep[] {
+  if (goal.kind === 'restore') return rollBack(goal.folder);
   const needsAll = goal.kind === 'replace' || goal.kind === 'restart';
   if (needsAll && goal.hasUnopened) return [UNOPENED];
-  if (goal.kind === 'replace') return coldRebuild(goal, SERVING);
+  if (goal.kind === 'replace') return coldRebuild(goal);
   const { members } = goal;
   const comeback = { members, running: members, changes: [goal] };
   switch (goal.kind) {

@@ -1,7 +1,7 @@
 import { shellWord } from '@vivarium/base';
 import type { FixStep } from '@vivarium/contract';
 import { type MemberName, namesOf } from '../engine/subjects.ts';
-import { EVERY_MEMBER, say, sayOf } from './say.ts';
+import { EVERY_MEMBER, SERVING, say, sayOf } from './say.ts';
 import { byHand, run, step } from './steps.ts';
 
 // The steps that find the data, save them and check them. A fix ends at the first one that fails.
@@ -39,6 +39,18 @@ export function save(members: Members): FixStep {
   const text = sayOf(members, (t) => t.exportTree);
   return step(members, { kind: 'export', to: SAVED }, text, { copy, check: say((t) => t.exported) });
 }
+
+export const SAVE_ANY_SERVING: FixStep = {
+  ...save([SERVING]),
+  members: [],
+  text: say((t) => t.files.saveAny),
+};
+
+export const COMPARE_ANY_SAVED = run(
+  [],
+  say((t) => t.files.compareAny),
+  `${compare(`${SAVED}/*`, SERVING)} --exact`,
+);
 
 /** Checks that `serving` has all that was saved from `members`. `isExact` says that nobody has written since. */
 export function compareSaved(members: Members, serving: MemberName, { isExact = false } = {}): FixStep {

@@ -9,6 +9,9 @@ export const say = sayIn({ en, zh });
 /** Stands for all members of an ensemble whose names are unknown, as when only some files were opened. */
 export const EVERY_MEMBER: readonly MemberName[] = [];
 
+/** Stands for a member that serves, whose address files do not show. */
+export const SERVING: MemberName = { id: 0, name: 'HOST:PORT', address: 'HOST:PORT' };
+
 /** Returns a text that names members. */
 export function sayOf(
   members: readonly MemberName[],

@@ -4,16 +4,19 @@ import { inStages } from './checkpoints.ts';
 import type { Change, Replace } from './goal.ts';
 import { installRestored, moveAside, moveFolders, restart, restoreSaved, start, stop } from './operations.ts';
 import {
+  COMPARE_ANY_SAVED,
   compareCopies,
   compareFiles,
   compareSaved,
   copyFiles,
   EXPECT_OUTAGE,
+  SAVE_ANY_SERVING,
   START_CLIENTS,
   STOP_CLIENTS,
   save,
   waitUntilServing,
 } from './safeguards.ts';
+import { EVERY_MEMBER, SERVING } from './say.ts';
 import { among, type Confs, canSpare, except, inRestartOrder, type Situation, votes } from './situation.ts';
 
 // The stages among which the planner chooses. Each leads to a serving ensemble, and ends with a new diagnosis.
@@ -89,25 +92,28 @@ export function rebuild(
 ): FixStep[] {
   const [first] = members;
   if (first === undefined) return [];
-  return inStages(
-    [...checks, STOP_CLIENTS, save(members), restoreSaved(source), ...edits],
-    [
-      stop(members),
-      ...startFrom('restored', members, confs),
-      compareSaved(members, first, { isExact: true }),
-      START_CLIENTS,
-    ],
-  );
+  return inStages([...checks, STOP_CLIENTS, save(members), restoreSaved(source)], edits, [
+    stop(members),
+    ...startFrom('restored', members, confs),
+    compareSaved(members, first, { isExact: true }),
+    START_CLIENTS,
+  ]);
 }
 
 /** Like `rebuild`, while nobody serves. The stop comes first, because a member that runs could log more. */
-export function coldRebuild(
-  { members, folder, writing, afterwards }: Replace,
-  leader: MemberName,
-): FixStep[] {
+export function coldRebuild({ members, folder, writing, afterwards }: Replace): FixStep[] {
   return inStages(
     [EXPECT_OUTAGE, stop(members), copyFiles(members), ...writing],
-    [...startFrom(folder, members, []), ...afterwards, compareCopies(members, leader)],
+    [...startFrom(folder, members, []), ...afterwards, compareCopies(members, SERVING)],
+  );
+}
+
+/** Starts all members from a restored backup. Any of them may still serve, and have newer writes. */
+export function rollBack(folder: string): FixStep[] {
+  const all = EVERY_MEMBER;
+  return inStages(
+    [STOP_CLIENTS, SAVE_ANY_SERVING, stop(all), copyFiles(all)],
+    [...startFrom(folder, all, []), compareCopies(all, SERVING), COMPARE_ANY_SAVED, START_CLIENTS],
   );
 }
 

@@ -15,10 +15,13 @@ export const zh: typeof en = {
   startClients: '重新启动各应用。',
   again: '再次运行“vivarium doctor”。得到新的结果之前，不要执行其他步骤。',
   stageEnd: (stage, stages) => `再次运行“vivarium doctor”。第 ${stage} 阶段到此结束，共 ${stages} 个阶段。`,
-  unchanged: '没有成员自行开始或停止服务，此时继续本列表的下一步。否则请保留备份，改按新的检查结果处理。',
+  unchanged: '没有成员自行开始或停止服务，此时继续下一阶段。否则请保留备份，改按新的检查结果处理。',
   files: {
     unopened:
       '未打开的成员可能有更新的数据，只有它的磁盘已丢失时才使用“vivarium repair”。请一起打开所有成员的数据目录，每个成员一个参数：',
+    saveAny:
+      '在新目录中对每个仍在服务的成员运行此命令，填入它的地址，并加上登录和 TLS 选项。如果有成员在事务日志被删后仍在运行却不提供服务，请不要继续，改为运行“vivarium doctor”。',
+    compareAny: '如果保存过节点树，请列出其中被撤销的写入，并恢复需要的部分。',
     outage: '从文件看不出谁在服务，请在每个成员上运行此命令。',
     noMode:
       '都没有输出模式，也没有成员在事务日志被删后仍在运行。否则它的内存可能是唯一的副本：不要停止任何成员，请加上 --server-log 运行“vivarium doctor”。',

@@ -62,7 +62,7 @@ export function diagnose(
     .map(({ server, member }) => ({ member, value: confOf(server, ensemble) }));
   const sizes = serving.map(({ server, member }) => {
     const bytes = server.isUnlinked ? 0 : 2 ** 26;
-    return { member, dataBytes: bytes, logBytes: bytes, hasLogged: true, znodes: 5 };
+    return { member, dataBytes: bytes, logBytes: bytes, hasLogged: true, znodes: 5, treeBytes: 44 };
   });
   const odd = serving.filter(({ server }) => server.memory?.size !== server.head?.memory?.size);
   const found = odd.map((each) => ({ path: '/odd', what: 'existence', odd: [each.member] }));

@@ -32,11 +32,18 @@ export class ModelOperator {
   #restored: Writes | null = null;
   #owesComparison = false;
   #hasSeenSides = false;
+  /** Set if the operator has chosen to replace the data of all members, including those that cannot come back. */
+  #isRollback = false;
 
   constructor(ensemble: ModelEnsemble, { opensFiles, hasLogs }: Record<'opensFiles' | 'hasLogs', boolean>) {
     this.#ensemble = ensemble;
     this.#opensFiles = opensFiles;
     this.#knowsDamage = hasLogs && !opensFiles;
+  }
+
+  rollBackTo(backup: Writes): void {
+    this.#restored = backup;
+    this.#isRollback = true;
   }
 
   /** Returns the writes in copies that the plan, which has ended at this step, said to keep. */
@@ -107,12 +114,9 @@ export class ModelOperator {
           return this.#start([each]);
         });
       case 'export':
-        for (const each of servers)
-          this.#saved.set(
-            each,
-            new Set(each.head === null ? assert.fail('saves a member that does not serve') : each.memory),
-          );
-        return true;
+        if (!text.en.includes('that still serves')) return this.#save(servers);
+        if (servers.some(({ head, isUnlinked }) => head === null && isUnlinked)) return false;
+        return this.#save(this.#ensemble.serving);
       case 'run':
         return this.#run(action.command, servers);
       case 'byHand':
@@ -123,6 +127,14 @@ export class ModelOperator {
         this.#edit(action, servers);
         return true;
     }
+  }
+
+  #save(servers: Servers): true {
+    for (const each of servers) {
+      assert.ok(each.head, 'saves a member that does not serve');
+      this.#saved.set(each, new Set(each.memory));
+    }
+    return true;
   }
 
   #byHand(task: string, servers: Servers): boolean {
@@ -158,7 +170,7 @@ export class ModelOperator {
       'stops a member that is out of sight',
     );
     if (servers.some((each) => serving.includes(each))) {
-      assert.equal(serving.length, all.length, 'stops a member while another is missing');
+      assert.ok(this.#isRollback || serving.length === all.length, 'stops a member while another is missing');
       assert.ok(this.#saved.size > 0, 'stops a member without a backup');
     }
     for (const each of servers) each.stop();
@@ -214,7 +226,8 @@ export class ModelOperator {
     assert.ok(!isExact || !this.#ensemble.hasClients, 'compares exactly while applications write');
     const isOfFiles = sources.includes('DATA_DIR');
     const backups = sources.includes('COPY') ? this.#copied : this.#saved;
-    for (const owner of servers.length > 0 ? servers : this.#named(sources)) {
+    const named = sources.includes('saved/*') ? [...this.#saved.keys()] : this.#named(sources);
+    for (const owner of servers.length > 0 ? servers : named) {
       const copy = isOfFiles ? new Set(owner.disk) : (backups.get(owner) ?? assert.fail('no such backup'));
       this.#compared.add(owner);
       const lost = lackedBy(target.memory, this.#ensemble.acknowledged).filter((write) => copy.has(write));

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import type { Finding, FixStep } from '@vivarium/contract';
 import * as realPlanner from '../../../src/health/fixes/planner.ts';
 import { diagnose, type Planner, type Withheld } from './model-doctor.ts';
-import { ModelEnsemble, type ModelServer } from './model-ensemble.ts';
+import { LARGE, ModelEnsemble, type ModelServer } from './model-ensemble.ts';
 import { FAULTS } from './model-faults.ts';
 import { openFiles } from './model-files.ts';
 import { ModelOperator } from './model-operator.ts';
@@ -13,7 +13,7 @@ type Placed = readonly [fault: string, id: number];
 /** The facts withheld from `doctor`, and where the operator begins. */
 export interface View {
   readonly withheld: readonly Withheld[];
-  readonly begin: 'first finding' | 'last finding' | 'all folders' | 'two folders';
+  readonly begin: 'first finding' | 'last finding' | 'all folders' | 'two folders' | 'old backup';
 }
 
 export const FULL_VIEW: View = { withheld: [], begin: 'first finding' };
@@ -22,6 +22,7 @@ export const VIEWS: readonly View[] = [
   { withheld: [], begin: 'last finding' },
   { withheld: [], begin: 'all folders' },
   { withheld: [], begin: 'two folders' },
+  { withheld: [], begin: 'old backup' },
   { withheld: ['logs'], begin: 'first finding' },
   { withheld: ['dirs'], begin: 'last finding' },
   { withheld: ['conf'], begin: 'first finding' },
@@ -106,10 +107,11 @@ export async function repair(
   const kept: Write[] = [];
   for (let round = 0; end === null; round += 1) {
     assert.ok(round < PLANS_MAX, 'the plans do not end');
-    const opensFiles = round === 0 && view.begin.endsWith('folders');
+    const opensFiles = round === 0 && !view.begin.endsWith('finding');
     const steps = (opensFiles ? stepsOfFiles : stepsOfDoctor)(ensemble, view, planner);
     if (!acts({ steps })) break;
     const operator = new ModelOperator(ensemble, { opensFiles, hasLogs: !view.withheld.includes('logs') });
+    if (opensFiles && view.begin === 'old backup') operator.rollBackTo(new Set([LARGE]));
     end = await operator.follow(steps);
     kept.push(...operator.keptAt(end));
   }
@@ -175,6 +177,7 @@ function expectSoundAdvice(
 }
 
 function stepsOfFiles(ensemble: ModelEnsemble, { begin }: View, planner: Planner): FixStep[] {
+  if (begin === 'old backup') return planner.planForFiles({ kind: 'restore', folder: 'restored' });
   const stored = ensemble.servers.filter(({ disk }) => disk !== null);
   const opened = begin === 'two folders' ? stored.slice(0, 2) : stored;
   const goal = openFiles(ensemble, opened);

@@ -12,7 +12,8 @@ const SOURCE = new URL('../../../src/health/fixes/', import.meta.url);
 const CACHE = fileURLToPath(new URL('../../../../../.cache', import.meta.url));
 const FILES = ['planner.ts', 'stages.ts'];
 /** Conditions that the compiler demands. */
-const NARROWING = /^\w+ (=== (undefined|null)|!== undefined)$|^goal\.kind === '(replace|read|unite)'$/;
+const NARROWING =
+  /^\w+ (=== (undefined|null)|!== undefined)$|^goal\.kind === '(replace|restore|read|unite)'$/;
 
 /** These views suffice to prove the guards that need two faults. */
 const FOR_PAIRS = VIEWS.filter(

@@ -1,4 +1,4 @@
-import type { Finding, MemberView } from '@vivarium/contract';
+import { type Finding, type MemberView, stagesOf } from '@vivarium/contract';
 import { describe, expect, it } from 'vitest';
 import type { Rule } from '../../../src/health/engine/rule.ts';
 import { raiseMaxBuffer } from '../../../src/health/fixes/steps.ts';
@@ -77,6 +77,16 @@ describe('a split brain', () => {
     ['the sides use the same ids', sides.map(({ id }) => confOf(id, { ...listOf(1, 2, id), serverId: '1' }))],
   ])('only saves the trees if %s', (_, conf) => {
     expect(changes(found(conf))).toEqual(SAVING);
+  });
+
+  it('saves, edits and restarts in three stages that each end with doctor', () => {
+    const stages = stagesOf(found(lists(listOf(1, 2, 3)))?.steps ?? []);
+    expect(stages.map((steps) => changes({ steps })[0])).toEqual([
+      'byHand',
+      'configure 1,2',
+      'stop 1,2,3,4,5',
+    ]);
+    for (const steps of stages) expect(steps.at(-1)?.text.en).toContain('Run "vivarium doctor" again');
   });
 
   it('never copies a line with 0.0.0.0 to another member', () => {
@@ -245,7 +255,9 @@ describe('a tree that is only in memory', () => {
   const LOG = 2 ** 26;
   const found = (dataBytes: number, logBytes: number, hasLogged: boolean, ids = [1, 2, 3]) => {
     const status = statusOf(ids.map((id) => member(id, { version: '3.9.6' })));
-    const storedFiles = [{ member: member(2), dataBytes, logBytes, hasLogged, znodes: 5_000 }];
+    const storedFiles = [
+      { member: member(2), dataBytes, logBytes, hasLogged, znodes: 5_000, treeBytes: 9e6 },
+    ];
     return judge(filesMissing, { status, storedFiles }).findings[0];
   };
 
@@ -264,6 +276,14 @@ describe('a tree that is only in memory', () => {
   it('is not reported for a young member, or for one that has just copied its tree', () => {
     expect([found(457, LOG, true), found(900_000, 0, false)]).toEqual([undefined, undefined]);
   });
+
+  it.each([10_000, 9_400_000, LOG - 1])(
+    'is suspected if one folder of %i bytes has no room for a log',
+    (size) => {
+      expect(found(size, size, true)).toMatchObject({ level: 'soon', copy: 'ls version-2/log.*' });
+      expect([found(size + LOG, size + LOG, true), found(size, size, false)]).toEqual([undefined, undefined]);
+    },
+  );
 
   it('is only saved if the other members are no quorum', () => {
     expect(changes(found(0, 0, true, [1, 2]))).toEqual(['export 2']);

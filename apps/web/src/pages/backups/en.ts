@@ -127,10 +127,8 @@ export const en = {
     'For an ensemble that has lost its data. The new data folder keeps the sequence counters and has a higher epoch, so that running clients are not refused.',
   'folder.run': 'On the machine where Vivarium runs, write the folder. The command never overwrites one.',
   'folder.download': 'Download the backup, then write the folder. The command never overwrites one.',
-  'folder.stop':
-    'Stop all members, and move the version-2 folders of dataDir and dataLogDir aside. Keep myid.',
-  'folder.start':
-    'Copy restored/version-2 into the dataDir of every member, give it to the user that runs ZooKeeper, and start them.',
+  'folder.follow':
+    'Follow the steps that the command prints, and stop no member before. They save the current data, start the members on the new folder, and compare the trees.',
   'folder.loss': ({ time }) => `All writes after ${time} are lost.`,
   'folder.sessions': 'All sessions end, and their ephemeral znodes with them.',
   'folder.checking': 'Looking for applications that an older tree may harm…',

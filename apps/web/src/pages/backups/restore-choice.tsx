@@ -108,8 +108,7 @@ function IntoFolder({ backup, view, onClose }: WayProps) {
           {t(needsDownload ? 'folder.download' : 'folder.run')}
           <Copyable text={restoreCommand(view.store, backup.id, isEncrypted)} />
         </li>
-        <li>{t('folder.stop')}</li>
-        <li>{t('folder.start')}</li>
+        <li>{t('folder.follow')}</li>
       </ol>
       <Callout tone="caution" title={t('folder.loss', { time: minuteText(backup.atMs) })}>
         {t('folder.sessions')}

@@ -126,9 +126,8 @@ export const zh: Record<keyof typeof en, Message> = {
     '适用于数据已丢失的集群。新的数据目录保留顺序计数器，并使用更高的 epoch，因此仍在运行的客户端不会被拒绝。',
   'folder.run': '在运行 Vivarium 的机器上生成数据目录。该命令不会覆盖已有目录。',
   'folder.download': '先下载备份，再生成数据目录。该命令不会覆盖已有目录。',
-  'folder.stop': '停止所有成员，把 dataDir 和 dataLogDir 中的 version-2 目录移走，保留 myid。',
-  'folder.start':
-    '把 restored/version-2 复制到每个成员的 dataDir，把属主改为运行 ZooKeeper 的用户，然后启动。',
+  'folder.follow':
+    '按该命令输出的步骤操作，在此之前不要停止任何成员。这些步骤会先保存现有数据，再用新目录启动成员，最后比较节点树。',
   'folder.loss': ({ time }) => `${time} 之后的写入都会丢失。`,
   'folder.sessions': '所有会话都会结束，其临时节点随之消失。',
   'folder.checking': '正在检查较早的节点树会影响哪些应用…',

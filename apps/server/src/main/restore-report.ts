@@ -1,16 +1,21 @@
 import { many, shellWord } from '@vivarium/base';
-import { pointLines, warningLines } from '../choose/restore-point.ts';
-import type { RestoredFolder, RestoreOptions } from './restore-folder.ts';
+import { pointLines, warningLines } from '../backups/choose/restore-point.ts';
+import type { RestoredFolder, RestoreOptions } from '../backups/restore/restore-folder.ts';
+import { stepsTo } from '../health/files/verdict.ts';
 
-const APACHE_STEPS = [
-  '  1. Stop all members. On each, move version-2 out of its dataDir, and out of its dataLogDir if it has one.',
-  '  2. Copy the new version-2 into the dataDir of every member.',
-  "  3. Keep each member's file myid, or write its server id into a new one. A standalone server needs none.",
-  '  4. Give the files to the user that runs ZooKeeper, such as: chown -R zookeeper: DATADIR',
-  '  5. Start the members. Running clients find their sessions expired, and open new ones.',
+const APACHE_NOTES = [
+  'On a new machine, write the server id into the file myid before the start. A standalone server needs none.',
   'If a member logs that a client "has seen zxid" above its own, restore again with a higher --epoch.',
   '/zookeeper/config can be empty on the first leader. Each member still reads its peers from its own configuration.',
 ];
+
+function apacheSteps(folder: string): string[] {
+  const steps = stepsTo({ kind: 'restore', folder }).flatMap(({ text, command }, at) => [
+    `  ${at + 1}. ${text.en}`,
+    ...(command === null ? [] : [`       ${command}`]),
+  ]);
+  return [...steps, ...APACHE_NOTES];
+}
 
 /** Source: ClickHouse's KeeperConverter.cpp and ZooKeeperDataReader.cpp, and its guide to migrating from ZooKeeper. */
 function keeperSteps(folder: string): string[] {
@@ -19,10 +24,14 @@ function keeperSteps(folder: string): string[] {
     "  1. Keeper cannot read this folder. Convert it with the converter of your Keeper's release:",
     `       mkdir ${output}`,
     `       clickhouse keeper-converter --zookeeper-snapshots-dir ${files} --zookeeper-logs-dir ${files} --output-dir ${output}`,
-    '  2. Stop all Keepers. On each, move its log_storage_path, its snapshot_storage_path and its file state aside.',
-    '  3. Copy the converted snapshot into an empty snapshot_storage_path of every Keeper, and give it to the user that runs it.',
-    '  4. Start the Keepers only when all of them have it. One without it could become the leader of an empty tree.',
-    '  5. Restart the ClickHouse servers, and look for tables that stay read-only in system.replicas.',
+    '  2. Stop the ClickHouse servers. If a Keeper still serves, save its tree, and go on only if the backup is verified:',
+    '       vivarium backup --connect HOST:PORT --source walk --to saved',
+    '  3. Stop all Keepers. On each, move its log_storage_path, its snapshot_storage_path and its file state aside.',
+    '  4. Copy the converted snapshot into an empty snapshot_storage_path of every Keeper, and give it to the user that runs it.',
+    '  5. Start the Keepers only when all of them have it. One without it could become the leader of an empty tree.',
+    '  6. If you saved a tree, list its writes that the restored one lacks:',
+    '       vivarium compare saved --connect HOST:PORT --exact',
+    '  7. Start the ClickHouse servers, and look for tables that stay read-only in system.replicas.',
     "These steps follow Keeper's source, and were not tried on a real Keeper. The converter drops the data and the ACL of /.",
   ];
 }
@@ -54,6 +63,6 @@ export function folderReport(restored: RestoredFolder, options: Pick<RestoreOpti
     ...warningLines({ losses, warnings }),
     '',
     'Next steps:',
-    ...(isKeeper === true ? keeperSteps(folder) : APACHE_STEPS),
+    ...(isKeeper === true ? keeperSteps(folder) : apacheSteps(folder)),
   ];
 }
