@@ -27,7 +27,10 @@ test('the buttons on Health end a kill, a pause and cut links, and no write is l
       const rows = page.locator('[data-rule]');
       await expect(page.locator(`[data-rule="${rule}"]`)).toBeVisible();
       // After the first button, another rule may report what is left.
-      for (const name of buttons) await rows.getByRole('button', { name }).first().click();
+      for (const name of buttons) {
+        await rows.getByRole('button', { name }).first().click();
+        await expect(page.locator(`[data-rule="${rule}"]`)).toHaveCount(0);
+      }
       await expect(page.locator('[data-urgent="true"]:not([data-rule="leader-changes"])')).toHaveCount(0);
     }
     const reader = await vivarium.client();

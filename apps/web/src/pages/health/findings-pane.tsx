@@ -61,6 +61,7 @@ export function FindingsPane() {
             return symptoms.length === 0 ? null : <Symptoms cause={cause} symptoms={symptoms} />;
           }}
           isStacked
+          isUrgent
           rowData={({ rule, level, mute }) => ({
             'data-rule': rule,
             'data-urgent': level === 'now' && mute === null,

@@ -49,8 +49,9 @@ export function useMeaningCheck(paths: readonly string[], change: Change): Meani
     results.flatMap(({ data, isError }) => (data === undefined || isError ? [] : data)),
     change,
     {
-      isPending: results.some(({ isPending }) => isPending),
-      hasFailed: results.some(({ isError }) => isError),
+      // A failed request is pending again while it is repeated, and must not hide the field for the name meanwhile.
+      isPending: results.some(({ isFetched }) => !isFetched),
+      hasFailed: results.some(({ isFetched, isSuccess }) => isFetched && !isSuccess),
     },
   );
 }

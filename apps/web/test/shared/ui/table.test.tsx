@@ -86,6 +86,13 @@ describe('a table', () => {
     expect(names()).toEqual(['new', 'b', 'a', 'older']);
   });
 
+  it('shows urgent rows under the pointer at once', () => {
+    const { rerender } = render(table({ rows: nodes('a', 'b'), isUrgent: true }));
+    fireEvent.pointerMove(screen.getByRole('table'));
+    rerender(table({ rows: nodes('new', 'b'), isUrgent: true }));
+    expect(names()).toEqual(['new', 'b']);
+  });
+
   it('opens the row of the cursor, which stays on its row when others arrive', async () => {
     const onOpen = vi.fn();
     const { rerender } = render(table({ rows: nodes('a', 'b', 'c'), onOpen }));

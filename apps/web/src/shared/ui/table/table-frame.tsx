@@ -104,7 +104,7 @@ export function TableFrame<Row>({ view, box, hold, long, children }: FrameProps<
           data-menu={cursor.opened !== null}
           data-stacked={props.isStacked}
           data-testid={props.testId}
-          onPointerMove={props.rowKey && hold.onPointerMove}
+          onPointerMove={props.isUrgent ? undefined : props.rowKey && hold.onPointerMove}
           onPointerLeave={hold.release}
           {...(isGrid && {
             ...ROW_MARK,

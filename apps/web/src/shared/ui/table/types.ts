@@ -110,6 +110,8 @@ export interface CommonProps<Row> {
   readonly end?: ReactNode;
   /** On phones, shows each row as a block of labelled cells. By default the table scrolls sideways. */
   readonly isStacked?: boolean;
+  /** Shows new rows at once, even if they move others under the pointer. */
+  readonly isUrgent?: boolean;
   /** Shows the headings to screen readers only. */
   readonly isHeadUnseen?: boolean;
   /** Removes the outer padding, for a table inside padded text. */

@@ -16,13 +16,13 @@ export interface Hold<Row> {
 export function useHold<Row>(lists: readonly (readonly Entry<Row>[])[]): Hold<Row> {
   const [places, setPlaces] = useState<ReadonlyMap<string, number> | null>(null);
   const isHeld = places !== null;
+  // Listen from the start: a quick click can arrive before the render that begins the hold.
   useEffect(() => {
-    if (!isHeld) return;
     const stop = new AbortController();
     for (const type of ['click', 'keydown'])
       addEventListener(type, () => setPlaces(null), { capture: true, signal: stop.signal });
     return () => stop.abort();
-  }, [isHeld]);
+  }, []);
   const held = places === null ? lists : lists.map((list) => inPlaces(list, places));
   const count = (all: typeof lists): number => all.reduce((sum, { length }) => sum + length, 0);
   return {
