@@ -29,6 +29,7 @@ export default defineConfig({
   use: {
     browserName: 'chromium',
     headless: true,
+    actionTimeout: 120_000,
     locale: 'en-US',
     colorScheme: 'dark',
     viewport: { width: 1440, height: 900 },

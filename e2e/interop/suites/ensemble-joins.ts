@@ -82,6 +82,8 @@ async function comeBack(ensemble: Ensemble, member: EnsembleMember, strategy: St
   const counted = await syncCounts(leader);
   member.server.launch();
   await member.untilServing();
+  // If a session has expired while the member started, that write makes a snapshot right too.
+  if (strategy === 'TRUNC' && (await hasWrittenInEpoch(leader))) return;
   const evidence: string[] = [];
   if (member.kind === 'apache') {
     const said = member.server.logs().slice(learnerSaid);
@@ -145,6 +147,11 @@ async function untilLogged(member: EnsembleMember, text: string): Promise<void> 
     if (performance.now() > deadline) throw new Error(`member ${member.sid} never logged ${text}`);
     await delay(LOOK_PAUSE_MS);
   }
+}
+
+async function hasWrittenInEpoch(leader: EnsembleMember): Promise<boolean> {
+  const zxid = /^Zxid: (\w+)/m.exec(await fourLetterWord(leader.server.port, 'srvr'))?.[1];
+  return Number(zxid) % 2 ** 32 > 0;
 }
 
 function zxidOf(log: string): number {

@@ -16,8 +16,9 @@ export async function killLeader(
   await leader.server.kill();
   const next = await ensemble.untilLed();
   const view = await dashboard.until(
-    'the end of the failover',
-    ({ failovers }) => failovers.length > count && failovers.at(-1)?.state === 'ended',
+    'the end of the failover, and its leader',
+    // A follower can show that writes work again before the new leader has answered a poll.
+    ({ failovers }) => failovers.slice(count).some(({ state, toLeader }) => state === 'ended' && toLeader !== null),
   );
   const added = view.failovers.slice(count);
   const [record] = added;
