@@ -83,7 +83,7 @@ export const meaningQuery = (path: string, at: string | null) =>
   queryOptions({
     queryKey: ['meaning', path, at],
     queryFn: ({ signal }) => fetchMeaning(path, at, signal),
-    refetchInterval: ({ state }) => state.status === 'error' && REFRESH_MS,
+    refetchInterval: ({ state }) => at === null && state.status === 'error' && REFRESH_MS,
     staleTime: at === null ? 0 : Number.POSITIVE_INFINITY,
     gcTime: 0,
   });
