@@ -3,7 +3,7 @@ import { subject } from '../interop/subject.ts';
 import { differentialOnServers } from './on-servers.ts';
 
 const SEED = 1;
-const OPS = 20_000;
+const OPS = process.argv.includes('--release') ? 20_000 : 6_000;
 const MAX_DIFFERENCES = 20;
 
 /**

@@ -6,8 +6,8 @@ import { freshDirectory, RawSession, spawnGroup, vivariumCommand } from '../../h
 import type { Suite, SuiteReport } from '../report.ts';
 import { type KillTarget, Round, summariseKills } from './kill-rounds.ts';
 
-const kills = 60;
-const acknowledgedInTotal = 100_000;
+const kills = process.argv.includes('--release') ? 60 : 6;
+const acknowledgedInTotal = kills * 1_700;
 /**
  * Number of `vivarium up` processes that are tested in parallel, each with a share of the kills. While one restarts,
  * the other receives writes.
@@ -16,7 +16,7 @@ const processes = 2;
 const readyTimeoutMs = 60_000;
 
 /**
- * Kills the process of a whole embedded ensemble under load, sixty times, so that all members crash at once.
+ * Kills the process of a whole embedded ensemble under load, so that all members crash at once.
  * Acknowledged writes must survive.
  */
 export const embeddedKillsSuite: Suite = { name: 'embedded kill -9', run: killUnderLoad };

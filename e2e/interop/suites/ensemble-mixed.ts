@@ -38,7 +38,7 @@ const scenarios: readonly Scenario[] = [
 ];
 
 const isRelease = process.argv.includes('--release');
-const leaderKills = isRelease ? 20 : 3;
+const leaderKills = isRelease ? 20 : 1;
 
 /** Runs our members and Apache's in one ensemble, in several combinations, with either kind as the leader. */
 export const mixedEnsemblesSuite: Suite = { name: 'mixed ensembles', run: mixAll };

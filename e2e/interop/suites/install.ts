@@ -9,8 +9,8 @@ import type { Suite, SuiteReport } from '../report.ts';
 import { example } from './documented-shell.ts';
 
 const root = fileURLToPath(new URL('../../../', import.meta.url));
-/** Timeout for installing from git: npm downloads the build tools, and other suites use the CPU meanwhile. */
-const GIT_MS = 1_200_000;
+/** Timeout for installing from git: npm downloads the build tools. */
+const GIT_MS = 600_000;
 const PATIENCE_MS = 60_000;
 /** The source imports only types from this dependency, so nothing of it is bundled. */
 const TYPES_ONLY = '@fastify/type-provider-typebox';
@@ -40,6 +40,13 @@ export const installSuite: Suite = {
       checkNotices(join(project, 'node_modules/vivarium/apps/cli/dist/packed'), 'apps/server');
       checkNotices(join(project, 'node_modules/vivarium/apps/web/dist'), 'apps/web');
     });
+  },
+};
+
+/** Installs from the source in both ways. Each builds everything again, so only the release check runs them. */
+export const npmStartSuite: Suite = {
+  name: 'npm start',
+  async run(report) {
     await report.check('npm install git+file://CLONE gives npx a command whose page opens', async () => {
       const folder = emptyProject('git');
       // Set git's `safe.directory`, because the checkout may belong to a different user than the one running the tests.
@@ -57,13 +64,6 @@ export const installSuite: Suite = {
       report.note(`installed from git in ${((performance.now() - started) / 1000).toFixed(0)} s`);
       await opensPage('npx', ['vivarium', 'up'], folder);
     });
-  },
-};
-
-/** Follows the README in a new clone. It builds everything again, so only the release check runs it. */
-export const npmStartSuite: Suite = {
-  name: 'npm start',
-  async run(report) {
     await report.check('npm start in a new clone opens the page', async () => {
       const folder = freshDirectory('clone');
       await command('git', ['-c', 'safe.directory=*', 'clone', '--quiet', root, folder], {});

@@ -18,7 +18,8 @@ export async function killLeader(
   const view = await dashboard.until(
     'the end of the failover, and its leader',
     // A follower can show that writes work again before the new leader has answered a poll.
-    ({ failovers }) => failovers.slice(count).some(({ state, toLeader }) => state === 'ended' && toLeader !== null),
+    ({ failovers }) =>
+      failovers.slice(count).some(({ state, toLeader }) => state === 'ended' && toLeader !== null),
   );
   const added = view.failovers.slice(count);
   const [record] = added;

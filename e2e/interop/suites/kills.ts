@@ -3,10 +3,10 @@ import type { Suite, SuiteReport } from '../report.ts';
 import { subject } from '../subject.ts';
 import { Round, summariseKills } from './kill-rounds.ts';
 
-const kills = 60;
-const acknowledgedInTotal = 100_000;
+const kills = process.argv.includes('--release') ? 60 : 10;
+const acknowledgedInTotal = kills * 1_700;
 
-/** Kills the server under load sixty times; acknowledged writes must exist after each restart. */
+/** Kills the server under load again and again; acknowledged writes must exist after each restart. */
 export const killsSuite: Suite = { name: 'kill -9', run: killUnderLoad };
 
 async function killUnderLoad(report: SuiteReport): Promise<void> {

@@ -221,6 +221,20 @@ export const STAGES = [
     arguments: interop('kill -9'),
   },
   {
+    name: 'kill -9 of an embedded ensemble',
+    units: 1,
+    seeds: 0,
+    counts: { kills: 60, 'acknowledged writes at least': 100_000 },
+    arguments: interop('embedded kill -9'),
+  },
+  {
+    name: "one random script on Apache's server and ours",
+    units: 1,
+    seeds: 0,
+    counts: { 'steps compared': 20_000 },
+    arguments: interop('differential'),
+  },
+  {
     name: 'our client over restarts of its server',
     units: 1,
     seeds: 0,
