@@ -35,6 +35,8 @@ export interface TreeWalk {
   readonly nodes: readonly WalkedNode[];
   /** Whether every znode that may be listed is there. */
   readonly isWhole: boolean;
+  /** Paths whose ACL forbids listing them. */
+  readonly refused: readonly string[];
   readonly atMs: number;
 }
 
@@ -60,7 +62,7 @@ export const treeWalk: Collector<TreeWalk> = {
         // Without the children of the root, nothing was checked.
         if (refused.includes('/')) return { gaps: [{ reason: sayCommon((t) => t.rootRefused) }] };
         const coverage = sayCommon((t) => t.walked(nodes.length, isWhole, budget));
-        return { value: { nodes, isWhole, atMs }, coverage };
+        return { value: { nodes, isWhole, refused, atMs }, coverage };
       },
     };
   },
@@ -76,7 +78,7 @@ interface Candidate {
 async function walkWithin(
   tree: TreeReader,
   budget: number,
-): Promise<Pick<TreeWalk, 'nodes' | 'isWhole'> & { refused: string[] }> {
+): Promise<Pick<TreeWalk, 'nodes' | 'isWhole' | 'refused'>> {
   const nodes: WalkedNode[] = [];
   const refused: string[] = [];
   let isWhole = true;
@@ -89,11 +91,10 @@ async function walkWithin(
       isWhole = false;
       return [];
     }
-    const names = stat === null ? undefined : orNull(await tree.children(path))?.children.sort();
-    if (names === undefined) {
-      refused.push(path);
-      return [];
-    }
+    const listed = await tree.children(path);
+    if (listed === 'NOAUTH' || (listed === 'NONODE' && path === '/')) refused.push(path);
+    if (typeof listed === 'string') return [];
+    const names = listed.children.sort();
     const isSampled = names.length > FAMILY_SHARE * budget;
     if (isSampled) isWhole = false;
     return spread(names, isSampled ? SAMPLE : names.length).map((name, at) => ({
