@@ -61,6 +61,7 @@ export const en = {
     timesSeen: (n: number) => `seen ${count(n)} times during the run`,
     symptom: 'Symptom',
     part: 'Includes',
+    fixStage: (stage: number, stages: number) => `Fix, stage ${stage} of ${stages}`,
     lossy: 'This step can lose data.',
     check: 'Check',
     subject: 'Subject',

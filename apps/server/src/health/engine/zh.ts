@@ -62,6 +62,7 @@ export const zh: typeof en = {
     timesSeen: (n) => `检查期间出现了 ${count(n)} 次`,
     symptom: '症状',
     part: '包括',
+    fixStage: (stage, stages) => `解决办法的第 ${stage} 阶段（共 ${stages} 个）`,
     lossy: '此步骤可能丢失数据。',
     check: '验证',
     subject: '对象',

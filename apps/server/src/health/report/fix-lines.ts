@@ -1,5 +1,6 @@
+import { stagesOf } from '@vivarium/contract';
 import type { en } from '../engine/en.ts';
-import type { ReportedFinding } from './report.ts';
+import type { ReportedFinding, ReportedStep } from './report.ts';
 
 /** A line of plain text in a report or a message. */
 export interface Line {
@@ -19,10 +20,13 @@ export function fixLines({ fix, steps = [] }: ReportedFinding, t: (typeof en)['r
       ...(copy.length === 0 ? [] : [{ text: copy.join('\n'), isCode: true }]),
     ];
   }
-  const lines = steps.flatMap(({ text, command, check, isLossy }, at): Line[] => [
+  const linesOf = ({ text, command, check, isLossy }: ReportedStep, at: number): Line[] => [
     { text: [`(${at + 1})`, ...(isLossy ? [t.lossy] : []), text].join(' ') },
     ...(command === undefined ? [] : [{ text: command, isCode: true }]),
     ...(check === undefined ? [] : [{ text: `${t.check}: ${check}` }]),
+  ];
+  return stagesOf(steps).flatMap((stage, at, { length }) => [
+    { text: `${length > 1 ? t.fixStage(at + 1, length) : t.fix}:` },
+    ...stage.flatMap(linesOf).map((line) => ({ ...line, isStep: true })),
   ]);
-  return [{ text: `${t.fix}:` }, ...lines.map((line) => ({ ...line, isStep: true }))];
 }

@@ -18,6 +18,7 @@ export interface ReportedStep {
   /** How to see that it worked. */
   readonly check?: string;
   readonly isLossy?: boolean;
+  readonly stage?: number;
 }
 
 /** A finding in one language. Times are in ISO 8601. */
@@ -118,14 +119,14 @@ export function reportedFindings(findings: readonly SeenFinding[], language: Lan
 }
 
 function reportedStep(step: FixStep, language: Language): ReportedStep {
-  const { members, action, text, copy, check, isLossy } = step;
+  const { members, action, text, copy, check, ...rest } = step;
   return {
     ...(members.length === 0 ? {} : { members }),
     action,
     text: text[language],
     ...(copy === null ? {} : { command: copy }),
     ...(check === null ? {} : { check: check[language] }),
-    isLossy,
+    ...rest,
   };
 }
 

@@ -25,6 +25,7 @@ export const en = {
   'report.markdown': 'As Markdown',
   'report.json': 'As JSON',
   steps: ({ n }) => many(n, 'step', 'steps'),
+  stage: ({ at, n }) => `Stage ${at} of ${n}`,
   'step.lossy': 'This step can lose data. An earlier step saves them.',
   'step.check': ({ check }) => `Check: ${check}`,
   copy: 'Copy',

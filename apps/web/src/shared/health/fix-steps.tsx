@@ -1,4 +1,10 @@
-import type { ControlBody, EnsembleView, Finding, FixStep } from '@vivarium/contract';
+import {
+  type ControlBody,
+  type EnsembleView,
+  type Finding,
+  type FixStep,
+  stagesOf,
+} from '@vivarium/contract';
 import { TriangleAlert } from 'lucide-react';
 import { controlText } from '../control/effect.ts';
 import { useControlTexts } from '../control/en.ts';
@@ -34,7 +40,29 @@ export function Fix({ finding: { fix, copy, steps = [] }, isBrief = false }: Fix
       </>
     );
   if (steps.length === 1) return <Step step={first} />;
-  const list = (
+  const list = first.stage === undefined ? <Steps steps={steps} /> : <Stages steps={steps} />;
+  if (!isBrief || steps.length <= UNFOLDED_MAX) return list;
+  return (
+    <details className={css.folded}>
+      <summary>{ft('steps', { n: steps.length })}</summary>
+      {list}
+    </details>
+  );
+}
+
+/** Shows the first stage, and folds the later ones. */
+function Stages({ steps }: { readonly steps: readonly FixStep[] }) {
+  const ft = useFindingTexts();
+  return stagesOf(steps).map((stage, at, { length }) => (
+    <details key={stage[0]?.stage} className={css.folded} open={at === 0}>
+      <summary>{ft('stage', { at: at + 1, n: length })}</summary>
+      <Steps steps={stage} />
+    </details>
+  ));
+}
+
+function Steps({ steps }: { readonly steps: readonly FixStep[] }) {
+  return (
     <ol className={css.steps}>
       {steps.map((step) => (
         <li key={step.text.en + step.copy}>
@@ -42,13 +70,6 @@ export function Fix({ finding: { fix, copy, steps = [] }, isBrief = false }: Fix
         </li>
       ))}
     </ol>
-  );
-  if (!isBrief || steps.length <= UNFOLDED_MAX) return list;
-  return (
-    <details className={css.folded}>
-      <summary>{ft('steps', { n: steps.length })}</summary>
-      {list}
-    </details>
   );
 }
 

@@ -25,6 +25,7 @@ export const zh: Record<keyof typeof en, Message> = {
   'report.markdown': 'Markdown 格式',
   'report.json': 'JSON 格式',
   steps: ({ n }) => `共 ${count(n)} 步`,
+  stage: ({ at, n }) => `第 ${at} 阶段（共 ${n} 个）`,
   'step.lossy': '这一步可能丢失数据，前面的步骤已将其保存。',
   'step.check': ({ check }) => `检查：${check}`,
   copy: '复制',
