@@ -66,15 +66,20 @@ async function expectBlocked(control: Locator, why: RegExp): Promise<void> {
 /** With `VIVARIUM_PICTURES=1`, takes a screenshot in English on a desktop, and one in Chinese on a phone. */
 async function screenshots(page: Page, name: string): Promise<void> {
   if (process.env.VIVARIUM_PICTURES !== '1') return;
+  // Dispatch the clicks, because an open dialog may cover the top bar.
+  const speak = async (language: string): Promise<void> => {
+    const menu = page.getByTestId('preferences');
+    for (const each of [menu, button(page, language), menu]) await each.dispatchEvent('click');
+  };
   await page.emulateMedia({ colorScheme: 'light' });
   await page.screenshot({ path: test.info().outputPath(`${name}.png`) });
-  await button(page, '简体中文').dispatchEvent('click');
+  await speak('简体中文');
   await expect(page.locator('html')).toHaveAttribute('lang', 'zh-CN');
   await page.emulateMedia({ colorScheme: 'dark' });
   await page.setViewportSize(PHONE);
   await page.screenshot({ path: test.info().outputPath(`${name}-phone.png`) });
   await page.setViewportSize(WIDE);
-  await button(page, 'English').dispatchEvent('click');
+  await speak('English');
 }
 
 test('actions that a role lacks are disabled and say why', async ({ page }) => {
