@@ -197,7 +197,7 @@ it('prints names from the tree as text, in a terminal and in Markdown', () => {
   expect(printReport(report, 'markdown')).toContain('## SOON: /\\<b\\>\\\\u001b\\[2J is bad (rule)');
 });
 
-it('applies the rules every five seconds while nothing happens, and every second after a change or a finding', () => {
+it('applies the rules every five seconds while nothing happens, and every second after a change or a new verdict', () => {
   vi.useFakeTimers();
   onTestFinished(() => void vi.useRealTimers());
   const check = vi.fn((): Outcome => ({}));
@@ -219,5 +219,5 @@ it('applies the rules every five seconds while nothing happens, and every second
   hub.publish({ kind: 'znode', change: 'changed', path: '/a', stat: null });
   expect([stepsAfter(0), stepsAfter(60_000)]).toEqual([10, 2]);
   check.mockReturnValue(problem('/a'));
-  expect([stepsAfter(5_000), stepsAfter(60_000)]).toEqual([10, 10]);
+  expect([stepsAfter(5_000), stepsAfter(60_000)]).toEqual([10, 2]);
 });

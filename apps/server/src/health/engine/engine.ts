@@ -10,7 +10,7 @@ import { attentionOf, healthOf } from './health-view.ts';
 import type { Mutes } from './mutes.ts';
 
 const STEP_MS = 1_000;
-/** After this many steps without news, a page or an urgent finding, only one step in `CALM_STRIDE` is taken. */
+/** After this many steps without news, a page or a change of the verdict, only one step in `CALM_STRIDE` is taken. */
 const CALM_AFTER_STEPS = 45;
 const CALM_STRIDE = 5;
 /** Changes that are published although nothing has happened. A member that fails also changes the `standing`. */
@@ -148,7 +148,7 @@ export class HealthEngine {
   #tick(): void {
     const { hub, deps } = this.#options;
     const isUnseen = this.#pace === 'rest' && hub.size === 0;
-    const isSettled = ['healthy', 'soon'].includes(this.#view.verdict.state);
+    const isSettled = !['checking', 'unknown'].includes(this.#view.verdict.state);
     // Without a recursive watch, a change of the tree is no news until a step reads it.
     const isFollowed = deps.source.status.viewModel.view().treeMeans === 'recursive watch';
     this.#calmSteps = isUnseen && isSettled && isFollowed ? this.#calmSteps + 1 : 0;
@@ -158,7 +158,8 @@ export class HealthEngine {
   #step(): void {
     if (this.#isClosed) return;
     void this.#facts.readDue(this.#pace);
-    this.evaluate();
+    const before = this.#view.verdict.state;
+    if (this.evaluate().verdict.state !== before) this.#calmSteps = 0;
   }
 
   #publish(change: Parameters<Hub['publish']>[0]): void {
