@@ -19,6 +19,7 @@ export { type DiffRow, type DiffSection, diffSections } from './text/diff-rows.t
 export { lineBreakOf } from './text/line-breaks.ts';
 export { mergeVersions } from './text/merge.ts';
 export { type Problem, placeIn } from './text/problem.ts';
+export { layOutXml } from './text/xml-layout.ts';
 export {
   editableText,
   editsAlike,
