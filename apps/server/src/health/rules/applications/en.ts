@@ -17,7 +17,7 @@ export const en = {
   notLong: (text: string) => `Seen, but not yet for long: ${text}.`,
   unread: (label: string, why: string) => `${label}: ${why}`,
   coverage: (isPartial: boolean) =>
-    `Reads the znodes that have changed.${isPartial ? ' The tree is too large to be searched whole, so an application may be missing.' : ''}`,
+    `Reads the znodes that have changed. Without the tap, a changed ACL of a single znode can stay unnoticed for days.${isPartial ? ' The tree is too large to be searched whole, so an application may be missing.' : ''}`,
   unmaskedSecrets: {
     title: 'Secrets of applications are masked',
     found: (names: readonly string[]): Wording => ({

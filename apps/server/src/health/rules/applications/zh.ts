@@ -18,7 +18,7 @@ export const zh: typeof en = {
   notLong: (text) => `已发现，但持续时间还不长：${text}。`,
   unread: (label, why) => `${label}：${why}`,
   coverage: (isPartial) =>
-    `只读取有变化的 znode。${isPartial ? '树太大，未能完整搜索，可能遗漏了应用。' : ''}`,
+    `只读取有变化的 znode。未启用 tap 时，单个 znode 的 ACL 变更可能数天后才会被发现。${isPartial ? '树太大，未能完整搜索，可能遗漏了应用。' : ''}`,
   unmaskedSecrets: {
     title: '应用的密钥已被遮蔽',
     found: (names) => ({
