@@ -6,6 +6,7 @@ import { memberDrills } from './incidents/members.ts';
 import { memoryDrills } from './incidents/memory.ts';
 import { healthy, workloads } from './incidents/none.ts';
 import { quorumDrills } from './incidents/quorum.ts';
+import { servingDrills } from './incidents/serving.ts';
 import { startingDrills } from './incidents/starting.ts';
 import { storageDrills } from './incidents/storage.ts';
 import { treeDrills } from './incidents/tree.ts';
@@ -19,6 +20,7 @@ export const DRILLS: readonly Drill[] = [
   ...storageDrills,
   ...memberDrills,
   ...startingDrills,
+  ...servingDrills,
   ...quorumDrills,
   ...joiningDrills,
   ...memoryDrills,

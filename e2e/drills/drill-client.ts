@@ -4,7 +4,18 @@ import { int, type RawReply, type RawResume, RawSession, text } from '../harness
 
 export const EPHEMERAL = 1;
 export const SEQUENTIAL = 2;
-const OP = { create: 1, delete: 2, get: 4, set: 5, setAcl: 7, list: 8, ping: 11, auth: 100, close: -11 };
+const OP = {
+  create: 1,
+  createContainer: 19,
+  delete: 2,
+  get: 4,
+  set: 5,
+  setAcl: 7,
+  list: 8,
+  ping: 11,
+  auth: 100,
+  close: -11,
+};
 const XID = { ping: -2, auth: -4 };
 export const LOGIN = 'app:drill';
 /** Apache's client drops its connection when a reply is longer than this default of jute.maxbuffer. */
@@ -12,6 +23,7 @@ const REPLY_BYTES_MAX = 0xfffff;
 const CREATES_AT_ONCE = 200;
 /** A server that is starting may never answer a connect request. */
 const CONNECT_MS = 10_000;
+const CONTAINER = 4;
 const NO_WATCH = Buffer.of(0);
 
 /** An encoded ACL: everybody may read, and only the drills' clients may write. */
@@ -61,6 +73,10 @@ export class DrillClient {
       if (error !== 0) throw new Error(`creating ${paths[at]} and others failed with error ${error}`);
     }
     if (flags === 0) for (const path of paths) this.created.add(path);
+  }
+
+  async createContainer(path: string): Promise<void> {
+    await this.#call(OP.createContainer, [this.#creation(path, '', CONTAINER)]);
   }
 
   async get(path: string, times = 1): Promise<void> {

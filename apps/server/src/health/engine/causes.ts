@@ -28,6 +28,8 @@ const MEMBER_FAULTS = ['oversized-transaction', 'cannot-load', 'epoch-files', 'm
 const OUT = ['member-silent', 'not-serving'];
 const SLOW = ['lag', 'outstanding', 'slow-requests'];
 const REFUSED = ['refused-clients', 'reconnect-loop', 'server-refusals', 'session-churn'];
+const FAILED_LOGINS = 'server-refusals:auth_failed_count';
+const FAILED_HANDSHAKES = 'server-refusals:unsuccessful_handshake';
 const CUT_OFF = ['silent-session', 'stale-owner', 'session-expired', 'log-warnings:session-expired'];
 
 const hasExpired = ({ value, subject }: Finding): boolean => subject.kind === 'member' && (value ?? 0) < 0;
@@ -65,6 +67,7 @@ export const EXPLANATIONS: readonly Explanation[] = [
     symptoms: ['not-serving', 'peer-unreachable', 'join-loop', 'next-election'],
     scope: 'subject',
   },
+  { causes: MEMBER_FAULTS, symptoms: ['restarts'], scope: 'subject' },
   { causes: ['join-loop'], symptoms: [...OUT, 'lag'], scope: 'subject' },
   { causes: ['peer-unreachable'], symptoms: ['not-serving'], scope: 'subject' },
   { causes: OUT, symptoms: ['lag'], scope: 'subject' },
@@ -120,6 +123,10 @@ export const EXPLANATIONS: readonly Explanation[] = [
   { causes: ['quota'], only: isUrgent, symptoms: ['failing-client', 'failed-writes'], scope: 'ensemble' },
   { causes: ['timeout-capped'], only: needsAction, symptoms: ['session-expired'], scope: 'ensemble' },
   { causes: ['session-expired'], symptoms: ['log-warnings:session-expired'], scope: 'ensemble' },
+  { causes: ['quota'], symptoms: ['repeated-warning:quota-exceeded'], scope: 'ensemble' },
+  { causes: [FAILED_LOGINS], symptoms: ['repeated-warning:login-failed'], scope: 'ensemble' },
+  { causes: [FAILED_HANDSHAKES], symptoms: ['log-warnings:tls-failed'], scope: 'ensemble' },
+  { causes: ['repeated-warning:unknown-request'], symptoms: ['reconnect-loop'], scope: 'ensemble' },
   { causes: ['no-purge'], symptoms: ['log-warnings:purge-off'], scope: 'ensemble' },
 
   // The dashboard itself.

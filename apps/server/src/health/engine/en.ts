@@ -17,6 +17,8 @@ export const en = {
   logUnreadable: (path: string, error: string) => `${path} cannot be read: ${error}.`,
   logEmpty: (path: string) => `${path} is empty.`,
   logUnknown: (path: string) => `${path} is not a server’s log: no line has a time or a level such as INFO.`,
+  logStale: (paths: string) =>
+    `Judged as of the last entry, which is old, undated or in another time zone: ${paths}.`,
   logOfStranger: (path: string, address: string) => `${path} is given for ${address}, which is no member.`,
   logCoverage: ({ path, entries, ageMs }: { path: string; entries: number; ageMs: number | null }) =>
     `${many(entries, 'entry', 'entries')} of ${path}${ageMs === null ? '' : `, the last ${span(ageMs, 'en')} ago`}`,
@@ -78,5 +80,10 @@ export const en = {
       'These lines in zoo.cfg allow more checks after a restart; keep other commands that you have listed',
     flag: 'These options of Vivarium allow more checks',
     coverage: 'Coverage',
+    skipped: (n: number) => `Not checked (${count(n)}):`,
+    addFlag: (flag: string) => `Add ${flag}`,
+    addSetting: (line: string) => `Set on each member: ${line}`,
+    more: (n: number) => `… and ${count(n)} more`,
+    verbose: 'Add --verbose to see every check, and the steps of advice.',
   },
 };

@@ -25,6 +25,7 @@ export const zh: typeof en = {
   logUnreadable: (path, error) => `无法读取 ${path}：${FILE_FAULTS[error] ?? error}。`,
   logEmpty: (path) => `${path} 是空文件。`,
   logUnknown: (path) => `${path} 不是服务器日志：没有任何一行带有时间或 INFO 之类的级别。`,
+  logStale: (paths) => `${paths} 的最后一条日志较旧、没有时间或来自其他时区，只能判断到那一刻为止的情况。`,
   logOfStranger: (path, address) => `${path} 指定给了 ${address}，但它不是集群成员。`,
   logCoverage: ({ path, entries, ageMs }) =>
     `${path} 中的 ${count(entries)} 条日志${ageMs === null ? '' : `，最后一条在 ${span(ageMs, 'zh')}前`}`,
@@ -78,5 +79,10 @@ export const zh: typeof en = {
     setting: '在 zoo.cfg 中写入以下配置并重启后，可以完成更多检查；请保留已列出的其他命令',
     flag: '为 Vivarium 加上以下参数，可以完成更多检查',
     coverage: '覆盖范围',
+    skipped: (n) => `未检查（${count(n)} 项）：`,
+    addFlag: (flag) => `请加上 ${flag}`,
+    addSetting: (line) => `请在每个成员上设置：${line}`,
+    more: (n) => `…另有 ${count(n)} 条`,
+    verbose: '加上 --verbose 可查看每项检查和建议的步骤。',
   },
 };

@@ -1,12 +1,12 @@
 import type { MemberView } from '@vivarium/contract';
-import { FollowedLog } from '../../source/server-logs/followed-log.ts';
+import { FollowedLog, type FollowedReport } from '../../source/server-logs/followed-log.ts';
 import { membersOfLogs } from '../../source/server-logs/log-identity.ts';
-import type { LoggedProblem, LogReport } from '../../source/server-logs/member-log.ts';
+import type { LoggedProblem } from '../../source/server-logs/member-log.ts';
 import type { Collector, Gap } from '../engine/collector.ts';
 import { sayCommon } from '../engine/say.ts';
 import { isServing } from './status.ts';
 
-export interface MemberLogFact extends Partial<Omit<LogReport, 'problems'>> {
+export interface MemberLogFact extends Partial<Omit<FollowedReport, 'problems'>> {
   readonly path: string;
   /** Null if the lines do not show which member wrote them. */
   readonly member: MemberView | null;
@@ -50,10 +50,16 @@ export const serverLogs: Collector<readonly MemberLogFact[] | null> = {
           for (const report of reports) {
             const { entries, untilMs } = report;
             read.push({ path, address, report });
-            covered.push({ path, entries, ageMs: untilMs === null ? null : Math.max(0, nowMs - untilMs) });
+            covered.push({
+              path,
+              entries,
+              ageMs: untilMs === null || report.isStale ? null : Math.max(0, nowMs - untilMs),
+            });
           }
         }
-        const value = withWriters(read, members);
+        const value = byNewestClock(withWriters(read, members));
+        const stale = [...new Set(value.flatMap(({ path, isStale }) => (isStale ? path : [])))];
+        if (stale.length > 0) gaps.push({ reason: sayCommon((t) => t.logStale(stale.join(', '))) });
         gaps.push(...unmatchedIn(value, read, members));
         return { value, gaps, coverage: sayCommon((t) => covered.map(t.logCoverage).join('; ')) };
       },
@@ -65,7 +71,7 @@ interface Read {
   readonly path: string;
   /** The member that the flag names. */
   readonly address: string | undefined;
-  readonly report: LogReport;
+  readonly report: FollowedReport;
 }
 
 function withWriters(read: readonly Read[], members: readonly MemberView[]): MemberLogFact[] {
@@ -85,6 +91,14 @@ function withWriters(read: readonly Read[], members: readonly MemberView[]): Mem
     const { path, address, report } = each;
     const named = members.find((member) => member.address === address);
     return { ...report, path, member: named ?? writers[unnamed.indexOf(each)]?.member ?? null };
+  });
+}
+
+/** Judges a member's rotated files by the end of its newest one. */
+function byNewestClock(logs: readonly MemberLogFact[]): MemberLogFact[] {
+  return logs.map((log) => {
+    const { lagMs = 0, isStale = false } = (log.member && newestLogOf(logs, log.member.id)) ?? log;
+    return { ...log, lagMs, isStale };
   });
 }
 

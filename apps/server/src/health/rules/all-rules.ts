@@ -10,12 +10,14 @@ import { QUORUM_RULES } from './quorum/list.ts';
 import { STORAGE_RULES } from './storage/list.ts';
 import { TREE_RULES } from './tree/list.ts';
 import { lastError } from './unexplained/last-error.ts';
+import { repeatedWarning } from './unexplained/repeated-warning.ts';
 
 /** All rules. Findings of the same level appear in this order. */
 export const RULES: readonly Rule[] = [
   filesMissing,
   ...LOG_RULES,
   lastError,
+  repeatedWarning,
   ...QUORUM_RULES,
   ...MEMBER_RULES,
   heapUse,

@@ -15,7 +15,8 @@ const EXCEPTIONS_MAX = 10;
 const FRAMES_MAX = 100;
 /** A time that starts later in the line belongs to the message. */
 const TIME_WITHIN = 120;
-const EXCEPTION = /^(?:[\w$]+\.)+[\w$]*(?:Exception|Error)[\w$]*(?::|$)/;
+/** Apache prints its EndOfStreamException without the package. */
+const EXCEPTION = /^(?:[\w$]+\.)+[\w$]*(?:Exception|Error)[\w$]*(?::|$)|^EndOfStreamException:/;
 const CAUSE = /^(?:Caused by|Suppressed): /;
 const FRAME = /^at [\w$./@<>-]+\(/;
 /** Further lines of a message. Those that start with a comma are the fields of a transaction, and can hold data. */

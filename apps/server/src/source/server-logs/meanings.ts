@@ -68,6 +68,7 @@ const MEANINGS = [
     'out-of-order',
     /Committing zxid \S+ but next pending txn|Not able to truncate the log|Got unexpected packet from leader/,
   ],
+  ['unknown-request', /packet at server of unknown type/],
   ['throttled', /Throttled request .*Exiting/],
   ['snapshot-failed', /Severe unrecoverable error, exiting/],
   ['thread-died', /Severe unrecoverable error, from thread/],

@@ -1,3 +1,4 @@
+import { putNewest } from '../../base/put-newest.ts';
 import { classifyEntry } from './classify-entry.ts';
 import { type Joins, JoinWatch } from './joins.ts';
 import { EntrySplitter, type LogEntry } from './log-entry.ts';
@@ -121,7 +122,7 @@ export class MemberLog {
       entries: this.#entries,
       isLog: this.#isLog,
       fromMs: this.#first && toMs(this.#first),
-      untilMs: this.#last && toMs(this.#last),
+      untilMs: this.lastTime && toMs(this.lastTime),
       problems: tallies.map(({ times, ...rest }) => ({ ...rest, recentAtMs: times.map(toMs) })),
       trouble: this.#trouble.report(toMs),
       joins: this.#joins.report(toMs),
@@ -226,11 +227,4 @@ function subjectOf(event: LogProblem): string {
   if (event.kind === 'snapshot-skipped') return event.file;
   if (event.kind === 'quota-exceeded') return event.path;
   return 'client' in event ? (event.client ?? '') : '';
-}
-
-/** Sets a key, and removes the key that was set longest ago if the map exceeds `max`. */
-function putNewest<Value>(map: Map<string, Value>, key: string, value: Value, max: number): void {
-  map.delete(key);
-  map.set(key, value);
-  if (map.size > max) map.delete(map.keys().next().value as string);
 }

@@ -1,8 +1,11 @@
+import { createHash } from 'node:crypto';
+import { putNewest } from '../../base/put-newest.ts';
 import type { LogEntry } from './log-entry.ts';
 import type { LogEvent } from './log-event.ts';
 import { type LogTime, levelIn } from './log-line.ts';
 import { isOfMachine, type Meaning, meaningOf } from './meanings.ts';
 import { quoteEntry } from './quote-entry.ts';
+import { type Occasion, withEntry } from './recurrence.ts';
 
 /** An entry that may show why a member does not serve, and that `classifyEntry` does not know. */
 export interface Complaint {
@@ -13,17 +16,30 @@ export interface Complaint {
   readonly atMs: number | null;
 }
 
-/** The errors of a member since it last served. */
+/** Warnings of the running process that differ only in their numbers and paths. */
+export interface Repeat extends Pick<Complaint, 'quote' | 'meaning'> {
+  /** Equal for the same warning in the logs of all members. */
+  readonly id: string;
+  /** Set if `classifyEntry` knows the warning. */
+  readonly kind: LogEvent['kind'] | null;
+  readonly occasions: readonly Occasion[];
+}
+
+/** The errors and the starts of a member. */
 export interface Trouble {
   /** The error with which its last process ended, or refused to start. */
   readonly fatal: (Complaint & { readonly exitCode: number | null; readonly isRestarted: boolean }) | null;
-  /** Its other warnings and errors, the most repeated first. */
+  /** Its other warnings and errors since it last served, the most repeated first. */
   readonly warnings: readonly Complaint[];
+  readonly repeats: readonly Repeat[];
+  /** The starts after which it joined or served. */
+  readonly starts: readonly Occasion[];
 }
 
 type Timed = Omit<Complaint, 'atMs'> & { readonly time: LogTime | null };
+type Tally = Timed & Pick<Repeat, 'kind'> & { readonly occasions: readonly Occasion<LogTime>[] };
 
-const WARNINGS_MAX = 50;
+const WARNINGS_MAX = 200;
 /** The last words of Apache's server, of a JVM, and of our own server. */
 const FATAL =
   /exiting abnormally|Severe unrecoverable error|Unable to load database|Exception in thread "main"|\. Exiting\.?$|, exiting \.\.\.|but next pending txn|Not able to truncate the log|participate in leader election any longer|^Error: |^Error occurred during initialization|^Unrecognized (?:VM )?option|^Invalid (?:maximum|initial) heap|^# (?:A fatal error|There is insufficient memory)|^FATAL ERROR in native|^vivarium server: /;
@@ -43,6 +59,14 @@ const NOISE = new RegExp(
     'Exception when (?:following|observing) the leader|Unexpected exception, (?:tries|retries|connectToLeader)|Failed connect to',
   ].join('|'),
 );
+/** Warnings about a client or a peer that went away. They can explain an outage, but are routine for a serving member. */
+const ROUTINE = new RegExp(
+  [
+    'Connection reset|Broken pipe|Connection timed out|ClosedChannelException|closed or closing NettyServerCnxn',
+    'Error sending data synchronously|Error closing a command socket|Failed to unregister|messages about connections',
+    'in LearnerHandler|causing shutdown while sock|exception during packet send|First packet .* is not FOLLOWERINFO',
+  ].join('|'),
+);
 /** Problems that have a finding of their own, and that explain the exit of the same process. */
 const CAUSES: readonly LogEvent['kind'][] = [
   'cannot-load',
@@ -53,10 +77,13 @@ const CAUSES: readonly LogEvent['kind'][] = [
   'oversized-transaction',
 ];
 
-/** Collects the errors of one member that no pattern knows. */
+/** Collects the errors of one member that no pattern knows, and the times of its warnings and starts. */
 export class TroubleWatch {
   #fatal: (Timed & { exitCode: number | null; isRestarted: boolean; readonly rank: number }) | null = null;
-  readonly #warnings = new Map<string, Timed>();
+  readonly #warnings = new Map<string, Tally>();
+  #starts: readonly Occasion<LogTime>[] = [];
+  /** Time of a start that has not led to serving yet. Apache logs one start up to three times. */
+  #startedAt: LogTime | null = null;
   #lastError: Timed | null = null;
   /** An error of this process for which it could not open a data file. Apache goes on, and fails with another message. */
   #unreadable: Timed | null = null;
@@ -74,7 +101,10 @@ export class TroubleWatch {
 
   /** Call it before the entry's events are judged by `cannotRead`. */
   add(entry: LogEntry, events: readonly LogEvent[], time: LogTime | null): void {
-    for (const { kind } of events) this.#recover(kind);
+    for (const { kind } of events) {
+      this.#recover(kind);
+      this.#countStart(kind, time);
+    }
     // A JVM that cannot start logs no line that counts as a start.
     if (JVM_REFUSES.test(entry.head)) this.#recover('starting');
     const level = levelIn(entry.head);
@@ -89,8 +119,11 @@ export class TroubleWatch {
     }
     const text = [entry.head, ...entry.exceptions].join('\n');
     const meaning = meaningOf(text);
-    if (!isFatal && meaning === null && NOISE.test(text)) return;
+    const isNoise = !isFatal && meaning === null && NOISE.test(text);
+    if (isNoise && events.length === 0) return;
     const complaint = { quote: quoteEntry(entry), meaning, count: 1, time };
+    this.#tally(text, complaint, events[0]?.kind ?? null);
+    if (isNoise) return;
     if (isOfMachine(meaning) && entry.frames.some((frame) => /\.(?:loadDataBase|restore)\(/.test(frame)))
       this.#unreadable = complaint;
     if (!this.cannotRead && events.some(({ kind }) => CAUSES.includes(kind))) {
@@ -99,7 +132,6 @@ export class TroubleWatch {
     }
     if (isError) this.#lastError = complaint;
     if (isFatal) this.#end(this.#unreadable ?? complaint, entry.exceptions.length > 0);
-    if (meaning !== null || events.length === 0) this.#tally(text, complaint);
   }
 
   report(toMs: (time: LogTime) => number): Trouble {
@@ -109,11 +141,30 @@ export class TroubleWatch {
       count,
       atMs: time && toMs(time),
     });
+    const inMs = ({ at, count }: Occasion<LogTime>): Occasion => ({ at: toMs(at), count });
     const fatal = this.#fatal;
     return {
       fatal: fatal && { ...dated(fatal), exitCode: fatal.exitCode, isRestarted: fatal.isRestarted },
-      warnings: [...this.#warnings.values()].map(dated).sort((a, b) => b.count - a.count),
+      warnings: [...this.#warnings.values()]
+        .filter(({ count, meaning, kind }) => count > 0 && (meaning !== null || kind === null))
+        .map(dated)
+        .sort((a, b) => b.count - a.count),
+      repeats: [...this.#warnings].map(([id, { quote, meaning, kind, occasions }]) => ({
+        id,
+        quote,
+        meaning,
+        kind,
+        occasions: occasions.map(inMs),
+      })),
+      starts: this.#starts.map(inMs),
     };
+  }
+
+  #countStart(kind: LogEvent['kind'], time: LogTime | null): void {
+    if (kind === 'starting') this.#startedAt = time;
+    if (kind !== 'joining' && kind !== 'serving') return;
+    this.#starts = withEntry(this.#starts, this.#startedAt);
+    this.#startedAt = null;
   }
 
   #recover(kind: LogEvent['kind']): void {
@@ -123,7 +174,10 @@ export class TroubleWatch {
     this.#unreadable = null;
     // A member that is restarted in a loop keeps its last error until a start gets further.
     this.#fatal = kind === 'starting' && this.#fatal !== null ? { ...this.#fatal, isRestarted: true } : null;
-    if (kind !== 'loaded') this.#warnings.clear();
+    if (kind === 'starting') this.#warnings.clear();
+    if (kind === 'serving')
+      for (const [id, tally] of this.#warnings)
+        if (tally.count > 0) this.#warnings.set(id, { ...tally, count: 0 });
   }
 
   /** One exit is logged several times. The entry with a meaning, or else with an exception, says most. */
@@ -142,12 +196,17 @@ export class TroubleWatch {
     if (this.#fatal !== null && !this.#fatal.isRestarted) this.#fatal.exitCode = code;
   }
 
-  #tally(text: string, complaint: Timed): void {
-    const key = structuredClone(text.replace(/0x[\da-f]+|\d+/g, '#').slice(0, 400));
-    const count = (this.#warnings.get(key)?.count ?? 0) + 1;
-    this.#warnings.set(key, { ...complaint, count });
-    if (this.#warnings.size <= WARNINGS_MAX) return;
-    const [rarest] = [...this.#warnings].reduce((a, b) => (b[1].count < a[1].count ? b : a));
-    this.#warnings.delete(rarest);
+  #tally(text: string, complaint: Timed, kind: Repeat['kind']): void {
+    const shape = text.replace(/[^\s=,]+/g, (word) => (/[\d/]/.test(word) ? '#' : word)).slice(0, 400);
+    const id = createHash('sha256').update(shape).digest('hex').slice(0, 8);
+    const before = this.#warnings.get(id);
+    const isRoutine = complaint.meaning === null && ROUTINE.test(text);
+    const occasions = isRoutine ? [] : withEntry(before?.occasions ?? [], complaint.time);
+    putNewest(
+      this.#warnings,
+      id,
+      { ...complaint, kind, occasions, count: (before?.count ?? 0) + 1 },
+      WARNINGS_MAX,
+    );
   }
 }

@@ -4,7 +4,7 @@ import { encodingOf, HEAD_BYTES, isGzip, unpackedTail } from './packed-text.ts';
 const CHUNK = 262_144;
 /** An unterminated line is discarded once it exceeds this size. */
 const LINE_LENGTH_MAX = 1_048_576;
-const LOOK_MS = 1_000;
+export const LOOK_MS = 1_000;
 
 export interface FollowedFileOptions {
   readonly path: string;
@@ -20,6 +20,13 @@ export interface FollowedFileOptions {
   readonly endsIdleLine?: boolean;
   /** Interval of polling the file for new lines, ms. Default: 1 s. */
   readonly lookMs?: number;
+}
+
+/** Passes the complete lines of a text to `onText`, and returns the unterminated rest. */
+export function splitLines(text: string, onText: FollowedFileOptions['onText']): string {
+  const end = Math.max(text.lastIndexOf('\n'), text.lastIndexOf('\r')) + 1;
+  if (end > 0) onText(text.slice(0, end));
+  return text.length - end > LINE_LENGTH_MAX ? '' : text.slice(end);
 }
 
 /**
@@ -116,9 +123,7 @@ export class FollowedFile {
       if (bytesRead === 0) return;
       this.#at += bytesRead;
       const text = this.#rest + this.#decoder.decode(chunk.subarray(0, bytesRead), { stream: true });
-      const end = Math.max(text.lastIndexOf('\n'), text.lastIndexOf('\r')) + 1;
-      if (end > 0) this.#options.onText(text.slice(0, end));
-      this.#rest = text.length - end > LINE_LENGTH_MAX ? '' : text.slice(end);
+      this.#rest = splitLines(text, this.#options.onText);
     }
   }
 

@@ -189,7 +189,7 @@ it('says that pasted lines show a recovery, or nothing known', () => {
   expect(explainLines(`hello\n${SERVES}`)).toEqual({ entries: 2, causes: [] });
 });
 
-it('assigns each file to its member, and says which file cannot be read', async () => {
+it('assigns each file to its member, and says which is unreadable or undated', async () => {
   const folder = mkdtempSync(join(tmpdir(), 'server-logs-'));
   const path = join(folder, 'zk.log');
   writeFileSync(path, '[myid:2] - INFO Purge task started.\n');
@@ -203,5 +203,8 @@ it('assigns each file to its member, and says which file cannot be read', async 
   });
   const { value, gaps } = await reader.read({ nowMs: AT_MS, pace: 'rest' });
   expect(value?.map((each) => each.member?.id)).toEqual([2, 1]);
-  expect(gaps).toMatchObject([{ reason: { en: expect.stringContaining('absent.log cannot be read') } }]);
+  expect(gaps).toMatchObject([
+    { reason: { en: expect.stringContaining('absent.log cannot be read') } },
+    { reason: { en: expect.stringContaining('undated') } },
+  ]);
 });

@@ -95,6 +95,11 @@ describe('a counter of mntr', () => {
     expect((await watch(() => ({ metrics: { [name]: 500 } }))).ids).toEqual([]);
   });
 
+  it('blames failed TLS handshakes on TLS alone, although they count as failed logins', async () => {
+    const { ids } = await watch((s) => ({ metrics: { auth_failed_count: s, unsuccessful_handshake: s } }));
+    expect(ids).toEqual(['soon server-refusals unsuccessful_handshake']);
+  });
+
   it('is no finding if it rises in normal use, or is named after a znode', async () => {
     const names = ['connection_drop_count', 'stale_replies', 'cnt_errors_write_per_namespace'];
     const metrics = (s: number) => Object.fromEntries(names.map((name) => [name, s]));

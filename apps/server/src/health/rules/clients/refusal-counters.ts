@@ -16,8 +16,7 @@ const FAULT = { level: 'soon', least: 1 } as const;
 export const COUNTERS = {
   auth_failed_count: { ...REFUSAL, mayBeOwn: true },
   ensemble_auth_fail: { ...REFUSAL, mayBeOwn: true },
-  // A load balancer's check of a TLS port raises it too.
-  unsuccessful_handshake: { ...HINT, mayBeOwn: true },
+  unsuccessful_handshake: { ...REFUSAL, mayBeOwn: true },
   tls_handshake_exceeded: REFUSAL,
   large_requests_rejected: REFUSAL,
   throttled_ops: REFUSAL,

@@ -70,7 +70,7 @@ function risenIn(answers: readonly MemberAnswer<Metrics>[]): Map<string, Risen> 
       });
     countersIn.set(answer.value, counters);
     for (const [name, counter] of counters) {
-      const step = rise(answer, (each) => metric(each, name), WINDOW_MS);
+      const step = rise(answer, (each) => countIn(each, name), WINDOW_MS);
       if (step === null || step.by === 0) continue;
       const { members = [], by = 0, spanMs = 0 } = risen.get(name) ?? {};
       risen.set(name, {
@@ -82,6 +82,13 @@ function risenIn(answers: readonly MemberAnswer<Metrics>[]): Map<string, Risen> 
     }
   }
   return risen;
+}
+
+/** Apache counts a failed TLS handshake as a failed login too. */
+function countIn(metrics: Metrics, name: string): number | null {
+  const value = metric(metrics, name);
+  if (value === null || name !== 'auth_failed_count') return value;
+  return Math.max(0, value - (metric(metrics, 'unsuccessful_handshake') ?? 0));
 }
 
 function refusedInLogs(facts: LogFacts, nowMs: number): Found[] {

@@ -25,6 +25,6 @@ export const cannotLoad = defineRule({
       const kind = hasNoSnapshot ? 'snapshot' : 'load';
       return { ...about, ...wanting(words, member && { kind, members: [member] }, OPEN_FILES) };
     });
-    return outcome(facts, found, 'Unable to load database');
+    return outcome(facts, found);
   },
 });

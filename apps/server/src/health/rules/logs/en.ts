@@ -1,5 +1,6 @@
-import { bytes, many, type Wording } from '@vivarium/base';
+import { bytes, many, span, type Wording } from '@vivarium/base';
 import type { LogProblem } from '../../../source/server-logs/log-event.ts';
+import type { Rate } from '../../../source/server-logs/recurrence.ts';
 
 /** The member's name or else its log, the log, and the entry. */
 export type Where = Readonly<Record<'name' | 'path' | 'line', string>>;
@@ -77,13 +78,23 @@ const WARNINGS = {
 } as const;
 export type Warning = keyof typeof WARNINGS;
 
-const quoted = ({ line, path }: Where): Pick<Wording, 'evidence' | 'source'> => ({
-  evidence: line,
+export const quoted = ({ line, path }: Where, rate?: Rate): Pick<Wording, 'evidence' | 'source'> => ({
+  evidence: rate ? `Logged ${many(rate.count, 'time')} in ${span(rate.spanMs, 'en')}: ${line}` : line,
   source: path,
 });
 
 export const en = {
-  noLog: (names: string, line: string): string => `Needs the log of ${names}. Search it for "${line}".`,
+  noLog: (names: string): string => `Needs the log of ${names}.`,
+  restarts: {
+    title: 'Members keep running',
+    found: (name: string, path: string, { count, spanMs }: Rate): Wording => ({
+      text: `${name} restarts again and again`,
+      evidence: `It started ${many(count, 'time')} in ${span(spanMs, 'en')}.`,
+      source: path,
+      consequence: 'Each restart disconnects its clients, and that of a leader stops all writes.',
+      fix: 'Unless these restarts were planned, read the entries before each start. Without an error there, the process was killed, as by a memory limit or a liveness probe: see dmesg or kubectl describe pod.',
+    }),
+  },
   cannotLoad: {
     title: 'Members can load their data',
     noSnapshot: (v: Where): Wording => ({
@@ -160,9 +171,9 @@ export const en = {
   },
   logWarnings: {
     title: "No known warnings in the members' logs",
-    found: (kind: Warning, v: Where): Wording => {
+    found: (kind: Warning, v: Where, rate?: Rate): Wording => {
       const [what, consequence, fix] = WARNINGS[kind];
-      return { text: `${v.name} logged ${what}`, ...quoted(v), consequence, fix };
+      return { text: `${v.name} logged ${what}`, ...quoted(v, rate), consequence, fix };
     },
   },
   memberFault: {

@@ -23,6 +23,6 @@ export const epochFiles = defineRule({
         return { ...about, ...wanting(words, member && { kind, members: [member] }, OPEN_FILES) };
       },
     );
-    return outcome(facts, found, 'is older than the last zxid');
+    return outcome(facts, found);
   },
 });

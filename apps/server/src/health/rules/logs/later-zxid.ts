@@ -29,6 +29,6 @@ export const laterZxid = defineRule({
           words: say((t) => t.laterZxid.found({ ...where, ...event, clients: clients.length })),
         }),
       );
-    return outcome(facts, found, 'has seen zxid');
+    return outcome(facts, found);
   },
 });

@@ -4,7 +4,7 @@ import { status } from '../../facts/status.ts';
 import { autopurge } from '../../fixes/data-folders.ts';
 import { wanting } from '../../fixes/steps.ts';
 import type { Warning } from './en.ts';
-import { aboutWriters, isRecent, logged, outcome } from './logged.ts';
+import { aboutWriters, isRecent, logged, outcome, recurring } from './logged.ts';
 import { say } from './say.ts';
 
 const RECENT_MS = 600_000;
@@ -19,6 +19,8 @@ const KINDS: readonly Warning[] = [
   'wrong-protocol',
   'purge-off',
 ];
+/** These need action if they keep coming, even if the commands that measure them are blocked. */
+const HARMFUL: readonly Warning[] = ['digest-mismatch', 'slow-fsync', 'pause'];
 
 export const logWarnings = defineRule({
   id: 'log-warnings',
@@ -28,7 +30,9 @@ export const logWarnings = defineRule({
   when: "a member's log has a known warning in the last 10 minutes, such as a slow fsync, a pause or a failed TLS handshake",
   needs: { status, serverLogs },
   check(facts, { nowMs }) {
+    const repeats = recurring(facts, nowMs);
     const found = KINDS.flatMap((kind) => {
+      const rate = repeats.findLast((each) => each.kind === kind)?.rate;
       const all = logged(facts, kind).filter(
         (each) => each.isPasted || (!each.isOver && isRecent(each, nowMs, RECENT_MS)),
       );
@@ -39,13 +43,14 @@ export const logWarnings = defineRule({
         ({ where }): Found => ({
           ...about,
           key: kind,
+          level: rate && HARMFUL.includes(kind) ? 'soon' : 'advice',
           ...wanting(
-            say((t) => t.logWarnings.found(kind, { ...where, name })),
+            say((t) => t.logWarnings.found(kind, { ...where, name }, rate)),
             goal,
           ),
         }),
       );
     });
-    return outcome(facts, found, 'WARN');
+    return outcome(facts, found);
   },
 });

@@ -1,6 +1,8 @@
 import type { MemberView } from '@vivarium/contract';
 import type { LogProblem } from '../../../source/server-logs/log-event.ts';
 import type { LoggedProblem } from '../../../source/server-logs/member-log.ts';
+import { type Rate, rateOf } from '../../../source/server-logs/recurrence.ts';
+import type { Repeat } from '../../../source/server-logs/trouble.ts';
 import type { Found, Outcome } from '../../engine/rule.ts';
 import { aboutClient, aboutEnsemble, aboutMember, namesOf } from '../../engine/subjects.ts';
 import type { MemberLogFact } from '../../facts/server-logs.ts';
@@ -31,18 +33,34 @@ export interface Logged<K extends Kind> extends Pick<LoggedProblem, 'count' | 'r
 
 /** Returns the logged problems of some kinds. */
 export function logged<K extends Kind>({ status, serverLogs }: LogFacts, ...kinds: K[]): Logged<K>[] {
-  return (serverLogs ?? []).flatMap(({ path, member, problems, isPasted = false }) =>
+  return (serverLogs ?? []).flatMap(({ path, member, problems, isPasted = false, lagMs = 0 }) =>
     problems
       .filter(({ event }) => kinds.includes(event.kind as K))
       .map(({ event, excerpt, ...rest }) => ({
         ...rest,
+        recentAtMs: rest.recentAtMs.map((atMs) => atMs + lagMs),
         event: event as Logged<K>['event'],
         member,
         isPasted,
         about: member === null ? { ...aboutEnsemble(status.members), key: path } : aboutMember(member),
-        where: { name: member?.name ?? path, path, line: withoutSessions(excerpt).replaceAll('\n', ' ') },
+        where: { name: member?.name ?? path, path, line: excerpt.replaceAll('\n', ' ') },
       })),
   );
+}
+
+type Recurring = Repeat & Pick<Logged<Kind>, 'member' | 'where'> & { readonly rate: Rate };
+
+/** Returns the warnings that serving members keep logging. */
+export function recurring({ status, serverLogs }: LogFacts, nowMs: number): Recurring[] {
+  return (serverLogs ?? [])
+    .filter(({ member }) => (member === null ? status.members : [member]).some(isServing))
+    .flatMap(({ path, member, trouble, lagMs = 0 }) =>
+      (trouble?.repeats ?? []).flatMap((repeat) => {
+        const rate = rateOf(repeat.occasions, nowMs - lagMs);
+        const where = { name: member?.name ?? path, path, line: repeat.quote.replaceAll('\n', ' ') };
+        return rate === null ? [] : { ...repeat, member, where, rate };
+      }),
+    );
 }
 
 /** Whether a problem can explain why a member does not serve: its log shows no recovery since. */
@@ -66,7 +84,6 @@ export function isRecent(
   spanMs: number,
   times = 1,
 ): boolean {
-  // The server's clock may be a little ahead. A time far ahead was read in the wrong zone.
   return isPasted || recentAtMs.filter((atMs) => Math.abs(nowMs - atMs) < spanMs).length >= times;
 }
 
@@ -101,20 +118,13 @@ export function distinct(texts: readonly string[]): string[] {
   return [...new Set(texts)].sort();
 }
 
-/** Returns a rule's outcome, with a gap for the members whose log is missing. `line` is what to search for. */
-export function outcome({ status, serverLogs }: LogFacts, found: readonly Found[], line: string): Outcome {
+/** Returns a rule's outcome, with a gap for the members whose log is missing. */
+export function outcome({ status, serverLogs }: LogFacts, found: readonly Found[]): Outcome {
   if (serverLogs === null) return { isUnused: true };
   const missing = status.members.filter(({ id }) => !serverLogs.some(({ member }) => member?.id === id));
   if (missing.length === 0) return { found };
   const isUnmatched = serverLogs.some(({ member }) => member === null);
   const setting = `--server-log ${isUnmatched ? `${missing[0]?.address}=` : ''}FILE`;
-  const reason = say((t) => t.noLog(namesOf(missing), line));
+  const reason = say((t) => t.noLog(namesOf(missing)));
   return { found, gaps: [{ reason, members: missing.map(({ name }) => name), setting }] };
-}
-
-/** Findings contain no session ids, which some roles may not see. Without the word, an id is known by its length. */
-function withoutSessions(text: string): string {
-  return text
-    .replace(/(session)(?: ?id)?[:= (]+0x[\da-f]+\)?/gi, '$1')
-    .replace(/\b0x[\da-f]{13,}|\b\d{16,}/gi, '…');
 }

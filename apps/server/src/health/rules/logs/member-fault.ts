@@ -39,7 +39,7 @@ export const memberFault = defineRule({
         const key = [about.key, event.kind].filter(Boolean).join(' ');
         return { ...about, key, ...wanting(words, goal, lookFor(event)) };
       });
-    return outcome(facts, found, 'Severe unrecoverable error');
+    return outcome(facts, found);
   },
 });
 

@@ -28,6 +28,6 @@ export const oversizedRequest = defineRule({
         words: say((t) => t.oversizedRequest.found({ ...where, client, size: bytes, times: count })),
       }),
     );
-    return outcome(facts, found, 'Len error');
+    return outcome(facts, found);
   },
 });

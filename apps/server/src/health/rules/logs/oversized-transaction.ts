@@ -42,6 +42,6 @@ export const oversizedTransaction = defineRule({
         ),
       }),
     );
-    return outcome(facts, found, 'Unreasonable length');
+    return outcome(facts, found);
   },
 });

@@ -32,6 +32,6 @@ export const peerUnreachable = defineRule({
         words: say((t) => t.peerUnreachable.found({ ...where, name, addresses, cause })),
       }),
     );
-    return outcome(facts, found, 'Cannot open channel');
+    return outcome(facts, found);
   },
 });

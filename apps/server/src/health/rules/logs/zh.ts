@@ -1,5 +1,6 @@
-import { bytes, count } from '@vivarium/base';
-import type { en, Warning } from './en.ts';
+import { bytes, count, span, type Wording } from '@vivarium/base';
+import type { Rate } from '../../../source/server-logs/recurrence.ts';
+import type { en, Warning, Where } from './en.ts';
 
 const OUT = '该成员不提供服务，集群可容忍的故障成员少了一个。';
 const OPEN =
@@ -69,10 +70,23 @@ const WARNINGS: Readonly<Record<Warning, readonly [string, string, string]>> = {
   ],
 };
 
-const quoted = ({ line, path }: { line: string; path: string }) => ({ evidence: line, source: path });
+export const quoted = ({ line, path }: Where, rate?: Rate): Pick<Wording, 'evidence' | 'source'> => ({
+  evidence: rate ? `${span(rate.spanMs, 'zh')}内记录了 ${count(rate.count)} 次：${line}` : line,
+  source: path,
+});
 
 export const zh: typeof en = {
-  noLog: (names, line) => `需要 ${names} 的日志。可在其中搜索“${line}”。`,
+  noLog: (names) => `需要 ${names} 的日志。`,
+  restarts: {
+    title: '成员持续运行',
+    found: (name, path, rate) => ({
+      text: `${name} 反复重启`,
+      evidence: `${span(rate.spanMs, 'zh')}内启动了 ${count(rate.count)} 次。`,
+      source: path,
+      consequence: '每次重启都会断开它的客户端；leader 重启时所有写入都会暂停。',
+      fix: '如果不是计划内的重启，请查看每次启动之前的日志。那里没有错误，就说明进程是被杀掉的，例如超出内存限制或存活探针失败：请查看 dmesg 或 kubectl describe pod。',
+    }),
+  },
   cannotLoad: {
     title: '成员能加载自己的数据',
     noSnapshot: (v) => ({
@@ -149,9 +163,9 @@ export const zh: typeof en = {
   },
   logWarnings: {
     title: '成员日志中没有已知警告',
-    found: (kind, v) => {
+    found: (kind, v, rate) => {
       const [what, consequence, fix] = WARNINGS[kind];
-      return { text: `${v.name} 的日志显示：${what}`, ...quoted(v), consequence, fix };
+      return { text: `${v.name} 的日志显示：${what}`, ...quoted(v, rate), consequence, fix };
     },
   },
   memberFault: {

@@ -138,7 +138,7 @@ export const en = {
     }),
   },
   noPurge: {
-    title: 'Old files are purged',
+    title: 'Old files have not piled up',
     found: (v: {
       name: string;
       total: number;

@@ -107,7 +107,7 @@ export const zh: typeof en = {
     }),
   },
   noPurge: {
-    title: '旧文件得到清理',
+    title: '旧文件没有堆积',
     found: (v) => ({
       text: `${v.name} 的快照和日志不断堆积：节点树只有 ${bytes(v.treeBytes)}，文件却有 ${bytes(v.total)}`,
       evidence: `估计相当于 ${count(v.kept)} 份快照，且未观察到清理。${

@@ -1,9 +1,11 @@
 import { many, type Wording } from '@vivarium/base';
 import type { Meaning } from '../../../source/server-logs/meanings.ts';
+import type { Rate } from '../../../source/server-logs/recurrence.ts';
+import { quoted, type Where } from '../logs/en.ts';
 
 /** The cause, and what to look at. */
 export type Meanings = Readonly<Record<Meaning, readonly [string, string]>>;
-type Quoted = Readonly<Record<'name' | 'path' | 'line', string>> & {
+type Quoted = Where & {
   readonly meaning: Meaning | null;
   readonly isSeveral: boolean;
 };
@@ -87,8 +89,8 @@ const MEANINGS: Meanings = {
     'Check serverCnxnFactory in zoo.cfg: TLS for clients works only with NettyServerCnxnFactory.',
   ],
   'key-store': [
-    'it cannot open its key store or trust store',
-    'Check the location, type and password of each store in the ssl.* settings.',
+    'it cannot use its key store or trust store',
+    'Check the location, type and password of each store in the ssl.* settings, and that the trust store holds a trusted certificate.',
   ],
   'quorum-login': [
     'the login between the members fails',
@@ -142,6 +144,10 @@ const MEANINGS: Meanings = {
     'its transactions do not fit the leader’s',
     'Compare its last transactions with the leader’s, using vivarium open, and check whether all members run the same release.',
   ],
+  'unknown-request': [
+    'a client sends requests that are too new for its release',
+    'The client gets Unimplemented and loses its connection. Compare the release of its library with that of the server; Curator 5 needs ZooKeeper 3.5 or later.',
+  ],
   throttled: [
     'a throttled request has reached the quorum, which is a bug in ZooKeeper',
     'Check whether zookeeper.throttled_op_wait_time is set, and read the notes of later releases.',
@@ -167,6 +173,13 @@ export const en = {
   killed: (name: string): string =>
     `The log of ${name} shows no cause. Its process was stopped or killed, as by a memory limit (see dmesg or kubectl describe pod), or it hangs or cannot be reached.`,
   quiet: (name: string): string => `The log of ${name} shows no cause so far.`,
+  repeatedTitle: 'No warning keeps coming',
+  repeated: (v: Where, meaning: Meaning | null, rate: Rate): Wording => ({
+    text: `A warning keeps coming on ${v.name}${meaning === null ? '' : causeOf(meaning, false)}`,
+    ...quoted(v, rate),
+    consequence: 'The member serves, but some clients or some of its own work may be failing.',
+    fix: meaning === null ? UNKNOWN : MEANINGS[meaning][1],
+  }),
   fatal: (v: Quoted & { exitCode: number | null; isRestarted: boolean }): Wording => ({
     text: `${v.name} ${v.isSeveral ? 'have' : 'has'} stopped${v.meaning === null ? ' with an error' : causeOf(v.meaning, v.isSeveral)}`,
     evidence: `${v.line}${v.exitCode === null ? '' : ` (exit code ${v.exitCode})`}${v.isRestarted ? ' A later start has not got further yet.' : ''}`,

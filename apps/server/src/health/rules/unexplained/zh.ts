@@ -1,4 +1,5 @@
 import { count } from '@vivarium/base';
+import { quoted } from '../logs/zh.ts';
 import type { en, Meanings } from './en.ts';
 
 const MEANINGS: Meanings = {
@@ -70,7 +71,10 @@ const MEANINGS: Meanings = {
     'secureClientPort 需要 Netty',
     '请检查 zoo.cfg 中的 serverCnxnFactory：客户端 TLS 只能配合 NettyServerCnxnFactory 使用。',
   ],
-  'key-store': ['无法打开 key store 或 trust store', '请检查 ssl.* 配置中各个 store 的路径、类型和密码。'],
+  'key-store': [
+    '无法使用 key store 或 trust store',
+    '请检查 ssl.* 配置中各个 store 的路径、类型和密码，并确认 trust store 中有受信任的证书。',
+  ],
   'quorum-login': [
     '成员之间的认证失败',
     '请对比所有成员的 quorum.auth.* 配置，以及 JAAS 文件中的 QuorumServer 和 QuorumLearner 部分。',
@@ -114,6 +118,10 @@ const MEANINGS: Meanings = {
     '它的事务与 leader 的不一致',
     '请用 vivarium open 对比它和 leader 最后的事务，并检查所有成员的版本是否相同。',
   ],
+  'unknown-request': [
+    '有客户端发送了该版本还不支持的请求',
+    '该客户端会收到 Unimplemented 并被断开。请比较客户端库与服务端的版本；Curator 5 需要 ZooKeeper 3.5 或更高版本。',
+  ],
   throttled: [
     '被限流的请求进入了 quorum，这是 ZooKeeper 的缺陷',
     '请检查是否设置了 zookeeper.throttled_op_wait_time，并查看后续版本的发布说明。',
@@ -133,6 +141,13 @@ export const zh: typeof en = {
   killed: (name) =>
     `${name} 的日志中看不出原因。它的进程可能被停止或被杀掉（例如超出内存限制，可查看 dmesg 或 kubectl describe pod），也可能已卡住或网络不通。`,
   quiet: (name) => `${name} 的日志中暂时看不出原因。`,
+  repeatedTitle: '没有反复出现的警告',
+  repeated: (v, meaning, rate) => ({
+    text: `${v.name} 反复记录同一条警告${meaning === null ? '' : `：${MEANINGS[meaning][0]}`}`,
+    ...quoted(v, rate),
+    consequence: '该成员仍在服务，但部分客户端或它自己的某些任务可能一直失败。',
+    fix: meaning === null ? UNKNOWN : MEANINGS[meaning][1],
+  }),
   fatal: (v) => ({
     text: `${v.name} ${v.meaning === null ? '因错误而停止' : `已停止：${MEANINGS[v.meaning][0]}`}`,
     evidence: `${v.line}${v.exitCode === null ? '' : `（退出码 ${v.exitCode}）`}${v.isRestarted ? ' 之后的启动尚未越过这一步。' : ''}`,

@@ -1,0 +1,25 @@
+import { defineRule, type Found } from '../../engine/rule.ts';
+import { serverLogs } from '../../facts/server-logs.ts';
+import { status } from '../../facts/status.ts';
+import { aboutWriters, outcome, recurring } from '../logs/logged.ts';
+import { say } from './say.ts';
+
+export const repeatedWarning = defineRule({
+  id: 'repeated-warning',
+  level: 'soon',
+  title: say((t) => t.repeatedTitle),
+  when: 'a serving member keeps logging a warning that no other rule quotes, and that is not known to be harmless',
+  needs: { status, serverLogs },
+  check(facts, { nowMs }) {
+    const all = recurring(facts, nowMs)
+      .filter(({ kind }) => kind === null || kind === 'login-failed' || kind === 'quota-exceeded')
+      .map((each) => ({ ...each, key: each.kind ?? each.meaning ?? each.id }));
+    const byKey = new Map(all.map((each) => [each.key, each]));
+    const found = [...byKey.values()].map(({ key, where, meaning, rate }): Found => {
+      const same = all.filter((each) => each.key === key);
+      const { about, name } = aboutWriters(facts, same);
+      return { ...about, key, words: say((t) => t.repeated({ ...where, name }, meaning, rate)) };
+    });
+    return outcome(facts, found);
+  },
+});
