@@ -1,17 +1,19 @@
 import { operatorMessage } from '@vivarium/host';
 import { onStopSignal } from '@vivarium/platform';
-import { type DoctorOptions, exitCodeOf, printReport, runDoctor } from '@vivarium/server';
+import { type DoctorOptions, exitCodeOf, printReport, printSummary, runDoctor } from '@vivarium/server';
 import { noEnsemble, parseWithConnection } from './connection-flags.ts';
 import { COULD_NOT_CHECK, clearProgress, progressLine } from './progress-line.ts';
 import { UsageError } from './usage-error.ts';
 
 const DEFAULT_FOR_MS = 15_000;
+/** Without `--for`, the run goes on for up to this long in all while checks are open, ms. */
+const SETTLE_MAX_MS = 600_000;
 const UNIT_MS: Readonly<Record<string, number>> = { s: 1_000, m: 60_000, min: 60_000, h: 3_600_000 };
 const FOR_MAX_MS = 24 * 3_600_000;
 /** Interval of progress lines if standard error is no terminal, ms. */
 const LOGGED_MS = 5_000;
 
-const OWN = { for: { type: 'string' }, json: { type: 'boolean' } } as const;
+const OWN = { for: { type: 'string' }, json: { type: 'boolean' }, verbose: { type: 'boolean' } } as const;
 
 /** Runs `vivarium doctor`. */
 export async function doctorCommand(args: readonly string[]): Promise<number> {
@@ -21,12 +23,13 @@ export async function doctorCommand(args: readonly string[]): Promise<number> {
   for (const output of [process.stdout, process.stderr]) output.on('error', () => undefined);
   const print = (line: string): void => void process.stderr.write(`${line}\n`);
   try {
-    const { isJson, ...options } = parseDoctorArguments(args);
-    const onProgress = progressPrinter(options.forMs);
+    const { isJson, isVerbose, ...options } = parseDoctorArguments(args);
+    const onProgress = progressPrinter(options);
     const report = await runDoctor({ ...options, print, onProgress, signal: stop.signal }).finally(
       clearProgress,
     );
-    process.stdout.write(isJson ? `${JSON.stringify(report, null, 2)}\n` : printReport(report, 'text'));
+    const text = isVerbose ? printReport(report, 'text') : printSummary(report);
+    process.stdout.write(isJson ? `${JSON.stringify(report, null, 2)}\n` : text);
     return exitCodeOf(report);
   } catch (error) {
     const known = error instanceof UsageError ? error.message : operatorMessage(error);
@@ -36,15 +39,20 @@ export async function doctorCommand(args: readonly string[]): Promise<number> {
 }
 
 /** @throws UsageError */
-export function parseDoctorArguments(args: readonly string[]): DoctorOptions & { readonly isJson: boolean } {
+export function parseDoctorArguments(
+  args: readonly string[],
+): DoctorOptions & Readonly<Record<'isJson' | 'isVerbose', boolean>> {
   const { values, connection } = parseWithConnection(args, OWN);
   if (connection === null) throw noEnsemble();
-  return { ...connection, forMs: durationOf(values.for as string | undefined), isJson: values.json === true };
+  const time =
+    typeof values.for === 'string'
+      ? { forMs: durationOf(values.for) }
+      : { forMs: DEFAULT_FOR_MS, overtimeMs: SETTLE_MAX_MS - DEFAULT_FOR_MS };
+  return { ...connection, ...time, isJson: values.json === true, isVerbose: values.verbose === true };
 }
 
 /** @throws UsageError */
-function durationOf(text: string | undefined): number {
-  if (text === undefined) return DEFAULT_FOR_MS;
+function durationOf(text: string): number {
   const [, number, unit = 's'] = /^(\d+(?:\.\d+)?) ?(s|m|min|h)?$/i.exec(text) ?? [];
   const ms = Number(number) * (UNIT_MS[unit.toLowerCase()] ?? Number.NaN);
   if (!(ms >= 1_000 && ms <= FOR_MAX_MS))
@@ -52,10 +60,15 @@ function durationOf(text: string | undefined): number {
   return ms;
 }
 
-function progressPrinter(forMs: number): NonNullable<DoctorOptions['onProgress']> {
+function progressPrinter({ forMs, overtimeMs }: DoctorOptions): NonNullable<DoctorOptions['onProgress']> {
   const show = progressLine(Math.max(LOGGED_MS, forMs / 20));
-  return ({ elapsedMs, findings }) => {
-    const seconds = Math.round(Math.min(elapsedMs, forMs) / 1_000);
-    show(`Watching: ${seconds} of ${Math.round(forMs / 1_000)} s, ${findings} found so far`, elapsedMs);
+  const seconds = (ms: number): number => Math.round(ms / 1_000);
+  const limit = overtimeMs === undefined ? '' : ` of at most ${seconds(forMs + overtimeMs)}`;
+  return ({ elapsedMs, findings, open }) => {
+    const line =
+      elapsedMs > forMs && open.length > 0
+        ? `Waiting: ${seconds(elapsedMs)}${limit} s, ${open.length} open (${open[0]})`
+        : `Watching: ${seconds(Math.min(elapsedMs, forMs))} of ${seconds(forMs)} s, ${findings} found so far`;
+    show(line, elapsedMs);
   };
 }

@@ -3,13 +3,15 @@ import { parseDoctorArguments } from '../src/doctor.ts';
 
 const parse = (line: string) => parseDoctorArguments(line.split(' '));
 
-it('takes the connection flags of up, and watches for 15 s by default', () => {
+it('takes the connection flags of up, and watches for 15 s to 10 min by default', () => {
   expect(parse('--connect a:2181 --tap --admin-port 0')).toEqual({
     connect: 'a:2181',
     tap: true,
     adminPort: 0,
     forMs: 15_000,
+    overtimeMs: 585_000,
     isJson: false,
+    isVerbose: false,
   });
   const times = ['60s', '60', '2m'].map(
     (time) => parse(`--json --for ${time} --connect-config c.yaml`).forMs,

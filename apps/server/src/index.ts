@@ -4,7 +4,7 @@ export { PASSWORD_MIN } from './auth/login/passwords.ts';
 export { timeText } from './backups/choose/restore-point.ts';
 export { type RestoredFolder, type RestoreOptions, restoreFolder } from './backups/restore/restore-folder.ts';
 export { RIGHTS } from './base/principal.ts';
-export { exitCodeOf, printReport } from './health/report/print-report.ts';
+export { exitCodeOf, printReport, printSummary } from './health/report/print-report.ts';
 export type { StatusReport } from './health/report/status-report.ts';
 export { type BackupList, listBackups } from './main/backup-list.ts';
 export { type BackupOutcome, backUpOnce } from './main/backup-once.ts';

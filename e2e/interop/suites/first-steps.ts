@@ -40,7 +40,7 @@ export const firstStepsSuite: Suite = {
       await report.check('doctor checks the ensemble, and no command is blocked', async () => {
         const { code, stdout } = await run('bash', ['-c', `${command('doctor')} --for 5s`], { cwd: ROOT });
         // Findings are possible and true: the last dashboard was killed with its sessions, and other suites use the disk.
-        expect([0, 1, 2], stdout).toContain(code);
+        expect(stdout.includes('checks are not complete') ? [3] : [0, 1, 2], stdout).toContain(code);
         expect(stdout).toMatch(/\d\d checks passed/);
         expect(stdout).not.toContain(key);
       });

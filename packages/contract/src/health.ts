@@ -133,6 +133,10 @@ const uncheckedRule = Type.Object(
     reason: localText,
     /** A line of configuration that would allow the check. */
     setting: orNull(Type.String()),
+    /** The single reasons and settings that `reason` and `setting` join. */
+    gaps: Type.Optional(
+      Type.Array(Type.Object({ reason: localText, setting: orNull(Type.String()) }, closed)),
+    ),
     /** Whether waiting is enough. */
     isPending: Type.Boolean(),
   },

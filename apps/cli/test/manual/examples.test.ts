@@ -11,13 +11,13 @@ import { blocksOf, OTHER, OWN, obstacleIn, PAGES } from './blocks.ts';
 /** The commands of these pages build and measure the repository. */
 const FOR_DEVELOPERS = /(architecture|contributing|performance|protocol)\.md$/;
 
-/** `doctor` watches for a second only, and its exit codes 1 and 2 report findings. */
+/** `doctor` watches for a second only, so it may end with findings or with open checks. */
 const PRELUDE = `set -eo pipefail
 cd "$FOLDER"
 vivarium() {
   if [ "$1" != doctor ]; then "$NODE" "$LAUNCHER" "$@"; return; fi
   local printed
-  printed=$("$NODE" "$LAUNCHER" "$@" --for 1s) || [ $? -lt 3 ]
+  printed=$("$NODE" "$LAUNCHER" "$@" --for 1s) || [ $? -lt 3 ] || [[ "$printed" = *'checks are not complete'* ]]
   [ -n "$printed" ] && echo "$printed"
 }
 `;

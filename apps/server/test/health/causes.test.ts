@@ -185,6 +185,8 @@ describe('a report', () => {
       '  Symptom: not-serving on zk-1 (not-serving)',
       '    Evidence: Seen.',
       '',
+      expect.stringMatching(/^1 problem needs action now/),
+      '',
     ]);
   });
 
@@ -220,7 +222,7 @@ describe('a run of doctor', () => {
     );
     expect([exitCodeOf(report), report.findings, report.ended?.length]).toEqual([0, [], 4]);
     expect(printReport(report, 'text')).toMatch(
-      /Healthy\. 3 checks passed.* ended during the run\.\n\nEnded during the run\n {2}member-silent on zk-1/,
+      /Ended during the run\n {2}member-silent on zk-1.*\nHealthy\. 3 checks passed.* ended during the run\.\n$/s,
     );
   });
 

@@ -151,6 +151,7 @@ function uncheckedOf({ id, title }: Rule, gaps: readonly Gap[]): UncheckedRule {
       en: distinct(gaps.map(({ reason }) => reason.en)).join(' '),
       zh: distinct(gaps.map(({ reason }) => reason.zh)).join(''),
     },
+    gaps: gaps.map(({ reason, setting = null }) => ({ reason, setting })),
     setting: distinct(gaps.flatMap(({ setting }) => setting ?? [])).join('\n') || null,
     isPending: gaps.every(({ isPending }) => isPending === true),
   };

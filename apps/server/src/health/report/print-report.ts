@@ -3,6 +3,10 @@ import { sayCommon } from '../engine/say.ts';
 import { fixLines } from './fix-lines.ts';
 import type { Report, ReportedFinding } from './report.ts';
 
+/** Most lines of the summary of a healthy ensemble, and the most of them that are findings. */
+const HEALTHY_LINES = 15;
+const NOTE_LINES = 4;
+
 /** How the parts of a report are written. Each function gets text that may come from users. */
 interface Style {
   title(text: string): string;
@@ -55,11 +59,12 @@ const textsIn = (language: Language) => sayCommon((t) => t.report)[language];
 const isFlag = (setting: string): boolean => setting.startsWith('--');
 type Texts = ReturnType<typeof textsIn>;
 
-/** Returns a report as text for a terminal, or as Markdown for a ticket. */
+/** Returns a whole report as text for a terminal, or as Markdown for a ticket. */
 export function printReport(report: Report, format: keyof typeof STYLES, language: Language = 'en'): string {
   const style: Style = STYLES[format];
   const t = textsIn(language);
   const { passed, unchecked, coverage, ended = [] } = report;
+  const verdict = headline(report, t).join(language === 'zh' ? '' : ' ');
   const section = (title: string, lines: readonly string[]): string[] =>
     lines.length === 0 ? [] : [style.heading(title), ...lines];
   const settings = [...new Set(unchecked.flatMap(({ setting }) => setting?.split('\n') ?? []))];
@@ -67,10 +72,8 @@ export function printReport(report: Report, format: keyof typeof STYLES, languag
     lines.length === 0 ? [] : [style.item(`${title}:`), style.code(lines.join('\n'))];
   return `${[
     style.title(`${t.title(report.ensemble)}, ${report.at}`),
-    style.line(headline(report, t).join(language === 'zh' ? '' : ' ')),
-    ...report.findings.flatMap((finding) =>
-      finding.symptomOf === undefined ? findingLines(finding, style, t) : symptomLines(finding, style, t),
-    ),
+    ...(format === 'markdown' ? [style.line(verdict)] : []),
+    ...report.findings.flatMap((finding) => findingLines(finding, style, t)),
     ...section(
       t.over,
       ended.map(({ text, rule, since, lastSeen, symptomOf }) =>
@@ -102,7 +105,43 @@ export function printReport(report: Report, format: keyof typeof STYLES, languag
       t.coverage,
       coverage.map(({ source, text }) => style.item(`${source}: ${text}`)),
     ),
+    ...(format === 'text' ? [style.heading(verdict)] : []),
   ].join('\n')}\n`;
+}
+
+/** Returns the findings, the reasons why checks could not run, and the verdict. Advice takes a line each. */
+export function printSummary(report: Report): string {
+  const [style, t] = [STYLES.text, textsIn('en')];
+  const { findings, ended = [] } = report;
+  const within = (most: number, lines: string[]): string[] =>
+    lines.length <= most ? lines : [...lines.slice(0, most - 1), style.item(t.more(lines.length - most + 1))];
+  const brief = (label: string, all: readonly ReportedFinding[]): string[] =>
+    all.flatMap(({ text, rule, symptomOf }) => (symptomOf ? [] : style.line(`${label}: ${text} (${rule})`)));
+  const advice = findings.filter(({ level }) => level === 'advice');
+  const urgent = findings.flatMap((each) => (each.level === 'advice' ? [] : findingLines(each, style, t)));
+  const head = [
+    style.title(`${t.title(report.ensemble)}, ${report.at}`),
+    ...urgent,
+    '',
+    ...within(NOTE_LINES, [...brief(t.over, ended), ...brief(t.levels.advice, advice)]),
+  ];
+  const tail = [t.verbose, '', headline(report, t).join(' ')];
+  const room = report.state === 'healthy' ? HEALTHY_LINES - head.length - tail.length : Infinity;
+  return `${[...head, ...within(room, reasonLines(report, t).map(style.line)), ...tail].join('\n')}\n`;
+}
+
+/** Returns a line for each setting that would allow checks, and for each other reason; the commonest first. */
+function reasonLines({ unchecked }: Report, t: Texts): string[] {
+  const all = unchecked.flatMap(({ rule, gaps = [] }) =>
+    gaps.map((gap) => ({ ...gap, rule, key: gap.setting ?? gap.reason })),
+  );
+  return [...new Map(all.toReversed().map((gap) => [gap.key, gap])).values()]
+    .map((gap) => ({ ...gap, rules: new Set(all.flatMap(({ key, rule }) => (key === gap.key ? rule : []))) }))
+    .sort((a, b) => b.rules.size - a.rules.size)
+    .map(({ rules, reason, setting }) => {
+      const remedy = setting === null ? [] : [isFlag(setting) ? t.addFlag(setting) : t.addSetting(setting)];
+      return [t.skipped(rules.size), reason, ...remedy].join(' ');
+    });
 }
 
 /** Returns the exit code of a monitoring plug-in: 0 fine, 1 warning, 2 critical, 3 unknown. */
@@ -110,7 +149,7 @@ export function exitCodeOf({ state }: Pick<Report, 'state'>): number {
   return { healthy: 0, soon: 1, now: 2, checking: 3, unknown: 3 }[state];
 }
 
-/** Returns the sentences of the heading. */
+/** Returns the sentences of the verdict. */
 function headline({ state, isPartial, findings, ended = [], passed, unchecked }: Report, t: Texts): string[] {
   const isCounted = ({ muted, symptomOf }: ReportedFinding): boolean => !muted && symptomOf === undefined;
   const { length: over } = ended.filter(isCounted);
@@ -126,6 +165,7 @@ function headline({ state, isPartial, findings, ended = [], passed, unchecked }:
 }
 
 function findingLines(finding: ReportedFinding, style: Style, t: Texts): string[] {
+  if (finding.symptomOf !== undefined) return symptomLines(finding, style, t);
   const { rule, level, text, muted, times } = finding;
   const rows = [
     [t.subject, finding.subject],

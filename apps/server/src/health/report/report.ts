@@ -71,6 +71,8 @@ export interface Report {
     readonly title: string;
     readonly reason: string;
     readonly setting?: string;
+    /** The single reasons and settings that `reason` and `setting` join. */
+    readonly gaps?: readonly { readonly reason: string; readonly setting: string | null }[];
   }[];
   readonly coverage: readonly { readonly source: string; readonly cost: CheckCost; readonly text: string }[];
 }
@@ -95,11 +97,12 @@ export function reportOf(view: CheckUpView, ensemble: string, language: Language
       title: title[language],
       ...(summary === null ? {} : { summary: summary[language] }),
     })),
-    unchecked: view.unchecked.map(({ rule, title, reason, setting }) => ({
+    unchecked: view.unchecked.map(({ rule, title, reason, setting, gaps }) => ({
       rule,
       title: title[language],
       reason: reason[language],
       ...(setting === null ? {} : { setting }),
+      ...(gaps && { gaps: gaps.map((gap) => ({ ...gap, reason: gap.reason[language] })) }),
     })),
     coverage: view.coverage.flatMap(({ source, cost, text }) =>
       text === null ? [] : [{ source, cost, text: text[language] }],
