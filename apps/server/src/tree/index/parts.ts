@@ -22,16 +22,23 @@ class Part extends Computation<unknown> {
   retryAtMs = Number.NEGATIVE_INFINITY;
   /** Its znodes must have been read at this time or later; see `Parts.confirms`. */
   doubtedAtMs = Number.NEGATIVE_INFINITY;
+  readonly #unsettled: Set<Part>;
 
-  constructor(store: EntryStore, source: PartSource<unknown>, path: string) {
+  constructor(store: EntryStore, source: PartSource<unknown>, path: string, unsettled: Set<Part>) {
     const { agedBy } = source;
     super(store, agedBy && ((changed) => agedBy.test(changed.slice(path.length))));
     this.staleSinceMs = store.wallMs();
     this.compute = (tree) => source.read(path, tree);
+    this.#unsettled = unsettled.add(this);
+  }
+
+  get isSettled(): boolean {
+    return !this.isBusy && Math.min(this.staleSinceMs, this.dueMs) === Number.POSITIVE_INFINITY;
   }
 
   override outdate(sinceMs: number, cause: string | null): void {
     super.outdate(sinceMs, cause);
+    this.#unsettled.add(this);
     if (cause === null) this.retryAtMs = Number.NEGATIVE_INFINITY;
   }
 }
@@ -55,6 +62,8 @@ export class Parts {
   #fromMs = Number.NEGATIVE_INFINITY;
   readonly #bySource = new Map<PartSource<unknown>, Map<string, Part>>();
   readonly #all = new Set<Part>();
+  /** Includes each part that is stale, due or being read, so that a tree at rest needs no scan of all parts. */
+  readonly #unsettled = new Set<Part>();
   /** Changes that decide have their own line, so that they wait neither for a sweep nor for frequent changes. */
   readonly #changed = new Line();
   readonly #swept = new Line();
@@ -79,7 +88,7 @@ export class Parts {
   get age(): Pick<Computation<unknown>, 'staleSinceMs' | 'hasMissed'> {
     let [staleSinceMs, hasMissed] = [Number.POSITIVE_INFINITY, false];
     for (const sinceMs of this.#unused.values()) staleSinceMs = Math.min(staleSinceMs, sinceMs);
-    for (const part of this.#all) {
+    for (const part of this.#unsettled) {
       staleSinceMs = Math.min(staleSinceMs, part.staleSinceMs);
       hasMissed ||= part.hasMissed;
     }
@@ -90,7 +99,9 @@ export class Parts {
   async refresh(fromMs: number, patience: () => Promise<void>): Promise<void> {
     this.#fromMs = fromMs;
     const nowMs = this.#store.wallMs();
-    for (const part of this.#all) {
+    const isPolled = fromMs > Number.NEGATIVE_INFINITY;
+    for (const part of isPolled ? this.#all : this.#unsettled) {
+      if (part.isSettled) this.#unsettled.delete(part);
       if (part.dueMs === Number.NEGATIVE_INFINITY) this.#schedule(part, this.#changed);
       else if (part.dueMs <= nowMs || part.needsSweep(this.#fromMs)) this.#schedule(part, this.#swept);
     }
@@ -102,7 +113,7 @@ export class Parts {
     const known = this.#bySource.get(source) ?? new Map<string, Part>();
     this.#bySource.set(source, known);
     const parts = paths.map((path) => {
-      const part = known.get(path) ?? new Part(this.#store, source, path);
+      const part = known.get(path) ?? new Part(this.#store, source, path, this.#unsettled);
       known.set(path, part);
       this.#all.add(part);
       part.isWanted = true;
@@ -123,7 +134,7 @@ export class Parts {
         if (!part.isWanted) {
           part.close();
           known.delete(path);
-          for (const all of [this.#all, this.#unused, this.#changed.waiting, this.#swept.waiting])
+          for (const all of [this.#all, this.#unsettled, this.#unused, this.#changed.waiting, this.#swept.waiting])
             all.delete(part);
         }
         part.isWanted = false;
@@ -145,6 +156,7 @@ export class Parts {
         isConfirmed = false;
         if (!this.#store.isFollowed) part.doubtedAtMs = atMs;
         part.dueMs = Number.NEGATIVE_INFINITY;
+        this.#unsettled.add(part);
       }
     return isConfirmed;
   }
@@ -177,6 +189,7 @@ export class Parts {
       const priority = line === this.#swept ? 'sweep' : 'verdict';
       const terms: Terms = { priority, fromMs: Math.max(this.#fromMs, part.doubtedAtMs) };
       part.isBusy = true;
+      this.#unsettled.add(part);
       line.busy += 1;
       try {
         if (await part.verify(terms)) continue;
