@@ -1,4 +1,4 @@
-import type { Timed } from '@vivarium/base';
+import { Samples, type Timed } from '@vivarium/base';
 import type { Collector } from '../engine/collector.ts';
 import type { MemberName } from '../engine/subjects.ts';
 import { type Metrics, metric, mntr, summary } from './mntr.ts';
@@ -34,26 +34,26 @@ export const connects: Collector<readonly ConnectStep[]> = {
   cost: 'none',
   open(_, follow) {
     const metrics = follow(mntr);
-    let before = new Map<string, Timed<Metrics>>();
-    let steps: ConnectStep[] = [];
+    const samples = new Samples<Metrics>({ windowMs: KEPT_MS });
     return {
       everyMs: Number.POSITIVE_INFINITY,
       read({ nowMs }) {
         const { value: answers = [], gaps = [] } = metrics();
         const uptime = (of: Metrics): number => metric(of, 'uptime') ?? 0;
         const isSteady =
-          answers.length === before.size &&
+          answers.length === samples.series.size &&
           answers.every(({ member, value }) => {
-            const old = before.get(member.address);
+            const old = samples.of(member.address).at(-1);
             return old !== undefined && uptime(value) >= uptime(old.value);
           });
-        steps = isSteady ? steps.filter(({ atMs }) => nowMs - atMs < KEPT_MS) : [];
-        for (const answer of isSteady ? answers : []) {
-          const old = before.get(answer.member.address);
-          if (old !== undefined && old.atMs < answer.atMs) steps.push(stepOf(answer.member, old, answer));
-        }
-        before = new Map(answers.map((answer) => [answer.member.address, answer]));
-        return answers.length === 0 ? { gaps } : { value: steps, gaps };
+        if (!isSteady) for (const address of samples.series.keys()) samples.forget(address);
+        const steps = answers.flatMap(({ member, atMs, value }) =>
+          samples.add({ atMs, value }, member.address).flatMap((answer, at, series) => {
+            const old = series[at - 1];
+            return old === undefined || nowMs - answer.atMs >= KEPT_MS ? [] : stepOf(member, old, answer);
+          }),
+        );
+        return answers.length === 0 ? { gaps } : { value: steps.sort((a, b) => a.atMs - b.atMs), gaps };
       },
     };
   },

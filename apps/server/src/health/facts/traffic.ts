@@ -1,4 +1,4 @@
-import type { Timed } from '@vivarium/base';
+import { Samples, type Timed } from '@vivarium/base';
 import { hostOf } from '@vivarium/contract';
 import { isOwnTimeout } from '../../source/connection/own-sessions.ts';
 import { connectionRates } from '../../source/four-letter/load-rates.ts';
@@ -10,7 +10,7 @@ import { cons } from './commands.ts';
 
 /** Answers to `cons` that are kept of each member. */
 const KEPT = 5;
-/** An answer replaces the one before if that would leave a shorter interval, ms. */
+/** Shortest interval over which a rate is computed, ms. */
 const APART_MS = 1_500;
 
 export interface ClientTraffic {
@@ -36,23 +36,22 @@ export const traffic: Collector<readonly ClientTraffic[]> = {
   cost: 'commands',
   open({ source: { status, writer }, aliases }, follow) {
     const connections = follow(cons);
-    let recent = new Map<string, readonly Answer[]>();
+    const samples = new Samples<Answer['value']>({ kept: KEPT, apartMs: APART_MS });
     return {
       everyMs: Number.POSITIVE_INFINITY,
       read() {
         const { value: answers, gaps = [] } = connections();
         if (answers === undefined) return { gaps };
-        recent = new Map(
-          answers.map(({ member: { address }, atMs, value }) => {
-            const earlier = (recent.get(address) ?? []).filter((each) => atMs - each.atMs >= APART_MS);
-            return [address, [...earlier, { atMs, value }].slice(-KEPT)];
-          }),
-        );
-        if (![...recent.values()].some(({ length }) => length > 1))
+        for (const address of samples.series.keys())
+          if (!answers.some(({ member }) => member.address === address)) samples.forget(address);
+        const series = answers.map(({ member, atMs, value }) => {
+          const kept = samples.add({ atMs, value }, member.address);
+          return { member, answers: kept.filter((each) => each.atMs === atMs || atMs - each.atMs >= APART_MS) };
+        });
+        if (!series.some((each) => each.answers.length > 1))
           return { gaps: [...gaps, { reason: sayCommon((t) => t.measuring) }] };
         const own = status.ownSessions();
         const isOwn = (id: bigint): boolean => writer.clients.hasOpened(id) || own.includes(id);
-        const series = answers.map(({ member }) => ({ member, answers: recent.get(member.address) ?? [] }));
         return { value: trafficOf(series, isOwn, (id) => aliases.of(id)), gaps };
       },
     };
