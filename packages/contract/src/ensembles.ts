@@ -114,6 +114,7 @@ export const connectionOptions = Type.Object(
   {
     probe: Type.Optional(Type.Boolean()),
     tap: Type.Optional(Type.Boolean()),
+    backgroundReads: Type.Optional(Type.Boolean()),
     adminPort: Type.Optional(Type.Integer({ minimum: 0, maximum: 65_535 })),
     proxy: Type.Optional(line),
     kerberos: Type.Optional(

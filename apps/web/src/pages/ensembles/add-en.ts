@@ -48,6 +48,9 @@ export const en = {
   'field.proxyPassword': 'Proxy password, for socks5://USER@HOST',
   'field.tap': 'Tap: see every transaction',
   'field.probe': 'Probe: see the votes of an election',
+  'field.backgroundReads': 'Read znodes in the background',
+  'note.backgroundReads':
+    'Without this, faults of applications, locks and queues raise no alert while no page is open.',
   'field.adminPort': 'AdminServer port (0 for none)',
   'field.serverLog': 'Server logs on Vivarium’s machine, one a line',
   'field.zookeeperAudit': 'Audit logs on Vivarium’s machine, one a line',

@@ -47,6 +47,8 @@ export const zh: Record<keyof typeof en, Message> = {
   'field.proxyPassword': '代理密码（用于 socks5://USER@HOST）',
   'field.tap': 'tap：查看每个事务',
   'field.probe': '选举探测：查看选举中的投票',
+  'field.backgroundReads': '在后台读取 znode',
+  'note.backgroundReads': '关闭后，如果没有打开任何页面，应用、锁和队列的故障不会触发告警。',
   'field.adminPort': 'AdminServer 端口（0 表示不使用）',
   'field.serverLog': 'Vivarium 所在机器上的服务器日志，每行一个',
   'field.zookeeperAudit': 'Vivarium 所在机器上的审计日志，每行一个',

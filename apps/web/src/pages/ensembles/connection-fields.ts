@@ -21,6 +21,7 @@ export interface ConnectionFields {
   readonly proxyPassword: string;
   readonly probe: boolean;
   readonly tap: boolean;
+  readonly backgroundReads: boolean;
   readonly adminPort: string;
   /** One file a line. */
   readonly serverLog: string;
@@ -53,6 +54,7 @@ export function fieldsOf(saved: Partial<SavedConnection> = {}): ConnectionFields
     proxyPassword: '',
     probe,
     tap,
+    backgroundReads: options.backgroundReads ?? true,
     adminPort: String(options.adminPort ?? ''),
     serverLog: serverLog.join('\n'),
     zookeeperAudit: zookeeperAudit.join('\n'),
@@ -81,6 +83,7 @@ function optionsOf(fields: ConnectionFields): ConnectionOptions {
   return {
     probe,
     tap,
+    ...(fields.backgroundReads ? {} : { backgroundReads: false }),
     ...filledIn({ proxy }),
     ...(adminPort === '' ? {} : { adminPort: Number(adminPort) }),
     ...(isKerberos ? { kerberos: filledIn({ principal, keytab, ticketCache, servicePrincipal }) } : {}),

@@ -73,7 +73,7 @@ export function OptionGroups({ form }: { readonly form: FormState }) {
       </Group>
       <Group
         title={at('group.sources')}
-        isSet={probe || tap || adminPort + serverLog + zookeeperAudit !== ''}
+        isSet={probe || tap || !form.fields.backgroundReads || adminPort + serverLog + zookeeperAudit !== ''}
       >
         {(['tap', 'probe'] as const).map((source) => (
           <div key={source}>
@@ -81,6 +81,10 @@ export function OptionGroups({ form }: { readonly form: FormState }) {
             <p className={css.note}>{st(`cost.${source}`)}</p>
           </div>
         ))}
+        <div>
+          <Check form={form} field="backgroundReads" />
+          <p className={css.note}>{at('note.backgroundReads')}</p>
+        </div>
         <div className={css.pair}>
           <Lines form={form} field="serverLog" placeholder="zk1:2181=/var/log/zookeeper.log" />
           <Lines form={form} field="zookeeperAudit" placeholder="/var/log/zookeeper_audit.log" />
