@@ -42,6 +42,34 @@ it.each([
   expect(asked).toBe(times + 1);
 });
 
+it.each([1, 2, 3, 4, 5])('fetches a large dump only from leader %i and one follower', async (leader) => {
+  const ids = [1, 2, 3, 4, 5];
+  let answer = 'x'.repeat(2_000_000);
+  const asked: number[] = [];
+  const members = await Promise.all(
+    ids.map(async (id) => {
+      const server = createServer((socket) => {
+        asked.push(id);
+        socket.once('data', () => socket.end(answer));
+      });
+      return { id, name: `zk-${id}`, host: '127.0.0.1', port: await listening(server) };
+    }),
+  );
+  const views = ids.map((id) => member(id, { mode: id === leader ? 'leader' : 'follower' }));
+  // The modes are unknown until the first member is asked, as at the start of `doctor`.
+  const sources = new SessionSources({
+    words: new FourLetterClient({ members }),
+    members: () => (asked.length === 0 ? [] : views),
+  });
+  for (const total of [2, 4]) {
+    expect((await sources.dumps()).blind).toEqual([]);
+    expect(asked).toHaveLength(total);
+    expect(asked.slice(-2)).toContain(leader);
+  }
+  answer = 'Sessions with Ephemerals (0):\n';
+  expect((await sources.dumps()).told.map((each) => each.member)).toEqual(ids);
+});
+
 it.each([
   { answer: 'too long', status: 200, sent: 17_000_000, length: 17_000_000, pauseMs: 600_000 },
   { answer: 'broken off', status: 200, sent: 1_000, length: 2_000, pauseMs: 600_000 },

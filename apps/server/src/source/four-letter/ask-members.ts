@@ -126,16 +126,16 @@ export class FourLetterClient {
   }
 
   /**
-   * Asks all members in parallel. A member that does not answer is listed in `blind`. It delays the result only until
+   * Asks the members in parallel. A member that does not answer is listed in `blind`. It delays the result only until
    * its request times out.
    */
-  async askAll<T>({ word, text, json }: ListReader<T>, timing: Timing = 'atOnce'): Promise<Answers<T>> {
+  async askAll<T>({ word, text, json }: ListReader<T>, timing: Timing = 'atOnce', members = this.members): Promise<Answers<T>> {
     const told: Told<T>[] = [];
     const blind: BlindSpot[] = [];
     const costs: AnswerCost[] = [];
     const send = measured(this.#askList, costs);
     await Promise.all(
-      this.members.map(async (member) => {
+      members.map(async (member) => {
         const { id } = member;
         const { answer, line } = await this.#hearList(member, word, timing, send);
         const admin = await this.#fallBack(member, word, { answer, line }, costs);

@@ -10,6 +10,7 @@ import { type Dump, parseDump } from '../four-letter/parse-dump.ts';
 import { parseWchc } from '../four-letter/parse-watches.ts';
 import { mergeDumps, timedDump } from '../four-letter/timed-dump.ts';
 import { pauseAfter } from './dump-pause.ts';
+import { DumpReader } from './dump-reader.ts';
 import { unaskedOf } from './unasked-members.ts';
 import { type HeldWatch, WatchIndex } from './watch-index.ts';
 
@@ -90,7 +91,7 @@ export class SessionSources {
   readonly words: FourLetterClient;
   readonly #own: OwnWatches | null;
   readonly #tapped: TappedSessions;
-  readonly #dump: ListReader<Dump>;
+  readonly #dumps: DumpReader;
   readonly #chroot: string;
   readonly #members: () => readonly MemberView[];
   readonly #observing: () => readonly bigint[];
@@ -100,13 +101,14 @@ export class SessionSources {
     const { words, own = null, tapped = () => null, chroot = '' } = options;
     this.words = words;
     const dumpBelow = (dump: Dump): Dump => ({ ...dump, ephemerals: pathsBelow(chroot, dump.ephemerals) });
-    this.#dump = {
+    const dump: ListReader<Dump> = {
       word: 'dump',
       text: (text) => dumpBelow(parseDump(text)),
       json: (json) => dumpBelow(dumpIn(json)),
     };
     this.#chroot = chroot;
     this.#members = options.members ?? (() => []);
+    this.#dumps = new DumpReader(words, dump, this.#members);
     this.#observing = options.observing ?? (() => []);
     this.#own = own;
     this.#tapped = tapped;
@@ -126,9 +128,9 @@ export class SessionSources {
     return answers;
   }
 
-  /** Reads each member's `dump`, with the paths that are below the chroot. */
+  /** Reads the members' `dump`, with the paths that are below the chroot. */
   dumps(timing: Timing = 'atOnce'): Promise<Answers<Dump>> {
-    return this.words.askAll(this.#dump, timing);
+    return this.#dumps.read(timing);
   }
 
   /** Reads all sessions. Sends `wchc` only if `wantsWatches`, because it is expensive on members with many watches. */
