@@ -11,10 +11,11 @@ const WAIT_MS = 250;
  * @returns a function that stops indexing and resolves when it has stopped
  */
 export function feedIndex(
-  transactions: Pick<Transactions, 'listen' | 'reader' | 'tree' | 'history'>,
+  transactions: Pick<Transactions, 'listen' | 'reader' | 'tree' | 'history' | 'wantsTap'>,
   index: TxnIndex,
   onFault: (cause: string) => void,
 ): () => Promise<void> {
+  if (!transactions.wantsTap) return () => Promise.resolve();
   const feed = new IndexFeed(index, {
     tree: () => transactions.tree,
     maySee: (path) => transactions.reader?.maySee(path) === true,

@@ -18,7 +18,7 @@ export function fillTxnBuckets(
   txnBucketMs: number,
   wallMs: () => number,
 ): () => void {
-  const spanMs = Math.min(TAPPED_MS, txnBucketMs);
+  const spanMs = quorumObserver.wantsTap ? Math.min(TAPPED_MS, txnBucketMs) : txnBucketMs;
   let sinceMs = 0;
   const timer = setInterval(() => {
     sinceMs += spanMs;

@@ -88,6 +88,11 @@ export class QuorumObserver {
     this.#deps = deps;
   }
 
+  /** Whether the tap is configured. If not, there will never be a replica or a history. */
+  get wantsTap(): boolean {
+    return this.#options.tap;
+  }
+
   /**
    * Starts the election probe, which polls the members' votes, and the observer tap, which receives transactions.
    *

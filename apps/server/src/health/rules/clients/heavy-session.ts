@@ -12,6 +12,8 @@ import { say } from './say.ts';
 const NOW_MS = 48 * 3_600_000;
 /** Members read records of up to `jute.maxbuffer` plus an extra size, which by default is the same again. */
 const FATAL_FACTOR = 2;
+/** The common parent of each list of paths. The rule is applied far more often than `dump` is read. */
+const parents = new WeakMap<readonly string[], string>();
 
 export const heavySession = defineRule({
   id: 'heavy-session',
@@ -31,7 +33,8 @@ export const heavySession = defineRule({
     const limit = (limitBytes ?? DEFAULT_MAX_BUFFER_BYTES) + 1;
     const found = owners.flatMap(({ alias, address, ephemerals, pathBytes: size, growth }): Found[] => {
       if (100 * size < percent * limit) return [];
-      const path = commonParent(ephemerals);
+      const path = parents.get(ephemerals) ?? commonParent(ephemerals);
+      parents.set(ephemerals, path);
       const { subject } = address === null ? aboutZnode(path) : aboutClient(address);
       const host = address === null ? null : subject.name;
       const due = dueIn(FATAL_FACTOR * limit - size, growth, nowMs);
