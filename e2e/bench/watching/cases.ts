@@ -156,14 +156,16 @@ export async function measureDump(scene: Scene): Promise<void> {
     return owners.map((each) => [path.replaceAll(owner, each), text, each]);
   });
   await site.processes.fill(nodes);
-  const { gate, tally } = await site.link();
-  const args = ['doctor', '--connect', gate.address, '--admin-port', '0', '--for', '60s'];
+  const links = await Promise.all(site.servers.map((server) => site.link(server)));
+  const connect = links.map(({ gate }) => gate.address).join();
+  const args = ['doctor', '--connect', connect, '--admin-port', '0', '--for', '60s'];
   const { stdout, stderr } = await run(vivariumCommand.file, [...vivariumCommand.args, ...args], {
     cwd: freshDirectory('doctor'),
     timeoutMs: GIVE_UP_MS,
   });
-  if (tally.dumpBytes === 0) throw new Error(`doctor sent no dump:\n${stdout}${stderr}`);
+  const bytes = links.reduce((sum, { tally }) => sum + tally.dumpBytes, 0);
+  if (bytes === 0) throw new Error(`doctor sent no dump:\n${stdout}${stderr}`);
   const ephemerals = nodes.filter(([, , owner]) => owner !== undefined).length;
-  const name = `MB of dump in doctor --for 60s, ${count(ephemerals)} ephemerals`;
-  note(scene, name, tally.dumpBytes / 1e6, 35, megabytes(tally.dumpBytes));
+  const name = `MB of dump in doctor --for 60s, ${count(ephemerals)} ephemerals, ${links.length} members`;
+  note(scene, name, bytes / 1e6, 35, megabytes(bytes));
 }

@@ -20,10 +20,10 @@ export async function measureWatching(
 ): Promise<boolean> {
   const outcomes = new Outcomes();
   const trees = watchedTrees(isQuick ? 0.1 : 1);
-  const runsOf = (cell: string, version: string, measure: (scene: Scene) => Promise<void>, among = trees) =>
+  const runsOf = (cell: string, version: string, measure: (scene: Scene) => Promise<void>, among = trees, members = 1) =>
     among
       .filter(({ kind }) => wanted(`${cell}-${kind}`))
-      .map((tree) => () => Site.during(version, (site) => measure({ site, tree, outcomes })));
+      .map((tree) => () => Site.during(version, members, (site) => measure({ site, tree, outcomes })));
   const dubbo = trees.filter(({ kind }) => kind === 'dubbo');
   // The runs of one group mostly wait, so they share the machine. A first read has it alone.
   const groups = [
@@ -31,7 +31,7 @@ export async function measureWatching(
     runsOf('rest', CURRENT, (scene) => measureRest(scene, isQuick ? 60_000 : 600_000, against)),
     runsOf('outage', CURRENT, (scene) => measureOutage(scene, 60)),
     runsOf('old', OLD, (scene) => measureOutage(scene, 120)),
-    runsOf('dump', CURRENT, measureDump, dubbo),
+    runsOf('dump', CURRENT, measureDump, dubbo, 3),
   ];
   if (groups.flat().length === 0) throw new Error('--cells: must be first, rest, outage, old or dump');
   for (const version of [CURRENT, OLD]) await installApacheVersion(version);

@@ -1,4 +1,4 @@
-import { Gate, type RunningServer, startServer } from '../../harness/index.ts';
+import { Gate, type RunningServer, startEnsemble, startServer } from '../../harness/index.ts';
 import { Dashboard, GIVE_UP_MS, timeUntil } from './dashboard.ts';
 import { Processes } from './processes.ts';
 import { Tally } from './tally.ts';
@@ -16,33 +16,38 @@ export interface Watcher extends Link {
   readonly firstReadMs: number;
 }
 
-/** One standalone Apache server, the application on it, and its dashboards. */
+/** Apache's servers, the application on them, and its dashboards. */
 export class Site {
+  readonly servers: readonly RunningServer[];
+  /** The server that the application and the dashboards use. */
   readonly server: RunningServer;
   readonly processes: Processes;
   readonly #opened: { close(): Promise<void> }[] = [];
 
-  private constructor(server: RunningServer) {
-    this.server = server;
-    this.processes = new Processes(server.address);
+  private constructor(servers: readonly RunningServer[]) {
+    this.servers = servers;
+    this.server = servers.at(-1) as RunningServer;
+    this.processes = new Processes(this.server.address);
   }
 
-  static async during(version: string, use: (site: Site) => Promise<void>): Promise<void> {
+  static async during(version: string, size: number, use: (site: Site) => Promise<void>): Promise<void> {
     const config = { maxClientCnxns: '0', forceSync: 'no' };
+    const kind = `apache-${version}` as const;
+    const ensemble = size === 1 ? null : await startEnsemble({ members: Array(size).fill(kind), config });
     const site = new Site(
-      await startServer({ kind: `apache-${version}`, config, readyTimeoutMs: GIVE_UP_MS }),
+      ensemble?.members.map(({ server }) => server) ?? [await startServer({ kind, config, readyTimeoutMs: GIVE_UP_MS })],
     );
     try {
       await use(site);
     } finally {
       for (const each of site.#opened.reverse()) await each.close();
       await site.processes.stop();
-      await site.server.kill();
+      for (const server of site.servers) await server.kill();
     }
   }
 
-  async link(): Promise<Link> {
-    const [gate, tally] = [await Gate.before(this.server.port), new Tally()];
+  async link(server = this.server): Promise<Link> {
+    const [gate, tally] = [await Gate.before(server.port), new Tally()];
     gate.onJoin = tally.follow;
     this.#opened.push(gate);
     return { gate, tally };
