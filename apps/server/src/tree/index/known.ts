@@ -2,7 +2,10 @@ import { ZooKeeperError } from '@vivarium/client';
 import { ErrorCode } from '@vivarium/jute';
 import { refuse } from '../../base/faults.ts';
 
-/** An answer of the index. `error` is the failure of the last attempt to read. */
+/**
+ * An answer of the index. `error` is the failure of the last attempt to read. `current` means that every reported
+ * change is included. Only the tap reports changes of ACLs, so a caller that judges ACLs must set `Demand.maxAgeMs`.
+ */
 export type Known<T> =
   | { readonly is: 'current'; readonly value: T }
   | {
