@@ -7,7 +7,7 @@ import type { IndexedTree } from '../../src/tree/index/view.ts';
 import { namesOf, orNull, type TreeReader } from '../../src/tree/tree-reader.ts';
 import { ModelTree } from './model-tree.ts';
 
-const SEEDS = 30;
+const SEEDS = Number(process.env.VIVARIUM_INDEX_SEEDS ?? 30);
 const TOPS = ['/a', '/b', '/c'];
 const PATHS = TOPS.flatMap((top) => [top, `${top}/x`, `${top}/y`, `${top}/x/z`]);
 
