@@ -60,7 +60,7 @@ export async function groupAt(tree: TreeSample, path: string, role: string): Pro
   return members?.map((child) => processAt(child, role, child.name)) ?? null;
 }
 
-/** Reads the length of a queue, and the time of its first entry. */
+/** Reads the length of a queue, which is its number of children, and the time of its first entry. */
 export async function queueAt(tree: TreeSample, path: string, name: string): Promise<Backlog> {
   const waiting = await countBelow(tree, path);
   const oldest = await firstInLine(tree, path, waiting === 0 ? [] : await tree.names(path));

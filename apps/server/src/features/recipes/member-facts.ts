@@ -39,7 +39,7 @@ export function queueFacts(
   const rates = memory.rates(stat.cversion, stat.numChildren, nowMs);
   return {
     kind: 'queue',
-    depth: items.length,
+    depth: stat.numChildren,
     items: items.slice(0, RECIPE_ROWS_MAX).flatMap(({ name, number }) => {
       const node = nodes.get(name);
       if (node === undefined) return [];

@@ -1,3 +1,4 @@
+import type { Recognised } from '@vivarium/applications';
 import { Samples } from '@vivarium/base';
 import {
   type ConfigurationVersion,
@@ -6,7 +7,6 @@ import {
   type RecipeReign,
 } from '@vivarium/contract';
 import type { EndOf } from './reign-end.ts';
-import type { Recognised } from './shape.ts';
 
 interface Held {
   readonly sinceMs: number;

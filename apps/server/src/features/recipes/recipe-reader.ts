@@ -1,7 +1,7 @@
-import { type Counted, inParallel, lineName } from '@vivarium/base';
+import { type Recognised, recognise } from '@vivarium/applications';
+import { inParallel, lineName } from '@vivarium/base';
 import { RECIPE_ROWS_MAX, type RecipeKind, type RecipeView } from '@vivarium/contract';
-import type { Stat } from '@vivarium/jute';
-import { joinPath } from '@vivarium/jute';
+import { joinPath, nameOf, type Stat } from '@vivarium/jute';
 import { isSession } from '../../tree/node-kind.ts';
 import { dataOrStat, orNull, type TreeReader } from '../../tree/tree-reader.ts';
 import { CLAIM_SUFFIXES } from './claims-path.ts';
@@ -10,7 +10,6 @@ import { type Claims, configurationFacts, groupFacts, queueFacts } from './membe
 import type { NodeFacts } from './node-facts.ts';
 import type { RecipeMemory } from './recipe-memory.ts';
 import type { EndOf } from './reign-end.ts';
-import { type Recognised, recognise } from './shape.ts';
 
 const READS_IN_FLIGHT = 32;
 /** Number of children that are sampled to recognize which recipe a znode belongs to. */
@@ -18,20 +17,12 @@ const SAMPLED = 8;
 /** Maximum number of a znode's children that a search looks at. */
 const CHILDREN_MAX = 100_000;
 
-/** Result of examining one znode during a search for recipes. */
+/** A znode with the names of its children, from one read. */
 interface Examined {
   /** Sorted names of the children. */
   readonly names: readonly string[];
   readonly stat: Stat;
   readonly recognised: Recognised | null;
-}
-
-/** A node with the names of its children, from one read. */
-interface Listed {
-  readonly node: NodeFacts;
-  readonly names: readonly string[];
-  /** `cversion` and `numChildren` of `node`. They come from the same read as `names`, so they match that list. */
-  readonly counted: Counted;
 }
 
 export interface RecipeReaderDeps {
@@ -41,12 +32,12 @@ export interface RecipeReaderDeps {
 }
 
 /** Returns a znode's children and the recipe recognized there; null if the znode does not exist. */
-export async function examine(tree: TreeReader, path: string): Promise<Examined | null> {
+export async function examine(tree: TreeReader, path: string, childrenMax = CHILDREN_MAX): Promise<Examined | null> {
   const read = orNull(await tree.children(path));
   const stat = read?.stat ?? orNull(await tree.stat(path));
   if (stat === null) return null;
-  const names = sorted(read?.children.slice(0, CHILDREN_MAX) ?? []);
-  return { names, stat, recognised: await recogniseAt(tree, path, stat, names, stat) };
+  const names = sorted(read?.children.slice(0, childrenMax) ?? []);
+  return { names, stat, recognised: await recogniseAt(tree, path, stat, names) };
 }
 
 /** Reads the state of recipes. */
@@ -64,13 +55,12 @@ export class RecipeReader {
     as: RecipeKind | null,
     memory: RecipeMemory,
   ): Promise<RecipeView | null> {
-    const listed = await listAt(tree, path);
-    if (listed === null) return null;
-    const { node, names, counted } = listed;
-    const found = (await recogniseAt(tree, path, node.stat, names, counted)) ?? memory.recognised;
+    const [node, examined] = await Promise.all([nodeAt(tree, path), examine(tree, path, Number.POSITIVE_INFINITY)]);
+    if (node === null || examined === null) return null;
+    const found = examined.recognised ?? memory.recognised;
     memory.recognised = found;
     const kind = as ?? found?.kind ?? null;
-    const facts = kind === null ? ({ kind: 'none' } as const) : await this.#facts(tree, kind, listed, memory);
+    const facts = kind === null ? ({ kind: 'none' } as const) : await this.#facts(tree, kind, node, examined, memory);
     const told = as !== null && as !== found?.kind;
     return {
       path,
@@ -85,10 +75,10 @@ export class RecipeReader {
   async #facts(
     tree: TreeReader,
     kind: RecipeKind,
-    listed: Listed,
+    node: NodeFacts,
+    { names, stat }: Examined,
     memory: RecipeMemory,
   ): Promise<RecipeView['facts']> {
-    const { node, names } = listed;
     const { path } = node;
     const { wallMs, aliasOf, endOf } = this.#deps;
     if (kind === 'configuration') return configurationFacts(node, memory);
@@ -99,8 +89,7 @@ export class RecipeReader {
     if (kind === 'queue') {
       const nodes = await nodesBelow(tree, path, names);
       const claims = await claimsOf(tree, path);
-      const read = { stat: node.stat, names, nodes, claims };
-      return queueFacts(read, memory, wallMs(), aliasOf);
+      return queueFacts({ stat, names, nodes, claims }, memory, wallMs(), aliasOf);
     }
     const line = inLine(names);
     const nodes = await nodesBelow(
@@ -115,17 +104,10 @@ export class RecipeReader {
   }
 }
 
-async function listAt(tree: TreeReader, path: string): Promise<Listed | null> {
-  const [node, read] = await Promise.all([nodeAt(tree, path), tree.children(path).then(orNull)]);
-  if (node === null) return null;
-  return { node, names: sorted(read?.children ?? []), counted: read?.stat ?? node.stat };
-}
-
 /** Reads a node; null if it does not exist. If its data may not be read, only the stat is known. */
 async function nodeAt(tree: TreeReader, path: string): Promise<NodeFacts | null> {
-  const name = path.slice(path.lastIndexOf('/') + 1);
   const read = orNull(await dataOrStat(tree, path));
-  return read === null ? null : { name, path, data: null, ...read };
+  return read === null ? null : { name: nameOf(path), path, data: null, ...read };
 }
 
 async function claimsOf(tree: TreeReader, path: string): Promise<Claims | null> {
@@ -171,13 +153,12 @@ async function recogniseAt(
   path: string,
   stat: Stat,
   names: readonly string[],
-  counted: Counted,
 ): Promise<Recognised | null> {
   const sampled = names.length === 0 ? [] : [...(await statsOf(tree, path, sampleOf(names)))];
   const ephemeral = new Map(sampled.map(([name, child]) => [name, isSession(child.ephemeralOwner)]));
   const { dataLength, version } = stat;
   const isEphemeral = isSession(stat.ephemeralOwner);
-  return recognise({ path, names, ephemeral, counted, dataLength, version, isEphemeral });
+  return recognise({ path, names, ephemeral, counted: stat, dataLength, version, isEphemeral });
 }
 
 /** Sorts names by their sequence number if they have one, otherwise alphabetically. */

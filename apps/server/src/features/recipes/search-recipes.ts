@@ -1,4 +1,5 @@
 import { setImmediate as nextTurn } from 'node:timers/promises';
+import type { Recognised } from '@vivarium/applications';
 import type { FoundRecipe, FoundRecipes } from '@vivarium/contract';
 import { isWithin, joinPath, parentOf } from '@vivarium/jute';
 import { CANARY_PATH } from '@vivarium/observe';
@@ -7,7 +8,6 @@ import type { TreeReader } from '../../tree/tree-reader.ts';
 import { collect, type Visit } from '../../tree/walk.ts';
 import { isIdleLine } from './claims-path.ts';
 import { examine } from './recipe-reader.ts';
-import type { Recognised } from './shape.ts';
 
 /** Maximum depth of a limited search. */
 const DEPTH_MAX = 12;

@@ -145,6 +145,9 @@ it('shows the claims of a queue, the changes of a group, and the versions of a c
   await member.joined();
   follow('/app/members', '/app/config.json', '/app/work');
   await told('/app/work', 'queue', ({ depth }) => depth === 1);
+  // Health and the models of applications count every child, so this page does too.
+  await zk.create('/app/work/unnumbered', '');
+  await told('/app/work', 'queue', ({ depth, items }) => depth === 2 && items.length === 1);
   const other = new Membership(await client(), '/app/members', 'b');
   await told('/app/members', 'group', ({ members }) => members.length === 2);
   await other.leave();

@@ -1,8 +1,8 @@
+import { recognise, type Shape } from '@vivarium/applications';
 import { accessOf, lineName } from '@vivarium/base';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { holdersOf, inLine, waitsFor } from '../../../src/features/recipes/line-facts.ts';
-import { recognise, type Shape } from '../../../src/features/recipes/shape.ts';
 
 const UUID = '0b5f3a52-6f1c-4d7e-9f0a-111111111111';
 const number = (at: number) => String(at).padStart(10, '0');

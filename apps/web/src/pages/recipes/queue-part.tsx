@@ -50,7 +50,7 @@ export function QueuePart({ facts, moment, rt }: PartProps<QueueFacts>) {
           <span>{rt('queue.grows', { n: growth.toFixed(1) })}</span>
         </p>
       ) : null}
-      {items.length === 0 ? (
+      {depth === 0 ? (
         <p className={`caption ${css.fact}`}>{rt('queue.empty')}</p>
       ) : (
         <>

@@ -1,6 +1,6 @@
-import { lineName } from '@vivarium/base';
 import { joinPath } from '@vivarium/jute';
 import type { Application, Words } from '../../application.ts';
+import { recogniseFamily } from '../../model/recipe-shape.ts';
 import { groupAt } from '../../model/recipes.ts';
 
 type Znode = 'root' | 'member';
@@ -52,10 +52,11 @@ export const group = {
   async recognise(root, names, tree) {
     if (root === '/' || names.size < MEMBERS_MIN) return null;
     const first = [...names].slice(0, MEMBERS_MIN);
-    if (first.some((name) => lineName(name) !== null)) return null;
     const nodes = await Promise.all(first.map((name) => tree.node(joinPath(root, name))));
     const sessions = nodes.map((node) => (typeof node === 'string' ? null : node.session));
-    return sessions.includes(null) || new Set(sessions).size < MEMBERS_MIN ? null : 'certain';
+    const ephemeral = new Map(first.map((name, at) => [name, sessions[at] !== null]));
+    const found = recogniseFamily({ path: root, names: first, ephemeral });
+    return found?.evidence.includes('namedEphemerals') && new Set(sessions).size === MEMBERS_MIN ? 'certain' : null;
   },
   async read(root, tree) {
     const members = await groupAt(tree, root, 'member');

@@ -1,18 +1,21 @@
 import { type Counted, givenBelow, type LineName, lineName } from '@vivarium/base';
 import type { RecipeConfidence, RecipeEvidence, RecipeKind } from '@vivarium/contract';
 
-/** The facts about a znode that are used to recognize which recipe, such as a lock or a queue, it belongs to. */
-export interface Shape {
+/** The facts about a znode's children from which a lock, an election, a group or a queue is recognised. */
+interface Family {
   readonly path: string;
-  /** Names of all children. */
+  /** Names of the children. */
   readonly names: readonly string[];
   /** Maps a child's name to whether the child is ephemeral. Contains only the children that were read. */
   readonly ephemeral: ReadonlyMap<string, boolean>;
   /**
    * Stat fields from which the znode's sequence counter is computed. A child's numeric suffix can be a sequence number
-   * only if it is below this counter.
+   * only if it is below this counter. Without them, any suffix can be one.
    */
-  readonly counted: Counted;
+  readonly counted?: Counted;
+}
+
+export interface Shape extends Family {
   readonly dataLength: number;
   readonly version: number;
   /** Whether the znode itself is ephemeral. */
@@ -62,9 +65,13 @@ const SHARD_CANDIDATES = /\/collections\/[^/]+\/leader_elect\/[^/]+\/election$/;
 /** Returns the recipe that fits the node and its children; null if none does. */
 export function recognise(shape: Shape): Recognised | null {
   if (shape.isEphemeral || SHARD_CANDIDATES.test(shape.path)) return null;
-  if (shape.names.length === 0) return configurationAt(shape);
+  return shape.names.length === 0 ? configurationAt(shape) : recogniseFamily(shape);
+}
+
+/** Returns the recipe that these children form; null if they form none. */
+export function recogniseFamily(shape: Family): Recognised | null {
   const ending = shape.names.map(lineName).filter((name) => name !== null);
-  const numbered = givenBelow(shape.counted, ending);
+  const numbered = shape.counted === undefined ? ending : givenBelow(shape.counted, ending);
   const known = [...shape.ephemeral];
   const isAllEphemeral = known.length > 0 && known.every(([, is]) => is);
   const isNoneEphemeral = known.every(([, is]) => !is);
