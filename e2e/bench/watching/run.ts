@@ -20,7 +20,13 @@ export async function measureWatching(
 ): Promise<boolean> {
   const outcomes = new Outcomes();
   const trees = watchedTrees(isQuick ? 0.1 : 1);
-  const runsOf = (cell: string, version: string, measure: (scene: Scene) => Promise<void>, among = trees, members = 1) =>
+  const runsOf = (
+    cell: string,
+    version: string,
+    measure: (scene: Scene) => Promise<void>,
+    among = trees,
+    members = 1,
+  ) =>
     among
       .filter(({ kind }) => wanted(`${cell}-${kind}`))
       .map((tree) => () => Site.during(version, members, (site) => measure({ site, tree, outcomes })));

@@ -35,7 +35,9 @@ export class Site {
     const kind = `apache-${version}` as const;
     const ensemble = size === 1 ? null : await startEnsemble({ members: Array(size).fill(kind), config });
     const site = new Site(
-      ensemble?.members.map(({ server }) => server) ?? [await startServer({ kind, config, readyTimeoutMs: GIVE_UP_MS })],
+      ensemble?.members.map(({ server }) => server) ?? [
+        await startServer({ kind, config, readyTimeoutMs: GIVE_UP_MS }),
+      ],
     );
     try {
       await use(site);

@@ -73,7 +73,16 @@ export interface Status {
 /** The committed transactions, and the replica of the tree that they keep up to date. Null values mean "no tap". */
 export type Transactions = Pick<
   QuorumObserver,
-  'listen' | 'history' | 'replica' | 'reader' | 'tree' | 'counts' | 'epoch' | 'lag' | 'maxBufferBytes' | 'wantsTap'
+  | 'listen'
+  | 'history'
+  | 'replica'
+  | 'reader'
+  | 'tree'
+  | 'counts'
+  | 'epoch'
+  | 'lag'
+  | 'maxBufferBytes'
+  | 'wantsTap'
 >;
 
 /** The last known tree and the history that leads to it. A source of files has them without any live transactions. */

@@ -32,7 +32,11 @@ export interface RecipeReaderDeps {
 }
 
 /** Returns a znode's children and the recipe recognized there; null if the znode does not exist. */
-export async function examine(tree: TreeReader, path: string, childrenMax = CHILDREN_MAX): Promise<Examined | null> {
+export async function examine(
+  tree: TreeReader,
+  path: string,
+  childrenMax = CHILDREN_MAX,
+): Promise<Examined | null> {
   const read = orNull(await tree.children(path));
   const stat = read?.stat ?? orNull(await tree.stat(path));
   if (stat === null) return null;
@@ -55,12 +59,16 @@ export class RecipeReader {
     as: RecipeKind | null,
     memory: RecipeMemory,
   ): Promise<RecipeView | null> {
-    const [node, examined] = await Promise.all([nodeAt(tree, path), examine(tree, path, Number.POSITIVE_INFINITY)]);
+    const [node, examined] = await Promise.all([
+      nodeAt(tree, path),
+      examine(tree, path, Number.POSITIVE_INFINITY),
+    ]);
     if (node === null || examined === null) return null;
     const found = examined.recognised ?? memory.recognised;
     memory.recognised = found;
     const kind = as ?? found?.kind ?? null;
-    const facts = kind === null ? ({ kind: 'none' } as const) : await this.#facts(tree, kind, node, examined, memory);
+    const facts =
+      kind === null ? ({ kind: 'none' } as const) : await this.#facts(tree, kind, node, examined, memory);
     const told = as !== null && as !== found?.kind;
     return {
       path,

@@ -46,7 +46,10 @@ export const traffic: Collector<readonly ClientTraffic[]> = {
           if (!answers.some(({ member }) => member.address === address)) samples.forget(address);
         const series = answers.map(({ member, atMs, value }) => {
           const kept = samples.add({ atMs, value }, member.address);
-          return { member, answers: kept.filter((each) => each.atMs === atMs || atMs - each.atMs >= APART_MS) };
+          return {
+            member,
+            answers: kept.filter((each) => each.atMs === atMs || atMs - each.atMs >= APART_MS),
+          };
         });
         if (!series.some((each) => each.answers.length > 1))
           return { gaps: [...gaps, { reason: sayCommon((t) => t.measuring) }] };

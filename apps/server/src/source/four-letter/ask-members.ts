@@ -129,7 +129,11 @@ export class FourLetterClient {
    * Asks the members in parallel. A member that does not answer is listed in `blind`. It delays the result only until
    * its request times out.
    */
-  async askAll<T>({ word, text, json }: ListReader<T>, timing: Timing = 'atOnce', members = this.members): Promise<Answers<T>> {
+  async askAll<T>(
+    { word, text, json }: ListReader<T>,
+    timing: Timing = 'atOnce',
+    members = this.members,
+  ): Promise<Answers<T>> {
     const told: Told<T>[] = [];
     const blind: BlindSpot[] = [];
     const costs: AnswerCost[] = [];

@@ -134,7 +134,13 @@ export class Parts {
         if (!part.isWanted) {
           part.close();
           known.delete(path);
-          for (const all of [this.#all, this.#unsettled, this.#unused, this.#changed.waiting, this.#swept.waiting])
+          for (const all of [
+            this.#all,
+            this.#unsettled,
+            this.#unused,
+            this.#changed.waiting,
+            this.#swept.waiting,
+          ])
             all.delete(part);
         }
         part.isWanted = false;

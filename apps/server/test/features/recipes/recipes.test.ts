@@ -148,6 +148,7 @@ it('shows the claims of a queue, the changes of a group, and the versions of a c
   // Health and the models of applications count every child, so this page does too.
   await zk.create('/app/work/unnumbered', '');
   await told('/app/work', 'queue', ({ depth, items }) => depth === 2 && items.length === 1);
+  await zk.delete('/app/work/unnumbered');
   const other = new Membership(await client(), '/app/members', 'b');
   await told('/app/members', 'group', ({ members }) => members.length === 2);
   await other.leave();

@@ -52,11 +52,13 @@ export const group = {
   async recognise(root, names, tree) {
     if (root === '/' || names.size < MEMBERS_MIN) return null;
     const first = [...names].slice(0, MEMBERS_MIN);
+    // Spend reads only on children that would form a group if they were ephemeral.
+    const ephemeral = new Map(first.map((name) => [name, true]));
+    const found = recogniseFamily({ path: root, names: first, ephemeral });
+    if (!found?.evidence.includes('namedEphemerals')) return null;
     const nodes = await Promise.all(first.map((name) => tree.node(joinPath(root, name))));
     const sessions = nodes.map((node) => (typeof node === 'string' ? null : node.session));
-    const ephemeral = new Map(first.map((name, at) => [name, sessions[at] !== null]));
-    const found = recogniseFamily({ path: root, names: first, ephemeral });
-    return found?.evidence.includes('namedEphemerals') && new Set(sessions).size === MEMBERS_MIN ? 'certain' : null;
+    return sessions.includes(null) || new Set(sessions).size < MEMBERS_MIN ? null : 'certain';
   },
   async read(root, tree) {
     const members = await groupAt(tree, root, 'member');
