@@ -1,42 +1,59 @@
 import { createHash } from 'node:crypto';
 import { readdirSync, readFileSync } from 'node:fs';
+import { createRequire } from 'node:module';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import type { Plugin } from 'vite';
-import { escaped, render } from './markdown.ts';
+import { contentsOf } from './contents.ts';
+import { documentOf, layOut } from './layout.ts';
+import { addressOf, type Page, readPages } from './pages.ts';
 import { SECTIONS } from './sections.ts';
 
 const DOCS = fileURLToPath(new URL('../../../docs', import.meta.url));
 
-const htmlName = (target: string): string => target.replace(/\.md(?=#|$)/, '.html');
-/** Files outside docs/, such as sources, are not served. */
-const resolve = (target: string): string | null =>
-  /^https?:/.test(target) ? target : target.startsWith('../') ? null : htmlName(target);
+const FONTS = ['instrument-sans', 'spline-sans-mono'];
 
-function documentOf(language: string, title: string, rest: string): string {
-  return `<!doctype html><html lang="${language}"><meta charset="utf-8"><meta name="viewport" content="width=device-width">
-<title>${escaped(title)} · Vivarium</title><link rel="icon" href="../../favicon.svg"><link rel="stylesheet" href="manual.css">
-${rest}</html>`;
+const read = (module: string): Buffer => readFileSync(createRequire(import.meta.url).resolve(module));
+
+/** Returns the sections that manual.js searches, as JSON. */
+function searchIndex(pages: readonly Page[]): string {
+  return JSON.stringify(
+    pages.flatMap(({ address, title, sections }) =>
+      sections.map(({ level, heading, anchor, text }) => ({
+        address: `${address}#${anchor}`,
+        title: level === 1 ? title : `${title} › ${heading}`,
+        text,
+      })),
+    ),
+  );
 }
 
 /** Returns the files of the manual as the server offers them, by name. */
 export function manualFiles(): Map<string, string | Buffer> {
   const files = new Map<string, string | Buffer>();
-  files.set('manual.css', readFileSync(new URL('manual.css', import.meta.url)));
+  files.set('manual.css', `${read('../src/shared/styles/tokens.css')}${read('./manual.css')}`);
+  files.set('manual.js', read('./manual.js'));
+  for (const font of FONTS)
+    files.set(`${font}.woff2`, read(`@fontsource-variable/${font}/files/${font}-latin-wght-normal.woff2`));
   for (const name of readdirSync(join(DOCS, 'images')))
     files.set(`images/${name}`, readFileSync(join(DOCS, 'images', name)));
-  for (const name of readdirSync(DOCS).filter((each) => each.endsWith('.md'))) {
-    const markdown = readFileSync(join(DOCS, name), 'utf8');
-    const title = /^# (.+)/.exec(markdown)?.[1] ?? name;
-    const language = name.endsWith('.zh.md') ? 'zh-CN' : 'en';
-    files.set(htmlName(name), documentOf(language, title, `<main>${render(markdown, resolve)}</main>`));
+  const pages = readPages(DOCS);
+  for (const page of pages) {
+    if (files.has(page.address)) throw new Error(`Two pages in docs/ have the address ${page.address}`);
+    files.set(page.address, layOut(page, pages));
   }
-  // A redirect for each topic keeps the table of sections out of the first screen's bundle.
-  for (const [topic, { en, zh = en }] of Object.entries(SECTIONS))
-    for (const [language, section] of Object.entries({ en, zh })) {
-      const redirect = `<meta http-equiv="refresh" content="0; url=${encodeURI(htmlName(section))}">`;
+  for (const language of ['en', 'zh'] as const) {
+    files.set(
+      `search.${language}.json`,
+      searchIndex(contentsOf(pages, language).flatMap((each) => each.pages)),
+    );
+    // A redirect for each topic keeps the table of sections out of the first screen's bundle.
+    for (const [topic, section] of Object.entries(SECTIONS)) {
+      const address = encodeURI(addressOf(section[language] ?? section.en) ?? '');
+      const redirect = `<meta http-equiv="refresh" content="0; url=${address}">`;
       files.set(`to-${topic}.${language}.html`, documentOf(language, topic, redirect));
     }
+  }
   return files;
 }
 

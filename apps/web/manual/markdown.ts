@@ -1,75 +1,62 @@
-// Renders the part of Markdown that the manual uses: headings, lists, tables, code, links, pictures and bold text.
+import markdownIt, { type Token } from 'markdown-it';
 
 /** Returns the address of a link's target; null if the target is not served, which leaves the link's text. */
 export type Resolve = (target: string) => string | null;
 
-const ITEM = /^(\d+\.|[-*]) /;
-const INLINE = /\\([^\w\s])|`([^`]+)`|(!?)\[((?:`[^`]*`|[^\]])*)\]\(([^)]+)\)|\*\*(.+?)\*\*|[&<>"]/g;
+/** A heading, and the plain text up to the next one. */
+export interface Section {
+  readonly level: number;
+  readonly heading: string;
+  readonly anchor: string;
+  text: string;
+}
 
-export const escaped = (text: string): string =>
-  text.replace(/[&<>"]/g, (each) => `&#${each.charCodeAt(0)};`);
+export interface Rendered {
+  readonly html: string;
+  readonly sections: readonly Section[];
+}
+
+const parser = markdownIt();
+
+export const escaped = parser.utils.escapeHtml;
 
 /** Returns the anchor that GitHub gives a heading, so that the manual's links work in both places. */
-export const anchorOf = (heading: string): string =>
-  heading
+function anchorOf(heading: string, earlier: readonly Section[]): string {
+  const slug = heading
     .toLowerCase()
     .replace(/[^\p{L}\p{N} _-]/gu, '')
     .replaceAll(' ', '-');
-
-function inline(text: string, resolve: Resolve): string {
-  return text.replace(INLINE, (all, literal, code, isImage, label, target, bold) => {
-    if (code !== undefined) return `<code>${escaped(code)}</code>`;
-    if (bold !== undefined) return `<strong>${inline(bold, resolve)}</strong>`;
-    if (target === undefined) return escaped(literal ?? all);
-    const address = resolve(target);
-    if (address === null) return inline(label, resolve);
-    return isImage
-      ? `<img src="${escaped(address)}" alt="${escaped(label)}">`
-      : `<a href="${escaped(address)}">${inline(label, resolve)}</a>`;
-  });
+  const repeats = earlier.filter((each) => each.heading === heading).length;
+  return repeats === 0 ? slug : `${slug}-${repeats}`;
 }
 
-function table(lines: readonly string[], resolve: Resolve): string {
-  const row = (line: string, tag: string): string => {
-    const cells = line.split(/(?<!\\)\|/).slice(1, -1);
-    return `<tr>${cells.map((cell) => `<${tag}>${inline(cell.trim().replaceAll('\\|', '|'), resolve)}</${tag}>`).join('')}</tr>`;
-  };
-  const [head = '', , ...body] = lines;
-  return `<table>${row(head, 'th')}${body.map((line) => row(line, 'td')).join('')}</table>`;
+const textOf = ({ type, children, content }: Token): string =>
+  type === 'softbreak' ? ' ' : (children?.map(textOf).join('') ?? content);
+
+function resolveLink(token: Token, resolve: Resolve): void {
+  const name = token.type === 'image' ? 'src' : 'href';
+  const target = token.attrGet(name);
+  if (target === null) return;
+  const address = resolve(String(target));
+  if (address === null) token.attrs = token.attrs?.filter(([key]) => key !== name) ?? null;
+  else token.attrSet(name, address);
 }
 
-function list(lines: readonly string[], resolve: Resolve): string {
-  const items = lines.join('\n').split(/\n(?=(?:\d+\.|[-*]) )/);
-  const html = items.map((item) => {
-    const indent = new RegExp(`^ {1,${ITEM.exec(item)?.[0].length}}`, 'gm');
-    return `<li>${render(item.replace(ITEM, '').replace(indent, ''), resolve)}</li>`;
-  });
-  const start = Number.parseInt(lines[0] ?? '', 10);
-  return Number.isNaN(start) ? `<ul>${html.join('')}</ul>` : `<ol start="${start}">${html.join('')}</ol>`;
-}
-
-export function render(markdown: string, resolve: Resolve): string {
-  const lines = markdown.split(/\r?\n/);
-  const takeWhile = (belongs: (line: string) => boolean): string[] => {
-    const end = lines.findIndex((line) => !belongs(line));
-    return lines.splice(0, end === -1 ? lines.length : end);
-  };
-  const html: string[] = [];
-  for (let first = lines.shift(); first !== undefined; first = lines.shift()) {
-    const [, marks, heading = ''] = /^(#{1,6}) (.+)/.exec(first) ?? [];
-    if (marks !== undefined)
-      html.push(`<h${marks.length} id="${anchorOf(heading)}">${inline(heading, resolve)}</h${marks.length}>`);
-    else if (first.startsWith('```')) {
-      html.push(`<pre>${escaped(takeWhile((line) => !line.startsWith('```')).join('\n'))}</pre>`);
-      lines.shift();
-    } else if (first.startsWith('|'))
-      html.push(table([first, ...takeWhile((line) => line.startsWith('|'))], resolve));
-    else if (ITEM.test(first))
-      html.push(list([first, ...takeWhile((line) => /^( |$)/.test(line) || ITEM.test(line))], resolve));
-    else if (first.trim() !== '') {
-      const rest = takeWhile((line) => !/^(\s*$|#+ |```|\|)/.test(line) && !ITEM.test(line));
-      html.push(`<p>${inline([first, ...rest].join('\n'), resolve)}</p>`);
-    }
+export function render(markdown: string, resolve: Resolve): Rendered {
+  const tokens = parser.parse(markdown, {});
+  const sections: Section[] = [];
+  for (const [at, token] of tokens.entries()) {
+    for (const child of token.children ?? []) resolveLink(child, resolve);
+    // The Content-Security-Policy forbids the inline style that aligns a cell.
+    if (token.attrGet('style') === 'text-align:right') token.attrs = [['class', 'right']];
+    // Wide tables and code scroll, which needs the focus.
+    if (token.type === 'table_open' || token.type === 'fence') token.attrSet('tabindex', '0');
+    const [opening, section, text] = [tokens[at - 1], sections.at(-1), textOf(token)];
+    if (opening?.type === 'heading_open') {
+      const anchor = anchorOf(text, sections);
+      opening.attrSet('id', anchor);
+      sections.push({ level: Number(opening.tag.slice(1)), heading: text, anchor, text: '' });
+    } else if (section !== undefined && text !== '') section.text += `${text} `;
   }
-  return html.join('\n');
+  return { html: parser.renderer.render(tokens, parser.options, {}), sections };
 }

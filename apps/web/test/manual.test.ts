@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
 import { manualFiles } from '../manual/files.ts';
 import { render } from '../manual/markdown.ts';
+import { addressOf } from '../manual/pages.ts';
 
 const files = manualFiles();
 
@@ -18,9 +19,23 @@ it('links from the page and within the served manual only to pages and headings 
   expect(broken).toEqual([]);
 });
 
-it('renders a code block inside a numbered step, and escapes markup', () => {
-  expect(render('1. Press **Save**:\n\n   ```sh\n   a <b>\n   ```\n2. See `<c>`.', (target) => target)).toBe(
-    '<ol start="1"><li><p>Press <strong>Save</strong>:</p>\n<pre>a &#60;b&#62;</pre></li>' +
-      '<li><p>See <code>&#60;c&#62;</code>.</p></li></ol>',
-  );
+it('escapes markup, and gives repeated headings the anchors that GitHub does', () => {
+  const { html, sections } = render('# A `b`\n<i>c</i>\n## A `b`\n```\nd\n```', (target) => target);
+  expect(html).toContain('<p>&lt;i&gt;c&lt;/i&gt;</p>');
+  expect(sections.map(({ anchor, text }) => [anchor, text.trim()])).toEqual([
+    ['a-b', '<i>c</i>'],
+    ['a-b-1', 'd'],
+  ]);
+});
+
+it.each([
+  ['tree.md#undo', '.', 'tree.html#undo'],
+  ['../guide/tree.md#undo', 'reference', 'tree.html#undo'],
+  ['tree.zh.md', '.', 'tree.zh.html'],
+  ['tree.md', 'zh', 'tree.zh.html'],
+  ['../zh/tree.zh.md', 'guide', 'tree.zh.html'],
+  ['../images/tree.webp', 'guide', 'images/tree.webp'],
+  ['../../LICENSE', 'guide', null],
+])('serves the link %s in the folder %s as %s', (target, folder, address) => {
+  expect(addressOf(target, folder)).toBe(address);
 });
