@@ -1,4 +1,5 @@
-import { type HTMLAttributes, useEffect, useEffectEvent, useLayoutEffect, useRef, useState } from 'react';
+import { autoUpdate, flip, offset, shift, useFloating, type VirtualElement } from '@floating-ui/react';
+import { type HTMLAttributes, useEffect, useEffectEvent, useLayoutEffect, useState } from 'react';
 import { useFocusReturn } from './focus-return.ts';
 import css from './menu.module.css';
 
@@ -32,23 +33,30 @@ export function usePopup(kind: 'dialog' | 'menu' = 'dialog') {
  * a click or the focus outside of it.
  */
 export function Popup({ at, label, onClose, className, ...rest }: PopupProps) {
-  const ref = useRef<HTMLDivElement>(null);
   const button = at instanceof HTMLElement && at.hasAttribute('aria-haspopup') ? at : null;
+  const { refs, floatingStyles } = useFloating({
+    strategy: 'fixed',
+    placement: 'bottom-start',
+    transform: false,
+    middleware: [
+      offset(GAP_PX),
+      flip({ padding: MARGIN_PX }),
+      shift({ padding: MARGIN_PX, crossAxis: true }),
+    ],
+    whileElementsMounted: autoUpdate,
+  });
+  const ref = refs.floating;
   useFocusReturn(ref, button);
-  const close = useEffectEvent(onClose);
-  const move = useEffectEvent(() => ref.current && place(ref.current, at));
+  useLayoutEffect(() => refs.setPositionReference(anchorAt(at)), [refs, at]);
   useLayoutEffect(() => {
     const box = ref.current;
-    if (box === null) return;
-    box.showPopover?.();
-    move();
-    (box.querySelector<HTMLElement>('input, [role=menuitem]:not(:disabled)') ?? box).focus();
-    // The content may load later.
-    const sizes = new ResizeObserver(() => move());
-    sizes.observe(box);
-    sizes.observe(document.body);
-    return () => sizes.disconnect();
-  }, []);
+    box?.showPopover?.();
+    const first = box?.querySelector<HTMLElement>(
+      'input:not([type=checkbox]), [role=menuitem]:not(:disabled)',
+    );
+    (first ?? box)?.focus({ preventScroll: true });
+  }, [ref]);
+  const close = useEffectEvent(onClose);
   useEffect(() => {
     const listening = new AbortController();
     const options = { capture: true, signal: listening.signal };
@@ -65,12 +73,12 @@ export function Popup({ at, label, onClose, className, ...rest }: PopupProps) {
     addEventListener('pointerdown', away, options);
     addEventListener('focusin', away, options);
     addEventListener('keydown', onKey, options);
-    addEventListener('scroll', () => move(), options);
     return () => listening.abort();
-  }, [button]);
+  }, [button, ref]);
   return (
     <div
-      ref={ref}
+      ref={refs.setFloating}
+      style={floatingStyles}
       // An automatic popover would close on the release of the right click that opened it.
       popover="manual"
       role="dialog"
@@ -82,13 +90,15 @@ export function Popup({ at, label, onClose, className, ...rest }: PopupProps) {
   );
 }
 
-function place(box: HTMLElement, at: PopupPlace): void {
-  if (at instanceof Element && !at.isConnected) return;
-  const from = at instanceof Element ? at.getBoundingClientRect() : new DOMRect(at.x, at.y);
-  const { offsetWidth: width, offsetHeight: height } = box;
-  const left = from.left + width + MARGIN_PX <= innerWidth ? from.left : from.right - width;
-  const isAbove = from.bottom + GAP_PX + height > innerHeight && from.top - GAP_PX - height >= 0;
-  const top = isAbove ? from.top - GAP_PX - height : from.bottom + GAP_PX;
-  box.style.left = `${Math.max(MARGIN_PX, Math.min(left, innerWidth - width - MARGIN_PX))}px`;
-  box.style.top = `${Math.max(MARGIN_PX, Math.min(top, innerHeight - height - MARGIN_PX))}px`;
+/** Keeps the last position of an element that is removed, such as a row that scrolls out of a long list. */
+function anchorAt(at: PopupPlace): VirtualElement {
+  if (!(at instanceof Element)) return { getBoundingClientRect: () => new DOMRect(at.x, at.y) };
+  let rect = at.getBoundingClientRect();
+  return {
+    contextElement: at,
+    getBoundingClientRect() {
+      if (at.isConnected) rect = at.getBoundingClientRect();
+      return rect;
+    },
+  };
 }

@@ -1,4 +1,5 @@
-import { type ChangeEvent, type KeyboardEvent, useEffect, useId, useState } from 'react';
+import { useFloatingRootContext, useListNavigation } from '@floating-ui/react';
+import { type ChangeEvent, type KeyboardEvent, useId, useLayoutEffect, useRef, useState } from 'react';
 
 /** State and ARIA props of a text field that filters the list below it. Arrow keys move the cursor, Enter picks. */
 export function useCombobox<Row>(
@@ -9,22 +10,36 @@ export function useCombobox<Row>(
   const id = useId();
   const [at, setAt] = useState(0);
   const cursor = Math.min(at, rows.length - 1);
-  useEffect(() => {
-    document.getElementById(`${id}-${cursor}`)?.scrollIntoView({ block: 'nearest' });
-  }, [id, cursor]);
+  const options = useRef<(HTMLElement | null)[]>([]);
+  const [reference, setInput] = useState<HTMLElement | null>(null);
+  const [floating, setList] = useState<HTMLElement | null>(null);
+  useLayoutEffect(() => {
+    options.current = [...(floating?.querySelectorAll<HTMLElement>('[role=option]') ?? [])];
+  });
+  const navigation = useListNavigation(
+    useFloatingRootContext({ open: true, elements: { reference, floating } }),
+    {
+      listRef: options,
+      activeIndex: cursor < 0 ? null : cursor,
+      onNavigate: (index) => setAt(Math.max(0, index ?? 0)),
+      // Blocked rows stay reachable, because they show why they are blocked.
+      disabledIndices: [],
+      virtual: true,
+      loop: true,
+    },
+  );
   const onKeyDown = (event: KeyboardEvent) => {
     if (event.nativeEvent.isComposing || event.keyCode === 229) return;
-    const step = { ArrowDown: 1, ArrowUp: -1 }[event.key];
     const row = rows[cursor];
-    if (step !== undefined) setAt((cursor + step + rows.length) % Math.max(1, rows.length));
-    else if (event.key === 'Enter' && row !== undefined) onPick(row, event);
-    else return;
+    if (event.key !== 'Enter' || row === undefined) return navigation.reference?.onKeyDown?.(event);
     event.preventDefault();
+    onPick(row, event);
   };
   return {
     cursor,
     setCursor: setAt,
     input: {
+      ref: setInput,
       role: 'combobox',
       'aria-expanded': true,
       'aria-controls': id,
@@ -38,7 +53,7 @@ export function useCombobox<Row>(
       },
       onKeyDown,
     },
-    list: { role: 'listbox', id },
+    list: { ref: setList, role: 'listbox', id },
     option: (index: number) => ({ role: 'option', id: `${id}-${index}`, 'aria-selected': index === cursor }),
   };
 }
