@@ -87,7 +87,7 @@ test('a failover record is stepped through event by event', async ({ page, vivar
   await vivarium.open(page, '/c/local/failover');
   await expect(page.getByRole('img', { name: 'One lane per member, time from left to right' })).toBeVisible();
   await expect(page.getByTestId('election-ms')).toHaveAttribute('data-ms', /\d/);
-  const current = page.locator('[aria-current=step]');
+  const current = page.getByRole('grid', { name: 'What happened' }).locator('[aria-current]');
   await page.keyboard.press('ArrowRight');
   const first = await current.textContent();
   await page.keyboard.press('ArrowRight');

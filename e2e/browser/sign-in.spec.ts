@@ -87,7 +87,7 @@ test('a person signs in at an OpenID provider, opens the wanted page, and signs 
   await page.waitForURL('**/c/prod');
 
   await page.getByTestId('preferences').click();
-await page.getByRole('button', { name: 'Ada: Sign out' }).click();
+  await page.getByRole('button', { name: 'Ada: Sign out' }).click();
   await page.locator('dialog').getByRole('button', { name: 'Sign out' }).click();
   await expect(page.getByText('You are signed out.')).toBeVisible();
   expect(provider.ended).toBe(1);

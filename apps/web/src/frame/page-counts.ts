@@ -5,7 +5,6 @@ import { KIND_OF, type RecipePageName } from '../shared/recipes/recipe-kinds.ts'
 import { useStore } from '../shared/store.ts';
 import { useCan } from '../shared/stores/capabilities.ts';
 import { live, urgentCountOf } from '../shared/stores/live.ts';
-import { useSessionsAhead } from '../shared/stores/sessions-ahead.ts';
 
 /** Interval at which recipes are counted, ms. */
 const COUNT_MS = 15_000;
@@ -25,14 +24,13 @@ export function useFailoverCount(): number | undefined {
   );
 }
 
+/** Counts all sessions. The menu does not show this number, because it includes Vivarium's own sessions. */
 export function useSessionCount(): number | undefined {
-  const count = useStore(live, ({ ensemble }) => {
+  return useStore(live, ({ ensemble }) => {
     const counts = ensemble?.members.flatMap(({ sessions }) => sessions ?? []) ?? [];
     // Every member reports the sessions of the whole ensemble; one that lags may report fewer, so take the maximum.
     return counts.length === 0 ? undefined : Math.max(...counts);
   });
-  useSessionsAhead(count);
-  return count;
 }
 
 export function useApplicationCount(): number | undefined {

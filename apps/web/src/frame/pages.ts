@@ -25,7 +25,6 @@ import {
   useFailoverCount,
   useMemberCount,
   useRecipeCount,
-  useSessionCount,
   useUrgentCount,
 } from './page-counts.ts';
 
@@ -127,7 +126,6 @@ const ALL_ENTRIES: readonly MenuEntry[] = [
     group: 'diagnose',
     name: 'nav.clients',
     icon: Plug,
-    useCount: useSessionCount,
     pages: [
       { to: '/c/$conn/sessions', name: 'nav.sessions', letter: 'S', needs: 'sessions' },
       { to: '/c/$conn/watches', name: 'nav.watches', letter: 'W', needs: 'sessions' },

@@ -1,9 +1,8 @@
 import { useQuery } from '@tanstack/react-query';
-import { meQuery } from '../shared/api/sign-in.ts';
-import { initialsOf } from '../shared/initials.ts';
-import { SignOut } from './sign-out.tsx';
 import { EllipsisVertical } from 'lucide-react';
+import { meQuery } from '../shared/api/sign-in.ts';
 import { speak, useLanguage, useTranslate } from '../shared/i18n/language.ts';
+import { initialsOf } from '../shared/initials.ts';
 import { sourceHas } from '../shared/source.ts';
 import { Button, Choice } from '../shared/ui/button.tsx';
 import { manualAddress } from '../shared/ui/manual-link.tsx';
@@ -11,18 +10,19 @@ import { Popup, usePopup } from '../shared/ui/popup.tsx';
 import { say } from '../shared/ui/toast.ts';
 import { canNotify, switchNotifications, useNotifications } from './notifications.ts';
 import css from './preferences.module.css';
+import { SignOut } from './sign-out.tsx';
 import { chooseTheme, THEMES, useTheme } from './theme.ts';
 
 /** Button in the top bar that opens the preferences. It shows the initials of the person who is signed in. */
 export function PreferencesMenu() {
   const label = useTranslate()('preferences.label');
   const { button, popup } = usePopup();
-const name = useQuery(meQuery).data?.name;
+  const name = useQuery(meQuery).data?.name;
   return (
     <>
       <Button aria-label={label} title={label} data-testid="preferences" {...button}>
         {name ? initialsOf(name) : null}
-<EllipsisVertical size={15} strokeWidth={1.75} aria-hidden="true" />
+        <EllipsisVertical size={15} strokeWidth={1.75} aria-hidden="true" />
       </Button>
       {popup && (
         <Popup {...popup} label={label} className={css.menu}>
@@ -58,9 +58,12 @@ export function Preferences() {
         ]}
       />
       {canNotify && sourceHas('status') ? <Notifications /> : null}
-      <div className={css.foot}><a href={manualAddress('start', language)} target="_blank" rel="noreferrer">
-        {t('manual')}
-      </a><SignOut /></div>
+      <div className={css.foot}>
+        <a href={manualAddress('start', language)} target="_blank" rel="noreferrer">
+          {t('manual')}
+        </a>
+        <SignOut />
+      </div>
     </div>
   );
 }

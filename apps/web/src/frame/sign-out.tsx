@@ -27,9 +27,9 @@ export function SignOut() {
   return (
     <>
       <Button onClick={() => setOpen(true)}>
-<LogOut size={15} strokeWidth={1.75} aria-hidden="true" />
-<span className="cut">{name === null ? t('signOut') : `${name}: ${t('signOut')}`}</span>
-</Button>
+        <LogOut size={15} strokeWidth={1.75} aria-hidden="true" />
+        <span className="cut">{name === null ? t('signOut') : `${name}: ${t('signOut')}`}</span>
+      </Button>
       {isOpen ? (
         <Dialog title={name ?? t('signOut.title')} onClose={() => setOpen(false)}>
           <p className={dialogCss.note}>

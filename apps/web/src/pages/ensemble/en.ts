@@ -8,7 +8,6 @@ const voters = (n: string | number | undefined): string => `${many(n, 'voter', '
 export const en = {
   ...SPAN_EN,
   reasons: 'Problems and risks',
-  connections: ({ n }) => `${many(n, 'client', 'clients')}`,
   uptime: ({ span }) => `serving for ${span}`,
   answer: 'response time',
   'answer.what': 'Response time to the srvr command over the last 30 s. All members’ charts use one scale.',

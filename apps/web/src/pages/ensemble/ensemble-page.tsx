@@ -1,5 +1,4 @@
 import { useNavigate, useSearch } from '@tanstack/react-router';
-import { DataSourceChips } from '../../shared/connection/data-source-chips.tsx';
 import { useTranslate } from '../../shared/i18n/language.ts';
 import { useStore } from '../../shared/store.ts';
 import { live } from '../../shared/stores/live.ts';
@@ -9,6 +8,7 @@ import { Pane } from '../../shared/ui/pane.tsx';
 import type { EnsembleSearch } from '../../shared/url/page-search.ts';
 import css from './ensemble.module.css';
 import { MemberPanel } from './four-letter/member-panel.tsx';
+import { LastFailover } from './last-failover.tsx';
 import { MembersPane } from './members-pane.tsx';
 import { Reasons } from './reasons.tsx';
 import { RingPane } from './ring-pane.tsx';
@@ -45,7 +45,6 @@ export function EnsemblePage() {
   return (
     <>
       <Reasons ensemble={ensemble} />
-      <DataSourceChips />
       <div className={`page ${css.page}`}>
         <div className={`column ${css.left}`}>
           <RingPane ensemble={ensemble} selected={selected} onSelect={select} />
@@ -68,6 +67,7 @@ export function EnsemblePage() {
             onSelect={select}
             onPanel={(panel) => go({ panel, as: undefined })}
           />
+          <LastFailover ensemble={ensemble} />
         </div>
       </div>
     </>

@@ -52,7 +52,6 @@ export function MembersPane({ ensemble, selected, panel, onSelect, onPanel }: Me
   return (
     <Pane
       title={t('members.title')}
-      caption={t('members.caption')}
       className={css.members}
       end={
         <Button look="quiet" onClick={() => void copy()}>
@@ -98,7 +97,6 @@ interface MemberCardProps {
 function MemberCard({ ensemble, member, isOpen, panel, onPanel, onToggle }: MemberCardProps) {
   const t = useTranslate();
   const shorten = useShorten();
-  const et = useEnsembleTexts();
   const wt = useWordTexts();
   const explain = useExplain();
   const kind = glyphOf(member, ensemble.standing);
@@ -122,12 +120,6 @@ function MemberCard({ ensemble, member, isOpen, panel, onPanel, onToggle }: Memb
         </span>
         <span className={css.facts} data-old={isSilent(member)}>
           <span data-figure="zxid">{member.zxid ?? '—'}</span>
-          {keeper === null ? (
-            <span data-figure="epoch">{member.epoch === null ? 'e—' : `e${member.epoch}`}</span>
-          ) : null}
-          <span data-figure="connections">
-            {member.connections === null ? '—' : et('connections', { n: member.connections })}
-          </span>
           <Lag member={member} />
         </span>
         <Pulse member={member} />
@@ -135,12 +127,6 @@ function MemberCard({ ensemble, member, isOpen, panel, onPanel, onToggle }: Memb
       </button>
       <p className={`label ${css.foot}`}>
         <StopNote ensemble={ensemble} member={member} />
-
-        {member.address === shorten(member.name) ? (
-          <span />
-        ) : (
-          <span className={member.embedded ? 'mono' : `mono ${css.address}`}>{member.address}</span>
-        )}
         <Vote member={member} />
         {keeper === null ? null : <span data-testid="keeper">{keeper}</span>}
         {member.cause === null ? null : (
@@ -151,8 +137,10 @@ function MemberCard({ ensemble, member, isOpen, panel, onPanel, onToggle }: Memb
       </p>
       {isOpen && member.isPolled !== false ? (
         <div className={css.opened}>
+          <p className={`mono label ${css.address}`}>{member.address}</p>
           <p className="label">
             <Age member={member} />
+            {member.connections === null ? null : ` · ${t('member.connections', { n: member.connections })}`}
           </p>
           <Choice
             label={wt('panels')}

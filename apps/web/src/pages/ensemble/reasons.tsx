@@ -2,6 +2,7 @@ import { Link } from '@tanstack/react-router';
 import type { EnsembleView } from '@vivarium/contract';
 import { failureMarginOf, marginOf } from '@vivarium/timeline';
 import { TriangleAlert } from 'lucide-react';
+import { DataSourceChips } from '../../shared/connection/data-source-chips.tsx';
 import { useLocalText } from '../../shared/health/finding-parts.tsx';
 import { useProblems } from '../../shared/health/findings.ts';
 import { useExplain, useTranslate } from '../../shared/i18n/language.ts';
@@ -61,6 +62,7 @@ export function Reasons({ ensemble }: { readonly ensemble: EnsembleView }) {
           ))}
         </ul>
       )}
+      <DataSourceChips />
     </div>
   );
 }

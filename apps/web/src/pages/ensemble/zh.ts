@@ -5,7 +5,6 @@ import type { en } from './en.ts';
 export const zh: Record<keyof typeof en, Message> = {
   ...SPAN_ZH,
   reasons: '问题与风险',
-  connections: ({ n }) => `${n} 个客户端`,
   uptime: ({ span }) => `已服务 ${span}`,
   answer: '应答用时',
   'answer.what': '最近 30 秒内 srvr 命令的应答时间。各成员的图表使用同一刻度。',

@@ -1,6 +1,5 @@
 import type { FailoverMark, FailoverView } from '@vivarium/contract';
 import { type MouseEvent, type PointerEvent, useRef } from 'react';
-import { timeOf } from '../../shared/failover/mark-list.tsx';
 import { markGlyph, markSentence, namesOf } from '../../shared/failover/mark-sentence.ts';
 import { formatTook } from '../../shared/i18n/format.ts';
 import { useExplain, useTranslate } from '../../shared/i18n/language.ts';
@@ -10,6 +9,7 @@ import { DiagramLegend } from './diagram-legend.tsx';
 import { diagramShape, markAt, type ShapedSessions, type ShapedVote } from './diagram-shape.ts';
 import { useFailoverTexts } from './en.ts';
 import css from './failover.module.css';
+import { timeOf } from './mark-list.tsx';
 
 /** Hit radius of an event marker, px: its drawn radius for a mouse, more for touch. */
 const REACH_PX = { mouse: 9, touch: 22 };

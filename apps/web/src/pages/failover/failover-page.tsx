@@ -38,7 +38,6 @@ export function FailoverPage() {
   return (
     <>
       <Heading ensemble={ensemble} />
-      <DataSourceChips />
       <div className={`page ${css.page}`}>
         {ensemble === null ? (
           <Pane title={t('failover.records')} className={css.records}>
@@ -129,6 +128,9 @@ function Records({ ensemble, id }: { readonly ensemble: EnsembleView; readonly i
         ]}
       />
       <UnobservedSpans standing={ensemble.standing} />
+      <div className={css.sources}>
+        <DataSourceChips />
+      </div>
     </Pane>
   );
 }
@@ -151,7 +153,11 @@ function Record({ ensemble, id }: { readonly ensemble: EnsembleView; readonly id
   return (
     <Pane
       title={t('failover.title')}
-      caption={summary === undefined ? null : causeSentence(summary, recordedNames(summary, ensemble), t)}
+      caption={
+        summary === undefined || id === ensemble.failovers.at(-1)?.id
+          ? null
+          : causeSentence(summary, recordedNames(summary, ensemble), t)
+      }
       className={css.record}
     >
       {summary === undefined ? null : <FailoverNumbers summary={summary} />}

@@ -2,7 +2,6 @@ import type { FailoverMark, FailoverSummary, FailoverView } from '@vivarium/cont
 import { ChevronLeft, ChevronRight, Download, Pause, Play } from 'lucide-react';
 import { useMemo } from 'react';
 import { inOrder, keyMarks, stepFrom } from '../../shared/failover/key-marks.ts';
-import { MarkList, timeOf } from '../../shared/failover/mark-list.tsx';
 import { useFailover } from '../../shared/failover/use-failover.ts';
 import { formatTime } from '../../shared/i18n/format.ts';
 import { useLanguage, useTranslate } from '../../shared/i18n/language.ts';
@@ -14,6 +13,7 @@ import { useFailoverTexts } from './en.ts';
 import css from './failover.module.css';
 import { FailoverDiagram } from './failover-diagram.tsx';
 import { LaneFigures } from './lane-figures.tsx';
+import { MarkList, timeOf } from './mark-list.tsx';
 import { phaseStep } from './phase-step.ts';
 import { recordingName, recordingText } from './recording-file.ts';
 import { SPEEDS, usePlayer } from './use-player.ts';

@@ -54,7 +54,7 @@ export const en = {
   'outcome.quorumRegained': ({ after, voters }) =>
     `${after} of ${many(voters, 'voter', 'voters')} are connected again: writes resume.`,
   cutOff: ({ names }) => `Cut off from the leader: ${names}.`,
-  clientsMove: ({ n }) => `${many(n, 'client has', 'clients have')} to reconnect.`,
+  clientsMove: ({ n }) => `${many(n, 'connection', 'connections')} will be closed.`,
   'did.kill': ({ name }) => `${name} is stopped`,
   'did.pause': ({ name, s }) => `${name} is paused for ${s} s`,
   'did.resume': ({ name }) => `${name} was resumed`,

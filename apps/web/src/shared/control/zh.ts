@@ -49,7 +49,7 @@ export const zh: Record<keyof typeof en, Message> = {
     `${after} / ${voters} 个投票成员可用，需要 ${needed} 个：仍然无法写入。`,
   'outcome.quorumRegained': ({ after, voters }) => `${after} / ${voters} 个投票成员重新连通：写入恢复。`,
   cutOff: ({ names }) => `与 leader 断开的成员：${names}。`,
-  clientsMove: ({ n }) => `${n} 个客户端需要重新连接。`,
+  clientsMove: ({ n }) => `${n} 个连接会断开。`,
   'did.kill': ({ name }) => `${name} 已停止`,
   'did.pause': ({ name, s }) => `${name} 已暂停 ${s} 秒`,
   'did.resume': ({ name }) => `${name} 已恢复`,

@@ -68,11 +68,10 @@ export function placeLabels(spots: readonly Spot[], around: Surroundings): Label
 const rank = ({ member }: Spot): number => (member.leads ? 0 : member.isVoter ? 1 : 2);
 
 function bestLabel(spot: Spot, taken: readonly Box[], around: Surroundings): Label {
-  const { name, role, caption } = spot.member;
-  const all: (readonly [LineKind, string])[] = [
-    ['name', name],
-    ['role', role],
-  ];
+  const { name, role, caption, inStep } = spot.member;
+  const all: (readonly [LineKind, string])[] = [['name', name]];
+  // The caption of a member that is in sync already says whether it leads or follows.
+  if (!inStep || caption === null) all.push(['role', role]);
   if (caption !== null) all.push(['caption', caption]);
   for (let count = all.length; ; count -= 1) {
     const { label, cost } = cheapest(spot, all.slice(0, count), taken, around);

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { timeOf } from '../../../src/shared/failover/mark-list.tsx';
+import { timeOf } from '../../../src/pages/failover/mark-list.tsx';
 import { formatTime, formatTook } from '../../../src/shared/i18n/format.ts';
 import { english } from '../../english.ts';
 

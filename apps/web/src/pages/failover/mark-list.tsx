@@ -1,16 +1,18 @@
 import type { FailoverMark, FailoverView } from '@vivarium/contract';
 import { memo, useEffect, useRef } from 'react';
-import { useExplain, useTranslate } from '../i18n/language.ts';
-import { Glyph } from '../ui/glyph.tsx';
-import css from './failover-parts.module.css';
-import { markGlyph, markSentence, namesOf } from './mark-sentence.ts';
+import { markGlyph, markSentence, namesOf } from '../../shared/failover/mark-sentence.ts';
+import { useExplain, useTranslate } from '../../shared/i18n/language.ts';
+import { Glyph } from '../../shared/ui/glyph.tsx';
+import { Table } from '../../shared/ui/table/table.tsx';
+import { useFailoverTexts } from './en.ts';
+import css from './failover.module.css';
 
 export interface MarkListProps {
   readonly view: FailoverView;
   readonly marks: readonly FailoverMark[];
   /** Sequence number (`n`) of the selected event. */
   readonly current: number | null;
-  readonly onChoose?: (n: number) => void;
+  readonly onChoose: (n: number) => void;
 }
 
 /**
@@ -19,30 +21,38 @@ export interface MarkListProps {
  */
 export const MarkList = memo(function MarkList({ view, marks, current, onChoose }: MarkListProps) {
   const t = useTranslate();
+  const ft = useFailoverTexts();
   const explain = useExplain();
   const name = namesOf(view);
-  const list = useRef<HTMLOListElement>(null);
+  const list = useRef<HTMLDivElement>(null);
   // biome-ignore lint/correctness/useExhaustiveDependencies: a newly selected line scrolls into view.
   useEffect(() => {
     list.current?.querySelector('[aria-current]')?.scrollIntoView({ block: 'nearest' });
   }, [current]);
   return (
-    // biome-ignore lint/a11y/noNoninteractiveTabindex: scrolling content must be reachable by keyboard.
-    <ol ref={list} className={css.marks} tabIndex={0} aria-label={t('failover.marks')}>
-      {marks.map((mark) => (
-        <li key={mark.n} className={css.mark} aria-current={mark.n === current ? 'step' : undefined}>
-          <span className={`mono ${css.at}`}>{timeOf(mark.tMs)}</span>
-          <Glyph kind={markGlyph(mark, view)} size={14} />
-          {onChoose === undefined ? (
-            <span>{markSentence(mark, name, t, explain)}</span>
-          ) : (
-            <button type="button" className={css.choose} onClick={() => onChoose(mark.n)}>
-              {markSentence(mark, name, t, explain)}
-            </button>
-          )}
-        </li>
-      ))}
-    </ol>
+    <div ref={list} className={css.marks}>
+      <Table
+        label={t('failover.marks')}
+        rows={marks}
+        rowKey={({ n }) => n}
+        current={current}
+        onOpen={({ n }) => onChoose(n)}
+        isHeadUnseen
+        columns={[
+          { head: ft('column.time'), cell: ({ tMs }) => timeOf(tMs), look: 'number', className: css.at },
+          {
+            head: t('failover.marks'),
+            fit: 'wrap',
+            cell: (mark) => (
+              <span className={css.mark}>
+                <Glyph kind={markGlyph(mark, view)} size={14} />
+                {markSentence(mark, name, t, explain)}
+              </span>
+            ),
+          },
+        ]}
+      />
+    </div>
   );
 });
 
