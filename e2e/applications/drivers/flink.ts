@@ -1,7 +1,7 @@
 import { readdirSync, renameSync } from 'node:fs';
 import { join } from 'node:path';
 import { freePort, freePorts } from '../../harness/free-port.ts';
-import { type Driver, expectCommand, fromFix } from '../driver.ts';
+import { type Driver, fromFix } from '../driver.ts';
 import { ask, type Site, until } from '../site.ts';
 
 const VERSION = '1.20.1';
@@ -52,7 +52,7 @@ export const flink: Driver = {
         return { rule: 'application-gone', names: [file] };
       },
       async follow(finding) {
-        expectCommand(finding, 'bin/jobmanager.sh start');
+        fromFix(finding, /^(Start a JobManager)/);
         startJobManager(0);
         await until('the JobManager exits', () => !site.isRunning('jobmanager0'));
         const message = fromFix(finding, /If it exits with "(.*?)"/);

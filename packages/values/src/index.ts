@@ -1,7 +1,7 @@
 export { contentOf, type Decoded, decode, isEncoded, STEPS_MAX, UNPACKED_MAX } from './chain.ts';
 export { latin1, utf8 } from './charsets.ts';
 export { compareValues } from './compare.ts';
-export { isGzip, isZlib, openGzip } from './deflate.ts';
+export { isGzip, isZlib, openGzip, openZlib } from './deflate.ts';
 export { isText } from './detect.ts';
 export { FORMATS, type Format, type Language, languageOf } from './formats.ts';
 export { asciiOf, bytesOfHex, HEX_LINE_BYTES, hexOf, integersOf } from './hex.ts';

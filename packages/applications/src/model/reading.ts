@@ -1,6 +1,6 @@
 import { inParallel } from '@vivarium/base';
 import type { RoleHolder } from '@vivarium/contract';
-import { joinPath } from '@vivarium/jute';
+import { decodedName, joinPath } from '@vivarium/jute';
 import type { Leadership, Process } from './model.ts';
 import { MANY_NAMES, type SampledNode, type TreeSample, type Unread } from './tree-sample.ts';
 
@@ -44,6 +44,9 @@ export function textIn(node: SampledNode | Unread): string | null {
   return typeof node === 'string' || node.data === null ? null : UTF8.decode(node.data);
 }
 
+/** Decodes %XX. A text that is not encoded validly stays as it is. */
+export const decoded = (text: string): string => decodedName(text) ?? text;
+
 export const viewOf = (bytes: Uint8Array): DataView =>
   new DataView(bytes.buffer, bytes.byteOffset, bytes.length);
 
@@ -60,9 +63,11 @@ export function textOf(value: unknown): string | null {
 }
 
 /** Returns the JSON object in a znode; null if it holds none or cannot be read. */
-export function jsonIn(node: SampledNode | Unread): JsonObject | null {
+export const jsonIn = (node: SampledNode | Unread): JsonObject | null => parsedJson(textIn(node));
+
+export function parsedJson(text: string | null): JsonObject | null {
   try {
-    const value: unknown = JSON.parse(textIn(node) ?? '');
+    const value: unknown = JSON.parse(text ?? '');
     return objectOf(value) === value ? objectOf(value) : null;
   } catch {
     return null;

@@ -83,16 +83,16 @@ export function signsOf(
     signs.push({ kind: 'failoverOff', key: 'failoverOff', holdMs: FAILOVER_MS });
   for (const [at, unit] of units.entries()) {
     const status = statuses[at] ?? 'unknown';
-    const kind = UNIT_PROBLEMS[status];
+    const kind = status === 'degraded' && unit.refusesWrites ? 'unitsDown' : UNIT_PROBLEMS[status];
     if (kind === undefined) continue;
     const key = `${kind}\n${unit.name}\n${unit.part ?? ''}`;
     if (kind !== 'copiesMissing') {
-      signs.push({ kind, key, holdMs: FAILOVER_MS, unit, status });
+      signs.push({ kind, key, holdMs: unit.holdMs ?? FAILOVER_MS, unit, status });
       continue;
     }
     // In a rolling restart another copy is missing each time, and each starts its own clock.
     const missing = unit.copies.find((copy) => !isWorking(stateOfCopy(copy, lives)))?.process;
-    signs.push({ kind, key: `${key}\n${missing}`, holdMs: RESTART_MS, unit, status });
+    signs.push({ kind, key: `${key}\n${missing}`, holdMs: unit.holdMs ?? RESTART_MS, unit, status });
   }
   return [...signs, ...own];
 }

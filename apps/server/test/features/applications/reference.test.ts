@@ -6,7 +6,7 @@ const ELECTOR = '`ActiveStandbyElectorLock` or `ActiveBreadCrumb`';
 /** The signs that each kind's `recognise` checks; completes "Vivarium recognises it by a znode that has …". */
 const SIGNS: Readonly<Record<string, string>> = {
   kafka: '`brokers/ids`',
-  clickhouse: '`tables`, and either a replicated table below it or `task_queue/ddl`',
+  clickhouse: 'two of `tables`, `task_queue/ddl` and a replicated table below it',
   solr: '`live_nodes`, and `collections` or `clusterstate.json`',
   hbase: '`rs`, and either `hbaseid` or both `splitWAL` and `backup-masters`',
   hdfs: `${ELECTOR} with the data of a NameNode`,

@@ -7,6 +7,7 @@ import {
   countBelow,
   goneProcess,
   holderIn,
+  leadershipAt,
   namesBelow,
   processAt,
   textIn,
@@ -46,7 +47,7 @@ export async function readBookies(root: string, tree: TreeSample, hasWriters: bo
     childrenOf(tree, `${available}/readonly`),
     namesBelow(tree, joinPath(root, 'cookies')),
     tree.node(`${recovery}/disable`),
-    auditorAt(`${recovery}/auditorelection`, tree),
+    auditorAt(recovery, tree),
     underReplicated(`${recovery}/ledgers`, tree),
   ]);
   // A bookie that becomes read-only is in both lists for a moment.
@@ -104,7 +105,12 @@ const fieldsIn = (node: SampledNode | Unread, field: string): string[] =>
   );
 
 /** The lowest vote is the auditor (ZkLedgerAuditorManager.java). Returns null if automatic recovery has never run. */
-async function auditorAt(path: string, tree: TreeSample): Promise<Leadership | null> {
+async function auditorAt(recovery: string, tree: TreeSample): Promise<Leadership | null> {
+  // Pulsar's metadata driver has a lock instead, whose value is a JSON string.
+  const nameIn = (node: SampledNode) => textIn(node)?.replaceAll('"', '') || null;
+  const lock = await leadershipAt(tree, `${recovery}/leader`, 'auditor', nameIn);
+  if (lock.holder.is !== 'vacant') return lock;
+  const path = `${recovery}/auditorelection`;
   const votes = await tree.names(path);
   if (votes === 'absent') return null;
   const node = await firstInLine(tree, path, votes);

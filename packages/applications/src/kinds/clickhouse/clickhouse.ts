@@ -4,7 +4,7 @@ import { MANY_NAMES, type TreeSample } from '../../model/tree-sample.ts';
 import { removalOf } from './commands.ts';
 import { en } from './en.ts';
 import { readClickHouse } from './read.ts';
-import { DEPTH_MAX, foldersIn, isTable } from './tables.ts';
+import { DEPTH_MAX, foldersIn, isTable, otherFolders } from './tables.ts';
 import { zh } from './zh.ts';
 import { ZNODES, type Znode } from './znodes.ts';
 
@@ -27,9 +27,13 @@ export const clickhouse = {
     ],
   },
   async recognise(root, names, tree) {
-    if (!names.has('tables')) return null;
     const isLikely = names.has('task_queue');
-    if (await hasTable(joinPath(root, 'tables'), tree, isLikely ? LIKELY_LISTS_MAX : LISTS_MAX))
+    if (!names.has('tables')) {
+      const table = isLikely ? await firstTable(otherFolders(root, [...names]), tree, LISTS_MAX) : null;
+      // The parent of a deeper `tables` is a root of its own.
+      return table === null || table.includes('/tables/', root.length) ? null : 'certain';
+    }
+    if (await firstTable([joinPath(root, 'tables')], tree, isLikely ? LIKELY_LISTS_MAX : LISTS_MAX))
       return 'certain';
     return isLikely && typeof (await tree.node(joinPath(root, 'task_queue/ddl'))) !== 'string'
       ? 'probable'
@@ -43,16 +47,16 @@ export const clickhouse = {
 } satisfies Application<Znode>;
 
 /** Searches depth-first, so that the first table costs a few reads however many there are. */
-async function hasTable(top: string, tree: TreeSample, listsMax: number): Promise<boolean> {
-  const stack = [{ path: top, depth: 0 }];
+async function firstTable(tops: string[], tree: TreeSample, listsMax: number): Promise<string | null> {
+  const stack = tops.map((path) => ({ path, depth: 0 }));
   for (let lists = 0; lists < listsMax; lists += 1) {
     const next = stack.pop();
     if (next === undefined) break;
     const names = await tree.names(next.path, MANY_NAMES);
     if (typeof names === 'string') continue;
-    if (isTable(names)) return true;
+    if (isTable(names)) return next.path;
     for (const name of next.depth < DEPTH_MAX ? foldersIn(names).slice(0, listsMax).reverse() : [])
       stack.push({ path: `${next.path}/${name}`, depth: next.depth + 1 });
   }
-  return false;
+  return null;
 }

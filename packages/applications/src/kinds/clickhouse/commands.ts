@@ -1,3 +1,4 @@
+import { namesBelow } from '../../model/reading.ts';
 import { MANY_NAMES, type TreeSample } from '../../model/tree-sample.ts';
 
 const sqlText = (text: string): string => `'${text.replace(/['\\]/g, '\\$&')}'`;
@@ -10,7 +11,16 @@ export const SHOW_DDL =
 export const SHOW_LOST =
   'SELECT database, table, lost_part_count FROM system.replicas WHERE lost_part_count > 0';
 
-/** Returns the statement that removes an inactive replica, or the counter of a partition without parts. */
+/** Says whether active replicas list every part of this one. Otherwise it may have the only copy of some rows. */
+async function isCopied(replica: string, all: readonly string[], tree: TreeSample): Promise<boolean> {
+  const copied = new Set<string>();
+  for (const other of all)
+    if (typeof (await tree.node(`${other}/is_active`)) !== 'string')
+      for (const part of (await namesBelow(tree, `${other}/parts`)) ?? []) copied.add(part);
+  return (await namesBelow(tree, `${replica}/parts`))?.every((part) => copied.has(part)) === true;
+}
+
+/** Returns the statement that removes a replica that is not needed, or the counter of a partition without parts. */
 export async function removalOf(path: string, tree: TreeSample): Promise<string | null> {
   const [, table, folder, name] = /^(.+)\/(replicas|block_numbers)\/([^/]+)$/.exec(path) ?? [];
   if (table === undefined || name === undefined) return null;
@@ -19,7 +29,14 @@ export async function removalOf(path: string, tree: TreeSample): Promise<string 
     return null;
   if (folder === 'replicas') {
     const isInactive = (await tree.node(`${path}/is_active`)) === 'absent';
-    return isInactive ? `SYSTEM DROP REPLICA ${sqlText(name)} FROM ZKPATH ${sqlText(table)}` : null;
+    const isSafe =
+      isInactive &&
+      (await isCopied(
+        path,
+        replicas.map((each) => `${table}/replicas/${each}`),
+        tree,
+      ));
+    return isSafe ? `SYSTEM DROP REPLICA ${sqlText(name)} FROM ZKPATH ${sqlText(table)}` : null;
   }
   const counter = await tree.node(path);
   // A child is the lock of a running insert.

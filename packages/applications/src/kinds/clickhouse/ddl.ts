@@ -1,7 +1,6 @@
 import type { Backlog } from '../../model/model.ts';
 import type { ModelTree, PartReader } from '../../model/model-tree.ts';
-import { namesBelow, textIn } from '../../model/reading.ts';
-import { unescaped } from './tables.ts';
+import { decoded, namesBelow, textIn } from '../../model/reading.ts';
 
 const STUCK_MS = 3_600_000;
 const BATCH = 20;
@@ -52,13 +51,13 @@ export async function readDdl(path: string, tree: ModelTree): Promise<Backlog[]>
       for (const host of statement.pending?.filter((each) => !caughtUp.has(each)) ?? []) {
         isBehind = true;
         backlogs.set(host, {
-          name: `DDL: ${unescaped(host)}`,
+          name: `DDL: ${decoded(host)}`,
           path: paths[at] as string,
           waiting: (backlogs.get(host)?.waiting ?? 0) + 1,
           oldestMs: statement.createdMs,
           // A statement that is running, such as OPTIMIZE, may take any time.
           ...(statement.running.includes(host) ? {} : { ageLimitMs: STUCK_MS }),
-          cells: { host: unescaped(host) },
+          cells: { host: decoded(host) },
         });
       }
     }

@@ -1,12 +1,13 @@
 import { sayIn } from '@vivarium/base';
 import { joinPath } from '@vivarium/jute';
 import type { Model, OwnProblem, Process, Unit } from '../../model/model.ts';
-import type { ModelTree } from '../../model/model-tree.ts';
-import { goneProcess } from '../../model/reading.ts';
+import type { ModelTree, PartReader } from '../../model/model-tree.ts';
+import { goneProcess, namesBelow } from '../../model/reading.ts';
+import { type Lives, livesOf } from '../../model/unit-status.ts';
 import { SHOW_LOST } from './commands.ts';
 import { readDdl } from './ddl.ts';
 import { en } from './en.ts';
-import { DEPTH_MAX, PLACE, placeOf, type Table } from './tables.ts';
+import { DEPTH_MAX, OTHER_PLACE, otherFolders, PLACE, type Place, placeOf, type Table } from './tables.ts';
 import { zh } from './zh.ts';
 
 const say = sayIn({ en, zh });
@@ -15,6 +16,8 @@ const say = sayIn({ en, zh });
 const BATCH = 100;
 /** A few tables without an active replica may be detached. This many show that the servers are gone. */
 const TABLES_TO_PROVE = 20;
+/** A dropped table keeps its znodes for 480 s (`database_atomic_delay_before_drop_table_sec`). */
+const DROP_MS = 600_000;
 
 interface Folder {
   readonly path: string;
@@ -23,14 +26,17 @@ interface Folder {
 }
 
 interface Search {
+  readonly reader: PartReader<Place>;
   readonly tables: Table[];
   readonly unread: Folder[];
 }
 
 export async function readClickHouse(root: string, tree: ModelTree): Promise<Model> {
   const ddl = await readDdl(joinPath(root, 'task_queue/ddl'), tree);
-  const search: Search = { tables: [], unread: [] };
+  const search: Search = { reader: PLACE, tables: [], unread: [] };
   await descend([{ path: joinPath(root, 'tables'), share: 1 }], 0, tree, search);
+  const others = otherFolders(root, (await namesBelow(tree, root)) ?? []).map((path) => ({ path, share: 0 }));
+  await descend(others, 0, tree, { ...search, reader: OTHER_PLACE });
   const { tables, unread } = search;
   const isPartial = unread.length > 0;
   const replicas = tables.flatMap((table) => table.replicas ?? []);
@@ -39,6 +45,7 @@ export async function readClickHouse(root: string, tree: ModelTree): Promise<Mod
     tables.every((table) => table.replicas !== null) &&
     replicas.every(({ state }) => state !== 'unknown');
   const processes = serversOf(tables, (isKnown && !isPartial) || tables.length >= TABLES_TO_PROVE);
+  const lives = livesOf({ processes });
   const searched = 1 - unread.reduce((sum, { share }) => sum + share, 0);
   const estimate = tables.length > 0 ? Math.round(Number((tables.length / searched).toPrecision(2))) : null;
   return {
@@ -52,7 +59,7 @@ export async function readClickHouse(root: string, tree: ModelTree): Promise<Mod
       isPartial,
     },
     processes: processes.length === 0 && !isKnown ? null : processes,
-    units: [...tables.map(({ unit }) => unit), ...unread.map(unknownUnit)],
+    units: [...tables.map(({ unit }) => awaitingDrop(unit, lives)), ...unread.map(unknownUnit)],
     backlogs: [...tables.flatMap(({ backlogs }) => backlogs), ...ddl],
     // Servers show themselves only through their tables.
     isAtRest: isKnown && !isPartial && replicas.length === 0,
@@ -69,7 +76,7 @@ async function descend(
   for (let from = 0; from < folders.length; from += BATCH) {
     const batch = folders.slice(from, from + BATCH);
     const places = await tree.parts(
-      PLACE,
+      search.reader,
       batch.map(({ path }) => path),
     );
     const below: Folder[] = [];
@@ -83,6 +90,13 @@ async function descend(
     }
     await descend(below, depth + 1, tree, search);
   }
+}
+
+/** If replicas are inactive although their servers serve other tables, the table may have been dropped. */
+function awaitingDrop(unit: Unit, lives: Lives): Unit {
+  const down = unit.copies.filter(({ state }) => state === 'down');
+  const mayBeDropped = down.length > 0 && down.every(({ process }) => lives?.get(process) === 'live');
+  return mayBeDropped ? { ...unit, holdMs: DROP_MS } : unit;
 }
 
 function unknownUnit({ path }: Folder): Unit {

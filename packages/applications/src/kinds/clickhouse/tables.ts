@@ -2,7 +2,7 @@ import { sayIn } from '@vivarium/base';
 import type { CopyState } from '@vivarium/contract';
 import type { Backlog, Unit } from '../../model/model.ts';
 import type { PartReader } from '../../model/model-tree.ts';
-import { namesBelow, textIn } from '../../model/reading.ts';
+import { decoded, namesBelow, textIn } from '../../model/reading.ts';
 import { MANY_NAMES, type SampledNode, type TreeSample, type Unread } from '../../model/tree-sample.ts';
 import { en } from './en.ts';
 import { zh } from './zh.ts';
@@ -12,6 +12,10 @@ const say = sayIn({ en, zh });
 /** The depth of a table below `tables` is free. The default is UUID/SHARD; SHARD/DATABASE/TABLE is also usual. */
 export const DEPTH_MAX = 12;
 const QUEUE_LIMIT = 1_000;
+/** ClickHouse calls a replica stale from this delay on (`max_replica_delay_for_distributed_queries`), ms. */
+const STALE_MS = 300_000;
+/** The usual folders of ClickHouse's other features, some of which are very large. */
+const NOT_TABLES = /^(task_queue|access|zero_copy|sessions|backups|s3queue|keeper_?map.*|user_defined)$/;
 
 /** Children that every replicated table has beside `replicas`, from createTableIfNotExists. */
 const TABLE_PARTS = ['metadata', 'columns', 'log', 'blocks', 'block_numbers'];
@@ -25,6 +29,12 @@ export function isTable(names: readonly string[]): boolean {
 /** Returns the children that can hold tables: none in the remains of a table, or in a Replicated database. */
 export function foldersIn(names: readonly string[]): readonly string[] {
   return names.includes('block_numbers') || names.includes('max_log_ptr') ? [] : names;
+}
+
+/** Returns the children of the root, other than `tables`, that can hold tables. Those of `/` may be anybody's. */
+export function otherFolders(root: string, names: readonly string[]): string[] {
+  const others = root === '/' ? [] : names.filter((name) => name !== 'tables' && !NOT_TABLES.test(name));
+  return others.map((name) => `${root}/${name}`);
 }
 
 export interface Replica {
@@ -43,32 +53,27 @@ export interface Table {
   readonly lostParts: number;
 }
 
-/** A znode below `tables`. `folders` is null if it could not be listed. */
+/** A table, or a znode above tables. `folders` is null if it could not be listed. */
 export type Place = { readonly table: Table } | { readonly folders: readonly string[] | null };
 
-export const PLACE: PartReader<Place> = {
+const placeReader = (partOf: (path: string) => string): PartReader<Place> => ({
   // Every insert changes these.
-  agedBy: /^\/(log\/|replicas\/[^/]+\/(queue|log_pointer))/,
+  agedBy: /^\/(log\/|replicas\/[^/]+\/(queue|log_pointer|min_unprocessed))/,
   async read(path, tree) {
     const names = await namesBelow(tree, path);
     if (names === null || !isTable(names)) return { folders: names && foldersIn(names) };
-    return { table: await readTable(path, names, tree) };
+    return { table: await readTable(path, partOf(path), names, tree) };
   },
-};
+});
+
+export const PLACE = placeReader(placeOf);
+/** Outside the root's `tables`, only the whole path tells the shards of two clusters apart. */
+export const OTHER_PLACE = placeReader((path) => path);
 
 /** Returns the path of a znode below `tables`, which tells the shards of a table apart. */
 export function placeOf(path: string): string {
   const at = path.indexOf('/tables/');
   return at < 0 ? path : path.slice(at + '/tables/'.length);
-}
-
-/** Reverses ClickHouse's `escapeForFileName`. */
-export function unescaped(text: string): string {
-  try {
-    return decodeURIComponent(text);
-  } catch {
-    return text;
-  }
 }
 
 /** Parses a counter, which is empty until its first change. */
@@ -77,7 +82,12 @@ function counterIn(node: SampledNode | Unread): number | null {
   return text !== null && /^\d{0,15}$/.test(text) ? Number(text) : null;
 }
 
-async function readTable(path: string, children: readonly string[], tree: TreeSample): Promise<Table> {
+async function readTable(
+  path: string,
+  part: string,
+  children: readonly string[],
+  tree: TreeSample,
+): Promise<Table> {
   // Read the log before the pointers, so that entries which arrive meanwhile do not count as lag.
   const [names, log, lost] = await Promise.all([
     namesBelow(tree, `${path}/replicas`),
@@ -94,7 +104,6 @@ async function readTable(path: string, children: readonly string[], tree: TreeSa
     path,
     host ? await tree.node(`${path}/replicas/${host.name}/host`) : 'absent',
   );
-  const part = placeOf(path);
   const waiting = read.map((each) => each.waiting);
   const marked = read.filter(({ isLost }) => isLost).map(({ replica }) => replica.name);
   const isDropped = children.includes('dropped') || names?.length === 0;
@@ -119,6 +128,7 @@ async function readTable(path: string, children: readonly string[], tree: TreeSa
         waiting,
         oldestMs,
         limit: QUEUE_LIMIT,
+        ...(replica.state === 'working' && { ageLimitMs: STALE_MS }),
         level: 'now',
         cells: { table, replica: replica.name, state: replica.state },
       }),
@@ -130,7 +140,7 @@ async function readTable(path: string, children: readonly string[], tree: TreeSa
 function namesOf(path: string, host: SampledNode | Unread): { table: string; name: string } {
   const [, database, table] = /^database: (.+)\ntable: (.+)$/m.exec(textIn(host) ?? '') ?? [];
   if (database !== undefined && table !== undefined)
-    return { table: unescaped(table), name: `${unescaped(database)}.${unescaped(table)}` };
+    return { table: decoded(table), name: `${decoded(database)}.${decoded(table)}` };
   const parts = placeOf(path).split('/');
   const guess = parts.findLast((part) => !/^\d+$/.test(part)) ?? parts.join('/');
   return { table: guess, name: guess };

@@ -33,7 +33,7 @@ export const ZNODES = {
     path: `tables/${'*/'.repeat(depth)}${kind.path}`,
   })),
   tables: { path: 'tables/**', risk: 'harmful' },
-  ddl: { path: 'task_queue/ddl/**', risk: 'harmful' },
+  ddl: { path: 'task_queue/ddl/**', risk: 'harmful', secret: '/**/task_queue/ddl/query-*' },
   databases: { path: 'databases/**', risk: 'harmful' },
   access: { path: 'access/**', risk: 'harmful', secret: '/**/clickhouse/access/uuid/*' },
   zeroCopy: { path: 'zero_copy/**', risk: 'harmful' },

@@ -1,11 +1,21 @@
-import { count, many } from '@vivarium/base';
+import { count, many, type Wording } from '@vivarium/base';
 import type { Names, Words } from '../../application.ts';
 import type { Adviser } from '../../model/problem.ts';
+import { decoded } from '../../model/reading.ts';
 import { causeOf } from './cause.ts';
-import { decoded } from './urls.ts';
 import type { Znode } from './znodes.ts';
 
-export const enTexts = { disabled: (n: number, of: number) => `${count(n)} of ${count(of)} disabled` };
+export const enTexts = {
+  disabled: (n: number, of: number) => `${count(n)} of ${count(of)} disabled`,
+  unproven: 'A persistent registration does not show whether its provider runs.',
+  persistent: (n: number, first: string): Wording => ({
+    text: `${many(n, 'provider is', 'providers are')} registered persistently, and may be dead`,
+    evidence: `The znode of ${first} is not ephemeral, as with dynamic=false, so it outlives its process.`,
+    source: 'Stat of the registration',
+    consequence: 'Consumers keep calling such a provider after it has died, and those calls fail.',
+    fix: `Check that ${first} accepts connections. With dynamic=true, a registration ends with its process.`,
+  }),
+};
 
 const FAILS = 'Calls fail with “No provider available”.';
 const RETURNS = 'A provider registers again when it restarts or gets a new session.';

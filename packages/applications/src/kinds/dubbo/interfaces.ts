@@ -1,11 +1,11 @@
 import { joinPath, nameOf } from '@vivarium/jute';
 import type { Unit } from '../../model/model.ts';
 import type { PartReader } from '../../model/model-tree.ts';
-import { namesBelow } from '../../model/reading.ts';
+import { decoded, namesBelow } from '../../model/reading.ts';
 import { MANY_NAMES } from '../../model/tree-sample.ts';
 import { SERVICE, type Service } from '../discovery/instances.ts';
 import { type Interface, type Offer, unitsOf } from './units.ts';
-import { type DubboUrl, decoded, isAddressed, isDisabledBy, listed, urlIn } from './urls.ts';
+import { type DubboUrl, isAddressed, isDisabledBy, listed, urlIn } from './urls.ts';
 
 /** A znode by which a process registers for one interface. */
 export interface Registration {

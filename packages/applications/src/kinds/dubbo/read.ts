@@ -1,14 +1,15 @@
 import { grouped, inParallel } from '@vivarium/base';
 import { joinPath, nameOf, parentOf } from '@vivarium/jute';
-import type { Model, Process, Unit } from '../../model/model.ts';
+import type { Model, OwnProblem, Process, Unit } from '../../model/model.ts';
 import type { ModelTree } from '../../model/model-tree.ts';
-import { namesBelow, processAt } from '../../model/reading.ts';
+import { decoded, namesBelow, processAt } from '../../model/reading.ts';
 import { type Instance, SERVICE, type Service } from '../discovery/instances.ts';
 import { withInstances } from './application-level.ts';
 import { ENTRY, type Registered, type Registration } from './interfaces.ts';
 import { disabledAddresses } from './rules.ts';
+import { say } from './say.ts';
 import { type Interface, type Offer, unitsOf } from './units.ts';
-import { decoded, isAddressed } from './urls.ts';
+import { isAddressed } from './urls.ts';
 
 const READS_IN_FLIGHT = 64;
 
@@ -92,6 +93,17 @@ function applicationUnits(instances: ReadonlyMap<string, readonly Instance[]>): 
   }));
 }
 
+function persistent(providers: readonly Process[]): OwnProblem[] {
+  return providers.slice(0, 1).map(({ name, path }) => {
+    return {
+      key: 'persistent',
+      level: 'soon',
+      path,
+      words: say((t) => t.persistent(providers.length, name)),
+    };
+  });
+}
+
 export async function readDubbo(root: string, tree: ModelTree): Promise<Model> {
   const names = await namesBelow(tree, root);
   const mappings = joinPath(root, 'mapping');
@@ -141,6 +153,7 @@ export async function readDubbo(root: string, tree: ModelTree): Promise<Model> {
     names === null || unread.length > 0 || isUnread || registered.some((each) => each.isIncomplete);
   const isUnknown = isPartial && processes.length === 0;
   const consumers = registrations.filter(({ role }) => role === 'consumer').length;
+  const unproven = processes.filter(({ role, state }) => role === 'provider' && state === 'unknown');
   return {
     facts: {
       kind: 'dubbo',
@@ -153,5 +166,7 @@ export async function readDubbo(root: string, tree: ModelTree): Promise<Model> {
     units: units.length === 0 ? applicationUnits(instances) : units,
     // ZooKeeper may hold only the rules and metadata, while the providers register elsewhere.
     isAtRest: registered.length === 0,
+    problems: persistent(unproven),
+    whyUnknown: unproven.length > 0 && !isPartial ? say((t) => t.unproven) : undefined,
   };
 }

@@ -1,3 +1,5 @@
+import { decoded } from '../../model/reading.ts';
+
 /** The version and group of a service; each is empty if it has none. */
 export interface ServiceKey {
   readonly version: string;
@@ -8,14 +10,6 @@ export interface DubboUrl extends ServiceKey {
   /** `HOST:PORT`, or only the host for a consumer. */
   readonly address: string;
   parameter(name: string): string;
-}
-
-export function decoded(name: string): string {
-  try {
-    return decodeURIComponent(name);
-  } catch {
-    return name;
-  }
 }
 
 /** Returns the first value of a key in a query string; null if it has none. */

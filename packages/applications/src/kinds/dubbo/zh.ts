@@ -1,12 +1,22 @@
 import { count } from '@vivarium/base';
 import type { Names, Words } from '../../application.ts';
 import type { Adviser } from '../../model/problem.ts';
+import { decoded } from '../../model/reading.ts';
 import { causeOf } from './cause.ts';
 import type { enTexts } from './en.ts';
-import { decoded } from './urls.ts';
 import type { Znode } from './znodes.ts';
 
-export const zhTexts: typeof enTexts = { disabled: (n, of) => `${count(of)} 个中有 ${count(n)} 个已禁用` };
+export const zhTexts: typeof enTexts = {
+  disabled: (n, of) => `${count(of)} 个中有 ${count(n)} 个已禁用`,
+  unproven: '从持久注册无法判断提供者是否在运行。',
+  persistent: (n, first) => ({
+    text: `${count(n)} 个提供者是持久注册的，可能已经停止`,
+    evidence: `${first} 的 znode 不是临时节点（例如设置了 dynamic=false），进程退出后仍会保留。`,
+    source: '注册节点的 Stat',
+    consequence: '这样的提供者停止后，消费者仍会调用它，调用会失败。',
+    fix: `请确认 ${first} 能够连接。设置 dynamic=true 后，注册会随进程结束而消失。`,
+  }),
+};
 
 const FAILS = '调用会失败，报错“No provider available”。';
 const RETURNS = '提供者在重启或建立新会话后会重新注册。';

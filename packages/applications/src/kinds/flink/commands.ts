@@ -1,7 +1,5 @@
 import { shellWord } from '@vivarium/base';
 
-export const START_JOB_MANAGER = 'bin/jobmanager.sh start';
-
 /** Returns the call of Flink's REST API that shows a job's checkpoints, with the reason of the last failure. */
 export const checkpointsOf = (address: string, job: string): string =>
   `curl ${shellWord(`http://${address}/jobs/${encodeURIComponent(job)}/checkpoints`)}`;

@@ -1,7 +1,6 @@
 import { count, type Wording } from '@vivarium/base';
 import type { Names, Words } from '../../application.ts';
 import type { Unit } from '../../model/model.ts';
-import { START_JOB_MANAGER } from './commands.ts';
 import type { Znode } from './znodes.ts';
 
 export const enTexts = {
@@ -67,7 +66,6 @@ export const en: Words<Znode> = {
     gone: ({ model: { units } }) => ({
       consequence: 'No job runs, and none can be submitted.',
       fix: `Start a JobManager.${ifUnrecoverable(units)}`,
-      copy: START_JOB_MANAGER,
     }),
     noLeader: ({ model: { units } }) => ({
       consequence: 'No job runs, and none can be submitted.',

@@ -1,7 +1,6 @@
 import { count } from '@vivarium/base';
 import type { Names, Words } from '../../application.ts';
 import type { Unit } from '../../model/model.ts';
-import { START_JOB_MANAGER } from './commands.ts';
 import type { enTexts } from './en.ts';
 import type { Znode } from './znodes.ts';
 
@@ -64,7 +63,6 @@ export const zh: Words<Znode> = {
     gone: ({ model: { units } }) => ({
       consequence: '所有作业都没有运行，也无法提交新作业。',
       fix: `请启动一个 JobManager。${ifUnrecoverable(units)}`,
-      copy: START_JOB_MANAGER,
     }),
     noLeader: ({ model: { units } }) => ({
       consequence: '所有作业都没有运行，也无法提交新作业。',

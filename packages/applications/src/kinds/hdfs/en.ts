@@ -68,5 +68,5 @@ export const en: Words<Znode> = {
     }),
   },
   oldTree:
-    'An older tree can name the wrong NameNode as the last active one, which is then fenced. It is safer to recreate these znodes with hdfs zkfc -formatZK.',
+    'An older tree can name the wrong NameNode as the last active one, which is then fenced. Ask hdfs haadmin -getAllServiceState which one is active first.',
 };

@@ -64,5 +64,5 @@ export const zh: Words<Znode> = {
     }),
   },
   oldTree:
-    '旧的树可能记错上一个 active NameNode，导致它被隔离（fence）。用 hdfs zkfc -formatZK 重建这些 znode 更安全。',
+    '旧的树可能记错上一个 active NameNode，导致它被隔离（fence）。请先用 hdfs haadmin -getAllServiceState 确认哪一个是 active。',
 };

@@ -1,9 +1,7 @@
 import type { PartReader } from '../../model/model-tree.ts';
-import { childrenOf, type JsonObject, jsonIn, objectOf } from '../../model/reading.ts';
+import { childrenOf, type JsonObject, objectOf } from '../../model/reading.ts';
 import type { SampledNode, Unread } from '../../model/tree-sample.ts';
-import { unpacked } from '../../model/unpacked.ts';
-
-const UNPACKED_MAX = 64 * 1_024 * 1_024;
+import { packedJsonIn } from '../../model/unpacked.ts';
 
 /** The value of every znode of Helix. */
 export interface ZnRecord {
@@ -15,8 +13,7 @@ export interface ZnRecord {
 
 /** Parses the JSON of ZNRecordSerializer.java, which compresses large values. Returns null for any other value. */
 export function recordIn(node: SampledNode | Unread): ZnRecord | null {
-  if (typeof node === 'string' || node.data === null) return null;
-  const json = jsonIn({ ...node, data: unpacked(node.data, UNPACKED_MAX) });
+  const json = packedJsonIn(node);
   if (json?.id === undefined) return null;
   const { id, simpleFields, mapFields, listFields } = json;
   return { id, simple: objectOf(simpleFields), maps: objectOf(mapFields), lists: objectOf(listFields) };

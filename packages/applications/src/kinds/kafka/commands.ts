@@ -4,6 +4,7 @@ import type { Unit } from '../../model/model.ts';
 const TOPICS = 'kafka-topics.sh --bootstrap-server BROKER:9092';
 
 export const LIST_UNAVAILABLE = `${TOPICS} --describe --unavailable-partitions`;
+export const LIST_UNDER_MIN_ISR = `${TOPICS} --describe --under-min-isr-partitions`;
 export const LIST_UNDER_REPLICATED = `${TOPICS} --describe --under-replicated-partitions`;
 
 /** `--topic` takes a regular expression, so an unescaped dot would also match other topics. */
@@ -17,7 +18,7 @@ export function deleteTopic(topic: string): string {
  */
 export function brokersToStart(units: readonly Unit[], gone: readonly string[]): string[] {
   const inSync = new Set<string>();
-  for (const { copies } of units)
+  for (const { copies } of units.filter(({ refusesWrites }) => !refusesWrites))
     for (const { process, state } of copies) if (state !== 'recovering') inSync.add(process);
   return gone.filter((broker) => inSync.has(broker));
 }

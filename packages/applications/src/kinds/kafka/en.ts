@@ -1,6 +1,6 @@
 import { count, many, type Wording } from '@vivarium/base';
 import type { Words } from '../../application.ts';
-import { brokersToStart, LIST_UNAVAILABLE, LIST_UNDER_REPLICATED } from './commands.ts';
+import { brokersToStart, LIST_UNAVAILABLE, LIST_UNDER_MIN_ISR, LIST_UNDER_REPLICATED } from './commands.ts';
 import type { Znode } from './znodes.ts';
 
 const brokers = (ids: readonly (string | number)[]): string =>
@@ -63,8 +63,18 @@ const words: Words<Znode> = {
       fix: 'Look for expired ZooKeeper sessions and long garbage collections in the logs of the brokers.',
     }),
     unitsDown: ({ units, gone }) => {
+      const text = `${many(units.length, 'partition refuses', 'partitions refuse')} writes`;
+      if (units.every(({ refusesWrites }) => refusesWrites))
+        return {
+          text,
+          consequence:
+            'The ISR is below min.insync.replicas, so producers with acks=all get NotEnoughReplicas.',
+          fix: `${gone.length === 0 ? 'Check the brokers that are missing from the ISR' : `Start ${brokers(gone)}`}. List the partitions:`,
+          copy: LIST_UNDER_MIN_ISR,
+        };
       const start = brokersToStart(units, gone);
       return {
+        ...(units.some(({ refusesWrites }) => refusesWrites) && { text }),
         consequence: 'Producers and consumers of these partitions fail.',
         fix:
           start.length === 0
@@ -75,7 +85,8 @@ const words: Words<Znode> = {
     },
     copiesMissing: ({ units, gone }) => ({
       text: `${many(units.length, 'partition has', 'partitions have')} replicas out of sync`,
-      consequence: 'If another broker fails, these partitions may become unavailable.',
+      consequence:
+        'If another broker fails, these partitions may become unavailable. They refuse writes already if min.insync.replicas in server.properties exceeds their ISR.',
       fix:
         gone.length === 0
           ? 'Check the brokers that are missing from the ISR:'
@@ -126,7 +137,7 @@ const words: Words<Znode> = {
     controller: () => ({
       is: 'the current controller.',
       ifDeleted:
-        'The brokers elect a controller, which loads all metadata again. During a migration to KRaft, this is a step of the rollback.',
+        'The brokers elect a controller, which loads all metadata again. During a migration to KRaft, this takes the cluster from the KRaft controllers; a rollback removes those first.',
     }),
     epoch: () => ({
       is: 'the number of the controller’s term. Each new controller raises it.',
@@ -211,6 +222,13 @@ export const en = {
   movingTo: (target: readonly string[]) => `being reassigned to ${target.join(', ')}`,
   lowEpoch: (epoch: number, kraft: number) =>
     `Before a rollback, raise controller_epoch (${epoch}) above the KRaft epoch (${kraft}), or partitions may go offline (KAFKA-20488).`,
+  offline: (n: number, path: string): Wording => ({
+    text: `${many(n, 'partition is', 'partitions are')} recorded without a leader`,
+    evidence: `${path} names no leader.`,
+    source: 'the znodes that the KRaft controller writes during a migration',
+    consequence: 'Their producers and consumers fail. If the migration is finished, this record is outdated.',
+    fix: 'Ask Kafka which partitions are unavailable:',
+  }),
   leftover: (path: string): Wording => ({
     text: 'a rollback from KRaft left the znode “migration” behind',
     evidence: `${path} says that the metadata was copied, but no KRaft controller leads.`,

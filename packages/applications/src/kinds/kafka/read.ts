@@ -15,8 +15,10 @@ import {
 } from '../../model/reading.ts';
 import type { SampledNode, TreeSample, Unread } from '../../model/tree-sample.ts';
 import { type Admin, readAdmin } from './admin.ts';
+import { LIST_UNAVAILABLE } from './commands.ts';
 import { en } from './en.ts';
 import { brokerIn, controllerIn } from './formats.ts';
+import { withSettings } from './settings.ts';
 import { ASSIGNED, noteOf, TOPIC, unknownTopic, whyUnknown } from './topics.ts';
 import { zh } from './zh.ts';
 
@@ -63,16 +65,19 @@ export async function readKafka(root: string, tree: ModelTree): Promise<Model> {
       if (!isAtRest && partitions.inSync.has(id)) return { ...gone, state: 'live' };
       return isAtRest || !partitions.isComplete ? { ...gone, state: 'unknown' } : gone;
     });
+  const offline = isAtRest ? recordedOffline(partitions.units) : [];
   const backlogs = [...admin.backlogs, ...partitions.backlogs];
   return {
     facts: { kind: 'kafka', brokers, controller: leader.holder, topics, isKraft, isMigrationLeft },
     processes:
       live === undefined ? null : [...live, ...others].sort((a, b) => Number(a.name) - Number(b.name)),
     leaders: [leader],
-    units: isAtRest ? partitions.units.map(idle(noteOf('stale'))) : partitions.units,
+    units: isAtRest
+      ? partitions.units.map(idle(noteOf('stale')))
+      : await withSettings(root, partitions.units, tree),
     backlogs: isAtRest ? backlogs.map(({ ageLimitMs: _, ...backlog }) => backlog) : backlogs,
     isAtRest,
-    problems: isMigrationLeft ? [leftover(joinPath(root, 'migration'))] : [],
+    problems: isMigrationLeft ? [leftover(joinPath(root, 'migration'))] : offline,
     notes: names === null ? [...notes, noteOf('unlisted')] : notes,
   };
 }
@@ -120,6 +125,17 @@ async function readControl(root: string, tree: TreeSample): Promise<Control> {
 
 function leftover(path: string): OwnProblem {
   return { key: 'migration-left', level: 'advice', path, words: say((t) => t.leftover(path)) };
+}
+
+/** Until a migration is finished, the KRaft controller records the leaders even if no broker registers. */
+function recordedOffline(units: readonly Unit[]): OwnProblem[] {
+  const hasNoLeader = ({ needs, copies }: Unit): boolean =>
+    needs === 'leader' && copies.every(({ state }) => state !== 'leader' && state !== 'unknown');
+  const offline = units.filter(hasNoLeader);
+  return offline.slice(0, 1).map(({ path }) => {
+    const words = say((t) => t.offline(offline.length, path));
+    return { key: 'offline', level: 'now', path, words, copy: LIST_UNAVAILABLE };
+  });
 }
 
 const idle =

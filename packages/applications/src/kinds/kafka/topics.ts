@@ -134,9 +134,9 @@ export const TOPIC: PartReader<Topic> = {
       if (stored === 'absent') return { ...unit, path, note: noteOf('noState') };
       if (state === null) return { ...unit, note: whyUnknown(stored) };
       if (state.leader >= 0) for (const broker of state.isr) inSync.add(broker);
-      const isShrunk = typeof stored !== 'string' && state.isr.length < (unit.wanted ?? 0);
-      // Kafka writes this znode at each change of the ISR.
-      return isShrunk ? { ...unit, degradedMs: stored.changedMs } : unit;
+      const isShrunk = state.leader < 0 || state.isr.length < (unit.wanted ?? 0);
+      // Kafka writes this znode at each change of the leader or the ISR.
+      return isShrunk && stored !== 'unknown' ? { ...unit, degradedMs: stored.changedMs } : unit;
     });
     return { units, inSync: [...inSync].map(String) };
   },

@@ -1,6 +1,6 @@
 import { count } from '@vivarium/base';
 import type { Words } from '../../application.ts';
-import { brokersToStart, LIST_UNAVAILABLE, LIST_UNDER_REPLICATED } from './commands.ts';
+import { brokersToStart, LIST_UNAVAILABLE, LIST_UNDER_MIN_ISR, LIST_UNDER_REPLICATED } from './commands.ts';
 import type { en } from './en.ts';
 import type { Znode } from './znodes.ts';
 
@@ -59,8 +59,17 @@ const words: Words<Znode> = {
       fix: '请在 broker 的日志中查找 ZooKeeper 会话过期和长时间的垃圾回收。',
     }),
     unitsDown: ({ units, gone }) => {
+      const text = `${count(units.length)} 个分区拒绝写入`;
+      if (units.every(({ refusesWrites }) => refusesWrites))
+        return {
+          text,
+          consequence: 'ISR 少于 min.insync.replicas，acks=all 的生产者会收到 NotEnoughReplicas。',
+          fix: `${gone.length === 0 ? '请检查不在 ISR 中的 broker' : `请启动 ${brokers(gone)}`}。列出这些分区：`,
+          copy: LIST_UNDER_MIN_ISR,
+        };
       const start = brokersToStart(units, gone);
       return {
+        ...(units.some(({ refusesWrites }) => refusesWrites) && { text }),
         consequence: '这些分区无法生产和消费。',
         fix:
           start.length === 0
@@ -71,7 +80,8 @@ const words: Words<Znode> = {
     },
     copiesMissing: ({ units, gone }) => ({
       text: `${count(units.length)} 个分区有副本未同步`,
-      consequence: '若再有 broker 故障，这些分区可能不可用。',
+      consequence:
+        '若再有 broker 故障，这些分区可能不可用。如果 server.properties 中的 min.insync.replicas 大于 ISR 的数量，它们现在就已拒绝写入。',
       fix:
         gone.length === 0
           ? '请检查不在 ISR 中的 broker：'
@@ -119,7 +129,7 @@ const words: Words<Znode> = {
     controller: () => ({
       is: '当前的 controller。',
       ifDeleted:
-        'broker 会重新选举 controller，由它重新加载全部元数据。在迁移到 KRaft 期间，这是回滚的一个步骤。',
+        'broker 会重新选举 controller，由它重新加载全部元数据。在迁移到 KRaft 期间，这会让 KRaft controller 失去对集群的控制；回滚时应先移除它们。',
     }),
     epoch: () => ({
       is: 'controller 的任期编号，每个新 controller 都会将它加一。',
@@ -198,6 +208,13 @@ export const zh: typeof en = {
   movingTo: (target) => `正在重分配到 ${target.join('、')}`,
   lowEpoch: (epoch, kraft) =>
     `回滚前，请把 controller_epoch（${epoch}）调到大于 KRaft 的 epoch（${kraft}），否则分区可能离线（KAFKA-20488）。`,
+  offline: (n, path) => ({
+    text: `记录显示 ${count(n)} 个分区没有 leader`,
+    evidence: `${path} 中没有 leader。`,
+    source: '迁移期间由 KRaft controller 写入的 znode',
+    consequence: '这些分区的生产和消费都会失败。如果迁移已经完成，则该记录已过时。',
+    fix: '请向 Kafka 查询不可用的分区：',
+  }),
   leftover: (path) => ({
     text: '从 KRaft 回滚后遗留了 migration 节点',
     evidence: `${path} 表明元数据已经复制，但当前没有 KRaft controller。`,

@@ -9,7 +9,7 @@ export const ZNODES = {
   topics: { path: 'brokers/topics', risk: 'harmful' },
   topic: { path: 'brokers/topics/:topic', risk: 'harmful', command: ({ topic = '' }) => deleteTopic(topic) },
   partition: { path: 'brokers/topics/:topic/partitions/:partition/**', risk: 'harmful' },
-  controller: { path: 'controller', risk: 'rebuilt' },
+  controller: { path: 'controller', risk: 'harmful' },
   epoch: { path: 'controller_epoch', risk: 'harmful' },
   clusterId: { path: 'cluster/**', risk: 'harmful' },
   deletion: { path: 'admin/delete_topics/:topic', risk: 'harmful' },

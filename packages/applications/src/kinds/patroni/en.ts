@@ -41,6 +41,13 @@ export const enTexts = {
     consequence: 'If the leader fails, no replica is promoted.',
     fix: 'Check that a replica streams from the leader, and that it has neither the tag nosync nor nofailover.',
   } satisfies Wording,
+  noCandidate: {
+    text: 'no replica can take over',
+    evidence: 'Every replica has the tag nofailover, or a failover_priority of 0.',
+    source,
+    consequence: 'If the leader fails, no replica is promoted.',
+    fix: 'Unless that is intended, add a replica that may lead. List the members with their tags:',
+  } satisfies Wording,
   writesWait: (name: string | undefined): Wording => ({
     text: 'there is no synchronous standby, so commits wait',
     evidence: 'synchronous_mode_strict is on, but the znode sync names no standby.',
@@ -96,11 +103,11 @@ export const en: Words<Znode> = {
       fix: `Read the log of PostgreSQL on ${name}, and check its disk and its connection to the leader.`,
       copy: patronictl('list', root),
     }),
-    failoverOff: ({ root }) => ({
+    failoverOff: ({ model, root }) => ({
       text: 'the cluster is paused, so automatic failover is off',
       consequence: 'If the leader fails, no replica is promoted.',
-      fix: 'Resume the cluster when the maintenance is over.',
-      copy: patronictl('resume', root),
+      fix: 'Resume the cluster when the maintenance is over, and only while its primary runs.',
+      copy: patronictl(model.leaders?.[0]?.holder.is === 'held' ? 'resume' : 'list', root),
     }),
   },
   znodes: {
@@ -154,5 +161,5 @@ export const en: Words<Znode> = {
     }),
   },
   oldTree:
-    'An older tree can name a synchronous standby that has fallen behind since, and promoting it loses transactions. It also brings back older settings. Start the current primary before the replicas.',
+    'An older tree can name a synchronous standby that has fallen behind since, and promoting it loses transactions. It also brings back older settings. Note which member patronictl list shows as the leader first.',
 };

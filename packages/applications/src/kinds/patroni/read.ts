@@ -10,6 +10,7 @@ import {
   type JsonObject,
   jsonIn,
   leadershipAt,
+  objectOf,
   processAt,
   textIn,
   textOf,
@@ -43,6 +44,12 @@ function stateOf({ json }: Member): ProcessState {
   const state = textOf(json.state);
   if (state === null) return 'unknown';
   return state === 'running' ? 'live' : /^stop|failed$|^crashed$/.test(state) ? 'disabled' : 'starting';
+}
+
+/** The tag `nofailover` takes precedence over `failover_priority` (tags.py). */
+function mayLead({ json }: Member): boolean {
+  const { nofailover, failover_priority: priority } = objectOf(json.tags);
+  return nofailover == null ? Number(textOf(priority) ?? 1) > 0 : !nofailover;
 }
 
 /** Lists the members, and those that the stored keys still name. */
@@ -110,6 +117,7 @@ function lagOf(replica: Member, leader: Member, position: number | null): Backlo
 function problemsOf(
   root: string,
   processes: readonly Process[],
+  replicas: readonly Member[],
   config: JsonObject,
   sync: JsonObject,
 ): OwnProblem[] {
@@ -125,6 +133,8 @@ function problemsOf(
   if (isOn(config.pause)) return [];
   if (down.length === 0 && lacksStandby && processes.length > 1)
     return [{ ...common, key: 'no-standby', path: joinPath(root, 'sync'), words: say((t) => t.noStandby) }];
+  if (down.length === 0 && replicas.length > 0 && !replicas.some(mayLead))
+    return [{ ...common, key: 'no-candidate', path: root, words: say((t) => t.noCandidate) }];
   return down.map(({ name, path, state }) => {
     const words = say((t) => t.replicaDown(name, state === 'gone'));
     return { ...common, key: `replica:${name}`, path, words };
@@ -159,6 +169,7 @@ export async function readPatroni(root: string, tree: ModelTree): Promise<Model>
   const running = members?.filter((member) => stateOf(member) === 'live') ?? [];
   const isKnown = members?.every((member) => stateOf(member) !== 'unknown') === true;
   const primary = isIdle ? undefined : holder;
+  const replicas = members?.filter((member) => member !== holder) ?? [];
   const position = numberOf(status.optime) ?? numberOf(primary?.json.xlog_location);
   return {
     facts: { kind: 'patroni', members: isKnown ? running.length : null, leader: leader.holder },
@@ -170,7 +181,7 @@ export async function readPatroni(root: string, tree: ModelTree): Promise<Model>
         : running.filter((each) => each !== primary).map((each) => lagOf(each, primary, position)),
     failoverOff: isOn(config.pause) ? joinPath(root, 'config') : undefined,
     isAtRest: isBootstrapping,
-    problems: primary === undefined ? [] : problemsOf(root, processes ?? [], config, sync),
+    problems: primary === undefined ? [] : problemsOf(root, processes ?? [], replicas, config, sync),
     notes: isBootstrapping ? [say((t) => t.bootstrapping)] : [],
   };
 }

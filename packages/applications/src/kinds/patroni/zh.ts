@@ -41,6 +41,13 @@ export const zhTexts: typeof enTexts = {
     consequence: 'leader 故障时不会提升任何备库。',
     fix: '请确认有备库正在从 leader 流复制，且没有 nosync 或 nofailover 标签。',
   },
+  noCandidate: {
+    text: '没有可以接管的备库',
+    evidence: '每个备库都带有 nofailover 标签，或者 failover_priority 为 0。',
+    source,
+    consequence: 'leader 故障时不会提升任何备库。',
+    fix: '如果并非有意如此，请添加一个可以成为 leader 的备库。列出各成员及其标签：',
+  },
   writesWait: (name) => ({
     text: '没有同步备库，提交被阻塞',
     evidence: '已开启 synchronous_mode_strict，但 znode sync 中没有备库。',
@@ -94,11 +101,11 @@ export const zh: Words<Znode> = {
       fix: `请查看 ${name} 上 PostgreSQL 的日志，并检查它的磁盘以及到 leader 的连接。`,
       copy: patronictl('list', root),
     }),
-    failoverOff: ({ root }) => ({
+    failoverOff: ({ model, root }) => ({
       text: '集群已暂停，自动故障转移已关闭',
       consequence: 'leader 故障时不会提升任何备库。',
-      fix: '请在维护结束后恢复集群。',
-      copy: patronictl('resume', root),
+      fix: '请在维护结束后，确认主库正在运行，再恢复集群。',
+      copy: patronictl(model.leaders?.[0]?.holder.is === 'held' ? 'resume' : 'list', root),
     }),
   },
   znodes: {
@@ -140,5 +147,5 @@ export const zh: Words<Znode> = {
     history: () => ({ is: '历次提升的记录。', ifDeleted: 'leader 会根据 PostgreSQL 的时间线历史重新写入。' }),
   },
   oldTree:
-    '旧的树中记录的同步备库可能早已落后，提升它会丢失事务；配置也会回到旧版本。请先启动当前的主库，再启动备库。',
+    '旧的树中记录的同步备库可能早已落后，提升它会丢失事务；配置也会回到旧版本。请先用 patronictl list 记下当前的 leader。',
 };

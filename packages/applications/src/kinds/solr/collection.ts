@@ -5,6 +5,7 @@ import type { Unit } from '../../model/model.ts';
 import type { PartReader } from '../../model/model-tree.ts';
 import { type JsonObject, jsonIn, namesBelow, objectOf, textOf } from '../../model/reading.ts';
 import type { SampledNode, TreeSample, Unread } from '../../model/tree-sample.ts';
+import { packedJsonIn } from '../../model/unpacked.ts';
 import { enTexts } from './en.ts';
 import { zhTexts } from './zh.ts';
 
@@ -53,7 +54,7 @@ export const COLLECTION: PartReader<Collection> = {
   async read(path, tree) {
     const name = path.slice(path.lastIndexOf('/') + 1);
     const stateNode = await tree.node(joinPath(path, 'state.json'));
-    const state = objectOf(jsonIn(stateNode)?.[name]);
+    const state = objectOf(packedJsonIn(stateNode)?.[name]);
     // Before Solr 9, the collection's own znode names the configset.
     const config = textOf(state.configName ?? jsonIn(await tree.node(path))?.configName);
     const unknown = { name, path, config, shards: unknownShards(name, path) };

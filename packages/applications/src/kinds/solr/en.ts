@@ -44,7 +44,7 @@ export const en: Words<Znode> = {
       const nodes = (model.processes ?? []).map(({ name }) => name);
       return {
         consequence: 'Solr answers no queries and accepts no updates.',
-        fix: `Start ${nodes.length > 0 ? listed(nodes) : 'the Solr nodes'}. If a node stays down, a replica with older data can become the leader.`,
+        fix: `Start ${nodes.length > 0 ? listed(nodes) : 'the Solr nodes'}${nodes.length === 1 ? '' : ' together'}. If a node stays down, a replica with older data can become the leader.`,
       };
     },
     noLeader: ({ model }) => ({

@@ -41,7 +41,7 @@ export const zh: Words<Znode> = {
       const nodes = (model.processes ?? []).map(({ name }) => name);
       return {
         consequence: 'Solr 无法查询，也无法写入。',
-        fix: `请启动 ${nodes.length > 0 ? listed(nodes) : 'Solr 节点'}。如果有节点没有启动，数据较旧的副本可能成为 leader。`,
+        fix: `请${nodes.length === 1 ? '' : '同时'}启动 ${nodes.length > 0 ? listed(nodes) : 'Solr 节点'}。如果有节点没有启动，数据较旧的副本可能成为 leader。`,
       };
     },
     noLeader: ({ model }) => ({

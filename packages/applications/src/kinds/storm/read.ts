@@ -2,7 +2,15 @@ import { sayIn } from '@vivarium/base';
 import { joinPath, nameOf } from '@vivarium/jute';
 import type { Leadership, Model, Process, Unit } from '../../model/model.ts';
 import type { ModelTree, PartReader } from '../../model/model-tree.ts';
-import { childrenOf, goneProcess, namesBelow, processAt, textIn, textOf } from '../../model/reading.ts';
+import {
+  type Child,
+  childrenOf,
+  goneProcess,
+  namesBelow,
+  processAt,
+  textIn,
+  textOf,
+} from '../../model/reading.ts';
 import { electionAt } from '../../model/recipes.ts';
 import type { TreeSample } from '../../model/tree-sample.ts';
 import { en } from './en.ts';
@@ -68,12 +76,12 @@ const ASSIGNED: PartReader<{ readonly supervisors: readonly string[] | null }> =
 export async function readStorm(root: string, tree: ModelTree): Promise<Model> {
   const below = (folder: string, names: readonly string[] | null) =>
     (names ?? []).map((name) => joinPath(root, `${folder}/${name}`));
-  const [nimbuses, supervisors, ids, leader] = await Promise.all([
+  const [nimbuses, supervisors, ids] = await Promise.all([
     childrenOf(tree, joinPath(root, 'nimbuses')),
     namesBelow(tree, joinPath(root, 'supervisors')),
     namesBelow(tree, joinPath(root, 'storms')),
-    leaderAt(joinPath(root, 'leader-lock'), tree),
   ]);
+  const leader = await leaderAt(joinPath(root, 'leader-lock'), nimbuses ?? [], tree);
   const bases = await tree.parts(STORM_BASE, below('storms', ids));
   const assigned = await tree.parts(ASSIGNED, below('assignments', ids));
   const infos = await tree.parts(SUPERVISOR_INFO, below('supervisors', supervisors));
@@ -127,13 +135,11 @@ function topologyAt(path: string, base: Struct | null, supervisors: readonly str
 
 /**
  * Reads the Curator latch of LeaderElectorImp.java. A participant's data are `HOST:PORT`, in newer releases with the TLS
- * port after it, while `nimbuses` names only the host.
+ * port after it, while `nimbuses` names only the host from Storm 2 on.
  */
-function leaderAt(path: string, tree: TreeSample): Promise<Leadership> {
-  return electionAt(
-    tree,
-    path,
-    'nimbus',
-    (own) => /^(\S+?)(:\d+){1,2}$/.exec(textIn(own) ?? '')?.[1] ?? null,
-  );
+function leaderAt(path: string, nimbuses: readonly Child[], tree: TreeSample): Promise<Leadership> {
+  return electionAt(tree, path, 'nimbus', (own) => {
+    const [, address, host] = /^((\S+?):\d+)(?::\d+)?$/.exec(textIn(own) ?? '') ?? [];
+    return nimbuses.find(({ name }) => name === address)?.name ?? host ?? null;
+  });
 }

@@ -43,11 +43,12 @@ export function unreadOf(state: ApplicationState): LocalText | null {
   if (unreadParts > 0) return say((t) => t.unread.parts(parts - unreadParts, parts));
   if (overdueSinceMs !== null)
     return say((t) => t.unread.stale(Math.ceil((readAtMs - overdueSinceMs) / 1_000)));
+  if (model.whyUnknown !== undefined) return model.whyUnknown;
   const unknown = statuses.reduce((sum, status) => sum + (status === 'unknown' ? 1 : 0), 0);
   if (unknown > 0) return say((t, l) => t.unread.units(unknown, nounsOf(application.words[l], t).unit));
   const isUnread =
     model.processes === null ||
-    model.processes.some((each) => each.state === 'unknown') ||
+    (!model.isAtRest && model.processes.some((each) => each.state === 'unknown')) ||
     model.leaders?.some(({ holder }) => holder.is === 'unknown');
   return isUnread ? say((t) => t.unread.znodes) : null;
 }

@@ -167,3 +167,10 @@ it('names the statement that removes a replica only if it is inactive, and quote
     `SYSTEM DROP REPLICA 'o\\'ld' FROM ZKPATH '${TABLE}'`,
   );
 });
+
+it('does not offer to remove a replica that has the only copy of a part', async () => {
+  const tree = sample().add(`${TABLE}/replicas/old/parts/all_9_9_0`);
+  expect(await clickhouse.removalOf(`${TABLE}/replicas/old`, tree)).toBeNull();
+  tree.add(`${SECOND}/parts/all_9_9_0`);
+  expect(await clickhouse.removalOf(`${TABLE}/replicas/old`, tree)).toMatch(/DROP REPLICA/);
+});

@@ -111,7 +111,6 @@ it.each([
   ['group=b', 'group=a,b', 0],
   ['group=b', 'group=*', 0],
   ['default.version=1', 'version=1', 0],
-  ['version=1&dynamic=false', 'version=1', 0],
   ['group=b', 'group=a,c', 1],
   ['group=b', '', 1],
   ['version=1', 'version=1,2', 1],
@@ -119,6 +118,12 @@ it.each([
   ['disabled=true', '', 1],
 ])('finds for a provider with "%s" and a consumer with "%s" %i problems', async (offer, wish, problems) => {
   expect(await findings(registry([offer], [wish]))).toHaveLength(problems);
+});
+
+it('says that a persistent provider may be dead, and not that it is missing', async () => {
+  expect(await findings(registry(['version=1&dynamic=false'], ['version=1']))).toEqual([
+    expect.stringMatching(/^soon .*registered persistently, and may be dead.*p0:20880/),
+  ]);
 });
 
 it('serves a consumer of any version while one version works', async () => {

@@ -93,3 +93,9 @@ it('finds no problem while the database is created, or if the values are masked'
     masked.hide(`${ROOT}/${name}`);
   expect(await findings(masked)).toEqual([]);
 });
+
+it('does not offer to resume a paused cluster whose leader is gone', async () => {
+  const tree = RecordedTree.exported('patroni').add('/service/pg/config', { text: '{"pause":true}' });
+  const all = await findings(tree.delete('/service/pg/leader'));
+  expect(all).toContainEqual(expect.stringMatching(/^soon .*paused.*patronictl list pg$/));
+});

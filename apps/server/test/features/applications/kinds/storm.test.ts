@@ -75,6 +75,11 @@ it('reads the hosts of the supervisors and the assignment of a topology', async 
   expect(await texts(healthy())).toEqual([]);
 });
 
+it('names the leader like its process in Storm 1, which registers with a port', async () => {
+  const tree = healthy().move('/storm/nimbuses/n2', '/storm/nimbuses/n2:6627');
+  expect((await modelOf(storm, tree, '/storm')).facts.leader).toEqual({ is: 'held', by: 'n2:6627' });
+});
+
 it('reports a missing leader, a supervisor that is gone, and a topology that is not scheduled', async () => {
   expect(await texts(healthy().delete('/storm/leader-lock'))).toEqual(['Storm: there is no leading Nimbus']);
   expect(await texts(healthy().delete('/storm/supervisors/a'))).toEqual([

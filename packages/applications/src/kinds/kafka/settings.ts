@@ -1,0 +1,45 @@
+import { joinPath } from '@vivarium/jute';
+import type { Unit } from '../../model/model.ts';
+import type { ModelTree, PartReader } from '../../model/model-tree.ts';
+import { jsonIn, objectOf, parsedJson, textOf } from '../../model/reading.ts';
+import { isWorking } from '../../model/unit-status.ts';
+
+interface Settings {
+  readonly minInSync: number | null;
+  /** Replicas that stay outside the ISR by design, in Confluent Server. */
+  readonly observers: number;
+}
+
+const SETTINGS: PartReader<Settings> = {
+  async read(path, tree) {
+    const config = objectOf(jsonIn(await tree.node(path))?.config);
+    const placed = parsedJson(textOf(config['confluent.placement.constraints']))?.observers;
+    const counts = Array.isArray(placed)
+      ? placed.map((each) => Number(textOf(objectOf(each).count)) || 0)
+      : [];
+    const observers = counts.reduce((sum, count) => sum + count, 0);
+    return { minInSync: Number(textOf(config['min.insync.replicas'])) || null, observers };
+  },
+};
+
+const isShrunk = ({ degradedMs, copies }: Unit): boolean =>
+  degradedMs !== undefined && copies.some(({ state }) => state === 'leader');
+
+/** Applies the settings that say what a shrunk ISR means. Those of the other topics are not read. */
+export async function withSettings(root: string, units: readonly Unit[], tree: ModelTree) {
+  const topics = [...new Set(units.filter(isShrunk).map(({ name }) => name))];
+  if (topics.length === 0) return units;
+  const paths = topics.map((topic) => joinPath(root, `config/topics/${topic}`));
+  const [defaults, ...own] = await tree.parts(SETTINGS, [
+    joinPath(root, 'config/brokers/<default>'),
+    ...paths,
+  ]);
+  const byTopic = new Map(topics.map((topic, at) => [topic, own[at]]));
+  return units.map((unit): Unit => {
+    const settings = byTopic.get(unit.name);
+    if (!settings || !isShrunk(unit)) return unit;
+    const inSync = unit.copies.filter(({ state }) => isWorking(state)).length;
+    const refusesWrites = inSync < (settings.minInSync ?? defaults?.minInSync ?? 1);
+    return { ...unit, wanted: (unit.wanted ?? 0) - settings.observers, refusesWrites };
+  });
+}
