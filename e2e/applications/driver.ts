@@ -6,6 +6,24 @@ export interface Expected {
   readonly rule: string;
   /** Units or processes that its text, evidence or fix must name. */
   readonly names: readonly string[];
+  /** Default: `now`. */
+  readonly level?: Finding['level'];
+  /** How long the application itself tolerates the fault, ms. */
+  readonly toleratedMs?: number;
+}
+
+export interface Fault {
+  cause(): Promise<Expected>;
+  repair(): Promise<unknown>;
+}
+
+/** Work and faults during which our verdict is compared with the application's own. Each ends with it healthy. */
+export interface Exercises {
+  /** Runs the application's own health check. Returns its complaint; null if it has none. */
+  complaint(): Promise<string | null>;
+  readonly routines: Readonly<Record<string, () => Promise<unknown>>>;
+  /** The outage of `breakIt` follows these. */
+  readonly faults: Readonly<Record<string, Fault>>;
 }
 
 /** A running application. */
@@ -18,6 +36,7 @@ export interface Running {
   follow(finding: Finding): Promise<string>;
   /** Counts the rows, records or documents that were acknowledged, and those of them that the application returns. */
   count?(): Promise<{ readonly acknowledged: number; readonly found: number }>;
+  readonly exercises?: Exercises;
 }
 
 /** Starts, breaks and repairs one real application. */

@@ -47,6 +47,14 @@ export async function ask(url: string, init: RequestInit = {}): Promise<string |
   }
 }
 
+/** Like `ask`, but waits longer, and throws with the answer if it is a failure. */
+export async function demand(url: string, init: RequestInit = {}): Promise<string> {
+  const answer = await fetch(url, { signal: AbortSignal.timeout(PATIENCE_MS), ...init });
+  const text = await answer.text();
+  if (!answer.ok) throw new Error(`${url}: ${answer.status} ${text}`);
+  return text;
+}
+
 /** The folder, the ensemble and the processes of one application. */
 export class Site {
   readonly dir: string;

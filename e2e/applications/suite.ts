@@ -1,4 +1,6 @@
 import type { Suite } from '../interop/report.ts';
+import type { Driver } from './driver.ts';
+import { clickhouse } from './drivers/clickhouse.ts';
 import { dubbo } from './drivers/dubbo.ts';
 import { flink } from './drivers/flink.ts';
 import { hbase } from './drivers/hbase.ts';
@@ -7,8 +9,30 @@ import { kafka } from './drivers/kafka.ts';
 import { patroni } from './drivers/patroni.ts';
 import { solr } from './drivers/solr.ts';
 import { STEPS, tryApplication } from './trial.ts';
+import { compareVerdicts } from './verdicts.ts';
 
 const DRIVERS = [dubbo, patroni, kafka, hdfs, flink, solr, hbase];
+const EXERCISED = [patroni, kafka, solr, clickhouse];
+
+/** Returns the drivers that `VIVARIUM_APPLICATIONS` names, or the usual ones. */
+function chosen(usual: readonly Driver[]): readonly Driver[] {
+  const all = new Map([...DRIVERS, ...EXERCISED].map((driver) => [driver.kind, driver]));
+  const named = process.env.VIVARIUM_APPLICATIONS?.split(',').map((kind) => {
+    const driver = all.get(kind);
+    if (driver !== undefined) return driver;
+    throw new Error(`VIVARIUM_APPLICATIONS=${kind}: must be among ${[...all.keys()].join(', ')}`);
+  });
+  return named ?? usual;
+}
+
+/** Compares Health with the applications' own health checks, through five routine operations and three faults each. */
+export const verdictsSuite: Suite = {
+  name: 'verdicts',
+  async run(report) {
+    report.note('| Application | Event | Its own check | Health |\n|---|---|---|---|');
+    for (const driver of chosen(EXERCISED)) await compareVerdicts(report, driver);
+  },
+};
 
 /**
  * Runs real applications on our server, breaks each, and follows the fix that Health prints. It runs Dubbo, with
@@ -18,14 +42,9 @@ export const applicationsSuite: Suite = {
   name: 'applications',
   async run(report) {
     const isRelease = process.argv.includes('--release');
-    const all = DRIVERS.map(({ kind }) => kind);
-    const kinds = process.env.VIVARIUM_APPLICATIONS?.split(',') ?? (isRelease ? all : [dubbo.kind]);
-    const unknown = kinds.filter((kind) => !all.includes(kind));
-    if (unknown.length > 0)
-      throw new Error(`VIVARIUM_APPLICATIONS=${unknown}: must be among ${all.join(', ')}`);
     const heading = ['Application', 'Outage', ...STEPS];
     const table = [heading, heading.map(() => '---')];
-    for (const driver of DRIVERS.filter(({ kind }) => kinds.includes(kind))) {
+    for (const driver of chosen(isRelease ? DRIVERS : [dubbo])) {
       const row = await tryApplication(report, driver, !isRelease);
       table.push([driver.name, driver.outage, ...STEPS.map((step) => row[step] ?? 'not reached')]);
     }

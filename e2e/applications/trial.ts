@@ -1,5 +1,5 @@
 import { setTimeout as delay } from 'node:timers/promises';
-import type { Finding, HealthView, RecognisedApplications } from '@vivarium/contract';
+import type { ApplicationDetails, Finding, HealthView, RecognisedApplications } from '@vivarium/contract';
 import { DashboardClient } from '../harness/dashboard-client.ts';
 import { Vivarium } from '../harness/vivarium-up.ts';
 import type { SuiteReport } from '../interop/report.ts';
@@ -9,6 +9,8 @@ import { Site, until } from './site.ts';
 /** Longer than the 30 s for which a problem must last, so that a false alarm has time to appear. */
 const QUIET_MS = 40_000;
 const POLL_MS = 500;
+/** Time for the dashboard to read a change. */
+const NOTICED_MS = 4_000;
 /** An outage takes the timeout of a session and those 30 s to become a finding. The rest allows for a busy machine. */
 const FINDING_MS = 150_000;
 
@@ -60,7 +62,7 @@ export async function tryApplication(report: SuiteReport, driver: Driver, isBrie
   return row;
 }
 
-class Trial {
+export class Trial {
   readonly #dashboard: DashboardClient;
   readonly #kind: string;
   readonly application: Running;
@@ -95,18 +97,58 @@ class Trial {
   }
 
   async outage(): Promise<{ finding: Finding; after: string }> {
-    const { rule, names }: Expected = await this.application.breakIt();
+    const named = await this.named(await this.application.breakIt());
+    if (await this.application.works())
+      throw new Error('the application works, although an outage is reported');
+    return named;
+  }
+
+  async named({
+    rule,
+    names,
+    level = 'now',
+    toleratedMs = 0,
+  }: Expected): Promise<{ finding: Finding; after: string }> {
     const startMs = performance.now();
     const isIt = (each: Finding) =>
       each.rule === rule &&
-      each.level === 'now' &&
+      each.level === level &&
       each.subject.application?.startsWith(`${this.#kind}:`) === true &&
       names.every((name) => described(each).includes(name));
-    const found = await this.#untilFindings(`${rule} names ${names.join(', ')}`, (all) => all.some(isIt));
-    const after = secondsSince(startMs);
-    if (await this.application.works())
-      throw new Error('the application works, although an outage is reported');
-    return { finding: found.find(isIt) as Finding, after };
+    const found = await this.#untilFindings(
+      `${rule} names ${names.join(', ')}`,
+      (all) => all.some(isIt),
+      FINDING_MS + toleratedMs,
+    );
+    return { finding: found.find(isIt) as Finding, after: secondsSince(startMs) };
+  }
+
+  /** Throws if a finding appears during `work`, or before the application's page is free of problems again. */
+  async quietDuring(work: () => Promise<unknown>): Promise<void> {
+    let isOver = false;
+    const watch = async () => {
+      while (!isOver) await this.#expectQuiet(POLL_MS);
+    };
+    try {
+      await Promise.race([watch(), work().then(() => this.settled())]);
+    } finally {
+      isOver = true;
+    }
+  }
+
+  /** Waits until everything is read, and no problem is left that could still become a finding. */
+  async settled(): Promise<void> {
+    await delay(NOTICED_MS);
+    const { applications } = await this.#dashboard.get<RecognisedApplications>('/api/applications');
+    const id = `${this.#kind}:${applications.find(({ facts }) => facts.kind === this.#kind)?.root}`;
+    await until('the page shows no problem', async () => {
+      const { problems, unread } = await this.#dashboard.get<ApplicationDetails>(
+        '/api/applications/details',
+        { id },
+      );
+      return problems.length === 0 && unread === null;
+    });
+    await this.#untilFindings('no finding is left', (all) => all.length === 0);
   }
 
   async ended(): Promise<string> {

@@ -64,12 +64,12 @@ export class KafkaCluster {
     closeSync(log);
   }
 
-  async killBroker(id: number): Promise<void> {
+  async killBroker(id: number, signal: NodeJS.Signals = 'SIGKILL'): Promise<void> {
     const process = this.#processes.get(id);
     if (process === undefined) throw new Error(`broker ${id} does not run`);
     this.#processes.delete(id);
     const ended = once(process, 'exit');
-    process.kill('SIGKILL');
+    process.kill(signal);
     await ended;
   }
 

@@ -1,4 +1,4 @@
-import { applicationsSuite } from '../applications/suite.ts';
+import { applicationsSuite, verdictsSuite } from '../applications/suite.ts';
 import { differentialSuite } from '../differential/suite.ts';
 import { recoverySuite } from '../drills/recovery-suite.ts';
 import { drillsSuite } from '../drills/suite.ts';
@@ -152,6 +152,7 @@ const onRequest: readonly Suite[] = [
   goZkSuite,
   backupsS3Suite,
   chartSuite,
+  verdictsSuite,
 ];
 
 const isCi = process.env.CI !== undefined;

@@ -1,5 +1,6 @@
 import { KafkaCluster } from '../../harness/kafka-cluster.ts';
 import { type Driver, fromFix } from '../driver.ts';
+import { kafkaExercises } from '../exercises/kafka.ts';
 import { until } from '../site.ts';
 
 const BROKERS = [1, 2];
@@ -20,6 +21,7 @@ export const kafka: Driver = {
     await cluster.tool('TopicCommand', '--create', '--topic', 'clicks', '--replica-assignment', '2');
     let acknowledged = 0;
     return {
+      exercises: kafkaExercises(site, cluster),
       async works() {
         const partitions = await cluster.describe('orders|clicks');
         return partitions.length === 2 && partitions.every(({ leader }) => BROKERS.includes(leader));

@@ -11,6 +11,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { freePort, run } from '../../harness/index.ts';
 import { type Driver, fromFix } from '../driver.ts';
+import { patroniExercises } from '../exercises/patroni.ts';
 import { ask, type Site, until } from '../site.ts';
 
 const VERSION = '4.1.5';
@@ -63,6 +64,12 @@ export const patroni: Driver = {
     const byRole = async (): Promise<[string, string]> =>
       (await is('pg1', 'primary')) ? ['pg1', 'pg2'] : ['pg2', 'pg1'];
     return {
+      exercises: patroniExercises({
+        apiOf: (name) => `http://${addresses.get(name)?.api}`,
+        byRole,
+        sql,
+        stopPostgres: (name) => signalPostgres(home, name, 'SIGINT'),
+      }),
       works: async () => (await is('pg1', 'primary')) || is('pg2', 'primary'),
       async breakIt() {
         const [former, last] = await byRole();
@@ -98,11 +105,15 @@ async function idsOf(user: string): Promise<{ uid: number; gid: number }> {
 }
 
 /** Patroni starts PostgreSQL in a process group of its own, so it must be ended by its pid file. */
+function signalPostgres(home: string, name: string, signal: NodeJS.Signals): void {
+  const pid = Number.parseInt(readFileSync(join(home, name, 'postmaster.pid'), 'utf8'), 10);
+  if (pid > 1) process.kill(pid, signal);
+}
+
 function removeHome(home: string): void {
   for (const name of MEMBERS) {
     try {
-      const pid = Number.parseInt(readFileSync(join(home, name, 'postmaster.pid'), 'utf8'), 10);
-      if (pid > 1) process.kill(pid, 'SIGQUIT');
+      signalPostgres(home, name, 'SIGQUIT');
     } catch {
       // It is not running.
     }
@@ -121,7 +132,7 @@ async function configure(site: Site, home: string, name: string): Promise<Addres
     zookeeper: { hosts: site.connectString.split(',') },
     watchdog: { mode: 'off' },
     bootstrap: {
-      dcs: { ttl: 20, loop_wait: 2, retry_timeout: 8 },
+      dcs: { ttl: 30, loop_wait: 10, retry_timeout: 10 },
       initdb: ['no-sync'],
     },
     postgresql: {

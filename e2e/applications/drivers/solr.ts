@@ -1,6 +1,7 @@
 import { dirname } from 'node:path';
 import { freePort } from '../../harness/index.ts';
 import { type Driver, fromFix } from '../driver.ts';
+import { solrExercises } from '../exercises/solr.ts';
 import { ask, type Site, until } from '../site.ts';
 
 const VERSION = '9.8.1';
@@ -63,6 +64,7 @@ export const solr: Driver = {
       );
     };
     return {
+      exercises: solrExercises({ nodes: [fresh, stale], start: (node) => startNode(site, node), kill }),
       works,
       count,
       async breakIt() {

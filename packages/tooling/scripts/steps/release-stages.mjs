@@ -363,6 +363,14 @@ export const STAGES = [
     environment: () => ({ VIVARIUM_APPLICATIONS: kind }),
     arguments: interop('applications'),
   })),
+  ...['patroni', 'kafka', 'solr', 'clickhouse'].map((kind) => ({
+    name: `verdicts beside an application's own: ${kind}`,
+    units: 1,
+    seeds: 0,
+    counts: { 'routine operations and faults compared': 8 },
+    environment: () => ({ VIVARIUM_APPLICATIONS: kind }),
+    arguments: interop('verdicts'),
+  })),
   ...['3.9.6', '3.6.4', '3.4.14'].map((version) =>
     drills(`fixes followed on Apache ${version}`, { 'runs of all fixes': 1 }, 'fix', '--server', version),
   ),
