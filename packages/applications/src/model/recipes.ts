@@ -3,7 +3,7 @@ import { type LineName, lineName } from '@vivarium/base';
 import { joinPath } from '@vivarium/jute';
 import type { Backlog, Leadership, Process } from './model.ts';
 import { childrenOf, countBelow, holderIn, namesBelow, processAt } from './reading.ts';
-import type { SampledNode, TreeSample, Unread } from './tree-sample.ts';
+import { MANY_NAMES, type SampledNode, type TreeSample, type Unread } from './tree-sample.ts';
 
 const ONE_SHORT_LINE = /^[^\p{Cc}\uFFFD]{1,200}$/u;
 
@@ -63,6 +63,6 @@ export async function groupAt(tree: TreeSample, path: string, role: string): Pro
 /** Reads the length of a queue, which is its number of children, and the time of its first entry. */
 export async function queueAt(tree: TreeSample, path: string, name: string): Promise<Backlog> {
   const waiting = await countBelow(tree, path);
-  const oldest = await firstInLine(tree, path, waiting === 0 ? [] : await tree.names(path));
+  const oldest = await firstInLine(tree, path, waiting === 0 ? [] : await tree.names(path, MANY_NAMES));
   return { name, path, waiting, oldestMs: typeof oldest === 'string' ? null : oldest.createdMs };
 }
