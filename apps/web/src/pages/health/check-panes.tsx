@@ -4,7 +4,7 @@ import { EditConnectionLink } from '../../shared/connection/edit-link.tsx';
 import { useSavedHere } from '../../shared/connection/use-saved.ts';
 import { Copyable, useShortText } from '../../shared/health/finding-parts.tsx';
 import { formatTime } from '../../shared/i18n/format.ts';
-import { useLanguage } from '../../shared/i18n/language.ts';
+import { useLanguage, useTranslate } from '../../shared/i18n/language.ts';
 import { Pane } from '../../shared/ui/pane.tsx';
 import { SightLink } from '../../shared/ui/sight-link.tsx';
 import { useHealthTexts } from './en.ts';
@@ -12,18 +12,21 @@ import css from './health.module.css';
 import { groupUnchecked } from './unchecked-groups.ts';
 
 const LOG_FLAG = '--server-log ';
+/** The sources that read within a budget, and so may cover only a part. */
+const BUDGETED = ['tree', 'applications', 'recipe-search', 'tree-trends', 'owners', 'comparison of members', 'server logs'] as const;
 const ICON = { size: 13, strokeWidth: 1.75, 'aria-hidden': true } as const;
 
 /** Lists the checks that could not run, with the reason and the setting that would allow them. */
 export function UncheckedPane({ rules }: { readonly rules: readonly UncheckedRule[] }) {
+  const t = useTranslate();
   const ht = useHealthTexts();
   const local = useShortText();
   if (rules.length === 0) return null;
   return (
     <Pane title={ht('unchecked')} caption={rules.length}>
-      {groupUnchecked(rules).map(({ rules: group, isOnSettings, settings }) => (
+      {groupUnchecked(rules).map(({ rules: group, reasons, isOnSettings, settings }) => (
         <div key={group[0]?.rule} className={css.group}>
-          <ul className={css.checks}>
+          <ul className={`${css.checks} ${css.columns}`}>
             {group.map(({ rule, title }) => (
               <li key={rule}>
                 <CircleHelp {...ICON} />
@@ -31,9 +34,7 @@ export function UncheckedPane({ rules }: { readonly rules: readonly UncheckedRul
               </li>
             ))}
           </ul>
-          {[...new Set(group.map(({ reason }) => local(reason)))].map((reason) => (
-            <p key={reason}>{reason}</p>
-          ))}
+          <p>{reasons.map(local).join(t('between.sentences'))}</p>
           {isOnSettings ? <SightLink /> : null}
           {settings.map((line) => (
             <Setting key={line} line={line} />
@@ -94,7 +95,7 @@ export function PassedPane({ passed }: Pick<HealthView, 'passed'>) {
       {passed.length === 0 ? (
         <p className="note">{ht('passed.none')}</p>
       ) : (
-        <ul className={`${css.group} ${css.checks} ${css.passed}`}>
+        <ul className={`${css.group} ${css.checks} ${css.columns} ${css.passed}`}>
           {passed.map(({ rule, title, summary }) => (
             <li key={rule}>
               <Check {...ICON} />
@@ -112,24 +113,26 @@ export function PassedPane({ passed }: Pick<HealthView, 'passed'>) {
   );
 }
 
-/** Says when each source that costs the ensemble requests was read, and how much of it. */
+/** Says when each source with a budget was read, and how much of it. */
 export function CoveragePane({ coverage }: Pick<HealthView, 'coverage'>) {
   const ht = useHealthTexts();
   const local = useShortText();
   const language = useLanguage();
-  const sources = coverage.filter(({ cost, text }) => cost !== 'none' || text !== null);
+  const sources = BUDGETED.flatMap((source) => {
+    const { readAtMs, text } = coverage.find((each) => each.source === source) ?? {};
+    return readAtMs && text ? { source, readAtMs, text } : [];
+  });
+  if (sources.length === 0) return null;
   return (
     <Pane title={ht('coverage')}>
       <ul className={`${css.group} ${css.checks}`}>
         {sources.map(({ source, readAtMs, text }) => (
           <li key={source}>
-            <span className="mono">{source}</span>
+            <span>{ht(`coverage.${source}`)}</span>
             <span className={css.figure}>
-              {readAtMs === null
-                ? ht('coverage.unread')
-                : ht('coverage.read', { time: formatTime(readAtMs, language) })}
+              {ht('coverage.read', { time: formatTime(readAtMs, language) })}
             </span>
-            {text === null ? null : <small>{local(text)}</small>}
+            <small>{local(text)}</small>
           </li>
         ))}
       </ul>

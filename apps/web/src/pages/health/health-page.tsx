@@ -21,24 +21,21 @@ export function HealthPage() {
   const t = useTranslate();
   usePageTitle(t('nav.health'));
   const { data: checks, error } = useChecks();
+  const open = checks?.unchecked ?? [];
   return (
     <>
       <Heading checkedAtMs={checks?.checkedAtMs} />
       <div className={`page ${css.page}`}>
         <div className="column">
           <FindingsPane />
-          <ExplainPane />
+          {error === null ? null : <FaultNote fault={faultOf(error)} />}
+          <UncheckedPane rules={open.filter(({ isPending }) => !isPending)} />
+          {checks === undefined ? null : <PassedPane passed={checks.passed} />}
         </div>
         <div className="column">
-          {error === null ? null : <FaultNote fault={faultOf(error)} />}
-          {checks === undefined ? null : (
-            <>
-              <UncheckedPane rules={checks.unchecked.filter(({ isPending }) => !isPending)} />
-              <PendingPane rules={checks.unchecked.filter(({ isPending }) => isPending)} />
-              <PassedPane passed={checks.passed} />
-              <CoveragePane coverage={checks.coverage} />
-            </>
-          )}
+          <ExplainPane />
+          <PendingPane rules={open.filter(({ isPending }) => isPending)} />
+          <CoveragePane coverage={checks?.coverage ?? []} />
         </div>
       </div>
     </>

@@ -1,4 +1,4 @@
-import type { UncheckedRule } from '@vivarium/contract';
+import type { LocalText, UncheckedRule } from '@vivarium/contract';
 
 /** Matches the remedies that Settings offers: the list of allowed commands, and the tap. */
 const ON_SETTINGS = /^(4lw\.commands\.whitelist=|<four_letter_word_allow_list>|--tap$)/;
@@ -6,11 +6,14 @@ const ON_SETTINGS = /^(4lw\.commands\.whitelist=|<four_letter_word_allow_list>|-
 /** Checks that could not run, and that the same setting would allow or that have the same reason. */
 export interface UncheckedGroup {
   readonly rules: readonly UncheckedRule[];
+  /** Each reason once. */
+  readonly reasons: readonly LocalText[];
   /** Whether Settings has a remedy. `settings` lists only the others. */
   readonly isOnSettings: boolean;
   readonly settings: readonly string[];
 }
 
+const reasonsOf = (rule: UncheckedRule): LocalText[] => (rule.gaps ?? [rule]).map(({ reason }) => reason);
 const settingsOf = ({ setting }: UncheckedRule): string[] => setting?.split('\n') ?? [];
 const isOnSettings = (rule: UncheckedRule): boolean =>
   settingsOf(rule).some((line) => ON_SETTINGS.test(line));
@@ -24,6 +27,7 @@ export function groupUnchecked(rules: readonly UncheckedRule[]): UncheckedGroup[
   }
   return [...groups.values()].map((each) => ({
     rules: each,
+    reasons: [...new Map(each.flatMap(reasonsOf).map((reason) => [reason.en, reason])).values()],
     isOnSettings: each.some(isOnSettings),
     settings: [...new Set(each.flatMap(settingsOf))].filter((line) => !ON_SETTINGS.test(line)),
   }));

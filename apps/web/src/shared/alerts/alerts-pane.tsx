@@ -2,6 +2,7 @@ import { useQuery } from '@tanstack/react-query';
 import type { AlertsView } from '@vivarium/contract';
 import { CircleAlert } from 'lucide-react';
 import { alertsQuery } from '../api/alerts.ts';
+import { useChecks } from '../health/use-checks.ts';
 import { formatStamp } from '../i18n/format.ts';
 import { FaultNote } from '../ui/fault-note.tsx';
 import { Pane } from '../ui/pane.tsx';
@@ -12,6 +13,7 @@ import css from './alerts-pane.module.css';
 import { Destinations } from './destinations.tsx';
 import { useAlertTexts } from './en.ts';
 import { Messages } from './messages.tsx';
+import { quietStateOf } from './quiet-state.ts';
 
 const ICON = { size: 15, strokeWidth: 1.75, 'aria-hidden': true } as const;
 
@@ -37,6 +39,8 @@ export function AlertsPane() {
 
 function Rules({ view }: { readonly view: AlertsView }) {
   const at = useAlertTexts();
+  const { data, isError } = useChecks();
+  const checks = isError ? undefined : data;
   const problem = ({ rule, firing }: (typeof rows)[number]) => (
     <>
       {ruleSentence(rule, at)}
@@ -68,9 +72,9 @@ function Rules({ view }: { readonly view: AlertsView }) {
           {
             head: at('column.state'),
             value: ({ firing }) => -firing.length,
-            cell: ({ firing }) =>
+            cell: ({ rule, firing }) =>
               firing.length === 0 ? (
-                <span className="soft">{at('well')}</span>
+                <span className="soft">{at(quietStateOf(rule, checks))}</span>
               ) : (
                 <span>
                   <CircleAlert {...ICON} /> {at('firing')}

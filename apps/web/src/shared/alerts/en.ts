@@ -10,6 +10,9 @@ export const en = {
   'time.min': ({ n }) => `${n} min`,
   'time.h': ({ n }) => `${n} h`,
   well: 'no problem',
+  found: 'found, no alert',
+  unchecked: 'not checked',
+  unused: 'does not apply',
   since: ({ time }) => `since ${time}`,
 
   language: 'en',

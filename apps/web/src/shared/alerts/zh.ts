@@ -10,6 +10,9 @@ export const zh: Record<keyof typeof en, Message> = {
   'time.min': ({ n }) => `${n} 分钟`,
   'time.h': ({ n }) => `${n} 小时`,
   well: '正常',
+  found: '有问题，未告警',
+  unchecked: '未检查',
+  unused: '不适用',
   since: ({ time }) => `始于 ${time}`,
 
   language: 'zh',

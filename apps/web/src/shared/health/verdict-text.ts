@@ -17,6 +17,7 @@ export function stateText(
       n: verdict.passed,
       all: verdict.passed + verdict.unchecked + verdict.pending,
     });
+  if (state === 'checking' && verdict?.pending === 0) return ft('state.unconfirmed');
   return ft(`state.${state}`, { n: (state === 'now' ? verdict?.now : verdict?.soon) ?? 0 });
 }
 
