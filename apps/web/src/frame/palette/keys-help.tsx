@@ -57,10 +57,9 @@ export function KeysHelp({ onClose }: { readonly onClose: () => void }) {
     ],
     [pt('keys.failover'), [['← →', pt('keys.step')]]],
     [
-      pt('keys.plant'),
+      pt('keys.drawing'),
       [
-        ['← →', pt('keys.otherPlant')],
-        ['↑ ↓', pt('keys.branch')],
+        ['← → ↑ ↓', pt('keys.walk')],
         ['Enter', pt('keys.openNode')],
         ['L', pt('keys.asList')],
       ],
