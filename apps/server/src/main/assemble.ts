@@ -9,6 +9,7 @@ import type { MayHere } from '../base/principal.ts';
 import { DemoRunner } from '../features/demo/demo-runner.ts';
 import { EnsembleSummary } from '../health/ensemble-summary.ts';
 import { type HealthOptions, openHealth } from '../health/open-health.ts';
+import { EventLog } from '../history/activity/event-log.ts';
 import { MemberNotices } from '../history/notices/member-notices.ts';
 import { RequestMeter } from '../http/metrics/request-meter.ts';
 import type { WatchedEnsemble } from '../source/ensemble/watch-ensemble.ts';
@@ -76,6 +77,7 @@ export async function assemble(options: AssembleOptions, shared: Shared, stack: 
   // Writes need the real values, for example to undo them.
   const writing = { ...context, source: unmasked };
 
+  const eventLog = stack.use(await EventLog.open(state.dir, wallMs));
   const notices = stack.use(new MemberNotices({ hub, viewModel }));
   const readers = openReaders(context);
   const guard = await openGuard(writing, options);
@@ -90,8 +92,8 @@ export async function assemble(options: AssembleOptions, shared: Shared, stack: 
     { ...context, ...readers, demo, backups, pageUrl, masksSecrets },
     options,
   );
-  const onOverviewOpened = await openOverview(context, readers, { health, notices });
-  const history = await openHistory(context, options, readers, { sessions, notices, alerts }, backups.store);
+  const onOverviewOpened = await openOverview(context, readers, { health, notices, eventLog });
+  const history = await openHistory(context, options, readers, { sessions, eventLog, alerts }, backups.store);
   const jobs = await openJobs(writing, guard, history, shared.comparable, readers);
   const card = { name, title, tag: rules().tag, viewModel, health, wallMs };
   const summary = stack.use(new EnsembleSummary({ ...readers, ...history, ...card }));

@@ -5,8 +5,8 @@ import { PastTrees } from '@vivarium/observe';
 import type { BackupStore } from '../backups/store/backup-store.ts';
 import type { SessionRegistry } from '../features/sessions/session-registry.ts';
 import type { Alerts } from '../health/alerts/alert-service.ts';
+import type { EventLog } from '../history/activity/event-log.ts';
 import { openActivity } from '../history/activity/open-activity.ts';
-import type { MemberNotices } from '../history/notices/member-notices.ts';
 import { openPast } from '../history/past/open-past.ts';
 import { openSeries } from '../history/series/open-series.ts';
 import type { EnsembleClients } from '../source/connection/ensemble-clients.ts';
@@ -25,7 +25,7 @@ export async function openHistory(
   context: EnsembleContext,
   { watched: { auditLogs = [] } }: HistoryOptions,
   { applications, largest, sessionEnds }: Readers,
-  { sessions, notices, alerts }: { sessions: SessionRegistry; notices: MemberNotices; alerts: Alerts },
+  { sessions, eventLog, alerts }: { sessions: SessionRegistry; eventLog: EventLog; alerts: Alerts },
   backups: BackupStore,
 ) {
   const { stack, hub, source, masks, state, audit, aliases, wallMs, log } = context;
@@ -38,15 +38,13 @@ export async function openHistory(
     transactions,
     sessions: source.sessions,
     sessionEnds,
-    members: notices,
     alerts,
   };
   const activity = await openActivity(
     { ...events, dir: state.dir, writer, auditLogs, applications, masks, aliases, audit, wallMs, log },
+    eventLog,
     stack,
   );
-  // Report unfinished elections and outages while the activity log can still record them.
-  stack.defer(() => notices.flush());
   const digests = digestsOf(writer.clients);
   const trees = stack.use(
     new PastTrees({

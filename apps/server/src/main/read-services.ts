@@ -10,6 +10,7 @@ import { explainLosses } from '../features/recipes/reign-end.ts';
 import { SessionPages } from '../features/sessions/session-pages.ts';
 import { SessionRegistry } from '../features/sessions/session-registry.ts';
 import type { HealthEngine } from '../health/engine/engine.ts';
+import type { EventLog } from '../history/activity/event-log.ts';
 import { actionNotice } from '../history/notices/action-notice.ts';
 import type { MemberNotices } from '../history/notices/member-notices.ts';
 import { Notices } from '../history/notices/notices.ts';
@@ -123,7 +124,11 @@ export function openSessions(
 export async function openOverview(
   { stack, hub, source, masks, state, audit, wallMs }: EnsembleContext,
   { index, applications, recipes, departureOf }: Readers,
-  { health, notices: members }: { health: HealthEngine; notices: MemberNotices },
+  {
+    health,
+    notices: members,
+    eventLog: log,
+  }: { health: HealthEngine; notices: MemberNotices; eventLog: EventLog },
 ): Promise<() => void> {
   const outline = stack.use(openOutline(hub, source, index, applications, recipes, wallMs));
   // Skip configuration znodes of a recognised application such as Solr, because they change constantly. The state of a
@@ -133,8 +138,10 @@ export async function openOverview(
   const noted = () => recipes.latestBelow('/').filter(isNoted);
   const { hidesBelow } = masks;
   const notices = stack.use(
-    await Notices.open({ hub, members, dir: state.dir, recipes: noted, hidesBelow, departureOf }),
+    await Notices.open({ hub, members, log, dir: state.dir, recipes: noted, hidesBelow, departureOf }),
   );
+  // Report unfinished elections and outages while they can still be recorded.
+  stack.defer(() => members.flush());
   masks.onChange(() => {
     outline.forgetValues();
     health.forgetValues();

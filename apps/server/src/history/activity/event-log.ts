@@ -6,6 +6,7 @@ import { StoredFileError } from '../../base/faults.ts';
 import type { KnownClient } from '../../features/applications/tracker/known-clients.ts';
 import type { EnsembleAt } from '../../source/ensemble/ensemble-at.ts';
 import { JsonLines } from '../../storage/files/json-lines.ts';
+import { NoticeList, type Repeated } from '../notices/notice-list.ts';
 
 const AGE_MAX_MS = 30 * 86_400_000;
 const BYTES_MAX = 8 * 1024 * 1024;
@@ -29,6 +30,8 @@ export type LoggedFacts =
   | { readonly kind: 'electionWatched'; readonly failover: number; readonly applications: number }
   /** An event about an ensemble member. `failover` is the id of the related election record. */
   | { readonly kind: 'notice'; readonly facts: NoticeFacts; readonly failover?: number }
+  /** An important change of the tree or action of a user. Activity lists its transactions and audit records instead. */
+  | ({ readonly kind: 'highlight' } & Omit<Repeated, 'atMs'>)
   /** The first leader seen in an epoch. Logged even if the election itself was not observed. */
   | { readonly kind: 'leader'; readonly name: string; readonly epoch: number }
   | { readonly kind: 'alert'; readonly alert: AlertView }
@@ -111,7 +114,8 @@ export class EventLog {
 
 /**
  * Drops the oldest events. Client addresses, client roles (such as "broker 3"), changes of applications and all other
- * events have separate size limits, so that a flood of one kind cannot push out the others.
+ * events have separate size limits, so that a flood of one kind cannot push out the others. Highlights are folded into
+ * the lines that the Overview shows.
  */
 function withinLimits(events: readonly LoggedEvent[]): LoggedEvent[] {
   const left = {
@@ -121,11 +125,14 @@ function withinLimits(events: readonly LoggedEvent[]): LoggedEvent[] {
     others: BYTES_MAX / 4,
   };
   const newest = events.toReversed().filter((event) => {
+    if (event.kind === 'highlight') return false;
     const share = shareOf(event);
     left[share] -= Buffer.byteLength(JSON.stringify(event)) + 1;
     return left[share] >= 0;
   });
-  return newest.reverse();
+  const lines = new NoticeList(events.filter((event) => event.kind === 'highlight')).all;
+  const highlights = lines.map(({ id: _id, ...line }): LoggedEvent => ({ kind: 'highlight', ...line }));
+  return [...highlights, ...newest].reverse();
 }
 
 function shareOf(event: LoggedEvent): 'addresses' | 'roles' | 'changes' | 'others' {

@@ -19,7 +19,7 @@ import type { SessionAliases } from '../../storage/session-aliases.ts';
 import { ActivityReader } from './activity-reader.ts';
 import { followAuditLogs } from './audit-addresses.ts';
 import { ClientRegistry } from './client-registry.ts';
-import { EventLog, type LoggedEvent } from './event-log.ts';
+import type { EventLog, LoggedEvent } from './event-log.ts';
 import { feedIndex } from './feed-index.ts';
 import { PersonActions } from './person-actions.ts';
 import { ChangeRecorder } from './record-changes.ts';
@@ -48,10 +48,9 @@ export interface ActivityDeps extends EventSources {
   readonly log: (text: string) => void;
 }
 
-export async function openActivity(deps: ActivityDeps, stack: CloseStack): Promise<Activity> {
+export async function openActivity(deps: ActivityDeps, log: EventLog, stack: CloseStack): Promise<Activity> {
   const { dir, status, transactions, aliases, applications, audit, wallMs, log: print } = deps;
   const onFault = (cause: string): void => print(`activity: ${cause}`);
-  const log = stack.use(await EventLog.open(dir, wallMs));
   const isOwn = (session: bigint): boolean => deps.writer.clients.hasOpened(session);
   const clients = new ClientRegistry({ log, aliases, applications, isOwn });
   const onDamaged = (file: string): void => void reportProblem(file, 'damaged');

@@ -4,7 +4,6 @@ import type { SessionEnds } from '../../source/sessions/session-ends.ts';
 import type { SessionSources } from '../../source/sessions/session-sources.ts';
 import type { Status, Transactions } from '../../source/source.ts';
 import type { Hub } from '../../stream/hub.ts';
-import type { MemberNotices } from '../notices/member-notices.ts';
 import type { ClientRegistry } from './client-registry.ts';
 import type { EventLog } from './event-log.ts';
 
@@ -22,18 +21,17 @@ export interface EventSources {
   readonly transactions: Transactions;
   readonly sessions: SessionSources;
   readonly sessionEnds: SessionEnds;
-  readonly members: MemberNotices;
   readonly alerts: { onAlert(listener: (alert: AlertView) => void): () => void };
 }
 
 /**
- * Records member events and client addresses in the event log. If the dashboard does not receive transactions from the
+ * Records leaders, alerts and client addresses in the event log. If the dashboard does not receive transactions from the
  * leader (the observer tap is off), it also records ended sessions and, periodically, the newest zxid.
  *
  * @returns a function that stops recording
  */
 export function watchEvents(
-  { hub, status, transactions, sessions, sessionEnds, members, alerts }: EventSources,
+  { hub, status, transactions, sessions, sessionEnds, alerts }: EventSources,
   log: EventLog,
   clients: ClientRegistry,
 ): () => void {
@@ -58,9 +56,6 @@ export function watchEvents(
         if (change.kind === 'standing' || change.kind === 'member') noteLeader();
       }
     }),
-    members.listen((facts, atMs, failover) =>
-      log.add({ kind: 'notice', facts, ...(failover === null ? {} : { failover }) }, atMs),
-    ),
     status.subscribe((event) => {
       if (event.type === 'sessionOpened') clients.note(BigInt(event.session), event.address);
     }),

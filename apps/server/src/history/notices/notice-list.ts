@@ -1,30 +1,45 @@
 import { NOTICES_KEPT, NOTICES_KEPT_MS, type NoticeFacts, type NoticeView } from '@vivarium/contract';
 import { isWithin } from '@vivarium/jute';
 
-/** Lists important events, newest first. A repeated event is one line with a count. */
+/** An important event. With `count`, it stands for that many repeats since `firstAtMs`. */
+export type Repeated = Pick<NoticeView, 'facts' | 'atMs'> & Partial<Pick<NoticeView, 'count' | 'firstAtMs'>>;
+
+/** Folds important events into lines: a repeated event is one line with a count. */
 export class NoticeList {
-  #notices: readonly NoticeView[];
+  readonly #lines = new Map<string, NoticeView>();
+  #lastId = 0;
+  #latestMs = 0;
 
-  constructor(notices: readonly NoticeView[] = []) {
-    this.#notices = notices;
+  /** Takes events in the order in which they were recorded. */
+  constructor(events: readonly Repeated[] = []) {
+    for (const { facts, atMs, count, firstAtMs } of events) this.add(facts, atMs, count, firstAtMs);
   }
 
+  /** The lines of the week before the latest event, newest first. */
   get all(): readonly NoticeView[] {
-    return this.#notices;
+    this.#trim();
+    return this.#sorted();
   }
 
-  add(facts: NoticeFacts, atMs: number): void {
+  add(facts: NoticeFacts, atMs: number, count = 1, firstAtMs = atMs): void {
     const key = keyOf(facts);
-    const known = this.#notices.find((each) => keyOf(each.facts) === key);
-    const id = Math.max(0, ...this.#notices.map((each) => each.id)) + 1;
-    const notice = { id, atMs, firstAtMs: known?.firstAtMs ?? atMs, count: (known?.count ?? 0) + 1, facts };
-    this.#notices = [
-      notice,
-      ...this.#notices.filter((each) => each !== known && !isPartOf(each.facts, facts)),
-    ]
-      .filter((each) => atMs - each.atMs < NOTICES_KEPT_MS)
-      .sort((a, b) => b.atMs - a.atMs)
-      .slice(0, NOTICES_KEPT);
+    const last = this.#lines.get(key);
+    const known = last !== undefined && atMs - last.atMs < NOTICES_KEPT_MS ? last : { count: 0, firstAtMs };
+    if (facts.what === 'subtreeDeleted')
+      for (const [other, line] of this.#lines) if (isPartOf(line.facts, facts)) this.#lines.delete(other);
+    const id = last?.id ?? ++this.#lastId;
+    this.#latestMs = atMs;
+    this.#lines.set(key, { id, atMs, firstAtMs: known.firstAtMs, count: known.count + count, facts });
+    if (this.#lines.size > 2 * NOTICES_KEPT) this.#trim();
+  }
+
+  #sorted(): NoticeView[] {
+    return [...this.#lines.values()].sort((a, b) => b.atMs - a.atMs || b.id - a.id);
+  }
+
+  #trim(): void {
+    for (const [at, { atMs, facts }] of this.#sorted().entries())
+      if (at >= NOTICES_KEPT || this.#latestMs - atMs >= NOTICES_KEPT_MS) this.#lines.delete(keyOf(facts));
   }
 }
 

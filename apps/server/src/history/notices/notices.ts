@@ -11,6 +11,7 @@ import { fits } from '../../base/fits.ts';
 import type { DepartureOf } from '../../features/recipes/reign-end.ts';
 import { JsonFile } from '../../storage/files/json-file.ts';
 import type { Hub } from '../../stream/hub.ts';
+import type { EventLog } from '../activity/event-log.ts';
 import type { MemberNotices } from './member-notices.ts';
 import { NoticeList } from './notice-list.ts';
 import { RecipeNotices } from './recipe-notices.ts';
@@ -18,14 +19,13 @@ import { SubtreeNotices } from './subtree-notices.ts';
 
 /** Interval at which recipes and deletions are checked for changes to report, ms. */
 const CHECK_MS = 5_000;
-/** Shortest time between two writes of the file, ms. */
-const SAVE_MS = 30_000;
 
 const schema = Type.Object({ events: Type.Array(noticeView) });
 
 export interface NoticesDeps {
   readonly hub: Hub;
   readonly members: MemberNotices;
+  readonly log: EventLog;
   /** Folder of the ensemble's state. */
   readonly dir: string;
   readonly recipes: () => readonly RecipeView[];
@@ -35,27 +35,27 @@ export interface NoticesDeps {
 }
 
 /**
- * Keeps the last week's important events, across restarts. Routine znode writes are not listed, so they cannot push
- * these events out.
+ * Records important events in the event log, and sends those of the last week to the Overview. Routine znode writes are
+ * not listed, so they cannot push these events out.
  */
 export class Notices {
   readonly #deps: NoticesDeps;
-  readonly #file: JsonFile<typeof schema>;
   readonly #list: NoticeList;
   readonly #recipes = new RecipeNotices();
   readonly #subtrees = new SubtreeNotices();
   readonly #watchedFromMs: number;
   readonly #unfollow: readonly (() => void)[];
   readonly #checking: ReturnType<typeof setInterval>;
-  #saving: ReturnType<typeof setTimeout> | undefined;
 
-  private constructor(deps: NoticesDeps, file: JsonFile<typeof schema>, list: NoticeList) {
+  private constructor(deps: NoticesDeps, list: NoticeList) {
     this.#deps = deps;
-    this.#file = file;
     this.#list = list;
     this.#watchedFromMs = deps.hub.nowMs;
     this.#unfollow = [
-      deps.members.listen((facts, atMs) => this.add(facts, atMs)),
+      deps.members.listen((facts, atMs, failover) => {
+        deps.log.add({ kind: 'notice', facts, ...(failover === null ? {} : { failover }) }, atMs);
+        this.#show(facts, atMs);
+      }),
       deps.hub.follow((changes) => {
         for (const each of changes ?? []) {
           if (each.kind !== 'znode') continue;
@@ -71,46 +71,57 @@ export class Notices {
   }
 
   static async open(deps: NoticesDeps): Promise<Notices> {
-    const file = new JsonFile(join(deps.dir, 'events.json'), {
-      version: 1,
-      schema,
-      salvage: ({ events }) => ({ events: [events].flat().filter((each) => fits(noticeView, each)) }),
-    });
-    const stored = (await file.read())?.events ?? [];
-    const recent = stored.filter(({ atMs }) => deps.hub.nowMs - atMs < NOTICES_KEPT_MS);
-    return new Notices(deps, file, new NoticeList(recent));
+    const earlier = await readEarlierList(deps.dir);
+    // The releases that wrote that list also logged the events of members, which must not count twice.
+    const listedMs = Math.max(...earlier.map(({ atMs }) => atMs));
+    const logged = deps.log.events.flatMap((event) =>
+      event.kind === 'highlight' || (event.kind === 'notice' && event.atMs > listedMs) ? [event] : [],
+    );
+    // A later release may have logged events that this one cannot describe.
+    const { all } = new NoticeList([...earlier.toReversed(), ...logged.filter(({ facts }) => facts)]);
+    return new Notices(deps, new NoticeList(all.filter((line) => fits(noticeView, line)).reverse()));
   }
 
   add(facts: NoticeFacts | null, atMs = this.#deps.hub.nowMs): void {
     if (facts === null) return;
-    this.#list.add(facts, atMs);
-    this.refresh();
-    this.#saving ??= setTimeout(() => this.#save(), SAVE_MS);
+    this.#deps.log.add({ kind: 'highlight', facts }, atMs);
+    this.#show(facts, atMs);
   }
 
   /** Sends the current list of events to the browsers. Called when a page starts to show the list. */
   refresh(): void {
-    const notices = this.#list.all.map((each) => this.#shown(each));
+    const recent = this.#list.all.filter(({ atMs }) => this.#deps.hub.nowMs - atMs < NOTICES_KEPT_MS);
+    const notices = recent.map((each) => this.#masked(each));
     this.#deps.hub.publish({ kind: 'notices', notices, watchedFromMs: this.#watchedFromMs });
   }
 
-  async close(): Promise<void> {
+  close(): void {
     for (const unfollow of this.#unfollow) unfollow();
     clearInterval(this.#checking);
-    if (this.#saving !== undefined) this.#save();
-    await this.#file.settled();
   }
 
   /** Masks the name of an election's winner. It is a znode's data, and may have been stored before the mask was set. */
-  #shown(notice: NoticeView): NoticeView {
+  #masked(notice: NoticeView): NoticeView {
     const { facts } = notice;
     if (facts.what !== 'roleTaken' || !this.#deps.hidesBelow(facts.path)) return notice;
     return { ...notice, facts: { ...facts, name: '', isMasked: true } };
   }
 
-  #save(): void {
-    clearTimeout(this.#saving);
-    this.#saving = undefined;
-    void this.#file.save({ events: [...this.#list.all] });
+  #show(facts: NoticeFacts, atMs: number): void {
+    this.#list.add(facts, atMs);
+    this.refresh();
   }
+}
+
+/** Reads the list that earlier releases kept beside the event log, newest first. Nothing is added to it. */
+async function readEarlierList(dir: string): Promise<NoticeView[]> {
+  const file = new JsonFile(join(dir, 'events.json'), {
+    version: 1,
+    schema,
+    salvage: ({ events }) => ({ events: [events].flat().filter((each) => fits(noticeView, each)) }),
+  });
+  const events = (await file.read())?.events ?? [];
+  // Saving sets the damaged file aside, so that it is not reported at every start.
+  if (file.problem === 'damaged') await file.save({ events });
+  return events;
 }

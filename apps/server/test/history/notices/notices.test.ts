@@ -1,9 +1,10 @@
-import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
+import { mkdtemp, readdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { NoticeView, RecipeView } from '@vivarium/contract';
 import { afterEach, describe, expect, it, vi } from 'vitest';
 import { explainLosses } from '../../../src/features/recipes/reign-end.ts';
+import { EventLog } from '../../../src/history/activity/event-log.ts';
 import { MemberNotices } from '../../../src/history/notices/member-notices.ts';
 import { NoticeList } from '../../../src/history/notices/notice-list.ts';
 import { Notices } from '../../../src/history/notices/notices.ts';
@@ -135,9 +136,11 @@ describe('the list of important events', () => {
     const viewModel = new EnsembleViewModel({ label: '', embedded: true, pollIntervalMs: 100 }, 0);
     const hub = new Hub(() => nowMs);
     const members = new MemberNotices({ hub, viewModel });
+    const log = await EventLog.open(dataDir, () => nowMs);
     const notices = await Notices.open({
       hub,
       members,
+      log,
       dir: dataDir,
       recipes: () => [],
       hidesBelow: () => false,
@@ -148,7 +151,11 @@ describe('the list of important events', () => {
       const change = (hub.since(0) ?? []).findLast(({ kind }) => kind === 'notices');
       return change?.kind === 'notices' ? change.notices : [];
     };
-    return { hub, notices, latest };
+    const close = (): Promise<void> => {
+      notices.close();
+      return log.close();
+    };
+    return { hub, log, notices, latest, close };
   }
 
   async function folder(): Promise<string> {
@@ -160,35 +167,61 @@ describe('the list of important events', () => {
   it('mentions a subtree that a client deleted', async () => {
     vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval'] });
     ends.push(() => void vi.useRealTimers());
-    const { hub, notices, latest } = await openIn(await folder(), 0);
+    const { hub, latest, close } = await openIn(await folder(), 0);
     const sent = new Promise((resolve) => hub.follow(resolve));
     for (const path of ['/a/1', '/a/2', '/a/3', '/a/4', '/a/5', '/a'])
       hub.publish({ kind: 'znode', change: 'deleted', path, stat: null });
     await sent;
     vi.advanceTimersByTime(5_000);
     expect(latest()).toMatchObject([{ facts: { what: 'subtreeDeleted', path: '/a', descendants: 5 } }]);
-    await notices.close();
+    await close();
   });
 
   it('survives a restart for a week', async () => {
     const dataDir = await folder();
     const first = await openIn(dataDir, DAY_MS);
     first.notices.add({ what: 'quorumLost' });
-    await first.notices.close();
+    await first.close();
     const second = await openIn(dataDir, 2 * DAY_MS);
     expect(second.latest()).toMatchObject([{ atMs: DAY_MS, facts: { what: 'quorumLost' } }]);
-    await second.notices.close();
+    await second.close();
     const late = await openIn(dataDir, 9 * DAY_MS);
     expect(late.latest()).toEqual([]);
-    await late.notices.close();
+    await late.close();
+  });
+
+  it('counts an event once that an earlier release stored in both files', async () => {
+    const dataDir = await folder();
+    const facts = { what: 'quorumLost' } as const;
+    const first = await openIn(dataDir, 0);
+    for (const atMs of [1, 2, 3]) first.log.add({ kind: 'notice', facts }, atMs);
+    await first.close();
+    const events = [{ id: 2, atMs: 2, firstAtMs: 1, count: 2, facts }];
+    await writeFile(join(dataDir, 'events.json'), JSON.stringify({ version: 1, events }));
+    const { latest, close } = await openIn(dataDir, 4);
+    expect(latest()).toMatchObject([{ atMs: 3, firstAtMs: 1, count: 3 }]);
+    await close();
+  });
+
+  it('keeps rare events and exact counts in one file when repeats fill the log', async () => {
+    const dataDir = await folder();
+    const first = await openIn(dataDir, 0);
+    first.notices.add({ what: 'joined', path: '/brokers', name: '3' });
+    const path = `/${'x'.repeat(9_000)}`;
+    for (let n = 1; n <= 1_000; n += 1) first.notices.add({ what: 'configured', path, version: n }, n);
+    await first.close();
+    const { log, latest, close } = await openIn(dataDir, 1_000);
+    expect(latest()).toMatchObject([{ firstAtMs: 1, count: 1_000 }, { facts: { what: 'joined' } }]);
+    expect([log.events.length, await readdir(dataDir)]).toEqual([2, ['events.jsonl']]);
+    await close();
   });
 
   it('starts empty if the file is damaged', async () => {
     const dataDir = await folder();
     await writeFile(join(dataDir, 'events.json'), '{"version":1,"events":[{"id":1');
-    const { notices, latest } = await openIn(dataDir, 0);
+    const { latest, close } = await openIn(dataDir, 0);
     expect(latest()).toEqual([]);
-    await notices.close();
+    await close();
   });
 
   it('shows the events that it understands, and sets the file with the others aside', async () => {
@@ -199,10 +232,10 @@ describe('the list of important events', () => {
       events: [{ ...known, id: 2, facts: { what: 'later' } }, known],
     });
     await writeFile(join(dataDir, 'events.json'), text);
-    const { notices, latest } = await openIn(dataDir, 0);
+    const { notices, latest, close } = await openIn(dataDir, 0);
     expect(latest()).toEqual([known]);
     notices.add({ what: 'quorumLost' });
-    await notices.close();
+    await close();
     expect(await readFile(join(dataDir, 'events.json.unreadable'), 'utf8')).toBe(text);
   });
 });

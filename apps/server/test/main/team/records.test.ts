@@ -88,6 +88,6 @@ it('keeps records, old ones too, after a change of the title and a restart', asy
 });
 
 it('stores an important event only for the ensemble of the action', async () => {
-  const events = await readFile(join(served.dataDir, 'ensembles/staging/events.json'), 'utf8');
+  const events = await readFile(join(served.dataDir, 'ensembles/staging/events.jsonl'), 'utf8');
   expect([events.includes('/in-staging'), events.includes('/in-prod')]).toEqual([true, false]);
 });
