@@ -1,6 +1,6 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { mkdtempSync, readFileSync, rmSync, statSync } from 'node:fs';
+import { mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { lineLogger, type RunningServer, startServer, zooConfigFrom } from '@vivarium/host';
@@ -30,7 +30,7 @@ afterAll(async () => {
 const single = (...words: string[]) => run(launcher, ['cli', '-server', address, ...words]);
 const lastLine = ({ stdout }: Ended) => stdout.trimEnd().split('\n').at(-1);
 
-async function piped(text: string, ...options: string[]): Promise<Ended> {
+async function piped(text: string | Buffer, ...options: string[]): Promise<Ended> {
   const child = spawn(process.execPath, [launcher, 'cli', '-server', address, ...options]);
   let stdout = '';
   let stderr = '';
@@ -73,6 +73,9 @@ describe('vivarium cli arguments', () => {
 
   it.each([
     [['-server']],
+    [['--input', 'file', 'get', '/a']],
+    [['--output', 'file']],
+    [['--json', '--output', '-', 'get', '/a']],
     [['-timeout', 'soon']],
     [['-fly']],
     [['-client-configuration']],
@@ -167,4 +170,16 @@ it('the history file is readable by its owner only, has no credentials, and star
   expect(readFileSync(path, 'utf8')).toBe('ls /\nget /a\n');
   expect(statSync(path).mode & 0o777).toBe(0o600);
   expect((await HistoryFile.open(path)).newestFirst).toEqual(['get /a', 'ls /']);
+});
+
+it('carries the exact bytes of a value through files, standard input and standard output', async () => {
+  const bytes = Buffer.from(Array.from({ length: 300_000 }, (_, at) => at % 256));
+  const file = join(folder, 'value');
+  await piped(bytes, '--input', '-', 'create', '/exact');
+  await single('--output', file, 'get', '/exact');
+  expect((await single('--output', file, 'get', '/absent')).code).toBe(1);
+  expect(readFileSync(file).equals(bytes)).toBe(true);
+  writeFileSync(file, '值\r\n ');
+  await single('--input', file, 'set', '-v', '0', '/exact');
+  expect((await single('--output', '-', 'get', '-s', '/exact')).stdout).toBe('值\r\n ');
 });

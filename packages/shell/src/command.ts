@@ -50,6 +50,10 @@ export interface CommandWorld {
   readonly timeZone: string | null;
   /** Reads a local text file; null if the shell has no file access, as in the browser. */
   readonly readTextFile: ((path: string) => Promise<string>) | null;
+  /** See `ShellOptions.input`. */
+  readonly input?: Uint8Array | undefined;
+  /** See `ShellOptions.output`. */
+  readonly output?: ((data: Uint8Array) => void) | undefined;
   /** Whether the data of a znode must not be searched. */
   hides(path: string): boolean;
   out(...parts: Part[]): void;

@@ -31,6 +31,10 @@ export interface ShellOptions {
   readonly timeZone?: string;
   /** Reads the file of `reconfig -file`. Omit it where files cannot be read. */
   readonly readTextFile?: (path: string) => Promise<string>;
+  /** Bytes that `create` and `set` store. These commands then have no data argument. */
+  readonly input?: Uint8Array | undefined;
+  /** Receives the bytes that `get` has read, which are then not printed. */
+  readonly output?: ((data: Uint8Array) => void) | undefined;
   /** Returns true for znodes whose data `grep` must skip. */
   readonly hides?: (path: string) => boolean;
   /** Commands that are not available here, with the message to print instead. */
@@ -124,6 +128,8 @@ export class Shell {
       version: options.version,
       timeZone: options.timeZone ?? null,
       readTextFile: options.readTextFile ?? null,
+      input: options.input,
+      output: options.output,
       hides: options.hides ?? (() => false),
       out: this.out,
       err: this.err,
@@ -257,7 +263,8 @@ export class Shell {
     }
     if (!this.isAlive) return this.notConnected();
     const { isDeprecated, ...parsed } = parseWords(command, words);
-    if (parsed.words.length < command.leastWords) throw new ShellError(`${name} ${command.usage}`);
+    const leastWords = command.leastWords - (command.data && this.options.input ? 1 : 0);
+    if (parsed.words.length < leastWords) throw new ShellError(`${name} ${command.usage}`);
     const { deprecated } = command;
     if (isDeprecated)
       this.err(`'${deprecated?.usage}' has been deprecated. Please use '${deprecated?.instead}' instead.`);

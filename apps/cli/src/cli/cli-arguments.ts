@@ -23,6 +23,10 @@ export interface CliArguments {
   readonly clientFiles?: readonly string[];
   /** Whether to print one JSON object per command instead of zkCli.sh's text. */
   readonly isJson: boolean;
+  /** File with the value for `set` or `create`; `-` for standard input. */
+  readonly input?: string;
+  /** File for the value of `get`; `-` for standard output. */
+  readonly output?: string;
   /** Words of the command to run; null to read commands from standard input. */
   readonly command: readonly string[] | null;
 }
@@ -30,10 +34,14 @@ export interface CliArguments {
 export const CLI_USAGE = `Usage: vivarium cli [-server HOST:PORT,HOST:PORT/CHROOT] [-timeout MS] [-r]
                     [--connect-config FILE [--ensemble NAME]] [--proxy socks5://HOST:PORT]
                     [--kerberos] [--keytab FILE] [--principal NAME] [--ticket-cache FILE] [--service-principal NAME]
-                    [-client-configuration FILE] [--client-config FILE]… [--json] [command …]
+                    [-client-configuration FILE] [--client-config FILE]… [--json]
+                    [--input FILE] [--output FILE] [command …]
 
 Runs the commands of zkCli.sh, with the same output and exit codes. Without a command, it reads commands from
 standard input; in a terminal there is completion (Tab) and history. "help" lists them.
+
+--input gives the value of "set PATH" or "create PATH [ACL]", and --output takes that of "get PATH", byte for byte.
+The file "-" is standard input or standard output.
 
 --connect-config takes servers, login and TLS from a YAML file, instead of -server:
 
@@ -67,6 +75,7 @@ export function parseCliArguments(args: readonly string[]): CliArguments {
   let clientConfiguration: string | null = null;
   let proxy: { readonly proxy?: string } = {};
   const clientFiles: string[] = [];
+  const files: { input?: string; output?: string } = {};
   let isJson = false;
   const flags: Record<string, string | boolean> = {};
   let at = 0;
@@ -87,6 +96,8 @@ export function parseCliArguments(args: readonly string[]): CliArguments {
     else if (word === '--ensemble') ensemble = value(word);
     else if (word === '--proxy') proxy = { proxy: value(word) };
     else if (word === '--client-config') clientFiles.push(value(word));
+    else if (word === '--input') files.input = value(word);
+    else if (word === '--output') files.output = value(word);
     else if (word === '--json') isJson = true;
     else if (word.startsWith('--') && Object.hasOwn(KERBEROS_OPTIONS, word.slice(2)))
       flags[word.slice(2)] = word === '--kerberos' || value(word);
@@ -99,6 +110,11 @@ export function parseCliArguments(args: readonly string[]): CliArguments {
     throw new UsageError('-client-configuration needs -server; with --connect-config, set TLS in that file');
   if (connectConfig === null && ensemble !== null) throw new UsageError('--ensemble needs --connect-config');
   const command = at < args.length ? args.slice(at) : null;
+  if (files.input !== undefined && command?.[0] !== 'set' && command?.[0] !== 'create')
+    throw new UsageError('--input needs the command set or create');
+  if (files.output !== undefined && command?.[0] !== 'get')
+    throw new UsageError('--output needs the command get');
+  if (files.output === '-' && isJson) throw new UsageError('--output - cannot be combined with --json');
   if (connectConfig === null && clientConfiguration === null && clientFiles.length === 0)
     server ??= 'localhost:2181';
   const kerberos = kerberosOf(flags);
@@ -112,6 +128,7 @@ export function parseCliArguments(args: readonly string[]): CliArguments {
     clientConfiguration,
     isJson,
     command,
+    ...files,
     ...proxy,
     ...(clientFiles.length === 0 ? {} : { clientFiles }),
   };

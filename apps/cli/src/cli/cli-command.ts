@@ -4,9 +4,10 @@ import { parseConnectString, ZooKeeper, ZooKeeperError } from '@vivarium/client'
 import { FULL_VERSION } from '@vivarium/host';
 import { type Outcome, Shell } from '@vivarium/shell';
 import { type CliArguments, parseCliArguments } from './cli-arguments.ts';
-import { type CliOutput, jsonOutput, textOutput } from './cli-output.ts';
+import { type CliOutput, jsonOutput, stderrOutput, textOutput } from './cli-output.ts';
 import { type CliTarget, targetOf } from './cli-target.ts';
 import { Terminal } from './terminal.ts';
+import { readValue, writeValue } from './value-files.ts';
 
 /**
  * Runs `vivarium cli`. It runs the zkCli.sh command in the arguments, or else the commands from standard input.
@@ -20,7 +21,8 @@ export async function cliCommand(args: readonly string[]): Promise<number> {
     if (error.code !== 'EPIPE') throw error;
     process.exit(0);
   });
-  const session = new CliSession(parsed, target);
+  const input = parsed.input === undefined ? undefined : await readValue(parsed.input);
+  const session = new CliSession(parsed, target, input);
   try {
     return await session.run();
   } finally {
@@ -37,14 +39,19 @@ class CliSession {
   readonly #output: CliOutput;
   readonly #shell: Shell;
   #terminal: Terminal | null = null;
+  /** The value that `get` has read for `--output`. */
+  #value: Uint8Array | null = null;
   #exitCode = 0;
   readonly #causes = new Set<string>();
 
-  constructor(args: CliArguments, { connectString, options }: CliTarget) {
+  constructor(args: CliArguments, { connectString, options }: CliTarget, input: Uint8Array | undefined) {
     this.#args = args;
     this.#connectString = connectString;
-    this.#output = args.isJson ? jsonOutput : textOutput;
+    this.#output = args.isJson ? jsonOutput : args.output === '-' ? stderrOutput : textOutput;
     const { TZ: timeZone } = process.env;
+    const keep = (value: Uint8Array): void => {
+      this.#value = value;
+    };
     this.#shell = new Shell({
       open: (servers) =>
         new ZooKeeper(servers, {
@@ -59,12 +66,14 @@ class CliSession {
       onEvent: (event) => this.#above(() => this.#output.event(event)),
       version: FULL_VERSION,
       ...(timeZone === undefined || timeZone === '' ? {} : { timeZone }),
+      input,
+      output: args.output === undefined ? undefined : keep,
       readTextFile: (path) => readFile(path, 'utf8'),
     });
   }
 
   async run(): Promise<number> {
-    const { command } = this.#args;
+    const { command, output } = this.#args;
     this.#output.say(`Connecting to ${this.#connectString}`);
     const telling = setInterval(() => this.#tellCause(), CAUSE_EVERY_MS);
     try {
@@ -80,6 +89,7 @@ class CliSession {
     if (command !== null) this.#ended(await this.#shell.runWords(command));
     else if (process.stdin.isTTY) await this.#fromTerminal();
     else await this.#fromPipe();
+    if (output !== undefined && this.#value !== null) await writeValue(output, this.#value);
     return this.#exitCode;
   }
 

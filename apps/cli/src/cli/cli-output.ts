@@ -20,6 +20,13 @@ export const textOutput: CliOutput = {
   say: (text) => void process.stdout.write(`${text}\n`),
 };
 
+/** Writes all text to stderr, because stdout carries the bytes of a value. */
+export const stderrOutput: CliOutput = {
+  ...textOutput,
+  print: (line) => textOutput.print({ ...line, stream: 'err' }),
+  say: () => undefined,
+};
+
 /**
  * Formats a command's error code with its explanation, as in `NONODE: There is no such node. …`. Returns null if the
  * outcome has no code or no explanation.

@@ -26,7 +26,11 @@ const get: Command = {
     const lines = call.has('x')
       ? hexDump(bytes)
       : [call.has('b') ? bytes.toString('base64') : dataText(data)];
-    for (const line of lines) call.world.out(line);
+    const { output } = call.world;
+    if (output === undefined) for (const line of lines) call.world.out(line);
+    else if (call.has('x') || call.has('b'))
+      throw new ShellError('get takes neither -b nor -x with --output');
+    else output(data ?? new Uint8Array());
     if (call.has('s')) printStat(call.world, stat);
     return { path, data: data === null ? null : lines.join('\n'), stat: statJson(stat) };
   },

@@ -28,7 +28,10 @@ const create: Command = {
   leastWords: 2,
   async run(call) {
     const { mode, ttlMs } = kindOf(call);
-    const [, path = '', data, aclText] = call.words;
+    const { input } = call.world;
+    const [, path = '', ...rest] = call.words;
+    const data = input ?? rest.shift();
+    const [aclText] = rest;
     const acl = aclText === undefined ? null : parseAcl(aclText, (words) => call.world.err(words));
     checkPath(path, call.has('s'));
     if (acl?.length === 0) {
@@ -101,7 +104,10 @@ const set: Command = {
   async run(call) {
     const version = call.version();
     const path = call.path();
-    const stat = await call.zk.setData(path, dataToSet(call), { ...version, ...call.request });
+    const { input } = call.world;
+    if (input !== undefined && (call.words.length > 2 || call.has('b')))
+      throw new ShellError('set takes neither a data argument nor -b if its value comes from --input');
+    const stat = await call.zk.setData(path, input ?? dataToSet(call), { ...version, ...call.request });
     if (call.has('s')) printStat(call.world, stat);
     return { path, stat: statJson(stat) };
   },
