@@ -1,5 +1,6 @@
 import { type AuthId, type DataTree, NO_NODE } from '@vivarium/engine';
 import type { Stat } from '@vivarium/jute';
+import { sortByName } from '@vivarium/jute';
 import { isReadable } from './sight.ts';
 
 /** Number of znodes to visit before yielding to the event loop. */
@@ -66,5 +67,5 @@ export function look(
 
 function addChildren(tree: DataTree, path: string, into: string[]): void {
   const prefix = path === '/' ? '/' : `${path}/`;
-  for (const name of tree.children(tree.find(path)).sort()) into.push(prefix + name);
+  for (const name of sortByName(tree.children(tree.find(path)))) into.push(prefix + name);
 }

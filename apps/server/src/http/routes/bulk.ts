@@ -84,8 +84,11 @@ export const bulkRoutes = (deps: BulkRouteDeps): Routes =>
 function copyOptions({ reader, sides }: BulkRouteDeps, { kind, path, target, ensemble }: CopyPlanBody) {
   const query = ensemble === undefined || ensemble === sides.here.connection ? null : ensemble;
   if (target === undefined || (query !== null && kind === 'move')) throw refuse('BAD_REQUEST');
+  // Each target is inside the whole tree. Its copy goes below a new znode, or to the root of another ensemble.
+  const isWhole = kind !== 'move' && path === '/';
+  if (isWhole && target === '/' && query !== null) return { target, query };
   checkNewPath(target);
-  if (query === null && isWithin(target, path)) throw refuse('TARGET_INSIDE');
+  if (query === null && (isWhole ? target === path : isWithin(target, path))) throw refuse('TARGET_INSIDE');
   const verify = async (): Promise<void> => {
     if ((await reader.stat(target)) !== null) throw refuse('NODEEXISTS');
   };

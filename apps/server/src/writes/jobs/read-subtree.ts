@@ -2,7 +2,7 @@ import { sequenceCounterOf } from '@vivarium/base';
 import { type Visit, type WalkOptions, walk } from '@vivarium/client';
 import { type AclView, JOB_NODES_MAX } from '@vivarium/contract';
 import type { Stat } from '@vivarium/jute';
-import { joinPath, NO_SESSION, ZERO_ZXID } from '@vivarium/jute';
+import { joinPath, NO_SESSION, sortByName, ZERO_ZXID } from '@vivarium/jute';
 import { refuse } from '../../base/faults.ts';
 import { kindIn, type NodeKind } from '../../tree/node-kind.ts';
 import type { Replica, ReplicaNode } from '../../tree/replica.ts';
@@ -183,7 +183,7 @@ export async function readNode(
       acl: typeof acl === 'object' ? withoutMark(acl.acl) : undefined,
       fault: content === null || acl === 'NOAUTH' ? 'NOAUTH' : null,
     },
-    children: content?.names.sort() ?? [],
+    children: sortByName(content?.names ?? []),
   };
 }
 

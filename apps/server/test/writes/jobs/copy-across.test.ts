@@ -132,3 +132,16 @@ it('warns of containers and of quotas only in the plan of a move that has them',
   expect(await counts('/queue')).toMatchObject({ likelyContainers: 1, quotasLeft: 1 });
   expect(Object.keys(await counts('/plain')).join()).not.toMatch(/likelyContainers|quotasLeft/);
 });
+
+it('copies a whole tree to the root, lists 2 before 10, and overwrites nothing', async () => {
+  const paths = ['/top1', '/top2', '/top10'];
+  for (const path of [...paths, '/taken']) await there.create(path, 'theirs');
+  await there.setData('/', 'theirs');
+  await here.create('/taken', 'ours');
+  const plan = await run(as('ada'), 'copy-plan', copyOf('/'));
+  const { rows } = (await as('ada').get(`/api/c/here/jobs/plan?id=${plan.id}`)).json<PlanRows>();
+  expect(rows.map(({ path }) => path).filter((path) => /^\/(top|zookeeper|$)/.test(path))).toEqual(paths);
+  await run(as('ada'), 'copy', { ...copyOf('/'), plan: plan.id, guard });
+  const texts = await Promise.all(['/', '/top10', '/taken'].map((path) => textAt(here, path)));
+  expect(texts).toEqual(['', 'theirs', 'ours']);
+});

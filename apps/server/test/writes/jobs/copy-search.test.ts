@@ -110,3 +110,16 @@ describe('search and sizes', () => {
     expect([job.state, job.fault?.code]).toEqual(['failed', 'NONODE']);
   });
 });
+
+it('copies the whole tree below a new znode, without ZooKeeper’s own znodes', async () => {
+  for (const path of ['/n', '/n/10', '/n/2', '/n/1']) await other.create(path, path);
+  const body = { kind: 'copy', path: '/', target: '/whole' };
+  await asker.run('/api/bulk/copy', body);
+  const items = await Promise.all([1, 2, 10].map((n) => other.getData(`/whole/n/${n}`)));
+  expect(items.map(({ data }) => Buffer.from(data ?? []).toString())).toEqual(['/n/1', '/n/2', '/n/10']);
+  expect([await other.exists('/whole/zookeeper'), await other.exists('/whole/whole')]).toEqual([null, null]);
+  for (const wrong of [{ target: '/' }, { kind: 'move', target: '/moved' }])
+    expect((await asker.post('/api/bulk/copy', { ...body, ...wrong })).json<Fault>().code).toBe(
+      'TARGET_INSIDE',
+    );
+});

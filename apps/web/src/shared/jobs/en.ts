@@ -161,6 +161,7 @@ export const en = {
   'rows.label': 'Steps of the plan',
   'rows.loading': 'Reading the plan…',
   'rows.gone': 'The steps of this plan are no longer stored.',
+  'rows.open': 'New znodes are open to everybody (world:anyone:cdrwa) unless their row shows an ACL.',
   'rows.retry': 'Retry',
   'rows.only': 'Show only these',
   'rows.all': 'Show all',

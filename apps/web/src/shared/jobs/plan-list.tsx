@@ -10,7 +10,7 @@ import { faultOf } from '../wire/fault.ts';
 import { useJobTexts } from './en.ts';
 import { ItemList, SHORT_ROWS_MAX } from './item-list.tsx';
 import css from './plan.module.css';
-import { Step } from './plan-step.tsx';
+import { isPlainlyOpen, Step } from './plan-step.tsx';
 import { useJobItems } from './use-job.ts';
 
 /** The next page is requested when so few rows are left below the rendered ones. */
@@ -84,6 +84,7 @@ export function PlanList({ job, preview, items, only, overwrite }: PlanListProps
           rows={{ count: rows.length, at: (at) => rows[at], onRange }}
         />
       )}
+      {rows?.some(isPlainlyOpen) ? <p className="soft">{t('rows.open')}</p> : null}
       {error === null ? null : (
         <Button className={css.again} onClick={() => void (hasNextPage ? fetchNextPage() : refetch())}>
           {t('rows.retry')}

@@ -60,9 +60,14 @@ export function Step({ row, isKept }: { readonly row: PlanRow; readonly isKept: 
       {hasData &&
         line('data', data.before ? 'new' : 'first', <Value value={data.after} other={data.before} />)}
       {acl?.before && line('acl', 'old', listed(acl.before))}
-      {acl && line('acl', acl.before ? 'new' : 'first', listed(acl.after))}
+      {acl && !isPlainlyOpen(row) && line('acl', acl.before ? 'new' : 'first', listed(acl.after))}
     </>
   );
+}
+
+/** Whether a row creates a znode with the default ACL and has no warning. The plan names that ACL only once. */
+export function isPlainlyOpen({ op, acl, warnings }: PlanRow): boolean {
+  return op === 'create' && warnings.length === 0 && listed(acl?.after ?? []) === 'world:anyone:cdrwa';
 }
 
 const listed = (acl: readonly AclView[]): string => acl.map((entry) => visible(aclText([entry]))).join(', ');

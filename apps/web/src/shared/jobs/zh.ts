@@ -150,6 +150,7 @@ export const zh: Record<keyof typeof en, Message> = {
   'rows.label': '计划的步骤',
   'rows.loading': '正在读取计划…',
   'rows.gone': '此计划的步骤已不再保存。',
+  'rows.open': '未列出 ACL 的新节点对所有人开放（world:anyone:cdrwa）。',
   'rows.retry': '重试',
   'rows.only': '只看这些',
   'rows.all': '显示全部',

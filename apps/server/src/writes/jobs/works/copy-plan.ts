@@ -35,7 +35,7 @@ export async function planCopy(planning: Planning): Promise<void> {
   const isForeign = side !== tools.sides.here;
   const planner = new TargetPlanner(draft, { kind: 'copy', read, hides, checks, isExact: false, isForeign });
   const containers = new LikelyContainers();
-  const except = [systemPathOf(side)];
+  const except = [systemPathOf(side), ...(isForeign ? [] : [target])];
   const source: Doomed[] = [];
   for await (const chunk of readSubtree(job, side, from, { data: true, acl: true, except })) {
     const hidesSource = hiddenFrom(side, job.author);
@@ -76,7 +76,8 @@ function copyOf(node: Walked, path: string, aliasOf: Tools['aliasOf'] | null): W
     kind: made.kind,
     ttlMs: made.ttlMs,
     kindKnown: made.isKnown,
-    isImplied: false,
+    // The root of the target always exists, and keeps its own data and ACL.
+    isImplied: path === '/',
     isHidden: !isEphemeral && (data === undefined || acl === undefined || isMaskedAcl(acl)),
     ...(isEphemeral && aliasOf !== null ? { owner: aliasOf(stat.ephemeralOwner) } : {}),
   };
