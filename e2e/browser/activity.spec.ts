@@ -25,7 +25,9 @@ test('opens a moment of the timeline, and lists only what matches a filter', asy
   const activity = page.getByTestId('activity-list');
   await expect(activity).toContainText('/kept/below created');
   await expect(activity).not.toContainText('/elsewhere');
-  await activity.getByRole('button', { name: /\/kept changed/ }).focus();
+  await activity.press('Home');
+  await page.keyboard.press('ArrowDown');
+  await expect(activity.locator('[data-cursor=true]')).toContainText('/kept changed');
   await page.keyboard.press('Enter');
   await expect(page.getByRole('region', { name: 'Details' }).first()).toContainText('two');
   await inBothStyles(page, () => expectClean(page));

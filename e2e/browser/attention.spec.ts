@@ -11,16 +11,13 @@ test('many routine writes never push an important event out of the overview', as
   await page.setViewportSize({ width: 1440, height: 900 });
   await vivarium.open(page, '/c/local');
   const events = page.getByRole('region', { name: 'Events' });
-  await expect(events.getByRole('listitem').filter({ hasText: 'became leader' }).first()).toBeVisible();
+  await expect(events.getByRole('row').filter({ hasText: 'became leader' }).first()).toBeVisible();
   await other.create('/busy');
   for (let at = 0; at < 300; at += 1) await other.setData('/busy', String(at));
-  const routine = page.getByRole('region', { name: 'Znode changes in the last minute' });
-  await expect(routine.getByRole('listitem').filter({ hasText: '/busy' })).toContainText(/\d{2,} changes/);
-  await expect(events.getByRole('listitem').filter({ hasText: 'became leader' }).first()).toBeVisible();
+  await expect(events.getByRole('row').filter({ hasText: 'became leader' }).first()).toBeVisible();
   // Findings above the pane leave it as little height as this window does.
   await page.setViewportSize({ width: 1440, height: 530 });
-  await expect(events.getByRole('listitem').first()).toBeInViewport({ ratio: 1 });
-  await expect(routine.getByRole('list')).toBeHidden();
+  await expect(events.getByRole('cell').first()).toBeInViewport({ ratio: 1 });
   await events.getByRole('button', { name: 'All' }).click();
-  await expect(events.getByRole('list', { name: 'Events' })).toContainText('/busy');
+  await expect(events.getByRole('table', { name: 'Events' })).toContainText('/busy');
 });

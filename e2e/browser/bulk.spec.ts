@@ -1,6 +1,7 @@
 import { ZooKeeper } from '@vivarium/client';
 import { SlowNetwork, startServer } from '../harness/index.ts';
 import { openPage } from './menu.ts';
+import { chooseDelete } from './node-menu.ts';
 import { expect, keepMessages, row, test, treeUrl, Vivarium } from './vivarium.ts';
 
 /** Number of children of the node whose deletion is cancelled. */
@@ -16,7 +17,7 @@ test('a subtree is counted, deleted after typing its name, and restored @journey
   await other.create('/bulk2');
   await keepMessages(page);
   await vivarium.open(page, treeUrl('/bulk'));
-  await page.getByRole('button', { name: 'Delete' }).click();
+  await chooseDelete(page);
   const dialog = page.getByRole('dialog');
   await expect(dialog.locator('[data-count=persistent]')).toContainText('31');
   await expect(dialog.getByTestId('plan-rows')).toContainText('/bulk/n10');
@@ -43,7 +44,7 @@ test('deleting ephemeral nodes needs a second confirmation', async ({ page, viva
   await other.create('/living');
   await other.create('/living/worker', null, { mode: 'ephemeral' });
   await vivarium.open(page, treeUrl('/living'));
-  await page.getByRole('button', { name: 'Delete' }).click();
+  await chooseDelete(page);
   const dialog = page.getByRole('dialog');
   await expect(dialog.locator('[data-count=ephemeral]')).toContainText('1');
   const button = dialog.getByRole('button', { name: 'Delete 2 znodes' });
@@ -64,7 +65,7 @@ test('a cancelled delete reports the remaining nodes, also after a reload', asyn
     const paths = Array.from({ length: NODES }, (_, n) => `/long/n${String(n).padStart(4, '0')}`);
     await Promise.all(paths.map((path) => other.create(path)));
     await vivarium.open(page, treeUrl('/long'));
-    await page.getByRole('button', { name: 'Delete' }).click();
+    await chooseDelete(page);
     const dialog = page.getByRole('dialog');
     await dialog.getByLabel(/Type long/).fill('long');
     // This dashboard has no tap, but none of these znodes looks like a container.

@@ -1,3 +1,4 @@
+import { chooseDelete } from './node-menu.ts';
 import { confirm, expect, found, row, runCommand, test, treeUrl } from './vivarium.ts';
 
 const PALETTE = { name: 'Znode, session, page or command' };
@@ -94,7 +95,7 @@ test('the delete dialog says what will be deleted, not what was deleted', async 
   await other.create('/announced');
   await other.create('/announced/a');
   await vivarium.open(page, treeUrl('/announced'));
-  await page.getByRole('button', { name: 'Delete' }).click();
+  await chooseDelete(page);
   const dialog = page.getByRole('dialog');
   await expect(dialog.getByTestId('will-delete')).toHaveText('2 znodes will be deleted.');
   await expect(dialog).not.toContainText(/\bdone\b/);

@@ -3,6 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Locator, Page } from '@playwright/test';
 import { freePort } from '../harness/free-port.ts';
+import { chooseDelete, deleteItem } from './node-menu.ts';
 import { expectClean, PHONE, WIDE } from './page-checks.ts';
 import { serve } from './team-server.ts';
 import { expect, row, test } from './vivarium.ts';
@@ -85,7 +86,9 @@ async function screenshots(page: Page, name: string): Promise<void> {
 test('actions that a role lacks are disabled and say why', async ({ page }) => {
   await openAs(page, 'vic', '/c/pay/tree?path=/pay/key');
   await expectBlocked(button(page, 'Reveal'), /needs the role admin/);
-  for (const name of ['Create child', 'Delete']) await expectBlocked(button(page, name), /role editor/);
+  await expectBlocked(button(page, 'Create child'), /role editor/);
+  await expectBlocked(await deleteItem(page), /role editor/);
+  await page.keyboard.press('Escape');
   await row(page, '/pay/config').click();
   await expect(page.getByTestId('node-path')).toHaveText('/pay/config');
   await page.keyboard.press('Delete');
@@ -100,7 +103,8 @@ test('actions that a role lacks are disabled and say why', async ({ page }) => {
   await expect(button(page, 'Back up now')).toHaveCount(0);
 
   await openAs(page, 'eve', '/c/pay/tree?path=/pay');
-  await expectBlocked(button(page, 'Delete'), /only at and below \/pay\/config/);
+  await expectBlocked(await deleteItem(page), /only at and below \/pay\/config/);
+  await page.keyboard.press('Escape');
 
   await openAs(page, 'eve', '/c/prod/tree?path=/pay/config/a');
   await expectBlocked(button(page, 'Unlock…'), /writes: \{ mode: review \}/);
@@ -116,7 +120,7 @@ test('the second person sees the plan before approving, and the author cannot ap
 }) => {
   await openAs(page, 'eve', '/c/pay/tree?path=/pay/config');
   const dialog = page.getByRole('dialog');
-  await button(page, 'Delete').click();
+  await chooseDelete(page);
   await dialog.getByLabel('Reason').fill('The service is retired');
   await dialog.getByLabel('Ticket number').fill('OPS-7');
   await dialog.getByRole('button', { name: /^Delete 3/ }).click();
@@ -140,7 +144,8 @@ test('the second person sees the plan before approving, and the author cannot ap
   await page.goto(`${origin}/c/pay/tree?path=/pay/key`);
   await button(page, 'Reveal').click();
   await expect(page.getByLabel('Data of the node, editable')).toHaveText('sesame');
-  await expect(button(page, 'Download')).toHaveCount(0);
+  await button(page, 'Actions on the value').click();
+  await expect(page.getByRole('menu')).not.toContainText('Download');
 });
 
 test('the second person sees the values of a copy, and that it widens access', async ({ page, other }) => {

@@ -1,3 +1,4 @@
+import { chooseDelete } from './node-menu.ts';
 import { expectClean } from './page-checks.ts';
 import { expect, row, test, treeUrl } from './vivarium.ts';
 
@@ -27,7 +28,7 @@ for (const [colorScheme, locale, width] of [
       await expect(page.getByTestId(tab)).toBeVisible();
       await expectClean(page);
     }
-    await button('Delete', '删除').click();
+    await chooseDelete(page);
     await expect(page.getByTestId('plan-rows')).toBeVisible();
     await expectClean(page);
     await page.keyboard.press('Escape');

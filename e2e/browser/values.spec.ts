@@ -29,8 +29,11 @@ async function load(scope: Page | Locator, name: string, buffer: Buffer): Promis
     .setInputFiles({ name, buffer, mimeType: 'application/octet-stream' });
 }
 
-async function download(page: Page): Promise<readonly [string, Buffer]> {
-  const [file] = await Promise.all([page.waitForEvent('download'), button(page, 'Download').click()]);
+async function download(page: Page, role: 'button' | 'menuitem'): Promise<readonly [string, Buffer]> {
+  const [file] = await Promise.all([
+    page.waitForEvent('download'),
+    page.getByRole(role, { name: 'Download' }).click(),
+  ]);
   return [file.suggestedFilename(), readFileSync(await file.path())];
 }
 
@@ -105,7 +108,8 @@ test('a value is loaded from a file and saved as one, byte for byte', async ({ p
   );
   await load(page, 'b.xml', text);
   await save(page, 1);
-  expect(await download(page)).toEqual(['config.xml', text]);
+  await button(page, 'Actions on the value').click();
+  expect(await download(page, 'menuitem')).toEqual(['config.xml', text]);
   await load(page, 'c.gz', packed);
   await expect(page.getByTestId('diff')).toContainText('+ <c/>');
   await save(page, 2);
@@ -113,7 +117,7 @@ test('a value is loaded from a file and saved as one, byte for byte', async ({ p
   await expect(editor(page)).toHaveText('<c/>');
   await page.getByRole('tab', { name: 'History' }).click();
   await page.locator('[data-change=created]').getByRole('button').click();
-  expect(await download(page)).toEqual(['config.xml', first]);
+  expect(await download(page, 'button')).toEqual(['config.xml', first]);
   await button(page, 'Restore this version…').click();
   await button(page, 'Review changes').click();
   await save(page, 3);

@@ -1,4 +1,5 @@
 import { gzipSync } from 'node:zlib';
+import { chooseDelete } from './node-menu.ts';
 import { editor, expect, keepMessages, row, test, treeUrl } from './vivarium.ts';
 
 test('a node is created, edited after a review of the exact operation, and deleted @journey', async ({
@@ -26,7 +27,7 @@ test('a node is created, edited after a review of the exact operation, and delet
   await expect(page.getByTestId('node-version')).toHaveText('version 1');
   expect(Buffer.from((await other.getData('/writes/made')).data ?? []).toString()).toBe('{"a": 2}');
 
-  await page.getByRole('button', { name: 'Delete' }).click();
+  await chooseDelete(page);
   await expect(page.getByRole('dialog')).toContainText('delete /writes/made, expects version 1');
   await page.getByRole('dialog').getByRole('button', { name: 'Delete' }).click();
   await expect(row(page, '/writes/made')).toHaveCount(0);
@@ -168,7 +169,8 @@ test('compressed data are shown decompressed, and steps chosen by hand stay with
   await other.create('/packed', gzipSync('hello from inside'));
   await vivarium.open(page, treeUrl('/packed'));
   await expect(editor(page)).toHaveText('hello from inside');
-  await page.getByRole('button', { name: 'Hex' }).click();
+  await page.getByRole('button', { name: 'Actions on the value' }).click();
+  await page.getByRole('menuitem', { name: 'Show as hex' }).click();
   await expect(page.getByTestId('hex')).toContainText('1f 8b');
   await page.getByLabel('Decoding step 1').selectOption('zlib');
   await expect(page).toHaveURL(/as=zlib/);

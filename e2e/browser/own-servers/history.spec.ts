@@ -33,7 +33,7 @@ test('the first change of a znode that is older than the history shows the old d
     await vivarium.open(page, '/c/local/activity?path=/older');
     await page
       .getByTestId('activity-list')
-      .getByRole('button', { name: /\/older/ })
+      .getByRole('row', { name: /\/older/ })
       .click();
     await expect(page.getByRole('region', { name: 'Details' }).first()).toContainText('− first');
   } finally {

@@ -10,6 +10,7 @@ import { useIsKeeper } from '../../shared/stores/keeper.ts';
 import { Button } from '../../shared/ui/button.tsx';
 import { copyText } from '../../shared/ui/copy.ts';
 import { FaultNote } from '../../shared/ui/fault-note.tsx';
+import { ListPage } from '../../shared/ui/list-page.tsx';
 import { usePageTitle } from '../../shared/ui/page-title.ts';
 import { Pane } from '../../shared/ui/pane.tsx';
 import { saveText } from '../../shared/ui/save-file.ts';
@@ -68,7 +69,7 @@ export function ActivityPage() {
         isFiltered={isFiltered}
         kind={isOnlyChanges ? 'applications' : search.kind}
       />
-      <div className={`page ${css.page}`} data-open={chosen !== undefined}>
+      <ListPage current={chosen && search.sel} onClose={() => go({ sel: undefined })}>
         <Pane
           title={at('title')}
           caption={isLive ? at('live.caption') : at('range.caption', { day })}
@@ -113,19 +114,20 @@ export function ActivityPage() {
                 : null}
             </p>
           ) : null}
-          <ActivityList
-            key={isLive ? 'live' : `${search.from}-${search.to}`}
-            entries={entries}
-            isLive={isLive}
-            chosen={search.sel ?? null}
-            areUnfolded={areUnfolded}
-            onChoose={(key) => go({ sel: key === search.sel ? undefined : key })}
-            onTree={(entry) => {
-              const tree = treeBefore(entry);
-              if (tree !== null)
-                void navigate({ to: '/c/$conn/tree', params: { conn: here }, search: tree.search });
-            }}
-          />
+          {entries.length === 0 ? null : (
+            <ActivityList
+              key={isLive ? 'live' : `${search.from}-${search.to}`}
+              entries={entries}
+              chosen={search.sel ?? null}
+              areUnfolded={areUnfolded}
+              onChoose={(key) => go({ sel: key === search.sel ? undefined : key })}
+              onTree={(entry) => {
+                const tree = treeBefore(entry);
+                if (tree !== null)
+                  void navigate({ to: '/c/$conn/tree', params: { conn: here }, search: tree.search });
+              }}
+            />
+          )}
           {page?.more === true ? <p className="note">{at('more')}</p> : null}
         </Pane>
         <DetailsPane
@@ -134,7 +136,7 @@ export function ActivityPage() {
           onClose={() => go({ sel: undefined })}
           onFilter={(filter) => go({ ...filter, client: undefined, kind: undefined, sel: undefined })}
         />
-      </div>
+      </ListPage>
     </>
   );
 }

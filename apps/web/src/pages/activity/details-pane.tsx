@@ -1,13 +1,14 @@
 import { useQuery } from '@tanstack/react-query';
 import { Link } from '@tanstack/react-router';
 import type { ActivityEntry, ActivityWrite } from '@vivarium/contract';
-import { History, X } from 'lucide-react';
+import { History } from 'lucide-react';
 import { writesBeforeQuery } from '../../shared/api/activity.ts';
 import { formatStamp, formatTime } from '../../shared/i18n/format.ts';
 import { sourceHas } from '../../shared/source.ts';
 import { Button, buttonLook } from '../../shared/ui/button.tsx';
 import { Fact, Facts } from '../../shared/ui/facts.tsx';
 import { PathLink } from '../../shared/ui/links.tsx';
+import { Details } from '../../shared/ui/list-page.tsx';
 import { Pane } from '../../shared/ui/pane.tsx';
 import { here } from '../../shared/wire/address.ts';
 import { DeletedBelow } from './deleted-below.tsx';
@@ -38,7 +39,7 @@ export function DetailsPane({ entry, serious, onClose, onFilter }: DetailsPanePr
   const { at } = speech;
   if (entry === undefined || entry.kind === 'fold' || entry.kind === 'unseen')
     return (
-      <Pane title={at('details')} className={css.details}>
+      <Pane title={at('details')}>
         <p className="note">{at('choose')}</p>
         {serious === undefined ? null : <Summary entry={serious} speech={speech} />}
       </Pane>
@@ -47,21 +48,14 @@ export function DetailsPane({ entry, serious, onClose, onFilter }: DetailsPanePr
   const line = entryLine(entry, speech);
   const caption = at(isWrite ? 'details.txn' : 'details.event');
   return (
-    <Pane
+    <Details
       title={at('details')}
-      caption={caption}
-      className={css.details}
-      end={
-        <>
-          {isWrite ? <span className="mono soft">{entry.write.zxid}</span> : null}
-          <Button look="quiet" aria-label={at('close')} title={at('close')} onClick={onClose}>
-            <X size={14} strokeWidth={1.75} aria-hidden="true" />
-          </Button>
-        </>
-      }
+      label={caption}
+      {...{ caption, onClose }}
+      end={isWrite ? <span className="mono soft">{entry.write.zxid}</span> : null}
+      foot={<Acts entry={entry} speech={speech} onFilter={onFilter} />}
     >
-      {/* biome-ignore lint/a11y/noNoninteractiveTabindex: scrolling content must be reachable by keyboard. */}
-      <section className={css.scroll} tabIndex={0} aria-label={caption}>
+      <div className={css.body}>
         <p className={css.what}>
           <EntryText line={line} />
         </p>
@@ -76,9 +70,8 @@ export function DetailsPane({ entry, serious, onClose, onFilter }: DetailsPanePr
           <DeletedBelow write={entry.write} />
         ) : null}
         {isWrite ? <JustBefore write={entry.write} speech={speech} /> : null}
-      </section>
-      <Acts entry={entry} speech={speech} onFilter={onFilter} />
-    </Pane>
+      </div>
+    </Details>
   );
 }
 
@@ -87,7 +80,7 @@ function Summary({ entry, speech }: { readonly entry: Single; readonly speech: S
   const { at } = speech;
   const line = entryLine(entry, speech);
   return (
-    <div className={css.scroll}>
+    <div className={`${css.body} ${css.summary}`}>
       <h3>{at('serious')}</h3>
       <p className={css.what}>
         <EntryText line={line} />

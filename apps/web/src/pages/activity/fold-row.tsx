@@ -1,19 +1,17 @@
-import { useInfiniteQuery, useQuery } from '@tanstack/react-query';
+import { keepPreviousData, useInfiniteQuery, useQuery } from '@tanstack/react-query';
 import type { ActivityEntry, FoldGroup } from '@vivarium/contract';
-import { ChevronRight } from 'lucide-react';
 import { useState } from 'react';
 import { foldQuery, writesQuery } from '../../shared/api/activity.ts';
 import { formatCount, formatTime } from '../../shared/i18n/format.ts';
-import { spanText } from '../../shared/i18n/span-text.ts';
 import { readable } from '../../shared/path.ts';
 import { Button } from '../../shared/ui/button.tsx';
-import { FaultNote } from '../../shared/ui/fault-note.tsx';
-import { ROW_MARK } from '../../shared/ui/list-keys.ts';
-import { faultOf } from '../../shared/wire/fault.ts';
+import { useTableTexts } from '../../shared/ui/table/en.ts';
+import { Table } from '../../shared/ui/table/table.tsx';
 import css from './activity.module.css';
 import { clientName, writeLine } from './entry-line.ts';
 import { EntryText } from './entry-text.tsx';
 import { useSpeech } from './use-speech.ts';
+import { useUnfolding } from './use-unfolding.tsx';
 
 type Fold = Extract<ActivityEntry, { kind: 'fold' }>;
 type Rows = NonNullable<Fold['rows']>;
@@ -21,41 +19,12 @@ type Rows = NonNullable<Fold['rows']>;
 const BAR_PX = 3;
 const BARS_PX = 14;
 
-export interface FoldRowProps {
-  readonly fold: Fold;
-  readonly isOpen: boolean;
-  readonly onToggle: () => void;
-}
-
-/**
- * A collapsed row of the activity list that stands for the routine writes between two notable events. Expanding it
- * shows the writes grouped by path and operation. Expanding a group shows its individual writes.
- */
-export function FoldRow({ fold, isOpen, onToggle }: FoldRowProps) {
-  const speech = useSpeech();
-  const { at } = speech;
-  const { fromMs, toMs, rows, writes, clients, bars } = fold;
-  const span = toMs - fromMs < 1_000 ? '' : spanText(toMs - fromMs, at);
-  const text = at(rows === null ? 'about' : 'ordinary', { n: writes });
-  const head = (
-    <>
-      <span className="mono">{span}</span>
-      {rows === null ? <span /> : <ChevronRight size={14} strokeWidth={1.75} aria-hidden="true" />}
-      <span className={css.sum}>
-        {text}
-        <Bars bars={bars} />
-      </span>
-      <span className={css.clients}>{clients === 0 ? '' : at('clients', { n: clients })}</span>
-    </>
-  );
-  if (rows === null) return <div className={css.fold}>{head}</div>;
+/** Sums up the routine writes between two notable events. */
+export function FoldText({ fold: { rows, writes, bars } }: { readonly fold: Fold }) {
   return (
-    <>
-      <button type="button" className={css.fold} aria-expanded={isOpen} onClick={onToggle} {...ROW_MARK}>
-        {head}
-      </button>
-      {isOpen ? <Groups rows={rows} /> : null}
-    </>
+    <span>
+      {useSpeech().at(rows === null ? 'about' : 'ordinary', { n: writes })} <Bars bars={bars} />
+    </span>
   );
 }
 
@@ -77,86 +46,99 @@ function Bars({ bars }: { readonly bars: readonly number[] }) {
   );
 }
 
-function Groups({ rows }: { readonly rows: Rows }) {
-  const { at } = useSpeech();
-  const { data, error } = useQuery(foldQuery(rows));
-  if (error !== null) return <FaultNote fault={faultOf(error)} />;
+const keyOfGroup = ({ op, path }: FoldGroup): string => `${op} ${path}`;
+
+/** Lists the writes of a fold by path and operation. Expanding a group shows its individual writes. */
+export function FoldGroups({ rows }: { readonly rows: Rows }) {
+  const speech = useSpeech();
+  const { at, language } = speech;
+  const tt = useTableTexts();
+  const { data, error } = useQuery({ ...foldQuery(rows), placeholderData: keepPreviousData });
+  const { isOpen, toggle, onKey, button } = useUnfolding(keyOfGroup);
+  const what = (group: FoldGroup) => {
+    const verb = at(`group.${group.op}`);
+    if (group.path === null) return `${at('hiddenPaths')} ${verb}`;
+    return button(
+      group,
+      <span>
+        <span className="mono">{readable(group.path)}</span> {verb}
+      </span>,
+    );
+  };
+  const who = ({ client, clients: n }: FoldGroup) =>
+    client ? clientName(client, speech) : at('clients', { n });
   return (
-    <ul className={css.groups}>
-      {data === undefined ? <li>{at('reading')}</li> : null}
-      {data?.groups.map((group) => (
-        <Group key={`${group.op} ${group.path ?? ''}`} group={group} rows={rows} />
-      ))}
-      {data === undefined || data.others === 0 ? null : (
-        <li className={css.group}>{at('otherWrites', { n: data.others })}</li>
-      )}
-    </ul>
+    <Table<FoldGroup>
+      {...{ error, onKey }}
+      label={at('list.writes')}
+      isHeadUnseen
+      isFlush
+      rows={data?.groups}
+      rowKey={keyOfGroup}
+      onOpen={toggle}
+      details={(group) => group.path && isOpen(group) && <Writes {...rows} path={group.path} op={group.op} />}
+      end={data?.others ? at('otherWrites', { n: data.others }) : null}
+      columns={[
+        {
+          head: at('list.writes'),
+          look: 'number',
+          className: css.tight,
+          cell: ({ writes }) => formatCount(writes, language),
+        },
+        { head: tt('event'), fit: 'wrap', cell: what },
+        { head: at('doer'), className: css.doer, fit: 'wrap', hideBelow: 490, cell: who },
+      ]}
+    />
   );
 }
 
-function Group({ group, rows }: { readonly group: FoldGroup; readonly rows: Rows }) {
+function Writes(props: Rows & Pick<FoldGroup, 'op'> & { readonly path: string }) {
   const speech = useSpeech();
   const { at, language } = speech;
-  const [isOpen, setOpen] = useState(false);
-  const { path, op, writes, clients, client } = group;
-  const parts = (
-    <>
-      <span className="mono">{formatCount(writes, language)}</span>
-      <span />
-      <span className="cut" title={path ?? undefined}>
-        {path === null ? at('hiddenPaths') : <span className="mono">{readable(path)}</span>}{' '}
-        {at(`group.${op}`)}
-      </span>
-      <span>{client === null ? at('clients', { n: clients }) : clientName(client, speech)}</span>
-    </>
-  );
-  if (path === null) return <li className={css.group}>{parts}</li>;
+  const tt = useTableTexts();
+  // The newest fold keeps growing, which must not discard the pages that are loaded.
+  const [query] = useState(props);
+  const { data, error, hasNextPage, isFetching, fetchNextPage } = useInfiniteQuery(writesQuery(query));
+  const lines = data?.pages
+    .flatMap((page) => page.writes)
+    .map((write) => ({
+      time: formatTime(write.atMs, language),
+      ...writeLine({ kind: 'write', write, reason: 'filter', more: 0, lastAtMs: write.atMs }, speech),
+    }));
   return (
-    <li>
-      <button
-        type="button"
-        className={css.group}
-        aria-expanded={isOpen}
-        onClick={() => setOpen(!isOpen)}
-        {...ROW_MARK}
-      >
-        {parts}
-      </button>
-      {isOpen ? <Writes query={{ ...rows, path, op }} /> : null}
-    </li>
-  );
-}
-
-function Writes({ query }: { readonly query: Rows & Pick<FoldGroup, 'op'> & { readonly path: string } }) {
-  const speech = useSpeech();
-  const { at, language } = speech;
-  const pages = useInfiniteQuery(writesQuery(query));
-  const writes = pages.data?.pages.flatMap((page) => page.writes) ?? [];
-  return (
-    <ul className={css.singles}>
-      {writes.map((write) => {
-        const line = writeLine(
-          { kind: 'write', write, reason: 'filter', more: 0, lastAtMs: write.atMs },
-          speech,
-        );
-        return (
-          <li key={write.position} className={css.group}>
-            <time className="mono">{formatTime(write.atMs, language)}</time>
-            <span />
-            <span className="cut" title={write.path ?? undefined}>
-              <EntryText line={line} /> {line.detail}
-            </span>
-            <span title={line.from}>{line.doer}</span>
-          </li>
-        );
-      })}
-      {pages.hasNextPage ? (
-        <li className={css.next}>
-          <Button disabled={pages.isFetchingNextPage} onClick={() => void pages.fetchNextPage()}>
+    <Table
+      label={query.path}
+      isHeadUnseen
+      isFlush
+      rows={lines}
+      error={error}
+      end={
+        hasNextPage && (
+          <Button disabled={isFetching} onClick={() => void fetchNextPage()}>
             {at('moreWrites')}
           </Button>
-        </li>
-      ) : null}
-    </ul>
+        )
+      }
+      columns={[
+        { head: tt('time'), look: 'number', className: css.tight, cell: ({ time }) => time },
+        {
+          head: tt('event'),
+          fit: 'wrap',
+          cell: (line) => (
+            <>
+              <EntryText line={line} /> {line.detail}
+            </>
+          ),
+        },
+        {
+          head: at('doer'),
+          className: css.doer,
+          fit: 'wrap',
+          hideBelow: 490,
+          cell: ({ doer }) => doer,
+          title: ({ from }) => from,
+        },
+      ]}
+    />
   );
 }

@@ -1,7 +1,6 @@
 import { useNavigate, useSearch } from '@tanstack/react-router';
 import { useProblems } from '../../shared/health/findings.ts';
 import { useTranslate } from '../../shared/i18n/language.ts';
-import { EventsPane } from '../../shared/member/events-pane.tsx';
 import { PastMembers } from '../../shared/past/past-members.tsx';
 import { useStore } from '../../shared/store.ts';
 import { live } from '../../shared/stores/live.ts';
@@ -13,8 +12,7 @@ import { AttentionPane } from './attention/attention-pane.tsx';
 import { OutagePane } from './attention/outage-pane.tsx';
 import { OverviewVerdict } from './attention/overview-verdict.tsx';
 import { EnsemblePane } from './ensemble-pane.tsx';
-import { NoticeLines } from './events/notice-lines.tsx';
-import { RoutineWrites } from './events/routine-writes.tsx';
+import { EventsPane } from './events/events-pane.tsx';
 import css from './overview.module.css';
 import { useOutline, usePastOutline } from './use-outline.ts';
 import { useTroubles } from './use-troubles.ts';
@@ -71,11 +69,7 @@ function LiveOverview() {
           <AttentionPane problems={problems} />
           {ensemble === null ? null : <OutagePane ensemble={ensemble} />}
           {ensemble === null ? null : <EnsemblePane ensemble={ensemble} />}
-          <EventsPane
-            first="important"
-            important={<NoticeLines />}
-            foot={outline === null ? null : <RoutineWrites outline={outline} />}
-          />
+          <EventsPane />
         </div>
       </div>
     </>

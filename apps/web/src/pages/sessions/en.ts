@@ -80,7 +80,6 @@ export const en = {
   'ended.expired': 'expired',
   'ended.held': ({ n }) => `held ${many(n, 'ephemeral node', 'ephemeral nodes')}`,
   'ended.back': 'client is back with a new session',
-  back: 'Close the details (Esc)',
   gone: ({ alias }) => `${alias} no longer exists: it was closed or has expired.`,
   detail: 'Impact if this session ends',
   detailCaption: 'if this session ends',

@@ -1,6 +1,5 @@
 import type { BlastRadius, Fault } from '@vivarium/contract';
-import { Copy, RefreshCw, X } from 'lucide-react';
-import { useEffect, useRef } from 'react';
+import { Copy, RefreshCw } from 'lucide-react';
 import type { SessionRole } from '../../shared/applications/session-roles.ts';
 import { BlindList } from '../../shared/four-letter/blind-list.tsx';
 import { formatCount, formatStamp, formatTime } from '../../shared/i18n/format.ts';
@@ -11,7 +10,7 @@ import { useWriteBlock } from '../../shared/stores/write-block.ts';
 import { Button } from '../../shared/ui/button.tsx';
 import { copyText } from '../../shared/ui/copy.ts';
 import { FaultNote } from '../../shared/ui/fault-note.tsx';
-import { Pane } from '../../shared/ui/pane.tsx';
+import { Details } from '../../shared/ui/list-page.tsx';
 import { say } from '../../shared/ui/toast.ts';
 import { BlastLists } from './blast-lists.tsx';
 import { useSessionTexts } from './en.ts';
@@ -36,56 +35,43 @@ export interface SessionPaneProps {
 export function SessionPane({ alias, name, role, blast, fault, onClose, onAgain, onBack }: SessionPaneProps) {
   const st = useSessionTexts();
   const isLeaderless = useLeaderless();
-  const ref = useRef<HTMLElement>(null);
-  // On narrow screens the details are below the list.
-  // biome-ignore lint/correctness/useExhaustiveDependencies: another session is another place to read from.
-  useEffect(() => {
-    // Newer browsers return a promise, which must not become the effect's cleanup.
-    ref.current?.scrollIntoView({ block: 'nearest' });
-  }, [alias]);
   return (
-    <Pane
+    <Details
       title={name ?? alias}
       caption={st('detailCaption')}
-      className={css.detail}
+      label={st('detail')}
+      testId="blast"
+      onClose={onBack}
       end={
-        <>
-          <Button look="quiet" aria-label={st('again')} title={st('again')} onClick={onAgain}>
-            <RefreshCw size={14} strokeWidth={1.75} aria-hidden="true" />
-          </Button>
-          <Button look="quiet" aria-label={st('back')} title={st('back')} onClick={onBack}>
-            <X size={15} strokeWidth={1.75} aria-hidden="true" />
-          </Button>
-        </>
+        <Button look="quiet" aria-label={st('again')} title={st('again')} onClick={onAgain}>
+          <RefreshCw size={14} strokeWidth={1.75} aria-hidden="true" />
+        </Button>
       }
     >
-      {/* biome-ignore lint/a11y/noNoninteractiveTabindex: scrolling content must be reachable by keyboard. */}
-      <section ref={ref} className={css.scroll} tabIndex={0} aria-label={st('detail')} data-testid="blast">
-        {fault === null ? null : fault.code === 'NO_SUCH_SESSION' ? (
-          <p className="note">{isLeaderless ? st('noneTold') : st('gone', { alias })}</p>
-        ) : (
-          <FaultNote fault={fault} />
-        )}
-        {blast === undefined ? (
-          fault === null && <p className="note">{st('asking')}</p>
-        ) : (
-          <>
-            {role === undefined ? null : (
-              <p className={css.impact} data-testid="impact">
-                {role.impact}
-              </p>
-            )}
-            <Facts blast={blast} />
-            <BlastLists blast={blast} />
-            <BlindList blind={blast.blind} />
-            <div className={css.acts}>
-              {fault === null ? <CloseButton onClose={onClose} /> : null}
-              {blast.session.id === null ? null : <CopyId id={blast.session.id} />}
-            </div>
-          </>
-        )}
-      </section>
-    </Pane>
+      {fault === null ? null : fault.code === 'NO_SUCH_SESSION' ? (
+        <p className="note">{isLeaderless ? st('noneTold') : st('gone', { alias })}</p>
+      ) : (
+        <FaultNote fault={fault} />
+      )}
+      {blast === undefined ? (
+        fault === null && <p className="note">{st('asking')}</p>
+      ) : (
+        <>
+          {role === undefined ? null : (
+            <p className={css.impact} data-testid="impact">
+              {role.impact}
+            </p>
+          )}
+          <Facts blast={blast} />
+          <BlastLists blast={blast} />
+          <BlindList blind={blast.blind} />
+          <div className={css.acts}>
+            {fault === null ? <CloseButton onClose={onClose} /> : null}
+            {blast.session.id === null ? null : <CopyId id={blast.session.id} />}
+          </div>
+        </>
+      )}
+    </Details>
   );
 }
 

@@ -2,7 +2,7 @@ import { useQuery } from '@tanstack/react-query';
 import { useNavigate, useSearch } from '@tanstack/react-router';
 import { readSessionSearch } from '@vivarium/contract';
 import { RefreshCw } from 'lucide-react';
-import { type RefObject, useEffect, useRef, useState } from 'react';
+import { useEffect, useRef, useState } from 'react';
 import { blastQuery } from '../../shared/api/sessions.ts';
 import { useSessionRoles } from '../../shared/applications/session-roles.ts';
 import { BlindList } from '../../shared/four-letter/blind-list.tsx';
@@ -14,7 +14,7 @@ import { keptChoice } from '../../shared/stores/kept-choice.ts';
 import { live } from '../../shared/stores/live.ts';
 import { Button, Choice } from '../../shared/ui/button.tsx';
 import { FaultNote } from '../../shared/ui/fault-note.tsx';
-import { useListKeys } from '../../shared/ui/list-keys.ts';
+import { ListPage } from '../../shared/ui/list-page.tsx';
 import { usePageTitle } from '../../shared/ui/page-title.ts';
 import { Pane } from '../../shared/ui/pane.tsx';
 import { Loading } from '../../shared/ui/table/table.tsx';
@@ -83,10 +83,6 @@ export function SessionsPage() {
   };
   const back = () => go({ id: undefined }, false);
   const field = useRef<HTMLInputElement>(null);
-  const box = useRef<HTMLDivElement>(null);
-  useListKeys(field, box);
-  useReturnToRow(search.id, box);
-  useEscape(search.id !== undefined && !isClosing, back);
   // A session id is a credential. After a search by id, put the session's alias in the URL instead of the id.
   const named =
     query.isWholeId && !isSearching && list?.matches?.count === 1
@@ -98,10 +94,9 @@ export function SessionsPage() {
   return (
     <>
       <SessionsHeading list={list === undefined || isUntold || list.isLastKnown ? null : list} />
-      <div ref={box} className={`page ${css.page}`} data-open={search.id !== undefined}>
+      <ListPage current={search.id} onClose={back} search={field}>
         <Pane
           title={st('title')}
-          className={css.list}
           end={<ReadAt atMs={list?.readAtMs} onAgain={() => void sessions.refetch()} />}
         >
           {search.of === undefined ? null : (
@@ -180,7 +175,7 @@ export function SessionsPage() {
             onBack={back}
           />
         )}
-      </div>
+      </ListPage>
       {isClosing && blast.data !== undefined ? (
         <CloseDialog
           blast={blast.data}
@@ -194,40 +189,6 @@ export function SessionsPage() {
       ) : null}
     </>
   );
-}
-
-/**
- * Moves the focus to the table, whose cursor is on the session, if the focused button has disappeared. That happens when
- * the session is selected from outside the list, and when its details are closed.
- */
-function useReturnToRow(id: string | undefined, box: RefObject<HTMLElement | null>): void {
-  const last = useRef(id);
-  useEffect(() => {
-    if (id === last.current) return;
-    last.current = id;
-    const grid = box.current?.querySelector<HTMLElement>('[role=grid]');
-    if (!grid || document.activeElement !== document.body) return;
-    grid.focus({ preventScroll: true });
-    grid.querySelector('[data-cursor=true]')?.scrollIntoView({ block: 'nearest' });
-  }, [id, box]);
-}
-
-/** Calls `back` on Esc, unless a menu or dialog is open, or the focus is in an input other than the search field. */
-function useEscape(isActive: boolean, back: () => void): void {
-  useEffect(() => {
-    if (!isActive) return;
-    const onKey = (event: KeyboardEvent): void => {
-      if (event.key !== 'Escape' || event.defaultPrevented || event.isComposing) return;
-      if (document.querySelector('dialog[open], [role="menu"]') !== null) return;
-      const { target } = event;
-      if (target instanceof HTMLInputElement && target.type !== 'search') return;
-      // Prevent the browser from clearing the search field, which is its default action for Esc.
-      event.preventDefault();
-      back();
-    };
-    window.addEventListener('keydown', onKey);
-    return () => window.removeEventListener('keydown', onKey);
-  });
 }
 
 function ReadAt({ atMs, onAgain }: { readonly atMs: number | undefined; readonly onAgain: () => void }) {

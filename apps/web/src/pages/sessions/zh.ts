@@ -77,7 +77,6 @@ export const zh: Record<keyof typeof en, Message> = {
   'ended.expired': '已过期',
   'ended.held': ({ n }) => `持有过 ${n} 个临时节点`,
   'ended.back': '客户端已用新会话重连',
-  back: '关闭详情（Esc）',
   gone: ({ alias }) => `${alias} 已不存在：已关闭或已过期。`,
   detail: '该会话结束时的影响',
   detailCaption: '该会话结束时的影响',

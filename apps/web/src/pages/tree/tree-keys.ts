@@ -1,7 +1,7 @@
+import { ownerKind } from '../../shared/owner-kind.ts';
 import { parentOf } from '../../shared/path.ts';
 import type { NodeRow, Row } from '../../shared/stores/known.ts';
 import type { PopupPlace } from '../../shared/ui/popup.tsx';
-import { ownerKind } from './owner-kind.ts';
 
 /** Actions on a node of the tree. `pick` is a click on its row, which on phones opens the node pane. */
 export type TreeCommand =

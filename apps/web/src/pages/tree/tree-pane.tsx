@@ -1,16 +1,18 @@
 import { KEEPER_SYSTEM_PATH } from '@vivarium/contract';
-import { RotateCw } from 'lucide-react';
+import { Ellipsis } from 'lucide-react';
 import { useEffect, useMemo, useRef, useSyncExternalStore } from 'react';
+import { lineageOf } from '../../shared/path.ts';
 import { sourceHas } from '../../shared/source.ts';
 import { useStore } from '../../shared/store.ts';
 import { useIsKeeper } from '../../shared/stores/keeper.ts';
 import { useTree } from '../../shared/stores/tree-context.ts';
 import { AgedNote } from '../../shared/ui/aged-note.tsx';
 import { Button } from '../../shared/ui/button.tsx';
+import { Menu } from '../../shared/ui/menu.tsx';
 import { Pane } from '../../shared/ui/pane.tsx';
 import { SightLink } from '../../shared/ui/sight-link.tsx';
 import { useIsPhone } from '../../shared/ui/use-is-phone.ts';
-import { SORTS, type Sort } from '../../shared/url/tree-search.ts';
+import { SORTS } from '../../shared/url/tree-search.ts';
 import { usePlace } from '../../shared/url/use-place.ts';
 import { useNodeTexts } from './en.ts';
 import type { TreeAct } from './tree-keys.ts';
@@ -73,29 +75,7 @@ export function TreePane({ onAct }: TreePaneProps) {
             value={q}
             onChange={(event) => void go({ q: event.target.value }, true)}
           />
-          <select
-            className={css.sort}
-            aria-label={nt('tree.sort')}
-            title={isUnsorted ? nt('tree.unsorted') : nt('tree.sort')}
-            value={sort}
-            onChange={(event) => void go({ sort: event.target.value as Sort }, true)}
-          >
-            {SORTS.map((each) => (
-              <option key={each} value={each}>
-                {nt(`tree.sort.${each}`)}
-              </option>
-            ))}
-          </select>
-          {sourceHas('changes') ? (
-            <Button
-              look="quiet"
-              aria-label={nt('tree.refresh')}
-              title={nt('tree.refresh')}
-              onClick={() => tree.reread()}
-            >
-              <RotateCw size={15} strokeWidth={1.75} aria-hidden="true" />
-            </Button>
-          ) : null}
+          <TreeMenu />
         </>
       }
     >
@@ -106,7 +86,7 @@ export function TreePane({ onAct }: TreePaneProps) {
         </p>
       ) : null}
       <div className={`label ${css.columns}`} aria-hidden="true">
-        <span>{nt('column.name')}</span>
+        <span>{nt(sort === 'name' || isUnsorted ? 'column.name' : `tree.sort.${sort}`)}</span>
         <span>{nt('column.children')}</span>
         <span>{nt('column.size')}</span>
       </div>
@@ -122,4 +102,27 @@ export function TreePane({ onAct }: TreePaneProps) {
       ) : null}
     </Pane>
   );
+}
+
+function TreeMenu() {
+  const nt = useNodeTexts();
+  const tree = useTree();
+  const { search, path, go } = usePlace();
+  const collapse = (): void => {
+    for (const open of tree.model.openPaths()) if (open !== '/') tree.model.close(open);
+    // Move the selection to the ancestor that stays visible, so that the keys have a row to start from.
+    const top = lineageOf(path)[1] ?? '/';
+    tree.focus(top);
+    void go({ path: top, q: undefined, pane: 'tree' });
+  };
+  const items = [
+    { id: 'collapse', text: nt('tree.collapse'), run: collapse },
+    ...(sourceHas('changes') ? [{ id: 'refresh', text: nt('tree.refresh'), run: () => tree.reread() }] : []),
+    ...SORTS.filter((sort) => sort !== (search.sort ?? 'name')).map((sort) => ({
+      id: sort,
+      text: nt(`tree.sort.${sort}`),
+      run: () => void go({ sort }, true),
+    })),
+  ];
+  return <Menu label={nt('tree.menu')} face={<Ellipsis size={15} aria-hidden />} items={items} />;
 }

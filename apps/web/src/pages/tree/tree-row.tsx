@@ -2,13 +2,13 @@ import { ChevronRight, Ellipsis, Lock, type LucideIcon, PencilLine, Star } from 
 import { type MouseEvent, memo } from 'react';
 import { formatBytes, formatCount } from '../../shared/i18n/format.ts';
 import { useLanguage, useTranslate } from '../../shared/i18n/language.ts';
+import { ownerKind } from '../../shared/owner-kind.ts';
 import { decodedName, visibleName } from '../../shared/path.ts';
 import { useIsBookmarked } from '../../shared/stores/bookmarks.ts';
 import { useHasDraft } from '../../shared/stores/drafts.ts';
 import type { NodeRow, NoteRow, Row } from '../../shared/stores/known.ts';
 import { FaultNote } from '../../shared/ui/fault-note.tsx';
 import { useNodeTexts } from './en.ts';
-import { ownerKind } from './owner-kind.ts';
 import type { TreeAct } from './tree-keys.ts';
 import css from './tree-pane.module.css';
 

@@ -188,7 +188,7 @@ function withJob(jobs: readonly JobView[], job: JobView): readonly JobView[] {
 }
 
 /** Returns whether an event concerns members or sessions instead of a znode. */
-export const isImportant = ({ path, what }: EventView): boolean => path === null && what !== 'eventsThinned';
+const isImportant = ({ path, what }: EventView): boolean => path === null && what !== 'eventsThinned';
 
 /** Prepends an event. If the newest event has the same id (its count was updated), replaces that one. */
 function withEvent(events: readonly EventView[], event: EventView): readonly EventView[] {

@@ -4,7 +4,7 @@ import { useEffect, useRef } from 'react';
 import { useWordTexts } from '../../../shared/four-letter/en.ts';
 import { formatTime } from '../../../shared/i18n/format.ts';
 import { useExplain, useLanguage, useTranslate } from '../../../shared/i18n/language.ts';
-import { detailOf } from '../../../shared/member/events-pane.tsx';
+import { detailOf } from '../../../shared/member/event-list.tsx';
 import { useStore } from '../../../shared/store.ts';
 import { live } from '../../../shared/stores/live.ts';
 import { useShorten } from '../../../shared/stores/member-names.ts';

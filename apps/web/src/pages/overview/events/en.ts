@@ -1,5 +1,5 @@
 import type { Catalogue } from '../../../shared/i18n/message.ts';
-import { count, many } from '../../../shared/i18n/plural.ts';
+import { count } from '../../../shared/i18n/plural.ts';
 import { SPAN_EN } from '../../../shared/i18n/span-text.ts';
 import { createTexts, type TranslateArea } from '../../../shared/i18n/texts.ts';
 
@@ -35,12 +35,6 @@ export const en = {
   'configured.many': ({ n }) => `${count(n)} config znodes changed`,
   subtreeDeleted: ({ path, n }) => `${path} deleted, with at least ${count(n)} descendants`,
   viaVivarium: ({ action }) => `${action} via Vivarium`,
-  routine: 'Znode changes in the last minute',
-  'routine.created': ({ created, deleted }) => `${count(created)} created, ${count(deleted)} deleted`,
-  'routine.changed': ({ n }) => many(n, 'change', 'changes'),
-  'routine.others': 'other paths',
-  'routine.atLeast': ({ n }) => `at least ${count(n)}`,
-  'routine.partial': 'Vivarium watched only a part of this minute.',
 } satisfies Catalogue;
 
 export const useEventTexts = createTexts(en, async () => (await import('./zh.ts')).zh);

@@ -20,6 +20,8 @@ import { useExplain, useLanguage, useTranslate } from '../../../shared/i18n/lang
 import { spanText } from '../../../shared/i18n/span-text.ts';
 import { useShorten } from '../../../shared/stores/member-names.ts';
 import { Glyph } from '../../../shared/ui/glyph.tsx';
+import { useTableTexts } from '../../../shared/ui/table/en.ts';
+import { Table } from '../../../shared/ui/table/table.tsx';
 import { here } from '../../../shared/wire/address.ts';
 import { useEventTexts } from './en.ts';
 import css from './events.module.css';
@@ -48,16 +50,28 @@ const DAY_MS = 86_400_000;
 export function NoticeLines() {
   const et = useEventTexts();
   const known = useNotices();
-  if (known === null) return <p className="note">{et('waiting')}</p>;
-  const { notices, watchedFromMs = 0 } = known;
-  if (notices.length === 0) return <p className="note">{noneSentence(watchedFromMs, Date.now(), et)}</p>;
+  const tt = useTableTexts();
+  const language = useLanguage();
   return (
-    // biome-ignore lint/a11y/noNoninteractiveTabindex: scrolling content must be reachable by keyboard.
-    <ol className={css.list} tabIndex={0} aria-label={et('list')}>
-      {foldNotices(notices).map((line) => (
-        <Line key={line.notice.id} {...line} />
-      ))}
-    </ol>
+    <Table<NoticeLine>
+      label={et('list')}
+      isHeadUnseen
+      rows={known === null ? undefined : foldNotices(known.notices)}
+      rowKey={({ notice }) => notice.id}
+      loading={et('waiting')}
+      empty={noneSentence(known?.watchedFromMs ?? 0, Date.now(), et)}
+      columns={[
+        {
+          head: tt('time'),
+          look: 'mono',
+          className: css.time,
+          title: ({ notice }) => formatStamp(notice.atMs),
+          cell: ({ notice: { atMs } }) =>
+            Date.now() - atMs < DAY_MS ? formatTime(atMs, language) : formatStamp(atMs).slice(5, 10),
+        },
+        { head: tt('event'), fit: 'wrap', cell: (line) => <Line {...line} /> },
+      ]}
+    />
   );
 }
 
@@ -67,7 +81,6 @@ const Line = memo(function Line({ notice, burst }: NoticeLine) {
   const t = useTranslate();
   const actions = useActionTexts();
   const explain = useExplain();
-  const language = useLanguage();
   const { atMs, firstAtMs, count, facts } = notice;
   const [text, detail] =
     burst === null
@@ -79,12 +92,8 @@ const Line = memo(function Line({ notice, burst }: NoticeLine) {
   const Icon = what === 'elected' ? null : ICONS[what];
   const path = burst?.path ?? ('path' in facts ? facts.path : null);
   const title = 'name' in facts ? `${path}\n${facts.name}` : (path ?? '');
-  const isToday = Date.now() - atMs < DAY_MS;
   return (
-    <li className={css.line} data-what={what}>
-      <time className="mono" title={formatStamp(atMs)}>
-        {isToday ? formatTime(atMs, language) : formatStamp(atMs).slice(5, 10)}
-      </time>
+    <div className={css.line} data-what={what}>
       {Icon === null ? (
         <Glyph kind="leader" size={14} />
       ) : (
@@ -102,6 +111,6 @@ const Line = memo(function Line({ notice, burst }: NoticeLine) {
           <small>{[detail, often].filter((each) => each !== '').join(' · ')}</small>
         )}
       </span>
-    </li>
+    </div>
   );
 });

@@ -35,10 +35,4 @@ export const zh: Record<keyof typeof en, Message> = {
   'configured.many': ({ n }) => `${count(n)} 个配置节点已更新`,
   subtreeDeleted: ({ path, n }) => `${path} 及其下至少 ${count(n)} 个 znode 已被删除`,
   viaVivarium: ({ action }) => `通过 Vivarium ${action}`,
-  routine: '最近一分钟的节点变更',
-  'routine.created': ({ created, deleted }) => `创建 ${count(created)} 个，删除 ${count(deleted)} 个`,
-  'routine.changed': ({ n }) => `${count(n)} 次变更`,
-  'routine.others': '其他路径',
-  'routine.atLeast': ({ n }) => `至少 ${count(n)}`,
-  'routine.partial': 'Vivarium 只观测了这一分钟的一部分。',
 };

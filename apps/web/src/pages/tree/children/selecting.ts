@@ -1,4 +1,4 @@
 import { createStore } from '../../../shared/store.ts';
 
-/** Whether children are selected in the table. The parent's Delete then moves into the menu, to avoid a mix-up. */
+/** Whether children are selected in the table. Its rows are then not read again. */
 export const isSelecting = createStore(false);

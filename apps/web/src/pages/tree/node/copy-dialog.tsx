@@ -54,7 +54,8 @@ export function CopyDialog({ way, path, foreign, onClose, onDone }: CopyDialogPr
   const guard = useGuardDraft(target, ...(kind === 'move' ? [path] : []));
   const meaning = useMeaningGuard(kind === 'move' ? path : null, 'delete');
   const { submit: start, job, fault, isPending, reset } = useJobSubmit(copyTreeMutation);
-  const isPath = /^(\/[^/]+)+$/.test(target) && (way !== 'rename' || !typed.includes('/'));
+  const isPath =
+    (/^(\/[^/]+)+$/.test(target) || target === path) && (way !== 'rename' || !typed.includes('/'));
   const isValid = isPath && (target !== path || isElsewhere || foreign !== undefined);
   const preview = usePreview(planCopy, isValid && !isElsewhere ? request : null, TYPING_MS);
   const { plan } = preview;
@@ -96,7 +97,9 @@ export function CopyDialog({ way, path, foreign, onClose, onDone }: CopyDialogPr
           <EnsembleChoice value={ensemble} onChoose={setEnsemble} />
         ) : null}
         <p className={`mono ${css.op}`}>{nt(`${kind}.op`, places)}</p>
-        <p className={css.note}>{nt(isElsewhere ? 'copy.there' : `${kind}.note`)}</p>
+        <p className={css.note}>
+          {nt(isElsewhere ? 'copy.there' : path === '/' ? 'copy.whole' : `${kind}.note`)}
+        </p>
         {isPath || typed === '' ? null : (
           <p role="status">{nt(way === 'rename' ? 'copy.badName' : 'copy.badPath')}</p>
         )}
@@ -133,7 +136,8 @@ export function CopyDialog({ way, path, foreign, onClose, onDone }: CopyDialogPr
 
 function suggestion(way: CopyDialogProps['way'], path: string, isElsewhere: boolean): string {
   if (way === 'rename') return nameOf(path);
-  return way === 'copy' && !isElsewhere ? `${path}-copy` : path;
+  if (way === 'move' || isElsewhere) return path;
+  return path === '/' ? '/copy' : `${path}-copy`;
 }
 
 /** Lets Enter count before the preview is ready, if the plan then holds nothing beyond the operation that was shown. */

@@ -1,8 +1,11 @@
 import type { NodeView } from '@vivarium/contract';
 import { type Bytes, editableText, editsAlike, type Opened, openValue } from '@vivarium/values';
+import { Maximize2, Minimize2 } from 'lucide-react';
 import { useMemo, useReducer, useState } from 'react';
+import { flushSync } from 'react-dom';
 import { type Draft, drafts } from '../../../shared/stores/drafts.ts';
-import { Button, Choice } from '../../../shared/ui/button.tsx';
+import { Button } from '../../../shared/ui/button.tsx';
+import type { MenuItem } from '../../../shared/ui/menu.tsx';
 import type { View } from '../../../shared/url/tree-search.ts';
 import { usePlace } from '../../../shared/url/use-place.ts';
 import { bytesOfBase64 } from '../../../shared/wire/bytes.ts';
@@ -14,7 +17,7 @@ import { ChainBar } from './value/chain-bar.tsx';
 import { CharsetQuestion } from './value/charset-question.tsx';
 import { chosenView, rememberView } from './value/chosen-views.ts';
 import { useValueTexts } from './value/en.ts';
-import { LoadButton, type LoadedFile, SaveButton } from './value/files.tsx';
+import { type LoadedFile, ValueMenu } from './value/files.tsx';
 import { HEX_BYTES_MAX, Integer, NoText, Noted, ReadOnlyText } from './value/read-only.tsx';
 
 export interface DataPartProps {
@@ -35,6 +38,8 @@ export function DataPart({ node, canWrite, isPast = false, isRevealed = false }:
   const draft = isPast ? undefined : drafts.get(node.path);
   const { stored, opened, shown, show, isChosen } = useViews(node, draft);
   const { loaded, refusal, onFile, onRefuse } = useLoading(node);
+  const shows = useShows(opened, show);
+  const { maximiser, onLeave } = useMaximising();
   const choose = (view: View | undefined): Promise<void> => {
     rememberView(node.path, view);
     return go({ as: view, show: undefined }, true).then(redraw);
@@ -65,16 +70,15 @@ export function DataPart({ node, canWrite, isPast = false, isRevealed = false }:
           onChoose={choose}
         />
         <div className={css.actions}>
-          {isPast || !canWrite ? null : (
-            <LoadButton
-              isTight
-              {...{ onFile, onRefuse }}
-              path={node.path}
-              block={draft === undefined ? null : vt('draft.first')}
-            />
-          )}
-          {isRevealed || stored.length === 0 ? null : <SaveButton path={node.path} stored={stored} />}
-          <Shows {...{ opened, show }} />
+          {show === 'decoded' ? null : <Button onClick={shows[0]?.run}>{shows[0]?.text}</Button>}
+          {maximiser}
+          <ValueMenu
+            {...{ onFile, onRefuse, shows }}
+            path={node.path}
+            canLoad={canWrite && !isPast}
+            block={draft === undefined ? null : vt('draft.first')}
+            stored={isRevealed ? null : stored}
+          />
         </div>
       </div>
       {refusal === null ? null : (
@@ -98,7 +102,7 @@ export function DataPart({ node, canWrite, isPast = false, isRevealed = false }:
       {isEditing ? (
         <Editable
           key={[shown.steps, isHex, loaded.count].join()}
-          {...{ node, stored, text, formats, canWrite }}
+          {...{ node, stored, text, formats, canWrite, onLeave }}
           opened={shown}
           opensReview={draft === loaded.draft}
           onDraft={redraw}
@@ -147,28 +151,46 @@ function useLoading(node: NodeView) {
   return { loaded, refusal, onFile, onRefuse };
 }
 
+/** Returns the button that gives the value the whole page, which the style sheet of `Workbench` carries out. */
+function useMaximising() {
+  const label = useValueTexts()('maximise');
+  const [isOn, setOn] = useState(false);
+  const Icon = isOn ? Minimize2 : Maximize2;
+  return {
+    maximiser: (
+      <Button
+        aria-label={label}
+        title={label}
+        aria-pressed={isOn}
+        data-maximised={isOn}
+        onClick={() => setOn(!isOn)}
+      >
+        <Icon size={15} strokeWidth={1.75} aria-hidden />
+      </Button>
+    ),
+    onLeave(): void {
+      // A hidden tree cannot take the focus.
+      flushSync(() => setOn(false));
+      document.getElementById('tree')?.focus();
+    },
+  };
+}
+
 type Show = 'decoded' | 'raw' | 'hex';
 
 const isJson = ({ format, refusal }: Opened): boolean => format === 'json' && refusal === null;
 
-function Shows({ opened, show }: { readonly opened: Opened; readonly show: Show }) {
+/** Returns the other ways to show a value, with the decoded one first. */
+function useShows(opened: Opened, current: Show): MenuItem[] {
   const vt = useValueTexts();
   const { go } = usePlace();
-  return (
-    <Choice<Show>
-      label={vt('show')}
-      value={show}
-      onChoose={(next) => void go({ show: next === 'decoded' ? undefined : next }, true)}
-      options={[
-        {
-          value: 'decoded',
-          text: vt(isJson(opened) ? 'formatted' : opened.format === 'protobuf' ? 'fields' : 'content'),
-        },
-        ...(isJson(opened) ? [{ value: 'raw' as const, text: vt('unformatted') }] : []),
-        { value: 'hex', text: vt('name.hex') },
-      ]}
-    />
-  );
+  return (['decoded', 'raw', 'hex'] as const)
+    .filter((show) => show !== current && (show !== 'raw' || isJson(opened)))
+    .map((show) => ({
+      id: show,
+      text: vt(show === 'decoded' && isJson(opened) ? 'show.formatted' : `show.${show}`),
+      run: () => void go({ show: show === 'decoded' ? undefined : show }, true),
+    }));
 }
 
 function Editable({ stored, ...props }: EditorProps & { readonly stored: Bytes }) {

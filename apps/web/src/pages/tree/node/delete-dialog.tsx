@@ -6,6 +6,7 @@ import { GuardFields, useGuardDraft } from '../../../shared/guard/guard-fields.t
 import { useOfferUndo } from '../../../shared/guard/offer-undo.ts';
 import { MeaningField, MeaningNote } from '../../../shared/meaning/meaning.tsx';
 import { useMeaningGuard } from '../../../shared/meaning/use-meaning.ts';
+import { ownerKind } from '../../../shared/owner-kind.ts';
 import { nameOf, visible } from '../../../shared/path.ts';
 import { Button } from '../../../shared/ui/button.tsx';
 import { dialogCss as css, Dialog } from '../../../shared/ui/dialog.tsx';
@@ -14,7 +15,6 @@ import { IntentButton } from '../../../shared/ui/intent-button.tsx';
 import { LossNotes } from '../../../shared/undo/loss-notes.tsx';
 import { bytesOfText } from '../../../shared/wire/bytes.ts';
 import { useNodeTexts } from '../en.ts';
-import { ownerKind } from '../owner-kind.ts';
 import { DeleteTree } from './delete-tree.tsx';
 import nodeCss from './node.module.css';
 

@@ -1,4 +1,12 @@
-import { isJson, languageOf, layOutJson, lineBreakOf, type Problem, placeIn } from '@vivarium/values';
+import {
+  isJson,
+  languageOf,
+  layOutJson,
+  layOutXml,
+  lineBreakOf,
+  type Problem,
+  placeIn,
+} from '@vivarium/values';
 import { type KeyboardEvent, useEffect, useMemo, useReducer, useRef } from 'react';
 import { useGuardDraft } from '../../../shared/guard/guard-fields.tsx';
 import { useMeaningGuard } from '../../../shared/meaning/use-meaning.ts';
@@ -26,6 +34,8 @@ export interface EditorProps extends DraftSource {
   /** Whether JSON is shown formatted. */
   readonly formats: boolean;
   readonly canWrite: boolean;
+  /** Called on Esc, unless that closes the review or the search. */
+  readonly onLeave: () => void;
 }
 
 /** Returns the state of the editor, and what can be done in it. */
@@ -122,7 +132,7 @@ export function Editor(props: EditorProps) {
     } else if (event.key === 'Escape') {
       event.preventDefault();
       if (step === 'review') editing.back();
-      else document.getElementById('tree')?.focus();
+      else props.onLeave();
     }
   };
   return (
@@ -234,7 +244,8 @@ function Actions({ editing, props: { opened, canWrite } }: PartProps) {
   const effect = [steps === '' ? '' : vt('reverse', { steps }), isFormatted ? vt('layoutKept') : '']
     .join(' ')
     .trim();
-  const mayFormat = opened.format === 'json' && !isFormatted && canWrite && !isStale;
+  const { format } = opened;
+  const mayFormat = (format === 'json' || format === 'xml') && !isFormatted && canWrite && !isStale;
   return (
     <div className={css.actions}>
       <span className={`label ${css.state}`}>
@@ -253,14 +264,14 @@ function Actions({ editing, props: { opened, canWrite } }: PartProps) {
       </span>
       {step === 'edit' ? (
         <>
-          {mayFormat ? <LayOut text={draft.text} onDone={type} /> : null}
+          {mayFormat ? <LayOut format={format} text={draft.text} onDone={type} /> : null}
           {state === 'dirty' ? <Button onClick={discard}>{nt('editor.discard')}</Button> : null}
-          {hold === null ? (
+          {hold !== null ? (
+            <Button onClick={() => hold(() => undefined)}>{nt('editor.unlock')}</Button>
+          ) : state === 'clean' && block === null ? null : (
             <Button look="primary" block={block} disabled={!mayReview} onClick={editing.review}>
               {nt('editor.review')}
             </Button>
-          ) : (
-            <Button onClick={() => hold(() => undefined)}>{nt('editor.unlock')}</Button>
           )}
         </>
       ) : (
@@ -291,10 +302,16 @@ function Sending({ isBusy, maySend, onSave, onBack }: SendingProps) {
   );
 }
 
-/** Button that pretty-prints the JSON in the editor. The result is treated like any other edit. */
-function LayOut({ text, onDone }: { readonly text: string; readonly onDone: (text: string) => void }) {
+interface LayOutProps {
+  readonly format: 'json' | 'xml';
+  readonly text: string;
+  readonly onDone: (text: string) => void;
+}
+
+/** Button that indents the text in the editor. The result is treated like any other edit. */
+function LayOut({ format, text, onDone }: LayOutProps) {
   const vt = useValueTexts();
-  const laidOut = useMemo(() => layOutJson(text), [text]);
+  const laidOut = useMemo(() => (format === 'xml' ? layOutXml(text) : layOutJson(text)), [format, text]);
   if (laidOut === null || laidOut === text) return null;
-  return <Button onClick={() => onDone(laidOut)}>{vt('format')}</Button>;
+  return <Button onClick={() => onDone(laidOut)}>{vt('format', { name: vt(`name.${format}`) })}</Button>;
 }

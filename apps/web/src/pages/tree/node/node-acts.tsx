@@ -4,6 +4,7 @@ import { Ellipsis } from 'lucide-react';
 import { nodeQuery } from '../../../shared/api/tree.ts';
 import { useHold } from '../../../shared/guard/unlock-step.ts';
 import { useTranslate } from '../../../shared/i18n/language.ts';
+import { ownerKind } from '../../../shared/owner-kind.ts';
 import { sourceHas } from '../../../shared/source.ts';
 import { useRightBlock, useWriteBlock } from '../../../shared/stores/write-block.ts';
 import { copyText } from '../../../shared/ui/copy.ts';
@@ -12,7 +13,6 @@ import { say } from '../../../shared/ui/toast.ts';
 import { here } from '../../../shared/wire/address.ts';
 import { faultOf } from '../../../shared/wire/fault.ts';
 import { useNodeTexts } from '../en.ts';
-import { ownerKind } from '../owner-kind.ts';
 import { useBookmarkItem } from '../workbench/bookmark-menu.tsx';
 
 /** Actions on a znode that open a dialog. */
@@ -78,7 +78,7 @@ function useNodeItems({ path, onAct }: NodeActsProps): MenuItem[] {
     { ...write('create', isAway || isEphemeral), keys: 'Insert' },
     { ...write('rename', isFixed, maskBlock), keys: 'F2' },
     // A copy writes only to its target, which may be in another ensemble. The dialog asks to unlock that.
-    item('copy', (exportBlock && editBlock) ?? maskBlock, isFixed),
+    item('copy', (exportBlock && editBlock) ?? maskBlock, isAway),
     write('move', isFixed, maskBlock),
     item('export', exportBlock),
     write('import', isAway),

@@ -2,6 +2,7 @@ import type { NodeView } from '@vivarium/contract';
 import type { ReactNode } from 'react';
 import { formatAge } from '../../../shared/i18n/format.ts';
 import { useTranslate } from '../../../shared/i18n/language.ts';
+import { ownerKind } from '../../../shared/owner-kind.ts';
 import { decodedName, nameOf, visible, visibleName } from '../../../shared/path.ts';
 import { sourceHas } from '../../../shared/source.ts';
 import { useStore } from '../../../shared/store.ts';
@@ -9,7 +10,6 @@ import { useNowMs } from '../../../shared/stores/clock.ts';
 import { live } from '../../../shared/stores/live.ts';
 import { useShorten } from '../../../shared/stores/member-names.ts';
 import { useNodeTexts } from '../en.ts';
-import { ownerKind } from '../owner-kind.ts';
 import css from './node-head.module.css';
 
 export interface NodeHeadProps {

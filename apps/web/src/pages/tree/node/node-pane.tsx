@@ -1,10 +1,11 @@
 import { useQuery } from '@tanstack/react-query';
 import type { NodeView } from '@vivarium/contract';
-import { Plus, Trash2 } from 'lucide-react';
+import { Plus } from 'lucide-react';
 import { useRef } from 'react';
 import { nodeQuery } from '../../../shared/api/tree.ts';
 import { WriteButton } from '../../../shared/guard/write-button.tsx';
 import { MeaningLine } from '../../../shared/meaning/meaning.tsx';
+import { ownerKind } from '../../../shared/owner-kind.ts';
 import { parentOf } from '../../../shared/path.ts';
 import { useStore } from '../../../shared/store.ts';
 import { live } from '../../../shared/stores/live.ts';
@@ -14,9 +15,7 @@ import { Button } from '../../../shared/ui/button.tsx';
 import { Pane } from '../../../shared/ui/pane.tsx';
 import { usePlace } from '../../../shared/url/use-place.ts';
 import { faultOf } from '../../../shared/wire/fault.ts';
-import { isSelecting } from '../children/selecting.ts';
 import { useNodeTexts } from '../en.ts';
-import { ownerKind } from '../owner-kind.ts';
 import css from './node.module.css';
 import { type NodeAct, NodeActs } from './node-acts.tsx';
 import { NodeCaption, NodeHead } from './node-head.tsx';
@@ -34,7 +33,6 @@ export function NodePane({ onCreate, onAct }: NodePaneProps) {
   const { path, go } = usePlace();
   const query = useQuery(nodeQuery(path));
   const block = useWriteBlock('edit', path);
-  const hasSelection = useStore(isSelecting, (now) => now);
   const canWrite = block === null;
   const last = useLast(path, query.data);
   const node = query.data ?? last;
@@ -56,17 +54,6 @@ export function NodePane({ onCreate, onAct }: NodePaneProps) {
           >
             <span className="unseen-on-phone">{nt('node.create')}</span>
           </WriteButton>
-          {hasSelection ? null : (
-            <WriteButton
-              icon={Trash2}
-              path={path}
-              look="danger"
-              onWrite={() => onAct('delete', path)}
-              disabled={isGone || !node || path === '/'}
-            >
-              <span className="unseen-on-phone">{nt('node.delete')}</span>
-            </WriteButton>
-          )}
           <NodeActs path={path} onAct={onAct} />
         </NodeHead>
       }

@@ -3,6 +3,7 @@ import type { StatView } from '@vivarium/contract';
 import type { ReactNode } from 'react';
 import { formatAge, formatStamp } from '../../../shared/i18n/format.ts';
 import { useTranslate } from '../../../shared/i18n/language.ts';
+import { ownerKind } from '../../../shared/owner-kind.ts';
 import { sourceHas } from '../../../shared/source.ts';
 import { useStore } from '../../../shared/store.ts';
 import { useNowMs } from '../../../shared/stores/clock.ts';
@@ -13,7 +14,6 @@ import { usePlace } from '../../../shared/url/use-place.ts';
 import { here } from '../../../shared/wire/address.ts';
 import { counterOfHex, epochOfHex } from '../../../shared/zxid.ts';
 import { useNodeTexts } from '../en.ts';
-import { ownerKind } from '../owner-kind.ts';
 import css from './node-head.module.css';
 
 /** Lists all fields of the stat. A zxid, a time and a session have an explanation before their raw value. */

@@ -1,11 +1,8 @@
-import { Copy, ListTree, Pencil } from 'lucide-react';
+import { ListTree, Pencil } from 'lucide-react';
 import { Fragment, type KeyboardEvent, useEffect, useLayoutEffect, useRef, useState } from 'react';
 import { nodeExists } from '../../../shared/api/tree.ts';
-import { useTranslate } from '../../../shared/i18n/language.ts';
 import { lineageOf, nameOf, visible, visibleName } from '../../../shared/path.ts';
 import { Button } from '../../../shared/ui/button.tsx';
-import { copyText } from '../../../shared/ui/copy.ts';
-import { say } from '../../../shared/ui/toast.ts';
 import { useIsPhone } from '../../../shared/ui/use-is-phone.ts';
 import { useSize } from '../../../shared/ui/use-size.ts';
 import { usePastMoment } from '../../../shared/url/past-moment.ts';
@@ -20,7 +17,6 @@ const ICON = { size: 14, strokeWidth: 1.75, 'aria-hidden': true } as const;
 
 /** Shows the whole path of the selected znode, and turns into a text field for another one. */
 export function PathBar({ pane }: { readonly pane: Pane }) {
-  const t = useTranslate();
   const nt = useNodeTexts();
   const { path, go } = usePlace();
   const at = usePastMoment()?.at ?? null;
@@ -58,13 +54,6 @@ export function PathBar({ pane }: { readonly pane: Pane }) {
         <Pencil {...ICON} />
         <span className="unseen-on-phone">{nt('path.go')}</span>
       </Button>
-      <Button
-        look="quiet"
-        onClick={async () => say(t((await copyText(path)) ? 'path.copied' : 'path.copyFailed'))}
-      >
-        <Copy {...ICON} />
-        <span className="unseen-on-phone">{nt('more.copyPath')}</span>
-      </Button>
       <BookmarkMenu path={path} onGo={jump} />
     </div>
   );
@@ -92,14 +81,18 @@ function Crumbs({ path, onGo, onEdit }: CrumbsProps) {
       data-testid="node-path"
       data-scrolled={isScrolled}
       onScroll={({ currentTarget }) => setScrolled(currentTarget.scrollLeft > 0)}
-      onClick={({ target, currentTarget }) => target === currentTarget && onEdit()}
+      onClick={({ target }) => target instanceof HTMLButtonElement || onEdit()}
     >
       {lineageOf(path).map((step, depth) => (
         <Fragment key={step}>
           {depth > 1 ? <span aria-hidden="true">/</span> : null}
-          <button type="button" title={visible(step)} onClick={() => (step === path ? onEdit() : onGo(step))}>
-            {visibleName(nameOf(step))}
-          </button>
+          {step === path ? (
+            <b>{visibleName(nameOf(step))}</b>
+          ) : (
+            <button type="button" title={visible(step)} onClick={() => onGo(step)}>
+              {visibleName(nameOf(step))}
+            </button>
+          )}
         </Fragment>
       ))}
     </div>

@@ -1,13 +1,11 @@
 import { Link } from '@tanstack/react-router';
-import type { EventView } from '@vivarium/contract';
 import { ChevronDown, ChevronRight } from 'lucide-react';
-import { useDeferredValue, useMemo, useState, useSyncExternalStore } from 'react';
+import { useSyncExternalStore } from 'react';
 import { useTranslate } from '../../../shared/i18n/language.ts';
-import { EventList } from '../../../shared/member/events-pane.tsx';
-import { isWithin, shortPath, visible } from '../../../shared/path.ts';
+import { EventList } from '../../../shared/member/event-list.tsx';
+import { shortPath, visible } from '../../../shared/path.ts';
 import { useStore } from '../../../shared/store.ts';
 import { keptChoice } from '../../../shared/stores/kept-choice.ts';
-import { live } from '../../../shared/stores/live.ts';
 import { Pane } from '../../../shared/ui/pane.tsx';
 import { here } from '../../../shared/wire/address.ts';
 import { useNodeTexts } from '../en.ts';
@@ -30,17 +28,6 @@ export function TreeEvents({ folder }: { readonly folder: string }) {
   const choice = useStore(chosen, (now) => now);
   const isRoomy = useSyncExternalStore(onRoomy, () => roomy.matches);
   const isOpen = choice === 'bySize' ? isRoomy : choice === 'open';
-  // Deferred, so that a burst of new lines does not block a frame.
-  const newest = useDeferredValue(useStore(live, (now) => now.events));
-  /** The events when the pointer entered the list, whose lines must not move under it. */
-  const [held, setHeld] = useState<readonly EventView[] | null>(null);
-  const all = held ?? newest;
-  const events = useMemo(
-    // Missed changes concern every folder; other events without a path are listed at the root.
-    () => all.filter(({ path, what }) => what === 'changesMissed' || isWithin(path ?? '/', folder)),
-    [all, folder],
-  );
-  const latest = events.find(({ path }) => path !== null);
   const head = (
     <header className={css.head}>
       <h2>
@@ -52,29 +39,18 @@ export function TreeEvents({ folder }: { readonly folder: string }) {
       <span className={`caption ${css.scope}`} title={visible(folder)}>
         {nt('events.under', { path: shortPath(visible(folder), 60) })}
       </span>
-      {held === null ? null : <span className="label">{nt('events.held')}</span>}
-      {isOpen || !latest?.path ? null : (
-        <span className={css.latest}>
-          {nt('events.latest')} <span className="mono">{shortPath(visible(latest.path), 40)}</span>{' '}
-          {t(`event.${latest.what}`)}
-        </span>
-      )}
-      <Link to="/c/$conn/activity" params={{ conn: here }} search={folder === '/' ? {} : { path: folder }}>
-        {nt('events.more')}
-      </Link>
+      {isOpen ? (
+        <Link to="/c/$conn/activity" params={{ conn: here }} search={folder === '/' ? {} : { path: folder }}>
+          {nt('events.more')}
+        </Link>
+      ) : null}
     </header>
   );
   return (
     <Pane title={t('events.title')} head={head}>
       {isOpen ? (
-        <div
-          className={css.list}
-          onPointerEnter={({ pointerType }) =>
-            setHeld(pointerType === 'mouse' && events.length > 0 ? newest : null)
-          }
-          onPointerLeave={() => setHeld(null)}
-        >
-          <EventList events={events} none={nt('events.none')} />
+        <div className={css.list}>
+          <EventList under={folder} none={nt('events.none')} />
         </div>
       ) : null}
     </Pane>

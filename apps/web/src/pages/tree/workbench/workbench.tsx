@@ -1,11 +1,7 @@
-import { TriangleAlert } from 'lucide-react';
 import { type ReactNode, useEffect } from 'react';
 import { useTranslate } from '../../../shared/i18n/language.ts';
-import { verdictSentence } from '../../../shared/member/verdict.tsx';
 import { sourceHas } from '../../../shared/source.ts';
 import { useStore } from '../../../shared/store.ts';
-import { live } from '../../../shared/stores/live.ts';
-import banner from '../../../shared/ui/banner.module.css';
 import { BesideTabs } from '../../../shared/ui/beside-tabs.tsx';
 import { usePastMoment } from '../../../shared/url/past-moment.ts';
 import type { Pane } from '../../../shared/url/tree-search.ts';
@@ -21,8 +17,9 @@ export interface WorkbenchProps {
   readonly below: ReactNode;
 }
 
-/** Layout of the Tree page, live or past: the path bar, two panes with a divider, and a strip below them. */
+/** Layout of the Tree page, live or past: the path bar, two panes with a divider, and a strip of changes. */
 export function Workbench({ pane, tree, node, below }: WorkbenchProps) {
+  const t = useTranslate();
   const isPast = usePastMoment() !== null;
   const kept = isPast ? pastShare : liveShare;
   const share = useStore(kept, (now) => now);
@@ -32,8 +29,13 @@ export function Workbench({ pane, tree, node, below }: WorkbenchProps) {
       <BesideTabs>
         <PathBar pane={pane} />
       </BesideTabs>
-      {isPast || !sourceHas('status') ? null : <Heading />}
-      <div className={`page ${css.panes}`} data-pane={pane} style={{ '--node': `${share}vw` } as object}>
+      {isPast || !sourceHas('status') ? null : <h1 className="unseen">{t('nav.tree')}</h1>}
+      <div
+        className={`page ${css.panes}`}
+        data-pane={pane}
+        data-past={isPast}
+        style={{ '--node': `${share}vw` } as object}
+      >
         <div className={css.tree} data-pane-stop>
           {tree}
         </div>
@@ -48,23 +50,6 @@ export function Workbench({ pane, tree, node, below }: WorkbenchProps) {
         )}
       </div>
     </>
-  );
-}
-
-/** The page has no visible heading, unless the ensemble cannot serve the tree as usual. */
-function Heading() {
-  const t = useTranslate();
-  const verdict = useStore(live, (now) => now.ensemble?.standing.verdict);
-  // An election is over in a moment, and a banner would move the rows twice. The top bar names it.
-  if (verdict === undefined || !['noQuorum', 'unreachable', 'split'].includes(verdict.kind))
-    return <h1 className="unseen">{t('nav.tree')}</h1>;
-  return (
-    <div className={`${banner.banner} ${banner.line}`}>
-      <TriangleAlert size={16} strokeWidth={1.75} aria-hidden="true" />
-      <h1 className={css.verdict} data-testid="verdict" data-kind={verdict.kind}>
-        {verdictSentence(verdict, t)}
-      </h1>
-    </div>
   );
 }
 

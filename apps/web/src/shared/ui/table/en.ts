@@ -8,6 +8,9 @@ export const en = {
   noMatch: 'Nothing matches the filter.',
   name: 'Name',
   value: 'Value',
+  time: 'Time',
+  event: 'Event',
+  back: 'Close the details (Esc)',
   actions: 'Actions',
   waiting: ({ n }) => `Show ${many(n, 'new row', 'new rows')}`,
 } satisfies Catalogue;

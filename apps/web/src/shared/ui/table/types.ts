@@ -1,4 +1,4 @@
-import type { ReactNode } from 'react';
+import type { KeyboardEvent, ReactNode } from 'react';
 import type { ManualTopic } from '../manual-link.tsx';
 import type { MenuItem } from '../menu.tsx';
 
@@ -104,6 +104,8 @@ export interface CommonProps<Row> {
   readonly current?: string | number | null | undefined;
   /** Runs on Enter, and on a click unless the click selects. */
   readonly onOpen?: (row: Row) => void;
+  /** Receives the keys that the table does not use, with the row of the cursor. */
+  readonly onKey?: (event: KeyboardEvent, row: Row) => void;
   readonly menu?: (row: Row) => readonly MenuItem[];
   readonly selection?: RowSelection<Row>;
   /** Follows the last row, such as a button that loads more. */

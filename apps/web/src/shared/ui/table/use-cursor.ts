@@ -84,9 +84,12 @@ export function useCursor<Row>(props: CommonProps<Row>, lines: Lines<Row>, revea
       if (target === currentTarget && target.matches(':focus-visible')) show(cursor);
     },
     onKeyDown(event: KeyboardEvent): void {
-      if (event.target !== event.currentTarget || event.altKey || !act(event)) return;
-      event.preventDefault();
-      event.stopPropagation();
+      if (event.target !== event.currentTarget || event.altKey) return;
+      const row = lines.at(cursor)?.row;
+      if (act(event)) {
+        event.preventDefault();
+        event.stopPropagation();
+      } else if (row !== undefined) props.onKey?.(event, row);
     },
     onClick(at: number, { target, currentTarget, shiftKey }: MouseEvent): void {
       // React also passes on the clicks in a dialog that a cell has opened.

@@ -7,6 +7,9 @@ export const zh: Record<keyof typeof en, Message> = {
   noMatch: '没有符合筛选条件的内容。',
   name: '名称',
   value: '数值',
+  time: '时间',
+  event: '事件',
+  back: '关闭详情（Esc）',
   actions: '操作',
   waiting: ({ n }) => `显示新增的 ${n} 行`,
 };

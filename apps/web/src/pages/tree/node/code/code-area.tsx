@@ -1,7 +1,7 @@
 import { history } from '@codemirror/commands';
 import { bracketMatching } from '@codemirror/language';
 import { highlightSelectionMatches, openSearchPanel, search } from '@codemirror/search';
-import { Annotation, Compartment, EditorState, type Text } from '@codemirror/state';
+import { Annotation, Compartment, EditorState, type Extension, type Text } from '@codemirror/state';
 import {
   drawSelection,
   EditorView,
@@ -12,13 +12,12 @@ import {
   placeholder,
 } from '@codemirror/view';
 import type { Language } from '@vivarium/values';
-import { FoldVertical, Search } from 'lucide-react';
 import { type RefObject, useEffect, useLayoutEffect, useRef } from 'react';
 import { flushSync } from 'react-dom';
 import css from '../node.module.css';
 import type { Caret } from '../plain-area.tsx';
 import { useValueTexts } from '../value/en.ts';
-import value from '../value/value.module.css';
+import { editorCommands } from './commands.ts';
 import { hexMargins } from './hex-margins.ts';
 import { jsonFolding, toggleFolds } from './json-folding.ts';
 import { KEY_BINDINGS } from './key-bindings.ts';
@@ -29,6 +28,21 @@ import { codeLook } from './theme.ts';
 const EAGER_MAX = 65_536;
 /** Pause in typing after which a longer text is passed on. */
 const PAUSE_MS = 2_000;
+
+/** Texts of CodeMirror's search panel. */
+const PHRASES = [
+  'Find',
+  'Replace',
+  'next',
+  'previous',
+  'all',
+  'match case',
+  'regexp',
+  'by word',
+  'replace',
+  'replace all',
+  'close',
+] as const;
 
 /** The link to keys that the editor has not yet passed to `onChange`. */
 interface Typing {
@@ -58,25 +72,31 @@ export interface CodeAreaProps {
 /** A text editor that preserves every line break. */
 export function CodeArea(props: CodeAreaProps) {
   const vt = useValueTexts();
-  const { host, view } = useEditor(props, (n) => vt('entries', { n }));
+  const { folds } = props;
+  const { host, view } = useEditor(props, () => [
+    folds ? jsonFolding((n) => vt('entries', { n })) : [],
+    EditorState.phrases.of(Object.fromEntries(PHRASES.map((each) => [each, vt(`search.${each}`)]))),
+  ]);
+  const [findText, foldText] = [vt('search.Find'), vt('foldAll')];
+  useEffect(() => {
+    const find = {
+      id: 'find',
+      text: findText,
+      keys: 'Ctrl F',
+      run: () => view.current && openSearchPanel(view.current),
+    };
+    const fold = { id: 'fold', text: foldText, run: () => view.current && toggleFolds(view.current) };
+    editorCommands.set(folds ? [find, fold] : [find]);
+    return () => editorCommands.set([]);
+  }, [view, folds, findText, foldText]);
   return (
     <div className={css.code}>
-      {props.folds ? (
-        <span className={value.tools}>
-          <button type="button" onClick={() => view.current && openSearchPanel(view.current)}>
-            <Search size={13} aria-hidden /> {vt('find')}
-          </button>
-          <button type="button" onClick={() => view.current && toggleFolds(view.current)}>
-            <FoldVertical size={13} aria-hidden /> {vt('foldAll')}
-          </button>
-        </span>
-      ) : null}
       <div ref={host} />
     </div>
   );
 }
 
-function useEditor(props: CodeAreaProps, counted: (entries: number) => string) {
+function useEditor(props: CodeAreaProps, translated: () => Extension) {
   const { text, lineBreak, language, isReadOnly, folds, label, hint, caret } = props;
   const isHex = language === 'hex';
   const isByLine = folds && text.length > EAGER_MAX;
@@ -102,7 +122,7 @@ function useEditor(props: CodeAreaProps, counted: (entries: number) => string) {
           EditorState.lineSeparator.of(lineBreak),
           EditorView.clipboardInputFilter.of((pasted) => pasted.replace(/\r?\n/g, lineBreak)),
           isHex ? hexMargins : lineNumbers(),
-          folds ? jsonFolding(counted) : [],
+          translated(),
           highlightSpecialChars(),
           highlightActiveLine(),
           history(),

@@ -41,8 +41,16 @@ const look = EditorView.theme({
     borderColor: 'var(--line) !important',
   },
   '.cm-searchMatch': { backgroundColor: 'var(--select)', outline: '1px solid var(--edge)' },
+  '.cm-panel.cm-search': { paddingRight: '30px', fontFamily: 'var(--sans)' },
+  '.cm-panel.cm-search :is(label, .cm-textfield, .cm-button)': {
+    fontSize: '13px',
+    borderRadius: 'var(--radius-control)',
+  },
+  '.cm-panel.cm-search label': { display: 'inline-flex', alignItems: 'center', verticalAlign: 'middle' },
+  '.cm-panel.cm-search [name=close]': { width: '24px', height: '28px', fontSize: '18px' },
   '.cm-textfield': { backgroundColor: 'var(--well)', border: '1px solid var(--line-strong)' },
   '.cm-button': {
+    minHeight: '28px',
     backgroundImage: 'none',
     backgroundColor: 'var(--pane)',
     border: '1px solid var(--line-strong)',

@@ -1,4 +1,4 @@
-import { FORMATS, type Format, type Opened, STEPS, STEPS_MAX, type Step, viewOf } from '@vivarium/values';
+import { FORMATS, type Opened, STEPS, STEPS_MAX, type Step, viewOf } from '@vivarium/values';
 import { Fragment } from 'react';
 import { formatBytes } from '../../../../shared/i18n/format.ts';
 import { useTranslate } from '../../../../shared/i18n/language.ts';
@@ -27,6 +27,11 @@ export function ChainBar({ opened, storedBytes, isChosen, onChoose }: ChainBarPr
     const before = steps.slice(0, at);
     if (step !== '') onChoose(viewOf([...before, step as Step]));
     else onChoose(at === steps.length - 1 ? viewOf(before, 'text') : viewOf(steps.toSpliced(at, 1)));
+  };
+  const setEnd = (choice: string): void => {
+    const chosen = FORMATS.find((each) => each === choice);
+    if (chosen === undefined) setStep(steps.length, choice);
+    else onChoose(viewOf(steps, chosen));
   };
   const options = STEPS.map((step) => (
     <option key={step} value={step}>
@@ -57,31 +62,16 @@ export function ChainBar({ opened, storedBytes, isChosen, onChoose }: ChainBarPr
         </Fragment>
       ))}
       {ARROW}
-      <select
-        aria-label={vt('viewAs')}
-        value={format}
-        onChange={(event) => onChoose(viewOf(steps, event.target.value as Format))}
-      >
+      <select aria-label={vt('viewAs')} value={format} onChange={(event) => setEnd(event.target.value)}>
         {FORMATS.map((each) => (
           <option key={each} value={each}>
             {vt(`name.${each}`)}
           </option>
         ))}
+        {steps.length < STEPS_MAX && refusal === null ? (
+          <optgroup label={vt('add')}>{options}</optgroup>
+        ) : null}
       </select>
-      {steps.length < STEPS_MAX && refusal === null ? (
-        <select
-          className={css.add}
-          aria-label={vt('add')}
-          title={vt('add')}
-          value=""
-          onChange={(event) => setStep(steps.length, event.target.value)}
-        >
-          <option value="" hidden>
-            +
-          </option>
-          {options}
-        </select>
-      ) : null}
       <span className="label">
         {vt(opened.unsure !== null ? 'guess' : isChosen ? 'chosen' : 'detected')}
         {steps.length > 0 && refusal === null ? vt('decoded', { size: formatBytes(content.length, t) }) : ''}

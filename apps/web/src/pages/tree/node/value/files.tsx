@@ -1,11 +1,14 @@
 import { WRITE_BYTES_MAX } from '@vivarium/contract';
 import { type Bytes, fileNameOf } from '@vivarium/values';
-import { Download, Upload } from 'lucide-react';
+import { Download, Ellipsis, Upload } from 'lucide-react';
 import { useRef } from 'react';
 import { nameOf } from '../../../../shared/path.ts';
+import { useStore } from '../../../../shared/store.ts';
 import { Button } from '../../../../shared/ui/button.tsx';
+import { Menu, type MenuItem } from '../../../../shared/ui/menu.tsx';
 import { saveText } from '../../../../shared/ui/save-file.ts';
 import { bytesOfText } from '../../../../shared/wire/bytes.ts';
+import { editorCommands } from '../code/commands.ts';
 import { useValueTexts } from './en.ts';
 
 /** Bytes of a setData request besides its path and its data. */
@@ -21,10 +24,8 @@ export interface LoadedFile {
   readonly bytes: Bytes;
 }
 
-interface LoadButtonProps {
+interface LoadProps {
   readonly block?: string | null;
-  /** Whether a phone shows only the icon. */
-  readonly isTight?: boolean;
   readonly path: string;
   readonly onFile: (file: LoadedFile) => void;
   /** Receives the sentence that says why a file was not loaded. */
@@ -32,7 +33,7 @@ interface LoadButtonProps {
 }
 
 /** Lets the user choose a file for the value at `path`. A file that is too large is refused without being read. */
-export function LoadButton({ path, onFile, onRefuse, block = null, isTight = false }: LoadButtonProps) {
+function useFileChoice({ path, onFile, onRefuse }: LoadProps) {
   const vt = useValueTexts();
   const input = useRef<HTMLInputElement>(null);
   const read = async (file: File): Promise<void> => {
@@ -43,34 +44,68 @@ export function LoadButton({ path, onFile, onRefuse, block = null, isTight = fal
     if (buffer === null) onRefuse(vt('file.unreadable', { name }));
     else onFile({ name, bytes: new Uint8Array(buffer) });
   };
+  const field = (
+    <input
+      ref={input}
+      type="file"
+      hidden
+      onChange={({ target }) => {
+        if (target.files?.[0] !== undefined) void read(target.files[0]);
+        // Otherwise choosing the same file again would send no event.
+        target.value = '';
+      }}
+    />
+  );
+  return { field, choose: () => input.current?.click() };
+}
+
+export function LoadButton(props: LoadProps) {
+  const { field, choose } = useFileChoice(props);
   return (
     <>
-      <Button look="quiet" block={block} onClick={() => input.current?.click()}>
-        <Upload size={14} aria-hidden />{' '}
-        <span className={isTight ? 'unseen-on-phone' : undefined}>{vt('file.load')}</span>
+      <Button look="quiet" block={props.block ?? null} onClick={choose}>
+        <Upload size={14} aria-hidden /> {useValueTexts()('file.load')}
       </Button>
-      <input
-        ref={input}
-        type="file"
-        hidden
-        onChange={({ target }) => {
-          if (target.files?.[0] !== undefined) void read(target.files[0]);
-          // Otherwise choosing the same file again would send no event.
-          target.value = '';
-        }}
-      />
+      {field}
     </>
   );
+}
+
+interface ValueMenuProps extends LoadProps {
+  readonly shows: readonly MenuItem[];
+  readonly canLoad: boolean;
+  /** Null if the value cannot be downloaded. */
+  readonly stored: Bytes | null;
+}
+
+/** The menu above a value: its displays, the commands of its editor, and loading and saving a file. */
+export function ValueMenu(props: ValueMenuProps) {
+  const { path, stored, canLoad, block = null } = props;
+  const vt = useValueTexts();
+  const { field, choose } = useFileChoice(props);
+  const items = [
+    ...props.shows,
+    ...useStore(editorCommands, (now) => now),
+    ...(canLoad ? [{ id: 'load', text: vt('file.load'), block, run: choose }] : []),
+    ...(stored?.length ? [{ id: 'save', text: vt('file.save'), run: () => download(path, stored) }] : []),
+  ];
+  return (
+    <>
+      <Menu label={vt('menu')} face={<Ellipsis size={15} aria-hidden />} items={items} />
+      {canLoad ? field : null}
+    </>
+  );
+}
+
+function download(path: string, stored: Bytes): void {
+  saveText(fileNameOf(nameOf(path), stored), stored, 'application/octet-stream');
 }
 
 /** Saves the stored bytes of a value as a file. */
 export function SaveButton({ path, stored }: { readonly path: string; readonly stored: Bytes }) {
   const vt = useValueTexts();
   return (
-    <Button
-      look="quiet"
-      onClick={() => saveText(fileNameOf(nameOf(path), stored), stored, 'application/octet-stream')}
-    >
+    <Button look="quiet" onClick={() => download(path, stored)}>
       <Download size={14} aria-hidden /> <span className="unseen-on-phone">{vt('file.save')}</span>
     </Button>
   );

@@ -1,0 +1,29 @@
+import { ChevronDown, ChevronRight } from 'lucide-react';
+import { type KeyboardEvent, type ReactNode, useState } from 'react';
+import css from './activity.module.css';
+
+/** Holds which rows of a table are expanded. A row that the user has toggled is the opposite of `byDefault`. */
+export function useUnfolding<Row>(keyOf: (row: Row) => string, byDefault = false) {
+  const [toggled, setToggled] = useState<Readonly<Record<string, boolean>>>({});
+  const isOpen = (row: Row): boolean => byDefault !== (toggled[keyOf(row)] ?? false);
+  const toggle = (row: Row): void => setToggled({ ...toggled, [keyOf(row)]: !toggled[keyOf(row)] });
+  return {
+    isOpen,
+    toggle,
+    onKey({ key }: KeyboardEvent, row: Row): void {
+      if (key === (isOpen(row) ? 'ArrowLeft' : 'ArrowRight')) toggle(row);
+    },
+    button: (row: Row, content: ReactNode) => (
+      <button
+        type="button"
+        className={css.unfold}
+        tabIndex={-1}
+        aria-expanded={isOpen(row)}
+        onClick={() => toggle(row)}
+      >
+        {isOpen(row) ? <ChevronDown size={16} aria-hidden /> : <ChevronRight size={16} aria-hidden />}
+        {content}
+      </button>
+    ),
+  };
+}

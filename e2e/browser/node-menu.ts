@@ -1,0 +1,11 @@
+import type { Locator, Page } from '@playwright/test';
+
+/** Opens the menu of the selected znode, in either language, and returns its item "Delete…". */
+export async function deleteItem(page: Page): Promise<Locator> {
+  await page.locator('#node-acts').click();
+  return page.getByRole('menuitem', { name: /^(Delete|删除)…/ });
+}
+
+export async function chooseDelete(page: Page): Promise<void> {
+  await (await deleteItem(page)).click();
+}
