@@ -1,5 +1,6 @@
 import type { Page } from '@playwright/test';
 import { createKafka, createTopic, registerBroker } from './kafka-tree.ts';
+import { chooseDelete } from './node-menu.ts';
 import { expectClean, inBothStyles, PHONE, prefer, WIDE } from './page-checks.ts';
 import { editor, expect, recording, test, treeUrl } from './vivarium.ts';
 
@@ -116,7 +117,7 @@ test('a znode of an application is explained, and changed only after its name is
 
   await page.goto(vivarium.origin + treeUrl(topic));
   await expect(page.getByTestId('meaning')).toContainText(/^Kafka: .*orders/);
-  await page.getByRole('button', { name: /^Delete/ }).click();
+  await chooseDelete(page);
   const dialog = page.getByRole('dialog');
   await expect(dialog.getByTestId('meaning-note')).toContainText(/kafka-topics.*orders/);
   const start = dialog.getByRole('button', { name: 'Delete 4 znodes' });

@@ -1,6 +1,7 @@
 import type { Page } from '@playwright/test';
 import type { ControlBody } from '@vivarium/contract';
 import { openPage } from './menu.ts';
+import { deleteItem } from './node-menu.ts';
 import { editor, expect, found, keepMessages, row, test, treeUrl, type Vivarium } from './vivarium.ts';
 
 /** Sends a request that controls a member, such as kill or start. Uses the session cookie of `page`. */
@@ -21,7 +22,7 @@ test('writing is off with the reason without a quorum, and on again when the quo
   await vivarium.open(page, treeUrl('/lost'));
   await expect(editor(page)).toHaveText('kept');
   await editor(page).fill('typed');
-  const writes = ['Create child', 'Delete', 'Review changes'].map((name) =>
+  const writes = ['Create child', 'Review changes'].map((name) =>
     page.getByRole('button', { name, exact: true }),
   );
   for (const write of writes) await expect(write).toBeEnabled();
@@ -30,6 +31,8 @@ test('writing is off with the reason without a quorum, and on again when the quo
     await control(page, vivarium, { action: 'kill', member: 2 });
     await expect(page).toHaveTitle(/^No quorum · /);
     for (const write of writes) await expect(write).toBeDisabled();
+    await expect(await deleteItem(page)).toBeDisabled();
+    await page.keyboard.press('Escape');
     await expect(page.getByRole('button', { name: 'Create child', exact: true })).toHaveAttribute(
       'title',
       /Writing is off/,

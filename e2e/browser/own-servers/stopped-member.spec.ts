@@ -76,7 +76,7 @@ test('the Overview and Health name a stopped member, and what to do without a qu
   await expect(attention).toContainText(/zk-\d does not answer/);
   await expect(attention).toContainText('If one more voter fails, nothing can be written.');
   await expect(attention).toContainText(/Fix: Vivarium runs zk-\d, and it is stopped\./);
-  const events = page.getByRole('list', { name: 'Important events' });
+  const events = page.getByRole('table', { name: 'Important events' });
   await expect(events).toContainText(/zk-\d stopped via Vivarium/);
   await expect(events).toContainText(/zk-\d became leader/);
   await attention.getByRole('link', { name: 'Open Health' }).click();

@@ -6,11 +6,11 @@ import { auditQuery, invalidateAudit } from '../../shared/api/audit.ts';
 import { formatStamp } from '../../shared/i18n/format.ts';
 import { changes } from '../../shared/stores/changes.ts';
 import { Button } from '../../shared/ui/button.tsx';
+import { ListPage } from '../../shared/ui/list-page.tsx';
 import { UnseenHeading } from '../../shared/ui/page-heading.tsx';
 import { usePageTitle } from '../../shared/ui/page-title.ts';
 import { Pane } from '../../shared/ui/pane.tsx';
 import type { AuditSearch } from '../../shared/url/page-search.ts';
-import css from './audit.module.css';
 import { AuditAnswers } from './audit-answers.tsx';
 import { AuditFilter } from './audit-filter.tsx';
 import { queryOf } from './audit-query.ts';
@@ -54,16 +54,12 @@ export function AuditPage() {
       : null;
   const open = records?.find(({ seq }) => String(seq) === search.seq);
   const isFiltered = Object.keys(query).length > 0;
+  const close = () => go({ seq: undefined }, false);
   return (
     <>
       <UnseenHeading />
-      <div className={`page ${css.page}`} data-open={open !== undefined}>
-        <Pane
-          title={at('title')}
-          caption={at('caption')}
-          className={css.list}
-          end={<AuditTools query={query} />}
-        >
+      <ListPage current={open && search.seq} onClose={close}>
+        <Pane title={at('title')} caption={at('caption')} end={<AuditTools query={query} />}>
           <AuditFilter search={search} onGo={(next) => go(next, true)} />
           <AuditTable
             rows={records?.length === 0 && searching !== null ? undefined : records}
@@ -84,7 +80,7 @@ export function AuditPage() {
           />
         </Pane>
         {open !== undefined ? (
-          <RecordPane record={open} />
+          <RecordPane record={open} onClose={close} />
         ) : records === undefined ? null : (
           <AuditAnswers
             records={records}
@@ -92,7 +88,7 @@ export function AuditPage() {
             onChoose={(seq) => go({ seq }, false)}
           />
         )}
-      </div>
+      </ListPage>
     </>
   );
 }

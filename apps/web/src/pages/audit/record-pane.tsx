@@ -11,7 +11,7 @@ import { useMemberName } from '../../shared/stores/member-names.ts';
 import { useWriteBlock } from '../../shared/stores/write-block.ts';
 import { Button } from '../../shared/ui/button.tsx';
 import { Diff } from '../../shared/ui/diff.tsx';
-import { Pane } from '../../shared/ui/pane.tsx';
+import { Details } from '../../shared/ui/list-page.tsx';
 import { here } from '../../shared/wire/address.ts';
 import { textOfBytes } from '../../shared/wire/bytes.ts';
 import css from './audit.module.css';
@@ -23,7 +23,7 @@ export interface RecordPaneProps {
 }
 
 /** Shows a record in full and offers to undo it. */
-export function RecordPane({ record }: RecordPaneProps) {
+export function RecordPane({ record, onClose }: RecordPaneProps & { readonly onClose: () => void }) {
   const at = useAuditTexts();
   const block = useWriteBlock(
     record.op === 'setQuota' ? 'maintain' : 'edit',
@@ -33,26 +33,23 @@ export function RecordPane({ record }: RecordPaneProps) {
   const [undoId, setUndoId] = useState<string | null>(null);
   const isData = record.kind === 'write' && (record.oldSha256 !== null || record.newSha256 !== null);
   return (
-    <Pane title={at('record', { seq: record.seq })} className={css.detail}>
-      {/* biome-ignore lint/a11y/noNoninteractiveTabindex: scrolling content must be reachable by keyboard. */}
-      <section className={css.scroll} tabIndex={0} aria-label={at('detail')}>
-        <Facts record={record} />
-        {isData ? <Change key={record.seq} record={record} /> : null}
-        {record.undo === null ? (
-          record.kind === 'write' || (record.kind === 'job' && !isReadOnlyJob(record.op)) ? (
-            <p className="note">{at('noUndo')}</p>
-          ) : null
-        ) : (
-          <div className={css.acts}>
-            <Button block={block} onClick={() => setUndoId(record.undo)}>
-              {at('undo')}
-            </Button>
-            {block === null ? null : <span className="soft">{block}</span>}
-          </div>
-        )}
-      </section>
+    <Details title={at('record', { seq: record.seq })} label={at('detail')} onClose={onClose}>
+      <Facts record={record} />
+      {isData ? <Change key={record.seq} record={record} /> : null}
+      {record.undo === null ? (
+        record.kind === 'write' || (record.kind === 'job' && !isReadOnlyJob(record.op)) ? (
+          <p className="note">{at('noUndo')}</p>
+        ) : null
+      ) : (
+        <div className={css.acts}>
+          <Button block={block} onClick={() => setUndoId(record.undo)}>
+            {at('undo')}
+          </Button>
+          {block === null ? null : <span className="soft">{block}</span>}
+        </div>
+      )}
       {undoId === null ? null : <UndoDialog id={undoId} onClose={() => setUndoId(null)} />}
-    </Pane>
+    </Details>
   );
 }
 

@@ -12,6 +12,7 @@ import { useNowMs } from '../../shared/stores/clock.ts';
 import { live } from '../../shared/stores/live.ts';
 import { Button, Choice } from '../../shared/ui/button.tsx';
 import { FaultNote } from '../../shared/ui/fault-note.tsx';
+import { ListPage } from '../../shared/ui/list-page.tsx';
 import { PageHeading } from '../../shared/ui/page-heading.tsx';
 import { usePageTitle } from '../../shared/ui/page-title.ts';
 import { Pane } from '../../shared/ui/pane.tsx';
@@ -47,7 +48,7 @@ export function WatchesPage() {
   return (
     <>
       <Heading list={data} />
-      <div className={`page ${css.page}`} data-answers={rows.data !== undefined}>
+      <ListPage>
         <Pane
           title={wt('title')}
           caption={wt('caption')}
@@ -98,7 +99,7 @@ export function WatchesPage() {
           ) : null}
         </Pane>
         {rows.data === undefined ? null : <WatchAnswers list={rows.data} />}
-      </div>
+      </ListPage>
     </>
   );
 }

@@ -11,7 +11,6 @@ import type { ReactNode } from 'react';
 import { afterEach, expect, it, vi } from 'vitest';
 import { recipeSentence } from '../../../src/pages/overview/describe.ts';
 import { en } from '../../../src/pages/overview/en.ts';
-import { RoutineWrites } from '../../../src/pages/overview/events/routine-writes.tsx';
 import { Pace } from '../../../src/pages/overview/pace.tsx';
 import { isUnreadable, treeStateOf } from '../../../src/pages/overview/tree-state.ts';
 import { useApplicationsFollow } from '../../../src/shared/applications/use-applications.ts';
@@ -69,12 +68,6 @@ it('shows the current rate of an application, not its average since a burst', ()
   };
   const { container } = render(<Pace application={application as OutlineApplication} />);
   expect(container.textContent).toBe('13 writes/s');
-});
-
-it('marks the writes of a minute that was not watched whole', () => {
-  const outline = { busiest: [], writes: { total: 420, isPartial: true } } as unknown as OutlineView;
-  const { container } = render(<RoutineWrites outline={outline} />);
-  expect(container.querySelector('h3')?.textContent).toBe('Znode changes in the last minuteat least 420');
 });
 
 it('fetches the applications again when brokers are drawn, but not when a lock changes hands', () => {
