@@ -1,4 +1,4 @@
-import type { Locator, Page } from 'playwright';
+import type { Locator, Page, Request } from 'playwright';
 import { type Outcomes, quantile, spread } from './outcome.ts';
 import type { Stage } from './stage.ts';
 
@@ -16,6 +16,8 @@ export interface SessionsSizes {
   readonly sessions: number;
   readonly repetitions: number;
 }
+
+const isList = (request: Request): boolean => request.url().endsWith('/sessions/page');
 
 /** Returns the time from a click to the first paint with an element that matches `selector`, ms. */
 async function clickToPaint(page: Page, target: Locator, selector: string): Promise<number> {
@@ -39,9 +41,11 @@ export async function measureSessions(stage: Stage, sizes: SessionsSizes, outcom
   const groupMs: number[] = [];
   let bytes = 0;
   for (let at = 0; at < sizes.repetitions; at += 1) {
-    const page = await stage.tree('/zookeeper');
+    // The dashboard reads ahead once `mntr` has counted the sessions, which were opened only a moment ago.
+    const ahead = stage.context.waitForEvent('requestfinished', isList);
+    const [page] = await Promise.all([stage.tree('/zookeeper'), ahead]);
     await page.waitForLoadState('networkidle');
-    const list = page.waitForEvent('requestfinished', (request) => request.url().endsWith('/sessions/page'));
+    const list = page.waitForEvent('requestfinished', isList);
     firstMs.push(await clickToPaint(page, page.locator('nav a[href$="/sessions"]').first(), ROW));
     bytes = Math.max(bytes, (await (await list).sizes()).responseBodySize);
     const heading = page.locator(`${LARGEST_GROUP} [aria-expanded=false]`);
@@ -56,7 +60,6 @@ export async function measureSessions(stage: Stage, sizes: SessionsSizes, outcom
       figure: spread(times),
       isReached: quantile(times, 0.5) <= GOAL_MS,
     });
-  // Only the first visit waits for the members. Later ones show the server's last reading while it asks again.
   addTime('click to first rows, first visit', firstMs.slice(0, 1));
   addTime('click to first rows', firstMs.length > 1 ? firstMs.slice(1) : firstMs);
   addTime('open the largest group', groupMs);
