@@ -33,7 +33,7 @@ export { candidateName, inLine, mayLive } from './model/recipes.ts';
 export { MANY_NAMES, type SampledNode, type TreeSample, type Unread } from './model/tree-sample.ts';
 export { isWorking, livesOf, stateOfCopy, statusOfUnit } from './model/unit-status.ts';
 export type { en } from './problems/en.ts';
-export { CHANGES_WINDOW_MS, type Report, reportsOf } from './problems/reports.ts';
+export { CHANGES_WINDOW_MS, RETIRED_MS, type Report, reportsOf, unitName } from './problems/reports.ts';
 export {
   backlogSign,
   drainsFrom,

@@ -35,6 +35,10 @@ export const alertView = Type.Object(
     value: orNull(Type.Number()),
     /** The text of the finding, which a `PlainAlertRule` has only while its subject is not observed. */
     text: Type.Optional(localText),
+    /** In a message: the units, such as shards, that broke since the last one, and the names of the first. */
+    newUnits: Type.Optional(Type.Object({ count: Type.Integer(), names: Type.Array(Type.String()) }, closed)),
+    /** How many messages have reported further units since the alert fired. */
+    spreads: Type.Optional(Type.Integer()),
     sinceMs: wallMs,
     /** When the alert was resolved; null while it is firing. */
     endedMs: orNull(wallMs),

@@ -1,6 +1,6 @@
 import Type, { type Static } from 'typebox';
 import { fixStep } from './fix-steps.ts';
-import { PASTED_CHARS_MAX } from './limits.ts';
+import { PASTED_CHARS_MAX, UNITS_NAMED_MAX } from './limits.ts';
 import { localText } from './local-text.ts';
 import { closed, orNull, wallMs } from './scalars.ts';
 
@@ -74,6 +74,10 @@ export const finding = Type.Object(
     /** Estimated time at which a limit is reached. */
     dueMs: orNull(wallMs),
     mute: orNull(muteView),
+    /** The first affected units, such as shards. Muted ones are left out unless all are muted. */
+    units: Type.Optional(Type.Array(Type.String())),
+    /** Set while its rule cannot see the subject, so that this is the last known state. */
+    isUnconfirmed: Type.Optional(Type.Boolean()),
     /** Id of the finding that explains this one. A symptom follows its cause in a list, and is not counted. */
     symptomOf: Type.Optional(Type.String()),
     /** Set for a symptom whose `fix` only refers to its cause. */
@@ -94,7 +98,7 @@ export const healthVerdict = Type.Object(
       Type.Literal('soon'),
       /** No member answers, so nothing else is known. */
       Type.Literal('unknown'),
-      /** Nothing is found so far, but the first round is not complete or an outage may be beginning. */
+      /** Nothing is found so far, but a check is pending, or one that could not run may hide an outage. */
       Type.Literal('checking'),
       /** Every rule that could run has passed, or has only advice or muted findings. */
       Type.Literal('healthy'),
@@ -137,7 +141,7 @@ const uncheckedRule = Type.Object(
     gaps: Type.Optional(
       Type.Array(Type.Object({ reason: localText, setting: orNull(Type.String()) }, closed)),
     ),
-    /** Whether waiting is enough. */
+    /** Whether waiting will settle it, or a part of it. */
     isPending: Type.Boolean(),
   },
   closed,
@@ -218,6 +222,8 @@ const findingId = Type.String({ minLength: 1, maxLength: 10_000 });
 export const muteBody = Type.Object(
   {
     id: findingId,
+    /** Default: all units that the finding has at present. */
+    units: Type.Optional(Type.Array(findingId, { minItems: 1, maxItems: UNITS_NAMED_MAX })),
     reason: Type.String({ pattern: '\\S', maxLength: 500 }),
     /** From a minute to a year. */
     forMs: Type.Integer({ minimum: 60_000, maximum: 366 * 86_400_000 }),

@@ -287,3 +287,6 @@ export const SHELL_LINES_MAX = 2_000;
 export function isTooLargeToUndo(counts: readonly (readonly [string, number])[], overwrites = true): boolean {
   return counts.some(([name]) => name === 'undoTooLarge' || (overwrites && name === 'changesTooLarge'));
 }
+
+/** A finding or an alert names at most this many units, such as shards. */
+export const UNITS_NAMED_MAX = 100;

@@ -1,8 +1,8 @@
 import type { ExplainedLines, Finding } from '@vivarium/contract';
 import { readLogText } from '../source/server-logs/log-reader.ts';
 import type { LogReport } from '../source/server-logs/member-log.ts';
+import { Checks } from './engine/checks.ts';
 import type { Collector, Reading } from './engine/collector.ts';
-import { Evaluator } from './engine/evaluator.ts';
 import { healthOf } from './engine/health-view.ts';
 import { type MemberLogFact, serverLogs } from './facts/server-logs.ts';
 import { status } from './facts/status.ts';
@@ -47,7 +47,7 @@ function findingsIn(logs: readonly MemberLogFact[]): Finding[] {
   const latest = <T>(collector: Collector<T>): Reading<T> => ({
     value: facts[collector.name] as T,
   });
-  const results = new Evaluator(settings, 0).step(latest, 0);
+  const results = new Checks(settings, 0).step(latest, 0);
   return healthOf({ results, muteOf: () => null, isUnreachable: false }).findings;
 }
 

@@ -1,5 +1,5 @@
 import type { DeclaredAlerts, DeclaredRule } from '@vivarium/config';
-import type { RuleSetting } from './engine/evaluator.ts';
+import type { RuleSetting } from './engine/checks.ts';
 import type { Rule } from './engine/rule.ts';
 import { RULES } from './rules/all-rules.ts';
 

@@ -11,7 +11,8 @@ import type { Place } from '../../src/backups/store/place.ts';
 import { S3Place } from '../../src/backups/store/s3-place.ts';
 import { fakeS3 } from './fake-s3.ts';
 import { contentOf } from './model-ensemble.ts';
-import { ModelSite, seeded } from './model-site.ts';
+import { seeded } from '../seeded.ts';
+import { ModelSite } from './model-site.ts';
 import { RUN } from './no-ensemble.ts';
 
 const SEEDS = (process.env.VIVARIUM_YEAR_SEEDS ?? '1,2').split(',').map(Number);

@@ -1,4 +1,3 @@
-import { createHash } from 'node:crypto';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { generateIdentity, identityToRecipient } from 'age-encryption';
@@ -8,12 +7,6 @@ import { ManagedStore, type StoredBackup } from '../../src/backups/store/backup-
 import type { Place } from '../../src/backups/store/place.ts';
 import { ModelEnsemble } from './model-ensemble.ts';
 import { NO_ENSEMBLE, RUN } from './no-ensemble.ts';
-
-/** Returns a function that draws whole numbers below its argument. */
-export function seeded(seed: number): (below: number) => number {
-  let drawn = 0;
-  return (below) => createHash('sha256').update(`${seed} ${drawn++}`).digest().readUInt32BE() % below;
-}
 
 /** A model ensemble whose backups and transactions the real code stores. Each step takes a minute. */
 export class ModelSite {

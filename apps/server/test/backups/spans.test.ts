@@ -12,7 +12,8 @@ import { S3Place } from '../../src/backups/store/s3-place.ts';
 import { type ListOptions, listBackups } from '../../src/main/backup-list.ts';
 import { fakeS3 } from './fake-s3.ts';
 import { contentOf } from './model-ensemble.ts';
-import { ModelSite, seeded } from './model-site.ts';
+import { seeded } from '../seeded.ts';
+import { ModelSite } from './model-site.ts';
 import { RUN } from './no-ensemble.ts';
 
 const HOUR_MS = 3_600_000;

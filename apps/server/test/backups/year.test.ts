@@ -11,7 +11,8 @@ import { folderPlace } from '../../src/backups/store/folder-place.ts';
 import type { Place } from '../../src/backups/store/place.ts';
 import { historyOf } from '../../src/source/files/member-files.ts';
 import { contentOf } from './model-ensemble.ts';
-import { ModelSite, seeded } from './model-site.ts';
+import { seeded } from '../seeded.ts';
+import { ModelSite } from './model-site.ts';
 import { NO_ENSEMBLE } from './no-ensemble.ts';
 
 const SEEDS = (process.env.VIVARIUM_YEAR_SEEDS ?? '1').split(',').map(Number);

@@ -5,9 +5,9 @@ import { plain, Samples } from '@vivarium/base';
 import type { FindingLevel } from '@vivarium/contract';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import type { Author } from '../../src/base/author.ts';
+import { Checks } from '../../src/health/engine/checks.ts';
 import type { Collector, CollectorDeps, Pace, Reading } from '../../src/health/engine/collector.ts';
 import { HealthEngine } from '../../src/health/engine/engine.ts';
-import { Evaluator } from '../../src/health/engine/evaluator.ts';
 import { FactStore } from '../../src/health/engine/fact-store.ts';
 import { healthOf } from '../../src/health/engine/health-view.ts';
 import { Mutes } from '../../src/health/engine/mutes.ts';
@@ -35,9 +35,9 @@ const ruleOf = (check: () => Outcome, more: Partial<Pick<Rule, 'holdMs' | 'isOut
 
 /** Returns the health at each of the times. */
 function healthAt(rule: Rule, times: number[], reading: Reading<number> = { value: 1 }, waitMaxMs?: number) {
-  const evaluator = new Evaluator([settingOf(rule)], waitMaxMs);
+  const checks = new Checks([settingOf(rule)], waitMaxMs);
   return times.map((nowMs) => {
-    const results = evaluator.step(<T>() => reading as Reading<T>, nowMs);
+    const results = checks.step(<T>() => reading as Reading<T>, nowMs);
     return healthOf({ results, muteOf: () => null, isUnreachable: false });
   });
 }
@@ -48,7 +48,7 @@ describe('the verdict', () => {
       ruleOf(() => JSON.parse('{')),
       [0],
     );
-    expect(thrown).toMatchObject({ passed: [], verdict: { state: 'healthy', passed: 0, unchecked: 1 } });
+    expect(thrown).toMatchObject({ passed: [], verdict: { state: 'checking', passed: 0, unchecked: 1 } });
     expect(thrown?.unchecked[0]?.reason.en).toContain('The rule failed: SyntaxError');
     const gaps = [{ reason: plain('Blocked.'), setting: 'allow=it' }];
     for (const reading of [{ gaps }, { value: 1, gaps }])
@@ -97,7 +97,7 @@ describe('the verdict', () => {
   it('is unknown if nothing answers, unless a finding names the cause', () => {
     const stateWith = (isOutage: boolean) => {
       const rule = ruleOf(() => problem('/a'), { isOutage });
-      const results = new Evaluator([settingOf(rule)]).step(<T>() => ({ value: 1 as T }), 0);
+      const results = new Checks([settingOf(rule)]).step(<T>() => ({ value: 1 as T }), 0);
       return healthOf({ results, muteOf: () => null, isUnreachable: true }).verdict;
     };
     expect([true, false].map(stateWith).map(exitCodeOf)).toEqual([3, 2]);

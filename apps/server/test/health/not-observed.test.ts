@@ -1,8 +1,8 @@
 import type { EnsembleView, MemberView } from '@vivarium/contract';
 import { because, type Reason } from '@vivarium/timeline';
 import { describe, expect, it } from 'vitest';
-import { AlertEvaluator } from '../../src/health/alerts/alert-evaluator.ts';
 import { alertText } from '../../src/health/alerts/alert-text.ts';
+import { Notifier } from '../../src/health/alerts/notifier.ts';
 import { memberSilent } from '../../src/health/rules/members/member-silent.ts';
 import { noLeader } from '../../src/health/rules/members/no-leader.ts';
 import { noSession } from '../../src/health/rules/members/no-session.ts';
@@ -54,7 +54,7 @@ describe('an ensemble of which no member is reachable', () => {
 
   it('alerts with the text of its finding, and once more if the outage turns out to be real', () => {
     const scene = new Scene({ 'no-leader': { alertAfterMs: 0 } });
-    const alerts = new AlertEvaluator();
+    const alerts = new Notifier();
     const sent = [true, true, false, true, false].map((isUnobserved, second) => {
       const { results, view } = scene.at(1_000 * second, {
         found: [staged('no-leader', undefined, { isUnobserved })],

@@ -1,6 +1,6 @@
 import type { AttentionItem, Finding, MemberView } from '@vivarium/contract';
+import { Checks, type RuleSetting } from '../../src/health/engine/checks.ts';
 import type { Collector, CollectorDeps, Reading } from '../../src/health/engine/collector.ts';
-import { Evaluator, type RuleSetting } from '../../src/health/engine/evaluator.ts';
 import { FactStore } from '../../src/health/engine/fact-store.ts';
 import { attentionOf, healthOf } from '../../src/health/engine/health-view.ts';
 import type { Rule } from '../../src/health/engine/rule.ts';
@@ -44,7 +44,7 @@ export function judge(rule: Rule, facts: Readonly<Record<string, unknown>>, nowM
     const name = named.find(([, each]) => each === collector)?.[0] ?? collector.name;
     return name in facts ? { value: facts[name] as T } : {};
   };
-  const results = new Evaluator([settingOf(rule, limit)], 0).step(latest, nowMs);
+  const results = new Checks([settingOf(rule, limit)], 0).step(latest, nowMs);
   const health = healthOf({ results, muteOf: () => null, isUnreachable: false });
   return { ...health, items: attentionOf(results, health.findings) };
 }
@@ -53,20 +53,20 @@ export function judge(rule: Rule, facts: Readonly<Record<string, unknown>>, nowM
 export class RuleBench {
   findings: readonly Finding[] = [];
   readonly facts: FactStore;
-  readonly #evaluator: Evaluator;
+  readonly #checks: Checks;
   #nowMs = 0;
 
   /** @param deps the parts of `CollectorDeps` that the rule's collectors use */
   constructor(rule: Rule, deps: object) {
     this.facts = new FactStore(Object.values(rule.needs), deps as CollectorDeps, () => this.#nowMs);
-    this.#evaluator = new Evaluator([settingOf(rule)]);
+    this.#checks = new Checks([settingOf(rule)]);
   }
 
   /** Reads what is due while a page is open. Returns the findings as the `attention` message has them. */
   async run(nowMs: number): Promise<readonly AttentionItem[]> {
     this.#nowMs = nowMs;
     await this.facts.readDue('watched');
-    const results = this.#evaluator.step(this.facts.latest, nowMs);
+    const results = this.#checks.step(this.facts.latest, nowMs);
     this.findings = healthOf({ results, muteOf: () => null, isUnreachable: false }).findings;
     return attentionOf(results, this.findings);
   }

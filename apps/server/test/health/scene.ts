@@ -1,7 +1,7 @@
 import { plain } from '@vivarium/base';
 import type { FindingLevel, HealthView, MuteView } from '@vivarium/contract';
+import { Checks, type RuleResult, type RuleSetting } from '../../src/health/engine/checks.ts';
 import type { Gap } from '../../src/health/engine/collector.ts';
-import { Evaluator, type RuleResult, type RuleSetting } from '../../src/health/engine/evaluator.ts';
 import { healthOf } from '../../src/health/engine/health-view.ts';
 import { defineRule, type Found } from '../../src/health/engine/rule.ts';
 import { aboutEnsemble, aboutMember } from '../../src/health/engine/subjects.ts';
@@ -31,7 +31,7 @@ export function staged(rule: string, about?: number, more: Partial<Found> = {}):
 
 /** Rules with real ids that report what the test says, and the engine's view of them. */
 export class Scene {
-  readonly #evaluator: Evaluator;
+  readonly #checks: Checks;
   #moment: Moment = {};
 
   /** @param rules settings by the rule's id; by default a rule has the level now and alerts after a minute */
@@ -44,7 +44,7 @@ export class Scene {
       const rule = defineRule({ id, level, title: plain(id), when: '', needs: {}, check });
       return { rule, limit: null, alertAfterMs: 60_000, ...setting };
     });
-    this.#evaluator = new Evaluator(settings);
+    this.#checks = new Checks(settings);
   }
 
   static of(...ids: string[]): Scene {
@@ -53,7 +53,7 @@ export class Scene {
 
   at(nowMs: number, moment: Moment): { results: RuleResult[]; view: HealthView } {
     this.#moment = moment;
-    const results = this.#evaluator.step(() => ({}), nowMs);
+    const results = this.#checks.step(() => ({}), nowMs);
     const muteOf = (id: string) => (moment.muted?.includes(id) ? MUTE : null);
     const health = healthOf({ results, muteOf, isUnreachable: false });
     return { results, view: { ...health, checkedAtMs: nowMs, coverage: [] } };

@@ -10,7 +10,7 @@ import { labelOf, listed, type Nouns, nounsOf, say } from './wording.ts';
 /** Leader changes are counted over this time, ms. */
 export const CHANGES_WINDOW_MS = 600_000;
 /** An application that has been gone for this long was probably retired, and is only advice, ms. */
-const RETIRED_MS = 7 * 86_400_000;
+export const RETIRED_MS = 7 * 86_400_000;
 
 /** The symptoms of one kind in one application, worded as one problem. */
 export interface Report {
@@ -31,7 +31,7 @@ export interface Subject extends Situation {
 type Of<Kind extends SymptomKind> = Symptom & { readonly kind: Kind };
 type General = (t: typeof en, nouns: Nouns, language: Language) => Omit<Wording, 'source'>;
 
-const unitName = ({ name, part }: Unit): string => (part === undefined ? name : `${name} ${part}`);
+export const unitName = ({ name, part }: Unit): string => (part === undefined ? name : `${name} ${part}`);
 
 /** Words these symptoms. Units with the same problem are one report, and so are backlogs. */
 export function reportsOf(subject: Subject, symptoms: readonly Symptom[], nowMs: number): Report[] {
@@ -138,7 +138,7 @@ function goneOf(all: readonly Unit[], { lives }: Situation): string[] {
 }
 
 function units(subject: Subject, kind: UnitProblem, symptoms: readonly Of<UnitProblem>[]): Report[] {
-  const [first, ...others] = symptoms.map(({ unit }) => unit);
+  const [first, ...others] = new Set(symptoms.map(({ unit }) => unit));
   if (first === undefined) return [];
   const all = [first, ...others] as const;
   const gone = goneOf(all, subject);

@@ -38,7 +38,7 @@ export type Sign = {
 
 export type SymptomKind = Sign['kind'];
 
-/** A sign, and the time from which it has been seen without a break. */
+/** A sign, and the time of the first model that showed it. */
 export type Symptom = Sign & { readonly sinceMs: number };
 
 const UNIT_PROBLEMS: Partial<Record<UnitStatus, UnitProblem>> = {
@@ -91,8 +91,9 @@ export function signsOf(
       continue;
     }
     // In a rolling restart another copy is missing each time, and each starts its own clock.
-    const missing = unit.copies.find((copy) => !isWorking(stateOfCopy(copy, lives)))?.process;
-    signs.push({ kind, key: `${key}\n${missing}`, holdMs: unit.holdMs ?? RESTART_MS, unit, status });
+    const missing = unit.copies.filter((copy) => !isWorking(stateOfCopy(copy, lives)));
+    for (const { process } of missing.length > 0 ? missing : [{ process: '' }])
+      signs.push({ kind, key: `${key}\n${process}`, holdMs: unit.holdMs ?? RESTART_MS, unit, status });
   }
   return [...signs, ...own];
 }

@@ -62,7 +62,7 @@ export const zh: typeof en = {
       names === null ? '它的 znode 还在，但没有进程持有对应的会话。' : `已离线：${names}。`,
     consequence: '应用已停止，或者连不上 ZooKeeper。',
     fix: '启动它；如果再次退出，请查看它的日志。',
-    retired: '如果它已经下线不用，请在“应用”页面选择“忘记”。',
+    retired: '如果它已经下线不用，请在“应用”页面选择“忽略”。',
   },
   noLeader: {
     text: (role) => joined('没有', role),

@@ -7,14 +7,16 @@ import type {
   AlertView,
   DeliveryReason,
 } from '@vivarium/contract';
+import { type RuleSetting, sendsAlerts } from '../engine/checks.ts';
+import { UNITS_NAMED_MAX } from '@vivarium/contract';
 import type { CollectorDeps } from '../engine/collector.ts';
 import type { HealthEngine } from '../engine/engine.ts';
-import { type RuleSetting, sendsAlerts } from '../engine/evaluator.ts';
 import { alertOf, listsNoApproval, NO_APPROVAL } from '../rule-settings.ts';
-import { AlertEvaluator, type AlertNews } from './alert-evaluator.ts';
 import { Channel } from './channel.ts';
 import { deliveryOutcome } from './delivery-outcome.ts';
 import { messageFor, type Sender, testMessageFor } from './message-forms.ts';
+import { type AlertNews, Notifier } from './notifier.ts';
+import { say } from './say.ts';
 import type { AlertsFile, StoredAlerts } from './stored-alerts.ts';
 
 /** Interval of resending firing alerts to Alertmanager, which expects repeats and decides itself when to notify. */
@@ -56,7 +58,7 @@ export class AlertService implements Alerts {
   readonly #deps: AlertsDeps;
   readonly #file: AlertsFile;
   readonly #endSteps: () => void;
-  readonly #evaluator: AlertEvaluator;
+  readonly #notifier: Notifier;
   readonly #channels: readonly Channel[];
   readonly #listeners = new Set<(alert: AlertView) => void>();
   readonly #timers: readonly ReturnType<typeof setInterval>[];
@@ -67,9 +69,11 @@ export class AlertService implements Alerts {
     const { health, declared } = deps;
     this.#deps = deps;
     this.#file = file;
-    this.#evaluator = new AlertEvaluator(stored.firing.map(({ alert, toldMs }) => ({ ...alert, toldMs })));
-    this.#endSteps = health.onStep((results, view) => this.#announce(this.#evaluator.step(results, view)));
+    this.#notifier = new Notifier(stored.firing);
+    this.#endSteps = health.onStep((results, view) => this.#announce(this.#notifier.step(results, view)));
     this.#channels = (declared?.to ?? []).map((destination) => new Channel(destination));
+    for (const [to, channel] of this.#channels.entries())
+      channel.onDropped = (subjects) => this.#sumUp(subjects, to);
     this.#messages = stored.messages;
     for (const message of stored.messages.toReversed()) this.#send(message);
     this.#timers = [setInterval(() => this.#renew(), RENEW_MS), setInterval(() => this.#save(), SAVE_MS)];
@@ -77,12 +81,12 @@ export class AlertService implements Alerts {
 
   view(): AlertsView {
     const { settings, declared, names } = this.#deps;
-    const { firing } = this.#evaluator;
+    const { firing } = this.#notifier;
     const rules = settings.flatMap((setting) => {
       const { rule, limit, alertAfterMs: forMs } = setting;
       const { name } = alertOf(rule);
       // A rule that only gives advice can have a finding of a higher level.
-      const isShown = sendsAlerts(setting, rule.level) || firing.some((each) => each.rule === name);
+      const isShown = sendsAlerts(setting, rule.level) || firing.some(({ alert }) => alert.rule === name);
       return forMs !== null && isShown ? [{ rule: name, forMs, limit, title: rule.title }] : [];
     });
     return {
@@ -90,7 +94,7 @@ export class AlertService implements Alerts {
         ...rules,
         ...(listsNoApproval(declared, names) ? [{ rule: NO_APPROVAL, forMs: 0, limit: null }] : []),
       ],
-      firing: firing.map(({ toldMs: _, ...alert }) => alert),
+      firing: firing.map(({ alert }) => alert),
       messages: [...this.#messages],
       destinations: this.#channels.map(({ destination: { kind }, host, fault }) => {
         const { cause, ...rest } = deliveryOutcome(fault);
@@ -135,12 +139,19 @@ export class AlertService implements Alerts {
     if (news.length > 0) this.#save();
   }
 
-  #notify(alert: AlertView): void {
+  #sumUp(subjects: readonly string[], to: number): void {
+    const [value, sinceMs] = [subjects.length, this.#deps.wallMs()];
+    const newUnits = { count: value, names: subjects.slice(0, UNITS_NAMED_MAX) };
+    const facts = { level: 'now', value, newUnits, text: say((t) => t.dropped(value)) } as const;
+    this.#notify({ rule: 'messages-dropped', about: null, ...facts, sinceMs, endedMs: null }, [to]);
+  }
+
+  #notify(alert: AlertView, destinations = [...this.#channels.keys()]): void {
     const message: AlertMessage = {
       id: (this.#messages[0]?.id ?? 0) + 1,
       atMs: this.#deps.wallMs(),
       alert,
-      deliveries: this.#channels.map((_, to) => ({ to, state: 'waiting', cause: null })),
+      deliveries: destinations.map((to) => ({ to, state: 'waiting', cause: null })),
     };
     this.#messages = [message, ...this.#messages].slice(0, MESSAGES_KEPT);
     this.#send(message);
@@ -157,14 +168,14 @@ export class AlertService implements Alerts {
         channel.post(
           () => this.#messageFor(channel, alert),
           (result) => this.#note(id, { to, ...result }),
-          `${alert.rule} ${alert.about}`,
+          `${alert.rule} ${alert.about ?? ''}`.trim(),
         );
     }
   }
 
   /** Takes the evidence and the fix from the present finding, so that a late message has no outdated advice. */
   #messageFor({ destination }: Channel, alert: AlertView): unknown {
-    const findings = this.#evaluator.findingsOf(alert);
+    const findings = this.#notifier.findingsOf(alert);
     return messageFor(destination, alert, this.#sender, this.#deps.wallMs(), findings);
   }
 
@@ -181,16 +192,16 @@ export class AlertService implements Alerts {
   }
 
   #renew(): void {
-    const { firing } = this.#evaluator;
+    const { firing } = this.#notifier;
     if (firing.length === 0) return;
     for (const channel of this.#channels)
       if (channel.destination.kind === 'alertmanager')
-        void channel.try(firing.flatMap((alert) => this.#messageFor(channel, alert)));
+        void channel.try(firing.flatMap(({ alert }) => this.#messageFor(channel, alert)));
   }
 
   #save(): void {
     void this.#file.save({
-      firing: this.#evaluator.firing.map(({ toldMs, ...alert }) => ({ alert, toldMs })),
+      firing: this.#notifier.firing,
       messages: [...this.#messages],
       znodes: [...this.#deps.znodeCounts.hourly],
     });

@@ -6,8 +6,8 @@ import { reportedFindings } from '../report/report.ts';
 import { en } from './en.ts';
 import { say } from './say.ts';
 
-/** Symptoms that a message names. */
-const SYMPTOMS_MAX = 5;
+/** Symptoms and units that a message names. */
+const NAMED_MAX = 5;
 
 /** The lines of a message below its heading. */
 export interface Details {
@@ -41,17 +41,28 @@ export function alertPlace({ sinceMs, endedMs }: AlertView, ensemble: string, la
 }
 
 /** Returns the evidence, the symptoms and the fix of a finding that is followed by its symptoms. */
-export function alertDetails(findings: readonly Finding[], language: Language): Details {
+export function alertDetails(
+  { newUnits, spreads }: AlertView,
+  findings: readonly Finding[],
+  language: Language,
+): Details {
   const [cause, ...symptoms] = reportedFindings(findings, language);
-  if (cause === undefined) return { facts: [], fix: [] };
   const t = say((texts) => texts)[language];
+  const { count = 0, names: units = [] } = newUnits ?? {};
+  const named = [
+    ...units.slice(0, NAMED_MAX),
+    ...(count > NAMED_MAX ? [t.moreSymptoms(count - NAMED_MAX)] : []),
+  ];
+  const news = count === 0 ? [] : [t.labelled(t.newUnits, named.join(', '))];
+  if (cause === undefined) return { facts: news.map((text) => ({ text })), fix: [] };
   const names = sayCommon(({ report }) => report)[language];
-  const more = symptoms.length - SYMPTOMS_MAX;
+  const more = symptoms.length - NAMED_MAX;
   return {
     facts: [
+      ...(spreads === undefined ? [] : news),
       `${names.evidence}: ${cause.evidence}`,
       ...symptoms
-        .slice(0, SYMPTOMS_MAX)
+        .slice(0, NAMED_MAX)
         .map(({ rule, text }) => `${rule === cause.rule ? names.part : names.symptom}: ${text}`),
       ...(more > 0 ? [t.moreSymptoms(more)] : []),
     ].map((text) => ({ text })),

@@ -44,6 +44,9 @@ export class Channel {
   readonly #attemptsAfterMs: readonly number[];
   readonly #stop = new AbortController();
   readonly #queue: Message[] = [];
+  readonly #dropped = new Set<string>();
+  /** Is called with the subjects of the messages that a full queue has dropped, once it is empty again. */
+  onDropped: (subjects: readonly string[]) => void = () => undefined;
   #wake = new AbortController();
   #pausedUntilMs = 0;
   #sending: Promise<void> | null = null;
@@ -76,8 +79,9 @@ export class Channel {
 
   /** Queues a message. `body` is called before each delivery attempt, and `report` after each attempt. */
   post(body: Message['body'], report: Message['report'], subject: string): void {
-    if (this.#queue.length >= WAITING_MAX)
-      this.#queue.shift()?.report({ state: 'failed', ...deliveryOutcome({ code: 'queueFull' }) });
+    const oldest = this.#queue.length >= WAITING_MAX ? this.#queue.shift() : undefined;
+    if (oldest !== undefined) this.#dropped.add(oldest.subject);
+    oldest?.report({ state: 'failed', ...deliveryOutcome({ code: 'queueFull' }) });
     this.#hurry((each) => each.subject === subject);
     this.#queue.push({ body, report, subject, failures: 0, dueMs: this.#dueAfter(0), isEarly: false });
     this.#sending ??= this.#sendAll();
@@ -157,6 +161,9 @@ export class Channel {
       state: reason === null ? 'sent' : isLast ? 'failed' : 'waiting',
       ...deliveryOutcome(reason),
     });
+    if (reason !== null || this.#queue.length > 0 || this.#dropped.size === 0) return;
+    this.onDropped([...this.#dropped]);
+    this.#dropped.clear();
   }
 }
 

@@ -24,7 +24,9 @@ export interface ChatService {
   fits(text: ChatText): boolean;
   sign?(request: Outgoing, secret: string, nowMs: number): Outgoing;
   readonly rates: readonly Rate[];
-  /** Codes after which the same message may succeed, with the time to wait, ms. */
+  /** Codes for a wrong token, signature or message. After any other code, the message is repeated. */
+  readonly final: readonly number[];
+  /** The time to wait after a code that is known to mean throttling, ms. */
   readonly busy: Readonly<Record<string, number>>;
 }
 
@@ -50,7 +52,8 @@ const dingtalk: ChatService = {
     return { address: signed, body };
   },
   rates: [{ most: 20, perMs: MINUTE_MS }],
-  busy: { '-1': 0, 130101: 600_000, 410100: 600_000 },
+  final: [40035, 43004, 310000, 400101, 400105, 460101],
+  busy: { 130101: 600_000, 410100: 600_000, 660026: MINUTE_MS },
 };
 
 /** Feishu's type `text` interprets `<at>`, while the text nodes of `post` are literal. Lark has the same interface. */
@@ -77,6 +80,7 @@ const feishu: ChatService = {
     { most: 100, perMs: MINUTE_MS },
     { most: 5, perMs: SECOND_MS },
   ],
+  final: [19001, 19002, 19021, 19022, 19024],
   busy: { 11232: 10_000 },
 };
 
@@ -87,7 +91,8 @@ const wecom: ChatService = {
   body: (text) => ({ msgtype: 'text', text: { content: wecomContent(text) } }),
   fits: (text) => Buffer.byteLength(wecomContent(text)) <= 2_048,
   rates: [{ most: 20, perMs: MINUTE_MS }],
-  busy: { '-1': 0, 45009: MINUTE_MS },
+  final: [40008, 40058, 93000],
+  busy: { 45009: MINUTE_MS },
 };
 
 export const CHAT_SERVICES: Readonly<Partial<Record<AlertDestinationKind, ChatService>>> = {

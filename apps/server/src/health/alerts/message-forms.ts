@@ -52,16 +52,17 @@ export function messageFor(
 ): unknown {
   const text = alertText(alert, language);
   const url = `${pageOf(sender)}/metrics?${momentOf(alert.sinceMs)}`;
-  const { rule, about, value, level, sinceMs, endedMs, isUnconfirmed = false } = alert;
-  const details = alertDetails(findings, language);
+  const { rule, about, value, level, sinceMs, endedMs, newUnits, spreads, isUnconfirmed = false } = alert;
+  const details = alertDetails(alert, findings, language);
   const chat = CHAT_SERVICES[kind];
   if (chat !== undefined) return chatMessage(chat, alert, details, sender, language);
   if (kind === 'slack') return { text: slackText(alert, details, sender.title, url, language) };
   if (kind === 'alertmanager') {
     const description = [...details.facts, ...details.fix].map((line) => line.text).join('\n');
-    return [
-      {
+    // Alertmanager notifies only about new labels, so further units are a second alert beside the first.
+    return [{}, ...(spreads === undefined ? [] : [{ spread: String(spreads) }])].map((labels) => ({
         labels: {
+...labels,
           alertname: `vivarium-${rule}`,
           ensemble: sender.ensemble,
           ...(about === null ? {} : { member: about }),
@@ -76,8 +77,7 @@ export function messageFor(
         startsAt: iso(sinceMs),
         endsAt: iso(endedMs ?? nowMs + ALERTMANAGER_KEEPS_MS),
         generatorURL: url,
-      },
-    ];
+}));
   }
   const [finding, ...symptoms] = reportedFindings(findings, language);
   return {
@@ -91,6 +91,7 @@ export function messageFor(
     about,
     value,
     text,
+    ...(newUnits && { newUnits }),
     since: iso(sinceMs),
     ended: endedMs === null ? null : iso(endedMs),
     ...(isUnconfirmed ? { isUnconfirmed } : {}),

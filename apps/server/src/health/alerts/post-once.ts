@@ -49,10 +49,9 @@ export async function postOnce(
     const verdict = chat === undefined ? null : bodyVerdict(text);
     // Feishu also puts its code into an answer with the status 400.
     if (verdict?.isRefusal === true && (ok || status === 400)) {
-      const [answer, pauseMs] = [refusalText(verdict, address, secret), chat?.busy[verdict.code]];
-      return pauseMs === undefined
-        ? { fault: { code: 'refused', answer } }
-        : { fault: { code: 'busy', answer }, pauseMs };
+      const code = chat?.final.includes(Number(verdict.code)) ? 'refused' : 'busy';
+      const answer = refusalText(verdict, address, secret);
+      return { fault: { code, answer }, pauseMs: chat?.busy[verdict.code] ?? 0 };
     }
     if (ok) return { fault: chat !== undefined && verdict === null ? { code: 'strangeAnswer' } : null };
     const fault = { code: status >= 300 && status < 400 ? 'redirected' : 'rejected', status } as const;

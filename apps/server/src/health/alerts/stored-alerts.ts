@@ -3,9 +3,16 @@ import { alertMessage, alertView } from '@vivarium/contract';
 import Type, { type Static } from 'typebox';
 import { JsonFile } from '../../storage/files/json-file.ts';
 
+/** A firing alert, the time of its last message, and the broken units that its messages have reported. */
+const sentAlert = Type.Object({
+  alert: alertView,
+  toldMs: Type.Number(),
+  units: Type.Optional(Type.Array(Type.String())),
+});
+export type SentAlert = Static<typeof sentAlert>;
+
 const schema = Type.Object({
-  /** Alerts that are still firing. `toldMs` is the time of the last message that was sent about the alert. */
-  firing: Type.Array(Type.Object({ alert: alertView, toldMs: Type.Number() })),
+  firing: Type.Array(sentAlert),
   /** Newest first. */
   messages: Type.Array(alertMessage),
   /** Hourly samples of the znode count, oldest first. */

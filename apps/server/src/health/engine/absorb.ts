@@ -1,15 +1,11 @@
 import type { Finding, FindingSubject } from '@vivarium/contract';
 import { APPLICATIONS, EXPLANATIONS, type Explanation, type Scope } from './causes.ts';
+import { type Check, isFiring } from './checks.ts';
 import { isWorse, worstFirst } from './levels.ts';
-import type { Found } from './rule.ts';
 import { sayCommon } from './say.ts';
 
-/** A finding, with what its rule says about its relation to others. */
-export interface Candidate extends Pick<Found, 'key' | 'isSummary' | 'isGuess' | 'partOf'> {
-  readonly finding: Finding;
-  /** False while the problem has not lasted long enough to be listed. */
-  readonly hasLasted: boolean;
-}
+/** A check with the finding that it is, or will be once it fires. */
+export type Candidate = Check & { readonly finding: Finding };
 
 interface Link {
   readonly cause: Candidate;
@@ -18,10 +14,10 @@ interface Link {
 
 /**
  * Returns the findings that have lasted, worst first, each cause followed by its symptoms. A cause takes the level of
- * its worst symptom. A muted or guessed cause has no symptoms, and a muted finding is no symptom.
+ * its worst symptom. A muted, guessed or unconfirmed cause has no symptoms, and a muted finding is no symptom.
  */
 export function absorbSymptoms(all: readonly Candidate[]): Finding[] {
-  const listed = all.filter(({ hasLasted }) => hasLasted);
+  const listed = all.filter(isFiring);
   const links = linksOf(listed, all);
   const symptoms = new Map<Candidate, Candidate[]>();
   for (const each of listed.filter((one) => links.has(one))) {
@@ -53,9 +49,10 @@ function asSymptom(finding: Finding, cause: Finding, keepsFix = false): Finding 
 function linksOf(listed: readonly Candidate[], all: readonly Candidate[]): Map<Candidate, Link> {
   const links = new Map<Candidate, Link>();
   const open = listed.filter(({ finding }) => finding.mute === null);
-  for (const part of open.filter(({ partOf }) => partOf !== undefined)) {
+  for (const part of open.filter(({ found }) => found.partOf !== undefined)) {
     const cause = listed.find(
-      ({ finding, key, isSummary }) => finding.rule === part.finding.rule && isSummary && key === part.partOf,
+      ({ finding, found: { key, isSummary } }) =>
+        finding.rule === part.finding.rule && isSummary && key === part.found.partOf,
     );
     if (cause !== undefined && cause !== part) links.set(part, { cause, keepsFix: false });
   }
@@ -84,16 +81,22 @@ function rootOf(each: Candidate, links: ReadonlyMap<Candidate, Link>): Candidate
 }
 
 function isCause(each: Candidate, { causes, only, scope }: Explanation): boolean {
-  return each.isGuess !== true && isAmong(each, causes, scope) && (only?.(each.finding) ?? true);
+  return (
+    !each.found.isGuess &&
+    !each.isUnconfirmed &&
+    isAmong(each, causes, scope) &&
+    (only?.(each.finding) ?? true)
+  );
 }
 
 function isAmong(
-  { finding: { rule, subject }, key = '' }: Candidate,
+  { finding: { rule, subject }, found: { key = '' }, isUnconfirmed }: Candidate,
   names: readonly string[],
   scope: Scope,
 ): boolean {
   const isOfApplication = subject.application !== undefined || rule.startsWith('application-');
-  if (isOfApplication && scope !== 'application') return names.includes(APPLICATIONS);
+  if (isOfApplication && names.includes(APPLICATIONS)) return scope !== 'application' || isUnconfirmed;
+  if (isOfApplication && scope !== 'application') return false;
   return names.includes(rule) || names.includes(`${rule}:${key.split(' ').at(-1)}`);
 }
 
@@ -106,7 +109,7 @@ function reaches(cause: Candidate, symptom: Candidate, scope: Scope, membersOut:
   if (scope === 'application') return subject.application === symptom.finding.subject.application;
   if (scope !== 'subject') return true;
   const names = namesOf(subject);
-  if (subject.kind === 'ensemble' && cause.isSummary !== true && membersOut !== 1) return false;
+  if (subject.kind === 'ensemble' && cause.found.isSummary !== true && membersOut !== 1) return false;
   return namesOf(symptom.finding.subject).every((name) => names.includes(name));
 }
 

@@ -132,7 +132,8 @@ export const EXPLANATIONS: readonly Explanation[] = [
   // The dashboard itself.
   { causes: ['dashboard-disk'], only: isUrgent, symptoms: ['audit'], scope: 'ensemble' },
 
-  // Within an application.
+  // Within an application. In this scope, `APPLICATIONS` stands for the findings that cannot be checked any more.
+  { causes: ['application-gone'], symptoms: [APPLICATIONS], scope: 'application' },
   { causes: ['application-no-leader'], symptoms: ['application-leader-changes'], scope: 'application' },
   {
     causes: ['application-unit-down'],

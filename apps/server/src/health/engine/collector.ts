@@ -18,6 +18,8 @@ export interface Gap {
   readonly setting?: string;
   /** Whether waiting some seconds is enough. The verdict is not "healthy" until then. */
   readonly isPending?: boolean;
+  /** Whether it may hide an outage, so that the verdict is not "healthy" although waiting does not help. */
+  readonly withholdsVerdict?: boolean;
 }
 
 /** The result of one read. Without `value`, `gaps` says why; with it, `gaps` says what it lacks. */

@@ -8,6 +8,8 @@ export const en = {
   planFailed: (error: string) => `The steps could not be planned: ${error}. This is a bug in Vivarium.`,
   ruleFailed: (error: string) => `The rule failed: ${error}. This is a bug in Vivarium.`,
   suspected: (text: string) => `${text}. It is reported if it lasts.`,
+  unconfirmed: (evidence: string) =>
+    `${evidence} This is the last known state; it cannot be checked at present.`,
   fixCause: (cause: string) => `Fix the cause first: ${cause}.`,
   tooMany: (n: number) => `${many(n, 'further finding')} of this rule not listed.`,
   blocked: (word: string, members: string) => `The command ${word} is blocked on ${members}.`,

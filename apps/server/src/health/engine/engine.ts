@@ -3,8 +3,8 @@ import type { Change, HealthState, HealthView, MuteBody } from '@vivarium/contra
 import type { Author } from '../../base/author.ts';
 import { refuse } from '../../base/faults.ts';
 import type { Hub } from '../../stream/hub.ts';
+import { Checks, collectorsOf, type RuleResult, type RuleSetting } from './checks.ts';
 import type { CollectorDeps, Pace } from './collector.ts';
-import { collectorsOf, Evaluator, type RuleResult, type RuleSetting } from './evaluator.ts';
 import { FactStore } from './fact-store.ts';
 import { attentionOf, healthOf } from './health-view.ts';
 import type { Mutes } from './mutes.ts';
@@ -36,12 +36,13 @@ export type StepListener = (results: readonly RuleResult[], view: HealthView) =>
 export class HealthEngine {
   readonly #options: EngineOptions;
   readonly #facts: FactStore;
-  readonly #evaluator: Evaluator;
+  readonly #checks: Checks;
   readonly #listeners = new Set<StepListener>();
   readonly #timer: ReturnType<typeof setInterval>;
   readonly #published = new Map<string, string>([['attention', '{"kind":"attention","items":[]}']]);
   readonly #unfollow: () => void;
   #calmSteps = 0;
+  #results: readonly RuleResult[] = [];
   #view: HealthView;
   #watchedAtMs = Number.NEGATIVE_INFINITY;
   #check: { readonly atMs: number; readonly done: Promise<unknown> } | null = null;
@@ -51,7 +52,7 @@ export class HealthEngine {
     const { settings, deps, wallMs, checkUpMs = Number.POSITIVE_INFINITY } = options;
     this.#options = options;
     this.#facts = new FactStore(collectorsOf(settings), deps, wallMs);
-    this.#evaluator = new Evaluator(settings, checkUpMs / 2);
+    this.#checks = new Checks(settings, checkUpMs / 2);
     this.#view = this.evaluate();
     this.#timer = setInterval(() => this.#tick(), STEP_MS);
     this.#unfollow = options.hub.followEach(({ kind }) => {
@@ -98,11 +99,14 @@ export class HealthEngine {
     return this.evaluate();
   }
 
-  /** @throws NOT_FOUND if there is no such finding */
+  /** @throws NOT_FOUND if there is no such finding or unit */
   async mute(body: MuteBody, author: Author): Promise<HealthView> {
     const finding = this.#view.findings.find(({ id }) => id === body.id);
     if (finding === undefined) throw refuse('NOT_FOUND');
-    await this.#options.mutes.mute(finding, body, author);
+    const { units = [] } =
+      this.#results.flatMap(({ checks }) => checks).find(({ id }) => id === body.id) ?? {};
+    if (body.units?.some((unit) => !units.includes(unit))) throw refuse('NOT_FOUND');
+    await this.#options.mutes.mute(finding, { units: [...units], ...body }, author);
     return this.evaluate();
   }
 
@@ -114,6 +118,7 @@ export class HealthEngine {
   /** Drops what was read under the earlier masks, and looks again. */
   forgetValues(): void {
     this.#facts.forgetValues();
+    this.#checks.forgetValues();
     this.#step();
   }
 
@@ -122,9 +127,10 @@ export class HealthEngine {
     if (this.#isClosed) return this.#view;
     const { deps, mutes, wallMs } = this.#options;
     const checkedAtMs = wallMs();
-    const results = this.#evaluator.step(this.#facts.latest, checkedAtMs);
+    const results = this.#checks.step(this.#facts.latest, checkedAtMs, mutes.covers);
     const isUnreachable = deps.source.status.viewModel.current.verdict.kind === 'unreachable';
     const health = healthOf({ results, muteOf: mutes.of, isUnreachable });
+    this.#results = results;
     this.#view = { ...health, checkedAtMs, coverage: this.#facts.coverage() };
     this.#publish({ kind: 'health', health: this.state });
     this.#publish({ kind: 'attention', items: attentionOf(results, health.findings) });

@@ -9,9 +9,10 @@ import type {
   MuteView,
   UncheckedRule,
 } from '@vivarium/contract';
+import { UNITS_NAMED_MAX } from '@vivarium/contract';
 import { absorbSymptoms, type Candidate } from './absorb.ts';
+import { type Check, isFiring, type RuleResult } from './checks.ts';
 import type { Gap } from './collector.ts';
-import type { Observed, RuleResult } from './evaluator.ts';
 import { worstFirst } from './levels.ts';
 import type { Rule } from './rule.ts';
 import { sayCommon } from './say.ts';
@@ -21,7 +22,7 @@ const UNCHECKED_MAX = 1 / 3;
 /** Findings that are listed for one rule. Muted ones do not count. */
 const LISTED_MAX = 50;
 
-export type MuteOf = (id: string, level: FindingLevel) => MuteView | null;
+export type MuteOf = (id: string, level: FindingLevel, units?: readonly string[]) => MuteView | null;
 
 export interface ViewInputs {
   readonly results: readonly RuleResult[];
@@ -40,25 +41,23 @@ export function healthOf({
   const passed: HealthView['passed'] = [];
   const unchecked: UncheckedRule[] = [];
   let isOpen = false;
-  for (const { rule, observed, gaps, summary, isUnused } of results) {
+  for (const { rule, checks, gaps, summary, isUnused } of results) {
     const { id, title } = rule;
-    const own = observed.map((each) => candidateOf(rule, each, muteOf));
-    const all = own.filter(({ hasLasted }) => hasLasted);
+    const own = checks.map((each) => candidateOf(rule, each, muteOf));
+    const all = own.filter(isFiring);
     // A summary goes first, so that the limit does not separate it from its parts.
     const open = worstFirst(all.filter(({ finding }) => finding.mute === null)).toSorted(
-      (a, b) => Number(a.partOf !== undefined) - Number(b.partOf !== undefined),
+      (a, b) => Number(a.found.partOf !== undefined) - Number(b.found.partOf !== undefined),
     );
     const unlisted = new Set(open.slice(LISTED_MAX));
     candidates.push(...own.filter((each) => !unlisted.has(each)));
     const missing: Gap[] = [...gaps];
     if (unlisted.size > 0) missing.push({ reason: sayCommon((t) => t.tooMany(unlisted.size)) });
-    const suspect = observed.find(({ hasLasted }) => !hasLasted);
+    const [suspect] = worstFirst(own.filter((each) => !isFiring(each)));
     if (suspect !== undefined)
-      missing.push({
-        reason: sayCommon((t, l) => t.suspected(suspect.found.words[l].text)),
-        isPending: true,
-      });
-    isOpen ||= gaps.some(({ isPending }) => isPending) || (suspect !== undefined && rule.isOutage === true);
+      missing.push({ reason: sayCommon((t, l) => t.suspected(suspect.finding.text[l])), isPending: true });
+    isOpen ||= gaps.some(({ isPending, withholdsVerdict }) => isPending || withholdsVerdict);
+    isOpen ||= own.some(({ hasPending, level }) => hasPending && level !== 'advice');
     if (missing.length > 0) unchecked.push(uncheckedOf(rule, missing));
     else if (all.length === 0 && isUnused !== true)
       passed.push({ rule: id, title, summary: summary ?? null });
@@ -81,8 +80,10 @@ export function healthOf({
 
 /** Returns the findings that the stream's `attention` message has a form for, most urgent first. */
 export function attentionOf(results: readonly RuleResult[], findings: readonly Finding[]): AttentionItem[] {
-  const items = new Map(results.flatMap(({ observed }) => observed.map(({ id, found }) => [id, found.item])));
-  return findings.flatMap(({ id, sinceMs, mute }) => (mute === null ? (items.get(id)?.(sinceMs) ?? []) : []));
+  const items = new Map(results.flatMap(({ checks }) => checks.map(({ id, found }) => [id, found.item])));
+  return findings.flatMap(({ id, sinceMs, mute, isUnconfirmed }) =>
+    mute === null && !isUnconfirmed ? (items.get(id)?.(sinceMs) ?? []) : [],
+  );
 }
 
 /** Counts findings by level, without symptoms. `otherwise` is the state if nothing needs action; `unknown` always prevails. */
@@ -109,17 +110,19 @@ export function verdictOf(
 
 /** Whether a finding explains why nothing answers, such as an expired certificate. */
 function hasCause(findings: readonly Finding[], outages: readonly string[]): boolean {
-  return findings.some(({ rule, level }) => level === 'now' && !outages.includes(rule));
+  return findings.some(
+    ({ rule, level, isUnconfirmed }) => level === 'now' && !isUnconfirmed && !outages.includes(rule),
+  );
 }
 
-function candidateOf(rule: Rule, observed: Observed, muteOf: MuteOf): Candidate & Pick<Finding, 'level'> {
-  const { found, hasLasted } = observed;
+function candidateOf(rule: Rule, check: Check, muteOf: MuteOf): Candidate & Pick<Finding, 'level'> {
+  const finding = findingOf(rule, check);
   // Looking a mute up can end it, which a mere suspicion must not do.
-  const finding = findingOf(rule, observed, hasLasted ? muteOf : () => null);
-  return { ...found, finding, hasLasted, level: finding.level };
+  const mute = isFiring(check) ? muteOf(check.id, finding.level, check.units) : null;
+  return { ...check, finding: { ...finding, mute }, level: finding.level };
 }
 
-function findingOf(rule: Rule, { id, found, sinceMs }: Observed, muteOf: MuteOf): Finding {
+export function findingOf(rule: Rule, { id, found, sinceMs, units, isUnconfirmed }: Check): Finding {
   const { subject, words, level = rule.level } = found;
   const part = (name: keyof Wording): LocalText => ({ en: words.en[name], zh: words.zh[name] });
   return {
@@ -128,7 +131,7 @@ function findingOf(rule: Rule, { id, found, sinceMs }: Observed, muteOf: MuteOf)
     level,
     subject,
     text: part('text'),
-    evidence: part('evidence'),
+    evidence: isUnconfirmed ? sayCommon((t, l) => t.unconfirmed(words[l].evidence)) : part('evidence'),
     source: part('source'),
     consequence: part('consequence'),
     fix: part('fix'),
@@ -138,7 +141,9 @@ function findingOf(rule: Rule, { id, found, sinceMs }: Observed, muteOf: MuteOf)
     value: found.value ?? null,
     sinceMs,
     dueMs: found.dueMs ?? null,
-    mute: muteOf(id, level),
+    mute: null,
+    ...(units.length > 0 && { units: units.slice(0, UNITS_NAMED_MAX) }),
+    ...(isUnconfirmed && { isUnconfirmed }),
   };
 }
 
@@ -153,6 +158,6 @@ function uncheckedOf({ id, title }: Rule, gaps: readonly Gap[]): UncheckedRule {
     },
     gaps: gaps.map(({ reason, setting = null }) => ({ reason, setting })),
     setting: distinct(gaps.flatMap(({ setting }) => setting ?? [])).join('\n') || null,
-    isPending: gaps.every(({ isPending }) => isPending === true),
+    isPending: gaps.some(({ isPending }) => isPending === true),
   };
 }

@@ -9,10 +9,15 @@ import { JsonFile } from '../../storage/files/json-file.ts';
 import type { MuteOf } from './health-view.ts';
 import { isWorse } from './levels.ts';
 
-/** `level` is that of the finding when it was muted. */
-const stored = Type.Object({ id: Type.String(), level: findingLevel, mute: muteView });
+/** `level` is that of the finding when it was muted. Earlier releases stored no `units`. */
+const stored = Type.Object({
+  id: Type.String(),
+  level: findingLevel,
+  mute: muteView,
+  units: Type.Optional(Type.Array(Type.String())),
+});
 const schema = Type.Object({ mutes: Type.Array(stored) });
-type Stored = Static<typeof stored>;
+type Mute = Omit<Static<typeof stored>, 'units'> & { units: ReadonlySet<string> | undefined };
 
 export interface MutesDeps {
   /** The ensemble's folder. */
@@ -26,44 +31,58 @@ export interface MutesDeps {
 export class Mutes {
   readonly #deps: MutesDeps;
   readonly #file: JsonFile<typeof schema>;
-  readonly #mutes: Map<string, Stored>;
   readonly #turns = new Turns();
+  /** Newest first. A finding can have several, for different units. */
+  #mutes: readonly Mute[];
 
-  private constructor(deps: MutesDeps, file: JsonFile<typeof schema>, mutes: readonly Stored[]) {
+  private constructor(deps: MutesDeps, file: JsonFile<typeof schema>, mutes: readonly Mute[]) {
     this.#deps = deps;
     this.#file = file;
-    this.#mutes = new Map(mutes.map((each) => [each.id, each]));
+    this.#mutes = mutes;
   }
 
   static async open(deps: MutesDeps): Promise<Mutes> {
     const file = new JsonFile(join(deps.dir, 'mutes.json'), { version: 1, schema });
-    return new Mutes(deps, file, (await file.read())?.mutes ?? []);
+    const { mutes = [] } = (await file.read()) ?? {};
+    return new Mutes(
+      deps,
+      file,
+      mutes.map((each) => ({ ...each, units: each.units && new Set(each.units) })),
+    );
   }
 
-  /** Returns the mute of a finding. If its level has risen, ends the mute for good. */
-  readonly of: MuteOf = (id, level) => {
-    const known = this.#mutes.get(id);
-    if (known === undefined || known.mute.untilMs <= this.#deps.wallMs()) return null;
-    if (!isWorse(level, known.level)) return known.mute;
-    this.#mutes.delete(id);
-    void this.#turns.run(() => this.#file.save({ mutes: this.#others(id) }));
-    return null;
+  readonly covers = (id: string, unit: string): boolean =>
+    this.#running.some((each) => each.id === id && each.units?.has(unit));
+
+  /** Returns the mute of a finding, if all its units are muted. If their level has risen, ends the mute for good. */
+  readonly of: MuteOf = (id, level, units = []) => {
+    const known = this.#running.find(
+      (each) => each.id === id && (units[0] === undefined || each.units?.has(units[0]) !== false),
+    );
+    if (known === undefined) return null;
+    const hasRisen = isWorse(level, known.level);
+    if (hasRisen || known.units === undefined) {
+      known.units ??= new Set(units);
+      if (hasRisen) this.#mutes = this.#mutes.filter((each) => each !== known);
+      void this.#turns.run(() => this.#file.save(contentOf(this.#running)));
+    }
+    return !hasRisen && units.every((unit) => this.covers(id, unit)) ? known.mute : null;
   };
 
   /** Resolves when the mute is on disk. @throws the errors of the audit log and of the file system */
   mute(
     { id, level }: Pick<Finding, 'id' | 'level'>,
-    { reason, forMs }: MuteBody,
+    { reason, forMs, units }: MuteBody,
     author: Author,
   ): Promise<void> {
     const atMs = this.#deps.wallMs();
     const mute = { reason: reason.trim(), who: author.who, atMs, untilMs: atMs + forMs };
-    return this.#change(id, { id, level, mute }, author);
+    return this.#change(id, { id, level, mute, units: new Set(units) }, author);
   }
 
   /** @throws NOT_FOUND, and the errors of `mute` */
   async unmute(id: string, author: Author): Promise<void> {
-    if (!this.#mutes.has(id)) throw refuse('NOT_FOUND');
+    if (!this.#mutes.some((each) => each.id === id)) throw refuse('NOT_FOUND');
     await this.#change(id, null, author);
   }
 
@@ -71,12 +90,12 @@ export class Mutes {
     await this.#turns.settled();
   }
 
-  #others(id: string): Stored[] {
+  get #running(): Mute[] {
     const nowMs = this.#deps.wallMs();
-    return [...this.#mutes.values()].filter((each) => each.id !== id && each.mute.untilMs > nowMs);
+    return this.#mutes.filter(({ mute }) => mute.untilMs > nowMs);
   }
 
-  #change(id: string, next: Stored | null, { who, from }: Author): Promise<void> {
+  #change(id: string, next: Mute | null, { who, from }: Author): Promise<void> {
     const { audit, connection } = this.#deps;
     const what =
       next === null
@@ -84,15 +103,22 @@ export class Mutes {
         : ({ op: 'mute', forMs: next.mute.untilMs - next.mute.atMs, reason: next.mute.reason } as const);
     return this.#turns.run(async () => {
       const record = await audit.beginControl({ who, from, connection, about: id, members: [], ...what });
+      const isReplaced = ({ units = new Set() }: Mute): boolean =>
+        next === null || [...units].every((unit) => next.units?.has(unit));
+      const others = this.#running.filter((each) => each.id !== id || !isReplaced(each));
+      const mutes = next === null ? others : [next, ...others];
       let outcome = 'failed';
       try {
-        await this.#file.write({ mutes: [...this.#others(id), ...(next === null ? [] : [next])] });
+        await this.#file.write(contentOf(mutes));
         outcome = 'ok';
       } finally {
         await audit.end([[record, outcome]]);
       }
-      if (next === null) this.#mutes.delete(id);
-      else this.#mutes.set(id, next);
+      this.#mutes = mutes;
     });
   }
+}
+
+function contentOf(mutes: readonly Mute[]): Static<typeof schema> {
+  return { mutes: mutes.map(({ units, ...rest }) => ({ ...rest, ...(units && { units: [...units] }) })) };
 }

@@ -8,6 +8,7 @@ import type {
   FixStep,
   LocalText,
 } from '@vivarium/contract';
+import type { Course, Timing } from '../../base/life-cycle.ts';
 import type { Goal } from '../fixes/goal.ts';
 import type { Collector, Gap } from './collector.ts';
 
@@ -46,9 +47,25 @@ export interface Found {
   readonly item?: (sinceMs: number) => AttentionItem;
 }
 
+/** One broken subject or unit, which has a life cycle of its own. Failures with the same `about` are one finding. */
+export interface Failure extends Timing {
+  /** Unique within the rule. */
+  readonly key: string;
+  readonly about: string | null;
+  /** The name by which mutes and alerts know it, such as that of a shard. */
+  readonly unit?: string | undefined;
+  /** The rule's gaps at the time. */
+  readonly gaps?: readonly Gap[];
+  describe(group: readonly this[], sinceMs: number): Found;
+}
+
 /** The result of a rule. It has passed if there are neither findings nor gaps, of its own or of its facts. */
 export interface Outcome {
   readonly found?: readonly Found[];
+  /** Replaces `found` in a rule whose findings consist of units. */
+  readonly failures?: readonly Failure[];
+  /** Whether an earlier failure that is not found again is out of sight. Default: whether a new gap may concern it. */
+  isUnknown?(course: Course<Failure>): boolean;
   /** Parts that the rule could not check although it had its facts, for example a metric that a version lacks. */
   readonly gaps?: readonly Gap[];
   /** The figure to show beside a passed rule, such as "2.8 ms". */
@@ -89,10 +106,7 @@ interface Declaration {
    * messages. Default: a minute each.
    */
   readonly alert?: { readonly forMs: number; readonly calmMs: number; readonly name?: string };
-  /**
-   * Marks a rule that says only that something does not answer or serve. It withholds "healthy" during `holdMs`, and
-   * alone it cannot tell a broken ensemble from a wrong address.
-   */
+  /** Marks a rule that says only that something does not answer or serve, which a wrong address would explain too. */
   readonly isOutage?: boolean;
   /** Marks a rule about the running dashboard, which `vivarium doctor` leaves out. */
   readonly isAboutDashboard?: boolean;

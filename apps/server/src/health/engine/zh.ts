@@ -16,6 +16,7 @@ export const zh: typeof en = {
   planFailed: (error) => `无法生成修复步骤：${error}。这是 Vivarium 的缺陷。`,
   ruleFailed: (error) => `规则执行失败：${error}。这是 Vivarium 的缺陷。`,
   suspected: (text) => `${text}。若持续存在则会报告。`,
+  unconfirmed: (evidence) => `${evidence}这是最后已知的状态，目前无法再次检查。`,
   fixCause: (cause) => `请先解决根因：${cause}。`,
   tooMany: (n) => `此规则另有 ${count(n)} 个问题未列出。`,
   blocked: (word, members) => `${members} 禁用了 ${word} 命令。`,

@@ -53,7 +53,9 @@ export function gapsOf(states: readonly ApplicationState[]): Gap[] {
     const unread = unreadOf(state);
     if (unread === null) return [];
     const reason = say((t, language) => t.unread(labelOf(state, language), unread[language]));
-    return [isUpToDate(state) ? { reason } : { reason, setting: '--tap', isPending: true }];
+    return [
+      isUpToDate(state) ? { reason, withholdsVerdict: unread !== state.model.whyUnknown } : { reason, setting: '--tap', isPending: true },
+    ];
   });
   return gaps.slice(0, NAMED_MAX);
 }

@@ -1,6 +1,6 @@
 import type { Finding, HealthView } from '@vivarium/contract';
+import type { RuleResult } from '../engine/checks.ts';
 import type { Gap } from '../engine/collector.ts';
-import type { RuleResult } from '../engine/evaluator.ts';
 import { verdictOf } from '../engine/health-view.ts';
 import { worstFirst } from '../engine/levels.ts';
 import { isOutOfSight } from '../engine/out-of-sight.ts';
@@ -34,12 +34,12 @@ export class Sightings {
 
   add(results: readonly RuleResult[], { findings, checkedAtMs: lastSeenMs }: HealthView): void {
     const listed = new Map(findings.map((each) => [each.id, each]));
-    for (const { rule, observed, gaps } of results) {
-      const present = new Set(observed.map(({ id }) => id));
+    for (const { rule, checks, gaps } of results) {
+      const present = new Set(checks.map(({ id }) => id));
       for (const [id, each] of this.#seen)
         if (each.finding.rule === rule.id && !listed.has(id) && each.state !== 'gone')
           each.state = present.has(id) || isOutOfSight(each.about, gaps, each.gaps) ? 'unsure' : 'gone';
-      for (const { id, about } of observed) {
+      for (const { id, about } of checks) {
         const [finding, before] = [listed.get(id), this.#seen.get(id)];
         const times = before === undefined ? 1 : before.times + Number(before.state === 'gone');
         if (finding !== undefined)

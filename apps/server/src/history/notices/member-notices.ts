@@ -1,11 +1,15 @@
 import type { Change, EventView, FailoverSummary, NoticeFacts, StandingView } from '@vivarium/contract';
 import { type EnsembleView, hasQuorum, isVague, type Suspension } from '@vivarium/timeline';
+import { type Course, LifeCycle } from '../../base/life-cycle.ts';
 import type { EnsembleViewModel } from '../../source/ensemble/view-model.ts';
 import type { Hub } from '../../stream/hub.ts';
-import { Outages } from './outages.ts';
 
-/** Key under which `Outages` tracks a lost quorum. All other keys are member names. */
+/** Key of a lost quorum. All other keys are member names. */
 const QUORUM = '';
+/** Minimum duration of a reported outage, ms. Filters out quick restarts and single late answers. */
+const SHORT_MS = 1_000;
+/** An outage counts as over only after this long without a failure, ms. An overloaded member answers intermittently. */
+const STEADY_MS = 3_000;
 
 /** Callback for a member event. `failover` identifies the recorded election that belongs to it, if any. */
 export type MemberListener = (facts: NoticeFacts, atMs: number, failover: number | null) => void;
@@ -16,7 +20,7 @@ export class MemberNotices {
   readonly #listeners = new Set<MemberListener>();
   /** Members that have answered at least once. The others count as starting, not as down. */
   readonly #seen = new Set<string>();
-  /** The latest failure of each member. A process that ends may reset a connection before it refuses the next. */
+  /** The latest failure of all that is down. A process that ends may reset a connection before it refuses the next. */
   readonly #failures = new Map<string, NoticeFacts>();
   readonly #elections = new Set<number>();
   /** The latest election, or null once it has finished (members have joined and a write has been acknowledged). */
@@ -29,7 +33,12 @@ export class MemberNotices {
   #otherTreeMs: number | undefined;
   /** Start of the latest time without sight that was reported. */
   #unobservedMs: number | undefined;
-  readonly #outages = new Outages();
+  readonly #outages = new LifeCycle<NoticeFacts>(({ phase, sinceMs }) => ({
+    forMs: SHORT_MS,
+    calmMs: phase === 'firing' ? STEADY_MS : 0,
+    datedMs: sinceMs,
+  }));
+  readonly #timers = new Set<ReturnType<typeof setTimeout>>();
   readonly #unfollow: () => void;
 
   constructor({ hub, viewModel }: { readonly hub: Hub; readonly viewModel: EnsembleViewModel }) {
@@ -56,7 +65,13 @@ export class MemberNotices {
 
   /** Immediately reports an unfinished election, and any outage whose end is not yet reported. */
   flush(): void {
-    this.#outages.close();
+    for (const timer of this.#timers) clearTimeout(timer);
+    this.#timers.clear();
+    this.#failures.clear();
+    for (const [key, outage] of this.#outages.courses) {
+      if (outage.reading === 'fine') this.#ended(outage);
+      this.#outages.forget(key);
+    }
     if (this.#running !== null) this.#elected(this.#running, this.#running.startedAtMs);
   }
 
@@ -91,24 +106,49 @@ export class MemberNotices {
 
   #quorum({ verdict }: StandingView, nowMs: number): void {
     if (verdict.kind === 'led' || verdict.kind === 'leaderUnseen') this.#wasLed = true;
-    if (verdict.kind !== 'noQuorum' || verdict.isUncertain) this.#outages.end(QUORUM, nowMs);
-    else if (this.#wasLed)
-      this.#outages.begin(QUORUM, nowMs, { onBegun: () => this.#notify({ what: 'quorumLost' }, nowMs) });
+    if (verdict.kind !== 'noQuorum' || verdict.isUncertain) this.#note(QUORUM, null, nowMs);
+    else if (this.#wasLed) this.#note(QUORUM, { what: 'quorumLost' }, nowMs);
   }
 
   #member({ what, member, detail, reason, atMs }: EventView): void {
     if (member === null) return;
     if (what === 'memberUp') {
       this.#seen.add(member);
-      this.#outages.end(member, atMs);
+      this.#note(member, null, atMs);
     } else if ((what === 'memberDown' || what === 'memberUnreachable') && this.#seen.has(member)) {
       const facts = { what: 'memberDown', name: member, cause: detail, reason: reason ?? null } as const;
-      this.#failures.set(member, what === 'memberDown' ? facts : { ...facts, isUnobserved: true });
-      this.#outages.begin(member, atMs, {
-        onBegun: () => this.#notify(this.#failures.get(member) ?? facts, atMs),
-        onEnded: (endMs) => this.#notify({ what: 'memberBack', name: member, awayMs: endMs - atMs }, endMs),
-      });
+      this.#note(member, what === 'memberDown' ? facts : { ...facts, isUnobserved: true }, atMs);
     }
+  }
+
+  /** Records a failure or a recovery, and judges it again when it may have lasted. */
+  #note(key: string, failure: NoticeFacts | null, atMs: number): void {
+    const hasChanged = this.#failures.has(key) !== (failure !== null);
+    if (hasChanged) this.#judge(atMs);
+    if (failure === null) this.#failures.delete(key);
+    else this.#failures.set(key, failure);
+    if (!hasChanged) return;
+    this.#judge(atMs);
+    const waitMs = failure === null ? STEADY_MS : SHORT_MS;
+    const timer = setTimeout(() => {
+      this.#timers.delete(timer);
+      this.#judge(atMs + waitMs);
+    }, waitMs);
+    this.#timers.add(timer);
+  }
+
+  #judge(nowMs: number): void {
+    for (const [key, failure] of this.#failures) {
+      const before = this.#outages.courses.get(key)?.phase;
+      const { phase, sinceMs } = this.#outages.broken(key, failure, nowMs);
+      if (phase === 'firing' && before !== phase) this.#notify(failure, sinceMs);
+    }
+    for (const outage of this.#outages.settle(nowMs)) this.#ended(outage);
+  }
+
+  #ended({ value, phase, sinceMs, readingSinceMs: endMs }: Course<NoticeFacts>): void {
+    if (phase === 'firing' && value.what === 'memberDown')
+      this.#notify({ what: 'memberBack', name: value.name, awayMs: endMs - sinceMs }, endMs);
   }
 
   #election(failover: FailoverSummary, nowMs: number): void {

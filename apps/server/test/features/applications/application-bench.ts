@@ -1,7 +1,9 @@
-import type { AttentionItem, Finding, HealthView } from '@vivarium/contract';
+import { Notifier } from '../../../src/health/alerts/notifier.ts';
+import type { Mutes } from '../../../src/health/engine/mutes.ts';
+import type { AlertView, AttentionItem, Finding, HealthView } from '@vivarium/contract';
 import { ApplicationRegistry } from '../../../src/features/applications/application-registry.ts';
+import { Checks } from '../../../src/health/engine/checks.ts';
 import type { CollectorDeps } from '../../../src/health/engine/collector.ts';
-import { Evaluator } from '../../../src/health/engine/evaluator.ts';
 import { FactStore } from '../../../src/health/engine/fact-store.ts';
 import { attentionOf, healthOf } from '../../../src/health/engine/health-view.ts';
 import { applicationStates } from '../../../src/health/facts/applications.ts';
@@ -25,6 +27,7 @@ interface BenchOptions {
   readonly readsInBackground?: boolean;
   readonly dir?: string;
   readonly startMs?: number;
+  readonly mutes?: Mutes;
 }
 
 /** The registry and the rules for applications on a recorded tree, with a clock that the test advances. */
@@ -43,14 +46,22 @@ export class ApplicationBench {
   connection: object | null = {};
   /** Reads of the paths that match wait for `until`. */
   held: { readonly paths: RegExp; readonly until: Promise<void> } | null = null;
+  /** The paths whose data and children may not be read. */
+  readonly denied = new Set<string>();
+  verdict: HealthView['verdict']['state'] = 'checking';
+  /** The alert of each message so far. */
+  readonly alerts: AlertView[] = [];
+  notifier = new Notifier();
+  readonly #mutes: Mutes | undefined;
   readonly #facts: FactStore;
-  readonly #evaluator: Evaluator;
+  readonly #checks: Checks;
   readonly #pace;
 
   constructor(tree: RecordedTree, options: BenchOptions = {}) {
     const { isFree = false, isFollowed = true, doctorS, dir = null, startMs = 0 } = options;
     const wallMs = () => this.nowMs;
     this.nowMs = startMs;
+    this.#mutes = options.mutes;
     const index = new TreeIndex({
       ...options,
       tree: this.#counted(tree.reader),
@@ -80,8 +91,8 @@ export class ApplicationBench {
       { applications, demo, index } as unknown as CollectorDeps,
       wallMs,
     );
-    const settings = [...SHARED_RULES, replicationQueue, shrunkIsr].map((rule) => settingOf(rule));
-    this.#evaluator = new Evaluator(settings, doctorS === undefined ? undefined : doctorS * 500);
+    const settings = [...SHARED_RULES, replicationQueue, shrunkIsr].map((rule) => ({ ...settingOf(rule), alertAfterMs: 0 }));
+    this.#checks = new Checks(settings, doctorS === undefined ? undefined : doctorS * 500);
   }
 
   /** Lets time pass in steps, and returns the rules that have findings at the end. */
@@ -89,8 +100,11 @@ export class ApplicationBench {
     for (let left = seconds; left > 0; left -= stepS) {
       this.nowMs += stepS * 1_000;
       await this.#facts.readDue(this.#pace, true);
-      const results = this.#evaluator.step(this.#facts.latest, this.nowMs);
-      const health = healthOf({ results, muteOf: () => null, isUnreachable: false });
+      const results = this.#checks.step(this.#facts.latest, this.nowMs, this.#mutes?.covers);
+      const health = healthOf({ results, muteOf: this.#mutes?.of ?? (() => null), isUnreachable: false });
+      const news = this.notifier.step(results, { ...health, checkedAtMs: this.nowMs });
+      this.alerts.push(...news.map(({ alert }) => alert));
+      this.verdict = health.verdict.state;
       this.findings = health.findings;
       this.unchecked = health.unchecked;
       this.items = attentionOf(results, this.findings);
@@ -108,8 +122,8 @@ export class ApplicationBench {
       };
     return {
       stat: counted(tree.stat),
-      data: counted(tree.data),
-      children: counted(tree.children),
+      data: counted(async (path) => (this.denied.has(path) ? 'NOAUTH' : tree.data(path))),
+      children: counted(async (path) => (this.denied.has(path) ? 'NOAUTH' : tree.children(path))),
       acl: tree.acl,
     };
   }

@@ -82,6 +82,12 @@ export class RecordedTree implements TreeSample {
     return this;
   }
 
+  /** Reports a change of a node and of its list of children, so that both are read again. */
+  touch(path: string): void {
+    this.#zxids.children.set(path, this.#zxids.last + 1);
+    this.#changed(path, 'changed');
+  }
+
   /** Hides a node's data, as a mask does. */
   mask(path: string): this {
     this.#masked.add(path);

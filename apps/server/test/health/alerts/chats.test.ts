@@ -162,6 +162,22 @@ describe('the rate limit of a bot', () => {
       receiver.received.length === 1 ? '{"errcode":-1,"errmsg":"系统繁忙"}' : '{"errcode":0}';
     expect((await post(channel, message(destination))).state).toBe('sent');
   });
+
+  it.each([['dingtalk', 660026], ['feishu', 9499], ['wecom', 45033]] as const)('of %s keeps the message after the code %i', async (kind, code) => {
+    const { channel, destination } = open(kind);
+    receiver.answer = () => JSON.stringify({ code });
+    const first = new Promise((resolve) => channel.post(() => message(destination), resolve, 'a'));
+    expect(await first).toMatchObject({ state: 'waiting', reason: { code: 'busy' } });
+  });
+});
+
+it('names the subjects that a full queue has dropped, once it is empty', async () => {
+  const channel = channelTo({ kind: 'webhook', url: { text: receiver.url }, place: 'a' });
+  const dropped = new Promise((resolve) => {
+    channel.onDropped = resolve;
+  });
+  for (let at = 0; at < 53; at += 1) void post(channel, {}, `${at}`);
+  expect(await dropped).toEqual(['0', '1', '2']);
 });
 
 it.each([

@@ -1,6 +1,6 @@
 import { plain } from '@vivarium/base';
 import { describe, expect, it } from 'vitest';
-import { AlertEvaluator, UNSEEN_MAX_MS } from '../../../src/health/alerts/alert-evaluator.ts';
+import { Notifier, UNSEEN_MAX_MS } from '../../../src/health/alerts/notifier.ts';
 import { settingsFor } from '../../../src/health/rule-settings.ts';
 import { type Moment, Scene, staged } from '../scene.ts';
 
@@ -8,7 +8,7 @@ import { type Moment, Scene, staged } from '../scene.ts';
 function alertsAt(
   scene: Scene,
   moments: Readonly<Record<number, Moment>>,
-  alerts = new AlertEvaluator(),
+  alerts = new Notifier(),
 ): string[] {
   const told: string[] = [];
   const last = Math.max(...Object.keys(moments).map(Number));
@@ -90,8 +90,8 @@ describe('an alert ends', () => {
   });
 
   it('unconfirmed if its rule was switched off during a restart', () => {
-    const stored = { rule: 'a', about: 'zk-1', value: null, sinceMs: 0, endedMs: null, toldMs: 0 };
-    const alerts = new AlertEvaluator([stored, { ...stored, rule: 'gone' }]);
+    const stored = { rule: 'a', about: 'zk-1', value: null, sinceMs: 0, endedMs: null };
+    const alerts = new Notifier([stored, { ...stored, rule: 'gone' }].map((alert) => ({ alert, toldMs: 0 })));
     expect(alertsAt(new Scene({ a: { alertAfterMs: null } }), { 0: { found } }, alerts)).toEqual([
       '0 a unconfirmed',
       '0 gone unconfirmed',

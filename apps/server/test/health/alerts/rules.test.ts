@@ -2,10 +2,11 @@ import { plain } from '@vivarium/base';
 import type { DeclaredRule } from '@vivarium/config';
 import type { AlertRule, Finding, MemberView } from '@vivarium/contract';
 import { describe, expect, it } from 'vitest';
-import { AlertEvaluator, type Firing, REPEAT_MS } from '../../../src/health/alerts/alert-evaluator.ts';
 import { alertText } from '../../../src/health/alerts/alert-text.ts';
+import { Notifier, REPEAT_MS } from '../../../src/health/alerts/notifier.ts';
+import type { SentAlert } from '../../../src/health/alerts/stored-alerts.ts';
+import { Checks } from '../../../src/health/engine/checks.ts';
 import type { Collector, CollectorDeps, Reading } from '../../../src/health/engine/collector.ts';
-import { Evaluator } from '../../../src/health/engine/evaluator.ts';
 import { znodeCount } from '../../../src/health/facts/znode-count.ts';
 import { settingsFor } from '../../../src/health/rule-settings.ts';
 import { answersOf, member, metricsOf, statusOf } from '../rule-bench.ts';
@@ -53,17 +54,17 @@ function factsOf({ isLed = true, second, figures, elections = [], znodes, large,
 }
 
 const DEFAULTS = settingsFor(null, []);
-const evaluatorOf = (firing: readonly Firing[] = []) => new AlertEvaluator(firing);
+const notifierOf = (firing: readonly SentAlert[] = []) => new Notifier(firing);
 
 /** Runs all rules every 5 simulated seconds. Returns one string per alert change, starting with its time in seconds. */
 function run(
   lastsMs: number,
   at: (ms: number) => Moment,
-  evaluator = evaluatorOf(),
+  notifier = notifierOf(),
   settings = DEFAULTS,
 ): string[] {
   const told: string[] = [];
-  const rules = new Evaluator(settings);
+  const rules = new Checks(settings);
   const unknown = { gaps: [{ reason: plain('unknown') }] };
   for (let ms = 0; ms <= lastsMs; ms += 5 * S) {
     const moment = at(ms);
@@ -71,7 +72,7 @@ function run(
     const latest = <T>({ name }: Collector<T>): Reading<T> =>
       facts[name] === undefined ? unknown : { value: facts[name] as T };
     const findings = (moment.muted ?? []).map((id) => ({ id, mute: {} }) as Finding);
-    const news = evaluator.step(rules.step(latest, START + ms), { findings, checkedAtMs: START + ms });
+    const news = notifier.step(rules.step(latest, START + ms), { findings, checkedAtMs: START + ms });
     for (const { alert, isRepeat } of news) {
       const what = isRepeat ? 'lasts' : alert.endedMs === null ? 'begins' : 'ends';
       told.push([ms / S, alert.rule, alert.about ?? '', what].filter((part) => part !== '').join(' '));
@@ -125,12 +126,12 @@ it('reports three leader changes in ten minutes, and their end', () => {
 
 it('sends any finding with its text, and only the end of a muted one', () => {
   const large = [{ path: '/config', what: 'data', bytes: 900_000 }];
-  const evaluator = evaluatorOf();
+  const notifier = notifierOf();
   const muted = ['large-znode /config data'];
-  expect(run(2 * MIN, () => ({ large, muted }), evaluator)).toEqual([]);
-  expect(run(2 * MIN, () => ({ large }), evaluator)).toEqual(['60 large-znode /config data begins']);
-  expect(evaluator.firing.map((alert) => alertText(alert))).toEqual(['Znode /config holds 879 KiB']);
-  expect(run(2 * MIN, () => ({ large: [] }), evaluator)).toEqual(['60 large-znode /config data ends']);
+  expect(run(2 * MIN, () => ({ large, muted }), notifier)).toEqual([]);
+  expect(run(2 * MIN, () => ({ large }), notifier)).toEqual(['60 large-znode /config data begins']);
+  expect(notifier.firing.map(({ alert }) => alertText(alert))).toEqual(['Znode /config holds 879 KiB']);
+  expect(run(2 * MIN, () => ({ large: [] }), notifier)).toEqual(['60 large-znode /config data ends']);
 });
 
 it('sends only the listed rules, with their limits, under either name of a rule', () => {
@@ -138,7 +139,7 @@ it('sends only the listed rules, with their limits, under either name of a rule'
     const rules: DeclaredRule[] = [{ when, forMs: 10 * S, limit: 20, on: [] }];
     const settings = settingsFor({ to: [], rules }, ['prod']);
     const moment: Moment = { figures: { fsyncMs: 21 }, second: { state: 'down' } };
-    expect(run(2 * MIN, () => moment, evaluatorOf(), settings)).toEqual(['10 fsync zk-2 begins']);
+    expect(run(2 * MIN, () => moment, notifierOf(), settings)).toEqual(['10 fsync zk-2 begins']);
   }
 });
 
@@ -159,21 +160,21 @@ it('reports a certificate that ends in less than 14 days until it is renewed', (
 });
 
 it('repeats a lasting problem after four hours, also over a restart', () => {
-  const evaluator = evaluatorOf();
-  const told = run(9 * HOUR, () => ({ isLed: false }), evaluator);
+  const notifier = notifierOf();
+  const told = run(9 * HOUR, () => ({ isLed: false }), notifier);
   const again = (times: number) => `${10 + (times * REPEAT_MS) / S} no-leader lasts`;
   expect(told).toEqual(['10 no-leader begins', again(1), again(2)]);
-  expect(run(MIN, () => ({ isLed: false }), evaluatorOf(evaluator.firing))).toEqual([]);
+  expect(run(MIN, () => ({ isLed: false }), notifierOf(notifier.firing))).toEqual([]);
 });
 
 it('neither raises nor resolves alerts while facts are unknown', () => {
-  const evaluator = evaluatorOf();
+  const notifier = notifierOf();
   const silent: Moment = { isLed: null };
-  expect(run(HOUR, () => silent, evaluator)).toEqual([]);
-  run(2 * MIN, () => ({ second: { outstanding: 50 } }), evaluator);
-  expect(evaluator.firing.map(({ rule }) => rule)).toEqual(['outstanding']);
-  expect(run(50 * MIN, () => silent, evaluator)).toEqual([]);
-  expect(run(5 * MIN, () => ({ second: { state: 'down' } }), evaluator)).toEqual([
+  expect(run(HOUR, () => silent, notifier)).toEqual([]);
+  run(2 * MIN, () => ({ second: { outstanding: 50 } }), notifier);
+  expect(notifier.firing.map(({ alert }) => alert.rule)).toEqual(['outstanding']);
+  expect(run(50 * MIN, () => silent, notifier)).toEqual([]);
+  expect(run(5 * MIN, () => ({ second: { state: 'down' } }), notifier)).toEqual([
     '60 member-silent zk-2 begins',
   ]);
 });
@@ -186,8 +187,8 @@ it('ends problems of members that have left the ensemble', () => {
     sinceMs: START - HOUR,
     endedMs: null,
   } as const;
-  const evaluator = evaluatorOf([{ ...gone, toldMs: START - HOUR }]);
-  expect(run(MIN, () => ({}), evaluator)).toEqual(['10 member-silent zk-9 ends']);
+  const notifier = notifierOf([{ alert: gone, toldMs: START - HOUR }]);
+  expect(run(MIN, () => ({}), notifier)).toEqual(['10 member-silent zk-9 ends']);
 });
 
 it('stores one count an hour, and finds the one of a day ago after a restart', async () => {

@@ -1,6 +1,6 @@
 import type { Finding, MemberView } from '@vivarium/contract';
+import { Checks, type RuleResult } from '../../../src/health/engine/checks.ts';
 import type { Collector, Reading } from '../../../src/health/engine/collector.ts';
-import { Evaluator, type RuleResult } from '../../../src/health/engine/evaluator.ts';
 import { healthOf } from '../../../src/health/engine/health-view.ts';
 import { conf } from '../../../src/health/facts/commands.ts';
 import { differences } from '../../../src/health/facts/differences.ts';
@@ -76,7 +76,7 @@ export function diagnose(
   ]);
   const latest = <T>(collector: Collector<T>): Reading<T> => ({ value: facts.get(collector) as T });
   const settings = unless('split', SETTINGS) ?? SETTINGS.filter(({ rule }) => !OF_SPLIT.includes(rule.id));
-  const planned = new Evaluator(settings, 0).step(latest, Date.parse(AT));
+  const planned = new Checks(settings, 0).step(latest, Date.parse(AT));
   const results =
     planner === realPlanner
       ? planned
@@ -90,10 +90,10 @@ function replanned(
   { plan }: Planner,
   facts: Omit<Situation, 'goals'>,
 ): RuleResult[] {
-  const goals = results.flatMap(({ observed }) => observed.flatMap(({ found }) => found.goal ?? []));
+  const goals = results.flatMap(({ checks }) => checks.flatMap(({ found }) => found.goal ?? []));
   return results.map((result) => ({
     ...result,
-    observed: result.observed.map((each) => {
+    checks: result.checks.map((each) => {
       const { steps: _, ...found } = each.found;
       const steps = found.goal === undefined ? [] : plan(found.goal, { ...facts, goals });
       return { ...each, found: steps.length > 0 ? { ...found, steps } : found };

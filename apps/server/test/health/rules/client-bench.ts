@@ -1,7 +1,7 @@
 import type { Finding } from '@vivarium/contract';
 import { OpCode } from '@vivarium/jute';
+import { Checks } from '../../../src/health/engine/checks.ts';
 import type { CollectorDeps } from '../../../src/health/engine/collector.ts';
-import { Evaluator } from '../../../src/health/engine/evaluator.ts';
 import { FactStore } from '../../../src/health/engine/fact-store.ts';
 import { healthOf } from '../../../src/health/engine/health-view.ts';
 import { CLIENT_RULES } from '../../../src/health/rules/clients/list.ts';
@@ -136,7 +136,7 @@ export async function watch(
   };
   const collectors = CLIENT_RULES.flatMap(({ needs, uses }) => Object.values({ ...needs, ...uses }));
   const facts = new FactStore(collectors, deps as unknown as CollectorDeps, () => nowMs);
-  const evaluator = new Evaluator(CLIENT_RULES.map((rule) => settingOf(rule)));
+  const checks = new Checks(CLIENT_RULES.map((rule) => settingOf(rule)));
   const seen = new Map<string, Finding>();
   const silent = new Set<string>();
   let unchecked: string[] = [];
@@ -145,7 +145,7 @@ export async function watch(
     answers = answersAt(second, at(second), counters);
     await facts.readDue('hurried');
     const health = healthOf({
-      results: evaluator.step(facts.latest, nowMs),
+      results: checks.step(facts.latest, nowMs),
       muteOf: () => null,
       isUnreachable: false,
     });

@@ -61,5 +61,19 @@ export class ApplicationSearch {
 async function isStillThere({ application, root }: Located, tree: TreeSample): Promise<boolean> {
   const names = await tree.names(root, MANY_NAMES);
   if (typeof names === 'string') return names === 'unknown';
-  return (await application.recognise(root, new Set(names), tree)) !== null;
+  // A hidden znode does not prove that the application was removed.
+  let isHidden = false;
+  const certainty = await application.recognise(root, new Set(names), {
+    async node(path) {
+      const node = await tree.node(path);
+      isHidden ||= typeof node === 'string' ? node === 'unknown' : node.data === null;
+      return node;
+    },
+    async names(path, max) {
+      const below = await tree.names(path, max);
+      isHidden ||= below === 'unknown';
+      return below;
+    },
+  });
+  return certainty !== null || isHidden;
 }

@@ -2,7 +2,13 @@ import { join } from 'node:path';
 import Type, { type Static } from 'typebox';
 import { JsonFile } from '../../../storage/files/json-file.ts';
 
-const entry = Type.Object({ id: Type.String(), goneSinceMs: Type.Number(), isForgotten: Type.Boolean() });
+const entry = Type.Object({
+  id: Type.String(),
+  goneSinceMs: Type.Number(),
+  isForgotten: Type.Boolean(),
+  isLeftover: Type.Optional(Type.Boolean()),
+  lastChange: Type.Optional(Type.Number()),
+});
 const schema = Type.Object({ applications: Type.Array(entry) });
 type Entry = Static<typeof entry>;
 
@@ -10,6 +16,8 @@ type Entry = Static<typeof entry>;
 export class Retirement {
   readonly #file: JsonFile<typeof schema> | null;
   readonly #entries: Map<string, Entry>;
+  /** The applications that were read since the dashboard started. */
+  readonly #seen = new Set<string>();
   #saved: Promise<unknown> = Promise.resolve();
 
   /** @param dir the ensemble's folder; null keeps everything in memory */
@@ -18,19 +26,21 @@ export class Retirement {
     this.#entries = new Map(this.#file?.readSync()?.applications.map((each) => [each.id, each]));
   }
 
-  isForgotten(id: string): boolean {
-    return this.#entries.get(id)?.isForgotten === true;
-  }
-
-  /** Records what a model shows. Returns since when the application is gone. A live process ends its retirement. */
-  note(id: string, life: 'gone' | 'live' | 'unknown', nowMs: number): number | undefined {
-    const known = this.#entries.get(id);
-    if (life === 'live' ? known !== undefined : life === 'gone' && known === undefined) {
-      if (life === 'live') this.#entries.delete(id);
-      else this.#entries.set(id, { id, goneSinceMs: nowMs, isForgotten: false });
-      this.#saved = this.#file?.save(this.#content) ?? this.#saved;
-    }
-    return this.#entries.get(id)?.goneSinceMs;
+  /**
+   * Records what a model shows, and returns the entry of an application that is gone. A live process ends its
+   * retirement. So does a `lastChange` that nobody watched, because the application may have run meanwhile.
+   */
+  note(id: string, life: 'gone' | 'live' | 'unknown', lastChange: number, nowMs: number): Entry | undefined {
+    const [known, seen] = [this.#entries.get(id), this.#seen.has(id)];
+    if (life === 'unknown') return known;
+    this.#seen.add(id);
+    if (life === 'live' ? known === undefined : known?.lastChange === lastChange) return known;
+    const fresh = { id, goneSinceMs: nowMs, isForgotten: false, isLeftover: !seen && known === undefined };
+    const hasRun = !seen && known?.lastChange !== undefined;
+    if (life === 'live') this.#entries.delete(id);
+    else this.#entries.set(id, { ...(hasRun ? fresh : (known ?? fresh)), lastChange });
+    this.#saved = this.#file?.save(this.#content) ?? this.#saved;
+    return this.#entries.get(id);
   }
 
   /** Resolves when it is on disk. @throws the errors of the file system */

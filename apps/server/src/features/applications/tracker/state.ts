@@ -20,6 +20,10 @@ export interface ApplicationState extends Located, Situation {
   readonly remembered: ReadonlySet<string>;
   readonly symptoms: readonly Symptom[];
   readonly isForgotten: boolean;
+  /** Whether it is gone, and was never seen alive. */
+  readonly isLeftover: boolean;
+  /** The number of znodes outside its units that ACLs hide. */
+  readonly refusals: number;
   /** Set while ZooKeeper cannot be read. */
   readonly isOutdated: boolean;
   /** The time from which changes may be missing, if the index is behind; otherwise null. */

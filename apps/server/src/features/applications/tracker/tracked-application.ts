@@ -12,11 +12,11 @@ import { type Known, unlessFailed } from '../../../tree/index/known.ts';
 import type { TreeIndex } from '../../../tree/index/tree-index.ts';
 import type { Demand, View } from '../../../tree/index/view.ts';
 import { type ApplicationChange, changesOf, type Moves, unitChangesOf } from './changes.ts';
+import { ModelHistory } from './model-history.ts';
 import { modelView, type ReadModel } from './model-view.ts';
 import { ProcessMemory } from './process-memory.ts';
 import type { Retirement } from './retirement.ts';
 import { type ApplicationState, isComplete } from './state.ts';
-import { SymptomClock } from './symptom-clock.ts';
 
 const NO_MOVES: Moves = { left: [], joined: [] };
 
@@ -27,7 +27,7 @@ export class TrackedApplication {
   readonly #view: View<ReadModel>;
   readonly #retirement: Retirement;
   #memory: ProcessMemory;
-  readonly #clock = new SymptomClock();
+  readonly #history = new ModelHistory();
   /** The model as it was read, without what is only remembered. */
   #read: ReadModel | null = null;
   #state: ApplicationState | null = null;
@@ -35,7 +35,6 @@ export class TrackedApplication {
   #caughtUp: ApplicationState | null = null;
   /** The symptoms of the model itself. The others depend on the time, and are found again in each update. */
   #standing: readonly Symptom[] = [];
-  readonly #timedClock = new SymptomClock();
 
   constructor(located: Located, index: TreeIndex, retirement: Retirement) {
     this.id = idOf(located);
@@ -104,10 +103,10 @@ export class TrackedApplication {
     const statuses = (model.units ?? []).map((unit) => statusOfUnit(unit, lives));
     const situation = { root: this.located.root, model, lives };
     const signs = signsOf(situation, statuses, isComplete(coverage));
-    const goneSinceMs = this.#retirement.note(this.id, lifeOf(model, signs), nowMs);
-    this.#standing = this.#clock
-      .date(signs, nowMs)
-      .map((each) => (each.kind === 'gone' ? { ...each, sinceMs: goneSinceMs ?? each.sinceMs } : each));
+    const absence = this.#retirement.note(this.id, lifeOf(model, signs), this.#lastChange, nowMs);
+    const seenMs = new Map(this.#standing.map(({ key, sinceMs }) => [key, sinceMs]));
+    if (absence !== undefined) seenMs.set('gone', absence.goneSinceMs);
+    this.#standing = signs.map((sign) => ({ ...sign, sinceMs: seenMs.get(sign.key) ?? nowMs }));
     this.#state = {
       ...this.located,
       ...situation,
@@ -118,11 +117,21 @@ export class TrackedApplication {
       leftAtMs: this.#memory.leftAtMs,
       remembered,
       symptoms: this.#standing,
-      isForgotten: this.#retirement.isForgotten(this.id),
+      isForgotten: absence?.isForgotten === true,
+      isLeftover: absence?.isLeftover === true,
+      refusals: [...this.#view.entries('own')].filter(({ isRefused }) => isRefused).length,
       isOutdated: false,
       overdueSinceMs: null,
     };
     return before === null ? [] : changesOf(before, this.#state, moves);
+  }
+
+  /** The last zxid that changed the application's lists, such as that of its processes. Others share `/`. */
+  get #lastChange(): number {
+    let last = 0;
+    for (const { path, stat } of this.#view.entries('own'))
+      if (path !== '/' && typeof stat === 'object' && stat.pzxid > last) last = stat.pzxid;
+    return last;
   }
 
   /** Compares units only when the index has caught up, because a stale one can seem unavailable. */
@@ -135,9 +144,9 @@ export class TrackedApplication {
 
   #addTimed(nowMs: number, known: Known<ReadModel>): void {
     if (this.#state === null) return;
-    const signs = this.#clock.timed(this.#state.model, nowMs);
+    const signs = this.#history.signsOf(this.#state.model, nowMs);
     const isGone = this.#standing[0]?.kind === 'gone';
-    const timed = this.#timedClock.date(isGone ? [] : signs, nowMs);
+    const timed = isGone ? [] : signs.map((sign) => ({ ...sign, sinceMs: nowMs }));
     // A stale unit can seem broken beside a current list of processes.
     const isConfirmed = (each: Symptom): boolean =>
       !('unit' in each) || this.#view.confirms(each.unit.path, each.sinceMs);

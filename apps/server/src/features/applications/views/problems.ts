@@ -1,4 +1,4 @@
-import { type Report, reportsOf, type SymptomKind } from '@vivarium/applications';
+import { reportsOf, type SymptomKind } from '@vivarium/applications';
 import type { Wording } from '@vivarium/base';
 import type { ApplicationDetails, FindingLevel } from '@vivarium/contract';
 import type { ApplicationState } from '../tracker/state.ts';
@@ -22,12 +22,12 @@ export const RULE_IDS = {
 export const ruleOf = ({ application }: Pick<ApplicationState, 'application'>, kind: SymptomKind): string =>
   application.ruleIds?.[kind] ?? RULE_IDS[kind];
 
-/** Distinguishes the findings of one rule at one root, which applications share if it is `/`. */
-export const findingKey = (
-  { application }: Pick<ApplicationState, 'application'>,
-  { kind, key }: Report,
-): string | undefined =>
-  application.ruleIds?.[kind] === undefined ? [application.kind, key ?? []].flat().join(' ') : undefined;
+/** Distinguishes the findings of one rule. Applications share their root if it is `/`, and leftovers share a finding. */
+export function aboutOf(state: ApplicationState, kind: SymptomKind, key: string | undefined): string {
+  const { application, root, isLeftover } = state;
+  if (kind === 'gone' && isLeftover) return application.kind;
+  return application.ruleIds?.[kind] === undefined ? [root, application.kind, key ?? []].flat().join(' ') : root;
+}
 
 const worded = new WeakMap<ApplicationState['symptoms'], ApplicationDetails['problems']>();
 
@@ -39,7 +39,7 @@ export function problemsOf(state: ApplicationState): ApplicationDetails['problem
     reportsOf(state, state.symptoms, state.readAtMs).map((report) => {
       const { kind, level, words, copy = null } = report;
       const part = (name: keyof Wording) => ({ en: words.en[name], zh: words.zh[name] });
-      const id = [ruleOf(state, kind), state.root, findingKey(state, report) ?? []].flat().join(' ');
+      const id = `${ruleOf(state, kind)} ${aboutOf(state, kind, report.key)}`;
       return {
         id,
         level,

@@ -14,7 +14,13 @@ export const en = {
   },
   replicationQueue: 'ClickHouse replicas keep up',
   shrunkIsr: 'Kafka replicas are in sync',
-  notLong: (text: string) => `Seen, but not yet for long: ${text}.`,
+  leftovers: (name: string, n: number, roots: readonly string[]): Wording => ({
+    text: `${name}: no process is running at ${count(n)} roots`,
+    evidence: `Vivarium has not seen them alive. They include ${roots.join(', ')}.`,
+    source: 'znodes below these roots',
+    consequence: 'They are down, or have ended and left their znodes behind.',
+    fix: 'Start those that should run. For the others, mute this finding, or choose Forget on the page Applications.',
+  }),
   unread: (label: string, why: string) => `${label}: ${why}`,
   coverage: (isPartial: boolean) =>
     `Reads the znodes that have changed. Without the tap, a changed ACL of a single znode can stay unnoticed for days.${isPartial ? ' The tree is too large to be searched whole, so an application may be missing.' : ''}`,

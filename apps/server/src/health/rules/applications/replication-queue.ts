@@ -1,10 +1,10 @@
-import { backlogSign, reportsOf, type Symptom } from '@vivarium/applications';
+import { backlogSign, type Symptom } from '@vivarium/applications';
 import type { ApplicationState } from '../../../features/applications/tracker/state.ts';
 import { ruleOf } from '../../../features/applications/views/problems.ts';
 import { defineRule, type Found } from '../../engine/rule.ts';
 import { applicationStates } from '../../facts/applications.ts';
+import { checkSymptoms } from './failures.ts';
 import { say } from './say.ts';
-import { checkSymptoms, foundOf } from './shared-rules.ts';
 
 const ID = 'replication-queue';
 
@@ -27,34 +27,21 @@ export const replicationQueue = defineRule({
         // The rule's limit replaces the application's.
         if ((backlog.waiting ?? 0) < context.limit)
           return symptom === undefined || symptom.reason === 'long' ? [] : [symptom];
-        return [
-          {
-            ...backlogSign(backlog, symptom?.reason ?? 'long'),
-            holdMs: 0,
-            sinceMs: symptom?.sinceMs ?? readAtMs,
-          },
-        ];
+        return [{ ...backlogSign(backlog, symptom?.reason ?? 'long'), holdMs: 0, sinceMs: readAtMs }];
       });
     };
-    const report = (state: ApplicationState, lasting: readonly Symptom[]): Found[] => {
-      const backlogs = lasting.flatMap((each) => (each.kind === 'backlog' ? each : []));
+    const amend = (found: Found, _: ApplicationState, symptoms: readonly Symptom[]): Found => {
+      const backlogs = symptoms.flatMap((each) => (each.kind === 'backlog' ? each : []));
       const [worst] = backlogs
         .filter(({ backlog }) => backlog.cells?.replica !== undefined)
         .sort((a, b) => (b.backlog.waiting ?? 0) - (a.backlog.waiting ?? 0));
-      return reportsOf(state, lasting, context.nowMs).map((each): Found => {
-        if (worst === undefined) return foundOf(state, each);
-        const { path, waiting, cells } = worst.backlog;
-        const [table, replica] = [String(cells?.table), String(cells?.replica)];
-        const facts = { path, table, replica, entries: waiting ?? 0, perSecond: worst.perSecond };
-        return {
-          ...foundOf(state, each),
-          item: (sinceMs) => ({ code: 'replicationQueue', ...facts, sinceMs }),
-        };
-      });
+      if (worst === undefined) return found;
+      const { path, waiting, cells } = worst.backlog;
+      const [table, replica] = [String(cells?.table), String(cells?.replica)];
+      const facts = { path, table, replica, entries: waiting ?? 0, perSecond: worst.perSecond };
+      return { ...found, item: (sinceMs) => ({ code: 'replicationQueue', ...facts, sinceMs }) };
     };
-    return checkSymptoms(
-      { states: all.filter((state) => ruleOf(state, 'backlog') === ID), symptomsOf, report },
-      context,
-    );
+    const isChecked = (state: ApplicationState): boolean => ruleOf(state, 'backlog') === ID;
+    return checkSymptoms(all, { isChecked, symptomsOf, amend }, context);
   },
 });

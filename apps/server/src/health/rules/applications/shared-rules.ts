@@ -1,7 +1,7 @@
-import { type Report, reportsOf, type Symptom, type SymptomKind } from '@vivarium/applications';
+import type { SymptomKind } from '@vivarium/applications';
 import type { FindingLevel } from '@vivarium/contract';
 import type { ApplicationState } from '../../../features/applications/tracker/state.ts';
-import { findingKey, RULE_IDS, ruleOf } from '../../../features/applications/views/problems.ts';
+import { RULE_IDS, ruleOf } from '../../../features/applications/views/problems.ts';
 import {
   describeEnsembleAt,
   EXPIRY_LATE_MS,
@@ -9,59 +9,11 @@ import {
   USUAL_TIMEOUT_MS,
 } from '../../../source/ensemble/ensemble-at.ts';
 import type { EnsemblePast } from '../../../source/ensemble/ensemble-past.ts';
-import { defineRule, type Found, type Outcome, type Rule, type RuleContext } from '../../engine/rule.ts';
-import { applicationStates, gapsOf } from '../../facts/applications.ts';
+import { defineRule, type Found, type Rule } from '../../engine/rule.ts';
+import { applicationStates } from '../../facts/applications.ts';
 import { ensemblePast } from '../../facts/ensemble-past.ts';
+import { checkSymptoms } from './failures.ts';
 import { say } from './say.ts';
-
-/** Returns a report as a finding about its application. */
-export function foundOf(state: ApplicationState, report: Report): Found {
-  const { id, root } = state;
-  const { level, words, sinceMs, copy, value } = report;
-  const key = findingKey(state, report);
-  return {
-    subject: { kind: 'znode', name: root, application: id },
-    link: { page: 'applications', search: { app: id } },
-    level,
-    words,
-    sinceMs,
-    ...(key === undefined ? {} : { key }),
-    ...(copy === undefined ? {} : { copy }),
-    ...(value === undefined ? {} : { value }),
-  };
-}
-
-interface Check {
-  /** The applications that the rule is about. */
-  readonly states: readonly ApplicationState[];
-  readonly symptomsOf: (state: ApplicationState) => readonly Symptom[];
-  readonly holdMsOf?: (symptom: Symptom, state: ApplicationState) => number;
-  readonly report?: (state: ApplicationState, lasting: readonly Symptom[]) => Found[];
-}
-
-/** Reports the symptoms that have lasted. One that has not yet is a gap, so that the rule does not pass either. */
-export function checkSymptoms(
-  { states, symptomsOf, holdMsOf, report }: Check,
-  { nowMs, waitMs }: RuleContext,
-): Outcome {
-  if (states.length === 0) return { isUnused: true };
-  const found: Found[] = [];
-  const gaps = gapsOf(states);
-  for (const state of states) {
-    const all = symptomsOf(state);
-    const lasting = all.filter(
-      (each) => state.readAtMs - each.sinceMs >= (holdMsOf?.(each, state) ?? waitMs(each.holdMs)),
-    );
-    const [brief] = lasting.length > 0 ? [] : reportsOf(state, all.slice(0, 1), nowMs);
-    if (brief !== undefined)
-      gaps.push({ reason: say((t, language) => t.notLong(brief.words[language].text)) });
-    if (lasting.length === 0) continue;
-    found.push(
-      ...(report?.(state, lasting) ?? reportsOf(state, lasting, nowMs).map((each) => foundOf(state, each))),
-    );
-  }
-  return { found, gaps };
-}
 
 /** Whether an application can have this kind of symptom at all. */
 const APPLIES: Readonly<Record<SymptomKind, (state: ApplicationState) => boolean>> = {
@@ -87,14 +39,14 @@ const OF_SESSIONS: readonly SymptomKind[] = [
 ];
 
 /** Adds what ZooKeeper did before a problem began, unless it may have begun before the application was first read. */
-function withEnsemble(report: Report, { leftAtMs }: ApplicationState, past: EnsemblePast): Report {
-  const { sinceMs, words } = report;
+function withEnsemble(found: Found, { leftAtMs }: ApplicationState, past: EnsemblePast): Found {
+  const { sinceMs = 0, words } = found;
   const isLongWatched = sinceMs - past.fromMs > USUAL_TIMEOUT_MS + EXPIRY_LATE_MS;
   if (!isLongWatched && ![...leftAtMs.values()].some((atMs) => atMs >= past.fromMs && atMs <= sinceMs))
-    return report;
+    return found;
   const { en, zh } = describeEnsembleAt(ensembleAt(past, sinceMs)).text;
   return {
-    ...report,
+    ...found,
     words: {
       en: { ...words.en, evidence: `${words.en.evidence} When it began: ${en}` },
       zh: { ...words.zh, evidence: `${words.zh.evidence}问题开始时：${zh}` },
@@ -117,14 +69,9 @@ function sharedRule(kind: SymptomKind, level: FindingLevel, when: string): Rule 
     check({ applicationStates: all, ensemblePast: past }, context) {
       const isChecked = (state: ApplicationState): boolean =>
         ruleOf(state, kind) === id && (APPLIES[kind](state) || symptomsOf(state).length > 0);
-      const report: Check['report'] = (state, lasting) =>
-        reportsOf(state, lasting, context.nowMs).map((each) =>
-          foundOf(
-            state,
-            past !== undefined && OF_SESSIONS.includes(kind) ? withEnsemble(each, state, past) : each,
-          ),
-        );
-      return checkSymptoms({ states: all.filter(isChecked), symptomsOf, report }, context);
+      const amend = (found: Found, state: ApplicationState): Found =>
+        past !== undefined && OF_SESSIONS.includes(kind) ? withEnsemble(found, state, past) : found;
+      return checkSymptoms(all, { isChecked, symptomsOf, amend }, context);
     },
   });
 }

@@ -1,10 +1,10 @@
-import { reportsOf, type Symptom } from '@vivarium/applications';
+import type { Symptom } from '@vivarium/applications';
 import type { ApplicationState } from '../../../features/applications/tracker/state.ts';
 import { ruleOf } from '../../../features/applications/views/problems.ts';
 import { defineRule, type Found } from '../../engine/rule.ts';
 import { applicationStates } from '../../facts/applications.ts';
+import { checkSymptoms } from './failures.ts';
 import { say } from './say.ts';
-import { checkSymptoms, foundOf } from './shared-rules.ts';
 
 const ID = 'shrunk-isr';
 /** A live broker may lag for this long even in a short run of `doctor`, ms. */
@@ -24,21 +24,14 @@ export const shrunkIsr = defineRule({
         'unit' in symptom && symptom.unit.copies.every(({ process }) => lives?.get(process) === 'live');
       return Math.max(isLag ? LAG_MIN_MS : 0, context.waitMs(symptom.holdMs));
     };
-    const report = (state: ApplicationState, lasting: readonly Symptom[]): Found[] => {
-      const names = new Set(lasting.flatMap((each) => ('unit' in each ? each.unit.name : [])));
-      const facts = {
-        root: state.root,
-        partitions: lasting.length,
-        topics: [...names].slice(0, TOPICS_NAMED),
-      };
-      return reportsOf(state, lasting, context.nowMs).map((each) => ({
-        ...foundOf(state, { ...each, level: 'now' }),
-        item: (sinceMs) => ({ code: 'shrunkIsr', ...facts, sinceMs }),
-      }));
+    const amend = (found: Found, { root }: ApplicationState, symptoms: readonly Symptom[]): Found => {
+      const names = new Set(symptoms.flatMap((each) => ('unit' in each ? each.unit.name : [])));
+      const facts = { root, partitions: found.value ?? 0, topics: [...names].slice(0, TOPICS_NAMED) };
+      return { ...found, level: 'now', item: (sinceMs) => ({ code: 'shrunkIsr', ...facts, sinceMs }) };
     };
-    const states = all.filter((state) => ruleOf(state, 'copiesMissing') === ID);
+    const isChecked = (state: ApplicationState): boolean => ruleOf(state, 'copiesMissing') === ID;
     const symptomsOf = ({ symptoms }: ApplicationState) =>
       symptoms.filter(({ kind }) => kind === 'copiesMissing');
-    return checkSymptoms({ states, symptomsOf, holdMsOf, report }, context);
+    return checkSymptoms(all, { isChecked, symptomsOf, holdMsOf, amend }, context);
   },
 });

@@ -15,7 +15,13 @@ export const zh: typeof en = {
   },
   replicationQueue: 'ClickHouse 副本没有落后',
   shrunkIsr: 'Kafka 副本保持同步',
-  notLong: (text) => `已发现，但持续时间还不长：${text}。`,
+  leftovers: (name, n, roots) => ({
+    text: `${name}：${count(n)} 个根路径下没有进程在运行`,
+    evidence: `Vivarium 从未见过它们运行，其中包括 ${roots.join('、')}。`,
+    source: '这些根路径下的 znode',
+    consequence: '它们可能已宕机，也可能早已结束，只留下了 znode。',
+    fix: '启动应当运行的应用。其余的可以静默此问题，或在“应用”页面选择“忽略”。',
+  }),
   unread: (label, why) => `${label}：${why}`,
   coverage: (isPartial) =>
     `只读取有变化的 znode。未启用 tap 时，单个 znode 的 ACL 变更可能数天后才会被发现。${isPartial ? '树太大，未能完整搜索，可能遗漏了应用。' : ''}`,

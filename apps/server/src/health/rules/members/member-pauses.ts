@@ -59,7 +59,8 @@ export const memberPauses = defineRule({
           setting: 'jvm.pause.monitor=true',
         });
     }
-    return { found, gaps, summary: plain(`${count(most)} %`) };
+    // Punctual answers refute a finding, although the member may lack the pause monitor.
+    return { found, gaps, isUnknown: () => false, summary: plain(`${count(most)} %`) };
   },
 });
 

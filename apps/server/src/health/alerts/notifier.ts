@@ -1,0 +1,243 @@
+import {
+  type AlertView,
+  type Finding,
+  type FindingLevel,
+  type HealthView,
+  UNITS_NAMED_MAX,
+} from '@vivarium/contract';
+import { LifeCycle } from '../../base/life-cycle.ts';
+import { type Check, type RuleResult, sendsAlerts } from '../engine/checks.ts';
+import { isWorse, worstFirst } from '../engine/levels.ts';
+import { isOutOfSight } from '../engine/out-of-sight.ts';
+import { alertOf } from '../rule-settings.ts';
+import { hasOwnText } from './alert-text.ts';
+import { say } from './say.ts';
+import type { SentAlert } from './stored-alerts.ts';
+
+/** Interval between reminders of a problem that persists, ms. */
+export const REPEAT_MS = 4 * 3_600_000;
+/** An alert ends unconfirmed after its rule could not see the subject for this long, ms. */
+export const UNSEEN_MAX_MS = 3_600_000;
+/** A symptom can outlast its cause for a moment, so it waits at least this long before it fires by itself, ms. */
+const AFTER_CAUSE_MS = 30_000;
+/** A lower level must last this long before the alert follows it, ms. */
+const LOWER_MS = 300_000;
+/** Units that break within this time after a message are sent together, ms. */
+const GROUP_MS = 60_000;
+/** Alerts that fire for one rule at a time. One more, about `OTHERS`, sums up the rest. */
+const FIRING_MAX = 20;
+const OTHERS = '(others)';
+
+/** A message to send about an alert. */
+export interface AlertNews {
+  readonly alert: AlertView;
+  /** Whether this is a reminder or an update of a problem that was already reported. */
+  readonly isRepeat: boolean;
+}
+
+/** The state of one alert, from its first failed check to its end. Only `sent` is stored. */
+interface Alert extends Pick<AlertView, 'rule' | 'about'> {
+  sent?: SentAlert;
+  /** The rule's result when the check last failed. */
+  result?: RuleResult;
+  finding?: Finding | undefined;
+  lowerSinceMs?: number | undefined;
+  /** The last time at which another alert covered it as a symptom. */
+  absorbedMs?: number;
+  /** Whether a message has reported the failure itself, and not only that its subject is not observed. */
+  hasToldFailure?: boolean;
+}
+
+/** The present facts for an alert's message. */
+interface Content extends Pick<AlertView, 'value' | 'text'> {
+  readonly alert: Alert;
+  readonly level: FindingLevel;
+  readonly units: readonly string[];
+  /** Whether units may be missing, as after a restart. */
+  readonly isPartial: boolean;
+  readonly isDue: boolean;
+}
+
+/** Decides which messages the findings need. It takes the time from `HealthView.checkedAtMs`. */
+export class Notifier {
+  readonly #cycle = new LifeCycle<Alert>(({ value: { rule, sent } }) => {
+    const result = this.#results.get(rule);
+    return { forMs: result?.alertAfterMs ?? Infinity, calmMs: sent && result && alertOf(result.rule).calmMs };
+  });
+  #results: ReadonlyMap<string, RuleResult> = new Map();
+  #findings: readonly Finding[] = [];
+
+  /** @param firing the alerts that were firing before the dashboard restarted */
+  constructor(firing: readonly SentAlert[] = []) {
+    for (const sent of firing)
+      this.#cycle.broken(keyOf(sent.alert), { ...this.#alertOf(sent.alert), sent }, sent.toldMs);
+    this.#cycle.settle(0);
+  }
+
+  get firing(): SentAlert[] {
+    return [...this.#cycle.courses.values()].flatMap(({ value }) => value.sent ?? []);
+  }
+
+  /** Returns the present finding of an alert, followed by its symptoms; empty if there is none. */
+  findingsOf(alert: AlertView): Finding[] {
+    const cause = alert.endedMs === null ? this.#alertOf(alert).finding : undefined;
+    return this.#findings.filter(({ id, symptomOf }) => cause && [id, symptomOf].includes(cause.id));
+  }
+
+  /**
+   * Returns the alerts to send: newly firing, spread, resolved, changed in level, or due for a reminder. A muted finding
+   * sends only its end. So does a symptom, if its cause sends alerts; the cause then fires as soon as the symptom would.
+   */
+  step(
+    results: readonly RuleResult[],
+    { findings, checkedAtMs: nowMs }: Pick<HealthView, 'findings' | 'checkedAtMs'>,
+  ): AlertNews[] {
+    this.#results = new Map(results.map((each) => [alertOf(each.rule).name, each]));
+    this.#findings = findings;
+    const open = results.flatMap((result) =>
+      result.checks.flatMap((check) => this.#note(result, check, nowMs)),
+    );
+    const due = withSymptoms(open, nowMs).filter(({ alert, isDue }) => isDue || alert.sent);
+    const news = [...new Set(due.map(({ alert }) => alert.rule))]
+      .flatMap((rule) =>
+        this.#limited(
+          rule,
+          due.filter(({ alert }) => alert.rule === rule),
+          nowMs,
+        ),
+      )
+      .flatMap((content) => this.#tell(content, nowMs));
+    return [...news, ...this.#ends(nowMs)];
+  }
+
+  #alertOf({ rule, about }: Alert): Alert {
+    return this.#cycle.courses.get(keyOf({ rule, about }))?.value ?? { rule, about };
+  }
+
+  /** Passes a failed check to the life cycle of its alert. Returns nothing if it may send no message. */
+  #note(result: RuleResult, check: Check, nowMs: number): Content[] {
+    const { id, about, found, units, phase } = check;
+    const finding = this.#findings.find((each) => each.id === id);
+    const level = finding?.level ?? found.level ?? result.rule.level;
+    if (check.isUnconfirmed || !sendsAlerts(result, level)) return [];
+    const alert = this.#alertOf({ rule: alertOf(result.rule).name, about });
+    Object.assign(alert, { result, finding });
+    if (finding?.mute && alert.sent?.units && units.length > 0) {
+      // An alert about units that escaped a mute ends with these units.
+      alert.sent = { ...alert.sent, units: among(alert.sent.units, units) };
+      if (alert.sent.units?.length === 0) return [];
+    }
+    if (finding?.mute && !alert.sent) return [];
+    const isDue = this.#cycle.broken(keyOf(alert), alert, nowMs).phase === 'firing' && phase === 'firing';
+    if (finding?.mute) return [];
+    const { en, zh } = found.words;
+    const text = hasOwnText(alert.rule) && !found.isUnobserved ? {} : { text: { en: en.text, zh: zh.text } };
+    const isPartial = !isDue || check.hasPending || result.gaps.some(({ isPending }) => isPending);
+    return [
+      { alert, level, value: found.value ?? null, ...text, units: isDue ? units : [], isPartial, isDue },
+    ];
+  }
+
+  /** Replaces the alerts of a rule that exceed `FIRING_MAX` by one that has them as its units. */
+  #limited(rule: string, due: readonly Content[], nowMs: number): readonly Content[] {
+    const room = FIRING_MAX - this.firing.filter(({ alert }) => alert.rule === rule).length;
+    const held = worstFirst(due.filter(({ alert }) => !alert.sent)).slice(Math.max(0, room));
+    const [worst] = held;
+    if (worst === undefined) return due;
+    const alert = this.#alertOf({ rule, about: OTHERS });
+    this.#cycle.broken(keyOf(alert), alert, nowMs);
+    const units = held.flatMap(({ alert: { about }, units }) =>
+      units.length === 0 ? (about ?? rule) : units.map((unit) => `${about}: ${unit}`),
+    );
+    const text = say((t) => t.others(held.length, rule));
+    return [
+      ...due.filter((each) => !held.includes(each)),
+      { ...worst, alert, text, units, value: held.length },
+    ];
+  }
+
+  #tell({ alert, level, value, text, units, isPartial }: Content, nowMs: number): AlertNews[] {
+    const { rule, about, sent } = alert;
+    // Alerts of earlier releases were stored without a level, and without units.
+    const [toldLevel, told] = [sent?.alert.level ?? level, new Set(sent?.units)];
+    alert.lowerSinceMs = isWorse(toldLevel, level) ? (alert.lowerSinceMs ?? nowMs) : undefined;
+    const hasMoved = isWorse(level, toldLevel) || nowMs - (alert.lowerSinceMs ?? nowMs) >= LOWER_MS;
+    // Whoever heard only of lost sight must hear once that the failure is real.
+    const isConfirmed = text === undefined && sent?.alert.text !== undefined && !alert.hasToldFailure;
+    alert.hasToldFailure ||= text === undefined;
+    const added = units.filter((unit) => !told.has(unit));
+    const waitMs = added.includes('no-leader') ? 0 : added.length > 0 ? GROUP_MS : REPEAT_MS;
+    const isSent = sent === undefined || hasMoved || isConfirmed || nowMs - sent.toldMs >= waitMs;
+    const spreads = (sent?.alert.spreads ?? 0) + Number(sent !== undefined && isSent && added.length > 0);
+    const view: AlertView = {
+      rule,
+      about,
+      level: hasMoved ? level : toldLevel,
+      value,
+      ...(text && { text }),
+      ...(spreads > 0 && { spreads }),
+      sinceMs: sent?.alert.sinceMs ?? this.#cycle.courses.get(keyOf(alert))?.sinceMs ?? nowMs,
+      endedMs: null,
+    };
+    const kept = isPartial ? [...told] : units.filter((unit) => told.has(unit));
+    alert.sent = isSent
+      ? { alert: view, toldMs: nowMs, units: [...kept, ...added] }
+      : { ...sent, alert: view, units: kept };
+    const newUnits = { count: added.length, names: added.slice(0, UNITS_NAMED_MAX) };
+    return isSent
+      ? [{ alert: { ...view, ...(added.length > 0 && { newUnits }) }, isRepeat: sent !== undefined }]
+      : [];
+  }
+
+  #ends(nowMs: number): AlertNews[] {
+    const isOff = ({ rule }: Alert): boolean => this.#results.get(rule)?.alertAfterMs == null;
+    const isUnknown = ({ rule, about, result: then }: Alert): boolean => {
+      const { checks = [], gaps = [] } = this.#results.get(rule) ?? {};
+      return (
+        checks.find((each) => each.about === about)?.isUnconfirmed ?? isOutOfSight(about, gaps, then?.gaps)
+      );
+    };
+    const ends = this.#cycle
+      .settle(nowMs, ({ value }) => isOff(value) || isUnknown(value))
+      .flatMap(({ value: { sent }, readingSinceMs: endedMs }): AlertView[] =>
+        sent ? [{ ...sent.alert, endedMs }] : [],
+      );
+    for (const [key, { value, reading, readingSinceMs }] of this.#cycle.courses) {
+      if (!isOff(value) && (reading !== 'unknown' || nowMs - readingSinceMs < UNSEEN_MAX_MS)) continue;
+      this.#cycle.forget(key);
+      if (value.sent) ends.push({ ...value.sent.alert, endedMs: nowMs, isUnconfirmed: true });
+    }
+    return ends.map((alert) => ({ alert, isRepeat: false }));
+  }
+}
+
+/** Folds symptoms into their causes. Their units become units of the cause, and so does the loss of the leader. */
+function withSymptoms(open: readonly Content[], nowMs: number): Content[] {
+  const ids = new Set(open.map(({ alert }) => alert.finding?.id));
+  const symptoms = open.filter(({ alert }) => ids.has(alert.finding?.symptomOf ?? ''));
+  for (const { alert } of symptoms) alert.absorbedMs = nowMs;
+  return open
+    .filter((each) => !symptoms.includes(each))
+    .map((cause) => {
+      const { finding, result, absorbedMs = -Infinity } = cause.alert;
+      const due = symptoms.filter(({ alert, isDue }) => isDue && alert.finding?.symptomOf === finding?.id);
+      const units = due.flatMap(({ alert: { rule }, units }) =>
+        rule === 'no-leader' ? rule : units.map((unit) => `${unit} (${rule})`),
+      );
+      const isFree = nowMs - absorbedMs >= Math.max(result?.alertAfterMs ?? 0, AFTER_CAUSE_MS);
+      return {
+        ...cause,
+        units: [...cause.units, ...units],
+        isDue: isFree && (cause.isDue || due.length > 0),
+      };
+    });
+}
+
+function among(units: readonly string[], others: readonly string[]): string[] {
+  const set = new Set(others);
+  return units.filter((unit) => set.has(unit));
+}
+
+function keyOf({ rule, about }: Alert): string {
+  return `${rule} ${about ?? ''}`;
+}

@@ -1,0 +1,217 @@
+import type { FindingLevel } from '@vivarium/contract';
+import { type Course, LifeCycle } from '../../base/life-cycle.ts';
+import { conf } from '../facts/commands.ts';
+import { status } from '../facts/status.ts';
+import { plan } from '../fixes/planner.ts';
+import { withSteps } from '../fixes/steps.ts';
+import type { Collector, Gap, Reading } from './collector.ts';
+import { isOutOfSight } from './out-of-sight.ts';
+import type { Failure, Found, Outcome, Rule, RuleContext } from './rule.ts';
+import { sayCommon } from './say.ts';
+
+/** A rule that runs with a new gap may have it for good, so the gap keeps a failure only for this long, ms. */
+const HIDDEN_MAX_MS = { pending: 60_000, firing: 3_600_000 };
+
+/** A rule with its settings for one ensemble. */
+export interface RuleSetting {
+  readonly rule: Rule;
+  readonly limit: number | null;
+  /** How long a problem must last before an alert is sent, ms; null if the rule sends none. */
+  readonly alertAfterMs: number | null;
+  /** Whether its findings of the level advice send alerts too. */
+  readonly alertsAdvice?: boolean;
+}
+
+export function sendsAlerts({ alertAfterMs, alertsAdvice }: RuleSetting, level: FindingLevel): boolean {
+  return alertAfterMs !== null && (level !== 'advice' || alertsAdvice === true);
+}
+
+/** A failed check of one subject, or of a group of units. Once it fires, it is a finding. */
+export interface Check extends Readonly<Pick<Course<unknown>, 'phase' | 'sinceMs' | 'lastSeenMs'>> {
+  readonly id: string;
+  /** The subject and the key; null for the whole ensemble. Members appear by name, which outlasts their port. */
+  readonly about: string | null;
+  readonly found: Found;
+  /** The names of the units that `found` describes. */
+  readonly units: readonly string[];
+  /** Whether it is pending, or further units are. */
+  readonly hasPending: boolean;
+  /** Whether its rule has lost sight of the subject, so that this is the last known state. */
+  readonly isUnconfirmed: boolean;
+  /** How often it has fired in a check-up. */
+  readonly times: number;
+}
+
+export interface RuleResult extends RuleSetting, Pick<Outcome, 'summary' | 'isUnused'> {
+  readonly checks: readonly Check[];
+  /** The findings that a reading has refuted. They are kept only in a check-up. */
+  readonly ended: readonly Check[];
+  readonly gaps: readonly Gap[];
+}
+
+/** Returns the collectors that an evaluation reads: those of the rules, and those from which fixes are planned. */
+export function collectorsOf(settings: readonly RuleSetting[]): Collector<unknown>[] {
+  return [...settings.flatMap(({ rule }) => Object.values({ ...rule.needs, ...rule.uses })), status, conf];
+}
+
+type Latest = <T>(collector: Collector<T>) => Reading<T>;
+type Group = [Course<Failure>, ...Course<Failure>[]];
+type IsMuted = (id: string, unit: string) => boolean;
+
+/** The memory of one rule. */
+interface Track {
+  readonly setting: RuleSetting;
+  readonly cycle: LifeCycle<Failure>;
+  readonly ended: Map<string, Check>;
+  checks: readonly Check[];
+}
+
+/** Applies the rules to the latest facts, passes their failures through the life cycle, and groups them. */
+export class Checks {
+  readonly #tracks: readonly Track[];
+  readonly #waitMaxMs: number;
+  #startedMs: number | null = null;
+
+  /** @param waitMaxMs longest time for which a problem must last; finite in a check-up */
+  constructor(settings: readonly RuleSetting[], waitMaxMs = Number.POSITIVE_INFINITY) {
+    this.#tracks = settings.map((setting) => ({
+      setting,
+      cycle: new LifeCycle<Failure>(({ value }) => value),
+      ended: new Map(),
+      checks: [],
+    }));
+    this.#waitMaxMs = waitMaxMs;
+  }
+
+  step(latest: Latest, nowMs: number, isMuted: IsMuted = () => false): RuleResult[] {
+    this.#startedMs ??= nowMs;
+    const watchedMs = nowMs - this.#startedMs;
+    const waitMs = (ms: number): number => Math.min(ms, this.#waitMaxMs);
+    const gapsOf = (collector: Collector<unknown>): readonly Gap[] => latest(collector).gaps ?? [];
+    const results = this.#tracks.map((track): RuleResult => {
+      const context = { nowMs, limit: track.setting.limit ?? 0, watchedMs, waitMs, gapsOf };
+      try {
+        return this.#judge(track, outcomeOf(track.setting.rule, latest, context), context, isMuted);
+      } catch (error) {
+        const gaps = [{ reason: sayCommon((t) => t.ruleFailed(String(error))), withholdsVerdict: true }];
+        const checks = track.checks.map((each) => ({ ...each, isUnconfirmed: true }));
+        return { ...track.setting, checks, ended: [...track.ended.values()], gaps };
+      }
+    });
+    return withPlans(results, latest);
+  }
+
+  /** Drops the failures that may name znode data, because the masks have changed. */
+  forgetValues(): void {
+    for (const track of this.#tracks.filter(({ setting }) => setting.rule.cost === 'reads')) {
+      for (const key of track.cycle.courses.keys()) track.cycle.forget(key);
+      track.checks = [];
+    }
+  }
+
+  #judge(track: Track, outcome: Outcome, context: RuleContext, isMuted: IsMuted): RuleResult {
+    const { setting, cycle, ended } = track;
+    const { found = [], failures = [], gaps = [], isUnknown, ...rest } = outcome;
+    const all = [...found.map((each) => failureOf(each, gaps, setting, context)), ...failures];
+    const broken = all.map((each) => cycle.broken(each.key, each, context.nowMs));
+    const isHidden = ({ value, phase, lastSeenMs }: Course<Failure>): boolean =>
+      context.nowMs - lastSeenMs < HIDDEN_MAX_MS[phase] && isOutOfSight(value.about, gaps, value.gaps);
+    cycle.settle(context.nowMs, isUnknown ?? isHidden);
+    const unknown = [...cycle.courses.values()].filter(({ reading }) => reading === 'unknown');
+    const groups = new Map<string | null, Group>();
+    for (const course of new Set([...broken, ...unknown])) {
+      const group = groups.get(course.value.about);
+      if (group === undefined) groups.set(course.value.about, [course]);
+      else group.push(course);
+    }
+    const fired = new Map(track.checks.filter(isFiring).map((each) => [each.id, each]));
+    track.checks = [...groups].map(([about, courses]) => {
+      const id = about === null ? setting.rule.id : `${setting.rule.id} ${about}`;
+      const times = fired.get(id)?.times ?? (ended.get(id)?.times ?? 0) + 1;
+      return checkOf({ id, about, times }, courses, isMuted);
+    });
+    if (Number.isFinite(this.#waitMaxMs)) for (const [id, check] of fired) ended.set(id, check);
+    for (const { id } of track.checks.filter(isFiring)) ended.delete(id);
+    return { ...setting, ...rest, checks: track.checks, ended: [...ended.values()], gaps };
+  }
+}
+
+export const isFiring = ({ phase }: Pick<Check, 'phase'>): boolean => phase === 'firing';
+
+function failureOf(
+  found: Found,
+  gaps: readonly Gap[],
+  setting: RuleSetting,
+  { waitMs }: RuleContext,
+): Failure {
+  const { rule, alertAfterMs } = setting;
+  const about = aboutOf(found);
+  // Whatever has sent an alert is a finding too.
+  const alertMs = sendsAlerts(setting, found.level ?? rule.level) ? alertAfterMs : null;
+  const forMs = Math.min(waitMs(found.holdMs ?? rule.holdMs ?? 0), alertMs ?? Infinity);
+  return { key: about ?? '', about, forMs, gaps, describe: () => found };
+}
+
+/** Describes the firing units of a group that are not muted; failing that the muted ones, or else the pending ones. */
+function checkOf(known: Pick<Check, 'id' | 'about' | 'times'>, courses: Group, isMuted: IsMuted): Check {
+  const firing = courses.filter(isFiring);
+  const open = firing.filter(({ value: { unit } }) => unit === undefined || !isMuted(known.id, unit));
+  const shown = [open, firing].find(({ length }) => length > 0) ?? courses;
+  const sinceMs = shown.reduce((first, each) => Math.min(first, each.sinceMs), Infinity);
+  const { value, phase, reading, lastSeenMs } = shown[0] ?? courses[0];
+  const found = value.describe(
+    shown.map((each) => each.value),
+    sinceMs,
+  );
+  return {
+    ...known,
+    found,
+    phase,
+    units: [...new Set(shown.flatMap((each) => each.value.unit ?? []))],
+    hasPending: firing.length < courses.length,
+    isUnconfirmed: reading === 'unknown',
+    sinceMs: Math.min(found.sinceMs ?? sinceMs, sinceMs),
+    lastSeenMs,
+  };
+}
+
+/** Adds the steps to findings that have a goal. Problems that are muted or have not lasted yet restrict them too. */
+function withPlans(results: RuleResult[], latest: Latest): RuleResult[] {
+  const goals = results.flatMap(({ checks }) => checks.flatMap(({ found }) => found.goal ?? []));
+  if (goals.length === 0) return results;
+  const situation = { members: latest(status).value?.members ?? [], confs: latest(conf).value ?? [], goals };
+  const planned = (found: Found): Found => {
+    if (found.goal === undefined) return found;
+    try {
+      return { ...found, ...withSteps(found.words, plan(found.goal, situation)) };
+    } catch (error) {
+      // The dashboard must keep running, and report the problem, even if it has no steps for it.
+      const fix = sayCommon((t) => t.planFailed(String(error)));
+      const { en, zh } = found.words;
+      return { ...found, words: { en: { ...en, fix: fix.en }, zh: { ...zh, fix: fix.zh } } };
+    }
+  };
+  return results.map((result) => ({
+    ...result,
+    checks: result.checks.map((each) => ({ ...each, found: planned(each.found) })),
+  }));
+}
+
+function outcomeOf(rule: Rule, latest: Latest, context: RuleContext): Outcome {
+  const needed = Object.values(rule.needs).map(latest);
+  const gaps = needed.flatMap((reading) => reading.gaps ?? []);
+  if (needed.some(({ value }) => value === undefined))
+    return {
+      gaps: gaps.length > 0 ? gaps : [{ reason: sayCommon((t) => t.pending(rule.id)) }],
+      isUnknown: () => true,
+    };
+  const all = Object.entries({ ...rule.uses, ...rule.needs });
+  const facts = Object.fromEntries(all.map(([name, each]) => [name, latest(each).value]));
+  const outcome = rule.check(facts, context);
+  return { ...outcome, gaps: [...gaps, ...(outcome.gaps ?? [])] };
+}
+
+function aboutOf({ subject, key, isSummary }: Found): string | null {
+  const name = subject.kind === 'ensemble' || isSummary ? undefined : (subject.label ?? subject.name);
+  return [name, key].filter((part) => part !== undefined).join(' ') || null;
+}

@@ -1,0 +1,247 @@
+import { mkdtemp, rm, writeFile } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { describe, expect, it, onTestFinished } from 'vitest';
+import type { Author } from '../../../src/base/author.ts';
+import { messageFor } from '../../../src/health/alerts/message-forms.ts';
+import { Notifier } from '../../../src/health/alerts/notifier.ts';
+import { Mutes } from '../../../src/health/engine/mutes.ts';
+import { seeded } from '../../seeded.ts';
+import { ApplicationBench } from './application-bench.ts';
+import { BROKEN, HEALTHY } from './exports/expected.ts';
+import { Kafka } from './kafka-cluster.ts';
+import { RecordedTree } from './recorded-tree.ts';
+
+const SEEDS = Array.from({ length: Number(process.env.VIVARIUM_HEALTH_SEEDS ?? 2) }, (_, at) => at + 1);
+/** Shortly after the trees were exported. */
+const startMs = 1_798_352_000_000;
+const DAY_MS = 86_400_000;
+const BEST_FIRST = ['healthy', 'checking', 'soon', 'now'];
+const UNIT_DOWN = 'application-unit-down /kafka kafka';
+
+function shuffled<T>(all: readonly T[], seed: number): T[] {
+  const [random, rest] = [seeded(seed), [...all]];
+  return all.flatMap(() => rest.splice(random(rest.length), 1));
+}
+
+/** Returns the ephemeral nodes of each session. Consumers are left out, because their end can mend a service. */
+async function sessionsOf(tree: RecordedTree): Promise<string[][]> {
+  const owned = new Map<bigint, string[]>();
+  for (const path of tree.paths) {
+    const node = await tree.node(path);
+    if (typeof node !== 'string' && node.session !== null) owned.set(node.session, [...(owned.get(node.session) ?? []), path]);
+  }
+  return [...owned.values()].filter((paths) => !paths.some((path) => path.includes('/consumers/')));
+}
+
+async function folder(): Promise<string> {
+  const dir = await mkdtemp(join(tmpdir(), 'vivarium-life-cycle-'));
+  onTestFinished(() => rm(dir, { recursive: true }));
+  return dir;
+}
+
+function mutesIn(dir: string): Promise<Mutes> {
+  const audit = { beginControl: async () => 1, end: async () => undefined };
+  return Mutes.open({ dir, audit, connection: 'test', wallMs: () => 0 });
+}
+
+async function muteAll({ findings }: ApplicationBench, mutes: Mutes): Promise<void> {
+  for (const finding of findings) {
+    const { id, units = [] } = finding;
+    await mutes.mute(finding, { id, units, reason: 'known', forMs: DAY_MS }, { who: 'ann' } as Author);
+  }
+}
+
+/** Returns the bodies that a webhook has got since the last call. */
+function posted({ alerts }: ApplicationBench): string {
+  const sender = { ensemble: 'prod', title: 'prod', pageUrl: '' };
+  return JSON.stringify(alerts.splice(0).map((alert) => messageFor({ kind: 'webhook' }, alert, sender, 0)));
+}
+
+/** Adds a Patroni cluster without members. */
+function addPatroni(tree: RecordedTree, root: string): RecordedTree {
+  return tree.add(`${root}/config`, { text: '{"ttl":30,"loop_wait":10}' }).add(`${root}/initialize`, { text: '7723840387052894120' }).add(`${root}/members`);
+}
+
+const member = (role: string, timeline = 1) => ({
+  session: '1',
+  text: JSON.stringify({ conn_url: 'postgres://db/postgres', state: 'running', role, timeline }),
+});
+
+describe('breaking more never improves the verdict', () => {
+  it.each([...HEALTHY, ...Object.keys(BROKEN)])('when the sessions of %s end one by one', async (name) => {
+    for (const seed of SEEDS) {
+      const tree = RecordedTree.exported(name);
+      const bench = new ApplicationBench(tree, { startMs });
+      const ranks: number[] = [];
+      for (const paths of [[], ...shuffled(await sessionsOf(tree), seed)]) {
+        for (const path of paths) tree.delete(path);
+        for (const seconds of [1, 360]) {
+          await bench.run(seconds, Math.min(seconds, 60));
+          ranks.push(BEST_FIRST.indexOf(bench.verdict));
+        }
+      }
+      expect(ranks, `seed ${seed}`).toEqual(ranks.toSorted());
+    }
+  });
+
+  it.each([1_000, 1_001])('with %i old entries in a queue', async (size) => {
+    const tree = RecordedTree.exported('solr');
+    for (let at = 0; at < size; at += 1) tree.add(`/solr/overseer/queue/qn-${String(at).padStart(10, '0')}`, { stat: { createdMs: 1 } });
+    expect(await new ApplicationBench(tree, { startMs }).run(60, 30)).toEqual(['application-backlog']);
+  });
+
+  it.each(SEEDS)('when a member without a leader also keeps crashing, seed %i', async (seed) => {
+    const random = seeded(seed);
+    const tree = addPatroni(new RecordedTree({}), '/service/pg');
+    const bench = new ApplicationBench(tree);
+    while (bench.nowMs < 150_000) {
+      tree.add('/service/pg/members/pg1', member('replica'));
+      await bench.run(2 + random(25));
+      tree.delete('/service/pg/members/pg1');
+      await bench.run(6 + random(20));
+      expect(bench.verdict).toMatch(bench.nowMs > 60_000 ? 'now' : /now|checking/);
+    }
+  });
+});
+
+describe('a read that is missing never turns broken into healthy', () => {
+  describe.each(['denied', 'masked', 'delayed'])('if it is %s', (way) => {
+    it.each(Object.keys(BROKEN))('in %s', async (name) => {
+      for (const seed of SEEDS) {
+        const tree = RecordedTree.exported(name);
+        const bench = new ApplicationBench(tree, { startMs });
+        await bench.run(420, 60);
+        const paths = shuffled(tree.paths, seed);
+        while (paths.length > 0) {
+          const some = paths.splice(0, Math.ceil(tree.paths.length / 8));
+          if (way === 'delayed') bench.connection = bench.connection === null ? {} : null;
+          for (const path of some) {
+            if (way === 'denied') bench.denied.add(path);
+            if (way === 'masked') tree.mask(path);
+            tree.touch(path);
+          }
+          await bench.run(80, 40);
+          expect(bench.verdict, `seed ${seed}: ${some}`).toMatch(way === 'masked' ? /now|soon|checking/ : /now|soon/);
+        }
+      }
+    });
+  });
+});
+
+describe('each newly broken unit reaches the webhook', () => {
+  it.each(SEEDS.flatMap((seed) => [1, 100, 101].map((known) => [known, seed])))('beside %i known partitions, with mutes and restarts, seed %i', async (known, seed) => {
+    const [random, kafka, dir] = [seeded(seed), new Kafka(known + 4), await folder()];
+    for (let at = 0; at < known; at += 1) kafka.state(at, -1, []);
+    let mutes = await mutesIn(dir);
+    let bench = new ApplicationBench(kafka.tree, { mutes });
+    await bench.run(60, 30);
+    for (const at of shuffled([0, 1, 2, 3], seed)) {
+      if (random(2) === 0) await muteAll(bench, mutes);
+      if (random(3) === 0) {
+        const { nowMs, notifier } = bench;
+        mutes = await mutesIn(dir);
+        bench = new ApplicationBench(kafka.tree, { mutes, startMs: nowMs });
+        bench.notifier = new Notifier(notifier.firing);
+      }
+      kafka.state(known + at, -1, []);
+      await bench.run(90, 30);
+      expect(bench.alerts.at(-1)).toMatchObject({ newUnits: { count: 1 } });
+      expect(posted(bench)).toContain(`"t${known + at} 0"`);
+      expect(bench.verdict).toBe('now');
+    }
+  });
+
+  it.each([19, 20, 50])('while %i other applications are down', async (known) => {
+    const tree = new RecordedTree({});
+    const roots = shuffled(Array.from({ length: known + 2 }, (_, at) => `/service/pg${at}`), known);
+    for (const root of roots) addPatroni(tree, root).add(`${root}/members/a`, member('primary')).add(`${root}/leader`, { text: 'a', session: '1' });
+    const bench = new ApplicationBench(tree);
+    await bench.run(1);
+    for (const some of [roots.slice(2), roots.slice(1, 2), roots.slice(0, 1)]) {
+      for (const root of some) tree.delete(`${root}/leader`);
+      await bench.run(90, 30);
+      expect(bench.alerts.length).toBeLessThanOrEqual(21);
+      const bodies = posted(bench);
+      for (const root of some) expect(bodies).toContain(`${root} patroni`);
+    }
+  });
+
+  it.each([...HEALTHY, ...Object.keys(BROKEN)])('in %s, while all earlier findings are muted', async (name) => {
+    for (const seed of SEEDS) {
+      const [tree, mutes] = [RecordedTree.exported(name), await mutesIn(await folder())];
+      const bench = new ApplicationBench(tree, { startMs, mutes });
+      let bodies = '';
+      for (const paths of [[], ...shuffled(await sessionsOf(tree), seed)]) {
+        for (const path of paths) tree.delete(path);
+        await bench.run(420, 60);
+        bodies += posted(bench);
+        for (const each of bench.registry.states.flatMap(({ symptoms }) => symptoms))
+          if ('unit' in each) expect(bodies).toContain(`${each.unit.name} ${each.unit.part ?? ''}`.trim());
+        await muteAll(bench, mutes);
+      }
+      await mutes.close();
+    }
+  });
+});
+
+it('limits a mute that was stored without units to those that are broken, and ends the alert of a later one', async () => {
+  const [kafka, dir] = [new Kafka(2), await folder()];
+  const mute = { reason: 'known', who: 'ann', atMs: 0, untilMs: DAY_MS };
+  await writeFile(join(dir, 'mutes.json'), JSON.stringify({ version: 1, mutes: [{ id: UNIT_DOWN, level: 'now', mute }] }));
+  const mutes = await mutesIn(dir);
+  const bench = new ApplicationBench(kafka.tree, { mutes });
+  kafka.state(0, -1, []);
+  await bench.run(60, 30);
+  expect(bench.findings).toMatchObject([{ mute }]);
+  kafka.state(1, -1, []);
+  await bench.run(60, 30);
+  expect(bench.findings).toMatchObject([{ mute: null, units: ['t1 0'] }]);
+  kafka.state(1, 1, [1, 2]);
+  await bench.run(90, 30);
+  expect([bench.verdict, ...bench.alerts.map(({ endedMs }) => endedMs)]).toEqual(['healthy', null, 150_000]);
+  await mutes.close();
+});
+
+it('reports the roots of one kind that were never seen alive as one finding', async () => {
+  const tree = RecordedTree.exported('hbase');
+  for (let at = 0; at < 22; at += 1) addPatroni(tree, `/service/pg${at}`);
+  const bench = new ApplicationBench(tree, { startMs });
+  await bench.run(60, 30);
+  for (const path of (await sessionsOf(tree)).flat()) tree.delete(path);
+  await bench.run(60, 30);
+  expect(bench.alerts.map(({ text }) => text?.en)).toEqual(['Patroni: no process is running at 22 roots', 'HBase: no server is running']);
+});
+
+it('reports an offline partition at once if its znode is old enough', async () => {
+  const kafka = new Kafka();
+  kafka.state(0, -1, [1], startMs - 60_000);
+  expect(await new ApplicationBench(kafka.tree, { startMs }).run(1)).toEqual(['application-unit-down']);
+});
+
+it('does not call an application retired that ran while nobody watched', async () => {
+  const [tree, dir] = [addPatroni(new RecordedTree({}), '/service/pg'), await folder()];
+  for (const day of [0, 8]) {
+    const bench = new ApplicationBench(tree, { dir, startMs: day * DAY_MS });
+    await bench.run(60, 30);
+    await bench.registry.close();
+    expect(bench.verdict).toBe('now');
+    tree.add('/service/pg/members/pg1', member('primary')).delete('/service/pg/members/pg1');
+  }
+});
+
+it('counts a switchover once, although its timeline rises after its leader has changed', async () => {
+  const tree = RecordedTree.exported('patroni');
+  const bench = new ApplicationBench(tree, { startMs });
+  await bench.run(1);
+  for (const [at, name] of ['pg2', 'pg1', 'pg2'].entries()) {
+    tree.delete('/service/pg/leader');
+    await bench.run(2);
+    tree.add('/service/pg/leader', { text: name, session: '1' });
+    for (const timeline of [at + 1, at + 2]) {
+      tree.add(`/service/pg/members/${name}`, member('primary', timeline));
+      await bench.run(2);
+    }
+  }
+  expect([...bench.everFound]).toEqual([]);
+});
