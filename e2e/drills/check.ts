@@ -25,6 +25,7 @@ export interface CheckResult {
 }
 
 const SOAK_ROUND_SECONDS = 60;
+const SOAK_POLL_SECONDS = 5;
 const OVERVIEW_CELL_MAX = 90;
 
 /** Stages a drill and watches it in all chosen ways at once. */
@@ -96,7 +97,7 @@ function problemsOf(
  * rules that need a long history. Others follow each other every minute, for findings that pass.
  */
 export function soak(drill: Drill, setup: Setup, seconds: number): Promise<string[]> {
-  return withDrill(drill, setup, async ({ connection, logFlags }) => {
+  return withDrill(drill, setup, async ({ scene, connection, logFlags, ownFindings }) => {
     const alarms = new Set<string>();
     const watch = async (roundSeconds: number): Promise<void> => {
       for (let left = seconds; left > 0; left -= roundSeconds) {
@@ -104,7 +105,14 @@ export function soak(drill: Drill, setup: Setup, seconds: number): Promise<strin
         for (const finding of findings.filter(isAlarm)) alarms.add(describeFinding(finding));
       }
     };
-    await Promise.all([...new Set([seconds, Math.min(seconds, SOAK_ROUND_SECONDS)])].map(watch));
+    const poll = async (): Promise<void> => {
+      for (let left = seconds; ownFindings !== undefined && left > 0; left -= SOAK_POLL_SECONDS) {
+        await scene.wait(SOAK_POLL_SECONDS * 1_000);
+        for (const finding of await ownFindings()) alarms.add(finding);
+      }
+    };
+    const rounds = [...new Set([seconds, Math.min(seconds, SOAK_ROUND_SECONDS)])];
+    await Promise.all([...rounds.map(watch), poll()]);
     return [...alarms];
   });
 }

@@ -34,4 +34,6 @@ export interface Staged {
   readonly strike?: () => Promise<unknown>;
   /** Connection flags of `up` and `doctor`. Default: `--connect` with all members. */
   readonly connection?: readonly string[];
+  /** Returns the findings of the workload's own dashboard. A soak fails at any of them, also at advice. */
+  readonly ownFindings?: () => Promise<readonly string[]>;
 }

@@ -1,3 +1,5 @@
+import type { HealthView } from '@vivarium/contract';
+import { DashboardClient } from '../../harness/dashboard-client.ts';
 import { KafkaCluster } from '../../harness/kafka-cluster.ts';
 import { Vivarium } from '../../harness/vivarium-up.ts';
 import type { Drill } from '../drill.ts';
@@ -38,7 +40,12 @@ export const workloads: readonly Drill[] = [
     async stage(scene) {
       const vivarium = await Vivarium.up('--demo', 'small');
       scene.atEnd(() => vivarium.discard());
-      return { subjects: [], connection: ['--connect', vivarium.members.join(',')] };
+      const api = await DashboardClient.enter(vivarium);
+      const ownFindings = async (): Promise<string[]> => {
+        const { findings } = await api.get<HealthView>('/api/health');
+        return findings.map(({ level, rule, text }) => `dashboard: ${level} ${rule}: ${text.en}`);
+      };
+      return { subjects: [], connection: ['--connect', vivarium.members.join(',')], ownFindings };
     },
   },
   {

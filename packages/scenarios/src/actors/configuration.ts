@@ -1,5 +1,5 @@
 import { Configuration, SessionLostError } from '@vivarium/client';
-import { type Actor, isOutcomeUnknown, type Part, unlessAborted, untilAborted } from './part.ts';
+import { type Actor, createUnlessThere, isOutcomeUnknown, type Part, unlessAborted, untilAborted } from './part.ts';
 
 export interface Publishing {
   readonly path: string;
@@ -44,6 +44,16 @@ export function subscriber(path: string): Actor {
     ]);
     await untilAborted(part.signal, lost);
     await stop();
+  };
+}
+
+/** Like `subscriber`, but first creates the configuration with `text` if it does not exist. */
+export function subscriberWithDefault(path: string, text: string): Actor {
+  return async (part) => {
+    for (let end = path.indexOf('/', 1); end !== -1; end = path.indexOf('/', end + 1))
+      await createUnlessThere(part.client, path.slice(0, end));
+    await createUnlessThere(part.client, path, text);
+    await subscriber(path)(part);
   };
 }
 

@@ -122,11 +122,6 @@ export class DemoClient {
     const acted = role.actor(part);
     try {
       await Promise.race([acted, over]);
-      if (!off.aborted && this.dies()) {
-        tell('died');
-        standing.isHeard = false;
-        await performer.die();
-      }
     } finally {
       lifetime.abort();
       ending.abort(new Error('The role has ended.'));
@@ -145,11 +140,6 @@ export class DemoClient {
       off.addEventListener('abort', () => resolve(), { once: true });
       if (off.aborted) resolve();
     });
-  }
-
-  private dies(): boolean {
-    const { end = 'leave' } = this.role;
-    return end === 'die' || (end === 'either' && this.stage.random() < 0.5);
   }
 }
 

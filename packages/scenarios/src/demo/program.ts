@@ -1,6 +1,6 @@
 import { broker } from '../actors/broker.ts';
 import { candidate } from '../actors/candidate.ts';
-import { publisher, subscriber } from '../actors/configuration.ts';
+import { publisher, subscriber, subscriberWithDefault } from '../actors/configuration.ts';
 import { groupMember } from '../actors/group-member.ts';
 import { lockWorker } from '../actors/lock-worker.ts';
 import type { Actor } from '../actors/part.ts';
@@ -27,14 +27,10 @@ export type DemoActorName =
 export interface Role {
   readonly id: string;
   readonly actor: Actor;
-  /** Average lifetime of a session; `end` says how it ends. Default: unlimited. */
+  /** Average lifetime of a session, which is then closed: an expiry would be a finding. Default: unlimited. */
   readonly livesMs?: number;
   /** Average pause between the end of one session and the start of the next. */
   readonly awayMs?: number;
-  /**
-   * `die`: the connection is cut and the session expires. `leave`: the session is closed. `either`: chosen at random.
-   */
-  readonly end?: 'die' | 'leave' | 'either';
 }
 
 export interface DemoActor {
@@ -60,13 +56,10 @@ function locks(): DemoActor {
   return { name: 'locks', roots: [`${DEMO_ROOT}/locks`], isSimulated: false, roles };
 }
 
-/**
- * Demo of a leader election. Each of the two candidates crashes about every two minutes, so that about one crash a
- * minute is visible.
- */
+/** Demo of a leader election. Each of the two candidates restarts about every two minutes. */
 function masters(): DemoActor {
   const path = `${DEMO_ROOT}/masters`;
-  const life = { livesMs: 2 * MINUTE_MS, awayMs: 10_000, end: 'die' } as const;
+  const life = { livesMs: 2 * MINUTE_MS, awayMs: 10_000 };
   const roles = ['A', 'B'].map((id) => ({ id, actor: candidate(path), ...life }));
   return { name: 'masters', roots: [path], isSimulated: false, roles };
 }
@@ -75,7 +68,7 @@ function queue(): DemoActor {
   const path = `${DEMO_ROOT}/queue/mails`;
   const text = (count: number): string => `mail ${count}`;
   const put = producer({ path, everyMs: 900, items: FOR_EVER, waitingMax: 60, text });
-  const life = { livesMs: 3 * MINUTE_MS, awayMs: 8_000, end: 'die' } as const;
+  const life = { livesMs: 3 * MINUTE_MS, awayMs: 8_000 };
   const roles: Role[] = [
     { id: 'producer', actor: put },
     { id: 'consumer-1', actor: consumer(path, 1_500), ...life },
@@ -86,7 +79,7 @@ function queue(): DemoActor {
 
 function group(): DemoActor {
   const path = `${DEMO_ROOT}/group/search`;
-  const life = { livesMs: 75_000, awayMs: 20_000, end: 'either' } as const;
+  const life = { livesMs: 75_000, awayMs: 20_000 };
   const roles = ['search-1', 'search-2', 'search-3', 'search-4'].map((id) => ({
     id,
     actor: groupMember(path),
@@ -95,23 +88,23 @@ function group(): DemoActor {
   return { name: 'group', roots: [`${DEMO_ROOT}/group`], isSimulated: false, roles };
 }
 
+/** The demo keeps rewriting `release.json`. It leaves `app.json` to the user, whose edit then meets no conflict. */
 function configuration(): DemoActor {
-  const path = `${DEMO_ROOT}/config/app.json`;
-  const text = (count: number): string => {
-    const settings = { workers: 2 + (count % 5), timeoutMs: 1_000 + (count % 4) * 250, release: count };
-    return `${JSON.stringify(settings, null, 2)}\n`;
-  };
-  const publish = publisher({ path, everyMs: 20_000, versions: FOR_EVER, text });
+  const path = `${DEMO_ROOT}/config/release.json`;
+  const json = (value: object): string => `${JSON.stringify(value, null, 2)}\n`;
+  const text = (release: number): string => json({ release, canaryPercent: 25 * (release % 4) });
+  const settings = json({ workers: 4, timeoutMs: 1_500, logLevel: 'info' });
   const roles: Role[] = [
-    { id: 'publisher', actor: publish },
-    ...['reader-1', 'reader-2'].map((id) => ({ id, actor: subscriber(path) })),
+    { id: 'publisher', actor: publisher({ path, everyMs: 20_000, versions: FOR_EVER, text }) },
+    { id: 'reader-1', actor: subscriberWithDefault(`${DEMO_ROOT}/config/app.json`, settings) },
+    { id: 'reader-2', actor: subscriber(path) },
   ];
   return { name: 'configuration', roots: [`${DEMO_ROOT}/config`], isSimulated: false, roles };
 }
 
 function registry(): DemoActor {
   const root = `${DEMO_ROOT}/kafka`;
-  const life = { livesMs: 4 * MINUTE_MS, awayMs: 25_000, end: 'either' } as const;
+  const life = { livesMs: 4 * MINUTE_MS, awayMs: 25_000 };
   // Only one broker restarts. Two at a time would leave a partition without a leader, which is a finding.
   const roles = [1, 2, 3].map((id) => ({
     id: `broker-${id}`,

@@ -13,7 +13,7 @@ const PEER = 'backup';
 /** Simulates HBase with 2 masters and 7 region servers. Paths as in ZNodePaths.java of HBase 2. */
 export function largeHBase(): DemoActor {
   const tree = new LargeTree(ROOT, nodes);
-  const life = { livesMs: 7_200_000, awayMs: 60_000, end: 'either' } as const;
+  const life = { livesMs: 7_200_000, awayMs: 60_000 };
   const masters = MASTERS.map((host): Role => {
     const actor = serviceClient(tree, {
       owns: [],

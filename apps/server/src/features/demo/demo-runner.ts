@@ -22,6 +22,8 @@ import { ScenarioRun } from './scenario-run.ts';
 const PUBLISH_MS = 500;
 /** The demo's write rate is limited. This many writes per second are reserved for deleting expired sessions' nodes. */
 const WRITES_SPARED = 1;
+/** Long enough that the demo's clients keep their sessions on a busy machine, ms. */
+const SESSION_TIMEOUT_MS = 12_000;
 const NO_DEMO: DemoView = {
   isAvailable: false,
   isPaused: false,
@@ -68,7 +70,7 @@ export class DemoRunner {
     const shared = { connectString, budget, random: Math.random, wallMs };
     this.#stage = new EnsembleStage({ ...shared, evenPaused: true });
     this.#demo = new Demo({
-      stage: new EnsembleStage(shared),
+      stage: new EnsembleStage({ ...shared, sessionTimeoutMs: SESSION_TIMEOUT_MS }),
       sweeping: this.#stage,
       budget,
       program: [...demoProgram(), ...largeProgram()],
