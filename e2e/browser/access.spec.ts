@@ -45,7 +45,7 @@ test('the Overview links a path that may not be read to its ACL', async ({ page,
   for (const width of [390, 1_440]) {
     await page.setViewportSize({ width, height: 900 });
     await vivarium.open(page, '/');
-    await page.getByRole('link', { name: /closed.*Open its ACL/ }).click();
+    await page.getByRole(width === 390 ? 'link' : 'treeitem', { name: /closed.*Open its ACL/ }).click();
     await expect(page.getByTestId('refused').getByRole('table').first()).toContainText('anyone');
   }
   await other.delete('/closed');

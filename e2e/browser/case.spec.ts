@@ -1,4 +1,5 @@
 import { mayRepeat } from './may-repeat.ts';
+import { branchAt } from './overlaps.ts';
 import { expect, test } from './vivarium.ts';
 
 mayRepeat('waits for the drawing to follow the tree');
@@ -11,7 +12,7 @@ test('the overview shows znodes created by other clients and links to the tree @
   await other.create('/garden');
   await vivarium.open(page, '/c/local');
   // Members of a connected ensemble are named by their addresses.
-  const members = page.getByRole('table').filter({ hasText: 'In sync' });
+  const members = page.getByRole('table').filter({ hasText: 'Connections' });
   await expect(members.getByRole('link').first()).toBeVisible();
   const overhang = await members.evaluate((table) => {
     const name = table.querySelector('a .mono') as HTMLElement;
@@ -22,64 +23,69 @@ test('the overview shows znodes created by other clients and links to the tree @
     return beyond;
   });
   expect(overhang).toBeLessThanOrEqual(0);
-  const plants = page.getByRole('group', { name: 'Drawing of the applications' });
-  await expect(plants.getByRole('button', { name: '/garden, persistent', exact: true })).toBeVisible();
+  await expect(branchAt(page, '/garden')).toBeVisible();
   await other.create('/garden/leaf', null, { mode: 'ephemeral' });
-  const leaf = plants.getByRole('button', { name: /^\/garden\/leaf, ephemeral, session 0x/ });
-  await expect(leaf).toBeVisible();
+  const leaf = branchAt(page, '/garden/leaf');
+  await expect(leaf).toHaveAttribute('title', /ephemeral/);
+  await expect(async () => {
+    await other.setData('/garden/leaf', 'water');
+    expect(await leaf.getAttribute('data-lit')).toBe('true');
+  }).toPass();
   await leaf.click();
-  await expect(page.getByTestId('plant-selected')).toContainText('/garden/leaf');
-  await expect(page).toHaveURL(/[?&]sel=\/garden\/leaf/);
-  // Move down the branch by keyboard; Enter opens the znode.
-  await page.keyboard.press('ArrowDown');
-  await expect(page.getByTestId('plant-selected')).not.toContainText('leaf');
-  await page.keyboard.press('Enter');
-  await expect(page).toHaveURL(/\/c\/local\/tree\?path=\/garden$/);
+  await expect(page).toHaveURL(/\/c\/local\/tree\?path=\/garden\/leaf$/);
 });
 
-test('the plants are one tab stop, and arrow keys reach every application', async ({
+test('the drawn tree is one tab stop, and keys open and close its branches', async ({
   page,
   vivarium,
   other,
 }) => {
   for (const path of ['/apple', '/apple/core', '/berry', '/cherry']) await other.create(path);
   await vivarium.open(page, '/c/local');
-  const plants = page.getByRole('group', { name: 'Drawing of the applications' });
-  await expect(plants.getByRole('button')).toHaveCount(4);
-  await expect(plants.locator('[tabindex="0"]')).toHaveCount(1);
-  await plants.locator('[tabindex="0"]').focus();
-  const focused = () => page.evaluate(() => document.activeElement?.getAttribute('data-path'));
-  await expect.poll(focused).toBe('/apple');
+  const core = branchAt(page, '/apple/core');
+  await expect(core).toBeVisible();
+  await page.getByRole('tree').locator('[tabindex="0"]').focus();
+  await page.keyboard.press('ArrowDown');
+  await page.keyboard.press('ArrowDown');
   await page.keyboard.press('ArrowUp');
-  await expect.poll(focused).toBe('/apple/core');
-  await page.keyboard.press('ArrowRight');
-  await expect.poll(focused).toBe('/berry');
-  await page.keyboard.press('ArrowRight');
-  await expect.poll(focused).toBe('/cherry');
+  await expect(branchAt(page, '/apple')).toBeFocused();
   await page.keyboard.press('ArrowLeft');
-  await expect.poll(focused).toBe('/berry');
-  await expect(plants.locator('[tabindex="0"]')).toHaveCount(1);
-  await page.keyboard.press('l');
+  await expect(core).toHaveCount(0);
+  await expect(page).toHaveURL(/[?&]sel=\/apple/);
+  await expect(page.getByTestId('selected-path')).toHaveText('/apple');
+  await page.keyboard.press('ArrowRight');
+  await expect(core).toBeVisible();
+  await page.keyboard.press('ArrowRight');
+  await expect(core).toBeFocused();
+  await expect(page.getByRole('tree').locator('[tabindex="0"]')).toHaveCount(1);
+  await page.keyboard.press('Enter');
+  await expect(page).toHaveURL(/\/tree\?path=\/apple\/core$/);
+  await page.goBack();
+  await core.press('l');
   await expect(page).toHaveURL(/[?&]as=list/);
   await expect(
     page.getByRole('region', { name: 'Applications' }).getByRole('link', { name: '/apple/core' }),
   ).toBeVisible();
 });
 
-test('the overview names a node with many children and folds them', async ({ page, vivarium, other }) => {
-  await other.create('/plant-many');
-  for (let at = 0; at < 100; at += 1) await other.create(`/plant-many/n${at}`);
+test('the overview draws many similar siblings as one node with a count', async ({
+  page,
+  vivarium,
+  other,
+}) => {
+  await other.create('/many');
+  await Promise.all(Array.from({ length: 100 }, (_, at) => other.create(`/many/n${at}`)));
   await vivarium.open(page, '/c/local');
-  const many = page.getByRole('button', { name: '/plant-many, persistent, 100 children' });
-  await expect(many).toBeVisible();
-  const plants = page.getByRole('group', { name: 'Drawing of the applications' });
-  expect(await plants.getByRole('button').count()).toBeLessThan(60);
+  await page.getByRole('treeitem', { name: 'n* ×100' }).click();
+  await expect(branchAt(page, '/many/n0')).toBeVisible();
+  await page.getByRole('treeitem', { name: '86 more' }).click();
+  await expect(page).toHaveURL(/\/tree\?path=\/many$/);
 });
 
 test('a deleted node disappears from the overview', async ({ page, vivarium, other }) => {
   await other.create('/passing');
   await vivarium.open(page, '/c/local');
-  const node = page.getByRole('button', { name: '/passing, persistent', exact: true });
+  const node = branchAt(page, '/passing');
   await expect(node).toBeVisible();
   await other.delete('/passing');
   await expect(node).toHaveCount(0);

@@ -1,7 +1,7 @@
 import type { Page } from '@playwright/test';
 import { mayRepeat } from '../may-repeat.ts';
 import { openPage } from '../menu.ts';
-import { overlappingNames } from '../overlaps.ts';
+import { branchAt, overlappingNames } from '../overlaps.ts';
 import { test } from '../reused-page.ts';
 import { expect, Vivarium } from '../vivarium.ts';
 
@@ -91,8 +91,11 @@ test('the overview acquires and releases a lock, and opens a configuration in th
   await expect(page).toHaveURL(/[?&]sel=\/demo\/locks\/orders\/lock-\d{10}$/);
   const place = new URL(page.url()).searchParams.get('sel') ?? '';
   expect(await client.exists(place)).not.toBeNull();
+  await expect(branchAt(page, place)).toBeInViewport();
   await holds.click();
   await expect.poll(() => client.exists(place)).toBeNull();
+  // The demo never rewrites the configuration that it offers for editing.
+  expect(await client.exists('/demo/config/app.json')).toMatchObject({ version: 0 });
   await client.close();
   await page.getByRole('button', { name: 'Edit a config' }).click();
   await expect(page).toHaveURL(/\/tree\?path=\/demo\/config\/app\.json/);
@@ -100,13 +103,11 @@ test('the overview acquires and releases a lock, and opens a configuration in th
 
 test('names in the overview never cover each other, with the demo at any width', async ({ page }) => {
   await withDemo.open(page, '/c/local');
-  const plants = page.getByRole('group', { name: 'Drawing of the applications' });
-  await expect(plants.getByRole('button', { name: /^\/demo\/kafka\/brokers\/topics/ }).first()).toBeVisible();
+  await expect(branchAt(page, '/demo/kafka')).toBeVisible();
   // Check several times, because the demo keeps changing the tree.
   for (let look = 0; look < 4; look += 1) {
     for (const width of [1024, 1280, 1440, 1920]) {
       await page.setViewportSize({ width, height: 900 });
-      await expect.poll(() => plants.evaluate((svg) => svg.clientWidth)).toBeLessThan(width);
       expect(await overlappingNames(page), `at ${width} px`).toEqual([]);
     }
     await page.waitForTimeout(1_000);

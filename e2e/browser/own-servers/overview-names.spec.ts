@@ -1,5 +1,5 @@
 import { mayRepeat } from '../may-repeat.ts';
-import { overlappingNames } from '../overlaps.ts';
+import { branchAt, overlappingNames } from '../overlaps.ts';
 import { inBothStyles } from '../page-checks.ts';
 import { test } from '../reused-page.ts';
 import { expect, Vivarium } from '../vivarium.ts';
@@ -33,13 +33,11 @@ test('names in the overview never cover each other in a tree of several thousand
       }
     }
     await vivarium.open(page, '/c/local');
-    const plants = page.getByRole('group', { name: 'Drawing of the applications' });
-    await expect(plants.getByRole('button', { name: '/solr/topics, 181 znodes' })).toBeVisible();
+    await expect(branchAt(page, '/solr')).toBeVisible();
     for (const width of WIDTHS) {
       await page.setViewportSize({ width, height: 900 });
-      await expect.poll(() => plants.evaluate((svg) => svg.clientWidth)).toBeLessThan(width);
       expect(await overlappingNames(page), `at ${width} px`).toEqual([]);
-      expect(await plants.locator('text').count()).toBeGreaterThan(6);
+      expect(await page.getByRole('treeitem').count()).toBeGreaterThan(6);
     }
     await other.close();
   } finally {
@@ -54,7 +52,7 @@ test('names in the overview never cover each other with the large demo, in both 
   try {
     await vivarium.open(page, '/c/local');
     for (const product of ['ClickHouse', 'HBase', 'Kafka', 'Solr'])
-      await expect(page.locator('[data-plants]')).toContainText(`${product}, simulated`);
+      await expect(page.getByRole('tree')).toContainText(`${product}, simulated`);
     await inBothStyles(page, async (style) => {
       for (const width of WIDTHS) {
         await page.setViewportSize({ width, height: 900 });

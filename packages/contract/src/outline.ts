@@ -63,7 +63,7 @@ export const recipeState = Type.Union([
 ]);
 export type RecipeState = Static<typeof recipeState>;
 
-/** Summary of a top-level subtree, such as `/kafka`. The Overview page draws each such subtree as a plant. */
+/** Summary of a top-level subtree, such as `/kafka`. */
 export const outlineApplication = Type.Object(
   {
     ...size,

@@ -1,5 +1,12 @@
 import { Configuration, SessionLostError } from '@vivarium/client';
-import { type Actor, createUnlessThere, isOutcomeUnknown, type Part, unlessAborted, untilAborted } from './part.ts';
+import {
+  type Actor,
+  createUnlessThere,
+  isOutcomeUnknown,
+  type Part,
+  unlessAborted,
+  untilAborted,
+} from './part.ts';
 
 export interface Publishing {
   readonly path: string;

@@ -104,13 +104,8 @@ function configuration(): DemoActor {
 
 function registry(): DemoActor {
   const root = `${DEMO_ROOT}/kafka`;
-  const life = { livesMs: 4 * MINUTE_MS, awayMs: 25_000 };
-  // Only one broker restarts. Two at a time would leave a partition without a leader, which is a finding.
-  const roles = [1, 2, 3].map((id) => ({
-    id: `broker-${id}`,
-    actor: broker(root, id),
-    ...(id === 3 ? life : {}),
-  }));
+  // Brokers stop only on request, because a missing one is a finding.
+  const roles = [1, 2, 3].map((id) => ({ id: `broker-${id}`, actor: broker(root, id) }));
   return { name: 'registry', roots: [root], isSimulated: true, roles };
 }
 

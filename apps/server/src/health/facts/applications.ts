@@ -1,5 +1,5 @@
 import { labelOf } from '@vivarium/applications';
-import type { RecognisedApplication } from '@vivarium/contract';
+import type { DemoView, RecognisedApplication } from '@vivarium/contract';
 import { isWithin } from '@vivarium/jute';
 import { DEMO_ROOT, isDemoMark } from '@vivarium/scenarios';
 import { type ApplicationState, isUpToDate } from '../../features/applications/tracker/state.ts';
@@ -32,17 +32,21 @@ export const applicationStates: Collector<readonly ApplicationState[]> = {
   },
 };
 
-/** Returns a test for the roots of simulated applications that are switched off, which is no outage. */
+/** Returns a test for the roots of simulated applications that are switched off or still starting, which is no outage. */
 function stoppedDemoIn({ demo, source }: CollectorDeps): (root: string) => Promise<boolean> {
   return async (root) => {
     const { isAvailable, actors } = demo.view();
-    const isOff = actors.some(
-      ({ state, roots }) => (state === 'off' || state === 'removing') && roots.includes(root),
-    );
+    const isOff = actors.some((actor) => actor.roots.includes(root) && !isRunning(actor));
     if (!isAvailable || !isOff) return false;
     // The large demo uses the usual paths, where a real application may be instead.
     return isWithin(root, DEMO_ROOT) || isDemoMark(orNull(await source.tree.data(root))?.data ?? null);
   };
+}
+
+function isRunning({ state, clients }: DemoView['actors'][number]): boolean {
+  // A client reports nothing but its connection until it has created the application's znodes.
+  const hasStarted = clients.some(({ lastFact }) => lastFact !== null && lastFact.what !== 'connected');
+  return state !== 'off' && state !== 'removing' && hasStarted;
 }
 
 /** Returns what these applications' models lack. */

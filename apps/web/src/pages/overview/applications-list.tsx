@@ -10,7 +10,6 @@ import { type Description, pageOf, troubleOf } from './describe.ts';
 import { useOverviewTexts } from './en.ts';
 import css from './list.module.css';
 import { Pace, PaceBars } from './pace.tsx';
-import { flowerOf } from './plants/flower.ts';
 import type { Trouble } from './trouble.ts';
 
 export interface ApplicationsListProps {
@@ -24,10 +23,7 @@ export interface ApplicationsListProps {
   readonly hasParts: boolean;
 }
 
-/**
- * Lists the applications (the main subtrees of the znode tree). The list has the same facts as the graphical view,
- * which draws each application as a plant. Phones show only the list.
- */
+/** Lists the main subtrees with their sizes and write rates. Phones show it instead of the drawing. */
 export function ApplicationsList({ outline, describe, troubles, hasParts }: ApplicationsListProps) {
   const ct = useOverviewTexts();
   const language = useLanguage();
@@ -44,7 +40,6 @@ export function ApplicationsList({ outline, describe, troubles, hasParts }: Appl
     const trouble = troubleOf(troubles, path, description);
     return (
       <div className={css.application}>
-        <SmallPlant application={application} tone={trouble?.tone ?? 'plain'} />
         <Link {...linkTo(application)} className={css.text}>
           <b>
             <Name of={path} />
@@ -100,35 +95,6 @@ export function ApplicationsList({ outline, describe, troubles, hasParts }: Appl
 function inTree({ path, isClosed }: OutlineApplication) {
   const search = isClosed ? ({ path, pane: 'node' } as const) : { path };
   return { to: '/c/$conn/tree', params: { conn: here }, search } as const;
-}
-
-/** Flower icon for an application's subtree: the more znodes the subtree has, the denser the flower. */
-function SmallPlant({
-  application,
-  tone,
-}: {
-  readonly application: OutlineApplication;
-  readonly tone: string;
-}) {
-  const { znodes, children, writesPerMinute } = application;
-  const size = { znodes: znodes ?? children + 1, writesPerSecond: (writesPerMinute ?? 0) / 60 };
-  const { rays, tips } = flowerOf({ ...size, isOfClients: false, scale: 0.7 });
-  return (
-    <svg
-      width="40"
-      height="44"
-      viewBox="-20 -26 40 44"
-      aria-hidden="true"
-      className={css.plant}
-      data-tone={tone}
-    >
-      <path d="M0 16V0M-13 16H13" className={css.stem} />
-      <path d={rays} className={css.ray} />
-      {tips.map(({ x, y, isBusy }) => (
-        <circle key={`${x} ${y}`} cx={x} cy={y} r="1.8" className={css.tip} data-busy={isBusy} />
-      ))}
-    </svg>
-  );
 }
 
 function Parts({

@@ -1,22 +1,15 @@
 import { useNavigate } from '@tanstack/react-router';
-import type {
-  EnsembleView,
-  OutlineApplication,
-  OutlineView,
-  RecognisedApplication,
-} from '@vivarium/contract';
+import type { EnsembleView, OutlineView, RecognisedApplication } from '@vivarium/contract';
 import type { KeyboardEvent } from 'react';
 import { useApplications, useApplicationsFollow } from '../../shared/applications/use-applications.ts';
-import { useIsDemoAbsent, usePresentDemo, useStartDemo } from '../../shared/demo/demo-store.ts';
+import { useIsDemoAbsent, useSimulatedRoots, useStartDemo } from '../../shared/demo/demo-store.ts';
 import { ConnectLink } from '../../shared/ensembles/connect-link.tsx';
 import { useLocalText } from '../../shared/health/finding-parts.tsx';
 import { formatTime } from '../../shared/i18n/format.ts';
-import { type Translate, useLanguage, useTranslate } from '../../shared/i18n/language.ts';
-import { visible } from '../../shared/path.ts';
+import { useLanguage, useTranslate } from '../../shared/i18n/language.ts';
 import { useStore } from '../../shared/store.ts';
 import { can } from '../../shared/stores/capabilities.ts';
 import { live } from '../../shared/stores/live.ts';
-import { useMotion } from '../../shared/stores/motion.ts';
 import { useRightBlock } from '../../shared/stores/write-block.ts';
 import { Button, Choice } from '../../shared/ui/button.tsx';
 import { isTyping } from '../../shared/ui/is-typing.ts';
@@ -26,12 +19,12 @@ import type { OverviewSearch } from '../../shared/url/page-search.ts';
 import { usePastMoment } from '../../shared/url/past-moment.ts';
 import { here } from '../../shared/wire/address.ts';
 import { ApplicationsList } from './applications-list.tsx';
-import { describe } from './describe.ts';
-import { type OverviewTranslate, useOverviewTexts } from './en.ts';
+import { describe, type Subtree } from './describe.ts';
+import { cardsOf } from './drawing/cards.ts';
+import { TreeDrawing } from './drawing/tree-drawing.tsx';
+import { useOverviewTexts } from './en.ts';
 import { KillLeader } from './kill-leader.tsx';
 import css from './overview.module.css';
-import { PlantKey, SelectedMark } from './plant-key.tsx';
-import { PlantsBed } from './plants/plants-bed.tsx';
 import { isUnreadable, treeStateOf } from './tree-state.ts';
 import type { Trouble } from './trouble.ts';
 import { TryDemo } from './try-demo.tsx';
@@ -46,17 +39,15 @@ export interface ApplicationsPaneProps {
   readonly onGo: (next: OverviewSearch) => void;
 }
 
-/** Shows the ensemble's applications, which are its top-level subtrees. Each is drawn as a plant or as a list row. */
+/** Shows what is stored in the ensemble, as a drawn tree or as a list of its main subtrees. */
 export function ApplicationsPane({ ensemble, outline, troubles, search, onGo }: ApplicationsPaneProps) {
   const ct = useOverviewTexts();
   const t = useTranslate();
   const local = useLocalText();
   const language = useLanguage();
-  const navigate = useNavigate();
   const recognised = useApplications(true)?.applications ?? NONE;
   useApplicationsFollow(outline, recognised);
-  const demo = usePresentDemo();
-  const { isMoving } = useMotion();
+  const simulated = useSimulatedRoots();
   const isNarrow = useIsPhone();
   const isList = search.as === 'list';
   const state = treeStateOf(ensemble);
@@ -67,38 +58,31 @@ export function ApplicationsPane({ ensemble, outline, troubles, search, onGo }: 
       ensemble?.standing.unobserved?.find(({ untilMs }) => untilMs === null)?.sinceMs ?? Infinity,
   );
   const isFrozen = state === 'frozen' || state === 'stale';
-  const says = (application: OutlineApplication) => {
-    const isSimulated = demo?.actors.some(
-      ({ isSimulated: is, roots }) => is && roots.includes(application.path),
-    );
-    return describe(application, recognised, isSimulated === true, ct, local, t);
-  };
-  const switchTo = (as: 'plants' | 'list') => {
+  const says = (subtree: Subtree, among = recognised) =>
+    describe(subtree, among, simulated.includes(subtree.path), ct, local, t);
+  const switchTo = (as: 'drawing' | 'list') => {
     const { as: _, ...rest } = search;
     onGo(as === 'list' ? { ...rest, as } : rest);
   };
   const onKey = (event: KeyboardEvent) => {
     if (event.key.toLowerCase() !== 'l' || event.ctrlKey || event.metaKey || event.altKey) return;
     if (isTyping(event.target) || event.nativeEvent.isComposing) return;
-    switchTo(isList ? 'plants' : 'list');
+    switchTo(isList ? 'drawing' : 'list');
   };
-  const open = (path: string) =>
-    void navigate({ to: '/c/$conn/tree', params: { conn: here }, search: { path } });
   const isPast = usePastMoment() !== null;
   const isBare = outline !== null && outline.applications.length === 0;
   return (
     <Pane
       title={ct('applications')}
-      caption={outline === null || isBare ? null : captionOf(outline, ct)}
-      className={css.plants}
+      className={css.applications}
       end={
         isNarrow || isBare ? null : (
           <Choice
             label={ct('view')}
-            value={isList ? 'list' : 'plants'}
+            value={isList ? 'list' : 'drawing'}
             onChoose={switchTo}
             options={[
-              { value: 'plants', text: ct('view.plants') },
+              { value: 'drawing', text: ct('view.drawing') },
               { value: 'list', text: ct('view.list') },
             ]}
           />
@@ -106,7 +90,7 @@ export function ApplicationsPane({ ensemble, outline, troubles, search, onGo }: 
       }
     >
       {/* biome-ignore lint/a11y/noStaticElementInteractions: L is a shortcut for the choice above. */}
-      <div className={css.body} onKeyDown={onKey} data-plants>
+      <div className={css.body} onKeyDown={onKey}>
         {state !== 'live' && outline !== null ? (
           <p className={css.old}>
             {ct(state, { time: formatTime(Math.min(outline.readAtMs, seenUntilMs), language) })}
@@ -123,59 +107,20 @@ export function ApplicationsPane({ ensemble, outline, troubles, search, onGo }: 
         ) : isList || isNarrow ? (
           <ApplicationsList outline={outline} describe={says} troubles={troubles} hasParts={!isNarrow} />
         ) : (
-          <>
-            {search.sel !== undefined ? (
-              <SelectedMark path={search.sel} name={nameOfPath(outline, search.sel, ct, t)} />
-            ) : isFrozen ? null : (
-              <PlantKey outline={outline} hasTrouble={troubles.length > 0} />
-            )}
-            <PlantsBed
-              outline={outline}
-              troubles={troubles}
-              describe={says}
-              selected={search.sel ?? null}
-              isMoving={isMoving}
-              isFrozen={isFrozen}
-              nameOfPath={(path) => nameOfPath(outline, path, ct, t)}
-              onSelect={(path) => onGo({ ...search, sel: path })}
-              onOpen={open}
-            />
-          </>
+          <TreeDrawing
+            outline={outline}
+            cards={cardsOf(outline, recognised, troubles, says)}
+            troubles={troubles}
+            clients={recognised.flatMap(({ clients }) => clients.map(({ path }) => path))}
+            selected={search.sel ?? null}
+            isFrozen={isFrozen}
+            onSelect={(path) => onGo({ ...search, sel: path })}
+          />
         )}
       </div>
       <Tools ensemble={ensemble} onSelect={(path) => onGo({ ...search, sel: path })} />
     </Pane>
   );
-}
-
-function captionOf({ root }: OutlineView, ct: OverviewTranslate): string {
-  return root === '/' ? ct('caption') : ct('caption.below', { path: visible(root) });
-}
-
-/** Returns the screen reader label of a znode in the tree drawing: its path and what is known about it. */
-function nameOfPath(
-  { nodes, applications }: OutlineView,
-  path: string,
-  ct: OverviewTranslate,
-  t: Translate,
-): string {
-  const node = nodes?.find((each) => each.path === path);
-  if (node !== undefined) {
-    const { kind, owner, holds, children, isClosed } = node;
-    return [
-      visible(path),
-      ct(kind),
-      ...(owner === null ? [] : [ct('session', { session: owner })]),
-      ...(holds ? [ct('holds')] : []),
-      ...(children > 0 ? [ct('children', { n: children })] : []),
-      ...(isClosed ? [ct('closed')] : []),
-    ].join(t('between.clauses'));
-  }
-  const part = applications.flatMap((each) => [each, ...each.parts]).find((each) => each.path === path);
-  const znodes = part?.znodes ?? null;
-  return znodes === null
-    ? visible(path)
-    : `${visible(path)}${t('between.clauses')}${ct('size', { n: znodes })}`;
 }
 
 function Bare({ text }: { readonly text: 'bare' | 'bare.then' | 'bare.one' }) {

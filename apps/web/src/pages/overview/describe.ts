@@ -7,6 +7,8 @@ import { iconOfApplication, iconOfRecipe } from './application-kind.ts';
 import type { OverviewTranslate } from './en.ts';
 import type { Trouble } from './trouble.ts';
 
+export type Subtree = Pick<OutlineApplication, 'path' | 'recipe' | 'znodes' | 'isClosed'>;
+
 /** Kind and current state of an application, which is a top-level subtree on the Overview page. */
 export interface Description {
   /** Name and icon of the software or recipe that uses the subtree; null if it was not recognized. */
@@ -43,17 +45,17 @@ export function pageOf({ ids = [] }: Description, trouble: Trouble | null) {
 /**
  * Describes an application, which is a top-level subtree. If known software, such as Kafka, was recognized in the
  * subtree, describes that software. Otherwise describes the subtree's recipe (such as a lock) or, if there is no
- * recipe, its number of ephemeral nodes.
+ * recipe, its size.
  */
 export function describe(
-  application: OutlineApplication,
+  application: Subtree,
   recognised: readonly RecognisedApplication[],
   isSimulated: boolean,
   ct: OverviewTranslate,
   local: (text: LocalText) => string,
   t: Translate,
 ): Description {
-  const { path, recipe, ephemerals, isClosed } = application;
+  const { path, recipe, znodes, isClosed } = application;
   const known = recognised.filter((each) => isDrawnAt(each, path));
   const [first] = known;
   if (first !== undefined) {
@@ -73,16 +75,17 @@ export function describe(
       ids: known.map(({ id }) => id),
     };
   }
+  const size = znodes === null ? '' : ct('size', { n: znodes });
   if (recipe !== null)
     return {
       kind: { name: ct(`kind.${recipe.kind}`), icon: iconOfRecipe(recipe.kind) },
-      sentence: recipeSentence(recipe, ct),
+      sentence: recipeSentence(recipe, ct) ?? size,
     };
   if (isClosed) return { kind: null, sentence: ct('closed.open') };
-  return { kind: null, sentence: ephemerals === null ? '' : ct('ephemerals', { n: ephemerals }) };
+  return { kind: null, sentence: size };
 }
 
-export function recipeSentence(recipe: RecipeState, ct: OverviewTranslate): string {
+export function recipeSentence(recipe: RecipeState, ct: OverviewTranslate): string | null {
   switch (recipe.kind) {
     case 'lock':
       if (recipe.holder === null) return ct('does.lock.free');
@@ -99,6 +102,6 @@ export function recipeSentence(recipe: RecipeState, ct: OverviewTranslate): stri
       if (recipe.sessions === null) return ct('ephemerals', { n: recipe.members });
       return ct('does.group.shared', { n: recipe.members, sessions: recipe.sessions });
     case 'configuration':
-      return ct('does.configuration', { version: recipe.version });
+      return null;
   }
 }

@@ -1,24 +1,25 @@
 import { Link } from '@tanstack/react-router';
 import type { EnsembleView, MemberView } from '@vivarium/contract';
 import { marginOf } from '@vivarium/timeline';
+import { causeSentence, recordedNames } from '../../shared/failover/failover-summary.tsx';
+import { outageText } from '../../shared/failover/outage-text.ts';
+import { formatCount, formatStamp } from '../../shared/i18n/format.ts';
 import { useLanguage, useTranslate } from '../../shared/i18n/language.ts';
 import { areVotersDisputed, glyphOf, isSilent, lagText, leads } from '../../shared/member/appearance.ts';
 import { useShorten } from '../../shared/stores/member-names.ts';
 import { Glyph } from '../../shared/ui/glyph.tsx';
 import { Pane } from '../../shared/ui/pane.tsx';
-import { Table } from '../../shared/ui/table/table.tsx';
+import { Table, Unknown } from '../../shared/ui/table/table.tsx';
 import { useIsPhone } from '../../shared/ui/use-is-phone.ts';
 import { here } from '../../shared/wire/address.ts';
 import { type OverviewTranslate, useOverviewTexts } from './en.ts';
 import css from './ensemble.module.css';
 import { MemberStrip } from './member-strip.tsx';
-import { StillRing } from './still-ring.tsx';
 
-/** Shows who leads, who is in sync, and how many voters may still fail. A row links to the member's actions. */
+/** Shows the members with their modes and connections, and the latest election. A row links to the member's actions. */
 export function EnsemblePane({ ensemble }: { readonly ensemble: EnsembleView }) {
   const t = useTranslate();
   const ct = useOverviewTexts();
-  const { members } = ensemble;
   if (useIsPhone())
     return (
       <Pane title={t('ensemble.title')} head={null} className={css.pane}>
@@ -36,10 +37,10 @@ export function EnsemblePane({ ensemble }: { readonly ensemble: EnsembleView }) 
         </Link>
       }
     >
-      <div className={css.body} data-single={members.length < 2}>
-        {members.length < 2 ? null : <StillRing ensemble={ensemble} />}
+      <div className={css.body}>
         <Members ensemble={ensemble} />
       </div>
+      <LatestElection ensemble={ensemble} />
     </Pane>
   );
 }
@@ -54,10 +55,22 @@ function Members({ ensemble: { members, standing } }: { readonly ensemble: Ensem
     const kind = glyphOf(member, standing);
     return t(member.isShared && kind === 'follower' ? 'member.shared' : `glyph.${kind}`);
   };
-  const lagOf = (member: MemberView): string => {
-    if (leads(member, standing) || isSilent(member) || member.lagTxns === null) return '–';
-    return member.lagTxns === 0 ? ct('members.inSync') : lagText(member.lagTxns, t, language);
-  };
+  const role = (member: MemberView) => (
+    <>
+      {roleOf(member)}
+      {leads(member, standing) || isSilent(member) || !member.lagTxns ? null : (
+        <small>{lagText(member.lagTxns, t, language)}</small>
+      )}
+    </>
+  );
+  const connections = (member: MemberView) =>
+    isSilent(member) || member.connections === null ? (
+      <Unknown />
+    ) : (
+      <span title={t('member.connections', { n: member.connections })}>
+        {formatCount(member.connections, language)}
+      </span>
+    );
   const link = (member: MemberView) => (
     <Link
       to="/c/$conn/ensemble"
@@ -81,10 +94,31 @@ function Members({ ensemble: { members, standing } }: { readonly ensemble: Ensem
       rowData={(member) => ({ 'data-kind': glyphOf(member, standing) })}
       columns={[
         { head: ct('members.member'), cell: link },
-        { head: ct('members.role'), cell: roleOf, className: css.role },
-        { head: ct('members.lag'), cell: lagOf, look: 'number' },
+        { head: ct('members.role'), cell: role, className: css.role },
+        { head: ct('members.connections'), cell: connections, look: 'number' },
       ]}
     />
+  );
+}
+
+function LatestElection({ ensemble }: { readonly ensemble: EnsembleView }) {
+  const t = useTranslate();
+  const last = ensemble.failovers.at(-1);
+  if (last === undefined || last.cause.kind === 'started') return null;
+  const outage = outageText(last, t);
+  return (
+    <div className={css.election} data-testid="latest-election">
+      <Link to="/c/$conn/failover/$id" params={{ conn: here, id: String(last.id) }}>
+        {t('failover.last')}
+      </Link>
+      <time className="label">{formatStamp(last.startedAtMs)}</time>
+      <p>{causeSentence(last, recordedNames(last, ensemble), t)}</p>
+      {outage === null ? null : (
+        <p className="label">
+          {t('failover.gap')} {outage}
+        </p>
+      )}
+    </div>
   );
 }
 

@@ -36,7 +36,7 @@ export function Pace({ application }: { readonly application: OutlineApplication
 const minutes = (ms: number): number => Math.floor(ms / 60_000) * 60_000;
 
 /** Formats a number of writes per minute as a rate per second. */
-export function perSecondText(writes: number): string {
+function perSecondText(writes: number): string {
   const perSecond = writes / 60;
   return perSecond < 10 ? perSecond.toFixed(1) : String(Math.round(perSecond));
 }
@@ -54,9 +54,4 @@ export function PaceBars({ pace, isBusy }: { readonly pace: readonly number[]; r
       <path d={bars.join('')} />
     </svg>
   );
-}
-
-/** Like `perSecondText`, but omits the decimal for rates of 1 write/s or more. For labels in the tree drawing. */
-export function shortPerSecondText(writes: number): string {
-  return writes < 60 ? perSecondText(writes) : String(Math.round(writes / 60));
 }

@@ -1,13 +1,13 @@
 import { useNavigate } from '@tanstack/react-router';
-import type { Fault, RecipeParticipant } from '@vivarium/contract';
+import type { DemoView, Fault, RecipeParticipant } from '@vivarium/contract';
 import { createNodeMutation, deleteNodeMutation } from '../../shared/api/tree.ts';
 import { useSubmit } from '../../shared/api/use-submit.ts';
-import { usePresentDemo, useSwitchDemo } from '../../shared/demo/demo-store.ts';
+import { demo, useSwitchDemo } from '../../shared/demo/demo-store.ts';
 import { useDemoTexts } from '../../shared/demo/en.ts';
 import { useStoppable } from '../../shared/demo/try-processes.tsx';
 import { recipeName } from '../../shared/recipes/recipe-name.ts';
-import { useKnown } from '../../shared/recipes/use-known.ts';
 import { useRecipe } from '../../shared/recipes/use-recipe.ts';
+import { useStore } from '../../shared/store.ts';
 import { useWriteBlock } from '../../shared/stores/write-block.ts';
 import { Button } from '../../shared/ui/button.tsx';
 import { say } from '../../shared/ui/toast.ts';
@@ -16,6 +16,9 @@ import { base64OfBytes, bytesOfText } from '../../shared/wire/bytes.ts';
 import { useOverviewTexts } from './en.ts';
 
 const DEMO_ROOT = '/demo';
+const LOCK = `${DEMO_ROOT}/locks/orders`;
+/** The demo's clients watch this znode, but never change it. */
+const CONFIG = `${DEMO_ROOT}/config/app.json`;
 /**
  * Data of the znode that the dashboard adds to the lock's queue. The text identifies that znode after a page reload.
  */
@@ -25,29 +28,39 @@ const MARK = 'from the dashboard';
 export function TryDemo({ onSelect }: { readonly onSelect: (path: string) => void }) {
   const ct = useOverviewTexts();
   const navigate = useNavigate();
-  const hasDemo = usePresentDemo() !== null;
-  const lock = useKnown('lock', `${DEMO_ROOT}/locks`, hasDemo);
-  const config = useKnown('configuration', `${DEMO_ROOT}/config`, hasDemo);
+  const hasLock = useHasActed('locks');
+  const hasConfig = useHasActed('configuration');
   return (
     <>
-      {lock === null ? null : <TakeLock path={lock} onSelect={onSelect} />}
-      {config === null ? null : (
+      {hasLock ? <TakeLock path={LOCK} onSelect={onSelect} /> : null}
+      {hasConfig ? (
         <Button
-          title={ct('edit.will', { path: config })}
+          title={ct('edit.will', { path: CONFIG })}
           onClick={() =>
             void navigate({
               to: '/c/$conn/tree',
               params: { conn: here },
-              search: { path: config, pane: 'node' },
+              search: { path: CONFIG, pane: 'node' },
             })
           }
         >
           {ct('edit')}
         </Button>
-      )}
+      ) : null}
       <StopNode />
     </>
   );
+}
+
+/** Whether a part of the demo runs, and all its clients are past connecting, so that its znodes exist. */
+function useHasActed(actor: DemoView['actors'][number]['id']): boolean {
+  return useStore(demo, ({ view }) => {
+    const running = view?.actors.find(({ id }) => id === actor)?.clients.filter(({ isOn }) => isOn) ?? [];
+    return (
+      running.length > 0 &&
+      running.every(({ lastFact }) => lastFact !== null && lastFact.what !== 'connected')
+    );
+  });
 }
 
 /** Button that stops or starts the first node of the demo's Solr, and opens the page that shows the effect. */
@@ -105,7 +118,13 @@ function TakeLock({ path, onSelect }: TakeLockProps) {
   const leave = (place: RecipeParticipant) =>
     remove.submit(
       { path: place.path, version: 0, czxid: place.token },
-      { onSuccess: () => say(ct('take.left')), onError },
+      {
+        onSuccess: () => {
+          onSelect(path);
+          say(ct('take.left'));
+        },
+        onError,
+      },
     );
   const isDisabled = create.isPending || remove.isPending || block !== null;
   if (mine === undefined)

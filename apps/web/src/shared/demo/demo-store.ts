@@ -45,6 +45,13 @@ export function usePresentDemo(): DemoView | null {
   return useStore(demo, ({ view, wasSeen }) => (view?.isAvailable === true && wasSeen ? view : null));
 }
 
+/** Returns the roots of the applications that the demo imitates. Other changes of the demo cause no render. */
+export function useSimulatedRoots(): readonly string[] {
+  return useStore(demo, ({ view, wasSeen }) =>
+    (view?.actors ?? []).flatMap(({ isSimulated, roots }) => (wasSeen && isSimulated ? roots : [])).join(),
+  ).split(',');
+}
+
 /** Returns true if this ensemble supports the demo, but no demo client has run since the page was opened. */
 export function useIsDemoAbsent(): boolean {
   return useStore(demo, ({ view, wasSeen }) => view?.isAvailable === true && !wasSeen);

@@ -30,6 +30,7 @@ export class Session {
   #retry: ReturnType<typeof setTimeout> | undefined;
   #watchdog: ReturnType<typeof setTimeout> | undefined;
   #look: Look = { open: ['/'], focus: null };
+  #drawn: readonly string[] = [];
   #closed = false;
   /** Channel on which other tabs announce a sign-in. That sign-in is valid for this tab too. */
   #entered: BroadcastChannel | null = null;
@@ -60,8 +61,13 @@ export class Session {
 
   /** Reports to the server what the page displays, so that the server sends only the relevant changes. */
   look(part: Partial<Look>): void {
-    const all = { ...this.#look, ...part };
-    this.#look = { ...all, open: all.open.slice(0, OPEN_PATHS_MAX) };
+    this.#look = { ...this.#look, ...part };
+    this.#sendLook();
+  }
+
+  /** Reports the open znodes of a second tree, which is shown instead of that of the Tree page. */
+  draw(open: readonly string[]): void {
+    this.#drawn = open;
     this.#sendLook();
   }
 
@@ -144,7 +150,8 @@ export class Session {
   #sendLook(): void {
     const figuresMs = isMotionPaused() ? FIGURES_MS.paused : FIGURES_MS.moving;
     const hidden = document.visibilityState === 'hidden';
-    this.#send({ type: 'look', ...this.#look, figuresMs, hidden });
+    const open = [...new Set([...this.#drawn, ...this.#look.open])].slice(0, OPEN_PATHS_MAX);
+    this.#send({ type: 'look', ...this.#look, open, figuresMs, hidden });
   }
 
   #send(message: PageMessage): void {

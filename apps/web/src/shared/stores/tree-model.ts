@@ -46,6 +46,10 @@ export class TreeModel {
     return this.#known.get(path)?.open ?? false;
   }
 
+  node(path: string): Readonly<Known> | undefined {
+    return this.#known.get(path);
+  }
+
   has(path: string): boolean {
     return this.#known.has(path);
   }

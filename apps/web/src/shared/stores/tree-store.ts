@@ -44,6 +44,8 @@ export class TreeStore {
   /** Time at which a list of children was last read, by the server's clock. */
   readonly readAtMs = createStore<number | null>(null);
   readonly #queries: QueryClient;
+  /** The socket of another store, while this one follows it. */
+  #followed: Session | null = null;
   #focus: string | null = null;
   #unsubscribe: (() => void)[] = [];
   #settling: ReturnType<typeof setTimeout> | undefined;
@@ -74,11 +76,27 @@ export class TreeStore {
   }
 
   start(): void {
+    this.#subscribe();
+    this.session.start();
+  }
+
+  /** Like `start`, but shares the socket of another store. Returns a function that stops this store. */
+  follow(session: Session): () => void {
+    this.#followed = session;
+    this.#subscribe();
+    this.#look();
+    return () => {
+      this.#followed = null;
+      session.draw([]);
+      this.stop();
+    };
+  }
+
+  #subscribe(): void {
     this.#unsubscribe = [
       changes.on('znode', (change) => this.#change(change)),
       changes.onMissed(() => this.reread()),
     ];
-    this.session.start();
   }
 
   stop(): void {
@@ -269,6 +287,7 @@ export class TreeStore {
   }
 
   #look(): void {
+    this.#followed?.draw(this.model.openPaths());
     this.session.look({ open: this.model.openPaths(), focus: this.#focus });
   }
 

@@ -8,7 +8,7 @@ import { translate } from '../../../src/shared/i18n/message.ts';
 import { application, text } from '../applications/samples.ts';
 
 const at = (path: string, recognised: RecognisedApplication[]) => {
-  const subtree = { path, recipe: null, ephemerals: null } as OutlineApplication;
+  const subtree = { path, recipe: null, znodes: null } as OutlineApplication;
   return describe(subtree, recognised, false, translate(en), (each: LocalText) => each.en, translate(common));
 };
 const trouble = (path: string, application: string) => ({ path, application }) as Trouble;

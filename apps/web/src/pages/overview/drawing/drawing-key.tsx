@@ -1,0 +1,36 @@
+import { Link } from '@tanstack/react-router';
+import { Name } from '../../../shared/ui/name.tsx';
+import { here } from '../../../shared/wire/address.ts';
+import { useOverviewTexts } from '../en.ts';
+import css from './drawing.module.css';
+
+interface DrawingKeyProps {
+  readonly selected: string | null;
+  readonly waiting: number;
+}
+
+/** The line below the drawing: the selected path, and the legend. */
+export function DrawingKey({ selected, waiting }: DrawingKeyProps) {
+  const ct = useOverviewTexts();
+  return (
+    <p className={css.key}>
+      {selected === null ? null : (
+        <>
+          <span className="mono cut" data-testid="selected-path">
+            <Name of={selected} />
+          </span>
+          <Link to="/c/$conn/tree" params={{ conn: here }} search={{ path: selected }}>
+            {ct('open')}
+          </Link>
+        </>
+      )}
+      <span className={css.legend}>
+        {waiting > 0 ? <b>{ct('waiting', { n: waiting })}</b> : null}
+        <i className={css.leaf} />
+        {ct('key.ephemeral')}
+        <i className={css.sap} />
+        {ct('key.fresh')}
+      </span>
+    </p>
+  );
+}

@@ -1,0 +1,191 @@
+import { PAGE_ROWS } from '@vivarium/contract';
+import { isWithin, lineageOf } from '../../../shared/path.ts';
+import { createStore } from '../../../shared/store.ts';
+import type { TreeStore } from '../../../shared/stores/tree-store.ts';
+import type { Size } from '../../../shared/ui/use-size.ts';
+import { type Branch, type BranchSource, canOpen, treeOf } from './branches.ts';
+import { heightOf, keepPlaces, LABEL_MIN, LINK, layOut, linkFor, type Placed, ROW_MIN } from './layout.ts';
+
+/** Limits on what is read without being asked for: lists of children, and the children in them. */
+const LISTS_MAX = 60;
+const CHILDREN_MAX = 1_000;
+/** A znode with more children stays closed, unless it is a card. */
+const WIDE = 60;
+
+export interface Plan {
+  readonly size: Size;
+  /** Height in rows of the znodes that are drawn as cards, by path. */
+  readonly cards: ReadonlyMap<string, number>;
+  /** Paths whose ancestors are opened first, such as those of an application's clients. */
+  readonly preferred: readonly string[];
+}
+
+export interface Drawing {
+  readonly placed: readonly Placed[];
+  readonly rows: number;
+  /** Number of rows that fill the pane. It stays when the user opens a branch, so that the scale does too. */
+  readonly fittedRows: number;
+  /** Number of new branches that are left out while the pointer is over the drawing. */
+  readonly waiting: number;
+}
+
+function fits(tree: Branch, { width, height }: Size): boolean {
+  return heightOf(tree) * ROW_MIN <= height && layOut(tree).every(({ x }) => x + LABEL_MIN <= width);
+}
+
+/** Decides which branches of the Overview's tree are open, has them read, and lays them out. */
+export class DrawnTree {
+  readonly drawing = createStore<Drawing | null>(null);
+  readonly #store: Pick<TreeStore, 'model' | 'open' | 'more'>;
+  /** Whether a branch is open, by id: as the user chose, and as the room allowed. */
+  readonly #chosen = new Map<string, boolean>();
+  readonly #fitted = new Map<string, boolean>();
+  #plan: Plan | null = null;
+  #revealed = '/';
+  #shown: Branch | null = null;
+  /** Length of the links, px; null until the branches that fit are open. */
+  #link: number | null = null;
+  #childrenRead = 0;
+  #work: Promise<void> = Promise.resolve();
+  #isRefreshing = false;
+
+  constructor(store: Pick<TreeStore, 'model' | 'open' | 'more'>) {
+    this.#store = store;
+  }
+
+  /** Opens as many branches as fit. Those that are open stay so, unless the pane has another width. */
+  fit(plan: Plan): Promise<void> {
+    return this.#draw(() => {
+      const isResized = plan.size.width !== this.#plan?.size.width;
+      for (const path of plan.cards.keys())
+        if (!this.#plan?.cards.has(path) && !this.#fitted.get(path)) this.#fitted.delete(path);
+      this.#plan = plan;
+      const isOverfull = this.#chosen.size === 0 && !fits(this.#tree(), plan.size);
+      if (isResized || this.#chosen.size === 0) {
+        this.#link = null;
+        this.#shown = null;
+      }
+      if (isResized || isOverfull) this.#fitted.clear();
+    });
+  }
+
+  /** Draws the changes of the tree. If `isPointedAt`, no branch moves. */
+  async refresh(isPointedAt: boolean): Promise<void> {
+    if (this.#isRefreshing) return;
+    this.#isRefreshing = true;
+    await this.#draw(() => undefined, isPointedAt);
+    this.#isRefreshing = false;
+  }
+
+  toggle({ id, isOpen }: Branch): Promise<void> {
+    return this.#draw(() => void this.#chosen.set(id, !isOpen));
+  }
+
+  retry(path: string): Promise<void> {
+    return this.#draw(() => this.#store.more(path));
+  }
+
+  /** Draws a znode that is hidden in a group or in a closed branch. */
+  reveal(path: string): Promise<void> {
+    return this.#draw(() => {
+      if (this.drawing.get()?.placed.some(({ branch }) => branch.id === path)) return;
+      this.#revealed = path;
+      for (const step of lineageOf(path).slice(0, -1)) this.#chosen.set(step, true);
+    });
+  }
+
+  /** Applies a change after all earlier ones, and publishes the result once its branches are read. */
+  #draw(change: () => void | Promise<void>, isPointedAt = false): Promise<void> {
+    this.#work = this.#work.then(change).then(async () => {
+      if (this.#plan === null) return;
+      await this.#readOpen();
+      if (!isPointedAt) await this.#unfold(this.#plan);
+      this.#link ??= linkFor(this.#tree(), this.#plan.size.width);
+      this.#publish(this.#link, isPointedAt);
+    });
+    return this.#work;
+  }
+
+  #publish(link: number, isPointedAt: boolean): void {
+    let waiting = 0;
+    const count = (n: number): void => {
+      waiting += n;
+    };
+    const now = this.#tree(isPointedAt ? this.#shown?.path : '/');
+    const tree = keepPlaces(this.#shown ?? now, now, isPointedAt ? count : undefined);
+    const before = this.drawing.get();
+    if (waiting === before?.waiting && JSON.stringify(tree) === JSON.stringify(this.#shown)) return;
+    const kept = this.#chosen.size > 0 && this.#shown !== null ? before : null;
+    const rows = heightOf(tree);
+    this.#shown = tree;
+    this.drawing.set({
+      placed: layOut(tree, link, kept?.placed),
+      rows,
+      fittedRows: kept?.fittedRows ?? rows,
+      waiting,
+    });
+  }
+
+  #tree(from = '/'): Branch {
+    const cards = [...(this.#plan?.cards.keys() ?? [])];
+    const aboveCards = new Set(['/', ...cards.flatMap((path) => lineageOf(path).slice(0, -1))]);
+    const pinned = new Set([...aboveCards, ...cards, ...lineageOf(this.#revealed)]);
+    const source: BranchSource = {
+      node: (path) => this.#store.model.node(path),
+      isOpen: (id) => this.#chosen.get(id) ?? (aboveCards.has(id) || this.#fitted.get(id) === true),
+      rowsOf: (path) => this.#plan?.cards.get(path) ?? 1,
+      isPinned: (path) => pinned.has(path),
+    };
+    return treeOf(source, from, this.#shown?.path);
+  }
+
+  /** Reads the children of open znodes, level by level. */
+  async #readOpen(): Promise<void> {
+    const asked = new Set<string>();
+    for (;;) {
+      const unread = layOut(this.#tree()).flatMap(({ branch: { id, isOpen } }) => {
+        const node = this.#store.model.node(id);
+        return isOpen && node?.names === null && node.fault === null && !asked.has(id) ? [id] : [];
+      });
+      if (unread.length === 0) return;
+      for (const path of unread) asked.add(path);
+      await Promise.all(unread.map((path) => this.#store.open(path)));
+    }
+  }
+
+  /** Decides once for each znode whether it fits when open: cards first, then preferred paths, then by level. */
+  async #unfold({ size, preferred }: Plan): Promise<void> {
+    const link = this.#link ?? LINK;
+    for (;;) {
+      const undecided = layOut(this.#tree(), link)
+        .filter(({ x, width }) => x + width + link + LABEL_MIN <= size.width)
+        .map(({ branch }) => branch)
+        .filter(
+          (each) => each.kind === 'znode' && canOpen(each) && !each.isOpen && !this.#fitted.has(each.id),
+        );
+      const level = [
+        undecided.filter(({ rows }) => rows > 1),
+        undecided.filter(({ path }) => preferred.some((each) => isWithin(each, path))),
+        undecided,
+      ].find(({ length }) => length > 0);
+      if (level === undefined) return;
+      await Promise.all(level.map((branch) => this.#readIfCheap(branch)));
+      for (const { id } of level) {
+        const room = Math.max(heightOf(this.#tree()), size.height / ROW_MIN);
+        this.#fitted.set(id, this.#store.model.isOpen(id));
+        // A tree of one or two applications shows their first level even if the pane must scroll.
+        const isEssential = this.#plan?.cards.has(id) === true && this.#plan.cards.size <= 2;
+        if (!isEssential && heightOf(this.#tree()) > room) this.#fitted.set(id, false);
+      }
+    }
+  }
+
+  async #readIfCheap({ path, count, rows }: Branch): Promise<void> {
+    const { model } = this.#store;
+    const read = this.#childrenRead + Math.min(count, PAGE_ROWS);
+    if (model.isOpen(path) || (rows === 1 && count > WIDE)) return;
+    if (read > CHILDREN_MAX || model.openPaths().length >= LISTS_MAX) return;
+    this.#childrenRead = read;
+    await this.#store.open(path);
+  }
+}

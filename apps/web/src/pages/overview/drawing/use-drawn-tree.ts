@@ -1,0 +1,67 @@
+import { useQueryClient } from '@tanstack/react-query';
+import type { OutlineView } from '@vivarium/contract';
+import { type RefObject, useEffect, useEffectEvent, useMemo, useState } from 'react';
+import { lineageOf } from '../../../shared/path.ts';
+import { changes } from '../../../shared/stores/changes.ts';
+import { FIGURES_MS, useMotion } from '../../../shared/stores/motion.ts';
+import { useTree } from '../../../shared/stores/tree-context.ts';
+import { TreeStore } from '../../../shared/stores/tree-store.ts';
+import { usePastMoment } from '../../../shared/url/past-moment.ts';
+import { groupIdOf } from './branches.ts';
+import { DrawnTree } from './drawn-tree.ts';
+
+/** A branch stays lit for this long after a write, so that a busy one does not flicker, ms. */
+const LIT_MS = 4_000;
+
+/** Returns the tree that is drawn in `box`, and the ids of the branches in which something was just written. */
+export function useDrawnTree(
+  box: RefObject<HTMLElement | null>,
+  outline: OutlineView,
+): [DrawnTree, readonly string[]] {
+  const queries = useQueryClient();
+  const { session } = useTree();
+  const at = usePastMoment()?.at ?? null;
+  const everyMs = useMotion().isPaused ? FIGURES_MS.paused : FIGURES_MS.moving;
+  const store = useMemo(() => new TreeStore(queries, at), [queries, at]);
+  const tree = useMemo(() => new DrawnTree(store), [store]);
+  const [lit, setLit] = useState<readonly string[]>([]);
+  const light = useEffectEvent((written: Iterable<string>) => {
+    const paths = new Set([...written, ...writtenIn(outline)].flatMap(lineageOf));
+    const touched = new Set([...paths].flatMap((path) => [path, groupIdOf(path)]));
+    const ids = (tree.drawing.get()?.placed ?? [])
+      .map(({ branch }) => branch.id)
+      .filter((id) => touched.has(id));
+    if (ids.join() !== lit.join()) setLit(ids);
+  });
+  useEffect(() => (at === null ? store.follow(session) : undefined), [store, session, at]);
+  useEffect(() => {
+    if (at !== null) return;
+    const written = new Map<string, number>();
+    const stop = changes.on('znode', ({ path, change }) => {
+      if (change !== 'stat') written.set(path, performance.now());
+    });
+    const timer = setInterval(() => {
+      for (const [path, atMs] of written) if (performance.now() - atMs > LIT_MS) written.delete(path);
+      if (document.hidden) return;
+      light(written.keys());
+      void tree.refresh(box.current?.matches(':hover') === true);
+    }, everyMs);
+    return () => {
+      stop();
+      clearInterval(timer);
+    };
+  }, [tree, box, at, everyMs]);
+  return [tree, lit];
+}
+
+/** Returns the recently written paths that the outline knows, which include those in closed branches. */
+function writtenIn({ applications, nodes, readAtMs }: OutlineView): string[] {
+  const isRecent = (atMs: number | null) => atMs !== null && readAtMs - atMs < LIT_MS;
+  const written = applications.filter(({ writtenAtMs }) => isRecent(writtenAtMs));
+  const parts = written.flatMap((each) => each.parts);
+  return [
+    ...written,
+    ...(nodes?.filter(({ changedAtMs }) => isRecent(changedAtMs)) ??
+      parts.filter(({ writesPerMinute = 0 }) => writesPerMinute * LIT_MS >= 60_000)),
+  ].map(({ path }) => path);
+}
