@@ -16,6 +16,8 @@ const LONG_MS = 1_000;
 /** One pause this long is a finding: the shortest session lasts 4 s by default. */
 const HARMFUL_MS = 4_000;
 const COLLECTIONS = lookAt('jstat -gcutil $(pgrep -f QuorumPeerMain) 1000');
+/** `doctor` waits for a second stall for this many polls. */
+const AWAITED_POLLS = 20;
 
 export const memberPauses = defineRule({
   id: 'member-pauses',
@@ -47,7 +49,7 @@ export const memberPauses = defineRule({
       } else if (stalls.length > 1) {
         const words = say((t) => t.memberPauses.late(name, stalls.length, Math.max(...stalls)));
         found.push({ ...aboutMember(member), words, ...COLLECTIONS });
-      } else if (stalls.length === 1 && waitMs(POLLS_KEPT_MS) < POLLS_KEPT_MS) {
+      } else if (stallsIn(recent.slice(-AWAITED_POLLS)).length === 1 && waitMs(POLLS_KEPT_MS) < POLLS_KEPT_MS) {
         // A short run of `doctor` waits a little longer for a second stall.
         gaps.push({ reason: say((t) => t.memberPauses.lateOnce(name)), members: [name], isPending: true });
       } else if (answer === undefined) gaps.push(...gapsOf(mntr));
