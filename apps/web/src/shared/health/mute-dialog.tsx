@@ -26,6 +26,8 @@ export function MuteDialog({ finding, onClose }: MuteDialogProps) {
   const local = useLocalText();
   const [reason, setReason] = useState('');
   const [hours, setHours] = useState(24);
+  const [unit, setUnit] = useState('');
+  const { units = [] } = finding;
   const { submit, isPending, fault } = useSubmit(muteMutation);
   const onSuccess = (): void => {
     say(mt('mute.done'));
@@ -33,7 +35,8 @@ export function MuteDialog({ finding, onClose }: MuteDialogProps) {
   };
   const onSubmit = (event: FormEvent): void => {
     event.preventDefault();
-    void submit({ id: finding.id, reason: reason.trim(), forMs: hours * HOUR_MS }, { onSuccess });
+    const body = { id: finding.id, reason: reason.trim(), forMs: hours * HOUR_MS };
+    void submit(unit === '' ? body : { ...body, units: [unit] }, { onSuccess });
   };
   return (
     <Dialog title={mt('mute.title')} onClose={onClose}>
@@ -58,6 +61,19 @@ export function MuteDialog({ finding, onClose }: MuteDialogProps) {
             ))}
           </select>
         </label>
+        {units.length < 2 ? null : (
+          <label className="field">
+            <span className="label">{mt('mute.units')}</span>
+            <select value={unit} onChange={(event) => setUnit(event.target.value)}>
+              <option value="">{mt('mute.allUnits')}</option>
+              {units.map((name) => (
+                <option key={name} value={name}>
+                  {name}
+                </option>
+              ))}
+            </select>
+          </label>
+        )}
         {fault === null ? null : <FaultNote fault={fault} />}
         <div className={dialogCss.actions}>
           <Button onClick={onClose}>{mt('mute.cancel')}</Button>

@@ -9,6 +9,8 @@ export const en = {
     'It leaves the verdict and sends no alerts, for everybody. The mute is audited, and ends early if the level rises.',
   'mute.reason': 'Reason',
   'mute.period': 'Period',
+  'mute.units': 'Applies to',
+  'mute.allUnits': 'All that are affected now',
   'mute.hours': ({ n }) => many(n, 'hour', 'hours'),
   'mute.days': ({ n }) => many(n, 'day', 'days'),
   'mute.submit': 'Mute',

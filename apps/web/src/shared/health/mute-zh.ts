@@ -9,6 +9,8 @@ export const zh: Record<keyof typeof en, Message> = {
     '静默对所有人生效：此问题不再计入结论，也不再发送告警。操作会记入审计日志；级别升高时静默提前结束。',
   'mute.reason': '原因',
   'mute.period': '时长',
+  'mute.units': '范围',
+  'mute.allUnits': '目前受影响的全部',
   'mute.hours': ({ n }) => `${count(n)} 小时`,
   'mute.days': ({ n }) => `${count(n)} 天`,
   'mute.submit': '静默',
