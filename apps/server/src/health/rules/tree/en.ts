@@ -37,6 +37,11 @@ const COUNTERS: Record<CounterName, { name: string; consequence: string; fix: st
 
 export const en = {
   checked: (n: number) => `${many(n, 'znode')} checked`,
+  unreadTree: {
+    title: 'The tree may be read',
+    denied: (paths: string, more: number) =>
+      `Vivarium may not read ${paths}${more > 0 ? ` and ${many(more, 'other path')}` : ''}. Give the connection a login, as with --connect-config FILE.`,
+  },
   largeZnode: {
     title: 'Largest values and lists of children',
     data: (v: Size): Wording => ({

@@ -30,6 +30,11 @@ const COUNTERS = {
 
 export const zh: typeof en = {
   checked: (n) => `已检查 ${count(n)} 个 znode`,
+  unreadTree: {
+    title: '有权读取节点树',
+    denied: (paths, more) =>
+      `Vivarium 无权读取 ${paths}${more > 0 ? ` 和另外 ${count(more)} 个路径` : ''}。请为连接配置登录凭据，例如通过 --connect-config FILE。`,
+  },
   largeZnode: {
     title: '最大的值和子节点列表',
     data: (v) => ({
