@@ -2,9 +2,9 @@ import { plain } from '@vivarium/base';
 import type { FixStep } from '@vivarium/contract';
 import { describe, expect, it } from 'vitest';
 import { aboutClient } from '../../src/health/engine/subjects.ts';
+import { sumUp } from '../../src/health/report/check-up.ts';
 import { exitCodeOf, printReport } from '../../src/health/report/print-report.ts';
 import { reportOf } from '../../src/health/report/report.ts';
-import { Sightings } from '../../src/health/report/sightings.ts';
 import { healthFamilies } from '../../src/http/metrics/health-families.ts';
 import { type Moment, Scene, type Staged, staged } from './scene.ts';
 
@@ -203,11 +203,10 @@ describe('a report', () => {
 
 describe('a run of doctor', () => {
   const reportAfter = (...moments: Moment[]) => {
-    const scene = Scene.of('no-leader', 'member-silent', 'slow-disk');
-    const sightings = new Sightings();
+    const scene = new Scene({ 'no-leader': {}, 'member-silent': {}, 'slow-disk': {} }, 5_000);
     const steps = moments.map((moment, at) => scene.at(at * 1_000, moment));
-    for (const { results, view } of steps) sightings.add(results, view);
-    return reportOf(sightings.sumUp(steps.at(-1)!.view), 'prod', 'en');
+    const { results, view } = steps.at(-1)!;
+    return reportOf(sumUp(results, view), 'prod', 'en');
   };
   const down = (id: number, ...more: Staged[]): Moment => ({ found: [staged('member-silent', id), ...more] });
 
@@ -222,8 +221,12 @@ describe('a run of doctor', () => {
     );
     expect([exitCodeOf(report), report.findings, report.ended?.length]).toEqual([0, [], 4]);
     expect(printReport(report, 'text')).toMatch(
-      /Ended during the run\n {2}member-silent on zk-1.*\nHealthy\. 3 checks passed.* ended during the run\.\n$/s,
+      /Ended during the run\n.* member-silent on zk-1.*\nHealthy\. 3 checks passed.* ended during the run\.\n$/s,
     );
+  });
+
+  it('exits with 3 while a suspicion is open', () => {
+    expect(exitCodeOf(reportAfter({ found: [staged('slow-disk', 1, { holdMs: 60_000 })] }))).toBe(3);
   });
 
   it('counts a member that keeps going down, although it is up at the end', () => {

@@ -35,7 +35,10 @@ export class Scene {
   #moment: Moment = {};
 
   /** @param rules settings by the rule's id; by default a rule has the level now and alerts after a minute */
-  constructor(rules: Readonly<Record<string, Partial<RuleSetting> & { readonly level?: FindingLevel }>>) {
+  constructor(
+    rules: Readonly<Record<string, Partial<RuleSetting> & { readonly level?: FindingLevel }>>,
+    waitMaxMs?: number,
+  ) {
     const settings = Object.entries(rules).map(([id, { level = 'now', ...setting }]) => {
       const check = () => ({
         found: (this.#moment.found ?? []).filter(({ rule }) => rule === id),
@@ -44,7 +47,7 @@ export class Scene {
       const rule = defineRule({ id, level, title: plain(id), when: '', needs: {}, check });
       return { rule, limit: null, alertAfterMs: 60_000, ...setting };
     });
-    this.#checks = new Checks(settings);
+    this.#checks = new Checks(settings, waitMaxMs);
   }
 
   static of(...ids: string[]): Scene {

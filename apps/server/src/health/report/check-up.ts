@@ -1,8 +1,11 @@
 import { setTimeout as delay } from 'node:timers/promises';
-import type { HealthVerdict } from '@vivarium/contract';
+import type { HealthVerdict, HealthView } from '@vivarium/contract';
+import { absorbSymptoms } from '../engine/absorb.ts';
+import type { Check, RuleResult } from '../engine/checks.ts';
 import type { HealthEngine } from '../engine/engine.ts';
-import type { CheckUpView } from './report.ts';
-import { Sightings } from './sightings.ts';
+import { findingOf, verdictOf } from '../engine/health-view.ts';
+import { worstFirst } from '../engine/levels.ts';
+import type { CheckUpView, SeenFinding } from './report.ts';
 
 const STEP_MS = 250;
 const OVERTIME_MS = 10_000;
@@ -33,9 +36,9 @@ export async function checkUp(
 ): Promise<CheckUpView> {
   const startedMs = performance.now();
   const elapsedMs = (): number => performance.now() - startedMs;
-  const sightings = new Sightings();
+  let latest: readonly RuleResult[] = [];
   const end = health.onStep((results, view) => {
-    sightings.add(results, view);
+    latest = results;
     const { now, soon, advice } = view.verdict;
     const open = view.unchecked.flatMap(({ title, isPending }) => (isPending ? title.en : []));
     onProgress?.({ elapsedMs: elapsedMs(), findings: now + soon + advice, open });
@@ -45,8 +48,36 @@ export async function checkUp(
   try {
     while (elapsedMs() < forMs + extraMs(health.view.verdict))
       await delay(STEP_MS, undefined, signal && { signal });
-    return sightings.sumUp(health.evaluate());
+    const view = health.evaluate();
+    return sumUp(latest, view);
   } finally {
     end();
   }
+}
+
+/** A rolling restart stops each member once, but the ensemble can lose its leader twice. */
+const keepsReturning = ({ found, times }: Check): boolean =>
+  times >= (found.subject.kind === 'ensemble' ? 3 : 2);
+
+/** Adds the findings that have ended to the last view. Those that kept coming back count for the verdict. */
+export function sumUp(results: readonly RuleResult[], view: HealthView): CheckUpView {
+  const past = results.flatMap(({ rule, ended }) =>
+    ended.map((check) => ({ ...check, finding: findingOf(rule, { ...check, isUnconfirmed: false }) })),
+  );
+  const byId = new Map([...results.flatMap(({ checks }) => checks), ...past].map((each) => [each.id, each]));
+  const seen = (finding: SeenFinding): SeenFinding => {
+    const { times = 1, lastSeenMs = view.checkedAtMs } = byId.get(finding.id) ?? {};
+    return { ...finding, ...(times > 1 && { times }), ...(lastSeenMs < view.checkedAtMs && { lastSeenMs }) };
+  };
+  // Pair each finding with the level of its cause, so that sorting keeps symptoms below it.
+  const all = [...view.findings, ...absorbSymptoms(past.filter(keepsReturning))];
+  const ranked = all.map((own) => ({
+    own,
+    level: (all.find(({ id }) => id === own.symptomOf) ?? own).level,
+  }));
+  const findings = worstFirst(ranked).map(({ own }) => seen(own));
+  const passed = view.passed.filter(({ rule }) => !findings.some((each) => each.rule === rule));
+  const counts = { passed: passed.length, unchecked: view.unchecked.length, pending: 0 };
+  const ended = absorbSymptoms(past.filter((each) => !keepsReturning(each))).map(seen);
+  return { ...view, verdict: verdictOf(findings, counts, view.verdict.state), findings, passed, ended };
 }

@@ -7,4 +7,11 @@ import { unreadTree } from './unread-tree.ts';
 import { znodes } from './znodes.ts';
 
 /** Most urgent first. */
-export const TREE_RULES: readonly Rule[] = [counterOverflow, largeZnode, leakedZnodes, znodes, openAcls, unreadTree];
+export const TREE_RULES: readonly Rule[] = [
+  counterOverflow,
+  largeZnode,
+  leakedZnodes,
+  znodes,
+  openAcls,
+  unreadTree,
+];

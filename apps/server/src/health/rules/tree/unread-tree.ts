@@ -24,7 +24,9 @@ export const unreadTree = defineRule({
     // The checks of a recognised application know whether they need its protected znodes.
     const isForeign = (path: string): boolean =>
       parentOf(path) === '/' || !states.some(({ root }) => isWithin(parentOf(path), root));
-    const reason = say((t) => t.unreadTree.denied(paths.slice(0, NAMED_MAX).join(', '), paths.length - NAMED_MAX));
+    const reason = say((t) =>
+      t.unreadTree.denied(paths.slice(0, NAMED_MAX).join(', '), paths.length - NAMED_MAX),
+    );
     return { gaps: [{ reason, withholdsVerdict: paths.some(isForeign) }] };
   },
 });
