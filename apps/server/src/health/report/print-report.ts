@@ -130,14 +130,14 @@ export function printSummary(report: Report): string {
   return `${[...head, ...within(room, reasonLines(report, t).map(style.line)), ...tail].join('\n')}\n`;
 }
 
-/** Returns a line for each setting that would allow checks, and for each other reason; the commonest first. */
+/** Returns a line for each setting that would allow checks, and for each other reason: the tree's first, then the commonest. */
 function reasonLines({ unchecked }: Report, t: Texts): string[] {
   const all = unchecked.flatMap(({ rule, gaps = [] }) =>
     gaps.map((gap) => ({ ...gap, rule, key: gap.setting ?? gap.reason })),
   );
   return [...new Map(all.toReversed().map((gap) => [gap.key, gap])).values()]
     .map((gap) => ({ ...gap, rules: new Set(all.flatMap(({ key, rule }) => (key === gap.key ? rule : []))) }))
-    .sort((a, b) => b.rules.size - a.rules.size)
+    .sort((a, b) => Number(b.rule === 'unread-tree') - Number(a.rule === 'unread-tree') || b.rules.size - a.rules.size)
     .map(({ rules, reason, setting }) => {
       const remedy = setting === null ? [] : [isFlag(setting) ? t.addFlag(setting) : t.addSetting(setting)];
       return [t.skipped(rules.size), reason, ...remedy].join(' ');

@@ -69,7 +69,9 @@ export class FollowedLog {
   reports(): FollowedReport[] {
     const reports = this.#reader.reports();
     const endMs = Math.max(...reports.flatMap(({ untilMs }) => untilMs ?? []));
-    const lagMs = this.#readAtMs - endMs > LAG_MAX_MS ? 0 : this.#readAtMs - endMs;
+    // The silence of a copy refutes nothing, so its clock stops at its last entry.
+    const ageMs = (this.#hasGrown ? this.#readAtMs : Date.now()) - endMs;
+    const lagMs = ageMs > LAG_MAX_MS ? 0 : ageMs;
     const isStale = !this.#hasGrown && Math.abs(Date.now() - endMs) > CURRENT_MS;
     return reports.map((report) => ({ ...report, lagMs, isStale }));
   }

@@ -5,7 +5,7 @@ import { judge } from '../rule-bench.ts';
 it.each([
   ['/solr', '/kafka', 'checking'],
   ['/prod/solr', '/kafka', 'checking'],
-  ['/solr', '/', 'checking'],
+  ['/service/pg', '/', 'checking'],
   ['/kafka/config/users', '/kafka', 'healthy'],
 ])('names the denied path %s beside an application at %s, in the state %s', (path, root, state) => {
   const facts = { treeWalk: { refused: [path] }, applicationStates: [{ root }] };

@@ -52,11 +52,12 @@ export const joinLoop = defineRule({
       (each) => !isAwaited(each) && !isSilent(each) && each.isPolled !== false,
     )) {
       const log = newestLogOf(logs, member.id);
+      const logNowMs = nowMs - (log?.lagMs ?? 0);
       const own = metrics?.find((each) => each.member.id === member.id);
       const [finding] = isServing(member)
         ? []
         : [
-            ...(log === undefined ? [] : failing(aboutMember(member), member.name, log, leaderMs, nowMs)),
+            ...(log === undefined ? [] : failing(aboutMember(member), member.name, log, leaderMs, logNowMs)),
             ...counted(member, attempts, leaderMs),
           ];
       const all = finding ? [finding] : ledMs === null ? [] : dropped(member, log, own, ledMs, nowMs);

@@ -14,16 +14,17 @@ export const unreadTree = defineRule({
   when: 'never; it names the subtrees that ACLs hide, and withholds "Healthy" while an application could be there',
   needs: {},
   uses: { treeWalk, applicationStates },
-  check({ treeWalk: walk, applicationStates: states = [] }, { gapsOf }) {
-    if (walk === undefined) {
-      const withholdsVerdict = gapsOf(treeWalk) !== BACKGROUND_OFF.gaps;
-      return { gaps: gapsOf(treeWalk).map((gap) => ({ ...gap, withholdsVerdict })) };
+  check({ treeWalk: walk, applicationStates: states }, { gapsOf }) {
+    if (walk === undefined || states === undefined) {
+      const gaps = gapsOf(walk === undefined ? treeWalk : applicationStates);
+      const withholdsVerdict = gaps !== BACKGROUND_OFF.gaps;
+      return { gaps: gaps.map((gap) => ({ ...gap, withholdsVerdict })) };
     }
     const paths = walk.refused.filter((path) => !isWithin(path, '/zookeeper'));
     if (paths.length === 0) return {};
     // The checks of a recognised application know whether they need its protected znodes.
     const isForeign = (path: string): boolean =>
-      parentOf(path) === '/' || !states.some(({ root }) => isWithin(parentOf(path), root));
+      !states.some(({ root }) => root !== '/' && isWithin(parentOf(path), root));
     const reason = say((t) =>
       t.unreadTree.denied(paths.slice(0, NAMED_MAX).join(', '), paths.length - NAMED_MAX),
     );
