@@ -1,9 +1,9 @@
-import { existsSync, readdirSync } from 'node:fs';
+import { existsSync, mkdtempSync, readdirSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { ZooKeeper } from '@vivarium/client';
 import { type AuditPage, type HealthView, PASTED_CHARS_MAX } from '@vivarium/contract';
-import { afterAll, beforeAll, expect, it, vi } from 'vitest';
+import { afterAll, beforeAll, expect, it, onTestFinished, vi } from 'vitest';
 import type { CollectorDeps } from '../../src/health/engine/collector.ts';
 import { FactStore } from '../../src/health/engine/fact-store.ts';
 import { dirs, envi, hash } from '../../src/health/facts/commands.ts';
@@ -76,8 +76,14 @@ it('explains pasted lines up to a limit, and does not add them to the findings',
 });
 
 it('runs the doctor without a write and without leaving a folder', async () => {
-  const folders = () => readdirSync(tmpdir()).filter((name) => name.startsWith('vivarium-doctor-'));
-  const [before, root] = [folders(), await client.exists('/')];
+  // Other tests run a doctor at the same time, so this one gets a temporary folder of its own.
+  const temporary = mkdtempSync(join(tmpdir(), 'doctor-test-'));
+  vi.stubEnv(process.platform === 'win32' ? 'TEMP' : 'TMPDIR', temporary);
+  onTestFinished(() => {
+    vi.unstubAllEnvs();
+    rmSync(temporary, { recursive: true });
+  });
+  const root = await client.exists('/');
   const report = await runDoctor({ connect: dashboard.member, adminPort: 0, forMs: 1_000 });
   expect(report).toMatchObject({
     state: 'soon',
@@ -87,7 +93,7 @@ it('runs the doctor without a write and without leaving a folder', async () => {
     ],
   });
   expect(report.passed).toContainEqual(expect.objectContaining({ rule: 'no-leader' }));
-  expect(folders().filter((name) => !before.includes(name))).toEqual([]);
+  expect(readdirSync(temporary)).toEqual([]);
   expect(await client.exists('/')).toEqual(root);
 }, 120_000);
 
