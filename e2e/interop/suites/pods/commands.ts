@@ -20,7 +20,10 @@ export async function checkStatus(watcher: Watcher, leader: Pod): Promise<number
 /** Expects `vivarium doctor` to raise an alarm about the missing pod, if there is one, and about no other member. */
 export async function checkDoctor(watcher: Watcher, missing: Pod | null): Promise<void> {
   const { code, stdout } = await watcher.run('doctor', '--json', '--for', '15s');
-  const { findings, state } = JSON.parse(stdout) as { state: string; findings: { rule: string; level: string }[] };
+  const { findings, state } = JSON.parse(stdout) as {
+    state: string;
+    findings: { rule: string; level: string }[];
+  };
   const alarms = findings.filter(
     ({ rule, level }) => ABSENCE.test(rule) && (level === 'now' || level === 'soon'),
   );

@@ -137,7 +137,8 @@ function reasonLines({ unchecked }: Report, t: Texts): string[] {
   );
   return [...new Map(all.toReversed().map((gap) => [gap.key, gap])).values()]
     .map((gap) => ({ ...gap, rules: new Set(all.flatMap(({ key, rule }) => (key === gap.key ? rule : []))) }))
-    .sort((a, b) => Number(b.rule === 'unread-tree') - Number(a.rule === 'unread-tree') || b.rules.size - a.rules.size)
+    .sort((a, b) => b.rules.size - a.rules.size)
+    .sort((a, b) => Number(b.rule === 'unread-tree') - Number(a.rule === 'unread-tree'))
     .map(({ rules, reason, setting }) => {
       const remedy = setting === null ? [] : [isFlag(setting) ? t.addFlag(setting) : t.addSetting(setting)];
       return [t.skipped(rules.size), reason, ...remedy].join(' ');

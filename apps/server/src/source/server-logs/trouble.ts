@@ -59,12 +59,15 @@ const NOISE = new RegExp(
     'Exception when (?:following|observing) the leader|Unexpected exception, (?:tries|retries|connectToLeader)|Failed connect to',
   ].join('|'),
 );
-/** Warnings about a client or a peer that went away. They can explain an outage, but are routine for a serving member. */
+/** Warnings that are routine for a serving member, mostly about a client or a peer that went away. */
 const ROUTINE = new RegExp(
   [
     'Connection reset|Broken pipe|Connection timed out|ClosedChannelException|closed or closing NettyServerCnxn',
     'Error sending data synchronously|Error closing a command socket|Failed to unregister|messages about connections',
     'in LearnerHandler|causing shutdown while sock|exception during packet send|First packet .* is not FOLLOWERINFO',
+    'Current zxid \\S+ is <=|for quorum authorization|skipACL is set|Clobbering already-set',
+    // These follow another entry, which names the problem.
+    'Dumping request buffer|SASL authentication failure',
   ].join('|'),
 );
 /** Problems that have a finding of their own, and that explain the exit of the same process. */
