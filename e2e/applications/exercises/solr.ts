@@ -19,7 +19,9 @@ export function solrExercises({ nodes, start, kill }: Cluster): Exercises {
         (await ask(urlOf(first, 'CLUSTERSTATUS'))) ?? (await ask(urlOf(second, 'CLUSTERSTATUS')));
       if (status === null) return 'no node answers';
       const worst = ['RED', 'ORANGE', 'YELLOW', 'GREEN'].find((health) => status.includes(`"${health}"`));
-      return worst === 'GREEN' ? null : `health ${worst}`;
+      // After a node is killed, `health` can stay GREEN while the same answer lists its replicas as down.
+      const down = status.match(/"state":\s*"down"/g)?.length ?? 0;
+      return worst === 'GREEN' && down === 0 ? null : `${down} replicas down, health ${worst}`;
     },
     routines: {
       'a collection is created': () => create('films', first),

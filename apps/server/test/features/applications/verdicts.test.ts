@@ -85,7 +85,7 @@ it('reports a ClickHouse replica with a short queue once ClickHouse calls it sta
 });
 
 it('waits until ClickHouse would have removed a dropped table, and then names that cause', async () => {
-  expect(await verdict(treeOf('clickhouse-dropped'), 540)).toBe('');
+  expect(await verdict(treeOf('clickhouse-dropped'), 510)).toBe('');
   expect(await verdict(treeOf('clickhouse-dropped'), 660)).toMatch(/^now .*staging.*dropped/);
 });
 

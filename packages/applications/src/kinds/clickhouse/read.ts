@@ -17,7 +17,7 @@ const BATCH = 100;
 /** A few tables without an active replica may be detached. This many show that the servers are gone. */
 const TABLES_TO_PROVE = 20;
 /** A dropped table keeps its znodes for 480 s (`database_atomic_delay_before_drop_table_sec`). */
-const DROP_MS = 600_000;
+const DROP_MS = 540_000;
 
 interface Folder {
   readonly path: string;
