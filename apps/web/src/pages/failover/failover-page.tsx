@@ -1,6 +1,5 @@
 import { Link, useNavigate, useParams, useSearch } from '@tanstack/react-router';
 import type { EnsembleView, FailoverSummary, FailoverView } from '@vivarium/contract';
-import { DataSourceChips } from '../../shared/connection/data-source-chips.tsx';
 import { causeSentence, FailoverNumbers, recordedNames } from '../../shared/failover/failover-summary.tsx';
 import { outageText } from '../../shared/failover/outage-text.ts';
 import { useFailover } from '../../shared/failover/use-failover.ts';
@@ -128,9 +127,6 @@ function Records({ ensemble, id }: { readonly ensemble: EnsembleView; readonly i
         ]}
       />
       <UnobservedSpans standing={ensemble.standing} />
-      <div className={css.sources}>
-        <DataSourceChips />
-      </div>
     </Pane>
   );
 }

@@ -195,7 +195,7 @@ export const zh = {
   'glyph.unknown': '未知',
   'ring.epoch': 'epoch',
   'ring.lookingRound': ({ round }) => `选举中，第 ${round} 轮`,
-  'ring.leads': ({ epoch }) => `epoch ${epoch}`,
+  'ring.leads': ({ epoch }) => `epoch ${epoch} 的 leader`,
   'ring.votes': ({ vote }) => `投票给 ${vote}`,
   'ring.syncing': ({ how, n }) => `以 ${how} 同步，${count(n)} 个事务`,
   'ring.observes': '接收更新，不投票',

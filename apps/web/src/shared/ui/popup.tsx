@@ -1,7 +1,7 @@
-import { autoUpdate, flip, offset, shift, useFloating, type VirtualElement } from '@floating-ui/react';
-import { type HTMLAttributes, useEffect, useEffectEvent, useLayoutEffect, useState } from 'react';
+import { type HTMLAttributes, useEffect, useEffectEvent, useLayoutEffect, useRef, useState } from 'react';
 import { useFocusReturn } from './focus-return.ts';
 import css from './menu.module.css';
+import { keepPlaced } from './place-popup.ts';
 
 /** A popup opens below an element, or at a point of the viewport. */
 export type PopupPlace = Element | { readonly x: number; readonly y: number };
@@ -11,9 +11,6 @@ export interface PopupProps extends HTMLAttributes<HTMLDivElement> {
   readonly label: string;
   readonly onClose: () => void;
 }
-
-const MARGIN_PX = 8;
-const GAP_PX = 4;
 
 /** Returns the props of a button that toggles a popup, and those of the popup; null while it is closed. */
 export function usePopup(kind: 'dialog' | 'menu' = 'dialog') {
@@ -34,20 +31,8 @@ export function usePopup(kind: 'dialog' | 'menu' = 'dialog') {
  */
 export function Popup({ at, label, onClose, className, ...rest }: PopupProps) {
   const button = at instanceof HTMLElement && at.hasAttribute('aria-haspopup') ? at : null;
-  const { refs, floatingStyles } = useFloating({
-    strategy: 'fixed',
-    placement: 'bottom-start',
-    transform: false,
-    middleware: [
-      offset(GAP_PX),
-      flip({ padding: MARGIN_PX }),
-      shift({ padding: MARGIN_PX, crossAxis: true }),
-    ],
-    whileElementsMounted: autoUpdate,
-  });
-  const ref = refs.floating;
+  const ref = useRef<HTMLDivElement>(null);
   useFocusReturn(ref, button);
-  useLayoutEffect(() => refs.setPositionReference(anchorAt(at)), [refs, at]);
   useLayoutEffect(() => {
     const box = ref.current;
     box?.showPopover?.();
@@ -55,7 +40,8 @@ export function Popup({ at, label, onClose, className, ...rest }: PopupProps) {
       'input:not([type=checkbox]), [role=menuitem]:not(:disabled)',
     );
     (first ?? box)?.focus({ preventScroll: true });
-  }, [ref]);
+  }, []);
+  useLayoutEffect(() => (ref.current === null ? undefined : keepPlaced(ref.current, at)), [at]);
   const close = useEffectEvent(onClose);
   useEffect(() => {
     const listening = new AbortController();
@@ -74,11 +60,10 @@ export function Popup({ at, label, onClose, className, ...rest }: PopupProps) {
     addEventListener('focusin', away, options);
     addEventListener('keydown', onKey, options);
     return () => listening.abort();
-  }, [button, ref]);
+  }, [button]);
   return (
     <div
-      ref={refs.setFloating}
-      style={floatingStyles}
+      ref={ref}
       // An automatic popover would close on the release of the right click that opened it.
       popover="manual"
       role="dialog"
@@ -88,17 +73,4 @@ export function Popup({ at, label, onClose, className, ...rest }: PopupProps) {
       {...rest}
     />
   );
-}
-
-/** Keeps the last position of an element that is removed, such as a row that scrolls out of a long list. */
-function anchorAt(at: PopupPlace): VirtualElement {
-  if (!(at instanceof Element)) return { getBoundingClientRect: () => new DOMRect(at.x, at.y) };
-  let rect = at.getBoundingClientRect();
-  return {
-    contextElement: at,
-    getBoundingClientRect() {
-      if (at.isConnected) rect = at.getBoundingClientRect();
-      return rect;
-    },
-  };
 }
