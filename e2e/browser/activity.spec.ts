@@ -25,8 +25,8 @@ test('opens a moment of the timeline, and lists only what matches a filter', asy
   const activity = page.getByTestId('activity-list');
   await expect(activity).toContainText('/kept/below created');
   await expect(activity).not.toContainText('/elsewhere');
-  await activity.press('Home');
-  await page.keyboard.press('ArrowDown');
+  await activity.press('End');
+  await page.keyboard.press('ArrowUp');
   await expect(activity.locator('[data-cursor=true]')).toContainText('/kept changed');
   await page.keyboard.press('Enter');
   await expect(page.getByRole('region', { name: 'Details' }).first()).toContainText('two');
