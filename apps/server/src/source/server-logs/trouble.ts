@@ -66,6 +66,7 @@ const ROUTINE = new RegExp(
     'Error sending data synchronously|Error closing a command socket|Failed to unregister|messages about connections',
     'in LearnerHandler|causing shutdown while sock|exception during packet send|First packet .* is not FOLLOWERINFO',
     'Current zxid \\S+ is <=|for quorum authorization|skipACL is set|Clobbering already-set',
+    'trustStore.location not specified',
     // These follow another entry, which names the problem.
     'Dumping request buffer|SASL authentication failure',
   ].join('|'),

@@ -75,6 +75,7 @@ describe('the log of a serving member', () => {
   it.each([
     'WARN Unexpected exception\nEndOfStreamException: Unable to read additional data from client',
     'WARN Using DIGEST-MD5 for quorum authorization',
+    'WARN zookeeper.ssl.trustStore.location not specified',
     'WARN Exception caught\njava.net.SocketException: Connection reset',
     'WARN Connection request from old client /10.0.0.9:4711; will be dropped if server is in r-o mode',
     'ERROR Unexpected exception in LearnerHandler:\njava.io.EOFException',
