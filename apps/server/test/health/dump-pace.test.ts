@@ -71,6 +71,26 @@ it.each([1, 2, 3, 4, 5])('fetches a large dump only from leader %i and one follo
 });
 
 it.each([
+  { when: 'a follower refuses it', refusing: [2], leaders: [1], told: [1, 3] },
+  { when: 'three followers refuse it', refusing: [2, 3, 4], leaders: [1], told: [1, 5] },
+  { when: 'two members lead', refusing: [5], leaders: [1, 4], told: [1, 2, 3, 4] },
+])('fetches a large dump from further members if $when', async ({ refusing, leaders, told }) => {
+  const ids = [1, 2, 3, 4, 5];
+  const members = await Promise.all(
+    ids.map(async (id) => {
+      const answer = refusing.includes(id)
+        ? 'dump is not executed because it is not in the whitelist.\n'
+        : 'x'.repeat(2_000_000);
+      const server = createServer((socket) => socket.once('data', () => socket.end(answer)));
+      return { id, name: `zk-${id}`, host: '127.0.0.1', port: await listening(server) };
+    }),
+  );
+  const views = ids.map((id) => member(id, { mode: leaders.includes(id) ? 'leader' : 'follower' }));
+  const sources = new SessionSources({ words: new FourLetterClient({ members }), members: () => views });
+  expect((await sources.dumps()).told.map((each) => each.member)).toEqual(told);
+});
+
+it.each([
   { answer: 'too long', status: 200, sent: 17_000_000, length: 17_000_000, pauseMs: 600_000 },
   { answer: 'broken off', status: 200, sent: 1_000, length: 2_000, pauseMs: 600_000 },
   { answer: 'an error page', status: 404, sent: 1_000, length: 1_000, pauseMs: 0 },

@@ -16,7 +16,7 @@ export const cons = command({
   apartMs: 14 * S,
 });
 
-/** Each member's `dump`, as printed. Rules use `sessions`, which merges them. An answer may have 16 MiB. */
+/** The `dump` of each member, or of two if it is large (up to 16 MiB). Rules use `sessions`, which merges them. */
 export const dump = command({
   word: 'dump',
   ask: ({ sessions }, timing) => sessions.dumps(timing),

@@ -7,7 +7,8 @@ const LARGE_BYTES = 1024 * 1024;
 
 /**
  * Sends `dump` to all members, or to two if the answer is large. Each member lists the same ephemeral nodes, to which
- * the leader adds the expiry times of the sessions, and any follower their timeouts.
+ * the leader adds the expiry times of the sessions, and any follower their timeouts. The sides of a split have
+ * different sessions, so all their members are asked.
  */
 export class DumpReader {
   readonly #words: FourLetterClient;
@@ -27,14 +28,26 @@ export class DumpReader {
     const first = await ask(asked);
     // Sort again, because at the start the leader may become known only during the first answer.
     const others = this.#leaderFirst().filter(({ id }) => id !== asked[0]?.id);
-    const rest = await ask(isLarge(first) ? others.slice(0, 1) : others);
+    const rounds = [first];
+    if (isLarge(first) && !this.#isSplit()) {
+      for (const other of others) {
+        const next = await ask([other]);
+        rounds.push(next);
+        // An answer that was cut off for its size would be cut off on every member.
+        if (next.told.length > 0 || isLarge(next)) break;
+      }
+    } else rounds.push(await ask(others));
     const answers = {
-      told: [...first.told, ...rest.told].sort((a, b) => a.member - b.member),
-      blind: [...first.blind, ...rest.blind].sort((a, b) => a.member - b.member),
-      costs: [first, rest].flatMap(({ costs = [] }) => costs),
+      told: rounds.flatMap(({ told }) => told).sort((a, b) => a.member - b.member),
+      blind: rounds.flatMap(({ blind }) => blind).sort((a, b) => a.member - b.member),
+      costs: rounds.flatMap(({ costs = [] }) => costs),
     };
     this.#mayBeLarge = isLarge(answers);
     return answers;
+  }
+
+  #isSplit(): boolean {
+    return this.#views().filter(({ mode }) => mode === 'leader' || mode === 'standalone').length > 1;
   }
 
   #leaderFirst(): PolledMember[] {
