@@ -78,7 +78,8 @@ export const storageFixes: readonly FixDrill[] = [
     },
     seconds: 10,
   },
-  { name: 'no-purge', rule: 'no-purge', drill: 'no-purge', alsoOn: ['3.6.4'] },
+  // With this drill's low preAllocSize, a purged folder is as small as one whose logs were deleted.
+  { name: 'no-purge', rule: 'no-purge', drill: 'no-purge', alsoOn: ['3.6.4'], lingering: ['files-missing'] },
   { name: 'diverged', rule: 'data-differs', drill: 'diverged', seconds: 10, ifMissing: 'giveUp' },
   {
     name: 'small-heap',

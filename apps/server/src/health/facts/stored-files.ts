@@ -15,6 +15,8 @@ export interface StoredFiles {
   readonly znodes: number;
   /** The size of all paths and values; 0 if unknown. */
   readonly treeBytes: number;
+  /** Recent values of `logBytes`, oldest first. */
+  readonly logSizes?: readonly number[];
 }
 
 /** Pairs each answer to `dirs` with the `mntr` before it. Sizes can be minutes old, so later writes prove nothing. */
@@ -41,7 +43,8 @@ export const storedFiles: Collector<readonly StoredFiles[]> = {
           const hasLogged = syncsOf(before) > 0 && own !== undefined && syncsOf(own.value) >= syncsOf(before);
           const znodes = metric(before, 'znode_count') ?? 0;
           const treeBytes = metric(before, 'approximate_data_size') ?? 0;
-          return [{ member, dataBytes, logBytes, hasLogged, znodes, treeBytes }];
+          const logSizes = answer.history.flatMap((sample) => sample.value.logBytes ?? []);
+          return [{ member, dataBytes, logBytes, hasLogged, znodes, treeBytes, logSizes }];
         });
         const unsized = answers.flatMap(({ member }) =>
           value.some((each) => each.member === member) ? [] : member,

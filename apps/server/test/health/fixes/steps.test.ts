@@ -285,6 +285,18 @@ describe('a tree that is only in memory', () => {
     },
   );
 
+  it.each([
+    { logSizes: [3e6, 3e6 + 2 ** 20], findings: 0 },
+    { logSizes: [3e6, 3e6 + 457], findings: 1 },
+    { logSizes: [3e6, 3e6 + LOG, 3e6], findings: 1 },
+  ])('is suspected $findings times after the folder sizes $logSizes', ({ logSizes, findings }) => {
+    const size = logSizes.at(-1) ?? 0;
+    const sizes = { dataBytes: size, logBytes: size, treeBytes: 9e6, logSizes };
+    const storedFiles = [{ member: member(1), hasLogged: true, znodes: 5_000, ...sizes }];
+    const status = statusOf([member(1, { version: '3.9.6' })]);
+    expect(judge(filesMissing, { status, storedFiles }).findings).toHaveLength(findings);
+  });
+
   it('is only saved if the other members are no quorum', () => {
     expect(changes(found(0, 0, true, [1, 2]))).toEqual(['export 2']);
   });

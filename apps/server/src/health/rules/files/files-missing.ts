@@ -33,6 +33,14 @@ function mayLackLogs({ dataBytes, logBytes, hasLogged, znodes, treeBytes }: Stor
   return hasLogged && dataBytes === logBytes && logBytes < Math.min(USUAL_LOG_BYTES, snapshotsBytes);
 }
 
+/** Whether a log has grown by a low `preAllocSize`, which is a whole number of KiB. */
+function hasSmallLogs({ logSizes = [] }: StoredFiles): boolean {
+  return logSizes.some((size, at) => {
+    const growth = size - (logSizes[at - 1] ?? size);
+    return growth > 0 && growth < USUAL_LOG_BYTES && growth % 1_024 === 0;
+  });
+}
+
 export const filesMissing = defineRule({
   id: 'files-missing',
   level: 'now',
@@ -50,7 +58,7 @@ export const filesMissing = defineRule({
     const stored = all.filter(({ member }) => serving.includes(member.address));
     const emptied = stored.filter(areTooSmall);
     const doubts = stored
-      .filter((each) => !emptied.includes(each) && mayLackLogs(each))
+      .filter((each) => !emptied.includes(each) && mayLackLogs(each) && !hasSmallLogs(each))
       .map(({ member, logBytes }) => ({
         ...aboutMember(member),
         level: 'soon' as const,
