@@ -147,7 +147,7 @@ async function compare(
   const run = (line: string) => shell(withLogin(scene, line), scene.dir);
   try {
     // Exit code 3 lists only changed znodes, and the clients of a drill keep writing.
-    await run(`${command.replace(/DATA_DIR,DATA_LOG_DIR|COPY/, ofAll)} || test $? = 3`);
+    await run(`${command.replace(/DATA_DIR,DATA_LOG_DIR|COPY,COPY/, ofAll)} || test $? = 3`);
   } catch (error) {
     const reports = [
       ...(error as Error).message.matchAll(/lacks([\s\S]*?)(vivarium restore .* --subtree) PATH/g),

@@ -73,6 +73,15 @@ it('restores only that subtree, keeps later znodes, and leaves no temporary fold
   expect(readdirSync(dir).sort()).toEqual(['backups', 'new', 'old', 'state']);
 }, 60_000);
 
+it('lists the writes that a restored folder lacks, without an ensemble', async () => {
+  const restored = join(dir, 'restored');
+  onTestFinished(() => rmSync(restored, { recursive: true, force: true }));
+  expect((await vivarium('restore', place, '--to', restored)).code).toBe(0);
+  const { code, stdout } = await vivarium('compare', place, join(dir, 'new'), '--with', restored);
+  expect(stdout).toMatch(/backups: nothing is missing.*restored lacks writes.*missing +\/app\/later/s);
+  expect(code).toBe(1);
+}, 60_000);
+
 it('names a subtree that the backup does not have', async () => {
   expect(await restore('--subtree', '/nothing', '--dry-run')).toMatchObject({
     code: 1,

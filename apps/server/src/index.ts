@@ -9,7 +9,7 @@ export type { StatusReport } from './health/report/status-report.ts';
 export { type BackupList, listBackups } from './main/backup-list.ts';
 export { type BackupOutcome, backUpOnce } from './main/backup-once.ts';
 export { type CheckOptions, checkFiles, type RepairOptions, repairFiles } from './main/check-files.ts';
-export { compareCopies } from './main/compare-copies.ts';
+export { compareCopies, compareWithFolder } from './main/compare-copies.ts';
 export type { DashboardOptions } from './main/dashboard-options.ts';
 export { type DoctorOptions, runDoctor } from './main/doctor.ts';
 export { openFiles } from './main/open-files.ts';

@@ -3,7 +3,13 @@ import { ZooKeeperError } from '@vivarium/client';
 import { ConfigError } from '@vivarium/config';
 import { StartError } from '@vivarium/host';
 import { parentOf } from '@vivarium/jute';
-import { type Fates, fatesOf, type Outcome, outcomeOf } from '../backups/compare/missing-writes.ts';
+import {
+  type Fates,
+  fatesBetween,
+  fatesOf,
+  type Outcome,
+  outcomeOf,
+} from '../backups/compare/missing-writes.ts';
 import { readCopy } from '../backups/compare/read-copy.ts';
 import { connectedEnsemble } from '../source/connection/connected-ensemble.ts';
 import { clientTree } from '../tree/client-tree.ts';
@@ -53,7 +59,7 @@ export async function compareCopies({
         ),
         isExact,
       );
-      for (const line of linesOf(source, fates, isDamaged)) print(line);
+      for (const line of linesOf(source, 'the ensemble', fates, isDamaged)) print(line);
       const outcome = outcomeOf(fates);
       onCompared?.(outcome);
       hasAll &&= outcome === 'complete';
@@ -64,6 +70,24 @@ export async function compareCopies({
     } finally {
       await client.close();
     }
+  }
+  return hasAll;
+}
+
+/** Prints the writes of each source that a restored data folder lacks. Resolves to true if it lacks none. @throws StartError */
+export async function compareWithFolder(
+  folder: string,
+  { sources, print, signal }: Pick<CompareOptions, 'sources' | 'print' | 'signal'>,
+): Promise<boolean> {
+  // A restored folder has no separate folder of logs.
+  const restored = await readCopy(`${folder},${folder}`, signal);
+  if (restored.isDamaged) throw new StartError(`${folder} has damaged files. Copy or restore it again`);
+  let hasAll = true;
+  for (const source of sources) {
+    const { znodes, isDamaged } = await readCopy(source, signal);
+    const fates = fatesBetween(znodes, restored.znodes);
+    for (const line of linesOf(source, folder, fates, isDamaged)) print(line);
+    hasAll &&= outcomeOf(fates) === 'complete';
   }
   return hasAll;
 }
@@ -79,21 +103,21 @@ function listed(label: string, paths: readonly string[], most = paths.length): s
   return [...paths.slice(0, most), ...more].map((path) => `  ${label.padEnd(10)} ${path}`);
 }
 
-function verdictOf({ changed, missing, different, undeleted, unreadable }: Fates): string {
+function verdictOf(target: string, { changed, missing, different, undeleted, unreadable }: Fates): string {
   const lost = missing.length + different.length;
-  if (lost > 0) return `the ensemble lacks writes to ${many(lost, 'znode')}`;
-  if (undeleted.length > 0) return `the ensemble may lack ${many(undeleted.length, 'delete')}`;
+  if (lost > 0) return `${target} lacks writes to ${many(lost, 'znode')}`;
+  if (undeleted.length > 0) return `${target} may lack ${many(undeleted.length, 'delete')}`;
   if (unreadable.length > 0) return 'not all znodes could be compared';
   return changed.length > 0
     ? `cannot tell whether writes to ${many(changed.length, 'znode')} are missing`
     : 'nothing is missing';
 }
 
-function linesOf(source: string, fates: Fates, isDamaged: boolean): string[] {
+function linesOf(source: string, target: string, fates: Fates, isDamaged: boolean): string[] {
   const { same, changed, missing, different, undeleted, unreadable } = fates;
   const restore = `vivarium restore ${shellWord(source)}${isDamaged ? ' --accept-loss' : ''} --subtree PATH --connect …`;
   return [
-    `${source}: ${verdictOf(fates)}. Equal: ${count(same.length)}. Changed: ${count(changed.length)}.`,
+    `${source}: ${verdictOf(target, fates)}. Equal: ${count(same.length)}. Changed: ${count(changed.length)}.`,
     ...listed('changed', changed),
     ...listed('missing', topmost(missing)),
     ...listed('different', different),

@@ -1,7 +1,7 @@
 import type { StoredZnode } from '@vivarium/host';
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { fatesOf, outcomeOf } from '../../src/backups/compare/missing-writes.ts';
+import { fatesBetween, fatesOf, outcomeOf } from '../../src/backups/compare/missing-writes.ts';
 import type { TreeReader } from '../../src/tree/tree-reader.ts';
 import * as model from '../health/fixes/model-tree.ts';
 
@@ -96,4 +96,17 @@ it('never passes a tree that has lost a write, and never fails one that has only
       expect(outcomeOf(await fatesOf(copy, model.readerOf(served)))).not.toBe('complete');
   });
   await fc.assert(property, { seed: 1, numRuns: 500 });
+});
+
+it('lists exactly the znodes that a restore of an earlier tree would set back', () => {
+  const property = fc.property(writes, writes, (first, later) => {
+    const common = continued([], first, 1);
+    const [restored, copy] = [model.treeOf(common), model.treeOf(continued(common, later, 100))];
+    const { missing, different, undeleted } = fatesBetween(copy, restored);
+    const paths = [...restored.keys(), ...copy.keys()];
+    expect(new Set([...missing, ...different, ...undeleted])).toEqual(
+      new Set(paths.filter((path) => restored.get(path)?.mtime !== copy.get(path)?.mtime)),
+    );
+  });
+  fc.assert(property, { seed: 1, numRuns: 500 });
 });

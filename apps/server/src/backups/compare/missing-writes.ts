@@ -74,6 +74,19 @@ export async function fatesOf(stored: Stored, served: TreeReader, isExact = fals
   return fates;
 }
 
+/** Finds the writes of a copy that another stored tree lacks. No client writes to either, so nothing is `changed`. */
+export function fatesBetween(stored: Stored, other: Stored): Fates {
+  const fates: Fates = { same: [], changed: [], missing: [], different: [], undeleted: [], unreadable: [] };
+  for (const path of [...new Set([...stored.keys(), ...other.keys()])].sort()) {
+    const [own, found] = [stored.get(path), other.get(path)];
+    if (OF_SERVER.test(path) || (own ?? found)?.isEphemeral) continue;
+    if (found === undefined) fates.missing.push(path);
+    else if (own !== undefined) fates[hasSameData(own, found) ? 'same' : 'different'].push(path);
+    else if (path !== '/' && stored.get(parentOf(path))?.deletes) fates.undeleted.push(path);
+  }
+  return fates;
+}
+
 export function outcomeOf({ changed, missing, different, undeleted, unreadable }: Fates): Outcome {
   if ([missing, different, undeleted, unreadable].some(({ length }) => length > 0)) return 'incomplete';
   return changed.length > 0 ? 'unproven' : 'complete';
@@ -104,8 +117,12 @@ function matchOf(stored: StoredZnode, read: DataRead | Refusal, isExact: boolean
   if (read === 'NOAUTH') return { fate: 'unreadable', isGone: false, deletes: 0 };
   const { ctime, mtime, version, cversion, numChildren } = read.stat;
   const isGone = ctime !== stored.ctime;
-  const isSame = Buffer.compare(read.data ?? new Uint8Array(), stored.data ?? new Uint8Array()) === 0;
+  const isSame = hasSameData(read, stored);
   const isLater = !isExact && !isGone && version > stored.version && mtime >= stored.mtime;
   const deletes = isGone || isExact ? 0 : (cversion - numChildren) / 2 - stored.deletes;
   return { fate: isSame ? 'same' : isLater ? 'changed' : 'different', isGone, deletes };
+}
+
+function hasSameData(a: Pick<StoredZnode, 'data'>, b: Pick<StoredZnode, 'data'>): boolean {
+  return Buffer.compare(a.data ?? new Uint8Array(), b.data ?? new Uint8Array()) === 0;
 }

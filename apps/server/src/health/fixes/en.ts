@@ -26,7 +26,7 @@ export const en = {
   stageEnd: (stage: number, stages: number) =>
     `Run "vivarium doctor" again. This ends stage ${stage} of ${stages}.`,
   unchanged:
-    'No member has begun or ceased to serve by itself. Then go on with the next stage. Otherwise keep the backups, and follow the new findings.',
+    'No member has begun or ceased to serve by itself. Then go on with the next stage, and leave stopped the members that you have stopped, even if a finding says to start them. Otherwise keep the backups, and follow the new findings.',
   files: {
     unopened:
       'A member whose files were not opened may have newer data, so use "vivarium repair" only if its disk is lost. Open the folders of all members together, with one argument for each member:',
@@ -63,7 +63,11 @@ export const en = {
     `On ${names}, back up the files, if there are any. COPY is a new folder outside dataDir, on a disk with enough room.`,
   compare: {
     copies: (names: string, serving: string) =>
-      `For ${names}, compare COPY with the tree that ${serving} serves. Skip a COPY that is empty.`,
+      `For ${names}, compare COPY with the tree that ${serving} serves. Skip a COPY without snapshots and logs.`,
+    restored: (names: string, folder: string) =>
+      `For ${names}, list the writes that the restore would undo. RESTORED is the folder "${folder}", or a copy of it. Skip a COPY without snapshots and logs.`,
+    undone:
+      'Nothing is listed, or only writes that you want to undo or will restore afterwards. Otherwise move nothing, keep the backups, and run "vivarium open" on the folders of all members together.',
     saved: (names: string, serving: string) =>
       `Compare the tree that was saved from ${names} with the one that ${serving} serves.`,
     files: (names: string) =>

@@ -9,6 +9,8 @@ import { byHand, run, step } from './steps.ts';
 type Members = readonly MemberName[];
 
 const SAVED = 'saved';
+/** Naming it as both folders lets `compare` accept a copy without logs. */
+const COPIED = 'COPY,COPY';
 
 export const STOP_CLIENTS = byHand(
   'stopClients',
@@ -69,17 +71,25 @@ export function compareFiles(members: Members, serving: MemberName): FixStep {
 /** Copies the files of members that do not serve, so that no election can cut writes from the only logs that have them. */
 export function copyFiles(members: Members): FixStep {
   const text = sayOf(members, (t) => t.copyFiles);
-  return run(
-    members,
-    text,
-    'mkdir COPY && cp -a DATA_DIR/version-2 COPY && cp -a DATA_LOG_DIR/version-2 COPY',
+  // A new disk has no version-2, but `ls` fails on a mistyped folder.
+  const copies = ['DATA_DIR', 'DATA_LOG_DIR'].map(
+    (folder) => `ls ${folder} && { test ! -e ${folder}/version-2 || cp -a ${folder}/version-2 COPY; }`,
   );
+  return run(members, text, ['mkdir COPY', ...copies].join(' && '));
 }
 
 /** Checks that `serving` has all that `copyFiles` has kept. */
-export function compareCopies(members: Members, serving: MemberName): FixStep {
+export function compareCopies(members: Members, serving: MemberName, { isExact = false } = {}): FixStep {
   const text = sayOf(members, (t) => (names) => t.compare.copies(names, serving.name));
-  return run(members, text, compare('COPY', serving), { check: say((t) => t.compare.onlySaved) });
+  const check = say((t) => (isExact ? t.compare.exact : t.compare.onlySaved));
+  return run(members, text, compare(COPIED, serving) + (isExact ? ' --exact' : ''), { check });
+}
+
+/** Lists the writes that `copyFiles` has kept and the restored `folder` lacks. It needs no serving member. */
+export function previewRestore(members: Members, folder: string): FixStep {
+  const text = sayOf(members, (t) => (names) => t.compare.restored(names, folder));
+  const command = `vivarium compare ${COPIED} --with RESTORED`;
+  return run(members, text, command, { check: say((t) => t.compare.undone) });
 }
 
 function compare(sources: string, { address }: MemberName): string {

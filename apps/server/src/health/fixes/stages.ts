@@ -10,6 +10,7 @@ import {
   compareSaved,
   copyFiles,
   EXPECT_OUTAGE,
+  previewRestore,
   SAVE_ANY_SERVING,
   START_CLIENTS,
   STOP_CLIENTS,
@@ -112,8 +113,13 @@ export function coldRebuild({ members, folder, writing, afterwards }: Replace): 
 export function rollBack(folder: string): FixStep[] {
   const all = EVERY_MEMBER;
   return inStages(
-    [STOP_CLIENTS, SAVE_ANY_SERVING, stop(all), copyFiles(all)],
-    [...startFrom(folder, all, []), compareCopies(all, SERVING), COMPARE_ANY_SAVED, START_CLIENTS],
+    [STOP_CLIENTS, SAVE_ANY_SERVING, stop(all), copyFiles(all), previewRestore(all, folder)],
+    [
+      ...startFrom(folder, all, []),
+      compareCopies(all, SERVING, { isExact: true }),
+      COMPARE_ANY_SAVED,
+      START_CLIENTS,
+    ],
   );
 }
 

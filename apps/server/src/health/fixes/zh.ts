@@ -15,7 +15,8 @@ export const zh: typeof en = {
   startClients: '重新启动各应用。',
   again: '再次运行“vivarium doctor”。得到新的结果之前，不要执行其他步骤。',
   stageEnd: (stage, stages) => `再次运行“vivarium doctor”。第 ${stage} 阶段到此结束，共 ${stages} 个阶段。`,
-  unchanged: '没有成员自行开始或停止服务，此时继续下一阶段。否则请保留备份，改按新的检查结果处理。',
+  unchanged:
+    '没有成员自行开始或停止服务，此时继续下一阶段；你已停止的成员应保持停止，即使检查结果建议启动它们。否则请保留备份，改按新的检查结果处理。',
   files: {
     unopened:
       '未打开的成员可能有更新的数据，只有它的磁盘已丢失时才使用“vivarium repair”。请一起打开所有成员的数据目录，每个成员一个参数：',
@@ -48,7 +49,12 @@ export const zh: typeof en = {
   copyFiles: (names) =>
     `在 ${names} 上备份文件（如有）。COPY 是 dataDir 之外的新目录，所在磁盘要有足够空间。`,
   compare: {
-    copies: (names, serving) => `把 ${names} 的 COPY 与 ${serving} 当前的树进行比较，空的 COPY 可以跳过。`,
+    copies: (names, serving) =>
+      `把 ${names} 的 COPY 与 ${serving} 当前的树进行比较，既无快照也无日志的 COPY 可以跳过。`,
+    restored: (names, folder) =>
+      `列出 ${names} 上会被这次恢复撤销的写入。RESTORED 是“${folder}”目录或其副本，既无快照也无日志的 COPY 可以跳过。`,
+    undone:
+      '没有列出 znode，或只有你打算撤销或稍后恢复的写入。否则不要移动任何文件，请保留备份，并用“vivarium open”一起打开所有成员的数据目录。',
     saved: (names, serving) => `把从 ${names} 保存的树与 ${serving} 当前的树进行比较。`,
     files: (names) => `检查 ${names} 的文件中是否有集群缺少的写入。请对该成员的数据目录或其副本运行此命令。`,
     exact: '没有缺失。否则列出的写入在备份中：请先按命令的提示恢复需要的部分，再继续。',

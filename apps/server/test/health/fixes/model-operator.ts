@@ -201,7 +201,12 @@ export class ModelOperator {
 
   async #run(command: string, servers: Servers): Promise<boolean> {
     if (command === 'ls version-2/log.*') return servers.every(({ disk }) => disk !== null);
-    if (command.startsWith('vivarium compare')) await this.#compare(command, servers);
+    if (command.endsWith('--with RESTORED'))
+      for (const each of servers) {
+        assert.ok(this.#copied.has(each), 'no such backup');
+        this.#compared.add(each);
+      }
+    else if (command.startsWith('vivarium compare')) await this.#compare(command, servers);
     else if (command.startsWith('vivarium restore')) this.#restore(command);
     else if (command.startsWith('vivarium repair'))
       this.#restored = new Set((this.#named(command)[0] ?? this.#ensemble.servers[0])?.disk);
@@ -224,6 +229,7 @@ export class ModelOperator {
     assert.ok(target?.head, 'compares with a member that does not serve');
     const isExact = command.endsWith('--exact');
     assert.ok(!isExact || !this.#ensemble.hasClients, 'compares exactly while applications write');
+    assert.ok(isExact || !this.#isRollback, 'takes undone writes for changes by clients');
     const isOfFiles = sources.includes('DATA_DIR');
     const backups = sources.includes('COPY') ? this.#copied : this.#saved;
     const named = sources.includes('saved/*') ? [...this.#saved.keys()] : this.#named(sources);
@@ -260,7 +266,8 @@ export class ModelOperator {
     for (const each of servers) {
       assert.equal(each.memory, null, 'moves the files of a running member');
       assert.ok(!each.isAhead || this.#opensFiles, 'empties a member that is ahead');
-      assert.ok(this.#restored !== null || this.#compared.has(each), 'moves files that were not compared');
+      const isRebuilt = this.#restored !== null && !this.#isRollback;
+      assert.ok(isRebuilt || this.#compared.has(each), 'moves files that were not compared');
       this.#movedAside.push(...(each.disk ?? []));
       each.empty();
     }
