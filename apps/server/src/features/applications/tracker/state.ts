@@ -22,7 +22,7 @@ export interface ApplicationState extends Located, Situation {
   readonly isForgotten: boolean;
   /** Whether it is gone, and was never seen alive. */
   readonly isLeftover: boolean;
-  /** The number of znodes outside its units that ACLs hide. */
+  /** The number of its znodes that ACLs hide. */
   readonly refusals: number;
   /** Set while ZooKeeper cannot be read. */
   readonly isOutdated: boolean;

@@ -119,11 +119,18 @@ export class TrackedApplication {
       symptoms: this.#standing,
       isForgotten: absence?.isForgotten === true,
       isLeftover: absence?.isLeftover === true,
-      refusals: [...this.#view.entries('own')].filter(({ isRefused }) => isRefused).length,
+      refusals: this.#refusals,
       isOutdated: false,
       overdueSinceMs: null,
     };
     return before === null ? [] : changesOf(before, this.#state, moves);
+  }
+
+  get #refusals(): number {
+    let refusals = 0;
+    for (const kind of ['own', 'parts'] as const)
+      for (const { isRefused } of this.#view.entries(kind)) refusals += Number(isRefused);
+    return refusals;
   }
 
   /** The last zxid that changed the application's lists, such as that of its processes. Others share `/`. */

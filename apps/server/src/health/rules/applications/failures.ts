@@ -113,7 +113,7 @@ function isHidden(
   } = now;
   if (now.isOutdated) return true;
   // An application without processes shows nothing else. In a crash loop, its pending checks continue afterwards.
-  if (first?.kind === 'gone' && symptom.kind !== 'own')
+  if (first?.kind === 'gone' && then.symptoms[0]?.kind !== 'gone')
     return now.readAtMs - first.sinceMs < (phase === 'firing' ? RETIRED_MS : first.holdMs);
   const isUnread = (): boolean => now.refusals > then.refusals || unreadOf(now) !== null;
   if ('unit' in symptom) {
@@ -129,6 +129,8 @@ function isHidden(
     const backlog = model.backlogs?.find(({ name }) => name === symptom.backlog.name);
     return backlog === undefined ? isUnread() : backlog.waiting === null || now.refusals > then.refusals;
   }
+  const hasLostLeader = first?.kind === 'noLeader' && then.model.leaders?.[0]?.holder.is === 'held';
+  if (symptom.kind === 'own' && phase === 'firing' && hasLostLeader) return true;
   if (symptom.kind === 'gone' && model.processes?.some(({ state }) => state !== 'gone')) return false;
   return now.refusals > then.refusals || (unreadOf(then) === null && isUnread());
 }
