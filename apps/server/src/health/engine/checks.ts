@@ -114,6 +114,7 @@ export class Checks {
     const { found = [], failures = [], gaps = [], isUnknown, ...rest } = outcome;
     const all = [...found.map((each) => failureOf(each, gaps, setting, context)), ...failures];
     const broken = all.map((each) => cycle.broken(each.key, each, context.nowMs));
+    if (cycle.courses.size + ended.size === 0) return { ...setting, ...rest, checks: [], ended: [], gaps };
     const isHidden = ({ value, phase, lastSeenMs }: Course<Failure>): boolean =>
       context.nowMs - lastSeenMs < HIDDEN_MAX_MS[phase] && isOutOfSight(value.about, gaps, value.gaps);
     cycle.settle(context.nowMs, isUnknown ?? isHidden);
