@@ -42,6 +42,7 @@ export const SLOW_TESTS = {
     'apps/server/test/backups/take-backup.test.ts',
     'apps/server/test/base/address-policy.test.ts',
     'apps/server/test/features/applications/application-registry.test.ts',
+    'apps/server/test/features/applications/life-cycle.test.ts',
     'apps/server/test/features/demo/demo-applications.test.ts',
     'apps/server/test/features/demo/demo.test.ts',
     'apps/server/test/features/recipes/recipes.test.ts',
