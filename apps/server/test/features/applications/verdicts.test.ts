@@ -110,3 +110,22 @@ it.each([900, 1_001, 1_500])(
     expect(await verdict(tree, 60)).toMatch(/overseer\/queue is stuck/);
   },
 );
+
+it('does not wait for a drop if only namesakes of the replicas run, in another shard', async () => {
+  const host = { text: 'host: other\nport: 9009\n' };
+  const tree = treeOf('clickhouse-dropped').add('/clickhouse/tables/s1/staging/replicas/r1/host', host);
+  expect(await verdict(tree, 60)).toMatch(/^now .*staging/);
+});
+
+it("does not apply Kafka's default minimum to a topic whose settings are hidden", async () => {
+  const tree = treeOf('kafka-below-min-isr')
+    .add('/kafka/config/brokers/<default>', json({ config: { 'min.insync.replicas': '2' } }))
+    .hide('/kafka/config/topics/pay');
+  expect(await verdict(tree, 400)).toMatch(/^now .*out of sync/);
+});
+
+it("leaves ClickHouse's queues unchecked if its ON CLUSTER statements are masked", async () => {
+  const tree = RecordedTree.read('clickhouse', '/clickhouse');
+  for (const path of tree.paths.filter(isSecret)) tree.mask(path);
+  expect(JSON.stringify((await watched(tree, 60)).unchecked)).toContain('replication-queue');
+});

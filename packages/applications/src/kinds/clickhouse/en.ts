@@ -7,7 +7,7 @@ const few = (names: readonly string[]): string =>
   names.slice(0, 3).join(', ') + (names.length > 3 ? ', …' : '');
 
 const restart = (gone: readonly string[]): string =>
-  `${gone.length === 0 ? 'A table that was dropped looks like this for 8 minutes, and needs nothing. Otherwise' : `Start ${few(gone)}. On servers that run`}, attach the table if it is detached, and ask why it is read-only:`;
+  `${gone.length === 0 ? 'Unless the table was dropped in the last 8 minutes, check that its servers run. There' : `Start ${few(gone)}. On servers that run`}, attach the table if it is detached, and ask why it is read-only:`;
 
 const words: Words<Znode> = {
   process: ['server'],

@@ -45,7 +45,6 @@ export async function readClickHouse(root: string, tree: ModelTree): Promise<Mod
     tables.every((table) => table.replicas !== null) &&
     replicas.every(({ state }) => state !== 'unknown');
   const processes = serversOf(tables, (isKnown && !isPartial) || tables.length >= TABLES_TO_PROVE);
-  const lives = livesOf({ processes });
   const searched = 1 - unread.reduce((sum, { share }) => sum + share, 0);
   const estimate = tables.length > 0 ? Math.round(Number((tables.length / searched).toPrecision(2))) : null;
   return {
@@ -59,7 +58,7 @@ export async function readClickHouse(root: string, tree: ModelTree): Promise<Mod
       isPartial,
     },
     processes: processes.length === 0 && !isKnown ? null : processes,
-    units: [...tables.map(({ unit }) => awaitingDrop(unit, lives)), ...unread.map(unknownUnit)],
+    units: [...awaitingDrops(tables, livesOf({ processes })), ...unread.map(unknownUnit)],
     backlogs: [...tables.flatMap(({ backlogs }) => backlogs), ...ddl],
     // Servers show themselves only through their tables.
     isAtRest: isKnown && !isPartial && replicas.length === 0,
@@ -93,10 +92,17 @@ async function descend(
 }
 
 /** If replicas are inactive although their servers serve other tables, the table may have been dropped. */
-function awaitingDrop(unit: Unit, lives: Lives): Unit {
-  const down = unit.copies.filter(({ state }) => state === 'down');
-  const mayBeDropped = down.length > 0 && down.every(({ process }) => lives?.get(process) === 'live');
-  return mayBeDropped ? { ...unit, holdMs: DROP_MS } : unit;
+function awaitingDrops(tables: readonly Table[], lives: Lives): Unit[] {
+  const active = tables.flatMap(({ server }) => (server?.active ? server : []));
+  const names = new Set(active.map(({ name }) => name));
+  const addresses = new Set(active.map(({ address }) => address));
+  return tables.map(({ unit, server }) => {
+    // Shards may give their replicas the same names.
+    const isNamesake = server !== null && names.has(server.name) && !addresses.has(server.address);
+    const down = unit.copies.filter(({ state }) => state === 'down');
+    const mayBeDropped = down.length > 0 && down.every(({ process }) => lives?.get(process) === 'live');
+    return mayBeDropped && !isNamesake ? { ...unit, holdMs: DROP_MS } : unit;
+  });
 }
 
 function unknownUnit({ path }: Folder): Unit {

@@ -26,9 +26,12 @@ export function isTable(names: readonly string[]): boolean {
   return names.includes('replicas') && parts.length >= TABLE_PARTS.length - 1;
 }
 
-/** Returns the children that can hold tables: none in the remains of a table, or in a Replicated database. */
+/** Children that mark the remains of a table, a Replicated database and an S3Queue. */
+const DEAD_ENDS = [['block_numbers'], ['max_log_ptr'], ['processed', 'processing']];
+
+/** Returns the children that can hold tables. */
 export function foldersIn(names: readonly string[]): readonly string[] {
-  return names.includes('block_numbers') || names.includes('max_log_ptr') ? [] : names;
+  return DEAD_ENDS.some((marks) => marks.every((mark) => names.includes(mark))) ? [] : names;
 }
 
 /** Returns the children of the root, other than `tables`, that can hold tables. Those of `/` may be anybody's. */
@@ -49,6 +52,8 @@ export interface Table {
   readonly unit: Unit;
   /** Null if they could not be listed. */
   readonly replicas: readonly Replica[] | null;
+  /** One replica with the address of its server; an active one if there is any. */
+  readonly server: (Replica & { readonly address: string }) | null;
   readonly backlogs: readonly Backlog[];
   readonly lostParts: number;
 }
@@ -100,10 +105,10 @@ async function readTable(
   );
   const replicas = read.map(({ replica }) => replica);
   const host = replicas.find(({ active }) => active !== null) ?? replicas[0];
-  const { table, name } = namesOf(
-    path,
-    host ? await tree.node(`${path}/replicas/${host.name}/host`) : 'absent',
-  );
+  const hostNode = host ? await tree.node(`${path}/replicas/${host.name}/host`) : 'absent';
+  const { table, name } = namesOf(path, hostNode);
+  const address = /^host: .+\nport: .+/.exec(textIn(hostNode) ?? '')?.[0];
+  const server = host && address ? { ...host, address } : null;
   const waiting = read.map((each) => each.waiting);
   const marked = read.filter(({ isLost }) => isLost).map(({ replica }) => replica.name);
   const isDropped = children.includes('dropped') || names?.length === 0;
@@ -133,7 +138,7 @@ async function readTable(
         cells: { table, replica: replica.name, state: replica.state },
       }),
     );
-  return { unit, replicas: names && replicas, backlogs, lostParts: lost ?? 0 };
+  return { unit, replicas: names && replicas, server, backlogs, lostParts: lost ?? 0 };
 }
 
 /** Names a table after the `host` of a replica (ReplicatedMergeTreeAddress.cpp), because its path may hold only a UUID. */

@@ -8,7 +8,7 @@ const few = (names: readonly string[]): string =>
   names.slice(0, 3).join('、') + (names.length > 3 ? ' 等' : '');
 
 const restart = (gone: readonly string[]): string =>
-  `${gone.length === 0 ? '刚被 DROP 的表在 8 分钟内也是这种状态，无需处理。否则，' : `请启动 ${few(gone)}。`}在运行中的服务器上，如果表已被 detach，请重新 attach，并查询它只读的原因：`;
+  `${gone.length === 0 ? '如果该表不是在最近 8 分钟内被 DROP 的，请确认它的服务器在运行。' : `请启动 ${few(gone)}。`}在运行中的服务器上，如果表已被 detach，请重新 attach，并查询它只读的原因：`;
 
 const words: Words<Znode> = {
   process: ['服务器'],

@@ -227,7 +227,7 @@ export const en = {
     evidence: `${path} names no leader.`,
     source: 'the znodes that the KRaft controller writes during a migration',
     consequence: 'Their producers and consumers fail. If the migration is finished, this record is outdated.',
-    fix: 'Ask Kafka which partitions are unavailable:',
+    fix: 'Ask Kafka which partitions are unavailable. If it lists none, mute this finding.',
   }),
   leftover: (path: string): Wording => ({
     text: 'a rollback from KRaft left the znode “migration” behind',

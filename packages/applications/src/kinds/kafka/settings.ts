@@ -12,7 +12,11 @@ interface Settings {
 
 const SETTINGS: PartReader<Settings> = {
   async read(path, tree) {
-    const config = objectOf(jsonIn(await tree.node(path))?.config);
+    const node = await tree.node(path);
+    const json = node === 'absent' ? {} : jsonIn(node);
+    // Hidden settings may override the default, so they prove no minimum.
+    if (json === null) return { minInSync: 1, observers: 0 };
+    const config = objectOf(json.config);
     const placed = parsedJson(textOf(config['confluent.placement.constraints']))?.observers;
     const counts = Array.isArray(placed)
       ? placed.map((each) => Number(textOf(objectOf(each).count)) || 0)
@@ -40,6 +44,7 @@ export async function withSettings(root: string, units: readonly Unit[], tree: M
     if (!settings || !isShrunk(unit)) return unit;
     const inSync = unit.copies.filter(({ state }) => isWorking(state)).length;
     const refusesWrites = inSync < (settings.minInSync ?? defaults?.minInSync ?? 1);
-    return { ...unit, wanted: (unit.wanted ?? 0) - settings.observers, refusesWrites };
+    if (refusesWrites) return { ...unit, refusesWrites };
+    return { ...unit, wanted: (unit.wanted ?? 0) - settings.observers };
   });
 }

@@ -213,7 +213,7 @@ export const zh: typeof en = {
     evidence: `${path} 中没有 leader。`,
     source: '迁移期间由 KRaft controller 写入的 znode',
     consequence: '这些分区的生产和消费都会失败。如果迁移已经完成，则该记录已过时。',
-    fix: '请向 Kafka 查询不可用的分区：',
+    fix: '请向 Kafka 查询不可用的分区。如果没有，请静默这个问题。',
   }),
   leftover: (path) => ({
     text: '从 KRaft 回滚后遗留了 migration 节点',

@@ -99,6 +99,7 @@ export const en: Words<Znode> = {
       fix: 'Read the log of Patroni on the former leaders. If they lost their sessions, check their load and network, or raise ttl.',
     }),
     backlog: ({ backlog: { name }, root }) => ({
+      text: `replica ${name} is falling behind`,
       consequence: `Queries on ${name} return old data, and it is not promoted while it lags by more than maximum_lag_on_failover.`,
       fix: `Read the log of PostgreSQL on ${name}, and check its disk and its connection to the leader.`,
       copy: patronictl('list', root),

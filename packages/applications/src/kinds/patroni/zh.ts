@@ -97,6 +97,7 @@ export const zh: Words<Znode> = {
       fix: '请查看前几任 leader 上 Patroni 的日志。如果是会话丢失，请检查负载和网络，或调大 ttl。',
     }),
     backlog: ({ backlog: { name }, root }) => ({
+      text: `备库 ${name} 复制滞后`,
       consequence: `${name} 上的查询会读到旧数据；延迟超过 maximum_lag_on_failover 时，它不会被提升。`,
       fix: `请查看 ${name} 上 PostgreSQL 的日志，并检查它的磁盘以及到 leader 的连接。`,
       copy: patronictl('list', root),
