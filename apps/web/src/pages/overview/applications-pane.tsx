@@ -114,6 +114,7 @@ export function ApplicationsPane({ ensemble, outline, troubles, search, onGo }: 
             clients={recognised.flatMap(({ clients }) => clients.map(({ path }) => path))}
             selected={search.sel ?? null}
             isFrozen={isFrozen}
+            fallback={<ApplicationsList outline={outline} describe={says} troubles={troubles} hasParts />}
             onSelect={(path) => onGo({ ...search, sel: path })}
           />
         )}

@@ -162,7 +162,7 @@ export class TreeStore {
     this.#generation += 1;
     this.#look();
     const focus = this.#focus ?? '/';
-    void Promise.all(this.model.openPaths().map((path) => this.#reload(path))).then(() => {
+    void Promise.all(this.model.openPaths().map((path) => this.reload(path))).then(() => {
       for (const step of lineageOf(focus))
         if (this.model.isOpen(parentOf(step)) && this.model.isUnlisted(step)) void this.#pin(step);
     });
@@ -170,7 +170,7 @@ export class TreeStore {
   }
 
   /** Refetches all loaded pages of a znode's children. */
-  async #reload(path: string): Promise<void> {
+  async reload(path: string): Promise<void> {
     const end = this.model.lastName(path);
     const count = this.model.listed(path);
     let page = await this.#load(path, undefined);
@@ -253,7 +253,7 @@ export class TreeStore {
     if (kind === 'created') this.model.created(path, nowMs);
     if (kind === 'deleted') this.model.deleted(path, nowMs);
     if (kind === 'changed') this.model.changed(path, nowMs);
-    if (kind === 'children' && this.model.isOpen(path)) void this.#reload(path);
+    if (kind === 'children' && this.model.isOpen(path)) void this.reload(path);
     // Creating or deleting a child also changes the stat of its parent.
     const isComingOrGoing = kind === 'created' || kind === 'deleted';
     const isFocus = path === this.#focus || (isComingOrGoing && parentOf(path) === this.#focus);

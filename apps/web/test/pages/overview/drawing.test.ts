@@ -26,7 +26,7 @@ async function drawn(leaves: readonly string[]) {
       0,
     );
   };
-  const tree = new DrawnTree({ model, open, more: open });
+  const tree = new DrawnTree({ model, open, reload: open });
   await tree.fit({ size: SIZE, cards: new Map([['/a', 3]]), preferred: [] });
   return { tree, model, placed: () => tree.drawing.get()?.placed ?? [] };
 }
@@ -57,6 +57,7 @@ it('moves no branch under the pointer when znodes are created and deleted', () =
       const before = new Map(placed().map((each) => [each.branch.id, each]));
       for (const path of paths.slice(5)) model.deleted(path, 0);
       for (const path of created) model.created(`${path}-new`, 0);
+      await tree.fit({ size: SIZE, cards: new Map([['/b', 2]]), preferred: [] }, true);
       await tree.refresh(true);
       for (const { branch, x, row } of placed()) {
         const old = before.get(branch.id);

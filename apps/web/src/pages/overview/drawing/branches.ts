@@ -1,5 +1,5 @@
 import { ownerKind } from '../../../shared/owner-kind.ts';
-import { decodedName, joinPath, nameOf, parentOf, readable } from '../../../shared/path.ts';
+import { decodedName, joinPath, lineageOf, nameOf, parentOf, readable } from '../../../shared/path.ts';
 import { recipeName } from '../../../shared/recipes/recipe-name.ts';
 import type { Known } from '../../../shared/stores/known.ts';
 
@@ -71,8 +71,9 @@ function branchOf(path: string, source: BranchSource): Branch {
 
 function childrenOf({ path, names, total, fault }: Readonly<Known>, source: BranchSource): Branch[] {
   if (fault?.code === 'NOAUTH') return [{ ...PLAIN, id: `${path}//denied`, kind: 'denied', path }];
-  if (names === null)
-    return fault === null ? [] : [{ ...PLAIN, id: `${path}//failed`, kind: 'failed', path }];
+  // Children that could not be read again stay, but do not pass for current.
+  const failed: Branch[] = fault === null ? [] : [{ ...PLAIN, id: `${path}//failed`, kind: 'failed', path }];
+  if (names === null) return failed;
   const similar = new Map<string, string[]>();
   for (const child of names.map((name) => joinPath(path, name))) {
     if (OWN.has(child) || source.node(child)?.mark === 'deleted') continue;
@@ -91,7 +92,7 @@ function childrenOf({ path, names, total, fault }: Readonly<Known>, source: Bran
     const count = paths.length;
     return [{ ...PLAIN, id, kind: 'group', path, label, count, isEphemeral: areEphemeral, isOpen, children }];
   });
-  return limited(branches, { id: path, path, unlisted: total - names.length }, source);
+  return [...failed, ...limited(branches, { id: path, path, unlisted: total - names.length }, source)];
 }
 
 function limited(
@@ -133,6 +134,11 @@ function groupLabel(paths: readonly string[]): string {
 
 function isEphemeral(node: Readonly<Known> | undefined): boolean {
   return node?.stat ? ownerKind(node.stat.ephemeralOwner) === 'session' : false;
+}
+
+/** Whether a branch stands for a znode: as that znode, or as the closed ancestor or group that hides it. */
+export function standsFor({ id, isOpen }: Branch, path: string): boolean {
+  return isOpen ? path === id : lineageOf(path).some((step) => step === id || groupIdOf(step) === id);
 }
 
 export function canOpen({ kind, count }: Branch): boolean {

@@ -36,11 +36,13 @@ function fits(tree: Branch, { width, height }: Size): boolean {
 /** Decides which branches of the Overview's tree are open, has them read, and lays them out. */
 export class DrawnTree {
   readonly drawing = createStore<Drawing | null>(null);
-  readonly #store: Pick<TreeStore, 'model' | 'open' | 'more'>;
+  readonly #store: Pick<TreeStore, 'model' | 'open' | 'reload'>;
   /** Whether a branch is open, by id: as the user chose, and as the room allowed. */
   readonly #chosen = new Map<string, boolean>();
   readonly #fitted = new Map<string, boolean>();
   #plan: Plan | null = null;
+  /** A plan that waits until the pointer has left. */
+  #postponed: Plan | null = null;
   #revealed = '/';
   #shown: Branch | null = null;
   /** Length of the links, px; null until the branches that fit are open. */
@@ -49,12 +51,14 @@ export class DrawnTree {
   #work: Promise<void> = Promise.resolve();
   #isRefreshing = false;
 
-  constructor(store: Pick<TreeStore, 'model' | 'open' | 'more'>) {
+  constructor(store: Pick<TreeStore, 'model' | 'open' | 'reload'>) {
     this.#store = store;
   }
 
   /** Opens as many branches as fit. Those that are open stay so, unless the pane has another width. */
-  fit(plan: Plan): Promise<void> {
+  async fit(plan: Plan, isPointedAt = false): Promise<void> {
+    this.#postponed = isPointedAt && this.#shown !== null && plan.size === this.#plan?.size ? plan : null;
+    if (this.#postponed !== null) return;
     return this.#draw(() => {
       const isResized = plan.size.width !== this.#plan?.size.width;
       for (const path of plan.cards.keys())
@@ -73,6 +77,7 @@ export class DrawnTree {
   async refresh(isPointedAt: boolean): Promise<void> {
     if (this.#isRefreshing) return;
     this.#isRefreshing = true;
+    if (this.#postponed !== null) await this.fit(this.#postponed, isPointedAt);
     await this.#draw(() => undefined, isPointedAt);
     this.#isRefreshing = false;
   }
@@ -82,7 +87,7 @@ export class DrawnTree {
   }
 
   retry(path: string): Promise<void> {
-    return this.#draw(() => this.#store.more(path));
+    return this.#draw(() => this.#store.reload(path));
   }
 
   /** Draws a znode that is hidden in a group or in a closed branch. */

@@ -1,14 +1,14 @@
 import { useNavigate } from '@tanstack/react-router';
 import type { OutlineView } from '@vivarium/contract';
-import { type KeyboardEvent, useEffect, useState } from 'react';
-import { isWithin, readable } from '../../../shared/path.ts';
+import { type KeyboardEvent, type ReactNode, useEffect, useState } from 'react';
+import { readable } from '../../../shared/path.ts';
 import { useStore } from '../../../shared/store.ts';
 import { useSize } from '../../../shared/ui/use-size.ts';
 import { here } from '../../../shared/wire/address.ts';
 import { useOverviewTexts } from '../en.ts';
 import type { Trouble } from '../trouble.ts';
 import { BranchLabel, CardLabel } from './branch-label.tsx';
-import { type Branch, canOpen } from './branches.ts';
+import { type Branch, canOpen, standsFor } from './branches.ts';
 import type { Card } from './cards.ts';
 import css from './drawing.module.css';
 import { DrawingKey } from './drawing-key.tsx';
@@ -27,12 +27,14 @@ interface TreeDrawingProps {
   readonly clients: readonly string[];
   readonly selected: string | null;
   readonly isFrozen: boolean;
+  /** Shown while the tree is frozen and could not be read before. */
+  readonly fallback: ReactNode;
   readonly onSelect: (path: string) => void;
 }
 
 /** Draws the znodes from left to right, with as many open branches as fit the pane. */
 export function TreeDrawing(props: TreeDrawingProps) {
-  const { outline, cards, troubles, clients, selected, isFrozen } = props;
+  const { outline, cards, troubles, clients, selected, isFrozen, fallback } = props;
   const ct = useOverviewTexts();
   const [box, size] = useSize<HTMLDivElement>({ width: 0, height: 0 });
   const [tree, lit] = useDrawnTree(box, outline);
@@ -41,15 +43,19 @@ export function TreeDrawing(props: TreeDrawingProps) {
   // biome-ignore lint/correctness/useExhaustiveDependencies: other texts, clients or findings must not move branches.
   useEffect(() => {
     const preferred = [...troubles.map(({ path }) => path), ...clients];
-    if (size.width > 0) void tree.fit({ size, cards: new Map(heights), preferred });
+    const isPointedAt = box.current?.matches(':hover');
+    if (size.width > 0) void tree.fit({ size, cards: new Map(heights), preferred }, isPointedAt);
   }, [tree, size, heights.join()]);
   useEffect(() => {
     if (selected !== null) void tree.reveal(selected);
   }, [tree, selected]);
+  const hasZnodes = drawing?.placed.some(({ depth, branch }) => depth > 0 && branch.kind !== 'failed');
   return (
     <>
       <div ref={box} className={css.box} data-frozen={isFrozen}>
-        {drawing === null ? (
+        {isFrozen && !hasZnodes ? (
+          fallback
+        ) : drawing === null ? (
           <p className="faint">{ct('reading')}</p>
         ) : (
           <Branches {...props} {...size} tree={tree} drawing={drawing} lit={new Set(isFrozen ? [] : lit)} />
@@ -103,9 +109,7 @@ function Branches({ tree, drawing, cards, troubles, lit, selected, width, height
       {placed.flatMap((place, at) => {
         const { branch, x, row, depth } = place;
         const card = branch.rows > 1 ? cards.get(branch.id) : undefined;
-        const trouble = troubles.find(({ path }) =>
-          branch.isOpen ? path === branch.id : isWithin(path, branch.id),
-        );
+        const trouble = troubles.find(({ path }) => standsFor(branch, path));
         const isJustOpened = placed[at - 1] === place.parent && place.parent?.branch.id === selected;
         const isFixed = card !== undefined || branch.children.length > 0;
         const room = width - x >= LABEL_MIN ? width - x : 3 * LABEL_MIN;
