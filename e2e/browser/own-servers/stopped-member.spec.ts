@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
 import { mayRepeat } from '../may-repeat.ts';
+import { branchAt } from '../overlaps.ts';
 import { accessibilityProblems, expectClean, PHONE, WIDE } from '../page-checks.ts';
 import { test } from '../reused-page.ts';
 import { confirm, expect, Vivarium } from '../vivarium.ts';
@@ -82,6 +83,7 @@ test('the Overview and Health name a stopped member, and what to do without a qu
   await attention.getByRole('link', { name: 'Open Health' }).click();
   await useHealthPage(page);
   await page.getByRole('link', { name: 'Overview' }).click();
+  await expect(branchAt(page, '/orchard')).toBeVisible();
 
   await kill.click();
   await confirm(page, true);
@@ -92,7 +94,7 @@ test('the Overview and Health name a stopped member, and what to do without a qu
   await expect(
     page.getByText(/^The tree as it was at .* Nothing can change until a leader is elected\.$/),
   ).toBeVisible();
-  await expect(page.getByRole('button', { name: '/orchard, persistent' })).toBeVisible();
+  await expect(branchAt(page, '/orchard')).toBeVisible();
   expect(await accessibilityProblems(page)).toEqual([]);
 
   await todo.getByRole('link', { name: 'Open Ensemble' }).click();
