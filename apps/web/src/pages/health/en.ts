@@ -30,7 +30,7 @@ export const en = {
 
   explain: 'Explain log lines',
   'explain.lines': 'Lines of a server log',
-  'explain.hint': 'Paste lines of a ZooKeeper server log, with the stack trace',
+  'explain.hint': 'Paste lines of a server log,\nwith the stack trace',
   'explain.submit': 'Explain',
   'explain.private': 'The text is neither stored nor logged.',
   'explain.tooLong': ({ n }) =>
