@@ -1,7 +1,7 @@
 import type { VerdictView } from '@vivarium/contract';
 import { useEffect, useRef } from 'react';
 import { useTranslate } from '../shared/i18n/language.ts';
-import { verdictSentence } from '../shared/member/verdict.tsx';
+import { verdictSentence } from '../shared/member/verdict.ts';
 import { useStore } from '../shared/store.ts';
 import { showsNoQuorum } from '../shared/stores/live.ts';
 import { useShorten } from '../shared/stores/member-names.ts';

@@ -1,7 +1,7 @@
 import { TriangleAlert } from 'lucide-react';
 import { useTranslate } from '../shared/i18n/language.ts';
 import { areVotersDisputed } from '../shared/member/appearance.ts';
-import { isWhole, verdictSentence } from '../shared/member/verdict.tsx';
+import { isWhole, verdictSentence } from '../shared/member/verdict.ts';
 import { useStore } from '../shared/store.ts';
 import { live, showsNoQuorum } from '../shared/stores/live.ts';
 import { useShorten } from '../shared/stores/member-names.ts';

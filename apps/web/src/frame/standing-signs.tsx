@@ -3,7 +3,7 @@ import { TriangleAlert } from 'lucide-react';
 import { useEffect, useState } from 'react';
 import { outageText } from '../shared/failover/outage-text.ts';
 import { useTranslate } from '../shared/i18n/language.ts';
-import { verdictSentence } from '../shared/member/verdict.tsx';
+import { verdictSentence } from '../shared/member/verdict.ts';
 import { useStore } from '../shared/store.ts';
 import { useNowMs } from '../shared/stores/clock.ts';
 import { live, showsNoQuorum, urgentCountOf } from '../shared/stores/live.ts';

@@ -5,7 +5,7 @@ import { groupUnchecked } from '../../src/pages/health/unchecked-groups.ts';
 import { shownStateOf } from '../../src/shared/health/findings.ts';
 import { en } from '../../src/shared/i18n/en.ts';
 import { translate } from '../../src/shared/i18n/message.ts';
-import { verdictSentence } from '../../src/shared/member/verdict.tsx';
+import { verdictSentence } from '../../src/shared/member/verdict.ts';
 import { type Live, live } from '../../src/shared/stores/live.ts';
 import { ensemble, lost, member } from './ensemble/members.ts';
 import { finding, unchecked } from './findings.ts';

@@ -9,7 +9,7 @@ import { formatSpan } from '../../shared/i18n/format.ts';
 import { type Translate, useLanguage, useTranslate } from '../../shared/i18n/language.ts';
 import { pollCommands } from '../../shared/i18n/poll-commands.ts';
 import { glyphOf, nameOfMember, pairsOf, ringMember } from '../../shared/member/appearance.ts';
-import { verdictSentence } from '../../shared/member/verdict.tsx';
+import { verdictSentence } from '../../shared/member/verdict.ts';
 import { type Pair, RingScene } from '../../shared/ring/ring-scene.tsx';
 import { can } from '../../shared/stores/capabilities.ts';
 import { pauseMotion, useMotion } from '../../shared/stores/motion.ts';

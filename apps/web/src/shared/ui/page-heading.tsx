@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react';
-import { isWhole } from '../member/verdict.tsx';
+import { isWhole } from '../member/verdict.ts';
 import { sourceHas } from '../source.ts';
 import { useStore } from '../store.ts';
 import { live } from '../stores/live.ts';
