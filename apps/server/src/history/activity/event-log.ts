@@ -113,16 +113,17 @@ export class EventLog {
 }
 
 /**
- * Drops the oldest events. Client addresses, client roles (such as "broker 3"), changes of applications and all other
- * events have separate size limits, so that a flood of one kind cannot push out the others. Highlights are folded into
- * the lines that the Overview shows.
+ * Drops the oldest events. Client addresses, client roles (such as "broker 3"), changes of applications, events of
+ * members and all other events have separate size limits, so that a flood of one kind cannot push out the others.
+ * Highlights are folded into the lines that the Overview shows.
  */
 function withinLimits(events: readonly LoggedEvent[]): LoggedEvent[] {
   const left = {
     addresses: BYTES_MAX / 4,
     roles: BYTES_MAX / 8,
     changes: BYTES_MAX / 4,
-    others: BYTES_MAX / 4,
+    members: BYTES_MAX / 16,
+    others: (BYTES_MAX * 3) / 16,
   };
   const newest = events.toReversed().filter((event) => {
     if (event.kind === 'highlight') return false;
@@ -135,7 +136,8 @@ function withinLimits(events: readonly LoggedEvent[]): LoggedEvent[] {
   return [...highlights, ...newest].reverse();
 }
 
-function shareOf(event: LoggedEvent): 'addresses' | 'roles' | 'changes' | 'others' {
+function shareOf(event: LoggedEvent): 'addresses' | 'roles' | 'changes' | 'members' | 'others' {
+  if (event.kind === 'notice' || event.kind === 'leader') return 'members';
   if (event.kind === 'client') return event.role === undefined ? 'addresses' : 'roles';
   // The proof that an election was watched must not outlast the changes that followed it.
   return event.kind === 'application' || event.kind === 'electionWatched' ? 'changes' : 'others';

@@ -115,12 +115,14 @@ export class JsonLines<Schema extends TSchema> extends DataFile {
     });
   }
 
-  /** Atomically removes the entries that `select` does not return. Returns the remaining ones. */
+  /** Atomically removes the entries that `select` does not return, and appends those that it made. Returns them all. */
   compact(select: (entries: Static<Schema>[]) => Static<Schema>[]): Promise<Static<Schema>[]> {
     return this.enqueue(async () => {
       const lines = await this.#readLines();
-      const selected = select(entriesOf(lines));
-      await this.#rewrite(lines, new Set(selected), '');
+      const stored = new Set(entriesOf(lines));
+      const selected = select([...stored]);
+      const made = selected.filter((entry) => !stored.has(entry));
+      await this.#rewrite(lines, new Set(selected), this.#encode(made));
       return selected;
     });
   }

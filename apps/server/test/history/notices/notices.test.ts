@@ -207,11 +207,12 @@ describe('the list of important events', () => {
     const dataDir = await folder();
     const first = await openIn(dataDir, 0);
     first.notices.add({ what: 'joined', path: '/brokers', name: '3' });
-    const path = `/${'x'.repeat(9_000)}`;
-    for (let n = 1; n <= 1_000; n += 1) first.notices.add({ what: 'configured', path, version: n }, n);
+    const path = `/${'x'.repeat(900)}`;
+    for (let n = 1; n <= 10_000; n += 1)
+      first.log.add({ kind: 'highlight', facts: { what: 'configured', path, version: n } }, n);
     await first.close();
-    const { log, latest, close } = await openIn(dataDir, 1_000);
-    expect(latest()).toMatchObject([{ firstAtMs: 1, count: 1_000 }, { facts: { what: 'joined' } }]);
+    const { log, latest, close } = await openIn(dataDir, 10_000);
+    expect(latest()).toMatchObject([{ firstAtMs: 1, count: 10_000 }, { facts: { what: 'joined' } }]);
     expect([log.events.length, await readdir(dataDir)]).toEqual([2, ['events.jsonl']]);
     await close();
   });
