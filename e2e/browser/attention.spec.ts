@@ -14,10 +14,13 @@ test('many routine writes never push an important event out of the overview', as
   await expect(events.getByRole('row').filter({ hasText: 'became leader' }).first()).toBeVisible();
   await other.create('/busy');
   for (let at = 0; at < 300; at += 1) await other.setData('/busy', String(at));
+  await events.getByRole('button', { name: 'All' }).click();
+  await expect(events.getByRole('table', { name: 'Events' })).toContainText('/busy');
+  await events.getByRole('button', { name: 'Busiest' }).click();
+  await expect(events.getByRole('row', { name: '/busy' }).first()).toContainText(/\d{2,} changes/);
+  await events.getByRole('button', { name: 'Important' }).click();
   await expect(events.getByRole('row').filter({ hasText: 'became leader' }).first()).toBeVisible();
   // Findings above the pane leave it as little height as this window does.
   await page.setViewportSize({ width: 1440, height: 530 });
   await expect(events.getByRole('cell').first()).toBeInViewport({ ratio: 1 });
-  await events.getByRole('button', { name: 'All' }).click();
-  await expect(events.getByRole('table', { name: 'Events' })).toContainText('/busy');
 });

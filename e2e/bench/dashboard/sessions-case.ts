@@ -60,7 +60,7 @@ export async function measureSessions(stage: Stage, sizes: SessionsSizes, outcom
       figure: spread(times),
       isReached: quantile(times, 0.5) <= GOAL_MS,
     });
-  addTime('click to first rows, first visit', firstMs.slice(0, 1));
+  addTime('click to first rows, first visit after the read-ahead', firstMs.slice(0, 1));
   addTime('click to first rows', firstMs.length > 1 ? firstMs.slice(1) : firstMs);
   addTime('open the largest group', groupMs);
   const figure = `${(bytes / 1e6).toFixed(2)} MB`;

@@ -97,7 +97,7 @@ function Writes(props: Rows & Pick<FoldGroup, 'op'> & { readonly path: string })
   const { at, language } = speech;
   const tt = useTableTexts();
   // The newest fold keeps growing, which must not discard the pages that are loaded.
-  const [query] = useState(props);
+  const [query, setQuery] = useState(props);
   const { data, error, hasNextPage, isFetching, fetchNextPage } = useInfiniteQuery(writesQuery(query));
   const lines = data?.pages
     .flatMap((page) => page.writes)
@@ -113,8 +113,8 @@ function Writes(props: Rows & Pick<FoldGroup, 'op'> & { readonly path: string })
       rows={lines}
       error={error}
       end={
-        hasNextPage && (
-          <Button disabled={isFetching} onClick={() => void fetchNextPage()}>
+        (hasNextPage || query.to !== props.to) && (
+          <Button disabled={isFetching} onClick={() => void (hasNextPage ? fetchNextPage() : setQuery(props))}>
             {at('moreWrites')}
           </Button>
         )

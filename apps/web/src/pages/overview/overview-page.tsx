@@ -69,7 +69,7 @@ function LiveOverview() {
           <AttentionPane problems={problems} />
           {ensemble === null ? null : <OutagePane ensemble={ensemble} />}
           {ensemble === null ? null : <EnsemblePane ensemble={ensemble} />}
-          <EventsPane />
+          <EventsPane outline={outline} />
         </div>
       </div>
     </>

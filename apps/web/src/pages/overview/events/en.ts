@@ -1,5 +1,5 @@
 import type { Catalogue } from '../../../shared/i18n/message.ts';
-import { count } from '../../../shared/i18n/plural.ts';
+import { count, many } from '../../../shared/i18n/plural.ts';
 import { SPAN_EN } from '../../../shared/i18n/span-text.ts';
 import { createTexts, type TranslateArea } from '../../../shared/i18n/texts.ts';
 
@@ -7,6 +7,11 @@ export const en = {
   ...SPAN_EN,
   none: 'No important event was recorded in the last 7 days.',
   'none.since': ({ time }) => `No important event was recorded since ${time}, when Vivarium began watching.`,
+  busiest: 'Busiest',
+  routine: 'Znode changes in the last minute',
+  'routine.created': ({ created, deleted }) => `${count(created)} created, ${count(deleted)} deleted`,
+  'routine.changed': ({ n }) => many(n, 'change', 'changes'),
+  'routine.atLeast': ({ n }) => `at least ${count(n)}`,
   waiting: 'Reading the events…',
   list: 'Important events',
   times: ({ n, span }) => `${count(n)} times in ${span}`,

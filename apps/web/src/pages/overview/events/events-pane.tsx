@@ -1,24 +1,39 @@
+import type { OutlineView } from '@vivarium/contract';
 import { useState } from 'react';
 import { useTranslate } from '../../../shared/i18n/language.ts';
 import { EventList } from '../../../shared/member/event-list.tsx';
 import { Choice } from '../../../shared/ui/button.tsx';
 import { Pane } from '../../../shared/ui/pane.tsx';
+import { BusiestPaths } from './busiest-paths.tsx';
+import { useEventTexts } from './en.ts';
 import css from './events.module.css';
 import { NoticeLines } from './notice-lines.tsx';
 
-/** Lists the important events of the event log, or all changes as they arrive. */
-export function EventsPane() {
+/** Lists the important events of the event log, all changes as they arrive, or the busiest paths. */
+export function EventsPane({ outline }: { readonly outline: OutlineView | null }) {
   const t = useTranslate();
-  const [shown, setShown] = useState<'important' | 'all'>('important');
-  const options = (['important', 'all'] as const).map((value) => ({ value, text: t(`events.${value}`) }));
+  const et = useEventTexts();
+  const [shown, setShown] = useState('important');
+  const counts = outline?.busiest && outline.writes && { busiest: outline.busiest, writes: outline.writes };
+  const options = [
+    { value: 'important', text: t('events.important') },
+    { value: 'all', text: t('events.all') },
+    ...(counts ? [{ value: 'busiest', text: et('busiest') }] : []),
+  ];
   return (
     <Pane
       title={t('events.title')}
-      caption={t('events.order')}
+      caption={shown === 'busiest' ? null : t('events.order')}
       className={css.pane}
       end={<Choice label={t('events.shown')} value={shown} onChoose={setShown} options={options} />}
     >
-      {shown === 'important' ? <NoticeLines /> : <EventList under="/" none={t('events.none')} />}
+      {shown === 'important' ? (
+        <NoticeLines />
+      ) : shown === 'busiest' && counts ? (
+        <BusiestPaths {...counts} />
+      ) : (
+        <EventList under="/" none={t('events.none')} />
+      )}
     </Pane>
   );
 }

@@ -1,8 +1,11 @@
-import { ListTree, Pencil } from 'lucide-react';
+import { Copy, ListTree, Pencil } from 'lucide-react';
 import { Fragment, type KeyboardEvent, useEffect, useLayoutEffect, useRef, useState } from 'react';
 import { nodeExists } from '../../../shared/api/tree.ts';
+import { useTranslate } from '../../../shared/i18n/language.ts';
 import { lineageOf, nameOf, visible, visibleName } from '../../../shared/path.ts';
 import { Button } from '../../../shared/ui/button.tsx';
+import { copyText } from '../../../shared/ui/copy.ts';
+import { say } from '../../../shared/ui/toast.ts';
 import { useIsPhone } from '../../../shared/ui/use-is-phone.ts';
 import { useSize } from '../../../shared/ui/use-size.ts';
 import { usePastMoment } from '../../../shared/url/past-moment.ts';
@@ -17,6 +20,7 @@ const ICON = { size: 14, strokeWidth: 1.75, 'aria-hidden': true } as const;
 
 /** Shows the whole path of the selected znode, and turns into a text field for another one. */
 export function PathBar({ pane }: { readonly pane: Pane }) {
+  const t = useTranslate();
   const nt = useNodeTexts();
   const { path, go } = usePlace();
   const at = usePastMoment()?.at ?? null;
@@ -37,6 +41,7 @@ export function PathBar({ pane }: { readonly pane: Pane }) {
     const next = await resolvePath(pasted, (each) => nodeExists(each, at));
     if (turn === asked.current) jump(next);
   };
+  const copy = async () => say(t((await copyText(path)) ? 'path.copied' : 'path.copyFailed'));
   const isAlone = isPhone && pane === 'node';
   return (
     <div className={css.bar} data-pane-stop data-hides-tabs={isAlone}>
@@ -54,6 +59,13 @@ export function PathBar({ pane }: { readonly pane: Pane }) {
         <Pencil {...ICON} />
         <span className="unseen-on-phone">{nt('path.go')}</span>
       </Button>
+      {/* A live znode has this action in its menu. */}
+      {at === null ? null : (
+        <Button look="quiet" onClick={copy}>
+          <Copy {...ICON} />
+          <span className="unseen-on-phone">{nt('more.copyPath')}</span>
+        </Button>
+      )}
       <BookmarkMenu path={path} onGo={jump} />
     </div>
   );
