@@ -8,7 +8,7 @@ import {
 } from './written-setting.ts';
 import { childOf, type XmlElement } from './xml.ts';
 
-const SUBSTITUTED = /\b(?:incl|from_env|from_zk)\s*=/;
+const SUBSTITUTED = ['incl', 'from_env', 'from_zk'];
 const NODE_KEYS = ['host', 'port', 'secure'];
 
 /** Reads ClickHouse's `<zookeeper>`. `siblings` are the elements at its level, itself included. */
@@ -18,7 +18,7 @@ export function readClickHouse(zookeeper: XmlElement, siblings: readonly XmlElem
     void skipped.push(skip({ key: `<${name}>`, place }, why));
   const written = (element: XmlElement | undefined): WrittenSetting | null => {
     if (element === undefined) return null;
-    if (SUBSTITUTED.test(element.attributes))
+    if (SUBSTITUTED.some((attribute) => attribute in element.attributes))
       throw new ConfigError(
         `${element.place}: <${element.name}> comes from a variable or another file; write the value itself`,
       );
@@ -80,9 +80,9 @@ export function elementsOfYaml(value: unknown, place: string): XmlElement[] {
     return (name === 'zookeeper' ? [content] : [content].flat()).map((each: unknown) => ({
       name,
       place,
-      attributes: Object.keys(each ?? {})
-        .flatMap((key) => (key.startsWith('@') ? [`${key.slice(1)}=`] : []))
-        .join(' '),
+      attributes: Object.fromEntries(
+        Object.entries(each ?? {}).flatMap(([key, text]) => (key.startsWith('@') ? [[key.slice(1), String(text)]] : [])),
+      ),
       children: elementsOfYaml(each, place),
       text: typeof each === 'string' ? each : '',
     }));

@@ -1,6 +1,6 @@
 import { ConfigError } from '../config-error.ts';
 import type { WrittenSetting } from './written-setting.ts';
-import { attributesOf, type XmlElement } from './xml.ts';
+import type { XmlElement } from './xml.ts';
 
 /** Matches the application.yml of Spring or Dubbo, also as an indented excerpt. */
 export const SPRING_YAML = /^ *(?:spring|dubbo)(?:\.[\w.-]+)?:(?:\s|$)/m;
@@ -32,7 +32,7 @@ export function propertiesOfBeans(top: readonly XmlElement[]): WrittenSetting[] 
   return elements
     .filter(({ name }) => name === 'dubbo:registry')
     .flatMap((registry, index) =>
-      attributesOf(registry).map(([name, value]) => ({
+      Object.entries(registry.attributes).map(([name, value]) => ({
         key: `dubbo.registries.${index + 1}.${name}`,
         value,
         place: registry.place,

@@ -1,60 +1,55 @@
+import { XmlElement as ParsedElement, parseXml as parseDocument, XmlError, XmlText } from '@rgrove/parse-xml';
 import { ConfigError } from '../config-error.ts';
 
 export interface XmlElement {
   readonly name: string;
-  /** The attributes as they are written. */
-  readonly attributes: string;
+  readonly attributes: Readonly<Record<string, string>>;
   readonly place: string;
-  readonly children: XmlElement[];
-  text: string;
+  readonly children: readonly XmlElement[];
+  readonly text: string;
 }
 
-const TOKEN =
-  /<!--[\s\S]*?-->|<\?[\s\S]*?\?>|<!\[CDATA\[([\s\S]*?)\]\]>|<!DOCTYPE[^>[]*>|<(\/?)([\w.:-]+)((?:\s(?:[^<>"']|"[^"]*"|'[^']*')*)?\/?)>|([^<]+)/y;
-const ENTITIES: Readonly<Record<string, string>> = { lt: '<', gt: '>', amp: '&', quot: '"', apos: "'" };
+/** CDATA, which stays; markup that carries no setting; or an `&` that begins no reference, as in a typed URL. */
+const LOOSE = /(<!\[CDATA\[[\s\S]*?(?:\]\]>|$))|<!--[\s\S]*?(?:-->|$)|<\?[\s\S]*?(?:\?>|$)|<!DOCTYPE[^<>[]*>|&(?!#?\w+;)/g;
 
 /**
- * Returns the top elements of a document or a fragment. Declarations of entities are refused, so no text can make this
- * read a file.
+ * Returns the top elements of a document or a fragment. Declarations of entities are refused.
  *
  * @throws ConfigError with the line
  */
-export function parseXml(text: string, source: string): XmlElement[] {
-  const top: XmlElement = { name: '', attributes: '', place: source, children: [], text: '' };
-  const open = [top];
-  let line = 1;
-  for (TOKEN.lastIndex = 0; TOKEN.lastIndex < text.length; ) {
-    const place = `${source} line ${line}`;
-    const match = TOKEN.exec(text);
-    if (match === null) throw new ConfigError(`${place}: this XML cannot be read`);
-    const [all, data, slash, name, attributes = '', characters] = match;
-    const parent = open.at(-1) as XmlElement;
-    line += all.split('\n').length - 1;
-    if (name === undefined) parent.text += data ?? withoutEntities(characters ?? '');
-    else if (slash === '') {
-      const element = { name, attributes, place, children: [], text: '' };
-      parent.children.push(element);
-      if (!attributes.endsWith('/')) open.push(element);
-    } else if (open.pop()?.name !== name) throw new ConfigError(`${place}: </${name}> closes no <${name}>`);
+export function parseXml(text: string, source: string): readonly XmlElement[] {
+  const document = asDocument(text);
+  let [line, offset] = [1, 0];
+  const convert = ({ name, attributes, children, start }: ParsedElement): XmlElement => {
+    for (; offset < start; offset += 1) if (document[offset] === '\n') line += 1;
+    return {
+      name,
+      attributes,
+      place: `${source} line ${line}`,
+      children: children.filter((child) => child instanceof ParsedElement).map(convert),
+      text: children.map((child) => (child instanceof XmlText ? child.text : '')).join(''),
+    };
+  };
+  try {
+    const { root } = parseDocument(document, { ignoreUndefinedEntities: true, includeOffsets: true });
+    return root === null ? [] : convert(root).children;
+  } catch (error) {
+    if (error instanceof RangeError) throw new ConfigError(`${source}: this XML is nested too deeply`);
+    if (!(error instanceof XmlError)) throw error;
+    // The parser's message quotes the text, which may hold a password.
+    const open = /^Missing end tag for element (?!_ )(\S+)/.exec(error.message)?.[1];
+    const cause = open === undefined ? 'this XML cannot be read' : `<${open}> is not closed`;
+    throw new ConfigError(`${source} line ${error.line}: ${cause}`);
   }
-  const last = open.at(-1) as XmlElement;
-  if (last !== top) throw new ConfigError(`${last.place}: <${last.name}> is not closed`);
-  return top.children;
+}
+
+/** Puts pasted XML below one root, and keeps its line numbers. */
+function asDocument(text: string): string {
+  const strict = (loose: string, data?: string): string =>
+    data ?? (loose === '&' ? '&amp;' : loose.replace(/[^\n]/g, ''));
+  return `<_>${text.replace(LOOSE, strict)}</_>`;
 }
 
 export function childOf({ children }: XmlElement, name: string): XmlElement | undefined {
   return children.findLast((child) => child.name === name);
-}
-
-export function attributesOf({ attributes }: XmlElement): [name: string, value: string][] {
-  return [...attributes.matchAll(/\s([\w.:-]+)\s*=\s*(["'])(.*?)\2/gs)].map(([, name = '', , value = '']) => [
-    name,
-    withoutEntities(value),
-  ]);
-}
-
-function withoutEntities(text: string): string {
-  return text.replace(/&(?:#(\d{1,6})|#x([\da-f]{1,5})|(\w+));/gi, (all, decimal, hex, name) =>
-    name === undefined ? String.fromCodePoint(Number(decimal ?? `0x${hex}`)) : (ENTITIES[name] ?? all),
-  );
 }

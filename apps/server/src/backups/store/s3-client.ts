@@ -4,6 +4,7 @@ import { type DeclaredS3, readSecret } from '@vivarium/config';
 import { AwsV4Signer } from 'aws4fetch';
 import { outgoingFetch } from '../../base/outgoing-fetch.ts';
 import { ArchivedError, PlaceError } from './place.ts';
+import { elements, rootOf, textIn } from './s3-xml.ts';
 
 const TRIES = 3;
 const RETRY_MS = 500;
@@ -18,7 +19,6 @@ const PASSING_CODES = [
 ];
 /** Storage classes whose objects must be restored before they can be read. */
 const ARCHIVE_CLASSES = ['GLACIER', 'DEEP_ARCHIVE'];
-const ENTITIES: Readonly<Record<string, string>> = { amp: '&', lt: '<', gt: '>', quot: '"', apos: "'" };
 
 export interface S3Request {
   readonly method: 'GET' | 'PUT' | 'POST' | 'DELETE';
@@ -95,8 +95,8 @@ export class S3Client {
     const objects: S3Object[] = [];
     for (let next = {}; ; ) {
       const query = { 'list-type': '2', prefix, ...next };
-      const xml = (await this.send({ method: 'GET', key: '', query, headers })).body.toString();
-      if (!xml.includes('<ListBucketResult'))
+      const xml = rootOf((await this.send({ method: 'GET', key: '', query, headers })).body);
+      if (xml?.name !== 'ListBucketResult')
         throw new S3Error(`${this.#declared.endpoint} did not answer with a list of objects`, 200);
       for (const each of elements(xml, 'Contents'))
         objects.push({
@@ -161,7 +161,7 @@ export class S3Client {
     // Joining parts can fail after the status 200 was sent.
     const isLateError = method === 'POST' && answer.includes('<Error>');
     if (response.ok && !isLateError) return { body: answer, etag: response.headers.get('etag') ?? '' };
-    const [code = null, message] = ['Code', 'Message'].map((name) => textIn(answer.toString(), name));
+    const [code = null, message] = ['Code', 'Message'].map((name) => textIn(rootOf(answer), name));
     const said = [response.status, code, message?.slice(0, 200).replace(/\.$/, '')].filter(Boolean).join(' ');
     throw new S3Error(`${endpoint} answered ${said}`, response.ok ? 500 : response.status, code);
   }
@@ -175,18 +175,4 @@ export class S3Client {
     const path = key === '' ? '' : `/${key.split('/').map(encodeURIComponent).join('/')}`;
     return `${protocol}//${root}${path}${search.length === 0 ? '' : `?${search.join('&')}`}`;
   }
-}
-
-/** Returns the content of each element with this name. S3's answers have no nested elements of one name. */
-export function elements(xml: string, name: string): string[] {
-  return xml
-    .split(`<${name}>`)
-    .slice(1)
-    .map((rest) => rest.split(`</${name}>`, 1)[0] ?? '');
-}
-
-export function textIn(xml: string, name: string): string | null {
-  const unescaped = (whole: string, entity: string): string =>
-    entity.startsWith('#') ? String.fromCharCode(Number(`0${entity.slice(1)}`)) : (ENTITIES[entity] ?? whole);
-  return elements(xml, name)[0]?.replace(/&(#?\w+);/g, unescaped) ?? null;
 }

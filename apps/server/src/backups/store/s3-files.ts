@@ -1,6 +1,7 @@
 import { mkdir, open } from 'node:fs/promises';
 import { dirname } from 'node:path';
-import { elements, type S3Client, textIn } from './s3-client.ts';
+import type { S3Client } from './s3-client.ts';
+import { elements, rootOf, textIn } from './s3-xml.ts';
 
 /** Files travel in parts of this size, so memory stays bounded. S3 joins up to 10,000 parts: 156 GiB. */
 const PART_BYTES = 16 * 1_048_576;
@@ -17,7 +18,7 @@ export async function upload(s3: S3Client, key: string, file: string, signal: Ab
     };
     if (size <= PART_BYTES) return void (await put(0, {}));
     const started = await s3.send({ method: 'POST', key, query: { uploads: '' }, signal });
-    const uploadId = textIn(started.body.toString(), 'UploadId') ?? '';
+    const uploadId = textIn(rootOf(started.body), 'UploadId') ?? '';
     let parts = '';
     for (let part = 1; (part - 1) * PART_BYTES < size; part += 1) {
       const etag = await put((part - 1) * PART_BYTES, { partNumber: String(part), uploadId });
@@ -33,7 +34,7 @@ export async function upload(s3: S3Client, key: string, file: string, signal: Ab
 /** Removes the parts of unfinished uploads below a prefix. They are invisible in lists, but are billed. */
 export async function abortUploads(s3: S3Client, prefix: string): Promise<void> {
   const listed = await s3.send({ method: 'GET', key: '', query: { uploads: '', prefix } });
-  for (const each of elements(listed.body.toString(), 'Upload')) {
+  for (const each of elements(rootOf(listed.body), 'Upload')) {
     const key = textIn(each, 'Key') ?? '';
     const query = { uploadId: textIn(each, 'UploadId') ?? '' };
     if (key.startsWith(prefix) && query.uploadId !== '') await s3.send({ method: 'DELETE', key, query });
