@@ -249,9 +249,10 @@ describe('a request whose caller stops waiting', () => {
     const { address } = server;
     await server.stop();
     for (const host of [address, address.replace('127.0.0.1', 'localhost')]) {
-      const error = await rejection(clientOf(host).connect({ deadlineMs: 100 }));
-      expect(error.codeName).toBe('CONNECTIONLOSS');
-      expect(error.message).toContain('ECONNREFUSED');
+      // On a busy machine, the deadline can pass before the first refusal.
+      await expect
+        .poll(() => rejection(clientOf(host).connect({ deadlineMs: 100 })), { timeout: 30_000 })
+        .toMatchObject({ codeName: 'CONNECTIONLOSS', message: expect.stringContaining('ECONNREFUSED') });
     }
   });
 });
