@@ -1,8 +1,10 @@
 import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import { run } from '../harness/index.ts';
 
-/** Maps each required Debian package to a file whose existence shows that the package is installed. */
-const wanted: Readonly<Record<string, string>> = {
+/** Maps each Debian package to a file whose existence shows that the package is installed. */
+type Packages = Readonly<Record<string, string>>;
+
+const FOR_CI: Packages = {
   zookeeper: '/usr/share/zookeeper/bin/zkServer.sh',
   'zookeeper-bin': '/usr/lib/zookeeper/bin/cli_mt',
   'python3-kazoo': '/usr/lib/python3/dist-packages/kazoo/tests/test_client.py',
@@ -37,13 +39,13 @@ const wanted: Readonly<Record<string, string>> = {
 };
 
 /** Returns the required Debian packages that are not installed. */
-export function missingPackages(): string[] {
+function missingPackages(wanted: Packages): string[] {
   return Object.keys(wanted).filter((name) => !existsSync(wanted[name]!));
 }
 
 /** Installs missing packages if this process is root; returns those that are still missing. */
-export async function installMissingPackages(): Promise<string[]> {
-  const missing = missingPackages();
+export async function installMissingPackages(wanted: Packages = FOR_CI): Promise<string[]> {
+  const missing = missingPackages(wanted);
   if (missing.length === 0 || process.getuid?.() !== 0 || !existsSync('/usr/bin/apt-get')) return missing;
   process.stdout.write(`installing ${missing.join(' ')}\n`);
   if (missing.includes('openssh-server')) {
@@ -58,5 +60,11 @@ export async function installMissingPackages(): Promise<string[]> {
     timeoutMs: 600_000,
   });
   if (install.code !== 0) process.stdout.write(`${update.stderr}\n${install.stdout}\n${install.stderr}\n`);
-  return missingPackages();
+  return missingPackages(wanted);
+}
+
+/** Installs what only one suite needs. @throws if that is not possible */
+export async function requirePackages(wanted: Packages): Promise<void> {
+  const missing = await installMissingPackages(wanted);
+  if (missing.length > 0) throw new Error(`this suite needs Debian's packages ${missing.join(' ')}`);
 }

@@ -45,6 +45,7 @@ import { memberLoginsSuite } from './suites/member-logins.ts';
 import { membersWithTlsSuite } from './suites/members-with-tls.ts';
 import { observingSuite } from './suites/observing.ts';
 import { openedFoldersSuite } from './suites/opened-folders.ts';
+import { platformSuites } from './suites/platforms/suites.ts';
 import { podsSuite } from './suites/pods/suite.ts';
 import { recipesCuratorSuite } from './suites/recipes-curator.ts';
 import { recipesScenariosSuite } from './suites/recipes-scenarios.ts';

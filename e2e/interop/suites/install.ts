@@ -3,10 +3,11 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { expect } from '@playwright/test';
 import { startChromium } from '../../harness/chromium.ts';
-import { freshDirectory, type RunOptions, run, spawnGroup } from '../../harness/index.ts';
+import { freshDirectory, spawnGroup } from '../../harness/index.ts';
 import { Vivarium } from '../../harness/vivarium-up.ts';
 import type { Suite, SuiteReport } from '../report.ts';
 import { example } from './documented-shell.ts';
+import { command, emptyProject, packed } from './packed.ts';
 
 const root = fileURLToPath(new URL('../../../', import.meta.url));
 /** Timeout for installing from git: npm downloads the build tools. */
@@ -72,15 +73,6 @@ export const npmStartSuite: Suite = {
   },
 };
 
-/** Packs the build that the other suites test into an npm tarball. */
-async function packed(): Promise<string> {
-  const folder = freshDirectory('tarball');
-  const { stdout } = await command('npm', ['run', 'package', '--', '--pack-destination', folder], {
-    cwd: root,
-  });
-  return join(folder, /^vivarium-.*\.tgz$/m.exec(stdout)![0]);
-}
-
 /** Checks that the notices of a bundle name the dependencies of its workspace, and quote a licence for each package. */
 function checkNotices(bundle: string, workspace: string): void {
   const dependenciesOf = (folder: string): string[] =>
@@ -94,22 +86,6 @@ function checkNotices(bundle: string, workspace: string): void {
   expect(bundled.filter((name) => !notices.some((notice) => notice.startsWith(`${name} `)))).toEqual([]);
   const bare = notices.filter((notice) => !/copyright|licen[cs]e/i.test(notice));
   expect(bare.filter((notice) => !WITHOUT_TEXT.test(notice))).toEqual([]);
-}
-
-function emptyProject(label: string): string {
-  const folder = freshDirectory(label);
-  writeFileSync(join(folder, 'package.json'), '{ "private": true, "type": "module" }\n');
-  return folder;
-}
-
-async function command(
-  file: string,
-  args: readonly string[],
-  options: RunOptions,
-): Promise<{ stdout: string }> {
-  const { code, stdout, stderr } = await run(file, args, options);
-  if (code !== 0) throw new Error(`${file} ${args.join(' ')}: exit code ${code}\n${stdout}\n${stderr}`);
-  return { stdout };
 }
 
 /** Starts a command that takes the options of `vivarium up`, and opens the printed address in Chromium, as a user would. */

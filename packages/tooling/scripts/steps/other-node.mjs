@@ -1,4 +1,4 @@
-// Runs a new user's first steps and the unit tests on another release of Node.js:
+// Runs a new user's first steps, the main uses and the unit tests on another release of Node.js:
 // node other-node.mjs MAJOR [PATHS OF UNIT TESTS]
 import { existsSync, mkdirSync, readFileSync, rmSync } from 'node:fs';
 import { delimiter, dirname, join } from 'node:path';
@@ -41,7 +41,7 @@ await run(node, ['--version']);
 const warnings = join(cache, `node-${major}-warnings.txt`);
 rmSync(warnings, { force: true });
 const suite = ['--no-warnings', '--conditions=@vivarium/source', '--import', 'tsx', 'e2e/interop/run.ts'];
-const firstSteps = await run(node, [...suite, 'npm start', 'install'], {
+const firstSteps = await run(node, [...suite, 'npm start', 'install', 'Firefox'], {
   env: { ...env, NODE_OPTIONS: `--redirect-warnings=${JSON.stringify(warnings)}` },
 });
 // With an argument, the script runs no browser tests.

@@ -319,7 +319,14 @@ export const STAGES = [
     counts: { 'lock parents': 100_000 },
     arguments: interop('clean-up'),
   },
-  ...['22', '24'].map((major) => ({
+  ...['Firefox', 'WebKit', 'wine', 'workflow'].map((suite) => ({
+    name: `other platforms: ${suite}`,
+    units: 1,
+    seeds: 0,
+    counts: { 'platforms checked': 1 },
+    arguments: interop(suite),
+  })),
+  ...['22', '24', '26'].map((major) => ({
     name: `Node ${major}`,
     units: 1,
     seeds: 0,

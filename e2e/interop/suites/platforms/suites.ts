@@ -1,0 +1,36 @@
+import { fileURLToPath } from 'node:url';
+import { condaProgram } from '../../../harness/conda.ts';
+import { Vivarium } from '../../../harness/vivarium-up.ts';
+import type { Suite } from '../../report.ts';
+import { command } from '../packed.ts';
+import { type WithBrowser, withFirefox, withWebKit } from './browsers.ts';
+import { checkMainUses } from './main-uses.ts';
+import { underWine } from './wine.ts';
+
+const WORKFLOW = fileURLToPath(new URL('../../../../.github/workflows/ci.yml', import.meta.url));
+
+/** Checks the browsers and systems that the other suites do not use. */
+export const platformSuites: readonly Suite[] = [
+  mainUses('Firefox', withFirefox, onThisNode),
+  mainUses('WebKit', withWebKit, onThisNode),
+  mainUses('wine', withFirefox, underWine),
+  {
+    name: 'workflow',
+    run: (report) =>
+      report.check('actionlint accepts the workflow', async () => {
+        await command(await condaProgram('actionlint', 'actionlint'), [WORKFLOW], {});
+      }),
+  },
+];
+
+function mainUses(name: string, withBrowser: WithBrowser, withVivarium: typeof onThisNode): Suite {
+  return {
+    name,
+    run: (report) => withVivarium((vivarium) => withBrowser((browser) => checkMainUses(report, browser, vivarium))),
+  };
+}
+
+async function onThisNode(use: (vivarium: Vivarium) => Promise<void>): Promise<void> {
+  const vivarium = await Vivarium.start();
+  await use(vivarium).finally(() => vivarium.discard());
+}
