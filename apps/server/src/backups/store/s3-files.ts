@@ -1,6 +1,6 @@
 import { mkdir, open } from 'node:fs/promises';
 import { dirname } from 'node:path';
-import type { S3Client } from './s3-client.ts';
+import { type S3Client, S3Error } from './s3-client.ts';
 import { elements, rootOf, textIn } from './s3-xml.ts';
 
 /** Files travel in parts of this size, so memory stays bounded. S3 joins up to 10,000 parts: 156 GiB. */
@@ -18,7 +18,8 @@ export async function upload(s3: S3Client, key: string, file: string, signal: Ab
     };
     if (size <= PART_BYTES) return void (await put(0, {}));
     const started = await s3.send({ method: 'POST', key, query: { uploads: '' }, signal });
-    const uploadId = textIn(rootOf(started.body), 'UploadId') ?? '';
+    const uploadId = textIn(rootOf(started.body), 'UploadId');
+    if (uploadId === null) throw new S3Error(`the bucket named no id for the upload of ${key}`, 200);
     let parts = '';
     for (let part = 1; (part - 1) * PART_BYTES < size; part += 1) {
       const etag = await put((part - 1) * PART_BYTES, { partNumber: String(part), uploadId });
