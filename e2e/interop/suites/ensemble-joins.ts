@@ -83,15 +83,16 @@ async function comeBack(ensemble: Ensemble, member: EnsembleMember, strategy: St
   member.server.launch();
   await member.untilServing();
   // If a session has expired while the member started, that write makes a snapshot right too.
-  if (strategy === 'TRUNC' && (await hasWrittenInEpoch(leader))) return;
+  const maySnap = strategy === 'TRUNC' && (await hasWrittenInEpoch(leader));
+  const right: readonly Strategy[] = maySnap ? [strategy, 'SNAP'] : [strategy];
   const evidence: string[] = [];
   if (member.kind === 'apache') {
     const said = member.server.logs().slice(learnerSaid);
-    if (!learnerSays[strategy].test(said)) evidence.push(`the learner says: ${grep(said, learnerSays)}`);
+    if (!right.some((each) => learnerSays[each].test(said))) evidence.push(`the learner says: ${grep(said, learnerSays)}`);
   }
   if (leader.kind === 'apache') {
     const said = leader.server.logs().slice(leaderSaid);
-    if (!leaderSays(strategy, member.sid, said)) evidence.push(`the leader says: ${syncLines(said)}`);
+    if (!right.some((each) => leaderSays(each, member.sid, said))) evidence.push(`the leader says: ${syncLines(said)}`);
   } else if (strategy !== 'TRUNC') {
     const now = await syncCounts(leader);
     const grown = now[strategy] - counted[strategy];
