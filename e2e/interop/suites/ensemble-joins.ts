@@ -88,11 +88,13 @@ async function comeBack(ensemble: Ensemble, member: EnsembleMember, strategy: St
   const evidence: string[] = [];
   if (member.kind === 'apache') {
     const said = member.server.logs().slice(learnerSaid);
-    if (!right.some((each) => learnerSays[each].test(said))) evidence.push(`the learner says: ${grep(said, learnerSays)}`);
+    if (!right.some((each) => learnerSays[each].test(said)))
+      evidence.push(`the learner says: ${grep(said, learnerSays)}`);
   }
   if (leader.kind === 'apache') {
     const said = leader.server.logs().slice(leaderSaid);
-    if (!right.some((each) => leaderSays(each, member.sid, said))) evidence.push(`the leader says: ${syncLines(said)}`);
+    if (!right.some((each) => leaderSays(each, member.sid, said)))
+      evidence.push(`the leader says: ${syncLines(said)}`);
   } else if (strategy !== 'TRUNC') {
     const now = await syncCounts(leader);
     const grown = now[strategy] - counted[strategy];

@@ -9,9 +9,9 @@ import { findPoint, type RestoreSource } from '../../src/backups/choose/find-poi
 import { folderPlace } from '../../src/backups/store/folder-place.ts';
 import type { Place } from '../../src/backups/store/place.ts';
 import { S3Place } from '../../src/backups/store/s3-place.ts';
+import { seeded } from '../seeded.ts';
 import { fakeS3 } from './fake-s3.ts';
 import { contentOf } from './model-ensemble.ts';
-import { seeded } from '../seeded.ts';
 import { ModelSite } from './model-site.ts';
 import { RUN } from './no-ensemble.ts';
 

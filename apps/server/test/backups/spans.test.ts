@@ -10,9 +10,9 @@ import { archiveOf } from '../../src/backups/store/archive.ts';
 import { folderPlace } from '../../src/backups/store/folder-place.ts';
 import { S3Place } from '../../src/backups/store/s3-place.ts';
 import { type ListOptions, listBackups } from '../../src/main/backup-list.ts';
+import { seeded } from '../seeded.ts';
 import { fakeS3 } from './fake-s3.ts';
 import { contentOf } from './model-ensemble.ts';
-import { seeded } from '../seeded.ts';
 import { ModelSite } from './model-site.ts';
 import { RUN } from './no-ensemble.ts';
 

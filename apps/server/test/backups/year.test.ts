@@ -10,8 +10,8 @@ import { ManagedStore } from '../../src/backups/store/backup-store.ts';
 import { folderPlace } from '../../src/backups/store/folder-place.ts';
 import type { Place } from '../../src/backups/store/place.ts';
 import { historyOf } from '../../src/source/files/member-files.ts';
-import { contentOf } from './model-ensemble.ts';
 import { seeded } from '../seeded.ts';
+import { contentOf } from './model-ensemble.ts';
 import { ModelSite } from './model-site.ts';
 import { NO_ENSEMBLE } from './no-ensemble.ts';
 

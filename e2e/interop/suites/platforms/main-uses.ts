@@ -6,7 +6,11 @@ import type { SuiteReport } from '../../report.ts';
 const PATIENCE = { timeout: 120_000 };
 
 /** Checks the modes, edits a znode and watches a failover on a new `vivarium up`. */
-export async function checkMainUses(report: SuiteReport, browser: WebDriver, vivarium: Vivarium): Promise<void> {
+export async function checkMainUses(
+  report: SuiteReport,
+  browser: WebDriver,
+  vivarium: Vivarium,
+): Promise<void> {
   const open = (page: string) => browser.get(`${vivarium.origin}/c/local/${page}`);
   const click = (by: By) =>
     expect(async () => {
@@ -14,7 +18,10 @@ export async function checkMainUses(report: SuiteReport, browser: WebDriver, viv
     }).toPass(PATIENCE);
   const press = (name: string) => click(By.xpath(`//button[not(@disabled)][normalize-space()="${name}"]`));
   const textsOf = (selector: string): Promise<string[]> =>
-    browser.executeScript('return [...document.querySelectorAll(arguments[0])].map((e) => e.textContent)', selector);
+    browser.executeScript(
+      'return [...document.querySelectorAll(arguments[0])].map((e) => e.textContent)',
+      selector,
+    );
   const expectTexts = (selector: string) => expect.poll(() => textsOf(selector), PATIENCE);
 
   const capabilities = await browser.getCapabilities();

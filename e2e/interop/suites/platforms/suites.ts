@@ -26,7 +26,8 @@ export const platformSuites: readonly Suite[] = [
 function mainUses(name: string, withBrowser: WithBrowser, withVivarium: typeof onThisNode): Suite {
   return {
     name,
-    run: (report) => withVivarium((vivarium) => withBrowser((browser) => checkMainUses(report, browser, vivarium))),
+    run: (report) =>
+      withVivarium((vivarium) => withBrowser((browser) => checkMainUses(report, browser, vivarium))),
   };
 }
 

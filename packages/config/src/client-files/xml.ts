@@ -10,7 +10,8 @@ export interface XmlElement {
 }
 
 /** CDATA, which stays; markup that carries no setting; or an `&` that begins no reference, as in a typed URL. */
-const LOOSE = /(<!\[CDATA\[[\s\S]*?(?:\]\]>|$))|<!--[\s\S]*?(?:-->|$)|<\?[\s\S]*?(?:\?>|$)|<!DOCTYPE[^<>[]*>|&(?!#?\w+;)/g;
+const LOOSE =
+  /(<!\[CDATA\[[\s\S]*?(?:\]\]>|$))|<!--[\s\S]*?(?:-->|$)|<\?[\s\S]*?(?:\?>|$)|<!DOCTYPE[^<>[]*>|&(?!#?\w+;)/g;
 
 /**
  * Returns the top elements of a document or a fragment. Declarations of entities are refused.

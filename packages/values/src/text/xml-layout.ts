@@ -15,7 +15,8 @@ export function layOutXml(text: string): string | null {
   const lineBreak = lineBreakOf(text);
   const sourceOf = ({ start, end }: XmlNode): string => text.slice(start, end);
   const layOut = (node: XmlNode, depth: number): string => {
-    if (!(node instanceof XmlElement) || node.preserveWhitespace || depth === DEPTH_MAX) return sourceOf(node);
+    if (!(node instanceof XmlElement) || node.preserveWhitespace || depth === DEPTH_MAX)
+      return sourceOf(node);
     const parts = node.children.filter((child) => !BLANK.test(sourceOf(child)));
     if (parts.some((part) => part instanceof XmlText) || !parts.some((part) => part instanceof XmlElement))
       return sourceOf(node);

@@ -7,8 +7,8 @@ import type {
   AlertView,
   DeliveryReason,
 } from '@vivarium/contract';
-import { type RuleSetting, sendsAlerts } from '../engine/checks.ts';
 import { UNITS_NAMED_MAX } from '@vivarium/contract';
+import { type RuleSetting, sendsAlerts } from '../engine/checks.ts';
 import type { CollectorDeps } from '../engine/collector.ts';
 import type { HealthEngine } from '../engine/engine.ts';
 import { alertOf, listsNoApproval, NO_APPROVAL } from '../rule-settings.ts';

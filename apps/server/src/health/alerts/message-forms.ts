@@ -61,23 +61,23 @@ export function messageFor(
     const description = [...details.facts, ...details.fix].map((line) => line.text).join('\n');
     // Alertmanager notifies only about new labels, so further units are a second alert beside the first.
     return [{}, ...(spreads === undefined ? [] : [{ spread: String(spreads) }])].map((labels) => ({
-        labels: {
-...labels,
-          alertname: `vivarium-${rule}`,
-          ensemble: sender.ensemble,
-          ...(about === null ? {} : { member: about }),
-          // The end of an alert that was stored without a level must have the labels of its start.
-          ...(level === undefined ? {} : { severity: SEVERITIES[level] }),
-        },
-        annotations: {
-          summary: text,
-          ensemble: sender.title,
-          ...(description === '' ? {} : { description }),
-        },
-        startsAt: iso(sinceMs),
-        endsAt: iso(endedMs ?? nowMs + ALERTMANAGER_KEEPS_MS),
-        generatorURL: url,
-}));
+      labels: {
+        ...labels,
+        alertname: `vivarium-${rule}`,
+        ensemble: sender.ensemble,
+        ...(about === null ? {} : { member: about }),
+        // The end of an alert that was stored without a level must have the labels of its start.
+        ...(level === undefined ? {} : { severity: SEVERITIES[level] }),
+      },
+      annotations: {
+        summary: text,
+        ensemble: sender.title,
+        ...(description === '' ? {} : { description }),
+      },
+      startsAt: iso(sinceMs),
+      endsAt: iso(endedMs ?? nowMs + ALERTMANAGER_KEEPS_MS),
+      generatorURL: url,
+    }));
   }
   const [finding, ...symptoms] = reportedFindings(findings, language);
   return {

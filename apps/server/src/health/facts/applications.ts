@@ -58,7 +58,9 @@ export function gapsOf(states: readonly ApplicationState[]): Gap[] {
     if (unread === null) return [];
     const reason = say((t, language) => t.unread(labelOf(state, language), unread[language]));
     return [
-      isUpToDate(state) ? { reason, withholdsVerdict: unread !== state.model.whyUnknown } : { reason, setting: '--tap', isPending: true },
+      isUpToDate(state)
+        ? { reason, withholdsVerdict: unread !== state.model.whyUnknown }
+        : { reason, setting: '--tap', isPending: true },
     ];
   });
   return gaps.slice(0, NAMED_MAX);

@@ -1,11 +1,11 @@
-import { Notifier } from '../../../src/health/alerts/notifier.ts';
-import type { Mutes } from '../../../src/health/engine/mutes.ts';
 import type { AlertView, AttentionItem, Finding, HealthView } from '@vivarium/contract';
 import { ApplicationRegistry } from '../../../src/features/applications/application-registry.ts';
+import { Notifier } from '../../../src/health/alerts/notifier.ts';
 import { Checks } from '../../../src/health/engine/checks.ts';
 import type { CollectorDeps } from '../../../src/health/engine/collector.ts';
 import { FactStore } from '../../../src/health/engine/fact-store.ts';
 import { attentionOf, healthOf } from '../../../src/health/engine/health-view.ts';
+import type { Mutes } from '../../../src/health/engine/mutes.ts';
 import { applicationStates } from '../../../src/health/facts/applications.ts';
 import { replicationQueue } from '../../../src/health/rules/applications/replication-queue.ts';
 import { SHARED_RULES } from '../../../src/health/rules/applications/shared-rules.ts';
@@ -91,7 +91,10 @@ export class ApplicationBench {
       { applications, demo, index } as unknown as CollectorDeps,
       wallMs,
     );
-    const settings = [...SHARED_RULES, replicationQueue, shrunkIsr].map((rule) => ({ ...settingOf(rule), alertAfterMs: 0 }));
+    const settings = [...SHARED_RULES, replicationQueue, shrunkIsr].map((rule) => ({
+      ...settingOf(rule),
+      alertAfterMs: 0,
+    }));
     this.#checks = new Checks(settings, doctorS === undefined ? undefined : doctorS * 500);
   }
 

@@ -29,7 +29,8 @@ async function sessionsOf(tree: RecordedTree): Promise<string[][]> {
   const owned = new Map<bigint, string[]>();
   for (const path of tree.paths) {
     const node = await tree.node(path);
-    if (typeof node !== 'string' && node.session !== null) owned.set(node.session, [...(owned.get(node.session) ?? []), path]);
+    if (typeof node !== 'string' && node.session !== null)
+      owned.set(node.session, [...(owned.get(node.session) ?? []), path]);
   }
   return [...owned.values()].filter((paths) => !paths.some((path) => path.includes('/consumers/')));
 }
@@ -60,7 +61,10 @@ function posted({ alerts }: ApplicationBench): string {
 
 /** Adds a Patroni cluster without members. */
 function addPatroni(tree: RecordedTree, root: string): RecordedTree {
-  return tree.add(`${root}/config`, { text: '{"ttl":30,"loop_wait":10}' }).add(`${root}/initialize`, { text: '7723840387052894120' }).add(`${root}/members`);
+  return tree
+    .add(`${root}/config`, { text: '{"ttl":30,"loop_wait":10}' })
+    .add(`${root}/initialize`, { text: '7723840387052894120' })
+    .add(`${root}/members`);
 }
 
 const member = (role: string, timeline = 1) => ({
@@ -87,7 +91,8 @@ describe('breaking more never improves the verdict', () => {
 
   it.each([1_000, 1_001])('with %i old entries in a queue', async (size) => {
     const tree = RecordedTree.exported('solr');
-    for (let at = 0; at < size; at += 1) tree.add(`/solr/overseer/queue/qn-${String(at).padStart(10, '0')}`, { stat: { createdMs: 1 } });
+    for (let at = 0; at < size; at += 1)
+      tree.add(`/solr/overseer/queue/qn-${String(at).padStart(10, '0')}`, { stat: { createdMs: 1 } });
     expect(await new ApplicationBench(tree, { startMs }).run(60, 30)).toEqual(['application-backlog']);
   });
 
@@ -122,7 +127,9 @@ describe('a read that is missing never turns broken into healthy', () => {
             tree.touch(path);
           }
           await bench.run(80, 40);
-          expect(bench.verdict, `seed ${seed}: ${some}`).toMatch(way === 'masked' ? /now|soon|checking/ : /now|soon/);
+          expect(bench.verdict, `seed ${seed}: ${some}`).toMatch(
+            way === 'masked' ? /now|soon|checking/ : /now|soon/,
+          );
         }
       }
     });
@@ -130,32 +137,41 @@ describe('a read that is missing never turns broken into healthy', () => {
 });
 
 describe('each newly broken unit reaches the webhook', () => {
-  it.each(SEEDS.flatMap((seed) => [1, 100, 101].map((known) => [known, seed])))('beside %i known partitions, with mutes and restarts, seed %i', async (known, seed) => {
-    const [random, kafka, dir] = [seeded(seed), new Kafka(known + 4), await folder()];
-    for (let at = 0; at < known; at += 1) kafka.state(at, -1, []);
-    let mutes = await mutesIn(dir);
-    let bench = new ApplicationBench(kafka.tree, { mutes });
-    await bench.run(60, 30);
-    for (const at of shuffled([0, 1, 2, 3], seed)) {
-      if (random(2) === 0) await muteAll(bench, mutes);
-      if (random(3) === 0) {
-        const { nowMs, notifier } = bench;
-        mutes = await mutesIn(dir);
-        bench = new ApplicationBench(kafka.tree, { mutes, startMs: nowMs });
-        bench.notifier = new Notifier(notifier.firing);
+  it.each(SEEDS.flatMap((seed) => [1, 100, 101].map((known) => [known, seed])))(
+    'beside %i known partitions, with mutes and restarts, seed %i',
+    async (known, seed) => {
+      const [random, kafka, dir] = [seeded(seed), new Kafka(known + 4), await folder()];
+      for (let at = 0; at < known; at += 1) kafka.state(at, -1, []);
+      let mutes = await mutesIn(dir);
+      let bench = new ApplicationBench(kafka.tree, { mutes });
+      await bench.run(60, 30);
+      for (const at of shuffled([0, 1, 2, 3], seed)) {
+        if (random(2) === 0) await muteAll(bench, mutes);
+        if (random(3) === 0) {
+          const { nowMs, notifier } = bench;
+          mutes = await mutesIn(dir);
+          bench = new ApplicationBench(kafka.tree, { mutes, startMs: nowMs });
+          bench.notifier = new Notifier(notifier.firing);
+        }
+        kafka.state(known + at, -1, []);
+        await bench.run(90, 30);
+        expect(bench.alerts.at(-1)).toMatchObject({ newUnits: { count: 1 } });
+        expect(posted(bench)).toContain(`"t${known + at} 0"`);
+        expect(bench.verdict).toBe('now');
       }
-      kafka.state(known + at, -1, []);
-      await bench.run(90, 30);
-      expect(bench.alerts.at(-1)).toMatchObject({ newUnits: { count: 1 } });
-      expect(posted(bench)).toContain(`"t${known + at} 0"`);
-      expect(bench.verdict).toBe('now');
-    }
-  });
+    },
+  );
 
   it.each([19, 20, 50])('while %i other applications are down', async (known) => {
     const tree = new RecordedTree({});
-    const roots = shuffled(Array.from({ length: known + 2 }, (_, at) => `/service/pg${at}`), known);
-    for (const root of roots) addPatroni(tree, root).add(`${root}/members/a`, member('primary')).add(`${root}/leader`, { text: 'a', session: '1' });
+    const roots = shuffled(
+      Array.from({ length: known + 2 }, (_, at) => `/service/pg${at}`),
+      known,
+    );
+    for (const root of roots)
+      addPatroni(tree, root)
+        .add(`${root}/members/a`, member('primary'))
+        .add(`${root}/leader`, { text: 'a', session: '1' });
     const bench = new ApplicationBench(tree);
     await bench.run(1);
     for (const some of [roots.slice(2), roots.slice(1, 2), roots.slice(0, 1)]) {
@@ -167,28 +183,34 @@ describe('each newly broken unit reaches the webhook', () => {
     }
   });
 
-  it.each([...HEALTHY, ...Object.keys(BROKEN)])('in %s, while all earlier findings are muted', async (name) => {
-    for (const seed of SEEDS) {
-      const [tree, mutes] = [RecordedTree.exported(name), await mutesIn(await folder())];
-      const bench = new ApplicationBench(tree, { startMs, mutes });
-      let bodies = '';
-      for (const paths of [[], ...shuffled(await sessionsOf(tree), seed)]) {
-        for (const path of paths) tree.delete(path);
-        await bench.run(420, 60);
-        bodies += posted(bench);
-        for (const each of bench.registry.states.flatMap(({ symptoms }) => symptoms))
-          if ('unit' in each) expect(bodies).toContain(`${each.unit.name} ${each.unit.part ?? ''}`.trim());
-        await muteAll(bench, mutes);
+  it.each([...HEALTHY, ...Object.keys(BROKEN)])(
+    'in %s, while all earlier findings are muted',
+    async (name) => {
+      for (const seed of SEEDS) {
+        const [tree, mutes] = [RecordedTree.exported(name), await mutesIn(await folder())];
+        const bench = new ApplicationBench(tree, { startMs, mutes });
+        let bodies = '';
+        for (const paths of [[], ...shuffled(await sessionsOf(tree), seed)]) {
+          for (const path of paths) tree.delete(path);
+          await bench.run(420, 60);
+          bodies += posted(bench);
+          for (const each of bench.registry.states.flatMap(({ symptoms }) => symptoms))
+            if ('unit' in each) expect(bodies).toContain(`${each.unit.name} ${each.unit.part ?? ''}`.trim());
+          await muteAll(bench, mutes);
+        }
+        await mutes.close();
       }
-      await mutes.close();
-    }
-  });
+    },
+  );
 });
 
 it('limits a mute that was stored without units to those that are broken, and ends the alert of a later one', async () => {
   const [kafka, dir] = [new Kafka(2), await folder()];
   const mute = { reason: 'known', who: 'ann', atMs: 0, untilMs: DAY_MS };
-  await writeFile(join(dir, 'mutes.json'), JSON.stringify({ version: 1, mutes: [{ id: UNIT_DOWN, level: 'now', mute }] }));
+  await writeFile(
+    join(dir, 'mutes.json'),
+    JSON.stringify({ version: 1, mutes: [{ id: UNIT_DOWN, level: 'now', mute }] }),
+  );
   const mutes = await mutesIn(dir);
   const bench = new ApplicationBench(kafka.tree, { mutes });
   kafka.state(0, -1, []);
@@ -210,7 +232,10 @@ it('reports the roots of one kind that were never seen alive as one finding', as
   await bench.run(60, 30);
   for (const path of (await sessionsOf(tree)).flat()) tree.delete(path);
   await bench.run(60, 30);
-  expect(bench.alerts.map(({ text }) => text?.en)).toEqual(['Patroni: no process is running at 22 roots', 'HBase: no server is running']);
+  expect(bench.alerts.map(({ text }) => text?.en)).toEqual([
+    'Patroni: no process is running at 22 roots',
+    'HBase: no server is running',
+  ]);
 });
 
 it('reports an offline partition at once if its znode is old enough', async () => {

@@ -163,7 +163,11 @@ describe('the rate limit of a bot', () => {
     expect((await post(channel, message(destination))).state).toBe('sent');
   });
 
-  it.each([['dingtalk', 660026], ['feishu', 9499], ['wecom', 45033]] as const)('of %s keeps the message after the code %i', async (kind, code) => {
+  it.each([
+    ['dingtalk', 660026],
+    ['feishu', 9499],
+    ['wecom', 45033],
+  ] as const)('of %s keeps the message after the code %i', async (kind, code) => {
     const { channel, destination } = open(kind);
     receiver.answer = () => JSON.stringify({ code });
     const first = new Promise((resolve) => channel.post(() => message(destination), resolve, 'a'));

@@ -114,7 +114,10 @@ function Writes(props: Rows & Pick<FoldGroup, 'op'> & { readonly path: string })
       error={error}
       end={
         (hasNextPage || query.to !== props.to) && (
-          <Button disabled={isFetching} onClick={() => void (hasNextPage ? fetchNextPage() : setQuery(props))}>
+          <Button
+            disabled={isFetching}
+            onClick={() => void (hasNextPage ? fetchNextPage() : setQuery(props))}
+          >
             {at('moreWrites')}
           </Button>
         )

@@ -13,7 +13,15 @@ import { groupUnchecked } from './unchecked-groups.ts';
 
 const LOG_FLAG = '--server-log ';
 /** The sources that read within a budget, and so may cover only a part. */
-const BUDGETED = ['tree', 'applications', 'recipe-search', 'tree-trends', 'owners', 'comparison of members', 'server logs'] as const;
+const BUDGETED = [
+  'tree',
+  'applications',
+  'recipe-search',
+  'tree-trends',
+  'owners',
+  'comparison of members',
+  'server logs',
+] as const;
 const ICON = { size: 13, strokeWidth: 1.75, 'aria-hidden': true } as const;
 
 /** Lists the checks that could not run, with the reason and the setting that would allow them. */

@@ -26,7 +26,9 @@ export const ruleOf = ({ application }: Pick<ApplicationState, 'application'>, k
 export function aboutOf(state: ApplicationState, kind: SymptomKind, key: string | undefined): string {
   const { application, root, isLeftover } = state;
   if (kind === 'gone' && isLeftover) return application.kind;
-  return application.ruleIds?.[kind] === undefined ? [root, application.kind, key ?? []].flat().join(' ') : root;
+  return application.ruleIds?.[kind] === undefined
+    ? [root, application.kind, key ?? []].flat().join(' ')
+    : root;
 }
 
 const worded = new WeakMap<ApplicationState['symptoms'], ApplicationDetails['problems']>();

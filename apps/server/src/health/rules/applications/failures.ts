@@ -51,8 +51,8 @@ export function checkSymptoms(
       };
       return symptomsOf(state).map((symptom): ApplicationFailure => {
         const { kind } = symptom;
-      // A unit's own time rules out routine work, so a check-up must not shorten it.
-      const ownHoldMs = 'unit' in symptom ? symptom.unit.holdMs : undefined;
+        // A unit's own time rules out routine work, so a check-up must not shorten it.
+        const ownHoldMs = 'unit' in symptom ? symptom.unit.holdMs : undefined;
         const holdMs = ownHoldMs ?? holdMsOf?.(symptom, state) ?? waitMs(symptom.holdMs);
         const key =
           'leader' in symptom ? symptom.leader.role : 'problem' in symptom ? symptom.problem.key : undefined;

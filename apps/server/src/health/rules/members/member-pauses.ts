@@ -49,7 +49,10 @@ export const memberPauses = defineRule({
       } else if (stalls.length > 1) {
         const words = say((t) => t.memberPauses.late(name, stalls.length, Math.max(...stalls)));
         found.push({ ...aboutMember(member), words, ...COLLECTIONS });
-      } else if (stallsIn(recent.slice(-AWAITED_POLLS)).length === 1 && waitMs(POLLS_KEPT_MS) < POLLS_KEPT_MS) {
+      } else if (
+        stallsIn(recent.slice(-AWAITED_POLLS)).length === 1 &&
+        waitMs(POLLS_KEPT_MS) < POLLS_KEPT_MS
+      ) {
         // A short run of `doctor` waits a little longer for a second stall.
         gaps.push({ reason: say((t) => t.memberPauses.lateOnce(name)), members: [name], isPending: true });
       } else if (answer === undefined) gaps.push(...gapsOf(mntr));
