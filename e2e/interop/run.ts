@@ -153,6 +153,7 @@ const onRequest: readonly Suite[] = [
   goZkSuite,
   backupsS3Suite,
   chartSuite,
+  ...platformSuites,
   verdictsSuite,
 ];
 
