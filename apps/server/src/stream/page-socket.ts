@@ -206,7 +206,7 @@ export class PageSocket implements Subscriber {
     if (this.#seesOutline && !sawOutline) this.#options.onOutline?.();
     this.#recipes = message.recipes ?? [];
     if (this.#recipes.length > 0) this.#options.onRecipes?.();
-    this.#throttle.set(message.figuresMs ?? 0, message.hidden === true);
+    this.#throttle.set(message.figuresMs ?? 0, message.hidden === true, message.outline === true);
     this.flush();
   }
 

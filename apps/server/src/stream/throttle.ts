@@ -38,6 +38,7 @@ function stateOf(change: Change): string {
 export class Throttle {
   #figuresMs = 0;
   #isHidden = false;
+  #isOverview = false;
   #sentAtMs = 0;
   #isUrgent = false;
   /**
@@ -53,9 +54,10 @@ export class Throttle {
 
   /**
    * Sets the throttle interval for `FIGURES` in ms, and whether the page is hidden. If the page is visible, the changes
-   * held back so far become due immediately.
+   * held back so far become due immediately. On the Overview, changes of znodes wait for the interval too.
    */
-  set(figuresMs: number, isHidden: boolean): void {
+  set(figuresMs: number, isHidden: boolean, isOverview = false): void {
+    this.#isOverview = isOverview;
     this.#isUrgent = !isHidden;
     this.#figuresMs = figuresMs;
     this.#isHidden = isHidden;
@@ -87,6 +89,8 @@ export class Throttle {
         return this.#isNewState(change.kind, 'known') && !this.#isHidden;
       case 'recipe':
         return this.#isNewState(`recipe ${change.recipe.path}`, 'known') && !this.#isHidden;
+      case 'znode':
+        return !this.#isOverview && !this.#isHidden;
       case 'event':
         return change.event.path === null && !this.#isHidden;
       case 'member':

@@ -3,7 +3,7 @@ import { useStore } from '../store.ts';
 import { keptChoice } from './kept-choice.ts';
 
 /** How often the numbers on the page are refreshed, ms. `paused` applies while animations are paused. */
-export const FIGURES_MS = { moving: 1_000, paused: 5_000 };
+export const FIGURES_MS = { moving: 1_000, overview: 3_000, paused: 5_000 };
 
 const motion = keptChoice('vivarium.motion', ['moving', 'paused']);
 const REDUCED = '(prefers-reduced-motion: reduce)';

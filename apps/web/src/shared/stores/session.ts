@@ -148,7 +148,7 @@ export class Session {
   }
 
   #sendLook(): void {
-    const figuresMs = isMotionPaused() ? FIGURES_MS.paused : FIGURES_MS.moving;
+    const figuresMs = FIGURES_MS[isMotionPaused() ? 'paused' : this.#look.outline ? 'overview' : 'moving'];
     const hidden = document.visibilityState === 'hidden';
     const open = [...new Set([...this.#drawn, ...this.#look.open])].slice(0, OPEN_PATHS_MAX);
     this.#send({ type: 'look', ...this.#look, open, figuresMs, hidden });

@@ -4,6 +4,6 @@ export function isTyping(target: EventTarget | null): boolean {
   return (
     /^(INPUT|TEXTAREA|SELECT)$/.test(target.tagName) ||
     target.isContentEditable ||
-    target.closest('[role=tree], dialog') !== null
+    target.closest('[role=tree]:not([data-drawing]), dialog') !== null
   );
 }

@@ -1,5 +1,5 @@
 import { PAGE_ROWS } from '@vivarium/contract';
-import { isWithin, lineageOf } from '../../../shared/path.ts';
+import { isWithin, lineageOf, parentOf } from '../../../shared/path.ts';
 import { createStore } from '../../../shared/store.ts';
 import type { TreeStore } from '../../../shared/stores/tree-store.ts';
 import type { Size } from '../../../shared/ui/use-size.ts';
@@ -49,10 +49,14 @@ export class DrawnTree {
   #link: number | null = null;
   #childrenRead = 0;
   #work: Promise<void> = Promise.resolve();
-  #isRefreshing = false;
 
   constructor(store: Pick<TreeStore, 'model' | 'open' | 'reload'>) {
     this.#store = store;
+  }
+
+  /** Whether a plan waits for the next `refresh`. */
+  get isBehind(): boolean {
+    return this.#postponed !== null;
   }
 
   /** Opens as many branches as fit. Those that are open stay so, unless the pane has another width. */
@@ -75,11 +79,8 @@ export class DrawnTree {
 
   /** Draws the changes of the tree. If `isPointedAt`, no branch moves. */
   async refresh(isPointedAt: boolean): Promise<void> {
-    if (this.#isRefreshing) return;
-    this.#isRefreshing = true;
     if (this.#postponed !== null) await this.fit(this.#postponed, isPointedAt);
     await this.#draw(() => undefined, isPointedAt);
-    this.#isRefreshing = false;
   }
 
   toggle({ id, isOpen }: Branch): Promise<void> {
@@ -92,10 +93,13 @@ export class DrawnTree {
 
   /** Draws a znode that is hidden in a group or in a closed branch. */
   reveal(path: string): Promise<void> {
-    return this.#draw(() => {
+    return this.#draw(async () => {
       if (this.drawing.get()?.placed.some(({ branch }) => branch.id === path)) return;
       this.#revealed = path;
       for (const step of lineageOf(path).slice(0, -1)) this.#chosen.set(step, true);
+      // The stream may not have reported a znode that the user has just created.
+      const { model } = this.#store;
+      if (!model.has(path) && model.isOpen(parentOf(path))) await this.#store.reload(parentOf(path));
     });
   }
 

@@ -102,6 +102,7 @@ function Branches({ tree, drawing, cards, troubles, lit, selected, width, height
   return (
     <div
       role="tree"
+      data-drawing
       aria-label={ct('drawing')}
       className={css.tree}
       style={{ height: rows * rowPx, marginTop }}

@@ -40,17 +40,25 @@ export function useDrawnTree(
     const stop = changes.on('znode', ({ path, change }) => {
       if (change !== 'stat') written.set(path, performance.now());
     });
+    let isDue = true;
+    const unsubscribe = store.model.subscribe(() => {
+      isDue = true;
+    });
     const timer = setInterval(() => {
       for (const [path, atMs] of written) if (performance.now() - atMs > LIT_MS) written.delete(path);
       if (document.hidden) return;
       light(written.keys());
-      void tree.refresh(box.current?.matches(':hover') === true);
+      const isPointedAt = box.current?.matches(':hover') === true;
+      if (!isDue && !tree.isBehind) return;
+      isDue = isPointedAt;
+      void tree.refresh(isPointedAt);
     }, everyMs);
     return () => {
       stop();
+      unsubscribe();
       clearInterval(timer);
     };
-  }, [tree, box, at, everyMs]);
+  }, [store, tree, box, at, everyMs]);
   return [tree, lit];
 }
 
