@@ -49,6 +49,7 @@ export function unreadOf(state: ApplicationState): LocalText | null {
   const isUnread =
     model.processes === null ||
     (!model.isAtRest && model.processes.some((each) => each.state === 'unknown')) ||
+    model.backlogs?.some(({ waiting }) => waiting === null) ||
     model.leaders?.some(({ holder }) => holder.is === 'unknown');
   return isUnread ? say((t) => t.unread.znodes) : null;
 }

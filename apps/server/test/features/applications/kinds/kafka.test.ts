@@ -1,5 +1,6 @@
 import { ASSIGNED, kafka } from '@vivarium/applications';
 import { expect, it } from 'vitest';
+import { ApplicationBench } from '../application-bench.ts';
 import { modelOf, problemsIn, statusesOf } from '../model-of.ts';
 import { RecordedTree } from '../recorded-tree.ts';
 import { applicationsIn } from './applications-in.ts';
@@ -91,7 +92,9 @@ it('reports replicas that are out of sync, and names a broker that is gone', asy
 
 it('dates a shrunk ISR by its znode, so that a short run of doctor reports an old one', async () => {
   const tree = sample().add(`${ORDERS}/partitions/0/state`, { ...state(1, [1]), stat: { changedMs: 5_000 } });
-  expect(await problemsIn(kafka, tree, '/', HOUR_MS)).toMatchObject([{ sinceMs: 5_000 }]);
+  const bench = new ApplicationBench(tree, { doctorS: 10, startMs: HOUR_MS });
+  await bench.run(10);
+  expect(bench.findings).toMatchObject([{ rule: 'shrunk-isr', sinceMs: 5_000 }]);
 });
 
 it('advises starting the last broker that was in sync, and no other', async () => {
