@@ -78,7 +78,7 @@ it('explains pasted lines up to a limit, and does not add them to the findings',
 it('runs the doctor without a write and without leaving a folder', async () => {
   // Other tests run a doctor at the same time, so this one gets a temporary folder of its own.
   const temporary = mkdtempSync(join(tmpdir(), 'doctor-test-'));
-  vi.stubEnv(process.platform === 'win32' ? 'TEMP' : 'TMPDIR', temporary);
+  for (const name of ['TMPDIR', 'TEMP']) vi.stubEnv(name, temporary);
   onTestFinished(() => {
     vi.unstubAllEnvs();
     rmSync(temporary, { recursive: true });

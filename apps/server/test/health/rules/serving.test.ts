@@ -3,6 +3,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
+import { isWindows } from '@vivarium/platform';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { LOG_RULES } from '../../../src/health/rules/logs/list.ts';
 import { repeatedWarning } from '../../../src/health/rules/unexplained/repeated-warning.ts';
@@ -90,7 +91,7 @@ describe('the log of a serving member', () => {
   });
 });
 
-describe.each(process.platform === 'win32' ? ['file'] : ['file', 'pipe'])('a log copied to a %s', (form) => {
+describe.each(isWindows() ? ['file'] : ['file', 'pipe'])('a log copied to a %s', (form) => {
   async function reportOf(text: string) {
     const folder = mkdtempSync(join(tmpdir(), 'copied-log-'));
     const path = join(folder, 'zk.log');

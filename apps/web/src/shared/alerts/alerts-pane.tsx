@@ -2,7 +2,7 @@ import { useQuery } from '@tanstack/react-query';
 import type { AlertsView } from '@vivarium/contract';
 import { CircleAlert } from 'lucide-react';
 import { alertsQuery } from '../api/alerts.ts';
-import { useChecks } from '../health/use-checks.ts';
+import { healthQuery } from '../api/health.ts';
 import { formatStamp } from '../i18n/format.ts';
 import { FaultNote } from '../ui/fault-note.tsx';
 import { Pane } from '../ui/pane.tsx';
@@ -39,7 +39,7 @@ export function AlertsPane() {
 
 function Rules({ view }: { readonly view: AlertsView }) {
   const at = useAlertTexts();
-  const { data, isError } = useChecks();
+  const { data, isError } = useQuery(healthQuery);
   const checks = isError ? undefined : data;
   const problem = ({ rule, firing }: (typeof rows)[number]) => (
     <>
