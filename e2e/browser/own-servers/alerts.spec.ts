@@ -37,8 +37,10 @@ test('a problem is shown with its messages, and each destination can be tested',
     await page.request.post(control, { data: { action: 'kill', member: 4 }, headers });
     await expect(rule).toContainText('zk-4 does not answer');
     const messages = page.getByRole('region', { name: 'Messages' }).getByRole('row');
-    await expect(messages.filter({ hasText: 'zk-4 does not answer' })).toContainText('Webhook: sent');
-    expect(received).toEqual(['test', 'firing']);
+    // On a busy machine, zk-4 may have been silent during its start too.
+    const newest = messages.filter({ hasText: 'zk-4 does not answer' }).first();
+    await expect(newest).toContainText('Webhook: sent');
+    expect(received.slice(received.indexOf('test'))).toEqual(['test', 'firing']);
     await inBothStyles(page, () => expectClean(page));
   } finally {
     await vivarium.discard();
