@@ -120,6 +120,10 @@ export const sessionPage = Type.Object(
       },
       closed,
     ),
+    /** Number of sessions besides the dashboard's own, for each member that is known to have any session. */
+    clientsByMember: Type.Optional(
+      Type.Array(Type.Object({ member: Type.Integer(), count: Type.Integer() }, closed)),
+    ),
     matches: orNull(Type.Object({ count: Type.Integer(), sessions: Type.Array(sessionView) }, closed)),
     /** The first 500 groups, and any other with a late or the chosen session. */
     groups: Type.Array(sessionGroup),

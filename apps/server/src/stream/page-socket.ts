@@ -154,7 +154,7 @@ export class PageSocket implements Subscriber {
     // happens after `Hub.renew` or a burst of changes.
     if (fresh === null) return true;
     for (const change of fresh) if (this.#concerns(change)) this.#throttle.note(change);
-    return this.#throttle.isDue(hub.nowMs);
+    return this.#throttle.isDue(hub.nowMs, hub.seq - this.#seq);
   }
 
   #concerns(change: Change): boolean {

@@ -19,6 +19,9 @@ const FIGURES: ReadonlySet<string> = new Set([
   'lastAckAtMs',
 ]);
 
+/** The Overview is updated early at this backlog. If the hub dropped changes, it would read its whole tree again. */
+const BACKLOG_MAX = 2_000;
+
 /** Caches each change's JSON without the throttled fields (`FIGURES`), so that it is computed once for all pages. */
 const states = new WeakMap<Change, string>();
 
@@ -68,7 +71,9 @@ export class Throttle {
     this.#isUrgent = this.#hasNews(change) || this.#isUrgent;
   }
 
-  isDue(nowMs: number): boolean {
+  /** @param backlog number of the hub's changes since the last batch */
+  isDue(nowMs: number, backlog = 0): boolean {
+    if (this.#isOverview && !this.#isHidden && backlog > BACKLOG_MAX) return true;
     return this.#isUrgent || (!this.#isHidden && nowMs - this.#sentAtMs >= this.#figuresMs);
   }
 

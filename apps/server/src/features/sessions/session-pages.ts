@@ -1,3 +1,4 @@
+import { grouped } from '@vivarium/base';
 import {
   hostOf,
   isSessionLate,
@@ -68,6 +69,9 @@ export class SessionPages {
       isLastKnown: reading !== current,
       hasIds: withIds,
       counts: countsOf(list),
+      clientsByMember: [...grouped(sessions, ({ member }) => member)].flatMap(([member, all]) =>
+        member === null ? [] : { member, count: all.filter(({ own }) => !own).length },
+      ),
       matches: matches && { count: matches.length, sessions: matches.slice(offset, offset + limit) },
       groups: matches === null && by !== 'none' ? this.#groups(list, by, body) : [],
       named: sessions.filter(({ alias }) => alias === chosen || also.includes(alias)),

@@ -80,6 +80,7 @@ export const en = {
   'ensemble.noLeader': 'no leader',
   'members.member': 'Member',
   'members.role': 'Role',
+  'members.sessions': 'Sessions',
   'members.connections': 'Connections',
   'members.silent': 'no answer',
   'column.application': 'Application',

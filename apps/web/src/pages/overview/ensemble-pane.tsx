@@ -15,6 +15,7 @@ import { here } from '../../shared/wire/address.ts';
 import { type OverviewTranslate, useOverviewTexts } from './en.ts';
 import css from './ensemble.module.css';
 import { MemberStrip } from './member-strip.tsx';
+import { useClientCounts } from './use-client-counts.ts';
 
 /** Shows the members with their modes and connections, and the latest election. A row links to the member's actions. */
 export function EnsemblePane({ ensemble }: { readonly ensemble: EnsembleView }) {
@@ -50,6 +51,7 @@ function Members({ ensemble: { members, standing } }: { readonly ensemble: Ensem
   const shorten = useShorten();
   const ct = useOverviewTexts();
   const language = useLanguage();
+  const counts = useClientCounts(members);
   const roleOf = (member: MemberView): string => {
     if (isSilent(member)) return member.state === 'unknown' ? t('member.unobserved') : ct('members.silent');
     const kind = glyphOf(member, standing);
@@ -71,6 +73,10 @@ function Members({ ensemble: { members, standing } }: { readonly ensemble: Ensem
         {formatCount(member.connections, language)}
       </span>
     );
+  const clients = (member: MemberView) => {
+    const count = isSilent(member) ? undefined : counts?.get(member.id);
+    return count === undefined ? <Unknown /> : formatCount(count, language);
+  };
   const link = (member: MemberView) => (
     <Link
       to="/c/$conn/ensemble"
@@ -95,7 +101,9 @@ function Members({ ensemble: { members, standing } }: { readonly ensemble: Ensem
       columns={[
         { head: ct('members.member'), cell: link },
         { head: ct('members.role'), cell: role, className: css.role },
-        { head: ct('members.connections'), cell: connections, look: 'number' },
+        counts !== null
+          ? { head: ct('members.sessions'), cell: clients, look: 'number' }
+          : { head: ct('members.connections'), cell: connections, look: 'number' },
       ]}
     />
   );

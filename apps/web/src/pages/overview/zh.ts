@@ -76,6 +76,7 @@ export const zh: Record<keyof typeof en, Message> = {
   'ensemble.noLeader': '没有 leader',
   'members.member': '成员',
   'members.role': '角色',
+  'members.sessions': '会话数',
   'members.connections': '连接数',
   'members.silent': '无应答',
   'column.application': '应用',

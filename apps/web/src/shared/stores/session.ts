@@ -31,6 +31,8 @@ export class Session {
   #watchdog: ReturnType<typeof setTimeout> | undefined;
   #look: Look = { open: ['/'], focus: null };
   #drawn: readonly string[] = [];
+  /** Collects the znodes that are opened together, because the server limits the rate of messages. */
+  #drawing: ReturnType<typeof setTimeout> | undefined;
   #closed = false;
   /** Channel on which other tabs announce a sign-in. That sign-in is valid for this tab too. */
   #entered: BroadcastChannel | null = null;
@@ -68,7 +70,8 @@ export class Session {
   /** Reports the open znodes of a second tree, which is shown instead of that of the Tree page. */
   draw(open: readonly string[]): void {
     this.#drawn = open;
-    this.#sendLook();
+    clearTimeout(this.#drawing);
+    this.#drawing = setTimeout(() => this.#sendLook(), 0);
   }
 
   retryNow = (): void => {
