@@ -10,10 +10,10 @@ export const enTexts = {
   unproven: 'A persistent registration does not show whether its provider runs.',
   persistent: (n: number, first: string): Wording => ({
     text: `${many(n, 'provider is', 'providers are')} registered persistently, and may be dead`,
-    evidence: `The znode of ${first} is not ephemeral, as with dynamic=false, so it outlives its process.`,
+    evidence: `The znode of ${first} is not ephemeral, as with dynamic=false, so it outlives the provider.`,
     source: 'Stat of the registration',
     consequence: 'Consumers keep calling such a provider after it has died, and those calls fail.',
-    fix: `Check that ${first} accepts connections. With dynamic=true, a registration ends with its process.`,
+    fix: `Check that ${first} accepts connections. With dynamic=true, a registration ends when its provider stops.`,
   }),
 };
 
