@@ -3,7 +3,7 @@ import type { OutlineView } from '@vivarium/contract';
 import { type RefObject, useEffect, useEffectEvent, useMemo, useState } from 'react';
 import { lineageOf } from '../../../shared/path.ts';
 import { changes } from '../../../shared/stores/changes.ts';
-import { FIGURES_MS, useMotion } from '../../../shared/stores/motion.ts';
+import { live } from '../../../shared/stores/live.ts';
 import { useTree } from '../../../shared/stores/tree-context.ts';
 import { TreeStore } from '../../../shared/stores/tree-store.ts';
 import { usePastMoment } from '../../../shared/url/past-moment.ts';
@@ -21,7 +21,6 @@ export function useDrawnTree(
   const queries = useQueryClient();
   const { session } = useTree();
   const at = usePastMoment()?.at ?? null;
-  const everyMs = useMotion().isPaused ? FIGURES_MS.paused : FIGURES_MS.moving;
   const store = useMemo(() => new TreeStore(queries, at), [queries, at]);
   const tree = useMemo(() => new DrawnTree(store), [store]);
   const [lit, setLit] = useState<readonly string[]>([]);
@@ -44,21 +43,27 @@ export function useDrawnTree(
     const unsubscribe = store.model.subscribe(() => {
       isDue = true;
     });
-    const timer = setInterval(() => {
+    const update = (): void => {
       for (const [path, atMs] of written) if (performance.now() - atMs > LIT_MS) written.delete(path);
       if (document.hidden) return;
-      light(written.keys());
       const isPointedAt = box.current?.matches(':hover') === true;
-      if (!isDue && !tree.isBehind) return;
+      const drawn = isDue || tree.isBehind ? tree.refresh(isPointedAt) : Promise.resolve();
       isDue = isPointedAt;
-      void tree.refresh(isPointedAt);
-    }, everyMs);
+      void drawn.then(() => light(written.keys()));
+    };
+    // Follow the pace of the stream, so that branches and cards change in one frame.
+    let timer: ReturnType<typeof setTimeout> | undefined;
+    const unfollow = live.subscribe(() => {
+      clearTimeout(timer);
+      timer = setTimeout(update, 0);
+    });
     return () => {
       stop();
       unsubscribe();
-      clearInterval(timer);
+      unfollow();
+      clearTimeout(timer);
     };
-  }, [store, tree, box, at, everyMs]);
+  }, [store, tree, box, at]);
   return [tree, lit];
 }
 
