@@ -60,7 +60,7 @@ test('an ensemble that runs elsewhere shows its data sources, and hides what the
     await expect(page.getByTestId('word-pairs')).toContainText('Zookeeper version');
 
     await page.getByTitle('Failover (G F)').click();
-    await expect(chip('status-poll')).toBeVisible();
+    await expect(page.getByText('No election seen since Vivarium connected.')).toBeVisible();
     await openPage(page, 'Sessions');
     await expect(page.getByTestId('blind')).toContainText(': cons, dump.');
     await expect(page.getByRole('main')).not.toContainText('whitelist=');

@@ -1,9 +1,9 @@
 import { TriangleAlert } from 'lucide-react';
 import { useTranslate } from '../shared/i18n/language.ts';
 import { areVotersDisputed } from '../shared/member/appearance.ts';
-import { isWhole, verdictSentence } from '../shared/member/verdict.ts';
+import { verdictSentence } from '../shared/member/verdict.ts';
 import { useStore } from '../shared/store.ts';
-import { live, showsNoQuorum } from '../shared/stores/live.ts';
+import { isWhole, live, showsNoQuorum } from '../shared/stores/live.ts';
 import { useShorten } from '../shared/stores/member-names.ts';
 import { Glyph } from '../shared/ui/glyph.tsx';
 import css from './shell.module.css';

@@ -140,6 +140,7 @@ function MemberCard({ ensemble, member, isOpen, panel, onPanel, onToggle }: Memb
           <p className={`mono label ${css.address}`}>{member.address}</p>
           <p className="label">
             <Age member={member} />
+            {member.nodeCount === null ? null : ` · ${t('member.znodes', { n: member.nodeCount })}`}
             {member.connections === null ? null : ` · ${t('member.connections', { n: member.connections })}`}
           </p>
           <Choice

@@ -63,12 +63,17 @@ export function FailoverPage() {
   );
 }
 
+/** Returns the last failover, unless it still runs or was only the start of the ensemble. */
+function headlined(ensemble: EnsembleView | null): FailoverSummary | undefined {
+  const last = ensemble?.failovers.at(-1);
+  return last?.state === 'running' || last?.cause.kind === 'started' ? undefined : last;
+}
+
 /** Says what happened in the last failover. */
 function Heading({ ensemble }: { readonly ensemble: EnsembleView | null }) {
   const t = useTranslate();
-  const last = ensemble?.failovers.at(-1);
-  if (ensemble === null || last === undefined || last.state === 'running' || last.cause.kind === 'started')
-    return <PageHeading />;
+  const last = headlined(ensemble);
+  if (ensemble === null || last === undefined) return <PageHeading />;
   const took = outageText(last, t);
   return (
     <div className="heading">
@@ -150,7 +155,7 @@ function Record({ ensemble, id }: { readonly ensemble: EnsembleView; readonly id
     <Pane
       title={t('failover.title')}
       caption={
-        summary === undefined || id === ensemble.failovers.at(-1)?.id
+        summary === undefined || id === headlined(ensemble)?.id
           ? null
           : causeSentence(summary, recordedNames(summary, ensemble), t)
       }

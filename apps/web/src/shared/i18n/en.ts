@@ -219,6 +219,7 @@ export const en = {
   'motion.reduced':
     'Your system is set to reduce motion, so messages between members are counted instead of animated',
   'members.title': 'Members',
+  'member.znodes': ({ n }) => many(n, 'znode', 'znodes'),
   'member.connections': ({ n }) => `${many(n, 'connection', 'connections')}, including Vivarium’s own`,
   'members.copy': 'Copy status',
   'members.copied': 'Status of all members copied',

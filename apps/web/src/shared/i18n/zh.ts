@@ -212,6 +212,7 @@ export const zh = {
   'motion.resume': '恢复动画',
   'motion.reduced': '系统已设置为减少动画，因此成员之间的消息只显示计数，不播放动画',
   'members.title': '成员',
+  'member.znodes': ({ n }) => `${count(n)} 个 znode`,
   'member.connections': ({ n }) => `${count(n)} 个连接（含 Vivarium 自己的）`,
   'members.copy': '复制状态',
   'members.copied': '所有成员的状态已复制',

@@ -1,14 +1,6 @@
 import type { VerdictView } from '@vivarium/contract';
 import type { Translate } from '../i18n/language.ts';
 
-/** Whether the server is standalone, or all observed voters are in sync with a leader. */
-export function isWhole(verdict: VerdictView | undefined): boolean {
-  if (verdict?.kind === 'leaderUnseen') return verdict.silent.length === 0 && !verdict.isUncertain;
-  if (verdict?.kind !== 'led') return verdict?.kind === 'standalone';
-  const unpolled = verdict.silent.length === 0 ? (verdict.unobserved ?? 0) : 0;
-  return verdict.inStep + unpolled === verdict.voters;
-}
-
 /** Returns the ensemble's health as a plain-text sentence. While the member lists differ, it counts no voters. */
 export function verdictSentence(verdict: VerdictView, t: Translate, isDisputed = false): string {
   switch (verdict.kind) {

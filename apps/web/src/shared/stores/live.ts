@@ -81,6 +81,14 @@ export function isLeaderless({ ensemble }: Live): boolean {
 /** Returns the number of findings that need action now. */
 export const urgentCountOf = ({ health }: Live): number => health?.verdict.now ?? 0;
 
+/** Whether the server is standalone, or all observed voters are in sync with a leader. */
+export function isWhole(verdict: VerdictView | undefined): boolean {
+  if (verdict?.kind === 'leaderUnseen') return verdict.silent.length === 0 && !verdict.isUncertain;
+  if (verdict?.kind !== 'led') return verdict?.kind === 'standalone';
+  const unpolled = verdict.silent.length === 0 ? (verdict.unobserved ?? 0) : 0;
+  return verdict.inStep + unpolled === verdict.voters;
+}
+
 /** Returns whether a verdict shows a lost quorum. The silence of a few observed members does not. */
 export function showsNoQuorum(verdict: VerdictView | undefined): boolean {
   return (verdict?.kind === 'noQuorum' || verdict?.kind === 'unreachable') && verdict.isUncertain !== true;

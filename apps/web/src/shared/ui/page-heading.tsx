@@ -1,8 +1,7 @@
 import type { ReactNode } from 'react';
-import { isWhole } from '../member/verdict.ts';
 import { sourceHas } from '../source.ts';
 import { useStore } from '../store.ts';
-import { live } from '../stores/live.ts';
+import { isWhole, live } from '../stores/live.ts';
 import { pageName } from './page-title.ts';
 
 export interface PageHeadingProps {
