@@ -3,12 +3,12 @@ import type { FindingLevel, HealthView, MuteView } from '@vivarium/contract';
 import { Checks, type RuleResult, type RuleSetting } from '../../src/health/engine/checks.ts';
 import type { Gap } from '../../src/health/engine/collector.ts';
 import { healthOf } from '../../src/health/engine/health-view.ts';
-import { defineRule, type Found } from '../../src/health/engine/rule.ts';
+import { defineRule, type FindingDraft } from '../../src/health/engine/rule.ts';
 import { aboutEnsemble, aboutMember } from '../../src/health/engine/subjects.ts';
 import { member } from './rule-bench.ts';
 
 /** A finding that a test makes a rule report. */
-export type Staged = Found & { readonly rule: string };
+export type Staged = FindingDraft & { readonly rule: string };
 
 export interface Moment {
   readonly found?: readonly Staged[];
@@ -21,7 +21,7 @@ export interface Moment {
 const MUTE: MuteView = { reason: 'known', who: 'ann', atMs: 0, untilMs: 1 };
 
 /** Returns a finding about the member with the id `about`, or about the ensemble of three. */
-export function staged(rule: string, about?: number, more: Partial<Found> = {}): Staged {
+export function staged(rule: string, about?: number, more: Partial<FindingDraft> = {}): Staged {
   const text = [rule, about && `on zk-${about}`].filter(Boolean).join(' ');
   const wording = { text, evidence: 'Seen.', source: 'srvr', consequence: 'Bad.', fix: `Mend ${rule}.` };
   const subject =

@@ -49,7 +49,7 @@ interface Alert extends Pick<AlertView, 'rule' | 'about'> {
 }
 
 /** The present facts for an alert's message. */
-interface Content extends Pick<AlertView, 'value' | 'text'> {
+interface AlertDraft extends Pick<AlertView, 'value' | 'text'> {
   readonly alert: Alert;
   readonly level: FindingLevel;
   readonly units: readonly string[];
@@ -115,7 +115,7 @@ export class Notifier {
   }
 
   /** Passes a failed check to the life cycle of its alert. Returns nothing if it may send no message. */
-  #note(result: RuleResult, check: Check, nowMs: number): Content[] {
+  #note(result: RuleResult, check: Check, nowMs: number): AlertDraft[] {
     const { id, about, found, units, phase } = check;
     const finding = this.#findings.find((each) => each.id === id);
     const level = finding?.level ?? found.level ?? result.rule.level;
@@ -139,7 +139,7 @@ export class Notifier {
   }
 
   /** Replaces the alerts of a rule that exceed `FIRING_MAX` by one that has them as its units. */
-  #limited(rule: string, due: readonly Content[], nowMs: number): readonly Content[] {
+  #limited(rule: string, due: readonly AlertDraft[], nowMs: number): readonly AlertDraft[] {
     const room = FIRING_MAX - this.firing.filter(({ alert }) => alert.rule === rule).length;
     const held = worstFirst(due.filter(({ alert }) => !alert.sent)).slice(Math.max(0, room));
     const [worst] = held;
@@ -156,7 +156,7 @@ export class Notifier {
     ];
   }
 
-  #tell({ alert, level, value, text, units, isPartial }: Content, nowMs: number): AlertNews[] {
+  #tell({ alert, level, value, text, units, isPartial }: AlertDraft, nowMs: number): AlertNews[] {
     const { rule, about, sent } = alert;
     // Alerts of earlier releases were stored without a level, and without units.
     const [toldLevel, told] = [sent?.alert.level ?? level, new Set(sent?.units)];
@@ -212,7 +212,7 @@ export class Notifier {
 }
 
 /** Folds symptoms into their causes. Their units become units of the cause, and so does the loss of the leader. */
-function withSymptoms(open: readonly Content[], nowMs: number): Content[] {
+function withSymptoms(open: readonly AlertDraft[], nowMs: number): AlertDraft[] {
   const ids = new Set(open.map(({ alert }) => alert.finding?.id));
   const symptoms = open.filter(({ alert }) => ids.has(alert.finding?.symptomOf ?? ''));
   for (const { alert } of symptoms) alert.absorbedMs = nowMs;

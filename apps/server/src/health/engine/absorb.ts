@@ -5,10 +5,10 @@ import { isWorse, worstFirst } from './levels.ts';
 import { sayCommon } from './say.ts';
 
 /** A check with the finding that it is, or will be once it fires. */
-export type Candidate = Check & { readonly finding: Finding };
+export type CheckWithFinding = Check & { readonly finding: Finding };
 
 interface Link {
-  readonly cause: Candidate;
+  readonly cause: CheckWithFinding;
   readonly keepsFix: boolean;
 }
 
@@ -16,10 +16,10 @@ interface Link {
  * Returns the findings that have lasted, worst first, each cause followed by its symptoms. A cause takes the level of
  * its worst symptom. A muted, guessed or unconfirmed cause has no symptoms, and a muted finding is no symptom.
  */
-export function absorbSymptoms(all: readonly Candidate[]): Finding[] {
+export function absorbSymptoms(all: readonly CheckWithFinding[]): Finding[] {
   const listed = all.filter(isFiring);
   const links = linksOf(listed, all);
-  const symptoms = new Map<Candidate, Candidate[]>();
+  const symptoms = new Map<CheckWithFinding, CheckWithFinding[]>();
   for (const each of listed.filter((one) => links.has(one))) {
     const root = rootOf(each, links);
     symptoms.set(root, [...(symptoms.get(root) ?? []), each]);
@@ -46,8 +46,8 @@ function asSymptom(finding: Finding, cause: Finding, keepsFix = false): Finding 
   return { ...rest, isFixHeld: true, fix: sayCommon((t, l) => t.fixCause(cause.text[l])), copy: null };
 }
 
-function linksOf(listed: readonly Candidate[], all: readonly Candidate[]): Map<Candidate, Link> {
-  const links = new Map<Candidate, Link>();
+function linksOf(listed: readonly CheckWithFinding[], all: readonly CheckWithFinding[]): Map<CheckWithFinding, Link> {
+  const links = new Map<CheckWithFinding, Link>();
   const open = listed.filter(({ finding }) => finding.mute === null);
   for (const part of open.filter(({ found }) => found.partOf !== undefined)) {
     const cause = listed.find(
@@ -75,12 +75,12 @@ function linksOf(listed: readonly Candidate[], all: readonly Candidate[]): Map<C
   return links;
 }
 
-function rootOf(each: Candidate, links: ReadonlyMap<Candidate, Link>): Candidate {
+function rootOf(each: CheckWithFinding, links: ReadonlyMap<CheckWithFinding, Link>): CheckWithFinding {
   const link = links.get(each);
   return link === undefined ? each : rootOf(link.cause, links);
 }
 
-function isCause(each: Candidate, { causes, only, scope }: Explanation): boolean {
+function isCause(each: CheckWithFinding, { causes, only, scope }: Explanation): boolean {
   return (
     !each.found.isGuess &&
     !each.isUnconfirmed &&
@@ -90,7 +90,7 @@ function isCause(each: Candidate, { causes, only, scope }: Explanation): boolean
 }
 
 function isAmong(
-  { finding: { rule, subject }, found: { key = '' }, isUnconfirmed }: Candidate,
+  { finding: { rule, subject }, found: { key = '' }, isUnconfirmed }: CheckWithFinding,
   names: readonly string[],
   scope: Scope,
 ): boolean {
@@ -104,7 +104,7 @@ function isAmong(
  * Whether a symptom is in the scope of a cause. A cause may name all members because it cannot tell which one it is
  * about, as for a log without a known writer. It then reaches a member only if no other one is out.
  */
-function reaches(cause: Candidate, symptom: Candidate, scope: Scope, membersOut: number): boolean {
+function reaches(cause: CheckWithFinding, symptom: CheckWithFinding, scope: Scope, membersOut: number): boolean {
   const { subject } = cause.finding;
   if (scope === 'application') return subject.application === symptom.finding.subject.application;
   if (scope !== 'subject') return true;

@@ -6,7 +6,7 @@ import { plan } from '../fixes/planner.ts';
 import { withSteps } from '../fixes/steps.ts';
 import type { Collector, Gap, Reading } from './collector.ts';
 import { isOutOfSight } from './out-of-sight.ts';
-import type { Failure, Found, Outcome, Rule, RuleContext } from './rule.ts';
+import type { UnitCheck, FindingDraft, Outcome, Rule, RuleContext } from './rule.ts';
 import { sayCommon } from './say.ts';
 
 /** A rule that runs with a new gap may have it for good, so the gap keeps a failure only for this long, ms. */
@@ -31,7 +31,7 @@ export interface Check extends Readonly<Pick<Course<unknown>, 'phase' | 'sinceMs
   readonly id: string;
   /** The subject and the key; null for the whole ensemble. Members appear by name, which outlasts their port. */
   readonly about: string | null;
-  readonly found: Found;
+  readonly found: FindingDraft;
   /** The names of the units that `found` describes. */
   readonly units: readonly string[];
   /** Whether it is pending, or further units are. */
@@ -55,13 +55,13 @@ export function collectorsOf(settings: readonly RuleSetting[]): Collector<unknow
 }
 
 type Latest = <T>(collector: Collector<T>) => Reading<T>;
-type Group = [Course<Failure>, ...Course<Failure>[]];
+type Group = [Course<UnitCheck>, ...Course<UnitCheck>[]];
 type IsMuted = (id: string, unit: string) => boolean;
 
 /** The memory of one rule. */
 interface Track {
   readonly setting: RuleSetting;
-  readonly cycle: LifeCycle<Failure>;
+  readonly cycle: LifeCycle<UnitCheck>;
   readonly ended: Map<string, Check>;
   checks: readonly Check[];
 }
@@ -76,7 +76,7 @@ export class Checks {
   constructor(settings: readonly RuleSetting[], waitMaxMs = Number.POSITIVE_INFINITY) {
     this.#tracks = settings.map((setting) => ({
       setting,
-      cycle: new LifeCycle<Failure>(({ value }) => value),
+      cycle: new LifeCycle<UnitCheck>(({ value }) => value),
       ended: new Map(),
       checks: [],
     }));
@@ -112,10 +112,10 @@ export class Checks {
   #judge(track: Track, outcome: Outcome, context: RuleContext, isMuted: IsMuted): RuleResult {
     const { setting, cycle, ended } = track;
     const { found = [], failures = [], gaps = [], isUnknown, ...rest } = outcome;
-    const all = [...found.map((each) => failureOf(each, gaps, setting, context)), ...failures];
+    const all = [...found.map((each) => unitCheckOf(each, gaps, setting, context)), ...failures];
     const broken = all.map((each) => cycle.broken(each.key, each, context.nowMs));
     if (cycle.courses.size + ended.size === 0) return { ...setting, ...rest, checks: [], ended: [], gaps };
-    const isHidden = ({ value, phase, lastSeenMs }: Course<Failure>): boolean =>
+    const isHidden = ({ value, phase, lastSeenMs }: Course<UnitCheck>): boolean =>
       context.nowMs - lastSeenMs < HIDDEN_MAX_MS[phase] && isOutOfSight(value.about, gaps, value.gaps);
     cycle.settle(context.nowMs, isUnknown ?? isHidden);
     const unknown = [...cycle.courses.values()].filter(({ reading }) => reading === 'unknown');
@@ -139,12 +139,12 @@ export class Checks {
 
 export const isFiring = ({ phase }: Pick<Check, 'phase'>): boolean => phase === 'firing';
 
-function failureOf(
-  found: Found,
+function unitCheckOf(
+  found: FindingDraft,
   gaps: readonly Gap[],
   setting: RuleSetting,
   { waitMs }: RuleContext,
-): Failure {
+): UnitCheck {
   const { rule, alertAfterMs } = setting;
   const about = aboutOf(found);
   // Whatever has sent an alert is a finding too.
@@ -181,7 +181,7 @@ function withPlans(results: RuleResult[], latest: Latest): RuleResult[] {
   const goals = results.flatMap(({ checks }) => checks.flatMap(({ found }) => found.goal ?? []));
   if (goals.length === 0) return results;
   const situation = { members: latest(status).value?.members ?? [], confs: latest(conf).value ?? [], goals };
-  const planned = (found: Found): Found => {
+  const planned = (found: FindingDraft): FindingDraft => {
     if (found.goal === undefined) return found;
     try {
       return { ...found, ...withSteps(found.words, plan(found.goal, situation)) };
@@ -212,7 +212,7 @@ function outcomeOf(rule: Rule, latest: Latest, context: RuleContext): Outcome {
   return { ...outcome, gaps: [...gaps, ...(outcome.gaps ?? [])] };
 }
 
-function aboutOf({ subject, key, isSummary }: Found): string | null {
+function aboutOf({ subject, key, isSummary }: FindingDraft): string | null {
   const name = subject.kind === 'ensemble' || isSummary ? undefined : (subject.label ?? subject.name);
   return [name, key].filter((part) => part !== undefined).join(' ') || null;
 }

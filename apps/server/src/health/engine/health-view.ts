@@ -10,7 +10,7 @@ import type {
   UncheckedRule,
 } from '@vivarium/contract';
 import { UNITS_NAMED_MAX } from '@vivarium/contract';
-import { absorbSymptoms, type Candidate } from './absorb.ts';
+import { absorbSymptoms, type CheckWithFinding } from './absorb.ts';
 import { type Check, isFiring, type RuleResult } from './checks.ts';
 import type { Gap } from './collector.ts';
 import { worstFirst } from './levels.ts';
@@ -37,13 +37,13 @@ export function healthOf({
   muteOf,
   isUnreachable,
 }: ViewInputs): Omit<HealthView, 'coverage' | 'checkedAtMs'> {
-  const candidates: Candidate[] = [];
+  const candidates: CheckWithFinding[] = [];
   const passed: HealthView['passed'] = [];
   const unchecked: UncheckedRule[] = [];
   let isOpen = false;
   for (const { rule, checks, gaps, summary, isUnused } of results) {
     const { id, title } = rule;
-    const own = checks.map((each) => candidateOf(rule, each, muteOf));
+    const own = checks.map((each) => withFinding(rule, each, muteOf));
     const all = own.filter(isFiring);
     // A summary goes first, so that the limit does not separate it from its parts.
     const open = worstFirst(all.filter(({ finding }) => finding.mute === null)).toSorted(
@@ -115,7 +115,7 @@ function hasCause(findings: readonly Finding[], outages: readonly string[]): boo
   );
 }
 
-function candidateOf(rule: Rule, check: Check, muteOf: MuteOf): Candidate & Pick<Finding, 'level'> {
+function withFinding(rule: Rule, check: Check, muteOf: MuteOf): CheckWithFinding & Pick<Finding, 'level'> {
   const finding = findingOf(rule, check);
   // Looking a mute up can end it, which a mere suspicion must not do.
   const mute = isFiring(check) ? muteOf(check.id, finding.level, check.units) : null;

@@ -13,7 +13,7 @@ import type { Goal } from '../fixes/goal.ts';
 import type { Collector, Gap } from './collector.ts';
 
 /** A problem as a rule reports it. Outside `item` it has no session id, and of znode data only names. */
-export interface Found {
+export interface FindingDraft {
   readonly subject: FindingSubject;
   /** Distinguishes several findings of one rule about the same subject. */
   readonly key?: string;
@@ -47,8 +47,8 @@ export interface Found {
   readonly item?: (sinceMs: number) => AttentionItem;
 }
 
-/** One broken subject or unit, which has a life cycle of its own. Failures with the same `about` are one finding. */
-export interface Failure extends Timing {
+/** One broken subject or unit, which has a life cycle of its own. Those with the same `about` are one finding. */
+export interface UnitCheck extends Timing {
   /** Unique within the rule. */
   readonly key: string;
   readonly about: string | null;
@@ -56,16 +56,16 @@ export interface Failure extends Timing {
   readonly unit?: string | undefined;
   /** The rule's gaps at the time. */
   readonly gaps?: readonly Gap[];
-  describe(group: readonly this[], sinceMs: number): Found;
+  describe(group: readonly this[], sinceMs: number): FindingDraft;
 }
 
 /** The result of a rule. It has passed if there are neither findings nor gaps, of its own or of its facts. */
 export interface Outcome {
-  readonly found?: readonly Found[];
+  readonly found?: readonly FindingDraft[];
   /** Replaces `found` in a rule whose findings consist of units. */
-  readonly failures?: readonly Failure[];
+  readonly failures?: readonly UnitCheck[];
   /** Whether an earlier failure that is not found again is out of sight. Default: whether a new gap may concern it. */
-  isUnknown?(course: Course<Failure>): boolean;
+  isUnknown?(course: Course<UnitCheck>): boolean;
   /** Parts that the rule could not check although it had its facts, for example a metric that a version lacks. */
   readonly gaps?: readonly Gap[];
   /** The figure to show beside a passed rule, such as "2.8 ms". */

@@ -49,6 +49,12 @@ function isRunning({ state, clients }: DemoView['actors'][number]): boolean {
   return state !== 'off' && state !== 'removing' && hasStarted;
 }
 
+/** Leaves out what the model explains itself, and masked queues, which `maskSecrets` causes in a healthy ClickHouse. */
+function mayHideOutage(state: ApplicationState): boolean {
+  const unread = unreadOf({ ...state, model: { ...state.model, backlogs: [] } });
+  return state.refusals > 0 || (unread !== null && unread !== state.model.whyUnknown);
+}
+
 /** Returns what these applications' models lack. */
 export function gapsOf(states: readonly ApplicationState[]): Gap[] {
   // A pending gap withholds the verdict, so it must be among the named ones.
@@ -59,7 +65,7 @@ export function gapsOf(states: readonly ApplicationState[]): Gap[] {
     const reason = say((t, language) => t.unread(labelOf(state, language), unread[language]));
     return [
       isUpToDate(state)
-        ? { reason, withholdsVerdict: unread !== state.model.whyUnknown }
+        ? { reason, withholdsVerdict: mayHideOutage(state) }
         : { reason, setting: '--tap', isPending: true },
     ];
   });

@@ -1,6 +1,6 @@
 import type { Language, Local, Wording } from '@vivarium/base';
 import type { ControlBody, FixAction, FixStep, LocalText } from '@vivarium/contract';
-import type { Found } from '../engine/rule.ts';
+import type { FindingDraft } from '../engine/rule.ts';
 import { type MemberName, namesOf } from '../engine/subjects.ts';
 import type { Goal } from './goal.ts';
 import type { Reading } from './look.ts';
@@ -22,7 +22,7 @@ export function wanting(
   words: Words,
   goal: Goal | null,
   otherwise?: Reading,
-): Pick<Found, 'words' | 'copy' | 'goal'> {
+): Pick<FindingDraft, 'words' | 'copy' | 'goal'> {
   return { ...withSteps(words, [], otherwise), ...(goal && { goal }) };
 }
 
@@ -34,7 +34,7 @@ export function withSteps(
   words: Words,
   steps: readonly FixStep[],
   otherwise?: Reading,
-): Pick<Found, 'words' | 'copy' | 'steps'> {
+): Pick<FindingDraft, 'words' | 'copy' | 'steps'> {
   if (steps.length === 0) {
     const kept = { en: { fix: '', ...words.en }, zh: { fix: '', ...words.zh } };
     return { words: kept, ...(otherwise && { copy: otherwise }) };

@@ -1,5 +1,5 @@
 import { type Backlog, GROWS_FOR_MS, reasonOf } from '@vivarium/applications';
-import { defineRule, type Found } from '../../engine/rule.ts';
+import { defineRule, type FindingDraft } from '../../engine/rule.ts';
 import { aboutZnode } from '../../engine/subjects.ts';
 import { queues } from '../../facts/recipes.ts';
 import { say } from './say.ts';
@@ -18,7 +18,7 @@ export const growingQueue = defineRule({
   check({ queues }, { limit, nowMs, watchedMs }) {
     const limits = { drainsFrom: limit, mayGrowBy: MAY_GROW_BY };
     const long = queues.filter(({ depth }) => depth >= limit);
-    const found = long.flatMap(({ path, depth, grows }): Found[] => {
+    const found = long.flatMap(({ path, depth, grows }): FindingDraft[] => {
       const backlog: Backlog = { name: path, path, waiting: depth, oldestMs: null, ...limits };
       if (grows === null || reasonOf(backlog, grows, nowMs) === null) return [];
       const { perSecond, sinceMs } = grows;

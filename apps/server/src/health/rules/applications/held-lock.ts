@@ -1,5 +1,5 @@
 import { candidateName } from '@vivarium/applications';
-import { defineRule, type Found } from '../../engine/rule.ts';
+import { defineRule, type FindingDraft } from '../../engine/rule.ts';
 import { aboutZnode } from '../../engine/subjects.ts';
 import { heldLocks } from '../../facts/recipes.ts';
 import { say } from './say.ts';
@@ -20,7 +20,7 @@ export const heldLock = defineRule({
         ({ waiting, sinceMs, usualMs }) =>
           waiting > 0 && nowMs - sinceMs >= Math.max(HELD_MS, UNUSUAL * usualMs),
       )
-      .map(({ path, holder: { name, text, session: alias }, waiting, sinceMs }): Found => {
+      .map(({ path, holder: { name, text, session: alias }, waiting, sinceMs }): FindingDraft => {
         const holder = candidateName({ name, text });
         return {
           ...aboutZnode(path),

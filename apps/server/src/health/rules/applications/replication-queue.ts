@@ -1,9 +1,8 @@
 import { backlogSign, type Symptom } from '@vivarium/applications';
 import type { ApplicationState } from '../../../features/applications/tracker/state.ts';
-import { ruleOf } from '../../../features/applications/views/problems.ts';
-import { defineRule, type Found } from '../../engine/rule.ts';
+import { defineRule, type FindingDraft } from '../../engine/rule.ts';
 import { applicationStates } from '../../facts/applications.ts';
-import { checkSymptoms } from './failures.ts';
+import { checkSymptoms } from './unit-checks.ts';
 import { say } from './say.ts';
 
 const ID = 'replication-queue';
@@ -30,7 +29,7 @@ export const replicationQueue = defineRule({
         return [{ ...backlogSign(backlog, symptom?.reason ?? 'long'), holdMs: 0, sinceMs: readAtMs }];
       });
     };
-    const amend = (found: Found, _: ApplicationState, symptoms: readonly Symptom[]): Found => {
+    const amend = (found: FindingDraft, _: ApplicationState, symptoms: readonly Symptom[]): FindingDraft => {
       const backlogs = symptoms.flatMap((each) => (each.kind === 'backlog' ? each : []));
       const [worst] = backlogs
         .filter(({ backlog }) => backlog.cells?.replica !== undefined)
@@ -41,7 +40,6 @@ export const replicationQueue = defineRule({
       const facts = { path, table, replica, entries: waiting ?? 0, perSecond: worst.perSecond };
       return { ...found, item: (sinceMs) => ({ code: 'replicationQueue', ...facts, sinceMs }) };
     };
-    const isChecked = (state: ApplicationState): boolean => ruleOf(state, 'backlog') === ID;
-    return checkSymptoms(all, { isChecked, symptomsOf, amend }, context);
+    return checkSymptoms(all, { id: ID, kind: 'backlog', symptomsOf, amend }, context);
   },
 });

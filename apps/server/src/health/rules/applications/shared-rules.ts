@@ -1,7 +1,7 @@
 import type { SymptomKind } from '@vivarium/applications';
 import type { FindingLevel } from '@vivarium/contract';
 import type { ApplicationState } from '../../../features/applications/tracker/state.ts';
-import { RULE_IDS, ruleOf } from '../../../features/applications/views/problems.ts';
+import { RULE_IDS } from '../../../features/applications/views/problems.ts';
 import {
   describeEnsembleAt,
   EXPIRY_LATE_MS,
@@ -9,24 +9,11 @@ import {
   USUAL_TIMEOUT_MS,
 } from '../../../source/ensemble/ensemble-at.ts';
 import type { EnsemblePast } from '../../../source/ensemble/ensemble-past.ts';
-import { defineRule, type Found, type Rule } from '../../engine/rule.ts';
+import { defineRule, type FindingDraft, type Rule } from '../../engine/rule.ts';
 import { applicationStates } from '../../facts/applications.ts';
 import { ensemblePast } from '../../facts/ensemble-past.ts';
-import { checkSymptoms } from './failures.ts';
+import { checkSymptoms } from './unit-checks.ts';
 import { say } from './say.ts';
-
-/** Whether an application can have this kind of symptom at all. */
-const APPLIES: Readonly<Record<SymptomKind, (state: ApplicationState) => boolean>> = {
-  gone: () => true,
-  noLeader: ({ model }) => (model.leaders?.length ?? 0) > 0,
-  leaderChanges: ({ model }) => (model.leaders?.length ?? 0) > 0,
-  unitsDown: ({ model }) => model.units?.some(({ needs }) => needs !== 'provider') === true,
-  noProvider: ({ model }) => model.units?.some(({ needs }) => needs === 'provider') === true,
-  copiesMissing: ({ model }) => model.units?.some(({ needs }) => needs !== 'provider') === true,
-  backlog: ({ model }) => model.backlogs !== undefined,
-  failoverOff: ({ application }) => application.words.en.advice.failoverOff !== undefined,
-  own: ({ model }) => model.problems !== undefined,
-};
 
 /** The symptoms that a lost session can cause. */
 const OF_SESSIONS: readonly SymptomKind[] = [
@@ -39,7 +26,7 @@ const OF_SESSIONS: readonly SymptomKind[] = [
 ];
 
 /** Adds what ZooKeeper did before a problem began, unless it may have begun before the application was first read. */
-function withEnsemble(found: Found, { leftAtMs }: ApplicationState, past: EnsemblePast): Found {
+function withEnsemble(found: FindingDraft, { leftAtMs }: ApplicationState, past: EnsemblePast): FindingDraft {
   const { sinceMs = 0, words } = found;
   const isLongWatched = sinceMs - past.fromMs > USUAL_TIMEOUT_MS + EXPIRY_LATE_MS;
   if (!isLongWatched && ![...leftAtMs.values()].some((atMs) => atMs >= past.fromMs && atMs <= sinceMs))
@@ -56,7 +43,6 @@ function withEnsemble(found: Found, { leftAtMs }: ApplicationState, past: Ensemb
 
 function sharedRule(kind: SymptomKind, level: FindingLevel, when: string): Rule {
   const id = RULE_IDS[kind];
-  const symptomsOf = ({ symptoms }: ApplicationState) => symptoms.filter((each) => each.kind === kind);
   return defineRule({
     id,
     level,
@@ -67,11 +53,9 @@ function sharedRule(kind: SymptomKind, level: FindingLevel, when: string): Rule 
     needs: { applicationStates },
     uses: { ensemblePast },
     check({ applicationStates: all, ensemblePast: past }, context) {
-      const isChecked = (state: ApplicationState): boolean =>
-        ruleOf(state, kind) === id && (APPLIES[kind](state) || symptomsOf(state).length > 0);
-      const amend = (found: Found, state: ApplicationState): Found =>
+      const amend = (found: FindingDraft, state: ApplicationState): FindingDraft =>
         past !== undefined && OF_SESSIONS.includes(kind) ? withEnsemble(found, state, past) : found;
-      return checkSymptoms(all, { isChecked, symptomsOf, amend }, context);
+      return checkSymptoms(all, { id, kind, amend }, context);
     },
   });
 }

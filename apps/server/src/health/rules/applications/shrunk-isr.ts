@@ -1,9 +1,8 @@
 import type { Symptom } from '@vivarium/applications';
 import type { ApplicationState } from '../../../features/applications/tracker/state.ts';
-import { ruleOf } from '../../../features/applications/views/problems.ts';
-import { defineRule, type Found } from '../../engine/rule.ts';
+import { defineRule, type FindingDraft } from '../../engine/rule.ts';
 import { applicationStates } from '../../facts/applications.ts';
-import { checkSymptoms } from './failures.ts';
+import { checkSymptoms } from './unit-checks.ts';
 import { say } from './say.ts';
 
 const ID = 'shrunk-isr';
@@ -24,14 +23,11 @@ export const shrunkIsr = defineRule({
         'unit' in symptom && symptom.unit.copies.every(({ process }) => lives?.get(process) === 'live');
       return Math.max(isLag ? LAG_MIN_MS : 0, context.waitMs(symptom.holdMs));
     };
-    const amend = (found: Found, { root }: ApplicationState, symptoms: readonly Symptom[]): Found => {
+    const amend = (found: FindingDraft, { root }: ApplicationState, symptoms: readonly Symptom[]): FindingDraft => {
       const names = new Set(symptoms.flatMap((each) => ('unit' in each ? each.unit.name : [])));
       const facts = { root, partitions: found.value ?? 0, topics: [...names].slice(0, TOPICS_NAMED) };
       return { ...found, level: 'now', item: (sinceMs) => ({ code: 'shrunkIsr', ...facts, sinceMs }) };
     };
-    const isChecked = (state: ApplicationState): boolean => ruleOf(state, 'copiesMissing') === ID;
-    const symptomsOf = ({ symptoms }: ApplicationState) =>
-      symptoms.filter(({ kind }) => kind === 'copiesMissing');
-    return checkSymptoms(all, { isChecked, symptomsOf, holdMsOf, amend }, context);
+    return checkSymptoms(all, { id: ID, kind: 'copiesMissing', holdMsOf, amend }, context);
   },
 });

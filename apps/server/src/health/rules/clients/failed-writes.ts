@@ -1,5 +1,5 @@
 import { keeperReleaseOf } from '@vivarium/contract';
-import { defineRule, type Found } from '../../engine/rule.ts';
+import { defineRule, type FindingDraft } from '../../engine/rule.ts';
 import { aboutClient, aboutEnsemble } from '../../engine/subjects.ts';
 import type { MemberAnswer } from '../../facts/member-history.ts';
 import { type Metrics, metric, mntr, summary } from '../../facts/mntr.ts';
@@ -43,7 +43,7 @@ export const failedWrites = defineRule({
     );
     const culprits = certain.length > 0 ? certain : able.length === 1 ? able : [];
     const link = { page: 'load', search: {} };
-    const found = culprits.map(({ host, perSecond, clients }): Found => {
+    const found = culprits.map(({ host, perSecond, clients }): FindingDraft => {
       const words = say((t) =>
         t.failedWrites.found({
           host,

@@ -1,5 +1,5 @@
 import { keeperReleaseOf } from '@vivarium/contract';
-import { defineRule, type Found } from '../../engine/rule.ts';
+import { defineRule, type FindingDraft } from '../../engine/rule.ts';
 import { aboutClient } from '../../engine/subjects.ts';
 import { processNames } from '../../facts/process-names.ts';
 import { notReported, status } from '../../facts/status.ts';
@@ -30,7 +30,7 @@ export const failingClient = defineRule({
     const hosts = byHost(
       traffic.filter(({ failures, ops }) => failures >= Math.max(FAILURES_MIN, FAILED_SHARE * ops.length)),
     ).filter(({ perSecond }) => perSecond < STORM_PER_SECOND);
-    const found = hosts.map(({ host, perSecond, clients }): Found => {
+    const found = hosts.map(({ host, perSecond, clients }): FindingDraft => {
       const errors = clients.flatMap(({ alias }) => errorOf?.(alias) ?? []);
       const error = errors.find((each) => !USUAL.test(each)) ?? errors[0] ?? null;
       const facts = { host, processes: namesOfClients(clients, nameOf), perSecond, error };

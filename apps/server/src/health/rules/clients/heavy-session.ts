@@ -1,7 +1,7 @@
 import { bytes, dueIn, plain } from '@vivarium/base';
 import { keeperReleaseOf } from '@vivarium/contract';
 import { DEFAULT_MAX_BUFFER_BYTES } from '../../../source/ensemble/quorum-observer.ts';
-import { defineRule, type Found } from '../../engine/rule.ts';
+import { defineRule, type FindingDraft } from '../../engine/rule.ts';
 import { aboutClient, aboutZnode } from '../../engine/subjects.ts';
 import { owners } from '../../facts/owners.ts';
 import { processNames } from '../../facts/process-names.ts';
@@ -31,7 +31,7 @@ export const heavySession = defineRule({
     const isOld = members.every(({ version }) => /^3\.[0-5]\./.test(version ?? ''));
     if (isOld || keeperReleaseOf(members) !== null) return { isUnused: true };
     const limit = (limitBytes ?? DEFAULT_MAX_BUFFER_BYTES) + 1;
-    const found = owners.flatMap(({ alias, address, ephemerals, pathBytes: size, growth }): Found[] => {
+    const found = owners.flatMap(({ alias, address, ephemerals, pathBytes: size, growth }): FindingDraft[] => {
       if (100 * size < percent * limit) return [];
       const path = parents.get(ephemerals) ?? commonParent(ephemerals);
       parents.set(ephemerals, path);

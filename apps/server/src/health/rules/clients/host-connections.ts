@@ -1,6 +1,6 @@
 import { count, plain } from '@vivarium/base';
 import { connectionsByHost } from '../../../source/sessions/connections-by-host.ts';
-import { defineRule, type Found } from '../../engine/rule.ts';
+import { defineRule, type FindingDraft } from '../../engine/rule.ts';
 import type { MemberName } from '../../engine/subjects.ts';
 import { aboutClient, aboutMember } from '../../engine/subjects.ts';
 import { conf, cons } from '../../facts/commands.ts';
@@ -36,7 +36,7 @@ export const hostConnections = defineRule({
       const answer = mntr.find(({ member }) => member.id === id);
       return (answer && rise(answer, (each) => metric(each, 'connection_rejected'), WINDOW_MS)?.by) ?? 0;
     };
-    const found: Found[] = [];
+    const found: FindingDraft[] = [];
     const unlimited: MemberName[] = [];
     let most = 0;
     for (const { member, value: lines } of lists) {
@@ -87,7 +87,7 @@ export const hostConnections = defineRule({
 });
 
 /** Returns the refusals that the members' logs show. These name the host even if only `srvr` is allowed. */
-function refusedInLogs(facts: LogFacts, nowMs: number): Found[] {
+function refusedInLogs(facts: LogFacts, nowMs: number): FindingDraft[] {
   return logged(facts, 'too-many-connections')
     .filter((each) => !each.isOver && isRecent(each, nowMs, WINDOW_MS, REFUSED_MIN))
     .map(({ event: { client: host, limit }, where: { name }, about }) => ({

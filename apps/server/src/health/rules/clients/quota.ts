@@ -1,5 +1,5 @@
 import { readNumber } from '@vivarium/observe';
-import { defineRule, type Found } from '../../engine/rule.ts';
+import { defineRule, type FindingDraft } from '../../engine/rule.ts';
 import { aboutZnode } from '../../engine/subjects.ts';
 import { rise } from '../../facts/member-history.ts';
 import { type Metrics, mntr } from '../../facts/mntr.ts';
@@ -19,7 +19,7 @@ export const quota = defineRule({
   limit: 90,
   needs: { mntr },
   check({ mntr: answers }, { limit: percent }) {
-    const found = new Map<string, Found>();
+    const found = new Map<string, FindingDraft>();
     for (const answer of answers)
       for (const [path, names] of quotaNames(answer.value)) {
         const figure = (what: string, of = answer.value) => readNumber(of.get(names.get(what) ?? ''));

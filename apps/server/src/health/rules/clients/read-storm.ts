@@ -1,6 +1,6 @@
 import { count, plain } from '@vivarium/base';
 import { ensembleRates } from '../../../source/four-letter/load-rates.ts';
-import { defineRule, type Found } from '../../engine/rule.ts';
+import { defineRule, type FindingDraft } from '../../engine/rule.ts';
 import { aboutClient } from '../../engine/subjects.ts';
 import { mntr } from '../../facts/mntr.ts';
 import { processNames } from '../../facts/process-names.ts';
@@ -27,7 +27,7 @@ export const readStorm = defineRule({
       (each) => (each.perSecond ?? 0) >= limit / STANDS_OUT && shareOf(each, READ) >= 0.5,
     );
     const hosts = byHost(readers);
-    const found = hosts.flatMap(({ host, perSecond, clients }): Found[] => {
+    const found = hosts.flatMap(({ host, perSecond, clients }): FindingDraft[] => {
       if (perSecond < limit) return [];
       const own = new Set(clients);
       const others = traffic

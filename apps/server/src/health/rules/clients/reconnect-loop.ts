@@ -1,5 +1,5 @@
 import { DEFAULT_MAX_BUFFER_BYTES } from '../../../source/ensemble/quorum-observer.ts';
-import { defineRule, type Found } from '../../engine/rule.ts';
+import { defineRule, type FindingDraft } from '../../engine/rule.ts';
 import { aboutClient, aboutEnsemble } from '../../engine/subjects.ts';
 import { connects, steadily } from '../../facts/connects.ts';
 import { metric, mntr } from '../../facts/mntr.ts';
@@ -42,11 +42,11 @@ export const reconnectLoop = defineRule({
     const looping = byHost(
       traffic.filter(({ connections }) => connections >= (rate === null ? CONNECTIONS : 3)),
     );
-    const about = (host: string | null): Pick<Found, 'words'> => ({
+    const about = (host: string | null): Pick<FindingDraft, 'words'> => ({
       words: say((t) => t.reconnectLoop.found({ host, rate, reply })),
       ...SEARCH,
     });
-    const found: Found[] = looping.map(({ host }) => ({ ...aboutClient(host), ...about(host) }));
+    const found: FindingDraft[] = looping.map(({ host }) => ({ ...aboutClient(host), ...about(host) }));
     if (found.length === 0 && rate !== null)
       found.push({ ...aboutEnsemble(status.members), value: Math.round(rate.perMinute), ...about(null) });
     return { found, gaps: connectGaps(answers, seen !== null, context) };

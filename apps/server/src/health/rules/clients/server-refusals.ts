@@ -1,4 +1,4 @@
-import { defineRule, type Found } from '../../engine/rule.ts';
+import { defineRule, type FindingDraft } from '../../engine/rule.ts';
 import { aboutEnsemble, aboutMember, type MemberName, namesOf } from '../../engine/subjects.ts';
 import { type MemberAnswer, rise } from '../../facts/member-history.ts';
 import { type Metrics, metric, mntr } from '../../facts/mntr.ts';
@@ -34,7 +34,7 @@ export const serverRefusals = defineRule({
     // Without a session Vivarium keeps trying to connect, and its own failures cannot be told from others.
     const isTrying = status.client.state !== 'connected';
     const inLogs = isTrying ? [] : refusedInLogs({ status, serverLogs }, nowMs);
-    const counted = [...risenIn(answers)].flatMap(([name, { counter, members, by, spanMs }]): Found[] => {
+    const counted = [...risenIn(answers)].flatMap(([name, { counter, members, by, spanMs }]): FindingDraft[] => {
       if (by < counter.least || (isTrying && counter.mayBeOwn) || inLogs.some(({ key }) => key === name))
         return [];
       const [only, ...others] = members;
@@ -91,7 +91,7 @@ function countIn(metrics: Metrics, name: string): number | null {
   return Math.max(0, value - (metric(metrics, 'unsuccessful_handshake') ?? 0));
 }
 
-function refusedInLogs(facts: LogFacts, nowMs: number): Found[] {
+function refusedInLogs(facts: LogFacts, nowMs: number): FindingDraft[] {
   return LOGGED.flatMap(([kind, known]) => {
     const all = logged(facts, kind).filter(
       (each) => !each.isOver && isRecent(each, nowMs, LOGGED_MS, LOGGED_MIN),

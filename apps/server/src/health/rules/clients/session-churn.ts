@@ -1,5 +1,5 @@
 import { count, plain } from '@vivarium/base';
-import { defineRule, type Found } from '../../engine/rule.ts';
+import { defineRule, type FindingDraft } from '../../engine/rule.ts';
 import { aboutEnsemble } from '../../engine/subjects.ts';
 import { mntr } from '../../facts/mntr.ts';
 import { shortSessions } from '../../facts/short-sessions.ts';
@@ -26,7 +26,7 @@ export const sessionChurn = defineRule({
     if (rate === null) return { gaps };
     if (rate.perMinute < context.limit) return { gaps, summary: plain(`${count(rate.perMinute)}/min`) };
     const ports = [...new Set(members.map(portOf))].map((port) => `sport = :${port} or dport = :${port}`);
-    const found: Found = {
+    const found: FindingDraft = {
       ...(hosts.length === 0 ? aboutEnsemble(members) : aboutClients(hosts)),
       level: rate.perMinute >= SOON_FACTOR * context.limit ? 'soon' : 'advice',
       value: Math.round(rate.perMinute),

@@ -1,7 +1,7 @@
 import { grouped } from '@vivarium/base';
 import { hostOf } from '@vivarium/contract';
 import type { Gap } from '../../engine/collector.ts';
-import { defineRule, type Found } from '../../engine/rule.ts';
+import { defineRule, type FindingDraft } from '../../engine/rule.ts';
 import { aboutClient, aboutEnsemble } from '../../engine/subjects.ts';
 import { mntr } from '../../facts/mntr.ts';
 import { type ProcessOf, processNames } from '../../facts/process-names.ts';
@@ -80,7 +80,7 @@ export const sessionExpired = defineRule({
   },
 });
 
-function ofHost(host: string, ends: readonly SessionEnd[], nameOf: ProcessOf): Found {
+function ofHost(host: string, ends: readonly SessionEnd[], nameOf: ProcessOf): FindingDraft {
   const silence =
     (['open', 'closed'] as const).find((each) => ends.some((end) => end.silence === each)) ?? 'unknown';
   const timeoutMs = ends.at(-1)?.timeoutMs ?? null;

@@ -1,4 +1,4 @@
-import { defineRule, type Found } from '../../engine/rule.ts';
+import { defineRule, type FindingDraft } from '../../engine/rule.ts';
 import { aboutClient } from '../../engine/subjects.ts';
 import { applications } from '../../facts/applications.ts';
 import { processNames } from '../../facts/process-names.ts';
@@ -21,7 +21,7 @@ export const silentSession = defineRule({
     { nowMs },
   ) {
     if (atMs === null) return { gaps: [{ reason: say((t) => t.silentSession.noExpiries) }] };
-    const found = sessions.flatMap((session): Found[] => {
+    const found = sessions.flatMap((session): FindingDraft[] => {
       const { alias, isOwn, address, timeoutMs, expiresMs } = session;
       if (isOwn || timeoutMs === null || expiresMs === null || expiresMs <= nowMs) return [];
       if (!isUnheard(session, atMs)) return [];

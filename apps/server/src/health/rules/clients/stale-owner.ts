@@ -1,5 +1,5 @@
 import { hostOf } from '@vivarium/contract';
-import { defineRule, type Found } from '../../engine/rule.ts';
+import { defineRule, type FindingDraft } from '../../engine/rule.ts';
 import { aboutZnode } from '../../engine/subjects.ts';
 import { cons } from '../../facts/commands.ts';
 import { owners } from '../../facts/owners.ts';
@@ -28,7 +28,7 @@ export const staleOwner = defineRule({
         : [],
     );
     const stale = missing.filter(({ sinceMs, untilMs }) => untilMs - sinceMs >= ABSENT_MS);
-    const found = stale.map(({ alias, address, ephemerals, sinceMs, expiresMs }): Found => {
+    const found = stale.map(({ alias, address, ephemerals, sinceMs, expiresMs }): FindingDraft => {
       const path = ephemerals.reduce((first, each) => (each < first ? each : first));
       const facts = {
         path,

@@ -1,4 +1,4 @@
-import { defineRule, type Found } from '../../engine/rule.ts';
+import { defineRule, type FindingDraft } from '../../engine/rule.ts';
 import { aboutEnsemble } from '../../engine/subjects.ts';
 import { conf } from '../../facts/commands.ts';
 import { sessionEnds } from '../../facts/session-ends.ts';
@@ -21,7 +21,7 @@ export const timeoutCapped = defineRule({
     // ClickHouse Keeper names its limits differently.
     if (!configs.some(({ value }) => value.has('maxSessionTimeout'))) return { isUnused: true };
     const paused = (signs?.confirmed ?? []).filter(({ isOwn, silence }) => !isOwn && silence === 'open');
-    const found = (['maxSessionTimeout', 'minSessionTimeout'] as const).flatMap((setting): Found[] => {
+    const found = (['maxSessionTimeout', 'minSessionTimeout'] as const).flatMap((setting): FindingDraft[] => {
       const isMax = setting === 'maxSessionTimeout';
       const limits = new Map(configs.map(({ member, value }) => [member.id, Number(value.get(setting))]));
       const held = traffic.filter(({ member, timeoutMs }) => timeoutMs === limits.get(member.id));

@@ -1,4 +1,4 @@
-import { defineRule, type Found } from '../../engine/rule.ts';
+import { defineRule, type FindingDraft } from '../../engine/rule.ts';
 import { serverLogs } from '../../facts/server-logs.ts';
 import { status } from '../../facts/status.ts';
 import { OPEN_FILES } from '../../fixes/look.ts';
@@ -17,7 +17,7 @@ export const cannotLoad = defineRule({
   check(facts) {
     // The rule oversized-transaction reports the others, with another fix.
     const all = unresolved(facts, 'cannot-load').filter(({ event }) => event.damage !== 'oversized');
-    const found = all.map(({ about, where, event, member }): Found => {
+    const found = all.map(({ about, where, event, member }): FindingDraft => {
       const hasNoSnapshot = lacksSnapshot(event);
       const words = say(({ cannotLoad: t }) =>
         hasNoSnapshot ? t.noSnapshot(where) : t.found({ ...where, ...event }),

@@ -1,4 +1,4 @@
-import { defineRule, type Found } from '../../engine/rule.ts';
+import { defineRule, type FindingDraft } from '../../engine/rule.ts';
 import { serverLogs } from '../../facts/server-logs.ts';
 import { status } from '../../facts/status.ts';
 import { OPEN_FILES } from '../../fixes/look.ts';
@@ -14,7 +14,7 @@ export const epochFiles = defineRule({
   needs: { status, serverLogs },
   check(facts) {
     const found = unresolved(facts, 'epoch-files', 'epoch-ahead').map(
-      ({ about, where, event, member }): Found => {
+      ({ about, where, event, member }): FindingDraft => {
         const words = say(({ epochFiles: t }) =>
           event.kind === 'epoch-ahead' ? t.ahead({ ...where, ...event }) : t.found({ ...where, ...event }),
         );

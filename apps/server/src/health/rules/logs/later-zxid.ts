@@ -1,4 +1,4 @@
-import { defineRule, type Found } from '../../engine/rule.ts';
+import { defineRule, type FindingDraft } from '../../engine/rule.ts';
 import { serverLogs } from '../../facts/server-logs.ts';
 import { status } from '../../facts/status.ts';
 import { aboutClients, distinct, isRecent, logged, outcome } from './logged.ts';
@@ -24,7 +24,7 @@ export const laterZxid = defineRule({
       .filter(({ event }) => event.client === clients[0])
       .slice(0, 1)
       .map(
-        ({ where, event }): Found => ({
+        ({ where, event }): FindingDraft => ({
           ...aboutClients(clients),
           words: say((t) => t.laterZxid.found({ ...where, ...event, clients: clients.length })),
         }),

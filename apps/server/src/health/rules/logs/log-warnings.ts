@@ -1,4 +1,4 @@
-import { defineRule, type Found } from '../../engine/rule.ts';
+import { defineRule, type FindingDraft } from '../../engine/rule.ts';
 import { serverLogs } from '../../facts/server-logs.ts';
 import { status } from '../../facts/status.ts';
 import { autopurge } from '../../fixes/data-folders.ts';
@@ -40,7 +40,7 @@ export const logWarnings = defineRule({
       const writers = all.flatMap(({ member }) => member ?? []);
       const goal = kind === 'purge-off' ? autopurge(facts.status.members, [...new Set(writers)]) : null;
       return all.slice(-1).map(
-        ({ where }): Found => ({
+        ({ where }): FindingDraft => ({
           ...about,
           key: kind,
           level: rate && HARMFUL.includes(kind) ? 'soon' : 'advice',

@@ -3,7 +3,7 @@ import type { LogProblem } from '../../../source/server-logs/log-event.ts';
 import type { LoggedProblem } from '../../../source/server-logs/member-log.ts';
 import { type Rate, rateOf } from '../../../source/server-logs/recurrence.ts';
 import type { Repeat } from '../../../source/server-logs/trouble.ts';
-import type { Found, Outcome } from '../../engine/rule.ts';
+import type { FindingDraft, Outcome } from '../../engine/rule.ts';
 import { aboutClient, aboutEnsemble, aboutMember, namesOf } from '../../engine/subjects.ts';
 import type { MemberLogFact } from '../../facts/server-logs.ts';
 import { isAwaited, isServing, type StatusFact } from '../../facts/status.ts';
@@ -11,7 +11,7 @@ import type { Where } from './en.ts';
 import { say } from './say.ts';
 
 type Kind = LogProblem['kind'];
-type About = Pick<Found, 'subject' | 'link' | 'key' | 'isSummary'>;
+type About = Pick<FindingDraft, 'subject' | 'link' | 'key' | 'isSummary'>;
 
 /** After a loss of data all clients are refused; a subject lists this many. */
 const CLIENTS_MAX = 20;
@@ -119,7 +119,7 @@ export function distinct(texts: readonly string[]): string[] {
 }
 
 /** Returns a rule's outcome, with a gap for the members whose log is missing. */
-export function outcome({ status, serverLogs }: LogFacts, found: readonly Found[]): Outcome {
+export function outcome({ status, serverLogs }: LogFacts, found: readonly FindingDraft[]): Outcome {
   if (serverLogs === null) return { isUnused: true };
   const missing = status.members.filter(({ id }) => !serverLogs.some(({ member }) => member?.id === id));
   if (missing.length === 0) return { found };

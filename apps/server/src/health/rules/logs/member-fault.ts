@@ -1,5 +1,5 @@
 import type { MemberView } from '@vivarium/contract';
-import { defineRule, type Found } from '../../engine/rule.ts';
+import { defineRule, type FindingDraft } from '../../engine/rule.ts';
 import { envi } from '../../facts/commands.ts';
 import { heapBytes } from '../../facts/releases.ts';
 import { serverLogs } from '../../facts/server-logs.ts';
@@ -30,7 +30,7 @@ export const memberFault = defineRule({
           isUnresolved(facts, each) ||
           (each.event.kind !== 'cannot-listen' && isRecent(each, nowMs, RECENT_MS)),
       )
-      .map(({ about, where, event, member }): Found => {
+      .map(({ about, where, event, member }): FindingDraft => {
         const words = say(({ memberFault: t }) => {
           if (event.kind === 'cannot-listen') return t.cannotListen({ ...where, ...event });
           return event.kind === 'disk-full' ? t.diskFull(where) : t.outOfMemory(where);

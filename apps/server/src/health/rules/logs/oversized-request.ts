@@ -1,4 +1,4 @@
-import { defineRule, type Found } from '../../engine/rule.ts';
+import { defineRule, type FindingDraft } from '../../engine/rule.ts';
 import { aboutClient } from '../../engine/subjects.ts';
 import { serverLogs } from '../../facts/server-logs.ts';
 import { status } from '../../facts/status.ts';
@@ -22,7 +22,7 @@ export const oversizedRequest = defineRule({
       byClient.set(key, { ...each, count: each.count + (byClient.get(key)?.count ?? 0) });
     }
     const found = [...byClient.values()].map(
-      ({ about, where, count, event: { client, bytes } }): Found => ({
+      ({ about, where, count, event: { client, bytes } }): FindingDraft => ({
         ...(client === null ? about : aboutClient(client)),
         value: bytes,
         words: say((t) => t.oversizedRequest.found({ ...where, client, size: bytes, times: count })),

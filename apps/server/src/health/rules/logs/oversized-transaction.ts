@@ -1,5 +1,5 @@
 import type { MemberView } from '@vivarium/contract';
-import { defineRule, type Found } from '../../engine/rule.ts';
+import { defineRule, type FindingDraft } from '../../engine/rule.ts';
 import { serverLogs } from '../../facts/server-logs.ts';
 import { isSilent, status } from '../../facts/status.ts';
 import type { Goal } from '../../fixes/goal.ts';
@@ -32,7 +32,7 @@ export const oversizedTransaction = defineRule({
     // The steps would leave out a member whose log is not matched to it.
     const goal: Goal | null = unread.length < all.length ? null : { kind: 'read', members: unread };
     const found = all.slice(0, 1).map(
-      ({ where, event: { bytes } }): Found => ({
+      ({ where, event: { bytes } }): FindingDraft => ({
         ...about,
         value: bytes,
         ...wanting(

@@ -1,5 +1,5 @@
 import type { MemberView } from '@vivarium/contract';
-import { defineRule, type Found } from '../../engine/rule.ts';
+import { defineRule, type FindingDraft } from '../../engine/rule.ts';
 import { serverLogs } from '../../facts/server-logs.ts';
 import { isServing, isSilent, status } from '../../facts/status.ts';
 import { aboutWriters, distinct, outcome, unresolved } from './logged.ts';
@@ -27,7 +27,7 @@ export const peerUnreachable = defineRule({
     const addresses = distinct(all.map(({ event }) => event.address)).join(', ');
     const shown = all.find(({ event }) => event.cause === 'unresolved') ?? all[0];
     const found = (shown === undefined ? [] : [shown]).map(
-      ({ where, event: { cause } }): Found => ({
+      ({ where, event: { cause } }): FindingDraft => ({
         ...about,
         words: say((t) => t.peerUnreachable.found({ ...where, name, addresses, cause })),
       }),

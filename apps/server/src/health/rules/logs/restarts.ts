@@ -1,5 +1,5 @@
 import { rateOf } from '../../../source/server-logs/recurrence.ts';
-import { defineRule, type Found } from '../../engine/rule.ts';
+import { defineRule, type FindingDraft } from '../../engine/rule.ts';
 import { aboutEnsemble, aboutMember } from '../../engine/subjects.ts';
 import { serverLogs } from '../../facts/server-logs.ts';
 import { status } from '../../facts/status.ts';
@@ -17,7 +17,7 @@ export const restarts = defineRule({
   limit: 4,
   needs: { status, serverLogs },
   check(facts, { nowMs, limit }) {
-    const found = (facts.serverLogs ?? []).flatMap(({ path, member, trouble, lagMs = 0 }): Found[] => {
+    const found = (facts.serverLogs ?? []).flatMap(({ path, member, trouble, lagMs = 0 }): FindingDraft[] => {
       const rate = rateOf(trouble?.starts ?? [], nowMs - lagMs, { least: limit, calmMs: CALM_MS });
       if (rate === null) return [];
       const about = member ? aboutMember(member) : { ...aboutEnsemble(facts.status.members), key: path };

@@ -1,6 +1,6 @@
 import { plain } from '@vivarium/base';
 import type { MemberView } from '@vivarium/contract';
-import { defineRule, type Found } from '../../engine/rule.ts';
+import { defineRule, type FindingDraft } from '../../engine/rule.ts';
 import { aboutEnsemble, aboutMember, namesOf } from '../../engine/subjects.ts';
 import { apacheRelease, isOurs, isWithin, ordinal } from '../../facts/releases.ts';
 import { isServing, status, unanswered } from '../../facts/status.ts';
@@ -39,7 +39,7 @@ export const badVersion = defineRule({
     if (judged.length === 0) return { isUnused: true };
     const releases = [...new Set(judged.flatMap(({ version }) => apacheRelease(version) ?? []))];
     const [newest = ''] = releases.sort((a, b) => ordinal(b) - ordinal(a));
-    const found = releases.flatMap((release): Found[] => {
+    const found = releases.flatMap((release): FindingDraft[] => {
       const running = judged.filter(({ version }) => apacheRelease(version) === release);
       const faults = {
         losesData: release === LOSES_DATA,

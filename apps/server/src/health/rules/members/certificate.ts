@@ -1,5 +1,5 @@
 import { span } from '@vivarium/base';
-import { defineRule, type Found } from '../../engine/rule.ts';
+import { defineRule, type FindingDraft } from '../../engine/rule.ts';
 import { certificates } from '../../facts/certificates.ts';
 import { say } from './say.ts';
 
@@ -16,7 +16,7 @@ export const certificate = defineRule({
   needs: { certificates },
   check({ certificates }, { nowMs, limit }) {
     if (certificates === null) return { isUnused: true };
-    const found = certificates.flatMap(({ name, endsMs }): Found[] => {
+    const found = certificates.flatMap(({ name, endsMs }): FindingDraft[] => {
       const left = (endsMs - nowMs) / DAY_MS;
       if (left >= limit) return [];
       const days = Math.floor(left);

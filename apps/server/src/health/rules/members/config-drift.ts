@@ -1,6 +1,6 @@
 import { bytes } from '@vivarium/base';
 import type { MemberView } from '@vivarium/contract';
-import { defineRule, type Found } from '../../engine/rule.ts';
+import { defineRule, type FindingDraft } from '../../engine/rule.ts';
 import { sayCommon } from '../../engine/say.ts';
 import { aboutMember, type MemberName, namesOf } from '../../engine/subjects.ts';
 import { conf, envi } from '../../facts/commands.ts';
@@ -78,7 +78,7 @@ export const configDrift = defineRule({
       ),
       ...heapDrifts(valuesOf(envis, heapBytes)),
     ];
-    const found = members.flatMap((member): Found[] => {
+    const found = members.flatMap((member): FindingDraft[] => {
       const own = drifts.filter((each) => each.member === member);
       if (own.length === 0) return [];
       const level = own.some(({ isHarmful }) => isHarmful) ? 'soon' : 'advice';

@@ -1,4 +1,4 @@
-import { defineRule, type Found } from '../../engine/rule.ts';
+import { defineRule, type FindingDraft } from '../../engine/rule.ts';
 import { sayCommon } from '../../engine/say.ts';
 import { aboutMember } from '../../engine/subjects.ts';
 import { isServing, status, unanswered } from '../../facts/status.ts';
@@ -19,7 +19,7 @@ export const lag = defineRule({
     if (members.length < 2) return { isUnused: true };
     if (standing.verdict.kind !== 'led') return { gaps: [{ reason: sayCommon((t) => t.noLeader) }] };
     const tolerated = Math.max(limit, POLL_SKEW_S * writesPerSecond);
-    const found = members.filter(isServing).flatMap((member): Found[] => {
+    const found = members.filter(isServing).flatMap((member): FindingDraft[] => {
       const { id, name, lagTxns: txns } = member;
       if (txns === null || txns <= tolerated) return [];
       return [

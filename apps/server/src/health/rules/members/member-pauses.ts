@@ -1,6 +1,6 @@
 import { count, plain } from '@vivarium/base';
 import type { Gap } from '../../engine/collector.ts';
-import { defineRule, type Found } from '../../engine/rule.ts';
+import { defineRule, type FindingDraft } from '../../engine/rule.ts';
 import { aboutMember } from '../../engine/subjects.ts';
 import { type MemberAnswer, rise } from '../../facts/member-history.ts';
 import { type Metrics, metric, mntr, summary } from '../../facts/mntr.ts';
@@ -29,7 +29,7 @@ export const memberPauses = defineRule({
   uses: { mntr },
   check({ polls, mntr: answers = [] }, { limit, gapsOf, waitMs }) {
     if (polls.length === 0) return { isUnused: true };
-    const found: Found[] = [];
+    const found: FindingDraft[] = [];
     const gaps: Gap[] = [];
     let most = 0;
     for (const { member, polls: recent } of polls) {

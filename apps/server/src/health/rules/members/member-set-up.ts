@@ -1,5 +1,5 @@
 import { reasonText } from '@vivarium/base';
-import { defineRule, type Found } from '../../engine/rule.ts';
+import { defineRule, type FindingDraft } from '../../engine/rule.ts';
 import { aboutEnsemble, aboutMember, namesOf } from '../../engine/subjects.ts';
 import { conf } from '../../facts/commands.ts';
 import { status } from '../../facts/status.ts';
@@ -20,7 +20,7 @@ export const memberSetUp = defineRule({
     const { members, standing } = facts;
     if (members.length < 2 && standing.reasons.length === 0) return { isUnused: true };
     const named = (ids: readonly number[]) => members.filter(({ id }) => ids.includes(id));
-    const found = standing.reasons.flatMap((reason): Found[] => {
+    const found = standing.reasons.flatMap((reason): FindingDraft[] => {
       const seers = namesOf(named(reason.seenBy));
       const [odd] = reason.kind === 'listsDiffer' ? named([reason.by]) : [];
       const about = odd === undefined ? aboutEnsemble(members) : aboutMember(odd);

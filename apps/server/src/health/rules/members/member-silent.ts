@@ -1,7 +1,7 @@
 import { plain, reasonText } from '@vivarium/base';
 import { hostOf, type MemberView } from '@vivarium/contract';
 import { isVoter, marginOf } from '@vivarium/timeline';
-import { defineRule, type Found } from '../../engine/rule.ts';
+import { defineRule, type FindingDraft } from '../../engine/rule.ts';
 import { aboutEnsemble, aboutMember, namesOf } from '../../engine/subjects.ts';
 import {
   isAwaited,
@@ -41,7 +41,7 @@ export const memberSilent = defineRule({
   },
 });
 
-function silence(member: MemberView, fact: StatusFact): Found {
+function silence(member: MemberView, fact: StatusFact): FindingDraft {
   const { standing } = fact;
   const { id, name, cause, reason } = member;
   const losable = marginOf(standing.verdict);
@@ -84,7 +84,7 @@ function missedByLeader({ members, standing: { verdict } }: StatusFact): number 
 }
 
 /** Finds followers that the leader misses among the voters that are not polled, as behind one forwarded port. */
-function missingFollowers(fact: StatusFact): Found[] {
+function missingFollowers(fact: StatusFact): FindingDraft[] {
   const out = fact.members.filter((each) => isVoter(each) && !isServing(each));
   const unpolled = out.filter(({ isPolled, state }) => isPolled === false && state === 'unknown');
   const n = (missedByLeader(fact) ?? 0) - (out.length - unpolled.length);

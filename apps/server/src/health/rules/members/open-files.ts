@@ -1,5 +1,5 @@
 import { count, plain } from '@vivarium/base';
-import { defineRule, type Found } from '../../engine/rule.ts';
+import { defineRule, type FindingDraft } from '../../engine/rule.ts';
 import { aboutMember } from '../../engine/subjects.ts';
 import { metric, mntr } from '../../facts/mntr.ts';
 import { notReported } from '../../facts/status.ts';
@@ -27,7 +27,7 @@ export const openFiles = defineRule({
     const found = uses
       .filter(({ percent }) => percent > limit)
       .map(
-        ({ member, ...use }): Found => ({
+        ({ member, ...use }): FindingDraft => ({
           ...aboutMember(member),
           level: use.percent >= FULL ? 'now' : 'soon',
           value: Math.round(use.percent),

@@ -1,5 +1,5 @@
 import { count, plain } from '@vivarium/base';
-import { defineRule, type Found } from '../../engine/rule.ts';
+import { defineRule, type FindingDraft } from '../../engine/rule.ts';
 import { aboutMember } from '../../engine/subjects.ts';
 import { isServing, status, unanswered } from '../../facts/status.ts';
 import { say } from './say.ts';
@@ -14,7 +14,7 @@ export const outstanding = defineRule({
   needs: { status },
   check({ status: { members } }, { limit }) {
     const serving = members.filter(isServing);
-    const found = serving.flatMap((member): Found[] => {
+    const found = serving.flatMap((member): FindingDraft[] => {
       const value = member.outstanding ?? 0;
       if (value <= limit) return [];
       return [

@@ -1,6 +1,6 @@
 import { plain } from '@vivarium/base';
 import type { Gap } from '../../engine/collector.ts';
-import { defineRule, type Found } from '../../engine/rule.ts';
+import { defineRule, type FindingDraft } from '../../engine/rule.ts';
 import { aboutMember } from '../../engine/subjects.ts';
 import { rise } from '../../facts/member-history.ts';
 import { mntr, summary } from '../../facts/mntr.ts';
@@ -21,7 +21,7 @@ export const slowDisk = defineRule({
   alert: { name: 'fsync', forMs: 300_000, calmMs: 300_000 },
   needs: { mntr },
   check({ mntr }, { limit }) {
-    const found: Found[] = [];
+    const found: FindingDraft[] = [];
     const gaps: Gap[] = [];
     let slowestMs = 0;
     for (const answer of mntr) {

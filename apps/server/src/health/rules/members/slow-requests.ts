@@ -1,4 +1,4 @@
-import { defineRule, type Found } from '../../engine/rule.ts';
+import { defineRule, type FindingDraft } from '../../engine/rule.ts';
 import { aboutMember } from '../../engine/subjects.ts';
 import { mntr, summary } from '../../facts/mntr.ts';
 import { type Poll, polls } from '../../facts/polls.ts';
@@ -21,7 +21,7 @@ export const slowRequests = defineRule({
     const timed = mntr.filter(({ value }) => summary(value, 'fsynctime', 'count') !== null);
     const others = polls.filter(({ member }) => !timed.some((each) => each.member.id === member.id));
     if (others.length === 0) return { isUnused: true };
-    const found = others.flatMap(({ member, polls: recent }): Found[] => {
+    const found = others.flatMap(({ member, polls: recent }): FindingDraft[] => {
       const ms = member.isShared ? 0 : Math.round(recentLatency(recent));
       if (ms <= limit) return [];
       const words = say((t) => t.slowRequests.found(member.name, ms, limit));

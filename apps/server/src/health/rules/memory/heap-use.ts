@@ -2,7 +2,7 @@ import { count, plain } from '@vivarium/base';
 import { hostOf } from '@vivarium/contract';
 import type { ConnectionLine } from '../../../source/four-letter/parse-cons.ts';
 import type { Gap } from '../../engine/collector.ts';
-import { defineRule, type Found } from '../../engine/rule.ts';
+import { defineRule, type FindingDraft } from '../../engine/rule.ts';
 import { aboutMember } from '../../engine/subjects.ts';
 import { cons, envi } from '../../facts/commands.ts';
 import { type MemberAnswer, rise } from '../../facts/member-history.ts';
@@ -34,7 +34,7 @@ export const heapUse = defineRule({
   check({ envi, mntr, cons }, { limit, nowMs }) {
     const java = envi.filter(({ value }) => !isOurs(value.get('zookeeper.version')));
     if (java.length === 0) return { isUnused: true };
-    const found: Found[] = [];
+    const found: FindingDraft[] = [];
     const gaps: Gap[] = [];
     let most = 0;
     for (const { member, value } of java) {

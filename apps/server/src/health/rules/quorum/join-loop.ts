@@ -1,7 +1,7 @@
 import type { MemberView } from '@vivarium/contract';
 import type { LeaderLoss } from '../../../source/server-logs/joins.ts';
 import type { Gap } from '../../engine/collector.ts';
-import { defineRule, type Found } from '../../engine/rule.ts';
+import { defineRule, type FindingDraft } from '../../engine/rule.ts';
 import { aboutEnsemble, aboutMember } from '../../engine/subjects.ts';
 import { conf } from '../../facts/commands.ts';
 import { type JoinAttempts, joinAttempts } from '../../facts/join-attempts.ts';
@@ -79,12 +79,12 @@ const isWithin = ({ atMs }: LeaderLoss, nowMs: number, spanMs: number): boolean 
 
 /** @param nowMs null for pasted lines, which count whatever their age */
 function failing(
-  about: Pick<Found, 'subject' | 'link' | 'key'>,
+  about: Pick<FindingDraft, 'subject' | 'link' | 'key'>,
   name: string,
   log: MemberLogFact,
   leaderMs: number | null,
   nowMs: number | null,
-): Found[] {
+): FindingDraft[] {
   const limitMs = leaderMs ?? initMsIn(log);
   const spanMs = Math.max(RECENT_MS, 3 * (limitMs ?? 0));
   const failed = (log.joins?.failed ?? []).filter((each) => nowMs === null || isWithin(each, nowMs, spanMs));
@@ -106,7 +106,7 @@ function counted(
   member: MemberView,
   attempts: JoinAttempts | null | undefined,
   limitMs: number | null,
-): Found[] {
+): FindingDraft[] {
   if (attempts?.address !== member.address || attempts.everyMs === null) return [];
   const { everyMs } = attempts;
   const isAtLimit = limitMs !== null && everyMs >= OF_LIMIT_IN_COUNTS * limitMs;
@@ -123,7 +123,7 @@ function dropped(
   own: MemberAnswer<Metrics> | undefined,
   ledMs: number,
   nowMs: number,
-): Found[] {
+): FindingDraft[] {
   const spanMs = Math.min(RECENT_MS, ledMs);
   const logged = (log?.joins?.dropped ?? []).filter((each) => isWithin(each, nowMs, spanMs));
   const elections = own && rise(own, (metrics) => metric(metrics, 'looking_count'), spanMs);

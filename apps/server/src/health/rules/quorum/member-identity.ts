@@ -1,5 +1,5 @@
 import { hostOf, type MemberView } from '@vivarium/contract';
-import { defineRule, type Found } from '../../engine/rule.ts';
+import { defineRule, type FindingDraft } from '../../engine/rule.ts';
 import { aboutEnsemble, aboutMember, namesOf } from '../../engine/subjects.ts';
 import { conf } from '../../facts/commands.ts';
 import { isWildcard, type ServerLine, serverLines } from '../../facts/election-ports.ts';
@@ -27,7 +27,7 @@ export const memberIdentity = defineRule({
       const sid = logged ?? Number(settings?.get('serverId'));
       return sid >= 0 && member.mode !== 'standalone' ? [{ member, sid, settings }] : [];
     });
-    const found: Found[] = [];
+    const found: FindingDraft[] = [];
     for (const sid of new Set(claims.map((each) => each.sid))) {
       const holders = claims.filter((each) => each.sid === sid).map(({ member }) => member);
       const isReported = standing.reasons.some((each) => each.kind === 'sidTwice' && each.sid === sid);
@@ -50,7 +50,7 @@ function wrongLine(
   sid: number,
   lines: readonly ServerLine[],
   members: readonly MemberView[],
-): Found['words'] | null {
+): FindingDraft['words'] | null {
   const own = lines.find((line) => line.sid === sid);
   if (own === undefined) return null;
   const whereOf = ({ host, electionPort }: ServerLine): string => `${host}:${electionPort}`;

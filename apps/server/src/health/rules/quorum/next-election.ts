@@ -1,7 +1,7 @@
 import { hostOf, type MemberView } from '@vivarium/contract';
 import { hostOf as loggedHost } from '../../../source/server-logs/java-address.ts';
 import type { Gap } from '../../engine/collector.ts';
-import { defineRule, type Found } from '../../engine/rule.ts';
+import { defineRule, type FindingDraft } from '../../engine/rule.ts';
 import { sayCommon } from '../../engine/say.ts';
 import { aboutMember, namesOf } from '../../engine/subjects.ts';
 import { type ElectionPort, electionPorts, isApacheVoter, isLoopback } from '../../facts/election-ports.ts';
@@ -27,7 +27,7 @@ export const nextElection = defineRule({
     const voters = members.filter((each) => isServing(each) && isApacheVoter(each));
     if (members.length < 2 || (voters.length === 0 && members.some(isServing))) return { isUnused: true };
     if (voters.length < 2) return { gaps: [{ reason: sayCommon((t) => t.noLeader) }] };
-    const found: Found[] = [];
+    const found: FindingDraft[] = [];
     const untested: MemberView[] = [];
     for (const member of voters) {
       const port = ports.find(({ address }) => address === member.address);
@@ -46,7 +46,7 @@ export const nextElection = defineRule({
   },
 });
 
-type Finding = Pick<Found, 'words' | 'level' | 'isGuess'> | null;
+type Finding = Pick<FindingDraft, 'words' | 'level' | 'isGuess'> | null;
 
 /** Only a leader listens at its quorum port, so the log of a failed attempt is the only evidence. */
 function cannotLead({ name, mode }: MemberView, log: MemberLogFact | undefined): Finding {

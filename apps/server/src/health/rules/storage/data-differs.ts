@@ -1,6 +1,6 @@
 import type { MemberView } from '@vivarium/contract';
 import type { Gap } from '../../engine/collector.ts';
-import { defineRule, type Found } from '../../engine/rule.ts';
+import { defineRule, type FindingDraft } from '../../engine/rule.ts';
 import { sayCommon } from '../../engine/say.ts';
 import { aboutEnsemble, aboutMember, type MemberName, namesOf } from '../../engine/subjects.ts';
 import { hash } from '../../facts/commands.ts';
@@ -46,7 +46,7 @@ export const dataDiffers = defineRule({
 function findingsOf(
   { signs, comparison, isComparing }: Differences,
   members: readonly MemberView[],
-): Found[] {
+): FindingDraft[] {
   const all = comparison?.differences ?? [];
   const isCleared =
     all.length === 0 && comparison?.isWhole === true && comparison.members.length === members.length;
@@ -58,7 +58,7 @@ function findingsOf(
   const level = all.length > 0 ? 'now' : isCleared ? 'advice' : sign?.kind === 'hash' ? 'now' : 'soon';
   const isAbout = (member: MemberName | null, { odd }: { odd: readonly MemberName[] }): boolean =>
     member === null ? odd.length === 0 : odd.some(({ address }) => address === member.address);
-  return [...members, null].flatMap((member): Found[] => {
+  return [...members, null].flatMap((member): FindingDraft[] => {
     if (!cases.some((each) => isAbout(member, each))) return [];
     const own = all.filter((each) => isAbout(member, each));
     const words = say((t) =>

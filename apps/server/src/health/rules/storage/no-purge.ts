@@ -1,5 +1,5 @@
 import { bytes, plain } from '@vivarium/base';
-import { defineRule, type Found } from '../../engine/rule.ts';
+import { defineRule, type FindingDraft } from '../../engine/rule.ts';
 import { aboutMember } from '../../engine/subjects.ts';
 import { dirs } from '../../facts/commands.ts';
 import { type MemberAnswer, rise } from '../../facts/member-history.ts';
@@ -38,7 +38,7 @@ export const noPurge = defineRule({
   limit: 20,
   needs: { status, dirs, mntr },
   check({ status: { members }, dirs, mntr }, { limit }) {
-    const found: Found[] = [];
+    const found: FindingDraft[] = [];
     const unsized = dirs.filter(({ value }) => value.dataBytes === null || value.logBytes === null);
     for (const sizes of dirs) {
       const member = members.find(({ id }) => id === sizes.member.id);

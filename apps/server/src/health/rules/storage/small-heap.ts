@@ -1,6 +1,6 @@
 import { count, plain } from '@vivarium/base';
 import type { Gap } from '../../engine/collector.ts';
-import { defineRule, type Found } from '../../engine/rule.ts';
+import { defineRule, type FindingDraft } from '../../engine/rule.ts';
 import { aboutMember } from '../../engine/subjects.ts';
 import { envi } from '../../facts/commands.ts';
 import { metric, mntr } from '../../facts/mntr.ts';
@@ -23,7 +23,7 @@ export const smallHeap = defineRule({
   check({ envi, mntr }, { limit }) {
     const java = envi.filter(({ value }) => !isOurs(value.get('zookeeper.version')));
     if (java.length === 0) return { isUnused: true };
-    const found: Found[] = [];
+    const found: FindingDraft[] = [];
     const gaps: Gap[] = [];
     let most = 0;
     for (const { member, value } of java) {

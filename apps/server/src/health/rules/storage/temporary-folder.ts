@@ -1,4 +1,4 @@
-import { defineRule, type Found } from '../../engine/rule.ts';
+import { defineRule, type FindingDraft } from '../../engine/rule.ts';
 import { aboutMember } from '../../engine/subjects.ts';
 import { conf } from '../../facts/commands.ts';
 import { notReported, status } from '../../facts/status.ts';
@@ -21,7 +21,7 @@ export const temporaryFolder = defineRule({
   needs: { status, conf },
   check({ status: { members }, conf }) {
     if (members.every(({ embedded }) => embedded)) return { isUnused: true };
-    const found = members.flatMap((member): Found[] => {
+    const found = members.flatMap((member): FindingDraft[] => {
       const layout = layoutOf(conf, member);
       const keepers = KEEPERS.map((name) => [name, confOf(conf, member)?.get(name)] as const);
       const lines = [...Object.entries(layout ?? {}), ...keepers].flatMap(([name, folder]) =>

@@ -1,6 +1,6 @@
 import { dueIn } from '@vivarium/base';
 import type { FindingLevel } from '@vivarium/contract';
-import { defineRule, type Found } from '../../engine/rule.ts';
+import { defineRule, type FindingDraft } from '../../engine/rule.ts';
 import { aboutZnode } from '../../engine/subjects.ts';
 import { treeTrends } from '../../facts/tree-trends.ts';
 import { shellLine } from '../shell-line.ts';
@@ -20,7 +20,7 @@ export const counterOverflow = defineRule({
   needs: { treeTrends },
   check({ treeTrends: { followed, walked, atMs } }, { limit }) {
     const found = followed.flatMap(({ path, stat, counters, owner }) =>
-      counters.flatMap(({ name, value, trend }): Found[] => {
+      counters.flatMap(({ name, value, trend }): FindingDraft[] => {
         const left = COUNTER_MAX - value;
         const percent = (100 * value) / COUNTER_MAX;
         // Far from the end, a rate of a few seconds says nothing about the next weeks.

@@ -1,5 +1,5 @@
 import { DEFAULT_MAX_BUFFER_BYTES } from '../../../source/ensemble/quorum-observer.ts';
-import { defineRule, type Found } from '../../engine/rule.ts';
+import { defineRule, type FindingDraft } from '../../engine/rule.ts';
 import { aboutZnode } from '../../engine/subjects.ts';
 import { largeZnodes } from '../../facts/recipes.ts';
 import { shellLine } from '../shell-line.ts';
@@ -24,7 +24,7 @@ export const largeZnode = defineRule({
     const found = large
       .filter(({ bytes }) => !isHigher || bytes > accepted)
       .slice(0, SHOWN_MAX)
-      .map(({ path, what, bytes }): Found => {
+      .map(({ path, what, bytes }): FindingDraft => {
         const size = { path, size: bytes, limit: limitBytes, isAssumed: known === null };
         return {
           ...aboutZnode(path),

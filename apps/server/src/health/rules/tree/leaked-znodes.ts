@@ -1,7 +1,7 @@
 import { dueIn, sequenceCounterOf } from '@vivarium/base';
 import { DEFAULT_MAX_BUFFER_BYTES } from '../../../source/ensemble/quorum-observer.ts';
 import { UnusedJudge } from '../../../tree/unused.ts';
-import { defineRule, type Found } from '../../engine/rule.ts';
+import { defineRule, type FindingDraft } from '../../engine/rule.ts';
 import { aboutZnode } from '../../engine/subjects.ts';
 import { type FollowedNode, type TreeTrends, treeTrends } from '../../facts/tree-trends.ts';
 import type { WalkedNode } from '../../facts/tree-walk.ts';
@@ -29,7 +29,7 @@ export const leakedZnodes = defineRule({
   needs: { treeTrends },
   check({ treeTrends: trends }, { limit }) {
     const { followed, walked, atMs, limitBytes } = trends;
-    const found = followed.flatMap((node): Found[] => {
+    const found = followed.flatMap((node): FindingDraft[] => {
       const { path, stat, sample, growth, owner } = node;
       const leak = leakOf(node, limit, trends);
       if (leak === null) return [];

@@ -1,6 +1,6 @@
 import { isWithin, Perms, parentOf } from '@vivarium/jute';
 import { CANARY_PATH } from '@vivarium/observe';
-import { defineRule, type Found } from '../../engine/rule.ts';
+import { defineRule, type FindingDraft } from '../../engine/rule.ts';
 import { aboutZnode } from '../../engine/subjects.ts';
 import { treeWalk, type WalkedNode } from '../../facts/tree-walk.ts';
 import { shellLine } from '../shell-line.ts';
@@ -8,7 +8,7 @@ import { say } from './say.ts';
 
 const SHOWN_MAX = 5;
 /** The rule runs every second, but a walk lasts for minutes. */
-const foundByWalk = new WeakMap<readonly WalkedNode[], Found[]>();
+const foundByWalk = new WeakMap<readonly WalkedNode[], FindingDraft[]>();
 
 export const openAcls = defineRule({
   id: 'open-acls',
@@ -23,7 +23,7 @@ export const openAcls = defineRule({
   },
 });
 
-function findOpen(nodes: readonly WalkedNode[]): Found[] {
+function findOpen(nodes: readonly WalkedNode[]): FindingDraft[] {
   const topOf = new Map<string, string>();
   const sizes = new Map<string, number>();
   for (const { path, acl } of nodes) {
@@ -40,7 +40,7 @@ function findOpen(nodes: readonly WalkedNode[]): Found[] {
     .sort(([a, m], [b, n]) => n - m || (a < b ? -1 : 1))
     .slice(0, SHOWN_MAX)
     .map(
-      ([path, n]): Found => ({
+      ([path, n]): FindingDraft => ({
         ...aboutZnode(path),
         value: n,
         words: say((t) => t.openAcls.found({ path, n, open: topOf.size, walked: nodes.length })),

@@ -1,7 +1,7 @@
 import type { MemberView } from '@vivarium/contract';
 import type { Complaint } from '../../../source/server-logs/trouble.ts';
 import type { Gap } from '../../engine/collector.ts';
-import { defineRule, type Found } from '../../engine/rule.ts';
+import { defineRule, type FindingDraft } from '../../engine/rule.ts';
 import { aboutEnsemble, aboutMember, namesOf } from '../../engine/subjects.ts';
 import { type MemberLogFact, newestLogOf, serverLogs } from '../../facts/server-logs.ts';
 import { isAwaited, isServing, isSilent, status } from '../../facts/status.ts';
@@ -78,10 +78,10 @@ function errorIn(log: MemberLogFact): LoggedError | null {
   return complaint === undefined ? null : { log, complaint };
 }
 
-function findingOf(key: string, group: readonly LoggedError[], members: readonly MemberView[]): Found[] {
+function findingOf(key: string, group: readonly LoggedError[], members: readonly MemberView[]): FindingDraft[] {
   const writers = group.flatMap(({ log }) => log.member ?? []);
   const [only, ...others] = writers;
-  return group.slice(0, 1).map(({ log: { path, trouble }, complaint: { quote, meaning, count } }): Found => {
+  return group.slice(0, 1).map(({ log: { path, trouble }, complaint: { quote, meaning, count } }): FindingDraft => {
     const about =
       only === undefined
         ? { ...aboutEnsemble(members), key: path }

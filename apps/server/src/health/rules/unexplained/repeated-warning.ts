@@ -1,4 +1,4 @@
-import { defineRule, type Found } from '../../engine/rule.ts';
+import { defineRule, type FindingDraft } from '../../engine/rule.ts';
 import { serverLogs } from '../../facts/server-logs.ts';
 import { status } from '../../facts/status.ts';
 import { aboutWriters, outcome, recurring } from '../logs/logged.ts';
@@ -15,7 +15,7 @@ export const repeatedWarning = defineRule({
       .filter(({ kind }) => kind === null || kind === 'login-failed' || kind === 'quota-exceeded')
       .map((each) => ({ ...each, key: each.kind ?? each.meaning ?? each.id }));
     const byKey = new Map(all.map((each) => [each.key, each]));
-    const found = [...byKey.values()].map(({ key, where, meaning, rate }): Found => {
+    const found = [...byKey.values()].map(({ key, where, meaning, rate }): FindingDraft => {
       const same = all.filter((each) => each.key === key);
       const { about, name } = aboutWriters(facts, same);
       return { ...about, key, words: say((t) => t.repeated({ ...where, name }, meaning, rate)) };

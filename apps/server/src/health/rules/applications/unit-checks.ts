@@ -1,11 +1,11 @@
-import { productOf, RETIRED_MS, reportsOf, type Symptom, unitName } from '@vivarium/applications';
+import { productOf, RETIRED_MS, reportsOf, type Symptom, type SymptomKind, unitName } from '@vivarium/applications';
 import type { UnitStatus } from '@vivarium/contract';
 import { parentOf } from '@vivarium/jute';
 import type { Course } from '../../../base/life-cycle.ts';
 import type { ApplicationState } from '../../../features/applications/tracker/state.ts';
-import { aboutOf } from '../../../features/applications/views/problems.ts';
+import { aboutOf, RULE_IDS, ruleOf } from '../../../features/applications/views/problems.ts';
 import { unreadOf } from '../../../features/applications/views/summary.ts';
-import type { Failure, Found, Outcome, RuleContext } from '../../engine/rule.ts';
+import type { UnitCheck, FindingDraft, Outcome, RuleContext } from '../../engine/rule.ts';
 import { gapsOf } from '../../facts/applications.ts';
 import { say } from './say.ts';
 
@@ -13,31 +13,49 @@ import { say } from './say.ts';
 const SETTLE_MS = 5_000;
 const ROOTS_NAMED = 3;
 
-interface ApplicationFailure extends Failure {
+/** Whether an application can have this kind of symptom at all. */
+const APPLIES: Readonly<Record<SymptomKind, (state: ApplicationState) => boolean>> = {
+  gone: () => true,
+  noLeader: ({ model }) => (model.leaders?.length ?? 0) > 0,
+  leaderChanges: ({ model }) => (model.leaders?.length ?? 0) > 0,
+  unitsDown: ({ model }) => model.units?.some(({ needs }) => needs !== 'provider') === true,
+  noProvider: ({ model }) => model.units?.some(({ needs }) => needs === 'provider') === true,
+  copiesMissing: ({ model }) => model.units?.some(({ needs }) => needs !== 'provider') === true,
+  backlog: ({ model }) => model.backlogs !== undefined,
+  failoverOff: ({ application }) => application.words.en.advice.failoverOff !== undefined,
+  own: ({ model }) => model.problems !== undefined,
+};
+
+interface ApplicationCheck extends UnitCheck {
   readonly state: ApplicationState;
   readonly symptom: Symptom;
 }
 
-interface ApplicationCheck {
-  readonly isChecked: (state: ApplicationState) => boolean;
-  readonly symptomsOf: (state: ApplicationState) => readonly Symptom[];
+interface ApplicationRule {
+  readonly id: string;
+  readonly kind: SymptomKind;
+  /** Default: the symptoms of `kind`. */
+  readonly symptomsOf?: (state: ApplicationState) => readonly Symptom[];
   readonly holdMsOf?: (symptom: Symptom, state: ApplicationState) => number;
   /** Adds the rule's own details to a finding. */
-  readonly amend: (found: Found, state: ApplicationState, symptoms: readonly Symptom[]) => Found;
+  readonly amend: (found: FindingDraft, state: ApplicationState, symptoms: readonly Symptom[]) => FindingDraft;
 }
 
 /** Says which subjects and units of the applications are broken, and which are unknown. */
 export function checkSymptoms(
   all: readonly ApplicationState[],
-  { isChecked, symptomsOf, holdMsOf, amend }: ApplicationCheck,
+  { id: rule, kind, holdMsOf, amend, ...own }: ApplicationRule,
   { nowMs, waitMs }: RuleContext,
 ): Outcome {
-  const states = all.filter(isChecked);
+  const { symptomsOf = ({ symptoms }) => symptoms.filter((each) => each.kind === kind) } = own;
+  const states = all.filter(
+    (state) => ruleOf(state, kind) === rule && (rule !== RULE_IDS[kind] || APPLIES[kind](state) || symptomsOf(state).length > 0),
+  );
   const failures = states
     .filter(({ isOutdated }) => !isOutdated)
     .flatMap((state) => {
       const { id, root } = state;
-      const describe = (group: readonly ApplicationFailure[], sinceMs: number): Found => {
+      const describe = (group: readonly ApplicationCheck[], sinceMs: number): FindingDraft => {
         const symptoms = group.map(({ symptom }) => symptom);
         const [report] = reportsOf(state, symptoms, nowMs);
         if (report === undefined) throw new Error('a group of symptoms has no report');
@@ -49,8 +67,7 @@ export function checkSymptoms(
           symptoms,
         );
       };
-      return symptomsOf(state).map((symptom): ApplicationFailure => {
-        const { kind } = symptom;
+      return symptomsOf(state).map((symptom): ApplicationCheck => {
         // A unit's own time rules out routine work, so a check-up must not shorten it.
         const ownHoldMs = 'unit' in symptom ? symptom.unit.holdMs : undefined;
         const holdMs = ownHoldMs ?? holdMsOf?.(symptom, state) ?? waitMs(symptom.holdMs);
@@ -70,7 +87,7 @@ export function checkSymptoms(
         };
       });
     });
-  const isUnknown = (course: Course<ApplicationFailure>): boolean =>
+  const isUnknown = (course: Course<ApplicationCheck>): boolean =>
     all.some((state) => state.id === course.value.state.id && isHidden(course, state));
   return { failures, isUnknown, gaps: gapsOf(states), isUnused: states.length === 0 };
 }
@@ -89,9 +106,9 @@ function dateOf(symptom: Symptom): number | undefined {
 
 function leftovers(
   { application, root }: ApplicationState,
-  group: readonly ApplicationFailure[],
+  group: readonly ApplicationCheck[],
   nowMs: number,
-): Found {
+): FindingDraft {
   const roots = group.slice(0, ROOTS_NAMED).map(({ state }) => state.root);
   return {
     subject: { kind: 'znode', name: root === '/' ? root : parentOf(root) },
@@ -104,7 +121,7 @@ function leftovers(
 
 /** Whether a state that lacks an earlier symptom still does not refute it. */
 function isHidden(
-  { value: { symptom, state: then }, phase }: Course<ApplicationFailure>,
+  { value: { symptom, state: then }, phase }: Course<ApplicationCheck>,
   now: ApplicationState,
 ): boolean {
   const {
