@@ -75,7 +75,7 @@ it('groups similar siblings, and draws a selected one beside its group', async (
   expect(labels()).toEqual(['/a 40', 'job-* 39', 'job-33 0']);
 });
 
-it('decodes a URL in a name and leaves out its parameters', async () => {
+it('labels an encoded URL with its address', async () => {
   const { placed } = await drawn([`/a/${encodeURIComponent('dubbo://host:20880/Orders?version=1')}`]);
-  expect(placed()[1]?.branch.label).toBe('dubbo://host:20880/Orders?…');
+  expect(placed()[1]?.branch.label).toBe('host:20880');
 });

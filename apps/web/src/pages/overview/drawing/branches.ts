@@ -119,9 +119,9 @@ function patternOf(path: string): string {
     .replace(NUMBERS, '*');
 }
 
-/** Returns a decoded name without the parameters of a URL, or the UUID of a sequential znode. */
+/** Returns a decoded name. A URL is reduced to its address, and a sequential name loses its UUID. */
 function labelOf(name: string): string {
-  if (decodedName(name) !== null) return readable(name).replace(/\?.+/, '?…');
+  if (decodedName(name) !== null) return readable(name).replace(/^[\w+-]+:\/\/([^/?]+).*/, '$1');
   return /[-_]0{6}\d{4}$/.test(name) ? recipeName(name) : readable(name);
 }
 
