@@ -46,7 +46,10 @@ function asSymptom(finding: Finding, cause: Finding, keepsFix = false): Finding 
   return { ...rest, isFixHeld: true, fix: sayCommon((t, l) => t.fixCause(cause.text[l])), copy: null };
 }
 
-function linksOf(listed: readonly CheckWithFinding[], all: readonly CheckWithFinding[]): Map<CheckWithFinding, Link> {
+function linksOf(
+  listed: readonly CheckWithFinding[],
+  all: readonly CheckWithFinding[],
+): Map<CheckWithFinding, Link> {
   const links = new Map<CheckWithFinding, Link>();
   const open = listed.filter(({ finding }) => finding.mute === null);
   for (const part of open.filter(({ found }) => found.partOf !== undefined)) {
@@ -104,7 +107,12 @@ function isAmong(
  * Whether a symptom is in the scope of a cause. A cause may name all members because it cannot tell which one it is
  * about, as for a log without a known writer. It then reaches a member only if no other one is out.
  */
-function reaches(cause: CheckWithFinding, symptom: CheckWithFinding, scope: Scope, membersOut: number): boolean {
+function reaches(
+  cause: CheckWithFinding,
+  symptom: CheckWithFinding,
+  scope: Scope,
+  membersOut: number,
+): boolean {
   const { subject } = cause.finding;
   if (scope === 'application') return subject.application === symptom.finding.subject.application;
   if (scope !== 'subject') return true;

@@ -6,7 +6,7 @@ import { plan } from '../fixes/planner.ts';
 import { withSteps } from '../fixes/steps.ts';
 import type { Collector, Gap, Reading } from './collector.ts';
 import { isOutOfSight } from './out-of-sight.ts';
-import type { UnitCheck, FindingDraft, Outcome, Rule, RuleContext } from './rule.ts';
+import type { FindingDraft, Outcome, Rule, RuleContext, UnitCheck } from './rule.ts';
 import { sayCommon } from './say.ts';
 
 /** A rule that runs with a new gap may have it for good, so the gap keeps a failure only for this long, ms. */

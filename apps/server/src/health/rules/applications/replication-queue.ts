@@ -2,8 +2,8 @@ import { backlogSign, type Symptom } from '@vivarium/applications';
 import type { ApplicationState } from '../../../features/applications/tracker/state.ts';
 import { defineRule, type FindingDraft } from '../../engine/rule.ts';
 import { applicationStates } from '../../facts/applications.ts';
-import { checkSymptoms } from './unit-checks.ts';
 import { say } from './say.ts';
+import { checkSymptoms } from './unit-checks.ts';
 
 const ID = 'replication-queue';
 

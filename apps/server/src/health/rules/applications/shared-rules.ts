@@ -12,8 +12,8 @@ import type { EnsemblePast } from '../../../source/ensemble/ensemble-past.ts';
 import { defineRule, type FindingDraft, type Rule } from '../../engine/rule.ts';
 import { applicationStates } from '../../facts/applications.ts';
 import { ensemblePast } from '../../facts/ensemble-past.ts';
-import { checkSymptoms } from './unit-checks.ts';
 import { say } from './say.ts';
+import { checkSymptoms } from './unit-checks.ts';
 
 /** The symptoms that a lost session can cause. */
 const OF_SESSIONS: readonly SymptomKind[] = [

@@ -2,8 +2,8 @@ import type { Symptom } from '@vivarium/applications';
 import type { ApplicationState } from '../../../features/applications/tracker/state.ts';
 import { defineRule, type FindingDraft } from '../../engine/rule.ts';
 import { applicationStates } from '../../facts/applications.ts';
-import { checkSymptoms } from './unit-checks.ts';
 import { say } from './say.ts';
+import { checkSymptoms } from './unit-checks.ts';
 
 const ID = 'shrunk-isr';
 /** A live broker may lag for this long even in a short run of `doctor`, ms. */
@@ -23,7 +23,11 @@ export const shrunkIsr = defineRule({
         'unit' in symptom && symptom.unit.copies.every(({ process }) => lives?.get(process) === 'live');
       return Math.max(isLag ? LAG_MIN_MS : 0, context.waitMs(symptom.holdMs));
     };
-    const amend = (found: FindingDraft, { root }: ApplicationState, symptoms: readonly Symptom[]): FindingDraft => {
+    const amend = (
+      found: FindingDraft,
+      { root }: ApplicationState,
+      symptoms: readonly Symptom[],
+    ): FindingDraft => {
       const names = new Set(symptoms.flatMap((each) => ('unit' in each ? each.unit.name : [])));
       const facts = { root, partitions: found.value ?? 0, topics: [...names].slice(0, TOPICS_NAMED) };
       return { ...found, level: 'now', item: (sinceMs) => ({ code: 'shrunkIsr', ...facts, sinceMs }) };

@@ -1,11 +1,18 @@
-import { productOf, RETIRED_MS, reportsOf, type Symptom, type SymptomKind, unitName } from '@vivarium/applications';
+import {
+  productOf,
+  RETIRED_MS,
+  reportsOf,
+  type Symptom,
+  type SymptomKind,
+  unitName,
+} from '@vivarium/applications';
 import type { UnitStatus } from '@vivarium/contract';
 import { parentOf } from '@vivarium/jute';
 import type { Course } from '../../../base/life-cycle.ts';
 import type { ApplicationState } from '../../../features/applications/tracker/state.ts';
 import { aboutOf, RULE_IDS, ruleOf } from '../../../features/applications/views/problems.ts';
 import { unreadOf } from '../../../features/applications/views/summary.ts';
-import type { UnitCheck, FindingDraft, Outcome, RuleContext } from '../../engine/rule.ts';
+import type { FindingDraft, Outcome, RuleContext, UnitCheck } from '../../engine/rule.ts';
 import { gapsOf } from '../../facts/applications.ts';
 import { say } from './say.ts';
 
@@ -38,7 +45,11 @@ interface ApplicationRule {
   readonly symptomsOf?: (state: ApplicationState) => readonly Symptom[];
   readonly holdMsOf?: (symptom: Symptom, state: ApplicationState) => number;
   /** Adds the rule's own details to a finding. */
-  readonly amend: (found: FindingDraft, state: ApplicationState, symptoms: readonly Symptom[]) => FindingDraft;
+  readonly amend: (
+    found: FindingDraft,
+    state: ApplicationState,
+    symptoms: readonly Symptom[],
+  ) => FindingDraft;
 }
 
 /** Says which subjects and units of the applications are broken, and which are unknown. */
@@ -49,7 +60,9 @@ export function checkSymptoms(
 ): Outcome {
   const { symptomsOf = ({ symptoms }) => symptoms.filter((each) => each.kind === kind) } = own;
   const states = all.filter(
-    (state) => ruleOf(state, kind) === rule && (rule !== RULE_IDS[kind] || APPLIES[kind](state) || symptomsOf(state).length > 0),
+    (state) =>
+      ruleOf(state, kind) === rule &&
+      (rule !== RULE_IDS[kind] || APPLIES[kind](state) || symptomsOf(state).length > 0),
   );
   const failures = states
     .filter(({ isOutdated }) => !isOutdated)

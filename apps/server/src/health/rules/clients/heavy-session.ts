@@ -31,36 +31,39 @@ export const heavySession = defineRule({
     const isOld = members.every(({ version }) => /^3\.[0-5]\./.test(version ?? ''));
     if (isOld || keeperReleaseOf(members) !== null) return { isUnused: true };
     const limit = (limitBytes ?? DEFAULT_MAX_BUFFER_BYTES) + 1;
-    const found = owners.flatMap(({ alias, address, ephemerals, pathBytes: size, growth }): FindingDraft[] => {
-      if (100 * size < percent * limit) return [];
-      const path = parents.get(ephemerals) ?? commonParent(ephemerals);
-      parents.set(ephemerals, path);
-      const { subject } = address === null ? aboutZnode(path) : aboutClient(address);
-      const host = address === null ? null : subject.name;
-      const due = dueIn(FATAL_FACTOR * limit - size, growth, nowMs);
-      const facts = {
-        host,
-        process: nameOf(alias),
-        alias,
-        path,
-        size,
-        limit,
-        n: ephemerals.length,
-        isAssumed: limitBytes === null,
-      };
-      return [
-        {
-          subject,
-          key: alias,
-          link: { page: 'sessions', search: { id: alias } },
-          level: size >= limit || (due.dueMs ?? Number.POSITIVE_INFINITY) - nowMs <= NOW_MS ? 'now' : 'soon',
-          value: Math.round((100 * size) / limit),
-          words: say((t) => t.heavySession.found(facts)),
-          ...shellLine('getAllChildrenNumber', path),
-          ...due,
-        },
-      ];
-    });
+    const found = owners.flatMap(
+      ({ alias, address, ephemerals, pathBytes: size, growth }): FindingDraft[] => {
+        if (100 * size < percent * limit) return [];
+        const path = parents.get(ephemerals) ?? commonParent(ephemerals);
+        parents.set(ephemerals, path);
+        const { subject } = address === null ? aboutZnode(path) : aboutClient(address);
+        const host = address === null ? null : subject.name;
+        const due = dueIn(FATAL_FACTOR * limit - size, growth, nowMs);
+        const facts = {
+          host,
+          process: nameOf(alias),
+          alias,
+          path,
+          size,
+          limit,
+          n: ephemerals.length,
+          isAssumed: limitBytes === null,
+        };
+        return [
+          {
+            subject,
+            key: alias,
+            link: { page: 'sessions', search: { id: alias } },
+            level:
+              size >= limit || (due.dueMs ?? Number.POSITIVE_INFINITY) - nowMs <= NOW_MS ? 'now' : 'soon',
+            value: Math.round((100 * size) / limit),
+            words: say((t) => t.heavySession.found(facts)),
+            ...shellLine('getAllChildrenNumber', path),
+            ...due,
+          },
+        ];
+      },
+    );
     return { found, summary: plain(bytes(owners.reduce((most, each) => Math.max(most, each.pathBytes), 0))) };
   },
 });

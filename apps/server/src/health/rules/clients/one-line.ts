@@ -1,8 +1,7 @@
-import { LEVELS } from '../../engine/levels.ts';
 import type { Local, Wording } from '@vivarium/base';
+import { LEVELS } from '../../engine/levels.ts';
 import type { FindingDraft } from '../../engine/rule.ts';
 import { aboutClients } from '../logs/logged.ts';
-
 
 /** Puts the findings about several clients below one summary, because workers are usually replaced together. */
 export function inOneLine(
@@ -12,7 +11,8 @@ export function inOneLine(
 ): readonly FindingDraft[] {
   const level = LEVELS.find((each) => found.some((part) => part.level === each));
   if (found.length < 2 || level === undefined) return found;
-  const { subject } = hosts.length > 0 ? aboutClients([...new Set(hosts)].sort()) : (found[0] as FindingDraft);
+  const { subject } =
+    hosts.length > 0 ? aboutClients([...new Set(hosts)].sort()) : (found[0] as FindingDraft);
   const link = { page: 'sessions', search: {} };
   return [
     { subject, link, isSummary: true, key: 'many', level, value: found.length, words },

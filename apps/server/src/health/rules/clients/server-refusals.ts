@@ -34,23 +34,25 @@ export const serverRefusals = defineRule({
     // Without a session Vivarium keeps trying to connect, and its own failures cannot be told from others.
     const isTrying = status.client.state !== 'connected';
     const inLogs = isTrying ? [] : refusedInLogs({ status, serverLogs }, nowMs);
-    const counted = [...risenIn(answers)].flatMap(([name, { counter, members, by, spanMs }]): FindingDraft[] => {
-      if (by < counter.least || (isTrying && counter.mayBeOwn) || inLogs.some(({ key }) => key === name))
-        return [];
-      const [only, ...others] = members;
-      const facts = { name, known: isKnown(name) ? name : null, members: namesOf(members), by, spanMs };
-      return [
-        {
-          ...(only !== undefined && others.length === 0 ? aboutMember(only) : aboutEnsemble(members)),
-          isSummary: true,
-          key: name,
-          level: counter.level,
-          value: by,
-          words: say((t) => t.serverRefusals.found(facts)),
-          ...SEARCH,
-        },
-      ];
-    });
+    const counted = [...risenIn(answers)].flatMap(
+      ([name, { counter, members, by, spanMs }]): FindingDraft[] => {
+        if (by < counter.least || (isTrying && counter.mayBeOwn) || inLogs.some(({ key }) => key === name))
+          return [];
+        const [only, ...others] = members;
+        const facts = { name, known: isKnown(name) ? name : null, members: namesOf(members), by, spanMs };
+        return [
+          {
+            ...(only !== undefined && others.length === 0 ? aboutMember(only) : aboutEnsemble(members)),
+            isSummary: true,
+            key: name,
+            level: counter.level,
+            value: by,
+            words: say((t) => t.serverRefusals.found(facts)),
+            ...SEARCH,
+          },
+        ];
+      },
+    );
     return { found: [...inLogs, ...counted], gaps: gapsOf(mntr) };
   },
 });

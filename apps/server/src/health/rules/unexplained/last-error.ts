@@ -78,23 +78,29 @@ function errorIn(log: MemberLogFact): LoggedError | null {
   return complaint === undefined ? null : { log, complaint };
 }
 
-function findingOf(key: string, group: readonly LoggedError[], members: readonly MemberView[]): FindingDraft[] {
+function findingOf(
+  key: string,
+  group: readonly LoggedError[],
+  members: readonly MemberView[],
+): FindingDraft[] {
   const writers = group.flatMap(({ log }) => log.member ?? []);
   const [only, ...others] = writers;
-  return group.slice(0, 1).map(({ log: { path, trouble }, complaint: { quote, meaning, count } }): FindingDraft => {
-    const about =
-      only === undefined
-        ? { ...aboutEnsemble(members), key: path }
-        : others.length === 0
-          ? aboutMember(only)
-          : { ...aboutEnsemble(writers), key, isSummary: true };
-    const line = quote.replaceAll('\n', ' ');
-    const quoted = { name: namesOf(writers) || path, isSeveral: others.length > 0, path, line, meaning };
-    const fatal = trouble?.fatal;
-    if (fatal) return { ...about, words: say((t) => t.fatal({ ...fatal, ...quoted })) };
-    const words = say((t) => t.warning({ ...quoted, times: count }));
-    return { ...about, holdMs: WARNING_HOLD_MS, isGuess: meaning === null, words };
-  });
+  return group
+    .slice(0, 1)
+    .map(({ log: { path, trouble }, complaint: { quote, meaning, count } }): FindingDraft => {
+      const about =
+        only === undefined
+          ? { ...aboutEnsemble(members), key: path }
+          : others.length === 0
+            ? aboutMember(only)
+            : { ...aboutEnsemble(writers), key, isSummary: true };
+      const line = quote.replaceAll('\n', ' ');
+      const quoted = { name: namesOf(writers) || path, isSeveral: others.length > 0, path, line, meaning };
+      const fatal = trouble?.fatal;
+      if (fatal) return { ...about, words: say((t) => t.fatal({ ...fatal, ...quoted })) };
+      const words = say((t) => t.warning({ ...quoted, times: count }));
+      return { ...about, holdMs: WARNING_HOLD_MS, isGuess: meaning === null, words };
+    });
 }
 
 function gapOf(member: MemberView, log: MemberLogFact | undefined, logs: readonly MemberLogFact[]): Gap {
