@@ -52,7 +52,7 @@ function isRunning({ state, clients }: DemoView['actors'][number]): boolean {
 /** Leaves out what the model explains itself, and masked queues, which `maskSecrets` causes in a healthy ClickHouse. */
 function mayHideOutage(state: ApplicationState): boolean {
   const unread = unreadOf({ ...state, model: { ...state.model, backlogs: [] } });
-  return state.refusals > 0 || (unread !== null && unread !== state.model.whyUnknown);
+  return state.refusals.size > 0 || (unread !== null && unread !== state.model.whyUnknown);
 }
 
 /** Returns what these applications' models lack. */

@@ -22,8 +22,8 @@ export interface ApplicationState extends Located, Situation {
   readonly isForgotten: boolean;
   /** Whether it is gone, and was never seen alive. */
   readonly isLeftover: boolean;
-  /** The number of its znodes that ACLs hide. */
-  readonly refusals: number;
+  /** The paths of its znodes that ACLs hide. */
+  readonly refusals: ReadonlySet<string>;
   /** Set while ZooKeeper cannot be read. */
   readonly isOutdated: boolean;
   /** The time from which changes may be missing, if the index is behind; otherwise null. */

@@ -126,10 +126,10 @@ export class TrackedApplication {
     return before === null ? [] : changesOf(before, this.#state, moves);
   }
 
-  get #refusals(): number {
-    let refusals = 0;
+  get #refusals(): Set<string> {
+    const refusals = new Set<string>();
     for (const kind of ['own', 'parts'] as const)
-      for (const { isRefused } of this.#view.entries(kind)) refusals += Number(isRefused);
+      for (const { path, isRefused } of this.#view.entries(kind)) if (isRefused) refusals.add(path);
     return refusals;
   }
 

@@ -145,7 +145,10 @@ function isHidden(
   // An application without processes shows nothing else. In a crash loop, its pending checks continue afterwards.
   if (first?.kind === 'gone' && then.symptoms[0]?.kind !== 'gone')
     return now.readAtMs - first.sinceMs < (phase === 'firing' ? RETIRED_MS : first.holdMs);
-  const isUnread = (): boolean => now.refusals > then.refusals || unreadOf(now) !== null;
+  const isDenied = [...now.refusals].some((path) => !then.refusals.has(path));
+  // A service seems unused without its consumers, and served by old metadata without its providers.
+  if (symptom.kind === 'noProvider' && isDenied) return true;
+  const isUnread = (): boolean => isDenied || unreadOf(now) !== null;
   if ('unit' in symptom) {
     const status = statusesOf(now).get(unitName(symptom.unit));
     const isWorse = phase === 'firing' && (status === 'noCopy' || status === 'noLeader');
@@ -157,12 +160,12 @@ function isHidden(
   }
   if (symptom.kind === 'backlog') {
     const backlog = model.backlogs?.find(({ name }) => name === symptom.backlog.name);
-    return backlog === undefined ? isUnread() : backlog.waiting === null || now.refusals > then.refusals;
+    return backlog === undefined ? isUnread() : backlog.waiting === null || isDenied;
   }
   const hasLostLeader = first?.kind === 'noLeader' && then.model.leaders?.[0]?.holder.is === 'held';
   if (symptom.kind === 'own' && phase === 'firing' && hasLostLeader) return true;
   if (symptom.kind === 'gone' && model.processes?.some(({ state }) => state !== 'gone')) return false;
-  return now.refusals > then.refusals || (unreadOf(then) === null && isUnread());
+  return isDenied || (unreadOf(then) === null && isUnread());
 }
 
 const statusesByName = new WeakMap<object, ReadonlyMap<string, UnitStatus | undefined>>();
