@@ -24,6 +24,7 @@ const CHECKED_IN: Readonly<Record<string, string>> = {
   'pages/shell': 'shell.spec.ts',
   'shared/ensembles': 'ensembles.spec.ts',
   'shared/past': 'past.spec.ts',
+  'shared/ui': 'sessions.spec.ts',
 };
 
 /** Presses a key, waits for its effect, and notes it as checked. */
@@ -72,6 +73,8 @@ async function checkEditor(page: Page, check: Check, other: ZooKeeper): Promise<
   await page.keyboard.press('Control+Enter');
   await page.keyboard.type('0');
   await isEditing();
+  await check('Control+f', () => expect(page.getByRole('textbox', { name: 'Find' })).toBeFocused());
+  await check('Escape', isEditing);
   await check('Control+s', () => expect(review).toBeVisible());
   await check('Escape', isEditing);
   // The code editor has commands of its own for these keys.
