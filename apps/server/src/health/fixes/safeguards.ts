@@ -71,9 +71,11 @@ export function compareFiles(members: Members, serving: MemberName): FixStep {
 /** Copies the files of members that do not serve, so that no election can cut writes from the only logs that have them. */
 export function copyFiles(members: Members): FixStep {
   const text = sayOf(members, (t) => t.copyFiles);
-  // A new disk has no version-2, but `ls` fails on a mistyped folder.
+  // A new disk has no version-2. Fail on a mistyped folder, and on one that is above or below the right one.
   const copies = ['DATA_DIR', 'DATA_LOG_DIR'].map(
-    (folder) => `ls ${folder} && { test ! -e ${folder}/version-2 || cp -a ${folder}/version-2 COPY; }`,
+    (folder) =>
+      `if test -e ${folder}/version-2; then cp -a ${folder}/version-2 COPY; ` +
+      `else ls ${folder} && ! find ${folder}/ | grep /version-2/; fi`,
   );
   return run(members, text, ['mkdir COPY', ...copies].join(' && '));
 }

@@ -12,6 +12,12 @@ it.each([
   { disk: 'only snapshots', folders: ['DATA_DIR/version-2', 'DATA_LOG_DIR'], passes: true, copies: true },
   { disk: 'only logs', folders: ['DATA_DIR', 'DATA_LOG_DIR/version-2'], passes: true, copies: true },
   { disk: 'a mistyped folder', folders: ['DATA_DIR'], passes: false, copies: false },
+  {
+    disk: 'a folder above its own',
+    folders: ['DATA_DIR', 'DATA_LOG_DIR/zk/version-2/log.1'],
+    passes: false,
+    copies: false,
+  },
 ])('runs the step that copies the files of a member with $disk', ({ folders, passes, copies }) => {
   const cwd = mkdtempSync(join(tmpdir(), 'vivarium-copy-'));
   onTestFinished(() => rmSync(cwd, { recursive: true }));
