@@ -49,9 +49,10 @@ function isRunning({ state, clients }: DemoView['actors'][number]): boolean {
   return state !== 'off' && state !== 'removing' && hasStarted;
 }
 
-/** Leaves out what the model explains itself, and masked queues, which `maskSecrets` causes in a healthy ClickHouse. */
+/** Leaves out what the model explains itself, a lag in bytes, and ClickHouse's DDL, which `maskSecrets` hides. */
 function mayHideOutage(state: ApplicationState): boolean {
-  const unread = unreadOf({ ...state, model: { ...state.model, backlogs: [] } });
+  const backlogs = state.model.backlogs?.filter(({ name, isBytes }) => name !== 'DDL' && !isBytes) ?? [];
+  const unread = unreadOf({ ...state, model: { ...state.model, backlogs } });
   return state.refusals.size > 0 || (unread !== null && unread !== state.model.whyUnknown);
 }
 
@@ -69,7 +70,8 @@ export function gapsOf(states: readonly ApplicationState[]): Gap[] {
         : { reason, setting: '--tap', isPending: true },
     ];
   });
-  return gaps.slice(0, NAMED_MAX);
+  const decisive = gaps.find(({ withholdsVerdict }) => withholdsVerdict);
+  return gaps.filter((gap, at) => at < NAMED_MAX || gap === decisive);
 }
 
 /** The applications that use the ensemble, with the roles of their clients. Names of clients can be znode data. */

@@ -136,6 +136,25 @@ describe('a read that is missing never turns broken into healthy', () => {
   });
 });
 
+it('ends the outage of a service that is mended while another service is denied', async () => {
+  const tree = new RecordedTree({});
+  const register = (service: string, role: string, scheme: string): void => {
+    const url = encodeURIComponent(
+      `${scheme}://10.0.0.1:20880/${service}?application=shop&interface=${service}`,
+    );
+    tree.add(`/dubbo/${service}/${role}/${url}`, { session: '1' });
+  };
+  for (const service of ['shop.A', 'shop.B']) register(service, 'consumers', 'consumer');
+  tree.add('/dubbo/shop.A/providers');
+  register('shop.B', 'providers', 'dubbo');
+  const bench = new ApplicationBench(tree);
+  expect(await bench.run(120, 30)).toEqual(['application-no-provider']);
+  bench.denied.add('/dubbo/shop.B/providers');
+  tree.touch('/dubbo/shop.B/providers');
+  register('shop.A', 'providers', 'dubbo');
+  expect(await bench.run(120, 30)).toEqual([]);
+});
+
 describe('each newly broken unit reaches the webhook', () => {
   it.each(SEEDS.flatMap((seed) => [1, 100, 101].map((known) => [known, seed])))(
     'beside %i known partitions, with mutes and restarts, seed %i',

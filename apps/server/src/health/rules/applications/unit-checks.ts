@@ -7,7 +7,7 @@ import {
   unitName,
 } from '@vivarium/applications';
 import type { UnitStatus } from '@vivarium/contract';
-import { parentOf } from '@vivarium/jute';
+import { isWithin, parentOf } from '@vivarium/jute';
 import type { Course } from '../../../base/life-cycle.ts';
 import type { ApplicationState } from '../../../features/applications/tracker/state.ts';
 import { aboutOf, RULE_IDS, ruleOf } from '../../../features/applications/views/problems.ts';
@@ -145,9 +145,10 @@ function isHidden(
   // An application without processes shows nothing else. In a crash loop, its pending checks continue afterwards.
   if (first?.kind === 'gone' && then.symptoms[0]?.kind !== 'gone')
     return now.readAtMs - first.sinceMs < (phase === 'firing' ? RETIRED_MS : first.holdMs);
-  const isDenied = [...now.refusals].some((path) => !then.refusals.has(path));
+  const denied = [...now.refusals].filter((path) => !then.refusals.has(path));
+  const isDenied = denied.length > 0;
   // A service seems unused without its consumers, and served by old metadata without its providers.
-  if (symptom.kind === 'noProvider' && isDenied) return true;
+  if (symptom.kind === 'noProvider' && mayConcern(denied, symptom.unit.path, now)) return true;
   const isUnread = (): boolean => isDenied || unreadOf(now) !== null;
   if ('unit' in symptom) {
     const status = statusesOf(now).get(unitName(symptom.unit));
@@ -160,12 +161,27 @@ function isHidden(
   }
   if (symptom.kind === 'backlog') {
     const backlog = model.backlogs?.find(({ name }) => name === symptom.backlog.name);
-    return backlog === undefined ? isUnread() : backlog.waiting === null || isDenied;
+    return backlog === undefined
+      ? isUnread()
+      : backlog.waiting === null || mayConcern(denied, backlog.path, now);
   }
   const hasLostLeader = first?.kind === 'noLeader' && then.model.leaders?.[0]?.holder.is === 'held';
   if (symptom.kind === 'own' && phase === 'firing' && hasLostLeader) return true;
   if (symptom.kind === 'gone' && model.processes?.some(({ state }) => state !== 'gone')) return false;
   return isDenied || (unreadOf(then) === null && isUnread());
+}
+
+/** Whether one of `paths` may say something about the znode `subject`, because it lies in no other unit. */
+function mayConcern(
+  paths: readonly string[],
+  subject: string,
+  { model: { units = [] } }: ApplicationState,
+): boolean {
+  if (paths.length === 0) return false;
+  const others = new Set(units.map(({ path }) => path).filter((path) => !isWithin(subject, path)));
+  const isOfOther = (path: string): boolean =>
+    others.has(path) || (path !== '/' && isOfOther(parentOf(path)));
+  return !paths.every(isOfOther);
 }
 
 const statusesByName = new WeakMap<object, ReadonlyMap<string, UnitStatus | undefined>>();
