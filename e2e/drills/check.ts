@@ -1,5 +1,5 @@
 import { Vivarium } from '../harness/vivarium-up.ts';
-import { askDoctor, describeFinding, isAlarm } from './doctor.ts';
+import { askDoctor, type DoctorReport, describeFinding, isAlarm } from './doctor.ts';
 import type { Drill } from './drill.ts';
 import { isOwnRule, judge, type Verdict } from './judge.ts';
 import { type OpenOverview, openOverview } from './overview.ts';
@@ -39,8 +39,10 @@ export function checkDrill(drill: Drill, options: CheckOptions): Promise<CheckRe
     const ways = options.ways.filter((way) => way !== 'overview').filter((way) => way !== 'tap' || canTap);
     const overview = options.ways.includes('overview') ? await startDashboard(running) : null;
     const asked = ways.map(async (way) => {
-      const report = await askDoctor([...connection, ...flags[way]], seconds);
-      return [way, judge(drill, subjects, report)] as const;
+      const args = [...connection, ...flags[way]];
+      const report = await askDoctor(args, seconds);
+      const isOpen = drill.rule === null && report.state === 'checking';
+      return [way, judge(drill, subjects, isOpen ? await settle(drill, args, report) : report)] as const;
     });
     const struck = strike && scene.wait((seconds * 1_000) / 3).then(strike);
     const [verdicts] = await Promise.all([Promise.all(asked), struck, scene.wait(seconds * 1_000)]);
@@ -66,6 +68,17 @@ export function checkDrill(drill: Drill, options: CheckOptions): Promise<CheckRe
     }
     return { cells, problems };
   });
+}
+
+/**
+ * On a busy machine, a suspicion can be open when `--for` ends. A run that waits for open checks then decides
+ * the exit code, and the findings of both runs count.
+ */
+async function settle({ name }: Drill, args: readonly string[], first: DoctorReport): Promise<DoctorReport> {
+  const rules = first.unchecked.map(({ rule }) => rule).join(', ');
+  process.stdout.write(`${name}: doctor has not settled, and runs again. Not checked: ${rules}\n`);
+  const second = await askDoctor(args);
+  return { ...second, findings: [...first.findings, ...second.findings] };
 }
 
 async function startDashboard({ scene, connection, logFlags }: RunningDrill): Promise<OpenOverview> {

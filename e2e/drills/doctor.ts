@@ -22,6 +22,7 @@ export interface DoctorFinding {
 
 /** The fields of `vivarium doctor --json` that the drills read. */
 export interface DoctorReport {
+  readonly state?: string;
   readonly findings: readonly DoctorFinding[];
   readonly unchecked: readonly { readonly rule: string }[];
   readonly exitCode: number | null;
@@ -29,13 +30,16 @@ export interface DoctorReport {
 
 /** Time that `doctor` may need beyond `--for`, on a very busy machine. */
 const MARGIN_MS = 180_000;
+/** Longest run of `doctor` without `--for`. */
+const SETTLE_SECONDS = 600;
 
-/** Runs `vivarium doctor --json`; rejects if it prints no report. */
-export async function askDoctor(flags: readonly string[], seconds: number): Promise<DoctorReport> {
+/** Runs `vivarium doctor --json`; without `seconds`, until it has settled. Rejects if it prints no report. */
+export async function askDoctor(flags: readonly string[], seconds?: number): Promise<DoctorReport> {
+  const time = seconds === undefined ? [] : ['--for', `${seconds}s`];
   // Do not query the default AdminServer port: an unrelated server may listen there.
-  const args = ['doctor', '--json', '--for', `${seconds}s`, '--admin-port', '0', ...flags];
+  const args = ['doctor', '--json', ...time, '--admin-port', '0', ...flags];
   const { code, stdout, stderr } = await run(vivariumCommand.file, [...vivariumCommand.args, ...args], {
-    timeoutMs: seconds * 1_000 + MARGIN_MS,
+    timeoutMs: (seconds ?? SETTLE_SECONDS) * 1_000 + MARGIN_MS,
   });
   if (!stdout.startsWith('{'))
     throw new Error(`vivarium ${args.join(' ')}: exit code ${code}\n${stdout}${stderr}`);

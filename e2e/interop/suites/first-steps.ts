@@ -38,7 +38,9 @@ export const firstStepsSuite: Suite = {
         started(browser, command('locked\n'), (page) => changeAndUndo(page, other)),
       );
       await report.check('doctor checks the ensemble, and no command is blocked', async () => {
-        const { code, stdout } = await run('bash', ['-c', `${command('doctor')} --for 5s`], { cwd: ROOT });
+        // The short report can leave out the line about a blocked command.
+        const doctor = `${command('doctor')} --for 5s --verbose`;
+        const { code, stdout } = await run('bash', ['-c', doctor], { cwd: ROOT });
         // Findings are possible and true: the last dashboard was killed with its sessions, and other suites use the disk.
         expect(stdout.includes('checks are not complete') ? [3] : [0, 1, 2], stdout).toContain(code);
         expect(stdout).toMatch(/\d\d checks passed/);
