@@ -31,16 +31,24 @@ export async function terminate(child: ChildProcess): Promise<void> {
   await ended;
 }
 
-/** Starts `vivarium serve` with a file that declares one ensemble. Resolves once that ensemble is served. */
-export async function startServe(config: string, env: Environment = {}): Promise<ChildProcess> {
+/** Starts `vivarium serve` with a file that declares so many `ensembles`. Resolves once all are served. */
+export async function startServe(
+  config: string,
+  env: Environment = {},
+  ensembles = 1,
+): Promise<ChildProcess> {
   const child = launch(['serve', '--config', config], env);
   const stdout = child.stdout!;
   let last = '';
-  for await (last of createInterface({ input: stdout })) if (/"ensemble-(started|failed)"/.test(last)) break;
+  let started = 0;
+  for await (last of createInterface({ input: stdout })) {
+    if (last.includes('"ensemble-started"')) started += 1;
+    if (started === ensembles || last.includes('"ensemble-failed"')) break;
+  }
   stdout.resume();
-  if (last.includes('"ensemble-started"')) return child;
+  if (started === ensembles) return child;
   await terminate(child);
-  throw new Error(`vivarium serve did not start its ensemble: ${last}`);
+  throw new Error(`vivarium serve did not start its ensembles: ${last}`);
 }
 
 /** A `vivarium up` process, started like a user would. */

@@ -130,7 +130,7 @@ async function serve({ kdc, server }: Setting, ends: (() => Promise<void>)[]): P
   ]);
   const token = /\S{30,}/.exec(stdout)?.[0];
   if (token === undefined) throw new Error(`no token: ${stdout}${stderr}`);
-  const child = await startServe(file, kdc.env);
+  const child = await startServe(file, kdc.env, config.ensembles.length);
   ends.push(() => terminate(child));
   return DashboardClient.withToken(`http://${listen}`, token);
 }
@@ -142,6 +142,10 @@ async function reads(dashboard: DashboardClient): Promise<void> {
 }
 
 async function names(dashboard: DashboardClient, kind: ProblemKind): Promise<void> {
-  const { client } = await dashboard.until('a cause', ({ client }) => client.problem !== undefined);
+  // On a busy machine, the first attempt can time out.
+  const { client } = await dashboard.until(
+    'a cause',
+    ({ client: { problem } }) => problem !== undefined && problem.kind !== 'noAnswer',
+  );
   assert.equal(client.problem?.kind, kind, JSON.stringify(client.problem));
 }

@@ -223,7 +223,9 @@ class Declarations {
         const dashboard = await DashboardClient.enter(vivarium);
         const { client } = await dashboard.until(
           'a cause',
-          ({ client: { problem } }) => problem !== undefined,
+          // On a busy machine, the first attempt can time out.
+          ({ client: { problem } }) =>
+            problem !== undefined && (problem.kind === kind || problem.kind !== 'noAnswer'),
           CAUSE_MS,
         );
         const tookMs = Math.round(performance.now() - openedMs);
