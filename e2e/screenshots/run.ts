@@ -55,7 +55,7 @@ async function takeAll(browser: Browser, vivarium: Vivarium): Promise<void> {
   await show('ensemble');
 
   await filmFailover(page, vivarium.origin);
-  await show('overview', '', /Healthy|Nothing found/);
+  await show('overview', '', /^(?!Checking)./);
   const chinese = await newPage(browser, vivarium, 'zh-CN');
   await capture(chinese, 'overview.zh');
   await chinese.close();

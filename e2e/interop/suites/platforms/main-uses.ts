@@ -56,8 +56,12 @@ export async function checkMainUses(
   await report.check('a killed leader is shown as a failover with its outage', async () => {
     await open('ensemble');
     await press('Kill the leader');
-    await click(By.xpath('(//dialog//button)[last()]'));
-    await expectTexts('[data-testid=verdict]').toEqual([expect.stringContaining('2 of 3 voters')]);
+    // The button ignores clicks in its first moment.
+    await expect(async () => {
+      for (const button of await browser.findElements(By.xpath('(//dialog//button)[last()]')))
+        await button.click();
+      expect(await textsOf('[data-testid=verdict]')).toEqual([expect.stringContaining('2 of 3 voters')]);
+    }).toPass(PATIENCE);
     await open('failover');
     await expectTexts('[data-state=ended] [data-testid=gap-ms]').toEqual([expect.stringMatching(/\d/)]);
   });
