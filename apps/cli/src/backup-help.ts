@@ -9,7 +9,7 @@ unless it is encrypted.
   --connect-config FILE        the same, with TLS and logins from a YAML file. All other options under
                                "Existing servers" in "vivarium up --help" apply too, such as --tap
   --to DIR                     folder of the backups; each gets a folder in it
-  --s3 FILE                    S3-compatible storage instead, as described in a YAML file (docs/backups.md)
+  --s3 FILE                    S3-compatible storage instead, as described in a YAML file (docs/guide/backups.md)
   --source tap|admin|walk      the only source to use; without it, the first that works: the tap (with --tap),
                                the AdminServer of 3.9, a client's walk
   --keep 2d,7d,4w              then deletes this ensemble's older backups: keeps all for 2 days, one a day for

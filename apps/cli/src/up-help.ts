@@ -14,7 +14,7 @@ The page
   --protect /a,/b              paths whose writes must be confirmed, in addition to /zookeeper
   --alerts FILE                sends alerts as configured in the "alerts:" section of a YAML file
 
-Backups (docs/backups.md)
+Backups (docs/guide/backups.md)
   --backup-every 6h            makes a backup at this interval
   --backup-at 02:00            or daily at this time; "02:00 UTC" names a time zone
   --backup-keep 2d,7d,4w       how long to keep all backups, one a day, and one a week
@@ -43,7 +43,7 @@ An ensemble on this machine
 Existing servers
   --saved                      opens only the connections that you made on the page
   --connect HOST:PORT,…/CHROOT
-  --connect-config FILE        the same, with TLS and logins from a YAML file (docs/connecting.md)
+  --connect-config FILE        the same, with TLS and logins from a YAML file (docs/guide/connecting.md)
                                or from a zoo.cfg, server.properties, hbase-site.xml, ClickHouse's XML or solr.in.sh
   --client-config FILE         adds a JAAS file, or the zookeeper.* properties of a client; once for each file
   --ensemble NAME              the ensemble to use if that file has several

@@ -42,7 +42,7 @@ function teamFile(sections: string): string {
 }
 
 describe('the YAML examples of the manual', () => {
-  it.each(['team.md', 'alerts.md'])('in %s are valid sections of vivarium.yaml', async (name) => {
+  it.each(['guide/team.md', 'guide/alerts.md'])('in %s are valid sections of vivarium.yaml', async (name) => {
     const blocks = [...page(name).matchAll(/^```yaml\n([\s\S]*?)^```$/gm)];
     expect(blocks).not.toEqual([]);
     for (const [, block = ''] of blocks)
@@ -50,17 +50,17 @@ describe('the YAML examples of the manual', () => {
   });
 
   it('let the editors of the example write in the ensemble tagged PROD', async () => {
-    const { ensembles } = await readTeamFile(teamFile(example('team.md', 'group:developers')));
+    const { ensembles } = await readTeamFile(teamFile(example('guide/team.md', 'group:developers')));
     expect(ensembles[0]).toMatchObject({ name: 'prod', tag: 'PROD', writes: { mode: 'review' } });
   });
 
   it('include a valid list of alert rules', async () => {
-    const { alerts } = await readTeamFile(teamFile(example('alerts.md', '{ when:')));
+    const { alerts } = await readTeamFile(teamFile(example('guide/alerts.md', '{ when:')));
     expect(alerts?.rules).toHaveLength(3);
   });
 
   it('include a valid file for --connect-config', async () => {
-    const file = saved('client.yaml', example('connecting.md', 'chroot: /payments'));
+    const file = saved('client.yaml', example('guide/connecting.md', 'chroot: /payments'));
     expect(await loadEnsemble(file, null, parseConnectString)).toMatchObject({
       name: 'prod',
       auth: [{ scheme: 'digest' }, { scheme: 'sasl' }],
@@ -68,9 +68,9 @@ describe('the YAML examples of the manual', () => {
   });
 });
 
-describe('the commands in docs/team.md', () => {
+describe('the commands in docs/guide/team.md', () => {
   function vivarium(command: string) {
-    const file = teamFile(example('team.md', 'group:developers'));
+    const file = teamFile(example('guide/team.md', 'group:developers'));
     const [, ...args] = command.replace(/^\$ /, '').split(' ');
     return run(
       launcher,
@@ -79,25 +79,25 @@ describe('the commands in docs/team.md', () => {
   }
 
   it('check the file', async () => {
-    expect((await vivarium(example('team.md', 'vivarium check'))).stdout).toContain('has no mistakes');
+    expect((await vivarium(example('guide/team.md', 'vivarium check'))).stdout).toContain('has no mistakes');
   });
 
   it.each(['account', 'token'])('add a login with vivarium %s', async (kind) => {
     const { code, stderr } = await vivarium(
-      `${example('team.md', `vivarium ${kind} add`)} --config vivarium.yaml`,
+      `${example('guide/team.md', `vivarium ${kind} add`)} --config vivarium.yaml`,
     );
     expect(code, stderr).toBe(0);
   });
 
   it('explain a refusal as printed', async () => {
-    const [command = '', ...printed] = example('team.md', 'access explain').split('\n');
+    const [command = '', ...printed] = example('guide/team.md', 'access explain').split('\n');
     const anyLine = (text: string) => text.replace(/line \d+/, 'line N');
     expect(anyLine((await vivarium(command)).stdout)).toBe(anyLine(printed.join('\n')));
   });
 });
 
-describe('the zoo.cfg and JAAS examples in docs/server.md', () => {
-  const block = (containing: string) => example('server.md', containing);
+describe('the zoo.cfg and JAAS examples in docs/guide/server.md', () => {
+  const block = (containing: string) => example('guide/server.md', containing);
 
   function memberConfig(lines: string) {
     saved('myid', '1\n');

@@ -14,8 +14,8 @@ export interface Page extends Rendered {
 
 /** Derives a page's address from its name and language alone, so that moving it to another folder breaks no link. */
 function identityOf(path: string): Pick<Page, 'topic' | 'language' | 'address'> {
-  const topic = posix.basename(path).replace(/(\.zh)?\.md$/, '');
-  return /^zh\/|\.zh\.md$/.test(path)
+  const topic = posix.basename(path, '.md');
+  return path.startsWith('zh/')
     ? { topic, language: 'zh', address: `${topic}.zh.html` }
     : { topic, language: 'en', address: `${topic}.html` };
 }

@@ -2,21 +2,24 @@ import type { ManualTopic } from '../src/shared/ui/manual-link.tsx';
 
 /** The section in docs/ for each topic that the page links to. Without a Chinese one, the English one is shown. */
 export const SECTIONS: Readonly<Record<ManualTopic, { readonly en: string; readonly zh?: string }>> = {
-  start: { en: 'first-steps.md', zh: 'first-steps.zh.md' },
-  errors: { en: 'error-codes.md#error-codes' },
-  connectionLoss: { en: 'troubleshooting.md#connectionloss', zh: 'troubleshooting.zh.md#connectionloss' },
-  connecting: { en: 'connecting.md', zh: 'connecting.zh.md' },
-  lists: {
-    en: 'troubleshooting.md#lists-of-sessions-or-watches-are-empty',
-    zh: 'troubleshooting.zh.md#会话或-watch-列表是空的',
+  start: { en: 'guide/first-steps.md', zh: 'zh/first-steps.md' },
+  errors: { en: 'reference/error-codes.md#error-codes' },
+  connectionLoss: {
+    en: 'guide/troubleshooting.md#connectionloss',
+    zh: 'zh/troubleshooting.md#connectionloss',
   },
-  alerts: { en: 'alerts.md#send-alerts-to-a-chat' },
-  audit: { en: 'dashboard.md#audit-log' },
-  backups: { en: 'backups.md', zh: 'backups.zh.md' },
-  ensembles: { en: 'dashboard.md#several-ensembles' },
-  failover: { en: 'pages.md#failover' },
-  health: { en: 'health.md#what-healthy-means', zh: 'health.zh.md#状态良好的含义' },
-  jobs: { en: 'dashboard.md#jobs' },
-  metrics: { en: 'history.md#metrics' },
-  recipes: { en: 'pages.md#recipes' },
+  connecting: { en: 'guide/connecting.md', zh: 'zh/connecting.md' },
+  lists: {
+    en: 'guide/troubleshooting.md#lists-of-sessions-or-watches-are-empty',
+    zh: 'zh/troubleshooting.md#会话或-watch-列表是空的',
+  },
+  alerts: { en: 'guide/alerts.md#send-alerts-to-a-chat' },
+  audit: { en: 'guide/dashboard.md#audit-log' },
+  backups: { en: 'guide/backups.md', zh: 'zh/backups.md' },
+  ensembles: { en: 'guide/dashboard.md#several-ensembles' },
+  failover: { en: 'guide/pages.md#failover' },
+  health: { en: 'guide/health.md#what-healthy-means', zh: 'zh/health.md#状态良好的含义' },
+  jobs: { en: 'guide/dashboard.md#jobs' },
+  metrics: { en: 'guide/history.md#metrics' },
+  recipes: { en: 'guide/pages.md#recipes' },
 };

@@ -31,9 +31,9 @@ it('escapes markup, and gives repeated headings the anchors that GitHub does', (
 it.each([
   ['tree.md#undo', '.', 'tree.html#undo'],
   ['../guide/tree.md#undo', 'reference', 'tree.html#undo'],
-  ['tree.zh.md', '.', 'tree.zh.html'],
+  ['zh/tree.md', '.', 'tree.zh.html'],
   ['tree.md', 'zh', 'tree.zh.html'],
-  ['../zh/tree.zh.md', 'guide', 'tree.zh.html'],
+  ['../zh/tree.md', 'guide', 'tree.zh.html'],
   ['../images/tree.webp', 'guide', 'images/tree.webp'],
   ['../../LICENSE', 'guide', null],
 ])('serves the link %s in the folder %s as %s', (target, folder, address) => {

@@ -54,7 +54,7 @@ async function onceConnected(...request: Parameters<typeof shell>): Promise<stri
 }
 
 async function tryUp(): Promise<void> {
-  const [starting = '', connecting = ''] = example('dashboard.md', 'vivarium up --connect').split('\n');
+  const [starting = '', connecting = ''] = example('guide/dashboard.md', 'vivarium up --connect').split('\n');
   const flagsOf = (line: string) => line.replace(/ +#.*/, '').split(' ').slice(2);
   const first = await Vivarium.up(...flagsOf(starting));
   let second: Vivarium | undefined;
@@ -76,12 +76,12 @@ async function tryHttpApi(): Promise<void> {
     const cwd = freshDirectory('http-api');
     const token = new URL(server.url).searchParams.get('token') as string;
     const here = { 'http://127.0.0.1:8080': server.origin, TOKEN: token };
-    const [enter = '', list = ''] = example('http-api.md', 'enter?token').split('\n');
+    const [enter = '', list = ''] = example('reference/http-api.md', 'enter?token').split('\n');
     await shell(cwd, enter, here);
     expect(await onceConnected(cwd, list, here), '"name":"zookeeper"');
-    const creation = example('http-api.md', '/api/tree/create');
+    const creation = example('reference/http-api.md', '/api/tree/create');
     expect(await onceConnected(cwd, creation, here), '"path":"/hello"');
-    expect(await shell(cwd, example('http-api.md', '/metrics'), here), '# TYPE ');
+    expect(await shell(cwd, example('reference/http-api.md', '/metrics'), here), '# TYPE ');
     const client = await server.client();
     const { data } = await client.getData('/hello');
     await client.close();
@@ -97,7 +97,7 @@ async function tryImport(): Promise<void> {
     const dashboard = await DashboardClient.enter(server);
     const { upload } = await dashboard.post<{ readonly upload: string }>(
       '/api/transfer/upload',
-      example('import.md', 'data of /shop/db itself'),
+      example('guide/import.md', 'data of /shop/db itself'),
       'application/x-ndjson',
     );
     const plan = await dashboard.job('/api/transfer/import-plan', { upload, target: '/' });
@@ -124,13 +124,13 @@ async function tryBackup(): Promise<void> {
   try {
     await shell(cwd, start, here);
     await withClient(port, (client) => client.create('/kept', null));
-    await shell(cwd, example('operations.md', 'tar -czf'), here);
+    await shell(cwd, example('guide/operations.md', 'tar -czf'), here);
     await withClient(port, (client) => client.create('/after-the-backup', null));
-    await shell(cwd, inlineExample('operations.md', 'zkServer.sh stop /'), here);
-    await shell(cwd, example('operations.md', 'tar -xzf'), here);
+    await shell(cwd, inlineExample('guide/operations.md', 'zkServer.sh stop /'), here);
+    await shell(cwd, example('guide/operations.md', 'tar -xzf'), here);
     await shell(cwd, start, here);
     await expectChildren(port, 'kept zookeeper');
-    expect(await shell(cwd, example('operations.md', 'zkServer.sh restart'), here), 'Mode: standalone');
+    expect(await shell(cwd, example('guide/operations.md', 'zkServer.sh restart'), here), 'Mode: standalone');
   } finally {
     await shell(cwd, 'zkServer.sh stop /etc/zookeeper/conf/zoo.cfg', here);
   }
@@ -153,8 +153,9 @@ async function tryAdminServer(): Promise<void> {
   };
   // Find each example in the manual by the address that it contains. If the manual changes a port, the lookup fails
   // instead of running the example with a port that was not replaced.
-  const curl = (address: string) => shell(cwd, example('server.md', `http://127.0.0.1${address}`), here);
-  appendFileSync(configPath, replace(example('server.md', 'httpPort=7000'), here));
+  const curl = (address: string) =>
+    shell(cwd, example('guide/server.md', `http://127.0.0.1${address}`), here);
+  appendFileSync(configPath, replace(example('guide/server.md', 'httpPort=7000'), here));
   try {
     await shell(cwd, 'zkServer.sh start /etc/zookeeper/conf/zoo.cfg', here);
     await withClient(port, (client) => client.create('/kept', null));
@@ -168,7 +169,7 @@ async function tryAdminServer(): Promise<void> {
       name.startsWith('before-restore-'),
     );
     if (replaced === undefined) throw new Error('restore did not keep the replaced files');
-    await shell(cwd, example('operations.md', 'before-restore-1a'), {
+    await shell(cwd, example('guide/operations.md', 'before-restore-1a'), {
       ...here,
       'before-restore-1a': replaced,
     });
@@ -188,17 +189,17 @@ async function tryTls(): Promise<void> {
     'npx --no vivarium': vivarium,
   };
   mkdirSync(join(cwd, 'data'));
-  await shell(cwd, example('server.md', 'openssl req'), here);
-  const config = replace(example('server.md', 'ssl.clientAuth=need'), here);
+  await shell(cwd, example('guide/server.md', 'openssl req'), here);
+  const config = replace(example('guide/server.md', 'ssl.clientAuth=need'), here);
   writeFileSync(
     join(cwd, 'zoo.cfg'),
     `${config}secureClientPortAddress=127.0.0.1\nadmin.enableServer=false\n`,
   );
-  writeFileSync(join(cwd, 'client.yaml'), replace(example('server.md', 'name: secured'), here));
+  writeFileSync(join(cwd, 'client.yaml'), replace(example('guide/server.md', 'name: secured'), here));
   try {
     await shell(cwd, 'zkServer.sh start /etc/zookeeper/conf/zoo.cfg', here);
-    expect(await shell(cwd, example('server.md', 'whoami'), here), 'x509: CN=client');
-    const flags = example('server.md', 'CLIENT_JVMFLAGS=');
+    expect(await shell(cwd, example('guide/server.md', 'whoami'), here), 'x509: CN=client');
+    const flags = example('guide/server.md', 'CLIENT_JVMFLAGS=');
     expect(
       await shell(cwd, `${flags}zkServer.sh status /etc/zookeeper/conf/zoo.cfg`, here),
       'Mode: standalone',

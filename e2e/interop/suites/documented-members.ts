@@ -34,7 +34,7 @@ export async function tryLaunchers(): Promise<void> {
   const cwd = freshDirectory('launcher-example');
   const { configPath, port } = await writeConfig(cwd);
   const ours = { 'npx --no vivarium': vivarium };
-  const background = localised(example('server.md', 'conf status'), {
+  const background = localised(example('guide/server.md', 'conf status'), {
     'apps/cli/bin/zkServer.sh': vivariumScript,
     '/etc/zookeeper/conf': cwd,
   });
@@ -43,7 +43,7 @@ export async function tryLaunchers(): Promise<void> {
   } finally {
     await shell(cwd, `zkServer.sh stop ${configPath}`, {});
   }
-  const foreground = localised(example('server.md', 'start-foreground zoo.cfg'), ours);
+  const foreground = localised(example('guide/server.md', 'start-foreground zoo.cfg'), ours);
   await whileRunning(cwd, foreground, () => untilMode(port, 'standalone'));
 }
 
@@ -51,7 +51,7 @@ export async function tryMoveFromApache(): Promise<void> {
   const cwd = freshDirectory('move-example');
   const { configPath, port } = await writeConfig(cwd);
   const apache = copyOfApacheScript(cwd);
-  const move = localised(example('operations.md', '/usr/share/zookeeper'), {
+  const move = localised(example('guide/operations.md', '/usr/share/zookeeper'), {
     '/usr/share/zookeeper/bin/zkServer.sh': apache,
     '/opt/vivarium/apps/cli/bin/zkServer.sh': vivariumScript,
     [CONFIG]: configPath,
@@ -103,14 +103,14 @@ function typeIntoCli(ensemble: Ensemble, session: string): Promise<string> {
 
 async function tryHandOver(ensemble: Ensemble): Promise<void> {
   const before = await ensemble.untilLed();
-  expect(await typeIntoCli(ensemble, example('operations.md', 'handover')), 'Another server leads');
+  expect(await typeIntoCli(ensemble, example('guide/operations.md', 'handover')), 'Another server leads');
   await untilMode(before.server.port, 'follower');
 }
 
 async function trySameAddress(ensemble: Ensemble): Promise<void> {
   const member = ensemble.member(3);
   const { dir, dataDir, port } = member.server;
-  const commands = localised(example('operations.md', 'echo 3 >'), {
+  const commands = localised(example('guide/operations.md', 'echo 3 >'), {
     [CONFIG]: configOf(member),
     '/var/lib/zookeeper': dataDir,
   });
@@ -134,7 +134,7 @@ async function tryNewAddress(ensemble: Ensemble): Promise<void> {
   const joiner = ensemble.member(4);
   const [, peerAddress = ''] =
     /^server\.4=(.*):observer$/m.exec(readFileSync(configOf(joiner), 'utf8')) ?? [];
-  const session = localised(example('operations.md', 'reconfig -add'), {
+  const session = localised(example('guide/operations.md', 'reconfig -add'), {
     'zk4:2888:3888': peerAddress,
     ';2181': `;${joiner.server.address}`,
   });

@@ -17,7 +17,7 @@ const command = (page: string, verb: string): string =>
 
 export async function trySchema(): Promise<void> {
   const cwd = freshDirectory('schema-example');
-  await shell(cwd, command('team.md', 'schema'), {});
+  await shell(cwd, command('guide/team.md', 'schema'), {});
   const { properties } = JSON.parse(readFileSync(join(cwd, 'vivarium.schema.json'), 'utf8'));
   expect(Object.keys(properties).join(' '), 'ensembles');
 }
@@ -28,23 +28,23 @@ export async function tryServe(): Promise<void> {
   const listen = `127.0.0.1:${await freePort()}`;
   const member = await startServer({ kind: 'vivarium' });
   try {
-    const smallest = localised(example('team.md', 'zk-staging.example.com'), {
+    const smallest = localised(example('guide/team.md', 'zk-staging.example.com'), {
       'zk1.example.com:2181,zk2.example.com:2181': member.address,
       'zk-staging.example.com:2181': member.address,
     });
-    const access = `access: [${inlineExample('http-api.md', '{ role: ')}]`;
+    const access = `access: [${inlineExample('reference/http-api.md', '{ role: ')}]`;
     writeFileSync(
       join(cwd, 'vivarium.yaml'),
       `${smallest}server: { listen: '${listen}' }\nlogin: { local: true }\n${access}\n`,
     );
-    const token = (await shell(cwd, command('http-api.md', 'token add'), {})).trim();
-    const curl = localised(example('http-api.md', 'Bearer $TOKEN'), {
+    const token = (await shell(cwd, command('reference/http-api.md', 'token add'), {})).trim();
+    const curl = localised(example('reference/http-api.md', 'Bearer $TOKEN'), {
       'https://zk.example.com': `http://${listen}`,
       $TOKEN: token,
     });
-    await whileRunning(cwd, command('team.md', 'serve --config'), async () => {
+    await whileRunning(cwd, command('guide/team.md', 'serve --config'), async () => {
       await untilPrinted(() => shell(cwd, curl, {}), 'token:ci');
-      await shell(cwd, command('http-api.md', 'token remove'), {});
+      await shell(cwd, command('reference/http-api.md', 'token remove'), {});
       await untilPrinted(() => shell(cwd, curl, {}), 'BAD_TOKEN');
     });
   } finally {

@@ -7,7 +7,7 @@ import { Vivarium } from '../../harness/vivarium-up.ts';
 import type { Suite } from '../report.ts';
 import { example, localised } from './documented-shell.ts';
 
-const PAGE = 'first-steps.md';
+const PAGE = 'guide/first-steps.md';
 const APACHE = '3.9.6';
 const ROOT = fileURLToPath(new URL('../../..', import.meta.url));
 const PATIENCE_MS = 60_000;
@@ -15,7 +15,7 @@ const PATIENCE_MS = 60_000;
 const NO_ADMIN = '--admin-port 0';
 const expect = expectAtOnce.configure({ timeout: PATIENCE_MS });
 
-/** Follows docs/first-steps.md: its commands as they are printed, and its buttons by their names. */
+/** Follows docs/guide/first-steps.md: its commands as they are printed, and its buttons by their names. */
 export const firstStepsSuite: Suite = {
   name: 'first steps',
   async run(report) {

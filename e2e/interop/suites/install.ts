@@ -113,10 +113,10 @@ async function opensPage(file: string, words: readonly string[], cwd = freshDire
   }
 }
 
-/** Runs the examples of docs/install.md, and type-checks them against the installed package. */
+/** Runs the examples of docs/guide/install.md, and type-checks them against the installed package. */
 async function examples(report: SuiteReport, project: string): Promise<void> {
-  const client = example('install.md', "from 'vivarium';\n\nconst zk");
-  const cluster = example('install.md', 'TestingCluster.start({ members: 3 });');
+  const client = example('guide/install.md', "from 'vivarium';\n\nconst zk");
+  const cluster = example('guide/install.md', 'TestingCluster.start({ members: 3 });');
   writeFileSync(join(project, 'cluster.test.js'), cluster);
   await report.check('the example with TestingCluster passes', async () => {
     const args = ['--test', '--test-reporter=tap', 'cluster.test.js'];

@@ -22,7 +22,7 @@ interface Key {
 
 const INTRO = `# Keys of vivarium.yaml
 
-This page lists every key of the file that [\`vivarium serve\`](team.md) reads. It is generated from the schema.
+This page lists every key of the file that [\`vivarium serve\`](../guide/team.md) reads. It is generated from the schema.
 A file for \`--connect-config\` takes the keys of one entry of \`ensembles\`, and a file for \`--alerts\` the section \`alerts\`.
 \`vivarium check FILE\` finds mistakes, and \`vivarium schema\` prints the schema for your editor.
 
@@ -80,9 +80,9 @@ it('describes every key of vivarium.yaml', () => {
   expect(keys.filter(({ schema }) => !schema.description).map(({ path }) => path)).toEqual([]);
 });
 
-it('lists the keys in docs/configuration.md; renew it with --update', async () => {
+it('lists the keys in docs/reference/configuration.md; renew it with --update', async () => {
   const sections = keys.map(
     (key) => (key.path.includes('.') ? '' : `\n## ${key.path}\n\n${HEAD}`) + rowOf(key),
   );
-  await expect(INTRO + sections.join('')).toMatchFileSnapshot('../../../docs/configuration.md');
+  await expect(INTRO + sections.join('')).toMatchFileSnapshot('../../../docs/reference/configuration.md');
 });

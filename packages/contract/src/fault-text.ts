@@ -7,7 +7,7 @@ export interface FaultText {
 }
 
 /**
- * All error codes of the API: first ZooKeeper's own, then ours. `docs/error-codes.md` lists them too;
+ * All error codes of the API: first ZooKeeper's own, then ours. `docs/reference/error-codes.md` lists them too;
  * `packages/tooling/test/fault-table.test.ts` says how to update that list.
  */
 export const FAULT_TEXTS = {

@@ -47,7 +47,7 @@ beforeEach(() => {
   put('apps/cli/bin/vivarium.js', "console.log('ran vivarium');");
   put('apps/server/src/main.ts');
   put('apps/web/src/main.tsx');
-  put('docs/tree.md');
+  put('docs/guide/tree.md');
 });
 
 it('npm start builds the bundle and the page once, names each step, and checks no types', () => {

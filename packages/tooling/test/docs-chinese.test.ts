@@ -6,10 +6,10 @@ import { files, text } from './sources.ts';
 const linkFrom = (page: string, target: string): string => posix.relative(posix.dirname(page), target);
 
 const pairs = files
-  .filter((file) => file.endsWith('.zh.md'))
+  .filter((file) => file.startsWith('docs/zh/'))
   .map((chinese) => ({
     chinese,
-    english: chinese.replace('.zh.md', '.md').replace('docs/README', 'README'),
+    english: chinese.replace('docs/zh/README', 'README').replace('/zh/', '/guide/'),
   }));
 
 it.each(pairs)('links $english and $chinese to each other', ({ chinese, english }) => {

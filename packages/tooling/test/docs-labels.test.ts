@@ -27,7 +27,7 @@ function textsIn(language: string): RegExp[] {
 it.each(['en', 'zh'])('prints in bold only labels that the page has, in %s', (language) => {
   const texts = textsIn(language);
   const unknown = pages
-    .filter((page) => page.endsWith('.zh.md') === (language === 'zh'))
+    .filter((page) => page.startsWith('docs/zh/') === (language === 'zh'))
     .flatMap((page) =>
       [
         ...text(page)

@@ -3,7 +3,7 @@ import { dirname, join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { files, root, text } from './sources.ts';
 
-const pages = files.filter((file) => /^(README(\.zh)?\.md|docs\/.*\.md|packages\/README\.md)$/.test(file));
+const pages = files.filter((file) => /^(README\.md|docs\/.*\.md|packages\/README\.md)$/.test(file));
 /** Returns the text of a Markdown page without code blocks and inline code. */
 const prose = (page: string): string => text(page).replace(/^```[\s\S]*?^```|`[^`]*`/gm, '');
 
@@ -54,7 +54,7 @@ describe('the manual', () => {
 
   it('has the same commands in the English and the Chinese first steps', () => {
     const commands = (page: string) => text(page).match(/^```[\s\S]*?^```/gm);
-    expect(commands('docs/first-steps.zh.md')).toEqual(commands('docs/first-steps.md'));
+    expect(commands('docs/zh/first-steps.md')).toEqual(commands('docs/guide/first-steps.md'));
   });
 
   it('names only source files that exist', () => {

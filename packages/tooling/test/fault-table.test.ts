@@ -3,7 +3,7 @@ import { FAULT_TEXTS, type FaultText } from '@vivarium/contract';
 import { expect, it } from 'vitest';
 import { root, text } from './sources.ts';
 
-const PAGE = 'docs/error-codes.md';
+const PAGE = 'docs/reference/error-codes.md';
 const HEADING = '| Code | Meaning | What to do |\n|---|---|---|\n';
 
 /** Creates the table, sorted by code so that readers can look one up. */
@@ -26,6 +26,6 @@ function withTable(page: string, table: string): string {
 // After a change of FAULT_TEXTS, write the table again with this command. Keep `-u` at the end; otherwise it takes the
 // file name as its value.
 // npx vitest run --config=packages/tooling/vitest.config.ts packages/tooling/test/fault-table.test.ts -u
-it('docs/error-codes.md lists every code of FAULT_TEXTS with its text (run with -u to rewrite it)', async () => {
+it('docs/reference/error-codes.md lists every code of FAULT_TEXTS with its text (run with -u to rewrite it)', async () => {
   await expect(withTable(text(PAGE), faultTable(FAULT_TEXTS))).toMatchFileSnapshot(join(root, PAGE));
 });

@@ -2,7 +2,7 @@ import { posix } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { files, importsOf, sources, text } from './sources.ts';
 
-/** Packages that each package may import: the table of docs/architecture.md as data. */
+/** Packages that each package may import: the table of docs/development/architecture.md as data. */
 const ALLOWED: Record<string, readonly string[]> = {
   'packages/jute': [],
   'packages/timeline': [],

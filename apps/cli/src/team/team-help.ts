@@ -2,7 +2,7 @@
 export const SERVE_HELP = `Usage: vivarium serve [--config FILE]
 
 Serves one page for a team, until SIGTERM: all ensembles, logins and roles of FILE, a vivarium.yaml
-(docs/team.md). The file is read again on SIGHUP and when it changes.
+(docs/guide/team.md). The file is read again on SIGHUP and when it changes.
 
   --config FILE   the configuration file
 
@@ -13,7 +13,7 @@ The smallest file:
     - name: prod
       connect: zk1:2181,zk2:2181,zk3:2181
 
-Without --config, variables stand for the keys of that file (docs/variables.md). The smallest set:
+Without --config, variables stand for the keys of that file (docs/reference/variables.md). The smallest set:
 
   VIVARIUM_ENSEMBLES_0_NAME=prod
   VIVARIUM_ENSEMBLES_0_CONNECT=zk1:2181,zk2:2181,zk3:2181

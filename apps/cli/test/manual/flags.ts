@@ -20,7 +20,7 @@ const CONNECTING = ['doctor', 'backup', 'restore'];
 
 export const flagsIn = (text: string): string[] => text.match(/(?<![\w-])--?[a-z][a-z\d-]*/g) ?? [];
 
-/** Returns the flags that docs/commands.md gives for a command. */
+/** Returns the flags that docs/reference/commands.md gives for a command. */
 export function flagsOf(name: string): string[] {
   const connection = CONNECTING.includes(name) ? UP_HELP.slice(UP_HELP.indexOf('Existing servers')) : '';
   return flagsIn(`--help -h ${COMMANDS[name]?.help} ${FURTHER_OPTIONS[name] ?? ''} ${connection}`);

@@ -38,7 +38,7 @@ const VARIABLES: readonly (readonly [name: string, fallback: string, meaning: st
     'If it is set, the server starts only if `dataDir` holds `version-2`.',
   ],
   ['NODE', '`node`', 'The Node.js program that `zkServer.sh` runs.'],
-  ['KRB5_CONFIG', '`/etc/krb5.conf`', 'Configuration of [Kerberos](kerberos.md).'],
+  ['KRB5_CONFIG', '`/etc/krb5.conf`', 'Configuration of [Kerberos](../guide/kerberos.md).'],
   ['KRB5CCNAME', "the system's", 'Ticket cache of Kerberos.'],
   ['KRB5_CLIENT_KTNAME', "the system's", 'Keytab with which Kerberos fetches tickets.'],
   ['KRB5_TRACE', 'not set', 'File to which Kerberos writes each step of a login, such as `/dev/stderr`.'],
@@ -48,7 +48,7 @@ const INTRO = `# Commands, flags and environment variables
 
 This page lists every command of \`vivarium\` with its flags, and the environment variables that it reads.
 It is generated from the command line. \`vivarium COMMAND --help\` prints the same text, and \`vivarium --version\` the version.
-The keys of vivarium.yaml are in [a list of their own](configuration.md), and those of zoo.cfg in [the server's page](server.md).
+The keys of vivarium.yaml are in [a list of their own](configuration.md), and those of zoo.cfg in [the server's page](../guide/server.md).
 `;
 
 const block = (content: string): string => `\n\`\`\`text\n${content.trimEnd()}\n\`\`\`\n`;
@@ -82,7 +82,7 @@ it('explains every environment variable that the product reads', () => {
   expect(read.filter((name) => !VARIABLES.some(([known]) => known === name))).toEqual([]);
 });
 
-it('lists the commands in docs/commands.md; renew it with --update', async () => {
+it('lists the commands in docs/reference/commands.md; renew it with --update', async () => {
   const commands = Object.entries(COMMANDS);
   const page = [
     INTRO,
@@ -100,5 +100,5 @@ it('lists the commands in docs/commands.md; renew it with --update', async () =>
       VARIABLES.map(([name, ...cells]) => [`\`${name}\``, ...cells]),
     ),
   ];
-  await expect(page.join('')).toMatchFileSnapshot('../../../../docs/commands.md');
+  await expect(page.join('')).toMatchFileSnapshot('../../../../docs/reference/commands.md');
 });

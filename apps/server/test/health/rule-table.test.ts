@@ -11,7 +11,7 @@ it('gives each rule its own names', () => {
   expect(names).toEqual([...new Set(names)]);
 });
 
-it('lists the rules in docs/health-rules.md; renew it with --update', async () => {
+it('lists the rules in docs/reference/health-rules.md; renew it with --update', async () => {
   const rows = RULES.map((rule) => {
     const { name, forMs } = alertOf(rule);
     const alert = rule.level === 'advice' ? 'if listed' : after(forMs);
@@ -32,8 +32,8 @@ it('lists the rules in docs/health-rules.md; renew it with --update', async () =
   const table = [head, head.map(() => '---'), ...rows].map((cells) => `| ${cells.join(' | ')} |\n`).join('');
   const intro =
     'This table is generated from the rules. A finding can have another level than its rule, as when a limit is reached.\n' +
-    '[Health](health.md) explains the levels, the sources and their cost.';
+    '[Health](../guide/health.md) explains the levels, the sources and their cost.';
   await expect(`# Health rules\n\n${intro}\n\n${table}`).toMatchFileSnapshot(
-    '../../../../docs/health-rules.md',
+    '../../../../docs/reference/health-rules.md',
   );
 });

@@ -11,7 +11,7 @@ import type { CreateWrite } from './write-request.ts';
 
 /**
  * Prepares the create operations. The order of the checks determines which error a client gets
- * (docs/protocol.md, section 2).
+ * (docs/development/protocol.md, section 2).
  */
 export function prepareCreate(state: ServerState, context: WriteContext, request: CreateWrite): Prepared {
   const refused = checkMode(state, request);

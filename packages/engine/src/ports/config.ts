@@ -1,7 +1,7 @@
 import type { SaslLogins } from './sasl.ts';
 
 /**
- * The part of zoo.cfg that a member needs; times in ms. Defaults are Apache's (docs/protocol.md, section 11).
+ * The part of zoo.cfg that a member needs; times in ms. Defaults are Apache's (docs/development/protocol.md, section 11).
  */
 export interface MemberConfig {
   /** Server id; a standalone server uses 1. */

@@ -31,7 +31,7 @@ import { OPEN_ACL } from './acl.ts';
 import type { NodeId } from './node-id.ts';
 import { skipOpenAcl } from './open-acl-bytes.ts';
 
-// Body of a transaction, by the type in its header. Source: Apache's SerializeUtils; docs/protocol.md,
+// Body of a transaction, by the type in its header. Source: Apache's SerializeUtils; docs/development/protocol.md,
 // section 7.
 
 const aclVector = vector(acl);

@@ -12,7 +12,7 @@ afterAll(() => rmSync(folder, { recursive: true }));
 mkdirSync(join(folder, 'data'));
 writeFileSync(join(folder, 'data', 'myid'), '1\n');
 
-const page = readFileSync(new URL('../../../../docs/server.md', import.meta.url), 'utf8');
+const page = readFileSync(new URL('../../../../docs/guide/server.md', import.meta.url), 'utf8');
 
 /** Configuration of an ensemble member with a TLS port, so that every part of the configuration reader runs. */
 const complete: Readonly<Record<string, string>> = {
@@ -104,7 +104,7 @@ const refused = rowsUnder('Refused');
 const keysOf = (rows: readonly string[][]): string[] => rows.flatMap(([cell]) => codeIn(cell));
 const refusedKeys = keysOf(refused).map((line) => line.split('=')[0] as string);
 
-describe('the tables of zoo.cfg keys in docs/server.md', () => {
+describe('the tables of zoo.cfg keys in docs/guide/server.md', () => {
   it('list every key that the server reads', () => {
     const named = new Set([...keysOf(honoured), ...keysOf(passedOver), ...refusedKeys]);
     expect([...settings.read].filter((key) => !named.has(key))).toEqual([]);

@@ -1,4 +1,4 @@
-// Checks the subjects of commits: docs/contributing.md requires them to be short and imperative.
+// Checks the subjects of commits: docs/development/contributing.md requires them to be short and imperative.
 import { execFileSync } from 'node:child_process';
 import { root } from './run.mjs';
 

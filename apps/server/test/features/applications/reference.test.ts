@@ -29,7 +29,7 @@ const SIGNS: Readonly<Record<string, string>> = {
 const INTRO = `# Application reference
 
 This page lists the applications that Vivarium recognises, what their znodes mean, and which of them hold secrets.
-It is generated from the code. [Applications](applications.md) explains how to use the page, and how to declare your own application.
+It is generated from the code. [Applications](../guide/applications.md) explains how to use the page, and how to declare your own application.
 
 Paths are relative to the application's root. A name in capitals stands for any one name, \`*\` for any characters, and \`**\` for a znode
 and everything below it. The first row that matches applies. The risk is that of deleting the znode: \`harmful\` damages the application,
@@ -62,8 +62,8 @@ it('says how each application is recognised', () => {
   expect(Object.keys(SIGNS)).toEqual(APPLICATIONS.map(({ kind }) => kind));
 });
 
-it('lists the applications in docs/application-reference.md; renew it with --update', async () => {
+it('lists the applications in docs/reference/application-reference.md; renew it with --update', async () => {
   await expect(INTRO + APPLICATIONS.map(sectionOf).join('')).toMatchFileSnapshot(
-    '../../../../../docs/application-reference.md',
+    '../../../../../docs/reference/application-reference.md',
   );
 });

@@ -153,7 +153,7 @@ export class Election {
 
   /**
    * Updates our final vote to the epoch that the leader established. Otherwise a member that joins late could never
-   * collect a quorum of identical votes (docs/protocol.md, pitfall 6).
+   * collect a quorum of identical votes (docs/development/protocol.md, pitfall 6).
    */
   establish(epoch: number): void {
     this.standing = { ...this.standing, peerEpoch: epoch };
