@@ -7,6 +7,7 @@ import {
   type PlanRows,
   UPLOAD_TYPE,
 } from '@vivarium/contract';
+import { until } from '../../../e2e/harness/until.ts';
 import { enter, sessionStands, type TestDashboard } from './dashboard.ts';
 import { type Sent, send } from './send.ts';
 
@@ -58,12 +59,11 @@ export class Asker {
   }
 
   /** Polls a job until `isSo` returns true; by default until it has ended. */
-  async until(id: string, isSo = (job: JobView) => job.endedAtMs !== null): Promise<JobView> {
-    for (;;) {
+  until(id: string, isSo = (job: JobView) => job.endedAtMs !== null): Promise<JobView> {
+    return until(`job ${id} satisfies ${isSo}`, async () => {
       const job = await this.job(id);
-      if (isSo(job)) return job;
-      await new Promise((resolve) => setTimeout(resolve, 20));
-    }
+      return isSo(job) && job;
+    });
   }
 
   /** Starts a job and waits until it has ended. */

@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import type { DeclaredAlerts } from '@vivarium/config';
 import type { Right } from '@vivarium/contract';
 import { lineLogger, type RunningServer, startServer, zooConfigFrom } from '@vivarium/host';
+import { until } from '../../../e2e/harness/until.ts';
 import { stateOf } from '../src/storage/state/ensemble-state.ts';
 import { send } from './send.ts';
 import { type Serving, serve } from './serve.ts';
@@ -98,8 +99,8 @@ export async function startTestDashboard({
 
 /** Waits until the dashboard has its own ZooKeeper session; before that, it refuses all requests for znodes. */
 export async function sessionStands(base: string, cookie: string): Promise<void> {
-  while ((await send(`${base}/api/tree/node?path=/`, { headers: { cookie } })).status === 503)
-    await new Promise((resolve) => setTimeout(resolve, 20));
+  const readRoot = () => send(`${base}/api/tree/node?path=/`, { headers: { cookie } });
+  await until('the dashboard has a session', async () => (await readRoot()).status !== 503);
 }
 
 /** Signs in with a fresh token and returns the Cookie header. The session has the given rights, by default all. */

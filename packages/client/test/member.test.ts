@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { lineLogger, type RunningServer, startServer, zooConfigFrom } from '@vivarium/host';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { type ClientState, oneShotWatch, ZooKeeper, type ZooKeeperOptions } from '../src/index.ts';
+import { untilState } from './until-state.ts';
 
 // Tests the client against a Vivarium server, with real sockets and files.
 
@@ -38,16 +39,6 @@ async function connected(connectString: string, options: ZooKeeperOptions = {}):
   ends.push(() => client.close({ deadlineMs: 500 }));
   await client.connect();
   return client;
-}
-
-function until(client: ZooKeeper, name: ClientState['name']): Promise<void> {
-  return new Promise((resolve) => {
-    const end = client.subscribe((state) => {
-      if (state.name !== name) return;
-      end();
-      resolve();
-    });
-  });
 }
 
 const text = (data: Uint8Array | null) => (data === null ? null : Buffer.from(data).toString());
@@ -173,10 +164,10 @@ describe('a member that restarts', () => {
     const { watch, fired } = oneShotWatch();
     await client.getData('/e', { watch });
     const { sessionId } = client.state as ClientState & { sessionId: string };
-    const gone = until(client, 'disconnected');
+    const gone = untilState(client, 'disconnected');
     await first.stop();
     await gone;
-    const back = until(client, 'connected');
+    const back = untilState(client, 'connected');
     await member({ clientPort: port });
     await back;
     expect(client.state).toMatchObject({ sessionId, reattached: true });

@@ -14,7 +14,6 @@ import {
 } from '@vivarium/jute';
 import { afterEach, describe, expect, it, vi } from 'vitest';
 import {
-  type ClientState,
   MultiError,
   oneShotWatch,
   type WatchEvent,
@@ -24,6 +23,7 @@ import {
 } from '../src/index.ts';
 import { ZERO_STAT } from './machine/rig.ts';
 import { type Heard, type Script, ScriptedServer } from './scripted-server.ts';
+import { untilState } from './until-state.ts';
 
 const open: (() => Promise<unknown>)[] = [];
 
@@ -42,17 +42,6 @@ function clientOf(connectString: string, options: ZooKeeperOptions = {}): ZooKee
   const client = new ZooKeeper(connectString, { random: () => 0.999, ...options });
   open.push(() => client.close({ deadlineMs: 100 }));
   return client;
-}
-
-function until(client: ZooKeeper, name: ClientState['name']): Promise<ClientState> {
-  return new Promise((resolve) => {
-    if (client.state.name === name) resolve(client.state);
-    const end = client.subscribe((state) => {
-      if (state.name !== name) return;
-      end();
-      resolve(state);
-    });
-  });
 }
 
 function rejection(promise: Promise<unknown>): Promise<ZooKeeperError> {
@@ -385,7 +374,7 @@ describe('a persistent watch', () => {
     const next = rejection(stream.next());
     server.connections[0]?.socket.destroy();
     expect((await next).codeName).toBe('SESSIONEXPIRED');
-    await until(client, 'expired');
+    await untilState(client, 'expired');
   });
 });
 

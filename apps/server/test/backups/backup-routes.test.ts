@@ -2,11 +2,11 @@ import { readdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import type { AuditPage, BackupsView, Fault, HealthView, TicketResult } from '@vivarium/contract';
-import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { until } from '../../../../e2e/harness/until.ts';
 import { writeBackup } from '../history/past/written-backup.ts';
 import { type ServedFile, serveFile } from '../main/team/team-server.ts';
 
-const PATIENTLY = { timeout: 60_000, interval: 100 };
 const fileWith = (keys: string) => `
 ensembles: [{ name: pay, connect: "MEMBER", watch: { adminPort: 0 }, ${keys} }]
 access:
@@ -19,11 +19,11 @@ const SCHEDULE = 'backups: { every: 5000w, to: kept }';
 let served: ServedFile;
 let id: string;
 const view = async (who = 'owner') => (await served.as(who).get('/api/backups')).json<BackupsView>();
-const until = (isSo: (now: BackupsView) => boolean) =>
-  vi.waitUntil(async () => {
+const idleView = (isSo: (now: BackupsView) => boolean) =>
+  until(`the backups satisfy ${isSo}`, async () => {
     const now = await view();
     return now.running === null && isSo(now) && now;
-  }, PATIENTLY);
+  });
 
 async function download(who: string): Promise<Response> {
   const asker = served.as(who);
@@ -33,14 +33,14 @@ async function download(who: string): Promise<Response> {
 
 beforeAll(async () => {
   served = await serveFile(fileWith(SCHEDULE), ['admin', 'owner', 'keeper']);
-  id = (await until(({ backups }) => backups.length > 0)).backups[0]!.id;
+  id = (await idleView(({ backups }) => backups.length > 0)).backups[0]!.id;
 });
 afterAll(() => served.close());
 
 describe('backups of a team’s server', () => {
   it('are made up at the start only if a run was missed', async () => {
     await served.restart();
-    const { backups, schedule } = await until(() => true);
+    const { backups, schedule } = await idleView(() => true);
     expect(backups).toMatchObject([{ id, trigger: 'scheduled', state: 'verified', keptUntilMs: null }]);
     expect(schedule?.nextAtMs).toBeGreaterThan(Date.now());
   });
@@ -68,7 +68,7 @@ describe('backups of a team’s server', () => {
   it('are pinned and deleted, with each action in the audit log', async () => {
     const keeper = served.as('keeper');
     await keeper.post('/api/backups/start', {});
-    await until(({ backups }) => backups.length === 2);
+    await idleView(({ backups }) => backups.length === 2);
     await keeper.post('/api/backups/pin', { id, isPinned: true });
     expect((await keeper.post('/api/backups/delete', { id })).json<Fault>().code).toBe('BACKUP_PINNED');
     await keeper.post('/api/backups/pin', { id, isPinned: false });
@@ -97,7 +97,7 @@ describe('backups of a team’s server', () => {
     const snapshot = join(folder, old, 'version-2', 'snapshot.700000064');
     await writeFile(snapshot, (await readFile(snapshot)).fill(7, 30, 31));
     await served.restart();
-    await until(({ backups }) => backups.some((each) => each.id === old && each.state === 'damaged'));
+    await idleView(({ backups }) => backups.some((each) => each.id === old && each.state === 'damaged'));
     await served.as('owner').post('/api/backups/delete', { id: old });
   });
 
@@ -109,6 +109,6 @@ describe('backups of a team’s server', () => {
     const admin = served.as('admin');
     const isFound = async () =>
       (await admin.get('/api/health')).json<HealthView>().findings.find(({ rule }) => rule === 'backup');
-    await vi.waitFor(async () => expect((await isFound())?.evidence.en).toContain(folder), PATIENTLY);
+    await expect.poll(async () => (await isFound())?.evidence.en).toContain(folder);
   });
 });

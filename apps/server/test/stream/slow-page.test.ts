@@ -4,6 +4,7 @@ import type { AddressInfo } from 'node:net';
 import { type PageMessage, QUEUE_BYTES_MAX, type ServerMessage } from '@vivarium/contract';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { WebSocket, WebSocketServer } from 'ws';
+import { until } from '../../../../e2e/harness/until.ts';
 import { EnsembleViewModel } from '../../src/source/ensemble/view-model.ts';
 import { Hub, type PageState } from '../../src/stream/hub.ts';
 import { PageSocket } from '../../src/stream/page-socket.ts';
@@ -189,7 +190,7 @@ describe('page that does not read', () => {
     await flood(slow, await Page.open());
     const closed = once(slow.socket, 'close');
     nowMs += 31_000;
-    while (slow.ours.readyState === WebSocket.OPEN) await new Promise((resolve) => setTimeout(resolve, 20));
+    await until('the server closes the stream', () => slow.ours.readyState !== WebSocket.OPEN);
     slow.socket.resume();
     const [code] = (await closed) as [number];
     expect(code).toBe(1013);

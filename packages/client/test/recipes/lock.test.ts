@@ -1,6 +1,7 @@
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { type Lease, Lock, ReadWriteLock, type ZooKeeper } from '../../src/index.ts';
-import { Rig, until, untilTree } from './rig.ts';
+import { untilState } from '../until-state.ts';
+import { Rig, untilTree } from './rig.ts';
 
 let rig: Rig;
 beforeEach(async () => {
@@ -127,12 +128,12 @@ describe('a lock', () => {
     const lease = await new Lock(a, '/locks/restart').acquire();
     const next = waiting(new Lock(b, '/locks/restart'));
     await next.waits;
-    const gone = until(a, 'disconnected');
+    const gone = untilState(a, 'disconnected');
     const restarted = rig.restart();
     await gone;
     expect(lease.state).toBe('unconfirmed');
     await restarted;
-    await until(a, 'connected');
+    await untilState(a, 'connected');
     expect(lease.state).toBe('held');
     await lease.release();
     expect((await next.lease).token).toBeGreaterThan(lease.token);

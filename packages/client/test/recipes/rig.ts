@@ -3,7 +3,7 @@ import { type AddressInfo, connect, createServer, type Socket } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { lineLogger, type RunningServer, startServer, zooConfigFrom } from '@vivarium/host';
-import { type ClientState, ZooKeeper, type ZooKeeperOptions } from '../../src/index.ts';
+import { ZooKeeper, type ZooKeeperOptions } from '../../src/index.ts';
 
 /** A proxy between a client and the member, with which a test can interrupt their connection. */
 export interface Relay {
@@ -179,18 +179,6 @@ async function watchedGone(watcher: ZooKeeper, path: string): Promise<{ readonly
     for await (const event of stream) if (event.type === 'deleted') return;
   })();
   return { gone };
-}
-
-/** Resolves when the client is in this state. */
-export function until(client: ZooKeeper, name: ClientState['name']): Promise<void> {
-  return new Promise((resolve) => {
-    if (client.state.name === name) return resolve();
-    const end = client.subscribe((state) => {
-      if (state.name !== name) return;
-      end();
-      resolve();
-    });
-  });
 }
 
 /** Resolves when `isSo` returns true. Checks it again after every change below the path. */

@@ -4,13 +4,11 @@ import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { makeZxid } from '@vivarium/jute';
 import type { TimelineEvent } from '@vivarium/timeline';
-import { afterEach, beforeEach, expect, it, vi } from 'vitest';
+import { afterEach, beforeEach, expect, it } from 'vitest';
 import { QuorumTap, TreeHistory, TreeReplica } from '../../src/index.ts';
 import { Entries } from '../entries.ts';
 import { ManualClock } from '../manual-clock.ts';
 import { slowLeader } from './slow-leader.ts';
-
-const until = (check: () => void) => vi.waitFor(check, { timeout: 60_000, interval: 10 });
 
 let directory: string;
 let history: TreeHistory;
@@ -41,7 +39,7 @@ beforeEach(async () => {
   });
   expect(tap.lag).toBeNull();
   tap.start();
-  await until(() => expect(tap.leader).toBe(1));
+  await expect.poll(() => tap.leader).toBe(1);
 });
 afterEach(async () => {
   await tap.stop();
@@ -59,10 +57,10 @@ it('is behind by the age of the oldest reported transaction that it lacks, until
   clock.pass(500);
   expect(tap.lag).toEqual({ ms: 1_400, isBehind: true });
   leader.inform(first);
-  await until(() => expect(replica.zxid).toBe(first.zxid));
+  await expect.poll(() => replica.zxid).toBe(first.zxid);
   expect(tap.lag).toEqual({ ms: 500, isBehind: true });
   leader.inform(second);
-  await until(() => expect(tap.lag).toEqual({ ms: 0, isBehind: false }));
+  await expect.poll(() => tap.lag).toEqual({ ms: 0, isBehind: false });
 });
 
 it('does not wait for the start of an epoch, or for a transaction of another epoch', () => {
@@ -75,7 +73,7 @@ it('does not wait for the start of an epoch, or for a transaction of another epo
 it('disconnects when it is 30 s behind, so that the leader can free what it has queued', async () => {
   tap.noteCommitted(makeZxid(1, 1));
   clock.pass(30_000);
-  await until(() => expect([leader.isConnected(), lagsAtEnd]).toEqual([false, [30_000]]));
+  await expect.poll(() => [leader.isConnected(), lagsAtEnd]).toEqual([false, [30_000]]);
   const states = events.flatMap((event) => (event.type === 'meansChanged' ? [event.state] : []));
   expect(states[1]).toMatchObject({ name: 'failed', reason: { code: 'tapTooSlow', seconds: 30 } });
 });
@@ -84,7 +82,7 @@ it('disconnects sooner when 40,000 transactions wait for it, and does not come b
   tap.noteCommitted(makeZxid(1, 1));
   clock.pass(4_000);
   tap.noteCommitted(makeZxid(1, 40_001));
-  await until(() => expect([leader.isConnected(), lagsAtEnd]).toEqual([false, [4_000]]));
+  await expect.poll(() => [leader.isConnected(), lagsAtEnd]).toEqual([false, [4_000]]);
   // The mock leader refuses a second connection, which would change the state.
   await delay(200);
   expect(tap.state).toMatchObject({ name: 'failed', reason: { code: 'tapTooSlow', seconds: 4 } });
@@ -94,9 +92,9 @@ it('gives up a full sync behind which 40,000 transactions wait, and says so unti
   await tap.stop();
   leader = await slowLeader('snap');
   tap.start();
-  await until(() => expect(history.lastCopyMs).toBeGreaterThan(0));
+  await expect.poll(() => history.lastCopyMs).toBeGreaterThan(0);
   tap.noteCommitted(makeZxid(1, 1));
   tap.noteCommitted(makeZxid(1, 40_001));
-  await until(() => expect(leader.isConnected()).toBe(false));
+  await expect.poll(() => leader.isConnected()).toBe(false);
   expect(tap.state).toMatchObject({ name: 'waiting', reason: { code: 'copyTooSlow', minutes: 10 } });
 });

@@ -2,6 +2,7 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { lineLogger, startServer, zooConfigFrom } from '@vivarium/host';
+import { until } from '../../../../../e2e/harness/until.ts';
 import type { Principal } from '../../../src/base/principal.ts';
 import { cookieName } from '../../../src/http/session/cookie.ts';
 import { DashboardServer } from '../../../src/main/server.ts';
@@ -61,9 +62,10 @@ export async function startTeamPage(
     return Asker.of(base, { cookie: `${cookieName(server.port)}=${secret}`, origin: base });
   };
   const all = as({ who: 'test', rights: ['view'] });
-  for (const { name } of team.current().ensembles)
-    while ((await all.get(`/api/c/${name}/tree/node?path=/`)).status === 503)
-      await new Promise((resolve) => setTimeout(resolve, 20));
+  for (const { name } of team.current().ensembles) {
+    const readRoot = () => all.get(`/api/c/${name}/tree/node?path=/`);
+    await until(`${name} has a session`, async () => (await readRoot()).status !== 503);
+  }
   return {
     server,
     base,

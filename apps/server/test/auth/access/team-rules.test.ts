@@ -12,6 +12,7 @@ import {
 } from '@vivarium/contract';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { WebSocket } from 'ws';
+import { until } from '../../../../../e2e/harness/until.ts';
 import type { Asker } from '../../asker.ts';
 import { send } from '../../send.ts';
 import { declared, line, signedIn, TestSettings } from './team.ts';
@@ -113,7 +114,7 @@ it('each write needs a reason and a ticket where the file demands them', async (
 
 async function planned(who: Asker): Promise<JobView> {
   const { id } = await who.start('/api/c/strict/bulk/delete-plan', { path: '/apps' });
-  const plan = await until(who, id, isOver);
+  const plan = await untilJob(who, id, isOver);
   return who.start('/api/c/strict/bulk/delete', {
     plan: plan.id,
     digest: plan.digest,
@@ -121,12 +122,11 @@ async function planned(who: Asker): Promise<JobView> {
   });
 }
 const jobOf = (who: Asker, id: string) => who.get(`/api/c/strict/jobs/one?id=${id}`);
-async function until(who: Asker, id: string, isSo: (job: JobView) => boolean): Promise<JobView> {
-  for (;;) {
+function untilJob(who: Asker, id: string, isSo: (job: JobView) => boolean): Promise<JobView> {
+  return until(`job ${id} satisfies ${isSo}`, async () => {
     const { job } = (await jobOf(who, id)).json<{ job: JobView }>();
-    if (isSo(job)) return job;
-    await new Promise((resolve) => setTimeout(resolve, 20));
-  }
+    return isSo(job) && job;
+  });
 }
 const isWaiting = ({ fault }: JobView) => fault?.code === 'APPROVAL_NEEDED';
 const isOver = ({ endedAtMs }: JobView) => endedAtMs !== null;
@@ -135,18 +135,18 @@ it('a write to a subtree waits for approval, which is void once the subtree chan
   const approve = (who: Asker, id: string, more: object = {}) =>
     who.post('/api/c/strict/jobs/approve', { id, ...more });
   const { id } = await planned(olga);
-  expect((await until(olga, id, isWaiting)).state).toBe('waiting');
+  expect((await untilJob(olga, id, isWaiting)).state).toBe('waiting');
   expect(codeOf(await approve(olga, id))).toBe('OWN_PLAN');
   expect(codeOf(await approve(eve, id))).toBe('NO_RIGHT');
   expect(codeOf(await approve(olga, id, { alone: 'the site is down' }))).toBe('NO_RIGHT');
   expect(codeOf(await create(otto, 'strict', '/apps/b', WHY))).toBe('ok');
   expect(codeOf(await approve(otto, id))).toBe('ok');
-  expect((await until(olga, id, isOver)).fault?.code).toBe('SUBTREE_CHANGED');
+  expect((await untilJob(olga, id, isOver)).fault?.code).toBe('SUBTREE_CHANGED');
 
   const alone = await planned(ada);
-  await until(ada, alone.id, isWaiting);
+  await untilJob(ada, alone.id, isWaiting);
   expect(codeOf(await approve(ada, alone.id, { alone: 'the site is down' }))).toBe('ok');
-  expect((await until(ada, alone.id, isOver)).state).toBe('done');
+  expect((await untilJob(ada, alone.id, isOver)).state).toBe('done');
   const { messages } = (await ada.get('/api/c/strict/alerts')).json<{
     messages: { alert: { rule: string; about: string } }[];
   }>();
@@ -160,12 +160,12 @@ it('a write to a subtree waits for approval, which is void once the subtree chan
 describe('the plan of a job that waits for approval', () => {
   const guard = { reviewed: true, ...WHY };
   const start = async (route: string, body: object, isSo = isWaiting): Promise<JobView> =>
-    until(olga, (await olga.start(`/api/c/strict/${route}`, body)).id, isSo);
+    untilJob(olga, (await olga.start(`/api/c/strict/${route}`, body)).id, isSo);
   /** Returns the plan as the second person gets it, and cancels the job. */
   async function planOf({ id }: Pick<JobView, 'id'>) {
-    const { plan } = await until(otto, id, isWaiting);
+    const { plan } = await untilJob(otto, id, isWaiting);
     await olga.post('/api/c/strict/jobs/cancel', { id });
-    expect((await until(otto, id, isOver)).plan).toBeUndefined();
+    expect((await untilJob(otto, id, isOver)).plan).toBeUndefined();
     return { ...plan, counts: Object.fromEntries(plan?.counts ?? []) };
   }
   beforeAll(async () => {
@@ -214,7 +214,7 @@ describe('the plan of a job that waits for approval', () => {
     const move = await start('bulk/copy', { kind: 'move', path: '/plan', target: '/moved', guard });
     expect(move.plan).toMatchObject({ paths: ['/moved', '/plan'], nodes: 3 });
     await otto.post('/api/c/strict/jobs/approve', { id: move.id });
-    const { undo } = await until(olga, move.id, isOver);
+    const { undo } = await untilJob(olga, move.id, isOver);
     const { job } = (await olga.post('/api/c/strict/undo', { id: undo?.id, guard })).json<{ job: string }>();
     expect(await planOf({ id: job })).toMatchObject({ nodes: 6, counts: { create: 3, delete: 3 } });
   });
@@ -244,11 +244,11 @@ it('masked values are hidden, and each reveal is recorded', async () => {
   const query = { under: '/', query: 'secret', in: ['data'], as: 'text', matchCase: true };
   const found = async (who: Asker) => {
     const { job } = (await who.post('/api/c/hidden/bulk/search', query)).json<{ job: JobView }>();
-    for (;;) {
+    const ended = await until('the search ends', async () => {
       const now = (await who.get(`/api/c/hidden/jobs/one?id=${job.id}`)).json<{ job: JobView }>().job;
-      if (now.endedAtMs !== null) return now.itemsFound;
-      await new Promise((resolve) => setTimeout(resolve, 20));
-    }
+      return isOver(now) && now;
+    });
+    return ended.itemsFound;
   };
   const [forAda, forOlga] = [await found(ada), await found(olga)];
   expect(forAda - forOlga).toBe(2);
@@ -290,12 +290,12 @@ it('a lost role closes open pages and stops running jobs', async () => {
   await create(ada, 'strict', '/many/one', WHY);
   const copy = { kind: 'copy', path: '/many', target: '/copied', guard: { reviewed: true, ...WHY } };
   const job = await otto.start('/api/c/strict/bulk/copy', copy);
-  await until(otto, job.id, isWaiting);
+  await untilJob(otto, job.id, isWaiting);
   team.grant(LINES.slice(0, 1));
   await once(socket, 'close');
   expect(messages.at(-1)).toMatchObject({ type: 'refused', fault: { code: 'NO_RIGHT' } });
   expect(codeOf(await otto.get('/api/c/strict/guard'))).toBe('NO_RIGHT');
   await ada.post('/api/c/strict/jobs/approve', { id: job.id });
-  expect((await until(ada, job.id, isOver)).fault?.code).toBe('NO_RIGHT');
+  expect((await untilJob(ada, job.id, isOver)).fault?.code).toBe('NO_RIGHT');
   team.grant(LINES);
 });

@@ -16,6 +16,7 @@ import {
 } from '@vivarium/contract';
 import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest';
 import { WebSocket } from 'ws';
+import { until } from '../../../../../e2e/harness/until.ts';
 import type { TeamLogin } from '../../../src/auth/login/team-login.ts';
 import { Asker } from '../../asker.ts';
 import { type Sent, send } from '../../send.ts';
@@ -77,12 +78,11 @@ const withToken = async (name: string): Promise<Asker> =>
   Asker.of(page.base, { authorization: `Bearer ${await login.tokens.add(name, 3_600_000)}` });
 
 /** Polls a job until it has ended or waits for approval. */
-async function settled(id: string, isHeldEnough = true): Promise<JobView> {
-  for (;;) {
+function settled(id: string, isHeldEnough = true): Promise<JobView> {
+  return until(`job ${id} settles`, async () => {
     const { job } = (await ada.get(`${API}/jobs/one?id=${id}`)).json<JobResult>();
-    if (job.endedAtMs !== null || (isHeldEnough && job.fault?.code === 'APPROVAL_NEEDED')) return job;
-    await new Promise((resolve) => setTimeout(resolve, 10));
-  }
+    return (job.endedAtMs !== null || (isHeldEnough && job.fault?.code === 'APPROVAL_NEEDED')) && job;
+  });
 }
 const ended = (id: string): Promise<JobView> => settled(id, false);
 

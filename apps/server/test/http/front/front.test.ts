@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import type { EnsembleHours, EnsembleList, GuardView, NodeView } from '@vivarium/contract';
 import { lineLogger, type RunningServer, startServer, zooConfigFrom } from '@vivarium/host';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { until } from '../../../../../e2e/harness/until.ts';
 import { DashboardServer } from '../../../src/main/server.ts';
 import { stateOf } from '../../../src/storage/state/ensemble-state.ts';
 import { enter } from '../../dashboard.ts';
@@ -58,15 +59,13 @@ describe('a server with two ensembles', () => {
 
   it('writes to the one that the address names, and to the first one without a name', async () => {
     const headers = { cookie: await signIn(), origin: base() };
-    const create = async (prefix: string, path: string) => {
-      for (;;) {
+    const create = (prefix: string, path: string) =>
+      until(`${prefix} has a session`, async () => {
         const body = { path, data: '', kind: 'persistent' };
         const { status } = await send(`${base()}${prefix}/tree/create`, { method: 'POST', headers, body });
         // Retry on 503: the server refuses writes until it has opened its ZooKeeper session with this ensemble.
-        if (status !== 503) return status;
-        await new Promise((resolve) => setTimeout(resolve, 20));
-      }
-    };
+        return status !== 503 && status;
+      });
     expect(await create('/api/c/blue', '/in-blue')).toBe(200);
     expect(await create('/api', '/in-red')).toBe(200);
     const has = async (name: string, path: string) =>

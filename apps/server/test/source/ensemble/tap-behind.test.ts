@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { DataSourceView } from '@vivarium/contract';
 import { EMPTY_VIEW, type EnsembleView } from '@vivarium/timeline';
-import { expect, it, onTestFinished, vi } from 'vitest';
+import { expect, it, onTestFinished } from 'vitest';
 import { Entries } from '../../../../../packages/observe/test/entries.ts';
 import { slowLeader } from '../../../../../packages/observe/test/tap/slow-leader.ts';
 import { connectionView } from '../../../src/source/ensemble/connections.ts';
@@ -12,7 +12,6 @@ import { QuorumObserver } from '../../../src/source/ensemble/quorum-observer.ts'
 import { Hub } from '../../../src/stream/hub.ts';
 
 const CONNECTED = { label: '', embedded: false, pollIntervalMs: 1_000, off: {}, fed: false };
-const until = (check: () => void) => vi.waitFor(check, { timeout: 60_000, interval: 10 });
 
 it('a tap that is behind says by how much, and its copy is not used until it has caught up', async () => {
   const directory = await mkdtemp(join(tmpdir(), 'vivarium-behind-'));
@@ -43,12 +42,12 @@ it('a tap that is behind says by how much, and its copy is not used until it has
   const voter = (sid: number) =>
     [sid, { sid, host, quorumPort, electionPort: 0, role: 'participant', client: null }] as const;
   await observer.start({ members: new Map([voter(1), voter(2)]) }, true);
-  await until(() => expect(observer.replica()).not.toBeNull());
+  await expect.poll(() => observer.replica()).not.toBeNull();
   news.update(view, observer.lag);
   expect(published?.state).toBe('on');
 
   observer.update(view);
-  await until(() => expect(observer.replica()).toBeNull());
+  await expect.poll(() => observer.replica()).toBeNull();
   news.update(view, observer.lag);
   expect(published).toMatchObject({ state: 'waiting', reason: { code: 'tapBehind' } });
   const { replica } = await connectionView(view, CONNECTED, observer, () => null);
@@ -56,7 +55,7 @@ it('a tap that is behind says by how much, and its copy is not used until it has
   expect(observer.lastKnown()?.inSyncAtMs).toBeLessThanOrEqual(Date.now() - 999);
 
   leader.inform(txn);
-  await until(() => expect(observer.replica()).not.toBeNull());
+  await expect.poll(() => observer.replica()).not.toBeNull();
   news.update(view, observer.lag);
   expect(published).toMatchObject({ state: 'on', reason: null });
 });

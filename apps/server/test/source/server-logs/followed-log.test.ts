@@ -2,7 +2,7 @@ import { appendFileSync, mkdtempSync, renameSync, rmSync, utimesSync, writeFileS
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
-import { afterEach, beforeEach, expect, it, vi } from 'vitest';
+import { afterEach, beforeEach, expect, it } from 'vitest';
 import { FollowedLog } from '../../../src/source/server-logs/followed-log.ts';
 import type { LoggedProblem } from '../../../src/source/server-logs/member-log.ts';
 
@@ -30,8 +30,7 @@ async function follow(file = path): Promise<void> {
 }
 
 const problems = (): LoggedProblem[] => log.reports().flatMap((report) => report.problems);
-const until = (expected: object[]): Promise<void> =>
-  vi.waitFor(() => expect(problems()).toMatchObject(expected), { timeout: 60_000, interval: 5 });
+const hasReported = (expected: object[]): Promise<void> => expect.poll(problems).toMatchObject(expected);
 const utf16 = (text: string): Buffer => Buffer.from(`\ufeff${text}`, 'utf16le');
 
 it.each([
@@ -56,13 +55,13 @@ it('waits for a file that does not exist yet, and follows it over rotation and t
   await follow();
   expect(log.fault).toContain('ENOENT');
   writeFileSync(path, `${ENTRY.join('\n')}\n`);
-  await until([DAMAGED]);
+  await hasReported([DAMAGED]);
   expect(log.fault).toBeNull();
   renameSync(path, `${path}.1`);
   writeFileSync(path, '[main] INFO QuorumPeer - Peer state changed: following - broadcast\n');
-  await until([{ isOver: true }]);
+  await hasReported([{ isOver: true }]);
   writeFileSync(path, 'Purge task is not scheduled.\n');
-  await until([{ isOver: true }, { event: { kind: 'purge-off' } }]);
+  await hasReported([{ isOver: true }, { event: { kind: 'purge-off' } }]);
 });
 
 it('gives a line without a time the time of reading, unless the line was there before', async () => {
@@ -71,7 +70,7 @@ it('gives a line without a time the time of reading, unless the line was there b
   await follow();
   expect(problems()).toMatchObject([{ count: 1, recentAtMs: [] }]);
   appendFileSync(path, text);
-  await until([{ count: 2, recentAtMs: [expect.any(Number)] }]);
+  await hasReported([{ count: 2, recentAtMs: [expect.any(Number)] }]);
 });
 
 it('says that a folder is no log', async () => {
@@ -97,5 +96,5 @@ it('reads each entry of a growing gzip file once', async () => {
   writeFileSync(path, packed);
   await follow();
   appendFileSync(path, Buffer.concat([packed, gzipSync('Purge task is not scheduled.\n')]));
-  await until([{ count: 2 }, { event: { kind: 'purge-off' } }]);
+  await hasReported([{ count: 2 }, { event: { kind: 'purge-off' } }]);
 });

@@ -1,7 +1,7 @@
 import { appendFileSync, mkdtempSync, renameSync, rmSync, truncateSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterEach, beforeEach, expect, it, vi } from 'vitest';
+import { afterEach, beforeEach, expect, it } from 'vitest';
 import { FollowedFile } from '../../../src/storage/files/followed-file.ts';
 
 let folder: string;
@@ -28,8 +28,7 @@ function follow(tailBytes = 1_000): void {
   file = new FollowedFile({ path, tailBytes, onText, onFault, lookMs: 5 });
 }
 
-const until = (check: () => void): Promise<void> => vi.waitFor(check, { timeout: 60_000 });
-const hasRead = (expected: string): Promise<void> => until(() => expect(text).toBe(expected));
+const hasRead = (expected: string): Promise<void> => expect.poll(() => text).toBe(expected);
 
 it('reads only the end of a large file, then each complete line that is appended', async () => {
   writeFileSync(path, `${'x'.repeat(5_000)}\nlast\n`);
@@ -63,8 +62,8 @@ it('starts again at the beginning of a file that was emptied', async () => {
 
 it('reports a missing file once, and reads it as soon as it exists', async () => {
   follow();
-  await until(() => expect(faults).toHaveLength(1));
+  await expect.poll(() => faults).toHaveLength(1);
   writeFileSync(path, 'one\n');
   await hasRead('one\n');
-  await until(() => expect(faults).toEqual([expect.stringContaining('ENOENT'), null]));
+  await expect.poll(() => faults).toEqual([expect.stringContaining('ENOENT'), null]);
 });

@@ -5,6 +5,7 @@ import { ZooKeeper } from '@vivarium/client';
 import type { DeleteResult, Fault, GuardView, NodeView } from '@vivarium/contract';
 import { lineLogger, type RunningServer, startServer, zooConfigFrom } from '@vivarium/host';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { until } from '../../../../../e2e/harness/until.ts';
 import { type Dashboard, startDashboard } from '../../../src/main/start-dashboard.ts';
 import { Asker } from '../../asker.ts';
 import type { TestDashboard } from '../../dashboard.ts';
@@ -30,24 +31,14 @@ async function inTree<T>(act: (client: ZooKeeper) => Promise<T>): Promise<T> {
   return act(client).finally(() => client.close());
 }
 
-async function until<T>(read: () => Promise<T>, isSo: (value: T) => boolean): Promise<T> {
-  for (;;) {
-    const value = await read().catch(() => null);
-    if (value !== null && isSo(value)) return value;
-    await new Promise((resolve) => setTimeout(resolve, 50));
-  }
-}
-
 const guard = async () => (await asker.get('/api/guard')).json<GuardView>();
+const untilDoubted = () => until('a doubt arises', async () => (await guard().catch(() => null))?.doubt);
 const create = (path: string) =>
   asker.post('/api/tree/create', { path, data: '', kind: 'persistent', ...REVIEWED });
 
 /** Retries a write until the dashboard has a session again. */
 async function writeAgain(path: string): Promise<void> {
-  await until(
-    () => create(path),
-    ({ status }) => status === 200,
-  );
+  await until(`${path} is created`, async () => (await create(path).catch(() => null))?.status === 200);
 }
 
 async function open(more: object = {}): Promise<void> {
@@ -99,9 +90,9 @@ describe('a wiped server', () => {
     const port = server.clientPort ?? 0;
     await server.stop();
     server = await start('empty', port);
-    const { doubt } = await until(guard, (view) => view.doubt !== undefined);
-    expect(Number(doubt?.expected.zxid)).toBeGreaterThan(20);
-    expect(Number(doubt?.found.zxid)).toBeLessThan(20);
+    const doubt = await untilDoubted();
+    expect(Number(doubt.expected.zxid)).toBeGreaterThan(20);
+    expect(Number(doubt.found.zxid)).toBeLessThan(20);
     expect((await asker.get('/api/tree/node?path=/new')).json<Fault>().code).toBe('NONODE');
   });
 });
@@ -130,9 +121,9 @@ describe('several standalone servers', () => {
 describe('another ensemble at the known address', () => {
   it('receives no writes, and the page shows the expected and the found tree', async () => {
     await takeOver();
-    const { doubt } = await until(guard, (view) => view.doubt !== undefined);
-    expect(doubt?.expected.node?.path).toBe('/app');
-    expect(doubt?.found.node).toBeNull();
+    const doubt = await untilDoubted();
+    expect(doubt.expected.node?.path).toBe('/app');
+    expect(doubt.found.node).toBeNull();
     const refused = await create('/mine');
     expect([refused.status, refused.json<Fault>().code]).toEqual([409, 'OTHER_TREE']);
     expect((await inTree((client) => client.getChildren('/'))).children.sort()).toEqual([
@@ -149,10 +140,13 @@ describe('another ensemble at the known address', () => {
     await create('/app');
     await asker.post('/api/guard', { action: 'protect', prefixes: ['/app'] });
     await takeOver();
-    await until(guard, (view) => view.doubt !== undefined);
+    await untilDoubted();
     expect((await asker.post('/api/guard', { action: 'accept', ensemble: 'new' })).status).toBe(200);
     // The dashboard resumes serving pages, with the same browser session.
-    const view = await until(guard, (now) => now.doubt === undefined);
+    const view = await until('the doubt ends', async () => {
+      const now = await guard().catch(() => null);
+      return now?.prefixes !== undefined && now.doubt === undefined && now;
+    });
     expect(view.prefixes).toContain('/app');
     await writeAgain('/mine');
     expect((await asker.post('/api/undo', { id, ...REVIEWED })).json<Fault>().code).toBe('OTHER_ENSEMBLE');
@@ -160,7 +154,7 @@ describe('another ensemble at the known address', () => {
 
   it('continues with the known state if the user confirms that it is the same ensemble', async () => {
     await takeOver();
-    await until(guard, (view) => view.doubt !== undefined);
+    await untilDoubted();
     await asker.post('/api/guard', { action: 'accept', ensemble: 'same' });
     expect((await guard()).doubt).toBeUndefined();
     await writeAgain('/mine');
@@ -173,7 +167,7 @@ it('needs a confirmation also if Vivarium is started for it under a known name',
   await dashboard.close();
   await takeOver();
   await open({ name: 'prod' });
-  await until(guard, (view) => view.doubt !== undefined);
+  await untilDoubted();
   expect((await create('/mine')).json<Fault>().code).toBe('OTHER_TREE');
 });
 

@@ -33,10 +33,6 @@ const choose = (mode: SafeMode) => asker.post('/api/guard', { action: 'mode', mo
 const unlock = () => asker.post('/api/guard', { action: 'unlock', name: 'test' });
 const switchCanary = (enabled: boolean) => asker.post('/api/ensemble/canary', { enabled });
 
-async function until(isSo: () => Promise<boolean>): Promise<void> {
-  while (!(await isSo())) await new Promise((resolve) => setTimeout(resolve, 20));
-}
-
 describe('canary', () => {
   beforeEach(async () => {
     await unlock();
@@ -55,11 +51,11 @@ describe('canary', () => {
 
   it('stops while the ensemble is locked, and continues when it is unlocked', async () => {
     expect((await switchCanary(true)).status).toBe(200);
-    await until(async () => (await other.exists(CANARY)) !== null);
+    await expect.poll(() => other.exists(CANARY)).not.toBeNull();
     await choose('locked');
-    await until(async () => (await other.exists(CANARY)) === null);
+    await expect.poll(() => other.exists(CANARY)).toBeNull();
     await unlock();
-    await until(async () => (await other.exists(CANARY)) !== null);
+    await expect.poll(() => other.exists(CANARY)).not.toBeNull();
   });
 
   it('has one audit record from its first write to its last', async () => {
@@ -70,11 +66,11 @@ describe('canary', () => {
         .map((line) => JSON.parse(line));
     const before = (await recordsOf()).length;
     await switchCanary(true);
-    await until(async () => ((await other.exists(CANARY))?.version ?? 0) > 0);
+    await expect.poll(async () => (await other.exists(CANARY))?.version).toBeGreaterThan(0);
     await switchCanary(false);
     const [record, ...others] = (await recordsOf()).slice(before);
     expect([record?.who, others]).toEqual([expect.stringMatching(/^page-/), []]);
-    await until(async () => (await auditText(page.dataDir)).includes(`"of":${record?.seq},"outcome":"ok"`));
+    await expect.poll(() => auditText(page.dataDir)).toContain(`"of":${record?.seq},"outcome":"ok"`);
   });
 });
 
