@@ -4,6 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { lineLogger, type RunningServer, startServer, zooConfigFrom } from '@vivarium/host';
 import { ZooKeeper, type ZooKeeperOptions } from '../../src/index.ts';
+import { untilState } from '../until-state.ts';
 
 /** A proxy between a client and the member, with which a test can interrupt their connection. */
 export interface Relay {
@@ -72,7 +73,7 @@ export class Rig {
       await client.create(mark, null, { mode: 'ephemeral' });
       relay.cut();
       await gone;
-      const told = until(client, 'expired');
+      const told = untilState(client, 'expired');
       relay.heal();
       await told;
     };
