@@ -18,15 +18,16 @@ export async function compareCommand(args: readonly string[]): Promise<number> {
   if (typeof folder === 'string') {
     if (connection !== null) throw new UsageError('--with: name either a folder or an ensemble, not both');
     if (folder === '') throw new UsageError('--with: name the restored folder');
-    const isWhole = await readingFiles(({ signal }) => compareWithFolder(folder, { sources, print, signal }));
-    return isWhole ? 0 : 1;
+    return exitCodeOf(await readingFiles(({ signal }) => compareWithFolder(folder, { sources, print, signal })));
   }
   if (connection === null) throw noEnsemble();
-  const outcomes = new Set<string>();
-  const onCompared = (outcome: string): void => void outcomes.add(outcome);
-  const hasAll = await readingFiles(({ signal }) =>
-    compareCopies({ sources, connection, isExact: values.exact === true, print, onCompared, signal }),
+  const isExact = values.exact === true;
+  return exitCodeOf(
+    await readingFiles(({ signal }) => compareCopies({ sources, connection, isExact, print, signal })),
   );
-  if (hasAll) return 0;
-  return outcomes.has('incomplete') ? 1 : 3;
+}
+
+function exitCodeOf(outcomes: Awaited<ReturnType<typeof compareCopies>>): number {
+  if (outcomes.includes('incomplete')) return 1;
+  return outcomes.includes('unproven') ? 3 : 0;
 }

@@ -27,24 +27,21 @@ interface CompareOptions {
   /** Set if no client has written since the copies were made. */
   readonly isExact: boolean;
   readonly print: (line: string) => void;
-  /** Called once for each source. */
-  readonly onCompared?: (outcome: Outcome) => void;
   readonly signal: AbortSignal;
 }
 
-/** Prints the writes of each source that the ensemble lacks. Resolves to true if it surely lacks none. @throws StartError, ConfigError */
+/** Prints the writes of each source that the ensemble lacks. Resolves to the outcome for each. @throws StartError, ConfigError */
 export async function compareCopies({
   sources,
   connection,
   isExact,
   print,
-  onCompared,
   signal,
-}: CompareOptions): Promise<boolean> {
+}: CompareOptions): Promise<Outcome[]> {
   const external = await connectedEnsemble(connection, (warning) => print(`Warning: ${warning}`));
   if (external === null || external.clients.chroot !== '')
     throw new ConfigError('name the ensemble with --connect or --connect-config, without a chroot');
-  let hasAll = true;
+  const outcomes: Outcome[] = [];
   for (const source of sources) {
     const { znodes, isDamaged } = await readCopy(source, signal);
     const client = external.clients.open();
@@ -60,9 +57,7 @@ export async function compareCopies({
         isExact,
       );
       for (const line of linesOf(source, 'the ensemble', fates, isDamaged)) print(line);
-      const outcome = outcomeOf(fates);
-      onCompared?.(outcome);
-      hasAll &&= outcome === 'complete';
+      outcomes.push(outcomeOf(fates));
     } catch (error) {
       throw error instanceof ZooKeeperError
         ? new StartError(`cannot read ${external.label}: ${error.message}`)
@@ -71,25 +66,25 @@ export async function compareCopies({
       await client.close();
     }
   }
-  return hasAll;
+  return outcomes;
 }
 
-/** Prints the writes of each source that a restored data folder lacks. Resolves to true if it lacks none. @throws StartError */
+/** Prints the writes of each source that a restored data folder lacks. Resolves to the outcome for each. @throws StartError */
 export async function compareWithFolder(
   folder: string,
   { sources, print, signal }: Pick<CompareOptions, 'sources' | 'print' | 'signal'>,
-): Promise<boolean> {
+): Promise<Outcome[]> {
   // A restored folder has no separate folder of logs.
   const restored = await readCopy(`${folder},${folder}`, signal);
   if (restored.isDamaged) throw new StartError(`${folder} has damaged files. Copy or restore it again`);
-  let hasAll = true;
+  const outcomes: Outcome[] = [];
   for (const source of sources) {
     const { znodes, isDamaged } = await readCopy(source, signal);
     const fates = fatesBetween(znodes, restored.znodes);
     for (const line of linesOf(source, folder, fates, isDamaged)) print(line);
-    hasAll &&= outcomeOf(fates) === 'complete';
+    outcomes.push(outcomeOf(fates));
   }
-  return hasAll;
+  return outcomes;
 }
 
 /** Returns the paths whose parent is not among them. */
