@@ -17,22 +17,19 @@ function apacheSteps(folder: string): string[] {
   return [...steps, ...APACHE_NOTES];
 }
 
-/** Source: ClickHouse's KeeperConverter.cpp and ZooKeeperDataReader.cpp, and its guide to migrating from ZooKeeper. */
-function keeperSteps(folder: string): string[] {
+/**
+ * Ends at the conversion, because the planner has no steps that stop a Keeper. Source: ClickHouse's KeeperConverter.cpp
+ * and ZooKeeperDataReader.cpp.
+ */
+function keeperConversion(folder: string): string[] {
   const [files, output] = [shellWord(`${folder}/version-2`), shellWord(`${folder}/keeper`)];
   return [
-    "  1. Keeper cannot read this folder. Convert it with the converter of your Keeper's release:",
-    `       mkdir ${output}`,
-    `       clickhouse keeper-converter --zookeeper-snapshots-dir ${files} --zookeeper-logs-dir ${files} --output-dir ${output}`,
-    '  2. Stop the ClickHouse servers. If a Keeper still serves, save its tree, and go on only if the backup is verified:',
-    '       vivarium backup --connect HOST:PORT --source walk --to saved',
-    '  3. Stop all Keepers. On each, move its log_storage_path, its snapshot_storage_path and its file state aside.',
-    '  4. Copy the converted snapshot into an empty snapshot_storage_path of every Keeper, and give it to the user that runs it.',
-    '  5. Start the Keepers only when all of them have it. One without it could become the leader of an empty tree.',
-    '  6. If you saved a tree, list its writes that the restored one lacks:',
-    '       vivarium compare saved --connect HOST:PORT --exact',
-    '  7. Start the ClickHouse servers, and look for tables that stay read-only in system.replicas.',
-    "These steps follow Keeper's source, and were not tried on a real Keeper. The converter drops the data and the ACL of /.",
+    "  Keeper cannot read this folder. Convert it with the converter of your Keeper's release:",
+    `    mkdir ${output}`,
+    `    clickhouse keeper-converter --zookeeper-snapshots-dir ${files} --zookeeper-logs-dir ${files} --output-dir ${output}`,
+    "The command follows Keeper's source, and was not tried on a real Keeper. It drops the data and the ACL of /.",
+    'Vivarium has no tested steps that install the snapshot. See "Migration from ZooKeeper" in the manual of ClickHouse Keeper.',
+    'A Keeper that still serves may have newer writes, so save its tree with "vivarium backup" first.',
   ];
 }
 
@@ -63,6 +60,6 @@ export function folderReport(restored: RestoredFolder, options: Pick<RestoreOpti
     ...warningLines({ losses, warnings }),
     '',
     'Next steps:',
-    ...(isKeeper === true ? keeperSteps(folder) : apacheSteps(folder)),
+    ...(isKeeper === true ? keeperConversion(folder) : apacheSteps(folder)),
   ];
 }
