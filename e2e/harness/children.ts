@@ -23,6 +23,9 @@ function killGroup(pid: number): void {
 /**
  * Spawns a child in a new process group. The whole group is killed when the current process exits for any reason, so a
  * failed test leaves no server behind.
+ *
+ * The child also gets its own session. Linux can divide CPU time by session (autogroup), so servers that share the
+ * session of the tests would starve beside those that do not.
  */
 export function spawnGroup(
   file: string,

@@ -38,14 +38,14 @@ export class Conversation {
    * Sends `line`, unless it is empty. Waits until the output printed after this call matches `until`, and resolves with
    * that output.
    */
-  async say(line: string, until: RegExp, timeoutMs = 30_000): Promise<string> {
+  async say(line: string, until: RegExp, timeoutMs = 60_000): Promise<string> {
     const from = this.#output.length;
     if (line !== '') this.#child.stdin?.write(`${line}\n`);
     return this.#heard(from, until, timeoutMs);
   }
 
   /** Resolves as soon as `until` matches the output so far. */
-  async heard(until: RegExp, timeoutMs = 30_000): Promise<string> {
+  async heard(until: RegExp, timeoutMs = 60_000): Promise<string> {
     return this.#heard(0, until, timeoutMs);
   }
 

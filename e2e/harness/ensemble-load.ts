@@ -50,7 +50,8 @@ export class EnsembleLoad {
   /** Creates the test znodes (registers) and starts all clients. Call it before injecting any fault. */
   async begin(): Promise<void> {
     const { root, registers } = this.#options;
-    const first = this.#clients[0]!;
+    // A create cannot be repeated, so this client waits for a slow member instead of switching to the next.
+    const first = new EnsembleClient({ ...this.#options, silenceMs: 60_000 });
     const made = await first.call((session) => session.create(root, ''));
     if (made?.error !== 0) throw new Error(`${root}: error ${made?.error}`);
     for (let index = 0; index < registers; index += 1) {
@@ -64,6 +65,7 @@ export class EnsembleLoad {
       const write = { client: 0, register, value, expected: undefined, invokedMs, returnedMs, outcome };
       this.history.writes.push(write);
     }
+    first.close();
     this.#running = this.#clients.map((client, index) => this.#run(client, index));
   }
 

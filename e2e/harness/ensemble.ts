@@ -1,10 +1,9 @@
 import { existsSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { setTimeout as delay } from 'node:timers/promises';
 import { EnsembleLinks, type PeerPorts } from './ensemble-links.ts';
 import { fourLetterWord } from './four-letter-word.ts';
 import { freePort } from './free-port.ts';
-import { prepareServer, type RunningServer } from './server.ts';
+import { pollPause, prepareServer, type RunningServer } from './server.ts';
 import type { ServerKind } from './server-command.ts';
 import { freshDirectory } from './work-directory.ts';
 
@@ -36,7 +35,7 @@ export interface EnsembleMember {
   readonly kind: ServerKind;
   readonly isObserver: boolean;
   readonly server: RunningServer;
-  mode(): Promise<Mode | undefined>;
+  mode(timeoutMs?: number): Promise<Mode | undefined>;
   /**
    * Resolves with the mode as soon as `srvr` reports one. After `timeoutMs`, rejects with the last lines of the log.
    */
@@ -48,8 +47,10 @@ export interface EnsembleMember {
 /** Up to five JVMs share two cores, so prefer a fast start to peak speed. */
 const JVM_FLAGS = '-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xmx512m';
 const servingTimeoutMs = 60_000;
-const pollMs = 10;
-const patienceMs = 1_000;
+/** Silence that members, sessions and single requests survive. On a busy machine, any process may stall for seconds. */
+const STALL_MS = 20_000;
+/** Timeout of a request that is repeated anyway. A paused member never answers, and a starting one may not. */
+const POLL_TIMEOUT_MS = 1_000;
 
 /**
  * Starts an ensemble on loopback and resolves when every member is serving. If a member is not serving in time, all
@@ -86,7 +87,8 @@ export async function prepareEnsemble(options: EnsembleOptions): Promise<Ensembl
       seconds.set(index + 1, `|127.0.0.1:${await freePort()}:${await freePort()}`);
     ports.set(index + 1, { quorum: await freePort(), election: await freePort() });
   }
-  const { jvmFlags = '' } = options;
+  const { jvmFlags = '', tickTimeMs = 1_000 } = options;
+  const silentTicks = Math.max(20, Math.ceil(STALL_MS / tickTimeMs));
   const env = { JAVA_TOOL_OPTIONS: `${JVM_FLAGS} ${jvmFlags}`, SERVER_JVMFLAGS: jvmFlags };
   const links = options.proxied === true ? await EnsembleLinks.open(ports) : undefined;
   const members: EnsembleMember[] = [];
@@ -95,10 +97,10 @@ export async function prepareEnsemble(options: EnsembleOptions): Promise<Ensembl
     const isObserver = index >= options.members.length;
     const dir = freshDirectory(`${options.label ?? 'ensemble'}-${sid}-${kind}`);
     const config: Record<string, string> = {
-      tickTime: String(options.tickTimeMs ?? 1_000),
+      tickTime: String(tickTimeMs),
       initLimit: '20',
-      // On a busy machine, a member may be silent for seconds.
-      syncLimit: '20',
+      syncLimit: String(silentTicks),
+      maxSessionTimeout: String(silentTicks * tickTimeMs),
       ...(isObserver ? { peerType: 'observer' } : {}),
       ...options.config,
       ...options.configOf?.(sid),
@@ -144,14 +146,14 @@ export class Ensemble {
   }
 
   /** Returns each member's mode by sid. */
-  async modes(): Promise<Map<number, Mode | undefined>> {
-    const modes = await Promise.all(this.members.map((member) => member.mode()));
+  async modes(timeoutMs?: number): Promise<Map<number, Mode | undefined>> {
+    const modes = await Promise.all(this.members.map((member) => member.mode(timeoutMs)));
     return new Map(this.members.map((member, index) => [member.sid, modes[index]]));
   }
 
   /** Returns the leader; undefined unless exactly one member reports the mode `leader`. */
-  async leader(): Promise<EnsembleMember | undefined> {
-    const modes = await this.modes();
+  async leader(timeoutMs?: number): Promise<EnsembleMember | undefined> {
+    const modes = await this.modes(timeoutMs);
     const leaders = this.members.filter((member) => modes.get(member.sid) === 'leader');
     return leaders.length === 1 ? leaders[0] : undefined;
   }
@@ -160,12 +162,12 @@ export class Ensemble {
   async untilLed(timeoutMs = servingTimeoutMs): Promise<EnsembleMember> {
     const started = performance.now();
     for (;;) {
-      const leader = await this.leader();
+      const leader = await this.leader(POLL_TIMEOUT_MS);
       if (leader !== undefined) return leader;
       if (performance.now() - started > timeoutMs) {
         throw new Error(`no leader in ${timeoutMs} ms: ${await this.describe()}`);
       }
-      await delay(pollMs);
+      await pollPause(started);
     }
   }
 
@@ -206,9 +208,9 @@ class Member implements EnsembleMember {
     return this.server.kind;
   }
 
-  async mode(): Promise<Mode | undefined> {
+  async mode(timeoutMs = STALL_MS): Promise<Mode | undefined> {
     try {
-      const answer = await fourLetterWord(this.server.port, 'srvr', patienceMs);
+      const answer = await fourLetterWord(this.server.port, 'srvr', timeoutMs);
       return /^Mode: (\S+)/m.exec(answer)?.[1] as Mode | undefined;
     } catch {
       return undefined;
@@ -218,7 +220,7 @@ class Member implements EnsembleMember {
   async untilServing(timeoutMs = servingTimeoutMs): Promise<Mode> {
     const started = performance.now();
     for (;;) {
-      const mode = await this.mode();
+      const mode = await this.mode(POLL_TIMEOUT_MS);
       if (mode !== undefined) return mode;
       const isLate = performance.now() - started > timeoutMs;
       if (isLate || this.server.pid === undefined) {
@@ -226,7 +228,7 @@ class Member implements EnsembleMember {
         throw new Error(`member ${this.sid} (${this.kind}) ${what}\n${lastLines(this.server.logs(), 60)}`);
       }
       // Poll, because only a client request shows whether a member serves.
-      await delay(pollMs);
+      await pollPause(started);
     }
   }
 

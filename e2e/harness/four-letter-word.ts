@@ -5,7 +5,7 @@ import { connect } from 'node:net';
  * is closed, or after `timeoutMs` without data. Resolves with '' if the server closes the connection without a reply,
  * as it does for an unknown command.
  */
-export function fourLetterWord(port: number, word: string, timeoutMs = 10_000): Promise<string> {
+export function fourLetterWord(port: number, word: string, timeoutMs = 30_000): Promise<string> {
   return new Promise((resolve, reject) => {
     const socket = connect({ host: '127.0.0.1', port });
     const chunks: Buffer[] = [];

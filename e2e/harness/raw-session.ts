@@ -69,7 +69,7 @@ export class RawSession {
    */
   static async open(
     port: number,
-    timeoutMs = 10_000,
+    timeoutMs = 30_000,
     resume?: RawResume,
     silenceMs = 0,
     localAddress?: string,

@@ -69,6 +69,14 @@ export interface RunningServer {
 const UNANSWERED_MS = 50;
 const STOPPED_WITHIN_MS = 60_000;
 
+/**
+ * Pauses between two polls for 2 % of the time since `startedMs`, and at least 5 ms. A long wait then costs little CPU
+ * time, and benchmarks can still measure it.
+ */
+export function pollPause(startedMs: number): Promise<void> {
+  return delay(Math.max(5, (performance.now() - startedMs) / 50));
+}
+
 /** Writes a zoo.cfg for one standalone server on loopback and returns its path and client port. */
 export async function writeConfig(
   dir: string,
@@ -184,7 +192,7 @@ class ServerProcess implements RunningServer {
         throw new Error(`${this.kind} on ${this.address} ${late ? 'is late' : 'ended'}\n${this.logs()}`);
       }
       // Poll, because only a request shows whether the server is ready.
-      await delay(5);
+      await pollPause(this.#launchedAtMs);
     }
     this.startedInMs = performance.now() - this.#launchedAtMs;
   }

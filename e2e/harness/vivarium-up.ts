@@ -1,4 +1,4 @@
-import { type ChildProcess, spawn } from 'node:child_process';
+import type { ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { connect } from 'node:net';
@@ -8,6 +8,7 @@ import { createInterface } from 'node:readline';
 import { fileURLToPath } from 'node:url';
 import type { Page } from '@playwright/test';
 import { ZooKeeper } from '@vivarium/client';
+import { spawnGroup } from './children.ts';
 
 const LAUNCHER = fileURLToPath(new URL('../../apps/cli/bin/vivarium.js', import.meta.url));
 /** Set by `npm test` to save CPU time. Benchmarks and interop suites run without these flags. */
@@ -16,7 +17,7 @@ const NODE_FLAGS = process.env.VIVARIUM_NODE_FLAGS?.match(/\S+/g) ?? [];
 type Environment = Readonly<Record<string, string>>;
 
 function launch(args: readonly string[], env: Environment, cwd?: string): ChildProcess {
-  return spawn(process.execPath, [...NODE_FLAGS, LAUNCHER, ...args], {
+  return spawnGroup(process.execPath, [...NODE_FLAGS, LAUNCHER, ...args], {
     cwd,
     env: { ...process.env, ...env },
     stdio: ['ignore', 'pipe', 'inherit'],
