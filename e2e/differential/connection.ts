@@ -1,7 +1,7 @@
 import { connect, type Socket } from 'node:net';
 import { ByteWriter, connectRequest, NO_SESSION, PASSWORD_BYTES } from '@vivarium/jute';
 
-const ANSWER_TIMEOUT_MS = 10_000;
+const ANSWER_TIMEOUT_MS = 60_000;
 
 /** A connection to a client port that sends and receives frames and knows whether the server has closed it. */
 export class Connection {

@@ -30,11 +30,12 @@ export interface Masks {
    * the session's serial number.
    */
   owner(value: bigint): string;
-  /** Returns the current time, ms. Only timestamps within `RUN_MS` of this time are replaced by a placeholder. */
+  /** Returns the current time, ms. Only timestamps between the start of this process and now are masked. */
   nowMs(): number;
 }
 
-const RUN_MS = 600_000;
+/** Allowance for adjustments of the system clock. */
+const CLOCK_SLACK_MS = 60_000;
 
 const bodies: Readonly<Record<number, Codec<unknown>>> = {
   [OpCode.create]: createResponse,
@@ -58,7 +59,8 @@ const bodies: Readonly<Record<number, Codec<unknown>>> = {
 };
 
 function time(value: number, masks: Masks): number | string {
-  return Math.abs(value - masks.nowMs()) < RUN_MS ? 'now' : value;
+  const isOfRun = value > performance.timeOrigin - CLOCK_SLACK_MS && value < masks.nowMs() + CLOCK_SLACK_MS;
+  return isOfRun ? 'now' : value;
 }
 
 function byText(a: unknown, b: unknown): number {

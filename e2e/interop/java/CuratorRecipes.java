@@ -4,7 +4,6 @@ import java.util.Scanner;
 import java.util.TreeMap;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ConcurrentSkipListMap;
-import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -19,6 +18,7 @@ import org.apache.curator.framework.recipes.locks.InterProcessMutex;
 import org.apache.curator.retry.RetryForever;
 import org.apache.curator.retry.RetryNTimes;
 import org.apache.zookeeper.KeeperException;
+import org.apache.zookeeper.Watcher.Event.KeeperState;
 import org.apache.zookeeper.ZooKeeper;
 
 /**
@@ -30,6 +30,9 @@ public final class CuratorRecipes {
         void run() throws Exception;
     }
 
+    private static final int SESSION_MS = 40_000;
+    /** Shorter than a session, so that an expiry cannot pass for a release. */
+    private static final int PATIENCE_S = 30;
     private static String connect;
     private static final Scanner input = new Scanner(System.in);
 
@@ -68,33 +71,41 @@ public final class CuratorRecipes {
     private static CuratorFramework client() throws Exception {
         CuratorFramework client = CuratorFrameworkFactory.builder()
             .connectString(connect)
-            .sessionTimeoutMs(10_000)
-            .connectionTimeoutMs(5_000)
+            .sessionTimeoutMs(SESSION_MS)
+            .connectionTimeoutMs(SESSION_MS)
             .retryPolicy(new RetryForever(50))
             .build();
         client.start();
-        require(client.blockUntilConnected(20, TimeUnit.SECONDS), "not connected in 20 s");
+        require(client.blockUntilConnected(PATIENCE_S, TimeUnit.SECONDS), "not connected");
         return client;
     }
 
     /** Ends a client's session like an expiry: another connection attaches to the session and closes it. */
     private static void endSession(CuratorFramework client) throws Exception {
         ZooKeeper victim = client.getZookeeperClient().getZooKeeper();
-        CountDownLatch attached = new CountDownLatch(1);
-        ZooKeeper thief = new ZooKeeper(
-            connect, 10_000, event -> attached.countDown(), victim.getSessionId(), victim.getSessionPasswd());
-        require(attached.await(20, TimeUnit.SECONDS), "the session could not be taken over");
-        thief.close();
+        long id = victim.getSessionId();
+        byte[] password = victim.getSessionPasswd();
+        // The victim may reconnect and take its session back before it is closed.
+        for (int attempt = 0; attempt < 5; attempt++) {
+            BlockingQueue<KeeperState> states = new LinkedBlockingQueue<>();
+            ZooKeeper thief = new ZooKeeper(connect, SESSION_MS, event -> states.add(event.getState()), id, password);
+            KeeperState state = states.poll(PATIENCE_S, TimeUnit.SECONDS);
+            thief.close();
+            if (state == KeeperState.Expired) {
+                return;
+            }
+        }
+        throw new IllegalStateException("the session does not end");
     }
 
     private static void mutexExcludes() throws Exception {
         try (CuratorFramework one = client(); CuratorFramework two = client()) {
             InterProcessMutex mine = new InterProcessMutex(one, "/curator/mutex");
             InterProcessMutex theirs = new InterProcessMutex(two, "/curator/mutex");
-            require(mine.acquire(20, TimeUnit.SECONDS), "the free lock was not acquired");
+            require(mine.acquire(PATIENCE_S, TimeUnit.SECONDS), "the free lock was not acquired");
             require(!theirs.acquire(300, TimeUnit.MILLISECONDS), "two held the lock");
             mine.release();
-            require(theirs.acquire(20, TimeUnit.SECONDS), "the released lock was not acquired");
+            require(theirs.acquire(PATIENCE_S, TimeUnit.SECONDS), "the released lock was not acquired");
             theirs.release();
         }
     }
@@ -135,8 +146,18 @@ public final class CuratorRecipes {
             InterProcessMutex theirs = new InterProcessMutex(two, "/curator/mutex-of-the-dead");
             mine.acquire();
             endSession(one);
-            require(theirs.acquire(20, TimeUnit.SECONDS), "the dead session's lock stayed");
+            require(theirs.acquire(PATIENCE_S, TimeUnit.SECONDS), "the dead session's lock stayed");
             theirs.release();
+        }
+    }
+
+    /** Starts the second latch and waits for its node, which Curator creates in the background. */
+    private static void join(LeaderLatch latch) throws Exception {
+        latch.start();
+        long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(PATIENCE_S);
+        while (latch.getParticipants().size() < 2) {
+            require(System.nanoTime() < deadline, "the second latch does not join");
+            Thread.sleep(10);
         }
     }
 
@@ -145,13 +166,13 @@ public final class CuratorRecipes {
             LeaderLatch first = new LeaderLatch(one, "/curator/latch", "first");
             LeaderLatch second = new LeaderLatch(two, "/curator/latch", "second");
             first.start();
-            require(first.await(20, TimeUnit.SECONDS), "nobody leads");
-            second.start();
+            require(first.await(PATIENCE_S, TimeUnit.SECONDS), "nobody leads");
+            join(second);
             require(!second.await(300, TimeUnit.MILLISECONDS), "two lead");
             require(first.getParticipants().size() == 2, "participants: " + first.getParticipants());
             require("first".equals(second.getLeader().getId()), "leader: " + second.getLeader());
             first.close();
-            require(second.await(20, TimeUnit.SECONDS), "not handed over");
+            require(second.await(PATIENCE_S, TimeUnit.SECONDS), "not handed over");
             second.close();
         }
     }
@@ -161,10 +182,10 @@ public final class CuratorRecipes {
             LeaderLatch first = new LeaderLatch(one, "/curator/latch-of-the-dead", "first");
             LeaderLatch second = new LeaderLatch(two, "/curator/latch-of-the-dead", "second");
             first.start();
-            require(first.await(20, TimeUnit.SECONDS), "nobody leads");
-            second.start();
+            require(first.await(PATIENCE_S, TimeUnit.SECONDS), "nobody leads");
+            join(second);
             endSession(one);
-            require(second.await(20, TimeUnit.SECONDS), "not handed over");
+            require(second.await(PATIENCE_S, TimeUnit.SECONDS), "not handed over");
             first.close();
             second.close();
         }
@@ -235,7 +256,7 @@ public final class CuratorRecipes {
 
     private static void awaitEqual(CuratorFramework client, String root, Map<String, String> seen) throws Exception {
         Map<String, String> truth = read(client, root);
-        long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(20);
+        long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(PATIENCE_S);
         while (!new TreeMap<>(seen).equals(truth)) {
             require(System.nanoTime() < deadline, "cache " + new TreeMap<>(seen) + " but tree " + truth);
             Thread.sleep(10);

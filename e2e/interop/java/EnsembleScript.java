@@ -28,14 +28,18 @@ import org.apache.zookeeper.data.Stat;
 /**
  * Runs Apache's own client against every member of one ensemble. Reads one command per line: "writes ROOT ADDRESSES",
  * "watches ROOT ADDRESSES", "moves ROOT ADDRESSES", "bulk ROOT COUNT ADDRESSES" and "dump FILE ADDRESS". ADDRESSES is
- * a comma-separated list of members; each gets its own client.
+ * a comma-separated list of members; each gets its own client. The optional argument is the address of a leader that
+ * runs Apache's server.
  */
 public final class EnsembleScript {
-    private static final int TIMEOUT_MS = 10_000;
-    private static final int PATIENCE_S = 20;
+    private static final int TIMEOUT_MS = 20_000;
+    private static final int PATIENCE_S = 60;
     private static final List<ACL> OPEN = Ids.OPEN_ACL_UNSAFE;
+    private static final Set<ZooKeeper> onApacheLeader = new HashSet<>();
+    private static String apacheLeader;
 
     public static void main(String[] args) {
+        apacheLeader = args.length > 0 ? args[0] : null;
         Scanner input = new Scanner(System.in);
         while (input.hasNextLine()) {
             String[] words = input.nextLine().split(" ");
@@ -107,6 +111,9 @@ public final class EnsembleScript {
             ? new ZooKeeper(address, TIMEOUT_MS, watcher)
             : new ZooKeeper(address, TIMEOUT_MS, watcher, sessionId, password);
         require(connected.await(PATIENCE_S, TimeUnit.SECONDS), address + " not connected");
+        if (address.equals(apacheLeader)) {
+            onApacheLeader.add(client);
+        }
         return client;
     }
 
@@ -129,6 +136,11 @@ public final class EnsembleScript {
         }, null);
         require(done.await(PATIENCE_S, TimeUnit.SECONDS), "sync of " + path + " is not answered");
         require(result.get() == 0, "sync of " + path + " says " + result.get());
+        // Apache's leader may answer a sync before it has applied a write that a follower has already answered.
+        // A transaction waits for that write.
+        if (onApacheLeader.contains(client)) {
+            client.multi(List.of(Op.check("/", -1)));
+        }
     }
 
     /** Sends every kind of write through every member. All other members must return the result after a sync. */
@@ -305,10 +317,11 @@ public final class EnsembleScript {
         first.create(root + "/moving", null, OPEN, CreateMode.EPHEMERAL);
         long id = first.getSessionId();
         ZooKeeper now = first;
-        List<ZooKeeper> left = new ArrayList<>();
         for (int at = 1; at <= addresses.length; at++) {
-            left.add(now);
+            ZooKeeper previous = now;
             now = open(addresses[at % addresses.length], id, now.getSessionPasswd());
+            // Stop the previous client without closing the session; otherwise it could reconnect and take it back.
+            previous.getTestable().injectSessionExpiration();
             require(now.getSessionId() == id, "another session");
             now.create(root + "/at-" + at, null, OPEN, CreateMode.EPHEMERAL);
             require(now.getEphemerals().size() == at + 1, "ephemerals " + now.getEphemerals());
@@ -321,9 +334,6 @@ public final class EnsembleScript {
         for (ZooKeeper client : clients) {
             sync(client, root);
             require(client.getChildren(root, false).isEmpty(), "ephemerals outlive their closed session");
-        }
-        for (ZooKeeper client : left) {
-            client.close();
         }
     }
 

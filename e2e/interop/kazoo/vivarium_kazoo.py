@@ -48,7 +48,7 @@ class Server(object):
         while not self._serves():
             if self.process.poll() is not None or time.monotonic() > deadline:
                 raise RuntimeError("%s does not serve, see %s" % (self.address, self.log))
-            time.sleep(0.02)
+            time.sleep(0.1)
 
     def _serves(self):
         try:

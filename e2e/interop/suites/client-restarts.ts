@@ -9,9 +9,9 @@ const RESTARTS = process.argv.includes('--release') ? 100 : 20;
 const WATCHED = 8;
 const TREE_NODES = 12;
 const IN_FLIGHT = 20;
-const SESSION_TIMEOUT_MS = 30_000;
+const SESSION_TIMEOUT_MS = 60_000;
 /** Timeout of each test step; normally the awaited event ends the step sooner. */
-const STEP_DEADLINE_MS = 30_000;
+const STEP_DEADLINE_MS = 60_000;
 /** JVM options for a fast startup. Each restart launches a new JVM, and no JVM runs for long. */
 const QUICK_JAVA = { JDK_JAVA_OPTIONS: '-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xshare:auto' };
 

@@ -1,7 +1,7 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import { type Ensemble, RawSession } from '../../harness/index.ts';
 
-const timeoutMs = 4_000;
+const timeoutMs = 12_000;
 /** Extra time allowed for an expiry beyond the session timeout, because the machine may be busy. */
 const slackMs = 60_000;
 
@@ -12,7 +12,6 @@ const slackMs = 60_000;
 export async function expireEphemeral(ensemble: Ensemble, root: string): Promise<void> {
   const sessions: RawSession[] = [];
   let firstHeardMs: number | undefined;
-  const watching = await Promise.all(ensemble.members.map(({ server }) => RawSession.open(server.port)));
   for (const { sid, server } of ensemble.members) {
     const session = await RawSession.open(server.port, timeoutMs);
     if (session.timeoutMs !== timeoutMs) throw new Error(`negotiated ${session.timeoutMs} ms`);
@@ -24,6 +23,8 @@ export async function expireEphemeral(ensemble: Ensemble, root: string): Promise
   }
   const lostMs = performance.now();
   for (const session of sessions) session.abandon();
+  // Opening a session is a write, so each member has applied the creates when it answers.
+  const watching = await Promise.all(ensemble.members.map(({ server }) => RawSession.open(server.port)));
   for (const [index, session] of watching.entries()) {
     if ((await session.sync('/'))?.error !== 0) throw new Error(`member ${index + 1} does not sync`);
   }
@@ -42,7 +43,7 @@ export async function expireEphemeral(ensemble: Ensemble, root: string): Promise
     }
     if (left.length === 0) break;
     if (elapsedMs > timeoutMs + slackMs) throw new Error(`still there: ${left.join(', ')}`);
-    await delay(20);
+    await delay(200);
   }
   for (const session of watching) session.abandon();
 }

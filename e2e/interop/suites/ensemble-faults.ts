@@ -45,7 +45,7 @@ async function injectFaults(report: SuiteReport): Promise<void> {
   const ports = ensemble.members.map((member) => member.server.port);
   const load = new EnsembleLoad({
     ports,
-    sessionTimeoutMs: 10_000,
+    sessionTimeoutMs: 20_000,
     silenceMs: 3_000,
     root: '/faults',
     clients: 24,

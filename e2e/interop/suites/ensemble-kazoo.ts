@@ -33,7 +33,7 @@ const threeMembers: KazooRun = {
       label: 'kazoo-ensemble',
       config: {
         initLimit: '4',
-        syncLimit: '2',
+        syncLimit: '10',
         maxClientCnxns: '0',
         preAllocSize: '1024',
         // The super user's password is "test".

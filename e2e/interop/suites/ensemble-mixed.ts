@@ -28,7 +28,13 @@ const ours: ServerKind = subject;
 /** Baseline with only Apache's members. Errors that are logged in this scenario are ignored in the mixed scenarios. */
 const reference: Scenario = { name: '3 theirs', voters: [theirs, theirs, theirs], observers: [theirs] };
 
-const scenarios: readonly Scenario[] = [
+/** Between them, these two have each kind of leader with followers of both kinds and an observer of the other kind. */
+const shortScenarios: readonly Scenario[] = [
+  { name: 'theirs leads both kinds, ours observes', voters: [theirs, ours, theirs], observers: [ours] },
+  { name: 'ours leads both kinds, theirs observes', voters: [theirs, ours, ours], observers: [theirs] },
+];
+
+const releaseScenarios: readonly Scenario[] = [
   { name: '3 theirs, ours observes', voters: [theirs, theirs, theirs], observers: [ours] },
   { name: '2 theirs and 1 ours, theirs leads', voters: [theirs, ours, theirs], observers: [] },
   { name: '2 theirs and 1 ours, ours leads', voters: [theirs, theirs, ours], observers: [theirs] },
@@ -38,6 +44,7 @@ const scenarios: readonly Scenario[] = [
 ];
 
 const isRelease = process.argv.includes('--release');
+const scenarios = isRelease ? releaseScenarios : shortScenarios;
 const leaderKills = isRelease ? 20 : 1;
 
 /** Runs our members and Apache's in one ensemble, in several combinations, with either kind as the leader. */
@@ -87,7 +94,9 @@ class Mix {
         label: `mixed-${voters.map((kind) => kind[0]).join('')}`,
         config: { ...config },
       });
-      const client = new Conversation('java', this.#program);
+      const leader = ensemble.member(voters.length);
+      const apacheLeader = leader.kind === 'apache' ? [leader.server.address] : [];
+      const client = new Conversation('java', [...this.#program, ...apacheLeader]);
       try {
         await this.#script(ensemble, client);
       } finally {
@@ -145,7 +154,7 @@ class Mix {
     const load = new EnsembleLoad({
       ports,
       apachePorts,
-      sessionTimeoutMs: 10_000,
+      sessionTimeoutMs: 20_000,
       silenceMs: 3_000,
       root: '/load',
       clients: 8,

@@ -12,7 +12,7 @@ export async function pipelineSyncs(ensemble: Ensemble, root: string): Promise<v
   const sessions: { readonly session: RawSession; readonly sid: number; readonly path: string }[] = [];
   for (const { sid, server } of ensemble.members) {
     for (let index = 0; index < sessionsEach; index += 1) {
-      const session = await RawSession.open(server.port, 10_000, undefined, patienceMs);
+      const session = await RawSession.open(server.port, 20_000, undefined, patienceMs);
       sessions.push({ session, sid, path: `${root}-${sid}-${index}` });
     }
   }

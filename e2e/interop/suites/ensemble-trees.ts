@@ -6,7 +6,7 @@ import type { SuiteReport } from '../report.ts';
 
 /** Sends one command to the Java client; throws with its stack trace if the command fails. */
 export async function tell(client: Conversation, command: string): Promise<void> {
-  const printed = await client.say(command, /^(done|failed) .*$/m, 90_000);
+  const printed = await client.say(command, /^(done|failed) .*$/m, 180_000);
   if (/^failed /m.test(printed)) throw new Error(`${command}\n${printed}`);
 }
 

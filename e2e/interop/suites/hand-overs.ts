@@ -6,6 +6,7 @@ import {
   type ServerKind,
   startEnsemble,
 } from '../../harness/index.ts';
+import { until } from '../../harness/until.ts';
 import type { Suite, SuiteReport } from '../report.ts';
 import { subject } from '../subject.ts';
 
@@ -33,7 +34,7 @@ async function handOver(report: SuiteReport, members: readonly ServerKind[]): Pr
   const config = { skipACL: 'yes', maxClientCnxns: '0', preAllocSize: '1024' };
   const ensemble = await startEnsemble({ members, tickTimeMs: 500, label: 'hand-over', config });
   const ports = ensemble.members.map(({ server }) => server.port);
-  const options = { ports, apachePorts: ports, sessionTimeoutMs: 10_000, silenceMs: 3_000 };
+  const options = { ports, apachePorts: ports, sessionTimeoutMs: 20_000, silenceMs: 3_000 };
   const load = new EnsembleLoad({ ...options, root: '/load', clients: 6, registers: 5 });
   try {
     await load.begin();
@@ -47,7 +48,8 @@ async function handOver(report: SuiteReport, members: readonly ServerKind[]): Pr
         const reply = await session.reconfig({ members: 'nextLeader=any' });
         session.abandon();
         if (reply?.error !== 0) throw new Error(`the leader answered ${reply?.error ?? 'nothing'}`);
-        for (let next = leader; next === leader; ) next = await ensemble.untilLed();
+        await until('another member leads', async () => (await ensemble.untilLed()) !== leader);
+        await ensemble.untilServing();
         await load.acknowledge(WRITES);
       });
     }

@@ -12,6 +12,7 @@ import {
   type ServerKind,
   startEnsemble,
 } from '../../harness/index.ts';
+import { until } from '../../harness/until.ts';
 import type { Suite, SuiteReport } from '../report.ts';
 import { subject } from '../subject.ts';
 
@@ -45,7 +46,7 @@ async function changeMembers(report: SuiteReport, members: readonly ServerKind[]
     config: { reconfigEnabled: 'true', skipACL: 'yes', maxClientCnxns: '0', preAllocSize: '1024' },
   });
   const ports = ensemble.members.map(({ server }) => server.port);
-  const options = { ports, apachePorts: ports, sessionTimeoutMs: 10_000, silenceMs: 3_000 };
+  const options = { ports, apachePorts: ports, sessionTimeoutMs: 20_000, silenceMs: 3_000 };
   const load = new EnsembleLoad({ ...options, root: '/load', clients: 6, registers: 5 });
   const lines = linesOf(ensemble);
   const change = (what: string, request: (leader: EnsembleMember) => RawReconfig): Promise<void> =>
@@ -89,7 +90,8 @@ async function changeMembers(report: SuiteReport, members: readonly ServerKind[]
 /** Retries a `reconfig` until it has taken effect. It may change the leader, in which case the reply can be lost. */
 async function reconfigure(ensemble: Ensemble, request: RawReconfig): Promise<void> {
   const started = performance.now();
-  const before = await versionAt(ensemble);
+  const version = (): Promise<string> => until('the leader has a configuration', () => versionAt(ensemble));
+  const before = await version();
   let answer = 'no answer';
   while (performance.now() - started < APPLIED_MS) {
     const leader = await ensemble.untilLed();
@@ -99,12 +101,12 @@ async function reconfigure(ensemble: Ensemble, request: RawReconfig): Promise<vo
     const reply = await session?.reconfig(request);
     session?.abandon();
     answer = reply === undefined ? 'disconnected' : `error ${reply.error}`;
-    if (reply?.error === 0 || (await versionAt(ensemble)) !== before) return;
+    if (reply?.error === 0 || (await version()) !== before) return;
   }
   throw new Error(`${JSON.stringify(request)}: ${answer}; ${await ensemble.describe()}`);
 }
 
-/** Returns the version of the configuration that the leader has. */
+/** Returns the version of the configuration that the leader has; undefined if the leader does not answer. */
 async function versionAt(ensemble: Ensemble): Promise<string | undefined> {
   const { server } = await ensemble.untilLed();
   const session = await RawSession.open(server.port, 10_000, undefined, 5_000).catch(() => undefined);

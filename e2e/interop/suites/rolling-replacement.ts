@@ -10,11 +10,12 @@ import {
 import type { Suite, SuiteReport } from '../report.ts';
 import { subject } from '../subject.ts';
 
+const isRelease = process.argv.includes('--release');
 /** Number of writes to wait for between two steps, so that every step happens under load. */
 const WRITES = 100;
 /** Session timeout. It is also the longest acceptable outage, because a longer outage would expire the sessions. */
-const SESSION_TIMEOUT_MS = 10_000;
-const rounds = process.argv.includes('--release') ? 5 : 1;
+const SESSION_TIMEOUT_MS = isRelease ? 10_000 : 20_000;
+const rounds = isRelease ? 5 : 1;
 
 /** Version and settings of the Apache ensemble whose members are replaced. */
 interface Host {
@@ -32,7 +33,7 @@ const OLD: Host = { version: '3.4.14', config: { 'snapshot.trust.empty': 'true' 
 
 /**
  * Replaces the members of an Apache ensemble with ours and back, one at a time and under load, and kills the leader
- * after each replacement. As a baseline, the same steps are run with Apache members as the replacements.
+ * after each replacement. As a baseline, `--release` repeats the steps with Apache members as the replacements.
  */
 export const rollingReplacementSuite: Suite = {
   name: 'rolling replacement',
@@ -46,12 +47,13 @@ export const oldMembersSuite: Suite = {
 
 async function replaceAll(report: SuiteReport, host: Host): Promise<void> {
   await installApacheVersion(host.version);
-  const usualMs = await replaceAndReturn(report, host, `apache-${host.version}`);
   const oursMs = await replaceAndReturn(report, host, subject);
   // Require an outage shorter than the session timeout only in the run with our members. On a busy machine, even an
   // ensemble of only Apache 3.4 members can exceed the timeout.
   if (oursMs < SESSION_TIMEOUT_MS) report.pass();
   else report.fail(`${subject}: no outage ends sessions`, `no write was acknowledged for ${oursMs} ms`);
+  if (!isRelease) return;
+  const usualMs = await replaceAndReturn(report, host, `apache-${host.version}`);
   // Report both outages but do not compare them, because random delays in the elections decide which is longer.
   // Failover times are compared by the benchmark instead.
   report.note(

@@ -78,7 +78,7 @@ export const serverDetailsSuite: Suite = {
 
 async function answersOf(kind: ServerKind): Promise<Answers> {
   const answers: Answers = new Map();
-  await Promise.all([requests(kind, answers), smallBuffer(kind, answers)]);
+  await Promise.all([requests(kind, answers), smallBuffer(kind, answers), shortHandshake(kind, answers)]);
   return answers;
 }
 
@@ -107,13 +107,11 @@ async function requests(kind: ServerKind, answers: Answers): Promise<void> {
     'authProvider.2': `${AUTH}.SASLAuthenticationProvider`,
     ensembleAuthName: 'woo, other',
     letAnySaslUserDoX: 'anyone',
-    'nio.sessionlessCnxnTimeout': '1000',
     'admin.enableServer': 'true',
     'admin.serverAddress': '127.0.0.1',
     'admin.serverPort': `${adminPort}`,
   };
   await withServer({ kind, config, flags: [`-Djava.security.auth.login.config=${jaas}`] }, async (port) => {
-    const silent = silentConnection(port);
     for (const [name, op, body] of ODD_REQUESTS) answers.set(name, await ask(port, op, body));
     answers.set('deleteContainer', await ask(port, 20, Buffer.from('/n')));
     for (const name of ['woo', 'other', 'wrong', ''])
@@ -126,7 +124,6 @@ async function requests(kind: ServerKind, answers: Answers): Promise<void> {
     const monitor = await (await fetch(`http://127.0.0.1:${adminPort}/commands/monitor`)).json();
     const fields = Object.entries(monitor as object).map((field) => JSON.stringify(field));
     answers.set('monitor of the AdminServer', matching(fields, counted));
-    answers.set('a silent connection', await silent);
   });
 }
 
@@ -164,6 +161,13 @@ async function smallBuffer(kind: ServerKind, answers: Answers): Promise<void> {
     const replies = [await session.create('/small', 'x'), await session.create('/large', 'x'.repeat(100))];
     answers.set('jute.maxbuffer=100', replies.map((reply) => reply?.error ?? 'no reply').join());
     session.abandon();
+  });
+}
+
+/** Uses its own server, because this limit would also disconnect any other client that stalls for a second. */
+function shortHandshake(kind: ServerKind, answers: Answers): Promise<void> {
+  return withServer({ kind, config: { 'nio.sessionlessCnxnTimeout': '1000' } }, async (port) => {
+    answers.set('a silent connection', await silentConnection(port));
   });
 }
 

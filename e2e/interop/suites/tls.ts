@@ -118,7 +118,9 @@ async function answersOf(side: Side, folder: string, clientAuth: string): Promis
   for (const identity of ['cert', 'anonymous']) {
     const { server, securePort } = await startSecure(side, folder, clientAuth);
     try {
-      const args = [session, `127.0.0.1:${securePort}`, server.address, folder, identity];
+      // kazoo retries a refused connection, so an expected refusal always takes the whole time.
+      const seconds = clientAuth === 'need' && identity === 'anonymous' ? '6' : '60';
+      const args = [session, `127.0.0.1:${securePort}`, server.address, folder, identity, seconds];
       const finished = await run('/usr/bin/python3', args, { env: { PYTHONDONTWRITEBYTECODE: '1' } });
       const failure = finished.code === 0 ? '' : finished.stderr;
       answers[identity] = `${finished.stdout}exit code ${finished.code}\n${failure}`;
