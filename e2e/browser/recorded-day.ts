@@ -1,9 +1,8 @@
 import { join } from 'node:path';
+import { HOUR_MS, MINUTE_MS } from '@vivarium/timeline';
 import type { SampleValues } from '../../apps/server/src/history/series/member-sample.ts';
 import { Recorder } from '../../apps/server/src/history/series/recorder.ts';
 
-const MINUTE_MS = 60_000;
-const HOUR_MS = 60 * MINUTE_MS;
 const MEMBERS = ['zk-1', 'zk-2', 'zk-3', 'zk-4'];
 
 /**

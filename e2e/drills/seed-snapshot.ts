@@ -1,3 +1,4 @@
+import { DAY_MS } from '@vivarium/timeline';
 import { int, long, text } from '../harness/raw-session.ts';
 
 export interface SeedNode {
@@ -12,7 +13,6 @@ export interface SeedNode {
 /** Znodes by path, parents first. */
 export type SeedTree = Readonly<Record<string, SeedNode>>;
 
-const DAY_MS = 86_400_000;
 /** The same for all snapshots, so that members that are seeded one by one agree on the times of their znodes. */
 const START_MS = Date.now();
 const ADLER_MODULUS = 65_521;

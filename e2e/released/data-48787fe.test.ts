@@ -1,5 +1,6 @@
 // Starts `vivarium up` and `vivarium serve` on the data folders of 48787fe. The tests run in order: the later ones
 // undo and resume what the earlier ones read.
+
 import type { ChildProcess } from 'node:child_process';
 import { readdirSync, readFileSync, rmSync, utimesSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -21,6 +22,7 @@ import type {
   SeriesPage,
   UndoResult,
 } from '@vivarium/contract';
+import { HOUR_MS } from '@vivarium/timeline';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 import { DashboardClient } from '../harness/dashboard-client.ts';
 import { freePorts } from '../harness/free-port.ts';
@@ -33,7 +35,6 @@ type Text = 'sequential' | 'upload' | 'added' | 'password' | 'invitation' | 'tok
 type Count = 'killed' | 'importNodes' | 'marks' | 'writes' | 'auditLines' | 'teamAuditLines';
 type Facts = Readonly<Record<Job | Undo | Text, string> & Record<Count | 'beganMs' | 'stoppedMs', number>>;
 
-const HOUR_MS = 3_600_000;
 /** The folders were written with 21 ports from this one: the page, clients from +1, quorum from +10, `serve` at +20. */
 const FIRST_PORT = 14_100;
 const REVIEWED = { reviewed: true };

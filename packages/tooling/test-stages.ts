@@ -62,7 +62,7 @@ export const SLOW_TESTS = {
     'apps/server/test/source/ensemble/embedded.test.ts',
     'apps/server/test/source/ensemble/keeper.test.ts',
     'apps/server/test/source/ensemble/quorum-observer.test.ts',
-    'apps/server/test/source/files/locate-files.test.ts',
+    'packages/backups/test/locate-files.test.ts',
     'apps/server/test/storage/audit/kill.test.ts',
     'apps/server/test/storage/state/folder-lock.test.ts',
     'apps/server/test/storage/state/taken-over.test.ts',

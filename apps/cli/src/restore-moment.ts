@@ -1,9 +1,7 @@
 import type { RestoreOptions } from '@vivarium/server';
+import { DAY_MS, HOUR_MS, UNIT_MS } from '@vivarium/timeline';
 import { UsageError } from './usage-error.ts';
 
-const HOUR_MS = 3_600_000;
-const DAY_MS = 24 * HOUR_MS;
-const UNIT_MS: Readonly<Record<string, number>> = { s: 1_000, m: 60_000, h: HOUR_MS, d: DAY_MS };
 const SPAN = /(\d{1,6}) ?(s(?:ec(?:ond)?s?)?|m(?:in(?:ute)?s?)?|h(?:ours?)?|d(?:ays?)?) ?/g;
 const DATE = /(?<year>\d{4})[-/](?<month>\d\d?)[-/](?<day>\d\d?)|(?<word>today|yesterday)/.source;
 /** ZooKeeper's logs have a comma before the milliseconds. */

@@ -1,7 +1,7 @@
+export { timeText } from '@vivarium/backups';
 export { Accounts, accountName } from './auth/login/accounts.ts';
 export { ApiTokens, isTokenName } from './auth/login/api-tokens.ts';
 export { PASSWORD_MIN } from './auth/login/passwords.ts';
-export { timeText } from './backups/choose/restore-point.ts';
 export { type RestoredFolder, type RestoreOptions, restoreFolder } from './backups/restore/restore-folder.ts';
 export { RIGHTS } from './base/principal.ts';
 export { exitCodeOf, printReport, printSummary } from './health/report/print-report.ts';

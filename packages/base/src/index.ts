@@ -1,5 +1,8 @@
+export { CloseStack } from './close-stack.ts';
+export { FaultError, faultOf, refuse, tooLarge } from './faults.ts';
 export { grouped } from './grouped.ts';
 export { inParallel } from './in-parallel.ts';
+export { isNewer, type JsonObject, parseObject } from './json.ts';
 export {
   accessOf,
   type Counted,

@@ -1,3 +1,4 @@
+import { UNIT_MS } from '@vivarium/timeline';
 import { ConfigError } from './config-error.ts';
 import { mapping, type ValueOf } from './field.ts';
 import { choice, filePath, flag, secret, text, texts } from './field-types.ts';
@@ -33,8 +34,6 @@ export interface DeclaredBackups {
 }
 
 export const BACKUP_SOURCES = ['tap', 'admin', 'walk'] as const;
-const DAY_MS = 86_400_000;
-const UNIT_MS: Readonly<Record<string, number>> = { s: 1e3, m: 6e4, h: 36e5, d: DAY_MS, w: 7 * DAY_MS };
 
 // The flags and the keys of vivarium.yaml have the same values. Each parser throws a ConfigError that says the rule.
 

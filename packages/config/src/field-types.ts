@@ -1,10 +1,10 @@
 import { resolve } from 'node:path';
+import { UNIT_MS } from '@vivarium/timeline';
 import { Field, list, mapping, type Rule } from './field.ts';
 import type { SecretSource } from './read-secret.ts';
 import type { YamlValue } from './yaml-value.ts';
 
 const DURATION = /^(\d+)\s*(ms|s|m|h|d)$/;
-const UNIT_MS: Readonly<Record<string, number>> = { ms: 1, s: 1_000, m: 60_000, h: 3_600_000, d: 86_400_000 };
 
 export function text(description: string): Field<string | null> {
   return new Field({ type: 'string', description }, (at) => at.text());

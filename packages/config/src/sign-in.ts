@@ -1,3 +1,4 @@
+import { HOUR_MS, MINUTE_MS } from '@vivarium/timeline';
 import { mapping, type ValueOf } from './field.ts';
 import { choice, duration, flag, secret, text, texts } from './field-types.ts';
 import { isWebAddress } from './web-address.ts';
@@ -9,8 +10,6 @@ type WithOptional<T, Key extends keyof T> = Omit<T, Key> & Partial<Pick<T, Key>>
 
 const ENTRA_HOST =
   /^(?:login\.microsoftonline\.(?:com|us)|login\.partner\.microsoftonline\.cn|sts\.windows\.net)$/;
-const MINUTE_MS = 60_000;
-const HOUR_MS = 3_600_000;
 
 export const signIn = mapping('How people sign in.', {
   session: mapping('When sessions end.', {

@@ -1,3 +1,4 @@
+export { DEFAULT_DATA_DIR, ENSEMBLES, ensembleFolder, makeFolder } from './data-folder.ts';
 export { hasCode, isSystemError, MISSING, nullIf, nullIfSystemError } from './expected-errors.ts';
 export {
   allowedFileName,
@@ -10,6 +11,9 @@ export {
 } from './files.ts';
 export { KnownAddresses } from './known-addresses.ts';
 export { lockDirectory, type Unlock } from './lock.ts';
+export { isWithinNetworks } from './networks.ts';
+export { writeNewFolder } from './new-folder.ts';
+export { outgoingFetch, PROXY_FAILED, proxyFor } from './outgoing-fetch.ts';
 export {
   commandLineOf,
   endBySignal,
@@ -22,4 +26,5 @@ export {
   processStart,
   stopSignals,
 } from './processes.ts';
+export { claimName, isAbandoned, openScratch, removeWhole, type Scratch, sweepScratch } from './scratch.ts';
 export { gssLibraries, isLinux, isPortTaken, isWindows } from './system.ts';

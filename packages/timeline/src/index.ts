@@ -80,6 +80,7 @@ export {
   stopSafetyOf,
   votersInStep,
 } from './stop-safety.ts';
+export { DAY_MS, HOUR_MS, MINUTE_MS, SECOND_MS, UNIT_MS } from './time-units.ts';
 export {
   modesChange,
   seqRisesByOne,

@@ -13,12 +13,13 @@ const ALLOWED: Record<string, readonly string[]> = {
   'packages/engine': ['jute', 'timeline'],
   'packages/sim': ['jute', 'engine'],
   'packages/platform': [],
-  'packages/config': [],
-  'packages/host': ['platform', 'jute', 'engine', 'config'],
+  'packages/config': ['timeline'],
+  'packages/host': ['timeline', 'platform', 'jute', 'engine', 'config'],
   'packages/client': ['platform', 'jute'],
   'packages/shell': ['jute', 'values', 'client'],
-  'packages/scenarios': ['client'],
+  'packages/scenarios': ['timeline', 'client'],
   'packages/observe': ['platform', 'jute', 'timeline', 'engine', 'client'],
+  'packages/backups': ['timeline', 'base', 'config', 'contract', 'host', 'jute', 'observe', 'platform'],
   'packages/testing': ['host', 'client'],
   'apps/server': [
     'platform',
@@ -33,10 +34,11 @@ const ALLOWED: Record<string, readonly string[]> = {
     'client',
     'shell',
     'observe',
+    'backups',
     'scenarios',
   ],
   'apps/web': ['jute', 'timeline', 'values', 'contract'],
-  'apps/cli': ['platform', 'config', 'host', 'client', 'shell', 'server'],
+  'apps/cli': ['timeline', 'platform', 'config', 'host', 'client', 'shell', 'server'],
 };
 /**
  * Layers within a source folder, lowest first. A folder may import itself and the layers before its own, types
@@ -64,6 +66,7 @@ const LAYERS: Record<string, readonly (readonly string[])[]> = {
     ['backups'],
     ['history'],
     ['health'],
+    ['released'],
     ['http'],
     ['main'],
   ],

@@ -1,9 +1,9 @@
 import { parseArgs } from 'node:util';
 import { ApiTokens, isTokenName } from '@vivarium/server';
+import { DAY_MS } from '@vivarium/timeline';
 import { UsageError } from '../usage-error.ts';
 import { loginPlace, PLACE_OPTIONS, parsed } from './login-place.ts';
 
-const DAY_MS = 24 * 3_600_000;
 const DEFAULT_DAYS = 90;
 const DAYS_MAX = 3_650;
 

@@ -1,4 +1,22 @@
 import type { Readable } from 'node:stream';
+import {
+  archiveOf,
+  asBackupError,
+  BackupError,
+  changeProblem,
+  hasLoss,
+  isEncryptedFor,
+  isVerified,
+  LATE_MS,
+  type ManagedStore,
+  SKEW_MS,
+  type Span,
+  SpanCache,
+  type StoredBackup,
+  startOf,
+  stateOf,
+  treeChangesOf,
+} from '@vivarium/backups';
 import type { DeclaredBackups } from '@vivarium/config';
 import type {
   BackupProblem,
@@ -9,25 +27,17 @@ import type {
   BackupView,
   ControlOp,
 } from '@vivarium/contract';
+import { DAY_MS } from '@vivarium/timeline';
 import type { Author } from '../base/author.ts';
 import { asFaultError } from '../base/faults.ts';
 import type { AuditLog } from '../storage/audit/audit-log.ts';
-import { isEncryptedFor } from '../storage/backup-manifest.ts';
 import { viewsOf } from './backup-view.ts';
 import { backUpAndPrune, checkListed, isCheckDue } from './cycle.ts';
 import type { TreeSource } from './make/capture.ts';
 import { type BackupDeps, takeBackup } from './make/take-backup.ts';
 import type { TransactionCopier } from './make/transaction-copier.ts';
 import { type Schedule, scheduleOf } from './schedule.ts';
-import { archiveOf } from './store/archive.ts';
-import type { ManagedStore, StoredBackup } from './store/backup-store.ts';
-import { startOf } from './store/pieces.ts';
-import { SpanCache } from './store/span-cache.ts';
-import { hasLoss, LATE_MS, SKEW_MS, type Span } from './store/spans.ts';
-import { asBackupError, BackupError, changeProblem, isVerified, stateOf } from './verify/problems.ts';
-import { treeChangesOf } from './verify/tree-changes.ts';
 
-const DAY_MS = 86_400_000;
 const DEFAULT_KEEP: BackupRetention = { allMs: 2 * DAY_MS, dailyMs: 7 * DAY_MS, weeklyMs: 28 * DAY_MS };
 /** Longest time between two lists of the store, ms. It also bounds the effect of a suspended machine on the timer. */
 const LOOK_MS = 300_000;

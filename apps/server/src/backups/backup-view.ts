@@ -1,11 +1,16 @@
+import {
+  changeProblem,
+  checkedAtMsOf,
+  leadsTo,
+  planRetention,
+  type Span,
+  type StoredBackup,
+  startOf,
+  stateOf,
+  treeChangesOf,
+} from '@vivarium/backups';
 import type { BackupRetention, BackupView } from '@vivarium/contract';
 import { hex64 } from '@vivarium/jute';
-import type { StoredBackup } from './store/backup-store.ts';
-import { startOf } from './store/pieces.ts';
-import { planRetention } from './store/retention.ts';
-import { leadsTo, type Span } from './store/spans.ts';
-import { changeProblem, checkedAtMsOf, stateOf } from './verify/problems.ts';
-import { treeChangesOf } from './verify/tree-changes.ts';
 
 const SERVERS = { apache: 'Apache ZooKeeper', keeper: 'ClickHouse Keeper', vivarium: 'Vivarium' } as const;
 

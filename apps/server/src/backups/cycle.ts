@@ -1,17 +1,21 @@
-import type { BackupRetention } from '@vivarium/contract';
-import { FaultError } from '../base/faults.ts';
-import type { ManagedStore, StoredBackup } from './store/backup-store.ts';
-import { startOf } from './store/pieces.ts';
-import { removeRecords } from './store/records.ts';
-import { dayOf, lastResorts, planRetention, weekOf } from './store/retention.ts';
 import {
   asBackupError,
   BackupError,
   checkedAtMsOf,
+  dayOf,
   isVerified,
+  lastResorts,
+  type ManagedStore,
   notDeleted,
+  planRetention,
+  removeRecords,
+  type StoredBackup,
+  startOf,
   stateOf,
-} from './verify/problems.ts';
+  weekOf,
+} from '@vivarium/backups';
+import type { BackupRetention } from '@vivarium/contract';
+import { FaultError } from '../base/faults.ts';
 
 /** A stored backup is checked again after so long, ms. */
 const RECHECK_MS = 86_400_000;

@@ -1,7 +1,5 @@
 import type { DeclaredBackups } from '@vivarium/config';
-
-const HOUR_MS = 3_600_000;
-const DAY_MS = 24 * HOUR_MS;
+import { DAY_MS, HOUR_MS } from '@vivarium/timeline';
 
 /** The times at which a backup is due. */
 export interface Schedule {

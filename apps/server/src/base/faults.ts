@@ -1,26 +1,9 @@
+import { FaultError, refuse } from '@vivarium/base';
 import { ZooKeeperError } from '@vivarium/client';
-import {
-  FAULT_TEXTS,
-  type Fault,
-  type FaultCode,
-  LIMIT_TEXTS,
-  type Limit,
-  limitText,
-  type NodeView,
-} from '@vivarium/contract';
+import { FAULT_TEXTS, type FaultCode } from '@vivarium/contract';
 import { StartError } from '@vivarium/host';
 
-/** An error with its HTTP status and the body that explains it. */
-export class FaultError extends Error {
-  readonly status: number;
-  readonly fault: Fault;
-
-  constructor(fault: Fault, status = statusOf(fault.code)) {
-    super(`${fault.code}: ${fault.meaning}`);
-    this.fault = fault;
-    this.status = status;
-  }
-}
+export { FaultError, faultOf, refuse, tooLarge } from '@vivarium/base';
 
 /** A stored file cannot be used. The message is for the operator; the response to a request is `refusal`. */
 export class StoredFileError extends StartError {
@@ -30,104 +13,6 @@ export class StoredFileError extends StartError {
     super(message, { cause });
     this.refusal = refusal;
   }
-}
-
-/** Optional details of an error response: the znode's current state, or the name of what the error is about. */
-export interface FaultFacts {
-  readonly current?: NodeView;
-  readonly about?: string;
-}
-
-export function faultOf(code: FaultCode, facts: FaultFacts = {}): Fault {
-  const { meaning, next } = limitText(LIMIT_TEXTS, { code, ...facts }) ?? FAULT_TEXTS[code];
-  return { code, meaning: meaning.replace('{about}', () => facts.about ?? ''), next, ...facts };
-}
-
-export function refuse(code: FaultCode, facts: FaultFacts = {}): FaultError {
-  return new FaultError(faultOf(code, facts));
-}
-
-/** Creates the error TOO_LARGE for one limit. `words` fill the gaps in the limit's text. */
-export function tooLarge(limit: Limit, ...words: readonly (string | number)[]): FaultError {
-  return refuse('TOO_LARGE', { about: [limit, ...words].join(' ') });
-}
-
-const STATUS = new Map<string, number>([
-  ['NONODE', 404],
-  ['NODEEXISTS', 409],
-  ['BADVERSION', 409],
-  ['RECREATED', 409],
-  ['NOTEMPTY', 409],
-  ['NOAUTH', 403],
-  ['BAD_ORIGIN', 403],
-  ['NO_RIGHT', 403],
-  ['NOCHILDRENFOREPHEMERALS', 409],
-  ['INVALIDACL', 400],
-  ['BADARGUMENTS', 400],
-  ['BAD_REQUEST', 400],
-  ['NO_SESSION', 401],
-  ['SESSION_ENDED', 401],
-  ['BAD_TOKEN', 401],
-  ['NOT_FOUND', 404],
-  ['PAST_NOT_KEPT', 404],
-  ['LISTING_GONE', 404],
-  ['NO_SUCH_MEMBER', 404],
-  ['NOT_EMBEDDED', 409],
-  ['CANNOT_HAND_OVER', 409],
-  ['NOT_HANDED_OVER', 409],
-  ['MEMBER_NOT_RUNNING', 409],
-  ['MEMBER_CANNOT_START', 500],
-  ['TOO_LARGE', 413],
-  ['BAD_HOST', 421],
-  ['OTHER_HOST', 421],
-  ['OTHER_ORIGIN', 403],
-  ['TOO_MANY', 429],
-  ['TOO_MANY_JOBS', 429],
-  ['SLOW_DOWN', 429],
-  ['LOCKED', 423],
-  ['REVIEW_NEEDED', 428],
-  ['REASON_SHORT', 428],
-  ['REASON_NEEDED', 428],
-  ['SUBTREE_BY_JOB', 403],
-  ['IDENTITY_SHARED', 403],
-  ['OWN_PLAN', 403],
-  ['PERSON_NEEDED', 403],
-  ['PROTECTED', 428],
-  ['LOCKS_EVERYBODY', 428],
-  ['LOCKS_DASHBOARD', 428],
-  ['KEEPER_DROPS_ACL', 428],
-  ['WRONG_NAME', 428],
-  ['EPHEMERALS_INSIDE', 428],
-  ['NO_SUCH_SESSION', 404],
-  ['NOT_OUR_SESSION', 409],
-  ['BAD_UPLOAD', 400],
-  ['TARGET_INSIDE', 400],
-  ['INTERNAL', 500],
-  ['SYSTEMERROR', 502],
-  ['MARSHALLINGERROR', 502],
-  ['UNIMPLEMENTED', 501],
-  ['QUOTAEXCEEDED', 409],
-]);
-
-/** Temporary ZooKeeper errors map to 503, unknown codes to 409. */
-function statusOf(code: string): number {
-  if (isUnavailable(code)) return 503;
-  return STATUS.get(code) ?? 409;
-}
-
-function isUnavailable(code: string): boolean {
-  return [
-    'CONNECTIONLOSS',
-    'SESSIONEXPIRED',
-    'OPERATIONTIMEOUT',
-    'NOTREADONLY',
-    'UNKNOWN_OUTCOME',
-    'AUDIT_FAILED',
-    'DATA_FOLDER_MISSING',
-    'DATA_FOLDER_READ_ONLY',
-    'DISK_FULL',
-    'BACKUP_STORE',
-  ].includes(code);
 }
 
 const PASSING = [

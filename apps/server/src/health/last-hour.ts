@@ -1,6 +1,6 @@
+import { MINUTE_MS } from '@vivarium/timeline';
 import type { Series } from '../history/series/open-series.ts';
 
-const MINUTE_MS = 60_000;
 const MINUTES = 60;
 
 type Minute = { readonly at: number; readonly writes: number };

@@ -1,5 +1,5 @@
+import type { CloseStack } from '@vivarium/base';
 import type { DeclaredAlerts } from '@vivarium/config';
-import type { CloseStack } from '../base/close-stack.ts';
 import type { EnsembleState } from '../storage/state/ensemble-state.ts';
 import type { Hub } from '../stream/hub.ts';
 import { AlertService, type Alerts } from './alerts/alert-service.ts';

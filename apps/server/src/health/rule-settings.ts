@@ -1,9 +1,9 @@
 import type { DeclaredAlerts, DeclaredRule } from '@vivarium/config';
+import { MINUTE_MS } from '@vivarium/timeline';
 import type { RuleSetting } from './engine/checks.ts';
 import type { Rule } from './engine/rule.ts';
 import { RULES } from './rules/all-rules.ts';
 
-const MINUTE_MS = 60_000;
 /** An alert about an event, which no rule finds: an admin has skipped the approval by a second person. */
 export const NO_APPROVAL = 'no-approval';
 

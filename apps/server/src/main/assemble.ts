@@ -1,10 +1,10 @@
 import { declaredApplication, isSecret } from '@vivarium/applications';
+import type { CloseStack } from '@vivarium/base';
 import type { DeclaredApplication } from '@vivarium/config';
 import { TXN_BUCKETS_KEPT } from '@vivarium/contract';
 import { Masks } from '../auth/access/masks.ts';
 import { rulesNow } from '../auth/access/rules.ts';
 import { addressOf } from '../auth/public-address.ts';
-import type { CloseStack } from '../base/close-stack.ts';
 import type { MayHere } from '../base/principal.ts';
 import { DemoRunner } from '../features/demo/demo-runner.ts';
 import { EnsembleSummary } from '../health/ensemble-summary.ts';

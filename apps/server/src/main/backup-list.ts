@@ -1,38 +1,37 @@
+import {
+  asBackupError,
+  byEnsemble,
+  checkedPiece,
+  type EnsembleMark,
+  ensembleLabel,
+  ignorePlaceError,
+  isSameEnsemble,
+  isVerified,
+  keyNeeded,
+  LATE_MS,
+  lastCopied,
+  listPieces,
+  loadIdentities,
+  MANIFEST_FAULTS,
+  ManagedStore,
+  type Piece,
+  PieceError,
+  type PieceFaults,
+  readPiece,
+  SKEW_MS,
+  type Span,
+  type StoredBackup,
+  spansOf,
+  startOf,
+  stateOf,
+  timeText,
+} from '@vivarium/backups';
 import { inParallel } from '@vivarium/base';
 import { ConfigError } from '@vivarium/config';
 import type { BackupView, LocalText } from '@vivarium/contract';
 import { viewsOf } from '../backups/backup-view.ts';
-import { timeText } from '../backups/choose/restore-point.ts';
 import { checkListed } from '../backups/cycle.ts';
-import { loadIdentities } from '../backups/store/age.ts';
-import { ManagedStore, type StoredBackup } from '../backups/store/backup-store.ts';
-import {
-  checkedPiece,
-  listPieces,
-  type Piece,
-  PieceError,
-  readPiece,
-  startOf,
-} from '../backups/store/pieces.ts';
-import { ignorePlaceError } from '../backups/store/place.ts';
-import {
-  LATE_MS,
-  lastCopied,
-  type PieceFaults,
-  SKEW_MS,
-  type Span,
-  spansOf,
-} from '../backups/store/spans.ts';
-import {
-  asBackupError,
-  isVerified,
-  keyNeeded,
-  MANIFEST_FAULTS,
-  stateOf,
-} from '../backups/verify/problems.ts';
-import { byEnsemble } from '../backups/verify/tree-changes.ts';
 import { FaultError } from '../base/faults.ts';
-import { type EnsembleMark, ensembleLabel, isSameEnsemble } from '../storage/backup-manifest.ts';
 import { type BackupOnceOptions, prepare } from './backup-once.ts';
 
 const IN_FLIGHT = 8;

@@ -1,11 +1,9 @@
+import { type LocateOptions, locateFiles, type MemberFiles, Repair } from '@vivarium/backups';
+import { CloseStack } from '@vivarium/base';
 import type { FilesView } from '@vivarium/contract';
 import { printable, StartError } from '@vivarium/host';
-import { Repair } from '../backups/repair/repair.ts';
-import { CloseStack } from '../base/close-stack.ts';
 import { FilesCheck } from '../health/files/files-check.ts';
 import { type FilesReport, filesReport } from '../health/report/files-report.ts';
-import { type LocateOptions, locateFiles } from '../source/files/locate-files.ts';
-import type { MemberFiles } from '../source/files/member-files.ts';
 
 export interface CheckOptions extends LocateOptions {
   readonly paths: readonly string[];

@@ -1,7 +1,7 @@
 import type { Located } from '@vivarium/applications';
+import type { CloseStack } from '@vivarium/base';
 import type { Masks } from '../auth/access/masks.ts';
 import type { EnsembleRules } from '../auth/access/rules.ts';
-import type { CloseStack } from '../base/close-stack.ts';
 import type { MayHere } from '../base/principal.ts';
 import type { LiveSource } from '../source/source.ts';
 import type { AuditLog } from '../storage/audit/audit-log.ts';

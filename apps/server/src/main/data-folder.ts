@@ -1,6 +1,6 @@
+import type { CloseStack } from '@vivarium/base';
 import { StartError } from '@vivarium/host';
 import { hasCode, makePrivateFolder } from '@vivarium/platform';
-import type { CloseStack } from '../base/close-stack.ts';
 import { refuseNewer } from '../storage/files/refuse-newer.ts';
 import { FolderLock } from '../storage/state/folder-lock.ts';
 

@@ -1,8 +1,8 @@
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { CloseStack } from '@vivarium/base';
 import { loadAlerts } from '@vivarium/config';
-import { CloseStack } from '../base/close-stack.ts';
 import { type CheckUpOptions, checkUp } from '../health/report/check-up.ts';
 import { type Report, reportOf } from '../health/report/report.ts';
 import { KNOWN_RULES } from '../health/rule-settings.ts';

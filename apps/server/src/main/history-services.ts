@@ -1,8 +1,8 @@
 import { randomInt } from 'node:crypto';
 import { join } from 'node:path';
+import type { BackupStore } from '@vivarium/backups';
 import { backupMoment } from '@vivarium/contract';
 import { PastTrees } from '@vivarium/observe';
-import type { BackupStore } from '../backups/store/backup-store.ts';
 import type { SessionRegistry } from '../features/sessions/session-registry.ts';
 import type { Alerts } from '../health/alerts/alert-service.ts';
 import type { EventLog } from '../history/activity/event-log.ts';

@@ -1,15 +1,20 @@
 import { join } from 'node:path';
+import {
+  findPoint,
+  type LocateOptions,
+  locateFiles,
+  type MemberFiles,
+  pointLines,
+  type RestoreSource,
+  temporaryFolder,
+  warningLines,
+} from '@vivarium/backups';
+import { CloseStack } from '@vivarium/base';
 import { printable } from '@vivarium/host';
-import { findPoint, type RestoreSource } from '../backups/choose/find-point.ts';
-import { pointLines, warningLines } from '../backups/choose/restore-point.ts';
 import { stagePoint } from '../backups/restore/stage-point.ts';
-import { CloseStack } from '../base/close-stack.ts';
 import { FilesCheck } from '../health/files/files-check.ts';
 import { filesDashboard } from '../http/app.ts';
-import { type LocateOptions, locateFiles } from '../source/files/locate-files.ts';
-import type { MemberFiles } from '../source/files/member-files.ts';
-import { OpenedCopy } from '../source/files/opened-copy.ts';
-import { temporaryFolder } from '../source/files/temporary-folder.ts';
+import { OpenedCopy } from '../source/opened-copy.ts';
 import type { DashboardOptions } from './dashboard-options.ts';
 import { assembleCopy } from './files-services.ts';
 import { DashboardServer } from './server.ts';

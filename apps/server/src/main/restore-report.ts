@@ -1,5 +1,5 @@
+import { pointLines, warningLines } from '@vivarium/backups';
 import { many, shellWord } from '@vivarium/base';
-import { pointLines, warningLines } from '../backups/choose/restore-point.ts';
 import type { RestoredFolder, RestoreOptions } from '../backups/restore/restore-folder.ts';
 import { stepsTo } from '../health/files/verdict.ts';
 

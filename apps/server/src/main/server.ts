@@ -1,10 +1,10 @@
 import { mkdir } from 'node:fs/promises';
+import { CloseStack } from '@vivarium/base';
 import type { DeclaredAlerts } from '@vivarium/config';
 import type { Right } from '@vivarium/contract';
 import Fastify, { type FastifyInstance, type FastifyPluginAsync } from 'fastify';
 import { entryUrl } from '../auth/entry-url.ts';
 import { addressOf, basePathOf } from '../auth/public-address.ts';
-import { CloseStack } from '../base/close-stack.ts';
 import { STRICT } from '../base/fits.ts';
 import type { Principal } from '../base/principal.ts';
 import { Turns } from '../base/turns.ts';

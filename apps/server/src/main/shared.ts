@@ -1,12 +1,12 @@
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import type { CloseStack } from '@vivarium/base';
 import { mayByLines } from '../auth/access/lines.ts';
 import { People } from '../auth/access/people.ts';
 import { newUrlPrinter } from '../auth/entry-url.ts';
 import { openTeamLogin, type TeamLogin } from '../auth/login/team-login.ts';
 import { addressOf, type Served } from '../auth/public-address.ts';
 import { Secrets } from '../auth/secrets.ts';
-import type { CloseStack } from '../base/close-stack.ts';
 import type { LogEvent } from '../base/log-event.ts';
 import { type May, mayBySession } from '../base/principal.ts';
 import type { TeamSettings } from '../base/team-settings.ts';

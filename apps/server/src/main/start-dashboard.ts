@@ -1,15 +1,14 @@
 import { join, resolve } from 'node:path';
+import { CloseStack } from '@vivarium/base';
 import { claimPort } from '@vivarium/client';
 import { loadAlerts, widenedPath } from '@vivarium/config';
 import type { Right } from '@vivarium/contract';
 import { EmbeddedEnsemble, lineLogger } from '@vivarium/host';
-import { durabilityWarning, isPortTaken } from '@vivarium/platform';
-import { CloseStack } from '../base/close-stack.ts';
+import { DEFAULT_DATA_DIR, durabilityWarning, isPortTaken } from '@vivarium/platform';
 import { KNOWN_RULES, unusedRules } from '../health/rule-settings.ts';
 import { type ConnectedEnsemble, connectedEnsemble } from '../source/connection/connected-ensemble.ts';
 import { embeddedWatch } from '../source/ensemble/watched-ensembles.ts';
 import { openServerLog } from '../storage/files/server-log.ts';
-import { DEFAULT_DATA_DIR } from '../storage/state/ensemble-state.ts';
 import { openEmbeddedState } from '../storage/state/open-state.ts';
 import { withFlags } from './backup-services.ts';
 import type { DashboardOptions } from './dashboard-options.ts';

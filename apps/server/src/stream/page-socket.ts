@@ -1,3 +1,4 @@
+import { parseObject } from '@vivarium/base';
 import {
   type Change,
   type FaultCode,
@@ -15,7 +16,6 @@ import { parentOf } from '@vivarium/jute';
 import type { WebSocket } from 'ws';
 import { faultOf } from '../base/faults.ts';
 import { fits } from '../base/fits.ts';
-import { parseObject } from '../base/json.ts';
 import { batchBytes, textOf } from './batch-text.ts';
 import type { Hub, PageState, Subscriber } from './hub.ts';
 import { merged, Throttle } from './throttle.ts';

@@ -12,17 +12,16 @@ import {
 } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { locateFiles } from '@vivarium/backups';
 import { ROUTES } from '@vivarium/contract';
 import { recoverDirectory, storageFolders } from '@vivarium/host';
-import { isWindows } from '@vivarium/platform';
+import { isWindows, writeNewFolder } from '@vivarium/platform';
 import { Value } from 'typebox/value';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { FilesCheck } from '../../src/health/files/files-check.ts';
 import { filesReport } from '../../src/health/report/files-report.ts';
 import { exitCodeOf, printReport } from '../../src/health/report/print-report.ts';
 import { repairFiles } from '../../src/main/check-files.ts';
-import { locateFiles } from '../../src/source/files/locate-files.ts';
-import { writeNewFolder } from '../../src/storage/files/new-folder.ts';
 import { LOG, spoil, writeMember } from './folders.ts';
 
 const THREE = ['zk-1', 'zk-2', 'zk-3'];

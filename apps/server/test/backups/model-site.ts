@@ -1,10 +1,9 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { ManagedStore, type Place, type StoredBackup } from '@vivarium/backups';
 import { generateIdentity, identityToRecipient } from 'age-encryption';
 import { takeBackup } from '../../src/backups/make/take-backup.ts';
 import { TransactionCopier } from '../../src/backups/make/transaction-copier.ts';
-import { ManagedStore, type StoredBackup } from '../../src/backups/store/backup-store.ts';
-import type { Place } from '../../src/backups/store/place.ts';
 import { ModelEnsemble } from './model-ensemble.ts';
 import { NO_ENSEMBLE, RUN } from './no-ensemble.ts';
 

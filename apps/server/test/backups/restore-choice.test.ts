@@ -1,12 +1,12 @@
 import { mkdtempSync, readdirSync, readFileSync, rmSync, truncateSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { DAY_MS } from '@vivarium/timeline';
 import { afterAll, describe, expect, it } from 'vitest';
 import { type RestoreOptions, restoreFolder } from '../../src/backups/restore/restore-folder.ts';
 import { writeBackup } from '../history/past/written-backup.ts';
 import { LOG, writeMember } from './folders.ts';
 
-const DAY_MS = 86_400_000;
 const TREE = Object.fromEntries(Array.from({ length: 40 }, (_, at) => [`/n${at}`, '']));
 
 const root = mkdtempSync(join(tmpdir(), 'vivarium-choice-'));

@@ -5,12 +5,11 @@ import { setTimeout as delay } from 'node:timers/promises';
 import { ZooKeeper } from '@vivarium/client';
 import { lineLogger, startServer, zooConfigFrom } from '@vivarium/host';
 import { isWindows } from '@vivarium/platform';
+import { HOUR_MS } from '@vivarium/timeline';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { newEpoch } from '../../src/backups/restore/new-epoch.ts';
 import { type RestoreOptions, restoreFolder } from '../../src/backups/restore/restore-folder.ts';
 import { writeBackup } from '../history/past/written-backup.ts';
-
-const HOUR_MS = 3_600_000;
 
 let dir: string;
 let serial = 0;

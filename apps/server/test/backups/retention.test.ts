@@ -1,13 +1,13 @@
+import type { StoredBackup } from '@vivarium/backups';
 import { parseBackupKeep, parseTimeOfDay } from '@vivarium/config';
+import { HOUR_MS } from '@vivarium/timeline';
 import { describe, expect, it } from 'vitest';
 import { viewsOf } from '../../src/backups/backup-view.ts';
 import { scheduleOf } from '../../src/backups/schedule.ts';
-import type { StoredBackup } from '../../src/backups/store/backup-store.ts';
 import { backup as rule } from '../../src/health/rules/storage/backup.ts';
 import { judge } from '../health/rule-bench.ts';
 import { stored } from './stored-backup.ts';
 
-const HOUR_MS = 3_600_000;
 const NOW = Date.parse('2026-12-26T14:00Z');
 
 function kept(backups: readonly StoredBackup[], keep: string): string[] {

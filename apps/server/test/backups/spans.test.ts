@@ -1,14 +1,12 @@
 import { mkdtemp, readdir, readFile, rm, symlink, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { archiveOf, findPoint, folderPlace, type RestoreSource, S3Place } from '@vivarium/backups';
 import { loadS3, parseBackupKeep } from '@vivarium/config';
+import { HOUR_MS } from '@vivarium/timeline';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { findPoint, type RestoreSource } from '../../src/backups/choose/find-point.ts';
 import { backUpAndPrune } from '../../src/backups/cycle.ts';
 import { restoreFolder } from '../../src/backups/restore/restore-folder.ts';
-import { archiveOf } from '../../src/backups/store/archive.ts';
-import { folderPlace } from '../../src/backups/store/folder-place.ts';
-import { S3Place } from '../../src/backups/store/s3-place.ts';
 import { type ListOptions, listBackups } from '../../src/main/backup-list.ts';
 import { seeded } from '../seeded.ts';
 import { fakeS3 } from './fake-s3.ts';
@@ -16,7 +14,6 @@ import { contentOf } from './model-ensemble.ts';
 import { ModelSite } from './model-site.ts';
 import { RUN } from './no-ensemble.ts';
 
-const HOUR_MS = 3_600_000;
 const { signal } = RUN;
 
 let dir: string;

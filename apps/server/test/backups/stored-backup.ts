@@ -1,5 +1,4 @@
-import type { StoredBackup } from '../../src/backups/store/backup-store.ts';
-import type { Manifest } from '../../src/storage/backup-manifest.ts';
+import type { Manifest, StoredBackup } from '@vivarium/backups';
 
 /** Returns a listed backup of 2026. `time`, such as `12-26T14`, is also its id. */
 export function stored(

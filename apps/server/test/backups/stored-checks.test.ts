@@ -2,23 +2,25 @@ import { createHash } from 'node:crypto';
 import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { basename, dirname, join } from 'node:path';
+import {
+  findPoint,
+  folderPlace,
+  historyOf,
+  ManagedStore,
+  type StoredBackup,
+  stateOf,
+} from '@vivarium/backups';
 import { parseBackupKeep } from '@vivarium/config';
 import { adler32 } from '@vivarium/jute';
 import { historyFilesAmong } from '@vivarium/observe';
+import { DAY_MS, HOUR_MS } from '@vivarium/timeline';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { findPoint } from '../../src/backups/choose/find-point.ts';
 import { backUpAndPrune } from '../../src/backups/cycle.ts';
 import { takeBackup } from '../../src/backups/make/take-backup.ts';
-import { ManagedStore, type StoredBackup } from '../../src/backups/store/backup-store.ts';
-import { folderPlace } from '../../src/backups/store/folder-place.ts';
-import { stateOf } from '../../src/backups/verify/problems.ts';
 import { listBackups } from '../../src/main/backup-list.ts';
-import { historyOf } from '../../src/source/files/member-files.ts';
 import { writeBackup } from '../history/past/written-backup.ts';
 import { NO_ENSEMBLE, RUN } from './no-ensemble.ts';
 
-const HOUR_MS = 3_600_000;
-const DAY_MS = 24 * HOUR_MS;
 const FULL = Object.assign(new Error('no space'), { code: 'ENOSPC', errno: -28 });
 
 let to: string;

@@ -12,6 +12,7 @@ import {
 } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { folderPlace, loadIdentities, ManagedStore, S3Place } from '@vivarium/backups';
 import { ZooKeeper } from '@vivarium/client';
 import { loadS3 } from '@vivarium/config';
 import { lineLogger, type RunningServer, startServer, zooConfigFrom } from '@vivarium/host';
@@ -19,10 +20,6 @@ import { digestIdOf } from '@vivarium/jute';
 import { generateIdentity, identityToRecipient } from 'age-encryption';
 import { afterAll, beforeAll, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { freePorts } from '../../../../e2e/harness/free-port.ts';
-import { loadIdentities } from '../../src/backups/store/age.ts';
-import { ManagedStore } from '../../src/backups/store/backup-store.ts';
-import { folderPlace } from '../../src/backups/store/folder-place.ts';
-import { S3Place } from '../../src/backups/store/s3-place.ts';
 import { listBackups } from '../../src/main/backup-list.ts';
 import { type BackupOnceOptions, backUpOnce } from '../../src/main/backup-once.ts';
 import { fakeS3 } from './fake-s3.ts';

@@ -1,25 +1,21 @@
 import { mkdtemp, readdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { folderPlace, fromStore, ManagedStore, type StoredBackup, type Wanted } from '@vivarium/backups';
 import { parseBackupKeep } from '@vivarium/config';
 import { DataTree } from '@vivarium/engine';
 import { ZERO_ZXID } from '@vivarium/jute';
 import { ReplicaReader, TreeHistory, TreeReplica } from '@vivarium/observe';
+import { HOUR_MS } from '@vivarium/timeline';
 import { generateIdentity, identityToRecipient } from 'age-encryption';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { Entries } from '../../../../packages/observe/test/entries.ts';
-import { fromStore } from '../../src/backups/choose/from-backups.ts';
-import type { Wanted } from '../../src/backups/choose/restore-point.ts';
 import { backUpAndPrune } from '../../src/backups/cycle.ts';
 import { takeBackup } from '../../src/backups/make/take-backup.ts';
 import { type Tapped, tapSource } from '../../src/backups/make/tap-source.ts';
 import { TransactionCopier } from '../../src/backups/make/transaction-copier.ts';
-import { ManagedStore, type StoredBackup } from '../../src/backups/store/backup-store.ts';
-import { folderPlace } from '../../src/backups/store/folder-place.ts';
 import { listBackups } from '../../src/main/backup-list.ts';
 import { NO_ENSEMBLE, RUN } from './no-ensemble.ts';
-
-const HOUR_MS = 3_600_000;
 
 let dir: string;
 let nowMs: number;

@@ -1,7 +1,6 @@
+import { type StoredBackup, treeChangesOf } from '@vivarium/backups';
 import { describe, expect, it } from 'vitest';
 import { serverIn } from '../../src/backups/make/server-kind.ts';
-import type { StoredBackup } from '../../src/backups/store/backup-store.ts';
-import { treeChangesOf } from '../../src/backups/verify/tree-changes.ts';
 import { stored } from './stored-backup.ts';
 
 type Step = Parameters<typeof stored>[1] & { readonly state?: Partial<StoredBackup> };

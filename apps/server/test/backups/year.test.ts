@@ -1,15 +1,13 @@
 import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { folderPlace, historyOf, ManagedStore, type Place } from '@vivarium/backups';
 import { StartError } from '@vivarium/host';
 import { historyFilesAmong } from '@vivarium/observe';
+import { DAY_MS } from '@vivarium/timeline';
 import { afterAll, expect, it } from 'vitest';
 import { backUpAndPrune } from '../../src/backups/cycle.ts';
 import { type RestoreOptions, restoreFolder } from '../../src/backups/restore/restore-folder.ts';
-import { ManagedStore } from '../../src/backups/store/backup-store.ts';
-import { folderPlace } from '../../src/backups/store/folder-place.ts';
-import type { Place } from '../../src/backups/store/place.ts';
-import { historyOf } from '../../src/source/files/member-files.ts';
 import { seeded } from '../seeded.ts';
 import { contentOf } from './model-ensemble.ts';
 import { ModelSite } from './model-site.ts';
@@ -18,7 +16,6 @@ import { NO_ENSEMBLE } from './no-ensemble.ts';
 const SEEDS = (process.env.VIVARIUM_YEAR_SEEDS ?? '1').split(',').map(Number);
 /** Without seeds, as in CI, only a season is simulated. */
 const DAYS = process.env.VIVARIUM_YEAR_SEEDS === undefined ? 100 : 365;
-const DAY_MS = 86_400_000;
 const KEEP = { allMs: 2 * DAY_MS, dailyMs: 7 * DAY_MS, weeklyMs: 28 * DAY_MS };
 const signal = new AbortController().signal;
 

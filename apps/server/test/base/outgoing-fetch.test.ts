@@ -1,8 +1,8 @@
 import { createServer, type Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
+import { proxyFor } from '@vivarium/platform';
 import { afterAll, afterEach, beforeAll, describe, expect, it, vi } from 'vitest';
 import { OidcProvider } from '../../src/auth/login/oidc-provider.ts';
-import { proxyFor } from '../../src/base/outgoing-fetch.ts';
 import type { TeamSettings } from '../../src/base/team-settings.ts';
 import { postOnce } from '../../src/health/alerts/post-once.ts';
 import { causeOf } from '../../src/http/sign-in/oidc-cause.ts';

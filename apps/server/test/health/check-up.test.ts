@@ -1,9 +1,9 @@
 import { plain } from '@vivarium/base';
+import { MINUTE_MS } from '@vivarium/timeline';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { checkUp } from '../../src/health/report/check-up.ts';
 import { Scene } from './scene.ts';
 
-const MINUTE_MS = 60_000;
 const READING = { gaps: { tree: [{ reason: plain('Reading.'), isPending: true }] } };
 
 it.each([

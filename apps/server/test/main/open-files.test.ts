@@ -2,6 +2,7 @@ import { cpSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writ
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
+import { historyOf, locateFiles } from '@vivarium/backups';
 import { ZooKeeper } from '@vivarium/client';
 import type {
   ActivityPage,
@@ -16,8 +17,6 @@ import { lineLogger, startServer, zooConfigFrom } from '@vivarium/host';
 import { hex64, type Zxid } from '@vivarium/jute';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { openFiles } from '../../src/main/open-files.ts';
-import { locateFiles } from '../../src/source/files/locate-files.ts';
-import { historyOf } from '../../src/source/files/member-files.ts';
 import { Asker } from '../asker.ts';
 
 const dir = mkdtempSync(join(tmpdir(), 'vivarium-open-'));

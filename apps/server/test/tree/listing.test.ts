@@ -1,9 +1,9 @@
 import type { Stat } from '@vivarium/jute';
+import { DAY_MS } from '@vivarium/timeline';
 import { describe, expect, it } from 'vitest';
 import { ChangeTimes } from '../../src/tree/listing/change-times.ts';
 import { Listing } from '../../src/tree/listing/listing.ts';
 
-const DAY_MS = 86_400_000;
 const NOW_MS = 100 * DAY_MS;
 
 /** Returns the stat of a znode that transaction `zxid` created on `day`. */

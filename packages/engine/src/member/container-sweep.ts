@@ -1,9 +1,8 @@
+import { MINUTE_MS } from '@vivarium/timeline';
 import type { MemberConfig } from '../ports/config.ts';
 import type { Instant } from '../ports/input.ts';
 import { type DataTree, NO_NODE } from '../tree/data-tree.ts';
 import { ownerKind, ttlMsOf } from '../tree/owner-index.ts';
-
-const MINUTE_MS = 60_000;
 
 /**
  * Finds containers that lost their last child and TTL nodes that have expired. Checks at fixed intervals and

@@ -2,6 +2,7 @@ import { isIP, SocketAddress } from 'node:net';
 import { resolve } from 'node:path';
 import { ConfigError } from '@vivarium/config';
 import { FOUR_LETTER_COMMANDS } from '@vivarium/engine';
+import { UNIT_MS } from '@vivarium/timeline';
 import { readAdminConfig } from './admin-settings.ts';
 import { readEnsembleConfig } from './ensemble-settings.ts';
 import { IGNORED_KEYS } from './ignored-keys.ts';
@@ -16,7 +17,6 @@ import type { ListenAddress, MetricsConfig, StorageConfig, ZooConfig } from './z
 
 const MAX_CNXNS = 20_000;
 const MIN_SNAP_RETAIN_COUNT = 3;
-const HOUR_MS = 3_600_000;
 
 type ReadSettings = (file: string) => Map<string, Setting>;
 
@@ -213,14 +213,6 @@ function readStorage(settings: Settings): StorageConfig {
   };
 }
 
-const UNITS_MS: Readonly<Record<string, number>> = {
-  ms: 1,
-  s: 1000,
-  m: 60_000,
-  h: HOUR_MS,
-  d: 24 * HOUR_MS,
-};
-
 /**
  * Returns `autopurge.purgeInterval` in ms; 0 turns purging off. A number without a unit means hours. Apache accepts
  * units from version 3.10 on.
@@ -231,7 +223,7 @@ function readPurgeInterval(settings: Settings): number {
   const [, digits, unit = 'h'] = /^([+-]?[0-9]+)(ms|[smhd])?$/i.exec(settings.text(key) ?? '') ?? [];
   if (digits === undefined)
     throw settings.wrong(key, 'a whole number of hours, or one with ms, s, m, h or d, is allowed');
-  return Math.max(0, Number(digits) * UNITS_MS[unit.toLowerCase()]!);
+  return Math.max(0, Number(digits) * UNIT_MS[unit.toLowerCase()]!);
 }
 
 function warnAboutOthers(settings: Settings): void {

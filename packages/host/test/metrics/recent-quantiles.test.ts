@@ -1,8 +1,7 @@
+import { MINUTE_MS } from '@vivarium/timeline';
 import { describe, expect, it } from 'vitest';
 import { LatencyMeter } from '../../src/metrics/latency-meter.ts';
 import { RecentQuantiles } from '../../src/metrics/recent-quantiles.ts';
-
-const MINUTE_MS = 60_000;
 
 describe('quantiles for Prometheus', () => {
   it.each([0.001, 1, 10_000])('are within 4 percent for values in steps of %d', (step) => {

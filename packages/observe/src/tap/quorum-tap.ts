@@ -5,6 +5,7 @@ import {
   because,
   type DataSourceState,
   type EventBody,
+  MINUTE_MS,
   type Reason,
   type TimelineEvent,
 } from '@vivarium/timeline';
@@ -22,7 +23,6 @@ import { LagMeter, type TapLag } from './tap-lag.ts';
 
 /** Minimum time between two full syncs (SNAP), because each one makes the leader read its whole tree. */
 export const COPY_INTERVAL_MS = 600_000;
-const MINUTE_MS = 60_000;
 const CONNECT_TIMEOUT_MS = 1_000;
 /** Delay between rounds of connection attempts: `BUSY_MS` just after losing the leader, `IDLE_MS` otherwise. */
 const BUSY_MS = 20;

@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
 import { ZERO_ZXID, type Zxid } from '@vivarium/jute';
+import { HOUR_MS } from '@vivarium/timeline';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { TreeHistory } from '../../src/history/tree-history.ts';
 import { TreeReplica } from '../../src/replica/tree-replica.ts';
@@ -14,7 +15,6 @@ import { Entries } from '../entries.ts';
 /** By default the test simulates one hour. `npm run release-check` simulates whole days with other seeds. */
 const { VIVARIUM_DAY_HOURS: hours = '1', VIVARIUM_DAY_SEED: seed = '1' } = process.env;
 const HOURS = Number(hours);
-const HOUR_MS = 3_600_000;
 /** Interval between writes. It matches the demo, where the clients and the dashboard make 18 writes per second. */
 const WRITE_MS = 55;
 const MIB = 1024 * 1024;

@@ -1,3 +1,4 @@
+import { MINUTE_MS } from '@vivarium/timeline';
 import { broker } from '../actors/broker.ts';
 import { candidate } from '../actors/candidate.ts';
 import { publisher, subscriber, subscriberWithDefault } from '../actors/configuration.ts';
@@ -46,7 +47,6 @@ export interface DemoActor {
   readonly roles: readonly Role[];
 }
 
-const MINUTE_MS = 60_000;
 const FOR_EVER = Number.POSITIVE_INFINITY;
 
 function locks(): DemoActor {

@@ -1,6 +1,6 @@
 import { type DeclaredSignIn, readSecret } from '@vivarium/config';
+import { outgoingFetch } from '@vivarium/platform';
 import type { ClientAuth, Configuration } from 'openid-client';
-import { outgoingFetch } from '../../base/outgoing-fetch.ts';
 import type { TeamSettings } from '../../base/team-settings.ts';
 
 type Declared = NonNullable<DeclaredSignIn['oidc']>;

@@ -1,10 +1,7 @@
 import { readdir } from 'node:fs/promises';
 import { basename } from 'node:path';
+import { findPoint, isBackupId, locateFiles, MANIFEST, namesIn } from '@vivarium/backups';
 import { listFolder, StartError, type StoredZnode, scanFolder, storedZnodes, znodesOf } from '@vivarium/host';
-import { locateFiles } from '../../source/files/locate-files.ts';
-import { isBackupId, MANIFEST } from '../../storage/backup-manifest.ts';
-import { findPoint } from '../choose/find-point.ts';
-import { namesIn } from '../choose/from-dashboard.ts';
 
 /** The member's own jute.maxbuffer is unknown, so every record counts whose checksum is right. */
 const ANY_LENGTH = 2 ** 30;

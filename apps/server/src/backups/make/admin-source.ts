@@ -1,10 +1,10 @@
 import type { IncomingMessage } from 'node:http';
+import { SourceError, sayBackup } from '@vivarium/backups';
 import type { ZooKeeper } from '@vivarium/client';
 import type { Where } from '@vivarium/observe';
 import type { EnsembleClients } from '../../source/connection/ensemble-clients.ts';
 import { AdminServers } from '../../source/four-letter/admin-server.ts';
 import { NamedHosts } from '../../source/four-letter/named-hosts.ts';
-import { SourceError, say } from '../verify/problems.ts';
 import type { Capture, CaptureRun, TreeSource } from './capture.ts';
 
 export interface AdminSourceDeps {
@@ -21,7 +21,9 @@ export function adminSource({ clients, port, ownPorts }: AdminSourceDeps): TreeS
   return {
     name: 'admin',
     standing: () =>
-      isOff ? { isUsable: false, note: off.reason } : { isUsable: null, note: say((t) => t.adminNeeds) },
+      isOff
+        ? { isUsable: false, note: off.reason }
+        : { isUsable: null, note: sayBackup((t) => t.adminNeeds) },
     async read(run, write) {
       if (isOff) throw off;
       const hosts = new NamedHosts({ named: clients.servers, route: clients.route, ownPorts });

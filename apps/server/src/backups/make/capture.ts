@@ -1,7 +1,7 @@
+import type { Manifest } from '@vivarium/backups';
 import type { ZooKeeper } from '@vivarium/client';
 import type { BackupSource, LocalText } from '@vivarium/contract';
 import type { SnapshotFacts } from '@vivarium/host';
-import type { Manifest } from '../../storage/backup-manifest.ts';
 
 /** A snapshot file on its way from a source. */
 export interface Capture {

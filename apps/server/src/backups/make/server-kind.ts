@@ -1,7 +1,7 @@
+import type { Manifest } from '@vivarium/backups';
 import { type ZooKeeper, ZooKeeperError } from '@vivarium/client';
 import { nullIf } from '@vivarium/platform';
 import type { EnsembleClients } from '../../source/connection/ensemble-clients.ts';
-import type { Manifest } from '../../storage/backup-manifest.ts';
 
 /** Returns which software serves the tree, in a form for the manifest; nothing if that is unknown. */
 export async function serverOf(

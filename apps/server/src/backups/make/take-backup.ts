@@ -1,6 +1,24 @@
 import { createHash } from 'node:crypto';
 import { mkdir, open, rm } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
+import {
+  asBackupError,
+  type Draft,
+  type EnsembleMark,
+  encrypt,
+  encryptBytes,
+  ignorePlaceError,
+  loadStored,
+  type Manifest,
+  manifestText,
+  newBackupId,
+  noSession,
+  noSource,
+  type Place,
+  SourceError,
+  type StoredBackup,
+  sha256Of,
+} from '@vivarium/backups';
 import type { ZooKeeper } from '@vivarium/client';
 import type { BackupSource, BackupsView, BackupTrigger, LocalText } from '@vivarium/contract';
 import type { SnapshotFacts } from '@vivarium/host';
@@ -9,20 +27,9 @@ import { rename } from '@vivarium/platform';
 import { SEARCH_READS } from '../../features/applications/search/application-search.ts';
 import { findApplications } from '../../features/applications/search/find-applications.ts';
 import type { EnsembleClients } from '../../source/connection/ensemble-clients.ts';
-import {
-  type EnsembleMark,
-  type Manifest,
-  manifestText,
-  newBackupId,
-} from '../../storage/backup-manifest.ts';
 import { clientTree } from '../../tree/client-tree.ts';
 import { inBulk } from '../../tree/tree-reader.ts';
 import { LimitedSample } from '../../tree/tree-sample.ts';
-import { encrypt, encryptBytes } from '../store/age.ts';
-import type { StoredBackup } from '../store/backup-store.ts';
-import { loadStored, sha256Of } from '../store/open-backup.ts';
-import { type Draft, ignorePlaceError, type Place } from '../store/place.ts';
-import { asBackupError, noSession, noSource, SourceError } from '../verify/problems.ts';
 import type { Capture, TreeSource } from './capture.ts';
 import { serverOf } from './server-kind.ts';
 

@@ -1,14 +1,13 @@
 import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
+import { SourceError, VERSION_FOLDER } from '@vivarium/backups';
 import { type ZooKeeper, ZooKeeperError } from '@vivarium/client';
 import { snapshotChunks } from '@vivarium/host';
 import { counterOf, epochOf, type Zxid } from '@vivarium/jute';
 import { listHistoryFiles, positionOf } from '@vivarium/observe';
 import { nullIf } from '@vivarium/platform';
 import { FaultError } from '../../base/faults.ts';
-import { VERSION_FOLDER } from '../../source/files/find-folders.ts';
 import type { LiveSource } from '../../source/source.ts';
-import { SourceError } from '../verify/problems.ts';
 import type { TreeSource } from './capture.ts';
 
 const STEP_MS = 100;

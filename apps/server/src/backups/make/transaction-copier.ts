@@ -1,16 +1,25 @@
 import { readdir } from 'node:fs/promises';
 import { join } from 'node:path';
+import {
+  addRecord,
+  asBackupError,
+  isEncryptedFor,
+  isUsable,
+  listPieces,
+  type ManagedStore,
+  notCopied,
+  passes,
+  type StoredBackup,
+  sayBackup,
+  spanOf,
+  startOf,
+  storePiece,
+  VERSION_FOLDER,
+} from '@vivarium/backups';
 import type { BackupProblem, LocalText } from '@vivarium/contract';
 import { hex64 } from '@vivarium/jute';
 import { listHistoryFiles, type Position, stretchAfter } from '@vivarium/observe';
 import { MISSING, nullIf } from '@vivarium/platform';
-import { VERSION_FOLDER } from '../../source/files/find-folders.ts';
-import { isEncryptedFor } from '../../storage/backup-manifest.ts';
-import type { ManagedStore, StoredBackup } from '../store/backup-store.ts';
-import { listPieces, passes, startOf, storePiece } from '../store/pieces.ts';
-import { addRecord } from '../store/records.ts';
-import { spanOf } from '../store/spans.ts';
-import { asBackupError, isUsable, notCopied, say } from '../verify/problems.ts';
 import { historyWritten, isTapCurrent, isTapOn, type Tapped, tapDown } from './tap-source.ts';
 
 const PIECE_BYTES = 8 * 1_048_576;
@@ -86,9 +95,9 @@ export class TransactionCopier {
       const isLost = listed !== undefined && !isUsable(listed);
       if (!isOn) fail(tapDown(live).reason);
       else if (!isWhole || isLost) {
-        fail(say((t) => t.noBase));
+        fail(sayBackup((t) => t.noBase));
         return false;
-      } else if (!isCurrent) fail(say((t) => t.tapUnconfirmed));
+      } else if (!isCurrent) fail(sayBackup((t) => t.tapUnconfirmed));
       else [this.copiedAtMs, this.problem, this.#copiedTree] = [startedAtMs, null, tree];
     } catch (error) {
       fail(asBackupError(error, store.place.label).problem.text);

@@ -1,4 +1,5 @@
 import { setTimeout as delay } from 'node:timers/promises';
+import { SourceError } from '@vivarium/backups';
 import { storedCounterOf } from '@vivarium/base';
 import { type Visit, type WalkOptions, walk, type ZooKeeperError } from '@vivarium/client';
 import { snapshotChunks, TreeBuilder } from '@vivarium/host';
@@ -6,7 +7,6 @@ import { type Acl, joinPath, type StatPersisted, ZERO_ZXID, type Zxid } from '@v
 import { isPassing } from '../../base/faults.ts';
 import { clientTree, isKeeperTop } from '../../tree/client-tree.ts';
 import { inBulk, orNull, type TreeReader, valueBytes } from '../../tree/tree-reader.ts';
-import { SourceError } from '../verify/problems.ts';
 import type { TreeSource } from './capture.ts';
 
 const TRIES = 5;

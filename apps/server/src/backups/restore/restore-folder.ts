@@ -1,19 +1,21 @@
 import { mkdir, readdir } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
+import {
+  findPoint,
+  ignorePlaceError,
+  type RestorePoint,
+  type RestoreSource,
+  VERSION_FOLDER,
+} from '@vivarium/backups';
 import type { RestoreWarning } from '@vivarium/contract';
 import { type FreshTree, makeFresh, StartError, writeFreshFolder } from '@vivarium/host';
 import { epochOf } from '@vivarium/jute';
 import { highestZxid, ReplicaReader, TreeReplica } from '@vivarium/observe';
+import { sweepScratch, writeNewFolder } from '@vivarium/platform';
 import { oldTreeWarnings } from '../../features/applications/old-tree-warnings.ts';
 import { findApplications } from '../../features/applications/search/find-applications.ts';
-import { VERSION_FOLDER } from '../../source/files/find-folders.ts';
-import { writeNewFolder } from '../../storage/files/new-folder.ts';
-import { sweepScratch } from '../../storage/files/scratch.ts';
 import { replicaTree } from '../../tree/replica-tree.ts';
 import { LimitedSample } from '../../tree/tree-sample.ts';
-import { findPoint, type RestoreSource } from '../choose/find-point.ts';
-import type { RestorePoint } from '../choose/restore-point.ts';
-import { ignorePlaceError } from '../store/place.ts';
 import { newEpoch } from './new-epoch.ts';
 
 /** Limit on the local reads that look for applications. */

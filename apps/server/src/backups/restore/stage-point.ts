@@ -1,11 +1,16 @@
 import { mkdir, stat, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import {
+  type EnsembleMark,
+  MANIFEST,
+  manifestText,
+  newBackupId,
+  type RestorePoint,
+  sha256Of,
+} from '@vivarium/backups';
 import { snapshotChunks } from '@vivarium/host';
 import { hex64 } from '@vivarium/jute';
 import { highestZxid } from '@vivarium/observe';
-import { type EnsembleMark, MANIFEST, manifestText, newBackupId } from '../../storage/backup-manifest.ts';
-import type { RestorePoint } from '../choose/restore-point.ts';
-import { sha256Of } from '../store/backup-store.ts';
 
 /**
  * Writes a chosen tree as a plain backup into a temporary folder, wherever it came from. Pages and jobs can then use

@@ -1,7 +1,7 @@
 import { Samples } from '@vivarium/base';
 import type { LoadRate } from '@vivarium/contract';
+import { MINUTE_MS } from '@vivarium/timeline';
 
-const MINUTE_MS = 60_000;
 /** The spans that are kept, each with the length up to which its measurements are merged. */
 const RESOLUTIONS = [
   { windowMs: 15 * MINUTE_MS, longestMs: 0 },

@@ -1,6 +1,6 @@
 import { inParallel } from '@vivarium/base';
 import { joinPath } from '@vivarium/jute';
-import type { KnownNodes } from './plant/known-nodes.ts';
+import type { KnownNodes } from './known-nodes.ts';
 import type { PartSize, TreeSource } from './tree-source.ts';
 
 const READS_IN_FLIGHT = 8;

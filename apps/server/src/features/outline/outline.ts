@@ -1,12 +1,13 @@
 import type { OutlineView, RecipeView } from '@vivarium/contract';
 import { CANARY_PATH } from '@vivarium/observe';
+import { MINUTE_MS } from '@vivarium/timeline';
 import type { Hub } from '../../stream/hub.ts';
 import type { TreeIndex } from '../../tree/index/tree-index.ts';
 import type { KindSource } from '../../tree/node-kind.ts';
-import type { KnownNodes } from './plant/known-nodes.ts';
-import { Recency } from './plant/recency.ts';
-import { Redrawer } from './plant/redrawer.ts';
+import type { KnownNodes } from './known-nodes.ts';
 import { readOutline } from './read-outline.ts';
+import { Recency } from './recency.ts';
+import { Redrawer } from './redrawer.ts';
 import type { TreeSource } from './tree-source.ts';
 import { WriteRates } from './write-rates.ts';
 
@@ -17,7 +18,6 @@ const REDRAW_MS = 1_000;
  * minute and so keep falling.
  */
 const IDLE_MS = 3_000;
-const MINUTE_MS = 60_000;
 
 export interface OutlineDeps {
   readonly hub: Hub;

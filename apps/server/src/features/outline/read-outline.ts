@@ -8,8 +8,8 @@ import {
 } from '@vivarium/contract';
 import { isWithin } from '@vivarium/jute';
 import { divide, OWN_NODES, partsOf } from './choose-applications.ts';
-import type { KnownNodes } from './plant/known-nodes.ts';
-import type { Recency } from './plant/recency.ts';
+import type { KnownNodes } from './known-nodes.ts';
+import type { Recency } from './recency.ts';
 import { recipeStateOf } from './recipe-state.ts';
 import { readSmallTree } from './small-tree.ts';
 import type { PartSize, TreeSource } from './tree-source.ts';

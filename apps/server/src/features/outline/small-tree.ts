@@ -2,8 +2,8 @@ import { OUTLINE_NODES_MAX, type PlantNode } from '@vivarium/contract';
 import { joinPath, parentOrNull } from '@vivarium/jute';
 import { collect } from '../../tree/walk.ts';
 import { OWN_NODES } from './choose-applications.ts';
-import type { Known, KnownNodes } from './plant/known-nodes.ts';
-import type { Recency } from './plant/recency.ts';
+import type { Known, KnownNodes } from './known-nodes.ts';
+import type { Recency } from './recency.ts';
 import type { PartSize, TreeSource } from './tree-source.ts';
 
 const READS_IN_FLIGHT = 16;

@@ -1,9 +1,8 @@
 import type { EndedSession, EndedSessions } from '@vivarium/contract';
 import { hex64 } from '@vivarium/jute';
+import { DAY_MS } from '@vivarium/timeline';
 import type { SessionEnds } from '../../source/sessions/session-ends.ts';
 import type { SessionAliases } from '../../storage/session-aliases.ts';
-
-const DAY_MS = 86_400_000;
 
 export interface EndedSessionsDeps {
   readonly sessionEnds: SessionEnds;

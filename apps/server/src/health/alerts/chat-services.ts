@@ -31,8 +31,8 @@ export interface ChatService {
 }
 
 /** The windows are a little longer than documented, because the service counts a request when it arrives. */
-const MINUTE_MS = 65_000;
-const SECOND_MS = 1_500;
+const MINUTE_WINDOW_MS = 65_000;
+const SECOND_WINDOW_MS = 1_500;
 /** DingTalk and Feishu allow a request of 20,000 bytes. This leaves room for the signature. */
 const BODY_BYTES_MAX = 19_800;
 
@@ -51,9 +51,9 @@ const dingtalk: ChatService = {
     signed.searchParams.set('sign', hmac(secret, `${nowMs}\n${secret}`));
     return { address: signed, body };
   },
-  rates: [{ most: 20, perMs: MINUTE_MS }],
+  rates: [{ most: 20, perMs: MINUTE_WINDOW_MS }],
   final: [40035, 43004, 310000, 400101, 400105, 460101],
-  busy: { 130101: 600_000, 410100: 600_000, 660026: MINUTE_MS },
+  busy: { 130101: 600_000, 410100: 600_000, 660026: MINUTE_WINDOW_MS },
 };
 
 /** Feishu's type `text` interprets `<at>`, while the text nodes of `post` are literal. Lark has the same interface. */
@@ -77,8 +77,8 @@ const feishu: ChatService = {
     return { address, body: { timestamp, sign: hmac(`${timestamp}\n${secret}`, ''), ...(body as object) } };
   },
   rates: [
-    { most: 100, perMs: MINUTE_MS },
-    { most: 5, perMs: SECOND_MS },
+    { most: 100, perMs: MINUTE_WINDOW_MS },
+    { most: 5, perMs: SECOND_WINDOW_MS },
   ],
   final: [19001, 19002, 19021, 19022, 19024],
   busy: { 11232: 10_000 },
@@ -90,9 +90,9 @@ const wecomContent = (text: ChatText): string => joined(text).replace(/<(?=@|\/?
 const wecom: ChatService = {
   body: (text) => ({ msgtype: 'text', text: { content: wecomContent(text) } }),
   fits: (text) => Buffer.byteLength(wecomContent(text)) <= 2_048,
-  rates: [{ most: 20, perMs: MINUTE_MS }],
+  rates: [{ most: 20, perMs: MINUTE_WINDOW_MS }],
   final: [40008, 40058, 93000],
-  busy: { 45009: MINUTE_MS },
+  busy: { 45009: MINUTE_WINDOW_MS },
 };
 
 export const CHAT_SERVICES: Readonly<Partial<Record<AlertDestinationKind, ChatService>>> = {

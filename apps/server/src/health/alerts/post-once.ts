@@ -1,5 +1,5 @@
 import type { DeliveryReason } from '@vivarium/contract';
-import { outgoingFetch, PROXY_FAILED } from '../../base/outgoing-fetch.ts';
+import { outgoingFetch, PROXY_FAILED } from '@vivarium/platform';
 import type { ChatService, Outgoing } from './chat-services.ts';
 import { bodyVerdict, refusalText } from './refusal.ts';
 

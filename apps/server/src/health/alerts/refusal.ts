@@ -1,4 +1,4 @@
-import { parseObject } from '../../base/json.ts';
+import { parseObject } from '@vivarium/base';
 
 const ANSWER_CHARS_MAX = 200;
 /** Shorter parts of a path are words such as `robot`, not tokens. */

@@ -1,9 +1,7 @@
 import { Samples } from '@vivarium/base';
+import { DAY_MS, HOUR_MS } from '@vivarium/timeline';
 import type { Collector } from '../engine/collector.ts';
 import { unanswered } from './status.ts';
-
-const HOUR_MS = 3_600_000;
-const DAY_MS = 24 * HOUR_MS;
 
 /** The highest znode count that any member reports, now and a day ago. */
 export const znodeCount: Collector<{ readonly now: number; readonly dayAgo: number | null }> = {

@@ -1,11 +1,11 @@
 import { basename } from 'node:path';
-import type { FilesAdvice, FixStep } from '@vivarium/contract';
-import { OpCode } from '@vivarium/jute';
-import type { FileTexts } from '../../backups/examine/en.ts';
-import type { Copy, Examined } from '../../backups/examine/examine.ts';
-import { say } from '../../backups/examine/say.ts';
 import {
+  type Copy,
+  countOf,
+  type Examined,
+  type FileTexts,
   fitCopies,
+  hex,
   isEnsembleMember,
   isHeavy,
   isLossy,
@@ -13,10 +13,12 @@ import {
   mayHaveMore,
   newestOf,
   outliersOf,
+  type RepairCommand,
+  say,
   stopsOf,
-} from '../../backups/examine/standing.ts';
-import { countOf, hex } from '../../backups/examine/wording.ts';
-import type { RepairCommand } from '../../backups/repair/repair-command.ts';
+} from '@vivarium/backups';
+import type { FilesAdvice, FixStep } from '@vivarium/contract';
+import { OpCode } from '@vivarium/jute';
 import type { MemberName } from '../engine/subjects.ts';
 import type { FilesGoal, Replace } from '../fixes/goal.ts';
 import { look, OPEN_FILES } from '../fixes/look.ts';

@@ -1,6 +1,16 @@
 import { lstatSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { resolve } from 'node:path';
+import {
+  type Copy,
+  type Examined,
+  examine,
+  isInOpened,
+  type OpenedFiles,
+  Repair,
+  repairCommand,
+  say,
+} from '@vivarium/backups';
 import { plain } from '@vivarium/base';
 import type {
   FilesVerdict,
@@ -11,10 +21,6 @@ import type {
   RepairResult,
 } from '@vivarium/contract';
 import { lengthLimitOf, MAX_BUFFER_DEFAULT, operatorMessage } from '@vivarium/host';
-import { type Copy, type Examined, examine } from '../../backups/examine/examine.ts';
-import { say } from '../../backups/examine/say.ts';
-import { Repair } from '../../backups/repair/repair.ts';
-import { isInOpened, type OpenedFiles, repairCommand } from '../../backups/repair/repair-command.ts';
 import { refuse } from '../../base/faults.ts';
 import { goalAfterRepair } from './advice.ts';
 import { stepsTo, verdictOf } from './verdict.ts';

@@ -1,12 +1,17 @@
+import {
+  type Copy,
+  checksOf,
+  copyView,
+  type Examined,
+  type Found,
+  findingsOf,
+  fitCopies,
+  newestOf,
+  type RepairCommand,
+  say,
+  ZxidAxis,
+} from '@vivarium/backups';
 import type { AdviceStep, FilesVerdict } from '@vivarium/contract';
-import { checksOf } from '../../backups/examine/checks.ts';
-import { copyView } from '../../backups/examine/copy-views.ts';
-import type { Copy, Examined } from '../../backups/examine/examine.ts';
-import { type Found, findingsOf } from '../../backups/examine/findings.ts';
-import { say } from '../../backups/examine/say.ts';
-import { fitCopies, newestOf } from '../../backups/examine/standing.ts';
-import { ZxidAxis } from '../../backups/examine/zxid-axis.ts';
-import type { RepairCommand } from '../../backups/repair/repair-command.ts';
 import type { FilesGoal } from '../fixes/goal.ts';
 import { planForFiles } from '../fixes/planner.ts';
 import { adviceOf } from './advice.ts';

@@ -1,6 +1,6 @@
+import { say } from '@vivarium/backups';
 import type { Language } from '@vivarium/base';
 import type { FileCheck, FilesVerdict } from '@vivarium/contract';
-import { say } from '../../backups/examine/say.ts';
 import type { Report } from './report.ts';
 
 /** The report of `vivarium open --json`: that of `vivarium doctor`, and the verdict on each copy. */

@@ -1,7 +1,6 @@
 import type { TxnIndex } from '@vivarium/observe';
+import { DAY_MS } from '@vivarium/timeline';
 import type { ClientRegistry } from './client-registry.ts';
-
-const DAY_MS = 86_400_000;
 
 /**
  * Finds each write whose client had not written to the same top-level subtree in the previous 24 hours. Returns the

@@ -1,4 +1,5 @@
 import { join } from 'node:path';
+import type { CloseStack } from '@vivarium/base';
 import type {
   ActivityPage,
   ActivityQuery,
@@ -9,7 +10,6 @@ import type {
 } from '@vivarium/contract';
 import { TxnIndex } from '@vivarium/observe';
 import type { Masks } from '../../auth/access/masks.ts';
-import type { CloseStack } from '../../base/close-stack.ts';
 import type { ApplicationRegistry } from '../../features/applications/application-registry.ts';
 import { EnsemblePastRecorder } from '../../source/ensemble/ensemble-past.ts';
 import type { Writer } from '../../source/source.ts';

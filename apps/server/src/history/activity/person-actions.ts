@@ -1,6 +1,6 @@
+import { type JsonObject, parseObject } from '@vivarium/base';
 import { CANARY_PATH } from '@vivarium/observe';
 import { MISSING, nullIf } from '@vivarium/platform';
-import { type JsonObject, parseObject } from '../../base/json.ts';
 import { auditFiles } from '../../storage/audit/audit-files.ts';
 import type { AuditLog } from '../../storage/audit/audit-log.ts';
 import { readBack } from '../../storage/files/whole-lines.ts';

@@ -1,11 +1,10 @@
 import { basename, dirname } from 'node:path';
 import { setImmediate as yieldTurn } from 'node:timers/promises';
+import { type BackupStore, historyOf } from '@vivarium/backups';
 import { backupMoment } from '@vivarium/contract';
 import { TreeBuilder } from '@vivarium/host';
 import { historyFilesAmong, type PastTree, type PastTrees } from '@vivarium/observe';
-import type { BackupStore } from '../../backups/store/backup-store.ts';
 import { refuse } from '../../base/faults.ts';
-import { historyOf } from '../../source/files/member-files.ts';
 
 const SLICE_NODES = 5_000;
 

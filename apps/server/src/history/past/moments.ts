@@ -1,7 +1,7 @@
+import type { BackupStore } from '@vivarium/backups';
 import { backupOfMoment, type MomentView, type TxnTimeView } from '@vivarium/contract';
 import { hex64 } from '@vivarium/jute';
 import type { PastTree, PastTrees } from '@vivarium/observe';
-import type { BackupStore } from '../../backups/store/backup-store.ts';
 import { type FaultError, refuse } from '../../base/faults.ts';
 import type { Recorded, Transactions, Writer } from '../../source/source.ts';
 import { backupTree } from './backup-tree.ts';

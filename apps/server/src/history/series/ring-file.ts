@@ -1,8 +1,7 @@
 import { type FileHandle, open } from 'node:fs/promises';
 import { dirname } from 'node:path';
-import { rename } from '@vivarium/platform';
+import { makeFolder, rename } from '@vivarium/platform';
 import { asidePath, reportProblem } from '../../storage/files/data-file.ts';
-import { makeFolder } from '../../storage/files/make-folder.ts';
 import type { SampleValues } from './member-sample.ts';
 import {
   decodeRow,

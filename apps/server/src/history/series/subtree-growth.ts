@@ -2,14 +2,12 @@ import { join, posix } from 'node:path';
 import type { GrowthView } from '@vivarium/contract';
 import type { SubtreeCounts } from '@vivarium/observe';
 import { nullIf } from '@vivarium/platform';
+import { DAY_MS, HOUR_MS, MINUTE_MS } from '@vivarium/timeline';
 import Type, { type Static } from 'typebox';
 import { StoredFileError } from '../../base/faults.ts';
 import { JsonFile } from '../../storage/files/json-file.ts';
 import type { SampleClock } from './sampler.ts';
 
-const MINUTE_MS = 60_000;
-const HOUR_MS = 60 * MINUTE_MS;
-const DAY_MS = 24 * HOUR_MS;
 /** Hourly size records are kept up to this age, ms; older ones are thinned to one a day. */
 const HOURLY_MS = DAY_MS + HOUR_MS;
 const RETENTION_MS = 90 * DAY_MS;

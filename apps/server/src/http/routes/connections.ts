@@ -1,8 +1,8 @@
 import { type Endpoint, formatEndpoint, parseConnectString } from '@vivarium/client';
 import type { ReachStep, StorageView } from '@vivarium/contract';
+import { isWithinNetworks } from '@vivarium/platform';
 import type { Served } from '../../auth/public-address.ts';
 import { refuse } from '../../base/faults.ts';
-import { isWithinNetworks } from '../../base/networks.ts';
 import type { EnsembleClients } from '../../source/connection/ensemble-clients.ts';
 import { reachStranger } from '../../source/connection/reach-stranger.ts';
 import { checkServer } from '../../source/connection/server-check.ts';

@@ -8,6 +8,7 @@ import type {
   SavedConnection,
   SwitchEnsembleBody,
 } from '@vivarium/contract';
+import { MINUTE_MS } from '@vivarium/timeline';
 import type { FastifyRequest } from 'fastify';
 import { refuse } from '../../base/faults.ts';
 import type { MayHere, Principal } from '../../base/principal.ts';
@@ -18,8 +19,6 @@ import type { AuditLog } from '../../storage/audit/audit-log.ts';
 import type { Hub } from '../../stream/hub.ts';
 import { authorOf } from './author-of.ts';
 import { implement, type Routes } from './implement.ts';
-
-const MINUTE_MS = 60_000;
 
 interface ListedEnsemble {
   readonly summary: EnsembleSummary;

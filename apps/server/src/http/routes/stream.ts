@@ -1,7 +1,7 @@
 import type { Secrets } from '../../auth/secrets.ts';
 import type { Principal } from '../../base/principal.ts';
-import type { Plant } from '../../features/outline/plant/plant.ts';
 import type { RecipeRegistry } from '../../features/recipes/recipe-registry.ts';
+import type { Plant } from '../../released/plant.ts';
 import type { SessionAliases } from '../../storage/session-aliases.ts';
 import type { Hub, PageState } from '../../stream/hub.ts';
 import { PageSocket, type PageSocketOptions } from '../../stream/page-socket.ts';

@@ -1,9 +1,9 @@
 import { readSecret } from '@vivarium/config';
+import { isWithinNetworks } from '@vivarium/platform';
 import type { FastifyRequest } from 'fastify';
 import { digest } from '../../auth/draw.ts';
 import { isSame } from '../../auth/page-sessions.ts';
 import type { Served } from '../../auth/public-address.ts';
-import { isWithinNetworks } from '../../base/networks.ts';
 import type { Person } from '../../base/principal.ts';
 
 export const PROXY_SECRET_HEADER = 'x-vivarium-proxy-secret';

@@ -1,4 +1,4 @@
-import { PROXY_FAILED } from '../../base/outgoing-fetch.ts';
+import { PROXY_FAILED } from '@vivarium/platform';
 import type { SignInText } from './en.ts';
 
 /** Why an OpenID sign-in failed: the key of the message to show, and the provider's own error text. */

@@ -1,4 +1,4 @@
-import type { CloseStack } from '../../base/close-stack.ts';
+import type { CloseStack } from '@vivarium/base';
 import type { LogEvent } from '../../base/log-event.ts';
 import { hasSignIn } from '../../http/session/no-session.ts';
 import { openServerLog, type ServerLog } from '../../storage/files/server-log.ts';

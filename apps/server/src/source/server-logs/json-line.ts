@@ -1,4 +1,4 @@
-import { parseObject } from '../../base/json.ts';
+import { parseObject } from '@vivarium/base';
 
 /** A record of a log in JSON, as the lines that a plain layout would have printed. */
 export interface JsonRecord {

@@ -1,4 +1,4 @@
-import { parseObject } from '../../base/json.ts';
+import { parseObject } from '@vivarium/base';
 import { jsonRecordOf } from './json-line.ts';
 
 /** A time in a log. */

@@ -1,9 +1,9 @@
+import { MINUTE_MS } from '@vivarium/timeline';
 import { type LogTime, unwrapLine } from './log-line.ts';
 import { type LogReport, MemberLog } from './member-log.ts';
 
 /** Lines of further origins are ignored. */
 const ORIGINS_MAX = 32;
-const MINUTE_MS = 60_000;
 /** Time zones differ by multiples of a quarter of an hour, and from UTC by at most 14 hours. */
 const ZONE_STEP_MS = 15 * MINUTE_MS;
 const ZONE_MAX_MS = 14 * 60 * MINUTE_MS;

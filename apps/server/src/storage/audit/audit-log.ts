@@ -1,9 +1,9 @@
 import { createHash } from 'node:crypto';
 import { existsSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
+import type { JsonObject } from '@vivarium/base';
 import type { ControlOp, GuardOp, JobKind, WriteOp } from '@vivarium/contract';
 import { FaultError } from '../../base/faults.ts';
-import type { JsonObject } from '../../base/json.ts';
 import { Turns } from '../../base/turns.ts';
 import { readBack } from '../files/whole-lines.ts';
 import { AppendFile } from './append-file.ts';

@@ -1,4 +1,5 @@
 import { basename } from 'node:path';
+import { type JsonObject, parseObject } from '@vivarium/base';
 import {
   AUDIT_PAGE,
   type AuditCheck,
@@ -7,7 +8,6 @@ import {
   type AuditRecord,
 } from '@vivarium/contract';
 import { isWithin } from '@vivarium/jute';
-import { type JsonObject, parseObject } from '../../base/json.ts';
 import { reportProblem } from '../files/data-file.ts';
 import { readBack, readOn } from '../files/whole-lines.ts';
 import { auditFiles, monthOf } from './audit-files.ts';

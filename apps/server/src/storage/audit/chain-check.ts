@@ -1,5 +1,5 @@
 import { hash } from 'node:crypto';
-import { parseObject } from '../../base/json.ts';
+import { parseObject } from '@vivarium/base';
 
 /** Value of `prev` in the first record of the hash chain. */
 export const FIRST_HASH = '0'.repeat(64);

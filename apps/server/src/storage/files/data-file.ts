@@ -58,11 +58,6 @@ function describe(path: string, problem: FileReport['problem'], cause: unknown):
   return `${text} When Vivarium rewrites it, the damaged content is kept as ${basename(asidePath(path))}.`;
 }
 
-/** Whether a stored format version is higher than the one that this release writes. */
-export function isNewer(version: unknown, known: number): boolean {
-  return typeof version === 'number' && version > known;
-}
-
 /** Returns an unused name for the damaged content of a file. */
 export function asidePath(path: string): string {
   let aside = `${path}.unreadable`;

@@ -1,6 +1,6 @@
 import { relative, resolve, sep } from 'node:path';
 import type { FileProblem } from '@vivarium/contract';
-import { ENSEMBLES } from '../state/ensemble-state.ts';
+import { ENSEMBLES } from '@vivarium/platform';
 import { onFileProblem } from './data-file.ts';
 import { storeKindOf } from './store-kinds.ts';
 

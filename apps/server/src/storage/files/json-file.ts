@@ -1,11 +1,11 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
+import { isNewer, type JsonObject, parseObject } from '@vivarium/base';
 import { nullIf, nullIfSystemError } from '@vivarium/platform';
 import type { Static, TSchema } from 'typebox';
 import { StoredFileError } from '../../base/faults.ts';
 import { fits } from '../../base/fits.ts';
-import { type JsonObject, parseObject } from '../../base/json.ts';
-import { DataFile, isNewer } from './data-file.ts';
+import { DataFile } from './data-file.ts';
 
 export interface JsonFormat<Schema extends TSchema> {
   /** Written as the field `version`. Content with a lower version, or none, is read if it fits the schema. */

@@ -1,11 +1,10 @@
 import { appendFile, open } from 'node:fs/promises';
 import { dirname } from 'node:path';
-import { syncDirectory } from '@vivarium/platform';
+import { isNewer, type JsonObject, parseObject } from '@vivarium/base';
+import { makeFolder, syncDirectory } from '@vivarium/platform';
 import type { Static, TSchema } from 'typebox';
 import { fits } from '../../base/fits.ts';
-import { type JsonObject, parseObject } from '../../base/json.ts';
-import { DataFile, isNewer, type ReadProblem } from './data-file.ts';
-import { makeFolder } from './make-folder.ts';
+import { DataFile, type ReadProblem } from './data-file.ts';
 
 /** Width of a count that `commit` overwrites in place. */
 const COUNT_WIDTH = 10;

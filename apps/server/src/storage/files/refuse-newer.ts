@@ -1,15 +1,14 @@
 import { readdir } from 'node:fs/promises';
 import { join } from 'node:path';
+import { isNewer } from '@vivarium/base';
 import { FILE_PROBLEM_TEXTS } from '@vivarium/contract';
 import { StartError } from '@vivarium/host';
-import { MISSING, nullIf } from '@vivarium/platform';
+import { ENSEMBLES, ensembleFolder, MISSING, nullIf } from '@vivarium/platform';
 import { StoredFileError } from '../../base/faults.ts';
 import { auditFiles } from '../audit/audit-files.ts';
 import { AUDIT_VERSION, newestRecord } from '../audit/audit-log.ts';
-import { ENSEMBLES, ensembleFolder } from '../state/ensemble-state.ts';
 import { GuardFile } from '../state/guard-file.ts';
 import { ensembleFile } from '../state/known-ensembles.ts';
-import { isNewer } from './data-file.ts';
 
 /**
  * Refuses a data folder whose audit log, ensembles or guards were written by a newer release. Runs before anything in

@@ -1,7 +1,6 @@
 import { open, rm } from 'node:fs/promises';
 import { dirname } from 'node:path';
-import { rename } from '@vivarium/platform';
-import { makeFolder } from './make-folder.ts';
+import { makeFolder, rename } from '@vivarium/platform';
 
 /** Writes a file completely or not at all, readable by its owner only. */
 export async function replaceFile(file: string, text: string | Buffer): Promise<void> {

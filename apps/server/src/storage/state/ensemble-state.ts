@@ -1,10 +1,7 @@
 import { createHash, randomBytes } from 'node:crypto';
 import { join } from 'node:path';
+import { ensembleFolder } from '@vivarium/platform';
 
-/** The dashboard's data folder, unless another is named. */
-export const DEFAULT_DATA_DIR = '.vivarium';
-/** Subfolder of the data folder; it contains one folder per ensemble. */
-export const ENSEMBLES = 'ensembles';
 /** Name of the ensemble whose members run in this process. */
 export const EMBEDDED_NAME = 'local';
 /** Valid ensemble names. Lower case only, because some file systems do not distinguish `Prod` from `prod`. */
@@ -34,10 +31,6 @@ export function randomName(): string {
 
 export function isRandomName(name: string): boolean {
   return /^zk_[0-9a-f]{10}$/.test(name);
-}
-
-export function ensembleFolder(dataDir: string, name: string): string {
-  return join(dataDir, ENSEMBLES, name);
 }
 
 export function stateOf(dataDir: string, name: string, root = '/', id = name): EnsembleState {

@@ -3,8 +3,8 @@ import { createReadStream } from 'node:fs';
 import { mkdir, readdir, readFile, rmdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
+import { parseObject } from '@vivarium/base';
 import { MISSING, nullIf, nullIfSystemError, rename } from '@vivarium/platform';
-import { parseObject } from '../../base/json.ts';
 import type { EnsembleState } from './ensemble-state.ts';
 import { hostsIn, type KnownEnsembles } from './known-ensembles.ts';
 

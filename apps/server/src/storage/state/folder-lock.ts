@@ -2,6 +2,7 @@ import { randomUUID } from 'node:crypto';
 import { link, readFile, rm, stat, utimes, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
+import { parseObject } from '@vivarium/base';
 import { StartError } from '@vivarium/host';
 import {
   isRunning,
@@ -14,7 +15,6 @@ import {
 } from '@vivarium/platform';
 import Type, { type Static } from 'typebox';
 import { fits } from '../../base/fits.ts';
-import { parseObject } from '../../base/json.ts';
 
 export const LOCK_FILE = 'vivarium.lock';
 const VERSION = 1;

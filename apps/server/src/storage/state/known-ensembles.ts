@@ -1,18 +1,10 @@
 import { mkdir, readdir } from 'node:fs/promises';
 import { join } from 'node:path';
-import { nullIf } from '@vivarium/platform';
+import { ENSEMBLES, ensembleFolder, nullIf } from '@vivarium/platform';
 import Type, { type Static } from 'typebox';
 import { StoredFileError } from '../../base/faults.ts';
 import { JsonFile } from '../files/json-file.ts';
-import {
-  EMBEDDED_NAME,
-  ENSEMBLES,
-  type EnsembleState,
-  ensembleFolder,
-  NAME,
-  randomName,
-  stateOf,
-} from './ensemble-state.ts';
+import { EMBEDDED_NAME, type EnsembleState, NAME, randomName, stateOf } from './ensemble-state.ts';
 import { firstGuard, GuardFile, mergeChoices } from './guard-file.ts';
 import { compareTrees, type Fit, misfitOf, type TreeFacts, type TreeSight, treeFacts } from './tree-facts.ts';
 

@@ -1,9 +1,9 @@
 import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import type { FaultCode } from '@vivarium/contract';
-import { hasCode, MISSING } from '@vivarium/platform';
+import { ENSEMBLES, ensembleFolder, hasCode, MISSING } from '@vivarium/platform';
 import { type FaultError, refuse } from '../../base/faults.ts';
-import { ENSEMBLES, type EnsembleState, ensembleFolder } from './ensemble-state.ts';
+import type { EnsembleState } from './ensemble-state.ts';
 
 /**
  * Returns the error for an undo record, job or upload that this ensemble does not have. If another ensemble has it, the

@@ -1,6 +1,5 @@
 import type { Stat } from '@vivarium/jute';
-
-const DAY_MS = 86_400_000;
+import { DAY_MS } from '@vivarium/timeline';
 
 /** Bounds of a time, ms by the leader's clock. `toMs` is null if only the lower bound is known. */
 export interface TimeBounds {

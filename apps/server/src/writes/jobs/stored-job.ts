@@ -1,10 +1,10 @@
 import { join } from 'node:path';
+import type { JsonObject } from '@vivarium/base';
 import { type JobItem, type JobView, jobItem, jobView } from '@vivarium/contract';
 import { nullIf } from '@vivarium/platform';
 import Type, { type TSchema } from 'typebox';
 import { asFaultError, faultOf, StoredFileError } from '../../base/faults.ts';
 import { fits } from '../../base/fits.ts';
-import type { JsonObject } from '../../base/json.ts';
 import { reportProblem } from '../../storage/files/data-file.ts';
 import { JsonFile } from '../../storage/files/json-file.ts';
 import { JsonLines } from '../../storage/files/json-lines.ts';

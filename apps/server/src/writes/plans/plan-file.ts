@@ -2,12 +2,11 @@ import { createHash } from 'node:crypto';
 import { createReadStream } from 'node:fs';
 import { copyFile, type FileHandle, link, open, rm, stat } from 'node:fs/promises';
 import { join } from 'node:path';
-import { MISSING, nullIf } from '@vivarium/platform';
+import { MISSING, makeFolder, nullIf } from '@vivarium/platform';
 import Type, { type Static } from 'typebox';
 import { refuse } from '../../base/faults.ts';
 import { reportProblem } from '../../storage/files/data-file.ts';
 import { JsonFile } from '../../storage/files/json-file.ts';
-import { makeFolder } from '../../storage/files/make-folder.ts';
 import { readOn } from '../../storage/files/whole-lines.ts';
 import type { Step } from './step.ts';
 

@@ -1,4 +1,4 @@
-import { parseObject } from '../../base/json.ts';
+import { parseObject } from '@vivarium/base';
 import { reportProblem } from '../../storage/files/data-file.ts';
 import { readOn } from '../../storage/files/whole-lines.ts';
 import { headOf, type UploadHead } from './upload-file.ts';

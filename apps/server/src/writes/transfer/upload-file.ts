@@ -1,4 +1,5 @@
 import { type FileHandle, open, rm } from 'node:fs/promises';
+import { isNewer, parseObject } from '@vivarium/base';
 import {
   type AclView,
   type ImportFinding,
@@ -10,8 +11,7 @@ import {
 import Type, { type Static } from 'typebox';
 import { refuse, tooLarge } from '../../base/faults.ts';
 import { fits } from '../../base/fits.ts';
-import { parseObject } from '../../base/json.ts';
-import { isNewer, reportProblem } from '../../storage/files/data-file.ts';
+import { reportProblem } from '../../storage/files/data-file.ts';
 import { cleanText } from './clean-text.ts';
 import type { FormatReader, FoundNode, UploadChoice } from './found-node.ts';
 import { inOrder } from './in-order.ts';

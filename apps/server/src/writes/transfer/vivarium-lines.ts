@@ -1,7 +1,6 @@
-import { sequenceCounterOf } from '@vivarium/base';
+import { parseObject, sequenceCounterOf } from '@vivarium/base';
 import { OPEN_ACL } from '@vivarium/client';
 import { refuse } from '../../base/faults.ts';
-import { parseObject } from '../../base/json.ts';
 import type { Findings, FormatReader, FoundNode } from './found-node.ts';
 import { LineReader } from './line-reader.ts';
 import { aclEntry, aclOf, bytesOf } from './node-line.ts';

@@ -1,6 +1,7 @@
 import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { DAY_MS } from '@vivarium/timeline';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import type { Author } from '../../../src/base/author.ts';
 import { messageFor } from '../../../src/health/alerts/message-forms.ts';
@@ -15,7 +16,6 @@ import { RecordedTree } from './recorded-tree.ts';
 const SEEDS = Array.from({ length: Number(process.env.VIVARIUM_HEALTH_SEEDS ?? 2) }, (_, at) => at + 1);
 /** Shortly after the trees were exported. */
 const startMs = 1_798_352_000_000;
-const DAY_MS = 86_400_000;
 const BEST_FIRST = ['healthy', 'checking', 'soon', 'now'];
 const UNIT_DOWN = 'application-unit-down /kafka kafka';
 

@@ -1,12 +1,12 @@
 import type { DestinationKind } from '@vivarium/config';
 import type { AlertDelivery } from '@vivarium/contract';
+import { HOUR_MS } from '@vivarium/timeline';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { Channel } from '../../../src/health/alerts/channel.ts';
 import { messageFor, testMessageFor } from '../../../src/health/alerts/message-forms.ts';
 import { Receiver } from './receiver.ts';
 
 const SENDER = { ensemble: 'prod', title: 'Payments <1> · PROD', pageUrl: 'http://127.0.0.1:8080' };
-const HOUR_MS = 3_600_000;
 const SINCE = Date.UTC(2026, 11, 23, 3, 4, 5);
 const PAGE = `http://127.0.0.1:8080/c/prod/metrics?from=${SINCE - 1_800_000}&to=${SINCE + 600_000}&cursor=${SINCE}`;
 const SILENT = {

@@ -1,4 +1,5 @@
 import { createHmac } from 'node:crypto';
+import { HOUR_MS } from '@vivarium/timeline';
 import type { Received } from './receiver.ts';
 
 // Group bots as the services document them: "Custom robots send group messages" and "Customize robot security
@@ -7,7 +8,6 @@ import type { Received } from './receiver.ts';
 
 export const TOKEN = '693a91f6-7b4c-4bc4-97a0-0ec2sifa5aaa';
 export const SECRET = 'SEC0123456789abcdef';
-const HOUR_MS = 3_600_000;
 
 export interface Bot {
   readonly path: string;

@@ -1,4 +1,4 @@
-import type { Copy } from '../../../src/backups/examine/examine.ts';
+import type { Copy } from '@vivarium/backups';
 import { adviceOf } from '../../../src/health/files/advice.ts';
 import type { FilesGoal } from '../../../src/health/fixes/goal.ts';
 import { LARGE, LARGE_BYTES, type ModelEnsemble, type ModelServer } from './model-ensemble.ts';

@@ -1,5 +1,6 @@
 import type { AttentionItem, RecipeView } from '@vivarium/contract';
 import type { LargeNode } from '@vivarium/observe';
+import { MINUTE_MS } from '@vivarium/timeline';
 import { describe, expect, it } from 'vitest';
 import { growingQueue } from '../../../src/health/rules/applications/growing-queue.ts';
 import { heldLock } from '../../../src/health/rules/applications/held-lock.ts';
@@ -9,8 +10,6 @@ import { lag } from '../../../src/health/rules/members/lag.ts';
 import { memberSilent } from '../../../src/health/rules/members/member-silent.ts';
 import { largeZnode } from '../../../src/health/rules/tree/large-znode.ts';
 import { answersOf, judge, member, RuleBench, recipeDeps, statusOf } from '../rule-bench.ts';
-
-const MINUTE_MS = 60_000;
 
 /** Runs a rule every 10 s for `minutes`. Returns the last result, and whether any run found a problem. */
 async function runFor(check: RuleBench, minutes: number, before: (nowMs: number) => void = () => undefined) {

@@ -2,6 +2,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { MemberView } from '@vivarium/contract';
+import { HOUR_MS } from '@vivarium/timeline';
 import { expect, it, onTestFinished } from 'vitest';
 import type { CollectorDeps } from '../../../src/health/engine/collector.ts';
 import type { Rule } from '../../../src/health/engine/rule.ts';
@@ -20,7 +21,6 @@ import { judge, member, statusOf } from '../rule-bench.ts';
 
 const AT = '2026-03-04T10:00:00.000Z WARN';
 const AT_MS = Date.parse('2026-03-04T10:00:00.000Z');
-const HOUR_MS = 3_600_000;
 const DOWN = member(3, { state: 'down' });
 const ELECTING = member(3, { mode: 'looking' });
 const SERVING = member(3, { zxid: '0x9' });

@@ -4,6 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import { isWindows } from '@vivarium/platform';
+import { HOUR_MS } from '@vivarium/timeline';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { LOG_RULES } from '../../../src/health/rules/logs/list.ts';
 import { repeatedWarning } from '../../../src/health/rules/unexplained/repeated-warning.ts';
@@ -12,7 +13,6 @@ import { readLogText } from '../../../src/source/server-logs/log-reader.ts';
 import type { LogReport } from '../../../src/source/server-logs/member-log.ts';
 import { judge, member, statusOf } from '../rule-bench.ts';
 
-const HOUR_MS = 3_600_000;
 const START = ['INFO Using config: zoo.cfg', 'INFO Reading configuration from: zoo.cfg'];
 const SERVES = 'INFO Peer state changed: following - broadcast';
 

@@ -3,6 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { ActivityEntry, ActivityQuery } from '@vivarium/contract';
 import { type IndexedOpName, type ReplicaReader, RowFlag, TxnIndex } from '@vivarium/observe';
+import { DAY_MS } from '@vivarium/timeline';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { ActivityReader } from '../../../src/history/activity/activity-reader.ts';
 import { ClientRegistry } from '../../../src/history/activity/client-registry.ts';
@@ -11,7 +12,6 @@ import { PersonActions } from '../../../src/history/activity/person-actions.ts';
 import { AuditLog } from '../../../src/storage/audit/audit-log.ts';
 import { SessionAliases } from '../../../src/storage/session-aliases.ts';
 
-const DAY_MS = 86_400_000;
 const OWN = 9n;
 
 let directory: string;

@@ -2,6 +2,7 @@ import { mkdtemp, readdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { NoticeView, RecipeView } from '@vivarium/contract';
+import { DAY_MS } from '@vivarium/timeline';
 import { afterEach, describe, expect, it, vi } from 'vitest';
 import { explainLosses } from '../../../src/features/recipes/reign-end.ts';
 import { EventLog } from '../../../src/history/activity/event-log.ts';
@@ -14,8 +15,6 @@ import { EnsembleViewModel } from '../../../src/source/ensemble/view-model.ts';
 import type { SessionEnds } from '../../../src/source/sessions/session-ends.ts';
 import { Hub } from '../../../src/stream/hub.ts';
 import { endsBench } from '../../source/ends-bench.ts';
-
-const DAY_MS = 86_400_000;
 
 describe('important events', () => {
   it('are one line for each event and its repeats, newest first', () => {

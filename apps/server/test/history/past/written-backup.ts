@@ -1,10 +1,10 @@
 import { createHash, randomBytes } from 'node:crypto';
 import { mkdir, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import { MANIFEST, manifestText } from '@vivarium/backups';
 import { OPEN_ACL } from '@vivarium/client';
 import { DataTree, SnapshotWriter } from '@vivarium/engine';
 import { type Acl, hex64, makeZxid, parentOf, type SessionId } from '@vivarium/jute';
-import { MANIFEST, manifestText } from '../../../src/storage/backup-manifest.ts';
 
 interface Znode {
   readonly data: string;

@@ -3,14 +3,12 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
+import { DAY_MS, HOUR_MS, MINUTE_MS } from '@vivarium/timeline';
 import { afterEach, beforeEach, describe, expect, it, onTestFinished } from 'vitest';
 import { SERIES } from '../../../src/history/series/member-sample.ts';
 import { dropUnused, Recorder } from '../../../src/history/series/recorder.ts';
 import { onFileProblem } from '../../../src/storage/files/data-file.ts';
 
-const MINUTE_MS = 60_000;
-const HOUR_MS = 60 * MINUTE_MS;
-const DAY_MS = 24 * HOUR_MS;
 const START_MS = Date.UTC(2026, 0, 1);
 const ZK = [{ id: 1, name: 'zk-1' }];
 /** Size that a member's metrics file must never exceed, bytes. */

@@ -1,12 +1,11 @@
 import { mkdtemp, readFile, readlink, rename, rm, symlink, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { HOUR_MS } from '@vivarium/timeline';
 import { afterEach, beforeEach, expect, it, onTestFinished } from 'vitest';
 import { growthOf, SubtreeGrowth } from '../../../src/history/series/subtree-growth.ts';
 import { onFileProblem } from '../../../src/storage/files/data-file.ts';
 import { SteppedClock } from './stepped-clock.ts';
-
-const HOUR_MS = 3_600_000;
 
 let dir: string;
 let clock: SteppedClock;

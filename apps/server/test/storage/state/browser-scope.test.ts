@@ -1,8 +1,8 @@
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { ensembleFolder } from '@vivarium/platform';
 import { expect, it, onTestFinished } from 'vitest';
-import { ensembleFolder } from '../../../src/storage/state/ensemble-state.ts';
 import { ensembleFile, KnownEnsembles, type Sighting } from '../../../src/storage/state/known-ensembles.ts';
 
 const hosts = ['zk1:2181'];

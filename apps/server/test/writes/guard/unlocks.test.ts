@@ -1,8 +1,6 @@
+import { HOUR_MS, MINUTE_MS } from '@vivarium/timeline';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { Unlocks } from '../../../src/writes/guard/unlocks.ts';
-
-const MINUTE_MS = 60_000;
-const HOUR_MS = 60 * MINUTE_MS;
 
 let unlocks: Unlocks;
 /** Minutes left at each change that pages were told about; null for the end. */

@@ -1,6 +1,7 @@
 import { readdirSync } from 'node:fs';
 import type { CleanupPlanBody, CleanupRule } from '@vivarium/contract';
 import { nameOf, type Stat } from '@vivarium/jute';
+import { DAY_MS } from '@vivarium/timeline';
 import { describe, expect, it } from 'vitest';
 import { ApplicationOwners } from '../../../src/features/applications/ownership/application-owners.ts';
 import { nodeKind } from '../../../src/tree/node-kind.ts';
@@ -11,7 +12,6 @@ import type { Tools } from '../../../src/writes/jobs/works/tools.ts';
 import { readLayouts } from '../../features/applications/layouts.ts';
 import { RecordedTree } from '../../features/applications/recorded-tree.ts';
 
-const DAY_MS = 86_400_000;
 const NOW_MS = 400 * DAY_MS;
 const WIDEST: CleanupRule = { days: 0, anyDepth: true, anyChildless: true };
 const DEFAULT: CleanupRule = { days: 30, anyDepth: true };

@@ -11,12 +11,12 @@ import type {
   UndoResult,
   UploadResult,
 } from '@vivarium/contract';
+import { DAY_MS } from '@vivarium/timeline';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { type Dashboard, startDashboard } from '../../../src/index.ts';
 import { Asker, countOf } from '../../asker.ts';
 import { PageClient } from '../../page-client.ts';
 
-const DAY_MS = 86_400_000;
 const LEAVES = 400;
 let dataDir: string;
 let dashboard: Dashboard;

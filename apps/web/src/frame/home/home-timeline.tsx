@@ -1,4 +1,5 @@
 import type { EnsembleCard } from '@vivarium/contract';
+import { HOUR_MS } from '@vivarium/timeline';
 import { shortText, sinceWhen } from '../../shared/ensembles/card-sentence.ts';
 import { useEnsemblesTexts } from '../../shared/ensembles/en.ts';
 import { needsAttention, useEnsembles, useHours } from '../../shared/ensembles/use-ensembles.ts';
@@ -10,7 +11,6 @@ import { pageAddress } from '../../shared/wire/address.ts';
 import barCss from '../timeline/timeline-bar.module.css';
 import css from './home-timeline.module.css';
 
-const HOUR_MS = 3_600_000;
 const MINUTES = 60;
 const HEIGHT = 52;
 /** Minimum distance between two labels, as a fraction of the width, so that they do not overlap. */

@@ -1,6 +1,7 @@
 import { useQuery } from '@tanstack/react-query';
 import { Link } from '@tanstack/react-router';
 import type { ApplicationEntry } from '@vivarium/contract';
+import { DAY_MS } from '@vivarium/timeline';
 import { changesQuery } from '../../shared/api/application-page.ts';
 import { useLocalText } from '../../shared/health/finding-parts.tsx';
 import { formatStamp } from '../../shared/i18n/format.ts';
@@ -12,7 +13,6 @@ import css from './applications.module.css';
 import { useTimeText } from './cells.tsx';
 import { useApplicationsTexts } from './en.ts';
 
-const DAY_MS = 86_400_000;
 /** Allows for an error in the estimate of the server's clock, ms. */
 const AHEAD_MS = 5_000;
 

@@ -1,4 +1,5 @@
 import type { BackupsView } from '@vivarium/contract';
+import { HOUR_MS } from '@vivarium/timeline';
 import { useState } from 'react';
 import { useSavedHere } from '../../shared/connection/use-saved.ts';
 import { Copyable } from '../../shared/health/finding-parts.tsx';
@@ -8,7 +9,6 @@ import { Field } from '../../shared/ui/field.tsx';
 import { INTERVALS, type Interval, scheduleSetting } from './commands.ts';
 import { useBackupTexts } from './en.ts';
 
-const HOUR_MS = 3_600_000;
 const NIGHT = '02:00';
 
 interface ScheduleDialogProps {

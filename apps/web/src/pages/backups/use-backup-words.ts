@@ -1,10 +1,8 @@
 import type { BackupView } from '@vivarium/contract';
+import { DAY_MS, MINUTE_MS } from '@vivarium/timeline';
 import { formatStamp } from '../../shared/i18n/format.ts';
 import { spanText } from '../../shared/i18n/span-text.ts';
 import { useBackupTexts } from './en.ts';
-
-const MINUTE_MS = 60_000;
-const DAY_MS = 86_400_000;
 
 /** Date and time to the minute in the browser's time zone: `2026-11-22 14:02`. */
 export const minuteText = (ms: number): string => formatStamp(ms).slice(0, -':SS'.length);

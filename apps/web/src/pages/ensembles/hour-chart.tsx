@@ -1,8 +1,8 @@
+import { HOUR_MS } from '@vivarium/timeline';
 import css from './ensembles.module.css';
 
 const HEIGHT = 20;
 const STEP = 2;
-const HOUR_MS = 3_600_000;
 
 export interface HourChartProps {
   /** Average write rate (per second) of each minute, oldest first; null for a minute without data. */

@@ -1,3 +1,4 @@
+import { HOUR_MS, MINUTE_MS } from '@vivarium/timeline';
 import { scaleLinear } from 'd3-scale';
 
 /**
@@ -14,8 +15,6 @@ const BREAKS_SHARE = 0.3;
 const AIR_MS = 20;
 /** Least distance between two labelled times, px. */
 const TICK_PX = 72;
-const MINUTE_MS = 60_000;
-const HOUR_MS = 60 * MINUTE_MS;
 /** Allowed tick intervals from ten seconds upward, ms. Shorter intervals are computed from powers of ten. */
 const CLOCK_STEPS = [
   ...[10_000, 20_000, 30_000],

@@ -1,7 +1,7 @@
+import { MINUTE_MS } from '@vivarium/timeline';
 import { scaleTime } from 'd3-scale';
 import type { TimeWindow } from './time-window.ts';
 
-const MINUTE_MS = 60_000;
 const DAY_MIN = 1_440;
 
 export interface Tick {

@@ -1,6 +1,6 @@
+import { HOUR_MS } from '@vivarium/timeline';
 import { METRIC_RANGES, type MetricRange, type MetricsSearch } from '../../shared/url/metrics-search.ts';
 
-const HOUR_MS = 3_600_000;
 const RANGE_MS: Readonly<Record<MetricRange, number>> = {
   '1h': HOUR_MS,
   '6h': 6 * HOUR_MS,

@@ -6,12 +6,12 @@ import type {
   FoldQuery,
   WritesQuery,
 } from '@vivarium/contract';
+import { DAY_MS } from '@vivarium/timeline';
 import type { ActivitySearch } from '../url/activity-search.ts';
 import { get, post } from '../wire/call.ts';
 
 /** How many rows before a write are searched for other writes of its session. */
 const BEFORE_ROWS = 65_536;
-const DAY_MS = 86_400_000;
 
 /** The entries of a time range. If `search` has none, each fetch calls `liveRange` for the current one. */
 export function activityQuery(

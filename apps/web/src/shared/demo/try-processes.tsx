@@ -1,10 +1,9 @@
+import { MINUTE_MS } from '@vivarium/timeline';
 import { isWithin } from '../path.ts';
 import { Button } from '../ui/button.tsx';
 import { usePresentDemo, useSwitchDemo } from './demo-store.ts';
 import { useDemoTexts } from './en.ts';
 import css from './try-processes.module.css';
-
-const MINUTE_MS = 60_000;
 
 /** Returns the running demo actor at or below `root` whose processes are meant to be stopped; null if there is none. */
 export function useStoppable(root: string) {

@@ -1,4 +1,5 @@
 import type { Finding } from '@vivarium/contract';
+import { HOUR_MS } from '@vivarium/timeline';
 import { type FormEvent, useState } from 'react';
 import { muteMutation } from '../api/health.ts';
 import { useSubmit } from '../api/use-submit.ts';
@@ -10,7 +11,6 @@ import { say } from '../ui/toast.ts';
 import { useLocalText } from './finding-parts.tsx';
 import { useMuteTexts } from './mute-en.ts';
 
-const HOUR_MS = 3_600_000;
 const PERIODS_H = [1, 8, 24, 7 * 24, 30 * 24, 365 * 24];
 /** The server's limit. */
 const REASON_CHARS_MAX = 500;

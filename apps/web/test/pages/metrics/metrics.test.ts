@@ -1,4 +1,5 @@
 import type { FailoverSummary, Finding, LocalText, MemberSeries, SeriesPage } from '@vivarium/contract';
+import { HOUR_MS } from '@vivarium/timeline';
 import { describe, expect, it } from 'vitest';
 import { answerText, summaryText } from '../../../src/pages/metrics/answer-text.ts';
 import { type Checks, recordedOf } from '../../../src/pages/metrics/answers.ts';
@@ -14,7 +15,6 @@ import { translate } from '../../../src/shared/i18n/message.ts';
 import { validateMetricsSearch } from '../../../src/shared/url/metrics-search.ts';
 import { finding, passed, unchecked } from '../findings.ts';
 
-const HOUR_MS = 3_600_000;
 const COUNT = 10;
 
 function member(id: number, averages: MemberSeries['averages'], silent: number[] = []): MemberSeries {

@@ -6,7 +6,7 @@ import {
   type SessionId,
   type Zxid,
 } from '@vivarium/jute';
-import { type EnsembleEventBody, englishReason, type Reason } from '@vivarium/timeline';
+import { type EnsembleEventBody, englishReason, type Reason, SECOND_MS } from '@vivarium/timeline';
 import { SnapshotReader } from '../../log/snapshot-reader.ts';
 import { Fifo } from '../../ports/fifo.ts';
 import type { Instant, Ticket } from '../../ports/input.ts';
@@ -25,7 +25,6 @@ import { SnapshotIntake } from '../zab/snapshot-intake.ts';
 
 const LINK = 1;
 const ACTIVATION_BYTES = 8;
-const SECOND_MS = 1_000;
 /**
  * Number of ping intervals for which the leader may be silent before this observer gives up. The leader pings every
  * half tick, but its tickTime is unknown here, so the interval is measured. The resulting timeout is clamped to the

@@ -1,9 +1,9 @@
 import { span } from '@vivarium/base';
+import { DAY_MS } from '@vivarium/timeline';
 import { defineRule, type FindingDraft } from '../../engine/rule.ts';
 import { certificates } from '../../facts/certificates.ts';
 import { say } from './say.ts';
 
-const DAY_MS = 86_400_000;
 const URGENT_DAYS = 2;
 
 export const certificate = defineRule({

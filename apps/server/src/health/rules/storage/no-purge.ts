@@ -1,4 +1,5 @@
 import { bytes, plain } from '@vivarium/base';
+import { DAY_MS } from '@vivarium/timeline';
 import { defineRule, type FindingDraft } from '../../engine/rule.ts';
 import { aboutMember } from '../../engine/subjects.ts';
 import { dirs } from '../../facts/commands.ts';
@@ -11,7 +12,6 @@ import { wanting } from '../../fixes/steps.ts';
 import { say } from './say.ts';
 
 const MIB = 2 ** 20;
-const DAY_MS = 86_400_000;
 /** Bytes of a znode in a snapshot, without its path and data. */
 const NODE_BYTES = 76;
 /** Default size to which each log is preallocated. Every snapshot starts a log. */

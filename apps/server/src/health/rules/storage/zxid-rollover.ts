@@ -1,5 +1,6 @@
 import { plain } from '@vivarium/base';
 import { type FindingLevel, keeperReleaseOf } from '@vivarium/contract';
+import { HOUR_MS } from '@vivarium/timeline';
 import { defineRule } from '../../engine/rule.ts';
 import { sayCommon } from '../../engine/say.ts';
 import { aboutEnsemble } from '../../engine/subjects.ts';
@@ -11,7 +12,6 @@ import { wanting } from '../../fixes/steps.ts';
 import { say } from './say.ts';
 
 const END = 2 ** 32;
-const HOUR_MS = 3_600_000;
 /** A rate needs this much history, ms. */
 const RATE_MS = 5_000;
 /** While less than half is used, only this much history justifies a forecast: the writes may be a burst. */

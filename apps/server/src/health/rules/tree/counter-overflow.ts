@@ -1,5 +1,6 @@
 import { dueIn } from '@vivarium/base';
 import type { FindingLevel } from '@vivarium/contract';
+import { HOUR_MS } from '@vivarium/timeline';
 import { defineRule, type FindingDraft } from '../../engine/rule.ts';
 import { aboutZnode } from '../../engine/subjects.ts';
 import { treeTrends } from '../../facts/tree-trends.ts';
@@ -7,7 +8,6 @@ import { shellLine } from '../shell-line.ts';
 import { say } from './say.ts';
 
 const COUNTER_MAX = 2 ** 31 - 1;
-const HOUR_MS = 3_600_000;
 /** With fewer steps left, a counter needs action whatever its rate is. */
 const NEARLY_USED_UP = 1_000_000;
 

@@ -1,4 +1,5 @@
 import { dueIn, sequenceCounterOf } from '@vivarium/base';
+import { DAY_MS } from '@vivarium/timeline';
 import { DEFAULT_MAX_BUFFER_BYTES } from '../../../source/ensemble/quorum-observer.ts';
 import { UnusedJudge } from '../../../tree/unused.ts';
 import { defineRule, type FindingDraft } from '../../engine/rule.ts';
@@ -10,7 +11,6 @@ import { say } from './say.ts';
 
 /** Longer than a day, so that the locks of a daily job are never idle for this long. */
 const IDLE_DAYS = 7;
-const DAY_MS = 86_400_000;
 /** If this share of the old lock parents was used again, they are a pool whose other members may get their turn. */
 const REUSED_SHARE = 0.02;
 /** A smaller sample of the children proves nothing. */

@@ -1,11 +1,11 @@
 import { mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { CloseStack } from '@vivarium/base';
 import { ZooKeeper } from '@vivarium/client';
 import type { ConnectionView, NoticeFacts } from '@vivarium/contract';
 import { EmbeddedEnsemble, lineLogger } from '@vivarium/host';
 import { vi } from 'vitest';
-import { CloseStack } from '../../../../src/base/close-stack.ts';
 import { cookieName } from '../../../../src/http/session/cookie.ts';
 import { DashboardServer } from '../../../../src/main/server.ts';
 import { declaredEnsemble } from '../../../../src/source/connection/connected-ensemble.ts';

@@ -1,4 +1,5 @@
 import { clickhouse, PLACE } from '@vivarium/applications';
+import { DAY_MS } from '@vivarium/timeline';
 import { expect, it } from 'vitest';
 import { clickhouseTree, LAYOUTS } from '../large-trees.ts';
 import { modelOf, problemsIn, statusesOf } from '../model-of.ts';
@@ -8,7 +9,6 @@ import { applicationsIn } from './applications-in.ts';
 const ROOT = '/clickhouse';
 const TABLE = `${ROOT}/tables/01/events`;
 const SECOND = `${TABLE}/replicas/ch-2`;
-const DAY_MS = 86_400_000;
 const sample = () => RecordedTree.read('clickhouse', ROOT);
 const numbered = (prefix: string, n: number) => `${prefix}${String(n).padStart(10, '0')}`;
 const problems = (tree: RecordedTree, nowMs = 0) => problemsIn(clickhouse, tree, ROOT, nowMs);

@@ -1,11 +1,11 @@
 import { hbase, inShell } from '@vivarium/applications';
+import { HOUR_MS } from '@vivarium/timeline';
 import { expect, it } from 'vitest';
 import { modelOf, problemsIn } from '../model-of.ts';
 import { RecordedTree } from '../recorded-tree.ts';
 
 const SERVER = 'localhost,26201,1798345785694';
 const NOW_MS = 1_798_346_100_000;
-const HOUR_MS = 3_600_000;
 const ENABLED = { base64: Buffer.from('PBUF\x08\x00').toString('base64') };
 const problems = (tree: RecordedTree, nowMs = NOW_MS) => problemsIn(hbase, tree, '/hbase', nowMs);
 const logOf = (server: string, startMs: number) => `${encodeURIComponent(server)}.${startMs}`;

@@ -1,4 +1,5 @@
 import { ASSIGNED, kafka } from '@vivarium/applications';
+import { HOUR_MS } from '@vivarium/timeline';
 import { expect, it } from 'vitest';
 import { ApplicationBench } from '../application-bench.ts';
 import { modelOf, problemsIn, statusesOf } from '../model-of.ts';
@@ -6,7 +7,6 @@ import { RecordedTree } from '../recorded-tree.ts';
 import { applicationsIn } from './applications-in.ts';
 
 const ORDERS = '/brokers/topics/orders';
-const HOUR_MS = 3_600_000;
 const json = (value: object) => ({ text: JSON.stringify(value) });
 const sample = () => RecordedTree.read('kafka');
 const state = (leader: number, isr: number[]) => json({ version: 1, leader, isr, leader_epoch: 4 });

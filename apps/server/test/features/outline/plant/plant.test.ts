@@ -1,7 +1,7 @@
 import type { Change, PlantView } from '@vivarium/contract';
 import type { SessionId, Stat, Zxid } from '@vivarium/jute';
 import { afterEach, describe, expect, it } from 'vitest';
-import { Plant } from '../../../../src/features/outline/plant/plant.ts';
+import { Plant } from '../../../../src/released/plant.ts';
 import { Hub } from '../../../../src/stream/hub.ts';
 import { TreeIndex } from '../../../../src/tree/index/tree-index.ts';
 import { kindsOf } from '../../../../src/tree/node-kind.ts';

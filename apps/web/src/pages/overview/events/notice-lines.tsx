@@ -1,5 +1,6 @@
 import { Link } from '@tanstack/react-router';
 import type { NoticeFacts } from '@vivarium/contract';
+import { DAY_MS } from '@vivarium/timeline';
 import {
   Crown,
   EyeOff,
@@ -44,7 +45,6 @@ const ICONS: Readonly<Record<Exclude<NoticeFacts['what'], 'elected'>, LucideIcon
   written: Pencil,
   controlled: Pencil,
 };
-const DAY_MS = 86_400_000;
 
 /** Lists the important events of the last week. Routine writes never displace them from the list. */
 export function NoticeLines() {

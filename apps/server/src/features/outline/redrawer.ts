@@ -1,0 +1,86 @@
+import type { Change } from '@vivarium/contract';
+import { CANARY_PATH } from '@vivarium/observe';
+import { detach } from '../../base/detach.ts';
+import type { Hub } from '../../stream/hub.ts';
+import type { TreeIndex } from '../../tree/index/tree-index.ts';
+import type { View } from '../../tree/index/view.ts';
+import type { KindSource } from '../../tree/node-kind.ts';
+import { KnownNodes } from './known-nodes.ts';
+import type { Recency } from './recency.ts';
+
+/** A change of an ACL sends no event, so the drawn znodes are checked at this age, ms. */
+const MAX_AGE_MS = 60_000;
+
+export interface RedrawerOptions<T> {
+  readonly hub: Hub;
+  readonly index: TreeIndex;
+  readonly kindOf: KindSource;
+  readonly recency: Recency;
+  /** Whether a page shows the drawing. */
+  readonly isSeen: () => boolean;
+  /** Returns how long to wait before the next update, ms. */
+  readonly delayMs: () => number;
+  readonly draw: (known: KnownNodes) => Promise<T>;
+  readonly show: (drawing: T) => void;
+}
+
+/** Applies the tree's changes to `recency`, and then updates a drawing: one update at a time, and only if seen. */
+export class Redrawer<T> {
+  readonly #options: RedrawerOptions<T>;
+  readonly #drawing: View<T>;
+  readonly #unfollow: () => void;
+  #isDirty = true;
+  /** Set from the scheduling of an update until its end. */
+  #timer: ReturnType<typeof setTimeout> | undefined;
+
+  constructor(options: RedrawerOptions<T>) {
+    const { index, kindOf, draw } = options;
+    this.#options = options;
+    this.#drawing = index.view((tree) => draw(new KnownNodes(tree, kindOf)), { keptMs: MAX_AGE_MS });
+    this.#unfollow = options.hub.follow((changes) => {
+      if (changes === null) this.#isDirty = true;
+      else for (const change of changes) this.#apply(change);
+      this.#schedule();
+    });
+  }
+
+  /** Schedules an update even if nothing has changed. */
+  refresh(): void {
+    this.#isDirty = true;
+    this.#schedule();
+  }
+
+  close(): void {
+    clearTimeout(this.#timer);
+    this.#unfollow();
+  }
+
+  #apply(change: Change): void {
+    if (change.kind === 'reread') this.#isDirty = true;
+    if (change.kind !== 'znode' || change.change === 'stat' || change.path === CANARY_PATH) return;
+    const { hub, recency } = this.#options;
+    if (change.change === 'deleted') recency.forget(change.path);
+    else if (change.change !== 'children') recency.touch(change.path, hub.nowMs);
+    this.#isDirty = true;
+  }
+
+  #schedule(): void {
+    const { isSeen, delayMs } = this.#options;
+    if (!this.#isDirty || this.#timer !== undefined || !isSeen()) return;
+    this.#timer = setTimeout(() => detach(this.#update()), delayMs());
+  }
+
+  async #update(): Promise<void> {
+    try {
+      this.#isDirty = false;
+      this.#drawing.invalidate();
+      const known = await this.#drawing.read({ priority: 'user', maxAgeMs: MAX_AGE_MS });
+      // If reading fails, for example while disconnected, pages keep the last drawing and show its age. The next change
+      // in the tree triggers another update.
+      if ('value' in known && !('error' in known)) this.#options.show(known.value);
+    } finally {
+      this.#timer = undefined;
+      this.#schedule();
+    }
+  }
+}

@@ -1,0 +1,43 @@
+import { type LineName, lineName } from '@vivarium/base';
+import { PLANT_SIBLINGS_MAX } from '@vivarium/contract';
+import type { Recency } from '../features/outline/recency.ts';
+
+/**
+ * Chooses which children of a znode to draw, and returns them sorted by name. Prefers the most recently changed
+ * subtrees and breaks ties by name. `/zookeeper` has the lowest priority.
+ */
+export function chooseChildren(
+  parent: string,
+  names: readonly string[],
+  recency: Recency,
+  alive: ReadonlySet<string>,
+): string[] {
+  if (names.length <= PLANT_SIBLINGS_MAX) return [...names].sort();
+  const prefix = parent === '/' ? '/' : `${parent}/`;
+  const rank = (name: string): number => {
+    const path = prefix + name;
+    if (path === '/zookeeper') return -2;
+    return Math.max(recency.at(path) ?? -1, alive.has(path) ? 0 : -1);
+  };
+  const ranked = names.map((name) => ({ name, rank: rank(name) }));
+  ranked.sort((a, b) => b.rank - a.rank || (a.name < b.name ? -1 : 1));
+  return ranked
+    .slice(0, PLANT_SIBLINGS_MAX)
+    .map(({ name }) => name)
+    .sort();
+}
+
+/**
+ * Returns the lowest-numbered ephemeral sequential sibling for each name prefix. In Curator's and ZooKeeper's own
+ * recipes, that znode holds the lock or is the leader.
+ */
+export function holders(siblings: readonly string[]): Set<string> {
+  const first = new Map<string, LineName>();
+  for (const name of siblings) {
+    const found = lineName(name);
+    if (found === null) continue;
+    const known = first.get(found.prefix);
+    if (known === undefined || found.number < known.number) first.set(found.prefix, found);
+  }
+  return new Set([...first.values()].map(({ name }) => name));
+}

@@ -1,0 +1,96 @@
+import { readdir } from 'node:fs/promises';
+import { basename, dirname } from 'node:path';
+import { count, many } from '@vivarium/base';
+import { StartError } from '@vivarium/host';
+import { epochOf, type Zxid } from '@vivarium/jute';
+import { historyFilesAmong } from '@vivarium/observe';
+import type { Manifest } from '../files/manifest.ts';
+import { historyOf } from '../files/member-files.ts';
+import type { StoredBackup } from '../store/backup-store.ts';
+import { covers, type Span } from '../store/spans.ts';
+import { countsOf, hasShrunk } from '../verify/tree-changes.ts';
+import { Recording } from './from-history.ts';
+import { accepted, type Choice, type RestorePoint } from './restore-point.ts';
+
+/** The margin counts at most this much of the time before a place's last backup, so that pins do not use up epochs. */
+const MARGIN_SPAN_MS = 35 * 86_400_000;
+
+/** A tree from one backup, before it is known what else its place holds. */
+export type BackupPoint = Omit<RestorePoint, 'lastEpoch' | 'marginFromMs' | 'why'>;
+
+/** Returns how far the epochs of an ensemble have come. The result does not depend on which backup is restored. */
+export function epochsOf(manifests: readonly Manifest[]): Pick<RestorePoint, 'lastEpoch' | 'marginFromMs'> {
+  const epochIn = ({ zxid, loaded }: Manifest): number =>
+    epochOf(Math.max(Number(zxid), Number(loaded?.highestZxid ?? 0)) as Zxid);
+  const lastEpoch = Math.max(...manifests.map(epochIn));
+  const lastMs = Math.max(...manifests.filter((each) => epochIn(each) === lastEpoch).map(({ atMs }) => atMs));
+  const oldestMs = Math.min(...manifests.map(({ atMs }) => atMs));
+  return { lastEpoch, marginFromMs: Math.max(oldestMs, lastMs - MARGIN_SPAN_MS) };
+}
+
+/** Loads one backup, whose checksum the caller has verified. @throws StartError */
+export async function fromBackup(
+  manifest: Manifest,
+  snapshot: string,
+  shown: string,
+  choice: Choice,
+): Promise<BackupPoint> {
+  const { signal } = choice;
+  const { atMs, isExact, source, unread, ensemble, server } = manifest;
+  const files = historyFilesAmong(dirname(snapshot), [basename(snapshot)]);
+  const state = await historyOf(files).lastState(() => signal.throwIfAborted());
+  if (state === null) throw new StartError(`the snapshot of ${shown} does not load. Use another backup`);
+  const isKeeper = server?.kind === 'keeper';
+  const warnings = [
+    !isExact && 'This backup is not of one moment: it was read while writes went on.',
+    source === 'walk' &&
+      'A client cannot recognise containers and TTL nodes, so they are persistent znodes now.',
+    isKeeper &&
+      'Keeper does not show its sequence counters. They are restored as upper bounds, so numbers may jump.',
+    ensemble.chroot !== '' && `This backup has only ${ensemble.chroot}. The rest of the tree is missing.`,
+  ].filter((each) => each !== false);
+  const examples = unread.paths.length === 0 ? '' : `, such as ${unread.paths.slice(0, 3).join(', ')}`;
+  const lack = `The backup ${manifest.id} lacks the data, children or ACL of ${many(unread.count, 'znode')}${examples}.`;
+  // Znodes that lack only their ACL are named when the tree is checked.
+  const isLacking = unread.count > 0 && unread.lacks !== 'acl';
+  const losses = isLacking
+    ? [accepted(choice, lack, 'Name a verified backup as SOURCE, if there is one.')]
+    : [];
+  return {
+    state: { ...state, isExact },
+    isWalked: source === 'walk',
+    from: `the backup ${shown}`,
+    timeMs: atMs,
+    next: null,
+    losses,
+    warnings,
+    isKeeper,
+  };
+}
+
+/** Replays the assembled files of a span up to the wanted moment, or else to their end. @throws StartError */
+export async function fromTransactions(
+  span: Span,
+  folder: string,
+  shown: string,
+  choice: Choice,
+): Promise<BackupPoint> {
+  const from = `the backup ${shown} and the transactions after it`;
+  const recording = new Recording(from, historyFilesAmong(folder, await readdir(folder)));
+  if (choice.wanted !== null && covers(span, choice.wanted)) return recording.read(choice);
+  return { ...(await recording.read({ ...choice, wanted: null })), completeMs: span.completeMs };
+}
+
+/** Returns a loss if the transactions after a backup have deleted most of its tree. @throws StartError */
+export function shrinkageSince(
+  backup: StoredBackup,
+  { state: { tree } }: BackupPoint,
+  choice: Choice,
+): string[] {
+  const [had, has] = countsOf([backup], { znodes: tree.nodeCount - 1, ephemerals: tree.ephemeralsCount });
+  if (!hasShrunk(had, has)) return [];
+  const shrunk = `The transactions after the backup ${backup.manifest.id} leave ${count(has)} of its ${count(had)} znodes.`;
+  return [
+    accepted(choice, shrunk, 'Name that backup as SOURCE, or choose a moment before the deletes with --at.'),
+  ];
+}

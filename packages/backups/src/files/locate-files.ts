@@ -1,0 +1,164 @@
+import { realpath, stat } from 'node:fs/promises';
+import { homedir } from 'node:os';
+import { join, resolve } from 'node:path';
+import { CloseStack } from '@vivarium/base';
+import { StartError } from '@vivarium/host';
+import { hasCode, MISSING } from '@vivarium/platform';
+import { describeFile, describeFolders, type UnnamedMember } from './describe-member.ts';
+import { kindOfFile } from './file-kind.ts';
+import { type FoundFolder, findFolders, unreadable } from './find-folders.ts';
+import type { MemberFiles } from './member-files.ts';
+import { type FolderPair, namesOf, pairFolders } from './pair-folders.ts';
+import { temporaryFolder } from './temporary-folder.ts';
+import { UNPACKED_BYTES_MAX, unpackArchive } from './unpack-archive.ts';
+
+const MEMBERS_MAX = 64;
+
+export interface LocateOptions {
+  /** Limit on the unpacked size of each archive. Default: 8 GiB. */
+  readonly unpackedBytesMax?: number;
+  /** Also returns an encrypted backup, whose list of snapshots is empty. */
+  readonly allowsEncrypted?: boolean;
+  /** Called before an archive is unpacked, which can take a while. */
+  readonly onUnpack?: (archive: string) => void;
+}
+
+export interface LocatedFiles {
+  /** At least one member, in the order of the arguments. */
+  readonly members: readonly MemberFiles[];
+  /** Removes what was unpacked. */
+  close(): Promise<void>;
+}
+
+/**
+ * Finds the files of members. An argument is a folder at or above the data, `DATA,LOGS`, a snapshot, a log, an archive
+ * or a backup. Only archives cause writes, to a temporary folder.
+ * @throws StartError with a message that names the cause
+ */
+export function locateFiles(
+  given: string | readonly string[],
+  options: LocateOptions = {},
+): Promise<LocatedFiles> {
+  return CloseStack.open(async (stack) => {
+    const found: (FoundFolder | FolderPair | UnnamedMember)[] = [];
+    const seen = new Set<string>();
+    for (const argument of new Set([given].flat())) {
+      const halves = await halvesOf(argument);
+      if (halves !== null) found.push(await pairOf(argument, halves, options, stack));
+      for (const each of halves === null ? await look(argument, options, stack) : []) {
+        const real = 'names' in each ? await realpath(each.path) : resolve(argument);
+        if (!seen.has(real)) found.push(each);
+        seen.add(real);
+      }
+    }
+    const pairs = pairFolders(found.filter((each) => 'names' in each));
+    const chosen = found.flatMap((each) =>
+      'names' in each ? pairs.filter(({ data }) => data === each) : [each],
+    );
+    const all = [given].flat().join(' ');
+    if (chosen.length > MEMBERS_MAX)
+      throw new StartError(
+        `${all}: ${chosen.length} data folders are more than ${MEMBERS_MAX}. Name those to open`,
+      );
+    const members: UnnamedMember[] = [];
+    for (const each of chosen) members.push('data' in each ? await describeFolders(each) : each);
+    const isEmpty = (each: UnnamedMember): boolean =>
+      each.snapshots.length + each.logs.length === 0 && (each.currentEpoch ?? each.acceptedEpoch) === null;
+    const hasEncrypted = members.some(isEncrypted);
+    if (members.every(isEmpty) && hasEncrypted && options.allowsEncrypted !== true)
+      throw new StartError(
+        `${all} is encrypted. Give its secret key to "vivarium open" or "vivarium restore" with --identity FILE`,
+      );
+    if (members.every(isEmpty) && !hasEncrypted)
+      throw new StartError(
+        `${all}: version-2 holds no snapshot and no transaction log: this member never ran, or its data were cleared`,
+      );
+    const names = namesOf(members.map(namingPath));
+    return {
+      members: members.map((member, at) => ({ ...member, name: names[at] as string })),
+      close: () => stack.close(),
+    };
+  });
+}
+
+function isEncrypted({ kind, others }: UnnamedMember): boolean {
+  return kind === 'backup' && others.some(({ name }) => name.endsWith('.age'));
+}
+
+function namingPath({ kind, archive, snapshotFolder, snapshots, logs }: UnnamedMember): string {
+  if (kind === 'snapshot' || kind === 'log') return [...snapshots, ...logs][0]?.shown ?? kind;
+  // `.` and `version-2` name no member, but the folders above them do.
+  return archive === null && /^[./\\]*(version-2)?$/.test(snapshotFolder.shown)
+    ? snapshotFolder.path
+    : snapshotFolder.shown;
+}
+
+const exists = (path: string): Promise<boolean> =>
+  stat(path).then(
+    () => true,
+    (error: unknown) => !hasCode(error, ...MISSING, 'ENAMETOOLONG'),
+  );
+
+/** Splits `DATA,LOGS`. Returns null for one path, also if its name has a comma. */
+async function halvesOf(argument: string): Promise<[string, string] | null> {
+  if (!argument.includes(',') || (await exists(argument))) return null;
+  let missing = argument;
+  for (const { index } of argument.matchAll(/,/g)) {
+    const data = argument.slice(0, index);
+    // A shell expands the tilde only at the start of a word.
+    const logs = argument.slice(index + 1).replace(/^~(?=\/)/, () => homedir());
+    const [hasData, hasLogs] = await Promise.all([exists(data), exists(logs)]);
+    if (hasData && hasLogs) return [data, logs];
+    if (hasData || hasLogs) missing = hasData ? logs : data;
+  }
+  throw new StartError(
+    `"${missing}" does not exist. A comma joins the two folders of one member, DATA,LOGS; spaces separate members`,
+  );
+}
+
+async function pairOf(
+  argument: string,
+  halves: readonly string[],
+  options: LocateOptions,
+  stack: CloseStack,
+): Promise<FolderPair> {
+  const found: (FoundFolder | UnnamedMember)[][] = [];
+  for (const half of halves) found.push(await look(half, options, stack));
+  const [first = [], second = []] = found;
+  const isSame = (a: object, b: object): boolean => 'path' in a && 'path' in b && a.path === b.path;
+  // One folder may lie inside the other, as data/log does.
+  const own = (these: typeof first, those: typeof first) =>
+    these.length === 1 ? these : these.filter((each) => !those.some((other) => isSame(each, other)));
+  const [data, logs, more] = [...own(first, second), ...own(second, first)];
+  if (data === undefined || logs === undefined || more !== undefined || !('names' in data && 'names' in logs))
+    throw new StartError(`${argument}: DATA and LOGS must each be the folder of one member`);
+  if (data.hasOnlyLogs && !logs.hasLogs) return { data: logs, logs: data };
+  if (data.path === logs.path) return { data, logs: data };
+  if (data.hasLogs && logs.hasLogs && !logs.hasOnlyLogs)
+    throw new StartError(`${argument}: both folders hold snapshots and logs. Separate members by spaces`);
+  return { data, logs };
+}
+
+/** Returns the folders with data at or below a path or in an archive, or the member that a single file stands for. */
+async function look(
+  shown: string,
+  { unpackedBytesMax = UNPACKED_BYTES_MAX, onUnpack }: LocateOptions,
+  stack: CloseStack,
+): Promise<(FoundFolder | UnnamedMember)[]> {
+  if (shown === '') throw new StartError('A path is empty. Name a data folder, a snapshot or an archive');
+  const path = resolve(shown);
+  const refuse = (error: unknown): never => {
+    throw unreadable(shown, error);
+  };
+  const found = await stat(path).catch(refuse);
+  if (found.isDirectory()) return findFolders({ path, shown: join(shown, '.') }, null);
+  if (!found.isFile())
+    throw new StartError(`${shown} is neither a file nor a folder. Save it as a file first`);
+  const kind = await kindOfFile(path).catch(refuse);
+  if (kind !== 'tar' && kind !== 'tar.gz' && kind !== 'zip')
+    return [await describeFile({ path, shown }, kind)];
+  onUnpack?.(shown);
+  const into = stack.use(temporaryFolder()).path;
+  await unpackArchive({ path, shown, kind }, into, unpackedBytesMax);
+  return findFolders({ path: into, shown }, shown);
+}

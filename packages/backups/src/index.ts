@@ -1,0 +1,97 @@
+export { findPoint, type RestoreSource } from './choose/find-point.ts';
+export { fromStore } from './choose/from-backups.ts';
+export { namesIn } from './choose/from-dashboard.ts';
+export {
+  pointLines,
+  type RestorePoint,
+  timeText,
+  type Wanted,
+  warningLines,
+} from './choose/restore-point.ts';
+export { checksOf } from './examine/checks.ts';
+export { copyView } from './examine/copy-views.ts';
+export type { FileTexts } from './examine/en.ts';
+export { type Copy, type Examined, examine } from './examine/examine.ts';
+export { type Found, findingsOf } from './examine/findings.ts';
+export { say } from './examine/say.ts';
+export {
+  fitCopies,
+  isEnsembleMember,
+  isHeavy,
+  isLossy,
+  isSessionEnd,
+  mayHaveMore,
+  newestOf,
+  outliersOf,
+  stopsOf,
+} from './examine/standing.ts';
+export { countOf, hex } from './examine/wording.ts';
+export { ZxidAxis } from './examine/zxid-axis.ts';
+export { VERSION_FOLDER } from './files/find-folders.ts';
+export { type Advance, LazyRead } from './files/lazy-read.ts';
+export { type LocateOptions, locateFiles } from './files/locate-files.ts';
+export {
+  type EnsembleMark,
+  ensembleLabel,
+  isBackupId,
+  isEncryptedFor,
+  isSameEnsemble,
+  MANIFEST,
+  type Manifest,
+  manifestText,
+  newBackupId,
+  parseManifest,
+} from './files/manifest.ts';
+export { historyOf, type MemberFiles } from './files/member-files.ts';
+export { temporaryFolder } from './files/temporary-folder.ts';
+export { Repair } from './repair/repair.ts';
+export { isInOpened, type OpenedFiles, type RepairCommand, repairCommand } from './repair/repair-command.ts';
+export { checkRecipients, encrypt, encryptBytes, loadIdentities } from './store/age.ts';
+export { archiveOf } from './store/archive.ts';
+export { type BackupStore, ManagedStore, type StoredBackup, sha256Of } from './store/backup-store.ts';
+export { folderPlace } from './store/folder-place.ts';
+export { loadStored } from './store/open-backup.ts';
+export {
+  checkedPiece,
+  listPieces,
+  type Piece,
+  PieceError,
+  passes,
+  readPiece,
+  startOf,
+  storePiece,
+} from './store/pieces.ts';
+export { type Draft, ignorePlaceError, type Place } from './store/place.ts';
+export { addRecord, removeRecords } from './store/records.ts';
+export { dayOf, lastResorts, planRetention, weekOf } from './store/retention.ts';
+export { S3Place } from './store/s3-place.ts';
+export { SpanCache } from './store/span-cache.ts';
+export {
+  hasLoss,
+  LATE_MS,
+  lastCopied,
+  leadsTo,
+  type PieceFaults,
+  SKEW_MS,
+  type Span,
+  spanOf,
+  spansOf,
+} from './store/spans.ts';
+export {
+  asBackupError,
+  BackupError,
+  changeProblem,
+  checkedAtMsOf,
+  isUsable,
+  isVerified,
+  keyNeeded,
+  MANIFEST_FAULTS,
+  noSession,
+  noSource,
+  notCopied,
+  notDeleted,
+  SourceError,
+  sayBackup,
+  stateOf,
+} from './verify/problems.ts';
+export { byEnsemble, treeChangesOf } from './verify/tree-changes.ts';

@@ -1,0 +1,159 @@
+import { appendFileSync, closeSync, fsyncSync, openSync } from 'node:fs';
+import { mkdir, writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import type { LocalText, LostTxn, RepairPlan } from '@vivarium/contract';
+import {
+  apacheStart,
+  type LostRecord,
+  listFolder,
+  printable,
+  type RepairedState,
+  repairedState,
+  type ScanOptions,
+  scanFolder,
+} from '@vivarium/host';
+import { writeNewFolder } from '@vivarium/platform';
+import { type Copy, shownPath } from '../examine/examine.ts';
+import { say } from '../examine/say.ts';
+import { clock, hex } from '../examine/wording.ts';
+
+const LOST_FILE = 'lost-transactions.txt';
+const LOST_SHOWN_MAX = 1_000;
+const PATHS_SHOWN_MAX = 3;
+const UNREADABLE_SHOWN_MAX = 100;
+const BUFFERED_CHARS_MAX = 256 * 1024;
+
+/** The repair of one copy. It holds the repaired tree in memory. */
+export class Repair {
+  readonly #copy: Copy;
+  readonly #state: RepairedState;
+  readonly #without: readonly number[];
+  readonly #options: ScanOptions;
+
+  private constructor(copy: Copy, state: RepairedState, without: readonly number[], options: ScanOptions) {
+    this.#copy = copy;
+    this.#state = state;
+    this.#without = without;
+    this.#options = options;
+  }
+
+  /** Returns the repair, or the reason why there is none. */
+  static async prepare(
+    copy: Copy,
+    leftOut: readonly string[],
+    options: ScanOptions,
+  ): Promise<Repair | LocalText> {
+    const oversized = oversizedIn(copy);
+    const other = leftOut.find((zxid) => !oversized.includes(Number(zxid)));
+    if (other !== undefined) return say((t) => t.repair.notOversized(other, oversized.map(hex)));
+    const without = leftOut.map(Number);
+    const from = copy.chain?.snapshot?.zxid ?? 0;
+    const state =
+      copy.chain &&
+      (await repairedState(copy.scan, copy.chain, {
+        ...options,
+        without: without.filter((zxid) => zxid > from),
+      }));
+    if (state === null) return say((t) => t.repair.noTree);
+    const large = state.oversized;
+    if (large !== null) return say((t) => t.repair.tooLarge(large.path, large.bytes));
+    return new Repair(copy, state, without, options);
+  }
+
+  async plan(): Promise<Omit<RepairPlan, 'copy' | 'refusal' | 'suggestedTo' | 'command'>> {
+    const { lastZxid } = this.#state;
+    const lost: LostTxn[] = [];
+    let lostCount = 0;
+    await this.#state.forEachLost((txn) => {
+      if (lostCount++ < LOST_SHOWN_MAX) lost.push(this.#lostTxn(txn));
+    });
+    const unreadable = this.#unreadable();
+    const more = unreadable.splice(UNREADABLE_SHOWN_MAX).length;
+    if (more > 0) unreadable.push(say((t) => t.repair.more(more)));
+    const summary = say((t) => t.repair.summary(lastZxid, lostCount, unreadable.length > 0));
+    return { summary, changes: this.#changes(), lastZxid: hex(lastZxid), lost, lostCount, unreadable };
+  }
+
+  /** Passes one line for each lost transaction, and for each part that cannot be read, in pieces of whole lines. */
+  async listLost(write: (lines: string) => void): Promise<void> {
+    let lines = this.#unreadable()
+      .map(({ en }) => `${printable(en)}\n`)
+      .join('');
+    await this.#state.forEachLost((txn) => {
+      const { zxid, atMs, op, paths, pathCount } = this.#lostTxn(txn);
+      const more = pathCount > paths.length ? [`(${pathCount} paths)`] : [];
+      lines += `${printable([zxid, clock(atMs), op, ...paths, ...more].join('  '))}\n`;
+      if (lines.length < BUFFERED_CHARS_MAX) return;
+      write(lines);
+      lines = '';
+    });
+    write(lines);
+  }
+
+  /** Writes the copy as a `dataDir`, and reads it again before it gets its name. */
+  write(to: string): Promise<void> {
+    return writeNewFolder(to, async (folder) => {
+      const files = join(folder, 'version-2');
+      await mkdir(files);
+      await this.#state.write(files);
+      const { myid } = this.#copy.member;
+      if (myid !== null) await writeFile(join(folder, 'myid'), `${myid}\n`, { flush: true });
+      const lost = openSync(join(folder, LOST_FILE), 'wx');
+      try {
+        await this.listLost((lines) => appendFileSync(lost, lines));
+        fsyncSync(lost);
+      } finally {
+        closeSync(lost);
+      }
+      const written = await scanFolder(
+        await listFolder({ snapshotFolder: files, logFolder: files }),
+        this.#options,
+      );
+      const stop = apacheStart(written).problems.find(({ effect }) => effect !== 'risks');
+      if (stop !== undefined) throw new Error(`the repaired copy has the problem "${stop.kind}"`);
+    });
+  }
+
+  #lostTxn({ zxid, timeMs, op, paths }: LostRecord): LostTxn {
+    const why = say((t) => (this.#without.includes(zxid) ? t.repair.leftOut : t.repair.afterBreak));
+    return {
+      zxid: hex(zxid),
+      atMs: timeMs,
+      op,
+      paths: paths.slice(0, PATHS_SHOWN_MAX),
+      pathCount: paths.length,
+      why,
+    };
+  }
+
+  #unreadable(): LocalText[] {
+    const { damaged, missing } = this.#state;
+    return [
+      ...damaged.map(({ file, byte }) =>
+        say((t) => t.repair.damaged(shownPath(this.#copy.member, file), byte)),
+      ),
+      ...missing.map((range) => say((t) => t.repair.missing(range))),
+    ];
+  }
+
+  #changes(): LocalText[] {
+    const { snapshot, zxid, lastZxid, epochs, endedSessions, isExact } = this.#state;
+    const folded = oversizedIn(this.#copy).filter(
+      (each) => each <= lastZxid && !this.#without.includes(each),
+    );
+    return [
+      say((t) => t.repair.built(snapshot)),
+      ...folded.map((each) => say((t) => t.repair.folded(each))),
+      ...endedSessions.map((session) => say((t) => t.repair.ended(session))),
+      ...(isExact ? [] : [say((t) => t.repair.inexact)]),
+      ...(zxid === lastZxid ? [] : [say((t) => t.repair.raised(zxid))]),
+      ...(epochs === null ? [] : [say((t) => t.repair.epochs(epochs.current, epochs.accepted))]),
+    ];
+  }
+}
+
+function oversizedIn({ start }: Copy): number[] {
+  return start.problems.flatMap(({ kind, txn }) =>
+    kind === 'log-oversized' && txn !== undefined ? txn.zxid : [],
+  );
+}

@@ -1,0 +1,62 @@
+import type { ProxyAgent } from 'undici';
+import { hasCode } from './expected-errors.ts';
+import { isWithinNetworks } from './networks.ts';
+
+/** Code in the `cause` of a request that failed on its way through the proxy. */
+export const PROXY_FAILED = 'PROXY_FAILED';
+const LOOPBACK = ['localhost', '127.0.0.0/8', '::1'];
+
+type Variables = Readonly<Record<string, string | undefined>>;
+const agents = new Map<string, ProxyAgent>();
+
+/** Works like `fetch`, but uses the proxy that `HTTPS_PROXY` or `HTTP_PROXY` names, which Node.js ignores. */
+export async function outgoingFetch(url: URL, init: RequestInit): Promise<Response> {
+  const proxy = proxyFor(url, process.env);
+  if (proxy === null) return fetch(url, init);
+  // The agent only works with the `fetch` of its own version of undici.
+  const undici = await import('undici');
+  try {
+    // Proxies usually allow tunnels only to port 443, so plain HTTP is forwarded.
+    const dispatcher = agents.get(proxy) ?? new undici.ProxyAgent({ uri: proxy, proxyTunnel: false });
+    agents.set(proxy, dispatcher);
+    return (await undici.fetch(url, { ...(init as object), dispatcher })) as unknown as Response;
+  } catch (error) {
+    if (init.signal?.aborted) throw error;
+    // Name the proxy without its password.
+    const message = `the proxy ${proxy.replace(/^.*(?:@|:\/\/)/, '')}: ${firstCause(error as Error)}`;
+    throw new TypeError('fetch failed', { cause: { code: PROXY_FAILED, message } });
+  }
+}
+
+/** Returns the address of the proxy for a URL; null for loopback, for hosts in `NO_PROXY`, and if none is set. */
+export function proxyFor(url: URL, variables: Variables): string | null {
+  const read = (name: string): string => (variables[name] || variables[name.toUpperCase()] || '').trim();
+  const proxy = read(url.protocol === 'https:' ? 'https_proxy' : 'http_proxy');
+  const exceptions = [
+    ...LOOPBACK,
+    ...read('no_proxy')
+      .toLowerCase()
+      .split(/[\s,]+/),
+  ];
+  if (proxy === '' || exceptions.some((exception) => isExcepted(url, exception))) return null;
+  return proxy.includes('://') ? proxy : `http://${proxy}`;
+}
+
+/** An exception is `*`, a host with its subdomains and optionally a port, an address, or a network. */
+function isExcepted({ protocol, hostname, port }: URL, exception: string): boolean {
+  if (exception === '*') return true;
+  const address = hostname.replace(/^\[|\]$/g, '');
+  try {
+    if (isWithinNetworks([exception], address)) return true;
+  } catch (error) {
+    // The exception is a name, or has no valid prefix length.
+    if (!hasCode(error, 'ERR_INVALID_ADDRESS', 'ERR_OUT_OF_RANGE')) throw error;
+  }
+  const name = exception.replace(/^\*?\./, '');
+  const hosts = [hostname, `${hostname}:${port || (protocol === 'https:' ? 443 : 80)}`];
+  return hosts.some((host) => host === name || host.endsWith(`.${name}`));
+}
+
+function firstCause({ message, cause }: Error): string {
+  return cause instanceof Error ? firstCause(cause) : message;
+}
