@@ -213,6 +213,13 @@ export const STAGES = [
     counts: { 'leaders killed in each mix': 20 },
     arguments: interop('mixed ensembles'),
   },
+  ...['rolling replacement', 'rolling replacement 3.4'].map((name) => ({
+    name,
+    units: 1,
+    seeds: 0,
+    counts: { 'members replaced': 30 },
+    arguments: interop(name),
+  })),
   {
     name: 'kill -9 of one server',
     units: 5,
