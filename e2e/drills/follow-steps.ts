@@ -24,20 +24,10 @@ export interface Following {
 }
 
 const PATIENCE_MS = 180_000;
-const POLL_MS = 250;
 const DEFAULT_MAX_BUFFER = 0xfffff;
 
-/** Polls until `holds` is true. */
-export async function until(scene: Scene, what: string, holds: () => unknown): Promise<void> {
-  const deadline = performance.now() + PATIENCE_MS;
-  while (!(await holds())) {
-    if (performance.now() > deadline) throw new Error(`waited in vain until ${what}`);
-    await scene.wait(POLL_MS);
-  }
-}
-
 export function untilServing(scene: Scene, members: Members): Promise<void> {
-  return until(scene, `members ${members.map(({ id }) => id)} serve`, async () => {
+  return scene.until(`members ${members.map(({ id }) => id)} serve`, async () => {
     const gone = members.find(({ isRunning }) => !isRunning);
     if (gone !== undefined)
       throw new Error(`member ${gone.id} has exited\n${gone.server.logs().slice(-2_000)}`);

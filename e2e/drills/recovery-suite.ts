@@ -9,7 +9,7 @@ import { Vivarium } from '../harness/vivarium-up.ts';
 import type { Suite, SuiteReport } from '../interop/report.ts';
 import { drillNamed } from './catalog.ts';
 import type { DrillMember } from './drill-member.ts';
-import { followSteps, until } from './follow-steps.ts';
+import { followSteps } from './follow-steps.ts';
 import type { Scene } from './scene.ts';
 import { withDrill } from './with-drill.ts';
 
@@ -60,8 +60,7 @@ function recover(name: string, cause: RegExp, browser: Browser, report: SuiteRep
       .create('/before', 'kept');
     if (strike !== undefined) {
       await strike();
-      await until(
-        scene,
+      await scene.until(
         'two members have failed on the transaction',
         () => scene.members.filter(({ server }) => server.logs().includes('Unreasonable length')).length >= 2,
       );
@@ -88,7 +87,7 @@ async function follow(scene: Scene, steps: readonly Step[]): Promise<void> {
     if (printed === 'zkServer.sh status') {
       const shouldServe = text.includes('Each prints a mode');
       for (const member of members)
-        await until(scene, text, async () => Boolean(await member.mode()) === shouldServe);
+        await scene.until(text, async () => Boolean(await member.mode()) === shouldServe);
       continue;
     }
     const [, folder] = /^Copy the folder "(.*?)"/.exec(text) ?? [];

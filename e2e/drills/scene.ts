@@ -3,6 +3,7 @@ import { rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { freePort, freshDirectory, type ServerKind } from '../harness/index.ts';
+import { until } from '../harness/until.ts';
 import { DrillClient, GUARDED_ACL } from './drill-client.ts';
 import { DrillMember } from './drill-member.ts';
 import { type SeedTree, seedSnapshot } from './seed-snapshot.ts';
@@ -152,6 +153,14 @@ export class Scene {
   /** Waits; rejects when the scene ends. */
   wait(ms: number): Promise<void> {
     return delay(ms, undefined, { signal: this.#ended.signal });
+  }
+
+  /** Waits until `holds` is true. Rejects if the scene ends first. */
+  async until(what: string, holds: () => unknown): Promise<void> {
+    await until(what, () => {
+      this.#ended.signal.throwIfAborted();
+      return holds();
+    });
   }
 
   atEnd(cleanUp: () => unknown): void {

@@ -11,7 +11,7 @@ import {
   isAlarm,
 } from '../doctor.ts';
 import { SEQUENTIAL } from '../drill-client.ts';
-import { followSteps, maxBufferOf, until, untilServing } from '../follow-steps.ts';
+import { followSteps, maxBufferOf, untilServing } from '../follow-steps.ts';
 import type { Scene, Setup } from '../scene.ts';
 import { withDrill } from '../with-drill.ts';
 import type { FixDrill } from './fix-drill.ts';
@@ -123,7 +123,7 @@ async function expectOneEnsemble(scene: Scene): Promise<void> {
     const client = scene.client(220 + member.id, { members: [member] });
     const write = (): Promise<string> =>
       client.create(`/after-${member.id}-`, '', SEQUENTIAL).catch(() => '');
-    await until(scene, `member ${member.id} accepts a write`, write);
+    await scene.until(`member ${member.id} accepts a write`, write);
     await client.closeSession().catch(() => undefined);
   }
 }

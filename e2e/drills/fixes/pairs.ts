@@ -2,7 +2,6 @@ import { createHash } from 'node:crypto';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { DrillMember } from '../drill-member.ts';
-import { until } from '../follow-steps.ts';
 import { deleteFilesIn, startWithFollower, tearLog } from '../incidents/faults.ts';
 import type { Scene } from '../scene.ts';
 import type { FixDrill } from './fix-drill.ts';
@@ -65,7 +64,7 @@ function drillOf(faults: readonly Placed[]): FixDrill {
     await startWithFollower(scene);
     await strike('beforeWrites');
     const running = scene.members.filter(({ isRunning }) => isRunning);
-    await until(scene, 'a member leads', async () =>
+    await scene.until('a member leads', async () =>
       (await Promise.all(running.map((each) => each.mode()))).includes('leader'),
     );
     await writeOrders(scene, await scene.leader(), 200);
