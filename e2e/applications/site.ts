@@ -2,7 +2,6 @@ import type { ChildProcess, SpawnOptions } from 'node:child_process';
 import { once } from 'node:events';
 import { closeSync, mkdirSync, openSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { setTimeout as delay } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import type { ZooKeeper } from '@vivarium/client';
 import { freshDirectory, run, spawnGroup } from '../harness/index.ts';
@@ -10,7 +9,6 @@ import { fetchJars } from '../harness/maven-jars.ts';
 
 /** Long enough for a JVM to start on a very busy machine. */
 const PATIENCE_MS = 300_000;
-const POLL_MS = 1_000;
 const HTTP_MS = 30_000;
 const STOP_MS = 30_000;
 const SMALL_JVM = [
@@ -20,21 +18,6 @@ const SMALL_JVM = [
   '-XX:TieredStopAtLevel=1',
   '-Djava.net.preferIPv4Stack=true',
 ];
-
-/** Resolves with the first truthy result of `look`. */
-export async function until<T>(
-  what: string,
-  look: () => T | Promise<T>,
-  patienceMs = PATIENCE_MS,
-): Promise<NonNullable<T>> {
-  const deadline = performance.now() + patienceMs;
-  for (;;) {
-    const found = await look();
-    if (found) return found;
-    if (performance.now() > deadline) throw new Error(`not within ${patienceMs / 1_000} s: ${what}`);
-    await delay(POLL_MS);
-  }
-}
 
 /** Returns the body of a successful answer; null for any other, and if nothing listens. */
 export async function ask(url: string, init: RequestInit = {}): Promise<string | null> {

@@ -1,10 +1,11 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import type { ApplicationDetails, Finding, HealthView, RecognisedApplications } from '@vivarium/contract';
 import { DashboardClient } from '../harness/dashboard-client.ts';
+import { until } from '../harness/until.ts';
 import { Vivarium } from '../harness/vivarium-up.ts';
 import type { SuiteReport } from '../interop/report.ts';
 import type { Driver, Expected, Running } from './driver.ts';
-import { Site, until } from './site.ts';
+import { Site } from './site.ts';
 
 /** Longer than the 30 s for which a problem must last, so that a false alarm has time to appear. */
 const QUIET_MS = 40_000;

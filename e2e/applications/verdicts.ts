@@ -1,10 +1,11 @@
 import type { Finding } from '@vivarium/contract';
 import { DashboardClient } from '../harness/dashboard-client.ts';
 import { startServer } from '../harness/server.ts';
+import { until } from '../harness/until.ts';
 import { Vivarium } from '../harness/vivarium-up.ts';
 import type { SuiteReport } from '../interop/report.ts';
 import type { Driver } from './driver.ts';
-import { Site, until } from './site.ts';
+import { Site } from './site.ts';
 import { Trial } from './trial.ts';
 
 type Agreed = (event: string, own: string, ours: string) => void;

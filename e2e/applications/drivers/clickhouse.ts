@@ -1,8 +1,9 @@
 import { existsSync } from 'node:fs';
 import { freePort } from '../../harness/index.ts';
+import { until } from '../../harness/until.ts';
 import { type Driver, fromFix } from '../driver.ts';
 import { clickhouseExercises, tableAt } from '../exercises/clickhouse.ts';
-import { ask, demand, type Site, until } from '../site.ts';
+import { ask, demand, type Site } from '../site.ts';
 
 const PROGRAM = '/usr/sbin/clickhouse-server';
 const SERVERS = ['r1', 'r2'];

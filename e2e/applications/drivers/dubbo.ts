@@ -1,7 +1,7 @@
 import { hostname } from 'node:os';
 import { freePort } from '../../harness/index.ts';
+import { until } from '../../harness/until.ts';
 import { type Driver, fromFix } from '../driver.ts';
-import { until } from '../site.ts';
 
 const VERSION = '3.3.4';
 

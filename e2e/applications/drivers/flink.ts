@@ -1,8 +1,9 @@
 import { readdirSync, renameSync } from 'node:fs';
 import { join } from 'node:path';
 import { freePort, freePorts } from '../../harness/free-port.ts';
+import { until } from '../../harness/until.ts';
 import { type Driver, fromFix } from '../driver.ts';
-import { ask, type Site, until } from '../site.ts';
+import { ask, type Site } from '../site.ts';
 
 const VERSION = '1.20.1';
 const JOB_MANAGER = 'org.apache.flink.runtime.entrypoint.StandaloneSessionClusterEntrypoint';

@@ -1,7 +1,8 @@
 import { join } from 'node:path';
 import { freePort, run } from '../../harness/index.ts';
+import { until } from '../../harness/until.ts';
 import { type Driver, expectCommand } from '../driver.ts';
-import { type Site, until } from '../site.ts';
+import type { Site } from '../site.ts';
 import { hadoopXml, LOG4J } from './hadoop-files.ts';
 
 const VERSION = '2.6.4';

@@ -1,7 +1,7 @@
 import { KafkaCluster } from '../../harness/kafka-cluster.ts';
+import { until } from '../../harness/until.ts';
 import { type Driver, fromFix } from '../driver.ts';
 import { kafkaExercises } from '../exercises/kafka.ts';
-import { until } from '../site.ts';
 
 const BROKERS = [1, 2];
 const RECORDS = 500;

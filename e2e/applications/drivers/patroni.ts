@@ -10,9 +10,10 @@ import {
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { freePort, run } from '../../harness/index.ts';
+import { until } from '../../harness/until.ts';
 import { type Driver, fromFix } from '../driver.ts';
 import { patroniExercises } from '../exercises/patroni.ts';
-import { ask, type Site, until } from '../site.ts';
+import { ask, type Site } from '../site.ts';
 
 const VERSION = '4.1.5';
 /** Debian's, because the user postgres can read it. */

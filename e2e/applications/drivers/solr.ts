@@ -1,8 +1,9 @@
 import { dirname } from 'node:path';
 import { freePort } from '../../harness/index.ts';
+import { until } from '../../harness/until.ts';
 import { type Driver, fromFix } from '../driver.ts';
 import { solrExercises } from '../exercises/solr.ts';
-import { ask, type Site, until } from '../site.ts';
+import { ask, type Site } from '../site.ts';
 
 const VERSION = '9.8.1';
 /** Enough documents for each write to reach both shards. */

@@ -1,6 +1,7 @@
 import type { KafkaCluster } from '../../harness/kafka-cluster.ts';
+import { until } from '../../harness/until.ts';
 import type { Exercises } from '../driver.ts';
-import { type Site, until } from '../site.ts';
+import type { Site } from '../site.ts';
 
 /** The cluster has the brokers 1 and 2, and no partition that is only on broker 1. */
 export function kafkaExercises(site: Site, cluster: KafkaCluster): Exercises {

@@ -1,5 +1,6 @@
+import { until } from '../../harness/until.ts';
 import type { Exercises } from '../driver.ts';
-import { ask, demand, until } from '../site.ts';
+import { ask, demand } from '../site.ts';
 
 interface Cluster {
   apiOf(member: string): string;

@@ -11,21 +11,11 @@ import {
   run,
   startEnsemble,
 } from '../../harness/index.ts';
+import { until } from '../../harness/until.ts';
 import { Vivarium } from '../../harness/vivarium-up.ts';
 import { backup } from '../backup-command.ts';
 import type { SuiteReport } from '../report.ts';
-import {
-  backUp,
-  connect,
-  fill,
-  KAZOO,
-  restore,
-  startLoad,
-  startOn,
-  treeOf,
-  until,
-  withClient,
-} from './restore.ts';
+import { backUp, connect, fill, KAZOO, restore, startLoad, startOn, treeOf, withClient } from './restore.ts';
 
 const APACHE = 'apache-3.9.6';
 const PATIENCE_MS = 120_000;
@@ -67,10 +57,11 @@ export async function loseTheSite(report: SuiteReport, { s3File, objects }: Buck
     stops.push(() => vivarium.discard());
     const api = await DashboardClient.enter(vivarium);
     const copiedAtMs = async () => (await api.get<BackupsView>('/api/backups')).transactions?.copiedAtMs ?? 0;
-    await until(async () => (await copiedAtMs()) > 0);
+    await until('transactions are copied', async () => (await copiedAtMs()) > 0);
 
     const load = startLoad(client);
-    await until(async () => (await client.getData('/app/last')).stat.version > 200).finally(load.stop);
+    const hasWritten = async () => (await client.getData('/app/last')).stat.version > 200;
+    await until('the load has written', hasWritten).finally(load.stop);
     const next = `/app/queue/job-${String(await load.stop()).padStart(10, '0')}`;
     const before = await treeOf(client);
     await delay(1_001 - (Date.now() % 1_000));
@@ -81,7 +72,7 @@ export async function loseTheSite(report: SuiteReport, { s3File, objects }: Buck
     const seen = Number(/\d+/.exec(await kazoo.say('go', /seen \d+/, PATIENCE_MS)));
     const last = await treeOf(client);
     const writtenAtMs = Date.now() + 2_000;
-    await until(async () => (await copiedAtMs()) > writtenAtMs);
+    await until('the last write is copied', async () => (await copiedAtMs()) > writtenAtMs);
     vivarium.process.kill('SIGKILL');
     await Promise.all([vivarium.discard(), ...ensemble.members.map(({ server }) => server.kill())]);
     for (const each of ensemble.members) each.wipe();

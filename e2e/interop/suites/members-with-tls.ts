@@ -1,6 +1,5 @@
 import { appendFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { setTimeout as delay } from 'node:timers/promises';
 import { ZooKeeper } from '@vivarium/client';
 import {
   type Ensemble,
@@ -8,6 +7,7 @@ import {
   installApacheVersion,
   startEnsemble,
 } from '../../harness/index.ts';
+import { until } from '../../harness/until.ts';
 import { makeCertificates, makeStores, STORE_PASSWORD } from '../certificates.ts';
 import type { Suite, SuiteReport } from '../report.ts';
 import { subject } from '../subject.ts';
@@ -100,7 +100,7 @@ async function exchange(ensemble: Ensemble, written: string[]): Promise<void> {
   } finally {
     await Promise.all(clients.map((client) => client.close()));
   }
-  await until(async () => {
+  await until('all members have the same zxid', async () => {
     const answers = await Promise.all(running.map(({ server }) => server.status()));
     return new Set(answers.map((answer) => /^Zxid: \S+/m.exec(answer)?.[0])).size === 1;
   });
@@ -112,11 +112,6 @@ async function refuseStranger(ensemble: Ensemble, keyStore: string): Promise<voi
   appendFileSync(join(stranger.server.dir, 'zoo.cfg'), `ssl.quorum.keyStore.location=${keyStore}\n`);
   stranger.server.launch();
   const refusal = /refusing a connection from 127\.0\.0\.1 .*: no authority in .* has signed its certificate/;
-  await until(async () => refusal.test(ours.server.logs()));
+  await until('the refusal is logged', async () => refusal.test(ours.server.logs()));
   if ((await stranger.mode()) !== undefined) throw new Error(await ensemble.describe());
-}
-
-async function until(condition: () => Promise<boolean>): Promise<void> {
-  for (const started = performance.now(); !(await condition()); await delay(20))
-    if (performance.now() - started > PATIENCE_MS) throw new Error(`${condition} is not true after a minute`);
 }

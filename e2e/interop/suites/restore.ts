@@ -19,6 +19,7 @@ import {
   startEnsemble,
   vivariumCommand,
 } from '../../harness/index.ts';
+import { until } from '../../harness/until.ts';
 import { Vivarium } from '../../harness/vivarium-up.ts';
 import type { Suite, SuiteReport } from '../report.ts';
 
@@ -62,10 +63,10 @@ async function incident(report: SuiteReport, ensemble: Ensemble, stops: (() => P
   };
   const [tapped, plain] = await Promise.all([open('--tap'), open(), kazoo.heard(/connected/, PATIENCE_MS)]);
   const replica = async () => (await tapped.api.get<ConnectionView>('/api/connections')).replica;
-  await until(async () => (await replica())?.streaming === true);
+  await until('the tap streams', async () => (await replica())?.streaming === true);
 
   const load = startLoad(client);
-  await until(async () => (await client.getData('/app/last')).stat.version > 0);
+  await until('the load writes', async () => (await client.getData('/app/last')).stat.version > 0);
   const [, walked] = await Promise.all([backUp(tapped.api), backUp(plain.api)]).finally(load.stop);
   const queued = await load.stop();
   // The delete is the first write of its second, by the leader's clock, which is also ours.
@@ -96,7 +97,7 @@ async function incident(report: SuiteReport, ensemble: Ensemble, stops: (() => P
   const seen = Number(/\d+/.exec(await kazoo.say('go', /seen \d+/, PATIENCE_MS)));
   const moment = () =>
     tapped.api.get<{ txn: { zxid: string } | null }>('/api/past/moment', { at: String(Date.now()) });
-  await until(async () => Number((await moment()).txn?.zxid) >= seen);
+  await until('the history has the write', async () => Number((await moment()).txn?.zxid) >= seen);
   await Promise.all(ensemble.members.map(({ server }) => server.kill()));
   const member = freshDirectory('saved-member');
   cpSync(ensemble.member(3).server.dataDir, member, { recursive: true });
@@ -214,9 +215,11 @@ export async function treeOf(client: ZooKeeper): Promise<Tree> {
 
 /** Makes a backup on a dashboard, and returns its id once it is verified. */
 export async function backUp(api: DashboardClient): Promise<string> {
-  await until(() => api.get('/api/tree/node', { path: '/app/last' }).then(Boolean, () => false));
+  await until('the dashboard has a session', () =>
+    api.get('/api/tree/node', { path: '/app/last' }).then(Boolean, () => false),
+  );
   let view = await api.post<BackupsView>('/api/backups/start', {});
-  await until(async () => {
+  await until('the backup ends', async () => {
     view = await api.get<BackupsView>('/api/backups');
     return view.running === null;
   });
@@ -258,12 +261,4 @@ export async function connect(address: string): Promise<ZooKeeper> {
 export async function withClient<T>(address: string, use: (client: ZooKeeper) => Promise<T>): Promise<T> {
   const client = await connect(address);
   return use(client).finally(() => client.close());
-}
-
-export async function until(holds: () => Promise<boolean>): Promise<void> {
-  const deadline = performance.now() + PATIENCE_MS;
-  while (!(await holds())) {
-    if (performance.now() > deadline) throw new Error(`late: ${holds}`);
-    await delay(100);
-  }
 }
