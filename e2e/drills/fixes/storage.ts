@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import { mkdirSync, mkdtempSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { drillNamed } from '../catalog.ts';
 import type { Staged } from '../drill.ts';
 import type { DrillMember } from '../drill-member.ts';
 import { deleteFilesIn, seedBlobs, startWithFollower } from '../incidents/faults.ts';
@@ -78,8 +79,19 @@ export const storageFixes: readonly FixDrill[] = [
     },
     seconds: 10,
   },
-  // With this drill's low preAllocSize, a purged folder is as small as one whose logs were deleted.
-  { name: 'no-purge', rule: 'no-purge', drill: 'no-purge', alsoOn: ['3.6.4'], lingering: ['files-missing'] },
+  { name: 'no-purge', rule: 'no-purge', drill: 'no-purge', alsoOn: ['3.6.4'] },
+  {
+    // With this incident's low preAllocSize, a purged folder is as small as one whose logs were deleted.
+    name: 'no-purge-one-folder',
+    rule: 'no-purge',
+    drill: {
+      members: 1,
+      stage(scene) {
+        delete scene.member(1).config.dataLogDir;
+        return drillNamed('no-purge').stage(scene);
+      },
+    },
+  },
   { name: 'diverged', rule: 'data-differs', drill: 'diverged', seconds: 10, ifMissing: 'giveUp' },
   {
     name: 'small-heap',

@@ -277,24 +277,39 @@ describe('a tree that is only in memory', () => {
     expect([found(457, LOG, true), found(900_000, 0, false)]).toEqual([undefined, undefined]);
   });
 
-  it.each([10_000, 9_400_000, LOG - 1])(
-    'is suspected if one folder of %i bytes has no room for a log',
+  it.each([10_000, 8_999_999])(
+    'is suspected if one folder of %i bytes is smaller than the tree',
     (size) => {
       expect(found(size, size, true)).toMatchObject({ level: 'soon', copy: 'ls version-2/log.*' });
       expect([found(size + LOG, size + LOG, true), found(size, size, false)]).toEqual([undefined, undefined]);
     },
   );
 
-  it.each([
-    { logSizes: [3e6, 3e6 + 2 ** 20], findings: 0 },
-    { logSizes: [3e6, 3e6 + 457], findings: 1 },
-    { logSizes: [3e6, 3e6 + LOG, 3e6], findings: 1 },
-  ])('is suspected $findings times after the folder sizes $logSizes', ({ logSizes, findings }) => {
+  const judgeFolder = (logSizes: readonly number[], treeBytes: number) => {
     const size = logSizes.at(-1) ?? 0;
-    const sizes = { dataBytes: size, logBytes: size, treeBytes: 9e6, logSizes };
+    const sizes = { dataBytes: size, logBytes: size, treeBytes, logSizes };
     const storedFiles = [{ member: member(1), hasLogged: true, znodes: 5_000, ...sizes }];
-    const status = statusOf([member(1, { version: '3.9.6' })]);
-    expect(judge(filesMissing, { status, storedFiles }).findings).toHaveLength(findings);
+    return judge(filesMissing, { status: statusOf([member(1, { version: '3.9.6' })]), storedFiles });
+  };
+
+  it.each([
+    { logSizes: [3e6, 3e6 + 2 ** 20], listed: 'passed' },
+    { logSizes: [3e6, 3e6 + 457], listed: 'unchecked' },
+    { logSizes: [9e7, 3e6], listed: 'unchecked' },
+    { logSizes: [3e6, 3e6 + LOG, 3e6], listed: 'findings' },
+    { logSizes: [3e6 + 3 * (LOG + 16), 3e6], listed: 'findings' },
+  ] as const)('is listed under $listed after the folder sizes $logSizes', ({ logSizes, listed }) => {
+    const health = judgeFolder(logSizes, 1e6);
+    expect(health[listed]).toHaveLength(1);
+    expect([...health.passed, ...health.unchecked, ...health.findings]).toHaveLength(1);
+  });
+
+  it.each([8, 64, 512, 1_024, 16_384])('is not reported for intact files with preAllocSize=%i', (kib) => {
+    for (let treeBytes = 50_000; treeBytes < LOG; treeBytes *= 3)
+      for (const snapshots of [1, 3, 10]) {
+        const size = snapshots * (treeBytes + 76 * 5_000 + kib * 1_024 + 16);
+        expect(judgeFolder([size], treeBytes).findings).toEqual([]);
+      }
   });
 
   it('is only saved if the other members are no quorum', () => {

@@ -11,11 +11,13 @@ export const en = {
     consequence: 'A restart or a crash loses every write that no other member has.',
     fix: 'Make a backup with "vivarium backup" now, and find out what deleted the files.',
   }),
+  undecided: (name: string) =>
+    `${name} has either a low preAllocSize or no transaction log. Restart it only if "ls version-2/log.*" in its dataDir lists a file; otherwise make a backup now.`,
   doubt: (name: string, size: number): Wording => ({
     text: `Do not restart ${name} yet: its transaction logs may be deleted`,
-    evidence: `Its data folder holds ${bytes(size)}. One log alone takes 64 MiB, unless preAllocSize is lower.`,
+    evidence: `Its data folder holds ${bytes(size)}. That is less than its tree, or what remains after whole logs of 64 MiB have disappeared.`,
     source: 'dirs, mntr',
     consequence: 'Without logs, a restart loses the writes since the last snapshot that no other member has.',
-    fix: 'Run this in dataDir. If it lists no file, make a backup with "vivarium backup" now. If it lists one and you have lowered preAllocSize, mute this finding.',
+    fix: 'Run this in dataDir. If it lists no file, make a backup with "vivarium backup" now. If it lists one, mute this finding.',
   }),
 };

@@ -15,6 +15,7 @@ const LOG_BYTES_MIN = 4_096;
 const ZNODE_BYTES_MIN = 2;
 /** The size of a new log, unless `preAllocSize` is set. No command reports that setting. */
 const USUAL_LOG_BYTES = 64 * 2 ** 20;
+const LOG_HEADER_BYTES = 16;
 /** A snapshot takes this much for a znode beside its path and value. */
 const ZNODE_BYTES = 76;
 const USUAL_SNAPSHOTS_MAX = 10;
@@ -33,12 +34,20 @@ function mayLackLogs({ dataBytes, logBytes, hasLogged, znodes, treeBytes }: Stor
   return hasLogged && dataBytes === logBytes && logBytes < Math.min(USUAL_LOG_BYTES, snapshotsBytes);
 }
 
+function growthsOf({ logSizes = [] }: StoredFiles): number[] {
+  return logSizes.map((size, at) => size - (logSizes[at - 1] ?? size));
+}
+
 /** Whether a log has grown by a low `preAllocSize`, which is a whole number of KiB. */
-function hasSmallLogs({ logSizes = [] }: StoredFiles): boolean {
-  return logSizes.some((size, at) => {
-    const growth = size - (logSizes[at - 1] ?? size);
-    return growth > 0 && growth < USUAL_LOG_BYTES && growth % 1_024 === 0;
-  });
+function hasSmallLogs(files: StoredFiles): boolean {
+  return growthsOf(files).some((growth) => growth > 0 && growth < USUAL_LOG_BYTES && growth % 1_024 === 0);
+}
+
+/** Whether a low `preAllocSize` cannot explain a folder: it is smaller than the tree, or has lost logs of the usual size. */
+function looksEmptied(files: StoredFiles): boolean {
+  const areUsualLogs = (bytes: number): boolean =>
+    bytes > 0 && bytes % USUAL_LOG_BYTES <= LOG_HEADER_BYTES * Math.floor(bytes / USUAL_LOG_BYTES);
+  return files.logBytes < files.treeBytes || growthsOf(files).some((growth) => areUsualLogs(-growth));
 }
 
 export const filesMissing = defineRule({
@@ -53,12 +62,15 @@ export const filesMissing = defineRule({
       ({ version, isShared }) => !isShared && apacheRelease(version) !== null,
     );
     if (judged.length === 0) return { isUnused: true };
-    const gaps = gapsOf(storedFiles);
     const serving = judged.filter(isServing).map(({ address }) => address);
     const stored = all.filter(({ member }) => serving.includes(member.address));
     const emptied = stored.filter(areTooSmall);
-    const doubts = stored
-      .filter((each) => !emptied.includes(each) && mayLackLogs(each) && !hasSmallLogs(each))
+    const small = stored.filter((each) => !emptied.includes(each) && mayLackLogs(each) && !hasSmallLogs(each));
+    const undecided = small
+      .filter((each) => !looksEmptied(each))
+      .map(({ member: { name } }) => ({ reason: say((t) => t.undecided(name)), members: [name] }));
+    const gaps = [...gapsOf(storedFiles), ...undecided];
+    const doubts = small.filter(looksEmptied)
       .map(({ member, logBytes }) => ({
         ...aboutMember(member),
         level: 'soon' as const,

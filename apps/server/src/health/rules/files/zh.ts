@@ -12,11 +12,13 @@ export const zh: typeof en = {
     consequence: '一旦重启或崩溃，其他成员上没有的写入都会丢失。',
     fix: '请立即用“vivarium backup”备份，并查明是什么删除了这些文件。',
   }),
+  undecided: (name) =>
+    `${name} 要么调低了 preAllocSize，要么没有事务日志。只有在其 dataDir 中运行“ls version-2/log.*”能列出文件时才可重启，否则请立即备份。`,
   doubt: (name, size) => ({
     text: `暂时不要重启 ${name}：它的事务日志可能已被删除`,
-    evidence: `其数据目录只有 ${bytes(size)}。除非调低了 preAllocSize，否则单个日志就有 64 MiB。`,
+    evidence: `其数据目录只有 ${bytes(size)}：比节点树还小，或者少了若干个完整的 64 MiB 日志。`,
     source: 'dirs、mntr',
     consequence: '没有日志时，重启会丢失上次快照之后、其他成员上也没有的写入。',
-    fix: '在 dataDir 中运行此命令。如果没有列出文件，请立即用“vivarium backup”备份。如果有文件且你调低过 preAllocSize，可以静默此项。',
+    fix: '在 dataDir 中运行此命令。如果没有列出文件，请立即用“vivarium backup”备份。如果有文件，可以静默此项。',
   }),
 };
