@@ -369,6 +369,14 @@ export const STAGES = [
     counts: { drills: 3 },
     arguments: interop('recovery drills'),
   },
+  {
+    name: 'verdicts on broken and hidden trees',
+    units: 2,
+    seeds: 3,
+    counts: { 'random orders of faults in each recorded tree': 3 },
+    environment: (seed) => ({ VIVARIUM_HEALTH_SEED: `${seed}` }),
+    arguments: () => vitest('apps/server/test/features/applications/life-cycle'),
+  },
   ...['dubbo', 'patroni', 'kafka', 'hdfs', 'flink', 'solr', 'hbase'].map((kind) => ({
     name: `outage of a real application: ${kind}`,
     units: 1,
