@@ -29,28 +29,30 @@ export const healthy: Drill = {
   },
 };
 
-/** Healthy workloads of other programs. They run only when named. */
-export const workloads: readonly Drill[] = [
-  {
-    name: 'demo',
-    cause: 'Nothing is wrong: the small demo runs on the embedded ensemble.',
+function demo(name: string, size: 'small' | 'large'): Drill {
+  return {
+    name,
+    cause: `Nothing is wrong: the ${size} demo runs on the embedded ensemble.`,
     rule: null,
     says: [],
     members: 0,
     async stage(scene) {
-      const vivarium = await Vivarium.up('--demo', 'small');
+      const vivarium = await Vivarium.up('--demo', size);
       scene.atEnd(() => vivarium.discard());
       const api = await DashboardClient.enter(vivarium);
       const ownFindings = async (): Promise<string[]> => {
         const { findings } = await api.get<HealthView>('/api/health');
-        // The demo has no logins, so the advice about its open ACLs is right.
-        return findings
-          .filter(({ rule }) => rule !== 'open-acls')
-          .map(({ level, rule, text }) => `dashboard: ${level} ${rule}: ${text.en}`);
+        return findings.map(({ level, rule, text }) => `dashboard: ${level} ${rule}: ${text.en}`);
       };
       return { subjects: [], connection: ['--connect', vivarium.members.join(',')], ownFindings };
     },
-  },
+  };
+}
+
+/** Healthy workloads of other programs. They run only when named. */
+export const workloads: readonly Drill[] = [
+  demo('demo', 'small'),
+  demo('large-demo', 'large'),
   {
     name: 'kafka',
     cause: 'Nothing is wrong: three Kafka brokers accept 250 records a second.',

@@ -6,8 +6,8 @@ const ROOT = '/solr';
 const NODES = 6;
 /** With four shards, a collection has 17 persistent znodes. */
 const SHARDS = 4;
-/** Replicas in each shard of the collection whose state is a very large value. */
-const MANY_REPLICAS = 1_037;
+/** Replicas in each shard of the collection whose state is a very large value: about half of `jute.maxbuffer`. */
+const MANY_REPLICAS = 600;
 
 function collection(name: string, config: string, at: number, replicas: number): SolrCollection {
   const shards = numbers(SHARDS).map((shard) => numbers(replicas).map((n) => ((at + shard + n) % NODES) + 1));
