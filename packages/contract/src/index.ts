@@ -7,6 +7,7 @@ export * from './call-fault-text.ts';
 export * from './capabilities.ts';
 export * from './connection.ts';
 export * from './control.ts';
+export * from './demo-started.ts';
 export * from './digest-id.ts';
 export * from './failover.ts';
 export * from './fault.ts';

@@ -1,5 +1,5 @@
 import { labelOf } from '@vivarium/applications';
-import type { DemoView, RecognisedApplication } from '@vivarium/contract';
+import { type DemoView, hasDemoClientStarted, type RecognisedApplication } from '@vivarium/contract';
 import { isWithin } from '@vivarium/jute';
 import { DEMO_ROOT, isDemoMark } from '@vivarium/scenarios';
 import { type ApplicationState, isUpToDate } from '../../features/applications/tracker/state.ts';
@@ -44,9 +44,7 @@ function stoppedDemoIn({ demo, source }: CollectorDeps): (root: string) => Promi
 }
 
 function isRunning({ state, clients }: DemoView['actors'][number]): boolean {
-  // A client reports nothing but its connection until it has created the application's znodes.
-  const hasStarted = clients.some(({ lastFact }) => lastFact !== null && lastFact.what !== 'connected');
-  return state !== 'off' && state !== 'removing' && hasStarted;
+  return state !== 'off' && state !== 'removing' && clients.some(hasDemoClientStarted);
 }
 
 /** Leaves out what the model explains itself, a lag in bytes, and ClickHouse's DDL, which `maskSecrets` hides. */

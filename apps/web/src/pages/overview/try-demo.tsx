@@ -1,5 +1,5 @@
 import { useNavigate } from '@tanstack/react-router';
-import type { DemoView, Fault, RecipeParticipant } from '@vivarium/contract';
+import { type DemoView, type Fault, hasDemoClientStarted, type RecipeParticipant } from '@vivarium/contract';
 import { createNodeMutation, deleteNodeMutation } from '../../shared/api/tree.ts';
 import { useSubmit } from '../../shared/api/use-submit.ts';
 import { demo, useSwitchDemo } from '../../shared/demo/demo-store.ts';
@@ -52,14 +52,11 @@ export function TryDemo({ onSelect }: { readonly onSelect: (path: string) => voi
   );
 }
 
-/** Whether a part of the demo runs, and all its clients are past connecting, so that its znodes exist. */
+/** Whether a part of the demo runs, and all its clients have created their znodes. */
 function useHasActed(actor: DemoView['actors'][number]['id']): boolean {
   return useStore(demo, ({ view }) => {
     const running = view?.actors.find(({ id }) => id === actor)?.clients.filter(({ isOn }) => isOn) ?? [];
-    return (
-      running.length > 0 &&
-      running.every(({ lastFact }) => lastFact !== null && lastFact.what !== 'connected')
-    );
+    return running.length > 0 && running.every(hasDemoClientStarted);
   });
 }
 
