@@ -1,9 +1,14 @@
+import { setTimeout as delay } from 'node:timers/promises';
 import type { Locator, Page, Request } from 'playwright';
+import { Vivarium } from '../../harness/vivarium-up.ts';
 import { type Outcomes, quantile, spread } from './outcome.ts';
-import type { Stage } from './stage.ts';
+import { metered, type Stage } from './stage.ts';
 
 const GOAL_MS = 300;
 const OPEN_AT_ONCE = 100;
+/** Times from the first paint of the menu to the click. The dashboard reads ahead meanwhile. */
+const PAUSES_MS = [0, 3_000];
+const LINK = 'nav a[href$="/sessions"]';
 const ROW = 'tr[data-testid^=session-]';
 const LARGEST_GROUP = '[data-testid=group-others]';
 /**
@@ -26,6 +31,23 @@ async function clickToPaint(page: Page, target: Locator, selector: string): Prom
   return ((await painted) as number) - ((await page.evaluate('meter.pressedAtMs()')) as number);
 }
 
+/** Returns the time to the first rows for a dashboard that has just started and a browser with an empty cache, ms. */
+async function firstVisit({ ensemble, browser }: Stage, pauseMs: number): Promise<number> {
+  const vivarium = await Vivarium.connectedTo(ensemble.address);
+  const context = await metered(browser);
+  try {
+    const page = await context.newPage();
+    await vivarium.open(page, '/c/local');
+    const link = page.locator(LINK).first();
+    await link.waitFor();
+    await delay(pauseMs);
+    return await clickToPaint(page, link, ROW);
+  } finally {
+    await context.close();
+    await vivarium.discard();
+  }
+}
+
 /** Measures how long the Sessions page takes to show its first rows and to expand its largest group. */
 export async function measureSessions(stage: Stage, sizes: SessionsSizes, outcomes: Outcomes): Promise<void> {
   const { generators, ensemble } = stage;
@@ -37,21 +59,6 @@ export async function measureSessions(stage: Stage, sizes: SessionsSizes, outcom
     staysAlive: true,
   };
   await generators.run(Array.from({ length: generators.count }, () => job));
-  const firstMs: number[] = [];
-  const groupMs: number[] = [];
-  let bytes = 0;
-  for (let at = 0; at < sizes.repetitions; at += 1) {
-    // The dashboard reads ahead once `mntr` has counted the sessions, which were opened only a moment ago.
-    const ahead = stage.context.waitForEvent('requestfinished', isList);
-    const [page] = await Promise.all([stage.tree('/zookeeper'), ahead]);
-    await page.waitForLoadState('networkidle');
-    const list = page.waitForEvent('requestfinished', isList);
-    firstMs.push(await clickToPaint(page, page.locator('nav a[href$="/sessions"]').first(), ROW));
-    bytes = Math.max(bytes, (await (await list).sizes()).responseBodySize);
-    const heading = page.locator(`${LARGEST_GROUP} [aria-expanded=false]`);
-    groupMs.push(await clickToPaint(page, heading, `${LARGEST_GROUP} > :nth-child(${OPENED_ROWS})`));
-    await page.close();
-  }
   const name = `${sizes.sessions.toLocaleString('en-US')} sessions`;
   const addTime = (what: string, times: readonly number[]) =>
     outcomes.add({
@@ -60,8 +67,25 @@ export async function measureSessions(stage: Stage, sizes: SessionsSizes, outcom
       figure: spread(times),
       isReached: quantile(times, 0.5) <= GOAL_MS,
     });
-  addTime('click to first rows, first visit after the read-ahead', firstMs.slice(0, 1));
-  addTime('click to first rows', firstMs.length > 1 ? firstMs.slice(1) : firstMs);
+  for (const pauseMs of PAUSES_MS) {
+    const times: number[] = [];
+    for (let at = 0; at < sizes.repetitions; at += 1) times.push(await firstVisit(stage, pauseMs));
+    addTime(`click to first rows, first visit ${pauseMs / 1_000} s after the dashboard opens`, times);
+  }
+  const rowsMs: number[] = [];
+  const groupMs: number[] = [];
+  let bytes = 0;
+  for (let at = 0; at <= sizes.repetitions; at += 1) {
+    const page = await stage.tree('/zookeeper');
+    await page.waitForLoadState('networkidle');
+    const list = page.waitForEvent('requestfinished', isList);
+    rowsMs.push(await clickToPaint(page, page.locator(LINK).first(), ROW));
+    bytes = Math.max(bytes, (await (await list).sizes()).responseBodySize);
+    const heading = page.locator(`${LARGEST_GROUP} [aria-expanded=false]`);
+    groupMs.push(await clickToPaint(page, heading, `${LARGEST_GROUP} > :nth-child(${OPENED_ROWS})`));
+    await page.close();
+  }
+  addTime('click to first rows, later visits', rowsMs.slice(1));
   addTime('open the largest group', groupMs);
   const figure = `${(bytes / 1e6).toFixed(2)} MB`;
   outcomes.add({ name: `${name}, bytes on the wire`, reach: '', figure, isReached: null });

@@ -4,7 +4,6 @@ import { GuardButton } from '../shared/guard/guard-button.tsx';
 import { useStore } from '../shared/store.ts';
 import { isLeaderless, isQuorumLost, type Live, LOUD_TAG, live } from '../shared/stores/live.ts';
 import { useMotion } from '../shared/stores/motion.ts';
-import { useSessionsAhead } from '../shared/stores/sessions-ahead.ts';
 import { fetched } from '../shared/ui/fetched.ts';
 import { useIsPhone } from '../shared/ui/use-is-phone.ts';
 import { useAt } from '../shared/url/moment-search.ts';
@@ -15,12 +14,12 @@ import { JobsButton } from './jobs/jobs-button.tsx';
 import { LinkBanner } from './link-banner.tsx';
 import { NarrowedNote } from './narrowed-note.tsx';
 import { NoEnsemble } from './not-found.tsx';
-import { useSessionCount } from './page-counts.ts';
 import { usePageKeys } from './page-keys.ts';
 import { PageTabs } from './page-tabs.tsx';
 import { PhoneTabs } from './phone/phone-tabs.tsx';
 import { QuorumState } from './quorum-state.tsx';
 import { Rail } from './rail.tsx';
+import { useSessionsAhead } from './sessions-ahead.ts';
 import { Shell } from './shell.tsx';
 import { GapNote, useStandingSigns } from './standing-signs.tsx';
 import { Switcher } from './switcher/switcher.tsx';
@@ -58,7 +57,7 @@ export function Frame() {
   const { isMoving } = useMotion();
   usePageKeys();
   useDemo();
-  useSessionsAhead(useSessionCount());
+  useSessionsAhead();
   const page = (
     <>
       <PageTabs />

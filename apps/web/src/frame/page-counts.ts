@@ -24,15 +24,6 @@ export function useFailoverCount(): number | undefined {
   );
 }
 
-/** Counts all sessions. The menu does not show this number, because it includes Vivarium's own sessions. */
-export function useSessionCount(): number | undefined {
-  return useStore(live, ({ ensemble }) => {
-    const counts = ensemble?.members.flatMap(({ sessions }) => sessions ?? []) ?? [];
-    // Every member reports the sessions of the whole ensemble; one that lags may report fewer, so take the maximum.
-    return counts.length === 0 ? undefined : Math.max(...counts);
-  });
-}
-
 export function useApplicationCount(): number | undefined {
   const isFree = useCan('freeQueries');
   // If requests cost the members something, count only what a page has asked for.

@@ -103,20 +103,22 @@ export class SessionPages {
   async #reading(body: SessionPageBody): Promise<SessionReading> {
     const { maxAgeMs = 0, largeMaxAgeMs = maxAgeMs, limit } = body;
     const { sessions, wallMs } = this.#deps;
+    const isAhead = limit === 0;
+    const isRecent = (reading: SessionReading | null): reading is SessionReading => {
+      if (reading === null) return false;
+      const wantedMs = reading.count > MANY_SESSIONS ? largeMaxAgeMs : maxAgeMs;
+      const pauseMs = isAhead ? reading.pauseMs : keptMsOf(reading);
+      return Math.abs(wallMs() - reading.readAtMs) < Math.max(wantedMs, pauseMs);
+    };
     // A page may be opened while the reading that its browser asked for in advance is still under way.
-    if (largeMaxAgeMs > 0 && this.#ahead !== null) await this.#ahead;
-    const latest = this.#latest;
-    if (latest !== null) {
-      const isLarge = latest.count > MANY_SESSIONS;
-      const keptMs = Math.max(isLarge ? largeMaxAgeMs : maxAgeMs, keptMsOf(latest));
-      if (Math.abs(wallMs() - latest.readAtMs) < keptMs) return latest;
-    }
+    if (largeMaxAgeMs > 0 && this.#ahead !== null && !isRecent(this.#latest)) await this.#ahead;
+    if (isRecent(this.#latest)) return this.#latest;
     const reading = sessions.read().then((read) => {
       this.#latest = read;
       if (read.hasSource) this.#lastKnown = read;
       return read;
     });
-    if (limit === 0) this.#ahead = reading.catch(() => undefined);
+    if (isAhead) this.#ahead = reading.catch(() => undefined);
     return reading;
   }
 

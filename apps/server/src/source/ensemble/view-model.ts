@@ -61,6 +61,11 @@ export class EnsembleViewModel {
     this.#client = { state: 'connecting', session: null, sinceMs: wallMs };
   }
 
+  /** Id of the dashboard's own session. Unlike `view`, it is cheap enough to read for each session of a list. */
+  get session(): string | null {
+    return this.#client.session;
+  }
+
   get current(): EnsembleView {
     return this.#view;
   }

@@ -181,7 +181,7 @@ export async function watchEnsemble(
         watched.busyPollMs === undefined ? send(member, word) : observer.inTurn(member.id, word, send),
       dataSources: () => dataSourcesOf(observer.view, connected, quorumObserver.lag),
       connection: () => connectionView(observer.view, connected, quorumObserver, (id) => observer.mntr(id)),
-      ownSessions: () => [viewModel.view().client.session ?? [], observer.sessions].flat().map(BigInt),
+      ownSessions: () => [viewModel.session ?? [], observer.sessions].flat().map(BigInt),
       subscribe: (listener) => observer.subscribe(({ event }) => listener(event)),
       // Events of embedded members are slightly delayed. Publish others on their stream to keep the order.
       report: (event) => (ensemble === undefined ? observer.accept(event) : ensemble.publish(event)),

@@ -80,6 +80,17 @@ it('answers a visit from the reading that is under way for it, without asking th
   expect([state.reads, ahead.matches?.sessions, visit.counts.all]).toEqual([1, [], 10_000]);
 });
 
+it('answers a visit from the last reading while that is renewed in advance', async () => {
+  const { pages, state } = open();
+  await pages.page({}, false);
+  state.nowMs += 250_000;
+  const [ahead, visit] = await Promise.all([
+    pages.page({ limit: 0, largeMaxAgeMs: 240_000 }, false),
+    pages.page({ largeMaxAgeMs: 300_000 }, false),
+  ]);
+  expect([ahead.ageMs, visit.ageMs]).toEqual([0, 250_000]);
+});
+
 it('repeats a costly reading after its pause in the background, and ten times as often for the open list', async () => {
   const readsInTenMinutes = async (ask: (pages: SessionPages) => unknown): Promise<number> => {
     const { state, pages } = open(SESSIONS.slice(0, 3), 300_000);
@@ -87,5 +98,6 @@ it('repeats a costly reading after its pause in the background, and ten times as
     return state.reads;
   };
   expect(await readsInTenMinutes((pages) => pages.members())).toBe(2);
+  expect(await readsInTenMinutes((pages) => pages.page({ limit: 0 }, false))).toBe(2);
   expect(await readsInTenMinutes((pages) => pages.page({}, false))).toBe(20);
 });

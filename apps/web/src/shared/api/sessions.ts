@@ -1,5 +1,5 @@
 import { mutationOptions, queryOptions } from '@tanstack/react-query';
-import type { CloseSessionBody, SessionPageBody } from '@vivarium/contract';
+import { type CloseSessionBody, MANY_SESSIONS, type SessionPageBody } from '@vivarium/contract';
 import { get, post } from '../wire/call.ts';
 
 /** Interval at which the session list is polled while the page is visible, ms. */
@@ -7,6 +7,7 @@ const POLL_MS = 5_000;
 
 /** Asking the members for a large list takes long, so a reading up to this old is shown first, ms. */
 const LAST_READING_MS = 300_000;
+const AHEAD_POLL_MS = 30_000;
 
 /** When this page last got a list in which a data source reported sessions, by `performance.now()`. */
 let knownAtMs: number | null = null;
@@ -17,11 +18,13 @@ function firstAges(): Pick<SessionPageBody, 'maxAgeMs' | 'largeMaxAgeMs'> {
   return { maxAgeMs: isOpen ? POLL_MS : 0, largeMaxAgeMs: LAST_READING_MS };
 }
 
-/** Has the server read the sessions unless it has a reading that the page can start with. */
-export function readSessionsAhead(): void {
-  // The Sessions page reports a failure when it asks again.
-  post('/api/sessions/page', { limit: 0, largeMaxAgeMs: LAST_READING_MS }).catch(() => undefined);
-}
+/** Has the server renew its reading before it is too old to be shown first. */
+export const sessionsAheadQuery = queryOptions({
+  queryKey: ['sessions ahead'],
+  queryFn: () => post('/api/sessions/page', { limit: 0, largeMaxAgeMs: LAST_READING_MS - 2 * AHEAD_POLL_MS }),
+  // The server keeps only a large reading, and members log each command that they refuse.
+  refetchInterval: ({ state }) => (state.data?.counts.all ?? 0) > MANY_SESSIONS ? AHEAD_POLL_MS : LAST_READING_MS,
+});
 
 /**
  * A part of the session list, with the search text `q` that it answers. It is renewed when the members' answers are 5 s
