@@ -57,7 +57,7 @@ export async function measureRest(browser: Browser, restMs: number, outcomes: Ou
 }
 
 /** Returns the share of a core that all processes of the browser use. */
-async function coreShare(control: CDPSession, forMs: number): Promise<number> {
+export async function coreShare(control: CDPSession, forMs: number): Promise<number> {
   const before = await cpuSeconds(control);
   const startMs = performance.now();
   await delay(forMs);

@@ -6,6 +6,7 @@ import { measureBusy, measureCrowd, measureDeaf, measureMemory, prepareHot } fro
 import { measureImports } from './import-case.ts';
 import { measureOutages } from './outage-cases.ts';
 import { Outcomes } from './outcome.ts';
+import { measureOverview } from './overview-case.ts';
 import { measurePast } from './past-case.ts';
 import { measureRest } from './rest-case.ts';
 import { measureSearch } from './search-case.ts';
@@ -66,6 +67,7 @@ const LIVE_CASES = [
 const ALL_CASES = [
   'start',
   'rest',
+  'overview',
   'team',
   'import',
   'verdict',
@@ -84,6 +86,7 @@ export async function measureDashboard(
   isQuick: boolean,
   wanted: (name: string) => boolean,
   named: readonly string[],
+  against: string | undefined,
 ): Promise<boolean> {
   const unknown = named.find((text) => !ALL_CASES.some((name) => name.includes(text)));
   if (unknown !== undefined) throw new Error(`--cells ${unknown}: must be one of ${ALL_CASES.join(', ')}`);
@@ -94,6 +97,7 @@ export async function measureDashboard(
   try {
     if (wanted('start')) await measureStart(browser, sizes.repetitions, outcomes);
     if (wanted('rest')) await measureRest(browser, sizes.restMs, outcomes);
+    if (wanted('overview')) await measureOverview(6 * sizes.restMs, against, outcomes);
     if (wanted('team')) await measureTeam(sizes.teamMs, outcomes);
     if (wanted('import')) await measureImports(sizes.repetitions, outcomes);
     if (wanted('verdict')) await measureVerdict(sizes, outcomes);

@@ -1,0 +1,54 @@
+import { join } from 'node:path';
+import { setTimeout as delay } from 'node:timers/promises';
+import { fileURLToPath } from 'node:url';
+import type { CDPSession } from 'playwright';
+import { freshDirectory, spawnGroup } from '../../harness/index.ts';
+import { Vivarium } from '../../harness/vivarium-up.ts';
+import type { Outcomes } from './outcome.ts';
+import { coreShare } from './rest-case.ts';
+import { launchChromium } from './stage.ts';
+
+const ROOT = fileURLToPath(new URL('../../..', import.meta.url));
+/** Time in which the demo creates its znodes and the first health checks end. */
+const SETTLE_MS = 30_000;
+const RATIO_MAX = 0.5;
+
+const percent = (share: number): string => `${(100 * share).toFixed(1)} %`;
+
+/** Measures the CPU time of a browser that shows the demo's Overview. That of the checkout `against` runs at the same time. */
+export async function measureOverview(
+  forMs: number,
+  against: string | undefined,
+  outcomes: Outcomes,
+): Promise<void> {
+  const cleanups: (() => Promise<void>)[] = [];
+  const open = async (checkout: string): Promise<CDPSession> => {
+    const dataDir = freshDirectory('overview');
+    const args = [join(checkout, 'apps/cli/bin/vivarium.js'), 'up', '--port', '0', '--data', dataDir];
+    const child = spawnGroup(process.execPath, args, { stdio: ['ignore', 'pipe', 'inherit'] });
+    const vivarium = await Vivarium.of(child, dataDir);
+    cleanups.push(() => vivarium.discard());
+    const browser = await launchChromium();
+    cleanups.push(() => browser.close());
+    const page = await browser.newPage({ viewport: { width: 1_440, height: 900 } });
+    await vivarium.open(page, '/c/local');
+    await page.locator('main h1').waitFor();
+    return browser.newBrowserCDPSession();
+  };
+  try {
+    const own = await open(ROOT);
+    const other = against === undefined ? null : await open(against);
+    await delay(SETTLE_MS);
+    const [ours, theirs] = await Promise.all([coreShare(own, forMs), other && coreShare(other, forMs)]);
+    const name = `Overview left open for ${forMs / 1_000} s, share of a core`;
+    if (theirs === null) return outcomes.add({ name, reach: '', figure: percent(ours), isReached: null });
+    outcomes.add({
+      name: `${name}, against the other checkout`,
+      reach: `<= ${RATIO_MAX}`,
+      figure: `${(ours / theirs).toFixed(2)}: ${percent(ours)} against ${percent(theirs)}`,
+      isReached: ours / theirs <= RATIO_MAX,
+    });
+  } finally {
+    for (const cleanup of cleanups.reverse()) await cleanup();
+  }
+}
