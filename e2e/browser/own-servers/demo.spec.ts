@@ -49,7 +49,7 @@ test('the demo’s locks, leaders and waiting clients are shown', async ({ page 
 test('a scenario runs and lists its events as they happen', async ({ page }) => {
   await withDemo.open(page, '/c/local/recipes/elections');
   await page.getByRole('button', { name: 'Run', exact: true }).click();
-  const facts = page.getByRole('list', { name: 'Events of the example' });
+  const facts = page.getByRole('table', { name: 'Events of the example' });
   await expect(facts).toContainText('A leads as master-0000');
   // The page automatically opens the election znode that the scenario created.
   await expect(page).toHaveURL(/path=\/demo\/scenarios\/masterElection-/);

@@ -1,5 +1,5 @@
 import { Link } from '@tanstack/react-router';
-import { TriangleAlert } from 'lucide-react';
+import { CircleCheck } from 'lucide-react';
 import { useEffect, useState } from 'react';
 import { outageText } from '../shared/failover/outage-text.ts';
 import { useTranslate } from '../shared/i18n/language.ts';
@@ -50,7 +50,7 @@ export function GapNote() {
   if (last.cause.kind === 'started' || nowMs - (last.gapSinceMs + last.gapMs) > TOLD_MS) return null;
   return (
     <div className={css.note} data-testid="gap-note">
-      <TriangleAlert size={16} strokeWidth={1.75} aria-hidden="true" />
+      <CircleCheck size={16} strokeWidth={1.75} aria-hidden="true" />
       <span>{t('gap.over', { took: outageText(last, t) ?? '' })}</span>
       <Link
         to="/c/$conn/failover/$id"

@@ -6,6 +6,8 @@ import { useWriteBlock } from '../../shared/stores/write-block.ts';
 import { Button } from '../../shared/ui/button.tsx';
 import { FaultNote } from '../../shared/ui/fault-note.tsx';
 import { Pane } from '../../shared/ui/pane.tsx';
+import { useTableTexts } from '../../shared/ui/table/en.ts';
+import { Table } from '../../shared/ui/table/table.tsx';
 import { factSentence } from './fact-sentence.ts';
 import css from './scenario.module.css';
 import { stageOf } from './scenario-stage.ts';
@@ -17,19 +19,23 @@ export interface ScenarioPaneProps {
   readonly onShow: (path: string) => void;
 }
 
+const offsetText = (ms: number): string => `+${(ms / 1_000).toFixed(1)} s`;
+
 /** Describes a demo scenario, runs it and lists its events. */
 export function ScenarioPane({ scenario, onShow }: ScenarioPaneProps) {
   const dt = useDemoTexts();
+  const tt = useTableTexts();
   const block = useWriteBlock('operate');
   const run = useScenario();
   // When the run that was started from this pane reports the path of its recipe, the pane opens the recipe.
   const { submit, data: mine, fault } = useRunScenario();
-  const facts = useRef<HTMLOListElement>(null);
+  const facts = useRef<HTMLDivElement>(null);
   const shown = run?.scenario === scenario ? run : null;
   const stage = shown === null ? null : stageOf(shown);
   const count = shown?.facts.length ?? 0;
   useEffect(() => {
-    if (count > 0) facts.current?.scrollTo({ top: facts.current.scrollHeight });
+    const box = facts.current?.querySelector('table')?.parentElement;
+    if (count > 0) box?.scrollTo({ top: box.scrollHeight });
   }, [count]);
   const show = useRef(onShow);
   show.current = onShow;
@@ -75,15 +81,19 @@ export function ScenarioPane({ scenario, onShow }: ScenarioPaneProps) {
         </div>
       ) : null}
       {shown === null ? null : (
-        // biome-ignore lint/a11y/noNoninteractiveTabindex: scrolling content must be reachable by keyboard.
-        <ol ref={facts} className={css.facts} tabIndex={0} aria-label={dt('facts')}>
-          {shown.facts.map((fact) => (
-            <li key={fact.n} data-what={fact.what}>
-              <span className="mono">{`+${((fact.atMs - shown.startedAtMs) / 1_000).toFixed(1)} s`}</span>
-              <span>{factSentence(fact, dt)}</span>
-            </li>
-          ))}
-        </ol>
+        <div ref={facts} className={css.facts}>
+          <Table
+            label={dt('facts')}
+            rows={shown.facts}
+            rowData={({ what }) => ({ 'data-what': what })}
+            empty=""
+            isHeadUnseen
+            columns={[
+              { head: tt('time'), look: 'number', cell: ({ atMs }) => offsetText(atMs - shown.startedAtMs) },
+              { head: tt('event'), fit: 'wrap', cell: (fact) => factSentence(fact, dt) },
+            ]}
+          />
+        </div>
       )}
     </Pane>
   );

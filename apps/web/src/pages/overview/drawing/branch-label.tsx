@@ -49,7 +49,7 @@ export function CardLabel({ branch, card }: { readonly branch: Branch; readonly 
       <span className={css.title}>
         {Icon === undefined ? null : <Icon size={14} strokeWidth={1.75} aria-hidden="true" />}
         <b className="cut">{branch.label}</b>
-        <span className={`cut ${css.kind}`}>
+        <span className={`cut ${css.kind}`} title={kind?.name}>
           {page === null || kind === null ? (
             kind?.name
           ) : (

@@ -7,6 +7,9 @@ export const LINK = 30;
 export const LABEL_MIN = 110;
 const LINK_MAX = 96;
 const CARD = 224;
+/** A card whose name has more characters is wide, so that its kind fits beside the name. */
+const CARD_CHARS = 8;
+const WIDE_CARD = 296;
 const CHAR = 7.2;
 /** Room for a label's glyph and padding. */
 const GLYPH = 24;
@@ -35,7 +38,7 @@ function heightBelow({ children }: Branch): number {
 }
 
 function widthOf({ label, rows, kind }: Branch): number {
-  if (rows > 1) return CARD;
+  if (rows > 1) return label.length > CARD_CHARS ? WIDE_CARD : CARD;
   const cells = [...label].slice(0, CHARS_MAX).reduce((sum, char) => sum + (char > '\u2e80' ? 2 : 1), 0);
   return Math.ceil((cells + (kind === 'group' ? 5 : 0)) * CHAR) + GLYPH;
 }
