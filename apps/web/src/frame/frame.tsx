@@ -1,10 +1,10 @@
 import { Outlet } from '@tanstack/react-router';
-import { lazy, Suspense } from 'react';
+import { Suspense } from 'react';
 import { GuardButton } from '../shared/guard/guard-button.tsx';
 import { useStore } from '../shared/store.ts';
 import { isLeaderless, isQuorumLost, type Live, LOUD_TAG, live } from '../shared/stores/live.ts';
 import { useMotion } from '../shared/stores/motion.ts';
-import { fetched } from '../shared/ui/fetched.ts';
+import { lazyPart } from '../shared/ui/lazy-part.tsx';
 import { useIsPhone } from '../shared/ui/use-is-phone.ts';
 import { useAt } from '../shared/url/moment-search.ts';
 import { ControlPrompt } from './control-prompt.tsx';
@@ -27,21 +27,13 @@ import { TimelineBar } from './timeline/timeline-bar.tsx';
 import { VersionNote } from './version-note.tsx';
 
 /** Loaded lazily, because its texts are only needed when something is wrong. */
-const ProblemNote = lazy(async () => ({
-  default: (await fetched(() => import('../shared/connection/problem-note.tsx'))).ProblemNote,
-}));
+const ProblemNote = lazyPart(async () => (await import('../shared/connection/problem-note.tsx')).ProblemNote);
 
-const SharedNote = lazy(async () => ({
-  default: (await fetched(() => import('../shared/connection/shared-note.tsx'))).SharedNote,
-}));
+const SharedNote = lazyPart(async () => (await import('../shared/connection/shared-note.tsx')).SharedNote);
 
-const FileProblems = lazy(async () => ({
-  default: (await fetched(() => import('./file-problems/file-problems.tsx'))).FileProblems,
-}));
+const FileProblems = lazyPart(async () => (await import('./file-problems/file-problems.tsx')).FileProblems);
 
-const PastView = lazy(async () => ({
-  default: (await fetched(() => import('../shared/past/past-view.tsx'))).PastView,
-}));
+const PastView = lazyPart(async () => (await import('../shared/past/past-view.tsx')).PastView);
 
 const isUnreached = ({ ensemble }: Live): boolean => ensemble?.client.problem !== undefined;
 

@@ -1,18 +1,16 @@
 import { Link, useLocation } from '@tanstack/react-router';
-import { lazy, Suspense } from 'react';
+import { Suspense } from 'react';
 import { useSavedConnections } from '../shared/connection/use-saved.ts';
 import { useEnsembles, worstFirst } from '../shared/ensembles/use-ensembles.ts';
 import { useTranslate } from '../shared/i18n/language.ts';
 import { visible } from '../shared/path.ts';
-import { fetched } from '../shared/ui/fetched.ts';
+import { lazyPart } from '../shared/ui/lazy-part.tsx';
 import { usePageTitle } from '../shared/ui/page-title.ts';
 import { Pane } from '../shared/ui/pane.tsx';
 import { here, isHome, pageAddress } from '../shared/wire/address.ts';
 import css from './not-found.module.css';
 
-const ClosedConnection = lazy(async () => ({
-  default: (await fetched(() => import('./closed-connection.tsx'))).ClosedConnection,
-}));
+const ClosedConnection = lazyPart(async () => (await import('./closed-connection.tsx')).ClosedConnection);
 
 /** Shown for URLs without a page; links to the main pages. */
 export function NotFound() {

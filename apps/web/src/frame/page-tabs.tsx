@@ -1,16 +1,14 @@
 import { Link, useMatches } from '@tanstack/react-router';
-import { lazy, Suspense, useEffect, useState } from 'react';
+import { Suspense, useEffect, useState } from 'react';
 import { useTranslate } from '../shared/i18n/language.ts';
 import { besideTabs } from '../shared/ui/beside-tabs.tsx';
 import buttonCss from '../shared/ui/button.module.css';
-import { fetched } from '../shared/ui/fetched.ts';
+import { lazyPart } from '../shared/ui/lazy-part.tsx';
 import { Count } from './page-groups.tsx';
 import css from './page-tabs.module.css';
 import { entryOf, linkTo, type MenuEntry, nameOfEntry, type Page, pageAt } from './pages.ts';
 
-const ApplicationTabs = lazy(async () => ({
-  default: (await fetched(() => import('./application-tabs.tsx'))).ApplicationTabs,
-}));
+const ApplicationTabs = lazyPart(async () => (await import('./application-tabs.tsx')).ApplicationTabs);
 
 /** Tabs for the pages of the current menu entry; nothing if it has only one page. */
 export function PageTabs() {

@@ -1,5 +1,5 @@
 import { ChevronDown, Pause, Play } from 'lucide-react';
-import { lazy, useMemo } from 'react';
+import { useMemo } from 'react';
 import {
   demo,
   useDemoFeed,
@@ -10,13 +10,13 @@ import {
 } from '../../shared/demo/demo-store.ts';
 import { useDemoTexts } from '../../shared/demo/en.ts';
 import buttonCss from '../../shared/ui/button.module.css';
-import { fetched } from '../../shared/ui/fetched.ts';
+import { lazyPart } from '../../shared/ui/lazy-part.tsx';
 import { Part } from '../../shared/ui/part.tsx';
 import { Popup, usePopup } from '../../shared/ui/popup.tsx';
 import { type Command, useCommands } from '../palette/commands.ts';
 import css from './demo-button.module.css';
 
-const DemoMenu = lazy(async () => ({ default: (await fetched(() => import('./demo-menu.tsx'))).DemoMenu }));
+const DemoMenu = lazyPart(async () => (await import('./demo-menu.tsx')).DemoMenu);
 
 const ICON = { size: 14, strokeWidth: 1.75, 'aria-hidden': true } as const;
 

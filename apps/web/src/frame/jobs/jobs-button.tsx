@@ -1,15 +1,14 @@
 import { ListChecks } from 'lucide-react';
-import { lazy } from 'react';
 import { useTranslate } from '../../shared/i18n/language.ts';
 import { useStore } from '../../shared/store.ts';
 import { live } from '../../shared/stores/live.ts';
 import { Button } from '../../shared/ui/button.tsx';
-import { fetched } from '../../shared/ui/fetched.ts';
+import { lazyPart } from '../../shared/ui/lazy-part.tsx';
 import { Part } from '../../shared/ui/part.tsx';
 import { Popup, usePopup } from '../../shared/ui/popup.tsx';
 import css from './jobs-button.module.css';
 
-const JobsMenu = lazy(async () => ({ default: (await fetched(() => import('./jobs-menu.tsx'))).JobsMenu }));
+const JobsMenu = lazyPart(async () => (await import('./jobs-menu.tsx')).JobsMenu);
 
 /** Button in the top bar that counts the unfinished jobs, and opens the list of the latest ones. */
 export function JobsButton() {

@@ -1,16 +1,16 @@
 import { Search } from 'lucide-react';
-import { lazy, useCallback, useLayoutEffect, useState } from 'react';
+import { useCallback, useLayoutEffect, useState } from 'react';
 import { flushSync } from 'react-dom';
 import { useTranslate } from '../../shared/i18n/language.ts';
 import { Button } from '../../shared/ui/button.tsx';
-import { fetched } from '../../shared/ui/fetched.ts';
+import { lazyPart } from '../../shared/ui/lazy-part.tsx';
 import { takesLetters } from '../../shared/ui/letter-keys.ts';
 import { Part } from '../../shared/ui/part.tsx';
 import { takeEarlyText } from './early-keys.ts';
 import { Palette } from './palette.tsx';
 import css from './palette-button.module.css';
 
-const KeysHelp = lazy(async () => ({ default: (await fetched(() => import('./keys-help.tsx'))).KeysHelp }));
+const KeysHelp = lazyPart(async () => (await import('./keys-help.tsx')).KeysHelp);
 
 /** Button that opens the command palette. Also handles Ctrl+K for the palette and `?` for the list of shortcuts. */
 export function PaletteButton() {

@@ -1,16 +1,14 @@
 import { useLocation } from '@tanstack/react-router';
 import { Menu } from 'lucide-react';
-import { lazy, useState } from 'react';
+import { useState } from 'react';
 import { useTranslate } from '../../shared/i18n/language.ts';
-import { fetched } from '../../shared/ui/fetched.ts';
+import { lazyPart } from '../../shared/ui/lazy-part.tsx';
 import { Part } from '../../shared/ui/part.tsx';
 import { EntryLink, useCurrentEntry } from '../page-groups.tsx';
 import { MENU, nameOfEntry } from '../pages.ts';
 import css from './phone-tabs.module.css';
 
-const MorePages = lazy(async () => ({
-  default: (await fetched(() => import('./more-pages.tsx'))).MorePages,
-}));
+const MorePages = lazyPart(async () => (await import('./more-pages.tsx')).MorePages);
 
 const ICON = { size: 20, strokeWidth: 1.75, 'aria-hidden': true } as const;
 const TABS = MENU.filter(({ isOnPhone }) => isOnPhone);

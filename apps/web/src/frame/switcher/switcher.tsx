@@ -1,7 +1,7 @@
 import { useLocation } from '@tanstack/react-router';
 import { hasQuorum } from '@vivarium/timeline';
 import { ChevronDown, Layers } from 'lucide-react';
-import { lazy, useEffect } from 'react';
+import { useEffect } from 'react';
 import { noteOpened } from '../../shared/ensembles/last-opened.ts';
 import { Tag } from '../../shared/ensembles/tag.tsx';
 import { useTranslate } from '../../shared/i18n/language.ts';
@@ -9,15 +9,13 @@ import { useStore } from '../../shared/store.ts';
 import { type Live, live } from '../../shared/stores/live.ts';
 import { useLabel } from '../../shared/stores/use-label.ts';
 import { Button } from '../../shared/ui/button.tsx';
-import { fetched } from '../../shared/ui/fetched.ts';
+import { lazyPart } from '../../shared/ui/lazy-part.tsx';
 import { Part } from '../../shared/ui/part.tsx';
 import { Popup, usePopup } from '../../shared/ui/popup.tsx';
 import { here, isHome } from '../../shared/wire/address.ts';
 import css from './switcher.module.css';
 
-const SwitcherList = lazy(async () => ({
-  default: (await fetched(() => import('./switcher-list.tsx'))).SwitcherList,
-}));
+const SwitcherList = lazyPart(async () => (await import('./switcher-list.tsx')).SwitcherList);
 
 /** Button that shows the current ensemble's name and opens the list of ensembles. */
 export function Switcher() {

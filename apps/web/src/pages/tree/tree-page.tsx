@@ -1,6 +1,6 @@
 import { useQuery, useQueryClient } from '@tanstack/react-query';
 import type { NodeView } from '@vivarium/contract';
-import { lazy, useEffect, useState } from 'react';
+import { useEffect, useState } from 'react';
 import { nodeQuery } from '../../shared/api/tree.ts';
 import { useGuardTexts } from '../../shared/guard/en.ts';
 import { useFaultText, useTranslate } from '../../shared/i18n/language.ts';
@@ -9,7 +9,7 @@ import { sourceHas } from '../../shared/source.ts';
 import { useTree } from '../../shared/stores/tree-context.ts';
 import { useRightBlock } from '../../shared/stores/write-block.ts';
 import { copyText } from '../../shared/ui/copy.ts';
-import { fetched } from '../../shared/ui/fetched.ts';
+import { lazyPart } from '../../shared/ui/lazy-part.tsx';
 import { usePageTitle } from '../../shared/ui/page-title.ts';
 import { Part } from '../../shared/ui/part.tsx';
 import type { PopupPlace } from '../../shared/ui/popup.tsx';
@@ -29,25 +29,13 @@ import { TreeEvents } from './workbench/tree-events.tsx';
 import { Workbench } from './workbench/workbench.tsx';
 
 // Dialogs load on first use.
-const CreateDialog = lazy(async () => ({
-  default: (await fetched(() => import('./node/create-dialog.tsx'))).CreateDialog,
-}));
-const DeleteDialog = lazy(async () => ({
-  default: (await fetched(() => import('./node/delete-dialog.tsx'))).DeleteDialog,
-}));
-const CopyDialog = lazy(async () => ({
-  default: (await fetched(() => import('./node/copy-dialog.tsx'))).CopyDialog,
-}));
-const ExportDialog = lazy(async () => ({
-  default: (await fetched(() => import('./transfer/export-dialog.tsx'))).ExportDialog,
-}));
-const ImportDialog = lazy(async () => ({
-  default: (await fetched(() => import('./transfer/import-dialog.tsx'))).ImportDialog,
-}));
+const CreateDialog = lazyPart(async () => (await import('./node/create-dialog.tsx')).CreateDialog);
+const DeleteDialog = lazyPart(async () => (await import('./node/delete-dialog.tsx')).DeleteDialog);
+const CopyDialog = lazyPart(async () => (await import('./node/copy-dialog.tsx')).CopyDialog);
+const ExportDialog = lazyPart(async () => (await import('./transfer/export-dialog.tsx')).ExportDialog);
+const ImportDialog = lazyPart(async () => (await import('./transfer/import-dialog.tsx')).ImportDialog);
 
-const PastTreePage = lazy(async () => ({
-  default: (await fetched(() => import('./past/past-tree-page.tsx'))).PastTreePage,
-}));
+const PastTreePage = lazyPart(async () => (await import('./past/past-tree-page.tsx')).PastTreePage);
 
 const WRITING_KEYS: readonly TreeAct['act'][] = ['create', 'delete', 'rename'];
 

@@ -23,7 +23,8 @@ export const sessionsAheadQuery = queryOptions({
   queryKey: ['sessions ahead'],
   queryFn: () => post('/api/sessions/page', { limit: 0, largeMaxAgeMs: LAST_READING_MS - 2 * AHEAD_POLL_MS }),
   // The server keeps only a large reading, and members log each command that they refuse.
-  refetchInterval: ({ state }) => (state.data?.counts.all ?? 0) > MANY_SESSIONS ? AHEAD_POLL_MS : LAST_READING_MS,
+  refetchInterval: ({ state }) =>
+    (state.data?.counts.all ?? 0) > MANY_SESSIONS ? AHEAD_POLL_MS : LAST_READING_MS,
 });
 
 /**

@@ -1,19 +1,17 @@
 import { Eye, Lock, LockOpen } from 'lucide-react';
-import { lazy, useState } from 'react';
+import { useState } from 'react';
 import { useStore } from '../store.ts';
 import { useNowMs } from '../stores/clock.ts';
 import { live } from '../stores/live.ts';
 import { Button } from '../ui/button.tsx';
-import { fetched } from '../ui/fetched.ts';
+import { lazyPart } from '../ui/lazy-part.tsx';
 import { Part } from '../ui/part.tsx';
 import { clockOf } from './clock-of.ts';
 import { useGuardTexts } from './en.ts';
 import css from './guard.module.css';
 import { OwnLock } from './own-lock.tsx';
 
-const GuardDialog = lazy(async () => ({
-  default: (await fetched(() => import('./guard-dialog.tsx'))).GuardDialog,
-}));
+const GuardDialog = lazyPart(async () => (await import('./guard-dialog.tsx')).GuardDialog);
 const ICONS = { open: LockOpen, review: Eye, locked: Lock } as const;
 
 /** Button that shows the ensemble's write protection mode and opens the dialog to change it. */

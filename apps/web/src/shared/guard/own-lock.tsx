@@ -1,11 +1,10 @@
 import type { GuardBody, GuardView } from '@vivarium/contract';
 import { Lock, LockOpen } from 'lucide-react';
-import { lazy } from 'react';
 import { useFaultText } from '../i18n/language.ts';
 import { useStore } from '../store.ts';
 import { useRightBlock, useWriteBlock } from '../stores/write-block.ts';
 import { Button } from '../ui/button.tsx';
-import { fetched } from '../ui/fetched.ts';
+import { lazyPart } from '../ui/lazy-part.tsx';
 import { Part } from '../ui/part.tsx';
 import { say } from '../ui/toast.ts';
 import { clockOf } from './clock-of.ts';
@@ -14,9 +13,7 @@ import css from './guard.module.css';
 import { unlockStep } from './unlock-step.ts';
 import { useGuardChange } from './use-guard-change.ts';
 
-const UnlockDialog = lazy(async () => ({
-  default: (await fetched(() => import('./unlock-dialog.tsx'))).UnlockDialog,
-}));
+const UnlockDialog = lazyPart(async () => (await import('./unlock-dialog.tsx')).UnlockDialog);
 /** Offer a 15-minute extension when writes will be locked again in less than this time, ms. */
 const SOON_MS = 120_000;
 

@@ -1,5 +1,5 @@
 import type { Fault, JobView } from '@vivarium/contract';
-import { lazy, useState } from 'react';
+import { useState } from 'react';
 import { cancelJobMutation, jobFileMutation } from '../api/jobs.ts';
 import { useSubmit } from '../api/use-submit.ts';
 import { formatBytes } from '../i18n/format.ts';
@@ -8,7 +8,7 @@ import { useStore } from '../store.ts';
 import { live } from '../stores/live.ts';
 import { useRightBlock } from '../stores/write-block.ts';
 import { Button } from '../ui/button.tsx';
-import { fetched } from '../ui/fetched.ts';
+import { lazyPart } from '../ui/lazy-part.tsx';
 import { Part } from '../ui/part.tsx';
 import { saveFrom } from '../ui/save-file.ts';
 import { Approve } from './approve.tsx';
@@ -18,9 +18,7 @@ import css from './jobs.module.css';
 import { ResumeDialog } from './resume-dialog.tsx';
 import { useJobSubmit, useUndoState } from './use-job.ts';
 
-const UndoDialog = lazy(async () => ({
-  default: (await fetched(() => import('./undo-dialog.tsx'))).UndoDialog,
-}));
+const UndoDialog = lazyPart(async () => (await import('./undo-dialog.tsx')).UndoDialog);
 
 export interface JobActsProps {
   readonly job: JobView;

@@ -1,19 +1,17 @@
 import { Link } from '@tanstack/react-router';
 import type { Finding } from '@vivarium/contract';
-import { lazy, Suspense } from 'react';
+import { Suspense } from 'react';
 import { useFindingTexts } from '../../../shared/health/en.ts';
 import { Level, Subject, useShortText } from '../../../shared/health/finding-parts.tsx';
 import { useTranslate } from '../../../shared/i18n/language.ts';
-import { fetched } from '../../../shared/ui/fetched.ts';
+import { lazyPart } from '../../../shared/ui/lazy-part.tsx';
 import { Pane } from '../../../shared/ui/pane.tsx';
 import { here } from '../../../shared/wire/address.ts';
 import css from './attention.module.css';
 import { useAttentionTexts } from './en.ts';
 
 /** Loaded lazily, because it is only needed when something is wrong. */
-const Fix = lazy(async () => ({
-  default: (await fetched(() => import('../../../shared/health/fix-steps.tsx'))).Fix,
-}));
+const Fix = lazyPart(async () => (await import('../../../shared/health/fix-steps.tsx')).Fix);
 
 /** The Health page lists the others. */
 const SHOWN_MAX = 10;

@@ -1,13 +1,16 @@
 import type { OutlineView } from '@vivarium/contract';
 import { useState } from 'react';
 import { useTranslate } from '../../../shared/i18n/language.ts';
-import { EventList } from '../../../shared/member/event-list.tsx';
 import { Choice } from '../../../shared/ui/button.tsx';
+import { lazyPart } from '../../../shared/ui/lazy-part.tsx';
 import { Pane } from '../../../shared/ui/pane.tsx';
+import { Part } from '../../../shared/ui/part.tsx';
 import { BusiestPaths } from './busiest-paths.tsx';
 import { useEventTexts } from './en.ts';
 import css from './events.module.css';
 import { NoticeLines } from './notice-lines.tsx';
+
+const EventList = lazyPart(async () => (await import('../../../shared/member/event-list.tsx')).EventList);
 
 /** Lists the important events of the event log, all changes as they arrive, or the busiest paths. */
 export function EventsPane({ outline }: { readonly outline: OutlineView | null }) {
@@ -32,7 +35,9 @@ export function EventsPane({ outline }: { readonly outline: OutlineView | null }
       ) : shown === 'busiest' && counts ? (
         <BusiestPaths {...counts} />
       ) : (
-        <EventList under="/" none={t('events.none')} />
+        <Part fallback={null}>
+          <EventList under="/" none={t('events.none')} />
+        </Part>
       )}
     </Pane>
   );

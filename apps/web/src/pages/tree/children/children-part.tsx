@@ -9,7 +9,7 @@ import {
   type NodeView,
 } from '@vivarium/contract';
 import { Eraser, RefreshCw } from 'lucide-react';
-import { lazy, type ReactNode, useEffect, useState } from 'react';
+import { type ReactNode, useEffect, useState } from 'react';
 import { listingRowsQuery } from '../../../shared/api/children.ts';
 import { formatAge } from '../../../shared/i18n/format.ts';
 import { useTranslate } from '../../../shared/i18n/language.ts';
@@ -19,7 +19,7 @@ import { useOfNow } from '../../../shared/stores/clock.ts';
 import { live } from '../../../shared/stores/live.ts';
 import { Button } from '../../../shared/ui/button.tsx';
 import { FaultNote } from '../../../shared/ui/fault-note.tsx';
-import { fetched } from '../../../shared/ui/fetched.ts';
+import { lazyPart } from '../../../shared/ui/lazy-part.tsx';
 import { Part } from '../../../shared/ui/part.tsx';
 import { Loading } from '../../../shared/ui/table/table.tsx';
 import { NO_FILTER } from '../../../shared/url/tree-search.ts';
@@ -34,12 +34,8 @@ import { bodyOf, NOTHING, type Selection, sizeOf } from './selection.ts';
 import { SelectionBar } from './selection-bar.tsx';
 import { type ListingState, useListing } from './use-listing.ts';
 
-const CleanupDialog = lazy(async () => ({
-  default: (await fetched(() => import('./cleanup-dialog.tsx'))).CleanupDialog,
-}));
-const ExportDialog = lazy(async () => ({
-  default: (await fetched(() => import('../transfer/export-dialog.tsx'))).ExportDialog,
-}));
+const CleanupDialog = lazyPart(async () => (await import('./cleanup-dialog.tsx')).CleanupDialog);
+const ExportDialog = lazyPart(async () => (await import('../transfer/export-dialog.tsx')).ExportDialog);
 
 type Asked = { readonly what: 'delete' | 'export'; readonly selection: ChildSelection };
 

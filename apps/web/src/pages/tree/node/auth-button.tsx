@@ -1,15 +1,13 @@
 import type { AclView } from '@vivarium/contract';
 import { KeyRound } from 'lucide-react';
-import { lazy, useState } from 'react';
+import { useState } from 'react';
 import { useRightBlock } from '../../../shared/stores/write-block.ts';
 import { Button } from '../../../shared/ui/button.tsx';
-import { fetched } from '../../../shared/ui/fetched.ts';
+import { lazyPart } from '../../../shared/ui/lazy-part.tsx';
 import { Part } from '../../../shared/ui/part.tsx';
 import { useNodeTexts } from '../en.ts';
 
-const AuthDialog = lazy(async () => ({
-  default: (await fetched(() => import('./auth-dialog.tsx'))).AuthDialog,
-}));
+const AuthDialog = lazyPart(async () => (await import('./auth-dialog.tsx')).AuthDialog);
 
 /** Button that opens the authentication dialog, filled with the first user in the ACL. */
 export function AuthButton({ acl }: { readonly acl: readonly AclView[] }) {

@@ -2,9 +2,8 @@ import type { NodeView } from '@vivarium/contract';
 import { type ComponentType, useEffect, useState } from 'react';
 import { sourceHas } from '../../../shared/source.ts';
 import { drafts } from '../../../shared/stores/drafts.ts';
-import { fetched } from '../../../shared/ui/fetched.ts';
+import { lazyPart } from '../../../shared/ui/lazy-part.tsx';
 import { Part } from '../../../shared/ui/part.tsx';
-import { preloadable } from '../../../shared/ui/preloadable.tsx';
 import { useTableTexts } from '../../../shared/ui/table/en.ts';
 import { Loading } from '../../../shared/ui/table/table.tsx';
 import { Tabs } from '../../../shared/ui/tabs.tsx';
@@ -22,9 +21,7 @@ import { QuotaPart } from './quota-part.tsx';
 import { StatTable } from './stat-table.tsx';
 import { WatchesPart } from './watches-part.tsx';
 
-const ChildrenPart = preloadable(
-  async () => (await fetched(() => import('../children/children-part.tsx'))).ChildrenPart,
-);
+const ChildrenPart = lazyPart(async () => (await import('../children/children-part.tsx')).ChildrenPart);
 
 export interface NodeTabProps {
   readonly node: NodeView;

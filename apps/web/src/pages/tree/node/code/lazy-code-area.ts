@@ -1,9 +1,9 @@
-import { fetched } from '../../../../shared/ui/fetched.ts';
-import { preloadable } from '../../../../shared/ui/preloadable.tsx';
+import { withWords } from '../../../../shared/i18n/language.ts';
+import { lazyPart } from '../../../../shared/ui/lazy-part.tsx';
 import { untilLeft } from '../plain-area.tsx';
 
-export const CodeArea = preloadable(async () => {
-  const { CodeArea } = await fetched(() => import('./code-area.tsx'));
+export const CodeArea = lazyPart(async () => {
+  const { CodeArea } = await withWords(import('./code-area.tsx'));
   await untilLeft();
   return CodeArea;
 });

@@ -1,22 +1,23 @@
 import { type ComponentType, lazy, useState } from 'react';
+import { fetched } from './fetched.ts';
 
 /**
- * Works like `lazy`, and adds `preload`. A lazy component suspends once even if its code has arrived, and React then
- * keeps the fallback for 300 ms.
+ * Returns a component whose code and texts load at its first render, or at `preload`. With `lazy` alone it would
+ * suspend once even if its code had arrived, and React then keeps the fallback for 300 ms.
  */
-export function preloadable<Props extends object>(
+export function lazyPart<Props extends object>(
   load: () => Promise<ComponentType<Props>>,
 ): ComponentType<Props> & { readonly preload: () => void } {
   let loaded: ComponentType<Props> | undefined;
   const remember = async (): Promise<{ default: ComponentType<Props> }> => {
-    loaded ??= await load();
+    loaded ??= await fetched(load);
     return { default: loaded };
   };
   const Lazy: ComponentType<Props> = lazy(remember);
-  function Preloadable(props: Props) {
+  function LazyPart(props: Props) {
     const [Component] = useState(() => loaded ?? Lazy);
     return <Component {...props} />;
   }
   // A failure is reported when the component is needed.
-  return Object.assign(Preloadable, { preload: () => void remember().catch(() => undefined) });
+  return Object.assign(LazyPart, { preload: () => void remember().catch(() => undefined) });
 }
