@@ -25,22 +25,21 @@ test('without reconfigEnabled the page shows what to write into zoo.cfg, and fol
     await page.getByRole('button', { name: 'Add', exact: true }).click();
     await page.getByLabel('Id of the new server').fill('4');
     await page.getByLabel('host:quorumPort:electionPort').fill('zk4:2888:3888');
-    await expect(page.getByTestId('lines')).toContainText('server.4=zk4:2888:3888:participant');
+    await expect(page.getByText('server.4=zk4:2888:3888:participant')).toBeVisible();
     await expect(
       page.getByText('This change results in 4 voters, which tolerate only as many failures as 3.'),
     ).toBeVisible();
-    const restart = (sid: number) => page.getByTestId(`restart-${sid}`);
-    await expect(restart(3)).toContainText('Restart server 3, the leader, last');
-    await expect(restart(1)).toContainText('cannot lose any of its 4 voters');
-    await expect(page.getByRole('list').filter({ has: restart(1) })).toContainText(
-      /vivarium backup.*Restart server 1.*vivarium compare/s,
+    await expect(page.getByRole('list').filter({ hasText: 'zkServer.sh restart' })).toContainText(
+      /vivarium backup.*zkServer.sh restart.*cannot lose any of its 4 voters.*vivarium compare/s,
     );
     await page.getByRole('button', { name: 'Track restarts' }).click();
-    await expect(restart(1)).toContainText('restart this one next');
-    await ensemble.member(1).server.restart();
-    await expect(restart(1)).toHaveAttribute('data-done', 'true');
-    await expect(restart(2)).toContainText('restart this one next');
-    await expect(restart(2)).toHaveAttribute('data-done', 'false');
+    const restarts = page.getByTestId(/^restart-/);
+    await expect(restarts.first()).toContainText('restart this one next');
+    const first = Number(/\d/.exec(await restarts.first().innerText()));
+    await ensemble.member(first).server.restart();
+    await expect(restarts.first()).toHaveAttribute('data-done', 'true');
+    await expect(restarts.nth(1)).toContainText('restart this one next');
+    await expect(restarts.nth(1)).toHaveAttribute('data-done', 'false');
   } finally {
     await vivarium.discard();
     await ensemble.end();

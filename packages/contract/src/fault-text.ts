@@ -90,7 +90,7 @@ export const FAULT_TEXTS = {
   },
   RECONFIGDISABLED: {
     meaning: 'The members cannot be changed because the leader runs without reconfigEnabled=true.',
-    next: 'Set it in the zoo.cfg of every member, and restart them one at a time.',
+    next: 'Set it in the zoo.cfg of every member. It takes effect at their next start.',
   },
   RECREATED: {
     meaning: 'The node was deleted and created again after you read it. Nothing was written.',

@@ -74,3 +74,22 @@ export const fixStep = Type.Object(
   closed,
 );
 export type FixStep = Static<typeof fixStep>;
+
+const serverId = Type.String({ pattern: '^[0-9]{1,15}$' });
+
+/** A change of the members without `reconfig`. It adds or replaces the server `id`, or without `at` removes it. */
+export const membershipQuery = Type.Object(
+  {
+    id: serverId,
+    /** Host, quorum port and election port of the new server. */
+    at: Type.Optional(Type.String({ pattern: '^[^\\s,;]+:[0-9]{1,5}:[0-9]{1,5}$', maxLength: 300 })),
+    /** Set if the new server takes the place of a member with the same id. */
+    replaces: Type.Optional(Type.Literal('true')),
+  },
+  closed,
+);
+export type MembershipQuery = Static<typeof membershipQuery>;
+
+/** The steps of such a change, or a single one that says why it must wait. */
+export const membershipPlan = Type.Object({ steps: Type.Array(fixStep) }, closed);
+export type MembershipPlan = Static<typeof membershipPlan>;

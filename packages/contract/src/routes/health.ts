@@ -1,3 +1,4 @@
+import { membershipPlan, membershipQuery } from '../fix-steps.ts';
 import {
   checkBody,
   explainBody,
@@ -14,6 +15,7 @@ import type { RouteTable } from './route.ts';
 export const healthRoutes = {
   'GET /api/health': { right: 'view', response: healthView },
   'GET /api/health/report': { right: 'view', query: healthReportQuery, gives: 'application/json' },
+  'GET /api/health/membership': { right: 'view', query: membershipQuery, response: membershipPlan },
   'POST /api/health/check': { right: 'operate', body: checkBody, response: healthView, timeout: 'patient' },
   // A character takes up to 6 bytes in JSON.
   'POST /api/health/explain': {

@@ -3,6 +3,7 @@ import { type Course, LifeCycle } from '../../base/life-cycle.ts';
 import { conf } from '../facts/commands.ts';
 import { status } from '../facts/status.ts';
 import { plan } from '../fixes/planner.ts';
+import type { Situation } from '../fixes/situation.ts';
 import { withSteps } from '../fixes/steps.ts';
 import type { Collector, Gap, Reading } from './collector.ts';
 import { isOutOfSight } from './out-of-sight.ts';
@@ -176,11 +177,16 @@ function checkOf(known: Pick<Check, 'id' | 'about' | 'times'>, courses: Group, i
   };
 }
 
-/** Adds the steps to findings that have a goal. Problems that are muted or have not lasted yet restrict them too. */
-function withPlans(results: RuleResult[], latest: Latest): RuleResult[] {
+/** Returns what the planner knows. Problems that are muted or have not lasted yet restrict it too. */
+export function situationOf(results: readonly RuleResult[], latest: Latest): Situation {
   const goals = results.flatMap(({ checks }) => checks.flatMap(({ found }) => found.goal ?? []));
-  if (goals.length === 0) return results;
-  const situation = { members: latest(status).value?.members ?? [], confs: latest(conf).value ?? [], goals };
+  return { members: latest(status).value?.members ?? [], confs: latest(conf).value ?? [], goals };
+}
+
+/** Adds the steps to findings that have a goal. */
+function withPlans(results: RuleResult[], latest: Latest): RuleResult[] {
+  const situation = situationOf(results, latest);
+  if (situation.goals.length === 0) return results;
   const planned = (found: FindingDraft): FindingDraft => {
     if (found.goal === undefined) return found;
     try {

@@ -3,7 +3,8 @@ import type { Change, HealthState, HealthView, MuteBody } from '@vivarium/contra
 import type { Author } from '../../base/author.ts';
 import { refuse } from '../../base/faults.ts';
 import type { Hub } from '../../stream/hub.ts';
-import { Checks, collectorsOf, type RuleResult, type RuleSetting } from './checks.ts';
+import type { Situation } from '../fixes/situation.ts';
+import { Checks, collectorsOf, type RuleResult, type RuleSetting, situationOf } from './checks.ts';
 import type { CollectorDeps, Pace } from './collector.ts';
 import { FactStore } from './fact-store.ts';
 import { attentionOf, healthOf } from './health-view.ts';
@@ -67,6 +68,10 @@ export class HealthEngine {
   get state(): HealthState {
     const { verdict, findings, limits } = this.#view;
     return { verdict, findings, limits };
+  }
+
+  get situation(): Situation {
+    return situationOf(this.#results, this.#facts.latest);
   }
 
   /** Calls `listener` after each evaluation. Returns a function that unsubscribes. */

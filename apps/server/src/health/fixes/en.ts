@@ -135,6 +135,18 @@ export const en = {
     heal: (links: number) =>
       links === 1 ? 'A link was cut. Heal it.' : `${links} links were cut. Heal them.`,
   },
+  membership: {
+    unknownLines:
+      'Vivarium cannot tell which line of zoo.cfg belongs to which member. Connect to each member by the host name in its line, or allow the command "conf".',
+    lastVoter: 'No voter would stay to pass on the tree. Add another member first.',
+    gone: (name: string) =>
+      `Run this on ${name}. If its machine and its disk are lost, skip all steps on that member.`,
+    noMode:
+      'It prints no mode, and the member does not run with its logs deleted. Otherwise stop nothing, and run "vivarium doctor" where it reaches that member.',
+    prepare: (id: number) =>
+      `Copy the edited zoo.cfg to the new server. Set its clientPort, adapt any listen address, and create a new dataDir with ${id} in the file myid.`,
+    retire: (name: string) => `Stop ${name} permanently, and keep its files.`,
+  },
   lists: {
     intended: (leader: string, name: string) =>
       `Check that the list of the leader ${leader} is the intended one. If ${name} has the newer list of a change under way, stop here.`,

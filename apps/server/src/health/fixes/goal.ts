@@ -49,6 +49,15 @@ interface State {
 /** What a rule wants to be different, and on which members. The planner decides how and when. */
 export type Goal = Change | Read | State;
 
+/** The operator's wish to add, remove or replace one server, in an ensemble without `reconfig`. */
+export interface Membership {
+  readonly server: number;
+  /** Whether the member that has this id should leave. */
+  readonly leaves: boolean;
+  /** Host, quorum port and election port of the server that should get this id; null if none should. */
+  readonly joinsAt: string | null;
+}
+
 /** Members should start on the opened files. They are listed with the newest data first. */
 interface Start {
   readonly kind: 'start' | 'restart';

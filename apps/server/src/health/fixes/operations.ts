@@ -20,6 +20,11 @@ export function stop(members: Members): FixStep {
   return step(members, { kind: 'stop' }, text, { copy: 'zkServer.sh stop' });
 }
 
+/** Stops members that leave the ensemble. */
+export function retire(members: Members): FixStep {
+  return { ...stop(members), text: sayOf(members, (t) => t.membership.retire) };
+}
+
 export function start(members: Members): FixStep {
   const text = sayOf(members, (t) => (members.length > 1 ? t.startInTurn : t.start));
   return step(members, { kind: 'start' }, text, { copy: 'zkServer.sh start', check: say((t) => t.started) });

@@ -2,9 +2,10 @@ import { type FixStep, keeperReleaseOf, type MemberView } from '@vivarium/contra
 import { type MemberName, namesOf } from '../engine/subjects.ts';
 import { trustLogs } from './data-folders.ts';
 import type { Side } from './en.ts';
-import type { Change, FilesGoal, Goal } from './goal.ts';
+import type { Change, FilesGoal, Goal, Membership } from './goal.ts';
 import { look, OPEN_FILES } from './look.ts';
 import { largerBuffer } from './max-buffer.ts';
+import { hasPlainLines, turnoverOf } from './membership.ts';
 import { mergerEdits } from './merger.ts';
 import { EXPECT_OUTAGE, expectLogs, expectOthers, STOP_CLIENTS, save, savedFolderOf } from './safeguards.ts';
 import { EVERY_MEMBER, SERVING, say } from './say.ts';
@@ -22,7 +23,7 @@ import {
   type Situation,
   votes,
 } from './situation.ts';
-import { coldRebuild, coldStart, rebuild, rejoin, resync, rollBack, rollOut } from './stages.ts';
+import { changeMembers, coldRebuild, coldStart, rebuild, rejoin, resync, rollBack, rollOut } from './stages.ts';
 
 const UNSEEN = look(
   say((t) => t.postponed.unseen),
@@ -46,17 +47,14 @@ export function plan(goal: Goal, situation: Situation): FixStep[] {
   // Only a refused connection shows that a member needs a start.
   const own = among(members, goal.members).filter((each) => goal.kind !== 'run' || isStopped(each));
   if (!hasZooCfg(members) || own.length === 0) return [];
-  const heads = members.filter(isHead);
-  if (heads.length > 1 || (heads.some(isAlone) && members.length > 1))
-    return membersThatShould(situation, 'unite').length > 0
-      ? [look(say((t) => t.postponed.split))]
-      : unite(situation);
+  const split = splitIn(situation);
+  if (split !== null) return membersThatShould(situation, 'unite').length > 0 ? [split] : unite(situation);
   const missing = own.filter((each) => !isWorking(each));
   if (missing.length === 0) return changeWorking(goal, own, situation);
   // A member that is out of reach may be serving, whatever its log once said.
   const faulty = membersThatShould(situation, 'load', 'snapshot', 'read', 'change');
   if (faulty.some(({ state }) => state === 'unknown')) return [UNSEEN];
-  const working = heads[0] ?? members.find(isWorking);
+  const working = members.find(isHead) ?? members.find(isWorking);
   return working === undefined ? regainQuorum(situation) : bringBack(missing, working, situation);
 }
 
@@ -76,6 +74,19 @@ export function planForFiles(goal: FilesGoal): FixStep[] {
     case 'follow':
       return rejoin({ ...comeback, checks: [expectOthers(members)] }, members, SERVING, []);
   }
+}
+
+/** Returns the steps that add, remove or replace a member by restarts, or the step that says why that must wait. */
+export function planMembership(goal: Membership, situation: Situation): FixStep[] {
+  if (!hasPlainLines(situation.members)) return [look(say((t) => t.membership.unknownLines))];
+  const turnover = turnoverOf(goal, situation.members);
+  const obstacle = splitIn(situation) ?? absenceIn(situation, turnover.staying);
+  if (obstacle !== null) return [obstacle];
+  const unsafe = membersThatShould(situation, 'agree', 'persist');
+  if (unsafe.length > 0) return [look(say((t) => t.postponed.unsafe(namesOf(unsafe))))];
+  const witness = turnover.staying.findLast(votes);
+  if (witness === undefined) return [look(say((t) => t.membership.lastVoter))];
+  return changeMembers(turnover, witness);
 }
 
 /** Plans for members that serve. */
@@ -105,9 +116,17 @@ function changeWorking(goal: Goal, own: readonly MemberView[], situation: Situat
   return resync(member, other, goal.kind === 'agree' ? [look(choice)] : [], situation);
 }
 
+/** Returns the step that says to wait for the end of a split; null if there is none. */
+function splitIn({ members }: Situation): FixStep | null {
+  const heads = members.filter(isHead);
+  if (heads.length > 1 || (heads.some(isAlone) && members.length > 1))
+    return look(say((t) => t.postponed.split));
+  return null;
+}
+
 /** Returns the step that asks about voters that are not seen to serve; null if all do. */
-function absenceIn({ members }: Situation): FixStep | null {
-  const missing = members.filter((each) => votes(each) && !isWorking(each));
+function absenceIn({ members }: Situation, needed = members): FixStep | null {
+  const missing = needed.filter((each) => votes(each) && !isWorking(each));
   if (!members.some(isHead) || missing.some(({ state }) => state === 'unknown')) return UNSEEN;
   if (missing.length > 0)
     return look(

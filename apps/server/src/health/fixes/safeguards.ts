@@ -123,3 +123,10 @@ export function expectOthers(members: Members): FixStep {
   );
   return step(members, { kind: 'byHand', task: 'expectOthers' }, text, { copy: 'zkServer.sh status', check });
 }
+
+/** Checks that members which leave, and are not seen to serve, have no tree in memory that their files may lack. */
+export function expectGone(members: Members): FixStep {
+  const text = sayOf(members, (t) => t.membership.gone);
+  const check = say((t) => t.membership.noMode);
+  return step(members, { kind: 'byHand', task: 'expectOutage' }, text, { copy: 'zkServer.sh status', check });
+}

@@ -2,7 +2,8 @@ import type { FixStep, MemberView } from '@vivarium/contract';
 import type { MemberName } from '../engine/subjects.ts';
 import { inStages } from './checkpoints.ts';
 import type { Change, Replace } from './goal.ts';
-import { installRestored, moveAside, moveFolders, restart, restoreSaved, start, stop } from './operations.ts';
+import type { Turnover } from './membership.ts';
+import { installRestored, moveAside, moveFolders, restart, restoreSaved, retire, start, stop } from './operations.ts';
 import {
   COMPARE_ANY_SAVED,
   compareCopies,
@@ -10,6 +11,7 @@ import {
   compareSaved,
   copyFiles,
   EXPECT_OUTAGE,
+  expectGone,
   previewRestore,
   SAVE_ANY_SERVING,
   START_CLIENTS,
@@ -18,7 +20,7 @@ import {
   waitUntilServing,
 } from './safeguards.ts';
 import { EVERY_MEMBER, SERVING } from './say.ts';
-import { among, type Confs, canSpare, except, inRestartOrder, type Situation, votes } from './situation.ts';
+import { among, type Confs, canSpare, except, inRestartOrder, isWorking, type Situation, votes } from './situation.ts';
 
 // The stages among which the planner chooses. Each leads to a serving ensemble, and ends with a new diagnosis.
 
@@ -61,6 +63,35 @@ export function rollOut(
       ...(isOutage ? [START_CLIENTS] : []),
     ],
   );
+}
+
+/** Gives the members that stay another server list. They must all serve, and `witness` is one of them. */
+export function changeMembers(
+  { staying, leaving, joining, edits, leavesLast, keepsQuorum }: Turnover,
+  witness: MemberName,
+): FixStep[] {
+  const all = [...staying, ...joining];
+  const retirement = leaving.length > 0 ? [retire(leaving)] : [];
+  const preparation = [
+    ...(leaving.every(isWorking) ? [] : [expectGone(leaving), compareFiles(leaving, witness)]),
+    ...(keepsQuorum ? [] : [STOP_CLIENTS]),
+    save([witness]),
+    ...edits,
+  ];
+  const inTurn = [
+    ...(leavesLast ? [] : retirement),
+    ...(joining.length > 0 ? [start(joining)] : []),
+    waitUntilServing(all),
+    restart(staying),
+    ...(leavesLast ? retirement : []),
+  ];
+  // Without a quorum of its own list, a restarted member would not serve before the next one restarts.
+  const together = [...retirement, stop(staying), start(all)];
+  return inStages(preparation, [
+    ...(keepsQuorum ? inTurn : together),
+    compareSaved([witness], witness, { isExact: !keepsQuorum }),
+    ...(keepsQuorum ? [] : [START_CLIENTS]),
+  ]);
 }
 
 /** Empties a serving member, so that it copies the tree that `other` has. The others must be a quorum. */

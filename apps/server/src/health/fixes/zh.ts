@@ -111,6 +111,17 @@ export const zh: typeof en = {
     resume: (name) => `${name} 由 Vivarium 运行，目前已暂停。请让它继续运行。`,
     heal: (links) => `有 ${links} 条链路被切断，请恢复。`,
   },
+  membership: {
+    unknownLines:
+      'Vivarium 无法判断 zoo.cfg 中的哪一行对应哪个成员。请用各行中的主机名连接每个成员，或允许“conf”命令。',
+    lastVoter: '这样就没有投票成员能把节点树传下去。请先添加一个成员。',
+    gone: (name) => `在 ${name} 上运行此命令。如果它的机器和磁盘都已丢失，请跳过该成员上的所有步骤。`,
+    noMode:
+      '没有输出模式，该成员也没有在事务日志被删后仍在运行。否则不要停止任何成员，请在能连接它的机器上运行“vivarium doctor”。',
+    prepare: (id) =>
+      `把修改后的 zoo.cfg 复制到新服务器。为它设置 clientPort，把文件中的本机地址改成它自己的，并使用新的 dataDir，在其中的 myid 文件写入 ${id}。`,
+    retire: (name) => `永久停止 ${name}，并保留它的文件。`,
+  },
   lists: {
     intended: (leader, name) =>
       `确认 leader ${leader} 的服务器列表才是想要的。如果正在变更成员，而 ${name} 用的是新列表，请不要继续。`,

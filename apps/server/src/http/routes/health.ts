@@ -1,5 +1,6 @@
 import type { HealthEngine } from '../../health/engine/engine.ts';
 import { explainLines } from '../../health/explain-lines.ts';
+import { planMembership } from '../../health/fixes/planner.ts';
 import { reportOf } from '../../health/report/report.ts';
 import { authorOf } from './author-of.ts';
 import { implement, type Routes } from './implement.ts';
@@ -15,6 +16,11 @@ export const healthRoutes = ({ health, connection }: HealthRouteDeps): Routes =>
     'GET /api/health': () => health.watch(),
     'GET /api/health/report': ({ query: { format, language = 'en' } }, reply) =>
       sendReport(reply, reportOf(health.view, connection, language), format, language),
+    'GET /api/health/membership': ({ query: { id, at = null, replaces } }) => {
+      health.watch();
+      const goal = { server: Number(id), leaves: at === null || replaces !== undefined, joinsAt: at };
+      return { steps: planMembership(goal, health.situation) };
+    },
     'POST /api/health/check': () => health.checkNow(),
     'POST /api/health/explain': ({ body }) => explainLines(body.text),
     'POST /api/health/mute': (request) => health.mute(request.body, authorOf(request)),

@@ -1,5 +1,5 @@
 import type { Finding, MemberView } from '@vivarium/contract';
-import { Checks, type RuleResult } from '../../../src/health/engine/checks.ts';
+import { Checks, type RuleResult, situationOf } from '../../../src/health/engine/checks.ts';
 import type { Collector, Reading } from '../../../src/health/engine/collector.ts';
 import { healthOf } from '../../../src/health/engine/health-view.ts';
 import { conf } from '../../../src/health/facts/commands.ts';
@@ -39,6 +39,15 @@ export function diagnose(
   withheld: readonly Withheld[],
   planner: Planner = realPlanner,
 ): Finding[] {
+  const { planned, situation } = examine(ensemble, withheld);
+  const results = planner === realPlanner ? planned : replanned(planned, planner, situation);
+  return healthOf({ results, muteOf: () => null, isUnreachable: false }).findings;
+}
+
+export function examine(
+  ensemble: ModelEnsemble,
+  withheld: readonly Withheld[],
+): { planned: RuleResult[]; situation: Situation } {
   const unless = <T>(fact: Withheld, value: T): T | undefined =>
     withheld.includes(fact) ? undefined : value;
   const servers = unless('peers', ensemble.servers) ?? ensemble.servers.slice(0, 1);
@@ -46,6 +55,7 @@ export function diagnose(
     server,
     member: {
       ...viewOf(server, !withheld.includes('counts')),
+      server: server.id,
       ...(withheld.includes('identity') && { isShared: true as const }),
     },
   }));
@@ -77,25 +87,20 @@ export function diagnose(
   const latest = <T>(collector: Collector<T>): Reading<T> => ({ value: facts.get(collector) as T });
   const settings = unless('split', SETTINGS) ?? SETTINGS.filter(({ rule }) => !OF_SPLIT.includes(rule.id));
   const planned = new Checks(settings, 0).step(latest, Date.parse(AT));
-  const results =
-    planner === realPlanner
-      ? planned
-      : replanned(planned, planner, { members, confs: latest(conf).value ?? [] });
-  return healthOf({ results, muteOf: () => null, isUnreachable: false }).findings;
+  return { planned, situation: situationOf(planned, latest) };
 }
 
 /** Replaces the steps of the real planner by those of another. */
 function replanned(
   results: readonly RuleResult[],
   { plan }: Planner,
-  facts: Omit<Situation, 'goals'>,
+  situation: Situation,
 ): RuleResult[] {
-  const goals = results.flatMap(({ checks }) => checks.flatMap(({ found }) => found.goal ?? []));
   return results.map((result) => ({
     ...result,
     checks: result.checks.map((each) => {
       const { steps: _, ...found } = each.found;
-      const steps = found.goal === undefined ? [] : plan(found.goal, { ...facts, goals });
+      const steps = found.goal === undefined ? [] : plan(found.goal, situation);
       return { ...each, found: steps.length > 0 ? { ...found, steps } : found };
     }),
   }));

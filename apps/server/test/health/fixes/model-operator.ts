@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import type { FixStep } from '@vivarium/contract';
 import { fatesOf, outcomeOf } from '../../../src/backups/compare/missing-writes.ts';
-import type { ModelEnsemble, ModelServer } from './model-ensemble.ts';
+import { type ModelEnsemble, ModelServer } from './model-ensemble.ts';
 import { lackedBy, readerOf, treeOf, type Write, type Writes } from './model-tree.ts';
 
 type Servers = readonly ModelServer[];
@@ -100,7 +100,8 @@ export class ModelOperator {
         for (const each of servers) this.#confirmed.add(each);
         return servers.every(({ head }) => head !== null);
       case 'stop':
-        this.#stop(servers);
+        if (text.en.includes('permanently')) this.#retire(servers);
+        else this.#stop(servers);
         return true;
       case 'start':
         return this.#start(servers);
@@ -145,7 +146,7 @@ export class ModelOperator {
       return others.every(({ head }) => head === this.#leader);
     }
     if (task === 'freeSpace') for (const each of servers) each.isDiskFull = false;
-    else this.#ensemble.hasClients = task === 'startClients';
+    else if (task !== 'prepareServer') this.#ensemble.hasClients = task === 'startClients';
     return true;
   }
 
@@ -178,6 +179,18 @@ export class ModelOperator {
     this.#ensemble.settle();
     const isOutage = serving.length > 0 && this.#ensemble.serving.length === 0;
     assert.ok(!isOutage || !this.#ensemble.hasClients, 'ends the quorum while applications write');
+  }
+
+  /** Stops members, and puts new machines in their place. */
+  #retire(servers: Servers): void {
+    for (const each of servers) {
+      assert.ok(each.head !== null || this.#compared.has(each), 'gives up files that were not compared');
+      // The operator has seen on its machine that it does not serve.
+      each.isReachable ||= each.head === null;
+      this.#stop([each]);
+      this.#movedAside.push(...(each.disk ?? []));
+      Object.assign(each, new ModelServer(each.id));
+    }
   }
 
   #start(servers: Servers): boolean {

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import type { Finding, FixStep } from '@vivarium/contract';
 import * as realPlanner from '../../../src/health/fixes/planner.ts';
-import { diagnose, type Planner, type Withheld } from './model-doctor.ts';
+import { diagnose, examine, type Planner, type Withheld } from './model-doctor.ts';
 import { LARGE, ModelEnsemble, type ModelServer } from './model-ensemble.ts';
 import { FAULTS } from './model-faults.ts';
 import { openFiles } from './model-files.ts';
@@ -13,7 +13,7 @@ type Placed = readonly [fault: string, id: number];
 /** The facts withheld from `doctor`, and where the operator begins. */
 export interface View {
   readonly withheld: readonly Withheld[];
-  readonly begin: 'first finding' | 'last finding' | 'all folders' | 'two folders' | 'old backup';
+  readonly begin: 'first finding' | 'last finding' | 'all folders' | 'two folders' | 'old backup' | 'new machine';
 }
 
 export const FULL_VIEW: View = { withheld: [], begin: 'first finding' };
@@ -30,6 +30,8 @@ export const VIEWS: readonly View[] = [
   { withheld: ['identity'], begin: 'first finding' },
   { withheld: ['split'], begin: 'last finding' },
   { withheld: ['peers'], begin: 'first finding' },
+  { withheld: [], begin: 'new machine' },
+  { withheld: ['identity'], begin: 'new machine' },
 ];
 /** Two members are a quorum that can spare nobody. */
 export const SIZES = [1, 2, 3, 5];
@@ -107,8 +109,10 @@ export async function repair(
   const kept: Write[] = [];
   for (let round = 0; end === null; round += 1) {
     assert.ok(round < PLANS_MAX, 'the plans do not end');
-    const opensFiles = round === 0 && !view.begin.endsWith('finding');
-    const steps = (opensFiles ? stepsOfFiles : stepsOfDoctor)(ensemble, view, planner);
+    const replaces = round === 0 && view.begin === 'new machine';
+    const opensFiles = round === 0 && !replaces && !view.begin.endsWith('finding');
+    const stepsOfRepair = opensFiles ? stepsOfFiles : stepsOfDoctor;
+    const steps = (replaces ? stepsOfReplacement : stepsOfRepair)(ensemble, view, planner);
     if (!acts({ steps })) break;
     const operator = new ModelOperator(ensemble, { opensFiles, hasLogs: !view.withheld.includes('logs') });
     if (opensFiles && view.begin === 'old backup') operator.rollBackTo(new Set([LARGE]));
@@ -174,6 +178,20 @@ function expectSoundAdvice(
       'plans for a member that may be serving',
     );
   }
+}
+
+/** Returns the steps that move the first member to a new machine. */
+function stepsOfReplacement(ensemble: ModelEnsemble, { withheld }: View, planner: Planner): FixStep[] {
+  const { situation } = examine(ensemble, withheld);
+  const steps = planner.planMembership({ server: 1, leaves: true, joinsAt: '10.0.0.1:2889:3889' }, situation);
+  if (acts({ steps })) {
+    assert.ok(!withheld.includes('identity'), 'stops a server that it cannot name');
+    assert.ok(
+      ensemble.serving.every(({ isReachable, isUnlinked }) => !isReachable || !isUnlinked),
+      'replaces a member while a tree is only in memory',
+    );
+  }
+  return steps;
 }
 
 function stepsOfFiles(ensemble: ModelEnsemble, { begin }: View, planner: Planner): FixStep[] {

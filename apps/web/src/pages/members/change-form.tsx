@@ -111,7 +111,8 @@ export function changeOf(search: MembersSearch, configuration: Configuration): C
     // The new id is already in the configuration. An observer can always be the replacement. A voter is accepted only
     // if the old member has already left the configuration.
     const isFree = !known.isVoter || !servers.some((each) => each.id === old);
-    return isFree ? { old, next: known } : null;
+    // Without `reconfigEnabled`, no steps turn an observer into a voter.
+    return isFree && (known.isVoter || !byHand) ? { old, next: known } : null;
   }
   // Without `reconfigEnabled`, the form needs no client port, because that port is set in the server's own zoo.cfg.
   const isWhole = AT.test(at) && (byHand || CLIENT.test(client));

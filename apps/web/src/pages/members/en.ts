@@ -66,20 +66,9 @@ export const en = {
     'Vivarium started this ensemble itself, so members cannot be added or removed. To plan such changes, connect to an ensemble that runs outside Vivarium.',
   addEnsemble: 'Connect to an ensemble…',
   byHand:
-    'This ensemble runs without reconfigEnabled=true, so a membership change needs a rolling restart. Restart one member at a time, and wait until all are in sync before the next.',
-  'hand.doctor':
-    'Run “vivarium doctor”. Stop no server while a member that stays is missing, or while a finding says not to restart one',
-  'hand.stopClients': 'Stop every application that writes, because a step below leaves no quorum',
-  'hand.save':
-    'Save the tree, and go on only if the backup is verified. Add your options for login and TLS to the command',
-  'hand.compare':
-    'Compare the tree with the backup, restore any missing writes, and run “vivarium doctor” again',
-  'hand.startClients': 'Start the applications again',
-  'hand.lines': 'In the zoo.cfg of every member, replace the server lines with these lines',
-  'hand.stop': ({ id }) => `Stop server ${id} permanently`,
-  'hand.start': ({ id }) => `Start the new server ${id}, with ${id} in its myid file`,
-  'hand.restart': ({ id }) => `Restart server ${id}`,
-  'hand.leader': ({ id }) => `Restart server ${id}, the leader, last`,
+    'This ensemble runs without reconfigEnabled=true, so a membership change needs restarts. Keep this page open until the last step.',
+  'hand.planning': 'Planning the steps…',
+  'hand.server': ({ id }) => `Server ${id}`,
   'hand.next': '(restart this one next)',
   'hand.since': 'Track restarts',
   'hand.begin':

@@ -1,98 +1,58 @@
-import { Copyable } from '../../shared/health/finding-parts.tsx';
-import { useStore } from '../../shared/store.ts';
-import { live } from '../../shared/stores/live.ts';
-import { Button } from '../../shared/ui/button.tsx';
-import { SightLink } from '../../shared/ui/sight-link.tsx';
-import type { MembersSearch } from '../../shared/url/page-search.ts';
-import { CopyLines } from './copy-lines.tsx';
+import { useQuery } from '@tanstack/react-query';
+import type { MembershipQuery } from '@vivarium/contract';
+import { membershipPlanQuery } from '../../shared/api/members.ts';
+import { Step } from '../../shared/health/fix-steps.tsx';
+import { FaultNote } from '../../shared/ui/fault-note.tsx';
+import { faultOf } from '../../shared/wire/fault.ts';
 import { useMembersTexts } from './en.ts';
-import { handPlanOf } from './hand-plan.ts';
-import { Outlook } from './margins.tsx';
-import type { MemberStates } from './member-states.ts';
+import { Margins } from './margins.tsx';
 import css from './members.module.css';
-import { type Change, lineOf } from './plan.ts';
+import { type Change, restartMargins } from './plan.ts';
+import { Restarts, type RestartsProps } from './restarts.tsx';
 
-interface HandStepsProps {
-  readonly states: MemberStates;
+interface HandStepsProps extends Omit<RestartsProps, 'addresses'> {
   readonly change: Change;
-  /** When the restarts began, ms since 1970. */
-  readonly since: string | undefined;
-  readonly onGo: (next: MembersSearch) => void;
 }
 
-/**
- * Shows how to change the membership by hand when `reconfigEnabled` is off: the lines for zoo.cfg, and the order in
- * which to restart the servers. As in a fix, the tree is saved before and compared afterwards.
- */
-export function HandSteps({ states, change, since, onGo }: HandStepsProps) {
+/** Shows the steps that the server plans for a membership change when `reconfigEnabled` is off. */
+export function HandSteps({ change, ...tracking }: HandStepsProps) {
   const mt = useMembersTexts();
-  const skewMs = useStore(live, (now) => now.skewMs);
-  const { configuration, views, seesAllVoters, inSync, leader } = states;
-  const sinceMs = since === undefined ? null : Number(since);
-  const { servers, steps } = handPlanOf(configuration, change, inSync, leader);
-  const restarts = steps.filter(({ kind }) => kind === 'restart').map(({ id }) => id);
-  const isDone = (id: number): boolean => {
-    const startedMs = views.get(id)?.figures?.startedMs;
-    return sinceMs !== null && startedMs !== undefined && startedMs >= sinceMs;
-  };
-  const missing = restarts.filter((id) => !inSync.has(id));
-  const unobserved = missing.filter((id) => !views.has(id));
-  const blocked = restarts.filter((id) => inSync.has(id) && (views.get(id)?.uptimeMs ?? null) === null);
-  const isReady = sinceMs !== null && missing.length === 0 && blocked.length === 0;
-  const next = isReady ? restarts.find((id) => !isDone(id)) : undefined;
-  // The members that stay count as serving, so that these steps do not come and go with each restart.
-  const planned = handPlanOf(configuration, change, new Set([...inSync, ...restarts]), leader);
-  const isOutage = planned.steps.some(({ during }) => during < 0);
+  const { data, error } = useQuery(membershipPlanQuery(queryOf(change)));
+  const steps = data?.steps ?? [];
+  const [first] = steps;
+  if (first === undefined)
+    return (
+      <div className={css.note}>{error === null ? mt('hand.planning') : <FaultNote fault={faultOf(error)} />}</div>
+    );
+  if (steps.length === 1)
+    return (
+      <div className={css.warning}>
+        <Step step={first} />
+      </div>
+    );
+  const { servers } = tracking.states.configuration;
+  const stopsBefore = (at: number): boolean => steps.slice(0, at).some(({ action }) => action.kind === 'stop');
   return (
     <>
       <p className={css.note}>{mt('byHand')}</p>
       <ol className={css.steps}>
-        <li>{mt('hand.doctor')}</li>
-        {isOutage ? <li>{mt('hand.stopClients')}</li> : null}
-        <li>
-          <p>{mt('hand.save')}</p>
-          <Copyable text="vivarium backup --connect HOST:PORT --source walk --to saved" />
-        </li>
-        <li>
-          <p>{mt('hand.lines')}</p>
-          <CopyLines lines={servers.map((each) => lineOf({ ...each, client: null }))} />
-        </li>
-        {steps.map((step) => {
-          const { kind, id } = step;
-          const done = kind === 'restart' && isDone(id);
-          return (
-            <li key={`${kind}-${id}`} data-testid={`${kind}-${id}`} data-done={done}>
-              <p>
-                {mt(kind === 'restart' && id === leader ? 'hand.leader' : `hand.${kind}`, { id })}{' '}
-                {kind === 'restart' && id === next ? <strong>{mt('hand.next')}</strong> : null}
-              </p>
-              <Outlook step={step} isDone={done} seesAllVoters={seesAllVoters} />
-            </li>
-          );
-        })}
-        <li>
-          <p>{mt('hand.compare')}</p>
-          <Copyable text={`vivarium compare saved --connect HOST:PORT${isOutage ? ' --exact' : ''}`} />
-        </li>
-        {isOutage ? <li>{mt('hand.startClients')}</li> : null}
+        {steps.map((step, at) => (
+          <li key={step.text.en}>
+            <Step step={step} />
+            {step.action.kind === 'restart' ? (
+              <>
+                <Margins {...restartMargins(servers, change, stopsBefore(at))} />
+                <Restarts addresses={step.members} {...tracking} />
+              </>
+            ) : null}
+          </li>
+        ))}
       </ol>
-      <div className={css.end}>
-        {sinceMs === null ? (
-          <>
-            <Button look="primary" onClick={() => onGo({ since: `${Date.now() + skewMs}` })}>
-              {mt('hand.since')}
-            </Button>
-            <span>{mt('hand.begin')}</span>
-          </>
-        ) : null}
-        {missing.length > 0 ? <span>{mt('waits', { ids: missing.join(', ') })}</span> : null}
-        {unobserved.length === 0 ? null : <span>{mt('unobserved', { ids: unobserved.join(', ') })}</span>}
-        {blocked.length === 0 ? null : (
-          <span>
-            {mt('hand.blocked', { ids: blocked.join(', ') })} <SightLink />
-          </span>
-        )}
-      </div>
     </>
   );
+}
+
+function queryOf({ old, next }: Change): MembershipQuery {
+  if (next === null) return { id: `${old}` };
+  return { id: `${next.id}`, at: next.at, ...(old === null ? {} : { replaces: 'true' }) };
 }

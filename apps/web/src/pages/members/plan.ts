@@ -130,6 +130,17 @@ export function planOf(
 }
 
 /**
+ * Returns the margins of the rolling restart that changes the members without `reconfig`. Until it ends, both server
+ * lists are in use, so the lower margin counts.
+ */
+export function restartMargins(servers: readonly Server[], change: Change, isOldStopped: boolean): Margins {
+  const [now, last] = [votersOf(servers), votersAfter(servers, change)];
+  const up = new Set(isOldStopped ? last : [...now, ...last]);
+  const after = marginOf(last, up);
+  return { during: Math.min(marginOf(now, up), after) - 1, after, voters: last.length };
+}
+
+/**
  * Returns how many of these voters may fail without losing the quorum. The result is negative if there is no quorum.
  */
 export function marginOf(voters: readonly number[], inSync: ReadonlySet<number>): number {

@@ -1,12 +1,24 @@
 import { mutationOptions, queryOptions } from '@tanstack/react-query';
-import type { ControlBody, MembersBody, Word } from '@vivarium/contract';
+import type { ControlBody, MembersBody, MembershipQuery, Word } from '@vivarium/contract';
 import { get, post } from '../wire/call.ts';
+
+const REPLAN_MS = 4_000;
 
 /** The ensemble's configuration. */
 export const membersQuery = queryOptions({
   queryKey: ['members'],
   queryFn: ({ signal }) => get('/api/ensemble/members', {}, signal),
 });
+
+/** The steps of a change of the members by restarts. */
+export const membershipPlanQuery = (change: MembershipQuery) =>
+  queryOptions({
+    queryKey: ['membership', change],
+    queryFn: ({ signal }) => get('/api/health/membership', change, signal),
+    // Ask again only while the change has to wait. The steps must stay while their own restarts take members away.
+    refetchInterval: ({ state }) => ((state.data?.steps.length ?? 0) > 1 ? false : REPLAN_MS),
+    gcTime: 0,
+  });
 
 /** A member's answer to a four-letter command. */
 export const wordQuery = (member: number, word: Word) =>

@@ -115,7 +115,7 @@ export const en = {
   'sight.commands.which': ({ words, names }) =>
     `Clients, Metrics and Health use them. Last refused by ${names}: ${words}.`,
   'sight.commands.allow': ({ where }) =>
-    `Set this in ${where} of each member, and keep any other commands that you have listed. Then restart the members one by one, the leader last.`,
+    `Set this in ${where} of each member, and keep any other commands that you have listed. It takes effect at a member’s next start. Make a backup before you restart one.`,
   'sight.observer-tap': 'Single transactions',
   'sight.observer-tap.which': 'Who wrote what, and the tree as it was earlier.',
   'sight.election-probe': 'Votes',

@@ -110,7 +110,7 @@ export const zh: Record<keyof typeof en, Message> = {
   'sight.commands.which': ({ words, names }) =>
     `客户端、指标和健康检查会用到它们。${names} 最近拒绝了：${words}。`,
   'sight.commands.allow': ({ where }) =>
-    `在每个成员的 ${where} 中写入以下配置，并保留已列出的其他命令。然后逐个重启成员，最后重启 leader。`,
+    `在每个成员的 ${where} 中写入以下配置，并保留已列出的其他命令。配置在成员下次启动时生效。重启之前请先备份。`,
   'sight.observer-tap': '逐条事务',
   'sight.observer-tap.which': '谁写入了什么，以及节点树的历史状态。',
   'sight.election-probe': '选票',

@@ -73,7 +73,8 @@ function Steps({ steps }: { readonly steps: readonly FixStep[] }) {
   );
 }
 
-function Step({ step: { action, text, copy, check, isLossy } }: { readonly step: FixStep }) {
+/** The text of a step, with its command and its check. */
+export function Step({ step: { action, text, copy, check, isLossy } }: { readonly step: FixStep }) {
   const ft = useFindingTexts();
   const local = useLocalText();
   return (

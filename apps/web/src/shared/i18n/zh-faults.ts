@@ -44,7 +44,7 @@ export const zhFaults: Record<FaultCode, FaultText> = {
   RECONFIGINPROGRESS: { meaning: '另一个成员变更尚未完成。', next: '等所有成员都同步后再试。' },
   RECONFIGDISABLED: {
     meaning: 'leader 没有设置 reconfigEnabled=true，因此不能变更成员。',
-    next: '在每个成员的 zoo.cfg 中设置它，并逐个重启。',
+    next: '在每个成员的 zoo.cfg 中设置它，下次启动时生效。',
   },
   RECREATED: {
     meaning: '你读取之后节点被删除并重新创建。没有写入任何内容。',

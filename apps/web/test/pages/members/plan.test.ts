@@ -1,6 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { handPlanOf } from '../../../src/pages/members/hand-plan.ts';
-import { marginOf, planOf, readConfiguration, votersAfter } from '../../../src/pages/members/plan.ts';
+import { marginOf, planOf, readConfiguration, restartMargins, votersAfter } from '../../../src/pages/members/plan.ts';
 
 const THREE = [1, 2, 3].map((id) => `server.${id}=zk${id}:2888:3888:participant;0.0.0.0:2181`);
 const OBSERVER = 'server.9=zk9:2888:3888:observer;0.0.0.0:2181';
@@ -74,30 +73,15 @@ describe('the plan of a change of the members', () => {
   });
 });
 
-describe('the plan without reconfigEnabled', () => {
-  const orderOf = (...change: Parameters<typeof handPlanOf>) =>
-    handPlanOf(...change).steps.map(({ kind, id, during, after }) => [kind, id, during, after]);
-
-  it('replaces a server under its id, and restarts the leader last', () => {
-    const moved = { id: 3, at: 'zk4:2888:3888', client: '2181' };
-    expect(handPlanOf(configured(...THREE), { old: 3, next: moved }, ALL, 1).servers[2]?.at).toBe(moved.at);
-    expect(orderOf(configured(...THREE), { old: 3, next: moved }, ALL, 1)).toEqual([
-      ['stop', 3, 0, 0],
-      ['start', 3, 0, 1],
-      ['restart', 2, 0, 1],
-      ['restart', 1, 0, 1],
-    ]);
+describe('the margins of a rolling restart', () => {
+  it('leaves no spare voter while one of three is replaced', () => {
+    const change = { old: 3, next: { ...next, id: 3 } };
+    expect(restartMargins(configured(...THREE).servers, change, true)).toEqual({ during: 0, after: 1, voters: 3 });
   });
 
-  it('stops a server that only leaves after the others have restarted', () => {
-    const five = [1, 2, 3, 4, 5].map((id) => `server.${id}=zk${id}:2888:3888`);
-    const up = new Set([1, 2, 3, 4, 5]);
-    expect(orderOf(configured(...five), { old: 5, next: null }, up, 1)).toEqual([
-      ['restart', 2, 0, 1],
-      ['restart', 3, 0, 1],
-      ['restart', 4, 0, 1],
-      ['restart', 1, 0, 1],
-      ['stop', 5, 1, 1],
-    ]);
+  it('counts the vote of a removed server until it is stopped', () => {
+    const { servers } = configured(...[1, 2, 3, 4, 5, 6].map((id) => `server.${id}=zk${id}:2888:3888`));
+    const during = (isStopped: boolean) => restartMargins(servers, { old: 6, next: null }, isStopped).during;
+    expect([during(false), during(true)]).toEqual([1, 0]);
   });
 });

@@ -1,0 +1,50 @@
+import type { FixStep, MemberView } from '@vivarium/contract';
+import type { MemberName } from '../engine/subjects.ts';
+import type { Membership } from './goal.ts';
+import { say } from './say.ts';
+import { hasZooCfg, inRestartOrder, isHead, isWorking, votes } from './situation.ts';
+import { byHand, configure } from './steps.ts';
+
+/** The parts that the servers play in a change of the members. At most one leaves, and at most one joins. */
+export interface Turnover {
+  /** In the order of their restarts. */
+  readonly staying: readonly MemberView[];
+  readonly leaving: readonly MemberView[];
+  readonly joining: readonly MemberName[];
+  readonly edits: readonly FixStep[];
+  /** Whether the leaving member keeps voting while the others restart. */
+  readonly leavesLast: boolean;
+  /** Whether a majority of both the old and the new voters serves during each restart. */
+  readonly keepsQuorum: boolean;
+}
+
+/** Whether each member's line in zoo.cfg is known, and all votes count the same. */
+export function hasPlainLines(members: readonly MemberView[]): boolean {
+  return hasZooCfg(members) && members.every(({ server, group }) => server !== undefined && group === undefined);
+}
+
+/** During a change, the members may already have the new list. Then nobody is left to leave or join. */
+export function turnoverOf({ server, leaves, joinsAt }: Membership, members: readonly MemberView[]): Turnover {
+  const listed = members.filter((each) => each.server !== null);
+  const holders = listed.filter((each) => each.server === server);
+  const leaving = leaves ? holders : [];
+  const staying = inRestartOrder(listed.filter((each) => !leaving.includes(each)));
+  const key = `server.${server}`;
+  const isNew = joinsAt !== null && (leaves || holders.length === 0);
+  const joining = isNew ? [{ id: server, name: `${key} (${joinsAt})`, address: joinsAt }] : [];
+  const isVoter = holders.every(votes);
+  const line = `${joinsAt}:${isVoter ? 'participant' : 'observer'}`;
+  const preparation = say((t) => t.membership.prepare(server));
+  const edits = [
+    configure(staying, joinsAt === null ? { remove: [key] } : { set: { [key]: line } }),
+    ...(isNew ? [byHand('prepareServer', preparation, joining)] : []),
+  ];
+  // A member with the new list cannot follow a leader that is not on it.
+  const leavesLast = !isNew && leaving.every((each) => isWorking(each) && !isHead(each));
+  const before = listed.filter(votes).length;
+  const kept = staying.filter(votes).length;
+  const after = kept + Number(isNew && isVoter);
+  const servingOfBefore = isNew || leavesLast ? before : kept;
+  const keepsQuorum = servingOfBefore - 1 > before / 2 && after - 1 > after / 2;
+  return { staying, leaving, joining, edits, leavesLast, keepsQuorum };
+}

@@ -1,0 +1,43 @@
+import { expect, it } from 'vitest';
+import { planMembership } from '../../../src/health/fixes/planner.ts';
+import { member } from '../rule-bench.ts';
+
+const AT = 'zk9:2888:3888';
+
+/** Returns the steps that stop or start something, in an ensemble that server 1 leads. */
+function movesOf(size: number, server: number, leaves: boolean, joinsAt: string | null): string {
+  const members = Array.from({ length: size }, (_, at) =>
+    member(at + 1, { server: at + 1, mode: at === 0 ? 'leader' : 'follower' }),
+  );
+  const idOf = (address: string) => members.find((each) => each.address === address)?.id ?? 'new';
+  return planMembership({ server, leaves, joinsAt }, { members, confs: [], goals: [] })
+    .flatMap(({ action, members: some }) => {
+      const verb = action.kind === 'byHand' ? action.task : action.kind;
+      return /stop|start/.test(verb) ? [verb, ...some.map(idOf)].join(' ') : [];
+    })
+    .join(', ');
+}
+
+it('starts a new server before the others restart, and restarts the leader last', () => {
+  expect(movesOf(3, 4, false, AT)).toBe('start new, restart 2 3 1');
+  expect(movesOf(3, 3, true, AT)).toBe('stop 3, start new, restart 2 1');
+});
+
+it('stops a removed follower last, and a removed leader first', () => {
+  expect(movesOf(4, 4, true, null)).toBe('restart 2 3 1, stop 4');
+  expect(movesOf(5, 1, true, null)).toBe('stop 1, restart 2 3 4 5');
+});
+
+it('stops the applications and all members if a restart would leave no quorum', () => {
+  expect(movesOf(3, 3, true, null)).toBe('stopClients, stop 3, stop 2 1, start 2 1, startClients');
+  expect(movesOf(4, 1, true, null)).toBe('stopClients, stop 1, stop 2 3 4, start 2 3 4, startClients');
+  expect(movesOf(2, 3, false, AT)).toBe('stopClients, stop 2 1, start 2 1 new, startClients');
+});
+
+it('does not set up a server again that has already joined', () => {
+  expect(movesOf(4, 4, false, AT)).toBe('restart 2 3 4 1');
+});
+
+it('does not stop the only voter', () => {
+  expect(movesOf(1, 1, true, AT)).toBe('');
+});
