@@ -112,7 +112,7 @@ function foldersOf({ dir, config }: DrillMember): [string, string] {
 }
 
 /** Fills in the placeholders for folders. Backups and restored folders are in the folder of the scene. */
-function withFolders(command: string, scene: Scene, member: DrillMember): string {
+export function withFolders(command: string, scene: Scene, member: DrillMember): string {
   const [DATA_DIR, DATA_LOG_DIR] = foldersOf(member);
   const folders = {
     DATA_DIR,
@@ -194,7 +194,7 @@ async function raise(
 }
 
 /** Adds the login, which only a file can give. An unrelated server may listen on the admin port. */
-function withLogin(scene: Scene, command: string): string {
+export function withLogin(scene: Scene, command: string): string {
   writeFileSync(join(scene.dir, 'secret'), LOGIN, { mode: 0o600 });
   const auth = 'auth: [{ scheme: digest, secret: { file: secret } }]';
   return command.replace(/--connect (\S+:(\d+))/g, (_, address: string, port: string) => {

@@ -6,7 +6,9 @@ import type { Drill } from './drill.ts';
 import { fixDrillNamed, fixDrillsOn } from './fixes/catalog.ts';
 import type { FixDrill } from './fixes/fix-drill.ts';
 import { followFix } from './fixes/follow-fix.ts';
+import { followMemberChange, MEMBER_CHANGES } from './fixes/membership.ts';
 import { drawPairs } from './fixes/pairs.ts';
+import { followRestore } from './fixes/restore.ts';
 import { ruleTable } from './fixes/rule-table.ts';
 import type { Setup } from './scene.ts';
 import { withDrill } from './with-drill.ts';
@@ -18,6 +20,7 @@ const HELP = `Stages ZooKeeper incidents on loopback addresses (Linux).
   check [NAME…]    runs "vivarium doctor" against each and prints a table; all drills if none is named
   fix [NAME…]      carries out the steps that doctor prints; all fixes for --server if none is named
   pairs SEED       the same for ten pairs of faults that the seed draws
+  planned [NAME…]  carries out the steps of a restore, and of changes of the members by restarts
   fixes            every rule, with the drills that follow its fix
   soak NAME        watches healthy, demo or kafka; fails at any finding of level now or soon
 
@@ -26,7 +29,7 @@ const HELP = `Stages ZooKeeper incidents on loopback addresses (Linux).
   --whitelist LIST     4lw.commands.whitelist; default: *; Apache's default is srvr
   --members N          servers of a drill that needs no certain number; default: 1; the tap needs 3
   --ways LIST          check: some of ${WAYS.join(',')}; default: all
-  --at-once N          check, fix, pairs: drills side by side; default: 2
+  --at-once N          check, fix, pairs, planned: drills side by side; default: 2
   --allow-unchecked    check: accept "could not be checked"`;
 /** Time from the end of staging to an incident that strikes later. */
 const STRIKE_MS = 20_000;
@@ -88,18 +91,43 @@ async function check(drills: readonly Drill[], options: CheckOptions, atOnce: nu
   return failures.length === 0 ? 0 : 1;
 }
 
-async function fix(drills: readonly FixDrill[], setup: Setup, atOnce: number): Promise<number> {
+/** Steps to carry out. `follow` resolves to a summary. */
+interface Exercise {
+  readonly name: string;
+  follow(setup: Setup, note: (line: string) => void): Promise<string>;
+}
+
+function fix(drills: readonly FixDrill[], setup: Setup, atOnce: number): Promise<number> {
+  const exercises = drills.map((drill) => ({
+    name: `${drill.name} (${drill.rule ?? 'all rules'})`,
+    follow: followFix.bind(null, drill),
+  }));
+  return followAll(exercises, setup, atOnce);
+}
+
+function planned(names: readonly string[]): Exercise[] {
+  const all = [
+    { name: 'restore', follow: followRestore },
+    ...MEMBER_CHANGES.map((change) => ({ name: change.name, follow: followMemberChange.bind(null, change) })),
+  ];
+  const known = all.map(({ name }) => name);
+  const unknown = names.find((name) => !known.includes(name));
+  if (unknown !== undefined) throw new Error(`planned ${unknown}: must be one of ${known.join(', ')}`);
+  return all.filter(({ name }) => names.length === 0 || names.includes(name));
+}
+
+async function followAll(drills: readonly Exercise[], setup: Setup, atOnce: number): Promise<number> {
   const waiting = [...drills];
   let failed = 0;
   const work = async (): Promise<void> => {
     for (let drill = waiting.shift(); drill !== undefined; drill = waiting.shift()) {
       const steps: string[] = [];
-      const result = await followFix(drill, setup, (line) => steps.push(line)).catch((error: unknown) => {
+      const result = await drill.follow(setup, (line) => steps.push(line)).catch((error: unknown) => {
         failed += 1;
         return `FAILED ${String(error)}`;
       });
       print(
-        [`${drill.name} (${drill.rule ?? 'all rules'}, ${setup.kind}): ${result}`, ...steps].join('\n    '),
+        [`${drill.name} on ${setup.kind}: ${result}`, ...steps].join('\n    '),
       );
     }
   };
@@ -123,7 +151,7 @@ async function main(): Promise<number> {
     },
   });
   const [verb, ...names] = values.help ? [] : positionals;
-  const drills = verb === 'fix' || verb === 'pairs' ? [] : names.map(drillNamed);
+  const drills = verb === 'fix' || verb === 'pairs' || verb === 'planned' ? [] : names.map(drillNamed);
   const only = drills.length === 1 ? drills[0] : undefined;
   const seconds = (usual: string): number => positive('for', values.for ?? usual);
   const kind = values.server === 'vivarium' ? 'vivarium' : (`apache-${values.server}` as const);
@@ -143,6 +171,7 @@ async function main(): Promise<number> {
   }
   if (verb === 'pairs' && names[0] !== undefined)
     return fix(drawPairs(names[0]), setup, positive('at-once', values['at-once']));
+  if (verb === 'planned') return followAll(planned(names), setup, positive('at-once', values['at-once']));
   if (verb === 'stage' && only !== undefined) return stage(only, setup, seconds('600'));
   if (verb === 'check') {
     const allowsUnchecked = values['allow-unchecked'];

@@ -41,9 +41,9 @@ function acknowledged(scene: Scene): string[] {
 }
 
 /** Checks that each member serves every acknowledged write. Returns their number. */
-export async function expectWrites(scene: Scene): Promise<number> {
+export async function expectWrites(scene: Scene, members = scene.members): Promise<number> {
   const paths = acknowledged(scene);
-  for (const { address } of scene.members) {
+  for (const { address } of members) {
     const lost = await missingAt(address, paths);
     assert.ok(
       lost.length === 0,

@@ -405,6 +405,7 @@ export const STAGES = [
     arguments: () => vitest('apps/server/test/health/fixes/planner-model'),
   },
   drills('fixes of two faults at once', { 'pairs of faults': 10 }, 'pairs', '1'),
+  drills('steps of a restore and of changes of members', { 'runs of all plans': 1 }, 'planned'),
   drills('drills, all commands allowed', { 'runs of all drills': 1 }, 'check'),
   drills(
     "drills, Apache's default whitelist",
