@@ -3,9 +3,9 @@
 // later.
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { bin, root } from './run.mjs';
+import { DRILL_STAGES } from './drill-stages.mjs';
+import { bin, FROM_SOURCE, root } from './run.mjs';
 
-const FROM_SOURCE = ['--conditions=@vivarium/source', '--import', 'tsx'];
 const HERE = 'packages/tooling/scripts/steps';
 
 function sim(members, observers, seedsPerUnit, ...more) {
@@ -25,19 +25,6 @@ function interop(suite) {
   return () => [...FROM_SOURCE, 'e2e/interop/run.ts', suite, '--release'];
 }
 
-/** Creates a stage that runs the command line of the drills once. */
-function drills(name, counts, ...args) {
-  return {
-    name,
-    units: 1,
-    seeds: 0,
-    counts,
-    arguments: () => [...FROM_SOURCE, 'e2e/drills/run.ts', ...args],
-  };
-}
-
-const LOAD_DRILLS = ['slow-disk', 'counter-overflow', 'read-storm', 'failed-writes'];
-const SOAK_SECONDS = process.env.VIVARIUM_SOAK_SECONDS ?? '3600';
 const STORM_FRAMES = 500_000;
 const PLAN_RUNS = 100;
 const HUNT_SEEDS = 600;
@@ -393,9 +380,6 @@ export const STAGES = [
     environment: () => ({ VIVARIUM_APPLICATIONS: kind }),
     arguments: interop('verdicts'),
   })),
-  ...['3.9.6', '3.6.4', '3.4.14'].map((version) =>
-    drills(`fixes followed on Apache ${version}`, { 'runs of all fixes': 1 }, 'fix', '--server', version),
-  ),
   {
     name: 'fixes of every pair of faults on a model',
     units: 1,
@@ -404,54 +388,7 @@ export const STAGES = [
     environment: () => ({ VIVARIUM_MODEL_STRIDE: '1' }),
     arguments: () => vitest('apps/server/test/health/fixes/planner-model'),
   },
-  drills('fixes of two faults at once', { 'pairs of faults': 10 }, 'pairs', '1'),
-  drills('steps of a restore and of changes of members', { 'runs of all plans': 1 }, 'planned'),
-  drills('drills, all commands allowed', { 'runs of all drills': 1 }, 'check'),
-  drills(
-    "drills, Apache's default whitelist",
-    { 'runs of all drills': 1 },
-    'check',
-    '--whitelist',
-    'srvr',
-    '--allow-unchecked',
-  ),
-  drills(
-    'drills on Apache 3.6.4',
-    { drills: LOAD_DRILLS.length + 1 },
-    'check',
-    '--server',
-    '3.6.4',
-    'zxid-rollover',
-    ...LOAD_DRILLS,
-  ),
-  drills(
-    'drills on Apache 3.4.14',
-    { drills: LOAD_DRILLS.length + 1 },
-    'check',
-    '--server',
-    '3.4.14',
-    '--allow-unchecked',
-    'zxid-rollover',
-    ...LOAD_DRILLS,
-  ),
-  drills(
-    'drills on our members',
-    { drills: LOAD_DRILLS.length },
-    'check',
-    '--server',
-    'vivarium',
-    ...LOAD_DRILLS,
-  ),
-  ...['healthy', 'demo', 'kafka'].map((name) =>
-    drills(
-      `no false alarm: ${name}`,
-      { 'seconds watched': Number(SOAK_SECONDS) },
-      'soak',
-      name,
-      '--for',
-      SOAK_SECONDS,
-    ),
-  ),
+  ...DRILL_STAGES,
 ];
 
 /** Returns why a stage cannot run in this checkout; null if it can run. */

@@ -59,3 +59,6 @@ export function npm(what, args, options) {
 export function bin(file) {
   return fileURLToPath(new URL(`../../../../node_modules/${file}`, import.meta.url));
 }
+
+/** Flags with which Node runs TypeScript files without a build. */
+export const FROM_SOURCE = ['--conditions=@vivarium/source', '--import', 'tsx'];
