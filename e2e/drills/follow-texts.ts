@@ -43,9 +43,11 @@ export async function followTexts(scene: Scene, steps: readonly Step[], how?: Fo
     );
     assert.ok(members.length > 0 || command.startsWith('vivarium'), `this step names no member: ${text}`);
     const addresses = members.map(({ address }) => address);
-    await followSteps(scene, [
-      { text, command, members: addresses, action: actionOf(text, command), isLossy: false },
-    ], how);
+    await followSteps(
+      scene,
+      [{ text, command, members: addresses, action: actionOf(text, command), isLossy: false }],
+      how,
+    );
   }
 }
 

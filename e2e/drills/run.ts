@@ -122,13 +122,13 @@ async function followAll(drills: readonly Exercise[], setup: Setup, atOnce: numb
   const work = async (): Promise<void> => {
     for (let drill = waiting.shift(); drill !== undefined; drill = waiting.shift()) {
       const steps: string[] = [];
-      const result = await drill.follow(setup, (line) => steps.push(line)).catch((error: unknown) => {
-        failed += 1;
-        return `FAILED ${String(error)}`;
-      });
-      print(
-        [`${drill.name} on ${setup.kind}: ${result}`, ...steps].join('\n    '),
-      );
+      const result = await drill
+        .follow(setup, (line) => steps.push(line))
+        .catch((error: unknown) => {
+          failed += 1;
+          return `FAILED ${String(error)}`;
+        });
+      print([`${drill.name} on ${setup.kind}: ${result}`, ...steps].join('\n    '));
     }
   };
   await Promise.all(Array.from({ length: atOnce }, work));

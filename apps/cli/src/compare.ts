@@ -18,7 +18,9 @@ export async function compareCommand(args: readonly string[]): Promise<number> {
   if (typeof folder === 'string') {
     if (connection !== null) throw new UsageError('--with: name either a folder or an ensemble, not both');
     if (folder === '') throw new UsageError('--with: name the restored folder');
-    return exitCodeOf(await readingFiles(({ signal }) => compareWithFolder(folder, { sources, print, signal })));
+    return exitCodeOf(
+      await readingFiles(({ signal }) => compareWithFolder(folder, { sources, print, signal })),
+    );
   }
   if (connection === null) throw noEnsemble();
   const isExact = values.exact === true;

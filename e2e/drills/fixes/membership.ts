@@ -69,7 +69,10 @@ export function followMemberChange(
     }
     await untilServing(scene, after);
     const modes = await Promise.all(after.map((member) => member.mode()));
-    assert.deepEqual(modes.filter((mode) => mode !== 'follower'), ['leader']);
+    assert.deepEqual(
+      modes.filter((mode) => mode !== 'follower'),
+      ['leader'],
+    );
     assert.ok(!leaver?.isRunning, 'the old member still runs');
     return `${steps.length} steps; all ${await expectWrites(scene, after)} acknowledged writes are served`;
   });

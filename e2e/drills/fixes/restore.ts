@@ -33,7 +33,11 @@ export function followRestore(setup: Setup, note: (line: string) => void): Promi
     for (const member of scene.members) {
       const preview = withFolders(`${steps[at]?.command}; test $? = 1`, scene, member);
       const listed = (await shell(preview, scene.dir)).split(/\s+/);
-      assert.deepEqual(later().filter((path) => !listed.includes(path)), [], 'the preview omits writes');
+      assert.deepEqual(
+        later().filter((path) => !listed.includes(path)),
+        [],
+        'the preview omits writes',
+      );
     }
     await followTexts(scene, steps.slice(at + 1), { ifMissing: 'restore' });
     return `the preview lists all ${later().length} later writes; all ${await expectWrites(scene)} acknowledged writes are served`;

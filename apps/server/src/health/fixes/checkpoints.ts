@@ -5,6 +5,8 @@ import { say } from './say.ts';
 /** The most steps before `doctor` runs again. */
 const STAGE_MAX = 7;
 
+/** Begins a plan that is shown apart from the findings. */
+export const BEFORE = look(say((t) => t.before));
 const AGAIN = look(say((t) => t.again));
 
 /**

@@ -22,6 +22,7 @@ export const en = {
   stopClients:
     'Stop every application that writes, so that the backup has all writes. Restart no server yet.',
   startClients: 'Start the applications again.',
+  before: 'Run "vivarium doctor". If it warns against restarting a member that stays, deal with that first.',
   again: 'Run "vivarium doctor" again. Follow no other steps until you have the new findings.',
   stageEnd: (stage: number, stages: number) =>
     `Run "vivarium doctor" again. This ends stage ${stage} of ${stages}.`,

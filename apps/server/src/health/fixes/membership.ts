@@ -2,7 +2,7 @@ import type { FixStep, MemberView } from '@vivarium/contract';
 import type { MemberName } from '../engine/subjects.ts';
 import type { Membership } from './goal.ts';
 import { say } from './say.ts';
-import { hasZooCfg, inRestartOrder, isHead, isWorking, votes } from './situation.ts';
+import { confOf, hasZooCfg, inRestartOrder, isHead, isWorking, type Situation, votes } from './situation.ts';
 import { byHand, configure } from './steps.ts';
 
 /** The parts that the servers play in a change of the members. At most one leaves, and at most one joins. */
@@ -20,17 +20,21 @@ export interface Turnover {
 
 /** Whether each member's line in zoo.cfg is known, and all votes count the same. */
 export function hasPlainLines(members: readonly MemberView[]): boolean {
-  return hasZooCfg(members) && members.every(({ server, group }) => server !== undefined && group === undefined);
+  return (
+    hasZooCfg(members) && members.every(({ server, group }) => server !== undefined && group === undefined)
+  );
 }
 
 /** During a change, the members may already have the new list. Then nobody is left to leave or join. */
-export function turnoverOf({ server, leaves, joinsAt }: Membership, members: readonly MemberView[]): Turnover {
+export function turnoverOf({ server, leaves, joinsAt }: Membership, { members, confs }: Situation): Turnover {
   const listed = members.filter((each) => each.server !== null);
   const holders = listed.filter((each) => each.server === server);
-  const leaving = leaves ? holders : [];
-  const staying = inRestartOrder(listed.filter((each) => !leaving.includes(each)));
   const key = `server.${server}`;
-  const isNew = joinsAt !== null && (leaves || holders.length === 0);
+  const isSuccessor = (each: MemberView) =>
+    isWorking(each) && confOf(confs, each)?.get(key)?.startsWith(`${joinsAt}:`);
+  const leaving = leaves ? holders.filter((each) => !isSuccessor(each)) : [];
+  const staying = inRestartOrder(listed.filter((each) => !leaving.includes(each)));
+  const isNew = joinsAt !== null && holders.length === leaving.length;
   const joining = isNew ? [{ id: server, name: `${key} (${joinsAt})`, address: joinsAt }] : [];
   const isVoter = holders.every(votes);
   const line = `${joinsAt}:${isVoter ? 'participant' : 'observer'}`;

@@ -23,7 +23,16 @@ import {
   type Situation,
   votes,
 } from './situation.ts';
-import { changeMembers, coldRebuild, coldStart, rebuild, rejoin, resync, rollBack, rollOut } from './stages.ts';
+import {
+  changeMembers,
+  coldRebuild,
+  coldStart,
+  rebuild,
+  rejoin,
+  resync,
+  rollBack,
+  rollOut,
+} from './stages.ts';
 
 const UNSEEN = look(
   say((t) => t.postponed.unseen),
@@ -79,10 +88,12 @@ export function planForFiles(goal: FilesGoal): FixStep[] {
 /** Returns the steps that add, remove or replace a member by restarts, or the step that says why that must wait. */
 export function planMembership(goal: Membership, situation: Situation): FixStep[] {
   if (!hasPlainLines(situation.members)) return [look(say((t) => t.membership.unknownLines))];
-  const turnover = turnoverOf(goal, situation.members);
-  const obstacle = splitIn(situation) ?? absenceIn(situation, turnover.staying);
+  const turnover = turnoverOf(goal, situation);
+  const gone = turnover.leaving.filter((each) => !isWorking(each));
+  const needed = canSpare(situation, gone) ? turnover.staying : situation.members;
+  const obstacle = splitIn(situation) ?? absenceIn(situation, needed);
   if (obstacle !== null) return [obstacle];
-  const unsafe = membersThatShould(situation, 'agree', 'persist');
+  const unsafe = except(membersThatShould(situation, 'agree', 'persist'), gone);
   if (unsafe.length > 0) return [look(say((t) => t.postponed.unsafe(namesOf(unsafe))))];
   const witness = turnover.staying.findLast(votes);
   if (witness === undefined) return [look(say((t) => t.membership.lastVoter))];

@@ -1,9 +1,18 @@
 import type { FixStep, MemberView } from '@vivarium/contract';
 import type { MemberName } from '../engine/subjects.ts';
-import { inStages } from './checkpoints.ts';
+import { BEFORE, inStages } from './checkpoints.ts';
 import type { Change, Replace } from './goal.ts';
 import type { Turnover } from './membership.ts';
-import { installRestored, moveAside, moveFolders, restart, restoreSaved, retire, start, stop } from './operations.ts';
+import {
+  installRestored,
+  moveAside,
+  moveFolders,
+  restart,
+  restoreSaved,
+  retire,
+  start,
+  stop,
+} from './operations.ts';
 import {
   COMPARE_ANY_SAVED,
   compareCopies,
@@ -20,7 +29,16 @@ import {
   waitUntilServing,
 } from './safeguards.ts';
 import { EVERY_MEMBER, SERVING } from './say.ts';
-import { among, type Confs, canSpare, except, inRestartOrder, isWorking, type Situation, votes } from './situation.ts';
+import {
+  among,
+  type Confs,
+  canSpare,
+  except,
+  inRestartOrder,
+  isWorking,
+  type Situation,
+  votes,
+} from './situation.ts';
 
 // The stages among which the planner chooses. Each leads to a serving ensemble, and ends with a new diagnosis.
 
@@ -71,11 +89,14 @@ export function changeMembers(
   witness: MemberName,
 ): FixStep[] {
   const all = [...staying, ...joining];
-  const retirement = leaving.length > 0 ? [retire(leaving)] : [];
+  const retirement = leaving.length > 0 ? [waitUntilServing(staying), retire(leaving)] : [];
+  const isGone = !leaving.every(isWorking);
   const preparation = [
-    ...(leaving.every(isWorking) ? [] : [expectGone(leaving), compareFiles(leaving, witness)]),
+    BEFORE,
+    ...(isGone ? [expectGone(leaving)] : []),
     ...(keepsQuorum ? [] : [STOP_CLIENTS]),
     save([witness]),
+    ...(isGone ? [compareFiles(leaving, witness)] : []),
     ...edits,
   ];
   const inTurn = [

@@ -13,6 +13,7 @@ export const zh: typeof en = {
     '“zkServer.sh status”会输出模式。否则请加上 --server-log 运行“vivarium doctor”，保留已有的备份，恢复服务后再完成其余步骤。',
   stopClients: '停止所有会写入的应用，让备份包含全部写入。先不要重启任何服务器。',
   startClients: '重新启动各应用。',
+  before: '运行“vivarium doctor”。如果它提示不要重启某个要保留的成员，请先处理该问题。',
   again: '再次运行“vivarium doctor”。得到新的结果之前，不要执行其他步骤。',
   stageEnd: (stage, stages) => `再次运行“vivarium doctor”。第 ${stage} 阶段到此结束，共 ${stages} 个阶段。`,
   unchanged:

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { planMembership } from '../../../src/health/fixes/planner.ts';
-import { member } from '../rule-bench.ts';
+import { answersOf, member } from '../rule-bench.ts';
 
 const AT = 'zk9:2888:3888';
 
@@ -40,4 +40,13 @@ it('does not set up a server again that has already joined', () => {
 
 it('does not stop the only voter', () => {
   expect(movesOf(1, 1, true, AT)).toBe('');
+});
+
+it('does not stop the server that has already replaced a member', () => {
+  const members = [1, 2, 3].map((id) => member(id, { server: id }));
+  const confs = [answersOf(3, { 0: new Map([['server.3', `${AT}:participant`]]) })];
+  const steps = planMembership({ server: 3, leaves: true, joinsAt: AT }, { members, confs, goals: [] });
+  expect(steps.map(({ action }) => action.kind).join(' ')).toBe(
+    'look export configure wait restart run look',
+  );
 });

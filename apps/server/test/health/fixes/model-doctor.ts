@@ -91,11 +91,7 @@ export function examine(
 }
 
 /** Replaces the steps of the real planner by those of another. */
-function replanned(
-  results: readonly RuleResult[],
-  { plan }: Planner,
-  situation: Situation,
-): RuleResult[] {
+function replanned(results: readonly RuleResult[], { plan }: Planner, situation: Situation): RuleResult[] {
   return results.map((result) => ({
     ...result,
     checks: result.checks.map((each) => {

@@ -185,6 +185,10 @@ export class ModelOperator {
   #retire(servers: Servers): void {
     for (const each of servers) {
       assert.ok(each.head !== null || this.#compared.has(each), 'gives up files that were not compared');
+      assert.ok(
+        this.#ensemble.servers.every((other) => other === each || this.#confirmed.has(other)),
+        'gives up a member without a look at the others',
+      );
       // The operator has seen on its machine that it does not serve.
       each.isReachable ||= each.head === null;
       this.#stop([each]);

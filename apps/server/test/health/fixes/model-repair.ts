@@ -13,7 +13,13 @@ type Placed = readonly [fault: string, id: number];
 /** The facts withheld from `doctor`, and where the operator begins. */
 export interface View {
   readonly withheld: readonly Withheld[];
-  readonly begin: 'first finding' | 'last finding' | 'all folders' | 'two folders' | 'old backup' | 'new machine';
+  readonly begin:
+    | 'first finding'
+    | 'last finding'
+    | 'all folders'
+    | 'two folders'
+    | 'old backup'
+    | 'new machine';
 }
 
 export const FULL_VIEW: View = { withheld: [], begin: 'first finding' };

@@ -277,13 +277,10 @@ describe('a tree that is only in memory', () => {
     expect([found(457, LOG, true), found(900_000, 0, false)]).toEqual([undefined, undefined]);
   });
 
-  it.each([10_000, 8_999_999])(
-    'is suspected if one folder of %i bytes is smaller than the tree',
-    (size) => {
-      expect(found(size, size, true)).toMatchObject({ level: 'soon', copy: 'ls version-2/log.*' });
-      expect([found(size + LOG, size + LOG, true), found(size, size, false)]).toEqual([undefined, undefined]);
-    },
-  );
+  it.each([10_000, 8_999_999])('is suspected if one folder of %i bytes is smaller than the tree', (size) => {
+    expect(found(size, size, true)).toMatchObject({ level: 'soon', copy: 'ls version-2/log.*' });
+    expect([found(size + LOG, size + LOG, true), found(size, size, false)]).toEqual([undefined, undefined]);
+  });
 
   const judgeFolder = (logSizes: readonly number[], treeBytes: number) => {
     const size = logSizes.at(-1) ?? 0;
@@ -301,6 +298,7 @@ describe('a tree that is only in memory', () => {
   ] as const)('is listed under $listed after the folder sizes $logSizes', ({ logSizes, listed }) => {
     const health = judgeFolder(logSizes, 1e6);
     expect(health[listed]).toHaveLength(1);
+    expect(health.verdict.state === 'healthy').toBe(listed === 'passed');
     expect([...health.passed, ...health.unchecked, ...health.findings]).toHaveLength(1);
   });
 

@@ -69,6 +69,8 @@ export const en = {
     'This ensemble runs without reconfigEnabled=true, so a membership change needs restarts. Keep this page open until the last step.',
   'hand.planning': 'Planning the steps…',
   'hand.server': ({ id }) => `Server ${id}`,
+  'hand.extraVoter': ({ id }) =>
+    `Vivarium does not see server ${id} in sync. Check on its machine that it serves before each restart.`,
   'hand.next': '(restart this one next)',
   'hand.since': 'Track restarts',
   'hand.begin':

@@ -10,7 +10,7 @@ import css from './members.module.css';
 import { type Change, restartMargins } from './plan.ts';
 import { Restarts, type RestartsProps } from './restarts.tsx';
 
-interface HandStepsProps extends Omit<RestartsProps, 'addresses'> {
+interface HandStepsProps extends Omit<RestartsProps, 'addresses' | 'extraVoter'> {
   readonly change: Change;
 }
 
@@ -22,7 +22,9 @@ export function HandSteps({ change, ...tracking }: HandStepsProps) {
   const [first] = steps;
   if (first === undefined)
     return (
-      <div className={css.note}>{error === null ? mt('hand.planning') : <FaultNote fault={faultOf(error)} />}</div>
+      <div className={css.note}>
+        {error === null ? mt('hand.planning') : <FaultNote fault={faultOf(error)} />}
+      </div>
     );
   if (steps.length === 1)
     return (
@@ -31,7 +33,8 @@ export function HandSteps({ change, ...tracking }: HandStepsProps) {
       </div>
     );
   const { servers } = tracking.states.configuration;
-  const stopsBefore = (at: number): boolean => steps.slice(0, at).some(({ action }) => action.kind === 'stop');
+  const stopsBefore = (at: number): boolean =>
+    steps.slice(0, at).some(({ action }) => action.kind === 'stop');
   return (
     <>
       <p className={css.note}>{mt('byHand')}</p>
@@ -42,7 +45,11 @@ export function HandSteps({ change, ...tracking }: HandStepsProps) {
             {step.action.kind === 'restart' ? (
               <>
                 <Margins {...restartMargins(servers, change, stopsBefore(at))} />
-                <Restarts addresses={step.members} {...tracking} />
+                <Restarts
+                  addresses={step.members}
+                  extraVoter={change.next?.id ?? (stopsBefore(at) ? null : change.old)}
+                  {...tracking}
+                />
               </>
             ) : null}
           </li>

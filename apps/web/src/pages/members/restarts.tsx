@@ -10,6 +10,8 @@ import css from './members.module.css';
 export interface RestartsProps {
   /** The members, in the order of their restarts. */
   readonly addresses: readonly string[];
+  /** Id of the joining or leaving server whose vote the restarts need; null if there is none. */
+  readonly extraVoter: number | null;
   readonly states: MemberStates;
   /** When the restarts began, ms since 1970. */
   readonly since: string | undefined;
@@ -17,7 +19,7 @@ export interface RestartsProps {
 }
 
 /** Tracks a rolling restart: marks the members that have restarted, and the next one once all are in sync. */
-export function Restarts({ addresses, states: { views, inSync }, since, onGo }: RestartsProps) {
+export function Restarts({ addresses, extraVoter, states: { views, inSync }, since, onGo }: RestartsProps) {
   const mt = useMembersTexts();
   const skewMs = useStore(live, (now) => now.skewMs);
   const members = useStore(live, (now) => now.ensemble?.members);
@@ -39,6 +41,9 @@ export function Restarts({ addresses, states: { views, inSync }, since, onGo }: 
   const next = isReady ? ids.find((id) => !isDone(id)) : undefined;
   return (
     <div className={css.restarts}>
+      {extraVoter === null || inSync.has(extraVoter) ? null : (
+        <p className={css.lost}>{mt('hand.extraVoter', { id: extraVoter })}</p>
+      )}
       {ids.map((id) => (
         <p key={id} data-testid={`restart-${id}`} data-done={isDone(id)}>
           {mt('hand.server', { id })} {id === next ? <strong>{mt('hand.next')}</strong> : null}

@@ -64,10 +64,11 @@ export const zh: Record<keyof typeof en, Message> = {
   alone: '这是单台服务器，没有可变更的成员。',
   embedded: '此集群由 Vivarium 自己启动，不能增减成员。要规划成员变更，请连接在 Vivarium 之外运行的集群。',
   addEnsemble: '连接集群…',
-  byHand:
-    '此集群没有设置 reconfigEnabled=true，变更成员需要重启。完成最后一步之前，请不要关闭此页面。',
+  byHand: '此集群没有设置 reconfigEnabled=true，变更成员需要重启。完成最后一步之前，请不要关闭此页面。',
   'hand.planning': '正在规划步骤…',
   'hand.server': ({ id }) => `服务器 ${id}`,
+  'hand.extraVoter': ({ id }) =>
+    `Vivarium 未观测到服务器 ${id} 已同步。每次重启前，请在它的机器上确认它正在服务。`,
   'hand.next': '（接下来重启这一台）',
   'hand.since': '跟踪重启',
   'hand.begin': '请在第一次重启前点击“跟踪重启”，之后 Vivarium 会标出已重启的成员。',

@@ -1,5 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import { marginOf, planOf, readConfiguration, restartMargins, votersAfter } from '../../../src/pages/members/plan.ts';
+import {
+  marginOf,
+  planOf,
+  readConfiguration,
+  restartMargins,
+  votersAfter,
+} from '../../../src/pages/members/plan.ts';
 
 const THREE = [1, 2, 3].map((id) => `server.${id}=zk${id}:2888:3888:participant;0.0.0.0:2181`);
 const OBSERVER = 'server.9=zk9:2888:3888:observer;0.0.0.0:2181';
@@ -76,7 +82,11 @@ describe('the plan of a change of the members', () => {
 describe('the margins of a rolling restart', () => {
   it('leaves no spare voter while one of three is replaced', () => {
     const change = { old: 3, next: { ...next, id: 3 } };
-    expect(restartMargins(configured(...THREE).servers, change, true)).toEqual({ during: 0, after: 1, voters: 3 });
+    expect(restartMargins(configured(...THREE).servers, change, true)).toEqual({
+      during: 0,
+      after: 1,
+      voters: 3,
+    });
   });
 
   it('counts the vote of a removed server until it is stopped', () => {

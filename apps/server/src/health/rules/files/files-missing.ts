@@ -65,18 +65,23 @@ export const filesMissing = defineRule({
     const serving = judged.filter(isServing).map(({ address }) => address);
     const stored = all.filter(({ member }) => serving.includes(member.address));
     const emptied = stored.filter(areTooSmall);
-    const small = stored.filter((each) => !emptied.includes(each) && mayLackLogs(each) && !hasSmallLogs(each));
+    const small = stored.filter(
+      (each) => !emptied.includes(each) && mayLackLogs(each) && !hasSmallLogs(each),
+    );
     const undecided = small
       .filter((each) => !looksEmptied(each))
-      .map(({ member: { name } }) => ({ reason: say((t) => t.undecided(name)), members: [name] }));
-    const gaps = [...gapsOf(storedFiles), ...undecided];
-    const doubts = small.filter(looksEmptied)
-      .map(({ member, logBytes }) => ({
-        ...aboutMember(member),
-        level: 'soon' as const,
-        words: say((t) => t.doubt(member.name, logBytes)),
-        ...lookAt('ls version-2/log.*'),
+      .map(({ member: { name } }) => ({
+        reason: say((t) => t.undecided(name)),
+        members: [name],
+        withholdsVerdict: true,
       }));
+    const gaps = [...gapsOf(storedFiles), ...undecided];
+    const doubts = small.filter(looksEmptied).map(({ member, logBytes }) => ({
+      ...aboutMember(member),
+      level: 'soon' as const,
+      words: say((t) => t.doubt(member.name, logBytes)),
+      ...lookAt('ls version-2/log.*'),
+    }));
     const members = emptied.map(({ member }) => member);
     const [only, ...more] = members;
     if (only === undefined) return { found: doubts, gaps };
