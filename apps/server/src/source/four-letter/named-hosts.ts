@@ -43,6 +43,8 @@ export class NamedHosts {
   readonly #options: NamedHostsOptions;
   readonly #silentUntilMs = new Map<string, number>();
   readonly #known = new Set<string>();
+  /** When each port first accepted a connection without answering in time. */
+  readonly #slowSinceMs = new Map<string, number>();
 
   constructor(options: NamedHostsOptions) {
     this.#options = options;
@@ -72,11 +74,10 @@ export class NamedHosts {
     const at = `${host}:${port}`;
     if (this.serversOn(host) === 0 || nowMs() < (this.#silentUntilMs.get(at) ?? 0)) return null;
     const address = await this.#addressOf(host, port);
-    const raw = address === undefined ? null : await bodyOf(address, port, path, route, costs);
+    const { raw, isSlow } = address === undefined ? NO_BODY : await bodyOf(address, port, path, route, costs);
     const json = raw === null ? null : parseExactJson(raw);
     if (raw === null || json === null || !(key in json)) {
-      const pauseMs = this.#known.has(at) ? ASK_KNOWN_AGAIN_MS : ASK_AGAIN_MS;
-      this.#silentUntilMs.set(at, nowMs() + pauseMs);
+      this.#silentUntilMs.set(at, nowMs() + this.#pauseMs(at, isSlow, nowMs()));
       return null;
     }
     this.#known.add(at);
@@ -99,6 +100,18 @@ export class NamedHosts {
     });
   }
 
+  /**
+   * Returns the delay after a failure. An AdminServer can take seconds for its first answer, so a slow port is retried
+   * soon. The delay then doubles, because the port may belong to a program that never answers.
+   */
+  #pauseMs(at: string, isSlow: boolean, nowMs: number): number {
+    if (this.#known.has(at)) return ASK_KNOWN_AGAIN_MS;
+    if (!isSlow) return ASK_AGAIN_MS;
+    const sinceMs = this.#slowSinceMs.get(at) ?? nowMs;
+    this.#slowSinceMs.set(at, sinceMs);
+    return Math.min(ASK_KNOWN_AGAIN_MS + nowMs - sinceMs, ASK_AGAIN_MS);
+  }
+
   async #addressOf(host: string, port: number): Promise<string | undefined> {
     const { ownPorts, route } = this.#options;
     // Through a proxy, the name is resolved at the far end, where the dashboard's own ports are not.
@@ -106,20 +119,33 @@ export class NamedHosts {
   }
 }
 
-/** Sends a GET request. Returns the response body if the status is 200, otherwise null. Does not follow redirects. */
+interface Body {
+  /** Null unless the status is 200 and the whole body arrived. */
+  readonly raw: string | null;
+  /** Whether the port accepted the connection, and the time then ran out. */
+  readonly isSlow: boolean;
+}
+
+const NO_BODY: Body = { raw: null, isSlow: false };
+
+/** Sends a GET request. Does not follow redirects. */
 async function bodyOf(
   host: string,
   port: number,
   path: string,
   route: Route,
   costs: AnswerCost[],
-): Promise<string | null> {
+): Promise<Body> {
   const startedMs = performance.now();
   const chunks: Buffer[] = [];
   let bytes = 0;
+  let isConnected = false;
+  const signal = AbortSignal.timeout(TIMEOUT_MS);
   const isWhole = await new Promise<boolean>((resolve) => {
-    const signal = AbortSignal.timeout(TIMEOUT_MS);
-    const createConnection = () => dial({ host, port }, route);
+    const createConnection = () =>
+      dial({ host, port }, route).once('connect', () => {
+        isConnected = true;
+      });
     const request = get({ host, port, path, signal, createConnection }, (response) => {
       const isOk = response.statusCode === 200;
       response.on('data', (chunk: Buffer) => {
@@ -133,5 +159,6 @@ async function bodyOf(
     request.on('error', () => resolve(false));
   });
   if (bytes > 0) costs.push({ bytes, tookMs: performance.now() - startedMs, isCutOff: !isWhole });
-  return isWhole ? Buffer.concat(chunks).toString('utf8') : null;
+  const raw = isWhole ? Buffer.concat(chunks).toString('utf8') : null;
+  return { raw, isSlow: isConnected && signal.aborted };
 }

@@ -3,7 +3,7 @@ import type { AddressInfo } from 'node:net';
 import type { BlastRadius, SessionList, WatchList, WordView } from '@vivarium/contract';
 import { parseSrvr } from '@vivarium/observe';
 import { because } from '@vivarium/timeline';
-import { afterAll, beforeAll, expect, it } from 'vitest';
+import { afterAll, beforeAll, expect, it, onTestFinished, vi } from 'vitest';
 import { askOrAdmin } from '../../../src/source/four-letter/admin-ask.ts';
 import { AdminServers } from '../../../src/source/four-letter/admin-server.ts';
 import { parseExactJson } from '../../../src/source/four-letter/exact-json.ts';
@@ -151,6 +151,25 @@ it('rarely asks a host without an AdminServer, and never a host that was not giv
   const own = new AdminServers(new NamedHosts({ ...options, ownPorts: () => [port] }), port);
   expect([await own.ask(at, 'mntr'), requests]).toEqual([null, 3]);
   await new Promise((resolve) => other.close(resolve));
+});
+
+it('retries a port that answers too late after 10 s, and then ever more rarely', async () => {
+  let timeout = new AbortController();
+  const timeouts = vi.spyOn(AbortSignal, 'timeout').mockImplementation(() => timeout.signal);
+  onTestFinished(() => timeouts.mockRestore());
+  let seconds = 0;
+  const askedAt: number[] = [];
+  const slow = createServer(() => {
+    askedAt.push(seconds);
+    timeout.abort();
+    timeout = new AbortController();
+  });
+  onTestFinished(() => void slow.close());
+  const at = { host: '127.0.0.1', port: 1 };
+  const hosts = new NamedHosts({ named: [at], ownPorts: () => [], nowMs: () => seconds * 1_000 });
+  const servers = new AdminServers(hosts, await listening(slow));
+  for (; seconds < 2_000; seconds += 1) await servers.ask(at, 'mntr');
+  expect(askedAt).toEqual([0, 10, 30, 70, 150, 310, 630, 1_230, 1_830]);
 });
 
 it('matches an AdminServer to the right one of several servers on its host', async () => {
