@@ -9,7 +9,8 @@ import type { ProblemKind } from '@vivarium/contract';
 import type { EnsembleClients } from './ensemble-clients.ts';
 import type { CheckSteps, Problem } from './server-check.ts';
 
-const LOGIN_MS = 1_500;
+/** A login takes several round trips, for TCP, TLS and SASL, and a write to the disks of a quorum. */
+const LOGIN_MS = 5_000;
 /** Longer than the client waits for DNS and for a KDC, so that a silent KDC is reported as such. */
 const KERBEROS_LOGIN_MS = 20_000;
 
