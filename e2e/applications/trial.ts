@@ -87,9 +87,8 @@ export class Trial {
   }
 
   async leaderKilled(): Promise<string> {
-    const { members } = await this.#dashboard.view();
-    const member = members.find(({ mode }) => mode === 'leader')?.id;
-    if (member === undefined) throw new Error('no member leads');
+    const { standing } = await this.#dashboard.until('a leader', (view) => view.standing.leader !== null);
+    const member = standing.leader;
     await this.#dashboard.post('/api/ensemble/control', { action: 'kill', member });
     await this.#expectQuiet(QUIET_MS);
     await this.#untilWorking();

@@ -148,8 +148,10 @@ async function readPage(scene: Scene, browser: Browser): Promise<{ verdict: stri
 
 /** Every member has the write from before and a new one, and no session is left whose end would repeat the outage. */
 async function expectServing(scene: Scene): Promise<void> {
-  const modes = await Promise.all(scene.members.map((member) => member.mode()));
-  assert.deepEqual(modes.sort(), ['follower', 'follower', 'leader']);
+  await scene.until('one member leads and two follow', async () => {
+    const modes = await Promise.all(scene.members.map((member) => member.mode()));
+    return modes.sort().join() === 'follower,follower,leader';
+  });
   await scene.client(32).create('/after', 'new');
   for (const { address } of scene.members) {
     const client = new ZooKeeper(address, { sessionTimeoutMs: 40_000, requestDeadlineMs: PATIENCE_MS });

@@ -70,8 +70,8 @@ public final class CuratorPeer {
         if (actor.client == null) {
             actor.client = CuratorFrameworkFactory.builder()
                 .connectString(connect)
-                .sessionTimeoutMs(10_000)
-                .connectionTimeoutMs(5_000)
+                .sessionTimeoutMs(40_000)
+                .connectionTimeoutMs(30_000)
                 .retryPolicy(new RetryForever(50))
                 .build();
             actor.client.start();

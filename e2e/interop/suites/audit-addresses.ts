@@ -19,9 +19,9 @@ export const auditAddressesSuite: Suite = {
   async run(report) {
     const ensemble = await startEnsemble({
       members: ['apache', 'apache'],
-      tickTimeMs: 500,
       label: 'audit-addresses',
-      config: { 'audit.enable': 'true' },
+      // Block `cons`, from which the dashboard would also learn the address of a connected client.
+      config: { 'audit.enable': 'true', '4lw.commands.whitelist': 'srvr,conf,mntr' },
     });
     try {
       // These servers have no separate audit log file: their audit entries are in server.log.

@@ -1,5 +1,5 @@
 import { strict as assert } from 'node:assert';
-import { cpSync, existsSync, readdirSync } from 'node:fs';
+import { cpSync, readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { ZooKeeper } from '@vivarium/client';
 import {
@@ -11,8 +11,9 @@ import {
   run,
   startEnsemble,
   startServer,
+  vivariumCommand,
 } from '../../harness/index.ts';
-import { backup, killedWhen, verified } from '../backup-command.ts';
+import { backup, verified } from '../backup-command.ts';
 import type { Suite, SuiteReport } from '../report.ts';
 
 const APACHE = 'apache-3.9.6';
@@ -128,12 +129,24 @@ async function fillDisk(report: SuiteReport, address: string, zk: ZooKeeper): Pr
   }
 }
 
+/** Preloaded into the command: kills it once it writes a snapshot. Another process could miss that moment. */
+const KILLER = `
+const { existsSync, readdirSync } = require('node:fs');
+const to = process.env.WATCHED_FOLDER;
+const isWriting = (name) => name.startsWith('.') && existsSync(to + '/' + name + '/version-2');
+setInterval(() => readdirSync(to).some(isWriting) && process.kill(process.pid, 'SIGKILL'), 2).unref();
+`;
+
 async function kill(address: string): Promise<void> {
   const to = freshDirectory('killed-backups');
   const flags = ['--connect', address, '--to', to, '--keep', '0'];
   const first = await verified(...flags);
-  const isWriting = (name: string) => name.startsWith('.') && existsSync(join(to, name, 'version-2'));
-  await killedWhen(() => readdirSync(to).some(isWriting), ...flags);
+  const killer = join(freshDirectory('killer'), 'killer.cjs');
+  writeFileSync(killer, KILLER);
+  const args = [...vivariumCommand.args, 'backup', '--admin-port', '0', ...flags];
+  const env = { NODE_OPTIONS: `--require ${killer}`, WATCHED_FOLDER: to };
+  const { code, stderr } = await run(vivariumCommand.file, args, { env, timeoutMs: 600_000 });
+  assert.equal(code, null, stderr);
   const { backups } = await backup('--to', to, '--list');
   assert.deepEqual(
     backups.map(({ id, state }) => [id, state]),

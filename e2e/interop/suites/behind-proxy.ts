@@ -2,7 +2,7 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { fileURLToPath } from 'node:url';
-import { expect, type Page } from '@playwright/test';
+import { expect as expectAtOnce, type Page } from '@playwright/test';
 import { ZooKeeper } from '@vivarium/client';
 import { startChromium } from '../../harness/chromium.ts';
 import { freePort, freshDirectory, run, spawnGroup, startServer } from '../../harness/index.ts';
@@ -14,6 +14,7 @@ import { checkProxyFaults } from './proxy-faults.ts';
 
 const LAUNCHER = fileURLToPath(new URL('../../../apps/cli/bin/vivarium.js', import.meta.url));
 const PATIENCE_MS = 60_000;
+const expect = expectAtOnce.configure({ timeout: PATIENCE_MS });
 const PASSWORD = 'correct horse battery';
 /** The proxy connects from this address, and everybody else from 127.0.0.1. */
 const PROXY = '127.0.0.2';
@@ -50,9 +51,7 @@ export const behindProxySuite: Suite = {
     const other = new ZooKeeper(member.address);
     try {
       await other.connect();
-      await expect
-        .poll(() => events.some(({ event }) => event === 'ensemble-started'), { timeout: PATIENCE_MS })
-        .toBe(true);
+      await expect.poll(() => events.some(({ event }) => event === 'ensemble-started')).toBe(true);
       const context = await browser.newContext({ locale: 'en-US', ignoreHTTPSErrors: true });
       const page = await context.newPage();
       page.setDefaultTimeout(PATIENCE_MS);
@@ -93,9 +92,9 @@ async function visit(
   await report.check('changes arrive through the proxy by the socket', async () => {
     const row = (path: string) => page.locator(`[role=treeitem][data-path="${path}"]`);
     await other.create('/seen', 'new');
-    await expect(row('/seen')).toBeVisible({ timeout: PATIENCE_MS });
+    await expect(row('/seen')).toBeVisible();
     await other.delete('/seen');
-    await expect(row('/seen')).toHaveCount(0, { timeout: PATIENCE_MS });
+    await expect(row('/seen')).toHaveCount(0);
   });
   await report.check('links and a reload stay below the path', async () => {
     for (const area of ['ensemble', 'activity', 'sessions']) {

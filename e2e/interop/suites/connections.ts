@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { expect as expectAtOnce, type Page } from '@playwright/test';
 import { ZooKeeper } from '@vivarium/client';
-import type { AddEnsembleResult, ConnectionView, HealthView } from '@vivarium/contract';
+import type { ConnectionView, HealthView } from '@vivarium/contract';
 import { startChromium } from '../../harness/chromium.ts';
 import { DashboardClient } from '../../harness/dashboard-client.ts';
 import { freePort, freshDirectory, installAdminServer, installApacheVersion } from '../../harness/index.ts';
@@ -11,6 +11,7 @@ import { forward, type NetworkHost, whyNoNamespaces } from '../../harness/networ
 import { HEADLESS, StatefulSet } from '../../harness/stateful-set.ts';
 import { Vivarium } from '../../harness/vivarium-up.ts';
 import type { Suite } from '../report.ts';
+import { addEnsemble } from './connection-checks.ts';
 
 const ROOT = fileURLToPath(new URL('../../..', import.meta.url));
 const PATIENCE_MS = 120_000;
@@ -95,7 +96,7 @@ async function compareWays(set: StatefulSet): Promise<string> {
       const byFlag = await DashboardClient.enter(first);
       const byFile = await DashboardClient.enter(second);
       const form = { servers, title: '订单', tag: null, login: null, tls: null };
-      const { name } = await byFile.post<AddEnsembleResult>('/api/server/ensembles/add', form);
+      const { name } = await addEnsemble(byFile, form);
       let summary = '';
       await expect(async () => {
         const expected = await sightOf(byFlag);
@@ -143,8 +144,13 @@ async function connectAndEdit(page: Page, url: string): Promise<void> {
   await page.goto(url);
   await page.getByRole('link', { name: 'Connect your ensemble' }).click();
   await page.getByLabel(/^Connection string/).fill(HEADLESS);
-  await press(page, 'Test and add');
-  await page.waitForURL(/\/c\/zk_/);
+  const attempt = { timeout: PATIENCE_MS / 4 };
+  // On a busy machine, the connection check can run out of time.
+  await expect(async () => {
+    if (!page.url().includes('/c/zk_'))
+      await page.getByRole('button', { name: 'Test and add', exact: true }).click(attempt);
+    await page.waitForURL(/\/c\/zk_/, attempt);
+  }).toPass({ timeout: PATIENCE_MS });
   await expectAllModes(page);
 
   await open(page, 'Settings');

@@ -64,6 +64,7 @@ export async function edit(dashboard: DashboardClient, other: ZooKeeper): Promis
   expectText('/edited after the undo', await readNode(dashboard, '/edited'), 'one');
   const { stat } = await readNode(dashboard, '/edited');
   await dashboard.post('/api/tree/delete', { ...seen, version: stat.version });
+  await other.sync('/');
   if ((await other.exists('/edited')) !== null) throw new Error('/edited is not deleted');
 }
 
@@ -88,6 +89,7 @@ export async function bulk(dashboard: DashboardClient, other: ZooKeeper): Promis
   const plan = await dashboard.job('/api/bulk/delete-plan', { path: '/bulk' });
   const body = { plan: plan.id, digest: plan.digest, typedName: 'bulk', guard: GUARD };
   const deleted = await dashboard.job('/api/bulk/delete', body);
+  await other.sync('/');
   if ((await other.exists('/bulk')) !== null) throw new Error('/bulk is not deleted');
   await undo(dashboard, deleted.undo);
   await expectTree(other, '/bulk');

@@ -114,8 +114,9 @@ class Trial {
   async #begin(): Promise<DashboardClient> {
     this.#vivarium = await Vivarium.on(0, this.#dir, ['--no-demo', '--connect', this.#address]);
     this.#dashboard = await DashboardClient.enter(this.#vivarium);
-    await this.#dashboard.until('a connected member', ({ members }) =>
-      members.some(({ mode }) => mode !== null),
+    await this.#dashboard.until(
+      'a session and a mode',
+      ({ client, members }) => client.state === 'connected' && members.some(({ mode }) => mode !== null),
     );
     return this.#dashboard;
   }

@@ -95,6 +95,7 @@ async function tryImport(): Promise<void> {
   const server = await Vivarium.start();
   try {
     const dashboard = await DashboardClient.enter(server);
+    await dashboard.until('a session', ({ client }) => client.state === 'connected');
     const { upload } = await dashboard.post<{ readonly upload: string }>(
       '/api/transfer/upload',
       example('guide/import.md', 'data of /shop/db itself'),

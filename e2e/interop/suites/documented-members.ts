@@ -60,7 +60,11 @@ export async function tryMoveFromApache(): Promise<void> {
     await shell(cwd, `JMXDISABLE=true ${apache} start ${configPath}`, {});
     await untilMode(port, 'standalone');
     await withClient(port, (client) => client.create('/kept', null));
-    await shell(cwd, move, {});
+    const [stop = '', start = ''] = move.split('\n');
+    await shell(cwd, stop, {});
+    // Apache's script returns a second after its signal, whether the server has ended or not.
+    await untilPrinted(() => fourLetterWord(port, 'srvr').catch(String), 'ECONNREFUSED');
+    await shell(cwd, start, {});
     await expectChildren(port, 'kept zookeeper');
   } finally {
     // Apache's server and ours use the same pid file, so this stops whichever is running.

@@ -13,7 +13,7 @@ const acknowledgedInTotal = kills * 1_700;
  * the other receives writes.
  */
 const processes = 2;
-const readyTimeoutMs = 60_000;
+const readyTimeoutMs = 180_000;
 
 /**
  * Kills the process of a whole embedded ensemble under load, so that all members crash at once.

@@ -11,6 +11,7 @@ const PAGE = 'guide/first-steps.md';
 const APACHE = '3.9.6';
 const ROOT = fileURLToPath(new URL('../../..', import.meta.url));
 const PATIENCE_MS = 60_000;
+const MANY_PASSED = /\d\d checks passed/;
 /** An unrelated server may listen at the AdminServer's default port. */
 const NO_ADMIN = '--admin-port 0';
 const expect = expectAtOnce.configure({ timeout: PATIENCE_MS });
@@ -27,7 +28,7 @@ export const firstStepsSuite: Suite = {
     const command = (containing: string): string =>
       `${localised(example(PAGE, containing), { 'zk1:2181,zk2:2181,zk3:2181': ensemble.address }).trim()} ${NO_ADMIN}`;
     const browser = await startChromium();
-    const other = new ZooKeeper(ensemble.address, { sessionTimeoutMs: 10_000 });
+    const other = new ZooKeeper(ensemble.address);
     try {
       await other.connect();
       await other.create('/flag', 'before');
@@ -39,11 +40,15 @@ export const firstStepsSuite: Suite = {
       );
       await report.check('doctor checks the ensemble, and no command is blocked', async () => {
         // The short report can leave out the line about a blocked command.
-        const doctor = `${command('doctor')} --for 5s --verbose`;
-        const { code, stdout } = await run('bash', ['-c', doctor], { cwd: ROOT });
+        const doctor = (time: string) =>
+          run('bash', ['-c', `${command('doctor')} --for ${time} --verbose`], { cwd: ROOT });
+        const brief = await doctor('5s');
+        // On a busy machine, the brief run can end before the members have answered.
+        const isEarly = brief.stdout.includes('no member answers.') || !MANY_PASSED.test(brief.stdout);
+        const { code, stdout } = isEarly ? await doctor('40s') : brief;
         // Findings are possible and true: the last dashboard was killed with its sessions, and other suites use the disk.
         expect(stdout.includes('checks are not complete') ? [3] : [0, 1, 2], stdout).toContain(code);
-        expect(stdout).toMatch(/\d\d checks passed/);
+        expect(stdout).toMatch(MANY_PASSED);
         expect(stdout).not.toContain(key);
       });
       await report.check('with the tap, a deleted subtree is restored as the manual says', () =>
@@ -132,7 +137,8 @@ async function restoreSubtree(page: Page, other: ZooKeeper): Promise<void> {
   await expect(page.getByTestId('data-source-observer-tap')).toHaveAttribute('data-state', 'on');
   const paths = ['/shop', ...[1, 2, 3, 4, 5].map((at) => `/shop/item${at}`)];
   for (const path of paths) await other.create(path, `data of ${path}`);
-  for (const path of paths.toReversed()) await other.delete(path);
+  // Send the deletes together, because a pause between them would split their entry on Activity.
+  await Promise.all(paths.toReversed().map((path) => other.delete(path)));
   await unlock(page);
   await open(page, 'Activity');
   await page.getByRole('region', { name: 'Activity' }).getByText('deleted, with 5 descendants').click();

@@ -1,7 +1,8 @@
 import assert from 'node:assert/strict';
 import { writeFileSync } from 'node:fs';
 import { createInterface } from 'node:readline';
-import type { NodeView, ProblemKind } from '@vivarium/contract';
+import { setTimeout as delay } from 'node:timers/promises';
+import type { NodeView } from '@vivarium/contract';
 import { DashboardClient } from '../../harness/dashboard-client.ts';
 import {
   freePort,
@@ -14,6 +15,7 @@ import {
 import { startServe, terminate, Vivarium } from '../../harness/vivarium-up.ts';
 import type { Kdc } from '../kdc.ts';
 import type { SuiteReport } from '../report.ts';
+import { expectProblem } from './connection-checks.ts';
 
 /** A znode that only `sasl:hbase` may read, and its data. */
 export const PATH = '/replication';
@@ -30,8 +32,8 @@ export interface Setting {
 }
 
 /**
- * Tests `vivarium up` and `vivarium serve`. `meanwhile` runs while they are logged in; it waits for the short tickets to
- * expire, and then calls `restart`.
+ * Tests `vivarium up` and `vivarium serve`. `meanwhile` runs while they are logged in; it calls `restart`, which stops
+ * the server until the short tickets have expired.
  */
 export async function dashboardsOf(
   setting: Setting,
@@ -50,14 +52,16 @@ export async function dashboardsOf(
     const ahead = await up(['--ticket-cache', await kdc.kinit('hbase', 'ahead.cache')], fastClock);
     const team = await serve(setting, ends);
     await report.check('vivarium up logs in with a keytab', () => reads(byKeytab));
-    await report.check('the page names a clock that is off', () => names(ahead, 'kerberosClock'));
+    await report.check('the page names a clock that is off', () => expectProblem(ahead, 'kerberosClock'));
     await report.check('the terminal names a wrong principal', async () => {
       const flags = ['--connect', server.address, '--keytab', kdc.keytab('hbase'), '--principal', 'hbsae'];
       assert.match(await firstWarningOf(flags, kdc), /no valid key.*hbsae@/);
     });
-    await report.check('the page names a wrong principal', () => names(team.at('wrong'), 'kerberosKeytab'));
+    await report.check('the page names a wrong principal', () =>
+      expectProblem(team.at('wrong'), 'kerberosKeytab'),
+    );
     await report.check('the page names a missing ticket, and logs in after kinit', async () => {
-      await names(team.at('cache'), 'kerberosNoTicket');
+      await expectProblem(team.at('cache'), 'kerberosNoTicket');
       await kdc.kinit('hbase', 'serve.cache');
       await reads(team.at('cache'));
     });
@@ -69,6 +73,8 @@ export async function dashboardsOf(
     await meanwhile(async () => {
       await server.kill();
       await byKeytab.until('no session', ({ client }) => client.state !== 'connected');
+      // Wait while the server is down, because each further session of the dashboard may fetch a fresh ticket.
+      await delay((SHORT_LIFE_S + 1) * 1_000);
       before = kdc.ticketsOf('hbase/dashboard');
       await server.start();
     });
@@ -139,13 +145,4 @@ async function reads(dashboard: DashboardClient): Promise<void> {
   await dashboard.until('a session', ({ client }) => client.state === 'connected');
   const { data } = await dashboard.get<NodeView>('/api/tree/node', { path: PATH });
   assert.equal(Buffer.from(data, 'base64').toString(), SECRET);
-}
-
-async function names(dashboard: DashboardClient, kind: ProblemKind): Promise<void> {
-  // On a busy machine, the first attempt can time out.
-  const { client } = await dashboard.until(
-    'a cause',
-    ({ client: { problem } }) => problem !== undefined && problem.kind !== 'noAnswer',
-  );
-  assert.equal(client.problem?.kind, kind, JSON.stringify(client.problem));
 }

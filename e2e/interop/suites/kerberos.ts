@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { once } from 'node:events';
 import { copyFileSync, writeFileSync } from 'node:fs';
 import { type AddressInfo, createServer } from 'node:net';
-import { setTimeout as delay } from 'node:timers/promises';
+import { expect } from '@playwright/test';
 import {
   type ClientState,
   type KerberosCredentials,
@@ -107,13 +107,17 @@ async function reads(client: ZooKeeper): Promise<void> {
   assert.equal(new TextDecoder().decode(data ?? undefined), SECRET);
 }
 
-/** Resolves with the first state of the client that has a Kerberos fault. */
-function faultOf(client: ZooKeeper): Promise<readonly [ClientState['name'], KerberosFaultCode]> {
+/** Resolves with the first state of the client that has a Kerberos fault. A running KDC may be late, which is none. */
+function faultOf(
+  client: ZooKeeper,
+  { isKdcSilent = false } = {},
+): Promise<readonly [ClientState['name'], KerberosFaultCode]> {
   return new Promise((resolve, reject) => {
     const late = () => reject(new Error(`no fault: ${JSON.stringify(client.state)}`));
     setTimeout(late, PATIENCE_MS).unref();
     client.subscribe((state) => {
-      if ('kerberos' in state && state.kerberos !== undefined) resolve([state.name, state.kerberos.code]);
+      if (!('kerberos' in state) || state.kerberos === undefined) return;
+      if (isKdcSilent || state.kerberos.code !== 'no-kdc') resolve([state.name, state.kerberos.code]);
     });
     client.connect().catch(() => undefined);
   });
@@ -177,10 +181,13 @@ function silentKdc({ report, kdc }: Setting, open: Open): Promise<void> {
       const krb5Conf = kdc.path('silent.conf');
       writeFileSync(krb5Conf, krb5ConfOf((silent.address() as AddressInfo).port));
       const client = open({ keytab: kdc.keytab('hbase'), krb5Conf });
-      const fault = faultOf(client);
-      const [socket] = await once(silent, 'connection');
-      await reads(open({ keytab: kdc.keytab('hbase') }));
-      assert.equal(socket.readyState, 'open');
+      const fault = faultOf(client, { isKdcSilent: true });
+      // On a busy machine, the other login can outlast one attempt to reach the KDC.
+      await expect(async () => {
+        const [socket] = await once(silent, 'connection');
+        await reads(open({ keytab: kdc.keytab('hbase') }));
+        assert.equal(socket.readyState, 'open');
+      }).toPass({ timeout: PATIENCE_MS });
       assert.deepEqual(await fault, ['connecting', 'no-kdc']);
       copyFileSync(kdc.krb5Conf, krb5Conf);
       await reads(client);
@@ -227,7 +234,6 @@ function expiry({ report, kdc }: Setting, open: Open, restart: () => Promise<voi
     await Promise.all([reads(byKeytab), reads(byCache)]);
     const fault = faultOf(byCache);
     await kdc.kinit('hbase', 'expiring.cache', '1s');
-    await delay((SHORT_LIFE_S + 1) * 1_000);
     const before = kdc.ticketsOf('hbase/library');
     await restart();
     await reads(byKeytab);

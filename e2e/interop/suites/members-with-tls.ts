@@ -41,7 +41,6 @@ async function changeToTls(report: SuiteReport): Promise<void> {
   });
   const ensemble = await startEnsemble({
     members: [subject, `apache-${VERSION}`, subject],
-    tickTimeMs: 500,
     label: 'members-with-tls',
     // Turn `fips-mode` off, so that Apache's members also verify host names.
     config: { preAllocSize: '1024', 'fips-mode': 'false', portUnification: 'true' },

@@ -20,6 +20,10 @@ export async function checkProxyFaults(report: SuiteReport, page: Page, member: 
   const [own, port, folder] = [await freePort(), await freePort(), freshDirectory('proxy-faults')];
   const origin = `http://127.0.0.1:${port}`;
   const server = serve(folder, own, origin, member);
+  let printed = '';
+  server.stdout?.on('data', (chunk) => {
+    printed += chunk;
+  });
   let lines = `proxy_pass http://127.0.0.1:${own}; proxy_set_header Host $http_host;`;
   const start = (ofSave: string) =>
     startNginx(
@@ -54,6 +58,7 @@ export async function checkProxyFaults(report: SuiteReport, page: Page, member: 
   try {
     for (const name of ['large', 'late', 'patient']) await other.create(`/${name}`, 'old');
     await untilServed();
+    await expect.poll(() => printed).toContain('"ensemble-started"');
     await report.check('the first account of a server from variables signs in', async () => {
       await page.goto(`${origin}/c/one/tree?path=/`);
       await submitSignIn(page, 'admin', PASSWORD);
@@ -101,5 +106,5 @@ function serve(folder: string, port: number, publicUrl: string, member: string) 
     VIVARIUM_SERVER_DATA_DIR: join(folder, 'data'),
     VIVARIUM_ADMIN_PASSWORD_FILE: join(folder, 'password'),
   };
-  return spawnGroup(process.execPath, [LAUNCHER, 'serve'], { env, stdio: ['ignore', 'ignore', 'inherit'] });
+  return spawnGroup(process.execPath, [LAUNCHER, 'serve'], { env, stdio: ['ignore', 'pipe', 'inherit'] });
 }

@@ -11,6 +11,7 @@ import {
   ZooKeeper,
 } from '@vivarium/client';
 import { Conversation, startServer } from '../../harness/index.ts';
+import { until } from '../../harness/until.ts';
 import { compileJava } from '../java-programs.ts';
 import type { Suite, SuiteReport } from '../report.ts';
 import { subject } from '../subject.ts';
@@ -27,8 +28,8 @@ const REFUSED_MS = 300;
 interface Both {
   /** Sends a command to Curator's process and resolves with its answer, without the leading recipe name. */
   readonly theirs: (line: string) => Promise<string>;
-  /** Waits until the output of Curator's process matches `until`, and resolves with the whole output. */
-  readonly heard: (until: RegExp) => Promise<string>;
+  /** Waits until the output of Curator's process matches `pattern`, and resolves with the whole output. */
+  readonly heard: (pattern: RegExp) => Promise<string>;
   readonly ours: () => Promise<ZooKeeper>;
 }
 
@@ -45,9 +46,9 @@ async function run(report: SuiteReport): Promise<void> {
         const printed = await curator.say(line, result, 60_000);
         return result.exec(printed)?.[1] ?? '';
       },
-      heard: (until) => curator.heard(until, 60_000),
+      heard: (pattern) => curator.heard(pattern, 60_000),
       ours: async () => {
-        const client = new ZooKeeper(server.address, { sessionTimeoutMs: 20_000 });
+        const client = new ZooKeeper(server.address, { sessionTimeoutMs: 40_000 });
         clients.push(client);
         await client.connect();
         return client;
@@ -138,6 +139,8 @@ async function latch({ ours, theirs }: Both): Promise<void> {
   const first = new LeaderElection(await ours(), '/latch', { id: 'ours-1' });
   const lease = await first.leading();
   same(await theirs('l1 latch /latch'), 'started');
+  // Curator creates its node in the background, and must be in line before our second candidate.
+  await until('Curator is in line', async () => (await first.participants()).length === 2);
   same(await theirs(`l1 leads ${REFUSED_MS}`), 'leads false');
   same(await theirs('l1 leader'), 'leader ours-1');
   const second = new LeaderElection(await ours(), '/latch', { id: 'ours-2' });

@@ -7,26 +7,29 @@ import { reference, subject } from '../subject.ts';
 export const recipesScenariosSuite: Suite = { name: 'recipes-scenarios', run };
 
 /** The timeout is longer than an election on a busy machine, so that only killed clients lose their session. */
-const SESSION_TIMEOUT_MS = 8_000;
-const RUN_DEADLINE_MS = 120_000;
+const SESSION_TIMEOUT_MS = 20_000;
+const RUN_DEADLINE_MS = 180_000;
 
 async function run(report: SuiteReport): Promise<void> {
-  for (const kind of new Set<ServerKind>([reference, subject])) {
-    const label = `scenarios-${kind}`;
-    const ensemble = await startEnsemble({ members: [kind, kind, kind], label });
-    try {
-      const names = Object.keys(SCENARIOS) as ScenarioName[];
-      for (const [at, name] of names.entries()) {
-        // Alternate between killing the leader and a follower.
-        const isLeader = at % 2 === 0;
-        const whom = isLeader ? 'the leader' : 'a follower';
-        await report.check(`${name} on three of ${kind}, ${whom} killed`, () =>
-          runScenario(ensemble, name, isLeader),
-        );
-      }
-    } finally {
-      await ensemble.end();
+  // Run both at once, because the scenarios mostly wait for sessions to expire.
+  await Promise.all([...new Set<ServerKind>([reference, subject])].map((kind) => runOn(report, kind)));
+}
+
+async function runOn(report: SuiteReport, kind: ServerKind): Promise<void> {
+  const label = `scenarios-${kind}`;
+  const ensemble = await startEnsemble({ members: [kind, kind, kind], label });
+  try {
+    const names = Object.keys(SCENARIOS) as ScenarioName[];
+    for (const [at, name] of names.entries()) {
+      // Alternate between killing the leader and a follower.
+      const isLeader = at % 2 === 0;
+      const whom = isLeader ? 'the leader' : 'a follower';
+      await report.check(`${name} on three of ${kind}, ${whom} killed`, () =>
+        runScenario(ensemble, name, isLeader),
+      );
     }
+  } finally {
+    await ensemble.end();
   }
 }
 

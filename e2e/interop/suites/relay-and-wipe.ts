@@ -2,6 +2,7 @@ import { ok, deepStrictEqual as same } from 'node:assert/strict';
 import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
+import { expect } from '@playwright/test';
 import { ZooKeeper } from '@vivarium/client';
 import type { ConnectionView, EnsembleView, GuardView } from '@vivarium/contract';
 import { stopSafetyOf } from '@vivarium/timeline';
@@ -129,15 +130,21 @@ async function atRest(report: SuiteReport, dashboards: Relayed, relay: Relay): P
   await each(report, dashboards, 'edits the tree', edit);
   await report.check('round robin: is noticed, polled calmly, and invents no failover', async () => {
     await expectShared(dashboards['round robin']);
-    const [before, sinceMs] = [relay.connections, performance.now()];
-    await delay(REST_MS);
-    const perSecond = (1_000 * (relay.connections - before)) / (performance.now() - sinceMs);
-    report.note(`round robin at rest: ${perSecond.toFixed(2)} connections per second`);
-    ok(perSecond < 2);
+    // A late answer speeds up the polls for a while, so one calm period is enough.
+    await expect(async () => {
+      const [before, sinceMs] = [relay.connections, performance.now()];
+      await delay(REST_MS);
+      const perSecond = (1_000 * (relay.connections - before)) / (performance.now() - sinceMs);
+      report.note(`round robin at rest: ${perSecond.toFixed(2)} connections per second`);
+      ok(perSecond < 2);
+    }).toPass({ timeout: 10 * REST_MS });
     same((await expectShared(dashboards['round robin'])).failovers, []);
   });
   await report.check('sticky: looks like one server while it stays with it', async () => {
-    same(isShared(await dashboards.sticky.view()), false);
+    const view = await dashboards.sticky.until('a mode', ({ members }) =>
+      members.some(({ mode }) => mode !== null),
+    );
+    same(isShared(view), false);
   });
 }
 

@@ -14,13 +14,12 @@ import {
 import { Vivarium } from '../../harness/vivarium-up.ts';
 import { makeCertificates } from '../certificates.ts';
 import type { Suite, SuiteReport } from '../report.ts';
+import { expectProblem } from './connection-checks.ts';
 import { bulk, edit, listsSessions, removeBulk } from './dashboard-edits.ts';
 import { killLeader } from './killed-leader.ts';
 
 const VERSION = '3.9.6';
 const KIND = `apache-${VERSION}` as const;
-/** Time limit for the page to show the connection error, counted from when the dashboard starts serving. */
-const CAUSE_MS = 60_000;
 
 /**
  * Connects the dashboard to Apache servers with TLS, client certificates, enforced logins and a chroot. Each setup is
@@ -221,16 +220,9 @@ class Declarations {
       try {
         const openedMs = performance.now();
         const dashboard = await DashboardClient.enter(vivarium);
-        const { client } = await dashboard.until(
-          'a cause',
-          // On a busy machine, the first attempt can time out.
-          ({ client: { problem } }) =>
-            problem !== undefined && (problem.kind === kind || problem.kind !== 'noAnswer'),
-          CAUSE_MS,
-        );
+        await expectProblem(dashboard, kind);
         const tookMs = Math.round(performance.now() - openedMs);
-        this.#report.note(`${what}: ${client.problem?.kind} after ${tookMs} ms`);
-        if (client.problem?.kind !== kind) throw new Error(`named ${JSON.stringify(client.problem)}`);
+        this.#report.note(`${what}: ${kind} after ${tookMs} ms`);
       } finally {
         await vivarium.discard();
       }

@@ -91,13 +91,14 @@ async function withVersion(report: SuiteReport, version: string): Promise<void> 
     config: { '4lw.commands.whitelist': 'srvr' },
   });
   const vivarium = await Vivarium.start('--connect', ensemble.address);
-  const other = new ZooKeeper(ensemble.address, { sessionTimeoutMs: 10_000 });
+  const other = new ZooKeeper(ensemble.address);
   const check = (what: string, body: () => Promise<void>): Promise<void> =>
     report.check(`Apache ${version}: ${what}`, body);
   try {
     await other.connect();
     const dashboard = await DashboardClient.enter(vivarium);
     await check('modes are those of srvr', () => sameModes(dashboard, ensemble));
+    await dashboard.until('a session', ({ client }) => client.state === 'connected');
     await check('browse, create, set, delete and undo', () => edit(dashboard, other));
     await check('copy, delete with its undo, export and import of a subtree', () => bulk(dashboard, other));
     await check('an import writes what its plan showed, and keeps a later write', () =>
@@ -122,11 +123,13 @@ async function withVersion(report: SuiteReport, version: string): Promise<void> 
 }
 
 async function sameModes(dashboard: DashboardClient, ensemble: Ensemble): Promise<void> {
-  const modes = await ensemble.modes();
+  const modes = await Promise.all(
+    ensemble.members.map((member) => (member.server.pid === undefined ? undefined : member.untilServing())),
+  );
   await dashboard.until('modes equal to those of srvr', ({ members }) =>
-    ensemble.members.every(({ sid, server }) => {
+    ensemble.members.every(({ server }, at) => {
       const shown = members.find(({ address }) => address === server.address);
-      const mode = modes.get(sid);
+      const mode = modes[at];
       return mode === undefined ? shown?.state === 'down' : shown?.mode === mode && shown.state === 'up';
     }),
   );

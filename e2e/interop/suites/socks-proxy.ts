@@ -2,8 +2,9 @@ import assert from 'node:assert/strict';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
+import { expect } from '@playwright/test';
 import { ZooKeeper } from '@vivarium/client';
-import type { AddEnsembleResult, ConnectionView, EnsembleView, SessionList } from '@vivarium/contract';
+import type { ConnectionView, EnsembleView, SessionList } from '@vivarium/contract';
 import { DashboardClient } from '../../harness/dashboard-client.ts';
 import {
   type Ensemble,
@@ -19,9 +20,11 @@ import { Vivarium } from '../../harness/vivarium-up.ts';
 import { makeCertificates } from '../certificates.ts';
 import type { Suite, SuiteReport } from '../report.ts';
 import { SshTunnel } from '../ssh-tunnel.ts';
+import { addEnsemble } from './connection-checks.ts';
 import { edit } from './dashboard-edits.ts';
 
 const KIND = 'apache-3.9.6';
+const PATIENCE_MS = 120_000;
 
 const MODULE = 'org.apache.zookeeper.server.auth.DigestLoginModule required';
 const JAAS = `Server { ${MODULE} user_app="s3cret"; };
@@ -111,12 +114,13 @@ async function throughTunnel(report: SuiteReport, stage: Stage): Promise<void> {
   const args = ['--connect-config', file, '--probe', '--tap', '--admin-port', String(adminPort)];
   const env = { NODE_OPTIONS: `--require ${join(folder, 'recorder.cjs')}` };
   const vivarium = await Vivarium.on(0, freshDirectory('socks-dashboard'), args, env);
-  const other = new ZooKeeper(ensemble.address);
+  // Only member 3 has an AdminServer to list this session.
+  const other = new ZooKeeper(ensemble.member(3).server.address);
   try {
     const dashboard = await DashboardClient.enter(vivarium);
     await report.check('modes, browsing and editing, over TLS', async () => {
       const { members } = await dashboard.until('a leader', isLed);
-      const modes = await Promise.all(ensemble.voters.map((member) => member.mode()));
+      const modes = await Promise.all(ensemble.voters.map((member) => member.untilServing()));
       assert.deepEqual(
         members.map(({ mode }) => mode),
         modes,
@@ -125,8 +129,13 @@ async function throughTunnel(report: SuiteReport, stage: Stage): Promise<void> {
     });
     await report.check('probe and tap', () => untilObserved(dashboard));
     await report.check('the AdminServer answers for a blocked four-letter command', async () => {
-      const { sessions } = await dashboard.get<SessionList>('/api/sessions');
-      assert(sessions.some(({ member, address }) => member === 3 && address !== null));
+      await expect(async () => {
+        const { sessions, blind } = await dashboard.get<SessionList>('/api/sessions');
+        assert(
+          sessions.some(({ member, address }) => member === 3 && address !== null),
+          JSON.stringify(blind),
+        );
+      }).toPass({ timeout: PATIENCE_MS });
     });
     await report.check("vivarium cli with Kafka's properties and a JAAS file", async () => {
       const kafka = join(folder, 'server.properties');
@@ -143,7 +152,10 @@ async function throughTunnel(report: SuiteReport, stage: Stage): Promise<void> {
       await tunnel.close();
       const { members } = await dashboard.until(
         'the cause',
-        ({ client, standing }) => client.problem?.kind === 'proxyDown' && standing.verdict.kind === 'unknown',
+        ({ client, standing, members }) =>
+          client.problem?.kind === 'proxyDown' &&
+          standing.verdict.kind === 'unknown' &&
+          members.every(({ state }) => state !== 'up'),
       );
       assert.deepEqual(
         members.map(({ state }) => state),
@@ -170,7 +182,7 @@ async function throughTunnel(report: SuiteReport, stage: Stage): Promise<void> {
       assert.notEqual(standing.verdict.kind, 'unknown');
     });
     await report.check('a connection that is made on the page uses the proxy and TLS', async () => {
-      const { hosts, name } = await dashboard.post<AddEnsembleResult>('/api/server/ensembles/add', {
+      const { hosts, name } = await addEnsemble(dashboard, {
         servers: `localhost:${ensemble.voters[2]?.server.port}`,
         title: '',
         tag: null,
@@ -188,7 +200,7 @@ async function throughTunnel(report: SuiteReport, stage: Stage): Promise<void> {
     await report.check('an ensemble that is added with pasted files logs in by SASL', async () => {
       const servers = `ZK_HOST="${ensemble.voters[2]?.server.address}"\n${JAAS}`;
       const body = { servers, title: 'pasted', tag: null, login: null, tls: null, options: { adminPort: 0 } };
-      const { hosts } = await dashboard.post<AddEnsembleResult>('/api/server/ensembles/add', body);
+      const { hosts } = await addEnsemble(dashboard, body);
       assert.match(hosts[0]?.steps.find(({ step }) => step === 'login')?.text ?? '', /sasl:app/);
     });
   } finally {
@@ -198,7 +210,7 @@ async function throughTunnel(report: SuiteReport, stage: Stage): Promise<void> {
 
 /** Waits until the tap streams, and the probe has an answer of every member. */
 async function untilObserved(dashboard: DashboardClient): Promise<void> {
-  const deadline = performance.now() + 120_000;
+  const deadline = performance.now() + PATIENCE_MS;
   for (;;) {
     const { replica, means } = await dashboard.get<ConnectionView>('/api/connections');
     const probed = means.find(({ name }) => name === 'election-probe')?.members ?? [];

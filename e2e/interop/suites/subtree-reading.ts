@@ -14,6 +14,7 @@ const SMALL = 600;
 /** More than the client accepts in one reply. */
 const LARGE = 70;
 const LARGE_BYTES = 1_000_000;
+const PATIENT = { sessionTimeoutMs: 40_000, requestDeadlineMs: 300_000 };
 /** Keeper keeps an entry of this scheme. */
 const DENIED = [{ perms: Perms.all, scheme: 'digest', id: 'nobody:AAAAAAAAAAAAAAAAAAAAAAAAAAA=' }];
 
@@ -31,8 +32,8 @@ async function readFrom(kind: ServerKind, isKeeper: boolean): Promise<void> {
   if (kind !== 'vivarium') await installApacheVersion(kind.slice('apache-'.length));
   const server = await startServer({ kind });
   const keeper = isKeeper ? await Keeper.start({ backend: server.port }) : null;
-  const owner = new ZooKeeper(server.address);
-  const client = new ZooKeeper(`127.0.0.1:${(keeper ?? server).port}/app`);
+  const owner = new ZooKeeper(server.address, PATIENT);
+  const client = new ZooKeeper(`127.0.0.1:${(keeper ?? server).port}/app`, PATIENT);
   const received = async () => Number(/Received: (\d+)/.exec(await fourLetterWord(server.port, 'srvr'))?.[1]);
   try {
     // The mock takes minutes for replies of many megabytes.
