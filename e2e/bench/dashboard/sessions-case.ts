@@ -75,7 +75,7 @@ export async function measureSessions(stage: Stage, sizes: SessionsSizes, outcom
   const rowsMs: number[] = [];
   const groupMs: number[] = [];
   let bytes = 0;
-  for (let at = 0; at <= sizes.repetitions; at += 1) {
+  for (let at = 0; at < sizes.repetitions; at += 1) {
     const page = await stage.tree('/zookeeper');
     await page.waitForLoadState('networkidle');
     const list = page.waitForEvent('requestfinished', isList);
@@ -85,6 +85,7 @@ export async function measureSessions(stage: Stage, sizes: SessionsSizes, outcom
     groupMs.push(await clickToPaint(page, heading, `${LARGEST_GROUP} > :nth-child(${OPENED_ROWS})`));
     await page.close();
   }
+  addTime('click to first rows, first visit once the network is idle', rowsMs.slice(0, 1));
   addTime('click to first rows, later visits', rowsMs.slice(1));
   addTime('open the largest group', groupMs);
   const figure = `${(bytes / 1e6).toFixed(2)} MB`;

@@ -35,12 +35,16 @@ export interface SessionPagesDeps {
   readonly wallMs: () => number;
 }
 
+type Figures = Pick<SessionPage, 'counts' | 'clientsByMember' | 'expiring' | 'holders' | 'hosts'>;
+
 const keptMsOf = ({ pauseMs }: SessionReading): number => Math.round(pauseMs * OPEN_PAUSE_SHARE);
 
 /** Filters, groups, sorts and pages the session list. Keeps the last reading, so that paging does not ask the members. */
 export class SessionPages {
   readonly #deps: SessionPagesDeps;
   readonly #members = { askedAtMs: Number.NEGATIVE_INFINITY, names: new Map<string, string>() };
+  /** The figures of each reading's list, which are the same for all its pages. */
+  readonly #figures = new WeakMap<readonly SessionView[], Figures>();
   #latest: SessionReading | null = null;
   #lastKnown: SessionReading | null = null;
   /** The last reading that was asked for without any rows, to prepare for a visit. */
@@ -59,6 +63,8 @@ export class SessionPages {
     const { sessions, ...about } = list;
     const { blind, sources = [] } = current.list(withIds);
     const matches = q.trim() !== '' || by === 'none' ? await this.#search(reading, sessions, body) : null;
+    const figures = this.#figures.get(sessions) ?? figuresOf(list);
+    this.#figures.set(sessions, figures);
     return {
       ...about,
       blind,
@@ -68,16 +74,10 @@ export class SessionPages {
       hasSource: current.hasSource,
       isLastKnown: reading !== current,
       hasIds: withIds,
-      counts: countsOf(list),
-      clientsByMember: [...grouped(sessions, ({ member }) => member)].flatMap(([member, all]) =>
-        member === null ? [] : { member, count: all.filter(({ own }) => !own).length },
-      ),
+      ...figures,
       matches: matches && { count: matches.length, sessions: matches.slice(offset, offset + limit) },
       groups: matches === null && by !== 'none' ? this.#groups(list, by, body) : [],
       named: sessions.filter(({ alias }) => alias === chosen || also.includes(alias)),
-      expiring: expiringFirst(sessions),
-      holders: mostEphemerals(sessions),
-      hosts: busiestHosts(sessions, list.limits),
     };
   }
 
@@ -157,6 +157,19 @@ export class SessionPages {
       return { ...group, sessions: group.sessions.filter((session, at) => at < rows || isChosen(session)) };
     });
   }
+}
+
+function figuresOf(list: SessionList): Figures {
+  const { sessions, limits } = list;
+  return {
+    counts: countsOf(list),
+    clientsByMember: [...grouped(sessions, ({ member }) => member)].flatMap(([member, all]) =>
+      member === null ? [] : { member, count: all.filter(({ own }) => !own).length },
+    ),
+    expiring: expiringFirst(sessions),
+    holders: mostEphemerals(sessions),
+    hosts: busiestHosts(sessions, limits),
+  };
 }
 
 function countsOf({ sessions, readAtMs }: SessionList): SessionPage['counts'] {
