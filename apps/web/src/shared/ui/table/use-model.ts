@@ -1,10 +1,7 @@
-import { createSortedRowModel, rowSortingFeature, tableFeatures, useTable } from '@tanstack/react-table';
-import { type RefObject, useMemo, useState } from 'react';
+import { type RefObject, useState } from 'react';
 import { compareNames } from '../../path.ts';
 import { useSize } from '../use-size.ts';
 import type { CellValue, Column, CommonProps, Sort } from './types.ts';
-
-const features = tableFeatures({ rowSortingFeature, sortedRowModel: createSortedRowModel() });
 
 export type NamedColumn<Row> = Column<Row> & { readonly id: string };
 
@@ -32,6 +29,14 @@ function compareValues(a: CellValue, b: CellValue): number {
   return typeof a === 'number' && typeof b === 'number' ? a - b : compareNames(String(a), String(b));
 }
 
+/** Sorts by a column. In both directions, unknown values come last and equal ones keep their order. */
+function sorted<Row>(entries: readonly Entry<Row>[], value: (row: Row) => CellValue, sign: 1 | -1): Entry<Row>[] {
+  return entries
+    .map((entry) => ({ entry, by: value(entry.row) ?? null }))
+    .sort((a, b) => Number(a.by === null) - Number(b.by === null) || sign * compareValues(a.by, b.by))
+    .map(({ entry }) => entry);
+}
+
 /** Filters and sorts rows. */
 export function useModel<Row>(props: CommonProps<Row>, rows: readonly Row[]): Model<Row> {
   const { rowKey, onSort } = props;
@@ -51,24 +56,12 @@ export function useModel<Row>(props: CommonProps<Row>, rows: readonly Row[]): Mo
   const data = rows
     .map((row, from): Entry<Row> => ({ key: String(rowKey?.(row) ?? from), row, from }))
     .filter(({ row }) => words === null || fits(textOf(row)));
-  const by = columns.find(({ id, value }) => id === sort?.by && value !== undefined)?.id;
+  const value = columns.find(({ id }) => id === sort?.by)?.value;
   const desc = sort?.isDescending ?? false;
-  const sorting = useMemo(() => (by === undefined ? [] : [{ id: by, desc }]), [by, desc]);
-  const table = useTable<typeof features, Entry<Row>>({
-    features,
-    data,
-    state: { sorting },
-    columns: columns.map(({ id, value }) => ({
-      id,
-      accessorFn: ({ row }: Entry<Row>) => value?.(row) ?? undefined,
-      sortUndefined: 'last',
-      sortFn: (a, b) => compareValues(a.getValue(id), b.getValue(id)),
-    })),
-  });
   return {
     columns: columns.filter(({ hideBelow = 0 }) => size.width >= hideBelow),
     frame: columns.some(({ hideBelow }) => hideBelow !== undefined) ? frame : undefined,
-    entries: by === undefined ? data : table.getRowModel().rows.map(({ original }) => original),
+    entries: value === undefined ? data : sorted(data, value, desc ? -1 : 1),
     sort,
     sortBy: (id) => (onSort ?? setOwnSort)({ by: id, isDescending: id === sort?.by && !desc }),
     filter,
