@@ -220,7 +220,7 @@ it.each([
   const { findings, passed } = judge(openAcls, {
     treeWalk: { nodes: [{ path: '/', acl: OPEN_ACL }] },
     status: statusOf([member(1, { embedded, address: '127.0.0.1:2181' })]),
-    conf: [answersOf(1, { 0: new Map([['secureClientPort', tlsPort]]) })],
+    settings: [answersOf(1, { 0: new Map([['secureClientPort', tlsPort]]) })],
   });
   expect([findings.map(({ id }) => id), passed]).toEqual([ids, []]);
 });

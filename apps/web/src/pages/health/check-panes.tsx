@@ -34,16 +34,26 @@ export function UncheckedPane({ rules }: { readonly rules: readonly UncheckedRul
     <Pane title={ht('unchecked')} caption={rules.length}>
       {groupUnchecked(rules).map(({ rules: group, reasons, isOnSettings, settings }) => (
         <div key={group[0]?.rule} className={css.group}>
+          <div className={css.reason}>
+            {isOnSettings ? ht('unchecked.onSettings') : reasons.map(local).join(t('between.sentences'))}{' '}
+            {isOnSettings ? <SightLink /> : null}
+          </div>
           <ul className={`${css.checks} ${css.columns}`}>
             {group.map(({ rule, title }) => (
               <li key={rule}>
                 <CircleHelp {...ICON} />
-                <strong>{local(title)}</strong>
+                <span>{local(title)}</span>
               </li>
             ))}
           </ul>
-          <p>{reasons.map(local).join(t('between.sentences'))}</p>
-          {isOnSettings ? <SightLink /> : null}
+          {isOnSettings ? (
+            <details>
+              <summary>{ht('unchecked.reasons')}</summary>
+              {reasons.map((reason) => (
+                <p key={reason.en}>{local(reason)}</p>
+              ))}
+            </details>
+          ) : null}
           {settings.map((line) => (
             <Setting key={line} line={line} />
           ))}

@@ -38,6 +38,8 @@ export const zh: Record<keyof typeof en, Message> = {
   'explain.over': '后面的日志显示，服务器已从中恢复。',
 
   unchecked: '无法检查',
+  'unchecked.onSettings': '这些检查需要被禁用的四字命令，或需要启用 tap。',
+  'unchecked.reasons': '全部原因',
   setting: '在 zoo.cfg 中写入这一行并重启后即可检查：',
   logField: '在此连接中添加服务器日志文件即可检查：',
   flag: '用以下参数启动 Vivarium 即可检查：',

@@ -1,21 +1,24 @@
 import { useNavigate, useSearch } from '@tanstack/react-router';
 import { useProblems } from '../../shared/health/findings.ts';
 import { useTranslate } from '../../shared/i18n/language.ts';
-import { PastMembers } from '../../shared/past/past-members.tsx';
 import { useStore } from '../../shared/store.ts';
 import { live } from '../../shared/stores/live.ts';
+import { lazyPart } from '../../shared/ui/lazy-part.tsx';
 import { usePageTitle } from '../../shared/ui/page-title.ts';
+import { Part } from '../../shared/ui/part.tsx';
 import type { OverviewSearch } from '../../shared/url/page-search.ts';
 import { type PastMoment, usePastMoment } from '../../shared/url/past-moment.ts';
 import { ApplicationsPane } from './applications-pane.tsx';
 import { AttentionPane } from './attention/attention-pane.tsx';
-import { OutagePane } from './attention/outage-pane.tsx';
 import { OverviewVerdict } from './attention/overview-verdict.tsx';
 import { EnsemblePane } from './ensemble-pane.tsx';
 import { EventsPane } from './events/events-pane.tsx';
 import css from './overview.module.css';
 import { useOutline, usePastOutline } from './use-outline.ts';
 import { useTroubles } from './use-troubles.ts';
+
+const PastMembers = lazyPart(async () => (await import('../../shared/past/past-members.tsx')).PastMembers);
+const OutagePane = lazyPart(async () => (await import('./attention/outage-pane.tsx')).OutagePane);
 
 /**
  * Overview page: problems, the subtree of each application that uses ZooKeeper, members and recent events. For a time
@@ -42,7 +45,9 @@ function PastOverview({ moment }: { readonly moment: PastMoment }) {
     <div className={`page ${css.page}`}>
       <ApplicationsPane ensemble={null} outline={outline} troubles={[]} search={search} onGo={go} />
       <div className={css.side}>
-        <PastMembers moment={moment} />
+        <Part fallback={null}>
+          <PastMembers moment={moment} />
+        </Part>
       </div>
     </div>
   );
@@ -50,6 +55,8 @@ function PastOverview({ moment }: { readonly moment: PastMoment }) {
 
 function LiveOverview() {
   const ensemble = useStore(live, (now) => now.ensemble);
+  const verdict = ensemble?.standing.verdict;
+  const isOut = verdict?.kind === 'noQuorum' || verdict?.kind === 'unreachable';
   const outline = useOutline();
   const problems = useProblems();
   const troubles = useTroubles(problems);
@@ -67,7 +74,9 @@ function LiveOverview() {
         />
         <div className={`${css.side} ${css.endsInEvents}`}>
           <AttentionPane problems={problems} />
-          {ensemble === null ? null : <OutagePane ensemble={ensemble} />}
+          <Part fallback={null}>
+            {ensemble && isOut ? <OutagePane ensemble={ensemble} verdict={verdict} /> : null}
+          </Part>
           {ensemble === null ? null : <EnsemblePane ensemble={ensemble} />}
           <EventsPane outline={outline} />
         </div>

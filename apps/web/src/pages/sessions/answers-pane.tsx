@@ -44,6 +44,8 @@ export function Answers({ list, roles, order, onFreeze, onChoose, onSearch }: An
   const most = holders[0]?.ephemeralCount ?? 1;
   const connections = counts.withAddress;
   const isCounted = counts.withEphemeralCount > 0;
+  // Without a data source, each ranking could only repeat that it is unknown.
+  if (!list.hasSource && !list.isLastKnown && ended === undefined) return null;
   return (
     <div
       className={answersCss}

@@ -55,7 +55,7 @@ export function useSessionColumns(
       look: 'number',
       cell: (session) => (
         <span className={`${css.left} ${isLate(session) ? css.late : ''}`}>
-          <span className={css.bar} aria-hidden="true">
+          <span className={session.expiresMs === null ? undefined : css.bar} aria-hidden="true">
             <span style={{ width: `${Math.round(shareLeft(session, readAtMs) * 100)}%` }} />
           </span>
           <span data-figure="expires">

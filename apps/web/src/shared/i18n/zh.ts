@@ -85,7 +85,7 @@ export const zh = {
   'verdict.connecting': '正在连接成员…',
   'verdict.standalone': '单机服务器，正在运行。',
   'verdict.held': '多数派正常',
-  'verdict.heldBy': ({ n, voters }) => `：${n}/${voters}\u00a0个投票成员已同步，`,
+  'verdict.heldBy': ({ n, voters }) => `：${n}/${voters}\u00a0已同步，`,
   'verdict.stale': ({ sentence }) => `最后已知状态：${sentence}`,
   'verdict.leads': ({ name }) => `${name} 为 leader。`,
   'verdict.fewInSync': ({ name, n, voters }) =>

@@ -77,5 +77,5 @@ it('groups similar siblings, and draws a selected one beside its group', async (
 
 it('labels an encoded URL with its address', async () => {
   const { placed } = await drawn([`/a/${encodeURIComponent('dubbo://host:20880/Orders?version=1')}`]);
-  expect(placed()[1]?.branch.label).toBe('host:20880');
+  expect(placed()[1]?.branch.label).toBe('host:20880…');
 });

@@ -18,11 +18,13 @@ export const openAcls = defineRule({
   title: say((t) => t.openAcls.title),
   when: '`world:anyone` has more than the right to read, unless the members are embedded and so listen only on loopback; one finding for each of the five largest such subtrees',
   needs: { treeWalk, status },
-  uses: { conf },
-  check({ treeWalk: { nodes }, status, conf = [] }) {
+  uses: { settings: conf },
+  check({ treeWalk: { nodes }, status, settings }, { gapsOf }) {
     // No other machine can reach an embedded member, except on a TLS port, whose address the user may choose.
-    const hasTlsPort = conf.some(({ value }) => Number(value.get('secureClientPort')) > 0);
-    if (status.members.every(({ embedded }) => embedded) && !hasTlsPort) return { isUnused: true };
+    if (status.members.every(({ embedded }) => embedded)) {
+      if (settings === undefined) return { gaps: gapsOf(conf) };
+      if (!settings.some(({ value }) => Number(value.get('secureClientPort')) > 0)) return { isUnused: true };
+    }
     const found = foundByWalk.get(nodes) ?? findOpen(nodes);
     foundByWalk.set(nodes, found);
     return { found, summary: say((t) => t.checked(nodes.length)) };

@@ -1,5 +1,5 @@
 import { Link } from '@tanstack/react-router';
-import type { EnsembleView } from '@vivarium/contract';
+import type { EnsembleView, VerdictView } from '@vivarium/contract';
 import { Plug, TriangleAlert } from 'lucide-react';
 import { useTranslate } from '../../../shared/i18n/language.ts';
 import { useShorten } from '../../../shared/stores/member-names.ts';
@@ -11,13 +11,16 @@ import { startAdvice, weightedAdvice } from './start-advice.ts';
 
 const conn = { conn: here } as const;
 
+interface OutagePaneProps {
+  readonly ensemble: EnsembleView;
+  readonly verdict: Extract<VerdictView, { kind: 'noQuorum' | 'unreachable' }>;
+}
+
 /** Shows the user what to do when the ensemble has no quorum or cannot be reached. */
-export function OutagePane({ ensemble }: { readonly ensemble: EnsembleView }) {
+export function OutagePane({ ensemble, verdict }: OutagePaneProps) {
   const at = useAttentionTexts();
   const shorten = useShorten();
   const t = useTranslate();
-  const { verdict } = ensemble.standing;
-  if (verdict.kind !== 'noQuorum' && verdict.kind !== 'unreachable') return null;
   const observers = ensemble.members.filter(({ role }) => role === 'observer').map(({ id }) => id);
   const advice =
     verdict.kind === 'noQuorum' && !verdict.isUncertain

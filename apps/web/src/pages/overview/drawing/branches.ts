@@ -121,7 +121,7 @@ function patternOf(path: string): string {
 
 /** Returns a decoded name. A URL is reduced to its address, and a sequential name loses its UUID. */
 function labelOf(name: string): string {
-  if (decodedName(name) !== null) return readable(name).replace(/^[\w+-]+:\/\/([^/?]+).*/, '$1');
+  if (decodedName(name) !== null) return readable(name).replace(/^[\w+-]+:\/\/([^/?]+)[/?].+/, '$1…');
   return /[-_]0{6}\d{4}$/.test(name) ? recipeName(name) : readable(name);
 }
 

@@ -43,13 +43,19 @@ export function useDrawnTree(
     const unsubscribe = store.model.subscribe(() => {
       isDue = true;
     });
+    let isDrawing = false;
     const update = (): void => {
       for (const [path, atMs] of written) if (performance.now() - atMs > LIT_MS) written.delete(path);
-      if (document.hidden) return;
+      // On a slow link, refreshes would queue up ahead of the user's clicks.
+      if (document.hidden || isDrawing) return;
       const isPointedAt = box.current?.matches(':hover') === true;
       const drawn = isDue || tree.isBehind ? tree.refresh(isPointedAt) : Promise.resolve();
       isDue = isPointedAt;
-      void drawn.then(() => light(written.keys()));
+      isDrawing = true;
+      void drawn.then(() => {
+        isDrawing = false;
+        light(written.keys());
+      });
     };
     // Follow the pace of the stream, so that branches and cards change in one frame.
     let timer: ReturnType<typeof setTimeout> | undefined;

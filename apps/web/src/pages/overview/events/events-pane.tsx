@@ -5,11 +5,11 @@ import { Choice } from '../../../shared/ui/button.tsx';
 import { lazyPart } from '../../../shared/ui/lazy-part.tsx';
 import { Pane } from '../../../shared/ui/pane.tsx';
 import { Part } from '../../../shared/ui/part.tsx';
-import { BusiestPaths } from './busiest-paths.tsx';
 import { useEventTexts } from './en.ts';
 import css from './events.module.css';
 import { NoticeLines } from './notice-lines.tsx';
 
+const BusiestPaths = lazyPart(async () => (await import('./busiest-paths.tsx')).BusiestPaths);
 const EventList = lazyPart(async () => (await import('../../../shared/member/event-list.tsx')).EventList);
 
 /** Lists the important events of the event log, all changes as they arrive, or the busiest paths. */
@@ -30,15 +30,15 @@ export function EventsPane({ outline }: { readonly outline: OutlineView | null }
       className={css.pane}
       end={<Choice label={t('events.shown')} value={shown} onChoose={setShown} options={options} />}
     >
-      {shown === 'important' ? (
-        <NoticeLines />
-      ) : shown === 'busiest' && counts ? (
-        <BusiestPaths {...counts} />
-      ) : (
-        <Part fallback={null}>
+      <Part key={shown} fallback={null}>
+        {shown === 'important' ? (
+          <NoticeLines />
+        ) : shown === 'busiest' && counts ? (
+          <BusiestPaths {...counts} />
+        ) : (
           <EventList under="/" none={t('events.none')} />
-        </Part>
-      )}
+        )}
+      </Part>
     </Pane>
   );
 }

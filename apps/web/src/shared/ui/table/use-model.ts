@@ -30,7 +30,11 @@ function compareValues(a: CellValue, b: CellValue): number {
 }
 
 /** Sorts by a column. In both directions, unknown values come last and equal ones keep their order. */
-function sorted<Row>(entries: readonly Entry<Row>[], value: (row: Row) => CellValue, sign: 1 | -1): Entry<Row>[] {
+function sorted<Row>(
+  entries: readonly Entry<Row>[],
+  value: (row: Row) => CellValue,
+  sign: 1 | -1,
+): Entry<Row>[] {
   return entries
     .map((entry) => ({ entry, by: value(entry.row) ?? null }))
     .sort((a, b) => Number(a.by === null) - Number(b.by === null) || sign * compareValues(a.by, b.by))

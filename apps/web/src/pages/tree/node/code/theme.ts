@@ -8,7 +8,7 @@ const look = EditorView.theme({
   '&': { height: '100%', color: 'var(--ink)', backgroundColor: 'var(--well)', fontSize: '12px' },
   '&.cm-focused': { outline: '2px solid var(--accent)', outlineOffset: '-2px' },
   '.cm-scroller': { fontFamily: 'var(--mono)', lineHeight: '18px', overflow: 'auto' },
-  '.cm-content': { padding: '8px 0', caretColor: 'var(--accent)' },
+  '.cm-content': { padding: '2px 0', caretColor: 'var(--accent)' },
   '.cm-line': { padding: '0 10px' },
   '.cm-gutters': {
     backgroundColor: 'var(--well)',
