@@ -28,6 +28,8 @@ export default defineConfig({
       output: {
         // Shorten the names of shared chunks, which by default list every page that uses them.
         chunkFileNames: ({ name }) => `assets/${name.split('~', 1)[0]}-[hash].js`,
+        assetFileNames: ({ names }) =>
+          `assets/${names[0]?.includes('~') ? 'shared' : '[name]'}-[hash][extname]`,
         codeSplitting: {
           groups: [
             { name: 'frame', tags: ['$initial'] },

@@ -1,5 +1,4 @@
 import { useLocation } from '@tanstack/react-router';
-import { useSavedTexts } from '../../shared/connection/saved-en.ts';
 import { useEnsembles, worstFirst } from '../../shared/ensembles/use-ensembles.ts';
 import { useTranslate } from '../../shared/i18n/language.ts';
 import { here, isHome, pageAddress } from '../../shared/wire/address.ts';
@@ -10,20 +9,19 @@ import { usePaletteTexts } from './en.ts';
 /** Returns palette commands that add or edit a connection, open this page in another ensemble, or list them all. */
 export function useEnsembleCommands(): readonly Command[] {
   const pt = usePaletteTexts();
-  const st = useSavedTexts();
   const t = useTranslate();
   const place = useLocation({ select: ({ pathname, search }) => ({ pathname, search }) });
   const { data } = useEnsembles();
   const all = data?.ensembles ?? [];
   const current = isHome ? null : (all.find(({ name }) => name === here) ?? all[0]);
   const others = worstFirst(all).filter((card) => card !== current);
-  const toForm = (id: 'connectYours' | 'edit', path: string): Command => ({
+  const toForm = (id: 'add' | 'edit', path: string): Command => ({
     id: `connection ${id}`,
-    text: st(id),
+    text: t(`connection.${id}`),
     run: () => location.assign(pageAddress(path)),
   });
   const forms = [
-    ...(data?.canAdd ? [toForm('connectYours', '/add')] : []),
+    ...(data?.canAdd ? [toForm('add', '/add')] : []),
     ...(data?.canAdd && current?.isAdded ? [toForm('edit', `/add?edit=${current.name}`)] : []),
   ];
   if (others.length === 0) return forms;

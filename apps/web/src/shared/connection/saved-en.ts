@@ -14,8 +14,6 @@ export const en = {
     `The page cannot change this connection. Set watch.${source} in its configuration, or add --${source} to vivarium up.`,
   noTapInChroot: 'The tap sees the whole tree, so it needs a connection without a chroot.',
   reconnects: 'A change reconnects, which stops running jobs.',
-  connectYours: 'Connect your ensemble',
-  edit: 'Edit connection',
   connect: 'Connect',
   disconnect: 'Disconnect',
   open: 'Open',

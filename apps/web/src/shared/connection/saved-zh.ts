@@ -13,8 +13,6 @@ export const zh: Record<keyof typeof en, Message> = {
     `此连接不能在页面上更改。请在它的配置中设置 watch.${source}，或给 vivarium up 加上 --${source}。`,
   noTapInChroot: 'tap 会看到整棵节点树，因此只能用于不带 chroot 的连接。',
   reconnects: '更改后会重新连接，正在运行的任务将被中止。',
-  connectYours: '连接你的集群',
-  edit: '编辑连接',
   connect: '连接',
   disconnect: '断开',
   open: '打开',

@@ -1,13 +1,13 @@
-import { useSavedTexts } from '../connection/saved-en.ts';
+import { useTranslate } from '../i18n/language.ts';
 import { buttonLook } from '../ui/button.tsx';
 import { pageAddress } from '../wire/address.ts';
 
 /** Link to the form that adds a connection. */
 export function ConnectLink() {
-  const st = useSavedTexts();
+  const t = useTranslate();
   return (
     <a href={pageAddress('/add')} className={buttonLook('primary')}>
-      {st('connectYours')}
+      {t('connection.add')}
     </a>
   );
 }

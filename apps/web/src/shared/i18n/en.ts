@@ -9,6 +9,8 @@ export const en = {
   'page.title': 'Vivarium',
   'nav.label': 'Pages',
   'palette.open': 'Search or run a command…',
+  'connection.add': 'Connect your ensemble',
+  'connection.edit': 'Edit connection',
   'nav.ensembles': 'All ensembles',
   'nav.overview': 'Overview',
   'nav.tree': 'Tree',

@@ -7,6 +7,8 @@ export const zh = {
   'page.title': 'Vivarium',
   'nav.label': '页面',
   'palette.open': '搜索或执行命令…',
+  'connection.add': '连接你的集群',
+  'connection.edit': '编辑连接',
   'nav.ensembles': '所有集群',
   'nav.overview': '概览',
   'nav.tree': '节点树',
