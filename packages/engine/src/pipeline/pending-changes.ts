@@ -1,7 +1,8 @@
-import { type Acl, type ByteReader, ByteWriter, decodeText, type Zxid } from '@vivarium/jute';
+import { type Acl, type ByteReader, ByteWriter, decodeText, parentOf, type Zxid } from '@vivarium/jute';
 import { Fifo } from '../ports/fifo.ts';
 import { type DataTree, NO_NODE } from '../tree/data-tree.ts';
 import { ownerKind } from '../tree/owner-index.ts';
+import { isChildOf } from '../tree/path.ts';
 import { PathState } from './path-state.ts';
 import { PathStates } from './path-states.ts';
 import { skipString } from './read-request.ts';
@@ -42,6 +43,8 @@ export class PendingChanges {
   /** Zxid of the newest change, now and when `states` was last trimmed. */
   private newest = 0;
   private trimmedAt = 0;
+  /** The last result of `findParent`, while it is in `states`. Siblings are often written in a row. */
+  private lastParent: PathState | null = null;
 
   constructor(tree: DataTree) {
     this.tree = tree;
@@ -64,6 +67,15 @@ export class PendingChanges {
   find(path: string): PathState | undefined {
     const state = this.get(path);
     return state.exists ? state : undefined;
+  }
+
+  /** Like `find`, for the parent of a path. */
+  findParent(path: string): PathState | undefined {
+    const { lastParent } = this;
+    const isCurrent = lastParent !== null && lastParent.zxid > this.tree.lastProcessedZxid;
+    const parent = isCurrent && isChildOf(path, lastParent.path) ? lastParent : this.get(parentOf(path));
+    this.lastParent = parent;
+    return parent.exists ? parent : undefined;
   }
 
   /** Call before the transaction `zxid` changes a state. */
@@ -121,6 +133,7 @@ export class PendingChanges {
   clear(): void {
     if (this.states.sizeBytes === 0) return;
     this.states = new PathStates();
+    this.lastParent = null;
     this.ephemerals.clear();
     this.undoCount = 0;
     this.newest = 0;
@@ -134,6 +147,7 @@ export class PendingChanges {
     // Wait until the states that survived the last trim can go, or a long backlog would be scanned again and again.
     if (states.sizeBytes <= KEPT_BYTES || zxid < this.trimmedAt) return;
     states.keepAfter(zxid);
+    this.lastParent = null;
     this.trimmedAt = this.newest;
   }
 

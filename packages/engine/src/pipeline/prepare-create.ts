@@ -1,4 +1,4 @@
-import { type Acl, CreateMode, ErrorCode, OpCode, Perms, parentOf } from '@vivarium/jute';
+import { type Acl, CreateMode, ErrorCode, OpCode, Perms } from '@vivarium/jute';
 import { fixAcl, OPEN_ACL } from '../tree/acl.ts';
 import { CONTAINER_OWNER, NO_OWNER, ownerKind, TTL_MS_MAX, ttlOwner } from '../tree/owner-index.ts';
 import { checkPath, hasParentAndNoNul, sequentialSuffix } from '../tree/path.ts';
@@ -21,7 +21,7 @@ export function prepareCreate(state: ServerState, context: WriteContext, request
   if (!hasParentAndNoNul(target.path)) return ErrorCode.badArguments;
   const acl = request.acl === OPEN_ACL ? OPEN_ACL : fixAcl(request.acl, context.ids, context.schemes);
   if (acl === null) return ErrorCode.invalidACL;
-  const parent = pending.find(parentOf(target.path));
+  const parent = pending.findParent(target.path);
   if (parent === undefined) return ErrorCode.noNode;
   if (!mayChange(state, parent, Perms.create, context)) return ErrorCode.noAuth;
   if (isSequential(request.flags)) target = pending.get(target.path + sequentialSuffix(parent.cversion));

@@ -1,4 +1,4 @@
-import { ErrorCode, OpCode, Perms, parentOf, type Zxid } from '@vivarium/jute';
+import { ErrorCode, OpCode, Perms, type Zxid } from '@vivarium/jute';
 import type { Session } from '../session/session.ts';
 import { type AuthId, allows, fixAcl } from '../tree/acl.ts';
 import { ownerKind } from '../tree/owner-index.ts';
@@ -30,12 +30,7 @@ export interface WriteContext {
 export type Prepared = TxnBody | ErrorCode;
 
 /** Paths that cannot be deleted. Source: Apache's DataTree.isSpecialPath. */
-const SPECIAL_PATHS: ReadonlySet<string> = new Set([
-  '/',
-  '/zookeeper',
-  '/zookeeper/quota',
-  '/zookeeper/config',
-]);
+const SPECIAL_PATHS: readonly string[] = ['/', '/zookeeper', '/zookeeper/quota', '/zookeeper/config'];
 
 /**
  * Validates a write against the tree, including all pending changes, and adds its own changes to the pending ones.
@@ -167,8 +162,8 @@ function prepareDelete(
   expected: number,
 ): Prepared {
   const { path } = target;
-  if (!hasParentAndNoNul(path) || SPECIAL_PATHS.has(path)) return ErrorCode.badArguments;
-  const parent = state.pending.find(parentOf(path));
+  if (!hasParentAndNoNul(path) || SPECIAL_PATHS.includes(path)) return ErrorCode.badArguments;
+  const parent = state.pending.findParent(path);
   if (parent === undefined) return ErrorCode.noNode;
   if (!mayChange(state, parent, Perms.delete, context)) return ErrorCode.noAuth;
   if (!target.exists) return ErrorCode.noNode;
@@ -183,7 +178,7 @@ function prepareDelete(
  * written or been recreated since `ContainerSweep` selected it.
  */
 function prepareDeleteContainer(state: ServerState, context: WriteContext, path: string): Prepared {
-  const parent = state.pending.find(parentOf(path));
+  const parent = state.pending.findParent(path);
   const target = state.pending.find(path);
   if (parent === undefined || target === undefined) return ErrorCode.noNode;
   if (target.childCount > 0) return ErrorCode.notEmpty;

@@ -181,9 +181,9 @@ export class DataTree extends NodeStore {
     const end = this.scratchLength;
     const slash = lastSlash(bytes, end);
     if (slash < 0 || end <= 1) return ErrorCode.noNode;
-    const parent = this.findBytes(bytes, 0, slash);
+    const node = this.findBytes(bytes, 0, end);
+    const parent = node === NO_NODE ? this.findBytes(bytes, 0, slash) : this.parent(node);
     if (parent === NO_NODE) return ErrorCode.noNode;
-    const node = this.childOf(parent, bytes, slash + 1, end);
     if (zxid > this.pzxid(parent)) {
       this.beforeChange(parent);
       this.table.setI64(parent, StatField.pzxid, zxid);
@@ -191,7 +191,7 @@ export class DataTree extends NodeStore {
     if (node === NO_NODE) return ErrorCode.noNode;
     while (this.firstChild(node) !== NONE) this.removeLeafBelow(node);
     const length = this.dataLength(node);
-    this.take(node);
+    this.take(node, path);
     const quota = quotaNode(path);
     if (quota?.kind === 'limits') this.quotas.remove(quota.prefix);
     this.moveQuota(path, -length, -1);
@@ -365,18 +365,19 @@ export class DataTree extends NodeStore {
   }
 
   /** Removes a childless node from its parent and the indexes, but does not free its slot. */
-  private take(node: NodeId): void {
+  private take(node: NodeId, path: string): void {
     this.beforeChange(node);
     this.ownerIndex.remove(node, this.table.owner(node));
-    this.unlink(node);
+    this.unlink(node, path);
   }
 
   private removeLeafBelow(top: NodeId): void {
     let leaf = this.firstChild(top);
     while (this.firstChild(leaf) !== NONE) leaf = this.firstChild(leaf);
-    const quota = quotaNode(this.path(leaf));
+    const path = this.path(leaf);
+    const quota = quotaNode(path);
     if (quota?.kind === 'limits') this.quotas.remove(quota.prefix);
-    this.take(leaf);
+    this.take(leaf, path);
     this.free(leaf);
   }
 

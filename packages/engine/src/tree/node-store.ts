@@ -329,14 +329,6 @@ export class NodeStore {
 
   protected scratchLength = 0;
 
-  /** Writes a node's path to the scratch buffer and returns its length. */
-  private putScratchPath(node: NodeId): number {
-    const length = this.names.pathLength(node);
-    if (length > this.scratch.length) this.scratch = new Uint8Array(length * 2);
-    this.names.putPath(node, this.scratch, length);
-    return length;
-  }
-
   /** Adds a node as the last child of `parent`. Its name is bytes[start, end), its path bytes[0, end). */
   protected insert(parent: NodeId, bytes: Uint8Array, start: number, end: number): NodeId {
     const table = this.table;
@@ -364,14 +356,13 @@ export class NodeStore {
   /**
    * Removes a node without children from the index and from its parent. Its slot stays readable until `free`.
    */
-  protected unlink(node: NodeId): void {
+  protected unlink(node: NodeId, path: string): void {
     const table = this.table;
     const parent = table.get(node, Column.parent);
     const next = table.get(node, Column.next);
     const previous = table.get(node, Column.previous);
     const first = table.get(parent, Column.firstChild);
-    const pathLength = this.putScratchPath(node);
-    this.sizeBytes -= utf16Units(this.scratch, pathLength) + this.dataLength(node);
+    this.sizeBytes -= path.length + this.dataLength(node);
     this.index.remove(node);
     if (first === node) table.set(parent, Column.firstChild, next);
     else table.set(previous, Column.next, next);

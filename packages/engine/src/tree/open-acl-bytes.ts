@@ -3,7 +3,7 @@ import { OPEN_ACL } from './acl.ts';
 
 const encoded = new ByteWriter(64);
 vector(acl).write(encoded, [...OPEN_ACL]);
-const OPEN_ACL_BYTES = encoded.copy();
+export const OPEN_ACL_BYTES = encoded.copy();
 
 /**
  * Skips the open ACL and returns true if the reader is at one. Nearly every create has this ACL, and comparing its

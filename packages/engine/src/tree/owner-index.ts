@@ -7,7 +7,7 @@ export const NO_OWNER = 0n;
 export const TTL_MS_MAX = 2 ** 40 - 1;
 /** ephemeralOwner pattern of TTL nodes: top byte 0xff, two reserved zero bytes, five bytes for the TTL in ms. */
 const TTL_MARK = -(2n ** 56n);
-const TTL_MARK_BITS = 40n;
+const TTL_OWNER_MAX = ttlOwner(TTL_MS_MAX);
 
 /** Returns the ephemeralOwner value that encodes a TTL. */
 export function ttlOwner(ttlMs: number): bigint {
@@ -19,7 +19,8 @@ export type OwnerKind = 'none' | 'session' | 'container' | 'ttl';
 export function ownerKind(owner: bigint): OwnerKind {
   if (owner === NO_OWNER) return 'none';
   if (owner === CONTAINER_OWNER) return 'container';
-  return owner >> TTL_MARK_BITS === TTL_MARK >> TTL_MARK_BITS ? 'ttl' : 'session';
+  // Compare instead of shifting, which would allocate a bigint.
+  return owner <= TTL_OWNER_MAX && owner >= TTL_MARK ? 'ttl' : 'session';
 }
 
 /** Returns the TTL in ms that a TTL node's ephemeralOwner value encodes. */

@@ -60,6 +60,15 @@ export function lastSlash(bytes: Uint8Array, end: number): number {
   return at;
 }
 
+/** True if `path` is `parent`, a slash and one more component. Creates no string. */
+export function isChildOf(path: string, parent: string): boolean {
+  let at = path.length - 1;
+  while (at > 0 && path.charCodeAt(at) !== SLASH) at--;
+  if (at !== parent.length) return false;
+  while (--at >= 0) if (path.charCodeAt(at) !== parent.charCodeAt(at)) return false;
+  return true;
+}
+
 /** Returns the last component: "b" for "/a/b", "" for "/". */
 export function nameOf(path: string): string {
   return path.slice(path.lastIndexOf('/') + 1);

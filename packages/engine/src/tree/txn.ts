@@ -11,7 +11,6 @@ import {
   createContainerTxn,
   createSessionTxn,
   createTtlTxn,
-  createTxn,
   type DeleteTxn,
   deleteTxn,
   errorTxn,
@@ -29,7 +28,7 @@ import {
 } from '@vivarium/jute';
 import { OPEN_ACL } from './acl.ts';
 import type { NodeId } from './node-id.ts';
-import { skipOpenAcl } from './open-acl-bytes.ts';
+import { OPEN_ACL_BYTES, skipOpenAcl } from './open-acl-bytes.ts';
 
 // Body of a transaction, by the type in its header. Source: Apache's SerializeUtils; docs/development/protocol.md,
 // section 7.
@@ -192,7 +191,7 @@ export function writeTxn(writer: ByteWriter, body: TxnBody): void {
   switch (body.type) {
     case OpCode.create:
     case OpCode.create2:
-      createTxn.write(writer, body);
+      writeCreate(writer, body);
       return;
     case OpCode.createContainer:
       createContainerTxn.write(writer, body);
@@ -226,6 +225,15 @@ export function writeTxn(writer: ByteWriter, body: TxnBody): void {
     case OpCode.multi:
       writeMulti(writer, body);
   }
+}
+
+function writeCreate(writer: ByteWriter, body: CreateBody): void {
+  writer.string(body.path);
+  writer.buffer(body.data);
+  if (body.acl === OPEN_ACL) writer.raw(OPEN_ACL_BYTES);
+  else aclVector.write(writer, body.acl);
+  writer.bool(body.ephemeral);
+  writer.i32(body.parentCVersion);
 }
 
 function writeClosedPaths(writer: ByteWriter, paths: readonly string[] | null): void {

@@ -1,4 +1,4 @@
-import { ByteReader, ByteWriter, type Zxid } from '@vivarium/jute';
+import { ByteReader, ByteWriter, parentOf, type Zxid } from '@vivarium/jute';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { PathState } from '../../src/pipeline/path-state.ts';
@@ -27,6 +27,23 @@ describe('pending changes', () => {
         expect(state.exists).toBe(path === '/');
         expect(pending.get(path)).toBe(state);
       }),
+    );
+  });
+
+  it('find the same parent as a lookup by its path, whichever parent was found before', () => {
+    const path = fc.string({ unit: fc.constantFrom('/', 'a', 'b'), maxLength: 4 }).map((rest) => `/${rest}`);
+    const steps = fc.array(fc.tuple(path, fc.constantFrom('keep', 'rollback', 'clear')), { minLength: 30 });
+    fc.assert(
+      fc.property(steps, (all) => {
+        const pending = new PendingChanges(new DataTree());
+        for (const [at, [path, ending]] of all.entries()) {
+          const parent = pending.findParent(path);
+          expect(parent).toBe(pending.find(parentOf(path)));
+          if (parent !== undefined) pending.create(pending.get(path), parent, 0n, OPEN_ACL, zxid(at + 1));
+          pending[ending]();
+        }
+      }),
+      { seed: 1, numRuns: 300 },
     );
   });
 
