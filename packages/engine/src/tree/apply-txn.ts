@@ -105,7 +105,7 @@ function closeSession(
   listener: TreeListener,
 ): void {
   for (const path of body.paths2Delete ?? []) tree.delete(path, header.zxid, listener);
-  for (const path of tree.ephemeralsOf(header.sessionId)) tree.delete(path, header.zxid, listener);
+  tree.deleteEphemerals(header.sessionId, header.zxid, listener);
 }
 
 function applyMulti(tree: DataTree, header: TxnHeader, body: MultiBody, listener: TreeListener): TxnResult {

@@ -93,8 +93,14 @@ export class DataTree extends NodeStore {
   }
 
   /** Returns the sessions that own ephemerals. */
-  owners(): IterableIterator<bigint> {
-    return this.ownerIndex.sessions.keys();
+  *owners(): IterableIterator<bigint> {
+    for (const [owner, nodes] of this.ownerIndex.sessions) if (nodes.size > 0) yield owner;
+  }
+
+  /** Deletes the ephemerals of a closed session, and forgets the session. */
+  deleteEphemerals(owner: bigint, zxid: Zxid, listener: TreeListener): void {
+    for (const path of this.ephemeralsOf(owner)) this.delete(path, zxid, listener);
+    this.ownerIndex.sessions.delete(owner);
   }
 
   /** Iterates over the paths of all container nodes, so that `ContainerSweep` can find the empty ones. */

@@ -30,6 +30,7 @@ export function ttlMsOf(owner: bigint): number {
 
 /** Index of the ephemerals of each session, and of all container and TTL nodes (for `ContainerSweep`). */
 export class OwnerIndex {
+  /** An empty set stays until its session closes: a client that takes a lock again and again would recreate it. */
   readonly sessions = new Map<bigint, Set<NodeId>>();
   readonly containers = new Set<NodeId>();
   readonly ttls = new Set<NodeId>();
@@ -56,11 +57,6 @@ export class OwnerIndex {
     const kind = ownerKind(owner);
     if (kind === 'container') this.containers.delete(node);
     else if (kind === 'ttl') this.ttls.delete(node);
-    else {
-      const nodes = this.sessions.get(owner);
-      if (nodes?.delete(node) !== true) return;
-      this.ephemeralsCount--;
-      if (nodes.size === 0) this.sessions.delete(owner);
-    }
+    else if (this.sessions.get(owner)?.delete(node) === true) this.ephemeralsCount--;
   }
 }

@@ -22,6 +22,7 @@ describe('DataTree against a map of paths', () => {
         expect([...tree.containers()].sort()).toEqual(model.containers().sort());
         expect([...tree.ttls()].sort()).toEqual(model.ephemeralsOf(ttlOwner(5000)).sort());
         for (const owner of tree.owners()) {
+          expect(model.ephemeralsOf(owner)).not.toEqual([]);
           expect(tree.ephemeralsOf(owner).sort()).toEqual(model.ephemeralsOf(owner).sort());
         }
       }),
