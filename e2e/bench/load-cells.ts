@@ -1,11 +1,14 @@
 import { measureAlone } from './alone.ts';
-import type { LoadCell } from './cells.ts';
-import { type Figures, TARGETS } from './figures.ts';
+import { type LoadCell, loadCells } from './cells.ts';
+import { type Figures, TARGETS, type Target } from './figures.ts';
 import type { Generators } from './generators.ts';
 import type { LoadJob } from './load/job.ts';
 import { LoadConnection } from './load/load-connection.ts';
 import { CHILDREN, CHILDREN_PARENT, createFrame, KEY_PARENT, KEYS, keyPath } from './load/requests.ts';
 import type { Subject, Subjects } from './subject.ts';
+
+/** Warm-up for each kind of request and each member. The JVM takes much longer than Node.js to compile its hot code. */
+const WARM_UP_MS: Readonly<Record<Target, number>> = { apache: 4_000, vivarium: 500 };
 
 export interface Timing {
   readonly repetitions: number;
@@ -50,6 +53,16 @@ function jobsOf(
 }
 
 let runs = 0;
+
+/** Sends each kind of request to each server. Without this the first rows would understate Apache's speed. */
+export async function warmUp(subjects: Subjects, generators: Generators): Promise<void> {
+  for (const target of TARGETS) {
+    const { ports } = subjects[target];
+    const timing = { repetitions: 1, warmUpMs: 0, durationMs: WARM_UP_MS[target] * ports.length };
+    const cells = loadCells(ports.length).filter((cell) => cell.inFlight === 16 && cell.ratePerSecond === 0);
+    for (const cell of cells) await generators.run(jobsOf(cell, ports, generators.count, timing, ++runs));
+  }
+}
 
 export async function measureLoadCell(
   cell: LoadCell,

@@ -1,7 +1,15 @@
 import { Histogram } from './histogram.ts';
 import type { FillJob, Job, LoadJob, Message, Operation, SessionsJob, WatchJob } from './job.ts';
 import { LoadConnection } from './load-connection.ts';
-import { getFrame, numberedCreates, type RequestSource, sourceOf } from './requests.ts';
+import {
+  createFrame,
+  deleteFrame,
+  getFrame,
+  numbered,
+  ownParent,
+  type RequestSource,
+  sourceOf,
+} from './requests.ts';
 
 // A process that generates load: it receives jobs from the parent and returns results.
 
@@ -72,6 +80,8 @@ function failOnTrouble(connections: readonly LoadConnection[]): void {
 async function load(job: LoadJob): Promise<void> {
   const open = job.ratePerSecond > 0;
   const connections = await openAll(job.ports, job.connections, open ? OPEN_LOOP_WINDOW : job.inFlight);
+  const creators = job.operation === 'create' ? connections : [];
+  const cleanUps = await Promise.all(creators.map((each, serial) => createParent(job, each, serial)));
   failOnTrouble(connections);
   const shared = new Map<Operation, Uint8Array[]>();
   const sources = connections.map((_, serial) => sourceOf(job, serial, shared));
@@ -89,8 +99,28 @@ async function load(job: LoadJob): Promise<void> {
   for (const connection of connections) connection.histogram = null;
   stop();
   await Promise.all(connections.map((connection) => connection.idle()));
+  await Promise.all(cleanUps.map((cleanUp) => cleanUp()));
   for (const connection of connections) connection.destroy();
   done(operations, elapsedMs, histogram);
+}
+
+/**
+ * Creates the parent for a connection's creates, and returns a function that deletes it with its children. Otherwise
+ * each later measurement would run on a larger tree, and on a different one for each server.
+ */
+async function createParent(
+  job: LoadJob,
+  connection: LoadConnection,
+  serial: number,
+): Promise<() => Promise<void>> {
+  const parent = ownParent(job, serial);
+  await connection.ask(createFrame(parent, null));
+  const before = connection.replies;
+  return async () => {
+    let left = connection.replies - before;
+    await sendInBatches(connection, job.inFlight, numbered(`${parent}/`, deleteFrame), () => left-- > 0);
+    await connection.ask(deleteFrame(parent));
+  };
 }
 
 function keepInFlight(
@@ -170,8 +200,8 @@ async function fill(job: FillJob): Promise<void> {
   const started = performance.now();
   let left = job.count;
   const finished = connections.map((connection, serial) => {
-    const create = numberedCreates(job.parent, `${job.label}${serial}`, data);
-    return fillOver(connection, job.inFlight, create, () => left-- > 0);
+    const create = numbered(`${job.parent}/${job.label}${serial}-`, (path) => createFrame(path, data));
+    return sendInBatches(connection, job.inFlight, create, () => left-- > 0);
   });
   await Promise.all(finished);
   for (const connection of connections) connection.destroy();
@@ -179,20 +209,20 @@ async function fill(job: FillJob): Promise<void> {
 }
 
 /**
- * Sends the creates of a `FillJob` in batches of up to `window`, waiting for each batch to finish. Unlike a load
- * measurement, filling does not need a constant number of requests in flight.
+ * Sends requests in batches of up to `window`, waiting for each batch to finish. Unlike a load measurement, filling or
+ * emptying a tree does not need a constant number of requests in flight.
  */
-async function fillOver(
+async function sendInBatches(
   connection: LoadConnection,
   window: number,
-  create: RequestSource,
+  source: RequestSource,
   take: () => boolean,
 ): Promise<void> {
   for (;;) {
     let count = 0;
     while (count < window && take()) count++;
     if (count === 0) return;
-    connection.send(count, create);
+    connection.send(count, source);
     await connection.idle();
   }
 }

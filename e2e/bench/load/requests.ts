@@ -1,6 +1,7 @@
 import {
   type Acl,
   ByteWriter,
+  CreateMode,
   createRequest,
   deleteRequest,
   multiHeader,
@@ -43,6 +44,10 @@ export function createFrame(path: string, data: Uint8Array | null, flags = 0): U
   return frameOf(OpCode.create, (w) => createRequest.write(w, { path, data, acl: OPEN, flags }));
 }
 
+export function deleteFrame(path: string): Uint8Array {
+  return frameOf(OpCode.delete, (w) => deleteRequest.write(w, { path, version: -1 }));
+}
+
 export function getFrame(path: string, watch = false): Uint8Array {
   return frameOf(OpCode.getData, (w) => watchedRequest.write(w, { path, watch }));
 }
@@ -78,14 +83,17 @@ function keys(make: (key: number) => Uint8Array): Uint8Array[] {
 
 const DIGITS = 9;
 
-/** Returns a source of create requests. It encodes one frame, and writes a serial number into each copy's path. */
-function numbered(parent: string, label: string, data: Uint8Array): RequestSource {
-  const path = `${parent}/${label}-${'0'.repeat(DIGITS)}`;
-  const template = createFrame(path, data);
+/**
+ * Returns a source of requests for paths that are `prefix` and a serial number. It encodes one frame, and writes the
+ * number into each copy.
+ */
+export function numbered(prefix: string, encode: (path: string) => Uint8Array): RequestSource {
+  const path = prefix + '0'.repeat(DIGITS);
+  const template = encode(path);
   const lastDigit = 12 + 4 + new TextEncoder().encode(path).length - 1;
   let serial = 0;
   return () => {
-    const frame = template.slice();
+    const frame = Buffer.from(template);
     let rest = serial++;
     for (let at = lastDigit; rest > 0; at--) {
       frame[at] = 48 + (rest % 10);
@@ -93,6 +101,11 @@ function numbered(parent: string, label: string, data: Uint8Array): RequestSourc
     }
     return frame;
   };
+}
+
+/** Returns the parent of the persistent znodes that connection number `serial` of a job creates. */
+export function ownParent({ label }: Pick<LoadJob, 'label'>, serial: number): string {
+  return `${KEY_PARENT}/${label}-${serial}`;
 }
 
 /** Returns the request source of connection number `serial` of a job. */
@@ -127,15 +140,14 @@ export function sourceOf(
         start,
       );
     case 'create':
-      return numbered(KEY_PARENT, `${job.label}-${serial}`, data);
+      return numbered(`${ownParent(job, serial)}/`, (path) => createFrame(path, data));
     case 'ephemeral': {
-      const path = `${KEY_PARENT}/e-${job.label}-${serial}`;
-      const pair = [
-        createFrame(path, data, 1),
-        frameOf(OpCode.delete, (w) => deleteRequest.write(w, { path, version: -1 })),
-      ];
+      // Use each name once, as locks do. Our server would find a repeated path in its cache.
+      const prefix = `${KEY_PARENT}/e-${job.label}-${serial}-`;
+      const create = numbered(prefix, (path) => createFrame(path, data, CreateMode.ephemeral));
+      const remove = numbered(prefix, deleteFrame);
       let at = 0;
-      return () => pair[at++ % 2] as Uint8Array;
+      return () => (at++ % 2 === 0 ? create() : remove());
     }
     case 'mix': {
       const read = cycle(gets(), start);
@@ -145,5 +157,3 @@ export function sourceOf(
     }
   }
 }
-
-export { numbered as numberedCreates };
