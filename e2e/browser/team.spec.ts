@@ -6,7 +6,7 @@ import { freePort } from '../harness/free-port.ts';
 import { chooseDelete, deleteItem } from './node-menu.ts';
 import { expectClean, PHONE, WIDE } from './page-checks.ts';
 import { serve } from './team-server.ts';
-import { expect, row, test } from './vivarium.ts';
+import { expect, keepMessages, row, test } from './vivarium.ts';
 
 const SECRET = 'a secret that only the proxy knows';
 
@@ -84,6 +84,7 @@ async function screenshots(page: Page, name: string): Promise<void> {
 }
 
 test('actions that a role lacks are disabled and say why', async ({ page }) => {
+  await keepMessages(page);
   await openAs(page, 'vic', '/c/pay/tree?path=/pay/key');
   await expectBlocked(button(page, 'Reveal'), /needs the role admin/);
   await expectBlocked(button(page, 'Create child'), /role editor/);

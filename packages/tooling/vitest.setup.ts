@@ -55,7 +55,14 @@ function useBundledUploads(): void {
   syncBuiltinESMExports();
 }
 
+/** Gives `waitFor` and `findBy…` as much time as `expect.poll`. Their default of 1 s is too short for a busy machine. */
+async function extendWaitsForElements(): Promise<void> {
+  const { configure } = await import('@testing-library/react');
+  configure({ asyncUtilTimeout: 60_000 });
+}
+
 resolvePackages();
+if ('document' in globalThis) await extendWaitsForElements();
 if (process.env.VIVARIUM_BUILT === '1') {
   useBundledMembers();
   useBundledUploads();

@@ -49,7 +49,7 @@ beforeAll(async () => {
   );
   target = await serve('new');
   for (const path of ['/app', '/app/later']) await target.zk.create(path, 'new');
-}, 60_000);
+});
 
 afterAll(async () => {
   for (const end of ends) await end();
@@ -62,7 +62,7 @@ it('previews a subtree for an ensemble at another address, and writes nothing wi
     /change {2}\/app {2}\(data\)[\s\S]*2 to create, 1 to change[\s\S]*Nothing was written/,
   );
   expect([code, await target.zk.exists('/app/a')]).toEqual([1, null]);
-}, 60_000);
+});
 
 it('restores only that subtree, keeps later znodes, and leaves no temporary folder', async () => {
   const { code, stdout, stderr } = await restore('--subtree', '/app/', '--write');
@@ -71,7 +71,7 @@ it('restores only that subtree, keeps later znodes, and leaves no temporary fold
   expect(await Promise.all(['/app', '/app/b', '/app/later'].map(valueAt))).toEqual(['old', 'old', 'new']);
   expect(await target.zk.exists('/other')).toBeNull();
   expect(readdirSync(dir).sort()).toEqual(['backups', 'new', 'old', 'state']);
-}, 60_000);
+});
 
 it('lists the writes that a restored folder lacks, without an ensemble', async () => {
   const restored = join(dir, 'restored');
@@ -80,14 +80,14 @@ it('lists the writes that a restored folder lacks, without an ensemble', async (
   const { code, stdout } = await vivarium('compare', place, join(dir, 'new'), '--with', restored);
   expect(stdout).toMatch(/backups: nothing is missing.*restored lacks writes.*missing +\/app\/later/s);
   expect(code).toBe(1);
-}, 60_000);
+});
 
 it('names a subtree that the backup does not have', async () => {
   expect(await restore('--subtree', '/nothing', '--dry-run')).toMatchObject({
     code: 1,
     stderr: expect.stringContaining('has no znode /nothing'),
   });
-}, 60_000);
+});
 
 it('exits after a typed answer while its input stays open, and names what another client has changed', async () => {
   await target.zk.setData('/app/a', 'before the preview');
@@ -105,4 +105,4 @@ it('exits after a typed answer while its input stays open, and names what anothe
   expect(stdout.match(/Not restored.*/g)).toEqual([
     'Not restored: 1 znode, changed by another client since the preview.',
   ]);
-}, 60_000);
+});

@@ -6,7 +6,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { ZooKeeper } from '@vivarium/client';
 import { expect, it } from 'vitest';
-import { freePort } from '../../../e2e/harness/free-port.ts';
+import { freePorts } from '../../../e2e/harness/free-port.ts';
 import { parseUpArguments } from '../src/up.ts';
 import { UsageError } from '../src/usage-error.ts';
 import { launcher, run } from './built.ts';
@@ -144,7 +144,7 @@ it('vivarium up names taken ports, and opens the page in the browser of the user
   const opened = join(folder, 'opened');
   writeFileSync(join(folder, 'xdg-open'), `#!/bin/sh\nprintf %s "$1" >${opened}\n`, { mode: 0o755 });
   const env = { ...process.env, PATH: `${folder}:${process.env.PATH}` };
-  const port = await freePort();
+  const port = await freePorts(4);
   const blocker = createServer().listen(port + 1, '127.0.0.1');
   await once(blocker, 'listening');
   const up = [launcher, 'up', '--no-demo', '--port', '0', '--data', join(folder, 'data'), '--open'];

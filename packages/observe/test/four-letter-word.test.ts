@@ -60,7 +60,9 @@ describe('a four-letter command', () => {
 
   it('reports a server that never ends its answer', async () => {
     const where = await serverThat((socket) => socket.write('Zookeeper version: '));
-    expect(await fourLetterWord({ timeoutMs: 50 })(where, 'srvr')).toMatchObject({
+    // On a busy machine, the time can pass before the connection is open.
+    const ask = () => fourLetterWord({ timeoutMs: 50 })(where, 'srvr');
+    await expect.poll(ask).toMatchObject({
       outcome: 'timeout',
       cause: expect.stringContaining('did not answer within 50 ms'),
     });

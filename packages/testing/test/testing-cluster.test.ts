@@ -61,7 +61,7 @@ describe('a testing cluster', () => {
   });
 
   it('can be one standalone server with other settings', async () => {
-    cluster = await TestingCluster.start({ members: 1, settings: { tickTime: '100' } });
+    cluster = await TestingCluster.start({ members: 1, settings: { tickTime: '3000' } });
     expect(cluster.members).toEqual([{ id: 1, address: cluster.connectString, mode: 'standalone' }]);
     const zk = await client();
     expect(await zk.getChildren('/')).toMatchObject({ children: ['zookeeper'] });

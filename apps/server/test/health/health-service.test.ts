@@ -65,7 +65,7 @@ it('reports findings to the stream, the report and Prometheus, and mutes them fo
     { op: 'unmute' },
     { op: 'mute', reason: 'known' },
   ]);
-}, 120_000);
+});
 
 it('explains pasted lines up to a limit, and does not add them to the findings', async () => {
   const explain = (text: string) => page.post('/api/health/explain', { text });
@@ -95,7 +95,7 @@ it('runs the doctor without a write and without leaving a folder', async () => {
   expect(report.passed).toContainEqual(expect.objectContaining({ rule: 'no-leader' }));
   expect(readdirSync(temporary)).toEqual([]);
   expect(await client.exists('/')).toEqual(root);
-}, 120_000);
+});
 
 it('reads the answers of Apache to dirs, envi and hash', async () => {
   const answers: Record<string, string> = {

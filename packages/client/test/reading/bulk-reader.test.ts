@@ -108,7 +108,7 @@ it('rejects all reads when it is cancelled, also those that the server does not 
   const reader = new BulkReader(() => client, { signal: cancel.signal });
   relay.mute();
   const reads = Promise.allSettled(numbered('/small', 2_000).map((path) => reader.acl(path)));
-  await vi.waitFor(() => expect(ops()).toHaveLength(512));
+  await expect.poll(ops).toHaveLength(512);
   cancel.abort('stop');
   expect(await reads).toEqual(Array(2_000).fill({ status: 'rejected', reason: 'stop' }));
   await expect(reader.data('/')).rejects.toBe('stop');

@@ -16,6 +16,8 @@ export interface Relay {
   mute(): void;
   /** Drops everything in both directions for good, and closes no connection of the client. */
   silence(): void;
+  /** Closes the session that sent the last request, and hides the reply from its client. */
+  closeSession(): void;
   /** Forwards the next write, then closes the connection so that the reply is lost. Resolves when it has done so. */
   loseNextReply(): Promise<void>;
 }
@@ -59,23 +61,16 @@ export class Rig {
   }
 
   /**
-   * Creates a client whose session a test can expire. It connects through a proxy and uses the minimum session timeout.
+   * Creates a client whose session a test can end without its knowledge, which the client takes for an expiry. A short
+   * session timeout would also end the session whenever the machine is busy.
    */
   async mortal(): Promise<{ client: ZooKeeper; relay: Relay; expire: () => Promise<void> }> {
     const relay = await this.relay();
-    const client = await this.client(relay.connectString, { sessionTimeoutMs: 1_000 });
+    const client = await this.client(relay.connectString);
     const expire = async () => {
-      const watcher = await this.client();
-      const { state } = client;
-      const owner = 'sessionId' in state ? BigInt(state.sessionId) : 0n;
-      const mark = `/session-${owner}`;
-      const { gone } = await watchedGone(watcher, mark);
-      await client.create(mark, null, { mode: 'ephemeral' });
-      relay.cut();
-      await gone;
-      const told = untilState(client, 'expired');
-      relay.heal();
-      await told;
+      await client.sync('/');
+      relay.closeSession();
+      await untilState(client, 'expired');
     };
     return { client, relay, expire };
   }
@@ -99,6 +94,7 @@ export class Rig {
   /** Starts a relay in front of the member. */
   async relay(): Promise<Relay> {
     const sockets = new Set<Socket>();
+    let newest: Socket | undefined;
     let isCut = false;
     let isMute = false;
     let isSilent = false;
@@ -120,6 +116,8 @@ export class Rig {
         });
       }
       near.on('data', (bytes) => {
+        // A frame begins with its length, unlike a four-letter command.
+        if (bytes[0] === 0) newest = far;
         if (losing !== null && holdsWrite(bytes)) isMute = true;
         if (!isSilent) far.write(bytes);
       });
@@ -155,6 +153,9 @@ export class Rig {
         isSilent = true;
         isMute = true;
       },
+      closeSession() {
+        newest?.removeAllListeners('data').resume().write(CLOSE_SESSION);
+      },
       loseNextReply: () =>
         new Promise((resolve) => {
           losing = resolve;
@@ -163,6 +164,8 @@ export class Rig {
   }
 }
 
+/** A frame of 8 bytes: xid 1 and operation -11. */
+const CLOSE_SESSION = Buffer.from('0000000800000001fffffff5', 'hex');
 const WRITES = new Set<number>([1, 2, 5, 14, 15, 19]);
 
 /** Returns true if a client's frames contain a write. Each frame begins with its length, xid and operation. */
@@ -171,15 +174,6 @@ function holdsWrite(bytes: Buffer): boolean {
     if (WRITES.has(bytes.readInt32BE(at + 8))) return true;
   }
   return false;
-}
-
-/** Watches a node. Resolves when the watch is set, with a promise for the node's deletion. */
-async function watchedGone(watcher: ZooKeeper, path: string): Promise<{ readonly gone: Promise<void> }> {
-  const stream = await watcher.addWatch(path, 'persistent');
-  const gone = (async () => {
-    for await (const event of stream) if (event.type === 'deleted') return;
-  })();
-  return { gone };
 }
 
 /** Resolves when `isSo` returns true. Checks it again after every change below the path. */

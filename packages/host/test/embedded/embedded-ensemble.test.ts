@@ -123,10 +123,12 @@ it('pauses a member with its sockets open, and resumes it', async () => {
 
 it('ends a pause by itself after the requested time', async () => {
   const watched = await startEnsemble(newFolder(), { voters: 1, observers: 0 });
+  // The event of the pause can be late, so measure from the request.
+  const fromMs = performance.now();
   await watched.ensemble.pause(1, 200);
-  const { atMs: fromMs, untilMs } = await watched.next('threadChanged', ({ state }) => state === 'paused');
-  const { atMs: toMs } = await watched.next('threadChanged', ({ state }) => state === 'running');
-  expect(toMs - fromMs).toBeGreaterThan(190);
+  const { untilMs } = await watched.next('threadChanged', ({ state }) => state === 'paused');
+  await watched.next('threadChanged', ({ state }) => state === 'running');
+  expect(performance.now() - fromMs).toBeGreaterThan(190);
   expect(untilMs).not.toBeNull();
 });
 

@@ -66,7 +66,7 @@ it('keeps the history of a tree that the leader has lost', async () => {
   const [name = ''] = readdirSync(join(directory, 'earlier'));
   const { recovered } = await openHistory(join(directory, 'earlier', name));
   expect([recovered.lastZxid, treeDigest(recovered.tree)]).toEqual([zxid, digest]);
-}, 90_000);
+});
 
 it('says that the leader closed the connection during the copy, while it waits for the next one', async () => {
   const history = await openHistory();
@@ -81,4 +81,4 @@ it('says that the leader closed the connection during the copy, while it waits f
     { timeout: 60_000, interval: 20 },
   );
   await stop();
-}, 90_000);
+});

@@ -10,8 +10,6 @@ import { afterAll, beforeAll, expect, it, vi } from 'vitest';
 import { startTestDashboard, type TestDashboard } from '../../dashboard.ts';
 import { PageClient } from '../../page-client.ts';
 
-const WAIT = { timeout: 30_000 };
-
 let dashboard: TestDashboard;
 let page: PageClient;
 let broker: ZooKeeper;
@@ -29,15 +27,16 @@ afterAll(async () => {
   await dashboard.close();
 });
 
+const list = async () => (await page.get('/api/applications')).json<RecognisedApplications>();
+
 it('lists what uses a real ensemble, with sessions as aliases', async () => {
   for (const path of ['/kafka', '/kafka/brokers', '/kafka/brokers/ids', '/kafka/brokers/topics'])
     await broker.create(path, null);
   await broker.create('/kafka/controller_epoch', '1');
   await broker.create('/kafka/brokers/ids/7', '{}', { mode: 'ephemeral' });
   await broker.create('/kafka/controller', '{"version":1,"brokerid":7}', { mode: 'ephemeral' });
-  const sent = await page.get('/api/applications');
-  expect(sent.status, sent.text).toBe(200);
-  expect(sent.json<RecognisedApplications>()).toMatchObject({
+  // A request is answered from the previous update if the next one is slow.
+  await expect.poll(list).toMatchObject({
     isPartial: false,
     applications: [
       {
@@ -70,7 +69,7 @@ it('follows a topic live, pages its partitions, and forgets a broker that has le
   }
   const statuses = async (query = '') =>
     (await get<{ rows: UnitRow[] }>('units', query)).rows.map((row) => `${row.part} ${row.status}`);
-  await expect.poll(statuses, WAIT).toEqual(['2 noCopy', '0 ok', '1 ok']);
+  await expect.poll(statuses).toEqual(['2 noCopy', '0 ok', '1 ok']);
   expect(await statuses('&offset=1&limit=1')).toEqual(['0 ok']);
   expect(await statuses('&only=problems')).toEqual(['2 noCopy']);
   expect(await statuses('&process=7&q=ORD')).toEqual(['0 ok', '1 ok']);
@@ -81,7 +80,7 @@ it('follows a topic live, pages its partitions, and forgets a broker that has le
   const processes = async () =>
     (await get<{ rows: ProcessRow[] }>('processes')).rows.map((row) => [row.name, row.state, row.canForget]);
   await second.close();
-  await expect.poll(processes, WAIT).toEqual([
+  await expect.poll(processes).toEqual([
     ['8', 'gone', true],
     ['9', 'gone', false],
     ['7', 'live', false],
@@ -91,7 +90,7 @@ it('follows a topic live, pages its partitions, and forgets a broker that has le
   expect([await forget({}), await forget({ process: '7' }), await forget({ process: '8' })]).toEqual([
     400, 404, 200,
   ]);
-  expect(await processes()).toHaveLength(2);
+  await expect.poll(processes).toHaveLength(2);
   expect((await page.get('/api/applications/details?id=kafka:/none')).status).toBe(404);
 });
 
@@ -109,7 +108,6 @@ it('says what a znode means, and which applications lie below one', async () => 
 });
 
 it('finds an application that is created right after a search', async () => {
-  const list = async () => (await page.get('/api/applications')).json<RecognisedApplications>();
   const roots = ({ applications }: RecognisedApplications) => applications.map(({ root }) => root);
   const before = await list();
   expect(roots(before)).not.toContain('/search');

@@ -39,4 +39,4 @@ it('shows an outage of one shard while a Solr node of the demo is stopped, and n
     .toEqual([expect.stringMatching(/1 shard|logs/), expect.stringContaining('2 shards')]);
   await turn('smallSolr', 'solr-1', true);
   await expect.poll(problems, PATIENCE).toEqual([]);
-}, 140_000);
+});

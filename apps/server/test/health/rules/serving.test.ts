@@ -100,7 +100,7 @@ describe.each(isWindows() ? ['file'] : ['file', 'pipe'])('a log copied to a %s',
     const log = new FollowedLog(path, 5);
     onTestFinished(() => log.close().then(() => rmSync(folder, { recursive: true })));
     if (form === 'pipe') writeFileSync(path, text);
-    await expect.poll(() => log.reports()[0]?.entries, { timeout: 20_000 }).toBe(1);
+    await expect.poll(() => log.reports()[0]?.entries).toBe(1);
     return log.reports()[0]!;
   }
   const OVERSIZED = 'WARN java.io.IOException: Len error 1200034';

@@ -44,7 +44,7 @@ async function endedRoles(page: PageClient): Promise<(string | undefined)[]> {
     .entries.flatMap((entry) => (entry.kind === 'write' ? [entry.write.client.role?.name] : []));
 }
 
-it('names a lost broker after a restart of the dashboard', { timeout: 180_000 }, async () => {
+it('names a lost broker after a restart of the dashboard', async () => {
   const first = await begin();
   const broker = new ZooKeeper(member.member);
   await broker.connect();

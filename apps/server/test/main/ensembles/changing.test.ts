@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import type { AddEnsembleResult, GuardView } from '@vivarium/contract';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { SlowLink } from '../../slow-link.ts';
-import { Desktop, formOf, PATIENT, SAVED, startStandalone } from './desktop.ts';
+import { Desktop, formOf, SAVED, startStandalone } from './desktop.ts';
 
 async function start() {
   const server = await startStandalone('app');
@@ -20,16 +20,16 @@ async function start() {
   return { server, desktop, name, edit, status };
 }
 
-describe('a saved connection', { timeout: 120_000 }, () => {
+describe('a saved connection', () => {
   it('stays with the reason while it cannot be reached, can be renamed, and comes back', async () => {
     const { server, desktop, name, edit, status } = await start();
     await server.stop();
     await desktop.restart(SAVED);
-    await expect.poll(status, PATIENT).toMatchObject({ kind: 'problem', problem: { kind: 'refused' } });
+    await expect.poll(status).toMatchObject({ kind: 'problem', problem: { kind: 'refused' } });
     expect((await edit({ title: '线上', tag: 'PROD' })).name).toBe(name);
     expect(await desktop.ask(`/c/${name}/guard`)).toMatchObject({ connection: '线上', mode: 'locked' });
     await server.start();
-    await expect.poll(status, PATIENT).toEqual({ kind: 'connected' });
+    await expect.poll(status).toEqual({ kind: 'connected' });
   });
 
   it('stays disconnected across a restart, until it is connected', async () => {
@@ -85,7 +85,7 @@ describe('a saved connection', { timeout: 120_000 }, () => {
     await server.stop();
     await startStandalone('other', server.port);
     await desktop.restart(SAVED);
-    await expect.poll(() => desktop.ask(`/c/${name}/guard`), PATIENT).toHaveProperty('doubt');
+    await expect.poll(() => desktop.ask(`/c/${name}/guard`)).toHaveProperty('doubt');
     await desktop.ask(`/c/${name}/guard`, { action: 'accept', ensemble: 'new' });
     const [moved] = await desktop.saved();
     expect(moved?.formerName).toBe(name);
@@ -133,6 +133,6 @@ describe('a saved connection', { timeout: 120_000 }, () => {
     expect(await status()).toEqual({ kind: 'failed', fault: expect.stringContaining('guard.json') });
     await rm(guardFile, { recursive: true });
     await desktop.ask('/server/ensembles/switch', { name, part: 'connection', isOn: true });
-    await expect.poll(status, PATIENT).toEqual({ kind: 'connected' });
+    await expect.poll(status).toEqual({ kind: 'connected' });
   });
 });

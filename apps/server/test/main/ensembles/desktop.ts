@@ -10,7 +10,6 @@ import { type Dashboard, startDashboard } from '../../../src/main/start-dashboar
 import { enter } from '../../dashboard.ts';
 import { type Sent, send } from '../../send.ts';
 
-export const PATIENT = { timeout: 30_000 };
 export const SAVED = { isSavedOnly: true };
 
 export async function temporaryFolder(): Promise<string> {
@@ -111,6 +110,6 @@ export class Desktop {
   }
 
   async connected(name: string): Promise<void> {
-    await expect.poll(async () => (await this.send(`/c/${name}/tree/node?path=/`)).status, PATIENT).toBe(200);
+    await expect.poll(async () => (await this.send(`/c/${name}/tree/node?path=/`)).status).toBe(200);
   }
 }

@@ -2,9 +2,7 @@ import type { GuardView } from '@vivarium/contract';
 import { expect, it } from 'vitest';
 import { Desktop, startStandalone } from './desktop.ts';
 
-const SLOW = { timeout: 120_000 };
-
-it('applies --safe-mode and --protect to every ensemble, however it was added', SLOW, async () => {
+it('applies --safe-mode and --protect to every ensemble, however it was added', async () => {
   const first = await startStandalone('first');
   const both = await startStandalone('both');
   const saved = await startStandalone('saved');
@@ -26,7 +24,7 @@ it('applies --safe-mode and --protect to every ensemble, however it was added', 
   }
 });
 
-it('loosens only the ensemble of the command line with --safe-mode open', SLOW, async () => {
+it('loosens only the ensemble of the command line with --safe-mode open', async () => {
   const { address } = await startStandalone('app');
   const desktop = await Desktop.start({ connect: address, name: 'given', safeMode: 'open' });
   const names = ['given', await desktop.add(address), await desktop.add(address, { tag: 'PROD' })];
@@ -34,7 +32,7 @@ it('loosens only the ensemble of the command line with --safe-mode open', SLOW, 
   expect(guards.map(({ mode }) => mode)).toEqual(['open', 'review', 'locked']);
 });
 
-it('keeps a saved PROD ensemble locked when --connect leads to it', SLOW, async () => {
+it('keeps a saved PROD ensemble locked when --connect leads to it', async () => {
   const { address, port } = await startStandalone('app');
   const desktop = await Desktop.start({ isSavedOnly: true });
   const name = await desktop.add(address, { tag: 'PROD' });

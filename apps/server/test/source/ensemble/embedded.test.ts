@@ -169,8 +169,10 @@ describe('embedded ensemble', () => {
   it('holds no election when a follower is paused or isolated, and counts its messages', async () => {
     const leader = await page.settled();
     const member = [1, 2, 3].find((id) => id !== leader) as number;
-    await page.control({ action: 'pause', member, forMs: 500 });
+    await page.control({ action: 'pause', member, forMs: 60_000 });
     await page.change((change) => change.kind === 'member' && change.member.thread === 'paused');
+    // A short pause could begin and end between two updates of the page.
+    await page.control({ action: 'resume', member });
     await page.change(
       (change) =>
         change.kind === 'member' && change.member.id === member && change.member.thread === 'running',
@@ -206,6 +208,7 @@ describe('embedded ensemble', () => {
         'restart',
         'restart',
         'pause',
+        'resume',
         'isolate',
         'rejoin',
       ],

@@ -161,8 +161,8 @@ it.each([
   const viewer = Asker.of(base, { cookie: await enter({ serving: view, base }), origin: base });
   const metrics = async () => (await viewer.get('/metrics')).text;
   const upCount = async () => (await metrics()).match(/^vivarium_member_up.* 1$/gm)?.length;
-  await expect.poll(upCount, { timeout: 20_000 }).toBe(roles.length);
-  await expect.poll(metrics, { timeout: 20_000 }).toMatch(/^vivarium_quorum 1$/m);
+  await expect.poll(upCount).toBe(roles.length);
+  await expect.poll(metrics).toMatch(/^vivarium_quorum 1$/m);
 });
 
 it.each([

@@ -39,5 +39,5 @@ it('writes the canary through the given name if no polled member may get the log
   const reader = clients.open();
   onTestFinished(() => reader.close());
   await reader.connect();
-  await expect.poll(() => reader.exists(CANARY_PATH), { timeout: 20_000 }).not.toBeNull();
+  await expect.poll(() => reader.exists(CANARY_PATH)).not.toBeNull();
 });

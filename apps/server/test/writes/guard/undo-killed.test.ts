@@ -40,6 +40,8 @@ it('a copy interrupted by kill -9 can be undone completely, and nothing else is 
   const { id } = await first.start('/api/bulk/copy', { kind: 'copy', path: '/many', target: '/copy' });
   await first.until(id, (job) => countOf(job, 'copied') > 100 || job.endedAtMs !== null);
   await running.kill();
+  // The last writes of the killed process may still wait for the member's disk. This write is applied after them.
+  await other.setData('/single', 'top');
   const made = await other.getAllChildrenNumber('/copy');
   expect(made).toBeGreaterThan(100);
   expect(made).toBeLessThan(NODES);

@@ -45,7 +45,7 @@ it('resumes a job once, and keeps its new state, while its end is still being au
     { status: 'fulfilled' },
     { reason: { fault: { code: 'JOB_ENDED' } } },
   ]);
-  await expect.poll(() => published.at(-1), { timeout: 20_000 }).toBe(jobs.view(id).state);
+  await expect.poll(() => published.at(-1)).toBe(jobs.view(id).state);
   expect((await readStoredJob(jobs.folder(id)))?.view.endedAtMs).toBeNull();
   await jobs.close();
   expect((await readStoredJob(jobs.folder(id)))?.view.state).toBe('interrupted');

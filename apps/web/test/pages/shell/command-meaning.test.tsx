@@ -16,7 +16,7 @@ const done = {
   terminalOnly: null,
   watches: false,
 };
-const settled = () => act(() => vi.waitUntil(() => !shell.get().entries.some(isRunning)));
+const settled = () => act(() => expect.poll(() => shell.get().entries.some(isRunning)).toBe(false));
 
 afterEach(() => {
   cleanup();

@@ -40,7 +40,7 @@ afterEach(() => {
 const confirm = (detail: number) =>
   fireEvent.click(screen.getByText('Run the command as written'), { detail });
 const finished = () =>
-  act(() => vi.waitUntil(() => shell.get().entries.every((entry) => entry.result !== null)));
+  act(() => expect.poll(() => shell.get().entries.every((entry) => entry.result !== null)).toBe(true));
 
 it('runs a confirmed shell command once if it is confirmed again while it runs', async () => {
   confirm(0);

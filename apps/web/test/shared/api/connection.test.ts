@@ -16,5 +16,5 @@ it.each([
   const observer = new QueryObserver(queries, { queryKey, queryFn: () => responses.shift() });
   onTestFinished(observer.subscribe(() => undefined));
   arrive(queries);
-  await expect.poll(() => observer.getCurrentResult().data, { timeout: 5_000 }).toEqual({ label: 'new' });
+  await expect.poll(() => observer.getCurrentResult().data).toEqual({ label: 'new' });
 });

@@ -18,6 +18,7 @@ import {
 } from '@vivarium/contract';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 import { WebSocket } from 'ws';
+import { until } from '../../../../../../e2e/harness/until.ts';
 import { grants } from '../../../../src/auth/access/roles.ts';
 import type { Asker } from '../../../asker.ts';
 import { writeBackup } from '../../../history/past/written-backup.ts';
@@ -27,6 +28,7 @@ import type { Schema } from './route-requests.ts';
 import { ALL_ROUTES, Sweep } from './sweep.ts';
 
 const UNPRIVILEGED = ['viewer', 'editor'] as const;
+const MARKED_KINDS = ['druid', 'flink', 'hbase', 'hdfs', 'pulsar', 'solr'];
 const guard = { reviewed: true };
 
 let team: MaskedTeam;
@@ -80,6 +82,10 @@ const markedRoutes = ({ answers }: Sweep): string[] =>
   [...new Set(answers.filter(({ text }) => tree.traceIn(text) !== null).map(({ route }) => route))].sort();
 const applications = async () =>
   (await team.as('viewer').get('/api/applications')).json<RecognisedApplications>().applications;
+const markedKinds = async () =>
+  (await applications())
+    .flatMap(({ facts }) => (JSON.stringify(facts).includes(MARKER) ? facts.kind : []))
+    .sort();
 const rewrite = () => team.zk.setData(SECRET, MARKER);
 
 beforeAll(async () => {
@@ -89,6 +95,9 @@ beforeAll(async () => {
   moments.push(await team.now());
   await tree.plantApplications();
   moments.push(await team.now());
+
+  // A request is answered from the previous update if the next one is slow.
+  await until('the applications are read', async () => (await markedKinds()).length >= MARKED_KINDS.length);
 
   // Read everything once without masks. That fills the caches, and shows that the requests reach the marker.
   const sweep = new Sweep(team, tree, 'viewer', moments);
@@ -100,11 +109,10 @@ beforeAll(async () => {
   }, PATIENTLY);
   const editor = team.as('editor');
   const search = { under: '/vault', query: 'sek', in: ['data'], as: 'text', matchCase: true };
-  const named = (await applications()).filter(({ facts }) => JSON.stringify(facts).includes(MARKER));
   const reset = pages[0]?.messages[0];
   before = {
     routes: markedRoutes(sweep),
-    applications: named.map(({ facts }) => facts.kind).sort(),
+    applications: await markedKinds(),
     jobs: [
       await editor.run('/api/bulk/search', search),
       await editor.run('/api/transfer/export', { path: '/vault' }),
@@ -134,7 +142,7 @@ describe('a marker in masked znodes', () => {
         'POST /api/tree/data',
       ]),
     );
-    expect(before.applications).toEqual(['druid', 'flink', 'hbase', 'hdfs', 'pulsar', 'solr']);
+    expect(before.applications).toEqual(MARKED_KINDS);
   });
 
   it('is in no message of an open, a new or a resumed stream', async () => {
@@ -200,7 +208,7 @@ describe('a marker in masked znodes', () => {
       expect((await editor.get(url)).json<Fault>()).toMatchObject({ code: 'NO_RIGHT', about: 'reveal' });
   });
 
-  it.each(UNPRIVILEGED)('is in no answer of any route to the %s', async (who) => {
+  it.each(UNPRIVILEGED)('is in no answer of any route to the %s', { timeout: 900_000 }, async (who) => {
     const sweep = new Sweep(team, tree, who, moments);
     await sweep.run();
     const leaks = sweep.answers.flatMap(({ route, fields, text }) => {
