@@ -91,6 +91,8 @@ export const storageFixes: readonly FixDrill[] = [
         return drillNamed('no-purge').stage(scene);
       },
     },
+    // In one folder, the rule must see three snapshots being written.
+    seconds: 25,
   },
   { name: 'diverged', rule: 'data-differs', drill: 'diverged', seconds: 10, ifMissing: 'giveUp' },
   {
