@@ -40,7 +40,8 @@ export function HandSteps({ change, ...tracking }: HandStepsProps) {
       <p className={css.note}>{mt('byHand')}</p>
       <ol className={css.steps}>
         {steps.map((step, at) => (
-          <li key={step.text.en}>
+          // biome-ignore lint/suspicious/noArrayIndexKey: a plan can have the same step twice
+          <li key={at}>
             <Step step={step} />
             {step.action.kind === 'restart' ? (
               <>
