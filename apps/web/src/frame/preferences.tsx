@@ -5,13 +5,16 @@ import { speak, useLanguage, useTranslate } from '../shared/i18n/language.ts';
 import { initialsOf } from '../shared/initials.ts';
 import { sourceHas } from '../shared/source.ts';
 import { Button, Choice } from '../shared/ui/button.tsx';
+import { lazyPart } from '../shared/ui/lazy-part.tsx';
 import { manualAddress } from '../shared/ui/manual-link.tsx';
+import { Part } from '../shared/ui/part.tsx';
 import { Popup, usePopup } from '../shared/ui/popup.tsx';
 import { say } from '../shared/ui/toast.ts';
 import { canNotify, switchNotifications, useNotifications } from './notifications.ts';
 import css from './preferences.module.css';
-import { SignOut } from './sign-out.tsx';
 import { chooseTheme, THEMES, useTheme } from './theme.ts';
+
+const SignOut = lazyPart(async () => (await import('./sign-out.tsx')).SignOut);
 
 /** Button in the top bar that opens the preferences. It shows the initials of the person who is signed in. */
 export function PreferencesMenu() {
@@ -62,7 +65,9 @@ export function Preferences() {
         <a href={manualAddress('start', language)} target="_blank" rel="noreferrer">
           {t('manual')}
         </a>
-        <SignOut />
+        <Part fallback={null}>
+          <SignOut />
+        </Part>
       </div>
     </div>
   );
