@@ -5,7 +5,7 @@ import { outageText } from '../shared/failover/outage-text.ts';
 import { useTranslate } from '../shared/i18n/language.ts';
 import { verdictSentence } from '../shared/member/verdict.ts';
 import { useStore } from '../shared/store.ts';
-import { useNowMs } from '../shared/stores/clock.ts';
+import { useOfNow } from '../shared/stores/clock.ts';
 import { live, showsNoQuorum, urgentCountOf } from '../shared/stores/live.ts';
 import css from '../shared/ui/banner.module.css';
 import { base, here } from '../shared/wire/address.ts';
@@ -42,12 +42,10 @@ export function useIcon(isLost: boolean, isUrgent: boolean): void {
 export function GapNote() {
   const t = useTranslate();
   const last = useStore(live, (now) => now.ensemble?.failovers.at(-1));
-  const skewMs = useStore(live, (now) => now.skewMs);
-  const nowMs = useNowMs() + skewMs;
+  const endedMs = (last?.gapSinceMs ?? -Infinity) + (last?.gapMs ?? -Infinity);
+  const isRecent = useOfNow((nowMs) => nowMs + live.get().skewMs - endedMs <= TOLD_MS);
   const [dismissed, setDismissed] = useState<number | null>(null);
-  if (last === undefined || last.gapMs === null || last.gapSinceMs === null || last.id === dismissed)
-    return null;
-  if (last.cause.kind === 'started' || nowMs - (last.gapSinceMs + last.gapMs) > TOLD_MS) return null;
+  if (last === undefined || !isRecent || last.id === dismissed || last.cause.kind === 'started') return null;
   return (
     <div className={css.note} data-testid="gap-note">
       <CircleCheck size={16} strokeWidth={1.75} aria-hidden="true" />

@@ -6,7 +6,7 @@ import { formatSpan, formatTime } from '../../shared/i18n/format.ts';
 import { useLanguage, useTranslate } from '../../shared/i18n/language.ts';
 import { pollCommands } from '../../shared/i18n/poll-commands.ts';
 import { useStore } from '../../shared/store.ts';
-import { useNowMs, useOfNow } from '../../shared/stores/clock.ts';
+import { useOfNow } from '../../shared/stores/clock.ts';
 import { useIsKeeper } from '../../shared/stores/keeper.ts';
 import { live } from '../../shared/stores/live.ts';
 import { useSize } from '../../shared/ui/use-size.ts';
@@ -51,7 +51,8 @@ export function TimelineBar() {
   const poll = useStore(live, (now) => now.ensemble?.poll);
   const skewMs = useStore(live, (now) => now.skewMs);
   const link = useStore(live, (now) => now.link.state);
-  const nowMs = useNowMs();
+  // Seconds would make the browser draw a frame each second on a page where nothing else changes.
+  const time = useOfNow((nowMs) => formatTime(nowMs + skewMs, language).slice(0, -':SS'.length));
   const faults = useMemo(() => faultsOf(failovers, gapSinceMs), [failovers, gapSinceMs]);
   const [field, { width: seenPx }] = useSize<HTMLDivElement>(UNMEASURED);
   const shape = useMemo(() => timelineShape(buckets, faults, seenPx), [buckets, faults, seenPx]);
@@ -124,7 +125,7 @@ export function TimelineBar() {
       </TimelineField>
       <div className={css.now}>
         <span className={`label ${css.detail}`}>{t('timeline.now')}</span>
-        <span className="mono">{formatTime(nowMs + skewMs, language)}</span>
+        <span className="mono">{time}</span>
         <span className={`mono ${css.live}`} data-link={link}>
           {link === 'live' ? t('link.live') : link === 'connecting' ? t('link.connecting') : '—'}
         </span>
