@@ -37,37 +37,41 @@ test('the editor gets half of a laptop’s window; divider and Events remember a
   await expect.poll(node).toBe(717);
 });
 
-test('a small value on a laptop has at least 20 lines and at most 45 controls', async ({
-  page,
-  vivarium,
-  other,
-}) => {
-  await other.create('/config');
-  await other.create('/config/app.json', '{"pool":20,"timeoutMs":3000,"debug":true}');
-  await page.setViewportSize({ width: 1366, height: 650 });
-  await vivarium.open(page, treeUrl('/config/app.json'));
-  const lines = async (): Promise<number> =>
-    (await page.locator('.cm-scroller').evaluate(({ clientHeight }) => clientHeight - 8)) /
-    (await page
-      .locator('.cm-line')
-      .first()
-      .evaluate(({ clientHeight }) => clientHeight));
-  await expect.poll(lines).toBeGreaterThanOrEqual(20);
-  const controls = page.locator('a[href], button, input, select, [contenteditable], [tabindex="0"]');
-  await expect.poll(() => controls.filter({ visible: true }).count()).toBeLessThanOrEqual(45);
-  await page.getByRole('button', { name: 'Maximise' }).click();
-  await expect.poll(lines).toBeGreaterThanOrEqual(24);
-  expect(await widthOf(editor(page))).toBeGreaterThan(1_000);
-  await page.getByRole('button', { name: 'Actions on the value' }).click();
-  await page.getByRole('menuitem', { name: 'Find' }).click();
-  await expect(page.getByRole('textbox', { name: 'Find' })).toBeFocused();
-  await page.keyboard.press('Escape');
-  await editor(page).press('Escape');
-  await expect(page.getByRole('tree')).toBeFocused();
-  await page.getByRole('button', { name: 'View of the tree' }).click();
-  await page.getByRole('menuitem', { name: 'Collapse all' }).click();
-  await expect(row(page, '/config')).toHaveAttribute('aria-selected', 'true');
-  await expect(row(page, '/config/app.json')).toHaveCount(0);
+test('a small value on a laptop has at least 20 lines and at most 45 controls', async ({ page }) => {
+  // On the shared server, each failover of an earlier test would add a link to the zxid strip.
+  const vivarium = await Vivarium.start();
+  try {
+    const other = await vivarium.client();
+    await other.create('/config');
+    await other.create('/config/app.json', '{"pool":20,"timeoutMs":3000,"debug":true}');
+    await other.close();
+    await page.setViewportSize({ width: 1366, height: 650 });
+    await vivarium.open(page, treeUrl('/config/app.json'));
+    const lines = async (): Promise<number> =>
+      (await page.locator('.cm-scroller').evaluate(({ clientHeight }) => clientHeight - 8)) /
+      (await page
+        .locator('.cm-line')
+        .first()
+        .evaluate(({ clientHeight }) => clientHeight));
+    await expect.poll(lines).toBeGreaterThanOrEqual(20);
+    const controls = page.locator('a[href], button, input, select, [contenteditable], [tabindex="0"]');
+    await expect.poll(() => controls.filter({ visible: true }).count()).toBeLessThanOrEqual(45);
+    await page.getByRole('button', { name: 'Maximise' }).click();
+    await expect.poll(lines).toBeGreaterThanOrEqual(24);
+    expect(await widthOf(editor(page))).toBeGreaterThan(1_000);
+    await page.getByRole('button', { name: 'Actions on the value' }).click();
+    await page.getByRole('menuitem', { name: 'Find' }).click();
+    await expect(page.getByRole('textbox', { name: 'Find' })).toBeFocused();
+    await page.keyboard.press('Escape');
+    await editor(page).press('Escape');
+    await expect(page.getByRole('tree')).toBeFocused();
+    await page.getByRole('button', { name: 'View of the tree' }).click();
+    await page.getByRole('menuitem', { name: 'Collapse all' }).click();
+    await expect(row(page, '/config')).toHaveAttribute('aria-selected', 'true');
+    await expect(row(page, '/config/app.json')).toHaveCount(0);
+  } finally {
+    await vivarium.discard();
+  }
 });
 
 test('XML is formatted as an edit, and the root can be copied', async ({ page, vivarium, other }) => {
