@@ -23,7 +23,7 @@ export class PieceError extends Error {
   readonly piece: Piece;
   readonly reason: LocalText;
 
-  constructor(piece: Piece, pick: Parameters<typeof say>[0]) {
+  constructor(piece: Piece, pick: Parameters<typeof sayBackup>[0]) {
     super(sayBackup(pick).en);
     this.piece = piece;
     this.reason = sayBackup(pick);
