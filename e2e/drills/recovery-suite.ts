@@ -3,13 +3,11 @@ import { symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Browser } from '@playwright/test';
 import { ZooKeeper } from '@vivarium/client';
-import type { FixAction } from '@vivarium/contract';
 import { startChromium } from '../harness/chromium.ts';
 import { Vivarium } from '../harness/vivarium-up.ts';
 import type { Suite, SuiteReport } from '../interop/report.ts';
 import { drillNamed } from './catalog.ts';
-import type { DrillMember } from './drill-member.ts';
-import { followSteps } from './follow-steps.ts';
+import { followTexts, nameOf, type Step } from './follow-texts.ts';
 import type { Scene } from './scene.ts';
 import { withDrill } from './with-drill.ts';
 
@@ -20,19 +18,6 @@ const DRILLS = Object.entries({
   'epoch-files': /cannot start.*currentEpoch says 0/,
   'ephemeral-fall': /jute\.maxbuffer/,
 }).slice(0, process.argv.includes('--release') ? undefined : 1);
-
-/** A step as the Files page shows it. */
-interface Step {
-  readonly text: string;
-  readonly command: string | null;
-}
-
-const VERBS: Readonly<Record<string, 'stop' | 'start'>> = {
-  'zkServer.sh stop': 'stop',
-  'zkServer.sh start': 'start',
-};
-
-const nameOf = ({ id }: DrillMember): string => `zk-${id}`;
 
 /** Leads Apache's members from an outage back to serving, by nothing but the steps on the Files page. */
 export const recoverySuite: Suite = {
@@ -70,52 +55,9 @@ function recover(name: string, cause: RegExp, browser: Browser, report: SuiteRep
       [`${name}: ${verdict}`, ...steps.map(({ text, command }) => `  ${text}  ${command ?? ''}`)].join('\n'),
     );
     assert.match(verdict, cause);
-    await follow(scene, steps);
+    await followTexts(scene, steps);
     await expectServing(scene);
   });
-}
-
-/**
- * Reads the members and the folder of each command from its text, as a person must: opened files have no addresses. A
- * step that does not name them fails.
- */
-async function follow(scene: Scene, steps: readonly Step[]): Promise<void> {
-  let members: readonly DrillMember[] = [];
-  for (const { text, command: printed } of steps) {
-    if (printed === null) continue;
-    if (!/the same there/.test(text)) members = membersIn(scene, text);
-    if (printed === 'zkServer.sh status') {
-      const shouldServe = text.includes('Each prints a mode');
-      for (const member of members)
-        await scene.until(text, async () => Boolean(await member.mode()) === shouldServe);
-      continue;
-    }
-    const [, folder] = /^Copy the folder "(.*?)"/.exec(text) ?? [];
-    if (folder !== undefined) symlinkSync(folder, join(scene.dir, 'restored'));
-    const leader = printed.includes('HOST:PORT') ? (await scene.leader()).address : '';
-    const command = printed.replace(/HOST(\d?):PORT/, (_, id) =>
-      id ? scene.member(Number(id)).address : leader,
-    );
-    assert.ok(members.length > 0 || command.startsWith('vivarium'), `this step names no member: ${text}`);
-    const addresses = members.map(({ address }) => address);
-    await followSteps(scene, [
-      { text, command, members: addresses, action: actionOf(text, command), isLossy: false },
-    ]);
-  }
-}
-
-function membersIn({ members }: Scene, text: string): readonly DrillMember[] {
-  const named = members.filter((each) => text.includes(` ${nameOf(each)}`));
-  return text.includes('every member') ? members.filter((each) => !named.includes(each)) : named;
-}
-
-function actionOf(text: string, command: string): FixAction {
-  const kind = VERBS[command];
-  if (kind !== undefined) return { kind };
-  if (command.startsWith('vivarium backup')) return { kind: 'export', to: 'saved' };
-  const folder = (['dataLogDir', 'dataDir'] as const).find((name) => text.includes(name)) ?? null;
-  assert.ok(folder !== null || command.startsWith('vivarium'), `this step names no folder: ${text}`);
-  return { kind: 'run', command, folder };
 }
 
 /** Opens the folders of all members, whether they run or not, and reads the verdict and the steps. */
