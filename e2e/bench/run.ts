@@ -7,7 +7,7 @@ import { measureDashboard } from './dashboard/run.ts';
 import { measureFailover, measureHandOver } from './failover-cell.ts';
 import { Figures } from './figures.ts';
 import { Generators } from './generators.ts';
-import { measureLoadCell, prepareKeys, type Timing } from './load-cells.ts';
+import { measureLoadCell, prepareKeys, type Timing, warmUp } from './load-cells.ts';
 import { measureReading } from './reading/run.ts';
 import { measureSimulation } from './simulation-cell.ts';
 import { measureChildren, measureNodes, measureSessions, measureStart, type Sizes } from './special-cells.ts';
@@ -29,7 +29,8 @@ const HELP = `Measures Apache ZooKeeper 3.8.0 and ours in turn, in one run.
   --members N    1 (default) or 3: servers of each kind, clients spread over them; with 3 also failover and hand-over
   --quick        smaller and shorter: for a look, not for a claim
   --reps N       repetitions of each cell (default 5, quick 3)
-  --generators N processes that make the load (default 2)
+  --seconds N    length of each repetition of a load (default 3, quick 1)
+  --generators N processes that make the load (default 1); they compete with the servers for the cores
 `;
 
 const FAILOVERS = 30;
@@ -44,7 +45,8 @@ async function main(): Promise<number> {
       quick: { type: 'boolean', default: false },
       against: { type: 'string' },
       reps: { type: 'string' },
-      generators: { type: 'string', default: '2' },
+      seconds: { type: 'string' },
+      generators: { type: 'string', default: '1' },
       help: { type: 'boolean', default: false },
     },
   });
@@ -77,9 +79,9 @@ async function main(): Promise<number> {
     return isReached ? 0 : 1;
   }
   const repetitions = Number(values.reps ?? (values.quick ? 3 : 5));
-  const timing: Timing = values.quick
-    ? { repetitions, warmUpMs: 400, durationMs: 1_000 }
-    : { repetitions, warmUpMs: 1_000, durationMs: 3_000 };
+  const durationMs = Number(values.seconds ?? (values.quick ? 1 : 3)) * 1_000;
+  if (!(durationMs > 0)) throw new Error(`--seconds ${values.seconds}: must be a number above 0`);
+  const timing: Timing = { repetitions, warmUpMs: durationMs / 3, durationMs };
   if (positionals.includes('client')) {
     const ahead = await measureClients(timing, wanted);
     removeWorkDirectories();
@@ -126,6 +128,8 @@ async function measure(
       vivarium: await startSubject('vivarium', sizes.members),
     };
     for (const server of Object.values(servers)) await prepareKeys(server);
+    console.error('warm-up');
+    await warmUp(servers, generators);
     for (const cell of cells) {
       console.error(cell.name);
       await measureLoadCell(cell, servers, generators, timing, figures);
