@@ -32,17 +32,22 @@ export { type Recognised, recognise, type Shape } from './model/recipe-shape.ts'
 export { candidateName, inLine, mayLive } from './model/recipes.ts';
 export { MANY_NAMES, type SampledNode, type TreeSample, type Unread } from './model/tree-sample.ts';
 export { isWorking, livesOf, stateOfCopy, statusOfUnit } from './model/unit-status.ts';
-export type { en } from './problems/en.ts';
-export { CHANGES_WINDOW_MS, RETIRED_MS, type Report, reportsOf, unitName } from './problems/reports.ts';
 export {
-  backlogSign,
+  backlogCheck,
+  type CheckKind,
   drainsFrom,
+  type FailedCheck,
+  failedChecksOf,
   GROWS_FOR_MS,
   isUnitProblem,
   reasonOf,
-  type Sign,
-  type Symptom,
-  type SymptomKind,
-  signsOf,
-} from './problems/symptoms.ts';
+} from './problems/checks.ts';
+export type { en } from './problems/en.ts';
+export {
+  type ApplicationFinding,
+  CHANGES_WINDOW_MS,
+  findingsOf,
+  RETIRED_MS,
+  unitName,
+} from './problems/findings.ts';
 export { labelOf, nounsOf, say } from './problems/wording.ts';

@@ -131,7 +131,8 @@ export const alertsView = Type.Object(
           forMs: Type.Number(),
           /** Threshold; null if the rule has none. */
           limit: orNull(Type.Number()),
-          /** The name of the check. */
+          /** The id and the name of its rule in Health. An alert about an event has none. */
+          check: Type.Optional(Type.String()),
           title: Type.Optional(localText),
         },
         closed,

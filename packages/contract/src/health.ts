@@ -47,6 +47,10 @@ export const muteView = Type.Object(
 );
 export type MuteView = Static<typeof muteView>;
 
+/** A mute that covers `count` broken units of an open finding. `units` names the first of them. */
+const partialMute = Type.Object({ mute: muteView, count, units: Type.Array(Type.String()) }, closed);
+export type PartialMute = Static<typeof partialMute>;
+
 /** A problem that a rule has found. It never contains a session id, and of znode data only names that no mask hides. */
 export const finding = Type.Object(
   {
@@ -76,6 +80,7 @@ export const finding = Type.Object(
     mute: orNull(muteView),
     /** The first affected units, such as shards. Muted ones are left out unless all are muted. */
     units: Type.Optional(Type.Array(Type.String())),
+    partialMutes: Type.Optional(Type.Array(partialMute)),
     /** Set while its rule cannot see the subject, so that this is the last known state. */
     isUnconfirmed: Type.Optional(Type.Boolean()),
     /** Id of the finding that explains this one. A symptom follows its cause in a list, and is not counted. */

@@ -1,6 +1,7 @@
 import { existsSync, mkdtempSync, readdirSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import type { SampledNode } from '@vivarium/applications';
 import { ZooKeeper } from '@vivarium/client';
 import { type AuditPage, type HealthView, PASTED_CHARS_MAX } from '@vivarium/contract';
 import { afterAll, beforeAll, expect, it, onTestFinished, vi } from 'vitest';
@@ -10,6 +11,7 @@ import { dirs, envi, hash } from '../../src/health/facts/commands.ts';
 import { runDoctor } from '../../src/main/doctor.ts';
 import type { ListReader } from '../../src/source/four-letter/ask-members.ts';
 import { startTestDashboard, type TestDashboard } from '../dashboard.ts';
+import { Kafka } from '../features/applications/kafka-cluster.ts';
 import { PageClient } from '../page-client.ts';
 import { member } from './rule-bench.ts';
 
@@ -96,6 +98,35 @@ it('runs the doctor without a write and without leaving a folder', async () => {
   expect(readdirSync(temporary)).toEqual([]);
   expect(await client.exists('/')).toEqual(root);
 });
+
+it('mutes chosen units of a finding, and names them while others are still broken', async () => {
+  const kafka = new Kafka(3);
+  for (const topic of [0, 1, 2]) kafka.state(topic, -1, []);
+  // Partitions whose znodes are old are reported at once.
+  const clock = vi.spyOn(Date, 'now').mockReturnValue(Date.now() - 60_000);
+  onTestFinished(() => clock.mockRestore());
+  for (const path of kafka.tree.paths.slice(1)) {
+    const { data, session } = (await kafka.tree.node(path)) as SampledNode;
+    await client.create(path, data, { mode: session === null ? 'persistent' : 'ephemeral' });
+  }
+  clock.mockRestore();
+  const id = 'application-unit-down /kafka kafka';
+  const outageIn = (answer: { json<T>(): T }) =>
+    answer.json<HealthView>().findings.find((each) => each.id === id);
+  await expect.poll(async () => outageIn(await page.get('/api/health'))?.units?.length, SLOWLY).toBe(3);
+
+  const mute = (reason: string, units?: string[]) =>
+    page.post('/api/health/mute', { id, units, reason, forMs: 3_600_000 });
+  expect([(await mute('typo', ['t9 0'])).status, (await mute('none', [])).status]).toEqual([404, 400]);
+  expect(outageIn(await mute('retired', ['t1 0']))).toMatchObject({
+    mute: null,
+    units: ['t0 0', 't2 0'],
+    partialMutes: [{ count: 1, units: ['t1 0'], mute: { reason: 'retired' } }],
+  });
+  const muted = outageIn(await mute('the rest'));
+  expect([muted?.mute?.reason, muted?.partialMutes]).toEqual(['the rest', undefined]);
+  expect(outageIn(await page.post('/api/health/unmute', { id }))).toMatchObject({ mute: null, value: 3 });
+}, 120_000);
 
 it('reads the answers of Apache to dirs, envi and hash', async () => {
   const answers: Record<string, string> = {

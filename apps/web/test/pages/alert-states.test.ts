@@ -8,7 +8,7 @@ it('shows "no problem" for an alert rule only if its check has passed', () => {
     passed: [passed('audit')],
     unchecked: [unchecked('slow-disk')],
   };
-  const rules = ['lag', 'audit', 'fsync', 'certificate'].map(passed);
+  const rules = ['lag', 'audit', 'slow-disk', 'certificate'].map((check) => ({ check }));
   expect(rules.map((rule) => quietStateOf(rule, checks))).toEqual(['found', 'well', 'unchecked', 'unused']);
   expect(rules.map((rule) => quietStateOf(rule, undefined))).toEqual(rules.map(() => 'unchecked'));
 });

@@ -85,6 +85,8 @@ export interface Backlog {
   readonly path: string;
   /** Null if it is unknown. */
   readonly waiting: number | null;
+  /** Set if `waiting` is often unknown in a sound application, so that this does not withhold "Healthy". */
+  readonly mayBeUnknown?: boolean;
   readonly isBytes?: boolean;
   /** When the oldest entry was added. */
   readonly oldestMs: number | null;
@@ -129,6 +131,8 @@ export interface Model {
   readonly failoverOff?: string | undefined;
   /** Set if having no live process is no outage: it was shut down cleanly, has nothing to run, or has left ZooKeeper. */
   readonly isAtRest?: boolean;
+  /** Set if a mask hides settings that could show a problem, such as a paused failover. */
+  readonly hasMaskedSettings?: boolean;
   /** Why processes or units are unknown although all their znodes were read. */
   readonly whyUnknown?: LocalText | undefined;
   readonly problems?: readonly OwnProblem[];

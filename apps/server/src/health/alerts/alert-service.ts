@@ -87,7 +87,9 @@ export class AlertService implements Alerts {
       const { name } = alertOf(rule);
       // A rule that only gives advice can have a finding of a higher level.
       const isShown = sendsAlerts(setting, rule.level) || firing.some(({ alert }) => alert.rule === name);
-      return forMs !== null && isShown ? [{ rule: name, forMs, limit, title: rule.title }] : [];
+      return forMs !== null && isShown
+        ? [{ rule: name, forMs, limit, check: rule.id, title: rule.title }]
+        : [];
     });
     return {
       rules: [

@@ -1,3 +1,4 @@
+import { grouped } from '@vivarium/base';
 import {
   type AlertView,
   type Finding,
@@ -98,15 +99,9 @@ export class Notifier {
       result.checks.flatMap((check) => this.#note(result, check, nowMs)),
     );
     const due = withSymptoms(open, nowMs).filter(({ alert, isDue }) => isDue || alert.sent);
-    const news = [...new Set(due.map(({ alert }) => alert.rule))]
-      .flatMap((rule) =>
-        this.#limited(
-          rule,
-          due.filter(({ alert }) => alert.rule === rule),
-          nowMs,
-        ),
-      )
-      .flatMap((content) => this.#tell(content, nowMs));
+    const news = [...grouped(due, ({ alert }) => alert.rule)]
+      .flatMap(([rule, drafts]) => this.#limited(rule, drafts, nowMs))
+      .flatMap((draft) => this.#update(draft, nowMs));
     return [...news, ...this.#ends(nowMs)];
   }
 
@@ -156,37 +151,29 @@ export class Notifier {
     ];
   }
 
-  #tell({ alert, level, value, text, units, isPartial }: AlertDraft, nowMs: number): AlertNews[] {
+  /** Brings an alert up to date, and returns its message if one is due. */
+  #update(draft: AlertDraft, nowMs: number): AlertNews[] {
+    const { alert, value, text, units, isPartial } = draft;
     const { rule, about, sent } = alert;
-    // Alerts of earlier releases were stored without a level, and without units.
-    const [toldLevel, told] = [sent?.alert.level ?? level, new Set(sent?.units)];
-    alert.lowerSinceMs = isWorse(toldLevel, level) ? (alert.lowerSinceMs ?? nowMs) : undefined;
-    const hasMoved = isWorse(level, toldLevel) || nowMs - (alert.lowerSinceMs ?? nowMs) >= LOWER_MS;
+    const told = new Set(sent?.units);
+    const added = units.filter((unit) => !told.has(unit));
+    const kept = isPartial ? [...told] : units.filter((unit) => told.has(unit));
+    const level = followLevel(draft, nowMs);
+    const { sinceMs = nowMs } = sent?.alert ?? this.#cycle.courses.get(keyOf(alert)) ?? {};
+    const view: AlertView = { rule, about, level, value, ...(text && { text }), sinceMs, endedMs: null };
+    if (sent?.alert.spreads) view.spreads = sent.alert.spreads;
     // Whoever heard only of lost sight must hear once that the failure is real.
     const isConfirmed = text === undefined && sent?.alert.text !== undefined && !alert.hasToldFailure;
     alert.hasToldFailure ||= text === undefined;
-    const added = units.filter((unit) => !told.has(unit));
-    const waitMs = added.includes('no-leader') ? 0 : added.length > 0 ? GROUP_MS : REPEAT_MS;
-    const isSent = sent === undefined || hasMoved || isConfirmed || nowMs - sent.toldMs >= waitMs;
-    const spreads = (sent?.alert.spreads ?? 0) + Number(sent !== undefined && isSent && added.length > 0);
-    const view: AlertView = {
-      rule,
-      about,
-      level: hasMoved ? level : toldLevel,
-      value,
-      ...(text && { text }),
-      ...(spreads > 0 && { spreads }),
-      sinceMs: sent?.alert.sinceMs ?? this.#cycle.courses.get(keyOf(alert))?.sinceMs ?? nowMs,
-      endedMs: null,
-    };
-    const kept = isPartial ? [...told] : units.filter((unit) => told.has(unit));
-    alert.sent = isSent
-      ? { alert: view, toldMs: nowMs, units: [...kept, ...added] }
-      : { ...sent, alert: view, units: kept };
+    if (sent !== undefined && !isConfirmed && !isRepeatDue(sent, level, added, nowMs)) {
+      alert.sent = { ...sent, alert: view, units: kept };
+      return [];
+    }
+    const isRepeat = sent !== undefined;
+    if (isRepeat && added.length > 0) view.spreads = (view.spreads ?? 0) + 1;
+    alert.sent = { alert: view, toldMs: nowMs, units: [...kept, ...added] };
     const newUnits = { count: added.length, names: added.slice(0, UNITS_NAMED_MAX) };
-    return isSent
-      ? [{ alert: { ...view, ...(added.length > 0 && { newUnits }) }, isRepeat: sent !== undefined }]
-      : [];
+    return [{ alert: added.length > 0 ? { ...view, newUnits } : view, isRepeat }];
   }
 
   #ends(nowMs: number): AlertNews[] {
@@ -209,6 +196,19 @@ export class Notifier {
     }
     return ends.map((alert) => ({ alert, isRepeat: false }));
   }
+}
+
+/** Returns the level of an alert. It rises with that of its finding at once, and falls after `LOWER_MS`. */
+function followLevel({ alert, level }: AlertDraft, nowMs: number): FindingLevel {
+  // Alerts of earlier releases were stored without a level.
+  const told = alert.sent?.alert.level ?? level;
+  alert.lowerSinceMs = isWorse(told, level) ? (alert.lowerSinceMs ?? nowMs) : undefined;
+  return alert.lowerSinceMs !== undefined && nowMs - alert.lowerSinceMs < LOWER_MS ? told : level;
+}
+
+function isRepeatDue(sent: SentAlert, level: FindingLevel, added: readonly string[], nowMs: number): boolean {
+  if (level !== (sent.alert.level ?? level) || added.includes('no-leader')) return true;
+  return nowMs - sent.toldMs >= (added.length > 0 ? GROUP_MS : REPEAT_MS);
 }
 
 /** Folds symptoms into their causes. Their units become units of the cause, and so does the loss of the leader. */

@@ -1,3 +1,4 @@
+import { grouped } from '@vivarium/base';
 import type { Finding, FindingSubject } from '@vivarium/contract';
 import { APPLICATIONS, EXPLANATIONS, type Explanation, type Scope } from './causes.ts';
 import { type Check, isFiring } from './checks.ts';
@@ -19,11 +20,8 @@ interface Link {
 export function absorbSymptoms(all: readonly CheckWithFinding[]): Finding[] {
   const listed = all.filter(isFiring);
   const links = linksOf(listed, all);
-  const symptoms = new Map<CheckWithFinding, CheckWithFinding[]>();
-  for (const each of listed.filter((one) => links.has(one))) {
-    const root = rootOf(each, links);
-    symptoms.set(root, [...(symptoms.get(root) ?? []), each]);
-  }
+  const explained = listed.filter((each) => links.has(each));
+  const symptoms = grouped(explained, (each) => rootOf(each, links));
   const incidents = listed
     .filter((each) => !links.has(each))
     .map((root) => {

@@ -1,7 +1,9 @@
-import type { FindingLevel } from '@vivarium/contract';
+import { grouped } from '@vivarium/base';
+import { type FindingLevel, type MuteView, type PartialMute, UNITS_NAMED_MAX } from '@vivarium/contract';
 import { type Course, LifeCycle } from '../../base/life-cycle.ts';
 import { conf } from '../facts/commands.ts';
-import { status } from '../facts/status.ts';
+import { serverLogs } from '../facts/server-logs.ts';
+import { isSilent, status } from '../facts/status.ts';
 import { plan } from '../fixes/planner.ts';
 import type { Situation } from '../fixes/situation.ts';
 import { withSteps } from '../fixes/steps.ts';
@@ -35,6 +37,7 @@ export interface Check extends Readonly<Pick<Course<unknown>, 'phase' | 'sinceMs
   readonly found: FindingDraft;
   /** The names of the units that `found` describes. */
   readonly units: readonly string[];
+  readonly partialMutes: readonly PartialMute[];
   /** Whether it is pending, or further units are. */
   readonly hasPending: boolean;
   /** Whether its rule has lost sight of the subject, so that this is the last known state. */
@@ -57,7 +60,7 @@ export function collectorsOf(settings: readonly RuleSetting[]): Collector<unknow
 
 type Latest = <T>(collector: Collector<T>) => Reading<T>;
 type Group = [Course<UnitCheck>, ...Course<UnitCheck>[]];
-type IsMuted = (id: string, unit: string) => boolean;
+type MuteOfUnit = (id: string, unit: string) => MuteView | null;
 
 /** The memory of one rule. */
 interface Track {
@@ -84,7 +87,7 @@ export class Checks {
     this.#waitMaxMs = waitMaxMs;
   }
 
-  step(latest: Latest, nowMs: number, isMuted: IsMuted = () => false): RuleResult[] {
+  step(latest: Latest, nowMs: number, muteOf: MuteOfUnit = () => null): RuleResult[] {
     this.#startedMs ??= nowMs;
     const watchedMs = nowMs - this.#startedMs;
     const waitMs = (ms: number): number => Math.min(ms, this.#waitMaxMs);
@@ -92,7 +95,7 @@ export class Checks {
     const results = this.#tracks.map((track): RuleResult => {
       const context = { nowMs, limit: track.setting.limit ?? 0, watchedMs, waitMs, gapsOf };
       try {
-        return this.#judge(track, outcomeOf(track.setting.rule, latest, context), context, isMuted);
+        return this.#judge(track, latest, context, muteOf);
       } catch (error) {
         const gaps = [{ reason: sayCommon((t) => t.ruleFailed(String(error))), withholdsVerdict: true }];
         const checks = track.checks.map((each) => ({ ...each, isUnconfirmed: true }));
@@ -110,27 +113,23 @@ export class Checks {
     }
   }
 
-  #judge(track: Track, outcome: Outcome, context: RuleContext, isMuted: IsMuted): RuleResult {
+  #judge(track: Track, latest: Latest, context: RuleContext, muteOf: MuteOfUnit): RuleResult {
     const { setting, cycle, ended } = track;
+    const outcome = outcomeOf(setting.rule, latest, context);
     const { found = [], failures = [], gaps = [], isUnknown, ...rest } = outcome;
     const all = [...found.map((each) => unitCheckOf(each, gaps, setting, context)), ...failures];
     const broken = all.map((each) => cycle.broken(each.key, each, context.nowMs));
     if (cycle.courses.size + ended.size === 0) return { ...setting, ...rest, checks: [], ended: [], gaps };
     const isHidden = ({ value, phase, lastSeenMs }: Course<UnitCheck>): boolean =>
       context.nowMs - lastSeenMs < HIDDEN_MAX_MS[phase] && isOutOfSight(value.about, gaps, value.gaps);
-    cycle.settle(context.nowMs, isUnknown ?? isHidden);
+    cycle.settle(context.nowMs, (each) => lacksWitness(each, latest) || (isUnknown ?? isHidden)(each));
     const unknown = [...cycle.courses.values()].filter(({ reading }) => reading === 'unknown');
-    const groups = new Map<string | null, Group>();
-    for (const course of new Set([...broken, ...unknown])) {
-      const group = groups.get(course.value.about);
-      if (group === undefined) groups.set(course.value.about, [course]);
-      else group.push(course);
-    }
+    const groups = grouped(new Set([...broken, ...unknown]), ({ value }) => value.about);
     const fired = new Map(track.checks.filter(isFiring).map((each) => [each.id, each]));
     track.checks = [...groups].map(([about, courses]) => {
       const id = about === null ? setting.rule.id : `${setting.rule.id} ${about}`;
       const times = fired.get(id)?.times ?? (ended.get(id)?.times ?? 0) + 1;
-      return checkOf({ id, about, times }, courses, isMuted);
+      return checkOf({ id, about, times }, courses, muteOf);
     });
     if (Number.isFinite(this.#waitMaxMs)) for (const [id, check] of fired) ended.set(id, check);
     for (const { id } of track.checks.filter(isFiring)) ended.delete(id);
@@ -151,14 +150,30 @@ function unitCheckOf(
   // Whatever has sent an alert is a finding too.
   const alertMs = sendsAlerts(setting, found.level ?? rule.level) ? alertAfterMs : null;
   const forMs = Math.min(waitMs(found.holdMs ?? rule.holdMs ?? 0), alertMs ?? Infinity);
-  return { key: about ?? '', about, forMs, gaps, describe: () => found };
+  // The outage of a silent member is reported as such, and its log can still be read.
+  const needsAnswer = !rule.isOutage && !Object.values(rule.needs).includes(serverLogs);
+  const witness = needsAnswer ? found.subject.label : undefined;
+  return { key: about ?? '', about, forMs, gaps, witness, describe: () => found };
+}
+
+/** Whether a finding is about a member that does not answer. Silence refutes nothing, whatever the rule says. */
+function lacksWitness({ value: { witness }, phase }: Course<UnitCheck>, latest: Latest): boolean {
+  if (witness === undefined || phase !== 'firing') return false;
+  return latest(status).value?.members.some((each) => each.name === witness && isSilent(each)) === true;
 }
 
 /** Describes the firing units of a group that are not muted; failing that the muted ones, or else the pending ones. */
-function checkOf(known: Pick<Check, 'id' | 'about' | 'times'>, courses: Group, isMuted: IsMuted): Check {
+function checkOf(known: Pick<Check, 'id' | 'about' | 'times'>, courses: Group, muteOf: MuteOfUnit): Check {
   const firing = courses.filter(isFiring);
-  const open = firing.filter(({ value: { unit } }) => unit === undefined || !isMuted(known.id, unit));
-  const shown = [open, firing].find(({ length }) => length > 0) ?? courses;
+  const byMute = grouped(firing, ({ value: { unit } }) =>
+    unit === undefined ? null : muteOf(known.id, unit),
+  );
+  const shown = byMute.get(null) ?? (firing.length > 0 ? firing : courses);
+  const partialMutes = [...byMute].flatMap(([mute, muted]): PartialMute[] => {
+    if (mute === null || !byMute.has(null)) return [];
+    const units = unitsOf(muted);
+    return [{ mute, count: units.length, units: units.slice(0, UNITS_NAMED_MAX) }];
+  });
   const sinceMs = shown.reduce((first, each) => Math.min(first, each.sinceMs), Infinity);
   const { value, phase, reading, lastSeenMs } = shown[0] ?? courses[0];
   const found = value.describe(
@@ -169,12 +184,17 @@ function checkOf(known: Pick<Check, 'id' | 'about' | 'times'>, courses: Group, i
     ...known,
     found,
     phase,
-    units: [...new Set(shown.flatMap((each) => each.value.unit ?? []))],
+    units: unitsOf(shown),
+    partialMutes,
     hasPending: firing.length < courses.length,
     isUnconfirmed: reading === 'unknown',
     sinceMs: Math.min(found.sinceMs ?? sinceMs, sinceMs),
     lastSeenMs,
   };
+}
+
+function unitsOf(courses: readonly Course<UnitCheck>[]): string[] {
+  return [...new Set(courses.flatMap(({ value }) => value.unit ?? []))];
 }
 
 /** Returns what the planner knows. Problems that are muted or have not lasted yet restrict it too. */
@@ -185,8 +205,8 @@ export function situationOf(results: readonly RuleResult[], latest: Latest): Sit
 
 /** Adds the steps to findings that have a goal. */
 function withPlans(results: RuleResult[], latest: Latest): RuleResult[] {
+  if (!results.some(({ checks }) => checks.some(({ found }) => found.goal))) return results;
   const situation = situationOf(results, latest);
-  if (situation.goals.length === 0) return results;
   const planned = (found: FindingDraft): FindingDraft => {
     if (found.goal === undefined) return found;
     try {

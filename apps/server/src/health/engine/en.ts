@@ -40,13 +40,8 @@ export const en = {
     isWhole
       ? `All ${count(n)} znodes, at each member`
       : `${count(n)} znodes at each member, top levels first`,
-  scanned: (reads: number, isWhole: boolean): string =>
-    isWhole
-      ? 'Complete in the last round'
-      : `A part in each round of ${count(reads)} reads; the next one continues`,
   backgroundOff: 'Reading in the background is turned off, so the tree is checked only while a page is open.',
   surveyed: 'A search of at most 10,000 znodes, 12 levels and 200 children of each znode',
-  scanning: (what: string) => `The first pass over ${what} is not complete.`,
   report: {
     title: (ensemble: string) => `Health of ${ensemble}`,
     levels: { now: 'Now', soon: 'Soon', advice: 'Advice' } as Record<FindingLevel, string>,

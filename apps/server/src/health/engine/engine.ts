@@ -132,7 +132,7 @@ export class HealthEngine {
     if (this.#isClosed) return this.#view;
     const { deps, mutes, wallMs } = this.#options;
     const checkedAtMs = wallMs();
-    const results = this.#checks.step(this.#facts.latest, checkedAtMs, mutes.covers);
+    const results = this.#checks.step(this.#facts.latest, checkedAtMs, mutes.ofUnit);
     const isUnreachable = deps.source.status.viewModel.current.verdict.kind === 'unreachable';
     const health = healthOf({ results, muteOf: mutes.of, isUnreachable });
     this.#results = results;

@@ -122,7 +122,8 @@ function withFinding(rule: Rule, check: Check, muteOf: MuteOf): CheckWithFinding
   return { ...check, finding: { ...finding, mute }, level: finding.level };
 }
 
-export function findingOf(rule: Rule, { id, found, sinceMs, units, isUnconfirmed }: Check): Finding {
+export function findingOf(rule: Rule, check: Check): Finding {
+  const { id, found, sinceMs, units, partialMutes, isUnconfirmed } = check;
   const { subject, words, level = rule.level } = found;
   const part = (name: keyof Wording): LocalText => ({ en: words.en[name], zh: words.zh[name] });
   return {
@@ -143,6 +144,7 @@ export function findingOf(rule: Rule, { id, found, sinceMs, units, isUnconfirmed
     dueMs: found.dueMs ?? null,
     mute: null,
     ...(units.length > 0 && { units: units.slice(0, UNITS_NAMED_MAX) }),
+    ...(partialMutes.length > 0 && { partialMutes: [...partialMutes] }),
     ...(isUnconfirmed && { isUnconfirmed }),
   };
 }

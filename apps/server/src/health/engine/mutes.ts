@@ -1,5 +1,5 @@
 import { join } from 'node:path';
-import { type Finding, findingLevel, type MuteBody, muteView } from '@vivarium/contract';
+import { type Finding, findingLevel, type MuteBody, type MuteView, muteView } from '@vivarium/contract';
 import Type, { type Static } from 'typebox';
 import type { Author } from '../../base/author.ts';
 import { refuse } from '../../base/faults.ts';
@@ -51,8 +51,8 @@ export class Mutes {
     );
   }
 
-  readonly covers = (id: string, unit: string): boolean =>
-    this.#running.some((each) => each.id === id && each.units?.has(unit));
+  readonly ofUnit = (id: string, unit: string): MuteView | null =>
+    this.#mutes.find((each) => each.id === id && each.units?.has(unit) && this.#runs(each))?.mute ?? null;
 
   /** Returns the mute of a finding, if all its units are muted. If their level has risen, ends the mute for good. */
   readonly of: MuteOf = (id, level, units = []) => {
@@ -66,7 +66,7 @@ export class Mutes {
       if (hasRisen) this.#mutes = this.#mutes.filter((each) => each !== known);
       void this.#turns.run(() => this.#file.save(contentOf(this.#running)));
     }
-    return !hasRisen && units.every((unit) => this.covers(id, unit)) ? known.mute : null;
+    return !hasRisen && units.every((unit) => this.ofUnit(id, unit)) ? known.mute : null;
   };
 
   /** Resolves when the mute is on disk. @throws the errors of the audit log and of the file system */
@@ -91,8 +91,11 @@ export class Mutes {
   }
 
   get #running(): Mute[] {
-    const nowMs = this.#deps.wallMs();
-    return this.#mutes.filter(({ mute }) => mute.untilMs > nowMs);
+    return this.#mutes.filter((each) => this.#runs(each));
+  }
+
+  #runs({ mute }: Mute): boolean {
+    return mute.untilMs > this.#deps.wallMs();
   }
 
   #change(id: string, next: Mute | null, { who, from }: Author): Promise<void> {

@@ -54,6 +54,8 @@ export interface UnitCheck extends Timing {
   readonly about: string | null;
   /** The name by which mutes and alerts know it, such as that of a shard. */
   readonly unit?: string | undefined;
+  /** The name of the member whose answer is needed to refute it. */
+  readonly witness?: string | undefined;
   /** The rule's gaps at the time. */
   readonly gaps?: readonly Gap[];
   describe(group: readonly this[], sinceMs: number): FindingDraft;

@@ -43,10 +43,8 @@ export const zh: typeof en = {
   measuring: '计算速率还需要成员的更多回答。',
   compared: (n, isWhole) =>
     isWhole ? `各成员上的全部 ${count(n)} 个 znode` : `各成员上的 ${count(n)} 个 znode，从顶层开始`,
-  scanned: (reads, isWhole) => (isWhole ? '上一轮已全部读完' : `每轮读取 ${count(reads)} 次，下一轮接着读`),
   backgroundOff: '后台读取已关闭，只有打开页面时才会检查节点树。',
   surveyed: '最多搜索 10,000 个 znode、12 层，每个 znode 最多 200 个子节点',
-  scanning: (what) => `对 ${what} 的第一遍检查尚未完成。`,
   report: {
     title: (ensemble) => `${ensemble} 的健康状况`,
     levels: { now: '立即', soon: '尽快', advice: '建议' },

@@ -1,9 +1,14 @@
-import { labelOf } from '@vivarium/applications';
-import { type DemoView, hasDemoClientStarted, type RecognisedApplication } from '@vivarium/contract';
+import { isSecret, labelOf } from '@vivarium/applications';
+import {
+  type DemoView,
+  hasDemoClientStarted,
+  type LocalText,
+  type RecognisedApplication,
+} from '@vivarium/contract';
 import { isWithin } from '@vivarium/jute';
 import { DEMO_ROOT, isDemoMark } from '@vivarium/scenarios';
 import { type ApplicationState, isUpToDate } from '../../features/applications/tracker/state.ts';
-import { unreadOf } from '../../features/applications/views/summary.ts';
+import { mayHideOutage, unreadOf } from '../../features/applications/views/summary.ts';
 import { orNull } from '../../tree/tree-reader.ts';
 import type { Collector, CollectorDeps, Gap } from '../engine/collector.ts';
 import { say } from '../rules/applications/say.ts';
@@ -47,11 +52,10 @@ function isRunning({ state, clients }: DemoView['actors'][number]): boolean {
   return state !== 'off' && state !== 'removing' && clients.some(hasDemoClientStarted);
 }
 
-/** Leaves out what the model explains itself, a lag in bytes, and ClickHouse's DDL, which `maskSecrets` hides. */
-function mayHideOutage(state: ApplicationState): boolean {
-  const backlogs = state.model.backlogs?.filter(({ name, isBytes }) => name !== 'DDL' && !isBytes) ?? [];
-  const unread = unreadOf({ ...state, model: { ...state.model, backlogs } });
-  return state.refusals.size > 0 || (unread !== null && unread !== state.model.whyUnknown);
+/** Names the znodes that a model may not read. A secured application protects its secrets, and is judged without them. */
+function deniedOf({ refusals }: ApplicationState): LocalText | null {
+  const paths = [...refusals].filter((path) => !isSecret(path)).sort();
+  return paths.length === 0 ? null : say((t) => t.denied(paths.length, paths.slice(0, NAMED_MAX)));
 }
 
 /** Returns what these applications' models lack. */
@@ -59,12 +63,13 @@ export function gapsOf(states: readonly ApplicationState[]): Gap[] {
   // A pending gap withholds the verdict, so it must be among the named ones.
   const behindFirst = states.toSorted((a, b) => Number(isUpToDate(a)) - Number(isUpToDate(b)));
   const gaps = behindFirst.flatMap((state): Gap[] => {
-    const unread = unreadOf(state);
+    const denied = isUpToDate(state) ? deniedOf(state) : null;
+    const unread = denied ?? unreadOf(state);
     if (unread === null) return [];
     const reason = say((t, language) => t.unread(labelOf(state, language), unread[language]));
     return [
       isUpToDate(state)
-        ? { reason, withholdsVerdict: mayHideOutage(state) }
+        ? { reason, withholdsVerdict: denied !== null || mayHideOutage(state) }
         : { reason, setting: '--tap', isPending: true },
     ];
   });

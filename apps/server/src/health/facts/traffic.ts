@@ -1,4 +1,4 @@
-import { Samples, type Timed } from '@vivarium/base';
+import { grouped, Samples, type Timed } from '@vivarium/base';
 import { hostOf } from '@vivarium/contract';
 import { isOwnTimeout } from '../../source/connection/own-sessions.ts';
 import { connectionRates } from '../../source/four-letter/load-rates.ts';
@@ -66,9 +66,8 @@ function trafficOf(
   isOwn: (session: bigint) => boolean,
   aliasOf: (session: bigint) => string,
 ): ClientTraffic[] {
-  const seen = new Map<bigint, ConnectionLine[]>();
-  for (const line of series.flatMap(({ answers }) => answers.flatMap(({ value }) => value)))
-    seen.set(line.session, [...(seen.get(line.session) ?? []), line]);
+  const lines = series.flatMap(({ answers }) => answers.flatMap(({ value }) => value));
+  const seen = grouped(lines, ({ session }) => session);
   return series.flatMap(({ member, answers }) => {
     const after = answers.at(-1);
     if (after === undefined) return [];

@@ -57,6 +57,10 @@ export class EntryStore {
     return { znodes: this.#entries.size, bytes: this.#bytes };
   }
 
+  get refused(): ReadonlySet<Entry> {
+    return this.#refused;
+  }
+
   get hasRoomForParts(): boolean {
     return this.#bytes < PARTS_SHARE * this.#bytesMax;
   }

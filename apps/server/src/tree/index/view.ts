@@ -2,7 +2,7 @@ import { setTimeout as delay } from 'node:timers/promises';
 import { ZooKeeperError } from '@vivarium/client';
 import type { TreeReader } from '../tree-reader.ts';
 import { Computation } from './computation.ts';
-import type { Entry } from './entry.ts';
+import type { Entry, EntryUser } from './entry.ts';
 import { type EntryStore, IndexFullError } from './entry-store.ts';
 import type { Known } from './known.ts';
 import { type PartSource, Parts } from './parts.ts';
@@ -89,6 +89,13 @@ export class View<T> {
     const isOld = store.wallMs() - sinceMs > this.#usualDelayMs + GRACE_MS;
     const isOverdue = isOld || own.hasMissed || parts.hasMissed;
     return { is: 'stale', value, sinceMs, isOverdue, ...(error && { error }) };
+  }
+
+  /** The paths that ACLs hide from the function or from its parts. */
+  get refusals(): Set<string> {
+    const parts: ReadonlySet<EntryUser> = this.#parts.all;
+    const isUsed = ({ users }: Entry): boolean => users.some((user) => user === this.#own || parts.has(user));
+    return new Set([...this.#deps.store.refused].filter(isUsed).map(({ path }) => path));
   }
 
   /** Reads what has changed, and returns the answer. A failed read is part of the answer. @throws the function's bugs */

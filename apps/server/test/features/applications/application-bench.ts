@@ -7,9 +7,11 @@ import { FactStore } from '../../../src/health/engine/fact-store.ts';
 import { attentionOf, healthOf } from '../../../src/health/engine/health-view.ts';
 import type { Mutes } from '../../../src/health/engine/mutes.ts';
 import { applicationStates } from '../../../src/health/facts/applications.ts';
+import { treeWalk } from '../../../src/health/facts/tree-walk.ts';
 import { replicationQueue } from '../../../src/health/rules/applications/replication-queue.ts';
 import { SHARED_RULES } from '../../../src/health/rules/applications/shared-rules.ts';
 import { shrunkIsr } from '../../../src/health/rules/applications/shrunk-isr.ts';
+import { unreadTree } from '../../../src/health/rules/tree/unread-tree.ts';
 import { TreeIndex } from '../../../src/tree/index/tree-index.ts';
 import type { TreeReader } from '../../../src/tree/tree-reader.ts';
 import { settingOf } from '../../health/rule-bench.ts';
@@ -25,6 +27,9 @@ interface BenchOptions {
   /** Set it to let an update end while reads are held. */
   readonly patienceMs?: number;
   readonly readsInBackground?: boolean;
+  readonly memoryBytesMax?: number;
+  /** Adds the rule `unread-tree`, whose walk reads the whole tree. */
+  readonly walks?: boolean;
   readonly dir?: string;
   readonly startMs?: number;
   readonly mutes?: Mutes;
@@ -33,6 +38,7 @@ interface BenchOptions {
 /** The registry and the rules for applications on a recorded tree, with a clock that the test advances. */
 export class ApplicationBench {
   readonly registry: ApplicationRegistry;
+  readonly index: TreeIndex;
   nowMs: number;
   reads = 0;
   findings: readonly Finding[] = [];
@@ -45,7 +51,7 @@ export class ApplicationBench {
   /** Null while disconnected. Assign a new object to connect again. */
   connection: object | null = {};
   /** Reads of the paths that match wait for `until`. */
-  held: { readonly paths: RegExp; readonly until: Promise<void> } | null = null;
+  held: { readonly paths: Pick<RegExp, 'test'>; readonly until: Promise<void> } | null = null;
   /** The paths whose data and children may not be read. */
   readonly denied = new Set<string>();
   verdict: HealthView['verdict']['state'] = 'checking';
@@ -83,18 +89,17 @@ export class ApplicationBench {
       wallMs,
     });
     applications.onChange((changes) => this.changes.push(...changes.map(({ text }) => text.en)));
+    this.index = index;
     this.registry = applications;
     this.#pace = doctorS === undefined ? ('rest' as const) : ('hurried' as const);
     const demo = { view: () => ({ isAvailable: false, actors: [] }) };
     this.#facts = new FactStore(
-      [applicationStates],
+      options.walks ? [applicationStates, treeWalk] : [applicationStates],
       { applications, demo, index } as unknown as CollectorDeps,
       wallMs,
     );
-    const settings = [...SHARED_RULES, replicationQueue, shrunkIsr].map((rule) => ({
-      ...settingOf(rule),
-      alertAfterMs: 0,
-    }));
+    const rules = [...SHARED_RULES, replicationQueue, shrunkIsr, ...(options.walks ? [unreadTree] : [])];
+    const settings = rules.map((rule) => ({ ...settingOf(rule), alertAfterMs: 0 }));
     this.#checks = new Checks(settings, doctorS === undefined ? undefined : doctorS * 500);
   }
 
@@ -103,17 +108,32 @@ export class ApplicationBench {
     for (let left = seconds; left > 0; left -= stepS) {
       this.nowMs += stepS * 1_000;
       await this.#facts.readDue(this.#pace, true);
-      const results = this.#checks.step(this.#facts.latest, this.nowMs, this.#mutes?.covers);
-      const health = healthOf({ results, muteOf: this.#mutes?.of ?? (() => null), isUnreachable: false });
-      const news = this.notifier.step(results, { ...health, checkedAtMs: this.nowMs });
-      this.alerts.push(...news.map(({ alert }) => alert));
-      this.verdict = health.verdict.state;
-      this.findings = health.findings;
-      this.unchecked = health.unchecked;
-      this.items = attentionOf(results, this.findings);
-      for (const { rule } of this.findings) this.everFound.add(rule);
+      this.judge();
     }
     return this.findings.map(({ rule }) => rule);
+  }
+
+  /** Applies the rules to what has been read so far. */
+  judge(): void {
+    const results = this.#checks.step(this.#facts.latest, this.nowMs, this.#mutes?.ofUnit);
+    const health = healthOf({ results, muteOf: this.#mutes?.of ?? (() => null), isUnreachable: false });
+    const news = this.notifier.step(results, { ...health, checkedAtMs: this.nowMs });
+    this.alerts.push(...news.map(({ alert }) => alert));
+    this.verdict = health.verdict.state;
+    this.findings = health.findings;
+    this.unchecked = health.unchecked;
+    this.items = attentionOf(results, this.findings);
+    for (const { rule } of this.findings) this.everFound.add(rule);
+  }
+
+  /** Makes the reads of some paths wait. Returns a function that lets them continue. */
+  hold(test: (path: string) => boolean): () => void {
+    let release!: () => void;
+    const until = new Promise<void>((resolve) => {
+      release = resolve;
+    });
+    this.held = { paths: { test }, until };
+    return release;
   }
 
   #counted(tree: TreeReader): TreeReader {

@@ -1,6 +1,9 @@
+import { readdirSync } from 'node:fs';
 import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { setImmediate as pause } from 'node:timers/promises';
+import { MANY_NAMES } from '@vivarium/applications';
 import { DAY_MS } from '@vivarium/timeline';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import type { Author } from '../../../src/base/author.ts';
@@ -13,11 +16,40 @@ import { BROKEN, HEALTHY } from './exports/expected.ts';
 import { Kafka } from './kafka-cluster.ts';
 import { RecordedTree } from './recorded-tree.ts';
 
-const SEEDS = Array.from({ length: Number(process.env.VIVARIUM_HEALTH_SEEDS ?? 2) }, (_, at) => at + 1);
+/** The release check sets a seed. It then also hides each znode alone, and adds the large trees. */
+const IS_LONG = process.env.VIVARIUM_HEALTH_SEED !== undefined;
+const SEEDS = (IS_LONG ? [0, 1, 2] : [0]).map((at) => Number(process.env.VIVARIUM_HEALTH_SEED ?? 1) + at);
 /** Shortly after the trees were exported. */
 const startMs = 1_798_352_000_000;
 const BEST_FIRST = ['healthy', 'checking', 'soon', 'now'];
 const UNIT_DOWN = 'application-unit-down /kafka kafka';
+
+const TREES = [
+  ...HEALTHY,
+  ...Object.keys(BROKEN),
+  ...readdirSync(new URL('trees', import.meta.url), { recursive: true, encoding: 'utf8' }).filter((name) =>
+    name.endsWith('.json'),
+  ),
+];
+/** The cluster in `flink.json` has no jobs, so its end is no outage. */
+const BREAKABLE = TREES.filter((name) => name !== 'flink.json' && (IS_LONG || !HEALTHY.includes(name)));
+
+function treeOf(name: string): RecordedTree {
+  if (!name.endsWith('.json')) return RecordedTree.exported(name);
+  return RecordedTree.read(name.slice(0, -'.json'.length), name.startsWith('cases') ? '' : '/app');
+}
+
+/** Returns a tree that has a finding, for which it ends as many sessions as it takes. */
+async function brokenTree(name: string, seed: number): Promise<RecordedTree> {
+  const tree = treeOf(name);
+  for (const paths of [[], ...shuffled(await sessionsOf(tree), seed)]) {
+    for (const path of paths) tree.delete(path);
+    const bench = new ApplicationBench(tree, { startMs });
+    await bench.run(420, 60);
+    if (/now|soon/.test(bench.verdict)) return tree;
+  }
+  throw new Error(`${name} has no finding without its sessions`);
+}
 
 function shuffled<T>(all: readonly T[], seed: number): T[] {
   const [random, rest] = [seeded(seed), [...all]];
@@ -67,15 +99,45 @@ function addPatroni(tree: RecordedTree, root: string): RecordedTree {
     .add(`${root}/members`);
 }
 
+/** Registers a Dubbo process for a service, and returns the path. */
+function register(tree: RecordedTree, service: string, role: 'providers' | 'consumers', host = 1): string {
+  const scheme = role === 'providers' ? 'dubbo' : 'consumer';
+  const url = `${scheme}://10.0.0.${host}:20880/${service}?application=shop&interface=${service}`;
+  const path = `/dubbo/${service}/${role}/${encodeURIComponent(url)}`;
+  tree.add(path, { session: `${host}` });
+  return path;
+}
+
+/** Applies the rules once the reads that are not held have ended. */
+async function judgeWhileHeld(bench: ApplicationBench): Promise<void> {
+  let before: number;
+  do {
+    before = bench.reads;
+    await pause().then(pause);
+  } while (bench.reads > before);
+  bench.judge();
+}
+
+/** Returns the verdict of a dashboard that has never been able to read these paths. */
+async function firstVerdict(tree: RecordedTree, way: string, paths: readonly string[]): Promise<string> {
+  const bench = new ApplicationBench(tree, { startMs, walks: way === 'denied' });
+  if (way === 'denied') for (const path of paths) bench.denied.add(path);
+  if (way === 'masked') for (const path of paths) tree.mask(path);
+  if (way === 'delayed') bench.hold((path) => paths.includes(path));
+  const read = bench.run(420, 420);
+  await (way === 'delayed' ? judgeWhileHeld(bench) : read);
+  return bench.verdict;
+}
+
 const member = (role: string, timeline = 1) => ({
   session: '1',
   text: JSON.stringify({ conn_url: 'postgres://db/postgres', state: 'running', role, timeline }),
 });
 
 describe('breaking more never improves the verdict', () => {
-  it.each([...HEALTHY, ...Object.keys(BROKEN)])('when the sessions of %s end one by one', async (name) => {
+  it.each(TREES)('when the sessions of %s end one by one', async (name) => {
     for (const seed of SEEDS) {
-      const tree = RecordedTree.exported(name);
+      const tree = treeOf(name);
       const bench = new ApplicationBench(tree, { startMs });
       const ranks: number[] = [];
       for (const paths of [[], ...shuffled(await sessionsOf(tree), seed)]) {
@@ -112,9 +174,9 @@ describe('breaking more never improves the verdict', () => {
 
 describe('a read that is missing never turns broken into healthy', () => {
   describe.each(['denied', 'masked', 'delayed'])('if it is %s', (way) => {
-    it.each(Object.keys(BROKEN))('in %s', async (name) => {
+    it.each(BREAKABLE)('in %s', async (name) => {
       for (const seed of SEEDS) {
-        const tree = RecordedTree.exported(name);
+        const tree = await brokenTree(name, seed);
         const bench = new ApplicationBench(tree, { startMs });
         await bench.run(420, 60);
         const paths = shuffled(tree.paths, seed);
@@ -133,25 +195,102 @@ describe('a read that is missing never turns broken into healthy', () => {
         }
       }
     });
+
+    it.each(BREAKABLE)('from the start in %s', async (name) => {
+      const missed: string[][] = [];
+      for (const seed of SEEDS) {
+        const whole = await brokenTree(name, seed);
+        const paths = shuffled(whole.paths, seed);
+        const singles = IS_LONG && seed === SEEDS[0] ? paths.map((path) => [path]) : [];
+        for (const some of [...singles, paths.slice(0, Math.ceil(paths.length / 4))])
+          if ((await firstVerdict(whole.copy(), way, some)) === 'healthy') missed.push(some);
+      }
+      expect(missed).toEqual([]);
+    });
+  });
+
+  it.each([0.1, 0.5, 0.8, 1, 2])(
+    'if the index has %d times the memory that the tree needs',
+    async (share) => {
+      for (const seed of SEEDS) {
+        const kafka = new Kafka(60);
+        kafka.state(seeded(seed)(60), -1, []);
+        const unlimited = new ApplicationBench(kafka.tree, { walks: true });
+        await unlimited.run(1);
+        const memoryBytesMax = share * unlimited.index.size.bytes;
+        const bench = new ApplicationBench(kafka.tree, { walks: true, memoryBytesMax });
+        await bench.run(300, 60);
+        expect(bench.verdict).toMatch(share > 1 ? 'now' : /now|checking/);
+      }
+    },
+  );
+
+  // The index reads 16 to 256 parts at a time and 512 znodes in a round. Lists end at 1,000 or 50,000 names.
+  it.each([16, 17, 257, ...(IS_LONG ? [256, 512, 513, 1_000, 1_001, 50_000, 50_001] : [])])(
+    'if one of %i topics breaks while the connection is lost',
+    async (size) => {
+      const kafka = new Kafka(size);
+      const bench = new ApplicationBench(kafka.tree);
+      await bench.run(1);
+      bench.connection = null;
+      kafka.state(seeded(SEEDS[0] ?? 0)(size), -1, []);
+      await bench.run(1);
+      bench.connection = {};
+      for (const expected of [/now|checking/, size > MANY_NAMES ? 'checking' : 'now']) {
+        await bench.run(60, 60);
+        expect(bench.verdict).toMatch(expected);
+      }
+    },
+    300_000,
+  );
+
+  // The search takes 300 children of a znode, and 600 reads.
+  it.each([299, 300, 601])('if %i other roots appear before a broken application', async (size) => {
+    const tree = RecordedTree.exported('solr-shard-without-leader');
+    const bench = new ApplicationBench(tree, { startMs });
+    await bench.run(120, 60);
+    for (let at = 0; at < size; at += 1) tree.add(`/a${at}/b`);
+    expect(await bench.run(120, 60)).toContain('application-unit-down');
   });
 });
 
+it.each(SEEDS)(
+  'keeps the outage of a service while its consumers restart one by one, seed %i',
+  async (seed) => {
+    const tree = new RecordedTree({});
+    const services = Array.from({ length: IS_LONG ? 1_000 : 20 }, (_, at) => `shop.S${at}`);
+    const [unserved, ...served] = shuffled(services, seed);
+    const consume = (host: number) => services.map((each) => register(tree, each, 'consumers', host));
+    tree.add(`/dubbo/${unserved}/providers`);
+    for (const service of served) register(tree, service, 'providers');
+    const consumers = [2, 3, 4].map(consume);
+    const bench = new ApplicationBench(tree);
+    expect(await bench.run(60, 30)).toEqual(['application-no-provider']);
+    for (const [at, paths] of consumers.entries()) {
+      const release = bench.hold((path) => path.endsWith('/consumers'));
+      for (const path of paths) tree.delete(path);
+      consume(10 + at);
+      const reading = bench.run(90, 90);
+      await judgeWhileHeld(bench);
+      expect(bench.verdict).toBe('now');
+      release();
+      await reading;
+      expect(await bench.run(30, 30)).toEqual(['application-no-provider']);
+    }
+    expect(bench.alerts).toMatchObject([{ endedMs: null }]);
+  },
+);
+
 it('ends the outage of a service that is mended while another service is denied', async () => {
   const tree = new RecordedTree({});
-  const register = (service: string, role: string, scheme: string): void => {
-    const url = encodeURIComponent(
-      `${scheme}://10.0.0.1:20880/${service}?application=shop&interface=${service}`,
-    );
-    tree.add(`/dubbo/${service}/${role}/${url}`, { session: '1' });
-  };
-  for (const service of ['shop.A', 'shop.B']) register(service, 'consumers', 'consumer');
+  for (const service of ['shop.A', 'shop.B']) register(tree, service, 'consumers');
   tree.add('/dubbo/shop.A/providers');
-  register('shop.B', 'providers', 'dubbo');
+  register(tree, 'shop.B', 'providers');
   const bench = new ApplicationBench(tree);
   expect(await bench.run(120, 30)).toEqual(['application-no-provider']);
   bench.denied.add('/dubbo/shop.B/providers');
   tree.touch('/dubbo/shop.B/providers');
-  register('shop.A', 'providers', 'dubbo');
+  register(tree, 'shop.A', 'providers');
   expect(await bench.run(120, 30)).toEqual([]);
 });
 
@@ -202,25 +341,22 @@ describe('each newly broken unit reaches the webhook', () => {
     }
   });
 
-  it.each([...HEALTHY, ...Object.keys(BROKEN)])(
-    'in %s, while all earlier findings are muted',
-    async (name) => {
-      for (const seed of SEEDS) {
-        const [tree, mutes] = [RecordedTree.exported(name), await mutesIn(await folder())];
-        const bench = new ApplicationBench(tree, { startMs, mutes });
-        let bodies = '';
-        for (const paths of [[], ...shuffled(await sessionsOf(tree), seed)]) {
-          for (const path of paths) tree.delete(path);
-          await bench.run(420, 60);
-          bodies += posted(bench);
-          for (const each of bench.registry.states.flatMap(({ symptoms }) => symptoms))
-            if ('unit' in each) expect(bodies).toContain(`${each.unit.name} ${each.unit.part ?? ''}`.trim());
-          await muteAll(bench, mutes);
-        }
-        await mutes.close();
+  it.each(TREES)('in %s, while all earlier findings are muted', async (name) => {
+    for (const seed of SEEDS) {
+      const [tree, mutes] = [treeOf(name), await mutesIn(await folder())];
+      const bench = new ApplicationBench(tree, { startMs, mutes });
+      let bodies = '';
+      for (const paths of [[], ...shuffled(await sessionsOf(tree), seed)]) {
+        for (const path of paths) tree.delete(path);
+        await bench.run(600, 60);
+        bodies += posted(bench);
+        for (const each of bench.registry.states.flatMap(({ failedChecks }) => failedChecks))
+          if ('unit' in each) expect(bodies).toContain(`${each.unit.name} ${each.unit.part ?? ''}`.trim());
+        await muteAll(bench, mutes);
       }
-    },
-  );
+      await mutes.close();
+    }
+  });
 });
 
 it('limits a mute that was stored without units to those that are broken, and ends the alert of a later one', async () => {
@@ -237,7 +373,9 @@ it('limits a mute that was stored without units to those that are broken, and en
   expect(bench.findings).toMatchObject([{ mute }]);
   kafka.state(1, -1, []);
   await bench.run(60, 30);
-  expect(bench.findings).toMatchObject([{ mute: null, units: ['t1 0'] }]);
+  expect(bench.findings).toMatchObject([
+    { mute: null, units: ['t1 0'], partialMutes: [{ mute, units: ['t0 0'] }] },
+  ]);
   kafka.state(1, 1, [1, 2]);
   await bench.run(90, 30);
   expect([bench.verdict, ...bench.alerts.map(({ endedMs }) => endedMs)]).toEqual(['healthy', null, 150_000]);

@@ -1,9 +1,9 @@
 import {
   type Application,
+  type ApplicationFinding,
+  findingsOf,
   livesOf,
   type Model,
-  type Report,
-  reportsOf,
   statusOfUnit,
   type TreeSample,
 } from '@vivarium/applications';
@@ -37,7 +37,7 @@ export async function problemsIn(
   tree: RecordedTree,
   root: string,
   nowMs = 0,
-): Promise<Report[]> {
+): Promise<ApplicationFinding[]> {
   const index = new TreeIndex({ tree: tree.reader, wallMs: () => nowMs });
   const tracked = new TrackedApplication(
     { application, root, certainty: 'certain' },
@@ -46,5 +46,5 @@ export async function problemsIn(
   );
   await tracked.update({ priority: 'user' }, nowMs);
   const { state } = tracked;
-  return state === null ? [] : reportsOf(state, state.symptoms, nowMs);
+  return state === null ? [] : findingsOf(state, state.failedChecks, nowMs);
 }

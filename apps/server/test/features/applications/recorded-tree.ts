@@ -59,6 +59,11 @@ export class RecordedTree implements TreeSample {
     return [...this.#nodes.keys()].sort();
   }
 
+  /** Returns a tree with the same nodes, none of them hidden. */
+  copy(): RecordedTree {
+    return new RecordedTree(Object.fromEntries(this.#nodes));
+  }
+
   /** Removes a node and everything below. */
   delete(path: string): this {
     for (const name of this.#children.get(path) ?? []) this.delete(`${path}/${name}`);

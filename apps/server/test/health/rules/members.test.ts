@@ -1,5 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import type { Poll } from '../../../src/health/facts/polls.ts';
+import { Checks } from '../../../src/health/engine/checks.ts';
+import type { Collector } from '../../../src/health/engine/collector.ts';
+import type { Rule } from '../../../src/health/engine/rule.ts';
+import { type Poll, polls } from '../../../src/health/facts/polls.ts';
+import { status } from '../../../src/health/facts/status.ts';
+import { RULES } from '../../../src/health/rules/all-rules.ts';
 import { badVersion } from '../../../src/health/rules/members/bad-version.ts';
 import { configDrift } from '../../../src/health/rules/members/config-drift.ts';
 import { memberPauses } from '../../../src/health/rules/members/member-pauses.ts';
@@ -7,7 +12,8 @@ import { noLeader } from '../../../src/health/rules/members/no-leader.ts';
 import { proxyDown } from '../../../src/health/rules/members/proxy-down.ts';
 import { sharedAddress } from '../../../src/health/rules/members/shared-address.ts';
 import { slowRequests } from '../../../src/health/rules/members/slow-requests.ts';
-import { answersOf, judge, member, metricsOf, statusOf } from '../rule-bench.ts';
+import { answersOf, judge, member, metricsOf, settingOf, statusOf } from '../rule-bench.ts';
+import { staged } from '../scene.ts';
 
 const levels = ({ findings }: ReturnType<typeof judge>) =>
   findings.map(({ level, subject }) => `${level} ${subject.name}`);
@@ -100,4 +106,35 @@ it('does not advise starting members if all run without a quorum', () => {
   const standing = { verdict: { kind: 'noQuorum', answering: 1, needed: 2 }, reasons: [] };
   const { findings } = judge(noLeader, { status: statusOf(members, { standing }) });
   expect(findings[0]?.fix.en).toContain('Cannot open channel');
+});
+
+describe('a member that falls silent', () => {
+  /** Returns the state of the finding after each of these readings, which are two hours apart. */
+  function course(rule: Rule, ...readings: ReadonlyMap<unknown, unknown>[]): string[] {
+    const checks = new Checks([settingOf(rule)], 0);
+    return readings.map((facts, at) => {
+      const latest = <T>(collector: Collector<T>) => ({ value: (facts.get(collector) ?? []) as T });
+      const check = checks.step(latest, at * 7_200_000)[0]?.checks[0];
+      return check === undefined ? 'ended' : check.isUnconfirmed ? 'kept' : 'found';
+    });
+  }
+  const asking = RULES.filter(({ isOutage, needs }) => !isOutage && !('serverLogs' in needs));
+
+  it.each(asking)('keeps its finding even if $id overlooks the silence', (rule) => {
+    for (const silence of [{ state: 'down' }, { thread: 'killed' }, { unreachableSinceMs: 1 }] as const) {
+      const check: Rule['check'] = (_, { nowMs }) => ({ found: nowMs === 0 ? [staged(rule.id, 1)] : [] });
+      const readings = [{}, silence, {}].map(
+        (own) => new Map([[status, statusOf([member(1, own), member(2, silence)])]]),
+      );
+      expect(course({ ...rule, check }, ...readings)).toEqual(['found', 'kept', 'ended']);
+    }
+  });
+
+  it('keeps its pauses from the first failed poll until it answers promptly', () => {
+    const timedOut = [{ member: member(1), polls: [{ atMs: 0, waitedMs: 2_000, status: null }] }];
+    const readings = [pollsOf([2, 2_400, 3, 1_900, 2]), timedOut, pollsOf([]), pollsOf([2, 2])].map((each) =>
+      new Map().set(status, statusOf()).set(polls, each),
+    );
+    expect(course(memberPauses, ...readings)).toEqual(['found', 'kept', 'kept', 'ended']);
+  });
 });

@@ -4,7 +4,7 @@ import { useFindingTexts } from '../../shared/health/en.ts';
 import { Level, useLocalText } from '../../shared/health/finding-parts.tsx';
 import { Fix } from '../../shared/health/fix-steps.tsx';
 import { MuteDialog } from '../../shared/health/mute-dialog.tsx';
-import { MuteButton, MutedBy, minuteText, useMuting } from '../../shared/health/muting.tsx';
+import { MuteButtons, MutedBy, minuteText, useMuting } from '../../shared/health/muting.tsx';
 import { useTranslate } from '../../shared/i18n/language.ts';
 import { Button } from '../../shared/ui/button.tsx';
 import { FaultNote } from '../../shared/ui/fault-note.tsx';
@@ -50,7 +50,7 @@ export function ProblemsPane({ problems }: { readonly problems: readonly ShownPr
 
 interface ProblemProps {
   readonly problem: ShownProblem;
-  readonly muting: (finding: Finding) => MenuItem;
+  readonly muting: (finding: Finding) => MenuItem[];
 }
 
 function Problem({ problem, muting }: ProblemProps) {
@@ -69,7 +69,7 @@ function Problem({ problem, muting }: ProblemProps) {
             ? at(isPast ? 'seen.then' : 'seen.now')
             : at('seen.since', { time: minuteText(finding.sinceMs) })}
         </span>
-        {finding && <MuteButton finding={finding} item={muting(finding)} />}
+        {finding && <MuteButtons items={muting(finding)} />}
       </div>
       <div>
         <h2>{local(text)}</h2>

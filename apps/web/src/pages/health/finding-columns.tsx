@@ -1,7 +1,7 @@
 import type { Finding } from '@vivarium/contract';
 import { Level, Subject, useShortText } from '../../shared/health/finding-parts.tsx';
 import { Fix } from '../../shared/health/fix-steps.tsx';
-import { MuteButton, MutedBy, minuteText, useMuting } from '../../shared/health/muting.tsx';
+import { MuteButtons, MutedBy, minuteText, useMuting } from '../../shared/health/muting.tsx';
 import type { Column } from '../../shared/ui/table/table.tsx';
 import { useHealthTexts } from './en.ts';
 
@@ -23,7 +23,7 @@ export function useFindingColumns(onMute: (finding: Finding) => void) {
               ? ht('since', { time: minuteText(sinceMs) })
               : ht('due', { time: minuteText(dueMs) })}
           </span>
-          <MuteButton finding={finding} item={muting(finding)} />
+          <MuteButtons items={muting(finding)} />
         </div>
         <MutedBy finding={finding} />
       </>
@@ -48,5 +48,5 @@ export function useFindingColumns(onMute: (finding: Finding) => void) {
       cell: (finding) => <Fix finding={finding} />,
     },
   ];
-  return { columns, menu: (finding: Finding) => [muting(finding)], fault };
+  return { columns, menu: muting, fault };
 }

@@ -1,5 +1,5 @@
 import type { Catalogue } from '../i18n/message.ts';
-import { many } from '../i18n/plural.ts';
+import { count, many } from '../i18n/plural.ts';
 import { createTexts } from '../i18n/texts.ts';
 
 export const en = {
@@ -17,6 +17,8 @@ export const en = {
   'mute.cancel': 'Cancel',
   'mute.done': 'Finding muted',
   'mute.by': ({ who, time, reason }) => `Muted by ${who} until ${time}: ${reason}`,
+  'mute.some': ({ names, by }) => `Also affected: ${names}. ${by}`,
+  'mute.many': ({ names, n, by }) => `Also affected: ${names} and ${count(n)} more. ${by}`,
   unmute: 'Unmute',
   'unmute.done': 'Finding unmuted',
 } satisfies Catalogue;

@@ -17,6 +17,8 @@ export const zh: Record<keyof typeof en, Message> = {
   'mute.cancel': '取消',
   'mute.done': '问题已静默',
   'mute.by': ({ who, time, reason }) => `由 ${who} 静默至 ${time}：${reason}`,
+  'mute.some': ({ names, by }) => `同样受影响：${names}。已${by}`,
+  'mute.many': ({ names, n, by }) => `同样受影响：${names} 及另外 ${count(n)} 个。已${by}`,
   unmute: '取消静默',
   'unmute.done': '已取消静默',
 };

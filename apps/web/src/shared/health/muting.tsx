@@ -1,4 +1,4 @@
-import type { Finding } from '@vivarium/contract';
+import type { Finding, MuteView } from '@vivarium/contract';
 import { Bell, BellOff } from 'lucide-react';
 import { unmuteMutation } from '../api/health.ts';
 import { useSubmit } from '../api/use-submit.ts';
@@ -10,39 +10,50 @@ import type { MenuItem } from '../ui/menu.tsx';
 import { say } from '../ui/toast.ts';
 import { useMuteTexts } from './mute-en.ts';
 
-/** Returns the action that mutes or unmutes a finding, and the failure of the last attempt to unmute one. */
+const UNITS_SHOWN = 3;
+
+/** Returns the actions that mute and unmute a finding, and the failure of the last attempt to unmute one. */
 export function useMuting(onMute: (finding: Finding) => void) {
   const mt = useMuteTexts();
   const block = useRightBlock('operate');
   const unmute = useSubmit(unmuteMutation);
-  const muting = (finding: Finding): MenuItem => ({
-    id: 'mute',
-    text: mt(finding.mute === null ? 'mute' : 'unmute'),
-    block,
-    run: () =>
-      finding.mute === null
-        ? onMute(finding)
-        : void unmute.submit(finding.id, { onSuccess: () => say(mt('unmute.done')) }),
-  });
+  const muting = (finding: Finding): MenuItem[] => {
+    const end = (): void => void unmute.submit(finding.id, { onSuccess: () => say(mt('unmute.done')) });
+    const muteItem = { id: 'mute', text: mt('mute'), block, run: () => onMute(finding) };
+    const unmuteItem = { id: 'unmute', text: mt('unmute'), block, run: end };
+    if (finding.mute !== null) return [unmuteItem];
+    return finding.partialMutes === undefined ? [muteItem] : [muteItem, unmuteItem];
+  };
   return { muting, fault: unmute.fault };
 }
 
-export function MuteButton({ finding, item }: { readonly finding: Finding; readonly item: MenuItem }) {
-  const Icon = finding.mute === null ? BellOff : Bell;
-  return (
-    <Button look="quiet" block={item.block ?? null} onClick={item.run}>
-      <Icon size={13} strokeWidth={1.75} aria-hidden="true" />
-      {item.text}
-    </Button>
-  );
+export function MuteButtons({ items }: { readonly items: readonly MenuItem[] }) {
+  return items.map(({ id, text, block = null, run }, at) => {
+    const Icon = id === 'mute' ? BellOff : Bell;
+    return (
+      // The first button keeps its key, and so the focus, when it turns from Mute into Unmute.
+      <Button key={at === 0 ? 'first' : id} look="quiet" block={block} onClick={run}>
+        <Icon size={13} strokeWidth={1.75} aria-hidden="true" />
+        {text}
+      </Button>
+    );
+  });
 }
 
-/** Says who muted a finding, until when and why. */
-export function MutedBy({ finding: { mute } }: { readonly finding: Finding }) {
+/** Says who muted a finding or some of its units, until when and why. */
+export function MutedBy({ finding }: { readonly finding: Finding }) {
   const mt = useMuteTexts();
-  return (
-    mute && mt('mute.by', { who: mute.who, time: minuteText(mute.untilMs), reason: visible(mute.reason) })
-  );
+  const by = ({ who, untilMs, reason }: MuteView): string =>
+    mt('mute.by', { who, time: minuteText(untilMs), reason: visible(reason) });
+  if (finding.mute !== null) return by(finding.mute);
+  return finding.partialMutes?.map(({ mute, units, count }) => {
+    const names = visible(units.slice(0, UNITS_SHOWN).join(', '));
+    return (
+      <p key={names} className="soft">
+        {mt(count > UNITS_SHOWN ? 'mute.many' : 'mute.some', { names, n: count - UNITS_SHOWN, by: by(mute) })}
+      </p>
+    );
+  });
 }
 
 /** Formats a time to the minute, with its date unless it is today. */

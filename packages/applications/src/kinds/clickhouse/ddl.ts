@@ -34,7 +34,8 @@ const STATEMENT: PartReader<Statement> = {
  * back only as far as somebody is behind. Statements before one that a host has finished were skipped, and do not wait.
  */
 export async function readDdl(path: string, tree: ModelTree): Promise<Backlog[]> {
-  const unknown = [{ name: 'DDL', path, waiting: null, oldestMs: null }];
+  // `maskSecrets` hides the statements.
+  const unknown = [{ name: 'DDL', path, waiting: null, mayBeUnknown: true, oldestMs: null }];
   const names = (await namesBelow(tree, path))?.filter((name) => name.startsWith('query-')).reverse();
   if (names === undefined) return unknown;
   const caughtUp = new Set<string>();

@@ -106,6 +106,7 @@ function lagOf(replica: Member, leader: Member, position: number | null): Backlo
     name,
     path,
     waiting,
+    mayBeUnknown: true,
     isBytes: true,
     oldestMs: null,
     limit: LAG_LIMIT_BYTES,
@@ -171,6 +172,7 @@ export async function readPatroni(root: string, tree: ModelTree): Promise<Model>
   const primary = isIdle ? undefined : holder;
   const replicas = members?.filter((member) => member !== holder) ?? [];
   const position = numberOf(status.optime) ?? numberOf(primary?.json.xlog_location);
+  const settings = await Promise.all(['config', 'sync'].map(read));
   return {
     facts: { kind: 'patroni', members: isKnown ? running.length : null, leader: leader.holder },
     processes,
@@ -180,6 +182,7 @@ export async function readPatroni(root: string, tree: ModelTree): Promise<Model>
         ? []
         : running.filter((each) => each !== primary).map((each) => lagOf(each, primary, position)),
     failoverOff: isOn(config.pause) ? joinPath(root, 'config') : undefined,
+    hasMaskedSettings: settings.some((node) => typeof node !== 'string' && node.isMasked),
     isAtRest: isBootstrapping,
     problems: primary === undefined ? [] : problemsOf(root, processes ?? [], replicas, config, sync),
     notes: isBootstrapping ? [say((t) => t.bootstrapping)] : [],

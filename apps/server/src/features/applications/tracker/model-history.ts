@@ -1,12 +1,12 @@
 import {
-  backlogSign,
+  backlogCheck,
   CHANGES_WINDOW_MS,
   drainsFrom,
+  type FailedCheck,
   GROWS_FOR_MS,
   type Leadership,
   type Model,
   reasonOf,
-  type Sign,
 } from '@vivarium/applications';
 import { Trends } from '@vivarium/base';
 
@@ -34,9 +34,9 @@ export class ModelHistory {
   readonly #reigns = new Map<string, Reign>();
   readonly #trends = new Trends(GROWS_FOR_MS);
 
-  /** Returns the signs that depend on the time or on earlier models. */
-  signsOf({ leaders = [], backlogs = [] }: Model, nowMs: number): Sign[] {
-    const signs = leaders.flatMap((leader) => this.#changes(leader, nowMs));
+  /** Returns the failed checks that depend on the time or on earlier models. */
+  failedChecksOf({ leaders = [], backlogs = [] }: Model, nowMs: number): FailedCheck[] {
+    const failed = leaders.flatMap((leader) => this.#changes(leader, nowMs));
     this.#trends.nextRound();
     for (const backlog of backlogs) {
       const { name, waiting } = backlog;
@@ -44,12 +44,12 @@ export class ModelHistory {
       const isLong = waiting !== null && waiting >= drainsFrom(backlog);
       const trend = isLong ? this.#trends.note(name, waiting, nowMs) : null;
       const reason = reasonOf(backlog, trend, nowMs);
-      if (reason !== null) signs.push(backlogSign(backlog, reason, trend?.perSecond));
+      if (reason !== null) failed.push(backlogCheck(backlog, reason, nowMs, trend?.perSecond));
     }
-    return signs;
+    return failed;
   }
 
-  #changes(leader: Leadership, nowMs: number): Sign[] {
+  #changes(leader: Leadership, nowMs: number): FailedCheck[] {
     const reign = this.#reigns.get(leader.role) ?? { last: leader, terms: [] };
     this.#reigns.set(leader.role, reign);
     const { term = reign.last.term } = leader;
@@ -65,7 +65,8 @@ export class ModelHistory {
     );
     const holders = new Set(reign.terms.map(({ by }) => by)).size;
     if (changes - holders < REPEATED_TERMS) return [];
-    return [{ kind: 'leaderChanges', key: `leaderChanges ${leader.role}`, holdMs: 0, leader, changes }];
+    const key = `leaderChanges ${leader.role}`;
+    return [{ kind: 'leaderChanges', key, holdMs: 0, sinceMs: nowMs, leader, changes }];
   }
 }
 

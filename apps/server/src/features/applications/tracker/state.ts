@@ -1,4 +1,4 @@
-import type { Located, Process, Situation, Symptom } from '@vivarium/applications';
+import type { FailedCheck, Located, Process, Situation } from '@vivarium/applications';
 import type { UnitStatus } from '@vivarium/contract';
 
 /** How many subtrees a model has asked for, and how many of them are not read yet. */
@@ -18,7 +18,7 @@ export interface ApplicationState extends Located, Situation {
   readonly leftAtMs: ReadonlyMap<string, number>;
   /** The processes that no znode names any more, by `keyOf`. */
   readonly remembered: ReadonlySet<string>;
-  readonly symptoms: readonly Symptom[];
+  readonly failedChecks: readonly FailedCheck[];
   readonly isForgotten: boolean;
   /** Whether it is gone, and was never seen alive. */
   readonly isLeftover: boolean;

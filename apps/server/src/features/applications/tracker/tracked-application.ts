@@ -1,11 +1,10 @@
 import {
+  type FailedCheck,
+  failedChecksOf,
   idOf,
   type Located,
   livesOf,
   type Model,
-  type Sign,
-  type Symptom,
-  signsOf,
   statusOfUnit,
 } from '@vivarium/applications';
 import { type Known, unlessFailed } from '../../../tree/index/known.ts';
@@ -33,8 +32,8 @@ export class TrackedApplication {
   #state: ApplicationState | null = null;
   /** The last state in which the index was not behind. */
   #caughtUp: ApplicationState | null = null;
-  /** The symptoms of the model itself. The others depend on the time, and are found again in each update. */
-  #standing: readonly Symptom[] = [];
+  /** The failed checks of the model itself. The others depend on the time, and are found again in each update. */
+  #standing: readonly FailedCheck[] = [];
 
   constructor(located: Located, index: TreeIndex, retirement: Retirement) {
     this.id = idOf(located);
@@ -102,11 +101,11 @@ export class TrackedApplication {
     const lives = livesOf(model);
     const statuses = (model.units ?? []).map((unit) => statusOfUnit(unit, lives));
     const situation = { root: this.located.root, model, lives };
-    const signs = signsOf(situation, statuses, isComplete(coverage));
-    const absence = this.#retirement.note(this.id, lifeOf(model, signs), this.#lastChange, nowMs);
+    const failed = failedChecksOf(situation, statuses, isComplete(coverage), nowMs);
+    const absence = this.#retirement.note(this.id, lifeOf(model, failed), this.#lastChange, nowMs);
     const seenMs = new Map(this.#standing.map(({ key, sinceMs }) => [key, sinceMs]));
     if (absence !== undefined) seenMs.set('gone', absence.goneSinceMs);
-    this.#standing = signs.map((sign) => ({ ...sign, sinceMs: seenMs.get(sign.key) ?? nowMs }));
+    this.#standing = failed.map((check) => ({ ...check, sinceMs: seenMs.get(check.key) ?? nowMs }));
     this.#state = {
       ...this.located,
       ...situation,
@@ -116,21 +115,14 @@ export class TrackedApplication {
       coverage,
       leftAtMs: this.#memory.leftAtMs,
       remembered,
-      symptoms: this.#standing,
+      failedChecks: this.#standing,
       isForgotten: absence?.isForgotten === true,
       isLeftover: absence?.isLeftover === true,
-      refusals: this.#refusals,
+      refusals: this.#view.refusals,
       isOutdated: false,
       overdueSinceMs: null,
     };
     return before === null ? [] : changesOf(before, this.#state, moves);
-  }
-
-  get #refusals(): Set<string> {
-    const refusals = new Set<string>();
-    for (const kind of ['own', 'parts'] as const)
-      for (const { path, isRefused } of this.#view.entries(kind)) if (isRefused) refusals.add(path);
-    return refusals;
   }
 
   /** The last zxid that changed the application's lists, such as that of its processes. Others share `/`. */
@@ -151,20 +143,19 @@ export class TrackedApplication {
 
   #addTimed(nowMs: number, known: Known<ReadModel>): void {
     if (this.#state === null) return;
-    const signs = this.#history.signsOf(this.#state.model, nowMs);
+    const timed = this.#history.failedChecksOf(this.#state.model, nowMs);
     const isGone = this.#standing[0]?.kind === 'gone';
-    const timed = isGone ? [] : signs.map((sign) => ({ ...sign, sinceMs: nowMs }));
     // A stale unit can seem broken beside a current list of processes.
-    const isConfirmed = (each: Symptom): boolean =>
+    const isConfirmed = (each: FailedCheck): boolean =>
       !('unit' in each) || this.#view.confirms(each.unit.path, each.sinceMs);
     const standing = known.is === 'current' ? this.#standing : this.#standing.filter(isConfirmed);
-    const symptoms = timed.length === 0 ? standing : [...standing, ...timed];
+    const failedChecks = isGone || timed.length === 0 ? standing : [...standing, ...timed];
     const overdueSinceMs = known.is === 'stale' && known.isOverdue ? known.sinceMs : null;
-    this.#state = { ...this.#state, readAtMs: nowMs, symptoms, overdueSinceMs };
+    this.#state = { ...this.#state, readAtMs: nowMs, failedChecks, overdueSinceMs };
   }
 }
 
-function lifeOf({ processes }: Model, signs: readonly Sign[]): 'gone' | 'live' | 'unknown' {
-  if (signs[0]?.kind === 'gone') return 'gone';
+function lifeOf({ processes }: Model, failed: readonly FailedCheck[]): 'gone' | 'live' | 'unknown' {
+  if (failed[0]?.kind === 'gone') return 'gone';
   return processes?.some(({ state }) => state !== 'gone') ? 'live' : 'unknown';
 }

@@ -5,7 +5,7 @@ import { problemsOf } from './problems.ts';
 import { summaryOf, unreadOf } from './summary.ts';
 
 export function detailsOf(state: ApplicationState): ApplicationDetails {
-  const { id, application, root, model, readAtMs, statuses, symptoms, isForgotten } = state;
+  const { id, application, root, model, readAtMs, statuses, failedChecks, isForgotten } = state;
   const { words } = application;
   const { processes, leaders = [], units, backlogs = [], notes = [] } = model;
   const heading = (key: string) => say((_, language) => words[language].columns?.[key] ?? key);
@@ -51,6 +51,6 @@ export function detailsOf(state: ApplicationState): ApplicationDetails {
     backlogs:
       backlogs.length === 0
         ? null
-        : { total: backlogs.length, problems: symptoms.filter(({ kind }) => kind === 'backlog').length },
+        : { total: backlogs.length, problems: failedChecks.filter(({ kind }) => kind === 'backlog').length },
   };
 }

@@ -1,11 +1,11 @@
-import { reportsOf, type SymptomKind } from '@vivarium/applications';
+import { type CheckKind, findingsOf } from '@vivarium/applications';
 import type { Wording } from '@vivarium/base';
 import type { ApplicationDetails, FindingLevel } from '@vivarium/contract';
 import type { ApplicationState } from '../tracker/state.ts';
 
 const LEVELS: readonly FindingLevel[] = ['now', 'soon', 'advice'];
 
-/** The health rule that reports each kind of symptom. */
+/** The health rule that reports each kind of check. */
 export const RULE_IDS = {
   gone: 'application-gone',
   noLeader: 'application-no-leader',
@@ -16,14 +16,14 @@ export const RULE_IDS = {
   backlog: 'application-backlog',
   failoverOff: 'application-failover-off',
   own: 'application-fault',
-} as const satisfies Record<SymptomKind, string>;
+} as const satisfies Record<CheckKind, string>;
 
-/** Returns the id of the rule that reports this kind of symptom for an application. */
-export const ruleOf = ({ application }: Pick<ApplicationState, 'application'>, kind: SymptomKind): string =>
+/** Returns the id of the rule that reports this kind of check for an application. */
+export const ruleOf = ({ application }: Pick<ApplicationState, 'application'>, kind: CheckKind): string =>
   application.ruleIds?.[kind] ?? RULE_IDS[kind];
 
 /** Distinguishes the findings of one rule. Applications share their root if it is `/`, and leftovers share a finding. */
-export function aboutOf(state: ApplicationState, kind: SymptomKind, key: string | undefined): string {
+export function aboutOf(state: ApplicationState, kind: CheckKind, key: string | undefined): string {
   const { application, root, isLeftover } = state;
   if (kind === 'gone' && isLeftover) return application.kind;
   return application.ruleIds?.[kind] === undefined
@@ -31,17 +31,17 @@ export function aboutOf(state: ApplicationState, kind: SymptomKind, key: string 
     : root;
 }
 
-const worded = new WeakMap<ApplicationState['symptoms'], ApplicationDetails['problems']>();
+const worded = new WeakMap<ApplicationState['failedChecks'], ApplicationDetails['problems']>();
 
 /** Returns what is wrong in an application's present state, however briefly, worst first. */
 export function problemsOf(state: ApplicationState): ApplicationDetails['problems'] {
   if (state.isForgotten) return [];
   const problems =
-    worded.get(state.symptoms) ??
-    reportsOf(state, state.symptoms, state.readAtMs).map((report) => {
-      const { kind, level, words, copy = null } = report;
+    worded.get(state.failedChecks) ??
+    findingsOf(state, state.failedChecks, state.readAtMs).map((finding) => {
+      const { kind, level, words, copy = null } = finding;
       const part = (name: keyof Wording) => ({ en: words.en[name], zh: words.zh[name] });
-      const id = `${ruleOf(state, kind)} ${aboutOf(state, kind, report.key)}`;
+      const id = `${ruleOf(state, kind)} ${aboutOf(state, kind, finding.key)}`;
       return {
         id,
         level,
@@ -52,6 +52,6 @@ export function problemsOf(state: ApplicationState): ApplicationDetails['problem
         fix: part('fix'),
       };
     });
-  worded.set(state.symptoms, problems);
+  worded.set(state.failedChecks, problems);
   return problems.toSorted((a, b) => LEVELS.indexOf(a.level) - LEVELS.indexOf(b.level));
 }

@@ -19,6 +19,7 @@ import type {
   UnitStatus,
 } from '@vivarium/contract';
 import { compareNames } from '@vivarium/jute';
+import { memoized } from '../../../base/memoized.ts';
 import { type ApplicationState, keyOf } from '../tracker/state.ts';
 
 const ROWS_DEFAULT = 100;
@@ -58,17 +59,12 @@ function finder({ q = '' }: Query): ((text: unknown) => boolean) | null {
 const cellsOf = (columns: object = {}, cells: Cells = {}) =>
   Object.keys(columns).map((key) => cells[key] ?? null);
 
-const copyCounts = new WeakMap<Model, ReadonlyMap<string, number>>();
-
-function copiesByProcess(model: Model): ReadonlyMap<string, number> {
-  const known = copyCounts.get(model);
-  if (known !== undefined) return known;
+const copiesByProcess = memoized((model: Model): ReadonlyMap<string, number> => {
   const counts = new Map<string, number>();
   for (const { copies } of model.units ?? [])
     for (const { process } of copies) counts.set(process, (counts.get(process) ?? 0) + 1);
-  copyCounts.set(model, counts);
   return counts;
-}
+});
 
 export function processRows(state: ApplicationState, query: Query, { aliasOf, memberOf }: Sessions) {
   const { application, model, leftAtMs, remembered, coverage } = state;
@@ -170,8 +166,10 @@ function statusText(
   });
 }
 
-export function backlogRows({ model, symptoms }: ApplicationState, query: Query) {
-  const problems = new Set(symptoms.flatMap((each) => (each.kind === 'backlog' ? each.backlog.name : [])));
+export function backlogRows({ model, failedChecks }: ApplicationState, query: Query) {
+  const problems = new Set(
+    failedChecks.flatMap((each) => (each.kind === 'backlog' ? each.backlog.name : [])),
+  );
   const finds = finder(query);
   const matching = (model.backlogs ?? [])
     .filter(({ name }) => (query.only === undefined || problems.has(name)) && (finds === null || finds(name)))

@@ -1,5 +1,6 @@
-import { type en, type Leadership, nounsOf, say } from '@vivarium/applications';
-import type { LocalText } from '@vivarium/contract';
+import { type en, type Leadership, type Model, nounsOf, say } from '@vivarium/applications';
+import type { LocalText, UnitStatus } from '@vivarium/contract';
+import { memoized } from '../../../base/memoized.ts';
 import { type ApplicationState, isComplete } from '../tracker/state.ts';
 
 /** Says who is live and who leads. */
@@ -35,6 +36,20 @@ function holderText({ holder }: Leadership, role: string, t: typeof en): string 
   return holder.isMasked ? t.summary.masked(role) : t.summary.unread(role);
 }
 
+const unknownAmong = memoized(
+  (all: readonly UnitStatus[]) => all.filter((each) => each === 'unknown').length,
+);
+const unreadBacklogs = memoized(({ backlogs = [] }: Model) =>
+  backlogs.filter(({ waiting }) => waiting === null),
+);
+const lacksEssentials = memoized(
+  ({ processes, leaders = [], isAtRest, hasMaskedSettings = false }: Model) =>
+    hasMaskedSettings ||
+    processes === null ||
+    (!isAtRest && processes.some(({ state }) => state === 'unknown')) ||
+    leaders.some(({ holder }) => holder.is === 'unknown'),
+);
+
 /** Says what the model lacks; null if it is complete. */
 export function unreadOf(state: ApplicationState): LocalText | null {
   const { application, model, coverage, statuses, isOutdated, overdueSinceMs, readAtMs } = state;
@@ -44,12 +59,14 @@ export function unreadOf(state: ApplicationState): LocalText | null {
   if (overdueSinceMs !== null)
     return say((t) => t.unread.stale(Math.ceil((readAtMs - overdueSinceMs) / 1_000)));
   if (model.whyUnknown !== undefined) return model.whyUnknown;
-  const unknown = statuses.reduce((sum, status) => sum + (status === 'unknown' ? 1 : 0), 0);
+  const unknown = unknownAmong(statuses);
   if (unknown > 0) return say((t, l) => t.unread.units(unknown, nounsOf(application.words[l], t).unit));
-  const isUnread =
-    model.processes === null ||
-    (!model.isAtRest && model.processes.some((each) => each.state === 'unknown')) ||
-    model.backlogs?.some(({ waiting }) => waiting === null) ||
-    model.leaders?.some(({ holder }) => holder.is === 'unknown');
-  return isUnread ? say((t) => t.unread.znodes) : null;
+  return lacksEssentials(model) || unreadBacklogs(model).length > 0 ? say((t) => t.unread.znodes) : null;
+}
+
+/** Whether an outage could lie in what a current model lacks. A model that explains the lack has a finding for it. */
+export function mayHideOutage({ model, statuses }: ApplicationState): boolean {
+  if (model.whyUnknown !== undefined) return false;
+  const lacksBacklog = unreadBacklogs(model).some(({ mayBeUnknown }) => !mayBeUnknown);
+  return lacksBacklog || lacksEssentials(model) || unknownAmong(statuses) > 0;
 }

@@ -21,6 +21,8 @@ export const en = {
     consequence: 'They are down, or have ended and left their znodes behind.',
     fix: 'Start those that should run. For the others, mute this finding, or choose Forget on the page Applications.',
   }),
+  denied: (n: number, paths: readonly string[]) =>
+    `ACLs hide ${count(n)} of its znodes: ${paths.join(', ')}${n > paths.length ? ', …' : '.'} Give Vivarium a login.`,
   unread: (label: string, why: string) => `${label}: ${why}`,
   coverage: (isPartial: boolean) =>
     `Reads the znodes that have changed. Without the tap, a changed ACL of a single znode can stay unnoticed for days.${isPartial ? ' The tree is too large to be searched whole, so an application may be missing.' : ''}`,

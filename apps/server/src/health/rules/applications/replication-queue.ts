@@ -1,9 +1,9 @@
-import { backlogSign, type Symptom } from '@vivarium/applications';
+import { backlogCheck, type FailedCheck } from '@vivarium/applications';
 import type { ApplicationState } from '../../../features/applications/tracker/state.ts';
 import { defineRule, type FindingDraft } from '../../engine/rule.ts';
 import { applicationStates } from '../../facts/applications.ts';
 import { say } from './say.ts';
-import { checkSymptoms } from './unit-checks.ts';
+import { checkApplications } from './unit-checks.ts';
 
 const ID = 'replication-queue';
 
@@ -16,21 +16,25 @@ export const replicationQueue = defineRule({
   limit: 1_000,
   needs: { applicationStates },
   check({ applicationStates: all }, context) {
-    const symptomsOf = ({ model, symptoms, readAtMs }: ApplicationState): Symptom[] => {
+    const failedIn = ({ model, failedChecks, readAtMs }: ApplicationState): FailedCheck[] => {
       const known = new Map(
-        symptoms.flatMap((each) => (each.kind === 'backlog' ? [[each.backlog, each]] : [])),
+        failedChecks.flatMap((each) => (each.kind === 'backlog' ? [[each.backlog, each]] : [])),
       );
-      return (model.backlogs ?? []).flatMap((backlog): Symptom[] => {
-        const symptom = known.get(backlog);
-        if (backlog.cells?.replica === undefined) return symptom === undefined ? [] : [symptom];
+      return (model.backlogs ?? []).flatMap((backlog): FailedCheck[] => {
+        const check = known.get(backlog);
+        if (backlog.cells?.replica === undefined) return check === undefined ? [] : [check];
         // The rule's limit replaces the application's.
         if ((backlog.waiting ?? 0) < context.limit)
-          return symptom === undefined || symptom.reason === 'long' ? [] : [symptom];
-        return [{ ...backlogSign(backlog, symptom?.reason ?? 'long'), holdMs: 0, sinceMs: readAtMs }];
+          return check === undefined || check.reason === 'long' ? [] : [check];
+        return [{ ...backlogCheck(backlog, check?.reason ?? 'long', readAtMs), holdMs: 0 }];
       });
     };
-    const amend = (found: FindingDraft, _: ApplicationState, symptoms: readonly Symptom[]): FindingDraft => {
-      const backlogs = symptoms.flatMap((each) => (each.kind === 'backlog' ? each : []));
+    const amend = (
+      found: FindingDraft,
+      _: ApplicationState,
+      checks: readonly FailedCheck[],
+    ): FindingDraft => {
+      const backlogs = checks.flatMap((each) => (each.kind === 'backlog' ? each : []));
       const [worst] = backlogs
         .filter(({ backlog }) => backlog.cells?.replica !== undefined)
         .sort((a, b) => (b.backlog.waiting ?? 0) - (a.backlog.waiting ?? 0));
@@ -40,6 +44,6 @@ export const replicationQueue = defineRule({
       const facts = { path, table, replica, entries: waiting ?? 0, perSecond: worst.perSecond };
       return { ...found, item: (sinceMs) => ({ code: 'replicationQueue', ...facts, sinceMs }) };
     };
-    return checkSymptoms(all, { id: ID, kind: 'backlog', symptomsOf, amend }, context);
+    return checkApplications(all, { id: ID, kind: 'backlog', failedIn, amend }, context);
   },
 });

@@ -1,4 +1,4 @@
-import type { SymptomKind } from '@vivarium/applications';
+import type { CheckKind } from '@vivarium/applications';
 import type { FindingLevel } from '@vivarium/contract';
 import type { ApplicationState } from '../../../features/applications/tracker/state.ts';
 import { RULE_IDS } from '../../../features/applications/views/problems.ts';
@@ -13,10 +13,10 @@ import { defineRule, type FindingDraft, type Rule } from '../../engine/rule.ts';
 import { applicationStates } from '../../facts/applications.ts';
 import { ensemblePast } from '../../facts/ensemble-past.ts';
 import { say } from './say.ts';
-import { checkSymptoms } from './unit-checks.ts';
+import { checkApplications } from './unit-checks.ts';
 
-/** The symptoms that a lost session can cause. */
-const OF_SESSIONS: readonly SymptomKind[] = [
+/** The checks that a lost session can make fail. */
+const OF_SESSIONS: readonly CheckKind[] = [
   'gone',
   'noLeader',
   'leaderChanges',
@@ -41,21 +41,21 @@ function withEnsemble(found: FindingDraft, { leftAtMs }: ApplicationState, past:
   };
 }
 
-function sharedRule(kind: SymptomKind, level: FindingLevel, when: string): Rule {
+function sharedRule(kind: CheckKind, level: FindingLevel, when: string): Rule {
   const id = RULE_IDS[kind];
   return defineRule({
     id,
     level,
     title: say((t) => t.titles[kind]),
     when,
-    // The symptom has lasted already.
+    // The finding has lasted already.
     alert: { forMs: 0, calmMs: 60_000 },
     needs: { applicationStates },
     uses: { ensemblePast },
     check({ applicationStates: all, ensemblePast: past }, context) {
       const amend = (found: FindingDraft, state: ApplicationState): FindingDraft =>
         past !== undefined && OF_SESSIONS.includes(kind) ? withEnsemble(found, state, past) : found;
-      return checkSymptoms(all, { id, kind, amend }, context);
+      return checkApplications(all, { id, kind, amend }, context);
     },
   });
 }

@@ -1,9 +1,9 @@
-import type { Symptom } from '@vivarium/applications';
+import type { FailedCheck } from '@vivarium/applications';
 import type { ApplicationState } from '../../../features/applications/tracker/state.ts';
 import { defineRule, type FindingDraft } from '../../engine/rule.ts';
 import { applicationStates } from '../../facts/applications.ts';
 import { say } from './say.ts';
-import { checkSymptoms } from './unit-checks.ts';
+import { checkApplications } from './unit-checks.ts';
 
 const ID = 'shrunk-isr';
 /** A live broker may lag for this long even in a short run of `doctor`, ms. */
@@ -18,20 +18,20 @@ export const shrunkIsr = defineRule({
   when: 'replicas of Kafka partitions are out of sync for 5 min',
   needs: { applicationStates },
   check({ applicationStates: all }, context) {
-    const holdMsOf = (symptom: Symptom, { lives }: ApplicationState): number => {
+    const holdMsOf = (check: FailedCheck, { lives }: ApplicationState): number => {
       const isLag =
-        'unit' in symptom && symptom.unit.copies.every(({ process }) => lives?.get(process) === 'live');
-      return Math.max(isLag ? LAG_MIN_MS : 0, context.waitMs(symptom.holdMs));
+        'unit' in check && check.unit.copies.every(({ process }) => lives?.get(process) === 'live');
+      return Math.max(isLag ? LAG_MIN_MS : 0, context.waitMs(check.holdMs));
     };
     const amend = (
       found: FindingDraft,
       { root }: ApplicationState,
-      symptoms: readonly Symptom[],
+      checks: readonly FailedCheck[],
     ): FindingDraft => {
-      const names = new Set(symptoms.flatMap((each) => ('unit' in each ? each.unit.name : [])));
+      const names = new Set(checks.flatMap((each) => ('unit' in each ? each.unit.name : [])));
       const facts = { root, partitions: found.value ?? 0, topics: [...names].slice(0, TOPICS_NAMED) };
       return { ...found, level: 'now', item: (sinceMs) => ({ code: 'shrunkIsr', ...facts, sinceMs }) };
     };
-    return checkSymptoms(all, { id: ID, kind: 'copiesMissing', holdMsOf, amend }, context);
+    return checkApplications(all, { id: ID, kind: 'copiesMissing', holdMsOf, amend }, context);
   },
 });

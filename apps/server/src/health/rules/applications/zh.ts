@@ -22,6 +22,8 @@ export const zh: typeof en = {
     consequence: '它们可能已宕机，也可能早已结束，只留下了 znode。',
     fix: '启动应当运行的应用。其余的可以静默此问题，或在“应用”页面选择“忽略”。',
   }),
+  denied: (n, paths) =>
+    `ACL 不允许读取它的 ${count(n)} 个 znode：${paths.join('、')}${n > paths.length ? ' 等' : ''}。请为 Vivarium 配置登录凭据。`,
   unread: (label, why) => `${label}：${why}`,
   coverage: (isPartial) =>
     `只读取有变化的 znode。未启用 tap 时，单个 znode 的 ACL 变更可能数天后才会被发现。${isPartial ? '树太大，未能完整搜索，可能遗漏了应用。' : ''}`,

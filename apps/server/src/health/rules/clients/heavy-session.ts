@@ -1,5 +1,6 @@
 import { bytes, dueIn, plain } from '@vivarium/base';
 import { keeperReleaseOf } from '@vivarium/contract';
+import { memoized } from '../../../base/memoized.ts';
 import { DEFAULT_MAX_BUFFER_BYTES } from '../../../source/ensemble/quorum-observer.ts';
 import { defineRule, type FindingDraft } from '../../engine/rule.ts';
 import { aboutClient, aboutZnode } from '../../engine/subjects.ts';
@@ -13,7 +14,7 @@ const NOW_MS = 48 * 3_600_000;
 /** Members read records of up to `jute.maxbuffer` plus an extra size, which by default is the same again. */
 const FATAL_FACTOR = 2;
 /** The common parent of each list of paths. The rule is applied far more often than `dump` is read. */
-const parents = new WeakMap<readonly string[], string>();
+const parentOfAll = memoized(commonParent);
 
 export const heavySession = defineRule({
   id: 'heavy-session',
@@ -34,8 +35,7 @@ export const heavySession = defineRule({
     const found = owners.flatMap(
       ({ alias, address, ephemerals, pathBytes: size, growth }): FindingDraft[] => {
         if (100 * size < percent * limit) return [];
-        const path = parents.get(ephemerals) ?? commonParent(ephemerals);
-        parents.set(ephemerals, path);
+        const path = parentOfAll(ephemerals);
         const { subject } = address === null ? aboutZnode(path) : aboutClient(address);
         const host = address === null ? null : subject.name;
         const due = dueIn(FATAL_FACTOR * limit - size, growth, nowMs);

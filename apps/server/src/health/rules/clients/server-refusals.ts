@@ -1,3 +1,4 @@
+import { memoized } from '../../../base/memoized.ts';
 import { defineRule, type FindingDraft } from '../../engine/rule.ts';
 import { aboutEnsemble, aboutMember, type MemberName, namesOf } from '../../engine/subjects.ts';
 import { type MemberAnswer, rise } from '../../facts/member-history.ts';
@@ -58,20 +59,18 @@ export const serverRefusals = defineRule({
 });
 
 /** The counters in an answer. It has about 800 metrics, and the rule runs every second. */
-const countersIn = new WeakMap<Metrics, readonly (readonly [string, Counter])[]>();
+const countersIn = memoized((metrics: Metrics) =>
+  [...metrics.keys()].flatMap((key) => {
+    const name = key.replace(/^zk_/, '');
+    const counter = counterOf(name);
+    return counter === null ? [] : [[name, counter] as const];
+  }),
+);
 
 function risenIn(answers: readonly MemberAnswer<Metrics>[]): Map<string, Risen> {
   const risen = new Map<string, Risen>();
   for (const answer of answers) {
-    const counters =
-      countersIn.get(answer.value) ??
-      [...answer.value.keys()].flatMap((key) => {
-        const name = key.replace(/^zk_/, '');
-        const counter = counterOf(name);
-        return counter === null ? [] : [[name, counter] as const];
-      });
-    countersIn.set(answer.value, counters);
-    for (const [name, counter] of counters) {
+    for (const [name, counter] of countersIn(answer.value)) {
       const step = rise(answer, (each) => countIn(each, name), WINDOW_MS);
       if (step === null || step.by === 0) continue;
       const { members = [], by = 0, spanMs = 0 } = risen.get(name) ?? {};

@@ -26,9 +26,13 @@ export interface Logged<K extends Kind> extends Pick<LoggedProblem, 'count' | 'r
   readonly event: Extract<LogProblem, { kind: K }>;
   readonly member: MemberView | null;
   readonly isPasted: boolean;
-  /** The member as a subject; the ensemble if the log's member is not known. */
   readonly about: About;
   readonly where: Where;
+}
+
+/** Returns a log's member as a subject; the ensemble if that member is not known. */
+export function aboutLog({ members }: LogFacts['status'], path: string, member: MemberView | null): About {
+  return member === null ? { ...aboutEnsemble(members), key: path } : aboutMember(member);
 }
 
 /** Returns the logged problems of some kinds. */
@@ -42,7 +46,7 @@ export function logged<K extends Kind>({ status, serverLogs }: LogFacts, ...kind
         event: event as Logged<K>['event'],
         member,
         isPasted,
-        about: member === null ? { ...aboutEnsemble(status.members), key: path } : aboutMember(member),
+        about: aboutLog(status, path, member),
         where: { name: member?.name ?? path, path, line: excerpt.replaceAll('\n', ' ') },
       })),
   );

@@ -1,6 +1,6 @@
 import { count, plain } from '@vivarium/base';
 import type { Gap } from '../../engine/collector.ts';
-import { defineRule, type FindingDraft } from '../../engine/rule.ts';
+import { defineRule, type FindingDraft, type Outcome } from '../../engine/rule.ts';
 import { aboutMember } from '../../engine/subjects.ts';
 import { type MemberAnswer, rise } from '../../facts/member-history.ts';
 import { type Metrics, metric, mntr, summary } from '../../facts/mntr.ts';
@@ -64,8 +64,10 @@ export const memberPauses = defineRule({
           setting: 'jvm.pause.monitor=true',
         });
     }
-    // Punctual answers refute a finding, although the member may lack the pause monitor.
-    return { found, gaps, isUnknown: () => false, summary: plain(`${count(most)} %`) };
+    // The gaps hide nothing: answers to the polls refute a finding, also without the pause monitor.
+    const isUnknown: Outcome['isUnknown'] = ({ value: { about } }) =>
+      polls.some(({ member, polls: recent }) => member.name === about && !recent.at(-1)?.status);
+    return { found, gaps, isUnknown, summary: plain(`${count(most)} %`) };
   },
 });
 

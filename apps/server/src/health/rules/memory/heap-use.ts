@@ -1,18 +1,15 @@
 import { count, plain } from '@vivarium/base';
 import { hostOf } from '@vivarium/contract';
 import type { ConnectionLine } from '../../../source/four-letter/parse-cons.ts';
-import type { Gap } from '../../engine/collector.ts';
 import { defineRule, type FindingDraft } from '../../engine/rule.ts';
 import { aboutMember } from '../../engine/subjects.ts';
 import { cons, envi } from '../../facts/commands.ts';
+import { heapsOf } from '../../facts/heaps.ts';
 import { type MemberAnswer, rise } from '../../facts/member-history.ts';
 import { type Metrics, metric, mntr } from '../../facts/mntr.ts';
-import { heapBytes, isOurs } from '../../facts/releases.ts';
-import { notReported } from '../../facts/status.ts';
 import { say } from './say.ts';
 
-/** Estimated heap for a znode without its path and data, and for a watch with its path. */
-const NODE_BYTES = 300;
+/** Estimated heap for a watch with its path. */
 const WATCH_BYTES = 250;
 /** Share of the heap from which watches are reported if they grow, or if the heap is fuller than the limit. */
 const WATCHES_PERCENT = 20;
@@ -32,18 +29,15 @@ export const heapUse = defineRule({
   needs: { envi, mntr },
   uses: { cons },
   check({ envi, mntr, cons }, { limit, nowMs }) {
-    const java = envi.filter(({ value }) => !isOurs(value.get('zookeeper.version')));
-    if (java.length === 0) return { isUnused: true };
+    const { heaps, gaps, isUnused } = heapsOf(envi, mntr);
     const found: FindingDraft[] = [];
-    const gaps: Gap[] = [];
     let most = 0;
-    for (const { member, value } of java) {
-      const answer = mntr.find((each) => each.member.id === member.id);
-      const heap = heapBytes(value);
-      if (heap === null) gaps.push(...notReported('os.memory.max', [member]));
-      if (heap === null || answer === undefined) continue;
-      const parts = partsOf(answer.value, usedBytes(value));
-      const total = parts.treeBytes + parts.watchBytes;
+    for (const { member, environment, answer, heap, znodes, treeBytes } of heaps) {
+      const watches = metric(answer.value, 'watch_count') ?? 0;
+      // WatchManagerOptimized needs far less, so the estimate must not exceed what the JVM really uses.
+      const restBytes = Math.max(0, (usedBytes(environment) ?? Infinity) - treeBytes);
+      const parts = { znodes, watches, treeBytes, watchBytes: Math.min(WATCH_BYTES * watches, restBytes) };
+      const total = treeBytes + parts.watchBytes;
       const percent = Math.round((100 * total) / heap);
       most = Math.max(most, percent);
       const isOfWatches = (100 * parts.watchBytes) / heap >= WATCHES_PERCENT;
@@ -69,19 +63,9 @@ export const heapUse = defineRule({
         ),
       });
     }
-    return { found, gaps, summary: plain(`${count(most)} %`) };
+    return { found, gaps, isUnused, summary: plain(`${count(most)} %`) };
   },
 });
-
-function partsOf(metrics: Metrics, used: number | null) {
-  const [znodes = 0, data = 0, watches = 0] = ['znode_count', 'approximate_data_size', 'watch_count'].map(
-    (name) => metric(metrics, name) ?? 0,
-  );
-  const treeBytes = data + NODE_BYTES * znodes;
-  // WatchManagerOptimized needs far less, so the estimate must not exceed what the JVM really uses.
-  const watchBytes = Math.max(0, Math.min(WATCH_BYTES * watches, (used ?? Infinity) - treeBytes));
-  return { znodes, watches, treeBytes, watchBytes };
-}
 
 /** Returns the heap in use, garbage included, from the answer to `envi`. */
 function usedBytes(environment: ReadonlyMap<string, string>): number | null {

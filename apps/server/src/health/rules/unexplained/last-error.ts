@@ -1,3 +1,4 @@
+import { grouped } from '@vivarium/base';
 import type { MemberView } from '@vivarium/contract';
 import type { Complaint } from '../../../source/server-logs/trouble.ts';
 import type { Gap } from '../../engine/collector.ts';
@@ -41,12 +42,10 @@ export const lastError = defineRule({
     const unmatched = logs.filter(({ member, isPasted }) => member === null && (isLacking || isPasted));
     errors.push(...unmatched.flatMap((log) => errorIn(log) ?? []));
     // Members that fail for the same known reason are one finding.
-    const groups = new Map<string, LoggedError[]>();
-    for (const error of errors) {
-      const { log, complaint } = error;
-      const key = (log.member && complaint.meaning) ?? `${log.path} ${log.member?.name}`;
-      groups.set(key, [...(groups.get(key) ?? []), error]);
-    }
+    const groups = grouped(
+      errors,
+      ({ log, complaint }) => (log.member && complaint.meaning) ?? `${log.path} ${log.member?.name}`,
+    );
     return { found: [...groups].flatMap(([key, group]) => findingOf(key, group, members)), gaps };
   },
 });

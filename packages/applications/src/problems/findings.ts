@@ -3,8 +3,8 @@ import type { FindingLevel } from '@vivarium/contract';
 import { type Application, productOf } from '../application.ts';
 import type { Unit } from '../model/model.ts';
 import type { Advice, Adviser, Problems, Situation } from '../model/problem.ts';
+import { type CheckKind, type FailedCheck, levelOfLeader, type UnitProblem } from './checks.ts';
 import type { en } from './en.ts';
-import { levelOfLeader, type Symptom, type SymptomKind, type UnitProblem } from './symptoms.ts';
 import { labelOf, listed, type Nouns, nounsOf, say } from './wording.ts';
 
 /** Leader changes are counted over this time, ms. */
@@ -12,10 +12,10 @@ export const CHANGES_WINDOW_MS = 600_000;
 /** An application that has been gone for this long was probably retired, and is only advice, ms. */
 export const RETIRED_MS = 7 * 86_400_000;
 
-/** The symptoms of one kind in one application, worded as one problem. */
-export interface Report {
-  readonly kind: SymptomKind;
-  /** Distinguishes the reports of one kind. */
+/** The failed checks of one kind in one application, worded as one finding. */
+export interface ApplicationFinding {
+  readonly kind: CheckKind;
+  /** Distinguishes the findings of one kind. */
   readonly key?: string;
   readonly level: FindingLevel;
   readonly words: Local<Wording>;
@@ -28,25 +28,29 @@ export interface Subject extends Situation {
   readonly application: Application;
 }
 
-type Of<Kind extends SymptomKind> = Symptom & { readonly kind: Kind };
+type Of<Kind extends CheckKind> = FailedCheck & { readonly kind: Kind };
 type General = (t: typeof en, nouns: Nouns, language: Language) => Omit<Wording, 'source'>;
 
 export const unitName = ({ name, part }: Unit): string => (part === undefined ? name : `${name} ${part}`);
 
-/** Words these symptoms. Units with the same problem are one report, and so are backlogs. */
-export function reportsOf(subject: Subject, symptoms: readonly Symptom[], nowMs: number): Report[] {
-  const of = <Kind extends SymptomKind>(wanted: Kind) =>
-    symptoms.filter((each): each is Of<Kind> => each.kind === wanted);
+/** Words these checks. Units with the same problem are one finding, and so are backlogs. */
+export function findingsOf(
+  subject: Subject,
+  checks: readonly FailedCheck[],
+  nowMs: number,
+): ApplicationFinding[] {
+  const of = <Kind extends CheckKind>(wanted: Kind) =>
+    checks.filter((each): each is Of<Kind> => each.kind === wanted);
   return [
-    ...of('gone').map((symptom) => gone(subject, symptom, nowMs)),
-    ...of('noLeader').map((symptom) => noLeader(subject, symptom)),
-    ...of('leaderChanges').map((symptom) => leaderChanges(subject, symptom)),
+    ...of('gone').map((check) => gone(subject, check, nowMs)),
+    ...of('noLeader').map((check) => noLeader(subject, check)),
+    ...of('leaderChanges').map((check) => leaderChanges(subject, check)),
     ...(['unitsDown', 'noProvider', 'copiesMissing'] as const).flatMap((kind) =>
       units(subject, kind, of(kind)),
     ),
     ...backlogs(subject, of('backlog'), nowMs),
-    ...of('failoverOff').map((symptom) => failoverOff(subject, symptom)),
-    ...of('own').map(({ problem: { key, level, words, copy }, sinceMs }): Report => {
+    ...of('failoverOff').map((check) => failoverOff(subject, check)),
+    ...of('own').map(({ problem: { key, level, words, copy }, sinceMs }): ApplicationFinding => {
       const named = say((t, l) => ({ ...words[l], text: titled(subject, words[l].text, t, l) }));
       return { kind: 'own', key, level, words: named, sinceMs, ...(copy === undefined ? {} : { copy }) };
     }),
@@ -66,7 +70,7 @@ function advised<Kind extends keyof Problems>(
   kind: Kind,
   problem: Problems[Kind],
   general: General,
-): Pick<Report, 'kind' | 'words' | 'copy'> {
+): Pick<ApplicationFinding, 'kind' | 'words' | 'copy'> {
   const { application, root, model, lives } = subject;
   const own = say((_, language): Advice | undefined => {
     const adviser: Adviser[Kind] = application.words[language].advice[kind];
@@ -81,7 +85,7 @@ function advised<Kind extends keyof Problems>(
   return { kind, words, ...(copy === undefined ? {} : { copy }) };
 }
 
-function gone(subject: Subject, { sinceMs }: Symptom, nowMs: number): Report {
+function gone(subject: Subject, { sinceMs }: FailedCheck, nowMs: number): ApplicationFinding {
   const names = [...new Set(subject.model.processes?.map(({ name }) => name))].filter((name) => name !== '');
   const { words, ...rest } = advised(subject, 'gone', {}, (t, { process }) => ({
     ...t.gone,
@@ -99,7 +103,7 @@ function gone(subject: Subject, { sinceMs }: Symptom, nowMs: number): Report {
 const roleOf = ({ application }: Subject, role: string, language: Language): string =>
   application.words[language].leaders?.[role] ?? role;
 
-function noLeader(subject: Subject, { leader, sinceMs }: Of<'noLeader'>): Report {
+function noLeader(subject: Subject, { leader, sinceMs }: Of<'noLeader'>): ApplicationFinding {
   const general: General = (t, _, language) => ({
     ...t.noLeader,
     text: t.noLeader.text(roleOf(subject, leader.role, language)),
@@ -109,7 +113,10 @@ function noLeader(subject: Subject, { leader, sinceMs }: Of<'noLeader'>): Report
   return { ...advised(subject, 'noLeader', { leader }, general), key: leader.role, level, sinceMs };
 }
 
-function leaderChanges(subject: Subject, { leader, changes, sinceMs }: Of<'leaderChanges'>): Report {
+function leaderChanges(
+  subject: Subject,
+  { leader, changes, sinceMs }: Of<'leaderChanges'>,
+): ApplicationFinding {
   const general: General = (t, _, language) => ({
     ...t.leaderChanges,
     text: t.leaderChanges.text(roleOf(subject, leader.role, language)),
@@ -119,14 +126,14 @@ function leaderChanges(subject: Subject, { leader, changes, sinceMs }: Of<'leade
   return { ...advice, key: leader.role, level: levelOfLeader(leader) ?? 'soon', value: changes, sinceMs };
 }
 
-function failoverOff(subject: Subject, { sinceMs }: Symptom): Report {
+function failoverOff(subject: Subject, { sinceMs }: FailedCheck): ApplicationFinding {
   const path = subject.model.failoverOff ?? subject.root;
   const general: General = (t) => ({ ...t.failoverOff, evidence: t.failoverOff.evidence(path) });
   return { ...advised(subject, 'failoverOff', {}, general), level: 'soon', sinceMs };
 }
 
-const earliest = (symptoms: readonly Symptom[]): number =>
-  symptoms.reduce((first, { sinceMs }) => Math.min(first, sinceMs), Number.POSITIVE_INFINITY);
+const earliest = (checks: readonly FailedCheck[]): number =>
+  checks.reduce((first, { sinceMs }) => Math.min(first, sinceMs), Number.POSITIVE_INFINITY);
 
 /** Returns the processes that are gone and hold copies of these units, most copies first. */
 function goneOf(all: readonly Unit[], { lives }: Situation): string[] {
@@ -137,12 +144,16 @@ function goneOf(all: readonly Unit[], { lives }: Situation): string[] {
   return [...counts].sort(([, a], [, b]) => b - a).map(([process]) => process);
 }
 
-function units(subject: Subject, kind: UnitProblem, symptoms: readonly Of<UnitProblem>[]): Report[] {
-  const [first, ...others] = new Set(symptoms.map(({ unit }) => unit));
+function units(
+  subject: Subject,
+  kind: UnitProblem,
+  checks: readonly Of<UnitProblem>[],
+): ApplicationFinding[] {
+  const [first, ...others] = new Set(checks.map(({ unit }) => unit));
   if (first === undefined) return [];
   const all = [first, ...others] as const;
   const gone = goneOf(all, subject);
-  const hasCopies = symptoms.some(({ status }) => status === 'noLeader');
+  const hasCopies = checks.some(({ status }) => status === 'noLeader');
   const general: General = (t, { unit, copy }) => {
     const goneNames = gone.length === 0 ? null : listed(gone, t);
     const lacks = hasCopies ? t.status.noLeader : t.status.noCopy(copy);
@@ -162,15 +173,15 @@ function units(subject: Subject, kind: UnitProblem, symptoms: readonly Of<UnitPr
       ...advice,
       level: kind === 'copiesMissing' ? 'soon' : 'now',
       value: all.length,
-      sinceMs: earliest(symptoms),
+      sinceMs: earliest(checks),
     },
   ];
 }
 
 const SEVERITY: Readonly<Record<FindingLevel, number>> = { now: 2, soon: 1, advice: 0 };
 
-function backlogs(subject: Subject, symptoms: readonly Of<'backlog'>[], nowMs: number): Report[] {
-  const [worst, ...others] = symptoms.toSorted(
+function backlogs(subject: Subject, checks: readonly Of<'backlog'>[], nowMs: number): ApplicationFinding[] {
+  const [worst, ...others] = checks.toSorted(
     ({ backlog: a }, { backlog: b }) =>
       SEVERITY[b.level ?? 'soon'] - SEVERITY[a.level ?? 'soon'] || (b.waiting ?? 0) - (a.waiting ?? 0),
   );
@@ -195,5 +206,5 @@ function backlogs(subject: Subject, symptoms: readonly Of<'backlog'>[], nowMs: n
       ...(names.length === 0 ? [] : [t.backlog.others(listed(names, t))]),
     ]),
   }));
-  return [{ ...rest, words: withOthers, level, value, sinceMs: earliest(symptoms) }];
+  return [{ ...rest, words: withOthers, level, value, sinceMs: earliest(checks) }];
 }

@@ -17,11 +17,13 @@ export type UnitProblem = 'unitsDown' | 'copiesMissing' | 'noProvider';
 export type BacklogReason = 'stopped' | 'old' | 'long' | 'growing';
 
 /** One thing that is wrong in a model, however briefly. */
-export type Sign = {
+export type FailedCheck = {
   /** The same for as long as it is the same thing. */
   readonly key: string;
   /** How long it must last to be more than routine, ms. */
   readonly holdMs: number;
+  /** The time of the first model that showed it. */
+  readonly sinceMs: number;
 } & (
   | { readonly kind: 'gone' | 'failoverOff' }
   | { readonly kind: 'noLeader'; readonly leader: Leadership }
@@ -36,10 +38,7 @@ export type Sign = {
   | { readonly kind: 'own'; readonly problem: OwnProblem }
 );
 
-export type SymptomKind = Sign['kind'];
-
-/** A sign, and the time of the first model that showed it. */
-export type Symptom = Sign & { readonly sinceMs: number };
+export type CheckKind = FailedCheck['kind'];
 
 const UNIT_PROBLEMS: Partial<Record<UnitStatus, UnitProblem>> = {
   noCopy: 'unitsDown',
@@ -57,45 +56,52 @@ export const levelOfLeader = ({ level }: Leadership): FindingLevel | null =>
  * Returns what the model shows to be wrong, except backlogs, which need the time.
  * @param isComplete false if parts are unread, which may hold live processes
  */
-export function signsOf(
+export function failedChecksOf(
   { model, lives }: Situation,
   statuses: readonly UnitStatus[],
   isComplete: boolean,
-): Sign[] {
+  sinceMs: number,
+): FailedCheck[] {
   const { processes, leaders = [], units = [], problems = [] } = model;
+  const timing = { holdMs: FAILOVER_MS, sinceMs };
   const own = problems.map(
-    (problem): Sign => ({
+    (problem): FailedCheck => ({
       kind: 'own',
       key: `own ${problem.key}`,
       holdMs: problem.holdMs ?? FAILOVER_MS,
+      sinceMs,
       problem,
     }),
   );
   const isLed = leaders.some(({ holder }) => holder.is !== 'vacant');
   if (isComplete && !isLed && processes?.every(({ state }) => state === 'gone'))
-    return model.isAtRest ? own : [{ kind: 'gone', key: 'gone', holdMs: FAILOVER_MS }, ...own];
-  const signs = leaders
+    return model.isAtRest ? own : [{ kind: 'gone', key: 'gone', ...timing }, ...own];
+  const failed = leaders
     .filter((leader) => leader.holder.is === 'vacant' && levelOfLeader(leader) !== null)
-    .map(
-      (leader): Sign => ({ kind: 'noLeader', key: `noLeader ${leader.role}`, holdMs: FAILOVER_MS, leader }),
-    );
-  if (model.failoverOff !== undefined)
-    signs.push({ kind: 'failoverOff', key: 'failoverOff', holdMs: FAILOVER_MS });
+    .map((leader): FailedCheck => ({ kind: 'noLeader', key: `noLeader ${leader.role}`, ...timing, leader }));
+  if (model.failoverOff !== undefined) failed.push({ kind: 'failoverOff', key: 'failoverOff', ...timing });
   for (const [at, unit] of units.entries()) {
     const status = statuses[at] ?? 'unknown';
     const kind = status === 'degraded' && unit.refusesWrites ? 'unitsDown' : UNIT_PROBLEMS[status];
     if (kind === undefined) continue;
     const key = `${kind}\n${unit.name}\n${unit.part ?? ''}`;
     if (kind !== 'copiesMissing') {
-      signs.push({ kind, key, holdMs: unit.holdMs ?? FAILOVER_MS, unit, status });
+      failed.push({ kind, key, holdMs: unit.holdMs ?? FAILOVER_MS, sinceMs, unit, status });
       continue;
     }
     // In a rolling restart another copy is missing each time, and each starts its own clock.
     const missing = unit.copies.filter((copy) => !isWorking(stateOfCopy(copy, lives)));
     for (const { process } of missing.length > 0 ? missing : [{ process: '' }])
-      signs.push({ kind, key: `${key}\n${process}`, holdMs: unit.holdMs ?? RESTART_MS, unit, status });
+      failed.push({
+        kind,
+        key: `${key}\n${process}`,
+        holdMs: unit.holdMs ?? RESTART_MS,
+        sinceMs,
+        unit,
+        status,
+      });
   }
-  return [...signs, ...own];
+  return [...failed, ...own];
 }
 
 /** Returns the length from which a backlog must shrink now and then. */
@@ -115,7 +121,12 @@ export function reasonOf(backlog: Backlog, trend: Trend | null, nowMs: number): 
   return trend.perSecond > (backlog.mayGrowBy ?? -Infinity) ? 'growing' : null;
 }
 
-export function backlogSign(backlog: Backlog, reason: BacklogReason, perSecond = 0): Sign {
+export function backlogCheck(
+  backlog: Backlog,
+  reason: BacklogReason,
+  sinceMs: number,
+  perSecond = 0,
+): FailedCheck {
   const holdMs = reason === 'long' ? BURST_MS : FAILOVER_MS;
-  return { kind: 'backlog', key: `backlog ${backlog.name}`, holdMs, backlog, reason, perSecond };
+  return { kind: 'backlog', key: `backlog ${backlog.name}`, holdMs, sinceMs, backlog, reason, perSecond };
 }

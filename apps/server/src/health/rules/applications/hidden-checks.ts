@@ -1,0 +1,80 @@
+import { type FailedCheck, type Model, RETIRED_MS, type Unit, unitName } from '@vivarium/applications';
+import type { UnitStatus } from '@vivarium/contract';
+import { isWithin, parentOf } from '@vivarium/jute';
+import { memoized } from '../../../base/memoized.ts';
+import type { ApplicationState } from '../../../features/applications/tracker/state.ts';
+import { unreadOf } from '../../../features/applications/views/summary.ts';
+
+/** The last state in which a check failed, and the present one, in which it does not. */
+interface Comparison {
+  readonly before: ApplicationState;
+  readonly now: ApplicationState;
+  readonly isFiring: boolean;
+}
+
+const unitPaths = memoized(({ units = [] }: Model) => new Set(units.map(({ path }) => path)));
+const unitPlaces = memoized(
+  ({ units = [] }: Model) => new Map(units.map((unit, at) => [unitName(unit), at])),
+);
+
+/** Whether a check has stopped failing only because its subject is unreadable, or covered by a worse problem. */
+export function isHidden(check: FailedCheck, comparison: Comparison): boolean {
+  const { before, now, isFiring } = comparison;
+  if (now.isOutdated) return true;
+  const [worst] = now.failedChecks;
+  // An application without processes shows nothing else. In a crash loop, its pending checks continue afterwards.
+  if (worst?.kind === 'gone' && before.failedChecks[0]?.kind !== 'gone')
+    return now.readAtMs - worst.sinceMs < (isFiring ? RETIRED_MS : worst.holdMs);
+  return (isFiring && hasWorsened(check, comparison)) || isUnreadable(check, comparison);
+}
+
+function hasWorsened(check: FailedCheck, { before, now }: Comparison): boolean {
+  if ('unit' in check) return ['noCopy', 'noLeader'].includes(statusOf(check.unit, now) ?? '');
+  if (check.kind === 'backlog') {
+    // The queue of a process that has stopped has no age limit, but its oldest entry still waits.
+    const { oldestMs } = now.model.backlogs?.find(({ name }) => name === check.backlog.name) ?? {};
+    return check.reason === 'old' && oldestMs === check.backlog.oldestMs;
+  }
+  if (check.kind !== 'own') return false;
+  const wasLed = before.model.leaders?.[0]?.holder.is === 'held';
+  return (wasLed && now.failedChecks[0]?.kind === 'noLeader') || (isUrgent(now) && !isUrgent(before));
+}
+
+function isUrgent({ model: { problems = [] } }: ApplicationState): boolean {
+  return problems.some(({ level }) => level === 'now');
+}
+
+function isUnreadable(check: FailedCheck, { before, now }: Comparison): boolean {
+  const { model } = now;
+  const denied = [...now.refusals].filter((path) => !before.refusals.has(path));
+  // A subject that the model lacks was removed, unless the model is incomplete.
+  const isIncomplete = denied.length > 0 || unreadOf(now) !== null;
+  if ('unit' in check) {
+    // A service seems unused without its consumers, and served by old metadata without its providers.
+    if (check.kind === 'noProvider' && mayConcern(denied, check.unit.path, model)) return true;
+    const status = statusOf(check.unit, now);
+    return status === undefined ? isIncomplete : status === 'unknown';
+  }
+  if (check.kind === 'noLeader') {
+    const { holder } = model.leaders?.find(({ role }) => role === check.leader.role) ?? {};
+    return holder === undefined ? isIncomplete : holder.is === 'unknown' && !holder.isMasked;
+  }
+  if (check.kind === 'backlog') {
+    const backlog = model.backlogs?.find(({ name }) => name === check.backlog.name);
+    if (backlog === undefined) return isIncomplete;
+    return backlog.waiting === null || mayConcern(denied, backlog.path, model);
+  }
+  if (check.kind === 'gone' && model.processes?.some(({ state }) => state !== 'gone')) return false;
+  return denied.length > 0 || (isIncomplete && unreadOf(before) === null);
+}
+
+function statusOf(unit: Unit, { model, statuses }: ApplicationState): UnitStatus | undefined {
+  return statuses[unitPlaces(model).get(unitName(unit)) ?? -1];
+}
+
+/** Whether one of `paths` may say something about the znode `subject`, because it lies in no other unit. */
+function mayConcern(paths: readonly string[], subject: string, model: Model): boolean {
+  const isOfOther = (path: string): boolean =>
+    !isWithin(subject, path) && (unitPaths(model).has(path) || isOfOther(parentOf(path)));
+  return !paths.every(isOfOther);
+}

@@ -1,0 +1,61 @@
+import { mkdtemp, rm } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { expect, it, onTestFinished } from 'vitest';
+import { AlertService, type AlertsDeps } from '../../../src/health/alerts/alert-service.ts';
+import { messageFor } from '../../../src/health/alerts/message-forms.ts';
+import { AlertsFile } from '../../../src/health/alerts/stored-alerts.ts';
+import { ApplicationBench } from '../../features/applications/application-bench.ts';
+import { Kafka } from '../../features/applications/kafka-cluster.ts';
+import { Receiver } from './receiver.ts';
+
+it('gives Alertmanager a new label for each spread of an outage, and keeps the first alert firing', async () => {
+  const kafka = new Kafka(3);
+  const bench = new ApplicationBench(kafka.tree);
+  for (const topic of [0, 1, 2]) {
+    kafka.state(topic, -1, []);
+    await bench.run(120, 30);
+  }
+  for (const topic of [0, 1, 2]) kafka.state(topic, 1, [1, 2]);
+  await bench.run(120, 30);
+  const sender = { ensemble: 'prod', title: 'prod', pageUrl: '' };
+  const messages = bench.alerts.map((alert) => {
+    const body = messageFor({ kind: 'alertmanager' }, alert, sender, bench.nowMs);
+    return (body as { labels: { spread?: string }; endsAt: string }[]).map(
+      ({ labels, endsAt }) =>
+        `${labels.spread ?? 'first'} ${Date.parse(endsAt) > bench.nowMs ? 'fires' : 'ends'}`,
+    );
+  });
+  expect(messages).toEqual([
+    ['first fires'],
+    ['first fires', '1 fires'],
+    ['first fires', '2 fires'],
+    ['first ends', '2 ends'],
+  ]);
+});
+
+it('names the subjects of the messages that a full queue has dropped', async () => {
+  const [receiver, dir] = [await Receiver.start(), await mkdtemp(join(tmpdir(), 'vivarium-alerts-'))];
+  const deps: AlertsDeps = {
+    health: { onStep: () => () => undefined },
+    settings: [],
+    declared: { to: [{ kind: 'webhook', url: { text: receiver.url }, place: 'alerts.to[0]' }], rules: null },
+    names: ['prod'],
+    connection: 'prod',
+    wallMs: () => 0,
+    pageUrl: () => '',
+    znodeCounts: { hourly: [] },
+  };
+  const file = new AlertsFile(dir);
+  const alerts = new AlertService(deps, file, await file.read());
+  onTestFinished(async () => {
+    await alerts.close();
+    await receiver.close();
+    await rm(dir, { recursive: true });
+  });
+  // The queue holds 50 messages, and the first is on its way before the others are added.
+  for (let at = 0; at < 53; at += 1) alerts.report('no-approval', `/n${at}`);
+  const { body } = await receiver.message(51);
+  expect(body).toMatchObject({ rule: 'messages-dropped', state: 'firing' });
+  expect(body.newUnits.names).toEqual(expect.arrayContaining(['no-approval /n1', 'no-approval /n2']));
+});
