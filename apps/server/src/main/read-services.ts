@@ -13,6 +13,7 @@ import type { EventLog } from '../history/activity/event-log.ts';
 import { actionNotice } from '../history/notices/action-notice.ts';
 import type { MemberNotices } from '../history/notices/member-notices.ts';
 import { Notices } from '../history/notices/notices.ts';
+import { Attention } from '../released/attention.ts';
 import { Plant } from '../released/plant.ts';
 import { Observation } from '../source/ensemble/observation.ts';
 import { SessionEnds } from '../source/sessions/session-ends.ts';
@@ -147,8 +148,10 @@ export async function openOverview(
     health.forgetValues();
   });
   stack.defer(audit.listen((action) => notices.add(actionNotice(action, source.status.viewModel.nameOf))));
+  const attention = stack.use(new Attention(hub, health));
   return () => {
     outline.refresh();
+    attention.repeat();
     health.refresh();
     notices.refresh();
   };

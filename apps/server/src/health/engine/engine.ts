@@ -7,7 +7,7 @@ import type { Situation } from '../fixes/situation.ts';
 import { Checks, collectorsOf, type RuleResult, type RuleSetting, situationOf } from './checks.ts';
 import type { CollectorDeps, Pace } from './collector.ts';
 import { FactStore } from './fact-store.ts';
-import { attentionOf, healthOf } from './health-view.ts';
+import { healthOf } from './health-view.ts';
 import type { Mutes } from './mutes.ts';
 
 const STEP_MS = 1_000;
@@ -40,8 +40,8 @@ export class HealthEngine {
   readonly #checks: Checks;
   readonly #listeners = new Set<StepListener>();
   readonly #timer: ReturnType<typeof setInterval>;
-  readonly #published = new Map<string, string>([['attention', '{"kind":"attention","items":[]}']]);
   readonly #unfollow: () => void;
+  #published = '';
   #calmSteps = 0;
   #results: readonly RuleResult[] = [];
   #view: HealthView;
@@ -87,9 +87,8 @@ export class HealthEngine {
     return this.#view;
   }
 
-  /** Sends the `attention` message again, for a page that has just opened the Overview. */
+  /** Takes a step at once, for a page that has just opened the Overview. */
   refresh(): void {
-    this.#published.delete('attention');
     this.#step();
   }
 
@@ -137,8 +136,7 @@ export class HealthEngine {
     const health = healthOf({ results, muteOf: mutes.of, isUnreachable });
     this.#results = results;
     this.#view = { ...health, checkedAtMs, coverage: this.#facts.coverage() };
-    this.#publish({ kind: 'health', health: this.state });
-    this.#publish({ kind: 'attention', items: attentionOf(results, health.findings) });
+    this.#publish(this.state);
     for (const listener of this.#listeners) listener(results, this.#view);
     return this.#view;
   }
@@ -173,10 +171,10 @@ export class HealthEngine {
     if (this.evaluate().verdict.state !== before) this.#calmSteps = 0;
   }
 
-  #publish(change: Parameters<Hub['publish']>[0]): void {
-    const text = JSON.stringify(change);
-    if (text === this.#published.get(change.kind)) return;
-    this.#published.set(change.kind, text);
-    this.#options.hub.publish(change);
+  #publish(health: HealthState): void {
+    const text = JSON.stringify(health);
+    if (text === this.#published) return;
+    this.#published = text;
+    this.#options.hub.publish({ kind: 'health', health });
   }
 }

@@ -1,6 +1,5 @@
 import type { Wording } from '@vivarium/base';
 import type {
-  AttentionItem,
   Finding,
   FindingLevel,
   HealthVerdict,
@@ -76,14 +75,6 @@ export function healthOf({
     passed,
     unchecked,
   };
-}
-
-/** Returns the findings that the stream's `attention` message has a form for, most urgent first. */
-export function attentionOf(results: readonly RuleResult[], findings: readonly Finding[]): AttentionItem[] {
-  const items = new Map(results.flatMap(({ checks }) => checks.map(({ id, found }) => [id, found.item])));
-  return findings.flatMap(({ id, sinceMs, mute, isUnconfirmed }) =>
-    mute === null && !isUnconfirmed ? (items.get(id)?.(sinceMs) ?? []) : [],
-  );
 }
 
 /** Counts findings by level, without symptoms. `otherwise` is the state if nothing needs action; `unknown` always prevails. */
