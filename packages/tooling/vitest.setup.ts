@@ -4,6 +4,7 @@ import { readdirSync, statSync } from 'node:fs';
 import { syncBuiltinESMExports } from 'node:module';
 import { join } from 'node:path';
 import threads, { type WorkerOptions } from 'node:worker_threads';
+import { configureGlobal } from 'fast-check';
 import { expect } from 'vitest';
 
 /**
@@ -67,4 +68,6 @@ if (process.env.VIVARIUM_BUILT === '1') {
   useBundledMembers();
   useBundledUploads();
 }
+// A fixed seed gives each commit one result. Set the variable to try other cases.
+configureGlobal({ seed: Number(process.env.VIVARIUM_PROPERTY_SEED ?? 1) });
 expect.addEqualityTesters([equalBytes]);
