@@ -2,11 +2,11 @@ import type { AttentionItem, Finding, MemberView } from '@vivarium/contract';
 import { Checks, type RuleSetting } from '../../src/health/engine/checks.ts';
 import type { Collector, CollectorDeps, Reading } from '../../src/health/engine/collector.ts';
 import { FactStore } from '../../src/health/engine/fact-store.ts';
-import { attentionOf } from '../../src/released/attention.ts';
 import { healthOf } from '../../src/health/engine/health-view.ts';
 import type { Rule } from '../../src/health/engine/rule.ts';
 import type { MemberAnswer } from '../../src/health/facts/member-history.ts';
 import type { StatusFact } from '../../src/health/facts/status.ts';
+import { attentionOf } from '../../src/released/attention.ts';
 
 export const settingOf = (rule: Rule, limit = rule.limit ?? null): RuleSetting => ({
   rule,

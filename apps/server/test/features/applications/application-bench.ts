@@ -4,7 +4,6 @@ import { Notifier } from '../../../src/health/alerts/notifier.ts';
 import { Checks } from '../../../src/health/engine/checks.ts';
 import type { CollectorDeps } from '../../../src/health/engine/collector.ts';
 import { FactStore } from '../../../src/health/engine/fact-store.ts';
-import { attentionOf } from '../../../src/released/attention.ts';
 import { healthOf } from '../../../src/health/engine/health-view.ts';
 import type { Mutes } from '../../../src/health/engine/mutes.ts';
 import { applicationStates } from '../../../src/health/facts/applications.ts';
@@ -13,6 +12,7 @@ import { replicationQueue } from '../../../src/health/rules/applications/replica
 import { SHARED_RULES } from '../../../src/health/rules/applications/shared-rules.ts';
 import { shrunkIsr } from '../../../src/health/rules/applications/shrunk-isr.ts';
 import { unreadTree } from '../../../src/health/rules/tree/unread-tree.ts';
+import { attentionOf } from '../../../src/released/attention.ts';
 import { TreeIndex } from '../../../src/tree/index/tree-index.ts';
 import type { TreeReader } from '../../../src/tree/tree-reader.ts';
 import { settingOf } from '../../health/rule-bench.ts';
