@@ -117,6 +117,7 @@ const lanes: readonly (readonly Suite[])[] = [
     handOversSuite,
     ensembleFaultsSuite,
     podsSuite,
+    securedEnsemblesSuite,
   ],
   [
     ensembleKazooSuite,
@@ -133,7 +134,6 @@ const lanes: readonly (readonly Suite[])[] = [
     backupsSuite,
     serverVersionsSuite,
     subtreeReadingSuite,
-    securedEnsemblesSuite,
     membersWithTlsSuite,
     socksProxySuite,
     restoreSuite,
