@@ -40,7 +40,8 @@ async function download(name: string, artifacts: readonly string[]): Promise<str
     });
     if (fetched.code !== 0 || !existsSync(jars) || readdirSync(jars).length === 0)
       throw new Error(`Maven did not fetch ${name}\n${fetched.stdout}${fetched.stderr}`);
-    renameSync(jars, jarsOf(name));
+    // Another process may have fetched the same jars meanwhile.
+    if (!existsSync(jarsOf(name))) renameSync(jars, jarsOf(name));
     return jarsOf(name);
   } finally {
     rmSync(work, { recursive: true, force: true });

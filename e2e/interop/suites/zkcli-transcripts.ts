@@ -51,7 +51,11 @@ const oneShots: readonly (readonly string[])[] = [
 const leftOut = new Set(['a number that is none ends the shell', 'watches']);
 
 /** Checks that `vivarium cli` prints the same as zkCli.sh, on Apache's server and on ours. */
-export const zkCliTranscriptsSuite: Suite = { name: 'vivarium cli', run: compareShells };
+export const zkCliTranscriptsSuite: Suite = {
+  name: 'vivarium cli',
+  mayRepeat: 'zkCli.sh prints watch events from another thread, and may exit first',
+  run: compareShells,
+};
 
 async function compareShells(report: SuiteReport): Promise<void> {
   await compareNewest(report);
