@@ -2,11 +2,11 @@ import type { StoredBackup } from '@vivarium/backups';
 import { parseBackupKeep, parseTimeOfDay } from '@vivarium/config';
 import { HOUR_MS } from '@vivarium/timeline';
 import { describe, expect, it } from 'vitest';
+import { stored } from '../../../../packages/backups/test/stored-backup.ts';
 import { viewsOf } from '../../src/backups/backup-view.ts';
 import { scheduleOf } from '../../src/backups/schedule.ts';
 import { backup as rule } from '../../src/health/rules/storage/backup.ts';
 import { judge } from '../health/rule-bench.ts';
-import { stored } from './stored-backup.ts';
 
 const NOW = Date.parse('2026-12-26T14:00Z');
 

@@ -1,9 +1,9 @@
 import { KEEPER_SYSTEM_PATH, type PlantNode } from '@vivarium/contract';
 import { hex64, NO_SESSION, nameOf, parentOf, type Stat } from '@vivarium/jute';
-import { holders } from '../../released/plant-choice.ts';
 import { isKeeperTop } from '../../tree/client-tree.ts';
 import { type KindSource, type NodeKind, nodeKind } from '../../tree/node-kind.ts';
 import { orNull, type TreeReader } from '../../tree/tree-reader.ts';
+import { holders } from './holders.ts';
 import type { Recency } from './recency.ts';
 
 /** If a node has more children than this, their names are not read. */

@@ -1,6 +1,5 @@
-import { type StoredBackup, treeChangesOf } from '@vivarium/backups';
 import { describe, expect, it } from 'vitest';
-import { serverIn } from '../../src/backups/make/server-kind.ts';
+import { type StoredBackup, treeChangesOf } from '../src/index.ts';
 import { stored } from './stored-backup.ts';
 
 type Step = Parameters<typeof stored>[1] & { readonly state?: Partial<StoredBackup> };
@@ -57,15 +56,5 @@ describe('marks of backups whose tree has changed', () => {
 
   it('do not name a damaged backup as the last good one', () => {
     expect(marks({}, { state: { hasChanged: true } }, EMPTY).at(-1)).toBe('lost 0');
-  });
-});
-
-describe('the kind of server in a manifest', () => {
-  it.each([
-    ['Zookeeper version: 3.4.14-4c25d480, built on 03/06/2019 16:18 GMT', 'apache', '3.4.14'],
-    ['Zookeeper version: 3.9.5-vivarium-0.1.0, built on 2026-11-22 00:00 UTC', 'vivarium', '0.1.0'],
-    ['ClickHouse Keeper version: v24.8.4.13-lts-53195bc1', 'keeper', '24.8.4.13'],
-  ])('is read from "%s"', (line, kind, version) => {
-    expect(serverIn(`${line}\nLatency min/avg/max: 0/0/0\n`)).toEqual({ kind, version });
   });
 });

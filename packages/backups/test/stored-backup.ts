@@ -1,4 +1,4 @@
-import type { Manifest, StoredBackup } from '@vivarium/backups';
+import type { Manifest, StoredBackup } from '../src/index.ts';
 
 /** Returns a listed backup of 2026. `time`, such as `12-26T14`, is also its id. */
 export function stored(

@@ -1,0 +1,16 @@
+import { type LineName, lineName } from '@vivarium/base';
+
+/**
+ * Returns the lowest-numbered ephemeral sequential sibling for each name prefix. In Curator's and ZooKeeper's own
+ * recipes, that znode holds the lock or is the leader.
+ */
+export function holders(siblings: readonly string[]): Set<string> {
+  const first = new Map<string, LineName>();
+  for (const name of siblings) {
+    const found = lineName(name);
+    if (found === null) continue;
+    const known = first.get(found.prefix);
+    if (known === undefined || found.number < known.number) first.set(found.prefix, found);
+  }
+  return new Set([...first.values()].map(({ name }) => name));
+}
