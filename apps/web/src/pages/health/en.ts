@@ -40,7 +40,7 @@ export const en = {
   'explain.over': 'Later lines show that the server got past this.',
 
   unchecked: 'Could not be checked',
-  'unchecked.onSettings': 'These checks need a blocked four-letter command, or the tap.',
+  'unchecked.onSettings': 'More four-letter commands or the tap would help these checks.',
   'unchecked.reasons': 'All reasons',
   setting: 'This line in zoo.cfg allows it after a restart:',
   logField: 'To allow it, add the log files to this connection:',

@@ -38,7 +38,7 @@ export const zh: Record<keyof typeof en, Message> = {
   'explain.over': '后面的日志显示，服务器已从中恢复。',
 
   unchecked: '无法检查',
-  'unchecked.onSettings': '这些检查需要被禁用的四字命令，或需要启用 tap。',
+  'unchecked.onSettings': '放开更多四字命令或启用 tap，有助于完成这些检查。',
   'unchecked.reasons': '全部原因',
   setting: '在 zoo.cfg 中写入这一行并重启后即可检查：',
   logField: '在此连接中添加服务器日志文件即可检查：',

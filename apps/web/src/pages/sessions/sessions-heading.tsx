@@ -10,7 +10,7 @@ export interface SessionsHeadingProps {
 /** Page heading that says whether any session is about to expire. */
 export function SessionsHeading({ list }: SessionsHeadingProps) {
   const st = useSessionTexts();
-  if (list?.hasSource === false) return <PageHeading answer={st('heading.unlisted')} />;
+  if (list?.hasSource === false && !list.isLastKnown) return <PageHeading answer={st('heading.unlisted')} />;
   // Sessions do not expire while there is no leader.
   if (list === null || !list.timeoutsCount) return <PageHeading />;
   const { all, own: ownCount, late, withExpiry, hosts } = list.counts;
