@@ -131,8 +131,6 @@ export interface Model {
   readonly failoverOff?: string | undefined;
   /** Set if having no live process is no outage: it was shut down cleanly, has nothing to run, or has left ZooKeeper. */
   readonly isAtRest?: boolean;
-  /** Set if a mask hides settings that could show a problem, such as a paused failover. */
-  readonly hasMaskedSettings?: boolean;
   /** Why processes or units are unknown although all their znodes were read. */
   readonly whyUnknown?: LocalText | undefined;
   readonly problems?: readonly OwnProblem[];

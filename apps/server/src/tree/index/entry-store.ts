@@ -39,6 +39,7 @@ export class EntryStore {
   readonly #entries = new Map<string, Entry>();
   /** The entries that hold a refusal, in the order of their next checks. */
   readonly #refused = new Set<Entry>();
+  readonly #masked = new Set<Entry>();
   readonly #sizes = new ReplySizes();
   readonly #bytesMax: number;
   #bytes = 0;
@@ -59,6 +60,10 @@ export class EntryStore {
 
   get refused(): ReadonlySet<Entry> {
     return this.#refused;
+  }
+
+  get masked(): ReadonlySet<Entry> {
+    return this.#masked;
   }
 
   get hasRoomForParts(): boolean {
@@ -128,6 +133,7 @@ export class EntryStore {
     if (entry.users.length > 0) return;
     this.#entries.delete(entry.path);
     this.#refused.delete(entry);
+    this.#masked.delete(entry);
     this.#bytes -= entry.countedBytes;
   }
 
@@ -195,6 +201,8 @@ export class EntryStore {
       this.#count(entry, share);
       this.#refused.delete(entry);
       if (entry.isRefused) this.#refused.add(entry);
+      if (entry.data === 'masked') this.#masked.add(entry);
+      else this.#masked.delete(entry);
       if (!isCheck) return;
       entry.readAtMs = nowMs;
       entry.staleSinceMs = entry.isDue || !this.isFollowed ? nowMs : null;

@@ -93,9 +93,18 @@ export class View<T> {
 
   /** The paths that ACLs hide from the function or from its parts. */
   get refusals(): Set<string> {
+    return this.#usedAmong(this.#deps.store.refused);
+  }
+
+  /** The paths whose values masks hide from the function or from its parts. */
+  get masked(): Set<string> {
+    return this.#usedAmong(this.#deps.store.masked);
+  }
+
+  #usedAmong(entries: Iterable<Entry>): Set<string> {
     const parts: ReadonlySet<EntryUser> = this.#parts.all;
     const isUsed = ({ users }: Entry): boolean => users.some((user) => user === this.#own || parts.has(user));
-    return new Set([...this.#deps.store.refused].filter(isUsed).map(({ path }) => path));
+    return new Set([...entries].filter(isUsed).map(({ path }) => path));
   }
 
   /** Reads what has changed, and returns the answer. A failed read is part of the answer. @throws the function's bugs */

@@ -3,7 +3,7 @@ import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setImmediate as pause } from 'node:timers/promises';
-import { MANY_NAMES } from '@vivarium/applications';
+import { isSecret, MANY_NAMES } from '@vivarium/applications';
 import { DAY_MS } from '@vivarium/timeline';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import type { Author } from '../../../src/base/author.ts';
@@ -280,6 +280,12 @@ it.each(SEEDS)(
     expect(bench.alerts).toMatchObject([{ endedMs: null }]);
   },
 );
+
+it.each(TREES)('keeps the verdict of %s if its secrets are masked', async (name) => {
+  const tree = treeOf(name);
+  const unmasked = await firstVerdict(tree.copy(), 'masked', []);
+  expect(await firstVerdict(tree, 'masked', tree.paths.filter(isSecret))).toBe(unmasked);
+});
 
 it('ends the outage of a service that is mended while another service is denied', async () => {
   const tree = new RecordedTree({});

@@ -15,8 +15,12 @@ export const discovery = {
   name: { en: 'Service discovery', zh: '服务发现' },
   parts: [],
   isGeneral: true,
-  recognise: async (root, names, tree) =>
-    (await registrarsAt(tree, root, names)).has('other') ? 'certain' : null,
+  async recognise(root, names, tree) {
+    const registrars = await registrarsAt(tree, root, names);
+    if (registrars.has('other')) return 'certain';
+    // Without a value, only the root's name distinguishes a registry from any other group of processes.
+    return registrars.has('hidden') && /\/(services|discovery)$/.test(root) ? 'probable' : null;
+  },
   read: readDiscovery,
   columns: { processes: { service: 'text' } },
   unitsVanish: true,

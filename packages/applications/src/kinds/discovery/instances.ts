@@ -7,6 +7,8 @@ import type { TreeSample } from '../../model/tree-sample.ts';
 const TRIED_MAX = 3;
 /** The same at the default paths of Dubbo and Spring Cloud, where retired services leave empty znodes behind. */
 const TRIED_AT_DEFAULT_MAX = 50;
+/** Curator's default id of an instance. */
+const UUID = /^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$/;
 
 /** A znode `SERVICE/ID` of Curator's service discovery, with the fields of ServiceInstance.java. */
 export interface Instance extends Omit<Child, 'name'> {
@@ -49,19 +51,24 @@ export function triedOf(root: string, names: Iterable<string>): string[] {
   return [...names].slice(0, ['dubbo', 'services'].includes(nameOf(root)) ? TRIED_AT_DEFAULT_MAX : TRIED_MAX);
 }
 
+/** `hidden` stands for an ephemeral node that is named like an instance, but whose value may not be read. */
+type Registrar = Instance['by'] | 'hidden';
+
 /** Returns who registered the services below `root`, judging by the first instance of the first few. */
 export async function registrarsAt(
   tree: TreeSample,
   root: string,
   names: Iterable<string>,
-): Promise<ReadonlySet<Instance['by']>> {
-  const registrarOf = async (service: string): Promise<Instance['by']> => {
+): Promise<ReadonlySet<Registrar>> {
+  const registrarOf = async (service: string): Promise<Registrar> => {
     const ids = await tree.names(joinPath(root, service));
     const name = typeof ids === 'string' ? undefined : ids[0];
     if (name === undefined) return null;
     const path = joinPath(joinPath(root, service), name);
     const node = await tree.node(path);
-    return node === 'absent' ? null : instanceOf(service, { name, path, node }).by;
+    if (node === 'absent') return null;
+    const isHidden = node !== 'unknown' && node.data === null && node.session !== null;
+    return isHidden && UUID.test(name) ? 'hidden' : instanceOf(service, { name, path, node }).by;
   };
   return new Set(await Promise.all(triedOf(root, names).map(registrarOf)));
 }

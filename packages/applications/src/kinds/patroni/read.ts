@@ -172,7 +172,6 @@ export async function readPatroni(root: string, tree: ModelTree): Promise<Model>
   const primary = isIdle ? undefined : holder;
   const replicas = members?.filter((member) => member !== holder) ?? [];
   const position = numberOf(status.optime) ?? numberOf(primary?.json.xlog_location);
-  const settings = await Promise.all(['config', 'sync'].map(read));
   return {
     facts: { kind: 'patroni', members: isKnown ? running.length : null, leader: leader.holder },
     processes,
@@ -182,7 +181,6 @@ export async function readPatroni(root: string, tree: ModelTree): Promise<Model>
         ? []
         : running.filter((each) => each !== primary).map((each) => lagOf(each, primary, position)),
     failoverOff: isOn(config.pause) ? joinPath(root, 'config') : undefined,
-    hasMaskedSettings: settings.some((node) => typeof node !== 'string' && node.isMasked),
     isAtRest: isBootstrapping,
     problems: primary === undefined ? [] : problemsOf(root, processes ?? [], replicas, config, sync),
     notes: isBootstrapping ? [say((t) => t.bootstrapping)] : [],

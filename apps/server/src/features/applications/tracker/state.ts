@@ -24,6 +24,8 @@ export interface ApplicationState extends Located, Situation {
   readonly isLeftover: boolean;
   /** The paths of its znodes that ACLs hide. */
   readonly refusals: ReadonlySet<string>;
+  /** Whether a mask hides a value that the model reads. Secrets do not count, because it is judged without them. */
+  readonly hasMaskedValues: boolean;
   /** Set while ZooKeeper cannot be read. */
   readonly isOutdated: boolean;
   /** The time from which changes may be missing, if the index is behind; otherwise null. */

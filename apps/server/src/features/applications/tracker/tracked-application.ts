@@ -2,6 +2,7 @@ import {
   type FailedCheck,
   failedChecksOf,
   idOf,
+  isSecret,
   type Located,
   livesOf,
   type Model,
@@ -119,6 +120,7 @@ export class TrackedApplication {
       isForgotten: absence?.isForgotten === true,
       isLeftover: absence?.isLeftover === true,
       refusals: this.#view.refusals,
+      hasMaskedValues: [...this.#view.masked].some((path) => !isSecret(path)),
       isOutdated: false,
       overdueSinceMs: null,
     };

@@ -43,8 +43,7 @@ const unreadBacklogs = memoized(({ backlogs = [] }: Model) =>
   backlogs.filter(({ waiting }) => waiting === null),
 );
 const lacksEssentials = memoized(
-  ({ processes, leaders = [], isAtRest, hasMaskedSettings = false }: Model) =>
-    hasMaskedSettings ||
+  ({ processes, leaders = [], isAtRest }: Model) =>
     processes === null ||
     (!isAtRest && processes.some(({ state }) => state === 'unknown')) ||
     leaders.some(({ holder }) => holder.is === 'unknown'),
@@ -58,14 +57,16 @@ export function unreadOf(state: ApplicationState): LocalText | null {
   if (unreadParts > 0) return say((t) => t.unread.parts(parts - unreadParts, parts));
   if (overdueSinceMs !== null)
     return say((t) => t.unread.stale(Math.ceil((readAtMs - overdueSinceMs) / 1_000)));
-  if (model.whyUnknown !== undefined) return model.whyUnknown;
+  if (model.whyUnknown !== undefined && !state.hasMaskedValues) return model.whyUnknown;
   const unknown = unknownAmong(statuses);
   if (unknown > 0) return say((t, l) => t.unread.units(unknown, nounsOf(application.words[l], t).unit));
-  return lacksEssentials(model) || unreadBacklogs(model).length > 0 ? say((t) => t.unread.znodes) : null;
+  const lacksZnodes = state.hasMaskedValues || lacksEssentials(model) || unreadBacklogs(model).length > 0;
+  return lacksZnodes ? say((t) => t.unread.znodes) : null;
 }
 
 /** Whether an outage could lie in what a current model lacks. A model that explains the lack has a finding for it. */
-export function mayHideOutage({ model, statuses }: ApplicationState): boolean {
+export function mayHideOutage({ model, statuses, hasMaskedValues }: ApplicationState): boolean {
+  if (hasMaskedValues) return true;
   if (model.whyUnknown !== undefined) return false;
   const lacksBacklog = unreadBacklogs(model).some(({ mayBeUnknown }) => !mayBeUnknown);
   return lacksBacklog || lacksEssentials(model) || unknownAmong(statuses) > 0;
