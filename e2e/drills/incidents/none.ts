@@ -42,7 +42,10 @@ function demo(name: string, size: 'small' | 'large'): Drill {
       const api = await DashboardClient.enter(vivarium);
       const ownFindings = async (): Promise<string[]> => {
         const { findings } = await api.get<HealthView>('/api/health');
-        return findings.map(({ level, rule, text }) => `dashboard: ${level} ${rule}: ${text.en}`);
+        // The demo has no logins, so the advice about its open ACLs is right.
+        return findings
+          .filter(({ rule }) => rule !== 'open-acls')
+          .map(({ level, rule, text }) => `dashboard: ${level} ${rule}: ${text.en}`);
       };
       return { subjects: [], connection: ['--connect', vivarium.members.join(',')], ownFindings };
     },

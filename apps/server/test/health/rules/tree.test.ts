@@ -10,7 +10,7 @@ import { leakedZnodes } from '../../../src/health/rules/tree/leaked-znodes.ts';
 import { openAcls } from '../../../src/health/rules/tree/open-acls.ts';
 import { TreeIndex } from '../../../src/tree/index/tree-index.ts';
 import type { TreeReader } from '../../../src/tree/tree-reader.ts';
-import { answersOf, judge, member, RuleBench, statusOf } from '../rule-bench.ts';
+import { judge, RuleBench } from '../rule-bench.ts';
 
 const NOW_MS = 100 * 86_400_000;
 const MAX = 2 ** 31 - 1;
@@ -54,11 +54,7 @@ async function benchOf(rule: Rule, nodes: Nodes) {
       feed: () => null,
       isFree: () => false,
     }),
-    source: {
-      transactions: { replica: () => null, maxBufferBytes: null },
-      status: { viewModel: { view: statusOf, txnBuckets: () => [] }, subscribe: () => () => undefined },
-      sessions: {},
-    },
+    source: { transactions: { replica: () => null, maxBufferBytes: null } },
     applications: { declared: [] },
   });
   const after = async (seconds: number) => {
@@ -210,17 +206,4 @@ it('reports open ACLs once for each subtree, and offers no command for a path th
   const { bench, after } = await benchOf(openAcls, nodes);
   expect(await after(0)).toEqual(['advice open-acls /a', 'advice open-acls /closed/x y']);
   expect(bench.findings.map(({ copy }) => copy)).toEqual(['getAcl /a', null]);
-});
-
-it.each([
-  { embedded: true, tlsPort: '-1', ids: [] },
-  { embedded: true, tlsPort: '2281', ids: ['open-acls /'] },
-  { embedded: false, tlsPort: '-1', ids: ['open-acls /'] },
-])('reports open ACLs if another machine may connect: %j', ({ embedded, tlsPort, ids }) => {
-  const { findings, passed } = judge(openAcls, {
-    treeWalk: { nodes: [{ path: '/', acl: OPEN_ACL }] },
-    status: statusOf([member(1, { embedded, address: '127.0.0.1:2181' })]),
-    settings: [answersOf(1, { 0: new Map([['secureClientPort', tlsPort]]) })],
-  });
-  expect([findings.map(({ id }) => id), passed]).toEqual([ids, []]);
 });

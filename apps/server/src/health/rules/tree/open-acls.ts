@@ -2,8 +2,6 @@ import { isWithin, Perms, parentOf } from '@vivarium/jute';
 import { CANARY_PATH } from '@vivarium/observe';
 import { defineRule, type FindingDraft } from '../../engine/rule.ts';
 import { aboutZnode } from '../../engine/subjects.ts';
-import { conf } from '../../facts/commands.ts';
-import { status } from '../../facts/status.ts';
 import { treeWalk, type WalkedNode } from '../../facts/tree-walk.ts';
 import { shellLine } from '../shell-line.ts';
 import { say } from './say.ts';
@@ -16,15 +14,9 @@ export const openAcls = defineRule({
   id: 'open-acls',
   level: 'advice',
   title: say((t) => t.openAcls.title),
-  when: '`world:anyone` has more than the right to read, unless the members are embedded and so listen only on loopback; one finding for each of the five largest such subtrees',
-  needs: { treeWalk, status },
-  uses: { settings: conf },
-  check({ treeWalk: { nodes }, status, settings }, { gapsOf }) {
-    // No other machine can reach an embedded member, except on a TLS port, whose address the user may choose.
-    if (status.members.every(({ embedded }) => embedded)) {
-      if (settings === undefined) return { gaps: gapsOf(conf) };
-      if (!settings.some(({ value }) => Number(value.get('secureClientPort')) > 0)) return { isUnused: true };
-    }
+  when: '`world:anyone` has more than the right to read; one finding for each of the five largest such subtrees',
+  needs: { treeWalk },
+  check({ treeWalk: { nodes } }) {
     const found = foundByWalk.get(nodes) ?? findOpen(nodes);
     foundByWalk.set(nodes, found);
     return { found, summary: say((t) => t.checked(nodes.length)) };
