@@ -87,6 +87,8 @@ export interface Backlog {
   readonly waiting: number | null;
   /** Set if `waiting` is often unknown in a sound application, so that this does not withhold "Healthy". */
   readonly mayBeUnknown?: boolean;
+  /** Set if its process does not work, which is a problem of its own. */
+  readonly isHalted?: boolean;
   readonly isBytes?: boolean;
   /** When the oldest entry was added. */
   readonly oldestMs: number | null;

@@ -293,6 +293,7 @@ describe('a tree that is only in memory', () => {
     { logSizes: [3e6, 3e6 + 2 ** 20], listed: 'passed' },
     { logSizes: [3e6, 3e6 + 457], listed: 'unchecked' },
     { logSizes: [9e7, 3e6], listed: 'unchecked' },
+    { logSizes: [3e6, 3e6 + 2 ** 20, 5e5], listed: 'findings' },
     { logSizes: [3e6, 3e6 + LOG, 3e6], listed: 'findings' },
     { logSizes: [3e6 + 3 * (LOG + 16), 3e6], listed: 'findings' },
   ] as const)('is listed under $listed after the folder sizes $logSizes', ({ logSizes, listed }) => {

@@ -133,7 +133,7 @@ async function readTable(
         waiting,
         oldestMs,
         limit: QUEUE_LIMIT,
-        ...(replica.state === 'working' && { ageLimitMs: STALE_MS }),
+        ...(replica.state === 'working' ? { ageLimitMs: STALE_MS } : { isHalted: true }),
         level: 'now',
         cells: { table, replica: replica.name, state: replica.state },
       }),

@@ -32,8 +32,10 @@ function hasWorsened(check: FailedCheck, { before, now }: Comparison): boolean {
   if ('unit' in check) return ['noCopy', 'noLeader'].includes(statusOf(check.unit, now) ?? '');
   if (check.kind === 'backlog') {
     // The queue of a process that has stopped has no age limit, but its oldest entry still waits.
-    const { oldestMs } = now.model.backlogs?.find(({ name }) => name === check.backlog.name) ?? {};
-    return check.reason === 'old' && oldestMs === check.backlog.oldestMs;
+    const backlog = now.model.backlogs?.find(({ name }) => name === check.backlog.name);
+    return (
+      check.reason === 'old' && backlog?.isHalted === true && backlog.oldestMs === check.backlog.oldestMs
+    );
   }
   if (check.kind !== 'own') return false;
   const wasLed = before.model.leaders?.[0]?.holder.is === 'held';
@@ -47,8 +49,10 @@ function isUrgent({ model: { problems = [] } }: ApplicationState): boolean {
 function isUnreadable(check: FailedCheck, { before, now }: Comparison): boolean {
   const { model } = now;
   const denied = [...now.refusals].filter((path) => !before.refusals.has(path));
+  // A mask under which the check has failed does not hide its subject.
+  const hasMaskedValues = now.hasMaskedValues && !before.hasMaskedValues;
   // A subject that the model lacks was removed, unless the model is incomplete.
-  const isIncomplete = denied.length > 0 || unreadOf(now) !== null;
+  const isIncomplete = denied.length > 0 || unreadOf({ ...now, hasMaskedValues }) !== null;
   if ('unit' in check) {
     // A service seems unused without its consumers, and served by old metadata without its providers.
     if (check.kind === 'noProvider' && mayConcern(denied, check.unit.path, model)) return true;

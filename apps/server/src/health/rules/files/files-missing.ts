@@ -66,7 +66,7 @@ export const filesMissing = defineRule({
     const stored = all.filter(({ member }) => serving.includes(member.address));
     const emptied = stored.filter(areTooSmall);
     const small = stored.filter(
-      (each) => !emptied.includes(each) && mayLackLogs(each) && !hasSmallLogs(each),
+      (each) => !emptied.includes(each) && mayLackLogs(each) && (looksEmptied(each) || !hasSmallLogs(each)),
     );
     const undecided = small
       .filter((each) => !looksEmptied(each))

@@ -1,0 +1,27 @@
+import { DAY_MS } from '@vivarium/timeline';
+import { expect, it } from 'vitest';
+import { ApplicationBench } from './application-bench.ts';
+import { Kafka } from './kafka-cluster.ts';
+import { RecordedTree } from './recorded-tree.ts';
+
+it.each(['/kafka/controller_epoch', '/kafka/config/topics/t1', '/kafka/cluster/id'])(
+  'ends the outage of a deleted topic although %s has always been masked',
+  async (path) => {
+    const kafka = new Kafka(2);
+    kafka.tree.add(path, { text: '1' }).mask(path);
+    kafka.state(0, -1, []);
+    const bench = new ApplicationBench(kafka.tree);
+    expect(await bench.run(120, 30)).toEqual(['application-unit-down']);
+    kafka.tree.delete('/kafka/brokers/topics/t0');
+    expect(await bench.run(120, 30)).toEqual([]);
+  },
+);
+
+it('ends the finding about a stuck host once it runs its oldest statement', async () => {
+  const [host, entry] = ['127%2E0%2E0%2E1:28122', '/clickhouse/task_queue/ddl/query-0000000000'];
+  const tree = RecordedTree.read('clickhouse', '/clickhouse').delete(`${entry}/finished/${host}`);
+  const bench = new ApplicationBench(tree, { startMs: DAY_MS });
+  expect(await bench.run(120, 30)).toHaveLength(1);
+  tree.add(`${entry}/active/${host}`);
+  expect(await bench.run(120, 30)).toEqual([]);
+});
