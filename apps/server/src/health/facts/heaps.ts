@@ -1,3 +1,4 @@
+import type { Gap } from '../engine/collector.ts';
 import type { MemberAnswer } from './member-history.ts';
 import { type Metrics, metric } from './mntr.ts';
 import { heapBytes, isOurs } from './releases.ts';
@@ -8,8 +9,27 @@ const NODE_BYTES = 300;
 
 type Answers = readonly MemberAnswer<Metrics>[];
 
+interface MemberHeap {
+  readonly member: MemberAnswer<Metrics>['member'];
+  readonly environment: Metrics;
+  /** Its answer to `mntr`. */
+  readonly answer: MemberAnswer<Metrics>;
+  /** The limit of its heap, bytes. */
+  readonly heap: number;
+  readonly znodes: number;
+  /** The size of all paths and values, bytes. */
+  readonly data: number;
+  readonly treeBytes: number;
+}
+
+interface Heaps {
+  readonly heaps: readonly MemberHeap[];
+  readonly gaps: readonly Gap[];
+  readonly isUnused: boolean;
+}
+
 /** Returns the heap limit of each member that runs on Java, and an estimate of what its tree takes. */
-export function heapsOf(envi: Answers, mntr: Answers) {
+export function heapsOf(envi: Answers, mntr: Answers): Heaps {
   const java = envi.filter(({ value }) => !isOurs(value.get('zookeeper.version')));
   const heaps = java.flatMap(({ member, value: environment }) => {
     const answer = mntr.find((each) => each.member.id === member.id);
