@@ -141,7 +141,7 @@ export class StatefulSet {
     const running = this.pods.filter(({ server }) => server !== null);
     for (const untilMs = performance.now() + SETTLE_MS; performance.now() < untilMs; await delay(300)) {
       const answers = await Promise.all(
-        running.map(({ port }) => fourLetterWord(port, 'srvr').catch(() => '')),
+        running.map(({ port }) => fourLetterWord(port, 'srvr', 10_000).catch(() => '')),
       );
       const at = answers.findIndex((answer) => answer.includes('Mode: leader'));
       if (at < 0 || !answers.every((answer) => answer.includes('Mode: '))) continue;

@@ -28,7 +28,7 @@ const SUPER = { password: 'test', digest: 'super:D/InIHSb7yEEbrWz8b9l71RjZJU=' }
 
 const configOf = ({ server }: EnsembleMember): string => join(server.dir, 'zoo.cfg');
 const untilMode = (port: number, mode: string) =>
-  untilPrinted(() => fourLetterWord(port, 'srvr'), `Mode: ${mode}`);
+  untilPrinted(() => fourLetterWord(port, 'srvr', 2_000), `Mode: ${mode}`);
 
 export async function tryLaunchers(): Promise<void> {
   const cwd = freshDirectory('launcher-example');

@@ -2,6 +2,7 @@ import { copyFileSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { hostname } from 'node:os';
 import { join } from 'node:path';
 import { fourLetterWord, freshDirectory, run, vivariumScript, writeConfig } from '../../harness/index.ts';
+import { until } from '../../harness/until.ts';
 import type { Suite, SuiteReport } from '../report.ts';
 import { kindOf, type Side } from '../subject.ts';
 
@@ -106,13 +107,11 @@ function distinct(text: string): string {
 
 /** Waits until the server serves clients: `zkServer.sh start` returns before that, and `status` fails until then. */
 async function untilServing(port: number, pidFile: string): Promise<void> {
-  const deadline = performance.now() + 30_000;
-  for (;;) {
-    const answer = await fourLetterWord(port, 'srvr').catch(() => '');
-    if (answer.includes('Mode: ')) return;
-    if (performance.now() > deadline) throw new Error(`nobody serves on ${port}, see ${pidFile}`);
-    await new Promise((resolve) => setTimeout(resolve, 10));
-  }
+  await until(`a server serves on ${port}, see ${pidFile}`, async () => {
+    // While it starts, Apache's server can accept a command and never answer it.
+    const answer = await fourLetterWord(port, 'srvr', 2_000).catch(() => '');
+    return answer.includes('Mode: ');
+  });
 }
 
 function killFrom(pidFile: string): void {
