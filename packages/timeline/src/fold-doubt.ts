@@ -1,6 +1,7 @@
 import type { EnsembleView, MemberView } from './ensemble-view.ts';
 import type { TimelineEvent } from './event.ts';
 import { HUNG_MS } from './evidence.ts';
+import { hasQuorum } from './verdict-facts.ts';
 
 /** Followers notice at once that their leader has closed its connections. The rest is room for a busy machine. */
 const CLOSED_MS = 5_000;
@@ -25,10 +26,17 @@ export function doubtFollowers(
 }
 
 /** Ends the doubt once the member has left its leader, has entered a later epoch, or has outlasted the doubt. */
-export function settleDoubt(before: MemberView, after: MemberView, event: TimelineEvent): MemberView {
+export function settleDoubt(
+  view: EnsembleView,
+  before: MemberView,
+  after: MemberView,
+  event: TimelineEvent,
+): MemberView {
   const { doubtedUntilMs, ...trusted } = after;
   if (doubtedUntilMs === undefined) return after;
-  if (!follows(after) || (after.epoch ?? 0) > (before.epoch ?? 0)) return trusted;
+  // A follower's zxid can enter the epoch of the lost leader late, which proves no successor.
+  const lostEpoch = hasQuorum(view.verdict) ? null : view.epoch;
+  if (!follows(after) || (after.epoch ?? 0) > Math.max(before.epoch ?? 0, lostEpoch ?? 0)) return trusted;
   if (event.type !== 'statusPolled') return after;
   // A member that was itself paused needs time to notice.
   if (before.failure !== null)

@@ -121,7 +121,7 @@ function foldMembers(view: EnsembleView, event: TimelineEvent): EnsembleView {
     );
   }
   const before = found ?? unknownMember(event.member);
-  const after = settleDoubt(before, foldMember(before, event), event);
+  const after = settleDoubt(view, before, foldMember(before, event), event);
   const told = foldLearner(view, event);
   if (found !== undefined && after === found && told === view) return view;
   const members = [...told.members];

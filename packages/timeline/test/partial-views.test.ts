@@ -332,3 +332,20 @@ describe('a member that is not reachable from here', () => {
     expect(watched.view.failovers[0]?.gapBoundsMs?.max).toBeLessThan(1_000);
   });
 });
+
+describe('a follower whose zxid enters the epoch of a leader that is already lost', () => {
+  const cases = [1, 2].flatMap((epoch) => ['poll', 'session'].map((by) => ({ epoch, by })));
+
+  it.each(cases)('does not end the failover, from epoch $epoch by $by', ({ epoch, by }) => {
+    const watched = new Watched(THREE, [1, 2, 3]).says(3, 'leader', zxidIn(3, 0));
+    for (const id of [1, 2]) watched.says(id, 'follower', zxidIn(epoch));
+    watched.fails(3, 'refused');
+    for (const id of [1, 2]) {
+      if (by === 'poll') watched.says(id, 'follower', zxidIn(3));
+      else watched.fold(id, { type: 'zxidSeen', zxid: zxidIn(3) });
+    }
+    for (const id of [1, 2]) watched.fails(id, 'not-serving');
+    watched.says(2, 'leader', zxidIn(4, 0)).says(1, 'follower', zxidIn(3));
+    expect(watched.view.failovers).toMatchObject([{ fromLeader: 3, toLeader: 2, toEpoch: 4 }]);
+  });
+});
