@@ -8,7 +8,7 @@ import {
   type TxnBucket,
 } from '@vivarium/contract';
 import { LEVELS } from './engine/levels.ts';
-import { isSilent } from './facts/status.ts';
+import { isSilent, txnsPerSecond } from './facts/status.ts';
 
 /** An unreachable ensemble is shown as `attention` at first, and as `unknown` after this long without an answer. */
 const SILENT_MS = 20_000;
@@ -119,7 +119,5 @@ function rateOf(txnBuckets: readonly TxnBucket[]): number | null {
   const newest = txnBuckets.at(-1);
   if (newest === undefined || newest.txns === null) return null;
   const counted = txnBuckets.filter(({ atMs, txns }) => txns !== null && newest.atMs - atMs < RATE_MS);
-  const txns = counted.reduce((sum, each) => sum + (each.txns ?? 0), 0);
-  const spanMs = counted.reduce((sum, each) => sum + each.spanMs, 0);
-  return Math.round((txns / spanMs) * 10_000) / 10;
+  return Math.round(10 * txnsPerSecond(counted)) / 10;
 }

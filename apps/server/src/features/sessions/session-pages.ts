@@ -11,6 +11,7 @@ import {
   type SessionPageBody,
   type SessionView,
 } from '@vivarium/contract';
+import { memoized } from '../../base/memoized.ts';
 import { matching } from './match-sessions.ts';
 import { groupsOf, rolesOf } from './session-groups.ts';
 import { busiestHosts, expiringFirst, mostEphemerals } from './session-rankings.ts';
@@ -43,8 +44,6 @@ const keptMsOf = ({ pauseMs }: SessionReading): number => Math.round(pauseMs * O
 export class SessionPages {
   readonly #deps: SessionPagesDeps;
   readonly #members = { askedAtMs: Number.NEGATIVE_INFINITY, names: new Map<string, string>() };
-  /** The figures of each reading's list, which are the same for all its pages. */
-  readonly #figures = new WeakMap<readonly SessionView[], Figures>();
   #latest: SessionReading | null = null;
   #lastKnown: SessionReading | null = null;
   /** The last reading that was asked for without any rows, to prepare for a visit. */
@@ -63,8 +62,6 @@ export class SessionPages {
     const { sessions, ...about } = list;
     const { blind, sources = [] } = current.list(withIds);
     const matches = q.trim() !== '' || by === 'none' ? await this.#search(reading, sessions, body) : null;
-    const figures = this.#figures.get(sessions) ?? figuresOf(list);
-    this.#figures.set(sessions, figures);
     return {
       ...about,
       blind,
@@ -74,7 +71,7 @@ export class SessionPages {
       hasSource: current.hasSource,
       isLastKnown: reading !== current,
       hasIds: withIds,
-      ...figures,
+      ...figuresOf(sessions, list),
       matches: matches && { count: matches.length, sessions: matches.slice(offset, offset + limit) },
       groups: matches === null && by !== 'none' ? this.#groups(list, by, body) : [],
       named: sessions.filter(({ alias }) => alias === chosen || also.includes(alias)),
@@ -159,18 +156,18 @@ export class SessionPages {
   }
 }
 
-function figuresOf(list: SessionList): Figures {
-  const { sessions, limits } = list;
-  return {
+/** The figures of a reading's sessions, which are the same for all its pages. */
+const figuresOf = memoized(
+  (sessions: readonly SessionView[], list: SessionList): Figures => ({
     counts: countsOf(list),
     clientsByMember: [...grouped(sessions, ({ member }) => member)].flatMap(([member, all]) =>
       member === null ? [] : { member, count: all.filter(({ own }) => !own).length },
     ),
     expiring: expiringFirst(sessions),
     holders: mostEphemerals(sessions),
-    hosts: busiestHosts(sessions, limits),
-  };
-}
+    hosts: busiestHosts(sessions, list.limits),
+  }),
+);
 
 function countsOf({ sessions, readAtMs }: SessionList): SessionPage['counts'] {
   const clients = sessions.filter(({ own }) => !own);

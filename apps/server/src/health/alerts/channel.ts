@@ -7,6 +7,7 @@ import {
 } from '@vivarium/config';
 import type { AlertDelivery, DeliveryReason } from '@vivarium/contract';
 import { nullIf } from '@vivarium/platform';
+import { memoized } from '../../base/memoized.ts';
 import { CHAT_SERVICES } from './chat-services.ts';
 import { deliveryOutcome } from './delivery-outcome.ts';
 import { postOnce } from './post-once.ts';
@@ -20,7 +21,9 @@ const PAUSE_MAX_MS = 1_800_000;
 const WAITING_MAX = 50;
 
 /** Every ensemble has its own channel to a destination, but the service counts their requests together. */
-const SEND_RATES = new WeakMap<DeclaredDestination, SendRate>();
+const sendRateOf = memoized(
+  ({ kind }: DeclaredDestination) => new SendRate(CHAT_SERVICES[kind]?.rates ?? []),
+);
 
 /** A message in the delivery queue. */
 interface Message {
@@ -54,8 +57,7 @@ export class Channel {
 
   constructor(destination: DeclaredDestination, attemptsAfterMs: readonly number[] = ATTEMPTS_AFTER_MS) {
     this.destination = destination;
-    this.#rate = SEND_RATES.get(destination) ?? new SendRate(CHAT_SERVICES[destination.kind]?.rates ?? []);
-    SEND_RATES.set(destination, this.#rate);
+    this.#rate = sendRateOf(destination);
     this.#attemptsAfterMs = attemptsAfterMs;
   }
 

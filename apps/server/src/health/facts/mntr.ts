@@ -1,6 +1,7 @@
 import { Samples } from '@vivarium/base';
 import type { MemberView } from '@vivarium/contract';
-import { type Answer, parseMntr, readNumber } from '@vivarium/observe';
+import { parseMntr, readNumber } from '@vivarium/observe';
+import { memoized } from '../../base/memoized.ts';
 import type { Collector } from '../engine/collector.ts';
 import { blocked } from './command.ts';
 import { type MemberAnswer, withHistory } from './member-history.ts';
@@ -18,7 +19,9 @@ export const mntr: Collector<readonly MemberAnswer<Metrics>[]> = {
   cost: 'none',
   open({ source: { status, sessions } }) {
     const samples = new Samples<Metrics>({ kept: 10, apartMs: 10_000 });
-    const parsed = new WeakMap<Answer, MemberAnswer<Metrics>>();
+    const parsed = memoized(({ text }: { readonly text: string }, member: MemberView, atMs: number) =>
+      withHistory(samples, member, { atMs, value: parseMntr(text) }),
+    );
     return {
       everyMs: 0,
       read({ nowMs, pace }) {
@@ -26,11 +29,7 @@ export const mntr: Collector<readonly MemberAnswer<Metrics>[]> = {
         const answers = members.map((member) => ({ member, answer: status.mntr(member.id) }));
         const value = answers.flatMap(({ member, answer }) => {
           if (answer?.outcome !== 'text' || !isServing(member)) return [];
-          const known =
-            parsed.get(answer) ??
-            withHistory(samples, member, { atMs: nowMs, value: parseMntr(answer.text) });
-          parsed.set(answer, known);
-          return [{ ...known, member }];
+          return [{ ...parsed(answer, member, nowMs), member }];
         });
         const others = answers.filter(({ member }) => !value.some((each) => each.member === member));
         const refusing = others.flatMap(({ member, answer }) =>

@@ -37,7 +37,7 @@ export const status: Collector<StatusFact> = {
         const { members, standing, failovers, client } = viewModel.view();
         if (members.every((each) => each.state === 'unknown' && !isUnreachable(each)))
           return { gaps: [{ reason: sayCommon((t) => t.noStatus), isPending: true }] };
-        const writesPerSecond = rateOf(viewModel.txnBuckets(RATE_BUCKETS));
+        const writesPerSecond = txnsPerSecond(viewModel.txnBuckets(RATE_BUCKETS));
         const isStarting = !hasServed && nowMs - startedMs < START_MS;
         return { value: { members, standing, failovers, client, writesPerSecond, isStarting } };
       },
@@ -93,7 +93,7 @@ export function notReported(what: string, members: readonly Pick<MemberView, 'na
   return [{ reason, members: members.map(({ name }) => name) }];
 }
 
-function rateOf(txnBuckets: readonly TxnBucket[]): number {
+export function txnsPerSecond(txnBuckets: readonly TxnBucket[]): number {
   const txns = txnBuckets.reduce((sum, each) => sum + (each.txns ?? 0), 0);
   const spanMs = txnBuckets.reduce((sum, each) => sum + each.spanMs, 0);
   return spanMs === 0 ? 0 : (1_000 * txns) / spanMs;

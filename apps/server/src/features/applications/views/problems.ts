@@ -1,6 +1,7 @@
-import { type CheckKind, findingsOf } from '@vivarium/applications';
+import { type CheckKind, type FailedCheck, findingsOf } from '@vivarium/applications';
 import type { Wording } from '@vivarium/base';
 import type { ApplicationDetails, FindingLevel } from '@vivarium/contract';
+import { memoized } from '../../../base/memoized.ts';
 import type { ApplicationState } from '../tracker/state.ts';
 
 const LEVELS: readonly FindingLevel[] = ['now', 'soon', 'advice'];
@@ -31,27 +32,25 @@ export function aboutOf(state: ApplicationState, kind: CheckKind, key: string | 
     : root;
 }
 
-const worded = new WeakMap<ApplicationState['failedChecks'], ApplicationDetails['problems']>();
+const worded = memoized((checks: readonly FailedCheck[], state: ApplicationState) =>
+  findingsOf(state, checks, state.readAtMs).map((finding) => {
+    const { kind, level, words, copy = null } = finding;
+    const part = (name: keyof Wording) => ({ en: words.en[name], zh: words.zh[name] });
+    const id = `${ruleOf(state, kind)} ${aboutOf(state, kind, finding.key)}`;
+    return {
+      id,
+      level,
+      copy,
+      text: part('text'),
+      evidence: part('evidence'),
+      consequence: part('consequence'),
+      fix: part('fix'),
+    };
+  }),
+);
 
 /** Returns what is wrong in an application's present state, however briefly, worst first. */
 export function problemsOf(state: ApplicationState): ApplicationDetails['problems'] {
-  if (state.isForgotten) return [];
-  const problems =
-    worded.get(state.failedChecks) ??
-    findingsOf(state, state.failedChecks, state.readAtMs).map((finding) => {
-      const { kind, level, words, copy = null } = finding;
-      const part = (name: keyof Wording) => ({ en: words.en[name], zh: words.zh[name] });
-      const id = `${ruleOf(state, kind)} ${aboutOf(state, kind, finding.key)}`;
-      return {
-        id,
-        level,
-        copy,
-        text: part('text'),
-        evidence: part('evidence'),
-        consequence: part('consequence'),
-        fix: part('fix'),
-      };
-    });
-  worded.set(state.failedChecks, problems);
+  const problems = state.isForgotten ? [] : worded(state.failedChecks, state);
   return problems.toSorted((a, b) => LEVELS.indexOf(a.level) - LEVELS.indexOf(b.level));
 }
