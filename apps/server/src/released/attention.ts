@@ -1,14 +1,22 @@
 import type { AttentionItem, Finding } from '@vivarium/contract';
-import type { RuleResult } from '../health/engine/checks.ts';
+import type { Latest, RuleResult } from '../health/engine/checks.ts';
 import type { HealthEngine } from '../health/engine/engine.ts';
 import type { Hub } from '../stream/hub.ts';
+import { ITEM_OF_RULE } from './attention-items.ts';
 
 /** Returns the findings that the stream's `attention` message has a form for, most urgent first. */
-export function attentionOf(results: readonly RuleResult[], findings: readonly Finding[]): AttentionItem[] {
-  const items = new Map(results.flatMap(({ checks }) => checks.map(({ id, found }) => [id, found.item])));
-  return findings.flatMap(({ id, sinceMs, mute, isUnconfirmed }) =>
-    mute === null && !isUnconfirmed ? (items.get(id)?.(sinceMs) ?? []) : [],
-  );
+export function attentionOf(
+  results: readonly RuleResult[],
+  findings: readonly Finding[],
+  latest: Latest,
+): AttentionItem[] {
+  return findings.flatMap(({ id, rule, mute, isUnconfirmed }) => {
+    const itemOf = ITEM_OF_RULE[rule];
+    if (itemOf === undefined || mute !== null || isUnconfirmed) return [];
+    const result = results.find((each) => each.rule.id === rule);
+    const check = result?.checks.find((each) => each.id === id);
+    return (check && itemOf(check, latest, result?.limit ?? 0)) ?? [];
+  });
 }
 
 /** Sends the stream's `attention` message, which the page does not read, whenever its items change. */
@@ -16,9 +24,9 @@ export class Attention {
   readonly close: () => void;
   #sent: string | null = '[]';
 
-  constructor(hub: Pick<Hub, 'publish'>, health: Pick<HealthEngine, 'onStep'>) {
+  constructor(hub: Pick<Hub, 'publish'>, health: Pick<HealthEngine, 'onStep' | 'latest'>) {
     this.close = health.onStep((results, { findings }) => {
-      const items = attentionOf(results, findings);
+      const items = attentionOf(results, findings, health.latest);
       const text = JSON.stringify(items);
       if (text === this.#sent) return;
       this.#sent = text;

@@ -47,7 +47,7 @@ export function judge(rule: Rule, facts: Readonly<Record<string, unknown>>, nowM
   };
   const results = new Checks([settingOf(rule, limit)], 0).step(latest, nowMs);
   const health = healthOf({ results, muteOf: () => null, isUnreachable: false });
-  return { ...health, items: attentionOf(results, health.findings) };
+  return { ...health, items: attentionOf(results, health.findings, latest) };
 }
 
 /** A rule with its real collectors, on a clock that the test sets. */
@@ -69,7 +69,7 @@ export class RuleBench {
     await this.facts.readDue('watched');
     const results = this.#checks.step(this.facts.latest, nowMs);
     this.findings = healthOf({ results, muteOf: () => null, isUnreachable: false }).findings;
-    return attentionOf(results, this.findings);
+    return attentionOf(results, this.findings, this.facts.latest);
   }
 }
 

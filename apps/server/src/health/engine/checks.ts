@@ -58,7 +58,7 @@ export function collectorsOf(settings: readonly RuleSetting[]): Collector<unknow
   return [...settings.flatMap(({ rule }) => Object.values({ ...rule.needs, ...rule.uses })), status, conf];
 }
 
-type Latest = <T>(collector: Collector<T>) => Reading<T>;
+export type Latest = <T>(collector: Collector<T>) => Reading<T>;
 type Group = [Course<UnitCheck>, ...Course<UnitCheck>[]];
 type MuteOfUnit = (id: string, unit: string) => MuteView | null;
 
@@ -117,7 +117,7 @@ export class Checks {
     const { setting, cycle, ended } = track;
     const outcome = outcomeOf(setting.rule, latest, context);
     const { found = [], failures = [], gaps = [], isUnknown, ...rest } = outcome;
-    const all = [...found.map((each) => unitCheckOf(each, gaps, setting, context)), ...failures];
+    const all = [...found.flatMap((each) => unitChecksOf(each, gaps, setting, context)), ...failures];
     const broken = all.map((each) => cycle.broken(each.key, each, context.nowMs));
     if (cycle.courses.size + ended.size === 0) return { ...setting, ...rest, checks: [], ended: [], gaps };
     const isHidden = ({ value, phase, lastSeenMs }: Course<UnitCheck>): boolean =>
@@ -139,12 +139,12 @@ export class Checks {
 
 export const isFiring = ({ phase }: Pick<Check, 'phase'>): boolean => phase === 'firing';
 
-function unitCheckOf(
+function unitChecksOf(
   found: FindingDraft,
   gaps: readonly Gap[],
   setting: RuleSetting,
   { waitMs }: RuleContext,
-): UnitCheck {
+): UnitCheck[] {
   const { rule, alertAfterMs } = setting;
   const about = aboutOf(found);
   // Whatever has sent an alert is a finding too.
@@ -153,7 +153,8 @@ function unitCheckOf(
   // The outage of a silent member is reported as such, and its log can still be read.
   const needsAnswer = !rule.isOutage && !Object.values(rule.needs).includes(serverLogs);
   const witness = needsAnswer ? found.subject.label : undefined;
-  return { key: about ?? '', about, forMs, gaps, witness, describe: () => found };
+  const check = { key: about ?? '', about, forMs, gaps, witness, describe: () => found };
+  return found.units?.map((unit) => ({ ...check, key: `${check.key} ${unit}`, unit })) ?? [check];
 }
 
 /** Whether a finding is about a member that does not answer. Silence refutes nothing, whatever the rule says. */

@@ -4,7 +4,14 @@ import type { Author } from '../../base/author.ts';
 import { refuse } from '../../base/faults.ts';
 import type { Hub } from '../../stream/hub.ts';
 import type { Situation } from '../fixes/situation.ts';
-import { Checks, collectorsOf, type RuleResult, type RuleSetting, situationOf } from './checks.ts';
+import {
+  Checks,
+  collectorsOf,
+  type Latest,
+  type RuleResult,
+  type RuleSetting,
+  situationOf,
+} from './checks.ts';
 import type { CollectorDeps, Pace } from './collector.ts';
 import { FactStore } from './fact-store.ts';
 import { healthOf } from './health-view.ts';
@@ -68,6 +75,11 @@ export class HealthEngine {
   get state(): HealthState {
     const { verdict, findings, limits } = this.#view;
     return { verdict, findings, limits };
+  }
+
+  /** The readings from which the findings come. */
+  get latest(): Latest {
+    return this.#facts.latest;
   }
 
   get situation(): Situation {

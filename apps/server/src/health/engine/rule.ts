@@ -1,6 +1,5 @@
 import type { Local, Wording } from '@vivarium/base';
 import type {
-  AttentionItem,
   CheckCost,
   FindingLevel,
   FindingLink,
@@ -12,13 +11,15 @@ import type { Course, Timing } from '../../base/life-cycle.ts';
 import type { Goal } from '../fixes/goal.ts';
 import type { Collector, Gap } from './collector.ts';
 
-/** A problem as a rule reports it. Outside `item` it has no session id, and of znode data only names. */
+/** A problem as a rule reports it. It has no session id, and of znode data only names. */
 export interface FindingDraft {
   readonly subject: FindingSubject;
   /** Distinguishes several findings of one rule about the same subject. */
   readonly key?: string;
   /** Marks a finding that sums up a changing set of subjects. It is then identified by `key` alone. */
   readonly isSummary?: boolean;
+  /** The members that a summary is about, by name. One that is added later escapes its mute, and sends an alert. */
+  readonly units?: readonly string[];
   /** The `key` of a summary of the same rule. The finding is listed below it, because they are one event. */
   readonly partOf?: string;
   /** Marks a cause that is only probable. It then absorbs no symptoms. */
@@ -43,8 +44,6 @@ export interface FindingDraft {
   readonly dueMs?: number;
   /** Replaces the rule's `holdMs`. */
   readonly holdMs?: number;
-  /** The same problem for the stream's `attention` message. Only for the kinds that this message has. */
-  readonly item?: (sinceMs: number) => AttentionItem;
 }
 
 /** One broken subject or unit, which has a life cycle of its own. Those with the same `about` are one finding. */

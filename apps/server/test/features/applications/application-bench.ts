@@ -123,7 +123,7 @@ export class ApplicationBench {
     this.verdict = health.verdict.state;
     this.findings = health.findings;
     this.unchecked = health.unchecked;
-    this.items = attentionOf(results, this.findings);
+    this.items = attentionOf(results, this.findings, this.#facts.latest);
     for (const { rule } of this.findings) this.everFound.add(rule);
   }
 

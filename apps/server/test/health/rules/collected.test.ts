@@ -160,7 +160,7 @@ describe('sessions', () => {
     const at = (expiriesAtMs: number | null, nowMs: number) =>
       judge(
         silentSession,
-        { sessions: { sessions, expiriesAtMs }, applications: [{ clients: [role] }] },
+        { sessions: { sessions, expiriesAtMs }, 'roles of clients': [{ clients: [role] }] },
         nowMs,
       );
     expect(at(21_000, 21_000)).toMatchObject({

@@ -29,7 +29,6 @@ export const growingQueue = defineRule({
           value: depth,
           sinceMs,
           words: say((t) => t.growingQueue.found({ path, depth, perMinute: 60 * perSecond })),
-          item: () => ({ code: 'queueGrows', path, depth, perSecond, sinceMs }),
         },
       ];
     });

@@ -1,4 +1,3 @@
-import { candidateName } from '@vivarium/applications';
 import { defineRule, type FindingDraft } from '../../engine/rule.ts';
 import { aboutZnode } from '../../engine/subjects.ts';
 import { heldLocks } from '../../facts/recipes.ts';
@@ -20,15 +19,13 @@ export const heldLock = defineRule({
         ({ waiting, sinceMs, usualMs }) =>
           waiting > 0 && nowMs - sinceMs >= Math.max(HELD_MS, UNUSUAL * usualMs),
       )
-      .map(({ path, holder: { name, text, session: alias }, waiting, sinceMs }): FindingDraft => {
-        const holder = candidateName({ name, text });
-        return {
+      .map(
+        ({ path, holder: { name }, waiting, sinceMs }): FindingDraft => ({
           ...aboutZnode(path),
           link: { page: 'recipes/locks', search: { path } },
           sinceMs,
           words: say((t) => t.heldLock.found({ path, name, waiting })),
-          item: () => ({ code: 'lockHeld', path, holder, alias, waiting, sinceMs }),
-        };
-      }),
+        }),
+      ),
   }),
 });

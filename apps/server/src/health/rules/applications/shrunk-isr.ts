@@ -8,9 +8,8 @@ import { checkApplications } from './unit-checks.ts';
 const ID = 'shrunk-isr';
 /** A live broker may lag for this long even in a short run of `doctor`, ms. */
 const LAG_MIN_MS = 60_000;
-const TOPICS_NAMED = 3;
 
-/** The shared rule for missing copies, under the id and with the stream's message that Kafka's partitions have. */
+/** The shared rule for missing copies, under the id and at the level that Kafka's partitions have. */
 export const shrunkIsr = defineRule({
   id: ID,
   level: 'now',
@@ -23,15 +22,7 @@ export const shrunkIsr = defineRule({
         'unit' in check && check.unit.copies.every(({ process }) => lives?.get(process) === 'live');
       return Math.max(isLag ? LAG_MIN_MS : 0, context.waitMs(check.holdMs));
     };
-    const amend = (
-      found: FindingDraft,
-      { root }: ApplicationState,
-      checks: readonly FailedCheck[],
-    ): FindingDraft => {
-      const names = new Set(checks.flatMap((each) => ('unit' in each ? each.unit.name : [])));
-      const facts = { root, partitions: found.value ?? 0, topics: [...names].slice(0, TOPICS_NAMED) };
-      return { ...found, level: 'now', item: (sinceMs) => ({ code: 'shrunkIsr', ...facts, sinceMs }) };
-    };
+    const amend = (found: FindingDraft): FindingDraft => ({ ...found, level: 'now' });
     return checkApplications(all, { id: ID, kind: 'copiesMissing', holdMsOf, amend }, context);
   },
 });

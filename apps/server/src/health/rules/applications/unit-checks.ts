@@ -49,17 +49,13 @@ interface ApplicationRule {
   readonly failedIn?: (state: ApplicationState) => readonly FailedCheck[];
   readonly holdMsOf?: (check: FailedCheck, state: ApplicationState) => number;
   /** Adds the rule's own details to a finding. */
-  readonly amend: (
-    found: FindingDraft,
-    state: ApplicationState,
-    checks: readonly FailedCheck[],
-  ) => FindingDraft;
+  readonly amend?: (found: FindingDraft, state: ApplicationState) => FindingDraft;
 }
 
 /** Says which subjects and units of the applications are broken, and which are unknown. */
 export function checkApplications(
   all: readonly ApplicationState[],
-  { id: rule, kind, holdMsOf, amend, ...own }: ApplicationRule,
+  { id: rule, kind, holdMsOf, amend = (found) => found, ...own }: ApplicationRule,
   { nowMs, waitMs }: RuleContext,
 ): Outcome {
   const { failedIn = ({ failedChecks }) => failedChecks.filter((each) => each.kind === kind) } = own;
@@ -81,7 +77,6 @@ export function checkApplications(
         return amend(
           { ...finding, subject: { kind: 'znode', name: root, application: id }, link, sinceMs },
           state,
-          checks,
         );
       };
       return failedIn(state).map((check): ApplicationCheck => {

@@ -57,7 +57,6 @@ export const hostConnections = defineRule({
             t.hostConnections.found({ host, name, connections, limit, refused: refusedBy(id) }),
           ),
           ...processesOf([{ member }]),
-          item: () => ({ code: 'manyConnections', host, member: id, name, connections, limit }),
         });
       }
     }

@@ -1,6 +1,5 @@
 import { defineRule, type FindingDraft } from '../../engine/rule.ts';
 import { aboutClient } from '../../engine/subjects.ts';
-import { applications } from '../../facts/applications.ts';
 import { processNames } from '../../facts/process-names.ts';
 import { isUnheard, silenceOf } from '../../facts/session-ends.ts';
 import { sessions } from '../../facts/sessions.ts';
@@ -15,11 +14,8 @@ export const silentSession = defineRule({
   // The session is gone within seconds, so an alert cannot wait.
   alert: { forMs: 0, calmMs: 60_000 },
   needs: { sessions },
-  uses: { applications, processNames },
-  check(
-    { sessions: { sessions, expiriesAtMs: atMs }, applications = [], processNames: nameOf = () => null },
-    { nowMs },
-  ) {
+  uses: { processNames },
+  check({ sessions: { sessions, expiriesAtMs: atMs }, processNames: nameOf = () => null }, { nowMs }) {
     if (atMs === null) return { gaps: [{ reason: say((t) => t.silentSession.noExpiries) }] };
     const found = sessions.flatMap((session): FindingDraft[] => {
       const { alias, isOwn, address, timeoutMs, expiresMs } = session;
@@ -28,8 +24,6 @@ export const silentSession = defineRule({
       const lastSeenMs = expiresMs - timeoutMs;
       // The silence is known only up to the time of the answer.
       const silentMs = atMs - lastSeenMs;
-      const client = applications.flatMap(({ clients }) => clients).find((each) => each.session === alias);
-      const role = client === undefined ? null : { role: client.role, name: client.name, path: client.path };
       const ephemerals = session.ephemerals.length;
       const { subject } = aboutClient(address ?? alias);
       const host = address === null ? null : subject.name;
@@ -46,7 +40,6 @@ export const silentSession = defineRule({
           sinceMs: lastSeenMs,
           dueMs: expiresMs,
           words: say((t) => t.silentSession.found(facts)),
-          item: () => ({ code: 'sessionSilent', alias, role, address, lastSeenMs, expiresMs, ephemerals }),
         },
       ];
     });

@@ -20,14 +20,13 @@ export const lag = defineRule({
     if (standing.verdict.kind !== 'led') return { gaps: [{ reason: sayCommon((t) => t.noLeader) }] };
     const tolerated = Math.max(limit, POLL_SKEW_S * writesPerSecond);
     const found = members.filter(isServing).flatMap((member): FindingDraft[] => {
-      const { id, name, lagTxns: txns } = member;
+      const { name, lagTxns: txns } = member;
       if (txns === null || txns <= tolerated) return [];
       return [
         {
           ...aboutMember(member),
           value: txns,
           words: say((t) => t.lag.found(name, txns, tolerated)),
-          item: (sinceMs) => ({ code: 'memberBehind', member: id, name, txns, sinceMs }),
         },
       ];
     });

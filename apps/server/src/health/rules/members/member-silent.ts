@@ -43,7 +43,7 @@ export const memberSilent = defineRule({
 
 function silence(member: MemberView, fact: StatusFact): FindingDraft {
   const { standing } = fact;
-  const { id, name, cause, reason } = member;
+  const { name, reason } = member;
   const losable = marginOf(standing.verdict);
   const isUnobserved = isUnreachable(member);
   const isCounted = isUnobserved && isCountedByOthers(member, fact);
@@ -63,7 +63,6 @@ function silence(member: MemberView, fact: StatusFact): FindingDraft {
     ...(reason?.code === 'noAnswer' ? { holdMs: SLOW_MS } : {}),
     isUnobserved,
     level: isCounted ? 'soon' : 'now',
-    item: (sinceMs) => ({ code: 'memberDown', member: id, name, cause, reason, sinceMs, losable }),
   };
 }
 

@@ -1,11 +1,17 @@
 import { DEFAULT_MAX_BUFFER_BYTES } from '../../../source/ensemble/quorum-observer.ts';
 import { defineRule, type FindingDraft } from '../../engine/rule.ts';
 import { aboutZnode } from '../../engine/subjects.ts';
-import { largeZnodes } from '../../facts/recipes.ts';
+import { type LargeZnodes, largeZnodes } from '../../facts/recipes.ts';
 import { shellLine } from '../shell-line.ts';
 import { say } from './say.ts';
 
 const SHOWN_MAX = 5;
+
+/** Returns `jute.maxbuffer`. If it is not reported, it is the default, or at least the largest value that was accepted. */
+export function limitOf({ large, limitBytes }: LargeZnodes): number {
+  const accepted = large.filter(({ what }) => what === 'data').map(({ bytes }) => bytes);
+  return limitBytes ?? Math.max(DEFAULT_MAX_BUFFER_BYTES, ...accepted);
+}
 
 export const largeZnode = defineRule({
   id: 'large-znode',
@@ -16,13 +22,10 @@ export const largeZnode = defineRule({
   check({ largeZnodes }) {
     if (largeZnodes === null) return { isUnused: true };
     const { large, limitBytes: known } = largeZnodes;
-    // If a znode's data exceeds the default `jute.maxbuffer`, the limit must have been raised, to an unknown value.
-    const accepted = Math.max(0, ...large.filter(({ what }) => what === 'data').map(({ bytes }) => bytes));
-    const isHigher = known === null && accepted > DEFAULT_MAX_BUFFER_BYTES;
-    const limitBytes = known ?? Math.max(DEFAULT_MAX_BUFFER_BYTES, accepted);
-    const assumed = known === null ? ({ isLimitAssumed: true } as const) : {};
+    const limitBytes = limitOf(largeZnodes);
+    const isHigher = known === null && limitBytes > DEFAULT_MAX_BUFFER_BYTES;
     const found = large
-      .filter(({ bytes }) => !isHigher || bytes > accepted)
+      .filter(({ bytes }) => !isHigher || bytes > limitBytes)
       .slice(0, SHOWN_MAX)
       .map(({ path, what, bytes }): FindingDraft => {
         const size = { path, size: bytes, limit: limitBytes, isAssumed: known === null };
@@ -33,7 +36,6 @@ export const largeZnode = defineRule({
           value: bytes,
           words: say((t) => t.largeZnode[what](size)),
           ...shellLine('stat', path),
-          item: () => ({ code: 'largeZnode', path, what, bytes, limitBytes, ...assumed }),
         };
       });
     return { found };
