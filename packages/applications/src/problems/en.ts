@@ -39,6 +39,8 @@ export const en = {
       `Its znodes are being read again. Changes of the last ${count(seconds)} s may be missing.`,
     units: (n: number, noun: Noun) =>
       `The state of ${counted(n, noun)} is unknown, because znodes are masked, unreadable or in an unknown format.`,
+    tooMany: (path: string, max: number) =>
+      `${path} has more than ${count(max)} children, so they are not read and count as unknown.`,
     znodes: 'Some of its znodes are masked, unreadable or in an unknown format.',
     outdated: 'ZooKeeper does not answer, so this is the last known state.',
   },

@@ -40,6 +40,7 @@ export const zh: typeof en = {
     parts: (read, of) => `${count(of)} 个子树中目前只读取了 ${count(read)} 个，其余的状态未知。`,
     stale: (seconds) => `正在重新读取它的 znode，最近 ${count(seconds)} 秒内的变更可能尚未显示。`,
     units: (n, noun) => joined(counted(n, noun), '的状态未知：相关 znode 被遮蔽、不可读或格式未知。'),
+    tooMany: (path, max) => `${path} 的子节点超过 ${count(max)} 个，因此未被读取，状态未知。`,
     znodes: '它的部分 znode 被遮蔽、不可读或格式未知。',
     outdated: 'ZooKeeper 没有响应，这里显示的是最后已知的状态。',
   },

@@ -13,7 +13,7 @@ import {
   textIn,
 } from '../../model/reading.ts';
 import { firstInLine } from '../../model/recipes.ts';
-import type { SampledNode, TreeSample, Unread } from '../../model/tree-sample.ts';
+import { MANY_NAMES, type SampledNode, type TreeSample, type Unread } from '../../model/tree-sample.ts';
 import { LIST_UNDER_REPLICATED } from './commands.ts';
 import { en } from './en.ts';
 import { zh } from './zh.ts';
@@ -111,7 +111,7 @@ async function auditorAt(recovery: string, tree: TreeSample): Promise<Leadership
   const lock = await leadershipAt(tree, `${recovery}/leader`, 'auditor', nameIn);
   if (lock.holder.is !== 'vacant') return lock;
   const path = `${recovery}/auditorelection`;
-  const votes = await tree.names(path);
+  const votes = await tree.names(path, MANY_NAMES);
   if (votes === 'absent') return null;
   const node = await firstInLine(tree, path, votes);
   const holder = holderIn(node, (vote) => fieldsIn(vote, 'bookieId')[0] ?? null);

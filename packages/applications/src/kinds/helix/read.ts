@@ -58,10 +58,12 @@ export async function readHelix(root: string, tree: ModelTree): Promise<Model> {
   }
   const isPaused = typeof pause !== 'string';
   const isFrozen = leader.holder.is === 'vacant' || isPaused;
-  const units =
-    resources === null
-      ? [{ name: 'IDEALSTATES', path: at('IDEALSTATES'), needs: 'unknown', copies: [] } satisfies Unit]
-      : await readResources(root, resources, { participants, live: live ?? [], isFrozen }, tree);
+  const units = await readResources(
+    root,
+    resources ?? [],
+    { participants, live: live ?? [], isFrozen },
+    tree,
+  );
   const signal = isPaused ? 'PAUSE' : typeof maintenance !== 'string' ? 'MAINTENANCE' : null;
   return {
     facts: {

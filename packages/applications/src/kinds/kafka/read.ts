@@ -54,7 +54,7 @@ export async function readKafka(root: string, tree: ModelTree): Promise<Model> {
   const isKraft = migration?.stage === 'kraft';
   const isMigrationLeft = migration?.stage === 'leftover';
   const isAtRest = isKraft && brokers === 0;
-  const partitions = await readPartitions(topicsPath, names, admin, tree);
+  const partitions = await readPartitions(topicsPath, names ?? [], admin, tree);
   const live = registered?.map(brokerAt);
   const others = [...partitions.named]
     .filter(([id]) => !live?.some(({ name }) => name === id))
@@ -144,18 +144,10 @@ const idle =
 
 async function readPartitions(
   parent: string,
-  names: readonly string[] | null,
+  names: readonly string[],
   { deleted, moves }: Admin,
   tree: ModelTree,
 ): Promise<Partitions> {
-  if (names === null)
-    return {
-      units: [unknownTopic(parent)],
-      named: new Map(),
-      inSync: new Set(),
-      isComplete: false,
-      backlogs: [],
-    };
   const paths = names.map((name) => `${parent}/${name}`);
   const assigned = await tree.parts(ASSIGNED, paths);
   const topics = await tree.parts(TOPIC, paths);

@@ -76,8 +76,7 @@ export async function readSolr(root: string, tree: ModelTree): Promise<Model> {
 
 async function readCollections(root: string, tree: ModelTree) {
   const parent = joinPath(root, 'collections');
-  const names = await namesBelow(tree, parent);
-  if (names === null) return { units: unknownShards('collections', parent), read: [] };
+  const names = (await namesBelow(tree, parent)) ?? [];
   const paths = names.map((name) => joinPath(parent, name));
   const read = await tree.parts(COLLECTION, paths);
   const needsShared = read.some((each) => each?.shards === null);

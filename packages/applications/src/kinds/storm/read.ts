@@ -109,12 +109,9 @@ export async function readStorm(root: string, tree: ModelTree): Promise<Model> {
     },
     processes: nimbuses && supervisors && processes,
     leaders: [leader],
-    units:
-      ids === null
-        ? [{ name: 'storms', path: joinPath(root, 'storms'), needs: 'unknown', copies: [] }]
-        : below('storms', ids).map((path, at) =>
-            topologyAt(path, bases[at]?.base ?? null, assigned[at]?.supervisors ?? null),
-          ),
+    units: below('storms', ids).map((path, at) =>
+      topologyAt(path, bases[at]?.base ?? null, assigned[at]?.supervisors ?? null),
+    ),
     isAtRest: ids?.length === 0,
   };
 }

@@ -5,6 +5,8 @@ import type { UnitStatus } from '@vivarium/contract';
 export interface Coverage {
   readonly parts: number;
   readonly unreadParts: number;
+  /** The znodes whose children it could not list, because they are too many or protected. Secrets do not count. */
+  readonly unlisted: readonly string[];
 }
 
 /** One application at one time: its model, and what follows from it and from the earlier ones. */

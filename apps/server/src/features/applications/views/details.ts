@@ -13,6 +13,7 @@ export function detailsOf(state: ApplicationState): ApplicationDetails {
     Object.entries(application.columns?.[table] ?? {}).map(([key, type]) => ({ title: heading(key), type }));
   const gone = processes?.filter((each) => each.state === 'gone').length ?? 0;
   const has = (key: string): boolean => words.en.columns?.[key] !== undefined;
+  const areUnitsUnknown = units?.length === 0 && state.coverage.unlisted.length > 0;
   return {
     id,
     kind: application.kind,
@@ -34,7 +35,7 @@ export function detailsOf(state: ApplicationState): ApplicationDetails {
       columns: columnsOf('processes'),
     },
     units:
-      units === undefined || words.en.unit === undefined
+      units === undefined || areUnitsUnknown || words.en.unit === undefined
         ? null
         : {
             title: say((t, language) => t.title(nounsOf(words[language], t).unit)),

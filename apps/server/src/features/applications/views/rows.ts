@@ -80,7 +80,7 @@ export function processRows(state: ApplicationState, query: Query, { aliasOf, me
     .filter(({ name, cells = {} }) => finds === null || finds(name) || Object.values(cells).some(finds))
     .sort((a, b) => rank(a) - rank(b) || compareNames(a.name, b.name));
   const hasRoles = all.some(({ role }) => role !== all[0]?.role);
-  const isCounted = model.units !== undefined && coverage.unreadParts === 0;
+  const isCounted = model.units !== undefined && coverage.unreadParts === 0 && coverage.unlisted.length === 0;
   return pageOf(matching, query, (process): ProcessRow => {
     const { name, path, role, sessions } = process;
     const session = sessions[0] === undefined ? null : aliasOf(sessions[0]);

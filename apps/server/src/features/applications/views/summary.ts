@@ -1,4 +1,4 @@
-import { type en, type Leadership, type Model, nounsOf, say } from '@vivarium/applications';
+import { type en, type Leadership, MANY_NAMES, type Model, nounsOf, say } from '@vivarium/applications';
 import type { LocalText, UnitStatus } from '@vivarium/contract';
 import { memoized } from '../../../base/memoized.ts';
 import { type ApplicationState, isComplete } from '../tracker/state.ts';
@@ -49,6 +49,9 @@ const lacksEssentials = memoized(
     leaders.some(({ holder }) => holder.is === 'unknown'),
 );
 
+const hasHiddenZnodes = ({ hasMaskedValues, coverage }: ApplicationState): boolean =>
+  hasMaskedValues || coverage.unlisted.length > 0;
+
 /** Says what the model lacks; null if it is complete. */
 export function unreadOf(state: ApplicationState): LocalText | null {
   const { application, model, coverage, statuses, isOutdated, overdueSinceMs, readAtMs } = state;
@@ -57,16 +60,19 @@ export function unreadOf(state: ApplicationState): LocalText | null {
   if (unreadParts > 0) return say((t) => t.unread.parts(parts - unreadParts, parts));
   if (overdueSinceMs !== null)
     return say((t) => t.unread.stale(Math.ceil((readAtMs - overdueSinceMs) / 1_000)));
-  if (model.whyUnknown !== undefined && !state.hasMaskedValues) return model.whyUnknown;
+  const [unlisted] = coverage.unlisted.filter((path) => !state.refusals.has(path)).sort();
+  if (unlisted !== undefined) return say((t) => t.unread.tooMany(unlisted, MANY_NAMES));
+  if (model.whyUnknown !== undefined && !hasHiddenZnodes(state)) return model.whyUnknown;
   const unknown = unknownAmong(statuses);
   if (unknown > 0) return say((t, l) => t.unread.units(unknown, nounsOf(application.words[l], t).unit));
-  const lacksZnodes = state.hasMaskedValues || lacksEssentials(model) || unreadBacklogs(model).length > 0;
+  const lacksZnodes = hasHiddenZnodes(state) || lacksEssentials(model) || unreadBacklogs(model).length > 0;
   return lacksZnodes ? say((t) => t.unread.znodes) : null;
 }
 
 /** Whether an outage could lie in what a current model lacks. A model that explains the lack has a finding for it. */
-export function mayHideOutage({ model, statuses, hasMaskedValues }: ApplicationState): boolean {
-  if (hasMaskedValues) return true;
+export function mayHideOutage(state: ApplicationState): boolean {
+  const { model, statuses } = state;
+  if (hasHiddenZnodes(state)) return true;
   if (model.whyUnknown !== undefined) return false;
   const lacksBacklog = unreadBacklogs(model).some(({ mayBeUnknown }) => !mayBeUnknown);
   return lacksBacklog || lacksEssentials(model) || unknownAmong(statuses) > 0;

@@ -48,11 +48,13 @@ function isUrgent({ model: { problems = [] } }: ApplicationState): boolean {
 
 function isUnreadable(check: FailedCheck, { before, now }: Comparison): boolean {
   const { model } = now;
-  const denied = [...now.refusals].filter((path) => !before.refusals.has(path));
-  // A mask under which the check has failed does not hide its subject.
+  const known = new Set(unreadPaths(before));
+  const denied = unreadPaths(now).filter((path) => !known.has(path));
+  // A mask or a long list under which the check has failed does not hide its subject.
   const hasMaskedValues = now.hasMaskedValues && !before.hasMaskedValues;
+  const coverage = { ...now.coverage, unlisted: [] };
   // A subject that the model lacks was removed, unless the model is incomplete.
-  const isIncomplete = denied.length > 0 || unreadOf({ ...now, hasMaskedValues }) !== null;
+  const isIncomplete = denied.length > 0 || unreadOf({ ...now, hasMaskedValues, coverage }) !== null;
   if ('unit' in check) {
     // A service seems unused without its consumers, and served by old metadata without its providers.
     if (check.kind === 'noProvider' && mayConcern(denied, check.unit.path, model)) return true;
@@ -70,6 +72,10 @@ function isUnreadable(check: FailedCheck, { before, now }: Comparison): boolean 
   }
   if (check.kind === 'gone' && model.processes?.some(({ state }) => state !== 'gone')) return false;
   return denied.length > 0 || (isIncomplete && unreadOf(before) === null);
+}
+
+function unreadPaths({ refusals, coverage }: ApplicationState): string[] {
+  return [...refusals, ...coverage.unlisted];
 }
 
 function statusOf(unit: Unit, { model, statuses }: ApplicationState): UnitStatus | undefined {
