@@ -23,7 +23,7 @@ const ROUNDS = 4;
 const PLANS_MAX = 5;
 /** Rules that rightly report a busy machine, the restarts of a fix, or the clients that these have dropped. */
 const TOLERATED = [
-  ...['slow-disk', 'slow-requests', 'member-pauses', 'outstanding', 'leader-changes'],
+  ...['slow-disk', 'slow-requests', 'member-pauses', 'outstanding', 'leader-changes', 'repeated-elections'],
   ...['session-expired', 'silent-session', 'stale-owner', 'reconnect-loop'],
 ];
 

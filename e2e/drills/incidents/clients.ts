@@ -80,6 +80,7 @@ export const clientDrills: readonly Drill[] = [
     says: ['jute.maxbuffer'],
     consequences: [
       ...['heavy-session', 'cannot-load', 'no-leader', 'leader-changes', 'member-silent', 'peer-unreachable'],
+      'repeated-elections',
       ...[
         'session-expired',
         'silent-session',

@@ -138,7 +138,7 @@ export const quorumDrills: readonly Drill[] = [
     cause: 'Whoever leads freezes for 7 s, longer than syncLimit (4 s), so there is an election every 17 s.',
     rule: 'member-pauses',
     says: ['pauses', 'syncLimit'],
-    alsoNamedBy: ['leader-changes'],
+    alsoNamedBy: ['leader-changes', 'repeated-elections'],
     consequences: [...OF_OUTAGE, ...OF_DROPPED_CLIENTS, 'lag', 'outstanding', 'slow-requests'],
     members: 3,
     secondsMin: 75,

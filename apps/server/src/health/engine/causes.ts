@@ -107,6 +107,11 @@ export const EXPLANATIONS: readonly Explanation[] = [
   { causes: ['member-pauses'], symptoms: [...SLOW, 'log-warnings:pause'], scope: 'subject' },
   { causes: ['member-pauses', 'slow-disk'], symptoms: ['leader-changes'], scope: 'ensemble' },
   {
+    causes: ['leader-changes', 'member-pauses', 'slow-disk', 'restarts'],
+    symptoms: ['repeated-elections'],
+    scope: 'ensemble',
+  },
+  {
     causes: ['member-pauses', 'leader-changes'],
     symptoms: ['reconnect-loop', 'session-churn'],
     scope: 'ensemble',

@@ -9,19 +9,23 @@ export interface Occasion<Time = number> {
 export interface Rate {
   readonly count: number;
   readonly spanMs: number;
+  /** The usual time without an entry. */
+  readonly pauseMs: number;
 }
 
 export interface Recurrence {
   /** Least number of occasions within an hour. */
   readonly least: number;
-  /** It has stopped after this time without an entry, or after three of its usual intervals if that is longer. */
+  /** It has stopped after this time without an entry, or after three of its usual pauses if that is longer. */
   readonly calmMs: number;
 }
 
 const OCCASION_MS = 1_500;
 const OCCASIONS_MAX = 30;
 const WINDOW_MS = 3_600_000;
-const MISSED_INTERVALS = 3;
+const MISSED_PAUSES = 3;
+/** The runs of a scheduled job are evenly spaced, to within this share of their interval. */
+const JITTER = 0.05;
 const OF_WARNINGS: Recurrence = { least: 5, calmMs: 30_000 };
 
 /** Adds an entry to the latest occasions, which are sorted oldest first. */
@@ -43,10 +47,34 @@ export function rateOf(
   { least, calmMs }: Recurrence = OF_WARNINGS,
 ): Rate | null {
   const recent = occasions.filter(({ at }) => Math.abs(nowMs - at) < WINDOW_MS);
-  const [first, last] = [recent[0], recent.at(-1)];
-  if (first === undefined || last === undefined || recent.length < least) return null;
-  const spanMs = last.at - first.at;
-  const intervalMs = spanMs / Math.max(1, recent.length - 1);
-  if (nowMs - last.at > Math.max(calmMs, MISSED_INTERVALS * intervalMs)) return null;
-  return { count: recent.reduce((sum, { count }) => sum + count, 0), spanMs };
+  if (recent.length < Math.max(1, least)) return null;
+  const rate = measured(recent);
+  return silenceOf(recent, nowMs) > Math.max(calmMs, MISSED_PAUSES * rate.pauseMs) ? null : rate;
+}
+
+/** Like `rateOf`, for a job that fails in each run, however rare. The purge runs at most once an hour. */
+export function scheduledRateOf(occasions: readonly Occasion[], nowMs: number): Rate | null {
+  if (occasions.length < OF_WARNINGS.least) return null;
+  const runs = occasions.slice(-OF_WARNINGS.least);
+  const rate = measured(runs);
+  const isEven = pausesOf(runs).every((ms) => Math.abs(ms - rate.pauseMs) <= JITTER * rate.pauseMs);
+  return isEven && silenceOf(runs, nowMs) <= (1 + JITTER) * rate.pauseMs ? rate : null;
+}
+
+function measured(occasions: readonly Occasion[]): Rate {
+  const pauses = pausesOf(occasions).sort((a, b) => b - a);
+  return {
+    count: occasions.reduce((sum, { count }) => sum + count, 0),
+    spanMs: pauses.reduce((sum, ms) => sum + ms, 0),
+    // The longest pause may only separate a series from a stray entry.
+    pauseMs: pauses[1] ?? 0,
+  };
+}
+
+function pausesOf(occasions: readonly Occasion[]): number[] {
+  return occasions.map(({ at }, n) => at - (occasions[n - 1]?.at ?? at)).slice(1);
+}
+
+function silenceOf(occasions: readonly Occasion[], nowMs: number): number {
+  return nowMs - (occasions.at(-1)?.at ?? nowMs);
 }

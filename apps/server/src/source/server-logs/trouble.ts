@@ -34,6 +34,8 @@ export interface Trouble {
   readonly repeats: readonly Repeat[];
   /** The starts after which it joined or served. */
   readonly starts: readonly Occasion[];
+  /** The elections of the running process after which it joined or served again. */
+  readonly elections: readonly Occasion[];
 }
 
 type Timed = Omit<Complaint, 'atMs'> & { readonly time: LogTime | null };
@@ -49,8 +51,8 @@ const EXIT = /Exiting JVM with code (\d+)/;
 /** Warnings of each start, election and closed connection, which say nothing about a cause. */
 const NOISE = new RegExp(
   [
-    'Close of session|Exception causing close of session|ZooKeeperServer not running|Unable to read additional data',
-    'EndOfStreamException|CancelledKeyException|Connection request from old client|Closing connection to /',
+    'ZooKeeperServer not running|ZK down|not currently serving requests|Unable to read additional data',
+    'EndOfStreamException|CancelledKeyException|Connection request from old client',
     'Interrupt(?:ing|ed)|Send worker leaving|Connection broken for id|Exception when using channel|GOODBYE',
     'PeerState set to LOOKING|QuorumPeer main thread exited|Restarting Leader Election|Exception while shutting down',
     'is not configured, using default|Either no config or no quorum|No server failure will be tolerated',
@@ -59,12 +61,17 @@ const NOISE = new RegExp(
     'Exception when (?:following|observing) the leader|Unexpected exception, (?:tries|retries|connectToLeader)|Failed connect to',
   ].join('|'),
 );
+/** Apache logs these for any exception on a client's connection. They explain no outage, but count while it serves. */
+const CLOSED = /[Cc]lose of session|Closing connection to \//;
 /** Warnings that are routine for a serving member, mostly about a client or a peer that went away. */
 const ROUTINE = new RegExp(
   [
     'Connection reset|Broken pipe|Connection timed out|ClosedChannelException|closed or closing NettyServerCnxn',
     'Error sending data synchronously|Error closing a command socket|Failed to unregister|messages about connections',
-    'in LearnerHandler|causing shutdown while sock|exception during packet send|First packet .* is not FOLLOWERINFO',
+    'No route to host|Operation timed out|forcibly closed|connection was aborted|null socket|connection has no data',
+    '(?:[Cc]lose of session|Closing connection to /)[^]*(?:EOFException|CloseRequestException|Socket (?:is )?closed|: null\\b)',
+    '(?:in LearnerHandler|causing shutdown while sock)(?![^]*java\\.lang\\.)',
+    'exception during packet send|First packet .* is not FOLLOWERINFO',
     'Current zxid \\S+ is <=|for quorum authorization|skipACL is set|Clobbering already-set',
     'trustStore.location not specified',
     // These follow another entry, which names the problem.
@@ -88,6 +95,9 @@ export class TroubleWatch {
   #starts: readonly Occasion<LogTime>[] = [];
   /** Time of a start that has not led to serving yet. Apache logs one start up to three times. */
   #startedAt: LogTime | null = null;
+  #elections: readonly Occasion<LogTime>[] = [];
+  /** Time of an election that has not led to serving yet. */
+  #electedAt: LogTime | null = null;
   #lastError: Timed | null = null;
   /** An error of this process for which it could not open a data file. Apache goes on, and fails with another message. */
   #unreadable: Timed | null = null;
@@ -107,6 +117,7 @@ export class TroubleWatch {
   add(entry: LogEntry, events: readonly LogEvent[], time: LogTime | null): void {
     for (const { kind } of events) {
       this.#recover(kind);
+      this.#countElection(kind, time);
       this.#countStart(kind, time);
     }
     // A JVM that cannot start logs no line that counts as a start.
@@ -126,8 +137,9 @@ export class TroubleWatch {
     const isNoise = !isFatal && meaning === null && NOISE.test(text);
     if (isNoise && events.length === 0) return;
     const complaint = { quote: quoteEntry(entry), meaning, count: 1, time };
-    this.#tally(text, complaint, events[0]?.kind ?? null);
-    if (isNoise) return;
+    const isOfClient = !isFatal && meaning === null && CLOSED.test(text);
+    this.#tally(text, { ...complaint, count: isOfClient ? 0 : 1 }, events[0]?.kind ?? null);
+    if (isNoise || isOfClient) return;
     if (isOfMachine(meaning) && entry.frames.some((frame) => /\.(?:loadDataBase|restore)\(/.test(frame)))
       this.#unreadable = complaint;
     if (!this.cannotRead && events.some(({ kind }) => CAUSES.includes(kind))) {
@@ -161,6 +173,7 @@ export class TroubleWatch {
         occasions: occasions.map(inMs),
       })),
       starts: this.#starts.map(inMs),
+      elections: this.#elections.map(inMs),
     };
   }
 
@@ -169,6 +182,14 @@ export class TroubleWatch {
     if (kind !== 'joining' && kind !== 'serving') return;
     this.#starts = withEntry(this.#starts, this.#startedAt);
     this.#startedAt = null;
+  }
+
+  #countElection(kind: LogEvent['kind'], time: LogTime | null): void {
+    if (kind === 'starting') this.#elections = [];
+    if (kind === 'loaded') this.#electedAt = time;
+    if (kind !== 'serving' && kind !== 'joining') return;
+    if (this.#startedAt === null) this.#elections = withEntry(this.#elections, this.#electedAt);
+    this.#electedAt = null;
   }
 
   #recover(kind: LogEvent['kind']): void {
@@ -209,7 +230,7 @@ export class TroubleWatch {
     putNewest(
       this.#warnings,
       id,
-      { ...complaint, kind, occasions, count: (before?.count ?? 0) + 1 },
+      { ...complaint, kind, occasions, count: (before?.count ?? 0) + complaint.count },
       WARNINGS_MAX,
     );
   }

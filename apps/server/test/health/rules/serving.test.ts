@@ -14,6 +14,7 @@ import type { LogReport } from '../../../src/source/server-logs/member-log.ts';
 import { judge, member, statusOf } from '../rule-bench.ts';
 
 const START = ['INFO Using config: zoo.cfg', 'INFO Reading configuration from: zoo.cfg'];
+const ELECTS = 'INFO New election. My id = 1, proposed zxid=0x100000007';
 const SERVES = 'INFO Peer state changed: following - broadcast';
 
 /** Returns a log that Apache wrote in the drill of that name, without its lines about the machine. */
@@ -27,6 +28,9 @@ function repeated(times: number, everyMs: number, texts: (n: number) => string[]
   const round = (n: number) => texts(n).map((text) => entry(Date.UTC(2026, 0, 9) + n * everyMs, text));
   return Array.from({ length: times }, (_, n) => round(n).join('\n')).join('\n');
 }
+
+const warnedAt = (seconds: readonly number[]): string =>
+  seconds.map((at) => entry(Date.UTC(2026, 0, 9) + 1_000 * at, 'WARN Too busy to snap, skipping')).join('\n');
 
 function alarmsOf(report: LogReport, nowMs: number): string[] {
   const facts = {
@@ -63,6 +67,10 @@ describe('the log of a serving member', () => {
     'ERROR Could not delete container: /locks/order-#',
     'WARN Client /10.0.0.9:# failed to SASL authenticate',
     'WARN fsync-ing the write ahead log in SyncThread:1 took 150#ms',
+    'WARN Close of session 0x1#\njava.io.IOException: Rejecting large request',
+    'WARN Closing connection to /10.0.0.9:#\njava.lang.NullPointerException',
+    'WARN Exception causing close of session 0x1#: Unreasonable length = -7',
+    'ERROR Unexpected exception in LearnerHandler:\njava.lang.IllegalStateException',
     'ERROR A message of a later release\njava.lang.IllegalStateException: Thing@#f',
   ])('quotes "%s" at any steady rate, but not a burst or a few', (text) => {
     const texts = (n: number) => [text.replaceAll('#', `${n}`), SERVES];
@@ -75,6 +83,13 @@ describe('the log of a serving member', () => {
 
   it.each([
     'WARN Unexpected exception\nEndOfStreamException: Unable to read additional data from client',
+    'WARN Close of session 0x0\njava.io.IOException: ZooKeeperServer not running',
+    'WARN Close of session 0x1\njava.io.IOException: No route to host',
+    'WARN Closing connection to /10.0.0.9:4711\njava.io.IOException: ZK down',
+    'WARN Exception causing close of session 0x0: null',
+    'WARN Exception causing close of session 0x1: Socket closed',
+    'WARN Incoming connection has no data',
+    'WARN This ZooKeeper instance is not currently serving requests for command',
     'WARN Using DIGEST-MD5 for quorum authorization',
     'WARN zookeeper.ssl.trustStore.location not specified',
     'WARN Exception caught\njava.net.SocketException: Connection reset',
@@ -82,6 +97,55 @@ describe('the log of a serving member', () => {
     'ERROR Unexpected exception in LearnerHandler:\njava.io.EOFException',
   ])('ignores the harmless warning %j', (text) => {
     expect(alarmsIn(repeated(50, 5_000, () => [text]))).toEqual([]);
+  });
+
+  it.each([1, 12, 24])('quotes the failure of a job that runs every %i h, until it succeeds', (hours) => {
+    const log = repeated(5, hours * HOUR_MS, () => ['ERROR Error occurred while purging.']);
+    expect(alarmsIn(log, 0.9 * hours * HOUR_MS)).toEqual([expect.stringMatching(/5 times.*purging/)]);
+    expect(alarmsIn(log, 1.2 * hours * HOUR_MS)).toEqual([]);
+    expect(alarmsIn(repeated(9, hours * HOUR_MS, () => [...START, SERVES]))).toEqual([]);
+  });
+
+  it('ignores a warning that comes rarely and at no fixed interval', () => {
+    expect(alarmsIn(warnedAt([0, 3, 4, 9, 11, 20].map((hours) => hours * 3_600)))).toEqual([]);
+  });
+
+  it.each([600, 1_800, 3_000])('ends a short series although one entry came %i s before it', (seconds) => {
+    expect(alarmsIn(warnedAt([-seconds, 0, 2, 4, 6, 8]), 60_000)).toEqual([]);
+  });
+
+  it.each([120, 300, 900])('quotes a series that returns every %i s in its pauses too', (seconds) => {
+    const times = [0, 1, 2].flatMap((n) => [0, 2, 4, 6, 8, 10].map((at) => n * seconds + at));
+    expect(alarmsIn(warnedAt(times), 900 * seconds)).toHaveLength(1);
+  });
+
+  it.each([
+    ['oversized-request', 'WARN Close of session 0x1#\njava.io.IOException: Len error 1200034'],
+    ['member-fault', 'WARN Unexpected exception\njava.io.IOException: No space left on device'],
+  ])('reports %s between entries that come every 10 minutes', (rule, text) => {
+    const log = repeated(6, 600_000, (n) => [text.replace('#', `${n}`)]);
+    expect(alarmsIn(log, 590_000)).toEqual([expect.stringContaining(rule)]);
+    expect(alarmsIn(log, HOUR_MS)).toEqual([]);
+  });
+
+  it.each([20_000, 120_000, 600_000])(
+    'reports an election every %i ms, but no rolling restart',
+    (everyMs) => {
+      const flapping = repeated(6, everyMs, () => [ELECTS, SERVES]);
+      expect(alarmsIn(flapping, everyMs)).toEqual([
+        expect.stringMatching(/^repeated-elections: .*\d elections/),
+      ]);
+      expect(alarmsIn(flapping, HOUR_MS)).toEqual([]);
+      expect(alarmsIn(repeated(10, everyMs, (n) => [...(n % 5 ? [] : START), ELECTS, SERVES]))).toEqual([]);
+      expect(alarmsIn(repeated(9, everyMs, (n) => [n < 8 ? ELECTS : SERVES]))).toEqual([]);
+    },
+  );
+
+  it('has a unit for each member, so that a mute does not cover one that logs the same later', () => {
+    const report = readLogText(warnedAt([0, 2, 4, 6, 8]))[0]!;
+    const serverLogs = [1, 3].map((id) => ({ ...report, path: `${id}.log`, member: member(id) }));
+    const { findings } = judge(repeatedWarning, { status: statusOf(), serverLogs }, report.untilMs!);
+    expect(findings).toMatchObject([{ units: ['zk-1', 'zk-3'] }]);
   });
 
   it('counts each start once, and not those that failed before a repair', () => {

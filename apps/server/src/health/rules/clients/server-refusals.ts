@@ -45,6 +45,7 @@ export const serverRefusals = defineRule({
           {
             ...(only !== undefined && others.length === 0 ? aboutMember(only) : aboutEnsemble(members)),
             isSummary: true,
+            units: members.map((each) => each.name),
             key: name,
             level: counter.level,
             value: by,

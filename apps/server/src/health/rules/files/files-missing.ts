@@ -92,7 +92,8 @@ export const filesMissing = defineRule({
       ),
     );
     const about = more.length === 0 ? aboutMember(only) : aboutEnsemble(members);
-    const urgent = { ...about, isSummary: true, ...wanting(words, { kind: 'persist', members }) };
+    const units = members.map(({ name }) => name);
+    const urgent = { ...about, isSummary: true, units, ...wanting(words, { kind: 'persist', members }) };
     return { found: [urgent, ...doubts], gaps };
   },
 });

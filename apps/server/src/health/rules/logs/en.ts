@@ -95,6 +95,16 @@ export const en = {
       fix: 'Unless these restarts were planned, read the entries before each start. Without an error there, the process was killed, as by a memory limit or a liveness probe: see dmesg or kubectl describe pod.',
     }),
   },
+  repeatedElections: {
+    title: 'Elections in the logs',
+    found: (name: string, path: string, { count, spanMs }: Rate): Wording => ({
+      text: 'Leader elections happen again and again',
+      evidence: `${name} went through ${many(count, 'election')} in ${span(spanMs, 'en')}, without a restart.`,
+      source: path,
+      consequence: 'Each change of the leader interrupts all writes, and clients reconnect.',
+      fix: 'Unless they were planned, read the entries before each election. Look for pauses, a slow disk or lost packets on the former leaders.',
+    }),
+  },
   cannotLoad: {
     title: 'Members can load their data',
     noSnapshot: (v: Where): Wording => ({

@@ -7,6 +7,7 @@ import { memberFault } from './member-fault.ts';
 import { oversizedRequest } from './oversized-request.ts';
 import { oversizedTransaction } from './oversized-transaction.ts';
 import { peerUnreachable } from './peer-unreachable.ts';
+import { repeatedElections } from './repeated-elections.ts';
 import { restarts } from './restarts.ts';
 
 /** Rules that read the members' logs. They name causes, so they precede the rules that see the consequences. */
@@ -19,5 +20,6 @@ export const LOG_RULES: readonly Rule[] = [
   laterZxid,
   oversizedRequest,
   restarts,
+  repeatedElections,
   logWarnings,
 ];

@@ -1,7 +1,7 @@
 import type { MemberView } from '@vivarium/contract';
 import type { LogProblem } from '../../../source/server-logs/log-event.ts';
 import type { LoggedProblem } from '../../../source/server-logs/member-log.ts';
-import { type Rate, rateOf } from '../../../source/server-logs/recurrence.ts';
+import { type Rate, rateOf, scheduledRateOf } from '../../../source/server-logs/recurrence.ts';
 import type { Repeat } from '../../../source/server-logs/trouble.ts';
 import type { FindingDraft, Outcome } from '../../engine/rule.ts';
 import { aboutClient, aboutEnsemble, aboutMember, namesOf } from '../../engine/subjects.ts';
@@ -11,7 +11,7 @@ import type { Where } from './en.ts';
 import { say } from './say.ts';
 
 type Kind = LogProblem['kind'];
-type About = Pick<FindingDraft, 'subject' | 'link' | 'key' | 'isSummary'>;
+type About = Pick<FindingDraft, 'subject' | 'link' | 'key' | 'isSummary' | 'units'>;
 
 /** After a loss of data all clients are refused; a subject lists this many. */
 const CLIENTS_MAX = 20;
@@ -60,11 +60,17 @@ export function recurring({ status, serverLogs }: LogFacts, nowMs: number): Recu
     .filter(({ member }) => (member === null ? status.members : [member]).some(isServing))
     .flatMap(({ path, member, trouble, lagMs = 0 }) =>
       (trouble?.repeats ?? []).flatMap((repeat) => {
-        const rate = rateOf(repeat.occasions, nowMs - lagMs);
+        const rate =
+          rateOf(repeat.occasions, nowMs - lagMs) ?? scheduledRateOf(repeat.occasions, nowMs - lagMs);
         const where = { name: member?.name ?? path, path, line: repeat.quote.replaceAll('\n', ' ') };
         return rate === null ? [] : { ...repeat, member, where, rate };
       }),
     );
+}
+
+/** Returns for how long an entry counts: for `leastMs`, or until the next one is overdue if its kind keeps coming. */
+export function lifetimeOf(repeats: readonly Recurring[], kind: Kind, leastMs: number): number {
+  return Math.max(leastMs, ...repeats.flatMap((each) => (each.kind === kind ? 2 * each.rate.pauseMs : [])));
 }
 
 /** Whether a problem can explain why a member does not serve: its log shows no recovery since. */
@@ -104,10 +110,8 @@ export function aboutWriters(
       : others.length > 0
         ? aboutEnsemble(members)
         : aboutMember(only);
-  return {
-    about: { ...about, isSummary: true },
-    name: distinct(all.map(({ where }) => where.name)).join(', '),
-  };
+  const units = distinct(all.map(({ where }) => where.name));
+  return { about: { ...about, isSummary: true, units }, name: units.join(', ') };
 }
 
 /** Returns the subject of one finding for several client addresses. */

@@ -10,7 +10,7 @@ import { largerHeap } from '../../fixes/limits.ts';
 import type { Reading } from '../../fixes/look.ts';
 import type { Confs } from '../../fixes/situation.ts';
 import { wanting } from '../../fixes/steps.ts';
-import { isRecent, isUnresolved, type Logged, logged, outcome } from './logged.ts';
+import { isRecent, isUnresolved, type Logged, lifetimeOf, logged, outcome, recurring } from './logged.ts';
 import { say } from './say.ts';
 
 /** A member can keep answering after a snapshot has failed or a thread has died. */
@@ -20,15 +20,17 @@ export const memberFault = defineRule({
   id: 'member-fault',
   level: 'now',
   title: say((t) => t.memberFault.title),
-  when: "a member's log reports a full disk, a full heap or a port that it cannot open, in the last 5 minutes or since it last served",
+  when: "a member's log reports a full disk, a full heap or a port that it cannot open, in the last 5 minutes, again and again, or since it last served",
   needs: { status, serverLogs },
   uses: { envi },
   check(facts, { nowMs }) {
+    const repeats = recurring(facts, nowMs);
     const found = logged(facts, 'disk-full', 'out-of-memory', 'cannot-listen')
       .filter(
         (each) =>
           isUnresolved(facts, each) ||
-          (each.event.kind !== 'cannot-listen' && isRecent(each, nowMs, RECENT_MS)),
+          (each.event.kind !== 'cannot-listen' &&
+            isRecent(each, nowMs, lifetimeOf(repeats, each.event.kind, RECENT_MS))),
       )
       .map(({ about, where, event, member }): FindingDraft => {
         const words = say(({ memberFault: t }) => {

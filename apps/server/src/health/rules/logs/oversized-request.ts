@@ -2,7 +2,7 @@ import { defineRule, type FindingDraft } from '../../engine/rule.ts';
 import { aboutClient } from '../../engine/subjects.ts';
 import { serverLogs } from '../../facts/server-logs.ts';
 import { status } from '../../facts/status.ts';
-import { isRecent, logged, outcome } from './logged.ts';
+import { isRecent, lifetimeOf, logged, outcome, recurring } from './logged.ts';
 import { say } from './say.ts';
 
 const RECENT_MS = 300_000;
@@ -11,10 +11,11 @@ export const oversizedRequest = defineRule({
   id: 'oversized-request',
   level: 'now',
   title: say((t) => t.oversizedRequest.title),
-  when: "a member's log says that it dropped a client for a request above jute.maxbuffer, in the last 5 minutes",
+  when: "a member's log says that it dropped a client for a request above jute.maxbuffer, in the last 5 minutes or again and again",
   needs: { status, serverLogs },
   check(facts, { nowMs }) {
-    const recent = logged(facts, 'oversized-request').filter((each) => isRecent(each, nowMs, RECENT_MS));
+    const spanMs = lifetimeOf(recurring(facts, nowMs), 'oversized-request', RECENT_MS);
+    const recent = logged(facts, 'oversized-request').filter((each) => isRecent(each, nowMs, spanMs));
     // A client that retries has entries for several sessions and members.
     const byClient = new Map<string, (typeof recent)[number]>();
     for (const each of recent) {

@@ -87,6 +87,16 @@ export const zh: typeof en = {
       fix: '如果不是计划内的重启，请查看每次启动之前的日志。那里没有错误，就说明进程是被杀掉的，例如超出内存限制或存活探针失败：请查看 dmesg 或 kubectl describe pod。',
     }),
   },
+  repeatedElections: {
+    title: '日志中的选举',
+    found: (name, path, rate) => ({
+      text: 'leader 选举反复发生',
+      evidence: `${name} 没有重启，却在 ${span(rate.spanMs, 'zh')}内经历了 ${count(rate.count)} 次选举。`,
+      source: path,
+      consequence: '每次 leader 变更都会中断所有写入，客户端需要重连。',
+      fix: '如果不是计划内的操作，请查看每次选举之前的日志，并检查前几任 leader 是否有停顿、磁盘缓慢或丢包。',
+    }),
+  },
   cannotLoad: {
     title: '成员能加载自己的数据',
     noSnapshot: (v) => ({

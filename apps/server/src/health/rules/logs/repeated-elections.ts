@@ -1,0 +1,33 @@
+import { rateOf } from '../../../source/server-logs/recurrence.ts';
+import { defineRule, type FindingDraft } from '../../engine/rule.ts';
+import { aboutEnsemble } from '../../engine/subjects.ts';
+import { newestLogOf, serverLogs } from '../../facts/server-logs.ts';
+import { isServing, status } from '../../facts/status.ts';
+import { outcome } from './logged.ts';
+import { say } from './say.ts';
+
+const CALM_MS = 600_000;
+
+/** Unlike `leader-changes`, it sees the elections before Vivarium started. Without logs, only that rule is listed. */
+export const repeatedElections = defineRule({
+  id: 'repeated-elections',
+  level: 'soon',
+  title: say((t) => t.repeatedElections.title),
+  when: 'the logs of most members show at least as many elections within an hour as the limit, and they have not stopped',
+  // A rolling restart of five members takes a process through four elections at most.
+  limit: 5,
+  needs: { status, serverLogs },
+  check(facts, { nowMs, limit }) {
+    const { members } = facts.status;
+    const logs = members.filter(isServing).flatMap(({ id }) => newestLogOf(facts.serverLogs, id) ?? []);
+    if (logs.every(({ member }) => member?.mode === 'standalone')) return { isUnused: true };
+    const found = logs.flatMap(({ path, member, trouble, lagMs = 0 }): FindingDraft[] => {
+      const rate = rateOf(trouble?.elections ?? [], nowMs - lagMs, { least: limit, calmMs: CALM_MS });
+      if (rate === null) return [];
+      const words = say((t) => t.repeatedElections.found(member?.name ?? path, path, rate));
+      return [{ ...aboutEnsemble(members), value: rate.count, words }];
+    });
+    // A single follower that keeps losing the leader logs elections too; see `join-loop`.
+    return outcome(facts, found.length > logs.length / 2 ? found.slice(0, 1) : []);
+  },
+});
