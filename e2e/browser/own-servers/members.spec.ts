@@ -32,7 +32,18 @@ test('without reconfigEnabled the page shows what to write into zoo.cfg, and fol
     await expect(page.getByRole('list').filter({ hasText: 'zkServer.sh restart' })).toContainText(
       /vivarium backup.*zkServer.sh restart.*cannot lose any of its 4 voters.*vivarium compare/s,
     );
-    await page.getByRole('button', { name: 'Track restarts' }).click();
+    const track = page.getByRole('button', { name: 'Track restarts' });
+    const planAgain = page.getByRole('button', { name: 'Plan again' });
+    const { server } = ensemble.member(1);
+    await server.stop();
+    await expect(planAgain).toBeVisible();
+    await expect(track).toBeVisible();
+    await expect(async () => {
+      if (await planAgain.isVisible()) await planAgain.click();
+      await expect(page.getByText('This has to wait until all members serve.')).toBeVisible({ timeout: 1_000 });
+    }).toPass();
+    await server.start();
+    await track.click();
     const restarts = page.getByTestId(/^restart-/);
     await expect(restarts.first()).toContainText('restart this one next');
     const first = Number(/\d/.exec(await restarts.first().innerText()));

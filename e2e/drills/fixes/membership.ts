@@ -83,8 +83,8 @@ async function askDashboard(addresses: readonly string[], change: MembershipQuer
   try {
     const api = await DashboardClient.enter(vivarium);
     return await until('the dashboard has steps', async () => {
-      const { steps } = await api.get<MembershipPlan>('/api/health/membership', change);
-      return steps.length > 1 && steps;
+      const { steps, isBlocked } = await api.get<MembershipPlan>('/api/health/membership', change);
+      return !isBlocked && steps;
     });
   } finally {
     await vivarium.discard();

@@ -90,6 +90,27 @@ export const membershipQuery = Type.Object(
 );
 export type MembershipQuery = Static<typeof membershipQuery>;
 
-/** The steps of such a change, or a single one that says why it must wait. */
-export const membershipPlan = Type.Object({ steps: Type.Array(fixStep) }, closed);
+/** Numbers of voters that may fail without a loss of the quorum. They are negative if there is no quorum. */
+const quorumMargins = Type.Object(
+  {
+    during: Type.Integer(),
+    after: Type.Integer(),
+    /** Number of voters afterwards. */
+    voters: Type.Integer(),
+  },
+  closed,
+);
+export type QuorumMargins = Static<typeof quorumMargins>;
+
+/** The steps of a change of the members. */
+export const membershipPlan = Type.Object(
+  {
+    steps: Type.Array(fixStep),
+    /** Whether the change cannot begin. The steps then say why. */
+    isBlocked: Type.Boolean(),
+    /** The margins while one member at a time restarts, and after the change; null if it is blocked. */
+    margins: Type.Union([quorumMargins, Type.Null()]),
+  },
+  closed,
+);
 export type MembershipPlan = Static<typeof membershipPlan>;

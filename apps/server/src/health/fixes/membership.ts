@@ -1,4 +1,4 @@
-import type { FixStep, MemberView } from '@vivarium/contract';
+import type { FixStep, MemberView, QuorumMargins } from '@vivarium/contract';
 import type { MemberName } from '../engine/subjects.ts';
 import type { Membership } from './goal.ts';
 import { say } from './say.ts';
@@ -14,8 +14,8 @@ export interface Turnover {
   readonly edits: readonly FixStep[];
   /** Whether the leaving member keeps voting while the others restart. */
   readonly leavesLast: boolean;
-  /** Whether a majority of both the old and the new voters serves during each restart. */
-  readonly keepsQuorum: boolean;
+  /** Both server lists are in use during the restarts, so the lower margin counts. */
+  readonly margins: QuorumMargins;
 }
 
 /** Whether each member's line in zoo.cfg is known, and all votes count the same. */
@@ -49,6 +49,11 @@ export function turnoverOf({ server, leaves, joinsAt }: Membership, { members, c
   const kept = staying.filter(votes).length;
   const after = kept + Number(isNew && isVoter);
   const servingOfBefore = isNew || leavesLast ? before : kept;
-  const keepsQuorum = servingOfBefore - 1 > before / 2 && after - 1 > after / 2;
-  return { staying, leaving, joining, edits, leavesLast, keepsQuorum };
+  const during = Math.min(marginOf(servingOfBefore - 1, before), marginOf(after - 1, after));
+  const margins = { during, after: marginOf(after, after), voters: after };
+  return { staying, leaving, joining, edits, leavesLast, margins };
+}
+
+function marginOf(serving: number, voters: number): number {
+  return serving - (Math.floor(voters / 2) + 1);
 }

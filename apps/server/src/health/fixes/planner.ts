@@ -1,4 +1,4 @@
-import { type FixStep, keeperReleaseOf, type MemberView } from '@vivarium/contract';
+import { type FixStep, keeperReleaseOf, type MembershipPlan, type MemberView } from '@vivarium/contract';
 import { type MemberName, namesOf } from '../engine/subjects.ts';
 import { trustLogs } from './data-folders.ts';
 import type { Side } from './en.ts';
@@ -86,18 +86,22 @@ export function planForFiles(goal: FilesGoal): FixStep[] {
 }
 
 /** Returns the steps that add, remove or replace a member by restarts, or the step that says why that must wait. */
-export function planMembership(goal: Membership, situation: Situation): FixStep[] {
-  if (!hasPlainLines(situation.members)) return [look(say((t) => t.membership.unknownLines))];
+export function planMembership(goal: Membership, situation: Situation): MembershipPlan {
+  if (!hasPlainLines(situation.members)) return blockedBy(look(say((t) => t.membership.unknownLines)));
   const turnover = turnoverOf(goal, situation);
   const gone = turnover.leaving.filter((each) => !isWorking(each));
   const needed = canSpare(situation, gone) ? turnover.staying : situation.members;
   const obstacle = splitIn(situation) ?? absenceIn(situation, needed);
-  if (obstacle !== null) return [obstacle];
+  if (obstacle !== null) return blockedBy(obstacle);
   const unsafe = except(membersThatShould(situation, 'agree', 'persist'), gone);
-  if (unsafe.length > 0) return [look(say((t) => t.postponed.unsafe(namesOf(unsafe))))];
+  if (unsafe.length > 0) return blockedBy(look(say((t) => t.postponed.unsafe(namesOf(unsafe)))));
   const witness = turnover.staying.findLast(votes);
-  if (witness === undefined) return [look(say((t) => t.membership.lastVoter))];
-  return changeMembers(turnover, witness);
+  if (witness === undefined) return blockedBy(look(say((t) => t.membership.lastVoter)));
+  return { steps: changeMembers(turnover, witness), isBlocked: false, margins: turnover.margins };
+}
+
+function blockedBy(obstacle: FixStep): MembershipPlan {
+  return { steps: [obstacle], isBlocked: true, margins: null };
 }
 
 /** Plans for members that serve. */

@@ -85,10 +85,11 @@ export function rollOut(
 
 /** Gives the members that stay another server list. They must all serve, and `witness` is one of them. */
 export function changeMembers(
-  { staying, leaving, joining, edits, leavesLast, keepsQuorum }: Turnover,
+  { staying, leaving, joining, edits, leavesLast, margins }: Turnover,
   witness: MemberName,
 ): FixStep[] {
   const all = [...staying, ...joining];
+  const keepsQuorum = margins.during >= 0;
   const retirement = leaving.length > 0 ? [waitUntilServing(staying), retire(leaving)] : [];
   const isGone = !leaving.every(isWorking);
   const preparation = [

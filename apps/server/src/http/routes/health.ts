@@ -19,7 +19,7 @@ export const healthRoutes = ({ health, connection }: HealthRouteDeps): Routes =>
     'GET /api/health/membership': ({ query: { id, at = null, replaces } }) => {
       health.watch();
       const goal = { server: Number(id), leaves: at === null || replaces !== undefined, joinsAt: at };
-      return { steps: planMembership(goal, health.situation) };
+      return planMembership(goal, health.situation);
     },
     'POST /api/health/check': () => health.checkNow(),
     'POST /api/health/explain': ({ body }) => explainLines(body.text),

@@ -4,13 +4,19 @@ import { answersOf, member } from '../rule-bench.ts';
 
 const AT = 'zk9:2888:3888';
 
-/** Returns the steps that stop or start something, in an ensemble that server 1 leads. */
-function movesOf(size: number, server: number, leaves: boolean, joinsAt: string | null): string {
+/** Plans a change of an ensemble that server 1 leads. */
+function planOf(size: number, server: number, leaves: boolean, joinsAt: string | null) {
   const members = Array.from({ length: size }, (_, at) =>
     member(at + 1, { server: at + 1, mode: at === 0 ? 'leader' : 'follower' }),
   );
+  return { members, ...planMembership({ server, leaves, joinsAt }, { members, confs: [], goals: [] }) };
+}
+
+/** Returns the steps that stop or start something. */
+function movesOf(...change: Parameters<typeof planOf>): string {
+  const { members, steps } = planOf(...change);
   const idOf = (address: string) => members.find((each) => each.address === address)?.id ?? 'new';
-  return planMembership({ server, leaves, joinsAt }, { members, confs: [], goals: [] })
+  return steps
     .flatMap(({ action, members: some }) => {
       const verb = action.kind === 'byHand' ? action.task : action.kind;
       return /stop|start/.test(verb) ? [verb, ...some.map(idOf)].join(' ') : [];
@@ -40,12 +46,22 @@ it('does not set up a server again that has already joined', () => {
 
 it('does not stop the only voter', () => {
   expect(movesOf(1, 1, true, AT)).toBe('');
+  expect(planOf(1, 1, true, AT)).toMatchObject({ isBlocked: true, margins: null });
+});
+
+it('leaves no spare voter while one of three is replaced', () => {
+  expect(planOf(3, 3, true, AT)).toMatchObject({ isBlocked: false, margins: { during: 0, after: 1, voters: 3 } });
+});
+
+it('counts the vote of a removed server until it is stopped', () => {
+  expect(planOf(6, 6, true, null).margins?.during).toBe(1);
+  expect(planOf(6, 1, true, null).margins?.during).toBe(0);
 });
 
 it('does not stop the server that has already replaced a member', () => {
   const members = [1, 2, 3].map((id) => member(id, { server: id }));
   const confs = [answersOf(3, { 0: new Map([['server.3', `${AT}:participant`]]) })];
-  const steps = planMembership({ server: 3, leaves: true, joinsAt: AT }, { members, confs, goals: [] });
+  const { steps } = planMembership({ server: 3, leaves: true, joinsAt: AT }, { members, confs, goals: [] });
   expect(steps.map(({ action }) => action.kind).join(' ')).toBe(
     'look export configure wait restart run look',
   );

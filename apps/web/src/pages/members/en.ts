@@ -68,6 +68,8 @@ export const en = {
   byHand:
     'This ensemble runs without reconfigEnabled=true, so a membership change needs restarts. Keep this page open until the last step.',
   'hand.planning': 'Planning the steps…',
+  'hand.outdated': 'The ensemble has changed since these steps were planned. Plan again, unless you have begun them.',
+  'hand.replan': 'Plan again',
   'hand.server': ({ id }) => `Server ${id}`,
   'hand.extraVoter': ({ id }) =>
     `Vivarium does not see server ${id} in sync. Check on its machine that it serves before each restart.`,

@@ -1,10 +1,10 @@
 import { useTranslate } from '../../shared/i18n/language.ts';
 import { useMembersTexts } from './en.ts';
 import css from './members.module.css';
-import type { Margins as MarginsOfStep } from './plan.ts';
+import type { QuorumMargins } from '@vivarium/contract';
 
 interface OutlookProps {
-  readonly step: MarginsOfStep;
+  readonly step: QuorumMargins;
   readonly isDone: boolean;
   /** Whether all voters are monitored. If not, the number of voters that may fail is hidden, as it would be wrong. */
   readonly seesAllVoters: boolean;
@@ -18,7 +18,7 @@ export function Outlook({ step, isDone, seesAllVoters }: OutlookProps) {
 }
 
 /** Shows how many voters may fail without losing the quorum, during and after one step of a membership change. */
-export function Margins({ during, after, voters }: MarginsOfStep) {
+export function Margins({ during, after, voters }: QuorumMargins) {
   const t = useTranslate();
   const mt = useMembersTexts();
   const fill = (n: number) => ({ n, voters });

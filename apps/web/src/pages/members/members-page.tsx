@@ -80,7 +80,7 @@ export function MembersPage() {
           <>
             <EvenVoters configuration={configuration} change={change} />
             {isByHand(configuration) ? (
-              <HandSteps states={states} change={change} onGo={go} since={search.since} />
+              <HandSteps key={`${change.old} ${change.next?.id} ${change.next?.at}`} states={states} change={change} onGo={go} since={search.since} />
             ) : (
               <Steps states={states} change={change} />
             )}

@@ -1,4 +1,4 @@
-import type { MembersView } from '@vivarium/contract';
+import type { MembersView, QuorumMargins } from '@vivarium/contract';
 import { Quorum } from '@vivarium/timeline';
 
 /** A server line of the configuration. */
@@ -26,23 +26,13 @@ export interface Change {
 }
 
 /**
- * Number of voters that may fail, during and after a step, without losing the quorum. Negative if there is no quorum.
- */
-export interface Margins {
-  readonly during: number;
-  readonly after: number;
-  /** Number of voters after the step. */
-  readonly voters: number;
-}
-
-/**
  * A step of a membership change by `reconfig`. Its `kind` is one of:
  * - `start`, `stop`: the user starts or stops a server by hand.
  * - `join`: the new server joins as an observer, which copies the data and has no vote.
  * - `vote`: the new server gets a vote; the old one leaves with the same change.
  * - `leave`: the old server leaves.
  */
-export interface Step extends Margins {
+export interface Step extends QuorumMargins {
   readonly kind: 'start' | 'join' | 'vote' | 'leave' | 'stop';
   readonly isDone: boolean;
   /** Arguments of `reconfig`; both are null for manual steps. */
@@ -127,17 +117,6 @@ export function planOf(
     steps.push(step('leave', leaving === null, { leaving }));
   if (old !== null) steps.push(step('stop', false));
   return steps;
-}
-
-/**
- * Returns the margins of the rolling restart that changes the members without `reconfig`. Until it ends, both server
- * lists are in use, so the lower margin counts.
- */
-export function restartMargins(servers: readonly Server[], change: Change, isOldStopped: boolean): Margins {
-  const [now, last] = [votersOf(servers), votersAfter(servers, change)];
-  const up = new Set(isOldStopped ? last : [...now, ...last]);
-  const after = marginOf(last, up);
-  return { during: Math.min(marginOf(now, up), after) - 1, after, voters: last.length };
 }
 
 /**

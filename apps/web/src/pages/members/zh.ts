@@ -66,6 +66,8 @@ export const zh: Record<keyof typeof en, Message> = {
   addEnsemble: '连接集群…',
   byHand: '此集群没有设置 reconfigEnabled=true，变更成员需要重启。完成最后一步之前，请不要关闭此页面。',
   'hand.planning': '正在规划步骤…',
+  'hand.outdated': '规划这些步骤之后，集群状态发生了变化。如果还没有开始执行，请重新规划。',
+  'hand.replan': '重新规划',
   'hand.server': ({ id }) => `服务器 ${id}`,
   'hand.extraVoter': ({ id }) =>
     `Vivarium 未观测到服务器 ${id} 已同步。每次重启前，请在它的机器上确认它正在服务。`,

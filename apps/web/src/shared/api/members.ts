@@ -15,8 +15,7 @@ export const membershipPlanQuery = (change: MembershipQuery) =>
   queryOptions({
     queryKey: ['membership', change],
     queryFn: ({ signal }) => get('/api/health/membership', change, signal),
-    // Ask again only while the change has to wait. The steps must stay while their own restarts take members away.
-    refetchInterval: ({ state }) => ((state.data?.steps.length ?? 0) > 1 ? false : REPLAN_MS),
+    refetchInterval: REPLAN_MS,
     gcTime: 0,
   });
 

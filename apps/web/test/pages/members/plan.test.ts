@@ -3,7 +3,6 @@ import {
   marginOf,
   planOf,
   readConfiguration,
-  restartMargins,
   votersAfter,
 } from '../../../src/pages/members/plan.ts';
 
@@ -76,22 +75,5 @@ describe('the plan of a change of the members', () => {
     expect(marginOf([1, 2, 3, 4], ALL)).toBe(0);
     const [leave] = planOf(configured(...THREE), { old: 2, next: null }, new Set([1, 2]));
     expect([leave?.kind, leave?.during]).toEqual(['leave', -1]);
-  });
-});
-
-describe('the margins of a rolling restart', () => {
-  it('leaves no spare voter while one of three is replaced', () => {
-    const change = { old: 3, next: { ...next, id: 3 } };
-    expect(restartMargins(configured(...THREE).servers, change, true)).toEqual({
-      during: 0,
-      after: 1,
-      voters: 3,
-    });
-  });
-
-  it('counts the vote of a removed server until it is stopped', () => {
-    const { servers } = configured(...[1, 2, 3, 4, 5, 6].map((id) => `server.${id}=zk${id}:2888:3888`));
-    const during = (isStopped: boolean) => restartMargins(servers, { old: 6, next: null }, isStopped).during;
-    expect([during(false), during(true)]).toEqual([1, 0]);
   });
 });
