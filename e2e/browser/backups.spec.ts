@@ -19,6 +19,7 @@ test('a backup is made, pinned and downloaded, restores a deleted subtree, and i
 
   await press('Back up now');
   await expect(headline).toContainText(/The last backup is .* old and verified/);
+  for (const key of ['ArrowDown', 'Enter']) await page.keyboard.press(key);
   await press('Pin');
   await expect(page.getByRole('button', { name: 'Delete…' })).toBeDisabled();
   await press('Unpin');
@@ -27,8 +28,9 @@ test('a backup is made, pinned and downloaded, restores a deleted subtree, and i
 
   await other.delete('/saved/config');
   await other.delete('/saved');
-  // Four sort buttons come before the actions of the selected row.
-  for (const key of ['ArrowDown', ...Array<string>(7).fill('Tab'), 'Enter']) await page.keyboard.press(key);
+  await page.keyboard.press('Escape');
+  await expect(page.getByTestId('backup-details')).toHaveCount(0);
+  await press('Restore…');
   await press('The whole ensemble');
   await expect(dialog.locator('code')).toHaveText(/^vivarium restore \S+Z-[0-9a-f]{6} --to restored$/);
   await expect(dialog.getByRole('status')).toHaveCount(0);
@@ -42,6 +44,7 @@ test('a backup is made, pinned and downloaded, restores a deleted subtree, and i
   expect(Buffer.from((await other.getData('/saved/config')).data ?? []).toString()).toBe('precious');
 
   await page.getByRole('link', { name: 'Backups' }).click();
+  await page.locator('[data-backup]').getByRole('rowheader').click();
   await press('Delete…');
   await expect(dialog).toContainText('This is the only verified backup.');
   await press('Cancel');

@@ -1,20 +1,18 @@
-import { Link } from '@tanstack/react-router';
-import { type BackupView, backupMoment } from '@vivarium/contract';
+import { type BackupView } from '@vivarium/contract';
 import { Check, Equal, EqualApproximately, Lock, Pin, TriangleAlert } from 'lucide-react';
 import { useLocalText } from '../../shared/health/finding-parts.tsx';
 import { formatBytes } from '../../shared/i18n/format.ts';
 import { useTranslate } from '../../shared/i18n/language.ts';
-import { buttonLook } from '../../shared/ui/button.tsx';
+import { Button } from '../../shared/ui/button.tsx';
 import type { Column } from '../../shared/ui/table/table.tsx';
-import { here } from '../../shared/wire/address.ts';
 import { useBackupTexts } from './en.ts';
 import css from './list.module.css';
 import { minuteText, useBackupWords } from './use-backup-words.ts';
 
 const ICON = { size: 13, strokeWidth: 1.75, 'aria-hidden': true } as const;
-const TREE = { to: '/c/$conn/tree', params: { conn: here } } as const;
 
-/** Returns the columns of the list of backups. The Tab key reaches only the actions of the selected backup. */
+
+/** Returns the columns of the list of backups. The Tab key skips their buttons, which the details repeat. */
 export function useBackupColumns(
   selectedId: string | undefined,
   onSelect: (id: string) => void,
@@ -28,33 +26,13 @@ export function useBackupColumns(
     const flaw = problem ?? treeChange?.problem ?? transactions?.problem;
     return flaw == null ? t('verified') : local(flaw.title);
   };
-  const actions = (backup: BackupView) => {
-    const at = backupMoment(backup.id);
-    const isSelected = backup.id === selectedId;
-    const look = { className: buttonLook(isSelected ? 'plain' : 'quiet'), tabIndex: isSelected ? 0 : -1 };
-    if (backup.state === 'damaged')
-      return isSelected ? null : (
-        <button type="button" {...look} onClick={() => onSelect(backup.id)}>
-          {t('showError')}
-        </button>
-      );
-    const restore = (
-      <button type="button" {...look} onClick={() => onRestore(backup)}>
-        {t('restore')}
-      </button>
-    );
-    // This server has no secret key, so it cannot show an encrypted tree.
-    if (backup.isEncrypted === true) return restore;
+  const action = (backup: BackupView) => {
+    if (backup.id === selectedId) return null;
+    const isDamaged = backup.state === 'damaged';
     return (
-      <>
-        <Link {...TREE} {...look} search={{ at }}>
-          {t('open')}
-        </Link>
-        <Link {...TREE} {...look} search={{ at, only: 'differences' }}>
-          {t('compare')}
-        </Link>
-        {restore}
-      </>
+      <Button look="quiet" tabIndex={-1} onClick={() => (isDamaged ? onSelect(backup.id) : onRestore(backup))}>
+        {t(isDamaged ? 'showError' : 'restore')}
+      </Button>
     );
   };
   return [
@@ -109,6 +87,6 @@ export function useBackupColumns(
         </span>
       ),
     },
-    { head: t('column.actions'), isHeadUnseen: true, className: css.actions, cell: actions },
+    { head: t('column.actions'), isHeadUnseen: true, className: css.actions, cell: action },
   ];
 }

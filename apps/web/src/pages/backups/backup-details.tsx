@@ -1,4 +1,6 @@
-import type { BackupsView, BackupView } from '@vivarium/contract';
+import { here } from '../../shared/wire/address.ts';
+import { Link } from '@tanstack/react-router';
+import { backupMoment, type BackupsView, type BackupView } from '@vivarium/contract';
 import { Download, Pin, PinOff, Trash2 } from 'lucide-react';
 import { useState } from 'react';
 import { backupFileMutation, deleteBackupMutation, pinBackupMutation } from '../../shared/api/backups.ts';
@@ -7,7 +9,7 @@ import { useKindName } from '../../shared/applications/use-applications.ts';
 import { useLocalText } from '../../shared/health/finding-parts.tsx';
 import { formatCount, formatStamp } from '../../shared/i18n/format.ts';
 import { useFaultText, useLanguage, useTranslate } from '../../shared/i18n/language.ts';
-import { Button } from '../../shared/ui/button.tsx';
+import { buttonLook, Button } from '../../shared/ui/button.tsx';
 import { Dialog, dialogCss } from '../../shared/ui/dialog.tsx';
 import { Callout, Fact, Facts } from '../../shared/ui/facts.tsx';
 import { FaultNote } from '../../shared/ui/fault-note.tsx';
@@ -27,6 +29,30 @@ const KEY_SHOWN = 20;
 export interface BackupProps {
   readonly backup: BackupView;
   readonly view: BackupsView;
+}
+
+/** The buttons that open, compare and restore a backup. */
+export function BackupActions({ backup, onRestore }: { readonly backup: BackupView; readonly onRestore: () => void }) {
+  const t = useBackupTexts();
+  if (backup.state === 'damaged') return null;
+  const at = backupMoment(backup.id);
+  const tree = { to: '/c/$conn/tree', params: { conn: here }, className: buttonLook() } as const;
+  return (
+    <div className={css.buttons}>
+      {/* This server has no secret key, so it cannot show an encrypted tree. */}
+      {backup.isEncrypted === true ? null : (
+        <>
+          <Link {...tree} search={{ at }}>
+            {t('open')}
+          </Link>
+          <Link {...tree} search={{ at, only: 'differences' }}>
+            {t('compare')}
+          </Link>
+        </>
+      )}
+      <Button onClick={onRestore}>{t('restore')}</Button>
+    </div>
+  );
 }
 
 /** The facts of one backup, its warnings, and the buttons that pin, download and delete it. */

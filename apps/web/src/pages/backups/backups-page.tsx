@@ -1,6 +1,8 @@
+import { Details, ListPage } from '../../shared/ui/list-page.tsx';
+import { RestoreChoice } from './restore-choice.tsx';
 import { useQuery } from '@tanstack/react-query';
 import { useNavigate, useSearch } from '@tanstack/react-router';
-import type { BackupsView } from '@vivarium/contract';
+import type { BackupsView, BackupView } from '@vivarium/contract';
 import { useState } from 'react';
 import { backupsQuery } from '../../shared/api/backups.ts';
 import { useTranslate } from '../../shared/i18n/language.ts';
@@ -9,11 +11,10 @@ import { live } from '../../shared/stores/live.ts';
 import { useRightBlock } from '../../shared/stores/write-block.ts';
 import { FaultNote } from '../../shared/ui/fault-note.tsx';
 import { usePageTitle } from '../../shared/ui/page-title.ts';
-import { Pane } from '../../shared/ui/pane.tsx';
-import { useSize } from '../../shared/ui/use-size.ts';
+import { Pane, Panes } from '../../shared/ui/pane.tsx';
 import { here, pageAddress } from '../../shared/wire/address.ts';
 import { faultOf } from '../../shared/wire/fault.ts';
-import { BackupDetails } from './backup-details.tsx';
+import { BackupActions, BackupDetails } from './backup-details.tsx';
 import css from './backups.module.css';
 import { BackupsHeading, Notices } from './backups-heading.tsx';
 import { useBackupTexts } from './en.ts';
@@ -21,9 +22,6 @@ import { ListPane } from './list-pane.tsx';
 import { ScheduleDialog } from './schedule-dialog.tsx';
 import { SchedulePane, SourcesPane } from './side-panes.tsx';
 import { minuteText } from './use-backup-words.ts';
-
-/** Below this width in px, the page has one column, and the details of a backup open inside the list. */
-const TWO_COLUMNS_PX = 900;
 
 /** Lists the backups with their schedule and sources, and makes, opens and restores them. */
 export function BackupsPage() {
@@ -41,7 +39,7 @@ export function BackupsPage() {
           <strong>{t(isDenied ? 'denied' : error === null ? 'loading' : 'head.unlisted')}</strong>
         </h1>
       </div>
-      <div className={`page ${css.page}`}>
+      <Panes>
         {isDenied ? (
           <Pane title={tt('nav.backups')}>
             <div className={css.body}>
@@ -56,7 +54,7 @@ export function BackupsPage() {
         ) : error === null ? null : (
           <FaultNote fault={faultOf(error)} />
         )}
-      </div>
+      </Panes>
     </>
   );
 }
@@ -66,36 +64,42 @@ function Backups({ view, error }: { readonly view: BackupsView; readonly error: 
   const t = useBackupTexts();
   const id = useSearch({ from: '/c/$conn/backups', shouldThrow: false })?.id;
   const navigate = useNavigate({ from: '/c/$conn/backups' });
-  const [box, { width }] = useSize<HTMLDivElement>({ width: innerWidth, height: 0 });
   const [isScheduling, setScheduling] = useState(false);
-  const isNarrow = width < TWO_COLUMNS_PX;
-  const selected = view.backups.find((each) => each.id === id) ?? view.backups[0];
-  const details = selected && <BackupDetails key={selected.id} backup={selected} view={view} />;
+  const [restoring, setRestoring] = useState<BackupView | null>(null);
+  const selected = view.backups.find((each) => each.id === id);
+  const close = () => void navigate({ search: {}, replace: true });
   return (
     <>
       <BackupsHeading view={view} />
-      <div ref={box} className={`page ${css.page}`} data-columns={isNarrow ? 1 : 2}>
-        <div className={`column ${css.column}`}>
+      <ListPage current={selected?.id} onClose={close}>
+        <div className={`column ${css.list}`}>
           {error === null ? null : <FaultNote fault={faultOf(error)} />}
           <Notices view={view} />
           <ListPane
             view={view}
             selectedId={selected?.id}
-            details={isNarrow ? details : undefined}
             onSelect={(next) => void navigate({ search: { id: next }, replace: true })}
+            onRestore={setRestoring}
             onSchedule={() => setScheduling(true)}
           />
         </div>
-        <div className={`column ${css.column}`}>
-          {isNarrow || selected === undefined ? null : (
-            <Pane title={minuteText(selected.atMs)} caption={t(`trigger.${selected.trigger}`)}>
-              <div className={css.body}>{details}</div>
-            </Pane>
-          )}
-          <SchedulePane view={view} onSchedule={() => setScheduling(true)} />
-          <SourcesPane sources={view.sources} />
-        </div>
-      </div>
+        {selected === undefined ? (
+          <div className={`column ${css.summary}`}>
+            <SchedulePane view={view} onSchedule={() => setScheduling(true)} />
+            <SourcesPane sources={view.sources} />
+          </div>
+        ) : (
+          <Details title={minuteText(selected.atMs)} caption={t(`trigger.${selected.trigger}`)} label={t('details')} onClose={close}>
+            <div className={css.body}>
+              <BackupActions backup={selected} onRestore={() => setRestoring(selected)} />
+              <BackupDetails key={selected.id} backup={selected} view={view} />
+            </div>
+          </Details>
+        )}
+      </ListPage>
+      {restoring === null ? null : (
+        <RestoreChoice backup={restoring} view={view} onClose={() => setRestoring(null)} />
+      )}
       {isScheduling ? <ScheduleDialog view={view} onClose={() => setScheduling(false)} /> : null}
     </>
   );

@@ -57,6 +57,7 @@ export const en = {
   'source.tap': 'Tap',
   'source.admin': 'AdminServer',
   'source.walk': 'Client’s walk',
+  details: 'Details of the backup',
   showError: 'Show the error',
   open: 'Open',
   compare: 'Compare with now',

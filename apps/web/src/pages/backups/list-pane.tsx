@@ -1,11 +1,10 @@
 import type { BackupsView, BackupView } from '@vivarium/contract';
 import { Archive } from 'lucide-react';
-import { type ReactNode, useRef, useState } from 'react';
+import { useState } from 'react';
 import { Copyable } from '../../shared/health/finding-parts.tsx';
 import { formatBytes } from '../../shared/i18n/format.ts';
 import { useTranslate } from '../../shared/i18n/language.ts';
 import { Button } from '../../shared/ui/button.tsx';
-import { useListKeys } from '../../shared/ui/list-keys.ts';
 import { ManualLink } from '../../shared/ui/manual-link.tsx';
 import { Pane } from '../../shared/ui/pane.tsx';
 import { Table } from '../../shared/ui/table/table.tsx';
@@ -14,18 +13,15 @@ import { groupByTier } from './backup-state.ts';
 import { useBackupTexts } from './en.ts';
 import css from './list.module.css';
 import { MomentChooser } from './moment-chooser.tsx';
-import { RestoreChoice } from './restore-choice.tsx';
 import { useBackupWords } from './use-backup-words.ts';
 
-const NO_SEARCH = { current: null };
 const PAGE_ROWS = 100;
 
 interface TableProps {
   readonly view: BackupsView;
   readonly selectedId: string | undefined;
-  /** Shown below the selected row. */
-  readonly details: ReactNode;
   readonly onSelect: (id: string) => void;
+  readonly onRestore: (backup: BackupView) => void;
 }
 
 export function ListPane({ onSchedule, ...table }: TableProps & { readonly onSchedule: () => void }) {
@@ -65,16 +61,13 @@ export function ListPane({ onSchedule, ...table }: TableProps & { readonly onSch
   );
 }
 
-function BackupTable({ view, selectedId, details, onSelect }: TableProps) {
+function BackupTable({ view, selectedId, onSelect, onRestore }: TableProps) {
   const t = useBackupTexts();
   const tt = useTranslate();
   const { period } = useBackupWords();
-  const box = useRef<HTMLDivElement>(null);
-  useListKeys(NO_SEARCH, box);
-  const [restoring, setRestoring] = useState<BackupView | null>(null);
   const [rowsMax, setRowsMax] = useState(PAGE_ROWS);
   const { backups, retention } = view;
-  const columns = useBackupColumns(selectedId, onSelect, setRestoring);
+  const columns = useBackupColumns(selectedId, onSelect, onRestore);
   const groups =
     retention === null
       ? [{ key: '', rows: backups }]
@@ -95,7 +88,6 @@ function BackupTable({ view, selectedId, details, onSelect }: TableProps) {
   );
   const left = groups.reduce((sum, { rows }) => sum + Math.max(0, rows.length - limit), 0);
   return (
-    <div ref={box}>
       <Table
         label={tt('nav.backups')}
         groups={groups}
@@ -104,7 +96,6 @@ function BackupTable({ view, selectedId, details, onSelect }: TableProps) {
         rowKey={({ id }) => id}
         rowData={({ id }) => ({ 'data-backup': id })}
         current={selectedId}
-        details={({ id }) => id === selectedId && details && <div className={css.details}>{details}</div>}
         className={css.table}
         isStacked
         onOpen={({ id }) => onSelect(id)}
@@ -112,9 +103,5 @@ function BackupTable({ view, selectedId, details, onSelect }: TableProps) {
           left > 0 && <Button onClick={() => setRowsMax(limit + PAGE_ROWS)}>{t('more', { n: left })}</Button>
         }
       />
-      {restoring === null ? null : (
-        <RestoreChoice backup={restoring} view={view} onClose={() => setRestoring(null)} />
-      )}
-    </div>
   );
 }

@@ -56,6 +56,7 @@ export const zh: Record<keyof typeof en, Message> = {
   'source.tap': 'Tap',
   'source.admin': 'AdminServer',
   'source.walk': '客户端遍历',
+  details: '备份详情',
   showError: '查看错误',
   open: '打开',
   compare: '与当前对比',

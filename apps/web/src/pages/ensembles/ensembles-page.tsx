@@ -30,7 +30,7 @@ export function EnsemblesPage() {
   const clockMs = useNowMs();
   const scroll = useRef<HTMLDivElement>(null);
   const input = useRef<HTMLInputElement>(null);
-  useListKeys(input, scroll);
+  useListKeys(scroll, input);
   const { data: list, dataUpdatedAt, isError } = query;
   // Freeze all durations while the list cannot be fetched, because the current state is unknown.
   const nowMs = (list?.nowMs ?? 0) + Math.max(0, isError ? 0 : clockMs - dataUpdatedAt);

@@ -15,7 +15,6 @@ import { useFindingColumns } from './finding-columns.tsx';
 import css from './health.module.css';
 import { Symptoms } from './symptoms.tsx';
 
-const NO_SEARCH = { current: null };
 
 /** Lists the open or the muted findings, worst first, each with its symptoms below it. */
 export function FindingsPane() {
@@ -34,7 +33,7 @@ export function FindingsPane() {
   const rows = lists[show];
   const { columns, menu, fault } = useFindingColumns(setMuting);
   const list = useRef<HTMLDivElement>(null);
-  useListKeys(NO_SEARCH, list);
+  useListKeys(list);
   const choice = (
     <Choice
       label={ht('show')}

@@ -1,3 +1,4 @@
+import { Details, ListPage } from '../../shared/ui/list-page.tsx';
 import { Link, useNavigate, useParams } from '@tanstack/react-router';
 import type { JobView } from '@vivarium/contract';
 import { formatStamp } from '../../shared/i18n/format.ts';
@@ -27,31 +28,26 @@ export function JobsPage() {
   const heading = jobsHeading(jobs, t).join(useTranslate()('between.sentences'));
   const job = jobs.find((each) => each.id === id);
   const isKnown = useStore(live, (now) => now.ensemble !== null);
+  const navigate = useNavigate();
+  const close = () => void navigate({ to: '/c/$conn/jobs', params: { conn: here } });
   usePageTitle(job === undefined ? t('title') : jobTitle(job, t));
   return (
     <>
       {isKnown ? <PageHeading answer={<strong>{heading}</strong>} /> : <PageHeading />}
-      <div
-        className={css.page}
-        data-one={id !== undefined}
-        data-plan={job !== undefined && hasPlan(job.kind)}
-      >
-        <Pane title={t('title')} caption={t('caption')} className={css.pane}>
+      <ListPage current={id} onClose={close} isWide>
+        <Pane title={t('title')} caption={t('caption')}>
           <JobTable jobs={isKnown ? jobs.toReversed() : undefined} current={id} />
         </Pane>
         {id === undefined ? null : (
-          <Pane
-            title={t(job !== undefined && (isHeld(job) || isPreview(job.kind)) ? 'plan' : 'result')}
-            className={css.pane}
-          >
+          <Details title={t(job !== undefined && (isHeld(job) || isPreview(job.kind)) ? 'plan' : 'result')} label={t('col.detail')} onClose={close}>
             {job === undefined ? (
               <p className={css.none}>{isKnown ? t('gone') : ''}</p>
             ) : (
               <OneJob key={job.id} job={job} />
             )}
-          </Pane>
+          </Details>
         )}
-      </div>
+      </ListPage>
     </>
   );
 }

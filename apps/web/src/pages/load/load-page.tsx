@@ -35,7 +35,7 @@ export function LoadPage() {
   const go = (next: LoadSearch) => void navigate({ search: { ...search, ...next }, replace: true });
   const { data: view, error } = useQuery(loadQuery(span));
   const box = useRef<HTMLDivElement>(null);
-  useListKeys(useRef<HTMLInputElement>(null), box);
+  useListKeys(box);
   const clients = [...(view?.clients?.rows ?? []), ...(view?.writers?.rows ?? [])];
   const first = view?.clients ? standingOut(view.clients) : undefined;
   const shared = {

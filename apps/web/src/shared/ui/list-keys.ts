@@ -10,8 +10,8 @@ export const ROW_MARK = { 'data-list-row': '' } as const;
  * Enter needs no handler, because each row is a button.
  */
 export function useListKeys(
-  search: RefObject<HTMLInputElement | null>,
   list: RefObject<HTMLElement | null>,
+  search?: RefObject<HTMLInputElement | null>,
 ): void {
   useEffect(() => {
     const onKey = (event: KeyboardEvent): void => {
@@ -19,11 +19,11 @@ export function useListKeys(
       if (event.defaultPrevented || event.isComposing || event.ctrlKey || event.metaKey || event.altKey)
         return;
       if (document.querySelector('dialog[open], [role="menu"]') !== null) return;
-      const isInSearch = target === search.current;
+      const isInSearch = target === search?.current;
       if (!isInSearch && isTyping(target)) return;
       if (key === '/' && !isInSearch && takesLetters(target)) {
-        search.current?.focus();
-        search.current?.select();
+        search?.current?.focus();
+        search?.current?.select();
       } else if (scrollsItself(target)) return;
       else if (key === 'ArrowDown') focusNext(list.current, 1);
       else if (key === 'ArrowUp' && !isInSearch) focusNext(list.current, -1);

@@ -12,19 +12,20 @@ interface ListPageProps {
   readonly onClose?: () => void;
   /** The field that `/` focuses. */
   readonly search?: RefObject<HTMLInputElement | null>;
+  /** Gives the details half of the width, for plans and diffs. */
+  readonly isWide?: boolean;
   /** The pane of the list, then `Details` or a summary. */
   readonly children: ReactNode;
 }
 
 /** Layout and keys of a list with a pane beside it. In a narrow window, open details take the place of the list. */
-export function ListPage({ current, onClose, search, children }: ListPageProps) {
+export function ListPage({ current, onClose, search, isWide = false, children }: ListPageProps) {
   const box = useRef<HTMLDivElement>(null);
-  const noSearch = useRef(null);
-  useListKeys(search ?? noSearch, box);
+  useListKeys(box, search);
   useReturnToRow(current, box);
   useEscape(current === undefined ? undefined : onClose);
   return (
-    <div ref={box} className={`page ${css.page}`} data-open={current !== undefined}>
+    <div ref={box} className={`page ${css.page}`} data-open={current !== undefined} data-wide={isWide}>
       {children}
     </div>
   );

@@ -7,7 +7,7 @@ export interface CompareSearch {
   /** The job whose results are shown. */
   job?: string;
   /** The znode whose difference is shown. */
-  node?: string;
+  node?: string | undefined;
 }
 
 export function validateCompareSearch(search: Record<string, unknown>): CompareSearch {

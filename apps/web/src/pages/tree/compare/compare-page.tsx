@@ -1,3 +1,4 @@
+import { Details, ListPage } from '../../../shared/ui/list-page.tsx';
 import { useNavigate, useSearch } from '@tanstack/react-router';
 import type { JobItem, JobView } from '@vivarium/contract';
 import { ArrowDownToLine } from 'lucide-react';
@@ -49,7 +50,7 @@ export function ComparePage() {
   });
   usePageTitle(t('title'));
   return (
-    <div className={`page ${css.page}`}>
+    <>
       <h1 className="unseen">{t('title')}</h1>
       <Pane title={t('title')} caption={t('caption')} className={css.form}>
         <CompareForm key={JSON.stringify([path, other, ensemble])} search={search} onStart={start} />
@@ -66,7 +67,7 @@ export function ComparePage() {
           onWritten={() => start(compared, true)}
         />
       )}
-    </div>
+    </>
   );
 }
 
@@ -74,7 +75,7 @@ interface ResultProps {
   readonly job: JobView;
   readonly compared: Compared;
   readonly node: string | undefined;
-  readonly onOpen: (path: string) => void;
+  readonly onOpen: (path: string | undefined) => void;
   readonly onWritten: () => void;
 }
 
@@ -84,12 +85,7 @@ function Result({ job, compared, node, onOpen, onWritten }: ResultProps) {
   const [chosen, setChosen] = useState<ReadonlySet<string>>(new Set());
   const [isApplying, setApplying] = useState(false);
   const shown: JobItem | undefined = items.find(({ path }) => path === node);
-  // On a narrow screen the detail is below the list, out of view.
-  const detail = useRef<HTMLDivElement>(null);
-  const open = (path: string): void => {
-    onOpen(path);
-    detail.current?.parentElement?.scrollIntoView({ block: 'start' });
-  };
+  const close = () => onOpen(undefined);
   const apply = (
     <WriteButton
       icon={ArrowDownToLine}
@@ -103,7 +99,8 @@ function Result({ job, compared, node, onOpen, onWritten }: ResultProps) {
   );
   return (
     <>
-      <Pane title={t('list')} end={apply} className={css.result}>
+      <ListPage current={shown?.path} onClose={close} isWide>
+<Pane title={t('list')} end={apply}>
         <div className={css.body}>
           <JobProgress job={job} />
           <DifferenceList
@@ -112,25 +109,18 @@ function Result({ job, compared, node, onOpen, onWritten }: ResultProps) {
             shown={node}
             chosen={chosen}
             onChoose={setChosen}
-            onOpen={open}
+            onOpen={onOpen}
           />
         </div>
       </Pane>
-      <Pane title={t('detail')} className={css.result}>
-        <div ref={detail} className={`${css.body} ${css.detail}`} data-testid="difference">
-          {shown === undefined ? (
-            <p>{t('detail.none')}</p>
-          ) : (
-            <DifferenceDetail
-              key={shown.path}
-              job={job.id}
-              compared={compared}
-              item={shown}
-              onDeleted={onWritten}
-            />
-          )}
-        </div>
-      </Pane>
+{shown === undefined ? null : (
+<Details title={t('detail')} label={t('column.aspects')} testId="difference" onClose={close}>
+<div className={css.body}>
+<DifferenceDetail key={shown.path} job={job.id} compared={compared} item={shown} onDeleted={onWritten} />
+</div>
+</Details>
+)}
+</ListPage>
       {isApplying ? (
         <ApplyDialog
           job={job.id}

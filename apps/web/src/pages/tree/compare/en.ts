@@ -24,7 +24,6 @@ export const en = {
   'aspect.MASKED': 'masked',
   'aspect.NOAUTH': 'no permission',
   detail: 'Znode',
-  'detail.none': 'Choose a row to see what differs.',
   here: 'Here',
   there: 'There',
   data: 'Data',

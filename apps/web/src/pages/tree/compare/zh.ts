@@ -24,7 +24,6 @@ export const zh: Record<keyof typeof en, Message> = {
   'aspect.MASKED': '已隐藏',
   'aspect.NOAUTH': '无权限',
   detail: 'Znode',
-  'detail.none': '选择一行以查看差异。',
   here: '本侧',
   there: '对侧',
   data: '数据',
