@@ -50,7 +50,7 @@ export async function replaceMember(
     await whenFilled();
 
     // Start the new server with the lines that the page shows.
-    const lines = (await page.getByTestId('lines').innerText()).split('\n');
+    const lines = (await page.locator('code', { hasText: 'server.1=' }).innerText()).split('\n');
     const config = Object.fromEntries(lines.map((line) => line.split(/=(.*)/)));
     const limits = { initLimit: '20', syncLimit: '20', ...OPEN };
     joining = await prepareServer({

@@ -1,5 +1,6 @@
 import { QueryClientProvider } from '@tanstack/react-query';
 import { RouterProvider } from '@tanstack/react-router';
+import { LucideProvider } from 'lucide-react';
 import { useEffect, useState } from 'react';
 import { createQueryClient } from '../shared/api/query-client.ts';
 import { TreeContext } from '../shared/stores/tree-context.ts';
@@ -19,7 +20,9 @@ export function App() {
   return (
     <QueryClientProvider client={queries}>
       <TreeContext value={tree}>
-        <RouterProvider router={router} />
+        <LucideProvider strokeWidth={1.75}>
+          <RouterProvider router={router} />
+        </LucideProvider>
       </TreeContext>
     </QueryClientProvider>
   );

@@ -74,9 +74,7 @@ function Face({ of, hasRoot }: { readonly of: Listed; readonly hasRoot: boolean 
   const Icon = level === 'now' ? TriangleAlert : Clock;
   return (
     <>
-      {level === null ? null : (
-        <Icon size={13} strokeWidth={1.75} className={css.mark} data-level={level} aria-hidden="true" />
-      )}
+      {level === null ? null : <Icon size={13} className={css.mark} data-level={level} />}
       {name}
       {hasRoot ? <span className={`mono cut ${css.root}`}>{visible(root)}</span> : null}
       {level === null ? null : <span className="unseen"> ({ft(`level.${level}`)})</span>}
@@ -99,7 +97,7 @@ function Chooser({
       <Button className={css.chooser} {...button}>
         {current && <Face of={current} hasRoot={current.isNameShared} />}
         <span className="soft cut">{at('chooser', { n: listed.length, marked })}</span>
-        <ChevronDown size={13} strokeWidth={1.75} aria-hidden="true" />
+        <ChevronDown size={13} />
       </Button>
       {popup && <Choices {...popup} listed={listed} />}
     </>

@@ -36,7 +36,7 @@ export function ClosedConnection({ saved: { name, title, status } }: { readonly 
             )}
             <EditConnectionLink />
           </div>
-          {fault === null ? null : <FaultNote fault={fault} />}
+          <FaultNote fault={fault} />
         </div>
       </Pane>
     </div>

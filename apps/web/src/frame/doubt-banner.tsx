@@ -5,8 +5,7 @@ import css from '../shared/guard/guard.module.css';
 import { useGuardChange } from '../shared/guard/use-guard-change.ts';
 import { formatStamp } from '../shared/i18n/format.ts';
 import { visible } from '../shared/path.ts';
-import { useStore } from '../shared/store.ts';
-import { live } from '../shared/stores/live.ts';
+import { useLive } from '../shared/stores/live.ts';
 import { useRightBlock } from '../shared/stores/write-block.ts';
 import { Button } from '../shared/ui/button.tsx';
 import { FaultNote } from '../shared/ui/fault-note.tsx';
@@ -16,7 +15,7 @@ import { FaultNote } from '../shared/ui/fault-note.tsx';
  * this is a new ensemble. Writes are blocked until the user answers.
  */
 export function DoubtBanner() {
-  const doubt = useStore(live, (now) => now.guard?.doubt ?? null);
+  const doubt = useLive((now) => now.guard?.doubt ?? null);
   return doubt === null ? null : <Doubt doubt={doubt} />;
 }
 
@@ -34,7 +33,7 @@ function Doubt({ doubt: { expected, found } }: { readonly doubt: TreeDoubt }) {
   return (
     <section className={css.doubt} aria-labelledby="doubt" data-testid="doubt">
       <strong id="doubt" role="alert">
-        <ShieldAlert size={16} strokeWidth={1.75} aria-hidden="true" />
+        <ShieldAlert size={16} />
         {t('doubt.title')}
       </strong>
       <dl>
@@ -53,7 +52,7 @@ function Doubt({ doubt: { expected, found } }: { readonly doubt: TreeDoubt }) {
         </Button>
         <span>{t('doubt.sameNote')}</span>
       </div>
-      {fault === null ? null : <FaultNote fault={fault} />}
+      <FaultNote fault={fault} />
     </section>
   );
 }

@@ -1,8 +1,7 @@
 import { Outlet } from '@tanstack/react-router';
 import { Suspense } from 'react';
 import { GuardButton } from '../shared/guard/guard-button.tsx';
-import { useStore } from '../shared/store.ts';
-import { isLeaderless, isQuorumLost, type Live, LOUD_TAG, live } from '../shared/stores/live.ts';
+import { isLeaderless, isQuorumLost, type Live, LOUD_TAG, useLive } from '../shared/stores/live.ts';
 import { useMotion } from '../shared/stores/motion.ts';
 import { lazyPart } from '../shared/ui/lazy-part.tsx';
 import { useIsPhone } from '../shared/ui/use-is-phone.ts';
@@ -39,11 +38,11 @@ const isUnreached = ({ ensemble }: Live): boolean => ensemble?.client.problem !=
 
 /** Layout around every page of an ensemble: navigation, top bar, transaction timeline and banners. */
 export function Frame() {
-  const isLost = useStore(live, isQuorumLost);
-  const isDark = useStore(live, isLeaderless);
-  const isMissing = useStore(live, ({ link }) => link.state === 'refused' && link.fault.code === 'NOT_FOUND');
+  const isLost = useLive(isQuorumLost);
+  const isDark = useLive(isLeaderless);
+  const isMissing = useLive(({ link }) => link.state === 'refused' && link.fault.code === 'NOT_FOUND');
   const standing = useStandingSigns();
-  const isLoud = useStore(live, (now) => now.guard?.tag === LOUD_TAG);
+  const isLoud = useLive((now) => now.guard?.tag === LOUD_TAG);
   const isPhone = useIsPhone();
   const at = useAt();
   const { isMoving } = useMotion();
@@ -88,9 +87,9 @@ export function Frame() {
 }
 
 function Banners() {
-  const hasProblem = useStore(live, isUnreached);
-  const isShared = useStore(live, (now) => now.ensemble?.members.some((each) => each.isShared) === true);
-  const hasFileProblems = useStore(live, (now) => now.fileProblems.length > 0);
+  const hasProblem = useLive(isUnreached);
+  const isShared = useLive((now) => now.ensemble?.members.some((each) => each.isShared) === true);
+  const hasFileProblems = useLive((now) => now.fileProblems.length > 0);
   return (
     <>
       <LinkBanner />

@@ -1,9 +1,8 @@
 import { Unplug } from 'lucide-react';
 import { formatTime } from '../shared/i18n/format.ts';
-import { useLanguage, useTranslate } from '../shared/i18n/language.ts';
-import { useStore } from '../shared/store.ts';
+import { useTranslate } from '../shared/i18n/language.ts';
 import { useNowMs } from '../shared/stores/clock.ts';
-import { live } from '../shared/stores/live.ts';
+import { useLive } from '../shared/stores/live.ts';
 import { useTree } from '../shared/stores/tree-context.ts';
 import css from '../shared/ui/banner.module.css';
 import { Button } from '../shared/ui/button.tsx';
@@ -14,18 +13,17 @@ import { signInAgain } from './sign-in-again.ts';
 /** Banner for a lost connection to the Vivarium server: shows the time of the last update and the next retry. */
 export function LinkBanner() {
   const t = useTranslate();
-  const language = useLanguage();
   const tree = useTree();
-  const link = useStore(live, (now) => now.link);
+  const link = useLive((now) => now.link);
   // Ignore `heardAtMs` while connected. It changes with every message, and each change would cause a re-render.
-  const heardAtMs = useStore(live, (now) => (now.link.state === 'live' ? null : now.heardAtMs));
+  const heardAtMs = useLive((now) => (now.link.state === 'live' ? null : now.heardAtMs));
   const nowMs = useNowMs();
   if (link.state === 'live' || link.state === 'connecting') return null;
   if (link.state === 'refused' && link.fault.code === 'SESSION_ENDED') {
     return (
       <div className={css.banner}>
         <div role="alert" className={css.line}>
-          <Unplug size={16} strokeWidth={1.75} aria-hidden="true" />
+          <Unplug size={16} />
           <strong>{t('link.ended')}</strong>
           <Button look="primary" onClick={signInAgain}>
             {t('link.signIn')}
@@ -46,7 +44,7 @@ export function LinkBanner() {
   return (
     <div className={css.banner}>
       <div role="alert" className={css.line}>
-        <Unplug size={16} strokeWidth={1.75} aria-hidden="true" />
+        <Unplug size={16} />
         <strong>
           {link.state === 'stale'
             ? t('link.stale', { s: silentS ?? 0 })
@@ -55,7 +53,7 @@ export function LinkBanner() {
               : t('link.lostNow')}
         </strong>
         {heardAtMs !== null && silentS !== null && link.state === 'lost' ? (
-          <span>{t('link.asOf', { time: formatTime(heardAtMs, language), s: silentS })}</span>
+          <span>{t('link.asOf', { time: formatTime(heardAtMs), s: silentS })}</span>
         ) : null}
         {link.state === 'lost' ? <Button onClick={tree.session.retryNow}>{t('link.retry')}</Button> : null}
       </div>

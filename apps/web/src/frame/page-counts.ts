@@ -4,22 +4,21 @@ import { found, searchEvery } from '../shared/recipes/found-store.ts';
 import { KIND_OF, type RecipePageName } from '../shared/recipes/recipe-kinds.ts';
 import { useStore } from '../shared/store.ts';
 import { useCan } from '../shared/stores/capabilities.ts';
-import { live, urgentCountOf } from '../shared/stores/live.ts';
+import { urgentCountOf, useLive } from '../shared/stores/live.ts';
 
 /** Interval at which recipes are counted, ms. */
 const COUNT_MS = 15_000;
 
 export function useMemberCount(): number | undefined {
-  return useStore(live, ({ ensemble }) => ensemble?.members.length);
+  return useLive(({ ensemble }) => ensemble?.members.length);
 }
 
 export function useUrgentCount(): number {
-  return useStore(live, urgentCountOf);
+  return useLive(urgentCountOf);
 }
 
 export function useFailoverCount(): number | undefined {
-  return useStore(
-    live,
+  return useLive(
     ({ ensemble }) => ensemble?.failovers.filter(({ cause }) => cause.kind !== 'started').length,
   );
 }

@@ -4,8 +4,7 @@ import { useStore } from '../shared/store.ts';
 import { isOutdated, isTextAtStake } from '../shared/stores/version.ts';
 import css from '../shared/ui/banner.module.css';
 import { Button } from '../shared/ui/button.tsx';
-import { FaultNote } from '../shared/ui/fault-note.tsx';
-import { faultOf } from '../shared/wire/fault.ts';
+import { ErrorNote } from '../shared/ui/fault-note.tsx';
 
 /**
  * Error view for a page that failed to render. If the server runs a newer version of the dashboard, reloads the page
@@ -22,7 +21,7 @@ export function PageFault({ error }: { readonly error: unknown }) {
       <h1 className="unseen">{t('page.title')}</h1>
       {isNewer ? null : (
         <div className={css.banner}>
-          <FaultNote fault={faultOf(error)} />
+          <ErrorNote error={error} />
           <Button onClick={() => location.reload()}>{t('link.reload')}</Button>
         </div>
       )}

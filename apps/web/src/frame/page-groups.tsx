@@ -1,7 +1,7 @@
 import { Link, useLocation } from '@tanstack/react-router';
 import { TriangleAlert } from 'lucide-react';
 import { formatCount } from '../shared/i18n/format.ts';
-import { type Key, useLanguage, useTranslate } from '../shared/i18n/language.ts';
+import { type Key, useTranslate } from '../shared/i18n/language.ts';
 import css from './page-tabs.module.css';
 import {
   type Counted,
@@ -85,16 +85,15 @@ export function EntryLink({ entry, look, isInBar = false }: EntryLinkProps) {
 
 /** The number beside an entry or a tab. `of` must not change, because it provides a hook. */
 export function Count({ of, className }: { readonly of: Counted; readonly className: string | undefined }) {
-  const language = useLanguage();
   const { useCount = () => undefined, countsProblems } = of;
   const count = useCount();
   if (count === undefined || (countsProblems && count === 0)) return null;
-  const text = formatCount(count, language);
+  const text = formatCount(count);
   return (
     <span className={`mono ${className}`}>
       {countsProblems ? (
         <b className={css.problems}>
-          <TriangleAlert size={13} strokeWidth={1.75} aria-hidden="true" />
+          <TriangleAlert size={13} />
           {text}
         </b>
       ) : (

@@ -25,7 +25,7 @@ export function PreferencesMenu() {
     <>
       <Button aria-label={label} title={label} data-testid="preferences" {...button}>
         {name ? initialsOf(name) : null}
-        <EllipsisVertical size={15} strokeWidth={1.75} aria-hidden="true" />
+        <EllipsisVertical size={15} />
       </Button>
       {popup && (
         <Popup {...popup} label={label} className={css.menu}>

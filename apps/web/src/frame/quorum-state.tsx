@@ -2,8 +2,7 @@ import { TriangleAlert } from 'lucide-react';
 import { useTranslate } from '../shared/i18n/language.ts';
 import { areVotersDisputed } from '../shared/member/appearance.ts';
 import { verdictSentence } from '../shared/member/verdict.ts';
-import { useStore } from '../shared/store.ts';
-import { isWhole, live, showsNoQuorum } from '../shared/stores/live.ts';
+import { isWhole, showsNoQuorum, useLive } from '../shared/stores/live.ts';
 import { useShorten } from '../shared/stores/member-names.ts';
 import { Glyph } from '../shared/ui/glyph.tsx';
 import css from './shell.module.css';
@@ -12,8 +11,8 @@ import css from './shell.module.css';
 export function QuorumState() {
   const t = useTranslate();
   const shorten = useShorten();
-  const standing = useStore(live, (now) => now.ensemble?.standing);
-  const isLive = useStore(live, (now) => now.link.state === 'live');
+  const standing = useLive((now) => now.ensemble?.standing);
+  const isLive = useLive((now) => now.link.state === 'live');
   const verdict = standing?.verdict ?? { kind: 'unknown' };
   const isDisputed = standing !== undefined && areVotersDisputed(standing);
   const sentence = verdictSentence(verdict, t, isDisputed);
@@ -22,7 +21,7 @@ export function QuorumState() {
   const tone = showsNoQuorum(verdict) || verdict.kind === 'split' ? 'down' : 'warn';
   return (
     <p className={css.quorum} title={sentence} data-tone={isAmiss ? tone : undefined}>
-      {isAmiss ? <TriangleAlert size={14} strokeWidth={1.75} aria-hidden="true" /> : null}
+      {isAmiss ? <TriangleAlert size={14} /> : null}
       {isLive && !isAmiss && verdict.kind === 'led' ? <Glyph kind="leader" size={14} /> : null}
       <span data-testid="verdict" data-kind={verdict.kind}>
         {shorten(isKnown && !isLive ? t('verdict.stale', { sentence }) : sentence)}

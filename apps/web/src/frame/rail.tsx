@@ -6,8 +6,6 @@ import { PageGroups } from './page-groups.tsx';
 import { MENU } from './pages.ts';
 import css from './rail.module.css';
 
-const ICON = { size: 16, strokeWidth: 1.75, 'aria-hidden': true } as const;
-
 const railWidth = keptChoice('vivarium.rail', ['wide', 'narrow']);
 
 /** Navigation sidebar. It can be collapsed to icons; the browser remembers that choice. */
@@ -25,7 +23,7 @@ export function Rail() {
         title={t(isNarrow ? 'rail.wide' : 'rail.narrow')}
         onClick={() => railWidth.set(isNarrow ? 'wide' : 'narrow')}
       >
-        {isNarrow ? <PanelLeftOpen {...ICON} /> : <PanelLeftClose {...ICON} />}
+        {isNarrow ? <PanelLeftOpen size={16} /> : <PanelLeftClose size={16} />}
       </button>
     </nav>
   );

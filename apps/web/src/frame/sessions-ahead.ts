@@ -3,8 +3,7 @@ import { useRouter } from '@tanstack/react-router';
 import { MANY_SESSIONS } from '@vivarium/contract';
 import { useEffect } from 'react';
 import { sessionsAheadQuery } from '../shared/api/sessions.ts';
-import { useStore } from '../shared/store.ts';
-import { type Live, live } from '../shared/stores/live.ts';
+import { type Live, useLive } from '../shared/stores/live.ts';
 import { here } from '../shared/wire/address.ts';
 
 /** Counts connections, because every status poll reports them. The number of sessions needs `mntr`. */
@@ -14,7 +13,7 @@ const hasManyClients = ({ ensemble }: Live): boolean =>
 /** Keeps the code and the data of the Sessions page ready if there are many sessions. */
 export function useSessionsAhead(): void {
   const router = useRouter();
-  const enabled = useStore(live, hasManyClients);
+  const enabled = useLive(hasManyClients);
   useQuery({ ...sessionsAheadQuery, enabled, notifyOnChangeProps: [] });
   useEffect(() => {
     if (enabled) void router.preloadRoute({ to: '/c/$conn/sessions', params: { conn: here } });

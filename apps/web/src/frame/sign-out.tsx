@@ -7,7 +7,7 @@ import { useSubmit } from '../shared/api/use-submit.ts';
 import { useGuardTexts } from '../shared/guard/en.ts';
 import { formatStamp } from '../shared/i18n/format.ts';
 import { Button } from '../shared/ui/button.tsx';
-import { Dialog, dialogCss } from '../shared/ui/dialog.tsx';
+import { Dialog, DialogActions, dialogCss } from '../shared/ui/dialog.tsx';
 import { FaultNote } from '../shared/ui/fault-note.tsx';
 import { base } from '../shared/wire/address.ts';
 import { forgetKey } from '../shared/wire/key.ts';
@@ -27,7 +27,7 @@ export function SignOut() {
   return (
     <>
       <Button onClick={() => setOpen(true)}>
-        <LogOut size={15} strokeWidth={1.75} aria-hidden="true" />
+        <LogOut size={15} />
         <span className="cut">{name === null ? t('signOut') : `${name}: ${t('signOut')}`}</span>
       </Button>
       {isOpen ? (
@@ -36,12 +36,11 @@ export function SignOut() {
             {me === undefined || name === null ? t('signOut.note') : sinceOf(me, t)}
           </p>
           {fault === null || isSignedOut(fault) ? null : <FaultNote fault={fault} />}
-          <div className={dialogCss.actions}>
-            <Button onClick={() => setOpen(false)}>{t('signOut.stay')}</Button>
+          <DialogActions onCancel={() => setOpen(false)}>
             <Button look="primary" onClick={() => void signOut()}>
               {t('signOut')}
             </Button>
-          </div>
+          </DialogActions>
         </Dialog>
       ) : null}
     </>

@@ -4,9 +4,8 @@ import { useEffect, useState } from 'react';
 import { outageText } from '../shared/failover/outage-text.ts';
 import { useTranslate } from '../shared/i18n/language.ts';
 import { verdictSentence } from '../shared/member/verdict.ts';
-import { useStore } from '../shared/store.ts';
 import { useOfNow } from '../shared/stores/clock.ts';
-import { live, showsNoQuorum, urgentCountOf } from '../shared/stores/live.ts';
+import { showsNoQuorum, urgentCountOf, useLive } from '../shared/stores/live.ts';
 import css from '../shared/ui/banner.module.css';
 import { base, here } from '../shared/wire/address.ts';
 import noQuorumIcon from './favicon-no-quorum.svg';
@@ -22,9 +21,9 @@ const TOLD_MS = 12_000;
  */
 export function useStandingSigns(): string {
   const t = useTranslate();
-  const verdict = useStore(live, (now) => now.ensemble?.standing.verdict);
+  const verdict = useLive((now) => now.ensemble?.standing.verdict);
   const isLost = showsNoQuorum(verdict);
-  const isUrgent = useStore(live, (now) => urgentCountOf(now) > 0);
+  const isUrgent = useLive((now) => urgentCountOf(now) > 0);
   useIcon(isLost, isUrgent);
   useLeaderNews(verdict);
   return verdict === undefined ? '' : verdictSentence(verdict, t);
@@ -41,14 +40,14 @@ export function useIcon(isLost: boolean, isUrgent: boolean): void {
 /** After an outage, shows how long writes were unavailable and links to the failover recording. */
 export function GapNote() {
   const t = useTranslate();
-  const last = useStore(live, (now) => now.ensemble?.failovers.at(-1));
+  const last = useLive((now) => now.ensemble?.failovers.at(-1));
   const endedMs = (last?.gapSinceMs ?? -Infinity) + (last?.gapMs ?? -Infinity);
-  const isRecent = useOfNow((nowMs) => nowMs + live.get().skewMs - endedMs <= TOLD_MS);
+  const isRecent = useOfNow((nowMs) => nowMs - endedMs <= TOLD_MS);
   const [dismissed, setDismissed] = useState<number | null>(null);
   if (last === undefined || !isRecent || last.id === dismissed || last.cause.kind === 'started') return null;
   return (
     <div className={css.note} data-testid="gap-note">
-      <CircleCheck size={16} strokeWidth={1.75} aria-hidden="true" />
+      <CircleCheck size={16} />
       <span>{t('gap.over', { took: outageText(last, t) ?? '' })}</span>
       <Link
         to="/c/$conn/failover/$id"

@@ -15,7 +15,7 @@ export function VersionNote() {
   if (!isShown) return null;
   return (
     <div className={css.note} role="status" data-testid="version-note">
-      <RefreshCw size={16} strokeWidth={1.75} aria-hidden="true" />
+      <RefreshCw size={16} />
       <span>{t('version.newer')}</span>
       <Button onClick={() => location.reload()}>{t('link.reload')}</Button>
     </div>

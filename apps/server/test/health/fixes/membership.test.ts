@@ -50,7 +50,10 @@ it('does not stop the only voter', () => {
 });
 
 it('leaves no spare voter while one of three is replaced', () => {
-  expect(planOf(3, 3, true, AT)).toMatchObject({ isBlocked: false, margins: { during: 0, after: 1, voters: 3 } });
+  expect(planOf(3, 3, true, AT)).toMatchObject({
+    isBlocked: false,
+    margins: { during: 0, after: 1, voters: 3 },
+  });
 });
 
 it('counts the vote of a removed server until it is stopped', () => {

@@ -189,7 +189,10 @@ function expectSoundAdvice(
 /** Returns the steps that move the first member to a new machine. */
 function stepsOfReplacement(ensemble: ModelEnsemble, { withheld }: View, planner: Planner): FixStep[] {
   const { situation } = examine(ensemble, withheld);
-  const { steps } = planner.planMembership({ server: 1, leaves: true, joinsAt: '10.0.0.1:2889:3889' }, situation);
+  const { steps } = planner.planMembership(
+    { server: 1, leaves: true, joinsAt: '10.0.0.1:2889:3889' },
+    situation,
+  );
   if (acts({ steps })) {
     assert.ok(!withheld.includes('identity'), 'stops a server that it cannot name');
     assert.ok(

@@ -18,8 +18,6 @@ import css from './demo-button.module.css';
 
 const DemoMenu = lazyPart(async () => (await import('./demo-menu.tsx')).DemoMenu);
 
-const ICON = { size: 14, strokeWidth: 1.75, 'aria-hidden': true } as const;
-
 /** Subscribes to the state of the demo and adds its commands to the command palette. */
 export function useDemo(): void {
   useDemoFeed();
@@ -51,7 +49,7 @@ export function DemoButton() {
           title={dt(isPaused ? 'resume' : 'pause')}
           onClick={() => void pauseDemo(!isPaused)}
         >
-          <Icon {...ICON} />
+          <Icon size={14} />
           <span className={css.words}>{dt(isPaused ? 'resume' : 'pause')}</span>
         </button>
         <button
@@ -61,7 +59,7 @@ export function DemoButton() {
           title={dt('menu')}
           {...button}
         >
-          <ChevronDown {...ICON} />
+          <ChevronDown size={14} />
         </button>
       </span>
       {popup && (

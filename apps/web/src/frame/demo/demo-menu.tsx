@@ -1,4 +1,3 @@
-import { Link } from '@tanstack/react-router';
 import type { DemoActorView, DemoView } from '@vivarium/contract';
 import { Trash2 } from 'lucide-react';
 import { useState } from 'react';
@@ -8,10 +7,10 @@ import { type DemoTranslate, useDemoTexts } from '../../shared/demo/en.ts';
 import { useTranslate } from '../../shared/i18n/language.ts';
 import { visible } from '../../shared/path.ts';
 import { Button } from '../../shared/ui/button.tsx';
-import { Dialog, dialogCss } from '../../shared/ui/dialog.tsx';
+import { Dialog, DialogActions, dialogCss } from '../../shared/ui/dialog.tsx';
 import { IntentButton } from '../../shared/ui/intent-button.tsx';
 import { say } from '../../shared/ui/toast.ts';
-import { here } from '../../shared/wire/address.ts';
+import { ZnodeLink } from '../../shared/ui/znode-link.tsx';
 import css from './demo-menu.module.css';
 
 export interface DemoMenuProps {
@@ -41,7 +40,7 @@ export function DemoMenu({ view, onClose }: DemoMenuProps) {
       <div className={css.foot}>
         {isIdle ? <Button onClick={() => void startDemo()}>{dt('start')}</Button> : null}
         <Button look="danger" onClick={() => setAsking(true)}>
-          <Trash2 size={14} strokeWidth={1.75} aria-hidden="true" />
+          <Trash2 size={14} />
           {dt('remove')}
         </Button>
       </div>
@@ -74,16 +73,9 @@ function Actor({ actor, dt, onLeave }: ActorProps) {
       <span className={css.name}>{name}</span>
       <span className={css.roots}>
         {roots.map((root) => (
-          <Link
-            key={root}
-            to="/c/$conn/tree"
-            params={{ conn: here }}
-            search={{ path: root }}
-            className="mono"
-            onClick={onLeave}
-          >
+          <ZnodeLink key={root} path={root} className="mono" onClick={onLeave}>
             {visible(root)}
-          </Link>
+          </ZnodeLink>
         ))}
       </span>
       <span className={`label ${css.says}`}>
@@ -170,10 +162,9 @@ function Remove({ view, dt, onClose, onDone }: RemoveProps) {
         {t('between.sentences')}
         {dt('remove.again')}
       </p>
-      <div className={dialogCss.actions}>
-        <Button onClick={onClose}>{dt('remove.keep')}</Button>
+      <DialogActions onCancel={onClose}>
         <IntentButton onClick={() => void remove()}>{dt('remove.submit')}</IntentButton>
-      </div>
+      </DialogActions>
     </Dialog>
   );
 }

@@ -3,8 +3,7 @@ import { FileWarning } from 'lucide-react';
 import { useState } from 'react';
 import { lastingStorage } from '../../shared/browser-storage.ts';
 import { formatStamp } from '../../shared/i18n/format.ts';
-import { useStore } from '../../shared/store.ts';
-import { live } from '../../shared/stores/live.ts';
+import { useLive } from '../../shared/stores/live.ts';
 import banner from '../../shared/ui/banner.module.css';
 import { Button } from '../../shared/ui/button.tsx';
 import { useFileProblemTexts } from './en.ts';
@@ -19,9 +18,7 @@ const keyOf = ({ file, atMs }: FileProblem): string => `${atMs} ${file}`;
 export function FileProblems() {
   const t = useFileProblemTexts();
   const [dismissed, setDismissed] = useState(readDismissed);
-  const problems = useStore(live, (now) => now.fileProblems).filter(
-    (each) => !dismissed.includes(keyOf(each)),
-  );
+  const problems = useLive((now) => now.fileProblems).filter((each) => !dismissed.includes(keyOf(each)));
   if (problems.length === 0) return null;
   const dismiss = (): void => {
     const keys = [...dismissed, ...problems.map(keyOf)].slice(-DISMISSED_MAX);
@@ -31,7 +28,7 @@ export function FileProblems() {
   return (
     <section className={banner.banner} aria-labelledby="file-problems" data-testid="file-problems">
       <div className={banner.line}>
-        <FileWarning size={16} strokeWidth={1.75} aria-hidden="true" />
+        <FileWarning size={16} />
         <strong id="file-problems" role="alert" className={css.title}>
           {t('title', { n: problems.length })}
         </strong>

@@ -20,8 +20,6 @@ import css from './files-frame.module.css';
 import { FilesTimeline } from './files-timeline.tsx';
 import { WithActivity, WithTree } from './read-part.tsx';
 
-const ICON = { size: 15, strokeWidth: 1.75, 'aria-hidden': true } as const;
-
 /** Layout around the pages of `vivarium open`, which show files and no running ensemble. */
 export function FilesFrame() {
   const t = useFilesFrameTexts();
@@ -34,7 +32,7 @@ export function FilesFrame() {
         <>
           <Copies />
           <span className={css.chip} title={t('readOnly.why')}>
-            <Lock {...ICON} />
+            <Lock size={15} />
             {t('readOnly')}
           </span>
           <Path />
@@ -79,7 +77,7 @@ function Copies() {
   const copies = useQuery(openedCopyQuery(null)).data?.copies ?? [];
   const face = (
     <>
-      <FolderOpen {...ICON} />
+      <FolderOpen size={15} />
       <span className={`cut ${css.name}`}>{here}</span>
     </>
   );
@@ -90,7 +88,7 @@ function Copies() {
       face={
         <>
           {face}
-          <ChevronDown {...ICON} />
+          <ChevronDown size={15} />
         </>
       }
       items={copies.map(({ name }) => ({

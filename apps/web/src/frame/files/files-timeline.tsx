@@ -48,7 +48,7 @@ export function FilesTimeline() {
       </div>
       <div className={barCss.now}>
         <span className={`label ${barCss.detail}`}>{t('timeline.last')}</span>
-        <span className="mono">{logs === null ? '—' : formatTime(logs.toMs, language)}</span>
+        <span className="mono">{logs === null ? '—' : formatTime(logs.toMs)}</span>
         <span className={`label ${barCss.detail}`}>
           {logs === null ? '' : formatDate(logs.toMs, language)}
         </span>

@@ -2,19 +2,19 @@ import { useQuery } from '@tanstack/react-query';
 import { Link } from '@tanstack/react-router';
 import type { OpenedCopyView } from '@vivarium/contract';
 import { FolderOpen, TriangleAlert } from 'lucide-react';
-import { type FormEvent, type ReactNode, useMemo } from 'react';
+import { type ReactNode, useMemo } from 'react';
 import { openedCopyQuery } from '../../shared/api/opened-copy.ts';
 import { formatBytes, formatStamp, formatTime } from '../../shared/i18n/format.ts';
 import { useLanguage, useTranslate } from '../../shared/i18n/language.ts';
 import pastCss from '../../shared/past/past.module.css';
 import { formatDate } from '../../shared/past/past-day.ts';
 import { PastView } from '../../shared/past/past-view.tsx';
-import { FaultNote } from '../../shared/ui/fault-note.tsx';
+import { ErrorNote } from '../../shared/ui/fault-note.tsx';
+import { Form } from '../../shared/ui/form.tsx';
 import { say } from '../../shared/ui/toast.ts';
 import { useAt, useTravel } from '../../shared/url/moment-search.ts';
 import { PastContext } from '../../shared/url/past-moment.ts';
 import { here } from '../../shared/wire/address.ts';
-import { faultOf } from '../../shared/wire/fault.ts';
 import { useFilesFrameTexts } from './en.ts';
 import css from './files-frame.module.css';
 import { typedMoment } from './typed-moment.ts';
@@ -81,7 +81,7 @@ function Unread({ part, copy, error }: UnreadProps) {
       <Band title={title} />
       <div className={css.wait} data-testid="reading-files">
         {error !== null ? (
-          <FaultNote fault={faultOf(error)} />
+          <ErrorNote error={error} />
         ) : failure !== null ? (
           <p role="alert">{t('failed', { name: here, why: failure })}</p>
         ) : done === 0 ? null : part === 'tree' ? (
@@ -104,7 +104,7 @@ function Band({ title, children }: { readonly title: string; readonly children?:
   const t = useFilesFrameTexts();
   return (
     <section aria-label={t('region')} className={pastCss.band} data-testid="files-band">
-      <FolderOpen size={20} strokeWidth={1.75} aria-hidden="true" />
+      <FolderOpen size={20} />
       <h1 className={css.title}>{title}</h1>
       {children}
     </section>
@@ -121,9 +121,8 @@ function LastBand({ last, hasLogs }: { readonly last: LastTree; readonly hasLogs
     ...(skipped === null ? [] : [t('skipped', { file: skipped })]),
     ...(isExact ? [] : [t('fuzzy')]),
   ];
-  const go = (event: FormEvent<HTMLFormElement>): void => {
-    event.preventDefault();
-    const at = typedMoment(String(new FormData(event.currentTarget).get('at')), atMs ?? Date.now());
+  const go = (fields: FormData): void => {
+    const at = typedMoment(String(fields.get('at')), atMs ?? Date.now());
     if (at === null) say(t('goTo.wrong'));
     else travel(at);
   };
@@ -132,7 +131,7 @@ function LastBand({ last, hasLogs }: { readonly last: LastTree; readonly hasLogs
       ? t('last.snapshot', { name: here, zxid })
       : t((damage ?? skipped) === null ? 'last' : 'last.good', {
           name: here,
-          time: formatTime(atMs, language),
+          time: formatTime(atMs),
         });
   return (
     <>
@@ -143,7 +142,7 @@ function LastBand({ last, hasLogs }: { readonly last: LastTree; readonly hasLogs
           </span>
         )}
         {hasLogs ? (
-          <form className={pastCss.acts} onSubmit={go}>
+          <Form className={pastCss.acts} onSubmit={go}>
             <input
               name="at"
               className={css.at}
@@ -151,12 +150,12 @@ function LastBand({ last, hasLogs }: { readonly last: LastTree; readonly hasLogs
               placeholder={t('goTo')}
               autoComplete="off"
             />
-          </form>
+          </Form>
         ) : null}
       </Band>
       {notes.length === 0 ? null : (
         <p className={css.note} data-testid="files-note">
-          <TriangleAlert size={16} strokeWidth={1.75} aria-hidden="true" />
+          <TriangleAlert size={16} />
           <span>
             {`${notes.join(' ')} `}
             <Link to="/c/$conn/files" params={{ conn: here }}>

@@ -1,8 +1,7 @@
 import { Settings as SettingsIcon } from 'lucide-react';
 import { useState } from 'react';
 import { useTranslate } from '../../shared/i18n/language.ts';
-import { Button } from '../../shared/ui/button.tsx';
-import { Dialog, dialogCss } from '../../shared/ui/dialog.tsx';
+import { Dialog, DialogActions } from '../../shared/ui/dialog.tsx';
 import moreCss from '../phone/more-pages.module.css';
 import css from '../phone/phone-tabs.module.css';
 import { Preferences } from '../preferences.tsx';
@@ -24,9 +23,7 @@ export function HomeTabs() {
           <div className={moreCss.settings}>
             <Preferences />
           </div>
-          <div className={dialogCss.actions}>
-            <Button onClick={() => setOpen(false)}>{t('action.close')}</Button>
-          </div>
+          <DialogActions onClose={() => setOpen(false)} />
         </Dialog>
       ) : null}
     </nav>

@@ -4,7 +4,7 @@ import { shortText, sinceWhen } from '../../shared/ensembles/card-sentence.ts';
 import { useEnsemblesTexts } from '../../shared/ensembles/en.ts';
 import { needsAttention, useEnsembles, useHours } from '../../shared/ensembles/use-ensembles.ts';
 import { formatTime } from '../../shared/i18n/format.ts';
-import { useLanguage, useTranslate } from '../../shared/i18n/language.ts';
+import { useTranslate } from '../../shared/i18n/language.ts';
 import { count } from '../../shared/i18n/plural.ts';
 import { useNowMs } from '../../shared/stores/clock.ts';
 import { pageAddress } from '../../shared/wire/address.ts';
@@ -27,7 +27,6 @@ interface Mark {
 export function HomeTimeline() {
   const t = useTranslate();
   const et = useEnsemblesTexts();
-  const language = useLanguage();
   const { data, isError, dataUpdatedAt } = useEnsembles();
   const hours = useHours();
   const clockMs = useNowMs();
@@ -70,7 +69,7 @@ export function HomeTimeline() {
       </div>
       <div className={barCss.side}>
         <span className={`label ${barCss.detail}`}>{t('timeline.now')}</span>
-        <span className="mono">{formatTime(nowMs, language)}</span>
+        <span className="mono">{formatTime(nowMs)}</span>
         <span className={`mono ${css.link}`} data-lost={isError}>
           {isError ? et('lost') : t('link.live')}
         </span>

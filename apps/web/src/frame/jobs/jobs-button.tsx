@@ -1,7 +1,6 @@
 import { ListChecks } from 'lucide-react';
 import { useTranslate } from '../../shared/i18n/language.ts';
-import { useStore } from '../../shared/store.ts';
-import { live } from '../../shared/stores/live.ts';
+import { useLive } from '../../shared/stores/live.ts';
 import { Button } from '../../shared/ui/button.tsx';
 import { lazyPart } from '../../shared/ui/lazy-part.tsx';
 import { Part } from '../../shared/ui/part.tsx';
@@ -13,7 +12,7 @@ const JobsMenu = lazyPart(async () => (await import('./jobs-menu.tsx')).JobsMenu
 /** Button in the top bar that counts the unfinished jobs, and opens the list of the latest ones. */
 export function JobsButton() {
   const t = useTranslate();
-  const open = useStore(live, (now) => now.jobs).filter(({ endedAtMs }) => endedAtMs === null);
+  const open = useLive((now) => now.jobs).filter(({ endedAtMs }) => endedAtMs === null);
   const { button, popup } = usePopup();
   const [only] = open.length === 1 ? open : [];
   return (
@@ -25,7 +24,7 @@ export function JobsButton() {
         title={`${t('nav.jobs')} (G J)`}
         {...button}
       >
-        <ListChecks size={14} strokeWidth={1.75} aria-hidden="true" />
+        <ListChecks size={14} />
         <span className={css.words}>{t('nav.jobs')}</span>
         {open.length > 0 ? <b className="mono">{open.length}</b> : null}
         {only?.state === 'running' && only.total ? (

@@ -6,9 +6,8 @@ import { useTranslate } from '../../shared/i18n/language.ts';
 import { useJobTexts } from '../../shared/jobs/en.ts';
 import { JobProgress } from '../../shared/jobs/job-progress.tsx';
 import { isHeld, jobsHeading, jobTitle, stateKey } from '../../shared/jobs/job-words.ts';
-import { useStore } from '../../shared/store.ts';
-import { useNowMs } from '../../shared/stores/clock.ts';
-import { live } from '../../shared/stores/live.ts';
+import { useServerNowMs } from '../../shared/stores/clock.ts';
+import { useLive } from '../../shared/stores/live.ts';
 import { here } from '../../shared/wire/address.ts';
 import css from './jobs-menu.module.css';
 
@@ -18,8 +17,8 @@ const ENDED_MAX = 4;
 export function JobsMenu({ onClose }: { readonly onClose: () => void }) {
   const t = useTranslate();
   const jt = useJobTexts();
-  const jobs = useStore(live, (now) => now.jobs);
-  const isKnown = useStore(live, (now) => now.ensemble !== null);
+  const jobs = useLive((now) => now.jobs);
+  const isKnown = useLive((now) => now.ensemble !== null);
   // A job that ends while the list is open keeps its place.
   const [endedBefore] = useState(() =>
     jobs.filter(({ endedAtMs }) => endedAtMs !== null).map(({ id }) => id),
@@ -60,7 +59,7 @@ export function JobsMenu({ onClose }: { readonly onClose: () => void }) {
 function Outcome({ job }: { readonly job: JobView }) {
   const t = useTranslate();
   const jt = useJobTexts();
-  const nowMs = useNowMs() + useStore(live, (now) => now.skewMs);
+  const nowMs = useServerNowMs();
   return (
     <span className={`label ${css.end}`}>
       {jt(stateKey(job))} · {formatAge(nowMs - (job.endedAtMs ?? job.startedAtMs), t)}

@@ -1,7 +1,7 @@
 import { Fragment } from 'react';
 import { useTranslate } from '../../shared/i18n/language.ts';
-import { Button } from '../../shared/ui/button.tsx';
-import { Dialog, dialogCss } from '../../shared/ui/dialog.tsx';
+import { Dialog, DialogActions } from '../../shared/ui/dialog.tsx';
+import { Checkbox } from '../../shared/ui/field.tsx';
 import { chooseLetterKeys, useLetterKeys } from '../../shared/ui/letter-keys.ts';
 import { PAGES } from '../pages.ts';
 import { usePaletteTexts } from './en.ts';
@@ -84,17 +84,10 @@ export function KeysHelp({ onClose }: { readonly onClose: () => void }) {
           </section>
         ))}
       </div>
-      <label className={css.letters}>
-        <input
-          type="checkbox"
-          checked={areLettersOn}
-          onChange={(event) => chooseLetterKeys(event.target.checked)}
-        />
+      <Checkbox className={css.letters} checked={areLettersOn} onCheck={chooseLetterKeys}>
         <span>{pt('keys.letters')}</span>
-      </label>
-      <div className={dialogCss.actions}>
-        <Button onClick={onClose}>{t('action.close')}</Button>
-      </div>
+      </Checkbox>
+      <DialogActions onClose={onClose} />
     </Dialog>
   );
 }

@@ -54,7 +54,7 @@ export function PaletteButton() {
         aria-keyshortcuts="Control+K Meta+K"
         onClick={() => setShown('palette')}
       >
-        <Search size={14} strokeWidth={1.75} aria-hidden="true" />
+        <Search size={14} />
         <span className={css.words}>{t('palette.open')}</span>
         <span className={css.word}>{t('nav.search')}</span>
         <kbd className={css.keys}>Ctrl K</kbd>

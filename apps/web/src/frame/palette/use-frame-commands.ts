@@ -6,9 +6,8 @@ import { controlText, effectOf } from '../../shared/control/effect.ts';
 import { type ControlTranslate, useControlTexts } from '../../shared/control/en.ts';
 import { needsIntent, type SendControls, useSendControls } from '../../shared/control/use-control.ts';
 import { speak, useFaultText, useLanguage, useTranslate } from '../../shared/i18n/language.ts';
-import { useStore } from '../../shared/store.ts';
 import { can } from '../../shared/stores/capabilities.ts';
-import { live } from '../../shared/stores/live.ts';
+import { useLive } from '../../shared/stores/live.ts';
 import { pauseMotion, useMotion } from '../../shared/stores/motion.ts';
 import { useRightBlock } from '../../shared/stores/write-block.ts';
 import { copyText } from '../../shared/ui/copy.ts';
@@ -30,7 +29,7 @@ export function useFrameCommands(onHelp: () => void): readonly Command[] {
   const block = useRightBlock('operate');
   const language = useLanguage();
   const navigate = useNavigate();
-  const ensemble = useStore(live, (now) => now.ensemble);
+  const ensemble = useLive((now) => now.ensemble);
   const { isPaused, isReduced } = useMotion();
   return useMemo(() => {
     const pages = (isHome ? [] : PAGES).map((page) => ({
@@ -71,7 +70,7 @@ export function useFrameCommands(onHelp: () => void): readonly Command[] {
       {
         id: 'link',
         text: pt('copyLink'),
-        run: async () => say((await copyText(location.href)) ? pt('linkCopied') : t('path.copyFailed')),
+        run: () => copyText(location.href, pt('linkCopied')),
       },
       {
         id: 'manual',

@@ -1,8 +1,7 @@
 import type { MouseEvent } from 'react';
 import { useTranslate } from '../../shared/i18n/language.ts';
 import { sourceHas } from '../../shared/source.ts';
-import { Button } from '../../shared/ui/button.tsx';
-import { Dialog, dialogCss } from '../../shared/ui/dialog.tsx';
+import { Dialog, DialogActions } from '../../shared/ui/dialog.tsx';
 import { DemoButton } from '../demo/demo-button.tsx';
 import { HomePages } from '../home/home-pages.tsx';
 import { PageGroups } from '../page-groups.tsx';
@@ -32,9 +31,7 @@ export function MorePages({ onClose }: { readonly onClose: () => void }) {
         {sourceHas('writes') ? <DemoButton /> : null}
         <Preferences />
       </div>
-      <div className={dialogCss.actions}>
-        <Button onClick={onClose}>{t('action.close')}</Button>
-      </div>
+      <DialogActions onClose={onClose} />
     </Dialog>
   );
 }

@@ -10,7 +10,6 @@ import css from './phone-tabs.module.css';
 
 const MorePages = lazyPart(async () => (await import('./more-pages.tsx')).MorePages);
 
-const ICON = { size: 20, strokeWidth: 1.75, 'aria-hidden': true } as const;
 const TABS = MENU.filter(({ isOnPhone }) => isOnPhone);
 const LOOK = { entry: css.tab, count: css.count };
 
@@ -34,7 +33,7 @@ export function PhoneTabs() {
         data-current={isElsewhere}
         onClick={() => setOpenOn(address)}
       >
-        <Menu {...ICON} />
+        <Menu size={20} />
         <span>{t('nav.more')}</span>
       </button>
       <Part fallback={null}>{openOn === address ? <MorePages onClose={() => setOpenOn(null)} /> : null}</Part>

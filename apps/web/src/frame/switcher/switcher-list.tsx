@@ -8,15 +8,12 @@ import { StateIcon } from '../../shared/ensembles/state-icon.tsx';
 import { Tag } from '../../shared/ensembles/tag.tsx';
 import { needsAttention, useEnsembles, worstFirst } from '../../shared/ensembles/use-ensembles.ts';
 import { useTranslate } from '../../shared/i18n/language.ts';
-import { FaultNote } from '../../shared/ui/fault-note.tsx';
+import { ErrorNote } from '../../shared/ui/fault-note.tsx';
 import { useCombobox } from '../../shared/ui/use-combobox.ts';
 import { here, isHome, pageAddress } from '../../shared/wire/address.ts';
-import { faultOf } from '../../shared/wire/fault.ts';
 import { pageAt } from '../pages.ts';
 import { openThere, samePage } from './same-page.ts';
 import css from './switcher.module.css';
-
-const ICON = { size: 15, strokeWidth: 1.75, 'aria-hidden': true } as const;
 
 interface Row {
   readonly id: string;
@@ -65,7 +62,7 @@ export function SwitcherList({ onClose }: { readonly onClose: () => void }) {
   return (
     <>
       <label className={css.find}>
-        <Search {...ICON} />
+        <Search size={15} />
         <input
           // biome-ignore lint/a11y/noAutofocus: the list was opened to choose from it.
           autoFocus
@@ -75,7 +72,7 @@ export function SwitcherList({ onClose }: { readonly onClose: () => void }) {
           value={typed}
         />
       </label>
-      {error === null ? null : <FaultNote fault={faultOf(error)} />}
+      <ErrorNote error={error} />
       <div {...box.list} role="listbox" aria-label={et('all')} className={css.rows}>
         {rows.map((row, index) => {
           const { card } = row;
@@ -101,7 +98,7 @@ export function SwitcherList({ onClose }: { readonly onClose: () => void }) {
               >
                 {card === null ? (
                   <>
-                    {row.id === 'all' ? <Layers {...ICON} /> : <Plus {...ICON} />}
+                    {row.id === 'all' ? <Layers size={15} /> : <Plus size={15} />}
                     <span className={css.name}>{et(row.id === 'all' ? 'all' : 'add')}</span>
                     {row.id === 'all' && bad > 0 ? (
                       <span className={css.note}>{et('attentionCount', { n: bad })}</span>

@@ -5,8 +5,7 @@ import { useEffect } from 'react';
 import { noteOpened } from '../../shared/ensembles/last-opened.ts';
 import { Tag } from '../../shared/ensembles/tag.tsx';
 import { useTranslate } from '../../shared/i18n/language.ts';
-import { useStore } from '../../shared/store.ts';
-import { type Live, live } from '../../shared/stores/live.ts';
+import { type Live, useLive } from '../../shared/stores/live.ts';
 import { useLabel } from '../../shared/stores/use-label.ts';
 import { Button } from '../../shared/ui/button.tsx';
 import { lazyPart } from '../../shared/ui/lazy-part.tsx';
@@ -21,9 +20,9 @@ const SwitcherList = lazyPart(async () => (await import('./switcher-list.tsx')).
 export function Switcher() {
   const t = useTranslate();
   const label = useLabel();
-  const tag = useStore(live, (now) => now.guard?.tag ?? null);
-  const link = useStore(live, (now) => now.link.state);
-  const sight = useStore(live, sightOf);
+  const tag = useLive((now) => now.guard?.tag ?? null);
+  const link = useLive((now) => now.link.state);
+  const sight = useLive(sightOf);
   const { button, popup } = usePopup();
   const address = useLocation({ select: ({ href }) => href });
   useEffect(() => {
@@ -34,16 +33,12 @@ export function Switcher() {
   return (
     <div className={css.switcher}>
       <Button className={css.chip} data-link={isHome ? undefined : link} {...button}>
-        {isHome ? (
-          <Layers size={14} strokeWidth={1.75} aria-hidden="true" />
-        ) : (
-          <span className={css.dot} data-sight={sight} aria-hidden="true" />
-        )}
+        {isHome ? <Layers size={14} /> : <span className={css.dot} data-sight={sight} aria-hidden="true" />}
         {isHome || tag === null ? null : <Tag tag={tag} />}
         <span className="cut">
           {titleOf(label, tag) ?? t(isHome || link === 'refused' ? 'nav.ensembles' : 'link.connecting')}
         </span>
-        <ChevronDown size={14} strokeWidth={1.75} aria-hidden="true" />
+        <ChevronDown size={14} />
       </Button>
       {popup && (
         <Popup {...popup} label={t('nav.ensembles')} className={css.list}>

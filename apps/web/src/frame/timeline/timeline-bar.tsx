@@ -3,12 +3,11 @@ import type { EnsembleView } from '@vivarium/contract';
 import { isVague } from '@vivarium/timeline';
 import { useMemo } from 'react';
 import { formatSpan, formatTime } from '../../shared/i18n/format.ts';
-import { useLanguage, useTranslate } from '../../shared/i18n/language.ts';
+import { useTranslate } from '../../shared/i18n/language.ts';
 import { pollCommands } from '../../shared/i18n/poll-commands.ts';
-import { useStore } from '../../shared/store.ts';
 import { useOfNow } from '../../shared/stores/clock.ts';
 import { useIsKeeper } from '../../shared/stores/keeper.ts';
-import { live } from '../../shared/stores/live.ts';
+import { live, useLive } from '../../shared/stores/live.ts';
 import { useSize } from '../../shared/ui/use-size.ts';
 import { here } from '../../shared/wire/address.ts';
 import { FaultClock } from './fault-clock.tsx';
@@ -42,17 +41,15 @@ const UNMEASURED = { width: Number.POSITIVE_INFINITY, height: 0 };
  */
 export function TimelineBar() {
   const t = useTranslate();
-  const language = useLanguage();
   // Redraw only once a second, even if new timeline bars arrive faster, because a redraw repaints the whole width.
   const buckets = useOfNow(() => live.get().txnBuckets);
-  const failovers = useStore(live, (now) => now.ensemble?.failovers ?? NO_FAILOVERS);
-  const gapSinceMs = useStore(live, (now) => now.ensemble?.standing.gapSinceMs ?? null);
+  const failovers = useLive((now) => now.ensemble?.failovers ?? NO_FAILOVERS);
+  const gapSinceMs = useLive((now) => now.ensemble?.standing.gapSinceMs ?? null);
   const isKeeper = useIsKeeper();
-  const poll = useStore(live, (now) => now.ensemble?.poll);
-  const skewMs = useStore(live, (now) => now.skewMs);
-  const link = useStore(live, (now) => now.link.state);
+  const poll = useLive((now) => now.ensemble?.poll);
+  const link = useLive((now) => now.link.state);
   // Seconds would make the browser draw a frame each second on a page where nothing else changes.
-  const time = useOfNow((nowMs) => formatTime(nowMs + skewMs, language).slice(0, -':SS'.length));
+  const time = useOfNow((nowMs) => formatTime(nowMs, 'minutes'));
   const faults = useMemo(() => faultsOf(failovers, gapSinceMs), [failovers, gapSinceMs]);
   const [field, { width: seenPx }] = useSize<HTMLDivElement>(UNMEASURED);
   const shape = useMemo(() => timelineShape(buckets, faults, seenPx), [buckets, faults, seenPx]);

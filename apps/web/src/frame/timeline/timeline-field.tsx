@@ -2,7 +2,7 @@ import { Link, useNavigate, useSearch } from '@tanstack/react-router';
 import type { TxnBucket } from '@vivarium/contract';
 import { type KeyboardEvent, type PointerEvent, type ReactNode, type Ref, useRef, useState } from 'react';
 import { formatTime } from '../../shared/i18n/format.ts';
-import { type Language, type Translate, useLanguage, useTranslate } from '../../shared/i18n/language.ts';
+import { type Translate, useTranslate } from '../../shared/i18n/language.ts';
 import { useIsPhone } from '../../shared/ui/use-is-phone.ts';
 import { searchOfTime } from '../../shared/url/activity-search.ts';
 import { here } from '../../shared/wire/address.ts';
@@ -38,7 +38,6 @@ export interface TimelineFieldProps {
  */
 export function TimelineField({ box, buckets, children, faults }: TimelineFieldProps) {
   const t = useTranslate();
-  const language = useLanguage();
   const [range, setRange] = useState<Range | null>(null);
   const [hoverMs, setHoverMs] = useState<number | null>(null);
   const field = useRef<HTMLDivElement>(null);
@@ -82,7 +81,7 @@ export function TimelineField({ box, buckets, children, faults }: TimelineFieldP
     setRange((now) => ({ anchorMs: event.shiftKey && now !== null ? now.anchorMs : atMs, headMs: atMs }));
   };
   const onPage = useBarsOfPage(buckets);
-  const words = pick === null ? '' : pickWords(pick, t, language);
+  const words = pick === null ? '' : pickWords(pick, t);
   return (
     <div ref={box} className={css.field}>
       {onPage === null ? null : (
@@ -169,8 +168,8 @@ function steppedBar(key: string, from: number, bars: number): number | null {
 }
 
 /** Formats the description of the selected bars: `14:02:07 – 14:02:09 · 12 txns · 0x700001a3f – 0x700001a4a`. */
-export function pickWords({ fromMs, toMs, txns, zxids }: Pick, t: Translate, language: Language): string {
-  const [from, to] = [formatTime(fromMs, language), formatTime(toMs, language)];
+export function pickWords({ fromMs, toMs, txns, zxids }: Pick, t: Translate): string {
+  const [from, to] = [formatTime(fromMs), formatTime(toMs)];
   const time = from === to ? to : `${from} – ${to}`;
   if (txns === null) return `${time} · ${t('timeline.noAnswer')}`;
   if (zxids === null) return `${time} · ${t('timeline.noTxn')}`;

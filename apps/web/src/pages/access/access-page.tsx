@@ -1,11 +1,10 @@
 import { useQuery } from '@tanstack/react-query';
 import { useNavigate, useSearch } from '@tanstack/react-router';
 import { accessQuery } from '../../shared/api/access.ts';
-import { FaultNote } from '../../shared/ui/fault-note.tsx';
+import { ErrorNote } from '../../shared/ui/fault-note.tsx';
 import { usePageTitle } from '../../shared/ui/page-title.ts';
 import { Pane } from '../../shared/ui/pane.tsx';
 import { type AccessSearch, validateAccessSearch } from '../../shared/url/access-search.ts';
-import { faultOf } from '../../shared/wire/fault.ts';
 import css from './access.module.css';
 import { AnswerPane } from './answer-pane.tsx';
 import { useAccessTexts } from './en.ts';
@@ -21,7 +20,7 @@ export function AccessPage() {
   usePageTitle(t('title'));
   const ask = (changed: Partial<AccessSearch>): void =>
     void navigate({ to: '/access', search: { ...search, ...changed }, replace: true });
-  if (error !== null) return <FaultNote fault={faultOf(error)} />;
+  if (error !== null) return <ErrorNote error={error} />;
   if (data === undefined) return null;
   if (data.who === null && data.people.length === 0)
     return (

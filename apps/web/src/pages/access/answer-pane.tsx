@@ -7,7 +7,6 @@ import { visible } from '../../shared/path.ts';
 import { Button } from '../../shared/ui/button.tsx';
 import { copyText } from '../../shared/ui/copy.ts';
 import { Pane } from '../../shared/ui/pane.tsx';
-import { say } from '../../shared/ui/toast.ts';
 import type { AccessSearch } from '../../shared/url/access-search.ts';
 import css from './access.module.css';
 import { useAccessTexts } from './en.ts';
@@ -187,7 +186,7 @@ function Helpers({ answer, search, who, on }: HelpersProps) {
   const copy = async (): Promise<void> => {
     const what = t(`do.${search.right ?? 'view'}`);
     const role = tt(`role.${first?.role ?? 'admin'}`);
-    if (await copyText(t('request', { what, on, who, role, url: location.href }))) say(t('copied'));
+    await copyText(t('request', { what, on, who, role, url: location.href }), t('copied'));
   };
   return (
     <section aria-label={t('help')}>
@@ -214,7 +213,7 @@ function Helpers({ answer, search, who, on }: HelpersProps) {
         ))}
       </ul>
       <Button look="primary" onClick={() => void copy()}>
-        <Copy size={14} strokeWidth={1.75} aria-hidden="true" />
+        <Copy size={14} />
         {t('copy')}
       </Button>
     </section>

@@ -23,7 +23,7 @@ export function RightsTable({ rows, asked }: RightsTableProps) {
   const cell = (row: AccessRow, right: Right) => (
     <span data-asked={right === asked.right && row.ensembles.some(({ name }) => name === asked.on)}>
       {!row.rights.includes(right) ? (
-        <Minus className="faint" size={15} strokeWidth={1.75} aria-label={t('refused')} />
+        <Minus className="faint" size={15} aria-label={t('refused')} />
       ) : right === 'edit' && row.below.length > 0 ? (
         <small>{t('below', { paths: row.below.map(visible).join(', ') })}</small>
       ) : (

@@ -29,7 +29,7 @@ export interface ActivityListProps {
  * opens the tree as it was before the entry.
  */
 export function ActivityList({ entries, chosen, areUnfolded, onChoose, onTree }: ActivityListProps) {
-  const { at, language } = useSpeech();
+  const { at } = useSpeech();
   const tt = useTableTexts();
   const folds = useUnfolding(keyOfEntry, areUnfolded);
   const keyBefore = useRef('');
@@ -43,7 +43,7 @@ export function ActivityList({ entries, chosen, areUnfolded, onChoose, onTree }:
     keyBefore.current = key;
   };
   const when = (entry: ActivityEntry): string => {
-    if (entry.kind !== 'fold') return formatTime(timeOf(entry), language);
+    if (entry.kind !== 'fold') return formatTime(timeOf(entry));
     return entry.toMs - entry.fromMs < 1_000 ? '< 1 s' : spanText(entry.toMs - entry.fromMs, at);
   };
   const what = (entry: ActivityEntry) => {

@@ -9,16 +9,14 @@ import { useCan } from '../../shared/stores/capabilities.ts';
 import { useIsKeeper } from '../../shared/stores/keeper.ts';
 import { Button } from '../../shared/ui/button.tsx';
 import { copyText } from '../../shared/ui/copy.ts';
-import { FaultNote } from '../../shared/ui/fault-note.tsx';
+import { ErrorNote } from '../../shared/ui/fault-note.tsx';
 import { ListPage } from '../../shared/ui/list-page.tsx';
 import { usePageTitle } from '../../shared/ui/page-title.ts';
 import { Pane } from '../../shared/ui/pane.tsx';
 import { saveText } from '../../shared/ui/save-file.ts';
 import { SightLink } from '../../shared/ui/sight-link.tsx';
-import { say } from '../../shared/ui/toast.ts';
 import type { ActivitySearch } from '../../shared/url/activity-search.ts';
 import { here } from '../../shared/wire/address.ts';
-import { faultOf } from '../../shared/wire/fault.ts';
 import css from './activity.module.css';
 import { ActivityList } from './activity-list.tsx';
 import { DetailsPane } from './details-pane.tsx';
@@ -36,8 +34,7 @@ export function ActivityPage() {
   const search: ActivitySearch = useSearch({ from: '/c/$conn/activity', shouldThrow: false }) ?? {};
   const navigate = useNavigate({ from: '/c/$conn/activity' });
   const [areUnfolded, setUnfolded] = useState(false);
-  const go: Go = (next) =>
-    void navigate({ search: (now: ActivitySearch) => ({ ...now, ...next }) as ActivitySearch });
+  const go: Go = (next) => void navigate({ search: (now) => ({ ...now, ...next }) });
   const { data: page, error } = useActivity(search);
   const isLive = search.from === undefined;
   const entries = isLive ? (page?.entries.toReversed() ?? []) : (page?.entries ?? []);
@@ -59,7 +56,7 @@ export function ActivityPage() {
       url.searchParams.set('from', String(Math.floor(page.fromMs)));
       url.searchParams.set('to', String(Math.ceil(page.toMs)));
     }
-    if (await copyText(url.href)) say(at('copied'));
+    await copyText(url.href, at('copied'));
   };
   return (
     <>
@@ -77,7 +74,7 @@ export function ActivityPage() {
           end={
             <>
               <Button look="quiet" onClick={() => void copy()}>
-                <Link2 size={14} strokeWidth={1.75} aria-hidden="true" />
+                <Link2 size={14} />
                 <span className="unseen-on-phone">{at('copyLink')}</span>
               </Button>
               <Button
@@ -87,7 +84,7 @@ export function ActivityPage() {
                   saveText('vivarium-activity.json', JSON.stringify(page, null, 2), 'application/json')
                 }
               >
-                <Download size={14} strokeWidth={1.75} aria-hidden="true" />
+                <Download size={14} />
                 <span className="unseen-on-phone">{at('export')}</span>
               </Button>
               <Button look="quiet" aria-pressed={areUnfolded} onClick={() => setUnfolded(!areUnfolded)}>
@@ -105,7 +102,7 @@ export function ActivityPage() {
           ) : null}
           {page?.writesBy === 'tap' && sourceHas('changes') ? <TapBehindNote /> : null}
           {page?.writesBy === 'tap' && !isOnlyChanges ? <p className="note">{at('tap.failed')}</p> : null}
-          {error === null ? null : <FaultNote fault={faultOf(error)} />}
+          <ErrorNote error={error} />
           {page !== undefined && entries.length === 0 ? (
             <p className="note">
               {isFiltered || search.kind !== undefined ? `${at('noMatch')} ` : null}

@@ -181,7 +181,7 @@ function JobFact({ job, at }: { readonly job: string; readonly at: Speech['at'] 
 
 /** Lists the writes that the same session made shortly before `write`. */
 function JustBefore({ write, speech }: { readonly write: ActivityWrite; readonly speech: Speech }) {
-  const { at, language } = speech;
+  const { at } = speech;
   const { atMs } = write;
   const { data } = useQuery(writesBeforeQuery(write));
   // Leave out descendants that were deleted together with this znode; `DeletedBelow` lists them.
@@ -200,7 +200,7 @@ function JustBefore({ write, speech }: { readonly write: ActivityWrite; readonly
           );
           return (
             <li key={each.position}>
-              <time className="mono">{formatTime(each.atMs, language)}</time>
+              <time className="mono">{formatTime(each.atMs)}</time>
               <span>
                 <EntryText line={line} />
               </span>
@@ -219,7 +219,7 @@ interface ActsProps {
 }
 
 function Acts({ entry, speech, onFilter }: ActsProps) {
-  const { at, language } = speech;
+  const { at } = speech;
   const tree = treeBefore(entry);
   const failover =
     entry.kind === 'event' ? entry.failover : entry.kind === 'application' ? entry.zookeeper.failover : null;
@@ -232,8 +232,8 @@ function Acts({ entry, speech, onFilter }: ActsProps) {
           search={tree.search}
           className={buttonLook('primary')}
         >
-          <History size={14} strokeWidth={1.75} aria-hidden="true" />
-          {at('openTree', { time: formatTime(tree.atMs, language) })}
+          <History size={14} />
+          {at('openTree', { time: formatTime(tree.atMs) })}
         </Link>
       )}
       {failover === null ? null : (

@@ -32,7 +32,7 @@ const OPS: Readonly<Record<string, LucideIcon>> = {
 export function EntryIcon({ entry }: { readonly entry: Single }) {
   if (entry.kind === 'event' && entry.facts.what === 'elected') return <Glyph kind="leader" />;
   const [Icon, tone] = signOf(entry);
-  return <Icon size={16} strokeWidth={1.75} className={tone} aria-hidden="true" />;
+  return <Icon size={16} className={tone} />;
 }
 
 function signOf(entry: Single): [LucideIcon, string | undefined] {

@@ -54,7 +54,7 @@ type EventEntry = Extract<ActivityEntry, { kind: 'event' }>;
 type WriteEntry = Extract<ActivityEntry, { kind: 'write' }>;
 
 export function writeLine(entry: WriteEntry, speech: Speech): EntryLine {
-  const { at, language } = speech;
+  const { at } = speech;
   const { write, reason, more, lastAtMs } = entry;
   const { op, path, client, who, removed, unasked } = write;
   const quota = path === null ? null : QUOTA.exec(path);
@@ -71,7 +71,7 @@ export function writeLine(entry: WriteEntry, speech: Speech): EntryLine {
     ...(reason === 'first' && path !== null
       ? [at('why.first', { top: `/${path.split('/')[1] ?? ''}` })]
       : []),
-    ...(more > 0 ? [at('why.more', { n: more, time: formatTime(lastAtMs, language) })] : []),
+    ...(more > 0 ? [at('why.more', { n: more, time: formatTime(lastAtMs) })] : []),
   ];
   return {
     text: quota === null ? writeText(write, at) : at('op.quota'),
@@ -126,13 +126,13 @@ function applicationLine({ name, text, zookeeper }: ApplicationEntry, { at, lang
   };
 }
 
-function alertLine({ alert }: AlertEntry, { at, alerts, language }: Speech): EntryLine {
+function alertLine({ alert }: AlertEntry, { at, alerts }: Speech): EntryLine {
   const text = alertSentence(alert, alerts);
   return {
     text,
     name: '',
     look: 'plain',
-    detail: alert.endedMs === null ? '' : at('alert.began', { time: formatTime(alert.sinceMs, language) }),
+    detail: alert.endedMs === null ? '' : at('alert.began', { time: formatTime(alert.sinceMs) }),
     doer: alert.about ?? at('ensemble'),
     from: at('alert'),
   };

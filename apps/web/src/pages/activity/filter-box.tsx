@@ -1,6 +1,7 @@
 import { ChevronDown } from 'lucide-react';
-import type { FormEvent, ReactNode } from 'react';
+import type { ReactNode } from 'react';
 import { Button } from '../../shared/ui/button.tsx';
+import { Form } from '../../shared/ui/form.tsx';
 import { Popup, usePopup } from '../../shared/ui/popup.tsx';
 import { useActivityTexts } from './en.ts';
 import css from './filters.module.css';
@@ -20,19 +21,18 @@ export interface FilterBoxProps {
 export function FilterBox({ name, value, isSet, onUse, onClear, children }: FilterBoxProps) {
   const at = useActivityTexts();
   const { button, popup } = usePopup();
-  const onSubmit = async (event: FormEvent<HTMLFormElement>) => {
-    event.preventDefault();
-    if (await onUse(new FormData(event.currentTarget))) popup?.onClose();
+  const onSubmit = async (fields: FormData) => {
+    if (await onUse(fields)) popup?.onClose();
   };
   return (
     <div className={css.box}>
       <Button className={isSet ? css.set : undefined} {...button}>
         <span className="soft">{name}</span> {value}
-        <ChevronDown size={12} strokeWidth={1.75} aria-hidden="true" />
+        <ChevronDown size={12} />
       </Button>
       {popup ? (
         <Popup {...popup} label={name}>
-          <form className={css.fields} aria-label={name} onSubmit={(event) => void onSubmit(event)}>
+          <Form className={css.fields} aria-label={name} onSubmit={(fields) => void onSubmit(fields)}>
             {children}
             <div className={css.acts}>
               {isSet ? (
@@ -50,7 +50,7 @@ export function FilterBox({ name, value, isSet, onUse, onClear, children }: Filt
                 {at('show')}
               </Button>
             </div>
-          </form>
+          </Form>
         </Popup>
       ) : null}
     </div>

@@ -4,8 +4,8 @@ import { X } from 'lucide-react';
 import { useState } from 'react';
 import { sessionAliasMutation } from '../../shared/api/activity.ts';
 import { useSubmit } from '../../shared/api/use-submit.ts';
-import { formatCount, formatTime } from '../../shared/i18n/format.ts';
-import { useFaultText, useLanguage } from '../../shared/i18n/language.ts';
+import { formatCount, formatInputTime, formatTime } from '../../shared/i18n/format.ts';
+import { useFaultText } from '../../shared/i18n/language.ts';
 import { useLoggedSpan } from '../../shared/past/use-logged-span.ts';
 import { visible } from '../../shared/path.ts';
 import { sourceHas } from '../../shared/source.ts';
@@ -16,7 +16,7 @@ import { useActivityTexts } from './en.ts';
 import { FilterBox } from './filter-box.tsx';
 import css from './filters.module.css';
 
-export type Go = (next: { readonly [K in keyof ActivitySearch]: ActivitySearch[K] | undefined }) => void;
+export type Go = (next: ActivitySearch) => void;
 
 export interface FiltersProps {
   readonly search: ActivitySearch;
@@ -29,7 +29,6 @@ const ALIAS = /^s-[0-9a-f]{8}$/;
 /** Filter bar of the Activity page: time, path, client, person, application and kind. All are stored in the URL. */
 export function Filters({ search, counts, onGo }: FiltersProps) {
   const at = useActivityTexts();
-  const language = useLanguage();
   const faultText = useFaultText();
   const [wrong, setWrong] = useState<string | null>(null);
   const { from, to, path, session, client, who, application, kind } = search;
@@ -71,7 +70,7 @@ export function Filters({ search, counts, onGo }: FiltersProps) {
   const [shownFrom, shownTo] = isLive
     ? [logged?.fromMs ?? nowMs - 900_000, logged === null ? nowMs : logged.toMs + 1_000]
     : [Number(from), Number(to)];
-  const range = `${formatTime(shownFrom, language)} – ${formatTime(shownTo, language)}`;
+  const range = `${formatTime(shownFrom)} – ${formatTime(shownTo)}`;
   return (
     <>
       {/* biome-ignore lint/a11y/useSemanticElements: a fieldset cannot be laid out in a row here. */}
@@ -95,14 +94,14 @@ export function Filters({ search, counts, onGo }: FiltersProps) {
             label={at('from')}
             type="datetime-local"
             step={1}
-            defaultValue={localText(shownFrom)}
+            defaultValue={formatInputTime(shownFrom)}
           />
           <Field
             name="to"
             label={at('to')}
             type="datetime-local"
             step={1}
-            defaultValue={localText(shownTo)}
+            defaultValue={formatInputTime(shownTo)}
           />
           {wrong === null ? null : <p role="alert">{wrong}</p>}
         </FilterBox>
@@ -149,7 +148,7 @@ export function Filters({ search, counts, onGo }: FiltersProps) {
             onClick={() => onGo({ application: undefined })}
           >
             <span className="soft">{at('application')}</span> {visible(application)}
-            <X size={12} strokeWidth={1.75} aria-hidden="true" />
+            <X size={12} />
           </Button>
         )}
       </div>
@@ -164,7 +163,7 @@ export function Filters({ search, counts, onGo }: FiltersProps) {
               <>
                 {at(`kind.${value}`)}
                 {value === 'all' || counts === undefined ? null : (
-                  <span className={`mono ${css.count}`}>{formatCount(counts[value], language)}</span>
+                  <span className={`mono ${css.count}`}>{formatCount(counts[value])}</span>
                 )}
               </>
             ),
@@ -176,9 +175,3 @@ export function Filters({ search, counts, onGo }: FiltersProps) {
 }
 
 const textOf = (form: FormData, name: string): string => String(form.get(name) ?? '').trim();
-
-/** Formats a time for a `datetime-local` input, in the browser's time zone. */
-function localText(ms: number): string {
-  const local = new Date(ms - new Date(ms).getTimezoneOffset() * 60_000);
-  return local.toISOString().slice(0, 19);
-}

@@ -51,7 +51,7 @@ const keyOfGroup = ({ op, path }: FoldGroup): string => `${op} ${path}`;
 /** Lists the writes of a fold by path and operation. Expanding a group shows its individual writes. */
 export function FoldGroups({ rows }: { readonly rows: Rows }) {
   const speech = useSpeech();
-  const { at, language } = speech;
+  const { at } = speech;
   const tt = useTableTexts();
   const { data, error } = useQuery({ ...foldQuery(rows), placeholderData: keepPreviousData });
   const { isOpen, toggle, onKey, button } = useUnfolding(keyOfGroup);
@@ -83,7 +83,7 @@ export function FoldGroups({ rows }: { readonly rows: Rows }) {
           head: at('list.writes'),
           look: 'number',
           className: css.tight,
-          cell: ({ writes }) => formatCount(writes, language),
+          cell: ({ writes }) => formatCount(writes),
         },
         { head: tt('event'), fit: 'wrap', cell: what },
         { head: at('doer'), className: css.doer, fit: 'wrap', hideBelow: 490, cell: who },
@@ -94,7 +94,7 @@ export function FoldGroups({ rows }: { readonly rows: Rows }) {
 
 function Writes(props: Rows & Pick<FoldGroup, 'op'> & { readonly path: string }) {
   const speech = useSpeech();
-  const { at, language } = speech;
+  const { at } = speech;
   const tt = useTableTexts();
   // The newest fold keeps growing, which must not discard the pages that are loaded.
   const [query, setQuery] = useState(props);
@@ -102,7 +102,7 @@ function Writes(props: Rows & Pick<FoldGroup, 'op'> & { readonly path: string })
   const lines = data?.pages
     .flatMap((page) => page.writes)
     .map((write) => ({
-      time: formatTime(write.atMs, language),
+      time: formatTime(write.atMs),
       ...writeLine({ kind: 'write', write, reason: 'filter', more: 0, lastAtMs: write.atMs }, speech),
     }));
   return (

@@ -1,8 +1,7 @@
 import type { ActivityEntry, ActivityKind, ActivityPage } from '@vivarium/contract';
 import type { ReactNode } from 'react';
 import { formatTime } from '../../shared/i18n/format.ts';
-import { useStore } from '../../shared/store.ts';
-import { isQuorumLost, live } from '../../shared/stores/live.ts';
+import { isQuorumLost, useLive } from '../../shared/stores/live.ts';
 import { PageHeading } from '../../shared/ui/page-heading.tsx';
 import css from './activity.module.css';
 import { type EntryLine, entryLine, isLoss, type Single, type Speech } from './entry-line.ts';
@@ -26,8 +25,8 @@ export function Heading({
   readonly kind?: ActivityKind | undefined;
 }) {
   const speech = useSpeech();
-  const isLost = useStore(live, isQuorumLost);
-  const verdict = useStore(live, ({ ensemble }) => ensemble?.standing.verdict.kind);
+  const isLost = useLive(isQuorumLost);
+  const verdict = useLive(({ ensemble }) => ensemble?.standing.verdict.kind);
   if (isLost) return <PageHeading />;
   const { at } = speech;
   const serious = seriousFirst(page?.entries ?? []);
@@ -67,13 +66,13 @@ export function Heading({
 function quietText(
   { fromMs, toMs, watchedFromMs = 0, writesBy, counts }: ActivityPage,
   shown: { readonly isLive: boolean; readonly isFiltered: boolean; readonly kind: ActivityKind | undefined },
-  { at, language }: Speech,
+  { at }: Speech,
 ): string {
   if (shown.kind === 'applications') return at('found.changes', { n: counts.applications });
   if (shown.isFiltered) return writesBy === 'tap' ? at('found', { n: counts.writes }) : at('found.counted');
   if (shown.kind !== undefined) return at('found.kind');
   if (counts.alerts > 0) return at('alerts', { n: counts.alerts });
-  const time = (ms: number): string => formatTime(ms, language);
+  const time = (ms: number): string => formatTime(ms);
   const quiet = !shown.isLive
     ? at('quiet', { from: time(fromMs), to: time(toMs) })
     : watchedFromMs > fromMs

@@ -5,7 +5,7 @@ import { TryProcesses } from '../../shared/demo/try-processes.tsx';
 import { useTranslate } from '../../shared/i18n/language.ts';
 import { visible } from '../../shared/path.ts';
 import { AgedNote } from '../../shared/ui/aged-note.tsx';
-import { FaultNote } from '../../shared/ui/fault-note.tsx';
+import { ErrorNote } from '../../shared/ui/fault-note.tsx';
 import { usePageTitle } from '../../shared/ui/page-title.ts';
 import type { ApplicationsSearch } from '../../shared/url/page-search.ts';
 import { usePastMoment } from '../../shared/url/past-moment.ts';
@@ -73,7 +73,7 @@ function Application({ id, shown, search, isPartial }: ApplicationProps) {
       <Tools details={details} />
       <Heading details={details} problems={problems} hasFailed={error !== null} />
       {of.at === null ? <AgedNote readAtMs={details.readAtMs} /> : null}
-      {error === null ? null : <FaultNote fault={faultOf(error)} />}
+      <ErrorNote error={error} />
       {of.at === null ? <TryProcesses root={details.root} /> : null}
       <ProblemsPane problems={problems} />
       <Notes details={details} isProbable={shown?.certainty === 'probable'} />

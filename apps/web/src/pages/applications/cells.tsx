@@ -1,14 +1,14 @@
-import { Link } from '@tanstack/react-router';
 import type { ApplicationDetails, CopyState, ProcessRow, UnitRow } from '@vivarium/contract';
 import { CircleHelp, CirclePause, CircleX, Clock, type LucideIcon, RotateCw, Star } from 'lucide-react';
 import { type ReactNode, useEffect, useRef, useState } from 'react';
 import { useLocalText } from '../../shared/health/finding-parts.tsx';
 import { formatBytes, formatCount, formatStamp } from '../../shared/i18n/format.ts';
-import { useLanguage, useTranslate } from '../../shared/i18n/language.ts';
+import { useTranslate } from '../../shared/i18n/language.ts';
 import { visible } from '../../shared/path.ts';
+import { SearchField } from '../../shared/ui/field.tsx';
 import type { Column } from '../../shared/ui/table/table.tsx';
+import { ZnodeLink } from '../../shared/ui/znode-link.tsx';
 import { usePastMoment } from '../../shared/url/past-moment.ts';
-import { here } from '../../shared/wire/address.ts';
 import css from './applications.module.css';
 import { useApplicationsTexts } from './en.ts';
 
@@ -57,7 +57,6 @@ export function useOwnColumns<Row extends ProcessRow | UnitRow>(
   rows: readonly Row[],
 ): Column<Row>[] {
   const t = useTranslate();
-  const language = useLanguage();
   const local = useLocalText();
   const timeText = useTimeText();
   return columns.map(({ title, type }, nth) => {
@@ -66,29 +65,10 @@ export function useOwnColumns<Row extends ProcessRow | UnitRow>(
       if (value === null) return null;
       if (typeof value !== 'number') return typeof value === 'string' ? visible(value) : local(value);
       if (type === 'time') return timeText(value);
-      return type === 'bytes'
-        ? formatBytes(value, t)
-        : type === 'count'
-          ? formatCount(value, language)
-          : String(value);
+      return type === 'bytes' ? formatBytes(value, t) : type === 'count' ? formatCount(value) : String(value);
     };
     return { ...textColumn(local(title), rows, text), ...(type !== 'text' && { look: 'number' }) };
   });
-}
-
-interface ZnodeLinkProps {
-  readonly path: string;
-  readonly title?: string;
-  readonly className?: string | undefined;
-  readonly children: ReactNode;
-}
-
-export function ZnodeLink({ path, children, ...rest }: ZnodeLinkProps) {
-  return (
-    <Link to="/c/$conn/tree" params={{ conn: here }} search={{ path }} {...rest}>
-      {children}
-    </Link>
-  );
 }
 
 /** The first column of a table: a name that links to its znode. */
@@ -168,18 +148,15 @@ export function Filter({ label, value = '', onText }: FilterProps) {
     if (document.activeElement !== input.current) setText(value);
   }, [value]);
   return (
-    <input
+    <SearchField
       ref={input}
-      type="search"
       className={css.filter}
-      aria-label={label}
-      placeholder={label}
+      label={label}
       maxLength={FILTER_CHARS_MAX}
-      spellCheck={false}
       value={text}
-      onChange={({ target }) => {
-        setText(target.value);
-        onText(target.value === '' ? undefined : target.value);
+      onText={(typed) => {
+        setText(typed);
+        onText(typed === '' ? undefined : typed);
       }}
     />
   );

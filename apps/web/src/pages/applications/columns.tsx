@@ -10,7 +10,7 @@ import { forgetMutation } from '../../shared/api/application-page.ts';
 import { useSubmit } from '../../shared/api/use-submit.ts';
 import { useLocalText } from '../../shared/health/finding-parts.tsx';
 import { formatBytes, formatCount, formatStamp } from '../../shared/i18n/format.ts';
-import { useLanguage, useTranslate } from '../../shared/i18n/language.ts';
+import { useTranslate } from '../../shared/i18n/language.ts';
 import { spanText } from '../../shared/i18n/span-text.ts';
 import { visible } from '../../shared/path.ts';
 import { useRightBlock } from '../../shared/stores/write-block.ts';
@@ -56,7 +56,6 @@ export function useProcessColumns(
 ): Column<ProcessRow>[] {
   const t = useTranslate();
   const at = useApplicationsTexts();
-  const language = useLanguage();
   const local = useLocalText();
   const timeText = useTimeText();
   const isLive = usePastMoment() === null;
@@ -100,9 +99,7 @@ export function useProcessColumns(
       look: 'mono',
     },
     units !== null && {
-      ...textColumn(local(units.title), rows, (row) =>
-        row.units === null ? null : formatCount(row.units, language),
-      ),
+      ...textColumn(local(units.title), rows, (row) => (row.units === null ? null : formatCount(row.units))),
       look: 'number',
     },
   ];
@@ -176,13 +173,12 @@ export function useBacklogColumns(
 ): Column<BacklogRow>[] {
   const t = useTranslate();
   const at = useApplicationsTexts();
-  const language = useLanguage();
   const local = useLocalText();
   const past = usePastMoment();
   // The age of an item in the past is unknown if the time of that tree is.
   const nowMs = past === null ? readAtMs : past.atMs;
   const waitingText = ({ waiting, isBytes }: BacklogRow) =>
-    waiting === null ? null : isBytes ? formatBytes(waiting, t) : formatCount(waiting, language);
+    waiting === null ? null : isBytes ? formatBytes(waiting, t) : formatCount(waiting);
   const stateText = ({ stopped, isProblem }: BacklogRow) =>
     stopped === null ? (isProblem ? at('backlog.behind') : '') : local(stopped);
   const { width: _, ...name } = nameColumn(at('backlog'), rows);

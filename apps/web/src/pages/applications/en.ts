@@ -39,7 +39,6 @@ export const en = {
   'forget.hint': ({ name }) => `Remove ${name} from this list, because it was retired. No znode changes.`,
   'forget.done': ({ name }) => `Forgot ${name}`,
   'forget.failed': ({ name, code }) => `Could not forget ${name}: ${code}`,
-  cancel: 'Cancel',
 
   findings: 'Findings',
   'findings.more': ({ n }) => `Show ${many(n, 'more finding', 'more findings')}`,

@@ -1,4 +1,3 @@
-import { Link } from '@tanstack/react-router';
 import type { ApplicationDetails } from '@vivarium/contract';
 import { ListTree } from 'lucide-react';
 import { useState } from 'react';
@@ -9,17 +8,16 @@ import { useLocalText } from '../../shared/health/finding-parts.tsx';
 import { formatAge } from '../../shared/i18n/format.ts';
 import { useTranslate } from '../../shared/i18n/language.ts';
 import { isWithin, shortPath, visible } from '../../shared/path.ts';
-import { useStore } from '../../shared/store.ts';
-import { useNowMs } from '../../shared/stores/clock.ts';
-import { live } from '../../shared/stores/live.ts';
+import { useServerNowMs } from '../../shared/stores/clock.ts';
+import { useLive } from '../../shared/stores/live.ts';
 import { isReadingOff, useRightBlock } from '../../shared/stores/write-block.ts';
 import { BesideTabs } from '../../shared/ui/beside-tabs.tsx';
 import { Button, buttonLook } from '../../shared/ui/button.tsx';
-import { Dialog, dialogCss } from '../../shared/ui/dialog.tsx';
+import { Dialog, DialogActions } from '../../shared/ui/dialog.tsx';
 import { Callout } from '../../shared/ui/facts.tsx';
 import { FaultNote } from '../../shared/ui/fault-note.tsx';
+import { ZnodeLink } from '../../shared/ui/znode-link.tsx';
 import { usePastMoment } from '../../shared/url/past-moment.ts';
-import { here } from '../../shared/wire/address.ts';
 import css from './applications.module.css';
 import { useApplicationsTexts } from './en.ts';
 import { claimOf, isMuted, type ShownProblem } from './shown-problems.ts';
@@ -40,10 +38,7 @@ export function Heading({ details, problems, hasFailed }: HeadingProps) {
   const at = useApplicationsTexts();
   const local = useLocalText();
   const isPast = usePastMoment() !== null;
-  const isCut = useStore(
-    live,
-    (now) => now.link.state !== 'live' || now.health === null || isReadingOff(now),
-  );
+  const isCut = useLive((now) => now.link.state !== 'live' || now.health === null || isReadingOff(now));
   const worst = problems.find((each) => !isMuted(each));
   const claim = claimOf(details, problems, isPast ? 'past' : isCut || hasFailed ? 'stale' : 'live');
   const first = worst
@@ -93,20 +88,14 @@ export function Tools({ details }: DetailsProps) {
               {at('forget.open')}
             </Button>
           ) : null}
-          <Link
-            to="/c/$conn/tree"
-            params={{ conn: here }}
-            search={{ path: root }}
-            className={buttonLook()}
-            title={visible(root)}
-          >
-            <ListTree size={13} strokeWidth={1.75} aria-hidden="true" />
+          <ZnodeLink path={root} className={buttonLook()} title={visible(root)}>
+            <ListTree size={13} />
             <span>
               {before}
               <span className="mono">{shortPath(visible(root), 22)}</span>
               {after}
             </span>
-          </Link>
+          </ZnodeLink>
         </div>
       </BesideTabs>
       {isForgetting ? <ForgetDialog details={details} onClose={() => setForgetting(false)} /> : null}
@@ -117,7 +106,7 @@ export function Tools({ details }: DetailsProps) {
 function Age({ readAtMs }: { readonly readAtMs: number }) {
   const t = useTranslate();
   const at = useApplicationsTexts();
-  const nowMs = useNowMs() + useStore(live, (now) => now.skewMs);
+  const nowMs = useServerNowMs();
   return <span className="caption">{at('read', { age: formatAge(nowMs - readAtMs, t) })}</span>;
 }
 
@@ -128,11 +117,8 @@ function ForgetDialog({ details, onClose }: DetailsProps & { readonly onClose: (
   return (
     <Dialog title={at('forget.title', { name, root: visible(details.root) })} onClose={onClose}>
       <p>{at('forget.effect')}</p>
-      {fault === null ? null : <FaultNote fault={fault} />}
-      <div className={dialogCss.actions}>
-        <Button onClick={onClose} autoFocus>
-          {at('cancel')}
-        </Button>
+      <FaultNote fault={fault} />
+      <DialogActions onCancel={onClose} autoFocus>
         <Button
           look="primary"
           disabled={isPending}
@@ -140,7 +126,7 @@ function ForgetDialog({ details, onClose }: DetailsProps & { readonly onClose: (
         >
           {at('forget')}
         </Button>
-      </div>
+      </DialogActions>
     </Dialog>
   );
 }

@@ -1,8 +1,7 @@
 import { useLocation } from '@tanstack/react-router';
 import type { ReactNode } from 'react';
 import { useTranslate } from '../../shared/i18n/language.ts';
-import { FaultNote } from '../../shared/ui/fault-note.tsx';
-import { faultOf } from '../../shared/wire/fault.ts';
+import { ErrorNote } from '../../shared/ui/fault-note.tsx';
 import css from './applications.module.css';
 import { useApplicationsTexts } from './en.ts';
 
@@ -14,7 +13,9 @@ export function Waiting({ error }: { readonly error: Error | null }) {
       <div className="heading">
         <h1 className="soft">{at(error === null ? 'reading' : 'unreadable')}</h1>
       </div>
-      <div className={css.instead}>{error === null ? null : <FaultNote fault={faultOf(error)} />}</div>
+      <div className={css.instead}>
+        <ErrorNote error={error} />
+      </div>
     </>
   );
 }

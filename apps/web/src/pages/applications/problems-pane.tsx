@@ -4,7 +4,8 @@ import { useFindingTexts } from '../../shared/health/en.ts';
 import { Level, useLocalText } from '../../shared/health/finding-parts.tsx';
 import { Fix } from '../../shared/health/fix-steps.tsx';
 import { MuteDialog } from '../../shared/health/mute-dialog.tsx';
-import { MuteButtons, MutedBy, minuteText, useMuting } from '../../shared/health/muting.tsx';
+import { MuteButtons, MutedBy, useMuting } from '../../shared/health/muting.tsx';
+import { formatShortStamp } from '../../shared/i18n/format.ts';
 import { useTranslate } from '../../shared/i18n/language.ts';
 import { Button } from '../../shared/ui/button.tsx';
 import { FaultNote } from '../../shared/ui/fault-note.tsx';
@@ -30,7 +31,7 @@ export function ProblemsPane({ problems }: { readonly problems: readonly ShownPr
     <>
       {problems.length === 0 ? null : (
         <Pane title={at('findings')} head={null} className={css.pane}>
-          {fault === null ? null : <FaultNote fault={fault} />}
+          <FaultNote fault={fault} />
           <ul>
             {problems.slice(0, isOpen ? undefined : SHOWN_AT_FIRST).map((problem) => (
               <Problem key={problem.id} problem={problem} muting={muting} />
@@ -67,7 +68,7 @@ function Problem({ problem, muting }: ProblemProps) {
         <span className="soft">
           {finding === null
             ? at(isPast ? 'seen.then' : 'seen.now')
-            : at('seen.since', { time: minuteText(finding.sinceMs) })}
+            : at('seen.since', { time: formatShortStamp(finding.sinceMs) })}
         </span>
         {finding && <MuteButtons items={muting(finding)} />}
       </div>

@@ -37,7 +37,6 @@ export const zh: Record<keyof typeof en, Message> = {
   'forget.hint': ({ name }) => `${name} 已停用，将它从列表中移除。不会修改任何 znode。`,
   'forget.done': ({ name }) => `已忽略 ${name}`,
   'forget.failed': ({ name, code }) => `无法忽略 ${name}：${code}`,
-  cancel: '取消',
 
   findings: '问题',
   'findings.more': ({ n }) => `显示另外 ${count(n)} 个问题`,

@@ -1,6 +1,5 @@
 import type { AuditRecord } from '@vivarium/contract';
 import { formatCount, formatStamp } from '../../shared/i18n/format.ts';
-import { useLanguage } from '../../shared/i18n/language.ts';
 import { most } from '../../shared/most.ts';
 import { AnswerList, answersCss } from '../../shared/ui/answer-list.tsx';
 import { Name } from '../../shared/ui/name.tsx';
@@ -22,7 +21,6 @@ export interface AuditAnswersProps {
 /** Summary shown while no record is selected: the most active users and the latest failures. */
 export function AuditAnswers({ records, onActor, onChoose }: AuditAnswersProps) {
   const at = useAuditTexts();
-  const language = useLanguage();
   const counts = new Map<string, number>();
   for (const { who } of records) counts.set(who, (counts.get(who) ?? 0) + 1);
   const actors = most(counts);
@@ -38,7 +36,7 @@ export function AuditAnswers({ records, onActor, onChoose }: AuditAnswersProps) 
           role: name,
           share: count / (actors[0]?.count ?? 1),
           onPick: () => onActor(name),
-          figure: formatCount(count, language),
+          figure: formatCount(count),
         }))}
       />
       <Pane title={at('failures')}>

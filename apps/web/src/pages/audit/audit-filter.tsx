@@ -1,6 +1,7 @@
 import { useEffect, useState } from 'react';
 import { Button, Choice } from '../../shared/ui/button.tsx';
 import { Field } from '../../shared/ui/field.tsx';
+import { Form } from '../../shared/ui/form.tsx';
 import { useIsPhone } from '../../shared/ui/use-is-phone.ts';
 import type { AuditSearch } from '../../shared/url/page-search.ts';
 import css from './audit.module.css';
@@ -9,7 +10,7 @@ import { useAuditTexts } from './en.ts';
 
 export interface AuditFilterProps {
   readonly search: AuditSearch;
-  readonly onGo: (next: { readonly [K in keyof AuditSearch]: AuditSearch[K] | undefined }) => void;
+  readonly onGo: (next: AuditSearch) => void;
 }
 
 /** Filters of the audit log. They are part of the URL. */
@@ -50,7 +51,7 @@ export function AuditFilter({ search, onGo }: AuditFilterProps) {
     </div>
   );
   return (
-    <form className={css.filter} onSubmit={(event) => event.preventDefault()}>
+    <Form className={css.filter}>
       <FilterField label={at('path')} value={search.path} isMono onSet={(path) => onGo({ path })} />
       {isPhone ? null : who}
       {isPhone ? null : when}
@@ -69,7 +70,7 @@ export function AuditFilter({ search, onGo }: AuditFilterProps) {
           </div>
         </details>
       ) : null}
-    </form>
+    </Form>
   );
 }
 

@@ -26,8 +26,8 @@ export function AuditPage() {
   usePageTitle(at('title'));
   const search: AuditSearch = useSearch({ from: '/c/$conn/audit', shouldThrow: false }) ?? {};
   const navigate = useNavigate({ from: '/c/$conn/audit' });
-  const go = (next: { readonly [K in keyof AuditSearch]: AuditSearch[K] | undefined }, replace: boolean) =>
-    void navigate({ search: (now: AuditSearch) => ({ ...now, ...next }) as AuditSearch, replace });
+  const go = (next: AuditSearch, replace: boolean) =>
+    void navigate({ search: (now) => ({ ...now, ...next }), replace });
   const query = queryOf(search);
   const queries = useQueryClient();
   const pages = useInfiniteQuery(auditQuery(query));

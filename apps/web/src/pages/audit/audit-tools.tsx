@@ -2,9 +2,9 @@ import type { AuditCheck, AuditQuery, Fault } from '@vivarium/contract';
 import { Download, ShieldCheck } from 'lucide-react';
 import { checkAuditMutation, exportAuditMutation } from '../../shared/api/audit.ts';
 import { useSubmit } from '../../shared/api/use-submit.ts';
-import { useFaultText, useTranslate } from '../../shared/i18n/language.ts';
+import { useFaultText } from '../../shared/i18n/language.ts';
 import { Button } from '../../shared/ui/button.tsx';
-import { Dialog, dialogCss } from '../../shared/ui/dialog.tsx';
+import { Dialog, DialogActions, dialogCss } from '../../shared/ui/dialog.tsx';
 import { saveText } from '../../shared/ui/save-file.ts';
 import { say } from '../../shared/ui/toast.ts';
 import { useAuditTexts } from './en.ts';
@@ -28,11 +28,11 @@ export function AuditTools({ query }: { readonly query: AuditQuery }) {
   return (
     <>
       <Button disabled={isBusy} onClick={() => void check.submit(undefined, { onError })}>
-        <ShieldCheck size={14} strokeWidth={1.75} aria-hidden="true" />
+        <ShieldCheck size={14} />
         <span className="unseen-on-phone">{at(check.isPending ? 'checking' : 'check')}</span>
       </Button>
       <Button disabled={isBusy} onClick={() => void save()}>
-        <Download size={14} strokeWidth={1.75} aria-hidden="true" />
+        <Download size={14} />
         <span className="unseen-on-phone">{at(exporting.isPending ? 'exporting' : 'export')}</span>
       </Button>
       {check.data === undefined ? null : <CheckDialog check={check.data} onClose={check.reset} />}
@@ -41,7 +41,6 @@ export function AuditTools({ query }: { readonly query: AuditQuery }) {
 }
 
 function CheckDialog({ check, onClose }: { readonly check: AuditCheck; readonly onClose: () => void }) {
-  const t = useTranslate();
   const at = useAuditTexts();
   const { lines, torn, firstBrokenLine, brokenIn, isEndMissing, lastHash } = check;
   const isBroken = firstBrokenLine !== null;
@@ -56,11 +55,7 @@ function CheckDialog({ check, onClose }: { readonly check: AuditCheck; readonly 
       </p>
       {torn === 0 || isBroken ? null : <p className={dialogCss.note}>{at('torn', { n: torn })}</p>}
       <p className={`mono ${dialogCss.op}`}>{lastHash}</p>
-      <div className={dialogCss.actions}>
-        <Button onClick={onClose} autoFocus>
-          {t('action.close')}
-        </Button>
-      </div>
+      <DialogActions onClose={onClose} autoFocus />
     </Dialog>
   );
 }

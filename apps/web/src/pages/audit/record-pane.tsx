@@ -12,6 +12,7 @@ import { useWriteBlock } from '../../shared/stores/write-block.ts';
 import { Button } from '../../shared/ui/button.tsx';
 import { Diff } from '../../shared/ui/diff.tsx';
 import { Details } from '../../shared/ui/list-page.tsx';
+import { ZnodeLink } from '../../shared/ui/znode-link.tsx';
 import { here } from '../../shared/wire/address.ts';
 import { textOfBytes } from '../../shared/wire/bytes.ts';
 import css from './audit.module.css';
@@ -85,13 +86,7 @@ function Facts({ record }: { readonly record: AuditRecord }) {
         <div>
           <dt>{at('where')}</dt>
           <dd className="mono">
-            {isPath ? (
-              <Link to="/c/$conn/tree" params={{ conn: here }} search={{ path }}>
-                {visible(path)}
-              </Link>
-            ) : (
-              visible(path)
-            )}
+            {isPath ? <ZnodeLink path={path}>{visible(path)}</ZnodeLink> : visible(path)}
           </dd>
         </div>
       )}

@@ -1,16 +1,13 @@
-import { type BackupView } from '@vivarium/contract';
+import type { BackupView } from '@vivarium/contract';
 import { Check, Equal, EqualApproximately, Lock, Pin, TriangleAlert } from 'lucide-react';
 import { useLocalText } from '../../shared/health/finding-parts.tsx';
-import { formatBytes } from '../../shared/i18n/format.ts';
+import { formatBytes, formatStamp } from '../../shared/i18n/format.ts';
 import { useTranslate } from '../../shared/i18n/language.ts';
 import { Button } from '../../shared/ui/button.tsx';
 import type { Column } from '../../shared/ui/table/table.tsx';
 import { useBackupTexts } from './en.ts';
 import css from './list.module.css';
-import { minuteText, useBackupWords } from './use-backup-words.ts';
-
-const ICON = { size: 13, strokeWidth: 1.75, 'aria-hidden': true } as const;
-
+import { useBackupWords } from './use-backup-words.ts';
 
 /** Returns the columns of the list of backups. The Tab key skips their buttons, which the details repeat. */
 export function useBackupColumns(
@@ -30,7 +27,11 @@ export function useBackupColumns(
     if (backup.id === selectedId) return null;
     const isDamaged = backup.state === 'damaged';
     return (
-      <Button look="quiet" tabIndex={-1} onClick={() => (isDamaged ? onSelect(backup.id) : onRestore(backup))}>
+      <Button
+        look="quiet"
+        tabIndex={-1}
+        onClick={() => (isDamaged ? onSelect(backup.id) : onRestore(backup))}
+      >
         {t(isDamaged ? 'showError' : 'restore')}
       </Button>
     );
@@ -42,9 +43,9 @@ export function useBackupColumns(
       value: ({ atMs }) => atMs,
       cell: ({ atMs, isPinned, isEncrypted }) => (
         <span className={css.mark}>
-          {minuteText(atMs)}
-          {isEncrypted ? <Lock size={13} strokeWidth={1.75} role="img" aria-label={t('encrypted')} /> : null}
-          {isPinned ? <Pin size={13} strokeWidth={1.75} role="img" aria-label={t('pinned')} /> : null}
+          {formatStamp(atMs, 'minutes')}
+          {isEncrypted ? <Lock size={13} role="img" aria-label={t('encrypted')} /> : null}
+          {isPinned ? <Pin size={13} role="img" aria-label={t('pinned')} /> : null}
         </span>
       ),
     },
@@ -71,7 +72,7 @@ export function useBackupColumns(
         const look = isSound ? 'verified' : backup.state === 'damaged' ? 'damaged' : 'incomplete';
         return (
           <span className={css.mark} data-state={look}>
-            {isSound ? <Check {...ICON} /> : <TriangleAlert {...ICON} />}
+            {isSound ? <Check size={13} /> : <TriangleAlert size={13} />}
             {verdictOf(backup)}
           </span>
         );
@@ -82,7 +83,7 @@ export function useBackupColumns(
       value: source,
       cell: (backup) => (
         <span className={css.mark} data-state={backup.isExact ? 'verified' : 'incomplete'}>
-          {backup.isExact ? <Equal {...ICON} /> : <EqualApproximately {...ICON} />}
+          {backup.isExact ? <Equal size={13} /> : <EqualApproximately size={13} />}
           {source(backup)}
         </span>
       ),

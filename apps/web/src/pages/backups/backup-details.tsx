@@ -1,28 +1,26 @@
-import { here } from '../../shared/wire/address.ts';
 import { Link } from '@tanstack/react-router';
-import { backupMoment, type BackupsView, type BackupView } from '@vivarium/contract';
+import { type BackupsView, type BackupView, backupMoment } from '@vivarium/contract';
 import { Download, Pin, PinOff, Trash2 } from 'lucide-react';
 import { useState } from 'react';
 import { backupFileMutation, deleteBackupMutation, pinBackupMutation } from '../../shared/api/backups.ts';
 import { useSubmit } from '../../shared/api/use-submit.ts';
 import { useKindName } from '../../shared/applications/use-applications.ts';
 import { useLocalText } from '../../shared/health/finding-parts.tsx';
-import { formatCount, formatStamp } from '../../shared/i18n/format.ts';
-import { useFaultText, useLanguage, useTranslate } from '../../shared/i18n/language.ts';
-import { buttonLook, Button } from '../../shared/ui/button.tsx';
-import { Dialog, dialogCss } from '../../shared/ui/dialog.tsx';
+import { formatCount, formatShortStamp, formatStamp } from '../../shared/i18n/format.ts';
+import { useFaultText, useTranslate } from '../../shared/i18n/language.ts';
+import { Button, buttonLook } from '../../shared/ui/button.tsx';
+import { Dialog, DialogActions, dialogCss } from '../../shared/ui/dialog.tsx';
 import { Callout, Fact, Facts } from '../../shared/ui/facts.tsx';
 import { FaultNote } from '../../shared/ui/fault-note.tsx';
 import { IntentButton } from '../../shared/ui/intent-button.tsx';
 import { saveFrom } from '../../shared/ui/save-file.ts';
 import { say } from '../../shared/ui/toast.ts';
+import { here } from '../../shared/wire/address.ts';
 import { changedBackup, isOnlyVerified } from './backup-state.ts';
 import css from './backups.module.css';
 import { archiveName } from './commands.ts';
 import { useBackupTexts } from './en.ts';
-import { minuteText, shortTime } from './use-backup-words.ts';
 
-const ICON = { size: 13, strokeWidth: 1.75, 'aria-hidden': true } as const;
 /** Enough characters of a public key to tell it from others. */
 const KEY_SHOWN = 20;
 
@@ -32,7 +30,13 @@ export interface BackupProps {
 }
 
 /** The buttons that open, compare and restore a backup. */
-export function BackupActions({ backup, onRestore }: { readonly backup: BackupView; readonly onRestore: () => void }) {
+export function BackupActions({
+  backup,
+  onRestore,
+}: {
+  readonly backup: BackupView;
+  readonly onRestore: () => void;
+}) {
   const t = useBackupTexts();
   if (backup.state === 'damaged') return null;
   const at = backupMoment(backup.id);
@@ -60,7 +64,6 @@ export function BackupDetails({ backup, view }: BackupProps) {
   const t = useBackupTexts();
   const tt = useTranslate();
   const kindName = useKindName();
-  const language = useLanguage();
   const pin = useSubmit(pinBackupMutation);
   const [isDeleting, setDeleting] = useState(false);
   const { id, isPinned, znodes, verifiedAtMs, checkedAtMs = 0, keptUntilMs, state, server } = backup;
@@ -79,22 +82,26 @@ export function BackupDetails({ backup, view }: BackupProps) {
     <div className={css.stack} data-testid="backup-details">
       <Facts>
         <Fact name={t('znodes')}>
-          {znodes === null ? t('unknown') : <span className="mono">{formatCount(znodes, language)}</span>}
+          {znodes === null ? t('unknown') : <span className="mono">{formatCount(znodes)}</span>}
         </Fact>
         <Fact name={t('column.zxid')}>
           <span className="mono">{backup.isExact ? backup.zxid : t('fromZxid', { zxid: backup.zxid })}</span>
         </Fact>
         <Fact name={t('column.verified')}>
           {state === 'verified' && verifiedAtMs !== null
-            ? t('loadedAt', { time: shortTime(verifiedAtMs, backup.atMs) })
+            ? t('loadedAt', { time: formatShortStamp(verifiedAtMs, backup.atMs) })
             : t(state === 'unavailable' ? 'unknown' : 'no')}
         </Fact>
         {verifiedAtMs === null || checkedAtMs <= verifiedAtMs ? null : (
-          <Fact name={t('checksum')}>{t('checksum.at', { time: shortTime(checkedAtMs, backup.atMs) })}</Fact>
+          <Fact name={t('checksum')}>
+            {t('checksum.at', { time: formatShortStamp(checkedAtMs, backup.atMs) })}
+          </Fact>
         )}
         {server === undefined ? null : <Fact name={t('server')}>{server}</Fact>}
         <Reach backup={backup} />
-        <Fact name={t('keptUntil')}>{keptUntilMs === null ? t(forever) : minuteText(keptUntilMs)}</Fact>
+        <Fact name={t('keptUntil')}>
+          {keptUntilMs === null ? t(forever) : formatStamp(keptUntilMs, 'minutes')}
+        </Fact>
       </Facts>
       <Flaws backup={backup} isChangeShown={changedBackup(view) === backup} />
       {backup.isEncrypted === true && state !== 'damaged' ? (
@@ -107,16 +114,16 @@ export function BackupDetails({ backup, view }: BackupProps) {
       )}
       <div className={css.buttons}>
         <Button onClick={() => void pin.submit({ id, isPinned: !isPinned })}>
-          {isPinned ? <PinOff {...ICON} /> : <Pin {...ICON} />}
+          {isPinned ? <PinOff size={13} /> : <Pin size={13} />}
           {t(isPinned ? 'unpin' : 'pin')}
         </Button>
         <DownloadButton backup={backup} view={view} />
         <Button look="danger" block={isPinned ? t('delete.pinned') : null} onClick={() => setDeleting(true)}>
-          <Trash2 {...ICON} />
+          <Trash2 size={13} />
           {t('delete')}
         </Button>
       </div>
-      {pin.fault === null ? null : <FaultNote fault={pin.fault} />}
+      <FaultNote fault={pin.fault} />
       {isDeleting ? <DeleteDialog backup={backup} view={view} onClose={() => setDeleting(false)} /> : null}
     </div>
   );
@@ -197,7 +204,7 @@ export function DownloadButton({ backup: { id, isEncrypted }, view }: BackupProp
       block={view.mayDownload ? null : t('download.masked')}
       onClick={download}
     >
-      <Download {...ICON} />
+      <Download size={13} />
       {t('download')}
     </Button>
   );
@@ -206,7 +213,7 @@ export function DownloadButton({ backup: { id, isEncrypted }, view }: BackupProp
 function DeleteDialog({ backup, view, onClose }: BackupProps & { readonly onClose: () => void }) {
   const t = useBackupTexts();
   const { submit, isPending, fault } = useSubmit(deleteBackupMutation);
-  const time = minuteText(backup.atMs);
+  const time = formatStamp(backup.atMs, 'minutes');
   const onSuccess = (): void => {
     say(t('delete.done', { time }));
     onClose();
@@ -220,13 +227,12 @@ function DeleteDialog({ backup, view, onClose }: BackupProps & { readonly onClos
           {t('delete.onlyWhy')}
         </Callout>
       ) : null}
-      {fault === null ? null : <FaultNote fault={fault} />}
-      <div className={dialogCss.actions}>
-        <Button onClick={onClose}>{t('cancel')}</Button>
+      <FaultNote fault={fault} />
+      <DialogActions onCancel={onClose}>
         <IntentButton disabled={isPending} onClick={() => void submit(backup.id, { onSuccess })}>
           {t('delete.submit')}
         </IntentButton>
-      </div>
+      </DialogActions>
     </Dialog>
   );
 }

@@ -3,12 +3,10 @@ import { Archive, TriangleAlert } from 'lucide-react';
 import { backUpMutation } from '../../shared/api/backups.ts';
 import { useSubmit } from '../../shared/api/use-submit.ts';
 import { useLocalText } from '../../shared/health/finding-parts.tsx';
-import { formatBytes } from '../../shared/i18n/format.ts';
+import { formatBytes, formatShortStamp, formatStamp } from '../../shared/i18n/format.ts';
 import { useTranslate } from '../../shared/i18n/language.ts';
 import { spanText } from '../../shared/i18n/span-text.ts';
-import { useStore } from '../../shared/store.ts';
-import { useNowMs } from '../../shared/stores/clock.ts';
-import { live } from '../../shared/stores/live.ts';
+import { useServerNowMs } from '../../shared/stores/clock.ts';
 import { Button } from '../../shared/ui/button.tsx';
 import { Callout } from '../../shared/ui/facts.tsx';
 import { FaultNote } from '../../shared/ui/fault-note.tsx';
@@ -17,9 +15,7 @@ import { changedBackup, headlineOf, openFailure } from './backup-state.ts';
 import css from './backups.module.css';
 import { useBackupTexts } from './en.ts';
 import { TreeChangeNotice } from './tree-change.tsx';
-import { minuteText, shortTime, useBackupWords } from './use-backup-words.ts';
-
-const useServerNowMs = (): number => useNowMs() + useStore(live, (now) => now.skewMs);
+import { useBackupWords } from './use-backup-words.ts';
 
 /** Says how old the last verified backup is and when the next one starts, beside the button that starts one. */
 export function BackupsHeading({ view }: { readonly view: BackupsView }) {
@@ -32,22 +28,21 @@ export function BackupsHeading({ view }: { readonly view: BackupsView }) {
   const { kind } = headline;
   const { schedule, running } = view;
   const age = 'ageMs' in headline ? period(headline.ageMs) : '';
-  const next = schedule === null ? t('next.none') : t('next', { time: shortTime(schedule.nextAtMs, nowMs) });
+  const next =
+    schedule === null ? t('next.none') : t('next', { time: formatShortStamp(schedule.nextAtMs, nowMs) });
   const isBusy = isPending || running !== null;
   return (
     <>
       <div className={`heading ${css.heading}`}>
         <h1 data-testid="backups-headline" data-state={kind}>
-          {kind === 'verified' || kind === 'none' ? null : (
-            <TriangleAlert size={20} strokeWidth={1.75} aria-hidden="true" />
-          )}
+          {kind === 'verified' || kind === 'none' ? null : <TriangleAlert size={20} />}
           <strong>{t(`head.${kind}`, { age })}</strong>
           {tt('between.sentences')}
           {kind === 'failed' ? t('head.lastGood', { age }) : next}
         </h1>
         {/* A disabled button would lose the keyboard focus. */}
         <Button look="primary" aria-disabled={isBusy} onClick={() => isBusy || void submit(undefined)}>
-          <Archive size={14} strokeWidth={1.75} aria-hidden="true" />
+          <Archive size={14} />
           {t(isBusy ? 'start.busy' : 'start')}
         </Button>
       </div>
@@ -82,7 +77,7 @@ export function Notices({ view }: { readonly view: BackupsView }) {
         </Callout>
       )}
       {failure === null || failure.problem.text.en === storeProblem?.text.en ? null : (
-        <Callout tone="failure" title={t('failedAt', { time: minuteText(failure.atMs) })}>
+        <Callout tone="failure" title={t('failedAt', { time: formatStamp(failure.atMs, 'minutes') })}>
           {local(failure.problem.text)}
         </Callout>
       )}

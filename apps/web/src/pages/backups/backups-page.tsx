@@ -1,34 +1,32 @@
-import { Details, ListPage } from '../../shared/ui/list-page.tsx';
-import { RestoreChoice } from './restore-choice.tsx';
 import { useQuery } from '@tanstack/react-query';
 import { useNavigate, useSearch } from '@tanstack/react-router';
 import type { BackupsView, BackupView } from '@vivarium/contract';
 import { useState } from 'react';
 import { backupsQuery } from '../../shared/api/backups.ts';
+import { formatStamp } from '../../shared/i18n/format.ts';
 import { useTranslate } from '../../shared/i18n/language.ts';
-import { useStore } from '../../shared/store.ts';
-import { live } from '../../shared/stores/live.ts';
+import { useLive } from '../../shared/stores/live.ts';
 import { useRightBlock } from '../../shared/stores/write-block.ts';
-import { FaultNote } from '../../shared/ui/fault-note.tsx';
+import { ErrorNote } from '../../shared/ui/fault-note.tsx';
+import { Details, ListPage } from '../../shared/ui/list-page.tsx';
 import { usePageTitle } from '../../shared/ui/page-title.ts';
 import { Pane, Panes } from '../../shared/ui/pane.tsx';
 import { here, pageAddress } from '../../shared/wire/address.ts';
-import { faultOf } from '../../shared/wire/fault.ts';
 import { BackupActions, BackupDetails } from './backup-details.tsx';
 import css from './backups.module.css';
 import { BackupsHeading, Notices } from './backups-heading.tsx';
 import { useBackupTexts } from './en.ts';
 import { ListPane } from './list-pane.tsx';
+import { RestoreChoice } from './restore-choice.tsx';
 import { ScheduleDialog } from './schedule-dialog.tsx';
 import { SchedulePane, SourcesPane } from './side-panes.tsx';
-import { minuteText } from './use-backup-words.ts';
 
 /** Lists the backups with their schedule and sources, and makes, opens and restores them. */
 export function BackupsPage() {
   const tt = useTranslate();
   const t = useBackupTexts();
   usePageTitle(tt('nav.backups'));
-  const areRightsKnown = useStore(live, ({ guard }) => guard !== null);
+  const areRightsKnown = useLive(({ guard }) => guard !== null);
   const isDenied = useRightBlock('backup') !== null;
   const { data: view, error } = useQuery({ ...backupsQuery, enabled: areRightsKnown && !isDenied });
   if (view !== undefined && !isDenied) return <Backups view={view} error={error} />;
@@ -51,8 +49,8 @@ export function BackupsPage() {
               </p>
             </div>
           </Pane>
-        ) : error === null ? null : (
-          <FaultNote fault={faultOf(error)} />
+        ) : (
+          <ErrorNote error={error} />
         )}
       </Panes>
     </>
@@ -73,7 +71,7 @@ function Backups({ view, error }: { readonly view: BackupsView; readonly error: 
       <BackupsHeading view={view} />
       <ListPage current={selected?.id} onClose={close}>
         <div className={`column ${css.list}`}>
-          {error === null ? null : <FaultNote fault={faultOf(error)} />}
+          <ErrorNote error={error} />
           <Notices view={view} />
           <ListPane
             view={view}
@@ -89,7 +87,12 @@ function Backups({ view, error }: { readonly view: BackupsView; readonly error: 
             <SourcesPane sources={view.sources} />
           </div>
         ) : (
-          <Details title={minuteText(selected.atMs)} caption={t(`trigger.${selected.trigger}`)} label={t('details')} onClose={close}>
+          <Details
+            title={formatStamp(selected.atMs, 'minutes')}
+            caption={t(`trigger.${selected.trigger}`)}
+            label={t('details')}
+            onClose={close}
+          >
             <div className={css.body}>
               <BackupActions backup={selected} onRestore={() => setRestoring(selected)} />
               <BackupDetails key={selected.id} backup={selected} view={view} />

@@ -28,7 +28,6 @@ export const en = {
   sentence: ({ text }) => `${text}.`,
   days: ({ n }) => many(n, 'day', 'days'),
   weeks: ({ n }) => many(n, 'week', 'weeks'),
-  cancel: 'Cancel',
   close: 'Close',
 
   totals: ({ n, verified, size }) => `${count(n)} kept, ${count(verified)} verified, ${size}`,

@@ -88,20 +88,20 @@ function BackupTable({ view, selectedId, onSelect, onRestore }: TableProps) {
   );
   const left = groups.reduce((sum, { rows }) => sum + Math.max(0, rows.length - limit), 0);
   return (
-      <Table
-        label={tt('nav.backups')}
-        groups={groups}
-        columns={columns}
-        limit={limit}
-        rowKey={({ id }) => id}
-        rowData={({ id }) => ({ 'data-backup': id })}
-        current={selectedId}
-        className={css.table}
-        isStacked
-        onOpen={({ id }) => onSelect(id)}
-        end={
-          left > 0 && <Button onClick={() => setRowsMax(limit + PAGE_ROWS)}>{t('more', { n: left })}</Button>
-        }
-      />
+    <Table
+      label={tt('nav.backups')}
+      groups={groups}
+      columns={columns}
+      limit={limit}
+      rowKey={({ id }) => id}
+      rowData={({ id }) => ({ 'data-backup': id })}
+      current={selectedId}
+      className={css.table}
+      isStacked
+      onOpen={({ id }) => onSelect(id)}
+      end={
+        left > 0 && <Button onClick={() => setRowsMax(limit + PAGE_ROWS)}>{t('more', { n: left })}</Button>
+      }
+    />
   );
 }

@@ -1,15 +1,15 @@
 import { useQuery } from '@tanstack/react-query';
 import { useNavigate } from '@tanstack/react-router';
 import { History } from 'lucide-react';
-import { type FormEvent, useState } from 'react';
+import { useState } from 'react';
 import { momentQuery } from '../../shared/api/past.ts';
-import { formatStamp } from '../../shared/i18n/format.ts';
+import { formatShortStamp, formatStamp } from '../../shared/i18n/format.ts';
 import { Button } from '../../shared/ui/button.tsx';
-import { Dialog, dialogCss } from '../../shared/ui/dialog.tsx';
+import { Dialog, DialogActions, dialogCss } from '../../shared/ui/dialog.tsx';
 import { Field } from '../../shared/ui/field.tsx';
+import { Form } from '../../shared/ui/form.tsx';
 import { here } from '../../shared/wire/address.ts';
 import { useBackupTexts } from './en.ts';
-import { shortTime } from './use-backup-words.ts';
 
 const fieldTime = (ms: number): string => formatStamp(ms).replace(' ', 'T');
 
@@ -21,21 +21,20 @@ export function MomentChooser() {
   const fromMs = useQuery({ ...momentQuery('0'), staleTime: 0 }).data?.from?.atMs ?? null;
   const [time, setTime] = useState<string | null>(null);
   if (fromMs === null) return null;
-  const open = (event: FormEvent): void => {
-    event.preventDefault();
+  const open = (): void => {
     const at = String(Date.parse(time ?? ''));
     void navigate({ to: '/c/$conn/tree', params: { conn: here }, search: { at } });
   };
   return (
     <div>
-      <span>{t('moment.since', { time: shortTime(fromMs, Date.now()) })}</span>
+      <span>{t('moment.since', { time: formatShortStamp(fromMs) })}</span>
       <Button onClick={() => setTime(fieldTime(Date.now()))}>
-        <History size={14} strokeWidth={1.75} aria-hidden="true" />
+        <History size={14} />
         {t('moment.choose')}
       </Button>
       {time === null ? null : (
         <Dialog title={t('moment.title')} onClose={() => setTime(null)}>
-          <form className={dialogCss.form} onSubmit={open}>
+          <Form className={dialogCss.form} onSubmit={open}>
             <p className={dialogCss.note}>{t('moment.effect')}</p>
             <Field
               label={t('column.time')}
@@ -46,13 +45,12 @@ export function MomentChooser() {
               onText={setTime}
               required
             />
-            <div className={dialogCss.actions}>
-              <Button onClick={() => setTime(null)}>{t('cancel')}</Button>
+            <DialogActions onCancel={() => setTime(null)}>
               <Button type="submit" look="primary">
                 {t('open')}
               </Button>
-            </div>
-          </form>
+            </DialogActions>
+          </Form>
         </Dialog>
       )}
     </div>

@@ -1,22 +1,22 @@
 import { useQuery } from '@tanstack/react-query';
 import { Link, useNavigate } from '@tanstack/react-router';
 import { backupMoment } from '@vivarium/contract';
-import { type FormEvent, useState } from 'react';
+import { useState } from 'react';
 import { restoreWarningsQuery } from '../../shared/api/past.ts';
 import { Copyable, useLocalText } from '../../shared/health/finding-parts.tsx';
+import { formatStamp } from '../../shared/i18n/format.ts';
 import { useWriteBlock } from '../../shared/stores/write-block.ts';
 import { Button, Choice } from '../../shared/ui/button.tsx';
-import { Dialog, dialogCss } from '../../shared/ui/dialog.tsx';
+import { Dialog, DialogActions, dialogCss } from '../../shared/ui/dialog.tsx';
 import { Callout } from '../../shared/ui/facts.tsx';
-import { FaultNote } from '../../shared/ui/fault-note.tsx';
+import { ErrorNote } from '../../shared/ui/fault-note.tsx';
 import { Field } from '../../shared/ui/field.tsx';
+import { Form } from '../../shared/ui/form.tsx';
 import { here } from '../../shared/wire/address.ts';
-import { faultOf } from '../../shared/wire/fault.ts';
 import { type BackupProps, DownloadButton, Flaws } from './backup-details.tsx';
 import css from './backups.module.css';
 import { isInBucket, restoreCommand } from './commands.ts';
 import { useBackupTexts } from './en.ts';
-import { minuteText } from './use-backup-words.ts';
 
 const WAYS = ['subtree', 'folder'] as const;
 const TREE = { to: '/c/$conn/tree', params: { conn: here } } as const;
@@ -29,7 +29,10 @@ export function RestoreChoice(props: WayProps) {
   const [way, setWay] = useState<(typeof WAYS)[number]>('subtree');
   const Way = way === 'folder' ? IntoFolder : props.backup.isEncrypted ? FromEncrypted : IntoEnsemble;
   return (
-    <Dialog title={t('restore.title', { time: minuteText(props.backup.atMs) })} onClose={props.onClose}>
+    <Dialog
+      title={t('restore.title', { time: formatStamp(props.backup.atMs, 'minutes') })}
+      onClose={props.onClose}
+    >
       <div>
         <Choice
           label={t('restore.way')}
@@ -52,12 +55,11 @@ function IntoEnsemble({ backup, onClose }: WayProps) {
   const isPath = path.startsWith('/');
   const block = useWriteBlock('edit');
   const at = backupMoment(backup.id);
-  const review = (event: FormEvent): void => {
-    event.preventDefault();
+  const review = (): void => {
     void navigate({ ...TREE, search: { at, path, restore: '1' } });
   };
   return (
-    <form className={dialogCss.form} onSubmit={review}>
+    <Form className={dialogCss.form} onSubmit={review}>
       <p>{t('subtree.effect')}</p>
       <Field label={t('subtree.path')} placeholder="/app/config" value={typed} onText={setTyped} />
       <p className={dialogCss.note}>
@@ -67,13 +69,12 @@ function IntoEnsemble({ backup, onClose }: WayProps) {
         </Link>
       </p>
       {block === null ? null : <Callout tone="caution" title={block} />}
-      <div className={dialogCss.actions}>
-        <Button onClick={onClose}>{t('cancel')}</Button>
+      <DialogActions onCancel={onClose}>
         <Button type="submit" look="primary" disabled={!isPath}>
           {t('subtree.review')}
         </Button>
-      </div>
-    </form>
+      </DialogActions>
+    </Form>
   );
 }
 
@@ -110,11 +111,11 @@ function IntoFolder({ backup, view, onClose }: WayProps) {
         </li>
         <li>{t('folder.follow')}</li>
       </ol>
-      <Callout tone="caution" title={t('folder.loss', { time: minuteText(backup.atMs) })}>
+      <Callout tone="caution" title={t('folder.loss', { time: formatStamp(backup.atMs, 'minutes') })}>
         {t('folder.sessions')}
       </Callout>
       {isEncrypted ? null : error !== null ? (
-        <FaultNote fault={faultOf(error)} />
+        <ErrorNote error={error} />
       ) : data === undefined ? (
         <p role="status" className={dialogCss.note}>
           {t('folder.checking')}

@@ -3,8 +3,8 @@ import { HOUR_MS } from '@vivarium/timeline';
 import { useState } from 'react';
 import { useSavedHere } from '../../shared/connection/use-saved.ts';
 import { Copyable } from '../../shared/health/finding-parts.tsx';
-import { Button, Choice } from '../../shared/ui/button.tsx';
-import { Dialog, dialogCss } from '../../shared/ui/dialog.tsx';
+import { Choice } from '../../shared/ui/button.tsx';
+import { Dialog, DialogActions, dialogCss } from '../../shared/ui/dialog.tsx';
 import { Field } from '../../shared/ui/field.tsx';
 import { INTERVALS, type Interval, scheduleSetting } from './commands.ts';
 import { useBackupTexts } from './en.ts';
@@ -46,9 +46,7 @@ export function ScheduleDialog({ view, onClose }: ScheduleDialogProps) {
       {retention === null ? <p>{t('schedule.keep')}</p> : null}
       <p className={dialogCss.note}>{t(`schedule.${configuredBy}More`)}</p>
       <p className={dialogCss.note}>{t('schedule.why')}</p>
-      <div className={dialogCss.actions}>
-        <Button onClick={onClose}>{t('close')}</Button>
-      </div>
+      <DialogActions onClose={onClose} />
     </Dialog>
   );
 }

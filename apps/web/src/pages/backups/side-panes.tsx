@@ -1,6 +1,7 @@
 import type { BackupsView } from '@vivarium/contract';
 import { Check, CircleHelp, Minus } from 'lucide-react';
 import { useLocalText } from '../../shared/health/finding-parts.tsx';
+import { formatStamp } from '../../shared/i18n/format.ts';
 import { visible } from '../../shared/path.ts';
 import { Button } from '../../shared/ui/button.tsx';
 import { Fact, Facts } from '../../shared/ui/facts.tsx';
@@ -8,7 +9,7 @@ import { Pane } from '../../shared/ui/pane.tsx';
 import { SightLink } from '../../shared/ui/sight-link.tsx';
 import css from './backups.module.css';
 import { useBackupTexts } from './en.ts';
-import { minuteText, useBackupWords } from './use-backup-words.ts';
+import { useBackupWords } from './use-backup-words.ts';
 
 const SOURCE_ICONS = { yes: Check, no: Minus, maybe: CircleHelp } as const;
 
@@ -51,7 +52,7 @@ export function SchedulePane({ view, onSchedule }: SchedulePaneProps) {
             <Fact name={t('transactions')}>
               {transactions.copiedAtMs === null
                 ? t('transactions.none')
-                : t('transactions.until', { time: minuteText(transactions.copiedAtMs) })}
+                : t('transactions.until', { time: formatStamp(transactions.copiedAtMs, 'minutes') })}
             </Fact>
           )}
           {schedule === null ? null : (
@@ -77,7 +78,7 @@ export function SourcesPane({ sources }: Pick<BackupsView, 'sources'>) {
             <li key={source} data-usable={usable}>
               <strong>{t(`source.${source}`)}</strong>
               <span>
-                <Icon size={13} strokeWidth={1.75} aria-hidden="true" />
+                <Icon size={13} />
                 {t(`usable.${usable}`)}
               </span>
               <p className={css.soft}>

@@ -5,7 +5,7 @@ import { acceptTreeMutation } from '../../shared/api/backups.ts';
 import { useSubmit } from '../../shared/api/use-submit.ts';
 import { useLocalText } from '../../shared/health/finding-parts.tsx';
 import { Button, buttonLook } from '../../shared/ui/button.tsx';
-import { Dialog, dialogCss } from '../../shared/ui/dialog.tsx';
+import { Dialog, DialogActions } from '../../shared/ui/dialog.tsx';
 import { Callout } from '../../shared/ui/facts.tsx';
 import { FaultNote } from '../../shared/ui/fault-note.tsx';
 import { IntentButton } from '../../shared/ui/intent-button.tsx';
@@ -44,13 +44,12 @@ export function TreeChangeNotice({ backup: { id, treeChange } }: { readonly back
       {isAsking ? (
         <Dialog title={t('change.title')} danger onClose={close}>
           <p>{t('change.effect')}</p>
-          {fault === null ? null : <FaultNote fault={fault} />}
-          <div className={dialogCss.actions}>
-            <Button onClick={close}>{t('cancel')}</Button>
+          <FaultNote fault={fault} />
+          <DialogActions onCancel={close}>
             <IntentButton disabled={isPending} onClick={() => void submit(id, { onSuccess: close })}>
               {t('change.submit')}
             </IntentButton>
-          </div>
+          </DialogActions>
         </Dialog>
       ) : null}
     </div>

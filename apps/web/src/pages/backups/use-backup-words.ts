@@ -1,17 +1,7 @@
 import type { BackupView } from '@vivarium/contract';
 import { DAY_MS, MINUTE_MS } from '@vivarium/timeline';
-import { formatStamp } from '../../shared/i18n/format.ts';
 import { spanText } from '../../shared/i18n/span-text.ts';
 import { useBackupTexts } from './en.ts';
-
-/** Date and time to the minute in the browser's time zone: `2026-11-22 14:02`. */
-export const minuteText = (ms: number): string => formatStamp(ms).slice(0, -':SS'.length);
-
-/** Like `minuteText`, without the date if it is that of `nowMs`. */
-export function shortTime(ms: number, nowMs: number): string {
-  const [day = '', time = ''] = minuteText(ms).split(' ');
-  return formatStamp(nowMs).startsWith(day) ? time : `${day} ${time}`;
-}
 
 interface BackupWords {
   /** A length of time, in whole weeks or days if it has no rest, and without seconds above a minute. */

@@ -28,7 +28,6 @@ export const zh: Record<keyof typeof en, Message> = {
   sentence: ({ text }) => `${text}。`,
   days: ({ n }) => `${count(n)} 天`,
   weeks: ({ n }) => `${count(n)} 周`,
-  cancel: '取消',
   close: '关闭',
 
   totals: ({ n, verified, size }) => `共 ${count(n)} 个，${count(verified)} 个已验证，${size}`,

@@ -5,18 +5,16 @@ import { useConnection } from '../../shared/connection/use-connection.ts';
 import { useGuardTexts } from '../../shared/guard/en.ts';
 import { GuardButton } from '../../shared/guard/guard-button.tsx';
 import { formatBytes, formatCount } from '../../shared/i18n/format.ts';
-import { useExplain, useLanguage, useTranslate } from '../../shared/i18n/language.ts';
+import { useExplain, useTranslate } from '../../shared/i18n/language.ts';
 import { visible } from '../../shared/path.ts';
-import { useStore } from '../../shared/store.ts';
-import { live } from '../../shared/stores/live.ts';
+import { useLive } from '../../shared/stores/live.ts';
 import { useMemberName } from '../../shared/stores/member-names.ts';
 import { useLabel } from '../../shared/stores/use-label.ts';
 import { Fact, Facts } from '../../shared/ui/facts.tsx';
-import { FaultNote } from '../../shared/ui/fault-note.tsx';
+import { ErrorNote } from '../../shared/ui/fault-note.tsx';
 import { UnseenHeading } from '../../shared/ui/page-heading.tsx';
 import { usePageTitle } from '../../shared/ui/page-title.ts';
 import { Pane, Panes } from '../../shared/ui/pane.tsx';
-import { faultOf } from '../../shared/wire/fault.ts';
 import css from './connections.module.css';
 import { DataSourceList } from './data-source-list.tsx';
 import { ReachPane } from './reach-pane.tsx';
@@ -37,7 +35,7 @@ export function ConnectionsPage() {
         <WhatPane />
         <GuardPane />
         <Pane title={ct('sources')} className={css.wide}>
-          {error === null ? null : <FaultNote fault={faultOf(error)} />}
+          <ErrorNote error={error} />
           {data !== undefined ? (
             <DataSourceList view={data} />
           ) : error === null ? (
@@ -54,7 +52,7 @@ export function ConnectionsPage() {
 
 function WhatPane() {
   const ct = useConnectionTexts();
-  const ensemble = useStore(live, (now) => now.ensemble);
+  const ensemble = useLive((now) => now.ensemble);
   const label = useLabel() ?? '';
   if (ensemble === null) return null;
   const { embedded, members, client, treeMeans } = ensemble;
@@ -91,7 +89,7 @@ function broken(label: string): string {
 function GuardPane() {
   const ct = useConnectionTexts();
   const gt = useGuardTexts();
-  const guard = useStore(live, (now) => now.guard);
+  const guard = useLive((now) => now.guard);
   if (guard === null) return null;
   return (
     <Pane title={ct('guard')} caption={ct('guardCaption')}>
@@ -119,7 +117,6 @@ function ReplicaPane() {
   const t = useTranslate();
   const ct = useConnectionTexts();
   const explain = useExplain();
-  const language = useLanguage();
   const { data } = useConnection();
   const nameOfMember = useMemberName();
   if (data?.replica == null) return null;
@@ -138,10 +135,10 @@ function ReplicaPane() {
             <span className="mono">{zxid}</span>
           </Fact>
           <Fact name={ct('nodes')}>
-            <span className="mono">{formatCount(nodes, language)}</span>
+            <span className="mono">{formatCount(nodes)}</span>
           </Fact>
           <Fact name={ct('copies')}>
-            <span className="mono">{formatCount(copies, language)}</span>
+            <span className="mono">{formatCount(copies)}</span>
           </Fact>
           {history === null ? null : (
             <Fact name={ct('history')}>

@@ -1,19 +1,18 @@
 import type { ReachResult, ReachStep } from '@vivarium/contract';
-import { type FormEvent, useState } from 'react';
+import { useState } from 'react';
 import { reachMutation } from '../../shared/api/connection.ts';
 import { useSubmit } from '../../shared/api/use-submit.ts';
 import { useConnectionTexts } from '../../shared/connection/en.ts';
 import { ReachSteps } from '../../shared/connection/reach-steps.tsx';
 import { useEnsembles } from '../../shared/ensembles/use-ensembles.ts';
-import { useStore } from '../../shared/store.ts';
-import { type Live, live } from '../../shared/stores/live.ts';
+import { type Live, useLive } from '../../shared/stores/live.ts';
 import { useRightBlock } from '../../shared/stores/write-block.ts';
 import { Button } from '../../shared/ui/button.tsx';
 import { copyText } from '../../shared/ui/copy.ts';
 import { FaultNote } from '../../shared/ui/fault-note.tsx';
 import { Field } from '../../shared/ui/field.tsx';
+import { Form } from '../../shared/ui/form.tsx';
 import { Pane } from '../../shared/ui/pane.tsx';
-import { say } from '../../shared/ui/toast.ts';
 import { pageAddress } from '../../shared/wire/address.ts';
 import css from './connections.module.css';
 import { ensembleYaml } from './ensemble-yaml.ts';
@@ -23,23 +22,20 @@ export function ReachPane({ isWide }: { readonly isWide: boolean }) {
   const ct = useConnectionTexts();
   const block = useRightBlock('connections');
   const canAdd = useEnsembles().data?.canAdd === true;
-  const own = useStore(live, ownServers);
+  const own = useLive(ownServers);
   const [typed, setHosts] = useState<string | null>(null);
   const hosts = typed ?? own;
   // Not the mutation's `data`, because the last result stays visible during the next test.
   const [result, setResult] = useState<ReachResult | null>(null);
   const { submit, isPending, fault } = useSubmit(reachMutation);
-  const test = (event: FormEvent): void => {
-    event.preventDefault();
+  const test = (): void => {
     void submit(hosts.trim(), { onSuccess: setResult, onError: () => setResult(null) });
   };
-  const copy = async (reached: ReachResult) => {
-    if (await copyText(ensembleYaml(reached))) say(ct('copiedYaml'));
-  };
+  const copy = (reached: ReachResult) => copyText(ensembleYaml(reached), ct('copiedYaml'));
   return (
     <Pane title={ct('reach')} caption={ct('reachCaption')} className={isWide ? css.wide : undefined}>
       <div className={css.body}>
-        <form className={`fields ${css.form}`} onSubmit={test}>
+        <Form className={`fields ${css.form}`} onSubmit={test}>
           <Field
             label={ct('hosts')}
             value={hosts}
@@ -49,9 +45,9 @@ export function ReachPane({ isWide }: { readonly isWide: boolean }) {
           <Button type="submit" look="primary" block={block} disabled={isPending || hosts.trim() === ''}>
             {ct(isPending ? 'testing' : 'test')}
           </Button>
-        </form>
+        </Form>
         {block === null ? null : <p>{block}</p>}
-        {fault === null ? null : <FaultNote fault={fault} />}
+        <FaultNote fault={fault} />
         <ul className={css.hosts} aria-live="polite">
           {result?.hosts.map(({ host, steps }) => (
             <li key={host} data-testid="reach-host">

@@ -8,8 +8,7 @@ import { whyNotOn } from '../../shared/connection/why-not-on.ts';
 import { Copyable } from '../../shared/health/finding-parts.tsx';
 import { useExplain, useTranslate } from '../../shared/i18n/language.ts';
 import { isUnobserved, isUnreachable } from '../../shared/member/appearance.ts';
-import { useStore } from '../../shared/store.ts';
-import { live } from '../../shared/stores/live.ts';
+import { useLive } from '../../shared/stores/live.ts';
 import { useMemberName } from '../../shared/stores/member-names.ts';
 import { everyWhileSeen } from '../../shared/stores/while-seen.ts';
 import { Pane } from '../../shared/ui/pane.tsx';
@@ -66,7 +65,7 @@ function useNames(): (members: readonly { readonly id: number }[]) => string {
 function useMemberGaps(): Gap[] {
   const ct = useConnectionTexts();
   const namesOf = useNames();
-  const members = useStore(live, (now) => now.ensemble?.members) ?? [];
+  const members = useLive((now) => now.ensemble?.members) ?? [];
   const unseen = members.filter((each) => isUnobserved(each) || isUnreachable(each));
   if (unseen.length === 0) return [];
   const change = ct(unseen.some(isUnreachable) ? 'sight.members.check' : 'sight.members.add');

@@ -4,9 +4,8 @@ import { useConnectionTexts } from '../../shared/connection/en.ts';
 import { formatBytes } from '../../shared/i18n/format.ts';
 import { useTranslate } from '../../shared/i18n/language.ts';
 import { Fact, Figures } from '../../shared/ui/facts.tsx';
-import { FaultNote } from '../../shared/ui/fault-note.tsx';
+import { ErrorNote } from '../../shared/ui/fault-note.tsx';
 import { Pane } from '../../shared/ui/pane.tsx';
-import { faultOf } from '../../shared/wire/fault.ts';
 import css from './connections.module.css';
 
 const PARTS = ['members', 'history', 'records', 'audit', 'log'] as const;
@@ -19,7 +18,7 @@ export function StoragePane() {
   if (data === undefined)
     return error === null ? null : (
       <Pane title={ct('storage')} className={css.wide}>
-        <FaultNote fault={faultOf(error)} />
+        <ErrorNote error={error} />
       </Pane>
     );
   const all = PARTS.reduce((sum, part) => sum + data[part], 0);

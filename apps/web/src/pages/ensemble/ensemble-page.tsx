@@ -1,7 +1,6 @@
 import { useNavigate, useSearch } from '@tanstack/react-router';
 import { useTranslate } from '../../shared/i18n/language.ts';
-import { useStore } from '../../shared/store.ts';
-import { live } from '../../shared/stores/live.ts';
+import { useLive } from '../../shared/stores/live.ts';
 import { PageHeading } from '../../shared/ui/page-heading.tsx';
 import { usePageTitle } from '../../shared/ui/page-title.ts';
 import { Pane } from '../../shared/ui/pane.tsx';
@@ -17,14 +16,14 @@ import { RingPane } from './ring-pane.tsx';
 export function EnsemblePage() {
   const t = useTranslate();
   usePageTitle(t('nav.ensemble'));
-  const ensemble = useStore(live, (now) => now.ensemble);
+  const ensemble = useLive((now) => now.ensemble);
   // Do not throw: during a navigation, the route changes while this component is still mounted.
   const search = useSearch({ from: '/c/$conn/ensemble', shouldThrow: false }) ?? {};
   const navigate = useNavigate({ from: '/c/$conn/ensemble' });
   const selected = search.member === undefined ? null : Number(search.member);
-  const go = (next: { readonly [K in keyof EnsembleSearch]?: EnsembleSearch[K] | undefined }) =>
+  const go = (next: EnsembleSearch) =>
     void navigate({
-      search: (now: EnsembleSearch) => ({ ...now, ...next }) as EnsembleSearch,
+      search: (now) => ({ ...now, ...next }),
       replace: true,
     });
   const select = (id: number | null) =>

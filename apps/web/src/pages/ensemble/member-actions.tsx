@@ -56,7 +56,7 @@ export function MemberActions({ ensemble, member }: { ensemble: EnsembleView; me
       <p id={noteId} className={css.consequence} data-testid="consequence">
         {block ?? (told === undefined ? null : effectOf(ensemble, [told.control], ct).text)}
       </p>
-      {fault === null ? null : <FaultNote fault={fault} />}
+      <FaultNote fault={fault} />
     </div>
   );
 }

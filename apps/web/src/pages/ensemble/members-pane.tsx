@@ -3,7 +3,7 @@ import type { EnsembleView, MemberView } from '@vivarium/contract';
 import { stopSafetyOf } from '@vivarium/timeline';
 import { Copy } from 'lucide-react';
 import { useWordTexts } from '../../shared/four-letter/en.ts';
-import { useExplain, useLanguage, useTranslate } from '../../shared/i18n/language.ts';
+import { useExplain, useTranslate } from '../../shared/i18n/language.ts';
 import {
   glyphOf,
   isSilent,
@@ -16,17 +16,14 @@ import {
   statusText,
 } from '../../shared/member/appearance.ts';
 import { UnobservedNote } from '../../shared/member/unobserved-note.tsx';
-import { useStore } from '../../shared/store.ts';
 import { can } from '../../shared/stores/capabilities.ts';
-import { useNowMs } from '../../shared/stores/clock.ts';
+import { useServerNowMs } from '../../shared/stores/clock.ts';
 import { keeperRelease } from '../../shared/stores/keeper.ts';
-import { live } from '../../shared/stores/live.ts';
 import { useShorten } from '../../shared/stores/member-names.ts';
 import { Button, Choice } from '../../shared/ui/button.tsx';
 import { copyText } from '../../shared/ui/copy.ts';
 import { Glyph } from '../../shared/ui/glyph.tsx';
 import { Pane } from '../../shared/ui/pane.tsx';
-import { say } from '../../shared/ui/toast.ts';
 import { type MemberPanelName, PANELS } from '../../shared/url/page-search.ts';
 import { here } from '../../shared/wire/address.ts';
 import { useEnsembleTexts } from './en.ts';
@@ -47,15 +44,14 @@ export interface MembersPaneProps {
 export function MembersPane({ ensemble, selected, panel, onSelect, onPanel }: MembersPaneProps) {
   const t = useTranslate();
   const et = useEnsembleTexts();
-  const copy = async () =>
-    say(t((await copyText(statusText(ensemble, t))) ? 'members.copied' : 'path.copyFailed'));
+  const copy = () => copyText(statusText(ensemble, t), t('members.copied'));
   return (
     <Pane
       title={t('members.title')}
       className={css.members}
       end={
         <Button look="quiet" onClick={() => void copy()}>
-          <Copy size={14} strokeWidth={1.75} aria-hidden="true" />
+          <Copy size={14} />
           {t('members.copy')}
         </Button>
       }
@@ -214,12 +210,11 @@ function StopNote({ ensemble, member }: { readonly ensemble: EnsembleView; reado
 
 function Lag({ member }: { readonly member: MemberView }) {
   const t = useTranslate();
-  const language = useLanguage();
   if (member.lagTxns === null || isSilent(member))
     return <span className={css.lag}>{t('member.lagUnknown')}</span>;
   return (
     <span className={css.lag} data-figure="lag" data-far={member.lagTxns > 10}>
-      {lagText(member.lagTxns, t, language)}
+      {lagText(member.lagTxns, t)}
     </span>
   );
 }
@@ -242,13 +237,12 @@ function LagBar({ ensemble, member, kind }: { ensemble: EnsembleView; member: Me
 
 function Age({ member }: { readonly member: MemberView }) {
   const t = useTranslate();
-  const skewMs = useStore(live, (now) => now.skewMs);
-  const nowMs = useNowMs();
+  const nowMs = useServerNowMs();
   if (member.thread === 'paused' && member.pausedUntilMs !== null) {
-    const s = Math.max(0, Math.ceil((member.pausedUntilMs - nowMs - skewMs) / 1_000));
+    const s = Math.max(0, Math.ceil((member.pausedUntilMs - nowMs) / 1_000));
     return <span>{t('member.pausedFor', { s })}</span>;
   }
   if (member.polledAtMs === null) return <span>{t('member.never')}</span>;
-  const ageS = Math.floor((nowMs + skewMs - member.polledAtMs) / 1_000);
+  const ageS = Math.floor((nowMs - member.polledAtMs) / 1_000);
   return <span>{ageS < 2 ? t('member.ageNow') : t('member.age', { s: ageS })}</span>;
 }

@@ -48,13 +48,13 @@ export function Reasons({ ensemble }: { readonly ensemble: EnsembleView }) {
         <ul aria-label={et('reasons')}>
           {sentences.map((sentence) => (
             <li key={sentence}>
-              <TriangleAlert size={14} strokeWidth={1.75} aria-hidden="true" />
+              <TriangleAlert size={14} />
               {sentence}
             </li>
           ))}
           {problems.map(({ id, text }) => (
             <li key={id}>
-              <TriangleAlert size={14} strokeWidth={1.75} aria-hidden="true" />
+              <TriangleAlert size={14} />
               <Link to="/c/$conn/health" params={{ conn: here }}>
                 {shorten(local(text))}
               </Link>

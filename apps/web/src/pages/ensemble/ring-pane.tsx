@@ -6,7 +6,7 @@ import { effectOf } from '../../shared/control/effect.ts';
 import { useControlTexts } from '../../shared/control/en.ts';
 import { useControl } from '../../shared/control/use-control.ts';
 import { formatSpan } from '../../shared/i18n/format.ts';
-import { type Translate, useLanguage, useTranslate } from '../../shared/i18n/language.ts';
+import { type Translate, useTranslate } from '../../shared/i18n/language.ts';
 import { pollCommands } from '../../shared/i18n/poll-commands.ts';
 import { glyphOf, nameOfMember, pairsOf, ringMember } from '../../shared/member/appearance.ts';
 import { verdictSentence } from '../../shared/member/verdict.ts';
@@ -32,7 +32,6 @@ export function RingPane({ ensemble, selected, onSelect }: RingPaneProps) {
   const t = useTranslate();
   const et = useEnsembleTexts();
   const ct = useControlTexts();
-  const language = useLanguage();
   const { isMoving, isPaused, isReduced } = useMotion();
   const { act, block, fault } = useControl(ensemble);
   const [isCutting, setCutting] = useState(false);
@@ -40,7 +39,7 @@ export function RingPane({ ensemble, selected, onSelect }: RingPaneProps) {
   const { members, standing } = ensemble;
   const drawn = useUnlessEqual(
     members.map((member) => ({
-      ...ringMember(member, ensemble, t, language),
+      ...ringMember(member, ensemble, t),
       glyph: glyphOf(member, standing),
     })),
   );
@@ -62,7 +61,7 @@ export function RingPane({ ensemble, selected, onSelect }: RingPaneProps) {
         <>
           {canCut ? (
             <Button block={block} aria-pressed={isCutting} onClick={() => setCutting(!isCutting)}>
-              <Scissors size={14} strokeWidth={1.75} aria-hidden="true" />
+              <Scissors size={14} />
               <span className="unseen-on-phone">{t('links.tool')}</span>
             </Button>
           ) : null}
@@ -73,11 +72,7 @@ export function RingPane({ ensemble, selected, onSelect }: RingPaneProps) {
               title={isReduced ? t('motion.reduced') : undefined}
               onClick={() => pauseMotion(!isPaused)}
             >
-              {isPaused ? (
-                <Play size={14} strokeWidth={1.75} aria-hidden="true" />
-              ) : (
-                <Pause size={14} strokeWidth={1.75} aria-hidden="true" />
-              )}
+              {isPaused ? <Play size={14} /> : <Pause size={14} />}
               <span className="unseen-on-phone">{t(isPaused ? 'motion.resume' : 'motion.pause')}</span>
             </Button>
           ) : null}
@@ -123,7 +118,7 @@ export function RingPane({ ensemble, selected, onSelect }: RingPaneProps) {
           {crossed.length === 0 ? t('links.draw') : effectOf(ensemble, crossed.map(cutOf), ct).text}
         </p>
       ) : null}
-      {fault === null ? null : <FaultNote fault={fault} />}
+      <FaultNote fault={fault} />
       <div className={css.ringFoot}>
         {isAlone || !can(ensemble, 'memberEvents') ? null : <Legend />}
         {canCut ? (

@@ -1,10 +1,9 @@
 import { useSearch } from '@tanstack/react-router';
 import { useSavedConnections } from '../../shared/connection/use-saved.ts';
 import { useEnsembles } from '../../shared/ensembles/use-ensembles.ts';
-import { FaultNote } from '../../shared/ui/fault-note.tsx';
+import { ErrorNote } from '../../shared/ui/fault-note.tsx';
 import { usePageTitle } from '../../shared/ui/page-title.ts';
 import { Panes } from '../../shared/ui/pane.tsx';
-import { faultOf } from '../../shared/wire/fault.ts';
 import { useAddTexts } from './add-en.ts';
 import css from './add-page.module.css';
 import { AddedList } from './added-list.tsx';
@@ -31,7 +30,7 @@ export function AddPage() {
 function EditForm({ name }: { readonly name: string }) {
   const at = useAddTexts();
   const { connections, error } = useSavedConnections();
-  if (connections === undefined) return error === null ? null : <FaultNote fault={faultOf(error)} />;
+  if (connections === undefined) return <ErrorNote error={error} />;
   const saved = connections.find((each) => each.name === name);
   return saved === undefined ? <p className={css.note}>{at('gone')}</p> : <ConnectionForm saved={saved} />;
 }

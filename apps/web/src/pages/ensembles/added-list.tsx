@@ -8,7 +8,7 @@ import { SavedStatus } from '../../shared/connection/saved-status.tsx';
 import { useSavedConnections } from '../../shared/connection/use-saved.ts';
 import { Tag } from '../../shared/ensembles/tag.tsx';
 import { Button, buttonLook } from '../../shared/ui/button.tsx';
-import { Dialog, dialogCss } from '../../shared/ui/dialog.tsx';
+import { Dialog, DialogActions, dialogCss } from '../../shared/ui/dialog.tsx';
 import { FaultNote } from '../../shared/ui/fault-note.tsx';
 import { Pane } from '../../shared/ui/pane.tsx';
 import { saveText } from '../../shared/ui/save-file.ts';
@@ -48,7 +48,7 @@ function Row({ saved, isStale }: { readonly saved: SavedConnection; readonly isS
           {connect === title ? null : <span className="mono soft">{connect}</span>}
         </p>
         {isStale ? <p className="soft">{st('status.unknown')}</p> : <SavedStatus status={status} />}
-        {fault === null ? null : <FaultNote fault={fault} />}
+        <FaultNote fault={fault} />
       </div>
       <div className="row">
         <Link to="/add" search={{ edit: name }} className={buttonLook()}>
@@ -78,13 +78,12 @@ function RemoveDialog({ saved, onClose }: { readonly saved: SavedConnection; rea
   return (
     <Dialog title={at('removeIt', { name: saved.title })} onClose={onClose}>
       <p className={dialogCss.note}>{at('removeNote')}</p>
-      {fault === null ? null : <FaultNote fault={fault} />}
-      <div className={dialogCss.actions}>
-        <Button onClick={onClose}>{at('cancel')}</Button>
+      <FaultNote fault={fault} />
+      <DialogActions onCancel={onClose}>
         <Button look="danger" onClick={() => void submit(saved.name, { onSuccess: onClose })}>
           {at('remove')}
         </Button>
-      </div>
+      </DialogActions>
     </Dialog>
   );
 }

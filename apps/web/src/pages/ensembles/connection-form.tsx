@@ -1,15 +1,18 @@
 import { keepPreviousData, useQuery } from '@tanstack/react-query';
 import { Link } from '@tanstack/react-router';
 import type { AddEnsembleResult, ReadConnectionResult, SavedConnection } from '@vivarium/contract';
-import { type FormEvent, useEffect, useState } from 'react';
+import { useState } from 'react';
 import { readConnectionQuery, saveEnsembleMutation } from '../../shared/api/ensembles.ts';
 import { useSubmit } from '../../shared/api/use-submit.ts';
 import { ReachSteps } from '../../shared/connection/reach-steps.tsx';
 import { useSavedTexts } from '../../shared/connection/saved-en.ts';
 import { Button, buttonLook, Choice } from '../../shared/ui/button.tsx';
-import { Dialog, dialogCss } from '../../shared/ui/dialog.tsx';
+import { Dialog, DialogActions, dialogCss } from '../../shared/ui/dialog.tsx';
 import { FaultNote } from '../../shared/ui/fault-note.tsx';
+import { Checkbox } from '../../shared/ui/field.tsx';
+import { Form } from '../../shared/ui/form.tsx';
 import { Pane } from '../../shared/ui/pane.tsx';
+import { useSettled } from '../../shared/ui/use-settled.ts';
 import { pageAddress } from '../../shared/wire/address.ts';
 import { useAddTexts } from './add-en.ts';
 import css from './add-page.module.css';
@@ -43,14 +46,13 @@ export function ConnectionForm({ saved, servers = '' }: ConnectionFormProps) {
         onSuccess: ({ name }) => name !== null && location.assign(pageAddress(`/c/${name}`)),
       },
     );
-  const onSubmit = (event: FormEvent): void => {
-    event.preventDefault();
+  const onSubmit = (): void => {
     save([]);
   };
   const isBusy = isPending || typeof result?.name === 'string';
   return (
     <Pane title={at('how')} className={css.pane}>
-      <form className={css.form} onSubmit={onSubmit}>
+      <Form className={css.form} onSubmit={onSubmit}>
         <Lines form={form} field="servers" placeholder="zk1.example.com:2181" />
         <div aria-live="polite">
           {read === undefined ? <p className={css.note}>{at('formats')}</p> : <Understood read={read} />}
@@ -68,16 +70,14 @@ export function ConnectionForm({ saved, servers = '' }: ConnectionFormProps) {
           </div>
         </div>
         {saved?.secrets.map(({ kind, user }) => (
-          <label key={kind} className={css.check}>
-            <input
-              type="checkbox"
-              checked={keep.includes(kind)}
-              onChange={({ target }) =>
-                setKeep(target.checked ? [...keep, kind] : keep.filter((each) => each !== kind))
-              }
-            />
+          <Checkbox
+            key={kind}
+            className={css.check}
+            checked={keep.includes(kind)}
+            onCheck={(isOn) => setKeep(isOn ? [...keep, kind] : keep.filter((each) => each !== kind))}
+          >
             {at(`keep.${kind}`, { user })}
-          </label>
+          </Checkbox>
         ))}
         <OptionGroups form={form} />
         <p className={css.note}>{saved === undefined ? at('kept') : st('reconnects')}</p>
@@ -91,7 +91,7 @@ export function ConnectionForm({ saved, servers = '' }: ConnectionFormProps) {
             </Link>
           )}
         </div>
-      </form>
+      </Form>
       {fault === null ? null : (
         <div className={css.result}>
           {fault.code === 'BAD_REQUEST' && read?.connect === null ? (
@@ -108,11 +108,7 @@ export function ConnectionForm({ saved, servers = '' }: ConnectionFormProps) {
 
 /** Returns what the server reads in the text, shortly after the last key press. */
 function useUnderstood(text: string, isTls: boolean): ReadConnectionResult | undefined {
-  const [servers, setServers] = useState(text);
-  useEffect(() => {
-    const timer = setTimeout(() => setServers(text), PAUSE_MS);
-    return () => clearTimeout(timer);
-  }, [text]);
+  const servers = useSettled(text, PAUSE_MS);
   const { data } = useQuery({
     ...readConnectionQuery({ servers, isTls }),
     placeholderData: keepPreviousData,
@@ -133,12 +129,11 @@ function NotSaved({ result: { hosts, refusal }, onTrust, onCancel }: NotSavedPro
     return (
       <Dialog title={at('trust.title')} onClose={onCancel}>
         <p className={dialogCss.note}>{at('trust.note', { addresses: refusal.addresses.join(', ') })}</p>
-        <div className={dialogCss.actions}>
-          <Button onClick={onCancel}>{at('cancel')}</Button>
+        <DialogActions onCancel={onCancel}>
           <Button look="danger" onClick={() => onTrust(refusal.addresses)}>
             {at('trust.send')}
           </Button>
-        </div>
+        </DialogActions>
       </Dialog>
     );
   return (

@@ -4,6 +4,7 @@ import { TriangleAlert } from 'lucide-react';
 import type { RefObject } from 'react';
 import { needsAttention, tagOrder } from '../../shared/ensembles/use-ensembles.ts';
 import { Choice } from '../../shared/ui/button.tsx';
+import { SearchField } from '../../shared/ui/field.tsx';
 import type { EnsemblesSearch } from '../../shared/url/page-search.ts';
 import { useListTexts } from './en.ts';
 import css from './ensembles.module.css';
@@ -46,7 +47,7 @@ export function FilterBar({ cards, search, nameOf, input }: FilterBarProps) {
                 <span className="mono">{own.length}</span>
                 {bad === 0 ? null : (
                   <span className={`mono ${css.ill}`}>
-                    <TriangleAlert size={11} strokeWidth={1.75} aria-hidden="true" />
+                    <TriangleAlert size={11} />
                     {bad}
                   </span>
                 )}
@@ -70,16 +71,13 @@ export function FilterBar({ cards, search, nameOf, input }: FilterBarProps) {
           ))}
         </select>
       )}
-      <input
+      <SearchField
         ref={input}
-        type="search"
-        aria-label={lt('find')}
+        label={lt('find')}
         aria-keyshortcuts="/"
         placeholder={`${lt('find')}   /`}
         value={search.q ?? ''}
-        spellCheck={false}
-        autoComplete="off"
-        onChange={(event) => show({ q: event.target.value || undefined })}
+        onText={(typed) => show({ q: typed || undefined })}
         onKeyDown={(event) => {
           if (event.key === 'Escape') show({ q: undefined });
         }}

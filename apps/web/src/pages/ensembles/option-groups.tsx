@@ -1,7 +1,7 @@
 import type { InputHTMLAttributes, ReactNode } from 'react';
 import { useSavedTexts } from '../../shared/connection/saved-en.ts';
 import { Choice } from '../../shared/ui/button.tsx';
-import { Field } from '../../shared/ui/field.tsx';
+import { Checkbox, Field } from '../../shared/ui/field.tsx';
 import { useAddTexts } from './add-en.ts';
 import css from './add-page.module.css';
 import type { ConnectionFields } from './connection-fields.ts';
@@ -150,13 +150,12 @@ export function Lines({ form, field, placeholder }: InputProps<string> & { reado
 function Check({ form, field }: InputProps<boolean>) {
   const at = useAddTexts();
   return (
-    <label className={css.check}>
-      <input
-        type="checkbox"
-        checked={form.fields[field]}
-        onChange={(event) => form.change({ [field]: event.target.checked })}
-      />
+    <Checkbox
+      className={css.check}
+      checked={form.fields[field]}
+      onCheck={(isOn) => form.change({ [field]: isOn })}
+    >
       {at(`field.${field}`)}
-    </label>
+    </Checkbox>
   );
 }

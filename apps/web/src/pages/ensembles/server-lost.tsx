@@ -3,7 +3,7 @@ import type { EnsembleList } from '@vivarium/contract';
 import { Unplug } from 'lucide-react';
 import { LIST_MS } from '../../shared/api/ensembles.ts';
 import { formatTime } from '../../shared/i18n/format.ts';
-import { useLanguage, useTranslate } from '../../shared/i18n/language.ts';
+import { useTranslate } from '../../shared/i18n/language.ts';
 import { useNowMs } from '../../shared/stores/clock.ts';
 import banner from '../../shared/ui/banner.module.css';
 import { Button } from '../../shared/ui/button.tsx';
@@ -15,7 +15,6 @@ import { useListTexts } from './en.ts';
 export function ServerLost({ query }: { readonly query: UseQueryResult<EnsembleList> }) {
   const lt = useListTexts();
   const t = useTranslate();
-  const language = useLanguage();
   const nowMs = useNowMs();
   const { error, dataUpdatedAt, errorUpdatedAt, refetch } = query;
   const fault = faultOf(error);
@@ -29,8 +28,8 @@ export function ServerLost({ query }: { readonly query: UseQueryResult<EnsembleL
   return (
     <div className={banner.banner}>
       <div role="alert" className={banner.line}>
-        <Unplug size={16} strokeWidth={1.75} aria-hidden="true" />
-        <strong>{lt('lost', { time: formatTime(dataUpdatedAt, language) })}</strong>
+        <Unplug size={16} />
+        <strong>{lt('lost', { time: formatTime(dataUpdatedAt) })}</strong>
         <span>{lt('retry', { s })}</span>
         <Button onClick={() => void refetch()}>{t('link.retry')}</Button>
       </div>

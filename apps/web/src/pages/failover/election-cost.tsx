@@ -5,10 +5,9 @@ import { electionCostQuery } from '../../shared/api/activity.ts';
 import { formatTime } from '../../shared/i18n/format.ts';
 import { useLanguage } from '../../shared/i18n/language.ts';
 import { visible } from '../../shared/path.ts';
-import { FaultNote } from '../../shared/ui/fault-note.tsx';
+import { ErrorNote } from '../../shared/ui/fault-note.tsx';
 import { searchOfTime } from '../../shared/url/activity-search.ts';
 import { here } from '../../shared/wire/address.ts';
-import { faultOf } from '../../shared/wire/fault.ts';
 import { useFailoverTexts } from './en.ts';
 import css from './failover.module.css';
 
@@ -17,7 +16,7 @@ export function ElectionCost({ summary }: { readonly summary: FailoverSummary })
   const ft = useFailoverTexts();
   const language = useLanguage();
   const { data, error } = useQuery(electionCostQuery(summary));
-  if (error !== null) return <FaultNote fault={faultOf(error)} />;
+  if (error !== null) return <ErrorNote error={error} />;
   if (data?.election === undefined) return null;
   const { state, applications } = data.election;
   const changes = data.entries.filter((entry) => entry.kind === 'application');
@@ -32,7 +31,7 @@ export function ElectionCost({ summary }: { readonly summary: FailoverSummary })
         <ul>
           {changes.map(({ atMs, application, name, text, session }) => (
             <li key={`${atMs} ${application} ${session} ${text.en}`}>
-              <time className="mono">{formatTime(atMs, language)}</time>
+              <time className="mono">{formatTime(atMs)}</time>
               <span>
                 <Link
                   to="/c/$conn/activity"

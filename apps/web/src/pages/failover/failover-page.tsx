@@ -4,17 +4,16 @@ import { causeSentence, FailoverNumbers, recordedNames } from '../../shared/fail
 import { outageText } from '../../shared/failover/outage-text.ts';
 import { useFailover } from '../../shared/failover/use-failover.ts';
 import { formatTime } from '../../shared/i18n/format.ts';
-import { type Translate, useLanguage, useTranslate } from '../../shared/i18n/language.ts';
+import { type Translate, useTranslate } from '../../shared/i18n/language.ts';
 import { useStore } from '../../shared/store.ts';
-import { live } from '../../shared/stores/live.ts';
-import { FaultNote } from '../../shared/ui/fault-note.tsx';
+import { useLive } from '../../shared/stores/live.ts';
+import { ErrorNote } from '../../shared/ui/fault-note.tsx';
 import { PageHeading } from '../../shared/ui/page-heading.tsx';
 import { usePageTitle } from '../../shared/ui/page-title.ts';
 import { Pane } from '../../shared/ui/pane.tsx';
 import { Table } from '../../shared/ui/table/table.tsx';
 import type { FailoverSearch } from '../../shared/url/page-search.ts';
 import { here } from '../../shared/wire/address.ts';
-import { faultOf } from '../../shared/wire/fault.ts';
 import { EarlierDay } from './earlier-day.tsx';
 import { ElectionCost } from './election-cost.tsx';
 import { useFailoverTexts } from './en.ts';
@@ -29,7 +28,7 @@ import { UnobservedSpans } from './unobserved-spans.tsx';
 export function FailoverPage() {
   const t = useTranslate();
   usePageTitle(t('nav.failover'));
-  const ensemble = useStore(live, (now) => now.ensemble);
+  const ensemble = useLive((now) => now.ensemble);
   const params = useParams({ strict: false });
   const asked = params.id === undefined ? null : Number(params.id);
   const id = asked ?? ensemble?.failovers.at(-1)?.id ?? null;
@@ -90,7 +89,6 @@ function Heading({ ensemble }: { readonly ensemble: EnsembleView | null }) {
 function Records({ ensemble, id }: { readonly ensemble: EnsembleView; readonly id: number | null }) {
   const t = useTranslate();
   const ft = useFailoverTexts();
-  const language = useLanguage();
   const navigate = useNavigate();
   const open = (each: FailoverSummary) => {
     openedRecording.set(null);
@@ -99,7 +97,7 @@ function Records({ ensemble, id }: { readonly ensemble: EnsembleView; readonly i
   const time = (each: FailoverSummary) => (
     <>
       <Link {...linkTo(each)} onClick={() => openedRecording.set(null)}>
-        {formatTime(each.startedAtMs, language)}
+        {formatTime(each.startedAtMs)}
       </Link>
       <EarlierDay atMs={each.startedAtMs} />
       {each.toEpoch === null ? null : <p className="label">epoch {each.toEpoch}</p>}
@@ -163,7 +161,7 @@ function Record({ ensemble, id }: { readonly ensemble: EnsembleView; readonly id
     >
       {summary === undefined ? null : <FailoverNumbers summary={summary} />}
       {summary === undefined || summary.cause.kind === 'started' ? null : <ElectionCost summary={summary} />}
-      {error === null ? null : <FaultNote fault={faultOf(error)} />}
+      <ErrorNote error={error} />
       {data === undefined ? null : <Playback view={data} ensemble={ensemble} />}
     </Pane>
   );

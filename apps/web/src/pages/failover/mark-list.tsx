@@ -1,6 +1,7 @@
 import type { FailoverMark, FailoverView } from '@vivarium/contract';
 import { memo, useEffect, useRef } from 'react';
 import { markGlyph, markSentence, namesOf } from '../../shared/failover/mark-sentence.ts';
+import { twoDigits } from '../../shared/i18n/format.ts';
 import { useExplain, useTranslate } from '../../shared/i18n/language.ts';
 import { Glyph } from '../../shared/ui/glyph.tsx';
 import { Table } from '../../shared/ui/table/table.tsx';
@@ -61,12 +62,11 @@ export function timeOf(tMs: number): string {
   const sign = tMs < 0 ? '−' : '+';
   const ms = Math.round(Math.abs(tMs));
   if (ms < 10_000) return `${sign}${ms.toLocaleString('en')} ms`;
-  const two = (n: number) => String(n).padStart(2, '0');
   const s = Math.floor(ms / 1_000);
   const clock =
     s < 3_600
-      ? `${Math.floor(s / 60)}:${two(s % 60)}`
-      : `${Math.floor(s / 3_600)}:${two(Math.floor(s / 60) % 60)}:${two(s % 60)}`;
+      ? `${Math.floor(s / 60)}:${twoDigits(s % 60)}`
+      : `${Math.floor(s / 3_600)}:${twoDigits(Math.floor(s / 60) % 60)}:${twoDigits(s % 60)}`;
   const rest = ms % 1_000;
   return `${sign}${clock}${rest === 0 ? '' : `.${String(rest).padStart(3, '0')}`}`;
 }

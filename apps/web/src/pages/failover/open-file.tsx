@@ -4,7 +4,7 @@ import { useRef, useState } from 'react';
 import { causeSentence, FailoverNumbers } from '../../shared/failover/failover-summary.tsx';
 import { namesOf } from '../../shared/failover/mark-sentence.ts';
 import { useTranslate } from '../../shared/i18n/language.ts';
-import { Button } from '../../shared/ui/button.tsx';
+import { Button, IconButton } from '../../shared/ui/button.tsx';
 import { Pane } from '../../shared/ui/pane.tsx';
 import { say } from '../../shared/ui/toast.ts';
 import type { FailoverSearch } from '../../shared/url/page-search.ts';
@@ -40,9 +40,7 @@ export function OpenFile() {
           target.value = '';
         }}
       />
-      <Button look="quiet" onClick={() => input.current?.click()} title={ft('open')} aria-label={ft('open')}>
-        <FolderOpen size={14} strokeWidth={1.75} aria-hidden="true" />
-      </Button>
+      <IconButton icon={FolderOpen} label={ft('open')} look="quiet" onClick={() => input.current?.click()} />
     </>
   );
 }

@@ -4,8 +4,8 @@ import { useMemo } from 'react';
 import { inOrder, keyMarks, stepFrom } from '../../shared/failover/key-marks.ts';
 import { useFailover } from '../../shared/failover/use-failover.ts';
 import { formatTime } from '../../shared/i18n/format.ts';
-import { useLanguage, useTranslate } from '../../shared/i18n/language.ts';
-import { Button, Choice } from '../../shared/ui/button.tsx';
+import { useTranslate } from '../../shared/i18n/language.ts';
+import { Button, Choice, IconButton } from '../../shared/ui/button.tsx';
 import { saveText } from '../../shared/ui/save-file.ts';
 import type { FailoverSearch } from '../../shared/url/page-search.ts';
 import { extentOf } from './diagram-shape.ts';
@@ -42,13 +42,13 @@ export function RecordPlayer({ view, search, onGo, others }: RecordPlayerProps) 
   const look = (mark: FailoverMark | undefined) => {
     if (mark === undefined) return;
     player.seek(mark.tMs);
-    onGo(without(search, ['t'], { mark: String(mark.n) }));
+    onGo({ ...search, t: undefined, mark: String(mark.n) });
   };
   // Round the playback position as in the URL, so that the page looks the same after a reload.
   const seek = (tMs: number) => {
     const t = tMs.toFixed(1);
     player.seek(Number(t));
-    onGo(without(search, ['mark'], { t }));
+    onGo({ ...search, mark: undefined, t });
   };
   // Between two events, select the earlier one. Select nothing if playback is at the end and no event was chosen.
   const isUntouched = current === null && player.isAtEnd;
@@ -101,18 +101,10 @@ export function RecordPlayer({ view, search, onGo, others }: RecordPlayerProps) 
       />
       <div className={css.tools}>
         <Button onClick={player.toggle} aria-label={ft(player.isPlaying ? 'pause' : 'play')}>
-          {player.isPlaying ? (
-            <Pause size={14} strokeWidth={1.75} aria-hidden="true" />
-          ) : (
-            <Play size={14} strokeWidth={1.75} aria-hidden="true" />
-          )}
+          {player.isPlaying ? <Pause size={14} /> : <Play size={14} />}
         </Button>
-        <Button onClick={() => step(-1)} aria-label={t('failover.back')} title={t('failover.back')}>
-          <ChevronLeft size={14} strokeWidth={1.75} aria-hidden="true" />
-        </Button>
-        <Button onClick={() => step(1)} aria-label={t('failover.forward')} title={t('failover.forward')}>
-          <ChevronRight size={14} strokeWidth={1.75} aria-hidden="true" />
-        </Button>
+        <IconButton icon={ChevronLeft} label={t('failover.back')} onClick={() => step(-1)} />
+        <IconButton icon={ChevronRight} label={t('failover.forward')} onClick={() => step(1)} />
         <span className={`mono ${css.clock}`} data-testid="playhead">
           {timeOf(player.tMs)}
         </span>
@@ -124,13 +116,13 @@ export function RecordPlayer({ view, search, onGo, others }: RecordPlayerProps) 
         />
         <Button
           aria-pressed={showsAll}
-          onClick={() => onGo(showsAll ? without(search, ['votes'], {}) : { ...search, votes: 'all' })}
+          onClick={() => onGo({ ...search, votes: showsAll ? undefined : 'all' })}
         >
           {t('failover.allVotes', { n: view.summary.marks })}
         </Button>
         <CompareWith others={others} search={search} onGo={onGo} />
         <Button onClick={() => saveText(recordingName(view), recordingText(view), 'application/json')}>
-          <Download size={14} strokeWidth={1.75} aria-hidden="true" />
+          <Download size={14} />
           {ft('export')}
         </Button>
         <span className={`label ${css.keys}`}>{ft('keys')}</span>
@@ -143,21 +135,18 @@ export function RecordPlayer({ view, search, onGo, others }: RecordPlayerProps) 
 
 function CompareWith({ others, search, onGo }: Pick<RecordPlayerProps, 'others' | 'search' | 'onGo'>) {
   const ft = useFailoverTexts();
-  const language = useLanguage();
   if (others.length === 0) return null;
   return (
     <label className={css.compare}>
       {ft('compare')}
       <select
         value={search.vs ?? ''}
-        onChange={({ target }) =>
-          onGo(target.value === '' ? without(search, ['vs'], {}) : { ...search, vs: target.value })
-        }
+        onChange={({ target }) => onGo({ ...search, vs: target.value || undefined })}
       >
         <option value="">{ft('compareNone')}</option>
         {others.map(({ id, startedAtMs, toEpoch }) => (
           <option key={id} value={id}>
-            {`${formatTime(startedAtMs, language)} · ${toEpoch === null ? ft('epochUnknown') : `e${toEpoch}`}`}
+            {`${formatTime(startedAtMs)} · ${toEpoch === null ? ft('epochUnknown') : `e${toEpoch}`}`}
           </option>
         ))}
       </select>
@@ -171,15 +160,6 @@ function CompareWith({ others, search, onGo }: Pick<RecordPlayerProps, 'others' 
  */
 function startOf(search: FailoverSearch, marked: FailoverMark | undefined): number | null {
   return search.t === undefined ? (marked?.tMs ?? null) : Number(search.t);
-}
-
-function without(
-  search: FailoverSearch,
-  keys: readonly (keyof FailoverSearch)[],
-  more: FailoverSearch,
-): FailoverSearch {
-  const rest = Object.entries(search).filter(([key]) => !keys.includes(key as keyof FailoverSearch));
-  return { ...Object.fromEntries(rest), ...more };
 }
 
 function unionOf(

@@ -1,6 +1,6 @@
 import type { StandingView } from '@vivarium/contract';
 import { formatTime, formatTook } from '../../shared/i18n/format.ts';
-import { useLanguage, useTranslate } from '../../shared/i18n/language.ts';
+import { useTranslate } from '../../shared/i18n/language.ts';
 import { Table } from '../../shared/ui/table/table.tsx';
 import { EarlierDay } from './earlier-day.tsx';
 import { useFailoverTexts } from './en.ts';
@@ -11,12 +11,11 @@ type Span = NonNullable<StandingView['unobserved']>[number];
 export function UnobservedSpans({ standing: { unobserved = [] } }: { readonly standing: StandingView }) {
   const t = useTranslate();
   const ft = useFailoverTexts();
-  const language = useLanguage();
   const spans = unobserved.filter(({ hadElection }) => hadElection !== true);
   if (spans.length === 0) return null;
   const time = ({ sinceMs }: Span) => (
     <>
-      {formatTime(sinceMs, language)}
+      {formatTime(sinceMs)}
       <EarlierDay atMs={sinceMs} />
     </>
   );

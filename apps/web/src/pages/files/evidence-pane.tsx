@@ -55,7 +55,7 @@ function Result({ state, text }: FileCheck['cells'][number]) {
   const Icon = ICONS[state];
   return (
     <span data-state={state}>
-      <Icon size={13} strokeWidth={1.75} role="img" aria-label={t(`check.${state}`)} />
+      <Icon size={13} role="img" aria-label={t(`check.${state}`)} />
       {useLocalText()(text)}
     </span>
   );

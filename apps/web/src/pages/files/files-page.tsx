@@ -35,7 +35,7 @@ export function FilesPage() {
   return (
     <>
       <div className={`${bandCss.band} ${css.band}`}>
-        <Icon size={22} strokeWidth={1.75} aria-hidden="true" />
+        <Icon size={22} />
         <h1 data-testid="files-verdict" data-state={state} aria-live="polite">
           {verdict === null ? (
             t(isLive ? 'head.live' : state === 'failed' ? 'head.failed' : 'head.reading')

@@ -15,8 +15,6 @@ import { type Axis, AxisDrawing, LaneDrawing } from './lane-drawing.tsx';
 import { damageRange, newestEnd, scaleOf, ticksOf, wholeRange } from './lane-layout.ts';
 import css from './lanes.module.css';
 
-const ICON = { size: 13, strokeWidth: 1.75, 'aria-hidden': true } as const;
-
 /** Draws the files of all copies along one axis of zxids. */
 export function LanesPane({ verdict }: { readonly verdict: FilesVerdict }) {
   const t = useFilesTexts();
@@ -108,7 +106,7 @@ function Lane({ copy, axis, isListed, onList }: LaneProps) {
       <div className={css.about}>
         <h3>{visible(name)}</h3>
         <strong>
-          {state === 'intact' ? <Check {...ICON} /> : <TriangleAlert {...ICON} />}
+          {state === 'intact' ? <Check size={13} /> : <TriangleAlert size={13} />}
           {local(copy.label)}
         </strong>
         <p>
@@ -116,7 +114,7 @@ function Lane({ copy, axis, isListed, onList }: LaneProps) {
         </p>
         <button type="button" aria-expanded={isListed} disabled={files.length === 0} onClick={onList}>
           {t('files', { n: files.length })}
-          <Chevron {...ICON} />
+          <Chevron size={13} />
         </button>
       </div>
       <div className={css.drawing}>
@@ -125,13 +123,13 @@ function Lane({ copy, axis, isListed, onList }: LaneProps) {
       <div className={css.acts}>
         {last === null ? null : (
           <CopyLink copy={name} page="tree" className={buttonLook()}>
-            <ListTree {...ICON} />
+            <ListTree size={13} />
             {tt('nav.tree')}
           </CopyLink>
         )}
         {files.some(({ kind }) => kind === 'log') ? (
           <CopyLink copy={name} page="activity" className={buttonLook()}>
-            <History {...ICON} />
+            <History size={13} />
             {tt('nav.activity')}
           </CopyLink>
         ) : null}

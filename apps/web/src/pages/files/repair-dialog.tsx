@@ -1,6 +1,6 @@
 import { useQuery } from '@tanstack/react-query';
 import type { FilesAdvice, RepairPlan, RepairResult } from '@vivarium/contract';
-import { type FormEvent, useState } from 'react';
+import { useState } from 'react';
 import { repairMutation, repairPlanQuery } from '../../shared/api/files.ts';
 import { useSubmit } from '../../shared/api/use-submit.ts';
 import { Copyable, useLocalText } from '../../shared/health/finding-parts.tsx';
@@ -11,6 +11,7 @@ import { Dialog, dialogCss } from '../../shared/ui/dialog.tsx';
 import { Callout } from '../../shared/ui/facts.tsx';
 import { FaultNote } from '../../shared/ui/fault-note.tsx';
 import { Field } from '../../shared/ui/field.tsx';
+import { Form } from '../../shared/ui/form.tsx';
 import { WrappingPath } from '../../shared/ui/links.tsx';
 import { ProgressBar } from '../../shared/ui/progress-bar.tsx';
 import { faultOf } from '../../shared/wire/fault.ts';
@@ -34,13 +35,12 @@ export function RepairDialog({ repair: { copy, without }, onRepaired, onClose }:
   const isPossible = plan?.refusal === null;
   const refusal = plan?.refusal ?? result?.refusal ?? null;
   const problem = error === null ? fault : faultOf(error);
-  const onSubmit = (event: FormEvent): void => {
-    event.preventDefault();
+  const onSubmit = (): void => {
     void submit({ copy, without, to: to.trim() }, { onSuccess: (done) => done.refusal ?? onRepaired(done) });
   };
   return (
     <Dialog title={t('repair.title', { name: visible(copy) })} onClose={onClose}>
-      <form className={dialogCss.form} onSubmit={onSubmit}>
+      <Form className={dialogCss.form} onSubmit={onSubmit}>
         {isPossible ? (
           <>
             <Losses plan={plan} />
@@ -62,7 +62,7 @@ export function RepairDialog({ repair: { copy, without }, onRepaired, onClose }:
             {local(refusal)}
           </Callout>
         )}
-        {problem === null ? null : <FaultNote fault={problem} />}
+        <FaultNote fault={problem} />
         <div className={dialogCss.actions}>
           {/* Closing the dialog does not stop a repair under way. */}
           <Button onClick={onClose}>{t(isPending ? 'close' : 'cancel')}</Button>
@@ -70,7 +70,7 @@ export function RepairDialog({ repair: { copy, without }, onRepaired, onClose }:
             {t('repair.submit')}
           </Button>
         </div>
-      </form>
+      </Form>
     </Dialog>
   );
 }

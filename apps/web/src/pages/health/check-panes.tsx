@@ -4,7 +4,7 @@ import { EditConnectionLink } from '../../shared/connection/edit-link.tsx';
 import { useSavedHere } from '../../shared/connection/use-saved.ts';
 import { Copyable, useShortText } from '../../shared/health/finding-parts.tsx';
 import { formatTime } from '../../shared/i18n/format.ts';
-import { useLanguage, useTranslate } from '../../shared/i18n/language.ts';
+import { useTranslate } from '../../shared/i18n/language.ts';
 import { Pane } from '../../shared/ui/pane.tsx';
 import { SightLink } from '../../shared/ui/sight-link.tsx';
 import { useHealthTexts } from './en.ts';
@@ -22,7 +22,6 @@ const BUDGETED = [
   'comparison of members',
   'server logs',
 ] as const;
-const ICON = { size: 13, strokeWidth: 1.75, 'aria-hidden': true } as const;
 
 /** Lists the checks that could not run, with the reason and the setting that would allow them. */
 export function UncheckedPane({ rules }: { readonly rules: readonly UncheckedRule[] }) {
@@ -41,7 +40,7 @@ export function UncheckedPane({ rules }: { readonly rules: readonly UncheckedRul
           <ul className={`${css.checks} ${css.columns}`}>
             {group.map(({ rule, title }) => (
               <li key={rule}>
-                <CircleHelp {...ICON} />
+                <CircleHelp size={13} />
                 <span>{local(title)}</span>
               </li>
             ))}
@@ -95,7 +94,7 @@ export function PendingPane({ rules }: { readonly rules: readonly UncheckedRule[
       <ul className={`${css.group} ${css.checks}`}>
         {rules.map(({ rule, title, reason }) => (
           <li key={rule}>
-            <Hourglass {...ICON} />
+            <Hourglass size={13} />
             <span>{local(title)}</span>
             <small>{local(reason)}</small>
           </li>
@@ -116,7 +115,7 @@ export function PassedPane({ passed }: Pick<HealthView, 'passed'>) {
         <ul className={`${css.group} ${css.checks} ${css.columns} ${css.passed}`}>
           {passed.map(({ rule, title, summary }) => (
             <li key={rule}>
-              <Check {...ICON} />
+              <Check size={13} />
               <span>{local(title)}</span>
               {summary === null ? null : <span className={`mono ${css.figure}`}>{local(summary)}</span>}
             </li>
@@ -135,7 +134,6 @@ export function PassedPane({ passed }: Pick<HealthView, 'passed'>) {
 export function CoveragePane({ coverage }: Pick<HealthView, 'coverage'>) {
   const ht = useHealthTexts();
   const local = useShortText();
-  const language = useLanguage();
   const sources = BUDGETED.flatMap((source) => {
     const { readAtMs, text } = coverage.find((each) => each.source === source) ?? {};
     return readAtMs && text ? { source, readAtMs, text } : [];
@@ -147,9 +145,7 @@ export function CoveragePane({ coverage }: Pick<HealthView, 'coverage'>) {
         {sources.map(({ source, readAtMs, text }) => (
           <li key={source}>
             <span>{ht(`coverage.${source}`)}</span>
-            <span className={css.figure}>
-              {ht('coverage.read', { time: formatTime(readAtMs, language) })}
-            </span>
+            <span className={css.figure}>{ht('coverage.read', { time: formatTime(readAtMs) })}</span>
             <small>{local(text)}</small>
           </li>
         ))}

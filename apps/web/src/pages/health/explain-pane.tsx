@@ -1,5 +1,5 @@
 import { type ExplainedLines, PASTED_CHARS_MAX } from '@vivarium/contract';
-import { type FormEvent, useState } from 'react';
+import { useState } from 'react';
 import { explainMutation } from '../../shared/api/health.ts';
 import { useSubmit } from '../../shared/api/use-submit.ts';
 import { useFindingTexts } from '../../shared/health/en.ts';
@@ -7,6 +7,7 @@ import { useLocalText } from '../../shared/health/finding-parts.tsx';
 import { Fix } from '../../shared/health/fix-steps.tsx';
 import { Button } from '../../shared/ui/button.tsx';
 import { FaultNote } from '../../shared/ui/fault-note.tsx';
+import { Form } from '../../shared/ui/form.tsx';
 import { Pane } from '../../shared/ui/pane.tsx';
 import { useHealthTexts } from './en.ts';
 import css from './explain-pane.module.css';
@@ -19,15 +20,14 @@ export function ExplainPane() {
   const [asked, setAsked] = useState<string | null>(null);
   const { submit, data, fault, isPending } = useSubmit(explainMutation);
   const isTooLong = text.length > PASTED_CHARS_MAX;
-  const onSubmit = (event: FormEvent) => {
-    event.preventDefault();
+  const onSubmit = () => {
     setAsked(text);
     void submit(text);
   };
   const isCurrent = asked === text && !isPending;
   return (
     <Pane title={ht('explain')}>
-      <form className={css.form} onSubmit={onSubmit}>
+      <Form className={css.form} onSubmit={onSubmit}>
         <textarea
           className="mono"
           rows={4}
@@ -46,7 +46,7 @@ export function ExplainPane() {
         ) : (
           <span className="caption">{ht('explain.private')}</span>
         )}
-      </form>
+      </Form>
       <div aria-live="polite">
         {isCurrent && fault !== null ? <FaultNote fault={fault} /> : null}
         {isCurrent && data !== undefined ? <Causes {...data} /> : null}

@@ -1,7 +1,8 @@
 import type { Finding } from '@vivarium/contract';
 import { Level, Subject, useShortText } from '../../shared/health/finding-parts.tsx';
 import { Fix } from '../../shared/health/fix-steps.tsx';
-import { MuteButtons, MutedBy, minuteText, useMuting } from '../../shared/health/muting.tsx';
+import { MuteButtons, MutedBy, useMuting } from '../../shared/health/muting.tsx';
+import { formatShortStamp } from '../../shared/i18n/format.ts';
 import type { Column } from '../../shared/ui/table/table.tsx';
 import { useHealthTexts } from './en.ts';
 
@@ -20,8 +21,8 @@ export function useFindingColumns(onMute: (finding: Finding) => void) {
           <Level level={level} />
           <span className="soft">
             {dueMs === null
-              ? ht('since', { time: minuteText(sinceMs) })
-              : ht('due', { time: minuteText(dueMs) })}
+              ? ht('since', { time: formatShortStamp(sinceMs) })
+              : ht('due', { time: formatShortStamp(dueMs) })}
           </span>
           <MuteButtons items={muting(finding)} />
         </div>

@@ -3,8 +3,7 @@ import type { Finding } from '@vivarium/contract';
 import { useRef, useState } from 'react';
 import { shownStateOf, useFindings } from '../../shared/health/findings.ts';
 import { MuteDialog } from '../../shared/health/mute-dialog.tsx';
-import { useStore } from '../../shared/store.ts';
-import { live } from '../../shared/stores/live.ts';
+import { useLive } from '../../shared/stores/live.ts';
 import { Choice } from '../../shared/ui/button.tsx';
 import { FaultNote } from '../../shared/ui/fault-note.tsx';
 import { useListKeys } from '../../shared/ui/list-keys.ts';
@@ -15,13 +14,12 @@ import { useFindingColumns } from './finding-columns.tsx';
 import css from './health.module.css';
 import { Symptoms } from './symptoms.tsx';
 
-
 /** Lists the open or the muted findings, worst first, each with its symptoms below it. */
 export function FindingsPane() {
   const ht = useHealthTexts();
   const show = useSearch({ from: '/c/$conn/health', shouldThrow: false })?.show ?? 'open';
   const navigate = useNavigate({ from: '/c/$conn/health' });
-  const isChecking = useStore(live, (now) => shownStateOf(now) === 'checking');
+  const isChecking = useLive((now) => shownStateOf(now) === 'checking');
   const findings = useFindings();
   const causes = findings.filter(({ symptomOf }) => symptomOf === undefined);
   const lists = {
@@ -47,7 +45,7 @@ export function FindingsPane() {
   );
   return (
     <Pane title={ht('findings')} caption={rows.length > 1 ? ht('order') : null} end={choice}>
-      {fault === null ? null : <FaultNote fault={fault} />}
+      <FaultNote fault={fault} />
       <div ref={list} className={css.findings}>
         <Table
           label={ht('findings')}

@@ -3,12 +3,10 @@ import { shownStateOf } from '../../shared/health/findings.ts';
 import { useChecks } from '../../shared/health/use-checks.ts';
 import { countsText, stateText } from '../../shared/health/verdict-text.ts';
 import { formatTime } from '../../shared/i18n/format.ts';
-import { useLanguage, useTranslate } from '../../shared/i18n/language.ts';
-import { useStore } from '../../shared/store.ts';
-import { live } from '../../shared/stores/live.ts';
-import { FaultNote } from '../../shared/ui/fault-note.tsx';
+import { useTranslate } from '../../shared/i18n/language.ts';
+import { useLive } from '../../shared/stores/live.ts';
+import { ErrorNote } from '../../shared/ui/fault-note.tsx';
 import { usePageTitle } from '../../shared/ui/page-title.ts';
-import { faultOf } from '../../shared/wire/fault.ts';
 import { CoveragePane, PassedPane, PendingPane, UncheckedPane } from './check-panes.tsx';
 import { useHealthTexts } from './en.ts';
 import { ExplainPane } from './explain-pane.tsx';
@@ -28,7 +26,7 @@ export function HealthPage() {
       <div className={`page ${css.page}`}>
         <div className="column">
           <FindingsPane />
-          {error === null ? null : <FaultNote fault={faultOf(error)} />}
+          <ErrorNote error={error} />
           <UncheckedPane rules={open.filter(({ isPending }) => !isPending)} />
           {checks === undefined ? null : <PassedPane passed={checks.passed} />}
         </div>
@@ -46,9 +44,8 @@ function Heading({ checkedAtMs }: { readonly checkedAtMs: number | undefined }) 
   const t = useTranslate();
   const ft = useFindingTexts();
   const ht = useHealthTexts();
-  const language = useLanguage();
-  const state = useStore(live, shownStateOf);
-  const verdict = useStore(live, ({ health }) => health?.verdict);
+  const state = useLive(shownStateOf);
+  const verdict = useLive(({ health }) => health?.verdict);
   const counts = verdict === undefined ? '' : ht('sentence', { text: countsText(verdict, ft, t) });
   const soon = verdict?.soon ?? 0;
   return (
@@ -61,7 +58,7 @@ function Heading({ checkedAtMs }: { readonly checkedAtMs: number | undefined }) 
       <div className={css.tools}>
         {checkedAtMs === undefined ? null : (
           <span className="caption unseen-on-phone">
-            {ht('checkedAt', { time: formatTime(checkedAtMs, language) })}
+            {ht('checkedAt', { time: formatTime(checkedAtMs) })}
           </span>
         )}
         <HealthTools />

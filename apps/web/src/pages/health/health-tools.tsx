@@ -23,7 +23,7 @@ export function HealthTools() {
         aria-busy={check.isPending}
         onClick={() => void check.submit(undefined, { onSuccess: () => say(ht('checked')), onError })}
       >
-        <RefreshCw size={14} strokeWidth={1.75} aria-hidden="true" />
+        <RefreshCw size={14} />
         <span className="unseen-on-phone">{ht(check.isPending ? 'checking' : 'check')}</span>
       </Button>
       <ReportMenu name="health" mutation={reportMutation} />

@@ -22,7 +22,7 @@ export function Symptoms({ cause, symptoms }: SymptomsProps) {
       <ul aria-label={label}>
         {symptoms.map((each) => (
           <li key={each.id} data-symptom={each.rule}>
-            <CornerDownRight size={13} strokeWidth={1.75} aria-hidden="true" />
+            <CornerDownRight size={13} />
             <div>
               <strong>{local(each.text)}</strong> <Subject finding={each} />
               <p className="soft">{local(each.evidence)}</p>

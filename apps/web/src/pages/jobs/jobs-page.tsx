@@ -1,4 +1,3 @@
-import { Details, ListPage } from '../../shared/ui/list-page.tsx';
 import { Link, useNavigate, useParams } from '@tanstack/react-router';
 import type { JobView } from '@vivarium/contract';
 import { formatStamp } from '../../shared/i18n/format.ts';
@@ -12,8 +11,8 @@ import css from '../../shared/jobs/jobs.module.css';
 import { hasPlan, isPreview } from '../../shared/jobs/plan-counts.ts';
 import { PlanView } from '../../shared/jobs/plan-view.tsx';
 import { useJobItems } from '../../shared/jobs/use-job.ts';
-import { useStore } from '../../shared/store.ts';
-import { live } from '../../shared/stores/live.ts';
+import { useLive } from '../../shared/stores/live.ts';
+import { Details, ListPage } from '../../shared/ui/list-page.tsx';
 import { PageHeading } from '../../shared/ui/page-heading.tsx';
 import { usePageTitle } from '../../shared/ui/page-title.ts';
 import { Pane } from '../../shared/ui/pane.tsx';
@@ -24,10 +23,10 @@ import { here } from '../../shared/wire/address.ts';
 export function JobsPage() {
   const t = useJobTexts();
   const { id } = useParams({ strict: false });
-  const jobs = useStore(live, (now) => now.jobs);
+  const jobs = useLive((now) => now.jobs);
   const heading = jobsHeading(jobs, t).join(useTranslate()('between.sentences'));
   const job = jobs.find((each) => each.id === id);
-  const isKnown = useStore(live, (now) => now.ensemble !== null);
+  const isKnown = useLive((now) => now.ensemble !== null);
   const navigate = useNavigate();
   const close = () => void navigate({ to: '/c/$conn/jobs', params: { conn: here } });
   usePageTitle(job === undefined ? t('title') : jobTitle(job, t));
@@ -39,7 +38,11 @@ export function JobsPage() {
           <JobTable jobs={isKnown ? jobs.toReversed() : undefined} current={id} />
         </Pane>
         {id === undefined ? null : (
-          <Details title={t(job !== undefined && (isHeld(job) || isPreview(job.kind)) ? 'plan' : 'result')} label={t('col.detail')} onClose={close}>
+          <Details
+            title={t(job !== undefined && (isHeld(job) || isPreview(job.kind)) ? 'plan' : 'result')}
+            label={t('col.detail')}
+            onClose={close}
+          >
             {job === undefined ? (
               <p className={css.none}>{isKnown ? t('gone') : ''}</p>
             ) : (

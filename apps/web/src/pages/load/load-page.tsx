@@ -5,18 +5,15 @@ import { useRef } from 'react';
 import { loadQuery } from '../../shared/api/load.ts';
 import { useSessionRoles } from '../../shared/applications/session-roles.ts';
 import { formatAge, formatTime } from '../../shared/i18n/format.ts';
-import { useLanguage, useTranslate } from '../../shared/i18n/language.ts';
-import { useStore } from '../../shared/store.ts';
-import { useNowMs } from '../../shared/stores/clock.ts';
-import { live } from '../../shared/stores/live.ts';
+import { useTranslate } from '../../shared/i18n/language.ts';
+import { useServerNowMs } from '../../shared/stores/clock.ts';
 import { BesideTabs } from '../../shared/ui/beside-tabs.tsx';
 import { Choice } from '../../shared/ui/button.tsx';
-import { FaultNote } from '../../shared/ui/fault-note.tsx';
+import { ErrorNote } from '../../shared/ui/fault-note.tsx';
 import { useListKeys } from '../../shared/ui/list-keys.ts';
 import { PageHeading } from '../../shared/ui/page-heading.tsx';
 import { usePageTitle } from '../../shared/ui/page-title.ts';
 import { LOAD_SPANS, type LoadSearch } from '../../shared/url/page-search.ts';
-import { faultOf } from '../../shared/wire/fault.ts';
 import { useClientName } from './client-label.tsx';
 import { useLoadTexts } from './en.ts';
 import css from './load.module.css';
@@ -57,7 +54,7 @@ export function LoadPage() {
         </div>
       </BesideTabs>
       <Heading view={view} />
-      {error === null ? null : <FaultNote fault={faultOf(error)} />}
+      <ErrorNote error={error} />
       <div ref={box} className={`page ${css.page}`}>
         {view === undefined ? null : (
           <>
@@ -75,9 +72,8 @@ export function LoadPage() {
 function Heading({ view }: { readonly view: LoadView | undefined }) {
   const t = useTranslate();
   const lt = useLoadTexts();
-  const language = useLanguage();
   const nameOf = useClientName();
-  const nowMs = useNowMs() + useStore(live, (now) => now.skewMs);
+  const nowMs = useServerNowMs();
   const clients = view?.clients ?? null;
   if (view === undefined || clients === null) return <PageHeading />;
   const isWhole = clients.unmeasured === 0 && !view.blind.some(({ word }) => word === 'cons');
@@ -99,7 +95,7 @@ function Heading({ view }: { readonly view: LoadView | undefined }) {
             lt('heading.rose', {
               from: formatRate(rise.from),
               to: formatRate(perSecond),
-              time: formatTime(rise.atMs, language).slice(0, -3),
+              time: formatTime(rise.atMs, 'minutes'),
             })}
         </>
       }

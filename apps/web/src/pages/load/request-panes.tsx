@@ -3,8 +3,7 @@ import { hostOf, type LoadView } from '@vivarium/contract';
 import { BlindList } from '../../shared/four-letter/blind-list.tsx';
 import { count } from '../../shared/i18n/plural.ts';
 import { readable, visible } from '../../shared/path.ts';
-import { useStore } from '../../shared/store.ts';
-import { live } from '../../shared/stores/live.ts';
+import { useLive } from '../../shared/stores/live.ts';
 import { useMemberName } from '../../shared/stores/member-names.ts';
 import type { Column } from '../../shared/ui/table/table.tsx';
 import { here } from '../../shared/wire/address.ts';
@@ -25,7 +24,7 @@ type RowOf<Name extends 'hosts' | 'paths'> = NonNullable<LoadView[Name]>['rows']
 
 /** Returns the members that did not answer a command, and whether that is all of them. */
 function useBlind({ blind: all }: LoadView, word: 'cons' | 'mntr') {
-  const members = useStore(live, (now) => now.ensemble?.members);
+  const members = useLive((now) => now.ensemble?.members);
   const nameOf = useMemberName();
   const blind = all.filter((each) => each.word === word);
   const asked = members?.filter(({ isPolled }) => isPolled !== false) ?? [];

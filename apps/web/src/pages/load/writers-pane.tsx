@@ -108,7 +108,7 @@ function Target({ row: { path, error } }: { readonly row: WriterRow }) {
   return (
     <>
       <span className={`mono ${css.failure}`} title={error}>
-        <TriangleAlert size={13} strokeWidth={1.75} aria-hidden="true" /> {error}
+        <TriangleAlert size={13} /> {error}
       </span>{' '}
       <span className="soft">{lt('writers.unknown')}</span>
     </>

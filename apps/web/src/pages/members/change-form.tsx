@@ -1,6 +1,6 @@
 import { useState } from 'react';
 import { Choice } from '../../shared/ui/button.tsx';
-import { Field, type FieldProps } from '../../shared/ui/field.tsx';
+import { Field, type FieldProps, Select } from '../../shared/ui/field.tsx';
 import { Pane } from '../../shared/ui/pane.tsx';
 import { MEMBER_CHANGES, type MembersSearch } from '../../shared/url/page-search.ts';
 import { useMembersTexts } from './en.ts';
@@ -36,21 +36,18 @@ export function ChangeForm({ search, configuration, onGo }: ChangeFormProps) {
           onChoose={(value) => onGo({ change: value })}
         />
         {change === undefined || change === 'add' ? null : (
-          <label className="field">
-            <span className="label">{mt('old')}</span>
-            <select value={old} onChange={(event) => onGo({ old: event.target.value })}>
-              <option value="">{mt('choose')}</option>
-              {/* Keep the selected member as an option after it has left the ensemble. */}
-              {old === '' || servers.some((each) => old === `${each.id}`) ? null : (
-                <option value={old}>{old}</option>
-              )}
-              {servers.map((each) => (
-                <option key={each.id} value={`${each.id}`}>
-                  {`${each.id} · ${each.at}`}
-                </option>
-              ))}
-            </select>
-          </label>
+          <Select label={mt('old')} value={old} onChoose={(chosen) => onGo({ old: chosen })}>
+            <option value="">{mt('choose')}</option>
+            {/* Keep the selected member as an option after it has left the ensemble. */}
+            {old === '' || servers.some((each) => old === `${each.id}`) ? null : (
+              <option value={old}>{old}</option>
+            )}
+            {servers.map((each) => (
+              <option key={each.id} value={`${each.id}`}>
+                {`${each.id} · ${each.at}`}
+              </option>
+            ))}
+          </Select>
         )}
         {joins && !takesId ? (
           <Typed label={mt('newId')} value={id} inputMode="numeric" onText={(text) => onGo({ id: text })} />

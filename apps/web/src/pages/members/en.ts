@@ -48,7 +48,6 @@ export const en = {
   after: (fill) => `Afterwards: ${margin(fill)}.`,
   done: 'Done',
   begin: 'Continue…',
-  cancel: 'Cancel',
   send: 'Change the members',
   waits: ({ ids }) => `You can continue when all members are in sync. Waiting for server ${ids}.`,
   unobserved: ({ ids }) =>
@@ -68,7 +67,8 @@ export const en = {
   byHand:
     'This ensemble runs without reconfigEnabled=true, so a membership change needs restarts. Keep this page open until the last step.',
   'hand.planning': 'Planning the steps…',
-  'hand.outdated': 'The ensemble has changed since these steps were planned. Plan again, unless you have begun them.',
+  'hand.outdated':
+    'The ensemble has changed since these steps were planned. Plan again, unless you have begun them.',
   'hand.replan': 'Plan again',
   'hand.server': ({ id }) => `Server ${id}`,
   'hand.extraVoter': ({ id }) =>
@@ -78,10 +78,7 @@ export const en = {
   'hand.begin':
     'Click “Track restarts” before the first restart. Vivarium then marks each member that has restarted.',
   'hand.blocked': ({ ids }) =>
-    `Server ${ids} does not report when it started, so its restart is not marked here.`,
-  copy: 'Copy',
-  copied: 'Copied',
-  copyFailed: 'The browser did not allow copying. Select the lines instead.',
+    `Restarts are not marked for servers that do not report when they started: ${ids}.`,
   many: ({ n }) => many(n, 'member', 'members'),
 } satisfies Catalogue;
 

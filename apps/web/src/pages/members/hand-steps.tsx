@@ -1,11 +1,10 @@
-import { Button } from '../../shared/ui/button.tsx';
-import { useState } from 'react';
 import { useQuery } from '@tanstack/react-query';
 import type { MembershipPlan, MembershipQuery } from '@vivarium/contract';
+import { useState } from 'react';
 import { membershipPlanQuery } from '../../shared/api/members.ts';
 import { Step } from '../../shared/health/fix-steps.tsx';
-import { FaultNote } from '../../shared/ui/fault-note.tsx';
-import { faultOf } from '../../shared/wire/fault.ts';
+import { Button } from '../../shared/ui/button.tsx';
+import { ErrorNote } from '../../shared/ui/fault-note.tsx';
 import { useMembersTexts } from './en.ts';
 import { Margins } from './margins.tsx';
 import css from './members.module.css';
@@ -27,9 +26,7 @@ export function HandSteps({ change, ...tracking }: HandStepsProps) {
   const plan = kept ?? latest;
   if (plan === undefined)
     return (
-      <div className={css.note}>
-        {error === null ? mt('hand.planning') : <FaultNote fault={faultOf(error)} />}
-      </div>
+      <div className={css.note}>{error === null ? mt('hand.planning') : <ErrorNote error={error} />}</div>
     );
   const { steps, isBlocked, margins } = plan;
   if (isBlocked)

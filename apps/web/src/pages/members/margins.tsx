@@ -1,7 +1,7 @@
+import type { QuorumMargins } from '@vivarium/contract';
 import { useTranslate } from '../../shared/i18n/language.ts';
 import { useMembersTexts } from './en.ts';
 import css from './members.module.css';
-import type { QuorumMargins } from '@vivarium/contract';
 
 interface OutlookProps {
   readonly step: QuorumMargins;

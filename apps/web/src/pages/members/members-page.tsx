@@ -3,9 +3,8 @@ import { Link, useNavigate, useSearch } from '@tanstack/react-router';
 import { type ReactNode, useEffect } from 'react';
 import { membersQuery } from '../../shared/api/members.ts';
 import { useTranslate } from '../../shared/i18n/language.ts';
-import { useStore } from '../../shared/store.ts';
 import { can } from '../../shared/stores/capabilities.ts';
-import { live } from '../../shared/stores/live.ts';
+import { useLive } from '../../shared/stores/live.ts';
 import { everyWhileSeen } from '../../shared/stores/while-seen.ts';
 import { UnseenHeading } from '../../shared/ui/page-heading.tsx';
 import { usePageTitle } from '../../shared/ui/page-title.ts';
@@ -27,7 +26,7 @@ export function MembersPage() {
   const t = useTranslate();
   const mt = useMembersTexts();
   usePageTitle(t('nav.members'));
-  const ensemble = useStore(live, (now) => now.ensemble);
+  const ensemble = useLive((now) => now.ensemble);
   const search = useSearch({ from: '/c/$conn/members', shouldThrow: false }) ?? {};
   const navigate = useNavigate({ from: '/c/$conn/members' });
   const { data, error, refetch } = useQuery(membersQuery);
@@ -80,7 +79,13 @@ export function MembersPage() {
           <>
             <EvenVoters configuration={configuration} change={change} />
             {isByHand(configuration) ? (
-              <HandSteps key={`${change.old} ${change.next?.id} ${change.next?.at}`} states={states} change={change} onGo={go} since={search.since} />
+              <HandSteps
+                key={`${change.old} ${change.next?.id} ${change.next?.at}`}
+                states={states}
+                change={change}
+                onGo={go}
+                since={search.since}
+              />
             ) : (
               <Steps states={states} change={change} />
             )}

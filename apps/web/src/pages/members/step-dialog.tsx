@@ -1,8 +1,7 @@
 import { changeMembersMutation } from '../../shared/api/members.ts';
 import { useSubmit } from '../../shared/api/use-submit.ts';
 import { GuardFields, useGuardDraftFor } from '../../shared/guard/guard-fields.tsx';
-import { Button } from '../../shared/ui/button.tsx';
-import { Dialog, dialogCss } from '../../shared/ui/dialog.tsx';
+import { Dialog, DialogActions, dialogCss } from '../../shared/ui/dialog.tsx';
 import { FaultNote } from '../../shared/ui/fault-note.tsx';
 import { IntentButton } from '../../shared/ui/intent-button.tsx';
 import { useMembersTexts } from './en.ts';
@@ -33,13 +32,12 @@ export function StepDialog({ title, step, version, onClose }: StepDialogProps) {
       <p className={`mono ${dialogCss.op}`}>{['reconfig', ...words].join(' ')}</p>
       <Margins {...step} />
       <GuardFields draft={draft} />
-      {fault === null ? null : <FaultNote fault={fault} />}
-      <div className={dialogCss.actions}>
-        <Button onClick={onClose}>{mt('cancel')}</Button>
+      <FaultNote fault={fault} />
+      <DialogActions onCancel={onClose}>
         <IntentButton disabled={isPending || !draft.isReady} onClick={() => void send()}>
           {mt('send')}
         </IntentButton>
-      </div>
+      </DialogActions>
     </Dialog>
   );
 }

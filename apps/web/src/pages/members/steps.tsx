@@ -1,7 +1,7 @@
 import { useState } from 'react';
+import { Copyable } from '../../shared/health/finding-parts.tsx';
 import { useRightBlock } from '../../shared/stores/write-block.ts';
 import { Button } from '../../shared/ui/button.tsx';
-import { CopyLines } from './copy-lines.tsx';
 import { useMembersTexts } from './en.ts';
 import { Outlook } from './margins.tsx';
 import type { MemberStates } from './member-states.ts';
@@ -32,7 +32,9 @@ export function Steps({ states, change }: StepsProps) {
         {steps.map((step) => (
           <li key={step.kind} data-testid={`step-${step.kind}`} data-done={step.isDone}>
             <p>{mt(`step.${step.kind}`, fill)}</p>
-            {step.kind === 'start' && !step.isDone ? <CopyLines lines={startLines(states, change)} /> : null}
+            {step.kind === 'start' && !step.isDone ? (
+              <Copyable text={startLines(states, change).join('\n')} />
+            ) : null}
             <Outlook step={step} isDone={step.isDone} seesAllVoters={seesAllVoters} />
             {step === next && step.kind !== 'stop' ? (
               <Gate states={states} step={step} old={old} onOpen={() => setAsked(step.kind)} />

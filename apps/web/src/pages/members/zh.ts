@@ -49,7 +49,6 @@ export const zh: Record<keyof typeof en, Message> = {
   after: (fill) => `完成后：${margin(fill)}。`,
   done: '已完成',
   begin: '继续…',
-  cancel: '取消',
   send: '变更成员',
   waits: ({ ids }) => `所有成员同步后才能继续。正在等待服务器 ${ids}。`,
   unobserved: ({ ids }) =>
@@ -75,8 +74,5 @@ export const zh: Record<keyof typeof en, Message> = {
   'hand.since': '跟踪重启',
   'hand.begin': '请在第一次重启前点击“跟踪重启”，之后 Vivarium 会标出已重启的成员。',
   'hand.blocked': ({ ids }) => `服务器 ${ids} 不报告启动时间，因此这里无法标记它的重启。`,
-  copy: '复制',
-  copied: '已复制',
-  copyFailed: '浏览器不允许复制。请手动选择这些行。',
   many: ({ n }) => `${n} 个成员`,
 };

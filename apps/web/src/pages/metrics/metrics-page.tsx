@@ -7,15 +7,13 @@ import { useFindings } from '../../shared/health/findings.ts';
 import { useChecks } from '../../shared/health/use-checks.ts';
 import { useTranslate } from '../../shared/i18n/language.ts';
 import { spanText } from '../../shared/i18n/span-text.ts';
-import { useStore } from '../../shared/store.ts';
-import { isQuorumLost, live } from '../../shared/stores/live.ts';
+import { isQuorumLost, useLive } from '../../shared/stores/live.ts';
 import { Button, Choice } from '../../shared/ui/button.tsx';
-import { FaultNote } from '../../shared/ui/fault-note.tsx';
+import { ErrorNote } from '../../shared/ui/fault-note.tsx';
 import { ManualLink } from '../../shared/ui/manual-link.tsx';
 import { PageHeading } from '../../shared/ui/page-heading.tsx';
 import { usePageTitle } from '../../shared/ui/page-title.ts';
 import type { MetricRange, MetricsSearch } from '../../shared/url/metrics-search.ts';
-import { faultOf } from '../../shared/wire/fault.ts';
 import { answerText, summaryText } from './answer-text.ts';
 import { type Checks, recordedOf } from './answers.ts';
 import type { Question } from './chart-kinds.ts';
@@ -72,7 +70,7 @@ export function MetricsPage() {
             {data === undefined ? null : <ManualLink topic="metrics" />}
           </p>
         ) : (
-          <FaultNote fault={faultOf(error)} />
+          <ErrorNote error={error} />
         )}
       </div>
     </>
@@ -89,10 +87,9 @@ interface ChartsProps {
 function Charts({ page, search, go, tools }: ChartsProps) {
   const mt = useMetricsTexts();
   const t = useTranslate();
-  const failovers = useStore(live, (now) => now.ensemble?.failovers);
+  const failovers = useLive((now) => now.ensemble?.failovers);
   const present = usePresentChecks();
-  const isUnobserved = useStore(
-    live,
+  const isUnobserved = useLive(
     ({ ensemble }) => ensemble !== null && 'isUncertain' in ensemble.standing.verdict,
   );
   const checks = search.from === undefined && present !== null ? { ...present, isUnobserved } : null;
@@ -102,7 +99,7 @@ function Charts({ page, search, go, tools }: ChartsProps) {
   const toMs = fromMs + count * stepMs;
   const window = useMemo(() => ({ fromMs, toMs }), [fromMs, toMs]);
   const marks = useMemo(() => marksOf(page, failovers ?? []), [page, failovers]);
-  const fsyncLimitMs = useStore(live, ({ health }) => health?.limits['slow-disk']);
+  const fsyncLimitMs = useLive(({ health }) => health?.limits['slow-disk']);
   const recorded = useMemo(
     () => recordedOf(page, failovers ?? [], growth ?? null, fsyncLimitMs),
     [page, failovers, growth, fsyncLimitMs],
@@ -162,7 +159,7 @@ function Charts({ page, search, go, tools }: ChartsProps) {
 function usePresentChecks(): Checks {
   const findings = useFindings();
   const { data, isError } = useChecks();
-  const isLost = useStore(live, isQuorumLost);
+  const isLost = useLive(isQuorumLost);
   const known = isError || isLost ? undefined : data;
   return { findings, passed: known?.passed ?? [], unchecked: known?.unchecked ?? [] };
 }
@@ -177,7 +174,7 @@ function Heading({
   readonly tools: ReactNode;
 }) {
   const t = useTranslate();
-  const isLost = useStore(live, isQuorumLost);
+  const isLost = useLive(isQuorumLost);
   if (isLost) return <PageHeading caption={tools} />;
   return (
     <div className="heading">

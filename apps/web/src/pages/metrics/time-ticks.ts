@@ -1,5 +1,6 @@
 import { MINUTE_MS } from '@vivarium/timeline';
 import { scaleTime } from 'd3-scale';
+import { formatMonthDay, formatTime } from '../../shared/i18n/format.ts';
 import type { TimeWindow } from './time-window.ts';
 
 const DAY_MIN = 1_440;
@@ -18,28 +19,12 @@ export function timeTicks({ fromMs, toMs }: TimeWindow, count: number): readonly
     .ticks(Math.min(count, isLong ? minutes / DAY_MIN : minutes))
     .map(Number)
     .filter((atMs) => atMs < toMs)
-    .map((atMs) => ({ atMs, text: isLong ? dayText(atMs) : clockText(atMs) }));
-}
-
-/** Hours and minutes: `02:13`. */
-export function clockText(ms: number): string {
-  const at = new Date(ms);
-  return `${two(at.getHours())}:${two(at.getMinutes())}`;
-}
-
-/** Month and day: `12-23`. */
-export function dayText(ms: number): string {
-  const at = new Date(ms);
-  return `${two(at.getMonth() + 1)}-${two(at.getDate())}`;
+    .map((atMs) => ({ atMs, text: isLong ? formatMonthDay(atMs) : formatTime(atMs, 'minutes') }));
 }
 
 /** Formats a time with a precision that suits the length of the window. */
 export function momentText(ms: number, { fromMs, toMs }: TimeWindow): string {
   const minutes = (toMs - fromMs) / MINUTE_MS;
-  if (minutes > 1.5 * DAY_MIN) return `${dayText(ms)} ${clockText(ms)}`;
-  return minutes > 120 ? clockText(ms) : `${clockText(ms)}:${two(new Date(ms).getSeconds())}`;
-}
-
-function two(n: number): string {
-  return String(n).padStart(2, '0');
+  if (minutes > 1.5 * DAY_MIN) return `${formatMonthDay(ms)} ${formatTime(ms, 'minutes')}`;
+  return formatTime(ms, minutes > 120 ? 'minutes' : 'seconds');
 }

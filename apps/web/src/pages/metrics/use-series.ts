@@ -1,8 +1,7 @@
 import { useQuery } from '@tanstack/react-query';
 import { useRef } from 'react';
 import { growthQuery, seriesQuery } from '../../shared/api/metrics.ts';
-import { useStore } from '../../shared/store.ts';
-import { live } from '../../shared/stores/live.ts';
+import { useLive } from '../../shared/stores/live.ts';
 import { useMotion } from '../../shared/stores/motion.ts';
 import type { MetricsSearch } from '../../shared/url/metrics-search.ts';
 import { rangeOf, rangesWithData, windowOf } from './time-window.ts';
@@ -16,7 +15,7 @@ const PAUSED_MS = 30_000;
 
 /** Fetches the metrics of the selected time range, and polls as often as they change. */
 export function useSeries(search: MetricsSearch) {
-  const skewMs = useStore(live, (now) => now.skewMs);
+  const skewMs = useLive((now) => now.skewMs);
   const since = useRef<number | null>(0);
   const { isPaused } = useMotion();
   const leastMs = isPaused ? PAUSED_MS : SAMPLE_MS;

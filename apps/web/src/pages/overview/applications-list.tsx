@@ -1,10 +1,11 @@
 import { Link, useNavigate } from '@tanstack/react-router';
 import type { OutlineApplication, OutlineView } from '@vivarium/contract';
 import { formatBytes, formatCount } from '../../shared/i18n/format.ts';
-import { useLanguage, useTranslate } from '../../shared/i18n/language.ts';
+import { useTranslate } from '../../shared/i18n/language.ts';
 import { compareNames, isWithin } from '../../shared/path.ts';
 import { Name } from '../../shared/ui/name.tsx';
 import { Table, Unknown } from '../../shared/ui/table/table.tsx';
+import { ZnodeLink } from '../../shared/ui/znode-link.tsx';
 import { here } from '../../shared/wire/address.ts';
 import { type Description, pageOf, troubleOf } from './describe.ts';
 import { useOverviewTexts } from './en.ts';
@@ -26,7 +27,6 @@ export interface ApplicationsListProps {
 /** Lists the main subtrees with their sizes and write rates. Phones show it instead of the drawing. */
 export function ApplicationsList({ outline, describe, troubles, hasParts }: ApplicationsListProps) {
   const ct = useOverviewTexts();
-  const language = useLanguage();
   const navigate = useNavigate();
   const { applications, others } = outline;
   const linkTo = (application: OutlineApplication) => {
@@ -68,7 +68,7 @@ export function ApplicationsList({ outline, describe, troubles, hasParts }: Appl
         {
           head: ct('column.znodes'),
           value: ({ znodes }) => znodes,
-          cell: ({ znodes }) => (znodes === null ? <Unknown /> : formatCount(znodes, language)),
+          cell: ({ znodes }) => (znodes === null ? <Unknown /> : formatCount(znodes)),
           look: 'number',
           hideBelow: 500,
         },
@@ -82,7 +82,7 @@ export function ApplicationsList({ outline, describe, troubles, hasParts }: Appl
       end={
         others.count > 0 && (
           <p>
-            <b>{ct('others', { n: formatCount(others.count, language) })}</b>{' '}
+            <b>{ct('others', { n: formatCount(others.count) })}</b>{' '}
             {others.znodes === null ? null : ct('size', { n: others.znodes })}
           </p>
         )
@@ -128,9 +128,9 @@ function Parts({
         .sort((a, b) => compareNames(a.path, b.path))
         .map(({ path, text }) => (
           <li key={path}>
-            <Link to="/c/$conn/tree" params={{ conn: here }} search={{ path }} className="mono">
+            <ZnodeLink path={path} className="mono">
               <Name of={path} />
-            </Link>
+            </ZnodeLink>
             <span className="label">{text}</span>
           </li>
         ))}

@@ -6,10 +6,9 @@ import { useIsDemoAbsent, useSimulatedRoots, useStartDemo } from '../../shared/d
 import { ConnectLink } from '../../shared/ensembles/connect-link.tsx';
 import { useLocalText } from '../../shared/health/finding-parts.tsx';
 import { formatTime } from '../../shared/i18n/format.ts';
-import { useLanguage, useTranslate } from '../../shared/i18n/language.ts';
-import { useStore } from '../../shared/store.ts';
+import { useTranslate } from '../../shared/i18n/language.ts';
 import { can } from '../../shared/stores/capabilities.ts';
-import { live } from '../../shared/stores/live.ts';
+import { useLive } from '../../shared/stores/live.ts';
 import { useRightBlock } from '../../shared/stores/write-block.ts';
 import { Button, Choice } from '../../shared/ui/button.tsx';
 import { isTyping } from '../../shared/ui/is-typing.ts';
@@ -44,7 +43,6 @@ export function ApplicationsPane({ ensemble, outline, troubles, search, onGo }: 
   const ct = useOverviewTexts();
   const t = useTranslate();
   const local = useLocalText();
-  const language = useLanguage();
   const recognised = useApplications(true)?.applications ?? NONE;
   useApplicationsFollow(outline, recognised);
   const simulated = useSimulatedRoots();
@@ -52,8 +50,7 @@ export function ApplicationsPane({ ensemble, outline, troubles, search, onGo }: 
   const isList = search.as === 'list';
   const state = treeStateOf(ensemble);
   // The server draws the outline from what it has cached, also while it cannot read.
-  const seenUntilMs = useStore(
-    live,
+  const seenUntilMs = useLive(
     ({ ensemble }) =>
       ensemble?.standing.unobserved?.find(({ untilMs }) => untilMs === null)?.sinceMs ?? Infinity,
   );
@@ -93,7 +90,7 @@ export function ApplicationsPane({ ensemble, outline, troubles, search, onGo }: 
       <div className={css.body} onKeyDown={onKey}>
         {state !== 'live' && outline !== null ? (
           <p className={css.old}>
-            {ct(state, { time: formatTime(Math.min(outline.readAtMs, seenUntilMs), language) })}
+            {ct(state, { time: formatTime(Math.min(outline.readAtMs, seenUntilMs)) })}
           </p>
         ) : null}
         {outline === null ? (

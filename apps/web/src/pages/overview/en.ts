@@ -82,6 +82,7 @@ export const en = {
   'members.role': 'Role',
   'members.sessions': 'Sessions',
   'members.connections': 'Connections',
+  'members.connections.hint': 'As each member counts them, including those of Vivarium',
   'members.silent': 'no answer',
   'column.application': 'Application',
   'column.znodes': 'Znodes',

@@ -4,7 +4,7 @@ import { marginOf } from '@vivarium/timeline';
 import { causeSentence, recordedNames } from '../../shared/failover/failover-summary.tsx';
 import { outageText } from '../../shared/failover/outage-text.ts';
 import { formatCount, formatStamp } from '../../shared/i18n/format.ts';
-import { useLanguage, useTranslate } from '../../shared/i18n/language.ts';
+import { useTranslate } from '../../shared/i18n/language.ts';
 import { areVotersDisputed, glyphOf, isSilent, lagText, leads } from '../../shared/member/appearance.ts';
 import { useShorten } from '../../shared/stores/member-names.ts';
 import { Glyph } from '../../shared/ui/glyph.tsx';
@@ -50,7 +50,6 @@ function Members({ ensemble: { members, standing } }: { readonly ensemble: Ensem
   const t = useTranslate();
   const shorten = useShorten();
   const ct = useOverviewTexts();
-  const language = useLanguage();
   const counts = useClientCounts(members);
   const roleOf = (member: MemberView): string => {
     if (isSilent(member)) return member.state === 'unknown' ? t('member.unobserved') : ct('members.silent');
@@ -61,7 +60,7 @@ function Members({ ensemble: { members, standing } }: { readonly ensemble: Ensem
     <>
       {roleOf(member)}
       {leads(member, standing) || isSilent(member) || !member.lagTxns ? null : (
-        <small>{lagText(member.lagTxns, t, language)}</small>
+        <small>{lagText(member.lagTxns, t)}</small>
       )}
     </>
   );
@@ -70,12 +69,12 @@ function Members({ ensemble: { members, standing } }: { readonly ensemble: Ensem
       <Unknown />
     ) : (
       <span title={t('member.connections', { n: member.connections })}>
-        {formatCount(member.connections, language)}
+        {formatCount(member.connections)}
       </span>
     );
   const clients = (member: MemberView) => {
     const count = isSilent(member) ? undefined : counts?.get(member.id);
-    return count === undefined ? <Unknown /> : formatCount(count, language);
+    return count === undefined ? <Unknown /> : formatCount(count);
   };
   const link = (member: MemberView) => (
     <Link
@@ -103,7 +102,12 @@ function Members({ ensemble: { members, standing } }: { readonly ensemble: Ensem
         { head: ct('members.role'), cell: role, className: css.role },
         counts !== null
           ? { head: ct('members.sessions'), cell: clients, look: 'number' }
-          : { head: ct('members.connections'), cell: connections, look: 'number' },
+          : {
+              head: ct('members.connections'),
+              hint: ct('members.connections.hint'),
+              cell: connections,
+              look: 'number',
+            },
       ]}
     />
   );

@@ -1,6 +1,6 @@
 import { Link } from '@tanstack/react-router';
 import type { EnsembleView, MemberView } from '@vivarium/contract';
-import { useLanguage, useTranslate } from '../../shared/i18n/language.ts';
+import { useTranslate } from '../../shared/i18n/language.ts';
 import { glyphOf, isSilent, lagText } from '../../shared/member/appearance.ts';
 import { diagramNames } from '../../shared/short-names.ts';
 import { Glyph } from '../../shared/ui/glyph.tsx';
@@ -12,7 +12,6 @@ import css from './member-strip.module.css';
 export function MemberStrip({ ensemble }: { readonly ensemble: EnsembleView }) {
   const t = useTranslate();
   const ct = useOverviewTexts();
-  const language = useLanguage();
   const { members, standing } = ensemble;
   const names = diagramNames(members.map(({ name }) => name));
   const longest = Math.max(...names.map(({ length }) => length));
@@ -22,7 +21,7 @@ export function MemberStrip({ ensemble }: { readonly ensemble: EnsembleView }) {
     if (kind !== 'follower' && kind !== 'observer') return t(`glyph.${kind}`);
     if (member.isShared) return t('member.shared');
     const { lagTxns } = member;
-    return lagTxns === null ? t(`glyph.${kind}`) : lagText(lagTxns, t, language);
+    return lagTxns === null ? t(`glyph.${kind}`) : lagText(lagTxns, t);
   };
   return (
     <ul

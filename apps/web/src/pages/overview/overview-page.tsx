@@ -1,8 +1,7 @@
 import { useNavigate, useSearch } from '@tanstack/react-router';
 import { useProblems } from '../../shared/health/findings.ts';
 import { useTranslate } from '../../shared/i18n/language.ts';
-import { useStore } from '../../shared/store.ts';
-import { live } from '../../shared/stores/live.ts';
+import { useLive } from '../../shared/stores/live.ts';
 import { lazyPart } from '../../shared/ui/lazy-part.tsx';
 import { usePageTitle } from '../../shared/ui/page-title.ts';
 import { Part } from '../../shared/ui/part.tsx';
@@ -54,7 +53,7 @@ function PastOverview({ moment }: { readonly moment: PastMoment }) {
 }
 
 function LiveOverview() {
-  const ensemble = useStore(live, (now) => now.ensemble);
+  const ensemble = useLive((now) => now.ensemble);
   const verdict = ensemble?.standing.verdict;
   const isOut = verdict?.kind === 'noQuorum' || verdict?.kind === 'unreachable';
   const outline = useOutline();

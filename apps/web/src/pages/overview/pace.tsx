@@ -1,8 +1,6 @@
 import type { OutlineApplication } from '@vivarium/contract';
 import { spanText } from '../../shared/i18n/span-text.ts';
-import { useStore } from '../../shared/store.ts';
 import { useOfNow } from '../../shared/stores/clock.ts';
-import { live } from '../../shared/stores/live.ts';
 import { usePastMoment } from '../../shared/url/past-moment.ts';
 import { useOverviewTexts } from './en.ts';
 import css from './pace.module.css';
@@ -19,13 +17,12 @@ const HEIGHT = 14;
 /** Shows an application's write rate, or how long the application has been idle. */
 export function Pace({ application }: { readonly application: OutlineApplication }) {
   const ct = useOverviewTexts();
-  const skewMs = useStore(live, (now) => now.skewMs);
   const isPast = usePastMoment() !== null;
   const { writesPerMinute: n, writtenAtMs } = application;
   const text = useOfNow((nowMs) => {
     if (n === undefined) return ct('pace.unknown');
     if (writtenAtMs === null) return ct('pace.none');
-    const idleMs = Math.floor((nowMs + skewMs - writtenAtMs) / STEP_MS) * STEP_MS;
+    const idleMs = Math.floor((nowMs - writtenAtMs) / STEP_MS) * STEP_MS;
     if (idleMs >= IDLE_MS || (n === 0 && idleMs > 0))
       return ct('pace.idle', { span: spanText(idleMs < 60_000 ? idleMs : minutes(idleMs), ct) });
     return n < RARE ? ct('pace.rare', { n }) : ct('pace.rate', { n: perSecondText(n) });

@@ -78,6 +78,7 @@ export const zh: Record<keyof typeof en, Message> = {
   'members.role': '角色',
   'members.sessions': '会话数',
   'members.connections': '连接数',
+  'members.connections.hint': '由各成员统计，包括 Vivarium 自己的连接',
   'members.silent': '无应答',
   'column.application': '应用',
   'column.znodes': 'znode 数',

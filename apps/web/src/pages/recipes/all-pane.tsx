@@ -1,7 +1,6 @@
 import { Link } from '@tanstack/react-router';
 import type { FoundRecipe, RecipeKind, RecipeSummary } from '@vivarium/contract';
 import { formatCount } from '../../shared/i18n/format.ts';
-import { useLanguage } from '../../shared/i18n/language.ts';
 import { spanText } from '../../shared/i18n/span-text.ts';
 import { visible } from '../../shared/path.ts';
 import type { RecipePageName } from '../../shared/recipes/recipe-kinds.ts';
@@ -24,7 +23,6 @@ export interface AllPaneProps {
 
 /** Table that compares all recipes of one kind, such as locks by time held. Shown while no recipe is selected. */
 export function AllPane({ page, kind, recipes, atMs, rt }: AllPaneProps) {
-  const language = useLanguage();
   const { nowMs } = useMoment(atMs);
   const rows = recipes.toSorted((a, b) => weightOf(kind, b) - weightOf(kind, a));
   const link = ({ path }: FoundRecipe) => (
@@ -63,7 +61,7 @@ export function AllPane({ page, kind, recipes, atMs, rt }: AllPaneProps) {
           kind !== 'configuration' && {
             head: rt(`all.count.${kind}`),
             value: ({ summary }) => summary?.waiting,
-            cell: ({ summary }) => (summary === undefined ? '…' : formatCount(summary.waiting, language)),
+            cell: ({ summary }) => (summary === undefined ? '…' : formatCount(summary.waiting)),
             look: 'number',
           },
           kind === 'queue' && {

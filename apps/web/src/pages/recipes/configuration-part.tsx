@@ -1,6 +1,6 @@
 import type { ConfigurationFacts, ConfigurationVersion } from '@vivarium/contract';
 import { formatBytes, formatTime } from '../../shared/i18n/format.ts';
-import { useLanguage, useTranslate } from '../../shared/i18n/language.ts';
+import { useTranslate } from '../../shared/i18n/language.ts';
 import { spanText } from '../../shared/i18n/span-text.ts';
 import { visible } from '../../shared/path.ts';
 import { Diff } from '../../shared/ui/diff.tsx';
@@ -54,14 +54,13 @@ interface VersionProps {
 
 function Version({ version, before, isOpen, rt }: VersionProps) {
   const t = useTranslate();
-  const language = useLanguage();
   const missing = before === null ? 0 : version.version - before.version - 1;
   return (
     <li>
       <details className={css.version} open={isOpen}>
         <summary className={css.versionHead}>
           <strong>{rt('config.current', { version: version.version })}</strong>
-          <span className="mono">{formatTime(version.atMs, language)}</span>
+          <span className="mono">{formatTime(version.atMs)}</span>
           <span className="mono">{version.mzxid}</span>
           <span className="mono">{formatBytes(version.dataLength, t)}</span>
           {missing > 0 ? <span className="faint">{rt('config.missing', { n: missing })}</span> : null}

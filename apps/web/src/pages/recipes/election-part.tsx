@@ -1,14 +1,12 @@
-import { Link } from '@tanstack/react-router';
 import type { ElectionFacts } from '@vivarium/contract';
 import { Fragment, type UIEvent, useEffect, useRef } from 'react';
 import { formatTime } from '../../shared/i18n/format.ts';
-import { useLanguage } from '../../shared/i18n/language.ts';
 import { spanText } from '../../shared/i18n/span-text.ts';
 import { recipeName } from '../../shared/recipes/recipe-name.ts';
 import { SessionName } from '../../shared/ui/links.tsx';
 import { useScrollEdges } from '../../shared/ui/scroll-edges.ts';
 import edges from '../../shared/ui/scroller.module.css';
-import { here } from '../../shared/wire/address.ts';
+import { ZnodeLink } from '../../shared/ui/znode-link.tsx';
 import type { RecipeTranslate } from './en.ts';
 import { Line } from './line.tsx';
 import type { PartProps } from './part-props.ts';
@@ -91,21 +89,14 @@ function Reign({
   readonly isUnconfirmed: boolean;
   readonly rt: RecipeTranslate;
 }) {
-  const language = useLanguage();
   const leads = reign.toMs === null;
   const age = spanText(forMs, rt);
   return (
     <li className={css.reign} data-leads={leads && !isUnconfirmed} style={{ minWidth: widthPx }}>
       <span className={css.reignName}>
-        <Link
-          to="/c/$conn/tree"
-          params={{ conn: here }}
-          search={{ path: reign.path }}
-          className="mono"
-          title={reign.path}
-        >
+        <ZnodeLink path={reign.path} className="mono" title={reign.path}>
           {recipeName(reign.name)}
-        </Link>
+        </ZnodeLink>
         {valueText(reign, rt) === null ? null : <span className={css.reignWho}>{valueText(reign, rt)}</span>}
       </span>
       <span className={css.reignAge}>
@@ -115,8 +106,8 @@ function Reign({
         {reign.toMs === null
           ? isUnconfirmed
             ? rt('state.unconfirmed.election')
-            : rt('election.since', { time: formatTime(reign.fromMs, language) })
-          : rt('election.ended', { time: formatTime(reign.toMs, language) })}
+            : rt('election.since', { time: formatTime(reign.fromMs) })
+          : rt('election.ended', { time: formatTime(reign.toMs) })}
       </span>
       {reign.end === null ? null : (
         <span className={css.reignEnd} data-testid="reign-end" data-how={reign.end.how}>

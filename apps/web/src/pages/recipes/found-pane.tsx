@@ -1,15 +1,14 @@
 import { Link, useNavigate } from '@tanstack/react-router';
 import type { FoundRecipe, RecipeConfidence } from '@vivarium/contract';
-import { type FormEvent, useState } from 'react';
+import { useState } from 'react';
 import { formatCount } from '../../shared/i18n/format.ts';
-import { useLanguage } from '../../shared/i18n/language.ts';
 import { visible } from '../../shared/path.ts';
 import { type Found, lookEverywhere } from '../../shared/recipes/found-store.ts';
 import { KIND_OF, type RecipePageName } from '../../shared/recipes/recipe-kinds.ts';
-import { useStore } from '../../shared/store.ts';
-import { live } from '../../shared/stores/live.ts';
+import { useLive } from '../../shared/stores/live.ts';
 import { Button } from '../../shared/ui/button.tsx';
 import { FaultNote } from '../../shared/ui/fault-note.tsx';
+import { Form } from '../../shared/ui/form.tsx';
 import { WrappingPath } from '../../shared/ui/links.tsx';
 import { Pane } from '../../shared/ui/pane.tsx';
 import { Table } from '../../shared/ui/table/table.tsx';
@@ -29,8 +28,7 @@ export interface FoundPaneProps {
 
 /** Lists detected recipes with their confidence, and a field to open any other path. */
 export function FoundPane({ page, found, recipes, shown, onPoint, rt }: FoundPaneProps) {
-  const language = useLanguage();
-  const total = useStore(live, ({ ensemble }) =>
+  const total = useLive(({ ensemble }) =>
     Math.max(0, ...(ensemble?.members ?? []).map(({ nodeCount }) => nodeCount ?? 0)),
   );
   const navigate = useNavigate();
@@ -39,7 +37,7 @@ export function FoundPane({ page, found, recipes, shown, onPoint, rt }: FoundPan
     ({ to: '/c/$conn/recipes/$kind', params: { conn: here, kind: page }, search: { path } }) as const;
   return (
     <Pane title={rt('found.title')} caption={rt('found.caption')} className={css.found}>
-      {fault === null ? null : <FaultNote fault={fault} />}
+      <FaultNote fault={fault} />
       {list === null && fault !== null ? null : (
         <Table
           label={rt('found.title')}
@@ -67,7 +65,7 @@ export function FoundPane({ page, found, recipes, shown, onPoint, rt }: FoundPan
             page !== 'config' && {
               head: rt('column.size'),
               value: ({ size }) => size,
-              cell: ({ size }) => formatCount(size, language),
+              cell: ({ size }) => formatCount(size),
               look: 'number',
             },
             {
@@ -133,14 +131,13 @@ function PointAt({
 }) {
   const [text, setText] = useState('');
   const [isWrong, setWrong] = useState(false);
-  const submit = (event: FormEvent) => {
-    event.preventDefault();
+  const submit = () => {
     const path = text.length > 1 ? text.replace(/\/$/, '') : text;
     setWrong(!path.startsWith('/'));
     if (path.startsWith('/')) onPoint(path);
   };
   return (
-    <form className={css.point} onSubmit={submit}>
+    <Form className={css.point} onSubmit={submit}>
       <label className="label" htmlFor="recipe-path">
         {rt('point')}
       </label>
@@ -164,6 +161,6 @@ function PointAt({
           {rt('point.slash')}
         </span>
       ) : null}
-    </form>
+    </Form>
   );
 }

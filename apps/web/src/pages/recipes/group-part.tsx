@@ -1,9 +1,7 @@
-import { Link } from '@tanstack/react-router';
 import type { GroupFacts } from '@vivarium/contract';
 import { formatTime } from '../../shared/i18n/format.ts';
-import { useLanguage } from '../../shared/i18n/language.ts';
 import { Table } from '../../shared/ui/table/table.tsx';
-import { here } from '../../shared/wire/address.ts';
+import { ZnodeLink } from '../../shared/ui/znode-link.tsx';
 import type { RecipeTranslate } from './en.ts';
 import { memberName } from './member-name.ts';
 import type { PartProps } from './part-props.ts';
@@ -14,7 +12,6 @@ import { valueText } from './value-text.ts';
 
 /** Shows the members of a group, and who joined and left. */
 export function GroupPart({ facts, moment, hosts, rt }: PartProps<GroupFacts>) {
-  const language = useLanguage();
   const strip = presenceStrip(facts, moment.nowMs);
   return (
     <>
@@ -33,15 +30,15 @@ export function GroupPart({ facts, moment, hosts, rt }: PartProps<GroupFacts>) {
               value: ({ id }) => memberName(id).full,
               look: 'mono',
               cell: ({ id, path }) => (
-                <Link to="/c/$conn/tree" params={{ conn: here }} search={{ path }} title={path}>
+                <ZnodeLink path={path} title={path}>
                   {memberName(id).full}
-                </Link>
+                </ZnodeLink>
               ),
             },
             {
               head: rt('group.since'),
               value: ({ sinceMs }) => sinceMs,
-              cell: ({ sinceMs }) => formatTime(sinceMs, language),
+              cell: ({ sinceMs }) => formatTime(sinceMs),
               look: 'mono',
             },
             {
@@ -63,7 +60,7 @@ export function GroupPart({ facts, moment, hosts, rt }: PartProps<GroupFacts>) {
         rowKey={({ atMs, id, what }) => `${atMs} ${id} ${what}`}
         empty={rt('group.noMoves')}
         columns={[
-          { head: rt('column.time'), cell: ({ atMs }) => formatTime(atMs, language), look: 'mono' },
+          { head: rt('column.time'), cell: ({ atMs }) => formatTime(atMs), look: 'mono' },
           {
             head: rt('group.member'),
             value: ({ id }) => memberName(id).short,
@@ -78,7 +75,6 @@ export function GroupPart({ facts, moment, hosts, rt }: PartProps<GroupFacts>) {
 }
 
 function Strip({ strip, rt }: { readonly strip: PresenceStrip; readonly rt: RecipeTranslate }) {
-  const language = useLanguage();
   return (
     <div className={css.presence}>
       <h3 className="label">{rt('group.presence')}</h3>
@@ -93,7 +89,7 @@ function Strip({ strip, rt }: { readonly strip: PresenceStrip; readonly rt: Reci
         ))}
       </ul>
       <div className={`mono label ${css.axis}`}>
-        <span>{formatTime(strip.fromMs, language)}</span>
+        <span>{formatTime(strip.fromMs)}</span>
         <span>{rt('now')}</span>
       </div>
     </div>
@@ -101,12 +97,11 @@ function Strip({ strip, rt }: { readonly strip: PresenceStrip; readonly rt: Reci
 }
 
 function Bands({ row, strip, rt }: { row: Presence; strip: PresenceStrip; rt: RecipeTranslate }) {
-  const language = useLanguage();
   const spanMs = strip.toMs - strip.fromMs;
   const percent = (ms: number) => (100 * ms) / spanMs;
   const bands = row.stays.map((stay) => {
-    const from = stay.isBeginSeen ? formatTime(stay.fromMs, language) : rt('group.begin');
-    return `${from} – ${stay.isHere ? rt('now') : formatTime(stay.toMs, language)}`;
+    const from = stay.isBeginSeen ? formatTime(stay.fromMs) : rt('group.begin');
+    return `${from} – ${stay.isHere ? rt('now') : formatTime(stay.toMs)}`;
   });
   const label = rt('group.band', { id: memberName(row.id).short, bands: bands.join(', ') });
   return (

@@ -1,8 +1,7 @@
-import { Link } from '@tanstack/react-router';
 import type { RecipeParticipant } from '@vivarium/contract';
 import { spanText } from '../../shared/i18n/span-text.ts';
 import { recipeName } from '../../shared/recipes/recipe-name.ts';
-import { here } from '../../shared/wire/address.ts';
+import { ZnodeLink } from '../../shared/ui/znode-link.tsx';
 import type { RecipeTranslate } from './en.ts';
 import { Leaf } from './leaf.tsx';
 import css from './line.module.css';
@@ -51,15 +50,9 @@ export function Line({ kind, label, rows, total, moment, hosts, rt }: LineProps)
           {rows.map((row) => (
             <li key={row.path} className={css.row} data-holds={row.watches === null}>
               <span className={css.first}>
-                <Link
-                  to="/c/$conn/tree"
-                  params={{ conn: here }}
-                  search={{ path: row.path }}
-                  className={`mono ${css.name}`}
-                  title={row.path}
-                >
+                <ZnodeLink path={row.path} className={`mono ${css.name}`} title={row.path}>
                   {recipeName(row.name)}
-                </Link>
+                </ZnodeLink>
                 <Who text={valueText(row, rt)} />
                 {row.access === null ? null : (
                   <span className={css.access}>{rt(`access.${row.access}`)}</span>

@@ -13,7 +13,7 @@ export function LockPart({ facts, moment, hosts, rt }: PartProps<LockFacts>) {
       <p className={`caption ${css.fact}`}>{nextSentence(facts, rt)}</p>
       {facts.herds.map(({ path, waiters }) => (
         <p key={path} className={css.warning}>
-          <TriangleAlert size={16} strokeWidth={1.75} aria-hidden="true" />
+          <TriangleAlert size={16} />
           <span>
             <strong>{rt('thunderingHerd.title')}</strong>{' '}
             {rt('thunderingHerd', { n: waiters, name: recipeName(path) })}

@@ -1,16 +1,14 @@
-import { Link } from '@tanstack/react-router';
 import type { QueueFacts, QueueItem } from '@vivarium/contract';
 import { TriangleAlert } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { formatCount } from '../../shared/i18n/format.ts';
-import { useLanguage } from '../../shared/i18n/language.ts';
 import { spanText } from '../../shared/i18n/span-text.ts';
 import { visible } from '../../shared/path.ts';
 import { recipeName } from '../../shared/recipes/recipe-name.ts';
 import { Fact, Figures } from '../../shared/ui/facts.tsx';
 import { SessionName } from '../../shared/ui/links.tsx';
 import { Table } from '../../shared/ui/table/table.tsx';
-import { here } from '../../shared/wire/address.ts';
+import { ZnodeLink } from '../../shared/ui/znode-link.tsx';
 import type { RecipeTranslate } from './en.ts';
 import type { PartProps } from './part-props.ts';
 import css from './parts.module.css';
@@ -23,7 +21,6 @@ const STRIP_MAX = 60;
 
 /** Shows the length of a queue, the waiting time and whether the backlog is growing. */
 export function QueuePart({ facts, moment, rt }: PartProps<QueueFacts>) {
-  const language = useLanguage();
   const { depth, items, inPerSecond, outPerSecond, ratesOverMs } = facts;
   const [head] = items;
   const growth = inPerSecond === null || outPerSecond === null ? 0 : inPerSecond - outPerSecond;
@@ -33,7 +30,7 @@ export function QueuePart({ facts, moment, rt }: PartProps<QueueFacts>) {
   return (
     <>
       <Figures>
-        <Fact name={rt('queue.depth')}>{formatCount(depth, language)}</Fact>
+        <Fact name={rt('queue.depth')}>{formatCount(depth)}</Fact>
         <Fact name={rt('queue.head')}>
           {head === undefined ? '—' : spanText(moment.nowMs - head.sinceMs, rt)}
         </Fact>
@@ -46,7 +43,7 @@ export function QueuePart({ facts, moment, rt }: PartProps<QueueFacts>) {
       </Figures>
       {growth > GROWS_ABOVE ? (
         <p className={css.warning}>
-          <TriangleAlert size={16} strokeWidth={1.75} aria-hidden="true" />
+          <TriangleAlert size={16} />
           <span>{rt('queue.grows', { n: growth.toFixed(1) })}</span>
         </p>
       ) : null}
@@ -61,14 +58,9 @@ export function QueuePart({ facts, moment, rt }: PartProps<QueueFacts>) {
       {facts.claimsPath === null ? null : (
         <p className={`label ${css.fact}`}>
           {rt('queue.claims')}{' '}
-          <Link
-            to="/c/$conn/tree"
-            params={{ conn: here }}
-            search={{ path: facts.claimsPath }}
-            className="mono"
-          >
+          <ZnodeLink path={facts.claimsPath} className="mono">
             {visible(facts.claimsPath)}
-          </Link>
+          </ZnodeLink>
         </p>
       )}
     </>
@@ -116,9 +108,9 @@ function Items({ items, depth, nowMs, rt }: ItemsProps) {
             value: ({ name }) => name,
             look: 'mono',
             cell: ({ name, path }) => (
-              <Link to="/c/$conn/tree" params={{ conn: here }} search={{ path }} title={path}>
+              <ZnodeLink path={path} title={path}>
                 {recipeName(name)}
-              </Link>
+              </ZnodeLink>
             ),
           },
           {

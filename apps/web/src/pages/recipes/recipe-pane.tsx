@@ -3,16 +3,14 @@ import type { RecipeKind, RecipeView } from '@vivarium/contract';
 import { RECIPE_KINDS } from '@vivarium/contract';
 import { Copyable } from '../../shared/health/finding-parts.tsx';
 import { formatTime } from '../../shared/i18n/format.ts';
-import { useLanguage } from '../../shared/i18n/language.ts';
 import { spanText } from '../../shared/i18n/span-text.ts';
 import { visible } from '../../shared/path.ts';
 import { PAGE_OF } from '../../shared/recipes/recipe-kinds.ts';
 import type { Followed } from '../../shared/recipes/use-recipe.ts';
-import { useStore } from '../../shared/store.ts';
-import { useNowMs } from '../../shared/stores/clock.ts';
-import { live } from '../../shared/stores/live.ts';
+import { useServerNowMs } from '../../shared/stores/clock.ts';
 import { FaultNote } from '../../shared/ui/fault-note.tsx';
 import { Pane } from '../../shared/ui/pane.tsx';
+import { ZnodeLink } from '../../shared/ui/znode-link.tsx';
 import { here } from '../../shared/wire/address.ts';
 import { ConfigurationPart } from './configuration-part.tsx';
 import { declarationOf } from './declaration.ts';
@@ -44,15 +42,9 @@ export function RecipePane({ path, kind, as, followed, onTreat, rt }: RecipePane
     <Pane title={rt(`kind.${kind}`)} head={null} className={css.recipe}>
       <header className={css.head}>
         <h2 className={css.title}>
-          <Link
-            to="/c/$conn/tree"
-            params={{ conn: here }}
-            search={{ path }}
-            className={`mono ${css.path}`}
-            title={rt('open')}
-          >
+          <ZnodeLink path={path} className={`mono ${css.path}`} title={rt('open')}>
             {visible(path)}
-          </Link>
+          </ZnodeLink>
         </h2>
         {view === null || view.facts.kind === 'none' ? null : (
           <Confidence confidence={view.confidence} rt={rt} />
@@ -76,7 +68,7 @@ export function RecipePane({ path, kind, as, followed, onTreat, rt }: RecipePane
       </header>
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: scrolling content must be reachable by keyboard. */}
       <section className={css.body} tabIndex={0} aria-label={visible(path)} data-testid="recipe">
-        {fault === null ? null : <FaultNote fault={fault} />}
+        <FaultNote fault={fault} />
         {isGone ? <p className={css.gone}>{rt('gone')}</p> : null}
         {view === null ? (
           fault === null && <p className={`note ${css.wait}`}>{rt('reading')}</p>
@@ -156,12 +148,10 @@ function Declaration({ view, rt }: Pick<DrawingProps, 'view' | 'rt'>) {
 
 /** Shows the age of the displayed data, and explains that newer data cannot be read without a quorum. */
 function Age({ atMs, rt }: { readonly atMs: number; readonly rt: RecipeTranslate }) {
-  const language = useLanguage();
-  const skewMs = useStore(live, (now) => now.skewMs);
-  const nowMs = useNowMs() + skewMs;
+  const nowMs = useServerNowMs();
   return (
     <p className={css.gone}>
-      {rt('asOf', { time: formatTime(atMs, language), age: spanText(nowMs - atMs, rt) })}
+      {rt('asOf', { time: formatTime(atMs), age: spanText(nowMs - atMs, rt) })}
       {rt('stop')}
       {rt('unconfirmed.why')}
     </p>

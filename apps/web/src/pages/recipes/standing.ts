@@ -1,7 +1,6 @@
 import type { EnsembleView } from '@vivarium/contract';
-import { useStore } from '../../shared/store.ts';
-import { useNowMs } from '../../shared/stores/clock.ts';
-import { live } from '../../shared/stores/live.ts';
+import { useServerNowMs } from '../../shared/stores/clock.ts';
+import { useLive } from '../../shared/stores/live.ts';
 import { usePastMoment } from '../../shared/url/past-moment.ts';
 
 /** Whether the ensemble has no leader or quorum, so that nobody can confirm that a lock is still held. */
@@ -25,12 +24,11 @@ export interface Moment {
  * be outdated, it is `atMs`, the time of the last read. If the page shows the past, it is the time being viewed.
  */
 export function useMoment(atMs: number): Moment {
-  const skewMs = useStore(live, (now) => now.skewMs);
-  const isLive = useStore(live, (now) => now.link.state === 'live');
-  const unconfirmed = useStore(live, (now) => isUnconfirmed(now.ensemble));
-  const hasSession = useStore(live, (now) => now.ensemble?.client.state === 'connected');
+  const isLive = useLive((now) => now.link.state === 'live');
+  const unconfirmed = useLive((now) => isUnconfirmed(now.ensemble));
+  const hasSession = useLive((now) => now.ensemble?.client.state === 'connected');
   const past = usePastMoment();
-  const nowMs = useNowMs() + skewMs;
+  const nowMs = useServerNowMs();
   if (past !== null) return { nowMs: atMs, isOld: false, isUnconfirmed: false, isPast: true };
   const isOld = !isLive || unconfirmed || !hasSession;
   return { nowMs: isOld ? atMs : Math.max(nowMs, atMs), isOld, isUnconfirmed: unconfirmed, isPast: false };

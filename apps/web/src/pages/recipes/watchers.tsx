@@ -4,9 +4,8 @@ import { versionSessionsQuery } from '../../shared/api/sessions.ts';
 import { knowsAllWatches, WatchGaps } from '../../shared/four-letter/watch-gaps.tsx';
 import { useCan } from '../../shared/stores/capabilities.ts';
 import { Button } from '../../shared/ui/button.tsx';
-import { FaultNote } from '../../shared/ui/fault-note.tsx';
+import { ErrorNote } from '../../shared/ui/fault-note.tsx';
 import { SessionName } from '../../shared/ui/links.tsx';
-import { faultOf } from '../../shared/wire/fault.ts';
 import type { RecipeTranslate } from './en.ts';
 import css from './parts.module.css';
 
@@ -39,7 +38,7 @@ export function Watchers({ path, version, rt }: WatchersProps) {
           <Button onClick={() => setAsked(true)}>{rt('config.ask')}</Button> {rt('config.askWhy')}
         </p>
       ) : null}
-      {error === null ? null : <FaultNote fault={faultOf(error)} />}
+      <ErrorNote error={error} />
       {isLoading ? <p className="note">{rt('reading')}</p> : null}
       {data === undefined ? null : data.watchedBy === null ? (
         <p className="note">{rt('config.notTold')}</p>

@@ -2,7 +2,7 @@ import { useQuery } from '@tanstack/react-query';
 import { useNavigate } from '@tanstack/react-router';
 import { largestNodesQuery } from '../../shared/api/tree.ts';
 import { formatBytes, formatCount } from '../../shared/i18n/format.ts';
-import { useLanguage, useTranslate } from '../../shared/i18n/language.ts';
+import { useTranslate } from '../../shared/i18n/language.ts';
 import { AnswerList } from '../../shared/ui/answer-list.tsx';
 import { here } from '../../shared/wire/address.ts';
 import { useSearchTexts } from './en.ts';
@@ -12,7 +12,6 @@ import css from './search.module.css';
 export function LargestNow() {
   const t = useSearchTexts();
   const tt = useTranslate();
-  const language = useLanguage();
   const navigate = useNavigate();
   const { data } = useQuery(largestNodesQuery);
   if (data === undefined || data.nodes === null || data.subtrees === null) return null;
@@ -38,7 +37,7 @@ export function LargestNow() {
           name: path,
           share: count / (subtrees[0]?.nodes ?? 1),
           onPick: () => open(path),
-          figure: t('znodes', { n: formatCount(count, language) }),
+          figure: t('znodes', { n: formatCount(count) }),
         }))}
       />
     </div>

@@ -1,6 +1,7 @@
-import { type FormEvent, useState } from 'react';
+import { useState } from 'react';
 import { Button, Choice } from '../../shared/ui/button.tsx';
-import { Field } from '../../shared/ui/field.tsx';
+import { Checkbox, Field } from '../../shared/ui/field.tsx';
+import { Form } from '../../shared/ui/form.tsx';
 import type { SearchSearch } from '../../shared/url/search-search.ts';
 import { useSearchTexts } from './en.ts';
 import css from './search.module.css';
@@ -24,8 +25,7 @@ export function SearchForm({ search, onStart }: SearchFormProps) {
   const [matchCase, setMatchCase] = useState(search.case === '1');
   const isTooLong = query.length > QUERY_MAX;
   const isReady = under.startsWith('/') && (isSizes || (query !== '' && !isTooLong && (names || data)));
-  const submit = (event: FormEvent): void => {
-    event.preventDefault();
+  const submit = (): void => {
     if (!isReady) return;
     onStart({
       ...(under === '/' ? {} : { under }),
@@ -40,7 +40,7 @@ export function SearchForm({ search, onStart }: SearchFormProps) {
     });
   };
   return (
-    <form className="fields" onSubmit={submit}>
+    <Form className="fields" onSubmit={submit}>
       {isSizes ? null : (
         <Field
           label={as === 'glob' ? t('queryGlob') : t('query')}
@@ -53,9 +53,15 @@ export function SearchForm({ search, onStart }: SearchFormProps) {
       <Field label={t('under')} value={under} onText={setUnder} />
       {isSizes ? null : (
         <div className={`row ${css.ways}`}>
-          <Check label={t('names')} value={names} onChange={setNames} />
-          <Check label={t('data')} value={data} onChange={setData} />
-          <Check label={t('matchCase')} value={matchCase} onChange={setMatchCase} />
+          <Checkbox className={`check ${css.check}`} checked={names} onCheck={setNames}>
+            {t('names')}
+          </Checkbox>
+          <Checkbox className={`check ${css.check}`} checked={data} onCheck={setData}>
+            {t('data')}
+          </Checkbox>
+          <Checkbox className={`check ${css.check}`} checked={matchCase} onCheck={setMatchCase}>
+            {t('matchCase')}
+          </Checkbox>
           <Choice
             label={t('as')}
             value={as}
@@ -69,21 +75,6 @@ export function SearchForm({ search, onStart }: SearchFormProps) {
       </Button>
       {isTooLong ? <p className="soft">{t('tooLong', { max: QUERY_MAX, n: query.length })}</p> : null}
       {names || data ? null : <p className="soft">{t('atLeast')}</p>}
-    </form>
-  );
-}
-
-interface CheckProps {
-  readonly label: string;
-  readonly value: boolean;
-  readonly onChange: (value: boolean) => void;
-}
-
-function Check({ label, value, onChange }: CheckProps) {
-  return (
-    <label className={`check ${css.check}`}>
-      <input type="checkbox" checked={value} onChange={(event) => onChange(event.target.checked)} />
-      {label}
-    </label>
+    </Form>
   );
 }

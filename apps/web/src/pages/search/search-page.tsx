@@ -5,8 +5,7 @@ import { searchMutation } from '../../shared/api/jobs.ts';
 import { ItemList } from '../../shared/jobs/item-list.tsx';
 import { JobProgress } from '../../shared/jobs/job-progress.tsx';
 import { useJob, useJobItems, useJobSubmit } from '../../shared/jobs/use-job.ts';
-import { useStore } from '../../shared/store.ts';
-import { live } from '../../shared/stores/live.ts';
+import { useLive } from '../../shared/stores/live.ts';
 import { FaultNote } from '../../shared/ui/fault-note.tsx';
 import { UnseenHeading } from '../../shared/ui/page-heading.tsx';
 import { usePageTitle } from '../../shared/ui/page-title.ts';
@@ -50,7 +49,7 @@ export function SearchPage() {
             onStart={start}
           />
           {job === undefined ? <p className="note">{isSizes ? t('sizesHint') : t('hint')}</p> : null}
-          {fault === null ? null : <FaultNote fault={fault} />}
+          <FaultNote fault={fault} />
         </Pane>
         {job === undefined ? (
           past === null && <LargestNow />
@@ -81,8 +80,8 @@ function bodyOf(asked: SearchSearch): SearchBody | SizesBody {
  * still has.
  */
 function useFollowLink(search: SearchSearch, start: (asked: SearchSearch) => void): void {
-  const isKnown = useStore(live, (now) => now.heardAtMs !== null);
-  const kept = useStore(live, ({ jobs }) => jobs.some(({ id }) => id === search.job));
+  const isKnown = useLive((now) => now.heardAtMs !== null);
+  const kept = useLive(({ jobs }) => jobs.some(({ id }) => id === search.job));
   const followed = useRef('');
   useEffect(() => {
     const { job, ...asked } = search;

@@ -7,7 +7,6 @@ import {
 } from '@vivarium/contract';
 import type { SessionRole } from '../../shared/applications/session-roles.ts';
 import { formatCount } from '../../shared/i18n/format.ts';
-import { useLanguage } from '../../shared/i18n/language.ts';
 import { AnswerList, answersCss } from '../../shared/ui/answer-list.tsx';
 import { shareLeft } from './answers.ts';
 import { clientName, shownId } from './client-name.ts';
@@ -32,7 +31,6 @@ export interface AnswersProps {
  */
 export function Answers({ list, roles, order, onFreeze, onChoose, onSearch }: AnswersProps) {
   const st = useSessionTexts();
-  const language = useLanguage();
   const isLeaderless = useLeaderless();
   const { readAtMs, holders, hosts, counts, limits = [], ended } = list;
   const first = isLeaderless ? [] : list.expiring;
@@ -77,7 +75,7 @@ export function Answers({ list, roles, order, onFreeze, onChoose, onSearch }: An
           aside: placeOf(session),
           share: (session.ephemeralCount ?? 0) / most,
           onPick: () => onChoose(session.alias),
-          figure: formatCount(session.ephemeralCount ?? 0, language),
+          figure: formatCount(session.ephemeralCount ?? 0),
         }))}
       />
       <AnswerList
@@ -91,7 +89,7 @@ export function Answers({ list, roles, order, onFreeze, onChoose, onSearch }: An
           share: each.used ?? each.count / connections,
           problem: each.isNearLimit ? st('hosts.near') : null,
           onPick: () => onSearch(each.host),
-          figure: formatCount(each.count, language),
+          figure: formatCount(each.count),
         }))}
       />
       {ended === undefined ? null : <EndedPane ended={ended} roles={roles} />}

@@ -6,7 +6,7 @@ import { GuardFields, useGuardDraftFor } from '../../shared/guard/guard-fields.t
 import { useTranslate } from '../../shared/i18n/language.ts';
 import { useMemberName } from '../../shared/stores/member-names.ts';
 import { Button } from '../../shared/ui/button.tsx';
-import { Dialog, dialogCss } from '../../shared/ui/dialog.tsx';
+import { Dialog, DialogActions, dialogCss } from '../../shared/ui/dialog.tsx';
 import { FaultNote } from '../../shared/ui/fault-note.tsx';
 import { say } from '../../shared/ui/toast.ts';
 import { useSessionTexts } from './en.ts';
@@ -56,15 +56,12 @@ export function CloseDialog({ blast, role, onDone, onClose }: CloseDialogProps) 
         {session.own ? t('between.sentences') + st('closeOwn') : null}
       </p>
       <GuardFields draft={draft} />
-      {fault === null ? null : <FaultNote fault={fault} />}
-      <div className={dialogCss.actions}>
-        <Button onClick={onClose} autoFocus>
-          {st('keep')}
-        </Button>
+      <FaultNote fault={fault} />
+      <DialogActions onCancel={onClose} autoFocus>
         <Button look="danger" disabled={isPending} onClick={() => void close()}>
           {st('close')}
         </Button>
-      </div>
+      </DialogActions>
     </Dialog>
   );
 }

@@ -94,7 +94,6 @@ export const en = {
   aliasOf: 'Alias (replaces the id in links and the audit log)',
   copyId: 'Copy id',
   copied: 'Session id copied',
-  notCopied: 'The browser did not allow copying.',
   vanish: ({ n }) => `${many(n, 'ephemeral node is deleted', 'ephemeral nodes are deleted')}`,
   vanishNone: 'No ephemeral node is deleted.',
   vanishUnknown: 'Cannot tell which ephemeral nodes would be deleted: no member reports them.',
@@ -128,7 +127,6 @@ export const en = {
   closeUnknown:
     'This session’s ephemeral nodes are deleted; how many is unknown. Its client gets SESSIONEXPIRED and must open a new session. This cannot be undone.',
   closeOwn: 'This is Vivarium’s own session: the dashboard opens a new one at once.',
-  keep: 'Cancel',
   closed: ({ alias }) => `${alias} is closed`,
   closedVanished: ({ alias, n }) =>
     `${alias} is closed, ${many(n, 'ephemeral node', 'ephemeral nodes')} deleted`,

@@ -1,7 +1,6 @@
 import type { EndedSession, EndedSessions } from '@vivarium/contract';
 import { roleText, type SessionRole, useRoleWords } from '../../shared/applications/session-roles.ts';
 import { formatTime } from '../../shared/i18n/format.ts';
-import { useLanguage } from '../../shared/i18n/language.ts';
 import { useNowMs } from '../../shared/stores/clock.ts';
 import { Pane } from '../../shared/ui/pane.tsx';
 import { Table } from '../../shared/ui/table/table.tsx';
@@ -19,12 +18,10 @@ export interface EndedPaneProps {
 /** Lists the sessions that ended today, the latest first. */
 export function EndedPane({ ended, roles }: EndedPaneProps) {
   const st = useSessionTexts();
-  const language = useLanguage();
   const todayMs = new Date(useNowMs()).setHours(0, 0, 0, 0);
   const today = ended.sessions.filter(({ atMs }) => atMs >= todayMs);
   const present = new Set([...roles.values()].map(({ text }) => text));
-  const since =
-    ended.sinceMs > todayMs ? st('ended.since', { time: formatTime(ended.sinceMs, language) }) : null;
+  const since = ended.sinceMs > todayMs ? st('ended.since', { time: formatTime(ended.sinceMs) }) : null;
   return (
     <Pane
       title={st('ended.title')}
@@ -39,7 +36,7 @@ export function EndedPane({ ended, roles }: EndedPaneProps) {
         empty={st('ended.none')}
         end={today.length > ROWS_MAX && st('more', { n: today.length - ROWS_MAX })}
         columns={[
-          { head: st('ended.time'), look: 'mono', cell: ({ atMs }) => formatTime(atMs, language) },
+          { head: st('ended.time'), look: 'mono', cell: ({ atMs }) => formatTime(atMs) },
           { head: st('client'), fit: 'fill', cell: (session) => <EndedClient {...{ session, present }} /> },
         ]}
       />

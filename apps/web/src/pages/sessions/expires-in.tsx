@@ -1,7 +1,5 @@
 import type { SessionView } from '@vivarium/contract';
-import { useStore } from '../../shared/store.ts';
 import { useOfNow } from '../../shared/stores/clock.ts';
-import { live } from '../../shared/stores/live.ts';
 import { expiresInS } from './answers.ts';
 import { useSessionTexts } from './en.ts';
 import { useLeaderless } from './use-leaderless.ts';
@@ -14,9 +12,8 @@ export interface ExpiresInProps {
 /** Shows the seconds until a session expires; a dash if that is unknown or there is no leader to expire it. */
 export function ExpiresIn({ session, readAtMs }: ExpiresInProps) {
   const st = useSessionTexts();
-  const skewMs = useStore(live, (now) => now.skewMs);
   const isLeaderless = useLeaderless();
-  const leftS = useOfNow((nowMs) => expiresInS(session, readAtMs, nowMs + skewMs) ?? -1);
+  const leftS = useOfNow((nowMs) => expiresInS(session, readAtMs, nowMs) ?? -1);
   if (leftS < 0 || isLeaderless) return '—';
   return leftS === 0 ? st('expiring') : st('expiresIn', { s: leftS });
 }

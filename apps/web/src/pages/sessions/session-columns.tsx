@@ -1,7 +1,6 @@
 import { isSessionLate, type SessionPage, type SessionView } from '@vivarium/contract';
 import type { SessionRole } from '../../shared/applications/session-roles.ts';
 import { formatCount } from '../../shared/i18n/format.ts';
-import { useLanguage } from '../../shared/i18n/language.ts';
 import { useMemberName } from '../../shared/stores/member-names.ts';
 import { type Column, Unknown } from '../../shared/ui/table/table.tsx';
 import { useIsPhone } from '../../shared/ui/use-is-phone.ts';
@@ -17,7 +16,6 @@ export function useSessionColumns(
   roles: ReadonlyMap<string, SessionRole>,
 ): (Column<SessionView> | false)[] {
   const st = useSessionTexts();
-  const language = useLanguage();
   const nameOfMember = useMemberName();
   const isWide = !useIsPhone();
   const isLate = (session: SessionView): boolean => !session.own && isSessionLate(session, readAtMs);
@@ -48,7 +46,7 @@ export function useSessionColumns(
     isWide && {
       head: st('ephemerals'),
       look: 'number',
-      cell: ({ ephemeralCount: n }) => (n === null ? <Unknown /> : formatCount(n, language)),
+      cell: ({ ephemeralCount: n }) => (n === null ? <Unknown /> : formatCount(n)),
     },
     {
       head: st('expires'),

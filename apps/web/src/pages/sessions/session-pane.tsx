@@ -3,15 +3,13 @@ import { Copy, RefreshCw } from 'lucide-react';
 import type { SessionRole } from '../../shared/applications/session-roles.ts';
 import { BlindList } from '../../shared/four-letter/blind-list.tsx';
 import { formatCount, formatStamp, formatTime } from '../../shared/i18n/format.ts';
-import { useLanguage } from '../../shared/i18n/language.ts';
 import { useCan } from '../../shared/stores/capabilities.ts';
 import { useMemberName } from '../../shared/stores/member-names.ts';
 import { useWriteBlock } from '../../shared/stores/write-block.ts';
-import { Button } from '../../shared/ui/button.tsx';
+import { Button, IconButton } from '../../shared/ui/button.tsx';
 import { copyText } from '../../shared/ui/copy.ts';
 import { FaultNote } from '../../shared/ui/fault-note.tsx';
 import { Details } from '../../shared/ui/list-page.tsx';
-import { say } from '../../shared/ui/toast.ts';
 import { BlastLists } from './blast-lists.tsx';
 import { useSessionTexts } from './en.ts';
 import css from './sessions.module.css';
@@ -42,11 +40,7 @@ export function SessionPane({ alias, name, role, blast, fault, onClose, onAgain,
       label={st('detail')}
       testId="blast"
       onClose={onBack}
-      end={
-        <Button look="quiet" aria-label={st('again')} title={st('again')} onClick={onAgain}>
-          <RefreshCw size={14} strokeWidth={1.75} aria-hidden="true" />
-        </Button>
-      }
+      end={<IconButton icon={RefreshCw} label={st('again')} look="quiet" onClick={onAgain} />}
     >
       {fault === null ? null : fault.code === 'NO_SUCH_SESSION' ? (
         <p className="note">{isLeaderless ? st('noneTold') : st('gone', { alias })}</p>
@@ -77,7 +71,6 @@ export function SessionPane({ alias, name, role, blast, fault, onClose, onAgain,
 
 function Facts({ blast: { session } }: { readonly blast: BlastRadius }) {
   const st = useSessionTexts();
-  const language = useLanguage();
   const nameOfMember = useMemberName();
   const name = session.member === null ? null : nameOfMember(session.member);
   const { alias, address, timeoutMs, establishedMs, lastOp, lastSeenMs, received, sent, id } = session;
@@ -88,13 +81,11 @@ function Facts({ blast: { session } }: { readonly blast: BlastRadius }) {
     [st('member'), name],
     [st('since'), establishedMs === null ? null : formatStamp(establishedMs)],
     [st('timeout'), timeoutMs === null ? null : st('ms', { s: Math.round(timeoutMs / 100) / 10 })],
-    [st('lastSeen'), lastSeenMs === null ? null : formatTime(lastSeenMs, language)],
+    [st('lastSeen'), lastSeenMs === null ? null : formatTime(lastSeenMs)],
     [st('lastOp'), lastOp],
     [
       st('traffic'),
-      received === null || sent === null
-        ? null
-        : `${formatCount(received, language)}, ${formatCount(sent, language)}`,
+      received === null || sent === null ? null : `${formatCount(received)}, ${formatCount(sent)}`,
     ],
   ];
   return (
@@ -112,8 +103,8 @@ function Facts({ blast: { session } }: { readonly blast: BlastRadius }) {
 function CopyId({ id }: { readonly id: string }) {
   const st = useSessionTexts();
   return (
-    <Button onClick={async () => say(st((await copyText(id)) ? 'copied' : 'notCopied'))}>
-      <Copy size={14} strokeWidth={1.75} aria-hidden="true" />
+    <Button onClick={() => copyText(id, st('copied'))}>
+      <Copy size={14} />
       {st('copyId')}
     </Button>
   );

@@ -7,13 +7,13 @@ import { blastQuery } from '../../shared/api/sessions.ts';
 import { useSessionRoles } from '../../shared/applications/session-roles.ts';
 import { BlindList } from '../../shared/four-letter/blind-list.tsx';
 import { formatAge, formatTime } from '../../shared/i18n/format.ts';
-import { useLanguage, useTranslate } from '../../shared/i18n/language.ts';
+import { useTranslate } from '../../shared/i18n/language.ts';
 import { useStore } from '../../shared/store.ts';
-import { useNowMs } from '../../shared/stores/clock.ts';
+import { useServerNowMs } from '../../shared/stores/clock.ts';
 import { keptChoice } from '../../shared/stores/kept-choice.ts';
-import { live } from '../../shared/stores/live.ts';
 import { Button, Choice } from '../../shared/ui/button.tsx';
-import { FaultNote } from '../../shared/ui/fault-note.tsx';
+import { ErrorNote } from '../../shared/ui/fault-note.tsx';
+import { SearchField } from '../../shared/ui/field.tsx';
 import { ListPage } from '../../shared/ui/list-page.tsx';
 import { usePageTitle } from '../../shared/ui/page-title.ts';
 import { Pane } from '../../shared/ui/pane.tsx';
@@ -45,10 +45,8 @@ export function SessionsPage() {
   usePageTitle(st('title'));
   const search: SessionsSearch = useSearch({ from: '/c/$conn/sessions', shouldThrow: false }) ?? {};
   const navigate = useNavigate({ from: '/c/$conn/sessions' });
-  const go = (
-    next: { readonly [K in keyof SessionsSearch]: SessionsSearch[K] | undefined },
-    replace: boolean,
-  ) => void navigate({ search: (now: SessionsSearch) => ({ ...now, ...next }) as SessionsSearch, replace });
+  const go = (next: SessionsSearch, replace: boolean) =>
+    void navigate({ search: (now) => ({ ...now, ...next }), replace });
   const roles = useSessionRoles({ isLive: true });
   const lastBy = useStore(grouping, (now) => now);
   const by = search.by ?? lastBy;
@@ -103,17 +101,14 @@ export function SessionsPage() {
             <ZnodeNote path={search.of} onClose={() => go({ of: undefined }, true)} />
           )}
           <div className={css.tools}>
-            <input
+            <SearchField
               ref={field}
-              type="search"
               className={css.filter}
-              aria-label={st('filter')}
+              label={st('filter')}
               placeholder={st('filterHint')}
               title={st('filterHint')}
-              spellCheck={false}
-              autoComplete="off"
               value={text}
-              onChange={(event) => type(event.target.value)}
+              onText={type}
               onKeyDown={(event) => {
                 if (event.key === 'Enter' && !event.nativeEvent.isComposing && text.trim() !== '')
                   void sessions.firstMatch().then((first) => first && go({ id: first.alias }, false));
@@ -136,7 +131,7 @@ export function SessionsPage() {
           {list?.isLastKnown === true ? <LastKnown atMs={list.readAtMs} /> : null}
           {list === undefined ? null : <BlindList blind={list.blind} />}
           {list === undefined ? null : <SourceNote sources={list.sources ?? []} />}
-          {sessions.error === null ? null : <FaultNote fault={faultOf(sessions.error)} />}
+          <ErrorNote error={sessions.error} />
           {isUntold ? null : list === undefined ? (
             sessions.error === null && <Loading>{st('reading')}</Loading>
           ) : (
@@ -194,15 +189,14 @@ export function SessionsPage() {
 function ReadAt({ atMs, onAgain }: { readonly atMs: number | undefined; readonly onAgain: () => void }) {
   const t = useTranslate();
   const st = useSessionTexts();
-  const skewMs = useStore(live, (now) => now.skewMs);
-  const nowMs = useNowMs() + skewMs;
+  const nowMs = useServerNowMs();
   return (
     <>
       {atMs === undefined ? null : (
         <span className={`label ${css.age}`}>{st('readAt', { age: formatAge(nowMs - atMs, t) })}</span>
       )}
       <Button look="quiet" onClick={onAgain}>
-        <RefreshCw size={14} strokeWidth={1.75} aria-hidden="true" />
+        <RefreshCw size={14} />
         {st('again')}
       </Button>
     </>
@@ -211,10 +205,9 @@ function ReadAt({ atMs, onAgain }: { readonly atMs: number | undefined; readonly
 
 function LastKnown({ atMs }: { readonly atMs: number }) {
   const st = useSessionTexts();
-  const language = useLanguage();
   return (
     <p className="note" data-testid="last-known">
-      {st('lastKnown', { time: formatTime(atMs, language) })}
+      {st('lastKnown', { time: formatTime(atMs) })}
     </p>
   );
 }

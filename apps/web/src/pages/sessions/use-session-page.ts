@@ -2,7 +2,7 @@ import { keepPreviousData, useQuery, useQueryClient } from '@tanstack/react-quer
 import type { SessionPageBody, SessionView } from '@vivarium/contract';
 import { sessionPageQuery } from '../../shared/api/sessions.ts';
 import type { SessionRole } from '../../shared/applications/session-roles.ts';
-import { useSettled } from './use-settled-text.ts';
+import { useSettled } from '../../shared/ui/use-settled.ts';
 
 const TEXT_MAX = 4_096;
 const LABELS_MAX = 2_000;

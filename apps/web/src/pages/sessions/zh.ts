@@ -90,7 +90,6 @@ export const zh: Record<keyof typeof en, Message> = {
   aliasOf: '别名（在链接和审计日志中代替 ID）',
   copyId: '复制 ID',
   copied: '已复制会话 ID',
-  notCopied: '浏览器不允许复制。',
   vanish: ({ n }) => `${n} 个临时节点会被删除`,
   vanishNone: '没有临时节点会被删除。',
   vanishUnknown: '无法得知哪些临时节点会被删除：没有成员列出它们。',
@@ -120,7 +119,6 @@ export const zh: Record<keyof typeof en, Message> = {
   closeUnknown:
     '该会话的临时节点会被删除，数量未知。其客户端将收到 SESSIONEXPIRED，须新建会话。此操作无法撤销。',
   closeOwn: '这是 Vivarium 自己的会话：仪表盘会立即新建一个。',
-  keep: '取消',
   closed: ({ alias }) => `${alias} 已关闭`,
   closedVanished: ({ alias, n }) => `${alias} 已关闭，删除了 ${n} 个临时节点`,
   notOurs: '无法从这里关闭该会话。停止其客户端后，会话将在超时后过期。',

@@ -3,10 +3,9 @@ import { X } from 'lucide-react';
 import { freshNodeSessionsQuery } from '../../shared/api/sessions.ts';
 import { knowsAllWatches, WatchGaps } from '../../shared/four-letter/watch-gaps.tsx';
 import { visible } from '../../shared/path.ts';
-import { Button } from '../../shared/ui/button.tsx';
-import { FaultNote } from '../../shared/ui/fault-note.tsx';
+import { IconButton } from '../../shared/ui/button.tsx';
+import { ErrorNote } from '../../shared/ui/fault-note.tsx';
 import { PathLink, SessionName } from '../../shared/ui/links.tsx';
-import { faultOf } from '../../shared/wire/fault.ts';
 import { useSessionTexts } from './en.ts';
 import css from './sessions.module.css';
 
@@ -17,7 +16,7 @@ export function ZnodeNote({ path, onClose }: { readonly path: string; readonly o
   return (
     <section className={css.znode} aria-label={st('of', { path: visible(path) })} data-testid="znode-note">
       <PathLink path={path} />
-      {error === null ? null : <FaultNote fault={faultOf(error)} />}
+      <ErrorNote error={error} />
       {data === undefined ? null : (
         <>
           <span>
@@ -42,9 +41,7 @@ export function ZnodeNote({ path, onClose }: { readonly path: string; readonly o
           <WatchGaps of={data} />
         </>
       )}
-      <Button look="quiet" aria-label={st('of.close')} title={st('of.close')} onClick={onClose}>
-        <X size={15} strokeWidth={1.75} aria-hidden="true" />
-      </Button>
+      <IconButton icon={X} label={st('of.close')} look="quiet" onClick={onClose} />
     </section>
   );
 }

@@ -23,7 +23,6 @@ export const en = {
   cleared: 'Cleared. “help” lists the commands.',
   copy: 'Copy output',
   copied: 'Copied',
-  copyFailed: 'The browser refused to copy',
   again: 'Edit this command again',
   running: 'Running…',
   unknown: ({ command }) => `Unknown command: ${command}. All commands:`,

@@ -4,6 +4,7 @@ import { type KeyboardEvent, type RefObject, useEffect, useId, useState } from '
 import { fetchCompletions } from '../../shared/api/shell.ts';
 import { useStore } from '../../shared/store.ts';
 import { Button } from '../../shared/ui/button.tsx';
+import { Form } from '../../shared/ui/form.tsx';
 import { commandsOf, mayWrite } from './commands-of.ts';
 import { useShellTexts } from './en.ts';
 import { walk } from './line-history.ts';
@@ -114,13 +115,7 @@ export function Prompt({ field, onClear, onResize }: PromptProps) {
     }
   };
   return (
-    <form
-      className={css.form}
-      onSubmit={(event) => {
-        event.preventDefault();
-        run();
-      }}
-    >
+    <Form className={css.form} onSubmit={() => run()}>
       {offer === null ? null : <Offers id={list} offer={offer} onChoose={choose} />}
       <div className={css.prompt}>
         <span className={`mono ${css.mark}`} aria-hidden="true">
@@ -152,7 +147,7 @@ export function Prompt({ field, onClear, onResize }: PromptProps) {
           autoFocus
         />
         <Button type="submit" look="primary" disabled={commands.length === 0}>
-          <CornerDownLeft size={14} strokeWidth={1.75} aria-hidden="true" />
+          <CornerDownLeft size={14} />
           {t(isAsked ? 'runAll' : 'run', { n: commands.length })}
         </Button>
       </div>
@@ -165,7 +160,7 @@ export function Prompt({ field, onClear, onResize }: PromptProps) {
       ) : (
         <p className={`label ${css.keys}`}>{t('keys')}</p>
       )}
-    </form>
+    </Form>
   );
 }
 

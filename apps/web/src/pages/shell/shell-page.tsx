@@ -57,7 +57,7 @@ export function ShellPage() {
           className={css.pane}
           end={
             <Button look="quiet" onClick={clear} title="Ctrl L">
-              <Eraser size={14} strokeWidth={1.75} aria-hidden="true" />
+              <Eraser size={14} />
               {t('clear')}
             </Button>
           }

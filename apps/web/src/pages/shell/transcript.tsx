@@ -1,4 +1,3 @@
-import { Link } from '@tanstack/react-router';
 import {
   FAULT_TEXTS,
   type Fault,
@@ -11,19 +10,16 @@ import {
 import { Copy, CornerUpLeft, Eye } from 'lucide-react';
 import { type MouseEvent, memo, type ReactNode, useState } from 'react';
 import { MeaningNote } from '../../shared/meaning/meaning.tsx';
-import { useStore } from '../../shared/store.ts';
-import { live } from '../../shared/stores/live.ts';
-import { Button } from '../../shared/ui/button.tsx';
+import { useLive } from '../../shared/stores/live.ts';
+import { Button, IconButton } from '../../shared/ui/button.tsx';
 import { copyText } from '../../shared/ui/copy.ts';
 import { FaultNote } from '../../shared/ui/fault-note.tsx';
 import { Field } from '../../shared/ui/field.tsx';
-import { say } from '../../shared/ui/toast.ts';
-import { here } from '../../shared/wire/address.ts';
+import { Form } from '../../shared/ui/form.tsx';
+import { ZnodeLink } from '../../shared/ui/znode-link.tsx';
 import { type ShellTexts, useShellTexts } from './en.ts';
 import css from './shell.module.css';
 import { type Entry, isHeld, isRunning, runLine } from './shell-store.ts';
-
-const ICON = { size: 14, strokeWidth: 1.75, 'aria-hidden': true } as const;
 
 export interface EntryProps {
   readonly entry: Entry;
@@ -42,7 +38,7 @@ export const EntryView = memo(function EntryView({ entry, onWrite }: EntryProps)
       <header className={css.line}>
         {line === null ? (
           <span className={`label ${css.watch}`}>
-            <Eye {...ICON} /> {t('watch')}
+            <Eye size={14} /> {t('watch')}
           </span>
         ) : (
           <>
@@ -76,7 +72,7 @@ export const EntryView = memo(function EntryView({ entry, onWrite }: EntryProps)
         <p className={`label ${css.exit}`}>{t('exit', { code: result.exitCode })}</p>
       ) : null}
       {code !== null && Object.hasOwn(FAULT_TEXTS, code) ? <FaultNote fault={explained(code)} /> : null}
-      {fault === null ? null : <FaultNote fault={fault} />}
+      <FaultNote fault={fault} />
       {fault === null || line === null ? null : <Permit line={line} fault={fault} given={entry.guard} />}
       {notRun.length === 0 ? null : <NotRun lines={notRun} onWrite={onWrite} />}
     </article>
@@ -126,9 +122,9 @@ function parts(line: ShellLine): ReactNode {
       part
     ) : (
       // biome-ignore lint/suspicious/noArrayIndexKey: the parts of a printed line never move.
-      <Link key={at} to="/c/$conn/tree" params={{ conn: here }} search={{ path: part.path }}>
+      <ZnodeLink key={at} path={part.path}>
         {part.text}
-      </Link>
+      </ZnodeLink>
     ),
   );
 }
@@ -168,21 +164,14 @@ function EntryTools({
   onWrite,
 }: Pick<EntryProps, 'onWrite'> & { readonly line: string | null; readonly lines: readonly ShellLine[] }) {
   const t = useShellTexts();
-  const copy = async () => {
-    const isCopied = await copyText(`${lines.map(textOf).join('\n')}\n`);
-    say(t(isCopied ? 'copied' : 'copyFailed'));
-  };
+  const copy = () => copyText(`${lines.map(textOf).join('\n')}\n`, t('copied'));
   return (
     <span className={css.tools}>
       {line === null ? null : (
-        <Button look="quiet" aria-label={t('again')} title={t('again')} onClick={() => onWrite(line)}>
-          <CornerUpLeft {...ICON} />
-        </Button>
+        <IconButton icon={CornerUpLeft} label={t('again')} look="quiet" onClick={() => onWrite(line)} />
       )}
       {lines.length === 0 ? null : (
-        <Button look="quiet" aria-label={t('copy')} title={t('copy')} onClick={() => void copy()}>
-          <Copy {...ICON} />
-        </Button>
+        <IconButton icon={Copy} label={t('copy')} look="quiet" onClick={() => void copy()} />
       )}
     </span>
   );
@@ -236,10 +225,9 @@ function Permit({ line, fault, given }: PermitProps) {
   const prefix = fault.about;
   if (fault.code !== 'PROTECTED' || prefix === undefined) return null;
   return (
-    <form
+    <Form
       className={css.permit}
-      onSubmit={(event) => {
-        event.preventDefault();
+      onSubmit={() => {
         if (typed === prefix) runLine(line, { ...given, reviewed: true, confirm: prefix });
       }}
     >
@@ -256,24 +244,18 @@ function Permit({ line, fault, given }: PermitProps) {
       <Button type="submit" look="danger" onClick={submitOnce} disabled={typed !== prefix}>
         {t('confirmRun')}
       </Button>
-    </form>
+    </Form>
   );
 }
 
 /** Asks for the reason and the ticket that each write to this ensemble needs. */
 function Why({ line, given }: Pick<PermitProps, 'line' | 'given'>) {
   const t = useShellTexts();
-  const unlock = useStore(live, (now) => now.guard?.unlock);
+  const unlock = useLive((now) => now.guard?.unlock);
   const [reason, setReason] = useState(unlock?.reason ?? '');
   const [ticket, setTicket] = useState(unlock?.ticket ?? '');
   return (
-    <form
-      className={css.permit}
-      onSubmit={(event) => {
-        event.preventDefault();
-        runLine(line, { ...given, reviewed: true, reason, ticket });
-      }}
-    >
+    <Form className={css.permit} onSubmit={() => runLine(line, { ...given, reviewed: true, reason, ticket })}>
       <Field className={css.confirm} label={t('reason')} value={reason} onText={setReason} />
       <Field className={css.confirm} label={t('ticket')} value={ticket} onText={setTicket} />
       <Button
@@ -284,7 +266,7 @@ function Why({ line, given }: Pick<PermitProps, 'line' | 'given'>) {
       >
         {t('confirmRun')}
       </Button>
-    </form>
+    </Form>
   );
 }
 

@@ -21,7 +21,6 @@ export const zh: Record<keyof typeof en, Message> = {
   cleared: '已清屏。输入 help 列出命令。',
   copy: '复制输出',
   copied: '已复制',
-  copyFailed: '浏览器不允许复制',
   again: '再次编辑此命令',
   running: '执行中…',
   unknown: ({ command }) => `未知命令：${command}。所有命令：`,

@@ -93,7 +93,7 @@ function LiveTreePage() {
       setMenu({ path: next.path, at: at ?? document.activeElement ?? document.body });
       await go({ path: next.path }, true);
     } else if (next.act === 'undo' && sourceHas('writes')) undo();
-    else if (next.act === 'copy') say(t((await copyText(next.path)) ? 'path.copied' : 'path.copyFailed'));
+    else if (next.act === 'copy') await copyText(next.path, t('path.copied'));
   };
   const close = (): void => {
     setAsked(null);

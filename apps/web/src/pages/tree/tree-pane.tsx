@@ -8,6 +8,7 @@ import { useIsKeeper } from '../../shared/stores/keeper.ts';
 import { useTree } from '../../shared/stores/tree-context.ts';
 import { AgedNote } from '../../shared/ui/aged-note.tsx';
 import { Button } from '../../shared/ui/button.tsx';
+import { SearchField } from '../../shared/ui/field.tsx';
 import { Menu } from '../../shared/ui/menu.tsx';
 import { Pane } from '../../shared/ui/pane.tsx';
 import { SightLink } from '../../shared/ui/sight-link.tsx';
@@ -66,14 +67,13 @@ export function TreePane({ onAct }: TreePaneProps) {
       className={css.pane}
       end={
         <>
-          <input
+          <SearchField
             ref={filter}
             className={css.filter}
-            type="search"
-            aria-label={nt('tree.filter')}
+            label={nt('tree.filter')}
             placeholder={nt('tree.filterHint')}
             value={q}
-            onChange={(event) => void go({ q: event.target.value }, true)}
+            onText={(typed) => void go({ q: typed }, true)}
           />
           <TreeMenu />
         </>

@@ -1,7 +1,7 @@
 import { ChevronRight, Ellipsis, Lock, type LucideIcon, PencilLine, Star } from 'lucide-react';
 import { type MouseEvent, memo } from 'react';
 import { formatBytes, formatCount } from '../../shared/i18n/format.ts';
-import { useLanguage, useTranslate } from '../../shared/i18n/language.ts';
+import { useTranslate } from '../../shared/i18n/language.ts';
 import { ownerKind } from '../../shared/owner-kind.ts';
 import { decodedName, visibleName } from '../../shared/path.ts';
 import { useIsBookmarked } from '../../shared/stores/bookmarks.ts';
@@ -69,7 +69,7 @@ function Node({ row, isCursor, onAct }: { row: NodeRow; isCursor: boolean; onAct
           onAct({ act: row.open ? 'close' : 'open', path: row.path });
         }}
       >
-        {children > 0 ? <ChevronRight size={14} strokeWidth={1.75} /> : null}
+        {children > 0 ? <ChevronRight size={14} /> : null}
       </span>
       {row.since === undefined || row.since.what === 'same' ? (
         <Bud isEphemeral={isEphemeral} isParent={children > 0} />
@@ -93,7 +93,7 @@ function Node({ row, isCursor, onAct }: { row: NodeRow; isCursor: boolean; onAct
       )}
       {isPast ? null : (
         <span className={css.menu} aria-hidden="true" data-menu onClick={openMenu}>
-          <Ellipsis size={16} strokeWidth={1.75} />
+          <Ellipsis size={16} />
         </span>
       )}
     </div>
@@ -111,7 +111,7 @@ function Mark({
 }) {
   return (
     <span className={`${css.mark} ${className}`} title={text}>
-      <Icon size={13} strokeWidth={1.75} aria-hidden="true" />
+      <Icon size={13} />
       <span className="unseen">{text}</span>
     </span>
   );
@@ -120,7 +120,6 @@ function Mark({
 /** Number of children and size of the data. */
 function Sizes({ row }: { readonly row: NodeRow }) {
   const t = useTranslate();
-  const language = useLanguage();
   const children = row.stat?.numChildren ?? 0;
   return (
     <>
@@ -128,7 +127,7 @@ function Sizes({ row }: { readonly row: NodeRow }) {
         className={`mono ${css.count}`}
         title={children > 0 ? t('tree.children', { n: children }) : undefined}
       >
-        {children > 0 ? formatCount(children, language) : ''}
+        {children > 0 ? formatCount(children) : ''}
       </span>
       <span className={`mono ${css.size}`}>{row.stat === null ? '' : shortSize(row.stat.dataLength, t)}</span>
     </>
@@ -145,14 +144,13 @@ interface SinceCellsProps {
 function SinceCells({ since: { what, below }, bytes }: SinceCellsProps) {
   const t = useTranslate();
   const nt = useNodeTexts();
-  const language = useLanguage();
   const size = bytes === null ? '' : shortSize(bytes, t);
   const isSame = what === 'same';
   return (
     <>
       <span className={`mono ${css.then}`}>{what === 'added' ? nt('since.none') : size}</span>
       <span className={css.since}>
-        {isSame && below > 0 ? nt('since.below', { n: formatCount(below, language) }) : nt(`since.${what}`)}
+        {isSame && below > 0 ? nt('since.below', { n: formatCount(below) }) : nt(`since.${what}`)}
       </span>
     </>
   );

@@ -2,7 +2,6 @@ import { useNavigate } from '@tanstack/react-router';
 import type { WatchList } from '@vivarium/contract';
 import { useSessionRoles } from '../../shared/applications/session-roles.ts';
 import { formatCount } from '../../shared/i18n/format.ts';
-import { useLanguage } from '../../shared/i18n/language.ts';
 import type { Counted } from '../../shared/most.ts';
 import { AnswerList, answersCss } from '../../shared/ui/answer-list.tsx';
 import { here } from '../../shared/wire/address.ts';
@@ -12,7 +11,6 @@ import { mostWatched, mostWatching } from './most.ts';
 /** Shows the sessions with the most watches and the most watched paths. */
 export function WatchAnswers({ list }: { readonly list: WatchList }) {
   const wt = useWatchTexts();
-  const language = useLanguage();
   const roles = useSessionRoles();
   const navigate = useNavigate();
   const rows = (counted: readonly Counted[], pick: (name: string) => void) =>
@@ -21,7 +19,7 @@ export function WatchAnswers({ list }: { readonly list: WatchList }) {
       role: roles.get(name)?.text,
       share: count / (counted[0]?.count ?? 1),
       onPick: () => pick(name),
-      figure: formatCount(count, language),
+      figure: formatCount(count),
     }));
   return (
     <div className={answersCss} data-testid="watch-answers">

@@ -94,7 +94,7 @@ function ThunderingHerds({ list }: { readonly list: WatchList }) {
     <ul className={css.thunderingHerds} data-testid="thundering-herds">
       {crowded.slice(0, 5).map(({ path, sessions }) => (
         <li key={path}>
-          <TriangleAlert size={15} strokeWidth={1.75} aria-hidden="true" />
+          <TriangleAlert size={15} />
           <span>
             {wt('thunderingHerd', { n: sessions.length, path: readable(path) })} {wt('thunderingHerdAdvice')}
           </span>

@@ -2,23 +2,21 @@ import { useQuery } from '@tanstack/react-query';
 import { useNavigate, useSearch } from '@tanstack/react-router';
 import type { WatchList } from '@vivarium/contract';
 import { RefreshCw } from 'lucide-react';
-import { type FormEvent, useEffect, useState } from 'react';
+import { useEffect, useState } from 'react';
 import { watchesQuery } from '../../shared/api/watches.ts';
 import { BlindList } from '../../shared/four-letter/blind-list.tsx';
 import { formatAge, formatCount } from '../../shared/i18n/format.ts';
-import { useLanguage, useTranslate } from '../../shared/i18n/language.ts';
-import { useStore } from '../../shared/store.ts';
-import { useNowMs } from '../../shared/stores/clock.ts';
-import { live } from '../../shared/stores/live.ts';
+import { useTranslate } from '../../shared/i18n/language.ts';
+import { useServerNowMs } from '../../shared/stores/clock.ts';
 import { Button, Choice } from '../../shared/ui/button.tsx';
-import { FaultNote } from '../../shared/ui/fault-note.tsx';
+import { ErrorNote } from '../../shared/ui/fault-note.tsx';
+import { Form } from '../../shared/ui/form.tsx';
 import { ListPage } from '../../shared/ui/list-page.tsx';
 import { PageHeading } from '../../shared/ui/page-heading.tsx';
 import { usePageTitle } from '../../shared/ui/page-title.ts';
 import { Pane } from '../../shared/ui/pane.tsx';
 import { Loading } from '../../shared/ui/table/table.tsx';
 import type { WatchesSearch } from '../../shared/url/page-search.ts';
-import { faultOf } from '../../shared/wire/fault.ts';
 import { useWatchTexts } from './en.ts';
 import { exactPathCount } from './path-count.ts';
 import { WatchAnswers } from './watch-answers.tsx';
@@ -43,8 +41,7 @@ export function WatchesPage() {
   const rows = useQuery({ ...watchesQuery(by, path ?? null), enabled: by !== null });
   const data = by === null ? totals.data : (rows.data ?? totals.data);
   const { error, isFetching, refetch } = by === null ? totals : rows;
-  const skewMs = useStore(live, (now) => now.skewMs);
-  const nowMs = useNowMs() + skewMs;
+  const nowMs = useServerNowMs();
   return (
     <>
       <Heading list={data} />
@@ -59,14 +56,14 @@ export function WatchesPage() {
                 {data === undefined ? null : wt('readAt', { age: formatAge(nowMs - data.readAtMs, t) })}
               </span>
               <Button look="quiet" disabled={isFetching} onClick={() => void refetch()}>
-                <RefreshCw size={14} strokeWidth={1.75} aria-hidden="true" />
+                <RefreshCw size={14} />
                 {wt('again')}
               </Button>
             </>
           }
         >
           <Totals list={data} isFiltered={path !== undefined} />
-          {error === null ? null : <FaultNote fault={faultOf(error)} />}
+          <ErrorNote error={error} />
           {data === undefined ? null : <BlindList blind={data.blind} />}
           <div className={css.ask}>
             {by === null ? <p>{wt('unasked')}</p> : null}
@@ -108,12 +105,11 @@ function PathForm({ path, onAsk }: { readonly path: string; readonly onAsk: (pat
   const wt = useWatchTexts();
   const [text, setText] = useState(path);
   useEffect(() => setText(path), [path]);
-  const submit = (event: FormEvent) => {
-    event.preventDefault();
+  const submit = () => {
     onAsk(text.trim());
   };
   return (
-    <form className={css.form} onSubmit={submit}>
+    <Form className={css.form} onSubmit={submit}>
       <input
         className={`mono ${css.field}`}
         aria-label={wt('onlyPath')}
@@ -127,7 +123,7 @@ function PathForm({ path, onAsk }: { readonly path: string; readonly onAsk: (pat
       <Button type="submit" disabled={text.trim() === path}>
         {wt('ask')}
       </Button>
-    </form>
+    </Form>
   );
 }
 
@@ -150,7 +146,6 @@ function Totals({
   readonly isFiltered: boolean;
 }) {
   const wt = useWatchTexts();
-  const language = useLanguage();
   if (list === undefined) return <p className="note">{wt('reading')}</p>;
   const { totals } = list;
   if (totals === null) return <p className="note">{wt('noTotals')}</p>;
@@ -163,7 +158,7 @@ function Totals({
           <dt className="label">{wt(`total.${each}`)}</dt>
           <dd className="mono" data-figure={each}>
             {each === 'paths' && paths === null ? '≤' : null}
-            {formatCount(figures[each], language)}
+            {formatCount(figures[each])}
           </dd>
         </div>
       ))}

@@ -4,10 +4,9 @@ import { CircleAlert } from 'lucide-react';
 import { alertsQuery } from '../api/alerts.ts';
 import { healthQuery } from '../api/health.ts';
 import { formatStamp } from '../i18n/format.ts';
-import { FaultNote } from '../ui/fault-note.tsx';
+import { ErrorNote } from '../ui/fault-note.tsx';
 import { Pane } from '../ui/pane.tsx';
 import { Table } from '../ui/table/table.tsx';
-import { faultOf } from '../wire/fault.ts';
 import { alertSentence, ruleSentence } from './alert-sentence.ts';
 import css from './alerts-pane.module.css';
 import { Destinations } from './destinations.tsx';
@@ -15,15 +14,13 @@ import { useAlertTexts } from './en.ts';
 import { Messages } from './messages.tsx';
 import { quietStateOf } from './quiet-state.ts';
 
-const ICON = { size: 15, strokeWidth: 1.75, 'aria-hidden': true } as const;
-
 /** Shows the alert rules, which of them are firing, and the notifications sent. */
 export function AlertsPane() {
   const at = useAlertTexts();
   const { data, error } = useQuery(alertsQuery);
   return (
     <Pane title={at('title')} caption={at('caption')}>
-      {error === null ? null : <FaultNote fault={faultOf(error)} />}
+      <ErrorNote error={error} />
       {data === undefined ? null : (
         <div className={css.parts}>
           <Rules view={data} />
@@ -77,7 +74,7 @@ function Rules({ view }: { readonly view: AlertsView }) {
                 <span className="soft">{at(quietStateOf(rule, checks))}</span>
               ) : (
                 <span>
-                  <CircleAlert {...ICON} /> {at('firing')}
+                  <CircleAlert size={15} /> {at('firing')}
                 </span>
               ),
           },

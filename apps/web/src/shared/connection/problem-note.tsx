@@ -2,8 +2,7 @@ import { Link } from '@tanstack/react-router';
 import type { ReachStep } from '@vivarium/contract';
 import { Unplug } from 'lucide-react';
 import { createTexts } from '../i18n/texts.ts';
-import { useStore } from '../store.ts';
-import { live } from '../stores/live.ts';
+import { useLive } from '../stores/live.ts';
 import { useShorten } from '../stores/member-names.ts';
 import css from '../ui/banner.module.css';
 import { ManualLink } from '../ui/manual-link.tsx';
@@ -15,14 +14,14 @@ const useProblemTexts = createTexts(en, async () => (await import('./problem-zh.
 /** Note on every page while the ensemble cannot be reached or read. It says why, and what to do. */
 export function ProblemNote() {
   const pt = useProblemTexts();
-  const problem = useStore(live, (now) => now.ensemble?.client.problem);
+  const problem = useLive((now) => now.ensemble?.client.problem);
   const shorten = useShorten();
   if (problem === undefined) return null;
   const isAboutName = problem.kind === 'noAddress' || problem.kind === 'noNameServer';
   return (
     <div className={css.banner}>
       <div role="alert" className={css.line} data-testid="connection-problem" data-kind={problem.kind}>
-        <Unplug size={16} strokeWidth={1.75} aria-hidden="true" />
+        <Unplug size={16} />
         <ProblemText server={isAboutName ? problem.server : shorten(problem.server)} problem={problem} />
         <Link to="/c/$conn/connections" params={{ conn: here }}>
           {pt('details')}

@@ -1,7 +1,6 @@
 import { useTranslate } from '../i18n/language.ts';
 import { createTexts } from '../i18n/texts.ts';
-import { useStore } from '../store.ts';
-import { live } from '../stores/live.ts';
+import { useLive } from '../stores/live.ts';
 import css from '../ui/banner.module.css';
 import { en } from './shared-en.ts';
 
@@ -11,10 +10,10 @@ const useSharedTexts = createTexts(en, async () => (await import('./shared-zh.ts
 export function SharedNote() {
   const st = useSharedTexts();
   const between = useTranslate()('between.items');
-  const names = useStore(live, ({ ensemble }) =>
+  const names = useLive(({ ensemble }) =>
     (ensemble?.members ?? []).flatMap(({ name, isShared }) => (isShared ? [name] : [])).join(between),
   );
-  const isStandalone = useStore(live, ({ ensemble }) =>
+  const isStandalone = useLive(({ ensemble }) =>
     ensemble?.members.some(({ isShared, mode }) => isShared && mode === 'standalone'),
   );
   return (

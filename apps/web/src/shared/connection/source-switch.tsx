@@ -38,7 +38,7 @@ export function SourceSwitch({ source, isOff = true }: SourceSwitchProps) {
       <Button disabled={isPending} title={st('reconnects')} onClick={() => void toggle()}>
         {st(isOn ? `off.${source}` : `on.${source}`)}
       </Button>
-      {fault === null ? null : <FaultNote fault={fault} />}
+      <FaultNote fault={fault} />
     </div>
   );
 }

@@ -1,8 +1,8 @@
 import type { ControlBody, EnsembleView } from '@vivarium/contract';
 import { useState } from 'react';
-import { Button } from '../ui/button.tsx';
-import { Dialog, dialogCss } from '../ui/dialog.tsx';
+import { Dialog, DialogActions } from '../ui/dialog.tsx';
 import { FaultNote } from '../ui/fault-note.tsx';
+import { Checkbox } from '../ui/field.tsx';
 import { IntentButton } from '../ui/intent-button.tsx';
 import css from './control.module.css';
 import { controlText, effectOf } from './effect.ts';
@@ -29,20 +29,16 @@ export function ControlDialog({ ensemble, controls, onClose }: ControlDialogProp
     <Dialog title={ct('question', { act })} danger onClose={onClose}>
       <p data-testid="control-effect">{text}</p>
       {stopsWrites ? (
-        <label className={css.sure}>
-          <input type="checkbox" checked={isSure} onChange={(event) => setSure(event.target.checked)} />
+        <Checkbox className={css.sure} checked={isSure} onCheck={setSure}>
           <span>{ct('stopWrites')}</span>
-        </label>
+        </Checkbox>
       ) : null}
-      {fault === null ? null : <FaultNote fault={fault} />}
-      <div className={dialogCss.actions}>
-        <Button onClick={onClose} autoFocus>
-          {ct('cancel')}
-        </Button>
+      <FaultNote fault={fault} />
+      <DialogActions onCancel={onClose} autoFocus>
         <IntentButton disabled={isPending || (stopsWrites && !isSure)} onClick={() => void confirm()}>
           {act}
         </IntentButton>
-      </div>
+      </DialogActions>
     </Dialog>
   );
 }

@@ -72,7 +72,6 @@ export const en = {
   gap: ' ',
   question: ({ act }) => `${act}?`,
   stopWrites: 'Yes, stop all writes of this ensemble',
-  cancel: 'Cancel',
 } satisfies Catalogue;
 
 export const useControlTexts = createTexts(en, async () => (await import('./zh.ts')).zh);

@@ -65,5 +65,4 @@ export const zh: Record<keyof typeof en, Message> = {
   gap: '',
   question: ({ act }) => `${act}？`,
   stopWrites: '是的，中断此集群的所有写入',
-  cancel: '取消',
 };

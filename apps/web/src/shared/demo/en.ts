@@ -56,7 +56,6 @@ export const en = {
     'Znodes that other clients created there are deleted too, and there is no undo. Paths outside of /demo are deleted only if the demo created them.',
   'remove.again': 'The demo can be started again from “Search and commands” (Ctrl K).',
   'remove.submit': 'Remove',
-  'remove.keep': 'Cancel',
   'remove.begun': 'Removing the demo data',
 
   textbook: 'Try an example',

@@ -13,5 +13,5 @@ const ICONS = {
 /** Icon for an ensemble's state. Each state has its own shape, so that states can be told apart without colour. */
 export function StateIcon({ state, size = 15 }: { readonly state: EnsembleState; readonly size?: number }) {
   const Icon = ICONS[state];
-  return <Icon size={size} strokeWidth={1.75} aria-hidden="true" className={css.icon} data-state={state} />;
+  return <Icon size={size} className={css.icon} data-state={state} />;
 }

@@ -1,10 +1,9 @@
 import type { EnsembleView, FailoverSummary } from '@vivarium/contract';
 import { isElection } from '@vivarium/timeline';
 import { formatTime, formatTook } from '../i18n/format.ts';
-import { type Translate, useLanguage, useTranslate } from '../i18n/language.ts';
+import { type Translate, useTranslate } from '../i18n/language.ts';
 import { shortNameIn } from '../short-names.ts';
-import { useStore } from '../store.ts';
-import { live } from '../stores/live.ts';
+import { useLive } from '../stores/live.ts';
 import { useTickMs } from '../stores/tick.ts';
 import { Fact, Figures } from '../ui/facts.tsx';
 import type { NameOf } from './mark-sentence.ts';
@@ -35,7 +34,6 @@ export function causeSentence(summary: FailoverSummary, nameOf: NameOf, t: Trans
 /** Shows how long the election took and how long writes were unavailable. */
 export function FailoverNumbers({ summary }: { readonly summary: FailoverSummary }) {
   const t = useTranslate();
-  const language = useLanguage();
   const bounds = summary.gapBoundsMs;
   // The first election after the ensemble starts does not interrupt any writes.
   const showsGap = summary.cause.kind !== 'started' || summary.gapMs !== null || summary.gapSinceMs !== null;
@@ -43,7 +41,7 @@ export function FailoverNumbers({ summary }: { readonly summary: FailoverSummary
     <Figures data-testid="failover-numbers" data-id={summary.id} data-state={summary.state}>
       {summary.isUnobserved && summary.endedAtMs !== null ? (
         <Fact name={t('failover.between')}>
-          {formatTime(summary.startedAtMs, language)} – {formatTime(summary.endedAtMs, language)}
+          {formatTime(summary.startedAtMs)} – {formatTime(summary.endedAtMs)}
         </Fact>
       ) : null}
       {summary.electionMs === null && summary.state === 'ended' ? null : (
@@ -75,8 +73,8 @@ export function FailoverNumbers({ summary }: { readonly summary: FailoverSummary
 
 function Gap({ summary }: { readonly summary: FailoverSummary }) {
   const t = useTranslate();
-  const skewMs = useStore(live, (now) => now.skewMs);
-  const isBlocked = useStore(live, (now) => (now.ensemble?.standing.gapSinceMs ?? null) !== null);
+  const skewMs = useLive((now) => now.skewMs);
+  const isBlocked = useLive((now) => (now.ensemble?.standing.gapSinceMs ?? null) !== null);
   const took = outageText(summary, t);
   const isOpen = took === null && summary.state === 'running' && isBlocked;
   const nowMs = useTickMs(isOpen);

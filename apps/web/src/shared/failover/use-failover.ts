@@ -1,9 +1,8 @@
 import { useQuery, useQueryClient } from '@tanstack/react-query';
 import { useEffect } from 'react';
 import { failoverQuery, invalidateFailover } from '../api/failover.ts';
-import { useStore } from '../store.ts';
 import { changes } from '../stores/changes.ts';
-import { live } from '../stores/live.ts';
+import { useLive } from '../stores/live.ts';
 
 /** Minimum time between two fetches of an election's record while new events keep arriving, ms. */
 const REREAD_MS = 400;
@@ -11,7 +10,7 @@ const REREAD_MS = 400;
 /** Fetches the record of an election. Refetches it when new events are recorded, at most every 400 ms. */
 export function useFailover(id: number | null) {
   const queries = useQueryClient();
-  const summary = useStore(live, (now) => now.ensemble?.failovers.find((each) => each.id === id));
+  const summary = useLive((now) => now.ensemble?.failovers.find((each) => each.id === id));
   const query = useQuery(failoverQuery(id));
   useEffect(() => {
     let waiting: ReturnType<typeof setTimeout> | undefined;

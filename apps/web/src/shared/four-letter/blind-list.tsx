@@ -26,7 +26,7 @@ export function BlindList({ blind }: { readonly blind: readonly BlindSpot[] }) {
         const word = words.join(', ');
         return (
           <li key={`${word} ${member} ${cause}`}>
-            <TriangleAlert size={15} strokeWidth={1.75} aria-hidden="true" />
+            <TriangleAlert size={15} />
             {isBlocked ? (
               <span>
                 {wt('refused', { member, word })} <SightLink />

@@ -21,7 +21,6 @@ export const en = {
   unlocked: ({ left }) => `Unlocked, ${left} left`,
   unlockName: ({ name }) => `Type ${name} to unlock for 15 minutes`,
   unlock: 'Unlock',
-  cancel: 'Cancel',
   required: 'required, kept in the audit log',
   'own.locked': 'Writes locked',
   'own.open': 'Unlocked for you',
@@ -38,7 +37,6 @@ export const en = {
   'unlock.approval': 'Writing to a whole subtree still needs a second person’s approval.',
   'unlock.do': 'Unlock for 15 minutes',
   lock: 'Lock now',
-  close: 'Close',
   prefixes: 'Protected prefixes',
   'prefixes.note':
     'To confirm a write at or below a protected path, you must type that path. /zookeeper is always protected.',
@@ -68,7 +66,6 @@ export const en = {
   'person.password': 'with a local account',
   'person.oidc': 'by single sign-on',
   'person.proxy': 'through the reverse proxy',
-  'signOut.stay': 'Cancel',
   'doubt.title': 'This is not the ensemble you were connected to. Writing is off.',
   'doubt.expected': 'Expected ensemble',
   'doubt.found': 'Ensemble found now',

@@ -1,8 +1,7 @@
 import { Eye, Lock, LockOpen } from 'lucide-react';
 import { useState } from 'react';
-import { useStore } from '../store.ts';
-import { useNowMs } from '../stores/clock.ts';
-import { live } from '../stores/live.ts';
+import { useServerNowMs } from '../stores/clock.ts';
+import { useLive } from '../stores/live.ts';
 import { Button } from '../ui/button.tsx';
 import { lazyPart } from '../ui/lazy-part.tsx';
 import { Part } from '../ui/part.tsx';
@@ -17,9 +16,8 @@ const ICONS = { open: LockOpen, review: Eye, locked: Lock } as const;
 /** Button that shows the ensemble's write protection mode and opens the dialog to change it. */
 export function GuardButton() {
   const t = useGuardTexts();
-  const guard = useStore(live, (now) => now.guard);
-  const skewMs = useStore(live, (now) => now.skewMs);
-  const nowMs = useNowMs() + skewMs;
+  const guard = useLive((now) => now.guard);
+  const nowMs = useServerNowMs();
   const [isOpen, setOpen] = useState(false);
   if (guard === null) return null;
   const { mode, unlockedUntilMs } = guard;
@@ -48,7 +46,7 @@ export function GuardButton() {
         title={left === null ? t(`says.${mode}`) : t('unlocked', { left })}
         onClick={() => setOpen(true)}
       >
-        <Icon size={14} strokeWidth={1.75} aria-hidden="true" />
+        <Icon size={14} />
         <span className={css.mode}>
           {left === null ? <span className={css.writes}>{t('button.writes')}</span> : null}
           {left ?? t(`button.${mode}`)}

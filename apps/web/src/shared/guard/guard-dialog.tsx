@@ -3,14 +3,13 @@ import { X } from 'lucide-react';
 import { useState } from 'react';
 import { useTranslate } from '../i18n/language.ts';
 import { visible } from '../path.ts';
-import { useStore } from '../store.ts';
-import { useNowMs } from '../stores/clock.ts';
-import { live } from '../stores/live.ts';
+import { useServerNowMs } from '../stores/clock.ts';
 import { useRightBlock } from '../stores/write-block.ts';
-import { Button, Choice } from '../ui/button.tsx';
-import { Dialog, dialogCss } from '../ui/dialog.tsx';
+import { Button, Choice, IconButton } from '../ui/button.tsx';
+import { Dialog, DialogActions } from '../ui/dialog.tsx';
 import { FaultNote } from '../ui/fault-note.tsx';
 import { Field } from '../ui/field.tsx';
+import { Form } from '../ui/form.tsx';
 import { clockOf } from './clock-of.ts';
 import { useGuardTexts } from './en.ts';
 import css from './guard.module.css';
@@ -23,8 +22,7 @@ const MODES: readonly SafeMode[] = ['open', 'review', 'locked'];
 export function GuardDialog({ guard, onClose }: { readonly guard: GuardView; readonly onClose: () => void }) {
   const t = useGuardTexts();
   const tt = useTranslate();
-  const skewMs = useStore(live, (now) => now.skewMs);
-  const nowMs = useNowMs() + skewMs;
+  const nowMs = useServerNowMs();
   const [name, setName] = useState('');
   const [path, setPath] = useState('');
   const { submit: ask, fault } = useGuardChange();
@@ -66,18 +64,12 @@ export function GuardDialog({ guard, onClose }: { readonly guard: GuardView; rea
           </Button>
         </div>
       ) : isLocked ? (
-        <form
-          className={css.row}
-          onSubmit={(event) => {
-            event.preventDefault();
-            void ask({ action: 'unlock', name });
-          }}
-        >
+        <Form className={css.row} onSubmit={() => void ask({ action: 'unlock', name })}>
           <Field label={t('unlockName', { name: connection })} value={name} onText={setName} />
           <Button type="submit" look="primary" block={block} disabled={name !== connection}>
             {t('unlock')}
           </Button>
-        </form>
+        </Form>
       ) : null}
       {unlockedUntilMs === null ? null : (
         <div className={css.row}>
@@ -85,7 +77,7 @@ export function GuardDialog({ guard, onClose }: { readonly guard: GuardView; rea
           <Button onClick={() => void ask({ action: 'lock' })}>{t('lock')}</Button>
         </div>
       )}
-      {fault === null ? null : <FaultNote fault={fault} />}
+      <FaultNote fault={fault} />
       <section className={css.part} aria-label={t('prefixes')}>
         <h3>{t('prefixes')}</h3>
         <p className="soft">{t('prefixes.note')}</p>
@@ -94,23 +86,21 @@ export function GuardDialog({ guard, onClose }: { readonly guard: GuardView; rea
             <li key={prefix}>
               <span className="mono">{visible(prefix)}</span>
               {prefix === '/zookeeper' ? null : (
-                <Button
+                <IconButton
+                  icon={X}
+                  label={t('prefixes.drop', { path: visible(prefix) })}
                   look="quiet"
                   block={block}
                   disabled={isLocked}
-                  aria-label={t('prefixes.drop', { path: visible(prefix) })}
                   onClick={() => void protect(prefixes.filter((each) => each !== prefix))}
-                >
-                  <X size={14} strokeWidth={1.75} aria-hidden="true" />
-                </Button>
+                />
               )}
             </li>
           ))}
         </ul>
-        <form
+        <Form
           className={css.row}
-          onSubmit={(event) => {
-            event.preventDefault();
+          onSubmit={() => {
             if (path.startsWith('/')) void protect([...prefixes, path]);
           }}
         >
@@ -118,11 +108,9 @@ export function GuardDialog({ guard, onClose }: { readonly guard: GuardView; rea
           <Button type="submit" block={block} disabled={isLocked || !path.startsWith('/')}>
             {t('prefixes.add')}
           </Button>
-        </form>
+        </Form>
       </section>
-      <div className={dialogCss.actions}>
-        <Button onClick={onClose}>{t('close')}</Button>
-      </div>
+      <DialogActions onClose={onClose} />
     </Dialog>
   );
 }

@@ -1,8 +1,7 @@
 import type { Right, WriteGuard } from '@vivarium/contract';
 import { useState } from 'react';
 import { visible } from '../path.ts';
-import { useStore } from '../store.ts';
-import { live } from '../stores/live.ts';
+import { useLive } from '../stores/live.ts';
 import { useWriteBlock } from '../stores/write-block.ts';
 import { Button } from '../ui/button.tsx';
 import { Field } from '../ui/field.tsx';
@@ -53,9 +52,9 @@ export function useGuardDraftFor(
 ): GuardDraft {
   const block = useWriteBlock(right, ...about);
   const hold = useHold(right, ...about);
-  const prefixes = useStore(live, (now) => now.guard?.prefixes);
-  const needsReason = useStore(live, (now) => now.guard?.needsReason === true);
-  const unlock = useStore(live, (now) => now.guard?.unlock);
+  const prefixes = useLive((now) => now.guard?.prefixes);
+  const needsReason = useLive((now) => now.guard?.needsReason === true);
+  const unlock = useLive((now) => now.guard?.unlock);
   const [changed, setTyped] = useState<Partial<Typed>>({});
   // Prefill the reason and ticket that the user gave when unlocking writes, because they usually apply here too.
   const typed: Typed = {

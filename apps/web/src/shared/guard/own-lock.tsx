@@ -43,11 +43,7 @@ export function OwnLock({ guard, nowMs, onSettings }: OwnLockProps) {
     <>
       <span className={css.own} data-open={leftMs !== null} data-testid="own-lock">
         <Button className={css.state} onClick={onSettings} data-testid="guard" title={t('title')}>
-          {leftMs === null ? (
-            <Lock size={14} strokeWidth={1.75} aria-hidden="true" />
-          ) : (
-            <LockOpen size={14} strokeWidth={1.75} aria-hidden="true" />
-          )}
+          {leftMs === null ? <Lock size={14} /> : <LockOpen size={14} />}
           <span className={css.long}>{t(leftMs === null ? 'own.locked' : 'own.open')}</span>
           {leftMs === null ? null : <span className="mono">{clockOf(leftMs)}</span>}
         </Button>

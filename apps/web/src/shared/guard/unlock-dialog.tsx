@@ -2,15 +2,14 @@ import { type GuardView, REASON_MIN, UNLOCKED_MS } from '@vivarium/contract';
 import { LockOpen, ShieldCheck, UsersRound } from 'lucide-react';
 import { useState } from 'react';
 import { formatTime } from '../i18n/format.ts';
-import { useLanguage } from '../i18n/language.ts';
 import { visible } from '../path.ts';
-import { useStore } from '../store.ts';
 import { useNowMs } from '../stores/clock.ts';
-import { live } from '../stores/live.ts';
+import { useLive } from '../stores/live.ts';
 import { Button } from '../ui/button.tsx';
-import { Dialog, dialogCss } from '../ui/dialog.tsx';
+import { Dialog, DialogActions, dialogCss } from '../ui/dialog.tsx';
 import { FaultNote } from '../ui/fault-note.tsx';
 import { Field } from '../ui/field.tsx';
+import { Form } from '../ui/form.tsx';
 import { useGuardTexts } from './en.ts';
 import css from './guard.module.css';
 import { useGuardChange } from './use-guard-change.ts';
@@ -25,9 +24,8 @@ export interface UnlockDialogProps {
 /** Asks for a reason, then unlocks writes to the ensemble for the current user only. */
 export function UnlockDialog({ guard, onUnlocked, onClose }: UnlockDialogProps) {
   const t = useGuardTexts();
-  const language = useLanguage();
   const nowMs = useNowMs();
-  const clients = useStore(live, ({ ensemble }) =>
+  const clients = useLive(({ ensemble }) =>
     ensemble?.members.reduce((sum, { connections }) => sum + (connections ?? 0), 0),
   );
   const [typed, setTyped] = useState({ reason: '', ticket: '', name: '' });
@@ -37,16 +35,15 @@ export function UnlockDialog({ guard, onUnlocked, onClose }: UnlockDialogProps) 
   const own = prefixes.filter((prefix) => prefix !== '/zookeeper');
   return (
     <Dialog title={t('unlock.title')} onClose={onClose}>
-      <form
+      <Form
         className={dialogCss.form}
         data-writes="true"
-        onSubmit={(event) => {
-          event.preventDefault();
+        onSubmit={() => {
           if (isReady) void submit({ action: 'unlock', ...typed }, { onSuccess: onUnlocked });
         }}
       >
         <p className="soft">
-          {t('unlock.until', { time: formatTime(nowMs + UNLOCKED_MS, language) })}{' '}
+          {t('unlock.until', { time: formatTime(nowMs + UNLOCKED_MS) })}{' '}
           {clients === undefined || clients === 0 ? null : t('unlock.clients', { n: clients })}
         </p>
         <Field
@@ -74,27 +71,26 @@ export function UnlockDialog({ guard, onUnlocked, onClose }: UnlockDialogProps) 
           <ul className={css.stays}>
             {own.length === 0 ? null : (
               <li>
-                <ShieldCheck size={16} strokeWidth={1.75} aria-hidden="true" />
+                <ShieldCheck size={16} />
                 {t('unlock.protected', { paths: own.map(visible).join(', ') })}
               </li>
             )}
             {needsApproval === true ? (
               <li>
-                <UsersRound size={16} strokeWidth={1.75} aria-hidden="true" />
+                <UsersRound size={16} />
                 {t('unlock.approval')}
               </li>
             ) : null}
           </ul>
         )}
-        {fault === null ? null : <FaultNote fault={fault} />}
-        <div className={dialogCss.actions}>
-          <Button onClick={onClose}>{t('cancel')}</Button>
+        <FaultNote fault={fault} />
+        <DialogActions onCancel={onClose}>
           <Button type="submit" look="primary" disabled={!isReady}>
-            <LockOpen size={14} strokeWidth={1.75} aria-hidden="true" />
+            <LockOpen size={14} />
             {t('unlock.do')}
           </Button>
-        </div>
-      </form>
+        </DialogActions>
+      </Form>
     </Dialog>
   );
 }

@@ -1,6 +1,6 @@
 import type { Right } from '@vivarium/contract';
-import { createStore, useStore } from '../store.ts';
-import { type Live, live } from '../stores/live.ts';
+import { createStore } from '../store.ts';
+import { type Live, useLive } from '../stores/live.ts';
 import { writeBlockOf } from '../stores/write-block.ts';
 
 /** Action to run after the unlock dialog succeeds; null while the dialog is closed. */
@@ -19,5 +19,5 @@ export function useHold(
   right: Right = 'edit',
   ...paths: readonly string[]
 ): ((next: () => void) => void) | null {
-  return useStore(live, (now) => isHeld(now, right, paths)) ? (next) => unlockStep.set({ next }) : null;
+  return useLive((now) => isHeld(now, right, paths)) ? (next) => unlockStep.set({ next }) : null;
 }

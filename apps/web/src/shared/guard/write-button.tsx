@@ -30,7 +30,7 @@ export function WriteButton({ icon, path, onWrite, look, children, ...rest }: Wr
       title={block ?? undefined}
       onClick={() => (hold === null ? onWrite() : hold(onWrite))}
     >
-      <Icon size={14} strokeWidth={1.75} aria-hidden="true" />
+      <Icon size={14} />
       {children}
     </Button>
   );

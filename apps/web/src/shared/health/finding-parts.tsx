@@ -1,13 +1,12 @@
 import { Link } from '@tanstack/react-router';
 import type { Finding, FindingLevel, LocalText } from '@vivarium/contract';
 import { Clock, Copy, Lightbulb, TriangleAlert } from 'lucide-react';
-import { useLanguage, useTranslate } from '../i18n/language.ts';
+import { useLanguage } from '../i18n/language.ts';
 import { visible } from '../path.ts';
 import { useShorten } from '../stores/member-names.ts';
-import { Button } from '../ui/button.tsx';
+import { IconButton } from '../ui/button.tsx';
 import { copyText } from '../ui/copy.ts';
 import { SessionName, WrappingPath } from '../ui/links.tsx';
-import { say } from '../ui/toast.ts';
 import { here } from '../wire/address.ts';
 import { useFindingTexts } from './en.ts';
 import css from './finding-parts.module.css';
@@ -32,7 +31,7 @@ export function Level({ level }: { readonly level: FindingLevel }) {
   const Icon = ICONS[level];
   return (
     <span className={css.level} data-level={level}>
-      <Icon size={15} strokeWidth={1.75} aria-hidden="true" />
+      <Icon size={15} />
       {ft(`level.${level}`)}
     </span>
   );
@@ -63,15 +62,12 @@ export function Subject({ finding: { subject, link } }: { readonly finding: Find
 
 /** A command or lines of configuration, with a button that copies them. */
 export function Copyable({ text }: { readonly text: string }) {
-  const t = useTranslate();
   const ft = useFindingTexts();
-  const copy = async () => say((await copyText(text)) ? ft('copied') : t('path.copyFailed'));
+  const copy = () => copyText(text, ft('copied'));
   return (
     <div className={css.copyable}>
       <code className="mono">{text}</code>
-      <Button look="quiet" aria-label={ft('copy')} title={ft('copy')} onClick={() => void copy()}>
-        <Copy size={13} strokeWidth={1.75} aria-hidden="true" />
-      </Button>
+      <IconButton icon={Copy} label={ft('copy')} look="quiet" onClick={() => void copy()} />
     </div>
   );
 }

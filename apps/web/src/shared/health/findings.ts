@@ -1,7 +1,6 @@
 import type { EnsembleView, Finding, HealthVerdict } from '@vivarium/contract';
 import { useMemo } from 'react';
-import { useStore } from '../store.ts';
-import { type Live, live } from '../stores/live.ts';
+import { type Live, useLive } from '../stores/live.ts';
 
 /** `unconfirmed`: the checks found nothing, but the page knows something that forbids the word "healthy". */
 export type ShownState = HealthVerdict['state'] | 'unconfirmed';
@@ -10,7 +9,7 @@ const NONE: readonly Finding[] = [];
 
 /** Returns all findings, worst first, including advice, muted ones and symptoms. */
 export function useFindings(): readonly Finding[] {
-  return useStore(live, ({ health }) => health?.findings ?? NONE);
+  return useLive(({ health }) => health?.findings ?? NONE);
 }
 
 export const needsAction = ({ level, mute }: Finding): boolean => level !== 'advice' && mute === null;

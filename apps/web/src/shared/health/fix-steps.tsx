@@ -9,9 +9,8 @@ import { TriangleAlert } from 'lucide-react';
 import { controlText } from '../control/effect.ts';
 import { useControlTexts } from '../control/en.ts';
 import { needsIntent, useControl } from '../control/use-control.ts';
-import { useStore } from '../store.ts';
 import { can } from '../stores/capabilities.ts';
-import { live } from '../stores/live.ts';
+import { useLive } from '../stores/live.ts';
 import { Button } from '../ui/button.tsx';
 import { FaultNote } from '../ui/fault-note.tsx';
 import { useFindingTexts } from './en.ts';
@@ -82,7 +81,7 @@ export function Step({ step: { action, text, copy, check, isLossy } }: { readonl
       {local(text)}
       {isLossy ? (
         <strong className={css.lossy}>
-          <TriangleAlert size={13} strokeWidth={1.75} aria-hidden="true" />
+          <TriangleAlert size={13} />
           {ft('step.lossy')}
         </strong>
       ) : null}
@@ -94,7 +93,7 @@ export function Step({ step: { action, text, copy, check, isLossy } }: { readonl
 }
 
 function Controls({ controls }: { readonly controls: readonly ControlBody[] }) {
-  const ensemble = useStore(live, (now) => now.ensemble);
+  const ensemble = useLive((now) => now.ensemble);
   if (ensemble === null || !can(ensemble, 'controls')) return null;
   return <ControlButton ensemble={ensemble} controls={controls} />;
 }
@@ -110,7 +109,7 @@ function ControlButton({ ensemble, controls }: { ensemble: EnsembleView; control
       <Button look="primary" block={block} disabled={isSending} onClick={() => act(...controls)}>
         {controlText('act', ensemble, controls, ct)}
       </Button>
-      {fault === null ? null : <FaultNote fault={fault} />}
+      <FaultNote fault={fault} />
     </div>
   );
 }

@@ -1,12 +1,14 @@
 import type { Finding } from '@vivarium/contract';
 import { HOUR_MS } from '@vivarium/timeline';
-import { type FormEvent, useState } from 'react';
+import { useState } from 'react';
 import { muteMutation } from '../api/health.ts';
 import { useSubmit } from '../api/use-submit.ts';
+import { visible } from '../path.ts';
 import { Button } from '../ui/button.tsx';
-import { Dialog, dialogCss } from '../ui/dialog.tsx';
+import { Dialog, DialogActions, dialogCss } from '../ui/dialog.tsx';
 import { FaultNote } from '../ui/fault-note.tsx';
-import { Field } from '../ui/field.tsx';
+import { Field, Select } from '../ui/field.tsx';
+import { Form } from '../ui/form.tsx';
 import { say } from '../ui/toast.ts';
 import { useLocalText } from './finding-parts.tsx';
 import { useMuteTexts } from './mute-en.ts';
@@ -30,17 +32,16 @@ export function MuteDialog({ finding, onClose }: MuteDialogProps) {
   const { units = [] } = finding;
   const { submit, isPending, fault } = useSubmit(muteMutation);
   const onSuccess = (): void => {
-    say(mt('mute.done'));
+    say(unit === '' ? mt('mute.done') : mt('mute.unitDone', { unit: visible(unit) }));
     onClose();
   };
-  const onSubmit = (event: FormEvent): void => {
-    event.preventDefault();
+  const onSubmit = (): void => {
     const body = { id: finding.id, reason: reason.trim(), forMs: hours * HOUR_MS };
     void submit(unit === '' ? body : { ...body, units: [unit] }, { onSuccess });
   };
   return (
     <Dialog title={mt('mute.title')} onClose={onClose}>
-      <form className={dialogCss.form} onSubmit={onSubmit}>
+      <Form className={dialogCss.form} onSubmit={onSubmit}>
         <p className={dialogCss.op}>{local(finding.text)}</p>
         <p className={dialogCss.note}>{mt('mute.effect')}</p>
         <Field
@@ -51,37 +52,30 @@ export function MuteDialog({ finding, onClose }: MuteDialogProps) {
           onText={setReason}
           required
         />
-        <label className="field">
-          <span className="label">{mt('mute.period')}</span>
-          <select value={hours} onChange={(event) => setHours(Number(event.target.value))}>
-            {PERIODS_H.map((n) => (
-              <option key={n} value={n}>
-                {n < 24 ? mt('mute.hours', { n }) : mt('mute.days', { n: n / 24 })}
+        <Select label={mt('mute.period')} value={hours} onChoose={(chosen) => setHours(Number(chosen))}>
+          {PERIODS_H.map((n) => (
+            <option key={n} value={n}>
+              {n < 24 ? mt('mute.hours', { n }) : mt('mute.days', { n: n / 24 })}
+            </option>
+          ))}
+        </Select>
+        {units.length < 2 ? null : (
+          <Select label={mt('mute.units')} value={unit} onChoose={setUnit}>
+            <option value="">{mt('mute.allUnits')}</option>
+            {units.map((name) => (
+              <option key={name} value={name}>
+                {name}
               </option>
             ))}
-          </select>
-        </label>
-        {units.length < 2 ? null : (
-          <label className="field">
-            <span className="label">{mt('mute.units')}</span>
-            <select value={unit} onChange={(event) => setUnit(event.target.value)}>
-              <option value="">{mt('mute.allUnits')}</option>
-              {units.map((name) => (
-                <option key={name} value={name}>
-                  {name}
-                </option>
-              ))}
-            </select>
-          </label>
+          </Select>
         )}
-        {fault === null ? null : <FaultNote fault={fault} />}
-        <div className={dialogCss.actions}>
-          <Button onClick={onClose}>{mt('mute.cancel')}</Button>
+        <FaultNote fault={fault} />
+        <DialogActions onCancel={onClose}>
           <Button type="submit" look="primary" disabled={isPending || reason.trim() === ''}>
             {mt('mute.submit')}
           </Button>
-        </div>
-      </form>
+        </DialogActions>
+      </Form>
     </Dialog>
   );
 }

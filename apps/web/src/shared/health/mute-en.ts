@@ -6,7 +6,7 @@ export const en = {
   mute: 'Mute…',
   'mute.title': 'Mute this finding',
   'mute.effect':
-    'It leaves the verdict and sends no alerts, for everybody. The mute is audited, and ends early if the level rises.',
+    'A muted finding does not count for the verdict and sends no alerts. The mute applies to everybody, is audited, and ends early if the level rises.',
   'mute.reason': 'Reason',
   'mute.period': 'Period',
   'mute.units': 'Applies to',
@@ -14,8 +14,8 @@ export const en = {
   'mute.hours': ({ n }) => many(n, 'hour', 'hours'),
   'mute.days': ({ n }) => many(n, 'day', 'days'),
   'mute.submit': 'Mute',
-  'mute.cancel': 'Cancel',
   'mute.done': 'Finding muted',
+  'mute.unitDone': ({ unit }) => `Muted for ${unit}`,
   'mute.by': ({ who, time, reason }) => `Muted by ${who} until ${time}: ${reason}`,
   'mute.some': ({ names, by }) => `Also affected: ${names}. ${by}`,
   'mute.many': ({ names, n, by }) => `Also affected: ${names} and ${count(n)} more. ${by}`,

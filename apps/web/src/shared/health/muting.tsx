@@ -2,7 +2,7 @@ import type { Finding, MuteView } from '@vivarium/contract';
 import { Bell, BellOff } from 'lucide-react';
 import { unmuteMutation } from '../api/health.ts';
 import { useSubmit } from '../api/use-submit.ts';
-import { formatStamp } from '../i18n/format.ts';
+import { formatShortStamp } from '../i18n/format.ts';
 import { visible } from '../path.ts';
 import { useRightBlock } from '../stores/write-block.ts';
 import { Button } from '../ui/button.tsx';
@@ -33,7 +33,7 @@ export function MuteButtons({ items }: { readonly items: readonly MenuItem[] }) 
     return (
       // The first button keeps its key, and so the focus, when it turns from Mute into Unmute.
       <Button key={at === 0 ? 'first' : id} look="quiet" block={block} onClick={run}>
-        <Icon size={13} strokeWidth={1.75} aria-hidden="true" />
+        <Icon size={13} />
         {text}
       </Button>
     );
@@ -44,7 +44,7 @@ export function MuteButtons({ items }: { readonly items: readonly MenuItem[] }) 
 export function MutedBy({ finding }: { readonly finding: Finding }) {
   const mt = useMuteTexts();
   const by = ({ who, untilMs, reason }: MuteView): string =>
-    mt('mute.by', { who, time: minuteText(untilMs), reason: visible(reason) });
+    mt('mute.by', { who, time: formatShortStamp(untilMs), reason: visible(reason) });
   if (finding.mute !== null) return by(finding.mute);
   return finding.partialMutes?.map(({ mute, units, count }) => {
     const names = visible(units.slice(0, UNITS_SHOWN).join(', '));
@@ -54,10 +54,4 @@ export function MutedBy({ finding }: { readonly finding: Finding }) {
       </p>
     );
   });
-}
-
-/** Formats a time to the minute, with its date unless it is today. */
-export function minuteText(ms: number): string {
-  const isToday = new Date(ms).toDateString() === new Date().toDateString();
-  return formatStamp(ms).slice(isToday ? 'YYYY-MM-DD '.length : 0, -':SS'.length);
 }

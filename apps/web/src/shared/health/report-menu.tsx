@@ -44,7 +44,7 @@ export function ReportMenu({ name, mutation }: ReportMenuProps) {
       items={items}
       face={
         <>
-          <Download size={14} strokeWidth={1.75} aria-hidden="true" />
+          <Download size={14} />
           <span className="unseen-on-phone">{ft('report')}</span>
         </>
       }

@@ -371,6 +371,7 @@ export const en = {
   'between.clauses': ', ',
   'between.items': ', ',
   'between.sentences': ' ',
+  'action.cancel': 'Cancel',
   'action.close': 'Close',
   'unit.bytes': ({ n }) => many(n, 'byte', 'bytes'),
   'age.days': ({ n }) => `${n} d ago`,

@@ -1,29 +1,47 @@
-import type { Language, Translate } from './language.ts';
+import type { Translate } from './language.ts';
 
-const locale = (language: Language): string => (language === 'zh' ? 'zh-CN' : 'en');
+// English and Chinese write counts and times alike. All times are in the browser's time zone.
+const COUNTS = new Intl.NumberFormat('en');
 
-/** Cache the formatters: creating one for each value slows down long lists. */
-const counts: Partial<Record<Language, Intl.NumberFormat>> = {};
-const times: Partial<Record<Language, Intl.DateTimeFormat>> = {};
+export const twoDigits = (n: number): string => String(n).padStart(2, '0');
 
-export function formatCount(n: number, language: Language): string {
-  counts[language] ??= new Intl.NumberFormat(locale(language));
-  return counts[language].format(n);
+export function formatCount(n: number): string {
+  return COUNTS.format(n);
 }
 
-/** Time of day with seconds, in the browser's time zone. */
-export function formatTime(ms: number, language: Language): string {
-  times[language] ??= new Intl.DateTimeFormat(locale(language), { timeStyle: 'medium', hourCycle: 'h23' });
-  return times[language].format(ms);
-}
+type Precision = 'minutes' | 'seconds';
 
-/** Date and time to the second in the browser's time zone: `2026-11-22 14:02:11`. */
-export function formatStamp(ms: number): string {
+/** Time of day: `14:02:11`. */
+export function formatTime(ms: number, precision: Precision = 'seconds'): string {
   const at = new Date(ms);
-  const two = (n: number) => String(n).padStart(2, '0');
-  const day = `${at.getFullYear()}-${two(at.getMonth() + 1)}-${two(at.getDate())}`;
-  const time = `${two(at.getHours())}:${two(at.getMinutes())}:${two(at.getSeconds())}`;
-  return `${day} ${time}`;
+  const time = `${twoDigits(at.getHours())}:${twoDigits(at.getMinutes())}`;
+  return precision === 'minutes' ? time : `${time}:${twoDigits(at.getSeconds())}`;
+}
+
+/** Month and day: `11-22`. */
+export function formatMonthDay(ms: number): string {
+  const at = new Date(ms);
+  return `${twoDigits(at.getMonth() + 1)}-${twoDigits(at.getDate())}`;
+}
+
+/** Date: `2026-11-22`. */
+export function formatIsoDate(ms: number): string {
+  return `${new Date(ms).getFullYear()}-${formatMonthDay(ms)}`;
+}
+
+/** Date and time: `2026-11-22 14:02:11`. */
+export function formatStamp(ms: number, precision: Precision = 'seconds'): string {
+  return `${formatIsoDate(ms)} ${formatTime(ms, precision)}`;
+}
+
+/** Value of a `datetime-local` input. */
+export function formatInputTime(ms: number): string {
+  return `${formatIsoDate(ms)}T${formatTime(ms)}`;
+}
+
+/** Time to the minute, with its date unless that is the date of `nowMs`. */
+export function formatShortStamp(ms: number, nowMs: number = Date.now()): string {
+  return formatIsoDate(ms) === formatIsoDate(nowMs) ? formatTime(ms, 'minutes') : formatStamp(ms, 'minutes');
 }
 
 /** Age in the largest unit that fits: "4 min ago". */

@@ -70,6 +70,11 @@ export function useTranslate(): Translate {
   return translate(messages);
 }
 
+/** Like `useTranslate`, for code that runs on an event. */
+export function currentTranslate(): Translate {
+  return translate(speech.get().messages);
+}
+
 /** Returns a function that translates an API error. It falls back to the server's English texts for unknown codes. */
 export function useFaultText(): (fault: Fault) => FaultText {
   const t = useTranslate();

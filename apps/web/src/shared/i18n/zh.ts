@@ -358,6 +358,7 @@ export const zh = {
   'between.clauses': '，',
   'between.items': '、',
   'between.sentences': '',
+  'action.cancel': '取消',
   'action.close': '关闭',
   'unit.bytes': ({ n }) => `${count(n)} 字节`,
   'age.days': ({ n }) => `${n} 天前`,

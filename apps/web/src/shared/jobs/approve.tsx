@@ -1,13 +1,13 @@
 import { type JobPlan, type JobView, REASON_MIN } from '@vivarium/contract';
-import { type FormEvent, useState } from 'react';
+import { useState } from 'react';
 import { approveJobMutation } from '../api/jobs.ts';
-import { useStore } from '../store.ts';
-import { live } from '../stores/live.ts';
+import { useLive } from '../stores/live.ts';
 import { useRightBlock } from '../stores/write-block.ts';
 import { Button } from '../ui/button.tsx';
 import { Dialog, dialogCss } from '../ui/dialog.tsx';
 import { FaultNote } from '../ui/fault-note.tsx';
 import { Field } from '../ui/field.tsx';
+import { Form } from '../ui/form.tsx';
 import { IntentButton } from '../ui/intent-button.tsx';
 import { useJobTexts } from './en.ts';
 import { PlanFacts } from './job-plan.tsx';
@@ -24,7 +24,7 @@ export interface ApproveProps {
 /** Buttons for a job that needs a second person's approval. In an emergency, an admin can skip the approval. */
 export function Approve({ job, plan }: ApproveProps) {
   const t = useJobTexts();
-  const isOwn = useStore(live, ({ guard }) => guard?.access?.id === plan.authorId);
+  const isOwn = useLive(({ guard }) => guard?.access?.id === plan.authorId);
   const isAdmin = useRightBlock('admin') === null;
   const lacking = useRightBlock('edit', ...plan.paths);
   const block = isOwn ? t('approve.own') : lacking;
@@ -57,13 +57,12 @@ function ApproveDialog({ job, plan, isAlone, onClose }: ApproveDialogProps) {
   const [reason, setReason] = useState('');
   const { submit, isPending, fault } = useJobSubmit(approveJobMutation);
   const alone = reason.trim();
-  const approve = (event: FormEvent): void => {
-    event.preventDefault();
+  const approve = (): void => {
     void submit({ id: job.id, ...(isAlone ? { alone } : {}) }, { onSuccess: onClose });
   };
   return (
     <Dialog title={t(isAlone ? 'alone.title' : 'approve.title')} danger={isAlone} onClose={onClose}>
-      <form className={dialogCss.form} data-writes="true" onSubmit={approve}>
+      <Form className={dialogCss.form} data-writes="true" onSubmit={approve}>
         <p className={dialogCss.op}>{jobTitle(job, t)}</p>
         <PlanFacts job={job} plan={plan} />
         <PlanView job={job} />
@@ -76,7 +75,7 @@ function ApproveDialog({ job, plan, isAlone, onClose }: ApproveDialogProps) {
             onText={setReason}
           />
         ) : null}
-        {fault === null ? null : <FaultNote fault={fault} />}
+        <FaultNote fault={fault} />
         <div className={dialogCss.actions}>
           <Button onClick={onClose}>{t('keep')}</Button>
           <IntentButton
@@ -87,7 +86,7 @@ function ApproveDialog({ job, plan, isAlone, onClose }: ApproveDialogProps) {
             {t(isAlone ? 'alone.do' : 'approve')}
           </IntentButton>
         </div>
-      </form>
+      </Form>
     </Dialog>
   );
 }

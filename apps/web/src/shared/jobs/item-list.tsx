@@ -1,13 +1,12 @@
-import { Link } from '@tanstack/react-router';
 import type { JobItem, JobView } from '@vivarium/contract';
 import { formatBytes, formatCount } from '../i18n/format.ts';
-import { useLanguage, useTranslate } from '../i18n/language.ts';
+import { useTranslate } from '../i18n/language.ts';
 import { readable, visible } from '../path.ts';
 import { useTransferTexts } from '../transfer/en.ts';
 import { Name } from '../ui/name.tsx';
 import { LongTable } from '../ui/table/long-table.tsx';
 import { Table } from '../ui/table/table.tsx';
-import { here } from '../wire/address.ts';
+import { ZnodeLink } from '../ui/znode-link.tsx';
 import { useJobTexts } from './en.ts';
 import { countName, whatName } from './job-words.ts';
 import css from './jobs.module.css';
@@ -29,7 +28,6 @@ export interface ItemListProps {
 export function ItemList({ job, items, mark = '' }: ItemListProps) {
   const t = useJobTexts();
   const tt = useTranslate();
-  const language = useLanguage();
   const transfer = useTransferTexts();
   const List = job.items > SHORT_ROWS_MAX ? LongTable : Table;
   const isSizes = job.kind === 'sizes';
@@ -50,7 +48,7 @@ export function ItemList({ job, items, mark = '' }: ItemListProps) {
     if (what === 'children' && nodes !== null) return tt('tree.children', { n: nodes });
     const size = bytes === null ? [] : [formatBytes(bytes, tt)];
     if (nodes === null || what === 'node') return size.join('');
-    return [`${formatCount(nodes, language)} ${countName('nodes', t, nodes)}`, ...size].join(' · ');
+    return [`${formatCount(nodes)} ${countName('nodes', t, nodes)}`, ...size].join(' · ');
   };
   return (
     <List<JobItem>
@@ -77,9 +75,9 @@ export function ItemList({ job, items, mark = '' }: ItemListProps) {
           // An unreadable line of an import file has no path.
           cell: ({ path, what, detail }) =>
             path === '/' && detail?.startsWith('BAD_UPLOAD') ? null : (
-              <Link to="/c/$conn/tree" params={{ conn: here }} search={{ path }} title={visible(path)}>
+              <ZnodeLink path={path} title={visible(path)}>
                 {what === 'name' ? <Marked text={readable(path)} mark={mark} /> : <Name of={path} />}
-              </Link>
+              </ZnodeLink>
             ),
         },
         items.some(({ detail }) => detail !== null) && { head: t('col.detail'), fit: 'wrap', cell: detailOf },

@@ -4,8 +4,7 @@ import { cancelJobMutation, jobFileMutation } from '../api/jobs.ts';
 import { useSubmit } from '../api/use-submit.ts';
 import { formatBytes } from '../i18n/format.ts';
 import { useTranslate } from '../i18n/language.ts';
-import { useStore } from '../store.ts';
-import { live } from '../stores/live.ts';
+import { useLive } from '../stores/live.ts';
 import { useRightBlock } from '../stores/write-block.ts';
 import { Button } from '../ui/button.tsx';
 import { lazyPart } from '../ui/lazy-part.tsx';
@@ -33,7 +32,7 @@ export function JobActs({ job, onFault }: JobActsProps) {
   const { undo } = job;
   const exportBlock = useRightBlock('export');
   const editBlock = useRightBlock('edit', ...neededPaths(job));
-  const isOwn = useStore(live, ({ guard }) => guard?.access?.id === job.who);
+  const isOwn = useLive(({ guard }) => guard?.access?.id === job.who);
   const undone = useUndoState(job);
   const cancelling = useJobSubmit(cancelJobMutation);
   const file = useSubmit(jobFileMutation);

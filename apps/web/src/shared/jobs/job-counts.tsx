@@ -1,5 +1,4 @@
 import { formatCount } from '../i18n/format.ts';
-import { useLanguage } from '../i18n/language.ts';
 import { useJobTexts } from './en.ts';
 import { countName, toldCounts } from './job-words.ts';
 import css from './jobs.module.css';
@@ -8,14 +7,13 @@ import type { Counts } from './plan-counts.ts';
 /** Shows the counters of a job or a plan, such as the numbers of deleted and failed znodes. */
 export function JobCounts({ counts }: { readonly counts: Counts }) {
   const t = useJobTexts();
-  const language = useLanguage();
   const told = toldCounts(counts);
   if (told.length === 0) return null;
   return (
     <ul className={css.counts} data-testid="job-counts">
       {told.map(([name, n]) => (
         <li key={name} data-count={name}>
-          <span className="mono">{formatCount(n, language)}</span> {countName(name, t, n)}
+          <span className="mono">{formatCount(n)}</span> {countName(name, t, n)}
         </li>
       ))}
     </ul>

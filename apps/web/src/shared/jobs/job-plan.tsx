@@ -1,7 +1,7 @@
 import { backupOfMoment, type JobPlan, type JobView } from '@vivarium/contract';
 import type { ReactNode } from 'react';
 import { formatCount, formatStamp } from '../i18n/format.ts';
-import { useLanguage, useTranslate } from '../i18n/language.ts';
+import { useTranslate } from '../i18n/language.ts';
 import { visible } from '../path.ts';
 import { aclText } from '../perms.ts';
 import { type TranslateJob, useJobTexts } from './en.ts';
@@ -14,11 +14,10 @@ import { useJob } from './use-job.ts';
 export function PlanFacts({ job, plan }: { readonly job: JobView; readonly plan: JobPlan }) {
   const t = useJobTexts();
   const tt = useTranslate();
-  const language = useLanguage();
   const preview = useJob(plan.preview ?? null);
   const { acl, pastMs, reason, ticket } = plan;
   const counts = toldCounts(shownCounts(plan.counts)).map(
-    ([name, n]) => `${formatCount(n, language)} ${countName(name, t, n)}`,
+    ([name, n]) => `${formatCount(n)} ${countName(name, t, n)}`,
   );
   const isCopy = job.kind === 'copy' || job.kind === 'move';
   const id = backupOfMoment(job.query ?? '');

@@ -1,8 +1,6 @@
 import type { Fault, JobView } from '@vivarium/contract';
 import { type ReactNode, useState } from 'react';
-import { useStore } from '../store.ts';
-import { useNowMs } from '../stores/clock.ts';
-import { live } from '../stores/live.ts';
+import { useServerNowMs } from '../stores/clock.ts';
 import { FaultNote } from '../ui/fault-note.tsx';
 import { ProgressBar } from '../ui/progress-bar.tsx';
 import { LossNotes } from '../undo/loss-notes.tsx';
@@ -51,7 +49,7 @@ export function JobProgress({ job, children }: JobProgressProps) {
         <p className={css.warn}>{t(`says.holdsBack.${job.holdsBack}`)}</p>
       )}
       {children}
-      {fault === null ? null : <FaultNote fault={fault} />}
+      <FaultNote fault={fault} />
       <JobActs job={job} onFault={setFault} />
     </div>
   );
@@ -104,8 +102,7 @@ export function JobBar({ job }: { readonly job: JobView }) {
 
 function Far({ job }: { readonly job: JobView }) {
   const t = useJobTexts();
-  const skewMs = useStore(live, (now) => now.skewMs);
-  const nowMs = useNowMs() + skewMs;
+  const nowMs = useServerNowMs();
   const { done, total, perSecond, leftMs, startedAtMs, endedAtMs } = job;
   const tookMs = (endedAtMs ?? nowMs) - startedAtMs;
   const far = total === null ? t('so', { done }) : t('of', { done, total });

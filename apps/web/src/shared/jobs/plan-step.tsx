@@ -1,4 +1,3 @@
-import { Link } from '@tanstack/react-router';
 import type { AclView, PlanRow, PlanValue } from '@vivarium/contract';
 import { LockOpen, TriangleAlert } from 'lucide-react';
 import type { ReactNode } from 'react';
@@ -8,7 +7,7 @@ import { visible } from '../path.ts';
 import { aclText } from '../perms.ts';
 import { useTransferTexts } from '../transfer/en.ts';
 import { Name } from '../ui/name.tsx';
-import { here } from '../wire/address.ts';
+import { ZnodeLink } from '../ui/znode-link.tsx';
 import { type TranslateJob, useJobTexts } from './en.ts';
 import css from './plan.module.css';
 import { widens } from './plan-counts.ts';
@@ -38,9 +37,7 @@ export function Step({ row, isKept }: { readonly row: PlanRow; readonly isKept: 
       <div data-op={op} data-path={path}>
         <span className="mono">
           {op === 'change' || op === 'delete' ? (
-            <Link to="/c/$conn/tree" params={{ conn: here }} search={{ path }}>
-              {name}
-            </Link>
+            <ZnodeLink path={path}>{name}</ZnodeLink>
           ) : isUnnamed ? null : (
             name
           )}

@@ -51,7 +51,7 @@ function NoUndo() {
   const t = useJobTexts();
   return (
     <div className={css.warning} data-level="danger" data-warning="undoTooLarge">
-      <TriangleAlert size={16} strokeWidth={1.75} aria-hidden="true" />
+      <TriangleAlert size={16} />
       <p>{t('warn.undoTooLarge')}</p>
     </div>
   );

@@ -38,7 +38,7 @@ export function PlanWarnings({ counts, isDeleting, only, onFilter }: PlanWarning
     const Icon = ICONS[level];
     return (
       <div key={filter} className={css.warning} data-level={level} data-warning={filter}>
-        <Icon size={16} strokeWidth={1.75} aria-hidden="true" />
+        <Icon size={16} />
         <p>{text}</p>
         <Button onClick={() => onFilter(only === filter ? null : filter)}>
           {t(only === filter ? 'rows.all' : 'rows.only')}

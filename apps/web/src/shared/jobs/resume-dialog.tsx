@@ -26,7 +26,7 @@ export function ResumeDialog({ job, onClose }: { readonly job: JobView; readonly
       <p>{t('resume.where', { connection })}</p>
       <p>{total === null ? t('resume.some', { done }) : t('resume.rest', { done, total })}</p>
       {isReading ? null : <GuardFields draft={draft} />}
-      {fault === null ? null : <FaultNote fault={fault} />}
+      <FaultNote fault={fault} />
       <div className={dialogCss.actions}>
         <Button onClick={onClose} autoFocus>
           {t('keep')}

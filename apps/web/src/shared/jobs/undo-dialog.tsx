@@ -4,7 +4,7 @@ import { useSubmit } from '../api/use-submit.ts';
 import { GuardFields, useGuardDraft } from '../guard/guard-fields.tsx';
 import { visible } from '../path.ts';
 import { Button } from '../ui/button.tsx';
-import { Dialog, dialogCss } from '../ui/dialog.tsx';
+import { Dialog, DialogActions } from '../ui/dialog.tsx';
 import { FaultNote } from '../ui/fault-note.tsx';
 import { Name } from '../ui/name.tsx';
 import { Table } from '../ui/table/table.tsx';
@@ -46,11 +46,7 @@ export function UndoDialog({ id, onClose }: UndoDialogProps) {
     return (
       <Dialog title={ut('undo')} onClose={onClose}>
         <JobReport job={job} />
-        <div className={dialogCss.actions}>
-          <Button onClick={onClose} autoFocus>
-            {ut('close')}
-          </Button>
-        </div>
+        <DialogActions onClose={onClose} autoFocus />
       </Dialog>
     );
   }
@@ -104,11 +100,8 @@ export function UndoDialog({ id, onClose }: UndoDialogProps) {
           <GuardFields draft={draft} />
         </>
       )}
-      {shown === null ? null : <FaultNote fault={shown} />}
-      <div className={dialogCss.actions}>
-        <Button onClick={onClose} autoFocus>
-          {ut('cancel')}
-        </Button>
+      <FaultNote fault={shown} />
+      <DialogActions onCancel={onClose} autoFocus>
         <Button
           look="primary"
           disabled={isPending || sent !== undefined || data === undefined || !draft.isReady}
@@ -116,7 +109,7 @@ export function UndoDialog({ id, onClose }: UndoDialogProps) {
         >
           {ut('undo')}
         </Button>
-      </div>
+      </DialogActions>
     </Dialog>
   );
 }

@@ -5,19 +5,19 @@ import { fetchJobItems } from '../api/jobs.ts';
 import { undoneWrites } from '../api/undo.ts';
 import { type Submission, type SubmitOptions, useSubmit } from '../api/use-submit.ts';
 import { useStore } from '../store.ts';
-import { live, noteJob } from '../stores/live.ts';
+import { noteJob, useLive } from '../stores/live.ts';
 import { isComplete } from './outcome.ts';
 import { sumOf } from './plan-counts.ts';
 
 /** Returns a job; undefined if it is unknown or no longer stored. */
 export function useJob(id: string | null): JobView | undefined {
-  return useStore(live, ({ jobs }) => jobs.find((job) => job.id === id));
+  return useLive(({ jobs }) => jobs.find((job) => job.id === id));
 }
 
 /** Returns how far the writes of a job have been undone; null if not at all. */
 export function useUndoState({ undo }: JobView): 'undoing' | 'undone' | 'partlyUndone' | null {
   const isUndone = useStore(undoneWrites, (ids) => undo !== null && ids.includes(undo.id));
-  return useStore(live, ({ jobs }) => {
+  return useLive(({ jobs }) => {
     const undos = jobs.filter(({ kind, query }) => kind === 'undo' && query === undo?.id);
     if (isUndone || undos.some(isComplete)) return 'undone';
     if (undos.some(({ endedAtMs }) => endedAtMs === null)) return 'undoing';

@@ -1,6 +1,6 @@
 import type { EnsembleView, MemberView, StandingView } from '@vivarium/contract';
 import { formatCount } from '../i18n/format.ts';
-import type { Language, Translate } from '../i18n/language.ts';
+import type { Translate } from '../i18n/language.ts';
 import type { RingMember } from '../ring/ring-layout.ts';
 import type { Pair } from '../ring/ring-scene.tsx';
 import { diagramNames, shortNameIn } from '../short-names.ts';
@@ -45,8 +45,8 @@ export function glyphOf(member: MemberView, standing: StandingView): GlyphKind {
 }
 
 /** Formats a member's lag behind the leader, in transactions. */
-export function lagText(lagTxns: number, t: Translate, language: Language): string {
-  return lagTxns === 0 ? t('member.inStep') : t('member.behind', { n: formatCount(lagTxns, language) });
+export function lagText(lagTxns: number, t: Translate): string {
+  return lagTxns === 0 ? t('member.inStep') : t('member.behind', { n: formatCount(lagTxns) });
 }
 
 /** Returns the last line that `zkServer.sh status` would print (`Mode: …`), or why the member reports no mode. */
@@ -69,12 +69,7 @@ export function roleWord(member: MemberView, standing: StandingView, t: Translat
 }
 
 /** Returns a member's caption in the ring diagram, such as its epoch or vote; null if there is none. */
-export function captionOf(
-  member: MemberView,
-  ensemble: EnsembleView,
-  t: Translate,
-  language: Language,
-): string | null {
+export function captionOf(member: MemberView, ensemble: EnsembleView, t: Translate): string | null {
   const { standing } = ensemble;
   if (leads(member, standing)) return t('ring.leads', { epoch: standing.epoch ?? '?' });
   if (isSilent(member) || member.isolated) return null;
@@ -88,7 +83,7 @@ export function captionOf(
   if (standing.verdict.kind !== 'led' || member.lagTxns === null) return null;
   const leaderName = diagramNameOf(ensemble, standing.verdict.leader);
   if (member.lagTxns === 0) return t('ring.inStep', { leader: leaderName });
-  return t('ring.behind', { n: formatCount(member.lagTxns, language), leader: leaderName });
+  return t('ring.behind', { n: formatCount(member.lagTxns), leader: leaderName });
 }
 
 /** Returns whether the member is a responsive voter that leads, or that follows and has finished syncing. */
@@ -98,12 +93,7 @@ export function isInStep(member: MemberView, standing: StandingView): boolean {
   return member.mode === 'follower' && (member.phase === null || member.phase === 'broadcast');
 }
 
-export function ringMember(
-  member: MemberView,
-  ensemble: EnsembleView,
-  t: Translate,
-  language: Language,
-): RingMember {
+export function ringMember(member: MemberView, ensemble: EnsembleView, t: Translate): RingMember {
   const { standing } = ensemble;
   return {
     id: member.id,
@@ -113,7 +103,7 @@ export function ringMember(
     inStep: isInStep(member, standing),
     name: diagramNameOf(ensemble, member.id),
     role: roleWord(member, standing, t),
-    caption: captionOf(member, ensemble, t, language),
+    caption: captionOf(member, ensemble, t),
   };
 }
 

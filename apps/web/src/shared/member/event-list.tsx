@@ -1,16 +1,14 @@
-import { Link } from '@tanstack/react-router';
 import type { EventView } from '@vivarium/contract';
 import { CircleDot, CirclePlus, CircleX, Ellipsis, EyeOff, Pencil, RefreshCw, Unplug } from 'lucide-react';
 import { memo, useDeferredValue } from 'react';
 import { type Explain, type Translate, useExplain, useTranslate } from '../i18n/language.ts';
 import { isWithin, readable } from '../path.ts';
-import { useStore } from '../store.ts';
 import { useOfNow } from '../stores/clock.ts';
-import { live } from '../stores/live.ts';
+import { useLive } from '../stores/live.ts';
 import { useShorten } from '../stores/member-names.ts';
 import { useTableTexts } from '../ui/table/en.ts';
 import { LongTable } from '../ui/table/long-table.tsx';
-import { here } from '../wire/address.ts';
+import { ZnodeLink } from '../ui/znode-link.tsx';
 import css from './event-list.module.css';
 
 const ICONS = {
@@ -32,7 +30,7 @@ export function EventList({ under, none }: { readonly under: string; readonly no
   const t = useTranslate();
   const tt = useTableTexts();
   // Deferred, so that a burst of new lines does not block a frame.
-  const all = useDeferredValue(useStore(live, (now) => (now.ensemble === null ? undefined : now.events)));
+  const all = useDeferredValue(useLive((now) => (now.ensemble === null ? undefined : now.events)));
   return (
     <LongTable<EventView>
       label={t('events.title')}
@@ -63,15 +61,15 @@ const Line = memo(function Line({ event }: { readonly event: EventView }) {
   const text = t(`event.${what}`, { member: shorten(event.member ?? ''), detail, n });
   return (
     <div className={css.event} data-what={what} title={path ?? text}>
-      <Icon size={14} strokeWidth={1.75} aria-hidden="true" />
+      <Icon size={14} />
       {path === null ? (
         <span className="cut">{text}</span>
       ) : (
         <>
-          <Link to="/c/$conn/tree" params={{ conn: here }} search={{ path }} className={`mono ${css.path}`}>
+          <ZnodeLink path={path} className={`mono ${css.path}`}>
             <span className="cut">{readable(path.slice(0, path.lastIndexOf('/')))}</span>
             <span className="cut">{readable(path.slice(path.lastIndexOf('/')))}</span>
-          </Link>
+          </ZnodeLink>
           <span className="soft">{n > 1 ? `${text} ×${n}` : text}</span>
         </>
       )}
@@ -87,8 +85,7 @@ export function detailOf({ what, detail, reason, mode }: EventView, explain: Exp
 
 function Age({ atMs }: { readonly atMs: number }) {
   const t = useTranslate();
-  const skewMs = useStore(live, (now) => now.skewMs);
-  const age = useOfNow((nowMs) => ageOf(nowMs + skewMs - atMs, t));
+  const age = useOfNow((nowMs) => ageOf(nowMs - atMs, t));
   return <span className="soft">{age}</span>;
 }
 

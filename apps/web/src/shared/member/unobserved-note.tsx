@@ -1,6 +1,5 @@
 import { useTranslate } from '../i18n/language.ts';
-import { useStore } from '../store.ts';
-import { live } from '../stores/live.ts';
+import { useLive } from '../stores/live.ts';
 import { SightLink } from '../ui/sight-link.tsx';
 import { isUnobserved, nameOfMember } from './appearance.ts';
 import { useUnobservedTexts } from './unobserved-en.ts';
@@ -10,7 +9,7 @@ import css from './unobserved-note.module.css';
 export function UnobservedNote() {
   const t = useTranslate();
   const ut = useUnobservedTexts();
-  const ensemble = useStore(live, (now) => now.ensemble);
+  const ensemble = useLive((now) => now.ensemble);
   if (ensemble === null) return null;
   const { members, standing } = ensemble;
   const names = members.filter(isUnobserved).map(({ id }) => nameOfMember(ensemble, id));

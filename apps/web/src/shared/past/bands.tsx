@@ -6,20 +6,16 @@ import type { ReactNode } from 'react';
 import { pastStepsQuery } from '../api/past.ts';
 import { formatAge, formatTime } from '../i18n/format.ts';
 import { useLanguage, useTranslate } from '../i18n/language.ts';
-import { useStore } from '../store.ts';
-import { useNowMs } from '../stores/clock.ts';
-import { live } from '../stores/live.ts';
+import { useServerNowMs } from '../stores/clock.ts';
 import { Button } from '../ui/button.tsx';
 import { SightLink } from '../ui/sight-link.tsx';
+import { BROWSING_MS, useSettled } from '../ui/use-settled.ts';
 import { useTravel } from '../url/moment-search.ts';
 import type { PastMoment } from '../url/past-moment.ts';
 import { here } from '../wire/address.ts';
 import { usePastTexts } from './en.ts';
 import css from './past.module.css';
 import { formatDate, formatDay } from './past-day.ts';
-import { useSettled } from './use-settled.ts';
-
-const ICON = { size: 20, strokeWidth: 1.75, 'aria-hidden': true } as const;
 
 interface BandProps {
   readonly title: ReactNode;
@@ -34,7 +30,7 @@ function Band({ title, caption, children, onLive }: BandProps) {
   const t = usePastTexts();
   return (
     <section aria-label={t('region')} className={css.band} data-testid="past-band">
-      <History {...ICON} />
+      <History size={20} />
       <h1>{title}</h1>
       {caption === undefined ? null : <span className={`caption ${css.caption}`}>{caption}</span>}
       <div className={css.acts}>
@@ -60,10 +56,9 @@ export function PastBand({ moment, isFuzzy, isLeaving, onLive }: PastBandProps) 
   const t = usePastTexts();
   const tt = useTranslate();
   const language = useLanguage();
-  const skewMs = useStore(live, (now) => now.skewMs);
-  const nowMs = useNowMs() + skewMs;
+  const nowMs = useServerNowMs();
   const { zxid, atMs, backup } = moment;
-  const time = atMs === null ? zxid : formatTime(atMs, language);
+  const time = atMs === null ? zxid : formatTime(atMs);
   const title = backup !== undefined ? 'backup.title' : atMs === null ? 'asOfZxid' : 'asOf';
   const [before, after] = t(title, { zxid: '\0', time: '\0' }).split('\0');
   return (
@@ -99,7 +94,7 @@ function Steps({ zxid }: { readonly zxid: string | null }) {
   const t = usePastTexts();
   const search = useSearch({ strict: false });
   const path = search.path ?? '/';
-  const settled = useSettled(path);
+  const settled = useSettled(path, BROWSING_MS);
   const { data } = useQuery({ ...pastStepsQuery(zxid, path), enabled: path === settled });
   return (
     <div className={css.steps}>
@@ -129,7 +124,7 @@ function Step({ way, txn, Icon, name, none }: StepProps) {
       data-step={way}
       onClick={() => txn && travel(txn.zxid, true)}
     >
-      <Icon size={16} strokeWidth={1.75} aria-hidden="true" />
+      <Icon size={16} />
     </button>
   );
 }
@@ -169,7 +164,7 @@ export function MissingBand({ view, onLive }: { readonly view: MomentView; reado
       ? t('gap.title')
       : fromMs === null
         ? t('early.none')
-        : t('early.title', { day: formatDate(fromMs, language), time: formatTime(fromMs, language) });
+        : t('early.title', { day: formatDate(fromMs, language), time: formatTime(fromMs) });
   return (
     <Band title={title} {...(state === 'gap' ? { caption: t('gap.why') } : {})} onLive={onLive}>
       {from === null ? null : (

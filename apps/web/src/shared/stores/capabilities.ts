@@ -1,6 +1,5 @@
 import type { Capability, EnsembleView } from '@vivarium/contract';
-import { useStore } from '../store.ts';
-import { live } from './live.ts';
+import { useLive } from './live.ts';
 
 /** Whether an ensemble has a capability; false until the server has described the ensemble. */
 export function can(ensemble: EnsembleView | null, capability: Capability): boolean {
@@ -9,5 +8,5 @@ export function can(ensemble: EnsembleView | null, capability: Capability): bool
 
 /** Whether the ensemble of this page has a capability. */
 export function useCan(capability: Capability): boolean {
-  return useStore(live, ({ ensemble }) => can(ensemble, capability));
+  return useLive(({ ensemble }) => can(ensemble, capability));
 }

@@ -1,5 +1,5 @@
 import { createStore, useStore } from '../store.ts';
-import { live } from './live.ts';
+import { live, useLive } from './live.ts';
 import { FIGURES_MS, isMotionPaused } from './motion.ts';
 import { everyWhileSeen } from './while-seen.ts';
 
@@ -42,9 +42,15 @@ export function useNowMs(): number {
   return useStore(ticking, (now) => now);
 }
 
+/** Like `useNowMs`, by the server's clock. */
+export function useServerNowMs(): number {
+  return useOfNow((nowMs) => nowMs);
+}
+
 /**
- * Calls `tell` with the current time on every clock tick and returns its result. Re-renders only if the result changes.
+ * Calls `tell` with the server's time on every clock tick and returns its result. Re-renders only if the result changes.
  */
 export function useOfNow<T>(tell: (nowMs: number) => T): T {
-  return useStore(ticking, tell);
+  const skewMs = useLive((now) => now.skewMs);
+  return useStore(ticking, (nowMs) => tell(nowMs + skewMs));
 }

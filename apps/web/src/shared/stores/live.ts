@@ -15,7 +15,7 @@ import type {
   VerdictView,
 } from '@vivarium/contract';
 import { EVENTS_KEPT, FAILOVERS_KEPT, JOBS_KEPT, TXN_BUCKETS_KEPT } from '@vivarium/contract';
-import { createStore } from '../store.ts';
+import { createStore, useStore } from '../store.ts';
 
 /** Connection between the page and the Vivarium server, not the state of the members. */
 export type Link =
@@ -66,6 +66,11 @@ const SKEW_KEPT_MS = 50;
 export const LOUD_TAG = 'PROD';
 
 export const live = createStore<Live>(BEFORE_FIRST);
+
+/** Selects from the state that the WebSocket reports. `select` must not create a new object. */
+export function useLive<S>(select: (state: Live) => S): S {
+  return useStore(live, select);
+}
 
 /** Returns whether too few voters answer to elect a leader. */
 export function isQuorumLost({ ensemble }: Live): boolean {

@@ -1,8 +1,7 @@
 import { type AccessHere, type EnsembleView, LOWEST_ROLE, type Right } from '@vivarium/contract';
 import { type Key, type Translate, useTranslate } from '../i18n/language.ts';
 import { isWithin, visible } from '../path.ts';
-import { useStore } from '../store.ts';
-import { type Live, live } from './live.ts';
+import { type Live, useLive } from './live.ts';
 
 type Block = Extract<Key, `write.${string}`>;
 
@@ -78,11 +77,8 @@ export function useRightBlock(right: Right, ...paths: readonly string[]): string
 
 function useBlockText(right: Right, blockOf: (now: Live) => Block | null): string | null {
   const t: Translate = useTranslate();
-  const block = useStore(live, blockOf);
-  const below = useStore(
-    live,
-    ({ guard }) => guard?.access?.below.map(visible).join(t('between.items')) ?? '',
-  );
+  const block = useLive(blockOf);
+  const below = useLive(({ guard }) => guard?.access?.below.map(visible).join(t('between.items')) ?? '');
   if (block === null) return null;
   return t(block, { role: t(`role.${LOWEST_ROLE[right]}`), below, way: t('fault.withoutUnlock') });
 }

@@ -1,3 +1,4 @@
+import type { LucideIcon } from 'lucide-react';
 import type { ButtonHTMLAttributes, ReactNode } from 'react';
 import css from './button.module.css';
 
@@ -22,6 +23,20 @@ export function Button({ look = 'plain', className, block = null, ...rest }: But
       {...rest}
       {...blocked(block)}
     />
+  );
+}
+
+interface IconButtonProps extends ButtonProps {
+  readonly icon: LucideIcon;
+  /** Accessible name and tooltip. */
+  readonly label: string;
+}
+
+export function IconButton({ icon: Icon, label, ...rest }: IconButtonProps) {
+  return (
+    <Button aria-label={label} title={label} {...rest}>
+      <Icon size={14} />
+    </Button>
   );
 }
 

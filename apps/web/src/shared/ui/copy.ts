@@ -1,8 +1,16 @@
+import { currentTranslate } from '../i18n/language.ts';
+import { say } from './toast.ts';
+
+/** Copies text, and shows `confirmation` or the browser's refusal. */
+export async function copyText(text: string, confirmation: string): Promise<void> {
+  say((await writeClipboard(text)) ? confirmation : currentTranslate()('path.copyFailed'));
+}
+
 /**
  * Copies text and resolves to whether it worked. Over plain http from another machine there is no clipboard
  * API, so use a hidden text field and `execCommand`.
  */
-export async function copyText(text: string): Promise<boolean> {
+async function writeClipboard(text: string): Promise<boolean> {
   try {
     await navigator.clipboard.writeText(text);
     return true;

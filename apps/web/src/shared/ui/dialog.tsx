@@ -1,6 +1,7 @@
 import { type ReactNode, type SyntheticEvent, useLayoutEffect, useRef } from 'react';
-import { useStore } from '../store.ts';
-import { LOUD_TAG, live } from '../stores/live.ts';
+import { useTranslate } from '../i18n/language.ts';
+import { LOUD_TAG, useLive } from '../stores/live.ts';
+import { Button } from './button.tsx';
 import css from './dialog.module.css';
 import { useFocusReturn } from './focus-return.ts';
 
@@ -49,13 +50,33 @@ export function Dialog({ title, danger = false, isBare = false, onClose, childre
   );
 }
 
+type DialogActionsProps = ({ readonly onCancel: () => void } | { readonly onClose: () => void }) & {
+  /** Focuses Cancel or Close, so that Enter changes nothing. */
+  readonly autoFocus?: boolean;
+  readonly children?: ReactNode;
+};
+
+/** The last row of a dialog: Cancel or Close, then the buttons that act. */
+export function DialogActions({ autoFocus = false, children, ...exit }: DialogActionsProps) {
+  const t = useTranslate();
+  const isCancel = 'onCancel' in exit;
+  return (
+    <div className={css.actions}>
+      <Button onClick={isCancel ? exit.onCancel : exit.onClose} autoFocus={autoFocus}>
+        {t(isCancel ? 'action.cancel' : 'action.close')}
+      </Button>
+      {children}
+    </div>
+  );
+}
+
 /**
  * Banner that names the ensemble if it is tagged PROD. CSS shows the banner only in dialogs that write to ZooKeeper,
  * which are marked by `data-writes`.
  */
 function DialogBand() {
-  const tag = useStore(live, (now) => now.guard?.tag);
-  const label = useStore(live, (now) => now.ensemble?.label);
+  const tag = useLive((now) => now.guard?.tag);
+  const label = useLive((now) => now.ensemble?.label);
   if (tag !== LOUD_TAG) return null;
   return (
     <div className={css.band} data-band="true">

@@ -4,23 +4,26 @@ import type { ReactNode } from 'react';
 import { useFaultText, useTranslate } from '../i18n/language.ts';
 import { whyAddress } from '../url/access-search.ts';
 import { pageAddress } from '../wire/address.ts';
+import { faultOf } from '../wire/fault.ts';
 import css from './fault-note.module.css';
 import { ManualLink } from './manual-link.tsx';
 
 export interface FaultNoteProps {
-  readonly fault: Fault;
+  readonly fault: Fault | null;
   /** The exact cause and its remedy. It replaces the general texts of the fault's code. */
   readonly cause?: string | null;
 }
 
-/** Shows an error with its code, its meaning and what to do. */
+/** Shows an error with its code, its meaning and what to do. Shows nothing without one. */
 export function FaultNote({ fault, cause = null }: FaultNoteProps) {
   const t = useTranslate();
-  const text = useFaultText()(fault);
+  const textOf = useFaultText();
+  if (fault === null) return null;
+  const text = textOf(fault);
   const Icon = fault.code === 'NOAUTH' ? Lock : CircleAlert;
   return (
     <div role="alert" className={css.note}>
-      <Icon size={16} strokeWidth={1.75} aria-hidden="true" />
+      <Icon size={16} />
       <span>
         <span className={`mono ${css.code}`}>{fault.code}</span> {cause ?? text.meaning}
         <ManualLink topic={fault.code === 'CONNECTIONLOSS' ? 'connectionLoss' : 'errors'} />
@@ -50,6 +53,11 @@ export function FaultNote({ fault, cause = null }: FaultNoteProps) {
       )}
     </div>
   );
+}
+
+/** A `FaultNote` for a thrown error. Null, as a successful query has it, shows nothing. */
+export function ErrorNote({ error }: { readonly error: unknown }) {
+  return <FaultNote fault={error === null ? null : faultOf(error)} />;
 }
 
 /** Sets the parts between backticks as code, so that they can be copied exactly. */

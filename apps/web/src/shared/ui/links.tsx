@@ -5,19 +5,14 @@ import { readable, shortPath, visible } from '../path.ts';
 import { sourceHas } from '../source.ts';
 import { here } from '../wire/address.ts';
 import css from './links.module.css';
+import { ZnodeLink } from './znode-link.tsx';
 
 /** Shows a path as a link to its znode. A long path is shortened in the middle and may wrap after a slash. */
 export function PathLink({ path }: { readonly path: string }) {
   return (
-    <Link
-      to="/c/$conn/tree"
-      params={{ conn: here }}
-      search={{ path }}
-      className={`mono ${css.path}`}
-      title={visible(path)}
-    >
+    <ZnodeLink path={path} className={`mono ${css.path}`} title={visible(path)}>
       <WrappingPath path={path} charsMax={46} />
-    </Link>
+    </ZnodeLink>
   );
 }
 

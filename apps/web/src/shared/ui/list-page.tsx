@@ -1,6 +1,6 @@
 import { X } from 'lucide-react';
 import { type ReactNode, type RefObject, useEffect, useRef } from 'react';
-import { Button } from './button.tsx';
+import { IconButton } from './button.tsx';
 import { useListKeys } from './list-keys.ts';
 import css from './list-page.module.css';
 import { Pane, type PaneProps } from './pane.tsx';
@@ -46,9 +46,7 @@ export function Details({ label, testId, end, foot, onClose, children, ...pane }
   const ends = (
     <>
       {end}
-      <Button look="quiet" aria-label={text} title={text} onClick={onClose}>
-        <X size={14} strokeWidth={1.75} aria-hidden="true" />
-      </Button>
+      <IconButton icon={X} label={text} look="quiet" onClick={onClose} />
     </>
   );
   return (

@@ -1,7 +1,7 @@
 import { X } from 'lucide-react';
 import { useTranslate } from '../i18n/language.ts';
 import { useStore } from '../store.ts';
-import { Button } from './button.tsx';
+import { Button, IconButton } from './button.tsx';
 import { toast } from './toast.ts';
 import css from './toast-line.module.css';
 
@@ -23,14 +23,7 @@ export function ToastLine() {
         </Button>
       ) : null}
       {said === null ? null : (
-        <Button
-          look="quiet"
-          aria-label={t('action.close')}
-          title={t('action.close')}
-          onClick={() => toast.set(null)}
-        >
-          <X size={15} strokeWidth={1.75} aria-hidden="true" />
-        </Button>
+        <IconButton icon={X} label={t('action.close')} look="quiet" onClick={() => toast.set(null)} />
       )}
     </div>
   );

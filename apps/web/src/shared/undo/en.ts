@@ -30,9 +30,7 @@ export const en = {
     `The sequence counter of ${many(n, 'parent', 'parents')} was not restored, because it would have to rise by more than ${count(max)}.`,
   'loss.counters.effect':
     'New sequential znodes there repeat old numbers: they sort first, or fail with NodeExists. Check that the application tolerates this before it writes there.',
-  cancel: 'Cancel',
   undone: 'Undone',
-  close: 'Close',
   undo: 'Undo',
 } satisfies Catalogue;
 

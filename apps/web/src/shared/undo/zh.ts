@@ -28,8 +28,6 @@ export const zh: Record<keyof typeof en, Message> = {
     `${count(n)} 个父节点的顺序计数器未恢复，因为需要增加的值超过 ${count(max)}。`,
   'loss.counters.effect':
     '在其下新建的顺序节点会重复使用旧序号：排在旧节点之前，或因 NodeExists 而失败。请在应用写入前确认它能接受这种情况。',
-  cancel: '取消',
   undone: '已撤销',
-  close: '关闭',
   undo: '撤销',
 };

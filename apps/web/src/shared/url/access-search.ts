@@ -1,4 +1,5 @@
 import type { Fault, Right } from '@vivarium/contract';
+import { oneOf, parameters, path, text } from './parameters.ts';
 
 const RIGHTS: readonly Right[] = [
   'view',
@@ -14,22 +15,8 @@ const RIGHTS: readonly Right[] = [
 ];
 
 /** URL state of the Access page: the user, action, ensemble and path to check. */
-export interface AccessSearch {
-  who?: string;
-  right?: Right;
-  on?: string;
-  at?: string;
-}
-
-export function validateAccessSearch({ who, right, on, at }: Record<string, unknown>): AccessSearch {
-  const known = RIGHTS.find((each) => each === right);
-  return {
-    ...(typeof who === 'string' && who !== '' ? { who } : {}),
-    ...(known === undefined ? {} : { right: known }),
-    ...(typeof on === 'string' ? { on } : {}),
-    ...(typeof at === 'string' && at.startsWith('/') ? { at } : {}),
-  };
-}
+export const validateAccessSearch = parameters({ who: text, right: oneOf(...RIGHTS), on: text, at: path });
+export type AccessSearch = ReturnType<typeof validateAccessSearch>;
 
 /** Returns the path and query of the Access page that explains why an action was refused. */
 export function whyAddress({ about, needs }: Fault): string {

@@ -1,20 +1,15 @@
 import { useNavigate, useSearch } from '@tanstack/react-router';
+import { matching } from './parameters.ts';
 
 const MOMENT =
   /^(0x[0-9a-f]{1,16}|\d{1,15}|\d{4}-\d{2}-\d{2}T[0-9:.]{5,12}(Z|[+-]\d{2}:\d{2})|backup:[^\W_][\w.-]{0,79})$/;
 
 /** URL parameter that selects a past point in time, as a zxid, a timestamp or `backup:ID`. */
-export interface MomentSearch {
+interface MomentSearch {
   at?: string | undefined;
 }
 
-export function validateMoment({ at }: Record<string, unknown>): MomentSearch {
-  return isMoment(at) ? { at } : {};
-}
-
-export function isMoment(value: unknown): value is string {
-  return typeof value === 'string' && MOMENT.test(value);
-}
+export const moment = matching(MOMENT);
 
 /** Returns the past point in time that the URL selects; null for the live view. */
 export function useAt(): string | null {

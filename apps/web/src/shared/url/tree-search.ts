@@ -1,8 +1,9 @@
-import { isMoment, type MomentSearch, validateMoment } from './moment-search.ts';
+import { moment } from './moment-search.ts';
+import { flag, matching, oneOf, type Parser, parameters, path, text } from './parameters.ts';
 
 export const TABS = ['data', 'children', 'stat', 'acl', 'watches', 'quota', 'history'] as const;
 export type Tab = (typeof TABS)[number];
-const VIEWS = [
+const VIEWS: readonly string[] = [
   'text',
   'json',
   'yaml',
@@ -20,50 +21,55 @@ const VIEWS = [
   'protobuf',
   'java',
   'hex',
-] as const;
+];
 /** Decoding steps and a format, with commas between them, such as `base64,gzip,json`. */
 export type View = string;
-const SHOWS = ['raw', 'hex'] as const;
 export const SORTS = ['name', 'newest', 'oldest', 'changed'] as const;
 export type Sort = (typeof SORTS)[number];
 export const CHILD_COLUMNS = ['name', 'value', 'size', 'children', 'changed', 'owner'] as const;
-const KINDS = ['ephemeral', 'persistent'] as const;
 const PANES = ['tree', 'node'] as const;
 export type Pane = (typeof PANES)[number];
 
+const view: Parser<View> = (value) =>
+  value.split(',').every((name) => VIEWS.includes(name)) ? value : undefined;
+const partOfCopy: Parser = (value, { copy, source, target }) =>
+  [copy, source, target].includes(undefined) ? undefined : value;
+
 /** State of the Tree page. A missing key means the default. */
-export interface TreeSearch extends MomentSearch {
-  path?: string;
-  tab?: Tab | undefined;
-  as?: View | undefined;
+export const validateTreeSearch = parameters({
+  path,
+  tab: oneOf(...TABS),
+  as: view,
   /** Shows JSON unformatted, or the stored bytes. */
-  show?: (typeof SHOWS)[number] | undefined;
+  show: oneOf('raw', 'hex'),
   /** Filter for the listed nodes. */
-  q?: string | undefined;
-  sort?: Sort;
+  q: text,
+  sort: oneOf<Sort>(...SORTS.filter((each) => each !== 'name')),
   /** When viewing a past tree: a later point in time to compare it with. Defaults to the present. */
-  with?: string | undefined;
+  with: moment,
   /** When viewing a past tree: lists only the znodes that differ between the two points in time. */
-  only?: 'differences' | undefined;
+  only: oneOf('differences'),
   /** The visible pane on narrow screens, which have space for only one. */
-  pane?: Pane;
+  pane: oneOf(...PANES),
   /** Filters of the table of children: text in name or value, no children, days without a change, and kind. */
-  has?: string | undefined;
-  childless?: '1' | undefined;
-  days?: string | undefined;
-  kind?: (typeof KINDS)[number] | undefined;
+  has: (value) => value.slice(0, 1_000),
+  childless: flag,
+  days: matching(/^\d{1,5}(\.\d{1,6})?$/),
+  kind: oneOf('ephemeral', 'persistent'),
   /** Order of the table of children. */
-  by?: (typeof CHILD_COLUMNS)[number] | undefined;
-  desc?: '1' | undefined;
+  by: oneOf(...CHILD_COLUMNS),
+  desc: flag,
   /** Opens the clean-up by rule. */
-  cleanup?: '1' | undefined;
+  cleanup: flag,
   /** Opens the preview of a copy from another ensemble: the source path, its ensemble, and the path here. */
-  copy?: string | undefined;
-  source?: string | undefined;
-  target?: string | undefined;
+  copy: partOfCopy,
+  source: partOfCopy,
+  target: partOfCopy,
   /** When viewing a past tree: opens the review for restoring the selected subtree. */
-  restore?: '1' | undefined;
-}
+  restore: flag,
+  at: moment,
+});
+export type TreeSearch = ReturnType<typeof validateTreeSearch>;
 
 export const NO_FILTER: TreeSearch = {
   has: undefined,
@@ -71,53 +77,3 @@ export const NO_FILTER: TreeSearch = {
   days: undefined,
   kind: undefined,
 };
-
-const oneOf = <T extends string>(values: readonly T[], value: unknown): T | undefined =>
-  values.find((candidate) => candidate === value);
-
-/** Returns the known and valid values; others are dropped. */
-export function validateTreeSearch(search: Record<string, unknown>): TreeSearch {
-  const tab = oneOf(TABS, search.tab);
-  const as =
-    typeof search.as === 'string' && search.as.split(',').every((name) => oneOf(VIEWS, name))
-      ? search.as
-      : '';
-  const show = oneOf(SHOWS, search.show);
-  const pane = oneOf(PANES, search.pane);
-  const sort = oneOf(SORTS, search.sort);
-  return {
-    ...(typeof search.path === 'string' && search.path.startsWith('/') ? { path: search.path } : {}),
-    ...(tab ? { tab } : {}),
-    ...(as ? { as } : {}),
-    ...(show ? { show } : {}),
-    ...(typeof search.q === 'string' && search.q !== '' ? { q: search.q } : {}),
-    ...(sort && sort !== 'name' ? { sort } : {}),
-    ...(search.only === 'differences' ? { only: 'differences' } : {}),
-    ...(search.restore === '1' ? { restore: '1' } : {}),
-    ...(pane ? { pane } : {}),
-    ...(isMoment(search.with) ? { with: search.with } : {}),
-    ...validateCopy(search),
-    ...validateTable(search),
-    ...validateMoment(search),
-  };
-}
-
-function validateCopy({ copy, source, target }: Record<string, unknown>): TreeSearch {
-  const isWhole = typeof copy === 'string' && typeof source === 'string' && typeof target === 'string';
-  return isWhole ? { copy, source, target } : {};
-}
-
-function validateTable(search: Record<string, unknown>): TreeSearch {
-  const { has, days } = search;
-  const flag = (value: unknown) => oneOf(['1'], value);
-  const all = {
-    has: typeof has === 'string' ? has.slice(0, 1_000) : undefined,
-    childless: flag(search.childless),
-    days: typeof days === 'string' && /^\d{1,5}(\.\d{1,6})?$/.test(days) ? days : undefined,
-    kind: oneOf(KINDS, search.kind),
-    by: oneOf(CHILD_COLUMNS, search.by),
-    desc: flag(search.desc),
-    cleanup: flag(search.cleanup),
-  };
-  return Object.fromEntries(Object.entries(all).filter(([, value]) => value));
-}

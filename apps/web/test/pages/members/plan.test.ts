@@ -1,10 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import {
-  marginOf,
-  planOf,
-  readConfiguration,
-  votersAfter,
-} from '../../../src/pages/members/plan.ts';
+import { marginOf, planOf, readConfiguration, votersAfter } from '../../../src/pages/members/plan.ts';
 
 const THREE = [1, 2, 3].map((id) => `server.${id}=zk${id}:2888:3888:participant;0.0.0.0:2181`);
 const OBSERVER = 'server.9=zk9:2888:3888:observer;0.0.0.0:2181';

@@ -1,5 +1,6 @@
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
-import { clockText, timeTicks } from '../../../src/pages/metrics/time-ticks.ts';
+import { timeTicks } from '../../../src/pages/metrics/time-ticks.ts';
+import { formatTime } from '../../../src/shared/i18n/format.ts';
 
 const ticks = (from: string, to: string, most: number) =>
   timeTicks({ fromMs: Date.parse(from), toMs: Date.parse(to) }, most);
@@ -21,7 +22,7 @@ describe('ticks of the time axis', () => {
 
   it('stay at midnight and name each day once when daylight saving time ends', () => {
     const days = ticks('2026-10-23T12:00+02:00', '2026-10-27T12:00+01:00', 5);
-    expect(days.map(({ atMs, text }) => `${text} ${clockText(atMs)}`)).toEqual([
+    expect(days.map(({ atMs, text }) => `${text} ${formatTime(atMs, 'minutes')}`)).toEqual([
       '10-24 00:00',
       '10-25 00:00',
       '10-26 00:00',

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { timeOf } from '../../../src/pages/failover/mark-list.tsx';
-import { formatTime, formatTook } from '../../../src/shared/i18n/format.ts';
+import { formatShortStamp, formatTime, formatTook } from '../../../src/shared/i18n/format.ts';
 import { english } from '../../english.ts';
 
 describe('duration', () => {
@@ -23,8 +23,15 @@ describe('duration', () => {
 });
 
 describe('time of day', () => {
-  it.each(['en', 'zh'] as const)('begins with 00 after midnight: %s', (language) => {
-    expect(formatTime(new Date(2026, 0, 1, 0, 0, 13).getTime(), language)).toBe('00:00:13');
+  const atMs = new Date(2026, 0, 1, 0, 0, 13).getTime();
+
+  it('begins with 00 after midnight', () => {
+    expect([formatTime(atMs), formatTime(atMs, 'minutes')]).toEqual(['00:00:13', '00:00']);
+  });
+
+  it('has a date only if it is on another day', () => {
+    expect(formatShortStamp(atMs, atMs - 13_000)).toBe('00:00');
+    expect(formatShortStamp(atMs, atMs - 13_001)).toBe('2026-01-01 00:00');
   });
 });
 

@@ -3,12 +3,11 @@ import { X } from 'lucide-react';
 import { useEffect, useRef } from 'react';
 import { useWordTexts } from '../../../shared/four-letter/en.ts';
 import { formatTime } from '../../../shared/i18n/format.ts';
-import { useExplain, useLanguage, useTranslate } from '../../../shared/i18n/language.ts';
+import { useExplain, useTranslate } from '../../../shared/i18n/language.ts';
 import { detailOf } from '../../../shared/member/event-list.tsx';
-import { useStore } from '../../../shared/store.ts';
-import { live } from '../../../shared/stores/live.ts';
+import { useLive } from '../../../shared/stores/live.ts';
 import { useShorten } from '../../../shared/stores/member-names.ts';
-import { Button, Choice } from '../../../shared/ui/button.tsx';
+import { Choice, IconButton } from '../../../shared/ui/button.tsx';
 import { Pane } from '../../../shared/ui/pane.tsx';
 import { Table } from '../../../shared/ui/table/table.tsx';
 import { type MemberPanelName, PANELS } from '../../../shared/url/page-search.ts';
@@ -45,14 +44,12 @@ export function MemberPanel({ member, panel, word, isRaw, className, onGo }: Mem
               onChoose={(next) => onGo({ panel: next })}
               options={PANELS.map((value) => ({ value, text: wt(`panel.${value}`) }))}
             />
-            <Button
+            <IconButton
+              icon={X}
+              label={wt('close')}
               look="quiet"
-              aria-label={wt('close')}
-              title={wt('close')}
               onClick={() => onGo({ panel: undefined, as: undefined })}
-            >
-              <X size={15} strokeWidth={1.75} aria-hidden="true" />
-            </Button>
+            />
           </>
         }
       >
@@ -77,8 +74,7 @@ function MemberEvents({ name }: { readonly name: string }) {
   const t = useTranslate();
   const wt = useWordTexts();
   const explain = useExplain();
-  const language = useLanguage();
-  const events = useStore(live, (now) => now.events);
+  const events = useLive((now) => now.events);
   return (
     <Table
       label={wt('panel.log')}
@@ -86,7 +82,7 @@ function MemberEvents({ name }: { readonly name: string }) {
       rowKey={({ id }) => id}
       empty={wt('noEvents')}
       columns={[
-        { head: wt('time'), cell: ({ atMs }) => formatTime(atMs, language), look: 'mono' },
+        { head: wt('time'), cell: ({ atMs }) => formatTime(atMs), look: 'mono' },
         {
           head: wt('event'),
           fit: 'wrap',

@@ -7,14 +7,12 @@ import { BlindList } from '../../../shared/four-letter/blind-list.tsx';
 import { useWordTexts } from '../../../shared/four-letter/en.ts';
 import { formatAge } from '../../../shared/i18n/format.ts';
 import { useTranslate } from '../../../shared/i18n/language.ts';
-import { useStore } from '../../../shared/store.ts';
-import { useNowMs } from '../../../shared/stores/clock.ts';
-import { live } from '../../../shared/stores/live.ts';
+import { useServerNowMs } from '../../../shared/stores/clock.ts';
 import { useRightBlock } from '../../../shared/stores/write-block.ts';
 import { Button, Choice } from '../../../shared/ui/button.tsx';
-import { FaultNote } from '../../../shared/ui/fault-note.tsx';
+import { ErrorNote } from '../../../shared/ui/fault-note.tsx';
+import { SearchField } from '../../../shared/ui/field.tsx';
 import { Table } from '../../../shared/ui/table/table.tsx';
-import { faultOf } from '../../../shared/wire/fault.ts';
 import css from './four-letter.module.css';
 
 export interface WordAnswerProps {
@@ -31,8 +29,7 @@ export function WordAnswer({ member, word, canChoose, isRaw, onGo }: WordAnswerP
   const wt = useWordTexts();
   const block = useRightBlock('inspect');
   const [filter, setFilter] = useState('');
-  const skewMs = useStore(live, (now) => now.skewMs);
-  const nowMs = useNowMs() + skewMs;
+  const nowMs = useServerNowMs();
   const { data, error, isFetching, refetch } = useQuery(wordQuery(member.id, word));
   const isText = data !== undefined && data.raw !== null;
   const hasPairs = isText && data.pairs.length > 0;
@@ -68,24 +65,17 @@ export function WordAnswer({ member, word, canChoose, isRaw, onGo }: WordAnswerP
           />
         ) : null}
         {hasPairs && !isRaw ? (
-          <input
-            type="search"
-            className={css.filter}
-            aria-label={wt('filter')}
-            placeholder={wt('filter')}
-            value={filter}
-            onChange={(event) => setFilter(event.target.value)}
-          />
+          <SearchField className={css.filter} label={wt('filter')} value={filter} onText={setFilter} />
         ) : null}
         <Button look="quiet" disabled={isFetching} onClick={() => void refetch()}>
-          <RefreshCw size={14} strokeWidth={1.75} aria-hidden="true" />
+          <RefreshCw size={14} />
           {wt('again')}
         </Button>
         <span className="label">
           {data === undefined ? wt('asking') : wt('readAt', { age: formatAge(nowMs - data.readAtMs, t) })}
         </span>
       </div>
-      {error === null ? null : <FaultNote fault={faultOf(error)} />}
+      <ErrorNote error={error} />
       {data === undefined ? null : <Answer view={data} isRaw={isRaw} filter={filter} />}
     </>
   );

@@ -47,7 +47,7 @@ export function CardLabel({ branch, card }: { readonly branch: Branch; readonly 
   return (
     <>
       <span className={css.title}>
-        {Icon === undefined ? null : <Icon size={14} strokeWidth={1.75} aria-hidden="true" />}
+        {Icon === undefined ? null : <Icon size={14} />}
         <b className="cut">{branch.label}</b>
         <span className={`cut ${css.kind}`} title={kind?.name}>
           {page === null || kind === null ? (

@@ -1,6 +1,5 @@
-import { Link } from '@tanstack/react-router';
 import { Name } from '../../../shared/ui/name.tsx';
-import { here } from '../../../shared/wire/address.ts';
+import { ZnodeLink } from '../../../shared/ui/znode-link.tsx';
 import { useOverviewTexts } from '../en.ts';
 import css from './drawing.module.css';
 
@@ -19,9 +18,7 @@ export function DrawingKey({ selected, waiting }: DrawingKeyProps) {
           <span className="mono cut" data-testid="selected-path">
             <Name of={selected} />
           </span>
-          <Link to="/c/$conn/tree" params={{ conn: here }} search={{ path: selected }}>
-            {ct('open')}
-          </Link>
+          <ZnodeLink path={selected}>{ct('open')}</ZnodeLink>
         </>
       )}
       <span className={css.legend}>

@@ -1,8 +1,7 @@
-import { Link } from '@tanstack/react-router';
 import type { OutlineView } from '@vivarium/contract';
 import { readable } from '../../../shared/path.ts';
 import { Table } from '../../../shared/ui/table/table.tsx';
-import { here } from '../../../shared/wire/address.ts';
+import { ZnodeLink } from '../../../shared/ui/znode-link.tsx';
 import { useEventTexts } from './en.ts';
 
 export interface BusiestPathsProps {
@@ -25,11 +24,7 @@ export function BusiestPaths({ busiest, writes }: BusiestPathsProps) {
           head: et('routine'),
           look: 'mono',
           fit: 'wrap',
-          cell: ({ path }) => (
-            <Link to="/c/$conn/tree" params={{ conn: here }} search={{ path }}>
-              {readable(path)}
-            </Link>
-          ),
+          cell: ({ path }) => <ZnodeLink path={path}>{readable(path)}</ZnodeLink>,
         },
         {
           head: total,

@@ -1,4 +1,3 @@
-import { Link } from '@tanstack/react-router';
 import type { NoticeFacts } from '@vivarium/contract';
 import { DAY_MS } from '@vivarium/timeline';
 import {
@@ -16,14 +15,14 @@ import {
 } from 'lucide-react';
 import { memo } from 'react';
 import { useActionTexts } from '../../../shared/actions/en.ts';
-import { formatStamp, formatTime } from '../../../shared/i18n/format.ts';
-import { useExplain, useLanguage, useTranslate } from '../../../shared/i18n/language.ts';
+import { formatMonthDay, formatStamp, formatTime } from '../../../shared/i18n/format.ts';
+import { useExplain, useTranslate } from '../../../shared/i18n/language.ts';
 import { spanText } from '../../../shared/i18n/span-text.ts';
 import { useShorten } from '../../../shared/stores/member-names.ts';
 import { Glyph } from '../../../shared/ui/glyph.tsx';
 import { useTableTexts } from '../../../shared/ui/table/en.ts';
 import { Table } from '../../../shared/ui/table/table.tsx';
-import { here } from '../../../shared/wire/address.ts';
+import { ZnodeLink } from '../../../shared/ui/znode-link.tsx';
 import { useEventTexts } from './en.ts';
 import css from './events.module.css';
 import { foldNotices, type NoticeLine } from './fold-notices.ts';
@@ -51,7 +50,6 @@ export function NoticeLines() {
   const et = useEventTexts();
   const known = useNotices();
   const tt = useTableTexts();
-  const language = useLanguage();
   return (
     <Table<NoticeLine>
       label={et('list')}
@@ -67,7 +65,7 @@ export function NoticeLines() {
           className: css.time,
           title: ({ notice }) => formatStamp(notice.atMs),
           cell: ({ notice: { atMs } }) =>
-            Date.now() - atMs < DAY_MS ? formatTime(atMs, language) : formatStamp(atMs).slice(5, 10),
+            Date.now() - atMs < DAY_MS ? formatTime(atMs) : formatMonthDay(atMs),
         },
         { head: tt('event'), fit: 'wrap', cell: (line) => <Line {...line} /> },
       ]}
@@ -103,9 +101,9 @@ const Line = memo(function Line({ notice, burst }: NoticeLine) {
         {path === null ? (
           text
         ) : (
-          <Link to="/c/$conn/tree" params={{ conn: here }} search={{ path }} title={title}>
+          <ZnodeLink path={path} title={title}>
             {text}
-          </Link>
+          </ZnodeLink>
         )}
         {detail === '' && often === '' ? null : (
           <small>{[detail, often].filter((each) => each !== '').join(' · ')}</small>

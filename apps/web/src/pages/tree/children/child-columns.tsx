@@ -1,6 +1,6 @@
 import type { ListingRow } from '@vivarium/contract';
 import { formatBytes, formatCount, formatStamp } from '../../../shared/i18n/format.ts';
-import { useLanguage, useTranslate } from '../../../shared/i18n/language.ts';
+import { useTranslate } from '../../../shared/i18n/language.ts';
 import { visible, visibleName } from '../../../shared/path.ts';
 import { SessionName } from '../../../shared/ui/links.tsx';
 import { Name } from '../../../shared/ui/name.tsx';
@@ -14,7 +14,6 @@ const lineOf = (text: string): string => visible(text.replace(/\s+/g, ' '));
 export function useChildColumns(onOpen: (row: ListingRow) => void): Column<ListingRow>[] {
   const t = useChildrenTexts();
   const tt = useTranslate();
-  const language = useLanguage();
   return [
     {
       id: 'name',
@@ -50,7 +49,7 @@ export function useChildColumns(onOpen: (row: ListingRow) => void): Column<Listi
       head: t('column.children'),
       look: 'number',
       width: 80,
-      cell: ({ facts }) => facts && formatCount(facts.children, language),
+      cell: ({ facts }) => facts && formatCount(facts.children),
     },
     {
       id: 'changed',

@@ -16,15 +16,13 @@ import { useTranslate } from '../../../shared/i18n/language.ts';
 import { sourceHas } from '../../../shared/source.ts';
 import { useStore } from '../../../shared/store.ts';
 import { useOfNow } from '../../../shared/stores/clock.ts';
-import { live } from '../../../shared/stores/live.ts';
 import { Button } from '../../../shared/ui/button.tsx';
-import { FaultNote } from '../../../shared/ui/fault-note.tsx';
+import { ErrorNote } from '../../../shared/ui/fault-note.tsx';
 import { lazyPart } from '../../../shared/ui/lazy-part.tsx';
 import { Part } from '../../../shared/ui/part.tsx';
 import { Loading } from '../../../shared/ui/table/table.tsx';
 import { NO_FILTER } from '../../../shared/url/tree-search.ts';
 import { usePlace } from '../../../shared/url/use-place.ts';
-import { faultOf } from '../../../shared/wire/fault.ts';
 import css from './children.module.css';
 import { ChildrenTable } from './children-table.tsx';
 import { useChildrenTexts } from './en.ts';
@@ -164,8 +162,7 @@ function Tools({ state: { listing, isBehind, refresh } }: { readonly state: List
   const t = useChildrenTexts();
   const tt = useTranslate();
   const { go } = usePlace();
-  const skewMs = useStore(live, (now) => now.skewMs);
-  const age = useOfNow((nowMs) => formatAge(nowMs + skewMs - (listing?.readAtMs ?? 0), tt));
+  const age = useOfNow((nowMs) => formatAge(nowMs - (listing?.readAtMs ?? 0), tt));
   if (!sourceHas('changes')) return null;
   return (
     <div className={css.tools}>
@@ -174,11 +171,11 @@ function Tools({ state: { listing, isBehind, refresh } }: { readonly state: List
       </span>
       <span className={css.acts}>
         <Button look="quiet" onClick={refresh}>
-          <RefreshCw size={14} strokeWidth={1.75} aria-hidden="true" />
+          <RefreshCw size={14} />
           {t('refresh')}
         </Button>
         <Button onClick={() => void go({ tab: 'children', cleanup: '1' }, true)}>
-          <Eraser size={14} strokeWidth={1.75} aria-hidden="true" />
+          <Eraser size={14} />
           {t('cleanup')}
         </Button>
       </span>
@@ -229,7 +226,7 @@ function Note({ children }: { readonly children: ReactNode }) {
 function Failed({ error }: { readonly error: Error }) {
   return (
     <div className={css.note}>
-      <FaultNote fault={faultOf(error)} />
+      <ErrorNote error={error} />
     </div>
   );
 }

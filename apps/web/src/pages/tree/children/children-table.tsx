@@ -9,7 +9,6 @@ import { useRightBlock, useWriteBlock } from '../../../shared/stores/write-block
 import { copyText } from '../../../shared/ui/copy.ts';
 import type { MenuItem } from '../../../shared/ui/menu.tsx';
 import { LongTable, type PagedRows } from '../../../shared/ui/table/long-table.tsx';
-import { say } from '../../../shared/ui/toast.ts';
 import { CHILD_COLUMNS } from '../../../shared/url/tree-search.ts';
 import { usePlace } from '../../../shared/url/use-place.ts';
 import { useChildColumns } from './child-columns.tsx';
@@ -83,9 +82,7 @@ function useMenu({ path, isSettled, onAsk }: ChildrenTableProps, open: (row: Lis
   const tt = useTranslate();
   const blocks = { export: useRightBlock('export'), delete: useWriteBlock('edit', path) };
   const acts = sourceHas('writes') ? (['export', 'delete'] as const) : (['export'] as const);
-  const copy = async ({ name }: ListingRow): Promise<void> => {
-    if (await copyText(joinPath(path, name))) say(tt('path.copied'));
-  };
+  const copy = ({ name }: ListingRow) => copyText(joinPath(path, name), tt('path.copied'));
   return (row: ListingRow): MenuItem[] => [
     { id: 'open', text: t('menu.open'), keys: 'Enter', run: () => open(row) },
     { id: 'copy', text: t('menu.copyPath'), run: () => void copy(row) },

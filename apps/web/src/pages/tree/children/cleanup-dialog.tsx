@@ -8,7 +8,7 @@ import {
   TYPED_NAME_ABOVE,
   UNCHANGED_DAYS_MAX,
 } from '@vivarium/contract';
-import { type FormEvent, useEffect, useRef, useState } from 'react';
+import { useEffect, useRef, useState } from 'react';
 import { cleanupMutation, planCleanupMutation } from '../../../shared/api/children.ts';
 import { exportMutation } from '../../../shared/api/transfer.ts';
 import { GuardFields, useGuardDraft } from '../../../shared/guard/guard-fields.tsx';
@@ -23,9 +23,10 @@ import { joinPath, nameOf, visible } from '../../../shared/path.ts';
 import { useLabel } from '../../../shared/stores/use-label.ts';
 import { useRightBlock } from '../../../shared/stores/write-block.ts';
 import { Button } from '../../../shared/ui/button.tsx';
-import { Dialog, dialogCss } from '../../../shared/ui/dialog.tsx';
+import { Dialog, DialogActions, dialogCss } from '../../../shared/ui/dialog.tsx';
 import { FaultNote } from '../../../shared/ui/fault-note.tsx';
-import { Field } from '../../../shared/ui/field.tsx';
+import { Checkbox, Field } from '../../../shared/ui/field.tsx';
+import { Form } from '../../../shared/ui/form.tsx';
 import { IntentButton } from '../../../shared/ui/intent-button.tsx';
 import { usePlace } from '../../../shared/url/use-place.ts';
 import css from './children.module.css';
@@ -89,16 +90,15 @@ export function CleanupDialog({ path, selection, onEnd, onClose }: CleanupDialog
         <JobProgress job={plan} />
       )}
       {selection !== undefined && job === undefined && hasOwned ? (
-        <label className={`${css.option} ${css.warn}`}>
-          <input
-            type="checkbox"
-            checked={applicationsToo}
-            onChange={(event) => includeApplications(event.target.checked)}
-          />
+        <Checkbox
+          className={`${css.option} ${css.warn}`}
+          checked={applicationsToo}
+          onCheck={includeApplications}
+        >
           {t('applicationsToo')}
-        </label>
+        </Checkbox>
       ) : null}
-      {fault === null ? null : <FaultNote fault={fault} />}
+      <FaultNote fault={fault} />
       {isPlanned && countOf(plan, 'delete') > 0 ? (
         <Questions
           key={plan.id}
@@ -108,9 +108,7 @@ export function CleanupDialog({ path, selection, onEnd, onClose }: CleanupDialog
           onStart={(body) => void deleting.submit(body)}
         />
       ) : (
-        <div className={dialogCss.actions}>
-          <Button onClick={onClose}>{t('close')}</Button>
-        </div>
+        <DialogActions onClose={onClose} />
       )}
     </Dialog>
   );
@@ -127,14 +125,12 @@ function RuleForm({ path, onPreview, onEdit }: RuleFormProps) {
   const t = useChildrenTexts();
   const { search } = usePlace();
   const [anyChildless, setAnyChildless] = useState(false);
-  const submit = (event: FormEvent<HTMLFormElement>): void => {
-    event.preventDefault();
-    const form = new FormData(event.currentTarget);
+  const submit = (form: FormData): void => {
     const days = Number(form.get('days'));
     onPreview({ days, anyDepth: form.has('anyDepth'), anyChildless, withoutData: form.has('withoutData') });
   };
   return (
-    <form className={dialogCss.form} onSubmit={submit} onChange={onEdit}>
+    <Form className={dialogCss.form} onSubmit={submit} onChange={onEdit}>
       <p className={css.wraps}>
         {t(anyChildless ? 'rule.aboutWide' : 'rule.about', { path: visible(path) })}
       </p>
@@ -151,29 +147,22 @@ function RuleForm({ path, onPreview, onEdit }: RuleFormProps) {
           defaultValue={search.days ?? '30'}
         />
         <div>
-          <label className={css.option}>
-            <input type="checkbox" name="anyDepth" />
+          <Checkbox className={css.option} name="anyDepth">
             {t('rule.anyDepth')}
-          </label>
-          <label className={css.option}>
-            <input
-              type="checkbox"
-              checked={anyChildless}
-              onChange={(event) => setAnyChildless(event.target.checked)}
-            />
+          </Checkbox>
+          <Checkbox className={css.option} checked={anyChildless} onCheck={setAnyChildless}>
             {t('rule.anyChildless')}
-          </label>
+          </Checkbox>
           {anyChildless ? (
-            <label className={css.option}>
-              <input type="checkbox" name="withoutData" defaultChecked />
+            <Checkbox className={css.option} name="withoutData" defaultChecked>
               {t('rule.withoutData')}
-            </label>
+            </Checkbox>
           ) : null}
         </div>
         <Button type="submit">{t('rule.preview')}</Button>
       </div>
       {anyChildless ? <p className={css.warn}>{t('rule.warning')}</p> : null}
-    </form>
+    </Form>
   );
 }
 
@@ -232,14 +221,9 @@ function Questions({ plan, selection, onStart, onClose }: QuestionsProps) {
         </p>
       </div>
       {ephemerals === 0 ? null : (
-        <label className={`${css.option} ${css.warn}`}>
-          <input
-            type="checkbox"
-            checked={ephemeralsToo}
-            onChange={(event) => setSure(event.target.checked)}
-          />
+        <Checkbox className={`${css.option} ${css.warn}`} checked={ephemeralsToo} onCheck={setSure}>
           {t('ephemerals', { n: ephemerals })}
-        </label>
+        </Checkbox>
       )}
       {needsName ? (
         <Field
@@ -251,7 +235,7 @@ function Questions({ plan, selection, onStart, onClose }: QuestionsProps) {
       ) : null}
       <GuardFields draft={guard} />
       {exporting.job === undefined ? null : <JobProgress job={exporting.job} />}
-      {exporting.fault === null ? null : <FaultNote fault={exporting.fault} />}
+      <FaultNote fault={exporting.fault} />
       <div className={dialogCss.actions}>
         <Button
           className={css.first}

@@ -132,7 +132,6 @@ export const en = {
   type: ({ name }) => `Type ${name} to confirm`,
   exportFirst: 'Export first',
   cancel: 'Cancel',
-  close: 'Close',
   start: ({ n }) => `Delete ${many(n, 'znode', 'znodes')}`,
 } satisfies Catalogue;
 

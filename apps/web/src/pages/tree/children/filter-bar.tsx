@@ -2,6 +2,7 @@ import type { ChildFilter } from '@vivarium/contract';
 import { X } from 'lucide-react';
 import { type ReactNode, useEffect, useState } from 'react';
 import { Button } from '../../../shared/ui/button.tsx';
+import { SearchField } from '../../../shared/ui/field.tsx';
 import type { TreeSearch } from '../../../shared/url/tree-search.ts';
 import { usePlace } from '../../../shared/url/use-place.ts';
 import css from './children.module.css';
@@ -74,15 +75,13 @@ function TextFilter({ text, onText }: { readonly text: string; readonly onText: 
     return () => clearTimeout(timer);
   }, [typed]);
   return (
-    <input
-      type="search"
-      aria-label={t('filter.label')}
+    <SearchField
+      label={t('filter.label')}
       placeholder={t('filter.text')}
       title={t('filter.hint')}
-      spellCheck={false}
       maxLength={1_000}
       value={typed ?? text}
-      onChange={(event) => setTyped(event.target.value)}
+      onText={setTyped}
     />
   );
 }

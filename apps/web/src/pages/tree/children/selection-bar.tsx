@@ -33,7 +33,7 @@ export function SelectionBar({ path, n, bytes, leftOut, onClear, onAsk }: Select
           {t('clear')}
         </Button>
         <Button block={exportBlock} onClick={() => onAsk('export')}>
-          <Download size={14} strokeWidth={1.75} aria-hidden="true" />
+          <Download size={14} />
           {t('export')}
         </Button>
         <WriteButton icon={Trash2} path={path} look="danger" onWrite={() => onAsk('delete')}>

@@ -115,6 +115,5 @@ export const zh: Record<keyof typeof en, Message> = {
   type: ({ name }) => `输入 ${name} 以确认`,
   exportFirst: '先导出',
   cancel: '取消',
-  close: '关闭',
   start: ({ n }) => `删除 ${count(n)} 个节点`,
 };

@@ -15,6 +15,7 @@ import { useLabel } from '../../../shared/stores/use-label.ts';
 import { Button } from '../../../shared/ui/button.tsx';
 import { dialogCss as css, Dialog } from '../../../shared/ui/dialog.tsx';
 import { FaultNote } from '../../../shared/ui/fault-note.tsx';
+import { Checkbox } from '../../../shared/ui/field.tsx';
 import { IntentButton } from '../../../shared/ui/intent-button.tsx';
 import { here } from '../../../shared/wire/address.ts';
 import type { Compared } from './compare-form.tsx';
@@ -57,22 +58,21 @@ export function ApplyDialog({ job: id, compared, paths, onClose }: ApplyDialogPr
   return (
     <Dialog title={t('apply.title')} onClose={close}>
       <p>{t('apply.note', sides)}</p>
-      <label className="check">
-        <input
-          type="checkbox"
-          checked={withAcls}
-          disabled={importing.isPending || job !== undefined}
-          onChange={(event) => setWithAcls(event.target.checked)}
-        />
+      <Checkbox
+        className="check"
+        checked={withAcls}
+        disabled={importing.isPending || job !== undefined}
+        onCheck={setWithAcls}
+      >
         {t('apply.acls')}
-      </label>
+      </Checkbox>
       {job === undefined ? <PreviewPart preview={preview} mayRepeat={!isStale} /> : <JobReport job={job} />}
       {plan === undefined || job !== undefined ? null : hasWrites(plan) ? (
         <GuardFields draft={guard} />
       ) : (
         <p>{t('apply.nothing')}</p>
       )}
-      {fault === null ? null : <FaultNote fault={fault} />}
+      <FaultNote fault={fault} />
       <div className={css.actions}>
         {isStale ? <Button onClick={() => onClose(true)}>{t('apply.again')}</Button> : null}
         <Button onClick={close}>{t('close')}</Button>

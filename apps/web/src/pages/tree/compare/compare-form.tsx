@@ -1,8 +1,9 @@
 import { Link } from '@tanstack/react-router';
-import { type FormEvent, useState } from 'react';
+import { useState } from 'react';
 import { useEnsembles } from '../../../shared/ensembles/use-ensembles.ts';
 import { Button } from '../../../shared/ui/button.tsx';
-import { Field } from '../../../shared/ui/field.tsx';
+import { Field, Select } from '../../../shared/ui/field.tsx';
+import { Form } from '../../../shared/ui/form.tsx';
 import type { CompareSearch } from '../../../shared/url/compare-search.ts';
 import { here } from '../../../shared/wire/address.ts';
 import { pastedPath } from '../workbench/pasted-path.ts';
@@ -32,25 +33,21 @@ export function CompareForm({ search, onStart }: CompareFormProps) {
   // In another ensemble, the same path is the usual choice.
   const other = typedOther === search.other ? typedOther : (pastedPath(typedOther)?.likeliest ?? path);
   const isReady = ensemble !== '' || other !== path;
-  const submit = (event: FormEvent): void => {
-    event.preventDefault();
+  const submit = (): void => {
     if (isReady) onStart({ path, other, ...(ensemble && { ensemble }) });
   };
   return (
-    <form className="fields" onSubmit={submit}>
+    <Form className="fields" onSubmit={submit}>
       <Field label={t('path')} value={typedPath} onText={setPath} />
       {others.length === 0 && ensemble === '' ? null : (
-        <label className="field">
-          <span className="label">{t('ensemble')}</span>
-          <select value={ensemble} onChange={(event) => setEnsemble(event.target.value)}>
-            <option value="">{t('ensemble.same')}</option>
-            {others.map(({ name, title }) => (
-              <option key={name} value={name}>
-                {title}
-              </option>
-            ))}
-          </select>
-        </label>
+        <Select label={t('ensemble')} value={ensemble} onChoose={setEnsemble}>
+          <option value="">{t('ensemble.same')}</option>
+          {others.map(({ name, title }) => (
+            <option key={name} value={name}>
+              {title}
+            </option>
+          ))}
+        </Select>
       )}
       <Field
         label={t('other')}
@@ -75,6 +72,6 @@ export function CompareForm({ search, onStart }: CompareFormProps) {
           {t('swap')}
         </Link>
       )}
-    </form>
+    </Form>
   );
 }

@@ -22,6 +22,7 @@ import { aclText, PERMS, permsFor } from '../../../shared/perms.ts';
 import { useWriteBlock } from '../../../shared/stores/write-block.ts';
 import { Button } from '../../../shared/ui/button.tsx';
 import { FaultNote } from '../../../shared/ui/fault-note.tsx';
+import { Checkbox } from '../../../shared/ui/field.tsx';
 import { IntentButton } from '../../../shared/ui/intent-button.tsx';
 import { useNodeTexts } from '../en.ts';
 import { AclRows } from './acl-rows.tsx';
@@ -147,17 +148,16 @@ function AclEditor({ node, acl, onChange, onEnd }: AclEditorProps) {
       <p className={css.soft}>{nt('acl.note')}</p>
       <AclRows acl={acl} onChange={change} />
       {node.stat.numChildren > 0 ? (
-        <label className={css.check}>
-          <input
-            type="checkbox"
-            checked={isBelow}
-            onChange={(event) => {
-              setBelow(event.target.checked);
-              setPreviewed(false);
-            }}
-          />
+        <Checkbox
+          className={css.check}
+          checked={isBelow}
+          onCheck={(isOn) => {
+            setBelow(isOn);
+            setPreviewed(false);
+          }}
+        >
           {nt('acl.below')}
-        </label>
+        </Checkbox>
       ) : null}
       <p className={`mono ${css.op}`}>
         {isBelow
@@ -169,12 +169,11 @@ function AclEditor({ node, acl, onChange, onEnd }: AclEditorProps) {
       <MeaningNote check={meaning} />
       <MeaningField guard={meaning} />
       <GuardFields draft={guard} />
-      {fault === null ? null : <FaultNote fault={fault} />}
+      <FaultNote fault={fault} />
       {isLockOut ? (
-        <label className={css.check}>
-          <input type="checkbox" checked={isSure} onChange={(event) => setSure(event.target.checked)} />
+        <Checkbox className={css.check} checked={isSure} onCheck={setSure}>
           {nt('acl.lockOut')}
-        </label>
+        </Checkbox>
       ) : null}
       {job === undefined ? null : <JobReport job={job} />}
       <div className={css.actions}>

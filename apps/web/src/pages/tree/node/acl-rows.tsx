@@ -2,7 +2,7 @@ import { type AclView, storedAcl } from '@vivarium/contract';
 import { Plus, X } from 'lucide-react';
 import { ALL_PERMS, aclText, hasPassword, PERMS } from '../../../shared/perms.ts';
 import { useKeeperRelease } from '../../../shared/stores/keeper.ts';
-import { Button } from '../../../shared/ui/button.tsx';
+import { Button, IconButton } from '../../../shared/ui/button.tsx';
 import { useNodeTexts } from '../en.ts';
 import css from './node.module.css';
 
@@ -71,18 +71,17 @@ export function AclRows({ acl, onChange }: AclRowsProps) {
               </label>
             ))}
           </span>
-          <Button
+          <IconButton
+            icon={X}
+            label={nt('acl.remove')}
             look="quiet"
-            aria-label={nt('acl.remove')}
             onClick={() => onChange(acl.filter((_, index) => index !== at))}
-          >
-            <X size={14} strokeWidth={1.75} aria-hidden="true" />
-          </Button>
+          />
         </div>
       ))}
       <div>
         <Button onClick={() => onChange([...acl, { scheme: 'world', id: 'anyone', perms: ALL_PERMS }])}>
-          <Plus size={14} strokeWidth={1.75} aria-hidden="true" />
+          <Plus size={14} />
           {nt('acl.add')}
         </Button>
       </div>

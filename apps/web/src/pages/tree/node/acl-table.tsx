@@ -13,7 +13,7 @@ export function AclTable({ node }: { readonly node: Pick<NodeView, 'acl' | 'aclF
   if (node.aclFault !== null) {
     return (
       <p className={css.notice}>
-        <Lock size={14} strokeWidth={1.75} aria-hidden="true" /> {nt('acl.hidden', { code: node.aclFault })}
+        <Lock size={14} /> {nt('acl.hidden', { code: node.aclFault })}
       </p>
     );
   }

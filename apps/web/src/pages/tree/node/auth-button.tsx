@@ -18,7 +18,7 @@ export function AuthButton({ acl }: { readonly acl: readonly AclView[] }) {
   return (
     <>
       <Button block={block} onClick={() => setOpen(true)}>
-        <KeyRound size={14} strokeWidth={1.75} aria-hidden="true" />
+        <KeyRound size={14} />
         {nt('auth.open')}
       </Button>
       <Part fallback={null}>{isOpen ? <AuthDialog user={user} onClose={() => setOpen(false)} /> : null}</Part>

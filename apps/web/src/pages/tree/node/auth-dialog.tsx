@@ -1,11 +1,12 @@
-import { type FormEvent, useState } from 'react';
+import { useState } from 'react';
 import { authenticateMutation } from '../../../shared/api/identity.ts';
 import { useSubmit } from '../../../shared/api/use-submit.ts';
 import { useTree } from '../../../shared/stores/tree-context.ts';
 import { Button } from '../../../shared/ui/button.tsx';
-import { dialogCss as css, Dialog } from '../../../shared/ui/dialog.tsx';
+import { dialogCss as css, Dialog, DialogActions } from '../../../shared/ui/dialog.tsx';
 import { FaultNote } from '../../../shared/ui/fault-note.tsx';
 import { Field } from '../../../shared/ui/field.tsx';
+import { Form } from '../../../shared/ui/form.tsx';
 import { say } from '../../../shared/ui/toast.ts';
 import { useNodeTexts } from '../en.ts';
 
@@ -25,8 +26,7 @@ export function AuthDialog({ user: named, onClose }: AuthDialogProps) {
   const { submit: authenticate, isPending, fault } = useSubmit(authenticateMutation);
   const isDigest = scheme === 'digest';
   const isReady = !isPending && scheme !== '' && secret !== '' && (!isDigest || user !== '');
-  const submit = (event: FormEvent): void => {
-    event.preventDefault();
+  const submit = (): void => {
     if (!isReady) return;
     void authenticate(
       { scheme, auth: isDigest ? `${user}:${secret}` : secret },
@@ -45,7 +45,7 @@ export function AuthDialog({ user: named, onClose }: AuthDialogProps) {
   );
   return (
     <Dialog title={nt('auth.title')} onClose={onClose}>
-      <form className={css.form} onSubmit={submit}>
+      <Form className={css.form} onSubmit={submit}>
         <p className={css.note}>{nt('auth.note')}</p>
         {field(nt('auth.scheme'), scheme, setScheme)}
         {isDigest ? (
@@ -56,14 +56,13 @@ export function AuthDialog({ user: named, onClose }: AuthDialogProps) {
         ) : (
           field(nt('auth.credentials'), secret, setSecret, 'password')
         )}
-        {fault === null ? null : <FaultNote fault={fault} />}
-        <div className={css.actions}>
-          <Button onClick={onClose}>{nt('close')}</Button>
+        <FaultNote fault={fault} />
+        <DialogActions onClose={onClose}>
           <Button type="submit" look="primary" disabled={!isReady}>
             {nt('auth.submit')}
           </Button>
-        </div>
-      </form>
+        </DialogActions>
+      </Form>
     </Dialog>
   );
 }

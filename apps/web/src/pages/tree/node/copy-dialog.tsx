@@ -1,5 +1,5 @@
 import type { JobView } from '@vivarium/contract';
-import { type FormEvent, type KeyboardEvent, useEffect, useState } from 'react';
+import { type KeyboardEvent, useEffect, useState } from 'react';
 import { copyTreeMutation, planCopy } from '../../../shared/api/jobs.ts';
 import { GuardFields, useGuardDraft } from '../../../shared/guard/guard-fields.tsx';
 import { useOfferUndo } from '../../../shared/guard/offer-undo.ts';
@@ -18,6 +18,7 @@ import { Button } from '../../../shared/ui/button.tsx';
 import { dialogCss as css, Dialog } from '../../../shared/ui/dialog.tsx';
 import { FaultNote } from '../../../shared/ui/fault-note.tsx';
 import { Field } from '../../../shared/ui/field.tsx';
+import { Form } from '../../../shared/ui/form.tsx';
 import { useNodeTexts } from '../en.ts';
 import { CompareInstead, EnsembleChoice, useCrossing } from './copy-ensembles.tsx';
 import nodeCss from './node.module.css';
@@ -66,8 +67,7 @@ export function CopyDialog({ way, path, foreign, onClose, onDone }: CopyDialogPr
   });
   const isReady =
     hasWrites(plan) && !isBlocked(kind, plan) && guard.isReady && meaning.isReady && job === undefined;
-  const send = (event?: FormEvent): void => {
-    event?.preventDefault();
+  const send = (): void => {
     if (isElsewhere && isValid) open();
     else if (isReady && plan !== undefined) void start({ ...request, plan: plan.id, guard: guard.guard });
   };
@@ -83,7 +83,7 @@ export function CopyDialog({ way, path, foreign, onClose, onDone }: CopyDialogPr
   };
   return (
     <Dialog title={nt(`${way}.title`)} onClose={onClose}>
-      <form className={css.form} onSubmit={send}>
+      <Form className={css.form} onSubmit={send}>
         <Field
           label={nt(`${way}.target`)}
           value={typed}
@@ -117,7 +117,7 @@ export function CopyDialog({ way, path, foreign, onClose, onDone }: CopyDialogPr
             <GuardFields draft={guard} />
           </>
         )}
-        {fault === null ? null : <FaultNote fault={fault} />}
+        <FaultNote fault={fault} />
         <div className={css.actions}>
           {job?.state === 'failed' || (job === undefined && isOutdated(job, fault)) ? (
             <Button onClick={again}>{jt('preview.again')}</Button>
@@ -129,7 +129,7 @@ export function CopyDialog({ way, path, foreign, onClose, onDone }: CopyDialogPr
             </Button>
           ) : null}
         </div>
-      </form>
+      </Form>
     </Dialog>
   );
 }

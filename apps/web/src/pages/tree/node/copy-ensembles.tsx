@@ -3,6 +3,7 @@ import type { EnsembleCard } from '@vivarium/contract';
 import { useEnsembles } from '../../../shared/ensembles/use-ensembles.ts';
 import { visible } from '../../../shared/path.ts';
 import { dialogCss as css } from '../../../shared/ui/dialog.tsx';
+import { Select } from '../../../shared/ui/field.tsx';
 import { here, pageAddress } from '../../../shared/wire/address.ts';
 import { useNodeTexts } from '../en.ts';
 
@@ -46,16 +47,13 @@ export function EnsembleChoice({ value, onChoose }: EnsembleChoiceProps) {
     );
   const own = ownCard(data.ensembles)?.name;
   return (
-    <label className="field">
-      <span className="label">{nt('copy.ensemble')}</span>
-      <select value={value} onChange={(event) => onChoose(event.target.value)}>
-        {data.ensembles.map(({ name, title, tag }) => (
-          <option key={name} value={name === own ? '' : name}>
-            {name === own ? nt('copy.here', { title }) : tag === null ? title : `${title} · ${tag}`}
-          </option>
-        ))}
-      </select>
-    </label>
+    <Select label={nt('copy.ensemble')} value={value} onChoose={onChoose}>
+      {data.ensembles.map(({ name, title, tag }) => (
+        <option key={name} value={name === own ? '' : name}>
+          {name === own ? nt('copy.here', { title }) : tag === null ? title : `${title} · ${tag}`}
+        </option>
+      ))}
+    </Select>
   );
 }
 

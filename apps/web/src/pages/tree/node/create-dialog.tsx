@@ -1,5 +1,5 @@
 import { type AclView, CREATE_KINDS, type CreateKind } from '@vivarium/contract';
-import { type FormEvent, useState } from 'react';
+import { useState } from 'react';
 import { createNodeMutation } from '../../../shared/api/tree.ts';
 import { useSubmit } from '../../../shared/api/use-submit.ts';
 import { GuardFields, useGuardDraft } from '../../../shared/guard/guard-fields.tsx';
@@ -8,9 +8,10 @@ import { useTranslate } from '../../../shared/i18n/language.ts';
 import { joinPath, visible } from '../../../shared/path.ts';
 import { ALL_PERMS, aclText } from '../../../shared/perms.ts';
 import { Button } from '../../../shared/ui/button.tsx';
-import { dialogCss as css, Dialog } from '../../../shared/ui/dialog.tsx';
+import { dialogCss as css, Dialog, DialogActions } from '../../../shared/ui/dialog.tsx';
 import { FaultNote } from '../../../shared/ui/fault-note.tsx';
-import { Field } from '../../../shared/ui/field.tsx';
+import { Field, Select } from '../../../shared/ui/field.tsx';
+import { Form } from '../../../shared/ui/form.tsx';
 import { base64OfBytes, bytesOfText } from '../../../shared/wire/bytes.ts';
 import { useNodeTexts } from '../en.ts';
 import { AclRows } from './acl-rows.tsx';
@@ -65,8 +66,7 @@ export function CreateDialog({ parent, name: proposed, onClose, onMade }: Create
         ? nt('create.needsName')
         : null;
   const isReady = complaint === null && !isPending && !isTtlWrong && guard.isReady && acl?.length !== 0;
-  const submit = (event: FormEvent): void => {
-    event.preventDefault();
+  const submit = (): void => {
     if (!isReady) return;
     void create(
       {
@@ -93,20 +93,17 @@ export function CreateDialog({ parent, name: proposed, onClose, onMade }: Create
   };
   return (
     <Dialog title={nt('create.title')} onClose={close}>
-      <form className={css.form} onSubmit={submit}>
+      <Form className={css.form} onSubmit={submit}>
         <p className={`mono ${css.note}`}>{nt('create.under', { path: visible(parent) })}</p>
         <div className={css.pair}>
           <Field label={nt('create.name')} value={name} autoFocus autoCapitalize="off" onText={setName} />
-          <label className="field">
-            <span className="label">{nt('create.kind')}</span>
-            <select value={kind} onChange={(event) => setKind(event.target.value as CreateKind)}>
-              {CREATE_KINDS.map((value) => (
-                <option key={value} value={value}>
-                  {t(`kind.${value}`)}
-                </option>
-              ))}
-            </select>
-          </label>
+          <Select label={nt('create.kind')} value={kind} onChoose={(chosen) => setKind(chosen as CreateKind)}>
+            {CREATE_KINDS.map((value) => (
+              <option key={value} value={value}>
+                {t(`kind.${value}`)}
+              </option>
+            ))}
+          </Select>
         </div>
         {isTtl(kind) ? (
           <label className="field">
@@ -134,14 +131,13 @@ export function CreateDialog({ parent, name: proposed, onClose, onMade }: Create
         <p className={`mono ${css.op}`}>{operation(path, kind, ttlMs, acl)}</p>
         <GuardFields draft={guard} />
         {complaint !== null && name !== '' ? <p className={css.note}>{complaint}</p> : null}
-        {fault !== null ? <FaultNote fault={fault} /> : null}
-        <div className={css.actions}>
-          <Button onClick={close}>{nt('create.cancel')}</Button>
+        <FaultNote fault={fault} />
+        <DialogActions onCancel={close}>
           <Button type="submit" look="primary" disabled={!isReady}>
             {nt('create.submit')}
           </Button>
-        </div>
-      </form>
+        </DialogActions>
+      </Form>
     </Dialog>
   );
 }

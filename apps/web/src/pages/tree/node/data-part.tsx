@@ -4,7 +4,7 @@ import { Maximize2, Minimize2 } from 'lucide-react';
 import { useMemo, useReducer, useState } from 'react';
 import { flushSync } from 'react-dom';
 import { type Draft, drafts } from '../../../shared/stores/drafts.ts';
-import { Button } from '../../../shared/ui/button.tsx';
+import { Button, IconButton } from '../../../shared/ui/button.tsx';
 import type { MenuItem } from '../../../shared/ui/menu.tsx';
 import type { View } from '../../../shared/url/tree-search.ts';
 import { usePlace } from '../../../shared/url/use-place.ts';
@@ -158,15 +158,13 @@ function useMaximising() {
   const Icon = isOn ? Minimize2 : Maximize2;
   return {
     maximiser: (
-      <Button
-        aria-label={label}
-        title={label}
+      <IconButton
+        icon={Icon}
+        label={label}
         aria-pressed={isOn}
         data-maximised={isOn}
         onClick={() => setOn(!isOn)}
-      >
-        <Icon size={15} strokeWidth={1.75} aria-hidden />
-      </Button>
+      />
     ),
     onLeave(): void {
       // A hidden tree cannot take the focus.

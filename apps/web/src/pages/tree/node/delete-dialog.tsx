@@ -8,8 +8,7 @@ import { MeaningField, MeaningNote } from '../../../shared/meaning/meaning.tsx';
 import { useMeaningGuard } from '../../../shared/meaning/use-meaning.ts';
 import { ownerKind } from '../../../shared/owner-kind.ts';
 import { nameOf, visible } from '../../../shared/path.ts';
-import { Button } from '../../../shared/ui/button.tsx';
-import { dialogCss as css, Dialog } from '../../../shared/ui/dialog.tsx';
+import { dialogCss as css, Dialog, DialogActions } from '../../../shared/ui/dialog.tsx';
 import { FaultNote } from '../../../shared/ui/fault-note.tsx';
 import { IntentButton } from '../../../shared/ui/intent-button.tsx';
 import { LossNotes } from '../../../shared/undo/loss-notes.tsx';
@@ -87,18 +86,15 @@ function DeleteOne({ node, onClose, onGone, onChildren }: DeleteOneProps) {
       />
       <MeaningField guard={meaning} />
       <GuardFields draft={guard} />
-      {fault !== null ? <FaultNote fault={fault} /> : null}
-      <div className={css.actions}>
-        <Button onClick={onClose} autoFocus>
-          {nt('delete.cancel')}
-        </Button>
+      <FaultNote fault={fault} />
+      <DialogActions onCancel={onClose} autoFocus>
         <IntentButton
           disabled={isPending || !guard.isReady || !meaning.isReady}
           onClick={() => void submit()}
         >
           {nt('delete.submit')}
         </IntentButton>
-      </div>
+      </DialogActions>
     </>
   );
 }

@@ -14,9 +14,9 @@ import { MeaningNote } from '../../../shared/meaning/meaning.tsx';
 import { useMeaningCheck } from '../../../shared/meaning/use-meaning.ts';
 import { nameOf, visible } from '../../../shared/path.ts';
 import { Button } from '../../../shared/ui/button.tsx';
-import { dialogCss as css } from '../../../shared/ui/dialog.tsx';
+import { dialogCss as css, DialogActions } from '../../../shared/ui/dialog.tsx';
 import { FaultNote } from '../../../shared/ui/fault-note.tsx';
-import { Field } from '../../../shared/ui/field.tsx';
+import { Checkbox, Field } from '../../../shared/ui/field.tsx';
 import { IntentButton } from '../../../shared/ui/intent-button.tsx';
 import { useNodeTexts } from '../en.ts';
 import { RawName } from './delete-dialog.tsx';
@@ -81,7 +81,7 @@ export function DeleteTree({ path, onClose, onGone }: DeleteTreeProps) {
           {plan === undefined ? null : <Limits plan={plan} />}
         </>
       )}
-      {fault !== null ? <FaultNote fault={fault} /> : null}
+      <FaultNote fault={fault} />
       {job === undefined && plan !== undefined && !isStale ? (
         <Questions
           plan={plan}
@@ -135,21 +135,19 @@ function Questions({ plan, isReady, isHarmful, onClose, onStart, children }: Que
   return (
     <>
       {ephemerals === 0 ? null : (
-        <label className={`${nodeCss.check} ${nodeCss.warn}`}>
-          <input type="checkbox" checked={isSure} onChange={(event) => setSure(event.target.checked)} />
+        <Checkbox className={`${nodeCss.check} ${nodeCss.warn}`} checked={isSure} onCheck={setSure}>
           <span>{nt('delete.ephemerals', { n: ephemerals, owners: countOf(plan, 'owners') })}</span>
-        </label>
+        </Checkbox>
       )}
       {needsName ? (
         <Field label={nt('delete.type', { name: visible(name), n: total })} value={typed} onText={setTyped} />
       ) : null}
       {children}
-      <div className={css.actions}>
-        <Button onClick={onClose}>{nt('delete.cancel')}</Button>
+      <DialogActions onCancel={onClose}>
         <IntentButton disabled={!mayStart} onClick={() => onStart(typed, isSure)}>
           {nt('delete.start', { n: total })}
         </IntentButton>
-      </div>
+      </DialogActions>
     </>
   );
 }

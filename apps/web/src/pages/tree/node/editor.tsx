@@ -138,7 +138,7 @@ export function Editor(props: EditorProps) {
   return (
     // biome-ignore lint/a11y/noStaticElementInteractions: handles keys of the whole editor, including its buttons.
     <div className={css.editor} onKeyDown={onKeyDown} data-testid={isHex ? 'hex' : undefined}>
-      {fault !== null ? <FaultNote fault={fault} /> : null}
+      <FaultNote fault={fault} />
       {fault?.code === 'NOAUTH' ? (
         <div>
           <AuthButton acl={node.acl} />

@@ -8,11 +8,10 @@ import { sourceHas } from '../../../shared/source.ts';
 import { drafts } from '../../../shared/stores/drafts.ts';
 import { useWriteBlock } from '../../../shared/stores/write-block.ts';
 import { Button } from '../../../shared/ui/button.tsx';
-import { FaultNote } from '../../../shared/ui/fault-note.tsx';
+import { ErrorNote } from '../../../shared/ui/fault-note.tsx';
 import { SightLink } from '../../../shared/ui/sight-link.tsx';
 import { usePlace } from '../../../shared/url/use-place.ts';
 import { bytesOfBase64 } from '../../../shared/wire/bytes.ts';
-import { faultOf } from '../../../shared/wire/fault.ts';
 import { useNodeTexts } from '../en.ts';
 import { DataDiff } from './data-diff.tsx';
 import { isEdited, replacingDraft } from './draft.ts';
@@ -37,7 +36,7 @@ export function HistoryPart({ node, canWrite }: HistoryPartProps) {
   if (error !== null) {
     return (
       <div className={css.sheet}>
-        <FaultNote fault={faultOf(error)} />
+        <ErrorNote error={error} />
       </div>
     );
   }

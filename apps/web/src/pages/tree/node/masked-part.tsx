@@ -30,7 +30,7 @@ export function MaskedPart({ node, canWrite, at = null }: MaskedPartProps) {
         <span aria-hidden="true">{'• '.repeat(16)}</span>
         <span className="label">{formatBytes(node.stat.dataLength, t)}</span>
         <Button block={block} onClick={() => void reveal({ path: node.path, at })}>
-          <EyeOff size={14} strokeWidth={1.75} aria-hidden="true" />
+          <EyeOff size={14} />
           {nt('masked.reveal')}
         </Button>
       </div>

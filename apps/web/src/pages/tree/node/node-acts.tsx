@@ -9,7 +9,6 @@ import { sourceHas } from '../../../shared/source.ts';
 import { useRightBlock, useWriteBlock } from '../../../shared/stores/write-block.ts';
 import { copyText } from '../../../shared/ui/copy.ts';
 import { ContextMenu, type ContextMenuProps, Menu, type MenuItem } from '../../../shared/ui/menu.tsx';
-import { say } from '../../../shared/ui/toast.ts';
 import { here } from '../../../shared/wire/address.ts';
 import { faultOf } from '../../../shared/wire/fault.ts';
 import { useNodeTexts } from '../en.ts';
@@ -27,7 +26,7 @@ const READING: readonly string[] = ['path', 'bookmark', 'export', 'search', 'siz
 
 /** The menu in the header of the selected znode. */
 export function NodeActs(props: NodeActsProps) {
-  const face = <Ellipsis size={15} strokeWidth={1.75} aria-hidden="true" />;
+  const face = <Ellipsis size={15} />;
   return <Menu id="node-acts" label={useNodeTexts()('more.label')} face={face} items={useNodeItems(props)} />;
 }
 
@@ -72,7 +71,7 @@ function useNodeItems({ path, onAct }: NodeActsProps): MenuItem[] {
       id: 'path',
       text: nt('more.copyPath'),
       keys: 'Ctrl C',
-      run: async () => say(t((await copyText(path)) ? 'path.copied' : 'path.copyFailed')),
+      run: () => copyText(path, t('path.copied')),
     },
     useBookmarkItem(path),
     { ...write('create', isAway || isEphemeral), keys: 'Insert' },

@@ -5,9 +5,8 @@ import { useTranslate } from '../../../shared/i18n/language.ts';
 import { ownerKind } from '../../../shared/owner-kind.ts';
 import { decodedName, nameOf, visible, visibleName } from '../../../shared/path.ts';
 import { sourceHas } from '../../../shared/source.ts';
-import { useStore } from '../../../shared/store.ts';
-import { useNowMs } from '../../../shared/stores/clock.ts';
-import { live } from '../../../shared/stores/live.ts';
+import { useServerNowMs } from '../../../shared/stores/clock.ts';
+import { useLive } from '../../../shared/stores/live.ts';
 import { useShorten } from '../../../shared/stores/member-names.ts';
 import { useNodeTexts } from '../en.ts';
 import css from './node-head.module.css';
@@ -55,7 +54,7 @@ export function NodeCaption({ node: { stat, kindKnown } }: { readonly node: Node
 export function NodeFacts({ node }: { readonly node: NodeView }) {
   const t = useTranslate();
   const nt = useNodeTexts();
-  const nowMs = useNowMs() + useStore(live, (now) => now.skewMs);
+  const nowMs = useServerNowMs();
   const { version, mtimeMs } = node.stat;
   return (
     <span className={css.facts}>
@@ -72,7 +71,7 @@ export function NodeFacts({ node }: { readonly node: NodeView }) {
 function ReadFrom({ node: { readFrom, server } }: { readonly node: NodeView }) {
   const nt = useNodeTexts();
   const shorten = useShorten();
-  const name = useStore(live, ({ ensemble }) => {
+  const name = useLive(({ ensemble }) => {
     const at = (address?: string) => ensemble?.members.find((member) => member.address === address);
     // A host name can stand for several members, so the address that it resolved to comes first.
     return (at(server?.resolved) ?? at(server?.address))?.name;

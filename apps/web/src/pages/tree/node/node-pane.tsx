@@ -7,8 +7,7 @@ import { WriteButton } from '../../../shared/guard/write-button.tsx';
 import { MeaningLine } from '../../../shared/meaning/meaning.tsx';
 import { ownerKind } from '../../../shared/owner-kind.ts';
 import { parentOf } from '../../../shared/path.ts';
-import { useStore } from '../../../shared/store.ts';
-import { live } from '../../../shared/stores/live.ts';
+import { useLive } from '../../../shared/stores/live.ts';
 import { useRightBlock, useWriteBlock, writeBlockOf } from '../../../shared/stores/write-block.ts';
 import { AgedNote } from '../../../shared/ui/aged-note.tsx';
 import { Button } from '../../../shared/ui/button.tsx';
@@ -97,7 +96,7 @@ function useLast(path: string, node: NodeView | undefined): NodeView | undefined
 /** Says why the person's role cannot write here. The tooltips of disabled buttons reach neither touch nor keyboard. */
 function RoleNote({ path }: { readonly path: string }) {
   const nt = useNodeTexts();
-  const kind = useStore(live, (now) => writeBlockOf(now, 'edit', [path]));
+  const kind = useLive((now) => writeBlockOf(now, 'edit', [path]));
   const block = useWriteBlock('edit', path);
   const isLacking = useRightBlock('edit', path) !== null;
   if (!isLacking && kind !== 'write.lockedForRole') return null;

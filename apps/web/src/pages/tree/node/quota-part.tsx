@@ -1,17 +1,17 @@
 import { useQuery } from '@tanstack/react-query';
 import type { NodeView, QuotaLimits, QuotaView } from '@vivarium/contract';
-import { type FormEvent, useState } from 'react';
+import { useState } from 'react';
 import { quotaQuery, setQuotaMutation } from '../../../shared/api/quota.ts';
 import { useSubmit } from '../../../shared/api/use-submit.ts';
 import { GuardFields, useGuardDraftFor } from '../../../shared/guard/guard-fields.tsx';
 import { formatBytes, formatCount } from '../../../shared/i18n/format.ts';
-import { useLanguage, useTranslate } from '../../../shared/i18n/language.ts';
+import { useTranslate } from '../../../shared/i18n/language.ts';
 import { visible } from '../../../shared/path.ts';
 import { Button } from '../../../shared/ui/button.tsx';
-import { FaultNote } from '../../../shared/ui/fault-note.tsx';
+import { ErrorNote, FaultNote } from '../../../shared/ui/fault-note.tsx';
 import { Field } from '../../../shared/ui/field.tsx';
+import { Form } from '../../../shared/ui/form.tsx';
 import { say } from '../../../shared/ui/toast.ts';
-import { faultOf } from '../../../shared/wire/fault.ts';
 import { useNodeTexts } from '../en.ts';
 import css from './node.module.css';
 
@@ -25,7 +25,7 @@ export function QuotaPart({ node, canWrite }: { readonly node: NodeView; readonl
   if (error !== null) {
     return (
       <div className={css.sheet}>
-        <FaultNote fault={faultOf(error)} />
+        <ErrorNote error={error} />
       </div>
     );
   }
@@ -55,7 +55,6 @@ export function QuotaPart({ node, canWrite }: { readonly node: NodeView; readonl
 function Bars({ quota }: { readonly quota: QuotaView }) {
   const t = useTranslate();
   const nt = useNodeTexts();
-  const language = useLanguage();
   const { limits, usage } = quota;
   if (limits === null || usage === null) return null;
   const rows = [
@@ -64,7 +63,7 @@ function Bars({ quota }: { readonly quota: QuotaView }) {
   ] as const;
   return rows.map(([what, used, soft, hard]) => {
     const top = Math.max(used, soft ?? 0, hard ?? 0, 1);
-    const told = (n: number) => (what === 'bytes' ? formatBytes(n, t) : formatCount(n, language));
+    const told = (n: number) => (what === 'bytes' ? formatBytes(n, t) : formatCount(n));
     const over = hard !== null && used > hard ? 'hard' : soft !== null && used > soft ? 'soft' : 'none';
     return (
       <div key={what} className={css.quota} data-over={over} data-testid={`quota-${what}`}>
@@ -106,12 +105,11 @@ function Limits({ quota, canWrite }: LimitsProps) {
     );
   const limits = limitsOf(typed);
   const isReady = canWrite && guard.isReady;
-  const submit = (event: FormEvent): void => {
-    event.preventDefault();
+  const submit = (): void => {
     if (isReady && limits !== null) void send(limits);
   };
   return (
-    <form className={css.limits} onSubmit={submit}>
+    <Form className={css.limits} onSubmit={submit}>
       {FIELDS.map((field) => (
         <Field
           key={field}
@@ -141,7 +139,7 @@ function Limits({ quota, canWrite }: LimitsProps) {
           {nt('quota.save')}
         </Button>
       </div>
-    </form>
+    </Form>
   );
 }
 

@@ -5,10 +5,8 @@ import { formatAge, formatStamp } from '../../../shared/i18n/format.ts';
 import { useTranslate } from '../../../shared/i18n/language.ts';
 import { ownerKind } from '../../../shared/owner-kind.ts';
 import { sourceHas } from '../../../shared/source.ts';
-import { useStore } from '../../../shared/store.ts';
-import { useNowMs } from '../../../shared/stores/clock.ts';
+import { useServerNowMs } from '../../../shared/stores/clock.ts';
 import { useIsKeeper } from '../../../shared/stores/keeper.ts';
-import { live } from '../../../shared/stores/live.ts';
 import { Fact, Facts } from '../../../shared/ui/facts.tsx';
 import { usePlace } from '../../../shared/url/use-place.ts';
 import { here } from '../../../shared/wire/address.ts';
@@ -20,7 +18,7 @@ import css from './node-head.module.css';
 export function StatTable({ stat }: { readonly stat: StatView }) {
   const t = useTranslate();
   const nt = useNodeTexts();
-  const nowMs = useNowMs() + useStore(live, (now) => now.skewMs);
+  const nowMs = useServerNowMs();
   const isKeeper = useIsKeeper();
   const zxid = (value: string) =>
     isKeeper ? null : nt('stat.epoch', { epoch: epochOfHex(value), counter: counterOfHex(value) });

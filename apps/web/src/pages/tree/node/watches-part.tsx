@@ -3,8 +3,7 @@ import type { NodeView } from '@vivarium/contract';
 import { nodeSessionsQuery } from '../../../shared/api/sessions.ts';
 import { knowsAllWatches, WatchGaps } from '../../../shared/four-letter/watch-gaps.tsx';
 import { Button } from '../../../shared/ui/button.tsx';
-import { FaultNote } from '../../../shared/ui/fault-note.tsx';
-import { faultOf } from '../../../shared/wire/fault.ts';
+import { ErrorNote } from '../../../shared/ui/fault-note.tsx';
 import { useNodeTexts } from '../en.ts';
 import css from './node.module.css';
 
@@ -15,7 +14,7 @@ import css from './node.module.css';
 export function WatchesPart({ node }: { readonly node: NodeView }) {
   const nt = useNodeTexts();
   const { data, error, refetch, isFetching } = useQuery(nodeSessionsQuery(node.path));
-  if (error !== null) return <Inset>{<FaultNote fault={faultOf(error)} />}</Inset>;
+  if (error !== null) return <Inset>{<ErrorNote error={error} />}</Inset>;
   if (data === undefined) return <p className={css.wait}>{nt('watches.reading')}</p>;
   const { owner, watchedBy, blind } = data;
   return (

@@ -2,8 +2,7 @@ import { useQuery } from '@tanstack/react-query';
 import { ChevronDown } from 'lucide-react';
 import { useState } from 'react';
 import { momentQuery } from '../../../shared/api/past.ts';
-import { formatTime } from '../../../shared/i18n/format.ts';
-import { type Language, useLanguage } from '../../../shared/i18n/language.ts';
+import { formatInputTime, formatTime } from '../../../shared/i18n/format.ts';
 import { momentOf } from '../../../shared/past/moment-of.ts';
 import { useLoggedSpan } from '../../../shared/past/use-logged-span.ts';
 import { live } from '../../../shared/stores/live.ts';
@@ -24,8 +23,8 @@ export function useLater(): PastMoment | null {
 }
 
 /** Formats a point in the past as its time of day, or as its zxid if the time is unknown. */
-export function momentText({ atMs, zxid }: PastMoment, language: Language): string {
-  return atMs === null ? zxid : formatTime(atMs, language);
+export function momentText({ atMs, zxid }: PastMoment): string {
+  return atMs === null ? zxid : formatTime(atMs);
 }
 
 export interface CompareMenuProps {
@@ -36,7 +35,6 @@ export interface CompareMenuProps {
 /** Menu for choosing the later point in time that the past tree is compared with. */
 export function CompareMenu({ moment, later }: CompareMenuProps) {
   const t = usePastTreeTexts();
-  const language = useLanguage();
   const { go } = usePlace();
   const [isAsking, setAsking] = useState(false);
   // Without a recorded history, a backup can only be compared with the present.
@@ -49,7 +47,7 @@ export function CompareMenu({ moment, later }: CompareMenuProps) {
   };
   const { atMs } = moment;
   const steps = atMs === null ? [] : (Object.keys(STEPS) as (keyof typeof STEPS)[]);
-  const face = later === null ? t('tree.now') : momentText(later, language);
+  const face = later === null ? t('tree.now') : momentText(later);
   if (moment.backup !== undefined && later === null && !hasHistory) return null;
   return (
     <div>
@@ -59,7 +57,7 @@ export function CompareMenu({ moment, later }: CompareMenuProps) {
         face={
           <>
             {t('compare.with', { time: face })}
-            <ChevronDown size={12} strokeWidth={1.75} aria-hidden="true" />
+            <ChevronDown size={12} />
           </>
         }
         items={[
@@ -81,7 +79,7 @@ export function CompareMenu({ moment, later }: CompareMenuProps) {
           aria-label={t('compare.other')}
           // biome-ignore lint/a11y/noAutofocus: it replaces the menu that was just used.
           autoFocus
-          defaultValue={localText(later?.atMs ?? nowMs)}
+          defaultValue={formatInputTime(later?.atMs ?? nowMs)}
           onKeyDown={(event) => {
             if (event.key === 'Escape') {
               event.stopPropagation();
@@ -103,10 +101,4 @@ export function CompareMenu({ moment, later }: CompareMenuProps) {
       ) : null}
     </div>
   );
-}
-
-/** Formats a time for a `datetime-local` input, in the browser's time zone. */
-function localText(ms: number): string {
-  const local = new Date(ms - new Date(ms).getTimezoneOffset() * 60_000);
-  return local.toISOString().slice(0, 19);
 }

@@ -72,7 +72,6 @@ export const en = {
   'dialog.now': 'Now',
   'dialog.then': 'At that time',
   'dialog.type': ({ name, n }) => `Type ${name} to restore ${count(n)} znodes`,
-  'dialog.cancel': 'Cancel',
   'dialog.close': 'Close',
   'dialog.submit': ({ n }) => `Restore ${many(n, 'znode', 'znodes')}`,
   'dialog.done': ({ n, path }) => `Restored ${many(n, 'znode', 'znodes')} at ${path}`,

@@ -4,8 +4,7 @@ import { deletedHistoryQuery } from '../../../shared/api/history.ts';
 import { pastNodeQuery } from '../../../shared/api/past.ts';
 import { nodeQuery } from '../../../shared/api/tree.ts';
 import { formatTime } from '../../../shared/i18n/format.ts';
-import { useLanguage } from '../../../shared/i18n/language.ts';
-import { useSettled } from '../../../shared/past/use-settled.ts';
+import { BROWSING_MS, useSettled } from '../../../shared/ui/use-settled.ts';
 import type { PastMoment } from '../../../shared/url/past-moment.ts';
 import { faultOf } from '../../../shared/wire/fault.ts';
 import { DataDiff } from '../node/data-diff.tsx';
@@ -36,11 +35,10 @@ export function NowPart({ then, moment }: { readonly then: NodeView; readonly mo
 /** Compares a past state of a znode with its state at a later time. */
 export function LaterPart({ then, later }: { readonly then: NodeView; readonly later: PastMoment }) {
   const t = usePastTreeTexts();
-  const language = useLanguage();
   const { data, error } = useQuery(pastNodeQuery(later.at, then.path));
   const isGone = error !== null && faultOf(error).code === 'NONODE';
   if (data === undefined && !isGone) return null;
-  const time = momentText(later, language);
+  const time = momentText(later);
   return (
     <section className={css.part} aria-label={time} data-testid="past-later">
       <h3>{t('node.then', { time })}</h3>
@@ -58,17 +56,14 @@ export function LaterPart({ then, later }: { readonly then: NodeView; readonly l
 /** Says that the znode has been deleted, with details if its history contains the deletion. */
 function Gone({ path, moment }: { readonly path: string; readonly moment: PastMoment }) {
   const t = usePastTreeTexts();
-  const language = useLanguage();
-  const settled = useSettled(path);
+  const settled = useSettled(path, BROWSING_MS);
   const { data } = useQuery({ ...deletedHistoryQuery(path, moment.at), enabled: path === settled });
   const deleted = data?.versions.findLast(({ change }) => change === 'deleted')?.txn;
   return (
     <div className={css.gone}>
       <strong>{t('now.gone')}</strong>
       {deleted === undefined ? null : (
-        <span>
-          {t('now.deleted', { time: formatTime(deleted.atMs, language), session: deleted.session })}
-        </span>
+        <span>{t('now.deleted', { time: formatTime(deleted.atMs), session: deleted.session })}</span>
       )}
     </div>
   );
@@ -83,7 +78,6 @@ export function nullChange(then: NodeView, now: NodeView): 'now.wasNull' | 'now.
 
 function Present({ then, now }: { readonly then: NodeView; readonly now: NodeView }) {
   const t = usePastTreeTexts();
-  const language = useLanguage();
   const change = nullChange(then, now);
   if (change !== null) return <p>{t(change)}</p>;
   const isMasked = then.isMasked === true || now.isMasked === true;
@@ -100,7 +94,7 @@ function Present({ then, now }: { readonly then: NodeView; readonly now: NodeVie
   const { version, mtimeMs } = now.stat;
   return (
     <>
-      <p>{t('now.changed', { version, time: formatTime(mtimeMs, language) })}</p>
+      <p>{t('now.changed', { version, time: formatTime(mtimeMs) })}</p>
       {isMasked ? (
         <p>{t('now.masked')}</p>
       ) : (

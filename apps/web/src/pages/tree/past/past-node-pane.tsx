@@ -3,7 +3,6 @@ import type { NodeView } from '@vivarium/contract';
 import { useState } from 'react';
 import { pastNodeQuery } from '../../../shared/api/past.ts';
 import { formatTime } from '../../../shared/i18n/format.ts';
-import { useLanguage } from '../../../shared/i18n/language.ts';
 import { spanText } from '../../../shared/i18n/span-text.ts';
 import { MeaningLine } from '../../../shared/meaning/meaning.tsx';
 import { useRightBlock } from '../../../shared/stores/write-block.ts';
@@ -40,11 +39,10 @@ export interface PastNodePaneProps {
 export function PastNodePane({ moment, later, onRestore }: PastNodePaneProps) {
   const t = usePastTreeTexts();
   const nt = useNodeTexts();
-  const language = useLanguage();
   const { path, search, go } = usePlace();
   const { data: then, error } = useQuery(pastNodeQuery(moment.at, path));
   const part = PARTS.find((each) => each === search.tab) ?? 'data';
-  const time = moment.atMs === null ? moment.zxid : formatTime(moment.atMs, language);
+  const time = moment.atMs === null ? moment.zxid : formatTime(moment.atMs);
   const fault = error === null ? null : faultOf(error);
   return (
     <Pane

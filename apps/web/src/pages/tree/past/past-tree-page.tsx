@@ -9,7 +9,6 @@ import { TreeStore } from '../../../shared/stores/tree-store.ts';
 import { copyText } from '../../../shared/ui/copy.ts';
 import { usePageTitle } from '../../../shared/ui/page-title.ts';
 import { Part } from '../../../shared/ui/part.tsx';
-import { say } from '../../../shared/ui/toast.ts';
 import type { PastMoment } from '../../../shared/url/past-moment.ts';
 import { usePlace } from '../../../shared/url/use-place.ts';
 import { Workbench } from '../workbench/workbench.tsx';
@@ -37,7 +36,7 @@ export function PastTreePage({ moment }: { readonly moment: PastMoment }) {
     void tree.reveal(path);
   }, [tree, path]);
   usePageTitle(visible(nameOf(path)));
-  const copy = async (text: string) => say(t((await copyText(text)) ? 'path.copied' : 'path.copyFailed'));
+  const copy = (text: string) => copyText(text, t('path.copied'));
   const restored = (): void => {
     setRestoring(null);
     // Switch to the live tree, keeping the selection, to show the result of the restore.

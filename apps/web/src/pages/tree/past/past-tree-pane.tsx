@@ -1,7 +1,6 @@
 import { useQuery } from '@tanstack/react-query';
 import { useMemo, useSyncExternalStore } from 'react';
 import { pastChangesQuery, pastNodeQuery } from '../../../shared/api/past.ts';
-import { useLanguage } from '../../../shared/i18n/language.ts';
 import type { Row } from '../../../shared/stores/known.ts';
 import { useTree } from '../../../shared/stores/tree-context.ts';
 import { Button } from '../../../shared/ui/button.tsx';
@@ -30,7 +29,6 @@ export interface PastTreePaneProps {
 export function PastTreePane({ moment, later, onCopy, onRestore }: PastTreePaneProps) {
   const t = usePastTreeTexts();
   const nt = useNodeTexts();
-  const language = useLanguage();
   const isPhone = useIsPhone();
   const tree = useTree();
   const { path, search, go } = usePlace();
@@ -67,8 +65,8 @@ export function PastTreePane({ moment, later, onCopy, onRestore }: PastTreePaneP
       </div>
       <div className={`label ${css.columns}`} aria-hidden="true">
         <span>{t('tree.znode')}</span>
-        <span>{momentText(moment, language)}</span>
-        <span>{later === null ? t('tree.now') : momentText(later, language)}</span>
+        <span>{momentText(moment)}</span>
+        <span>{later === null ? t('tree.now') : momentText(later)}</span>
       </div>
       <TreeRows rows={rows} cursor={path} onAct={act} />
       {isPhone ? <Dock path={path} moment={moment} onRestore={onRestore} /> : null}

@@ -65,7 +65,7 @@ export function RestoreActs({ node, moment, onRestore }: RestoreActsProps) {
           block={block}
           onClick={() => onRestore({ path, isWhole })}
         >
-          {at === 0 ? <Undo2 size={15} strokeWidth={1.75} aria-hidden="true" /> : null}
+          {at === 0 ? <Undo2 size={15} /> : null}
           {text}
         </Button>
       ))}

@@ -5,7 +5,6 @@ import { pastNodeQuery, planRestore, restoreMutation } from '../../../shared/api
 import { GuardFields, useGuardDraft } from '../../../shared/guard/guard-fields.tsx';
 import { useOfferUndo } from '../../../shared/guard/offer-undo.ts';
 import { formatTime } from '../../../shared/i18n/format.ts';
-import { useLanguage } from '../../../shared/i18n/language.ts';
 import { useJobTexts } from '../../../shared/jobs/en.ts';
 import { JobReport } from '../../../shared/jobs/job-report.tsx';
 import { countOf } from '../../../shared/jobs/job-words.ts';
@@ -16,7 +15,7 @@ import { useJobEnd, useJobSubmit } from '../../../shared/jobs/use-job.ts';
 import { usePreview } from '../../../shared/jobs/use-preview.ts';
 import { nameOf, visible } from '../../../shared/path.ts';
 import { Button } from '../../../shared/ui/button.tsx';
-import { dialogCss as css, Dialog } from '../../../shared/ui/dialog.tsx';
+import { dialogCss as css, Dialog, DialogActions } from '../../../shared/ui/dialog.tsx';
 import { FaultNote } from '../../../shared/ui/fault-note.tsx';
 import { Field } from '../../../shared/ui/field.tsx';
 import { IntentButton } from '../../../shared/ui/intent-button.tsx';
@@ -38,7 +37,6 @@ export interface RestoreDialogProps {
 /** Previews the writes that a restore would make to the current tree, then starts the restore as a job. */
 export function RestoreDialog({ path, isWhole, moment, onClose, onDone }: RestoreDialogProps) {
   const t = usePastTreeTexts();
-  const language = useLanguage();
   const jt = useJobTexts();
   const offerUndo = useOfferUndo();
   const guard = useGuardDraft(path);
@@ -60,7 +58,7 @@ export function RestoreDialog({ path, isWhole, moment, onClose, onDone }: Restor
     reset();
     preview.again();
   };
-  const time = moment.atMs === null ? moment.zxid : formatTime(moment.atMs, language);
+  const time = moment.atMs === null ? moment.zxid : formatTime(moment.atMs);
   const isStale = isOutdated(job, fault);
   const writes = countOf(plan, 'create') + countOf(plan, 'change');
   return (
@@ -78,7 +76,7 @@ export function RestoreDialog({ path, isWhole, moment, onClose, onDone }: Restor
           {plan === undefined ? null : <Effect plan={plan} />}
         </>
       )}
-      {fault === null ? null : <FaultNote fault={fault} />}
+      <FaultNote fault={fault} />
       {job === undefined && hasWrites(plan) && !isStale ? (
         <Questions
           path={path}
@@ -116,7 +114,6 @@ function Effect({ plan }: { readonly plan: JobView }) {
 /** Shows a diff between the current data and the data to restore. */
 function Difference({ path, moment }: { readonly path: string; readonly moment: PastMoment }) {
   const t = usePastTreeTexts();
-  const language = useLanguage();
   const now = useNow(path);
   const { data: then } = useQuery(pastNodeQuery(moment.at, path));
   if (now === undefined || now === 'gone' || then === undefined) return null;
@@ -124,9 +121,7 @@ function Difference({ path, moment }: { readonly path: string; readonly moment: 
   const change = nullChange(then, now);
   return (
     <>
-      <p className={nodeCss.warn}>
-        {t('dialog.changedSince', { version, time: formatTime(mtimeMs, language) })}
-      </p>
+      <p className={nodeCss.warn}>{t('dialog.changedSince', { version, time: formatTime(mtimeMs) })}</p>
       {then.isMasked === true || now.isMasked === true ? (
         <p>{t('now.masked')}</p>
       ) : change !== null ? (
@@ -166,12 +161,11 @@ function Questions({ path, writes, counters, isReady, onClose, onStart, children
         <Field label={t('dialog.type', { name: visible(name), n: writes })} value={typed} onText={setTyped} />
       ) : null}
       {children}
-      <div className={css.actions}>
-        <Button onClick={onClose}>{t('dialog.cancel')}</Button>
+      <DialogActions onCancel={onClose}>
         <IntentButton disabled={!isReady || (needsName && typed !== name)} onClick={() => onStart(typed)}>
           {writes === 0 ? jt('counters.start', { n: counters }) : t('dialog.submit', { n: writes })}
         </IntentButton>
-      </div>
+      </DialogActions>
     </>
   );
 }

@@ -2,12 +2,12 @@ import { useQuery } from '@tanstack/react-query';
 import { Link } from '@tanstack/react-router';
 import type { PastChanges } from '@vivarium/contract';
 import { pastChangesQuery } from '../../../shared/api/past.ts';
-import { useLanguage } from '../../../shared/i18n/language.ts';
 import { lineageOf, visible } from '../../../shared/path.ts';
 import { live } from '../../../shared/stores/live.ts';
 import { Name } from '../../../shared/ui/name.tsx';
 import { Pane } from '../../../shared/ui/pane.tsx';
 import { Table } from '../../../shared/ui/table/table.tsx';
+import { ZnodeLink } from '../../../shared/ui/znode-link.tsx';
 import { type ActivitySearch, searchOfTime } from '../../../shared/url/activity-search.ts';
 import type { PastMoment } from '../../../shared/url/past-moment.ts';
 import { usePlace } from '../../../shared/url/use-place.ts';
@@ -28,7 +28,6 @@ export interface SincePaneProps {
 /** Lists the changes since `moment` in the top-level subtree that contains the selected znode. */
 export function SincePane({ moment, later }: SincePaneProps) {
   const t = usePastTreeTexts();
-  const language = useLanguage();
   const { path } = usePlace();
   const top = lineageOf(path)[1] ?? '/';
   const { atMs } = moment;
@@ -40,7 +39,7 @@ export function SincePane({ moment, later }: SincePaneProps) {
   const more = (data?.list.length ?? 0) - LISTED;
   return (
     <Pane
-      title={later === null ? t('since.title') : t('since.until', { time: momentText(later, language) })}
+      title={later === null ? t('since.title') : t('since.until', { time: momentText(later) })}
       caption={t('since.in', { path: visible(top) })}
       className={css.since}
     >
@@ -59,9 +58,9 @@ export function SincePane({ moment, later }: SincePaneProps) {
             cell: ({ path, what }) => (
               <>
                 <b aria-hidden="true">{SIGN[what]}</b>{' '}
-                <Link to="/c/$conn/tree" params={{ conn: here }} search={{ path }} title={visible(path)}>
+                <ZnodeLink path={path} title={visible(path)}>
                   <Name of={shortenedBy(top, path)} />
-                </Link>
+                </ZnodeLink>
               </>
             ),
           },

@@ -72,7 +72,6 @@ export const zh: Record<keyof typeof en, Message> = {
   'dialog.now': '现在',
   'dialog.then': '当时',
   'dialog.type': ({ name, n }) => `输入 ${name} 以恢复 ${count(n)} 个 znode`,
-  'dialog.cancel': '取消',
   'dialog.close': '关闭',
   'dialog.submit': ({ n }) => `恢复 ${count(n)} 个 znode`,
   'dialog.done': ({ n, path }) => `已在 ${path} 恢复 ${count(n)} 个 znode`,

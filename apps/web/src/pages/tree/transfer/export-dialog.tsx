@@ -5,7 +5,7 @@ import { useJobSubmit } from '../../../shared/jobs/use-job.ts';
 import { visible } from '../../../shared/path.ts';
 import { useTransferTexts } from '../../../shared/transfer/en.ts';
 import { Button } from '../../../shared/ui/button.tsx';
-import { dialogCss as css, Dialog } from '../../../shared/ui/dialog.tsx';
+import { Dialog, DialogActions } from '../../../shared/ui/dialog.tsx';
 import { FaultNote } from '../../../shared/ui/fault-note.tsx';
 
 export interface ExportDialogProps {
@@ -24,9 +24,8 @@ export function ExportDialog({ path, selection, at, onClose }: ExportDialogProps
     <Dialog title={t('export.title')} onClose={onClose}>
       <p>{t(selection ? 'export.selected' : 'export.note', { path: visible(path) })}</p>
       {job === undefined ? null : <JobReport job={job} />}
-      {fault === null ? null : <FaultNote fault={fault} />}
-      <div className={css.actions}>
-        <Button onClick={onClose}>{t('close')}</Button>
+      <FaultNote fault={fault} />
+      <DialogActions onClose={onClose}>
         {job === undefined ? (
           <Button
             look="primary"
@@ -36,7 +35,7 @@ export function ExportDialog({ path, selection, at, onClose }: ExportDialogProps
             {t('export.start')}
           </Button>
         ) : null}
-      </div>
+      </DialogActions>
     </Dialog>
   );
 }

@@ -25,7 +25,7 @@ import { fileFaultText, findingText, formatName } from '../../../shared/transfer
 import { Button } from '../../../shared/ui/button.tsx';
 import { dialogCss as css, Dialog } from '../../../shared/ui/dialog.tsx';
 import { FaultNote } from '../../../shared/ui/fault-note.tsx';
-import { Field } from '../../../shared/ui/field.tsx';
+import { Checkbox, Field } from '../../../shared/ui/field.tsx';
 import { ReadAs } from './read-as.tsx';
 import own from './transfer.module.css';
 
@@ -153,23 +153,17 @@ export function ImportDialog({ path, onClose }: ImportDialogProps) {
       )}
       {hasOptions ? (
         <div className={own.options}>
-          <label className={`check ${own.check}`}>
-            <input
-              type="checkbox"
-              checked={overwrite}
-              onChange={(event) => chooseOverwrite(event.target.checked)}
-            />
+          <Checkbox className={`check ${own.check}`} checked={overwrite} onCheck={chooseOverwrite}>
             {t('import.overwrite')}
-          </label>
-          <label className={`check ${own.check}`}>
-            <input
-              type="checkbox"
-              checked={replacesAcls}
-              disabled={!overwrite}
-              onChange={(event) => setReplacesAcls(event.target.checked)}
-            />
+          </Checkbox>
+          <Checkbox
+            className={`check ${own.check}`}
+            checked={replacesAcls}
+            disabled={!overwrite}
+            onCheck={setReplacesAcls}
+          >
             {t('import.acls')}
-          </label>
+          </Checkbox>
         </div>
       ) : null}
       {job === undefined ? <PreviewPart preview={preview} overwrite={overwrite} /> : <JobReport job={job} />}

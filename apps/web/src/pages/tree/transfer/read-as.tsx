@@ -4,6 +4,7 @@ import { visible } from '../../../shared/path.ts';
 import { useTransferTexts } from '../../../shared/transfer/en.ts';
 import { ENCODING_NAMES, formatName } from '../../../shared/transfer/finding-text.ts';
 import { dialogCss as css } from '../../../shared/ui/dialog.tsx';
+import { Select } from '../../../shared/ui/field.tsx';
 import own from './transfer.module.css';
 
 type Format = NonNullable<UploadChoice['format']>;
@@ -44,39 +45,35 @@ export function ReadAs({ upload, fault, choice, onChoose }: ReadAsProps) {
       )}
       <div className={css.pair}>
         {hasFormat ? (
-          <label className="field">
-            <span className="label">{t('read.format')}</span>
-            <select
-              value={format ?? ''}
-              onChange={({ target }) => onChoose({ ...choice, format: target.value as Format })}
-            >
-              {format === undefined ? (
-                <option value="" disabled>
-                  {t('read.choose')}
-                </option>
-              ) : null}
-              {FORMATS.map((each) => (
-                <option key={each} value={each}>
-                  {formatName(each)}
-                </option>
-              ))}
-            </select>
-          </label>
+          <Select
+            label={t('read.format')}
+            value={format ?? ''}
+            onChoose={(chosen) => onChoose({ ...choice, format: chosen as Format })}
+          >
+            {format === undefined ? (
+              <option value="" disabled>
+                {t('read.choose')}
+              </option>
+            ) : null}
+            {FORMATS.map((each) => (
+              <option key={each} value={each}>
+                {formatName(each)}
+              </option>
+            ))}
+          </Select>
         ) : null}
         {encoding === null ? null : (
-          <label className="field">
-            <span className="label">{t('read.encoding')}</span>
-            <select
-              value={encoding}
-              onChange={({ target }) => onChoose({ ...choice, encoding: target.value as Encoding })}
-            >
-              {Object.entries(ENCODING_NAMES).map(([value, name]) => (
-                <option key={value} value={value}>
-                  {name}
-                </option>
-              ))}
-            </select>
-          </label>
+          <Select
+            label={t('read.encoding')}
+            value={encoding}
+            onChoose={(chosen) => onChoose({ ...choice, encoding: chosen as Encoding })}
+          >
+            {Object.entries(ENCODING_NAMES).map(([value, name]) => (
+              <option key={value} value={value}>
+                {name}
+              </option>
+            ))}
+          </Select>
         )}
       </div>
       {upload?.encoding === undefined ? null : (

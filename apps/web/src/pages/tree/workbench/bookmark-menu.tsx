@@ -29,7 +29,7 @@ export function BookmarkMenu(props: BookmarkMenuProps) {
   return (
     <>
       <Button look="quiet" {...button}>
-        <Star size={14} strokeWidth={1.75} fill={fill} aria-hidden="true" />
+        <Star size={14} fill={fill} />
         <span className="unseen-on-phone">{useNodeTexts()('bookmarks')}</span>
       </Button>
       {popup && <Bookmarks {...popup} {...props} />}

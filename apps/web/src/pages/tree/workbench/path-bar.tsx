@@ -5,7 +5,6 @@ import { useTranslate } from '../../../shared/i18n/language.ts';
 import { lineageOf, nameOf, visible, visibleName } from '../../../shared/path.ts';
 import { Button } from '../../../shared/ui/button.tsx';
 import { copyText } from '../../../shared/ui/copy.ts';
-import { say } from '../../../shared/ui/toast.ts';
 import { useIsPhone } from '../../../shared/ui/use-is-phone.ts';
 import { useSize } from '../../../shared/ui/use-size.ts';
 import { usePastMoment } from '../../../shared/url/past-moment.ts';
@@ -15,8 +14,6 @@ import { useNodeTexts } from '../en.ts';
 import { BookmarkMenu } from './bookmark-menu.tsx';
 import { pastedPath, resolvePath } from './pasted-path.ts';
 import css from './path-bar.module.css';
-
-const ICON = { size: 14, strokeWidth: 1.75, 'aria-hidden': true } as const;
 
 /** Shows the whole path of the selected znode, and turns into a text field for another one. */
 export function PathBar({ pane }: { readonly pane: Pane }) {
@@ -41,13 +38,13 @@ export function PathBar({ pane }: { readonly pane: Pane }) {
     const next = await resolvePath(pasted, (each) => nodeExists(each, at));
     if (turn === asked.current) jump(next);
   };
-  const copy = async () => say(t((await copyText(path)) ? 'path.copied' : 'path.copyFailed'));
+  const copy = () => copyText(path, t('path.copied'));
   const isAlone = isPhone && pane === 'node';
   return (
     <div className={css.bar} data-pane-stop data-hides-tabs={isAlone}>
       {isAlone ? (
         <Button look="quiet" aria-label={nt('path.list')} onClick={() => void go({ pane: 'tree' }, true)}>
-          <ListTree {...ICON} size={18} />
+          <ListTree size={18} />
         </Button>
       ) : null}
       {isEditing ? (
@@ -56,13 +53,13 @@ export function PathBar({ pane }: { readonly pane: Pane }) {
         <Crumbs path={path} onGo={(next) => void go({ path: next })} onEdit={() => setEditing(true)} />
       )}
       <Button look="quiet" data-pane-focus onClick={() => setEditing(true)}>
-        <Pencil {...ICON} />
+        <Pencil size={14} />
         <span className="unseen-on-phone">{nt('path.go')}</span>
       </Button>
       {/* A live znode has this action in its menu. */}
       {at === null ? null : (
         <Button look="quiet" onClick={copy}>
-          <Copy {...ICON} />
+          <Copy size={14} />
           <span className="unseen-on-phone">{nt('more.copyPath')}</span>
         </Button>
       )}

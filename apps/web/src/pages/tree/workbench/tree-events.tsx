@@ -11,8 +11,6 @@ import { here } from '../../../shared/wire/address.ts';
 import { useNodeTexts } from '../en.ts';
 import css from './tree-events.module.css';
 
-const ICON = { size: 14, strokeWidth: 1.75, 'aria-hidden': true } as const;
-
 const chosen = keptChoice('vivarium.treeEvents', ['bySize', 'open', 'closed']);
 const roomy = matchMedia('(min-height: 800px) and (min-width: 701px)');
 
@@ -32,7 +30,7 @@ export function TreeEvents({ folder }: { readonly folder: string }) {
     <header className={css.head}>
       <h2>
         <button type="button" aria-expanded={isOpen} onClick={() => chosen.set(isOpen ? 'closed' : 'open')}>
-          {isOpen ? <ChevronDown {...ICON} /> : <ChevronRight {...ICON} />}
+          {isOpen ? <ChevronDown size={14} /> : <ChevronRight size={14} />}
           {t('events.title')}
         </button>
       </h2>

@@ -1,6 +1,6 @@
 import { type CSSProperties, type ReactNode, type RefObject, useEffect, useState } from 'react';
-import { faultOf } from '../../wire/fault.ts';
-import { FaultNote } from '../fault-note.tsx';
+import { ErrorNote } from '../fault-note.tsx';
+import { SearchField } from '../field.tsx';
 import { ROW_MARK } from '../list-keys.ts';
 import { ManualLink } from '../manual-link.tsx';
 import { ContextMenu } from '../menu.tsx';
@@ -29,18 +29,16 @@ export function TableStates<Row>({ props, model, total, shown, children }: State
   return (
     <div ref={model.frame} className={`${css.frame} ${className ?? ''}`} data-flush={isFlush}>
       {filterLabel === undefined || !total ? null : (
-        <input
-          type="search"
+        <SearchField
           className={css.filter}
-          aria-label={filterLabel}
-          placeholder={filterLabel}
+          label={filterLabel}
           value={model.filter}
-          onChange={({ target }) => model.setFilter(target.value)}
+          onText={model.setFilter}
         />
       )}
       {error ? (
         <div className={css.note}>
-          <FaultNote fault={faultOf(error)} />
+          <ErrorNote error={error} />
         </div>
       ) : null}
       {shown > 0 ? (

@@ -76,7 +76,7 @@ export function TableLine<Row>({ view, line, at, isGroupHead, isCounted, measure
           aria-expanded={band?.run && band.isOpen}
         >
           <div className={css.across}>
-            {band?.isOpen === undefined ? null : <Chevron size={14} strokeWidth={1.75} aria-hidden="true" />}
+            {band?.isOpen === undefined ? null : <Chevron size={14} />}
             {band?.content ?? '…'}
           </div>
         </Cell>
@@ -125,7 +125,7 @@ function Cells<Row>({ view, row, at }: { readonly view: View<Row>; readonly row:
             aria-label={t('actions')}
             onClick={({ currentTarget }) => view.cursor.openMenu(at, currentTarget)}
           >
-            <Ellipsis size={15} strokeWidth={1.75} aria-hidden="true" />
+            <Ellipsis size={15} />
           </button>
         </td>
       )}
