@@ -32,18 +32,7 @@ test('without reconfigEnabled the page shows what to write into zoo.cfg, and fol
     await expect(page.getByRole('list').filter({ hasText: 'zkServer.sh restart' })).toContainText(
       /vivarium backup.*zkServer.sh restart.*cannot lose any of its 4 voters.*vivarium compare/s,
     );
-    const track = page.getByRole('button', { name: 'Track restarts' });
-    const planAgain = page.getByRole('button', { name: 'Plan again' });
-    const { server } = ensemble.member(1);
-    await server.stop();
-    await expect(planAgain).toBeVisible();
-    await expect(track).toBeVisible();
-    await expect(async () => {
-      if (await planAgain.isVisible()) await planAgain.click();
-      await expect(page.getByText('This has to wait until all members serve.')).toBeVisible({ timeout: 1_000 });
-    }).toPass();
-    await server.start();
-    await track.click();
+    await page.getByRole('button', { name: 'Track restarts' }).click();
     const restarts = page.getByTestId(/^restart-/);
     await expect(restarts.first()).toContainText('restart this one next');
     const first = Number(/\d/.exec(await restarts.first().innerText()));
@@ -51,6 +40,17 @@ test('without reconfigEnabled the page shows what to write into zoo.cfg, and fol
     await expect(restarts.first()).toHaveAttribute('data-done', 'true');
     await expect(restarts.nth(1)).toContainText('restart this one next');
     await expect(restarts.nth(1)).toHaveAttribute('data-done', 'false');
+
+    await vivarium.open(page, '/c/local/members?change=add&id=4&server=zk4:2888:3888');
+    await expect(page.getByText('zkServer.sh restart')).toBeVisible();
+    await ensemble.member(first).server.stop();
+    const planAgain = page.getByRole('button', { name: 'Plan again' });
+    await expect(planAgain).toBeVisible();
+    await expect(page.getByText('zkServer.sh restart')).toBeVisible();
+    await expect(async () => {
+      if (await planAgain.isVisible()) await planAgain.click();
+      await expect(page.getByText('This has to wait')).toBeVisible({ timeout: 1_000 });
+    }).toPass();
   } finally {
     await vivarium.discard();
     await ensemble.end();

@@ -38,7 +38,8 @@ export function MembersTable({ configuration, views, inSync, leader, isLeaderUns
           { head: mt('server'), value: ({ at }) => at, look: 'mono' },
           {
             head: mt('version'),
-            value: ({ id }) => views.get(id)?.version?.replace(/,.*$/, ''),
+            // Leave out the commit hash and the build date.
+            value: ({ id }) => views.get(id)?.version?.replace(/(-+[0-9a-f]{40})?(,.*)?$/, ''),
             look: 'mono',
           },
         ]}

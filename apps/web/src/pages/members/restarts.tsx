@@ -1,5 +1,5 @@
-import { useStore } from '../../shared/store.ts';
-import { live } from '../../shared/stores/live.ts';
+import { useLive } from '../../shared/stores/live.ts';
+import { useShorten } from '../../shared/stores/member-names.ts';
 import { Button } from '../../shared/ui/button.tsx';
 import { SightLink } from '../../shared/ui/sight-link.tsx';
 import type { MembersSearch } from '../../shared/url/page-search.ts';
@@ -21,8 +21,9 @@ export interface RestartsProps {
 /** Tracks a rolling restart: marks the members that have restarted, and the next one once all are in sync. */
 export function Restarts({ addresses, extraVoter, states: { views, inSync }, since, onGo }: RestartsProps) {
   const mt = useMembersTexts();
-  const skewMs = useStore(live, (now) => now.skewMs);
-  const members = useStore(live, (now) => now.ensemble?.members);
+  const skewMs = useLive((now) => now.skewMs);
+  const members = useLive((now) => now.ensemble?.members);
+  const shorten = useShorten();
   if (since === undefined)
     return (
       <div className={css.act}>
@@ -33,6 +34,7 @@ export function Restarts({ addresses, extraVoter, states: { views, inSync }, sin
       </div>
     );
   const ids = addresses.flatMap((address) => members?.find((each) => each.address === address)?.server ?? []);
+  const nameOf = (id: number): string => shorten(members?.find(({ server }) => server === id)?.name ?? '');
   const isDone = (id: number): boolean => (views.get(id)?.figures?.startedMs ?? 0) >= Number(since);
   const missing = ids.filter((id) => !inSync.has(id));
   const unobserved = missing.filter((id) => !views.has(id));
@@ -46,7 +48,8 @@ export function Restarts({ addresses, extraVoter, states: { views, inSync }, sin
       )}
       {ids.map((id) => (
         <p key={id} data-testid={`restart-${id}`} data-done={isDone(id)}>
-          {mt('hand.server', { id })} {id === next ? <strong>{mt('hand.next')}</strong> : null}
+          {mt('hand.server', { id })} <span className="mono">{nameOf(id)}</span>{' '}
+          {id === next ? <strong>{mt('hand.next')}</strong> : null}
           {isDone(id) ? <span className={css.done}>{`✓ ${mt('done')}`}</span> : null}
         </p>
       ))}

@@ -50,13 +50,9 @@ export function ScenarioPane({ scenario, onShow }: ScenarioPaneProps) {
         <h3>{dt(`scenario.${scenario}`)}</h3>
         <p>{dt(`description.${scenario}`)}</p>
         <span className={css.act}>
-          <Button
-            disabled={isRunning || block !== null}
-            title={block ?? undefined}
-            onClick={() => void submit(scenario)}
-          >
-            <Play size={14} strokeWidth={1.75} aria-hidden="true" />
-            {dt(isRunning ? 'scenarioRunning' : 'runScenario')}
+          <Button disabled={isRunning} block={block} onClick={() => void submit(scenario)}>
+            <Play size={14} />
+            {dt(isRunning && shown === null ? 'scenarioRunning' : 'runScenario')}
           </Button>
           {shown?.state === 'running' && stage !== null ? (
             <Button look="quiet" onClick={() => onShow(stage)}>
@@ -70,7 +66,7 @@ export function ScenarioPane({ scenario, onShow }: ScenarioPaneProps) {
           )}
         </span>
       </div>
-      {fault === null ? null : <FaultNote fault={fault} />}
+      <FaultNote fault={fault} />
       {shown?.failure ? (
         <div className={css.failure}>
           {dt('failure')}

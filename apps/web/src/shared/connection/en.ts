@@ -1,3 +1,4 @@
+import { formatSpan } from '../i18n/format.ts';
 import type { Catalogue } from '../i18n/message.ts';
 import { createTexts } from '../i18n/texts.ts';
 
@@ -38,8 +39,8 @@ export const en = {
   'waiting.cutOff': ({ minutes }) =>
     `The leader closed the connection while Vivarium was copying the tree. A tree of this size may need a higher initLimit. Next attempt in ${minutes} min.`,
   cost: 'Load on each server: one session with one read a second (ten on the leader), and one srvr or mntr command about every 6 s (every 50 ms during an election). Each command adds a line to the server’s log.',
-  every: ({ ms }) => `time resolution ${ms} ms`,
-  everyBusy: ({ ms, busy }) => `resolution ${ms} ms (election: ${busy} ms)`,
+  every: ({ ms }) => `time resolution ${formatSpan(Number(ms))}`,
+  everyBusy: ({ ms, busy }) => `resolution ${formatSpan(Number(ms))} (election: ${formatSpan(Number(busy))})`,
   what: 'Connected ensemble',
   embedded: 'The members run inside Vivarium. You can stop them and cut the network links between them.',
   connected:

@@ -1,3 +1,4 @@
+import { formatSpan } from '../i18n/format.ts';
 import type { Message } from '../i18n/message.ts';
 import type { en } from './en.ts';
 
@@ -36,8 +37,8 @@ export const zh: Record<keyof typeof en, Message> = {
   'waiting.cutOff': ({ minutes }) =>
     `上次全量同步时，leader 关闭了连接。节点树较大时可能需要调高 initLimit。${minutes} 分钟后重试。`,
   cost: '对每台服务器的开销：一个会话，每秒读取 1 次（leader 上 10 次）；另外约每 6 秒一条 srvr 或 mntr 命令（选举期间每 50 毫秒一条）。每条命令会在服务器日志中写入一行。',
-  every: ({ ms }) => `时间精度 ${ms} ms`,
-  everyBusy: ({ ms, busy }) => `时间精度 ${ms} ms，选举时 ${busy} ms`,
+  every: ({ ms }) => `时间精度 ${formatSpan(Number(ms))}`,
+  everyBusy: ({ ms, busy }) => `时间精度 ${formatSpan(Number(ms))}，选举时 ${formatSpan(Number(busy))}`,
   what: '已连接的集群',
   embedded: '成员在 Vivarium 内部运行。可以停止成员，也可以切断成员之间的网络链路。',
   connected: '成员在 Vivarium 之外运行。可以读写 znode，但不能停止成员或切断成员之间的网络链路。',

@@ -50,10 +50,11 @@ export function TreeDrawing(props: TreeDrawingProps) {
     if (selected !== null) void tree.reveal(selected);
   }, [tree, selected]);
   const hasZnodes = drawing?.placed.some(({ depth, branch }) => depth > 0 && branch.kind !== 'failed');
+  const isUnread = isFrozen && !hasZnodes;
   return (
     <>
       <div ref={box} className={css.box} data-frozen={isFrozen}>
-        {isFrozen && !hasZnodes ? (
+        {isUnread ? (
           fallback
         ) : drawing === null ? (
           <p className="faint">{ct('reading')}</p>
@@ -61,7 +62,7 @@ export function TreeDrawing(props: TreeDrawingProps) {
           <Branches {...props} {...size} tree={tree} drawing={drawing} lit={new Set(isFrozen ? [] : lit)} />
         )}
       </div>
-      <DrawingKey selected={selected} waiting={drawing?.waiting ?? 0} />
+      {isUnread ? null : <DrawingKey selected={selected} waiting={drawing?.waiting ?? 0} />}
     </>
   );
 }

@@ -1,4 +1,3 @@
-import { Details, ListPage } from '../../../shared/ui/list-page.tsx';
 import { useNavigate, useSearch } from '@tanstack/react-router';
 import type { JobItem, JobView } from '@vivarium/contract';
 import { ArrowDownToLine } from 'lucide-react';
@@ -7,9 +6,9 @@ import { compareMutation } from '../../../shared/api/transfer.ts';
 import { WriteButton } from '../../../shared/guard/write-button.tsx';
 import { JobProgress } from '../../../shared/jobs/job-progress.tsx';
 import { useJob, useJobItems, useJobSubmit } from '../../../shared/jobs/use-job.ts';
-import { useStore } from '../../../shared/store.ts';
-import { live } from '../../../shared/stores/live.ts';
+import { useLive } from '../../../shared/stores/live.ts';
 import { FaultNote } from '../../../shared/ui/fault-note.tsx';
+import { Details, ListPage } from '../../../shared/ui/list-page.tsx';
 import { usePageTitle } from '../../../shared/ui/page-title.ts';
 import { Pane } from '../../../shared/ui/pane.tsx';
 import type { CompareSearch } from '../../../shared/url/compare-search.ts';
@@ -40,7 +39,7 @@ export function ComparePage() {
     );
   };
   // A link names a comparison without a job, or with one that the server has dropped or that is somebody else's.
-  const isKnown = useStore(live, (now) => now.ensemble !== null);
+  const isKnown = useLive((now) => now.ensemble !== null);
   const followed = useRef('');
   useEffect(() => {
     const key = JSON.stringify(compared);
@@ -50,12 +49,12 @@ export function ComparePage() {
   });
   usePageTitle(t('title'));
   return (
-    <>
+    <div className={css.page}>
       <h1 className="unseen">{t('title')}</h1>
       <Pane title={t('title')} caption={t('caption')} className={css.form}>
         <CompareForm key={JSON.stringify([path, other, ensemble])} search={search} onStart={start} />
         {job === undefined ? <p className="note">{t('hint')}</p> : null}
-        {fault === null ? null : <FaultNote fault={fault} />}
+        <FaultNote fault={fault} />
       </Pane>
       {job === undefined || compared === null ? null : (
         <Result
@@ -67,7 +66,7 @@ export function ComparePage() {
           onWritten={() => start(compared, true)}
         />
       )}
-    </>
+    </div>
   );
 }
 
@@ -100,27 +99,33 @@ function Result({ job, compared, node, onOpen, onWritten }: ResultProps) {
   return (
     <>
       <ListPage current={shown?.path} onClose={close} isWide>
-<Pane title={t('list')} end={apply}>
-        <div className={css.body}>
-          <JobProgress job={job} />
-          <DifferenceList
-            job={job}
-            items={items}
-            shown={node}
-            chosen={chosen}
-            onChoose={setChosen}
-            onOpen={onOpen}
-          />
-        </div>
-      </Pane>
-{shown === undefined ? null : (
-<Details title={t('detail')} label={t('column.aspects')} testId="difference" onClose={close}>
-<div className={css.body}>
-<DifferenceDetail key={shown.path} job={job.id} compared={compared} item={shown} onDeleted={onWritten} />
-</div>
-</Details>
-)}
-</ListPage>
+        <Pane title={t('list')} end={apply}>
+          <div className={css.body}>
+            <JobProgress job={job} />
+            <DifferenceList
+              job={job}
+              items={items}
+              shown={node}
+              chosen={chosen}
+              onChoose={setChosen}
+              onOpen={onOpen}
+            />
+          </div>
+        </Pane>
+        {shown === undefined ? null : (
+          <Details title={t('detail')} label={t('column.aspects')} testId="difference" onClose={close}>
+            <div className={css.body}>
+              <DifferenceDetail
+                key={shown.path}
+                job={job.id}
+                compared={compared}
+                item={shown}
+                onDeleted={onWritten}
+              />
+            </div>
+          </Details>
+        )}
+      </ListPage>
       {isApplying ? (
         <ApplyDialog
           job={job.id}
