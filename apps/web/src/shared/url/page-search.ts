@@ -78,7 +78,6 @@ export type FailoverSearch = ReturnType<typeof validateFailoverSearch>;
 
 /** Groupings of the clients on the Sessions page. */
 export const GROUPINGS = ['application', 'host', 'member', 'none'] as const;
-export type Grouping = (typeof GROUPINGS)[number];
 
 /** State of the Sessions page: selected session, filter, grouping, and the znode whose sessions are listed. */
 export const validateSessionsSearch = parameters({ id: text, q: text, of: text, by: oneOf(...GROUPINGS) });
