@@ -108,11 +108,12 @@ function blockedBy(obstacle: FixStep): MembershipPlan {
 function changeWorking(goal: Goal, own: readonly MemberView[], situation: Situation): FixStep[] {
   const obstacle = absenceIn(situation);
   if (obstacle !== null) return goal.kind === 'persist' ? [save(own), obstacle] : [obstacle];
-  const urgent = (['agree', 'persist'] as const).find(
-    (kind) => membersThatShould(situation, kind).length > 0,
-  );
+  // Only an observer can be stopped here. It cannot become the leader, and has no tree in memory to lose.
+  const unsafe = (kind: Goal['kind']): MemberView[] =>
+    membersThatShould(situation, kind).filter((each) => !isStopped(each));
+  const urgent = (['agree', 'persist'] as const).find((kind) => unsafe(kind).length > 0);
   if (urgent !== undefined && urgent !== goal.kind)
-    return [look(say((t) => t.postponed.unsafe(namesOf(membersThatShould(situation, urgent)))))];
+    return [look(say((t) => t.postponed.unsafe(namesOf(unsafe(urgent)))))];
   const [change] = changesFor([goal], situation);
   if (change !== undefined) return rollOut(change, situation);
   const [member] = inRestartOrder(own);
