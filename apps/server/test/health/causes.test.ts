@@ -130,6 +130,11 @@ describe('a cause', () => {
   });
 });
 
+it('does not list an outage of an application below a later loss of the leader', () => {
+  const outage = { ...ofApplication('application-unit-down', 'a'), sinceMs: -60_000 };
+  expect(outline([staged('no-leader'), outage])).toEqual(['no-leader', 'application-unit-down /a']);
+});
+
 it('lists the problems of applications below a missing leader, or below a cause in the same application', () => {
   const found = [
     ofApplication('application-unit-down', 'a'),

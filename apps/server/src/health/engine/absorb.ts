@@ -113,6 +113,8 @@ function reaches(
 ): boolean {
   const { subject } = cause.finding;
   if (scope === 'application') return subject.application === symptom.finding.subject.application;
+  // An application that was broken before ZooKeeper failed, or went out of sight, will still be broken afterwards.
+  if (symptom.finding.subject.application !== undefined && symptom.sinceMs < cause.sinceMs) return false;
   if (scope !== 'subject') return true;
   const names = namesOf(subject);
   if (subject.kind === 'ensemble' && cause.found.isSummary !== true && membersOut !== 1) return false;
