@@ -1,6 +1,6 @@
 import { randomBytes } from 'node:crypto';
-import { readFile } from 'node:fs/promises';
-import { join } from 'node:path';
+import { readdir, readFile } from 'node:fs/promises';
+import { join, posix } from 'node:path';
 import fastifyStatic from '@fastify/static';
 import { FILES_CAPABILITIES, LIVE_CAPABILITIES } from '@vivarium/contract';
 import type { FastifyPluginAsync } from 'fastify';
@@ -9,6 +9,7 @@ import type { Principal } from '../../base/principal.ts';
 import { contentPolicy } from '../session/policy.ts';
 
 const HASHED = 'private, max-age=31536000, immutable';
+const MANUAL_FOLDER = /^manual-[\da-f]{8}$/;
 const ROOT_FILES = ['theme.js', 'early-keys.js', 'layers.css', 'favicon.svg'] as const;
 const PAGES = [
   '/',
@@ -49,9 +50,11 @@ export const pageRoutes =
     });
     const config = { right: 'view', proof: 'cookie' } as const;
     // Browsers may cache built assets, because their names contain a content hash. Other files are not cached.
-    app.get<{ Params: { '*': string } }>('/assets/*', { config }, (request, reply) =>
-      reply.header('cache-control', HASHED).sendFile(`assets/${request.params['*']}`),
-    );
+    app.get<{ Params: { '*': string } }>('/assets/*', { config }, async ({ params }, reply) => {
+      const moved = await inCurrentManual(webRoot, params['*']);
+      if (moved !== null) return reply.header('cache-control', 'no-store').redirect(moved);
+      return reply.header('cache-control', HASHED).sendFile(`assets/${params['*']}`);
+    });
     for (const file of ROOT_FILES) {
       app.get(
         `/${file}`,
@@ -87,6 +90,18 @@ export const pageRoutes =
       });
     }
   };
+
+/**
+ * Returns the relative address of the same page in the current manual, if `asset` is in that of another build; otherwise
+ * null. The manual's folder has a content hash, but people bookmark its pages.
+ */
+async function inCurrentManual(webRoot: string, asset: string): Promise<string | null> {
+  const folder = posix.dirname(asset);
+  if (!MANUAL_FOLDER.test(folder)) return null;
+  const current = (await readdir(join(webRoot, 'assets'))).find((name) => MANUAL_FOLDER.test(name));
+  if (current === undefined || current === folder) return null;
+  return `../${current}/${encodeURIComponent(posix.basename(asset))}`;
+}
 
 /**
  * Adds two tags to index.html. `<base>` holds the server's base path, for relative URLs. `<meta>` holds the CSP nonce
