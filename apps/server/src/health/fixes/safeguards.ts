@@ -71,13 +71,20 @@ export function compareFiles(members: Members, serving: MemberName): FixStep {
 /** Copies the files of members that do not serve, so that no election can cut writes from the only logs that have them. */
 export function copyFiles(members: Members): FixStep {
   const text = sayOf(members, (t) => t.copyFiles);
-  // A new disk has no version-2. Fail on a mistyped folder, and on one that is above or below the right one.
-  const copies = ['DATA_DIR', 'DATA_LOG_DIR'].map(
-    (folder) =>
-      `if test -e ${folder}/version-2; then cp -a ${folder}/version-2 COPY; ` +
-      `else ls ${folder} && ! find ${folder}/ | grep /version-2/; fi`,
-  );
+  const copies = [copyFolder('DATA_DIR', 'DATA_LOG_DIR'), copyFolder('DATA_LOG_DIR', 'DATA_DIR')];
   return run(members, text, ['mkdir COPY', ...copies].join(' && '));
+}
+
+/**
+ * Returns a command that copies the version-2 of `folder`, which a new disk lacks. It fails for a mistyped folder, and for
+ * one above or below the right one. The member's `other` folder may lie inside.
+ */
+function copyFolder(folder: string, other: string): string {
+  const listRest = `find ${folder}/ -type d -exec test {} -ef ${other}/version-2 ';' -prune -o -print`;
+  return (
+    `if test -e ${folder}/version-2; then cp -aL ${folder}/version-2 COPY; ` +
+    `else ls ${folder} && ! ${listRest} | grep /version-2/; fi`
+  );
 }
 
 /** Checks that `serving` has all that `copyFiles` has kept. */
