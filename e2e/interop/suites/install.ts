@@ -15,8 +15,6 @@ const GIT_MS = 600_000;
 const PATIENCE_MS = 60_000;
 /** The source imports only types from this dependency, so nothing of it is bundled. */
 const TYPES_ONLY = '@fastify/type-provider-typebox';
-/** This package ships no licence file, so its notice only names the licence. */
-const WITHOUT_TEXT = /^abstract-logging - \S+ \(MIT\)/;
 
 /** Follows a new user's steps in empty folders outside the checkout: install, open the page, use the library. */
 export const installSuite: Suite = {
@@ -84,8 +82,7 @@ function checkNotices(bundle: string, workspace: string): void {
   const text = readFileSync(join(bundle, 'THIRD-PARTY-NOTICES.md'), 'utf8');
   const [, ...notices] = text.split(/^## (?=\S+ - \d)/m);
   expect(bundled.filter((name) => !notices.some((notice) => notice.startsWith(`${name} `)))).toEqual([]);
-  const bare = notices.filter((notice) => !/copyright|licen[cs]e/i.test(notice));
-  expect(bare.filter((notice) => !WITHOUT_TEXT.test(notice))).toEqual([]);
+  expect(notices.filter((notice) => !/copyright|licen[cs]e/i.test(notice))).toEqual([]);
 }
 
 /** Starts a command that takes the options of `vivarium up`, and opens the printed address in Chromium, as a user would. */

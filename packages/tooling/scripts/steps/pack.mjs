@@ -1,5 +1,5 @@
 // Usage: node pack.mjs FOLDER
-import { readFileSync } from 'node:fs';
+import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join, normalize, relative, resolve, sep } from 'node:path';
 import { build, defaultServerConditions } from 'vite';
 import { root } from './run.mjs';
@@ -18,6 +18,7 @@ const sourceOf = ([folder, module]) => join(root, folder, 'src', `${module}.ts`)
 const compiledOf = ([folder, module]) => join(root, folder, 'dist', `${module}.js`);
 /** Dependencies that cannot be bundled. npm installs them together with Vivarium. */
 const { dependencies = {} } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'));
+const NOTICES = 'THIRD-PARTY-NOTICES.md';
 const OURS = [join(root, 'apps'), join(root, 'packages')];
 const NEIGHBOUR = /new URL\(\s*'([^']+)',\s*import\.meta\.url\s*\)/g;
 
@@ -53,6 +54,8 @@ async function pack(folder) {
     configFile: false,
     logLevel: 'warn',
     plugins: [neighboursFrom(folder)],
+    // The main file of glob has its dependencies built in, which would hide them from the notices.
+    resolve: { alias: [{ find: /^glob$/, replacement: 'glob/raw' }] },
     ssr: {
       noExternal: true,
       external: Object.keys(dependencies),
@@ -66,7 +69,7 @@ async function pack(folder) {
       emptyOutDir: true,
       copyPublicDir: false,
       minify: false,
-      license: { fileName: 'THIRD-PARTY-NOTICES.md' },
+      license: { fileName: NOTICES },
       reportCompressedSize: false,
       rolldownOptions: {
         input: Object.fromEntries(Object.entries(ENTRIES).map(([name, entry]) => [name, sourceOf(entry)])),
@@ -77,4 +80,15 @@ async function pack(folder) {
   });
 }
 
-await pack(process.argv[2]);
+/** Adds the texts in `licences/` to the notices. The bundler quotes only a licence file that a package ships. */
+function addMissingLicences(notices) {
+  const completed = readFileSync(notices, 'utf8').replace(/^## (\S+) - \d.*\n/gm, (heading, name) => {
+    const licence = join(root, 'packages/tooling/licences', `${name}.txt`);
+    return existsSync(licence) ? `${heading}\n${readFileSync(licence, 'utf8')}` : heading;
+  });
+  writeFileSync(notices, completed);
+}
+
+const [folder] = process.argv.slice(2);
+await pack(folder);
+addMissingLicences(join(folder, NOTICES));
