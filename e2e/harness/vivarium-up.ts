@@ -10,14 +10,21 @@ import type { Page } from '@playwright/test';
 import { ZooKeeper } from '@vivarium/client';
 import { spawnGroup } from './children.ts';
 
-const LAUNCHER = fileURLToPath(new URL('../../apps/cli/bin/vivarium.js', import.meta.url));
+const ROOT = fileURLToPath(new URL('../..', import.meta.url));
+const LAUNCHER = 'apps/cli/bin/vivarium.js';
 /** Set by `npm test` to save CPU time. Benchmarks and interop suites run without these flags. */
 const NODE_FLAGS = process.env.VIVARIUM_NODE_FLAGS?.match(/\S+/g) ?? [];
 
 type Environment = Readonly<Record<string, string>>;
 
-function launch(args: readonly string[], env: Environment, cwd?: string): ChildProcess {
-  return spawnGroup(process.execPath, [...NODE_FLAGS, LAUNCHER, ...args], {
+interface LaunchOptions {
+  readonly env?: Environment;
+  readonly cwd?: string;
+  readonly checkout?: string;
+}
+
+function launch(args: readonly string[], { env, cwd, checkout = ROOT }: LaunchOptions): ChildProcess {
+  return spawnGroup(process.execPath, [...NODE_FLAGS, join(checkout, LAUNCHER), ...args], {
     cwd,
     env: { ...process.env, ...env },
     stdio: ['ignore', 'pipe', 'inherit'],
@@ -38,7 +45,7 @@ export async function startServe(
   env: Environment = {},
   ensembles = 1,
 ): Promise<ChildProcess> {
-  const child = launch(['serve', '--config', config], env);
+  const child = launch(['serve', '--config', config], { env });
   const stdout = child.stdout!;
   let last = '';
   let started = 0;
@@ -96,12 +103,17 @@ export class Vivarium {
     const isElsewhere = more.includes('--connect') || more.includes('--connect-config');
     const noAdmin = isElsewhere && !more.includes('--admin-port') ? ['--admin-port', '0'] : [];
     const args = ['up', '--port', String(port), '--data', dataDir, ...noAdmin, ...more];
-    return Vivarium.of(launch(args, env), dataDir);
+    return Vivarium.of(launch(args, { env }), dataDir);
+  }
+
+  /** Starts `vivarium up` of a built checkout, by default this one. */
+  static ofCheckout(dataDir: string, checkout = ROOT): Promise<Vivarium> {
+    return Vivarium.of(launch(['up', '--port', '0', '--data', dataDir], { checkout }), dataDir);
   }
 
   /** Starts `vivarium open` in `dataDir`, which should hold the opened files. `discard` removes it. */
   static onFiles(dataDir: string, paths: readonly string[], env: Environment = {}): Promise<Vivarium> {
-    return Vivarium.of(launch(['open', '--port', '0', ...paths], env, dataDir), dataDir, '');
+    return Vivarium.of(launch(['open', '--port', '0', ...paths], { env, cwd: dataDir }), dataDir, '');
   }
 
   /** Wraps an already started process that prints the same output as `vivarium up`. */

@@ -1,14 +1,11 @@
-import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
-import { fileURLToPath } from 'node:url';
 import type { CDPSession } from 'playwright';
-import { freshDirectory, spawnGroup } from '../../harness/index.ts';
+import { freshDirectory } from '../../harness/index.ts';
 import { Vivarium } from '../../harness/vivarium-up.ts';
 import type { Outcomes } from './outcome.ts';
 import { coreShare } from './rest-case.ts';
 import { launchChromium } from './stage.ts';
 
-const ROOT = fileURLToPath(new URL('../../..', import.meta.url));
 /** Time in which the demo creates its znodes and the first health checks end. */
 const SETTLE_MS = 30_000;
 const RATIO_MAX = 0.5;
@@ -22,11 +19,8 @@ export async function measureOverview(
   outcomes: Outcomes,
 ): Promise<void> {
   const cleanups: (() => Promise<void>)[] = [];
-  const open = async (checkout: string): Promise<CDPSession> => {
-    const dataDir = freshDirectory('overview');
-    const args = [join(checkout, 'apps/cli/bin/vivarium.js'), 'up', '--port', '0', '--data', dataDir];
-    const child = spawnGroup(process.execPath, args, { stdio: ['ignore', 'pipe', 'inherit'] });
-    const vivarium = await Vivarium.of(child, dataDir);
+  const open = async (checkout?: string): Promise<CDPSession> => {
+    const vivarium = await Vivarium.ofCheckout(freshDirectory('overview'), checkout);
     cleanups.push(() => vivarium.discard());
     const browser = await launchChromium();
     cleanups.push(() => browser.close());
@@ -36,7 +30,7 @@ export async function measureOverview(
     return browser.newBrowserCDPSession();
   };
   try {
-    const own = await open(ROOT);
+    const own = await open();
     const other = against === undefined ? null : await open(against);
     await delay(SETTLE_MS);
     const [ours, theirs] = await Promise.all([coreShare(own, forMs), other && coreShare(other, forMs)]);
