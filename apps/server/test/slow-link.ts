@@ -1,12 +1,22 @@
 import { connect, createServer, type Server, type Socket } from 'node:net';
+import type { OpCode } from '@vivarium/jute';
 
 /** Gets a request of a session, without its length. If it rejects, the request is dropped and the connection cut. */
 export type OnRequest = (request: Buffer) => Promise<void>;
+
+/** Returns an `OnRequest` that holds back the `nth` request of type `op` until `act` has finished. */
+export function beforeNth(op: OpCode, nth: number, act: () => Promise<unknown>): OnRequest {
+  let seen = 0;
+  return async (request) => {
+    if (request.readInt32BE(4) === op && ++seen === nth) await act();
+  };
+}
 
 /** A TCP proxy that delays every reply from the server behind it, and can hold back each request. */
 export class SlowLink {
   readonly #server: Server;
   readonly #sockets = new Set<Socket>();
+  #released = Promise.resolve();
 
   private constructor(target: number, delayMs: number, onRequest?: OnRequest) {
     this.#server = createServer({ noDelay: true }, (client) => {
@@ -21,7 +31,10 @@ export class SlowLink {
       }
       if (onRequest === undefined) client.on('data', (chunk) => server.write(chunk));
       else passRequests(client, server, onRequest).catch(() => client.destroy());
-      server.on('data', (chunk) => setTimeout(() => client.writable && client.write(chunk), delayMs));
+      server.on('data', async (chunk) => {
+        await this.#released;
+        setTimeout(() => client.writable && client.write(chunk), delayMs);
+      });
     });
   }
 
@@ -33,6 +46,15 @@ export class SlowLink {
 
   get port(): number {
     return (this.#server.address() as { port: number }).port;
+  }
+
+  /** Holds back all replies until the returned function is called. */
+  holdReplies(): () => void {
+    let release = (): void => undefined;
+    this.#released = new Promise((resolve) => {
+      release = resolve;
+    });
+    return release;
   }
 
   async close(): Promise<void> {

@@ -207,7 +207,8 @@ describe('a request whose caller stops waiting', () => {
     const server = await serverWith();
     const client = clientOf(server.address);
     await client.connect();
-    const sent = await rejection(client.create('/a', null, { deadlineMs: 60 }));
+    // A create would first wait for the server's version, which can take longer than this deadline.
+    const sent = await rejection(client.setData('/a', null, { deadlineMs: 60 }));
     expect([sent.codeName, sent.outcomeUnknown]).toEqual(['REQUESTTIMEOUT', true]);
     const unsent = clientOf('127.0.0.1:1');
     const waiting = rejection(unsent.create('/a', null, { deadlineMs: 60 }));

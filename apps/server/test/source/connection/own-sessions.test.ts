@@ -68,12 +68,15 @@ it('closes a session through another server when its own server is gone', async 
 
 it('closes a session that the server grants after its client has given up', async () => {
   const { port, clients, sessions } = await start();
-  const link = await SlowLink.before(port, 400);
+  const link = await SlowLink.before(port, 0);
+  const release = link.holdReplies();
   onTestFinished(() => link.close());
   const client = clients.openAt(`${host}:${link.port}`);
   client.connect().catch(() => undefined);
-  await vi.waitFor(async () => expect(await sessions()).toBe(1), { ...WAIT, interval: 5 });
+  await vi.waitFor(async () => expect(await sessions()).toBe(1), WAIT);
   await client.close();
+  expect(await sessions()).toBe(1);
+  release();
   await vi.waitFor(async () => expect(await sessions()).toBe(0), WAIT);
 });
 

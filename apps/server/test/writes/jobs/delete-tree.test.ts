@@ -1,15 +1,18 @@
 import { ZooKeeper } from '@vivarium/client';
 import type { Fault, UndoResult, UndoView } from '@vivarium/contract';
+import { OpCode } from '@vivarium/jute';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { Asker, countOf } from '../../asker.ts';
 import { startTestDashboard, type TestDashboard } from '../../dashboard.ts';
+import { beforeNth, type OnRequest } from '../../slow-link.ts';
 
 let page: TestDashboard;
 let asker: Asker;
 let other: ZooKeeper;
+let onRequest: OnRequest = async () => undefined;
 
 beforeAll(async () => {
-  page = await startTestDashboard();
+  page = await startTestDashboard({ onRequest: (request) => onRequest(request) });
   asker = await Asker.enter(page);
   other = new ZooKeeper(page.member);
   await other.connect();
@@ -103,13 +106,13 @@ describe('recursive delete', () => {
   });
 
   it('stops when it is cancelled, and can be undone as far as it went', async () => {
-    await grow('/half', 20, 150);
+    await grow('/half', 4, 150);
     const counted = await plan('/half');
     const body = { plan: counted.id, digest: counted.digest, typedName: 'half' };
-    const { id } = await asker.start('/api/bulk/delete', body);
-    await asker.until(id, (job) => countOf(job, 'deleted') > 100 || job.endedAtMs !== null);
-    await asker.post('/api/jobs/cancel', { id });
-    const job = await asker.until(id);
+    const started = asker.start('/api/bulk/delete', body);
+    const cancel = async () => asker.post('/api/jobs/cancel', { id: (await started).id });
+    onRequest = beforeNth(OpCode.delete, 160, cancel);
+    const job = await asker.until((await started).id);
     expect(job.state).toBe('cancelled');
     const deleted = countOf(job, 'deleted');
     expect(await other.getAllChildrenNumber('/half')).toBe((counted.total ?? 0) - 1 - deleted);

@@ -1,7 +1,10 @@
 import { ZooKeeper } from '@vivarium/client';
 import type { GuardView, JobList } from '@vivarium/contract';
-import { afterAll, beforeAll, expect, it } from 'vitest';
+import { afterAll, beforeAll, expect, it, onTestFinished, vi } from 'vitest';
+import { until } from '../../../../../e2e/harness/until.ts';
 import { stateOf } from '../../../src/storage/state/ensemble-state.ts';
+import { GuardedWrites } from '../../../src/writes/guard/guarded-writes.ts';
+import { Job } from '../../../src/writes/jobs/job.ts';
 import { Asker, countOf } from '../../asker.ts';
 import { startTestDashboard, type TestDashboard } from '../../dashboard.ts';
 import { type Serving, serve } from '../../serve.ts';
@@ -27,6 +30,19 @@ async function begin(): Promise<Asker> {
   return Asker.enter({ ...member, serving, base: `http://127.0.0.1:${serving.port}` });
 }
 
+/** Holds back a job's second batch of writes until the job is interrupted, so that it cannot finish first. */
+function holdSecondBatch(): void {
+  const { batch } = GuardedWrites.prototype;
+  const interrupt = vi.spyOn(Job.prototype, 'interrupt');
+  vi.spyOn(GuardedWrites.prototype, 'batch')
+    .mockImplementationOnce(batch)
+    .mockImplementationOnce(async function (this: GuardedWrites, ...args) {
+      await until('the job is interrupted', () => interrupt.mock.calls.length > 0);
+      return batch.apply(this, args);
+    });
+  onTestFinished(() => void vi.restoreAllMocks());
+}
+
 beforeAll(async () => {
   member = await startTestDashboard();
   other = new ZooKeeper(member.member);
@@ -49,6 +65,7 @@ it('a job whose server was stopped is listed as interrupted, with its progress a
   expect((await first.get('/api/guard')).json<GuardView>().mode).toBe('review');
   const plan = await first.run('/api/bulk/delete-plan', { path: '/many' });
   const body = { plan: plan.id, digest: plan.digest, typedName: 'many', guard: { reviewed: true } };
+  holdSecondBatch();
   const { id } = await first.start('/api/bulk/delete', body);
   await first.until(id, (job) => countOf(job, 'deleted') > 50 || job.endedAtMs !== null);
   await first.post('/api/guard', { action: 'mode', mode: 'open' });
