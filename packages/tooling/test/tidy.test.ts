@@ -99,6 +99,12 @@ describe('the repository', () => {
     expect(text('package-lock.json')).not.toMatch(/"resolved": *"https?:/);
   });
 
+  it('has the same version in the package, the server and the chart', () => {
+    const { version } = JSON.parse(text('package.json'));
+    expect(text('packages/host/src/version.ts')).toContain(`VIVARIUM_VERSION = '${version}'`);
+    expect(text('apps/server/chart/Chart.yaml')).toContain(`appVersion: ${version}\n`);
+  });
+
   it('pins every dependency to one version', () => {
     const loose: string[] = [];
     for (const file of files.filter((name) => name.endsWith('package.json'))) {
