@@ -1,5 +1,5 @@
 import type { LocalText } from '@vivarium/contract';
-import { englishReason, type Reason, textOf, zhReasons } from '@vivarium/timeline';
+import { DAY_MS, englishReason, HOUR_MS, type Reason, textOf, zhReasons } from '@vivarium/timeline';
 
 export type Language = keyof LocalText;
 export type Local<T> = Readonly<Record<Language, T>>;
@@ -48,8 +48,8 @@ export function bytes(n: number): string {
 }
 
 const UNITS = [
-  { ms: 86_400_000, en: 'days', zh: '天' },
-  { ms: 3_600_000, en: 'h', zh: '小时' },
+  { ms: DAY_MS, en: 'days', zh: '天' },
+  { ms: HOUR_MS, en: 'h', zh: '小时' },
   { ms: 60_000, en: 'min', zh: '分钟' },
 ] as const;
 const SECONDS = { ms: 1_000, en: 's', zh: '秒' } as const;

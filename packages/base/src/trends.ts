@@ -1,3 +1,4 @@
+import { DAY_MS } from '@vivarium/timeline';
 import { Samples } from './samples.ts';
 
 /** A rate needs samples that are this far apart, ms. */
@@ -24,7 +25,7 @@ export class Trends {
   readonly #noted = new Set<string>();
 
   /** @param windowMs the time that a rate covers once that much has been observed. Default: a day. */
-  constructor(windowMs = 86_400_000) {
+  constructor(windowMs = DAY_MS) {
     this.#samples = new Samples({ windowMs, apartMs: windowMs / SAMPLES_PER_WINDOW });
   }
 
@@ -55,5 +56,5 @@ export class Trends {
 /** Estimates when `left` is used up. The result is empty without a rate, or if that takes more than ten years. */
 export function dueIn(left: number, trend: Trend | null, fromMs: number): { dueMs?: number } {
   const ms = (1_000 * left) / (trend?.perSecond ?? 0);
-  return ms > 0 && ms < 3_650 * 86_400_000 ? { dueMs: Math.round(fromMs + ms) } : {};
+  return ms > 0 && ms < 3_650 * DAY_MS ? { dueMs: Math.round(fromMs + ms) } : {};
 }

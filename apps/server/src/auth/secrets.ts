@@ -1,4 +1,5 @@
 import type { Right } from '@vivarium/contract';
+import { DAY_MS, HOUR_MS } from '@vivarium/timeline';
 import type { Principal } from '../base/principal.ts';
 import { digest, draw } from './draw.ts';
 import {
@@ -12,11 +13,11 @@ import {
 } from './page-sessions.ts';
 
 /** Lifetime of the token in a one-time sign-in URL, ms. */
-export const TOKEN_MS = 12 * 3_600_000;
+export const TOKEN_MS = 12 * HOUR_MS;
 /** Idle timeout of a login session, ms. A session is not idle while one of its pages is open. */
-export const IDLE_MS = 24 * 3_600_000;
+export const IDLE_MS = DAY_MS;
 /** Maximum lifetime of a login session, even if it is in use, ms. */
-export const SESSION_MS = 30 * 24 * 3_600_000;
+export const SESSION_MS = 30 * DAY_MS;
 const TICKET_MS = 30_000;
 const TICKETS_MAX = 100;
 const SPENT_MAX = 1_000;

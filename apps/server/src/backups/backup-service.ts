@@ -27,7 +27,7 @@ import type {
   BackupView,
   ControlOp,
 } from '@vivarium/contract';
-import { DAY_MS } from '@vivarium/timeline';
+import { DAY_MS, HOUR_MS } from '@vivarium/timeline';
 import type { Author } from '../base/author.ts';
 import { asFaultError } from '../base/faults.ts';
 import type { AuditLog } from '../storage/audit/audit-log.ts';
@@ -48,7 +48,7 @@ const COPY_MS = 30_000;
 /** Least time between two backups that are made because the transactions have a gap, ms. */
 const REBASE_MS = 300_000;
 /** Least time between two checks of a backup that cannot be read, ms. */
-const CHECK_AGAIN_MS = 3_600_000;
+const CHECK_AGAIN_MS = HOUR_MS;
 const RETENTION = { who: 'retention', from: 'Vivarium' };
 
 type Who = Pick<Author, 'who' | 'from'>;

@@ -15,10 +15,11 @@ import {
   weekOf,
 } from '@vivarium/backups';
 import type { BackupRetention } from '@vivarium/contract';
+import { DAY_MS } from '@vivarium/timeline';
 import { FaultError } from '../base/faults.ts';
 
 /** A stored backup is checked again after so long, ms. */
-const RECHECK_MS = 86_400_000;
+const RECHECK_MS = DAY_MS;
 
 export interface CycleDeps {
   readonly store: ManagedStore;

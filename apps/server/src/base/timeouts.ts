@@ -1,7 +1,9 @@
+import { HOUR_MS } from '@vivarium/timeline';
+
 /** Longest time for answering a request, ms. */
 export const HANDLER_TIMEOUT_MS = 10_000;
 /** Timeout for uploads and downloads, ms. It is long because their speed depends on the client. */
-export const TRANSFER_TIMEOUT_MS = 3_600_000;
+export const TRANSFER_TIMEOUT_MS = HOUR_MS;
 /**
  * Timeouts for all HTTP connections. They must be long enough for uploads and downloads, the slowest routes. On other
  * routes, a request that arrives too slowly is ended earlier by the route's own timeout.

@@ -4,6 +4,7 @@ import { count, many } from '@vivarium/base';
 import { StartError } from '@vivarium/host';
 import { epochOf, type Zxid } from '@vivarium/jute';
 import { historyFilesAmong } from '@vivarium/observe';
+import { DAY_MS } from '@vivarium/timeline';
 import type { Manifest } from '../files/manifest.ts';
 import { historyOf } from '../files/member-files.ts';
 import type { StoredBackup } from '../store/backup-store.ts';
@@ -13,7 +14,7 @@ import { Recording } from './from-history.ts';
 import { accepted, type Choice, type RestorePoint } from './restore-point.ts';
 
 /** The margin counts at most this much of the time before a place's last backup, so that pins do not use up epochs. */
-const MARGIN_SPAN_MS = 35 * 86_400_000;
+const MARGIN_SPAN_MS = 35 * DAY_MS;
 
 /** A tree from one backup, before it is known what else its place holds. */
 export type BackupPoint = Omit<RestorePoint, 'lastEpoch' | 'marginFromMs' | 'why'>;

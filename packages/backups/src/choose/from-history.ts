@@ -3,6 +3,7 @@ import { many } from '@vivarium/base';
 import { StartError } from '@vivarium/host';
 import { epochOf, hex64, type Zxid } from '@vivarium/jute';
 import { type FileHistory, type FileState, type HistoryFiles, highestZxid } from '@vivarium/observe';
+import { DAY_MS } from '@vivarium/timeline';
 import { firstLoss, type Loss } from '../examine/first-loss.ts';
 import { historyOf } from '../files/member-files.ts';
 import { accepted, type Choice, type RestorePoint, timeText, type Wanted } from './restore-point.ts';
@@ -147,7 +148,7 @@ const TORN =
   'The last record of the log is incomplete, and is left out. Such a write was not acknowledged, unless the file was cut later.';
 
 /** A tree that was lost longer ago than this is only mentioned, ms. */
-const RECENT_LOSS_MS = 7 * 86_400_000;
+const RECENT_LOSS_MS = 7 * DAY_MS;
 
 const stampText = ({ zxid, timeMs }: Stamp): string => `${timeText(timeMs)} (zxid ${hex64(zxid)})`;
 

@@ -19,7 +19,7 @@ import {
   type Zxid,
 } from '@vivarium/jute';
 import { MISSING, nullIf, nullIfSystemError, rename } from '@vivarium/platform';
-import { englishReason, type Reason } from '@vivarium/timeline';
+import { DAY_MS, englishReason, type Reason } from '@vivarium/timeline';
 import { type HistoryFiles, listHistoryFiles } from './history-files.ts';
 import { HistoryReader } from './history-reader.ts';
 import { type PastState, stateAt } from './past-state.ts';
@@ -41,7 +41,7 @@ export interface TreeHistoryOptions extends Partial<RetentionLimits> {
   readonly onDamaged?: (file: string) => void;
 }
 
-const LIMITS: RetentionLimits = { bytesMax: 512 * 1024 * 1024, ageMaxMs: 7 * 24 * 3_600_000 };
+const LIMITS: RetentionLimits = { bytesMax: 512 * 1024 * 1024, ageMaxMs: 7 * DAY_MS };
 const SEGMENT_BYTES = 32 * 1024 * 1024;
 const SNAPSHOT_CHUNK_BYTES = 1024 * 1024;
 /** Maximum bytes buffered for writing. Above this the history stops recording, to limit memory. */

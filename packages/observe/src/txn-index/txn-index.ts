@@ -1,6 +1,7 @@
 import { mkdir, open, readdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { MISSING, nullIf, rename } from '@vivarium/platform';
+import { DAY_MS } from '@vivarium/timeline';
 import { DeletedSubtrees } from './deleted-subtrees.ts';
 import { type IndexedOp, RowFlag } from './indexed-op.ts';
 import { readHead, SEGMENT_ROWS, type SegmentHead, TxnSegment, type Writer } from './txn-segment.ts';
@@ -28,7 +29,7 @@ interface Part {
   readonly rows: TxnSegment | null;
 }
 
-const LIMITS = { bytesMax: 256 * 1024 * 1024, ageMaxMs: 30 * 86_400_000 };
+const LIMITS = { bytesMax: 256 * 1024 * 1024, ageMaxMs: 30 * DAY_MS };
 const NAME = /^txns-([0-9a-f]{12})$/;
 /** Longest gap between deletions that count as one recursive delete, ms. */
 const RECURSIVE_PAUSE_MS = 60_000;

@@ -1,4 +1,5 @@
 import { join } from 'node:path';
+import { DAY_MS } from '@vivarium/timeline';
 import Type, { type Static } from 'typebox';
 import type { Person } from '../../base/principal.ts';
 import { JsonFile } from '../../storage/files/json-file.ts';
@@ -7,7 +8,7 @@ const SAVE_MS = 60_000;
 /** A person counts as online for this long after a request, ms. An open page makes requests at least this often. */
 const HERE_MS = 30_000;
 /** People who have not been online for this long are forgotten, ms. */
-const RETENTION_MS = 90 * 24 * 3_600_000;
+const RETENTION_MS = 90 * DAY_MS;
 
 const knownPerson = Type.Object({
   id: Type.String(),

@@ -1,11 +1,12 @@
 import { join } from 'node:path';
+import { DAY_MS } from '@vivarium/timeline';
 import Type, { type Static } from 'typebox';
 import { SharedList } from '../../storage/files/shared-list.ts';
 import { digest, draw } from '../draw.ts';
 import { hashPassword, isPassword } from './passwords.ts';
 
 /** Lifetime of a link that lets somebody choose a password, ms. */
-export const INVITATION_MS = 3 * 24 * 3_600_000;
+export const INVITATION_MS = 3 * DAY_MS;
 const NAME = /^[a-z0-9][a-z0-9._@+-]{0,62}$/;
 
 const accountSchema = Type.Object({

@@ -1,5 +1,6 @@
 import { type DeclaredSignIn, readSecret } from '@vivarium/config';
 import { outgoingFetch } from '@vivarium/platform';
+import { HOUR_MS } from '@vivarium/timeline';
 import type { ClientAuth, Configuration } from 'openid-client';
 import type { TeamSettings } from '../../base/team-settings.ts';
 
@@ -21,7 +22,7 @@ export interface SignedIn {
 }
 
 /** How long the provider's discovery document is cached, ms. It expires because the endpoints in it may change. */
-const DISCOVERED_MS = 3_600_000;
+const DISCOVERED_MS = HOUR_MS;
 const TIMEOUT_S = 10;
 /** Tolerated clock skew between this server and the provider, in seconds. */
 const CLOCKS_S = 30;

@@ -2,6 +2,7 @@ import { setTimeout as delay } from 'node:timers/promises';
 import type { BlindSpot, LoadQuery, LoadView } from '@vivarium/contract';
 import { hex64 } from '@vivarium/jute';
 import { type Answer, parseMntr } from '@vivarium/observe';
+import { HOUR_MS, MINUTE_MS } from '@vivarium/timeline';
 import { Cached } from '../../base/cached.ts';
 import type { ListReader } from '../../source/four-letter/ask-members.ts';
 import type { LiveSource } from '../../source/source.ts';
@@ -12,7 +13,7 @@ import { APART_MIN_MS, type NameClient } from './measurement.ts';
 import { PathRequests } from './path-requests.ts';
 
 const STEP_MS = 1_000;
-const SPANS_MS = { '15m': 900_000, '1h': 3_600_000, '6h': 21_600_000 };
+const SPANS_MS = { '15m': 15 * MINUTE_MS, '1h': HOUR_MS, '6h': 6 * HOUR_MS };
 /** Length of a measurement of writes, ms. */
 const WRITES_MS = 10_000;
 /** If the status poll has no newer answer to `mntr`, an open page asks by itself and so learns why, ms. */

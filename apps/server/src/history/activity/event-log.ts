@@ -1,6 +1,7 @@
 import { join } from 'node:path';
 import type { AlertView, ApplicationEntry, LocalText, NoticeFacts } from '@vivarium/contract';
 import { nullIf } from '@vivarium/platform';
+import { DAY_MS } from '@vivarium/timeline';
 import Type from 'typebox';
 import { StoredFileError } from '../../base/faults.ts';
 import type { KnownClient } from '../../features/applications/tracker/known-clients.ts';
@@ -8,7 +9,7 @@ import type { EnsembleAt } from '../../source/ensemble/ensemble-at.ts';
 import { JsonLines } from '../../storage/files/json-lines.ts';
 import { NoticeList, type Repeated } from '../notices/notice-list.ts';
 
-const AGE_MAX_MS = 30 * 86_400_000;
+const AGE_MAX_MS = 30 * DAY_MS;
 const BYTES_MAX = 8 * 1024 * 1024;
 /** Time for which new lines are buffered before they are written to the file, ms. */
 const WRITE_MS = 500;

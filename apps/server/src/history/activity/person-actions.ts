@@ -1,13 +1,14 @@
 import { type JsonObject, parseObject } from '@vivarium/base';
 import { CANARY_PATH } from '@vivarium/observe';
 import { MISSING, nullIf } from '@vivarium/platform';
+import { DAY_MS } from '@vivarium/timeline';
 import { auditFiles } from '../../storage/audit/audit-files.ts';
 import type { AuditLog } from '../../storage/audit/audit-log.ts';
 import { readBack } from '../../storage/files/whole-lines.ts';
 
 /** Maximum number of actions kept in memory. */
 const KEPT_MAX = 20_000;
-const AGE_MAX_MS = 30 * 86_400_000;
+const AGE_MAX_MS = 30 * DAY_MS;
 /**
  * Tolerances for matching a transaction to its audit record, ms. The transaction may be up to `LATE_MS` later than the
  * record or, because of clock skew, up to `EARLY_MS` earlier.

@@ -2,6 +2,7 @@ import { readdir, rm, stat } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { MemberSeries, SeriesPage } from '@vivarium/contract';
 import { MISSING, nullIf } from '@vivarium/platform';
+import { DAY_MS } from '@vivarium/timeline';
 import type { SampleValues } from './member-sample.ts';
 import { pickRing, type Resolution } from './resolution.ts';
 import { RingFile } from './ring-file.ts';
@@ -9,7 +10,7 @@ import { seriesOf } from './series-of.ts';
 
 const ENDING = '.ring';
 /** A former member's metrics file is deleted this long after its last sample, ms. Equals the longest retention time. */
-const UNUSED_MS = 90 * 86_400_000;
+const UNUSED_MS = 90 * DAY_MS;
 
 /** A member and the name under which its metrics are stored. */
 export interface Recorded {

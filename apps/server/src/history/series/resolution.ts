@@ -1,3 +1,4 @@
+import { DAY_MS } from '@vivarium/timeline';
 import { TIERS, type Tier } from './ring-layout.ts';
 
 /** Possible intervals between two points of a chart, ms. */
@@ -5,7 +6,7 @@ const STEPS_MS = [
   10, 20, 30, 60, 120, 300, 600, 900, 1_800, 3_600, 7_200, 10_800, 21_600, 43_200, 86_400,
 ].map((seconds) => 1_000 * seconds);
 /** Maximum age of a query's start, ms: the 90 days of retention, plus one day for the longest chart step. */
-const OLDEST_MS = 91 * 86_400_000;
+const OLDEST_MS = 91 * DAY_MS;
 
 /** Resolution of a metrics query: which ring buffer to read, and the time intervals to aggregate its rows into. */
 export interface Resolution {

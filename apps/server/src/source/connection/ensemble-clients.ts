@@ -11,13 +11,14 @@ import {
   type ZooKeeperOptions,
 } from '@vivarium/client';
 import { type Ask, fourLetterWord, type Where } from '@vivarium/observe';
+import { HOUR_MS } from '@vivarium/timeline';
 import { MemberResolver } from './member-resolver.ts';
 import { OwnReads } from './own-reads.ts';
 import { OwnSessions } from './own-sessions.ts';
 import { digestIdsIn, ShellClient } from './shell-client.ts';
 
 const SESSION_TIMEOUT_MS = 30_000;
-const REPORT_AGAIN_MS = 3_600_000;
+const REPORT_AGAIN_MS = HOUR_MS;
 
 /**
  * Connection settings of an ensemble. For an ensemble in the configuration file, `connectionOf` of `@vivarium/config`

@@ -1,9 +1,9 @@
 import type { FailoverSummary } from '@vivarium/contract';
-import { type EnsembleView, hasQuorum, type TimelineEvent } from '@vivarium/timeline';
+import { DAY_MS, type EnsembleView, hasQuorum, type TimelineEvent } from '@vivarium/timeline';
 import type { Status } from '../source.ts';
 import { failoverSummaryOf } from './failover-views.ts';
 
-const KEPT_MS = 86_400_000;
+const KEPT_MS = DAY_MS;
 const SPELLS_MAX = 1_000;
 /** An answer that takes this long counts as a pause: it is half of the shortest session timeout by default, ms. */
 const PAUSE_MS = 2_000;

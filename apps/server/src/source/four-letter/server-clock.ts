@@ -1,3 +1,5 @@
+import { HOUR_MS } from '@vivarium/timeline';
+
 /**
  * A time as a member prints it. It cannot be converted directly, because its zone is an ambiguous
  * abbreviation ("CST").
@@ -17,7 +19,7 @@ export interface ComingTime {
 
 /** Every time zone in use today is offset from UTC by a multiple of this. */
 const ZONE_STEP_MS = 15 * 60_000;
-const ZONE_MAX_MS = 15 * 3_600_000;
+const ZONE_MAX_MS = 15 * HOUR_MS;
 /** Tolerance for the clock offset, ms. Printed times are in whole seconds, and the answer takes time to arrive. */
 const SLACK_MS = 2_000;
 /**

@@ -1,3 +1,4 @@
+import { HOUR_MS } from '@vivarium/timeline';
 import { FollowedFile, type FollowedFileOptions } from '../../storage/files/followed-file.ts';
 import { FollowedPipe } from '../../storage/files/followed-pipe.ts';
 import { LogReader } from './log-reader.ts';
@@ -6,7 +7,7 @@ import type { LogReport } from './member-log.ts';
 /** How much of an existing log is read. Apache's start takes about 20 kB, and an entry with a stack trace 1 kB. */
 const TAIL_BYTES = 2 * 1_048_576;
 /** Time zones differ by at most this. A log that ends earlier is old in any zone. */
-const LAG_MAX_MS = 26 * 3_600_000;
+const LAG_MAX_MS = 26 * HOUR_MS;
 /** A log that does not grow covers the present if it ends within this time of it. */
 const CURRENT_MS = 300_000;
 
