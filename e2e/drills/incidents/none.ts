@@ -42,10 +42,7 @@ function demo(name: string, size: 'small' | 'large'): Drill {
       const api = await DashboardClient.enter(vivarium);
       const ownFindings = async (): Promise<string[]> => {
         const { findings } = await api.get<HealthView>('/api/health');
-        // The demo has no logins, so the advice about its open ACLs is right.
-        return findings
-          .filter(({ rule }) => rule !== 'open-acls')
-          .map(({ level, rule, text }) => `dashboard: ${level} ${rule}: ${text.en}`);
+        return findings.map(({ level, rule, text }) => `dashboard: ${level} ${rule}: ${text.en}`);
       };
       return { subjects: [], connection: ['--connect', vivarium.members.join(',')], ownFindings };
     },

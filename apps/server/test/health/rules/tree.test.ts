@@ -26,7 +26,7 @@ const family = (parent: string, size: number, child: Nodes[string] = {}): Nodes 
   Object.fromEntries(Array.from({ length: size }, (_, at) => [`${parent}/${at}`, child]));
 
 /** Runs a rule on a tree with these znodes and their ancestors. Later changes of a znode's fields are seen. */
-async function benchOf(rule: Rule, nodes: Nodes) {
+async function benchOf(rule: Rule, nodes: Nodes, actors: readonly { state: string }[] = []) {
   const children = new Map<string, Set<string>>();
   for (let path of Object.keys(nodes))
     for (; path !== '/'; path = parentOf(path))
@@ -56,6 +56,7 @@ async function benchOf(rule: Rule, nodes: Nodes) {
     }),
     source: { transactions: { replica: () => null, maxBufferBytes: null } },
     applications: { declared: [] },
+    demo: { view: () => ({ actors }) },
   });
   const after = async (seconds: number) => {
     nowMs = NOW_MS + 1_000 * seconds;
@@ -206,4 +207,12 @@ it('reports open ACLs once for each subtree, and offers no command for a path th
   const { bench, after } = await benchOf(openAcls, nodes);
   expect(await after(0)).toEqual(['advice open-acls /a', 'advice open-acls /closed/x y']);
   expect(bench.findings.map(({ copy }) => copy)).toEqual(['getAcl /a', null]);
+});
+
+it('reports open ACLs only after the last part of the demo is switched off', async () => {
+  const actors = [{ state: 'off' }, { state: 'on' }];
+  const { after } = await benchOf(openAcls, { '/a': { isOpen: true } }, actors);
+  expect(await after(0)).toEqual([]);
+  actors[1]!.state = 'off';
+  expect(await after(2)).toEqual(['advice open-acls /a']);
 });

@@ -2,6 +2,7 @@ import { isWithin, Perms, parentOf } from '@vivarium/jute';
 import { CANARY_PATH } from '@vivarium/observe';
 import { defineRule, type FindingDraft } from '../../engine/rule.ts';
 import { aboutZnode } from '../../engine/subjects.ts';
+import { isDemoOn } from '../../facts/demo.ts';
 import { treeWalk, type WalkedNode } from '../../facts/tree-walk.ts';
 import { shellLine } from '../shell-line.ts';
 import { say } from './say.ts';
@@ -14,9 +15,11 @@ export const openAcls = defineRule({
   id: 'open-acls',
   level: 'advice',
   title: say((t) => t.openAcls.title),
-  when: '`world:anyone` has more than the right to read; one finding for each of the five largest such subtrees',
-  needs: { treeWalk },
-  check({ treeWalk: { nodes } }) {
+  when: '`world:anyone` has more than the right to read, unless the demo runs; one finding for each of the five largest such subtrees',
+  needs: { treeWalk, isDemoOn },
+  check({ treeWalk: { nodes }, isDemoOn }) {
+    // The demo's clients do not log in, so following the advice would stop them.
+    if (isDemoOn) return { isUnused: true };
     const found = foundByWalk.get(nodes) ?? findOpen(nodes);
     foundByWalk.set(nodes, found);
     return { found, summary: say((t) => t.checked(nodes.length)) };
