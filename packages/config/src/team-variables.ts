@@ -9,11 +9,13 @@ export type TeamSource = string | { readonly env: Environment };
 const OF_TEAM = /^VIVARIUM_(?:SERVER|LOGIN|ENSEMBLES?|ACCESS|ALERTS|ADMIN)(?:_|$)/;
 /** Kubernetes sets these for each service, which may well be called `vivarium-server`. */
 const SERVICE_LINK = /_SERVICE_(?:HOST|PORT)|_PORT_\d+_(?:TCP|UDP)|_PORT=(?:tcp|udp):/;
+const OF_BELOW = /_BELOW(?:_\d+)?$/;
 const ADMIN_USER = 'VIVARIUM_ADMIN_USER';
 const ADMIN_FILE = 'VIVARIUM_ADMIN_PASSWORD_FILE';
 
+/** Whether a variable sets a key. A similar name does not count, because it may hold a secret of a vivarium.yaml. */
 export function hasTeamVariables(env: Environment): boolean {
-  return variablesIn(env).length > 0;
+  return variablesIn(env).some(([name]) => name === ADMIN_FILE || keyOf(name, TEAM_SCHEMA) !== null);
 }
 
 /** Returns the first account that the variables declare, if any. @throws ConfigError */
@@ -32,6 +34,7 @@ export function adminOf(env: Environment): { readonly name: string; readonly pas
 export async function yamlOfVariables(env: Environment): Promise<string> {
   const { Document, isSeq } = await import('yaml');
   const document = new Document({ version: 1 });
+  const variables = new Map(variablesIn(env));
   const lengthAt = (path: KeyPath): number => {
     const list = document.getIn(path);
     return isSeq(list) ? list.items.length : 0;
@@ -40,7 +43,7 @@ export async function yamlOfVariables(env: Environment): Promise<string> {
     for (const [depth, key] of path.entries()) {
       const above = path.slice(0, depth);
       const other = variableOf(above.join('.'));
-      if (depth > 0 && env[other])
+      if (depth > 0 && variables.get(other))
         throw new ConfigError(`${variable}: remove ${other}, which sets the same key`);
       if (typeof key === 'number' && key > lengthAt(above))
         throw new ConfigError(
@@ -51,7 +54,7 @@ export async function yamlOfVariables(env: Environment): Promise<string> {
     node.comment = ` ${variable}`;
     document.setIn(path, node);
   };
-  for (const [variable, value] of variablesIn(env)) {
+  for (const [variable, value] of variables) {
     if (variable === ADMIN_USER || variable === ADMIN_FILE) continue;
     const key = keyOf(variable, TEAM_SCHEMA);
     if (key === null) throw unknownVariable(variable);
@@ -69,14 +72,14 @@ export async function yamlOfVariables(env: Environment): Promise<string> {
 function variablesIn(env: Environment): (readonly [variable: string, value: string])[] {
   // A variable that a key `env` names holds a secret, whatever it is called.
   const secrets = Object.keys(env).flatMap((name) =>
-    OF_TEAM.test(name) && name.endsWith('_ENV') ? env[name] : [],
+    OF_TEAM.test(name) && name.endsWith('_ENV') ? env[name]?.trim() : [],
   );
   return (
     Object.entries(env)
       .map(([name, value = '']) => [name, value.trim()] as const)
       .filter(([name, value]) => OF_TEAM.test(name) && !SERVICE_LINK.test(`${name}=${value.slice(0, 4)}`))
-      // An empty `below` stays, because it allows no writes while a missing one allows all.
-      .filter(([name, value]) => (value !== '' || name.endsWith('_BELOW')) && !secrets.includes(name))
+      // An empty `below`, or an empty item of it, stays: a rule without `below` allows all writes.
+      .filter(([name, value]) => (value !== '' || OF_BELOW.test(name)) && !secrets.includes(name))
       .sort(([one], [other]) => one.localeCompare(other, 'en', { numeric: true }))
   );
 }

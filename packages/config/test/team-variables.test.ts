@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { type DeclaredTeam, hasTeamVariables, loadTeam } from '../src/index.ts';
+import { type DeclaredTeam, hasTeamVariables, loadTeam, yamlOfVariables } from '../src/index.ts';
 
 const SMALLEST = {
   ENSEMBLES_0_NAME: 'prod',
@@ -70,6 +70,10 @@ it.each<[Record<string, string>, string]>([
   [{ ENSEMBLES_1_NAME: 'b' }, 'VIVARIUM_ENSEMBLES_1: connect is missing'],
   [{ ENSEMBLES_0_TLS: 'false', ENSEMBLES_0_TLS_CA: 'ca' }, 'remove VIVARIUM_ENSEMBLES_0_TLS,'],
   [{ ENSEMBLES_0_TLS_CHECK_NAME: 'x' }, 'VIVARIUM_ENSEMBLES_0_TLS_CHECK_NAME: must be true or false'],
+  [
+    { ACCESS_0_ROLE: 'editor', ACCESS_0_TO: 'local:a', ACCESS_0_ON: '*', ACCESS_0_BELOW_0: '' },
+    'is not a path',
+  ],
   [{ SERVER_LISTEN: '0.0.0.0:8080' }, 'VIVARIUM_SERVER_LISTEN: other machines can reach'],
   [
     { SERVER_LISTEN: '0.0.0.0:8080', SERVER_TRUSTED_PROXIES: '::1' },
@@ -85,4 +89,19 @@ it('ignores the variables that Kubernetes sets for a service', () => {
     VIVARIUM_SERVER_SERVICE_PORT_HTTP: '80',
   };
   expect(hasTeamVariables(env)).toBe(false);
+});
+
+it('reads a secret from the variable that is named after its key, and does not print it', async () => {
+  const name = 'VIVARIUM_ALERTS_TO_0_WEBHOOK';
+  const url = 'https://hooks.example.com/token';
+  const { alerts } = await load({ ALERTS_TO_0_WEBHOOK_ENV: `${name}\n`, ALERTS_TO_0_WEBHOOK: url });
+  expect(alerts?.to[0]?.url).toEqual({ env: name });
+  expect(await yamlOfVariables({ [`${name}_ENV`]: name, [name]: url })).not.toContain(url);
+});
+
+it('does not take the secrets of a vivarium.yaml for a configuration in variables', () => {
+  const secrets = { VIVARIUM_LOGIN_OIDC_CLIENT_SECRET: 'x', VIVARIUM_ALERTS_SLACK: 'x' };
+  expect(hasTeamVariables(secrets)).toBe(false);
+  expect(hasTeamVariables({ ...secrets, VIVARIUM_SERVER_DATA_DIR: '/data' })).toBe(true);
+  expect(hasTeamVariables({ ...secrets, VIVARIUM_ADMIN_PASSWORD_FILE: 'admin' })).toBe(true);
 });
