@@ -69,7 +69,7 @@ spec:
             readOnlyRootFilesystem: true
             allowPrivilegeEscalation: false
             capabilities: { drop: [ALL] }
-          {{- $secrets := append .Values.secrets .Values.admin.passwordSecret | compact | uniq }}
+          {{- $secrets := append (.Values.secrets | default list) .Values.admin.passwordSecret | compact | uniq }}
           volumeMounts:
             - { name: data, mountPath: /data }
             - { name: tmp, mountPath: /tmp }

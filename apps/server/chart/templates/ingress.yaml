@@ -1,5 +1,6 @@
 {{- if .Values.ingress.enabled }}
 {{- $url := urlParse .Values.publicUrl }}
+{{- $host := lower $url.hostname | quote }}
 apiVersion: networking.k8s.io/v1
 kind: Ingress
 metadata:
@@ -12,10 +13,10 @@ spec:
   {{- end }}
   {{- with .Values.ingress.tlsSecret }}
   tls:
-    - { hosts: [{{ quote $url.hostname }}], secretName: {{ quote . }} }
+    - { hosts: [{{ $host }}], secretName: {{ quote . }} }
   {{- end }}
   rules:
-    - host: {{ quote $url.hostname }}
+    - host: {{ $host }}
       http:
         paths:
           - path: {{ trimSuffix "/" $url.path | default "/" | quote }}

@@ -32,6 +32,14 @@ export const chartSuite: Suite = {
     const url = `https://${HOST}:${port}/zk/`;
     const rendered = await render({ publicUrl: url });
     await report.check('the rendered resources fit their schemas', () => checkManifests(rendered));
+    await report.check('Helm refuses a name that YAML reads as a number', async () => {
+      const admin = { user: 12_345_678, passwordSecret: 'admin' };
+      await expect(render({ publicUrl: url, admin })).rejects.toThrow(/admin.user/);
+    });
+    await report.check('the ingress has its host in lower case, and `secrets` may be null', async () => {
+      const other = await render({ publicUrl: url.replace(HOST, HOST.toUpperCase()), secrets: null });
+      expect(other).toContain(`host: "${HOST}"`);
+    });
     await installApacheVersion('3.9.6');
     const set = await StatefulSet.start('apache-3.9.6', []);
     const [ingress, certificates] = [await set.addClient(), await makeCertificates()];
