@@ -60,11 +60,12 @@ export class TreeStore {
   /** The past point in time that is shown; null for the live tree. */
   #at: string | null;
   /** The later point in time that the past tree is compared with; null for the present. */
-  #later: string | null = null;
+  #later: string | null;
 
-  constructor(queries: QueryClient, at: string | null = null) {
+  constructor(queries: QueryClient, at: string | null = null, later: string | null = null) {
     this.#queries = queries;
     this.#at = at;
+    this.#later = later;
   }
 
   /** Shows the tree as it was at `at`, compared with its state at `later`. Expanded nodes stay expanded. */

@@ -21,7 +21,8 @@ export function useDrawnTree(
   const queries = useQueryClient();
   const { session } = useTree();
   const at = usePastMoment()?.at ?? null;
-  const store = useMemo(() => new TreeStore(queries, at), [queries, at]);
+  // Compare a past tree with itself: a comparison with the present also lists the znodes that were created since.
+  const store = useMemo(() => new TreeStore(queries, at, at), [queries, at]);
   const tree = useMemo(() => new DrawnTree(store), [store]);
   const [lit, setLit] = useState<readonly string[]>([]);
   const light = useEffectEvent((written: Iterable<string>) => {
