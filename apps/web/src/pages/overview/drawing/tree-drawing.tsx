@@ -167,7 +167,7 @@ function actionOfKey(
     ArrowLeft: isExpanded ? 'press' : parent === null ? at : placed.indexOf(parent),
     Home: 0,
     End: placed.length - 1,
-    Enter: 'visit',
+    Enter: branch.kind === 'failed' ? 'press' : 'visit',
     ' ': 'press',
   };
   return actions[event.key] ?? null;
