@@ -13,7 +13,7 @@ import { Pane } from '../../shared/ui/pane.tsx';
 import { here } from '../../shared/wire/address.ts';
 import { DeletedBelow } from './deleted-below.tsx';
 import css from './details.module.css';
-import { clientName, entryLine, type Single, type Speech, writeLine } from './entry-line.ts';
+import { bareWriteLine, clientName, entryLine, type Single } from './entry-line.ts';
 import { EntryText } from './entry-text.tsx';
 import { treeBefore } from './tree-before.ts';
 import { timeOf } from './use-activity.ts';
@@ -35,17 +35,15 @@ export interface DetailsPaneProps {
 
 /** Details of the selected activity entry: who caused it and what changed. */
 export function DetailsPane({ entry, serious, onClose, onFilter }: DetailsPaneProps) {
-  const speech = useSpeech();
-  const { at } = speech;
+  const { at } = useSpeech();
   if (entry === undefined || entry.kind === 'fold' || entry.kind === 'unseen')
     return (
       <Pane title={at('details')}>
         <p className="note">{at('choose')}</p>
-        {serious === undefined ? null : <Summary entry={serious} speech={speech} />}
+        {serious === undefined ? null : <Summary entry={serious} />}
       </Pane>
     );
   const isWrite = entry.kind === 'write';
-  const line = entryLine(entry, speech);
   const caption = at(isWrite ? 'details.txn' : 'details.event');
   return (
     <Details
@@ -53,39 +51,41 @@ export function DetailsPane({ entry, serious, onClose, onFilter }: DetailsPanePr
       label={caption}
       {...{ caption, onClose }}
       end={isWrite ? <span className="mono soft">{entry.write.zxid}</span> : null}
-      foot={<Acts entry={entry} speech={speech} onFilter={onFilter} />}
+      foot={<Acts entry={entry} onFilter={onFilter} />}
     >
       <div className={css.body}>
-        <p className={css.what}>
-          <EntryText line={line} />
-        </p>
-        {line.detail === '' ? null : <p className={css.aside}>{line.detail}</p>}
-        {isWrite ? (
-          <WriteFacts write={entry.write} speech={speech} />
-        ) : (
-          <EventFacts entry={entry} speech={speech} />
-        )}
+        <Headline entry={entry} />
+        {isWrite ? <WriteFacts write={entry.write} /> : <EventFacts entry={entry} />}
         {isWrite && entry.write.path !== null ? <ValueChange write={entry.write} /> : null}
         {isWrite && entry.write.op === 'delete' && entry.write.removed > 0 ? (
           <DeletedBelow write={entry.write} />
         ) : null}
-        {isWrite ? <JustBefore write={entry.write} speech={speech} /> : null}
+        {isWrite ? <JustBefore write={entry.write} /> : null}
       </div>
     </Details>
   );
 }
 
-/** Summary of the most serious entry. It has no controls, because a live update may replace the entry. */
-function Summary({ entry, speech }: { readonly entry: Single; readonly speech: Speech }) {
-  const { at } = speech;
-  const line = entryLine(entry, speech);
+function Headline({ entry }: { readonly entry: Single }) {
+  const line = entryLine(entry, useSpeech());
   return (
-    <div className={`${css.body} ${css.summary}`}>
-      <h3>{at('serious')}</h3>
+    <>
       <p className={css.what}>
         <EntryText line={line} />
       </p>
       {line.detail === '' ? null : <p className={css.aside}>{line.detail}</p>}
+    </>
+  );
+}
+
+/** Summary of the most serious entry. It has no controls, because a live update may replace the entry. */
+function Summary({ entry }: { readonly entry: Single }) {
+  const speech = useSpeech();
+  const { at } = speech;
+  return (
+    <div className={`${css.body} ${css.summary}`}>
+      <h3>{at('serious')}</h3>
+      <Headline entry={entry} />
       <Facts>
         <Fact name={at('when')}>{formatStamp(timeOf(entry))}</Fact>
         {entry.kind === 'write' ? (
@@ -99,16 +99,11 @@ function Summary({ entry, speech }: { readonly entry: Single; readonly speech: S
   );
 }
 
-function WriteFacts({ write, speech }: { readonly write: ActivityWrite; readonly speech: Speech }) {
+function WriteFacts({ write }: { readonly write: ActivityWrite }) {
+  const speech = useSpeech();
   const { at } = speech;
   const { client, who, job, path, atMs } = write;
   const when = <Fact name={at('when')}>{formatStamp(atMs)}</Fact>;
-  const where =
-    path === null ? null : (
-      <Fact name={at('path')}>
-        <PathLink path={path} />
-      </Fact>
-    );
   if (!sourceHas('sessions'))
     return (
       <Facts>
@@ -116,7 +111,7 @@ function WriteFacts({ write, speech }: { readonly write: ActivityWrite; readonly
         <Fact name={at('session')}>
           <span className="mono">{client.session}</span>
         </Fact>
-        {where}
+        <PathFact path={path} />
       </Facts>
     );
   const isNamed = client.role !== null || client.own;
@@ -133,20 +128,14 @@ function WriteFacts({ write, speech }: { readonly write: ActivityWrite; readonly
         </Link>
       </Fact>
       <Fact name={at('person')}>{who ?? at('notSent')}</Fact>
-      {job === null ? null : <JobFact job={job} at={at} />}
-      {where}
+      {job === null ? null : <JobFact job={job} />}
+      <PathFact path={path} />
     </Facts>
   );
 }
 
-function EventFacts({
-  entry,
-  speech,
-}: {
-  readonly entry: Extract<ActivityEntry, { kind: 'event' | 'alert' | 'application' }>;
-  readonly speech: Speech;
-}) {
-  const { at } = speech;
+function EventFacts({ entry }: { readonly entry: Exclude<Single, { kind: 'write' }> }) {
+  const { at } = useSpeech();
   const { atMs } = entry;
   const { who, job } = entry.kind === 'event' ? entry : NOBODY;
   const path = entry.kind === 'event' && 'path' in entry.facts ? entry.facts.path : null;
@@ -159,19 +148,24 @@ function EventFacts({
         </Fact>
       ) : null}
       {who === null ? null : <Fact name={at('person')}>{who}</Fact>}
-      {job === null ? null : <JobFact job={job} at={at} />}
-      {path === null ? null : (
-        <Fact name={at('path')}>
-          <PathLink path={path} />
-        </Fact>
-      )}
+      {job === null ? null : <JobFact job={job} />}
+      <PathFact path={path} />
     </Facts>
   );
 }
 
-function JobFact({ job, at }: { readonly job: string; readonly at: Speech['at'] }) {
+function PathFact({ path }: { readonly path: string | null }) {
+  const { at } = useSpeech();
+  return path === null ? null : (
+    <Fact name={at('path')}>
+      <PathLink path={path} />
+    </Fact>
+  );
+}
+
+function JobFact({ job }: { readonly job: string }) {
   return (
-    <Fact name={at('job')}>
+    <Fact name={useSpeech().at('job')}>
       <Link to="/c/$conn/jobs/$id" params={{ conn: here, id: job }} className="mono">
         {job}
       </Link>
@@ -180,7 +174,8 @@ function JobFact({ job, at }: { readonly job: string; readonly at: Speech['at'] 
 }
 
 /** Lists the writes that the same session made shortly before `write`. */
-function JustBefore({ write, speech }: { readonly write: ActivityWrite; readonly speech: Speech }) {
+function JustBefore({ write }: { readonly write: ActivityWrite }) {
+  const speech = useSpeech();
   const { at } = speech;
   const { atMs } = write;
   const { data } = useQuery(writesBeforeQuery(write));
@@ -193,33 +188,21 @@ function JustBefore({ write, speech }: { readonly write: ActivityWrite; readonly
     <>
       <h3>{at('justBefore')}</h3>
       <ul className={css.before}>
-        {near.slice(-BEFORE_MAX).map((each) => {
-          const line = writeLine(
-            { kind: 'write', write: each, reason: 'filter', more: 0, lastAtMs: 0 },
-            speech,
-          );
-          return (
-            <li key={each.position}>
-              <time className="mono">{formatTime(each.atMs)}</time>
-              <span>
-                <EntryText line={line} />
-              </span>
-            </li>
-          );
-        })}
+        {near.slice(-BEFORE_MAX).map((each) => (
+          <li key={each.position}>
+            <time className="mono">{formatTime(each.atMs)}</time>
+            <span>
+              <EntryText line={bareWriteLine(each, speech)} />
+            </span>
+          </li>
+        ))}
       </ul>
     </>
   );
 }
 
-interface ActsProps {
-  readonly entry: Single;
-  readonly speech: Speech;
-  readonly onFilter: DetailsPaneProps['onFilter'];
-}
-
-function Acts({ entry, speech, onFilter }: ActsProps) {
-  const { at } = speech;
+function Acts({ entry, onFilter }: Pick<DetailsPaneProps, 'onFilter'> & { readonly entry: Single }) {
+  const { at } = useSpeech();
   const tree = treeBefore(entry);
   const failover =
     entry.kind === 'event' ? entry.failover : entry.kind === 'application' ? entry.zookeeper.failover : null;

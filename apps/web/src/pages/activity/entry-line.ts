@@ -83,6 +83,10 @@ export function writeLine(entry: WriteEntry, speech: Speech): EntryLine {
   };
 }
 
+/** Returns the line of a write that has no entry of its own. */
+export const bareWriteLine = (write: ActivityWrite, speech: Speech): EntryLine =>
+  writeLine({ kind: 'write', write, reason: 'filter', more: 0, lastAtMs: write.atMs }, speech);
+
 function writeText({ op, removed, unasked }: ActivityWrite, at: ActivityTranslate): string {
   if (op === 'delete' && removed > 0) return at('op.deleteTree', { n: removed });
   return op === 'closeSession' && unasked ? at('op.expired') : at(`op.${op}`);
@@ -116,31 +120,23 @@ function withShortNames(line: EntryLine, { shorten }: Speech): EntryLine {
 }
 
 function applicationLine({ name, text, zookeeper }: ApplicationEntry, { at, language }: Speech): EntryLine {
-  return {
-    text: at('application.change', { name: visible(name[language]), text: visible(text[language]) }),
-    name: '',
-    look: 'plain',
-    detail: zookeeper.text[language],
-    doer: visible(name[language]),
-    from: at('application.from'),
-  };
+  const doer = visible(name[language]);
+  const change = at('application.change', { name: doer, text: visible(text[language]) });
+  return plainLine(change, zookeeper.text[language], doer, at('application.from'));
 }
 
 function alertLine({ alert }: AlertEntry, { at, alerts }: Speech): EntryLine {
-  const text = alertSentence(alert, alerts);
-  return {
-    text,
-    name: '',
-    look: 'plain',
-    detail: alert.endedMs === null ? '' : at('alert.began', { time: formatTime(alert.sinceMs) }),
-    doer: alert.about ?? at('ensemble'),
-    from: at('alert'),
-  };
+  const detail = alert.endedMs === null ? '' : at('alert.began', { time: formatTime(alert.sinceMs) });
+  return plainLine(alertSentence(alert, alerts), detail, alert.about ?? at('ensemble'), at('alert'));
 }
 
 export function eventLine({ facts, who, job, writes }: EventEntry, speech: Speech): EntryLine {
   const { at, t, actions, explain } = speech;
   const done = { doer: who ?? at('vivarium'), from: at('inVivarium') };
+  const memberLine = (text: string, name: string, detail: string): EntryLine => ({
+    ...plainLine(text, detail, name, at('member')),
+    name,
+  });
   switch (facts.what) {
     case 'elected': {
       const { name, from, epoch, gapMs } = facts;
@@ -151,15 +147,7 @@ export function eventLine({ facts, who, job, writes }: EventEntry, speech: Speec
         ...(gapMs === null ? [] : [at('event.gap', { took: formatTook(gapMs, t) })]),
       ];
       const detail = details.join(' · ');
-      if (name === '')
-        return {
-          text: at('event.elected.unseen'),
-          name,
-          look: 'plain',
-          detail,
-          doer: at('ensemble'),
-          from: '',
-        };
+      if (name === '') return plainLine(at('event.elected.unseen'), detail, at('ensemble'));
       const text = isReplaced ? at('event.replaced', { from }) : at('event.elected');
       return { text, name, look: 'leader', detail, doer: name, from: at('member') };
     }
@@ -167,28 +155,27 @@ export function eventLine({ facts, who, job, writes }: EventEntry, speech: Speec
       const { name, awayMs } = facts;
       const back = awayMs === undefined ? [] : [at('event.backAfter', { took: formatTook(awayMs, t) })];
       const key = facts.isUnobserved ? 'event.memberUnreachable' : 'event.memberDown';
-      return memberLine(key, name, [explain(facts), ...back].join(' · '), at);
+      return memberLine(at(key), name, [explain(facts), ...back].join(' · '));
     }
     case 'memberBack':
       return memberLine(
-        'event.memberBack',
+        at('event.memberBack'),
         facts.name,
         at('event.away', { took: formatTook(facts.awayMs, t) }),
-        at,
       );
     case 'suspended': {
       const text = t('cause.suspended', { took: formatTook(facts.forMs, t) });
       const detail = t(facts.hasSlept ? 'suspended.slept' : 'suspended.stopped');
-      return { text, name: '', look: 'plain', detail, doer: at('vivarium'), from: '' };
+      return plainLine(text, detail, at('vivarium'));
     }
     case 'unobserved': {
       const text = t('unobserved.for', { took: formatTook(facts.forMs, t) });
       const detail = t(facts.hadWrites ? 'unobserved.written' : 'unobserved.calm');
-      return { text, name: '', look: 'plain', detail, doer: at('ensemble'), from: '' };
+      return plainLine(text, detail, at('ensemble'));
     }
     case 'treeLost': {
       const detail = `zxid ${facts.expectedZxid} → ${facts.foundZxid}`;
-      return { text: at('event.treeLost'), name: '', look: 'plain', detail, doer: at('ensemble'), from: '' };
+      return plainLine(at('event.treeLost'), detail, at('ensemble'));
     }
     case 'written': {
       const text = actionSentence(facts, actions, job !== null);
@@ -200,24 +187,13 @@ export function eventLine({ facts, who, job, writes }: EventEntry, speech: Speec
       return { text, name: visible(facts.about), look: 'plain', detail: '', ...done };
     }
     default:
-      return {
-        text: at('event.quorumLost'),
-        name: '',
-        look: 'plain',
-        detail: '',
-        doer: at('ensemble'),
-        from: '',
-      };
+      return plainLine(at('event.quorumLost'), '', at('ensemble'));
   }
 }
 
-function memberLine(
-  key: 'event.memberDown' | 'event.memberUnreachable' | 'event.memberBack',
-  name: string,
-  detail: string,
-  at: ActivityTranslate,
-): EntryLine {
-  return { text: at(key), name, look: 'plain', detail, doer: name, from: at('member') };
+/** Returns a line whose sentence has no name to set apart. */
+function plainLine(text: string, detail: string, doer: string, from = ''): EntryLine {
+  return { text, name: '', look: 'plain', detail, doer, from };
 }
 
 /** Whether a change is bad for its application. A process that leaves may have been stopped on purpose. */

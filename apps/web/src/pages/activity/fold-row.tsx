@@ -8,7 +8,7 @@ import { Button } from '../../shared/ui/button.tsx';
 import { useTableTexts } from '../../shared/ui/table/en.ts';
 import { Table } from '../../shared/ui/table/table.tsx';
 import css from './activity.module.css';
-import { clientName, writeLine } from './entry-line.ts';
+import { bareWriteLine, clientName } from './entry-line.ts';
 import { EntryText } from './entry-text.tsx';
 import { useSpeech } from './use-speech.ts';
 import { useUnfolding } from './use-unfolding.tsx';
@@ -101,10 +101,7 @@ function Writes(props: Rows & Pick<FoldGroup, 'op'> & { readonly path: string })
   const { data, error, hasNextPage, isFetching, fetchNextPage } = useInfiniteQuery(writesQuery(query));
   const lines = data?.pages
     .flatMap((page) => page.writes)
-    .map((write) => ({
-      time: formatTime(write.atMs),
-      ...writeLine({ kind: 'write', write, reason: 'filter', more: 0, lastAtMs: write.atMs }, speech),
-    }));
+    .map((write) => ({ time: formatTime(write.atMs), ...bareWriteLine(write, speech) }));
   return (
     <Table
       label={query.path}

@@ -12,18 +12,15 @@ import { useSpeech } from './use-speech.ts';
 /** Maximum number of entries that the heading mentions. */
 const SAID_MAX = 2;
 
-/** Page heading that summarises the most serious entries in one sentence. */
-export function Heading({
-  page,
-  isLive,
-  isFiltered,
-  kind,
-}: {
+interface HeadingProps {
   readonly page: ActivityPage | undefined;
   readonly isLive: boolean;
   readonly isFiltered: boolean;
   readonly kind?: ActivityKind | undefined;
-}) {
+}
+
+/** Page heading that summarises the most serious entries in one sentence. */
+export function Heading({ page, isLive, isFiltered, kind }: HeadingProps) {
   const speech = useSpeech();
   const isLost = useLive(isQuorumLost);
   const verdict = useLive(({ ensemble }) => ensemble?.standing.verdict.kind);
@@ -65,18 +62,17 @@ export function Heading({
 /** Returns the heading for a page without a serious entry. It says only what was recorded, not what happened. */
 function quietText(
   { fromMs, toMs, watchedFromMs = 0, writesBy, counts }: ActivityPage,
-  shown: { readonly isLive: boolean; readonly isFiltered: boolean; readonly kind: ActivityKind | undefined },
+  shown: Omit<HeadingProps, 'page'>,
   { at }: Speech,
 ): string {
   if (shown.kind === 'applications') return at('found.changes', { n: counts.applications });
   if (shown.isFiltered) return writesBy === 'tap' ? at('found', { n: counts.writes }) : at('found.counted');
   if (shown.kind !== undefined) return at('found.kind');
   if (counts.alerts > 0) return at('alerts', { n: counts.alerts });
-  const time = (ms: number): string => formatTime(ms);
   const quiet = !shown.isLive
-    ? at('quiet', { from: time(fromMs), to: time(toMs) })
+    ? at('quiet', { from: formatTime(fromMs), to: formatTime(toMs) })
     : watchedFromMs > fromMs
-      ? at('quiet.since', { from: time(watchedFromMs) })
+      ? at('quiet.since', { from: formatTime(watchedFromMs) })
       : at('quiet.live');
   return counts.writes > 0 ? at('quiet.writes', { quiet }) : quiet;
 }

@@ -64,7 +64,7 @@ export function AuditAnswers({ records, onActor, onChoose }: AuditAnswersProps) 
               head: at('outcome'),
               cell: (record) => (
                 <>
-                  <Outcome record={record} at={at} />
+                  <Outcome record={record} />
                   <div className="label">{formatStamp(Date.parse(record.at))}</div>
                 </>
               ),

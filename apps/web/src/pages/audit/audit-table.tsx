@@ -5,7 +5,7 @@ import { useMemberName } from '../../shared/stores/member-names.ts';
 import { Name } from '../../shared/ui/name.tsx';
 import { Table, type TableProps } from '../../shared/ui/table/table.tsx';
 import css from './audit.module.css';
-import { type AuditTranslate, useAuditTexts } from './en.ts';
+import { useAuditTexts } from './en.ts';
 
 /** Lists audit records, the latest first. They cannot be sorted, because only the latest are loaded. */
 export function AuditTable(props: Omit<TableProps<AuditRecord>, 'label' | 'columns'>) {
@@ -30,20 +30,15 @@ export function AuditTable(props: Omit<TableProps<AuditRecord>, 'label' | 'colum
           cell: ({ path, members: ids }) => (path === null ? ids.map(nameOf).join(', ') : <Name of={path} />),
         },
         { head: at('actor'), cell: ({ who }) => who },
-        { head: at('outcome'), cell: (record) => <Outcome record={record} at={at} /> },
+        { head: at('outcome'), cell: (record) => <Outcome record={record} /> },
       ]}
     />
   );
 }
 
 /** Outcome of an operation; unknown if its end was not recorded. */
-export function Outcome({
-  record: { outcome, isRunning },
-  at,
-}: {
-  readonly record: Pick<AuditRecord, 'outcome' | 'isRunning'>;
-  readonly at: AuditTranslate;
-}) {
+export function Outcome({ record: { outcome, isRunning } }: { readonly record: AuditRecord }) {
+  const at = useAuditTexts();
   if (isRunning) return at('outcome.running');
   if (outcome === 'ok') return <span className={css.ok}>{at('outcome.ok')}</span>;
   if (outcome === 'cancelled' || outcome === 'failed' || outcome === 'interrupted')

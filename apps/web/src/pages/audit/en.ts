@@ -1,6 +1,6 @@
 import type { Catalogue } from '../../shared/i18n/message.ts';
 import { many } from '../../shared/i18n/plural.ts';
-import { createTexts, type TranslateArea } from '../../shared/i18n/texts.ts';
+import { createTexts } from '../../shared/i18n/texts.ts';
 
 export const en = {
   title: 'Audit',
@@ -75,4 +75,3 @@ export const en = {
 } satisfies Catalogue;
 
 export const useAuditTexts = createTexts(en, async () => (await import('./zh.ts')).zh);
-export type AuditTranslate = TranslateArea<typeof en>;

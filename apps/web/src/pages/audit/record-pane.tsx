@@ -2,7 +2,7 @@ import { useQuery } from '@tanstack/react-query';
 import { Link } from '@tanstack/react-router';
 import type { AuditRecord } from '@vivarium/contract';
 import { isReadOnlyJob } from '@vivarium/contract';
-import { useState } from 'react';
+import { type ReactNode, useState } from 'react';
 import { auditedDataQuery } from '../../shared/api/history.ts';
 import { formatStamp } from '../../shared/i18n/format.ts';
 import { UndoDialog } from '../../shared/jobs/undo-dialog.tsx';
@@ -11,6 +11,7 @@ import { useMemberName } from '../../shared/stores/member-names.ts';
 import { useWriteBlock } from '../../shared/stores/write-block.ts';
 import { Button } from '../../shared/ui/button.tsx';
 import { Diff } from '../../shared/ui/diff.tsx';
+import { Fact } from '../../shared/ui/facts.tsx';
 import { Details } from '../../shared/ui/list-page.tsx';
 import { ZnodeLink } from '../../shared/ui/znode-link.tsx';
 import { here } from '../../shared/wire/address.ts';
@@ -57,9 +58,16 @@ export function RecordPane({ record, onClose }: RecordPaneProps & { readonly onC
 function Facts({ record }: { readonly record: AuditRecord }) {
   const at = useAuditTexts();
   const nameOf = useMemberName();
-  const { path, kind } = record;
+  const { path, kind, job } = record;
   const isPath = path?.startsWith('/') === true && kind !== 'guard';
-  const rows: readonly (readonly [string, string | null])[] = [
+  const where = isPath ? <ZnodeLink path={path}>{visible(path)}</ZnodeLink> : path && visible(path);
+  const jobLink = job && (
+    <Link to="/c/$conn/jobs/$id" params={{ conn: here, id: job }}>
+      {job}
+    </Link>
+  );
+  const rows: readonly (readonly [string, ReactNode])[] = [
+    [at('where'), where],
     [at('when'), formatStamp(Date.parse(record.at))],
     [at('what'), record.op],
     [at('actor'), record.who],
@@ -73,23 +81,13 @@ function Facts({ record }: { readonly record: AuditRecord }) {
     [at('oldHash'), record.oldSha256],
     [at('newHash'), record.newSha256],
     ['SHA-256', record.isMasked ? at('masked') : null],
+    [at('job'), jobLink],
   ];
   return (
     <dl className={css.facts}>
-      <div>
-        <dt>{at('outcome')}</dt>
-        <dd>
-          <Outcome record={record} at={at} />
-        </dd>
-      </div>
-      {path === null ? null : (
-        <div>
-          <dt>{at('where')}</dt>
-          <dd className="mono">
-            {isPath ? <ZnodeLink path={path}>{visible(path)}</ZnodeLink> : visible(path)}
-          </dd>
-        </div>
-      )}
+      <Fact name={at('outcome')}>
+        <Outcome record={record} />
+      </Fact>
       {rows.map(([label, value]) =>
         value === null ? null : (
           <div key={label}>
@@ -97,16 +95,6 @@ function Facts({ record }: { readonly record: AuditRecord }) {
             <dd className="mono">{value}</dd>
           </div>
         ),
-      )}
-      {record.job === null ? null : (
-        <div>
-          <dt>{at('job')}</dt>
-          <dd className="mono">
-            <Link to="/c/$conn/jobs/$id" params={{ conn: here, id: record.job }}>
-              {record.job}
-            </Link>
-          </dd>
-        </div>
       )}
     </dl>
   );

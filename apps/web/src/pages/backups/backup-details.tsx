@@ -30,13 +30,7 @@ export interface BackupProps {
 }
 
 /** The buttons that open, compare and restore a backup. */
-export function BackupActions({
-  backup,
-  onRestore,
-}: {
-  readonly backup: BackupView;
-  readonly onRestore: () => void;
-}) {
+export function BackupActions({ backup, onRestore }: { backup: BackupView; onRestore: () => void }) {
   const t = useBackupTexts();
   if (backup.state === 'damaged') return null;
   const at = backupMoment(backup.id);
@@ -159,33 +153,35 @@ export function Flaws({
   isChangeShown = false,
 }: Pick<BackupProps, 'backup'> & { readonly isChangeShown?: boolean }) {
   const t = useBackupTexts();
-  const local = useLocalText();
   return (
     <>
-      {problem === null ? null : (
-        <Callout
-          tone={state === 'damaged' ? 'failure' : 'caution'}
-          title={t('sentence', { text: local(problem.title) })}
-        >
-          {local(problem.text)}
-        </Callout>
-      )}
-      {transactions?.problem == null ? null : (
-        <Callout tone="caution" title={t('sentence', { text: local(transactions.problem.title) })}>
-          {local(transactions.problem.text)}
-        </Callout>
-      )}
-      {treeChange === undefined || isChangeShown ? null : (
-        <Callout tone="caution" title={t('sentence', { text: local(treeChange.problem.title) })}>
-          {local(treeChange.problem.text)}
-        </Callout>
-      )}
+      <ProblemCallout tone={state === 'damaged' ? 'failure' : 'caution'} problem={problem} />
+      <ProblemCallout tone="caution" problem={transactions?.problem} />
+      {isChangeShown ? null : <ProblemCallout tone="caution" problem={treeChange?.problem} />}
       {isExact || state === 'damaged' ? null : (
         <Callout tone="caution" title={t('fuzzy')}>
           {t('fuzzy.why')}
         </Callout>
       )}
     </>
+  );
+}
+
+interface ProblemCalloutProps {
+  readonly tone: 'caution' | 'failure';
+  readonly problem: BackupView['problem'] | undefined;
+}
+
+/** Shows the title and the text of a problem, if there is one. */
+export function ProblemCallout({ tone, problem }: ProblemCalloutProps) {
+  const t = useBackupTexts();
+  const local = useLocalText();
+  return (
+    problem && (
+      <Callout tone={tone} title={t('sentence', { text: local(problem.title) })}>
+        {local(problem.text)}
+      </Callout>
+    )
   );
 }
 

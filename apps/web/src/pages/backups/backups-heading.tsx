@@ -11,6 +11,7 @@ import { Button } from '../../shared/ui/button.tsx';
 import { Callout } from '../../shared/ui/facts.tsx';
 import { FaultNote } from '../../shared/ui/fault-note.tsx';
 import { ProgressBar } from '../../shared/ui/progress-bar.tsx';
+import { ProblemCallout } from './backup-details.tsx';
 import { changedBackup, headlineOf, openFailure } from './backup-state.ts';
 import css from './backups.module.css';
 import { useBackupTexts } from './en.ts';
@@ -71,11 +72,7 @@ export function Notices({ view }: { readonly view: BackupsView }) {
           {transactions.problem && local(transactions.problem.text)}
         </Callout>
       ) : null}
-      {storeProblem === null ? null : (
-        <Callout tone="failure" title={t('sentence', { text: local(storeProblem.title) })}>
-          {local(storeProblem.text)}
-        </Callout>
-      )}
+      <ProblemCallout tone="failure" problem={storeProblem} />
       {failure === null || failure.problem.text.en === storeProblem?.text.en ? null : (
         <Callout tone="failure" title={t('failedAt', { time: formatStamp(failure.atMs, 'minutes') })}>
           {local(failure.problem.text)}

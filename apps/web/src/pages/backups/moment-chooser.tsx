@@ -3,15 +3,13 @@ import { useNavigate } from '@tanstack/react-router';
 import { History } from 'lucide-react';
 import { useState } from 'react';
 import { momentQuery } from '../../shared/api/past.ts';
-import { formatShortStamp, formatStamp } from '../../shared/i18n/format.ts';
+import { formatInputTime, formatShortStamp } from '../../shared/i18n/format.ts';
 import { Button } from '../../shared/ui/button.tsx';
 import { Dialog, DialogActions, dialogCss } from '../../shared/ui/dialog.tsx';
 import { Field } from '../../shared/ui/field.tsx';
 import { Form } from '../../shared/ui/form.tsx';
 import { here } from '../../shared/wire/address.ts';
 import { useBackupTexts } from './en.ts';
-
-const fieldTime = (ms: number): string => formatStamp(ms).replace(' ', 'T');
 
 /** Offers the moments between the backups, if the tap has recorded any. */
 export function MomentChooser() {
@@ -28,7 +26,7 @@ export function MomentChooser() {
   return (
     <div>
       <span>{t('moment.since', { time: formatShortStamp(fromMs) })}</span>
-      <Button onClick={() => setTime(fieldTime(Date.now()))}>
+      <Button onClick={() => setTime(formatInputTime(Date.now()))}>
         <History size={14} />
         {t('moment.choose')}
       </Button>
@@ -40,7 +38,7 @@ export function MomentChooser() {
               label={t('column.time')}
               type="datetime-local"
               step={1}
-              min={fieldTime(fromMs)}
+              min={formatInputTime(fromMs)}
               value={time}
               onText={setTime}
               required

@@ -55,9 +55,7 @@ function IntoEnsemble({ backup, onClose }: WayProps) {
   const isPath = path.startsWith('/');
   const block = useWriteBlock('edit');
   const at = backupMoment(backup.id);
-  const review = (): void => {
-    void navigate({ ...TREE, search: { at, path, restore: '1' } });
-  };
+  const review = () => void navigate({ ...TREE, search: { at, path, restore: '1' } });
   return (
     <Form className={dialogCss.form} onSubmit={review}>
       <p>{t('subtree.effect')}</p>

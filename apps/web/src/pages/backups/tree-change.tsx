@@ -3,20 +3,18 @@ import type { BackupView } from '@vivarium/contract';
 import { useState } from 'react';
 import { acceptTreeMutation } from '../../shared/api/backups.ts';
 import { useSubmit } from '../../shared/api/use-submit.ts';
-import { useLocalText } from '../../shared/health/finding-parts.tsx';
 import { Button, buttonLook } from '../../shared/ui/button.tsx';
 import { Dialog, DialogActions } from '../../shared/ui/dialog.tsx';
-import { Callout } from '../../shared/ui/facts.tsx';
 import { FaultNote } from '../../shared/ui/fault-note.tsx';
 import { IntentButton } from '../../shared/ui/intent-button.tsx';
 import { here } from '../../shared/wire/address.ts';
+import { ProblemCallout } from './backup-details.tsx';
 import css from './backups.module.css';
 import { useBackupTexts } from './en.ts';
 
 /** Says that the newest backup does not hold the earlier tree, and offers the last good one or to accept the change. */
 export function TreeChangeNotice({ backup: { id, treeChange } }: { readonly backup: BackupView }) {
   const t = useBackupTexts();
-  const local = useLocalText();
   const [isAsking, setAsking] = useState(false);
   const { submit, isPending, fault } = useSubmit(acceptTreeMutation);
   if (treeChange === undefined) return null;
@@ -24,9 +22,7 @@ export function TreeChangeNotice({ backup: { id, treeChange } }: { readonly back
   const close = () => setAsking(false);
   return (
     <div className={css.stack}>
-      <Callout tone="failure" title={t('sentence', { text: local(problem.title) })}>
-        {local(problem.text)}
-      </Callout>
+      <ProblemCallout tone="failure" problem={problem} />
       <div className="row">
         {lastGoodId === null ? null : (
           <Link

@@ -28,9 +28,7 @@ export function ReachPane({ isWide }: { readonly isWide: boolean }) {
   // Not the mutation's `data`, because the last result stays visible during the next test.
   const [result, setResult] = useState<ReachResult | null>(null);
   const { submit, isPending, fault } = useSubmit(reachMutation);
-  const test = (): void => {
-    void submit(hosts.trim(), { onSuccess: setResult, onError: () => setResult(null) });
-  };
+  const test = () => void submit(hosts.trim(), { onSuccess: setResult, onError: () => setResult(null) });
   const copy = (reached: ReachResult) => copyText(ensembleYaml(reached), ct('copiedYaml'));
   return (
     <Pane title={ct('reach')} caption={ct('reachCaption')} className={isWide ? css.wide : undefined}>

@@ -22,10 +22,7 @@ export function EnsemblePage() {
   const navigate = useNavigate({ from: '/c/$conn/ensemble' });
   const selected = search.member === undefined ? null : Number(search.member);
   const go = (next: EnsembleSearch) =>
-    void navigate({
-      search: (now) => ({ ...now, ...next }),
-      replace: true,
-    });
+    void navigate({ search: (now) => ({ ...now, ...next }), replace: true });
   const select = (id: number | null) =>
     id === null ? void navigate({ search: {}, replace: true }) : go({ member: String(id) });
   if (ensemble === null) {

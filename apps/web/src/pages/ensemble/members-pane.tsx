@@ -81,12 +81,9 @@ export function MembersPane({ ensemble, selected, panel, onSelect, onPanel }: Me
   );
 }
 
-interface MemberCardProps {
-  readonly ensemble: EnsembleView;
+interface MemberCardProps extends Pick<MembersPaneProps, 'ensemble' | 'panel' | 'onPanel'> {
   readonly member: MemberView;
   readonly isOpen: boolean;
-  readonly panel: MemberPanelName | null;
-  readonly onPanel: (panel: MemberPanelName) => void;
   readonly onToggle: () => void;
 }
 

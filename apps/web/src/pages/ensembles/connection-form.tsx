@@ -46,13 +46,10 @@ export function ConnectionForm({ saved, servers = '' }: ConnectionFormProps) {
         onSuccess: ({ name }) => name !== null && location.assign(pageAddress(`/c/${name}`)),
       },
     );
-  const onSubmit = (): void => {
-    save([]);
-  };
   const isBusy = isPending || typeof result?.name === 'string';
   return (
     <Pane title={at('how')} className={css.pane}>
-      <Form className={css.form} onSubmit={onSubmit}>
+      <Form className={css.form} onSubmit={() => save([])}>
         <Lines form={form} field="servers" placeholder="zk1.example.com:2181" />
         <div aria-live="polite">
           {read === undefined ? <p className={css.note}>{at('formats')}</p> : <Understood read={read} />}

@@ -1,4 +1,5 @@
 import type { ReadConnectionResult } from '@vivarium/contract';
+import type { ReactNode } from 'react';
 import { useAddTexts } from './add-en.ts';
 import css from './add-page.module.css';
 
@@ -16,30 +17,27 @@ export function Understood({ read }: { readonly read: ReadConnectionResult }) {
     <dl className={css.understood} data-testid="understood">
       <dt className="label">{at('read.servers')}</dt>
       <dd className={connect === null ? undefined : 'mono'}>{connect ?? at('read.noServers')}</dd>
-      {isTls ? <Row label="TLS" value={at('read.tls')} /> : null}
-      {digestUser === null ? null : <Row label={at('read.digest')} value={digestUser} />}
-      {saslUser === null ? null : <Row label={at('read.sasl')} value={saslUser} />}
+      {isTls ? <Row label="TLS">{at('read.tls')}</Row> : null}
+      {digestUser === null ? null : <Row label={at('read.digest')}>{digestUser}</Row>}
+      {saslUser === null ? null : <Row label={at('read.sasl')}>{saslUser}</Row>}
       {skipped.length === 0 ? null : (
-        <>
-          <dt className="label">{at('read.skipped')}</dt>
-          <dd>
-            {skipped.map(({ key, why }) => (
-              <div key={key}>
-                <span className="mono">{key}</span> <span className={css.note}>{at(`why.${why}`)}</span>
-              </div>
-            ))}
-          </dd>
-        </>
+        <Row label={at('read.skipped')}>
+          {skipped.map(({ key, why }) => (
+            <div key={key}>
+              <span className="mono">{key}</span> <span className={css.note}>{at(`why.${why}`)}</span>
+            </div>
+          ))}
+        </Row>
       )}
     </dl>
   );
 }
 
-function Row({ label, value }: { readonly label: string; readonly value: string }) {
+function Row({ label, children }: { readonly label: string; readonly children: ReactNode }) {
   return (
     <>
       <dt className="label">{label}</dt>
-      <dd>{value}</dd>
+      <dd>{children}</dd>
     </>
   );
 }

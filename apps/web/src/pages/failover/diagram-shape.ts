@@ -86,7 +86,6 @@ export function diagramShape(
     [from, to],
     [namePx + 6, Math.max(namePx + 60, width - 36)],
   );
-  const clamp = scale;
   const y = new Map(view.lanes.map((lane, index) => [lane.member, TOP_PX + index * LANE_PX + BAND_PX]));
   const bottom = TOP_PX + view.lanes.length * LANE_PX;
   const lanes = view.lanes.map((lane, at) => ({
@@ -96,8 +95,8 @@ export function diagramShape(
     bands: lane.bands
       .filter((band) => band.fromTMs < to && (band.toTMs ?? to) > from)
       .map((band) => {
-        const x = clamp(band.fromTMs);
-        return { phase: band.phase, x, width: Math.max(1, clamp(band.toTMs ?? to) - x) };
+        const x = scale(band.fromTMs);
+        return { phase: band.phase, x, width: Math.max(1, scale(band.toTMs ?? to) - x) };
       }),
   }));
   const inside = view.marks.filter((mark) => mark.tMs >= from && mark.tMs <= to);
@@ -111,7 +110,7 @@ export function diagramShape(
     const y1 = y.get(mark.from);
     const y2 = y.get(mark.member);
     if (y1 === undefined || y2 === undefined) return [];
-    return [{ mark, x1: clamp(mark.sentTMs ?? mark.tMs), y1, x2: scale(mark.tMs), y2 }];
+    return [{ mark, x1: scale(mark.sentTMs ?? mark.tMs), y1, x2: scale(mark.tMs), y2 }];
   });
   const ticks = scale.ticks(Math.max(2, Math.floor(width / 120))).map((tMs) => ({ x: scale(tMs), tMs }));
   const sessions = sessionsOf(inside, scale, bottom + BAND_PX);
@@ -124,7 +123,7 @@ export function diagramShape(
     marks: thinnedMarks(marks, view),
     votes: thinnedVotes(votes),
     ticks,
-    gap: gapOf(view, clamp),
+    gap: gapOf(view, scale),
     breaks,
     scale,
     sessions,
@@ -241,10 +240,10 @@ export function extentOf(view: FailoverView): readonly [number, number] {
   return [Math.floor(from - air), Math.ceil(to + air)];
 }
 
-function gapOf(view: FailoverView, clamp: (tMs: number) => number): DiagramShape['gap'] {
+function gapOf(view: FailoverView, scale: (tMs: number) => number): DiagramShape['gap'] {
   const { gapSinceMs, gapMs, startedAtMs, state } = view.summary;
   if (gapSinceMs === null || (gapMs === null && state === 'ended')) return null;
   const from = gapSinceMs - startedAtMs;
-  const x = clamp(from);
-  return { x, width: Math.max(1, clamp(gapMs === null ? Number.POSITIVE_INFINITY : from + gapMs) - x) };
+  const x = scale(from);
+  return { x, width: Math.max(1, scale(gapMs === null ? Number.POSITIVE_INFINITY : from + gapMs) - x) };
 }

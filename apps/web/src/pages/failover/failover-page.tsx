@@ -173,12 +173,7 @@ function Playback({ view, ensemble }: { readonly view: FailoverView; readonly en
   const navigate = useNavigate();
   const { id } = view.summary;
   const go = (next: FailoverSearch) =>
-    void navigate({
-      to: '/c/$conn/failover/$id',
-      params: { conn: here, id: String(id) },
-      search: next,
-      replace: true,
-    });
+    void navigate({ ...linkTo(view.summary), search: next, replace: true });
   const others = ensemble.failovers.filter((each) => each.id !== id);
   return <RecordPlayer key={id} view={view} search={search} onGo={go} others={others} />;
 }

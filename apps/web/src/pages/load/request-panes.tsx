@@ -22,6 +22,8 @@ export interface PaneProps extends Selection {
 
 type RowOf<Name extends 'hosts' | 'paths'> = NonNullable<LoadView[Name]>['rows'][number];
 
+const DETAIL = { look: 'mono', className: css.detail, hideBelow: 620 } as const;
+
 /** Returns the members that did not answer a command, and whether that is all of them. */
 function useBlind({ blind: all }: LoadView, word: 'cons' | 'mntr') {
   const members = useLive((now) => now.ensemble?.members);
@@ -62,20 +64,8 @@ export function ClientsPane({ view, period, chosen, onChoose }: PaneProps) {
       onOpen={({ alias }) => onChoose(alias)}
       columns={[
         client,
-        {
-          head: lt('host'),
-          value: ({ address }) => hostOf(address ?? ''),
-          look: 'mono',
-          className: css.detail,
-          hideBelow: 620,
-        },
-        {
-          head: lt('member'),
-          value: ({ member }) => nameOf(member),
-          look: 'mono',
-          className: css.detail,
-          hideBelow: 620,
-        },
+        { ...DETAIL, head: lt('host'), value: ({ address }) => hostOf(address ?? '') },
+        { ...DETAIL, head: lt('member'), value: ({ member }) => nameOf(member) },
         rate.curve(period),
         rate.figure(lt('requests')),
         rate.share(lt('share')),

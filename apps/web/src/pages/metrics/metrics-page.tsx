@@ -1,7 +1,9 @@
+import { useQuery } from '@tanstack/react-query';
 import { useNavigate, useSearch } from '@tanstack/react-router';
 import type { SeriesPage } from '@vivarium/contract';
 import { type ReactNode, useMemo } from 'react';
 import { AlertsPane } from '../../shared/alerts/alerts-pane.tsx';
+import { growthQuery } from '../../shared/api/metrics.ts';
 import { useShortText } from '../../shared/health/finding-parts.tsx';
 import { useFindings } from '../../shared/health/findings.ts';
 import { useChecks } from '../../shared/health/use-checks.ts';
@@ -22,7 +24,7 @@ import { leaderAt, marksOf } from './marks.ts';
 import css from './metrics.module.css';
 import { QuestionPane } from './question-pane.tsx';
 import { momentText } from './time-ticks.ts';
-import { useGrowth, useSeries } from './use-series.ts';
+import { useSeries } from './use-series.ts';
 import { type Go, useTimeHand, zoomOut } from './use-time-hand.ts';
 
 const QUESTIONS: readonly Question[] = ['pace', 'slow', 'growth', 'limits'];
@@ -46,15 +48,13 @@ export function MetricsPage() {
         label={mt('lines')}
         value={search.by ?? 'member'}
         options={(['member', 'ensemble'] as const).map((value) => ({ value, text: mt(`by.${value}`) }))}
-        onChoose={(by) => go({ by: by === 'ensemble' ? by : undefined } as MetricsSearch)}
+        onChoose={(by) => go({ by: by === 'ensemble' ? by : undefined })}
       />
       <Choice<MetricRange>
         label={mt('range')}
         value={search.from === undefined ? (data?.shown ?? null) : null}
         options={(data?.offered ?? ['1h']).map((value) => ({ value, text: mt(`range.${value}`) }))}
-        onChoose={(range) =>
-          go({ range, from: undefined, to: undefined, cursor: undefined } as unknown as MetricsSearch)
-        }
+        onChoose={(range) => go({ range, from: undefined, to: undefined, cursor: undefined })}
       />
     </div>
   );
@@ -92,9 +92,9 @@ function Charts({ page, search, go, tools }: ChartsProps) {
   const isUnobserved = useLive(
     ({ ensemble }) => ensemble !== null && 'isUncertain' in ensemble.standing.verdict,
   );
-  const checks = search.from === undefined && present !== null ? { ...present, isUnobserved } : null;
+  const checks = search.from === undefined ? { ...present, isUnobserved } : null;
   const local = useShortText();
-  const growth = useGrowth();
+  const growth = useQuery(growthQuery).data;
   const { fromMs, stepMs, count, sinceMs } = page;
   const toMs = fromMs + count * stepMs;
   const window = useMemo(() => ({ fromMs, toMs }), [fromMs, toMs]);
@@ -164,15 +164,7 @@ function usePresentChecks(): Checks {
   return { findings, passed: known?.passed ?? [], unchecked: known?.unchecked ?? [] };
 }
 
-function Heading({
-  first,
-  more,
-  tools,
-}: {
-  readonly first: string;
-  readonly more: string;
-  readonly tools: ReactNode;
-}) {
+function Heading({ first, more, tools }: { first: string; more: string; tools: ReactNode }) {
   const t = useTranslate();
   const isLost = useLive(isQuorumLost);
   if (isLost) return <PageHeading caption={tools} />;

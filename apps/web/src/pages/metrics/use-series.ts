@@ -1,6 +1,6 @@
 import { useQuery } from '@tanstack/react-query';
 import { useRef } from 'react';
-import { growthQuery, seriesQuery } from '../../shared/api/metrics.ts';
+import { seriesQuery } from '../../shared/api/metrics.ts';
 import { useLive } from '../../shared/stores/live.ts';
 import { useMotion } from '../../shared/stores/motion.ts';
 import type { MetricsSearch } from '../../shared/url/metrics-search.ts';
@@ -38,8 +38,4 @@ export function useSeries(search: MetricsSearch) {
     refetchInterval: ({ state }) =>
       search.from === undefined && Math.max(leastMs, (state.data?.page.stepMs ?? 0) / 2),
   });
-}
-
-export function useGrowth() {
-  return useQuery(growthQuery).data;
 }

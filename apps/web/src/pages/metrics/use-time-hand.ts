@@ -32,10 +32,6 @@ export interface TimeHand {
 
 export type Go = (next: MetricsSearch, replace?: boolean) => void;
 
-/** URL parameters that clear the zoom. Setting a parameter to undefined removes it from the URL. */
-const without = { from: undefined, to: undefined } as unknown as MetricsSearch;
-const nowhere = { cursor: undefined } as unknown as MetricsSearch;
-
 export function useTimeHand(
   { fromMs, stepMs, count }: Steps,
   newest: number,
@@ -53,10 +49,7 @@ export function useTimeHand(
   useEffect(() => {
     const text = atMs === null ? undefined : String(Math.round(atMs));
     if (text === at) return;
-    const timer = setTimeout(
-      () => latestGo.current(text === undefined ? nowhere : { cursor: text }, true),
-      REST_MS,
-    );
+    const timer = setTimeout(() => latestGo.current({ cursor: text }, true), REST_MS);
     return () => clearTimeout(timer);
   }, [atMs, at]);
   useEffect(() => {
@@ -111,5 +104,5 @@ function zoomedTo({ fromMs, toMs }: TimeWindow): MetricsSearch {
 
 /** Shows the whole range again. */
 export function zoomOut(go: Go): void {
-  go(without);
+  go({ from: undefined, to: undefined });
 }

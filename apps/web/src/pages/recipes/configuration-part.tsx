@@ -78,8 +78,8 @@ function Version({ version, before, isOpen, rt }: VersionProps) {
           <Diff
             before={before.text}
             after={version.text}
-            beforeLabel={rt('config.before', { version: before.version })}
-            afterLabel={rt('config.before', { version: version.version })}
+            beforeLabel={rt('config.current', { version: before.version })}
+            afterLabel={rt('config.current', { version: version.version })}
           />
         )}
       </details>

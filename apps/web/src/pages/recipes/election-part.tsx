@@ -80,15 +80,8 @@ function Ribbon({ bands, isUnconfirmed, rt }: RibbonProps) {
   );
 }
 
-function Reign({
-  band: { reign, forMs, widthPx },
-  isUnconfirmed,
-  rt,
-}: {
-  readonly band: ReignBand;
-  readonly isUnconfirmed: boolean;
-  readonly rt: RecipeTranslate;
-}) {
+function Reign({ band, isUnconfirmed, rt }: Omit<RibbonProps, 'bands'> & { readonly band: ReignBand }) {
+  const { reign, forMs, widthPx } = band;
   const leads = reign.toMs === null;
   const age = spanText(forMs, rt);
   return (

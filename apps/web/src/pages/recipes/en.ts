@@ -201,7 +201,6 @@ export const en = {
   'config.masked': 'Vivarium’s configuration masks this value.',
   'config.binary': ({ n }) => `${many(n, 'byte', 'bytes')} of binary data.`,
   'config.cut': 'Only the first 200 characters of each version are kept.',
-  'config.before': ({ version }) => `version ${version}`,
   'config.watchers': 'Watched by',
   'config.ask': 'Show watchers',
   'config.askWhy': 'This asks each member for all of its watches, which is slow if there are many.',

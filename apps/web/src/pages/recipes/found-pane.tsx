@@ -122,13 +122,7 @@ export function Confidence({ confidence, rt }: { confidence: RecipeConfidence; r
   );
 }
 
-function PointAt({
-  onPoint,
-  rt,
-}: {
-  readonly onPoint: (path: string) => void;
-  readonly rt: RecipeTranslate;
-}) {
+function PointAt({ onPoint, rt }: Pick<FoundPaneProps, 'onPoint' | 'rt'>) {
   const [text, setText] = useState('');
   const [isWrong, setWrong] = useState(false);
   const submit = () => {

@@ -196,7 +196,6 @@ export const zh: Record<keyof typeof en, Message> = {
   'config.masked': 'Vivarium 的配置隐藏了此值。',
   'config.binary': ({ n }) => `${count(n)} 字节的二进制数据。`,
   'config.cut': '每个版本只保留前 200 个字符。',
-  'config.before': ({ version }) => `版本 ${version}`,
   'config.watchers': '设有 watch 的客户端',
   'config.ask': '显示 watcher',
   'config.askWhy': '此操作会让每个成员列出其全部 watch，数量多时较慢。',

@@ -7,13 +7,13 @@ import {
 } from '@vivarium/contract';
 import type { SessionRole } from '../../shared/applications/session-roles.ts';
 import { formatCount } from '../../shared/i18n/format.ts';
+import { isLeaderless, useLive } from '../../shared/stores/live.ts';
 import { AnswerList, answersCss } from '../../shared/ui/answer-list.tsx';
 import { shareLeft } from './answers.ts';
 import { clientName, shownId } from './client-name.ts';
 import { type SessionTranslate, useSessionTexts } from './en.ts';
 import { EndedPane } from './ended-pane.tsx';
 import { ExpiresIn } from './expires-in.tsx';
-import { useLeaderless } from './use-leaderless.ts';
 
 export interface AnswersProps {
   readonly list: SessionPage;
@@ -31,9 +31,9 @@ export interface AnswersProps {
  */
 export function Answers({ list, roles, order, onFreeze, onChoose, onSearch }: AnswersProps) {
   const st = useSessionTexts();
-  const isLeaderless = useLeaderless();
+  const hasNoLeader = useLive(isLeaderless);
   const { readAtMs, holders, hosts, counts, limits = [], ended } = list;
-  const first = isLeaderless ? [] : list.expiring;
+  const first = hasNoLeader ? [] : list.expiring;
   const expiring = order === null ? first : inOrder([...list.expiring, ...list.named], order);
   const late = expiring.filter((session) => isSessionLate(session, readAtMs)).length;
   // Omit the address, so that `clientName` does not fall back to the host. The row already shows the host.
@@ -54,7 +54,7 @@ export function Answers({ list, roles, order, onFreeze, onChoose, onSearch }: An
       <AnswerList
         title={st('next.title')}
         caption={expiring.length === 0 ? null : late === 0 ? st('next.fine') : st('next.late', { n: late })}
-        none={isLeaderless ? st('noTimeouts') : st('next.none')}
+        none={hasNoLeader ? st('noTimeouts') : st('next.none')}
         rows={expiring.map((session) => ({
           name: shownId(session),
           role: nameOf(session)?.text,

@@ -1,8 +1,8 @@
 import type { SessionView } from '@vivarium/contract';
 import { useOfNow } from '../../shared/stores/clock.ts';
+import { isLeaderless, useLive } from '../../shared/stores/live.ts';
 import { expiresInS } from './answers.ts';
 import { useSessionTexts } from './en.ts';
-import { useLeaderless } from './use-leaderless.ts';
 
 export interface ExpiresInProps {
   readonly session: SessionView;
@@ -12,8 +12,8 @@ export interface ExpiresInProps {
 /** Shows the seconds until a session expires; a dash if that is unknown or there is no leader to expire it. */
 export function ExpiresIn({ session, readAtMs }: ExpiresInProps) {
   const st = useSessionTexts();
-  const isLeaderless = useLeaderless();
+  const hasNoLeader = useLive(isLeaderless);
   const leftS = useOfNow((nowMs) => expiresInS(session, readAtMs, nowMs) ?? -1);
-  if (leftS < 0 || isLeaderless) return '—';
+  if (leftS < 0 || hasNoLeader) return '—';
   return leftS === 0 ? st('expiring') : st('expiresIn', { s: leftS });
 }

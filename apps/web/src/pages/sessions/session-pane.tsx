@@ -4,6 +4,7 @@ import type { SessionRole } from '../../shared/applications/session-roles.ts';
 import { BlindList } from '../../shared/four-letter/blind-list.tsx';
 import { formatCount, formatStamp, formatTime } from '../../shared/i18n/format.ts';
 import { useCan } from '../../shared/stores/capabilities.ts';
+import { isLeaderless, useLive } from '../../shared/stores/live.ts';
 import { useMemberName } from '../../shared/stores/member-names.ts';
 import { useWriteBlock } from '../../shared/stores/write-block.ts';
 import { Button, IconButton } from '../../shared/ui/button.tsx';
@@ -13,7 +14,6 @@ import { Details } from '../../shared/ui/list-page.tsx';
 import { BlastLists } from './blast-lists.tsx';
 import { useSessionTexts } from './en.ts';
 import css from './sessions.module.css';
-import { useLeaderless } from './use-leaderless.ts';
 
 export interface SessionPaneProps {
   readonly alias: string;
@@ -32,7 +32,7 @@ export interface SessionPaneProps {
 /** Details of a session and the effects of closing it. */
 export function SessionPane({ alias, name, role, blast, fault, onClose, onAgain, onBack }: SessionPaneProps) {
   const st = useSessionTexts();
-  const isLeaderless = useLeaderless();
+  const hasNoLeader = useLive(isLeaderless);
   return (
     <Details
       title={name ?? alias}
@@ -43,7 +43,7 @@ export function SessionPane({ alias, name, role, blast, fault, onClose, onAgain,
       end={<IconButton icon={RefreshCw} label={st('again')} look="quiet" onClick={onAgain} />}
     >
       {fault === null ? null : fault.code === 'NO_SUCH_SESSION' ? (
-        <p className="note">{isLeaderless ? st('noneTold') : st('gone', { alias })}</p>
+        <p className="note">{hasNoLeader ? st('noneTold') : st('gone', { alias })}</p>
       ) : (
         <FaultNote fault={fault} />
       )}

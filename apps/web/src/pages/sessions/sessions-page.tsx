@@ -11,6 +11,7 @@ import { useTranslate } from '../../shared/i18n/language.ts';
 import { useStore } from '../../shared/store.ts';
 import { useServerNowMs } from '../../shared/stores/clock.ts';
 import { keptChoice } from '../../shared/stores/kept-choice.ts';
+import { isLeaderless, useLive } from '../../shared/stores/live.ts';
 import { Button, Choice } from '../../shared/ui/button.tsx';
 import { ErrorNote } from '../../shared/ui/fault-note.tsx';
 import { SearchField } from '../../shared/ui/field.tsx';
@@ -30,7 +31,6 @@ import css from './sessions.module.css';
 import { SessionsHeading } from './sessions-heading.tsx';
 import { SourceNote } from './source-note.tsx';
 import { useOpenGroups } from './table-groups.tsx';
-import { useLeaderless } from './use-leaderless.ts';
 import { useSearchText } from './use-search-text.ts';
 import { useSessionPage } from './use-session-page.ts';
 import { isWhole } from './use-sessions.ts';
@@ -215,7 +215,7 @@ function LastKnown({ atMs }: { readonly atMs: number }) {
 /** Warns that sessions do not expire while there is no leader, because only the leader tracks their timeouts. */
 function Timeouts() {
   const st = useSessionTexts();
-  return useLeaderless() ? (
+  return useLive(isLeaderless) ? (
     <p className={css.warning} role="status" data-testid="no-timeouts">
       {st('noTimeouts')}
     </p>

@@ -60,8 +60,6 @@ export const en = {
   'since.added': 'added',
   'since.none': 'absent',
   'since.below': ({ n }) => `${n} differ below`,
-  'node.stat': 'Stat',
-  'node.acl': 'ACL',
   'node.tabs': 'Node details',
   'node.create': 'Create child',
   'node.gone': 'Deleted. This is its last known state.',
@@ -129,7 +127,7 @@ export const en = {
   'create.data': 'Data (UTF-8)',
   'create.ttl': 'TTL, ms',
   'create.submit': 'Create',
-  'create.cancel': 'Cancel',
+  cancel: 'Cancel',
   'create.made': ({ path }) => `Created ${path}`,
   'create.ownEphemeral': 'The node is deleted when Vivarium’s ZooKeeper session ends.',
   'create.needsName': 'Enter a name. Only sequential nodes can be created without one.',
@@ -141,7 +139,6 @@ export const en = {
     'This node is ephemeral. Its client may rely on it for a lock or a registration, and may not create it again.',
   'delete.raw': 'Exact bytes of the name',
   'delete.submit': 'Delete',
-  'delete.cancel': 'Cancel',
   'delete.done': ({ path }) => `Deleted ${path}`,
 
   'review.watches': ({ n }) =>

@@ -124,9 +124,7 @@ function LiveTreePage() {
       />
       {menu && <RowActs {...menu} onAct={ask} onClose={() => setMenu(null)} />}
       <Part fallback={null} takesKeys>
-        {asked === null ? null : (
-          <Asking asked={asked} onClose={close} onMade={finish} onGone={(gone) => finish(parentOf(gone))} />
-        )}
+        {asked === null ? null : <Asking asked={asked} onClose={close} onDone={finish} />}
       </Part>
     </>
   );
@@ -163,30 +161,24 @@ function useUndoKey(): () => void {
 interface AskingProps {
   readonly asked: Asked;
   readonly onClose: () => void;
-  readonly onMade: (path: string) => void;
-  readonly onGone: (path: string) => void;
+  /** Receives the znode to select after the write. */
+  readonly onDone: (path: string) => void;
 }
 
 /** Renders the dialog for the requested action on a znode. */
-function Asking({ asked, onClose, onMade, onGone }: AskingProps) {
+function Asking({ asked, onClose, onDone }: AskingProps) {
   switch (asked.what) {
     case 'create':
-      return <CreateDialog parent={asked.parent} name={asked.name} onClose={onClose} onMade={onMade} />;
+      return <CreateDialog parent={asked.parent} name={asked.name} onClose={onClose} onMade={onDone} />;
     case 'delete':
-      return <DeleteDialog node={asked.node} onClose={onClose} onGone={onGone} />;
+      return <DeleteDialog node={asked.node} onClose={onClose} onGone={(gone) => onDone(parentOf(gone))} />;
     case 'export':
       return <ExportDialog path={asked.path} onClose={onClose} />;
     case 'import':
       return <ImportDialog path={asked.path} onClose={onClose} />;
     default:
       return (
-        <CopyDialog
-          way={asked.what}
-          path={asked.path}
-          foreign={asked.foreign}
-          onClose={onClose}
-          onDone={onMade}
-        />
+        <CopyDialog way={asked.what} path={asked.path} foreign={asked.foreign} {...{ onClose, onDone }} />
       );
   }
 }

@@ -40,23 +40,14 @@ export function TreePane({ onAct }: TreePaneProps) {
   const readAtMs = useStore(tree.readAtMs, (now) => now);
   const isUnsorted = useStore(tree.unsorted, (now) => now);
   const act = (next: TreeAct): void => {
-    if (next.act === 'filter') {
-      filter.current?.focus();
-      return;
-    }
-    if (next.act === 'go') return void go({ path: next.path }, true);
-    if (next.act === 'pick') return void go({ path: next.path, ...(isPhone && { pane: 'node' }) }, !isPhone);
-    if (next.act === 'open') return void tree.open(next.path);
-    if (next.act === 'close') {
-      tree.close(next.path);
-      return;
-    }
-    if (next.act === 'more') return void tree.more(next.path);
-    if (next.act === 'openSiblings') {
-      next.paths.forEach((sibling) => void tree.open(sibling));
-      return;
-    }
-    onAct(next);
+    if (next.act === 'filter') filter.current?.focus();
+    else if (next.act === 'go') void go({ path: next.path }, true);
+    else if (next.act === 'pick') void go({ path: next.path, ...(isPhone && { pane: 'node' }) }, !isPhone);
+    else if (next.act === 'open') void tree.open(next.path);
+    else if (next.act === 'close') tree.close(next.path);
+    else if (next.act === 'more') void tree.more(next.path);
+    else if (next.act === 'openSiblings') for (const sibling of next.paths) void tree.open(sibling);
+    else onAct(next);
   };
   const count = useMemo(() => rows.reduce((n, row) => (row.kind === 'node' ? n + 1 : n), 0), [rows]);
   const systemPath = useIsKeeper() ? KEEPER_SYSTEM_PATH : '/zookeeper';

@@ -105,11 +105,8 @@ function PathForm({ path, onAsk }: { readonly path: string; readonly onAsk: (pat
   const wt = useWatchTexts();
   const [text, setText] = useState(path);
   useEffect(() => setText(path), [path]);
-  const submit = () => {
-    onAsk(text.trim());
-  };
   return (
-    <Form className={css.form} onSubmit={submit}>
+    <Form className={css.form} onSubmit={() => onAsk(text.trim())}>
       <input
         className={`mono ${css.field}`}
         aria-label={wt('onlyPath')}

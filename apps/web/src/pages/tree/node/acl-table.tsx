@@ -19,7 +19,7 @@ export function AclTable({ node }: { readonly node: Pick<NodeView, 'acl' | 'aclF
   }
   return (
     <Table
-      label={nt('node.acl')}
+      label={nt('tab.acl')}
       rows={node.acl}
       end={nt('acl.note')}
       columns={[

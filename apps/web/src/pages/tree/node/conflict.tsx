@@ -21,24 +21,11 @@ export interface ConflictProps {
 }
 
 /** Shows an edit conflict: the original text, the user's change and the concurrent one, with ways to resolve it. */
-export function Conflict({
-  draft,
-  node,
-  theirs,
-  isRecreated,
-  formats,
-  isHex,
-  onDiscard,
-  onKeep,
-}: ConflictProps) {
+export function Conflict(props: ConflictProps) {
+  const { draft, node, theirs, isRecreated, formats, isHex, onDiscard, onKeep } = props;
   const nt = useNodeTexts();
   const { version } = node.stat;
-  const {
-    base,
-    mine,
-    theirs: other,
-    merged,
-  } = useMemo(
+  const { merged, ...texts } = useMemo(
     () => mergeVersions([draft.baseText, draft.text, theirs], formats),
     [draft.baseText, draft.text, theirs, formats],
   );
@@ -50,26 +37,18 @@ export function Conflict({
           : nt('editor.changedMeanwhile', { mine: draft.baseVersion, theirs: version })}
       </p>
       <div className={css.sides}>
-        <section aria-label={nt('conflict.theirs')} data-testid="theirs">
-          <h3 className="label">{nt('conflict.theirs')}</h3>
-          <Diff
-            before={base}
-            after={other}
-            isHex={isHex}
-            beforeLabel={nt('conflict.base')}
-            afterLabel={nt('editor.theirs')}
-          />
-        </section>
-        <section aria-label={nt('conflict.mine')} data-testid="mine">
-          <h3 className="label">{nt('conflict.mine')}</h3>
-          <Diff
-            before={base}
-            after={mine}
-            isHex={isHex}
-            beforeLabel={nt('conflict.base')}
-            afterLabel={nt('editor.mine')}
-          />
-        </section>
+        {(['theirs', 'mine'] as const).map((side) => (
+          <section key={side} aria-label={nt(`conflict.${side}`)} data-testid={side}>
+            <h3 className="label">{nt(`conflict.${side}`)}</h3>
+            <Diff
+              before={texts.base}
+              after={texts[side]}
+              isHex={isHex}
+              beforeLabel={nt('conflict.base')}
+              afterLabel={nt(`editor.${side}`)}
+            />
+          </section>
+        ))}
       </div>
       <div className={css.actions}>
         <Button onClick={onDiscard}>{nt('editor.takeTheirs')}</Button>

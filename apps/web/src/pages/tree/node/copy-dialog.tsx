@@ -122,7 +122,7 @@ export function CopyDialog({ way, path, foreign, onClose, onDone }: CopyDialogPr
           {job?.state === 'failed' || (job === undefined && isOutdated(job, fault)) ? (
             <Button onClick={again}>{jt('preview.again')}</Button>
           ) : null}
-          <Button onClick={onClose}>{nt(job === undefined ? 'create.cancel' : 'close')}</Button>
+          <Button onClick={onClose}>{nt(job === undefined ? 'cancel' : 'close')}</Button>
           {job === undefined ? (
             <Button type="submit" look="primary" disabled={isElsewhere ? !isValid : !isReady}>
               {nt(isElsewhere ? 'copy.continue' : `${way}.submit`)}

@@ -106,17 +106,14 @@ export function CreateDialog({ parent, name: proposed, onClose, onMade }: Create
           </Select>
         </div>
         {isTtl(kind) ? (
-          <label className="field">
-            <span className="label">{nt('create.ttl')}</span>
-            <input
-              className="mono"
-              type="number"
-              min={1}
-              max={TTL_MS_MAX}
-              value={Number.isNaN(ttlMs) ? '' : ttlMs}
-              onChange={(event) => setTtlMs(event.target.valueAsNumber)}
-            />
-          </label>
+          <Field
+            label={nt('create.ttl')}
+            type="number"
+            min={1}
+            max={TTL_MS_MAX}
+            value={Number.isNaN(ttlMs) ? '' : ttlMs}
+            onText={(text) => setTtlMs(Number.parseFloat(text))}
+          />
         ) : null}
         <DataField {...{ path, data }} onData={setData} />
         {acl === null ? (

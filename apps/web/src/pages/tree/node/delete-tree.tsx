@@ -19,14 +19,10 @@ import { FaultNote } from '../../../shared/ui/fault-note.tsx';
 import { Checkbox, Field } from '../../../shared/ui/field.tsx';
 import { IntentButton } from '../../../shared/ui/intent-button.tsx';
 import { useNodeTexts } from '../en.ts';
-import { RawName } from './delete-dialog.tsx';
+import { type DeleteDialogProps, RawName } from './delete-dialog.tsx';
 import nodeCss from './node.module.css';
 
-export interface DeleteTreeProps {
-  readonly path: string;
-  readonly onClose: () => void;
-  readonly onGone: (path: string) => void;
-}
+type DeleteTreeProps = Omit<DeleteDialogProps, 'node'> & { readonly path: string };
 
 /** Counts the subtree, asks for confirmation, then deletes it as a job. */
 export function DeleteTree({ path, onClose, onGone }: DeleteTreeProps) {
@@ -95,7 +91,7 @@ export function DeleteTree({ path, onClose, onGone }: DeleteTreeProps) {
       ) : (
         <div className={css.actions}>
           {isStale ? <Button onClick={again}>{jt('preview.again')}</Button> : null}
-          <Button onClick={onClose}>{job === undefined ? nt('delete.cancel') : nt('close')}</Button>
+          <Button onClick={onClose}>{nt(job === undefined ? 'cancel' : 'close')}</Button>
         </div>
       )}
     </>

@@ -8,7 +8,6 @@ import { sourceHas } from '../../../shared/source.ts';
 import { drafts } from '../../../shared/stores/drafts.ts';
 import { useWriteBlock } from '../../../shared/stores/write-block.ts';
 import { Button } from '../../../shared/ui/button.tsx';
-import { ErrorNote } from '../../../shared/ui/fault-note.tsx';
 import { SightLink } from '../../../shared/ui/sight-link.tsx';
 import { usePlace } from '../../../shared/url/use-place.ts';
 import { bytesOfBase64 } from '../../../shared/wire/bytes.ts';
@@ -16,6 +15,7 @@ import { useNodeTexts } from '../en.ts';
 import { DataDiff } from './data-diff.tsx';
 import { isEdited, replacingDraft } from './draft.ts';
 import css from './node.module.css';
+import { FailedSheet, Sheet } from './sheet.tsx';
 import { useValueTexts } from './value/en.ts';
 import { SaveButton } from './value/files.tsx';
 
@@ -33,13 +33,7 @@ export function HistoryPart({ node, canWrite }: HistoryPartProps) {
   const { go } = usePlace();
   const [open, setOpen] = useState<string | null>(null);
   const { data, error } = useQuery(historyQuery(node));
-  if (error !== null) {
-    return (
-      <div className={css.sheet}>
-        <ErrorNote error={error} />
-      </div>
-    );
-  }
+  if (error !== null) return <FailedSheet error={error} />;
   if (data === undefined) return <p className={css.wait}>{nt('history.reading')}</p>;
   const { versions, keptFrom, more } = data;
   const restore = (bytes: Bytes, isNull: boolean): void => {
@@ -48,33 +42,30 @@ export function HistoryPart({ node, canWrite }: HistoryPartProps) {
     void go({ tab: 'data', as: undefined, show: undefined });
   };
   return (
-    // biome-ignore lint/a11y/noNoninteractiveTabindex: scrolling content must be reachable by keyboard.
-    <section className={css.scroll} tabIndex={0} aria-label={nt('tab.history')} data-testid="history">
-      <div className={css.sheet}>
-        <p className={css.soft}>
-          {keptFrom === null ? (
-            <>
-              {nt('history.none')} <SightLink />
-            </>
-          ) : (
-            nt('history.from', { zxid: keptFrom })
-          )}
-          {more ? ` ${nt('history.more')}` : ''}
-        </p>
-        <ol className={css.versions}>
-          {versions.toReversed().map((version) => (
-            <Version
-              key={version.txn.zxid + version.change}
-              version={version}
-              history={data}
-              isOpen={open === version.txn.zxid}
-              onToggle={() => setOpen(open === version.txn.zxid ? null : version.txn.zxid)}
-              onRestore={canWrite ? restore : null}
-            />
-          ))}
-        </ol>
-      </div>
-    </section>
+    <Sheet tab="history">
+      <p className={css.soft}>
+        {keptFrom === null ? (
+          <>
+            {nt('history.none')} <SightLink />
+          </>
+        ) : (
+          nt('history.from', { zxid: keptFrom })
+        )}
+        {more ? ` ${nt('history.more')}` : ''}
+      </p>
+      <ol className={css.versions}>
+        {versions.toReversed().map((version) => (
+          <Version
+            key={version.txn.zxid + version.change}
+            version={version}
+            history={data}
+            isOpen={open === version.txn.zxid}
+            onToggle={() => setOpen(open === version.txn.zxid ? null : version.txn.zxid)}
+            onRestore={canWrite ? restore : null}
+          />
+        ))}
+      </ol>
+    </Sheet>
   );
 }
 

@@ -8,12 +8,13 @@ import { formatBytes, formatCount } from '../../../shared/i18n/format.ts';
 import { useTranslate } from '../../../shared/i18n/language.ts';
 import { visible } from '../../../shared/path.ts';
 import { Button } from '../../../shared/ui/button.tsx';
-import { ErrorNote, FaultNote } from '../../../shared/ui/fault-note.tsx';
+import { FaultNote } from '../../../shared/ui/fault-note.tsx';
 import { Field } from '../../../shared/ui/field.tsx';
 import { Form } from '../../../shared/ui/form.tsx';
 import { say } from '../../../shared/ui/toast.ts';
 import { useNodeTexts } from '../en.ts';
 import css from './node.module.css';
+import { FailedSheet, Sheet } from './sheet.tsx';
 
 const FIELDS = ['nodesSoft', 'nodesHard', 'bytesSoft', 'bytesHard'] as const;
 type Limit = (typeof FIELDS)[number];
@@ -22,33 +23,24 @@ type Limit = (typeof FIELDS)[number];
 export function QuotaPart({ node, canWrite }: { readonly node: NodeView; readonly canWrite: boolean }) {
   const nt = useNodeTexts();
   const { data, error } = useQuery(quotaQuery(node.path));
-  if (error !== null) {
-    return (
-      <div className={css.sheet}>
-        <ErrorNote error={error} />
-      </div>
-    );
-  }
+  if (error !== null) return <FailedSheet error={error} />;
   if (data === undefined) return null;
   const isAbove = data.at !== null && data.at !== node.path;
   return (
-    // biome-ignore lint/a11y/noNoninteractiveTabindex: scrolling content must be reachable by keyboard.
-    <section className={css.scroll} tabIndex={0} aria-label={nt('tab.quota')} data-testid="quota">
-      <div className={css.sheet}>
-        <p>
-          {data.at === null
-            ? nt('quota.none')
-            : isAbove
-              ? nt('quota.above', { path: visible(data.at) })
-              : nt('quota.here')}
-        </p>
-        <Bars quota={data} />
-        <p className={css.soft}>{nt('quota.note')}</p>
-        {isAbove || node.path === '/' ? null : (
-          <Limits key={JSON.stringify(data.limits)} quota={data} canWrite={canWrite} />
-        )}
-      </div>
-    </section>
+    <Sheet tab="quota">
+      <p>
+        {data.at === null
+          ? nt('quota.none')
+          : isAbove
+            ? nt('quota.above', { path: visible(data.at) })
+            : nt('quota.here')}
+      </p>
+      <Bars quota={data} />
+      <p className={css.soft}>{nt('quota.note')}</p>
+      {isAbove || node.path === '/' ? null : (
+        <Limits key={JSON.stringify(data.limits)} quota={data} canWrite={canWrite} />
+      )}
+    </Sheet>
   );
 }
 
@@ -96,7 +88,7 @@ function Limits({ quota, canWrite }: LimitsProps) {
   const nt = useNodeTexts();
   // Quotas are stored below /zookeeper, so the user must confirm a write to that protected prefix.
   const guard = useGuardDraftFor('maintain', [quota.path], ['/zookeeper/quota']);
-  const [typed, setTyped] = useState<Record<Limit, string>>(() => textsOf(quota.limits));
+  const [typed, setTyped] = useState(() => eachLimit((field) => String(quota.limits?.[field] ?? '')));
   const { submit: setQuota, fault } = useSubmit(setQuotaMutation);
   const send = (limits: QuotaLimits | null) =>
     setQuota(
@@ -143,24 +135,12 @@ function Limits({ quota, canWrite }: LimitsProps) {
   );
 }
 
-function textsOf(limits: QuotaLimits | null): Record<Limit, string> {
-  const text = (n: number | null | undefined) => (n === null || n === undefined ? '' : String(n));
-  return {
-    nodesSoft: text(limits?.nodesSoft),
-    nodesHard: text(limits?.nodesHard),
-    bytesSoft: text(limits?.bytesSoft),
-    bytesHard: text(limits?.bytesHard),
-  };
+function eachLimit<T>(compute: (field: Limit) => T): Record<Limit, T> {
+  return Object.fromEntries(FIELDS.map((field) => [field, compute(field)])) as Record<Limit, T>;
 }
 
 /** Parses the quota form. Returns null if no limit is set, which disables the Save button. */
 function limitsOf(typed: Record<Limit, string>): QuotaLimits | null {
-  const number = (text: string) => (/^\d{1,15}$/.test(text) ? Number(text) : null);
-  const limits = {
-    nodesSoft: number(typed.nodesSoft),
-    nodesHard: number(typed.nodesHard),
-    bytesSoft: number(typed.bytesSoft),
-    bytesHard: number(typed.bytesHard),
-  };
+  const limits = eachLimit((field) => (/^\d{1,15}$/.test(typed[field]) ? Number(typed[field]) : null));
   return Object.values(limits).every((each) => each === null) ? null : limits;
 }

@@ -67,7 +67,7 @@ function NoAccess({ path, fault }: { readonly path: string; readonly fault: Faul
           </div>
           {data.stat === null ? null : (
             <>
-              <h3 className={css.heading}>{nt('node.stat')}</h3>
+              <h3 className={css.heading}>{nt('tab.stat')}</h3>
               <StatTable stat={data.stat} />
             </>
           )}

@@ -39,7 +39,7 @@ export function StatTable({ stat }: { readonly stat: StatView }) {
     ];
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: scrolling content must be reachable by keyboard.
-    <section className={css.stat} tabIndex={0} aria-label={nt('node.stat')}>
+    <section className={css.stat} tabIndex={0} aria-label={nt('tab.stat')}>
       <Facts>
         {rows.map(([field, label, raw, words]) => (
           <Fact key={field} name={`${label} · ${field}`}>

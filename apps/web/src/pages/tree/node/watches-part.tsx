@@ -3,9 +3,9 @@ import type { NodeView } from '@vivarium/contract';
 import { nodeSessionsQuery } from '../../../shared/api/sessions.ts';
 import { knowsAllWatches, WatchGaps } from '../../../shared/four-letter/watch-gaps.tsx';
 import { Button } from '../../../shared/ui/button.tsx';
-import { ErrorNote } from '../../../shared/ui/fault-note.tsx';
 import { useNodeTexts } from '../en.ts';
 import css from './node.module.css';
+import { FailedSheet, Sheet } from './sheet.tsx';
 
 /**
  * Shows the sessions that own or watch a znode. They are fetched only when the user opens this part, because `wchc` is
@@ -14,46 +14,39 @@ import css from './node.module.css';
 export function WatchesPart({ node }: { readonly node: NodeView }) {
   const nt = useNodeTexts();
   const { data, error, refetch, isFetching } = useQuery(nodeSessionsQuery(node.path));
-  if (error !== null) return <Inset>{<ErrorNote error={error} />}</Inset>;
+  if (error !== null) return <FailedSheet error={error} />;
   if (data === undefined) return <p className={css.wait}>{nt('watches.reading')}</p>;
   const { owner, watchedBy, blind } = data;
   return (
-    // biome-ignore lint/a11y/noNoninteractiveTabindex: scrolling content must be reachable by keyboard.
-    <section className={css.scroll} tabIndex={0} aria-label={nt('tab.watches')} data-testid="watches">
-      <Inset>
-        {owner === null ? null : (
-          <p>
-            {nt('watches.owner')} <span className="mono">{owner}</span>
-          </p>
-        )}
+    <Sheet tab="watches">
+      {owner === null ? null : (
         <p>
-          {watchedBy === null
-            ? nt('watches.unknown')
-            : watchedBy.length === 0
-              ? nt(knowsAllWatches(blind) ? 'watches.none' : 'watches.noneListed')
-              : nt('watches.some', { n: watchedBy.length })}
+          {nt('watches.owner')} <span className="mono">{owner}</span>
         </p>
-        {watchedBy === null ? null : (
-          <ul className={css.chips}>
-            {watchedBy.map((alias) => (
-              <li key={alias} className="mono">
-                {alias}
-              </li>
-            ))}
-          </ul>
-        )}
-        <WatchGaps of={data} />
-        <div className={css.actions}>
-          <span className={`label ${css.state}`}>{nt('watches.cost')}</span>
-          <Button disabled={isFetching} onClick={() => void refetch()}>
-            {nt('watches.again')}
-          </Button>
-        </div>
-      </Inset>
-    </section>
+      )}
+      <p>
+        {watchedBy === null
+          ? nt('watches.unknown')
+          : watchedBy.length === 0
+            ? nt(knowsAllWatches(blind) ? 'watches.none' : 'watches.noneListed')
+            : nt('watches.some', { n: watchedBy.length })}
+      </p>
+      {watchedBy === null ? null : (
+        <ul className={css.chips}>
+          {watchedBy.map((alias) => (
+            <li key={alias} className="mono">
+              {alias}
+            </li>
+          ))}
+        </ul>
+      )}
+      <WatchGaps of={data} />
+      <div className={css.actions}>
+        <span className={`label ${css.state}`}>{nt('watches.cost')}</span>
+        <Button disabled={isFetching} onClick={() => void refetch()}>
+          {nt('watches.again')}
+        </Button>
+      </div>
+    </Sheet>
   );
-}
-
-function Inset({ children }: { readonly children: React.ReactNode }) {
-  return <div className={css.sheet}>{children}</div>;
 }

@@ -27,13 +27,14 @@ export function momentText({ atMs, zxid }: PastMoment): string {
   return atMs === null ? zxid : formatTime(atMs);
 }
 
-export interface CompareMenuProps {
+export interface Moments {
   readonly moment: PastMoment;
+  /** The later moment that the past tree is compared with; null for the present. */
   readonly later: PastMoment | null;
 }
 
 /** Menu for choosing the later point in time that the past tree is compared with. */
-export function CompareMenu({ moment, later }: CompareMenuProps) {
+export function CompareMenu({ moment, later }: Moments) {
   const t = usePastTreeTexts();
   const { go } = usePlace();
   const [isAsking, setAsking] = useState(false);

@@ -102,7 +102,7 @@ function Present({ then, now }: { readonly then: NodeView; readonly now: NodeVie
           before={then.data}
           after={now.data}
           beforeLabel={t('dialog.then')}
-          afterLabel={t('dialog.now')}
+          afterLabel={t('tree.now')}
         />
       )}
     </>

@@ -2,7 +2,6 @@ import { useQuery } from '@tanstack/react-query';
 import type { NodeView } from '@vivarium/contract';
 import { useState } from 'react';
 import { pastNodeQuery } from '../../../shared/api/past.ts';
-import { formatTime } from '../../../shared/i18n/format.ts';
 import { spanText } from '../../../shared/i18n/span-text.ts';
 import { MeaningLine } from '../../../shared/meaning/meaning.tsx';
 import { useRightBlock } from '../../../shared/stores/write-block.ts';
@@ -22,6 +21,7 @@ import nodeCss from '../node/node.module.css';
 import { NodeHead } from '../node/node-head.tsx';
 import { StatTable } from '../node/stat-table.tsx';
 import { ExportDialog } from '../transfer/export-dialog.tsx';
+import { type Moments, momentText } from './compare-menu.tsx';
 import { usePastTreeTexts } from './en.ts';
 import { LaterPart, NowPart } from './now-part.tsx';
 import css from './past.module.css';
@@ -29,20 +29,18 @@ import { RestoreActs, type Restoring } from './restore-acts.tsx';
 
 const PARTS = ['data', 'stat', 'acl'] as const;
 
-export interface PastNodePaneProps {
-  readonly moment: PastMoment;
-  readonly later: PastMoment | null;
+export interface PastPaneProps extends Moments {
   readonly onRestore: (what: Restoring) => void;
 }
 
 /** Shows the past and current state of the selected znode, with buttons to restore it. */
-export function PastNodePane({ moment, later, onRestore }: PastNodePaneProps) {
+export function PastNodePane({ moment, later, onRestore }: PastPaneProps) {
   const t = usePastTreeTexts();
   const nt = useNodeTexts();
   const { path, search, go } = usePlace();
   const { data: then, error } = useQuery(pastNodeQuery(moment.at, path));
   const part = PARTS.find((each) => each === search.tab) ?? 'data';
-  const time = moment.atMs === null ? moment.zxid : formatTime(moment.atMs);
+  const time = momentText(moment);
   const fault = error === null ? null : faultOf(error);
   return (
     <Pane

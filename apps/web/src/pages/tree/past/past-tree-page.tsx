@@ -1,12 +1,10 @@
 import { useQueryClient } from '@tanstack/react-query';
 import { useEffect, useMemo, useRef, useState } from 'react';
-import { useTranslate } from '../../../shared/i18n/language.ts';
 import { PastMembers } from '../../../shared/past/past-members.tsx';
 import { nameOf, visible } from '../../../shared/path.ts';
 import { sourceHas } from '../../../shared/source.ts';
 import { TreeContext, useTree } from '../../../shared/stores/tree-context.ts';
 import { TreeStore } from '../../../shared/stores/tree-store.ts';
-import { copyText } from '../../../shared/ui/copy.ts';
 import { usePageTitle } from '../../../shared/ui/page-title.ts';
 import { Part } from '../../../shared/ui/part.tsx';
 import type { PastMoment } from '../../../shared/url/past-moment.ts';
@@ -23,7 +21,6 @@ import { SincePane } from './since-pane.tsx';
 
 /** The tree at a moment in the past, compared with the present. Nothing can be written except by restoring. */
 export function PastTreePage({ moment }: { readonly moment: PastMoment }) {
-  const t = useTranslate();
   const { path, search, go } = usePlace();
   const later = useLater();
   const tree = usePastTree(moment.at, later?.at ?? null);
@@ -36,7 +33,6 @@ export function PastTreePage({ moment }: { readonly moment: PastMoment }) {
     void tree.reveal(path);
   }, [tree, path]);
   usePageTitle(visible(nameOf(path)));
-  const copy = (text: string) => copyText(text, t('path.copied'));
   const restored = (): void => {
     setRestoring(null);
     // Switch to the live tree, keeping the selection, to show the result of the restore.
@@ -50,14 +46,7 @@ export function PastTreePage({ moment }: { readonly moment: PastMoment }) {
     <TreeContext value={tree}>
       <Workbench
         pane={pane}
-        tree={
-          <PastTreePane
-            moment={moment}
-            later={later}
-            onCopy={(text) => void copy(text)}
-            onRestore={setRestoring}
-          />
-        }
+        tree={<PastTreePane moment={moment} later={later} onRestore={setRestoring} />}
         node={<PastNodePane moment={moment} later={later} onRestore={setRestoring} />}
         below={
           <div className={css.below}>

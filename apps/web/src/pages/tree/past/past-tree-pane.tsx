@@ -1,12 +1,13 @@
 import { useQuery } from '@tanstack/react-query';
 import { useMemo, useSyncExternalStore } from 'react';
 import { pastChangesQuery, pastNodeQuery } from '../../../shared/api/past.ts';
+import { useTranslate } from '../../../shared/i18n/language.ts';
 import type { Row } from '../../../shared/stores/known.ts';
 import { useTree } from '../../../shared/stores/tree-context.ts';
 import { Button } from '../../../shared/ui/button.tsx';
+import { copyText } from '../../../shared/ui/copy.ts';
 import { Pane } from '../../../shared/ui/pane.tsx';
 import { useIsPhone } from '../../../shared/ui/use-is-phone.ts';
-import type { PastMoment } from '../../../shared/url/past-moment.ts';
 import { usePlace } from '../../../shared/url/use-place.ts';
 import { useNodeTexts } from '../en.ts';
 import type { TreeAct } from '../tree-keys.ts';
@@ -15,19 +16,13 @@ import { TreeRows } from '../tree-rows.tsx';
 import { CompareMenu, momentText } from './compare-menu.tsx';
 import { usePastTreeTexts } from './en.ts';
 import css from './past.module.css';
-import { RestoreActs, type Restoring } from './restore-acts.tsx';
-
-export interface PastTreePaneProps {
-  readonly moment: PastMoment;
-  /** The later point in time that the past tree is compared with; null for the present. */
-  readonly later: PastMoment | null;
-  readonly onCopy: (path: string) => void;
-  readonly onRestore: (what: Restoring) => void;
-}
+import type { PastPaneProps } from './past-node-pane.tsx';
+import { RestoreActs } from './restore-acts.tsx';
 
 /** Shows the past tree with two columns: each znode's size at that time, and what has changed since. */
-export function PastTreePane({ moment, later, onCopy, onRestore }: PastTreePaneProps) {
+export function PastTreePane({ moment, later, onRestore }: PastPaneProps) {
   const t = usePastTreeTexts();
+  const tt = useTranslate();
   const nt = useNodeTexts();
   const isPhone = useIsPhone();
   const tree = useTree();
@@ -43,7 +38,7 @@ export function PastTreePane({ moment, later, onCopy, onRestore }: PastTreePaneP
     if (next.act === 'open') return void tree.open(next.path);
     if (next.act === 'more') return void tree.more(next.path);
     if (next.act === 'close') tree.close(next.path);
-    if (next.act === 'copy') onCopy(next.path);
+    if (next.act === 'copy') void copyText(next.path, tt('path.copied'));
     if (next.act === 'openSiblings') for (const sibling of next.paths) void tree.open(sibling);
   };
   return (
@@ -74,14 +69,8 @@ export function PastTreePane({ moment, later, onCopy, onRestore }: PastTreePaneP
   );
 }
 
-interface DockProps {
-  readonly path: string;
-  readonly moment: PastMoment;
-  readonly onRestore: (what: Restoring) => void;
-}
-
 /** Restore buttons below the tree, for phones, where the znode's detail pane is hidden. */
-function Dock({ path, moment, onRestore }: DockProps) {
+function Dock({ path, moment, onRestore }: Omit<PastPaneProps, 'later'> & { readonly path: string }) {
   const { data: node } = useQuery(pastNodeQuery(moment.at, path));
   return node === undefined ? null : <RestoreActs node={node} moment={moment} onRestore={onRestore} />;
 }

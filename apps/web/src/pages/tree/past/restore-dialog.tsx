@@ -22,13 +22,13 @@ import { IntentButton } from '../../../shared/ui/intent-button.tsx';
 import type { PastMoment } from '../../../shared/url/past-moment.ts';
 import { DataDiff } from '../node/data-diff.tsx';
 import nodeCss from '../node/node.module.css';
+import { momentText } from './compare-menu.tsx';
 import { usePastTreeTexts } from './en.ts';
 import { nullChange, useNow } from './now-part.tsx';
+import type { Restoring } from './restore-acts.tsx';
 import { RestoreWarnings } from './restore-warnings.tsx';
 
-export interface RestoreDialogProps {
-  readonly path: string;
-  readonly isWhole: boolean;
+export interface RestoreDialogProps extends Restoring {
   readonly moment: PastMoment;
   readonly onClose: () => void;
   readonly onDone: () => void;
@@ -58,7 +58,7 @@ export function RestoreDialog({ path, isWhole, moment, onClose, onDone }: Restor
     reset();
     preview.again();
   };
-  const time = moment.atMs === null ? moment.zxid : formatTime(moment.atMs);
+  const time = momentText(moment);
   const isStale = isOutdated(job, fault);
   const writes = countOf(plan, 'create') + countOf(plan, 'change');
   return (
@@ -130,7 +130,7 @@ function Difference({ path, moment }: { readonly path: string; readonly moment: 
         <DataDiff
           before={now.data}
           after={then.data}
-          beforeLabel={t('dialog.now')}
+          beforeLabel={t('tree.now')}
           afterLabel={t('dialog.then')}
         />
       )}

@@ -9,24 +9,17 @@ import { Pane } from '../../../shared/ui/pane.tsx';
 import { Table } from '../../../shared/ui/table/table.tsx';
 import { ZnodeLink } from '../../../shared/ui/znode-link.tsx';
 import { type ActivitySearch, searchOfTime } from '../../../shared/url/activity-search.ts';
-import type { PastMoment } from '../../../shared/url/past-moment.ts';
 import { usePlace } from '../../../shared/url/use-place.ts';
 import { here } from '../../../shared/wire/address.ts';
-import { momentText } from './compare-menu.tsx';
+import { type Moments, momentText } from './compare-menu.tsx';
 import { type PastTreeTranslate, usePastTreeTexts } from './en.ts';
 import css from './past.module.css';
 
 const SIGN = { removed: '−', changed: '~', added: '+', same: '' } as const;
 const LISTED = 30;
 
-export interface SincePaneProps {
-  readonly moment: PastMoment;
-  /** Point in time up to which changes are listed; null for the present. */
-  readonly later: PastMoment | null;
-}
-
 /** Lists the changes since `moment` in the top-level subtree that contains the selected znode. */
-export function SincePane({ moment, later }: SincePaneProps) {
+export function SincePane({ moment, later }: Moments) {
   const t = usePastTreeTexts();
   const { path } = usePlace();
   const top = lineageOf(path)[1] ?? '/';

@@ -1,0 +1,22 @@
+import type { ReactNode } from 'react';
+import { ErrorNote } from '../../../shared/ui/fault-note.tsx';
+import { useNodeTexts } from '../en.ts';
+import css from './node.module.css';
+
+/** The scrolling content of a tab. */
+export function Sheet({ tab, children }: { tab: 'history' | 'quota' | 'watches'; children: ReactNode }) {
+  return (
+    // biome-ignore lint/a11y/noNoninteractiveTabindex: scrolling content must be reachable by keyboard.
+    <section className={css.scroll} tabIndex={0} aria-label={useNodeTexts()(`tab.${tab}`)} data-testid={tab}>
+      <div className={css.sheet}>{children}</div>
+    </section>
+  );
+}
+
+export function FailedSheet({ error }: { readonly error: Error }) {
+  return (
+    <div className={css.sheet}>
+      <ErrorNote error={error} />
+    </div>
+  );
+}
