@@ -25,3 +25,18 @@ it('ends the finding about a stuck host once it runs its oldest statement', asyn
   tree.add(`${entry}/active/${host}`);
   expect(await bench.run(120, 30)).toEqual([]);
 });
+
+it('keeps the finding about a shrunk ISR when the ISR falls below min.insync.replicas', async () => {
+  const kafka = new Kafka(1);
+  kafka.tree.add('/kafka/brokers/topics/t0', { text: '{"version":2,"partitions":{"0":[1,2,3]}}' });
+  kafka.tree.add('/kafka/config/topics/t0', { text: '{"config":{"min.insync.replicas":"2"}}' });
+  kafka.state(0, 1, [1, 2]);
+  const bench = new ApplicationBench(kafka.tree);
+  expect(await bench.run(420, 30)).toEqual(['shrunk-isr']);
+  kafka.state(0, 1, [1], bench.nowMs);
+  expect([await bench.run(10), bench.verdict]).toEqual([['shrunk-isr'], 'now']);
+  expect(await bench.run(120, 30)).toEqual(['application-unit-down', 'shrunk-isr']);
+  expect(bench.alerts.filter(({ endedMs }) => endedMs !== null)).toEqual([]);
+  kafka.state(0, 1, [1, 2, 3]);
+  expect(await bench.run(120, 30)).toEqual([]);
+});

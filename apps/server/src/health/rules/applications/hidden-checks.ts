@@ -1,5 +1,4 @@
 import { type FailedCheck, type Model, RETIRED_MS, type Unit, unitName } from '@vivarium/applications';
-import type { UnitStatus } from '@vivarium/contract';
 import { isWithin, parentOf } from '@vivarium/jute';
 import { memoized } from '../../../base/memoized.ts';
 import type { ApplicationState } from '../../../features/applications/tracker/state.ts';
@@ -29,7 +28,11 @@ export function isHidden(check: FailedCheck, comparison: Comparison): boolean {
 }
 
 function hasWorsened(check: FailedCheck, { before, now }: Comparison): boolean {
-  if ('unit' in check) return ['noCopy', 'noLeader'].includes(statusOf(check.unit, now) ?? '');
+  if ('unit' in check) {
+    const at = placeOf(check.unit, now);
+    const refusesWrites = now.model.units?.[at]?.refusesWrites === true;
+    return refusesWrites || ['noCopy', 'noLeader'].includes(now.statuses[at] ?? '');
+  }
   if (check.kind === 'backlog') {
     // The queue of a process that has stopped has no age limit, but its oldest entry still waits.
     const backlog = now.model.backlogs?.find(({ name }) => name === check.backlog.name);
@@ -58,7 +61,7 @@ function isUnreadable(check: FailedCheck, { before, now }: Comparison): boolean 
   if ('unit' in check) {
     // A service seems unused without its consumers, and served by old metadata without its providers.
     if (check.kind === 'noProvider' && mayConcern(denied, check.unit.path, model)) return true;
-    const status = statusOf(check.unit, now);
+    const status = now.statuses[placeOf(check.unit, now)];
     return status === undefined ? isIncomplete : status === 'unknown';
   }
   if (check.kind === 'noLeader') {
@@ -78,8 +81,8 @@ function unreadPaths({ refusals, coverage }: ApplicationState): string[] {
   return [...refusals, ...coverage.unlisted];
 }
 
-function statusOf(unit: Unit, { model, statuses }: ApplicationState): UnitStatus | undefined {
-  return statuses[unitPlaces(model).get(unitName(unit)) ?? -1];
+function placeOf(unit: Unit, { model }: ApplicationState): number {
+  return unitPlaces(model).get(unitName(unit)) ?? -1;
 }
 
 /** Whether one of `paths` may say something about the znode `subject`, because it lies in no other unit. */
