@@ -116,6 +116,8 @@ export interface OwnProblem {
   readonly path: string;
   readonly words: Local<Wording>;
   readonly copy?: string;
+  /** The names of the units or processes that it sums up. One that is added later escapes its mute. */
+  readonly units?: readonly string[];
   /** How long it must last, ms. Default: as long as a failover may take. */
   readonly holdMs?: number;
 }

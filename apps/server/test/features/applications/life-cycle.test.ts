@@ -365,6 +365,36 @@ describe('each newly broken unit reaches the webhook', () => {
   });
 });
 
+describe('a mute of a fault that sums up several units does not cover a later one', () => {
+  async function expectEscape(tree: RecordedTree, breakUnit: (at: number) => void, later: string) {
+    const mutes = await mutesIn(await folder());
+    breakUnit(0);
+    const bench = new ApplicationBench(tree, { startMs, mutes });
+    expect(await bench.run(120, 30)).toEqual(['application-fault']);
+    await muteAll(bench, mutes);
+    await bench.run(120, 30);
+    expect(bench.verdict).toBe('healthy');
+    breakUnit(1);
+    await bench.run(120, 30);
+    expect(bench.findings).toMatchObject([{ mute: null, units: [later] }]);
+    expect(bench.alerts.at(-1)?.newUnits?.names).toEqual([later]);
+    await mutes.close();
+  }
+
+  it('for offline partitions during a migration to KRaft', async () => {
+    const kafka = new Kafka(2);
+    for (const id of [1, 2, 3]) kafka.stop(id);
+    kafka.tree.add('/kafka/controller', { text: '{"version":2,"brokerid":3000,"kraftControllerEpoch":1}' });
+    await expectEscape(kafka.tree, (at) => kafka.state(at, -1, []), 't1 0');
+  });
+
+  it('for persistent providers of Dubbo', async () => {
+    const tree = new RecordedTree({});
+    const persist = (at: number) => tree.add(register(tree, 'a.Orders', 'providers', at), {});
+    await expectEscape(tree, persist, '10.0.0.1:20880');
+  });
+});
+
 it('limits a mute that was stored without units to those that are broken, and ends the alert of a later one', async () => {
   const [kafka, dir] = [new Kafka(2), await folder()];
   const mute = { reason: 'known', who: 'ann', atMs: 0, untilMs: DAY_MS };

@@ -59,14 +59,14 @@ describe('last-error', () => {
     expect(check(DOWN, logOf(DOWN, entry(9, 'INFO', 'Later')), logOf(DOWN, FATAL)).findings).toEqual([]);
   });
 
-  it('reports members that fail for the same reason once', () => {
+  it('reports members that fail for the same reason once, each as a unit', () => {
     const out = [2, 3].map((id) => member(id, { mode: 'looking' }));
     const serverLogs = out.map((each) =>
       logOf(each, entry(1, 'ERROR', 'Failed to verify host address: 10.0.0.1')),
     );
-    expect(textsOf(judge(lastError, { status: statusOf(out), serverLogs }))).toEqual([
-      'zk-2, zk-3 do not serve; on each, TLS between the members fails',
-    ]);
+    const health = judge(lastError, { status: statusOf(out), serverLogs });
+    expect(textsOf(health)).toEqual(['zk-2, zk-3 do not serve; on each, TLS between the members fails']);
+    expect(health.findings[0]?.units).toEqual(['zk-2', 'zk-3']);
   });
 
   it('explains pasted lines', () => {

@@ -95,12 +95,8 @@ function applicationUnits(instances: ReadonlyMap<string, readonly Instance[]>): 
 
 function persistent(providers: readonly Process[]): OwnProblem[] {
   return providers.slice(0, 1).map(({ name, path }) => {
-    return {
-      key: 'persistent',
-      level: 'soon',
-      path,
-      words: say((t) => t.persistent(providers.length, name)),
-    };
+    const words = say((t) => t.persistent(providers.length, name));
+    return { key: 'persistent', level: 'soon', path, words, units: providers.map((each) => each.name) };
   });
 }
 

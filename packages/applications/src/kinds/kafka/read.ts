@@ -134,7 +134,8 @@ function recordedOffline(units: readonly Unit[]): OwnProblem[] {
   const offline = units.filter(hasNoLeader);
   return offline.slice(0, 1).map(({ path }) => {
     const words = say((t) => t.offline(offline.length, path));
-    return { key: 'offline', level: 'now', path, words, copy: LIST_UNAVAILABLE };
+    const names = offline.map(({ name, part }) => `${name} ${part}`);
+    return { key: 'offline', level: 'now', path, words, units: names, copy: LIST_UNAVAILABLE };
   });
 }
 

@@ -69,7 +69,7 @@ export function checkApplications(
     .flatMap((state) => {
       const { id, root } = state;
       const describe = (group: readonly ApplicationCheck[], sinceMs: number): FindingDraft => {
-        const checks = group.map(({ check }) => check);
+        const checks = [...new Set(group.map(({ check }) => check))];
         const [finding] = findingsOf(state, checks, nowMs);
         if (finding === undefined) throw new Error('a group of checks has no finding');
         if (group.some((each) => each.state.id !== id)) return leftovers(state, group, nowMs);
@@ -79,13 +79,13 @@ export function checkApplications(
           state,
         );
       };
-      return failedIn(state).map((check): ApplicationCheck => {
+      return failedIn(state).flatMap((check): ApplicationCheck | ApplicationCheck[] => {
         // A unit's own time rules out routine work, so a check-up must not shorten it.
         const ownHoldMs = 'unit' in check ? check.unit.holdMs : undefined;
         const holdMs = ownHoldMs ?? holdMsOf?.(check, state) ?? waitMs(check.holdMs);
         const key =
           'leader' in check ? check.leader.role : 'problem' in check ? check.problem.key : undefined;
-        return {
+        const failure = {
           key: `${id} ${check.key}`,
           about: aboutOf(state, kind, key),
           unit: kind === 'gone' && state.isLeftover ? root : unitOf(check),
@@ -97,6 +97,8 @@ export function checkApplications(
           check,
           describe,
         };
+        const units = 'problem' in check ? check.problem.units : undefined;
+        return units?.map((unit) => ({ ...failure, key: `${failure.key} ${unit}`, unit })) ?? failure;
       });
     });
   const isUnknown = ({ value: { check, state: before }, phase }: Course<ApplicationCheck>): boolean =>

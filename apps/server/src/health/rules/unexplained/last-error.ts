@@ -92,7 +92,7 @@ function findingOf(
           ? { ...aboutEnsemble(members), key: path }
           : others.length === 0
             ? aboutMember(only)
-            : { ...aboutEnsemble(writers), key, isSummary: true };
+            : { ...aboutEnsemble(writers), key, isSummary: true, units: writers.map(({ name }) => name) };
       const line = quote.replaceAll('\n', ' ');
       const quoted = { name: namesOf(writers) || path, isSeveral: others.length > 0, path, line, meaning };
       const fatal = trouble?.fatal;
