@@ -210,6 +210,11 @@ describe('large znodes', () => {
     expect(found(4_096, [data])).toEqual([{ code: 'largeZnode', ...data, limitBytes: 4_096 }]);
   });
 
+  it('are all reported, so that muting the largest ones hides no other', () => {
+    const large = Array.from({ length: 6 }, (_, at) => ({ ...data, path: `/config-${at}` }));
+    expect(found(null, large)).toHaveLength(6);
+  });
+
   it('need no attention if the members accept larger ones', () => {
     const accepted = { path: '/model', what: 'data', bytes: 3_000_000 } as const;
     const children = { path: '/jobs', what: 'children', bytes: 4_000_000 } as const;

@@ -5,8 +5,6 @@ import { type LargeZnodes, largeZnodes } from '../../facts/recipes.ts';
 import { shellLine } from '../shell-line.ts';
 import { say } from './say.ts';
 
-const SHOWN_MAX = 5;
-
 /** Returns `jute.maxbuffer`. If it is not reported, it is the default, or at least the largest value that was accepted. */
 export function limitOf({ large, limitBytes }: LargeZnodes): number {
   const accepted = large.filter(({ what }) => what === 'data').map(({ bytes }) => bytes);
@@ -26,7 +24,6 @@ export const largeZnode = defineRule({
     const isHigher = known === null && limitBytes > DEFAULT_MAX_BUFFER_BYTES;
     const found = large
       .filter(({ bytes }) => !isHigher || bytes > limitBytes)
-      .slice(0, SHOWN_MAX)
       .map(({ path, what, bytes }): FindingDraft => {
         const size = { path, size: bytes, limit: limitBytes, isAssumed: known === null };
         return {
