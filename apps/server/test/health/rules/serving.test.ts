@@ -6,12 +6,15 @@ import { gunzipSync } from 'node:zlib';
 import { isWindows } from '@vivarium/platform';
 import { HOUR_MS } from '@vivarium/timeline';
 import { describe, expect, it, onTestFinished } from 'vitest';
+import { Checks, type Latest } from '../../../src/health/engine/checks.ts';
+import { status } from '../../../src/health/facts/status.ts';
 import { LOG_RULES } from '../../../src/health/rules/logs/list.ts';
+import { repeatedElections } from '../../../src/health/rules/logs/repeated-elections.ts';
 import { repeatedWarning } from '../../../src/health/rules/unexplained/repeated-warning.ts';
 import { FollowedLog } from '../../../src/source/server-logs/followed-log.ts';
 import { readLogText } from '../../../src/source/server-logs/log-reader.ts';
 import type { LogReport } from '../../../src/source/server-logs/member-log.ts';
-import { judge, member, statusOf } from '../rule-bench.ts';
+import { judge, member, settingOf, statusOf } from '../rule-bench.ts';
 
 const START = ['INFO Using config: zoo.cfg', 'INFO Reading configuration from: zoo.cfg'];
 const ELECTS = 'INFO New election. My id = 1, proposed zxid=0x100000007';
@@ -140,6 +143,21 @@ describe('the log of a serving member', () => {
       expect(alarmsIn(repeated(9, everyMs, (n) => [n < 8 ? ELECTS : SERVES]))).toEqual([]);
     },
   );
+
+  it('keeps the finding about repeated elections while the next election lasts', () => {
+    const report = readLogText(repeated(6, 20_000, () => [ELECTS, SERVES]))[0]!;
+    const checks = new Checks([settingOf(repeatedElections)]);
+    const phasesAt = (mode: 'leader' | 'looking', laterMs: number) => {
+      const writer = member(1, { mode });
+      const facts = (collector: object) =>
+        collector === status ? statusOf([writer]) : [{ ...report, path: 'zk.log', member: writer }];
+      const latest = ((collector: object) => ({ value: facts(collector) })) as Latest;
+      return checks.step(latest, report.untilMs! + laterMs)[0]?.checks.map(({ phase }) => phase);
+    };
+    expect(phasesAt('leader', 0)).toEqual(['firing']);
+    expect(phasesAt('looking', 20_000)).toEqual(['firing']);
+    expect(phasesAt('leader', HOUR_MS)).toEqual([]);
+  });
 
   it('has a unit for each member, so that a mute does not cover one that logs the same later', () => {
     const report = readLogText(warnedAt([0, 2, 4, 6, 8]))[0]!;

@@ -19,6 +19,8 @@ export const repeatedElections = defineRule({
   needs: { status, serverLogs },
   check(facts, { nowMs, limit }) {
     const { members } = facts.status;
+    // Nobody serves during the next election, which refutes nothing.
+    if (!members.some(isServing)) return { isUnused: true, isUnknown: () => true };
     const logs = members.filter(isServing).flatMap(({ id }) => newestLogOf(facts.serverLogs, id) ?? []);
     if (logs.every(({ member }) => member?.mode === 'standalone')) return { isUnused: true };
     const found = logs.flatMap(({ path, member, trouble, lagMs = 0 }): FindingDraft[] => {
