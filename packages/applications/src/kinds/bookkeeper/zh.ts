@@ -1,6 +1,5 @@
 import { count } from '@vivarium/base';
 import type { Names, Words } from '../../application.ts';
-import { ENABLE_RECOVERY, LIST_UNDER_REPLICATED, START_RECOVERY } from './commands.ts';
 import type { en } from './en.ts';
 import type { Znode } from './znodes.ts';
 
@@ -29,19 +28,16 @@ const words: Words<Znode> = {
     noLeader: () => ({
       consequence: '故障 bookie 上的 ledger 不会被复制到其他 bookie。',
       fix: '请在 bookie 上设置 autoRecoveryDaemonEnabled=true，或单独启动自动恢复：',
-      copy: START_RECOVERY,
     }),
     backlog: ({ backlog: { waiting, cells } }) => ({
       text: `${count(waiting ?? 0)} 个 ledger 副本不足`,
       consequence: '若再有 bookie 故障，数据可能丢失。',
       fix: `请启动${cells?.bookies ? ` ${cells.bookies}` : '已下线的 bookie'}。自动恢复只能用可写且尚未持有该 ledger 的 bookie 来替换，因此可能需要增加 bookie。列出这些 ledger：`,
-      copy: LIST_UNDER_REPLICATED,
     }),
     failoverOff: () => ({
       text: '自动恢复已关闭',
       consequence: '故障 bookie 上的 ledger 不会被复制到其他 bookie。',
       fix: '维护结束后请重新开启：',
-      copy: ENABLE_RECOVERY,
     }),
   },
   znodes: {

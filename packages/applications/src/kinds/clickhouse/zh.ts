@@ -1,6 +1,5 @@
 import { count } from '@vivarium/base';
 import type { MeaningWords, Names, Words } from '../../application.ts';
-import { SHOW_DDL, SHOW_QUEUE, SHOW_READ_ONLY } from './commands.ts';
 import type { en } from './en.ts';
 import { atEachDepth, type Znode } from './znodes.ts';
 
@@ -23,13 +22,11 @@ const words: Words<Znode> = {
     gone: () => ({
       consequence: '复制表无法写入。仍在运行的服务器可以继续查询。',
       fix: '请启动服务器。如果它们仍在运行，请查询表只读的原因：',
-      copy: SHOW_READ_ONLY,
     }),
-    unitsDown: ({ gone }) => ({ consequence: '这些表无法写入。', fix: restart(gone), copy: SHOW_READ_ONLY }),
+    unitsDown: ({ gone }) => ({ consequence: '这些表无法写入。', fix: restart(gone) }),
     copiesMissing: ({ gone }) => ({
       consequence: '这些副本缺少最新的数据。离线过久的副本会被标记为 lost，之后必须从其他副本克隆。',
       fix: restart(gone),
-      copy: SHOW_READ_ONLY,
     }),
     backlog: ({ backlog: { cells: { table, replica, state, host } = {}, waiting } }) => {
       if (host !== undefined)
@@ -37,7 +34,6 @@ const words: Words<Znode> = {
           text: `ClickHouse ${host} 没有执行 ON CLUSTER 语句`,
           consequence: '这些语句会超时，该服务器上的表会与其他服务器不一致。',
           fix: `请启动 ${host}。如果它仍在运行，请确认它能在 remote_servers 中按该名称识别自己。列出这些语句：`,
-          copy: SHOW_DDL,
         };
       const isDown = state === 'down';
       return {
@@ -49,7 +45,6 @@ const words: Words<Znode> = {
         fix: isDown
           ? `请启动 ${replica}。如果它仍在运行而表已被 detach，请重新 attach，并查询表只读的原因：`
           : '请在该副本上查询原因：',
-        copy: isDown ? SHOW_READ_ONLY : SHOW_QUEUE,
       };
     },
   },

@@ -25,7 +25,7 @@ const UNMAPPED =
 
 const noProvider: Adviser['noProvider'] = ({ units }) => {
   const [first] = units;
-  const { service, wanted, askedBy, unmapped, disabled, offered, setting } = causeOf(first);
+  const { service, wanted, askedBy, unmapped, disabled, offered } = causeOf(first);
   const more = units.length > 1 ? `（另有 ${count(units.length - 1)} 个服务没有提供者）` : '';
   const consumers = askedBy === '' ? '消费者' : `消费者 ${askedBy} `;
   const text = `${service} 有 ${count(first.consumers ?? 0)} 个消费者，但没有提供者${more}`;
@@ -56,7 +56,6 @@ const noProvider: Adviser['noProvider'] = ({ units }) => {
     evidence: `${consumers}的版本和分组与所有提供者都不匹配。`,
     consequence: FAILS,
     fix: `请启动 ${asked} 的提供者。如果现有的提供者兼容，也可以修改${consumers}的引用配置。`,
-    copy: setting,
   };
 };
 

@@ -1,5 +1,5 @@
 import type { Words } from '../../application.ts';
-import { hasLive, inShell, LIST_PEERS, START_MASTER, START_REGION_SERVER } from './commands.ts';
+import { hasLive } from './commands.ts';
 import type { enTexts } from './en.ts';
 import type { Znode } from './znodes.ts';
 
@@ -36,14 +36,12 @@ export const zh: Words<Znode> = {
     gone: () => ({
       consequence: '所有表都无法读写。',
       fix: '请启动 master 和 region server。',
-      copy: 'start-hbase.sh',
     }),
     noLeader: ({ model }) => ({
       consequence: '已打开的 region 仍可服务，但故障服务器上的 region 会一直离线，也无法建表或改表。',
       fix: hasLive(model, 'standby')
         ? '备用 master 已注册，却没有接管。请查看它的日志。'
         : '请启动一个 master。如果它再次停止，日志中会有原因。',
-      copy: hasLive(model, 'standby') ? undefined : START_MASTER,
     }),
     leaderChanges: () => ({
       consequence: 'master 启动期间，region 不会被重新分配。',
@@ -61,13 +59,11 @@ export const zh: Words<Znode> = {
           text: '没有运行中的 region server',
           consequence: '所有表都无法读写。',
           fix: `请启动 region server${gone.length > 0 ? `，例如 ${gone[0]}` : ''}。`,
-          copy: START_REGION_SERVER,
         };
       if (!hasLive(model, 'master'))
         return {
           consequence,
           fix: '请启动一个 master，它会把 hbase:meta 分配给在线的服务器。',
-          copy: START_MASTER,
         };
       return {
         consequence,
@@ -79,19 +75,16 @@ export const zh: Words<Znode> = {
         return {
           consequence: '处于迁移状态的 region 无法读写。',
           fix: '请在 master 的日志中查找这些 region，并检查各表。下面的命令不会做任何修改：',
-          copy: 'hbase hbck',
         };
       if (cells.state === 'disabled')
         return {
           consequence: LOGS_KEPT,
           fix: `如果不是有意禁用，请启用 peer ${cells.peer}。`,
-          copy: inShell('enable_peer', String(cells.peer)),
         };
       if (cells.state === 'removed')
         return {
           consequence: '这些队列中的日志会留在 oldWALs 中，逐渐占满磁盘。',
           fix: 'HBase 也可能把 peer 保存在文件中，请向 HBase 查询该 peer 是否存在。如果存在，这些队列中还有它需要的修改。',
-          copy: LIST_PEERS,
         };
       return {
         consequence: LOGS_KEPT,
@@ -99,7 +92,6 @@ export const zh: Words<Znode> = {
           cells.deadServer === null
             ? `请确认 peer ${cells.peer} 的集群可以连通，并且有要复制的表。不要删除队列中的条目，否则其中的修改永远不会到达 peer。`
             : `已停止的服务器 ${cells.deadServer} 的队列还没有被接管。请确认 master 和 region server 都在运行，并查看它们的日志。不要删除这个队列，否则其中的修改永远不会到达 peer。`,
-        copy: inShell('status', 'replication'),
       };
     },
   },

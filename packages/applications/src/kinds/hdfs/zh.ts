@@ -1,16 +1,14 @@
 import type { Words } from '../../application.ts';
 import type { Advice, Situation } from '../../model/problem.ts';
 import { contendersIn } from '../hadoop-elector.ts';
-import { statesOf } from './commands.ts';
 import type { Znode } from './znodes.ts';
 
-function nobodyActive({ model, root }: Situation): Advice {
+function nobodyActive({ model }: Situation): Advice {
   const { last, winner } = contendersIn(model);
   const advice = {
     text: '没有 active NameNode',
     consequence:
       '客户端无法读写文件。如果停止的只是 zkfc，上一个 active NameNode 仍在服务，但它故障时无人接管。',
-    copy: statesOf(root),
   };
   if (last === undefined) return { ...advice, fix: '请启动各 NameNode 及其 zkfc，然后检查它们的状态。' };
   return {
@@ -40,10 +38,9 @@ export const zh: Words<Znode> = {
   advice: {
     gone: nobodyActive,
     noLeader: nobodyActive,
-    leaderChanges: ({ root }) => ({
+    leaderChanges: () => ({
       consequence: '每次切换期间客户端都要等待。如果胜出者总是无法变为 active，HDFS 就不可用。',
       fix: '请在 zkfc 的日志中查找健康检查失败、会话过期和切换到 active 失败的记录。',
-      copy: statesOf(root),
     }),
   },
   znodes: {

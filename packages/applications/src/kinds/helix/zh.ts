@@ -1,10 +1,10 @@
 import type { Words } from '../../application.ts';
 import type { Unit } from '../../model/model.ts';
-import { inError, resume, showResource } from './commands.ts';
+import { inError } from './commands.ts';
 import type { en } from './en.ts';
 import type { Znode } from './znodes.ts';
 
-function repair(root: string, units: readonly Unit[], gone: readonly string[]) {
+function repair(units: readonly Unit[], gone: readonly string[]) {
   if (gone.length > 0)
     return { fix: `请启动 ${gone.slice(0, 5).join('、')}${gone.length > 5 ? ' 等' : ''}。` };
   const failed = inError(units);
@@ -12,7 +12,6 @@ function repair(root: string, units: readonly Unit[], gone: readonly string[]) {
     return { fix: '请确认 controller 在运行、participant 已启用，并查看它们的日志。' };
   return {
     fix: '有状态转换失败。请在 participant 的日志中查找原因，并列出各副本的状态：',
-    copy: showResource(root, failed),
   };
 }
 
@@ -42,27 +41,26 @@ const words: Words<Znode> = {
       consequence: '故障后没有副本接管。external view 不再更新，客户端可能被引向已下线的 participant。',
       fix: '请为该集群启动一个 controller。如果已有在运行的，请查看其日志。',
     }),
-    unitsDown: ({ root, units, gone, model }) => ({
+    unitsDown: ({ units, gone, model }) => ({
       consequence: '对这些分区的请求会失败。',
       ...(model.leaders?.[0]?.holder.is === 'vacant'
         ? { fix: '请启动 controller，它会把这些分区交给在线的 participant。' }
-        : repair(root, units, gone)),
+        : repair(units, gone)),
     }),
-    copiesMissing: ({ root, units, gone }) => ({
+    copiesMissing: ({ units, gone }) => ({
       consequence: '若再有 participant 故障，这些分区可能不可用。',
-      ...repair(root, units, gone),
+      ...repair(units, gone),
     }),
     backlog: () => ({
       consequence: '该 participant 上的分区无法进入预期的状态。',
       fix: '请在其日志中查找卡住的状态转换。',
     }),
-    failoverOff: ({ root, model }) =>
+    failoverOff: ({ model }) =>
       model.failoverOff?.endsWith('/PAUSE')
         ? {
             text: '集群已暂停',
             consequence: '故障后没有副本接管。',
             fix: '维护结束后请恢复：',
-            copy: resume(root),
           }
         : {
             text: '集群处于维护模式',

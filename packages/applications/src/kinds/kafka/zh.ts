@@ -1,6 +1,6 @@
 import { count } from '@vivarium/base';
 import type { Words } from '../../application.ts';
-import { brokersToStart, LIST_UNAVAILABLE, LIST_UNDER_MIN_ISR, LIST_UNDER_REPLICATED } from './commands.ts';
+import { brokersToStart } from './commands.ts';
 import type { en } from './en.ts';
 import type { Znode } from './znodes.ts';
 
@@ -65,7 +65,6 @@ const words: Words<Znode> = {
           text,
           consequence: 'ISR 少于 min.insync.replicas，acks=all 的生产者会收到 NotEnoughReplicas。',
           fix: `${gone.length === 0 ? '请检查不在 ISR 中的 broker' : `请启动 ${brokers(gone)}`}。列出这些分区：`,
-          copy: LIST_UNDER_MIN_ISR,
         };
       const start = brokersToStart(units, gone);
       return {
@@ -75,7 +74,6 @@ const words: Words<Znode> = {
           start.length === 0
             ? '请检查相关 broker 的日志目录是否故障，并在 controller 的 state-change.log 中查找失败的选举。列出这些分区：'
             : `请启动 ${brokers(start)}。用 unclean 选举选出未同步的副本会丢失消息。列出这些分区：`,
-        copy: LIST_UNAVAILABLE,
       };
     },
     copiesMissing: ({ units, gone }) => ({
@@ -86,7 +84,6 @@ const words: Words<Znode> = {
         gone.length === 0
           ? '请检查不在 ISR 中的 broker：'
           : `请启动 ${brokers(gone)}，然后确认 ISR 已恢复完整：`,
-      copy: LIST_UNDER_REPLICATED,
     }),
     backlog: ({ backlog }) =>
       backlog.name === 'delete_topics'

@@ -1,7 +1,6 @@
 import type { Words } from '../../application.ts';
 import type { Process } from '../../model/model.ts';
 import { candidatesOf } from './candidates.ts';
-import { patronictl } from './commands.ts';
 import type { enTexts } from './en.ts';
 import type { Znode } from './znodes.ts';
 
@@ -70,16 +69,15 @@ export const zh: Words<Znode> = {
   columns: { postgres: 'PostgreSQL', timeline: '时间线' },
   advice: {
     gone: ({ model, root }) => {
-      const { isPaused, last, copy } = candidatesOf(model, root);
+      const { isPaused, last } = candidatesOf(model, root);
       return {
         consequence: '没有成员报告 PostgreSQL 在运行，也不会发生故障转移。',
         fix: recovery(last, isPaused),
-        copy,
       };
     },
     noLeader: ({ model, root }) => {
-      const { isPaused, isBlocked, last, copy } = candidatesOf(model, root);
-      const advice = { fix: recovery(last, isPaused) + FORCED, copy };
+      const { isPaused, isBlocked, last } = candidatesOf(model, root);
+      const advice = { fix: recovery(last, isPaused) + FORCED };
       if (isPaused)
         return {
           ...advice,
@@ -96,17 +94,15 @@ export const zh: Words<Znode> = {
       consequence: '每次切换都会断开主库的连接，还可能丢失尚未复制的事务。',
       fix: '请查看前几任 leader 上 Patroni 的日志。如果是会话丢失，请检查负载和网络，或调大 ttl。',
     }),
-    backlog: ({ backlog: { name }, root }) => ({
+    backlog: ({ backlog: { name } }) => ({
       text: `备库 ${name} 复制滞后`,
       consequence: `${name} 上的查询会读到旧数据；延迟超过 maximum_lag_on_failover 时，它不会被提升。`,
       fix: `请查看 ${name} 上 PostgreSQL 的日志，并检查它的磁盘以及到 leader 的连接。`,
-      copy: patronictl('list', root),
     }),
-    failoverOff: ({ model, root }) => ({
+    failoverOff: () => ({
       text: '集群已暂停，自动故障转移已关闭',
       consequence: 'leader 故障时不会提升任何备库。',
       fix: '请在维护结束后，确认主库正在运行，再恢复集群。',
-      copy: patronictl(model.leaders?.[0]?.holder.is === 'held' ? 'resume' : 'list', root),
     }),
   },
   znodes: {

@@ -1,6 +1,6 @@
 import { count } from '@vivarium/base';
 import type { Words } from '../../application.ts';
-import { askLiveNode, nodesToStart, statusOf } from './commands.ts';
+import { nodesToStart } from './commands.ts';
 import type { enTexts } from './en.ts';
 import type { Znode } from './znodes.ts';
 
@@ -44,10 +44,9 @@ export const zh: Words<Znode> = {
         fix: `请${nodes.length === 1 ? '' : '同时'}启动 ${nodes.length > 0 ? listed(nodes) : 'Solr 节点'}。如果有节点没有启动，数据较旧的副本可能成为 leader。`,
       };
     },
-    noLeader: ({ model }) => ({
+    noLeader: () => ({
       consequence: '副本状态的变化无法记录，Collections API 的调用会超时。',
       fix: 'overseer_elect/election 下序号最小的节点应当接管，请查看它的日志，并向 Solr 查询状态：',
-      copy: askLiveNode(model, { action: 'OVERSEERSTATUS' }),
     }),
     leaderChanges: () => ({
       consequence: '每次切换期间，副本状态的变化和 Collections API 的调用都要等待。',
@@ -63,21 +62,18 @@ export const zh: Words<Znode> = {
       return {
         consequence: '写入这些分片会返回 503。查询会失败，或从落后的副本得到旧结果。',
         fix: `${nodes.length > 0 ? start : search}之后请检查这个 collection。`,
-        copy: statusOf(problem.model, problem.units[0]),
       };
     },
-    copiesMissing: ({ gone, model, units }) => ({
+    copiesMissing: ({ gone }) => ({
       consequence: '这些分片仍可工作，但能接管和分担查询的副本变少了。',
       fix:
         gone.length > 0
           ? `请启动 ${listed(gone)}。如果节点已下线不用，请用 ADDREPLICA 在其他节点添加副本。`
           : '正在恢复的副本只需等待。副本一直不可用时，请在所在节点的日志中查找原因。',
-      copy: statusOf(model, units[0]),
     }),
-    backlog: ({ model }) => ({
+    backlog: () => ({
       consequence: '副本迟迟不能变为 active，Collections API 的调用会超时。',
       fix: '请在 overseer 的日志中查看它正在处理哪一项。不要删除队列中的条目。',
-      copy: askLiveNode(model, { action: 'OVERSEERSTATUS' }),
     }),
   },
   znodes: {

@@ -1,7 +1,6 @@
 import type { Words } from '../../application.ts';
 import type { Advice, Situation } from '../../model/problem.ts';
 import { contendersIn } from '../hadoop-elector.ts';
-import { STATES } from './commands.ts';
 import type { Znode } from './znodes.ts';
 
 const WHY_NOT_ACTIVE =
@@ -14,7 +13,6 @@ function nobodyActive({ model }: Situation): Advice {
     ...(last === undefined ? {} : { evidence: `${last} 赢得了上一次选举，但没有持有锁。` }),
     consequence: '无法提交应用，运行中的应用也分配不到新的 container。',
     fix: `请启动 ResourceManager${last === undefined ? '' : `，例如 ${last}`}。如果它已在运行，请在它的${WHY_NOT_ACTIVE}`,
-    copy: STATES,
   };
 }
 
@@ -38,7 +36,6 @@ export const zh: Words<Znode> = {
     leaderChanges: () => ({
       consequence: '每次切换期间调度都会暂停。如果胜出者总是无法变为 active，YARN 就不可用。',
       fix: `请在每个 ResourceManager 的${WHY_NOT_ACTIVE}`,
-      copy: STATES,
     }),
   },
   znodes: {
