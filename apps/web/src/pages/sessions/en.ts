@@ -17,6 +17,10 @@ export const en = {
   'heading.others': ({ n }) => ` ${many(n, 'other session is', 'other sessions are')} not close to expiry.`,
   'heading.clients': ({ n }) =>
     Number(n) === 0 ? 'No client has a session.' : `${many(n, 'client has', 'clients have')} a session.`,
+  'heading.atLeast': ({ n }) =>
+    Number(n) === 0
+      ? 'No client session is listed, but the list may be incomplete.'
+      : `At least ${many(n, 'client has', 'clients have')} a session.`,
   'heading.unlisted': 'No member lists its sessions.',
   'heading.fine': ' None is close to expiry.',
   'heading.hosts': ({ n, hosts }) => `${many(n, 'session', 'sessions')} from ${many(hosts, 'host', 'hosts')}`,

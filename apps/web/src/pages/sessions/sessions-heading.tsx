@@ -1,6 +1,7 @@
 import type { SessionPage } from '@vivarium/contract';
 import { PageHeading } from '../../shared/ui/page-heading.tsx';
 import { useSessionTexts } from './en.ts';
+import { isWhole } from './use-sessions.ts';
 
 export interface SessionsHeadingProps {
   /** Null while nothing is known about the sessions. */
@@ -16,6 +17,7 @@ export function SessionsHeading({ list }: SessionsHeadingProps) {
   const { all, own: ownCount, late, withExpiry, hosts } = list.counts;
   const clients = all - ownCount;
   const others = clients - late;
+  const isComplete = isWhole(list);
   return (
     <PageHeading
       answer={
@@ -26,8 +28,8 @@ export function SessionsHeading({ list }: SessionsHeadingProps) {
           </>
         ) : (
           <>
-            <strong>{st('heading.clients', { n: clients })}</strong>
-            {withExpiry > 0 ? st('heading.fine') : null}
+            <strong>{st(isComplete ? 'heading.clients' : 'heading.atLeast', { n: clients })}</strong>
+            {isComplete && withExpiry > 0 ? st('heading.fine') : null}
           </>
         )
       }

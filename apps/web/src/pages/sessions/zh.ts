@@ -14,6 +14,8 @@ export const zh: Record<keyof typeof en, Message> = {
   'heading.late': ({ n }) => `${n} 个会话即将过期。`,
   'heading.others': ({ n }) => `其余 ${n} 个暂不会过期。`,
   'heading.clients': ({ n }) => (Number(n) === 0 ? '没有客户端会话。' : `${n} 个客户端持有会话。`),
+  'heading.atLeast': ({ n }) =>
+    Number(n) === 0 ? '未列出客户端会话，但列表可能不完整。' : `至少 ${n} 个客户端持有会话。`,
   'heading.unlisted': '没有成员提供会话列表。',
   'heading.fine': '没有即将过期的会话。',
   'heading.hosts': ({ n, hosts }) => `${n} 个会话，来自 ${hosts} 台主机`,

@@ -1,0 +1,31 @@
+// @vitest-environment happy-dom
+import { cleanup, render, screen } from '@testing-library/react';
+import type { EnsembleView, SessionPage } from '@vivarium/contract';
+import { afterEach, expect, it } from 'vitest';
+import { SessionsHeading } from '../../../src/pages/sessions/sessions-heading.tsx';
+import { live } from '../../../src/shared/stores/live.ts';
+
+afterEach(cleanup);
+
+function headingOf(clients: number, blind: readonly object[]): string | null {
+  const ensemble = { standing: { verdict: { kind: 'standalone' } } } as EnsembleView;
+  live.set({ ...live.get(), ensemble });
+  const counts = { all: clients + 1, own: 1, late: 0, withExpiry: clients, hosts: 1 };
+  const list = { hasSource: true, timeoutsCount: true, counts, blind, sources: [] } as unknown as SessionPage;
+  render(<SessionsHeading list={list} />);
+  return screen.getByRole('heading').textContent;
+}
+
+it.each([
+  [0, 'No client has a session.'],
+  [2, '2 clients have a session. None is close to expiry.'],
+])('counts %i clients if all members have listed their sessions', (clients, heading) => {
+  expect(headingOf(clients, [])).toBe(heading);
+});
+
+it.each([
+  [0, 'No client session is listed, but the list may be incomplete.'],
+  [2, 'At least 2 clients have a session.'],
+])('does not take %i listed clients for all if a member has refused to list its own', (clients, heading) => {
+  expect(headingOf(clients, [{ member: 2, word: 'cons' }])).toBe(heading);
+});
