@@ -40,7 +40,7 @@ export function ConfigurationPart({ path, facts, moment, rt }: PartProps<Configu
           />
         ))}
       </ol>
-      {isCut ? <p className={`label $"note"`}>{rt('config.cut')}</p> : null}
+      {isCut ? <p className="label note">{rt('config.cut')}</p> : null}
     </>
   );
 }

@@ -38,7 +38,7 @@ export const zh: Record<keyof typeof en, Message> = {
   'tree.emptyHint': '创建第一个节点',
   'tree.menu': '树的显示方式',
   'tree.collapse': '全部折叠',
-  'tree.sort.name': '按名称',
+  'tree.sort.name': '按名称排序',
   'tree.sort.newest': '最新创建在前',
   'tree.sort.oldest': '最早创建在前',
   'tree.sort.changed': '最近改动在前',
