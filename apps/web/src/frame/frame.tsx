@@ -1,5 +1,6 @@
 import { Outlet } from '@tanstack/react-router';
 import { Suspense } from 'react';
+import { useDemoFeed } from '../shared/demo/demo-store.ts';
 import { GuardButton } from '../shared/guard/guard-button.tsx';
 import { isLeaderless, isQuorumLost, type Live, LOUD_TAG, useLive } from '../shared/stores/live.ts';
 import { useMotion } from '../shared/stores/motion.ts';
@@ -7,7 +8,7 @@ import { lazyPart } from '../shared/ui/lazy-part.tsx';
 import { useIsPhone } from '../shared/ui/use-is-phone.ts';
 import { useAt } from '../shared/url/moment-search.ts';
 import { ControlPrompt } from './control-prompt.tsx';
-import { DemoButton, useDemo } from './demo/demo-button.tsx';
+import { DemoButton } from './demo/demo-button.tsx';
 import { DoubtBanner } from './doubt-banner.tsx';
 import { JobsButton } from './jobs/jobs-button.tsx';
 import { LinkBanner } from './link-banner.tsx';
@@ -47,7 +48,7 @@ export function Frame() {
   const at = useAt();
   const { isMoving } = useMotion();
   usePageKeys();
-  useDemo();
+  useDemoFeed();
   useSessionsAhead();
   const page = (
     <>
@@ -95,21 +96,9 @@ function Banners() {
       <LinkBanner />
       <DoubtBanner />
       <NarrowedNote />
-      {hasProblem ? (
-        <Suspense fallback={null}>
-          <ProblemNote />
-        </Suspense>
-      ) : null}
-      {isShared ? (
-        <Suspense fallback={null}>
-          <SharedNote />
-        </Suspense>
-      ) : null}
-      {hasFileProblems ? (
-        <Suspense fallback={null}>
-          <FileProblems />
-        </Suspense>
-      ) : null}
+      <Suspense fallback={null}>{hasProblem ? <ProblemNote /> : null}</Suspense>
+      <Suspense fallback={null}>{isShared ? <SharedNote /> : null}</Suspense>
+      <Suspense fallback={null}>{hasFileProblems ? <FileProblems /> : null}</Suspense>
       <VersionNote />
       <GapNote />
     </>

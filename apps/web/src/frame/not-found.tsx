@@ -12,28 +12,25 @@ import css from './not-found.module.css';
 
 const ClosedConnection = lazyPart(async () => (await import('./closed-connection.tsx')).ClosedConnection);
 
+const MAIN_PAGES = [
+  { to: '/c/$conn', name: 'nav.overview' },
+  { to: '/c/$conn/tree', name: 'nav.tree' },
+  { to: '/c/$conn/connections', name: 'nav.connections' },
+] as const;
+
 /** Shown for URLs without a page; links to the main pages. */
 export function NotFound() {
   const t = useTranslate();
   const { pathname } = useLocation();
-  if (isHome) return <Missing text={t('notFound.page', { path: visible(pathname) })} />;
   return (
     <Missing text={t('notFound.page', { path: visible(pathname) })}>
-      <li>
-        <Link to="/c/$conn" params={{ conn: here }}>
-          {t('nav.overview')}
-        </Link>
-      </li>
-      <li>
-        <Link to="/c/$conn/tree" params={{ conn: here }}>
-          {t('nav.tree')}
-        </Link>
-      </li>
-      <li>
-        <Link to="/c/$conn/connections" params={{ conn: here }}>
-          {t('nav.connections')}
-        </Link>
-      </li>
+      {(isHome ? [] : MAIN_PAGES).map(({ to, name }) => (
+        <li key={to}>
+          <Link to={to} params={{ conn: here }}>
+            {t(name)}
+          </Link>
+        </li>
+      ))}
     </Missing>
   );
 }

@@ -5,7 +5,7 @@ import { base, here } from '../shared/wire/address.ts';
 const STORED = 'vivarium.notifications';
 
 /** Whether the browser shows a notification when the leader changes or the quorum is lost. */
-const wanted = createStore(isStored() && isAllowed());
+const wanted = createStore(lastingStorage.get(STORED) === 'true' && isAllowed());
 
 /** Whether the browser has the Notification API. Mobile browsers may still refuse to let a page use it. */
 export const canNotify = typeof Notification !== 'undefined';
@@ -39,8 +39,4 @@ export function notify(title: string, body: string): void {
 
 function isAllowed(): boolean {
   return typeof Notification !== 'undefined' && Notification.permission === 'granted';
-}
-
-function isStored(): boolean {
-  return lastingStorage.get(STORED) === 'true';
 }

@@ -1,28 +1,13 @@
 import { ChevronDown, Pause, Play } from 'lucide-react';
-import { useMemo } from 'react';
-import {
-  demo,
-  useDemoFeed,
-  useIsDemoAbsent,
-  usePauseDemo,
-  usePresentDemo,
-  useStartDemo,
-} from '../../shared/demo/demo-store.ts';
+import { usePauseDemo, usePresentDemo } from '../../shared/demo/demo-store.ts';
 import { useDemoTexts } from '../../shared/demo/en.ts';
 import buttonCss from '../../shared/ui/button.module.css';
 import { lazyPart } from '../../shared/ui/lazy-part.tsx';
 import { Part } from '../../shared/ui/part.tsx';
 import { Popup, usePopup } from '../../shared/ui/popup.tsx';
-import { type Command, useCommands } from '../palette/commands.ts';
 import css from './demo-button.module.css';
 
 const DemoMenu = lazyPart(async () => (await import('./demo-menu.tsx')).DemoMenu);
-
-/** Subscribes to the state of the demo and adds its commands to the command palette. */
-export function useDemo(): void {
-  useDemoFeed();
-  useDemoCommands();
-}
 
 /** Button that pauses the demo, with a menu for its clients. Hidden when there is no demo. */
 export function DemoButton() {
@@ -71,31 +56,4 @@ export function DemoButton() {
       )}
     </>
   );
-}
-
-/** Adds palette commands: pause or resume the demo, or start one if none is running. */
-function useDemoCommands(): void {
-  const dt = useDemoTexts();
-  const view = usePresentDemo();
-  const isAbsent = useIsDemoAbsent();
-  const isPaused = view?.isPaused;
-  const startDemo = useStartDemo();
-  const pauseDemo = usePauseDemo();
-  const commands = useMemo((): Command[] => {
-    if (isAbsent)
-      return [{ id: 'demo start', text: dt('start'), note: dt('about'), run: () => void startDemo() }];
-    if (isPaused === undefined) return [];
-    const isIdle = demo.get().view?.actors.every(({ state }) => state === 'off') === true;
-    return [
-      {
-        id: 'demo pause',
-        text: dt(isPaused ? 'resume' : 'pause'),
-        run: () => void pauseDemo(!isPaused),
-      },
-      ...(isIdle
-        ? [{ id: 'demo start', text: dt('start'), note: dt('about'), run: () => void startDemo() }]
-        : []),
-    ];
-  }, [dt, isAbsent, isPaused, startDemo, pauseDemo]);
-  useCommands('demo', commands);
 }

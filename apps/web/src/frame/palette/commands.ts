@@ -1,6 +1,3 @@
-import { useEffect } from 'react';
-import { createStore } from '../../shared/store.ts';
-
 /** An entry of the command palette. Pressing Enter runs the selected entry. */
 export interface Command {
   readonly id: string;
@@ -12,21 +9,6 @@ export interface Command {
   /** Reason why the command is disabled now; it is listed anyway. */
   readonly block?: string | null | undefined;
   readonly run: () => void;
-}
-
-/** Commands that mounted components have registered, keyed by the `area` name that they passed to `useCommands`. */
-export const pageCommands = createStore<ReadonlyMap<string, readonly Command[]>>(new Map());
-
-/** Registers commands in the palette while the component is mounted. `commands` must be memoised. */
-export function useCommands(area: string, commands: readonly Command[]): void {
-  useEffect(() => {
-    pageCommands.set(new Map(pageCommands.get()).set(area, commands));
-    return () => {
-      const rest = new Map(pageCommands.get());
-      rest.delete(area);
-      pageCommands.set(rest);
-    };
-  }, [area, commands]);
 }
 
 const RECENT_MAX = 20;

@@ -1,15 +1,15 @@
 import { useNavigate } from '@tanstack/react-router';
 import { type KeyboardEvent, useState } from 'react';
 import { readable } from '../../shared/path.ts';
-import { useStore } from '../../shared/store.ts';
 import { useBookmarks } from '../../shared/stores/bookmarks.ts';
 import { Dialog } from '../../shared/ui/dialog.tsx';
 import { useCombobox } from '../../shared/ui/use-combobox.ts';
 import { here, isHome } from '../../shared/wire/address.ts';
-import { type Command, pageCommands, recentCommands } from './commands.ts';
+import { type Command, recentCommands } from './commands.ts';
 import { usePaletteTexts } from './en.ts';
 import css from './palette.module.css';
 import { isCloseFit, ranked } from './rank.ts';
+import { useDemoCommands } from './use-demo-commands.ts';
 import { useEnsembleCommands } from './use-ensemble-commands.ts';
 import { useFoundRows } from './use-found-rows.ts';
 import { useFrameCommands } from './use-frame-commands.ts';
@@ -29,7 +29,7 @@ export function Palette({ early, onClose, onHelp }: PaletteProps) {
   const pt = usePaletteTexts();
   const [typed, setTyped] = useState(early);
   const ofFrame = useFrameCommands(onHelp);
-  const ofPages = useStore(pageCommands, (now) => now);
+  const ofDemo = useDemoCommands();
   const ensembles = useEnsembleCommands();
   const navigate = useNavigate();
   const bookmarks = useBookmarks().map((path) => ({
@@ -44,7 +44,7 @@ export function Palette({ early, onClose, onHelp }: PaletteProps) {
   const rows = isPath
     ? paths
     : withFound(
-        [...(isHome ? [] : bookmarks), ...[...ofPages.values()].flat(), ...ofFrame, ...ensembles],
+        [...(isHome ? [] : bookmarks), ...ofDemo, ...ofFrame, ...ensembles],
         [...paths, ...found.filter(({ id }) => id !== paths[0]?.id)],
         typed.replace(/^>\s*/, ''),
       );

@@ -95,15 +95,14 @@ export function TimelineBar() {
           aria-hidden="true"
         >
           {shape.epochs.map((epoch) => (
-            <g key={`${epoch.epoch}@${epoch.fromPx}`}>
-              <rect
-                x={epoch.fromPx}
-                y={TIMELINE_PX - 2}
-                width={epoch.toPx - epoch.fromPx}
-                height={2}
-                className={epoch.epoch % 2 === 1 ? css.odd : css.even}
-              />
-            </g>
+            <rect
+              key={`${epoch.epoch}@${epoch.fromPx}`}
+              x={epoch.fromPx}
+              y={TIMELINE_PX - 2}
+              width={epoch.toPx - epoch.fromPx}
+              height={2}
+              className={epoch.epoch % 2 === 1 ? css.odd : css.even}
+            />
           ))}
           <Hatching id="unobserved" spans={shape.gaps} />
           <Hatching id="fault" spans={shape.outages} />

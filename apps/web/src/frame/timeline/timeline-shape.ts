@@ -62,7 +62,7 @@ export function timelineShape(
   for (const [index, bucket] of buckets.entries()) {
     const x = index * BAR_PX;
     if (bucket.txns === null || bucket.zxid === null) {
-      extend(gaps, x);
+      gaps.push({ fromPx: x, toPx: x + BAR_PX });
       continue;
     }
     const epoch = epochOfHex(bucket.zxid);
@@ -146,12 +146,6 @@ function merged(gaps: readonly Gap[]): Gap[] {
     else result.push({ ...gap });
   }
   return result;
-}
-
-function extend(gaps: Gap[], x: number): void {
-  const last = gaps.at(-1);
-  if (last?.toPx === x) last.toPx = x + BAR_PX;
-  else gaps.push({ fromPx: x, toPx: x + BAR_PX });
 }
 
 /** Returns transactions per second, averaged over the last five seconds or since the last gap in the data. */

@@ -22,7 +22,7 @@ const OF_APPLICATIONS: Readonly<Partial<Record<ApplicationKind, LucideIcon>>> = 
 };
 
 /** Icon for each kind of recipe; the same as in the navigation. */
-const OF_RECIPES: Readonly<Record<RecipeState['kind'], LucideIcon>> = {
+export const RECIPE_ICONS: Readonly<Record<RecipeState['kind'], LucideIcon>> = {
   lock: Lock,
   election: Crown,
   queue: Rows3,
@@ -32,8 +32,4 @@ const OF_RECIPES: Readonly<Record<RecipeState['kind'], LucideIcon>> = {
 
 export function iconOfApplication(kind: ApplicationKind): LucideIcon {
   return OF_APPLICATIONS[kind] ?? Boxes;
-}
-
-export function iconOfRecipe(kind: RecipeState['kind']): LucideIcon {
-  return OF_RECIPES[kind];
 }

@@ -1,4 +1,4 @@
-import { useNavigate } from '@tanstack/react-router';
+import { useNavigate, useSearch } from '@tanstack/react-router';
 import type { EnsembleView, OutlineView, RecognisedApplication } from '@vivarium/contract';
 import type { KeyboardEvent } from 'react';
 import { useApplications, useApplicationsFollow } from '../../shared/applications/use-applications.ts';
@@ -34,12 +34,13 @@ export interface ApplicationsPaneProps {
   readonly ensemble: EnsembleView | null;
   readonly outline: OutlineView | null;
   readonly troubles: readonly Trouble[];
-  readonly search: OverviewSearch;
-  readonly onGo: (next: OverviewSearch) => void;
 }
 
 /** Shows what is stored in the ensemble, as a drawn tree or as a list of its main subtrees. */
-export function ApplicationsPane({ ensemble, outline, troubles, search, onGo }: ApplicationsPaneProps) {
+export function ApplicationsPane({ ensemble, outline, troubles }: ApplicationsPaneProps) {
+  const search = useSearch({ from: '/c/$conn', shouldThrow: false }) ?? {};
+  const navigate = useNavigate({ from: '/c/$conn' });
+  const go = (next: OverviewSearch) => void navigate({ search: next, replace: true });
   const ct = useOverviewTexts();
   const t = useTranslate();
   const local = useLocalText();
@@ -59,7 +60,7 @@ export function ApplicationsPane({ ensemble, outline, troubles, search, onGo }: 
     describe(subtree, among, simulated.includes(subtree.path), ct, local, t);
   const switchTo = (as: 'drawing' | 'list') => {
     const { as: _, ...rest } = search;
-    onGo(as === 'list' ? { ...rest, as } : rest);
+    go(as === 'list' ? { ...rest, as } : rest);
   };
   const onKey = (event: KeyboardEvent) => {
     if (event.key.toLowerCase() !== 'l' || event.ctrlKey || event.metaKey || event.altKey) return;
@@ -112,11 +113,11 @@ export function ApplicationsPane({ ensemble, outline, troubles, search, onGo }: 
             selected={search.sel ?? null}
             isFrozen={isFrozen}
             fallback={<ApplicationsList outline={outline} describe={says} troubles={troubles} hasParts />}
-            onSelect={(path) => onGo({ ...search, sel: path })}
+            onSelect={(path) => go({ ...search, sel: path })}
           />
         )}
       </div>
-      <Tools ensemble={ensemble} onSelect={(path) => onGo({ ...search, sel: path })} />
+      <Tools ensemble={ensemble} onSelect={(path) => go({ ...search, sel: path })} />
     </Pane>
   );
 }

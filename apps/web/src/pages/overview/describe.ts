@@ -3,7 +3,7 @@ import type { LucideIcon } from 'lucide-react';
 import type { Translate } from '../../shared/i18n/language.ts';
 import { isWithin } from '../../shared/path.ts';
 import { here } from '../../shared/wire/address.ts';
-import { iconOfApplication, iconOfRecipe } from './application-kind.ts';
+import { iconOfApplication, RECIPE_ICONS } from './application-kind.ts';
 import type { OverviewTranslate } from './en.ts';
 import type { Trouble } from './trouble.ts';
 
@@ -78,7 +78,7 @@ export function describe(
   const size = znodes === null ? '' : ct('size', { n: znodes });
   if (recipe !== null)
     return {
-      kind: { name: ct(`kind.${recipe.kind}`), icon: iconOfRecipe(recipe.kind) },
+      kind: { name: ct(`kind.${recipe.kind}`), icon: RECIPE_ICONS[recipe.kind] },
       sentence: recipeSentence(recipe, ct) ?? size,
     };
   if (isClosed) return { kind: null, sentence: ct('closed.open') };

@@ -1,11 +1,9 @@
-import { useNavigate, useSearch } from '@tanstack/react-router';
 import { useProblems } from '../../shared/health/findings.ts';
 import { useTranslate } from '../../shared/i18n/language.ts';
 import { useLive } from '../../shared/stores/live.ts';
 import { lazyPart } from '../../shared/ui/lazy-part.tsx';
 import { usePageTitle } from '../../shared/ui/page-title.ts';
 import { Part } from '../../shared/ui/part.tsx';
-import type { OverviewSearch } from '../../shared/url/page-search.ts';
 import { type PastMoment, usePastMoment } from '../../shared/url/past-moment.ts';
 import { ApplicationsPane } from './applications-pane.tsx';
 import { AttentionPane } from './attention/attention-pane.tsx';
@@ -30,19 +28,12 @@ export function OverviewPage() {
   return moment === null ? <LiveOverview /> : <PastOverview moment={moment} />;
 }
 
-function useOverviewPlace() {
-  const search = useSearch({ from: '/c/$conn', shouldThrow: false }) ?? {};
-  const navigate = useNavigate({ from: '/c/$conn' });
-  return { search, go: (next: OverviewSearch) => void navigate({ search: next, replace: true }) };
-}
-
 /** Overview page for a time in the past. It shows the top-level subtrees and the leader as they were then. */
 function PastOverview({ moment }: { readonly moment: PastMoment }) {
   const outline = usePastOutline();
-  const { search, go } = useOverviewPlace();
   return (
     <div className={`page ${css.page}`}>
-      <ApplicationsPane ensemble={null} outline={outline} troubles={[]} search={search} onGo={go} />
+      <ApplicationsPane ensemble={null} outline={outline} troubles={[]} />
       <div className={css.side}>
         <Part fallback={null}>
           <PastMembers moment={moment} />
@@ -59,18 +50,11 @@ function LiveOverview() {
   const outline = useOutline();
   const problems = useProblems();
   const troubles = useTroubles(problems);
-  const { search, go } = useOverviewPlace();
   return (
     <>
       <OverviewVerdict />
       <div className={`page ${css.page}`}>
-        <ApplicationsPane
-          ensemble={ensemble}
-          outline={outline}
-          troubles={troubles}
-          search={search}
-          onGo={go}
-        />
+        <ApplicationsPane ensemble={ensemble} outline={outline} troubles={troubles} />
         <div className={`${css.side} ${css.endsInEvents}`}>
           <AttentionPane problems={problems} />
           <Part fallback={null}>

@@ -32,7 +32,7 @@ export function TryDemo({ onSelect }: { readonly onSelect: (path: string) => voi
   const hasConfig = useHasActed('configuration');
   return (
     <>
-      {hasLock ? <TakeLock path={LOCK} onSelect={onSelect} /> : null}
+      {hasLock ? <TakeLock onSelect={onSelect} /> : null}
       {hasConfig ? (
         <Button
           title={ct('edit.will', { path: CONFIG })}
@@ -85,16 +85,11 @@ function StopNode() {
   );
 }
 
-interface TakeLockProps {
-  readonly path: string;
-  readonly onSelect: (path: string) => void;
-}
-
 /** Button that queues for the demo's lock like any other client, or leaves the queue if already in it. */
-function TakeLock({ path, onSelect }: TakeLockProps) {
+function TakeLock({ onSelect }: { readonly onSelect: (path: string) => void }) {
   const ct = useOverviewTexts();
-  const block = useWriteBlock('edit', path);
-  const { view } = useRecipe(path, 'lock');
+  const block = useWriteBlock('edit', LOCK);
+  const { view } = useRecipe(LOCK, 'lock');
   const create = useSubmit(createNodeMutation);
   const remove = useSubmit(deleteNodeMutation);
   const line = view?.facts.kind === 'lock' ? [...view.facts.holders, ...view.facts.waiters] : [];
@@ -103,7 +98,7 @@ function TakeLock({ path, onSelect }: TakeLockProps) {
   const onError = ({ code, meaning }: Fault) => say(`${code}: ${meaning}`);
   const take = () =>
     create.submit(
-      { path: `${path}/lock-`, data: base64OfBytes(bytesOfText(MARK)), kind: 'ephemeral-sequential' },
+      { path: `${LOCK}/lock-`, data: base64OfBytes(bytesOfText(MARK)), kind: 'ephemeral-sequential' },
       {
         onSuccess: (made) => {
           onSelect(made.path);
@@ -117,7 +112,7 @@ function TakeLock({ path, onSelect }: TakeLockProps) {
       { path: place.path, version: 0, czxid: place.token },
       {
         onSuccess: () => {
-          onSelect(path);
+          onSelect(LOCK);
           say(ct('take.left'));
         },
         onError,
@@ -126,7 +121,11 @@ function TakeLock({ path, onSelect }: TakeLockProps) {
   const isDisabled = create.isPending || remove.isPending || block !== null;
   if (mine === undefined)
     return (
-      <Button disabled={isDisabled} title={block ?? ct('take.will', { path })} onClick={() => void take()}>
+      <Button
+        disabled={isDisabled}
+        title={block ?? ct('take.will', { path: LOCK })}
+        onClick={() => void take()}
+      >
         {ct('take')}
       </Button>
     );

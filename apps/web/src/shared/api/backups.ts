@@ -20,25 +20,16 @@ async function show(view: BackupsView, _body: unknown, _: unknown, { client }: M
   client.setQueryData(backupsQuery.queryKey, view);
 }
 
-export const backUpMutation = mutationOptions<BackupsView, Error, undefined>({
-  mutationFn: () => post('/api/backups/start', {}),
-  onSuccess: show,
-});
+function changeOfList<Variables>(mutationFn: (variables: Variables) => Promise<BackupsView>) {
+  return mutationOptions<BackupsView, Error, Variables>({ mutationFn, onSuccess: show });
+}
 
-export const pinBackupMutation = mutationOptions<BackupsView, Error, { id: string; isPinned: boolean }>({
-  mutationFn: (body) => post('/api/backups/pin', body),
-  onSuccess: show,
-});
-
-export const acceptTreeMutation = mutationOptions<BackupsView, Error, string>({
-  mutationFn: (id) => post('/api/backups/accept', { id }),
-  onSuccess: show,
-});
-
-export const deleteBackupMutation = mutationOptions<BackupsView, Error, string>({
-  mutationFn: (id) => post('/api/backups/delete', { id }),
-  onSuccess: show,
-});
+export const backUpMutation = changeOfList<undefined>(() => post('/api/backups/start', {}));
+export const pinBackupMutation = changeOfList((body: { id: string; isPinned: boolean }) =>
+  post('/api/backups/pin', body),
+);
+export const acceptTreeMutation = changeOfList((id: string) => post('/api/backups/accept', { id }));
+export const deleteBackupMutation = changeOfList((id: string) => post('/api/backups/delete', { id }));
 
 /** Returns the URL of a backup's archive. A download link cannot send the key header, so the URL contains a ticket. */
 export const backupFileMutation = mutationOptions({

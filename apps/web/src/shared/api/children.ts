@@ -1,11 +1,6 @@
-import { keepPreviousData, mutationOptions, queryOptions } from '@tanstack/react-query';
-import {
-  type CleanupBody,
-  type CleanupPlanBody,
-  LISTING_PAGE,
-  type ListingRowsQuery,
-} from '@vivarium/contract';
-import { get, post } from '../wire/call.ts';
+import { keepPreviousData, queryOptions } from '@tanstack/react-query';
+import { LISTING_PAGE, type ListingRowsQuery } from '@vivarium/contract';
+import { get, postMutation } from '../wire/call.ts';
 import { faultOf } from '../wire/fault.ts';
 
 const PROGRESS_MS = 250;
@@ -45,10 +40,6 @@ export const listingRowsQuery = (query: ListingRowsQuery, page: number) =>
     gcTime: ROWS_KEPT_MS,
   });
 
-export const planCleanupMutation = mutationOptions({
-  mutationFn: (body: CleanupPlanBody) => post('/api/bulk/cleanup-plan', body),
-});
+export const planCleanupMutation = postMutation('/api/bulk/cleanup-plan');
 
-export const cleanupMutation = mutationOptions({
-  mutationFn: (body: CleanupBody) => post('/api/bulk/cleanup', body),
-});
+export const cleanupMutation = postMutation('/api/bulk/cleanup');

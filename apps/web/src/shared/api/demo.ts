@@ -1,6 +1,6 @@
 import { mutationOptions } from '@tanstack/react-query';
-import type { DemoSwitchBody, ScenarioId } from '@vivarium/contract';
-import { get, post } from '../wire/call.ts';
+import type { ScenarioId } from '@vivarium/contract';
+import { get, post, postMutation } from '../wire/call.ts';
 
 // The WebSocket updates the demo and its scenario, so both are in stores and not in the query cache.
 
@@ -8,9 +8,7 @@ export const fetchDemo = () => get('/api/demo');
 
 export const fetchLastScenario = () => get('/api/demo/scenario');
 
-export const switchDemoMutation = mutationOptions({
-  mutationFn: (body: DemoSwitchBody) => post('/api/demo/switch', body),
-});
+export const switchDemoMutation = postMutation('/api/demo/switch');
 
 export const pauseDemoMutation = mutationOptions({
   mutationFn: (isPaused: boolean) => post('/api/demo/pause', { isPaused }),

@@ -1,7 +1,6 @@
 import { mutationOptions, queryOptions } from '@tanstack/react-query';
-import type { RepairBody } from '@vivarium/contract';
 import type { Language } from '../i18n/language.ts';
-import { get, getText, post } from '../wire/call.ts';
+import { get, getText, postMutation } from '../wire/call.ts';
 
 const POLL_MS = 500;
 
@@ -26,6 +25,4 @@ export const repairPlanQuery = (copy: string, without: readonly string[]) =>
     gcTime: 0,
   });
 
-export const repairMutation = mutationOptions({
-  mutationFn: (body: RepairBody) => post('/api/files/repair', body),
-});
+export const repairMutation = postMutation('/api/files/repair');

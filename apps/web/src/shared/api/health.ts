@@ -1,7 +1,6 @@
 import { mutationOptions, queryOptions } from '@tanstack/react-query';
-import type { MuteBody } from '@vivarium/contract';
 import type { Language } from '../i18n/language.ts';
-import { get, getText, post } from '../wire/call.ts';
+import { get, getText, post, postMutation } from '../wire/call.ts';
 
 const POLL_MS = 5_000;
 
@@ -20,9 +19,7 @@ export const checkNowMutation = mutationOptions({
 });
 
 // Findings arrive through the stream, so these mutations invalidate nothing.
-export const muteMutation = mutationOptions({
-  mutationFn: (body: MuteBody) => post('/api/health/mute', body),
-});
+export const muteMutation = postMutation('/api/health/mute');
 
 export const unmuteMutation = mutationOptions({
   mutationFn: (id: string) => post('/api/health/unmute', { id }),

@@ -1,19 +1,14 @@
 import { infiniteQueryOptions, mutationOptions } from '@tanstack/react-query';
 import type {
   AclPlanBody,
-  AclTreeBody,
-  ApproveBody,
   CopyPlanBody,
-  CopyTreeBody,
   DeletePlanBody,
-  DeleteTreeBody,
   PlanRowsQuery,
-  ResumeBody,
   SearchBody,
   SizesBody,
 } from '@vivarium/contract';
 import { getAddress } from '../wire/address.ts';
-import { get, post } from '../wire/call.ts';
+import { get, post, postMutation } from '../wire/call.ts';
 import { fetchTicket } from './sign-in.ts';
 
 // Jobs are not in the query cache, so these mutations invalidate nothing. Run those that return a job with
@@ -40,31 +35,21 @@ export const cancelJob = (id: string) => post('/api/jobs/cancel', { id });
 
 export const cancelJobMutation = mutationOptions({ mutationFn: cancelJob });
 
-export const approveJobMutation = mutationOptions({
-  mutationFn: (body: ApproveBody) => post('/api/jobs/approve', body),
-});
+export const approveJobMutation = postMutation('/api/jobs/approve');
 
-export const resumeJobMutation = mutationOptions({
-  mutationFn: (body: ResumeBody) => post('/api/jobs/resume', body),
-});
+export const resumeJobMutation = postMutation('/api/jobs/resume');
 
 export const planDelete = (body: DeletePlanBody) => post('/api/bulk/delete-plan', body);
 
-export const deleteTreeMutation = mutationOptions({
-  mutationFn: (body: DeleteTreeBody) => post('/api/bulk/delete', body),
-});
+export const deleteTreeMutation = postMutation('/api/bulk/delete');
 
 export const planCopy = (body: CopyPlanBody) => post('/api/bulk/copy-plan', body);
 
-export const copyTreeMutation = mutationOptions({
-  mutationFn: (body: CopyTreeBody) => post('/api/bulk/copy', body),
-});
+export const copyTreeMutation = postMutation('/api/bulk/copy');
 
 export const planTreeAcl = (body: AclPlanBody) => post('/api/bulk/acl-plan', body);
 
-export const setTreeAclMutation = mutationOptions({
-  mutationFn: (body: AclTreeBody) => post('/api/bulk/acl', body),
-});
+export const setTreeAclMutation = postMutation('/api/bulk/acl');
 
 /** Starts a search for text or, without a `query`, for the largest znodes. */
 export const searchMutation = mutationOptions({

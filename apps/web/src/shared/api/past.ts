@@ -1,6 +1,6 @@
-import { mutationOptions, queryOptions, skipToken } from '@tanstack/react-query';
-import type { RestoreBody, RestorePlanBody } from '@vivarium/contract';
-import { get, post } from '../wire/call.ts';
+import { queryOptions, skipToken } from '@tanstack/react-query';
+import type { RestorePlanBody } from '@vivarium/contract';
+import { get, post, postMutation } from '../wire/call.ts';
 import { fetchNode } from './tree.ts';
 
 // In this module, `at` is a point in the past and `later` the one that it is compared with; null means the present.
@@ -53,6 +53,4 @@ export const restoreWarningsQuery = (at: string, path: string) =>
     queryFn: ({ signal }) => get('/api/past/warnings', { path, at }, signal),
   });
 
-export const restoreMutation = mutationOptions({
-  mutationFn: (body: RestoreBody) => post('/api/past/restore', body),
-});
+export const restoreMutation = postMutation('/api/past/restore');

@@ -1,9 +1,6 @@
 import { mutationOptions } from '@tanstack/react-query';
 import {
   type ChooseDifferencesBody,
-  type CompareBody,
-  type ExportBody,
-  type ImportBody,
   type ImportPlanBody,
   type JobResult,
   type RouteQuery,
@@ -11,17 +8,13 @@ import {
   type UploadResult,
 } from '@vivarium/contract';
 import { postAddress } from '../wire/address.ts';
-import { post } from '../wire/call.ts';
+import { post, postMutation } from '../wire/call.ts';
 import { ApiFault, callFault, responseError } from '../wire/fault.ts';
 import { keyHeaders } from '../wire/key.ts';
 
-export const exportMutation = mutationOptions({
-  mutationFn: (body: ExportBody) => post('/api/transfer/export', body),
-});
+export const exportMutation = postMutation('/api/transfer/export');
 
-export const compareMutation = mutationOptions({
-  mutationFn: (body: CompareBody) => post('/api/transfer/compare', body),
-});
+export const compareMutation = postMutation('/api/transfer/compare');
 
 /** Stores chosen differences as an upload, and starts the plan of its import. */
 export async function planDifferences(body: ChooseDifferencesBody): Promise<JobResult> {
@@ -39,15 +32,11 @@ interface Upload {
   readonly onProgress: (share: number) => void;
 }
 
-export const uploadMutation = mutationOptions({
-  mutationFn: upload,
-});
+export const uploadMutation = mutationOptions({ mutationFn: upload });
 
 export const planImport = (body: ImportPlanBody) => post('/api/transfer/import-plan', body);
 
-export const importMutation = mutationOptions({
-  mutationFn: (body: ImportBody) => post('/api/transfer/import', body),
-});
+export const importMutation = postMutation('/api/transfer/import');
 
 /** Uploads a file with XMLHttpRequest, because `fetch` cannot report upload progress. Rejects with `ApiFault`. */
 function upload({ file, choice, onProgress }: Upload): Promise<UploadResult> {

@@ -5,9 +5,9 @@ import {
   type QueryKey,
   queryOptions,
 } from '@tanstack/react-query';
-import type { AclBody, CreateBody, DeleteBody, NodeView, SetBody } from '@vivarium/contract';
+import type { AclBody, NodeView, SetBody } from '@vivarium/contract';
 import type { Query } from '../wire/address.ts';
-import { get, post } from '../wire/call.ts';
+import { get, post, postMutation } from '../wire/call.ts';
 import { faultOf } from '../wire/fault.ts';
 
 const NODES = ['node'] as const;
@@ -102,14 +102,10 @@ export async function refetchNodes(queries: QueryClient, path?: string): Promise
 }
 
 /** Invalidates nothing: the WebSocket reports the new znode. */
-export const createNodeMutation = mutationOptions({
-  mutationFn: (body: CreateBody) => post('/api/tree/create', body),
-});
+export const createNodeMutation = postMutation('/api/tree/create');
 
 /** Invalidates nothing: the WebSocket reports the deletion. */
-export const deleteNodeMutation = mutationOptions({
-  mutationFn: (body: DeleteBody) => post('/api/tree/delete', body),
-});
+export const deleteNodeMutation = postMutation('/api/tree/delete');
 
 export const setDataMutation = mutationOptions({
   mutationFn: (body: SetBody) => post('/api/tree/set', body),

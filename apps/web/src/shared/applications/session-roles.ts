@@ -9,7 +9,6 @@ export interface SessionRole {
   /** For example "broker 3", or "probably broker 3" if the product (here Kafka) was not recognised with certainty. */
   readonly text: string;
   readonly role: ApplicationClient['role'];
-  readonly name: string;
   /** The effect of ending the session, as sentences. */
   readonly impact: string;
 }
@@ -54,7 +53,8 @@ export function rolesIn(
         const text = roleText({ role, name, certainty }, { roles: list?.roles, language, t });
         const effect = visible(impact[language]);
         roles.set(session, {
-          ...{ text, role, name },
+          text,
+          role,
           impact: certainty === 'certain' ? effect : t('probably.impact', { text: effect }),
         });
       }

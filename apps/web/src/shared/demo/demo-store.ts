@@ -26,7 +26,7 @@ export function noteDemo(view: DemoView): void {
   demo.set({ view, wasSeen: demo.get().wasSeen || isRunning });
 }
 
-/** Keeps the state of the demo up to date. Called by only one component, in `frame/demo/demo-button.tsx`. */
+/** Keeps the state of the demo up to date. Called by only one component, in `frame/frame.tsx`. */
 export function useDemoFeed(): void {
   const hasDemo = useCan('sandbox');
   useEffect(() => {

@@ -65,29 +65,24 @@ export function useJobItems(job: JobView | undefined): readonly JobItem[] {
   // Key the cached results by start time too, because a resumed job reports all its results again.
   const of = job === undefined ? '' : `${job.id} ${job.startedAtMs}`;
   const items = held?.of === of ? held.items : NONE;
-  const isBusy = useRef(false);
   const [failures, setFailures] = useState(0);
   const listed = job?.items ?? 0;
   const id = job?.id;
   useEffect(() => {
-    if (id === undefined || items.length >= listed || isBusy.current) return;
-    isBusy.current = true;
+    if (id === undefined || items.length >= listed) return;
     let isCurrent = true;
     let again: ReturnType<typeof setTimeout> | undefined;
     fetchJobItems(id, items.length).then(
       (page) => {
-        isBusy.current = false;
         if (isCurrent && page.items.length > 0) setHeld({ of, items: [...items, ...page.items] });
       },
       () => {
-        isBusy.current = false;
         // Retry with a timer: a finished job sends no more updates that would trigger another fetch.
         if (isCurrent) again = setTimeout(() => setFailures(failures + 1), AGAIN_MS);
       },
     );
     return () => {
       isCurrent = false;
-      isBusy.current = false;
       clearTimeout(again);
     };
   }, [id, of, items, listed, failures]);

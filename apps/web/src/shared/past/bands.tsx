@@ -26,7 +26,7 @@ interface BandProps {
 }
 
 /** Banner above a page that shows a past state. */
-function Band({ title, caption, children, onLive }: BandProps) {
+export function Band({ title, caption, children, onLive }: BandProps) {
   const t = usePastTexts();
   return (
     <section aria-label={t('region')} className={css.band} data-testid="past-band">
@@ -127,29 +127,6 @@ function Step({ way, txn, Icon, name, none }: StepProps) {
       <Icon size={16} />
     </button>
   );
-}
-
-interface WaitingBandProps {
-  /** Live znodes that the server has read to compare a backup with them. */
-  readonly znodesRead: number;
-  readonly onLive: () => void;
-}
-
-export function WaitingBand({ znodesRead, onLive }: WaitingBandProps) {
-  const t = usePastTexts();
-  const caption = znodesRead > 0 ? t('backup.comparing', { n: znodesRead }) : undefined;
-  return <Band title={t('reading')} caption={caption} onLive={onLive} />;
-}
-
-export function FailedBackupBand({
-  isGone,
-  onLive,
-}: {
-  readonly isGone: boolean;
-  readonly onLive: () => void;
-}) {
-  const t = usePastTexts();
-  return <Band title={t(isGone ? 'backup.gone' : 'backup.failed')} onLive={onLive} />;
 }
 
 /** Banner for a point in time that the recorded history does not cover. Offers to jump to the oldest available time. */

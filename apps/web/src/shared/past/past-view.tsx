@@ -7,7 +7,8 @@ import { FaultNote } from '../ui/fault-note.tsx';
 import { useTravel } from '../url/moment-search.ts';
 import { PastContext } from '../url/past-moment.ts';
 import { faultOf } from '../wire/fault.ts';
-import { FailedBackupBand, MissingBand, NoTapBand, PastBand, WaitingBand } from './bands.tsx';
+import { Band, MissingBand, NoTapBand, PastBand } from './bands.tsx';
+import { usePastTexts } from './en.ts';
 import { momentOf } from './moment-of.ts';
 import css from './past.module.css';
 
@@ -25,6 +26,7 @@ export interface PastViewProps {
  * the observer tap (the feed of transactions). If the tap is not available, the page shows live data.
  */
 export function PastView({ at, children }: PastViewProps) {
+  const t = usePastTexts();
   const travel = useTravel();
   const goLive = () => travel(undefined);
   const { data, error, isPlaceholderData } = useQuery({
@@ -45,7 +47,7 @@ export function PastView({ at, children }: PastViewProps) {
     const isGone = isBackup && fault.code === 'NOT_FOUND';
     return (
       <>
-        {isBackup ? <FailedBackupBand isGone={isGone} onLive={goLive} /> : null}
+        {isBackup ? <Band title={t(isGone ? 'backup.gone' : 'backup.failed')} onLive={goLive} /> : null}
         {isGone ? null : (
           <div className={css.fault}>
             <FaultNote fault={fault} />
@@ -54,8 +56,10 @@ export function PastView({ at, children }: PastViewProps) {
       </>
     );
   }
-  if (data === undefined || data.state === 'loading')
-    return <WaitingBand znodesRead={data?.znodesRead ?? 0} onLive={goLive} />;
+  if (data === undefined || data.state === 'loading') {
+    const caption = data?.znodesRead ? t('backup.comparing', { n: data.znodesRead }) : undefined;
+    return <Band title={t('reading')} caption={caption} onLive={goLive} />;
+  }
   if (isLive)
     return (
       <>

@@ -5,7 +5,7 @@ import { useNowMs } from '../stores/clock.ts';
 import type { Size } from '../ui/use-size.ts';
 import { drawParticles, type Palette } from './draw-particles.ts';
 import type { Box, Point } from './geometry.ts';
-import { LinkRates } from './link-rates.tsx';
+import { LinkRates, type LinkRatesProps } from './link-rates.tsx';
 import { ParticleField, type Sign } from './particle-field.ts';
 import { drawWhileFlying } from './particle-frames.ts';
 import css from './ring.module.css';
@@ -13,12 +13,7 @@ import type { Body, RingMember } from './ring-layout.ts';
 
 const SIGNS: readonly Sign[] = ['proposal', 'ack', 'commit', 'inform', 'vote'];
 
-export interface ParticleLayerProps {
-  readonly bodies: ReadonlyMap<number, Body>;
-  readonly size: Size;
-  /** Centre of the ring, where the epoch is written. */
-  readonly centre: Point;
-  readonly radius: number;
+export interface ParticleLayerProps extends LinkRatesProps {
   readonly isMoving: boolean;
   readonly members: readonly RingMember[];
 }

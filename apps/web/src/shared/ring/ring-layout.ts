@@ -189,13 +189,12 @@ function quorumArc(spots: readonly Spot[], voters: number, radius: number): stri
   const sweep = angles.length === voters && voters > 1 ? 360 : 360 - open.width;
   // d3 measures angles from the top.
   const from = radians(start + 90);
-  const drawn = arc()({
+  return arc()({
     innerRadius: radius - 1.5,
     outerRadius: radius + 1.5,
     startAngle: from,
     endAngle: from + radians(sweep),
   });
-  return drawn;
 }
 
 /**

@@ -1,7 +1,7 @@
 import { type PointerEvent, useMemo, useState } from 'react';
 import { type GlyphKind, GlyphMark } from '../ui/glyph.tsx';
 import { useSize } from '../ui/use-size.ts';
-import { between, type Point, segmentsCross } from './geometry.ts';
+import { between, type Point, type Segment, segmentsCross } from './geometry.ts';
 import { ParticleLayer } from './particle-layer.tsx';
 import css from './ring.module.css';
 import { type Body, linkLine, type RingMember, ringLayout } from './ring-layout.ts';
@@ -105,15 +105,7 @@ export function RingScene(props: RingSceneProps) {
           const body = bodies.get(member.id);
           return body ? <BodyMark key={member.id} body={body} member={member} scene={props} /> : null;
         })}
-        {cut.line ? (
-          <line
-            x1={cut.line.from.x}
-            y1={cut.line.from.y}
-            x2={cut.line.to.x}
-            y2={cut.line.to.y}
-            className={css.knife}
-          />
-        ) : null}
+        {cut.line ? <line {...endsOf(cut.line)} className={css.knife} /> : null}
       </svg>
       <ParticleLayer
         bodies={bodies}
@@ -142,18 +134,10 @@ function lookOf(pair: Pair, members: readonly DrawnMember[], leader: number | nu
 
 function LinkLine({ from, to, look }: { from: Body | undefined; to: Body | undefined; look: string }) {
   if (from === undefined || to === undefined) return null;
-  const line = linkLine(from, to);
-  return (
-    <line
-      x1={line.from.x}
-      y1={line.from.y}
-      x2={line.to.x}
-      y2={line.to.y}
-      className={css.link}
-      data-look={look}
-    />
-  );
+  return <line {...endsOf(linkLine(from, to))} className={css.link} data-look={look} />;
 }
+
+const endsOf = ({ from, to }: Segment) => ({ x1: from.x, y1: from.y, x2: to.x, y2: to.y });
 
 function BodyMark({ body, member, scene }: { body: Body; member: DrawnMember; scene: RingSceneProps }) {
   const isSelected = scene.selected === member.id;
@@ -223,8 +207,8 @@ function HealMark(props: { pair: Pair; bodies: ReadonlyMap<number, Body>; scene:
  * Handles the line that the user drags with the partition tool. Shows which links it crosses, and cuts them on release.
  */
 function useCutLine(props: RingSceneProps, bodies: ReadonlyMap<number, Body>) {
-  const [line, setLine] = useState<{ from: Point; to: Point } | null>(null);
-  const crossed = (drawn: { from: Point; to: Point }) =>
+  const [line, setLine] = useState<Segment | null>(null);
+  const crossed = (drawn: Segment) =>
     props.links.filter((pair) => {
       const from = bodies.get(pair.a);
       const to = bodies.get(pair.b);

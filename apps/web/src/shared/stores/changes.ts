@@ -4,7 +4,6 @@ type Kind = Change['kind'];
 type Of<K extends Kind> = Extract<Change, { kind: K }>;
 
 const listeners = new Map<Kind, Set<(change: Change) => void>>();
-const rereaders = new Set<() => void>();
 
 /**
  * Delivers changes from the WebSocket to components that draw them directly. The changes bypass React state, so that
@@ -22,12 +21,8 @@ export const changes = {
     known.add(each);
     return () => known.delete(each);
   },
-  /** Call when changes may have been missed. Makes all `onMissed` listeners reload their data. */
-  missed(): void {
-    for (const reread of rereaders) reread();
-  },
+  /** Subscribes to the notice that changes may have been missed, after which listeners must reload their data. */
   onMissed(reread: () => void): () => void {
-    rereaders.add(reread);
-    return () => rereaders.delete(reread);
+    return changes.on('reread', () => reread());
   },
 };

@@ -134,18 +134,15 @@ function skewOf({ heardAtMs, skewMs }: Live, heardMs: number): number {
 function foldChange(state: Live, change: Change): Live {
   switch (change.kind) {
     case 'member':
-      return { ...state, ensemble: withMember(state.ensemble, change.member) };
+      return { ...state, ensemble: state.ensemble && withMember(state.ensemble, change.member) };
     case 'client':
-      return { ...state, ensemble: withClient(state.ensemble, change.client) };
+      return { ...state, ensemble: state.ensemble && withClient(state.ensemble, change.client) };
     case 'event':
       return { ...state, events: withEvent(state.events, change.event) };
     case 'stratum':
       return { ...state, txnBuckets: [...state.txnBuckets, change.stratum].slice(-TXN_BUCKETS_KEPT) };
     case 'standing':
-      return {
-        ...state,
-        ensemble: state.ensemble === null ? null : { ...state.ensemble, standing: change.standing },
-      };
+      return { ...state, ensemble: state.ensemble && { ...state.ensemble, standing: change.standing } };
     case 'job':
       return { ...state, jobs: withJob(state.jobs, change.job) };
     case 'guard':
@@ -155,28 +152,25 @@ function foldChange(state: Live, change: Change): Live {
     case 'fileProblems':
       return { ...state, fileProblems: change.fileProblems };
     case 'failover':
-      return { ...state, ensemble: withFailover(state.ensemble, change.failover) };
+      return { ...state, ensemble: state.ensemble && withFailover(state.ensemble, change.failover) };
     default:
       return state;
   }
 }
 
-function withMember(ensemble: EnsembleView | null, member: MemberView): EnsembleView | null {
-  if (ensemble === null) return null;
+function withMember(ensemble: EnsembleView, member: MemberView): EnsembleView {
   const members = ensemble.members.map((known) => (known.id === member.id ? member : known));
   return { ...ensemble, members };
 }
 
-function withClient(ensemble: EnsembleView | null, client: ClientView): EnsembleView | null {
-  if (ensemble === null) return null;
+function withClient(ensemble: EnsembleView, client: ClientView): EnsembleView {
   if (client.narrowedSinceMs === ensemble.client.narrowedSinceMs) return { ...ensemble, client };
   const treeMeans = client.narrowedSinceMs === undefined ? 'recursive watch' : 'watches on what is open';
   return { ...ensemble, client, treeMeans };
 }
 
 /** Adds a failover to the ensemble's list, or replaces the entry with the same id. The list is sorted oldest first. */
-function withFailover(ensemble: EnsembleView | null, failover: FailoverSummary): EnsembleView | null {
-  if (ensemble === null) return null;
+function withFailover(ensemble: EnsembleView, failover: FailoverSummary): EnsembleView {
   const others = ensemble.failovers.filter((known) => known.id !== failover.id);
   const failovers = [...others, failover].sort((a, b) => a.id - b.id).slice(-FAILOVERS_KEPT);
   return { ...ensemble, failovers };

@@ -122,12 +122,9 @@ export class Session {
     if (message.type === 'refused') return;
     if (message.type === 'reset') this.#stream = message.stream;
     this.#since = { stream: this.#stream, seq: message.seq };
-    if (message.type === 'reset') changes.missed();
+    if (message.type === 'reset') changes.tell({ kind: 'reread' });
     if (message.type !== 'batch') return;
-    for (const change of message.changes) {
-      if (change.kind === 'reread') changes.missed();
-      else changes.tell(change);
-    }
+    for (const change of message.changes) changes.tell(change);
   }
 
   #lost(): void {

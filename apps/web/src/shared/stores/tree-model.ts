@@ -124,6 +124,10 @@ export class TreeModel {
   /** Adds a page of children, replacing the loaded names in the range that the page covers. Highlights changed rows. */
   page(page: ChildrenPage, after: string | undefined, nowMs: number): void {
     const node = this.#ensure(page.path);
+    node.loading = false;
+    node.fault = null;
+    node.stat = page.stat;
+    node.total = page.total;
     node.since = page.since;
     const before = node.names ?? [];
     const wasListed = node.names !== null;
@@ -148,10 +152,6 @@ export class TreeModel {
     const wasInSight = (name: string) =>
       wasListed && (wasWhole || (end !== undefined && compareNames(name, end) <= 0));
     for (const row of page.rows) this.#place(page.path, row, wasInSight(row.name), nowMs);
-    node.loading = false;
-    node.fault = null;
-    node.stat = page.stat;
-    node.total = page.total;
     node.names = [...before.filter(isBefore), ...names, ...before.filter(isBehind)];
     node.kids = null;
     node.more = node.names.length < page.total;
@@ -294,10 +294,6 @@ export class TreeModel {
       node.names.push(row.name);
       node.kids?.push(child);
     }
-    node.loading = false;
-    node.fault = null;
-    node.stat = page.stat;
-    node.total = page.total;
     node.more = node.names.length < page.total;
     this.#changed();
   }
@@ -314,10 +310,6 @@ export class TreeModel {
     const listed = new Set(after === undefined ? [] : before);
     const added = page.rows.filter(({ name }) => !listed.has(name));
     for (const row of page.rows) this.#place(page.path, row, false, nowMs);
-    node.loading = false;
-    node.fault = null;
-    node.stat = page.stat;
-    node.total = page.total;
     node.names = [...(after === undefined ? [] : before), ...added.map(({ name }) => name)];
     node.kids = null;
     node.more = page.more;

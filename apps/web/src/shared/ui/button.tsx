@@ -44,7 +44,7 @@ export interface ChoiceProps<T extends string> {
   readonly label: string;
   /** Null if nothing is selected. */
   readonly value: T | null;
-  readonly options: readonly { readonly value: T; readonly text: ReactNode; readonly name?: string }[];
+  readonly options: readonly { readonly value: T; readonly text: ReactNode }[];
   /** Why no choice is possible. */
   readonly block?: string | null;
   readonly onChoose: (value: T) => void;
@@ -61,8 +61,6 @@ export function Choice<T extends string>({ label, value, options, block = null, 
           type="button"
           className={css.option}
           aria-pressed={option.value === value}
-          aria-label={option.name}
-          title={option.name}
           {...blocked(block)}
           onClick={() => onChoose(option.value)}
         >

@@ -1,3 +1,4 @@
+import type { UseMutationOptions } from '@tanstack/react-query';
 import type { RouteBody, RoutePath, RouteResponse } from '@vivarium/contract';
 import { getAddress, postAddress, type QueryArguments } from './address.ts';
 import { ApiFault, callFault, responseError } from './fault.ts';
@@ -63,4 +64,11 @@ export function post<Path extends PostPath>(
     body: JSON.stringify(body),
     signal: signal ?? null,
   });
+}
+
+/** Returns the mutation that sends its variables as the body of a POST request. */
+export function postMutation<Path extends PostPath>(
+  path: Path,
+): UseMutationOptions<RouteResponse<`POST ${Path}`>, Error, RouteBody<`POST ${Path}`>> {
+  return { mutationFn: (body) => post(path, body) };
 }
