@@ -71,7 +71,7 @@ export function Frame() {
             <Switcher />
             <GuardButton />
             {isPhone ? null : <DemoButton />}
-            {isMissing || at !== null ? null : <QuorumState />}
+            {isMissing ? null : <QuorumState at={at} />}
             <JobsButton />
           </>
         }

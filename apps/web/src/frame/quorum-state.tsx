@@ -1,4 +1,6 @@
+import { useQuery } from '@tanstack/react-query';
 import { TriangleAlert } from 'lucide-react';
+import { momentQuery } from '../shared/api/past.ts';
 import { useTranslate } from '../shared/i18n/language.ts';
 import { areVotersDisputed } from '../shared/member/appearance.ts';
 import { verdictSentence } from '../shared/member/verdict.ts';
@@ -7,12 +9,15 @@ import { useShorten } from '../shared/stores/member-names.ts';
 import { Glyph } from '../shared/ui/glyph.tsx';
 import css from './shell.module.css';
 
-/** Says in the top bar whether the quorum holds, and which member leads. */
-export function QuorumState() {
+/** Says in the top bar whether the quorum holds, and which member leads. Shows nothing above a past state. */
+export function QuorumState({ at }: { readonly at: string | null }) {
   const t = useTranslate();
   const shorten = useShorten();
   const standing = useLive((now) => now.ensemble?.standing);
   const isLive = useLive((now) => now.link.state === 'live');
+  // `PastView` fetches the moment. Without the observer tap, it shows the live page.
+  const moment = useQuery({ ...momentQuery(at), enabled: false }).data;
+  if (at !== null && moment?.state !== 'noTap') return null;
   const verdict = standing?.verdict ?? { kind: 'unknown' };
   const isDisputed = standing !== undefined && areVotersDisputed(standing);
   const sentence = verdictSentence(verdict, t, isDisputed);

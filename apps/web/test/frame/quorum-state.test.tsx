@@ -1,7 +1,9 @@
 // @vitest-environment happy-dom
+import { QueryClient, QueryClientProvider } from '@tanstack/react-query';
 import { cleanup, render } from '@testing-library/react';
 import { afterEach, expect, it } from 'vitest';
 import { QuorumState } from '../../src/frame/quorum-state.tsx';
+import { momentQuery } from '../../src/shared/api/past.ts';
 import { type Live, live } from '../../src/shared/stores/live.ts';
 
 const before = live.get();
@@ -10,6 +12,14 @@ afterEach(() => {
   cleanup();
   live.set(before);
 });
+
+function renderAt(at: string | null, queries = new QueryClient()) {
+  return render(
+    <QueryClientProvider client={queries}>
+      <QuorumState at={at} />
+    </QueryClientProvider>,
+  );
+}
 
 const led = { kind: 'led', leaderName: 'zk-1', inStep: 3, voters: 3, needed: 2, silent: [] };
 const lost = { kind: 'noQuorum', answering: 1, voters: 3, needed: 2 };
@@ -24,6 +34,15 @@ it.each([
 ])('the top bar says "%s" with the tone %s', (text, tone, verdict, reasons, state) => {
   const ensemble = { members: [], standing: { verdict, reasons } };
   live.set({ ...before, link: { state }, ensemble } as unknown as Live);
-  const shown = render(<QuorumState />).getByRole('paragraph');
+  const shown = renderAt(null).getByRole('paragraph');
   expect([shown.textContent, shown.dataset.tone]).toEqual([text, tone]);
+});
+
+it.each([
+  ['kept', false],
+  ['noTap', true],
+] as const)('above a moment in the state %s, the top bar shows the present quorum: %s', (state, isShown) => {
+  const queries = new QueryClient();
+  queries.setQueryData(momentQuery('0x1').queryKey, { state, txn: null, from: null });
+  expect(renderAt('0x1', queries).queryByTestId('verdict') !== null).toBe(isShown);
 });
