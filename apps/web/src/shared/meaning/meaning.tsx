@@ -37,8 +37,12 @@ export function MeaningLine({ path }: { readonly path: string }) {
   );
 }
 
+interface MeaningNoteProps {
+  readonly check: Omit<MeaningCheck, 'needsName'>;
+}
+
 /** Says what the applications would do after a change, and names their own commands. */
-export function MeaningNote({ check: { effects, isPending, hasFailed } }: { readonly check: MeaningCheck }) {
+export function MeaningNote({ check: { effects, isPending, hasFailed } }: MeaningNoteProps) {
   const t = useMeaningTexts();
   const local = useLocalText();
   const others = effects.slice(EFFECTS_MAX);

@@ -1,4 +1,4 @@
-import { useQueries } from '@tanstack/react-query';
+import { type UseQueryResult, useQueries } from '@tanstack/react-query';
 import type { ZnodeMeaning, ZnodeMeanings } from '@vivarium/contract';
 import { useState } from 'react';
 import { meaningQuery } from '../api/application-page.ts';
@@ -48,12 +48,19 @@ export function useMeaningCheck(paths: readonly string[], change: Change): Meani
   return checkOf(
     results.flatMap(({ data, isError }) => (data === undefined || isError ? [] : data)),
     change,
-    {
-      // A failed request is pending again while it is repeated, and must not hide the field for the name meanwhile.
-      isPending: results.some(({ isFetched }) => !isFetched),
-      hasFailed: results.some(({ isFetched, isSuccess }) => isFetched && !isSuccess),
-    },
+    progressOf(results),
   );
+}
+
+/** Returns whether any request of a check awaits its first answer, and whether any has failed. */
+export function progressOf(
+  results: readonly UseQueryResult[],
+): Pick<MeaningCheck, 'isPending' | 'hasFailed'> {
+  // A failed request is pending again while it is repeated, and must still count as failed meanwhile.
+  return {
+    isPending: results.some(({ isFetched }) => !isFetched),
+    hasFailed: results.some(({ isFetched, isSuccess }) => isFetched && !isSuccess),
+  };
 }
 
 /** Returns the effects of one change on the znodes with these meanings. */

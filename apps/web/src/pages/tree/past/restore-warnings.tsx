@@ -1,6 +1,8 @@
 import { useQuery } from '@tanstack/react-query';
 import { restoreWarningsQuery } from '../../../shared/api/past.ts';
 import { useLanguage } from '../../../shared/i18n/language.ts';
+import { MeaningNote } from '../../../shared/meaning/meaning.tsx';
+import { progressOf } from '../../../shared/meaning/use-meaning.ts';
 import { visible } from '../../../shared/path.ts';
 import type { PastMoment } from '../../../shared/url/past-moment.ts';
 import nodeCss from '../node/node.module.css';
@@ -10,10 +12,11 @@ import { usePastTreeTexts } from './en.ts';
 export function RestoreWarnings({ path, moment }: { readonly path: string; readonly moment: PastMoment }) {
   const t = usePastTreeTexts();
   const language = useLanguage();
-  const { data } = useQuery(restoreWarningsQuery(moment.at, path));
+  const warnings = useQuery(restoreWarningsQuery(moment.at, path));
   return (
     <>
-      {data?.warnings.map(({ kind, root, title, text }) => (
+      <MeaningNote check={{ effects: [], ...progressOf([warnings]) }} />
+      {warnings.data?.warnings.map(({ kind, root, title, text }) => (
         <p key={kind + root} className={nodeCss.warn} data-testid="restore-warning">
           <strong>{visible(title[language])}</strong> {text[language]}
         </p>
