@@ -35,7 +35,9 @@ export function ActivityPage() {
   const navigate = useNavigate({ from: '/c/$conn/activity' });
   const [areUnfolded, setUnfolded] = useState(false);
   const go: Go = (next) => void navigate({ search: (now) => ({ ...now, ...next }) });
-  const { data: page, error } = useActivity(search);
+  const { data: page, error, errorUpdatedAt, dataUpdatedAt } = useActivity(search);
+  // Until a request has succeeded, each new attempt clears `error`.
+  const hasFailed = error !== null || errorUpdatedAt > dataUpdatedAt;
   const isLive = search.from === undefined;
   const entries = isLive ? (page?.entries.toReversed() ?? []) : (page?.entries ?? []);
   // Members that report their own events are tapped without any setup, if they have a quorum port.
@@ -62,6 +64,7 @@ export function ActivityPage() {
     <>
       <Heading
         page={page}
+        hasFailed={hasFailed}
         isLive={isLive}
         isFiltered={isFiltered}
         kind={isOnlyChanges ? 'applications' : search.kind}

@@ -13,6 +13,7 @@ export const en = {
   last: 'last 15 min',
   'range.caption': ({ day }) => `${day}, earliest first`,
   reading: 'Reading the history…',
+  failed: 'The history could not be read',
   'noTap.keeper':
     'ClickHouse Keeper does not report single writes. The counts are too high: they come from its zxid, which also counts the pings of idle clients.',
   noTap: 'Writes by other clients are counted but not listed, because the tap is not running.',
@@ -144,6 +145,7 @@ export const en = {
   'live@files': 'Newest',
   'last@files': 'all logs',
   'reading@files': 'Reading the logs…',
+  'failed@files': 'The logs could not be read',
   'quiet.live@files': 'No notable event among the readable transactions',
   'unseen.why@files': 'missing from the logs, or damaged',
   'client@files': 'Session',

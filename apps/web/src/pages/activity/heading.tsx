@@ -14,13 +14,15 @@ const SAID_MAX = 2;
 
 interface HeadingProps {
   readonly page: ActivityPage | undefined;
+  /** Whether the latest request failed. `page` is then missing or outdated. */
+  readonly hasFailed?: boolean;
   readonly isLive: boolean;
   readonly isFiltered: boolean;
   readonly kind?: ActivityKind | undefined;
 }
 
 /** Page heading that summarises the most serious entries in one sentence. */
-export function Heading({ page, isLive, isFiltered, kind }: HeadingProps) {
+export function Heading({ page, hasFailed = false, isLive, isFiltered, kind }: HeadingProps) {
   const speech = useSpeech();
   const isLost = useLive(isQuorumLost);
   const verdict = useLive(({ ensemble }) => ensemble?.standing.verdict.kind);
@@ -41,20 +43,20 @@ export function Heading({ page, isLive, isFiltered, kind }: HeadingProps) {
   // An outage that began before Vivarium did has no entry.
   const isOut = verdict === 'electing' || verdict === 'unreachable' || verdict === 'split';
   if (isLive && isOut && lines.length === 0) return <PageHeading />;
-  const text: ReactNode =
-    page === undefined
-      ? at('reading')
-      : lines.length === 0
-        ? quietText(page, { isLive, isFiltered, kind }, speech)
-        : lines.map(({ entry, line }) => (
-            <span key={keyOfEntry(entry)}>
-              <EntryText line={line} />
-              {at('stop')}
-            </span>
-          ));
+  const text = (): ReactNode => {
+    if (lines.length > 0)
+      return lines.map(({ entry, line }) => (
+        <span key={keyOfEntry(entry)}>
+          <EntryText line={line} />
+          {at('stop')}
+        </span>
+      ));
+    if (hasFailed) return at('failed');
+    return page === undefined ? at('reading') : quietText(page, { isLive, isFiltered, kind }, speech);
+  };
   return (
     <div className={`heading ${css.heading}`}>
-      <h1 data-testid="activity-heading">{text}</h1>
+      <h1 data-testid="activity-heading">{text()}</h1>
     </div>
   );
 }
@@ -62,7 +64,7 @@ export function Heading({ page, isLive, isFiltered, kind }: HeadingProps) {
 /** Returns the heading for a page without a serious entry. It says only what was recorded, not what happened. */
 function quietText(
   { fromMs, toMs, watchedFromMs = 0, writesBy, counts }: ActivityPage,
-  shown: Omit<HeadingProps, 'page'>,
+  shown: Pick<HeadingProps, 'isLive' | 'isFiltered' | 'kind'>,
   { at }: Speech,
 ): string {
   if (shown.kind === 'applications') return at('found.changes', { n: counts.applications });

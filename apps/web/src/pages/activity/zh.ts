@@ -12,6 +12,7 @@ export const zh: Record<keyof typeof en, Message> = {
   last: '最近 15 分钟',
   'range.caption': ({ day }) => `${day}，按时间顺序`,
   reading: '正在读取历史记录…',
+  failed: '无法读取历史记录',
   'noTap.keeper':
     'ClickHouse Keeper 不提供逐条的写入记录。这里的次数偏高：它们由 zxid 算出，而空闲客户端的心跳也会占用 zxid。',
   noTap: 'tap 未运行，其他客户端的写入只统计次数，不逐条列出。',
@@ -143,6 +144,7 @@ export const zh: Record<keyof typeof en, Message> = {
   'live@files': '最新',
   'last@files': '全部日志',
   'reading@files': '正在读取日志…',
+  'failed@files': '无法读取日志',
   'quiet.live@files': '可读取的事务中没有值得注意的事件',
   'unseen.why@files': '日志中缺失或已损坏',
   'client@files': '会话',
