@@ -11,6 +11,7 @@ import { can } from '../../shared/stores/capabilities.ts';
 import { useLive } from '../../shared/stores/live.ts';
 import { useRightBlock } from '../../shared/stores/write-block.ts';
 import { Button, Choice } from '../../shared/ui/button.tsx';
+import { ErrorNote } from '../../shared/ui/fault-note.tsx';
 import { isTyping } from '../../shared/ui/is-typing.ts';
 import { Pane } from '../../shared/ui/pane.tsx';
 import { useIsPhone } from '../../shared/ui/use-is-phone.ts';
@@ -33,11 +34,13 @@ const NONE: readonly RecognisedApplication[] = [];
 export interface ApplicationsPaneProps {
   readonly ensemble: EnsembleView | null;
   readonly outline: OutlineView | null;
+  /** Why the outline could not be fetched. */
+  readonly error?: Error | null;
   readonly troubles: readonly Trouble[];
 }
 
 /** Shows what is stored in the ensemble, as a drawn tree or as a list of its main subtrees. */
-export function ApplicationsPane({ ensemble, outline, troubles }: ApplicationsPaneProps) {
+export function ApplicationsPane({ ensemble, outline, error = null, troubles }: ApplicationsPaneProps) {
   const search = useSearch({ from: '/c/$conn', shouldThrow: false }) ?? {};
   const navigate = useNavigate({ from: '/c/$conn' });
   const go = (next: OverviewSearch) => void navigate({ search: next, replace: true });
@@ -62,19 +65,22 @@ export function ApplicationsPane({ ensemble, outline, troubles }: ApplicationsPa
     const { as: _, ...rest } = search;
     go(as === 'list' ? { ...rest, as } : rest);
   };
-  const onKey = (event: KeyboardEvent) => {
+  const isBare = outline !== null && outline.applications.length === 0;
+  const canSwitch = !isNarrow && !isBare;
+  const onKey = (event: KeyboardEvent<HTMLElement>) => {
     if (event.key.toLowerCase() !== 'l' || event.ctrlKey || event.metaKey || event.altKey) return;
-    if (isTyping(event.target) || event.nativeEvent.isComposing) return;
+    if (!canSwitch || isTyping(event.target) || event.nativeEvent.isComposing) return;
+    // The switch removes the focused element. Keep the focus in the pane, so that the next L arrives here too.
+    event.currentTarget.focus();
     switchTo(isList ? 'drawing' : 'list');
   };
   const isPast = usePastMoment() !== null;
-  const isBare = outline !== null && outline.applications.length === 0;
   return (
     <Pane
       title={ct('applications')}
       className={css.applications}
       end={
-        isNarrow || isBare ? null : (
+        canSwitch ? (
           <Choice
             label={ct('view')}
             value={isList ? 'list' : 'drawing'}
@@ -84,17 +90,18 @@ export function ApplicationsPane({ ensemble, outline, troubles }: ApplicationsPa
               { value: 'list', text: ct('view.list') },
             ]}
           />
-        )
+        ) : null
       }
     >
       {/* biome-ignore lint/a11y/noStaticElementInteractions: L is a shortcut for the choice above. */}
-      <div className={css.body} onKeyDown={onKey}>
+      <div className={css.body} tabIndex={-1} onKeyDown={onKey}>
         {state !== 'live' && outline !== null ? (
           <p className={css.old}>
             {ct(state, { time: formatTime(Math.min(outline.readAtMs, seenUntilMs)) })}
           </p>
         ) : null}
-        {outline === null ? (
+        <ErrorNote error={error} />
+        {outline === null && error === null ? (
           <p className={css.wait}>{ct(isUnreadable(ensemble) ? 'unreadable' : 'reading')}</p>
         ) : null}
         {isBare ? (

@@ -30,10 +30,10 @@ export function OverviewPage() {
 
 /** Overview page for a time in the past. It shows the top-level subtrees and the leader as they were then. */
 function PastOverview({ moment }: { readonly moment: PastMoment }) {
-  const outline = usePastOutline();
+  const { outline, error } = usePastOutline();
   return (
     <div className={`page ${css.page}`}>
-      <ApplicationsPane ensemble={null} outline={outline} troubles={[]} />
+      <ApplicationsPane ensemble={null} outline={outline} error={error} troubles={[]} />
       <div className={css.side}>
         <Part fallback={null}>
           <PastMembers moment={moment} />

@@ -9,11 +9,11 @@ import { usePastMoment } from '../../shared/url/past-moment.ts';
 
 const outline = createStore<OutlineView | null>(null);
 
-/** Returns the tree summary for the past time that the page shows; null in the live view and while loading. */
-export function usePastOutline(): OutlineView | null {
+/** Returns the tree summary for the past time that the page shows; null while loading and after an error. */
+export function usePastOutline(): { readonly outline: OutlineView | null; readonly error: Error | null } {
   const at = usePastMoment()?.at ?? null;
-  const { data } = useQuery(pastOutlineQuery(at));
-  return data ?? null;
+  const { data, error } = useQuery(pastOutlineQuery(at));
+  return { outline: data ?? null, error };
 }
 
 /**
