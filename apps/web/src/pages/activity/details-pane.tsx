@@ -164,8 +164,9 @@ function PathFact({ path }: { readonly path: string | null }) {
 }
 
 function JobFact({ job }: { readonly job: string }) {
+  const { at } = useSpeech();
   return (
-    <Fact name={useSpeech().at('job')}>
+    <Fact name={at('job')}>
       <Link to="/c/$conn/jobs/$id" params={{ conn: here, id: job }} className="mono">
         {job}
       </Link>

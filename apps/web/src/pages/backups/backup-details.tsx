@@ -29,8 +29,13 @@ export interface BackupProps {
   readonly view: BackupsView;
 }
 
+interface BackupActionsProps {
+  readonly backup: BackupView;
+  readonly onRestore: () => void;
+}
+
 /** The buttons that open, compare and restore a backup. */
-export function BackupActions({ backup, onRestore }: { backup: BackupView; onRestore: () => void }) {
+export function BackupActions({ backup, onRestore }: BackupActionsProps) {
   const t = useBackupTexts();
   if (backup.state === 'damaged') return null;
   const at = backupMoment(backup.id);

@@ -96,8 +96,13 @@ export function MembersPage() {
   );
 }
 
+interface EvenVotersProps {
+  readonly configuration: Configuration;
+  readonly change: Change;
+}
+
 /** Warns if a change leads to an even number of voters. */
-function EvenVoters({ configuration, change }: { configuration: Configuration; change: Change }) {
+function EvenVoters({ configuration, change }: EvenVotersProps) {
   const mt = useMembersTexts();
   const voters = votersAfter(configuration.servers, change).length;
   if (voters % 2 === 1 || voters === 0) return null;

@@ -164,7 +164,13 @@ function usePresentChecks(): Checks {
   return { findings, passed: known?.passed ?? [], unchecked: known?.unchecked ?? [] };
 }
 
-function Heading({ first, more, tools }: { first: string; more: string; tools: ReactNode }) {
+interface HeadingProps {
+  readonly first: string;
+  readonly more: string;
+  readonly tools: ReactNode;
+}
+
+function Heading({ first, more, tools }: HeadingProps) {
   const t = useTranslate();
   const isLost = useLive(isQuorumLost);
   if (isLost) return <PageHeading caption={tools} />;

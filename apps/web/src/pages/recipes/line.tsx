@@ -6,17 +6,19 @@ import type { RecipeTranslate } from './en.ts';
 import { Leaf } from './leaf.tsx';
 import css from './line.module.css';
 import { arrowsOf, GUTTER_PX, LEAF_PX, middleOf, ROW_PX } from './line-shape.ts';
-import type { PartProps } from './part-props.ts';
 import { SessionLink } from './session-link.tsx';
 import type { Moment } from './standing.ts';
 import { valueText } from './value-text.ts';
 
-export interface LineProps extends Omit<PartProps<never>, 'path' | 'facts'> {
+export interface LineProps {
   readonly kind: 'lock' | 'election';
   readonly label: string;
   /** Clients in queue order, starting with the lock holders or the leader. */
   readonly rows: readonly RecipeParticipant[];
   readonly total: number;
+  readonly moment: Moment;
+  readonly hosts: ReadonlyMap<string, string>;
+  readonly rt: RecipeTranslate;
 }
 
 /** Shows clients in their queue, each with an arrow to the node that it watches. */
