@@ -1,5 +1,5 @@
 import { DAY_MS } from '@vivarium/timeline';
-import { expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { ApplicationBench } from './application-bench.ts';
 import { Kafka } from './kafka-cluster.ts';
 import { RecordedTree } from './recorded-tree.ts';
@@ -39,4 +39,37 @@ it('keeps the finding about a shrunk ISR when the ISR falls below min.insync.rep
   expect(bench.alerts.filter(({ endedMs }) => endedMs !== null)).toEqual([]);
   kafka.state(0, 1, [1, 2, 3]);
   expect(await bench.run(120, 30)).toEqual([]);
+});
+
+describe.each([
+  { key: 'no-candidate', tags: { nofailover: true }, config: {} },
+  { key: 'no-standby', tags: {}, config: { synchronous_mode: true } },
+])("Patroni's finding $key", ({ key, tags, config }) => {
+  const json = (value: object) => ({ text: JSON.stringify(value) });
+  const replica = (state: string, tags: object) => ({ ...json({ state, tags }), session: '2' });
+  const path = '/service/pg/members/pg2';
+
+  it.each(['gone', 'stopped'])(
+    'stays while a replica is %s, and ends once another can take over',
+    async (how) => {
+      const tree = RecordedTree.exported('patroni')
+        .add('/service/pg/config', json({ ttl: 30, loop_wait: 10, ...config }))
+        .add('/service/pg/sync', json({ leader: 'pg1', sync_standby: null }))
+        .add(path, replica('running', tags));
+      const bench = new ApplicationBench(tree);
+      const keysAfter = async (seconds: number) => {
+        await bench.run(seconds, 10);
+        return bench.findings.map(({ id }) => id.split(' ').at(-1)).sort();
+      };
+      expect(await keysAfter(420)).toEqual([key]);
+      if (how === 'gone') tree.delete(path);
+      else tree.add(path, replica(how, tags));
+      expect([await keysAfter(60), bench.verdict]).toEqual([[key], 'soon']);
+      expect(await keysAfter(420)).toEqual([key, 'replica:pg2']);
+      expect(bench.alerts.filter(({ endedMs }) => endedMs !== null)).toEqual([]);
+      tree.add('/service/pg/members/pg3', { ...replica('running', {}), session: '3' });
+      tree.add('/service/pg/sync', json({ leader: 'pg1', sync_standby: 'pg3' }));
+      expect(await keysAfter(60)).toEqual(['replica:pg2']);
+    },
+  );
 });

@@ -136,9 +136,13 @@ function problemsOf(
     return [{ ...common, key: 'no-standby', path: joinPath(root, 'sync'), words: say((t) => t.noStandby) }];
   if (down.length === 0 && replicas.length > 0 && !replicas.some(mayLead))
     return [{ ...common, key: 'no-candidate', path: root, words: say((t) => t.noCandidate) }];
+  const hides = [
+    ...(lacksStandby ? ['no-standby'] : []),
+    ...(replicas.some(mayLead) ? [] : ['no-candidate']),
+  ];
   return down.map(({ name, path, state }) => {
     const words = say((t) => t.replicaDown(name, state === 'gone'));
-    return { ...common, key: `replica:${name}`, path, words };
+    return { ...common, key: `replica:${name}`, path, words, hides };
   });
 }
 

@@ -41,6 +41,7 @@ function hasWorsened(check: FailedCheck, { before, now }: Comparison): boolean {
     );
   }
   if (check.kind !== 'own') return false;
+  if (now.model.problems?.some(({ hides }) => hides?.includes(check.problem.key))) return true;
   const wasLed = before.model.leaders?.[0]?.holder.is === 'held';
   return (wasLed && now.failedChecks[0]?.kind === 'noLeader') || (isUrgent(now) && !isUrgent(before));
 }
