@@ -6,6 +6,7 @@ import {
   type HealthView,
   UNITS_NAMED_MAX,
 } from '@vivarium/contract';
+import { HOUR_MS } from '@vivarium/timeline';
 import { LifeCycle } from '../../base/life-cycle.ts';
 import { type Check, type RuleResult, sendsAlerts } from '../engine/checks.ts';
 import { isWorse, worstFirst } from '../engine/levels.ts';
@@ -16,9 +17,9 @@ import { say } from './say.ts';
 import type { SentAlert } from './stored-alerts.ts';
 
 /** Interval between reminders of a problem that persists, ms. */
-export const REPEAT_MS = 4 * 3_600_000;
+export const REPEAT_MS = 4 * HOUR_MS;
 /** An alert ends unconfirmed after its rule could not see the subject for this long, ms. */
-export const UNSEEN_MAX_MS = 3_600_000;
+export const UNSEEN_MAX_MS = HOUR_MS;
 /** A symptom can outlast its cause for a moment, so it waits at least this long before it fires by itself, ms. */
 const AFTER_CAUSE_MS = 30_000;
 /** A lower level must last this long before the alert follows it, ms. */
@@ -54,6 +55,8 @@ interface AlertDraft extends Pick<AlertView, 'value' | 'text'> {
   readonly alert: Alert;
   readonly level: FindingLevel;
   readonly units: readonly string[];
+  /** Those of `units` that come and go, as clients do. */
+  readonly crowd: ReadonlySet<string>;
   /** Whether units may be missing, as after a restart. */
   readonly isPartial: boolean;
   readonly isDue: boolean;
@@ -128,9 +131,8 @@ export class Notifier {
     const { en, zh } = found.words;
     const text = hasOwnText(alert.rule) && !found.isUnobserved ? {} : { text: { en: en.text, zh: zh.text } };
     const isPartial = !isDue || check.hasPending || result.gaps.some(({ isPending }) => isPending);
-    return [
-      { alert, level, value: found.value ?? null, ...text, units: isDue ? units : [], isPartial, isDue },
-    ];
+    const facts = { level, value: found.value ?? null, ...text, crowd: new Set(found.isCrowd ? units : []) };
+    return [{ alert, ...facts, units: isDue ? units : [], isPartial, isDue }];
   }
 
   /** Replaces the alerts of a rule that exceed `FIRING_MAX` by one that has them as its units. */
@@ -153,7 +155,7 @@ export class Notifier {
 
   /** Brings an alert up to date, and returns its message if one is due. */
   #update(draft: AlertDraft, nowMs: number): AlertNews[] {
-    const { alert, value, text, units, isPartial } = draft;
+    const { alert, value, text, units, crowd, isPartial } = draft;
     const { rule, about, sent } = alert;
     const told = new Set(sent?.units);
     const added = units.filter((unit) => !told.has(unit));
@@ -165,7 +167,7 @@ export class Notifier {
     // Whoever heard only of lost sight must hear once that the failure is real.
     const isConfirmed = text === undefined && sent?.alert.text !== undefined && !alert.hasToldFailure;
     alert.hasToldFailure ||= text === undefined;
-    if (sent !== undefined && !isConfirmed && !isRepeatDue(sent, level, added, nowMs)) {
+    if (sent !== undefined && !isConfirmed && !isRepeatDue(sent, level, added, crowd, nowMs)) {
       alert.sent = { ...sent, alert: view, units: kept };
       return [];
     }
@@ -206,12 +208,20 @@ function followLevel({ alert, level }: AlertDraft, nowMs: number): FindingLevel 
   return alert.lowerSinceMs !== undefined && nowMs - alert.lowerSinceMs < LOWER_MS ? told : level;
 }
 
-function isRepeatDue(sent: SentAlert, level: FindingLevel, added: readonly string[], nowMs: number): boolean {
+function isRepeatDue(
+  sent: SentAlert,
+  level: FindingLevel,
+  added: readonly string[],
+  crowd: ReadonlySet<string>,
+  nowMs: number,
+): boolean {
   if (level !== (sent.alert.level ?? level) || added.includes('no-leader')) return true;
-  return nowMs - sent.toldMs >= (added.length > 0 ? GROUP_MS : REPEAT_MS);
+  // The pause doubles with each message about a crowd, which may never stop changing.
+  const doublings = added.every((unit) => crowd.has(unit)) ? (sent.alert.spreads ?? 0) : 0;
+  return nowMs - sent.toldMs >= Math.min(added.length > 0 ? GROUP_MS * 2 ** doublings : Infinity, REPEAT_MS);
 }
 
-/** Folds symptoms into their causes. Their units become units of the cause, and so does the loss of the leader. */
+/** Folds symptoms into their causes. A cause gains their units, except a crowd, and the loss of the leader. */
 function withSymptoms(open: readonly AlertDraft[], nowMs: number): AlertDraft[] {
   const ids = new Set(open.map(({ alert }) => alert.finding?.id));
   const symptoms = open.filter(({ alert }) => ids.has(alert.finding?.symptomOf ?? ''));
@@ -221,8 +231,8 @@ function withSymptoms(open: readonly AlertDraft[], nowMs: number): AlertDraft[] 
     .map((cause) => {
       const { finding, result, absorbedMs = -Infinity } = cause.alert;
       const due = symptoms.filter(({ alert, isDue }) => isDue && alert.finding?.symptomOf === finding?.id);
-      const units = due.flatMap(({ alert: { rule }, units }) =>
-        rule === 'no-leader' ? rule : units.map((unit) => `${unit} (${rule})`),
+      const units = due.flatMap(({ alert: { rule }, units, crowd }) =>
+        rule === 'no-leader' ? rule : crowd.size > 0 ? [] : units.map((unit) => `${unit} (${rule})`),
       );
       const isFree = nowMs - absorbedMs >= Math.max(result?.alertAfterMs ?? 0, AFTER_CAUSE_MS);
       return {

@@ -1,5 +1,6 @@
 import { grouped } from '@vivarium/base';
 import { type FindingLevel, type MuteView, type PartialMute, UNITS_NAMED_MAX } from '@vivarium/contract';
+import { HOUR_MS } from '@vivarium/timeline';
 import { type Course, LifeCycle } from '../../base/life-cycle.ts';
 import { conf } from '../facts/commands.ts';
 import { serverLogs } from '../facts/server-logs.ts';
@@ -13,7 +14,7 @@ import type { FindingDraft, Outcome, Rule, RuleContext, UnitCheck } from './rule
 import { sayCommon } from './say.ts';
 
 /** A rule that runs with a new gap may have it for good, so the gap keeps a failure only for this long, ms. */
-const HIDDEN_MAX_MS = { pending: 60_000, firing: 3_600_000 };
+const HIDDEN_MAX_MS = { pending: 60_000, firing: HOUR_MS };
 
 /** A rule with its settings for one ensemble. */
 export interface RuleSetting {
@@ -117,7 +118,7 @@ export class Checks {
     const { setting, cycle, ended } = track;
     const outcome = outcomeOf(setting.rule, latest, context);
     const { found = [], failures = [], gaps = [], isUnknown, ...rest } = outcome;
-    const all = [...found.flatMap((each) => unitChecksOf(each, gaps, setting, context)), ...failures];
+    const all = [...found.flatMap((each) => unitChecksOf(each, gaps, track, context)), ...failures];
     const broken = all.map((each) => cycle.broken(each.key, each, context.nowMs));
     if (cycle.courses.size + ended.size === 0) return { ...setting, ...rest, checks: [], ended: [], gaps };
     const isHidden = ({ value, phase, lastSeenMs }: Course<UnitCheck>): boolean =>
@@ -142,7 +143,7 @@ export const isFiring = ({ phase }: Pick<Check, 'phase'>): boolean => phase === 
 function unitChecksOf(
   found: FindingDraft,
   gaps: readonly Gap[],
-  setting: RuleSetting,
+  { setting, checks }: Track,
   { waitMs }: RuleContext,
 ): UnitCheck[] {
   const { rule, alertAfterMs } = setting;
@@ -153,7 +154,8 @@ function unitChecksOf(
   // The outage of a silent member is reported as such, and its log can still be read.
   const needsAnswer = !rule.isOutage && !Object.values(rule.needs).includes(serverLogs);
   const witness = needsAnswer ? found.subject.label : undefined;
-  const check = { key: about ?? '', about, forMs, gaps, witness, describe: () => found };
+  const datedMs = found.isCrowd ? checks.find((each) => each.about === about)?.sinceMs : undefined;
+  const check = { key: about ?? '', about, forMs, datedMs, gaps, witness, describe: () => found };
   return found.units?.map((unit) => ({ ...check, key: `${check.key} ${unit}`, unit })) ?? [check];
 }
 

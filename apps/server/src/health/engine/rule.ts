@@ -18,8 +18,10 @@ export interface FindingDraft {
   readonly key?: string;
   /** Marks a finding that sums up a changing set of subjects. It is then identified by `key` alone. */
   readonly isSummary?: boolean;
-  /** The members that a summary is about, by name. One that is added later escapes its mute, and sends an alert. */
+  /** The members or clients of a summary, by name. One that is added later escapes its mute, and sends an alert. */
   readonly units?: readonly string[];
+  /** Marks units that come and go, as clients do. They share one hold time, and their alerts back off. */
+  readonly isCrowd?: boolean;
   /** The `key` of a summary of the same rule. The finding is listed below it, because they are one event. */
   readonly partOf?: string;
   /** Marks a cause that is only probable. It then absorbs no symptoms. */

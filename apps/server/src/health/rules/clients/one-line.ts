@@ -1,7 +1,7 @@
 import type { Local, Wording } from '@vivarium/base';
 import { LEVELS } from '../../engine/levels.ts';
 import type { FindingDraft } from '../../engine/rule.ts';
-import { aboutClients } from '../logs/logged.ts';
+import { aboutClients, distinct } from '../logs/logged.ts';
 
 /** Puts the findings about several clients below one summary, because workers are usually replaced together. */
 export function inOneLine(
@@ -11,11 +11,12 @@ export function inOneLine(
 ): readonly FindingDraft[] {
   const level = LEVELS.find((each) => found.some((part) => part.level === each));
   if (found.length < 2 || level === undefined) return found;
-  const { subject } =
-    hosts.length > 0 ? aboutClients([...new Set(hosts)].sort()) : (found[0] as FindingDraft);
+  const { subject } = hosts.length > 0 ? aboutClients(distinct(hosts)) : (found[0] as FindingDraft);
   const link = { page: 'sessions', search: {} };
+  // A client that is only advice must not raise the alert of the others again.
+  const units = distinct(found.flatMap((part) => (part.level === level ? part.subject.name : [])));
   return [
-    { subject, link, isSummary: true, key: 'many', level, value: found.length, words },
+    { subject, link, isSummary: true, isCrowd: true, units, key: 'many', level, value: found.length, words },
     ...found.map((part) => ({ ...part, partOf: 'many' })),
   ];
 }

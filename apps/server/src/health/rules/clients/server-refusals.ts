@@ -6,7 +6,7 @@ import { type Metrics, metric, mntr } from '../../facts/mntr.ts';
 import { serverLogs } from '../../facts/server-logs.ts';
 import { status } from '../../facts/status.ts';
 import { lookAt } from '../../fixes/look.ts';
-import { aboutClients, aboutWriters, distinct, isRecent, type LogFacts, logged } from '../logs/logged.ts';
+import { aboutCrowd, aboutWriters, distinct, isRecent, type LogFacts, logged } from '../logs/logged.ts';
 import { LOGGED_MS } from './connect-gaps.ts';
 import { type Counter, counterOf, isKnown } from './refusal-counters.ts';
 import { say } from './say.ts';
@@ -101,7 +101,7 @@ function refusedInLogs(facts: LogFacts, nowMs: number): FindingDraft[] {
     const hosts = distinct(all.flatMap(({ event }) => event.client ?? []));
     const { about, name } = aboutWriters(facts, all);
     return all.slice(-1).map(({ where }) => ({
-      ...(hosts.length === 0 ? about : aboutClients(hosts)),
+      ...(hosts.length === 0 ? about : aboutCrowd(hosts)),
       key: known,
       words: say((t) => t.serverRefusals.logged({ ...where, name, known, hosts })),
       ...SEARCH,

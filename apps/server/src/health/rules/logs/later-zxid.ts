@@ -1,7 +1,7 @@
 import { defineRule, type FindingDraft } from '../../engine/rule.ts';
 import { serverLogs } from '../../facts/server-logs.ts';
 import { status } from '../../facts/status.ts';
-import { aboutClients, distinct, isRecent, logged, outcome } from './logged.ts';
+import { aboutCrowd, distinct, isRecent, logged, outcome } from './logged.ts';
 import { say } from './say.ts';
 
 const RECENT_MS = 120_000;
@@ -25,7 +25,7 @@ export const laterZxid = defineRule({
       .slice(0, 1)
       .map(
         ({ where, event }): FindingDraft => ({
-          ...aboutClients(clients),
+          ...aboutCrowd(clients),
           words: say((t) => t.laterZxid.found({ ...where, ...event, clients: clients.length })),
         }),
       );

@@ -11,7 +11,7 @@ import type { Where } from './en.ts';
 import { say } from './say.ts';
 
 type Kind = LogProblem['kind'];
-type About = Pick<FindingDraft, 'subject' | 'link' | 'key' | 'isSummary' | 'units'>;
+type About = Pick<FindingDraft, 'subject' | 'link' | 'key' | 'isSummary' | 'units' | 'isCrowd'>;
 
 /** After a loss of data all clients are refused; a subject lists this many. */
 const CLIENTS_MAX = 20;
@@ -119,6 +119,11 @@ export function aboutClients(hosts: readonly string[]): About {
   const [only = '', ...others] = hosts;
   if (others.length === 0) return { ...aboutClient(only), isSummary: true };
   return { subject: { kind: 'client', name: hosts.slice(0, CLIENTS_MAX).join(',') }, isSummary: true };
+}
+
+/** Like `aboutClients`, with each host as a unit. */
+export function aboutCrowd(hosts: readonly string[]): About {
+  return { ...aboutClients(hosts), units: hosts, isCrowd: true };
 }
 
 /** Returns the texts sorted, each once. */
