@@ -1,7 +1,7 @@
 import { operatorMessage } from '@vivarium/host';
 import { onStopSignal } from '@vivarium/platform';
 import { type DoctorOptions, exitCodeOf, printReport, printSummary, runDoctor } from '@vivarium/server';
-import { UNIT_MS } from '@vivarium/timeline';
+import { DAY_MS, UNIT_MS } from '@vivarium/timeline';
 import { noEnsemble, parseWithConnection } from './connection-flags.ts';
 import { COULD_NOT_CHECK, clearProgress, progressLine } from './progress-line.ts';
 import { UsageError } from './usage-error.ts';
@@ -9,7 +9,7 @@ import { UsageError } from './usage-error.ts';
 const DEFAULT_FOR_MS = 15_000;
 /** Without `--for`, the run goes on for up to this long in all while checks are open, ms. */
 const SETTLE_MAX_MS = 600_000;
-const FOR_MAX_MS = 24 * 3_600_000;
+const FOR_MAX_MS = DAY_MS;
 /** Interval of progress lines if standard error is no terminal, ms. */
 const LOGGED_MS = 5_000;
 

@@ -1,3 +1,4 @@
+import { DAY_MS } from '@vivarium/timeline';
 import Type, { type Static } from 'typebox';
 import { fixStep } from './fix-steps.ts';
 import { PASTED_CHARS_MAX, UNITS_NAMED_MAX } from './limits.ts';
@@ -231,7 +232,7 @@ export const muteBody = Type.Object(
     units: Type.Optional(Type.Array(findingId, { minItems: 1, maxItems: UNITS_NAMED_MAX })),
     reason: Type.String({ pattern: '\\S', maxLength: 500 }),
     /** From a minute to a year. */
-    forMs: Type.Integer({ minimum: 60_000, maximum: 366 * 86_400_000 }),
+    forMs: Type.Integer({ minimum: 60_000, maximum: 366 * DAY_MS }),
   },
   closed,
 );

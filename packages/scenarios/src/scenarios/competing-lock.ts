@@ -1,3 +1,4 @@
+import { HOUR_MS } from '@vivarium/timeline';
 import { lockWorker } from '../actors/lock-worker.ts';
 import type { Fact } from '../fact.ts';
 import type { ScenarioRun } from '../scenario-run.ts';
@@ -13,7 +14,7 @@ export async function competingLock(run: ScenarioRun, root: string): Promise<voi
   const path = `${root}/orders`;
   const work = lockWorker({ path, holdMs: 60, restMs: 20, rounds: ROUNDS });
   // This worker keeps the lock until it crashes.
-  const doomed = await run.start('worker-0', lockWorker({ path, holdMs: 3_600_000, restMs: 0, rounds: 1 }));
+  const doomed = await run.start('worker-0', lockWorker({ path, holdMs: HOUR_MS, restMs: 0, rounds: 1 }));
   await run.until('the first worker holds the lock', ({ what }) => what === 'holds');
   for (const name of WORKERS) {
     await run.start(name, work);

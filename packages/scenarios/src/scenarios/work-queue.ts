@@ -1,3 +1,4 @@
+import { HOUR_MS } from '@vivarium/timeline';
 import { consumer, producer } from '../actors/queue-worker.ts';
 import type { ScenarioRun } from '../scenario-run.ts';
 
@@ -11,7 +12,7 @@ export async function workQueue(run: ScenarioRun, root: string): Promise<void> {
   const path = `${root}/jobs`;
   const text = (count: number) => `job ${count}`;
   // This consumer never finishes the item that it claims.
-  const doomed = await run.start('consumer-0', consumer(path, 3_600_000));
+  const doomed = await run.start('consumer-0', consumer(path, HOUR_MS));
   await run.start('producer', producer({ path, everyMs: 20, items: ITEMS, text }));
   const held = await run.until('an item is claimed', ({ what }) => what === 'claimed');
   for (const name of ['consumer-1', 'consumer-2']) await run.start(name, consumer(path, 20));

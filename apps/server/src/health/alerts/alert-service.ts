@@ -8,6 +8,7 @@ import type {
   DeliveryReason,
 } from '@vivarium/contract';
 import { UNITS_NAMED_MAX } from '@vivarium/contract';
+import { HOUR_MS } from '@vivarium/timeline';
 import { type RuleSetting, sendsAlerts } from '../engine/checks.ts';
 import type { CollectorDeps } from '../engine/collector.ts';
 import type { HealthEngine } from '../engine/engine.ts';
@@ -22,7 +23,7 @@ import type { AlertsFile, StoredAlerts } from './stored-alerts.ts';
 /** Interval of resending firing alerts to Alertmanager, which expects repeats and decides itself when to notify. */
 const RENEW_MS = 60_000;
 /** Interval between saves of the alert state, which includes hourly samples of the znode count, ms. */
-const SAVE_MS = 3_600_000;
+const SAVE_MS = HOUR_MS;
 const MESSAGES_KEPT = 50;
 
 /** Sends notifications about findings that last. */

@@ -1,4 +1,5 @@
 import { formatEndpoint } from '@vivarium/client';
+import { HOUR_MS } from '@vivarium/timeline';
 import { type CertificateEnd, certificateEnds } from '../../source/connection/certificate-ends.ts';
 import type { Collector } from '../engine/collector.ts';
 import { unanswered } from './status.ts';
@@ -8,7 +9,7 @@ export const certificates: Collector<readonly CertificateEnd[] | null> = {
   name: 'certificates',
   cost: 'none',
   open: ({ source: { writer, status } }) => ({
-    everyMs: 6 * 3_600_000,
+    everyMs: 6 * HOUR_MS,
     async read() {
       if (writer.clients.login.tls === undefined) return { value: null };
       const polled = [...status.members];

@@ -1,6 +1,7 @@
 import { dial } from '@vivarium/client';
 import { hostOf, type MemberView } from '@vivarium/contract';
 import { readConfiguration } from '@vivarium/observe';
+import { DAY_MS } from '@vivarium/timeline';
 import type { EnsembleClients } from '../../source/connection/ensemble-clients.ts';
 import { configOf } from '../../source/ensemble/config-of.ts';
 import type { Collector } from '../engine/collector.ts';
@@ -21,7 +22,7 @@ export interface ElectionPort {
 
 const ANSWER_MS = 2_000;
 /** Apache logs a warning for each connection to this port, so an open port is tried again only after a restart or a day. */
-const AGAIN_MS = { open: 86_400_000, refused: 0, silent: 600_000, elsewhere: 600_000, unknown: 0 };
+const AGAIN_MS = { open: DAY_MS, refused: 0, silent: 600_000, elsewhere: 600_000, unknown: 0 };
 
 export const isWildcard = (host: string): boolean => /^[[\]0.:]+$/.test(host);
 export const isLoopback = (host: string): boolean => /^(?:localhost$|127\.|::1$|(?:0:){7}1$)/.test(host);

@@ -1,4 +1,5 @@
 import type { MemberView } from '@vivarium/contract';
+import { HOUR_MS } from '@vivarium/timeline';
 import { FollowedLog, type FollowedReport } from '../../source/server-logs/followed-log.ts';
 import { membersOfLogs } from '../../source/server-logs/log-identity.ts';
 import type { LoggedProblem } from '../../source/server-logs/member-log.ts';
@@ -28,7 +29,7 @@ export const serverLogs: Collector<readonly MemberLogFact[] | null> = {
       return { address, log: new FollowedLog(path) };
     });
     if (files.length === 0)
-      return { everyMs: 3_600_000, read: () => ({ value: source.status.hasMemberEvents ? null : [] }) };
+      return { everyMs: HOUR_MS, read: () => ({ value: source.status.hasMemberEvents ? null : [] }) };
     return {
       everyMs: 1_000,
       close: () => void Promise.allSettled(files.map(({ log }) => log.close())),

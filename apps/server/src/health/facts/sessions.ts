@@ -1,3 +1,4 @@
+import { HOUR_MS } from '@vivarium/timeline';
 import { isOwnTimeout } from '../../source/connection/own-sessions.ts';
 import type { ConnectionLine } from '../../source/four-letter/parse-cons.ts';
 import { mergeDumps, timedDump } from '../../source/four-letter/timed-dump.ts';
@@ -6,7 +7,7 @@ import type { MemberName } from '../engine/subjects.ts';
 import { cons, dump } from './commands.ts';
 
 /** How long the last address of a session is remembered after its connection has gone, ms. */
-const ADDRESS_KEPT_MS = 3_600_000;
+const ADDRESS_KEPT_MS = HOUR_MS;
 
 export interface SessionFact {
   /** Unsigned. It is a credential: texts use `alias`. */

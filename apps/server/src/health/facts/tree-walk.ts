@@ -1,6 +1,7 @@
 import { setImmediate as pause } from 'node:timers/promises';
 import type { AclRead } from '@vivarium/client';
 import { joinPath, type Stat } from '@vivarium/jute';
+import { DAY_MS } from '@vivarium/timeline';
 import { unlessFailed } from '../../tree/index/known.ts';
 import { orNull, type TreeReader } from '../../tree/tree-reader.ts';
 import type { Collector } from '../engine/collector.ts';
@@ -21,7 +22,7 @@ const EARLY = 24;
 export const LISTED_MAX = 200_000;
 const BATCH = 500;
 /** At rest, a znode without any event is checked at this age, ms. */
-const RECHECK_MS = 86_400_000;
+const RECHECK_MS = DAY_MS;
 
 export interface WalkedNode {
   readonly path: string;

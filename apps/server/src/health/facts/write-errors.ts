@@ -1,5 +1,6 @@
 import { ZooKeeperError } from '@vivarium/client';
 import { OpCode } from '@vivarium/jute';
+import { HOUR_MS } from '@vivarium/timeline';
 import type { Collector } from '../engine/collector.ts';
 
 const SESSIONS_MAX = 1_000;
@@ -22,6 +23,6 @@ export const writeErrors: Collector<(alias: string) => string | null> = {
       const code = errors.get(aliases.idOf(alias) ?? -1n);
       return code === undefined ? null : new ZooKeeperError(code).keeperName;
     };
-    return { everyMs: 3_600_000, read: () => ({ value }) };
+    return { everyMs: HOUR_MS, read: () => ({ value }) };
   },
 };

@@ -1,3 +1,4 @@
+import { HOUR_MS } from '@vivarium/timeline';
 import type { LogTime } from './log-line.ts';
 
 /** Equal entries that were logged together. A burst, as when all clients reconnect, is a single occasion. */
@@ -22,7 +23,7 @@ export interface Recurrence {
 
 const OCCASION_MS = 1_500;
 const OCCASIONS_MAX = 30;
-const WINDOW_MS = 3_600_000;
+const WINDOW_MS = HOUR_MS;
 const MISSED_PAUSES = 3;
 /** The runs of a scheduled job are evenly spaced, to within this share of their interval. */
 const JITTER = 0.05;

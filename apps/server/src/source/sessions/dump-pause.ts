@@ -1,3 +1,4 @@
+import { HOUR_MS } from '@vivarium/timeline';
 import type { AnswerCost } from '../four-letter/ask-members.ts';
 
 /** Smaller answers are not paced. If they are slow, the cause is the member or the link, and not the command. */
@@ -7,7 +8,7 @@ const BYTES_PER_MS = 50;
 const TIME_FACTOR = 20;
 /** Least pause after an answer that was too long or too slow to be read whole, so that its real cost is unknown, ms. */
 const CUT_OFF_MS = 600_000;
-const LONGEST_MS = 3_600_000;
+const LONGEST_MS = HOUR_MS;
 
 /** Returns how long to wait before `dump` is sent again in the background, ms. */
 export function pauseAfter(costs: readonly AnswerCost[] = []): number {

@@ -1,9 +1,10 @@
 import type { Model, Process, Unit } from '@vivarium/applications';
+import { DAY_MS } from '@vivarium/timeline';
 import type { Moves } from './changes.ts';
 import { keyOf } from './state.ts';
 
 /** A process that no znode names is listed for this long after it left, ms. */
-const REMEMBERED_MS = 86_400_000;
+const REMEMBERED_MS = DAY_MS;
 const REMEMBERED_MAX = 1_000;
 
 interface Left {

@@ -1,5 +1,6 @@
 import { bytes, dueIn, plain } from '@vivarium/base';
 import { keeperReleaseOf } from '@vivarium/contract';
+import { HOUR_MS } from '@vivarium/timeline';
 import { memoized } from '../../../base/memoized.ts';
 import { DEFAULT_MAX_BUFFER_BYTES } from '../../../source/ensemble/quorum-observer.ts';
 import { defineRule, type FindingDraft } from '../../engine/rule.ts';
@@ -10,7 +11,7 @@ import { status } from '../../facts/status.ts';
 import { shellLine } from '../shell-line.ts';
 import { say } from './say.ts';
 
-const NOW_MS = 48 * 3_600_000;
+const NOW_MS = 48 * HOUR_MS;
 /** Members read records of up to `jute.maxbuffer` plus an extra size, which by default is the same again. */
 const FATAL_FACTOR = 2;
 /** The common parent of each list of paths. The rule is applied far more often than `dump` is read. */

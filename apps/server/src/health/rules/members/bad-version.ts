@@ -1,5 +1,6 @@
 import { plain } from '@vivarium/base';
 import type { MemberView } from '@vivarium/contract';
+import { HOUR_MS } from '@vivarium/timeline';
 import { defineRule, type FindingDraft } from '../../engine/rule.ts';
 import { aboutEnsemble, aboutMember, namesOf } from '../../engine/subjects.ts';
 import { apacheRelease, isOurs, isWithin, ordinal } from '../../facts/releases.ts';
@@ -32,7 +33,7 @@ export const badVersion = defineRule({
   level: 'soon',
   title: say((t) => t.badVersion.title),
   when: `a member runs ${LOSES_DATA}, or an older release line than another; as advice, its release is unsupported, vulnerable or behind (list of ${LISTED_IN})`,
-  alert: { forMs: 3_600_000, calmMs: 60_000 },
+  alert: { forMs: HOUR_MS, calmMs: 60_000 },
   needs: { status },
   check({ status: { members } }) {
     const judged = members.filter(({ version, embedded }) => !embedded && !isOurs(version));

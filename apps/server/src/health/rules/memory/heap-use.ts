@@ -1,5 +1,6 @@
 import { count, plain } from '@vivarium/base';
 import { hostOf } from '@vivarium/contract';
+import { DAY_MS } from '@vivarium/timeline';
 import type { ConnectionLine } from '../../../source/four-letter/parse-cons.ts';
 import { defineRule, type FindingDraft } from '../../engine/rule.ts';
 import { aboutMember } from '../../engine/subjects.ts';
@@ -16,7 +17,7 @@ const WATCHES_PERCENT = 20;
 /** From this share on, the collector has too little room, whatever fills the heap. */
 const FULL_PERCENT = 80;
 const WINDOW_MS = 120_000;
-const DUE_WITHIN_MS = 86_400_000;
+const DUE_WITHIN_MS = DAY_MS;
 /** The abbreviations in `cons` of the requests that can set a watch. */
 const WATCHING = /^(?:EXIS|GETD|GETC|ADDW)/i;
 

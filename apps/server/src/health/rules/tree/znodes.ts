@@ -1,4 +1,5 @@
 import { count, plain } from '@vivarium/base';
+import { HOUR_MS } from '@vivarium/timeline';
 import { defineRule } from '../../engine/rule.ts';
 import { aboutEnsemble } from '../../engine/subjects.ts';
 import { status } from '../../facts/status.ts';
@@ -14,7 +15,7 @@ export const znodes = defineRule({
   title: say((t) => t.znodes.title),
   when: 'the number of znodes grows by a higher percentage in a day than the limit, from 50,000 znodes on',
   limit: 20,
-  alert: { forMs: 0, calmMs: 3_600_000 },
+  alert: { forMs: 0, calmMs: HOUR_MS },
   needs: { znodeCount, status },
   check({ znodeCount: { now, dayAgo }, status: { members } }, { limit }) {
     const factor = 1 + limit / 100;
