@@ -304,7 +304,7 @@ describe('a poller with limited load', () => {
     poller.start();
     await pass(1_000);
     const startMs = clock.nowMs();
-    const until = async (ms: number): Promise<number> => {
+    const countPollsUpTo = async (ms: number): Promise<number> => {
       asked.length = 0;
       while (clock.nowMs() - startMs < ms) {
         poller.hurry();
@@ -312,9 +312,9 @@ describe('a poller with limited load', () => {
       }
       return asked.filter(({ host }) => host === 'h1').length;
     };
-    expect(await until(5_000)).toBeGreaterThan(90);
-    expect(await until(60_000)).toBeLessThan(300);
-    expect(await until(120_000)).toBeLessThan(90);
+    expect(await countPollsUpTo(5_000)).toBeGreaterThan(90);
+    expect(await countPollsUpTo(60_000)).toBeLessThan(300);
+    expect(await countPollsUpTo(120_000)).toBeLessThan(90);
   });
 
   it('reports a member that is down as unreachable to queued requests, without waiting for an answer', async () => {

@@ -62,7 +62,8 @@ async function rig({
     },
   });
   ends.push(() => tree.stop());
-  const until = async (condition: (lines: string[]) => boolean): Promise<string[]> => {
+  /** Waits for the reported changes to meet a condition, then returns and clears them. */
+  const drainWhen = async (condition: (lines: string[]) => boolean): Promise<string[]> => {
     while (!condition(lines())) {
       await new Promise<void>((resolve) => {
         wake = resolve;
@@ -74,20 +75,20 @@ async function rig({
   };
   const lines = () =>
     told.map((each) => `${each.type} ${'path' in each ? each.path : 'cause' in each ? each.cause : ''}`);
-  return { server, proxy, other, tree, until };
+  return { server, proxy, other, tree, drainWhen };
 }
 
 describe('TreeObserver', () => {
   it('reports changes of another client in order', async () => {
-    const { other, tree, until } = await rig();
+    const { other, tree, drainWhen } = await rig();
     tree.start();
-    expect(await until((lines) => lines.length > 0)).toEqual(['reset connected']);
+    expect(await drainWhen((lines) => lines.length > 0)).toEqual(['reset connected']);
     expect(tree.watching).toBe('recursive');
     await other.create('/a', 'x');
     await other.create('/a/b');
     await other.setData('/a', 'y');
     await other.delete('/a/b');
-    expect(await until((lines) => lines.length === 7)).toEqual([
+    expect(await drainWhen((lines) => lines.length === 7)).toEqual([
       'created /a',
       'children /',
       'created /a/b',
@@ -99,9 +100,9 @@ describe('TreeObserver', () => {
   });
 
   it('lists a page of children by name with their stats, however many there are', async () => {
-    const { other, tree, until } = await rig();
+    const { other, tree, drainWhen } = await rig();
     tree.start();
-    await until((lines) => lines.length > 0);
+    await drainWhen((lines) => lines.length > 0);
     await other.create('/many');
     const names = Array.from({ length: 300 }, (_, i) => `n${String(i).padStart(3, '0')}`);
     await Promise.all(names.map((name) => other.create(`/many/${name}`, name)));
@@ -114,9 +115,9 @@ describe('TreeObserver', () => {
   });
 
   it('lists a node without its stat if it may not be read', async () => {
-    const { other, tree, until } = await rig();
+    const { other, tree, drainWhen } = await rig();
     tree.start();
-    await until((lines) => lines.length > 0);
+    await drainWhen((lines) => lines.length > 0);
     await other.create('/secret', 'x', { acl: [{ perms: 1, scheme: 'digest', id: 'u:x' }] });
     const { children } = await tree.list('/');
     expect(children).toMatchObject([
@@ -126,19 +127,19 @@ describe('TreeObserver', () => {
   });
 
   it('reports a reset after a lost connection, and then further changes', async () => {
-    const { proxy, other, tree, until } = await rig();
+    const { proxy, other, tree, drainWhen } = await rig();
     tree.start();
-    await until((lines) => lines.length > 0);
+    await drainWhen((lines) => lines.length > 0);
     proxy.cut();
-    expect(await until((lines) => lines.length > 0)).toEqual(['reset reconnected']);
+    expect(await drainWhen((lines) => lines.length > 0)).toEqual(['reset reconnected']);
     await other.create('/a');
-    expect(await until((lines) => lines.length > 1)).toEqual(['created /a', 'children /']);
+    expect(await drainWhen((lines) => lines.length > 1)).toEqual(['created /a', 'children /']);
   });
 
   it('opens a new session when the server does not know the old one', async () => {
-    const { proxy, tree, until } = await rig();
+    const { proxy, tree, drainWhen } = await rig();
     tree.start();
-    await until((lines) => lines.length > 0);
+    await drainWhen((lines) => lines.length > 0);
     const before = tree.session;
     // A server of another ensemble does not know this session. It needs more transactions than the first server,
     // because servers refuse clients that have seen a newer zxid.
@@ -149,51 +150,51 @@ describe('TreeObserver', () => {
     for (const path of ['/x', '/y', '/z']) await filler.create(path);
     await filler.close();
     proxy.cut();
-    expect(await until((lines) => lines.length > 0)).toEqual(['reset new-session']);
+    expect(await drainWhen((lines) => lines.length > 0)).toEqual(['reset new-session']);
     expect(tree.session).not.toBe(before);
     await tree.session.create('/new');
-    expect(await until((lines) => lines.length > 1)).toEqual(['created /new', 'children /']);
+    expect(await drainWhen((lines) => lines.length > 1)).toEqual(['created /new', 'children /']);
   });
 
   it('opens a new session when every server refuses the old one, for example after its data were deleted', async () => {
-    const { proxy, other, tree, until } = await rig({ freshAfterMs: 200 });
+    const { proxy, other, tree, drainWhen } = await rig({ freshAfterMs: 200 });
     tree.start();
-    await until((lines) => lines.length > 0);
+    await drainWhen((lines) => lines.length > 0);
     await other.create('/a');
-    await until((lines) => lines.length > 1);
+    await drainWhen((lines) => lines.length > 1);
     const empty = await serverIn('two');
     proxy.target = empty.clientPort as number;
     proxy.cut();
-    expect(await until((lines) => lines.length > 0)).toEqual(['reset new-session']);
+    expect(await drainWhen((lines) => lines.length > 0)).toEqual(['reset new-session']);
     expect((await tree.list('/')).children.map(({ name }) => name)).toEqual(['zookeeper']);
   });
 
   it('uses one-shot watches if the server supports no others', async () => {
-    const { other, tree, until } = await rig({ old: true });
+    const { other, tree, drainWhen } = await rig({ old: true });
     tree.start();
     // An old server disconnects after refusing addWatch. The observer reconnects and emits its `reset` event again.
-    expect(await until((lines) => lines.length === 2)).toEqual(['reset connected', 'reset reconnected']);
+    expect(await drainWhen((lines) => lines.length === 2)).toEqual(['reset connected', 'reset reconnected']);
     expect(tree.watching).toBe('one-shot');
     await other.create('/a');
     expect((await tree.list('/')).children.map(({ name }) => name)).toEqual(['a', 'zookeeper']);
     await other.setData('/a', 'x');
     await other.create('/b');
-    expect(await until((lines) => lines.length === 2)).toEqual(['data /a', 'children /']);
+    expect(await drainWhen((lines) => lines.length === 2)).toEqual(['data /a', 'children /']);
     // The watches are one-shot, so no further event arrives until `tree.list` fetches the children again.
     await other.create('/c');
     await tree.list('/');
     await other.create('/d');
-    expect(await until((lines) => lines.length > 0)).toEqual(['children /']);
+    expect(await drainWhen((lines) => lines.length > 0)).toEqual(['children /']);
   });
 });
 
 it('narrows to what is read when it falls behind, asks for reloads, and widens when the writes end', async () => {
   const clock = new ManualClock();
-  const { proxy, other, tree, until } = await rig({ clock, sessionTimeoutMs: 10_000 });
+  const { proxy, other, tree, drainWhen } = await rig({ clock, sessionTimeoutMs: 10_000 });
   const busy = await other.createNode('/busy'.padEnd(4_000, 'x'));
   await other.create('/open');
   tree.start();
-  await until((lines) => lines.length > 0);
+  await drainWhen((lines) => lines.length > 0);
   const { session } = tree;
   const pass = async (ms: number): Promise<void> => {
     // A sync waits for the reads and events that are under way.
@@ -209,21 +210,21 @@ it('narrows to what is read when it falls behind, asks for reloads, and widens w
   proxy.dropsPings = true;
   await vi.waitUntil(() => other.setData(busy, 'x').then(() => tree.isNarrowed), { timeout: 60_000 });
   proxy.dropsPings = false;
-  await until((lines) => lines.includes('reset fell-behind'));
+  await drainWhen((lines) => lines.includes('reset fell-behind'));
   expect(tree.watching).toBe('one-shot');
 
   for (let round = 0; round < 2; round++) {
     tree.watchNode('/open');
     await write(busy);
     await write('/open');
-    expect(await until((lines) => lines.length > 0)).toEqual(['data /open']);
+    expect(await drainWhen((lines) => lines.length > 0)).toEqual(['data /open']);
   }
 
   tree.watchNode('/open');
   for (let seconds = 0; seconds < 40; seconds++) await pass(1_000);
-  expect(await until((lines) => lines.length > 1)).toEqual(['reset narrowed', 'reset widened']);
+  expect(await drainWhen((lines) => lines.length > 1)).toEqual(['reset narrowed', 'reset widened']);
   await write('/open');
   await write(busy);
-  expect(await until((lines) => lines.length > 1)).toEqual(['data /open', `data ${busy}`]);
+  expect(await drainWhen((lines) => lines.length > 1)).toEqual(['data /open', `data ${busy}`]);
   expect([tree.watching, tree.isNarrowed, tree.session === session]).toEqual(['recursive', false, true]);
 });

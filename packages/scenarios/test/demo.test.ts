@@ -61,7 +61,8 @@ afterEach(async () => {
 });
 
 /** Resolves when `isSo` returns true for the demo's state. */
-function until(isSo: (actors: readonly DemoActorState[]) => boolean): Promise<void> {
+/** Checks the state at every change, because an actor's last fact can be replaced between two polls. */
+function catchState(isSo: (actors: readonly DemoActorState[]) => boolean): Promise<void> {
   return new Promise((resolve) => {
     const look = () => {
       if (!isSo(demo.state())) return;
@@ -88,12 +89,14 @@ describe('the demo', () => {
   it('runs every actor below its root and counts every write', async () => {
     const client = await reader();
     demo.start();
-    await until((actors) =>
+    await catchState((actors) =>
       actors.every(({ clients }) => clients.every(({ sessionId }) => sessionId !== null)),
     );
-    await until((actors) => told(one(actors, 'locks'), 'holds') && told(one(actors, 'masters'), 'leads'));
-    await until((actors) => told(one(actors, 'configuration'), 'told'));
-    await until(
+    await catchState(
+      (actors) => told(one(actors, 'locks'), 'holds') && told(one(actors, 'masters'), 'leads'),
+    );
+    await catchState((actors) => told(one(actors, 'configuration'), 'told'));
+    await catchState(
       (actors) => told(one(actors, 'queue'), 'finished') && told(one(actors, 'registry'), 'published'),
     );
     expect((await client.getChildren('/')).children.sort()).toEqual([DEMO_ROOT.slice(1), 'zookeeper']);
@@ -107,7 +110,7 @@ describe('the demo', () => {
 
   it('switches off one client or one actor, and deletes its data', async () => {
     await demo.switch('locks', null, true);
-    await until((actors) => told(one(actors, 'locks'), 'holds'));
+    await catchState((actors) => told(one(actors, 'locks'), 'holds'));
     expect(await demo.switch('locks', 'worker-9', false)).toBe(false);
     expect(await demo.switch('locks', 'worker-1', false)).toBe(true);
     expect(one(demo.state(), 'locks')).toMatchObject({
@@ -138,7 +141,7 @@ describe('the demo', () => {
 
   it('writes nothing while paused, keeps its sessions, and can still delete its data', async () => {
     await demo.switch('masters', null, true);
-    await until((actors) => told(one(actors, 'masters'), 'leads'));
+    await catchState((actors) => told(one(actors, 'masters'), 'leads'));
     demo.pause(true);
     expect(one(demo.state(), 'masters').state).toBe('paused');
     void demo.switch('configuration', null, true);
@@ -147,14 +150,16 @@ describe('the demo', () => {
     expect(await client.exists(`${DEMO_ROOT}/masters`)).toBeNull();
     expect(await client.exists(`${DEMO_ROOT}/config`)).toBeNull();
     demo.pause(false);
-    await until((actors) => told(one(actors, 'configuration'), 'told'));
+    await catchState((actors) => told(one(actors, 'configuration'), 'told'));
     await client.close();
   });
 
   it('closes at once, without waiting for its actors to withdraw', async () => {
     await demo.switch('locks', null, true);
     await demo.switch('masters', null, true);
-    await until((actors) => told(one(actors, 'locks'), 'holds') && told(one(actors, 'masters'), 'leads'));
+    await catchState(
+      (actors) => told(one(actors, 'locks'), 'holds') && told(one(actors, 'masters'), 'leads'),
+    );
     demo.pause(true);
     timeStands = true;
     await demo.close();
@@ -166,9 +171,9 @@ describe('the demo', () => {
 
   it('continues in the same state after a restart of the member', async () => {
     await demo.switch('group', null, true);
-    await until((actors) => told(one(actors, 'group'), 'seesJoin'));
+    await catchState((actors) => told(one(actors, 'group'), 'seesJoin'));
     await member.restart();
-    await until((actors) => one(actors, 'group').trouble === null);
+    await catchState((actors) => one(actors, 'group').trouble === null);
     expect(demoProgram().map(({ name }) => name)).toContain('group');
   });
 });

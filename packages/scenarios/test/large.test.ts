@@ -7,13 +7,11 @@ import { OnMember } from './on-member.ts';
 let member: OnMember;
 let client: ZooKeeper;
 let demo: Demo;
-let listeners: Set<() => void>;
 
 beforeEach(async () => {
   member = await OnMember.start();
   client = new ZooKeeper(member.connectString);
   await client.connect();
-  listeners = new Set();
   const budget = new WriteBudget(
     50,
     () => performance.now(),
@@ -25,9 +23,7 @@ beforeEach(async () => {
     sweeping: new EnsembleStage({ ...shared, evenPaused: true }),
     budget,
     program: largeProgram(),
-    onChange: () => {
-      for (const listener of [...listeners]) listener();
-    },
+    onChange: () => undefined,
   });
 });
 
@@ -37,24 +33,12 @@ afterEach(async () => {
   await member.end();
 });
 
-function until(isSo: (actors: readonly DemoActorState[]) => boolean): Promise<void> {
-  return new Promise((resolve) => {
-    const look = () => {
-      if (!isSo(demo.state())) return;
-      listeners.delete(look);
-      resolve();
-    };
-    listeners.add(look);
-    look();
-  });
-}
-
 const hasJoined = ({ clients }: DemoActorState) =>
   clients.every(({ lastFact }) => lastFact !== null && lastFact.what !== 'connected');
 
 it('simulates products with 40,000 znodes and live sessions, and deletes them with the demo', async () => {
   demo.start();
-  await until((actors) => actors.every(hasJoined));
+  await expect.poll(() => demo.state().every(hasJoined), { timeout: 240_000 }).toBe(true);
   expect((await client.getChildren('/')).children.sort()).toEqual([
     'clickhouse',
     'hbase',
@@ -75,14 +59,14 @@ it('neither changes nor deletes a path of the same name that somebody else creat
   await client.create('/hbase', 'mine');
   await client.create('/hbase/rs', 'mine');
   await demo.switch('hbase', null, true);
-  await until(([, , , hbase]) => hbase?.takenRoot === '/hbase');
+  await expect.poll(() => demo.state()[3]?.takenRoot).toBe('/hbase');
   await demo.remove(null);
   expect((await client.getChildren('/hbase')).children).toEqual(['rs']);
 });
 
 it('deletes what an interrupted start has left, and creates the tree again', async () => {
   await demo.switch('hbase', null, true);
-  await until(([, , , hbase]) => hbase !== undefined && hasJoined(hbase));
+  await expect.poll(() => demo.state()[3]).toSatisfy(hasJoined);
   await demo.switch('hbase', null, false);
   const { data } = await client.getData('/hbase');
   await client.setData('/hbase', `${new TextDecoder().decode(data ?? new Uint8Array())} Not complete yet.`);

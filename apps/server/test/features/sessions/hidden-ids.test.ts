@@ -95,12 +95,9 @@ it('sends no session ids to a page that may not end sessions', async () => {
   });
   socket.send(JSON.stringify({ type: 'hello', ticket }));
   socket.send(JSON.stringify({ type: 'look', open: ['/'], focus: '/mine', plant: true }));
-  const until = async (text: string) => {
-    while (!received.includes(text)) await once(socket, 'message');
-  };
-  await until('"kind":"plant"');
+  await expect.poll(() => received).toContain('"kind":"plant"');
   await other.setData('/mine', 'y');
-  await until('"kind":"znode"');
+  await expect.poll(() => received).toContain('"kind":"znode"');
   // The stream must contain neither the owner's session id nor the dashboard's own.
   expect(received).not.toMatch(/"(session|owner|ephemeralOwner)":"0x[0-9a-f]{9,16}"/);
   expect(received).toMatch(/"session":"s-/);
