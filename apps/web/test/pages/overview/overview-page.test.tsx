@@ -8,11 +8,12 @@ import {
   RouterProvider,
 } from '@tanstack/react-router';
 import { cleanup, fireEvent, render, screen } from '@testing-library/react';
-import { afterEach, expect, it, vi } from 'vitest';
+import { afterEach, expect, it, onTestFinished, vi } from 'vitest';
 import { OverviewPage } from '../../../src/pages/overview/overview-page.tsx';
 import { createQueryClient } from '../../../src/shared/api/query-client.ts';
 import { TreeContext } from '../../../src/shared/stores/tree-context.ts';
 import { TreeStore } from '../../../src/shared/stores/tree-store.ts';
+import { chooseLetterKeys } from '../../../src/shared/ui/letter-keys.ts';
 import { PastContext } from '../../../src/shared/url/past-moment.ts';
 
 const AT = '0x100000005';
@@ -56,4 +57,14 @@ it('switches the Overview between list and drawing with each press of L', async 
   await screen.findByRole('button', { name: 'Drawing', pressed: true });
   pressL();
   await screen.findByRole('button', { name: 'List', pressed: true });
+});
+
+it('ignores L on the Overview if single-letter shortcuts are off', async () => {
+  chooseLetterKeys(false);
+  onTestFinished(() => chooseLetterKeys(true));
+  open('/c/local?as=list', async () => Response.json(outline));
+  const link = await screen.findByRole('link', { name: /app/ });
+  link.focus();
+  fireEvent.keyDown(link, { key: 'l' });
+  expect(document.activeElement).toBe(link);
 });
