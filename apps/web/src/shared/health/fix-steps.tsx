@@ -22,7 +22,7 @@ const UNFOLDED_MAX = 2;
 
 interface FixProps {
   readonly finding: Pick<Finding, 'fix' | 'copy' | 'steps'>;
-  /** Folds a long list of steps, for a summary. */
+  /** Folds a long list of steps, for a summary or for mere advice. */
   readonly isBrief?: boolean;
 }
 
