@@ -50,6 +50,8 @@ async function takeAll(browser: Browser, vivarium: Vivarium): Promise<void> {
     await capture(page, name, heading);
   };
   await page.getByText('ClickHouse').filter({ visible: true }).first().waitFor();
+  // The demo registers its brokers only after it has created the topics.
+  await page.getByText('12 brokers are online').first().waitFor();
   await show('tree', 'tree?path=/kafka/brokers/ids/1');
   await show('applications', 'applications?app=solr:/solr', /overseer/);
   await show('ensemble');
@@ -66,9 +68,7 @@ async function takeAll(browser: Browser, vivarium: Vivarium): Promise<void> {
   const reading = storm(client, stop.signal);
   try {
     await show('load', 'load', /^127.* sends /);
-    await page.goto(`${vivarium.origin}/c/local/health`);
-    await page.getByText('storm of reads').first().waitFor();
-    await capture(page, 'health');
+    await show('health', 'health', /^1 problem/);
     await show('activity');
     await delay(Math.max(0, RECORDED_MS - performance.now()));
     await show('metrics');
