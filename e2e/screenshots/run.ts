@@ -52,7 +52,9 @@ async function takeAll(browser: Browser, vivarium: Vivarium): Promise<void> {
   await page.getByText('ClickHouse').filter({ visible: true }).first().waitFor();
   // The demo registers its brokers only after it has created the topics.
   await page.getByText('12 brokers are online').first().waitFor();
-  await show('tree', 'tree?path=/kafka/brokers/ids/1');
+  await page.goto(`${vivarium.origin}/c/local/tree?path=/kafka/brokers/ids/1`);
+  await page.locator('.cm-content').waitFor();
+  await capture(page, 'tree');
   await show('applications', 'applications?app=solr:/solr', /overseer/);
   await show('ensemble');
 
