@@ -9,13 +9,7 @@ await ensureBuilt();
 // Delete the bundle in `dist/packed`, so that `vivarium` runs the newly compiled code instead of the bundle.
 rmSync(packed, { recursive: true, force: true });
 await Promise.race([
-  node([
-    bin('typescript/bin/tsc'),
-    '-b',
-    'packages/tooling/tsconfig.all.json',
-    '--watch',
-    '--preserveWatchOutput',
-  ]),
+  node([bin('typescript/bin/tsc'), '-b', 'apps/cli', '--watch', '--preserveWatchOutput']),
   node([bin('vite/bin/vite.js'), 'build', '--watch', '--clearScreen=false'], {
     cwd: new URL('../../../apps/web', import.meta.url),
   }),

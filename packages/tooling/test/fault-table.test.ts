@@ -25,7 +25,7 @@ function withTable(page: string, table: string): string {
 
 // After a change of FAULT_TEXTS, write the table again with this command. Keep `-u` at the end; otherwise it takes the
 // file name as its value.
-// npx vitest run --config=packages/tooling/vitest.config.ts packages/tooling/test/fault-table.test.ts -u
+// npx vitest run packages/tooling/test/fault-table.test.ts -u
 it('docs/reference/error-codes.md lists every code of FAULT_TEXTS with its text (run with -u to rewrite it)', async () => {
   await expect(withTable(text(PAGE), faultTable(FAULT_TEXTS))).toMatchFileSnapshot(join(root, PAGE));
 });

@@ -14,7 +14,7 @@ const WITH_REASON = /@module-tag may-repeat: \w+ \w+|\bmayRepeat(\(|: )\s*['"]\S
 /** Matches other ways to make vitest or Playwright repeat a test. */
 const OWN_RETRIES = /(?<!["\w])(retry|retries):|--retr(y|ies)\b|['"]may-repeat['"]/;
 /** The files that implement the permission. */
-const MECHANISM = ['packages/tooling/vitest.config.ts', 'e2e/browser/may-repeat.ts'];
+const MECHANISM = ['vitest.config.ts', 'e2e/browser/may-repeat.ts'];
 
 const tests = files
   .filter((file) => isCode(file) && /\/test\/|^e2e\/|^packages\/tooling\//.test(file))
@@ -38,7 +38,7 @@ describe('repeating a failed test in CI', () => {
 
   it('is switched on in no other way', () => {
     expect(tests.filter((file) => OWN_RETRIES.test(text(file)))).toEqual([]);
-    const settings = text('packages/tooling/vitest.config.ts').match(/^.*\bretry:.*$/gm);
+    const settings = text('vitest.config.ts').match(/^.*\bretry:.*$/gm);
     expect(settings).toEqual([expect.stringContaining("tags: [{ name: 'may-repeat', retry:")]);
   });
 });

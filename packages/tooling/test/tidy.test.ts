@@ -45,7 +45,8 @@ describe('the repository', () => {
     const top = new Set(files.map((file) => file.split('/')[0] as string));
     const expected =
       /^(package\.json|package-lock\.json|apps|packages|e2e|docs|docker-compose\.yml|README\.md|LICENSE|\..+)$/;
-    expect([...top].filter((name) => !expected.test(name))).toEqual([]);
+    const ofTools = /^(biome\.json|knip\.jsonc|tsconfig\.json|\w+\.config\.\w+)$/;
+    expect([...top].filter((name) => !expected.test(name) && !ofTools.test(name))).toEqual([]);
   });
 
   it('keeps files short', () => {

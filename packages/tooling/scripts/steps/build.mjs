@@ -11,6 +11,8 @@ const stamps = join(root, 'node_modules', '.cache', 'vivarium');
  */
 export const packed = join(root, 'apps', 'cli', 'dist', 'packed');
 const PROGRAM_SOURCES = ['packages', 'apps/server', 'apps/cli'];
+/** These projects refer to all others that are compiled. The page and the tests are only checked. */
+const COMPILED = ['apps/cli', 'packages/sim', 'packages/testing'];
 
 // A step runs if a file in its `sources` has changed since its last success, or if its `output` is missing.
 const MODULES = {
@@ -18,8 +20,7 @@ const MODULES = {
   title: 'Checking types and compiling the packages',
   sources: PROGRAM_SOURCES,
   output: join(root, 'apps', 'cli', 'dist', 'index.js'),
-  run: () =>
-    must('tsc', process.execPath, [bin('typescript/bin/tsc'), '-b', 'packages/tooling/tsconfig.all.json']),
+  run: () => must('tsc', process.execPath, [bin('typescript/bin/tsc'), '-b', ...COMPILED]),
 };
 const PROGRAM = {
   name: 'program',

@@ -32,7 +32,7 @@ const OBSERVER_SEEDS = 250;
 const DAY_HOURS = 24;
 
 function vitest(...paths) {
-  return [bin('vitest/vitest.mjs'), 'run', '--config', 'packages/tooling/vitest.config.ts', ...paths];
+  return [bin('vitest/vitest.mjs'), 'run', ...paths];
 }
 
 function storm(file) {

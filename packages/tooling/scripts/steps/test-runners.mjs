@@ -32,7 +32,6 @@ export async function runUnitTests(tally, args, env) {
     [
       bin('vitest/vitest.mjs'),
       'run',
-      '--config=packages/tooling/vitest.config.ts',
       '--reporter=default',
       '--reporter=json',
       `--outputFile.json=${report}`,

@@ -1,10 +1,8 @@
 import { availableParallelism } from 'node:os';
-import { fileURLToPath } from 'node:url';
 import { configDefaults, defineConfig, type Plugin } from 'vitest/config';
-import { system } from './scripts/steps/run.mjs';
-import { SLOW_TESTS } from './test-stages.ts';
+import { system } from './packages/tooling/scripts/steps/run.mjs';
+import { SLOW_TESTS } from './packages/tooling/test-stages.ts';
 
-const root = fileURLToPath(new URL('../..', import.meta.url));
 const ALL = ['packages/*/test/**/*.test.ts', 'apps/*/test/**/*.test.{ts,tsx}', 'e2e/released/*.test.ts'];
 /** Tests that start no server and no process; `npm test -- --quick` runs only these. */
 const QUICK = [
@@ -53,7 +51,7 @@ const compiledModules: Plugin = {
 };
 
 export default defineConfig({
-  root,
+  root: import.meta.dirname,
   plugins: isBuilt ? [compiledModules] : [],
   resolve: { conditions },
   ssr: { resolve: { conditions } },
