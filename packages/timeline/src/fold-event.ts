@@ -8,7 +8,7 @@ import { foldEvidence } from './fold-evidence.ts';
 import { foldFailovers } from './fold-failover.ts';
 import { foldGap } from './fold-gap.ts';
 import { foldOutageBounds } from './fold-outage-bounds.ts';
-import { probed, tapped } from './fold-probe.ts';
+import { isAboutToServe, probed, tapped } from './fold-probe.ts';
 import { foldUnobserved } from './fold-unobserved.ts';
 import { type ReleasedEvent, withReason } from './reason/read-released.ts';
 import type { Reason } from './reason/reason.ts';
@@ -44,11 +44,13 @@ const PASSING_FAILURES: readonly FailureKind[] = ['not-serving', 'refused', 'unr
 
 /**
  * Whether the event should be ignored because an embedded member (one that runs in this process) reports the same facts
- * directly. Polls and other observations from outside arrive later and may be stale.
+ * directly. Polls and other observations from outside arrive later and may be stale. For other members, the probe
+ * can be ahead of a poll.
  */
 function isToldBetter({ members }: EnsembleView, event: TimelineEvent): boolean {
   const member = members.find(({ id }) => id === event.member);
-  if (member === undefined || member.thread === null || event.type === 'meansChanged') return false;
+  if (member === undefined || event.type === 'meansChanged') return false;
+  if (member.thread === null) return isAboutToServe(member, event);
   if (event.type === 'modeChanged' && event.reason.code === 'statusPoll') return true;
   const isServing = member.mode !== null && member.mode !== 'looking';
   if (event.type === 'statusUnavailable' && isServing && PASSING_FAILURES.includes(event.kind)) return true;

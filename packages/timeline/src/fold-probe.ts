@@ -1,7 +1,11 @@
 import type { MemberView } from './ensemble-view.ts';
+import { epochOf } from './epoch-of.ts';
 import type { Mode, PeerState, TimelineEvent } from './event.ts';
 
 type VoteSeen = TimelineEvent & { readonly type: 'voteSeen' };
+
+/** Longest time between a member's vote for a new epoch and its first mode in `srvr` that still counts as normal. */
+const STARTING_MS = 2_000;
 
 const MODES: Readonly<Record<PeerState, Mode>> = {
   looking: 'looking',
@@ -28,6 +32,22 @@ export function isElectionNew(member: MemberView, { state, round, vote }: VoteSe
   if (state === 'looking') return false;
   const { phase, stance } = member;
   return phase === 'election' || (stance !== null && (stance.leader !== vote.leader || stance.round < round));
+}
+
+/**
+ * Whether a poll found the member not serving only because it is starting to. Apache's members put the new epoch into
+ * their vote first, and answer `srvr` with a mode a moment later. If the member elects again instead, the probe shows it.
+ */
+export function isAboutToServe(
+  { phase, epoch, zxid, asOfMs, failure }: MemberView,
+  event: TimelineEvent,
+): boolean {
+  const isNotServing =
+    (event.type === 'statusUnavailable' && event.kind === 'not-serving') ||
+    (event.type === 'modeChanged' && event.mode === 'looking');
+  if (!isNotServing || phase !== 'broadcast' || failure !== null) return false;
+  const isEpochOnlyVoted = epoch !== null && zxid !== null && epoch > epochOf(zxid);
+  return isEpochOnlyVoted && event.wallMs - (asOfMs ?? 0) < STARTING_MS;
 }
 
 function isOnItsWay({ phase }: MemberView): boolean {

@@ -1,3 +1,4 @@
+import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
   because,
@@ -212,5 +213,59 @@ describe('a failover seen from outside', () => {
     tell(10, 2, { type: 'meansChanged', means: 'election-probe', state }, 'election-probe');
     expect(view().members[1]?.means['election-probe']).toEqual(state);
     expect(view().means['election-probe']).toEqual({ name: 'off' });
+  });
+});
+
+describe("Apache's pause between a winner's new vote and its first answer to srvr", () => {
+  const NOT_SERVING: EventBody = {
+    type: 'statusUnavailable',
+    kind: 'not-serving',
+    ...because({ code: 'quoted', text: 'not serving' }),
+  };
+  const LOOKING: EventBody = { type: 'modeChanged', mode: 'looking', ...because({ code: 'statusPoll' }) };
+
+  /** Returns an ensemble whose members 1 and 2 have just reported epoch 2 to the probe, at 400 ms. */
+  function justElected(): ReturnType<typeof watched> {
+    const ensemble = watched();
+    const { tell, probe } = ensemble;
+    tell(90, 3, { ...NOT_SERVING, kind: 'refused' });
+    for (const id of [1, 2]) probe(100, id, 'looking', id, 1);
+    probe(400, 2, 'leading', 2, 2);
+    probe(400, 1, 'following', 2, 2);
+    return ensemble;
+  }
+  const serving = (mode: 'leader' | 'follower'): EventBody => ({
+    type: 'statusPolled',
+    status: { ...STATUS, mode, zxid: 2 * EPOCH },
+  });
+
+  it('is no second failover, whichever polls fall into it', () => {
+    const polls = fc.array(
+      fc.tuple(fc.constantFrom(1, 2), fc.constantFrom<EventBody>(NOT_SERVING, LOOKING)),
+      { maxLength: 10 },
+    );
+    fc.assert(
+      fc.property(polls, (answers) => {
+        const { tell, view } = justElected();
+        for (const [at, [member, answer]] of answers.entries()) tell(410 + 50 * at, member, answer);
+        tell(1_000, 2, serving('leader'));
+        tell(1_000, 1, serving('follower'));
+        expect(view().failovers).toMatchObject([{ state: 'ended', fromLeader: 3, toLeader: 2, toEpoch: 2 }]);
+      }),
+    );
+  });
+
+  it('does not hide a winner that never serves', () => {
+    const { tell, view } = justElected();
+    for (const id of [1, 2]) tell(3_000, id, NOT_SERVING);
+    expect(view().gap).not.toBeNull();
+  });
+
+  it('does not hide a winner that stops serving at once', () => {
+    const { tell, view } = justElected();
+    tell(450, 2, serving('leader'));
+    tell(450, 1, serving('follower'));
+    for (const id of [1, 2]) tell(500, id, NOT_SERVING);
+    expect(view().gap).not.toBeNull();
   });
 });
