@@ -1,3 +1,4 @@
+import { isRelease } from '../interop/form.ts';
 import type { Suite } from '../interop/report.ts';
 import type { Driver } from './driver.ts';
 import { clickhouse } from './drivers/clickhouse.ts';
@@ -28,6 +29,7 @@ function chosen(usual: readonly Driver[]): readonly Driver[] {
 /** Compares Health with the applications' own health checks, through five routine operations and three faults each. */
 export const verdictsSuite: Suite = {
   name: 'verdicts',
+  timeoutMinutes: 90,
   async run(report) {
     report.note('| Application | Event | Its own check | Health |\n|---|---|---|---|');
     for (const driver of chosen(EXERCISED)) await compareVerdicts(report, driver);
@@ -40,8 +42,8 @@ export const verdictsSuite: Suite = {
  */
 export const applicationsSuite: Suite = {
   name: 'applications',
+  timeoutMinutes: 60,
   async run(report) {
-    const isRelease = process.argv.includes('--release');
     const heading = ['Application', 'Outage', ...STEPS];
     const table = [heading, heading.map(() => '---')];
     for (const driver of chosen(isRelease ? DRIVERS : [dubbo])) {

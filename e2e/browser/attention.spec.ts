@@ -1,7 +1,4 @@
-import { mayRepeat } from './may-repeat.ts';
 import { expect, test } from './vivarium.ts';
-
-mayRepeat('waits for events that a burst of writes delays');
 
 test('many routine writes never push an important event out of the overview', async ({
   page,

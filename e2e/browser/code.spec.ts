@@ -1,9 +1,6 @@
 import type { Page, Route } from '@playwright/test';
-import { mayRepeat } from './may-repeat.ts';
 import { openPage } from './menu.ts';
 import { editor, expect, row, test, treeUrl } from './vivarium.ts';
-
-mayRepeat('races typing against the loading of code');
 
 const NEWER = 'A newer version of the dashboard is available.';
 

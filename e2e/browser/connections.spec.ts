@@ -1,9 +1,6 @@
 import { startEnsemble } from '../harness/index.ts';
-import { mayRepeat } from './may-repeat.ts';
 import { openPage } from './menu.ts';
 import { expect, test, Vivarium } from './vivarium.ts';
-
-mayRepeat('waits for probe and tap to connect');
 
 test('all data sources of the embedded ensemble are on, and a server is tested step by step', async ({
   page,

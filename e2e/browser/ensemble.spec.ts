@@ -1,10 +1,7 @@
 import type { Page } from '@playwright/test';
 import type { FailoverView } from '@vivarium/contract';
-import { mayRepeat } from './may-repeat.ts';
 import { openPage } from './menu.ts';
 import { amber, confirm, expect, pressAtOnce, row, test, treeUrl, type Vivarium } from './vivarium.ts';
-
-mayRepeat('elections take a random time');
 
 const ENSEMBLE = '/c/local/ensemble';
 

@@ -1,9 +1,6 @@
 import { readFile } from 'node:fs/promises';
-import { mayRepeat } from './may-repeat.ts';
 import { expectClean } from './page-checks.ts';
 import { expect, row, runCommand, test } from './vivarium.ts';
-
-mayRepeat('waits for a second ensemble to connect');
 
 test('an ensemble can be added, found, switched to, changed and removed', async ({
   page,

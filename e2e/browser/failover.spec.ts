@@ -1,8 +1,5 @@
 import { readFile } from 'node:fs/promises';
-import { mayRepeat } from './may-repeat.ts';
 import { confirm, expect, test } from './vivarium.ts';
-
-mayRepeat('elections take a random time');
 
 test('a failover is replayed, compared with another, saved as a file and opened again @journey', async ({
   page,

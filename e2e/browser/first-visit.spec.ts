@@ -1,7 +1,4 @@
-import { mayRepeat } from './may-repeat.ts';
 import { amber, expect, pressAtOnce, row, test, treeUrl, Vivarium } from './vivarium.ts';
-
-mayRepeat('compares the page with figures that are polled');
 
 test('the printed URL opens the overview, and a shortcut opens the tree @journey', async ({
   page,

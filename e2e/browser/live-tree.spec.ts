@@ -1,8 +1,5 @@
 import type { Page } from '@playwright/test';
-import { mayRepeat } from './may-repeat.ts';
 import { editor, expect, row, test, treeUrl } from './vivarium.ts';
-
-mayRepeat('waits for watch events to reach the page');
 
 /** Records the highlights (`data-mark`) of a tree row as they appear, because each is shown for two seconds only. */
 function marksOf(page: Page, path: string) {

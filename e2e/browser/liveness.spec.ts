@@ -1,9 +1,6 @@
 import type { Route, WebSocketRoute } from '@playwright/test';
 import { FAULT_TEXTS } from '@vivarium/contract';
-import { mayRepeat } from './may-repeat.ts';
 import { expect, row, test, treeUrl } from './vivarium.ts';
-
-mayRepeat('depends on the timers for reconnecting');
 
 test('the page reconnects after a lost connection and shows the changes made meanwhile', async ({
   page,

@@ -1,11 +1,8 @@
 import type { Page, TestInfo } from '@playwright/test';
 import type { ZooKeeper } from '@vivarium/client';
 import { createKafka, createTopic } from './kafka-tree.ts';
-import { mayRepeat } from './may-repeat.ts';
 import { accessibilityProblems, expectFitting, inBothStyles, PHONE, WIDE } from './page-checks.ts';
 import { expect, test, type Vivarium } from './vivarium.ts';
-
-mayRepeat('measures the layout of live pages');
 
 /** Screenshots are opt-in: they take half of the run time, and no test checks them. */
 const takesScreenshots = process.env.VIVARIUM_PICTURES === '1';

@@ -1,7 +1,4 @@
-import { mayRepeat } from './may-repeat.ts';
 import { editor, expect, row, test, treeUrl } from './vivarium.ts';
-
-mayRepeat('types into a page that is still loading');
 
 const NAMES = [
   'dubbo%3A%2F%2F10.0.0.1%3A20880%2Fcom.example.Orders%3Fversion%3D1.0',

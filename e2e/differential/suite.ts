@@ -1,9 +1,10 @@
+import { isRelease } from '../interop/form.ts';
 import type { Suite } from '../interop/report.ts';
 import { subject } from '../interop/subject.ts';
 import { differentialOnServers } from './on-servers.ts';
 
 const SEED = 1;
-const OPS = process.argv.includes('--release') ? 20_000 : 6_000;
+const OPS = isRelease ? 20_000 : 6_000;
 const MAX_DIFFERENCES = 20;
 
 /**

@@ -5,6 +5,7 @@ import type { Browser } from '@playwright/test';
 import { ZooKeeper } from '@vivarium/client';
 import { startChromium } from '../harness/chromium.ts';
 import { Vivarium } from '../harness/vivarium-up.ts';
+import { isRelease } from '../interop/form.ts';
 import type { Suite, SuiteReport } from '../interop/report.ts';
 import { drillNamed } from './catalog.ts';
 import { followTexts, nameOf, type Step } from './follow-texts.ts';
@@ -17,7 +18,7 @@ const DRILLS = Object.entries({
   'torn-log': /cannot start.*log\.100001000 ends inside its header/,
   'epoch-files': /cannot start.*currentEpoch says 0/,
   'ephemeral-fall': /jute\.maxbuffer/,
-}).slice(0, process.argv.includes('--release') ? undefined : 1);
+}).slice(0, isRelease ? undefined : 1);
 
 /** Leads Apache's members from an outage back to serving, by nothing but the steps on the Files page. */
 export const recoverySuite: Suite = {

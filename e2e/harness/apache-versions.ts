@@ -2,6 +2,9 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { fetchJars, jarsOf } from './maven-jars.ts';
 
+/** The latest patch release of each minor version of Apache ZooKeeper on Maven Central. */
+export const APACHE_VERSIONS = ['3.4.14', '3.5.10', '3.6.4', '3.7.2', '3.8.6', '3.9.6'] as const;
+
 /** Libraries that Apache's distribution contains but its Maven artifact does not list. */
 const BESIDE = [
   'io.dropwizard.metrics:metrics-core:4.1.12.1',

@@ -1,4 +1,5 @@
 import { type ChildProcess, type SpawnOptions, spawn } from 'node:child_process';
+import { Scope } from './scope.ts';
 
 /** Process groups that were started here and still run. */
 const groups = new Set<number>();
@@ -21,8 +22,8 @@ function killGroup(pid: number): void {
 }
 
 /**
- * Spawns a child in a new process group. The whole group is killed when the current process exits for any reason, so a
- * failed test leaves no server behind.
+ * Spawns a child in a new process group. The whole group is killed when the current suite or process ends for any reason,
+ * so a failed test leaves no server behind.
  *
  * The child also gets its own session. Linux can divide CPU time by session (autogroup), so servers that share the
  * session of the tests would starve beside those that do not.
@@ -33,10 +34,14 @@ export function spawnGroup(
   options: SpawnOptions = {},
   leavesServer = false,
 ): ChildProcess {
+  const scope = Scope.current();
   const child = spawn(file, [...args], { ...options, detached: true });
   const { pid } = child;
   if (pid !== undefined) {
     groups.add(pid);
+    scope?.onEnd(() => {
+      if (groups.has(pid)) killGroup(pid);
+    });
     child.once('exit', () => {
       if (!leavesServer) killGroup(pid);
       groups.delete(pid);

@@ -1,6 +1,8 @@
 import { existsSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
 import { type Browser, chromium, type LaunchOptions } from '@playwright/test';
+import { Scope } from './scope.ts';
+import { recordTraces } from './traces.ts';
 
 const FLAGS = [
   '--no-sandbox',
@@ -37,6 +39,13 @@ export function chromiumOptions(...flags: readonly string[]): LaunchOptions {
   return { ...(executablePath === undefined ? {} : { executablePath }), args: [...FLAGS, ...flags] };
 }
 
-export function startChromium(...flags: readonly string[]): Promise<Browser> {
-  return chromium.launch(chromiumOptions(...flags));
+/** Starts Chromium. In a suite, it records traces and closes with the suite at the latest. */
+export async function startChromium(...flags: readonly string[]): Promise<Browser> {
+  const scope = Scope.current();
+  const browser = await chromium.launch(chromiumOptions(...flags));
+  if (scope !== undefined) {
+    recordTraces(browser, scope.traces);
+    scope.onEnd(() => browser.close());
+  }
+  return browser;
 }

@@ -1,5 +1,6 @@
 import { once } from 'node:events';
 import { type AddressInfo, connect, createServer, type Socket } from 'node:net';
+import type { EnsembleMember } from './ensemble.ts';
 
 /** One loopback address in front of several servers, like a load balancer without health checks. */
 export interface Relay {
@@ -37,4 +38,13 @@ export async function startRelay(choose: (n: number) => number): Promise<Relay> 
       await new Promise((resolve) => server.close(resolve));
     },
   };
+}
+
+/** A sticky load balancer sends all connections to the last member that runs. */
+export type Balancing = 'round robin' | 'sticky';
+
+export function startBalancer(balancing: Balancing, members: readonly EnsembleMember[]): Promise<Relay> {
+  const servers = members.map(({ server }) => server);
+  if (balancing === 'round robin') return startRelay((n) => servers[n % servers.length]!.port);
+  return startRelay(() => (servers.findLast(({ pid }) => pid !== undefined) ?? servers[0]!).port);
 }

@@ -4,7 +4,7 @@ import { run } from '../harness/index.ts';
 /** Maps each Debian package to a file whose existence shows that the package is installed. */
 type Packages = Readonly<Record<string, string>>;
 
-const FOR_CI: Packages = {
+export const USUAL_PACKAGES: Packages = {
   zookeeper: '/usr/share/zookeeper/bin/zkServer.sh',
   'zookeeper-bin': '/usr/lib/zookeeper/bin/cli_mt',
   'python3-kazoo': '/usr/lib/python3/dist-packages/kazoo/tests/test_client.py',
@@ -44,7 +44,7 @@ function missingPackages(wanted: Packages): string[] {
 }
 
 /** Installs missing packages if this process is root; returns those that are still missing. */
-export async function installMissingPackages(wanted: Packages = FOR_CI): Promise<string[]> {
+export async function installMissingPackages(wanted: Packages): Promise<string[]> {
   const missing = missingPackages(wanted);
   if (missing.length === 0 || process.getuid?.() !== 0 || !existsSync('/usr/bin/apt-get')) return missing;
   process.stdout.write(`installing ${missing.join(' ')}\n`);
@@ -63,8 +63,8 @@ export async function installMissingPackages(wanted: Packages = FOR_CI): Promise
   return missingPackages(wanted);
 }
 
-/** Installs what only one suite needs. @throws if that is not possible */
+/** Installs the packages that are missing. @throws if that is not possible */
 export async function requirePackages(wanted: Packages): Promise<void> {
   const missing = await installMissingPackages(wanted);
-  if (missing.length > 0) throw new Error(`this suite needs Debian's packages ${missing.join(' ')}`);
+  if (missing.length > 0) throw new Error(`these tests need Debian's packages ${missing.join(' ')}`);
 }

@@ -12,8 +12,8 @@ export function inOneLine({ name, detail }: Failure): string {
 export class SuiteReport {
   readonly name: string;
   readonly failures: Failure[] = [];
-  /** Checks that failed in a first run of the suite, and passed when it was repeated. */
-  readonly flaky: Failure[] = [];
+  readonly #running = new Set<string>();
+  readonly #startedMs = performance.now();
   passed = 0;
 
   constructor(name: string) {
@@ -34,15 +34,27 @@ export class SuiteReport {
     this.note(`FAILED ${name}\n${detail}`);
   }
 
-  /** Runs one check. If it rejects, only this check fails. */
+  /** Runs one check, and prints its duration. If it rejects, only this check fails. */
   async check(name: string, body: () => Promise<void>): Promise<void> {
+    const startedMs = performance.now();
+    this.#running.add(name);
     try {
       await body();
       this.pass();
+      this.note(`✓ ${name} (${secondsSince(startedMs)})`);
     } catch (error) {
       const detail = error instanceof Error ? (error.stack ?? error.message) : String(error);
-      this.fail(name, detail);
+      this.fail(`${name} (${secondsSince(startedMs)})`, detail);
     }
+    this.#running.delete(name);
+  }
+
+  /** Prints the totals, and the checks that were still running when the suite ran out of time. */
+  conclude(): void {
+    for (const name of this.#running) this.note(`UNFINISHED ${name}`);
+    this.note(
+      `${this.passed} checks passed and ${this.failures.length} failed in ${secondsSince(this.#startedMs)}`,
+    );
   }
 
   /** Compares two texts line by line. If they differ, reports the first differing lines and a few lines of context. */
@@ -69,15 +81,18 @@ export function firstDifference(apache: readonly string[], vivarium: readonly st
   return undefined;
 }
 
-/** Whether a test of another project's client is about ACLs or logins, judged by its name. It is never run again. */
-export const isAboutAccess = (test: string): boolean => /acl|auth|sasl|security/i.test(test);
+const secondsSince = (ms: number): string => `${((performance.now() - ms) / 1_000).toFixed(1)} s`;
 
 export interface Suite {
   readonly name: string;
+  /** Time limit of the short form, if ten minutes are not enough. */
+  readonly timeoutMinutes?: number;
   /**
-   * Reason why the suite depends on timing. If given, CI repeats it once after a failure, and lists the checks
-   * that pass only then as flaky. Not for suites that check durability, undo, audit or access.
+   * Reason why the suite depends on timing. If given, CI repeats it once after a failure, and lists it as flaky. Not for
+   * suites that check the main uses, durability, undo, audit or access.
    */
   readonly mayRepeat?: string;
+  /** Returns why this machine cannot run the suite; null if it can. */
+  obstacle?(): Promise<string | null>;
   run(report: SuiteReport): Promise<void>;
 }

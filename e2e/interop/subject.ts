@@ -7,7 +7,7 @@ export const reference: ServerKind = 'apache';
  * The server under test. With `--subject=apache`, Apache's server is compared with itself; any difference is then
  * caused by the suite, not by our server.
  */
-export const subject: ServerKind = process.argv.includes('--subject=apache') ? 'apache' : 'vivarium';
+export const subject: ServerKind = process.env.VIVARIUM_SUBJECT === 'apache' ? 'apache' : 'vivarium';
 
 /** Both sides of every comparison, the reference first. */
 export const sides = ['reference', 'subject'] as const;

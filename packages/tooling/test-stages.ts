@@ -1,8 +1,18 @@
 /**
- * The test files that `npm test` leaves to `npm run test:slow`, by stage. List a file here if it takes more than about
- * four seconds. A file that is not listed runs in `npm test`.
+ * The test files of vitest's projects, apart from those that are found by their place. A file that is not listed runs in
+ * `npm test`. List it in a slow stage if it takes more than about two seconds, unless it guards a main use.
  */
-export const SLOW_TESTS = {
+export const LISTED_TESTS = {
+  /** Tests of `npm test` that need a process of their own, because they replace modules. */
+  isolated: [
+    'packages/platform/test/branches.test.ts',
+    'apps/web/test/frame/pages.test.ts',
+    'apps/web/test/shared/wire/call.test.ts',
+  ],
+  /** The short form of both simulations. */
+  sim: ['packages/sim/test/seeds.test.ts', 'packages/sim/test/observer/observer.test.ts'],
+  /** Long proofs, which only the release check runs. */
+  release: ['packages/sim/test/planted-bugs.test.ts'],
   /** Fuzzers, planted bugs and other tests with many random runs. */
   fuzz: [
     'packages/engine/test/fuzz/*.test.ts',
@@ -17,8 +27,6 @@ export const SLOW_TESTS = {
     'packages/host/test/storage/crash-points.test.ts',
     'packages/jute/test/property.test.ts',
     'packages/sim/test/checkers/mutations.test.ts',
-    'packages/sim/test/observer/observer.test.ts',
-    'packages/sim/test/planted-bugs.test.ts',
     'packages/sim/test/simulate.test.ts',
   ],
   /** Tests that start many servers or processes, or wait for their timeouts. */

@@ -1,11 +1,8 @@
 import type { Page } from '@playwright/test';
-import { mayRepeat } from '../may-repeat.ts';
 import { openPage } from '../menu.ts';
 import { branchAt, overlappingNames } from '../overlaps.ts';
 import { test } from '../reused-page.ts';
 import { expect, Vivarium } from '../vivarium.ts';
-
-mayRepeat("the demo's clients act at random times");
 
 /**
  * All tests in this file share one `vivarium up` with the demo. It is not a worker fixture, because Playwright would

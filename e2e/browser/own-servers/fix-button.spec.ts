@@ -1,9 +1,6 @@
 import { BUTTON_DRILLS } from '../../drills/fixes/buttons.ts';
-import { mayRepeat } from '../may-repeat.ts';
 import { test } from '../reused-page.ts';
 import { expect, found, Vivarium } from '../vivarium.ts';
-
-mayRepeat('waits for timeouts of members');
 
 test('the buttons on Health end a kill, a pause and cut links, and no write is lost', async ({ page }) => {
   const vivarium = await Vivarium.start();

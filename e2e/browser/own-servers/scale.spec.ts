@@ -1,8 +1,5 @@
-import { mayRepeat } from '../may-repeat.ts';
 import { test } from '../reused-page.ts';
 import { expect, row, treeUrl, Vivarium } from '../vivarium.ts';
-
-mayRepeat('loads a large tree on a busy machine');
 
 const CHILDREN = 100_000;
 const AT_ONCE = 1_000;

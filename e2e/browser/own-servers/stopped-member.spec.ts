@@ -1,12 +1,9 @@
 import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
-import { mayRepeat } from '../may-repeat.ts';
 import { branchAt } from '../overlaps.ts';
 import { accessibilityProblems, expectClean, PHONE, WIDE } from '../page-checks.ts';
 import { test } from '../reused-page.ts';
 import { confirm, expect, Vivarium } from '../vivarium.ts';
-
-mayRepeat('waits for timeouts of members');
 
 async function explainLines(page: Page): Promise<void> {
   const pane = page.getByRole('region', { name: 'Explain log lines' });

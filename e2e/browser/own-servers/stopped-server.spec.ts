@@ -1,8 +1,5 @@
-import { mayRepeat } from '../may-repeat.ts';
 import { test } from '../reused-page.ts';
 import { expect, row, treeUrl, Vivarium } from '../vivarium.ts';
-
-mayRepeat('waits for timeouts of the page');
 
 test('the page shows a server that stops answering as stale, and as live when it returns', {
   tag: '@needs-posix',

@@ -1,9 +1,6 @@
-import { mayRepeat } from '../may-repeat.ts';
 import { expectClean, PHONE } from '../page-checks.ts';
 import { test } from '../reused-page.ts';
 import { expect, Vivarium } from '../vivarium.ts';
-
-mayRepeat('waits for timeouts of members');
 
 test('Health compares the embedded members, and shows a lost quorum as one problem', async ({ page }) => {
   const vivarium = await Vivarium.start('--members', '3');

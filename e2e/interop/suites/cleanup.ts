@@ -5,9 +5,10 @@ import { LISTING_UNASKED_MAX } from '@vivarium/contract';
 import { startChromium } from '../../harness/chromium.ts';
 import { startEnsemble } from '../../harness/index.ts';
 import { Vivarium } from '../../harness/vivarium-up.ts';
+import { isRelease } from '../form.ts';
 import type { Suite, SuiteReport } from '../report.ts';
 
-const PARENTS = process.argv.includes('--release') ? 100_000 : 5_000;
+const PARENTS = isRelease ? 100_000 : 5_000;
 /** Locks that are taken after the preview: as many are held throughout as are released before the job starts. */
 const TAKEN = 25;
 const WITH_DATA = [PARENTS - 1, 2_500, 7];

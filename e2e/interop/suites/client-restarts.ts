@@ -2,10 +2,11 @@ import { type ClientState, TreeCache, type WatchEvent, ZooKeeper } from '@vivari
 import { ErrorCode } from '@vivarium/jute';
 import { Random } from '../../../packages/engine/test/fuzz/random.ts';
 import { Gate, type RunningServer, type ServerKind, startServer } from '../../harness/index.ts';
+import { isRelease } from '../form.ts';
 import type { Suite, SuiteReport } from '../report.ts';
 import { reference, subject } from '../subject.ts';
 
-const RESTARTS = process.argv.includes('--release') ? 100 : 20;
+const RESTARTS = isRelease ? 100 : 20;
 const WATCHED = 8;
 const TREE_NODES = 12;
 const IN_FLIGHT = 20;

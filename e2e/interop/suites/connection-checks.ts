@@ -3,7 +3,6 @@ import type { AddEnsembleResult, ProblemKind } from '@vivarium/contract';
 import type { DashboardClient } from '../../harness/dashboard-client.ts';
 
 const PATIENCE_MS = 120_000;
-const TRIES = 5;
 
 /** Results of a connection check in which a step ran out of time: DNS, `srvr`, the test for TLS, the KDC or the login. */
 const LATE: readonly ProblemKind[] = ['noNameServer', 'noAnswer', 'closed', 'kerberosNoKdc', 'other'];
@@ -18,12 +17,7 @@ export async function expectProblem(dashboard: DashboardClient, kind: ProblemKin
   assert.equal(client.problem?.kind, kind, JSON.stringify(client.problem));
 }
 
-/** Sends the form that adds an ensemble, and sends it again if its connection check ran out of time. */
-export async function addEnsemble(dashboard: DashboardClient, form: object): Promise<AddEnsembleResult> {
-  for (let tries = 1; ; tries += 1) {
-    const result = await dashboard.post<AddEnsembleResult>('/api/server/ensembles/add', form);
-    const steps = result.hosts.flatMap((host) => host.steps);
-    const isLate = steps.some(({ problem }) => problem !== undefined && LATE.includes(problem.kind));
-    if (result.name !== null || !isLate || tries === TRIES) return result;
-  }
+/** Sends the form that adds an ensemble. */
+export function addEnsemble(dashboard: DashboardClient, form: object): Promise<AddEnsembleResult> {
+  return dashboard.post('/api/server/ensembles/add', form);
 }

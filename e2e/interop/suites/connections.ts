@@ -20,9 +20,8 @@ const expect = expectAtOnce.configure({ timeout: PATIENCE_MS });
 /** Connects to Apache's members with their defaults: only `srvr` is allowed, and the AdminServer is on port 8080. */
 export const connectionsSuite: Suite = {
   name: 'connections',
+  obstacle: whyNoNamespaces,
   async run(report) {
-    const obstacle = await whyNoNamespaces();
-    if (obstacle !== null) return report.note(`SKIPPED connections: ${obstacle}`);
     await Promise.all([installApacheVersion('3.9.6'), installAdminServer()]);
     const set = await StatefulSet.start('apache-3.9.6', ['admin.enableServer=true']);
     const other = new ZooKeeper(set.pods.map(({ port }) => `127.0.0.1:${port}`).join());

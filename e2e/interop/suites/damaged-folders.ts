@@ -25,12 +25,12 @@ import {
   installApacheVersion,
   serverCommand,
 } from '../../harness/index.ts';
+import { isRelease } from '../form.ts';
 import type { Suite, SuiteReport } from '../report.ts';
 import { type Base, DAMAGE_KINDS, filesIn, recordsOf, Vandal } from './damage-kinds.ts';
 
 const VERSION = '3.9.6';
-const IS_RELEASE = process.argv.includes('--release');
-const CASES = IS_RELEASE ? 200 : 20;
+const CASES = isRelease ? 200 : 20;
 const SEED = Number(process.env.VIVARIUM_DAMAGE_SEED ?? 1);
 /** These cases are also started as a process of their own. */
 const CROSS_CHECKED = [0, 2, 16];

@@ -6,7 +6,7 @@ import { type Ensemble, installApacheVersion, startEnsemble } from '../../harnes
 import { Vivarium } from '../../harness/vivarium-up.ts';
 import type { Suite, SuiteReport } from '../report.ts';
 import { editPackedState } from './dashboard-values.ts';
-import { statusModes } from './observing-tree.ts';
+import { statusModes } from './status-modes.ts';
 
 /** An Apache ZooKeeper version that supports dynamic reconfiguration. */
 const DYNAMIC = '3.9.6';
@@ -17,7 +17,6 @@ const PATIENCE_MS = 60_000;
 /** Tests the dashboard in a real Chromium with three Apache members that offer only the client port and `srvr`. */
 export const dashboardApacheSuite: Suite = {
   name: 'dashboard-apache',
-  mayRepeat: "waits for a browser and for elections of Apache's members",
   async run(report) {
     const ensemble = await startEnsemble({
       members: ['apache', 'apache', 'apache'],
@@ -71,13 +70,6 @@ async function tell(
   );
   await report.check('modes are those of zkServer.sh status', () => sameModes(page, vivarium, ensemble));
   await report.check('the page says what it cannot see', () => saysWhatIsHidden(page, vivarium));
-  const leader = await ensemble.untilLed();
-  await leader.server.kill();
-  await ensemble.untilLed();
-  await report.check('modes are those of zkServer.sh status after their leader was killed', () =>
-    sameModes(page, vivarium, ensemble),
-  );
-  await report.check('a node is edited under the new leader', () => edit(page, vivarium, other));
   await other.close();
 }
 
@@ -114,14 +106,14 @@ async function edit(page: Page, vivarium: Vivarium, other: ZooKeeper): Promise<v
   expect(Buffer.from(data ?? []).toString()).toBe(text);
 }
 
-/** Checks that the page shows the mode that each member reports, and "no answer" for a stopped member. */
+/** Checks that the page shows the mode that each member reports. */
 async function sameModes(page: Page, vivarium: Vivarium, ensemble: Ensemble): Promise<void> {
   await page.goto(`${vivarium.origin}/c/local/ensemble`);
   const theirs = await statusModes(ensemble);
   for (const { sid, server } of ensemble.members) {
     const mode = theirs.get(sid);
     const shown = page.getByTestId(`member-card-${server.address}`).getByTestId('mode');
-    await expect(shown).toHaveText(mode === undefined ? 'no answer' : `Mode: ${mode}`, {
+    await expect(shown).toHaveText(`Mode: ${mode}`, {
       timeout: PATIENCE_MS,
     });
   }

@@ -3,10 +3,11 @@ import { closeSync, openSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { freshDirectory, RawSession, spawnGroup, vivariumCommand } from '../../harness/index.ts';
+import { isRelease } from '../form.ts';
 import type { Suite, SuiteReport } from '../report.ts';
 import { type KillTarget, Round, summariseKills } from './kill-rounds.ts';
 
-const kills = process.argv.includes('--release') ? 60 : 6;
+const kills = isRelease ? 60 : 6;
 const acknowledgedInTotal = kills * 1_700;
 /**
  * Number of `vivarium up` processes that are tested in parallel, each with a share of the kills. While one restarts,

@@ -13,7 +13,6 @@ const names = ['zk1', 'zk2', 'zk3'];
 /** Sets up three servers like the manuals do: a zoo.cfg and a myid per host, then `zkServer.sh start`. */
 export const deploymentSuite: Suite = {
   name: 'ensemble deployment',
-  mayRepeat: 'waits for processes to start and to elect a leader',
   run: deploy,
 };
 

@@ -8,10 +8,10 @@ import {
   History,
   startEnsemble,
 } from '../../harness/index.ts';
+import { isRelease } from '../form.ts';
 import type { Suite, SuiteReport } from '../report.ts';
 import { subject } from '../subject.ts';
 
-const isRelease = process.argv.includes('--release');
 const leastFaults = isRelease ? 600 : 20;
 const leastOperations = isRelease ? 3_000_000 : 50_000;
 const wholeKills = isRelease ? 60 : 6;

@@ -6,6 +6,7 @@ import {
   type ServerKind,
   startEnsemble,
 } from '../../harness/index.ts';
+import { isRelease } from '../form.ts';
 import { compileJava } from '../java-programs.ts';
 import type { Suite, SuiteReport } from '../report.ts';
 import { subject } from '../subject.ts';
@@ -28,11 +29,11 @@ const ours: ServerKind = subject;
 /** Baseline with only Apache's members. Errors that are logged in this scenario are ignored in the mixed scenarios. */
 const reference: Scenario = { name: '3 theirs', voters: [theirs, theirs, theirs], observers: [theirs] };
 
-/** Between them, these two have each kind of leader with followers of both kinds and an observer of the other kind. */
-const shortScenarios: readonly Scenario[] = [
-  { name: 'theirs leads both kinds, ours observes', voters: [theirs, ours, theirs], observers: [ours] },
-  { name: 'ours leads both kinds, theirs observes', voters: [theirs, ours, ours], observers: [theirs] },
-];
+const shortScenario: Scenario = {
+  name: 'ours leads both kinds, theirs observes',
+  voters: [theirs, ours, ours],
+  observers: [theirs],
+};
 
 const releaseScenarios: readonly Scenario[] = [
   { name: '3 theirs, ours observes', voters: [theirs, theirs, theirs], observers: [ours] },
@@ -43,8 +44,6 @@ const releaseScenarios: readonly Scenario[] = [
   { name: '3 ours, theirs observes', voters: [ours, ours, ours], observers: [theirs] },
 ];
 
-const isRelease = process.argv.includes('--release');
-const scenarios = isRelease ? releaseScenarios : shortScenarios;
 const leaderKills = isRelease ? 20 : 1;
 
 /** Runs our members and Apache's in one ensemble, in several combinations, with either kind as the leader. */
@@ -52,17 +51,13 @@ export const mixedEnsemblesSuite: Suite = { name: 'mixed ensembles', run: mixAll
 
 async function mixAll(report: SuiteReport): Promise<void> {
   const program = await compileJava('EnsembleScript');
+  if (!isRelease) {
+    await new Mix(program, report, shortScenario).run();
+    return;
+  }
   const usual = await new Mix(program, report, reference).run();
-  for (const scenario of scenarios) {
-    const complaints = async () => newComplaints(usual, await new Mix(program, report, scenario).run());
-    let fresh = await complaints();
-    if (fresh.length > 0) {
-      // Run again, and keep only the errors that are logged in both runs. Apache occasionally logs an error because of
-      // its own races during a leader change, but a bug in our server would appear in every run.
-      report.note(`${scenario.name}: again, because Apache's logs complain of\n${fresh.join('\n')}`);
-      const again = await complaints();
-      fresh = fresh.filter((kind) => again.includes(kind));
-    }
+  for (const scenario of releaseScenarios) {
+    const fresh = newComplaints(usual, await new Mix(program, report, scenario).run());
     const check = `${scenario.name}: Apache's logs complain of nothing that its own ensemble does not show`;
     if (fresh.length === 0) report.pass();
     else report.fail(check, fresh.join('\n'));

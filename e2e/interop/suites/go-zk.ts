@@ -7,45 +7,31 @@ import {
   serverCommand,
   vivariumScript,
 } from '../../harness/index.ts';
-import { isAboutAccess, type Suite } from '../report.ts';
+import type { Suite } from '../report.ts';
 import { type Side, sides } from '../subject.ts';
 
 const MODULE = 'github.com/go-zookeeper/zk@v1.0.4';
 const APACHE = '3.9.6';
 const SUITE_MS = 900_000;
-/** Number of retries of a failed test, because timing-dependent tests are flaky. */
-const RERUNS = 3;
 
 /** Runs the Go client's tests on Apache's servers and on ours; a test that passes on Apache's must pass on ours. */
 export const goZkSuite: Suite = {
   name: 'go-zk',
+  timeoutMinutes: 30,
   async run(report) {
     await installApacheVersion(APACHE);
     const source = await fetchSource();
     const scripts: Record<Side, string> = { reference: apacheScripts(), subject: dirname(vivariumScript) };
     const results: Record<Side, ReadonlyMap<string, boolean>> = { reference: new Map(), subject: new Map() };
     for (const side of sides) {
-      results[side] = await runTests(source, scripts[side], 'Integration');
+      results[side] = await runTests(source, scripts[side]);
       const passed = [...results[side].values()].filter(Boolean).length;
       report.note(`${side}: ${passed} of ${results[side].size} tests passed`);
     }
     for (const [test, passes] of results.reference) {
       if (!passes) report.note(`fails on apache: ${test} (ours: ${results.subject.get(test)})`);
-      if (!passes || results.subject.get(test) === true) {
-        report.pass();
-        continue;
-      }
-      if (isAboutAccess(test)) {
-        report.fail(test, 'passed on apache, failed on ours');
-        continue;
-      }
-      const failures: Record<Side, number> = { reference: 0, subject: 0 };
-      for (let round = 0; round < RERUNS; round += 1)
-        for (const side of sides)
-          if (!(await runTests(source, scripts[side], `^${test}$`)).get(test)) failures[side] += 1;
-      const score = `failed ${failures.reference}/${RERUNS} on apache, ${failures.subject}/${RERUNS} on ours`;
-      if (failures.subject > failures.reference) report.fail(test, score);
-      else report.pass();
+      if (!passes || results.subject.get(test) === true) report.pass();
+      else report.fail(test, 'passed on apache, failed on ours');
     }
   },
 };
@@ -86,8 +72,8 @@ function apacheScripts(): string {
 }
 
 /** Returns whether each test passed. */
-async function runTests(source: string, scripts: string, pattern: string): Promise<Map<string, boolean>> {
-  const finished = await run('go', ['test', '-json', '-count=1', '-run', pattern, '.'], {
+async function runTests(source: string, scripts: string): Promise<Map<string, boolean>> {
+  const finished = await run('go', ['test', '-json', '-count=1', '-run', 'Integration', '.'], {
     cwd: source,
     timeoutMs: SUITE_MS,
     env: { ZOOKEEPER_BIN_PATH: scripts },

@@ -19,7 +19,6 @@ const TYPES_ONLY = '@fastify/type-provider-typebox';
 /** Follows a new user's steps in empty folders outside the checkout: install, open the page, use the library. */
 export const installSuite: Suite = {
   name: 'install',
-  mayRepeat: 'waits for npm and for a browser',
   async run(report) {
     const tarball = await packed();
     const global = freshDirectory('global');
@@ -45,6 +44,7 @@ export const installSuite: Suite = {
 /** Installs from the source in both ways. Each builds everything again, so only the release check runs them. */
 export const npmStartSuite: Suite = {
   name: 'npm start',
+  timeoutMinutes: 20,
   async run(report) {
     await report.check('npm install git+file://CLONE gives npx a command whose page opens', async () => {
       const folder = emptyProject('git');

@@ -1,12 +1,16 @@
-import { readFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { deepStrictEqual } from 'node:assert/strict';
+import { readFileSync, writeFileSync } from 'node:fs';
+import { basename, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { freshDirectory, run, type ServerKind, serverCommand, writeConfig } from '../../harness/index.ts';
-import { isAboutAccess, type Suite, type SuiteReport } from '../report.ts';
-import { kindOf, type Side, sides } from '../subject.ts';
+import { isRelease } from '../form.ts';
+import type { Suite, SuiteReport } from '../report.ts';
+import { kindOf, type Side } from '../subject.ts';
 
 const packages = '/usr/lib/python3/dist-packages';
 const plugin = fileURLToPath(new URL('../kazoo', import.meta.url));
+/** The result of each test of Debian's kazoo on Debian's ZooKeeper. */
+const record = join(plugin, 'apache-results.json');
 
 /**
  * kazoo's test files, in groups that take about equally long. test_sasl.py needs logins and runs in the suite
@@ -37,6 +41,8 @@ interface TestResult {
   readonly detail: string;
 }
 
+type Results = ReadonlyMap<string, TestResult>;
+
 interface ReportLine {
   readonly test: string;
   readonly phase: string;
@@ -45,7 +51,6 @@ interface ReportLine {
 }
 
 const severity: Readonly<Record<Outcome, number>> = { passed: 0, skipped: 1, failed: 2 };
-const reruns = 3;
 
 /**
  * Writes the server configurations for one pytest process. Returns the command, port and log file of each server, for
@@ -80,59 +85,46 @@ const standalone: KazooRun = {
   },
 };
 
-/** Runs kazoo's own tests on both servers; a test that passes on Apache's must also pass on ours. */
-export const kazooSuite: Suite = { name: 'kazoo', run: (report) => compareKazoo(report, standalone) };
+/**
+ * Runs kazoo's own tests; a test that passes on Apache's server must also pass on ours. The short form takes Apache's
+ * results from a record, and the long form checks that record.
+ */
+export const kazooSuite: Suite = {
+  name: 'kazoo',
+  async run(report) {
+    if (isRelease) await report.check("the record has Apache's results", () => checkRecord(report));
+    compareResults(report, readRecord(), await runAll('subject', report, standalone));
+  },
+};
+
+function readRecord(): Results {
+  const outcomes = Object.entries<Outcome>(JSON.parse(readFileSync(record, 'utf8')));
+  return new Map(outcomes.map(([test, outcome]) => [test, { outcome, detail: '' }]));
+}
+
+async function checkRecord(report: SuiteReport): Promise<void> {
+  const results = await runAll('reference', report, standalone);
+  const outcomes = Object.fromEntries([...results].map(([test, { outcome }]) => [test, outcome]).sort());
+  const fresh = join(freshDirectory('kazoo-record'), basename(record));
+  writeFileSync(fresh, `${JSON.stringify(outcomes, null, 2)}\n`);
+  report.note(`to renew the record after a change of kazoo or Apache: cp ${fresh} ${record}`);
+  deepStrictEqual(outcomes, JSON.parse(readFileSync(record, 'utf8')));
+}
 
 /** Runs kazoo's tests on Apache's servers and on ours, and compares the results test by test. */
 export async function compareKazoo(report: SuiteReport, set: KazooRun): Promise<void> {
-  const [apache, vivarium] = await Promise.all([
-    runAll('reference', report, set),
-    runAll('subject', report, set),
-  ]);
-  report.note(`apache: ${tally(apache)}`);
-  report.note(`ours: ${tally(vivarium)}`);
-  const suspects: string[] = [];
-  for (const [test, theirs] of apache) {
-    const ours = vivarium.get(test);
-    if (ours === undefined || severity[ours.outcome] > severity[theirs.outcome]) suspects.push(test);
-    else report.pass();
-    if (theirs.outcome === 'failed')
-      report.note(`fails on apache: ${test} (ours: ${ours?.outcome ?? 'missing'})`);
-  }
-  for (const [test, ours] of vivarium) {
-    if (!apache.has(test) && ours.outcome === 'failed') suspects.push(test);
-  }
-  for (const test of suspects) await judge(test, vivarium.get(test), report, set);
+  compareResults(report, await runAll('reference', report, set), await runAll('subject', report, set));
 }
 
-/**
- * Reruns a test that had a worse result on our server, three times on each server. Reports a failure only if the test
- * fails more often on our server than on Apache's. A test of access fails at once.
- */
-async function judge(
-  test: string,
-  first: TestResult | undefined,
-  report: SuiteReport,
-  set: KazooRun,
-): Promise<void> {
-  const failures: Record<Side, number> = { reference: 0, subject: 0 };
-  let detail = first?.detail ?? 'did not run';
-  if (isAboutAccess(test)) return report.fail(test, detail);
-  for (let round = 0; round < reruns; round += 1) {
-    for (const side of sides) {
-      const results = await runTests(kindOf[side], [join(packages, test)], `again-${round}`, set);
-      const result = results.get(test);
-      if (result?.outcome === 'passed') continue;
-      failures[side] += 1;
-      if (side === 'subject' && result !== undefined) detail = result.detail;
-    }
-  }
-  const score = `failed ${failures.reference}/${reruns} on apache, ${failures.subject}/${reruns} on ours`;
-  if (failures.subject > failures.reference) {
-    report.fail(test, `${score}\n${detail.split('\n').slice(-40).join('\n')}`);
-  } else {
-    report.note(`unstable: ${test} ${score}`);
-    report.pass();
+function compareResults(report: SuiteReport, apache: Results, vivarium: Results): void {
+  report.note(`apache: ${tally(apache)}`);
+  report.note(`ours: ${tally(vivarium)}`);
+  for (const test of new Set([...apache.keys(), ...vivarium.keys()])) {
+    const theirs = apache.get(test)?.outcome ?? 'skipped';
+    const ours = vivarium.get(test);
+    if (theirs === 'failed') report.note(`fails on apache: ${test} (ours: ${ours?.outcome ?? 'missing'})`);
+    if (ours !== undefined && severity[ours.outcome] <= severity[theirs]) report.pass();
+    else report.fail(test, ours?.detail.split('\n').slice(-40).join('\n') ?? 'did not run');
   }
 }
 

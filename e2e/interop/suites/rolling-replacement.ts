@@ -7,10 +7,10 @@ import {
   type ServerKind,
   startEnsemble,
 } from '../../harness/index.ts';
+import { isRelease } from '../form.ts';
 import type { Suite, SuiteReport } from '../report.ts';
 import { subject } from '../subject.ts';
 
-const isRelease = process.argv.includes('--release');
 /** Number of writes to wait for between two steps, so that every step happens under load. */
 const WRITES = 100;
 /** Session timeout. It is also the longest acceptable outage, because a longer outage would expire the sessions. */

@@ -39,7 +39,6 @@ const verbs: readonly Verb[] = [
 /** Compares zkServer.sh of Apache and ours: commands, output and exit codes. */
 export const scriptsSuite: Suite = {
   name: 'zkServer.sh',
-  mayRepeat: 'zkServer.sh waits a fixed time for its server',
   run: compareVerbs,
 };
 

@@ -1,5 +1,7 @@
+import { ok } from 'node:assert/strict';
 import { setTimeout as delay } from 'node:timers/promises';
 import { ZooKeeper } from '@vivarium/client';
+import { APACHE_VERSIONS } from '../../harness/apache-versions.ts';
 import { DashboardClient } from '../../harness/dashboard-client.ts';
 import {
   type Ensemble,
@@ -9,29 +11,22 @@ import {
 } from '../../harness/index.ts';
 import { Vivarium } from '../../harness/vivarium-up.ts';
 import type { Suite, SuiteReport } from '../report.ts';
-import { bulk, creation, edit, listsSessions, plannedImport } from './dashboard-edits.ts';
-import { killLeader } from './killed-leader.ts';
-
-/** The latest patch release of each minor version of Apache ZooKeeper on Maven Central. */
-export const APACHE_VERSIONS = ['3.4.14', '3.5.10', '3.6.4', '3.7.2', '3.8.6', '3.9.6'] as const;
+import { bulk, edit, listsSessions, plannedImport } from './dashboard-edits.ts';
 
 const IDLE_MS = 30_000;
 /** Most connections that an idle dashboard may open during `IDLE_MS`: twelve per minute. */
 const NEW_CONNECTIONS_MAX = (12 * IDLE_MS) / 60_000;
-/**
- * Maximum number of idle periods to measure. The check passes if any period stays within `NEW_CONNECTIONS_MAX`, because
- * a busy machine can cause extra reconnects in the other periods.
- */
-const PERIODS_MAX = 5;
 
 /** One line in 5 s. */
 const LINES_MAX = 12;
+const COUNTED_MINUTES = 2;
 /** Time for the commands that follow the start of the dashboard, or the opening of a page. */
 const SETTLE_MS = 40_000;
 
 /** Connects the dashboard to a three-member ensemble of each minor version of Apache ZooKeeper. */
 export const serverVersionsSuite: Suite = {
   name: 'server versions',
+  timeoutMinutes: 30,
   async run(report) {
     const quiet = report.check(
       `with all commands allowed, at most ${LINES_MAX} lines of log a minute, with and without an open Overview`,
@@ -60,17 +55,16 @@ async function withFullWhitelist(report: SuiteReport): Promise<void> {
   const vivarium = await Vivarium.start('--connect', ensemble.address);
   const count = async (state: string): Promise<void> => {
     await delay(SETTLE_MS);
-    for (let period = 0; period < PERIODS_MAX; period += 1) {
-      const before = ensemble.members.map(({ server }) => server.logs().length);
-      await delay(60_000);
-      const added = ensemble.members.map(({ server }, at) => server.logs().slice(before[at]));
-      const lines = added.map((text) => text.split('\n').length - 1);
-      const words = added[0]?.match(/(?<=Processing )\w+(?= command)/g) ?? [];
-      report.note(`${state}, 60 s: ${lines} lines of log; the first member got ${words.join(' ')}`);
-      // Without a command of the health rules, the count would prove nothing.
-      if (Math.max(...lines) <= LINES_MAX && words.some((word) => word !== 'srvr' && word !== 'mntr')) return;
-    }
-    throw new Error(`${state}: too many lines, or no command of the health rules, in each period`);
+    const added = await loggedWithin(ensemble, COUNTED_MINUTES * 60_000);
+    const lines = added.map((text) => (text.split('\n').length - 1) / COUNTED_MINUTES);
+    const words = added[0]?.match(/(?<=Processing )\w+(?= command)/g) ?? [];
+    report.note(`${state}: ${lines} lines of log a minute; the first member got ${words.join(' ')}`);
+    ok(Math.max(...lines) <= LINES_MAX, `${state}: too many lines`);
+    // Without a command of the health rules, the count would prove nothing.
+    ok(
+      words.some((word) => word !== 'srvr' && word !== 'mntr'),
+      `${state}: no command of the health rules`,
+    );
   };
   try {
     await count('no page');
@@ -97,7 +91,6 @@ async function withVersion(report: SuiteReport, version: string): Promise<void> 
   try {
     await other.connect();
     const dashboard = await DashboardClient.enter(vivarium);
-    await check('modes are those of srvr', () => sameModes(dashboard, ensemble));
     await dashboard.until('a session', ({ client }) => client.state === 'connected');
     await check('browse, create, set, delete and undo', () => edit(dashboard, other));
     await check('copy, delete with its undo, export and import of a subtree', () => bulk(dashboard, other));
@@ -109,12 +102,6 @@ async function withVersion(report: SuiteReport, version: string): Promise<void> 
       `at most ${NEW_CONNECTIONS_MAX} new connections per member in ${IDLE_MS / 1_000} s of idling`,
       () => idle(report, version, ensemble),
     );
-    await check('the failover page names the killed leader', () => killLeader(report, dashboard, ensemble));
-    await check('modes are those of srvr after it', () => sameModes(dashboard, ensemble));
-    await check('a node is written under the new leader', async () => {
-      await dashboard.until('a session again', ({ client }) => client.state === 'connected');
-      await dashboard.post('/api/tree/create', creation('/after', 'new leader'));
-    });
   } finally {
     await other.close();
     await vivarium.discard();
@@ -122,44 +109,23 @@ async function withVersion(report: SuiteReport, version: string): Promise<void> 
   }
 }
 
-async function sameModes(dashboard: DashboardClient, ensemble: Ensemble): Promise<void> {
-  const modes = await Promise.all(
-    ensemble.members.map((member) => (member.server.pid === undefined ? undefined : member.untilServing())),
-  );
-  await dashboard.until('modes equal to those of srvr', ({ members }) =>
-    ensemble.members.every(({ server }, at) => {
-      const shown = members.find(({ address }) => address === server.address);
-      const mode = modes[at];
-      return mode === undefined ? shown?.state === 'down' : shown?.mode === mode && shown.state === 'up';
-    }),
-  );
+/** Returns what each member logs from now on, for `ms`. */
+async function loggedWithin({ members }: Ensemble, ms: number): Promise<string[]> {
+  const before = members.map(({ server }) => server.logs().length);
+  await delay(ms);
+  return members.map(({ server }, at) => server.logs().slice(before[at]));
 }
 
 async function idle(report: SuiteReport, version: string, ensemble: Ensemble): Promise<void> {
-  // Wait until the dashboard has finished the work caused by its startup and by the earlier checks.
-  await delay(3_000);
-  const seen: number[][] = [];
-  while (seen.length < PERIODS_MAX) {
-    const before = ensemble.members.map(({ server }) => server.logs().length);
-    await delay(IDLE_MS);
-    const opened = ensemble.members.map(({ server }, at) => clientPortsIn(server, before[at] ?? 0));
-    const lines = ensemble.members.map(
-      ({ server }, at) => server.logs().slice(before[at]).split('\n').length - 1,
-    );
-    report.note(
-      `Apache ${version}, ${IDLE_MS / 1_000} s idle: ${opened} new connections, ${lines} lines of log`,
-    );
-    if (opened.every((count) => count <= NEW_CONNECTIONS_MAX)) return;
-    seen.push(opened);
-  }
-  throw new Error(`new connections in each period: ${seen.join('; ')}`);
+  await delay(SETTLE_MS);
+  const added = await loggedWithin(ensemble, IDLE_MS);
+  const opened = ensemble.members.map(({ server }, at) => clientPortsIn(added[at]!, server));
+  report.note(`Apache ${version}, ${IDLE_MS / 1_000} s idle: ${opened} new connections`);
+  ok(Math.max(...opened) <= NEW_CONNECTIONS_MAX, `${opened} new connections`);
 }
 
-/** Counts the connections that a server logged after log offset `from`. Each distinct source port counts once. */
-function clientPortsIn(server: RunningServer, from: number): number {
-  const ports = server
-    .logs()
-    .slice(from)
-    .matchAll(/\/127\.0\.0\.1:(\d+)/g);
+/** Counts the connections in a part of a server's log. Each distinct source port counts once. */
+function clientPortsIn(log: string, server: RunningServer): number {
+  const ports = log.matchAll(/\/127\.0\.0\.1:(\d+)/g);
   return new Set([...ports].map((match) => match[1]).filter((port) => Number(port) !== server.port)).size;
 }

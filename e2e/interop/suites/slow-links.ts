@@ -9,11 +9,11 @@ import { type RunningServer, startServer } from '../../harness/index.ts';
 import { startNarrowLink } from '../../harness/narrow-link.ts';
 import { vivariumCommand } from '../../harness/server-command.ts';
 import { terminate, Vivarium } from '../../harness/vivarium-up.ts';
+import { isRelease } from '../form.ts';
 import type { Suite, SuiteReport } from '../report.ts';
 import { BUSY_PATH, liveHeapMiB, WRITES_PER_SECOND, writeSteadily } from './slow-links-load.ts';
 
 const VERSION = '3.9.6';
-const isRelease = process.argv.includes('--release');
 const LOAD_MS = isRelease ? 600_000 : 25_000;
 const STOPPED_MS = 60_000;
 const PATIENCE_MS = 60_000;

@@ -1,4 +1,3 @@
-// @module-tag may-repeat: depends on the timeouts of polls
 import { because, type TimelineEvent, violations } from '@vivarium/timeline';
 import { describe, expect, it } from 'vitest';
 import { type Answer, type PolledMember, StatusPoller } from '../src/index.ts';

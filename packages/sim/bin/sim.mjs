@@ -3,10 +3,10 @@ import { FAULT_KINDS, INVARIANTS, simulate } from '@vivarium/sim';
 import { swarm } from './swarm.mjs';
 
 const USAGE = `usage: npm run sim -- [--seed N | --seeds A..B] [--minutes M] [--members 1|3|5] [--observers N] [--reconfig] [--hand-over] [--twice] [--verbose]
-       npm run sim -- --ci [--origin TEXT]
+       npm run sim -- --swarm [--origin TEXT]
        npm run sim -- --dashboard N | A..B
 
-Runs the member's own code under a seeded simulator: equal seeds give equal runs. With --ci it runs a fixed list of seeds
+Runs the member's own code under a seeded simulator: equal seeds give equal runs. With --swarm it runs a fixed list of seeds
 on all cores; --origin replaces 200 of them by seeds that follow from TEXT. With --reconfig members join, leave and change roles;
 with --hand-over the leader is asked to hand over every few seconds. With --dashboard the dashboard's observer watches
 the ensemble through a faulty network.
@@ -61,10 +61,11 @@ function parse(args) {
   return options;
 }
 
-if (process.argv[2] === '--ci') {
+// `--ci` is an alias.
+if (['--swarm', '--ci'].includes(process.argv[2])) {
   const [, , , name, origin, ...rest] = process.argv;
   if (rest.length > 0 || (name !== undefined && (name !== '--origin' || !origin)))
-    fail('--ci takes only --origin TEXT');
+    fail('--swarm takes only --origin TEXT');
   process.exit(await swarm(origin));
 }
 const options = parse(process.argv.slice(2));

@@ -11,8 +11,8 @@ const SHAPES = [
 const DERIVED_MINUTES = 10;
 const PINNED_MINUTES = 12;
 
-/** The text from which CI derives seeds. It is fixed, so that only a change of behaviour can change a result. */
-export const CI_ORIGIN = '48787fed2762fed2b7f48bce043f481c8068b592';
+/** The text from which seeds are derived. It is fixed, so that only a change of behaviour can change a result. */
+export const FIXED_ORIGIN = '48787fed2762fed2b7f48bce043f481c8068b592';
 
 const PINNED_EACH = 10;
 /** Runs that are skipped because too little happens in them. Format: "<voters>+<observers> <seed>". */
@@ -20,7 +20,7 @@ const IDLE = new Set(['5+1 6']);
 
 const CHANGING = { members: 3, observers: 2, reconfig: true };
 /** Runs that once found a bug in the server or in a checker. */
-const REGRESSIONS = [
+export const REGRESSIONS = [
   // A client restores a path both as a data watch and as a creation watch, and gets two events for it.
   { seed: 320_395_454, members: 1, observers: 0, minutes: 10 },
   // A leader must be elected although a voter of a proposed configuration is in a later election round.

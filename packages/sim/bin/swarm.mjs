@@ -1,10 +1,10 @@
-// `npm run sim -- --ci`: runs simulations on all cores. Some seeds are listed ("pinned"); the others are derived from a
+// `npm run sim -- --swarm`: runs simulations on all cores. Some seeds are listed ("pinned"); the others are derived from a
 // fixed text, or from `--origin`. The command fails if the runs contain too little traffic or too few faults to prove
 // anything.
 import { fork } from 'node:child_process';
 import { availableParallelism } from 'node:os';
 import { fileURLToPath } from 'node:url';
-import { CI_ORIGIN, derivedRun, pinnedRuns } from './swarm-seeds.mjs';
+import { derivedRun, FIXED_ORIGIN, pinnedRuns } from './swarm-seeds.mjs';
 
 const DERIVED = 200;
 /**
@@ -47,7 +47,7 @@ async function spread(count, next, done) {
 }
 
 /** Runs all simulations and returns the exit code. Seeds that are not pinned are derived from `origin`. */
-export async function swarm(origin = CI_ORIGIN) {
+export async function swarm(origin = FIXED_ORIGIN) {
   const startedMs = performance.now();
   const workers = Math.max(1, availableParallelism());
   const sums = { hours: 0, faults: 0, operations: 0 };

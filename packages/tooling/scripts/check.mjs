@@ -12,6 +12,6 @@ await must('rules of the repository', process.execPath, [
   bin('vitest/vitest.mjs'),
   'run',
   '--reporter=dot',
-  'packages/tooling/test',
+  '--project=rules',
 ]);
 if (checkSubjects() > 0) process.exit(1);

@@ -1,11 +1,11 @@
-// `npm run test:slow`: runs the tests that `npm test` leaves out. Arguments name the stages to run; by default all.
+// `npm run test:slow`: runs tests that `npm test` leaves out. Arguments name the stages to run; by default those of CI.
 import { ensureBuilt } from './steps/build.mjs';
 import { ensureInstalled } from './steps/install.mjs';
 import { Tally } from './steps/tally.mjs';
-import { JOURNEY, runBrowserTests, runUnitTests } from './steps/test-runners.mjs';
+import { BROWSER_STAGES, projects, runBrowserTests, runUnitTests } from './steps/test-runners.mjs';
 
-/** All but `browser` are the keys of SLOW_TESTS in test-stages.ts. */
-const STAGES = ['fuzz', 'servers', 'browser'];
+const CI_STAGES = ['fuzz', 'servers', 'sim', 'browser'];
+const STAGES = [...CI_STAGES, 'release', 'release-browser'];
 
 const named = process.argv.slice(2);
 const unknown = named.find((name) => !STAGES.includes(name));
@@ -17,8 +17,8 @@ await ensureInstalled();
 await ensureBuilt();
 
 const tally = new Tally();
-for (const stage of named.length === 0 ? STAGES : named) {
-  if (stage === 'browser') await runBrowserTests(tally, [`--grep-invert=${JOURNEY}`]);
-  else await runUnitTests(tally, [], { VIVARIUM_BUILT: '1', VIVARIUM_STAGE: stage });
-}
+const stages = named.length === 0 ? CI_STAGES : named;
+const ofVitest = stages.filter((stage) => !(stage in BROWSER_STAGES));
+if (ofVitest.length > 0) await runUnitTests(tally, projects(...ofVitest));
+for (const stage of stages) if (stage in BROWSER_STAGES) await runBrowserTests(tally, stage);
 tally.close();

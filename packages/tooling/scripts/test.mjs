@@ -1,21 +1,29 @@
 // `npm test`: runs the quick tests of every package, and a browser journey through each main use. `--quick` runs only
-// tests that start no server and no process. Other arguments are passed to vitest, and select among all its tests,
-// the slow ones too. With any argument, only vitest runs.
+// tests that start no server and no process. Other arguments are passed to vitest, and then only vitest runs. Paths
+// select among all its tests, the slow ones too.
 import { ensureBuilt } from './steps/build.mjs';
 import { ensureInstalled } from './steps/install.mjs';
 import { Tally } from './steps/tally.mjs';
-import { JOURNEY, runBrowserTests, runUnitTests } from './steps/test-runners.mjs';
+import { projects, runBrowserTests, runUnitTests } from './steps/test-runners.mjs';
 
-const selection = process.argv.slice(2).filter((argument) => argument !== '--quick');
-const isQuick = selection.length < process.argv.length - 2;
-const isWhole = !isQuick && selection.length === 0;
+const WITHOUT_SERVERS = ['applications', 'contract', 'engine', 'jute', 'shell', 'timeline', 'web'].map(
+  (name) => `/${name}/test/`,
+);
+
+const given = process.argv.slice(2);
+const isQuick = given.includes('--quick');
+const args = given.filter((argument) => argument !== '--quick');
+const isSelection = args.some((argument) => !argument.startsWith('-') || argument.startsWith('--project'));
+const usual = [...(isQuick ? WITHOUT_SERVERS : []), ...projects('unit', 'page', 'isolated')];
+const importsSource = isQuick || args.some((argument) => argument.startsWith('--coverage'));
 await ensureInstalled();
 if (!isQuick) await ensureBuilt();
 
 const tally = new Tally();
-await runUnitTests(tally, selection, {
-  ...(isQuick ? { VIVARIUM_QUICK: '1' } : { VIVARIUM_BUILT: '1' }),
-  VIVARIUM_STAGE: isWhole ? 'main' : undefined,
-});
-if (isWhole) await runBrowserTests(tally, [`--grep=${JOURNEY}`]);
+await runUnitTests(
+  tally,
+  isSelection ? args : [...usual, ...args],
+  importsSource ? { VIVARIUM_BUILT: '' } : {},
+);
+if (given.length === 0) await runBrowserTests(tally, 'journeys');
 tally.close();

@@ -47,7 +47,7 @@ beforeEach(() => {
   put(`${SCRIPTS}/steps/build.mjs`, 'export const ensureBuilt = () => {}, ensureRunnable = () => {};');
   put(
     'node_modules/vitest/vitest.mjs',
-    `console.log('unit tests ran'); ${report("process.argv.at(-1).split('=')[1]", UNIT_REPORT)}`,
+    `console.log('unit tests ran'); ${report("process.argv.find((word) => word.startsWith('--outputFile')).split('=')[1]", UNIT_REPORT)}`,
   );
   put(
     'node_modules/@playwright/test/index.js',

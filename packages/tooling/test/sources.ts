@@ -20,8 +20,8 @@ export function text(file: string): string {
 
 export const isCode = (file: string): boolean => /\.(ts|tsx|mjs)$/.test(file);
 const isTest = (file: string): boolean => /(^|\/)test\//.test(file) || file.startsWith('e2e/');
-/** TypeScript sources of the product, without tests and scripts. */
-export const sources: readonly string[] = files.filter((file) => /\.(ts|tsx)$/.test(file) && !isTest(file));
+/** TypeScript sources of the product, without tests, scripts and the tools' configuration. */
+export const sources: readonly string[] = files.filter((file) => /\/.*\.tsx?$/.test(file) && !isTest(file));
 
 /** Returns the module names of a file's imports and re-exports. */
 export function importsOf(file: string): string[] {

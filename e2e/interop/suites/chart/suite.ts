@@ -25,9 +25,8 @@ const expect = expectAtOnce.configure(PATIENCE);
 /** Runs the container that the Helm chart renders beside Apache's pods, behind nginx. */
 export const chartSuite: Suite = {
   name: 'chart',
+  obstacle: whyNoNamespaces,
   async run(report) {
-    const obstacle = await whyNoNamespaces();
-    if (obstacle !== null) return report.note(`SKIPPED chart: ${obstacle}`);
     const port = await freePort();
     const url = `https://${HOST}:${port}/zk/`;
     const rendered = await render({ publicUrl: url });

@@ -5,13 +5,13 @@ import type { EnsembleView } from '@vivarium/contract';
 import { installApacheVersion } from '../../../harness/index.ts';
 import { whyNoNamespaces } from '../../../harness/network.ts';
 import { StatefulSet } from '../../../harness/stateful-set.ts';
+import { isRelease } from '../../form.ts';
 import type { Suite, SuiteReport } from '../../report.ts';
 import { checkDoctor, checkStatus } from './commands.ts';
 import { EVENTS, type EventName, type Step } from './events.ts';
 import { expectSettled, falseStatements, recordsSince, type Truth } from './statements.ts';
 import { PATIENCE_MS, WAYS, Watcher, type Way } from './watcher.ts';
 
-const isRelease = process.argv.includes('--release');
 const LASTING_MS = isRelease ? 40_000 : 0;
 const SAMPLE_MS = 500;
 const WRITE_MS = 200;
@@ -42,10 +42,8 @@ const TABLES: readonly Table[] = isRelease
 /** Watches Apache's members in pods in several ways at once, and compares what is said with what happens. */
 export const podsSuite: Suite = {
   name: 'pods',
-  mayRepeat: "waits for elections of Apache's members, and for timeouts of the network",
+  obstacle: whyNoNamespaces,
   async run(report) {
-    const obstacle = await whyNoNamespaces();
-    if (obstacle !== null) return report.note(`SKIPPED pods: ${obstacle}`);
     await installApacheVersion('3.9.6');
     for (const table of TABLES)
       if (table.name === (process.env.VIVARIUM_SET_UP ?? table.name)) await runTable(report, table);

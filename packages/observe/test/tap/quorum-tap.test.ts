@@ -1,4 +1,3 @@
-// @module-tag may-repeat: depends on the timeouts of the tap
 import { mkdtempSync, readdirSync, rmSync } from 'node:fs';
 import { type AddressInfo, createServer, type Socket } from 'node:net';
 import { tmpdir } from 'node:os';

@@ -2,11 +2,12 @@ import { describe, expect, it } from 'vitest';
 import { PLANTED_BUGS } from './planted-bugs.ts';
 import { simulateObserver } from './simulate-observer.ts';
 
-/** Seeds that once found a bug, beyond the range that CI runs. */
+const SAMPLE = Array.from({ length: 10 }, (_, index) => 1 + index);
+/** Seeds that once found a bug. */
 const PINNED = [108, 140, 281, 315, 663, 744, 1088, 1238, 1503];
 
 describe('the observer in the simulator', { timeout: 300_000 }, () => {
-  it.each(PINNED)('says nothing false in the run of seed %i', async (seed) => {
+  it.each([...SAMPLE, ...PINNED])('says nothing false in the run of seed %i', async (seed) => {
     const { violations, faults } = await simulateObserver(seed);
     expect([...violations]).toEqual([]);
     expect(faults).toBeGreaterThan(0);

@@ -8,8 +8,10 @@ export class Tally {
   names = [];
   /** Tests that failed at first but passed when repeated, in the same format as `names`. */
   flaky = [];
-  /** Tests that this operating system cannot run. */
+  /** Tests that this machine cannot run. */
   skipped = [];
+  /** Titles of all tests that vitest knows, also of those that a filter left out. */
+  titles = new Set();
 
   add(passed, failed) {
     this.passed += passed;
@@ -28,6 +30,8 @@ export class Tally {
         flaky,
         skipped = [],
       } = 'testResults' in report ? unitTests(report) : browserTests(report);
+      for (const { assertionResults } of report.testResults ?? [])
+        for (const { title } of assertionResults) this.titles.add(title);
       this.names.push(...failed);
       this.flaky.push(...flaky);
       this.skipped.push(...skipped);
@@ -57,8 +61,8 @@ function unitTests(report) {
   const flaky = [];
   const skipped = [];
   for (const { name, message, assertionResults } of report.testResults) {
-    for (const { fullName, status, tags = [] } of assertionResults) {
-      const need = tags.find((tag) => tag.startsWith('needs-'));
+    for (const { fullName, status, tags = [], meta } of assertionResults) {
+      const need = meta?.obstacle ?? tags.find((tag) => tag.startsWith('needs-'));
       if (status === 'skipped' && need !== undefined) skipped.push(`${fullName}: ${need}`);
     }
     const reasoned = assertionResults.filter(({ failureMessages }) => failureMessages.length > 0);

@@ -18,15 +18,21 @@ const NODE_20_FLAGS = [
   '--initial-old-space-size=256',
 ];
 const nodeFlags = process.version.startsWith('v20.') ? NODE_20_FLAGS : [];
-process.env.VIVARIUM_NODE_FLAGS = nodeFlags.join(' ');
 
-/** The tag in the titles of the browser tests that `npm test` runs. */
-export const JOURNEY = '@journey';
+/** Returns the variables that make the processes of short tests cheaper. */
+const thrifty = () => ({ VIVARIUM_NODE_FLAGS: nodeFlags.join(' '), TMPDIR: memoryFolder() ?? tmpdir() });
+
+/** Returns the arguments that select projects of vitest.config.ts. */
+export const projects = (...names) => names.map((name) => `--project=${name}`);
 
 const newReport = () => join(mkdtempSync(join(tmpdir(), 'vivarium-test-')), 'report.json');
 
-/** Runs vitest with further arguments and environment variables, and adds its results to `tally`. */
-export async function runUnitTests(tally, args, env) {
+export function runUnitTests(tally, args, env = {}) {
+  return runVitest(tally, args, { ...thrifty(), ...env });
+}
+
+/** Runs vitest on the build with further arguments and environment variables, and adds its results to `tally`. */
+export async function runVitest(tally, args, env) {
   const report = newReport();
   const code = await node(
     [
@@ -37,13 +43,20 @@ export async function runUnitTests(tally, args, env) {
       `--outputFile.json=${report}`,
       ...args,
     ],
-    { env: { ...process.env, ...env } },
+    { env: { ...process.env, VIVARIUM_BUILT: '1', ...env } },
   );
   tally.addReport('vitest', report, code);
 }
 
-/** Runs Playwright with further arguments, and adds its results to `tally`. Without a browser, it ends the process. */
-export async function runBrowserTests(tally, args) {
+/** Selects the browser tests of each stage by the tags in their titles. */
+export const BROWSER_STAGES = {
+  journeys: '--grep=@journey',
+  browser: '--grep=@ci',
+  'release-browser': '--grep-invert=@ci|@journey',
+};
+
+/** Runs a stage with Playwright, and adds its results to `tally`. Without a browser, it ends the process. */
+export async function runBrowserTests(tally, stage) {
   const chromium = await testBrowser();
   if (chromium === null) {
     tally.addFailure('browser tests: not run for lack of a browser');
@@ -55,14 +68,15 @@ export async function runBrowserTests(tally, args) {
       ...nodeFlags,
       bin('@playwright/test/cli.js'),
       'test',
-      '--config=e2e/browser/playwright.config.ts',
       '--reporter=list,json',
-      ...args,
+      // Playwright empties its folder, which would delete the traces of an earlier stage.
+      `--output=test-results/${stage}`,
+      BROWSER_STAGES[stage],
     ],
     {
       env: {
         ...process.env,
-        TMPDIR: memoryFolder() ?? tmpdir(),
+        ...thrifty(),
         VIVARIUM_CHROMIUM: chromium,
         PLAYWRIGHT_JSON_OUTPUT_NAME: report,
         PLAYWRIGHT_SKIP_BROWSER_DOWNLOAD: '1',

@@ -1,4 +1,3 @@
-// @module-tag may-repeat: waits for polls of real members
 import type { EmbeddedEnsemble } from '@vivarium/host';
 import { expect, it } from 'vitest';
 import { EnsembleViewModel } from '../../../src/source/ensemble/view-model.ts';

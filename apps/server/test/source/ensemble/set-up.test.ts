@@ -1,4 +1,3 @@
-// @module-tag may-repeat: waits for polls of real members
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { PageClient } from '../../page-client.ts';
 import { ConnectedDashboard } from './connected-dashboard.ts';

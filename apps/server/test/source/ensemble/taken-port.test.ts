@@ -1,4 +1,3 @@
-// @module-tag may-repeat: another process may take a port
 import { mkdtemp, rm } from 'node:fs/promises';
 import { connect, createServer, type Server, type Socket } from 'node:net';
 import { tmpdir } from 'node:os';

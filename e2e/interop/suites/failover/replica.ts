@@ -1,11 +1,9 @@
-import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { ZooKeeper } from '@vivarium/client';
 import { treeDigest } from '@vivarium/engine';
-import { type Ensemble, fourLetterWord, run, vivariumScript } from '../../harness/index.ts';
-import type { Onlooker } from './observing-onlooker.ts';
+import { type Ensemble, fourLetterWord } from '../../../harness/index.ts';
+import type { Onlooker } from './onlooker.ts';
 
-const apacheScripts = '/usr/share/zookeeper/bin';
 /** Members record a tree digest at every zxid that is a multiple of this number. */
 const DIGESTED_EVERY = 128;
 const HASH_TRIES = 100;
@@ -113,17 +111,4 @@ function shown(stat: object): string {
   return Object.entries(stat)
     .map(([name, value]) => `${name}=${value}`)
     .join(' ');
-}
-
-/**
- * Returns the mode that each server's own `zkServer.sh status` prints; undefined if it reports that no server runs.
- */
-export async function statusModes(ensemble: Ensemble): Promise<Map<number, string | undefined>> {
-  const modes = new Map<number, string | undefined>();
-  for (const { sid, kind, server } of ensemble.members) {
-    const script = kind === 'apache' ? `${apacheScripts}/zkServer.sh` : vivariumScript;
-    const finished = await run(script, ['status', join(server.dir, 'zoo.cfg')], { timeoutMs: 30_000 });
-    modes.set(sid, finished.code === 0 ? /^Mode: (\S+)$/m.exec(finished.stdout)?.[1] : undefined);
-  }
-  return modes;
 }

@@ -1,24 +1,28 @@
-import { type Browser, expect as expectSoon, type Page } from '@playwright/test';
+import { expect as expectSoon, type Page } from '@playwright/test';
 import { ZooKeeper } from '@vivarium/client';
-import { DashboardClient } from '../../harness/dashboard-client.ts';
-import type { Ensemble, EnsembleMember } from '../../harness/index.ts';
-import { Vivarium } from '../../harness/vivarium-up.ts';
-import type { Roles, Stage, View } from './views-table.ts';
+import { DashboardClient } from '../../../harness/dashboard-client.ts';
+import type { Ensemble, EnsembleMember } from '../../../harness/index.ts';
+import { Vivarium } from '../../../harness/vivarium-up.ts';
+import { PATIENCE_MS, type Truth } from './truth.ts';
+import type { Moment, OpenWatcher, Stage, Watcher } from './watcher.ts';
 
-/** Timeout for waits. It is long because dashboards, a browser and JVMs share the CPU. */
-export const PATIENCE_MS = 90_000;
 const EDITOR = '.cm-content[aria-label="Data of the node, editable"]';
 const expect = expectSoon.configure({ timeout: PATIENCE_MS });
 
-/** The state of the servers. */
-export interface Truth {
-  readonly ensemble: Ensemble;
-  readonly running: readonly EnsembleMember[];
-  /** Null without a quorum. */
-  readonly leader: EnsembleMember | null;
-  /** Whether the leader answers `srvr` with its mode. */
-  readonly isLeaderSeen: boolean;
-  readonly isQuorum: (sids: readonly number[]) => boolean;
+/** The roles at the start. */
+interface Roles {
+  readonly leader: EnsembleMember;
+  readonly followers: readonly EnsembleMember[];
+  readonly all: readonly EnsembleMember[];
+}
+
+/** The part of an ensemble that one dashboard is given. */
+interface View {
+  readonly name: string;
+  /** The members whose addresses are in the connect string. */
+  readonly given: (roles: Roles) => readonly EnsembleMember[];
+  /** The stages in which the given members do not show whether a stop is safe, so that the page must say so. */
+  readonly withoutAdvice?: readonly Stage[];
 }
 
 interface Parts {
@@ -30,40 +34,55 @@ interface Parts {
   readonly vivarium: Vivarium;
   readonly api: DashboardClient;
   readonly page: Page;
-  readonly front: { close(): Promise<void> } | undefined;
 }
 
-/** A dashboard with one view of an ensemble, and its page. */
-export class Viewer {
-  readonly name: string;
-  readonly #parts: Parts;
-
-  private constructor(parts: Parts) {
-    this.name = parts.view.name;
-    this.#parts = parts;
-  }
-
-  static async open(browser: Browser, view: View, roles: Roles, path: string): Promise<Viewer> {
-    const given = view.given(roles);
-    const front = await view.front?.(given);
-    const address = front?.address ?? given.map(({ server }) => server.address).join(',');
-    const vivarium = await Vivarium.start('--connect', address);
+/** Watches through the page of a dashboard that is given some of the members. */
+export function pageOf(view: View): OpenWatcher {
+  return async ({ ensemble, leader }, browser) => {
+    const followers = ensemble.voters.filter((each) => each !== leader);
+    const observed = view.given({ leader: leader!, followers, all: ensemble.members });
+    const path = `/${view.name.replaceAll(' ', '-')}`;
+    await withClient(ensemble, (client) => client.create(path, 'first'));
+    const vivarium = await Vivarium.start(
+      '--connect',
+      observed.map(({ server }) => server.address).join(','),
+    );
     const context = await browser.newContext({ locale: 'en-US', reducedMotion: 'reduce' });
     const page = await context.newPage();
     page.setDefaultTimeout(PATIENCE_MS);
     await vivarium.open(page, '/c/local/ensemble');
-    const observed = front === undefined ? given : [];
-    return new Viewer({ view, observed, path, vivarium, api: DashboardClient.beside(vivarium), page, front });
+    return new Viewer({ view, observed, path, vivarium, api: DashboardClient.beside(vivarium), page });
+  };
+}
+
+class Viewer implements Watcher {
+  readonly name: string;
+  readonly #parts: Parts;
+
+  constructor(parts: Parts) {
+    this.name = `page of ${parts.view.name}`;
+    this.#parts = parts;
+  }
+
+  async checkObserved(moment: Moment): Promise<void> {
+    const { check, stage, kill } = moment;
+    await check('verdict and vivarium_quorum', () => this.#checkVerdict(moment));
+    if (stage !== 'with one member left')
+      await check('failover records', () => this.#checkFailovers(moment, kill?.killed ?? null));
+    await check('modes and "safe to stop"', () => this.#checkMembers(moment, stage));
+  }
+
+  checkWriting(moment: Moment): Promise<void> {
+    return moment.check('editing on the page', () => this.#checkEditing(moment));
   }
 
   async close(): Promise<void> {
-    const { page, vivarium, front } = this.#parts;
+    const { page, vivarium } = this.#parts;
     await page.context().close();
     await vivarium.discard();
-    await front?.close();
   }
 
-  async checkVerdict({ ensemble, leader, isLeaderSeen }: Truth): Promise<void> {
+  async #checkVerdict({ ensemble, leader, isLeaderSeen }: Truth): Promise<void> {
     const { api, observed } = this.#parts;
     const isSeen = leader !== null && isLeaderSeen && observed.includes(leader);
     const kind = leader === null ? 'noQuorum' : isSeen ? 'led' : 'leaderUnseen';
@@ -82,7 +101,7 @@ export class Viewer {
   }
 
   /** Expects no record at rest, and one for the killed leader, in which each fact is true or unknown. */
-  async checkFailovers(
+  async #checkFailovers(
     { ensemble, leader, isLeaderSeen }: Truth,
     killed: EnsembleMember | null,
   ): Promise<void> {
@@ -105,7 +124,7 @@ export class Viewer {
     expect(failovers).toMatchObject(killed === null ? [] : [record]);
   }
 
-  async checkMembers({ ensemble, running, leader, isQuorum }: Truth, stage: Stage): Promise<void> {
+  async #checkMembers({ ensemble, running, leader, isQuorum }: Truth, stage: Stage): Promise<void> {
     const { view, observed, vivarium, page } = this.#parts;
     await page.goto(`${vivarium.origin}/c/local/ensemble`);
     const unobserved = ensemble.members.length - observed.length;
@@ -115,6 +134,8 @@ export class Viewer {
         await expect(card.getByTestId('mode')).toHaveText('no answer');
         continue;
       }
+      const mode = await member.mode(PATIENCE_MS);
+      if (mode !== undefined) await expect(card.getByTestId('mode')).toHaveText(`Mode: ${mode}`);
       const rest = running.filter((each) => each !== member && !each.isObserver).map(({ sid }) => sid);
       const kept = member === leader ? 'newElection' : 'safe';
       const outcome = leader === null ? 'noQuorum' : isQuorum(rest) ? kept : 'quorumLost';
@@ -125,7 +146,7 @@ export class Viewer {
     await expect(page.getByTestId('unobserved')).toHaveCount(Math.min(1, unobserved));
   }
 
-  async checkEditing({ ensemble, leader }: Truth): Promise<void> {
+  async #checkEditing({ ensemble, leader }: Truth): Promise<void> {
     const { path, vivarium, page } = this.#parts;
     await page.goto(`${vivarium.origin}/c/local/tree?path=${encodeURIComponent(path)}`);
     if (leader === null) {

@@ -4,9 +4,9 @@ import {
   type EnsembleWatch,
   type WatchedEnsemble,
   watchEnsemble,
-} from '../../../apps/server/src/source/ensemble/watch-ensemble.ts';
-import { Hub } from '../../../apps/server/src/stream/hub.ts';
-import { fourLetterWord } from '../../harness/index.ts';
+} from '../../../../apps/server/src/source/ensemble/watch-ensemble.ts';
+import { Hub } from '../../../../apps/server/src/stream/hub.ts';
+import { fourLetterWord } from '../../../harness/index.ts';
 
 const patienceMs = 60_000;
 const pollMs = 20;

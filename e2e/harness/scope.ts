@@ -1,0 +1,40 @@
+import { AsyncLocalStorage } from 'node:async_hooks';
+
+type Cleanup = () => void | Promise<void>;
+
+const running = new AsyncLocalStorage<Scope>();
+
+/** Owns the processes and browsers that one suite starts, so that they end with it while other suites continue. */
+export class Scope {
+  /** Folder for the traces of the suite's browsers. */
+  readonly traces: string;
+  readonly #cleanups: Cleanup[] = [];
+  readonly #ended = new AbortController();
+
+  constructor(traces: string) {
+    this.traces = traces;
+  }
+
+  /**
+   * Returns the scope of the calling suite; undefined outside a suite.
+   * @throws if the scope has ended, so that a suite that ran out of time starts nothing more
+   */
+  static current(): Scope | undefined {
+    const scope = running.getStore();
+    if (scope !== undefined) scope.#ended.signal.throwIfAborted();
+    return scope;
+  }
+
+  run<T>(body: () => T): T {
+    return running.run(this, body);
+  }
+
+  onEnd(cleanup: Cleanup): void {
+    this.#cleanups.push(cleanup);
+  }
+
+  async end(): Promise<void> {
+    this.#ended.abort(new Error('the suite has ended'));
+    await Promise.all(this.#cleanups.splice(0).map(async (cleanup) => cleanup()));
+  }
+}

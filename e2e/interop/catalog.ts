@@ -1,0 +1,136 @@
+import { applicationsSuite, verdictsSuite } from '../applications/suite.ts';
+import { differentialSuite } from '../differential/suite.ts';
+import { recoverySuite } from '../drills/recovery-suite.ts';
+import { drillsSuite } from '../drills/suite.ts';
+import { fuzzSuite } from '../fuzz/suite.ts';
+import type { Suite } from './report.ts';
+import { adminServerSuite } from './suites/admin-server.ts';
+import { auditAddressesSuite } from './suites/audit-addresses.ts';
+import { backupsSuite } from './suites/backups.ts';
+import { backupsS3Suite } from './suites/backups-s3.ts';
+import { behindProxySuite } from './suites/behind-proxy.ts';
+import { chartSuite } from './suites/chart/suite.ts';
+import { cleanupSuite } from './suites/cleanup.ts';
+import { cliMtSuite } from './suites/cli-mt.ts';
+import { clientRestartsSuite } from './suites/client-restarts.ts';
+import { connectionsSuite } from './suites/connections.ts';
+import { containersSuite } from './suites/containers.ts';
+import { curatorSuite } from './suites/curator.ts';
+import { damagedFoldersSuite } from './suites/damaged-folders.ts';
+import { dashboardApacheSuite } from './suites/dashboard-apache.ts';
+import { dashboardKillsSuite } from './suites/dashboard-kills.ts';
+import { directoriesSuite } from './suites/directories.ts';
+import { documentedExamplesSuite } from './suites/documented-examples.ts';
+import { embeddedKillsSuite } from './suites/embedded-kills.ts';
+import { deploymentSuite } from './suites/ensemble-deployment.ts';
+import { ensembleFaultsSuite } from './suites/ensemble-faults.ts';
+import { ensembleKazooSuite } from './suites/ensemble-kazoo.ts';
+import { mixedEnsemblesSuite } from './suites/ensemble-mixed.ts';
+import { failoverSuite } from './suites/failover/suite.ts';
+import { firstStepsSuite } from './suites/first-steps.ts';
+import { goZkSuite } from './suites/go-zk.ts';
+import { handOversSuite } from './suites/hand-overs.ts';
+import { installSuite, npmStartSuite } from './suites/install.ts';
+import { kafkaSuite } from './suites/kafka.ts';
+import { kazooSuite } from './suites/kazoo.ts';
+import { kazooReconfigSuite } from './suites/kazoo-reconfig.ts';
+import { kerberosSuite } from './suites/kerberos.ts';
+import { killsSuite } from './suites/kills.ts';
+import { memberChangesSuite } from './suites/member-changes.ts';
+import { memberLoginsSuite } from './suites/member-logins.ts';
+import { membersWithTlsSuite } from './suites/members-with-tls.ts';
+import { openedFoldersSuite } from './suites/opened-folders.ts';
+import { platformSuites } from './suites/platforms/suites.ts';
+import { podsSuite } from './suites/pods/suite.ts';
+import { recipesCuratorSuite } from './suites/recipes-curator.ts';
+import { recipesScenariosSuite } from './suites/recipes-scenarios.ts';
+import { reconfigRequestsSuite } from './suites/reconfig-requests.ts';
+import { reconfigurationSuite } from './suites/reconfiguration.ts';
+import { restoreSuite } from './suites/restore.ts';
+import { oldMembersSuite, rollingReplacementSuite } from './suites/rolling-replacement.ts';
+import { saslLoginsSuite } from './suites/sasl-logins.ts';
+import { scriptsSuite } from './suites/scripts.ts';
+import { securedEnsemblesSuite } from './suites/secured-ensembles.ts';
+import { serverDetailsSuite } from './suites/server-details.ts';
+import { serverVersionsSuite } from './suites/server-versions.ts';
+import { slowIndexSuite } from './suites/slow-index.ts';
+import { slowLinksSuite } from './suites/slow-links.ts';
+import { socksProxySuite } from './suites/socks-proxy.ts';
+import { subtreeReadingSuite } from './suites/subtree-reading.ts';
+import { tlsSuite } from './suites/tls.ts';
+import { wipeSuite } from './suites/wipe.ts';
+import { zkCliSuite } from './suites/zkcli.ts';
+import { zkCliTranscriptsSuite } from './suites/zkcli-transcripts.ts';
+
+/** The suites whose short form runs in CI. The longest come first, so that the lanes end together. */
+export const CI_SUITES: readonly Suite[] = [
+  kazooSuite,
+  podsSuite,
+  failoverSuite,
+  mixedEnsemblesSuite,
+  restoreSuite,
+  installSuite,
+  dashboardKillsSuite,
+  embeddedKillsSuite,
+  killsSuite,
+  differentialSuite,
+];
+
+/** The suites that run in the release check, and when they are named. */
+export const RELEASE_SUITES: readonly Suite[] = [
+  adminServerSuite,
+  applicationsSuite,
+  auditAddressesSuite,
+  backupsS3Suite,
+  backupsSuite,
+  behindProxySuite,
+  chartSuite,
+  cleanupSuite,
+  cliMtSuite,
+  clientRestartsSuite,
+  connectionsSuite,
+  containersSuite,
+  curatorSuite,
+  damagedFoldersSuite,
+  dashboardApacheSuite,
+  deploymentSuite,
+  directoriesSuite,
+  documentedExamplesSuite,
+  drillsSuite,
+  ensembleFaultsSuite,
+  ensembleKazooSuite,
+  firstStepsSuite,
+  fuzzSuite,
+  goZkSuite,
+  handOversSuite,
+  kafkaSuite,
+  kazooReconfigSuite,
+  kerberosSuite,
+  memberChangesSuite,
+  memberLoginsSuite,
+  membersWithTlsSuite,
+  npmStartSuite,
+  oldMembersSuite,
+  openedFoldersSuite,
+  recipesCuratorSuite,
+  recipesScenariosSuite,
+  reconfigRequestsSuite,
+  reconfigurationSuite,
+  recoverySuite,
+  rollingReplacementSuite,
+  saslLoginsSuite,
+  scriptsSuite,
+  securedEnsemblesSuite,
+  serverDetailsSuite,
+  serverVersionsSuite,
+  slowIndexSuite,
+  slowLinksSuite,
+  socksProxySuite,
+  subtreeReadingSuite,
+  tlsSuite,
+  verdictsSuite,
+  wipeSuite,
+  zkCliSuite,
+  zkCliTranscriptsSuite,
+  ...platformSuites,
+];

@@ -1,0 +1,119 @@
+import { APACHE_VERSIONS } from '../../../harness/apache-versions.ts';
+import type { EnsembleOptions, ServerKind } from '../../../harness/index.ts';
+import { isRelease } from '../../form.ts';
+import { subject } from '../../subject.ts';
+import { behindBalancer } from './balancer.ts';
+import { pageOf } from './page.ts';
+import { probeAndTap } from './probe-and-tap.ts';
+import { recordsWith } from './records.ts';
+import type { Rules } from './truth.ts';
+import type { OpenWatcher } from './watcher.ts';
+
+/** One ensemble with three voters, which serves all its watchers at once. By default any two of them are a quorum. */
+export interface SetUp extends Partial<Rules> {
+  readonly name: string;
+  /** Default: Apache 3.9.6. */
+  readonly kind?: ServerKind;
+  readonly options?: Partial<EnsembleOptions>;
+  /** Number of further kills, whose outage the suite measures itself. Only `recordsWith` can watch them. */
+  readonly measuredKills?: number;
+  /** Server id of a member that is a quorum by itself; it is left alone in a third stage. */
+  readonly servesAlone?: number;
+  readonly watchers: readonly OpenWatcher[];
+}
+
+const allowing = (commands: string): Partial<EnsembleOptions> => ({
+  config: { '4lw.commands.whitelist': commands },
+});
+/** Apache's default, so the members must be found without `conf`. ZooKeeper 3.4 ignores the key. */
+const ONLY_SRVR = allowing('srvr');
+const PAGE_OF_ALL = pageOf({ name: 'all members', given: ({ all }) => all });
+
+/** The most common set-up, and the only one of the short form. */
+export const STOCK: SetUp = {
+  name: 'stock',
+  options: ONLY_SRVR,
+  watchers: [
+    PAGE_OF_ALL,
+    pageOf({
+      name: 'one follower',
+      given: ({ followers }) => followers.slice(0, 1),
+      withoutAdvice: ['at rest', 'with the leader killed'],
+    }),
+    recordsWith(),
+    recordsWith('--probe', '--tap'),
+  ],
+};
+
+export const SET_UPS: readonly SetUp[] = [
+  STOCK,
+  {
+    name: 'two addresses',
+    options: ONLY_SRVR,
+    watchers: [
+      pageOf({
+        name: 'two followers',
+        given: ({ followers }) => followers,
+        withoutAdvice: ['with the leader killed'],
+      }),
+      pageOf({
+        name: 'the leader and a follower',
+        given: ({ leader, followers }) => [leader, ...followers.slice(0, 1)],
+        withoutAdvice: ['at rest'],
+      }),
+    ],
+  },
+  {
+    name: 'load balancers',
+    options: allowing('srvr,mntr,conf'),
+    watchers: [behindBalancer('round robin'), behindBalancer('sticky')],
+  },
+  ...(['apache', subject] as const).map((kind) => ({
+    name: `replica of ${kind}`,
+    kind,
+    options: allowing('srvr,conf,hash,mntr'),
+    watchers: [probeAndTap],
+  })),
+  ...APACHE_VERSIONS.map((version) => ({
+    name: `version ${version}`,
+    kind: `apache-${version}` as const,
+    options: ONLY_SRVR,
+    watchers: [recordsWith()],
+  })),
+  ...[[], ['--probe'], ['--probe', '--tap']].map((flags) => ({
+    name: ['many kills', ...flags].join(' '),
+    kind: 'apache' as const,
+    options: ONLY_SRVR,
+    measuredKills: isRelease ? 30 : 3,
+    watchers: [recordsWith(...flags)],
+  })),
+  {
+    name: 'leaderServes=no',
+    options: { config: { leaderServes: 'no' } },
+    isLeaderSeen: false,
+    watchers: [PAGE_OF_ALL],
+  },
+  {
+    name: 'weights',
+    options: { config: { 'group.1': '1:2:3', 'weight.1': '1', 'weight.2': '1', 'weight.3': '3' } },
+    isQuorum: (sids) => sids.includes(3),
+    servesAlone: 3,
+    watchers: [PAGE_OF_ALL],
+  },
+  {
+    name: 'groups',
+    options: { config: { 'group.1': '1:2', 'group.2': '3' } },
+    isQuorum: (sids) => sids.length === 3,
+    watchers: [PAGE_OF_ALL],
+  },
+  {
+    name: 'several addresses',
+    options: {
+      observers: ['apache-3.9.6'],
+      hasTwoAddresses: true,
+      jvmFlags:
+        '-Dzookeeper.multiAddress.enabled=true -Dzookeeper.multiAddress.reachabilityCheckEnabled=false',
+    },
+    watchers: [PAGE_OF_ALL],
+  },
+];
