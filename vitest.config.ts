@@ -42,6 +42,7 @@ export default defineConfig({
       { name: 'needs-linux', skip: system() !== 'linux' },
       // Signals, file modes, symbolic links, sh, and paths without backslashes.
       { name: 'needs-posix', skip: system() === 'win32' },
+      { name: 'release', description: 'a long test of a slow stage, which CI leaves to the release check' },
       { name: 'ci', description: 'an interop suite whose short form runs in CI' },
     ],
     // Share modules between test files, because reloading them for each file takes longer than its tests.
@@ -64,7 +65,6 @@ export default defineConfig({
       project('fuzz', LISTED_TESTS.fuzz, { ...NEEDS_BUILD, isolate: true }),
       project('servers', LISTED_TESTS.servers, NEEDS_BUILD),
       project('sim', LISTED_TESTS.sim, {}),
-      project('release', LISTED_TESTS.release, { ...NEEDS_BUILD, isolate: true }),
       ...(hasInterop ? [interop] : []),
     ],
   },

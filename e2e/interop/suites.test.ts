@@ -1,4 +1,5 @@
-import { afterAll, beforeAll } from 'vitest';
+import { afterAll, beforeAll, expect, it } from 'vitest';
+import { INTEROP_STAGES } from '../../packages/tooling/scripts/steps/interop-stages.mjs';
 import { removeWorkDirectories, workDirectory } from '../harness/index.ts';
 import { useQuickJava } from '../harness/quick-java.ts';
 import { register } from './adapter.ts';
@@ -11,12 +12,22 @@ const INSTALL_MS = 900_000;
 beforeAll(async () => {
   await requirePackages(USUAL_PACKAGES);
   if (!isRelease) useQuickJava();
+  // Only the processes that the suites start get this option, so that the runner's own warnings do not count.
+  const warnings = process.env.VIVARIUM_WARNINGS;
+  if (warnings !== undefined) process.env.NODE_OPTIONS = `--redirect-warnings=${JSON.stringify(warnings)}`;
 }, INSTALL_MS);
 
 // biome-ignore lint/correctness/noEmptyPattern: vitest reads the names of the fixtures used here.
 afterAll(({}, { tasks }) => {
   if (tasks.every(({ result }) => (result?.errors ?? []).length === 0)) removeWorkDirectories();
   else process.stdout.write(`Logs and data are kept in ${workDirectory()}\n`);
+});
+
+it('the release check runs each suite that CI leaves out', { tags: ['ci'] }, () => {
+  const staged = INTEROP_STAGES.map((stage) => stage.arguments()[1]);
+  const known = [...CI_SUITES, ...RELEASE_SUITES].map(({ name }) => name);
+  expect(RELEASE_SUITES.filter(({ name }) => !staged.includes(name))).toEqual([]);
+  expect(known).toEqual(expect.arrayContaining(staged));
 });
 
 for (const suite of CI_SUITES) register(suite, ['ci']);

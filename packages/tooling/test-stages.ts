@@ -11,8 +11,6 @@ export const LISTED_TESTS = {
   ],
   /** The short form of both simulations. */
   sim: ['packages/sim/test/seeds.test.ts', 'packages/sim/test/observer/observer.test.ts'],
-  /** Long proofs, which only the release check runs. */
-  release: ['packages/sim/test/planted-bugs.test.ts'],
   /** Fuzzers, planted bugs and other tests with many random runs. */
   fuzz: [
     'packages/engine/test/fuzz/*.test.ts',
@@ -27,10 +25,14 @@ export const LISTED_TESTS = {
     'packages/host/test/storage/crash-points.test.ts',
     'packages/jute/test/property.test.ts',
     'packages/sim/test/checkers/mutations.test.ts',
+    'packages/engine/test/quorum/peer.test.ts',
+    'packages/sim/test/planted-bugs.test.ts',
     'packages/sim/test/simulate.test.ts',
   ],
   /** Tests that start many servers or processes, or wait for their timeouts. */
   servers: [
+    'packages/tooling/test/build.test.ts',
+    'packages/tooling/test/scripts.test.ts',
     'packages/host/test/server/without-dns.test.ts',
     'packages/observe/test/tree-observer.test.ts',
     'e2e/released/{data-*,interface}.test.ts',

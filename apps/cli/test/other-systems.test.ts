@@ -1,3 +1,4 @@
+// @module-tag release
 // @module-tag needs-linux
 import { execFile, spawn } from 'node:child_process';
 import { once } from 'node:events';

@@ -1,3 +1,4 @@
+// @module-tag release
 import { describe, expect, it } from 'vitest';
 import { simulate } from '../src/index.ts';
 import { PLANTED_BUGS, PLANTED_MINUTES } from './planted-bugs.ts';

@@ -4,7 +4,8 @@ import { ensureInstalled } from './steps/install.mjs';
 import { Tally } from './steps/tally.mjs';
 import { BROWSER_STAGES, projects, runBrowserTests, runUnitTests } from './steps/test-runners.mjs';
 
-const CI_STAGES = ['fuzz', 'servers', 'sim', 'browser'];
+const PROJECTS = ['fuzz', 'servers', 'sim'];
+const CI_STAGES = [...PROJECTS, 'browser'];
 const STAGES = [...CI_STAGES, 'release', 'release-browser'];
 
 const named = process.argv.slice(2);
@@ -18,7 +19,8 @@ await ensureBuilt();
 
 const tally = new Tally();
 const stages = named.length === 0 ? CI_STAGES : named;
-const ofVitest = stages.filter((stage) => !(stage in BROWSER_STAGES));
-if (ofVitest.length > 0) await runUnitTests(tally, projects(...ofVitest));
+const chosen = PROJECTS.filter((name) => stages.includes(name));
+if (chosen.length > 0) await runUnitTests(tally, [...projects(...chosen), '--tagsFilter=!release']);
+if (stages.includes('release')) await runUnitTests(tally, [...projects(...PROJECTS), '--tagsFilter=release']);
 for (const stage of stages) if (stage in BROWSER_STAGES) await runBrowserTests(tally, stage);
 tally.close();

@@ -12,7 +12,7 @@ import { contentOf } from './model-ensemble.ts';
 import { ModelSite } from './model-site.ts';
 import { RUN } from './no-ensemble.ts';
 
-const SEEDS = (process.env.VIVARIUM_YEAR_SEEDS ?? '1,2').split(',').map(Number);
+const SEEDS = (process.env.VIVARIUM_YEAR_SEEDS ?? '1').split(',').map(Number);
 
 const reads = {
   /** The number of reads of the place before the one that fails; negative once it has failed. */

@@ -40,10 +40,13 @@ await run(node, ['--version']);
 // Every process and thread of the first steps appends its warnings to this file. Only the test runner is exempt.
 const warnings = join(cache, `node-${major}-warnings.txt`);
 rmSync(warnings, { force: true });
-const suite = ['--no-warnings', '--conditions=@vivarium/source', '--import', 'tsx', 'e2e/interop/run.ts'];
-const firstSteps = await run(node, [...suite, 'npm start', 'install', 'Firefox'], {
-  env: { ...env, NODE_OPTIONS: `--redirect-warnings=${JSON.stringify(warnings)}` },
-});
+const firstSteps = await run(
+  node,
+  ['packages/tooling/scripts/interop.mjs', 'npm start', 'install', 'Firefox'],
+  {
+    env: { ...env, VIVARIUM_WARNINGS: warnings },
+  },
+);
 // With an argument, the script runs no browser tests.
 const unit = await run(
   node,

@@ -4,6 +4,7 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { DRILL_STAGES } from './drill-stages.mjs';
+import { INTEROP_STAGES } from './interop-stages.mjs';
 import { bin, FROM_SOURCE, root } from './run.mjs';
 
 const HERE = 'packages/tooling/scripts/steps';
@@ -19,10 +20,6 @@ function sim(members, observers, seedsPerUnit, ...more) {
     `${observers}`,
     ...more,
   ];
-}
-
-function interop(suite) {
-  return () => [...FROM_SOURCE, 'e2e/interop/run.ts', suite, '--release'];
 }
 
 const STORM_FRAMES = 500_000;
@@ -77,11 +74,11 @@ export const STAGES = [
     arguments: sim(5, 1, 10),
   },
   {
-    name: "simulator, CI's ensembles with fresh seeds",
+    name: 'simulator, all ensembles with fresh seeds',
     units: 1,
     seeds: 1,
     counts: { 'simulated runs of 10 minutes': 200 },
-    arguments: (seed) => ['packages/sim/bin/sim.mjs', '--ci', '--origin', `${seed}`],
+    arguments: (seed) => ['packages/sim/bin/sim.mjs', '--swarm', '--origin', `${seed}`],
   },
   {
     name: 'a day of writes, limits of disk and memory',
@@ -187,76 +184,6 @@ export const STAGES = [
     ],
   },
   {
-    name: 'real processes, faults under load',
-    units: 1,
-    seeds: 0,
-    counts: { 'faults at least': 600, 'operations at least': 3_000_000 },
-    arguments: interop('ensemble faults'),
-  },
-  {
-    name: 'mixed ensembles, leaders killed',
-    units: 1,
-    seeds: 0,
-    counts: { 'leaders killed in each mix': 20 },
-    arguments: interop('mixed ensembles'),
-  },
-  ...['rolling replacement', 'rolling replacement 3.4'].map((name) => ({
-    name,
-    units: 1,
-    seeds: 0,
-    counts: { 'members replaced': 30 },
-    arguments: interop(name),
-  })),
-  {
-    name: 'kill -9 of one server',
-    units: 5,
-    seeds: 0,
-    counts: { kills: 60, 'acknowledged writes at least': 100_000 },
-    arguments: interop('kill -9'),
-  },
-  {
-    name: 'kill -9 of an embedded ensemble',
-    units: 1,
-    seeds: 0,
-    counts: { kills: 60, 'acknowledged writes at least': 100_000 },
-    arguments: interop('embedded kill -9'),
-  },
-  {
-    name: "one random script on Apache's server and ours",
-    units: 1,
-    seeds: 0,
-    counts: { 'steps compared': 20_000 },
-    arguments: interop('differential'),
-  },
-  {
-    name: 'our client over restarts of its server',
-    units: 1,
-    seeds: 0,
-    counts: { 'restarts of each server': 100 },
-    arguments: interop('client restarts'),
-  },
-  {
-    name: 'kill -9 of a dashboard that writes',
-    units: 1,
-    seeds: 0,
-    counts: { kills: 200 },
-    arguments: interop('dashboard kill -9'),
-  },
-  {
-    name: 'Kafka on the embedded ensemble',
-    units: 1,
-    seeds: 0,
-    counts: { 'brokers and members killed': 2 },
-    arguments: interop('kafka'),
-  },
-  {
-    name: 'tests of the Go client',
-    units: 1,
-    seeds: 0,
-    counts: { 'tests at least': 25 },
-    arguments: interop('go-zk'),
-  },
-  {
     name: 'outages as clients measure them',
     units: 5,
     seeds: 0,
@@ -264,61 +191,12 @@ export const STAGES = [
     environment: () => ({ VIVARIUM_COMPARE_OUTAGE: '1' }),
     arguments: () => vitest('apps/server/test/source/ensemble/embedded.test.ts'),
   },
-  {
-    name: 'failovers as the dashboard records them',
-    units: 1,
-    seeds: 0,
-    counts: { 'leaders killed': 90 },
-    arguments: interop('leader kills'),
-  },
-  {
-    name: 'elections as the probe and the tap see them',
-    units: 1,
-    seeds: 0,
-    counts: { 'leaders killed': 2 },
-    arguments: interop('observing'),
-  },
-  {
-    name: 'pods, watched in every way to connect',
-    units: 1,
-    seeds: 0,
-    counts: { 'pairs of an event in pods and a way to connect': 52 },
-    arguments: interop('pods'),
-  },
-  {
-    name: 'dashboards behind slow links',
-    units: 1,
-    seeds: 0,
-    counts: { 'minutes of 3,000 writes a second': 10 },
-    arguments: interop('slow links'),
-  },
-  {
-    name: 'a first read behind a slow link',
-    units: 1,
-    seeds: 0,
-    counts: { 'topics read at 30 kB/s': 1_000 },
-    arguments: interop('first read over a narrow link'),
-  },
   ...['first', 'rest', 'outage', 'old', 'dump'].map((cell) => ({
     name: `cost of watching large applications: ${cell}`,
     units: 1,
     seeds: 0,
     counts: { 'large trees': cell === 'dump' ? 1 : 4 },
     arguments: () => [...FROM_SOURCE, 'e2e/bench/run.ts', 'watching', '--cells', cell],
-  })),
-  {
-    name: 'clean-up among locks in use',
-    units: 1,
-    seeds: 0,
-    counts: { 'lock parents': 100_000 },
-    arguments: interop('clean-up'),
-  },
-  ...['Firefox', 'WebKit', 'wine', 'workflow'].map((suite) => ({
-    name: `other platforms: ${suite}`,
-    units: 1,
-    seeds: 0,
-    counts: { 'platforms checked': 1 },
-    arguments: interop(suite),
   })),
   ...['22', '24', '26'].map((major) => ({
     name: `Node ${major}`,
@@ -328,35 +206,6 @@ export const STAGES = [
     arguments: () => [`${HERE}/other-node.mjs`, major],
   })),
   {
-    name: 'the Helm chart',
-    units: 1,
-    seeds: 0,
-    counts: { 'journeys through the main uses': 1 },
-    arguments: interop('chart'),
-  },
-  {
-    name: 'backups to S3',
-    units: 1,
-    seeds: 0,
-    counts: { 'uploads killed': 1 },
-    arguments: interop('backups to S3'),
-  },
-  {
-    name: 'verdict on damaged folders',
-    units: 1,
-    seeds: 1,
-    counts: { 'damaged folders': 200 },
-    environment: (seed) => ({ VIVARIUM_DAMAGE_SEED: `${seed}` }),
-    arguments: interop('damaged folders'),
-  },
-  {
-    name: 'outages ended by the steps of the verdict',
-    units: 1,
-    seeds: 0,
-    counts: { drills: 3 },
-    arguments: interop('recovery drills'),
-  },
-  {
     name: 'verdicts on broken and hidden trees',
     units: 2,
     seeds: 3,
@@ -364,22 +213,6 @@ export const STAGES = [
     environment: (seed) => ({ VIVARIUM_HEALTH_SEED: `${seed}` }),
     arguments: () => vitest('apps/server/test/features/applications/life-cycle'),
   },
-  ...['dubbo', 'patroni', 'kafka', 'hdfs', 'flink', 'solr', 'hbase'].map((kind) => ({
-    name: `outage of a real application: ${kind}`,
-    units: 1,
-    seeds: 0,
-    counts: { 'outages named and ended': 1 },
-    environment: () => ({ VIVARIUM_APPLICATIONS: kind }),
-    arguments: interop('applications'),
-  })),
-  ...['patroni', 'kafka', 'solr', 'clickhouse'].map((kind) => ({
-    name: `verdicts beside an application's own: ${kind}`,
-    units: 1,
-    seeds: 0,
-    counts: { 'routine operations and faults compared': 8 },
-    environment: () => ({ VIVARIUM_APPLICATIONS: kind }),
-    arguments: interop('verdicts'),
-  })),
   {
     name: 'fixes of every pair of faults on a model',
     units: 1,
@@ -388,6 +221,17 @@ export const STAGES = [
     environment: () => ({ VIVARIUM_MODEL_STRIDE: '1' }),
     arguments: () => vitest('apps/server/test/health/fixes/planner-model'),
   },
+  ...Object.entries({
+    release: 'long unit tests',
+    'release-browser': 'browser tests beyond those of CI',
+  }).map(([stage, name]) => ({
+    name,
+    units: 1,
+    seeds: 0,
+    counts: { runs: 1 },
+    arguments: () => ['packages/tooling/scripts/test-slow.mjs', stage],
+  })),
+  ...INTEROP_STAGES,
   ...DRILL_STAGES,
 ];
 

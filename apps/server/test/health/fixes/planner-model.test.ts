@@ -3,7 +3,7 @@ import { diagnose } from './model-doctor.ts';
 import { acts, casesOf, FULL_VIEW, failureOf, repair, SIZES, staged, VIEWS } from './model-repair.ts';
 
 /** Each view gets one of this many pairs. The release check sets it to 1. */
-const STRIDE = Number(process.env.VIVARIUM_MODEL_STRIDE ?? 11);
+const STRIDE = Number(process.env.VIVARIUM_MODEL_STRIDE ?? 41);
 
 describe.each(SIZES)('the planner on a model of %i members', { timeout: 600_000 }, (size) => {
   const cases = casesOf(size);

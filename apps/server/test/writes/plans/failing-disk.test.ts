@@ -13,7 +13,7 @@ import { OPEN, plant, readTree, type Tree, type Znode } from './trees.ts';
 
 const RUNS = Number(process.env.VIVARIUM_PLAN_RUNS ?? 1);
 const SEED = Number(process.env.VIVARIUM_PLAN_SEED ?? 1);
-const STRIDE = Number(process.env.VIVARIUM_DISK_STRIDE ?? 11);
+const STRIDE = Number(process.env.VIVARIUM_DISK_STRIDE ?? 29);
 const CREATES = ['persistent-sequential', 'ephemeral'];
 const SINGLE_WRITES = ['edit', ...CREATES];
 /** Apply runs as an import. */

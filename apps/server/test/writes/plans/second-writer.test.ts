@@ -9,7 +9,7 @@ import { NAMES, PREVIEWS, type Preview, shape, treeAt } from './job-kinds.ts';
 import { RIVAL_OPS, Rival } from './rival.ts';
 import { entriesOf, OPEN, plant, readTree, type Tree } from './trees.ts';
 
-const RUNS = Number(process.env.VIVARIUM_PLAN_RUNS ?? 12);
+const RUNS = Number(process.env.VIVARIUM_PLAN_RUNS ?? 3);
 const SEED = Number(process.env.VIVARIUM_PLAN_SEED ?? 1);
 const WRITES: Readonly<Record<number, string>> = {
   [OpCode.create]: 'create',

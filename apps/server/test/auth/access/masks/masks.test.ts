@@ -208,7 +208,13 @@ describe('a marker in masked znodes', () => {
       expect((await editor.get(url)).json<Fault>()).toMatchObject({ code: 'NO_RIGHT', about: 'reveal' });
   });
 
-  it.each(UNPRIVILEGED)('is in no answer of any route to the %s', { timeout: 900_000 }, async (who) => {
+  it('is in no answer of any route to the viewer', () => expectNoLeak('viewer'));
+
+  it('is in no answer of any route to the editor', { tags: ['release'], timeout: 900_000 }, () =>
+    expectNoLeak('editor'),
+  );
+
+  async function expectNoLeak(who: (typeof UNPRIVILEGED)[number]): Promise<void> {
     const sweep = new Sweep(team, tree, who, moments);
     await sweep.run();
     const leaks = sweep.answers.flatMap(({ route, fields, text }) => {
@@ -237,7 +243,7 @@ describe('a marker in masked znodes', () => {
       ...(who === 'viewer' ? ['GET /api/undo'] : []),
     ]);
     for (const { messages } of before.pages) expect(tree.traceIn(JSON.stringify(messages))).toBeNull();
-  });
+  }
 
   it('is found by an admin who reveals it', async () => {
     const sweep = new Sweep(team, tree, 'admin', moments);

@@ -1,0 +1,1 @@
+export const INTEROP_STAGES: readonly { arguments(): readonly string[] }[];
