@@ -217,7 +217,7 @@ describe('a failover seen from outside', () => {
 });
 
 describe("Apache's pause between a winner's new vote and its first answer to srvr", () => {
-  const NOT_SERVING: EventBody = {
+  const NOT_SERVING: EventBody & { type: 'statusUnavailable' } = {
     type: 'statusUnavailable',
     kind: 'not-serving',
     ...because({ code: 'quoted', text: 'not serving' }),
