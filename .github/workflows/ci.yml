@@ -9,12 +9,26 @@ permissions:
   contents: read
 
 jobs:
+  # The package bundles its libraries, so a user's own audit cannot see them. The lockfile lists them for all
+  # workspaces, together with the tools that write the bundle.
+  audit:
+    runs-on: ubuntu-latest
+    timeout-minutes: 5
+    steps:
+      - uses: actions/checkout@v4
+      - run: npm audit --package-lock-only
+
   all:
     runs-on: ubuntu-latest
     timeout-minutes: 90
+    strategy:
+      fail-fast: false
+      matrix:
+        # The oldest supported Node.js, and that of apps/server/Dockerfile.
+        node: [20, 24]
     # The interop suites install Debian's packages, and create network namespaces and mounts.
     container:
-      image: node:20-bookworm
+      image: node:${{ matrix.node }}-bookworm
       options: --privileged --init --shm-size 4g
     steps:
       - uses: actions/checkout@v4
@@ -22,3 +36,11 @@ jobs:
           fetch-depth: 0
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
       - run: .ci/run
+      - name: Keep the traces of failed browser tests
+        if: failure()
+        uses: actions/upload-artifact@v4
+        with:
+          name: test-results-node-${{ matrix.node }}
+          path: test-results/
+          if-no-files-found: ignore
+          retention-days: 14
