@@ -1,5 +1,6 @@
 import react from '@vitejs/plugin-react';
 import { defineConfig, type Rolldown } from 'vite';
+import { hotTexts } from './dev/hot-texts.ts';
 import { manual } from './manual/files.ts';
 
 /** True if the Overview, the first screen, imports this module statically, directly or through other modules. */
@@ -13,10 +14,19 @@ function isOnFirstScreen(id: string, graph: Rolldown.ChunkingContext): boolean {
 }
 
 export default defineConfig({
-  plugins: [react(), manual()],
+  plugins: [react(), manual(), hotTexts()],
   // Use relative URLs. The server adds its actual base path to the page as <base>.
   base: './',
   resolve: { conditions: ['@vivarium/source', 'module', 'browser', 'development|production'] },
+  css: { devSourcemap: true },
+  server: {
+    // Vite asks for no sign-in. By default it would serve the whole repository with its data folder, also to pages
+    // on other ports of this machine.
+    fs: { allow: ['.', '../../packages', '../../node_modules'] },
+    cors: false,
+    headers: { 'cross-origin-resource-policy': 'same-origin' },
+    warmup: { clientFiles: ['./src/main.tsx'] },
+  },
   build: {
     target: 'es2023',
     license: { fileName: 'THIRD-PARTY-NOTICES.md' },

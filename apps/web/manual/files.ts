@@ -1,9 +1,9 @@
 import { createHash } from 'node:crypto';
 import { readdirSync, readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
-import { join } from 'node:path';
+import { extname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import type { Plugin } from 'vite';
+import type { Plugin, ViteDevServer } from 'vite';
 import { contentsOf } from './contents.ts';
 import { documentOf, layOut } from './layout.ts';
 import { addressOf, type Page, readPages } from './pages.ts';
@@ -12,6 +12,13 @@ import { SECTIONS } from './sections.ts';
 const DOCS = fileURLToPath(new URL('../../../docs', import.meta.url));
 
 const FONTS = ['instrument-sans', 'spline-sans-mono'];
+/** Browsers recognise the other files, such as fonts and screenshots, by their content. */
+const CONTENT_TYPES: Readonly<Record<string, string>> = {
+  '.html': 'text/html',
+  '.css': 'text/css',
+  '.js': 'text/javascript',
+  '.svg': 'image/svg+xml',
+};
 
 const read = (module: string): Buffer => readFileSync(createRequire(import.meta.url).resolve(module));
 
@@ -57,6 +64,21 @@ export function manualFiles(): Map<string, string | Buffer> {
   return files;
 }
 
+/** Serves the manual below `folder` during development, and renders it again after a change in `docs/`. */
+function serveManual({ watcher, middlewares }: ViteDevServer, folder: string): void {
+  let files: Map<string, string | Buffer> | null = null;
+  watcher.add(DOCS).on('all', (_event, path) => {
+    if (path.startsWith(DOCS)) files = null;
+  });
+  middlewares.use(`/${folder}`, ({ url = '/' }, response) => {
+    files ??= manualFiles();
+    const name = decodeURIComponent(url.slice(1).replace(/\?.*/, ''));
+    const type = CONTENT_TYPES[extname(name)];
+    if (type !== undefined) response.setHeader('content-type', type);
+    response.writeHead(files.has(name) ? 200 : 404).end(files.get(name));
+  });
+}
+
 /** Builds the manual into the page's assets, so that links to it work without internet. */
 export function manual(): Plugin {
   const files = manualFiles();
@@ -67,6 +89,7 @@ export function manual(): Plugin {
   return {
     name: 'manual',
     config: () => ({ define: { 'import.meta.env.MANUAL_FOLDER': JSON.stringify(folder) } }),
+    configureServer: (server) => serveManual(server, folder),
     generateBundle() {
       for (const [name, source] of files)
         this.emitFile({ type: 'asset', fileName: `${folder}/${name}`, source });

@@ -157,7 +157,9 @@ describe('imports', () => {
   });
 
   it('never leave their package with a relative path', () => {
-    const broken = sources.flatMap((file) =>
+    // `npm run dev` patches classes of the server, which exports nothing for that purpose.
+    const bound = sources.filter((file) => !file.startsWith('packages/tooling/dev/'));
+    const broken = bound.flatMap((file) =>
       importsOf(file)
         .filter((target) => target.startsWith('.'))
         .filter((target) => !new URL(target, `file:///${file}`).pathname.startsWith(`/${roomOf(file)}/`))

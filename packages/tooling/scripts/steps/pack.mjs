@@ -1,84 +1,9 @@
 // Usage: node pack.mjs FOLDER
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
-import { dirname, join, normalize, relative, resolve, sep } from 'node:path';
-import { build, defaultServerConditions } from 'vite';
+import { join } from 'node:path';
+import { build } from 'vite';
+import { NOTICES, packConfig } from './pack-config.mjs';
 import { root } from './run.mjs';
-
-/** Each entry's package, and its module below `src`. */
-const ENTRIES = {
-  main: ['apps/cli', 'main'],
-  // The root package.json maps `import 'vivarium'` and `import 'vivarium/testing'` to the next two entries.
-  client: ['packages/client', 'index'],
-  testing: ['packages/testing', 'index'],
-  'gss-process': ['packages/client', 'login/gss-process'],
-  'member-worker': ['packages/host', 'thread/member-worker'],
-  'upload-process': ['apps/server', 'writes/transfer/upload-process'],
-};
-const sourceOf = ([folder, module]) => join(root, folder, 'src', `${module}.ts`);
-const compiledOf = ([folder, module]) => join(root, folder, 'dist', `${module}.js`);
-/** Dependencies that cannot be bundled. npm installs them together with Vivarium. */
-const { dependencies = {} } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'));
-const NOTICES = 'THIRD-PARTY-NOTICES.md';
-const OURS = [join(root, 'apps'), join(root, 'packages')];
-const NEIGHBOUR = /new URL\(\s*'([^']+)',\s*import\.meta\.url\s*\)/g;
-
-/** Adjusts `new URL(name, import.meta.url)` to the folder of the packed code, so that it still finds the same files. */
-const neighboursFrom = (folder) => ({
-  name: 'neighbours',
-  enforce: 'pre',
-  transform: {
-    filter: { code: 'import.meta' },
-    handler(code, id) {
-      // Vite writes ids with forward slashes on Windows too.
-      if (!OURS.some((each) => normalize(id).startsWith(each))) return null;
-      const others = code.replaceAll(NEIGHBOUR, '');
-      if (others.includes('import.meta'))
-        throw new Error(`${id}: files that it refers to by relative path would be missing from the bundle`);
-      return code.replaceAll(NEIGHBOUR, (_, name) => {
-        const file = resolve(dirname(id), name);
-        const entry = Object.keys(ENTRIES).find((each) => compiledOf(ENTRIES[each]) === file);
-        const place = entry === undefined ? relative(folder, file).replaceAll(sep, '/') : `./${entry}.js`;
-        return `new URL(${JSON.stringify(place)}, import.meta.url)`;
-      });
-    },
-  },
-});
-
-/**
- * Packs the program's source and everything that it imports into a few files, without checking types. Finding and
- * opening more than a thousand modules one by one would take most of the start time.
- */
-async function pack(folder) {
-  await build({
-    root,
-    configFile: false,
-    logLevel: 'warn',
-    plugins: [neighboursFrom(folder)],
-    // The main file of glob has its dependencies built in, which would hide them from the notices.
-    resolve: { alias: [{ find: /^glob$/, replacement: 'glob/raw' }] },
-    ssr: {
-      noExternal: true,
-      external: Object.keys(dependencies),
-      target: 'node',
-      resolve: { conditions: ['@vivarium/source', ...defaultServerConditions] },
-    },
-    build: {
-      ssr: true,
-      target: 'node20',
-      outDir: folder,
-      emptyOutDir: true,
-      copyPublicDir: false,
-      minify: false,
-      license: { fileName: NOTICES },
-      reportCompressedSize: false,
-      rolldownOptions: {
-        input: Object.fromEntries(Object.entries(ENTRIES).map(([name, entry]) => [name, sourceOf(entry)])),
-        // Use names without a hash: a running program that loads a file later must still find it after a rebuild.
-        output: { format: 'es', entryFileNames: '[name].js', chunkFileNames: '[name].js' },
-      },
-    },
-  });
-}
 
 /** Adds the texts in `licences/` to the notices. The bundler quotes only a licence file that a package ships. */
 function addMissingLicences(notices) {
@@ -90,5 +15,5 @@ function addMissingLicences(notices) {
 }
 
 const [folder] = process.argv.slice(2);
-await pack(folder);
+await build(packConfig(folder));
 addMissingLicences(join(folder, NOTICES));

@@ -20,6 +20,8 @@ interface Speech {
 
 const english: Speech = { language: 'en', messages: en, faults: null, reasons: null };
 const speech = createStore<Speech>(english);
+// `npm run dev` changes edited catalogues in place, so every component that shows a text must render again.
+import.meta.hot?.on('vite:afterUpdate', () => speech.set({ ...speech.get() }));
 
 /** Loaders of Chinese texts. Each page or component registers its loader when its code is loaded. */
 const areas = new Set<() => Promise<unknown>>();
@@ -62,11 +64,11 @@ export function languageAtStart(): Language {
 }
 
 export function useLanguage(): Language {
-  return useStore(speech, (now) => now.language);
+  return useStore(speech, (now) => now).language;
 }
 
 export function useTranslate(): Translate {
-  const messages = useStore(speech, (now) => now.messages);
+  const { messages } = useStore(speech, (now) => now);
   return translate(messages);
 }
 

@@ -1,0 +1,58 @@
+import { fork } from 'node:child_process';
+import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { describe, expect, it, onTestFinished } from 'vitest';
+import { terminate, Vivarium } from '../../../e2e/harness/vivarium-up.ts';
+import type { Handover } from '../../../packages/tooling/dev/messages.ts';
+import { root } from '../../../packages/tooling/scripts/steps/run.mjs';
+import { digest } from '../../server/src/auth/draw.ts';
+import { launcher } from './built.ts';
+
+/** Returns the code of every script that the package ships. */
+function shippedCode(): string[] {
+  const folders: string[] = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8')).files;
+  return folders.flatMap((folder) =>
+    readdirSync(join(root, folder), { recursive: true, encoding: 'utf8' })
+      .filter((name) => name.endsWith('.js'))
+      .map((name) => readFileSync(join(root, folder, name), 'utf8')),
+  );
+}
+
+describe('the built package', () => {
+  it('contains no code of npm run dev', () => {
+    const scripts = shippedCode();
+    const found = (pattern: RegExp): string[] => scripts.flatMap((code) => code.match(pattern) ?? []);
+    // The bundler names each source file in a comment.
+    const modules = found(/^\/\/ ?#region .*/gm);
+    expect(modules).toContainEqual(expect.stringContaining('apps/server/src/auth/page-sessions.ts'));
+    expect(modules.filter((line) => line.includes('packages/tooling/'))).toEqual([]);
+    expect(found(/keepSessions|PageSessions\.prototype|import\.meta\.hot|vite:afterUpdate/g)).toEqual([]);
+  });
+
+  it('accepts no earlier session when it is started like the backend of npm run dev', async () => {
+    const dataDir = mkdtempSync(join(tmpdir(), 'vivarium-built-'));
+    const child = fork(launcher, ['up', '--saved', '--port', '0', '--data', dataDir], {
+      execArgv: [],
+      silent: true,
+      serialization: 'advanced',
+      env: { ...process.env, NODE_ENV: 'development' },
+    });
+    onTestFinished(() => terminate(child).then(() => rmSync(dataDir, { recursive: true })));
+    const session = {
+      principal: { who: 'page-1', rights: ['view'] },
+      how: 'address',
+      visitor: 'program',
+      key: null,
+      sinceMs: Date.now(),
+      usedAtMs: Date.now(),
+    } as const;
+    child.send({ sessions: new Map([[digest('earlier'), session]]), page: null } satisfies Handover);
+    const { url, origin } = await Vivarium.of(child, dataDir, '');
+    const statusWith = async (cookie: string): Promise<number> =>
+      (await fetch(`${origin}/api/server/ensembles`, { headers: { cookie } })).status;
+    const [cookie = ''] = (await fetch(url)).headers.getSetCookie();
+    expect(await statusWith(cookie)).toBe(200);
+    expect(await statusWith(cookie.replace(/=.*/, '=earlier'))).toBe(401);
+  });
+});
