@@ -7,7 +7,7 @@ const digestOf = (user: string, password: string): string =>
 const READ = 1;
 const ADMIN = 16;
 
-test('a node that may not be read shows its ACL, and opens after authenticating', async ({
+test('a node that may not be read shows its ACL, and opens after authenticating @ci', async ({
   page,
   vivarium,
   other,
@@ -51,7 +51,7 @@ test('the Overview links a path that may not be read to its ACL', async ({ page,
   await other.delete('/closed');
 });
 
-test('a write refused by the ACL keeps its text and offers to authenticate', async ({
+test('a write refused by the ACL keeps its text and offers to authenticate @ci', async ({
   page,
   vivarium,
   other,
@@ -96,7 +96,7 @@ test('an unknown address shows an error and a link back', async ({ page, vivariu
   await expect(page.getByRole('navigation').first()).toBeVisible();
 });
 
-test('an ACL that would lock out the dashboard needs a second confirmation', async ({
+test('an ACL that would lock out the dashboard needs a second confirmation @ci', async ({
   page,
   vivarium,
   other,

@@ -1,11 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, row, test, treeUrl } from './vivarium.ts';
 
-test('a write is found, compared and undone on the audit page @journey', async ({
-  page,
-  vivarium,
-  other,
-}) => {
+test('a write is found, compared and undone on the audit page @ci', async ({ page, vivarium, other }) => {
   await other.create('/audited', 'first');
   await vivarium.open(page, '/c/local/audit?path=/audited');
   await expect(page.getByText('No record matches the filter.')).toBeVisible();

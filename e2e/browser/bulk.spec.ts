@@ -7,7 +7,7 @@ import { expect, keepMessages, row, test, treeUrl, Vivarium } from './vivarium.t
 /** Number of children of the node whose deletion is cancelled. */
 const NODES = 2_000;
 
-test('a subtree is counted, deleted after typing its name, and restored @journey', async ({
+test('a subtree is counted, deleted after typing its name, and restored @ci', async ({
   page,
   vivarium,
   other,

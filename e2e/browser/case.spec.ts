@@ -4,7 +4,7 @@ import { expect, test } from './vivarium.ts';
 
 mayRepeat('waits for the drawing to follow the tree');
 
-test('the overview shows znodes created by other clients and links to the tree @journey', async ({
+test('the overview shows znodes created by other clients and links to the tree @ci', async ({
   page,
   vivarium,
   other,

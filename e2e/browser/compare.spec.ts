@@ -1,7 +1,7 @@
 import { expectClean, inBothStyles, PHONE, WIDE } from './page-checks.ts';
 import { expect, test } from './vivarium.ts';
 
-test('two subtrees are compared, and only the chosen difference is applied @journey', async ({
+test('two subtrees are compared, and only the chosen difference is applied @ci', async ({
   page,
   vivarium,
   other,

@@ -80,7 +80,7 @@ test('killing the leader from the page shows the new modes, the failover times, 
   await expect(page.getByTestId('verdict')).toContainText('Quorum held by 3 of 3 voters.');
 });
 
-test('a failover record is stepped through event by event', async ({ page, vivarium }) => {
+test('a failover record is stepped through event by event @ci', async ({ page, vivarium }) => {
   await vivarium.open(page, '/c/local/failover');
   await expect(page.getByRole('img', { name: 'One lane per member, time from left to right' })).toBeVisible();
   await expect(page.getByTestId('election-ms')).toHaveAttribute('data-ms', /\d/);
@@ -149,7 +149,7 @@ test('isolating members loses the quorum, and reconnecting them restores it', as
   expect(strays).toEqual([]);
 });
 
-test('each member shows whether it may be stopped, and the address keeps its open details', async ({
+test('each member shows whether it may be stopped, and the address keeps its open details @ci', async ({
   page,
   vivarium,
   strays,

@@ -13,7 +13,7 @@ test('the printed URL opens the overview, and a shortcut opens the tree @journey
   expect(strays).toEqual([]);
 });
 
-test('the tree page names the leader and the member that was read', async ({ page, vivarium }) => {
+test('the tree page names the leader and the member that was read @ci', async ({ page, vivarium }) => {
   await vivarium.open(page, treeUrl('/'));
   const answers = await Promise.all(vivarium.members.map((member) => vivarium.ask('srvr', member)));
   const leader = answers.findIndex((answer) => answer.includes('Mode: leader')) + 1;
@@ -24,7 +24,7 @@ test('the tree page names the leader and the member that was read', async ({ pag
   );
 });
 
-test('a single member is shown as standalone and not in the color of a leader', async ({ page }) => {
+test('a single member is shown as standalone and not in the color of a leader @ci', async ({ page }) => {
   const alone = await Vivarium.start('--members', '1');
   try {
     await alone.open(page, '/c/local/ensemble');

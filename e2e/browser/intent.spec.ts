@@ -3,7 +3,7 @@ import { confirm, expect, found, row, runCommand, test, treeUrl } from './vivari
 
 const PALETTE = { name: 'Znode, session, page or command' };
 
-test('killing the leader needs a confirmation, and another one if it would stop all writes', async ({
+test('killing the leader needs a confirmation, and another one if it would stop all writes @ci', async ({
   page,
   vivarium,
 }) => {

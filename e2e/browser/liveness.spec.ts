@@ -2,7 +2,7 @@ import type { Route, WebSocketRoute } from '@playwright/test';
 import { FAULT_TEXTS } from '@vivarium/contract';
 import { expect, row, test, treeUrl } from './vivarium.ts';
 
-test('the page reconnects after a lost connection and shows the changes made meanwhile', async ({
+test('the page reconnects after a lost connection and shows the changes made meanwhile @ci', async ({
   page,
   vivarium,
   other,

@@ -14,7 +14,7 @@ const chart = (page: Page, name: string) => page.locator(`[data-chart="${name}"]
 const figure = (page: Page, name: string, member: string) =>
   chart(page, name).locator('dl > div', { hasText: member }).locator('dd');
 
-test('records figures from the start, and says since when @journey', async ({ page, vivarium }) => {
+test('records figures from the start, and says since when @ci', async ({ page, vivarium }) => {
   await vivarium.open(page, '/c/local/metrics');
   await expect(page.getByTestId('metrics-summary')).toContainText('Recording since');
   await expect(chart(page, 'outstanding').locator('dt')).toHaveText(

@@ -13,7 +13,7 @@ async function control(page: Page, vivarium: Vivarium, body: ControlBody): Promi
 
 const verdict = (page: Page) => page.getByTestId('verdict');
 
-test('writing is off with the reason without a quorum, and on again when the quorum returns', async ({
+test('writing is off with the reason without a quorum, and on again when the quorum returns @ci', async ({
   page,
   vivarium,
   other,

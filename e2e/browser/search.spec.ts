@@ -3,7 +3,7 @@ import { expect, row, test } from './vivarium.ts';
 
 mayRepeat('waits for jobs that only read');
 
-test('a search finds names and data, links to the nodes, and is kept in the address @journey', async ({
+test('a search finds names and data, links to the nodes, and is kept in the address @ci', async ({
   page,
   vivarium,
   other,

@@ -4,7 +4,7 @@ import { confirm, expect, keepMessages, test, treeUrl } from './vivarium.ts';
 
 const SESSIONS = '/c/local/sessions';
 
-test('a session is found from its znode, shows what will be deleted with it, and is closed @journey', async ({
+test('a session is found from its znode, shows what will be deleted with it, and is closed @ci', async ({
   page,
   vivarium,
   other,

@@ -14,7 +14,7 @@ async function type(page: Page, line: string): Promise<void> {
   await field(page).press('Enter');
 }
 
-test('the shell lists its commands, answers like zkCli.sh, and links paths to the tree @journey', async ({
+test('the shell lists its commands, answers like zkCli.sh, and links paths to the tree @ci', async ({
   page,
   vivarium,
   other,

@@ -68,7 +68,7 @@ async function signInAtProvider(page: Page): Promise<void> {
 
 const isLive = (page: Page) => expect(page.locator('[data-link=live]').first()).toBeVisible();
 
-test('a person signs in at an OpenID provider, opens the wanted page, and signs out of both', async ({
+test('a person signs in at an OpenID provider, opens the wanted page, and signs out of both @ci', async ({
   page,
 }) => {
   await page.goto(`${origin}/c/prod/tree?path=%2Fzookeeper`);
@@ -105,7 +105,7 @@ test('a wrong answer of the provider is explained on the page for signing in', a
   provider.fault = null;
 });
 
-test('a local account is invited by a link, signs in, and loses its page when it is removed', async ({
+test('a local account is invited by a link, signs in, and loses its page when it is removed @ci', async ({
   page,
 }) => {
   const printed = await account('add', 'bob');

@@ -83,7 +83,7 @@ async function screenshots(page: Page, name: string): Promise<void> {
   await speak('English');
 }
 
-test('actions that a role lacks are disabled and say why', async ({ page }) => {
+test('actions that a role lacks are disabled and say why @ci', async ({ page }) => {
   await keepMessages(page);
   await openAs(page, 'vic', '/c/pay/tree?path=/pay/key');
   await expectBlocked(button(page, 'Reveal'), /needs the role admin/);
@@ -115,7 +115,7 @@ test('actions that a role lacks are disabled and say why', async ({ page }) => {
   await screenshots(page, 'locked');
 });
 
-test('the second person sees the plan before approving, and the author cannot approve @journey', async ({
+test('the second person sees the plan before approving, and the author cannot approve @ci', async ({
   page,
   other,
 }) => {

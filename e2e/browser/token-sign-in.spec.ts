@@ -15,7 +15,7 @@ function status(url: string, headers: Record<string, string>, method = 'GET'): P
   });
 }
 
-test('nothing is shown without a token, and a token works once', async ({ page, vivarium, browser }) => {
+test('nothing is shown without a token, and a token works once @ci', async ({ page, vivarium, browser }) => {
   await vivarium.open(page);
   const stranger = await browser.newContext();
   const theirs = await stranger.newPage();
@@ -25,7 +25,7 @@ test('nothing is shown without a token, and a token works once', async ({ page, 
   await stranger.close();
 });
 
-test('the printed URL signs a browser in, and other ports cannot use its cookie', async ({ page }) => {
+test('the printed URL signs a browser in, and other ports cannot use its cookie @ci', async ({ page }) => {
   const vivarium = await Vivarium.start('--members', '1');
   try {
     await page.goto(vivarium.url);
@@ -57,7 +57,10 @@ test('the printed URL signs a browser in, and other ports cannot use its cookie'
   }
 });
 
-test('other Host and Origin headers are refused even with a valid session', async ({ page, vivarium }) => {
+test('other Host and Origin headers are refused even with a valid session @ci', async ({
+  page,
+  vivarium,
+}) => {
   await vivarium.open(page);
   const cookie = vivarium.cookieHeader();
   const { origin } = vivarium;

@@ -135,7 +135,7 @@ async function previewStaging(page: Page, vivarium: Vivarium, other: ZooKeeper):
   return dialog;
 }
 
-test('an import keeps ACLs, and lists a znode that changed after the preview @journey', async ({
+test('an import keeps ACLs, and lists a znode that changed after the preview @ci', async ({
   page,
   vivarium,
   other,

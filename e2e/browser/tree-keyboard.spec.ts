@@ -14,7 +14,7 @@ async function expectAtRow(page: Page, path: string): Promise<void> {
   await expect(page.getByRole('tree')).toBeFocused();
 }
 
-test('a znode is created, edited, merged, renamed, deleted and brought back by keyboard alone @journey', async ({
+test('a znode is created, edited, merged, renamed, deleted and brought back by keyboard alone @ci', async ({
   page,
   vivarium,
   other,

@@ -1,6 +1,6 @@
 import { editor, expect, row, test, treeUrl } from './vivarium.ts';
 
-test('two browsers that edit one node get a conflict, merge, and lose no text', async ({
+test('two browsers that edit one node get a conflict, merge, and lose no text @ci', async ({
   browser,
   vivarium,
   other,

@@ -34,7 +34,7 @@ test('a node is created, edited after a review of the exact operation, and delet
   expect(await other.exists('/writes/made')).toBeNull();
 });
 
-test('a conflict keeps the text that was typed', async ({ page, vivarium, other }) => {
+test('a conflict keeps the text that was typed @journey', async ({ page, vivarium, other }) => {
   await other.create('/conflict', 'base');
   await vivarium.open(page, treeUrl('/conflict'));
   await editor(page).fill('mine');
@@ -50,7 +50,7 @@ test('a conflict keeps the text that was typed', async ({ page, vivarium, other 
   expect(Buffer.from((await other.getData('/conflict')).data ?? []).toString()).toBe('mine');
 });
 
-test('a reload before the answer to a save shows no conflict', async ({ page, vivarium, other }) => {
+test('a reload before the answer to a save shows no conflict @ci', async ({ page, vivarium, other }) => {
   await other.create('/unanswered', 'base');
   await vivarium.open(page, treeUrl('/unanswered'));
   await editor(page).fill('mine');
@@ -65,7 +65,7 @@ test('a reload before the answer to a save shows no conflict', async ({ page, vi
   await expect(row(page, '/unanswered')).not.toContainText('unsaved changes');
 });
 
-test('a draft is kept while another node is open, and when its node is deleted', async ({
+test('a draft is kept while another node is open, and when its node is deleted @ci', async ({
   page,
   vivarium,
   other,
@@ -97,7 +97,11 @@ test('an error shows its code, its meaning and the next step', async ({ page, vi
   await expect(dialog.getByRole('alert')).toContainText('What to do:');
 });
 
-test('edits of different lines by two users are merged without a loss', async ({ page, vivarium, other }) => {
+test('edits of different lines by two users are merged without a loss @ci', async ({
+  page,
+  vivarium,
+  other,
+}) => {
   await other.create('/merge', 'one\ntwo\nthree\nfour\nfive');
   await vivarium.open(page, treeUrl('/merge'));
   await editor(page).fill('mine\ntwo\nthree\nfour\nfive');
@@ -114,7 +118,7 @@ test('edits of different lines by two users are merged without a loss', async ({
   expect(Buffer.from(data ?? []).toString()).toBe('mine\ntwo\nthree\nfour\ntheirs');
 });
 
-test('a write can be undone from its notification', async ({ page, vivarium, other }) => {
+test('a write can be undone from its notification @journey', async ({ page, vivarium, other }) => {
   await other.create('/undone', 'before');
   await keepMessages(page);
   await vivarium.open(page, treeUrl('/undone'));
@@ -140,7 +144,7 @@ test('Ctrl S right after a letter opens the review', async ({ page, vivarium, ot
   await expect(page.getByTestId('review')).toContainText('setData /quick, expects version 0');
 });
 
-test('a draft is kept after a reload', async ({ page, vivarium, other }) => {
+test('a draft is kept after a reload @ci', async ({ page, vivarium, other }) => {
   await other.create('/reloaded', 'base');
   await vivarium.open(page, treeUrl('/reloaded'));
   await editor(page).fill('half a sentence');
@@ -148,7 +152,7 @@ test('a draft is kept after a reload', async ({ page, vivarium, other }) => {
   await expect(editor(page)).toHaveText('half a sentence');
 });
 
-test('GBK text is read, edited and saved as GBK', async ({ page, vivarium, other }) => {
+test('GBK text is read, edited and saved as GBK @ci', async ({ page, vivarium, other }) => {
   const bytes = Buffer.from([0xc5, 0xe4, 0xd6, 0xc3]);
   await other.create('/gbk', bytes);
   await vivarium.open(page, treeUrl('/gbk'));
@@ -181,7 +185,7 @@ test('compressed data are shown decompressed, and steps chosen by hand stay with
   await expect(editor(page)).toHaveText('hello from inside');
 });
 
-test('Windows line ends are kept when a node is saved', async ({ page, vivarium, other }) => {
+test('Windows line ends are kept when a node is saved @ci', async ({ page, vivarium, other }) => {
   await other.create('/crlf', 'a\r\nb\r\n');
   await vivarium.open(page, treeUrl('/crlf'));
   // Wait for the code editor, which replaces a plain text field once it has loaded.
@@ -236,7 +240,7 @@ test('a quota is set after confirming its protected prefix, and bars show its us
   await expect(quota).toContainText('No quota on this node or its ancestors.');
 });
 
-test('writing in locked mode is off until the connection’s name is typed', async ({
+test('writing in locked mode is off until the connection’s name is typed @ci', async ({
   page,
   vivarium,
   other,
@@ -265,7 +269,7 @@ test('a node that may not be read shows an error', async ({ page, vivarium, othe
   await expect(page.getByRole('alert').filter({ hasText: 'NOAUTH' })).toBeVisible();
 });
 
-test('no data and empty data are shown apart, and a restored version keeps the difference', async ({
+test('no data and empty data are shown apart, and a restored version keeps the difference @ci', async ({
   page,
   vivarium,
   other,

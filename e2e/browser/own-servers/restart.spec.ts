@@ -12,7 +12,7 @@ async function start(): Promise<Vivarium> {
   return Vivarium.on(await freePort(), folder, ['--no-demo', '--members', '1']);
 }
 
-test('after a server restart an open page keeps its draft and shows the changes made meanwhile', async ({
+test('after a server restart an open page keeps its draft and shows the changes made meanwhile @ci', async ({
   page,
 }) => {
   const first = await start();

@@ -53,7 +53,7 @@ async function useHealthPage(page: Page): Promise<void> {
   await expect(heading).toContainText('1 problem needs action now.');
 }
 
-test('the Overview and Health name a stopped member, and what to do without a quorum @journey', async ({
+test('the Overview and Health name a stopped member, and what to do without a quorum @ci', async ({
   page,
 }) => {
   const vivarium = await Vivarium.start();
