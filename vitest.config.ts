@@ -21,7 +21,11 @@ function project(name: string, include: string[], options: Options): TestProject
   return { extends: true, test: { name, include, ...options } };
 }
 
-const interop = project('interop', ['e2e/interop/*.test.ts'], { ...NEEDS_BUILD, maxConcurrency: cores });
+const interop = project('interop', ['e2e/interop/*.test.ts'], {
+  ...NEEDS_BUILD,
+  maxConcurrency: cores,
+  env: { VIVARIUM_ALL_PORTS: '1' },
+});
 
 export default defineConfig({
   root: import.meta.dirname,

@@ -11,13 +11,15 @@ const HIGHEST = 21_000;
 const EACH_WORKER = 1_000;
 /** Added to the worker number of a browser test, so that it gets a different port range than unit test workers. */
 const BROWSER_WORKERS_FROM = 7;
-const { VITEST_POOL_ID, TEST_PARALLEL_INDEX } = process.env;
+const { VITEST_POOL_ID, TEST_PARALLEL_INDEX, VIVARIUM_ALL_PORTS } = process.env;
 const worker =
   TEST_PARALLEL_INDEX === undefined
     ? Number(VITEST_POOL_ID ?? 0)
     : BROWSER_WORKERS_FROM + Number(TEST_PARALLEL_INDEX);
-const lowest = worker === 0 ? LOWEST : LOWEST + (((worker - 1) * EACH_WORKER) % (HIGHEST - LOWEST));
-const highest = worker === 0 ? HIGHEST : lowest + EACH_WORKER;
+/** The interop suites share one worker, and need more ports than its range has. */
+const hasAll = worker === 0 || VIVARIUM_ALL_PORTS === '1';
+const lowest = hasAll ? LOWEST : LOWEST + (((worker - 1) * EACH_WORKER) % (HIGHEST - LOWEST));
+const highest = hasAll ? HIGHEST : lowest + EACH_WORKER;
 
 /** Ports of the range that have not been tried yet. The list is refilled when it is empty. */
 let untried: number[] = [];

@@ -11,6 +11,8 @@ const INSTALL_MS = 900_000;
 
 beforeAll(async () => {
   await requirePackages(USUAL_PACKAGES);
+  // vitest sets this variable, which the programs of a user do not see.
+  delete process.env.NODE_ENV;
   if (!isRelease) useQuickJava();
   // Only the processes that the suites start get this option, so that the runner's own warnings do not count.
   const warnings = process.env.VIVARIUM_WARNINGS;

@@ -27,10 +27,11 @@ const allowing = (commands: string): Partial<EnsembleOptions> => ({
 });
 /** Apache's default, so the members must be found without `conf`. ZooKeeper 3.4 ignores the key. */
 const ONLY_SRVR = allowing('srvr');
+/** The probe needs the server ids, which only `conf` shows if all members are on one host. */
+const WITH_IDS = allowing('srvr,conf');
 const PAGE_OF_ALL = pageOf({ name: 'all members', given: ({ all }) => all });
 
-/** The most common set-up, and the only one of the short form. */
-export const STOCK: SetUp = {
+const STOCK: SetUp = {
   name: 'stock',
   options: ONLY_SRVR,
   watchers: [
@@ -41,12 +42,16 @@ export const STOCK: SetUp = {
       withoutAdvice: ['at rest', 'with the leader killed'],
     }),
     recordsWith(),
-    recordsWith('--probe', '--tap'),
   ],
 };
 
-export const SET_UPS: readonly SetUp[] = [
+export const SHORT_FORM: readonly SetUp[] = [
   STOCK,
+  { name: 'quorum ports', options: WITH_IDS, watchers: [recordsWith('--probe', '--tap')] },
+];
+
+export const SET_UPS: readonly SetUp[] = [
+  ...SHORT_FORM,
   {
     name: 'two addresses',
     options: ONLY_SRVR,
@@ -83,7 +88,7 @@ export const SET_UPS: readonly SetUp[] = [
   ...[[], ['--probe'], ['--probe', '--tap']].map((flags) => ({
     name: ['many kills', ...flags].join(' '),
     kind: 'apache' as const,
-    options: ONLY_SRVR,
+    options: flags.length === 0 ? ONLY_SRVR : WITH_IDS,
     measuredKills: isRelease ? 30 : 3,
     watchers: [recordsWith(...flags)],
   })),

@@ -6,7 +6,7 @@ import { type Ensemble, installApacheVersion, prepareEnsemble } from '../../../h
 import { LeaderMeter } from '../../../harness/leader-meter.ts';
 import { isRelease } from '../../form.ts';
 import type { Suite, SuiteReport } from '../../report.ts';
-import { SET_UPS, type SetUp, STOCK } from './set-ups.ts';
+import { SET_UPS, type SetUp, SHORT_FORM } from './set-ups.ts';
 import { type Truth, truthOf } from './truth.ts';
 import type { Kill, Moment, Stage, Watcher } from './watcher.ts';
 
@@ -29,7 +29,7 @@ export const failoverSuite: Suite = {
 function chosenSetUps(): readonly SetUp[] {
   const wanted = process.env.VIVARIUM_SET_UP;
   if (wanted !== undefined) return SET_UPS.filter(({ name }) => name.startsWith(wanted));
-  return isRelease ? SET_UPS : [STOCK];
+  return isRelease ? SET_UPS : SHORT_FORM;
 }
 
 async function runSetUp(report: SuiteReport, browser: Browser, setUp: SetUp): Promise<void> {

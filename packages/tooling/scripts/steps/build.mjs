@@ -13,6 +13,8 @@ export const packed = join(root, 'apps', 'cli', 'dist', 'packed');
 const PROGRAM_SOURCES = ['packages', 'apps/server', 'apps/cli'];
 /** These projects refer to all others that are compiled. The page and the tests are only checked. */
 const COMPILED = ['apps/cli', 'packages/sim', 'packages/testing'];
+/** Under vitest NODE_ENV is `test`, with which Vite would bundle the development builds of libraries. */
+const env = { ...process.env, NODE_ENV: 'production' };
 
 // A step runs if a file in its `sources` has changed since its last success, or if its `output` is missing.
 const MODULES = {
@@ -28,7 +30,7 @@ const PROGRAM = {
   sources: PROGRAM_SOURCES,
   output: join(packed, 'main.js'),
   // Use a separate process: the bundler sets NODE_ENV, which later steps would inherit.
-  run: () => must('pack', process.execPath, [join(import.meta.dirname, 'pack.mjs'), packed]),
+  run: () => must('pack', process.execPath, [join(import.meta.dirname, 'pack.mjs'), packed], { env }),
 };
 const TYPES = {
   name: 'types',
@@ -45,6 +47,7 @@ const PAGE = {
   run: () =>
     must('vite build', process.execPath, [bin('vite/bin/vite.js'), 'build', '--logLevel=error'], {
       cwd: join(root, 'apps', 'web'),
+      env,
     }),
 };
 
