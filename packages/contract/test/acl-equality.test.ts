@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { isSameAcl } from '../src/acl-equality.ts';
+import { isMaskedAcl, isSameAcl } from '../src/acl-equality.ts';
 
 const anyone = { scheme: 'world', id: 'anyone', perms: 1 };
 const digest = (id: string) => ({ scheme: 'digest', id, perms: 31 });
@@ -17,5 +17,12 @@ describe('isSameAcl', () => {
   it('compares only the user names if one side is masked', () => {
     expect(isSameAcl([digest('ann:h1')], [digest('ann:x')])).toBe(true);
     expect(isSameAcl([digest('ann:h1')], [digest('bob:x')])).toBe(false);
+  });
+});
+
+describe('ACL', () => {
+  it('is recognized as masked, so that it is not written back', () => {
+    expect(isMaskedAcl([anyone, digest('ann:aLyk5E2nXgPZBHhPL+5pRTG2Rqg=')])).toBe(false);
+    expect(isMaskedAcl([digest('ann:x')])).toBe(true);
   });
 });

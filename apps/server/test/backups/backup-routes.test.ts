@@ -4,7 +4,7 @@ import { gunzipSync } from 'node:zlib';
 import type { AuditPage, BackupsView, Fault, HealthView, TicketResult } from '@vivarium/contract';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { until } from '../../../../e2e/harness/until.ts';
-import { writeBackup } from '../history/past/written-backup.ts';
+import { writeBackup } from '../../../../packages/backups/test/written-backup.ts';
 import { type ServedFile, serveFile } from '../main/team/team-server.ts';
 
 const fileWith = (keys: string) => `

@@ -2,10 +2,8 @@ import {
   existsSync,
   mkdirSync,
   mkdtempSync,
-  readdirSync,
   readFileSync,
   rmSync,
-  statSync,
   symlinkSync,
   truncateSync,
   writeFileSync,
@@ -14,15 +12,13 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { locateFiles } from '@vivarium/backups';
 import { ROUTES } from '@vivarium/contract';
-import { recoverDirectory, storageFolders } from '@vivarium/host';
-import { isWindows, writeNewFolder } from '@vivarium/platform';
 import { Value } from 'typebox/value';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { LOG, recovered, spoil, writeMember } from '../../../../packages/backups/test/folders.ts';
 import { FilesCheck } from '../../src/health/files/files-check.ts';
 import { filesReport } from '../../src/health/report/files-report.ts';
 import { exitCodeOf, printReport } from '../../src/health/report/print-report.ts';
 import { repairFiles } from '../../src/main/check-files.ts';
-import { LOG, spoil, writeMember } from './folders.ts';
 
 const THREE = ['zk-1', 'zk-2', 'zk-3'];
 /** With a jute.maxbuffer of 1,024 bytes, the end of this session is oversized. */
@@ -47,8 +43,6 @@ async function open(names: readonly string[], maxBuffer?: number) {
   expect([...Value.Errors(ROUTES.files['GET /api/files'].response, check.view)]).toEqual([]);
   return { check, report, advice: check.view.verdict?.advice ?? expect.fail('no verdict') };
 }
-
-const recovered = (to: string) => recoverDirectory(storageFolders(to, to), { trustEmptySnapshot: false });
 
 describe('the verdict on data folders', () => {
   it('names the newest of intact copies, and says that they agree', async () => {
@@ -151,26 +145,6 @@ describe('the verdict on data folders', () => {
 });
 
 describe('a repair', () => {
-  it('lists each lost transaction, and writes a copy that only its owner can read', async () => {
-    spoil(at('zk-1'), writeMember(at('zk-1'))[6]);
-    const { check } = await open(['zk-1']);
-    const plan = await check.plan('zk-1', []);
-    expect(plan.lost.map(({ paths }) => paths)).toEqual([['/n8'], ['/n9'], ['/n10']]);
-    expect(plan.unreadable.at(-1)?.en).toBe('No file has transaction 0x100000007.');
-    expect((await check.repair({ copy: 'zk-1', to: at('new') })).refusal).toBeNull();
-    const { tree, lastZxid } = await recovered(at('new'));
-    expect([tree.find('/n6') >= 0, tree.find('/n7') >= 0, lastZxid]).toEqual([true, false, 0x100000006]);
-    expect(readFileSync(at('new/lost-transactions.txt'), 'utf8').match(/ create /g)).toHaveLength(3);
-    const files = ['', ...readdirSync(at('new'), { recursive: true, encoding: 'utf8' })];
-    if (!isWindows()) expect(files.filter((file) => statSync(at('new', file)).mode & 0o77)).toEqual([]);
-  });
-
-  it('raises the zxid of a standalone server that lost transactions, so that it accepts its clients', async () => {
-    spoil(at('zk-1'), writeMember(at('zk-1'), { isStandalone: true })[6]);
-    await (await open(['zk-1'])).check.repair({ copy: 'zk-1', to: at('new') });
-    expect(readdirSync(at('new/version-2'))).toEqual(['snapshot.200000000']);
-  });
-
   it.each([
     ['ended', ['0x10000001f']],
     ['ended', []],
@@ -182,7 +156,7 @@ describe('a repair', () => {
       const { check, report } = await open(['zk-1'], 1_024);
       expect(report.state).toBe('now');
       expect((await check.plan('zk-1', without)).lostCount).toBe(without.length);
-      await check.repair({ copy: 'zk-1', without: [...without], to: at('new') });
+      expect((await check.repair({ copy: 'zk-1', without: [...without], to: at('new') })).refusal).toBeNull();
       expect((await recovered(at('new'))).tree.ephemeralsCount).toBe(0);
       expect((await open(['new'], 1_024)).report.findings).toEqual([]);
     },
@@ -209,14 +183,5 @@ describe('a repair', () => {
     await expect(repair('all/zk-1', 'new', ['0x100000002'])).rejects.toThrow('not an oversized transaction');
     await expect(repair('all', 'new')).rejects.toThrow('Choose one with --member');
     expect([existsSync(at('new')), existsSync(at('link/new'))]).toEqual([false, false]);
-  });
-
-  it('leaves nothing behind if writing fails', async () => {
-    const fill = async (folder: string): Promise<void> => {
-      writeFileSync(join(folder, 'half'), '');
-      throw new Error('disk full');
-    };
-    await expect(writeNewFolder(at('new'), fill)).rejects.toThrow('disk full');
-    expect(readdirSync(root)).toEqual([]);
   });
 });

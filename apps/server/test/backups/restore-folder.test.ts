@@ -7,9 +7,9 @@ import { lineLogger, startServer, zooConfigFrom } from '@vivarium/host';
 import { isWindows } from '@vivarium/platform';
 import { HOUR_MS } from '@vivarium/timeline';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { writeBackup } from '../../../../packages/backups/test/written-backup.ts';
 import { newEpoch } from '../../src/backups/restore/new-epoch.ts';
 import { type RestoreOptions, restoreFolder } from '../../src/backups/restore/restore-folder.ts';
-import { writeBackup } from '../history/past/written-backup.ts';
 
 let dir: string;
 let serial = 0;

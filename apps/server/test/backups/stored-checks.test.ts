@@ -15,10 +15,10 @@ import { adler32 } from '@vivarium/jute';
 import { historyFilesAmong } from '@vivarium/observe';
 import { DAY_MS, HOUR_MS } from '@vivarium/timeline';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import { writeBackup } from '../../../../packages/backups/test/written-backup.ts';
 import { backUpAndPrune } from '../../src/backups/cycle.ts';
 import { takeBackup } from '../../src/backups/make/take-backup.ts';
 import { listBackups } from '../../src/main/backup-list.ts';
-import { writeBackup } from '../history/past/written-backup.ts';
 import { NO_ENSEMBLE, RUN } from './no-ensemble.ts';
 
 const FULL = Object.assign(new Error('no space'), { code: 'ENOSPC', errno: -28 });

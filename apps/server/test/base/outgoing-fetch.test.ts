@@ -1,33 +1,10 @@
 import { createServer, type Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
-import { proxyFor } from '@vivarium/platform';
 import { afterAll, afterEach, beforeAll, describe, expect, it, vi } from 'vitest';
 import { OidcProvider } from '../../src/auth/login/oidc-provider.ts';
 import type { TeamSettings } from '../../src/base/team-settings.ts';
 import { postOnce } from '../../src/health/alerts/post-once.ts';
 import { causeOf } from '../../src/http/sign-in/oidc-cause.ts';
-
-describe('the proxy of a request', () => {
-  const variables = { HTTPS_PROXY: 'secure:3128', http_proxy: 'http://plain:3128' };
-
-  it.each([
-    ['https://sso.example.com', '', 'http://secure:3128'],
-    ['http://sso.example.com', '', 'http://plain:3128'],
-    ['https://sso.example.com', 'other.com, Example.COM', null],
-    ['https://sso.example.com', '.example.com', null],
-    ['https://sso.example.com', '*.example.com', null],
-    ['https://sso.example.com', 'example.com:443', null],
-    ['https://sso.example.com', 'example.com:80,ample.com,', 'http://secure:3128'],
-    ['https://sso.example.com', '*', null],
-    ['https://10.2.3.4', 'example.com,10.0.0.0/8', null],
-    ['https://11.2.3.4', 'example.com,10.0.0.0/8', 'http://secure:3128'],
-    ['http://127.0.0.1:9093', '', null],
-    ['http://[::1]:9093', '', null],
-    ['http://localhost:9093', '', null],
-  ])('to %s with NO_PROXY=%s is %s', (url, exceptions, proxy) => {
-    expect(proxyFor(new URL(url), { ...variables, NO_PROXY: exceptions })).toBe(proxy);
-  });
-});
 
 describe('with an outgoing proxy', () => {
   let proxy: Server;

@@ -1,4 +1,3 @@
-import { isMaskedAcl } from '@vivarium/contract';
 import { describe, expect, it } from 'vitest';
 import { aclText, lettersOf, permsFor } from '../../src/shared/perms.ts';
 
@@ -17,10 +16,5 @@ describe('ACL', () => {
     expect(permsFor([anyone, digest], [])).toBe(1);
     expect(permsFor([anyone, digest], null)).toBe(1);
     expect(permsFor([anyone, digest], [{ scheme: 'digest', id: ANN }])).toBe(31);
-  });
-
-  it('is recognized as masked, so that it is not written back', () => {
-    expect(isMaskedAcl([anyone, digest])).toBe(false);
-    expect(isMaskedAcl([{ ...digest, id: 'ann:x' }])).toBe(true);
   });
 });

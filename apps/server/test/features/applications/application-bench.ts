@@ -1,4 +1,5 @@
 import type { AlertView, AttentionItem, Finding, HealthView } from '@vivarium/contract';
+import type { RecordedTree } from '../../../../../packages/applications/test/recorded-tree.ts';
 import { ApplicationRegistry } from '../../../src/features/applications/application-registry.ts';
 import { Notifier } from '../../../src/health/alerts/notifier.ts';
 import { Checks } from '../../../src/health/engine/checks.ts';
@@ -16,7 +17,7 @@ import { attentionOf } from '../../../src/released/attention.ts';
 import { TreeIndex } from '../../../src/tree/index/tree-index.ts';
 import type { TreeReader } from '../../../src/tree/tree-reader.ts';
 import { settingOf } from '../../health/rule-bench.ts';
-import type { RecordedTree } from './recorded-tree.ts';
+import { readerOf } from './recorded-reader.ts';
 
 interface BenchOptions {
   /** Whether reads cost nothing, as with the tap. */
@@ -71,7 +72,7 @@ export class ApplicationBench {
     this.#mutes = options.mutes;
     const index = new TreeIndex({
       ...options,
-      tree: this.#counted(tree.reader),
+      tree: this.#counted(readerOf(tree)),
       feed: () => (isFollowed ? this.connection : null),
       isFree: () => isFree,
       clock: { waitedMs: () => 0, rest: async () => undefined },

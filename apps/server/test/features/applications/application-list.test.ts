@@ -1,6 +1,7 @@
 import { applicationList, type RecognisedApplications } from '@vivarium/contract';
 import Fastify from 'fastify';
 import { expect, it } from 'vitest';
+import { lazyCompilers } from '../../../src/http/lazy-compilers.ts';
 
 it('sends kinds, values and roles of applications that the contract does not declare', async () => {
   const words = { en: 'Mill', zh: 'Mill' };
@@ -29,7 +30,8 @@ it('sends kinds, values and roles of applications that the contract does not dec
       },
     ],
   };
-  const app = Fastify().get('/', { schema: { response: { 200: applicationList } } }, () => list);
+  const app = Fastify({ schemaController: { compilersFactory: lazyCompilers } });
+  app.get('/', { schema: { response: { 200: applicationList } } }, () => list);
   expect((await app.inject('/')).json()).toEqual(list);
   await app.close();
 });

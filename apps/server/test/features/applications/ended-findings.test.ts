@@ -1,8 +1,8 @@
 import { DAY_MS } from '@vivarium/timeline';
 import { describe, expect, it } from 'vitest';
+import { RecordedTree } from '../../../../../packages/applications/test/recorded-tree.ts';
 import { ApplicationBench } from './application-bench.ts';
 import { Kafka } from './kafka-cluster.ts';
-import { RecordedTree } from './recorded-tree.ts';
 
 it.each(['/kafka/controller_epoch', '/kafka/config/topics/t1', '/kafka/cluster/id'])(
   'ends the outage of a deleted topic although %s has always been masked',

@@ -1,4 +1,4 @@
-import { RecordedTree } from './recorded-tree.ts';
+import { RecordedTree } from '../../../../../packages/applications/test/recorded-tree.ts';
 
 /** A Kafka cluster of three brokers whose topics have one partition each, on brokers 1 and 2. */
 export class Kafka {

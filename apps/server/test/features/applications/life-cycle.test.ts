@@ -6,15 +6,15 @@ import { setImmediate as pause } from 'node:timers/promises';
 import { isSecret, MANY_NAMES } from '@vivarium/applications';
 import { DAY_MS } from '@vivarium/timeline';
 import { describe, expect, it, onTestFinished } from 'vitest';
+import { BROKEN, HEALTHY } from '../../../../../packages/applications/test/exports/expected.ts';
+import { RecordedTree } from '../../../../../packages/applications/test/recorded-tree.ts';
 import type { Author } from '../../../src/base/author.ts';
 import { messageFor } from '../../../src/health/alerts/message-forms.ts';
 import { Notifier } from '../../../src/health/alerts/notifier.ts';
 import { Mutes } from '../../../src/health/engine/mutes.ts';
 import { seeded } from '../../seeded.ts';
 import { ApplicationBench } from './application-bench.ts';
-import { BROKEN, HEALTHY } from './exports/expected.ts';
 import { Kafka } from './kafka-cluster.ts';
-import { RecordedTree } from './recorded-tree.ts';
 
 /** The release check sets a seed. It then also hides each znode alone, and adds the large trees. */
 const IS_LONG = process.env.VIVARIUM_HEALTH_SEED !== undefined;
@@ -27,9 +27,10 @@ const UNIT_DOWN = 'application-unit-down /kafka kafka';
 const TREES = [
   ...HEALTHY,
   ...Object.keys(BROKEN),
-  ...readdirSync(new URL('trees', import.meta.url), { recursive: true, encoding: 'utf8' }).filter((name) =>
-    name.endsWith('.json'),
-  ),
+  ...readdirSync(new URL('../../../../../packages/applications/test/trees', import.meta.url), {
+    recursive: true,
+    encoding: 'utf8',
+  }).filter((name) => name.endsWith('.json')),
 ];
 /** The cluster in `flink.json` has no jobs, so its end is no outage. */
 const BREAKABLE = TREES.filter((name) => name !== 'flink.json' && (IS_LONG || !HEALTHY.includes(name)));

@@ -1,10 +1,10 @@
 import { isSecret, MANY_NAMES } from '@vivarium/applications';
 import { expect, it, vi } from 'vitest';
+import { HEALTHY } from '../../../../../packages/applications/test/exports/expected.ts';
+import { modelOf } from '../../../../../packages/applications/test/model-of.ts';
+import { RecordedTree } from '../../../../../packages/applications/test/recorded-tree.ts';
 import { detailsOf } from '../../../src/features/applications/views/details.ts';
 import { ApplicationBench } from './application-bench.ts';
-import { HEALTHY } from './exports/expected.ts';
-import { modelOf } from './model-of.ts';
-import { RecordedTree } from './recorded-tree.ts';
 
 const startMs = 1_798_352_000_000;
 const TREES = [

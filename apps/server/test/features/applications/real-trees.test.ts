@@ -1,12 +1,13 @@
 import { readdirSync } from 'node:fs';
 import { meaningsOf } from '@vivarium/applications';
 import { describe, expect, it } from 'vitest';
+import { BROKEN, HEALTHY } from '../../../../../packages/applications/test/exports/expected.ts';
+import { RecordedTree } from '../../../../../packages/applications/test/recorded-tree.ts';
 import { ApplicationOwners } from '../../../src/features/applications/ownership/application-owners.ts';
 import { detailsOf } from '../../../src/features/applications/views/details.ts';
 import { backlogRows, processRows, unitRows } from '../../../src/features/applications/views/rows.ts';
 import { ApplicationBench } from './application-bench.ts';
-import { BROKEN, HEALTHY } from './exports/expected.ts';
-import { RecordedTree } from './recorded-tree.ts';
+import { readerOf } from './recorded-reader.ts';
 
 /** Shortly after the trees were exported. */
 const EXPORTED_MS = 1_798_352_000_000;
@@ -37,7 +38,9 @@ function textsIn(value: unknown): string[] {
 }
 
 it('has an expectation for each export', () => {
-  const files = readdirSync(new URL('exports', import.meta.url)).filter((name) => name.endsWith('.jsonl'));
+  const files = readdirSync(
+    new URL('../../../../../packages/applications/test/exports', import.meta.url),
+  ).filter((name) => name.endsWith('.jsonl'));
   expect(NAMES.map((name) => `${name}.jsonl`).sort()).toEqual(files.sort());
 });
 
@@ -61,7 +64,7 @@ describe.each(NAMES)('the tree %s', (name) => {
   it('has whole texts for its page and for each of its znodes', async () => {
     const tree = RecordedTree.exported(name);
     const bench = await examined(tree);
-    const owners = new ApplicationOwners(tree.reader, 1_000, []);
+    const owners = new ApplicationOwners(readerOf(tree), 1_000, []);
     const meanings = await Promise.all(
       tree.paths.map((path) => meaningsOf(path, bench.registry.states, owners)),
     );

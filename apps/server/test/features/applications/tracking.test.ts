@@ -3,11 +3,11 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { describe, expect, it, onTestFinished } from 'vitest';
+import { clickhouseTree, LAYOUTS } from '../../../../../packages/applications/test/large-trees.ts';
+import { RecordedTree } from '../../../../../packages/applications/test/recorded-tree.ts';
 import { detailsOf } from '../../../src/features/applications/views/details.ts';
 import { ApplicationBench } from './application-bench.ts';
 import { Kafka } from './kafka-cluster.ts';
-import { clickhouseTree, LAYOUTS } from './large-trees.ts';
-import { RecordedTree } from './recorded-tree.ts';
 
 describe('with no page open', () => {
   it.each([true, false])(

@@ -1,7 +1,8 @@
 import { isSecret } from '@vivarium/applications';
+import { HOUR_MS } from '@vivarium/timeline';
 import { expect, it } from 'vitest';
+import { RecordedTree } from '../../../../../packages/applications/test/recorded-tree.ts';
 import { ApplicationBench } from './application-bench.ts';
-import { RecordedTree } from './recorded-tree.ts';
 
 /** The time of the first insert that the replica in `clickhouse-stuck` has missed. */
 const STUCK_MS = 1_798_408_789_000;
@@ -98,10 +99,6 @@ it.each(['main/tables/s1/events', 'events', 'shop/events/01'])(
   },
 );
 
-it("counts ClickHouse's ON CLUSTER statements as secrets", () => {
-  expect(isSecret('/clickhouse/task_queue/ddl/query-0000000007')).toBe(true);
-});
-
 it.each([900, 1_001, 1_500])(
   "reports Solr's overseer queue with %i old entries as stuck",
   async (entries) => {
@@ -128,4 +125,15 @@ it("leaves ClickHouse's queues unchecked if its ON CLUSTER statements are masked
   const tree = RecordedTree.read('clickhouse', '/clickhouse');
   for (const path of tree.paths.filter(isSecret)) tree.mask(path);
   expect(JSON.stringify((await watched(tree, 60)).unchecked)).toContain('replication-queue');
+});
+
+it('dates a shrunk ISR by its znode, so that a short run of doctor reports an old one', async () => {
+  const shrunk = json({ version: 1, leader: 1, isr: [1], leader_epoch: 4 });
+  const tree = RecordedTree.read('kafka').add('/brokers/topics/orders/partitions/0/state', {
+    ...shrunk,
+    stat: { changedMs: 5_000 },
+  });
+  const bench = new ApplicationBench(tree, { doctorS: 10, startMs: HOUR_MS });
+  await bench.run(10);
+  expect(bench.findings).toMatchObject([{ rule: 'shrunk-isr', sinceMs: 5_000 }]);
 });

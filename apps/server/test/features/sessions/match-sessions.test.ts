@@ -1,4 +1,4 @@
-import { isPublicSearch, readSessionSearch, type SessionView } from '@vivarium/contract';
+import { readSessionSearch, type SessionView } from '@vivarium/contract';
 import { describe, expect, it } from 'vitest';
 import { matching } from '../../../src/features/sessions/match-sessions.ts';
 import { sessionView } from './session-view.ts';
@@ -48,30 +48,5 @@ describe('search for sessions', () => {
     expect(search(ID, [], hidden)).toEqual([]);
     expect(search(ID, ['s-0a1b2c3d'], hidden)).toEqual(['s-0a1b2c3d']);
     expect([readSessionSearch(ID).isWholeId, readSessionSearch('0x10000').isWholeId]).toEqual([true, false]);
-  });
-
-  it.each([
-    ['/kafka/brokers/ids/3', '/kafka/brokers/ids/3'],
-    ['/with space/', '/with space'],
-    ['/', '/'],
-    ['KeeperErrorCode = NodeExists for /kafka/brokers/ids/3', '/kafka/brokers/ids/3'],
-    ['connection from /10.0.0.7:40100 lost', null],
-    ['/10.0.0.7:40100', null],
-    ['10.0.0.7', null],
-  ])('reads the path in %j', (text, path) => {
-    expect(readSessionSearch(text).path).toBe(path);
-  });
-
-  it.each([
-    ['zk-1 10.0.0.7', true],
-    ['/kafka/brokers/ids/3', true],
-    ['s-0a1b2c3d', true],
-    [ID, false],
-    ['0x10', false],
-    ['100000f01', false],
-    ['authenticated: id=72057658480721937', false],
-    [`/app/${ID}`, false],
-  ])('allows %j in the address of the page: %s', (text, isAllowed) => {
-    expect(isPublicSearch(text)).toBe(isAllowed);
   });
 });

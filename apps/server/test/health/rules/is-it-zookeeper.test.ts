@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
+import { RecordedTree } from '../../../../../packages/applications/test/recorded-tree.ts';
 import { SHARED_RULES } from '../../../src/health/rules/applications/shared-rules.ts';
 import { ApplicationBench } from '../../features/applications/application-bench.ts';
-import { RecordedTree } from '../../features/applications/recorded-tree.ts';
 import { judge } from '../rule-bench.ts';
 
 it('says in a finding what ZooKeeper did before an outage, but only if its start was seen', async () => {

@@ -12,9 +12,9 @@ import type {
   RestoreWarning,
 } from '@vivarium/contract';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { writeBackup } from '../../../../../packages/backups/test/written-backup.ts';
 import { Asker, countOf } from '../../asker.ts';
 import { enter, startTestDashboard, type TestDashboard } from '../../dashboard.ts';
-import { writeBackup } from './written-backup.ts';
 
 const CLOSED = [{ scheme: 'digest', id: 'ada:hash', perms: 31 }];
 

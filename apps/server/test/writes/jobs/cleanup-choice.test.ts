@@ -3,19 +3,20 @@ import type { CleanupPlanBody, CleanupRule } from '@vivarium/contract';
 import { nameOf, type Stat } from '@vivarium/jute';
 import { DAY_MS } from '@vivarium/timeline';
 import { describe, expect, it } from 'vitest';
+import { readLayouts } from '../../../../../packages/applications/test/layouts.ts';
+import { RecordedTree } from '../../../../../packages/applications/test/recorded-tree.ts';
 import { ApplicationOwners } from '../../../src/features/applications/ownership/application-owners.ts';
 import { nodeKind } from '../../../src/tree/node-kind.ts';
 import type { TreeReader } from '../../../src/tree/tree-reader.ts';
 import type { Job } from '../../../src/writes/jobs/job.ts';
 import { chooseCleanup } from '../../../src/writes/jobs/works/cleanup-choice.ts';
 import type { Tools } from '../../../src/writes/jobs/works/tools.ts';
-import { readLayouts } from '../../features/applications/layouts.ts';
-import { RecordedTree } from '../../features/applications/recorded-tree.ts';
+import { readerOf } from '../../features/applications/recorded-reader.ts';
 
 const NOW_MS = 400 * DAY_MS;
 const WIDEST: CleanupRule = { days: 0, anyDepth: true, anyChildless: true };
 const DEFAULT: CleanupRule = { days: 30, anyDepth: true };
-const RECORDED = readdirSync(new URL('../../features/applications/trees', import.meta.url))
+const RECORDED = readdirSync(new URL('../../../../../packages/applications/test/trees', import.meta.url))
   .filter((file) => file.endsWith('.json'))
   .map((file) => file.slice(0, -'.json'.length));
 
@@ -26,7 +27,7 @@ interface Setting {
 
 /** Returns a tree whose znodes are over a year old and once had children, unless `statOf` says otherwise. */
 function aged(recorded: RecordedTree, statOf: (path: string) => object = () => ({})): TreeReader {
-  const { reader } = recorded;
+  const reader = readerOf(recorded);
   const stat = async (path: string) => {
     const read = await reader.data(path);
     if (typeof read === 'string') return read;

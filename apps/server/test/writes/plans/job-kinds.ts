@@ -3,8 +3,8 @@ import { join } from 'node:path';
 import type { JobView, UploadResult } from '@vivarium/contract';
 import { parentOf } from '@vivarium/jute';
 import fc from 'fast-check';
+import { writeBackup } from '../../../../../packages/backups/test/written-backup.ts';
 import type { Asker } from '../../asker.ts';
-import { writeBackup } from '../../history/past/written-backup.ts';
 import { entriesOf, exportOf, OPEN, RESTRICTED, type Tree, type Znode } from './trees.ts';
 
 export const NAMES = ['', '/a', '/b', '/c', '/a/x', '/a/y', '/b/x', '/a/x/deep'];

@@ -6,7 +6,7 @@ import { parentOrNull } from '@vivarium/jute';
 /** As long as `localhost` and `127.0.0.1`, so that it can replace them in the binary data of the recorded trees. */
 export const MARKER = 'sekret-x7';
 
-const TREES = new URL('../../../features/applications/trees/', import.meta.url);
+const TREES = new URL('../../../../../../packages/applications/test/trees/', import.meta.url);
 const APPLICATIONS = readdirSync(TREES).flatMap((file) => /(.*)\.json$/.exec(file)?.[1] ?? []);
 
 /** The path of one recipe of each kind. */

@@ -19,9 +19,9 @@ import {
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 import { WebSocket } from 'ws';
 import { until } from '../../../../../../e2e/harness/until.ts';
+import { writeBackup } from '../../../../../../packages/backups/test/written-backup.ts';
 import { grants } from '../../../../src/auth/access/roles.ts';
 import type { Asker } from '../../../asker.ts';
-import { writeBackup } from '../../../history/past/written-backup.ts';
 import { MARKER, MASKS, MarkedTree, RECIPES, SECRET } from './marked-tree.ts';
 import { type MaskedTeam, PATIENTLY, startMaskedTeam, type Who } from './masked-team.ts';
 import type { Schema } from './route-requests.ts';
