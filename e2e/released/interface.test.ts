@@ -1,8 +1,7 @@
-import { type ChildProcess, execFileSync } from 'node:child_process';
+import type { ChildProcess } from 'node:child_process';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { fileURLToPath } from 'node:url';
 import { change, FAULT_TEXTS, pageMessage, serverMessage } from '@vivarium/contract';
 import { ConfigError, readZooConfig } from '@vivarium/host';
 import { ApiTokens } from '@vivarium/server';
@@ -12,12 +11,13 @@ import { DashboardClient } from '../harness/dashboard-client.ts';
 import { freePort } from '../harness/free-port.ts';
 import { startServe, terminate, Vivarium } from '../harness/vivarium-up.ts';
 import { accepts, runVivarium } from './command-line.ts';
+import of0dbebb1 from './interface-0dbebb1.json' with { type: 'json' };
 import of32d2700 from './interface-32d2700.json' with { type: 'json' };
 // The public interfaces of the released commits. Later releases may only extend them, so never remove an entry.
 import released from './interface-43779e6.json' with { type: 'json' };
 import of48787fe from './interface-48787fe.json' with { type: 'json' };
 import ofcb1d5ac from './interface-cb1d5ac.json' with { type: 'json' };
-import { exportNames, fieldNames, type OpenApi, routeNames, type Schema } from './names.ts';
+import { exportNames, fieldNames, namesInSource, type OpenApi, routeNames, type Schema } from './names.ts';
 
 const missing = (then: readonly string[], now: Iterable<string>): string[] => {
   const there = new Set(now);
@@ -120,15 +120,8 @@ describe('of 43779e6', () => {
   });
 
   it('all environment variables and browser storage keys are still read', () => {
-    const cwd = fileURLToPath(new URL('../..', import.meta.url));
     const listed = [...released.environment, ...released.browserStorage];
-    const options = listed.flatMap((name) => ['-e', name]);
-    const shipped = ['apps/*/src/*', 'apps/*/bin/*', 'packages/*/src/*'];
-    const found = execFileSync('git', ['grep', '-hoFw', ...options, '--', ...shipped], {
-      cwd,
-      encoding: 'utf8',
-    });
-    expect(missing(listed, found.split('\n'))).toEqual([]);
+    expect(missing(listed, namesInSource(listed))).toEqual([]);
   });
 
   it('all keys of zoo.cfg are known', () => {
@@ -158,6 +151,7 @@ describe.each([
   ['48787fe', of48787fe],
   ['32d2700', of32d2700],
   ['cb1d5ac', ofcb1d5ac],
+  ['0dbebb1', of0dbebb1],
 ])('of %s', (_, names) => {
   it.each(Object.entries(names.commands))(
     '"%s" still accepts its verbs and flags',

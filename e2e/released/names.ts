@@ -1,4 +1,5 @@
 // Lists what exists today, in the notation of interface-48787fe.json.
+import { execFileSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 
 export interface Schema {
@@ -97,4 +98,16 @@ function membersOf(value: unknown): string[] {
   if (typeof value !== 'function' || value.prototype === undefined) return [];
   const own = [value, value.prototype].flatMap((holder) => Object.getOwnPropertyNames(holder));
   return [...own, ...membersOf(Object.getPrototypeOf(value))];
+}
+
+/** Returns each occurrence of these names in the source of the product. */
+export function namesInSource(names: readonly string[]): string[] {
+  const cwd = new URL('../..', import.meta.url);
+  const options = names.flatMap((name) => ['-e', name]);
+  const shipped = ['apps/*/src/*', 'apps/*/bin/*', 'packages/*/src/*'];
+  const found = execFileSync('git', ['grep', '-hoFw', ...options, '--', ...shipped], {
+    cwd,
+    encoding: 'utf8',
+  });
+  return found.trim().split('\n');
 }

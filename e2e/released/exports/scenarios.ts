@@ -1,4 +1,4 @@
-// Lists every export of @vivarium/scenarios up to 48787fe. Removing one from the package fails the type check.
+// Lists every export of @vivarium/scenarios up to 0dbebb1. Removing one from the package fails the type check.
 export type {
   DemoActor,
   DemoActorName,
@@ -21,6 +21,7 @@ export {
   demoProgram,
   EnsembleStage,
   FactLog,
+  isDemoMark,
   largeProgram,
   Play,
   PlayFailure,

@@ -1,10 +1,11 @@
-// Lists every export of @vivarium/shell up to 48787fe. Removing one from the package fails the type check.
+// Lists every export of @vivarium/shell up to 0dbebb1. Removing one from the package fails the type check.
 export type {
   CommandRight,
   CommandUsage,
   Completions,
   Json,
   Line,
+  Matcher,
   OptionSet,
   OptionSpec,
   Outcome,
@@ -22,6 +23,7 @@ export {
   complete,
   javaDate,
   lineText,
+  matcherOf,
   parseAcl,
   parseOptions,
   permissionsText,
