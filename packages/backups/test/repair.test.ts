@@ -23,7 +23,10 @@ async function repairOf(name: string): Promise<Repair> {
     signal: new AbortController().signal,
     onProgress: () => undefined,
   });
-  const repair = await Repair.prepare(copies[0] ?? expect.fail('no copy'), [], { limit });
+  const repair = await Repair.prepare(copies[0] ?? expect.fail('no copy'), [], {
+    limit,
+    onRead: () => undefined,
+  });
   return repair instanceof Repair ? repair : expect.fail(repair.en);
 }
 
