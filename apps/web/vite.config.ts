@@ -18,7 +18,7 @@ export default defineConfig({
   // Use relative URLs. The server adds its actual base path to the page as <base>.
   base: './',
   resolve: { conditions: ['@vivarium/source', 'module', 'browser', 'development|production'] },
-  css: { devSourcemap: true },
+  dev: { sourcemap: { js: true, css: true } },
   server: {
     // Vite asks for no sign-in. By default it would serve the whole repository with its data folder, also to pages
     // on other ports of this machine.

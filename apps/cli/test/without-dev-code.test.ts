@@ -27,7 +27,7 @@ describe('the built package', () => {
     const modules = found(/^\/\/ ?#region .*/gm);
     expect(modules).toContainEqual(expect.stringContaining('apps/server/src/auth/page-sessions.ts'));
     expect(modules.filter((line) => line.includes('packages/tooling/'))).toEqual([]);
-    expect(found(/keepSessions|PageSessions\.prototype|import\.meta\.hot|vite:afterUpdate/g)).toEqual([]);
+    expect(found(/keepSessions|PageSessions\.prototype|import\.meta\.hot|texts-edited/g)).toEqual([]);
   });
 
   it('accepts no earlier session when it is started like the backend of npm run dev', async () => {

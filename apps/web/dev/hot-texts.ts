@@ -4,11 +4,10 @@ import type { Plugin } from 'vite';
 const CATALOGUE = /\/apps\/web\/src\/.*[/-](en|zh)\.ts$/;
 
 /** Importers keep the version of a catalogue that they were loaded with, so all earlier versions get the edited texts. */
-const acceptance = (name: string): string => `
+const updateEarlier = (name: string): string => `
 import.meta.hot.data.versions ??= [];
 for (const earlier of import.meta.hot.data.versions) Object.assign(earlier, ${name});
 import.meta.hot.data.versions.push(${name});
-import.meta.hot.accept();
 `;
 
 /**
@@ -21,11 +20,14 @@ export function hotTexts(): Plugin {
     apply: 'serve',
     transform(code, id) {
       const name = CATALOGUE.exec(id)?.[1];
-      return name === undefined ? null : { code: code + acceptance(name), map: null };
+      return name === undefined ? null : { code: code + updateEarlier(name), map: null };
     },
-    hotUpdate({ file }) {
-      // The catalogues would accept this update too, but components keep the hooks that the former code created.
-      if (file.endsWith('/shared/i18n/texts.ts')) this.environment.hot.send({ type: 'full-reload' });
+    hotUpdate({ type, file, modules, timestamp }) {
+      if (type !== 'update' || !CATALOGUE.test(file)) return undefined;
+      // Replace Vite's own update. It would mark the importers as changed, and the page would load a second copy of
+      // the language store.
+      for (const { url } of modules) this.environment.hot.send('texts-edited', `${url}?t=${timestamp}`);
+      return [];
     },
   };
 }

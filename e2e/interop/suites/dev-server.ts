@@ -22,7 +22,7 @@ const LABELS = {
     ['pages/tree/en.ts', "'node.version': ({ version }) => `"],
     ['shared/i18n/en.ts', "'nav.tree': '"],
     ['pages/tree/node/node-head.tsx', 'data-testid="node-version">'],
-    // By now, some components use the first version of this catalogue, and some the second.
+    // A second edit must also reach the component that was replaced meanwhile.
     ['pages/tree/en.ts', "'node.version': ({ version }) => `"],
   ],
   简体中文: [
@@ -199,7 +199,7 @@ async function checkAccess({ report, dev, page }: Setup): Promise<void> {
     const module = await fetch(`${dev.origin}/src/main.tsx`, { headers: { origin } });
     expect(await module.text()).toContain('sourceMappingURL=');
     expect(module.headers.get('access-control-allow-origin')).toBeNull();
-    expect(await status(`/@fs${dev.dataDir}/audit.jsonl`)).toBe(403);
+    expect(await status(`/@fs${dev.dataDir}/alias.key`)).toBe(403);
   });
 }
 

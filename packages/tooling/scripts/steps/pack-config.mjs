@@ -33,13 +33,15 @@ const neighboursFrom = (folder, moved) => ({
       const others = code.replaceAll(NEIGHBOUR, '');
       if (others.includes('import.meta'))
         throw new Error(`${id}: files that it refers to by relative path would be missing from the bundle`);
-      return code.replaceAll(NEIGHBOUR, (_, name) => {
+      const adjusted = code.replaceAll(NEIGHBOUR, (_, name) => {
         const named = resolve(dirname(id), name);
         const file = moved[named] ?? named;
         const entry = Object.keys(ENTRIES).find((each) => compiledOf(ENTRIES[each]) === file);
         const place = entry === undefined ? relative(folder, file).replaceAll(sep, '/') : `./${entry}.js`;
         return `new URL(${JSON.stringify(place)}, import.meta.url)`;
       });
+      // The lines keep their numbers, so the source map stays valid.
+      return { code: adjusted, map: null };
     },
   },
 });

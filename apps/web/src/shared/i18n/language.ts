@@ -20,8 +20,12 @@ interface Speech {
 
 const english: Speech = { language: 'en', messages: en, faults: null, reasons: null };
 const speech = createStore<Speech>(english);
-// `npm run dev` changes edited catalogues in place, so every component that shows a text must render again.
-import.meta.hot?.on('vite:afterUpdate', () => speech.set({ ...speech.get() }));
+
+// In `npm run dev`, loading an edited catalogue changes the texts in place (dev/hot-texts.ts). Render them again.
+import.meta.hot?.on('texts-edited', async (url: string) => {
+  await import(/* @vite-ignore */ url);
+  speech.set({ ...speech.get() });
+});
 
 /** Loaders of Chinese texts. Each page or component registers its loader when its code is loaded. */
 const areas = new Set<() => Promise<unknown>>();
