@@ -24,7 +24,7 @@ describe('the built package', () => {
     const scripts = shippedCode();
     const found = (pattern: RegExp): string[] => scripts.flatMap((code) => code.match(pattern) ?? []);
     // The bundler names each source file in a comment.
-    const modules = found(/^\/\/ ?#region .*/gm);
+    const modules = found(/^\/\/ \S+$/gm);
     expect(modules).toContainEqual(expect.stringContaining('apps/server/src/auth/page-sessions.ts'));
     expect(modules.filter((line) => line.includes('packages/tooling/'))).toEqual([]);
     expect(found(/keepSessions|PageSessions\.prototype|import\.meta\.hot|texts-edited/g)).toEqual([]);
