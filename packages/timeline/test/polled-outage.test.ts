@@ -1,0 +1,178 @@
+import fc from 'fast-check';
+import { describe, expect, it } from 'vitest';
+import { because, type EventStamp, electionMsOf, type FailureKind, type Mode } from '../src/index.ts';
+import { STATUS } from './events.ts';
+import { Timeline } from './timeline.ts';
+import { zxidIn } from './watched.ts';
+
+/** The wall clock minus the monotonic clock. */
+const WALL_MS = 1_000_000;
+
+/** Three external voters. At time 0 they answered that zk-3 leads epoch 1. */
+class Polled extends Timeline {
+  readonly #askedAtMs = new Map<number, number>();
+
+  constructor() {
+    super();
+    for (const id of [1, 2, 3]) this.at(0, id, { type: 'memberListed', name: `zk-${id}`, address: '' });
+    this.says(0, 3, 'leader').says(0, 1, 'follower').says(0, 2, 'follower');
+  }
+
+  says(atMs: number, id: number, mode: Mode, zxid = zxidIn(1)): this {
+    return this.at(
+      atMs,
+      id,
+      { type: 'statusPolled', status: { ...STATUS, mode, zxid } },
+      this.#asked(atMs, id),
+    );
+  }
+
+  fails(atMs: number, id: number, kind: FailureKind): this {
+    const caused = because({ code: 'quoted', text: kind });
+    return this.at(atMs, id, { type: 'statusUnavailable', kind, ...caused }, this.#asked(atMs, id));
+  }
+
+  electing(atMs: number): this {
+    return this.fails(atMs, 1, 'not-serving').fails(atMs, 2, 'not-serving');
+  }
+
+  elected(atMs: number): this {
+    return this.says(atMs, 2, 'leader', zxidIn(2, 0)).says(atMs, 1, 'follower');
+  }
+
+  /** Dates a change to the middle between two polls, as the poller does. */
+  #asked(atMs: number, id: number): Partial<EventStamp> {
+    const resolutionMs = (atMs - (this.#askedAtMs.get(id) ?? 0)) / 2;
+    this.#askedAtMs.set(id, atMs);
+    return { askedAtMs: atMs, sinceAtMs: atMs - resolutionMs, resolutionMs };
+  }
+}
+
+describe('the write outage of polled members', () => {
+  const killed = (): Polled => new Polled().fails(100, 3, 'refused').electing(120).electing(400);
+
+  it('has bounds that contain the true length and the estimate, however often each member is polled', () => {
+    const between = (min: number, max: number) => fc.integer({ min, max });
+    const interval = between(2, 30).map((steps) => steps * 50);
+    const intervals = fc.tuple(interval, interval, interval);
+    fc.assert(
+      fc.property(between(1, 1_500), between(1_500, 4_000), intervals, (killAtMs, trueMs, everyMs) => {
+        const polled = new Polled();
+        for (let atMs = 50; atMs <= killAtMs + trueMs + 3_000; atMs += 50)
+          for (const [at, intervalMs] of everyMs.entries()) {
+            const id = at + 1;
+            if (atMs % intervalMs !== 0) continue;
+            if (atMs < killAtMs) polled.says(atMs, id, id === 3 ? 'leader' : 'follower');
+            else if (id === 3) polled.fails(atMs, id, 'refused');
+            else if (atMs < killAtMs + trueMs) polled.fails(atMs, id, 'not-serving');
+            else polled.says(atMs, id, id === 2 ? 'leader' : 'follower', zxidIn(2, 0));
+          }
+        expect(polled.view.failovers).toMatchObject([
+          { state: 'ended', fromLeader: 3, toLeader: 2, fromEpoch: 1, toEpoch: 2 },
+        ]);
+        for (const ms of [trueMs, polled.last?.gapMs]) {
+          expect(ms).toBeGreaterThanOrEqual(Number(polled.last?.gapBoundsMs?.min));
+          expect(ms).toBeLessThanOrEqual(Number(polled.last?.gapBoundsMs?.max));
+        }
+      }),
+      { numRuns: 20 },
+    );
+  });
+
+  it('is estimated from the middles between polls, and bounded by the polls themselves', () => {
+    expect(killed().elected(600).last).toMatchObject({
+      cause: { kind: 'leaderLost', member: 3, text: 'refused' },
+      startedMs: WALL_MS + 50,
+      endedMs: WALL_MS + 600,
+      gapSinceMs: WALL_MS + 50,
+      gapMs: 450,
+      gapBy: 'poll',
+      gapResolutionMs: 150,
+      gapBoundsMs: { min: 300, max: 600 },
+    });
+  });
+
+  it('is drawn from its start to its end, with one mark for each member that stopped serving', () => {
+    expect(killed().elected(600).last?.marks).toMatchObject([
+      { kind: 'roleEnded', member: 3, tMs: 50, means: 'status-poll', resolutionMs: 50 },
+      { kind: 'gapOpened', tMs: 0 },
+      { kind: 'roleEnded', member: 1, tMs: 70 },
+      { kind: 'roleEnded', member: 2, tMs: 70 },
+      { kind: 'gapClosed', tMs: 450, gapMs: 450 },
+    ]);
+  });
+
+  it.each([1_500, 3_000])('is never estimated shorter than other members prove at %i ms', (atMs) => {
+    const polled = killed().fails(atMs, 3, 'refused').fails(atMs, 1, 'not-serving');
+    const provenMs = atMs - 100;
+    expect(polled.elected(atMs + 10).last).toMatchObject({ gapMs: provenMs, gapBoundsMs: { min: provenMs } });
+  });
+
+  it('is not proved by polls so far apart that a leader fits between them', () => {
+    expect(killed().electing(9_000).elected(9_100).last?.gapBoundsMs).toEqual({ min: 300, max: 9_100 });
+  });
+
+  it('is not proved by one absent member, or by members that time out', () => {
+    const polled = killed().fails(900, 3, 'refused').fails(900, 1, 'timeout');
+    expect(polled.elected(1_000).last?.gapBoundsMs?.min).toBe(300);
+  });
+
+  it('begins when a hung leader fell silent, and may have begun a sync limit before', () => {
+    const { last } = new Polled().fails(2_000, 3, 'timeout').electing(10_000).elected(10_200);
+    expect(last).toMatchObject({
+      gapSinceMs: WALL_MS + 1_000,
+      gapMs: 9_100,
+      gapBoundsMs: { min: 0, max: 40_200 },
+    });
+  });
+
+  it('cannot have begun before a write that the leader showed', () => {
+    const polled = new Polled().says(500, 3, 'leader').says(1_000, 3, 'leader', zxidIn(1, 2));
+    const { last } = polled.fails(2_000, 3, 'timeout').electing(10_000).elected(10_200);
+    expect(last?.gapBoundsMs?.max).toBe(9_700);
+  });
+
+  it('ends with the first test write, not with the new leader, if test writes are on', () => {
+    const polled = killed().at(400, 0, { type: 'canaryChanged', enabled: true, path: '/canary' });
+    expect(polled.elected(600).last).toMatchObject({ state: 'running', gapMs: null });
+    expect(polled.ack(700, 680).last).toMatchObject({ gapMs: 650, gapBy: 'canary', gapResolutionMs: 70 });
+    expect(polled.view.canary).toMatchObject({ lastAckMs: WALL_MS + 700, latencyMs: 20 });
+  });
+
+  it('is measured anew in the next failover', () => {
+    const polled = killed().elected(600).says(900, 3, 'follower').says(1_000, 2, 'leader', zxidIn(2, 0));
+    polled.fails(1_100, 2, 'refused').fails(1_200, 1, 'not-serving').fails(1_200, 3, 'not-serving');
+    polled.says(1_400, 1, 'leader', zxidIn(3, 0)).says(1_400, 3, 'follower');
+    expect(polled.view.failovers).toMatchObject([
+      { id: 1, toLeader: 2, gapMs: 450 },
+      { id: 2, fromLeader: 2, toLeader: 1, gapMs: 250, gapBoundsMs: { min: 100, max: 400 } },
+    ]);
+  });
+
+  it('is withdrawn if the leader only refused our connection', () => {
+    const { last } = new Polled().fails(100, 3, 'refused').says(300, 3, 'leader');
+    expect(last).toMatchObject({ toLeader: 3, gapMs: null, gapSinceMs: null, gapBy: null, marks: [] });
+    expect(last).not.toHaveProperty('gapBoundsMs');
+  });
+
+  it('has only an upper bound if the election was not observed', () => {
+    const polled = new Polled().says(500, 3, 'leader').says(1_000, 3, 'leader', zxidIn(1, 2));
+    for (const id of [1, 2, 3]) polled.fails(3_000, id, 'timeout');
+    expect(polled.elected(60_000).last).toMatchObject({
+      isUnobserved: true,
+      cause: { kind: 'leaderLost', member: 3 },
+      startedMs: WALL_MS + 500,
+      gapMs: null,
+      gapBoundsMs: { min: 0, max: 59_500 },
+    });
+    expect(polled.view.unobserved).toMatchObject([{ sinceMs: WALL_MS + 2_000, untilMs: WALL_MS + 60_000 }]);
+  });
+
+  it('comes with the duration of the election that the new leader measured', () => {
+    const { last } = killed()
+      .elected(600)
+      .at(700, 1, { type: 'electionMeasured', figures: { electionMs: 210, unavailableMs: 390 } })
+      .at(700, 2, { type: 'electionMeasured', figures: { electionMs: 200, unavailableMs: 380 } });
+    expect(last && electionMsOf(last)).toBe(380);
+  });
+});
