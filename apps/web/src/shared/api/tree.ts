@@ -9,6 +9,7 @@ import type { AclBody, NodeView, SetBody } from '@vivarium/contract';
 import type { Query } from '../wire/address.ts';
 import { get, post, postMutation } from '../wire/call.ts';
 import { faultOf } from '../wire/fault.ts';
+import { isNewerStat } from '../zxid.ts';
 
 const NODES = ['node'] as const;
 const NODE_ACCESS = ['node access'] as const;
@@ -110,7 +111,10 @@ export const deleteNodeMutation = postMutation('/api/tree/delete');
 export const setDataMutation = mutationOptions({
   mutationFn: (body: SetBody) => post('/api/tree/set', body),
   onSuccess: ({ stat }, { path, data }, _, { client }) => {
-    client.setQueryData(nodeQuery(path).queryKey, (now) => now && { ...now, data, stat });
+    // The WebSocket may have reported a later write before this answer arrived.
+    client.setQueryData(nodeQuery(path).queryKey, (now) =>
+      now === undefined || isNewerStat(now.stat, stat) ? now : { ...now, data, stat },
+    );
   },
   onError: (error, { path }, _, { client }) => {
     const { current, code } = faultOf(error);

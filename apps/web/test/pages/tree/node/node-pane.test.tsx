@@ -1,0 +1,260 @@
+// @vitest-environment happy-dom
+import { EditorView } from '@codemirror/view';
+import { useQuery } from '@tanstack/react-query';
+import { act, fireEvent, screen } from '@testing-library/react';
+import type { NodeView } from '@vivarium/contract';
+import { afterEach, beforeAll, beforeEach, describe, expect, it, vi } from 'vitest';
+import { AclPart } from '../../../../src/pages/tree/node/acl-part.tsx';
+import { CodeArea } from '../../../../src/pages/tree/node/code/lazy-code-area.ts';
+import { CreateDialog } from '../../../../src/pages/tree/node/create-dialog.tsx';
+import { DeleteDialog } from '../../../../src/pages/tree/node/delete-dialog.tsx';
+import { NodePane } from '../../../../src/pages/tree/node/node-pane.tsx';
+import { cacheNode, invalidateNode, nodeQuery } from '../../../../src/shared/api/tree.ts';
+import { drafts } from '../../../../src/shared/stores/drafts.ts';
+import { toast } from '../../../../src/shared/ui/toast.ts';
+import {
+  button,
+  fill,
+  OPEN,
+  PageBench,
+  press,
+  refusal,
+  report,
+  settle,
+  textOf,
+} from '../../../page-bench.tsx';
+import { base64, nodeOf } from './nodes.ts';
+
+const guard = { reviewed: true };
+const undo = { id: 'w7' };
+const ignore = (): void => {};
+let bench: PageBench;
+
+beforeAll(async () => {
+  CodeArea.preload();
+  await vi.dynamicImportSettled();
+});
+beforeEach(() => {
+  bench = new PageBench();
+  // Unlike a browser, happy-dom fires this event in the middle of the editor's update.
+  const swallow = (event: Event) => event.stopImmediatePropagation();
+  document.addEventListener('selectionchange', swallow, true);
+  return () => document.removeEventListener('selectionchange', swallow, true);
+});
+afterEach(async () => {
+  act(() => drafts.delete('/a'));
+  await act(() => vi.dynamicImportSettled());
+});
+
+const area = () => screen.getByLabelText('Data of the node, editable');
+const editor = () => EditorView.findFromDOM(area()) as EditorView;
+const shown = () => editor().state.sliceDoc();
+
+function type(insert: string): void {
+  act(() => editor().dispatch({ changes: { from: 0, to: editor().state.doc.length, insert } }));
+}
+
+async function open(text: string, tab = 'data'): Promise<void> {
+  bench.answers['/tree/node'] = (query) => ({ ...nodeOf(text), path: query.get('path') });
+  await bench.show(<NodePane onCreate={ignore} onAct={ignore} />, `tree?path=/a&tab=${tab}`);
+}
+
+/** Reports another client's write. */
+async function receive(node: NodeView): Promise<void> {
+  cacheNode(bench.queries, '/a', node);
+  await settle();
+}
+
+async function save(): Promise<void> {
+  await press('Review changes');
+  await press('Save');
+}
+
+async function expectUndo(): Promise<void> {
+  bench.answers['/undo'] = () => ({ job: null });
+  toast.get()?.action?.run();
+  await settle();
+  expect([bench.posts.at(-1), toast.get()?.text]).toEqual([['/undo', { ...undo, guard }], 'Undone']);
+}
+
+describe('the editor of a znode', () => {
+  it('reviews the write, sends exactly the typed bytes, and offers an undo', async () => {
+    const text = ' 配置\r\nb \r\n';
+    bench.answers['/tree/set'] = () => ({ stat: nodeOf(text, 4).stat, undo });
+    await open('old\r\n');
+    type(text);
+    await press('Review changes');
+    expect(textOf('review')).toMatch(/old.*配置.*setData \/a, expects version 3 Data size: 5 \w+ → 13 /s);
+    expect(bench.posts).toEqual([]);
+    await press('Save');
+    const body = { path: '/a', data: base64(text), isNull: false, version: 3, czxid: '0x5', guard };
+    expect([bench.posts, shown()]).toEqual([[['/tree/set', body]], text]);
+    await expectUndo();
+  });
+
+  it('keeps the layout of JSON that it shows formatted', async () => {
+    await open('{"a":1,"b":2}');
+    expect(shown()).toContain('"b": 2');
+    type(shown().replace('2', '3'));
+    expect(drafts.get('/a')?.text).toBe('{"a":1,"b":3}');
+  });
+
+  it.each([
+    ['Use their version', 'one\ntwo\ntheirs'],
+    ['Keep my text and replace version 4', 'mine\ntwo\nthree'],
+    ['Merge both changes', 'mine\ntwo\ntheirs'],
+  ])('shows both changes after a refused save, and resolves them with "%s"', async (choice, text) => {
+    bench.answers['/tree/set'] = () => refusal('BADVERSION', { current: nodeOf('one\ntwo\ntheirs', 4) });
+    await open('one\ntwo\nthree');
+    type('mine\ntwo\nthree');
+    await save();
+    expect(textOf('conflict')).toContain('it is at version 4, you started from version 3');
+    for (const side of ['mine', 'theirs']) expect(textOf(side)).toContain(side);
+    expect(button('Review changes').disabled).toBe(true);
+    await press(choice);
+    expect([shown(), textOf('conflict')]).toEqual([text, undefined]);
+  });
+
+  it('does not save while a key is held, and leaves the review if the znode changes', async () => {
+    await open('old');
+    type('mine');
+    fireEvent.keyDown(area(), { key: 'Enter', ctrlKey: true });
+    await settle();
+    fireEvent.keyDown(button('Save'), { key: 'Enter', ctrlKey: true, repeat: true });
+    await receive(nodeOf('theirs', 4));
+    expect([bench.posts, textOf('review'), shown()]).toEqual([[], undefined, 'mine']);
+  });
+
+  it.each([
+    ['changed', nodeOf('theirs', 5)],
+    ['recreated', nodeOf('theirs', 0, { czxid: '0x30', mzxid: '0x30' })],
+  ])('shows the newest data if the znode was %s before the answer to a save arrived', async (_, theirs) => {
+    let answer: (result: object) => void = ignore;
+    bench.answers['/tree/set'] = () =>
+      new Promise((resolve) => {
+        answer = resolve;
+      });
+    await open('old');
+    type('mine');
+    await save();
+    await receive(theirs);
+    answer({ stat: nodeOf('mine', 4).stat });
+    await settle();
+    expect(shown()).toBe('theirs');
+  });
+
+  it('keeps a draft with its own znode, also after that was deleted', async () => {
+    await open('old');
+    await bench.go('tree?path=/b');
+    await bench.go('tree?path=/a');
+    type('mine');
+    await bench.go('tree?path=/b');
+    expect(shown()).toBe('old');
+    await bench.go('tree?path=/a');
+    bench.answers['/tree/node'] = () => refusal('NONODE');
+    void invalidateNode(bench.queries, '/a');
+    await settle();
+    expect([shown(), button('Review changes').disabled]).toEqual(['mine', true]);
+  });
+
+  it('is read-only while writes are locked, and saves a protected path only after it is typed', async () => {
+    report({ guard: { ...OPEN, mode: 'locked' } });
+    await open('old');
+    expect(editor().state.readOnly).toBe(true);
+    report({ guard: { ...OPEN, prefixes: ['/a'] } });
+    type('mine');
+    await save();
+    expect(bench.posts).toEqual([]);
+    fill('Type /a to confirm', '/a');
+    fill('Reason', 'rollout');
+    await press('Save');
+    expect(bench.posts).toMatchObject([['/tree/set', { guard: { confirm: '/a', reason: 'rollout' } }]]);
+  });
+});
+
+it('shows each field of the stat with its own value', async () => {
+  await open('old value', 'stat');
+  const { ctimeMs: ctime, mtimeMs: mtime, ...rest } = nodeOf('old value').stat;
+  for (const [field, value] of Object.entries({ ...rest, ctime, mtime }))
+    expect(document.querySelector(`[data-stat=${field}]`)?.textContent).toBe(String(value));
+});
+
+it('sets an ACL at the ACL version at which editing began, and offers an undo', async () => {
+  bench.answers['/tree/acl'] = () => ({ undo });
+  await open('old', 'acl');
+  await press('Edit ACL');
+  await press('Add an entry');
+  fireEvent.click(screen.getAllByLabelText('write')[1] as HTMLElement);
+  await receive(nodeOf('old', 3, { aversion: 8 }));
+  await press('Save');
+  const acl = [31, 29].map((perms) => ({ scheme: 'world', id: 'anyone', perms }));
+  expect(bench.posts).toEqual([['/tree/acl', { path: '/a', acl, aversion: 1, czxid: '0x5', guard }]]);
+  await expectUndo();
+});
+
+it('sets an ACL that locks everybody out only after a confirmation', async () => {
+  bench.answers['/tree/acl'] = () => refusal('LOCKS_EVERYBODY');
+  await bench.show(<AclPart node={nodeOf('old')} canWrite />);
+  await press('Edit ACL');
+  await press('Save');
+  expect(button('Save').disabled).toBe(true);
+  fireEvent.click(screen.getByLabelText('Set this ACL anyway'));
+  await press('Save');
+  expect(bench.posts[1]).toMatchObject(['/tree/acl', { guard: { lockOut: true } }]);
+});
+
+it('deletes only the version that the dialog shows, and offers an undo', async () => {
+  const onGone = vi.fn();
+  function LiveDialog() {
+    const { data = nodeOf('old') } = useQuery(nodeQuery('/a'));
+    return <DeleteDialog node={data} onClose={ignore} onGone={onGone} />;
+  }
+  bench.answers['/tree/delete'] = () => refusal('BADVERSION', { current: nodeOf('theirs', 4) });
+  await bench.show(<LiveDialog />);
+  await receive(nodeOf('theirs', 4));
+  await press('Delete');
+  expect(document.body.textContent).toContain('delete /a, expects version 4');
+  bench.answers['/tree/delete'] = () => ({ undo });
+  await press('Delete');
+  expect(bench.posts).toEqual(
+    [3, 4].map((version) => ['/tree/delete', { path: '/a', version, czxid: '0x5', guard }]),
+  );
+  expect(onGone.mock.calls).toEqual([['/a']]);
+  await expectUndo();
+});
+
+describe('the dialog that creates a znode', () => {
+  it.each(['persistent', 'ephemeral-sequential', 'ttl', 'ttl-sequential'])(
+    'sends a %s znode with its data, and opens the path that was made',
+    async (kind) => {
+      const onMade = vi.fn();
+      bench.answers['/tree/create'] = () => ({ path: '/a/b07', undo });
+      await bench.show(<CreateDialog parent="/a" name="b" onClose={ignore} onMade={onMade} />);
+      fill('Node type', kind);
+      fill('Data (UTF-8)', ' 配置\n');
+      const ttl = kind.startsWith('ttl') ? { ttlMs: 900 } : null;
+      if (ttl !== null) fill('TTL, ms', '900');
+      await press('Create');
+      expect(bench.posts).toEqual([
+        ['/tree/create', { path: '/a/b', data: base64(' 配置\n'), kind, ...ttl, guard }],
+      ]);
+      expect(onMade.mock.calls).toEqual([['/a/b07']]);
+      await expectUndo();
+    },
+  );
+
+  it('refuses a malformed name, and sends the ACL and the wish for parents', async () => {
+    await bench.show(<CreateDialog parent="/" name="b" onClose={ignore} onMade={ignore} />);
+    for (const name of ['', '/b', 'b/', 'b//c']) {
+      fill('Name', name);
+      expect(button('Create').disabled).toBe(true);
+    }
+    fill('Name', 'b/c');
+    fireEvent.click(screen.getByText(/^Restrict access/));
+    fill('Scheme', 'digest');
+    fill('Id', 'ann:secret');
+    await press('Create');
+    const acl = [{ scheme: 'digest', id: 'ann:secret', perms: 31 }];
+    expect(bench.posts).toMatchObject([['/tree/create', { path: '/b/c', parents: true, acl }]]);
+  });
+});
