@@ -1,0 +1,130 @@
+// @vitest-environment happy-dom
+import { fireEvent, renderHook, screen } from '@testing-library/react';
+import type { EnsembleView, MemberView, VerdictView } from '@vivarium/contract';
+import { afterEach, beforeAll, describe, expect, it } from 'vitest';
+import { useLeaderNews } from '../../../src/frame/leader-news.ts';
+import { EnsemblePage } from '../../../src/pages/ensemble/ensemble-page.tsx';
+import { askedControls } from '../../../src/shared/control/ask-control.ts';
+import { ControlDialog } from '../../../src/shared/control/control-dialog.tsx';
+import { verdictSentence } from '../../../src/shared/member/verdict.ts';
+import { titleNews } from '../../../src/shared/ui/page-title.ts';
+import { english } from '../../english.ts';
+import { button, PageBench, press, report, textOf } from '../../page-bench.tsx';
+import { ensemble, lost, member } from './members.ts';
+
+const all = (selector: string) => [...document.querySelectorAll<HTMLElement>(selector)];
+const texts = (selector: string) => all(selector).map((each) => each.textContent);
+const stops = () => all('[data-testid=stop]').map((each) => each.dataset.outcome);
+
+/** Returns the ensemble that zk-2 leads, with other facts about zk-1. */
+const withFirst = (facts: Partial<MemberView>): EnsembleView =>
+  ensemble({ members: ensemble().members.with(0, member(1, facts)) });
+
+// happy-dom has no fonts, for which the ring waits before it measures its labels.
+beforeAll(() => {
+  Object.assign(document, { fonts: { ready: new Promise(() => {}) } });
+  return () => Reflect.deleteProperty(document, 'fonts');
+});
+afterEach(() => {
+  askedControls.set(null);
+  titleNews.set(null);
+});
+
+describe('the page Ensemble', () => {
+  it('shows the mode, zxid and lag of each member, and marks only a leader that has a quorum', async () => {
+    await new PageBench().show(<EnsemblePage />, 'ensemble');
+    report({ ensemble: withFirst({ zxid: '0x600000009', lagTxns: 12 }) });
+    expect(texts('[data-testid=mode]')).toEqual(
+      ['follower', 'leader', 'follower', 'observer'].map((mode) => `Mode: ${mode}`),
+    );
+    expect(texts('[data-figure]').slice(0, 4)).toEqual([
+      '0x600000009',
+      'lag 12 txns',
+      '0x700000001',
+      'in sync',
+    ]);
+    expect(all('li[data-leads=true]')).toEqual([screen.getByTestId('member-card-zk-2')]);
+    report({ ensemble: lost() });
+    expect(all('li[data-leads=true]')).toEqual([]);
+  });
+
+  it('shows neither the old mode nor the old lag of a member that does not answer', async () => {
+    await new PageBench().show(<EnsemblePage />, 'ensemble');
+    const cases: [string, Partial<MemberView>][] = [
+      ['no answer', { state: 'down', thread: null }],
+      ['not running', { state: 'down', thread: 'killed' }],
+      ['not reachable from here', { state: 'unknown', thread: null, unreachableSinceMs: 1 }],
+    ];
+    for (const [line, facts] of cases) {
+      report({ ensemble: withFirst(facts) });
+      expect(texts('[data-testid=mode]')[0]).toBe(line);
+      expect(textOf('member-card-zk-1')).toContain('lag unknown');
+    }
+  });
+
+  it('says how many voters may fail, and which members may be stopped', async () => {
+    await new PageBench().show(<EnsemblePage />, 'ensemble');
+    expect([textOf('margin'), stops()]).toEqual([
+      'Can lose 1 more voter.',
+      ['safe', 'newElection', 'safe', 'safe'],
+    ]);
+    report({ ensemble: withFirst({ state: 'down', thread: 'killed' }) });
+    expect([textOf('margin'), stops()]).toEqual([
+      'Cannot lose another voter.',
+      ['quorumLost', 'quorumLost', 'safe'],
+    ]);
+    expect(textOf('member-card-zk-3')).toContain('Do not stop: 1 voter would be left in sync, 2 needed');
+  });
+
+  it('asks before it kills the leader or the selected member', async () => {
+    const bench = new PageBench();
+    await bench.show(<EnsemblePage />, 'ensemble?member=3');
+    await press('Kill the leader');
+    expect(askedControls.get()).toEqual([{ action: 'kill', member: 2 }]);
+    await press('Kill');
+    expect([askedControls.get(), bench.posts]).toEqual([[{ action: 'kill', member: 3 }], []]);
+  });
+});
+
+it('kills a member that the quorum needs only after a second confirmation', async () => {
+  const bench = new PageBench();
+  const kill = { action: 'kill', member: 3 } as const;
+  const weakened = withFirst({ state: 'down', thread: 'killed' });
+  await bench.show(<ControlDialog ensemble={weakened} controls={[kill]} onClose={() => {}} />);
+  expect(button('Kill zk-3').disabled).toBe(true);
+  fireEvent.click(screen.getByLabelText('Yes, stop all writes of this ensemble'));
+  await press('Kill zk-3');
+  expect(bench.posts).toEqual([['/ensemble/control', kill]]);
+});
+
+const FIVE = { voters: 5, needed: 3, silent: [] };
+const ledBy = (leader: number): VerdictView => ({
+  kind: 'led',
+  leader,
+  leaderName: `zk-${leader}`,
+  inStep: 4,
+  ...FIVE,
+});
+
+it.each<[string, VerdictView]>([
+  ['Quorum held by 4 of 5 voters. zk-2 leads.', ledBy(2)],
+  [
+    'Quorum held. Leader not seen. 4 of 5 voters not observed.',
+    { kind: 'leaderUnseen', inStep: 1, unobserved: 4, ...FIVE },
+  ],
+  ['No leader: 4 of 5 voters are electing one.', { kind: 'electing', answering: 4, ...FIVE }],
+  ['No quorum: 2 of 5 voters can be reached, 3 are needed.', { kind: 'noQuorum', answering: 2, ...FIVE }],
+  ['No observed member has a leader.', { kind: 'electing', answering: 1, isUncertain: true, ...FIVE }],
+  ['Not observed: no member is reachable from here.', { kind: 'unreachable', silent: [], isUncertain: true }],
+])('states the quorum as "%s"', (sentence, verdict) => {
+  expect(verdictSentence(verdict, english)).toBe(sentence);
+});
+
+it('announces a new leader in the title of the tab, but not the first one', () => {
+  const { rerender, unmount } = renderHook(useLeaderNews, { initialProps: ledBy(2) });
+  rerender(ledBy(2));
+  expect(titleNews.get()).toBeNull();
+  rerender(ledBy(3));
+  expect(titleNews.get()).toBe('New leader zk-3');
+  unmount();
+});

@@ -1,0 +1,132 @@
+// @vitest-environment happy-dom
+import { act, fireEvent, screen } from '@testing-library/react';
+import type { EnsembleView, FailoverSummary } from '@vivarium/contract';
+import { describe, expect, it } from 'vitest';
+import { GapNote } from '../../../src/frame/standing-signs.tsx';
+import { LastFailover } from '../../../src/pages/ensemble/last-failover.tsx';
+import { FailoverPage } from '../../../src/pages/failover/failover-page.tsx';
+import { EnsemblePane } from '../../../src/pages/overview/ensemble-pane.tsx';
+import { changes } from '../../../src/shared/stores/changes.ts';
+import { PageBench, report, settle, textOf } from '../../page-bench.tsx';
+import { ensemble, lost } from '../ensemble/members.ts';
+import { summary, view } from './failovers.ts';
+
+/** In failover N, zk-N is killed and the next member wins after N01 ms. Writes stop for N50 ms. */
+const FAILOVERS = [1, 2, 3].map(
+  (id): FailoverSummary => ({
+    ...summary,
+    id,
+    cause: { kind: 'killed', member: id, text: '' },
+    fromLeader: id,
+    toLeader: id + 1,
+    fromEpoch: id,
+    toEpoch: id + 1,
+    electionMs: id * 100 + 1,
+    gapMs: id * 100 + 50,
+  }),
+);
+const sentenceOf = (id: number): string => `zk-${id} was killed, zk-${id + 1} became leader`;
+const links = () =>
+  [...document.querySelectorAll('a[href*="/failover/"]')].map((a) => a.getAttribute('href'));
+const rowsOf = (label: string) =>
+  [...document.querySelectorAll(`[aria-label="${label}"] tbody tr`)].map((row) => row.textContent);
+
+async function openPage(shown: EnsembleView, address = 'failover'): Promise<PageBench> {
+  const bench = new PageBench();
+  bench.answers['/ensemble/failover'] = (query) => ({
+    ...view,
+    summary: shown.failovers.find(({ id }) => String(id) === query.get('id')),
+  });
+  report({ ensemble: shown });
+  await bench.show(<FailoverPage />, address);
+  return bench;
+}
+
+describe.each([2, 3])('the last of %i failovers', (id) => {
+  const shown = ensemble({ failovers: FAILOVERS.slice(0, id) });
+
+  it.each([
+    ['Ensemble', LastFailover],
+    ['Overview', EnsemblePane],
+  ])('is described and linked on the page %s', async (_, Part) => {
+    await new PageBench().show(<Part ensemble={shown} />);
+    expect(document.body.textContent).toMatch(
+      RegExp(`${sentenceOf(id)}.*Writes unavailable for ?${id}50 ms`),
+    );
+    expect(links()).toEqual([`/c/local/failover/${id}`]);
+  });
+
+  it('is the heading and the open record of the page Failover', async () => {
+    await openPage(shown);
+    expect(document.querySelector('h1')?.textContent).toBe(
+      `${sentenceOf(id)}. Writes were unavailable for ${id}50 ms.`,
+    );
+    expect([textOf('election-ms'), textOf('gap-ms')]).toEqual([`${id}01 ms`, `${id}50 ms`]);
+  });
+
+  it('is announced only while it is recent', async () => {
+    const bench = new PageBench();
+    report({ ensemble: shown });
+    await bench.show(<GapNote />);
+    expect(textOf('gap-note')).toBeUndefined();
+    const gapSinceMs = Date.now() + 300_000;
+    report({ ensemble: ensemble({ failovers: shown.failovers.map((each) => ({ ...each, gapSinceMs })) }) });
+    expect(textOf('gap-note')).toContain(`Writes work again after ${id}50 ms.`);
+  });
+});
+
+describe('the page Failover', () => {
+  it('lists the newest election first, and opens the one in the address', async () => {
+    await openPage(ensemble({ failovers: FAILOVERS }), 'failover/2');
+    expect(rowsOf('Elections')).toEqual(
+      [3, 2, 1].map((id) =>
+        expect.stringContaining(`epoch ${id + 1}${sentenceOf(id)}${id}50 ms write outage`),
+      ),
+    );
+    expect(textOf('gap-ms')).toBe('250 ms');
+  });
+
+  it('shows a running outage, and then its estimate, its bounds and the members’ figures', async () => {
+    const running: FailoverSummary = {
+      ...summary,
+      state: 'running',
+      toLeader: null,
+      gapMs: null,
+      gapBy: null,
+    };
+    const standing = { ...lost().standing, gapSinceMs: 10_000 };
+    const bench = await openPage(ensemble({ standing, failovers: [running] }));
+    expect(rowsOf('Elections')[0]).toContain('zk-1 was killedwrites still unavailable');
+    expect(textOf('gap-ms')).toContain('so far');
+
+    const ended: FailoverSummary = { ...summary, gapBy: 'poll', gapBoundsMs: { min: 100, max: 900 } };
+    const lanes = [{ ...view.lanes[1], figures: { electionMs: 1, syncMs: 2, unavailableMs: 3 } }];
+    bench.answers['/ensemble/failover'] = () => ({ summary: ended, lanes, marks: [] });
+    report({ ensemble: ensemble({ failovers: [ended] }) });
+    await settle();
+    expect(textOf('gap-ms')).toBe('about 412 ms');
+    expect(textOf('failover-numbers')).toContain(
+      'estimated by polling member status, between 100 ms and 900 ms',
+    );
+    expect(rowsOf('Durations that the members measured')).toEqual([
+      ['zk-2', '1 ms', '2 ms', '3 ms'].join(''),
+    ]);
+  });
+
+  it('steps through the events by their time, and adds those that arrive', async () => {
+    const bench = await openPage(ensemble({ failovers: [summary] }), 'failover/3?votes=all&mark=2');
+    for (const [way, time] of [
+      ['forward', '+15 ms'],
+      ['back', '+12 ms'],
+    ]) {
+      fireEvent.click(screen.getByLabelText(`One event ${way}`));
+      await settle();
+      expect(textOf('playhead')).toBe(time);
+    }
+    const mark = { n: 6, tMs: 333, member: 3, kind: 'established', epoch: 7 } as const;
+    bench.answers['/ensemble/failover'] = () => ({ ...view, marks: [...view.marks, mark] });
+    act(() => changes.tell({ kind: 'failoverMarks', id: summary.id, marks: [mark] }));
+    await settle();
+    expect(rowsOf('What happened').at(-1)).toContain('+333 ms');
+  });
+});
