@@ -4,6 +4,7 @@ import { type AddressInfo, connect, createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { pipeline } from 'node:stream';
+import { ZooKeeper } from '@vivarium/client';
 import { lineLogger, startServer, zooConfigFrom } from '@vivarium/host';
 import { beforeAll, expect, it, onTestFinished, vi } from 'vitest';
 import { SRVR_STANDALONE } from '../../../packages/observe/test/answers.ts';
@@ -18,7 +19,7 @@ let sessionPort: number;
 
 beforeAll(async () => {
   const dataDir = await mkdtemp(join(tmpdir(), 'vivarium-status-'));
-  const config = zooConfigFrom({ dataDir, clientPortAddress: '127.0.0.1', clientPort: '0' });
+  const config = zooConfigFrom({ dataDir, clientPortAddress: '127.0.0.1', clientPort: '0', skipACL: 'yes' });
   const server = await startServer(config, { logger: lineLogger(() => undefined) });
   sessionPort = Number(server.clientPort);
   return async () => {
@@ -79,6 +80,22 @@ it('prints a row for each member in vivarium status, then the leader and why a m
     expect.stringContaining(`${c}`),
     '',
   ]);
+});
+
+it('exits from vivarium status with 0 if all members of the configuration serve, and lists their ids', async () => {
+  const modes = ['follower', 'leader', 'follower'];
+  const addresses = await Promise.all(modes.map(inMode).map(answering));
+  const lines = addresses.map((at, n) => `server.${n + 1}=${at}:${sessionPort}:participant;${at}`);
+  const client = new ZooKeeper(`127.0.0.1:${sessionPort}`);
+  await client.connect();
+  onTestFinished(async () => {
+    await client.setData('/zookeeper/config', '');
+    await client.close();
+  });
+  await client.setData('/zookeeper/config', [...lines, 'version=0'].join('\n'));
+  const { code, out } = await status('--connect', addresses.join(), '--json');
+  expect(JSON.parse(out).members).toMatchObject(modes.map((mode, n) => ({ server: n + 1, mode })));
+  expect(code).toBe(0);
 });
 
 it('exits from vivarium status with 3 if no ensemble is named', async () => {

@@ -24,6 +24,7 @@ describe('parseSrvr', () => {
   it.each([
     ['a leader of 3.9', SRVR_LEADER, { mode: 'leader', zxid: 0x100000000 }],
     ['a follower of 3.4', SRVR_3_4, { mode: 'follower', zxid: 0x4e, nodeCount: 4 }],
+    ['an observer', SRVR_3_4.replace('follower', 'observer'), { mode: 'observer' }],
     ['a member in read-only mode', SRVR_READ_ONLY, { mode: 'read-only', zxid: -1 }],
     [
       'ClickHouse Keeper',

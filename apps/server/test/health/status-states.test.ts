@@ -75,6 +75,7 @@ describe('the summary of vivarium status', () => {
       () => led().fails(1, 'refused').fails(2, 'refused'),
     ],
     ['broken', `No leader with a quorum was found. ${UNLISTED}`, () => alone().says(1, 'read-only')],
+    ['partial', 'The leader is zk3.', () => new Watched(THREE, [3, 9]).says(3, 'leader')],
     ['broken', 'These servers are not one ensemble.', () => led().says(1, 'standalone')],
     ['unknown', 'Whether the ensemble serves cannot be seen from here.', () => three().fails(1, 'timeout')],
   ])('is %s: %s', (state, summary, watched) => {

@@ -157,9 +157,12 @@ describe('a create from the page', () => {
   it('is undone by deleting its own sequential znode, also if another client took the next number', async () => {
     await other.setACL(path, aclOf(31));
     const prefix = `${path}/n-`;
-    onRequest = beforeNth(OpCode.create2, 1, () =>
-      other.create(prefix, '', { mode: 'persistentSequential' }),
-    );
+    // The client sends `create2` only if it knows that the server supports it.
+    const creates: number[] = [OpCode.create, OpCode.create2];
+    onRequest = async (request) => {
+      if (creates.includes(request.readInt32BE(4)))
+        await other.create(prefix, '', { mode: 'persistentSequential' });
+    };
     const made = await create({ path: prefix, kind: 'persistent-sequential' });
     expect(made.json()).toMatchObject({ path: `${prefix}0000000001` });
     await undo(made);

@@ -7,6 +7,7 @@ import { EnsemblePage } from '../../../src/pages/ensemble/ensemble-page.tsx';
 import { askedControls } from '../../../src/shared/control/ask-control.ts';
 import { ControlDialog } from '../../../src/shared/control/control-dialog.tsx';
 import { verdictSentence } from '../../../src/shared/member/verdict.ts';
+import { isLeaderless, isQuorumLost, live } from '../../../src/shared/stores/live.ts';
 import { titleNews } from '../../../src/shared/ui/page-title.ts';
 import { english } from '../../english.ts';
 import { button, PageBench, press, report, textOf } from '../../page-bench.tsx';
@@ -118,6 +119,17 @@ it.each<[string, VerdictView]>([
   ['Not observed: no member is reachable from here.', { kind: 'unreachable', silent: [], isUncertain: true }],
 ])('states the quorum as "%s"', (sentence, verdict) => {
   expect(verdictSentence(verdict, english)).toBe(sentence);
+});
+
+it.each<[string, boolean, boolean, VerdictView]>([
+  ['a leader', false, false, ledBy(2)],
+  ['an election', true, false, { kind: 'electing', answering: 4, ...FIVE }],
+  ['a minority', true, true, { kind: 'noQuorum', answering: 2, ...FIVE }],
+  ['no running member', true, true, { kind: 'unreachable', silent: [] }],
+  ['no member in sight', false, false, { kind: 'unreachable', silent: [], isUncertain: true }],
+])('with %s, warns of no leader: %s, and of no quorum: %s', (_, hasNoLeader, hasNoQuorum, verdict) => {
+  const now = { ...live.get(), ensemble: ensemble({ standing: { ...lost().standing, verdict } }) };
+  expect([isLeaderless(now), isQuorumLost(now)]).toEqual([hasNoLeader, hasNoQuorum]);
 });
 
 it('announces a new leader in the title of the tab, but not the first one', () => {

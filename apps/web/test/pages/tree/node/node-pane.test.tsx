@@ -23,6 +23,7 @@ import {
   settle,
   textOf,
 } from '../../../page-bench.tsx';
+import { heldJob } from '../../../shared/jobs/held-job.ts';
 import { base64, nodeOf } from './nodes.ts';
 
 const guard = { reviewed: true };
@@ -221,6 +222,35 @@ it('deletes only the version that the dialog shows, and offers an undo', async (
   );
   expect(onGone.mock.calls).toEqual([['/a']]);
   await expectUndo();
+});
+
+it('deletes a large subtree with ephemeral nodes only after both confirmations', async () => {
+  const { plan: _held, ...job } = heldJob;
+  const counted = { path: '/a', total: 500, digest: 'abc', counts: [['ephemeral', 1]] };
+  bench.answers['/bulk/delete-plan'] = () => ({
+    job: { ...job, ...counted, kind: 'deletePlan', state: 'done', endedAtMs: 1, fault: null },
+  });
+  await bench.show(
+    <DeleteDialog node={nodeOf('', 3, { numChildren: 1 })} onClose={ignore} onGone={ignore} />,
+  );
+  await settle();
+  for (const [name, isDisabled] of [
+    ['b', true],
+    ['a', true],
+    ['a', false],
+  ] as const) {
+    fill('Type a to delete 500 znodes', name);
+    fireEvent.click(screen.getByLabelText(/ephemeral/));
+    expect(button('Delete 500 znodes').disabled).toBe(isDisabled);
+  }
+  await press('Delete 500 znodes');
+  expect(bench.posts.at(-1)?.[1]).toEqual({
+    plan: job.id,
+    digest: 'abc',
+    typedName: 'a',
+    ephemeralsToo: true,
+    guard,
+  });
 });
 
 describe('the dialog that creates a znode', () => {
