@@ -40,7 +40,7 @@ export function report(facts: Partial<Live>): void {
   act(() => live.set({ ...live.get(), ...facts }));
 }
 
-export function refusal(code: Fault['code'], more: Partial<Fault> = {}): Response {
+export function refusal(code: keyof typeof FAULT_TEXTS, more: Partial<Fault> = {}): Response {
   return Response.json({ code, ...FAULT_TEXTS[code], ...more }, { status: 409 });
 }
 
