@@ -2,7 +2,7 @@
 import { QueryClientProvider } from '@tanstack/react-query';
 import { act, renderHook } from '@testing-library/react';
 import type { NodeView } from '@vivarium/contract';
-import { openValue } from '@vivarium/values';
+import { type Bytes, editableText, openValue } from '@vivarium/values';
 import { afterEach, describe, expect, it } from 'vitest';
 import { replacingDraft } from '../../../../src/pages/tree/node/draft.ts';
 import { useDraft } from '../../../../src/pages/tree/node/use-draft.ts';
@@ -15,11 +15,11 @@ import { base64, nodeOf } from './nodes.ts';
 afterEach(() => act(() => drafts.delete('/a')));
 
 /** Opens the editor's state for /a, which holds "old" at version 3. */
-function open() {
+function open(view: 'text' | 'hex' = 'text') {
   const bench = new PageBench();
   const sourceOf = (node: NodeView) => {
-    const opened = openValue(bytesOfBase64(node.data), 'text');
-    return { node, opened, text: atob(node.data), opensReview: false, onDraft: () => {} };
+    const opened = openValue(bytesOfBase64(node.data), view);
+    return { node, opened, text: editableText(opened) ?? '', opensReview: false, onDraft: () => {} };
   };
   const { result, rerender } = renderHook(useDraft, {
     initialProps: sourceOf(nodeOf('old')),
@@ -33,7 +33,7 @@ function open() {
     receive: (node: NodeView) => rerender(sourceOf(node)),
     async save(answer: unknown) {
       bench.answers['/tree/set'] = () => answer;
-      act(() => void result.current.send(bytesOfText(result.current.draft.text), {}));
+      act(() => void result.current.send(result.current.encoded as Bytes, {}));
       await settle();
     },
   };
@@ -84,7 +84,7 @@ describe.each([
   it('can discard the typed text and restore it', () => {
     const { now, shown } = conflicting();
     act(() => now().discard());
-    expect([...shown(), drafts.get('/a')]).toEqual(['clean', 'theirs', undefined]);
+    expect([...shown(), now().step, drafts.get('/a')]).toEqual(['clean', 'theirs', 'edit', undefined]);
     act(() => toast.get()?.action?.run());
     expect(shown()).toEqual([state, 'mine']);
   });
@@ -143,6 +143,22 @@ describe('a draft', () => {
     expect(shown()).toEqual(['conflict', '']);
     receive({ ...nodeOf('', 5), isNull: true });
     expect(shown()).toEqual(['clean', '']);
+  });
+
+  it('in hex outlasts a conflict while it is malformed, and is laid out after its save', async () => {
+    const { type, receive, shown, now, save, posts } = open('hex');
+    type('616');
+    receive(nodeOf('', 4));
+    expect(shown()).toEqual(['conflict', '616']);
+    act(() => now().keepMine('6162'));
+    await save({ stat: nodeOf('ab', 5).stat });
+    expect([posts, shown()]).toMatchObject([[['/tree/set', { data: base64('ab') }]], ['clean', '61 62']]);
+  });
+
+  it('without edits follows its znode to an earlier version, as after a restore of the ensemble', () => {
+    const { receive, shown } = open();
+    receive(nodeOf('older', 2));
+    expect(shown()).toEqual(['clean', 'older']);
   });
 
   it('marks its znode in the tree while it differs', () => {
