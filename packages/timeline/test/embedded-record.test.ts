@@ -80,6 +80,7 @@ describe('the record of a failover of embedded members', () => {
       .establish(290, 2, 2, [1])
       .commit(300, 2, 2 * EPOCH + 1);
     expect(last).toMatchObject({ gapMs: 100, gapBy: 'commit', gapResolutionMs: null });
+    expect(last).not.toHaveProperty('gapBoundsMs');
     expect(last?.marks.filter(({ kind }) => kind.startsWith('gap'))).toMatchObject([
       { tMs: 0 },
       { tMs: 100 },

@@ -126,6 +126,32 @@ describe('the write outage of polled members', () => {
     });
   });
 
+  it.each([
+    ['the leader', 3, 600],
+    ['a follower', 1, 30_600],
+  ])('is dated by the earlier end of %s (zk-%i) to at most %i ms', (_, id, max) => {
+    const polled = new Polled();
+    if (id === 3) polled.fails(50, 1, 'timeout');
+    expect(polled.fails(100, id, 'refused').view.gap).toBeNull();
+    expect(polled.electing(400).elected(600).last?.gapBoundsMs?.max).toBe(max);
+  });
+
+  it('moves back, with its mark, if a late poll shows when the leader fell silent', () => {
+    const caused = because({ code: 'quoted', text: 'timeout' });
+    const stamp = { askedAtMs: 200, sinceAtMs: 100, resolutionMs: 100 };
+    const { last } = new Polled()
+      .electing(1_000)
+      .at(1_200, 3, { type: 'statusUnavailable', kind: 'timeout', ...caused }, stamp);
+    expect(last).toMatchObject({
+      startedMs: WALL_MS + 500,
+      gapSinceMs: WALL_MS + 100,
+      marks: [
+        { kind: 'roleEnded', tMs: 500 },
+        { kind: 'gapOpened', tMs: -400 },
+      ],
+    });
+  });
+
   it('cannot have begun before a write that the leader showed', () => {
     const polled = new Polled().says(500, 3, 'leader').says(1_000, 3, 'leader', zxidIn(1, 2));
     const { last } = polled.fails(2_000, 3, 'timeout').electing(10_000).elected(10_200);
