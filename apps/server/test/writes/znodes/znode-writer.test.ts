@@ -137,6 +137,19 @@ describe('a save from the page', () => {
     ]);
   });
 
+  it('can be undone if it was applied but its reply was lost', async () => {
+    onRequest = beforeNth(OpCode.setData, 1, async () => {
+      await other.setData(path, 'mine');
+      throw new Error('cut the connection');
+    });
+    expect((await save(await read())).json<Fault>().code).toBe('UNKNOWN_OUTCOME');
+    await expect.poll(read).toMatchObject({ data: base64('mine') });
+    const [record] = (await asker.get(`/api/audit?path=${path}`)).json<AuditPage>().records;
+    const undone = await asker.post('/api/undo', { id: `w${record?.seq}` });
+    await asker.until(undone.json<{ job: string }>().job);
+    expect(await stored()).toEqual(OLD);
+  });
+
   it('reports a refusal by the ACL as such, and not as a conflict', async () => {
     await other.setACL(path, aclOf(1));
     expect((await save(await read())).json<Fault>().code).toBe('NOAUTH');
