@@ -1,5 +1,6 @@
 import { applications } from './applications.ts';
 import { backups } from './backups.ts';
+import { hostAndPort } from './client-files/written-setting.ts';
 import { Field, list, mapping, type ValueOf } from './field.ts';
 import {
   absolute,
@@ -16,7 +17,7 @@ import {
 import { guardedPaths } from './guard-paths.ts';
 import { kerberos } from './kerberos.ts';
 import { proxy } from './proxy.ts';
-import type { YamlValue } from './yaml-value.ts';
+import type { ParsedAddress, YamlValue } from './yaml-value.ts';
 
 /** A validated entry of `ensembles:`. Missing values are null or empty. Secrets are not read yet. */
 export type DeclaredEnsemble = ValueOf<typeof ensemble>;
@@ -165,7 +166,7 @@ export const ensemble = mapping('An ensemble that runs elsewhere.', {
     ...(maskSecrets === true ? { maskSecrets } : {}),
     ...(backups === null ? {} : { backups }),
     ...(applications.length === 0 ? {} : { applications }),
-    connect: withChroot(keys.connect, chroot, at),
+    ...addressOf(keys.connect, chroot, at),
   } as const;
 });
 
@@ -174,22 +175,33 @@ function tlsAt(at: YamlValue): DeclaredTls | null {
   return flagAt(at) === true ? tlsFiles.read(at.with({ isMissing: true })) : null;
 }
 
-/** Returns the servers and the chroot as one connect string. */
-function withChroot(servers: string, chroot: string | null, entry: YamlValue): string {
-  const inServers = chrootIn(servers, entry.key('connect'));
-  if (chroot === null || chroot === '/') return servers;
+interface Address {
+  /** The servers and the chroot as one connect string. */
+  readonly connect: string;
+  /** The chroot as the client reads it; absent if there is none. Guards use this, and never search `connect`. */
+  readonly chroot?: string;
+}
+
+function addressOf(written: string, chroot: string | null, entry: YamlValue): Address {
+  if (chroot === null || chroot === '/') return addressAt(written, entry.key('connect'));
+  const { hosts, chroot: own } = parsed(written, entry.key('connect'));
   const at = entry.key('chroot');
   if (!chroot.startsWith('/')) throw at.wrong(`${chroot} does not begin with /`);
-  if (inServers !== '') throw at.wrong(`connect names ${inServers} already: write one of them`);
-  const whole = servers.trim().replace(/\/$/, '') + chroot;
-  chrootIn(whole, at);
-  return whole;
+  if (own !== '') throw at.wrong(`connect names ${own} already: write one of them`);
+  // The written text may end with a quote or a query, behind which a chroot would be lost.
+  const servers = hosts?.map(({ host, port }) => hostAndPort(host, String(port))).join(',');
+  return addressAt((servers ?? written.trim().replace(/\/$/, '')) + chroot, at);
+}
+
+function addressAt(connect: string, at: YamlValue): Address {
+  const { chroot } = parsed(connect, at);
+  return { connect, ...(chroot === '' ? {} : { chroot }) };
 }
 
 /** @throws ConfigError if the connect string is invalid */
-function chrootIn(connect: string, at: YamlValue): string {
+function parsed(connect: string, at: YamlValue): ParsedAddress {
   try {
-    return at.file.parseConnect(connect).chroot;
+    return at.file.parseConnect(connect);
   } catch (error) {
     throw at.wrong((error as Error).message);
   }

@@ -33,7 +33,7 @@ function warnAboutTags(rule: DeclaredAccess, ensembles: readonly DeclaredEnsembl
 function warnAboutChroots(rule: DeclaredAccess, ensembles: readonly DeclaredEnsemble[], at: YamlValue): void {
   const targets = ensembles
     .filter((each) => isOn(rule, each))
-    .map(({ name, connect }) => ({ name, chroot: at.file.parseConnect(connect).chroot }));
+    .map(({ name, chroot = '' }) => ({ name, chroot }));
   const overlap = (path: string, chroot: string): boolean =>
     path === '/' || `${path}/`.startsWith(`${chroot}/`) || chroot.startsWith(`${path}/`);
   for (const [index, item] of at.items().entries()) {

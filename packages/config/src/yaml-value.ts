@@ -5,10 +5,16 @@ import { decodedText } from './decoded-text.ts';
 import { variableOf } from './variable-names.ts';
 import { lookalikeIn, yamlMistakeOf } from './yaml-mistake.ts';
 
+export interface ParsedAddress {
+  readonly hosts?: readonly { readonly host: string; readonly port: number }[];
+  /** Empty if there is none. */
+  readonly chroot: string;
+}
+
 /** Parsers that the rules of the keys need from other packages. */
 export interface Parsers {
   /** `parseConnectString` of `@vivarium/client`. @throws TypeError that says what is wrong with the text */
-  readonly parseConnect: (text: string) => { readonly chroot: string };
+  readonly parseConnect: (text: string) => ParsedAddress;
   /** Maps the name of each supported alert rule to whether the rule takes a `limit`. */
   readonly rules: ReadonlyMap<string, boolean>;
   /** Receives each probable mistake that does not stop the start, with its line, column and fix. */

@@ -55,6 +55,7 @@ const PROD: DeclaredEnsemble = {
   title: 'Payments, production',
   tag: 'PROD',
   connect: 'zk1.example.com:2181,zk2.example.com:2181/payments',
+  chroot: '/payments',
   auth: [
     { scheme: 'digest', secret: { file: join(folder, 'zk-prod') } },
     { scheme: 'sasl', username: 'bob', secret: { env: 'BOB' } },

@@ -113,3 +113,23 @@ it('reads a pasted address whose variable only a profile defines', async () => {
   const { connect } = await readPastedConnection('dubbo.registry.address: ${at}\n---\nat: zk1:2181', false);
   expect(connect).toBe('zk1:2181');
 });
+
+describe('pasted lines of a Compose file', () => {
+  const forms = ['K: V', 'K: "V"', "K: 'V' # note", '- K=V', '- "K=V"', "- 'K=V' # note"];
+  const service = 'zookeeper:\n  image: zookeeper:3.9\n  ports:\n    - "2181:2181"\n  environment:\n    ';
+
+  it.each([
+    ['KAFKA_ZOOKEEPER_CONNECT', 'zk1:2181/kafka', 'zk1:2181/kafka'],
+    ['KAFKA_CFG_ZOOKEEPER_CONNECT', 'zk1:2181,zk2:2181', 'zk1:2181,zk2:2181'],
+    ['ZK_HOST', 'zk1:2181/solr', 'zk1:2181/solr'],
+    ['DUBBO_REGISTRY_ADDRESS', 'zookeeper://zk1:2181', 'zookeeper://zk1:2181'],
+    ['ZOO_SERVERS', 'server.1=zk1:2888:3888;2181 server.2=zk2:2888:3888;2182', 'zk1:2181,zk2:2182'],
+    ['ZOO_SERVERS', 'zk1:2888:3888,zk2:2888:3888', 'zk1:2181,zk2:2181'],
+    ['ZOOKEEPER_SERVERS', 'zk1:2888:3888;zk2:2888:3888', 'zk1:2181,zk2:2181'],
+  ])('give the servers of %s=%s, alone and in a service', async (name, value, connect) => {
+    for (const form of forms) {
+      const line = form.replace('V', value).replace('K', name);
+      for (const text of [line, service + line]) await expectRead(text, { connect, skipped: [] });
+    }
+  });
+});

@@ -1,7 +1,6 @@
 import type { AccessHere, GuardView, Role } from '@vivarium/contract';
 import { isOn, linesOf, writeLimits } from '../auth/access/lines.ts';
 import { grants, highest } from '../auth/access/roles.ts';
-import { wholePath } from '../auth/access/rules.ts';
 import { seenFrom } from '../base/chroot.ts';
 import { type MayHere, type Person, type Principal, RIGHTS } from '../base/principal.ts';
 import type { TeamSettings } from '../base/team-settings.ts';
@@ -30,7 +29,7 @@ function accessHere({ may, team, name }: GuardViewDeps, principal: Principal, pe
   if (now === undefined || declared === undefined) return { role: null, rights, below: [] };
   const lines = linesOf(now, person).filter((line) => isOn(line, now, name));
   const role: Role | null = highest(lines.map((line) => line.role));
-  const root = wholePath(declared, '/');
+  const root = declared.chroot ?? '/';
   const below = writeLimits(lines).flatMap((top) => seenFrom(root, top));
   const writesNowhere = role !== null && grants(role, 'edit') && !rights.includes('edit');
   return { role, rights, below: [...new Set(below)], ...(writesNowhere ? { writesNowhere } : {}) };

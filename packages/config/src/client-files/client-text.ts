@@ -5,6 +5,7 @@ import { systemProperties } from '../java/java-flags.ts';
 import { MalformedEscape, parseProperties } from '../java/properties.ts';
 import { elementsOfYaml, readClickHouse } from './clickhouse.ts';
 import { readClientKeys } from './client-keys.ts';
+import { withoutCompose, zooCfgOfImage } from './compose.ts';
 import {
   profilesOfProperties,
   propertiesOfBeans,
@@ -60,7 +61,9 @@ async function readAnyFormat(text: string, source: string, wantsTls: boolean): P
   requireOneAddress(profilesOfProperties(text).map((part) => addressOf(parseClientText(part, source))));
   const isClickHouse = /^(?:clickhouse|yandex):/m.test(text) && !SPRING_AT_TOP.test(text);
   const isSpring = SPRING_YAML.test(text) && !/^[\w.-]+[ \t]*=/m.test(text) && !isClickHouse;
-  if (XML.test(text) || !(isSpring || CLICKHOUSE_YAML.test(text)))
+  // A service of a Compose file may be called `zookeeper`, as ClickHouse's section is.
+  const isCompose = /^[ \t]+environment:/m.test(text) && withoutCompose(text) !== text;
+  if (XML.test(text) || isCompose || !(isSpring || CLICKHOUSE_YAML.test(text)))
     return parseClientText(text, source, wantsTls);
   const documents = await parseYaml(text, source);
   if (!isSpring)
@@ -133,7 +136,7 @@ function flagsIn(flags: string, place: string): WrittenSetting[] {
 }
 
 function readLines(whole: string, source: string, wantsTls: boolean): Found {
-  const text = whole.replace(COMMENT_BLOCK, blank).replace(COMMENT_LINE, '');
+  const text = withoutCompose(whole.replace(COMMENT_BLOCK, blank).replace(COMMENT_LINE, ''));
   const lone = text.trim();
   if (lone === '') return { settings: [], skipped: [] };
   const asConnect = {
@@ -144,6 +147,8 @@ function readLines(whole: string, source: string, wantsTls: boolean): Found {
   const written = propertiesIn(text, source);
   if (isZooCfg(written)) return readZooCfg(written, wantsTls);
   const found = readClientKeys(written);
+  const ofImage = addressOf(found) === undefined ? zooCfgOfImage(written) : [];
+  if (ofImage.length > 0) return readZooCfg(ofImage, wantsTls);
   // As for `--connect`, a single line with any key may hold the servers.
   return found.settings.length === 0 && /:\d/.test(lone) && !/[\n$]/.test(lone) ? asConnect : found;
 }

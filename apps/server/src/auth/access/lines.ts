@@ -7,7 +7,6 @@ import { mayBySession } from '../../base/principal.ts';
 import type { TeamSettings } from '../../base/team-settings.ts';
 import type { People } from './people.ts';
 import { grants } from './roles.ts';
-import { wholePath } from './rules.ts';
 
 /** Returns a test whether a name in an access rule's `to:` list is this person's id or group, in any letter case. */
 export function matcherOf({ id, groups }: Pick<Person, 'id' | 'groups'>): (name: string) => boolean {
@@ -69,7 +68,7 @@ export function reaches(
   if (!isLimited(line) || (path === undefined && right !== 'edit')) return true;
   const declared = ensembles.find(({ name }) => name === ensemble);
   if (declared === undefined) return path === undefined && line.below.length > 0;
-  const tops = line.below.flatMap((top) => seenFrom(wholePath(declared, '/'), top));
+  const tops = line.below.flatMap((top) => seenFrom(declared.chroot ?? '/', top));
   return tops.some((top) => path === undefined || isWithin(path, top));
 }
 

@@ -88,8 +88,6 @@ export function rulesNow(
 }
 
 /** Prepends the ensemble's chroot to a path, because paths in the configuration file include it. */
-export function wholePath({ connect }: DeclaredEnsemble, path: string): string {
-  const slash = connect.indexOf('/');
-  const chroot = slash === -1 ? '' : connect.slice(slash).trim().replace(/\/+$/, '');
+function wholePath({ chroot = '' }: DeclaredEnsemble, path: string): string {
   return path === '/' && chroot !== '' ? chroot : chroot + path;
 }
