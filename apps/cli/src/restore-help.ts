@@ -26,5 +26,6 @@ With --subtree, it writes into a running ensemble instead. It shows a preview fi
   --connect HOST:PORT,…        the ensemble; the flags of "vivarium up" for logins, TLS and proxies apply too
   --dry-run                    shows only the preview
   --write                      writes without asking
+  --unlock REASON              unlocks a locked ensemble, such as one tagged PROD; the audit log keeps the reason
   --data DIR                   where the audit log and the undo record go; without it, .vivarium
 `;

@@ -17,6 +17,7 @@ const FOR_FOLDER = {
 const FOR_SUBTREE = {
   subtree: { type: 'string' },
   data: { type: 'string' },
+  unlock: { type: 'string' },
   write: { type: 'boolean' },
   'dry-run': { type: 'boolean' },
 } as const;
@@ -28,7 +29,7 @@ const OPTIONS = {
 } as const;
 
 type Flags = Parameters<typeof sourceOf>[0] &
-  Partial<Record<'to' | 'epoch' | 'subtree' | 'data', string>> &
+  Partial<Record<'to' | 'epoch' | 'subtree' | 'data' | 'unlock', string>> &
   Partial<Record<'persistent' | 'keeper' | 'write' | 'dry-run' | 'accept-loss', boolean>>;
 type Source = Omit<SubtreeOptions, 'path' | 'connection' | 'print' | 'confirm'>;
 
@@ -78,7 +79,7 @@ async function intoEnsemble(
   source: Source,
   typed: string,
   connection: SubtreeOptions['connection'] | null,
-  { data, write, 'dry-run': isDry }: Flags,
+  { data, write, unlock: unlockReason, 'dry-run': isDry }: Flags,
 ): Promise<number> {
   if (connection === null) throw noEnsemble();
   const path = typed.replace(/(?<=.)\/+$/, '');
@@ -98,7 +99,14 @@ async function intoEnsemble(
     }
   };
   const withData = { ...connection, ...(data !== undefined && { dataDir: data }) };
-  const outcome = await restoreSubtree({ ...source, path, connection: withData, print: printLine, confirm });
+  const outcome = await restoreSubtree({
+    ...source,
+    path,
+    connection: withData,
+    print: printLine,
+    confirm,
+    unlockReason,
+  });
   if (outcome === 'declined') printLine('Nothing was written.');
   return outcome === 'done' || isDry === true ? 0 : 1;
 }

@@ -1,6 +1,6 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { mkdtempSync, readdirSync, rmSync } from 'node:fs';
+import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { ZooKeeper } from '@vivarium/client';
@@ -104,5 +104,32 @@ it('exits after a typed answer while its input stays open, and names what anothe
   expect(await once(child, 'close')).toEqual([1, null]);
   expect(stdout.match(/Not restored.*/g)).toEqual([
     'Not restored: 1 znode, changed by another client since the preview.',
+  ]);
+});
+
+it('announces the lock of PROD before the preview, and audits the reason that unlocks it', async () => {
+  const [file, data] = [join(dir, 'prod.yaml'), join(dir, 'state')];
+  writeFileSync(file, `name: prod\ntag: PROD\nconnect: ${target.connect}\nwatch: { adminPort: 0 }`);
+  const command = [
+    'restore',
+    place,
+    '--subtree',
+    '/other',
+    '--write',
+    '--connect-config',
+    file,
+    '--data',
+    data,
+  ];
+  const refused = await vivarium(...command);
+  expect(refused.stdout).toMatch(/is locked \(tag: PROD\).*--unlock.*1 to create/s);
+  expect([refused.code, await target.zk.exists('/other')]).toEqual([1, null]);
+
+  const unlocked = await vivarium(...command, '--unlock', 'deleted by mistake');
+  expect(unlocked.stdout).toMatch(/will be unlocked.*1 to create/s);
+  expect([unlocked.code, await valueAt('/other')]).toEqual([0, 'old']);
+  const records = readFileSync(join(data, 'audit.jsonl'), 'utf8').split('\n');
+  expect(records.filter((line) => line.includes('"op":"unlock"'))).toEqual([
+    expect.stringContaining('deleted by mistake'),
   ]);
 });

@@ -33,6 +33,7 @@ export { checkKerberosFiles, type DeclaredKerberos, TYPED_CACHE } from './kerber
 export { KeyStores, stateOf } from './key-store.ts';
 export { loadAlerts, loadEnsemble, loadS3, loadTeam } from './load.ts';
 export { isLoopback } from './loopback.ts';
+export { isProdTag } from './prod-tag.ts';
 export { proxyAddress, proxyOfFlag } from './proxy.ts';
 export { readSecret, type SecretSource } from './read-secret.ts';
 export type { DeclaredServer } from './server.ts';

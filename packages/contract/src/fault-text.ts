@@ -244,8 +244,8 @@ export const FAULT_TEXTS = {
     next: 'Type the prefix to confirm the write.',
   },
   SET_AT_START: {
-    meaning: 'Vivarium was started with {about}, so you cannot choose a less strict setting here.',
-    next: 'Unlock the connection for 15 minutes, or restart Vivarium with another setting.',
+    meaning: 'The setting {about} does not allow a less strict safe mode.',
+    next: 'Unlock the connection for 15 minutes, or change that setting.',
   },
   OTHER_ENSEMBLE: {
     meaning: 'This belongs to another ensemble: {about}. Nothing was written.',

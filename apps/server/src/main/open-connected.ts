@@ -1,6 +1,7 @@
 import { join } from 'node:path';
 import { formatEndpoint } from '@vivarium/client';
 import type { DeclaredAlerts, DeclaredBackups } from '@vivarium/config';
+import type { SafeMode } from '@vivarium/contract';
 import { type ConnectedEnsemble, labelOf } from '../source/connection/connected-ensemble.ts';
 import { connectedWatch } from '../source/ensemble/watched-ensembles.ts';
 import { isRandomName } from '../storage/state/ensemble-state.ts';
@@ -13,6 +14,8 @@ export interface PageOptions {
   readonly alerts?: DeclaredAlerts | undefined;
   /** Default: as the ensemble declares them. */
   readonly declaredBackups?: DeclaredBackups;
+  /** See `WriteOptions.defaultMode`. */
+  readonly defaultMode?: SafeMode | undefined;
   /** See `HealthOptions.checkUpMs`. */
   readonly checkUpMs?: number;
   /** Whether the dashboard takes the place of the running one with the same name. */
@@ -32,6 +35,7 @@ export async function openConnected(
     dataDir,
     alerts,
     declaredBackups: backups = external.backups,
+    defaultMode,
     checkUpMs,
     isRestart = false,
     separate: ownSeparate,
@@ -44,7 +48,7 @@ export async function openConnected(
   const opened = await openConnectedState({ dataDir, log: print }, clients, external.name);
   const { name } = opened.state;
   // If flags replace a saved connection, keep its tag, because PROD locks writes.
-  const tag = external.tag ?? server.added?.tagOf(name) ?? null;
+  const tag = external.tag ?? server.added?.tagOf(name, opened.twins) ?? null;
   const labelled = { ...external, label: labelOf(title, tag) };
   const pageOf = ({ state, known, check }: OpenedState): EnsembleOptions => ({
     name,
@@ -53,6 +57,7 @@ export async function openConnected(
     describe: (each) => known.describe(each),
     watched: { ...connectedWatch(labelled, adminPort, join(state.dir, 'history')), check },
     protectedPrefixes,
+    defaultMode,
     ...(safeMode === undefined ? {} : { safeMode }),
     ...(tag === null ? {} : { tag }),
     title,

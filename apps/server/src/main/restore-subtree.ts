@@ -4,7 +4,7 @@ import { setTimeout as delay } from 'node:timers/promises';
 import { findPoint, pointLines, type RestoreSource, warningLines } from '@vivarium/backups';
 import { CloseStack } from '@vivarium/base';
 import { ConfigError } from '@vivarium/config';
-import { backupMoment, type JobKind, type JobView } from '@vivarium/contract';
+import { backupMoment, type JobKind, type JobView, REASON_MIN } from '@vivarium/contract';
 import { printable, StartError } from '@vivarium/host';
 import { DEFAULT_DATA_DIR, openScratch } from '@vivarium/platform';
 import { stagePoint } from '../backups/restore/stage-point.ts';
@@ -14,6 +14,7 @@ import { FaultError } from '../base/faults.ts';
 import { RIGHTS } from '../base/principal.ts';
 import { oldTreeWarnings } from '../features/applications/old-tree-warnings.ts';
 import { connectedEnsemble } from '../source/connection/connected-ensemble.ts';
+import { auditedChange } from '../writes/guard/audited-change.ts';
 import { storedPlanOf } from '../writes/plans/plan-of-job.ts';
 import { planRows } from '../writes/plans/plan-rows.ts';
 import type { Services } from './assemble.ts';
@@ -31,11 +32,13 @@ export interface SubtreeOptions extends RestoreSource {
   /** Of the options of `vivarium up`, those that describe the connection apply, and `dataDir`. */
   readonly connection: DashboardOptions;
   readonly print: (line: string) => void;
+  /** Unlocks a locked ensemble for this restore, with this reason in the audit log. */
+  readonly unlockReason?: string | undefined;
   /** Asked after the preview. Nothing is written unless it resolves to true. */
   readonly confirm: () => Promise<boolean>;
 }
 
-/** `partly`: some znodes are not restored. `declined`: `confirm` said no. */
+/** `partly`: some znodes are not restored. `declined`: `confirm` said no, or the ensemble is locked. */
 export type SubtreeOutcome = 'done' | 'partly' | 'declined';
 
 /**
@@ -44,7 +47,9 @@ export type SubtreeOutcome = 'done' | 'partly' | 'declined';
  * @throws StartError, ConfigError
  */
 export async function restoreSubtree(options: SubtreeOptions): Promise<SubtreeOutcome> {
-  const { connection, signal } = options;
+  const { connection, signal, unlockReason } = options;
+  if (unlockReason !== undefined && unlockReason.trim().length < REASON_MIN)
+    throw new ConfigError(`--unlock: the reason must have at least ${REASON_MIN} characters`);
   const print = (line: string): void => options.print(printable(line));
   const external = await connectedEnsemble(connection, (warning) => print(`Warning: ${warning}`));
   if (external === null) throw new ConfigError('name the ensemble with --connect or --connect-config');
@@ -64,7 +69,8 @@ export async function restoreSubtree(options: SubtreeOptions): Promise<SubtreeOu
     ])
       print(line);
     const log = (): void => undefined;
-    const server = stack.use(await DashboardServer.open({ dataDir, log }));
+    // The saved connections are never opened here, but their tags hold.
+    const server = stack.use(await DashboardServer.open({ dataDir, log, canAdd: true }));
     const page = { dataDir, declaredBackups: { ...NO_BACKUPS, to: dir }, print, log };
     const { deps } = await openConnected(server, { ...external, probe: false, tap: false }, page);
     await untilConnected(deps, signal);
@@ -88,13 +94,32 @@ async function untilConnected({ viewModel, connection }: Services, signal: Abort
   }
 }
 
-async function previewAndWrite({ jobs, past }: Services, at: string, options: SubtreeOptions) {
-  const { path, print, signal } = options;
+/** Returns the line that announces a lock; null if the ensemble is not locked. */
+function lockLine({ writes, connection }: Services, unlockReason: string | undefined): string | null {
+  const { mode, least } = writes.safeMode.decided;
+  if (mode !== 'locked') return null;
+  const locked = `${connection} is locked (${least?.mode === 'locked' ? least.setting : 'the safe mode of its page'}).`;
+  return unlockReason === undefined
+    ? `${locked} This is only a preview. To write, add --unlock "REASON".`
+    : `${locked} It will be unlocked for this restore, and your reason goes into the audit log.`;
+}
+
+function unlock(services: Services, author: Author, reason: string): Promise<void> {
+  const { safeMode } = services.writes;
+  const body = { action: 'unlock', name: safeMode.view.connection, reason } as const;
+  return auditedChange(services, body, author, () => safeMode.unlock(body.name, author, body));
+}
+
+async function previewAndWrite(services: Services, at: string, options: SubtreeOptions) {
+  const { jobs, past } = services;
+  const { path, print, signal, unlockReason: reason } = options;
+  const lock = lockLine(services, reason);
+  if (lock !== null) print(lock);
   const author: Author = {
     who: `terminal:${userInfo().username}`,
     rights: RIGHTS,
     from: 'terminal',
-    guard: { reviewed: true },
+    guard: { reviewed: true, ...(reason === undefined ? {} : { reason }) },
   };
   const run = async (kind: JobKind, more: object): Promise<JobView> => {
     signal.throwIfAborted();
@@ -121,7 +146,11 @@ async function previewAndWrite({ jobs, past }: Services, at: string, options: Su
     print(line);
   const applications = await (await past.readersAt(at)).applications.located();
   for (const { title, text } of oldTreeWarnings(applications, path)) print(`Warning: ${title.en} ${text.en}`);
-  if (!(await options.confirm())) return { result: 'declined', canUndo: false } as const;
+  const staysLocked = lock !== null && reason === undefined;
+  // A long preview scrolls the first notice out of sight.
+  if (staysLocked) print(lock);
+  if (staysLocked || !(await options.confirm())) return { result: 'declined', canUndo: false } as const;
+  if (lock !== null && reason !== undefined) await unlock(services, author, reason);
   const job = await run('restore', { plan: preview.id, digest: preview.digest });
   for (const line of resultLines(job, await jobs.allItems(job.id))) print(line);
   const isWhole = job.state === 'done' && job.fault === null && leftOutOf(job) + leftOutOf(preview) === 0;

@@ -87,14 +87,10 @@ async function start(
     }),
   );
   if (ensemble !== null) await openEmbedded(server, ensemble, { ...options, dataDir, log, print });
-  if (external !== null) await openConnected(server, external, { ...options, dataDir, log, print });
-  for (const { name } of server.ensembles)
-    for (const line of unusedRules(
-      options.alerts ?? null,
-      name,
-      external?.tag ?? server.added?.tagOf(name) ?? null,
-    ))
-      print(`Warning: ${line}`);
+  if (external !== null)
+    await openConnected(server, external, { ...options, defaultMode: options.safeMode, dataDir, log, print });
+  for (const { name, deps } of server.ensembles)
+    for (const line of unusedRules(options.alerts ?? null, name, deps.rules().tag)) print(`Warning: ${line}`);
   await listen(server, options, taken);
   const opening = server.added?.start();
   // Not earlier: a file that stops the start is named by the error.

@@ -2,11 +2,9 @@ import { join } from 'node:path';
 import { type GuardView, JOB_NODES_MAX, keeperReleaseOf } from '@vivarium/contract';
 import { maySeeHashes } from '../auth/access/acl-hashes.ts';
 import { hiddenFrom } from '../auth/access/masks.ts';
-import { GUARDED_TAG } from '../auth/access/rules.ts';
 import { protectedBelow } from '../base/chroot.ts';
 import { ApplicationOwners } from '../features/applications/ownership/application-owners.ts';
 import type { WatchedEnsemble } from '../source/ensemble/watch-ensemble.ts';
-import { strictest } from '../storage/state/guard-file.ts';
 import { missingFrom } from '../storage/state/missing-record.ts';
 import { type Side, Sides } from '../writes/compare/sides.ts';
 import { Approvals } from '../writes/guard/approvals.ts';
@@ -36,11 +34,10 @@ export interface WriteOptions {
   readonly watched: Pick<WatchedEnsemble, 'check' | 'canary'>;
   /** Describes an ensemble in a message. Default: its name alone. */
   readonly describe?: (name: string) => string;
-  /**
-   * The least strict write protection (safe mode) that users may choose. If this option is absent, users may choose any
-   * mode, and the default is `open` for the embedded ensemble and `review` for external ones.
-   */
+  /** The least strict safe mode that users may choose. */
   readonly safeMode?: GuardView['mode'];
+  /** The safe mode if nothing else sets one. Default: `open` for the embedded ensemble, otherwise `review`. */
+  readonly defaultMode?: GuardView['mode'] | undefined;
   /** Paths that are always protected, in addition to `/zookeeper`. */
   readonly protectedPrefixes?: readonly string[];
   readonly guardFlags?: GuardFlags;
@@ -54,16 +51,17 @@ export async function openGuard(context: EnsembleContext, options: WriteOptions)
   const { status, writer, znodes: reader } = source;
   const { client, clients } = writer;
   const missing = missingFrom(dataDir, state, options.describe ?? ((name) => name));
-  const { safeMode: ownMode = null, protectedPrefixes = [], guardFlags: flags = {} } = options;
+  const { protectedPrefixes = [], guardFlags: flags = {} } = options;
   const usualMode = source.sandbox === undefined ? 'review' : 'open';
   const safeMode = await SafeMode.open({
     file: join(state.dir, 'guard.json'),
     connection: options.unlockName ?? (rules().isPersonal ? state.name : connection),
     root: state.root,
-    otherwise: ownMode ?? (rules().tag === GUARDED_TAG ? 'locked' : usualMode),
+    otherwise: options.defaultMode ?? usualMode,
+    declared: options.safeMode,
+    flag: flags.safeMode,
     rules,
     may,
-    least: strictest([ownMode, flags.safeMode ?? null]),
     prefixes: [...protectedPrefixes, ...protectedBelow(state.root, flags.protectedPrefixes ?? [])],
     check: options.watched.check ?? null,
     wallMs,

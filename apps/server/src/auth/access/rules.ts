@@ -1,19 +1,13 @@
-import type { DeclaredEnsemble } from '@vivarium/config';
+import { type DeclaredEnsemble, isProdTag } from '@vivarium/config';
 import type { SafeMode } from '@vivarium/contract';
 import { isWithin } from '@vivarium/jute';
 import type { TeamSettings } from '../../base/team-settings.ts';
 
-/** Tag of an ensemble whose writes are locked until somebody unlocks them. */
-export const GUARDED_TAG = 'PROD';
-
 /** Restrictions that the configuration file puts on writing to an ensemble and on reading its values. */
 export interface EnsembleRules {
   readonly tag: string | null;
-  /**
-   * The least strict write protection (`open`, `review` or `locked`) that users may select; null if they may select
-   * any.
-   */
-  readonly least: SafeMode | null;
+  /** `writes.mode` of a team's file; null if it is not set. */
+  readonly declaredMode: SafeMode | null;
   /** Whether each person must unlock writes separately and state a reason. */
   readonly isPersonal: boolean;
   /** Whether each write needs a reason and a ticket. */
@@ -33,9 +27,9 @@ export interface EnsembleRules {
 /** Says whether an application keeps keys or passwords at this path. */
 type IsSecret = (path: string) => boolean;
 
-/** Returns `GUARDED_TAG` for that tag in any letter case, and other tags unchanged. */
+/** Returns PROD for that tag in any letter case, and other tags unchanged. */
 function usualTag(tag: string | null): string | null {
-  return tag?.trim().toUpperCase() === GUARDED_TAG ? GUARDED_TAG : tag;
+  return isProdTag(tag) ? 'PROD' : tag;
 }
 
 /** Returns the rules for single-user mode (`vivarium up`), where the user may do everything. */
@@ -43,8 +37,8 @@ export function rulesOfOne(written: string | null): EnsembleRules {
   const tag = usualTag(written);
   return {
     tag,
-    least: null,
-    isPersonal: tag === GUARDED_TAG,
+    declaredMode: null,
+    isPersonal: isProdTag(tag),
     isReasonRequired: false,
     needsApproval: false,
     isApproverPerson: false,
@@ -64,7 +58,7 @@ export function rulesOf(declared: DeclaredEnsemble, isSecret: IsSecret = () => f
     isMasked(path) || mask.some((top) => isWithin(top, path) || isWithin(top, wholePath(declared, path)));
   return {
     tag,
-    least: writes.mode ?? (tag === GUARDED_TAG ? 'locked' : null),
+    declaredMode: writes.mode,
     isPersonal: true,
     isReasonRequired: writes.isReasonRequired,
     needsApproval: writes.approval === 'subtree',

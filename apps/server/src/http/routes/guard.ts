@@ -1,8 +1,9 @@
 import type { GuardBody } from '@vivarium/contract';
 import type { Author } from '../../base/author.ts';
-import { FaultError, refuse } from '../../base/faults.ts';
+import { refuse } from '../../base/faults.ts';
 import type { AuditLog } from '../../storage/audit/audit-log.ts';
 import type { TreeSight } from '../../storage/state/tree-facts.ts';
+import { auditedChange } from '../../writes/guard/audited-change.ts';
 import { type GuardViewDeps, guardFor } from '../guard-for.ts';
 import { authorOf } from './author-of.ts';
 import { implement, type Routes } from './implement.ts';
@@ -24,46 +25,26 @@ export const guardRoutes = (deps: GuardRouteDeps): Routes =>
       const { principal, body } = request;
       const right = body.action === 'lock' ? 'edit' : 'unlock';
       if (!deps.may(principal, right)) throw refuse('NO_RIGHT', { about: right });
-      const afterwards = await change(deps, body, authorOf(request));
+      const author = authorOf(request);
+      const afterwards = await auditedChange(deps, body, author, () => change(deps, body, author));
       if (afterwards !== undefined) reply.raw.once('close', afterwards);
       return guardFor(deps, principal);
     },
   });
 
-/**
- * Changes the write protection settings and records the change in the audit log. May return a callback to run after the
- * response is sent.
- */
+/** Changes the write protection. May return a callback to run after the response is sent. */
 async function change(
   deps: GuardRouteDeps,
   body: GuardBody,
   author: Author,
 ): Promise<(() => void) | undefined> {
   const { safeMode } = deps.writes;
-  const { who, from } = author;
-  const { reason, ticket } = body.action === 'unlock' ? body : {};
-  const why = { ...(reason === undefined ? {} : { reason }), ...(ticket === undefined ? {} : { ticket }) };
-  const entry = { who, from, connection: deps.connection, ...why, op: body.action, about: aboutOf(body) };
-  const seq = await deps.audit.beginGuard(entry);
-  let afterwards: (() => void) | undefined;
-  try {
-    if (body.action === 'mode') await safeMode.choose(body.mode, author);
-    else if (body.action === 'unlock') await safeMode.unlock(body.name, author, body);
-    else if (body.action === 'lock') await safeMode.lock(author);
-    else if (body.action === 'accept') afterwards = await accept(deps, body.ensemble);
-    else await safeMode.protect(body.prefixes, author);
-    await deps.audit.end([[seq, 'ok']]);
-    return afterwards;
-  } catch (error) {
-    await deps.audit.end([[seq, error instanceof FaultError ? error.fault.code : 'failed']]);
-    throw error;
-  }
-}
-
-function aboutOf(body: GuardBody): string {
-  if (body.action === 'mode') return body.mode;
-  if (body.action === 'accept') return body.ensemble;
-  return body.action === 'protect' ? body.prefixes.join(' ') : '';
+  if (body.action === 'accept') return accept(deps, body.ensemble);
+  if (body.action === 'mode') await safeMode.choose(body.mode, author);
+  else if (body.action === 'unlock') await safeMode.unlock(body.name, author, body);
+  else if (body.action === 'lock') await safeMode.lock(author);
+  else await safeMode.protect(body.prefixes, author);
+  return undefined;
 }
 
 /**

@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import { formatEndpoint, parseConnectString } from '@vivarium/client';
-import { ConfigError } from '@vivarium/config';
+import { ConfigError, isProdTag } from '@vivarium/config';
 import type {
   AddEnsembleBody,
   AddEnsembleResult,
@@ -72,9 +72,10 @@ export class AddedEnsembles {
     return this.#entries.map(({ name }) => name);
   }
 
-  /** Returns the tag of the saved connection `name`; null if there is no such connection or tag. */
-  tagOf(name: string): string | null {
-    return this.#entries.find((each) => each.name === name)?.tag ?? null;
+  /** Returns the tag of the saved connection `name`, or PROD if one of its `twins` has that tag; otherwise null. */
+  tagOf(name: string, twins: readonly string[] = []): string | null {
+    const tagAt = (wanted: string) => this.#entries.find((each) => each.name === wanted)?.tag ?? null;
+    return twins.map(tagAt).find(isProdTag) ?? tagAt(name);
   }
 
   list(): Promise<SavedConnection[]> {

@@ -85,7 +85,8 @@ export function withOverrides(
     },
     writes: {
       ...writes,
-      mode: overrides.safeMode ?? writes.mode,
+      // The flag replaces only a written mode, so that it cannot lift the lock of the tag PROD.
+      mode: writes.mode && (overrides.safeMode ?? writes.mode),
       protect: [...protectedPrefixes, ...writes.protect],
     },
   };

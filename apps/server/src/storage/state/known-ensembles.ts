@@ -48,6 +48,8 @@ export interface Sighting {
 
 export interface Recognised {
   readonly state: EnsembleState;
+  /** All known ensembles that match a connection without a name, because one can be stored several times. */
+  readonly twins: readonly string[];
   /** A message for the operator if the result may be surprising. */
   readonly note: string | null;
 }
@@ -93,7 +95,7 @@ export class KnownEnsembles {
       const shared = known.hosts.filter((host) => addresses.includes(host)).length;
       return { known, shared, ...fitOf(known, tree) };
     });
-    const best = candidates
+    const matches = candidates
       .filter(({ shared, fit, isSameSetUp }) =>
         shared > 0 ? fit !== 'other' : fit === 'same' && isSameSetUp,
       )
@@ -102,8 +104,8 @@ export class KnownEnsembles {
           Number(b.fit === 'same') - Number(a.fit === 'same') ||
           b.shared - a.shared ||
           b.known.seenAtMs - a.known.seenAtMs,
-      )[0];
-    const chosen = name ?? best?.known.name ?? this.#freeName();
+      );
+    const chosen = name ?? matches[0]?.known.name ?? this.#freeName();
     // The name that the user gave may belong to another ensemble by now. If the tree fingerprint stored under that name
     // contradicts the current tree, the user must confirm that the stored state still applies.
     const isContradicted = candidates.some(({ known, fit }) => known.name === name && fit === 'other');
@@ -124,7 +126,8 @@ export class KnownEnsembles {
       if (like !== undefined && name === undefined) note = noteOf(chosen, like.known, like.fit);
     }
     await this.#update(chosen, addresses, isContradicted ? null : tree);
-    return { state: stateOf(this.#dataDir, chosen, root, await this.#scopeOf(chosen)), note };
+    const twins = name === undefined ? matches.map(({ known }) => known.name) : [];
+    return { state: stateOf(this.#dataDir, chosen, root, await this.#scopeOf(chosen)), twins, note };
   }
 
   /**

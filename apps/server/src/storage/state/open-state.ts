@@ -21,6 +21,8 @@ const TESTED_TIMEOUT_MS = 15_000;
 export interface OpenedState {
   readonly state: EnsembleState;
   readonly known: KnownEnsembles;
+  /** See `Recognised.twins`. */
+  readonly twins?: readonly string[];
   /** Checks for each new session that the servers still hold the same znode tree; null for the embedded ensemble. */
   readonly check: TreeCheck | null;
 }
@@ -66,7 +68,7 @@ export async function openConnectedState(
   const hosts = clients.servers.map(formatEndpoint);
   const root = clients.chroot || '/';
   const tree = await connectAndRead(clients, root);
-  const { state, note } = await known.recognise({
+  const { state, twins, note } = await known.recognise({
     hosts,
     root,
     tree,
@@ -74,7 +76,7 @@ export async function openConnectedState(
   });
   if (note !== null) options.log(note);
   await moveFirstHistory(options.dataDir, state, [...hosts].sort().join(','));
-  return { state, known, check: checkOf(known, state) };
+  return { state, known, twins, check: checkOf(known, state) };
 }
 
 /**

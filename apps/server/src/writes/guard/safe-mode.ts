@@ -6,6 +6,7 @@ import { FaultError, faultOf, refuse } from '../../base/faults.ts';
 import type { MayHere } from '../../base/principal.ts';
 import { type GuardChoice, GuardFile, strictest } from '../../storage/state/guard-file.ts';
 import type { TreeCheck } from '../../storage/state/tree-check.ts';
+import { type DecidedMode, decideMode } from './decide-mode.ts';
 import { type Asker, Unlocks } from './unlocks.ts';
 
 /** Path of ZooKeeper's own nodes: quotas and configuration. */
@@ -22,10 +23,10 @@ export interface SafeModeOptions {
   readonly connection: string;
   /** Chroot of the connection; `/` if there is no chroot. Paths stored in `file` include the chroot. */
   readonly root: string;
-  /** Default mode, used until somebody chooses one. Ignored if `rules` name a minimum. */
+  /** These three are explained in `ModeSettings`. */
   readonly otherwise: Mode;
-  /** Minimum safe mode, given when the server starts. Users may choose a stricter mode, but not a looser one. */
-  readonly least?: Mode | null;
+  readonly declared?: Mode | undefined;
+  readonly flag?: Mode | undefined;
   /** Paths that are always protected, in addition to `/zookeeper`. */
   readonly prefixes: readonly string[];
   /**
@@ -76,14 +77,20 @@ export class SafeMode {
     return new SafeMode(options, file, (await file.read()) ?? { mode: null, prefixes: [] });
   }
 
-  get #least(): Mode | null {
-    const { least = null, rules } = this.#options;
-    return strictest([least, rules?.().least ?? null]);
+  get decided(): DecidedMode {
+    const { otherwise, declared = null, flag = null, rules } = this.#options;
+    const { tag = null, declaredMode } = rules?.() ?? {};
+    return decideMode({
+      tag,
+      declared: declaredMode ?? declared,
+      flag,
+      chosen: this.#choice.mode,
+      otherwise,
+    });
   }
 
   get #mode(): Mode {
-    const { otherwise, rules } = this.#options;
-    return strictest([this.#choice.mode ?? rules?.().least ?? otherwise, this.#least]) ?? otherwise;
+    return this.decided.mode;
   }
 
   get #prefixes(): readonly string[] {
@@ -147,12 +154,13 @@ export class SafeMode {
    * Sets the mode.
    *
    * @throws LOCKED if `mode` is not `locked` and the connection is currently locked for `asker`
-   * @throws SET_AT_START if `mode` is looser than the minimum given at startup
+   * @throws SET_AT_START if `mode` is looser than a flag, the configuration or the tag allows
    */
   async choose(mode: Mode, asker?: Asker): Promise<void> {
     if (mode !== 'locked' && this.#isLocked(asker)) throw this.#lockedFor(asker);
-    const least = this.#least;
-    if (strictest([mode, least]) !== mode) throw refuse('SET_AT_START', { about: `--safe-mode ${least}` });
+    const { least } = this.decided;
+    if (least !== null && strictest([mode, least.mode]) !== mode)
+      throw refuse('SET_AT_START', { about: least.setting });
     this.#choice = { ...this.#choice, mode };
     this.#isFileDamaged = false;
     this.#unlocks.endAll();

@@ -110,9 +110,10 @@ class User {
     const write = { path: `/app/${name}`, data: '', kind: 'persistent', guard: { reviewed: true } };
     this.#undos.set(String((await ask<CreateResult>('/tree/create', write)).undo?.id), name);
     const mode = this.#pick<SafeMode>(['open', 'open', 'review', 'locked']);
-    await ask('/guard', { action: 'mode', mode });
+    const chosen = await this.#desktop.send(`/c/${name}/guard`, { action: 'mode', mode });
+    expect(chosen.status === 200).toBe(tag !== 'PROD' || mode === 'locked');
     if (mode === 'locked') this.#locked.add(server);
-    this.#connections.set(name, { ...made, mode });
+    this.#connections.set(name, { ...made, mode: tag === 'PROD' ? 'locked' : mode });
   }
 
   #pick<T>(choices: readonly T[]): T {

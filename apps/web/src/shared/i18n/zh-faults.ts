@@ -156,8 +156,8 @@ export const zhFaults: Record<FaultCode, FaultText> = {
   },
   PROTECTED: { meaning: '该路径是受保护的前缀，或位于其下。', next: '请输入该前缀以确认写入。' },
   SET_AT_START: {
-    meaning: 'Vivarium 启动时指定了 {about}，页面上不能选择更宽松的设置。',
-    next: '解锁此连接 15 分钟，或以其他设置重新启动 Vivarium。',
+    meaning: '已设置 {about}，因此不能选择更宽松的安全模式。',
+    next: '解锁此连接 15 分钟，或修改该设置。',
   },
   OTHER_ENSEMBLE: {
     meaning: '这属于另一个集群：{about}。没有写入任何内容。',

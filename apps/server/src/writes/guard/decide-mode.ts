@@ -1,0 +1,32 @@
+import { isProdTag } from '@vivarium/config';
+import type { SafeMode } from '@vivarium/contract';
+import { strictest } from '../../storage/state/guard-file.ts';
+
+/** Everything that affects the safe mode of an ensemble. Null means not set. */
+export interface ModeSettings {
+  readonly tag: string | null;
+  /** `writes.mode`. It is the only setting that replaces the lock of the tag PROD. */
+  readonly declared: SafeMode | null;
+  /** `--safe-mode`. */
+  readonly flag: SafeMode | null;
+  /** The choice on the page. */
+  readonly chosen: SafeMode | null;
+  /** Applies if no mode is declared or chosen. */
+  readonly otherwise: SafeMode;
+}
+
+export interface DecidedMode {
+  readonly mode: SafeMode;
+  /** The least strict mode that users may choose, and the setting that demands it; null if they may choose any. */
+  readonly least: { readonly mode: SafeMode; readonly setting: string } | null;
+}
+
+/** Decides the safe mode, for `up`, `serve` and the commands. */
+export function decideMode({ tag, declared, flag, chosen, otherwise }: ModeSettings): DecidedMode {
+  const own = declared ?? (isProdTag(tag) ? 'locked' : null);
+  const least = strictest([own, flag]);
+  const mode = strictest([chosen ?? own ?? otherwise, least]) ?? otherwise;
+  if (least === null) return { mode, least };
+  const ownSetting = declared === null ? 'tag: PROD' : `writes.mode: ${declared}`;
+  return { mode, least: { mode: least, setting: least === flag ? `--safe-mode ${flag}` : ownSetting } };
+}
