@@ -29,7 +29,7 @@ test('an ensemble can be added, found, switched to, changed and removed', async 
   await expectClean(page);
   await page.getByRole('button', { name: 'Test and add' }).click();
 
-  await expect(page).toHaveURL(/\/c\/zk_\w+$/);
+  await expect(page).toHaveURL(/\/c\/payments$/);
   const payments = page.url();
   await page.goto(vivarium.origin);
   const rows = page.getByTestId(/^ensemble-/);

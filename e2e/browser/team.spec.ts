@@ -27,7 +27,7 @@ server: { listen: '${listen}', trustedProxies: [127.0.0.1] }
 login: { proxy: { user: X-User, secret: { env: PROXY_SECRET } } }
 ensembles:
   - { name: pay, ${connection}, mask: [/pay/key], writes: { mode: review, approval: subtree } }
-  - { name: prod, ${connection}, tag: PROD }
+  - { name: prod, ${connection}, tag: PROD, mask: [/kyes] }
 access:
   - { role: admin, to: [user:ada], on: ['*'] }
   - { role: editor, to: [user:eve], on: ['*'], below: [/pay/config] }
@@ -175,4 +175,14 @@ test('the second person sees the values of a copy, and that it widens access', a
   await expect(page.getByTestId('job')).toHaveAttribute('data-state', 'done');
   await other.sync('/');
   expect(await other.exists('/pay/config/closed/a/url')).not.toBeNull();
+});
+
+test('an admin is warned about a mask that matches no znode, and can dismiss the warning', async ({
+  page,
+}) => {
+  await openAs(page, 'ada', '/c/prod/tree');
+  const warnings = page.getByTestId('guard-warnings');
+  await expect(warnings).toContainText('The mask “/kyes” matches no znode');
+  await button(warnings, 'Dismiss').click();
+  await expect(warnings).toBeHidden();
 });

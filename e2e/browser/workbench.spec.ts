@@ -188,7 +188,7 @@ test('a subtree is copied to another ensemble, whose page has the job and the un
     await page.getByText('Tap, probe, logs and AdminServer').click();
     await page.getByLabel('AdminServer port').fill('0');
     await page.getByRole('button', { name: 'Test and add' }).click();
-    await expect(page).toHaveURL(/\/c\/zk_\w+$/);
+    await expect(page).toHaveURL(/\/c\/payments$/);
     await dashboard.open(page, treeUrl('/shop'));
     await row(page, '/shop').click({ button: 'right' });
     await page.getByRole('menuitem', { name: 'Copy to…' }).click();

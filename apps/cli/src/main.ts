@@ -1,3 +1,4 @@
+import { withoutPasswords } from '@vivarium/config';
 import { operatorMessage, VIVARIUM_VERSION } from '@vivarium/host';
 import { COMMANDS } from './commands.ts';
 import { UsageError } from './usage-error.ts';
@@ -30,12 +31,12 @@ export async function runCommandLine(args: readonly string[]): Promise<number> {
     return await command.run(rest);
   } catch (error) {
     if (error instanceof UsageError) {
-      process.stderr.write(`vivarium ${name}: ${error.message}\n`);
+      process.stderr.write(`vivarium ${name}: ${withoutPasswords(error.message)}\n`);
       return 2;
     }
     const message = operatorMessage(error);
     if (message === null) throw error;
-    process.stderr.write(`vivarium ${name}: ${message}\n`);
+    process.stderr.write(`vivarium ${name}: ${withoutPasswords(message)}\n`);
     return 1;
   }
 }

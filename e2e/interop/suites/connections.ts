@@ -146,9 +146,9 @@ async function connectAndEdit(page: Page, url: string): Promise<void> {
   const attempt = { timeout: PATIENCE_MS / 4 };
   // On a busy machine, the connection check can run out of time.
   await expect(async () => {
-    if (!page.url().includes('/c/zk_'))
+    if (!page.url().includes(`/c/${HEADLESS}`))
       await page.getByRole('button', { name: 'Test and add', exact: true }).click(attempt);
-    await page.waitForURL(/\/c\/zk_/, attempt);
+    await page.waitForURL(new RegExp(`/c/${HEADLESS}`), attempt);
   }).toPass({ timeout: PATIENCE_MS });
   await expectAllModes(page);
 

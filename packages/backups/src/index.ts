@@ -86,6 +86,7 @@ export {
   isVerified,
   keyNeeded,
   MANIFEST_FAULTS,
+  noKey,
   noSession,
   noSource,
   notCopied,

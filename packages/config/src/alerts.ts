@@ -1,6 +1,7 @@
 import { Field, list, mapping, type ValueOf } from './field.ts';
 import { choice, chosen, count, duration, flag, secret, text, texts } from './field-types.ts';
 import type { SecretSource } from './read-secret.ts';
+import { withoutToken } from './redact.ts';
 import { isWebAddress } from './web-address.ts';
 import type { YamlValue } from './yaml-value.ts';
 
@@ -26,7 +27,8 @@ function address(description: string): Field<SecretSource | { readonly text: str
   return new Field({ description, anyOf: [{ type: 'string' }, hidden.schema] }, (at) => {
     if (at.kind !== 'scalar') return hidden.read(at);
     const url = at.text() as string;
-    if (!isWebAddress(url)) throw at.wrong(`"${url}" is not an address that begins with http:// or https://`);
+    if (!isWebAddress(url))
+      throw at.wrong(`"${withoutToken(url)}" is not an address that begins with http:// or https://`);
     return { text: url };
   });
 }

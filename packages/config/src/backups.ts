@@ -29,6 +29,8 @@ export interface DeclaredBackups {
   readonly source: (typeof BACKUP_SOURCES)[number] | null;
   /** Public keys of age. Without any, backups are not encrypted. */
   readonly encryptTo?: readonly string[];
+  /** Set if `encryptTo` is written without a key. No backup is made then, because it would not be encrypted. */
+  readonly isKeyMissing?: boolean;
   /** False if the tap's transactions must stay out of the place. */
   readonly transactions?: boolean;
 }
@@ -150,5 +152,12 @@ export const backups = mapping('Backups of the tree.', {
   .check(({ everyMs, at: time }, at) =>
     everyMs === null || time === null ? null : at.key('at').wrong('write either every or at'),
   )
-  .map((keys): DeclaredBackups => keys)
+  .map((keys, at): DeclaredBackups => {
+    const key = at.key('encryptTo');
+    if (!key.isMissing || !key.isEmpty) return keys;
+    key.warn(
+      'has no value, so no backup is made: write a public key of age, or remove it to store backups unencrypted',
+    );
+    return { ...keys, isKeyMissing: true };
+  })
   .optional();

@@ -5,3 +5,6 @@
 export class ConfigError extends Error {
   override readonly name = 'ConfigError';
 }
+
+/** The warning for an empty key or variable. */
+export const NO_VALUE = 'has no value, so it has no effect: write a value, or remove it';

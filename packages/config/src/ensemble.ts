@@ -10,12 +10,13 @@ import {
   filePath,
   flag,
   flagAt,
-  secret,
+  password,
   text,
   texts,
 } from './field-types.ts';
 import { guardedPaths } from './guard-paths.ts';
 import { kerberos } from './kerberos.ts';
+import { tagWarning } from './prod-tag.ts';
 import { proxy } from './proxy.ts';
 import type { ParsedAddress, YamlValue } from './yaml-value.ts';
 
@@ -27,7 +28,6 @@ export type DeclaredTls = ValueOf<typeof tlsFiles>;
 const NAME = /^[A-Za-z0-9][A-Za-z0-9._-]{0,62}$/;
 /** The stricter rule for the names in a vivarium.yaml, which are also the names of folders. */
 export const FOLDER_NAME = /^[a-z0-9][a-z0-9._-]{0,62}$/;
-const ALMOST_PROD = /^(?:prd|pord|production|prod(?:uction)?[^a-z\s].*)$/i;
 
 const schemeOf = (login: YamlValue): string | undefined => login.key('scheme').text()?.toLowerCase();
 
@@ -35,7 +35,7 @@ const loginKeys = {
   scheme: text('digest or sasl.')
     .map((scheme) => scheme.toLowerCase())
     .required('digest, or sasl with a username'),
-  secret: secret('For digest, user:password. For sasl, the password.').required(({ at, mapping }) => {
+  secret: password('For digest, user:password. For sasl, the password.').required(({ at, mapping }) => {
     if (/^(?:kerberos|gssapi)$/.test(schemeOf(mapping) ?? ''))
       return mapping.wrong('Kerberos has its own key beside auth: write kerberos: { keytab: FILE }');
     const file = schemeOf(mapping) === 'digest' ? 'a file that holds user:password' : 'a file';
@@ -54,10 +54,10 @@ const login = new Field<DeclaredLogin>({ ...saslLogin.schema, required: plainLog
 const tlsFiles = mapping('Files in PEM, PKCS#12 or JKS format.', {
   /** Null for the authorities that Node.js trusts. */
   ca: filePath('Certificates of the authority. Default: those that Node.js trusts.'),
-  caPassword: secret('Password of the file in ca.'),
+  caPassword: password('Password of the file in ca.'),
   cert: filePath('Certificate that Vivarium presents to the servers.'),
   key: filePath('Private key, if it is not in the file of the certificate.'),
-  password: secret('Password of the private key.'),
+  password: password('Password of the private key.'),
   /** Null to expect the host that we connect to. */
   serverName: text('Name in the certificates of the servers. Default: the host in connect.'),
   checkName: flag('false accepts a server certificate with any name.').default(true),
@@ -155,8 +155,8 @@ export const ensemble = mapping('An ensemble that runs elsewhere.', {
   backups,
   applications,
 }).map(({ chroot, kerberos, proxy, maskSecrets, backups, applications, ...keys }, at) => {
-  if (keys.writes.mode === null && ALMOST_PROD.test(keys.tag ?? ''))
-    at.key('tag').warn(`only PROD locks writes, ${keys.tag} does not: write PROD, or set writes.mode`);
+  const warning = keys.writes.mode === null ? tagWarning(keys.tag) : null;
+  if (warning !== null) at.key('tag').warn(`${warning}, or set writes.mode`);
   if (kerberos !== null && keys.auth.some(({ scheme }) => scheme === 'sasl'))
     throw at.key('kerberos').wrong('a session has one SASL login: remove this, or scheme sasl from auth');
   return {
@@ -203,6 +203,10 @@ function parsed(connect: string, at: YamlValue): ParsedAddress {
   try {
     return at.file.parseConnect(connect);
   } catch (error) {
-    throw at.wrong((error as Error).message);
+    // The parser quotes a part of the text, which can be a part of a password.
+    const hasLogin = /:.*@/.test(connect);
+    throw at.wrong(
+      hasLogin ? 'credentials do not belong in the connect string: use auth' : (error as Error).message,
+    );
   }
 }

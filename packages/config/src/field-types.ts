@@ -1,7 +1,7 @@
 import { resolve } from 'node:path';
 import { UNIT_MS } from '@vivarium/timeline';
 import { Field, list, mapping, type Rule } from './field.ts';
-import type { SecretSource } from './read-secret.ts';
+import { type SecretSource, secretWarning } from './read-secret.ts';
 import type { YamlValue } from './yaml-value.ts';
 
 const DURATION = /^(\d+)\s*(ms|s|m|h|d)$/;
@@ -74,6 +74,15 @@ export function secret(description: string): Field<SecretSource | null> {
     if (env !== null && file === null) return { env };
     throw at.wrong('write either { file: /path } or { env: NAME }');
   }).optional();
+}
+
+/** Declares a secret in which blanks and quotes count, and warns if it has any at its ends. */
+export function password(description: string): Field<SecretSource | null> {
+  return secret(description).map((source, at) => {
+    const warning = at.file.warn === undefined ? null : secretWarning(source, at.file.env);
+    if (warning !== null) at.warn(warning);
+    return source;
+  });
 }
 
 /** Declares a list of texts, each of which must pass `rule`. Messages name the key without the index of the item. */

@@ -33,12 +33,20 @@ export { checkKerberosFiles, type DeclaredKerberos, TYPED_CACHE } from './kerber
 export { KeyStores, stateOf } from './key-store.ts';
 export { loadAlerts, loadEnsemble, loadS3, loadTeam } from './load.ts';
 export { isLoopback } from './loopback.ts';
-export { isProdTag } from './prod-tag.ts';
+export { isProdTag, tagWarning } from './prod-tag.ts';
 export { proxyAddress, proxyOfFlag } from './proxy.ts';
 export { readSecret, type SecretSource } from './read-secret.ts';
+export { withoutPasswords } from './redact.ts';
 export type { DeclaredServer } from './server.ts';
 export type { DeclaredSignIn } from './sign-in.ts';
 export type { StoreContents } from './store-contents.ts';
 export { type DeclaredTeam, TEAM_SCHEMA } from './team.ts';
-export { adminOf, hasTeamVariables, type TeamSource, yamlOfVariables } from './team-variables.ts';
+export {
+  adminOf,
+  guardVariables,
+  hasTeamVariables,
+  printableYamlOf,
+  type TeamSource,
+  yamlOfVariables,
+} from './team-variables.ts';
 export { yamlMistakeOf } from './yaml-mistake.ts';

@@ -7,7 +7,7 @@ import { type DeclaredEnsemble, ensemble } from './ensemble.ts';
 import type { Environment } from './read-secret.ts';
 import { signIn } from './sign-in.ts';
 import { type DeclaredTeam, SECTIONS, team } from './team.ts';
-import { type TeamSource, yamlOfVariables } from './team-variables.ts';
+import { settingVariables, type TeamSource, yamlOfVariables } from './team-variables.ts';
 import type { Parsers, YamlValue } from './yaml-value.ts';
 
 /** Top-level keys that are allowed in a file of which only `alerts:` or `ensembles:` is read. */
@@ -18,7 +18,12 @@ export async function loadTeam(source: TeamSource, parsers: Parsers): Promise<De
   if (typeof source !== 'string') return loadVariables(source.env, parsers);
   const root = await rootOf(source, parsers);
   if (root.kind === 'none') throw root.wrong('the file is empty: begin with "version: 1" and "ensembles:"');
-  return team.read(withOnly(SECTIONS, root));
+  const declared = team.read(withOnly(SECTIONS, root));
+  const isSecret = (variable: string): boolean =>
+    JSON.stringify(declared).includes(JSON.stringify({ env: variable }));
+  for (const variable of settingVariables(process.env).filter((each) => !isSecret(each)))
+    parsers.warn?.(`${variable}: has no effect beside a file: write this setting in ${source}`);
+  return declared;
 }
 
 /**
@@ -34,10 +39,12 @@ export async function loadEnsemble(
 ): Promise<DeclaredEnsemble> {
   const root = await rootOf(path, { parseConnect, rules: new Map(), warn });
   const isWhole = root.kind === 'mapping' && root.keys().includes('ensembles');
-  const entries = (isWhole ? withOnly(SKIPPED_SECTIONS, root).key('ensembles') : root)
+  const section = isWhole ? withOnly(SKIPPED_SECTIONS, root).key('ensembles') : root;
+  const entries = section
     .items()
     .map((entry, at, all) => ensemble.read(entry.with({ path: all.length === 1 ? '' : `ensembles[${at}]` })));
   if (entries.length === 0) throw root.wrong('no ensemble is defined here: write name: and connect:');
+  section.warnAboutBlanks();
   const names = entries.map(({ name }) => name);
   const double = names.find((name, at) => names.indexOf(name) !== at);
   if (double !== undefined) throw root.wrong(`ensembles: the name ${double} is used twice`);
@@ -71,7 +78,9 @@ export async function loadS3(path: string): Promise<DeclaredS3> {
 /** Requires a login even on loopback, because a container's log would publish the printed sign-in address. */
 async function loadVariables(env: Environment, parsers: Parsers): Promise<DeclaredTeam> {
   const { readVariables } = await import('./yaml-value.ts');
-  const root = readVariables(await yamlOfVariables(env), parsers);
+  const text = await yamlOfVariables(env, parsers.warn);
+  // These first checks are silent, so that no warning appears twice.
+  const root = readVariables(text, env, { ...parsers, warn: undefined });
   if (root.key('ensembles').isMissing)
     throw new ConfigError(
       'no ensemble is declared: set VIVARIUM_ENSEMBLES_0_NAME and VIVARIUM_ENSEMBLES_0_CONNECT',
@@ -81,7 +90,7 @@ async function loadVariables(env: Environment, parsers: Parsers): Promise<Declar
     throw new ConfigError(
       'nobody could sign in: set VIVARIUM_ADMIN_PASSWORD_FILE to a file with a password, or turn on a login with VIVARIUM_LOGIN_…',
     );
-  return team.read(root);
+  return team.read(readVariables(text, env, parsers));
 }
 
 async function rootOf(path: string, parsers: Parsers): Promise<YamlValue> {

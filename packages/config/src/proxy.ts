@@ -1,7 +1,7 @@
 import { unescape as percentDecoded } from 'node:querystring';
 import { ConfigError } from './config-error.ts';
 import { Field, mapping } from './field.ts';
-import { secret, text } from './field-types.ts';
+import { password as passwordField, text } from './field-types.ts';
 import { type Environment, readSecret, type SecretSource } from './read-secret.ts';
 
 interface ProxyAddress {
@@ -31,7 +31,7 @@ const url = text('socks5://HOST:PORT, or socks5://USER@HOST:PORT.').map((written
 
 const withLogin = mapping('A proxy that requires a login.', {
   url: url.required('socks5://USER@HOST:PORT'),
-  password: secret('Password of the user in the URL.'),
+  password: passwordField('Password of the user in the URL.'),
 }).map(({ url: address, password }): DeclaredProxy => ({ ...address, password }));
 
 /** The key `proxy` of an ensemble. */

@@ -1,32 +1,73 @@
-import { readFileSync } from 'node:fs';
+import { resolve } from 'node:path';
 import { ConfigError } from './config-error.ts';
+import { decodedText } from './decoded-text.ts';
+import { looksLikePath, looksLikeVariable } from './redact.ts';
 
 /** The file or environment variable that holds a secret. The configuration file never contains secrets. */
 export type SecretSource = { readonly file: string } | { readonly env: string };
 
 export type Environment = Readonly<Record<string, string | undefined>>;
 
+const NOT_SHOWN = 'its name is not shown, because it may be the secret itself';
+
 /**
- * Reads a secret and strips trailing line breaks, which editors and `echo` add. `place` is the configuration key that
+ * Reads a secret without the line breaks around it, which editors and `echo` add. `place` is the configuration key that
  * refers to the secret, for error messages.
  *
  * @throws ConfigError with the unusable file or variable
  */
 export function readSecret(source: SecretSource, place: string, env: Environment = process.env): string {
-  if ('env' in source) {
-    const value = env[source.env];
-    if (value === undefined || value === '')
-      throw new ConfigError(`${place}: the environment has no variable ${source.env}`);
-    return value;
-  }
-  let text: string;
+  const text = 'env' in source ? variableText(source.env, place, env) : fileText(source.file, place, env);
+  const secret = text.replace(/^[\ufeff\r\n]+|[\r\n]+$/g, '');
+  if (secret === '' && 'file' in source) throw new ConfigError(`${place}: ${source.file} is empty`);
+  return secret || text;
+}
+
+/** Returns the warning for a secret with characters that were probably saved by mistake; otherwise null. */
+export function secretWarning(source: SecretSource, env?: Environment): string | null {
+  let secret: string;
   try {
-    text = readFileSync(source.file, 'utf8');
-  } catch (cause) {
-    const { code } = cause as NodeJS.ErrnoException;
-    throw new ConfigError(`${place}: ${source.file} cannot be read: ${code}`, { cause });
+    secret = readSecret(source, '', env);
+  } catch (error) {
+    // The code that needs the secret reports that it cannot be read.
+    if (error instanceof ConfigError) return null;
+    throw error;
   }
-  const secret = text.replace(/^\ufeff/, '').replace(/[\r\n]+$/, '');
-  if (secret === '') throw new ConfigError(`${place}: ${source.file} is empty`);
-  return secret;
+  const surplus = surplusIn(secret);
+  return surplus && `the secret ${surplus}, and is used exactly so: correct it unless that is intended`;
+}
+
+function surplusIn(secret: string): string | null {
+  if (/^\s|\s$/.test(secret)) return 'begins or ends with a blank';
+  if (/[\r\n]/.test(secret)) return 'has several lines';
+  if (/^(["']).*\1$/.test(secret)) return 'is in quotes';
+  return /[\0\ufffd]/.test(secret) ? 'is not saved as UTF-8' : null;
+}
+
+function variableText(name: string, place: string, env: Environment): string {
+  const value = env[name];
+  if (value) return value;
+  const shown = value === '' || looksLikeVariable(name) ? name : `of this name (${NOT_SHOWN})`;
+  throw new ConfigError(`${place}: the environment has no variable ${shown}`);
+}
+
+function fileText(file: string, place: string, env: Environment): string {
+  try {
+    return decodedText(file);
+  } catch (error) {
+    const { code } = (error as Error).cause as NodeJS.ErrnoException;
+    const shown = code !== 'EACCES' && mayBeSecret(file, env) ? `the file (${NOT_SHOWN})` : file;
+    throw new ConfigError(`${place}: ${shown} cannot be read: ${code}`);
+  }
+}
+
+/** Whether a path was made from `user:password`, from an address, or from a variable that holds no evident path. */
+function mayBeSecret(file: string, env: Environment): boolean {
+  const values = Object.keys(env).flatMap((name) =>
+    /^VIVARIUM_.*_FILE$/.test(name) ? (env[name] ?? '').trim() : [],
+  );
+  return (
+    file.includes(':', 'C:'.length) ||
+    values.some((value) => !looksLikePath(value) && resolve(value) === resolve(file.trim()))
+  );
 }

@@ -1,6 +1,6 @@
 import { HOUR_MS, MINUTE_MS } from '@vivarium/timeline';
 import { mapping, type ValueOf } from './field.ts';
-import { choice, duration, flag, secret, text, texts } from './field-types.ts';
+import { choice, duration, flag, password, text, texts } from './field-types.ts';
 import { isWebAddress } from './web-address.ts';
 
 /** The section `login:`. Without it, the only way to sign in is the URL that the server prints. */
@@ -28,7 +28,7 @@ export const signIn = mapping('How people sign in.', {
     clientId: text('Client id of Vivarium at the provider.').required(
       'the name of this application at the provider',
     ),
-    clientSecret: secret('Client secret of Vivarium at the provider.'),
+    clientSecret: password('Client secret of Vivarium at the provider.'),
     clientAuth: choice('How the secret is sent. Default: basic if the provider offers it.', [
       'basic',
       'post',
@@ -56,7 +56,7 @@ export const signIn = mapping('How people sign in.', {
       'the header with the name of the person, as X-Forwarded-Email',
     ),
     groups: text('Header with their groups, such as X-Forwarded-Groups.'),
-    secret: secret('Value of X-Vivarium-Proxy-Secret.').required(
+    secret: password('Value of X-Vivarium-Proxy-Secret.').required(
       ({ unknownKey }) => unknownKey ?? '{ file: … } with what the proxy sends in X-Vivarium-Proxy-Secret',
     ),
   }).optional(),

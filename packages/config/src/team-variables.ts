@@ -1,37 +1,92 @@
-import { ConfigError } from './config-error.ts';
-import type { Environment } from './read-secret.ts';
+import { existsSync } from 'node:fs';
+import type { Document } from 'yaml';
+import { ConfigError, NO_VALUE } from './config-error.ts';
+import { type Environment, secretWarning } from './read-secret.ts';
+import { looksLikePath, looksLikeVariable, REDACTED, withoutPasswords, withoutToken } from './redact.ts';
 import { TEAM_SCHEMA } from './team.ts';
+import {
+  ADMIN_ENV,
+  ADMIN_FILE,
+  ADMIN_USER,
+  OF_ADMIN,
+  OF_OTHERS,
+  unknownVariable,
+} from './unknown-variables.ts';
 import { type KeyPath, keyOf, variableOf } from './variable-names.ts';
 
 /** The path of a vivarium.yaml, or variables that stand for one. */
 export type TeamSource = string | { readonly env: Environment };
 
-const OF_TEAM = /^VIVARIUM_(?:SERVER|LOGIN|ENSEMBLES?|ACCESS|ALERTS|ADMIN)(?:_|$)/;
+type Admin = { readonly name: string } & (
+  | { readonly passwordFile: string }
+  | { readonly passwordEnv: string }
+);
+type Warn = (warning: string) => void;
+
+/** An unknown variable in one of these sections stops the start. Any other gets a warning. */
+const OF_SECTION = /^VIVARIUM_(?:SERVER|LOGIN|ENSEMBLES?|ACCESS|ALERTS|ADMIN)(?:_|$)/;
 /** Kubernetes sets these for each service, which may well be called `vivarium-server`. */
-const SERVICE_LINK = /_SERVICE_(?:HOST|PORT)|_PORT_\d+_(?:TCP|UDP)|_PORT=(?:tcp|udp):/;
-const OF_BELOW = /_BELOW(?:_\d+)?$/;
-const ADMIN_USER = 'VIVARIUM_ADMIN_USER';
-const ADMIN_FILE = 'VIVARIUM_ADMIN_PASSWORD_FILE';
+const SERVICE_LINK = /_SERVICE_(?:HOST|PORT)|_PORT_\d+_(?:TCP|UDP|SCTP)|_PORT=(?:tcp|udp|sctp):/;
+const OF_GUARD =
+  /_(?:(?:SAFE_?)?MODE|READ_?ONLY|LOCK|PROTECT|MASK|TAG|ENCRYPT|BELOW|CHROOT|WRITES)(?:S|ED)?(?:_|$)/i;
+/** `docker run --env-file` keeps quotes and comments, and nothing replaces a variable in them. */
+const UNPARSED = /^(["']).*\1$|\s#|\$[{(]\w+/s;
 
 /** Whether a variable sets a key. A similar name does not count, because it may hold a secret of a vivarium.yaml. */
 export function hasTeamVariables(env: Environment): boolean {
-  return variablesIn(env).some(([name]) => name === ADMIN_FILE || keyOf(name, TEAM_SCHEMA) !== null);
+  return variablesIn(env).some(([name, value]) => value !== '' && name !== ADMIN_USER && isKnown(name));
 }
 
 /** Returns the first account that the variables declare, if any. @throws ConfigError */
-export function adminOf(env: Environment): { readonly name: string; readonly passwordFile: string } | null {
-  const { [ADMIN_USER]: name, [ADMIN_FILE]: passwordFile } = env;
-  if (passwordFile) return { name: name?.trim() || 'admin', passwordFile };
-  if (name) throw new ConfigError(`${ADMIN_USER}: set ${ADMIN_FILE} too, to a file with the password`);
+export function adminOf(env: Environment): Admin | null {
+  const [user, passwordFile, passwordEnv] = OF_ADMIN.map((variable) => env[variable]?.trim());
+  const name = user || 'admin';
+  if (passwordFile && passwordEnv) throw new ConfigError(`${ADMIN_ENV}: remove it or ${ADMIN_FILE}`);
+  if (passwordFile) return { name, passwordFile };
+  if (passwordEnv) return { name, passwordEnv };
+  if (user) throw new ConfigError(`${ADMIN_USER}: set ${ADMIN_FILE} too, to a file with the password`);
   return null;
+}
+
+/** Returns the variables that look like a guard, for a command that does not read them. */
+export function guardVariables(env: Environment): string[] {
+  return variablesIn(env).flatMap(([name]) => (OF_GUARD.test(name) ? name : []));
+}
+
+/** Returns the variables that set a key or look like a guard. Beside a file, any other may be one of its secrets. */
+export function settingVariables(env: Environment): string[] {
+  return variablesIn(env).flatMap(([name]) => (isKnown(name) || OF_GUARD.test(name) ? name : []));
 }
 
 /**
  * Returns the vivarium.yaml that the variables stand for. Each value has its variable as a comment.
  *
- * @throws ConfigError for a variable that sets no key
+ * @param warn receives each variable that has no effect, or probably another one than intended
+ * @throws ConfigError for a variable of a section that sets no key
  */
-export async function yamlOfVariables(env: Environment): Promise<string> {
+export async function yamlOfVariables(env: Environment, warn: Warn = () => undefined): Promise<string> {
+  return (await documentOf(env, warn)).toString({ lineWidth: 0 });
+}
+
+/** Like `yamlOfVariables`, without anything that may be a secret. */
+export async function printableYamlOf(env: Environment): Promise<string> {
+  const { visit } = await import('yaml');
+  const document = await documentOf(env, () => undefined);
+  visit(document, {
+    Scalar(_, node) {
+      if (typeof node.value === 'string') node.value = printable(node.comment ?? '', node.value, env);
+    },
+  });
+  return document.toString({ lineWidth: 0 });
+}
+
+function printable(variable: string, value: string, env: Environment): string {
+  if (variable.endsWith('_ENV')) return value in env || looksLikeVariable(value) ? value : REDACTED;
+  if (variable.endsWith('_FILE')) return looksLikePath(value) || existsSync(value) ? value : REDACTED;
+  return /_(?:WEBHOOK|ALERTMANAGER)$/.test(variable) ? withoutToken(value) : withoutPasswords(value);
+}
+
+async function documentOf(env: Environment, warn: Warn): Promise<Document> {
   const { Document, isSeq } = await import('yaml');
   const document = new Document({ version: 1 });
   const variables = new Map(variablesIn(env));
@@ -54,42 +109,62 @@ export async function yamlOfVariables(env: Environment): Promise<string> {
     node.comment = ` ${variable}`;
     document.setIn(path, node);
   };
-  for (const [variable, value] of variables) {
-    if (variable === ADMIN_USER || variable === ADMIN_FILE) continue;
+  const empty = new Map<string, KeyPath>();
+  for (const [variable, text] of variables) {
+    checkVariable(variable, text, warn);
     const key = keyOf(variable, TEAM_SCHEMA);
-    if (key === null) throw unknownVariable(variable);
-    set(key.path, key.isList ? value.split(/\s*[,\n]\s*/).filter(Boolean) : value, variable);
+    if (key === null) continue;
+    const value = key.isList ? text.split(/\s*[,\n]\s*/).filter(Boolean) : text;
+    // An empty `below`, or an empty item of it, stays: a rule without `below` allows all writes.
+    if (value.length > 0 || key.path.includes('below')) set(key.path, value, variable);
+    else empty.set(variable, key.path);
+  }
+  // An empty variable creates no section, which could lack its required keys. An empty `encryptTo` stops the backups.
+  for (const [variable, path] of empty) {
+    const keys = path.slice(0, path.indexOf('encryptTo') + 1);
+    const hasEnsemble = document.hasIn(path.slice(0, 2));
+    if (keys.length > 0 && hasEnsemble && !document.hasIn(keys)) set(keys, null, variable);
+    else warn(`${variable}: ${NO_VALUE}`);
   }
   const admin = adminOf(env);
   if (admin !== null) {
-    if (!document.hasIn(['login', 'local'])) set(['login', 'local'], true, ADMIN_FILE);
-    set(['access', lengthAt(['access'])], { role: 'admin', to: `local:${admin.name}`, on: '*' }, ADMIN_FILE);
+    const [variable, source] =
+      'passwordFile' in admin
+        ? [ADMIN_FILE, { file: admin.passwordFile }]
+        : [ADMIN_ENV, { env: admin.passwordEnv }];
+    const warning = secretWarning(source, env);
+    if (warning !== null) warn(`${variable}: ${warning}`);
+    if (!document.hasIn(['login', 'local'])) set(['login', 'local'], true, variable);
+    set(['access', lengthAt(['access'])], { role: 'admin', to: `local:${admin.name}`, on: '*' }, variable);
   }
-  return document.toString({ lineWidth: 0 });
+  return document;
 }
 
-/** Returns the variables of a team, with the items of each list in order. An empty one counts as not set. */
+/** @throws ConfigError */
+function checkVariable(variable: string, value: string, warn: Warn): void {
+  if (!isKnown(variable)) {
+    if (value !== '' && OF_SECTION.test(variable)) throw new ConfigError(unknownVariable(variable));
+    warn(unknownVariable(variable));
+  } else if (value === '' && OF_ADMIN.includes(variable)) warn(`${variable}: ${NO_VALUE}`);
+  else if (UNPARSED.test(value) && !variable.endsWith('_TITLE'))
+    warn(
+      `${variable}: quotes, a comment or the name of a variable have become part of its value: write only the value`,
+    );
+}
+
+function isKnown(variable: string): boolean {
+  return OF_ADMIN.includes(variable) || keyOf(variable, TEAM_SCHEMA) !== null;
+}
+
+/** Returns the variables that may be meant as settings, with the items of each list in order. */
 function variablesIn(env: Environment): (readonly [variable: string, value: string])[] {
   // A variable that a key `env` names holds a secret, whatever it is called.
   const secrets = Object.keys(env).flatMap((name) =>
-    OF_TEAM.test(name) && name.endsWith('_ENV') ? env[name]?.trim() : [],
+    OF_SECTION.test(name) && name.endsWith('_ENV') ? env[name]?.trim() : [],
   );
-  return (
-    Object.entries(env)
-      .map(([name, value = '']) => [name, value.trim()] as const)
-      .filter(([name, value]) => OF_TEAM.test(name) && !SERVICE_LINK.test(`${name}=${value.slice(0, 4)}`))
-      // An empty `below`, or an empty item of it, stays: a rule without `below` allows all writes.
-      .filter(([name, value]) => (value !== '' || OF_BELOW.test(name)) && !secrets.includes(name))
-      .sort(([one], [other]) => one.localeCompare(other, 'en', { numeric: true }))
-  );
-}
-
-/** The message never has the value, which may be a password. */
-function unknownVariable(variable: string): ConfigError {
-  const file = `${variable}_FILE`;
-  return new ConfigError(
-    file === ADMIN_FILE || keyOf(file, TEAM_SCHEMA) !== null
-      ? `${variable}: put the secret into a file, and set ${file} to its path`
-      : `${variable}: no setting has this name: write the path of a key of vivarium.yaml, as VIVARIUM_ENSEMBLES_0_CONNECT`,
-  );
+  return Object.entries(env)
+    .map(([name, value = '']) => [name, value.trim()] as const)
+    .filter(([name, value]) => /^VIVARIUM_/i.test(name) && !SERVICE_LINK.test(`${name}=${value.slice(0, 5)}`))
+    .filter(([name]) => !secrets.includes(name) && !OF_OTHERS.includes(name))
+    .sort(([one], [other]) => one.localeCompare(other, 'en', { numeric: true }));
 }

@@ -13,6 +13,7 @@ export function warnAboutTeam(team: DeclaredTeam, at: YamlValue): void {
   }
   warnAboutLogin(team, at.key('access'));
   warnAboutDestinations(team, at.key('alerts').key('to'));
+  at.warnAboutBlanks();
 }
 
 const isOn = ({ on }: DeclaredAccess, { name, tag }: DeclaredEnsemble): boolean =>

@@ -1,7 +1,10 @@
 import { dirname } from 'node:path';
 import { isMap, isScalar, isSeq, LineCounter, type Node, parseDocument, type YAMLMap } from 'yaml';
-import { ConfigError } from './config-error.ts';
+import { ConfigError, NO_VALUE } from './config-error.ts';
 import { decodedText } from './decoded-text.ts';
+import { editDistance } from './edit-distance.ts';
+import type { Environment } from './read-secret.ts';
+import { withoutPasswords } from './redact.ts';
 import { variableOf } from './variable-names.ts';
 import { lookalikeIn, yamlMistakeOf } from './yaml-mistake.ts';
 
@@ -27,13 +30,23 @@ interface YamlFile extends Parsers {
   /** Relative paths are resolved against this folder. */
   readonly folder: string;
   readonly lines: LineCounter;
+  /** The variables from which the text was made. */
+  readonly env?: Environment;
+  /** The values that have a warning. */
+  readonly warned: Set<Node | null>;
 }
 
 /** Returns the top-level value of a file. @throws ConfigError if the file is unreadable or not valid YAML */
 export function readYaml(name: string, parsers: Parsers): YamlValue {
   // The parser does not accept a lone CR as the end of a line.
   const text = decodedText(name).replace(/\r\n?/g, '\n');
-  const file = { ...parsers, name, folder: dirname(name), lines: new LineCounter() };
+  const file: YamlFile = {
+    ...parsers,
+    name,
+    folder: dirname(name),
+    lines: new LineCounter(),
+    warned: new Set(),
+  };
   const { contents, errors } = parseDocument(text, { lineCounter: file.lines, prettyErrors: false });
   const mistake = lookalikeIn(text) ?? (errors[0] === undefined ? null : yamlMistakeOf(errors[0], text));
   if (mistake !== null) throw errorAt(file, mistake.offset, mistake.message);
@@ -41,8 +54,15 @@ export function readYaml(name: string, parsers: Parsers): YamlValue {
 }
 
 /** Returns the top-level value of a text from `yamlOfVariables`. Its errors name a variable instead of a line. */
-export function readVariables(text: string, parsers: Parsers): YamlValue {
-  const file = { ...parsers, name: null, folder: '.', lines: new LineCounter() };
+export function readVariables(text: string, env: Environment, parsers: Parsers): YamlValue {
+  const file: YamlFile = {
+    ...parsers,
+    env,
+    name: null,
+    folder: '.',
+    lines: new LineCounter(),
+    warned: new Set(),
+  };
   return new YamlValue(file, parseDocument(text, { lineCounter: file.lines }).contents, '', false);
 }
 
@@ -125,7 +145,8 @@ export class YamlValue {
     return key.wrong(`there is no key "${name}": ${fix}`);
   }
 
-  wrong(message: string): ConfigError {
+  wrong(mistake: string): ConfigError {
+    const message = withoutPasswords(mistake);
     if (this.file.name === null)
       return new ConfigError(`${this.node?.comment?.trim() ?? variableOf(this.path)}: ${message}`);
     const text = this.path === '' ? message : `${this.path}: ${message}`;
@@ -134,7 +155,19 @@ export class YamlValue {
 
   /** Reports a probable mistake in a file that is still accepted. */
   warn(message: string): void {
+    this.file.warned.add(this.node);
     this.file.warn?.(this.wrong(message).message);
+  }
+
+  /**
+   * Warns about each key here and below that has no value, as an unset variable in a template leaves it. Call it after
+   * reading, because some keys have a warning of their own.
+   */
+  warnAboutBlanks(): void {
+    if (this.kind === 'mapping') for (const name of this.keys()) this.key(name).warnAboutBlanks();
+    if (this.kind === 'list') for (const item of this.items()) item.warnAboutBlanks();
+    const { node } = this;
+    if (isScalar(node) && node.source === '' && !this.file.warned.has(node)) this.warn(NO_VALUE);
   }
 
   private pairs(): YAMLMap<Node, Node>['items'] {
@@ -153,10 +186,5 @@ function errorAt({ name, lines }: YamlFile, offset: number, message: string): Co
 function isAlmost(known: string, typed: string): boolean {
   const bare = (text: string) => text.toLowerCase().replace(/[^a-z]/g, '');
   const [a, b] = [bare(known), bare(typed)];
-  if (a === b) return true;
-  if (Math.abs(a.length - b.length) > 1 || b.length < 3) return false;
-  let start = 0;
-  while (start < a.length && a[start] === b[start]) start += 1;
-  const [restA, restB] = [a.slice(start), b.slice(start)];
-  return restA.slice(1) === restB.slice(1) || restA.slice(1) === restB || restA === restB.slice(1);
+  return a === b || (b.length >= 3 && editDistance(a, b) === 1);
 }

@@ -1,5 +1,13 @@
 import { expect, it } from 'vitest';
-import { type DeclaredTeam, hasTeamVariables, loadTeam, yamlOfVariables } from '../src/index.ts';
+import {
+  type DeclaredTeam,
+  hasTeamVariables,
+  loadTeam,
+  printableYamlOf,
+  yamlOfVariables,
+} from '../src/index.ts';
+import { TEAM_SCHEMA } from '../src/team.ts';
+import { variablesOf } from '../src/variable-names.ts';
 
 const SMALLEST = {
   ENSEMBLES_0_NAME: 'prod',
@@ -7,14 +15,14 @@ const SMALLEST = {
   ADMIN_PASSWORD_FILE: 'admin',
 };
 
-function load(more: Record<string, string>): Promise<DeclaredTeam> {
+function load(more: Record<string, string>, warn?: (warning: string) => void): Promise<DeclaredTeam> {
   const variables = Object.entries({ ...SMALLEST, ...more }).map(([name, value]) => [
     `VIVARIUM_${name}`,
     value,
   ]);
   return loadTeam(
     { env: Object.fromEntries(variables) },
-    { parseConnect: () => ({ chroot: '' }), rules: new Map() },
+    { parseConnect: () => ({ chroot: '' }), rules: new Map(), warn },
   );
 }
 
@@ -74,7 +82,10 @@ it.each<[Record<string, string>, string]>([
     { ACCESS_0_ROLE: 'editor', ACCESS_0_TO: 'local:a', ACCESS_0_ON: '*', ACCESS_0_BELOW_0: '' },
     'is not a path',
   ],
-  [{ SERVER_LISTEN: '0.0.0.0:8080' }, 'VIVARIUM_SERVER_LISTEN: other machines can reach'],
+  [
+    { SERVER_LISTEN: '0.0.0.0:8080', SERVER_PUBLIC_URL: 'http://zk.example.com' },
+    'VIVARIUM_SERVER_LISTEN: other machines can reach',
+  ],
   [
     { SERVER_LISTEN: '0.0.0.0:8080', SERVER_TRUSTED_PROXIES: '::1' },
     'VIVARIUM_SERVER_PUBLIC_URL: is missing',
@@ -104,4 +115,55 @@ it('does not take the secrets of a vivarium.yaml for a configuration in variable
   expect(hasTeamVariables(secrets)).toBe(false);
   expect(hasTeamVariables({ ...secrets, VIVARIUM_SERVER_DATA_DIR: '/data' })).toBe(true);
   expect(hasTeamVariables({ ...secrets, VIVARIUM_ADMIN_PASSWORD_FILE: 'admin' })).toBe(true);
+});
+
+async function warningsOf(more: Record<string, string>): Promise<string[]> {
+  const warnings: string[] = [];
+  await load(more, (warning) => warnings.push(warning));
+  return warnings;
+}
+
+it('starts with any optional variable empty, and names it', async () => {
+  const names = [0, 1]
+    .flatMap((index) => variablesOf(TEAM_SCHEMA, [index]))
+    .map((name) => name.replace('VIVARIUM_', ''));
+  for (const name of new Set(names.filter((each) => !(each in SMALLEST) && !/BELOW|^VERSION/.test(each))))
+    expect(await warningsOf({ [name]: '' })).toEqual([
+      expect.stringContaining(`VIVARIUM_${name}: has no value`),
+    ]);
+});
+
+it.each([
+  ['ACESS_2_BELOW', 'ACCESS_2_BELOW'],
+  ['SAFE_MODE', 'ENSEMBLES_0_WRITES_MODE'],
+  ['PROTECT', 'ENSEMBLES_0_WRITES_PROTECT'],
+  ['MASKS', 'ENSEMBLES_0_MASK'],
+  ['BACKUP_ENCRYPT_TO', 'ENSEMBLES_0_BACKUPS_ENCRYPT_TO'],
+  ['ensembles_1_tag', 'ENSEMBLES_1_TAG'],
+  ['PUBLIC_URL', 'SERVER_PUBLIC_URL'],
+])('starts with the unknown variable %s, and suggests %s', async (typed, meant) => {
+  expect(await warningsOf({ [typed]: 'x' })).toEqual([
+    `VIVARIUM_${typed}: no setting has this name: the nearest is VIVARIUM_${meant}`,
+  ]);
+});
+
+it('does not warn about the variables of Kubernetes, of secrets and of other commands', async () => {
+  const secret = { ADMIN_PASSWORD_FILE: ' ', ADMIN_PASSWORD_ENV: 'VIVARIUM_PASS', PASS: 'correct horse\n' };
+  const others = { PORT: 'tcp://10.0.0.1:80', PORT_80_TCP: 'x', SERVICE_HOST: 'x', CLI_HISTORY: 'x' };
+  expect(await warningsOf({ ...secret, ...others })).toEqual([
+    expect.stringContaining('_FILE: has no value'),
+  ]);
+});
+
+it.each([
+  ['ENSEMBLES_0_CONNECT', 'zookeeper://zk1:2181?username=a&password=hunter2'],
+  ['ENSEMBLES_0_AUTH_0_SECRET_ENV', 'shop:hunter2'],
+  ['ENSEMBLES_0_AUTH_0_SECRET_FILE', 'hunter2'],
+  ['ALERTS_TO_0_WEBHOOK', 'https://example.com/hook/hunter2'],
+  ['ALERTS_TO_0_WEBHOOK', 'https://example.com?t=hunter2'],
+  ['ALERTS_TO_0_ALERTMANAGER', 'https://ada:hunter2@example.com'],
+  ['LOGIN_OIDC_ISSUER', 'https://ada:hunter2@example.com'],
+])('prints %s without the secret in %s', async (name, value) => {
+  const printed = await printableYamlOf({ [`VIVARIUM_${name}`]: value });
+  expect([printed.includes(name), printed.includes('hunter2')]).toEqual([true, false]);
 });

@@ -87,6 +87,8 @@ export const ensembleList = Type.Object(
      * admins.
      */
     configFault: orNull(Type.String()),
+    /** Probable mistakes in the configuration, in the words of the log. Only sent to admins. */
+    configWarnings: Type.Optional(Type.Array(Type.String())),
   },
   closed,
 );

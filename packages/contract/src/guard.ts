@@ -90,6 +90,17 @@ export const guardView = Type.Object(
     needsReason: Type.Optional(Type.Boolean()),
     /** Whether a second person must approve writes to whole subtrees. */
     needsApproval: Type.Optional(Type.Boolean()),
+    /** Probable mistakes in the configuration, in the words of the log. Only sent to admins, and only if there are any. */
+    configWarnings: Type.Optional(Type.Array(Type.String())),
+    /** Masks and protected paths that match no znode. Only sent to users who may unlock, and only if there are any. */
+    unmatched: Type.Optional(
+      Type.Array(
+        Type.Object(
+          { kind: Type.Union([Type.Literal('mask'), Type.Literal('protect')]), path: Type.String() },
+          closed,
+        ),
+      ),
+    ),
     /** Rights of the signed-in user. Absent if the user signed in with the URL that the server prints at startup. */
     access: Type.Optional(accessHere),
   },

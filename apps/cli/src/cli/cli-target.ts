@@ -1,5 +1,12 @@
 import { parseConnectString, type ZooKeeperOptions } from '@vivarium/client';
-import { connectionOf, isClientFile, loadEnsemble, proxyOfFlag, withOptions } from '@vivarium/config';
+import {
+  connectionOf,
+  isClientFile,
+  loadEnsemble,
+  proxyOfFlag,
+  withOptions,
+  withoutPasswords,
+} from '@vivarium/config';
 import { loadClientConnection } from '@vivarium/host';
 import { UsageError } from '../usage-error.ts';
 import type { CliArguments } from './cli-arguments.ts';
@@ -42,5 +49,9 @@ export async function targetOf(args: CliArguments): Promise<CliTarget> {
     throw new UsageError(`${server === null ? files.join(', ') : '-server'}: ${(error as Error).message}`);
   }
   const merged = withOptions<ZooKeeperOptions>(own?.options ?? {}, options);
-  return { connectString, options: { ...merged, ...proxyOfFlag(args.proxy) } };
+  // The shell prints the address. The client does not use a password in it.
+  return {
+    connectString: withoutPasswords(connectString),
+    options: { ...merged, ...proxyOfFlag(args.proxy) },
+  };
 }

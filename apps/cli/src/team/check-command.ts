@@ -1,20 +1,32 @@
-import { yamlOfVariables } from '@vivarium/config';
+import { printableYamlOf } from '@vivarium/config';
 import { checkTeam } from '@vivarium/server';
 import { UsageError } from '../usage-error.ts';
 import { teamSource } from './team-source.ts';
 
 /** Runs `vivarium check [FILE]`. */
 export async function checkCommand(args: readonly string[]): Promise<number> {
-  const [file, ...more] = args;
+  const [file, ...more] = args.filter((arg) => arg !== '--offline');
   const source = teamSource(file);
   if (source === undefined || more.length > 0) throw new UsageError('write "vivarium check vivarium.yaml"');
-  const { team, missing, warnings = [] } = await checkTeam(source);
+  const warnings: string[] = [];
+  const warn = (warning: string): void => void warnings.push(`Warning: ${warning}`);
+  const connects = !args.includes('--offline');
+  const {
+    team,
+    missing,
+    guards = [],
+  } = await checkTeam(source, { connects, warn }).catch((error: unknown) => {
+    // An empty or mistyped variable is often the cause of the mistake.
+    for (const warning of warnings) process.stderr.write(`${warning}\n`);
+    throw error;
+  });
   const names = team.ensembles.map(({ name }) => name).join(', ');
   const count = warnings.length === 1 ? '1 warning' : `${warnings.length} warnings`;
   const verdict = warnings.length === 0 ? 'has no mistakes' : `can be served, with ${count}`;
   const lines = [
-    ...(typeof source === 'string' ? [] : [await yamlOfVariables(source.env)]),
-    ...warnings.map((warning) => `Warning: ${warning}`),
+    ...(typeof source === 'string' ? [] : [await printableYamlOf(source.env)]),
+    ...guards,
+    ...warnings,
     `${file ?? 'This configuration'} ${verdict}. Ensembles: ${names}. Access lines: ${team.access.length}.`,
     ...missing.map((reason) => `Missing on this machine: ${reason}`),
   ];

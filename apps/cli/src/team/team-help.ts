@@ -21,12 +21,15 @@ Without --config, variables stand for the keys of that file (docs/reference/vari
 `;
 
 /** Printed by `vivarium check --help`. */
-export const CHECK_HELP = `Usage: vivarium check [FILE]
+export const CHECK_HELP = `Usage: vivarium check [FILE] [--offline]
 
-Reads FILE as "vivarium serve" does, without connecting to anything. Prints a mistake with its line, its column and
-how to fix it. Also names secrets and certificates that this machine does not have, which do not count as mistakes.
+Reads FILE as "vivarium serve" does, and lists the guards of each ensemble. Prints a mistake with its line, its column
+and how to fix it. Also names secrets and certificates that this machine does not have, which do not count as mistakes.
 A warning names a probable mistake with which the server still starts.
-Without FILE, it checks the variables of "vivarium serve", and prints the file that they stand for.
+Without FILE, it checks the variables of "vivarium serve", and prints the file that they stand for, without secrets.
+
+  --offline   connects to nothing; without it, an ensemble is asked whether its masks and protected paths exist
+
 Exit code: 0 without mistakes, also with warnings; 1 otherwise.
 `;
 

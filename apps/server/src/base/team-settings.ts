@@ -6,6 +6,8 @@ export interface TeamSettings {
   readonly current: () => DeclaredTeam;
   /** The error that keeps the file's current content from being applied; null or missing if it is valid. */
   readonly fault?: string | null;
+  /** Probable mistakes in the configuration that is in force. */
+  readonly warnings?: readonly string[];
   /** Calls the listener after each change. */
   readonly onChange: (listener: (team: DeclaredTeam) => void) => void;
 }

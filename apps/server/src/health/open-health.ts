@@ -10,6 +10,8 @@ import { Mutes } from './engine/mutes.ts';
 import { settingsFor } from './rule-settings.ts';
 
 export interface HealthOptions {
+  /** The name by which alert rules and links refer to the ensemble. Default: that of its state. */
+  readonly name?: string;
   /** Alert settings from a configuration file. If missing, the default limits apply and no notifications are sent. */
   readonly alerts?: DeclaredAlerts;
   /** Label such as PROD or STAGING, from the ensemble's configuration file. */
@@ -31,13 +33,13 @@ export interface HealthDeps extends Omit<CollectorDeps, 'znodeCounts'> {
 /** Starts the engine of one ensemble, and the alerts that its findings feed. */
 export async function openHealth(
   deps: HealthDeps,
-  { alerts: declared, tag, checkUpMs }: HealthOptions,
+  { name, alerts: declared, tag, checkUpMs }: HealthOptions,
 ): Promise<{ health: HealthEngine; alerts: Alerts }> {
   const { stack, hub, state, audit, connection, wallMs, pageUrl } = deps;
   const file = new AlertsFile(state.dir);
   const stored = await file.read();
   const znodeCounts = { hourly: stored.znodes };
-  const names = [state.name, ...(tag === undefined ? [] : [`tag:${tag}`])] as const;
+  const names = [name ?? state.name, ...(tag === undefined ? [] : [`tag:${tag}`])] as const;
   const all = settingsFor(declared ?? null, names);
   const settings = all.filter(({ rule }) => checkUpMs === undefined || rule.isAboutDashboard !== true);
   const mutes = stack.use(await Mutes.open({ dir: state.dir, audit, connection, wallMs }));

@@ -1,10 +1,11 @@
 import type { AccessHere, GuardView, Role } from '@vivarium/contract';
-import { isOn, linesOf, writeLimits } from '../auth/access/lines.ts';
+import { isAllowed, isOn, linesOf, writeLimits } from '../auth/access/lines.ts';
 import { grants, highest } from '../auth/access/roles.ts';
 import { seenFrom } from '../base/chroot.ts';
 import { type MayHere, type Person, type Principal, RIGHTS } from '../base/principal.ts';
 import type { TeamSettings } from '../base/team-settings.ts';
 import type { GuardedWrites } from '../writes/guard/guarded-writes.ts';
+import type { UnmatchedPaths } from '../writes/guard/unmatched-paths.ts';
 
 export interface GuardViewDeps {
   /** Name of the ensemble. */
@@ -12,14 +13,30 @@ export interface GuardViewDeps {
   readonly team: TeamSettings | null;
   readonly may: MayHere;
   readonly writes: GuardedWrites;
+  readonly unmatched: Pick<UnmatchedPaths, 'current'>;
+  readonly configWarnings: readonly string[];
 }
 
 /** Returns the safe-mode state to show to one user. If the user has signed in, it includes their access rights. */
 export function guardFor(deps: GuardViewDeps, principal: Principal): GuardView {
-  const view = deps.writes.safeMode.viewFor(principal);
+  const view = { ...deps.writes.safeMode.viewFor(principal), ...warningsFor(deps, principal) };
   return principal.person === undefined
     ? view
     : { ...view, access: { id: principal.person.id, ...accessHere(deps, principal, principal.person) } };
+}
+
+function warningsFor(
+  deps: GuardViewDeps,
+  principal: Principal,
+): Pick<GuardView, 'configWarnings' | 'unmatched'> {
+  const { team, may } = deps;
+  const { person } = principal;
+  // A team's warnings are about all its ensembles, so they need the right on the whole server.
+  const isAdmin =
+    team && person ? isAllowed(team.current(), person, 'admin', null, undefined) : may(principal, 'admin');
+  const configWarnings = isAdmin ? [...(team?.warnings ?? deps.configWarnings)] : [];
+  const unmatched = may(principal, 'unlock') ? [...deps.unmatched.current] : [];
+  return { ...(configWarnings.length > 0 && { configWarnings }), ...(unmatched.length > 0 && { unmatched }) };
 }
 
 function accessHere({ may, team, name }: GuardViewDeps, principal: Principal, person: Person): AccessHere {

@@ -36,8 +36,6 @@ import { openGuard, openJobs, type WriteOptions } from './write-services.ts';
 export type Separate = (tree: TreeSight) => Promise<() => void>;
 
 export interface AssembleOptions extends WriteOptions, HistoryOptions, HealthOptions, BackupOptions {
-  /** Name of the ensemble in URLs. Default: `state.name`. */
-  readonly name?: string;
   readonly dataDir: string;
   readonly state: EnsembleState;
   readonly watched: WatchedEnsemble;

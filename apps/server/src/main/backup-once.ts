@@ -75,7 +75,7 @@ function ensembleOf({ clients, name }: ConnectedEnsemble): EnsembleMark {
 
 async function make(
   external: ConnectedEnsemble,
-  { source, encryptTo }: DeclaredBackups,
+  { source, encryptTo, isKeyMissing }: DeclaredBackups,
   { place }: ManagedStore,
   { adminPort = external.adminPort, print, signal = new AbortController().signal }: BackupOnceOptions,
 ) {
@@ -100,7 +100,7 @@ async function make(
     const isTried = { tap: external.tap, admin: adminPort !== 0, walk: true };
     const skipped: string[] = [];
     const made = await takeBackup(
-      { place, ensemble: ensembleOf(external), clients, encryptTo, wallMs },
+      { place, ensemble: ensembleOf(external), clients, encryptTo, isKeyMissing, wallMs },
       {
         sources,
         trigger: 'command',

@@ -46,6 +46,7 @@ export async function withFlags(declared = NO_BACKUPS, flags: BackupFlags = {}):
     keep,
     source,
     encryptTo: flags.encryptTo ?? declared.encryptTo ?? [],
+    ...(flags.encryptTo === undefined ? {} : { isKeyMissing: false }),
     transactions: flags.transactions ?? declared.transactions ?? true,
   };
   await checkRecipients(merged.encryptTo);
@@ -81,7 +82,7 @@ export async function openBackups(
   { team, port }: Shared,
 ): Promise<BackupService> {
   const { clients } = source.writer;
-  const { to, s3, encryptTo = [] } = declared;
+  const { to, s3, encryptTo = [], isKeyMissing } = declared;
   const own = join(state.recordsDir, 'backups');
   const isOwn = to === null && s3 === null;
   const ensemble = watched.embedded
@@ -106,6 +107,7 @@ export async function openBackups(
       sources,
       copier,
       encryptTo,
+      isKeyMissing,
       configuredBy,
       audit,
       connection,
@@ -118,7 +120,8 @@ export async function openBackups(
 /** Returns the folder of the history whose transactions go to the place. Without a schedule, nothing would prune them. */
 function copiedHistory({ quorumObserver }: WatchedEnsemble, declared: DeclaredBackups): string | null {
   const { everyMs, at, source, transactions = true } = declared;
-  const isWanted = transactions && (everyMs ?? at) !== null && (source ?? 'tap') === 'tap';
+  const isWanted =
+    transactions && !declared.isKeyMissing && (everyMs ?? at) !== null && (source ?? 'tap') === 'tap';
   return isWanted && quorumObserver?.tap === true ? quorumObserver.directory : null;
 }
 

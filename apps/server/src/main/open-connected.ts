@@ -22,6 +22,10 @@ export interface PageOptions {
   readonly isRestart?: boolean;
   /** Default: the page address stays, and gets fresh state until the process ends. */
   readonly separate?: Separate;
+  /** See `WriteOptions.configWarnings`. */
+  readonly configWarnings?: readonly string[];
+  /** See `WriteOptions.warn`. Default: prints the warning. */
+  readonly warn?: (warning: string) => void;
   /** Prints lines for the person who runs the server. */
   readonly print: (line: string) => void;
   readonly log: (text: string) => void;
@@ -39,16 +43,19 @@ export async function openConnected(
     checkUpMs,
     isRestart = false,
     separate: ownSeparate,
+    configWarnings,
     print,
+    warn = (warning) => print(`Warning: ${external.title}: ${warning}`),
     log,
   }: PageOptions,
 ): Promise<ServedEnsemble> {
   const { clients, adminPort, safeMode, protectedPrefixes, title } = external;
   clients.onKerberosFault = (cause) => print(`Warning: ${cause}`);
   const opened = await openConnectedState({ dataDir, log: print }, clients, external.name);
-  const { name } = opened.state;
+  const saved = server.added?.identityOf(opened, external.name !== undefined);
+  const { name } = saved ?? opened.state;
   // If flags replace a saved connection, keep its tag, because PROD locks writes.
-  const tag = external.tag ?? server.added?.tagOf(name, opened.twins) ?? null;
+  const tag = external.tag ?? saved?.tag ?? null;
   const labelled = { ...external, label: labelOf(title, tag) };
   const pageOf = ({ state, known, check }: OpenedState): EnsembleOptions => ({
     name,
@@ -58,11 +65,13 @@ export async function openConnected(
     watched: { ...connectedWatch(labelled, adminPort, join(state.dir, 'history')), check },
     protectedPrefixes,
     defaultMode,
+    configWarnings,
+    warn,
     ...(safeMode === undefined ? {} : { safeMode }),
     ...(tag === null ? {} : { tag }),
     title,
-    // A random name would not remind anybody which ensemble they unlock.
-    unlockName: isRandomName(name) ? title : undefined,
+    // A generated name would not remind anybody which ensemble they unlock.
+    unlockName: saved?.isKnownByTitle || isRandomName(name) ? title : undefined,
     ...(alerts === undefined ? {} : { alerts }),
     ...(checkUpMs === undefined ? {} : { checkUpMs }),
     ...(backups === undefined ? {} : { backups }),

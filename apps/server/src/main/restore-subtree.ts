@@ -71,7 +71,7 @@ export async function restoreSubtree(options: SubtreeOptions): Promise<SubtreeOu
     const log = (): void => undefined;
     // The saved connections are never opened here, but their tags hold.
     const server = stack.use(await DashboardServer.open({ dataDir, log, canAdd: true }));
-    const page = { dataDir, declaredBackups: { ...NO_BACKUPS, to: dir }, print, log };
+    const page = { dataDir, declaredBackups: { ...NO_BACKUPS, to: dir }, print, log, warn: log };
     const { deps } = await openConnected(server, { ...external, probe: false, tap: false }, page);
     await untilConnected(deps, signal);
     const outcome = await previewAndWrite(deps, at, { ...options, print });

@@ -1,7 +1,7 @@
 import { join, resolve } from 'node:path';
 import { CloseStack } from '@vivarium/base';
 import { claimPort } from '@vivarium/client';
-import { loadAlerts, widenedPath } from '@vivarium/config';
+import { guardVariables, loadAlerts, widenedPath } from '@vivarium/config';
 import type { Right } from '@vivarium/contract';
 import { EmbeddedEnsemble, lineLogger } from '@vivarium/host';
 import { DEFAULT_DATA_DIR, durabilityWarning, isPortTaken } from '@vivarium/platform';
@@ -40,14 +40,22 @@ export interface Dashboard {
 export async function startDashboard(given: DashboardOptions = {}): Promise<Dashboard> {
   const print = given.print ?? ((line: string) => void process.stdout.write(`${line}\n`));
   const warn = (warning: string): void => print(`Warning: ${warning}`);
+  const configWarnings: string[] = [];
+  const warnOfGuard = (warning: string): void => {
+    configWarnings.push(warning);
+    warn(warning);
+  };
+  for (const variable of guardVariables(process.env))
+    warnOfGuard(`${variable}: has no effect on "vivarium up": use a flag such as --safe-mode or --protect`);
   const protectedPrefixes = (given.protectedPrefixes ?? []).flatMap((path) =>
     widenedPath(path, (mistake, meant) =>
-      warn(`--protect: ${mistake}: write ${meant.join(',')}. Until then, all of that is protected`),
+      warnOfGuard(`--protect: ${mistake}: write ${meant.join(',')}. Until then, all of that is protected`),
     ),
   );
-  const options = { ...given, print, protectedPrefixes };
+  const options = { ...given, print, protectedPrefixes, configWarnings };
   const dataDir = resolve(options.dataDir ?? DEFAULT_DATA_DIR);
-  const external = await connectedEnsemble(options, warn);
+  const external = await connectedEnsemble(options, warn, warnOfGuard);
+  if (external !== null) configWarnings.push(...remarks(external, options));
   const { alertsFile } = options;
   const alerts = alertsFile === undefined ? {} : { alerts: await loadAlerts(alertsFile, KNOWN_RULES) };
   const declaredBackups = await withFlags(external?.backups, options.backups);
@@ -60,7 +68,7 @@ async function start(
   stack: CloseStack,
   dataDir: string,
   external: ConnectedEnsemble | null,
-  options: DashboardOptions & Pick<PageOptions, 'alerts' | 'declaredBackups' | 'print'>,
+  options: DashboardOptions & Pick<PageOptions, 'alerts' | 'declaredBackups' | 'configWarnings' | 'print'>,
 ): Promise<Dashboard> {
   const { print, alerts, isSavedOnly = false } = options;
   const lock = await openDataFolder(dataDir, stack, print);
@@ -189,6 +197,8 @@ async function openEmbedded(
     ...(safeMode === undefined ? {} : { safeMode }),
     ...(alerts === undefined ? {} : { alerts }),
     ...(declaredBackups === undefined ? {} : { backups: declaredBackups }),
+    configWarnings: options.configWarnings,
+    warn: (text) => print(`Warning: ${text}`),
     demo,
     log,
   });

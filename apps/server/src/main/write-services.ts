@@ -13,6 +13,7 @@ import { GuardedWrites } from '../writes/guard/guarded-writes.ts';
 import { JobChecks } from '../writes/guard/job-checks.ts';
 import { SafeMode } from '../writes/guard/safe-mode.ts';
 import { UndoStore } from '../writes/guard/undo-store.ts';
+import { declaredPaths, UnmatchedPaths } from '../writes/guard/unmatched-paths.ts';
 import { JobRunner } from '../writes/jobs/job-runner.ts';
 import { UnfinishedMark } from '../writes/jobs/unfinished-mark.ts';
 import { Uploads } from '../writes/jobs/uploads.ts';
@@ -31,6 +32,8 @@ import type { Readers } from './read-services.ts';
 export type GuardFlags = Pick<WriteOptions, 'safeMode' | 'protectedPrefixes'>;
 
 export interface WriteOptions {
+  /** Name of the ensemble in URLs. Default: that of its state. */
+  readonly name?: string;
   readonly watched: Pick<WatchedEnsemble, 'check' | 'canary'>;
   /** Describes an ensemble in a message. Default: its name alone. */
   readonly describe?: (name: string) => string;
@@ -41,6 +44,10 @@ export interface WriteOptions {
   /** Paths that are always protected, in addition to `/zookeeper`. */
   readonly protectedPrefixes?: readonly string[];
   readonly guardFlags?: GuardFlags;
+  /** Probable mistakes in the settings of this ensemble, for its page. A team's come from its configuration. */
+  readonly configWarnings?: readonly string[] | undefined;
+  /** Receives each mask and protected path that matches no znode. */
+  readonly warn?: (warning: string) => void;
   /** Text to type to unlock. Default: the label, or the ensemble's name if each person unlocks separately. */
   readonly unlockName?: string | undefined;
 }
@@ -53,20 +60,41 @@ export async function openGuard(context: EnsembleContext, options: WriteOptions)
   const missing = missingFrom(dataDir, state, options.describe ?? ((name) => name));
   const { protectedPrefixes = [], guardFlags: flags = {} } = options;
   const usualMode = source.sandbox === undefined ? 'review' : 'open';
-  const safeMode = await SafeMode.open({
+  const usualName = rules().isPersonal ? (options.name ?? state.name) : connection;
+  const declaredPrefixes = [...protectedPrefixes, ...(flags.protectedPrefixes ?? [])];
+  const unmatched = stack.use(
+    new UnmatchedPaths({
+      paths: () => [
+        ...declaredPaths('mask', context.masks.paths, state.root),
+        ...declaredPaths('protect', declaredPrefixes, state.root),
+        ...safeMode.chosenPrefixes.map((path) => ({ kind: 'protect' as const, path, tops: [path] })),
+      ],
+      client,
+      warn: options.warn ?? context.log,
+      onChange: () => hub.publish({ kind: 'guard', guard: safeMode.view }),
+      log: context.log,
+    }),
+  );
+  const safeMode: SafeMode = await SafeMode.open({
     file: join(state.dir, 'guard.json'),
-    connection: options.unlockName ?? (rules().isPersonal ? state.name : connection),
+    connection: options.unlockName ?? usualName,
+    otherName: usualName,
     root: state.root,
     otherwise: options.defaultMode ?? usualMode,
     declared: options.safeMode,
     flag: flags.safeMode,
     rules,
     may,
-    prefixes: [...protectedPrefixes, ...protectedBelow(state.root, flags.protectedPrefixes ?? [])],
+    prefixes: protectedBelow(state.root, declaredPrefixes),
     check: options.watched.check ?? null,
     wallMs,
-    onChange: (guard) => hub.publish({ kind: 'guard', guard }),
+    onChange: (guard) => {
+      hub.publish({ kind: 'guard', guard });
+      unmatched.update();
+    },
   });
+  unmatched.update();
+  context.masks.onChange(() => unmatched.update());
   const writes = new GuardedWrites(stack.use(safeMode), audit, connection, may, {
     release: () => keeperReleaseOf(status.viewModel.current.members),
     hasChroot: clients.chroot !== '',
@@ -76,6 +104,8 @@ export async function openGuard(context: EnsembleContext, options: WriteOptions)
   );
   return {
     writes,
+    unmatched,
+    configWarnings: options.configWarnings ?? [],
     undo,
     missing,
     writer: new ZnodeWriter({ client, reader, shown: reader.masked(context.masks.hides), writes, undo }),

@@ -33,6 +33,10 @@ const SharedNote = lazyPart(async () => (await import('../shared/connection/shar
 
 const FileProblems = lazyPart(async () => (await import('./file-problems/file-problems.tsx')).FileProblems);
 
+const GuardWarnings = lazyPart(
+  async () => (await import('../shared/guard/guard-warnings.tsx')).GuardWarnings,
+);
+
 const PastView = lazyPart(async () => (await import('../shared/past/past-view.tsx')).PastView);
 
 const isUnreached = ({ ensemble }: Live): boolean => ensemble?.client.problem !== undefined;
@@ -91,6 +95,7 @@ function Banners() {
   const hasProblem = useLive(isUnreached);
   const isShared = useLive((now) => now.ensemble?.members.some((each) => each.isShared) === true);
   const hasFileProblems = useLive((now) => now.fileProblems.length > 0);
+  const warned = useLive(({ guard }) => (guard?.configWarnings || guard?.unmatched ? guard : null));
   return (
     <>
       <LinkBanner />
@@ -99,6 +104,7 @@ function Banners() {
       <Suspense fallback={null}>{hasProblem ? <ProblemNote /> : null}</Suspense>
       <Suspense fallback={null}>{isShared ? <SharedNote /> : null}</Suspense>
       <Suspense fallback={null}>{hasFileProblems ? <FileProblems /> : null}</Suspense>
+      <Suspense fallback={null}>{warned === null ? null : <GuardWarnings of={warned} />}</Suspense>
       <VersionNote />
       <GapNote />
     </>

@@ -34,6 +34,10 @@ export const en = {
     'No connection',
     `No backup was made, because ${servers} gave no session: ${cause}. Check the servers and the login.`,
   ],
+  noKey: (): Problem => [
+    'No key',
+    'No backup was made, because encryptTo or its variable is empty. Set a public key of age, or remove the setting to store backups unencrypted.',
+  ],
   noSource: (reasons: readonly string[]): Problem => [
     'No source',
     `No backup was made, because no source could provide the tree. ${reasons.join(' ')}`,

@@ -50,6 +50,10 @@ export function noSession(servers: string, cause: string): BackupError {
   return new BackupError(problem((t) => t.noSession(servers, cause)));
 }
 
+export function noKey(): BackupError {
+  return new BackupError(problem((t) => t.noKey()));
+}
+
 export function noSource(reasons: ReadonlyMap<BackupSource, LocalText>): BackupError {
   return new BackupError(
     problem((t, language) => t.noSource([...reasons.values()].map((each) => each[language]))),

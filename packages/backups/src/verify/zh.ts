@@ -31,6 +31,10 @@ export const zh: typeof en = {
     '无法连接',
     `未能备份，因为无法与 ${servers} 建立会话：${cause}。请检查服务器和登录信息。`,
   ],
+  noKey: () => [
+    '缺少密钥',
+    '未能备份，因为 encryptTo 或对应的环境变量为空。请填入 age 公钥；如果不需要加密，请删除该设置。',
+  ],
   noSource: (reasons) => ['没有可用来源', `未能备份，因为没有来源能提供节点树。${reasons.join('')}`],
   diskFull: (folder) => [
     '磁盘已满',

@@ -33,6 +33,11 @@ export class Masks {
     this.#known = { text: textOf(declared()), rules: rules() };
   }
 
+  /** The masked paths as they are declared. */
+  get paths(): readonly string[] {
+    return this.#declared()?.mask ?? [];
+  }
+
   readonly hides: Hides = (path) => this.#known.rules.hides(path) || this.#rules().hides(path);
 
   /** Whether a name that was read from a value in the subtree at `path` must be hidden. */

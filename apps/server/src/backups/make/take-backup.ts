@@ -12,6 +12,7 @@ import {
   type Manifest,
   manifestText,
   newBackupId,
+  noKey,
   noSession,
   noSource,
   type Place,
@@ -48,6 +49,8 @@ export interface BackupDeps {
   readonly clients: EnsembleClients;
   /** Public keys of age. Without any, the backup is not encrypted. */
   readonly encryptTo?: readonly string[] | undefined;
+  /** See `DeclaredBackups.isKeyMissing`. */
+  readonly isKeyMissing?: boolean | undefined;
   readonly wallMs: () => number;
 }
 
@@ -72,6 +75,7 @@ type Made = Omit<Manifest, 'id' | 'ensemble' | 'source' | 'trigger' | 'applicati
 export async function takeBackup(deps: BackupDeps, run: BackupRun): Promise<StoredBackup> {
   const { place, ensemble, clients, wallMs } = deps;
   const { trigger, signal } = run;
+  if (deps.isKeyMissing) throw noKey();
   const client = clients.open();
   const stop = () => void client.close();
   signal.addEventListener('abort', stop);

@@ -77,6 +77,9 @@ export const ensemblesRoutes = (deps: EnsemblesRouteDeps): Routes =>
       kinds: KIND_NAMES,
       canAdd: deps.added() !== null && deps.may(principal, 'connections'),
       configFault: deps.may(principal, 'admin') ? (deps.team?.fault ?? null) : null,
+      ...(deps.team?.warnings && deps.may(principal, 'admin')
+        ? { configWarnings: [...deps.team.warnings] }
+        : {}),
     }),
     'GET /api/server/ensembles/hours': async ({ principal }) => {
       const hours = await Promise.all(

@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import { formatEndpoint, parseConnectString } from '@vivarium/client';
-import { ConfigError, isProdTag } from '@vivarium/config';
+import { ConfigError, isProdTag, tagWarning } from '@vivarium/config';
 import type {
   AddEnsembleBody,
   AddEnsembleResult,
@@ -12,8 +12,9 @@ import { refuse } from '../../base/faults.ts';
 import { Turns } from '../../base/turns.ts';
 import { declaredEnsemble } from '../../source/connection/connected-ensemble.ts';
 import { SharedList } from '../../storage/files/shared-list.ts';
+import { readableName } from '../../storage/state/ensemble-state.ts';
 import { KnownEnsembles } from '../../storage/state/known-ensembles.ts';
-import { nameConnection } from '../../storage/state/open-state.ts';
+import { nameConnection, type OpenedState } from '../../storage/state/open-state.ts';
 import type { TreeSight } from '../../storage/state/tree-facts.ts';
 import { openConnected, type PageOptions } from '../open-connected.ts';
 import type { DashboardServer } from '../server.ts';
@@ -23,6 +24,7 @@ import { describeSaved } from './describe-saved.ts';
 import { describePasted } from './pasted-text.ts';
 import {
   type ConnectionSettings,
+  recordsNameOf,
   type StoredConnection,
   storedConnection,
   withoutSecrets,
@@ -31,6 +33,13 @@ import { tryConnection } from './try-connection.ts';
 
 /** Retry interval for a dashboard that cannot start, ms. One whose servers do not answer starts, and reconnects itself. */
 const RETRY_MS = 30_000;
+
+interface SavedIdentity {
+  readonly name: string;
+  readonly tag: string | null;
+  /** Whether users type the title to unlock, because they did not choose the name. */
+  readonly isKnownByTitle: boolean;
+}
 
 /** The connections that the user made on the page of `vivarium up`. Keeps their dashboards in line with their file. */
 export class AddedEnsembles {
@@ -72,10 +81,23 @@ export class AddedEnsembles {
     return this.#entries.map(({ name }) => name);
   }
 
-  /** Returns the tag of the saved connection `name`, or PROD if one of its `twins` has that tag; otherwise null. */
-  tagOf(name: string, twins: readonly string[] = []): string | null {
-    const tagAt = (wanted: string) => this.#entries.find((each) => each.name === wanted)?.tag ?? null;
-    return twins.map(tagAt).find(isProdTag) ?? tagAt(name);
+  /**
+   * Returns the address and the saved settings of the ensemble with this state, also if the command line opens it.
+   *
+   * @param isNamed whether the user chose the name of the state
+   */
+  identityOf({ state, twins = [] }: OpenedState, isNamed: boolean): SavedIdentity {
+    const entries = this.#entries;
+    const namesake = entries.find(({ name }) => name === state.name);
+    const saved =
+      entries.find((each) => recordsNameOf(each) === state.name) ?? (isNamed ? namesake : undefined);
+    const locked = entries.find((each) => twins.includes(recordsNameOf(each)) && isProdTag(each.tag));
+    return {
+      // The records of a removed connection must not take the address of its successor.
+      name: saved?.name ?? (namesake === undefined ? state.name : this.#freeName(state.name)),
+      tag: (locked ?? saved)?.tag ?? null,
+      isKnownByTitle: saved?.storedAs !== undefined,
+    };
   }
 
   list(): Promise<SavedConnection[]> {
@@ -137,9 +159,11 @@ export class AddedEnsembles {
   ): Promise<AddEnsembleResult> {
     const { clients, ...result } = await tryConnection(settings, [this.#server.port]);
     if (clients === null) return { name: null, ...result };
-    const name = await nameConnection({ ...this.#page, log: this.#page.print }, clients, saved?.name ?? null);
+    const [current, free] = [saved && recordsNameOf(saved), this.#freeName(settings.title)];
+    const storedAs = await nameConnection({ ...this.#page, log: this.#page.print }, clients, current, free);
+    const name = saved !== null && storedAs === current ? saved.name : free;
     const former = saved === null || saved.name === name ? {} : { formerName: saved.name };
-    await this.#save({ ...settings, name, ...former }, saved);
+    await this.#save({ ...settings, name, storedAs, ...former }, saved);
     return { name, ...result };
   }
 
@@ -182,11 +206,18 @@ export class AddedEnsembles {
     const { name } = stored;
     const description = await describeSaved(stored, [this.#server.port]);
     if (description === null) throw new ConfigError(`${stored.connect} has no address that may be used`);
-    await openConnected(this.#server, await declaredEnsemble({ ...description, name }), {
-      ...this.#page,
-      isRestart: this.#opened.has(name),
-      separate: (tree) => this.#turns.run(() => this.#separate(name, tree)),
-    });
+    const warning = tagWarning(stored.tag);
+    if (warning !== null) this.#page.print(`Warning: ${stored.title}: ${warning}`);
+    await openConnected(
+      this.#server,
+      await declaredEnsemble({ ...description, name: recordsNameOf(stored) }),
+      {
+        ...this.#page,
+        configWarnings: warning === null ? [] : [warning],
+        isRestart: this.#opened.has(name),
+        separate: (tree) => this.#turns.run(() => this.#separate(name, tree)),
+      },
+    );
     this.#opened.add(name);
   }
 
@@ -194,15 +225,20 @@ export class AddedEnsembles {
     if (this.#opened.delete(name)) await this.#server.remove(name);
   }
 
-  /** Renames a connection whose addresses another ensemble took over, because browsers keep drafts by that name. */
+  /** Renames a connection whose addresses another ensemble took over, so that open pages and scripts do not write there. */
   async #separate(formerName: string, tree: TreeSight): Promise<() => void> {
     const saved = this.#find(formerName);
     const known = await KnownEnsembles.open(this.#page.dataDir, Date.now);
-    const name = await known.register(parseConnectString(saved.connect).hosts.map(formatEndpoint), tree, [
-      formerName,
-    ]);
-    await this.#store({ ...saved, name, formerName }, saved);
+    const name = this.#freeName(saved.title);
+    const hosts = parseConnectString(saved.connect).hosts.map(formatEndpoint);
+    const storedAs = await known.register(name, hosts, tree, [recordsNameOf(saved)]);
+    await this.#store({ ...saved, name, storedAs, formerName }, saved);
     return () => void this.#openMissing();
+  }
+
+  #freeName(title: string): string {
+    const saved = this.#entries.flatMap(({ name, formerName = name }) => [name, formerName]);
+    return readableName(title, [...saved, ...this.#server.ensembles.map(({ name }) => name)]);
   }
 
   #statusOf({ name, isDisconnected = false }: StoredConnection): SavedConnection['status'] {

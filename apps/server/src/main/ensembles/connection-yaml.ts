@@ -1,11 +1,11 @@
-import type { StoredConnection } from './stored-connection.ts';
+import { recordsNameOf, type StoredConnection } from './stored-connection.ts';
 
 const HEADING = ` Start with: vivarium up --connect-config vivarium.yaml
  Passwords and certificates are left out. Provide the variables and files that are named below, if any.`;
 
 /** Returns a vivarium.yaml for a saved connection. It keeps the name, and with it the ensemble's records. */
 export async function connectionYaml(stored: StoredConnection): Promise<string> {
-  const { name, title, tag, connect, login, sasl, tls, options = {} } = stored;
+  const { title, tag, connect, login, sasl, tls, options = {} } = stored;
   const { proxy, kerberos, ...watch } = options;
   const auth = [
     ...(login === null ? [] : [{ scheme: 'digest', secret: { env: 'ZK_DIGEST_USER_AND_PASSWORD' } }]),
@@ -17,7 +17,7 @@ export async function connectionYaml(stored: StoredConnection): Promise<string> 
     serverName: tls.serverName,
   };
   const ensemble = {
-    name,
+    name: recordsNameOf(stored),
     title,
     tag: tag ?? undefined,
     connect,

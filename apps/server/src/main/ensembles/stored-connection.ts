@@ -3,7 +3,10 @@ import Type, { type Static } from 'typebox';
 
 /** A connection that the user made on the page. Its secrets are never sent to a browser. */
 export const storedConnection = Type.Object({
+  /** Its name in addresses. A later connection may get it after this one is removed. */
   name: Type.String(),
+  /** The name of its records, which is never used twice. Default: `name`. */
+  storedAs: Type.Optional(Type.String()),
   /** Its name before it led to another ensemble. */
   formerName: Type.Optional(Type.String()),
   title: Type.String(),
@@ -27,7 +30,14 @@ export const storedConnection = Type.Object({
 export type StoredConnection = Static<typeof storedConnection>;
 
 /** The part of a stored connection that the form sets. */
-export type ConnectionSettings = Omit<StoredConnection, 'name' | 'formerName' | 'isDisconnected'>;
+export type ConnectionSettings = Omit<
+  StoredConnection,
+  'name' | 'storedAs' | 'formerName' | 'isDisconnected'
+>;
+
+export function recordsNameOf({ name, storedAs = name }: StoredConnection): string {
+  return storedAs;
+}
 
 const PRIVATE_KEY = /-----BEGIN [A-Z ]*PRIVATE KEY-----.*?(?:-----END [A-Z ]*-----|$)/gs;
 

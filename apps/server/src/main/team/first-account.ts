@@ -9,15 +9,19 @@ interface FirstAccount {
 
 /** Reads the account that variables declare; null if there is none. @throws ConfigError */
 export function readFirstAccount(source: TeamSource): FirstAccount | null {
-  const admin = typeof source === 'string' ? null : adminOf(source.env);
+  if (typeof source === 'string') return null;
+  const admin = adminOf(source.env);
   if (admin === null) return null;
   const name = accountName(admin.name);
   if (name === null)
     throw new ConfigError(
       'VIVARIUM_ADMIN_USER: write up to 63 of a-z 0-9 . _ @ + -, the first a letter or digit',
     );
-  const place = 'VIVARIUM_ADMIN_PASSWORD_FILE';
-  const password = readSecret({ file: admin.passwordFile }, place);
+  const [place, secret] =
+    'passwordFile' in admin
+      ? ['VIVARIUM_ADMIN_PASSWORD_FILE', { file: admin.passwordFile }]
+      : ['VIVARIUM_ADMIN_PASSWORD_ENV', { env: admin.passwordEnv }];
+  const password = readSecret(secret, place, source.env);
   if (password.length < PASSWORD_MIN || /[\r\n]/.test(password))
     throw new ConfigError(`${place}: the password must be one line of at least ${PASSWORD_MIN} characters`);
   return { name, password };

@@ -42,10 +42,17 @@ export class TeamEnsembles {
     const { server, dataDir, log, logEvent } = this.#options;
     const { name } = ensemble;
     const print = (line: string): void => logEvent('notice', { ensemble: name, text: line });
+    const warn = (text: string): void => logEvent('config-warning', { ensemble: name, text });
     const { alerts } = team;
     try {
       const external = withoutMode(await declaredEnsemble(ensemble));
-      await openConnected(server, external, { dataDir, log, print, ...(alerts === null ? {} : { alerts }) });
+      await openConnected(server, external, {
+        dataDir,
+        log,
+        print,
+        warn,
+        ...(alerts === null ? {} : { alerts }),
+      });
       this.#started.set(name, startOf(ensemble, team));
       logEvent('ensemble-started', { ensemble: name });
     } catch (error) {

@@ -19,28 +19,53 @@ const SETTLE_MS = 200;
 export const readTeamFile = (source: TeamSource, warn?: (warning: string) => void): Promise<DeclaredTeam> =>
   loadTeam(source, { parseConnect: parseConnectString, rules: KNOWN_RULES, warn });
 
+interface WarnedTeam {
+  readonly team: DeclaredTeam;
+  readonly warnings: readonly string[];
+}
+
+/** Like `readTeamFile`, and also returns the warnings. */
+export async function readWithWarnings(
+  source: TeamSource,
+  warn?: (warning: string) => void,
+): Promise<WarnedTeam> {
+  const warnings: string[] = [];
+  const team = await readTeamFile(source, (warning) => {
+    warnings.push(warning);
+    warn?.(warning);
+  });
+  return { team, warnings };
+}
+
 /** The configuration file of a team, and its last valid content. */
 export class TeamFile implements TeamSettings {
   readonly #source: TeamSource;
   readonly #warn: (warning: string) => void;
   readonly #listeners: ((team: DeclaredTeam) => void)[] = [];
   #team: DeclaredTeam;
+  #warnings: readonly string[];
   /** The file content that was read last, whether valid or not. */
   #seen: string;
   #fault: string | null = null;
   #looking: ReturnType<typeof setInterval> | undefined;
 
-  private constructor(source: TeamSource, team: DeclaredTeam, seen: string, warn: (warning: string) => void) {
+  private constructor(
+    source: TeamSource,
+    { team, warnings }: WarnedTeam,
+    seen: string,
+    warn: (warning: string) => void,
+  ) {
     this.#source = source;
     this.#warn = warn;
     this.#team = team;
+    this.#warnings = warnings;
     this.#seen = seen;
   }
 
   /** Calls `warn` for each probable mistake, also at every reload. @throws ConfigError */
   static async open(source: TeamSource, warn: (warning: string) => void): Promise<TeamFile> {
     const seen = await contentOf(source);
-    return new TeamFile(source, await readTeamFile(source, warn), seen, warn);
+    return new TeamFile(source, await readWithWarnings(source, warn), seen, warn);
   }
 
   readonly current = (): DeclaredTeam => this.#team;
@@ -52,6 +77,10 @@ export class TeamFile implements TeamSettings {
   /** The error in the file's current content; null if it is valid. */
   get fault(): string | null {
     return this.#fault;
+  }
+
+  get warnings(): readonly string[] {
+    return this.#warnings;
   }
 
   /** Calls `act` after each change of the content. */
@@ -76,10 +105,11 @@ export class TeamFile implements TeamSettings {
   async reload(check: (team: DeclaredTeam) => Promise<void>): Promise<{ readonly needsRestart: boolean }> {
     this.#seen = await contentOf(this.#source);
     try {
-      const read = await readTeamFile(this.#source, this.#warn);
+      const { team: read, warnings } = await readWithWarnings(this.#source, this.#warn);
       await check(read);
       const { server } = this.#team;
       this.#team = { ...read, server };
+      this.#warnings = warnings;
       this.#fault = null;
       for (const listener of this.#listeners) listener(this.#team);
       return { needsRestart: JSON.stringify(read.server) !== JSON.stringify(server) };

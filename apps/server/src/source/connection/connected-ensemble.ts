@@ -1,6 +1,11 @@
-import { connectionOf, type DeclaredApplication, type DeclaredBackups, withOptions } from '@vivarium/config';
+import {
+  connectionOf,
+  type DeclaredApplication,
+  type DeclaredBackups,
+  withOptions,
+  withoutPasswords,
+} from '@vivarium/config';
 import type { SafeMode } from '@vivarium/contract';
-import { protectedBelow } from '../../base/chroot.ts';
 import { type ConnectionDescription, type ConnectionFlags, describeFlags } from './connection-description.ts';
 import { EnsembleClients, type EnsembleConnection } from './ensemble-clients.ts';
 import { readBudget } from './read-budget.ts';
@@ -46,8 +51,9 @@ export interface ConnectedEnsemble {
 export async function connectedEnsemble(
   flags: ConnectionFlags,
   warn?: (warning: string) => void,
+  warnOfGuard = warn,
 ): Promise<ConnectedEnsemble | null> {
-  const description = await describeFlags(flags, warn);
+  const description = await describeFlags(flags, warn, warnOfGuard);
   return description && declaredEnsemble(description);
 }
 
@@ -58,7 +64,10 @@ export async function connectedEnsemble(
  */
 export async function declaredEnsemble(ensemble: ConnectionDescription): Promise<ConnectedEnsemble> {
   const { name, tag, watch, writes, clientOptions = {}, ownPorts = [] } = ensemble;
-  const { connectString, options } = await connectionOf({ ...ensemble, name: name ?? ensemble.connect });
+  const { connectString, options } = await connectionOf({
+    ...ensemble,
+    name: name ?? withoutPasswords(ensemble.connect),
+  });
   const { maxReadsPerSecond } = watch;
   const pace = maxReadsPerSecond === null ? {} : { beforeRead: readBudget(maxReadsPerSecond) };
   const clients = new EnsembleClients({
@@ -87,7 +96,7 @@ export async function declaredEnsemble(ensemble: ConnectionDescription): Promise
     serverLogs: watch.serverLog ?? [],
     ...(watch.backgroundReads === false ? { readsInBackground: false } : {}),
     ...(writes.mode === null ? {} : { safeMode: writes.mode }),
-    protectedPrefixes: protectedBelow(clients.chroot, writes.protect),
+    protectedPrefixes: writes.protect,
     ...(ensemble.backups === undefined ? {} : { backups: ensemble.backups }),
     ...(ensemble.applications === undefined ? {} : { applications: ensemble.applications }),
     unused: Object.entries(unused).flatMap(([key, isSet]) => (isSet ? [key] : [])),

@@ -9,10 +9,11 @@ import {
 } from '@vivarium/config';
 import type { SafeMode } from '@vivarium/contract';
 import { loadClientConnection } from '@vivarium/host';
+import { strictest } from '../../storage/state/guard-file.ts';
 import type { EnsembleConnection } from './ensemble-clients.ts';
 
 /** A connection as an entry of vivarium.yaml describes it. Flags and the page produce the same description. */
-export interface ConnectionDescription extends Omit<DeclaredEnsemble, 'name'> {
+export interface ConnectionDescription extends Omit<DeclaredEnsemble, 'name' | 'chroot'> {
   /** Null if the ensemble is recognised by its hosts and its tree. */
   readonly name: string | null;
   /** Settings that vivarium.yaml cannot hold, such as a typed password or a JAAS file's login. They have priority. */
@@ -95,17 +96,23 @@ export function withOverrides(
 /**
  * Describes the connection of a command line; null if it names none. Flags have priority over the files.
  *
+ * @param warnOfGuard receives the warnings about Vivarium's own file, and `warn` those about the files of other programs
  * @throws TypeError for an invalid connect string, ConfigError for an invalid file
  */
 export async function describeFlags(
   flags: ConnectionFlags,
   warn?: (warning: string) => void,
+  warnOfGuard = warn,
 ): Promise<ConnectionDescription | null> {
   const { connect, connectConfig, kerberos, clientFiles = [] } = flags;
   if (connect === undefined && connectConfig === undefined) return null;
   const { file = null, ensemble = null } = connectConfig ?? {};
   const isOwn = file !== null && (ensemble !== null || !isClientFile(file));
-  const own = isOwn ? await loadEnsemble(file, ensemble, parseConnectString, warn) : null;
+  const own = isOwn ? await loadEnsemble(file, ensemble, parseConnectString, warnOfGuard) : null;
+  const { safeMode } = flags;
+  const written = own?.writes.mode ?? null;
+  if (safeMode !== undefined && strictest([safeMode, written]) !== safeMode)
+    warnOfGuard?.(`--safe-mode ${safeMode} replaces the stricter "writes.mode: ${written}" of ${file}`);
   const found = await loadClientConnection({
     files: [...(file === null || isOwn ? [] : [file]), ...clientFiles],
     connect: own?.connect ?? connect,

@@ -29,6 +29,19 @@ export function randomName(): string {
   return `zk_${randomBytes(5).toString('hex')}`;
 }
 
+/** Returns a name for addresses that resembles a title, and is none of `taken`. */
+export function readableName(title: string, taken: readonly string[]): string {
+  const plain = title
+    .toLowerCase()
+    .replace(/[^a-z0-9]+/g, '-')
+    .replace(/^-+|-+$/g, '')
+    .slice(0, 40);
+  const base = plain === '' || plain === EMBEDDED_NAME ? 'ensemble' : plain;
+  let name = base;
+  for (let number = 2; taken.includes(name); number += 1) name = `${base}-${number}`;
+  return name;
+}
+
 export function isRandomName(name: string): boolean {
   return /^zk_[0-9a-f]{10}$/.test(name);
 }

@@ -139,15 +139,17 @@ export class KnownEnsembles {
   }
 
   /**
-   * Registers an ensemble under a random name, and returns it. It inherits the write protections of `predecessors` and
-   * of known ensembles with the same tree. A shared address says nothing, because forwarded ports are used again.
+   * Registers an ensemble as `wanted`, or under a random name if that was ever used, and returns the name. It inherits
+   * the write protections of `predecessors` and of known ensembles with the same tree. A shared address says nothing,
+   * because forwarded ports are used again.
    */
   async register(
+    wanted: string,
     hosts: readonly string[],
     tree: TreeSight | null,
     predecessors: readonly string[] = [],
   ): Promise<string> {
-    const name = randomName();
+    const name = this.#known.has(wanted) ? randomName() : wanted;
     const alike = [...this.#known.values()].filter((known) =>
       ['same', 'rewound'].includes(fitOf(known, tree).fit),
     );

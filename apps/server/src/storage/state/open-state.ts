@@ -80,8 +80,8 @@ export async function openConnectedState(
 }
 
 /**
- * Returns the name for a connection that was made or changed on the page: `current` if it still leads to that
- * ensemble, otherwise one that was never used.
+ * Returns the name for the records of a connection that was made or changed on the page: `current` if it still leads to
+ * that ensemble, otherwise one that was never used, if possible `wanted`.
  *
  * @throws ZooKeeperError if the tree cannot be read to compare it
  */
@@ -89,13 +89,14 @@ export async function nameConnection(
   options: StateOptions,
   clients: ClientFactory,
   current: string | null,
+  wanted: string,
 ): Promise<string> {
   const known = await openKnown(options);
   const hosts = clients.servers.map(formatEndpoint);
   const tree = await connectAndRead(clients, clients.chroot || '/', TESTED_TIMEOUT_MS);
-  if (current === null) return known.register(hosts, tree);
+  if (current === null) return known.register(wanted, hosts, tree);
   if (tree === null) throw new ZooKeeperError(ErrorCode.connectionLoss);
-  return known.isSame(current, hosts, tree) ? current : known.register(hosts, tree);
+  return known.isSame(current, hosts, tree) ? current : known.register(wanted, hosts, tree);
 }
 
 /** Creates empty stored state for an ensemble that has replaced another one at the same hosts. */

@@ -21,6 +21,8 @@ export interface SafeModeOptions {
   readonly file: string;
   /** Label of the connection. Users type it to unlock. */
   readonly connection: string;
+  /** Unlocks too, because scripts may send it. */
+  readonly otherName?: string;
   /** Chroot of the connection; `/` if there is no chroot. Paths stored in `file` include the chroot. */
   readonly root: string;
   /** These three are explained in `ModeSettings`. */
@@ -96,6 +98,13 @@ export class SafeMode {
   get #prefixes(): readonly string[] {
     const { root, prefixes } = this.#options;
     return normal([...this.#choice.prefixes.flatMap((prefix) => seenFrom(root, prefix)), ...prefixes]);
+  }
+
+  /** The protected paths that were only set on the page. */
+  get chosenPrefixes(): readonly string[] {
+    return this.#prefixes.filter(
+      (prefix) => prefix !== ALWAYS_PROTECTED && !this.#options.prefixes.includes(prefix),
+    );
   }
 
   get view(): GuardView {
@@ -174,8 +183,8 @@ export class SafeMode {
    * @throws REASON_SHORT if a reason is required and `reason` is too short
    */
   async unlock(name: string, asker?: Asker, { reason = '', ticket = '' }: WriteGuard = {}): Promise<void> {
-    const { connection, rules } = this.#options;
-    if (name !== connection) throw refuse('WRONG_NAME', { about: connection });
+    const { connection, otherName, rules } = this.#options;
+    if (name !== connection && name !== otherName) throw refuse('WRONG_NAME', { about: connection });
     if (rules?.().isPersonal === true && reason.trim().length < REASON_MIN) throw refuse('REASON_SHORT');
     this.#unlocks.begin(asker, reason.trim(), ticket.trim());
     await this.#changed();

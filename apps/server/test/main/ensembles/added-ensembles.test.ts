@@ -69,7 +69,7 @@ it('adds an ensemble after its test, opens it again at the next start, and remov
     'login',
     'permissions',
   ]);
-  expect(name).toMatch(/^zk_[0-9a-f]{10}$/);
+  expect(name).toBe('payments-staging');
 
   const file = join(dataDir, 'added-ensembles.json');
   expect((await stat(file)).mode & 0o777).toBe(0o600);

@@ -72,8 +72,13 @@ export class Desktop {
     return desktop;
   }
 
-  async restart(options: DashboardOptions): Promise<void> {
+  async stop(): Promise<void> {
     await this.#dashboard?.close();
+    this.#dashboard = null;
+  }
+
+  async restart(options: DashboardOptions): Promise<void> {
+    await this.stop();
     const print = (): void => undefined;
     const serving = await startDashboard({ port: 0, adminPort: 0, dataDir: this.dataDir, print, ...options });
     this.#dashboard = serving;

@@ -1,6 +1,8 @@
 import type { GuardView } from '@vivarium/contract';
 import { expect, it } from 'vitest';
-import { Desktop, startStandalone } from './desktop.ts';
+import { backUpOnce } from '../../../src/main/backup-once.ts';
+import { restoreSubtree } from '../../../src/main/restore-subtree.ts';
+import { Desktop, startStandalone, temporaryFolder } from './desktop.ts';
 
 it('applies --safe-mode and --protect to every ensemble, however it was added', async () => {
   const first = await startStandalone('first');
@@ -37,8 +39,31 @@ it('keeps a saved PROD ensemble locked when --connect leads to it', async () => 
   const desktop = await Desktop.start({ isSavedOnly: true });
   const name = await desktop.add(address, { tag: 'PROD' });
   for (const connect of [address, `localhost:${port}/app`]) {
-    await desktop.restart({ connect });
+    await desktop.restart({ connect, safeMode: 'open' });
     expect(await desktop.saved()).toMatchObject([{ status: { kind: 'replaced' } }]);
     expect(await desktop.ask(`/c/${name}/guard`)).toMatchObject({ mode: 'locked', tag: 'PROD' });
   }
+});
+
+it('refuses to restore into an ensemble that is saved with the tag PROD, also if it is saved twice', async () => {
+  const { address } = await startStandalone('app');
+  const desktop = await Desktop.start({ isSavedOnly: true });
+  await desktop.add(address, { tag: 'PROD' });
+  await desktop.add(address);
+  await desktop.stop();
+  const connection = { connect: address, adminPort: 0, dataDir: desktop.dataDir };
+  const source = await temporaryFolder();
+  await backUpOnce({ ...connection, backups: { to: source, source: 'walk' } });
+  const printed: string[] = [];
+  const { signal } = new AbortController();
+  const outcome = await restoreSubtree({
+    source,
+    wanted: null,
+    signal,
+    path: '/app',
+    connection,
+    print: (line) => printed.push(line),
+    confirm: async () => true,
+  });
+  expect([outcome, printed.at(-1)]).toEqual(['declined', expect.stringContaining('is locked (tag: PROD)')]);
 });

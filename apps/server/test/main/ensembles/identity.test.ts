@@ -18,9 +18,8 @@ class User {
   readonly #desktop: Desktop;
   readonly #servers: Standalone[];
   readonly #connections = new Map<string, Connection>();
-  /** A browser keeps drafts and bookmarks by these names, so none may be used twice. */
   readonly #usedNames = new Set(['local']);
-  /** The connection of each undo record. */
+  /** The connection of each undo record; empty once a later connection has got that name. */
   readonly #undos = new Map<string, string>();
   readonly #locked = new Set<Standalone>();
   #seed: number;
@@ -67,7 +66,7 @@ class User {
   async #add(): Promise<void> {
     const server = this.#pick(this.#servers);
     const tag = this.#pick(['DEV', 'PROD']);
-    const user = this.#pick([null, `user${this.#usedNames.size}`]);
+    const user = this.#pick([null, `user${this.#undos.size}`]);
     const name = await this.#desktop.add(server.address, {
       title: this.#pick(TITLES),
       tag,
@@ -101,13 +100,19 @@ class User {
   async #begin(made: Omit<Connection, 'mode'>): Promise<void> {
     const { name, server, tag } = made;
     const ask = <T>(path: string, body?: object) => this.#desktop.ask<T>(`/c/${name}${path}`, body);
-    expect([...this.#usedNames]).not.toContain(name);
+    expect([...this.#connections.keys()]).not.toContain(name);
+    for (const [id, owner] of this.#undos) if (owner === name) this.#undos.set(id, '');
     this.#usedNames.add(name);
     await this.#desktop.connected(name);
     const guard = await ask<GuardView>('/guard');
     expect(guard.mode).toBe(tag === 'PROD' || this.#locked.has(server) ? 'locked' : 'review');
     await ask('/guard', { action: 'unlock', name: guard.connection, reason: 'to try a first write' });
-    const write = { path: `/app/${name}`, data: '', kind: 'persistent', guard: { reviewed: true } };
+    const write = {
+      path: `/app/${this.#undos.size}`,
+      data: '',
+      kind: 'persistent',
+      guard: { reviewed: true },
+    };
     this.#undos.set(String((await ask<CreateResult>('/tree/create', write)).undo?.id), name);
     const mode = this.#pick<SafeMode>(['open', 'open', 'review', 'locked']);
     const chosen = await this.#desktop.send(`/c/${name}/guard`, { action: 'mode', mode });
@@ -123,7 +128,7 @@ class User {
 }
 
 it.each([1, 2, 3])(
-  'passes no name, safe mode, login or undo record to another ensemble (seed %i)',
+  'passes no safe mode, login or undo record to another ensemble (seed %i)',
   { timeout: 300_000 },
   async (seed) => {
     const servers = [await startStandalone('app'), await startStandalone('app')];
@@ -134,3 +139,19 @@ it.each([1, 2, 3])(
     }
   },
 );
+
+it('gives the address of a removed connection to the next one with its title, and nothing else', async () => {
+  const [old, next] = [await startStandalone('old'), await startStandalone('next')];
+  const desktop = await Desktop.start(SAVED);
+  expect(await desktop.add(old.address, { title: 'Orders' })).toBe('orders');
+  await desktop.ask('/c/orders/guard', { action: 'mode', mode: 'open' });
+  await desktop.ask('/c/orders/guard', { action: 'protect', prefixes: ['/old'] });
+  await desktop.ask('/server/ensembles/remove', { name: 'orders' });
+  expect(await desktop.add(next.address, { title: 'orders' })).toBe('orders');
+  for (const options of [SAVED, { connect: old.address }, { connect: next.address }]) {
+    await desktop.restart(options);
+    await desktop.connected('orders');
+    await desktop.ask('/c/orders/tree/node?path=/next');
+    expect(await desktop.ask('/c/orders/guard')).toMatchObject({ mode: 'review', prefixes: ['/zookeeper'] });
+  }
+});

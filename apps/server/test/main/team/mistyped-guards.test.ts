@@ -2,9 +2,9 @@ import { join } from 'node:path';
 import type { AccessPage, GuardView, NodeView } from '@vivarium/contract';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { rulesOfOne } from '../../../src/auth/access/rules.ts';
+import { protectedBelow } from '../../../src/base/chroot.ts';
 import { startDashboard } from '../../../src/main/start-dashboard.ts';
 import { checkTeam } from '../../../src/main/team/check-team.ts';
-import { connectedEnsemble } from '../../../src/source/connection/connected-ensemble.ts';
 import { send } from '../../send.ts';
 import { create, type ServedFile, serveFile } from './team-server.ts';
 
@@ -22,7 +22,7 @@ access:
 let served: ServedFile;
 beforeAll(async () => {
   served = await serveFile(YAML, ['root', 'empty', 'outside', 'inside']);
-  for (const path of ['/app', '/app/x', '/app/x/key', '/app/y'])
+  for (const path of ['/app', '/app/x', '/app/x/key', '/app/y', '/x'])
     expect(await create(served.as('root'), 'plain', path)).toBe('ok');
 });
 afterAll(() => served.close());
@@ -79,7 +79,9 @@ it('logs the warnings of the check at the start and at a reload', async () => {
   const places = warnings.map((warning) => warning.slice(served.file.length).split(':')[1]);
   expect(places).toEqual(['5', '5', '10', '11']);
   await served.reload(YAML);
-  const logged = served.events.filter(({ event }) => event === 'config-warning').map(({ text }) => text);
+  const logged = served.events
+    .filter(({ event, ensemble }) => event === 'config-warning' && ensemble === undefined)
+    .map(({ text }) => text);
   expect(logged).toEqual([...warnings, ...warnings]);
 });
 
@@ -88,9 +90,8 @@ it.each([
   ['/app/a/x', '/x'],
   ['/app/a', '/'],
   ['/app', '/'],
-])('protects for %s below the chroot /app/a the path %s', async (path, seen) => {
-  const external = await connectedEnsemble({ connect: '127.0.0.1:1/app/a', protectedPrefixes: [path] });
-  expect(external?.protectedPrefixes).toContain(seen);
+])('protects for %s below the chroot /app/a the path %s', (path, seen) => {
+  expect(protectedBelow('/app/a', [path])).toContain(seen);
 });
 
 it('warns about a mistyped --protect and an alert rule for another ensemble', async () => {

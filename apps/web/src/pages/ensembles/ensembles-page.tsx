@@ -2,6 +2,7 @@ import { Link, useSearch } from '@tanstack/react-router';
 import { useRef, useState } from 'react';
 import { ConnectLink } from '../../shared/ensembles/connect-link.tsx';
 import { needsAttention, useEnsembles, worstFirst } from '../../shared/ensembles/use-ensembles.ts';
+import { GuardWarnings } from '../../shared/guard/guard-warnings.tsx';
 import { useLanguage } from '../../shared/i18n/language.ts';
 import { useNowMs } from '../../shared/stores/clock.ts';
 import banner from '../../shared/ui/banner.module.css';
@@ -52,6 +53,7 @@ export function EnsemblesPage() {
           </p>
         </div>
       ) : null}
+      {list?.configWarnings?.length ? <GuardWarnings of={list} /> : null}
       <ListHeading list={list} nowMs={nowMs} />
       {cards.length < 2 ? null : <FilterBar cards={cards} search={search} nameOf={nameOf} input={input} />}
       <Pane title={lt('list')} className={css.list} head={null}>

@@ -43,6 +43,14 @@ export const en = {
   'prefixes.add': 'Protect a path',
   'prefixes.path': 'Path',
   'prefixes.drop': ({ path }) => `Stop protecting ${path}`,
+  'warnings.title': ({ n }) =>
+    `${many(n, 'warning', 'warnings')} about settings that may not work as intended`,
+  'warnings.logged': 'From the log: ',
+  'warnings.dismiss': 'Dismiss',
+  'unmatched.mask': ({ path }) =>
+    `The mask “${path}” matches no znode, so it hides nothing yet. Check its spelling.`,
+  'unmatched.protect': ({ path }) =>
+    `The protected path “${path}” matches no znode, so it protects nothing yet. Check its spelling.`,
   reason: 'Reason',
   ticket: 'Ticket number',
   optional: 'optional, kept in the audit log',

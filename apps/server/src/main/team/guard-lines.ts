@@ -1,0 +1,60 @@
+import type { DeclaredBackups, DeclaredEnsemble, DeclaredTeam } from '@vivarium/config';
+import { isLimited, isOn } from '../../auth/access/lines.ts';
+import { grants } from '../../auth/access/roles.ts';
+import { seenFrom } from '../../base/chroot.ts';
+import { decideMode } from '../../writes/guard/decide-mode.ts';
+import { ALWAYS_PROTECTED } from '../../writes/guard/safe-mode.ts';
+
+/** Returns the guards that the configuration puts on an ensemble, as lines for a terminal. */
+export function guardLines(team: DeclaredTeam, ensemble: DeclaredEnsemble): string[] {
+  const { name, tag, chroot, writes, mask, maskSecrets, tls, backups } = ensemble;
+  const { mode, least } = decideMode({
+    tag,
+    declared: writes.mode,
+    flag: null,
+    chosen: null,
+    otherwise: 'review',
+  });
+  const approver = writes.approver === 'person' ? 'a second person' : 'a second person or a token';
+  const rows = {
+    'Safe mode': least === null ? `${mode}, unless the page chooses another` : `${mode} (${least.setting})`,
+    Chroot: chroot ?? 'none',
+    Protected: listed([ALWAYS_PROTECTED, ...writes.protect]),
+    Masked:
+      [listed(mask), maskSecrets ? 'the secrets of applications' : ''].filter(Boolean).join(', ') ||
+      'nothing',
+    Reason: writes.isReasonRequired ? 'required' : 'optional',
+    Approval: writes.approval === 'none' ? 'none' : `by ${approver}, for subtrees`,
+    Writers: writersOf(team, ensemble).join('; ') || 'nobody',
+    TLS: tls === null ? 'off' : tls.checkName ? 'on' : 'on, with any name in the certificate',
+    Backups: encryptionOf(backups),
+  };
+  return [
+    `Guards of ${name}:`,
+    ...Object.entries(rows).map(([head, text]) => `  ${head.padEnd(10)} ${text}`),
+  ];
+}
+
+/** Quotes unusual paths, so that one with a comma does not look like two. */
+function listed(paths: readonly string[]): string {
+  return [...new Set(paths)]
+    .map((path) => (/^[\p{L}\d/._-]+$/u.test(path) ? path : JSON.stringify(path)))
+    .join(', ');
+}
+
+function writersOf(team: DeclaredTeam, { name, chroot = '/' }: DeclaredEnsemble): string[] {
+  const { local, oidc, proxy } = team.signIn;
+  const writers = team.access
+    .filter((line) => grants(line.role, 'edit') && isOn(line, team, name))
+    .map((line) => {
+      const paths = line.below.filter((top) => seenFrom(chroot, top).length > 0);
+      const where = paths.length === 0 ? 'nowhere' : `below ${listed(paths)}`;
+      return `${line.to.join(', ')} ${isLimited(line) ? where : 'everywhere'}`;
+    });
+  return local || oidc || proxy ? writers : ['whoever opens the printed address', ...writers];
+}
+
+function encryptionOf(backups: DeclaredBackups | undefined): string {
+  if (backups?.isKeyMissing) return 'stopped, because the key is empty';
+  return backups?.encryptTo?.length ? 'encrypted' : 'not encrypted';
+}

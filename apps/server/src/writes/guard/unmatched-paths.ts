@@ -1,0 +1,116 @@
+import { isDeepStrictEqual } from 'node:util';
+import { type ZooKeeper, ZooKeeperError } from '@vivarium/client';
+import { widenedPath } from '@vivarium/config';
+import type { GuardView } from '@vivarium/contract';
+import { protectedBelow } from '../../base/chroot.ts';
+import { FaultError } from '../../base/faults.ts';
+
+/** Intervals between two comparisons: without a session, which costs no request, and while a path has no znode, ms. */
+const RETRY_MS = 500;
+const AGAIN_MS = 30_000;
+
+type Unmatched = NonNullable<GuardView['unmatched']>[number];
+
+export interface GuardedPath extends Unmatched {
+  /** The znodes that it guards, as seen from the chroot. */
+  readonly tops: readonly string[];
+}
+
+/** Describes paths of a file or a flag. Leaves out those that were widened, because they have a warning already. */
+export function declaredPaths(
+  kind: Unmatched['kind'],
+  paths: readonly string[],
+  chroot: string,
+): GuardedPath[] {
+  return [...new Set(paths)]
+    .filter((path) => widenedPath(path, () => undefined).length === 1)
+    .map((path) => ({ kind, path, tops: protectedBelow(chroot, [path]) }));
+}
+
+/** Returns the paths that match no znode. @throws ZooKeeperError if the ensemble does not answer */
+export async function findUnmatched(client: ZooKeeper, paths: readonly GuardedPath[]): Promise<Unmatched[]> {
+  const found = await Promise.all(
+    paths.map(({ tops }) => Promise.all(tops.map((top) => exists(client, top)))),
+  );
+  return paths.filter((_, at) => !found[at]?.includes(true)).map(({ kind, path }) => ({ kind, path }));
+}
+
+async function exists(client: ZooKeeper, path: string): Promise<boolean> {
+  try {
+    return (await client.exists(path)) !== null;
+  } catch (error) {
+    const code = error instanceof ZooKeeperError ? error.codeName : null;
+    if (code === 'NOAUTH' || code === 'BADARGUMENTS') return code === 'NOAUTH';
+    throw error;
+  }
+}
+
+export function unmatchedText({ kind, path }: Unmatched): string {
+  const [guard, effect] = kind === 'mask' ? ['mask', 'hides'] : ['protected path', 'protects'];
+  return `the ${guard} ${JSON.stringify(path)} matches no znode, so it ${effect} nothing yet: check its spelling`;
+}
+
+interface UnmatchedPathsOptions {
+  readonly paths: () => readonly GuardedPath[];
+  /** Throws while there is no session. */
+  readonly client: () => ZooKeeper;
+  readonly warn: (warning: string) => void;
+  readonly onChange: () => void;
+  readonly log: (text: string) => void;
+}
+
+/** Tracks the masks and protected paths of an ensemble that match no znode. It reads nothing once all have matched. */
+export class UnmatchedPaths {
+  readonly #options: UnmatchedPathsOptions;
+  #paths: readonly GuardedPath[] = [];
+  #current: readonly Unmatched[] = [];
+  #timer: NodeJS.Timeout | undefined;
+  #isClosed = false;
+
+  constructor(options: UnmatchedPathsOptions) {
+    this.#options = options;
+  }
+
+  get current(): readonly Unmatched[] {
+    return this.#current;
+  }
+
+  /** Compares the paths with the tree if they have changed. */
+  update(): void {
+    const paths = this.#options.paths();
+    if (isDeepStrictEqual(paths, this.#paths)) return;
+    this.#paths = paths;
+    this.#compareIn(0);
+  }
+
+  close(): void {
+    this.#isClosed = true;
+    clearTimeout(this.#timer);
+  }
+
+  #compareIn(ms: number): void {
+    clearTimeout(this.#timer);
+    if (!this.#isClosed) this.#timer = setTimeout(() => void this.#compare(), ms).unref();
+  }
+
+  async #compare(): Promise<void> {
+    const { client, log } = this.#options;
+    const paths = this.#paths;
+    try {
+      const found = await findUnmatched(client(), paths);
+      if (paths === this.#paths && !this.#isClosed) this.#report(found);
+    } catch (error) {
+      if (error instanceof ZooKeeperError || error instanceof FaultError) this.#compareIn(RETRY_MS);
+      else log(`the guarded paths were not compared with the tree: ${(error as Error).stack}`);
+    }
+  }
+
+  #report(found: readonly Unmatched[]): void {
+    if (found.length > 0) this.#compareIn(AGAIN_MS);
+    if (isDeepStrictEqual(found, this.#current)) return;
+    const known = this.#current.map(unmatchedText);
+    this.#current = found;
+    for (const text of found.map(unmatchedText)) if (!known.includes(text)) this.#options.warn(text);
+    this.#options.onChange();
+  }
+}

@@ -1,0 +1,38 @@
+import type { GuardView } from '@vivarium/contract';
+import { ShieldAlert } from 'lucide-react';
+import { visible } from '../path.ts';
+import { ListBanner } from '../ui/list-banner.tsx';
+import { scope } from '../wire/address.ts';
+import { useGuardTexts } from './en.ts';
+
+/** Banner that lists the settings which probably do not do what was meant. */
+export function GuardWarnings({ of }: { readonly of: Pick<GuardView, 'configWarnings' | 'unmatched'> }) {
+  const t = useGuardTexts();
+  const items = [
+    ...(of.unmatched ?? []).map(({ kind, path }) => ({
+      key: JSON.stringify([scope, kind, path]),
+      content: t(`unmatched.${kind}`, { path: visible(path) }),
+    })),
+    ...[...new Set(of.configWarnings)].map((text) => ({
+      key: JSON.stringify(text),
+      content: (
+        <>
+          {t('warnings.logged')}
+          <span className="mono" lang="en">
+            {text}
+          </span>
+        </>
+      ),
+    })),
+  ];
+  return (
+    <ListBanner
+      id="guard-warnings"
+      storedAs="vivarium.dismissed-warnings"
+      icon={ShieldAlert}
+      title={(n) => t('warnings.title', { n })}
+      dismissText={t('warnings.dismiss')}
+      items={items}
+    />
+  );
+}

@@ -1,0 +1,49 @@
+import { editDistance } from './edit-distance.ts';
+import { TEAM_SCHEMA } from './team.ts';
+import { variablesOf } from './variable-names.ts';
+
+export const ADMIN_USER = 'VIVARIUM_ADMIN_USER';
+export const ADMIN_FILE = 'VIVARIUM_ADMIN_PASSWORD_FILE';
+export const ADMIN_ENV = 'VIVARIUM_ADMIN_PASSWORD_ENV';
+export const OF_ADMIN: readonly string[] = [ADMIN_USER, ADMIN_FILE, ADMIN_ENV];
+/** Variables that other parts of Vivarium read, and the tag of its image as Compose files usually name it. */
+export const OF_OTHERS: readonly string[] = [
+  'VIVARIUM_CLI_HISTORY',
+  'VIVARIUM_PROXY_PASSWORD',
+  'VIVARIUM_HEALTH_ADDRESS',
+  'VIVARIUM_VERSION',
+];
+
+const PREFIX = 'VIVARIUM_';
+
+/** Says what to write in place of a variable that sets nothing. The text never has its value, which may be a password. */
+export function unknownVariable(variable: string): string {
+  const nearest = nearestVariable(variable);
+  return nearest === `${variable}_FILE`
+    ? `${variable}: put the secret into a file, and set ${nearest} to its path`
+    : `${variable}: no setting has this name: the nearest is ${nearest}`;
+}
+
+function nearestVariable(variable: string): string {
+  const indexes = (variable.match(/(?<=_)\d{1,3}(?=_|$)/g) ?? []).map(Number);
+  const known = [...variablesOf(TEAM_SCHEMA, indexes), ...OF_ADMIN, ...OF_OTHERS];
+  if (known.includes(`${variable}_FILE`)) return `${variable}_FILE`;
+  // People also name a variable after a flag.
+  const typed = variable
+    .toUpperCase()
+    .slice(PREFIX.length)
+    .replace(/SAFE_?MODE|READ_?ONLY/, 'WRITES_MODE');
+  const distances = known.map((name) => distanceTo(name.slice(PREFIX.length), typed));
+  return known[distances.indexOf(Math.min(...distances))]!;
+}
+
+/** Words that are left out in a row count as one mistake, so that `MASK` finds `ENSEMBLES_0_MASK`. */
+function distanceTo(name: string, typed: string): number {
+  const words = name.split('_');
+  const lacking = words.length - typed.split('_').length;
+  const shortened =
+    lacking <= 0
+      ? []
+      : words.slice(lacking).map((_, at) => [...words.slice(0, at), ...words.slice(at + lacking)].join('_'));
+  return Math.min(editDistance(name, typed), ...shortened.map((each) => editDistance(each, typed) + 1));
+}

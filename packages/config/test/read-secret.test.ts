@@ -1,0 +1,43 @@
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join, resolve } from 'node:path';
+import { afterAll, expect, it } from 'vitest';
+import { readSecret, secretWarning } from '../src/read-secret.ts';
+
+const SECRET = 'shop:密 码';
+const folder = mkdtempSync(join(tmpdir(), 'secrets-'));
+const file = join(folder, 'secret');
+afterAll(() => rmSync(folder, { recursive: true }));
+
+it.each(['', '\n', '\r\n', '\r', '\n\n'])(
+  'reads a secret that ends with %j from a variable and in every encoding',
+  (end) => {
+    const text = SECRET + end;
+    expect(readSecret({ env: 'A' }, 'auth', { A: text })).toBe(SECRET);
+    const utf16 = (): Buffer => Buffer.from(`\ufeff${text}`, 'utf16le');
+    for (const content of [text, `\ufeff${text}`, utf16(), utf16().swap16()]) {
+      writeFileSync(file, content);
+      expect([readSecret({ file }, 'auth'), secretWarning({ file })]).toEqual([SECRET, null]);
+    }
+  },
+);
+
+it.each([
+  ['a:b \r\n', 'ends with a blank'],
+  ['"a:b"\n', 'is in quotes'],
+  ['a\nb\n', 'has several lines'],
+  ['a\0:\0b\0', 'is not saved as UTF-8'],
+])('warns that the secret %j %s', (text, cause) => {
+  writeFileSync(file, text);
+  expect(secretWarning({ file })).toContain(cause);
+});
+
+it.each([
+  { env: 'shop:hunter2' },
+  { env: 'hunter2' },
+  { file: resolve('shop:hunter2') },
+  { file: resolve('hunter2') },
+])('does not repeat a secret that stands in the place of its name (case %#)', (source) => {
+  const env = { VIVARIUM_ADMIN_PASSWORD_FILE: 'hunter2' };
+  expect(() => readSecret(source, 'auth', env)).toThrow(/^auth: (?!.*hunter2).*may be the secret itself/);
+});
