@@ -2,13 +2,16 @@
 image: ""
 imagePullSecrets: []
 
-# Required: the address at which people open the dashboard, such as https://zk.example.com. Other hosts are refused.
+# The address at which people open the dashboard, such as https://zk.example.com. Other hosts are refused.
+# Without it, the dashboard is at localhost, behind `kubectl port-forward`, and has no ingress.
 publicUrl: ""
-# Required: the networks of the ingress controller, such as 10.244.0.0/16. Only they may name a visitor's address.
+# The networks of the ingress controller, such as 10.244.0.0/16. Only they may name a visitor's address.
+# Required unless `publicUrl` is empty or a loopback address.
 trustedProxies: []
 
-# Required: each ensemble has `name` and `connect`, and can have `title` and `tag`. A headless name finds all members.
-#   - { name: orders, connect: orders-zookeeper-headless, tag: PROD }
+# Required: each ensemble has `name` and `connect`. A headless name finds all members. It can also have every other key
+# of an ensemble in vivarium.yaml, such as `tag`, `mask`, `writes`, `auth` and `backups`.
+#   - { name: orders, connect: orders-zookeeper-headless, tag: PROD, mask: [/orders/keys] }
 ensembles: []
 
 admin:
@@ -20,6 +23,14 @@ admin:
 env: []
 # Names of existing Secrets with logins or certificates. Each is mounted as /secrets/NAME.
 secrets: []
+
+service:
+  # With another type, the port for metrics, which needs no login, moves to the internal service NAME-metrics.
+  type: ClusterIP
+  port: 8080
+  nodePort: null
+  loadBalancerSourceRanges: []
+  annotations: {}
 
 ingress:
   enabled: true
@@ -46,3 +57,11 @@ podSecurityContext:
 
 resources:
   requests: { cpu: 100m, memory: 256Mi }
+
+podAnnotations: {}
+podLabels: {}
+nodeSelector: {}
+tolerations: []
+affinity: {}
+topologySpreadConstraints: []
+priorityClassName: ""

@@ -86,6 +86,16 @@ configure() {
   export ZOOCFGDIR="$conf"
 }
 
+# Lets a published port reach "vivarium serve" if its variables declare an account, and no address, proxy or TLS.
+prepare_trial() {
+  [ -n "${VIVARIUM_ADMIN_PASSWORD_FILE:-}${VIVARIUM_ADMIN_PASSWORD_ENV:-}" ] || return 0
+  [ -w . ] || [ -d .vivarium ] || export VIVARIUM_SERVER_DATA_DIR="${VIVARIUM_SERVER_DATA_DIR:-$data}"
+  if env | grep -Eq '^VIVARIUM_(SERVER_(LISTEN|TLS|TRUSTED)|LOGIN_PROXY)[A-Z0-9_]*=.'; then return 0; fi
+  case "${VIVARIUM_SERVER_PUBLIC_URL:-}" in
+    '' | http://localhost:* | http://127.0.0.1:*) export VIVARIUM_SERVER_LISTEN=0.0.0.0:8080 ;;
+  esac
+}
+
 case "${1:-}" in
   zkServer.sh | */zkServer.sh)
     leave_root "$@"
@@ -120,6 +130,7 @@ case "${1:-}" in
     leave_root "$@"
     # The page keeps its own files in the data folder, and needs no myid.
     case "${2:-}" in up | serve) ;; *) configure ;; esac
+    [ "$*" != "vivarium serve" ] || prepare_trial
     exec "$@"
     ;;
   '')

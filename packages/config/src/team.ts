@@ -92,16 +92,18 @@ function withTargets<Rule extends { readonly on: readonly string[] }>(
   });
 }
 
-/** Checks that a server that other machines can reach has sign-in, access rules and TLS. */
-function checkProtection({ server, access }: DeclaredTeam, at: YamlValue): ConfigError | null {
+/** Checks that a server that other machines can reach has sign-in, access rules and, unless it is a trial, TLS. */
+function checkProtection({ server, signIn, access }: DeclaredTeam, at: YamlValue): ConfigError | null {
   const { host } = server.listen;
   if (isLoopback(host)) return null;
+  const isPlain = server.tls === null && server.trustedProxies.length === 0;
+  // Behind a published or forwarded port, browsers open a loopback address, and any other is refused.
+  const isTrial = isPlain && isLoopback(server.publicUrl.hostname.replace(/^\[|\]$/g, ''));
+  const hasLogin = isTrial ? signIn.local || signIn.oidc !== null : !at.key('login').isMissing;
   const missing = [
-    ...(at.key('login').isMissing ? ['login'] : []),
+    ...(hasLogin ? [] : ['login']),
     ...(access.length === 0 ? ['access'] : []),
-    ...(server.tls === null && server.trustedProxies.length === 0
-      ? ['server.tls or server.trustedProxies']
-      : []),
+    ...(isPlain && !isTrial ? ['server.tls or server.trustedProxies'] : []),
   ];
   const listen = at.key('server').key('listen');
   if (missing.length > 0)
@@ -109,6 +111,6 @@ function checkProtection({ server, access }: DeclaredTeam, at: YamlValue): Confi
       `other machines can reach ${host}, and that needs ${missing.join(', and ')}: add it, or listen on 127.0.0.1`,
     );
   const publicUrl = at.key('server').key('publicUrl');
-  if (!publicUrl.isMissing || !isWildcard(host)) return null;
+  if (isTrial || !publicUrl.isMissing || !isWildcard(host)) return null;
   return publicUrl.wrong('is missing: the address that people open, as https://zk.example.com');
 }

@@ -147,3 +147,19 @@ describe('Entra ID as the provider', () => {
     expect((await load(login(', userClaim: oid'))).warnings).toEqual([]);
   });
 });
+
+describe.each(['', 'http://localhost:9000', 'http://127.0.0.1:8080', 'http://[::1]:8080'])(
+  'a server on all addresses, with the public address %j',
+  (url) => {
+    const server = `server: { listen: "0.0.0.0:8080"${url && `, publicUrl: "${url}"`} }\n${rule('prod')}`;
+
+    it('needs no proxy and no TLS', async () => {
+      expect((await load(server)).warnings).toEqual([]);
+    });
+
+    it.each(['', 'login: { local: false }', 'login: { session: { idle: 5m } }'])(
+      'is refused with the login %j',
+      (login) => expect(load(server.replace(LOGIN, login))).rejects.toThrow('that needs login:'),
+    );
+  },
+);

@@ -1,5 +1,5 @@
 import { spawnSync } from 'node:child_process';
-import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
@@ -38,6 +38,30 @@ describe("the image's entry point", { tags: ['needs-posix'] }, () => {
     expect(idWith({ HOSTNAME: 'zk-2' })).toBe('1');
     expect(idWith({ ZOO_SERVERS: ZOO_SERVERS.replace('zk-0.zk-members', '0.0.0.0'), HOSTNAME: 'zk-0' })).toBe(
       '1',
+    );
+  });
+
+  it.each([
+    [{}, '0.0.0.0:8080'],
+    [{ VIVARIUM_SERVER_PUBLIC_URL: 'http://localhost:9000' }, '0.0.0.0:8080'],
+    [{ VIVARIUM_SERVER_LISTEN: '127.0.0.1:9000' }, '127.0.0.1:9000'],
+    [{ VIVARIUM_SERVER_PUBLIC_URL: 'https://zk.example.com' }, ''],
+    [{ VIVARIUM_SERVER_TRUSTED_PROXIES_0: '127.0.0.1' }, ''],
+    [{ VIVARIUM_ADMIN_PASSWORD_FILE: '' }, ''],
+  ])('gives "vivarium serve" with %j the address "%s"', (variables, address) => {
+    // The temporary folder of the tests may be in /dev/shm, where programs cannot run.
+    const folder = mkdtempSync('/tmp/entrypoint-');
+    onTestFinished(() => rmSync(folder, { recursive: true }));
+    const programs = { id: 'echo 1000', vivarium: 'echo "$VIVARIUM_SERVER_LISTEN"' };
+    for (const [name, line] of Object.entries(programs))
+      writeFileSync(join(folder, name), `#!/bin/sh\n${line}\n`, { mode: 0o755 });
+    const env = {
+      PATH: `${folder}:${process.env.PATH}`,
+      VIVARIUM_ADMIN_PASSWORD_FILE: 'admin',
+      ...variables,
+    };
+    expect(spawnSync('sh', [ENTRYPOINT, 'vivarium', 'serve'], { env, encoding: 'utf8' }).stdout).toBe(
+      `${address}\n`,
     );
   });
 

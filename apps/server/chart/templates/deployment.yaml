@@ -2,6 +2,11 @@
 {{- if not (or .Values.admin.passwordSecret .Values.env) }}
 {{- fail "admin.passwordSecret: name a Secret with the key password, or set a login in env" }}
 {{- end }}
+{{- if and (not .Values.publicUrl) .Values.ingress.enabled (or .Values.trustedProxies .Values.ingress.className .Values.ingress.tlsSecret) }}
+{{- fail "publicUrl: an ingress needs the address at which people open the dashboard" }}
+{{- end }}
+{{- $ensembleKeys := splitList " " "name title tag connect chroot auth kerberos tls proxy watch writes mask maskSecrets backups applications" }}
+{{- include "vivarium.warnings" . }}
 apiVersion: apps/v1
 kind: Deployment
 metadata:
@@ -15,8 +20,16 @@ spec:
     matchLabels: {{ include "vivarium.labels" . }}
   template:
     metadata:
-      labels: {{ include "vivarium.labels" . }}
+      labels: {{ merge (include "vivarium.labels" . | fromYaml) (.Values.podLabels | default dict) | toJson }}
+      {{- with .Values.podAnnotations }}
+      annotations: {{ toJson . }}
+      {{- end }}
     spec:
+      {{- range $key := list "nodeSelector" "tolerations" "affinity" "topologySpreadConstraints" "priorityClassName" }}
+      {{- with get $.Values $key }}
+      {{ $key }}: {{ toJson . }}
+      {{- end }}
+      {{- end }}
       automountServiceAccountToken: false
       # The links of a service named vivarium-server would look like settings.
       enableServiceLinks: false
@@ -31,20 +44,22 @@ spec:
             - { name: VIVARIUM_SERVER_METRICS_LISTEN, value: "0.0.0.0:9180" }
             - { name: VIVARIUM_SERVER_DATA_DIR, value: /data/vivarium }
             - name: VIVARIUM_SERVER_PUBLIC_URL
-              value: {{ required "publicUrl: name the address at which people open the dashboard" .Values.publicUrl | quote }}
+              value: {{ include "vivarium.publicUrl" . | quote }}
+            {{- if not (include "vivarium.isForwarded" .) }}
             - name: VIVARIUM_SERVER_TRUSTED_PROXIES
               value: {{ join "," .Values.trustedProxies | required "trustedProxies: list the networks of the ingress controller" | quote }}
+            {{- end }}
             {{- if .Values.admin.passwordSecret }}
             - { name: VIVARIUM_ADMIN_USER, value: {{ quote .Values.admin.user }} }
             - { name: VIVARIUM_ADMIN_PASSWORD_FILE, value: /secrets/{{ .Values.admin.passwordSecret }}/password }
             {{- end }}
             {{- range $index, $ensemble := .Values.ensembles }}
-            {{- range $key, $value := $ensemble }}
-            {{- if not (has $key (list "name" "connect" "title" "tag")) }}
-            {{- fail (printf "ensembles[%d].%s: set this key with a variable in env" $index $key) }}
+            {{- range $key, $_ := $ensemble }}
+            {{- if not (has $key $ensembleKeys) }}
+            {{- fail (printf "ensembles[%d].%s: there is no such key: there are %s" $index $key (join ", " $ensembleKeys)) }}
             {{- end }}
-            - { name: VIVARIUM_ENSEMBLES_{{ $index }}_{{ upper $key }}, value: {{ quote $value }} }
             {{- end }}
+            {{- include "vivarium.variables" (list (printf "VIVARIUM_ENSEMBLES_%d" $index) $ensemble) | trim | nindent 12 }}
             {{- end }}
             {{- range .Values.env }}
             - {{ toJson . }}

@@ -40,7 +40,8 @@ export function basePathOf(served: Pick<Served, 'team'>): string {
  */
 export function checkedHost(served: Served, { host = '' }: IncomingHttpHeaders): string {
   const url = publicUrlOf(served);
-  if (isLocal(url) && LOOPBACK.test(host)) return host;
+  // A team's port may be published as 80, which browsers leave out.
+  if (isLocal(url) && (LOOPBACK.test(host) || (url !== null && LOOPBACK_NAMES.includes(host)))) return host;
   if (url === null) throw refuse('BAD_HOST');
   if (hostAt(url, host) !== url.host) throw refuse('OTHER_HOST', { about: addressOf(served) });
   return host;

@@ -133,7 +133,7 @@ function prepare(app: FastifyInstance, deps: HookDeps, ensemble: string | null =
     const known = ofFastify(error, request) ?? asFaultError(error);
     if (known.fault.code === 'INTERNAL') deps.log(`request failed: ${error.stack ?? error.message}`);
     if (REFUSALS.includes(known.status)) logRefusal(deps, request, known);
-    if (isVisit(request)) return refuseVisit(deps, request, reply, known);
+    if (isVisit(request, known.fault)) return refuseVisit(deps, request, reply, known);
     const fault = explainRefusal(deps, ensemble, request, known.fault);
     return reply.code(known.status).header('cache-control', 'no-store').send(fault);
   });

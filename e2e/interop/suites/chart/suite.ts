@@ -1,55 +1,48 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { fileURLToPath } from 'node:url';
 import { expect as expectAtOnce, type Page } from '@playwright/test';
 import { ZooKeeper } from '@vivarium/client';
-import { parseAllDocuments } from 'yaml';
 import { startChromium } from '../../../harness/chromium.ts';
-import { condaProgram } from '../../../harness/conda.ts';
-import { freePort, freshDirectory, installApacheVersion, run } from '../../../harness/index.ts';
+import { freePort, freshDirectory, installApacheVersion } from '../../../harness/index.ts';
 import { forward, type NetworkHost, SUBNET, whyNoNamespaces } from '../../../harness/network.ts';
-import { HEADLESS, StatefulSet } from '../../../harness/stateful-set.ts';
+import { StatefulSet } from '../../../harness/stateful-set.ts';
 import { makeCertificates } from '../../certificates.ts';
 import type { Suite, SuiteReport } from '../../report.ts';
 import { submitSignIn } from '../../sign-in.ts';
-import { checkManifests } from '../manifests.ts';
-import { type ContainerSpec, DashboardPod } from './pod.ts';
+import { DashboardPod } from './pod.ts';
+import { containerOf, render } from './render.ts';
+import { checkValues } from './values.ts';
 
-const CHART = fileURLToPath(new URL('../../../../apps/server/chart', import.meta.url));
 const HOST = 'zk.example.test';
 const PASSWORD = 'correct horse battery';
 const FILES = { '/secrets/admin/password': PASSWORD };
 const PATIENCE = { timeout: 60_000 };
 const expect = expectAtOnce.configure(PATIENCE);
 
-/** Runs the container that the Helm chart renders beside Apache's pods, behind nginx. */
+/** Runs the container that the Helm chart renders beside Apache's pods, behind a forwarded port and behind nginx. */
 export const chartSuite: Suite = {
   name: 'chart',
   obstacle: whyNoNamespaces,
   async run(report) {
     const port = await freePort();
     const url = `https://${HOST}:${port}/zk/`;
-    const rendered = await render({ publicUrl: url });
-    await report.check('the rendered resources fit their schemas', () => checkManifests(rendered));
-    await report.check('Helm refuses a name that YAML reads as a number', async () => {
-      const admin = { user: 12_345_678, passwordSecret: 'admin' };
-      await expect(render({ publicUrl: url, admin })).rejects.toThrow(/admin.user/);
-    });
-    await report.check('the ingress has its host in lower case, and `secrets` may be null', async () => {
-      const other = await render({ publicUrl: url.replace(HOST, HOST.toUpperCase()), secrets: null });
-      expect(other).toContain(`host: "${HOST}"`);
-    });
+    const proxied = {
+      publicUrl: url,
+      trustedProxies: [`${SUBNET}.0/24`],
+      ingress: { className: 'nginx', tlsSecret: 'tls' },
+    };
+    await checkValues(report, proxied);
     await installApacheVersion('3.9.6');
     const set = await StatefulSet.start('apache-3.9.6', []);
     const [ingress, certificates] = [await set.addClient(), await makeCertificates()];
-    const endForward = forward({ port }, { host: ingress, port });
+    const endForwards = [forward({ port }, { host: ingress, port })];
     const browser = await startChromium(`--host-resolver-rules=MAP ${HOST} 127.0.0.1`);
     const untilReady = async (pod: DashboardPod): Promise<void> => {
       pod.start();
       await expect(() => pod.probe(ingress)).toPass(PATIENCE);
     };
     try {
-      const pod = new DashboardPod(await set.addClient(), containerOf(rendered), FILES);
+      const pod = new DashboardPod(await set.addClient(), containerOf(await render(proxied)), FILES);
       startNginx(ingress, port, certificates, pod.addressOf('http'));
       await untilReady(pod);
       const page = await browser.newPage({
@@ -57,7 +50,20 @@ export const chartSuite: Suite = {
         reducedMotion: 'reduce',
         ignoreHTTPSErrors: true,
       });
-      await useDashboard(report, page, url, set);
+      const [trialHost, localPort] = [await set.addClient(), await freePort()];
+      const trial = new DashboardPod(trialHost, containerOf(await render()), FILES);
+      endForwards.push(forward({ port: localPort }, { host: trialHost, port: 8080 }));
+      await untilReady(trial);
+      await useDashboard(
+        report,
+        page,
+        `http://localhost:${localPort}/`,
+        set,
+        'with the defaults and a forwarded port',
+      );
+      await trial.stop();
+      await useDashboard(report, page, url, set, 'behind nginx');
+      await watchFailover(report, page, url, set);
       await report.check('the account and the failover outlive the pod', async () => {
         expect(await pod.stop()).toBe(0);
         await untilReady(pod);
@@ -69,7 +75,7 @@ export const chartSuite: Suite = {
           name: `VIVARIUM_SERVER_TLS_${part}`,
           value: '/secrets/tls/pem',
         }));
-        const spec = containerOf(await render({ publicUrl: url, env, secrets: ['tls'] }));
+        const spec = containerOf(await render({ ...proxied, env, secrets: ['tls'] }));
         const files = {
           ...FILES,
           '/secrets/tls/pem': readFileSync(join(certificates, 'server.pem'), 'utf8'),
@@ -77,31 +83,11 @@ export const chartSuite: Suite = {
         await untilReady(new DashboardPod(await set.addClient(), spec, files));
       });
     } finally {
-      await Promise.all([browser.close(), endForward()]);
+      await Promise.all([browser.close(), ...endForwards.map((end) => end())]);
       await set.end();
     }
   },
 };
-
-async function render(values: object): Promise<string> {
-  const input = JSON.stringify({
-    image: 'vivarium',
-    ensembles: [{ name: 'orders', title: '订单: "east"', connect: HEADLESS }],
-    admin: { passwordSecret: 'admin' },
-    trustedProxies: [`${SUBNET}.0/24`],
-    ingress: { className: 'nginx', tlsSecret: 'tls' },
-    ...values,
-  });
-  const helm = await condaProgram('helm', 'kubernetes-helm');
-  const { code, stdout, stderr } = await run(helm, ['template', 'vivarium', CHART, '-f', '-'], { input });
-  if (code !== 0) throw new Error(stderr);
-  return stdout;
-}
-
-function containerOf(rendered: string): ContainerSpec {
-  const resources = parseAllDocuments(rendered).map((document) => document.toJS());
-  return resources.find(({ kind }) => kind === 'Deployment').spec.template.spec.containers[0];
-}
 
 /** Starts nginx with the lines that ingress-nginx generates for a rule. */
 function startNginx(host: NetworkHost, port: number, certificates: string, upstream: string): void {
@@ -137,16 +123,22 @@ async function signIn(page: Page, url: string): Promise<void> {
   await page.waitForURL(`${url}**`);
 }
 
-async function useDashboard(report: SuiteReport, page: Page, url: string, set: StatefulSet): Promise<void> {
+async function useDashboard(
+  report: SuiteReport,
+  page: Page,
+  url: string,
+  set: StatefulSet,
+  how: string,
+): Promise<void> {
   const { leader } = await set.untilLed();
-  await report.check('a user signs in and sees three modes', async () => {
+  await report.check(`${how}, a user signs in and sees three modes`, async () => {
     await signIn(page, `${url}c/orders/ensemble`);
     const modes = page.getByTestId(/^member-card-/).getByTestId('mode');
     await expect
       .poll(async () => (await modes.allTextContents()).sort())
       .toEqual(['Mode: follower', 'Mode: follower', 'Mode: leader']);
   });
-  await report.check('the user edits a znode', async () => {
+  await report.check(`${how}, the user edits a znode`, async () => {
     const other = new ZooKeeper(`127.0.0.1:${leader.port}`);
     try {
       await other.create('/flag', 'before');
@@ -157,10 +149,15 @@ async function useDashboard(report: SuiteReport, page: Page, url: string, set: S
         await page.getByRole('button', { name, exact: true }).click();
       await expect(page.getByTestId('node-version')).toHaveText('version 1');
       expect(Buffer.from((await other.getData('/flag')).data ?? []).toString()).toBe('after');
+      await other.delete('/flag');
     } finally {
       await other.close();
     }
   });
+}
+
+async function watchFailover(report: SuiteReport, page: Page, url: string, set: StatefulSet): Promise<void> {
+  const { leader } = await set.untilLed();
   await report.check('the user watches a failover', async () => {
     await page.goto(`${url}c/orders/failover`);
     await set.killServer(leader);

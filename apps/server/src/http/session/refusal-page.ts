@@ -39,6 +39,14 @@ const CHINESE = new Map<string, Words>([
       next: '如果你打开的就是该地址，说明前面的代理没有转发主机名。nginx 需要 <code>proxy_set_header Host $http_host;</code>，Apache 需要 <code>ProxyPreserveHost On</code>。',
     },
   ],
+  [
+    'OTHER_ORIGIN',
+    {
+      title: '请使用另一个地址',
+      says: '此服务器的地址是 <a href="{about}">{about}</a>，而浏览器使用了另一种协议。',
+      next: '请在该地址登录。如果该地址有误，请修改 <code>publicUrl</code> 或 <code>VIVARIUM_SERVER_PUBLIC_URL</code>。',
+    },
+  ],
   ['BAD_ORIGIN', { title: '来自其他页面', says: '请求来自其他页面。', next: '请直接在地址栏中打开。' }],
   [
     'NOT_FOUND',
@@ -73,6 +81,14 @@ const ENGLISH = new Map<string, Words>([
       title: 'Use another address',
       says: 'This server is at <a href="{about}">{about}</a>, and the request names another host.',
       next: 'If that is what you opened, a proxy is not forwarding the Host header. In nginx it needs <code>proxy_set_header Host $http_host;</code>, in Apache <code>ProxyPreserveHost On</code>.',
+    },
+  ],
+  [
+    'OTHER_ORIGIN',
+    {
+      title: 'Use another address',
+      says: 'This server is at <a href="{about}">{about}</a>, and the browser uses another protocol.',
+      next: 'Sign in at that address. If it is wrong, correct <code>publicUrl</code> or <code>VIVARIUM_SERVER_PUBLIC_URL</code>.',
     },
   ],
   [
@@ -113,9 +129,13 @@ a:focus-visible{outline:2px solid;outline-offset:2px}`;
 const LOGO =
   '<svg viewBox="0 0 20 20" aria-hidden="true"><path d="M3.5 2.5h13v11l-3 4h-10z"/><path d="M3.5 12.5h13"/></svg>';
 
-/** Whether the request is a browser navigation rather than a call from a script. */
-export function isVisit({ method, url, headers }: FastifyRequest): boolean {
-  return method === 'GET' && !url.startsWith('/api/') && headers.accept?.includes('text/html') === true;
+/** Whether a refusal is shown as a page: for a browser's navigation, or its form that used the wrong protocol. */
+export function isVisit({ method, url, headers }: FastifyRequest, { code }: Fault): boolean {
+  return (
+    (method === 'GET' || code === 'OTHER_ORIGIN') &&
+    !url.startsWith('/api/') &&
+    headers.accept?.includes('text/html') === true
+  );
 }
 
 /** Sends an error as an HTML page, in the browser's preferred language. The page contains no text from the request. */
