@@ -1,3 +1,4 @@
+import { once } from 'node:events';
 import type { Readable } from 'node:stream';
 import {
   archiveOf,
@@ -45,6 +46,8 @@ const LOOK_MS = 300_000;
 const RETRY_MS = 60_000;
 /** Time between two copies of the transactions, ms. */
 const COPY_MS = 30_000;
+/** Longest wait for the copy at a stop, ms. The process is ended 10 s after the signal. */
+const LAST_COPY_MS = 5_000;
 /** Least time between two backups that are made because the transactions have a gap, ms. */
 const REBASE_MS = 300_000;
 /** Least time between two checks of a backup that cannot be read, ms. */
@@ -200,6 +203,21 @@ export class BackupService {
     clearTimeout(this.#timer);
     clearTimeout(this.#copyTimer);
     await Promise.all([this.#work, this.#checking, this.#copying]);
+    await this.#copyLast();
+  }
+
+  /** Copies the transactions since the last copy. If that fails, the next start copies them from the history. */
+  async #copyLast(): Promise<void> {
+    const { copier, log } = this.#deps;
+    if (copier === null) return;
+    const signal = AbortSignal.timeout(LAST_COPY_MS);
+    await Promise.race([
+      copier.copy(async () => this.#listed ?? this.store.list(), signal),
+      once(signal, 'abort'),
+    ]);
+    const cause = signal.aborted ? 'the time ran out' : copier.problem?.text.en;
+    if (cause !== undefined)
+      log(`the last transactions may be missing in ${this.store.place.label}: ${cause}`);
   }
 
   async #follow(schedule: Schedule | null): Promise<void> {

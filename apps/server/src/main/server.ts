@@ -194,7 +194,10 @@ export class DashboardServer {
 
   #removeAll(): Promise<void> {
     return this.#turns.run(async () => {
-      for (const name of [...this.#running.keys()]) await this.#remove(name);
+      // In parallel, because each ensemble may need seconds to copy its last transactions.
+      const removals = [...this.#running.keys()].map((name) => this.#remove(name));
+      for (const result of await Promise.allSettled(removals))
+        if (result.status === 'rejected') throw result.reason;
     });
   }
 

@@ -10,11 +10,13 @@ import { HOUR_MS } from '@vivarium/timeline';
 import { generateIdentity, identityToRecipient } from 'age-encryption';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { Entries } from '../../../../packages/observe/test/entries.ts';
+import { BackupService } from '../../src/backups/backup-service.ts';
 import { backUpAndPrune } from '../../src/backups/cycle.ts';
 import { takeBackup } from '../../src/backups/make/take-backup.ts';
 import { type Tapped, tapSource } from '../../src/backups/make/tap-source.ts';
 import { TransactionCopier } from '../../src/backups/make/transaction-copier.ts';
 import { listBackups } from '../../src/main/backup-list.ts';
+import { NO_BACKUPS } from '../../src/main/backup-services.ts';
 import { NO_ENSEMBLE, RUN } from './no-ensemble.ts';
 
 let dir: string;
@@ -118,6 +120,27 @@ describe('transactions in the place of the backups', () => {
     expect(await restored(base, { timeMs })).toBe('whole ab');
     expect(await restored(base)).toBe('whole abcd');
     await expect(restored(base, { timeMs: 1 })).rejects.toThrow('no usable backup');
+  });
+
+  it('are copied at a clean stop', async () => {
+    const base = await backUp();
+    await copy();
+    const audit = { beginControl: async () => 0, end: async () => {} };
+    const service = new BackupService({
+      ...NO_ENSEMBLE,
+      store,
+      copier,
+      audit,
+      wallMs,
+      declared: NO_BACKUPS,
+      sources: [],
+      configuredBy: 'flags',
+      connection: 'test',
+      log: (text) => expect.fail(text),
+    });
+    create('bc');
+    await service.close();
+    expect(await restored(base)).toBe('whole abc');
   });
 
   it('are completed after an outage of the place and a restart, also past a later backup', async () => {
