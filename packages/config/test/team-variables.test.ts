@@ -123,14 +123,15 @@ async function warningsOf(more: Record<string, string>): Promise<string[]> {
   return warnings;
 }
 
-it('starts with any optional variable empty, and names it', async () => {
+it('starts with all optional variables empty, and names each', async () => {
   const names = [0, 1]
     .flatMap((index) => variablesOf(TEAM_SCHEMA, [index]))
     .map((name) => name.replace('VIVARIUM_', ''));
-  for (const name of new Set(names.filter((each) => !(each in SMALLEST) && !/BELOW|^VERSION/.test(each))))
-    expect(await warningsOf({ [name]: '' })).toEqual([
-      expect.stringContaining(`VIVARIUM_${name}: has no value`),
-    ]);
+  const empty = [...new Set(names.filter((each) => !(each in SMALLEST) && !/BELOW|^VERSION/.test(each)))];
+  const warnings = await warningsOf(Object.fromEntries(empty.map((name) => [name, ''])));
+  expect(warnings.map((warning) => /^VIVARIUM_(\w+): has no value/.exec(warning)?.[1]).sort()).toEqual(
+    empty.sort(),
+  );
 });
 
 it.each([

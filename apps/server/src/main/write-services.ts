@@ -70,7 +70,7 @@ export async function openGuard(context: EnsembleContext, options: WriteOptions)
         ...safeMode.chosenPrefixes.map((path) => ({ kind: 'protect' as const, path, tops: [path] })),
       ],
       client,
-      warn: options.warn ?? context.log,
+      warn: (warning) => options.warn?.(warning),
       onChange: () => hub.publish({ kind: 'guard', guard: safeMode.view }),
       log: context.log,
     }),

@@ -45,12 +45,16 @@ function mistakesOf(guard: Guard): Typed[] {
   ];
 }
 
-/** Returns declarations, each with one guard of every group, until all mistakes are used. */
+/** Returns declarations with one guard of each group, until all mistakes are used. The first has empty values. */
 function mistypedRounds(groups: readonly (readonly Guard[])[]): Typed[][] {
   const left = groups.map((group) => group.flatMap(mistakesOf));
   const rounds: Typed[][] = [];
   while (left.some(({ length }) => length > 0))
-    rounds.push(left.flatMap((all) => (all.length === 0 ? [] : all.splice(draw(all.length), 1))));
+    rounds.push(
+      left.flatMap((all) =>
+        all.length === 0 ? [] : all.splice(rounds.length === 0 ? 0 : draw(all.length), 1),
+      ),
+    );
   return rounds;
 }
 
@@ -112,22 +116,27 @@ async function tryGuards(way: Way, address: string, declared: readonly Typed[]):
   return started;
 }
 
+const inCiIf = (isInCi: boolean): { tags: string[] } => ({ tags: isInCi ? [] : ['release'] });
+
 describe.each(WAYS)('guards that are declared by $name', (way) => {
   const [locks, others] = [LOCKS.filter(way.knows), GUARDS.filter(way.knows)];
   const addresses = [...ADDRESSES, ...(OWN_ADDRESSES[way.name] ?? [])];
 
-  it.each(addresses)('hold, and allow other writes, at %j', async (address) => {
-    const lock = locks[addresses.indexOf(address) % locks.length]!;
-    const { admin, editor, api, said } = await tryGuards(way, address, [lock, ...others].map(right));
-    expect(await write(admin, api, '/team')).toBe('ok');
-    // A team's editor has the right here, and meets the lock, which only the admin has lifted.
-    expect(await write(editor, api, '/team')).toBe(editor === admin ? 'ok' : 'LOCKED');
-    expect(said).toEqual([]);
-  });
+  for (const [index, address] of addresses.entries())
+    it(`hold, and allow other writes, at "${address}"`, inCiIf(index === 0), async () => {
+      const lock = locks[index % locks.length]!;
+      const { admin, editor, api, said } = await tryGuards(way, address, [lock, ...others].map(right));
+      expect(await write(admin, api, '/team')).toBe('ok');
+      // A team's editor has the right here, and meets the lock, which only the admin has lifted.
+      expect(await write(editor, api, '/team')).toBe(editor === admin ? 'ok' : 'LOCKED');
+      expect(said).toEqual([]);
+    });
 
   const rounds = mistypedRounds([locks, ...others.map((guard) => [guard])]);
-  it.each(rounds.map((typed) => ({ typed, address: addresses[draw(addresses.length)]! })))(
-    'hold or cause a warning if they are mistyped (round %#)',
-    async ({ typed, address }) => void (await tryGuards(way, address, typed)),
-  );
+  for (const [index, typed] of rounds.entries()) {
+    const address = addresses[draw(addresses.length)]!;
+    it(`hold or cause a warning if they are mistyped (round ${index})`, inCiIf(index < 2), async () => {
+      await tryGuards(way, address, typed);
+    });
+  }
 });

@@ -15,8 +15,8 @@ export const TREE = [
 
 /** Every accepted form of an address with that chroot. */
 export const ADDRESSES = [
-  'HOST:PORT/pay',
   'zk://HOST:PORT/pay',
+  'HOST:PORT/pay',
   'ZOOKEEPER://HOST:PORT/pay/?backup=HOST:PORT&timeout=5000',
   'HOST:PORT/pay,HOST:PORT/pay',
   'zookeeper.connect="HOST:PORT/pay"',
