@@ -128,7 +128,9 @@ it('announces the lock of PROD before the preview, and audits the reason that un
   const unlocked = await vivarium(...command, '--unlock', 'deleted by mistake');
   expect(unlocked.stdout).toMatch(/will be unlocked.*1 to create/s);
   expect([unlocked.code, await valueAt('/other')]).toEqual([0, 'old']);
-  const records = readFileSync(join(data, 'audit.jsonl'), 'utf8').split('\n');
+  const records = readdirSync(data, { recursive: true, encoding: 'utf8' })
+    .filter((name) => /^audit.*\.jsonl$/.test(name))
+    .flatMap((name) => readFileSync(join(data, name), 'utf8').split('\n'));
   expect(records.filter((line) => line.includes('"op":"unlock"'))).toEqual([
     expect.stringContaining('deleted by mistake'),
   ]);
