@@ -13,9 +13,10 @@ import { type Started, type Typed, WAYS, type Way } from './ways.ts';
 /** The seed decides which mistakes meet each other, and at which address. Every seed tries each mistake. */
 const draw = seeded(Number(process.env.VIVARIUM_PROPERTY_SEED ?? 1));
 const OWN_ADDRESSES: Readonly<Record<string, readonly string[]>> = {
-  // These get the key `chroot`.
+  // The first two get the key `chroot`.
   file: ['zookeeper://HOST:PORT?timeout=5000'],
   variables: ['zk://HOST:PORT/'],
+  flags: ['HOST:PORT/pay\u200b'],
   page: ['KAFKA_ZOOKEEPER_CONNECT: HOST:PORT/pay'],
 };
 

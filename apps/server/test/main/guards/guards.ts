@@ -21,7 +21,7 @@ export const ADDRESSES = [
   'HOST:PORT/pay,HOST:PORT/pay',
   'zookeeper.connect="HOST:PORT/pay"',
   ' HOST : PORT ; HOST:PORT/pay, ',
-  'HOST：PORT，HOST：PORT／pay\u200b',
+  'HOST：PORT，HOST：PORT／pay',
 ];
 
 /** A running ensemble's API, as two users. */
