@@ -211,7 +211,7 @@ async function useOtherParts({ report, copy, dev, page }: Setup): Promise<void> 
     await page.getByText('Tap, probe, logs and AdminServer').click();
     await page.getByLabel('AdminServer port').fill('0');
     await page.getByRole('button', { name: 'Test and add' }).click();
-    await page.waitForURL(/\/c\/zk_\w+$/);
+    await page.waitForURL(/\/c\/[\w-]+-\d+$/);
     await page.goto(`${page.url()}/tree`);
     await expect(row(page, '/inner')).toBeVisible();
   });
