@@ -123,6 +123,24 @@ describe('zkServer.sh', () => {
     });
   });
 
+  it("stops Apache's server, and prints STOPPED for no other program and no stale pid file", async () => {
+    const waiting = (name: string) => spawn(process.execPath, ['-e', 'setTimeout(() => {}, 60_000)', name]);
+    const [apache, other] = [waiting('org.apache.zookeeper.server.quorum.QuorumPeerMain'), waiting('editor')];
+    const stop = async (pid: number | undefined): Promise<string> => {
+      writeFileSync(pidFile(), String(pid));
+      return (await run(zkServer, ['stop', config], env())).stdout;
+    };
+    try {
+      mkdirSync(join(folder, 'data'));
+      expect(await stop(other.pid)).toMatch(/no zookeeper to stop .* is another program/);
+      expect(await stop(apache.pid)).toBe('Stopping zookeeper ... STOPPED\n');
+      expect([apache.signalCode, other.signalCode]).toEqual(['SIGTERM', null]);
+      expect(await stop(apache.pid)).toMatch(/no zookeeper to stop .* is not running/);
+    } finally {
+      for (const child of [apache, other]) child.kill();
+    }
+  });
+
   it('reports a failed start with the file that contains the reason', async () => {
     writeConfig('tickTime=soon\n');
     const ended = await run(zkServer, ['start', config], env());

@@ -33,6 +33,7 @@ export {
 } from './config/client-config.ts';
 export { loadClientConnection } from './config/client-connection.ts';
 export { readZooConfig, zooConfigFrom } from './config/read-zoo-config.ts';
+export { trailingComments } from './config/trailing-comments.ts';
 export type {
   ListenAddress,
   MetricsConfig,

@@ -5,14 +5,16 @@ import { dirname } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import { withFlags } from '@vivarium/config';
-import { isRunning } from '@vivarium/platform';
-import { removePidFile, runningProcess, writePidFile } from './pid-file.ts';
+import { hasCode, isRunning } from '@vivarium/platform';
+import { isServer, isZombie, removePidFile, runningProcess, writePidFile } from './pid-file.ts';
 import type { ServerPlace } from './server-command.ts';
 
 /** A server that is still recovering after this long counts as started, ms. */
 const START_PATIENCE_MS = 10_000;
 /** A server that is still running this long after it was asked to stop is killed, ms. */
 const STOP_PATIENCE_MS = 30_000;
+/** Longest wait for a killed server, which a hanging disk can keep alive, ms. */
+const KILL_PATIENCE_MS = 10_000;
 const POLL_MS = 20;
 
 const launcher = fileURLToPath(new URL('../../bin/vivarium.js', import.meta.url));
@@ -27,7 +29,7 @@ export function backgroundCommand(place: ServerPlace, jvmFlags: readonly string[
 export async function startInBackground(place: ServerPlace): Promise<number> {
   process.stdout.write('Starting zookeeper ... ');
   const running = runningProcess(place.pidFile);
-  if (running !== null) {
+  if (running !== null && isServer(running)) {
     process.stdout.write(`already running as process ${running}.\n`);
     return 1;
   }
@@ -77,21 +79,44 @@ export async function startInBackground(place: ServerPlace): Promise<number> {
 
 export async function stopInBackground(place: ServerPlace): Promise<number> {
   process.stdout.write('Stopping zookeeper ... ');
-  if (!existsSync(place.pidFile)) {
-    process.stdout.write(`no zookeeper to stop (could not find file ${place.pidFile})\n`);
-    return 0;
+  const { pidFile } = place;
+  if (!existsSync(pidFile)) return nothingToStop(`could not find file ${pidFile}`);
+  const pid = runningProcess(pidFile);
+  if (pid === null) {
+    removePidFile(pidFile);
+    return nothingToStop(`the process in ${pidFile} is not running`);
   }
-  const pid = runningProcess(place.pidFile);
-  if (pid !== null) await end(pid);
-  removePidFile(place.pidFile);
+  if (!isServer(pid)) return nothingToStop(`process ${pid} in ${pidFile} is another program`);
+  const failure = await end(pid);
+  if (failure !== null) {
+    process.stdout.write('FAILED TO STOP\n');
+    process.stderr.write(`Process ${pid} ${failure}.\n`);
+    return 1;
+  }
+  removePidFile(pidFile);
   process.stdout.write('STOPPED\n');
   return 0;
 }
 
-async function end(pid: number): Promise<void> {
-  process.kill(pid, 'SIGTERM');
-  for (let waitedMs = 0; isRunning(pid); waitedMs += POLL_MS) {
-    if (waitedMs > STOP_PATIENCE_MS) process.kill(pid, 'SIGKILL');
-    await delay(POLL_MS);
+function nothingToStop(reason: string): number {
+  process.stdout.write(`no zookeeper to stop (${reason})\n`);
+  return 0;
+}
+
+/** Ends a process. Returns null once it has ended, and otherwise the reason. */
+async function end(pid: number): Promise<string | null> {
+  try {
+    if (await endsBy(pid, 'SIGTERM', STOP_PATIENCE_MS)) return null;
+    return (await endsBy(pid, 'SIGKILL', KILL_PATIENCE_MS)) ? null : 'is still running after SIGKILL';
+  } catch (error) {
+    if (hasCode(error, 'ESRCH')) return null;
+    if (hasCode(error, 'EPERM')) return 'belongs to another user: run this command as that user';
+    throw error;
   }
+}
+
+async function endsBy(pid: number, signal: NodeJS.Signals, patienceMs: number): Promise<boolean> {
+  process.kill(pid, signal);
+  for (let waitedMs = 0; waitedMs < patienceMs && isRunning(pid); waitedMs += POLL_MS) await delay(POLL_MS);
+  return !isRunning(pid) || isZombie(pid);
 }

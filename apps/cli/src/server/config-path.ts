@@ -1,14 +1,29 @@
-import { dirname, join } from 'node:path';
+import { existsSync } from 'node:fs';
+import { dirname, join, resolve } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { ConfigError } from '@vivarium/config';
 
 export type Environment = Readonly<Record<string, string | undefined>>;
 
+/** The folder `conf` beside the scripts' folder `bin`, as in Apache's distribution. */
+const INSTALLED_CONF = fileURLToPath(new URL('../../conf', import.meta.url));
+
 /**
  * Returns the path of zoo.cfg. As in zkServer.sh, a plain name is a file in ZOOCFGDIR, and a name with a
- * folder is used as given. Without ZOOCFGDIR a plain name is a file in the working folder.
+ * folder is used as given. Without ZOOCFGDIR the working folder is searched first, and then the installation.
+ *
+ * @throws ConfigError if that search finds nothing
  */
 export function configPath(given: string | null, env: Environment): string {
-  const folder = env.ZOOCFGDIR;
-  if (given === null) return join(folder ?? 'conf', env.ZOOCFG ?? 'zoo.cfg');
-  if (folder === undefined || dirname(given) !== '.' || given.startsWith('.')) return given;
-  return join(folder, given);
+  if (given !== null && (dirname(given) !== '.' || given.startsWith('.'))) return given;
+  const name = given ?? env.ZOOCFG ?? 'zoo.cfg';
+  if (env.ZOOCFGDIR !== undefined) return join(env.ZOOCFGDIR, name);
+  const local = given ?? join('conf', name);
+  const installed = join(INSTALLED_CONF, name);
+  const found = [local, installed].find((path) => existsSync(path));
+  if (found !== undefined) return found;
+  throw new ConfigError(
+    `cannot read the configuration ${resolve(local)}: ENOENT. ` +
+      `Name another file, or copy ${join(INSTALLED_CONF, 'zoo_sample.cfg')} to ${installed}`,
+  );
 }

@@ -2,15 +2,14 @@ import { existsSync, mkdirSync, readFileSync, rmSync, statSync, writeFileSync } 
 import { dirname } from 'node:path';
 import { commandLineOf, isRunning } from '@vivarium/platform';
 
-/**
- * Returns the pid in a pid file. Returns null if that process is not running or is not a Vivarium server, because the
- * pid may have been reused.
- */
+/** Matches the command line of our server and of Apache's, whose script writes the same pid file. */
+const SERVER_COMMAND = /start-foreground|QuorumPeerMain|ZooKeeperServerMain/;
+
+/** Returns the pid in a pid file; null if that process is not running. The pid may have been reused: see `isServer`. */
 export function runningProcess(pidFile: string): number | null {
   if (!existsSync(pidFile) || !statSync(pidFile).isFile()) return null;
   const pid = Number(readFileSync(pidFile, 'utf8').trim());
-  if (!Number.isInteger(pid) || pid <= 0 || !isRunning(pid)) return null;
-  return isServer(pid) ? pid : null;
+  return Number.isInteger(pid) && pid > 0 && isRunning(pid) && !isZombie(pid) ? pid : null;
 }
 
 export function writePidFile(pidFile: string, pid: number): void {
@@ -22,8 +21,13 @@ export function removePidFile(pidFile: string): void {
   rmSync(pidFile, { force: true });
 }
 
-/** Whether a process is a Vivarium server. Returns true if its command line cannot be read. */
-function isServer(pid: number): boolean {
-  const commandLine = commandLineOf(pid) ?? '';
-  return commandLine === '' || commandLine.includes('start-foreground');
+/** Whether a process is a ZooKeeper server. Returns true if its command line cannot be read. */
+export function isServer(pid: number): boolean {
+  const commandLine = commandLineOf(pid);
+  return commandLine === null || SERVER_COMMAND.test(commandLine);
+}
+
+/** Whether a process has ended and only waits for its parent, which in a container may never collect it. */
+export function isZombie(pid: number): boolean {
+  return commandLineOf(pid) === '';
 }

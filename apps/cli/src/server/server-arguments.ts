@@ -34,7 +34,8 @@ The verbs, environment variables and exit codes of zkServer.sh:
   version           print its version
   print-cmd         print the command that "start" runs
 
-Without zoo.cfg, it uses conf/zoo.cfg, or the file named by ZOOCFGDIR and ZOOCFG.`;
+Without zoo.cfg, it uses the file named by ZOOCFGDIR and ZOOCFG, or conf/zoo.cfg
+of the working folder, or that of the installation.`;
 
 /** @throws UsageError */
 export function parseServerArguments(args: readonly string[]): ServerArguments {

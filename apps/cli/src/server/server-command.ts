@@ -1,8 +1,8 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { hostname } from 'node:os';
-import { join, resolve } from 'node:path';
+import { basename, join, resolve } from 'node:path';
 import { ConfigError, withFlags } from '@vivarium/config';
-import { FULL_VERSION, readZooConfig } from '@vivarium/host';
+import { FULL_VERSION, readZooConfig, trailingComments } from '@vivarium/host';
 import { askWord } from './ask-word.ts';
 import { backgroundCommand, startInBackground, stopInBackground } from './background.ts';
 import { findClientAddress, setting } from './client-address.ts';
@@ -37,18 +37,29 @@ export async function serverCommand(args: readonly string[]): Promise<number> {
     case 'start-foreground':
       return runInForeground(place);
     case 'start':
-      return startInBackground(place);
+      return start(place);
     case 'stop':
       return stopInBackground(place);
     case 'restart':
-      await stopInBackground(place);
-      return startInBackground(place);
+      return (await stopInBackground(place)) === 0 ? start(place) : 1;
     case 'print-cmd':
       process.stdout.write(`${backgroundCommand(place, jvmFlags)}\n`);
       return 0;
     case 'status':
       return status(place);
   }
+}
+
+/** Starts the server, and prints mistakes in zoo.cfg here too: a comment after `dataDir` even moves the server's log. */
+async function start(place: ServerPlace): Promise<number> {
+  const { config, env } = place;
+  const code = await startInBackground(place);
+  const faults = code === 0 ? [] : faultsOf(config, env);
+  const warnings = trailingComments(readConfig(config), basename(config))
+    .filter(({ isLikely, message }) => isLikely && !faults.some((fault) => fault.includes(message)))
+    .map(({ message }) => `Warning: ${message}`);
+  for (const line of [...faults, ...warnings]) process.stderr.write(`${line}\n`);
+  return code;
 }
 
 /** @throws ConfigError if the file does not exist */

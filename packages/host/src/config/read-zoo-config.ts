@@ -10,6 +10,7 @@ import { buildZooConfig } from './build-zoo-config.ts';
 import { JAAS_FILE } from './login-settings.ts';
 import { type PlainText, readPlainText } from './plain-text.ts';
 import { HIDDEN, type Setting, Settings } from './settings.ts';
+import { blameComment, type TrailingComment, trailingComments } from './trailing-comments.ts';
 import type { ZooConfig } from './zoo-config.ts';
 
 const PREFIX = 'zookeeper.';
@@ -39,6 +40,7 @@ export function readZooConfig(
 ): ZooConfig {
   const settings = new Map<string, Setting>();
   const warnings: string[] = [];
+  const comments: TrailingComment[] = [];
   // Apache's script passes these variables to the JVM in this order, so JVMFLAGS has priority.
   for (const name of ['SERVER_JVMFLAGS', 'JVMFLAGS']) {
     for (const key of cutProperties(env[name] ?? ''))
@@ -47,7 +49,7 @@ export function readZooConfig(
       if (key.startsWith(PREFIX) || BARE_KNOBS.has(key) || key === JAAS_FILE)
         settings.set(withoutPrefix(key), { value: value.trim(), place: name });
   }
-  for (const [key, setting] of readPropertiesFile(path, warnings)) {
+  for (const [key, setting] of readPropertiesFile(path, warnings, comments)) {
     const plain = withoutPrefix(key);
     const flag = settings.get(plain);
     if (flag !== undefined && FLAG_WINS.has(plain))
@@ -56,7 +58,11 @@ export function readZooConfig(
   }
   const reader = new Settings(settings);
   reader.warnings.push(...warnings);
-  return buildZooConfig(reader, path, (file) => readPropertiesFile(file, reader.warnings));
+  try {
+    return buildZooConfig(reader, path, (file) => readPropertiesFile(file, reader.warnings, comments));
+  } catch (error) {
+    throw error instanceof ConfigError ? blameComment(error, comments) : error;
+  }
 }
 
 /**
@@ -75,9 +81,13 @@ export function zooConfigFrom(keys: Readonly<Record<string, string>>): ZooConfig
 /**
  * Returns the settings of a properties file by key. If a key is repeated, its last value counts, as in Java. If the
  * file starts with a byte-order mark, Java reads the mark as part of the first key. This function does the same: it
- * prefixes the key on line 1 with the mark (`HIDDEN`).
+ * prefixes the key on line 1 with the mark (`HIDDEN`). Adds what it finds to `warnings` and `comments`.
  */
-function readPropertiesFile(path: string, warnings: string[]): Map<string, Setting> {
+function readPropertiesFile(
+  path: string,
+  warnings: string[],
+  comments: TrailingComment[] = [],
+): Map<string, Setting> {
   let file: PlainText;
   try {
     file = readPlainText(path);
@@ -87,6 +97,7 @@ function readPropertiesFile(path: string, warnings: string[]): Map<string, Setti
     throw new ConfigError(`cannot read the configuration ${resolve(path)}: ${code}`, { cause });
   }
   const name = basename(path);
+  comments.push(...trailingComments(file.text, name));
   const settings = new Map<string, Setting>();
   for (const { key: written, value, line } of propertiesOf(file.text, name)) {
     const place = `${name} line ${line}`;
@@ -94,7 +105,9 @@ function readPropertiesFile(path: string, warnings: string[]): Map<string, Setti
     const earlier = settings.get(key);
     if (earlier !== undefined)
       warnings.push(`${place}: ${key} is also set at ${earlier.place}; this line takes precedence`);
-    if (/[\u0080-\u00ff]/.test(written + value))
+    const comment = comments.find((each) => each.place === place && each.isLikely);
+    if (comment !== undefined) warnings.push(comment.message);
+    else if (/[\u0080-\u00ff]/.test(written + value))
       warnings.push(
         `${place}: bytes outside ASCII are read as ISO 8859-1, as Java reads them; write \\uXXXX`,
       );

@@ -25,7 +25,7 @@ const JAVA_INT_MIN = -(2 ** 31);
 export const HIDDEN = '\ufeff';
 
 /** Keys whose values must never appear in a message. */
-const SECRET = /password|passwd|superDigest|secret/i;
+export const SECRET = /password|passwd|superDigest|secret/i;
 
 /**
  * Typed access to settings. Keys that are never read are reported as unknown. Every method throws ConfigError

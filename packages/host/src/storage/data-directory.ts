@@ -1,7 +1,7 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { SNAPSHOT_TEMPORARY_PREFIX, zxidOfLog, zxidOfSnapshot } from '@vivarium/engine';
-import { DirectoryLock, LOCK_NAME } from './directory-lock.ts';
+import { DirectoryLock } from './directory-lock.ts';
 import { NEXT_LOG_NAME } from './log-file.ts';
 import { DiskError, StorageError } from './storage-error.ts';
 
@@ -30,7 +30,7 @@ export function storageFolders(dataDir: string, dataLogDir: string): StorageFold
 
 /**
  * Checks, creates and locks the folders in dataDir and dataLogDir. Throws StorageError, without writing
- * anything, if one of them is not a data directory, is not writable, is full or is in use.
+ * anything, if one of them is a file, is not writable, is full or is in use.
  */
 export async function openDataDirectory(dataDir: string, dataLogDir: string): Promise<DataDirectory> {
   const folders = storageFolders(dataDir, dataLogDir);
@@ -78,32 +78,7 @@ function check(directory: string): void {
   const names = listOf(directory);
   const folder = path.join(directory, VERSION_FOLDER);
   const inside = names === null ? null : listOf(folder);
-  if (names !== null && inside === null && names.length > 0 && !names.some(isBesideData)) {
-    throw notOurs(directory, names);
-  }
-  if (inside !== null && inside.length > 0 && !inside.some(isData)) throw notOurs(folder, inside);
   checkWritable(inside === null ? nearestExisting(directory) : folder);
-}
-
-function notOurs(directory: string, names: readonly string[]): StorageError {
-  const some = names.slice(0, 3).join(', ');
-  return new StorageError(
-    `${directory} is not a data directory of ZooKeeper: it holds ${some}${names.length > 3 ? ', …' : ''} ` +
-      'and nothing that a server keeps; name an empty directory or the right one',
-  );
-}
-
-/** Whether a data directory typically holds a file of this name, such as `myid`, next to its `version-2` folder. */
-function isBesideData(name: string): boolean {
-  if (name.startsWith('.') || name.startsWith('vivarium')) return true;
-  if (['myid', 'initialize', 'lost+found', 'logs', 'log', 'conf', 'data'].includes(name)) return true;
-  return /^(zookeeper|zoo)/.test(name) || /\.(cfg|pid|out|log|properties|xml|dynamic.*)$/.test(name);
-}
-
-function isData(name: string): boolean {
-  if (zxidOfLog(name) !== null || zxidOfSnapshot(name) !== null) return true;
-  if (/^(accepted|current)Epoch(\.tmp)?$/.test(name) || name.startsWith('.')) return true;
-  return isOurTemporary(name) || name.startsWith(LOCK_NAME);
 }
 
 /** True for the temporary files that this server leaves behind if a write is interrupted. They can be deleted. */

@@ -1,13 +1,5 @@
 // @module-tag needs-posix
-import {
-  existsSync,
-  mkdirSync,
-  mkdtempSync,
-  readdirSync,
-  readFileSync,
-  rmSync,
-  writeFileSync,
-} from 'node:fs';
+import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
@@ -249,13 +241,6 @@ describe('a server that cannot start explains why in one sentence and writes not
   it('if the data directory is locked', async () => {
     await start();
     expect(await refusal({})).toMatch(/version-2 is in use by another running server/);
-  });
-
-  it('if the data directory belongs to something else', async () => {
-    mkdirSync(join(folder, 'data'));
-    writeFileSync(join(folder, 'data', 'holiday.jpg'), '');
-    expect(await refusal({})).toMatch(/is not a data directory of ZooKeeper: it holds holiday\.jpg/);
-    expect(readdirSync(join(folder, 'data'))).toEqual(['holiday.jpg']);
   });
 });
 

@@ -24,7 +24,7 @@ describe('a data directory that is accepted', () => {
     await (await openDataDirectory(data, logs)).release();
   });
 
-  test.each(['myid', 'zoo.cfg', 'zookeeper_server.pid', 'zookeeper.out', '.hidden', 'lost+found'])(
+  test.each(['myid', 'zoo.cfg', 'notes.txt', 'txlog/a', 'lost+found', 'version-2/old/log.1'])(
     'may contain %s and nothing else',
     async (name) => {
       const data = temporaryDirectory();
@@ -32,6 +32,18 @@ describe('a data directory that is accepted', () => {
       await (await openDataDirectory(data, data)).release();
     },
   );
+
+  test('may contain dataLogDir, or lie inside it', async () => {
+    for (const [data, logs] of [
+      ['.', 'txlog'],
+      ['snapshots', '.'],
+    ] as const) {
+      const base = temporaryDirectory();
+      for (const name of [data, logs]) fs.mkdirSync(path.join(base, name), { recursive: true });
+      await (await openDataDirectory(path.join(base, data), path.join(base, logs))).release();
+      expect(fs.readdirSync(path.join(base, logs))).toContain('version-2');
+    }
+  });
 
   test("may contain Apache's files", async () => {
     const data = temporaryDirectory();
@@ -53,23 +65,6 @@ describe('a data directory that is refused without being changed', () => {
     put(base, 'file');
     const file = path.join(base, 'file');
     await expectRefusal(base, file, file, /file is a file, not a directory: name another directory/);
-  });
-
-  test('contains files of another program', async () => {
-    const base = temporaryDirectory();
-    for (const name of ['a.txt', 'b.txt', 'c/d.txt', 'e.txt']) put(base, name);
-    await expectRefusal(base, base, base, /not a data directory of ZooKeeper: it holds a.txt, b.txt, c, …/);
-  });
-
-  test('has a version-2 folder of another program', async () => {
-    const base = temporaryDirectory();
-    put(base, 'version-2/photo.jpg');
-    await expectRefusal(
-      base,
-      base,
-      base,
-      /version-2 is not a data directory of ZooKeeper: it holds photo.jpg/,
-    );
   });
 
   test('contains logs where only snapshots belong, or the reverse', async () => {
