@@ -8,6 +8,8 @@ import { UsageError } from './usage-error.ts';
  * @returns the exit code: 0 done, 1 failed with a printed reason, 2 invalid arguments
  */
 export async function runCommandLine(args: readonly string[]): Promise<number> {
+  // Drop log lines that cannot be written, as on a full disk or to a closed pipe. Later lines are tried again.
+  process.stderr.on('error', () => undefined);
   const [name, ...rest] = args;
   if (name === undefined || name === 'help' || isHelp(name)) {
     process.stdout.write(help());

@@ -249,6 +249,15 @@ describe('start-foreground', () => {
     expect(await ended).toEqual([0, null]);
   });
 
+  it('serves although no line of its log can be written', { tags: ['needs-linux'] }, async () => {
+    const args = [process.execPath, launcher, 'server', 'start-foreground', config];
+    const child = spawn('/bin/sh', ['-c', 'exec "$0" "$@" >/dev/full 2>&1', ...args]);
+    const ended = once(child, 'exit');
+    await expect.poll(async () => child.exitCode ?? (await openSession(port))).not.toBeNull();
+    child.kill('SIGTERM');
+    expect(await ended).toEqual([0, null]);
+  });
+
   it('accepts JVM flags from the environment and from its arguments', async () => {
     const args = ['server', 'start-foreground', '-Dzookeeper.snapCount=none', config];
     const ended = await run(launcher, args, env());

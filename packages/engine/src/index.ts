@@ -51,6 +51,7 @@ export type {
   Ticket,
 } from './ports/input.ts';
 export { LatencyCounter } from './ports/latency-counter.ts';
+export type { Notice } from './ports/notice.ts';
 export {
   type ClientOrder,
   type DiskOrder,

@@ -74,7 +74,8 @@ export class Service implements PipelineOwner, IntakeOwner {
     this.statistics = statistics;
     const { sessions, watches } = this;
     const pending = new PendingChanges(tree);
-    const state: ServerState = { config, tree, sessions, pending, watches, statistics };
+    const notify: ServerState['notify'] = (notice) => this.outbox?.notices.push(notice);
+    const state: ServerState = { config, tree, sessions, pending, watches, statistics, notify };
     this.pipeline = new Pipeline(state, this, lastZxid);
     this.intake = new Intake(state, this.pipeline, this);
     this.sweep = new ContainerSweep(config, tree);
@@ -198,7 +199,9 @@ export class Service implements PipelineOwner, IntakeOwner {
   close(connection: Connection, reason: Reason): void {
     if (connection.state === 'closed') return;
     this.forget(connection, reason);
-    this.running().clientOrders.push({ type: 'close', connection: connection.id, ...because(reason) });
+    const { id, session } = connection;
+    const expired = reason.code === 'sessionExpired' && session !== null ? { expired: session.id } : {};
+    this.running().clientOrders.push({ type: 'close', connection: id, ...expired, ...because(reason) });
   }
 
   pause(connection: Connection): void {
@@ -308,6 +311,7 @@ export class Service implements PipelineOwner, IntakeOwner {
     for (const session of this.sessions.takeExpired(nowMs)) {
       if (session.closing) continue;
       this.statistics.staleSessionsExpired++;
+      outbox.notices.push({ type: 'sessionExpiring', session: session.id, timeoutMs: session.timeoutMs });
       this.pipeline.expireSession(session, at, outbox);
     }
     for (const path of this.sweep.due(at)) this.pipeline.deleteContainer(path, at, outbox);
@@ -330,6 +334,11 @@ export class Service implements PipelineOwner, IntakeOwner {
   private endLocalSessions(nowMs: number): void {
     for (const session of this.sessions.takeExpired(nowMs)) {
       if (session.committed) continue;
+      this.running().notices.push({
+        type: 'sessionExpiring',
+        session: session.id,
+        timeoutMs: session.timeoutMs,
+      });
       this.sessions.remove(session.id);
       this.sessionClosed(session, false);
     }

@@ -2,10 +2,9 @@ import { type Acl, CreateMode, ErrorCode, OpCode, Perms } from '@vivarium/jute';
 import { fixAcl, OPEN_ACL } from '../tree/acl.ts';
 import { CONTAINER_OWNER, NO_OWNER, ownerKind, TTL_MS_MAX, ttlOwner } from '../tree/owner-index.ts';
 import { checkPath, hasParentAndNoNul, sequentialSuffix } from '../tree/path.ts';
-import { quotaViolation } from '../tree/quota.ts';
 import type { TxnBody } from '../tree/txn.ts';
 import type { PathState } from './path-state.ts';
-import { mayChange, overQuota, type Prepared, type WriteContext } from './prepare.ts';
+import { mayChange, type Prepared, refusedByQuota, type WriteContext } from './prepare.ts';
 import type { ServerState } from './server-state.ts';
 import type { CreateWrite } from './write-request.ts';
 
@@ -31,9 +30,7 @@ export function prepareCreate(state: ServerState, context: WriteContext, request
   if (isEphemeralOwner(state, parent.owner)) return ErrorCode.noChildrenForEphemerals;
   const { data } = request;
   const bytes = data === null ? 0 : data.length;
-  if (state.config.enforceQuota && quotaViolation(state.tree, path, bytes, 1) !== null) {
-    return overQuota(state, path);
-  }
+  if (refusedByQuota(state, path, bytes, 1)) return ErrorCode.quotaExceeded;
   pending.create(target, parent, ownerOf(context, request), acl, context.zxid);
   target.dataLength = bytes;
   return bodyOf(request, path, acl, parent);

@@ -3,7 +3,7 @@ import type { Session } from '../session/session.ts';
 import { type AuthId, allows, fixAcl } from '../tree/acl.ts';
 import { ownerKind } from '../tree/owner-index.ts';
 import { checkPath, hasParentAndNoNul } from '../tree/path.ts';
-import { quotaViolation } from '../tree/quota.ts';
+import { effectiveLimits, quotaViolation } from '../tree/quota.ts';
 import type { TxnBody } from '../tree/txn.ts';
 import type { Ensemble } from './ensemble.ts';
 import { DATA_AS_IN_TREE, type PathState } from './path-state.ts';
@@ -79,10 +79,20 @@ export function mayChange(
   return state.config.skipAcl || allows(target.acl, perm, context.ids, state.config.anySaslUser);
 }
 
-/** Counts a write that a hard limit refuses, and returns its error. */
-export function overQuota(state: ServerState, path: string): ErrorCode {
-  state.statistics.namespaces.overQuota(path);
-  return ErrorCode.quotaExceeded;
+/** Reports a write that exceeds a quota. Returns true if an enforced hard limit refuses it. */
+export function refusedByQuota(
+  state: ServerState,
+  path: string,
+  bytesDiff: number,
+  countDiff: number,
+): boolean {
+  const { tree, config } = state;
+  const exceeded = quotaViolation(tree, path, bytesDiff, countDiff, effectiveLimits);
+  if (exceeded === null) return false;
+  const enforced = config.enforceQuota ? quotaViolation(tree, path, bytesDiff, countDiff) : null;
+  state.notify({ type: 'quotaExceeded', ...(enforced ?? exceeded) });
+  if (enforced !== null) state.statistics.namespaces.overQuota(path);
+  return enforced !== null;
 }
 
 /**
@@ -109,9 +119,9 @@ function prepareSetData(
   if (!target.exists) return missing(path);
   if (!mayChange(state, target, Perms.write, context)) return ErrorCode.noAuth;
   const bytes = data === null ? 0 : data.length;
-  if (state.config.enforceQuota) {
+  if (state.tree.deepestQuota(path) !== null) {
     const before = target.dataLength === DATA_AS_IN_TREE ? state.tree.dataLength(node) : target.dataLength;
-    if (quotaViolation(state.tree, path, bytes - before, 0) !== null) return overQuota(state, path);
+    if (refusedByQuota(state, path, bytes - before, 0)) return ErrorCode.quotaExceeded;
   }
   const version = nextVersion(target.version, expected);
   if (version === null) return ErrorCode.badVersion;

@@ -1,4 +1,5 @@
 import type { MemberConfig } from '../ports/config.ts';
+import type { Notice } from '../ports/notice.ts';
 import type { Statistics } from '../ports/statistics.ts';
 import type { Connection } from '../session/connection.ts';
 import type { SessionTable } from '../session/session-table.ts';
@@ -15,6 +16,7 @@ export interface ServerState {
   readonly pending: PendingChanges;
   readonly watches: WatchTable<Connection>;
   readonly statistics: Statistics;
+  readonly notify: (notice: Notice) => void;
 }
 
 /** True if a client with these ids has the permission `perm` on a node of the tree. */

@@ -1,11 +1,13 @@
-import { ByteWriter, epochOf, type Zxid } from '@vivarium/jute';
+import { ByteWriter, epochOf, type SessionId, type Zxid } from '@vivarium/jute';
 import type { Caused, EventBody } from '@vivarium/timeline';
 import { appendRecord } from '../log/txn-record.ts';
 import type { ConnectionId, LinkId, MemberPortName, Ticket } from './input.ts';
+import type { Notice } from './notice.ts';
 
 /** Commands for client sockets. The I/O code must run them in order, after it has sent the replies. */
 export type ClientOrder =
-  | ({ readonly type: 'close'; readonly connection: ConnectionId } & Caused)
+  /** `expired` is the connection's session if its expiry is the reason. */
+  | ({ readonly type: 'close'; readonly connection: ConnectionId; readonly expired?: SessionId } & Caused)
   /** Stop or resume reading from the socket: back-pressure that keeps queues bounded. */
   | { readonly type: 'pause' | 'resume'; readonly connection: ConnectionId }
   /**
@@ -113,6 +115,7 @@ export class Outbox {
   readonly linkBytes = new Map<LinkId, ByteWriter>();
   readonly linkOrders: LinkOrder[] = [];
   readonly diskOrders: DiskOrder[] = [];
+  readonly notices: Notice[] = [];
   readonly events: EventBody[] = [];
   /** If false, the member does not add timeline events to `events`. */
   eventsWanted = false;
@@ -120,7 +123,7 @@ export class Outbox {
   private pooledBytes = 0;
   private spareRecords: ByteWriter | null = null;
 
-  /** True if no commands or bytes are queued. Ignores `events`. */
+  /** True if no commands or bytes are queued. Ignores `notices` and `events`. */
   get isEmpty(): boolean {
     const orders = this.clientOrders.length + this.diskOrders.length + this.linkOrders.length;
     return orders === 0 && this.replies.size === 0 && this.linkBytes.size === 0;

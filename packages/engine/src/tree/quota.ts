@@ -135,21 +135,20 @@ export interface QuotaViolation {
  * reject a write. If quotas are nested, only the one nearest to `path` applies.
  *
  * For a create, `bytesDiff` is the data size and `countDiff` is 1. For a setData, `bytesDiff` is the change in size and
- * `countDiff` is 0.
+ * `countDiff` is 0. With `effectiveLimits` as `limitsOf`, soft limits count too.
  */
 export function quotaViolation(
   tree: DataTree,
   path: string,
   bytesDiff: number,
   countDiff: number,
+  limitsOf = hardLimits,
 ): QuotaViolation | null {
   const prefix = tree.deepestQuota(path);
   if (prefix === null) return null;
   const limitsNode = tree.find(limitsPath(prefix));
   if (limitsNode === NO_NODE) return null;
-  const limits = readQuota(tree.data(limitsNode)).more;
-  const countLimit = limits.get(COUNT_HARD_LIMIT) ?? NO_LIMIT;
-  const bytesLimit = limits.get(BYTE_HARD_LIMIT) ?? NO_LIMIT;
+  const { count: countLimit, bytes: bytesLimit } = limitsOf(readQuota(tree.data(limitsNode)));
   const checksCount = countDiff !== 0 && countLimit > NO_LIMIT;
   const checksBytes = bytesDiff !== 0 && bytesLimit > NO_LIMIT;
   if (!checksCount && !checksBytes) return null;
@@ -161,6 +160,10 @@ export function quotaViolation(
   const bytes = stats.bytes + bytesDiff;
   if (checksBytes && bytes > bytesLimit) return { prefix, of: 'bytes', value: bytes, limit: bytesLimit };
   return null;
+}
+
+function hardLimits({ more }: QuotaText): { count: number; bytes: number } {
+  return { count: more.get(COUNT_HARD_LIMIT) ?? NO_LIMIT, bytes: more.get(BYTE_HARD_LIMIT) ?? NO_LIMIT };
 }
 
 /** Returns the hard limits, and the soft limit where there is no hard one. */

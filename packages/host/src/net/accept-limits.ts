@@ -17,9 +17,9 @@ export class AcceptLimits {
   admit(address: string): string | null {
     const count = this.byAddress.get(address) ?? 0;
     if (this.maxPerAddress > 0 && count >= this.maxPerAddress)
-      return `too many connections from ${address}: maxClientCnxns is ${this.maxPerAddress}`;
+      return `Too many connections from ${address}: maxClientCnxns is ${this.maxPerAddress}`;
     if (this.maxInAll > 0 && this.inAll >= this.maxInAll)
-      return `too many connections: maxCnxns is ${this.maxInAll}`;
+      return `Too many connections: maxCnxns is ${this.maxInAll}`;
     this.byAddress.set(address, count + 1);
     this.inAll += 1;
     return null;

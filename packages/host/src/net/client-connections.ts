@@ -1,12 +1,6 @@
-import {
-  because,
-  type ClientOrder,
-  type ConnectionId,
-  type Outbox,
-  type Reason,
-  readableReason,
-} from '@vivarium/engine';
+import { because, type ClientOrder, type ConnectionId, type Outbox, type Reason } from '@vivarium/engine';
 import { now } from '../server/clock.ts';
+import { closingLine } from '../server/log-lines.ts';
 import type { Logger } from '../server/logger.ts';
 import type { MemberStep } from '../server/member-port.ts';
 import { ClientConnection, NOTHING } from './client-connection.ts';
@@ -141,7 +135,7 @@ export class ClientConnections {
       case 'close':
         // Do not log clients that end their session normally.
         if (order.reason.code !== 'sessionClosed')
-          this.options.logger.info(`closing ${describe(connection)}: ${readableReason(order.reason)}`);
+          this.options.logger.info(closingLine(`${connection.address}:${connection.port}`, order));
         this.closing.add(connection);
         connection.close(now().monotonicMs);
         return;

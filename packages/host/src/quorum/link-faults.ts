@@ -1,10 +1,13 @@
 import { type Reason, readableReason } from '@vivarium/engine';
+import { now } from '../server/clock.ts';
 import type { Logger } from '../server/logger.ts';
 import { reasonOfError } from '../server/reasoned-error.ts';
 import type { MemberEnd } from './member-socket.ts';
 
 /** The set of logged faults is cleared when it reaches this size, because any host that connects can add entries. */
 const FAULTS_MAX = 1000;
+/** A member that stays unreachable is logged again after this time, so that the log shows that it lasts, ms. */
+const UNREACHABLE_AGAIN_MS = 60_000;
 
 /** Called with the reason when a connection with a member fails. Called with null when a later connection succeeds. */
 export type MemberChecked = (remote: string, reason: Reason | null) => void;
@@ -19,6 +22,8 @@ export class LinkFaults {
   private readonly logged = new Set<string>();
   /** Addresses of the other members to which this member has tried to connect. */
   private readonly members = new Set<string>();
+  /** When each unreachable election address was last logged, ms. */
+  private readonly unreachableAtMs = new Map<string, number>();
 
   constructor(logger: Logger, checked: MemberChecked) {
     this.logger = logger;
@@ -28,6 +33,21 @@ export class LinkFaults {
   /** Records that this address belongs to a member, so that its connection failures reach the `checked` callback. */
   dialled(address: string): void {
     this.members.add(address);
+  }
+
+  /** Logs in Apache's words that a member's election port accepts no connection. */
+  unreachable(sid: number, remote: string, error: NodeJS.ErrnoException): void {
+    const atMs = now().monotonicMs;
+    if (atMs - (this.unreachableAtMs.get(remote) ?? Number.NEGATIVE_INFINITY) < UNREACHABLE_AGAIN_MS) return;
+    this.unreachableAtMs.set(remote, atMs);
+    // The error for a host with several addresses has no message.
+    this.logger.warn(
+      `Cannot open channel to ${sid} at election address ${remote} (${error.message || error.code})`,
+    );
+  }
+
+  reached(remote: string): void {
+    this.unreachableAtMs.delete(remote);
   }
 
   failed(end: MemberEnd, remote: string, error: Error): void {

@@ -36,6 +36,8 @@ export interface MemberLinksOptions {
   readonly quorum: PortAddress;
   /** Returns the hosts of all members. */
   readonly hosts?: () => readonly string[];
+  /** Returns the server id of the member that has this election address. */
+  readonly sidAt?: (host: string, port: number) => number | undefined;
   /** Setup steps (TLS, SASL) for new connections; null if there are none. */
   readonly sockets: SocketSteps | null;
   readonly step: MemberStep;
@@ -206,7 +208,14 @@ export class MemberLinks {
     socket.setTimeout(timeoutMs, () => {
       if (socket.connecting) socket.destroy(new ReasonedError({ code: 'dialTimeout', withinMs: timeoutMs }));
     });
+    const unreachable = (error: Error): void => {
+      const sid = this.options.sidAt?.(host, port);
+      if (sid !== undefined) this.faults.unreachable(sid, remote, error);
+    };
+    socket.once('error', unreachable);
     socket.once('connect', () => {
+      socket.off('error', unreachable);
+      this.faults.reached(remote);
       socket.setTimeout(0);
       this.prepare(link, { side: 'dialled', port: to, host }, () =>
         this.options.step({ type: 'linkOpened', at: now(), link: id }),

@@ -47,11 +47,12 @@ export class EnsembleServer extends MemberServer {
     super(parts, member);
     this.ensembleMember = member;
     this.ensemble = ensemble;
+    const members = () => [...(configuration?.known ?? ensemble).membership.members.values()];
     this.links = new MemberLinks({
       election: this.addressOf('electionPort'),
       quorum: this.addressOf('quorumPort'),
-      hosts: () =>
-        [...(configuration?.known ?? ensemble).membership.members.values()].map(({ host }) => host),
+      hosts: () => members().map(({ host }) => host),
+      sidAt: (host, port) => members().find((each) => each.host === host && each.electionPort === port)?.sid,
       sockets: parts.memberSockets,
       step: this.driver.step,
       checked: (remote, reason) => this.driver.step({ type: 'memberChecked', at: now(), remote, reason }),

@@ -1,4 +1,4 @@
-import { type DiskOrder, type MemberInput, Outbox } from '@vivarium/engine';
+import { type DiskOrder, type MemberInput, type Notice, Outbox } from '@vivarium/engine';
 import { LatencyMeter } from '../metrics/latency-meter.ts';
 import { now } from './clock.ts';
 import type { MemberPort } from './member-port.ts';
@@ -38,6 +38,7 @@ export interface OutboxSinks {
   /** Starts the requested disk operations. The member receives their results later, as inputs. */
   readonly disk: (orders: DiskOrder[]) => void;
   readonly events: (events: Outbox['events']) => void;
+  readonly notice: (notice: Notice) => void;
   /** Called on each tick, to drop client connections that have stayed half closed for too long. */
   readonly tick: (atMs: number) => void;
   /** Called once if the member throws. */
@@ -129,6 +130,7 @@ export class MemberDriver {
   private settle(): void {
     const { outbox, sinks } = this;
     this.settleDisk();
+    if (outbox.notices.length > 0) for (const notice of outbox.notices.splice(0)) sinks.notice(notice);
     if (outbox.clientOrders.length > 0) sinks.clients(outbox);
     if (outbox.linkOrders.length > 0) sinks.links(outbox);
     if (outbox.replies.size >= UNSENT_CLIENTS_MAX) this.send();

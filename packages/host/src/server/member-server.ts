@@ -30,6 +30,7 @@ import { now } from './clock.ts';
 import { directorySizes } from './directory-sizes.ts';
 import { DiskFullError } from './disk-full-error.ts';
 import { EventFeed, type EventListener } from './event-feed.ts';
+import { noticeLine, withApacheWords } from './log-lines.ts';
 import type { Logger } from './logger.ts';
 import { MemberDriver } from './member-driver.ts';
 import type { MemberPort } from './member-port.ts';
@@ -95,6 +96,11 @@ export abstract class MemberServer {
       clients: (outbox) => this.clients.settle(outbox),
       links: (outbox) => this.settleLinks(outbox),
       events: (bodies) => this.feed.publish(bodies),
+      notice: (notice) => {
+        // Log every expiry, because operators search for one session id among many.
+        if (notice.type === 'sessionExpiring') parts.logger.info(noticeLine(notice));
+        else parts.connectionLogger.warn(noticeLine(notice));
+      },
       tick: (atMs) => {
         this.clients.tick(atMs);
         this.ticked(atMs);
@@ -264,7 +270,9 @@ export abstract class MemberServer {
   private leave(reason: Reason, cause: string): void {
     if (this.diskFull !== null || this.stopping !== null) return;
     this.diskFull = reason;
-    this.parts.logger.error(`${cause}; no clients are served until there is free space`);
+    this.parts.logger.error(
+      withApacheWords(`${cause}; no clients are served until there is free space`, reason),
+    );
     this.closeLinks();
     this.closeStorage().then(() => this.resolveFailed(new DiskFullError(cause)));
   }

@@ -89,7 +89,9 @@ async function startMemberServer(
     synced: (elapsedMs) => {
       fsyncs.add(elapsedMs);
       if (elapsedMs > config.storage.fsyncWarningMs)
-        logger.warn(`writing the transaction log took ${Math.round(elapsedMs)} ms; is the disk overloaded?`);
+        logger.warn(
+          `writing the transaction log took ${Math.round(elapsedMs)} ms; is the disk overloaded? (fsync-ing the write ahead log)`,
+        );
     },
   });
   try {

@@ -6,7 +6,7 @@ describe('connection limits', () => {
   it('accept up to maxClientCnxns connections of one address', () => {
     const limits = new AcceptLimits(3, 0);
     expect([1, 2, 3].map(() => limits.admit('a'))).toEqual([null, null, null]);
-    expect(limits.admit('a')).toBe('too many connections from a: maxClientCnxns is 3');
+    expect(limits.admit('a')).toBe('Too many connections from a: maxClientCnxns is 3');
     expect(limits.admit('b')).toBeNull();
     limits.release('a');
     expect(limits.admit('a')).toBeNull();
@@ -15,7 +15,7 @@ describe('connection limits', () => {
   it('accept up to maxCnxns connections in total', () => {
     const limits = new AcceptLimits(0, 2);
     expect([limits.admit('a'), limits.admit('b')]).toEqual([null, null]);
-    expect(limits.admit('c')).toBe('too many connections: maxCnxns is 2');
+    expect(limits.admit('c')).toBe('Too many connections: maxCnxns is 2');
     limits.release('b');
     expect(limits.admit('c')).toBeNull();
   });

@@ -175,7 +175,7 @@ describe('limits of the client port', () => {
       const refused = connect({ host: '127.0.0.1', port });
       expect(await readToEnd(refused)).toBe('');
       expect(counters.rejected).toBe(1);
-      expect(log.join('')).toMatch(/too many connections/);
+      expect(log.join('')).toMatch(/Too many connections/);
       for (const socket of stay) {
         socket.write('still here');
         expect(await readSome(socket)).toBe('still here');

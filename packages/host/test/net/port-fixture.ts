@@ -48,6 +48,7 @@ export async function openFixture(
     links: () => {},
     disk: () => {},
     events: () => {},
+    notice: () => {},
     tick: (atMs) => connections.tick(atMs),
     failed: fail,
   });

@@ -27,6 +27,7 @@ describe('a member driver', () => {
     clients: ignore,
     links: ignore,
     disk: ignore,
+    notice: () => {},
     events: ignore,
     tick: ignore,
     failed: ignore,
@@ -78,6 +79,7 @@ describe('the log records of a member driver', () => {
           orders.map((each) => ('lastZxid' in each ? `${each.firstZxid}-${each.lastZxid}` : each.type)),
         ),
       events: ignore,
+      notice: () => {},
       tick: ignore,
       failed: ignore,
     });
