@@ -3,7 +3,7 @@ import { OpCode, type Stat, ZERO_ZXID } from '@vivarium/jute';
 import { AbandonedSession } from './abandoned-session.ts';
 import { type ResolveHost, rotatingLookup } from './address-rotation.ts';
 import { askServer } from './ask-server.ts';
-import { type Call, Turn } from './call.ts';
+import { Call, Turn } from './call.ts';
 import { callEach } from './call-each.ts';
 import type { ClientState } from './client-state.ts';
 import { formatEndpoint } from './connect-string.ts';
@@ -15,6 +15,7 @@ import type { MachineLimits } from './machine/limits.ts';
 import { Login, type LoginPlan, LoginRefused, type SaslExchange } from './machine/login.ts';
 import { ServerAbilities } from './machine/server-abilities.ts';
 import type { WireOp } from './multi.ts';
+import { SYNC } from './operations.ts';
 import { ServerMemory } from './server-memory.ts';
 import { SessionConfirmation } from './session-confirmation.ts';
 import { Connection, type TlsSource } from './socket.ts';
@@ -109,7 +110,7 @@ export class SessionDriver {
     this.hostList = new HostList(options.hosts, options.random);
     this.machine = new ConnectionMachine(this.hostList, options.limits, this.login);
     this.confirmation = new SessionConfirmation(
-      () => this.machine.isConfirmedAt(this.nowMs()),
+      { confirmation: () => this.machine.confirmation, nowMs: () => this.nowMs(), sync: () => this.sync() },
       options.onCallbackError,
     );
   }
@@ -189,6 +190,13 @@ export class SessionDriver {
     return { address: formatEndpoint(server), resolved: formatEndpoint({ ...server, host }) };
   }
 
+  /** Sends a sync for the confirmation. A failure shows as a confirmation that ends. */
+  private sync(): Promise<void> {
+    return new Promise<void>((resolve) => {
+      this.step(new Call<void>(SYNC, null, { path: '/' }, null, Infinity, resolve) as Call);
+    }).catch(() => undefined);
+  }
+
   private tickEvery(tickMs: number): void {
     if (tickMs === this.tickMs || this.machine.final !== null) return;
     if (this.ticking !== null) clearInterval(this.ticking);
@@ -206,7 +214,7 @@ export class SessionDriver {
     const { outstanding, ticket } = this.machine;
     const hasTime =
       ticket.timeoutMs >= IDLE_TIMEOUT_MIN_MS && this.silentMs + IDLE_TICK_MS < ticket.timeoutMs / 3;
-    return this.isConnected && outstanding === 0 && hasTime;
+    return this.isConnected && outstanding === 0 && hasTime && this.confirmation.dueInMs > IDLE_TICK_MS;
   }
 
   /** Passes on the session, or the handshake, that the last step has given up. */

@@ -10,6 +10,7 @@ import {
 } from '@vivarium/jute';
 import type { ClientState } from '../client-state.ts';
 import { formatEndpoint } from '../connect-string.ts';
+import type { Confirmation } from './confirmation.ts';
 import { Conversation, type Ending } from './conversation.ts';
 import type { MachineInput, MachineOutbox } from './dialogue.ts';
 import { FrameSplitter } from './frame-splitter.ts';
@@ -124,10 +125,10 @@ export class ConnectionMachine<R extends Request> {
     return this.talk.queues.outstanding;
   }
 
-  /** Whether the session is connected, and certain to exist for another third of its timeout after `nowMs`. */
-  isConfirmedAt(nowMs: number): boolean {
-    if ((this.phase !== 'live' && this.phase !== 'closing') || this.isReadOnly) return false;
-    return nowMs - this.talk.confirmation.atMs < (this.ticket.timeoutMs * 2) / 3;
+  /** When the ensemble last heard from the session; null without a connection to a member that has a leader. */
+  get confirmation(): Confirmation | null {
+    if ((this.phase !== 'live' && this.phase !== 'closing') || this.isReadOnly) return null;
+    return this.talk.confirmation;
   }
 
   step(input: MachineInput<R>, outbox: MachineOutbox<R>): void {
@@ -381,7 +382,7 @@ export class ConnectionMachine<R extends Request> {
       ticket.take(response, isReadOnly);
       this.talk.isKeeper = isKeeperPassword(response.password);
       this.lastContactMs = this.nowMs;
-      this.talk.confirmation.granted(this.talk.lastSentMs);
+      this.talk.confirmation.granted(this.talk.lastSentMs, ticket.timeoutMs);
       this.isReadOnly = isReadOnly;
       this.isReattached = had && this.isAnnounced;
       if (this.login.isNeeded) this.beginLogin();

@@ -77,9 +77,9 @@ export class Conversation<R extends Request> {
     return 'behind';
   }
 
-  private sent(xid: number): void {
+  private sent(xid: number, isSync = false): void {
     this.lastSentMs = this.nowMs;
-    this.confirmation.sent(xid, this.nowMs);
+    this.confirmation.sent(xid, this.nowMs, isSync);
   }
 
   /** Sends a request, or queues it until there is a connection. */
@@ -180,7 +180,7 @@ export class Conversation<R extends Request> {
       return false;
     }
     request.xid = xid;
-    this.sent(xid);
+    this.sent(xid, request.shape.op === OpCode.sync);
     return true;
   }
 
@@ -194,7 +194,7 @@ export class Conversation<R extends Request> {
     const xid = reader.i32();
     const zxid = reader.i64() as Zxid;
     const err = reader.i32();
-    this.confirmation.answered(xid);
+    this.confirmation.answered(xid, this.nowMs, err === ErrorCode.ok);
     if (xid === Xid.notification) this.lag.event(bytes, this.nowMs);
     else this.lag.replied(xid === Xid.ping);
     if (xid > 0) return this.answered(reader, xid, zxid, err);
@@ -246,7 +246,7 @@ export class Conversation<R extends Request> {
     const request = this.queues.inFlight.peek();
     if (request?.shape.op !== OpCode.multiRead) return false;
     this.queues.inFlight.shift();
-    this.confirmation.answered(request.xid);
+    this.confirmation.answered(request.xid, this.nowMs, false);
     this.queues.settle(request, ErrorCode.marshallingError);
     return true;
   }

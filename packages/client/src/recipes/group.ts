@@ -118,6 +118,7 @@ export class Membership {
    */
   private async stand(term: Term): Promise<void> {
     const { client, path } = this;
+    if (this.held === null) await term.until(client.confirmation.refresh());
     const { watch, fired } = oneShotWatch();
     const stat = await term.repeat((call) => client.exists(path, { ...call, watch }));
     if (stat === null) {

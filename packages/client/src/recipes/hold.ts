@@ -4,7 +4,7 @@ import { type PlaceLostError, SessionLostError } from './recipe-error.ts';
 import { finalCause } from './term.ts';
 
 /**
- * State of something that a session holds. `held`: the session is confirmed. `unconfirmed` (Curator's SUSPENDED): the
+ * State of something that a session holds. `held`: the leader has confirmed it. `unconfirmed` (Curator's SUSPENDED): the
  * session may expire soon or have expired, so stop work that needs mutual exclusion. `lost` and `released` are final.
  */
 export type LeaseState = 'held' | 'unconfirmed' | 'lost' | 'released';

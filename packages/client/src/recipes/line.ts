@@ -141,6 +141,7 @@ export class Place {
     const { client, line } = this;
     let before: string | null = null;
     for (;;) {
+      await term.until(client.confirmation.refresh());
       const { children } = await term
         .repeat((call) => client.getChildren(line.path, call))
         .catch((error) => {

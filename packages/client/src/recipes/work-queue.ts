@@ -234,6 +234,7 @@ export class WorkQueue {
   private async claimOne(term: Term, names: readonly string[]): Promise<Required<ClaimedItem> | null> {
     for (const name of names) {
       const claimPath = joinPath(this.claimsPath, name);
+      await term.until(this.client.confirmation.refresh());
       const token = await this.enterClaim(term, claimPath);
       if (token === null) continue;
       const path = joinPath(this.path, name);

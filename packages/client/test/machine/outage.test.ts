@@ -17,7 +17,7 @@ function accept(rig: Rig): void {
 }
 
 const stateOf = (rig: Rig) => rig.lines.findLast((line) => line.startsWith('state '))?.split(' ')[1];
-const isConfirmed = (rig: Rig) => rig.machine.isConfirmedAt(rig.nowMs);
+const isConfirmed = (rig: Rig) => rig.machine.confirmation?.isValid('member', rig.nowMs);
 const pong = (rig: Rig) => rig.step({ type: 'received', bytes: server.reply(-2, 11, 0, 0) });
 
 describe('a session whose servers are unreachable', () => {
@@ -56,7 +56,7 @@ describe('a session whose servers are unreachable', () => {
   });
 });
 
-describe('the confirmation of a session', () => {
+describe('the confirmation of a session by its member', () => {
   it('lasts while pings are answered', () => {
     const rig = connected();
     for (let round = 0; round < 10; round += 1) {
