@@ -1,4 +1,5 @@
-import { ErrorCode } from '@vivarium/jute';
+import { isTypedArray } from 'node:util/types';
+import { AddWatchMode, ErrorCode } from '@vivarium/jute';
 import { ZooKeeperError } from './zookeeper-error.ts';
 
 const SLASH = 0x2f;
@@ -61,6 +62,21 @@ export function rootFault(path: string): string | null {
 export function versionFault(version: number): string | null {
   const fits = Number.isInteger(version) && version >= LEAST_INT && version <= GREATEST_INT;
   return fits ? null : `${version} is not a version. Use a whole number, or -1 for any.`;
+}
+
+/** Explains why `data` cannot be the value of a znode; null when it can. */
+export function dataFault(data: unknown): string | null {
+  // Do not use `instanceof`, which fails for the buffers of another realm, as in Jest.
+  const isBytes = Array.isArray(data) ? data.every(Number.isInteger) : isTypedArray(data);
+  if (isBytes || data === null || typeof data === 'string') return null;
+  return 'A value is text, a Uint8Array or null, and options follow it. Use JSON.stringify(value) for anything else.';
+}
+
+/** Explains why `mode` is not the mode of a persistent watch; null when it is. */
+export function watchModeFault(mode: string): string | null {
+  return Object.hasOwn(AddWatchMode, mode)
+    ? null
+    : 'The second argument is "persistent" or "persistentRecursive".';
 }
 
 /** Creates the error for a request with invalid arguments, which is rejected before it is sent. */

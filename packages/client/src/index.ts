@@ -1,3 +1,4 @@
+export { type Acl, ErrorCode, Perms, type Stat } from '@vivarium/jute';
 export { type ResolveHost, rotatingLookup } from './address-rotation.ts';
 export type { CallOptions } from './call.ts';
 export { claimPort, isStranger } from './claimed-ports.ts';
@@ -40,6 +41,7 @@ export {
 } from './multi.ts';
 export type { AclRead, ChildrenRead, Created, Identity, NodeRead } from './operations.ts';
 export type {
+  CreateCallOptions,
   ReadOptions,
   Reconfiguration,
   RemovableWatch,
@@ -47,6 +49,7 @@ export type {
   WriteOptions,
   ZooKeeperOptions,
 } from './options.ts';
+export { readOptions } from './read-options.ts';
 export { type BulkOptions, BulkReader, type HoldBack, type Refusal } from './reading/bulk-reader.ts';
 export { type Visit, type WalkOptions, walk } from './reading/walk.ts';
 export { Barrier } from './recipes/barrier.ts';

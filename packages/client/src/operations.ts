@@ -28,6 +28,7 @@ import {
 } from '@vivarium/jute';
 import type { CallShape } from './call.ts';
 import { OPEN_ACL } from './multi.ts';
+import type { Reconfiguration } from './options.ts';
 
 // This file defines one constant per operation of the client protocol. Each holds the op code, the codecs for request
 // and reply, and how the result is built.
@@ -244,3 +245,13 @@ export const CLOSE_SESSION: CallShape<void> = {
   replyCodec: null,
   finish: nothing,
 };
+
+/** Returns the body of a reconfig request. */
+export function reconfigBody(change: Reconfiguration): unknown {
+  return {
+    joiningServers: change.joining ?? null,
+    leavingServers: change.leaving ?? null,
+    newMembers: change.members ?? null,
+    curConfigId: change.fromConfig ?? -1,
+  };
+}

@@ -4,6 +4,7 @@ import type { ResolveHost } from './address-rotation.ts';
 import type { CallOptions } from './call.ts';
 import type { AuthCredentials, SaslCredentials } from './login/credentials.ts';
 import type { KerberosCredentials } from './login/kerberos-credentials.ts';
+import type { CreateOptions } from './multi.ts';
 import type { SocksProxy } from './socks-tunnel.ts';
 import type { WatchCallback } from './watch-event.ts';
 import type { ZooKeeper } from './zookeeper.ts';
@@ -79,6 +80,11 @@ export interface ReadOptions extends CallOptions {
 export interface WriteOptions extends CallOptions {
   /** The request fails with BADVERSION unless the node has this version. Default: any version. */
   readonly version?: number;
+}
+
+export interface CreateCallOptions extends CreateOptions, CallOptions {
+  /** Creates missing parents first, as persistent nodes that are open to everyone. Default: false. */
+  readonly parents?: boolean;
 }
 
 export type WatchMode = 'persistent' | 'persistentRecursive';

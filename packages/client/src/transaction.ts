@@ -1,7 +1,8 @@
-import { type Acl, OpCode } from '@vivarium/jute';
-import { badArguments, pathFault, versionFault } from './arguments.ts';
+import { OpCode } from '@vivarium/jute';
+import { badArguments, dataFault, pathFault, versionFault } from './arguments.ts';
 import type { CallOptions, CallShape } from './call.ts';
 import {
+  type CreateModeName,
   type CreateOptions,
   createOp,
   failureIn,
@@ -17,9 +18,19 @@ import {
   type WireOp,
   type WireResult,
 } from './multi.ts';
+import { CALL, NODE } from './option-names.ts';
+import { readOptions } from './read-options.ts';
 import { MultiError, type ZooKeeperError } from './zookeeper-error.ts';
 
 const ANY_VERSION = -1;
+
+/** The version that a node must have, alone or as an option. Default: any version. */
+type Expected = { readonly version?: number } | number;
+
+function versionIn(form: string, expected: Expected, stray: readonly unknown[]): number {
+  const { version = ANY_VERSION } = readOptions(form, ['version'], expected, stray);
+  return version;
+}
 
 /** Collects writes; `commit` sends them as one request. Each operation sees the effects of the ones before it. */
 export class Transaction {
@@ -41,18 +52,22 @@ export class Transaction {
   create(
     path: string,
     data: NodeData = null,
-    options: CreateOptions & { readonly acl?: readonly Acl[] } = {},
+    given: CreateOptions | CreateModeName = {},
+    ...stray: []
   ): this {
+    const options = readOptions('multi().create(path, data, options)', NODE, given, stray);
     return this.add(path, createOp(this.server(path), data, options), isSequential(options.mode));
   }
 
   /** Unlike `ZooKeeper.delete`, accepts "/" with a chroot and deletes the chroot node, as Apache's Java client does. */
-  delete(path: string, { version = ANY_VERSION }: { readonly version?: number } = {}): this {
+  delete(path: string, expected: Expected = {}, ...stray: []): this {
+    const version = versionIn('multi().delete(path, options)', expected, stray);
     const server = this.server(path);
     return this.add(path, { op: OpCode.delete, path: server, body: { path: server, version } });
   }
 
-  setData(path: string, data: NodeData, { version = ANY_VERSION }: { readonly version?: number } = {}): this {
+  setData(path: string, data: NodeData, expected: Expected = {}, ...stray: []): this {
+    const version = versionIn('multi().setData(path, data, options)', expected, stray);
     const server = this.server(path);
     const body = { path: server, data: toBytes(data), version };
     return this.add(path, { op: OpCode.setData, path: server, body });
@@ -62,13 +77,15 @@ export class Transaction {
    * Fails the transaction with BADVERSION unless the node has this version. Version -1 only checks that the node
    * exists, and fails with NONODE if it does not.
    */
-  check(path: string, { version = ANY_VERSION }: { readonly version?: number } = {}): this {
+  check(path: string, expected: Expected = {}, ...stray: []): this {
+    const version = versionIn('multi().check(path, options)', expected, stray);
     const server = this.server(path);
     return this.add(path, { op: OpCode.check, path: server, body: { path: server, version } });
   }
 
   /** Resolves to one result per operation. If any operation fails, none is applied and this rejects with MultiError. */
-  commit(options: CallOptions = {}): Promise<MultiResult[]> {
+  commit(given: CallOptions = {}, ...stray: []): Promise<MultiResult[]> {
+    const options = readOptions('multi().commit(options)', CALL, given, stray);
     if (this.fault !== null) return Promise.reject(this.fault);
     const paths = [...this.paths];
     const needs = newestOp(this.ops);
@@ -93,8 +110,11 @@ export class Transaction {
   }
 
   private add(path: string, op: WireOp, sequential = false): this {
-    const { version } = op.body as { readonly version?: number };
-    const fault = pathFault(path, sequential) ?? (version === undefined ? null : versionFault(version));
+    const { version = ANY_VERSION, data = null } = op.body as {
+      readonly version?: number;
+      readonly data?: unknown;
+    };
+    const fault = pathFault(path, sequential) ?? versionFault(version) ?? dataFault(data);
     if (fault !== null) this.fault ??= badArguments(path, `${fault} It is operation ${this.ops.length + 1}.`);
     this.ops.push(op);
     this.paths.push(path);

@@ -1,6 +1,6 @@
-import { type Acl, AddWatchMode, ErrorCode, isWithin, type Stat, WatcherType } from '@vivarium/jute';
-import { badArguments, pathFault, rootFault, versionFault } from './arguments.ts';
-import { AbortableCall, Call, type CallOptions, type CallShape } from './call.ts';
+import { type Acl, AddWatchMode, isWithin, type Stat } from '@vivarium/jute';
+import { badArguments, dataFault, pathFault, rootFault, versionFault, watchModeFault } from './arguments.ts';
+import { Call, type CallOptions, type CallShape } from './call.ts';
 import { callEach, surface } from './call-each.ts';
 import type { ClientState } from './client-state.ts';
 import { parseConnectString, withChroot, withoutChroot } from './connect-string.ts';
@@ -9,7 +9,7 @@ import type { Endpoint } from './machine/host-list.ts';
 import { limitsOf } from './machine/limits.ts';
 import type { WatchKind, WatchRegistration } from './machine/request.ts';
 import {
-  type CreateOptions,
+  type CreateModeName,
   createOp,
   isSequential,
   type MultiReadOp,
@@ -20,7 +20,9 @@ import {
 } from './multi.ts';
 import type { AclRead, ChildrenRead, Created, Identity, NodeRead } from './operations.ts';
 import * as operations from './operations.ts';
+import { CALL, CHANGE, CLIENT, CREATE, READ, WRITE } from './option-names.ts';
 import type {
+  CreateCallOptions,
   ReadOptions,
   Reconfiguration,
   RemovableWatch,
@@ -28,16 +30,18 @@ import type {
   WriteOptions,
   ZooKeeperOptions,
 } from './options.ts';
+import { readOptions, warnOfStray } from './read-options.ts';
 import { LINK, type Link, linkOf } from './reading/link.ts';
-import { KINDS_OF, TYPE_OF } from './removable-watch.ts';
 import type { SessionConfirmation } from './session-confirmation.ts';
 import { SessionDriver } from './session-driver.ts';
+import { startCall } from './start-call.ts';
 import { statOfMade } from './stat-of-made.ts';
 import { Transaction } from './transaction.ts';
 import { untilConnected } from './until-connected.ts';
 import type { WatchCallback } from './watch-event.ts';
+import { WatchRemoval } from './watch-removal.ts';
 import { WatchStream } from './watch-stream.ts';
-import { ZooKeeperError } from './zookeeper-error.ts';
+import { withParents } from './with-parents.ts';
 
 const ANY_VERSION = -1;
 const CONFIG_PATH = '/zookeeper/config';
@@ -55,12 +59,14 @@ export class ZooKeeper {
   private readonly chroot: string;
   private readonly requestDeadlineMs: number;
   private readonly driver: SessionDriver;
+  private readonly removal: WatchRemoval;
   private readonly listeners = new Set<(state: ClientState) => void>();
   private current: ClientState = { name: 'connecting', cause: null };
   private closing: Promise<void> | null = null;
 
   /** Throws a TypeError if the connect string is invalid. Connects only on `connect` or the first request. */
-  constructor(connectString: string, options: ZooKeeperOptions = {}) {
+  constructor(connectString: string, given: ZooKeeperOptions = {}, ...stray: []) {
+    const options = readOptions('new ZooKeeper(connectString, options)', CLIENT, given, stray);
     const { hosts, chroot } = parseConnectString(connectString);
     this.connectString = connectString;
     this.options = options;
@@ -85,6 +91,9 @@ export class ZooKeeper {
         callEach(this.listeners, state, onCallbackError);
       },
     });
+    this.removal = new WatchRemoval(this.driver, this.server, (path, body, call) =>
+      this.call(operations.REMOVE_WATCHES, path, body, call),
+    );
     const send: Link['send'] = (shape, path, body, deadlineMs = this.requestDeadlineMs) =>
       this.submit(shape, path, body, null, { deadlineMs }, this.hand);
     this[LINK] = linkOf({ chroot, options, send, driver: this.driver, siblingAt: (at) => this.sibling(at) });
@@ -124,7 +133,13 @@ export class ZooKeeper {
    * Starts connecting and resolves once a session is established. At the deadline it rejects with CONNECTIONLOSS, but
    * the client keeps trying until `close`. Also rejects if the session expires, a login fails or the client is closed.
    */
-  connect({ signal, deadlineMs = this.requestDeadlineMs }: CallOptions = {}): Promise<void> {
+  connect(given: CallOptions = {}, ...stray: []): Promise<void> {
+    const { signal, deadlineMs = this.requestDeadlineMs } = readOptions(
+      'connect(options)',
+      CALL,
+      given,
+      stray,
+    );
     this.driver.start();
     return untilConnected(this, signal, deadlineMs);
   }
@@ -133,7 +148,8 @@ export class ZooKeeper {
    * Ends the session. When this resolves, its ephemeral nodes are deleted, unless there was no connection: then they
    * are deleted when the session expires. Never rejects; unanswered requests fail.
    */
-  close({ deadlineMs = 5_000 }: { readonly deadlineMs?: number } = {}): Promise<void> {
+  close(given: { readonly deadlineMs?: number } = {}, ...stray: []): Promise<void> {
+    const { deadlineMs = 5_000 } = readOptions('close(options)', ['deadlineMs'], given, stray);
     if (this.closing !== null) return this.closing;
     const closed = new Promise<void>((resolve) => {
       const deadlineAtMs = this.deadlineAt(deadlineMs);
@@ -146,7 +162,13 @@ export class ZooKeeper {
 
   // Nodes
 
-  create(path: string, data: NodeData = null, options: CreateOptions & CallOptions = {}): Promise<Created> {
+  create(
+    path: string,
+    data: NodeData = null,
+    given: CreateCallOptions | CreateModeName = {},
+    ...stray: []
+  ): Promise<Created> {
+    const options = readOptions('create(path, data, options)', CREATE, given, stray);
     return this.make(operations.CREATE, path, data, options);
   }
 
@@ -154,12 +176,15 @@ export class ZooKeeper {
   createNode(
     path: string,
     data: NodeData = null,
-    options: CreateOptions & CallOptions = {},
+    given: CreateCallOptions | CreateModeName = {},
+    ...stray: []
   ): Promise<string> {
+    const options = readOptions('createNode(path, data, options)', CREATE, given, stray);
     return this.make(operations.CREATE_NODE, path, data, options);
   }
 
-  delete(path: string, options: WriteOptions = {}): Promise<void> {
+  delete(path: string, given: WriteOptions | number = {}, ...stray: []): Promise<void> {
+    const options = readOptions('delete(path, options)', WRITE, given, stray);
     // With a chroot, deleting "/" would delete the chroot node. The server would allow that, so refuse it here.
     const fault = this.chroot === '' ? null : rootFault(path);
     if (fault !== null) return Promise.reject(badArguments(path, fault));
@@ -168,56 +193,66 @@ export class ZooKeeper {
   }
 
   /** Returns the node's stat, or null if it does not exist. The watch is set in both cases. */
-  exists(path: string, options: ReadOptions = {}): Promise<Stat | null> {
+  exists(path: string, given: ReadOptions = {}, ...stray: []): Promise<Stat | null> {
+    const options = readOptions('exists(path, options)', READ, given, stray);
     return this.read(operations.EXISTS, path, 'exist', options);
   }
 
   /** Returns the data and the stat. The watch is set only if the read succeeds. */
-  getData(path: string, options: ReadOptions = {}): Promise<NodeRead> {
+  getData(path: string, given: ReadOptions = {}, ...stray: []): Promise<NodeRead> {
+    const options = readOptions('getData(path, options)', READ, given, stray);
     return this.read(operations.GET_DATA, path, 'data', options);
   }
 
-  setData(path: string, data: NodeData, options: WriteOptions = {}): Promise<Stat> {
+  setData(path: string, data: NodeData, given: WriteOptions | number = {}, ...stray: []): Promise<Stat> {
+    const options = readOptions('setData(path, data, options)', WRITE, given, stray);
     const body = { path: this.server(path), data: toBytes(data), version: options.version ?? ANY_VERSION };
     return this.write(operations.SET_DATA, path, body, options);
   }
 
   /** Returns the ACL and the stat. Without the admin permission, digest ids are returned as `user:x`. */
-  getACL(path: string, options: CallOptions = {}): Promise<AclRead> {
+  getACL(path: string, given: CallOptions = {}, ...stray: []): Promise<AclRead> {
+    const options = readOptions('getACL(path, options)', CALL, given, stray);
     return this.call(operations.GET_ACL, path, { path: this.server(path) }, options);
   }
 
   /** Sets the ACL. `version` is compared with the stat's `aversion`. */
-  setACL(path: string, acl: readonly Acl[], options: WriteOptions = {}): Promise<Stat> {
+  setACL(path: string, acl: readonly Acl[], given: WriteOptions | number = {}, ...stray: []): Promise<Stat> {
+    const options = readOptions('setACL(path, acl, options)', WRITE, given, stray);
     const body = { path: this.server(path), acl, version: options.version ?? ANY_VERSION };
     return this.write(operations.SET_ACL, path, body, options);
   }
 
-  getChildren(path: string, options: ReadOptions = {}): Promise<ChildrenRead> {
+  getChildren(path: string, given: ReadOptions = {}, ...stray: []): Promise<ChildrenRead> {
+    const options = readOptions('getChildren(path, options)', READ, given, stray);
     return this.read(operations.GET_CHILDREN, path, 'child', options);
   }
 
   /** Waits until the connected server has caught up with the leader. */
-  sync(path: string, options: CallOptions = {}): Promise<void> {
+  sync(path: string, given: CallOptions = {}, ...stray: []): Promise<void> {
+    const options = readOptions('sync(path, options)', CALL, given, stray);
     return this.call(operations.SYNC, path, { path: this.server(path) }, options);
   }
 
   /** Returns the paths of this session's ephemeral nodes that start with `prefix`. */
-  getEphemerals(prefix = '/', options: CallOptions = {}): Promise<string[]> {
+  getEphemerals(prefix = '/', given: CallOptions = {}, ...stray: []): Promise<string[]> {
+    const options = readOptions('getEphemerals(prefix, options)', CALL, given, stray);
     const read = this.call(operations.GET_EPHEMERALS, prefix, { prefixPath: this.server(prefix) }, options);
     // The server compares text: for the chroot /app it also returns nodes below /apple, which are outside the chroot.
     return read.then((paths) => paths.filter((path) => isWithin(path, this.chroot)).map(this.strip));
   }
 
   /** Returns the number of nodes below `path`, at any depth. */
-  getAllChildrenNumber(path: string, options: CallOptions = {}): Promise<number> {
+  getAllChildrenNumber(path: string, given: CallOptions = {}, ...stray: []): Promise<number> {
+    const options = readOptions('getAllChildrenNumber(path, options)', CALL, given, stray);
     return this.call(operations.GET_ALL_CHILDREN_NUMBER, path, { path: this.server(path) }, options);
   }
 
   // The ensemble
 
   /** Returns the ensemble's current configuration as text, with the stat of its node. The chroot does not apply. */
-  getConfig(options: ReadOptions = {}): Promise<NodeRead> {
+  getConfig(given: ReadOptions = {}, ...stray: []): Promise<NodeRead> {
+    const options = readOptions('getConfig(options)', READ, given, stray);
     const watcher = options.watch;
     const watch = watcher === undefined ? null : { kind: 'data' as const, path: CONFIG_PATH, watcher };
     const body = { path: CONFIG_PATH, watch: watch !== null };
@@ -225,28 +260,23 @@ export class ZooKeeper {
   }
 
   /** Changes the ensemble's members; resolves to the new configuration once a quorum of the new members has agreed. */
-  reconfigure(change: Reconfiguration, options: CallOptions = {}): Promise<NodeRead> {
-    const body = {
-      joiningServers: change.joining ?? null,
-      leavingServers: change.leaving ?? null,
-      newMembers: change.members ?? null,
-      curConfigId: change.fromConfig ?? ANY_VERSION,
-    };
+  reconfigure(change: Reconfiguration, given: CallOptions = {}, ...stray: []): Promise<NodeRead> {
+    const options = readOptions('reconfigure(change, options)', CALL, given, stray);
+    const body = operations.reconfigBody(readOptions('reconfigure(change)', CHANGE, change, []));
     return this.call(operations.RECONFIG, null, body, options);
   }
 
   // Transactions
 
   /** Starts a transaction: several writes that are applied together or not at all. */
-  multi(): Transaction {
-    return new Transaction(
-      (path) => this.server(path),
-      (shape, body, options) => this.call(shape, null, body, options),
-    );
+  multi(...stray: []): Transaction {
+    warnOfStray('multi(), as in multi().create(path).commit(),', stray);
+    return new Transaction(this.server, (shape, body, options) => this.call(shape, null, body, options));
   }
 
   /** Sends several reads in one request; each succeeds or fails on its own. */
-  multiRead(ops: readonly MultiReadOp[], options: CallOptions = {}): Promise<MultiReadResult[]> {
+  multiRead(ops: readonly MultiReadOp[], given: CallOptions = {}, ...stray: []): Promise<MultiReadResult[]> {
+    const options = readOptions('multiRead(ops, options)', CALL, given, stray);
     for (const { path } of ops) {
       const fault = pathFault(path);
       if (fault !== null) return Promise.reject(badArguments(path, fault));
@@ -258,16 +288,24 @@ export class ZooKeeper {
   // Watches
 
   /** Sets a persistent watch on one node or a whole subtree, and returns its events in order. */
-  async addWatch(path: string, mode: WatchMode, options: CallOptions = {}): Promise<WatchStream> {
-    const fault = pathFault(path);
-    if (fault !== null) throw badArguments(path, fault);
-    const stream = new WatchStream(path, () => this.releaseWatch(path, mode, stream.watch));
+  async addWatch(path: string, mode: WatchMode, given: CallOptions = {}, ...stray: []): Promise<WatchStream> {
+    const options = readOptions('addWatch(path, mode, options)', CALL, given, stray);
+    const stream = new WatchStream(path, () => this.removal.release(path, mode, stream.watch));
     await this.watchWith(path, mode, stream.watch, options);
     return stream;
   }
 
   /** Like `addWatch`, with a callback instead of an iterator. `removeWatches` ends it. */
-  watchWith(path: string, mode: WatchMode, watch: WatchCallback, options: CallOptions = {}): Promise<void> {
+  watchWith(
+    path: string,
+    mode: WatchMode,
+    watch: WatchCallback,
+    given: CallOptions = {},
+    ...stray: []
+  ): Promise<void> {
+    const options = readOptions('watchWith(path, mode, watch, options)', CALL, given, stray);
+    const fault = pathFault(path) ?? watchModeFault(mode);
+    if (fault !== null) return Promise.reject(badArguments(path, fault));
     const server = this.server(path);
     const body = { path: server, mode: AddWatchMode[mode] };
     const registration = { kind: mode, path: server, watcher: watch };
@@ -275,22 +313,21 @@ export class ZooKeeper {
   }
 
   /** Removes this client's watches of one type and sends them a `lost` event. Rejects with NOWATCHER if none exist. */
-  async removeWatches(path: string, type: RemovableWatch = 'any', options: CallOptions = {}): Promise<void> {
-    await this.removeAtServer(path, type, options);
-    const server = this.server(path);
-    const table = this.driver.machine.watches;
-    const gone = KINDS_OF[type].flatMap((kind) => {
-      const watchers = table.watchers(kind, server);
-      this.driver.step({ type: 'forgetWatch', kind, path: server, watcher: null });
-      return watchers;
-    });
-    for (const watcher of new Set(gone)) (watcher as WatchCallback)({ type: 'lost', cause: 'removed' });
+  async removeWatches(
+    path: string,
+    type: RemovableWatch = 'any',
+    given: CallOptions = {},
+    ...stray: []
+  ): Promise<void> {
+    const options = readOptions('removeWatches(path, type, options)', CALL, given, stray);
+    await this.removal.remove(path, type, options);
   }
 
   // Identity
 
   /** Sends credentials now and on every reconnect. If the server refuses them, the client ends as `auth-failed`. */
-  addAuth(scheme: string, auth: Uint8Array | string, options: CallOptions = {}): Promise<void> {
+  addAuth(scheme: string, auth: Uint8Array | string, given: CallOptions = {}, ...stray: []): Promise<void> {
+    const options = readOptions('addAuth(scheme, auth, options)', CALL, given, stray);
     this.credentials.push({ scheme, auth });
     // The session at a follower lacks these credentials.
     this[LINK].follower.drop();
@@ -312,7 +349,8 @@ export class ZooKeeper {
   }
 
   /** Returns the identities that the server assigns to this connection. For digest it returns only the user name. */
-  whoAmI(options: CallOptions = {}): Promise<Identity[]> {
+  whoAmI(given: CallOptions = {}, ...stray: []): Promise<Identity[]> {
+    const options = readOptions('whoAmI(options)', CALL, given, stray);
     return this.call(operations.WHO_AM_I, null, null, options);
   }
 
@@ -320,12 +358,13 @@ export class ZooKeeper {
     shapes: Readonly<Record<number, CallShape<T>>>,
     path: string,
     data: NodeData,
-    options: CreateOptions & CallOptions,
+    options: CreateCallOptions,
   ): Promise<T> {
     const { op, body } = createOp(this.server(path), data, options);
-    const fault = pathFault(path, isSequential(options.mode));
+    const fault = pathFault(path, isSequential(options.mode)) ?? dataFault(data);
     if (fault !== null) return Promise.reject(badArguments(path, fault));
-    return this.submit(shapes[op] as CallShape<T>, path, body, null, options, this.hand);
+    const send = () => this.submit(shapes[op] as CallShape<T>, path, body, null, options, this.hand);
+    return options.parents ? withParents(this, path, options, send) : send();
   }
 
   private readonly statOf = (server: string): Promise<Stat> => {
@@ -350,41 +389,12 @@ export class ZooKeeper {
   private write<T>(
     shape: CallShape<T>,
     path: string,
-    body: { readonly version: number },
+    body: { readonly version: number; readonly data?: unknown },
     options: CallOptions,
   ): Promise<T> {
-    const fault = versionFault(body.version);
+    const fault = versionFault(body.version) ?? dataFault(body.data ?? null);
     if (fault !== null) return Promise.reject(badArguments(path, fault));
     return this.call(shape, path, body, options);
-  }
-
-  /** Removes a watch on the server. Servers before 3.9 reject the persistent types; the fallback is the type "any". */
-  private async removeAtServer(path: string, type: RemovableWatch, options: CallOptions): Promise<void> {
-    const remove = (wireType: number) =>
-      this.call(operations.REMOVE_WATCHES, path, { path: this.server(path), type: wireType }, options);
-    try {
-      await remove(TYPE_OF[type]);
-    } catch (error) {
-      const older = error instanceof ZooKeeperError && error.code === ErrorCode.marshallingError;
-      if (!older || (type !== 'persistent' && type !== 'persistentRecursive')) throw error;
-      const server = this.server(path);
-      const table = this.driver.machine.watches;
-      const others = KINDS_OF.any.filter((kind) => kind !== type && table.has(kind, server));
-      if (others.length === 0) await remove(WatcherType.any);
-    }
-  }
-
-  /** Removes one watcher; also removes the server's watch if this was the last one of its kind on the path. */
-  private async releaseWatch(path: string, mode: WatchMode, watcher: WatchCallback): Promise<void> {
-    const server = this.server(path);
-    this.driver.step({ type: 'forgetWatch', kind: mode, path: server, watcher });
-    if (this.driver.machine.watches.has(mode, server)) return;
-    try {
-      await this.removeAtServer(path, mode, {});
-    } catch (error) {
-      // Ignore errors such as CONNECTIONLOSS and NOWATCHER: the server's watch is gone and will not be restored.
-      if (!(error instanceof ZooKeeperError)) throw error;
-    }
   }
 
   private call<T>(
@@ -414,24 +424,8 @@ export class ZooKeeper {
     options: CallOptions,
     hand: (request: Call) => void,
   ): Promise<T> {
-    return new Promise<T>((resolve, reject) => {
-      const { signal } = options;
-      if (signal?.aborted === true) {
-        reject(signal.reason);
-        return;
-      }
-      const deadlineAtMs = this.deadlineAt(options.deadlineMs ?? this.requestDeadlineMs);
-      if (signal === undefined) {
-        hand(new Call<T>(shape, path, body, watch, deadlineAtMs, resolve) as Call);
-        return;
-      }
-      const request = new AbortableCall<T>(shape, path, body, watch, deadlineAtMs, resolve) as AbortableCall;
-      request.heed(signal, () => {
-        this.driver.step({ type: 'abandon', request });
-        request.fail(this.driver.turn, signal.reason);
-      });
-      hand(request);
-    });
+    const deadlineAtMs = this.deadlineAt(options.deadlineMs ?? this.requestDeadlineMs);
+    return startCall(this.driver, shape, path, body, watch, deadlineAtMs, options.signal, hand);
   }
 
   /** Returns the absolute deadline in whole ms. V8 would allocate a heap object per request for a fractional number. */
@@ -439,9 +433,6 @@ export class ZooKeeper {
     return Math.ceil(this.driver.nowMs() + deadlineMs);
   }
 
-  private server(path: string): string {
-    return withChroot(this.chroot, path);
-  }
-
+  private readonly server = (path: string): string => withChroot(this.chroot, path);
   private readonly strip = (path: string): string => withoutChroot(this.chroot, path);
 }

@@ -2,7 +2,7 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
-import { claimPort } from '@vivarium/client';
+import { claimPort, readOptions } from '@vivarium/client';
 import { EmbeddedEnsemble, lineLogger } from '@vivarium/host';
 
 export interface TestingClusterOptions {
@@ -63,7 +63,9 @@ export class TestingCluster {
   }
 
   /** Starts the members. Resolves when all of them serve clients. */
-  static async start(options: TestingClusterOptions = {}): Promise<TestingCluster> {
+  static async start(given: TestingClusterOptions = {}, ...stray: []): Promise<TestingCluster> {
+    const form = 'TestingCluster.start(options)';
+    const options = readOptions(form, ['members', 'observers', 'settings', 'log'], given, stray);
     const { members = 3, observers = 0, settings = {}, log = () => undefined } = options;
     const folder = await mkdtemp(join(tmpdir(), 'vivarium-testing-'));
     let cluster: TestingCluster | null = null;

@@ -7,6 +7,7 @@ import { withChroot } from '../connect-string.ts';
 import { Fifo } from '../machine/fifo.ts';
 import type { AclRead, ChildrenRead, NodeRead } from '../operations.ts';
 import * as operations from '../operations.ts';
+import { readOptions } from '../read-options.ts';
 import type { ZooKeeper } from '../zookeeper.ts';
 import { ZooKeeperError } from '../zookeeper-error.ts';
 import { BATCH, type BatchResults, batchOf } from './batch.ts';
@@ -101,7 +102,9 @@ export class BulkReader {
   private withdrawal: NodeJS.Timeout | undefined;
 
   /** `client` is asked before each group of requests, and may throw. */
-  constructor(client: () => ZooKeeper, options: BulkOptions = {}) {
+  constructor(client: () => ZooKeeper, given: BulkOptions = {}, ...stray: []) {
+    const form = 'new BulkReader(client, options)';
+    const options = readOptions(form, ['signal', 'prefersFollower', 'onHoldBack'], given, stray);
     this.client = client;
     this.options = options;
     this.seeksFollower = options.prefersFollower === true;

@@ -1,4 +1,5 @@
 import { setImmediate as nextTurn } from 'node:timers/promises';
+import { readOptions } from '../read-options.ts';
 
 /** Number of znodes in a round. This many reads in flight keep a server busy, also over a slow link. */
 const ROUND_SIZE = 256;
@@ -61,8 +62,11 @@ interface Due<P> {
 export async function* walk<T, P = string>(
   tops: readonly P[],
   visit: Visit<T, P>,
-  options: WalkOptions<P> = {},
+  given: WalkOptions<P> = {},
+  ...stray: []
 ): AsyncGenerator<{ readonly found: T[]; readonly queued: number }> {
+  const names = ['isDepthFirst', 'size', 'isStepwise', 'sizeOf', 'attempt'] as const;
+  const options = readOptions('walk(tops, visit, options)', names, given, stray);
   const frontier = new Frontier(tops, visit, options);
   let ahead: Promise<T[]> | null = null;
   try {

@@ -1,4 +1,6 @@
 import { ErrorCode, parentOf, type Stat } from '@vivarium/jute';
+import { CALL } from '../option-names.ts';
+import { readOptions, warnOfStray } from '../read-options.ts';
 import { oneShotWatch } from '../watch-event.ts';
 import type { ZooKeeper } from '../zookeeper.ts';
 import { ensurePath } from './ensure-path.ts';
@@ -10,13 +12,15 @@ export class Barrier {
   readonly path: string;
   private readonly client: ZooKeeper;
 
-  constructor(client: ZooKeeper, path: string) {
+  constructor(client: ZooKeeper, path: string, ...stray: []) {
+    warnOfStray('new Barrier(client, path)', stray);
     this.client = client;
     this.path = path;
   }
 
   /** Closes the barrier; does nothing if it is already closed. */
-  raise(options: RecipeOptions = {}): Promise<void> {
+  raise(given: RecipeOptions = {}, ...stray: []): Promise<void> {
+    const options = readOptions('raise(options)', CALL, given, stray);
     const { client, path } = this;
     return within(client, options, async (term) => {
       for (;;) {
@@ -33,7 +37,8 @@ export class Barrier {
   }
 
   /** Opens the barrier, so that all waiting processes continue; does nothing if it is already open. */
-  lift(options: RecipeOptions = {}): Promise<void> {
+  lift(given: RecipeOptions = {}, ...stray: []): Promise<void> {
+    const options = readOptions('lift(options)', CALL, given, stray);
     const { client, path } = this;
     // Remember the znode that the first attempt finds, and delete only that znode. Otherwise a retry could lift a
     // barrier that another process has raised again.
@@ -53,7 +58,8 @@ export class Barrier {
   }
 
   /** Resolves when the barrier is open. */
-  passed(options: RecipeOptions = {}): Promise<void> {
+  passed(given: RecipeOptions = {}, ...stray: []): Promise<void> {
+    const options = readOptions('passed(options)', CALL, given, stray);
     const { client, path } = this;
     return within(client, options, async (term) => {
       for (;;) {

@@ -1,5 +1,7 @@
 import { ErrorCode, parentOf } from '@vivarium/jute';
 import type { NodeData } from '../multi.ts';
+import { CALL, WRITE } from '../option-names.ts';
+import { readOptions, warnOfStray } from '../read-options.ts';
 import type { ZooKeeper } from '../zookeeper.ts';
 import { ensurePath } from './ensure-path.ts';
 import { hasCode, type RecipeOptions, type Term, within } from './term.ts';
@@ -22,7 +24,8 @@ export class Configuration {
   private readonly client: ZooKeeper;
   private cache: TreeCache | null = null;
 
-  constructor(client: ZooKeeper, path: string) {
+  constructor(client: ZooKeeper, path: string, ...stray: []) {
+    warnOfStray('new Configuration(client, path)', stray);
     this.client = client;
     this.path = path;
   }
@@ -32,7 +35,12 @@ export class Configuration {
    * BADVERSION. Unlike in `setData`, -1 means create only: it rejects with NODEEXISTS if the node exists. If the reply
    * is lost, rejects with CONNECTIONLOSS; the data may then have been written.
    */
-  publish(data: NodeData, options: RecipeOptions & { readonly version?: number } = {}): Promise<number> {
+  publish(
+    data: NodeData,
+    given: (RecipeOptions & { readonly version?: number }) | number = {},
+    ...stray: []
+  ): Promise<number> {
+    const options = readOptions('publish(data, options)', WRITE, given, stray);
     const { client, path } = this;
     const { version, ...rest } = options;
     return within(client, rest, async (term) => {
@@ -71,8 +79,10 @@ export class Configuration {
    */
   async follow(
     heard: (version: ConfigurationVersion | null) => void,
-    options: RecipeOptions = {},
+    given: RecipeOptions = {},
+    ...stray: []
   ): Promise<() => Promise<void>> {
+    const options = readOptions('follow(heard, options)', CALL, given, stray);
     const cache = new TreeCache(this.client, this.path, { maxDepth: 0 });
     this.cache ??= cache;
     cache.subscribe((change) => {

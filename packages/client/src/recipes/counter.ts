@@ -1,4 +1,6 @@
 import { ErrorCode, parentOf } from '@vivarium/jute';
+import { CALL } from '../option-names.ts';
+import { readOptions, warnOfStray } from '../read-options.ts';
 import type { ZooKeeper } from '../zookeeper.ts';
 import { ensurePath } from './ensure-path.ts';
 import { hasCode, type RecipeOptions, within } from './term.ts';
@@ -10,13 +12,15 @@ export class Counter {
   readonly path: string;
   private readonly client: ZooKeeper;
 
-  constructor(client: ZooKeeper, path: string) {
+  constructor(client: ZooKeeper, path: string, ...stray: []) {
+    warnOfStray('new Counter(client, path)', stray);
     this.client = client;
     this.path = path;
   }
 
   /** Returns the value; 0 if the node does not exist. */
-  async get(options: RecipeOptions = {}): Promise<bigint> {
+  async get(given: RecipeOptions = {}, ...stray: []): Promise<bigint> {
+    const options = readOptions('get(options)', CALL, given, stray);
     return within(this.client, options, async (term) => {
       try {
         return longIn((await term.repeat((call) => this.client.getData(this.path, call))).data);
@@ -31,7 +35,8 @@ export class Counter {
    * Adds `amount` and resolves to the new value; retries if another client changed the counter first. If the reply was
    * lost, it rejects with CONNECTIONLOSS instead of retrying, because the amount may already have been added.
    */
-  add(amount: bigint, options: RecipeOptions = {}): Promise<bigint> {
+  add(amount: bigint, given: RecipeOptions = {}, ...stray: []): Promise<bigint> {
+    const options = readOptions('add(amount, options)', CALL, given, stray);
     const { client, path } = this;
     return within(client, options, async (term) => {
       for (;;) {

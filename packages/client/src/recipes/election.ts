@@ -1,5 +1,7 @@
 import type { Acl } from '@vivarium/jute';
 import { joinPath } from '@vivarium/jute';
+import { CALL } from '../option-names.ts';
+import { readOptions, warnOfStray } from '../read-options.ts';
 import type { ZooKeeper } from '../zookeeper.ts';
 import { Lease } from './lease.ts';
 import { inOrder, type Line, Place, theOneAhead } from './line.ts';
@@ -50,7 +52,9 @@ export class LeaderElection {
   private current: CandidateState = { name: 'entering' };
   private running: Promise<void> | null = null;
 
-  constructor(client: ZooKeeper, path: string, { id, layout = 'latch', acl }: ElectionOptions) {
+  constructor(client: ZooKeeper, path: string, given: ElectionOptions, ...stray: []) {
+    const form = 'new LeaderElection(client, path, options)';
+    const { id, layout = 'latch', acl } = readOptions(form, ['id', 'layout', 'acl'], given, stray);
     this.client = client;
     this.id = id;
     const prefix = layout === 'latch' ? 'latch-' : 'master-';
@@ -74,7 +78,8 @@ export class LeaderElection {
   }
 
   /** Joins the election; later calls do nothing. */
-  start(): this {
+  start(...stray: []): this {
+    warnOfStray('start()', stray);
     this.running ??= this.run();
     return this;
   }
@@ -83,7 +88,8 @@ export class LeaderElection {
    * Resolves with the lease when this candidate becomes leader. Rejects if the candidate's state becomes `lost` or
    * `closed` first, or at the deadline.
    */
-  leading(options: RecipeOptions = {}): Promise<Lease> {
+  leading(given: RecipeOptions = {}, ...stray: []): Promise<Lease> {
+    const options = readOptions('leading(options)', CALL, given, stray);
     this.start();
     return within(this.client, options, (term) =>
       term.until(
@@ -104,7 +110,8 @@ export class LeaderElection {
   }
 
   /** Returns all candidates in line, the leader first. */
-  participants(options: RecipeOptions = {}): Promise<Participant[]> {
+  participants(given: RecipeOptions = {}, ...stray: []): Promise<Participant[]> {
+    const options = readOptions('participants(options)', CALL, given, stray);
     const { client, line } = this;
     return within(client, options, async (term) => {
       const { children } = await term.repeat((call) => client.getChildren(line.path, call));
@@ -122,7 +129,8 @@ export class LeaderElection {
   }
 
   /** Withdraws the candidate. Resolves when its node is deleted or the session has ended. */
-  async close(): Promise<void> {
+  async close(...stray: []): Promise<void> {
+    warnOfStray('close()', stray);
     this.ending.abort(new Error('The candidate has withdrawn.'));
     await this.running;
     if (this.current.name !== 'lost') this.become({ name: 'closed' });

@@ -1,6 +1,8 @@
 import type { Stat } from '@vivarium/jute';
 import { ErrorCode, joinPath } from '@vivarium/jute';
 import { type NodeData, toBytes } from '../multi.ts';
+import { CALL } from '../option-names.ts';
+import { readOptions, warnOfStray } from '../read-options.ts';
 import { oneShotWatch } from '../watch-event.ts';
 import type { ZooKeeper } from '../zookeeper.ts';
 import { ZooKeeperError } from '../zookeeper-error.ts';
@@ -38,7 +40,8 @@ export class Membership {
   private readonly running: Promise<void>;
 
   /** Starts joining the group at once; `joined()` resolves when the member's node exists. */
-  constructor(client: ZooKeeper, group: string, id: string, payload: NodeData = null) {
+  constructor(client: ZooKeeper, group: string, id: string, payload: NodeData = null, ...stray: []) {
+    warnOfStray('new Membership(client, group, id, payload)', stray);
     this.client = client;
     this.group = group;
     this.id = id;
@@ -63,7 +66,8 @@ export class Membership {
   }
 
   /** Resolves when the member's node exists. Rejects if the membership ends first, or at the deadline. */
-  joined(options: RecipeOptions = {}): Promise<void> {
+  joined(given: RecipeOptions = {}, ...stray: []): Promise<void> {
+    const options = readOptions('joined(options)', CALL, given, stray);
     return within(this.client, options, (term) =>
       term.until(
         new Promise<void>((resolve, reject) => {
@@ -83,7 +87,8 @@ export class Membership {
   }
 
   /** Changes the payload of this member. The new payload is also used if its node has to be recreated. */
-  async setPayload(payload: NodeData, options: RecipeOptions = {}): Promise<void> {
+  async setPayload(payload: NodeData, given: RecipeOptions = {}, ...stray: []): Promise<void> {
+    const options = readOptions('setPayload(payload, options)', CALL, given, stray);
     const data = toBytes(payload) ?? new Uint8Array();
     this.payload = data;
     if (this.current.name !== 'joined') return;
@@ -93,7 +98,8 @@ export class Membership {
   }
 
   /** Leaves the group. Resolves when the node is deleted or the session has ended. */
-  async leave(): Promise<void> {
+  async leave(...stray: []): Promise<void> {
+    warnOfStray('leave()', stray);
     this.ending.abort(new Error('The member has left.'));
     this.held?.end();
     await this.running;
@@ -189,12 +195,14 @@ export interface GroupMember {
 export class Group {
   readonly cache: TreeCache;
 
-  constructor(client: ZooKeeper, path: string) {
+  constructor(client: ZooKeeper, path: string, ...stray: []) {
+    warnOfStray('new Group(client, path)', stray);
     this.cache = new TreeCache(client, path, { maxDepth: 1 }).start();
   }
 
   /** Resolves when the members have been read for the first time. */
-  ready(options: RecipeOptions = {}): Promise<void> {
+  ready(given: RecipeOptions = {}, ...stray: []): Promise<void> {
+    const options = readOptions('ready(options)', CALL, given, stray);
     return this.cache.ready(options);
   }
 
@@ -221,7 +229,8 @@ export class Group {
     });
   }
 
-  close(): Promise<void> {
+  close(...stray: []): Promise<void> {
+    warnOfStray('close()', stray);
     return this.cache.close();
   }
 }

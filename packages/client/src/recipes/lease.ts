@@ -1,3 +1,5 @@
+import { CALL } from '../option-names.ts';
+import { readOptions } from '../read-options.ts';
 import type { ZooKeeper } from '../zookeeper.ts';
 import { type Hold, type LeaseState, SessionHold } from './hold.ts';
 import type { Place } from './line.ts';
@@ -51,7 +53,8 @@ export class Lease implements Hold {
    * Releases the lease by deleting its node, retrying for as long as the connection is down. A deadline only limits how
    * long the caller waits; the retries continue. Also resolves if the lease was already lost.
    */
-  release(options: RecipeOptions = {}): Promise<void> {
+  release(given: RecipeOptions = {}, ...stray: []): Promise<void> {
+    const options = readOptions('release(options)', CALL, given, stray);
     this.released ??= this.place.leave();
     this.hold.end();
     const gone = this.released;

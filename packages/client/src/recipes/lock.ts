@@ -1,5 +1,7 @@
 import type { Acl } from '@vivarium/jute';
 import type { NodeData } from '../multi.ts';
+import { CALL } from '../option-names.ts';
+import { readOptions } from '../read-options.ts';
 import type { ZooKeeper } from '../zookeeper.ts';
 import { Lease } from './lease.ts';
 import { type Line, Place, theOneAhead, type WaitsFor } from './line.ts';
@@ -8,6 +10,7 @@ import { type RecipeOptions, within } from './term.ts';
 const LOCK = 'lock-';
 const READ = '__READ__';
 const WRITE = '__WRIT__';
+const ACQUIRE = ['data', 'onWait', ...CALL] as const;
 
 export interface AcquireOptions extends RecipeOptions {
   /** Data of the lock's node, for people who inspect it: for example a host name. */
@@ -26,7 +29,8 @@ export class Lock {
   private readonly line: Line;
   private readonly waitsFor: WaitsFor;
 
-  constructor(client: ZooKeeper, path: string, { acl }: { readonly acl?: readonly Acl[] } = {}) {
+  constructor(client: ZooKeeper, path: string, given: { readonly acl?: readonly Acl[] } = {}, ...stray: []) {
+    const { acl } = readOptions('new Lock(client, path, options)', ['acl'], given, stray);
     this.client = client;
     this.line = lineOf(path, LOCK, [LOCK], acl);
     this.waitsFor = theOneAhead;
@@ -36,8 +40,8 @@ export class Lock {
    * Resolves when the lock is held. Rejects with SessionLostError, PlaceLostError, RecipeDeadlineError, the signal's
    * reason or a ZooKeeperError. After a rejection, the znode that this call created is deleted.
    */
-  acquire(options: AcquireOptions = {}): Promise<Lease> {
-    return acquire(this.client, this.line, this.waitsFor, options);
+  acquire(options: AcquireOptions = {}, ...stray: []): Promise<Lease> {
+    return acquire(this.client, this.line, this.waitsFor, options, stray);
   }
 }
 
@@ -54,12 +58,17 @@ export class ReadWriteLock {
   /** The write lock. A writer waits for the node directly ahead, whether that is a reader or a writer. */
   readonly write: { acquire(options?: AcquireOptions): Promise<Lease> };
 
-  constructor(client: ZooKeeper, path: string, { acl }: { readonly acl?: readonly Acl[] } = {}) {
+  constructor(client: ZooKeeper, path: string, given: { readonly acl?: readonly Acl[] } = {}, ...stray: []) {
+    const { acl } = readOptions('new ReadWriteLock(client, path, options)', ['acl'], given, stray);
     const both = [READ, WRITE];
     const reading = lineOf(path, READ, both, acl);
     const writing = lineOf(path, WRITE, both, acl);
-    this.read = { acquire: (options = {}) => acquire(client, reading, theWriterAhead, options) };
-    this.write = { acquire: (options = {}) => acquire(client, writing, theOneAhead, options) };
+    this.read = {
+      acquire: (options = {}, ...stray) => acquire(client, reading, theWriterAhead, options, stray),
+    };
+    this.write = {
+      acquire: (options = {}, ...stray) => acquire(client, writing, theOneAhead, options, stray),
+    };
   }
 }
 
@@ -74,8 +83,10 @@ function acquire(
   client: ZooKeeper,
   line: Line,
   waitsFor: WaitsFor,
-  { data = null, onWait, ...options }: AcquireOptions,
+  given: AcquireOptions,
+  stray: readonly unknown[],
 ): Promise<Lease> {
+  const { data = null, onWait, ...options } = readOptions('acquire(options)', ACQUIRE, given, stray);
   return within(client, options, async (term) => {
     const place = await Place.take(term, line, data);
     try {

@@ -1,4 +1,6 @@
 import { ErrorCode, joinPath, parentOf, type Stat } from '@vivarium/jute';
+import { CALL } from '../option-names.ts';
+import { readOptions, warnOfStray } from '../read-options.ts';
 import type { WatchEvent } from '../watch-event.ts';
 import type { WatchStream } from '../watch-stream.ts';
 import type { ZooKeeper } from '../zookeeper.ts';
@@ -66,11 +68,9 @@ export class TreeCache {
   private hasGap = false;
   private running: Promise<void> | null = null;
 
-  constructor(
-    client: ZooKeeper,
-    root: string,
-    { maxDepth = Number.POSITIVE_INFINITY }: TreeCacheOptions = {},
-  ) {
+  constructor(client: ZooKeeper, root: string, given: TreeCacheOptions = {}, ...stray: []) {
+    const form = 'new TreeCache(client, root, options)';
+    const { maxDepth = Number.POSITIVE_INFINITY } = readOptions(form, ['maxDepth'], given, stray);
     this.client = client;
     this.root = root;
     this.maxDepth = maxDepth;
@@ -83,7 +83,8 @@ export class TreeCache {
     this.term.signal.addEventListener('abort', unsubscribe);
   }
 
-  start(): this {
+  start(...stray: []): this {
+    warnOfStray('start()', stray);
     this.running ??= this.run();
     return this;
   }
@@ -122,7 +123,8 @@ export class TreeCache {
   }
 
   /** Resolves when the cache is current; rejects with SessionLostError or at the deadline. */
-  ready(options: RecipeOptions = {}): Promise<void> {
+  ready(given: RecipeOptions = {}, ...stray: []): Promise<void> {
+    const options = readOptions('ready(options)', CALL, given, stray);
     this.start();
     return within(this.client, options, (term) =>
       term.until(
@@ -142,7 +144,8 @@ export class TreeCache {
   }
 
   /** Removes the watch and clears the cache. */
-  async close(): Promise<void> {
+  async close(...stray: []): Promise<void> {
+    warnOfStray('close()', stray);
     this.ending.abort(new Error('The cache is closed.'));
     await this.stream?.return();
     await this.running;

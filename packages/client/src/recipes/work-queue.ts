@@ -1,5 +1,7 @@
 import { ErrorCode, joinPath } from '@vivarium/jute';
 import { type NodeData, toBytes } from '../multi.ts';
+import { CALL } from '../option-names.ts';
+import { readOptions } from '../read-options.ts';
 import { oneShotWatch, type WatchCallback } from '../watch-event.ts';
 import type { ZooKeeper } from '../zookeeper.ts';
 import { ZooKeeperError } from '../zookeeper-error.ts';
@@ -98,7 +100,9 @@ export class WorkQueue {
   private readonly prefix: string;
   private readonly idle: Lock;
 
-  constructor(client: ZooKeeper, path: string, { layout = 'simple', claimsPath }: QueueOptions = {}) {
+  constructor(client: ZooKeeper, path: string, given: QueueOptions = {}, ...stray: []) {
+    const form = 'new WorkQueue(client, path, options)';
+    const { layout = 'simple', claimsPath } = readOptions(form, ['layout', 'claimsPath'], given, stray);
     this.client = client;
     this.path = path;
     this.layout = layout;
@@ -111,7 +115,8 @@ export class WorkQueue {
    * Adds an item at the end and resolves to its path. If the reply was lost, it rejects with CONNECTIONLOSS: the item
    * may have been added, and the caller must decide whether to risk a duplicate.
    */
-  put(item: NodeData, options: RecipeOptions = {}): Promise<string> {
+  put(item: NodeData, given: RecipeOptions = {}, ...stray: []): Promise<string> {
+    const options = readOptions('put(item, options)', CALL, given, stray);
     const bytes = toBytes(item) ?? new Uint8Array();
     const data = this.layout === 'simple' ? bytes : wrapItems([bytes]);
     const path = joinPath(this.path, this.prefix);
@@ -130,7 +135,8 @@ export class WorkQueue {
   }
 
   /** Returns the names of the queue's nodes, oldest first. */
-  items(options: RecipeOptions = {}): Promise<string[]> {
+  items(given: RecipeOptions = {}, ...stray: []): Promise<string[]> {
+    const options = readOptions('items(options)', CALL, given, stray);
     return within(this.client, options, (term) => this.list(term));
   }
 
@@ -138,7 +144,8 @@ export class WorkQueue {
    * Removes and returns the first item, waiting for one if necessary. Delivers at most once: if the consumer crashes,
    * the item is lost; use `claim` for work that must be done. Compatible with Curator's SimpleDistributedQueue.
    */
-  take(options: RecipeOptions = {}): Promise<Uint8Array> {
+  take(given: RecipeOptions = {}, ...stray: []): Promise<Uint8Array> {
+    const options = readOptions('take(options)', CALL, given, stray);
     return within(this.client, options, async (term) => {
       for (;;) {
         const { watch, fired } = oneShotWatch();
@@ -155,7 +162,8 @@ export class WorkQueue {
    * Claims the first unclaimed item, waiting for one if necessary. Delivers at least once. Idle consumers form a line
    * and only the first one watches the queue, so that a new item wakes one consumer.
    */
-  claim(options: RecipeOptions = {}): Promise<Required<ClaimedItem>> {
+  claim(given: RecipeOptions = {}, ...stray: []): Promise<Required<ClaimedItem>> {
+    const options = readOptions('claim(options)', CALL, given, stray);
     return within(this.client, options, async (term) => {
       const taken = await this.claims(term);
       const free = (await this.list(term)).filter((name) => !taken.has(name));
@@ -300,8 +308,10 @@ export class WorkQueue {
       data: head.data,
       token,
       hold,
-      finish: (options = {}) => within(client, options, finish),
-      giveBack: (options = {}) => {
+      finish: (given = {}, ...stray) =>
+        within(client, readOptions('finish(options)', CALL, given, stray), finish),
+      giveBack: (given = {}, ...stray) => {
+        const options = readOptions('giveBack(options)', CALL, given, stray);
         hold.end();
         return within(client, options, (term) => this.release(term, claimPath, token));
       },

@@ -1,0 +1,103 @@
+import fc from 'fast-check';
+import { afterAll, beforeAll, beforeEach, expect, it, vi } from 'vitest';
+import { Barrier, ErrorCode, Lock, OPEN_ACL, ZooKeeper } from '../src/index.ts';
+import { Rig } from './recipes/rig.ts';
+
+let rig: Rig;
+let zk: ZooKeeper;
+let warnings: string[];
+beforeAll(async () => {
+  rig = await Rig.start();
+  zk = await rig.client();
+});
+beforeEach(() => {
+  warnings = [];
+  const spy = vi.spyOn(process, 'emitWarning').mockImplementation((text) => void warnings.push(String(text)));
+  return () => spy.mockRestore();
+});
+afterAll(() => rig.end());
+
+/** Calls a method as plain JavaScript can. */
+const call = async (target: object, method: string, ...args: unknown[]): Promise<unknown> =>
+  Reflect.get(target, method).apply(target, args);
+
+it('takes a number in place of the options as the version, in every write', async () => {
+  const writes = fc.constantFrom<(path: string, version: number) => Promise<unknown>>(
+    (path, version) => zk.delete(path, version),
+    (path, version) => zk.setData(path, 'x', version),
+    (path, version) => zk.setACL(path, OPEN_ACL, version),
+    (path, version) => zk.multi().delete(path, version).commit(),
+    (path, version) => zk.multi().setData(path, 'x', version).commit(),
+    (path, version) => zk.multi().check(path, version).commit(),
+  );
+  await fc.assert(
+    fc.asyncProperty(writes, fc.integer({ min: 1 }), fc.constantFrom(0, -1), async (write, wrong, right) => {
+      const { path } = await zk.create('/version-', null, { mode: 'persistentSequential' });
+      await expect(write(path, wrong)).rejects.toMatchObject({ code: ErrorCode.badVersion });
+      await write(path, right);
+    }),
+    { numRuns: 30 },
+  );
+  expect(warnings).toEqual([]);
+});
+
+it("takes a mode in place of the options, also in Java's spelling", async () => {
+  await zk.create('/mode');
+  await zk.create('/mode/a', '', 'ephemeral');
+  await zk.multi().create('/mode/b', '', 'ephemeral').commit();
+  await call(zk, 'createNode', '/mode/c', '', 'EPHEMERAL_SEQUENTIAL');
+  expect((await zk.getEphemerals('/mode')).sort()).toEqual(['/mode/a', '/mode/b', '/mode/c0000000002']);
+  expect(warnings).toEqual([]);
+});
+
+it.each<[string, () => unknown]>([
+  ["{ mode: 'ephemeral' }", () => call(zk, 'create', '/a', '', { ephemeral: true })],
+  ['{ parents: true }', () => call(zk, 'create', '/b', '', { recursive: true })],
+  ['{ acl: […] }', () => call(zk, 'create', '/c', '', OPEN_ACL, 'ephemeral')],
+  ['{ watch: callback }', () => call(zk, 'getData', '/', () => {})],
+  ['Await the result', () => call(zk, 'setData', '/', '', -1, () => {})],
+  ['multi().create(path).commit()', () => call(zk, 'multi', [])],
+  ['{ sessionTimeoutMs: … }', () => Reflect.construct(ZooKeeper, [rig.connectString, { sessionTimeout: 5 }])],
+  ['{ deadlineMs: … }', () => call(new Lock(zk, '/lock'), 'acquire', { timeout: 5 })],
+  ['{ signal, deadlineMs }', () => call(new Barrier(zk, '/barrier'), 'passed', 5)],
+])('warns of an ignored argument, and names the form %s', async (form, mistake) => {
+  await mistake();
+  expect(warnings.join()).toContain(form);
+});
+
+it('warns once of any unknown option, without its value', async () => {
+  const methods = [
+    'exists',
+    'getData',
+    'getChildren',
+    'getACL',
+    'sync',
+    'getEphemerals',
+    'getAllChildrenNumber',
+  ];
+  for (const method of [...methods, ...methods]) await call(zk, method, '/', { key: 'secret' });
+  expect(warnings.map((each) => each.split('(')[0])).toEqual(methods);
+  expect(warnings.join()).not.toContain('secret');
+});
+
+it.each([[{ port: 80 }], [80], [true], [['a']], [() => {}]])('refuses %o as a value', async (value) => {
+  await expect(call(zk, 'create', '/value', value)).rejects.toThrow('JSON.stringify');
+  await expect(call(zk, 'setData', '/', value)).rejects.toThrow('JSON.stringify');
+  await expect(
+    zk
+      .multi()
+      .create('/value', value as never)
+      .commit(),
+  ).rejects.toThrow('JSON.stringify');
+});
+
+it('creates missing parents as persistent nodes, also for several calls at once, but no chroot', async () => {
+  const options = { parents: true, mode: 'ephemeralSequential' } as const;
+  const paths = await Promise.all(['/x/y/z/', '/x/y/z/n-'].map((path) => zk.createNode(path, null, options)));
+  expect(paths).toEqual(['/x/y/z/0000000000', '/x/y/z/n-0000000001']);
+  await expect(zk.create('/x/y', null, { parents: true })).rejects.toMatchObject({
+    code: ErrorCode.nodeExists,
+  });
+  const below = await rig.client(`${rig.connectString}/missing`);
+  await expect(below.create('/a/b', null, options)).rejects.toMatchObject({ code: ErrorCode.noNode });
+});
