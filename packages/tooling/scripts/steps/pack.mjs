@@ -5,6 +5,28 @@ import { build } from 'vite';
 import { NOTICES, packConfig } from './pack-config.mjs';
 import { root } from './run.mjs';
 
+/** Converts the packed library for loaders that cannot `require` an ES module, such as Jest's. */
+async function addCommonJs(folder) {
+  await build({
+    root,
+    configFile: false,
+    logLevel: 'warn',
+    build: {
+      ssr: true,
+      target: 'node20',
+      outDir: folder,
+      emptyOutDir: false,
+      copyPublicDir: false,
+      minify: false,
+      reportCompressedSize: false,
+      rolldownOptions: {
+        input: { client: join(folder, 'client.js'), testing: join(folder, 'testing.js') },
+        output: { format: 'cjs', entryFileNames: '[name].cjs', chunkFileNames: '[name].cjs' },
+      },
+    },
+  });
+}
+
 /** Adds the texts in `licences/` to the notices. The bundler quotes only a licence file that a package ships. */
 function addMissingLicences(notices) {
   const completed = readFileSync(notices, 'utf8').replace(/^## (\S+) - \d.*\n/gm, (heading, name) => {
@@ -16,4 +38,5 @@ function addMissingLicences(notices) {
 
 const [folder] = process.argv.slice(2);
 await build(packConfig(folder));
+await addCommonJs(folder);
 addMissingLicences(join(folder, NOTICES));

@@ -36,4 +36,6 @@ export function copyTypes(packages, to) {
     mkdirSync(dirname(join(to, file)), { recursive: true });
     writeFileSync(join(to, file), written);
   }
+  // TypeScript lets ES modules import the declarations of CommonJS, but not always the other way round.
+  writeFileSync(join(to, 'package.json'), '{ "type": "commonjs" }\n');
 }
