@@ -7,7 +7,7 @@ export interface Chapter {
 
 const CHAPTERS = [
   { en: 'Begin', zh: '上手', topics: ['first-steps', 'pages', 'install', 'upgrading', 'troubleshooting'] },
-  { en: 'Connect', zh: '连接', topics: ['connecting', 'kerberos', 'compatibility'] },
+  { en: 'Connect', zh: '连接', topics: ['connecting', 'kerberos', 'library', 'compatibility'] },
   {
     en: 'Work with znodes',
     zh: '操作 znode',

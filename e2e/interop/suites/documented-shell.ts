@@ -21,12 +21,19 @@ export function inlineExample(page: string, start: string): string {
   return found;
 }
 
+/** Returns the code blocks of a manual page that have the text `containing`. */
+export function examples(page: string, containing: string): string[] {
+  return (
+    [...readFileSync(join(docs, page), 'utf8').matchAll(/^( *)```\w*\n([\s\S]*?)^ *```$/gm)]
+      // A block inside a numbered step is indented.
+      .map(([, indent, block = '']) => block.replace(new RegExp(`^${indent}`, 'gm'), ''))
+      .filter((block) => block.includes(containing))
+  );
+}
+
 /** Searches a manual page for the code block with the text `containing`. Throws unless there is exactly one. */
 export function example(page: string, containing: string): string {
-  const blocks = [...readFileSync(join(docs, page), 'utf8').matchAll(/^( *)```\w*\n([\s\S]*?)^ *```$/gm)]
-    // A block inside a numbered step is indented.
-    .map(([, indent, block = '']) => block.replace(new RegExp(`^${indent}`, 'gm'), ''))
-    .filter((block) => block.includes(containing));
+  const blocks = examples(page, containing);
   if (blocks.length !== 1) throw new Error(`${page} has ${blocks.length} examples with "${containing}"`);
   return blocks[0] as string;
 }

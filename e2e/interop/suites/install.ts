@@ -1,12 +1,13 @@
-import { mkdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { expect } from '@playwright/test';
 import { startChromium } from '../../harness/chromium.ts';
 import { freshDirectory, spawnGroup } from '../../harness/index.ts';
 import { Vivarium } from '../../harness/vivarium-up.ts';
-import type { Suite, SuiteReport } from '../report.ts';
-import { example } from './documented-shell.ts';
+import type { Suite } from '../report.ts';
+import { checkJest, checkLibrary } from './install-library.ts';
+import { typeTutorial } from './install-tutorial.ts';
 import { command, emptyProject, packed } from './packed.ts';
 
 const root = fileURLToPath(new URL('../../../', import.meta.url));
@@ -26,6 +27,7 @@ export const installSuite: Suite = {
       await command('npm', ['install', '-g', '--prefix', global, tarball], { cwd: global });
       await opensPage(join(global, 'bin', 'vivarium'), ['up']);
     });
+    await report.check('the tutorial starts three members as it is typed', () => typeTutorial(global));
     await report.check('npx runs the command from TARBALL without an installation', async () => {
       const args = ['--yes', '--package', tarball, 'vivarium', '--version'];
       const { stdout } = await command('npx', args, { cwd: freshDirectory('npx') });
@@ -33,7 +35,7 @@ export const installSuite: Suite = {
     });
     const project = emptyProject('project');
     await command('npm', ['install', tarball], { cwd: project });
-    await examples(report, project);
+    await checkLibrary(report, project);
     await report.check('the package has the licence of each bundled library and font', async () => {
       checkNotices(join(project, 'node_modules/vivarium/apps/cli/dist/packed'), 'apps/server');
       checkNotices(join(project, 'node_modules/vivarium/apps/web/dist'), 'apps/web');
@@ -41,11 +43,12 @@ export const installSuite: Suite = {
   },
 };
 
-/** Installs from the source in both ways. Each builds everything again, so only the release check runs them. */
+/** Installs from the source in both ways, and beside Jest. Each takes long, so only the release check runs them. */
 export const npmStartSuite: Suite = {
   name: 'npm start',
   timeoutMinutes: 20,
   async run(report) {
+    await report.check('Jest and TypeScript 5 find both entry points', async () => checkJest(await packed()));
     await report.check('npm install git+file://CLONE gives npx a command whose page opens', async () => {
       const folder = emptyProject('git');
       // Set git's `safe.directory`, because the checkout may belong to a different user than the one running the tests.
@@ -108,36 +111,4 @@ async function opensPage(file: string, words: readonly string[], cwd = freshDire
     await browser.close();
     await vivarium.discard();
   }
-}
-
-/** Runs the examples of docs/guide/install.md, and type-checks them against the installed package. */
-async function examples(report: SuiteReport, project: string): Promise<void> {
-  const client = example('guide/install.md', "from 'vivarium';\n\nconst zk");
-  const cluster = example('guide/install.md', 'TestingCluster.start({ members: 3 });');
-  writeFileSync(join(project, 'cluster.test.js'), cluster);
-  await report.check('the example with TestingCluster passes', async () => {
-    const args = ['--test', '--test-reporter=tap', 'cluster.test.js'];
-    const { stdout } = await command(process.execPath, args, { cwd: project });
-    expect(stdout).toContain('# pass 1');
-  });
-  await report.check('the example with the client prints what it wrote', async () => {
-    const text = client.replace("'127.0.0.1:2181'", 'cluster.connectString');
-    expect(text).not.toBe(client);
-    const around = `import { TestingCluster } from 'vivarium/testing';
-const cluster = await TestingCluster.start({ members: 1 });\n${text}await cluster.stop();\n`;
-    writeFileSync(join(project, 'client.js'), around);
-    const { stdout } = await command(process.execPath, ['client.js'], { cwd: project });
-    expect(stdout).toBe('hello\n');
-  });
-  await report.check('the types of the package are complete', async () => {
-    mkdirSync(join(project, 'node_modules', '@types'));
-    symlinkSync(join(root, 'node_modules/@types/node'), join(project, 'node_modules/@types/node'));
-    const options = ['--strict', '--noEmit', '--module', 'nodenext', '--target', 'es2022', '--types', 'node'];
-    // The examples are JavaScript, so add the non-null assertions that strict TypeScript needs.
-    const typed = (text: string): string => text.replace(/\((data|cluster\.leader)\)/g, '($1!)');
-    writeFileSync(join(project, 'client.ts'), typed(readFileSync(join(project, 'client.js'), 'utf8')));
-    writeFileSync(join(project, 'cluster.ts'), typed(cluster));
-    const tsc = join(root, 'node_modules/typescript/bin/tsc');
-    await command(process.execPath, [tsc, ...options, 'client.ts', 'cluster.ts'], { cwd: project });
-  });
 }
