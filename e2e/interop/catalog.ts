@@ -16,9 +16,11 @@ import { clientRestartsSuite } from './suites/client-restarts.ts';
 import { connectionsSuite } from './suites/connections.ts';
 import { containersSuite } from './suites/containers.ts';
 import { curatorSuite } from './suites/curator.ts';
+import { cutFollowerSuite } from './suites/cut-follower.ts';
 import { damagedFoldersSuite } from './suites/damaged-folders.ts';
 import { dashboardApacheSuite } from './suites/dashboard-apache.ts';
 import { dashboardKillsSuite } from './suites/dashboard-kills.ts';
+import { devServerSuite } from './suites/dev-server.ts';
 import { directoriesSuite } from './suites/directories.ts';
 import { documentedExamplesSuite } from './suites/documented-examples.ts';
 import { embeddedKillsSuite } from './suites/embedded-kills.ts';
@@ -28,6 +30,7 @@ import { ensembleKazooSuite } from './suites/ensemble-kazoo.ts';
 import { mixedEnsemblesSuite } from './suites/ensemble-mixed.ts';
 import { failoverSuite } from './suites/failover/suite.ts';
 import { firstStepsSuite } from './suites/first-steps.ts';
+import { fullDiskSuite } from './suites/full-disk.ts';
 import { goZkSuite } from './suites/go-zk.ts';
 import { handOversSuite } from './suites/hand-overs.ts';
 import { installSuite, npmStartSuite } from './suites/install.ts';
@@ -91,15 +94,18 @@ export const RELEASE_SUITES: readonly Suite[] = [
   connectionsSuite,
   containersSuite,
   curatorSuite,
+  cutFollowerSuite,
   damagedFoldersSuite,
   dashboardApacheSuite,
   deploymentSuite,
+  devServerSuite,
   directoriesSuite,
   documentedExamplesSuite,
   drillsSuite,
   ensembleFaultsSuite,
   ensembleKazooSuite,
   firstStepsSuite,
+  fullDiskSuite,
   fuzzSuite,
   goZkSuite,
   handOversSuite,

@@ -66,6 +66,7 @@ export const LISTED_TESTS = {
     'apps/server/test/main/ensembles/guard-flags.test.ts',
     'apps/server/test/main/ensembles/identity.test.ts',
     'apps/server/test/main/failed-start.test.ts',
+    'apps/server/test/main/guards/declared-guards.test.ts',
     'apps/server/test/source/connection/secured-dashboard.test.ts',
     'apps/server/test/source/ensemble/connected-hand-over.test.ts',
     'apps/server/test/source/ensemble/one-address.test.ts',

@@ -14,8 +14,8 @@ import { ModelSite } from './model-site.ts';
 import { NO_ENSEMBLE } from './no-ensemble.ts';
 
 const SEEDS = (process.env.VIVARIUM_YEAR_SEEDS ?? '1').split(',').map(Number);
-/** Without seeds, as in CI, only five weeks are simulated. */
-const DAYS = process.env.VIVARIUM_YEAR_SEEDS === undefined ? 35 : 365;
+/** Without seeds, as in CI, only two months are simulated. */
+const DAYS = process.env.VIVARIUM_YEAR_SEEDS === undefined ? 60 : 365;
 const KEEP = { allMs: 2 * DAY_MS, dailyMs: 7 * DAY_MS, weeklyMs: 28 * DAY_MS };
 const signal = new AbortController().signal;
 
