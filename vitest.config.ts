@@ -64,7 +64,8 @@ export default defineConfig({
         ...NEEDS_BUILD,
       }),
       // Tests with a DOM are kept apart, because a worker loses its modules whenever the environment changes.
-      project('page', ['apps/web/test/**/*.test.tsx'], { ...UNLISTED, isolate: true }),
+      // Each file gets a fresh VM context, which is much cheaper than a fresh process.
+      project('page', ['apps/web/test/**/*.test.tsx'], { ...UNLISTED, pool: 'vmForks' }),
       project('isolated', LISTED_TESTS.isolated, { isolate: true }),
       project('fuzz', LISTED_TESTS.fuzz, { ...NEEDS_BUILD, isolate: true }),
       project('servers', LISTED_TESTS.servers, NEEDS_BUILD),

@@ -1,5 +1,5 @@
 import { fork } from 'node:child_process';
-import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
+import { mkdtempSync, readdirSync, readFileSync, rmSync, statSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
@@ -11,10 +11,11 @@ import { launcher } from './built.ts';
 
 /** Returns the code of every script that the package ships. */
 function shippedCode(): string[] {
-  const folders: string[] = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8')).files;
+  const shipped: string[] = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8')).files;
+  const folders = shipped.filter((path) => statSync(join(root, path)).isDirectory());
   return folders.flatMap((folder) =>
     readdirSync(join(root, folder), { recursive: true, encoding: 'utf8' })
-      .filter((name) => name.endsWith('.js'))
+      .filter((name) => /\.c?js$/.test(name))
       .map((name) => readFileSync(join(root, folder, name), 'utf8')),
   );
 }
