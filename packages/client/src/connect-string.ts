@@ -19,14 +19,29 @@ const SCHEME = /^\s*([a-z][a-z0-9+.-]*):\/\//i;
 const SCHEMES: readonly string[] = ['zk', 'zookeeper'];
 /** A chroot that is followed by another server, as in `zk1:2181/kafka,zk2:2181/kafka`. */
 const BETWEEN_SERVERS = /(\/[^,]*)(?=,[^/,]+:\d+(?:[/,]|$))/g;
+/** A variable of a Compose file, as `NAME: value` or `- NAME=value`. `ZK_1: 2181` is a server with its port. */
+const IN_MAPPING =
+  /^(?:- +)?(["']?)[A-Z][A-Z\d]*_\w+\1:[ \t]+(?!\s|\p{Nd}+\s*(?:[,;/，；、／]|$))(.*?)(?:[ \t]+#.*)?$/u;
+const IN_LIST = /^- +(["']?)[\w.-]+=(.*?)\1(?:[ \t]+#.*)?$/;
+const HAS_LOGIN = 'credentials do not belong in the connect string: use --connect-config';
 
 /**
  * Parses `host:port,host,[::1]:2181/chroot`. Also accepts common variants: a `zk://` prefix, spaces, trailing commas,
- * full-width punctuation, duplicate servers, and a chroot behind each server. The default port is 2181.
+ * full-width punctuation, duplicate servers, a chroot behind each server, and a line of a Compose file. The default
+ * port is 2181.
  *
  * @throws TypeError with one sentence that names the part that cannot be read
  */
 export function parseConnectString(text: string): ConnectString {
+  try {
+    return parse(text);
+  } catch (error) {
+    // The message quotes a part of the text, which can be a part of a password.
+    throw /:.*@/.test(text) ? new TypeError(HAS_LOGIN) : error;
+  }
+}
+
+function parse(text: string): ConnectString {
   const { servers, chroot } = split(text);
   const hosts = new Map<string, Endpoint>();
   for (const part of servers.split(/[,;\n]/).map((each) => each.trim())) {
@@ -51,6 +66,7 @@ export function formatConnectString({ hosts, chroot }: ConnectString): string {
 
 function split(text: string): { readonly servers: string; readonly chroot: string } {
   let rest = text.replace(INVISIBLE, '').trim();
+  rest = (IN_MAPPING.exec(rest) ?? IN_LIST.exec(rest))?.[2] ?? rest;
   // Strip a leading key such as Kafka's `zookeeper.connect=`, surrounding quotes and trailing separators.
   rest = rest
     .replace(/^[\w.-]+\s*=\s*/, '')
@@ -100,8 +116,7 @@ function chrootOf(text: string): string {
 }
 
 function parseHost(part: string): Endpoint {
-  if (part.includes('@'))
-    throw new TypeError('credentials do not belong in the connect string: use --connect-config');
+  if (part.includes('@')) throw new TypeError(HAS_LOGIN);
   const bracketed = /^\[([^\]]+)\](?::(\d+))?$/.exec(part);
   if (bracketed !== null && isIPv6(bracketed[1] as string))
     return endpoint(bracketed[1] as string, bracketed[2], part);

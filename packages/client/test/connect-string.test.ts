@@ -41,6 +41,9 @@ describe('parseConnectString', () => {
     ],
     ['zookeeper.connect=zk1:2181/kafka', 'zk1:2181/kafka'],
     ['"zk1:2181"', 'zk1:2181'],
+    ['ZK_1: 2182, ZK_2: 2183/a', 'ZK_1:2182,ZK_2:2183/a'],
+    ['ZK_1: ２１８２', 'ZK_1:2182'],
+    ['zk1/a #b', 'zk1:2181/a #b'],
     ['\ufeff10.0.0.1：2181，10.0.0.2：2181、10.0.0.3\u3000', '10.0.0.1:2181,10.0.0.2:2181,10.0.0.3:2181'],
     ['１０。０。０。１：２１８１／kafka', '10.0.0.1:2181/kafka'],
     ['zk1:2181/kafka,zk2:2181/kafka', 'zk1:2181,zk2:2181/kafka'],
@@ -63,9 +66,23 @@ describe('parseConnectString', () => {
     expect(() => parseConnectString(text)).toThrow(new TypeError(sentence));
   });
 
-  it('does not repeat a password in its error message', () => {
-    expect(() => parseConnectString('zk://user:hidden@zk1:2181')).toThrow(/^(?!.*hidden)/);
-  });
+  it.each(['KEY: VALUE', 'KEY: "VALUE"', "'KEY':\t'VALUE'", '- KEY=VALUE', '- "KEY=VALUE"', '- KEY: VALUE'])(
+    'reads the line %j of a Compose file as its value',
+    (form) => {
+      for (const value of ['zk', '10.0.0.1:2182,zk2/kafka', '[::1]:2182', 'zookeeper://a:1?backup=b:2'])
+        for (const end of ['', '\r\n', '  # the "old" one']) {
+          const line = `    ${form.replace('KEY', 'KAFKA_ZOOKEEPER_CONNECT').replace('VALUE', value)}${end}`;
+          expect(parseConnectString(line), line).toEqual(parseConnectString(value));
+        }
+    },
+  );
+
+  it.each(['', ',', ';', '/', '?', ' '])(
+    'does not repeat a password with %j in its error message',
+    (sign) => {
+      expect(() => parseConnectString(`zk://user:hidden${sign}x@zk1:2181`)).toThrow(/^(?!.*hidden)/);
+    },
+  );
 
   it.each([
     '',

@@ -203,7 +203,7 @@ function parsed(connect: string, at: YamlValue): ParsedAddress {
   try {
     return at.file.parseConnect(connect);
   } catch (error) {
-    // The parser quotes a part of the text, which can be a part of a password.
+    // The parser's advice for a login names a flag.
     const hasLogin = /:.*@/.test(connect);
     throw at.wrong(
       hasLogin ? 'credentials do not belong in the connect string: use auth' : (error as Error).message,

@@ -16,7 +16,7 @@ const OWN_ADDRESSES: Readonly<Record<string, readonly string[]>> = {
   // The first two get the key `chroot`.
   file: ['zookeeper://HOST:PORT?timeout=5000'],
   variables: ['zk://HOST:PORT/'],
-  flags: ['HOST:PORT/pay\u200b'],
+  flags: ['HOST:PORT/pay\u200b', 'KAFKA_ZOOKEEPER_CONNECT: "HOST:PORT/pay" # main'],
   page: ['KAFKA_ZOOKEEPER_CONNECT: HOST:PORT/pay'],
 };
 
