@@ -1,5 +1,5 @@
 import { isUtf8 } from 'node:buffer';
-import { readFileSync } from 'node:fs';
+import { existsSync, readFileSync, statSync } from 'node:fs';
 import { ConfigError } from './config-error.ts';
 
 /** Reads a file as UTF-8, or as UTF-16 as written by PowerShell's `>`. @throws ConfigError */
@@ -16,4 +16,9 @@ export function decodedText(path: string, isLatin1Allowed = false): string {
   // Java's properties files are ISO 8859-1.
   if (encoding === 'utf-8' && isLatin1Allowed && !isUtf8(bytes)) return bytes.toString('latin1');
   return new TextDecoder(encoding).decode(bytes);
+}
+
+/** Whether a path exists and can be read more than once, unlike a pipe. */
+export function isRegularFile(path: string): boolean {
+  return existsSync(path) && statSync(path).isFile();
 }

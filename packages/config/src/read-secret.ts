@@ -1,6 +1,6 @@
 import { resolve } from 'node:path';
 import { ConfigError } from './config-error.ts';
-import { decodedText } from './decoded-text.ts';
+import { decodedText, isRegularFile } from './decoded-text.ts';
 import { looksLikePath, looksLikeVariable } from './redact.ts';
 
 /** The file or environment variable that holds a secret. The configuration file never contains secrets. */
@@ -25,6 +25,7 @@ export function readSecret(source: SecretSource, place: string, env: Environment
 
 /** Returns the warning for a secret with characters that were probably saved by mistake; otherwise null. */
 export function secretWarning(source: SecretSource, env?: Environment): string | null {
+  if ('file' in source && !isRegularFile(source.file)) return null;
   let secret: string;
   try {
     secret = readSecret(source, '', env);

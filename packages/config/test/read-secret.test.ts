@@ -1,7 +1,8 @@
+import { execFileSync, spawn } from 'node:child_process';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
-import { afterAll, expect, it } from 'vitest';
+import { afterAll, expect, it, onTestFinished } from 'vitest';
 import { readSecret, secretWarning } from '../src/read-secret.ts';
 
 const SECRET = 'shop:密 码';
@@ -40,4 +41,13 @@ it.each([
 ])('does not repeat a secret that stands in the place of its name (case %#)', (source) => {
   const env = { VIVARIUM_ADMIN_PASSWORD_FILE: 'hunter2' };
   expect(() => readSecret(source, 'auth', env)).toThrow(/^auth: (?!.*hunter2).*may be the secret itself/);
+});
+
+it('does not use up a secret in a pipe by checking it', { tags: ['needs-posix'] }, () => {
+  const pipe = join(folder, 'pipe');
+  execFileSync('mkfifo', [pipe]);
+  const writer = spawn('sh', ['-c', 'echo "once " > "$0"', pipe]);
+  onTestFinished(() => void writer.kill());
+  expect(secretWarning({ file: pipe })).toBeNull();
+  expect(readSecret({ file: pipe }, 'auth')).toBe('once ');
 });
