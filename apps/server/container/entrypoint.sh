@@ -90,9 +90,10 @@ configure() {
 prepare_trial() {
   [ -n "${VIVARIUM_ADMIN_PASSWORD_FILE:-}${VIVARIUM_ADMIN_PASSWORD_ENV:-}" ] || return 0
   [ -w . ] || [ -d .vivarium ] || export VIVARIUM_SERVER_DATA_DIR="${VIVARIUM_SERVER_DATA_DIR:-$data}"
-  if env | grep -Eq '^VIVARIUM_(SERVER_(LISTEN|TLS|TRUSTED)|LOGIN_PROXY)[A-Z0-9_]*=.'; then return 0; fi
-  case "${VIVARIUM_SERVER_PUBLIC_URL:-}" in
-    '' | http://localhost:* | http://127.0.0.1:*) export VIVARIUM_SERVER_LISTEN=0.0.0.0:8080 ;;
+  # An empty variable counts too: a certificate that is missing by mistake must not open a plain port.
+  if env | grep -Eq '^VIVARIUM_(SERVER_(LISTEN|TLS|TRUSTED)|LOGIN_PROXY)[A-Z0-9_]*='; then return 0; fi
+  case "${VIVARIUM_SERVER_PUBLIC_URL:-}/" in
+    / | http://localhost[/:]* | http://127.0.0.1[/:]*) export VIVARIUM_SERVER_LISTEN=0.0.0.0:8080 ;;
   esac
 }
 

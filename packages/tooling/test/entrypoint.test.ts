@@ -44,6 +44,10 @@ describe("the image's entry point", { tags: ['needs-posix'] }, () => {
   it.each([
     [{}, '0.0.0.0:8080'],
     [{ VIVARIUM_SERVER_PUBLIC_URL: 'http://localhost:9000' }, '0.0.0.0:8080'],
+    [{ VIVARIUM_SERVER_PUBLIC_URL: 'http://localhost' }, '0.0.0.0:8080'],
+    [{ VIVARIUM_SERVER_PUBLIC_URL: 'http://localhost.example.com' }, ''],
+    [{ VIVARIUM_SERVER_TLS_CERT: '', VIVARIUM_SERVER_TLS_KEY: '' }, ''],
+    [{ VIVARIUM_SERVER_LISTEN: '' }, ''],
     [{ VIVARIUM_SERVER_LISTEN: '127.0.0.1:9000' }, '127.0.0.1:9000'],
     [{ VIVARIUM_SERVER_PUBLIC_URL: 'https://zk.example.com' }, ''],
     [{ VIVARIUM_SERVER_TRUSTED_PROXIES_0: '127.0.0.1' }, ''],

@@ -51,6 +51,14 @@
 # Warning: this chart ignores the value {{ quote $key }}. "helm show values" lists those that it knows.
 {{- end }}
 {{- end }}
+{{- if and (include "vivarium.isForwarded" .) (has (.Values.service | default dict).type (list "NodePort" "LoadBalancer")) }}
+# Warning: service.type opens the sign-in outside the cluster, without TLS, and browsers are refused unless they use localhost. Set publicUrl and trustedProxies for an ingress.
+{{- end }}
+{{- range .Values.ensembles }}
+{{- if and (kindIs "map" .backups) (contains "\"encryptTo\":[]" (toJson .backups)) }}
+# Warning: backups.encryptTo of {{ quote .name }} lists no key, so its backups are not encrypted.
+{{- end }}
+{{- end }}
 {{- range .Values.env }}
 {{- if hasPrefix "VIVARIUM_ENSEMBLES_" .name }}
 # Warning: {{ .name }} applies to another ensemble if their order changes. Write its key in "ensembles".

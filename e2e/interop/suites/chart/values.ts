@@ -79,6 +79,13 @@ export async function checkValues(report: SuiteReport, proxied: object): Promise
       'ensembles[0].masks',
     );
   });
+  await report.check('Helm warns about a trial outside the cluster, and an empty list of keys', async () => {
+    expect(await render({ service: { type: 'LoadBalancer' } })).toMatch(/Warning.*without TLS/);
+    expect(await render({ ensembles: [{ ...GUARDED, backups: { encryptTo: [] } }] })).toMatch(
+      /Warning.*"pay".*not encrypted/,
+    );
+    expect(await render({ ensembles: [GUARDED] })).not.toContain('Warning');
+  });
   await report.check('Helm refuses a name that YAML reads as a number', async () => {
     await expect(render({ admin: { user: 12_345_678, passwordSecret: 'admin' } })).rejects.toThrow(
       /admin.user/,
