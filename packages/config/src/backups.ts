@@ -154,6 +154,8 @@ export const backups = mapping('Backups of the tree.', {
   )
   .map((keys, at): DeclaredBackups => {
     const key = at.key('encryptTo');
+    if (key.kind === 'list' && key.isEmpty)
+      key.warn('lists no key, so backups are not encrypted: write a public key of age, or remove it');
     if (!key.isMissing || !key.isEmpty) return keys;
     key.warn(
       'has no value, so no backup is made: write a public key of age, or remove it to store backups unencrypted',

@@ -43,10 +43,10 @@ export type { StoreContents } from './store-contents.ts';
 export { type DeclaredTeam, TEAM_SCHEMA } from './team.ts';
 export {
   adminOf,
-  guardVariables,
   hasTeamVariables,
   printableYamlOf,
   type TeamSource,
+  unreadVariables,
   yamlOfVariables,
 } from './team-variables.ts';
 export { yamlMistakeOf } from './yaml-mistake.ts';

@@ -7,7 +7,7 @@ import { type DeclaredEnsemble, ensemble } from './ensemble.ts';
 import type { Environment } from './read-secret.ts';
 import { signIn } from './sign-in.ts';
 import { type DeclaredTeam, SECTIONS, team } from './team.ts';
-import { settingVariables, type TeamSource, yamlOfVariables } from './team-variables.ts';
+import { type TeamSource, unreadVariables, yamlOfVariables } from './team-variables.ts';
 import type { Parsers, YamlValue } from './yaml-value.ts';
 
 /** Top-level keys that are allowed in a file of which only `alerts:` or `ensembles:` is read. */
@@ -19,10 +19,8 @@ export async function loadTeam(source: TeamSource, parsers: Parsers): Promise<De
   const root = await rootOf(source, parsers);
   if (root.kind === 'none') throw root.wrong('the file is empty: begin with "version: 1" and "ensembles:"');
   const declared = team.read(withOnly(SECTIONS, root));
-  const isSecret = (variable: string): boolean =>
-    JSON.stringify(declared).includes(JSON.stringify({ env: variable }));
-  for (const variable of settingVariables(process.env).filter((each) => !isSecret(each)))
-    parsers.warn?.(`${variable}: has no effect beside a file: write this setting in ${source}`);
+  const noEffect = `has no effect beside a file: write this setting in ${source}`;
+  for (const warning of unreadVariables(process.env, [source], noEffect)) parsers.warn?.(warning);
   return declared;
 }
 

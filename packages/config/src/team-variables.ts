@@ -1,6 +1,7 @@
 import { existsSync } from 'node:fs';
 import type { Document } from 'yaml';
 import { ConfigError, NO_VALUE } from './config-error.ts';
+import { decodedText, isRegularFile } from './decoded-text.ts';
 import { type Environment, secretWarning } from './read-secret.ts';
 import { looksLikePath, looksLikeVariable, REDACTED, withoutPasswords, withoutToken } from './redact.ts';
 import { TEAM_SCHEMA } from './team.ts';
@@ -10,6 +11,7 @@ import {
   ADMIN_USER,
   OF_ADMIN,
   OF_OTHERS,
+  OF_TESTS,
   unknownVariable,
 } from './unknown-variables.ts';
 import { type KeyPath, keyOf, variableOf } from './variable-names.ts';
@@ -27,8 +29,7 @@ type Warn = (warning: string) => void;
 const OF_SECTION = /^VIVARIUM_(?:SERVER|LOGIN|ENSEMBLES?|ACCESS|ALERTS|ADMIN)(?:_|$)/;
 /** Kubernetes sets these for each service, which may well be called `vivarium-server`. */
 const SERVICE_LINK = /_SERVICE_(?:HOST|PORT)|_PORT_\d+_(?:TCP|UDP|SCTP)|_PORT=(?:tcp|udp|sctp):/;
-const OF_GUARD =
-  /_(?:(?:SAFE_?)?MODE|READ_?ONLY|LOCK|PROTECT|MASK|TAG|ENCRYPT|BELOW|CHROOT|WRITES)(?:S|ED)?(?:_|$)/i;
+const SECRET_NAME = /\benv["']?\s*:\s*["']?(\w+)/g;
 /** `docker run --env-file` keeps quotes and comments, and nothing replaces a variable in them. */
 const UNPARSED = /^(["']).*\1$|\s#|\$[{(]\w+/s;
 
@@ -48,14 +49,20 @@ export function adminOf(env: Environment): Admin | null {
   return null;
 }
 
-/** Returns the variables that look like a guard, for a command that does not read them. */
-export function guardVariables(env: Environment): string[] {
-  return variablesIn(env).flatMap(([name]) => (OF_GUARD.test(name) ? name : []));
-}
-
-/** Returns the variables that set a key or look like a guard. Beside a file, any other may be one of its secrets. */
-export function settingVariables(env: Environment): string[] {
-  return variablesIn(env).flatMap(([name]) => (isKnown(name) || OF_GUARD.test(name) ? name : []));
+/**
+ * Returns a warning for each variable, for a command that takes its settings from flags or files.
+ *
+ * @param files are searched for the names of secrets as text, because a command may read only one of their sections
+ * @param noEffect begins with "has no effect", and says what to do instead
+ */
+export function unreadVariables(env: Environment, files: readonly string[], noEffect: string): string[] {
+  const secrets = files
+    .filter(isRegularFile)
+    .flatMap((file) => [...decodedText(file).matchAll(SECRET_NAME)].map(([, name]) => name));
+  return variablesIn(env).flatMap(([name, value]) => {
+    if (secrets.includes(name)) return value === '' ? `${name}: has no value: set it to the secret` : [];
+    return isKnown(name) ? `${name}: ${noEffect}` : unknownVariable(name, noEffect);
+  });
 }
 
 /**
@@ -165,6 +172,6 @@ function variablesIn(env: Environment): (readonly [variable: string, value: stri
   return Object.entries(env)
     .map(([name, value = '']) => [name, value.trim()] as const)
     .filter(([name, value]) => /^VIVARIUM_/i.test(name) && !SERVICE_LINK.test(`${name}=${value.slice(0, 5)}`))
-    .filter(([name]) => !secrets.includes(name) && !OF_OTHERS.includes(name))
+    .filter(([name]) => !secrets.includes(name) && !OF_OTHERS.includes(name) && !OF_TESTS.test(name))
     .sort(([one], [other]) => one.localeCompare(other, 'en', { numeric: true }));
 }

@@ -13,15 +13,24 @@ export const OF_OTHERS: readonly string[] = [
   'VIVARIUM_HEALTH_ADDRESS',
   'VIVARIUM_VERSION',
 ];
+/** Variables of Vivarium's own tests, which the servers under test inherit. */
+export const OF_TESTS =
+  /^VIVARIUM_(?:[A-Z]+_(?:SEEDS?|STRIDE|RUNS)|NODE_(?:FLAGS|\d+)|ALL_PORTS|APPLICATIONS|BUILT|CHROMIUM|COMPARE_OUTAGE|DAY_HOURS|MUTATE|PICTURES|RELEASE|SET_UP|SOAK_SECONDS|STORM_FRAMES|SUBJECT|WARNINGS|ACTIONLINT|GECKODRIVER|HELM|WEED)$/;
 
 const PREFIX = 'VIVARIUM_';
 
-/** Says what to write in place of a variable that sets nothing. The text never has its value, which may be a password. */
-export function unknownVariable(variable: string): string {
+/**
+ * Says what to write in place of a variable that sets nothing. The text never has its value, which may be a password.
+ *
+ * @param noEffect says that this command does not read a team's variables
+ */
+export function unknownVariable(variable: string, noEffect?: string): string {
   const nearest = nearestVariable(variable);
+  const unknown = `${variable}: no setting has this name: the nearest is ${nearest}`;
+  if (noEffect !== undefined && !OF_OTHERS.includes(nearest)) return `${unknown}, which ${noEffect}`;
   return nearest === `${variable}_FILE`
     ? `${variable}: put the secret into a file, and set ${nearest} to its path`
-    : `${variable}: no setting has this name: the nearest is ${nearest}`;
+    : unknown;
 }
 
 function nearestVariable(variable: string): string {

@@ -1,7 +1,7 @@
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterAll, describe, expect, it } from 'vitest';
+import { afterAll, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { type DeclaredTeam, loadTeam } from '../src/index.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'warnings-'));
@@ -163,3 +163,25 @@ describe.each(['', 'http://localhost:9000', 'http://127.0.0.1:8080', 'http://[::
     );
   },
 );
+
+it('warns that an empty list of keys leaves backups unencrypted', async () => {
+  expect((await load('  backups: { encryptTo: [] }')).warnings).toEqual([
+    expect.stringMatching(/encryptTo: .*not encrypted/),
+  ]);
+});
+
+it('names each variable beside a file, except its secrets and those of Kubernetes', async () => {
+  onTestFinished(() => void vi.unstubAllEnvs());
+  const variables = { ACESS_0_ROLE: 'viewer', SERVER_LISTEN: '', ZK: 'a:b', ZK2: '', SERVICE_HOST: 'x' };
+  for (const [name, value] of Object.entries(variables)) vi.stubEnv(`VIVARIUM_${name}`, value);
+  const logins = ['VIVARIUM_ZK', '"VIVARIUM_ZK2"'].map(
+    (name) => `{ scheme: digest, secret: { env: ${name} } }`,
+  );
+  expect((await load(`  auth: [${logins}]`)).warnings).toEqual([
+    expect.stringMatching(
+      /^VIVARIUM_ACESS_0_ROLE: .*VIVARIUM_ACCESS_0_ROLE, which has no effect beside a file/,
+    ),
+    expect.stringMatching(/^VIVARIUM_SERVER_LISTEN: has no effect beside a file/),
+    expect.stringMatching(/^VIVARIUM_ZK2: has no value/),
+  ]);
+});

@@ -1,7 +1,7 @@
 import { join, resolve } from 'node:path';
 import { CloseStack } from '@vivarium/base';
 import { claimPort } from '@vivarium/client';
-import { guardVariables, loadAlerts, widenedPath } from '@vivarium/config';
+import { loadAlerts, unreadVariables, widenedPath } from '@vivarium/config';
 import type { Right } from '@vivarium/contract';
 import { EmbeddedEnsemble, lineLogger } from '@vivarium/host';
 import { DEFAULT_DATA_DIR, durabilityWarning, isPortTaken } from '@vivarium/platform';
@@ -45,8 +45,11 @@ export async function startDashboard(given: DashboardOptions = {}): Promise<Dash
     configWarnings.push(warning);
     warn(warning);
   };
-  for (const variable of guardVariables(process.env))
-    warnOfGuard(`${variable}: has no effect on "vivarium up": use a flag such as --safe-mode or --protect`);
+  const files = [given.connectConfig?.file, given.alertsFile, given.backups?.s3File].flatMap(
+    (file) => file ?? [],
+  );
+  const noEffect = 'has no effect on "vivarium up": use one of the flags that --help lists';
+  for (const warning of unreadVariables(process.env, files, noEffect)) warnOfGuard(warning);
   const protectedPrefixes = (given.protectedPrefixes ?? []).flatMap((path) =>
     widenedPath(path, (mistake, meant) =>
       warnOfGuard(`--protect: ${mistake}: write ${meant.join(',')}. Until then, all of that is protected`),

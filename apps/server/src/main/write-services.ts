@@ -29,7 +29,7 @@ import type { History } from './history-services.ts';
 import type { Readers } from './read-services.ts';
 
 /** `--safe-mode` and `--protect`. They hold for every ensemble of the process, and never loosen its own settings. */
-export type GuardFlags = Pick<WriteOptions, 'safeMode' | 'protectedPrefixes'>;
+export type GuardFlags = Pick<WriteOptions, 'safeMode' | 'protectedPrefixes' | 'configWarnings'>;
 
 export interface WriteOptions {
   /** Name of the ensemble in URLs. Default: that of its state. */
@@ -105,7 +105,7 @@ export async function openGuard(context: EnsembleContext, options: WriteOptions)
   return {
     writes,
     unmatched,
-    configWarnings: options.configWarnings ?? [],
+    configWarnings: [...new Set([...(flags.configWarnings ?? []), ...(options.configWarnings ?? [])])],
     undo,
     missing,
     writer: new ZnodeWriter({ client, reader, shown: reader.masked(context.masks.hides), writes, undo }),
