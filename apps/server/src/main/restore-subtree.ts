@@ -104,10 +104,11 @@ function lockLine({ writes, connection }: Services, unlockReason: string | undef
     : `${locked} It will be unlocked for this restore, and your reason goes into the audit log.`;
 }
 
+/** Unlocks until the command ends, however long it writes. An unlock is never stored. */
 function unlock(services: Services, author: Author, reason: string): Promise<void> {
   const { safeMode } = services.writes;
   const body = { action: 'unlock', name: safeMode.view.connection, reason } as const;
-  return auditedChange(services, body, author, () => safeMode.unlock(body.name, author, body));
+  return auditedChange(services, body, author, () => safeMode.unlock(body.name, author, body, Infinity));
 }
 
 async function previewAndWrite(services: Services, at: string, options: SubtreeOptions) {

@@ -91,7 +91,9 @@ export class AddedEnsembles {
     const namesake = entries.find(({ name }) => name === state.name);
     const saved =
       entries.find((each) => recordsNameOf(each) === state.name) ?? (isNamed ? namesake : undefined);
-    const locked = entries.find((each) => twins.includes(recordsNameOf(each)) && isProdTag(each.tag));
+    // A saved connection that is opened by its name has only its own tag.
+    const alike = isNamed && saved !== undefined ? [] : twins;
+    const locked = entries.find((each) => alike.includes(recordsNameOf(each)) && isProdTag(each.tag));
     return {
       // The records of a removed connection must not take the address of its successor.
       name: saved?.name ?? (namesake === undefined ? state.name : this.#freeName(state.name)),

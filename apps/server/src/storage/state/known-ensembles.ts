@@ -48,7 +48,7 @@ export interface Sighting {
 
 export interface Recognised {
   readonly state: EnsembleState;
-  /** All known ensembles that match a connection without a name, because one can be stored several times. */
+  /** All known ensembles that match, because one can be stored several times. With a name, an address is not enough. */
   readonly twins: readonly string[];
   /** A message for the operator if the result may be surprising. */
   readonly note: string | null;
@@ -126,7 +126,9 @@ export class KnownEnsembles {
       if (like !== undefined && name === undefined) note = noteOf(chosen, like.known, like.fit);
     }
     await this.#update(chosen, addresses, isContradicted ? null : tree);
-    const twins = name === undefined ? matches.map(({ known }) => known.name) : [];
+    const twins = matches
+      .filter(({ fit }) => name === undefined || fit === 'same')
+      .map(({ known }) => known.name);
     return { state: stateOf(this.#dataDir, chosen, root, await this.#scopeOf(chosen)), twins, note };
   }
 

@@ -177,16 +177,21 @@ export class SafeMode {
   }
 
   /**
-   * Unlocks the connection for 15 minutes.
+   * Unlocks the connection, by default for 15 minutes.
    *
    * @throws WRONG_NAME if `name` is not the connection's label
    * @throws REASON_SHORT if a reason is required and `reason` is too short
    */
-  async unlock(name: string, asker?: Asker, { reason = '', ticket = '' }: WriteGuard = {}): Promise<void> {
+  async unlock(
+    name: string,
+    asker?: Asker,
+    { reason = '', ticket = '' }: WriteGuard = {},
+    forMs?: number,
+  ): Promise<void> {
     const { connection, otherName, rules } = this.#options;
     if (name !== connection && name !== otherName) throw refuse('WRONG_NAME', { about: connection });
     if (rules?.().isPersonal === true && reason.trim().length < REASON_MIN) throw refuse('REASON_SHORT');
-    this.#unlocks.begin(asker, reason.trim(), ticket.trim());
+    this.#unlocks.begin(asker, reason.trim(), ticket.trim(), forMs);
     await this.#changed();
   }
 

@@ -45,13 +45,13 @@ export class Unlocks {
     return found === undefined ? null : this.#current(found);
   }
 
-  /** Unlocks for 15 minutes from now. */
-  begin(asker: Asker, reason: string, ticket: string): void {
+  /** Unlocks from now on, by default for 15 minutes. */
+  begin(asker: Asker, reason: string, ticket: string, forMs: number = UNLOCKED_MS): void {
     this.end(asker);
     const key = this.#keyOf(asker);
     const running: Running = {
-      unlock: { untilMs: this.#options.wallMs() + UNLOCKED_MS, reason, ticket },
-      untilAtMs: performance.now() + UNLOCKED_MS,
+      unlock: { untilMs: this.#options.wallMs() + forMs, reason, ticket },
+      untilAtMs: performance.now() + forMs,
       timer: setInterval(() => {
         const unlock = this.#current(running);
         if (unlock === running.unlock) return;

@@ -1,7 +1,10 @@
-import type { GuardView } from '@vivarium/contract';
-import { expect, it } from 'vitest';
+import { writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { type GuardView, UNLOCKED_MS } from '@vivarium/contract';
+import { expect, it, onTestFinished, vi } from 'vitest';
 import { backUpOnce } from '../../../src/main/backup-once.ts';
 import { restoreSubtree } from '../../../src/main/restore-subtree.ts';
+import { GuardedWrites } from '../../../src/writes/guard/guarded-writes.ts';
 import { Desktop, startStandalone, temporaryFolder } from './desktop.ts';
 
 it('applies --safe-mode and --protect to every ensemble, however it was added', async () => {
@@ -45,25 +48,86 @@ it('keeps a saved PROD ensemble locked when --connect leads to it', async () => 
   }
 });
 
-it('refuses to restore into an ensemble that is saved with the tag PROD, also if it is saved twice', async () => {
-  const { address } = await startStandalone('app');
-  const desktop = await Desktop.start({ isSavedOnly: true });
-  await desktop.add(address, { tag: 'PROD' });
-  await desktop.add(address);
-  await desktop.stop();
-  const connection = { connect: address, adminPort: 0, dataDir: desktop.dataDir };
-  const source = await temporaryFolder();
-  await backUpOnce({ ...connection, backups: { to: source, source: 'walk' } });
+it.each([{}, { name: 'other' }])(
+  'refuses a restore with %j if one of two saved twins is PROD',
+  async (flags) => {
+    const { address } = await startStandalone('app');
+    const desktop = await Desktop.start({ isSavedOnly: true });
+    await desktop.add(address, { tag: 'PROD' });
+    await desktop.add(address);
+    await desktop.stop();
+    const connection = { connect: address, adminPort: 0, dataDir: desktop.dataDir, ...flags };
+    const source = await temporaryFolder();
+    await backUpOnce({ ...connection, backups: { to: source, source: 'walk' } });
+    const printed: string[] = [];
+    const { signal } = new AbortController();
+    const outcome = await restoreSubtree({
+      source,
+      wanted: null,
+      signal,
+      path: '/app',
+      connection,
+      print: (line) => printed.push(line),
+      confirm: async () => true,
+    });
+    expect([outcome, printed.at(-1)]).toEqual(['declined', expect.stringContaining('is locked (tag: PROD)')]);
+  },
+);
+
+it('keeps the unlock of a restore through a slow answer and slow writes', async () => {
+  const [old, target, source] = [
+    await startStandalone('app'),
+    await startStandalone('x'),
+    await temporaryFolder(),
+  ];
+  await backUpOnce({ connect: old.address, adminPort: 0, backups: { to: source, source: 'walk' } });
+  const file = join(await temporaryFolder(), 'prod.yaml');
+  await writeFile(file, `name: prod\ntag: PROD\nconnect: ${target.address}`);
+  const [now, batch] = [Date.now, GuardedWrites.prototype.batch];
+  let waits = 0;
+  onTestFinished(() => void vi.restoreAllMocks());
+  vi.spyOn(Date, 'now').mockImplementation(() => now() + waits * 2 * UNLOCKED_MS);
+  vi.spyOn(GuardedWrites.prototype, 'batch').mockImplementation(function (this: GuardedWrites, ...args) {
+    waits += 1;
+    return batch.apply(this, args);
+  });
   const printed: string[] = [];
-  const { signal } = new AbortController();
   const outcome = await restoreSubtree({
     source,
     wanted: null,
-    signal,
+    signal: new AbortController().signal,
     path: '/app',
-    connection,
+    connection: { connectConfig: { file, ensemble: null }, adminPort: 0, dataDir: await temporaryFolder() },
+    unlockReason: 'deleted by mistake',
     print: (line) => printed.push(line),
-    confirm: async () => true,
+    async confirm() {
+      waits += 1;
+      return true;
+    },
   });
-  expect([outcome, printed.at(-1)]).toEqual(['declined', expect.stringContaining('is locked (tag: PROD)')]);
+  expect([outcome, waits > 1], printed.join('\n')).toEqual(['done', true]);
+});
+
+it('names each variable that "up" does not read, except the secrets of its file', async () => {
+  const { address } = await startStandalone('app');
+  const file = join(await temporaryFolder(), 'app.yaml');
+  await writeFile(
+    file,
+    `name: app\nconnect: ${address}\nauth: { scheme: digest, secret: { env: VIVARIUM_READONLY } }`,
+  );
+  onTestFinished(() => void vi.unstubAllEnvs());
+  for (const [name, value] of Object.entries({ READONLY: 'a:b', PROXY_PASWORD: 'x', SERVER_LISTEN: '' }))
+    vi.stubEnv(`VIVARIUM_${name}`, value);
+  const desktop = await Desktop.start({ connectConfig: { file, ensemble: null } });
+  expect((await desktop.ask<GuardView>('/guard')).configWarnings).toEqual([
+    'VIVARIUM_PROXY_PASWORD: no setting has this name: the nearest is VIVARIUM_PROXY_PASSWORD',
+    expect.stringContaining('VIVARIUM_SERVER_LISTEN: has no effect on "vivarium up"'),
+  ]);
+});
+
+it('warns about a mistake of the command line also on the page of a saved connection', async () => {
+  const { address } = await startStandalone('app');
+  const desktop = await Desktop.start({ isSavedOnly: true, protectedPrefixes: ['/app/*'] });
+  const { configWarnings } = await desktop.ask<GuardView>(`/c/${await desktop.add(address)}/guard`);
+  expect(configWarnings).toEqual([expect.stringContaining('--protect')]);
 });
