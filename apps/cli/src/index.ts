@@ -1,1 +1,2 @@
 export { runCommandLine } from './main.ts';
+export { parseUpArguments } from './up.ts';
