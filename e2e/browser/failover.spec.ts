@@ -43,11 +43,8 @@ test('a failover is replayed, compared with another, saved as a file and opened 
   await page.getByRole('slider', { name: 'Position in the replay' }).blur();
   const moves = async (press: () => Promise<void>, to: RegExp) => {
     const before = page.url();
-    // The address changes before the page renders it, and a key in between repeats the last step.
-    await expect(async () => {
-      await press();
-      await expect(page).not.toHaveURL(before, { timeout: 5_000 });
-    }).toPass({ timeout: 60_000 });
+    await press();
+    await expect(page).not.toHaveURL(before);
     await expect(page).toHaveURL(to);
   };
   await moves(() => page.keyboard.press('ArrowRight'), /[?&]mark=/);

@@ -1,6 +1,6 @@
 import type { FailoverMark, FailoverSummary, FailoverView } from '@vivarium/contract';
 import { ChevronLeft, ChevronRight, Download, Pause, Play } from 'lucide-react';
-import { useMemo } from 'react';
+import { useMemo, useState } from 'react';
 import { inOrder, keyMarks, stepFrom } from '../../shared/failover/key-marks.ts';
 import { useFailover } from '../../shared/failover/use-failover.ts';
 import { formatTime } from '../../shared/i18n/format.ts';
@@ -35,19 +35,21 @@ export function RecordPlayer({ view, search, onGo, others }: RecordPlayerProps) 
   const extent = useMemo(() => unionOf(extentOf(view), other && extentOf(other)), [view, other]);
   const showsAll = search.votes === 'all';
   const marks = useMemo(() => (showsAll ? inOrder(view.marks) : keyMarks(view)), [view, showsAll]);
-  const current = search.mark === undefined ? null : Number(search.mark);
+  const [current, setCurrent] = useChosenMark(search);
   const speed = SPEEDS.find((each) => String(each) === search.speed) ?? 0.25;
   const marked = view.marks.find(({ n }) => n === current);
   const player = usePlayer(extent, speed, startOf(search, marked), (tMs) => seek(tMs));
   const look = (mark: FailoverMark | undefined) => {
     if (mark === undefined) return;
     player.seek(mark.tMs);
+    setCurrent(mark.n);
     onGo({ ...search, t: undefined, mark: String(mark.n) });
   };
   // Round the playback position as in the URL, so that the page looks the same after a reload.
   const seek = (tMs: number) => {
     const t = tMs.toFixed(1);
     player.seek(Number(t));
+    setCurrent(null);
     onGo({ ...search, mark: undefined, t });
   };
   // Between two events, select the earlier one. Select nothing if playback is at the end and no event was chosen.
@@ -131,6 +133,14 @@ export function RecordPlayer({ view, search, onGo, others }: RecordPlayerProps) 
       <MarkList view={view} marks={marks} current={at} onChoose={choose} />
     </>
   );
+}
+
+/** Returns the event in the URL, or a later choice until the URL has it. Otherwise a quick second key would repeat a step. */
+function useChosenMark({ mark }: FailoverSearch): [number | null, (n: number | null) => void] {
+  const inUrl = mark === undefined ? null : Number(mark);
+  const [pending, setPending] = useState<number | null>();
+  if (pending === inUrl) setPending(undefined);
+  return [pending === undefined ? inUrl : pending, setPending];
 }
 
 function CompareWith({ others, search, onGo }: Pick<RecordPlayerProps, 'others' | 'search' | 'onGo'>) {

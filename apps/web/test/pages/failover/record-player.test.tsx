@@ -3,6 +3,7 @@ import { QueryClient, QueryClientProvider } from '@tanstack/react-query';
 import { cleanup, fireEvent, render, screen } from '@testing-library/react';
 import { afterEach, expect, it } from 'vitest';
 import { RecordPlayer } from '../../../src/pages/failover/record-player.tsx';
+import { keyMarks } from '../../../src/shared/failover/key-marks.ts';
 import type { FailoverSearch } from '../../../src/shared/url/page-search.ts';
 import { view } from './failovers.ts';
 
@@ -37,3 +38,13 @@ it.each([52.46, 52.44, 52.5, -3.46, 0.04])(
     expect(screen.getByTestId('playhead').textContent).toBe(before);
   },
 );
+
+it('takes one step for each key, also while the URL still has an earlier event', () => {
+  const asked = renderPlayer({});
+  const marks = ['ArrowRight', 'ArrowRight', 'ArrowLeft'].map((key) => {
+    fireEvent.keyDown(document.body, { key });
+    return asked.search.mark;
+  });
+  const [first, second] = keyMarks(view).map(({ n }) => String(n));
+  expect(marks).toEqual([first, second, first]);
+});
