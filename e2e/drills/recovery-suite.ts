@@ -13,7 +13,7 @@ import type { Scene } from './scene.ts';
 import { withDrill } from './with-drill.ts';
 
 const PATIENCE_MS = 180_000;
-/** Each drill, and the cause that the page must name. CI runs the first. */
+/** Each drill, and the cause that the page must name. The short form runs the first. */
 const DRILLS = Object.entries({
   'torn-log': /cannot start.*log\.100001000 ends inside its header/,
   'epoch-files': /cannot start.*currentEpoch says 0/,

@@ -33,8 +33,17 @@ export class Scope {
     this.#cleanups.push(cleanup);
   }
 
+  /** Runs all clean-ups in the order in which they were added, also after one has failed. */
   async end(): Promise<void> {
     this.#ended.abort(new Error('the suite has ended'));
-    await Promise.all(this.#cleanups.splice(0).map(async (cleanup) => cleanup()));
+    const errors: unknown[] = [];
+    for (const cleanup of this.#cleanups.splice(0)) {
+      try {
+        await cleanup();
+      } catch (error) {
+        errors.push(error);
+      }
+    }
+    if (errors.length > 0) throw new AggregateError(errors, 'a clean-up failed');
   }
 }

@@ -1,6 +1,8 @@
 import { mkdirSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { killDaemonsIn } from './daemons.ts';
+import { Scope } from './scope.ts';
 
 let base: string | undefined;
 let serial = 0;
@@ -11,6 +13,7 @@ export function freshDirectory(label: string): string {
   serial += 1;
   const directory = join(base, `${String(serial).padStart(3, '0')}-${label}`);
   mkdirSync(directory, { recursive: true });
+  Scope.current()?.onEnd(() => killDaemonsIn(directory));
   return directory;
 }
 

@@ -17,7 +17,7 @@ const RESULTS = join(import.meta.dirname, '../../test-results/interop');
 export function register(suite: Suite, tags: readonly string[] = []): void {
   const minutes = isRelease ? LONG_FORM_MINUTES : (suite.timeoutMinutes ?? SHORT_FORM_MINUTES);
   const options = {
-    concurrent: true,
+    concurrent: suite.runsAlone !== true,
     timeout: minutes * MINUTE_MS,
     tags: suite.mayRepeat === undefined ? [...tags] : [...tags, 'may-repeat'],
   };

@@ -1,4 +1,5 @@
 import { fork } from 'node:child_process';
+import { createHash } from 'node:crypto';
 import { mkdtempSync, readdirSync, readFileSync, rmSync, statSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -6,7 +7,6 @@ import { describe, expect, it, onTestFinished } from 'vitest';
 import { terminate, Vivarium } from '../../../e2e/harness/vivarium-up.ts';
 import type { Handover } from '../../../packages/tooling/dev/messages.ts';
 import { root } from '../../../packages/tooling/scripts/steps/run.mjs';
-import { digest } from '../../server/src/auth/draw.ts';
 import { launcher } from './built.ts';
 
 /** Returns the code of every script that the package ships. */
@@ -48,7 +48,10 @@ describe('the built package', () => {
       sinceMs: Date.now(),
       usedAtMs: Date.now(),
     } as const;
-    child.send({ sessions: new Map([[digest('earlier'), session]]), page: null } satisfies Handover);
+    child.send({
+      sessions: new Map([[createHash('sha256').update('earlier').digest('base64url'), session]]),
+      page: null,
+    } satisfies Handover);
     const { url, origin } = await Vivarium.of(child, dataDir, '');
     const statusWith = async (cookie: string): Promise<number> =>
       (await fetch(`${origin}/api/server/ensembles`, { headers: { cookie } })).status;

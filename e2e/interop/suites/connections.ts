@@ -143,13 +143,8 @@ async function connectAndEdit(page: Page, url: string): Promise<void> {
   await page.goto(url);
   await page.getByRole('link', { name: 'Connect your ensemble' }).click();
   await page.getByLabel(/^Connection string/).fill(HEADLESS);
-  const attempt = { timeout: PATIENCE_MS / 4 };
-  // On a busy machine, the connection check can run out of time.
-  await expect(async () => {
-    if (!page.url().includes(`/c/${HEADLESS}`))
-      await page.getByRole('button', { name: 'Test and add', exact: true }).click(attempt);
-    await page.waitForURL(new RegExp(`/c/${HEADLESS}`), attempt);
-  }).toPass({ timeout: PATIENCE_MS });
+  await press(page, 'Test and add');
+  await page.waitForURL(new RegExp(`/c/${HEADLESS}`));
   await expectAllModes(page);
 
   await open(page, 'Settings');

@@ -131,7 +131,7 @@ const removeAll = (v: Vandal, prefix: 'log' | 'snapshot'): void => {
   for (const file of filesIn(v.dir, prefix)) rmSync(file);
 };
 
-/** The first 20 are those of CI. */
+/** The first 20 are those of the short form. */
 export const DAMAGE_KINDS: readonly DamageKind[] = [
   kind('newest log ends in its header', PLAIN, (v) =>
     writeFileSync(v.nextLog(), HEADER.subarray(0, 1 + v.below(15))),

@@ -5,11 +5,18 @@ import { until } from '../../harness/until.ts';
 
 const PATIENCE_MS = 60_000;
 
-/** Creates a znode through the dashboard, as soon as it has a session and has checked the tree. */
+const CREATION = { path: '/edit-', data: '', kind: 'persistent-sequential', guard: { reviewed: true } };
+
+/** Creates a znode through the dashboard with one request, as soon as the dashboard says that it has a session. */
 export async function createOnceConnected(dashboard: DashboardClient): Promise<void> {
-  const body = { path: '/edit-', data: '', kind: 'persistent-sequential', guard: { reviewed: true } };
+  await dashboard.until('a session', ({ client }) => client.state === 'connected');
+  await dashboard.post('/api/tree/create', CREATION);
+}
+
+/** Waits until a dashboard can write again while members start and stop. Only a lost connection prolongs the wait. */
+export async function untilWritable(dashboard: DashboardClient): Promise<void> {
   const create = (): Promise<unknown> =>
-    dashboard.post('/api/tree/create', body).catch((error: unknown) => {
+    dashboard.post('/api/tree/create', CREATION).catch((error: unknown) => {
       if (!String(error).includes('CONNECTIONLOSS')) throw error;
     });
   await until('a session of the dashboard', create, PATIENCE_MS);

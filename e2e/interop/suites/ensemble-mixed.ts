@@ -52,7 +52,9 @@ export const mixedEnsemblesSuite: Suite = { name: 'mixed ensembles', run: mixAll
 async function mixAll(report: SuiteReport): Promise<void> {
   const program = await compileJava('EnsembleScript');
   if (!isRelease) {
-    await new Mix(program, report, shortScenario).run();
+    const complaints = await new Mix(program, report, shortScenario).run();
+    for (const kind of complaints.keys())
+      if (kind.startsWith('digest:')) report.fail("Apache's digests match", kind);
     return;
   }
   const usual = await new Mix(program, report, reference).run();

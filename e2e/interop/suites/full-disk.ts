@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict';
+import { spawnSync } from 'node:child_process';
 import { appendFileSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
@@ -11,6 +12,7 @@ import {
   vivariumScript,
   writeConfig,
 } from '../../harness/index.ts';
+import { Scope } from '../../harness/scope.ts';
 import { until } from '../../harness/until.ts';
 import type { Suite, SuiteReport } from '../report.ts';
 import { withClient } from './documented-shell.ts';
@@ -46,16 +48,14 @@ async function onSmallDisks(report: SuiteReport, size: number): Promise<void> {
     for (let sid = 1; sid <= size; sid += 1) {
       const member = await writeConfig(freshDirectory('full-disk'), keys);
       await command('mount', ['-t', 'tmpfs', '-o', `size=${DISK_MIB}m`, 'tmpfs', member.dataDir], {});
+      Scope.current()?.onEnd(() => void spawnSync('umount', ['--lazy', member.dataDir]));
       members.push(member);
       writeFileSync(join(member.dataDir, 'myid'), `${sid}\n`);
       await command(vivariumScript, ['start', member.configPath], options);
     }
     report.note(`${size} member(s): all ${await fillAndFree(members)} acknowledged writes are there`);
   } finally {
-    for (const { configPath, dataDir } of members) {
-      await run(vivariumScript, ['stop', configPath]);
-      await run('umount', [dataDir]);
-    }
+    for (const { configPath } of members) await run(vivariumScript, ['stop', configPath]);
   }
 }
 

@@ -2,7 +2,6 @@ import assert from 'node:assert/strict';
 import { once } from 'node:events';
 import { copyFileSync, writeFileSync } from 'node:fs';
 import { type AddressInfo, createServer } from 'node:net';
-import { expect } from '@playwright/test';
 import {
   type ClientState,
   type KerberosCredentials,
@@ -17,6 +16,7 @@ import {
   startServer,
   vivariumCommand,
 } from '../../harness/index.ts';
+import { until } from '../../harness/until.ts';
 import { Kdc, krb5ConfOf, REALM } from '../kdc.ts';
 import type { Suite } from '../report.ts';
 import { dashboardsOf, PATH, SECRET, type Setting, SHORT_LIFE_S } from './kerberos-dashboards.ts';
@@ -183,11 +183,12 @@ function silentKdc({ report, kdc }: Setting, open: Open): Promise<void> {
       const client = open({ keytab: kdc.keytab('hbase'), krb5Conf });
       const fault = faultOf(client, { isKdcSilent: true });
       // On a busy machine, the other login can outlast one attempt to reach the KDC.
-      await expect(async () => {
+      const readsDuringAttempt = async (): Promise<boolean> => {
         const [socket] = await once(silent, 'connection');
         await reads(open({ keytab: kdc.keytab('hbase') }));
-        assert.equal(socket.readyState, 'open');
-      }).toPass({ timeout: PATIENCE_MS });
+        return socket.readyState === 'open';
+      };
+      await until('a login while the other waits for its KDC', readsDuringAttempt, PATIENCE_MS);
       assert.deepEqual(await fault, ['connecting', 'no-kdc']);
       copyFileSync(kdc.krb5Conf, krb5Conf);
       await reads(client);

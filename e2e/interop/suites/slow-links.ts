@@ -1,11 +1,10 @@
 import { ok, deepStrictEqual as same } from 'node:assert/strict';
-import { spawn } from 'node:child_process';
 import { setTimeout as delay } from 'node:timers/promises';
 import { ZooKeeper } from '@vivarium/client';
 import type { EnsembleView, NodeView } from '@vivarium/contract';
 import { installApacheVersion } from '../../harness/apache-versions.ts';
 import { DashboardClient } from '../../harness/dashboard-client.ts';
-import { type RunningServer, startServer } from '../../harness/index.ts';
+import { type RunningServer, spawnGroup, startServer } from '../../harness/index.ts';
 import { startNarrowLink } from '../../harness/narrow-link.ts';
 import { vivariumCommand } from '../../harness/server-command.ts';
 import { terminate, Vivarium } from '../../harness/vivarium-up.ts';
@@ -54,6 +53,7 @@ type Watcher = (load: AbortSignal) => Promise<void>;
 /** Dashboards, a shell and `doctor`, each behind its own slow link. They share one busy server, and its heap limit. */
 export const slowLinksSuite: Suite = {
   name: 'slow links',
+  runsAlone: true,
   async run(report) {
     await installApacheVersion(VERSION);
     const flags = ['-Xmx256m', '-XX:+UseSerialGC', '-XX:TieredStopAtLevel=1'];
@@ -168,15 +168,15 @@ async function keepEditing({ client }: Scene, api: DashboardClient, load: AbortS
 
 /** Starts a command of Vivarium, whose output can be waited for. */
 function start({ stops }: Scene, ...args: readonly string[]) {
-  const child = spawn(vivariumCommand.file, [...vivariumCommand.args, ...args]);
+  const child = spawnGroup(vivariumCommand.file, [...vivariumCommand.args, ...args]);
   stops.push(() => terminate(child));
   let output = '';
   for (const stream of [child.stdout, child.stderr])
-    stream.on('data', (chunk) => {
+    stream?.on('data', (chunk) => {
       output += chunk;
     });
   return {
-    type: (line: string) => child.stdin.write(`${line}\n`),
+    type: (line: string) => child.stdin?.write(`${line}\n`),
     async printed(text: RegExp, withinMs = PATIENCE_MS): Promise<void> {
       const late = AbortSignal.timeout(withinMs);
       while (!text.test(output)) {

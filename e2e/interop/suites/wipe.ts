@@ -9,7 +9,7 @@ import { type Ensemble, type RunningServer, startEnsemble, startServer } from '.
 import { startBalancer } from '../../harness/relay.ts';
 import { Vivarium } from '../../harness/vivarium-up.ts';
 import type { Suite, SuiteReport } from '../report.ts';
-import { createOnceConnected, untilSource } from './dashboard-waits.ts';
+import { untilSource, untilWritable } from './dashboard-waits.ts';
 
 const VERSION = '3.9.6';
 const kind = `apache-${VERSION}` as const;
@@ -39,7 +39,7 @@ export const wipeSuite: Suite = {
         'all members': await open(ensemble.address),
       };
       const standalone = await open(alone.address);
-      await each(report, dashboards, 'edits the tree', createOnceConnected);
+      await each(report, dashboards, 'edits the tree', untilWritable);
       await wiped(report, { standalone }, [alone]);
       await oneMemberWiped(report, dashboards, ensemble);
       const tapped = await startedInOutage(report, ensemble, open);
@@ -92,7 +92,7 @@ async function oneMemberWiped(
 }
 
 async function expectSameTree(dashboard: DashboardClient): Promise<void> {
-  await createOnceConnected(dashboard);
+  await untilWritable(dashboard);
   same((await dashboard.view()).standing.otherTree, undefined);
   same(
     (await dashboard.notices()).filter(({ facts }) => facts.what === 'treeLost'),

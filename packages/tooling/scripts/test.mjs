@@ -1,6 +1,6 @@
 // `npm test`: runs the quick tests of every package, and a browser journey through each main use. `--quick` runs only
 // tests that start no server and no process. Other arguments are passed to vitest, and then only vitest runs. Paths
-// select among all its tests, the slow ones too.
+// select among all its tests, the slow ones too, so write the value of a flag as in `--maxWorkers=1`.
 import { ensureBuilt } from './steps/build.mjs';
 import { ensureInstalled } from './steps/install.mjs';
 import { Tally } from './steps/tally.mjs';

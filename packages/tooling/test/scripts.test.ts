@@ -68,14 +68,9 @@ describe('npm test', () => {
     ['win32', 'winget install'],
   ] as const)('without a browser on %s runs the unit tests, then says how to get one', (system, command) => {
     const { stdout, status } = script('test.mjs', system);
-    const parts = [
-      '^unit tests ran',
-      'SKIPPED fills a disk: needs-linux',
-      'browser tests: not run',
-      'npx playwright install',
-      command,
-    ];
+    const parts = ['^unit tests ran', 'browser tests: not run', 'npx playwright install', command];
     expect(stdout).toMatch(new RegExp(`${parts.join('.*')}.*\n2 passed, 1 failed\n$`, 's'));
+    expect(stdout.includes('SKIPPED fills a disk: needs-linux')).toBe(system !== 'linux');
     expect(status).toBe(1);
   });
 

@@ -1,5 +1,6 @@
 import { expect as expectSoon, type Page } from '@playwright/test';
 import { ZooKeeper } from '@vivarium/client';
+import type { FailoverSummary } from '@vivarium/contract';
 import { DashboardClient } from '../../../harness/dashboard-client.ts';
 import type { Ensemble, EnsembleMember } from '../../../harness/index.ts';
 import { Vivarium } from '../../../harness/vivarium-up.ts';
@@ -106,12 +107,14 @@ class Viewer implements Watcher {
     killed: EnsembleMember | null,
   ): Promise<void> {
     const { api, observed } = this.#parts;
+    // A follower can show the new epoch before the new leader has answered a poll.
+    const awaitsLeader = leader !== null && isLeaderSeen && observed.includes(leader);
+    const isComplete = ({ state, toEpoch, toLeader }: FailoverSummary): boolean =>
+      state === 'ended' && toEpoch !== null && (toLeader !== null || !awaitsLeader);
     const { failovers, members, standing } = await api.until(
       'the epoch and the record of the failover',
       ({ failovers: [first], standing: { epoch } }) =>
-        killed === null
-          ? epoch !== null
-          : first !== undefined && (leader === null || (first.state === 'ended' && first.toEpoch !== null)),
+        killed === null ? epoch !== null : first !== undefined && (leader === null || isComplete(first)),
       PATIENCE_MS,
     );
     const epoch = leader === null ? null : await withClient(ensemble, epochOf);

@@ -68,6 +68,7 @@ export const SET_UPS: readonly SetUp[] = [
       }),
     ],
   },
+  { name: 'tap without server ids', options: ONLY_SRVR, watchers: [recordsWith('--tap')] },
   {
     name: 'load balancers',
     options: allowing('srvr,mntr,conf'),

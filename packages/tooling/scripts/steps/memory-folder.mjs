@@ -1,4 +1,4 @@
-import { mkdtempSync, rmSync, statfsSync } from 'node:fs';
+import { mkdtempSync, readFileSync, rmSync, statfsSync } from 'node:fs';
 import { join } from 'node:path';
 
 const SHARED_MEMORY = '/dev/shm';
@@ -12,6 +12,8 @@ export function memoryFolder() {
   try {
     const { bavail, bsize } = statfsSync(SHARED_MEMORY);
     if (bavail * bsize < FREE_BYTES_MIN) return null;
+    // Docker mounts it without the right to execute, and some tests run scripts from their temporary folders.
+    if (/ \/dev\/shm .*noexec/.test(readFileSync('/proc/mounts', 'utf8'))) return null;
     const folder = mkdtempSync(join(SHARED_MEMORY, 'vivarium-'));
     process.once('exit', () => rmSync(folder, { recursive: true, force: true }));
     return folder;

@@ -1,4 +1,5 @@
 import { existsSync, readFileSync } from 'node:fs';
+import { system } from './run.mjs';
 
 /** Counts passed and failed tests of several runners. A runner without a report counts as one failure. */
 export class Tally {
@@ -62,7 +63,7 @@ function unitTests(report) {
   const skipped = [];
   for (const { name, message, assertionResults } of report.testResults) {
     for (const { fullName, status, tags = [], meta } of assertionResults) {
-      const need = meta?.obstacle ?? tags.find((tag) => tag.startsWith('needs-'));
+      const need = meta?.obstacle ?? tags.find(isUnmet);
       if (status === 'skipped' && need !== undefined) skipped.push(`${fullName}: ${need}`);
     }
     const reasoned = assertionResults.filter(({ failureMessages }) => failureMessages.length > 0);
@@ -87,3 +88,7 @@ function browserTests(report) {
 }
 
 const firstLine = (text) => text.split('\n', 1)[0];
+
+/** Whether a tag keeps its test from running on this system. A test that a filter left out is also called skipped. */
+const isUnmet = (tag) =>
+  (tag === 'needs-linux' && system() !== 'linux') || (tag === 'needs-posix' && system() === 'win32');

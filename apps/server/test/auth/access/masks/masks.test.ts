@@ -246,6 +246,17 @@ describe('a marker in masked znodes', () => {
   }
 
   it('is found by an admin who reveals it', async () => {
+    // The audit log has the marker only after a write through the dashboard.
+    const admin = team.as('admin');
+    const { czxid, version } = (await admin.get(`/api/tree/node?path=${SECRET}`)).json<NodeView>().stat;
+    const saved = await admin.post('/api/tree/set', {
+      path: SECRET,
+      data: btoa(MARKER),
+      czxid,
+      version,
+      guard,
+    });
+    expect(saved.status, saved.text).toBe(200);
     const sweep = new Sweep(team, tree, 'admin', moments);
     const routes = [...hasField('reveal'), ...ALL_ROUTES.filter(([key]) => key === 'GET /api/audit')];
     for (const [key, route] of routes) await sweep.route(key, route);
