@@ -19,6 +19,7 @@ export {
   endBySignal,
   fileDescriptorLimit,
   isRunning,
+  isZombie,
   onStopSignal,
   openFileDescriptors,
   openPage,

@@ -78,6 +78,17 @@ export function isRunning(pid: number): boolean {
   }
 }
 
+/** Whether a process has ended and only waits for its parent, which in a container may never collect it. Linux only. */
+export function isZombie(pid: number): boolean {
+  try {
+    const status = readFileSync(`/proc/${pid}/status`, 'utf8');
+    // The state is that of the main thread. Ports and files stay open until the last thread has ended.
+    return /^State:\s+Z/m.test(status) && /^Threads:\s+[01]$/m.test(status);
+  } catch {
+    return false;
+  }
+}
+
 /** Returns the command line of a process; null if it cannot be read, as on Windows. */
 export function commandLineOf(pid: number): string | null {
   if (isWindows()) return null;

@@ -5,8 +5,8 @@ import { dirname } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import { withFlags } from '@vivarium/config';
-import { hasCode, isRunning } from '@vivarium/platform';
-import { isServer, isZombie, removePidFile, runningProcess, writePidFile } from './pid-file.ts';
+import { hasCode } from '@vivarium/platform';
+import { hasEnded, isServer, removePidFile, runningProcess, writePidFile } from './pid-file.ts';
 import type { ServerPlace } from './server-command.ts';
 
 /** A server that is still recovering after this long counts as started, ms. */
@@ -117,6 +117,6 @@ async function end(pid: number): Promise<string | null> {
 
 async function endsBy(pid: number, signal: NodeJS.Signals, patienceMs: number): Promise<boolean> {
   process.kill(pid, signal);
-  for (let waitedMs = 0; waitedMs < patienceMs && isRunning(pid); waitedMs += POLL_MS) await delay(POLL_MS);
-  return !isRunning(pid) || isZombie(pid);
+  for (let waitedMs = 0; waitedMs < patienceMs && !hasEnded(pid); waitedMs += POLL_MS) await delay(POLL_MS);
+  return hasEnded(pid);
 }

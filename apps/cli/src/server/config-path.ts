@@ -1,4 +1,4 @@
-import { existsSync } from 'node:fs';
+import { accessSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { ConfigError } from '@vivarium/config';
@@ -20,10 +20,21 @@ export function configPath(given: string | null, env: Environment): string {
   if (env.ZOOCFGDIR !== undefined) return join(env.ZOOCFGDIR, name);
   const local = given ?? join('conf', name);
   const installed = join(INSTALLED_CONF, name);
-  const found = [local, installed].find((path) => existsSync(path));
-  if (found !== undefined) return found;
+  const fault = accessFault(local);
+  if (fault === undefined) return local;
+  if (accessFault(installed) === undefined) return installed;
   throw new ConfigError(
-    `cannot read the configuration ${resolve(local)}: ENOENT. ` +
+    `cannot read the configuration ${resolve(local)}: ${fault}. ` +
       `Name another file, or copy ${join(INSTALLED_CONF, 'zoo_sample.cfg')} to ${installed}`,
   );
+}
+
+/** Returns the code of the error that hides a file, such as ENOENT, or EACCES for a folder of another user. */
+function accessFault(path: string): string | undefined {
+  try {
+    accessSync(path);
+    return undefined;
+  } catch (error) {
+    return (error as NodeJS.ErrnoException).code;
+  }
 }

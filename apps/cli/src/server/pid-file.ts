@@ -1,15 +1,16 @@
 import { existsSync, mkdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
-import { commandLineOf, isRunning } from '@vivarium/platform';
+import { commandLineOf, isRunning, isZombie } from '@vivarium/platform';
 
 /** Matches the command line of our server and of Apache's, whose script writes the same pid file. */
-const SERVER_COMMAND = /start-foreground|QuorumPeerMain|ZooKeeperServerMain/;
+const SERVER_COMMAND =
+  / (?:start-foreground|org\.apache\.zookeeper\.server\.(?:quorum\.QuorumPeer|ZooKeeperServer)Main)\s/;
 
 /** Returns the pid in a pid file; null if that process is not running. The pid may have been reused: see `isServer`. */
 export function runningProcess(pidFile: string): number | null {
   if (!existsSync(pidFile) || !statSync(pidFile).isFile()) return null;
   const pid = Number(readFileSync(pidFile, 'utf8').trim());
-  return Number.isInteger(pid) && pid > 0 && isRunning(pid) && !isZombie(pid) ? pid : null;
+  return Number.isInteger(pid) && pid > 0 && !hasEnded(pid) ? pid : null;
 }
 
 export function writePidFile(pidFile: string, pid: number): void {
@@ -27,7 +28,6 @@ export function isServer(pid: number): boolean {
   return commandLine === null || SERVER_COMMAND.test(commandLine);
 }
 
-/** Whether a process has ended and only waits for its parent, which in a container may never collect it. */
-export function isZombie(pid: number): boolean {
-  return commandLineOf(pid) === '';
+export function hasEnded(pid: number): boolean {
+  return !isRunning(pid) || isZombie(pid);
 }
