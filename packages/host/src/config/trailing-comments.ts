@@ -24,7 +24,7 @@ export function trailingComments(content: string, name: string): TrailingComment
     const place = `${name} line ${at + 1}`;
     const written = decoder.decode(Buffer.from(line, 'latin1')).trim();
     const shown = SECRET.test(key) ? `${key}=(hidden)` : written;
-    const isLikely = /\s#|#[^!-~]/.test(written);
+    const isLikely = /\s#|#.*[^!-~]/.test(written);
     return [{ place, text: text.trim(), isLikely, message: `${place}: ${shown}: ${ADVICE}` }];
   });
 }
@@ -34,5 +34,7 @@ export function blameComment(error: ConfigError, comments: readonly TrailingComm
   const comment =
     comments.find(({ place }) => error.message.startsWith(`${place}:`)) ??
     comments.find(({ isLikely, text }) => isLikely && error.message.includes(text));
-  return comment === undefined ? error : new ConfigError(comment.message, { cause: error });
+  if (comment === undefined) return error;
+  const message = comment.isLikely ? comment.message : `${error.message} (${ADVICE})`;
+  return new ConfigError(message, { cause: error });
 }

@@ -57,3 +57,13 @@ it('blames no comment for a # inside a name, or for the mistake of another line'
   expect(warningsOf('# a # b\ndataDir=zk#1\nclientPort=2181')).not.toContain(ADVICE);
   expect(() => warningsOf('dataDir=d # data\nclientPort=x')).toThrow('clientPort=x: a whole number');
 });
+
+it('keeps the reason for a refusal if the # may belong to the value', () => {
+  const refused = () => warningsOf('dataDir=d\nclientPort=21#81');
+  expect(refused).toThrow('clientPort=21#81: a whole number');
+  expect(refused).toThrow(ADVICE);
+});
+
+it('warns of a Chinese comment that follows its value without a blank, whatever it starts with', () => {
+  expect(warningsOf('dataDir=d#zk数据\nclientPort=2181')).toContain(`dataDir=d#zk数据: ${ADVICE}`);
+});
