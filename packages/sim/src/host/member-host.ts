@@ -248,6 +248,7 @@ export class MemberHost {
     outbox.linkOrders.length = 0;
     outbox.linkBytes.clear();
     outbox.events.length = 0;
+    outbox.notices.length = 0;
   }
 
   private tick(life: number): void {
@@ -340,6 +341,7 @@ export class MemberHost {
     const { trace } = this.parts;
     if (outbox.events.length > 0) this.parts.reached.note(this.sid, outbox.events);
     outbox.events.length = 0;
+    outbox.notices.length = 0;
     // Fast path: most ticks produce no output.
     if (outbox.isEmpty) return;
     for (const [id, writer] of outbox.replies) {
