@@ -5,6 +5,8 @@ import { join, sep } from 'node:path';
 export const DEFAULT_DATA_DIR = '.vivarium';
 /** Subfolder of the data folder; it contains one folder per ensemble. */
 export const ENSEMBLES = 'ensembles';
+/** File in the data folder; it lists the connections that were made on the page. */
+export const SAVED_CONNECTIONS = 'added-ensembles.json';
 
 export function ensembleFolder(dataDir: string, name: string): string {
   return join(dataDir, ENSEMBLES, name);

@@ -31,8 +31,8 @@ export interface BackupOptions {
   readonly watched: WatchedEnsemble;
   /** Default: no schedule, and a folder in the data folder. */
   readonly backups?: DeclaredBackups;
-  /** Whether the user chose the name under which the ensemble's state is stored. */
-  readonly isNamed?: boolean;
+  /** The ensemble's name in its backups, as `vivarium backup --name` writes it. Default: its servers identify it. */
+  readonly backupName?: string | undefined;
 }
 
 /** Returns the settings of a file with the flags in their place. @throws ConfigError if a file of S3 or a key is unusable */
@@ -78,7 +78,7 @@ export function sourcesOf(
 
 export async function openBackups(
   { stack, source, state, audit, connection, wallMs, log }: EnsembleContext,
-  { watched, backups: declared = NO_BACKUPS, isNamed = false }: BackupOptions,
+  { watched, backups: declared = NO_BACKUPS, backupName }: BackupOptions,
   { team, port }: Shared,
 ): Promise<BackupService> {
   const { clients } = source.writer;
@@ -87,7 +87,7 @@ export async function openBackups(
   const isOwn = to === null && s3 === null;
   const ensemble = watched.embedded
     ? await embeddedMark(state.dir, isOwn)
-    : markOf(clients, isNamed ? state.name : null);
+    : markOf(clients, backupName ?? null);
   const store = new ManagedStore(
     s3 === null ? folderPlace(to ?? own) : new S3Place(s3, own),
     isOwn ? null : ensemble,

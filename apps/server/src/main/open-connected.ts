@@ -51,7 +51,8 @@ export async function openConnected(
 ): Promise<ServedEnsemble> {
   const { clients, adminPort, safeMode, protectedPrefixes, title } = external;
   clients.onKerberosFault = (cause) => print(`Warning: ${cause}`);
-  const opened = await openConnectedState({ dataDir, log: print }, clients, external.name);
+  const savedAs = server.added?.storedAs(external.name);
+  const opened = await openConnectedState({ dataDir, log: print }, clients, external.name, savedAs);
   const saved = server.added?.identityOf(opened, external.name !== undefined);
   const { name } = saved ?? opened.state;
   // If flags replace a saved connection, keep its tag, because PROD locks writes.
@@ -76,7 +77,7 @@ export async function openConnected(
     ...(checkUpMs === undefined ? {} : { checkUpMs }),
     ...(backups === undefined ? {} : { backups }),
     applications: external.applications ?? [],
-    isNamed: external.name !== undefined,
+    backupName: external.name && (state === opened.state ? external.name : state.name),
     separate: ownSeparate ?? separate,
     log,
   });

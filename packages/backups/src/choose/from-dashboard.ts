@@ -1,8 +1,8 @@
-import { readdir } from 'node:fs/promises';
+import { readdir, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { StartError } from '@vivarium/host';
 import { historyFilesAmong } from '@vivarium/observe';
-import { ENSEMBLES, ensembleFolder } from '@vivarium/platform';
+import { ENSEMBLES, ensembleFolder, SAVED_CONNECTIONS } from '@vivarium/platform';
 import { unreadable, VERSION_FOLDER } from '../files/find-folders.ts';
 import { idTime } from '../files/manifest.ts';
 import { ManagedStore } from '../store/backup-store.ts';
@@ -20,8 +20,25 @@ export function namesIn(folder: string): Promise<string[]> {
   });
 }
 
+/** Returns the folder name of each saved connection by its name on the page. */
+async function savedFolders(dataDir: string): Promise<Map<string, string>> {
+  try {
+    const text = await readFile(join(dataDir, SAVED_CONNECTIONS), 'utf8');
+    const { entries } = JSON.parse(text.trim()) as { entries: { name: string; storedAs?: string }[] };
+    return new Map(entries.map(({ name, storedAs = name }) => [name, storedAs]));
+  } catch {
+    // The page has no saved connections either if their file is missing or unusable.
+    return new Map();
+  }
+}
+
 /** Returns the folder of one ensemble in a dashboard's data folder. @throws StartError */
-export async function ensembleIn(dataDir: string, name: string | undefined): Promise<string> {
+export async function ensembleIn(dataDir: string, given: string | undefined): Promise<string> {
+  const saved = await savedFolders(dataDir);
+  const name = given && (saved.get(given) ?? given);
+  const shown = (folder: string): string =>
+    [...saved.keys()].find((each) => saved.get(each) === folder) ??
+    (saved.has(folder) ? `${ensembleFolder(dataDir, folder)} (as SOURCE)` : folder);
   const known: string[] = [];
   for (const each of await namesIn(join(dataDir, ENSEMBLES))) {
     const dir = ensembleFolder(dataDir, each);
@@ -34,7 +51,7 @@ export async function ensembleIn(dataDir: string, name: string | undefined): Pro
   throw new StartError(
     known.length === 0
       ? nothingIn(dataDir)
-      : `${dataDir} has the ensembles ${known.sort().join(', ')}. Choose one of these with --ensemble`,
+      : `${dataDir} has the ensembles ${known.map(shown).sort().join(', ')}. Choose one of these with --ensemble`,
   );
 }
 

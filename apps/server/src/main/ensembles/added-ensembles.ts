@@ -8,6 +8,7 @@ import type {
   SavedConnection,
   SwitchEnsembleBody,
 } from '@vivarium/contract';
+import { SAVED_CONNECTIONS } from '@vivarium/platform';
 import { refuse } from '../../base/faults.ts';
 import { Turns } from '../../base/turns.ts';
 import { declaredEnsemble } from '../../source/connection/connected-ensemble.ts';
@@ -59,7 +60,7 @@ export class AddedEnsembles {
   constructor(server: DashboardServer, page: PageOptions) {
     this.#server = server;
     this.#page = page;
-    this.#file = new SharedList(join(page.dataDir, 'added-ensembles.json'), storedConnection, false);
+    this.#file = new SharedList(join(page.dataDir, SAVED_CONNECTIONS), storedConnection, false);
   }
 
   /** Opens all saved connections, whether their servers answer or not. */
@@ -81,6 +82,11 @@ export class AddedEnsembles {
     return this.#entries.map(({ name }) => name);
   }
 
+  /** Returns `StoredConnection.storedAs` of the connection with this name. */
+  storedAs(name: string | undefined): string | undefined {
+    return this.#entries.find((each) => each.name === name)?.storedAs;
+  }
+
   /**
    * Returns the address and the saved settings of the ensemble with this state, also if the command line opens it.
    *
@@ -89,10 +95,10 @@ export class AddedEnsembles {
   identityOf({ state, twins = [] }: OpenedState, isNamed: boolean): SavedIdentity {
     const entries = this.#entries;
     const namesake = entries.find(({ name }) => name === state.name);
-    const saved =
-      entries.find((each) => recordsNameOf(each) === state.name) ?? (isNamed ? namesake : undefined);
+    const owner = entries.find((each) => recordsNameOf(each) === state.name);
+    const saved = owner ?? (isNamed ? namesake : undefined);
     // A saved connection that is opened by its name has only its own tag.
-    const alike = isNamed && saved !== undefined ? [] : twins;
+    const alike = isNamed && owner !== undefined ? [] : twins;
     const locked = entries.find((each) => alike.includes(recordsNameOf(each)) && isProdTag(each.tag));
     return {
       // The records of a removed connection must not take the address of its successor.

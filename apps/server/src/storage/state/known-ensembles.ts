@@ -44,6 +44,8 @@ export interface Sighting {
   readonly tree: TreeSight | null;
   /** Name given by the user. If missing, the ensemble is identified by its hosts and tree. */
   readonly name?: string;
+  /** The records of the saved connection that has this name on the page. */
+  readonly savedAs?: string | undefined;
 }
 
 export interface Recognised {
@@ -88,7 +90,7 @@ export class KnownEnsembles {
    * address with the connection matches, unless its tree is clearly a different one. If no address is shared, both the
    * tree and the configured members must match, so that a copy of a production tree counts as another ensemble.
    */
-  async recognise({ hosts, root, tree, name }: Sighting): Promise<Recognised> {
+  async recognise({ hosts, root, tree, name: given, savedAs }: Sighting): Promise<Recognised> {
     const addresses = hosts.map(addressKey);
     const others = [...this.#known.values()].filter((known) => known.name !== EMBEDDED_NAME);
     const candidates = others.map((known) => {
@@ -105,6 +107,13 @@ export class KnownEnsembles {
           b.shared - a.shared ||
           b.known.seenAtMs - a.known.seenAtMs,
       );
+    // A name means the saved connection, unless the servers belong only to the earlier records of that name.
+    const isEarlier =
+      matches.some(({ known }) => known.name === given) &&
+      !candidates.some(
+        (each) => each.known.name === savedAs && (each.fit === 'same' || matches.includes(each)),
+      );
+    const name = isEarlier ? given : (savedAs ?? given);
     const chosen = name ?? matches[0]?.known.name ?? this.#freeName();
     // The name that the user gave may belong to another ensemble by now. If the tree fingerprint stored under that name
     // contradicts the current tree, the user must confirm that the stored state still applies.

@@ -53,12 +53,14 @@ export async function openEmbeddedState(options: StateOptions): Promise<OpenedSt
  * that Vivarium has seen before.
  *
  * @param name name given by the user
+ * @param savedAs see `Sighting.savedAs`
  * @throws StartError for an invalid name
  */
 export async function openConnectedState(
   options: StateOptions,
   clients: ClientFactory,
   name?: string,
+  savedAs?: string,
 ): Promise<OpenedState> {
   if (name !== undefined && (name === EMBEDDED_NAME || !NAME.test(name)))
     throw new StartError(
@@ -72,7 +74,7 @@ export async function openConnectedState(
     hosts,
     root,
     tree,
-    ...(name === undefined ? {} : { name }),
+    ...(name === undefined ? {} : { name, savedAs }),
   });
   if (note !== null) options.log(note);
   await moveFirstHistory(options.dataDir, state, [...hosts].sort().join(','));
