@@ -50,7 +50,7 @@ export interface Sighting {
 
 export interface Recognised {
   readonly state: EnsembleState;
-  /** All known ensembles that match, because one can be stored several times. With a name, an address is not enough. */
+  /** All known ensembles that match, because one can be stored several times. With a name, a server must answer. */
   readonly twins: readonly string[];
   /** A message for the operator if the result may be surprising. */
   readonly note: string | null;
@@ -135,9 +135,7 @@ export class KnownEnsembles {
       if (like !== undefined && name === undefined) note = noteOf(chosen, like.known, like.fit);
     }
     await this.#update(chosen, addresses, isContradicted ? null : tree);
-    const twins = matches
-      .filter(({ fit }) => name === undefined || fit === 'same')
-      .map(({ known }) => known.name);
+    const twins = name === undefined || tree !== null ? matches.map(({ known }) => known.name) : [];
     return { state: stateOf(this.#dataDir, chosen, root, await this.#scopeOf(chosen)), twins, note };
   }
 
