@@ -57,7 +57,7 @@ export function PaletteButton() {
         <Search size={14} />
         <span className={css.words}>{t('palette.open')}</span>
         <span className={css.word}>{t('nav.search')}</span>
-        <kbd className={css.keys}>Ctrl K</kbd>
+        <kbd className={css.keys} />
       </Button>
       <Part fallback={null}>
         {shown === 'palette' ? <Palette early={early} onClose={close} onHelp={help} /> : null}
