@@ -67,6 +67,7 @@ export const LISTED_TESTS = {
     'apps/server/test/main/ensembles/changing.test.ts',
     'apps/server/test/main/ensembles/guard-flags.test.ts',
     'apps/server/test/main/ensembles/identity.test.ts',
+    'apps/server/test/main/ensembles/reused-name.test.ts',
     'apps/server/test/main/failed-start.test.ts',
     'apps/server/test/main/guards/declared-guards.test.ts',
     'apps/server/test/source/connection/secured-dashboard.test.ts',

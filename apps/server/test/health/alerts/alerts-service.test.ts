@@ -1,5 +1,5 @@
 // @module-tag may-repeat: waits for the timers of alerts
-import { existsSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { DeclaredAlerts } from '@vivarium/config';
 import type { AlertsView } from '@vivarium/contract';
@@ -68,9 +68,9 @@ it('sends a test message to a declared destination only, and says why it did not
   expect(refused.status).toBe(400);
 });
 
-it('keeps its messages over a restart', async () => {
+it('stores its messages in the ensemble’s folder', async () => {
   const path = join(dashboard.dataDir, 'ensembles', 'test', 'alerts.json');
-  expect(existsSync(path)).toBe(true);
-  const { version, messages } = JSON.parse(readFileSync(path, 'utf8'));
-  expect([version, messages.length]).toEqual([1, 2]);
+  await expect
+    .poll(() => JSON.parse(readFileSync(path, 'utf8')))
+    .toMatchObject({ version: 1, messages: [{}, {}] });
 });
