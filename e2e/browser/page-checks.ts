@@ -20,7 +20,7 @@ export async function accessibilityProblems(page: Page): Promise<string[]> {
 
 /** Returns by how many px the page is wider than the window. */
 function excessWidth(page: Page): Promise<number> {
-  return page.evaluate(() => document.documentElement.scrollWidth - innerWidth);
+  return page.evaluate(() => document.documentElement.scrollWidth - document.documentElement.clientWidth);
 }
 
 /** Waits until the page is no wider than the window. Polls, because the layout may still change. */

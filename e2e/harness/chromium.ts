@@ -36,7 +36,12 @@ function findChromium(): string | undefined {
 /** Returns the options with which all tests start Chromium. `flags` are added to the usual ones. */
 export function chromiumOptions(...flags: readonly string[]): LaunchOptions {
   const executablePath = findChromium();
-  return { ...(executablePath === undefined ? {} : { executablePath }), args: [...FLAGS, ...flags] };
+  return {
+    ...(executablePath === undefined ? {} : { executablePath }),
+    args: [...FLAGS, ...flags],
+    // Playwright hides scrollbars by default, and with them the faults of layout that they cause.
+    ignoreDefaultArgs: ['--hide-scrollbars'],
+  };
 }
 
 /** Starts Chromium. In a suite, it records traces and closes with the suite at the latest. */
