@@ -51,6 +51,10 @@ export const memberView = Type.Object(
     unreachableSinceMs: Type.Optional(wallMs),
     /** Present if the leader still counts such a member, although it has had the time to notice a loss. */
     isCounted: Type.Optional(Type.Literal(true)),
+    /** Present if such a member is silent while others answer. The margin then counts it as lost. */
+    isMissing: Type.Optional(Type.Literal(true)),
+    /** Present while the last answer does not prove that the member still serves in the current epoch. */
+    isStale: Type.Optional(Type.Literal(true)),
     /** Why the member gives no status, as English text (`cause`) and as structured data (`reason`); null while it is up. */
     cause: orNull(Type.String()),
     reason: orNull(reasonData),
@@ -182,6 +186,14 @@ const serving = {
 /** Set if it is unknown whether the ensemble serves, because that depends on members that are not observed. */
 const isUncertain = Type.Optional(Type.Literal(true));
 
+const leaderless = {
+  answering: Type.Integer(),
+  isUncertain,
+  /** Set if no member that answers serves, but the voters that are not observed could be a quorum of their own. */
+  isPartial: Type.Optional(Type.Literal(true)),
+  ...count,
+};
+
 /** Overall health of the ensemble, as data that the page renders as a sentence. */
 export const verdictView = Type.Union([
   Type.Object({ kind: Type.Literal('unknown') }, closed),
@@ -194,9 +206,9 @@ export const verdictView = Type.Union([
   /** Members serve as followers or observers, which proves a leader, but no member is seen to lead. */
   Type.Object({ kind: Type.Literal('leaderUnseen'), isUncertain, ...serving }, closed),
   /** The voters are electing a leader, and enough of them answer, or are not observed, to form a quorum. */
-  Type.Object({ kind: Type.Literal('electing'), answering: Type.Integer(), isUncertain, ...count }, closed),
+  Type.Object({ kind: Type.Literal('electing'), ...leaderless }, closed),
   /** Too few voters reach each other to elect a leader. */
-  Type.Object({ kind: Type.Literal('noQuorum'), answering: Type.Integer(), isUncertain, ...count }, closed),
+  Type.Object({ kind: Type.Literal('noQuorum'), ...leaderless }, closed),
   Type.Object({ kind: Type.Literal('unreachable'), silent: Type.Array(silentMember), isUncertain }, closed),
   /** The servers do not form one ensemble: at least one of them runs standalone, or there are several leaders. */
   Type.Object(

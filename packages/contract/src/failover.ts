@@ -3,7 +3,7 @@ import { dataSourceName } from './data-sources.ts';
 import { reasonData } from './reason.ts';
 import { closed, hex64, orNull, wallMs } from './scalars.ts';
 
-/** Cause of an election: the actual fault if it is known (embedded members), otherwise the first observed symptom. */
+/** Cause of an election: the actual fault if it is known (embedded members), otherwise what the members' states show. */
 export const failoverCause = Type.Object(
   {
     kind: Type.Union([
@@ -16,12 +16,18 @@ export const failoverCause = Type.Object(
       Type.Literal('restarted'),
       /** The leader failed, and no action in the dashboard caused the failure. */
       Type.Literal('leaderLost'),
+      /** The leader lost its role although it kept answering, as when it is cut off from its followers. */
+      Type.Literal('leaderDeposed'),
+      /** So many voters were down that the others were no quorum; see `members`. */
+      Type.Literal('quorumLost'),
       Type.Literal('handedOver'),
       /** Vivarium did not run just before the election; see `suspendedMs`. */
       Type.Literal('suspended'),
     ]),
     /** Id of the affected member; null if the cause concerns the whole ensemble. */
     member: orNull(Type.Integer()),
+    /** For `quorumLost`, the ids of the voters that were down. */
+    members: Type.Optional(Type.Array(Type.Integer())),
     /** English description of the cause, from the member that noticed it first. */
     text: Type.String(),
   },
@@ -189,6 +195,8 @@ export const failoverBand = Type.Object(
       Type.Literal('synchronization'),
       Type.Literal('broadcast'),
     ]),
+    /** The mode in which the member served. Absent in other phases than `broadcast`, and in records of earlier releases. */
+    mode: Type.Optional(Type.Union([Type.Literal('leader'), Type.Literal('follower'), Type.Literal('observer')])),
     fromTMs: Type.Number(),
     toTMs: orNull(Type.Number()),
   },
