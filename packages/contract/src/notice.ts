@@ -17,6 +17,8 @@ export const noticeFacts = Type.Union([
       epoch: orNull(Type.Integer()),
       from: orNull(name),
       gapMs: orNull(Type.Number()),
+      /** The shortest and the longest possible write outage, if they are too far apart for `gapMs`. */
+      gapBoundsMs: Type.Optional(Type.Object({ min: Type.Number(), max: Type.Number() }, closed)),
       /** Set if only the result was seen, so that the election was earlier than this event. */
       isUnobserved: Type.Optional(Type.Literal(true)),
     },

@@ -167,8 +167,10 @@ export class MemberNotices {
     const { nameOf } = this.#viewModel;
     const from = fromLeader === null ? null : nameOf(fromLeader);
     const name = toLeader === null ? '' : nameOf(toLeader);
-    const gapMs = isVague(failover.gapBoundsMs) ? null : failover.gapMs;
-    const facts = { what: 'elected', name, epoch: toEpoch, from, gapMs } as const;
+    const { gapMs, gapBoundsMs } = failover;
+    const isRange = gapMs !== null && gapBoundsMs !== undefined && isVague(gapBoundsMs);
+    const outage = isRange ? { gapMs: null, gapBoundsMs } : { gapMs };
+    const facts = { what: 'elected', name, epoch: toEpoch, from, ...outage } as const;
     this.#notify(isUnobserved ? { ...facts, isUnobserved } : facts, nowMs, id);
   }
 

@@ -1,6 +1,7 @@
 import type { EnsembleView, Finding, ReasonView } from '@vivarium/contract';
 import type { Explain } from '../../shared/i18n/language.ts';
 import { isUnreachable, nameOfMember } from '../../shared/member/appearance.ts';
+import { isPartlySeen } from '../../shared/member/verdict.ts';
 import type { EnsembleTranslate } from './en.ts';
 
 /** Rules whose findings this page states from the members' status, without the rules' grace period. */
@@ -21,7 +22,7 @@ export function reasonSentences(ensemble: EnsembleView, et: EnsembleTranslate, e
 function ofVerdict(ensemble: EnsembleView, et: EnsembleTranslate): string[] {
   const { verdict } = ensemble.standing;
   if (verdict.kind === 'leaderUnseen') return [];
-  if ('isUncertain' in verdict)
+  if (isPartlySeen(verdict))
     return [et(verdict.kind === 'unreachable' ? 'reason.unobserved' : 'reason.uncertain')];
   if (verdict.kind === 'electing') {
     if (verdict.isWeighted || verdict.unobserved !== undefined) return [];

@@ -1,6 +1,6 @@
 import { Link } from '@tanstack/react-router';
 import type { EnsembleView } from '@vivarium/contract';
-import { failureMarginOf, marginOf } from '@vivarium/timeline';
+import { marginOf } from '@vivarium/timeline';
 import { TriangleAlert } from 'lucide-react';
 import { DataSourceChips } from '../../shared/connection/data-source-chips.tsx';
 import { useLocalText } from '../../shared/health/finding-parts.tsx';
@@ -22,14 +22,13 @@ export function Reasons({ ensemble }: { readonly ensemble: EnsembleView }) {
   const t = useTranslate();
   const et = useEnsembleTexts();
   const shorten = useShorten();
-  const { members, standing } = ensemble;
-  const { verdict, cuts, leader } = standing;
+  const { standing } = ensemble;
+  const { verdict } = standing;
   const sentences = reasonSentences(ensemble, et, useExplain()).map(shorten);
   const problems = memberProblems(useProblems()).slice(0, PROBLEMS_MAX);
   const local = useLocalText();
   const isLed = verdict.kind === 'led' || verdict.kind === 'leaderUnseen';
-  const margin =
-    isLed && verdict.margin === undefined ? failureMarginOf({ members, cuts, leader }) : marginOf(verdict);
+  const margin = marginOf(verdict);
   const none = isLed && verdict.isWeighted ? 'margin.weighted' : 'margin.none';
   return (
     <div className={`heading ${css.reasons}`} data-testid="reasons">

@@ -147,8 +147,8 @@ function useUnlessEqual<T>(value: T): T {
  * their caption describes how they are polled instead.
  */
 function captionOf(ensemble: EnsembleView, t: Translate, et: EnsembleTranslate): string | null {
-  const { members, standing, poll } = ensemble;
-  if (members.length < 2) return t('member.standaloneCaption');
+  const { standing, poll } = ensemble;
+  if (standing.verdict.kind === 'standalone') return t('member.standaloneCaption');
   if (!can(ensemble, 'memberEvents'))
     return et('seen', { command: pollCommands(poll, t), ms: formatSpan(poll.intervalMs) });
   return standing.epoch === null ? null : t('ensemble.caption', { epoch: standing.epoch });

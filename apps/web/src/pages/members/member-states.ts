@@ -1,7 +1,7 @@
 import type { EnsembleView, MembersView, MemberView } from '@vivarium/contract';
-import { marginOf as marginOfVerdict } from '@vivarium/timeline';
+import { marginOf } from '@vivarium/timeline';
 import { isInStep, isSilent, isUnreachable } from '../../shared/member/appearance.ts';
-import { type Configuration, marginOf, readConfiguration, votersOf } from './plan.ts';
+import { type Configuration, readConfiguration, votersOf } from './plan.ts';
 
 /** The configured members with their observed state, by server id. */
 export interface MemberStates {
@@ -15,7 +15,7 @@ export interface MemberStates {
   /** Server id of the leader; null if there is no leader. */
   readonly leader: number | null;
   readonly isLeaderUnseen: boolean;
-  /** Voters that may fail now, negative without a quorum; null if unknown. */
+  /** Voters that may fail now; null if unknown. */
   readonly margin: number | null;
 }
 
@@ -33,14 +33,13 @@ export function memberStates({ members, standing }: EnsembleView, view: MembersV
   const isLeaderUnseen = verdict.kind === 'leaderUnseen';
   const seesAllVoters = !isLeaderUnseen && voters.every((id) => views.has(id));
   const inSync = new Set(found.flatMap(([server, seen]) => (isServing(seen) ? [server] : [])));
-  const isCounted = seesAllVoters && !configuration.isWeighted;
   return {
     configuration,
     views,
     seesAllVoters,
     inSync,
     isLeaderUnseen,
-    margin: isCounted ? marginOf(voters, inSync) : 'margin' in verdict ? marginOfVerdict(verdict) : null,
+    margin: marginOf(verdict),
     leader:
       found.find(([, { id }]) => standing.verdict.kind === 'led' && standing.leader === id)?.[0] ?? null,
   };

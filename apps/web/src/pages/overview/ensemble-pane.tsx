@@ -6,6 +6,7 @@ import { outageText } from '../../shared/failover/outage-text.ts';
 import { formatCount, formatStamp } from '../../shared/i18n/format.ts';
 import { useTranslate } from '../../shared/i18n/language.ts';
 import { areVotersDisputed, glyphOf, isSilent, lagText, leads } from '../../shared/member/appearance.ts';
+import { isPartlySeen } from '../../shared/member/verdict.ts';
 import { useShorten } from '../../shared/stores/member-names.ts';
 import { Glyph } from '../../shared/ui/glyph.tsx';
 import { Pane } from '../../shared/ui/pane.tsx';
@@ -143,7 +144,7 @@ function captionOf({ standing }: EnsembleView, ct: OverviewTranslate): string | 
     return ct('ensemble.unobserved');
   const n = marginOf(verdict);
   if (n !== null) return ct('ensemble.losable', { n });
-  if (verdict.kind === 'led' || verdict.kind === 'leaderUnseen' || 'isUncertain' in verdict)
+  if (verdict.kind === 'led' || verdict.kind === 'leaderUnseen' || isPartlySeen(verdict))
     return ct('ensemble.partly');
   return verdict.kind === 'standalone' ? null : ct('ensemble.noLeader');
 }

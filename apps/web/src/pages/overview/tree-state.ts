@@ -1,4 +1,5 @@
 import type { EnsembleView } from '@vivarium/contract';
+import { isPartlySeen } from '../../shared/member/verdict.ts';
 
 /**
  * - `frozen`: there is no leader, so the tree cannot change.
@@ -14,7 +15,7 @@ export function treeStateOf(ensemble: EnsembleView | null): TreeState {
   switch (verdict.kind) {
     case 'electing':
     case 'noQuorum':
-      return verdict.isUncertain ? 'stale' : 'frozen';
+      return isPartlySeen(verdict) ? 'stale' : 'frozen';
     case 'unreachable':
       // Embedded members can be stopped, but not be out of reach.
       return ensemble.embedded ? 'frozen' : 'stale';

@@ -62,7 +62,7 @@ function standingText(card: EnsembleCard, et: EnsemblesTranslate, local: Localiz
       return et('state.unknown');
     case 'noQuorum':
     case 'electing':
-      if (verdict.isUncertain) return et('state.uncertain');
+      if (verdict.isUncertain || verdict.isPartial) return et('state.uncertain');
       return et(`state.${verdict.kind}`, { n: verdict.answering, all: verdict.voters });
     case 'split':
       return et('state.split');
@@ -76,6 +76,7 @@ function standingText(card: EnsembleCard, et: EnsemblesTranslate, local: Localiz
       const { unobserved = 0, voters: all } = verdict;
       if (unobserved > 0) return et('state.partly', { n: unobserved, all });
       if (verdict.kind === 'leaderUnseen') return et('state.leaderUnseen');
+      if (all === 1 && marginOf(verdict) === null) return et('state.unlisted');
       const observers = members.filter(({ mode }) => mode === 'observer').length;
       const text = et('state.led', { n: verdict.inStep, all: verdict.voters });
       return observers === 0 ? text : et('state.observers', { text, n: observers });
@@ -94,7 +95,8 @@ export function whyText(card: EnsembleCard, et: EnsemblesTranslate, local: Local
     if (silent.length > 0) parts.push(et('why.silent', { names: namesOf(silent, et), n: silent.length }));
     if (electing.length > 0)
       parts.push(et('why.electing', { names: namesOf(electing, et), n: electing.length }));
-    if (connections > 0 && !verdict.isUncertain) parts.push(et('why.clients', { n: connections }));
+    if (connections > 0 && !verdict.isUncertain && !verdict.isPartial)
+      parts.push(et('why.clients', { n: connections }));
     return joined(parts, et);
   }
   if (verdict.kind === 'split') return et('why.split');

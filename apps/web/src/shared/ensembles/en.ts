@@ -37,6 +37,7 @@ export const en = {
   'state.leaderUnobserved': 'The leader is not observed',
   'state.partly': ({ n, all }) => `Quorum held, ${voters(n, all)} not observed`,
   'state.leaderUnseen': 'Quorum held, leader not seen',
+  'state.unlisted': 'Quorum held, the other members are not known',
   'state.led': ({ n, all }) => `${voters(n, all)} in sync`,
   'state.observers': ({ text, n }) => `${text}, ${many(n, 'observer', 'observers')}`,
   'state.partial': ({ text, n, all }) => `Nothing found in ${n} of ${many(all, 'check', 'checks')}. ${text}`,

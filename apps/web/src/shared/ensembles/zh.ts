@@ -34,6 +34,7 @@ export const zh: Record<keyof typeof en, Message> = {
   'state.leaderUnobserved': '观测不到 leader',
   'state.partly': ({ n, all }) => `多数派正常，${all} 个投票成员中 ${n} 个未观测`,
   'state.leaderUnseen': '多数派正常，但看不到 leader',
+  'state.unlisted': '多数派正常，其他成员未知',
   'state.led': ({ n, all }) => `${n}/${all} 个投票成员已同步`,
   'state.observers': ({ text, n }) => `${text}，${n} 个 observer`,
   'state.partial': ({ text, n, all }) => `${all} 项检查中，已完成的 ${n} 项未发现问题。${text}`,

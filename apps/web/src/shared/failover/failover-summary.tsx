@@ -14,17 +14,31 @@ export function recordedNames(summary: FailoverSummary, ensemble: Pick<EnsembleV
   return (id) => shortNameIn(summary.members ?? ensemble.members, id);
 }
 
+/** Joins the names of members: "zk1, zk2 and zk3". */
+export function listNames(ids: readonly number[], nameOf: NameOf, t: Translate): string {
+  const names = ids.map((id) => nameOf(id));
+  const last = names.pop() ?? '';
+  return names.length === 0 ? last : t('member.and', { others: names.join(t('between.items')), last });
+}
+
+/** Describes what started the election. */
+export function faultText({ cause, suspendedMs = 0 }: FailoverSummary, nameOf: NameOf, t: Translate): string {
+  const { kind, member, members = member === null ? [] : [member] } = cause;
+  if (member === null && (kind === 'leaderLost' || kind === 'leaderDeposed')) return t('cause.unseen');
+  return t(`cause.${kind}`, { name: listNames(members, nameOf, t), took: formatTook(suspendedMs, t) });
+}
+
 /** Describes what started the election and who won it. */
 export function causeSentence(summary: FailoverSummary, nameOf: NameOf, t: Translate): string {
   if (summary.isUnobserved)
     return t('cause.unobserved', { leader: summary.toLeader === null ? '' : nameOf(summary.toLeader) });
-  const name = summary.cause.member === null ? '' : nameOf(summary.cause.member);
   const took = formatTook(summary.suspendedMs ?? 0, t);
-  const isUnseen = summary.cause.kind === 'leaderLost' && summary.cause.member === null;
-  const cause = t(`cause.${isUnseen ? 'unseen' : summary.cause.kind}`, { name, took });
+  const cause = faultText(summary, nameOf, t);
   const wasInterrupted = summary.suspendedMs !== undefined && summary.cause.kind !== 'suspended';
   const began = wasInterrupted ? t('cause.meanwhile', { began: cause, took }) : cause;
   if (summary.toLeader === null) return began;
+  if (summary.cause.kind === 'quorumLost')
+    return t('cause.regained', { began, leader: nameOf(summary.toLeader) });
   if (summary.state === 'ended' && !isElection(summary)) return t('cause.stalled', { began });
   if (summary.toLeader === summary.cause.member && summary.cause.kind !== 'started')
     return t('cause.again', { began });

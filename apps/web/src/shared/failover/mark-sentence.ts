@@ -1,5 +1,4 @@
 import type { FailoverMark, FailoverView } from '@vivarium/contract';
-import { formatTook } from '../i18n/format.ts';
 import type { Explain, Key, Translate } from '../i18n/language.ts';
 import { shortNames } from '../short-names.ts';
 import type { GlyphKind } from '../ui/glyph.tsx';
@@ -89,7 +88,7 @@ export function markSentence(mark: FailoverMark, name: NameOf, t: Translate, exp
     case 'gapOpened':
       return t('mark.gapOpened');
     case 'gapClosed':
-      return t('mark.gapClosed', { took: formatTook(mark.gapMs, t) });
+      return t('mark.gapClosed');
   }
 }
 

@@ -15,8 +15,11 @@ interface Outage {
 export function outageText({ gapMs, gapBoundsMs: bounds }: Outage, t: Translate): string | null {
   if (gapMs === null)
     return bounds === undefined ? null : t('failover.gapAtMost', { max: formatTook(bounds.max, t) });
-  if (bounds !== undefined && isVague(bounds))
-    return t('failover.gapFromTo', { min: formatTook(bounds.min, t), max: formatTook(bounds.max, t) });
+  if (bounds !== undefined && isVague(bounds)) return rangeText(bounds, t);
   const took = formatTook(gapMs, t);
   return bounds !== undefined && bounds.max - bounds.min > EXACT_MS ? t('failover.gapAbout', { took }) : took;
+}
+
+export function rangeText({ min, max }: NonNullable<Outage['gapBoundsMs']>, t: Translate): string {
+  return t('failover.gapFromTo', { min: formatTook(min, t), max: formatTook(max, t) });
 }

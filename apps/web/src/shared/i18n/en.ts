@@ -226,6 +226,7 @@ export const en = {
   'members.copy': 'Copy status',
   'members.copied': 'Status of all members copied',
   'member.notRunning': 'not running',
+  'member.and': ({ others, last }) => `${others} and ${last}`,
   'member.noAnswer': 'no answer',
   'member.shared': 'several servers',
   'member.notServing': 'not serving',
@@ -285,10 +286,14 @@ export const en = {
   'cause.killed': ({ name }) => `${name} was killed`,
   'cause.paused': ({ name }) => `${name} was paused`,
   'cause.isolated': ({ name }) => `${name} was isolated`,
-  'cause.linkCut': ({ name }) => `a link to ${name} was cut`,
+  'cause.linkCut': ({ name }) => (name ? `A link to ${name} was cut` : 'Links between members were cut'),
   'cause.restarted': ({ name }) => `${name} was restarted`,
   'cause.unseen': 'A leader that was not seen was lost',
   'cause.leaderLost': ({ name }) => `${name} stopped answering`,
+  'cause.leaderDeposed': ({ name }) => `${name} lost its followers`,
+  'cause.quorumLost': ({ name }) =>
+    name ? `${name} stopped, and the quorum was lost` : 'The quorum was lost',
+  'cause.regained': ({ began, leader }) => `${began} until ${leader} became leader`,
   'cause.again': ({ began }) => `${began}, and was elected again`,
   'cause.stalled': ({ began }) => `${began}, but nobody was elected`,
   'cause.unobserved': ({ leader }) =>
@@ -339,7 +344,7 @@ export const en = {
   'mark.sessionBack': ({ member, session }) => `session ${session} reconnected to ${member}`,
   'mark.sessionExpired': ({ session }) => `session ${session} expired`,
   'mark.gapOpened': 'writes stop',
-  'mark.gapClosed': ({ took }) => `writes work again, after ${took}`,
+  'mark.gapClosed': 'writes work again',
   'decision.none': () => 'this member had no vote of its own to compare it with',
   'decision.equal': () => 'the received vote is the same as this member’s own vote',
   'decision.won': ({ own, by }) =>

@@ -98,7 +98,6 @@ export function ringMember(member: MemberView, ensemble: EnsembleView, t: Transl
   return {
     id: member.id,
     isVoter: member.role !== 'observer' && member.server !== null,
-    ...(member.group === undefined ? {} : { isWeighted: true }),
     leads: leads(member, standing),
     inStep: isInStep(member, standing),
     name: diagramNameOf(ensemble, member.id),

@@ -1,6 +1,11 @@
 import type { VerdictView } from '@vivarium/contract';
 import type { Translate } from '../i18n/language.ts';
 
+/** Whether members that are not observed may serve, so that a text must speak only of the observed ones. */
+export function isPartlySeen(verdict: VerdictView): boolean {
+  return 'isUncertain' in verdict || 'isPartial' in verdict;
+}
+
 /** Returns the ensemble's health as a plain-text sentence. While the member lists differ, it counts no voters. */
 export function verdictSentence(verdict: VerdictView, t: Translate, isDisputed = false): string {
   switch (verdict.kind) {
@@ -26,12 +31,12 @@ export function verdictSentence(verdict: VerdictView, t: Translate, isDisputed =
       return t('verdict.held') + t('verdict.stop') + t('verdict.leaderUnseen') + unobserved(verdict, t);
     case 'electing':
       return (
-        (verdict.isUncertain
+        (isPartlySeen(verdict)
           ? t('verdict.electing.uncertain')
           : t('verdict.electing', { n: verdict.answering, voters: verdict.voters })) + unobserved(verdict, t)
       );
     case 'noQuorum':
-      if (verdict.isUncertain) return t('verdict.electing.uncertain') + unobserved(verdict, t);
+      if (isPartlySeen(verdict)) return t('verdict.electing.uncertain') + unobserved(verdict, t);
       return (
         t(verdict.isWeighted ? 'verdict.noQuorum.weighted' : 'verdict.noQuorum', {
           n: verdict.answering,
@@ -51,9 +56,12 @@ function isMinority({ inStep, needed, unobserved = 0, isWeighted }: VerdictView 
   return isWeighted !== true && inStep + unobserved < needed;
 }
 
-/** How many voters hold the quorum is known only if all are observed. */
-function heldBy({ inStep, voters, unobserved }: VerdictView & { kind: 'led' }, t: Translate): string {
-  return unobserved === undefined ? t('verdict.heldBy', { n: inStep, voters }) : t('verdict.stop');
+/** How many voters hold the quorum is known only if all are listed and observed. */
+function heldBy({ inStep, voters, unobserved, margin }: VerdictView & { kind: 'led' }, t: Translate): string {
+  const isUnlisted = voters === 1 && margin === null;
+  return unobserved === undefined && !isUnlisted
+    ? t('verdict.heldBy', { n: inStep, voters })
+    : t('verdict.stop');
 }
 
 function unobserved(

@@ -7,8 +7,6 @@ import { type Label, type Measure, placeLabels } from './ring-labels.ts';
 export interface RingMember {
   readonly id: number;
   readonly isVoter: boolean;
-  /** Set if groups or weights decide the quorum. */
-  readonly isWeighted?: boolean;
   readonly leads: boolean;
   /** Whether the member is a voter (possibly the leader) that has every transaction the leader has committed. */
   readonly inStep: boolean;
@@ -31,7 +29,7 @@ export interface RingLayout {
   readonly radius: number;
   readonly isSmall: boolean;
   readonly bodies: readonly Body[];
-  /** SVG path of the thick arc that connects the synced voters; null if they are not a majority. */
+  /** SVG path of the thick arc that connects the synced voters; null without a leader. */
   readonly arc: string | null;
 }
 
@@ -170,15 +168,13 @@ function observerSpot(
   };
 }
 
-/** Returns the shortest arc that covers all synced voters, if they are a majority. */
+/** Returns the shortest arc that covers all synced voters, if one of them leads. */
 function quorumArc(spots: readonly Spot[], voters: number, radius: number): string | null {
   const angles = spots
     .filter(({ member }) => member.isVoter && member.inStep)
     .map(({ angle }) => angle)
     .sort((a, b) => a - b);
-  const leader = spots.find(({ member }) => member.leads)?.member;
-  // With groups or weights, fewer than half of the voters may be the quorum that made this member the leader.
-  if (leader === undefined || angles.length <= (leader.isWeighted ? 0 : voters / 2)) return null;
+  if (!spots.some(({ member }) => member.leads)) return null;
   // Find the widest gap between neighbouring synced voters. The arc to draw is the full circle minus that gap.
   let open = { after: angles.length - 1, width: (angles[0] ?? 0) + 360 - (angles.at(-1) ?? 0) };
   for (let index = 0; index + 1 < angles.length; index += 1) {

@@ -69,7 +69,9 @@ describe('the page Ensemble', () => {
       'Can lose 1 more voter.',
       ['safe', 'newElection', 'safe', 'safe'],
     ]);
-    report({ ensemble: withFirst({ state: 'down', thread: 'killed' }) });
+    const weakened = withFirst({ state: 'down', thread: 'killed' });
+    const verdict = { ...weakened.standing.verdict, inStep: 2 };
+    report({ ensemble: { ...weakened, standing: { ...weakened.standing, verdict } } });
     expect([textOf('margin'), stops()]).toEqual([
       'Cannot lose another voter.',
       ['quorumLost', 'quorumLost', 'safe'],
@@ -116,6 +118,8 @@ it.each<[string, VerdictView]>([
   ['No leader: 4 of 5 voters are electing one.', { kind: 'electing', answering: 4, ...FIVE }],
   ['No quorum: 2 of 5 voters can be reached, 3 are needed.', { kind: 'noQuorum', answering: 2, ...FIVE }],
   ['No observed member has a leader.', { kind: 'electing', answering: 1, isUncertain: true, ...FIVE }],
+  ['No observed member has a leader.', { kind: 'electing', answering: 1, isPartial: true, ...FIVE }],
+  ['Quorum held. zk-2 leads.', { ...ledBy(2), inStep: 1, voters: 1, needed: 1, margin: null } as VerdictView],
   ['Not observed: no member is reachable from here.', { kind: 'unreachable', silent: [], isUncertain: true }],
 ])('states the quorum as "%s"', (sentence, verdict) => {
   expect(verdictSentence(verdict, english)).toBe(sentence);

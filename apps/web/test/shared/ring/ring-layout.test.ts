@@ -79,7 +79,7 @@ describe('ensemble diagram', () => {
     }
   }
 
-  it('connects voters that are in sync only if they are a majority with the leader', () => {
+  it('connects voters that are in sync only if there is a leader', () => {
     const size = SIZES[0] as Size;
     const of = (inStep: number[], leader: number) =>
       ringLayout(
@@ -87,7 +87,6 @@ describe('ensemble diagram', () => {
         size,
         measure,
       ).arc;
-    expect(of([1, 2], 2)).toBeNull();
     expect(of([1, 2, 3], 0)).toBeNull();
     expect(of([1, 2, 3], 2)).not.toBeNull();
     expect(of([1, 2, 3, 4, 5], 2)).not.toBe(of([1, 2, 3], 2));

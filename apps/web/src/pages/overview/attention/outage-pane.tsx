@@ -2,6 +2,7 @@ import { Link } from '@tanstack/react-router';
 import type { EnsembleView, VerdictView } from '@vivarium/contract';
 import { Plug, TriangleAlert } from 'lucide-react';
 import { useTranslate } from '../../../shared/i18n/language.ts';
+import { isPartlySeen } from '../../../shared/member/verdict.ts';
 import { useShorten } from '../../../shared/stores/member-names.ts';
 import { Pane } from '../../../shared/ui/pane.tsx';
 import { here } from '../../../shared/wire/address.ts';
@@ -23,7 +24,7 @@ export function OutagePane({ ensemble, verdict }: OutagePaneProps) {
   const t = useTranslate();
   const observers = ensemble.members.filter(({ role }) => role === 'observer').map(({ id }) => id);
   const advice =
-    verdict.kind === 'noQuorum' && !verdict.isUncertain
+    verdict.kind === 'noQuorum' && !isPartlySeen(verdict)
       ? verdict.isWeighted
         ? weightedAdvice(ensemble.members, at, t)
         : startAdvice(verdict, observers, at, t)
