@@ -13,6 +13,8 @@ export const listingQuery = Type.Object(
     id: Type.Optional(id),
     /** Reads more than LISTING_UNASKED_MAX children even without the tap, which reads each from the ensemble. */
     evenMany: flag,
+    /** Says that the caller has just seen few children. Their names are then read without asking for their number. */
+    few: flag,
   },
   closed,
 );

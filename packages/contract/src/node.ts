@@ -131,8 +131,8 @@ export const readDataResult = Type.Object(
 );
 export type ReadDataResult = Static<typeof readDataResult>;
 
-/** Query to search znodes by a substring of their name. */
-export const findNodesQuery = Type.Object({ name: Type.String({ minLength: 1, maxLength: 256 }) }, closed);
+/** Query to search znodes by a part of their stored or decoded name. */
+export const findNodesQuery = Type.Object({ name: Type.String({ minLength: 1, maxLength: 1_000 }) }, closed);
 
 /** Largest number of znodes that a search by name returns. */
 export const FOUND_NODES_MAX = 20;

@@ -10,7 +10,7 @@ import { closed, znodePath } from './scalars.ts';
 export const searchBody = Type.Object(
   {
     under: znodePath,
-    query: Type.String({ minLength: 1, maxLength: 256 }),
+    query: Type.String({ minLength: 1, maxLength: 1_000 }),
     in: Type.Array(Type.Union([Type.Literal('name'), Type.Literal('data')]), { minItems: 1, maxItems: 2 }),
     /**
      * How `query` matches: as a substring, or as a glob over the whole name or data (`*` any text, `?` one character).

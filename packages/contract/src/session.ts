@@ -167,3 +167,9 @@ export const closeSessionResult = Type.Object(
   closed,
 );
 export type CloseSessionResult = Static<typeof closeSessionResult>;
+
+/** Aliases of sessions, with commas between them. */
+export const sessionIdsQuery = Type.Object({ aliases: Type.String({ maxLength: 4_096 }) }, closed);
+
+/** The id for each alias, in order; null if it is unknown, or if the user lacks the right to end sessions. */
+export const sessionIds = Type.Object({ ids: Type.Array(orNull(hex64)) }, closed);

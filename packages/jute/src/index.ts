@@ -108,6 +108,8 @@ export {
   zxid,
 } from './ids.ts';
 export { JuteError, type JuteErrorCode } from './jute-error.ts';
+export { containsOrFits, type Matcher, matcherOf } from './matcher.ts';
+export { type NameMatcher, nameMatcher } from './name-matcher.ts';
 export { compareNames, decodedName, sortByName } from './names.ts';
 export {
   AddWatchMode,

@@ -1,3 +1,4 @@
+export { type Matcher, matcherOf } from '@vivarium/jute';
 export { parseAcl, permissionsText } from './acl-text.ts';
 export { checkPath } from './check-path.ts';
 export type { CommandRight, Json } from './command.ts';
@@ -5,7 +6,6 @@ export { COMMAND_LIST, type CommandUsage, USAGE_LINES } from './command-table.ts
 export { COMPLETIONS_MAX, type Completions, commonStart, complete } from './complete.ts';
 export { javaDate } from './java-date.ts';
 export { type Line, lineText, type Part } from './line.ts';
-export { type Matcher, matcherOf } from './matcher.ts';
 export { type OptionSet, type OptionSpec, type ParsedOptions, parseOptions } from './options.ts';
 export { type Outcome, type Plan, Shell, type ShellOptions } from './shell.ts';
 export { ShellError } from './shell-error.ts';

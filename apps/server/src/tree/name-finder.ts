@@ -1,5 +1,5 @@
 import { FOUND_NODES_MAX, type FoundNodes } from '@vivarium/contract';
-import { joinPath, nameOf } from '@vivarium/jute';
+import { decodedName, joinPath, nameMatcher, nameOf } from '@vivarium/jute';
 import { IndexFullError } from './index/entry-store.ts';
 import { unlessFailed } from './index/known.ts';
 import type { TreeIndex } from './index/tree-index.ts';
@@ -15,8 +15,8 @@ const READS_MAX = 50_000;
 const READS_IN_FLIGHT = 256;
 /** The index keeps the names for this long after the last search, ms. */
 const KEPT_MS = 120_000;
-/** A tree that keeps changing is not walked again for each key that is typed. */
-const DEMAND = { priority: 'user', pauseMs: 30_000, pollMs: 30_000 } as const;
+/** A search reads only the lists that have changed. Where changes are not reported, it accepts lists of this age. */
+const DEMAND = { priority: 'user', pollMs: 30_000 } as const;
 
 interface Listing {
   readonly paths: readonly string[];
@@ -39,7 +39,7 @@ export class NameFinder {
     const replica = this.#replica();
     const found = replica === null ? await this.#inListing(text) : await inReplica(replica, text);
     const ranked = found.paths
-      .map((path) => ({ path, fit: fitOf(nameOf(path).toLowerCase(), text.toLowerCase()) }))
+      .map((path) => ({ path, fit: fitOf(nameOf(path), text.trim().toLowerCase()) }))
       .sort((a, b) => a.fit - b.fit || a.path.length - b.path.length || (a.path < b.path ? -1 : 1));
     return {
       paths: ranked.slice(0, FOUND_NODES_MAX).map(({ path }) => path),
@@ -51,14 +51,22 @@ export class NameFinder {
     const known = await this.#listing.read(DEMAND);
     if ('error' in known && known.error instanceof IndexFullError) return { paths: [], isComplete: false };
     const { paths, isComplete } = unlessFailed(known);
-    const wanted = text.toLowerCase();
-    return { paths: paths.filter((path) => nameOf(path).toLowerCase().includes(wanted)), isComplete };
+    const { matches } = nameMatcher(text);
+    return { paths: paths.filter((path) => matches(nameOf(path))), isComplete };
   }
 }
 
 async function inReplica(replica: Replica, text: string): Promise<Listing> {
   const paths: string[] = [];
-  const wanted = { text, where: 'names', under: '/', isCaseSensitive: false, limit: HITS_MAX } as const;
+  const names = nameMatcher(text);
+  const wanted = {
+    text,
+    names,
+    where: 'names',
+    under: '/',
+    isCaseSensitive: false,
+    limit: HITS_MAX,
+  } as const;
   const { isCutShort } = await replica.search(wanted, ({ path }) => paths.push(path));
   return { paths, isComplete: !isCutShort };
 }
@@ -75,7 +83,8 @@ async function readNames(tree: TreeReader): Promise<Listing> {
 }
 
 /** Ranks a match: 0 if `text` is the whole name, 1 if it begins the name, 2 if it begins a word in it, else 3. */
-function fitOf(name: string, text: string): number {
+function fitOf(stored: string, text: string): number {
+  const name = (decodedName(stored) ?? stored).toLowerCase();
   if (name === text) return 0;
   const at = name.indexOf(text);
   if (at <= 0) return 1;

@@ -24,7 +24,9 @@ import { type DataRead, orNull, orThrow, type TreeReader, unlessMissing } from '
 
 /** Maximum number of sorted child lists that are cached for paging. */
 const LISTS_MAX = 8;
-const STATS_IN_FLIGHT = 32;
+/** A stat is under 100 bytes, so the stats of most folders can share one round trip. */
+const STATS_IN_FLIGHT = 256;
+const VALUES_IN_FLIGHT = 32;
 
 interface NameList {
   readonly czxid: number;
@@ -101,7 +103,7 @@ export class ZnodeReader {
   async dataOf(paths: readonly string[]): Promise<ReadDataResult> {
     const tree = maskedTree(preferReplica(this.#deps.replica, this.#deps.tree), this.#hides);
     const masked: string[] = [];
-    const data = await inParallel(paths, STATS_IN_FLIGHT, async (path) => {
+    const data = await inParallel(paths, VALUES_IN_FLIGHT, async (path) => {
       const read = orNull(await tree.data(path));
       if (read?.isMasked) masked.push(path);
       if (read === null || read.isMasked || read.stat.dataLength > DATA_TOGETHER_MAX) return null;

@@ -2,16 +2,11 @@ import { Link, useLocation } from '@tanstack/react-router';
 import { TriangleAlert } from 'lucide-react';
 import { formatCount } from '../shared/i18n/format.ts';
 import { type Key, useTranslate } from '../shared/i18n/language.ts';
+import { useStore } from '../shared/store.ts';
+import { lastTreePlace } from '../shared/stores/last-tree-place.ts';
+import { linkBack } from './link-back.ts';
 import css from './page-tabs.module.css';
-import {
-  type Counted,
-  entryOf,
-  linkTo,
-  type MenuEntry,
-  type MenuGroup,
-  nameOfEntry,
-  pageAt,
-} from './pages.ts';
+import { type Counted, entryOf, type MenuEntry, type MenuGroup, nameOfEntry, pageAt } from './pages.ts';
 
 const GROUPS: readonly { readonly group: MenuGroup; readonly name: Key | null }[] = [
   { group: 'main', name: null },
@@ -66,10 +61,11 @@ interface EntryLinkProps {
 export function EntryLink({ entry, look, isInBar = false }: EntryLinkProps) {
   const t = useTranslate();
   const name = t(nameOfEntry(entry));
+  const place = useStore(lastTreePlace, (now) => now);
   const [page] = entry.pages;
   return (
     <Link
-      {...linkTo(page)}
+      {...linkBack(page, place)}
       className={look.entry}
       // Match exactly, because the Overview's URL is a prefix of every other page's URL.
       activeOptions={{ includeSearch: false, exact: true }}

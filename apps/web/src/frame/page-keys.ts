@@ -3,7 +3,8 @@ import { useEffect } from 'react';
 import { isMotionPaused, pauseMotion } from '../shared/stores/motion.ts';
 import { takesLetters } from '../shared/ui/letter-keys.ts';
 import { here } from '../shared/wire/address.ts';
-import { linkTo, PAGES } from './pages.ts';
+import { linkBack } from './link-back.ts';
+import { PAGES } from './pages.ts';
 
 /** Timeout for the second key of a "G, then a letter" navigation shortcut, ms. */
 const WAIT_MS = 1_500;
@@ -36,7 +37,7 @@ export function usePageKeys(): void {
       const page = PAGES.find(({ letter }) => letter?.toLowerCase() === key);
       if (!isArmed || page === undefined) return;
       event.preventDefault();
-      void navigate(linkTo(page));
+      void navigate(linkBack(page));
     };
     const onComposed = (event: CompositionEvent) => {
       composedAtMs = event.timeStamp;

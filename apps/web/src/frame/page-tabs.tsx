@@ -4,6 +4,7 @@ import { useTranslate } from '../shared/i18n/language.ts';
 import { besideTabs } from '../shared/ui/beside-tabs.tsx';
 import buttonCss from '../shared/ui/button.module.css';
 import { lazyPart } from '../shared/ui/lazy-part.tsx';
+import { linkBack } from './link-back.ts';
 import { Count } from './page-groups.tsx';
 import css from './page-tabs.module.css';
 import { entryOf, linkTo, type MenuEntry, nameOfEntry, type Page, pageAt } from './pages.ts';
@@ -64,7 +65,7 @@ function Tabs({ entry, current, search }: TabsProps) {
                   search={
                     page === current
                       ? true
-                      : (left.get(page) ?? { ...linkTo(page).search, ...(under && { under }) })
+                      : (left.get(page) ?? { ...linkBack(page).search, ...(under && { under }) })
                   }
                   // Compare the whole query, because Search and Largest differ only in it.
                   activeOptions={{ exact: true }}

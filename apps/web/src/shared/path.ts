@@ -1,6 +1,6 @@
 import { decodedName } from '@vivarium/jute';
 
-export { compareNames, decodedName, isWithin, joinPath, nameOf, parentOf } from '@vivarium/jute';
+export { compareNames, decodedName, isWithin, joinPath, nameMatcher, nameOf, parentOf } from '@vivarium/jute';
 
 /** Returns the root, each ancestor and the path itself, in that order. */
 export function lineageOf(path: string): string[] {
@@ -13,6 +13,11 @@ export function lineageOf(path: string): string[] {
   }
   lineage.push(path);
   return lineage;
+}
+
+/** Adds the first slash, and drops doubled and trailing ones. */
+export function absolute(path: string): string {
+  return `/${path.split('/').filter(Boolean).join('/')}`;
 }
 
 /** Returns a name or a path for reading: URL-encoded names are decoded, and hidden characters are escaped. */

@@ -6,6 +6,8 @@ import {
   closeSessionResult,
   findSessionsBody,
   foundSessions,
+  sessionIds,
+  sessionIdsQuery,
   sessionList,
   sessionQuery,
 } from '../session.ts';
@@ -20,6 +22,7 @@ export const sessionsRoutes = {
   'POST /api/sessions/page': { right: 'view', body: sessionPageBody, response: sessionPage },
   'GET /api/sessions/blast': { right: 'view', query: sessionQuery, response: blastRadius },
   'GET /api/sessions/of': { right: 'view', query: nodeQuery, response: znodeSessions },
+  'GET /api/sessions/ids': { right: 'view', query: sessionIdsQuery, response: sessionIds },
   'POST /api/sessions/find': { right: 'view', body: findSessionsBody, response: foundSessions },
   'POST /api/sessions/close': { right: 'operate', body: closeSessionBody, response: closeSessionResult },
   'GET /api/load': { right: 'view', query: loadQuery, response: loadView },

@@ -26,6 +26,8 @@ export const treeRoutes = {
   'GET /api/tree/children': { right: 'view', query: childrenQuery, response: childrenPage },
   'GET /api/tree/node': { right: 'view', query: readNodeQuery, response: nodeView },
   'GET /api/tree/find': { right: 'view', query: findNodesQuery, response: foundNodes },
+  // The same search, for a text that may contain a session id and must stay out of URLs.
+  'POST /api/tree/find': { right: 'view', body: findNodesQuery, response: foundNodes },
   'POST /api/tree/data': { right: 'view', body: readDataBody, response: readDataResult },
   'GET /api/tree/largest': { right: 'view', response: largestNodes },
   'GET /api/tree/access': { right: 'view', query: nodeQuery, response: accessView },

@@ -1,8 +1,8 @@
+import { type Matcher, matcherOf } from '@vivarium/jute';
 import { contentOf, isEncoded } from '@vivarium/values';
 import { type Command, type CommandCall, flag, readInt32, valued } from '../command.ts';
 import { dataText } from '../data-text.ts';
 import { linkTo } from '../line.ts';
-import { type Matcher, matcherOf } from '../matcher.ts';
 import { ShellError } from '../shell-error.ts';
 import { Walk } from '../walk.ts';
 

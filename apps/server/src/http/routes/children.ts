@@ -12,8 +12,10 @@ interface ChildrenReadingDeps {
 
 const childrenReading = (deps: ChildrenReadingDeps) =>
   ({
-    'GET /api/children/listing': ({ query: { path, id, evenMany } }) =>
-      id === undefined ? deps.listings.open(path, evenMany === 'true') : deps.listings.progress(id),
+    'GET /api/children/listing': ({ query: { path, id, evenMany, few } }) =>
+      id === undefined
+        ? deps.listings.open(path, evenMany === 'true', few === 'true')
+        : deps.listings.progress(id),
     'GET /api/children/rows': ({ query }) => deps.listings.get(query.listing).rows(query),
   }) satisfies SomeHandlers<'children'>;
 

@@ -1,4 +1,5 @@
 import { COSTLY_WORDS } from '@vivarium/contract';
+import { hex64 } from '@vivarium/jute';
 import { permitCopy } from '../../auth/access/masks.ts';
 import type { EnsembleRules } from '../../auth/access/rules.ts';
 import { refuse } from '../../base/faults.ts';
@@ -40,6 +41,12 @@ export const sessionRoutes = ({
     'GET /api/sessions/blast': ({ query, principal }) =>
       sessions.blast(query.alias, may(principal, 'operate')),
     'GET /api/sessions/of': ({ query }) => sessions.ofZnode(query.path),
+    'GET /api/sessions/ids': ({ query, principal }) => ({
+      ids: query.aliases.split(',').map((alias) => {
+        const id = may(principal, 'operate') ? aliases.idOf(alias) : null;
+        return id === null ? null : hex64(id);
+      }),
+    }),
     'POST /api/sessions/find': ({ body }) => sessions.find(body),
     'POST /api/sessions/close': (request) =>
       sessions.close(request.body.alias, authorOf(request, request.body.guard)),

@@ -30,6 +30,7 @@ const treeReading = (deps: TreeReadingDeps) =>
       return withShownAcl(deps.may, request.principal, await (isRevealed ? unmasked : reader).node(path));
     },
     'GET /api/tree/find': ({ query }) => deps.names.find(query.name),
+    'POST /api/tree/find': ({ body }) => deps.names.find(body.name),
     'POST /api/tree/data': async ({ body }) => (await readersAt(deps, body.at)).reader.dataOf(body.paths),
     'GET /api/tree/largest': () => deps.largest.list(),
     'GET /api/tree/access': async ({ principal, query }) =>

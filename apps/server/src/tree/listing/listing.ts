@@ -8,8 +8,7 @@ import {
   type ListingRows,
   type ListingRowsQuery,
 } from '@vivarium/contract';
-import { compareNames, decodedName, hex64, joinPath, type Stat } from '@vivarium/jute';
-import { matcherOf } from '@vivarium/shell';
+import { compareNames, containsOrFits, hex64, joinPath, nameMatcher, type Stat } from '@vivarium/jute';
 import type { Hides } from '../masked-tree.ts';
 import { isSession } from '../node-kind.ts';
 import { ChangeTimes } from './change-times.ts';
@@ -92,9 +91,10 @@ export class Listing {
 
   async #match({ text = '', childless, days, kind }: ChildFilter): Promise<Matched> {
     const counts = { ephemeral: 0, unreadable: 0, bytes: 0, undated: 0, unsearched: 0 };
-    const fits = textFilterOf(text);
+    const fits = containsOrFits(text);
+    const { matches } = nameMatcher(text);
     const hasText = (child: Child): boolean => {
-      if (text === '' || fits(child.name) || fits(decodedName(child.name))) return true;
+      if (text === '' || matches(child.name)) return true;
       const value = this.#value(child);
       if (value !== null && fits(value.toString())) return true;
       if (value === null || value.length < (child.stat?.dataLength ?? 0)) counts.unsearched += 1;
@@ -191,20 +191,6 @@ const NO_DATA = new Uint8Array(0);
 function compareKeys(a: string | number | bigint, b: string | number | bigint): number {
   if (typeof a === 'string' && typeof b === 'string') return compareNames(a, b);
   return a < b ? -1 : a > b ? 1 : 0;
-}
-
-/** Returns a test of whether a text contains `query`, or matches it as a glob. Both ignore case. */
-function textFilterOf(query: string): (text: string | null) => boolean {
-  const wanted = query.toLowerCase();
-  const pieces = wanted.split(/[*?]/);
-  const glob = pieces.length > 1 ? matcherOf({ query: wanted, as: 'glob', matchCase: true }) : null;
-  return (text) => {
-    if (text === null) return false;
-    const folded = text.toLowerCase();
-    if (folded.includes(wanted)) return true;
-    // The glob is slower, so rule out most texts by its fixed parts first.
-    return glob !== null && pieces.every((piece) => folded.includes(piece)) && glob(folded) !== null;
-  };
 }
 
 /** Returns the beginning of a value; null unless it is UTF-8 without control characters. */

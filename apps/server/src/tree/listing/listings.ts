@@ -18,6 +18,8 @@ import { type Child, Listing, type ListingParts, SHOWN_BYTES } from './listing.t
 
 /** A listing of up to this many children is answered only when it is ready. */
 const AWAITED_MAX = 128;
+/** The values of so few children are read together, up to this many bytes at a time. */
+const ROUND_BYTES = 16_777_216;
 /** Without a replica, a listing keeps this many bytes of values, and only the beginning of each further one. */
 const VALUE_BYTES_MAX = 67_108_864;
 /** Reading stops if nobody has asked for its progress for this long, ms. */
@@ -69,11 +71,12 @@ export class Listings {
   }
 
   /** Starts a listing. From the replica it is ready at once. @throws NONODE, NOAUTH, CONNECTIONLOSS */
-  async open(path: string, evenMany: boolean): Promise<ListingView> {
+  async open(path: string, evenMany: boolean, hasFew = false): Promise<ListingView> {
     const { tree, wallMs } = this.#deps;
     const readAtMs = wallMs();
     const copied = await this.#fromReplica(path);
-    const parent = copied?.parent ?? orThrow(await tree.stat(path));
+    const listed = copied === null && hasFew ? orThrow(await tree.children(path)) : undefined;
+    const parent = copied?.parent ?? listed?.stat ?? orThrow(await tree.stat(path));
     const { numChildren: total, cversion } = parent;
     const id = randomBytes(12).toString('hex');
     const view: ListingView = { id, state: 'reading', total, done: 0, readAtMs, cversion };
@@ -89,7 +92,7 @@ export class Listings {
     this.#makeRoom();
     if (copied !== null) finish(copied);
     else {
-      const reading = this.#fromEnsemble(entry).then(finish, (error: unknown) => {
+      const reading = this.#fromEnsemble(entry, listed?.children).then(finish, (error: unknown) => {
         entry.error = error;
       });
       if (total <= AWAITED_MAX) await reading;
@@ -148,10 +151,10 @@ export class Listings {
     return { parent, children, dataOf };
   }
 
-  async #fromEnsemble(entry: Entry): Promise<Read> {
+  async #fromEnsemble(entry: Entry, listed: string[] | undefined): Promise<Read> {
     const { path, view } = entry;
     const tree = inBulk(this.#deps.tree, { prefersFollower: true });
-    const names = orThrow(await tree.children(path)).children.sort();
+    const names = (listed ?? orThrow(await tree.children(path)).children).sort();
     view.total = names.length;
     // The walk starts at the parent, which has no name here, so that it samples the size of the children's values.
     const visit: Visit<[name: string, read: DataRead | 'NOAUTH'] | null> = async (name) => {
@@ -164,7 +167,11 @@ export class Listings {
     // As Latin-1 text, a small value takes a fraction of the memory of a byte array.
     const values = new Map<string, string>();
     const sizeOf = (name: string) => valueBytes(tree, joinPath(path, name));
-    for await (const { found } of walk([''], visit, { sizeOf })) {
+    // A walk that samples sizes begins with short rounds. With all sizes known, small values need only one.
+    const largest =
+      names.length > AWAITED_MAX ? null : Math.max(1, ...(await Promise.all(names.map(sizeOf))));
+    const pace = largest === null ? { sizeOf } : { size: Math.ceil(ROUND_BYTES / largest) };
+    for await (const { found } of walk([''], visit, pace)) {
       const isWanted = this.#entries.has(view.id) && this.#deps.wallMs() - entry.usedAtMs < ABANDONED_MS;
       if (!isWanted) throw refuse('LISTING_GONE');
       for (const [name, read] of found.filter((each) => each !== null)) {

@@ -45,7 +45,8 @@ export function Palette({ early, onClose, onHelp }: PaletteProps) {
     ? paths
     : withFound(
         [...(isHome ? [] : bookmarks), ...ofDemo, ...ofFrame, ...ensembles],
-        [...paths, ...found.filter(({ id }) => id !== paths[0]?.id)],
+        // A decoded name can contain slashes. If a name matches, the text was no path.
+        found[0]?.id.startsWith('/') ? found : [...paths, ...found],
         typed.replace(/^>\s*/, ''),
       );
   const run = (row: Command) => {

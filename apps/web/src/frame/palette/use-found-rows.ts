@@ -1,19 +1,16 @@
-import { useQuery } from '@tanstack/react-query';
 import { useNavigate } from '@tanstack/react-router';
 import { isPublicSearch } from '@vivarium/contract';
 import { useSessionPage } from '../../pages/sessions/use-session-page.ts';
-import { nodesByNameQuery } from '../../shared/api/tree.ts';
+import { isSearchable, useFoundNodes } from '../../shared/api/use-found-nodes.ts';
 import { useSessionRoles } from '../../shared/applications/session-roles.ts';
-import { nameOf, readable } from '../../shared/path.ts';
+import { readable } from '../../shared/path.ts';
 import { sourceHas } from '../../shared/source.ts';
 import { useMemberName } from '../../shared/stores/member-names.ts';
-import { useSettled } from '../../shared/ui/use-settled.ts';
+import { useSessionId } from '../../shared/stores/session-ids.ts';
 import { here, isHome } from '../../shared/wire/address.ts';
 import type { Command } from './commands.ts';
 import { usePaletteTexts } from './en.ts';
 
-/** Minimum length of the search text, because a single letter matches nearly everything. */
-const LETTERS_MIN = 2;
 const NODES_MAX = 8;
 const SESSIONS_MAX = 4;
 
@@ -26,17 +23,15 @@ export function useFoundRows(typed: string): readonly Command[] {
   const navigate = useNavigate();
   const nameOfMember = useMemberName();
   const trimmed = typed.trim();
-  const text = isHome || /^[/>]/.test(trimmed) || trimmed.length < LETTERS_MIN ? '' : trimmed;
-  // Do not search znodes for text that may be a session id. It is a credential and must not appear in the request URL.
+  const text = isHome || /^[/>]/.test(trimmed) || !isSearchable(trimmed) ? '' : trimmed;
+  // Do not link to Search with text that may be a session id. It is a credential and must not appear in a URL.
   const name = isPublicSearch(text) ? text : '';
-  const settled = useSettled(name);
-  const nodes = useQuery(nodesByNameQuery(settled));
+  const { paths } = useFoundNodes(text);
+  const idOf = useSessionId();
   const roles = useSessionRoles({ isEnabled: text !== '' && sourceHas('sessions') });
   const { list, isSearching } = useSessionPage(text, {}, roles, text !== '' && sourceHas('sessions'));
   if (text === '') return [];
   const memberName = (id: number | null) => (id === null ? '' : nameOfMember(id));
-  const isMatch = (path: string) => nameOf(path).toLowerCase().includes(name.toLowerCase());
-  const paths = name === '' ? [] : (nodes.data?.paths ?? []).filter(isMatch);
   const roleOf = (alias: string) => roles.get(alias)?.text ?? '';
   // List sessions whose role matches first. "broker 3" also matches other brokers that have a 3 in their address.
   const rank = (alias: string) => (roleOf(alias).toLowerCase().endsWith(text.toLowerCase()) ? 0 : 1);
@@ -50,7 +45,7 @@ export function useFoundRows(typed: string): readonly Command[] {
     })),
     ...matched.slice(0, SESSIONS_MAX).map(({ alias, address, member }) => ({
       id: `session ${alias}`,
-      text: pt('session', { alias }),
+      text: pt('session', { alias: idOf(alias) }),
       note: [`${roleOf(alias)} ${address ?? ''}`.trim(), memberName(member)].filter(Boolean).join(' → '),
       run: () => void navigate({ to: '/c/$conn/sessions', params: { conn: here }, search: { id: alias } }),
     })),

@@ -14,7 +14,8 @@ import { copyText } from '../../shared/ui/copy.ts';
 import { manualAddress } from '../../shared/ui/manual-link.tsx';
 import { say } from '../../shared/ui/toast.ts';
 import { here, isHome } from '../../shared/wire/address.ts';
-import { linkTo, MENU, PAGES } from '../pages.ts';
+import { linkBack } from '../link-back.ts';
+import { MENU, PAGES } from '../pages.ts';
 import { chooseTheme, THEMES } from '../theme.ts';
 import type { Command } from './commands.ts';
 import { usePaletteTexts } from './en.ts';
@@ -36,12 +37,12 @@ export function useFrameCommands(onHelp: () => void): readonly Command[] {
       id: `go ${page.name}`,
       text: pt('go', { page: t(page.name) }),
       keys: page.letter && `G ${page.letter}`,
-      run: () => void navigate(linkTo(page)),
+      run: () => void navigate(linkBack(page)),
     }));
     const entries = (isHome ? [] : MENU).flatMap(({ name, pages: [first] }) =>
       name === undefined
         ? []
-        : { id: `go ${name}`, text: pt('go', { page: t(name) }), run: () => void navigate(linkTo(first)) },
+        : { id: `go ${name}`, text: pt('go', { page: t(name) }), run: () => void navigate(linkBack(first)) },
     );
     const members = (ensemble?.members ?? []).map(({ id, name }) => ({
       id: `member ${id}`,

@@ -3,7 +3,7 @@ import { isPublicSearch } from '@vivarium/contract';
 import { useEffect, useState } from 'react';
 import { pastedPath, resolvePath } from '../../pages/tree/workbench/pasted-path.ts';
 import { fetchChildren, nodeExists } from '../../shared/api/tree.ts';
-import { joinPath, nameOf, parentOf, visible } from '../../shared/path.ts';
+import { joinPath, nameMatcher, nameOf, parentOf, readable } from '../../shared/path.ts';
 import { here } from '../../shared/wire/address.ts';
 import type { Command } from './commands.ts';
 
@@ -35,7 +35,7 @@ export function usePathRows(typed: string): readonly Command[] {
   }, [folder]);
   const go = (path: string) =>
     void navigate({ to: '/c/$conn/tree', params: { conn: here }, search: { path } });
-  const open = (path: string): Command => ({ id: path, text: visible(path), run: () => go(path) });
+  const open = (path: string): Command => ({ id: path, text: readable(path), run: () => go(path) });
   const pasted = /^>/.test(typed) || !/[/／]/.test(typed) ? null : pastedPath(typed);
   if (pasted === null) return [];
   // A log line may contain a session id, which must not appear in the URL of a request.
@@ -47,7 +47,11 @@ export function usePathRows(typed: string): readonly Command[] {
   if (folder === null) return [openPasted(pasted.likeliest)];
   const rest = typed.endsWith('/') ? '' : nameOf(typed);
   const names = listed.folder === folder ? listed.names : [];
-  const found = names.filter((name) => name.startsWith(rest) && name !== rest).slice(0, SHOWN_MAX);
+  const { matches } = nameMatcher(rest);
+  const found = names
+    .filter((name) => name !== rest && matches(name))
+    .sort((a, b) => Number(b.startsWith(rest)) - Number(a.startsWith(rest)))
+    .slice(0, SHOWN_MAX);
   const whole = typed.length > 1 && typed.endsWith('/') ? typed.slice(0, -1) : typed;
   return [openPasted(whole), ...found.map((name) => open(joinPath(folder, name)))];
 }

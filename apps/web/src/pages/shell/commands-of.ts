@@ -1,3 +1,5 @@
+import { wordOf } from './four-letter.ts';
+
 const isSpace = (char: string | undefined): boolean => char !== undefined && ' \t\v\f'.includes(char);
 const endsLine = (char: string | undefined): boolean => char === '\n' || char === '\r';
 
@@ -53,5 +55,5 @@ const READING: ReadonlySet<string> = new Set([
  * Returns whether a command may write. True for unknown commands and for `redo`, which may repeat a write.
  */
 export function mayWrite(command: string): boolean {
-  return !READING.has(/^\s*(\S*)/.exec(command)?.[1] ?? '');
+  return wordOf(command) === undefined && !READING.has(/^\s*(\S*)/.exec(command)?.[1] ?? '');
 }

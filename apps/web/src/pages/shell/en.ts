@@ -4,7 +4,7 @@ import { createTexts, type TranslateArea } from '../../shared/i18n/texts.ts';
 /** Texts of the zkCli page. Commands and their output are the same in every language. */
 export const en = {
   title: 'Shell',
-  caption: 'zkCli.sh commands, run in this page’s own session',
+  caption: 'zkCli.sh commands in this page’s own session, and four-letter commands such as srvr',
   log: 'Commands and output',
   line: 'Command',
   prompt: 'Command, as in zkCli.sh',

@@ -1,4 +1,4 @@
-import type { Fault, ShellLine, ShellResult, WriteGuard } from '@vivarium/contract';
+import type { BlindSpot, Fault, ShellLine, ShellResult, WriteGuard } from '@vivarium/contract';
 import { runShellLine } from '../../shared/api/shell.ts';
 import { tabStorage } from '../../shared/browser-storage.ts';
 import type { MeaningCheck } from '../../shared/meaning/use-meaning.ts';
@@ -6,6 +6,7 @@ import { createStore } from '../../shared/store.ts';
 import { keyHere } from '../../shared/wire/address.ts';
 import { faultOf } from '../../shared/wire/fault.ts';
 import { meaningOfCommand } from './command-meaning.ts';
+import { askMembers, wordOf } from './four-letter.ts';
 import { emptyHistory, isKeepable, type LineHistory, remember } from './line-history.ts';
 
 /** An entry of the shell transcript: a command with its output, or a watch notification if `line` is null. */
@@ -18,6 +19,8 @@ export interface Entry {
   readonly meaning?: MeaningCheck;
   /** Null while the command is running, or if it was not run. */
   readonly result: Omit<ShellResult, 'session'> | null;
+  /** The members that did not answer a four-letter command. */
+  readonly blind?: readonly BlindSpot[];
   /** Set if the server refused to run the line. */
   readonly fault: Fault | null;
   /** Whether the command ran in a new session because the previous one had ended. */
@@ -95,6 +98,14 @@ function begin(line: string): number {
 async function send(id: number, line: string, guard: WriteGuard | undefined): Promise<boolean> {
   const { session } = shell.get();
   try {
+    const word = wordOf(line);
+    if (word !== undefined) {
+      const { lines, blind } = await askMembers(word);
+      const watches = shell.get().entries.findLast(({ result }) => result !== null)?.result?.watches ?? false;
+      const exitCode = lines.length > 0 ? 0 : 1;
+      change(id, { blind, result: { lines, cut: null, exitCode, code: null, terminalOnly: null, watches } });
+      return exitCode === 0;
+    }
     const { timeZone } = Intl.DateTimeFormat().resolvedOptions();
     const { session: now, ...result } = await runShellLine({
       session,

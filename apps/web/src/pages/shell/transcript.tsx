@@ -9,6 +9,7 @@ import {
 } from '@vivarium/contract';
 import { Copy, CornerUpLeft, Eye } from 'lucide-react';
 import { type MouseEvent, memo, type ReactNode, useState } from 'react';
+import { BlindList } from '../../shared/four-letter/blind-list.tsx';
 import { MeaningNote } from '../../shared/meaning/meaning.tsx';
 import { useLive } from '../../shared/stores/live.ts';
 import { Button, IconButton } from '../../shared/ui/button.tsx';
@@ -62,6 +63,7 @@ export const EntryView = memo(function EntryView({ entry, onWrite }: EntryProps)
         </p>
       ) : null}
       <Answer entry={entry} lines={lines} onWrite={onWrite} />
+      {entry.blind?.length ? <BlindList blind={entry.blind} /> : null}
       {result?.cut === 'lines' ? <p className={css.note}>{t('cutLines', { n: SHELL_LINES_MAX })}</p> : null}
       {result?.cut === 'time' ? (
         <p className={css.note}>
@@ -99,7 +101,7 @@ function Answer({ entry, lines, onWrite }: EntryProps & { readonly lines: readon
       </p>
     );
   }
-  if (lines.length === 0) return <p className="label">{t('silent')}</p>;
+  if (lines.length === 0) return entry.blind ? null : <p className="label">{t('silent')}</p>;
   const isHelp = line?.trim() === 'help';
   // Leave out the line that explains how to start the command in a terminal.
   const shown = isHelp ? lines.filter((each) => !textOf(each).startsWith('ZooKeeper -server ')) : lines;

@@ -3,7 +3,7 @@ import type { en } from './en.ts';
 
 export const zh: Record<keyof typeof en, Message> = {
   title: '命令行',
-  caption: '与 zkCli.sh 相同的命令，在本页自己的会话中执行',
+  caption: '与 zkCli.sh 相同的命令，在本页自己的会话中执行；也支持 srvr 等四字命令',
   log: '命令与输出',
   line: '命令',
   prompt: '命令，写法与 zkCli.sh 相同',

@@ -1,11 +1,16 @@
 import { ownerKind } from '../../shared/owner-kind.ts';
-import { parentOf } from '../../shared/path.ts';
+import { parentOf, readable } from '../../shared/path.ts';
 import type { NodeRow, Row } from '../../shared/stores/known.ts';
 import type { PopupPlace } from '../../shared/ui/popup.tsx';
 
-/** Actions on a node of the tree. `pick` is a click on its row, which on phones opens the node pane. */
+/**
+ * Actions on a node of the tree. `pick` is a click on its row, which on phones opens the node pane. `tick` is a click
+ * with Ctrl, and `tickRange` one with Shift.
+ */
 export type TreeCommand =
   | 'pick'
+  | 'tick'
+  | 'tickRange'
   | 'open'
   | 'close'
   | 'edit'
@@ -30,6 +35,8 @@ export interface KeyPress {
   readonly shift?: boolean;
   /** Type-ahead text for finding a znode by name: the letters typed at most 1 s apart, including this key. */
   readonly typed: string;
+  /** Whether children of the cursor's znode are selected. Del then deletes those. */
+  readonly hasTicks?: boolean;
   readonly pageRows: number;
 }
 
@@ -94,7 +101,7 @@ function commandAct(nodes: readonly NodeRow[], row: NodeRow, press: KeyPress): T
     case 'F10':
       return press.shift ? { act: 'actions', path: row.path } : null;
     case 'Delete':
-      return row.path === '/' ? null : { act: 'delete', path: row.path };
+      return row.path === '/' && !press.hasTicks ? null : { act: 'delete', path: row.path };
     case '/':
       return { act: 'filter' };
     case '*': {
@@ -115,7 +122,7 @@ function jumpAct(nodes: readonly NodeRow[], at: number, press: KeyPress): TreeAc
   const from = press.typed.length === 1 ? at + 1 : at;
   for (let step = 0; step < nodes.length; step += 1) {
     const node = nodes[(from + step) % nodes.length];
-    if (node?.name.toLowerCase().startsWith(text)) return { act: 'go', path: node.path };
+    if (node && readable(node.name).toLowerCase().startsWith(text)) return { act: 'go', path: node.path };
   }
   return null;
 }

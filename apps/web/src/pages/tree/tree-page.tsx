@@ -4,8 +4,9 @@ import { useEffect, useState } from 'react';
 import { nodeQuery } from '../../shared/api/tree.ts';
 import { useGuardTexts } from '../../shared/guard/en.ts';
 import { useFaultText, useTranslate } from '../../shared/i18n/language.ts';
-import { nameOf, parentOf, visible } from '../../shared/path.ts';
+import { nameOf, parentOf, readable } from '../../shared/path.ts';
 import { sourceHas } from '../../shared/source.ts';
+import { lastTreePlace } from '../../shared/stores/last-tree-place.ts';
 import { useTree } from '../../shared/stores/tree-context.ts';
 import { useRightBlock } from '../../shared/stores/write-block.ts';
 import { copyText } from '../../shared/ui/copy.ts';
@@ -79,7 +80,9 @@ function LiveTreePage() {
     tree.focus(path);
     void tree.reveal(path);
   }, [tree, path]);
-  usePageTitle(visible(nameOf(path)));
+  const { tab, sort } = search;
+  useEffect(() => lastTreePlace.set({ path: search.path, tab, sort }), [search.path, tab, sort]);
+  usePageTitle(readable(nameOf(path)));
   const act = async (next: TreeAct): Promise<void> => {
     if (!sourceHas('writes') && WRITING_KEYS.includes(next.act)) return;
     if (block !== null && WRITING_KEYS.includes(next.act)) say(block);

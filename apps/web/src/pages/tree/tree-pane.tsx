@@ -1,6 +1,8 @@
-import { KEEPER_SYSTEM_PATH } from '@vivarium/contract';
+import { useQueryClient } from '@tanstack/react-query';
+import { KEEPER_SYSTEM_PATH, LISTING_PAGE } from '@vivarium/contract';
 import { Ellipsis } from 'lucide-react';
-import { useEffect, useMemo, useRef, useSyncExternalStore } from 'react';
+import { useEffect, useRef, useSyncExternalStore } from 'react';
+import { listingQuery } from '../../shared/api/children.ts';
 import { lineageOf } from '../../shared/path.ts';
 import { sourceHas } from '../../shared/source.ts';
 import { useStore } from '../../shared/store.ts';
@@ -8,7 +10,6 @@ import { useIsKeeper } from '../../shared/stores/keeper.ts';
 import { useTree } from '../../shared/stores/tree-context.ts';
 import { AgedNote } from '../../shared/ui/aged-note.tsx';
 import { Button } from '../../shared/ui/button.tsx';
-import { SearchField } from '../../shared/ui/field.tsx';
 import { Menu } from '../../shared/ui/menu.tsx';
 import { Pane } from '../../shared/ui/pane.tsx';
 import { SightLink } from '../../shared/ui/sight-link.tsx';
@@ -16,16 +17,18 @@ import { useIsPhone } from '../../shared/ui/use-is-phone.ts';
 import { SORTS } from '../../shared/url/tree-search.ts';
 import { usePlace } from '../../shared/url/use-place.ts';
 import { useNodeTexts } from './en.ts';
+import { FurtherMatches, TreeFilter } from './tree-filter.tsx';
 import type { TreeAct } from './tree-keys.ts';
 import css from './tree-pane.module.css';
 import { TreeRows } from './tree-rows.tsx';
+import { useTicks } from './use-ticks.ts';
 
 export interface TreePaneProps {
   /** Handles the actions that the tree does not carry out itself: edit, create, delete, copy. */
   readonly onAct: (act: TreeAct) => void;
 }
 
-/** Shows the live znode tree, with a text field that filters the loaded nodes by name. */
+/** Shows the live znode tree, with a text field that finds znodes by name. */
 export function TreePane({ onAct }: TreePaneProps) {
   const nt = useNodeTexts();
   const tree = useTree();
@@ -39,17 +42,27 @@ export function TreePane({ onAct }: TreePaneProps) {
   useEffect(() => tree.sort(sort), [tree, sort]);
   const readAtMs = useStore(tree.readAtMs, (now) => now);
   const isUnsorted = useStore(tree.unsorted, (now) => now);
+  const queries = useQueryClient();
+  const ticks = useTicks(rows);
+  const pick = (picked: string): void => {
+    const { dataLength = 0, numChildren = 0 } = tree.model.node(picked)?.stat ?? {};
+    const showsChildren = search.tab === undefined ? dataLength === 0 : search.tab === 'children';
+    // Read a small folder together with its znode, instead of after it.
+    if (showsChildren && picked !== path && numChildren > 0 && numChildren <= LISTING_PAGE)
+      void queries.prefetchQuery(listingQuery(picked, numChildren));
+    void go({ path: picked, ...(isPhone && { pane: 'node' }) });
+  };
   const act = (next: TreeAct): void => {
+    if (ticks(next)) return;
     if (next.act === 'filter') filter.current?.focus();
     else if (next.act === 'go') void go({ path: next.path }, true);
-    else if (next.act === 'pick') void go({ path: next.path, ...(isPhone && { pane: 'node' }) }, !isPhone);
+    else if (next.act === 'pick') pick(next.path);
     else if (next.act === 'open') void tree.open(next.path);
     else if (next.act === 'close') tree.close(next.path);
     else if (next.act === 'more') void tree.more(next.path);
     else if (next.act === 'openSiblings') for (const sibling of next.paths) void tree.open(sibling);
     else onAct(next);
   };
-  const count = useMemo(() => rows.reduce((n, row) => (row.kind === 'node' ? n + 1 : n), 0), [rows]);
   const systemPath = useIsKeeper() ? KEEPER_SYSTEM_PATH : '/zookeeper';
   const isBare = rows.length === 2 && rows[1]?.path === systemPath && q === '';
   return (
@@ -58,14 +71,7 @@ export function TreePane({ onAct }: TreePaneProps) {
       className={css.pane}
       end={
         <>
-          <SearchField
-            ref={filter}
-            className={css.filter}
-            label={nt('tree.filter')}
-            placeholder={nt('tree.filterHint')}
-            value={q}
-            onText={(typed) => void go({ q: typed }, true)}
-          />
+          <TreeFilter ref={filter} />
           <TreeMenu />
         </>
       }
@@ -82,7 +88,7 @@ export function TreePane({ onAct }: TreePaneProps) {
         <span>{nt('column.size')}</span>
       </div>
       <TreeRows rows={rows} cursor={path} onAct={act} />
-      {q !== '' && count <= 1 ? <p className={css.hint}>{nt('tree.noMatch')}</p> : null}
+      {q.trim() === '' ? null : <FurtherMatches text={q.trim()} rows={rows} />}
       {isBare ? (
         <div className={css.hint}>
           <p>{nt('tree.empty', { path: systemPath })}</p>

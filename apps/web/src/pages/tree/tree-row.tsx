@@ -1,19 +1,24 @@
-import { ChevronRight, Ellipsis, Lock, type LucideIcon, PencilLine, Star } from 'lucide-react';
-import { type MouseEvent, memo } from 'react';
+import { Check, ChevronRight, Ellipsis, Lock, type LucideIcon, PencilLine, Star } from 'lucide-react';
+import { createContext, type MouseEvent, memo, useContext } from 'react';
 import { formatBytes, formatCount } from '../../shared/i18n/format.ts';
 import { useTranslate } from '../../shared/i18n/language.ts';
 import { ownerKind } from '../../shared/owner-kind.ts';
-import { decodedName, visibleName } from '../../shared/path.ts';
+import { parentOf } from '../../shared/path.ts';
 import { useIsBookmarked } from '../../shared/stores/bookmarks.ts';
 import { useHasDraft } from '../../shared/stores/drafts.ts';
 import type { NodeRow, NoteRow, Row } from '../../shared/stores/known.ts';
 import { FaultNote } from '../../shared/ui/fault-note.tsx';
+import { SiblingName } from '../../shared/ui/sibling-name.tsx';
+import { useIsTicked } from './children/selecting.ts';
 import { useNodeTexts } from './en.ts';
 import type { TreeAct } from './tree-keys.ts';
 import css from './tree-pane.module.css';
 
 /** Returns a unique element id for a path. */
 export const rowId = (path: string): string => `node-${encodeURIComponent(path)}`;
+
+/** The names of the rendered rows, by the path of their parent. */
+export const RenderedNames = createContext<ReadonlyMap<string, readonly string[]>>(new Map());
 
 export interface TreeRowProps {
   readonly row: Row;
@@ -31,7 +36,7 @@ function Node({ row, isCursor, onAct }: { row: NodeRow; isCursor: boolean; onAct
   const nt = useNodeTexts();
   const children = row.stat?.numChildren ?? 0;
   const isEphemeral = row.stat !== null && ownerKind(row.stat.ephemeralOwner) === 'session';
-  const decoded = decodedName(row.name);
+  const isTicked = useIsTicked(row.path);
   const isPast = row.since !== undefined;
   const hasDraft = useHasDraft(row.path) && !isPast;
   const isBookmarked = useIsBookmarked(row.path);
@@ -56,7 +61,10 @@ function Node({ row, isCursor, onAct }: { row: NodeRow; isCursor: boolean; onAct
       data-since={row.since?.what}
       data-path={row.path}
       style={{ paddingLeft: 10 + row.depth * 14 }}
-      onClick={() => onAct({ act: 'pick', path: row.path })}
+      data-ticked={isTicked || undefined}
+      onClick={({ ctrlKey, metaKey, shiftKey }) =>
+        onAct({ act: shiftKey ? 'tickRange' : ctrlKey || metaKey ? 'tick' : 'pick', path: row.path })
+      }
       onContextMenu={isPast ? undefined : openMenu}
       onDoubleClick={() => onAct({ act: row.open ? 'close' : 'open', path: row.path })}
     >
@@ -78,10 +86,8 @@ function Node({ row, isCursor, onAct }: { row: NodeRow; isCursor: boolean; onAct
           {SIGNS[row.since.what]}
         </span>
       )}
-      <span className={`mono ${css.name}`} title={row.path} data-name>
-        {visibleName(decoded ?? row.name)}
-        {decoded === null ? null : <span className={css.raw}>{visibleName(row.name)}</span>}
-      </span>
+      <RowName row={row} />
+      {isTicked ? <Mark icon={Check} text={nt('tree.ticked')} /> : null}
       {isEphemeral ? <span className="unseen">{nt('tree.ephemeral')}</span> : null}
       {hasDraft ? <Mark icon={PencilLine} text={nt('tree.draft')} className={css.draft} /> : null}
       {isBookmarked ? <Mark icon={Star} text={nt('tree.bookmarked')} /> : null}
@@ -97,6 +103,17 @@ function Node({ row, isCursor, onAct }: { row: NodeRow; isCursor: boolean; onAct
         </span>
       )}
     </div>
+  );
+}
+
+/** A component of its own, so that scrolling renders only the names again. */
+function RowName({ row: { path, name } }: { readonly row: NodeRow }) {
+  const siblings = useContext(RenderedNames).get(parentOf(path)) ?? [];
+  return (
+    // The empty title keeps the list's tooltip from covering the whole name.
+    <span className={`mono ${css.name}`} title="" data-name>
+      <SiblingName name={name} siblings={siblings} />
+    </span>
   );
 }
 

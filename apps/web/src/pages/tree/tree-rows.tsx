@@ -12,10 +12,11 @@ import type { Row } from '../../shared/stores/known.ts';
 import { useIsPhone } from '../../shared/ui/use-is-phone.ts';
 import { HEIGHT_PX_MAX, useRowWindow } from '../../shared/ui/use-row-window.ts';
 import { useSize } from '../../shared/ui/use-size.ts';
+import { selecting } from './children/selecting.ts';
 import { useNodeTexts } from './en.ts';
 import { type TreeAct, treeAct } from './tree-keys.ts';
 import css from './tree-pane.module.css';
-import { rowId, TreeRow } from './tree-row.tsx';
+import { RenderedNames, rowId, TreeRow } from './tree-row.tsx';
 import { WholeName } from './whole-name.tsx';
 
 const TYPE_AHEAD_MS = 1_000;
@@ -63,6 +64,7 @@ export function TreeRows({ rows, cursor, onAct: act }: TreeRowsProps) {
       ctrl,
       shift: event.shiftKey,
       typed: text,
+      hasTicks: selecting.get() !== null,
       pageRows,
     });
     if (act === null) return;
@@ -71,6 +73,7 @@ export function TreeRows({ rows, cursor, onAct: act }: TreeRowsProps) {
     onAct(act);
   };
   useMoreInSight(rows.slice(from, to + 1), cursor, onAct);
+  const names = useMemo(() => namesByParent(rows.slice(from, to)), [rows, from, to]);
   const toTop = () => list.current?.scrollTo({ top: 0 });
   return (
     <div className={css.body}>
@@ -92,19 +95,30 @@ export function TreeRows({ rows, cursor, onAct: act }: TreeRowsProps) {
       >
         {/* React sets this style by script, which the Content-Security-Policy allows. */}
         <div role="presentation" style={{ paddingTop: beforePx, paddingBottom: afterPx }}>
-          {rows.slice(from, to).map((row) => (
-            <TreeRow
-              key={keyOf(row)}
-              row={row}
-              isCursor={row.kind === 'node' && row.path === cursor}
-              onAct={onAct}
-            />
-          ))}
+          <RenderedNames value={names}>
+            {rows.slice(from, to).map((row) => (
+              <TreeRow
+                key={keyOf(row)}
+                row={row}
+                isCursor={row.kind === 'node' && row.path === cursor}
+                onAct={onAct}
+              />
+            ))}
+          </RenderedNames>
         </div>
       </div>
       <WholeName list={list} cursor={cursor} rows={rows} />
     </div>
   );
+}
+
+function namesByParent(rows: readonly Row[]): Map<string, string[]> {
+  const names = new Map<string, string[]>();
+  for (const row of rows) {
+    const parent = parentOf(row.path);
+    if (row.kind === 'node') names.set(parent, [...(names.get(parent) ?? []), row.name]);
+  }
+  return names;
 }
 
 /** Wraps `act` in a function whose identity never changes, so that memoised rows are not re-rendered. */

@@ -14,6 +14,7 @@ interface Shown {
   readonly text: string;
   readonly left: number;
   readonly top: number;
+  readonly maxWidth: number;
 }
 
 /** Lays the whole name over a row whose name is cut: the row under the mouse, or the keyboard's. Esc hides it. */
@@ -28,6 +29,7 @@ export function WholeName({ list, cursor, rows }: WholeNameProps) {
     const on = <K extends keyof HTMLElementEventMap>(type: K, run: (event: HTMLElementEventMap[K]) => void) =>
       element.addEventListener(type, run, stop);
     on('mousemove', ({ target }) => setRow((target as Element).closest('[role=treeitem]')));
+    on('click', () => setRow(null));
     on('mouseleave', () => setRow(null));
     on('focus', () => element.matches(':focus-visible') && setRow('cursor'));
     on('keydown', ({ key }) => setRow(key === 'Escape' ? null : 'cursor'));
@@ -41,21 +43,22 @@ export function WholeName({ list, cursor, rows }: WholeNameProps) {
     setShown(cutName(element, list.current));
   }, [list, row, cursor, rows, scrolls]);
   if (shown === null) return null;
-  const { text, left, top } = shown;
+  const { text, ...place } = shown;
   return (
     // Screen readers get the whole name from the row.
-    <div className={`mono ${css.whole}`} style={{ left, top }} aria-hidden="true" data-testid="whole-name">
+    <div className={`mono ${css.whole}`} style={place} aria-hidden="true" data-testid="whole-name">
       {text}
     </div>
   );
 }
 
 function cutName(row: Element | null, list: Element | null): Shown | null {
-  const name = row?.querySelector('[data-name]');
-  if (!name || list === null || name.scrollWidth <= name.clientWidth) return null;
+  const name = row?.querySelector('[data-label]');
+  if (!name || list === null) return null;
   const { left, top } = name.getBoundingClientRect();
   const view = list.getBoundingClientRect();
   if (top < view.top - 1 || top >= view.bottom) return null;
-  const text = [...name.childNodes].map(({ textContent }) => textContent).join('\n');
-  return { text, left: Math.min(left, view.right - 40), top };
+  // Stay inside the tree, so that the value beside it is not covered.
+  const from = Math.min(left, view.left + view.width / 3);
+  return { text: name.textContent ?? '', left: from, top, maxWidth: view.right - from };
 }

@@ -3,6 +3,7 @@ import type { WatchList } from '@vivarium/contract';
 import { useSessionRoles } from '../../shared/applications/session-roles.ts';
 import { formatCount } from '../../shared/i18n/format.ts';
 import type { Counted } from '../../shared/most.ts';
+import { useSessionId } from '../../shared/stores/session-ids.ts';
 import { AnswerList, answersCss } from '../../shared/ui/answer-list.tsx';
 import { here } from '../../shared/wire/address.ts';
 import { useWatchTexts } from './en.ts';
@@ -12,10 +13,11 @@ import { mostWatched, mostWatching } from './most.ts';
 export function WatchAnswers({ list }: { readonly list: WatchList }) {
   const wt = useWatchTexts();
   const roles = useSessionRoles();
+  const idOf = useSessionId();
   const navigate = useNavigate();
   const rows = (counted: readonly Counted[], pick: (name: string) => void) =>
     counted.map(({ name, count }) => ({
-      name,
+      name: idOf(name),
       role: roles.get(name)?.text,
       share: count / (counted[0]?.count ?? 1),
       onPick: () => pick(name),

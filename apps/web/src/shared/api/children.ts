@@ -8,12 +8,16 @@ const RETRY_MS = 2_000;
 /** How long rows stay cached after they have left the screen, ms. */
 const ROWS_KEPT_MS = 30_000;
 
-/** Has the server read all children of a znode. Another `round` reads them again. */
-export const listingQuery = (path: string, round: number, evenMany: boolean) =>
+/** Has the server read all children of a znode. Another `round` reads them again. `count` is their last known number. */
+export const listingQuery = (path: string, count: number, round = 0, evenMany = false) =>
   queryOptions({
     queryKey: ['listing', path, round, evenMany],
     queryFn: ({ signal }) =>
-      get('/api/children/listing', { path, evenMany: evenMany ? 'true' : null }, signal),
+      get(
+        '/api/children/listing',
+        { path, evenMany: evenMany ? 'true' : null, few: count <= LISTING_PAGE ? 'true' : null },
+        signal,
+      ),
     placeholderData: keepPreviousData,
     refetchInterval: ({ state: { error } }) =>
       error !== null && !['NONODE', 'NOAUTH'].includes(faultOf(error).code) && RETRY_MS,

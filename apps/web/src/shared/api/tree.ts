@@ -60,10 +60,11 @@ export const nodeAccessQuery = (path: string) =>
 export const nodesByNameQuery = (name: string) =>
   queryOptions({
     queryKey: ['nodes by name', name],
-    queryFn: ({ signal }) => get('/api/tree/find', { name }, signal),
+    queryFn: ({ signal }) => post('/api/tree/find', { name: name.slice(0, 1_000) }, signal),
     enabled: name !== '',
     placeholderData: keepPreviousData,
-    staleTime: 5_000,
+    staleTime: 0,
+    gcTime: 0,
   });
 
 export const largestNodesQuery = queryOptions({
@@ -110,10 +111,12 @@ export const deleteNodeMutation = postMutation('/api/tree/delete');
 
 export const setDataMutation = mutationOptions({
   mutationFn: (body: SetBody) => post('/api/tree/set', body),
-  onSuccess: ({ stat }, { path, data }, _, { client }) => {
+  onSuccess: ({ stat }, { path, data, isNull }, _, { client }) => {
     // The WebSocket may have reported a later write before this answer arrived.
     client.setQueryData(nodeQuery(path).queryKey, (now) =>
-      now === undefined || isNewerStat(now.stat, stat) ? now : { ...now, data, stat },
+      now === undefined || isNewerStat(now.stat, stat)
+        ? now
+        : { ...now, data, isNull: isNull === true && data === '', stat },
     );
   },
   onError: (error, { path }, _, { client }) => {
@@ -127,6 +130,9 @@ export const setDataMutation = mutationOptions({
 export const setAclMutation = mutationOptions({
   mutationFn: (body: AclBody) => post('/api/tree/acl', body),
   onSuccess: (_result, { path }, _, { client }) => invalidateNode(client, path),
+  onError: (error, { path }, _, { client }) => {
+    if (faultOf(error).current) void invalidateNode(client, path);
+  },
 });
 
 /** Reads a masked znode. It is no query, because each read is audited and the data must not be cached. */

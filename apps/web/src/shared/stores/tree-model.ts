@@ -1,5 +1,5 @@
 import type { ChildRow, ChildrenPage, Fault, StatView } from '@vivarium/contract';
-import { compareNames, joinPath, nameOf, parentOf } from '../path.ts';
+import { compareNames, joinPath, nameMatcher, nameOf, parentOf } from '../path.ts';
 import { isNewerStat } from '../zxid.ts';
 import { blank, type Known, type Mark, type NoteRow, type Row, rowOf } from './known.ts';
 
@@ -366,7 +366,7 @@ export class TreeModel {
 
   #flatten(): Row[] {
     const rows: Row[] = [];
-    const shown = this.#filter === '' ? null : this.#matching(this.#filter.toLowerCase());
+    const shown = this.#filter === '' ? null : this.#matching(this.#filter);
     const root = this.#known.get('/');
     if (root !== undefined) this.#flattenInto(rows, root, 0, 1, 1, shown);
     return rows;
@@ -378,10 +378,12 @@ export class TreeModel {
     depth: number,
     position: number,
     setSize: number,
-    shown: Set<string> | null,
+    matching: ReadonlyMap<string, boolean> | null,
   ): void {
     node.at = rows.push(rowOf(node, depth, position, setSize)) - 1;
     if (!node.open) return;
+    // A match that holds no other match shows all its children, so that the user can open it.
+    const shown = matching?.get(node.path) === false ? null : matching;
     const note = (kind: NoteRow['kind'], left: number): void => {
       rows.push({ kind, path: node.path, depth: depth + 1, left, fault: node.fault });
     };
@@ -402,12 +404,14 @@ export class TreeModel {
       this.#flattenInto(rows, pinned, depth + 1, 0, node.total, shown);
   }
 
-  /** Returns the paths whose name matches, and all their ancestors. */
-  #matching(text: string): Set<string> {
-    const shown = new Set<string>(['/']);
+  /** Returns the paths whose name matches and all their ancestors, each with whether a match lies below it. */
+  #matching(text: string): Map<string, boolean> {
+    const { matches } = nameMatcher(text);
+    const shown = new Map([['/', true]]);
     for (const path of this.#known.keys()) {
-      if (!nameOf(path).toLowerCase().includes(text)) continue;
-      for (let at = path; !shown.has(at); at = parentOf(at)) shown.add(at);
+      if (shown.has(path) || !matches(nameOf(path))) continue;
+      shown.set(path, false);
+      for (let at = parentOf(path); shown.get(at) !== true; at = parentOf(at)) shown.set(at, true);
     }
     return shown;
   }

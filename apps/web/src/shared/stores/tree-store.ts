@@ -115,10 +115,9 @@ export class TreeStore {
 
   /** Expands all ancestors of `path`, so that it is visible in the tree. */
   async reveal(path: string): Promise<void> {
-    for (const step of lineageOf(path)) {
-      if (this.model.isUnlisted(step)) await this.#pin(step);
-      if (step !== path || path === '/') await this.open(step);
-    }
+    const steps = lineageOf(path);
+    await Promise.all(steps.filter((step) => step !== path || path === '/').map((step) => this.open(step)));
+    await Promise.all(steps.filter((step) => this.model.isUnlisted(step)).map((step) => this.#pin(step)));
   }
 
   /** Reads a single row. Paging up to it could take hundreds of requests, and a read for each sibling. */

@@ -3,6 +3,7 @@ import { Fragment, type ReactNode } from 'react';
 import { useSessionRoles } from '../applications/session-roles.ts';
 import { readable, shortPath, visible } from '../path.ts';
 import { sourceHas } from '../source.ts';
+import { useSessionId } from '../stores/session-ids.ts';
 import { here } from '../wire/address.ts';
 import css from './links.module.css';
 import { ZnodeLink } from './znode-link.tsx';
@@ -29,14 +30,18 @@ export function WrappingPath({ path, charsMax }: { readonly path: string; readon
     ));
 }
 
-/** Link to a session. Shows its role in a recognised application, such as "broker 3", or else its alias. */
+/** Link to a session. Shows its role in a recognised application, such as "broker 3", or else its id. */
 export function SessionName({
   session,
+  owns,
   children,
 }: {
   readonly session: string;
+  /** One of its ephemeral nodes. The link then names that, because `session` may be an id, which no URL may hold. */
+  readonly owns?: string;
   readonly children?: ReactNode;
 }) {
+  const id = useSessionId()(session);
   const known = useSessionRoles().get(session);
   // Do not show the role if it is `member` (of a group). Its text is just the name of the member's znode, which is
   // already shown next to this link.
@@ -45,11 +50,11 @@ export function SessionName({
     <Link
       to={sourceHas('sessions') ? '/c/$conn/sessions' : '/c/$conn/activity'}
       params={{ conn: here }}
-      search={sourceHas('sessions') ? { id: session } : { session }}
+      search={sourceHas('sessions') ? (owns === undefined ? { id: session } : { of: owns }) : { session }}
       className={known !== undefined && (children ?? role) === known.text ? undefined : 'mono'}
-      title={role === undefined ? undefined : session}
+      title={role === undefined ? undefined : id}
     >
-      {children ?? role ?? session}
+      {children ?? role ?? id}
     </Link>
   );
 }

@@ -3,7 +3,7 @@ import { flag, matching, oneOf, parameters, pathBelowRoot } from './parameters.t
 
 /** URL parameters of the Search page. */
 export const validateSearchSearch = parameters({
-  q: (value) => value.slice(0, 256),
+  q: (value) => value.slice(0, 1_000),
   /** Whether to search znode names or data; both if omitted. */
   in: oneOf('name', 'data'),
   under: pathBelowRoot,

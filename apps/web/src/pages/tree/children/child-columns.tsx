@@ -1,28 +1,62 @@
-import type { ListingRow } from '@vivarium/contract';
+import type { ListingRow, ListingRows } from '@vivarium/contract';
 import { formatBytes, formatCount, formatStamp } from '../../../shared/i18n/format.ts';
 import { useTranslate } from '../../../shared/i18n/language.ts';
-import { visible, visibleName } from '../../../shared/path.ts';
+import { joinPath, readable, visible } from '../../../shared/path.ts';
+import { cellsOf } from '../../../shared/sibling-labels.ts';
 import { SessionName } from '../../../shared/ui/links.tsx';
-import { Name } from '../../../shared/ui/name.tsx';
+import { SiblingName } from '../../../shared/ui/sibling-name.tsx';
 import type { Column } from '../../../shared/ui/table/table.tsx';
 import css from './children.module.css';
 import { useChildrenTexts } from './en.ts';
 
 const lineOf = (text: string): string => visible(text.replace(/\s+/g, ' '));
 
-/** Returns the columns of the table of children. Their ids are those by which the server sorts. */
-export function useChildColumns(onOpen: (row: ListingRow) => void): Column<ListingRow>[] {
+const CELL_PX = 7.3;
+const PADDING_PX = 30;
+/** Names or values of up to this many characters get just their width, and leave the rest to the other column. */
+const SHORT_CELLS = 24;
+/** Width from which a table has room for the columns that say nothing about these children, px. */
+const WIDE_PX = 1_000;
+
+/** Returns the width of a column of short texts; nothing if one is long. */
+function widthOf(texts: readonly string[]): { width?: number } {
+  const cells = Math.max(8, ...texts.map(cellsOf));
+  return cells > SHORT_CELLS ? {} : { width: Math.ceil(cells * CELL_PX) + PADDING_PX };
+}
+
+/**
+ * Returns the columns of the table of children. Their ids are those by which the server sorts.
+ * @param all the first page of the unfiltered children
+ * @param names the names of the loaded rows
+ */
+export function useChildColumns(
+  path: string,
+  all: ListingRows | undefined,
+  names: readonly string[],
+  onOpen: (row: ListingRow) => void,
+): Column<ListingRow>[] {
   const t = useChildrenTexts();
   const tt = useTranslate();
+  const rows = all !== undefined && all.rows.length === all.matches ? all.rows : undefined;
+  const shownValue = ({ text, facts, isMasked }: ListingRow): string => {
+    const why = facts === null ? 'denied' : isMasked ? 'masked' : facts.bytes === 0 ? 'empty' : 'binary';
+    return text ? lineOf(text) : t(`value.${why}`);
+  };
+  const nameWidth = rows && widthOf(rows.map(({ name }) => name));
+  const valueWidth = rows && widthOf(rows.map(shownValue));
+  const hasShortValues = rows?.every(
+    ({ text, facts }) => text !== null && (facts?.bytes ?? 0) <= SHORT_CELLS,
+  );
   return [
     {
       id: 'name',
       head: t('column.name'),
       look: 'mono',
-      title: ({ name }) => visibleName(name),
+      ...nameWidth,
+      title: ({ name }) => readable(name),
       cell: (row) => (
         <button type="button" tabIndex={-1} className={css.name} onClick={() => onOpen(row)}>
-          <Name of={row.name} />
+          <SiblingName name={row.name} siblings={names} />
         </button>
       ),
     },
@@ -31,17 +65,21 @@ export function useChildColumns(onOpen: (row: ListingRow) => void): Column<Listi
       head: t('column.value'),
       className: 'soft',
       title: ({ text }) => (text ? lineOf(text) : undefined),
-      cell: ({ text, facts, isMasked }) => {
-        if (text) return <span className="mono">{lineOf(text)}</span>;
-        const why = facts === null ? 'denied' : isMasked ? 'masked' : facts.bytes === 0 ? 'empty' : 'binary';
-        return <em>{t(`value.${why}`)}</em>;
-      },
+      ...(nameWidth?.width === undefined && valueWidth),
+      ...(rows && valueWidth?.width === undefined && { fit: 'wrap' }),
+      cell: (row) =>
+        row.text ? (
+          <span className={`mono ${css.value}`}>{shownValue(row)}</span>
+        ) : (
+          <em>{shownValue(row)}</em>
+        ),
     },
     {
       id: 'size',
       head: t('column.size'),
       look: 'number',
       width: 92,
+      hideBelow: hasShortValues ? WIDE_PX : 0,
       cell: ({ facts }) => facts && formatBytes(facts.bytes, tt),
     },
     {
@@ -49,6 +87,7 @@ export function useChildColumns(onOpen: (row: ListingRow) => void): Column<Listi
       head: t('column.children'),
       look: 'number',
       width: 80,
+      hideBelow: rows?.every(({ facts }) => !facts?.children) ? WIDE_PX : 0,
       cell: ({ facts }) => facts && formatCount(facts.children),
     },
     {
@@ -62,9 +101,15 @@ export function useChildColumns(onOpen: (row: ListingRow) => void): Column<Listi
       id: 'owner',
       head: t('column.owner'),
       className: 'soft',
-      width: 96,
-      cell: ({ facts }) =>
-        facts && (facts.owner === null ? t('noOwner') : <SessionName session={facts.owner} />),
+      width: all?.ephemeral ? 156 : 72,
+      hideBelow: all?.ephemeral ? 0 : WIDE_PX,
+      cell: ({ name, facts }) =>
+        facts &&
+        (facts.owner === null ? (
+          t('noOwner')
+        ) : (
+          <SessionName session={facts.owner} owns={joinPath(path, name)} />
+        )),
     },
   ];
 }

@@ -27,7 +27,7 @@ import css from './children.module.css';
 import { ChildrenTable } from './children-table.tsx';
 import { useChildrenTexts } from './en.ts';
 import { FilterBar, filterOf } from './filter-bar.tsx';
-import { isSelecting } from './selecting.ts';
+import { selecting } from './selecting.ts';
 import { bodyOf, NOTHING, type Selection, sizeOf } from './selection.ts';
 import { SelectionBar } from './selection-bar.tsx';
 import { type ListingState, useListing } from './use-listing.ts';
@@ -43,7 +43,7 @@ export function ChildrenPart({ node }: { readonly node: NodeView }) {
   const { path } = node;
   const [asked, setAsked] = useState<Asked | null>(null);
   const [isPointed, setPointed] = useState(false);
-  const isHeld = useStore(isSelecting, (now) => now) || isPointed || asked !== null;
+  const isHeld = useStore(selecting, (now) => now !== null) || isPointed || asked !== null;
   const state = useListing(node, isHeld);
   const { listing, error, refresh } = state;
   const close = () => (asked === null ? void go({ cleanup: undefined }, true) : setAsked(null));
@@ -89,18 +89,20 @@ function Listed({ path, listing, state, onAsk, onPoint }: ListedProps) {
   const first = useQuery({ ...listingRowsQuery(query, 0), placeholderData: keepPreviousData });
   const all = first.data;
   const isSettled = !first.isPlaceholderData && !state.isRefreshing;
-  const [selection, select] = useSelection(listing.id, filter);
+  const [selection, select] = useSelection(path, listing.id, filter);
   const size = all === undefined ? { n: 0, bytes: 0 } : sizeOf(selection, all);
   const hasSelection = size.n > 0;
-  useEffect(() => {
-    isSelecting.set(hasSelection);
-    return () => isSelecting.set(false);
-  }, [hasSelection]);
   const ask = (what: Asked['what'], chosen = selection): void => {
     if (all === undefined || sizeOf(chosen, all).n === 0 || (what === 'delete' && !sourceHas('writes')))
       return;
     onAsk({ what, selection: bodyOf(chosen, listing.id, filter) });
   };
+  useEffect(() => {
+    const held = selecting.get();
+    if (held?.asksToDelete !== true || !hasSelection) return;
+    selecting.set({ ...held, asksToDelete: false });
+    ask('delete');
+  });
   return (
     <>
       <FilterBar>
@@ -134,6 +136,7 @@ function Listed({ path, listing, state, onAsk, onPoint }: ListedProps) {
           ) : (
             <>
               {t('noMatch', { n: listing.total })}
+              {state.isBehind ? <Button onClick={state.refresh}>{t('searchNewer')}</Button> : null}
               <Button onClick={() => void go(NO_FILTER, true)}>{t('clearFilters')}</Button>
             </>
           )
@@ -150,11 +153,22 @@ function Listed({ path, listing, state, onAsk, onPoint }: ListedProps) {
 }
 
 /** A selection belongs to one listing and one filter, and is empty for any other. */
-function useSelection(listing: string, filter: ChildFilter): [Selection, (next: Selection) => void] {
+function useSelection(
+  parent: string,
+  listing: string,
+  filter: ChildFilter,
+): [Selection, (next: Selection) => void] {
   const of = JSON.stringify([listing, filter]);
-  const [held, setHeld] = useState({ of, selection: NOTHING });
-  if (held.of !== of) setHeld({ of, selection: NOTHING });
-  return [held.of === of ? held.selection : NOTHING, (selection) => setHeld({ of, selection })];
+  const held = useStore(selecting, (now) => (now?.parent === parent ? now : null));
+  const isFiltered = Object.keys(filter).length > 0;
+  useEffect(() => {
+    if (held === null || held.of === of) return;
+    if (held.of !== null) selecting.set(null);
+    else if (!isFiltered) selecting.set({ ...held, of });
+  }, [held, of, isFiltered]);
+  const select = (selection: Selection): void =>
+    selecting.set(selection.isAll || selection.picked.size > 0 ? { parent, selection, of } : null);
+  return [held !== null && (held.of ?? of) === of ? held.selection : NOTHING, select];
 }
 
 /** The age of the listing, and the actions that need no selection. */

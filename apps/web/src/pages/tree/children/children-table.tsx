@@ -1,4 +1,4 @@
-import { useQueries } from '@tanstack/react-query';
+import { keepPreviousData, useQueries, useQuery } from '@tanstack/react-query';
 import { LISTING_PAGE, type ListingRow, type ListingRows, type ListingRowsQuery } from '@vivarium/contract';
 import { type ReactNode, useCallback, useEffect, useState } from 'react';
 import { listingRowsQuery } from '../../../shared/api/children.ts';
@@ -36,7 +36,12 @@ export function ChildrenTable(props: ChildrenTableProps) {
   const { path, query, first, empty, isSettled, selection, onSelect, onAsk, onPoint } = props;
   const t = useChildrenTexts();
   const { search, go } = usePlace();
-  const { rows, error } = useRows(query, first);
+  const { rows, names, error } = useRows(query, first);
+  // The columns follow all children, so that filtering and sorting do not move them.
+  const all = useQuery({
+    ...listingRowsQuery({ listing: query.listing }, 0),
+    placeholderData: keepPreviousData,
+  });
   const picking = usePicking(query, selection, onSelect);
   useEffect(() => () => onPoint(false), [onPoint]);
   const open = ({ name }: ListingRow) => void go({ path: joinPath(path, name), tab: undefined });
@@ -45,7 +50,7 @@ export function ChildrenTable(props: ChildrenTableProps) {
     <div className={css.table} onPointerEnter={() => onPoint(true)} onPointerLeave={() => onPoint(false)}>
       <LongTable
         label={t('table')}
-        columns={useChildColumns(open)}
+        columns={useChildColumns(path, all.data, names, open)}
         rows={rows}
         rowData={({ name }) => ({ 'data-child': name })}
         question={JSON.stringify({ ...query, listing: null })}
@@ -115,5 +120,7 @@ function useRows(query: ListingRowsQuery, first: ListingRows | undefined) {
       return (page === 0 ? first : results[page - low]?.data)?.rows[at % LISTING_PAGE];
     },
   };
-  return { rows, error: results.find(({ error }) => error !== null)?.error ?? null };
+  const pages = [first, ...results.map(({ data }) => data)];
+  const names = [...new Set(pages.flatMap((page) => page?.rows.map(({ name }) => name) ?? []))];
+  return { rows, names, error: results.find(({ error }) => error !== null)?.error ?? null };
 }

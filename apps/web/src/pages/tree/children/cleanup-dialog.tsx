@@ -204,22 +204,24 @@ function Questions({ plan, selection, onStart, onClose }: QuestionsProps) {
   return (
     <>
       <MeaningNote check={meaning} />
-      <div className={css.rule}>
-        <Field
-          className={dialogCss.field}
-          label={t('rate')}
-          inputMode="numeric"
-          value={rate}
-          onText={setRate}
-        />
-        <p className={isRate ? css.soft : css.warn}>
-          {!isRate
-            ? t('rate.range', { n: CLEANUP_RATE_MAX })
-            : n < perSecond
-              ? t('takes.short')
-              : t('takes', { time: spanText((n * 1_000) / perSecond, t) })}
-        </p>
-      </div>
+      {selection !== undefined && n < CLEANUP_RATE ? null : (
+        <div className={css.rule}>
+          <Field
+            className={dialogCss.field}
+            label={t('rate')}
+            inputMode="numeric"
+            value={rate}
+            onText={setRate}
+          />
+          <p className={isRate ? css.soft : css.warn}>
+            {!isRate
+              ? t('rate.range', { n: CLEANUP_RATE_MAX })
+              : n < perSecond
+                ? t('takes.short')
+                : t('takes', { time: spanText((n * 1_000) / perSecond, t) })}
+          </p>
+        </div>
+      )}
       {ephemerals === 0 ? null : (
         <Checkbox className={`${css.option} ${css.warn}`} checked={ephemeralsToo} onCheck={setSure}>
           {t('ephemerals', { n: ephemerals })}

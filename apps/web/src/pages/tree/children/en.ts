@@ -22,6 +22,7 @@ export const en = {
   matches: ({ n, total }) => `${count(n)} of ${count(total)} match`,
   none: 'This znode has no children.',
   noMatch: ({ n }) => `None of ${many(n, 'child', 'children')} match.`,
+  searchNewer: 'Include the children created since',
   clearFilters: 'Clear filters',
   undated: ({ n }) =>
     `Left out: ${many(n, 'child', 'children')} whose own children changed at an unknown time.`,

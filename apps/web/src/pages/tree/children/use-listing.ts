@@ -21,7 +21,7 @@ export interface ListingState {
 export function useListing({ path, stat }: NodeView, isHeld: boolean): ListingState {
   const [round, setRound] = useState(0);
   const [evenMany, setEvenMany] = useState(false);
-  const opened = useQuery(listingQuery(path, round, evenMany));
+  const opened = useQuery(listingQuery(path, stat.numChildren, round, evenMany));
   const progress = useQuery(
     listingProgressQuery(path, opened.data?.state === 'reading' ? opened.data.id : null),
   );

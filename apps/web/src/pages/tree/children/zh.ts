@@ -19,6 +19,7 @@ export const zh: Record<keyof typeof en, Message> = {
   matches: ({ n, total }) => `${count(total)} 个中有 ${count(n)} 个匹配`,
   none: '此节点没有子节点。',
   noMatch: ({ n }) => `${count(n)} 个子节点均不匹配。`,
+  searchNewer: '把之后新建的子节点也算上',
   clearFilters: '清除筛选条件',
   undated: ({ n }) => `未列出 ${count(n)} 个子节点：其下级的变更时间未知。`,
   unsearched: ({ n }) => `未搜索 ${count(n)} 个值（已隐藏、无权读取，或未使用 tap 时过大）。`,

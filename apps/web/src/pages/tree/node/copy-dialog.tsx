@@ -22,6 +22,7 @@ import { Form } from '../../../shared/ui/form.tsx';
 import { useNodeTexts } from '../en.ts';
 import { CompareInstead, EnsembleChoice, useCrossing } from './copy-ensembles.tsx';
 import nodeCss from './node.module.css';
+import { nameBelow, targetOf } from './typed-paths.ts';
 
 /** Pause in typing after which the preview starts, ms. */
 const TYPING_MS = 400;
@@ -47,7 +48,8 @@ export function CopyDialog({ way, path, foreign, onClose, onDone }: CopyDialogPr
   const isElsewhere = ensemble !== '';
   const [edited, setEdited] = useState(foreign?.target);
   const typed = edited ?? suggestion(way, path, isElsewhere);
-  const target = way === 'rename' ? joinPath(parentOf(path), typed) : typed;
+  const name = nameBelow(parentOf(path), typed);
+  const target = way === 'rename' ? joinPath(parentOf(path), name) : targetOf(path, typed);
   const kind = way === 'copy' ? 'copy' : 'move';
   const source = foreign && { ensemble: foreign.source };
   const request = { kind, path, target, ...source } as const;
@@ -55,8 +57,7 @@ export function CopyDialog({ way, path, foreign, onClose, onDone }: CopyDialogPr
   const guard = useGuardDraft(target, ...(kind === 'move' ? [path] : []));
   const meaning = useMeaningGuard(kind === 'move' ? path : null, 'delete');
   const { submit: start, job, fault, isPending, reset } = useJobSubmit(copyTreeMutation);
-  const isPath =
-    (/^(\/[^/]+)+$/.test(target) || target === path) && (way !== 'rename' || !typed.includes('/'));
+  const isPath = way === 'rename' ? /^[^/]+$/.test(name) : typed.startsWith('/');
   const isValid = isPath && (target !== path || isElsewhere || foreign !== undefined);
   const preview = usePreview(planCopy, isValid && !isElsewhere ? request : null, TYPING_MS);
   const { plan } = preview;
@@ -91,6 +92,10 @@ export function CopyDialog({ way, path, foreign, onClose, onDone }: CopyDialogPr
           disabled={job !== undefined}
           readOnly={isPending}
           onText={type}
+          onFocus={({ target: field }) => {
+            // Select the last name, so that typing replaces it.
+            if (edited === undefined) field.setSelectionRange(typed.lastIndexOf('/') + 1, typed.length);
+          }}
           onKeyDown={early.onKeyDown}
         />
         {way === 'copy' && !foreign && !job ? (

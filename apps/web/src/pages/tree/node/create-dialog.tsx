@@ -15,6 +15,7 @@ import { Form } from '../../../shared/ui/form.tsx';
 import { base64OfBytes, bytesOfText } from '../../../shared/wire/bytes.ts';
 import { useNodeTexts } from '../en.ts';
 import { AclRows } from './acl-rows.tsx';
+import { nameBelow } from './typed-paths.ts';
 import { useValueTexts } from './value/en.ts';
 import { LoadButton, type LoadedFile } from './value/files.tsx';
 
@@ -50,21 +51,19 @@ export function CreateDialog({ parent, name: proposed, onClose, onMade }: Create
   const nt = useNodeTexts();
   const offerUndo = useOfferUndo();
   const [kept] = useState(() => (unsent?.parent === parent && proposed === '' ? unsent : null));
-  const [name, setName] = useState(kept?.name ?? proposed);
+  const [typed, setName] = useState(kept?.name ?? proposed);
   const [kind, setKind] = useState<CreateKind>(kept?.kind ?? 'persistent');
   const [data, setData] = useState(kept?.data ?? '');
   const [ttlMs, setTtlMs] = useState(60_000);
   const [acl, setAcl] = useState<readonly AclView[] | null>(null);
   const { submit: create, isPending, fault } = useSubmit(createNodeMutation);
+  const below = nameBelow(parent, typed);
+  // As in zkCli, `queue/` gives a sequential child of `queue` whose name is only its number.
+  const name = isSequential(kind) && below !== '' && typed.endsWith('/') ? `${below}/` : below;
   const path = joinPath(parent, name);
   const guard = useGuardDraft(path);
   const isTtlWrong = isTtl(kind) && !(Number.isInteger(ttlMs) && ttlMs >= 1 && ttlMs <= TTL_MS_MAX);
-  const complaint =
-    name.startsWith('/') || name.endsWith('/') || name.includes('//')
-      ? nt('create.hasSlash')
-      : name === '' && !isSequential(kind)
-        ? nt('create.needsName')
-        : null;
+  const complaint = name === '' && !isSequential(kind) ? nt('create.needsName') : null;
   const isReady = complaint === null && !isPending && !isTtlWrong && guard.isReady && acl?.length !== 0;
   const submit = (): void => {
     if (!isReady) return;
@@ -88,7 +87,7 @@ export function CreateDialog({ parent, name: proposed, onClose, onMade }: Create
     );
   };
   const close = () => {
-    unsent = { parent, name, kind, data };
+    unsent = { parent, name: typed, kind, data };
     onClose();
   };
   return (
@@ -96,7 +95,7 @@ export function CreateDialog({ parent, name: proposed, onClose, onMade }: Create
       <Form className={css.form} onSubmit={submit}>
         <p className={`mono ${css.note}`}>{nt('create.under', { path: visible(parent) })}</p>
         <div className={css.pair}>
-          <Field label={nt('create.name')} value={name} autoFocus autoCapitalize="off" onText={setName} />
+          <Field label={nt('create.name')} value={typed} autoFocus autoCapitalize="off" onText={setName} />
           <Select label={nt('create.kind')} value={kind} onChoose={(chosen) => setKind(chosen as CreateKind)}>
             {CREATE_KINDS.map((value) => (
               <option key={value} value={value}>
@@ -125,9 +124,10 @@ export function CreateDialog({ parent, name: proposed, onClose, onMade }: Create
         )}
         {kind.startsWith('ephemeral') ? <p className={css.note}>{nt('create.ownEphemeral')}</p> : null}
         {name.includes('/') && complaint === null ? <p className={css.note}>{nt('create.parents')}</p> : null}
+        {/(^|\/)\s|\s($|\/)/.test(name) ? <p role="status">{nt('create.blank')}</p> : null}
         <p className={`mono ${css.op}`}>{operation(path, kind, ttlMs, acl)}</p>
         <GuardFields draft={guard} />
-        {complaint !== null && name !== '' ? <p className={css.note}>{complaint}</p> : null}
+        {complaint !== null && typed !== '' ? <p className={css.note}>{complaint}</p> : null}
         <FaultNote fault={fault} />
         <DialogActions onCancel={close}>
           <Button type="submit" look="primary" disabled={!isReady}>

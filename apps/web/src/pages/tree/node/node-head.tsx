@@ -3,13 +3,17 @@ import type { ReactNode } from 'react';
 import { formatAge } from '../../../shared/i18n/format.ts';
 import { useTranslate } from '../../../shared/i18n/language.ts';
 import { ownerKind } from '../../../shared/owner-kind.ts';
-import { decodedName, nameOf, visible, visibleName } from '../../../shared/path.ts';
+import { nameOf } from '../../../shared/path.ts';
 import { sourceHas } from '../../../shared/source.ts';
 import { useServerNowMs } from '../../../shared/stores/clock.ts';
 import { useLive } from '../../../shared/stores/live.ts';
 import { useShorten } from '../../../shared/stores/member-names.ts';
+import { Name } from '../../../shared/ui/name.tsx';
 import { useNodeTexts } from '../en.ts';
 import css from './node-head.module.css';
+
+/** A longer name is set smaller, and scrolls if it would leave no room for the value. */
+const LONG_CHARS = 100;
 
 export interface NodeHeadProps {
   readonly path: string;
@@ -18,18 +22,17 @@ export interface NodeHeadProps {
   readonly children?: ReactNode;
 }
 
-/** Header of the node pane: the znode's name, and its decoded form if it is URL-encoded. */
+/** Header of the node pane: the znode's whole name, decoded if it is URL-encoded. */
 export function NodeHead({ path, caption, children }: NodeHeadProps) {
-  const decoded = decodedName(nameOf(path));
-  const name = visibleName(nameOf(path));
+  const name = nameOf(path);
+  const isLong = name.length > LONG_CHARS;
   return (
     <header className={css.head}>
       <div className={css.title}>
-        <h2 className="mono" title={name}>
-          {name}
+        <h2 className="mono" data-long={isLong} tabIndex={isLong ? 0 : undefined}>
+          <Name of={name} />
         </h2>
         <span className="caption">{caption}</span>
-        {decoded === null ? null : <span className={`mono ${css.decoded}`}>{visible(decoded)}</span>}
       </div>
       <div className={css.acts}>{children}</div>
     </header>

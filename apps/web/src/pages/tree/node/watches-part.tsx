@@ -2,6 +2,7 @@ import { useQuery } from '@tanstack/react-query';
 import type { NodeView } from '@vivarium/contract';
 import { nodeSessionsQuery } from '../../../shared/api/sessions.ts';
 import { knowsAllWatches, WatchGaps } from '../../../shared/four-letter/watch-gaps.tsx';
+import { useSessionId } from '../../../shared/stores/session-ids.ts';
 import { Button } from '../../../shared/ui/button.tsx';
 import { useNodeTexts } from '../en.ts';
 import css from './node.module.css';
@@ -13,6 +14,7 @@ import { FailedSheet, Sheet } from './sheet.tsx';
  */
 export function WatchesPart({ node }: { readonly node: NodeView }) {
   const nt = useNodeTexts();
+  const idOf = useSessionId();
   const { data, error, refetch, isFetching } = useQuery(nodeSessionsQuery(node.path));
   if (error !== null) return <FailedSheet error={error} />;
   if (data === undefined) return <p className={css.wait}>{nt('watches.reading')}</p>;
@@ -21,7 +23,7 @@ export function WatchesPart({ node }: { readonly node: NodeView }) {
     <Sheet tab="watches">
       {owner === null ? null : (
         <p>
-          {nt('watches.owner')} <span className="mono">{owner}</span>
+          {nt('watches.owner')} <span className="mono">{idOf(owner)}</span>
         </p>
       )}
       <p>
@@ -35,7 +37,7 @@ export function WatchesPart({ node }: { readonly node: NodeView }) {
         <ul className={css.chips}>
           {watchedBy.map((alias) => (
             <li key={alias} className="mono">
-              {alias}
+              {idOf(alias)}
             </li>
           ))}
         </ul>

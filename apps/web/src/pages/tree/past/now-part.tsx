@@ -4,6 +4,7 @@ import { deletedHistoryQuery } from '../../../shared/api/history.ts';
 import { pastNodeQuery } from '../../../shared/api/past.ts';
 import { nodeQuery } from '../../../shared/api/tree.ts';
 import { formatTime } from '../../../shared/i18n/format.ts';
+import { useSessionId } from '../../../shared/stores/session-ids.ts';
 import { BROWSING_MS, useSettled } from '../../../shared/ui/use-settled.ts';
 import type { PastMoment } from '../../../shared/url/past-moment.ts';
 import { faultOf } from '../../../shared/wire/fault.ts';
@@ -56,6 +57,7 @@ export function LaterPart({ then, later }: { readonly then: NodeView; readonly l
 /** Says that the znode has been deleted, with details if its history contains the deletion. */
 function Gone({ path, moment }: { readonly path: string; readonly moment: PastMoment }) {
   const t = usePastTreeTexts();
+  const idOf = useSessionId();
   const settled = useSettled(path, BROWSING_MS);
   const { data } = useQuery({ ...deletedHistoryQuery(path, moment.at), enabled: path === settled });
   const deleted = data?.versions.findLast(({ change }) => change === 'deleted')?.txn;
@@ -63,7 +65,7 @@ function Gone({ path, moment }: { readonly path: string; readonly moment: PastMo
     <div className={css.gone}>
       <strong>{t('now.gone')}</strong>
       {deleted === undefined ? null : (
-        <span>{t('now.deleted', { time: formatTime(deleted.atMs), session: deleted.session })}</span>
+        <span>{t('now.deleted', { time: formatTime(deleted.atMs), session: idOf(deleted.session) })}</span>
       )}
     </div>
   );

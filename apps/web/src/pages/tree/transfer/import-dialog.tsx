@@ -19,7 +19,7 @@ import { hasWrites } from '../../../shared/jobs/plan-counts.ts';
 import { PreviewPart } from '../../../shared/jobs/preview-part.tsx';
 import { useJobEnd, useJobSubmit } from '../../../shared/jobs/use-job.ts';
 import { usePreview } from '../../../shared/jobs/use-preview.ts';
-import { visible } from '../../../shared/path.ts';
+import { absolute, visible } from '../../../shared/path.ts';
 import { useTransferTexts } from '../../../shared/transfer/en.ts';
 import { fileFaultText, findingText, formatName } from '../../../shared/transfer/finding-text.ts';
 import { Button } from '../../../shared/ui/button.tsx';
@@ -27,12 +27,13 @@ import { dialogCss as css, Dialog } from '../../../shared/ui/dialog.tsx';
 import { FaultNote } from '../../../shared/ui/fault-note.tsx';
 import { Checkbox, Field } from '../../../shared/ui/field.tsx';
 import { ReadAs } from './read-as.tsx';
+import { obviousTarget, TargetChoice } from './target-choice.tsx';
 import own from './transfer.module.css';
 
 const NOTES: readonly string[] = IMPORT_NOTES;
 
 export interface ImportDialogProps {
-  /** Default import target for files whose paths are relative (plain JSON, YAML or properties). */
+  /** The znode in whose menu the user chose Import. */
   readonly path: string;
   readonly onClose: () => void;
 }
@@ -64,11 +65,13 @@ export function ImportDialog({ path, onClose }: ImportDialogProps) {
   useJobEnd(job, (ended) => {
     if (isComplete(ended)) offerUndo(t('import.done', { n: written(ended) }), ended.undo, guard.guard);
   });
-  const defaultTarget = ({ root, isRelative }: UploadResult): string => (isRelative ? path : root);
   const makePlan = (result: UploadResult): void => {
-    if (result.otherFormat === undefined)
-      setSource({ upload: result.upload, target: target ?? defaultTarget(result) });
+    const chosen = target === null ? obviousTarget(result, path) : absolute(target.trim());
+    if (result.otherFormat === undefined && chosen !== null)
+      setSource({ upload: result.upload, target: chosen });
   };
+  const obvious = sent && obviousTarget(sent, path);
+  const needsTarget = sent !== null && !isUndecided && source === null && target === null && obvious === null;
   const send = async (chosen: UploadChoice): Promise<void> => {
     if (file === null || share !== null) return;
     back();
@@ -105,7 +108,7 @@ export function ImportDialog({ path, onClose }: ImportDialogProps) {
     <Dialog title={t('import.title')} onClose={onClose}>
       {source === null && !isRereading ? (
         <>
-          <p className={css.note}>{t('import.note')}</p>
+          {needsTarget ? null : <p className={css.note}>{t('import.note')}</p>}
           <label className={css.field}>
             <span className="label">{t('import.file')}</span>
             {/* Replaces the browser's file button, whose text is in the browser's language. */}
@@ -130,7 +133,7 @@ export function ImportDialog({ path, onClose }: ImportDialogProps) {
             className={css.field}
             label={t('import.target')}
             value={target ?? ''}
-            placeholder={sent === null ? t('import.asInFile') : visible(defaultTarget(sent))}
+            placeholder={obvious === null ? t('import.optional') : visible(obvious)}
             onText={(text) => setTarget(text === '' ? null : text)}
           />
         </>
@@ -151,6 +154,13 @@ export function ImportDialog({ path, onClose }: ImportDialogProps) {
           <UploadNotes upload={sent} />
         </>
       )}
+      {needsTarget ? (
+        <TargetChoice
+          root={sent.root}
+          clicked={path}
+          onChoose={(chosen) => setSource({ upload: sent.upload, target: chosen })}
+        />
+      ) : null}
       {hasOptions ? (
         <div className={own.options}>
           <Checkbox className={`check ${own.check}`} checked={overwrite} onCheck={chooseOverwrite}>
@@ -176,7 +186,11 @@ export function ImportDialog({ path, onClose }: ImportDialogProps) {
         {isOutdated(job, importing.fault) ? <Button onClick={again}>{jt('preview.again')}</Button> : null}
         <Button onClick={onClose}>{t('close')}</Button>
         {source === null ? (
-          <Button look="primary" disabled={file === null || share !== null || isUndecided} onClick={compare}>
+          <Button
+            look="primary"
+            disabled={file === null || share !== null || isUndecided || needsTarget}
+            onClick={compare}
+          >
             {share === null ? t('import.send') : t('import.sending', { percent: Math.round(100 * share) })}
           </Button>
         ) : job === undefined ? (

@@ -1,7 +1,8 @@
 import { useQueries } from '@tanstack/react-query';
 import { Star } from 'lucide-react';
 import { nodeAccessQuery } from '../../../shared/api/tree.ts';
-import { compareNames, shortPath, visible } from '../../../shared/path.ts';
+import { compareNames } from '../../../shared/path.ts';
+import { siblingLabels } from '../../../shared/sibling-labels.ts';
 import { setBookmark, useBookmarks, useIsBookmarked } from '../../../shared/stores/bookmarks.ts';
 import { Button } from '../../../shared/ui/button.tsx';
 import { ContextMenu, type ContextMenuProps, type MenuItem } from '../../../shared/ui/menu.tsx';
@@ -44,8 +45,9 @@ function Bookmarks({ path, onGo, ...popup }: BookmarkMenuProps & Pick<ContextMen
   const paths = useBookmarks().sort(compareNames);
   const checks = useQueries({ queries: paths.map((each) => ({ ...nodeAccessQuery(each), staleTime: 0 })) });
   const missing = paths.filter((_, at) => checks[at]?.isError && faultOf(checks[at].error).code === 'NONODE');
-  const items: MenuItem[] = paths.map((each) => {
-    const text = visible(shortPath(each, charsMax));
+  const labels = siblingLabels(paths, charsMax);
+  const items: MenuItem[] = paths.map((each, at) => {
+    const text = labels[at] ?? each;
     return {
       id: each,
       text: missing.includes(each) ? nt('bookmarks.missing', { path: text }) : text,

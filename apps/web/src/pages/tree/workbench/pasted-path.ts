@@ -1,3 +1,5 @@
+import { absolute } from '../../../shared/path.ts';
+
 const INVISIBLE = /[\p{Cc}\p{Cf}\u2800\u3164]/gu;
 const QUOTED = /^["'`“”‘’「『«<([]+(.*?)["'`“”‘’」』»>)\]]+[.,;:，。；]?$/;
 /** Servers before a chroot: `zk1:2181,zk2:2181`, `zk://zk1`, `zookeeper.connect=zk1:2181`. */
@@ -80,11 +82,6 @@ export async function resolvePath(
   if (readings.length < 2) return likeliest;
   const found = await Promise.all(readings.map(exists));
   return readings[found.indexOf(true)] ?? likeliest;
-}
-
-/** Adds the first slash, and drops doubled and trailing ones. */
-function absolute(path: string): string {
-  return `/${path.split('/').filter(Boolean).join('/')}`;
 }
 
 function unquoted(text: string): string {

@@ -2,7 +2,8 @@ import { Copy, ListTree, Pencil } from 'lucide-react';
 import { Fragment, type KeyboardEvent, useEffect, useLayoutEffect, useRef, useState } from 'react';
 import { nodeExists } from '../../../shared/api/tree.ts';
 import { useTranslate } from '../../../shared/i18n/language.ts';
-import { lineageOf, nameOf, visible, visibleName } from '../../../shared/path.ts';
+import { decodedName, lineageOf, nameOf, visible, visibleName } from '../../../shared/path.ts';
+import { siblingLabels } from '../../../shared/sibling-labels.ts';
 import { Button } from '../../../shared/ui/button.tsx';
 import { copyText } from '../../../shared/ui/copy.ts';
 import { useIsPhone } from '../../../shared/ui/use-is-phone.ts';
@@ -68,6 +69,13 @@ export function PathBar({ pane }: { readonly pane: Pane }) {
   );
 }
 
+const ENCODED_CELLS = 48;
+
+/** Decodes and shortens a URL-encoded name, which would push its ancestors out of the bar. The heading has all of it. */
+function crumbOf(name: string): string {
+  return decodedName(name) === null ? visibleName(name) : siblingLabels([name], ENCODED_CELLS).join('');
+}
+
 interface CrumbsProps {
   readonly path: string;
   readonly onGo: (path: string) => void;
@@ -96,10 +104,10 @@ function Crumbs({ path, onGo, onEdit }: CrumbsProps) {
         <Fragment key={step}>
           {depth > 1 ? <span aria-hidden="true">/</span> : null}
           {step === path ? (
-            <b>{visibleName(nameOf(step))}</b>
+            <b>{crumbOf(nameOf(step))}</b>
           ) : (
             <button type="button" title={visible(step)} onClick={() => onGo(step)}>
-              {visibleName(nameOf(step))}
+              {crumbOf(nameOf(step))}
             </button>
           )}
         </Fragment>

@@ -1,7 +1,7 @@
 /** Returns the index of the match; null if there is none. */
 export type Matcher = (text: string) => number | null;
 
-interface Query {
+export interface Query {
   readonly query: string;
   readonly as: 'text' | 'glob';
   readonly matchCase: boolean;
@@ -23,6 +23,19 @@ export function matcherOf({ query, as, matchCase }: Query): Matcher {
   }
   const pieces = wanted.split('*').map((piece) => [...piece]);
   return (text) => (isGlobMatch(pieces, [...fold(text)]) ? 0 : null);
+}
+
+/** Returns the test of a filter field: whether a text contains `query`, or matches it as a glob. Both ignore case. */
+export function containsOrFits(query: string): (text: string) => boolean {
+  const wanted = query.toLowerCase();
+  const pieces = wanted.split(/[*?]/);
+  const glob = pieces.length > 1 ? matcherOf({ query: wanted, as: 'glob', matchCase: true }) : null;
+  return (text) => {
+    const folded = text.toLowerCase();
+    if (folded.includes(wanted)) return true;
+    // The glob is slower, so rule out most texts by its fixed parts first.
+    return glob !== null && pieces.every((piece) => folded.includes(piece)) && glob(folded) !== null;
+  };
 }
 
 function isGlobMatch(pieces: readonly (readonly string[])[], text: readonly string[]): boolean {

@@ -1,0 +1,26 @@
+import { type BlindSpot, type ShellLine, WORDS, type Word } from '@vivarium/contract';
+import { live } from '../../shared/stores/live.ts';
+import { get } from '../../shared/wire/call.ts';
+
+/** Returns the four-letter command that a line consists of. `stat` alone is one too, because zkCli's needs a path. */
+export function wordOf(line: string): Word | undefined {
+  return WORDS.find((word) => word === line.trim());
+}
+
+/** Sends a four-letter command to each member. Returns their answers below their names, and why others gave none. */
+export async function askMembers(word: Word): Promise<{ lines: ShellLine[]; blind: BlindSpot[] }> {
+  const answers = await Promise.all(
+    (live.get().ensemble?.members ?? []).map(async ({ id, name }) => ({
+      name,
+      ...(await get('/api/words', { member: String(id), word })),
+    })),
+  );
+  return {
+    lines: answers.flatMap(({ name, raw }): ShellLine[] =>
+      raw === null ? [] : [{ stream: 'out', parts: [`--- ${name} ---\n${raw.trimEnd()}`] }],
+    ),
+    blind: answers.flatMap(({ member, cause, reason, line }) =>
+      cause === null || reason === null ? [] : [{ member, word, cause, reason, line }],
+    ),
+  };
+}

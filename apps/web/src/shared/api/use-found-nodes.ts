@@ -1,0 +1,27 @@
+import { useQuery } from '@tanstack/react-query';
+import { nameMatcher, nameOf } from '../path.ts';
+import { useSettled } from '../ui/use-settled.ts';
+import { nodesByNameQuery } from './tree.ts';
+
+interface FoundNodes {
+  readonly paths: readonly string[];
+  /** Whether the answer is that to the present text, and no other znode matches. */
+  readonly isComplete: boolean;
+  readonly isSearching: boolean;
+}
+
+/** Whether a text is worth a search. A single letter matches nearly everything, but one Chinese character is a word. */
+export const isSearchable = (text: string): boolean => /..|\P{ASCII}/u.test(text);
+
+/** Finds znodes in the whole tree by a part of their name, while the user types. */
+export function useFoundNodes(text: string): FoundNodes {
+  const name = isSearchable(text) ? text : '';
+  const settled = useSettled(name);
+  const { data, isFetching, isError } = useQuery(nodesByNameQuery(settled));
+  if (name === '') return { paths: [], isComplete: false, isSearching: false };
+  const isSearching = settled !== name || isFetching;
+  // Until the answer arrives, keep those earlier results that still match.
+  const { matches } = nameMatcher(name);
+  const paths = data?.paths.filter((path) => matches(nameOf(path))) ?? [];
+  return { paths, isComplete: !isSearching && !isError && data?.isComplete === true, isSearching };
+}

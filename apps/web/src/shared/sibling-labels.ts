@@ -1,0 +1,92 @@
+import { readable, visibleName } from './path.ts';
+
+const URL_PARTS = /^([\w+-]+:\/\/)([^/?]+)[/?]./;
+/** A label shows the beginning of its name, and at most this many places in which it differs from others. */
+const PLACES_MAX = 3;
+const WORD_CHAR = /[\p{L}\p{N}=]/u;
+
+interface Sibling {
+  readonly chars: readonly string[];
+  /** Indexes of the characters that the label must show, in ascending order. */
+  places: number[];
+  label: string;
+}
+
+/** Returns the width of a text in a monospace font, in which a Chinese character takes two cells. */
+export function cellsOf(text: string): number {
+  return [...text].reduce((sum, char) => sum + (char > '\u2e80' ? 2 : 1), 0);
+}
+
+/**
+ * Returns a label of at most `cells` for each name, and never the same for two. A long URL is reduced to its address, and
+ * another long name loses its middle. Where that would make labels equal, they show the places in which the names differ.
+ */
+export function siblingLabels(names: readonly string[], cells: number): string[] {
+  const decoded = names.map(readable);
+  // Two stored names can have the same decoded form.
+  const texts = new Set(decoded).size === names.length ? decoded : names.map(visibleName);
+  const siblings = texts.map((text): Sibling => {
+    const start = URL_PARTS.exec(text)?.[1]?.length ?? 0;
+    return { chars: [...text], places: [start], label: plainLabel(text, cells) };
+  });
+  for (let round = 0; round < PLACES_MAX; round += 1) {
+    for (const group of alike(siblings)) {
+      const place = firstDifference(group);
+      for (const each of group) {
+        each.places = [...each.places, place].sort((a, b) => a - b);
+        each.label = excerpt(each, cells);
+      }
+    }
+  }
+  // The number comes first, because a narrow box cuts the end.
+  for (const [at, each] of alike(siblings).flat().entries())
+    each.label = take([...`(${at + 1}) ${each.label}`], cells).join('');
+  return siblings.map(({ label }) => label);
+}
+
+function plainLabel(text: string, cells: number): string {
+  if (cellsOf(text) <= cells) return text;
+  const address = URL_PARTS.exec(text)?.[2];
+  if (address !== undefined) return `${plainLabel(address, cells - 1)}…`;
+  const head = take([...text], Math.floor(cells / 3)).join('');
+  const tail = take([...text].reverse(), cells - cellsOf(head) - 1);
+  return `${head}…${tail.reverse().join('')}`;
+}
+
+/** Returns the first characters that fit. */
+function take(chars: readonly string[], cells: number): string[] {
+  let left = cells;
+  const end = chars.findIndex((char) => {
+    left -= cellsOf(char);
+    return left < 0;
+  });
+  return chars.slice(0, end < 0 ? chars.length : end);
+}
+
+/** Returns the groups of siblings that share a label. */
+function alike(siblings: readonly Sibling[]): Sibling[][] {
+  const groups = new Map<string, Sibling[]>();
+  for (const each of siblings) groups.set(each.label, [...(groups.get(each.label) ?? []), each]);
+  return [...groups.values()].filter(({ length }) => length > 1);
+}
+
+function firstDifference(group: readonly Sibling[]): number {
+  const first = group[0]?.chars ?? [];
+  const at = first.findIndex((char, index) => group.some(({ chars }) => chars[index] !== char));
+  return at < 0 ? first.length : at;
+}
+
+/** Shares the width among the places. Each part begins with its word if that is near, as in `version=2`. */
+function excerpt({ chars, places }: Sibling, cells: number): string {
+  let [label, end] = ['', 0];
+  for (const [nth, place] of places.entries()) {
+    const share = Math.floor((cells - cellsOf(label)) / (places.length - nth)) - (nth === 0 ? 1 : 2);
+    let from = Math.max(place, end);
+    const fits = (at: number): boolean => cellsOf(chars.slice(at, place + 1).join('')) <= (share * 3) / 4;
+    while (from > end && WORD_CHAR.test(chars[from - 1] ?? '') && fits(from - 1)) from -= 1;
+    const part = take(chars.slice(from), share);
+    label += (nth > 0 && from > end ? '…' : '') + part.join('');
+    end = from + part.length;
+  }
+  return end < chars.length ? `${label}…` : label;
+}

@@ -1,0 +1,41 @@
+import { containsOrFits, matcherOf, type Query } from './matcher.ts';
+import { decodedName } from './names.ts';
+
+/** How the page shows an invisible character, such as `\u{20}`. */
+const ESCAPE = /\\u\{([0-9a-f]{1,5})\}/g;
+/** Wildcards, and the characters whose case a search of bytes cannot ignore. */
+const NO_CLUE = /[*?\P{ASCII}]/u;
+
+export interface NameMatcher {
+  readonly matches: (name: string) => boolean;
+  /** ASCII texts of which each matching name contains one, in any case. Empty if nothing is known. */
+  readonly clues: readonly string[];
+}
+
+/**
+ * Creates the matcher for names of znodes. It finds a name by its stored form and by what the page shows of it: decoded,
+ * with escapes, or shortened with `…`. Without `how`, it matches as `containsOrFits` and ignores blanks around the text.
+ */
+export function nameMatcher(text: string, how?: Omit<Query, 'query'>): NameMatcher {
+  const typed = how === undefined ? text.trim() || text : text;
+  const unescaped = typed.replace(ESCAPE, (_, hex: string) => String.fromCodePoint(Number.parseInt(hex, 16)));
+  const tests = [...new Set([typed, unescaped])].map((query) =>
+    how === undefined ? containsOrFits(query) : testOf({ ...how, query }),
+  );
+  if (/[^…]…|…[^…]/.test(unescaped)) {
+    const query = `*${unescaped.replaceAll('…', '*')}*`;
+    tests.push(testOf({ query, as: 'glob', matchCase: how?.matchCase ?? false }));
+  }
+  const fits = (form: string | null): boolean => form !== null && tests.some((test) => test(form));
+  const pieces = typed.replace(ESCAPE, '*').split(NO_CLUE);
+  const longest = pieces.reduce((best, piece) => (piece.length > best.length ? piece : best));
+  return {
+    matches: (name) => fits(name) || fits(decodedName(name)),
+    clues: longest === '' ? [] : [longest, '%'],
+  };
+}
+
+function testOf(query: Query): (text: string) => boolean {
+  const match = matcherOf(query);
+  return (text) => match(text) !== null;
+}
