@@ -1,5 +1,5 @@
 import { expectClean, inBothStyles, PHONE } from './page-checks.ts';
-import { expect, row, test, treeUrl } from './vivarium.ts';
+import { expect, recording, row, test, treeUrl } from './vivarium.ts';
 
 const PROVIDER = 'dubbo://10.0.0.7:20880/org.example.Orders?version=1';
 
@@ -39,7 +39,7 @@ test('children are found by wildcard and decoded name, and deleted from their me
   const filter = page.getByRole('searchbox', { name: 'Find children' });
   await filter.fill('7:20880/org');
   await expect(names).toHaveText([PROVIDER]);
-  await expect(names).toHaveAttribute('title', encodeURIComponent(PROVIDER));
+  await expect(names).toHaveAttribute('title', PROVIDER);
   await filter.fill('order-19*');
   await expect(names).toHaveText(['order-19', 'order-190']);
 
@@ -58,4 +58,28 @@ test('children are found by wildcard and decoded name, and deleted from their me
     if (style === 'Chinese, light') await page.setViewportSize(PHONE);
     await expectClean(page);
   });
+});
+
+test('with the tap, the tree’s filter and Search find a decoded name in a closed folder @ci', async ({
+  page,
+  vivarium,
+  other,
+}) => {
+  await other.create('/closed');
+  await other.create(`/closed/${encodeURIComponent(PROVIDER)}`);
+  await vivarium.open(page, treeUrl('/'));
+  await recording(vivarium);
+  await page.getByLabel('Find znodes by name').fill('10.0.0.7:20880');
+  await expect(page.getByTestId('further-matches')).toContainText(PROVIDER);
+  await expectClean(page);
+  await page.getByLabel('Find znodes by name').press('Enter');
+  await expect(page.getByTestId('job-items')).toContainText(PROVIDER);
+});
+
+test('on a phone, the offer to create the first node lies below the last row', async ({ page, vivarium }) => {
+  await page.setViewportSize(PHONE);
+  await vivarium.open(page, treeUrl('/'));
+  const hint = await page.getByText('The tree holds nothing but').boundingBox();
+  const last = await row(page, '/zookeeper').boundingBox();
+  expect(hint?.y).toBeGreaterThanOrEqual(last!.y + last!.height);
 });

@@ -126,7 +126,7 @@ async function checkTree(page: Page, check: Check): Promise<void> {
   await check('F6', () => expect(page.getByRole('button', { name: 'Events' })).toBeFocused());
   await check('F6', () => expect(page.getByRole('button', { name: 'Go to path' })).toBeFocused());
   await check('F6', () => expect(tree).toBeFocused());
-  await check('/', () => expect(page.getByLabel('Filter the loaded nodes')).toBeFocused());
+  await check('/', () => expect(page.getByLabel('Find znodes by name')).toBeFocused());
   await check('Control+Shift+F', () => expect(page).toHaveURL(/\/search/));
   await page.goBack();
 }

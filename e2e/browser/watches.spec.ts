@@ -47,7 +47,7 @@ test('watches are listed by path and session, very many only on request, and a t
     );
     const rows = page.getByTestId('watch-rows');
     await expect(rows.locator('tr[data-key="/crowd"]')).toContainText(`${WATCHERS}`);
-    await expect(rows.locator('tr[data-key="/alone"]')).toContainText('s-');
+    await expect(rows.locator('tr[data-key="/alone"]')).toContainText('0x');
 
     await page.getByRole('button', { name: 'By session' }).click();
     await expect(page).toHaveURL(/by=session/);
@@ -55,7 +55,7 @@ test('watches are listed by path and session, very many only on request, and a t
 
     await vivarium.open(page, '/c/local/watches?path=/alone');
     await expect(rows.locator('tr[data-key]')).toHaveCount(1);
-    await rows.getByRole('link', { name: /^s-/ }).click();
+    await rows.getByRole('link', { name: /^0x/ }).click();
     await expect(page).toHaveURL(/\/sessions\?id=s-/);
   } finally {
     await Promise.all(crowd.map((each) => each.close()));

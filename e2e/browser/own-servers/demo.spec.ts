@@ -40,7 +40,7 @@ test('the demo’s locks, leaders and waiting clients are shown', async ({ page 
   await expect(recipe.getByRole('row', { name: /^search-\d .* s-/ }).first()).toBeVisible();
   await openPage(page, 'Config');
   await expect(recipe.getByText(/^version \d+, written/)).toBeVisible();
-  await expect(recipe.getByRole('link', { name: /^s-/ }).first()).toBeVisible();
+  await expect(recipe.getByRole('link', { name: /^0x/ }).first()).toBeVisible();
 });
 
 test('a scenario runs and lists its events as they happen', async ({ page }) => {

@@ -34,6 +34,8 @@ export interface TextSearch {
   readonly limit: number;
   /** Whether a match in the data at this path is ignored. It does not count towards `limit` either. */
   readonly isMasked?: (path: string) => boolean;
+  /** Replaces `text` for names. Only names that contain one of the `clues` are tested; all names if there is no clue. */
+  readonly names?: { readonly clues: readonly string[]; readonly matches: (name: string) => boolean };
   /** Searches inside encoded values, such as gzip. */
   readonly decoder?: {
     /** Must be fast, and must not keep `data`. */
@@ -162,6 +164,11 @@ export class ReplicaReader {
     const { tree } = this;
     const sight = new Sight(tree, top, this.ids());
     const pattern = new BytePattern(wanted.text, wanted.isCaseSensitive);
+    const { names } = wanted;
+    const clues = names?.clues.map((clue) => new BytePattern(clue, false)) ?? [pattern];
+    const isNamed = (node: NodeId): boolean =>
+      (clues.length === 0 || clues.some((clue) => tree.findInName(node, clue) >= 0)) &&
+      (names?.matches(tree.name(node)) ?? true);
     const isInNames = wanted.where !== 'data';
     const isInData = wanted.where !== 'names';
     let searched = 0;
@@ -172,7 +179,7 @@ export class ReplicaReader {
     const look = (node: NodeId): boolean => {
       if (!tree.isLive(node) || !sight.sees(node)) return true;
       searched += 1;
-      const inName = isInNames && node !== ROOT && tree.findInName(node, pattern) >= 0;
+      const inName = isInNames && node !== ROOT && isNamed(node);
       const inData = isInData ? tree.findInData(node, pattern) : -1;
       if (isInData && inData < 0 && decoder !== undefined && tree.dataLength(node) > 0) {
         if (decoder.accepts(tree.dataView(node) as Uint8Array)) encoded.push(node);

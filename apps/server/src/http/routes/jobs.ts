@@ -53,7 +53,7 @@ const jobReading = (deps: JobReadingDeps) =>
       return reply
         .type(ROUTES.jobs['GET /api/jobs/file'].gives)
         .header('content-length', size)
-        .header('content-disposition', `attachment; filename="znodes-${id}.jsonl"`)
+        .header('content-disposition', attachmentOf(root, id))
         .header('content-security-policy', 'sandbox')
         .send(createReadStream(path, { end: Math.max(0, size - 1) }));
     },
@@ -126,4 +126,11 @@ function permitResults(deps: JobReadingDeps, principal: Principal, id: string): 
   const body = deps.jobs.body(id) as CompareBody;
   const other = deps.sides.other(body, principal);
   if (who !== principal.who) permitCopy(other, body.otherPath, principal);
+}
+
+/** Names an export after its subtree. Programs that read only `filename`, such as curl, get the job's id. */
+function attachmentOf(root: string, id: string): string {
+  const words = (root.match(/[\p{L}\p{N}._]+/gu) ?? ['root']).join('-');
+  const name = encodeURIComponent([...words].slice(-60).join(''));
+  return `attachment; filename="znodes-${id}.jsonl"; filename*=UTF-8''znodes-${name}.jsonl`;
 }

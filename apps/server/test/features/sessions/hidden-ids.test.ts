@@ -71,6 +71,14 @@ it('shows an alias instead of the owner’s session id to other users', async ()
     expect((await viewer.get(url)).text).not.toContain(id);
 });
 
+it('turns an alias into its session id only for users who may end sessions', async () => {
+  const [viewer, operator] = [await asker('view', 'edit'), await asker('view', 'operate')];
+  const { owner } = (await viewer.get('/api/sessions/of?path=/mine')).json<ZnodeSessions>();
+  const url = `/api/sessions/ids?aliases=${owner},s-00000000`;
+  expect((await operator.get(url)).json()).toEqual({ ids: [id, null] });
+  expect((await viewer.get(url)).json()).toEqual({ ids: [null, null] });
+});
+
 it('finds a session by its whole id and answers with its alias, but not by its first digits', async () => {
   const viewer = await asker('view');
   const alias = (await viewer.get('/api/sessions/of?path=/mine')).json<ZnodeSessions>().owner;

@@ -191,3 +191,9 @@ it('gives a selected child beyond the first page a row, without fetching the pag
   await store.more('/');
   expect(rows()).toEqual(['/', '/a', '/z']);
 });
+
+it('asks for all ancestors of a deep znode before the first has answered', () => {
+  const fetched = vi.spyOn(treeApi, 'fetchChildren').mockReturnValue(pending().promise);
+  void store.reveal('/a/b/c');
+  expect(fetched.mock.calls.map(([{ path }]) => path)).toEqual(['/', '/a', '/a/b']);
+});

@@ -193,6 +193,34 @@ it('sets an ACL at the ACL version at which editing began, and offers an undo', 
   await expectUndo();
 });
 
+it('shows the other writer’s ACL after BADVERSION, and replaces it only after a choice', async () => {
+  const current = {
+    ...nodeOf('old', 3, { aversion: 2 }),
+    acl: [{ scheme: 'ip', id: '10.0.0.9', perms: 31 }],
+  };
+  bench.answers['/tree/acl'] = () => refusal('BADVERSION', { current });
+  await open('old', 'acl');
+  await press('Edit ACL');
+  await press('Save');
+  expect(textOf('acl-conflict')).toContain('10.0.0.9');
+  expect(button('Save').disabled).toBe(true);
+  await press('Continue with my entries');
+  await press('Save');
+  expect(bench.posts.map(([, body]) => body)).toMatchObject([{ aversion: 1 }, { aversion: 2 }]);
+});
+
+it('no longer takes a znode for null after a value was saved in it', async () => {
+  bench.answers['/tree/set'] = () => ({ stat: nodeOf('new', 4).stat });
+  await open('');
+  await receive({ ...nodeOf(''), isNull: true });
+  type('new');
+  await save();
+  expect(bench.queries.getQueryData(nodeQuery('/a').queryKey)).toMatchObject({
+    data: base64('new'),
+    isNull: false,
+  });
+});
+
 it('sets an ACL that locks everybody out only after a confirmation', async () => {
   bench.answers['/tree/acl'] = () => refusal('LOCKS_EVERYBODY');
   await bench.show(<AclPart node={nodeOf('old')} canWrite />);
@@ -273,13 +301,13 @@ describe('the dialog that creates a znode', () => {
     },
   );
 
-  it('refuses a malformed name, and sends the ACL and the wish for parents', async () => {
+  it('refuses an empty name, and sends the ACL and the wish for parents', async () => {
     await bench.show(<CreateDialog parent="/" name="b" onClose={ignore} onMade={ignore} />);
-    for (const name of ['', '/b', 'b/', 'b//c']) {
+    for (const name of ['', '/']) {
       fill('Name', name);
       expect(button('Create').disabled).toBe(true);
     }
-    fill('Name', 'b/c');
+    fill('Name', '/b/c/');
     fireEvent.click(screen.getByText(/^Restrict access/));
     fill('Scheme', 'digest');
     fill('Id', 'ann:secret');
