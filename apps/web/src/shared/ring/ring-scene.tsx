@@ -142,25 +142,30 @@ const endsOf = ({ from, to }: Segment) => ({ x1: from.x, y1: from.y, x2: to.x, y
 function BodyMark({ body, member, scene }: { body: Body; member: DrawnMember; scene: RingSceneProps }) {
   const isSelected = scene.selected === member.id;
   const glyphPx = member.leads ? 42 : member.isVoter ? 34 : 29;
+  // The label is outside the button, because it changes, and a button's name must contain all of its text.
   return (
-    // biome-ignore lint/a11y/useSemanticElements: an SVG has no button element.
+    // biome-ignore lint/a11y/noStaticElementInteractions: the button inside handles the keys.
     <g
-      role="button"
-      tabIndex={0}
-      aria-label={`${member.name}, ${member.role}`}
-      aria-pressed={isSelected}
       className={css.body}
       data-kind={member.glyph}
       data-member={member.id}
       onClick={() => scene.onSelect(member.id)}
-      onKeyDown={(event) => {
-        if (event.key !== 'Enter' && event.key !== ' ') return;
-        event.preventDefault();
-        scene.onSelect(member.id);
-      }}
     >
-      <circle cx={body.x} cy={body.y} r={body.radius} className={css.disc} />
-      <GlyphMark kind={member.glyph} x={body.x} y={body.y} size={glyphPx} />
+      {/* biome-ignore lint/a11y/useSemanticElements: an SVG has no button element. */}
+      <g
+        role="button"
+        tabIndex={0}
+        aria-label={`${member.name}, ${member.role}`}
+        aria-pressed={isSelected}
+        onKeyDown={(event) => {
+          if (event.key !== 'Enter' && event.key !== ' ') return;
+          event.preventDefault();
+          scene.onSelect(member.id);
+        }}
+      >
+        <circle cx={body.x} cy={body.y} r={body.radius} className={css.disc} />
+        <GlyphMark kind={member.glyph} x={body.x} y={body.y} size={glyphPx} />
+      </g>
       {body.label.lines.map((line) => (
         <text
           key={line.kind}
