@@ -1,4 +1,4 @@
-import { type ReactNode, type SyntheticEvent, useLayoutEffect, useRef } from 'react';
+import { type ReactNode, type SyntheticEvent, useEffect, useLayoutEffect, useRef } from 'react';
 import { useTranslate } from '../i18n/language.ts';
 import { LOUD_TAG, useLive } from '../stores/live.ts';
 import { Button } from './button.tsx';
@@ -26,6 +26,11 @@ export function Dialog({ title, danger = false, isBare = false, onClose, childre
     // Opening the dialog may focus a button at its bottom, which scrolls down. Scroll back to the top.
     dialog.scrollTop = 0;
   }, []);
+  useEffect(() => {
+    const observer = new MutationObserver(revealErrors);
+    if (ref.current !== null) observer.observe(ref.current, { childList: true, subtree: true });
+    return () => observer.disconnect();
+  }, []);
   // React also passes on the events of a nested dialog, and the `cancel` of a file picker.
   const close = ({ target }: SyntheticEvent) => target === ref.current && onClose();
   return (
@@ -48,6 +53,15 @@ export function Dialog({ title, danger = false, isBare = false, onClose, childre
       )}
     </dialog>
   );
+}
+
+/** Scrolls to an error that has appeared. The buttons are always in view, but the place of their error may not be. */
+function revealErrors(changes: readonly MutationRecord[]): void {
+  for (const node of changes.flatMap(({ addedNodes }) => [...addedNodes])) {
+    if (!(node instanceof Element)) continue;
+    const error = node.matches('[role=alert]') ? node : node.querySelector('[role=alert]');
+    error?.scrollIntoView({ block: 'nearest' });
+  }
 }
 
 type DialogActionsProps = ({ readonly onCancel: () => void } | { readonly onClose: () => void }) & {
