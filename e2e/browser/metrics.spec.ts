@@ -16,7 +16,7 @@ const figure = (page: Page, name: string, member: string) =>
 
 test('records figures from the start, and says since when @ci', async ({ page, vivarium }) => {
   await vivarium.open(page, '/c/local/metrics');
-  await expect(page.getByTestId('metrics-summary')).toContainText('Recording since');
+  await expect(page.getByText('Recording since')).toBeVisible();
   await expect(chart(page, 'outstanding').locator('dt')).toHaveText(
     ['zk-1', 'zk-2', 'zk-3', 'zk-4'].map((name) => new RegExp(name)),
   );
@@ -25,7 +25,7 @@ test('records figures from the start, and says since when @ci', async ({ page, v
   await expect(chart(page, 'znodes')).not.toContainText('no answer');
 });
 
-test('answers four questions about a recorded day', async ({ page }) => {
+test('charts a recorded day', async ({ page }) => {
   const dataDir = mkdtempSync(join(tmpdir(), 'vivarium-metrics-'));
   const nowMs = Date.now();
   await recordDay(dataDir, nowMs);
@@ -34,14 +34,11 @@ test('answers four questions about a recorded day', async ({ page }) => {
     // Exclude the last ten minutes, in which the real ensemble started.
     const past = `from=${nowMs - 24 * 3_600_000}&to=${nowMs - 600_000}`;
     await vivarium.open(page, `/c/local/metrics?${past}`);
-    await test.step('says who was slow, and marks the election and the restart', async () => {
-      await expect(page.getByTestId('metrics-summary')).toContainText(/zk-2 had a slow disk until/);
-      const slow = page.getByRole('region', { name: 'Which member is slow?' });
-      await expect(slow).toContainText(/zk-2 was slow until .*Its disk took 1\d\d ms for each sync/);
-      await expect(slow).toContainText(/election/);
-      await expect(slow).toContainText('zk-2 restart');
-      await expect(page.getByRole('region', { name: 'What is growing?' })).toContainText(
-        /The tree grew by [\d,]+ znodes in \d+ h/,
+    await test.step('marks the election and the restart, and gives the growth', async () => {
+      await expect(chart(page, 'fsyncMs')).toContainText('election');
+      await expect(chart(page, 'fsyncMs')).toContainText('zk-2 restart');
+      await expect(page.getByRole('region', { name: 'Znodes', exact: true })).toContainText(
+        /[\d,]+ more in \d+ h/,
       );
     });
     await test.step('shows the same moment in all charts', async () => {
@@ -68,6 +65,7 @@ test('answers four questions about a recorded day', async ({ page }) => {
       await expect(page).not.toHaveURL(/[?&]cursor=/);
     });
     await test.step('zooms by dragging, and back', async () => {
+      await chart(page, 'lag').scrollIntoViewIfNeeded();
       const box = await chart(page, 'lag').locator('svg').first().boundingBox();
       if (box === null) throw new Error('no chart');
       await page.mouse.move(box.x + box.width * 0.5, box.y + 50);
@@ -84,9 +82,9 @@ test('answers four questions about a recorded day', async ({ page }) => {
     });
     await test.step('draws one line for the ensemble', async () => {
       await page.getByRole('button', { name: 'Ensemble', exact: true }).click();
-      await expect(chart(page, 'outstanding').locator('dl')).toHaveCount(0);
+      await expect(chart(page, 'outstanding').locator('dt')).toHaveText(['Ensemble']);
       await page.getByRole('button', { name: 'Each member' }).click();
-      await expect(chart(page, 'outstanding').locator('dl')).toHaveCount(1);
+      await expect(chart(page, 'outstanding').locator('dt')).toContainText(['zk-1', 'zk-2', 'zk-3']);
     });
     await test.step('is accessible and fits, in both languages and sizes', async () => {
       await inBothStyles(page, async () => {

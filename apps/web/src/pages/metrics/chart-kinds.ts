@@ -1,6 +1,5 @@
 import type { SeriesName } from '@vivarium/contract';
 
-export type Question = 'pace' | 'slow' | 'growth' | 'limits';
 export type Unit = 'count' | 'perSecond' | 'ms' | 'bytes';
 
 /** Definition of a chart: its metric, and how the members' values are aggregated for the ensemble. */
@@ -18,6 +17,8 @@ export interface ChartKind {
   /** Starts the y-axis at the lowest value instead of zero, for metrics where only the change matters. */
   readonly isRelative?: true;
   readonly limit?: SeriesName | number;
+  /** The health rule whose threshold is drawn as the limit. */
+  readonly rule?: string;
 }
 
 export type ChartName = Exclude<
@@ -35,39 +36,29 @@ export type ChartName = Exclude<
 /** Size limit of a znode, rounded to 1 MiB. ZooKeeper's default `jute.maxbuffer` is one byte less. */
 export const ZNODE_MAX_BYTES = 1_048_576;
 
-/** Candidate charts for each section of the Metrics page. A section shows the first three that have data. */
-export const CHARTS: Readonly<Record<Question, readonly ChartKind[]>> = {
-  pace: [
-    { name: 'writesPerSecond', unit: 'perSecond', join: 'highest', isShared: true },
-    { name: 'outstanding', unit: 'count', join: 'sum', isPeak: true },
-    { name: 'lag', unit: 'count', join: 'highest', isPeak: true },
-  ],
-  slow: [
-    { name: 'latencyMs', unit: 'ms', join: 'average' },
-    { name: 'fsyncMs', unit: 'ms', join: 'average' },
-    { name: 'jvmPauseMs', unit: 'ms', join: 'highest' },
-    { name: 'answerMs', unit: 'ms', join: 'average' },
-  ],
-  growth: [
-    { name: 'znodes', unit: 'count', join: 'highest', isShared: true, isRelative: true },
-    { name: 'dataBytes', unit: 'bytes', join: 'highest', isShared: true, isRelative: true },
-    { name: 'watches', unit: 'count', join: 'sum', isShared: true, isRelative: true },
-    { name: 'sessions', unit: 'count', join: 'highest', isShared: true, isRelative: true },
-    { name: 'ephemerals', unit: 'count', join: 'highest', isShared: true, isRelative: true },
-  ],
-  limits: [
-    { name: 'openFiles', unit: 'count', join: 'highest', isPeak: true, limit: 'openFilesMax' },
-    {
-      name: 'busiestHost',
-      unit: 'count',
-      join: 'highest',
-      isPeak: true,
-      isShared: true,
-      limit: 'busiestHostMax',
-    },
-    { name: 'largestZnodeBytes', unit: 'bytes', join: 'highest', isShared: true, limit: ZNODE_MAX_BYTES },
-    { name: 'connections', unit: 'count', join: 'sum', isPeak: true },
-  ],
-};
-/** Maximum number of charts in a section of the Metrics page. */
-export const CHARTS_SHOWN = 3;
+/** The charts in the order of the page: load, speed, growth, limits. */
+export const CHARTS: readonly ChartKind[] = [
+  { name: 'writesPerSecond', unit: 'perSecond', join: 'highest', isShared: true },
+  { name: 'latencyMs', unit: 'ms', join: 'average' },
+  { name: 'outstanding', unit: 'count', join: 'sum', isPeak: true },
+  { name: 'connections', unit: 'count', join: 'sum', isPeak: true },
+  { name: 'fsyncMs', unit: 'ms', join: 'average', rule: 'slow-disk' },
+  { name: 'lag', unit: 'count', join: 'highest', isPeak: true },
+  { name: 'jvmPauseMs', unit: 'ms', join: 'highest' },
+  { name: 'answerMs', unit: 'ms', join: 'average' },
+  { name: 'znodes', unit: 'count', join: 'highest', isShared: true, isRelative: true },
+  { name: 'dataBytes', unit: 'bytes', join: 'highest', isShared: true, isRelative: true },
+  { name: 'sessions', unit: 'count', join: 'highest', isShared: true, isRelative: true },
+  { name: 'ephemerals', unit: 'count', join: 'highest', isShared: true, isRelative: true },
+  { name: 'watches', unit: 'count', join: 'sum', isShared: true, isRelative: true },
+  { name: 'largestZnodeBytes', unit: 'bytes', join: 'highest', isShared: true, limit: ZNODE_MAX_BYTES },
+  { name: 'openFiles', unit: 'count', join: 'highest', isPeak: true, limit: 'openFilesMax' },
+  {
+    name: 'busiestHost',
+    unit: 'count',
+    join: 'highest',
+    isPeak: true,
+    isShared: true,
+    limit: 'busiestHostMax',
+  },
+];

@@ -1,6 +1,6 @@
 import type { MemberSeries, SeriesName, SeriesPage } from '@vivarium/contract';
 import { shortNameIn } from '../../shared/short-names.ts';
-import { CHARTS, CHARTS_SHOWN, type ChartKind, type Question } from './chart-kinds.ts';
+import { CHARTS, type ChartKind } from './chart-kinds.ts';
 
 export type Values = readonly (number | null)[];
 
@@ -19,12 +19,20 @@ export interface Chart {
   readonly limit: number | null;
 }
 
-/** Returns the charts for one section of the Metrics page, omitting those without data. */
-export function chartsOf(page: SeriesPage, question: Question, isJoined: boolean): readonly Chart[] {
-  return CHARTS[question]
-    .filter(({ name }) => page.members.some(({ averages }) => averages[name] !== undefined))
-    .slice(0, CHARTS_SHOWN)
-    .map((kind) => ({ kind, lines: linesOf(page, kind, isJoined), limit: limitOf(page, kind) }));
+/** Returns the charts that have data. `thresholds` has the limit of each health rule. */
+export function chartsOf(
+  page: SeriesPage,
+  isJoined: boolean,
+  thresholds: Readonly<Record<string, number | undefined>> = {},
+): readonly Chart[] {
+  const recorded = CHARTS.filter(({ name }) =>
+    page.members.some(({ averages }) => averages[name] !== undefined),
+  );
+  return recorded.map((kind) => ({
+    kind,
+    lines: linesOf(page, kind, isJoined),
+    limit: kind.rule === undefined ? limitOf(page, kind) : (thresholds[kind.rule] ?? null),
+  }));
 }
 
 function linesOf({ members }: SeriesPage, kind: ChartKind, isJoined: boolean): readonly Line[] {
@@ -47,7 +55,7 @@ function valuesOf({ averages, peaks }: MemberSeries, name: SeriesName, isPeak = 
 }
 
 /** Aggregates the members' values for each step; null for steps in which no member has a value. */
-export function joinedValues(
+function joinedValues(
   members: readonly MemberSeries[],
   name: SeriesName,
   join: ChartKind['join'],
@@ -68,6 +76,14 @@ function limitOf({ members }: SeriesPage, { limit }: ChartKind): number | null {
   if (limit === undefined || typeof limit === 'number') return limit ?? null;
   const limits = members.map((member) => lastOf(member.averages[limit])).filter((value) => value !== null);
   return limits.length === 0 ? null : Math.min(...limits);
+}
+
+/** Returns the change between the first and the last known value, and the steps between them; null without two values. */
+export function changeOf(values: Values): { readonly by: number; readonly steps: number } | null {
+  const first = values.findIndex((value) => value !== null);
+  const last = values.findLastIndex((value) => value !== null);
+  if (first === last) return null;
+  return { by: Math.round((values[last] ?? 0) - (values[first] ?? 0)), steps: last - first };
 }
 
 /** Returns the newest value that is known. */

@@ -3,6 +3,9 @@ import { area as areaShape } from 'd3-shape';
 import type { Line } from './charts.ts';
 import type { Scale } from './scale.ts';
 
+/** Width reserved for the y-axis labels at the left of each plot, px. */
+export const SCALE_PX = 62;
+
 /** Bounds of a chart's plot area within its SVG, px. */
 export interface Area {
   readonly left: number;

@@ -29,11 +29,8 @@ export const en = {
   step: ({ span }) =>
     `Each point covers ${span}: the average for durations and sizes, the maximum for requests and connections.`,
   keys: 'Press ← or → to move the cursor. To zoom in, drag or press +. To zoom out, double-click or press −.',
-
-  'ask.pace': 'Is ZooKeeper keeping up with the load?',
-  'ask.slow': 'Which member is slow?',
-  'ask.growth': 'What is growing?',
-  'ask.limits': 'Is a limit nearly reached?',
+  silent: 'A red bar below a chart marks a time at which a member did not answer.',
+  toAlerts: 'Go to alerts',
 
   'chart.writesPerSecond': 'Writes per second',
   'chart.outstanding': 'Outstanding requests',
@@ -52,31 +49,9 @@ export const en = {
   'chart.largestZnodeBytes': 'Largest znode',
   'chart.connections': 'Connections',
 
-  unknown: 'Not known.',
-  yes: 'Yes.',
-  no: 'No.',
-  partly: 'Only partly checked.',
-  past: 'The checks judge only the present. Zoom out to see their results.',
-  passed: ({ checks }) => `Passed: ${checks}.`,
-  unchecked: ({ checks }) => `Not checked: ${checks}.`,
-  finding: ({ text }) => `${text}.`,
-  'finding.muted': ({ text }) => `${text} (muted).`,
-  'finding.more': ({ n }) => `Health lists ${count(n)} more.`,
-  'fine.pace': 'Yes.',
-  'fine.slow': 'No slow member is found now.',
-  'fine.limits': 'No.',
-  'pace.gap': ({ took, time }) => `A failover at ${time} stopped writes for ${took}.`,
-  'slow.was': ({ member, time }) => `${member} was slow until ${time}.`,
-  'slow.disk': ({ ms }) => `Its disk took ${ms} for each sync.`,
-  'growth.subtree': ({ n }) => `grows by ${many(n, 'znode', 'znodes')} a day.`,
-  'growth.grew': ({ n, span }) => `The tree grew by ${many(n, 'znode', 'znodes')} in ${span}.`,
-  'growth.shrank': ({ n, span }) => `The tree shrank by ${many(n, 'znode', 'znodes')} in ${span}.`,
-  'growth.same': ({ span }) => `The number of znodes was the same after ${span}.`,
-
-  'sum.fine': 'Keeping up with the load.',
-  'sum.unknown': 'It is not known whether ZooKeeper keeps up.',
-  'sum.past': 'Recorded metrics.',
-  'sum.wasDisk': ({ member, time }) => `${member} had a slow disk until ${time}.`,
+  'growth.subtree': ({ n }) => `grows by ${many(n, 'znode', 'znodes')} a day`,
+  'growth.grew': ({ n, span }) => `${count(n)} more in ${span}`,
+  'growth.shrank': ({ n, span }) => `${count(n)} fewer in ${span}`,
 } satisfies Catalogue;
 
 export const useMetricsTexts = createTexts(en, async () => (await import('./zh.ts')).zh);

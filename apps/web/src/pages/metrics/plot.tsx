@@ -1,6 +1,6 @@
-import { memo } from 'react';
+import { memo, type SVGAttributes } from 'react';
 import { useTranslate } from '../../shared/i18n/language.ts';
-import type { Chart } from './charts.ts';
+import type { Chart, Line } from './charts.ts';
 import { type Area, pathsOf, runsOf, yScale } from './curve.ts';
 import { useMetricsTexts } from './en.ts';
 import type { Mark } from './marks.ts';
@@ -20,16 +20,21 @@ export interface PlotProps {
   readonly count: number;
 }
 
-/**
- * Line colours for all charts. They are neutral, because blue and amber stand for member roles. From the fourth line
- * on, the colours repeat with a dash pattern.
- */
-const COLOURS = ['var(--line-strong)', 'var(--ink)', 'var(--edge)'];
-const DASHES = [undefined, '5 2', '1.5 2'];
+/** Number of the colours `--member-N`. Further members repeat them with a dash pattern. */
+const COLOURS = 7;
+const DASHES = [undefined, '6 4', '1.5 4'];
+const SILENT_PX = 4;
 
-export function strokeOf(at: number, isAlone: boolean) {
-  if (isAlone) return { stroke: 'var(--edge)' };
-  return { stroke: COLOURS[at % 3], strokeDasharray: DASHES[Math.floor(at / 3) % 3] };
+/** Returns the stroke of a chart's line. Each member has the same position `at`, and so the same colour, in all charts. */
+export function strokeOf(
+  { id }: Line,
+  at: number,
+): Pick<SVGAttributes<SVGElement>, 'stroke' | 'strokeDasharray'> {
+  if (id === null) return { stroke: 'var(--ink-2)' };
+  return {
+    stroke: `var(--member-${(at % COLOURS) + 1})`,
+    strokeDasharray: DASHES[Math.floor(at / COLOURS) % DASHES.length],
+  };
 }
 
 /** The part of a chart that does not depend on the cursor. Memoised, so that only new data re-renders it. */
@@ -37,7 +42,7 @@ export const Plot = memo(function Plot({ chart, scale, area, marks, xOfMs, silen
   const t = useTranslate();
   const mt = useMetricsTexts();
   const { kind, lines, limit } = chart;
-  const { left, right, top, bottom } = area;
+  const { left, right, bottom } = area;
   const isAlone = lines.length === 1;
   const stepPx = (right - left) / Math.max(1, count);
   const y = yScale(scale, area);
@@ -48,10 +53,10 @@ export const Plot = memo(function Plot({ chart, scale, area, marks, xOfMs, silen
         <rect
           key={from}
           x={left + from * stepPx}
-          y={top}
+          y={bottom + SILENT_PX}
           width={Math.max(2, (until - from) * stepPx)}
-          height={bottom - top}
-          fill="url(#no-answer)"
+          height={SILENT_PX}
+          className={css.silent}
         />
       ))}
       {scale.ticks.map((tick) => (
@@ -82,7 +87,7 @@ export const Plot = memo(function Plot({ chart, scale, area, marks, xOfMs, silen
         return (
           <g key={line.name}>
             {isAlone ? <path className={css.ground} d={ground} /> : null}
-            <path className={css.line} {...strokeOf(at, isAlone)} d={curve} />
+            <path className={css.line} {...strokeOf(line, at)} d={curve} />
           </g>
         );
       })}

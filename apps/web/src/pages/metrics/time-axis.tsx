@@ -4,7 +4,7 @@ import { type ReactNode, useMemo } from 'react';
 import { usePen } from '../../shared/ui/use-pen.ts';
 import { useSize } from '../../shared/ui/use-size.ts';
 import { here } from '../../shared/wire/address.ts';
-import { SCALE_PX } from './chart-row.tsx';
+import { SCALE_PX } from './curve.ts';
 import { useMetricsTexts } from './en.ts';
 import type { Mark } from './marks.ts';
 import css from './metrics.module.css';
@@ -29,15 +29,13 @@ interface Label {
 export interface TimeAxisProps {
   readonly window: TimeWindow;
   readonly marks: readonly Mark[];
-  /** Time at which the displayed values were measured. */
-  readonly atMs: number;
 }
 
 /**
- * Time axis below the charts, with labels for times, elections and restarts. Overlapping labels are omitted; elections
+ * Time axis below a chart, with labels for times, elections and restarts. Overlapping labels are omitted; elections
  * and restarts take priority over times.
  */
-export function TimeAxis({ window, marks, atMs }: TimeAxisProps) {
+export function TimeAxis({ window, marks }: TimeAxisProps) {
   const mt = useMetricsTexts();
   const pen = usePen();
   const [frame, { width }] = useSize<HTMLDivElement>({ width: 430, height: 18 });
@@ -68,15 +66,12 @@ export function TimeAxis({ window, marks, atMs }: TimeAxisProps) {
     return placed;
   }, [width, window, marks, mt, pen]);
   return (
-    <div className={css.axis}>
-      <div ref={frame} className={css.times}>
-        {labels.map(({ key, text, left, show }) => (
-          <span key={key} style={{ left }}>
-            {show(text)}
-          </span>
-        ))}
-      </div>
-      <span className={`mono ${css.when}`}>{momentText(atMs, window)}</span>
+    <div ref={frame} className={css.times}>
+      {labels.map(({ key, text, left, show }) => (
+        <span key={key} style={{ left }}>
+          {show(text)}
+        </span>
+      ))}
     </div>
   );
 }

@@ -1,19 +1,13 @@
-import type { FailoverSummary, Finding, LocalText, MemberSeries, SeriesPage } from '@vivarium/contract';
+import type { FailoverSummary, MemberSeries, SeriesPage } from '@vivarium/contract';
 import { HOUR_MS } from '@vivarium/timeline';
 import { describe, expect, it } from 'vitest';
-import { answerText, summaryText } from '../../../src/pages/metrics/answer-text.ts';
-import { type Checks, recordedOf } from '../../../src/pages/metrics/answers.ts';
-import type { Question } from '../../../src/pages/metrics/chart-kinds.ts';
-import { chartsOf } from '../../../src/pages/metrics/charts.ts';
+import { changeOf, chartsOf } from '../../../src/pages/metrics/charts.ts';
 import { pathsOf, runsOf } from '../../../src/pages/metrics/curve.ts';
-import { en } from '../../../src/pages/metrics/en.ts';
 import { marksOf } from '../../../src/pages/metrics/marks.ts';
+import { strokeOf } from '../../../src/pages/metrics/plot.tsx';
 import { scaleOf } from '../../../src/pages/metrics/scale.ts';
 import { rangeOf, rangesWithData, windowOf } from '../../../src/pages/metrics/time-window.ts';
-import { en as common } from '../../../src/shared/i18n/en.ts';
-import { translate } from '../../../src/shared/i18n/message.ts';
 import { validateMetricsSearch } from '../../../src/shared/url/metrics-search.ts';
-import { finding, passed, unchecked } from '../findings.ts';
 
 const COUNT = 10;
 
@@ -31,75 +25,30 @@ function page(...members: MemberSeries[]): SeriesPage {
 const failover = (id: number, startedAtMs: number, gapMs: number | null): FailoverSummary =>
   ({ id, startedAtMs, gapMs }) as FailoverSummary;
 
-describe('answers', () => {
-  const words = {
-    mt: translate(en),
-    t: translate(common),
-    local: ({ en: text }: LocalText) => text,
-    window: { fromMs: 0, toMs: HOUR_MS },
-  };
-  const calm = recordedOf(page(member(1, {})), [], null, 90);
-  const none: Checks = { findings: [], passed: [], unchecked: [] };
-  const said = (question: Question, checks: Partial<Checks> | null, recorded = calm): string => {
-    const { short, more } = answerText(question, checks && { ...none, ...checks }, recorded, words);
-    return `${short} ${more}`.trim();
-  };
-
-  it('reassure only if all checks of the question have passed', () => {
-    const files = [passed('open-files')];
-    expect(said('limits', { passed: files })).toBe('No. Passed: open-files.');
-    expect(said('limits', { passed: files, unchecked: [unchecked('host-connections')] })).toBe(
-      'Only partly checked. Not checked: host-connections.',
-    );
-    expect(said('slow', { passed: files })).toBe('Not known.');
-    expect(summaryText(none, calm, words)).toEqual(['It is not known whether ZooKeeper keeps up.', '']);
-  });
-
-  it('state the findings, also muted ones and any that has a date', () => {
-    const checks = { ...none, passed: ['open-files', 'lag'].map(passed) };
-    const found = (...findings: Finding[]): Checks => ({ ...checks, findings });
-    expect(said('slow', found(finding('slow-disk')))).toBe('Found slow-disk.');
-    expect(said('pace', found(finding('outstanding')))).toBe('No. Found outstanding.');
-    expect(said('limits', found(finding('large-znode')))).toBe('Yes. Found large-znode.');
-    expect(said('limits', found(finding('other', { dueMs: 1 })))).toBe('Yes. Found other.');
-    const mute = { reason: 'known', who: 'ann', atMs: 0, untilMs: 1 };
-    expect(said('slow', found(finding('slow-disk', { mute })))).toBe('Found slow-disk (muted).');
-    expect(summaryText(found(finding('other')), calm, words)).toEqual(['Found other.', '']);
-  });
-
-  it('do not judge a range in the past by the checks of the present', () => {
-    expect(said('limits', null)).toBe('The checks judge only the present. Zoom out to see their results.');
-  });
-
-  it('name the longest time without writes', () => {
-    const failovers = [failover(1, 60_000, 120), failover(2, 120_000, 410), failover(3, 990_000, 9_000)];
-    expect(recordedOf(page(member(1, {})), failovers, null, 90).gap).toEqual({ ms: 410, atMs: 120_000 });
-  });
-
-  it('say until when a disk was above the limit of the rule, even if all are equally slow', () => {
-    const disks = page(...[1, 2].map((id) => member(id, { fsyncMs: [5, 100, 120, 5, 5, 5, 5, 5, 5, 5] })));
-    expect(recordedOf(disks, [], null, 90).slowDisk).toEqual({ member: 'zk-1', ms: 120, untilMs: 180_000 });
-    expect(recordedOf(disks, [], null, 200).slowDisk).toBeNull();
-  });
-
-  it('give the growth of a large tree with the time that was recorded, and the subtree if it is known', () => {
-    const grows = page(member(1, { znodes: [...same(null).slice(2), 100_000, 100_420] }));
-    expect(said('growth', {}, recordedOf(grows, [], null, 90))).toBe('The tree grew by 420 znodes in 1 min.');
-    const once = page(member(1, { znodes: [...same(null).slice(1), 100_000] }));
-    expect(said('growth', {}, recordedOf(once, [], null, 90))).toBe('Not known.');
-    const subtrees = [{ path: '/a/locks', nodes: 9_000, nodesPerDay: 1_870.4, bytesPerDay: 0 }];
-    expect(recordedOf(grows, [], { sinceMs: 0, subtrees }, 90).subtree).toEqual({
-      path: '/a/locks',
-      perDay: 1_870,
-    });
-  });
-});
-
 describe('charts', () => {
-  it('leave out what no member reports, and show the next figure instead', () => {
+  it('leave out what no member reports', () => {
     const members = [member(1, { answerMs: same(2), fsyncMs: same(3) }), member(2, { answerMs: same(4) })];
-    const names = chartsOf(page(...members), 'slow', false).map(({ kind }) => kind.name);
-    expect(names).toEqual(['latencyMs', 'fsyncMs', 'answerMs']);
+    const names = chartsOf(page(...members), false).map(({ kind }) => kind.name);
+    expect(names).toEqual(['latencyMs', 'outstanding', 'fsyncMs', 'answerMs']);
+  });
+
+  it('give each member a stroke of its own, the same in all charts, even if others lack the metric', () => {
+    const members = Array.from({ length: 15 }, (_, id) => member(id, id % 2 ? { fsyncMs: same(1) } : {}));
+    const [first, ...others] = chartsOf(page(...members), false).map(({ lines }) =>
+      lines.map((line, at) => JSON.stringify(strokeOf(line, at))),
+    );
+    expect(new Set(first).size).toBe(15);
+    expect(others).toEqual([first, first]);
+  });
+
+  it('take the limit of a disk from its health rule', () => {
+    const disk = page(member(1, { fsyncMs: same(3) }));
+    expect(chartsOf(disk, false, { 'slow-disk': 90 }).map(({ limit }) => limit)).toEqual([null, null, 90]);
+  });
+
+  it('measure growth over the time that was recorded', () => {
+    expect(changeOf([null, 100_000, null, 100_420, null])).toEqual({ by: 420, steps: 2 });
+    expect(changeOf([null, 100_000])).toBeNull();
   });
 
   it('join members into one line: sums of counts, averages of times', () => {
@@ -108,8 +57,7 @@ describe('charts', () => {
       member(2, { outstanding: same(null), latencyMs: same(4) }),
       member(3, { outstanding: same(6), latencyMs: same(null) }),
     ];
-    const [waiting] = chartsOf(page(...members), 'pace', true);
-    const [latency] = chartsOf(page(...members), 'slow', true);
+    const [latency, waiting] = chartsOf(page(...members), true);
     expect([waiting?.lines[0]?.values[0], latency?.lines[0]?.values[0]]).toEqual([10, 3]);
   });
 
@@ -136,8 +84,7 @@ describe('charts', () => {
       const limits = limit === undefined ? {} : { openFilesMax: same(limit) };
       const values = [...same(high).slice(1), high - high / 20];
       const shown = page(member(1, { [name]: values, ...limits }));
-      const question = name === 'znodes' ? 'growth' : name === 'openFiles' ? 'limits' : 'pace';
-      const found = chartsOf(shown, question, false).find(({ kind }) => kind.name === name);
+      const found = chartsOf(shown, false).find(({ kind }) => kind.name === name);
       return found === undefined ? null : scaleOf(found);
     };
     expect(scale('outstanding', 0)?.ticks).toEqual([0, 1, 2]);
@@ -150,7 +97,7 @@ describe('charts', () => {
 
   it('have ticks that are round in the unit of a size', () => {
     const shown = page(member(1, { largestZnodeBytes: same(37 * 1_024) }));
-    const chart = chartsOf(shown, 'limits', false).find(({ kind }) => kind.name === 'largestZnodeBytes');
+    const chart = chartsOf(shown, false).find(({ kind }) => kind.name === 'largestZnodeBytes');
     expect(chart && scaleOf(chart).ticks).toEqual([0, 20 * 1_024, 40 * 1_024]);
   });
 });

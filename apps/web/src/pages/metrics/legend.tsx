@@ -1,0 +1,50 @@
+import type { MemberSeries } from '@vivarium/contract';
+import { useTranslate } from '../../shared/i18n/language.ts';
+import { diagramNames } from '../../shared/short-names.ts';
+import type { Chart, Line } from './charts.ts';
+import { useMetricsTexts } from './en.ts';
+import css from './metrics.module.css';
+import { strokeOf } from './plot.tsx';
+import { valueText } from './value-text.ts';
+
+interface LegendProps {
+  readonly chart: Chart;
+  readonly members: readonly MemberSeries[];
+  readonly step: number;
+  readonly leader: number | null;
+}
+
+/** Names the lines of a chart, each with its value at the time cursor. */
+export function Legend({ chart: { lines, kind }, members, step, leader }: LegendProps) {
+  const mt = useMetricsTexts();
+  const t = useTranslate();
+  const names = diagramNames(lines.map(({ name }) => name));
+  const isSilent = (line: Line): boolean =>
+    members
+      .filter(({ id }) => line.id === null || id === line.id)
+      .every(({ silent }) => silent.includes(step));
+  return (
+    <dl className={css.values}>
+      {lines.map((line, at) => {
+        const value = line.values[step] ?? null;
+        const leads = leader !== null && line.id === leader;
+        return (
+          <div key={line.name}>
+            <dt data-leads={leads} title={leads ? `${line.name} · ${mt('leads')}` : line.name}>
+              <svg width="14" height="4" aria-hidden="true">
+                <path d="M0 2h14" strokeWidth="4" {...strokeOf(line, at)} />
+              </svg>
+              <span className="cut">{line.id === null ? mt('by.ensemble') : names[at]}</span>
+              {leads ? <span className="unseen">{mt('leads')}</span> : null}
+            </dt>
+            {value === null ? (
+              <dd className="faint">{isSilent(line) ? mt('noAnswer') : '–'}</dd>
+            ) : (
+              <dd className={`mono ${css.value}`}>{valueText(value, kind.unit, t)}</dd>
+            )}
+          </div>
+        );
+      })}
+    </dl>
+  );
+}
