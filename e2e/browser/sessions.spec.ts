@@ -150,7 +150,7 @@ test('the session search is kept in the address and after a reload', async ({ pa
   await expect(table.getByRole('rowheader').first()).toBeVisible();
 });
 
-test('sessions are found by id, log line and znode, and answers are shown until one is chosen', async ({
+test('sessions are found by id, log line and znode, and the summary is shown until one is chosen', async ({
   page,
   vivarium,
   other,
@@ -162,8 +162,7 @@ test('sessions are found by id, log line and znode, and answers are shown until 
   await page.setViewportSize({ width: 1440, height: 900 });
   await vivarium.open(page, SESSIONS);
   const answers = page.getByTestId('answers');
-  const most = answers.getByRole('region', { name: 'Sessions with most ephemerals' });
-  await expect(most.getByRole('rowheader')).not.toHaveCount(0);
+  await expect(answers.getByRole('heading')).toHaveText(['Sessions ended today']);
   const rows = page.getByTestId('sessions').locator('[data-testid^=session-]');
   const search = page.getByLabel('Search sessions');
   await search.fill('/held/leaf');

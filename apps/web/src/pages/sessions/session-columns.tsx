@@ -24,6 +24,7 @@ export function useSessionColumns(
   return [
     {
       head: st('client'),
+      fit: 'fill',
       className: css.client,
       title: (session) => nameOf(session)?.whole,
       cell: (session) => (
@@ -37,7 +38,12 @@ export function useSessionColumns(
       ),
     },
     isWide && { head: st(hasIds ? 'id' : 'alias'), look: 'mono', cell: shownId },
-    isWide && { head: st('address'), look: 'mono', cell: ({ address }) => address ?? <Unknown /> },
+    isWide && {
+      head: st('address'),
+      look: 'mono',
+      hideBelow: 780,
+      cell: ({ address }) => address ?? <Unknown />,
+    },
     isWide && {
       head: st('member'),
       look: 'mono',

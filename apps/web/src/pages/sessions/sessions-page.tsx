@@ -21,7 +21,6 @@ import { Pane } from '../../shared/ui/pane.tsx';
 import { Loading } from '../../shared/ui/table/table.tsx';
 import { GROUPINGS, type SessionsSearch } from '../../shared/url/page-search.ts';
 import { faultOf } from '../../shared/wire/fault.ts';
-import { Answers } from './answers-pane.tsx';
 import { clientName } from './client-name.ts';
 import { CloseDialog } from './close-dialog.tsx';
 import { useSessionTexts } from './en.ts';
@@ -30,6 +29,7 @@ import { SessionTable } from './session-table.tsx';
 import css from './sessions.module.css';
 import { SessionsHeading } from './sessions-heading.tsx';
 import { SourceNote } from './source-note.tsx';
+import { Summary } from './summary.tsx';
 import { useOpenGroups } from './table-groups.tsx';
 import { useSearchText } from './use-search-text.ts';
 import { useSessionPage } from './use-session-page.ts';
@@ -55,9 +55,7 @@ export function SessionsPage() {
   const { text, type, publish } = useSearchText(search.q ?? '', (q) => go({ q: q || undefined }, true));
   const query = readSessionSearch(text);
   const open = useOpenGroups();
-  const [order, setOrder] = useState<string[] | null>(null);
-  const selected =
-    search.id === undefined ? { also: order ?? [] } : { chosen: search.id.slice(0, ALIAS_MAX) };
+  const selected = search.id === undefined ? {} : { chosen: search.id.slice(0, ALIAS_MAX) };
   const sessions = useSessionPage(text, { by, open: open.wanted, ...selected }, roles);
   const { list, isSearching } = sessions;
   // If some member did not answer, an empty list does not prove that there are no sessions.
@@ -75,10 +73,7 @@ export function SessionsPage() {
         : query.path !== null && isComplete
           ? 'noOwner'
           : 'noMatch';
-  const choose = (id: string) => {
-    setOrder(null);
-    go({ id: id === search.id ? undefined : id }, false);
-  };
+  const choose = (id: string) => go({ id: id === search.id ? undefined : id }, false);
   const back = () => go({ id: undefined }, false);
   const field = useRef<HTMLInputElement>(null);
   // A session id is a credential. After a search by id, put the session's alias in the URL instead of the id.
@@ -148,16 +143,7 @@ export function SessionsPage() {
         </Pane>
         {search.id === undefined ? (
           list !== undefined &&
-          !isUntold && (
-            <Answers
-              list={list}
-              roles={roles}
-              order={order}
-              onFreeze={setOrder}
-              onChoose={choose}
-              onSearch={type}
-            />
-          )
+          !isUntold && <Summary list={list} roles={roles} onChoose={choose} onSearch={type} />
         ) : (
           <SessionPane
             alias={search.id}

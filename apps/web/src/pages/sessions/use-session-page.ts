@@ -8,7 +8,7 @@ const TEXT_MAX = 4_096;
 const LABELS_MAX = 2_000;
 const LABEL_MAX = 200;
 
-type WantedSessions = Pick<SessionPageBody, 'by' | 'open' | 'chosen' | 'also'>;
+type WantedSessions = Pick<SessionPageBody, 'by' | 'open' | 'chosen'>;
 
 /** Polls a part of the session list; without a grouping, only for a search. While another part loads, `list` is the previous one. */
 export function useSessionPage(

@@ -27,14 +27,15 @@ export interface Answer {
 export interface AnswerListProps {
   readonly title: string;
   readonly caption?: string | null;
-  /** Shown if there are no rows. */
-  readonly none: string;
+  /** Shown if there are no rows. Without it, an empty ranking is left out. */
+  readonly none?: string;
   readonly rows: readonly Answer[];
 }
 
 /** A short ranking, such as the sessions with the most ephemeral znodes. */
 export function AnswerList({ title, caption, none, rows }: AnswerListProps) {
   const t = useTableTexts();
+  if (rows.length === 0 && none === undefined) return null;
   return (
     <Pane title={title} caption={caption}>
       <Table

@@ -1,0 +1,75 @@
+import { type ConnectionLimit, hostOf, type SessionPage, type SessionView } from '@vivarium/contract';
+import type { SessionRole } from '../../shared/applications/session-roles.ts';
+import { formatCount } from '../../shared/i18n/format.ts';
+import { AnswerList, answersCss } from '../../shared/ui/answer-list.tsx';
+import { clientName, shownId } from './client-name.ts';
+import { type SessionTranslate, useSessionTexts } from './en.ts';
+import { EndedPane } from './ended-pane.tsx';
+import css from './sessions.module.css';
+
+/** Up to this many sessions, the table is read at a glance, and rankings would only repeat it. */
+const FEW_SESSIONS = 100;
+
+export interface SummaryProps {
+  readonly list: SessionPage;
+  readonly roles: ReadonlyMap<string, SessionRole>;
+  readonly onChoose: (alias: string) => void;
+  readonly onSearch: (text: string) => void;
+}
+
+/**
+ * Shows what the table cannot, while no session is selected: the sessions that ended, the hosts near their limit, and
+ * the rankings of a long list.
+ */
+export function Summary({ list, roles, onChoose, onSearch }: SummaryProps) {
+  const st = useSessionTexts();
+  const { counts, limits = [], ended } = list;
+  const isLong = counts.all > FEW_SESSIONS;
+  const holders = isLong ? list.holders : [];
+  const hosts = list.hosts.filter(({ isNearLimit }) => isLong || isNearLimit);
+  // Omit the address, so that `clientName` does not fall back to the host. The row already shows the host.
+  const nameOf = (session: SessionView) =>
+    clientName({ ...session, address: null }, roles.get(session.alias));
+  const most = holders[0]?.ephemeralCount ?? 1;
+  const connections = counts.withAddress;
+  if (holders.length === 0 && hosts.length === 0 && ended === undefined) return null;
+  return (
+    <div className={`${answersCss} ${css.summary}`} data-testid="answers">
+      <AnswerList
+        title={st('most.title')}
+        rows={holders.map((session) => ({
+          name: shownId(session),
+          role: nameOf(session)?.text,
+          aside: placeOf(session),
+          share: (session.ephemeralCount ?? 0) / most,
+          onPick: () => onChoose(session.alias),
+          figure: formatCount(session.ephemeralCount ?? 0),
+        }))}
+      />
+      <AnswerList
+        title={st('hosts.title')}
+        caption={limitText(limits, st) ?? st('hosts.caption', { n: connections })}
+        rows={hosts.map((each) => ({
+          name: each.host,
+          share: each.used ?? each.count / connections,
+          problem: each.isNearLimit ? st('hosts.near') : null,
+          onPick: () => onSearch(each.host),
+          figure: formatCount(each.count),
+        }))}
+      />
+      {ended === undefined ? null : <EndedPane ended={ended} roles={roles} />}
+    </div>
+  );
+}
+
+function placeOf({ address }: SessionView): string | null {
+  return address === null ? null : hostOf(address);
+}
+
+/** Says how many connections each member accepts from a host; null if no member has a limit. */
+function limitText(limits: readonly ConnectionLimit[], st: SessionTranslate): string | null {
+  const counts = limits.map(({ connections }) => connections);
+  if (counts.length === 0) return null;
+  const [least, most] = [Math.min(...counts), Math.max(...counts)];
+  return st('hosts.limit', { n: least === most ? least : `${least}–${most}` });
+}
