@@ -1,8 +1,11 @@
 import { Link } from '@tanstack/react-router';
 import type { FoundRecipe, RecipeKind, RecipeSummary } from '@vivarium/contract';
+import type { ReactNode } from 'react';
+import { useApplications } from '../../shared/applications/use-applications.ts';
+import { useLocalText } from '../../shared/health/finding-parts.tsx';
 import { formatCount } from '../../shared/i18n/format.ts';
 import { spanText } from '../../shared/i18n/span-text.ts';
-import { visible } from '../../shared/path.ts';
+import { isWithin, visible } from '../../shared/path.ts';
 import type { RecipePageName } from '../../shared/recipes/recipe-kinds.ts';
 import { recipeName } from '../../shared/recipes/recipe-name.ts';
 import { SessionName, WrappingPath } from '../../shared/ui/links.tsx';
@@ -10,6 +13,7 @@ import { Pane } from '../../shared/ui/pane.tsx';
 import { Table, Unknown } from '../../shared/ui/table/table.tsx';
 import { here } from '../../shared/wire/address.ts';
 import type { RecipeTranslate } from './en.ts';
+import { Confidence } from './found-pane.tsx';
 import css from './recipes.module.css';
 import { useMoment } from './standing.ts';
 
@@ -18,11 +22,13 @@ export interface AllPaneProps {
   readonly kind: RecipeKind;
   readonly recipes: readonly FoundRecipe[];
   readonly atMs: number;
+  readonly shown: string | null;
   readonly rt: RecipeTranslate;
+  readonly children: ReactNode;
 }
 
 /** Table that compares all recipes of one kind, such as locks by time held. Shown while no recipe is selected. */
-export function AllPane({ page, kind, recipes, atMs, rt }: AllPaneProps) {
+export function AllPane({ page, kind, recipes, atMs, shown, rt, children }: AllPaneProps) {
   const { nowMs } = useMoment(atMs);
   const rows = recipes.toSorted((a, b) => weightOf(kind, b) - weightOf(kind, a));
   const link = ({ path }: FoundRecipe) => (
@@ -43,9 +49,11 @@ export function AllPane({ page, kind, recipes, atMs, rt }: AllPaneProps) {
         rows={rows}
         rowKey={({ path }) => path}
         rowData={({ path }) => ({ 'data-key': path })}
+        current={shown}
         testId="all-recipes"
         columns={[
           { head: rt(`kind.${kind}`), value: ({ path }) => path, cell: link, look: 'mono', fit: 'wrap' },
+          kind === 'group' && { head: rt('all.application'), cell: ({ path }) => <Owner path={path} /> },
           (kind === 'lock' || kind === 'election') && {
             head: rt(`all.by.${kind}`),
             value: ({ summary }) => summary?.by,
@@ -70,8 +78,14 @@ export function AllPane({ page, kind, recipes, atMs, rt }: AllPaneProps) {
             cell: ({ summary }) => growthText(summary?.perSecond ?? null, rt),
             look: 'number',
           },
+          {
+            head: rt('column.confidence'),
+            cell: ({ confidence }) => <Confidence confidence={confidence} rt={rt} />,
+            hideBelow: 600,
+          },
         ]}
       />
+      {children}
     </Pane>
   );
 }
@@ -85,6 +99,20 @@ function weightOf(kind: RecipeKind, { summary }: FoundRecipe): number {
   const sinceMs = summary?.sinceMs ?? null;
   if (sinceMs === null) return -Number.MAX_VALUE;
   return kind === 'configuration' ? sinceMs : -sinceMs;
+}
+
+/** Links to the page of the application that a path belongs to. One whose root is `/` shares the tree with others. */
+function Owner({ path }: { readonly path: string }) {
+  const local = useLocalText();
+  const [owner] = (useApplications()?.applications ?? [])
+    .filter(({ root, facts }) => root !== '/' && facts.kind !== 'group' && isWithin(path, root))
+    .sort((a, b) => b.root.length - a.root.length);
+  if (owner === undefined) return <Unknown />;
+  return (
+    <Link to="/c/$conn/applications" params={{ conn: here }} search={{ app: owner.id }}>
+      {local(owner.name)}
+    </Link>
+  );
 }
 
 function Holder({ summary, rt }: { readonly summary: RecipeSummary; readonly rt: RecipeTranslate }) {

@@ -79,6 +79,7 @@ export const en = {
   'all.count.election': 'Candidates waiting',
   'all.count.queue': 'Items',
   'all.count.group': 'Members',
+  'all.application': 'Application',
   'all.growth': 'Backlog growth',
 
   'confidence.certain': 'certain match',

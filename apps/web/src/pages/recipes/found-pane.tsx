@@ -1,14 +1,10 @@
 import { Link, useNavigate } from '@tanstack/react-router';
 import type { FoundRecipe, RecipeConfidence } from '@vivarium/contract';
-import { useState } from 'react';
+import type { ReactNode } from 'react';
 import { formatCount } from '../../shared/i18n/format.ts';
 import { visible } from '../../shared/path.ts';
-import { type Found, lookEverywhere } from '../../shared/recipes/found-store.ts';
+import type { Found } from '../../shared/recipes/found-store.ts';
 import { KIND_OF, type RecipePageName } from '../../shared/recipes/recipe-kinds.ts';
-import { useLive } from '../../shared/stores/live.ts';
-import { Button } from '../../shared/ui/button.tsx';
-import { FaultNote } from '../../shared/ui/fault-note.tsx';
-import { Form } from '../../shared/ui/form.tsx';
 import { WrappingPath } from '../../shared/ui/links.tsx';
 import { Pane } from '../../shared/ui/pane.tsx';
 import { Table } from '../../shared/ui/table/table.tsx';
@@ -22,22 +18,18 @@ export interface FoundPaneProps {
   /** Recipes of the kind that this page shows, such as locks, in display order. */
   readonly recipes: readonly FoundRecipe[];
   readonly shown: string | null;
-  readonly onPoint: (path: string) => void;
+  readonly children: ReactNode;
   readonly rt: RecipeTranslate;
 }
 
-/** Lists detected recipes with their confidence, and a field to open any other path. */
-export function FoundPane({ page, found, recipes, shown, onPoint, rt }: FoundPaneProps) {
-  const total = useLive(({ ensemble }) =>
-    Math.max(0, ...(ensemble?.members ?? []).map(({ nodeCount }) => nodeCount ?? 0)),
-  );
+/** Lists detected recipes with their confidence, beside the selected one. */
+export function FoundPane({ page, found, recipes, shown, rt, children }: FoundPaneProps) {
   const navigate = useNavigate();
   const { list, fault } = found;
   const linkTo = ({ path }: FoundRecipe) =>
     ({ to: '/c/$conn/recipes/$kind', params: { conn: here, kind: page }, search: { path } }) as const;
   return (
     <Pane title={rt('found.title')} caption={rt('found.caption')} className={css.found}>
-      <FaultNote fault={fault} />
       {list === null && fault !== null ? null : (
         <Table
           label={rt('found.title')}
@@ -75,30 +67,8 @@ export function FoundPane({ page, found, recipes, shown, onPoint, rt }: FoundPan
           ]}
         />
       )}
-      <PointAt onPoint={onPoint} rt={rt} />
-      {list === null ? null : (
-        <p className={`label ${css.looked}`}>
-          {list.isPartial && total > list.looked
-            ? rt('found.partial', { n: list.looked, total })
-            : rt('found.looked', { n: list.looked })}
-          {list.isPartial ? <ScanAll rt={rt} /> : null}
-        </p>
-      )}
+      {children}
     </Pane>
-  );
-}
-
-/** Button that searches the rest of a large tree for recipes. That search sends one request per znode. */
-function ScanAll({ rt }: { readonly rt: RecipeTranslate }) {
-  const [isBusy, setBusy] = useState(false);
-  const scan = () => {
-    setBusy(true);
-    void lookEverywhere().finally(() => setBusy(false));
-  };
-  return (
-    <Button disabled={isBusy} onClick={scan}>
-      {rt(isBusy ? 'found.looking' : 'found.all')}
-    </Button>
   );
 }
 
@@ -119,42 +89,5 @@ export function Confidence({ confidence, rt }: { confidence: RecipeConfidence; r
       </svg>
       {rt(`confidence.${confidence}`)}
     </span>
-  );
-}
-
-function PointAt({ onPoint, rt }: Pick<FoundPaneProps, 'onPoint' | 'rt'>) {
-  const [text, setText] = useState('');
-  const [isWrong, setWrong] = useState(false);
-  const submit = () => {
-    const path = text.length > 1 ? text.replace(/\/$/, '') : text;
-    setWrong(!path.startsWith('/'));
-    if (path.startsWith('/')) onPoint(path);
-  };
-  return (
-    <Form className={css.point} onSubmit={submit}>
-      <label className="label" htmlFor="recipe-path">
-        {rt('point')}
-      </label>
-      <span className={css.pointLine}>
-        <input
-          id="recipe-path"
-          className="mono"
-          value={text}
-          placeholder="/"
-          spellCheck={false}
-          autoCapitalize="off"
-          autoComplete="off"
-          aria-invalid={isWrong}
-          aria-describedby={isWrong ? 'recipe-path-wrong' : undefined}
-          onChange={(event) => setText(event.target.value)}
-        />
-        <Button type="submit">{rt('point.go')}</Button>
-      </span>
-      {isWrong ? (
-        <span id="recipe-path-wrong" role="alert" className={css.wrong}>
-          {rt('point.slash')}
-        </span>
-      ) : null}
-    </Form>
   );
 }

@@ -1,5 +1,6 @@
 import { useNavigate, useParams, useSearch } from '@tanstack/react-router';
 import { type RecipeKind, withSummary } from '@vivarium/contract';
+import { useState } from 'react';
 import { usePresentDemo } from '../../shared/demo/demo-store.ts';
 import { useTranslate } from '../../shared/i18n/language.ts';
 import { useFound } from '../../shared/recipes/found-store.ts';
@@ -12,6 +13,7 @@ import { usePastMoment } from '../../shared/url/past-moment.ts';
 import { here } from '../../shared/wire/address.ts';
 import { AllPane } from './all-pane.tsx';
 import { type RecipeTranslate, useRecipeTexts } from './en.ts';
+import { Finder } from './finder.tsx';
 import { FoundPane } from './found-pane.tsx';
 import { Heading } from './heading.tsx';
 import { inOrder } from './in-order.ts';
@@ -36,6 +38,7 @@ export function RecipesPage() {
   const search: RecipeSearch = useSearch({ from: '/c/$conn/recipes/$kind', shouldThrow: false }) ?? {};
   const navigate = useNavigate();
   const found = useFound();
+  const [typed, setTyped] = useState('');
   const isPast = usePastMoment() !== null;
   const hasDemo = usePresentDemo() !== null && !isPast;
   const listed = inOrder(found.list?.recipes ?? [], kind);
@@ -56,26 +59,28 @@ export function RecipesPage() {
     });
   const treat = (next: RecipeKind | null) =>
     go({ ...(path === null ? {} : { path }), ...(next === null ? {} : { as: next }) }, true);
+  const finder = (
+    <Finder text={typed} onText={setTyped} found={found} onPoint={(next) => go({ path: next })} rt={rt} />
+  );
   return (
     <>
       {isPast ? null : <Heading kind={kind} recipes={search.path === undefined ? recipes : []} rt={rt} />}
       <div className={`page ${css.page}`}>
         <div className={`column ${css.side}`}>
-          <FoundPane
-            page={page}
-            found={found}
-            recipes={recipes}
-            shown={path}
-            onPoint={(next) => go({ path: next })}
-            rt={rt}
-          />
+          {isCompared ? null : (
+            <FoundPane page={page} found={found} recipes={recipes} shown={path} rt={rt}>
+              {finder}
+            </FoundPane>
+          )}
           {hasDemo ? (
             <ScenarioPane key={page} scenario={SCENARIO_OF[kind]} onShow={(next) => go({ path: next })} />
           ) : null}
         </div>
         <div className={`column ${css.main}`}>
           {isCompared && found.list !== null ? (
-            <AllPane page={page} kind={kind} recipes={recipes} atMs={found.list.atMs} rt={rt} />
+            <AllPane page={page} kind={kind} recipes={recipes} atMs={found.list.atMs} shown={path} rt={rt}>
+              {finder}
+            </AllPane>
           ) : null}
           {path === null && !isCompared ? (
             <Pane title={rt(`kind.${kind}`)} className={css.recipe}>

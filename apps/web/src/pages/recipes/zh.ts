@@ -76,6 +76,7 @@ export const zh: Record<keyof typeof en, Message> = {
   'all.count.election': '等待数',
   'all.count.queue': '条目数',
   'all.count.group': '成员数',
+  'all.application': '所属应用',
   'all.growth': '积压增速',
 
   'confidence.certain': '确定匹配',

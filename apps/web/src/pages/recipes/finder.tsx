@@ -1,0 +1,90 @@
+import { useState } from 'react';
+import { type Found, lookEverywhere } from '../../shared/recipes/found-store.ts';
+import { useLive } from '../../shared/stores/live.ts';
+import { Button } from '../../shared/ui/button.tsx';
+import { FaultNote } from '../../shared/ui/fault-note.tsx';
+import { Form } from '../../shared/ui/form.tsx';
+import type { RecipeTranslate } from './en.ts';
+import css from './recipes.module.css';
+
+interface FinderProps {
+  readonly found: Found;
+  /** The page holds the typed path, because this part moves to another pane when a second recipe appears. */
+  readonly text: string;
+  readonly onText: (text: string) => void;
+  readonly onPoint: (path: string) => void;
+  readonly rt: RecipeTranslate;
+}
+
+/** The foot of a list of recipes: a field to open any other path, and how much of the tree was scanned. */
+export function Finder({ found: { list, fault }, rt, ...field }: FinderProps) {
+  const total = useLive(({ ensemble }) =>
+    Math.max(0, ...(ensemble?.members ?? []).map(({ nodeCount }) => nodeCount ?? 0)),
+  );
+  return (
+    <>
+      <FaultNote fault={fault} />
+      <div className={css.finder}>
+        <PointAt {...field} rt={rt} />
+        {list === null ? null : (
+          <p className={`label ${css.looked}`}>
+            {list.isPartial && total > list.looked
+              ? rt('found.partial', { n: list.looked, total })
+              : rt('found.looked', { n: list.looked })}
+            {list.isPartial ? <ScanAll rt={rt} /> : null}
+          </p>
+        )}
+      </div>
+    </>
+  );
+}
+
+/** Button that searches the rest of a large tree for recipes. That search sends one request per znode. */
+function ScanAll({ rt }: { readonly rt: RecipeTranslate }) {
+  const [isBusy, setBusy] = useState(false);
+  const scan = () => {
+    setBusy(true);
+    void lookEverywhere().finally(() => setBusy(false));
+  };
+  return (
+    <Button disabled={isBusy} onClick={scan}>
+      {rt(isBusy ? 'found.looking' : 'found.all')}
+    </Button>
+  );
+}
+
+function PointAt({ text, onText, onPoint, rt }: Omit<FinderProps, 'found'>) {
+  const [isWrong, setWrong] = useState(false);
+  const submit = () => {
+    const path = text.length > 1 ? text.replace(/\/$/, '') : text;
+    setWrong(!path.startsWith('/'));
+    if (path.startsWith('/')) onPoint(path);
+  };
+  return (
+    <Form className={css.point} onSubmit={submit}>
+      <label className="label" htmlFor="recipe-path">
+        {rt('point')}
+      </label>
+      <span className={css.pointLine}>
+        <input
+          id="recipe-path"
+          className="mono"
+          value={text}
+          placeholder="/"
+          spellCheck={false}
+          autoCapitalize="off"
+          autoComplete="off"
+          aria-invalid={isWrong}
+          aria-describedby={isWrong ? 'recipe-path-wrong' : undefined}
+          onChange={(event) => onText(event.target.value)}
+        />
+        <Button type="submit">{rt('point.go')}</Button>
+      </span>
+      {isWrong ? (
+        <span id="recipe-path-wrong" role="alert" className={css.wrong}>
+          {rt('point.slash')}
+        </span>
+      ) : null}
+    </Form>
+  );
+}
