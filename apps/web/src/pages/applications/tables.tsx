@@ -1,6 +1,6 @@
 import type { ApplicationDetails, BacklogRow, CopyState, ProcessRow, UnitRow } from '@vivarium/contract';
 import { X } from 'lucide-react';
-import type { CSSProperties, ReactNode } from 'react';
+import { type CSSProperties, type ReactNode, useState } from 'react';
 import type { ApplicationAt } from '../../shared/api/application-page.ts';
 import { useLocalText } from '../../shared/health/finding-parts.tsx';
 import { visible } from '../../shared/path.ts';
@@ -9,6 +9,7 @@ import { Button, Choice } from '../../shared/ui/button.tsx';
 import { Pane } from '../../shared/ui/pane.tsx';
 import { LongTable } from '../../shared/ui/table/long-table.tsx';
 import type { Column } from '../../shared/ui/table/table.tsx';
+import { useSize } from '../../shared/ui/use-size.ts';
 import type { ApplicationsSearch } from '../../shared/url/page-search.ts';
 import { usePastMoment } from '../../shared/url/past-moment.ts';
 import css from './applications.module.css';
@@ -21,11 +22,14 @@ import { type Hold, keyOf, type Rows, useRows } from './use-rows.ts';
 /** Numbers of processes and of backlogs that are shown without scrolling. */
 const PROCESS_LINES = 8;
 const BACKLOG_LINES = 4;
-/** Width that the copies of a unit need, and that the other column of panes needs at least, px. */
-const COPIES_PX = 280;
-const SIDE_PX = 400;
-/** A wider table of processes lies above the units, because both would be cut beside each other, px. */
-const SIDE_PX_MAX = 600;
+/** Least width of a column that has none of its own, such as the copies of a unit, px. */
+const FLEXIBLE_PX = 200;
+/** Least width of the panes beside the units, px. */
+const SIDE_PX = 350;
+/** Room for a pane's borders, its scrollbar and its share of the gap, px. */
+const FRAME_PX = 24;
+/** On phones, each row of a wider table takes three lines, px. */
+const WIDE_PX = 620;
 
 interface TablesProps {
   readonly of: ApplicationAt;
@@ -52,15 +56,21 @@ export function Tables(props: TablesProps) {
   const past = usePastMoment();
   // Changes are recorded while an ensemble is watched, and are found by their time.
   const hasChanges = sourceHas('changes') && past?.atMs !== null;
-  const sidePx = Math.max(SIDE_PX, widthOfAll(processColumns));
-  // The split ignores the units' rows, so that a filter does not move the panes.
-  const unitsPx = 330 + COPIES_PX + 80 * (details.units?.columns.length ?? 0);
-  const style = { '--side': `${sidePx}fr`, '--side-px': `${sidePx + 2}px`, '--units': `${unitsPx}fr` };
+  const [box, { width }] = useSize<HTMLDivElement>({ width: 0, height: 0 });
+  const processesPx = useWidest(processColumns);
+  const unitsPx = useWidest(unitColumns);
+  const backlogsPx = useWidest(details.backlogs === null ? [] : backlogColumns);
+  const isAbove = processesPx + unitsPx > width;
+  const sidePx = Math.max(SIDE_PX, backlogsPx, isAbove ? 0 : processesPx);
+  // Tables lie beside each other only if none of them has to scroll sideways for it.
+  const isStacked = details.units === null || sidePx + unitsPx > width;
+  const style = { '--side': `${sidePx}fr`, '--units': `${unitsPx}fr` };
   return (
     <div
+      ref={box}
       className={css.tables}
-      data-units={details.units !== null}
-      data-wide={sidePx > SIDE_PX_MAX}
+      data-layout={isStacked ? 'stacked' : isAbove ? 'above' : 'beside'}
+      data-wide={processesPx > WIDE_PX}
       style={style as CSSProperties}
     >
       <div className={`column ${css.side}`}>
@@ -73,8 +83,13 @@ export function Tables(props: TablesProps) {
   );
 }
 
-const widthOfAll = <Row,>(columns: readonly Column<Row>[]): number =>
-  columns.reduce((sum, { width = 0 }) => sum + width, 0);
+/** Returns the width that a table's pane needs, px. It never shrinks, so that a filter does not move the panes. */
+function useWidest<Row>(columns: readonly Column<Row>[]): number {
+  const px = columns.reduce((sum, { width = FLEXIBLE_PX }) => sum + width, FRAME_PX);
+  const [widest, setWidest] = useState(px);
+  if (px > widest) setWidest(px);
+  return widest;
+}
 
 interface LinesProps {
   readonly rows: number;
