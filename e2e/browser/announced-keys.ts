@@ -3,8 +3,9 @@ import { readdirSync, readFileSync } from 'node:fs';
 const SOURCE = new URL('../../apps/web/src/', import.meta.url);
 /** An English text that names keys. "Enter" alone is no sign of one, because it is also a verb. */
 const HINT = /\b(Ctrl|Esc|Shift|Arrow keys|Space:|Enter runs|[Pp]ress (Enter|[←→↑↓]))/;
-/** A key in the markup: of a menu item, a command, a button or a field. */
-const MARKED = /keys: '([^']+)'|<kbd[^>]*>([^<{]+)<|title="(Ctrl[^"]*)"|aria-keyshortcuts="(.)"/;
+/** A key in the markup or a style sheet: of a menu item, a command, a button or a field. */
+const MARKED =
+  /keys: '([^']+)'|<kbd[^>]*>([^<{]+)<|title="(Ctrl[^"]*)"|aria-keyshortcuts="(.)"|content: "(Ctrl[^"]*)"/;
 const KEY =
   /((Ctrl|Shift)[ +])+(Enter|F\d+|[A-Z]\b|[←→])|\b(Enter|Esc|Tab|Space|Insert|Del|F\d+)\b|[←→↑↓]|(?<=press )[+−]|(?<=\()\/(?=\))/g;
 
@@ -31,7 +32,7 @@ export function pressName(key: string): string {
 /** Returns each key that a text or a hint in the page's source announces, as `FOLDER: KEY`. */
 export function keysInHints(): string[] {
   const files = readdirSync(SOURCE, { recursive: true, encoding: 'utf8' }).filter((file) =>
-    /(?<!zh)\.tsx?$/.test(file),
+    /(?<!zh)\.(tsx?|css)$/.test(file),
   );
   return files.flatMap((file) => {
     const folder = file.split('/').slice(0, 2).join('/');

@@ -6,6 +6,8 @@ declare const axe: typeof import('axe-core');
 const AXE_SOURCE = readFileSync(new URL(import.meta.resolve('axe-core/axe.min.js')), 'utf8');
 
 export const WIDE = { width: 1440, height: 900 };
+/** What a browser leaves of a screen of 1366 by 768. */
+export const LAPTOP = { width: 1366, height: 650 };
 export const PHONE = { width: 390, height: 844 };
 
 /** Returns the accessibility problems that axe finds, each with the elements that have it. */
@@ -26,6 +28,37 @@ function excessWidth(page: Page): Promise<number> {
 /** Waits until the page is no wider than the window. Polls, because the layout may still change. */
 export async function expectFitting(page: Page): Promise<void> {
   await expect.poll(() => excessWidth(page), page.url()).toBeLessThanOrEqual(0);
+}
+
+/** A box that scrolls by no more than this hides only a border or some padding, px. */
+const NEEDLESS_PX = 4;
+
+/**
+ * Describes each box that scrolls sideways or has a needless scrollbar. The window's own scrollbar is always needless,
+ * because pages scroll inside the frame. Code may scroll sideways, since wrapping would change its lines.
+ */
+export function scrollProblems(page: Page): Promise<string[]> {
+  return page.evaluate((needlessPx) => {
+    const problems: string[] = [];
+    for (const box of document.querySelectorAll('*')) {
+      if (!box.checkVisibility()) continue;
+      const isWindow = box === document.documentElement;
+      const { overflowX, overflowY } = getComputedStyle(box);
+      const hasBar = (overflow: string, px: number): boolean =>
+        overflow === 'scroll' || (px > 0 && (isWindow || overflow === 'auto'));
+      const across = box.scrollWidth - box.clientWidth;
+      const down = box.scrollHeight - box.clientHeight;
+      const report = (problem: string): void => {
+        const label = box.closest('[aria-label]')?.ariaLabel ?? 'the page';
+        problems.push(`${[box.localName, ...box.classList].join('.')} in ${label} ${problem}`);
+      };
+      if (hasBar(overflowX, across) && (across <= needlessPx || !box.matches('pre, .cm-scroller')))
+        report(`scrolls sideways by ${across} px`);
+      if (hasBar(overflowY, down) && (down <= needlessPx || isWindow))
+        report(`has a scrollbar for ${down} px`);
+    }
+    return problems;
+  }, NEEDLESS_PX);
 }
 
 /** Expects no accessibility problems and nothing wider than the window. */

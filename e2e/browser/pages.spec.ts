@@ -1,8 +1,18 @@
-import type { Page, TestInfo } from '@playwright/test';
+import type { Page, Request, TestInfo } from '@playwright/test';
 import type { ZooKeeper } from '@vivarium/client';
 import { createKafka, createTopic } from './kafka-tree.ts';
-import { accessibilityProblems, expectFitting, inBothStyles, PHONE, WIDE } from './page-checks.ts';
-import { expect, test, type Vivarium } from './vivarium.ts';
+import { chooseDelete } from './node-menu.ts';
+import {
+  accessibilityProblems,
+  expectFitting,
+  inBothStyles,
+  LAPTOP,
+  PHONE,
+  scrollProblems,
+  WIDE,
+} from './page-checks.ts';
+import { createRecordedTree } from './recorded-tree.ts';
+import { expect, test, treeUrl, type Vivarium } from './vivarium.ts';
 
 /** Screenshots are opt-in: they take half of the run time, and no test checks them. */
 const takesScreenshots = process.env.VIVARIUM_PICTURES === '1';
@@ -55,7 +65,7 @@ async function addresses(page: Page): Promise<string[]> {
     for (const href of await links.evaluateAll((all) => all.map((link) => link.getAttribute('href') ?? '')))
       pages.add(href.replace(/\?(?!view=).*/, ''));
   }
-  const some = ['', '/members', '/applications', '/recipes/queues'].map((path) => `/c/local${path}`);
+  const some = ['', '/watches', '/applications', '/recipes/queues'].map((path) => `/c/local${path}`);
   expect([...pages]).toEqual(expect.arrayContaining(some));
   return [...pages, '/c/local/jobs', '/c/local/tree?path=%2Fapp%2Fconfig', '/c/local/ensemble?member=1'];
 }
@@ -120,3 +130,78 @@ for (const half of [0, 1]) {
     expect(wrong).toEqual([]);
   });
 }
+
+/** Opens a page through the router, and waits until it has its data. Loading a document takes much longer. */
+async function visit(page: Page, address: string): Promise<void> {
+  const loading = new Set<Request>();
+  const begin = (request: Request): unknown => loading.add(request);
+  const end = (request: Request): unknown => loading.delete(request);
+  page.on('request', begin).on('requestfinished', end).on('requestfailed', end);
+  await page.evaluate((url) => history.pushState(null, '', url), address);
+  const countLoading = async (): Promise<number> => {
+    await expect(page.locator('main h1')).toBeVisible();
+    const before = loading.size;
+    await page.evaluate(
+      () => new Promise((idle) => setTimeout(() => requestIdleCallback(idle, { timeout: 500 }), 100)),
+    );
+    return before + loading.size;
+  };
+  await expect.poll(countLoading, { message: address, intervals: [10] }).toBe(0);
+  page.off('request', begin).off('requestfinished', end).off('requestfailed', end);
+}
+
+/** A list can be a pixel too long by chance, so a problem counts only if it remains in a slightly taller window. */
+async function lastingScrollProblems(page: Page): Promise<string[]> {
+  const problems = await scrollProblems(page);
+  if (problems.length === 0) return [];
+  await page.setViewportSize({ ...LAPTOP, height: LAPTOP.height + 30 });
+  const remaining = await scrollProblems(page);
+  await page.setViewportSize(LAPTOP);
+  return remaining.length === 0 ? [] : problems;
+}
+
+test('no page scrolls sideways or has a needless scrollbar at 1366 by 650 @ci', async ({
+  page,
+  vivarium,
+  other,
+}) => {
+  await createRecordedTree(other, 'dubbo');
+  await page.setViewportSize(LAPTOP);
+  await vivarium.open(page, '/c/local');
+  await furnish(page, vivarium, other);
+  await expect(page.getByRole('link', { name: /^Applications\s*[1-9]/ })).toBeVisible();
+  const applications = ['kafka:/kafka', 'dubbo:/dubbo/dubbo'].map((id) => `/c/local/applications?app=${id}`);
+  const wrong: string[] = [];
+  for (const address of [...(await addresses(page)), ...applications, '/c/local/compare']) {
+    await visit(page, address);
+    if (applications.includes(address)) await expect(page.getByTestId('application-verdict')).toBeVisible();
+    for (const problem of await lastingScrollProblems(page)) wrong.push(`${address}: ${problem}`);
+  }
+  expect(wrong).toEqual([]);
+});
+
+test('a dialog that scrolls keeps its buttons in view, and shows their error @ci', async ({
+  page,
+  vivarium,
+  other,
+}) => {
+  await other.create('/long');
+  for (let at = 0; at < 15; at += 1) await other.create(`/long/child-${at}`);
+  await page.setViewportSize({ ...LAPTOP, height: 400 });
+  await vivarium.open(page, treeUrl('/long'));
+  await chooseDelete(page);
+  const dialog = page.getByRole('dialog');
+  const button = dialog.getByRole('button', { name: /^Delete 16/ });
+  await expect(dialog).toContainText('child-');
+  await expect
+    .poll(
+      () => dialog.evaluate((box: HTMLElement) => box.offsetWidth - box.clientWidth),
+      'the scrollbar takes room',
+    )
+    .toBeGreaterThan(2);
+  await expect(button).toBeInViewport({ ratio: 1 });
+  await page.route('**/bulk/delete*', (route) => route.abort());
+  await button.click();
+  await expect(dialog.getByRole('alert')).toBeInViewport({ ratio: 1 });
+  await expect(button).toBeInViewport({ ratio: 1 });
+});
