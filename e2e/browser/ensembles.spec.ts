@@ -1,5 +1,5 @@
 import { readFile } from 'node:fs/promises';
-import { expectClean } from './page-checks.ts';
+import { expectClean, LAPTOP, scrollProblems } from './page-checks.ts';
 import { expect, row, runCommand, test } from './vivarium.ts';
 
 test('an ensemble can be added, found, switched to, changed and removed', async ({
@@ -14,10 +14,12 @@ test('an ensemble can be added, found, switched to, changed and removed', async 
   await page.getByRole('button', { name: /^local/ }).click();
   await page.getByRole('option', { name: 'Add an ensemble…' }).click();
   const servers = page.getByLabel('Connection string, or the text of a configuration file');
+  await page.setViewportSize(LAPTOP);
   await servers.fill(new URL(vivarium.origin).host);
   await page.getByRole('button', { name: 'Test and add' }).click();
   await expect(page.getByText('Nothing was saved')).toBeVisible();
-  await expect(page.getByTestId('reach-host').locator('[data-ok="false"]')).toHaveCount(1);
+  await expect(page.getByTestId('reach-host').locator('[data-ok="false"]')).toBeInViewport({ ratio: 1 });
+  expect(await scrollProblems(page)).toEqual([]);
   await servers.fill(`zookeeper.connect=${vivarium.members.join(',')}\nzookeeper.session.timeout.ms=6000`);
   await expect(page.getByTestId('understood')).toContainText(
     'zookeeper.session.timeout.ms Not supported here.',
@@ -35,6 +37,11 @@ test('an ensemble can be added, found, switched to, changed and removed', async 
   const rows = page.getByTestId(/^ensemble-/);
   await expect(rows).toHaveCount(2);
   await expect(rows.filter({ hasText: 'Payments' })).toContainText('voters in sync');
+  await rows.filter({ hasText: 'Payments' }).getByRole('button').click();
+  await expect(page.getByRole('menuitem')).toHaveText(['Open', 'Edit', 'Disconnect', 'Export', 'Remove']);
+  await page.keyboard.press('Escape');
+  await expect(page.getByTestId('saved-connection')).toHaveCount(0);
+  expect(await scrollProblems(page)).toEqual([]);
   await expectClean(page);
   await page.keyboard.press('/');
   await page.keyboard.type('payments');

@@ -90,7 +90,7 @@ export function ConnectionForm({ saved, servers = '' }: ConnectionFormProps) {
         </div>
       </Form>
       {fault === null ? null : (
-        <div className={css.result}>
+        <div ref={reveal} className={css.result}>
           {fault.code === 'BAD_REQUEST' && read?.connect === null ? (
             <p role="alert">{at('unreadable')}</p>
           ) : (
@@ -101,6 +101,11 @@ export function ConnectionForm({ saved, servers = '' }: ConnectionFormProps) {
       {result?.name === null ? <NotSaved result={result} onTrust={save} onCancel={reset} /> : null}
     </Pane>
   );
+}
+
+/** Scrolls to the result of a test, which is below the fold in a short window. */
+function reveal(result: HTMLElement | null): void {
+  result?.scrollIntoView({ block: 'nearest' });
 }
 
 /** Returns what the server reads in the text, shortly after the last key press. */
@@ -134,7 +139,7 @@ function NotSaved({ result: { hosts, refusal }, onTrust, onCancel }: NotSavedPro
       </Dialog>
     );
   return (
-    <div className={css.result}>
+    <div ref={reveal} className={css.result}>
       <p role="alert">
         {refusal === undefined ? at('notSaved.failed') : null}
         {refusal?.kind === 'foreign'

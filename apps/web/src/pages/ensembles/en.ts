@@ -29,6 +29,7 @@ export const en = {
   clear: 'Clear the filter',
   newAbove: ({ n }) => many(n, 'new problem above', 'new problems above'),
 
+  open: 'Open',
   list: 'Ensembles, worst first',
   name: 'Ensemble',
   state: 'State',

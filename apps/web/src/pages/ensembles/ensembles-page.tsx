@@ -1,5 +1,7 @@
 import { Link, useSearch } from '@tanstack/react-router';
+import type { EnsembleCard } from '@vivarium/contract';
 import { useRef, useState } from 'react';
+import { useSavedConnections } from '../../shared/connection/use-saved.ts';
 import { ConnectLink } from '../../shared/ensembles/connect-link.tsx';
 import { needsAttention, useEnsembles, worstFirst } from '../../shared/ensembles/use-ensembles.ts';
 import { GuardWarnings } from '../../shared/guard/guard-warnings.tsx';
@@ -8,6 +10,7 @@ import { useNowMs } from '../../shared/stores/clock.ts';
 import banner from '../../shared/ui/banner.module.css';
 import { Button } from '../../shared/ui/button.tsx';
 import { useListKeys } from '../../shared/ui/list-keys.ts';
+import type { MenuItem } from '../../shared/ui/menu.tsx';
 import { Pane } from '../../shared/ui/pane.tsx';
 import { Table } from '../../shared/ui/table/table.tsx';
 import { AddedList } from './added-list.tsx';
@@ -18,6 +21,7 @@ import { FilterBar } from './filter-bar.tsx';
 import { filtered } from './list-filter.ts';
 import { ListHeading } from './list-heading.tsx';
 import { ServerLost } from './server-lost.tsx';
+import { useSavedActions } from './use-saved-actions.tsx';
 
 /** With at least this many ensembles, healthy ones get compact rows. */
 const MANY = 21;
@@ -43,6 +47,13 @@ export function EnsemblesPage() {
   const newAbove = bad.filter((name) => badBefore?.includes(name) === false).length;
   const nameOf = (use: string) => list?.kinds[use]?.[language] ?? use;
   const shown = filtered(cards, search, nameOf);
+  const { connections = [] } = useSavedConnections();
+  const actions = useSavedActions();
+  const open = (card: EnsembleCard): void => location.assign(addressOf(card));
+  const menu = (card: EnsembleCard): readonly MenuItem[] => [
+    { id: 'open', text: lt('open'), run: () => open(card) },
+    ...connections.filter(({ name }) => name === card.name).flatMap(actions.of),
+  ];
   return (
     <div className={css.page}>
       {isError ? <ServerLost query={query} /> : null}
@@ -57,6 +68,7 @@ export function EnsemblesPage() {
       <ListHeading list={list} nowMs={nowMs} />
       {cards.length < 2 ? null : <FilterBar cards={cards} search={search} nameOf={nameOf} input={input} />}
       <Pane title={lt('list')} className={css.list} head={null}>
+        {actions.feedback}
         <div
           ref={scroll}
           className={css.scroll}
@@ -84,7 +96,8 @@ export function EnsemblesPage() {
             className={css.table}
             isStacked
             rowData={({ name, state }) => ({ 'data-testid': `ensemble-${name}`, 'data-state': state })}
-            onOpen={(card) => location.assign(addressOf(card))}
+            onOpen={open}
+            {...(connections.length > 0 && { menu })}
             manual="ensembles"
             empty={
               cards.length > 0 ? (
@@ -103,7 +116,7 @@ export function EnsemblesPage() {
           />
         </div>
       </Pane>
-      <AddedList className={css.saved} />
+      <AddedList className={css.saved} except={cards.map(({ name }) => name)} />
     </div>
   );
 }

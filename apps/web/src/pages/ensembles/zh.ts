@@ -27,6 +27,7 @@ export const zh: Record<keyof typeof en, Message> = {
   clear: '清除筛选',
   newAbove: ({ n }) => `上方有 ${count(n)} 个新问题`,
 
+  open: '打开',
   list: '集群，问题最严重的在前',
   name: '集群',
   state: '状态',
