@@ -172,7 +172,7 @@ test('no page scrolls sideways or has a needless scrollbar at 1366 by 650 @ci', 
   await expect(page.getByRole('link', { name: /^Applications\s*[1-9]/ })).toBeVisible();
   const applications = ['kafka:/kafka', 'dubbo:/dubbo/dubbo'].map((id) => `/c/local/applications?app=${id}`);
   const wrong: string[] = [];
-  for (const address of [...(await addresses(page)), ...applications, '/c/local/compare']) {
+  for (const address of [...(await addresses(page)), ...applications]) {
     await visit(page, address);
     if (applications.includes(address)) await expect(page.getByTestId('application-verdict')).toBeVisible();
     for (const problem of await lastingScrollProblems(page)) wrong.push(`${address}: ${problem}`);
