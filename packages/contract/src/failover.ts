@@ -41,7 +41,7 @@ export type FailoverCause = Static<typeof failoverCause>;
  */
 export const failoverSummary = Type.Object(
   {
-    /** Increases by one per election. */
+    /** Increases with each record. */
     id: Type.Integer(),
     cause: failoverCause,
     state: Type.Union([Type.Literal('running'), Type.Literal('ended')]),
@@ -94,6 +94,8 @@ export const failoverSummary = Type.Object(
     gapBoundsMs: Type.Optional(Type.Object({ min: Type.Number(), max: Type.Number() }, closed)),
     /** Set if only the result of the election was seen. It took place between `startedAtMs` and `endedAtMs`. */
     isUnobserved: Type.Optional(Type.Literal(true)),
+    /** Set in the last message about a record that turned out to be no failover. Lists do not contain it. */
+    isWithdrawn: Type.Optional(Type.Literal(true)),
     /** Number of members whose lane has `figures`. They arrive shortly after the election has ended. */
     membersWithFigures: Type.Optional(Type.Integer()),
     /** How long Vivarium did not run just before or during the election. For its own members, `gapMs` includes that. */
@@ -196,7 +198,9 @@ export const failoverBand = Type.Object(
       Type.Literal('broadcast'),
     ]),
     /** The mode in which the member served. Absent in other phases than `broadcast`, and in records of earlier releases. */
-    mode: Type.Optional(Type.Union([Type.Literal('leader'), Type.Literal('follower'), Type.Literal('observer')])),
+    mode: Type.Optional(
+      Type.Union([Type.Literal('leader'), Type.Literal('follower'), Type.Literal('observer')]),
+    ),
     fromTMs: Type.Number(),
     toTMs: orNull(Type.Number()),
   },

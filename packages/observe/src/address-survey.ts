@@ -54,8 +54,8 @@ export class AddressSurvey {
   }
 
   /** Returns the answer that stands for the address. At a shared address, it is a failure only if no server serves. */
-  async poll(ask: () => Promise<Polled>, session: SessionSign): Promise<Polled> {
-    const isInterrupted = this.#isFailing || session === 'broken';
+  async poll(ask: () => Promise<Polled>, session: () => SessionSign): Promise<Polled> {
+    const isInterrupted = this.#isFailing || session() === 'broken';
     if (isInterrupted) this.#previous = null;
     const polled = this.#isShared
       ? await this.#pollSeveral(ask, isInterrupted)
@@ -66,7 +66,7 @@ export class AddressSurvey {
     return polled;
   }
 
-  async #pollOne(ask: () => Promise<Polled>, session: SessionSign): Promise<Polled> {
+  async #pollOne(ask: () => Promise<Polled>, session: () => SessionSign): Promise<Polled> {
     const before = this.#previous;
     const first = await ask();
     const now = servedOf(first)?.status ?? null;
@@ -76,10 +76,10 @@ export class AddressSurvey {
       return isFirst ? bestOf(await this.#survey(ask, [first], () => false)) : first;
     }
     this.#previous = now;
-    const isOdd = before !== null && contradicts(before, now);
+    // On a slow link, a whole election fits into one request.
+    const isElected = session() === 'broken' || epochOf(now.zxid as Zxid) > epochOf(this.#zxid as Zxid);
+    const isOdd = before !== null && !isElected && contradicts(before, now);
     if (!isOdd && !this.#needsSurvey) return first;
-    // A ZooKeeper server closes its connections when its role changes.
-    if (isOdd && session === 'held' && before.mode !== now.mode && now.hasPlainZxid !== true) this.#prove();
     const answers = await this.#survey(ask, [first], () => false, Number(isOdd));
     return this.#isShared ? bestOf(answers) : first;
   }

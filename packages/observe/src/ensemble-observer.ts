@@ -96,7 +96,9 @@ export class EnsembleObserver {
       ask: (where, word) => ask(where, word).finally(() => this.suspensions?.check()),
       isFailingOver: () => isFailingOver(this.current),
       tellsFaults,
-      ...(this.options.findsSharedAddresses === true ? { surveyOf: (member) => this.surveyOf(member) } : {}),
+      ...(this.options.findsSharedAddresses === true
+        ? { surveyOf: (member) => (this.isOneServer(member) ? undefined : this.surveyOf(member)) }
+        : {}),
       onEvent: (event) => {
         if (onPolled === undefined) this.accept(event);
         else onPolled(event);
@@ -112,6 +114,13 @@ export class EnsembleObserver {
     const survey = this.surveys.get(address) ?? new AddressSurvey(this.isAlone(where));
     this.surveys.set(address, survey);
     return survey;
+  }
+
+  /** Whether each server id has an address of its own, and sessions have shown nothing else for this one. */
+  private isOneServer(where: Where): boolean {
+    const { members } = this.current;
+    const isComplete = members.every(({ server, isPolled }) => server != null && isPolled !== false);
+    return isComplete && !this.isAlone(where) && !this.surveyOf(where).isShared;
   }
 
   /** Whether this is the only address that was given for the ensemble. */

@@ -44,7 +44,13 @@ export { type LinkedMember, MemberLinks, type MemberLinksOptions } from './membe
 export { parseFaults } from './parse-faults.ts';
 export { parseConf, parseMntr, readNumber, wholeNumber } from './parse-key-values.ts';
 export { type Parsed, parseSrvr } from './parse-srvr.ts';
-export { ElectionProbe, PROBE_BUSY_MS, PROBE_IDLE_MS, type ProbedMember } from './probe/election-probe.ts';
+export {
+  ElectionProbe,
+  type ElectionProbeOptions,
+  PROBE_BUSY_MS,
+  PROBE_IDLE_MS,
+  type ProbedMember,
+} from './probe/election-probe.ts';
 export type { ChildrenAsked } from './replica/child-lists.ts';
 export { ReplicaReader, type TextHit } from './replica/replica-reader.ts';
 export type { ReplicaSession } from './replica/replica-sessions.ts';

@@ -40,7 +40,7 @@ export interface StatusPollerOptions {
   /** Whether an election or a write outage lasts. Members are then polled at the fast rate. */
   readonly isFailingOver?: () => boolean;
   /** Returns the survey that notices several servers at a member's address. By default, an address is one server. */
-  readonly surveyOf?: (member: PolledMember) => AddressSurvey;
+  readonly surveyOf?: (member: PolledMember) => AddressSurvey | undefined;
 }
 
 /** If `mntr` is not whitelisted, retry after this many poll rounds: an operator may have allowed it meanwhile. */
@@ -57,6 +57,10 @@ const UNSETTLED_MS = 5_000;
 const PUBLISHED_MS = 200;
 /** Time in which a member closes its connections when it leaves its role. No restart is as quick, ms. */
 const LEAVING_MS = 500;
+/** Interval at which a closed port is tried, ms. */
+const CLOSED_RETRY_MS = 500;
+/** Docker's port accepts and drops connections while the server behind it starts, for up to this time, ms. */
+const STARTING_MS = 30_000;
 /** Answers to commands that were sent within this time describe the same moment, ms. */
 const SAME_MOMENT_MS = 150;
 /**
@@ -107,7 +111,10 @@ export class StatusPoller {
   /** Stops; pending answers are dropped. */
   stop(): void {
     this.pace.stop();
-    for (const each of this.watched) this.dropWaiting(each);
+    for (const each of this.watched) {
+      each.cancelRetry?.();
+      this.dropWaiting(each);
+    }
     this.reportState({ name: 'off' });
   }
 
@@ -188,7 +195,8 @@ export class StatusPoller {
     if (each.busy) return;
     const isSpared = this.options.busyIntervalMs !== undefined;
     if (!isBusy) each.turns += 1;
-    if (isSpared && !isBusy && each.turns % each.linesPerCommand !== 0) return;
+    const isAtRest = each.last === 'text' && this.sessionSign(each) !== 'broken';
+    if (isSpared && !isBusy && isAtRest && each.turns % each.linesPerCommand !== 0) return;
     each.busy = true;
     try {
       if (isSpared && !isBusy && (await this.tookTurn(each))) return;
@@ -196,14 +204,27 @@ export class StatusPoller {
         await this.monitor(each);
       const survey = this.options.surveyOf?.(each.member);
       const ask = (): Promise<Polled> => this.askStatus(each);
-      const { answer, askedAtMs, answeredAtMs } = await (survey?.poll(ask, this.sessionSign(each)) ?? ask());
+      const { answer, askedAtMs, answeredAtMs } = await (survey?.poll(ask, () => this.sessionSign(each)) ??
+        ask());
       if (answer.outcome === 'text' && this.isMntrDue(each)) await this.monitor(each);
       if (!this.isWatching(each)) return;
       this.tellShared(each, survey?.isShared === true);
       this.take(each, answer, askedAtMs, answeredAtMs);
     } finally {
       each.busy = false;
+      if (isSpared) this.awaitStart(each);
     }
+  }
+
+  /** Asks a member whose port is closed again soon. That costs it nothing, and its start shows at once. */
+  private awaitStart(each: Watched): void {
+    each.cancelRetry?.();
+    const { clock } = this.options;
+    const isStopped = each.closedAtMs !== null && clock.nowMs() - each.closedAtMs < STARTING_MS;
+    each.cancelRetry =
+      isStopped && this.isWatching(each)
+        ? clock.after(CLOSED_RETRY_MS, () => void (this.isWatching(each) && this.poll(each, true)))
+        : null;
   }
 
   private async askStatus({ member }: Watched): Promise<Polled> {
@@ -268,15 +289,29 @@ export class StatusPoller {
       this.reportState({ name: 'failed', ...because(answer.reason) });
       return;
     }
+    if (this.mayBeLeaving(each, answer)) return;
     // A status change must have happened between the previous answered request and this answer.
     const seen = { ...between(each.askedAtMs ?? askedAtMs, answeredAtMs), askedAtMs };
-    const hadServed = each.last === 'text';
+    const isNews = each.last !== null && each.last !== answer.outcome;
+    if ('reason' in answer && answer.reason.code === 'nothingListens') each.closedAtMs = askedAtMs;
+    else if (!isMissed(answer)) each.closedAtMs = null;
     if (!isMissed(answer)) each.askedAtMs = askedAtMs;
     this.planMntr(each, answer);
     this.tell(each, answer, answeredAtMs - askedAtMs, seen);
     if (answer.outcome === 'text') each.session.served(askedAtMs);
-    else if (hadServed && isAbsent(answer.outcome)) this.shake(each);
+    // The other members are the witnesses of a change, so ask them now.
+    else if (isNews) this.shake(each);
     this.updateState();
+  }
+
+  /** A member that leaves its role closes a pending command unanswered, so ask once more before calling it silent. */
+  private mayBeLeaving(each: Watched, { outcome, ...answer }: Answer): boolean {
+    const isDropped =
+      outcome === 'unreachable' && 'reason' in answer && answer.reason.code !== 'nothingListens';
+    each.wasDropped =
+      isDropped && each.last === 'text' && !each.wasDropped && this.options.busyIntervalMs !== undefined;
+    if (each.wasDropped) this.shake(each);
+    return each.wasDropped;
   }
 
   /**
@@ -298,10 +333,7 @@ export class StatusPoller {
   private planMntr(each: Watched, { outcome }: Answer): void {
     if (outcome !== 'text') {
       each.mntrDueAtMs = null;
-      // A member that leaves its role closes a pending command unanswered.
-      const isSudden = each.last === 'text' && this.options.clock.nowMs() - each.shakenAtMs < LEAVING_MS;
-      const isLeaving = outcome === 'not-serving' || (outcome === 'unreachable' && isSudden);
-      if (!isLeaving) each.mntr.forget();
+      if (outcome !== 'not-serving') each.mntr.forget();
       return;
     }
     const { busyIntervalMs, clock } = this.options;

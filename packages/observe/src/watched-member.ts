@@ -8,7 +8,7 @@ export interface PolledMember extends Where {
   readonly name: string;
   /** The member's role; absent if the ensemble's configuration is unknown. */
   readonly role?: 'voter' | 'observer';
-  /** Set if the address is the near end of a tunnel. A refusal there says nothing about the member. */
+  /** Set if the address is the near end of a tunnel. A refusal there counts only while other members answer. */
   readonly isForwarded?: boolean;
 }
 
@@ -43,6 +43,11 @@ export interface Watched {
   shakenAtMs: number;
   /** Send time of the first `srvr` that found the member absent, while that waits to be reported. */
   absentAtMs: number | null;
+  /** When its port was last found closed; null if it has answered since. */
+  closedAtMs: number | null;
+  cancelRetry: (() => void) | null;
+  /** Whether its last connection broke without an answer, and that waits to be reported. */
+  wasDropped: boolean;
   linesPerCommand: number;
   turns: number;
   waiting: Waiting[];
@@ -64,6 +69,9 @@ export function watch(member: PolledMember): Watched {
     session: new SessionSigns(),
     shakenAtMs: Number.NEGATIVE_INFINITY,
     absentAtMs: null,
+    closedAtMs: null,
+    cancelRetry: null,
+    wasDropped: false,
     linesPerCommand: 1,
     turns: 0,
     waiting: [],

@@ -35,7 +35,7 @@ function balancer(choose: (n: number) => number, isAlone = true) {
   };
   const poll = async (session: SessionSign = 'none') => {
     const before = connections;
-    const { answer } = await survey.poll(ask, session);
+    const { answer } = await survey.poll(ask, () => session);
     const zxid = answer.outcome === 'text' ? /Zxid: (\S+)/.exec(answer.text)?.[1] : answer.outcome;
     return { zxid, commands: connections - before };
   };
@@ -74,13 +74,13 @@ describe('AddressSurvey', () => {
     expect(survey.isShared).toBe(false);
   });
 
-  it('notices another mode in the same epoch while the session held', async () => {
+  it('takes one change of the mode for an election that fitted into a slow request', async () => {
     let chosen = 2;
     const { survey, poll } = balancer(() => chosen);
     await poll();
     chosen = 0;
     await poll('held');
-    expect(survey.isShared).toBe(true);
+    expect(survey.isShared).toBe(false);
   });
 
   it.each<[string, Partial<Server>]>([

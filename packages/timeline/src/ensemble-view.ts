@@ -13,7 +13,9 @@ import type { FailoverRecord, Suspension } from './failover.ts';
 import type { MonitorFigures } from './figures.ts';
 import type { Seat } from './quorum.ts';
 import type { Reason } from './reason/reason.ts';
+import type { Round } from './round.ts';
 import type { StandingFault } from './standing-fault.ts';
+import type { StateChange } from './state-changes.ts';
 import type { Verdict } from './verdict.ts';
 
 export interface MemberFailure {
@@ -23,11 +25,13 @@ export interface MemberFailure {
   readonly reason: Reason;
   /** Time of the first of the member's consecutive failures, in ms since 1970. */
   readonly sinceMs: number;
-  /** Set if the member cannot be reached from here, and the leader does not count it among its followers either. */
+  /** Set while other members answer, so that the fault is not of our whole link. */
+  readonly isWitnessed?: true;
+  /** Set once those witnesses have shown that the member is out of the ensemble. It stays until the member answers. */
   readonly isConfirmed?: true;
   /** Set if the member cannot be reached from here, and the leader still counted it long after that began. */
   readonly isCounted?: true;
-  /** Set if the member's address refuses us, although the ensemble has made writes that need this member. */
+  /** Set if the member seems to be down, but the others serve or write as they could not without it. */
   readonly isDisputed?: true;
 }
 
@@ -60,6 +64,8 @@ export interface MemberView extends Seat {
    * its mode does not prove a leader.
    */
   readonly doubtedUntilMs?: number;
+  /** Set while the last answer does not prove that the member still serves in the current epoch. */
+  readonly isStale?: true;
   readonly mode: Mode | null;
   readonly version: string | null;
   readonly zxid: number | null;
@@ -93,6 +99,8 @@ export interface MemberView extends Seat {
    * answered the probe.
    */
   readonly stance: { readonly leader: number; readonly round: number } | null;
+  /** Epoch in the member's last vote at the probe. A follower's zxid can be of an earlier one. */
+  readonly votedEpoch?: number;
   /** State of each data source for this member. Contains only the sources that track each member separately. */
   readonly means: Readonly<Partial<Record<DataSourceName, DataSourceState>>>;
   /** Problems that this member reports in the configuration of the ensemble. */
@@ -143,6 +151,10 @@ export interface EnsembleView {
   readonly canary: CanaryView | null;
   /** The latest time in which the observing process did not run, if there was one. */
   readonly suspension?: Suspension;
+  /** Absent until an external member was asked. */
+  readonly round?: Round;
+  /** The latest changes of each member's state by its id, oldest first. */
+  readonly changes?: Readonly<Record<number, readonly StateChange[]>>;
   /** Absent for embedded members, and until the ensemble was seen to serve. */
   readonly evidence?: Evidence;
   /** The latest times in which the ensemble was not observed, oldest first; absent if there were none. */
@@ -151,6 +163,8 @@ export interface EnsembleView {
   readonly otherTree?: ReplacedZxids & { readonly sinceMs: number };
   /** Recorded elections, oldest first, at most `FAILOVERS_KEPT`. The last one may still be running. */
   readonly failovers: readonly FailoverRecord[];
+  /** The highest id so far, which may be that of a withdrawn record. */
+  readonly lastFailoverId?: number;
 }
 
 const OFF: DataSourceState = { name: 'off' };

@@ -21,6 +21,8 @@ export interface Evidence {
   readonly zxid: number;
   /** Time after which that zxid was committed, but perhaps only by the next leader. A further one rules that out. */
   readonly roseAfterMs?: number;
+  /** The latest time in which the zxid was seen to rise at nearly every reading. */
+  readonly flow?: { readonly sinceMs: number; readonly untilMs: number };
   readonly members: Readonly<Record<number, MemberEvidence>>;
   /** Null unless a write outage lasts. */
   readonly outage: OutageEvidence | null;
@@ -42,6 +44,8 @@ export interface OutageEvidence {
   /** The outage began between these two times. */
   readonly earliestMs: number;
   readonly latestMs: number;
+  /** Set if no write was committed after this earlier time, when steady writes ceased or the leader fell silent. */
+  readonly stalledMs?: number;
   /** It lasted at least until this time. */
   readonly provenMs: number;
 }

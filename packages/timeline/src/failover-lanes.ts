@@ -1,60 +1,77 @@
-import type { EnsembleView, MemberView } from './ensemble-view.ts';
-import { type FailoverRecord, isElection, type Lane, type LaneBand, type LanePhase } from './failover.ts';
+import { type EnsembleView, isEmbedded } from './ensemble-view.ts';
+import {
+  FAILOVER_MARKS_MAX,
+  type FailoverRecord,
+  isElection,
+  type Lane,
+  type LaneBand,
+  type MarkFacts,
+} from './failover.ts';
+import { addMark } from './failover-marks.ts';
 import type { LaneFigures } from './figures.ts';
-import { stateOf } from './verdict.ts';
+import { CHANGES_KEPT, type StateChange } from './state-changes.ts';
 
-/** Creates a member's row of the election chart, which begins in `phase`. */
-export function openLane(member: MemberView, phase: LanePhase | null = lanePhaseOf(member)): Lane {
-  const bands = phase === null ? [] : [{ phase, fromTMs: 0, toTMs: null }];
-  return { member: member.id, name: member.name, bands };
-}
+type TimedChange = StateChange & { readonly tMs: number };
 
-/**
- * Creates the lanes of an election that began at `startedMs`. From outside it is noticed later, when some members have
- * stopped serving already.
- */
-export function openLanes({ members }: EnsembleView, startedMs: number): Lane[] {
-  return members.map((member) => {
-    const { thread, failure } = member;
-    const hasLeft = thread === null && failure?.kind === 'not-serving' && failure.sinceMs > startedMs;
-    return hasLeft
-      ? entering(openLane(member, 'broadcast'), 'election', failure.sinceMs - startedMs)
-      : openLane(member);
+/** Returns the state in which a member was when a record began, and its changes since. */
+export function changesIn(record: FailoverRecord, view: EnsembleView, id: number): TimedChange[] {
+  const all = view.changes?.[id] ?? [];
+  // External members go on while this machine sleeps, and its monotonic clock stands still.
+  const timeOf = ({ sinceMs, sinceAtMs }: StateChange): number =>
+    isEmbedded(view) ? sinceAtMs - record.startedAtMs : sinceMs - record.startedMs;
+  const first = all.findLastIndex((each) => timeOf(each) + each.resolutionMs < 0);
+  let tMs = 0;
+  return all.slice(Math.max(0, first)).map((each, at) => {
+    tMs = at === 0 ? 0 : Math.max(tMs, timeOf(each));
+    const isCutOff = at === 0 && first < 0 && all.length === CHANGES_KEPT;
+    return { ...each, tMs, ...(isCutOff ? { phase: 'unobserved' } : {}) };
   });
 }
 
-/** Starts a band at `tMs` for each member whose phase has changed. */
-export function withLanes(record: FailoverRecord, { members }: EnsembleView, tMs: number): FailoverRecord {
-  const lanes = members.map((member) => {
-    const lane = record.lanes.find((each) => each.member === member.id) ?? openLane(member);
-    return entering(lane, lanePhaseOf(member), tMs);
+/** Draws each member's changes as its lane, and marks where an external member stopped or began to serve. */
+export function withLanes(record: FailoverRecord, view: EnsembleView): FailoverRecord {
+  let marked = record;
+  const lanes = view.members.map(({ id, name, thread }): Lane => {
+    const changes = changesIn(record, view, id);
+    if (thread === null) marked = withRoleMarks(marked, id, changes);
+    const bands = changes.map(
+      ({ phase, mode, tMs }, at): LaneBand => ({
+        phase,
+        ...(phase === 'broadcast' && mode !== undefined ? { mode } : {}),
+        fromTMs: tMs,
+        toTMs: changes[at + 1]?.tMs ?? null,
+      }),
+    );
+    return { member: id, name, bands };
   });
-  return replacing(record, lanes);
+  return { ...marked, lanes };
 }
 
-function replacing(record: FailoverRecord, lanes: readonly Lane[]): FailoverRecord {
-  return lanes.every((lane) => record.lanes.includes(lane)) ? record : { ...record, lanes };
+function withRoleMarks(
+  record: FailoverRecord,
+  member: number,
+  changes: readonly TimedChange[],
+): FailoverRecord {
+  return changes.reduce((marked, change, at) => {
+    const { tMs, means, resolutionMs } = change;
+    const facts = roleChangeOf(changes[at - 1], change);
+    if (facts === null || marked.marks.length >= FAILOVER_MARKS_MAX) return marked;
+    const isMarked = marked.marks.some(
+      (each) => each.member === member && each.kind === facts.kind && each.tMs === tMs,
+    );
+    return isMarked ? marked : addMark(marked, { ...facts, means, resolutionMs, tMs, member });
+  }, record);
 }
 
-function entering(lane: Lane, phase: LanePhase | null, tMs: number): Lane {
-  const current = lane.bands.at(-1);
-  if (phase === null || current?.phase === phase) return lane;
-  const fromTMs = Math.max(tMs, current?.fromTMs ?? 0);
-  const closed = lane.bands.map((band) => (band === current ? { ...band, toTMs: fromTMs } : band));
-  return { ...lane, bands: [...closed, { phase, fromTMs, toTMs: null }] };
-}
-
-/** Returns the phase to draw for a member; null if its row stays as it is. */
-function lanePhaseOf(member: MemberView): LanePhase | null {
-  const { thread, phase, mode } = member;
-  if (thread === 'killed') return 'down';
-  if (thread === 'paused') return 'paused';
-  if (phase !== null) return phase;
-  const state = stateOf(member);
-  if (state === 'down') return 'down';
-  if (thread === null && (state === 'unknown' || mode === null)) return 'unobserved';
-  if (mode === 'looking' || mode === 'read-only') return 'election';
-  return mode === 'leader' || mode === 'follower' || mode === 'observer' ? 'broadcast' : null;
+function roleChangeOf(
+  from: StateChange | undefined,
+  { phase, mode, failure }: StateChange,
+): MarkFacts | null {
+  if (from === undefined || from.phase === 'unobserved' || phase === 'unobserved') return null;
+  if (mode !== undefined) return { kind: 'serving', mode };
+  return from.phase === 'broadcast' && failure !== null
+    ? { kind: 'roleEnded', cause: failure.cause, reason: failure.reason }
+    : null;
 }
 
 /** Adds the durations that members published after they took their role in this election. */
@@ -68,7 +85,7 @@ export function withFigures(record: FailoverRecord, { evidence }: EnsembleView):
     if (figures === undefined || sinceMs < startedMs || sinceMs > endedMs) return lane;
     return { ...lane, figures, bands: withPhases(lane.bands, figures) };
   });
-  return replacing(record, lanes);
+  return lanes.every((lane) => record.lanes.includes(lane)) ? record : { ...record, lanes };
 }
 
 /** A poll shows only that a member does not serve. Its own figures divide that time into the phases of Zab. */

@@ -1,4 +1,4 @@
-import type { EnsembleView } from './ensemble-view.ts';
+import { type EnsembleView, isEmbedded } from './ensemble-view.ts';
 import { epochOf } from './epoch-of.ts';
 import type { CutLink, TimelineEvent, VoteFacts } from './event.ts';
 import { FAILOVER_MARKS_MAX, type FailoverMark, type FailoverRecord, type MarkFacts } from './failover.ts';
@@ -61,9 +61,7 @@ export function marksOf(
     case 'roleEnded':
       return [{ kind: 'roleEnded', cause: event.cause, reason: event.reason }];
     case 'modeChanged':
-      return event.mode === 'looking' ? [] : [{ kind: 'serving', mode: event.mode }];
-    case 'statusUnavailable':
-      return stoppedServing(record, before, event);
+      return event.mode === 'looking' || !isEmbedded(before) ? [] : [{ kind: 'serving', mode: event.mode }];
     case 'threadChanged':
       return [{ kind: 'thread', state: event.state }];
     case 'linksChanged':
@@ -105,21 +103,6 @@ function firstCommit(record: FailoverRecord, event: TimelineEvent & { type: 'com
   const isLater = record.fromEpoch !== null && epochOf(zxid) > record.fromEpoch;
   if (means !== 'observer-tap' || !isLater) return [];
   return record.marks.some(({ kind }) => kind === 'firstCommit') ? [] : [{ kind: 'firstCommit', zxid }];
-}
-
-/** Returns a timeline entry for the first poll that finds an external member gone or electing. */
-function stoppedServing(
-  { marks }: FailoverRecord,
-  before: EnsembleView,
-  { member: id, kind, cause, reason, askedAtMs }: TimelineEvent & { type: 'statusUnavailable' },
-): MarkFacts[] {
-  const member = before.members.find((each) => each.id === id);
-  if (askedAtMs === undefined || member?.thread !== null || (kind !== 'refused' && kind !== 'not-serving'))
-    return [];
-  const isKnown =
-    member.failure?.kind === 'refused' ||
-    marks.some((mark) => mark.member === id && mark.kind === 'roleEnded');
-  return isKnown ? [] : [{ kind: 'roleEnded', cause, reason }];
 }
 
 /** Returns a timeline entry for an expired session. Every member reports the same expiry, so repeats are ignored. */

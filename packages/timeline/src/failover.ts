@@ -17,11 +17,17 @@ export interface FailoverCause {
     | 'linkCut'
     | 'restarted'
     | 'leaderLost'
+    /** The leader lost its role although it kept answering, as when it is cut off from its followers. */
+    | 'leaderDeposed'
+    /** So many voters were down that the others were no quorum. */
+    | 'quorumLost'
     | 'handedOver'
     /** The election followed a time in which the observing process did not run. */
     | 'suspended';
   /** Id of the affected member; null if the cause concerns the whole ensemble. */
   readonly member: number | null;
+  /** For `quorumLost`, the ids of the voters that were down. */
+  readonly members?: number[];
   readonly text: string;
 }
 
@@ -108,6 +114,8 @@ export type LanePhase =
 /** A period that a member spent in one phase; `toTMs` is null while it lasts. */
 export interface LaneBand {
   readonly phase: LanePhase;
+  /** Present in the phase `broadcast`, except in records of earlier releases. */
+  readonly mode?: 'leader' | 'follower' | 'observer';
   readonly fromTMs: number;
   readonly toTMs: number | null;
 }
@@ -126,7 +134,7 @@ export interface Bounds {
 
 /** One election, from its cause until all running members have joined the new leader. */
 export interface FailoverRecord {
-  /** Increases by one per election. */
+  /** Increases with each record. */
   readonly id: number;
   readonly cause: FailoverCause;
   readonly state: 'running' | 'ended';
@@ -197,12 +205,12 @@ export function gapBoundsOf(record: FailoverRecord): Bounds | null {
   return { min: Math.max(0, gapMs - gapResolutionMs), max: gapMs + gapResolutionMs };
 }
 
-/** The bounds of an outage in full sight are closer than this, even those after a hung leader, ms. */
-const VAGUE_MS = 60_000;
+/** The bounds of an outage are close if they differ by at most this many ms, or by this share of the upper one. */
+const [CLOSE_MS, CLOSE_SHARE] = [1_000, 0.25];
 
-/** Whether so much of an outage was not observed that its estimated length says nothing. */
+/** Whether an outage must be given as a range, because its estimated length could mislead. */
 export function isVague(bounds: Bounds | undefined): boolean {
-  return bounds !== undefined && bounds.max - bounds.min > VAGUE_MS;
+  return bounds !== undefined && bounds.max - bounds.min > Math.max(CLOSE_MS, CLOSE_SHARE * bounds.max);
 }
 
 /** Whether a record is of an election, and not of a leader that was silent for a while and then went on. */

@@ -1,6 +1,7 @@
 import type { EnsembleView, MemberView } from './ensemble-view.ts';
 import type { TimelineEvent } from './event.ts';
 import { HUNG_MS } from './evidence.ts';
+import { isSilentLeaderAlive } from './judge-round.ts';
 import { hasQuorum } from './verdict-facts.ts';
 
 /** Followers notice at once that their leader has closed its connections. The rest is room for a busy machine. */
@@ -42,6 +43,17 @@ export function settleDoubt(
   if (before.failure !== null)
     return { ...after, doubtedUntilMs: Math.max(doubtedUntilMs, event.wallMs + CLOSED_MS) };
   return event.wallMs >= doubtedUntilMs ? trusted : after;
+}
+
+/** Trusts the followers of a silent leader again once it has committed further writes. */
+export function withoutNeedlessDoubt(view: EnsembleView): readonly MemberView[] {
+  const { members } = view;
+  const isDoubted = (each: MemberView): boolean => each.doubtedUntilMs !== undefined && each.failure === null;
+  if (!members.some(isDoubted) || !isSilentLeaderAlive(view)) return members;
+  return members.map((member) => {
+    const { doubtedUntilMs: _doubtedUntilMs, ...trusted } = member;
+    return isDoubted(member) ? trusted : member;
+  });
 }
 
 /** Forgets the mode of a leader that has not answered since it lost its quorum: members that return may follow another. */

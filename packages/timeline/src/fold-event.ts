@@ -1,18 +1,20 @@
-import { crossCheck } from './cross-check.ts';
 import { type EnsembleView, isEmbedded, type MemberView, unknownMember } from './ensemble-view.ts';
 import { epochOf } from './epoch-of.ts';
 import type { FailureKind, MemberStatus, TimelineEvent } from './event.ts';
 import { configured, withKeeperModes } from './fold-configuration.ts';
-import { doubtFollowers, settleDoubt, withoutOutdatedLeader } from './fold-doubt.ts';
+import { doubtFollowers, settleDoubt, withoutNeedlessDoubt, withoutOutdatedLeader } from './fold-doubt.ts';
 import { foldEvidence } from './fold-evidence.ts';
 import { foldFailovers } from './fold-failover.ts';
 import { foldGap } from './fold-gap.ts';
 import { foldOutageBounds } from './fold-outage-bounds.ts';
-import { isAboutToServe, probed, tapped } from './fold-probe.ts';
+import { probed, tapped } from './fold-probe.ts';
 import { foldUnobserved } from './fold-unobserved.ts';
+import { judgeRound } from './judge-round.ts';
 import { type ReleasedEvent, withReason } from './reason/read-released.ts';
 import type { Reason } from './reason/reason.ts';
-import { verdictOf } from './verdict.ts';
+import { foldRound, NO_ROUND } from './round.ts';
+import { foldChanges } from './state-changes.ts';
+import { isSilent, verdictOf, withVerdict } from './verdict.ts';
 
 /** English text for the reason code `statusPoll`, which means that a member's mode was found by polling. */
 export const POLLED_MODE = 'status poll';
@@ -28,12 +30,19 @@ export function foldEvent(view: EnsembleView, given: TimelineEvent | ReleasedEve
   if (isProxyLost(event) || (event.type === 'suspended' && !isEmbedded(view))) next = withoutStatus(next);
   next = withMembers(next, withoutOutdatedLeader(next));
   next = foldEvidence(view, next, event);
-  next = withMembers(next, crossCheck(next, event));
+  next = withMembers(next, withoutNeedlessDoubt(next));
+  next = judgeRound(foldRound(view, next, event));
+  next = foldChanges(view, next, event);
   next = foldGap(view, next, event);
   next = foldOutageBounds(view, next, event);
   next = foldUnobserved(view, next, event);
   const failovers = foldFailovers(view, next, event);
-  return failovers === next.failovers ? next : { ...next, failovers };
+  if (failovers === next.failovers) return next;
+  return {
+    ...next,
+    failovers,
+    lastFailoverId: Math.max(next.lastFailoverId ?? 0, failovers.at(-1)?.id ?? 0),
+  };
 }
 
 /**
@@ -44,13 +53,11 @@ const PASSING_FAILURES: readonly FailureKind[] = ['not-serving', 'refused', 'unr
 
 /**
  * Whether the event should be ignored because an embedded member (one that runs in this process) reports the same facts
- * directly. Polls and other observations from outside arrive later and may be stale. For other members, the probe
- * can be ahead of a poll.
+ * directly. Polls and other observations from outside arrive later and may be stale.
  */
 function isToldBetter({ members }: EnsembleView, event: TimelineEvent): boolean {
   const member = members.find(({ id }) => id === event.member);
-  if (member === undefined || event.type === 'meansChanged') return false;
-  if (member.thread === null) return isAboutToServe(member, event);
+  if (member === undefined || member.thread === null || event.type === 'meansChanged') return false;
   if (event.type === 'modeChanged' && event.reason.code === 'statusPoll') return true;
   const isServing = member.mode !== null && member.mode !== 'looking';
   if (event.type === 'statusUnavailable' && isServing && PASSING_FAILURES.includes(event.kind)) return true;
@@ -66,7 +73,7 @@ function isProxyLost(event: TimelineEvent): boolean {
 function withoutStatus(view: EnsembleView): EnsembleView {
   const unknown = { mode: null, failure: null, phase: null, vote: null, sync: null, stance: null };
   const members = view.members.map((member) => ({ ...member, ...unknown }));
-  return withMembers(view, members);
+  return withMembers({ ...view, round: NO_ROUND }, members);
 }
 
 function foldStanding(view: EnsembleView, event: TimelineEvent): EnsembleView {
@@ -161,12 +168,7 @@ function epochOfFollower(
 }
 
 function withMembers(view: EnsembleView, given: readonly MemberView[]): EnsembleView {
-  if (given === view.members) return view;
-  const members = withKeeperModes(given);
-  const sameVerdict =
-    members.length === view.members.length &&
-    members.every((each, at) => sameStanding(each, view.members[at]));
-  return { ...view, members, verdict: sameVerdict ? view.verdict : verdictOf(members, view.cuts) };
+  return given === view.members ? view : withVerdict(view, withKeeperModes(given));
 }
 
 /** Applies what a leader reports about a learner to the view of that learner. */
@@ -184,24 +186,6 @@ function foldLearner(view: EnsembleView, event: TimelineEvent): EnsembleView {
     return { ...member, sync, phase };
   });
   return { ...view, members };
-}
-
-/** Whether two states of a member agree in all fields that `verdictOf` (the ensemble's overall health) depends on. */
-function sameStanding(a: MemberView, b: MemberView | undefined): boolean {
-  return (
-    a.id === b?.id &&
-    a.server === b.server &&
-    a.group === b.group &&
-    a.weight === b.weight &&
-    a.isPolled === b.isPolled &&
-    a.doubtedUntilMs === b.doubtedUntilMs &&
-    a.mode === b.mode &&
-    a.epoch === b.epoch &&
-    a.failure === b.failure &&
-    a.name === b.name &&
-    a.role === b.role &&
-    a.phase === b.phase
-  );
 }
 
 function foldMember(member: MemberView, event: TimelineEvent): MemberView {
@@ -225,7 +209,9 @@ function foldMember(member: MemberView, event: TimelineEvent): MemberView {
       const isNews = kind === 'not-serving' && member.thread === null;
       const mode = isNews ? 'looking' : member.mode;
       const sinceMs = member.failure?.sinceMs ?? wallMs;
-      return { ...member, mode, failure: { kind, cause, reason, sinceMs } };
+      const failed = { ...member, mode, failure: { kind, cause, reason, sinceMs } };
+      // What was concluded about a silent member holds until it answers.
+      return isSilent(failed) ? { ...failed, failure: { ...member.failure, ...failed.failure } } : failed;
     }
     case 'diskFailed': {
       const { cause, reason, wallMs: sinceMs } = event;
@@ -234,7 +220,7 @@ function foldMember(member: MemberView, event: TimelineEvent): MemberView {
     case 'modeChanged': {
       const isPolled = event.reason.code === 'statusPoll';
       // The status follows at once. Without its zxid, a new leader would seem to be a second one in the old epoch.
-      if (event.askedAtMs !== undefined && event.mode !== 'looking') return member;
+      if (event.askedAtMs !== undefined) return member;
       if (isStopped(member) || (isPolled && member.phase === 'election')) return member;
       return { ...member, mode: event.mode, asOfMs: event.wallMs, failure: null };
     }

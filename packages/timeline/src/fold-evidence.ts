@@ -5,6 +5,9 @@ import { timesOf } from './event-times.ts';
 import { type Evidence, HUNG_MS, type MemberEvidence } from './evidence.ts';
 import { hasQuorum } from './verdict-facts.ts';
 
+/** The zxid is read once a second. Writes are steady if it rises at least this often, ms. */
+const STEADY_MS = 2_500;
+
 /** Adds what an event proves about external members. `after` is the view with the event applied to the members. */
 export function foldEvidence(before: EnsembleView, after: EnsembleView, event: TimelineEvent): EnsembleView {
   if (isEmbedded(after)) {
@@ -15,8 +18,15 @@ export function foldEvidence(before: EnsembleView, after: EnsembleView, event: T
   const { askedMs } = timesOf(event, after);
   let known = after.evidence ?? firstEvidence(askedMs);
   if (after.epoch !== before.epoch) known = { ...known, epochSeenMs: askedMs };
-  const evidence = withEvent(withLeader(known, before, after, event), before, after, event);
+  const next = withEvent(withLeader(known, before, after, event), before, after, event);
+  const evidence = next.zxid > known.zxid ? withFlow(next, event.wallMs) : next;
   return evidence === after.evidence ? after : { ...after, evidence };
+}
+
+function withFlow(evidence: Evidence, untilMs: number): Evidence {
+  const { flow } = evidence;
+  const sinceMs = flow !== undefined && untilMs - flow.untilMs <= STEADY_MS ? flow.sinceMs : untilMs;
+  return { ...evidence, flow: { sinceMs, untilMs } };
 }
 
 function firstEvidence(servedMs: number): Evidence {

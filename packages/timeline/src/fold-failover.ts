@@ -1,10 +1,12 @@
-import type { EnsembleView } from './ensemble-view.ts';
+import type { EnsembleView, MemberView } from './ensemble-view.ts';
 import { epochOf } from './epoch-of.ts';
 import type { TimelineEvent } from './event.ts';
-import { FAILOVERS_KEPT, type FailoverCause, type FailoverRecord, isElection } from './failover.ts';
-import { openLane, openLanes, withFigures, withLanes } from './failover-lanes.ts';
+import { FAILOVERS_KEPT, type FailoverRecord, isElection } from './failover.ts';
+import { causeOf, leaderOf, withCause } from './failover-cause.ts';
+import { withFigures, withLanes } from './failover-lanes.ts';
 import { addMark, marksOf } from './failover-marks.ts';
-import { withOutage, withoutFalseOutage } from './failover-outage.ts';
+import { isFalseAlarm, withOutage, withWinnersProof } from './failover-outage.ts';
+import { duringMissedOutage } from './fold-outage-bounds.ts';
 import { blameSuspension, withSuspension } from './fold-suspension.ts';
 import { isVoter } from './quorum.ts';
 import { isSilent, isUnobserved, stateOf } from './verdict.ts';
@@ -29,17 +31,25 @@ export function foldFailovers(
 ): readonly FailoverRecord[] {
   const last = after.failovers.at(-1);
   const next = last === undefined || last.isKept === true ? last : update(last, before, after, event);
+  const isWithdrawn = last?.state === 'running' && next?.state === 'ended' && isFalseAlarm(next, after);
   const records =
-    next === undefined || next === last ? after.failovers : [...after.failovers.slice(0, -1), next];
+    next === undefined || next === last
+      ? after.failovers
+      : [...after.failovers.slice(0, -1), ...(isWithdrawn ? [] : [next])];
   if (next?.state === 'running') return records;
-  const id = (last?.id ?? 0) + 1;
+  const id = Math.max(last?.id ?? 0, after.lastFailoverId ?? 0) + 1;
   if (begins(before, after, event)) {
     const begun = blameSuspension(begin(id, before, after, event), after);
     return [...records, advance(begun, before, after, event)].slice(-FAILOVERS_KEPT);
   }
   const isRecorded = next !== last && next?.toEpoch === after.epoch;
   if (isRecorded || !hasEpochRisen(before, after)) return records;
-  return [...records, withFigures(unobserved(id, before, after, event), after)].slice(-FAILOVERS_KEPT);
+  const during = duringMissedOutage(before, event);
+  const record =
+    during === null
+      ? unobserved(id, before, after, event)
+      : advance(withOutage(begin(id, before, during, event), before, during, event), during, after, event);
+  return [...records, withFigures(record, after)].slice(-FAILOVERS_KEPT);
 }
 
 /** Applies an event to the latest record. */
@@ -110,15 +120,13 @@ function unobserved(
     endedMs: event.wallMs,
     toEpoch: after.epoch,
     gapBoundsMs: { min: 0, max: spanMs },
-    lanes: after.members.map((member) => openLane(member, 'unobserved')),
+    lanes: after.members.map(({ id: member, name }) => ({
+      member,
+      name,
+      bands: [{ phase: 'unobserved', fromTMs: 0, toTMs: null }],
+    })),
   };
   return withLeader(record, after);
-}
-
-/** Returns the current leader, which may be out of sight; null if it is unknown. */
-function leaderOf({ verdict, evidence }: EnsembleView): number | null {
-  if (evidence !== undefined) return evidence.leader;
-  return verdict.kind === 'led' ? verdict.leader : null;
 }
 
 function begins(before: EnsembleView, after: EnsembleView, event: TimelineEvent): boolean {
@@ -159,48 +167,10 @@ function begin(
     gapSinceMs: null,
     gapBy: null,
     gapResolutionMs: null,
-    lanes: openLanes(before, startedMs),
+    lanes: [],
     marks: [],
     markCount: 0,
   };
-}
-
-function causeOf(before: EnsembleView, event: TimelineEvent): FailoverCause {
-  const { member } = event;
-  switch (event.type) {
-    case 'threadChanged': {
-      const kind = event.state === 'paused' ? 'paused' : event.cause === 'restart' ? 'restarted' : 'killed';
-      return { kind, member, text: event.detail };
-    }
-    case 'linksChanged':
-      return member === 0
-        ? { kind: 'linkCut', member: null, text: '' }
-        : { kind: 'isolated', member, text: '' };
-    case 'electionStarted':
-    case 'roleEnded':
-    case 'statusUnavailable':
-    case 'modeChanged':
-    case 'diskFailed':
-    case 'voteSeen': {
-      const isFirst =
-        before.epoch === null && before.evidence === undefined && hasQuorum(before.verdict) !== true;
-      if (event.type !== 'voteSeen' && event.reason.code === 'handedOver')
-        return { ...leaderLost(before, member), kind: 'handedOver' };
-      const text = event.type === 'voteSeen' ? `${event.state} (election probe)` : event.cause;
-      return isFirst ? { kind: 'started', member, text } : { ...leaderLost(before, member), text };
-    }
-    default:
-      return leaderLost(before, member);
-  }
-}
-
-/**
- * Creates the failover cause `leaderLost`. The cause names the known leader if there is one, and otherwise `member`
- * if it is embedded. `member` is often just the first member to notice the loss.
- */
-function leaderLost(view: EnsembleView, member: number): FailoverCause {
-  const seen = member === 0 || view.evidence !== undefined ? null : member;
-  return { kind: 'leaderLost', member: leaderOf(view) ?? seen, text: '' };
 }
 
 function advance(
@@ -209,26 +179,18 @@ function advance(
   after: EnsembleView,
   event: TimelineEvent,
 ): FailoverRecord {
-  if (event.type === 'suspended')
-    return withLanes(
-      withSuspension(record, after, event),
-      after,
-      event.wallMs - event.forMs - record.startedMs,
-    );
+  if (event.type === 'suspended') return withLanes(withSuspension(record, after, event), after);
   const tMs = event.atMs - record.startedAtMs;
   let next = withMarks(record, before, event, tMs);
-  // A member that was out of sight is known again only from this answer on.
-  const wasUnseen = before.members.some((each) => each.id === event.member && stateOf(each) === 'unknown');
-  const changedAtMs = (wasUnseen ? event.askedAtMs : event.sinceAtMs) ?? event.atMs;
-  next = withLanes(next, after, Math.max(0, changedAtMs - record.startedAtMs));
+  if (before.changes !== after.changes || record.lanes.length === 0) next = withLanes(next, after);
   next = withFacts(next, after, event, tMs);
-  next = withOutage(next, before, after, event);
+  next = withCause(withOutage(next, before, after, event), after);
   return isOver(next, after, tMs) ? ended(next, after, event) : next;
 }
 
 function ended(record: FailoverRecord, view: EnsembleView, { wallMs }: TimelineEvent): FailoverRecord {
   const reached = { ...record, toEpoch: epochReached(record, view) };
-  return { ...withoutFalseOutage(reached, view), state: 'ended', endedMs: wallMs };
+  return { ...withWinnersProof(reached, view), state: 'ended', endedMs: wallMs };
 }
 
 /** Returns the epoch that the election led to. A poll may show it only after the new leader, or without one. */
@@ -320,16 +282,17 @@ function isOver(record: FailoverRecord, after: EnsembleView, tMs: number): boole
   const servedTMs = record.marks.findLast((mark) => mark.kind === 'gapClosed')?.tMs ?? 0;
   if (kind !== 'led' && kind !== 'leaderUnseen')
     return after.evidence !== undefined && hasQuorum(after.verdict) === null;
-  const settled = after.members.every(
-    (member) =>
-      isSilent(member) ||
-      isUnobserved(member) ||
-      member.mode === 'leader' ||
-      member.mode === 'follower' ||
-      member.mode === 'observer',
-  );
+  const settled = after.members.every((member) => isSettled(member, record));
   if (kind === 'led') return settled || tMs - (record.establishedTMs ?? servedTMs) >= STRAGGLERS_MS;
   // Wait for the epoch, and for members that may yet turn out to lead.
   const isJoining = after.members.some((each) => !isSilent(each) && each.phase === 'discovery');
   return (settled && !isJoining && epochReached(record, after) !== null) || tMs - servedTMs >= STRAGGLERS_MS;
+}
+
+function isSettled(member: MemberView, { fromLeader }: FailoverRecord): boolean {
+  const { id, mode, isStale } = member;
+  if (isUnobserved(member)) return true;
+  // Wait for the witnesses against the former leader.
+  if (isSilent(member)) return id !== fromLeader || stateOf(member) === 'down';
+  return mode === 'follower' || mode === 'observer' || (mode === 'leader' && isStale !== true);
 }

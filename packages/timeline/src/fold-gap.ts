@@ -54,7 +54,7 @@ function beginningOf(event: TimelineEvent, lastWriteAtMs: number | null): Gap {
  * Moves the start of an outage back to when the leader fell silent, because followers notice a hung leader much later.
  * The start is never before a time at which the ensemble could still commit.
  */
-function withEvidence(gap: Gap, { evidence }: EnsembleView, { wallMs }: TimelineEvent): Gap {
+export function withEvidence(gap: Gap, { evidence }: EnsembleView, { wallMs }: TimelineEvent): Gap {
   if (evidence === undefined) return gap;
   const { leaderSilentMs, writableMs } = evidence;
   const hasHung = leaderSilentMs !== null && gap.sinceMs - leaderSilentMs <= HUNG_MS;

@@ -1,15 +1,26 @@
-import type { EnsembleView } from './ensemble-view.ts';
+import type { EnsembleView, MemberView } from './ensemble-view.ts';
 import type { TimelineEvent } from './event.ts';
-import { clamp, timesOf } from './event-times.ts';
-import type { Evidence, OutageEvidence } from './evidence.ts';
+import { timesOf } from './event-times.ts';
+import { type Evidence, HUNG_MS, type OutageEvidence } from './evidence.ts';
 import type { Bounds } from './failover.ts';
-import { Quorum } from './quorum.ts';
-import { isUnreachable } from './verdict.ts';
+import { withEvidence } from './fold-gap.ts';
+import { isVoter, Quorum } from './quorum.ts';
+import { hasAnsweredSince } from './round.ts';
+import { isOneOfUnknown } from './stop-safety.ts';
+import { isSilent, mayServeUnseen, stateOf } from './verdict.ts';
 
 /** Two proofs of an outage that are further apart leave room for a leader in between, ms. */
 const PROOF_STEP_MS = 4_000;
 /** A refusal explains an outage only if the member had answered this shortly before, ms. */
 const SUDDEN_MS = 2_000;
+/** Members stop serving within a tick after the processes that they need have ended, and a poll shows that, ms. */
+const RESIGNED_MS = 3_000;
+/** Writes must have flowed this long, and then have stood still as long, to date an outage, ms. */
+const STALL_MS = 3_000;
+/** Interval at which the zxid is read, ms. */
+const READ_MS = 1_000;
+/** A session that broke this recently was closed by the election that a new epoch shows, ms. */
+const JUST_MS = 5_000;
 
 /** Tracks between which times the write outage of `after` began, and until when it certainly lasted. */
 export function foldOutageBounds(
@@ -26,27 +37,64 @@ export function foldOutageBounds(
   }
   if (gap === null)
     return evidence.outage === null ? after : { ...after, evidence: { ...evidence, outage: null } };
-  const latestMs = event.wallMs;
-  let outage = evidence.outage ?? {
-    earliestMs: Math.min(evidence.writableMs, latestMs),
-    latestMs,
-    provenMs: latestMs,
-  };
-  if (isSuddenEnd(before, event) || isForwardedEnd(before, event))
-    outage = {
-      ...outage,
-      earliestMs: clamp(timesOf(event, after).earliestMs, outage.earliestMs, outage.latestMs),
-    };
+  let outage = evidence.outage ?? outageNoticedAt(event.wallMs, after, evidence);
+  const endedMs = isSuddenEnd(before, event)
+    ? timesOf(event, after).earliestMs
+    : closedPortMs(after, outage.latestMs);
+  if (endedMs > outage.earliestMs) outage = { ...outage, earliestMs: Math.min(endedMs, outage.latestMs) };
   const provenMs = lastProofMs(after, evidence);
   if (provenMs > outage.provenMs && provenMs - outage.provenMs <= PROOF_STEP_MS)
     outage = { ...outage, provenMs };
   return outage === evidence.outage ? after : { ...after, evidence: { ...evidence, outage } };
 }
 
+function outageNoticedAt(latestMs: number, view: EnsembleView, evidence: Evidence): OutageEvidence {
+  const { writableMs, leaderSilentMs, flow = { sinceMs: 0, untilMs: 0 } } = evidence;
+  const outage = { earliestMs: Math.min(writableMs, latestMs), latestMs, provenMs: latestMs };
+  const hasFlowed = flow.untilMs - flow.sinceMs >= STALL_MS;
+  const leader = view.round?.contacts[evidence.leader ?? 0];
+  const isHung =
+    leaderSilentMs !== null &&
+    (leader?.said === 'nothing' || leader?.said === 'leader') &&
+    latestMs - leaderSilentMs >= STALL_MS;
+  const stalledMs = isHung ? Math.max(leaderSilentMs, flow.untilMs) : flow.untilMs;
+  const stillMs = latestMs - stalledMs;
+  if (!(isHung || hasFlowed) || stillMs < STALL_MS || stillMs > HUNG_MS) return outage;
+  // Each quorum must include a member whose zxid was read all the time.
+  const unwatched = view.members.filter(
+    ({ id }) => !hasAnsweredSince(view, id, stalledMs) || view.round?.contacts[id]?.broken === undefined,
+  );
+  return new Quorum(view.members).holds(unwatched) || isOneOfUnknown(view.members)
+    ? outage
+    : { ...outage, stalledMs };
+}
+
+/** Returns when writes were seen to cease, unless a process that ended later explains the outage. */
+export function stalledSinceMs({ stalledMs, earliestMs }: OutageEvidence): number | null {
+  return stalledMs !== undefined && stalledMs >= earliestMs ? stalledMs : null;
+}
+
 /** Returns the bounds of an outage that was seen to be over at `untilMs`. */
-export function boundsOf({ earliestMs, latestMs, provenMs }: OutageEvidence, untilMs: number): Bounds {
-  const min = provenMs - latestMs;
-  return { min, max: Math.max(min, untilMs - earliestMs) };
+export function boundsOf(outage: OutageEvidence, untilMs: number): Bounds {
+  const stalledMs = stalledSinceMs(outage);
+  const min = outage.provenMs - (stalledMs === null ? outage.latestMs : stalledMs + READ_MS);
+  return { min, max: Math.max(min, untilMs - outage.earliestMs) };
+}
+
+/**
+ * On a slow link a whole election fits between two answers. If the member that shows a new epoch has just closed our
+ * session, returns the view as it would have been during the outage. Returns null if the election was out of sight.
+ */
+export function duringMissedOutage(before: EnsembleView, event: TimelineEvent): EnsembleView | null {
+  const { evidence, round } = before;
+  const { wallMs, atMs, member } = event;
+  const leftMs = round?.contacts[member]?.broken?.afterMs ?? 0;
+  if (evidence === undefined || wallMs - leftMs > JUST_MS || !hasAnsweredSince(before, member, leftMs))
+    return null;
+  const outage = outageNoticedAt(leftMs, before, evidence);
+  const earliestMs = Math.max(evidence.writableMs, closedPortMs(before, wallMs));
+  const gap = withEvidence({ sinceMs: leftMs, sinceAtMs: atMs - (wallMs - leftMs) }, before, event);
+  return { ...before, gap, evidence: { ...evidence, outage: { ...outage, earliestMs } } };
 }
 
 /**
@@ -60,27 +108,30 @@ function isSuddenEnd(before: EnsembleView, event: TimelineEvent): boolean {
   if (member?.failure?.kind === 'refused') return false;
   const isInTime = event.wallMs - (before.evidence?.outage?.latestMs ?? event.wallMs) <= SUDDEN_MS;
   if (event.member === before.evidence?.leader) return isInTime;
-  return before.verdict.kind === 'led' && !before.members.some(isUnreachable);
+  return before.verdict.kind === 'led' && !before.members.some(mayServeUnseen);
 }
 
 /**
- * Whether the leader's forwarded port, such as Docker's, closed just before its followers lost it. Without their
- * election, only the tunnel might have ended.
+ * Returns the last sign of life of a voter whose port closed just before the outage was noticed, or 0. A forwarded port,
+ * such as Docker's, needs that outage to show that more than a tunnel ended.
  */
-function isForwardedEnd(before: EnsembleView, event: TimelineEvent): boolean {
-  if (event.type !== 'statusUnavailable' || event.member !== before.evidence?.leader) return false;
-  const { earliestMs } = timesOf(event, before);
-  const isClosed = event.kind === 'unreachable' && event.reason.code === 'nothingListens';
-  return (
-    isClosed &&
-    earliestMs <= (before.evidence.outage?.latestMs ?? 0) &&
-    event.wallMs - earliestMs <= SUDDEN_MS
-  );
+function closedPortMs({ members, round, changes }: EnsembleView, noticedMs: number): number {
+  const times = members.filter(isVoter).flatMap(({ id }) => {
+    const [before, change] = changes?.[id]?.slice(-2) ?? [];
+    const isClosed = round?.contacts[id]?.wasClosed === true && before?.phase === 'broadcast' && change !== undefined;
+    const lastMs = isClosed ? change.sinceMs - change.resolutionMs : 0;
+    return isClosed && lastMs <= noticedMs && noticedMs - lastMs <= RESIGNED_MS ? [lastMs] : [];
+  });
+  return times.length === 0 || members.every(isSilent) ? 0 : Math.min(...times);
 }
 
 /** Returns the latest time at which so many members did not serve that the others were no quorum; 0 if there is none. */
-function lastProofMs({ members }: EnsembleView, evidence: Evidence): number {
-  const absentMs = ({ id }: { id: number }): number => {
+function lastProofMs({ members, round }: EnsembleView, evidence: Evidence): number {
+  if (isOneOfUnknown(members)) return 0;
+  const absentMs = (member: MemberView): number => {
+    const { id, failure } = member;
+    const isClosed = failure?.isWitnessed === true && failure.reason.code === 'nothingListens';
+    if (isClosed && stateOf(member) === 'down') return round?.contacts[id]?.askedMs ?? 0;
     const known = evidence.members[id];
     return known?.isServing === false ? known.askedMs : 0;
   };

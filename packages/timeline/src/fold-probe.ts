@@ -1,11 +1,7 @@
 import type { MemberView } from './ensemble-view.ts';
-import { epochOf } from './epoch-of.ts';
 import type { Mode, PeerState, TimelineEvent } from './event.ts';
 
 type VoteSeen = TimelineEvent & { readonly type: 'voteSeen' };
-
-/** Longest time between a member's vote for a new epoch and its first mode in `srvr` that still counts as normal. */
-const STARTING_MS = 2_000;
 
 const MODES: Readonly<Record<PeerState, Mode>> = {
   looking: 'looking',
@@ -21,7 +17,7 @@ const MODES: Readonly<Record<PeerState, Mode>> = {
  */
 export function isEpochNew(member: MemberView, { state, vote }: VoteSeen): boolean {
   const isKnown = isOnItsWay(member) || member.stance !== null;
-  return state !== 'looking' && isKnown && vote.peerEpoch > (member.epoch ?? -1);
+  return state !== 'looking' && isKnown && vote.peerEpoch > (member.votedEpoch ?? member.epoch ?? -1);
 }
 
 /**
@@ -34,22 +30,6 @@ export function isElectionNew(member: MemberView, { state, round, vote }: VoteSe
   return phase === 'election' || (stance !== null && (stance.leader !== vote.leader || stance.round < round));
 }
 
-/**
- * Whether a poll found the member not serving only because it is starting to. Apache's members put the new epoch into
- * their vote first, and answer `srvr` with a mode a moment later. If the member elects again instead, the probe shows it.
- */
-export function isAboutToServe(
-  { phase, epoch, zxid, asOfMs, failure }: MemberView,
-  event: TimelineEvent,
-): boolean {
-  const isNotServing =
-    (event.type === 'statusUnavailable' && event.kind === 'not-serving') ||
-    (event.type === 'modeChanged' && event.mode === 'looking');
-  if (!isNotServing || phase !== 'broadcast' || failure !== null) return false;
-  const isEpochOnlyVoted = epoch !== null && zxid !== null && epoch > epochOf(zxid);
-  return isEpochOnlyVoted && event.wallMs - (asOfMs ?? 0) < STARTING_MS;
-}
-
 function isOnItsWay({ phase }: MemberView): boolean {
   return phase === 'election' || phase === 'discovery' || phase === 'synchronization';
 }
@@ -59,7 +39,10 @@ function isOnItsWay({ phase }: MemberView): boolean {
  * events themselves.
  */
 export function probed(member: MemberView, event: VoteSeen): MemberView {
-  if (member.thread !== null) return member;
+  return member.thread === null ? { ...withVote(member, event), votedEpoch: event.vote.peerEpoch } : member;
+}
+
+function withVote(member: MemberView, event: VoteSeen): MemberView {
   const { state, round, vote } = event;
   if (state === 'looking') {
     const failure = member.failure?.kind === 'not-serving' ? member.failure : null;
@@ -71,6 +54,12 @@ export function probed(member: MemberView, event: VoteSeen): MemberView {
   // If we saw no sign of an election, assume that the member has been in its current epoch for a long time.
   const isSettled = !isOnItsWay(member) && !isElectionNew(member, event);
   if (!isSettled && !isEpochNew(member, event)) return { ...member, phase: 'discovery', vote: null, stance };
+  // Apache's members vote for a new epoch up to a second before they serve, so `srvr` decides that wherever it is allowed.
+  const isPolled = member.failure === null ? member.version !== null : member.failure.kind !== 'not-whitelisted';
+  if (isPolled) {
+    const isServing = member.failure === null && member.mode === mode;
+    return { ...member, phase: isServing ? 'broadcast' : 'synchronization', vote: null, stance };
+  }
   const epoch = isSettled ? Math.max(member.epoch ?? 0, vote.peerEpoch) : vote.peerEpoch;
   const role = member.role ?? (mode === 'observer' ? ('observer' as const) : null);
   return {

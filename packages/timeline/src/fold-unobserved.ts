@@ -3,6 +3,8 @@ import { epochOf } from './epoch-of.ts';
 import type { TimelineEvent } from './event.ts';
 import { clamp, timesOf } from './event-times.ts';
 import { isListing } from './fold-configuration.ts';
+import { Quorum } from './quorum.ts';
+import { hasAnsweredSince } from './round.ts';
 import { hasQuorum } from './verdict-facts.ts';
 
 export const SPANS_KEPT = 20;
@@ -31,13 +33,27 @@ export function foldUnobserved(
   }
   if (last === undefined || (last.untilMs !== null && last.hadElection !== null)) return after;
   const next = corrected(last, before, after, event);
-  if (next.untilMs !== null && next.untilMs - next.sinceMs < SPAN_MIN_MS)
+  if (
+    next.untilMs !== null &&
+    (next.untilMs - next.sinceMs < SPAN_MIN_MS || isExplained(last, before, after))
+  )
     return { ...after, unobserved: spans.slice(0, -1) };
   const isSame =
     next.untilMs === last.untilMs &&
     next.hadElection === last.hadElection &&
     next.hadWrites === last.hadWrites;
   return isSame ? after : { ...after, unobserved: [...spans.slice(0, -1), next] };
+}
+
+/** Whether a span was only the time in which a quorum in sight had not yet noticed the loss of its leader. */
+function isExplained(
+  { sinceMs, untilMs }: UnobservedSpan,
+  before: EnsembleView,
+  after: EnsembleView,
+): boolean {
+  if (untilMs !== null || before.verdict.kind !== 'leaderUnseen') return false;
+  const watched = after.members.filter(({ id }) => hasAnsweredSince(after, id, sinceMs));
+  return (after.gap !== null || after.epoch !== before.epoch) && new Quorum(after.members).holds(watched);
 }
 
 function losesSight(before: EnsembleView, after: EnsembleView, event: TimelineEvent): boolean {

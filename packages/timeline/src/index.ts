@@ -71,9 +71,11 @@ export { plainReason } from './reason/plain-reasons.ts';
 export { type ReleasedEvent, readDiskFault, readFault, readReason } from './reason/read-released.ts';
 export { readableReason } from './reason/readable-reason.ts';
 export type { Reason, ReasonCode, ReasonOf, ReasonTexts, StorageAction } from './reason/reason.ts';
+export { type ServiceState, serviceStateOf } from './service-state.ts';
 export { faultKey, type StandingFault } from './standing-fault.ts';
 export {
   failureMarginOf,
+  isOneOfUnknown,
   type StoppableEnsemble,
   type StoppableMember,
   type StopSafety,
@@ -92,6 +94,7 @@ export {
   zxidsRise,
 } from './trace.ts';
 export {
+  isMissing,
   isSilent,
   isUnobserved,
   isUnreachable,

@@ -1,8 +1,8 @@
-import type { MemberFailure, MemberView } from './ensemble-view.ts';
+import type { EnsembleView, MemberFailure, MemberView } from './ensemble-view.ts';
 import type { CutLink } from './event.ts';
 import { isVoter, Quorum } from './quorum.ts';
 import { marginOfNext, supportersOf } from './reach.ts';
-import { knownMarginOf, type StoppableMember } from './stop-safety.ts';
+import { isOneOfUnknown, knownMarginOf, type StoppableMember } from './stop-safety.ts';
 
 export interface SilentMember {
   readonly id: number;
@@ -29,8 +29,14 @@ interface Serving {
 }
 
 interface Leaderless {
-  /** Set if the unobserved voters could have a quorum of their own, so that the verdict may be true only of the rest. */
+  /** Set if it is unknown whether the ensemble serves, because that depends on members that are not observed. */
   readonly isUncertain?: true;
+}
+
+interface Answering {
+  readonly answering: number;
+  /** Set if no member that answers serves, but the voters that are not observed could be a quorum of their own. */
+  readonly isPartial?: true;
 }
 
 /** Overall health of the ensemble, as data that the page renders as a sentence. */
@@ -49,9 +55,9 @@ export type Verdict =
   /** Members serve as followers or observers, which proves a leader, but no member is seen to lead. */
   | ({ readonly kind: 'leaderUnseen' } & Serving & Leaderless & Count)
   /** Enough voters answer and reach each other, but there is no leader. */
-  | ({ readonly kind: 'electing'; readonly answering: number } & Leaderless & Count)
+  | ({ readonly kind: 'electing' } & Answering & Leaderless & Count)
   /** Too few voters answer or reach each other to elect a leader. */
-  | ({ readonly kind: 'noQuorum'; readonly answering: number } & Leaderless & Count)
+  | ({ readonly kind: 'noQuorum' } & Answering & Leaderless & Count)
   /** No member answers. */
   | ({ readonly kind: 'unreachable'; readonly silent: readonly SilentMember[] } & Leaderless)
   /** The servers are not one ensemble: at least one of them runs standalone, or there are several leaders. */
@@ -68,10 +74,10 @@ export function isSilent(member: MemberView): member is MemberView & { failure: 
  * our own network.
  */
 export function isUnreachable({ failure, thread }: MemberView): boolean {
-  if (failure === null || thread !== null || failure.isConfirmed === true) return false;
-  const { kind, reason, isDisputed = false } = failure;
+  if (failure === null || thread !== null) return false;
+  const { kind, reason, isConfirmed = false, isDisputed = false } = failure;
   if (reason.code === 'unheardByLeader') return false;
-  return kind === 'timeout' || kind === 'unreachable' || isDisputed;
+  return isDisputed || (!isConfirmed && (kind === 'timeout' || kind === 'unreachable'));
 }
 
 /** Whether a member is known only from the configuration. */
@@ -85,6 +91,40 @@ export function stateOf(member: MemberView): StoppableMember['state'] {
   return member.mode === null && member.failure === null ? 'unknown' : 'up';
 }
 
+/** Whether a member is not reachable while others are, and nothing shows that it serves. */
+export function isMissing(member: MemberView): boolean {
+  const { isWitnessed = false, isCounted = false, isDisputed = false } = member.failure ?? {};
+  return isUnreachable(member) && isWitnessed && !isCounted && !isDisputed;
+}
+
+/** Returns the view with other members, and with their verdict. An unchanged verdict stays the same object. */
+export function withVerdict(view: EnsembleView, members: readonly MemberView[]): EnsembleView {
+  const isSame =
+    members.length === view.members.length &&
+    members.every((each, at) => sameStanding(each, view.members[at]));
+  return { ...view, members, verdict: isSame ? view.verdict : verdictOf(members, view.cuts) };
+}
+
+/** Whether two states of a member agree in all fields that `verdictOf` (the ensemble's overall health) depends on. */
+function sameStanding(a: MemberView, b: MemberView | undefined): boolean {
+  return (
+    a.id === b?.id &&
+    a.server === b.server &&
+    a.group === b.group &&
+    a.weight === b.weight &&
+    a.isPolled === b.isPolled &&
+    a.doubtedUntilMs === b.doubtedUntilMs &&
+    a.isStale === b.isStale &&
+    a.mode === b.mode &&
+    a.stance === b.stance &&
+    a.epoch === b.epoch &&
+    a.failure === b.failure &&
+    a.name === b.name &&
+    a.role === b.role &&
+    a.phase === b.phase
+  );
+}
+
 export function verdictOf(members: readonly MemberView[], cuts: readonly CutLink[] = []): Verdict {
   const heard = members.filter((member) => member.mode !== null || member.failure !== null);
   if (heard.length === 0) return { kind: 'unknown' };
@@ -92,13 +132,14 @@ export function verdictOf(members: readonly MemberView[], cuts: readonly CutLink
   const quorum = new Quorum(members);
   const open = members.filter((each) => isVoter(each) && mayServeUnseen(each));
   // Without a configuration, an observer's address may be all that is known.
-  const doubt = quorum.holds(open) || members.every(mayServeUnseen) ? { isUncertain: true as const } : {};
+  const mayServe = quorum.holds(open) || members.every(mayServeUnseen) || isOneOfUnknown(members);
   if (members.every((each) => isSilent(each) || isUnobserved(each)))
-    return { kind: 'unreachable', silent, ...doubt };
+    return { kind: 'unreachable', silent, ...(mayServe ? { isUncertain: true } : {}) };
   const serving = heard.filter((member) => member.failure === null);
   const standalone = serving.filter((member) => member.mode === 'standalone');
-  // A follower in a later epoch proves that a leader is deposed, whatever that leader last said.
-  const followed = Math.max(0, ...serving.filter(isFollowing).map(({ epoch }) => epoch ?? 0));
+  // A follower or a vote in a later epoch proves that a leader is deposed, whatever that leader last said.
+  const voted = members.map(({ stance, votedEpoch = 0 }) => (stance === null ? 0 : votedEpoch));
+  const followed = Math.max(...voted, ...serving.filter(isFollowing).map(({ epoch }) => epoch ?? 0));
   const leaders = serving.filter(({ mode, epoch }) => mode === 'leader' && (epoch ?? followed) >= followed);
   const [only] = standalone;
   if (only !== undefined && members.length === 1) return { kind: 'standalone', id: only.id, name: only.name };
@@ -118,24 +159,24 @@ export function verdictOf(members: readonly MemberView[], cuts: readonly CutLink
       leaders: leaders.map(({ id }) => id),
     };
   }
-  const unobserved = open.filter((each) => stateOf(each) !== 'down').length;
+  const unknown = open.filter((each) => stateOf(each) !== 'down');
   const count: Count = {
     voters: quorum.voters,
     needed: quorum.needed,
     ...(quorum.isWeighted ? { isWeighted: true } : {}),
-    ...(unobserved > 0 ? { unobserved } : {}),
+    ...(unknown.length > 0 ? { unobserved: unknown.length } : {}),
     silent,
   };
-  const marginUnder = (leader: number | null): number | null => {
-    const stoppable = members.map((each) => ({ ...each, state: stateOf(each) }));
-    return knownMarginOf({ members: stoppable, cuts, leader, isLeaderUnseen: leader === null });
-  };
+  const stoppable = members.map((each) => ({ ...each, state: stateOf(each), isMissing: isMissing(each) }));
   const [leader] = able;
   if (leader !== undefined) {
     const inStep = supportersOf(leader, present, cuts).filter(
       ({ mode }) => mode === 'leader' || mode === 'follower',
     ).length;
-    const margin = quorum.isWeighted || unobserved > 0 ? { margin: marginUnder(leader.id) } : {};
+    const known = knownMarginOf({ members: stoppable, cuts, leader: leader.id });
+    const isPlain =
+      !quorum.isWeighted && unknown.length === 0 && known === Math.max(0, inStep - quorum.needed);
+    const margin = isPlain ? {} : { margin: known };
     return { kind: 'led', leader: leader.id, leaderName: leader.name, inStep, ...margin, ...count };
   }
   const following = leaders.length === 0 ? serving.filter(isFollowing) : [];
@@ -144,17 +185,25 @@ export function verdictOf(members: readonly MemberView[], cuts: readonly CutLink
   const isPossible = following.length > 0 && open.length > 0 && quorum.holds([...following, ...open]);
   if (isProven || isPossible) {
     const inStep = serving.filter((each) => isVoter(each) && each.mode === 'follower').length;
-    const certainty = isProven ? { margin: marginUnder(null) } : { margin: null, isUncertain: true as const };
-    return { kind: 'leaderUnseen', inStep, ...certainty, ...count };
+    if (!isProven) return { kind: 'leaderUnseen', inStep, margin: null, isUncertain: true, ...count };
+    const margin = knownMarginOf({ members: stoppable, cuts, leader: null, isLeaderUnseen: true });
+    return { kind: 'leaderUnseen', inStep, margin, ...count };
   }
   if (present.length === 0) return { kind: 'unknown' };
-  const kind = marginOfNext(quorum, [...present, ...open], cuts) >= 0 ? 'electing' : 'noQuorum';
-  return { kind, answering: present.filter(isVoter).length, ...doubt, ...count };
+  const kind = marginOfNext(quorum, [...present, ...unknown], cuts) >= 0 ? 'electing' : 'noQuorum';
+  const leaderless = { kind, answering: present.filter(isVoter).length, ...count } as const;
+  // The round is not complete while a silent member has not been asked since the others began to answer.
+  const isPending = open.some(({ isPolled, failure }) => isPolled !== false && failure?.isWitnessed !== true);
+  if (mayServe && isPending) return { ...leaderless, isUncertain: true };
+  return quorum.holds(unknown) || isOneOfUnknown(members) ? { ...leaderless, isPartial: true } : leaderless;
 }
 
-/** Whether a member may serve without our seeing it. One that the leader found missing may have come back since. */
-function mayServeUnseen(member: MemberView): boolean {
-  if (isSilent(member)) return isUnreachable(member) || member.failure.isConfirmed === true;
+/** Whether a member may serve without our seeing it. One that only its witnesses showed to be down may be back. */
+export function mayServeUnseen(member: MemberView): boolean {
+  if (isSilent(member))
+    return (
+      isUnreachable(member) || (member.failure.isConfirmed === true && member.failure.kind !== 'refused')
+    );
   return member.mode === null && member.thread === null;
 }
 
@@ -172,6 +221,6 @@ function followersOf(leader: MemberView, present: readonly MemberView[]): Member
   return present.filter(({ thread, mode, phase, epoch }) => {
     if (thread !== null || (phase === null && mode !== 'looking')) return true;
     if (phase === 'broadcast') return (epoch ?? -1) <= (leader.epoch ?? Number.POSITIVE_INFINITY);
-    return phase !== 'election' && (epoch ?? -1) < (leader.epoch ?? 0);
+    return phase !== 'election' && leader.isStale !== true && (epoch ?? -1) < (leader.epoch ?? 0);
   });
 }

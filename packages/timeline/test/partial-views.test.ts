@@ -21,9 +21,9 @@ describe('an ensemble of which only some members are observed', () => {
     }
   });
 
-  it('counts the unseen leader of two followers as the third voter', () => {
+  it('does not count the unseen leader of two followers as proof', () => {
     const { view, stops } = new Watched(THREE, [1, 2]).says(1, 'follower').says(2, 'follower');
-    expect([marginOf(view.verdict), stops]).toEqual([1, ['safe', 'safe', null]]);
+    expect([marginOf(view.verdict), stops]).toEqual([null, ['unknown', 'unknown', null]]);
   });
 
   it('takes a leader that is observed alone to have a quorum of unknown margin', () => {
@@ -31,11 +31,12 @@ describe('an ensemble of which only some members are observed', () => {
     expect([view.verdict.kind, marginOf(view.verdict), stops[2]]).toEqual(['led', null, 'unknown']);
   });
 
-  it('knows nothing of the quorum while the only observed member is electing or down', () => {
+  it('runs the clock while the only observed member is electing, and keeps no record if it only rejoined', () => {
     const watched = new Watched(THREE, [1]).says(1, 'follower');
-    for (const kind of ['not-serving', 'refused'] as const)
-      expect(hasQuorum(watched.fails(1, kind).view.verdict)).toBeNull();
-    expect(watched.says(1, 'follower').view.failovers).toEqual([]);
+    expect(hasQuorum(watched.fails(1, 'refused').view.verdict)).toBeNull();
+    const { verdict, gap } = watched.fails(1, 'not-serving').view;
+    expect([verdict, hasQuorum(verdict), gap !== null]).toMatchObject([{ isPartial: true }, false, true]);
+    expect(watched.says(1, 'follower').wait(6_000).says(1, 'follower').view.failovers).toEqual([]);
   });
 
   it('reports no quorum if the unobserved voters cannot make up for the lost ones', () => {
@@ -49,7 +50,7 @@ describe('an ensemble of which only some members are observed', () => {
     watched.fails(1, 'not-serving').says(1, 'follower', zxidIn(1, 2));
     watched.fold(1, { type: 'zxidSeen', zxid: zxidIn(2) }).says(1, 'follower', zxidIn(2, 5));
     expect(watched.view.failovers).toMatchObject([
-      { state: 'ended', fromEpoch: 1, toEpoch: 2, fromLeader: null, toLeader: null, gapMs: null },
+      { state: 'ended', fromEpoch: 1, toEpoch: 2, fromLeader: null, toLeader: null, gapBoundsMs: { min: 0 } },
     ]);
   });
 
@@ -75,12 +76,15 @@ describe('a leader that is named but not seen to lead', () => {
   const led = (): Watched =>
     new Watched(THREE, [1, 2, 3]).says(3, 'leader').says(1, 'follower').says(2, 'follower');
 
-  it('takes the member that serves no clients for the leader, as with leaderServes=no', () => {
+  it('calls no stop safe while a member that serves no clients may be the leader, as with leaderServes=no', () => {
     const watched = new Watched(THREE, [1, 2, 3])
       .says(1, 'follower')
       .says(2, 'follower')
       .fails(3, 'not-serving');
-    expect([marginOf(watched.view.verdict), watched.stops]).toEqual([1, ['safe', 'safe', 'newElection']]);
+    expect([marginOf(watched.view.verdict), watched.stops]).toEqual([
+      null,
+      ['unknown', 'unknown', 'unknown'],
+    ]);
     watched.fails(3, 'refused').fails(1, 'not-serving').fails(2, 'not-serving').says(1, 'follower');
     expect([marginOf(watched.view.verdict), watched.stops]).toEqual([0, ['quorumLost', 'quorumLost', null]]);
   });
@@ -121,7 +125,7 @@ describe('a leader that is named but not seen to lead', () => {
     const watched = led().fails(3, 'refused').wait(6_000).says(1, 'follower').says(2, 'follower');
     const { view } = watched.wait(6_000).says(1, 'follower');
     expect(view.verdict.kind).toBe('leaderUnseen');
-    expect(view.failovers).toMatchObject([{ state: 'ended', toLeader: 3, toEpoch: null, gapMs: null }]);
+    expect(view.failovers).toEqual([]);
   });
 });
 
@@ -212,7 +216,7 @@ describe('members that are not reachable from here', () => {
     const watched = led().fails(1, 'refused').fails(2, 'refused');
     const { view } = watched.wait(1_000).says(3, 'leader').says(3, 'leader', zxidIn(1, 2));
     expect([view.verdict.kind, ...view.members.map(stateOf)]).toEqual(['led', 'unknown', 'unknown', 'up']);
-    expect(view.failovers).toMatchObject([{ state: 'ended', toLeader: 3, toEpoch: null, gapMs: null }]);
+    expect(view.failovers).toEqual([]);
   });
 });
 

@@ -92,13 +92,15 @@ describe('the write outage of polled members', () => {
     });
   });
 
-  it('is drawn from its start to its end, with one mark for each member that stopped serving', () => {
+  it('is drawn from its start to its end, with one mark for each member that stopped or began to serve', () => {
     expect(killed().elected(600).last?.marks).toMatchObject([
-      { kind: 'roleEnded', member: 3, tMs: 50, means: 'status-poll', resolutionMs: 50 },
+      { kind: 'roleEnded', member: 3, tMs: 0, means: 'status-poll', resolutionMs: 50 },
       { kind: 'gapOpened', tMs: 0 },
-      { kind: 'roleEnded', member: 1, tMs: 70 },
-      { kind: 'roleEnded', member: 2, tMs: 70 },
+      { kind: 'roleEnded', member: 1, tMs: 10 },
+      { kind: 'roleEnded', member: 2, tMs: 10 },
+      { kind: 'serving', member: 2, mode: 'leader', tMs: 450 },
       { kind: 'gapClosed', tMs: 450, gapMs: 450 },
+      { kind: 'serving', member: 1, mode: 'follower', tMs: 450 },
     ]);
   });
 
@@ -109,7 +111,10 @@ describe('the write outage of polled members', () => {
   });
 
   it('is not proved by polls so far apart that a leader fits between them', () => {
-    expect(killed().electing(9_000).elected(9_100).last?.gapBoundsMs).toEqual({ min: 300, max: 9_100 });
+    expect(killed().electing(9_000).says(9_100, 1, 'follower').last?.gapBoundsMs).toEqual({
+      min: 300,
+      max: 9_100,
+    });
   });
 
   it('is not proved by one absent member, or by members that time out', () => {
@@ -146,7 +151,8 @@ describe('the write outage of polled members', () => {
       startedMs: WALL_MS + 500,
       gapSinceMs: WALL_MS + 100,
       marks: [
-        { kind: 'roleEnded', tMs: 500 },
+        { kind: 'roleEnded', member: 1, tMs: 0 },
+        { kind: 'roleEnded', member: 2, tMs: 0 },
         { kind: 'gapOpened', tMs: -400 },
       ],
     });
@@ -177,8 +183,7 @@ describe('the write outage of polled members', () => {
 
   it('is withdrawn if the leader only refused our connection', () => {
     const { last } = new Polled().fails(100, 3, 'refused').says(300, 3, 'leader');
-    expect(last).toMatchObject({ toLeader: 3, gapMs: null, gapSinceMs: null, gapBy: null, marks: [] });
-    expect(last).not.toHaveProperty('gapBoundsMs');
+    expect(last).toBeUndefined();
   });
 
   it('has only an upper bound if the election was not observed', () => {

@@ -41,18 +41,23 @@ function watched() {
     );
   const established = (atMs: number, member: number, epoch: number) =>
     tell(atMs, member, { type: 'epochEstablished', epoch }, 'observer-tap');
+  /** Members 2 and 1 answer `srvr` in epoch 2. */
+  const serve = (atMs: number): void => {
+    tell(atMs, 2, { type: 'statusPolled', status: { ...STATUS, mode: 'leader', zxid: 2 * EPOCH } });
+    tell(atMs, 1, { type: 'statusPolled', status: { ...STATUS, mode: 'follower', zxid: EPOCH + 5 } });
+  };
   for (const id of [1, 2, 3]) {
     tell(0, id, { type: 'memberListed', name: `zk${id}`, address: `zk${id}:2181`, role: 'voter' });
     const mode = id === 3 ? 'leader' : 'follower';
     tell(0, id, { type: 'statusPolled', status: { ...STATUS, mode, zxid: EPOCH + 5 } });
     probe(0, id, id === 3 ? 'leading' : 'following', 3, 1);
   }
-  return { tell, probe, established, view: () => view };
+  return { tell, probe, established, serve, view: () => view };
 }
 
 describe('a failover seen from outside', () => {
   it('does not end with the old leader if a follower joins the new epoch before anything else is seen', () => {
-    const { probe, tell, view } = watched();
+    const { serve, probe, tell, view } = watched();
     probe(100, 2, 'leading', 2, 1);
     probe(130, 1, 'following', 2, 1);
     probe(170, 1, 'following', 2, 2);
@@ -63,11 +68,12 @@ describe('a failover seen from outside', () => {
       ...because({ code: 'quoted', text: 'nothing listens' }),
     });
     probe(190, 2, 'leading', 2, 2);
+    serve(200);
     expect(view().failovers).toMatchObject([{ state: 'ended', fromLeader: 3, toLeader: 2, toEpoch: 2 }]);
   });
 
   it('contains votes, states, the new epoch and both durations, each with its data source', () => {
-    const { probe, established, tell, view } = watched();
+    const { serve, probe, established, tell, view } = watched();
     expect(view().verdict).toMatchObject({ kind: 'led', leader: 3, inStep: 3 });
     expect(view().epoch).toBe(1);
     probe(100, 1, 'looking', 1, 1);
@@ -96,6 +102,7 @@ describe('a failover seen from outside', () => {
       kind: 'refused',
       ...because({ code: 'quoted', text: 'nothing listens' }),
     });
+    serve(510);
     const [record] = view().failovers;
     expect(record).toMatchObject({
       state: 'ended',
@@ -119,10 +126,13 @@ describe('a failover seen from outside', () => {
       'voteSeen 1',
       'elected 1',
       'established 2',
+      'serving 2',
       'gapClosed 0',
       'voteSeen 1',
       'established 1',
       'firstCommit 2',
+      'roleEnded 3',
+      'serving 1',
     ]);
     expect(
       marks
@@ -133,7 +143,7 @@ describe('a failover seen from outside', () => {
   });
 
   it('names the killed leader, not the survivor that started the election', () => {
-    const { probe, tell, view } = watched();
+    const { serve, probe, tell, view } = watched();
     probe(510, 1, 'looking', 1, 1);
     probe(520, 2, 'looking', 2, 1);
     expect(view().failovers.at(-1)).toMatchObject({
@@ -150,23 +160,26 @@ describe('a failover seen from outside', () => {
     probe(800, 1, 'following', 2, 1);
     probe(810, 2, 'leading', 2, 2);
     probe(820, 1, 'following', 2, 2);
+    serve(830);
     expect(view().failovers).toHaveLength(1);
     expect(view().failovers[0]).toMatchObject({
       state: 'ended',
       fromLeader: 3,
       toLeader: 2,
-      gapMs: 330,
+      gapMs: 350,
       gapResolutionMs: 30,
       gapSinceMs: 1_000_480,
     });
   });
 
-  it('ends with a vote that carries the later epoch, even if only the probe sees it', () => {
-    const { probe, view } = watched();
+  it('ends with a vote that carries the later epoch, if only the probe sees it', () => {
+    const { probe, tell, view } = watched();
+    const blocked = because({ code: 'notWhitelisted', command: 'srvr', at: 'zk' });
     for (const id of [1, 2]) probe(100, id, 'looking', id, 1);
     probe(300, 2, 'leading', 2, 1);
     probe(300, 1, 'following', 2, 1);
     expect(view().gap).not.toBeNull();
+    tell(350, 2, { type: 'statusUnavailable', kind: 'not-whitelisted', ...blocked });
     probe(390, 2, 'leading', 2, 2);
     expect(view().gap).toBeNull();
     probe(400, 1, 'following', 2, 2);

@@ -60,7 +60,7 @@ describe('the summary of vivarium status', () => {
     ['serving', 'The leader is zk3.', () => led().says(1, 'follower')],
     [
       'partial',
-      'The leader is zk3. It reports 1 of 2 followers in sync.',
+      'The leader is zk3. It counts 1 of 2 followers.',
       () => led().says(3, 'leader', zxidIn(1), { figures }),
     ],
     ['partial', `The leader is zk1. ${UNLISTED}`, () => alone().says(1, 'leader', zxidIn(1), { figures })],
@@ -74,7 +74,7 @@ describe('the summary of vivarium status', () => {
       'The ensemble has no leader with a quorum.',
       () => led().fails(1, 'refused').fails(2, 'refused'),
     ],
-    ['broken', `No leader with a quorum was found. ${UNLISTED}`, () => alone().says(1, 'read-only')],
+    ['broken', `No member that answers serves. ${UNLISTED}`, () => alone().says(1, 'read-only')],
     ['partial', 'The leader is zk3.', () => new Watched(THREE, [3, 9]).says(3, 'leader')],
     ['broken', 'These servers are not one ensemble.', () => led().says(1, 'standalone')],
     ['unknown', 'Whether the ensemble serves cannot be seen from here.', () => three().fails(1, 'timeout')],

@@ -42,6 +42,8 @@ export interface ElectionProbeOptions {
   readonly onEvent: (event: TimelineEvent) => void;
   readonly route?: Route | undefined;
   readonly clock?: Clock;
+  /** Opens a connection. Default: TCP, by `route`. */
+  readonly dial?: typeof dial;
 }
 
 type Heard = Pick<Notification, 'state' | 'leader' | 'zxid' | 'round' | 'peerEpoch'>;
@@ -152,7 +154,7 @@ export class ElectionProbe {
 
   private dial(each: Probed): void {
     const { host, electionPort: port } = each.member;
-    const socket = dial({ host, port }, this.options.route);
+    const socket = (this.options.dial ?? dial)({ host, port }, this.options.route);
     each.socket = socket;
     each.isOpen = false;
     each.isAnswered = false;

@@ -24,6 +24,8 @@ export class Network implements Medium {
   private readonly blocked = new Set<string>();
   /** Additional latency of a node, microseconds. */
   private readonly slowUs = new Map<string, number>();
+  /** Steady latency of a node that is far away, in each direction, microseconds. */
+  private readonly farUs = new Map<string, number>();
 
   constructor(schedule: Schedule, prng: Prng, baseUs: number) {
     this.schedule = schedule;
@@ -72,7 +74,8 @@ export class Network implements Medium {
 
   latencyUs(from: string, to: string): number {
     const slowUs = (this.slowUs.get(from) ?? 0) + (this.slowUs.get(to) ?? 0);
-    return this.baseUs + this.prng.below(this.baseUs + slowUs);
+    const farUs = this.farUs.get(from) ?? this.farUs.get(to) ?? 0;
+    return this.baseUs + farUs + this.prng.below(this.baseUs + slowUs);
   }
 
   /** Whether a machine has no power. */
@@ -99,6 +102,10 @@ export class Network implements Medium {
   slow(node: string, us: number): void {
     if (us === 0) this.slowUs.delete(node);
     else this.slowUs.set(node, us);
+  }
+
+  moveAway(node: string, us: number): void {
+    this.farUs.set(node, us);
   }
 
   healAll(): void {

@@ -1,5 +1,6 @@
-import { type EnsembleView, type FailoverRecord, gapBoundsOf, isElection } from '@vivarium/timeline';
+import { type EnsembleView, type FailoverRecord, gapBoundsOf, isElection, isVague } from '@vivarium/timeline';
 import type { Report } from './invariants.ts';
+import type { SetUp } from './set-up.ts';
 import type { Outage, Truth } from './truth.ts';
 
 /** A leader serves one round trip before its followers do, and they apply a commit that much later, ms. */
@@ -8,10 +9,16 @@ const SLACK_MS = 50;
 const PRECISION_MS = 500;
 
 /** Checks a record that has ended. `noticedMs` is when the observer created it. */
-export function checkRecord(record: FailoverRecord, noticedMs: number, truth: Truth, report: Report): void {
+export function checkRecord(
+  record: FailoverRecord,
+  noticedMs: number,
+  truth: Truth,
+  setUp: SetUp,
+  report: Report,
+): void {
   const about: Report = (invariant, message) => report(invariant, `record ${record.id}: ${message}`);
   checkElection(record, truth, about);
-  checkOutage(record, noticedMs, truth, about);
+  checkOutage(record, noticedMs, truth, setUp, about);
   checkConsistency(record, about);
   checkFigures(record, truth, about);
 }
@@ -38,7 +45,13 @@ function checkElection(record: FailoverRecord, { epochs }: Truth, report: Report
     report('O1', `epoch ${toEpoch} did not begin between ${startedMs} and ${endedMs}`);
 }
 
-function checkOutage(record: FailoverRecord, noticedMs: number, truth: Truth, report: Report): void {
+function checkOutage(
+  record: FailoverRecord,
+  noticedMs: number,
+  truth: Truth,
+  setUp: SetUp,
+  report: Report,
+): void {
   const bounds = gapBoundsOf(record);
   if (bounds === null) {
     if (isElection(record)) report('O3', 'the outage has no bounds');
@@ -49,8 +62,18 @@ function checkOutage(record: FailoverRecord, noticedMs: number, truth: Truth, re
   const outage = truth.outages.findLast(({ fromMs }) => fromMs <= withinMs);
   const isRelated = outage !== undefined && outage.toMs >= record.startedMs - bounds.max;
   const trueMs = isRelated ? outage.toMs - outage.fromMs : 0;
-  if (!isRelated || trueMs < bounds.min - SLACK_MS || trueMs > bounds.max + SLACK_MS)
+  // An outage that was noticed late may count from the last write before it.
+  const idleMs =
+    isRelated && (record.gapSinceMs ?? noticedMs) < noticedMs - 2_000
+      ? outage.fromMs - truth.lastCommitMs(outage.fromMs)
+      : 0;
+  const longestMs = trueMs + idleMs + setUp.pauseMs;
+  if (!isRelated || longestMs < bounds.min - SLACK_MS || trueMs > bounds.max + SLACK_MS)
     report('O3', `writes stopped for ${trueMs} ms, not ${bounds.min} to ${bounds.max}`);
+  const printedMs = isVague(bounds) ? null : record.gapMs;
+  const errorMs = printedMs === null ? 0 : Math.max(trueMs - printedMs, printedMs - longestMs);
+  if (errorMs > Math.max(1_500, trueMs / 3))
+    report('O14', `writes stopped for ${trueMs} ms, not about ${printedMs}`);
 }
 
 function checkConsistency(record: FailoverRecord, report: Report): void {
@@ -86,10 +109,16 @@ function checkFigures(record: FailoverRecord, { elections }: Truth, report: Repo
 }
 
 /** Checks that an outage in full sight was measured closely, so that wide bounds are no way out. */
-export function checkPrecision(records: readonly FailoverRecord[], outage: Outage, report: Report): void {
-  const record = records.find(({ startedMs }) => Math.abs(startedMs - outage.fromMs) < PRECISION_MS);
+export function checkPrecision(
+  records: readonly FailoverRecord[],
+  outage: Outage,
+  setUp: SetUp,
+  report: Report,
+): void {
+  const precisionMs = PRECISION_MS + 12 * setUp.roundTripMs + setUp.pauseMs;
+  const record = records.find(({ startedMs }) => Math.abs(startedMs - outage.fromMs) < precisionMs);
   const bounds = record === undefined ? null : gapBoundsOf(record);
-  if (bounds === null || bounds.max - bounds.min > PRECISION_MS + (outage.toMs - outage.fromMs) / 50)
+  if (bounds === null || bounds.max - bounds.min > precisionMs + (outage.toMs - outage.fromMs) / 50)
     report(
       'O7',
       `the outage between ${outage.fromMs} and ${outage.toMs} is recorded as ${bounds?.min} to ${bounds?.max}`,

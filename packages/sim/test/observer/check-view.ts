@@ -11,20 +11,27 @@ const COUNT_MS = 30_000;
 
 const trueOf = ({ id }: MemberView, { members }: Period): TrueMember => members[id - 1] as TrueMember;
 
-function lacksVoters({ members }: EnsembleView, period: Period): boolean {
-  const modes = members.filter(isVoter).map((each) => trueOf(each, period).mode);
-  return modes.filter((mode) => mode === 'killed' || mode === 'off').length >= modes.length / 2;
-}
-
-/** Checks that everything the view states was true at some moment since `sinceMs`. */
-export function checkStatements(view: EnsembleView, truth: Truth, sinceMs: number, report: Report): void {
+/**
+ * Checks that everything the view states was true at some moment since `sinceMs`.
+ * `strandedMs` is the last time at which some members answered, and none of them served.
+ */
+export function checkStatements(
+  view: EnsembleView,
+  truth: Truth,
+  sinceMs: number,
+  strandedMs: number,
+  report: Report,
+): void {
   for (const member of view.members) {
     const { id, mode, failure } = member;
     const was = (fromMs: number, holds: (real: TrueMember) => boolean): boolean =>
       truth.wasSince(fromMs, (period) => holds(trueOf(member, period)));
     const state = stateOf(member);
-    const downSinceMs = failure?.isConfirmed === true ? sinceMs - COUNT_MS : sinceMs;
-    if (state === 'down' && !was(downSinceMs, ({ isInTouch }) => !isInTouch))
+    // A member stays down until it answers. Witnesses that do not serve may be the ones that are cut off.
+    const downSinceMs = failure?.isConfirmed === true ? failure.sinceMs - COUNT_MS : sinceMs;
+    const wasOut = (period: Period): boolean =>
+      !trueOf(member, period).isInTouch || (failure?.isConfirmed === true && strandedMs >= failure.sinceMs);
+    if (state === 'down' && !truth.wasSince(downSinceMs, wasOut))
       report('O5', `member ${id} serves, and is called down (${failure?.kind})`);
     if (failure?.isCounted === true && !was(failure.sinceMs, ({ isInTouch }) => isInTouch))
       report('O8', `member ${id} is lost, and the leader is said to count it`);
@@ -34,10 +41,14 @@ export function checkStatements(view: EnsembleView, truth: Truth, sinceMs: numbe
   const { kind } = view.verdict;
   const isServing = hasQuorum(view.verdict);
   if (kind === 'split') report('O6', 'one ensemble is called split');
-  if (isServing === false && !truth.wasSince(sinceMs, ({ leader }) => leader === null))
-    report('O6', `writes work, and the verdict is ${kind}`);
-  if (kind === 'noQuorum' && !truth.wasSince(sinceMs, (period) => lacksVoters(view, period)))
-    report('O6', 'enough voters run, and the verdict is noQuorum');
+  const answering = view.members.filter((each) => stateOf(each) === 'up');
+  const wasLeaderless =
+    truth.wasSince(sinceMs, ({ leader }) => leader === null) ||
+    (answering.length > 0 &&
+      answering.every((each) => truth.wasSince(sinceMs, (period) => !trueOf(each, period).isInTouch)));
+  if (isServing === false && !wasLeaderless) report('O6', `writes work, and the verdict is ${kind}`);
+  if (kind === 'noQuorum' && answering.filter(isVoter).length > view.members.filter(isVoter).length / 2)
+    report('O6', 'enough voters answer, and the verdict is noQuorum');
   if (isServing === true && !truth.wasSince(sinceMs - NOTICE_MS, ({ leader }) => leader !== null))
     report('O8', `writes fail, and the verdict is ${kind}`);
 }

@@ -1,4 +1,5 @@
-import { type Answer, type Ask, readAnswer } from '@vivarium/observe';
+import { EventEmitter } from 'node:events';
+import { type Answer, type Ask, type ElectionProbeOptions, readAnswer } from '@vivarium/observe';
 import { because } from '@vivarium/timeline';
 import type { Network } from '../../src/links/network.ts';
 import { DASHBOARD, type DashboardMachine } from './dashboard-machine.ts';
@@ -9,6 +10,10 @@ const TIMEOUT_MS = 5_000;
 export const NOWHERE = 'nowhere';
 /** An address that accepts connections and never answers, like a tunnel whose far end is gone. */
 export const SINK = 'sink';
+/** An address that refuses connections, like the local port of a tunnel that has ended. */
+export const CLOSED = 'closed';
+
+type Dialled = ReturnType<NonNullable<ElectionProbeOptions['dial']>>;
 
 export interface Socket {
   send(text: string): void;
@@ -52,6 +57,25 @@ export class DashboardNetwork {
       wire.reset('closed');
     };
     return { send, close };
+  }
+
+  /** Returns as much of a socket as the election probe uses. */
+  dialElectionPort(name: string): Dialled {
+    const socket = new EventEmitter();
+    const emit = (event: string, bytes?: Uint8Array): void =>
+      this.#machine.run(() => socket.emit(event, bytes));
+    const target = this.wrongNames.has(name) ? NOWHERE : name;
+    const wire = this.#network.dial(DASHBOARD, target, 'election', 2_000 * TIMEOUT_MS, {
+      opened: () => emit('connect'),
+      received: (bytes) => emit('data', bytes),
+      closed: () => emit('close'),
+    });
+    const write = (bytes: Uint8Array): void => wire.sendWhole(0, bytes);
+    const destroy = (): void => {
+      socket.removeAllListeners('data').removeAllListeners('connect');
+      wire.reset('closed');
+    };
+    return Object.assign(socket, { write, destroy }) as Dialled;
   }
 
   readonly ask: Ask = (where, command) =>

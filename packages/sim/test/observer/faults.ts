@@ -2,7 +2,8 @@ import type { MemberHost } from '../../src/host/member-host.ts';
 import type { Prng } from '../../src/prng/prng.ts';
 import type { World } from '../../src/run/world.ts';
 import { DASHBOARD, type DashboardMachine } from './dashboard-machine.ts';
-import { type DashboardNetwork, NOWHERE, SINK } from './dashboard-network.ts';
+import { CLOSED, type DashboardNetwork, NOWHERE, SINK } from './dashboard-network.ts';
+import type { SetUp } from './set-up.ts';
 import type { StatusPort } from './status-port.ts';
 import type { Truth } from './truth.ts';
 
@@ -12,6 +13,7 @@ const SECOND_US = 1_000_000;
 type Fault = (victims: readonly MemberHost[], forUs: number) => () => void;
 
 export interface Stage {
+  readonly setUp: SetUp;
   readonly world: World;
   readonly truth: Truth;
   readonly machine: DashboardMachine;
@@ -53,7 +55,11 @@ function ensembleFaults({ world }: Stage): Record<string, Fault> {
   };
 }
 
-function sightFaults({ world, machine, way }: Stage): Record<string, Fault> {
+function isKnownTunnel({ hasPublishedPorts, version }: SetUp): boolean {
+  return hasPublishedPorts && version !== '3.4.14';
+}
+
+function sightFaults({ world, machine, way, setUp }: Stage): Record<string, Fault> {
   const resolvingTo = (target: string | null): Fault =>
     toggling(({ node }, isOn) => (isOn ? way.wrongNames.set(node, target) : way.wrongNames.delete(node)));
   const suspending =
@@ -62,7 +68,12 @@ function sightFaults({ world, machine, way }: Stage): Record<string, Fault> {
       machine.suspend(how, forUs);
       return () => {};
     };
+  const tunnelEnds: Fault = (_victims, forUs) => {
+    for (const { node } of world.hosts) world.network.resetBetween(DASHBOARD, node);
+    return resolvingTo(CLOSED)(world.hosts, forUs);
+  };
   return {
+    ...(isKnownTunnel(setUp) || setUp.faults === 'sight' ? { tunnelEnds } : {}),
     cut: blocking(world, (node) => bothWays(DASHBOARD, node)),
     lostRequests: blocking(world, (node) => [[DASHBOARD, node]]),
     lostAnswers: blocking(world, (node) => [[node, DASHBOARD]]),
@@ -79,8 +90,8 @@ function sightFaults({ world, machine, way }: Stage): Record<string, Fault> {
 /** Runs two independent series of faults: one in the ensemble, and one between it and the dashboard. */
 export class Faults {
   count = 0;
-  /** Since when the dashboard has had full sight, ms; infinite during a fault of sight. */
-  sightSinceMs = 0;
+  /** The faults of sight so far. */
+  readonly #ofSight: { readonly name: string; readonly fromMs: number; toMs: number }[] = [];
   readonly #stage: Stage;
   readonly #prng: Prng;
   readonly #untilUs: number;
@@ -91,18 +102,41 @@ export class Faults {
     this.#untilUs = untilUs;
   }
 
-  start(): void {
-    const { truth, machine, ports } = this.#stage;
-    this.#series(ensembleFaults(this.#stage), () => {
-      truth.update();
-      for (const port of ports) port.update();
-    });
-    this.#series(sightFaults(this.#stage), (isOn) => {
-      this.sightSinceMs = isOn ? Number.POSITIVE_INFINITY : machine.wallMs();
-    });
+  /** When a fault of sight last began or ended. */
+  get sightChangedMs(): number {
+    const { fromMs = 0, toMs = 0 } = this.#ofSight.at(-1) ?? {};
+    return Number.isFinite(toMs) ? toMs : fromMs;
   }
 
-  #series(faults: Record<string, Fault>, changed: (isOn: boolean) => void): void {
+  /** Whether the dashboard's sight had a fault in this time, or the fault `name`. */
+  hadSightFault(fromMs: number, toMs: number, name?: string): boolean {
+    return this.#ofSight.some(
+      (each) => each.fromMs <= toMs && each.toMs >= fromMs && each.name === (name ?? each.name),
+    );
+  }
+
+  /** Whether a tunnel that the dashboard cannot recognise was closed in this time. That looks like stopped members. */
+  wasMisled(fromMs: number, toMs: number): boolean {
+    return !isKnownTunnel(this.#stage.setUp) && this.hadSightFault(fromMs, toMs, 'tunnelEnds');
+  }
+
+  start(): void {
+    const { truth, machine, ports, setUp } = this.#stage;
+    if (setUp.faults !== 'sight')
+      this.#series(ensembleFaults(this.#stage), () => {
+        truth.update();
+        for (const port of ports) port.update();
+      });
+    if (setUp.faults !== 'ensemble')
+      this.#series(sightFaults(this.#stage), (name) => {
+        const open = this.#ofSight.find(({ toMs }) => !Number.isFinite(toMs));
+        if (open === undefined)
+          this.#ofSight.push({ name, fromMs: machine.wallMs(), toMs: Number.POSITIVE_INFINITY });
+        else open.toMs = machine.wallMs();
+      });
+  }
+
+  #series(faults: Record<string, Fault>, changed: (name: string) => void): void {
     const { world, log } = this.#stage;
     const { schedule } = world;
     const [name, fault] = this.#prng.pick(Object.entries(faults));
@@ -113,11 +147,11 @@ export class Faults {
       log(`fault ${name} of ${victims.map(({ sid }) => sid)} for ${forUs / SECOND_US} s`);
       const end = fault(victims, forUs);
       this.count += 1;
-      changed(true);
+      changed(name);
       schedule.after(forUs, () => {
         log(`end of ${name}`);
         end();
-        changed(false);
+        changed(name);
         this.#series(faults, changed);
       });
     });

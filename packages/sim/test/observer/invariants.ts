@@ -10,6 +10,13 @@ export const OBSERVER_INVARIANTS = {
   O8: 'no mode or leader is shown long after it ended',
   O9: 'what is said of a time without sight is true',
   O10: 'the figures in a lane are those that the member measured in that election',
+  O11: 'the cause, the lanes and the marks of a record name the right members',
+  O12: 'the margin and "Safe to stop" rest on voters that serve in the current epoch',
+  O13: 'each member is shown once, and none as a load balancer',
+  O14: 'an outage that is printed as one figure is close to the true one',
+  O15: 'the exit code of status fits the answers',
+  O16: 'the observer knows all that srvr to each address shows',
+  O17: 'a fault on the way to the ensemble leaves no record',
 } as const;
 export type ObserverInvariant = keyof typeof OBSERVER_INVARIANTS;
 

@@ -14,8 +14,7 @@ for (let seed = Number(from); seed <= Number(to); seed++) {
     seed,
     from === to ? { log: console.log } : {},
   );
-  if (from === to)
-    for (const { lanes: _lanes, marks: _marks, ...rest } of records) console.log(JSON.stringify(rest));
+  if (from === to) for (const { marks: _marks, ...rest } of records) console.log(JSON.stringify(rest));
   for (const [invariant, message] of violations)
     console.log(`seed ${seed}  ${invariant} (${OBSERVER_INVARIANTS[invariant]}) ${message}`);
   sums[violations.size === 0 ? 'passed' : 'failed'] += 1;

@@ -1,6 +1,7 @@
 import { hex64 } from '@vivarium/jute';
 import type { MemberHost, SimMember } from '../../src/host/member-host.ts';
 import type { Wire } from '../../src/links/wire.ts';
+import type { SetUp } from './set-up.ts';
 
 export const STATUS_PORT = 'status';
 /** A request of a monitoring session. The answer is the member's zxid. */
@@ -9,19 +10,28 @@ export const READ = 'read';
 /** Answers `srvr`, `mntr` and the reads of monitoring sessions from the state of a simulated member. */
 export class StatusPort {
   readonly #host: MemberHost;
-  readonly #whitelist: readonly string[];
+  readonly #setUp: SetUp;
   readonly #sessions = new Set<Wire>();
   /** Requests that arrived while the member was paused. */
   #backlog: (() => void)[] = [];
+  /** When the member begins to answer in its role; null while it has none. */
+  #opensUs: number | null = null;
+  #received = 0;
 
-  constructor(host: MemberHost, whitelist: readonly string[]) {
+  constructor(host: MemberHost, setUp: SetUp) {
     this.#host = host;
-    this.#whitelist = whitelist;
+    this.#setUp = setUp;
   }
 
   /** Call after the member has started, paused, resumed or changed its mode. */
   update(): void {
     const { member, node, parts } = this.#host;
+    const { schedule, prng } = parts.network;
+    if (member?.view().serving !== true) {
+      this.#opensUs = null;
+      // Apache's servers count anew in each role.
+      this.#received = 0;
+    } else this.#opensUs ??= schedule.nowUs + 1_000 * prng.between(0, this.#setUp.pauseMs);
     if (member === null) return;
     parts.network.listen(node, STATUS_PORT, (wire) => ({
       opened: () => {},
@@ -34,6 +44,10 @@ export class StatusPort {
     this.#sessions.clear();
   }
 
+  get #isOpen(): boolean {
+    return this.#opensUs !== null && this.#opensUs <= this.#host.parts.network.schedule.nowUs;
+  }
+
   #answer(wire: Wire, request: string): void {
     const { member, isPaused } = this.#host;
     if (member === null) return;
@@ -41,8 +55,9 @@ export class StatusPort {
       this.#backlog.push(() => this.#answer(wire, request));
       return;
     }
-    const { serving, zxid } = member.view();
-    if (request === READ && serving) {
+    const { zxid } = member.view();
+    if (this.#isOpen) this.#received += 1;
+    if (request === READ && this.#isOpen) {
       this.#sessions.add(wire);
       wire.sendWhole(1, Buffer.from(String(zxid)));
       return;
@@ -52,19 +67,19 @@ export class StatusPort {
   }
 
   #linesOf(member: SimMember, command: string): string[] {
-    if (!this.#whitelist.includes(command))
+    if (!this.#setUp.whitelist.includes(command))
       return [`${command} is not executed because it is not in the whitelist.`];
-    if (!member.view().serving) return ['This ZooKeeper instance is not currently serving requests'];
-    return command === 'srvr' ? srvr(member) : mntr(member);
+    if (!this.#isOpen) return ['This ZooKeeper instance is not currently serving requests'];
+    return command === 'srvr' ? srvr(member, this.#setUp.version, this.#received) : mntr(member).filter((line) => this.#setUp.version !== '3.4.14' || !line.includes('election'));
   }
 }
 
-function srvr(member: SimMember): string[] {
+function srvr(member: SimMember, version: string, received: number): string[] {
   const view = member.view();
   return [
-    'Zookeeper version: 3.9.6',
+    `Zookeeper version: ${version}`,
     'Latency min/avg/max: 0/0.0/0',
-    `Received: ${view.received}`,
+    `Received: ${received}`,
     `Sent: ${view.sent}`,
     `Connections: ${view.connections}`,
     `Outstanding: ${view.outstanding}`,

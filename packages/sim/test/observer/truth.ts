@@ -8,6 +8,8 @@ export interface TrueMember {
   /** `looking` for a member that runs but does not serve. A `killed` one refuses connections; one that is `off` is silent. */
   readonly mode: Mode | 'killed' | 'off';
   readonly epoch: number;
+  /** Whether its process runs and is not paused. */
+  readonly answers: boolean;
   /** Whether it runs, serves, and exchanges packets with a leader that does. */
   readonly isInTouch: boolean;
 }
@@ -35,6 +37,7 @@ export class Truth implements HostObserver {
   readonly epochs = new Map<number, { readonly leader: number; readonly atMs: number }>();
   /** Durations of each member's elections, as it measured them. */
   readonly elections: { readonly sid: number; readonly atMs: number; readonly ms: number }[] = [];
+  readonly #commitsMs: number[] = [];
   readonly #electionSums = new Map<number, number>();
   readonly #world: () => World;
   readonly #onChange: () => void;
@@ -51,6 +54,15 @@ export class Truth implements HostObserver {
   /** Whether `holds` was true at some moment since `fromMs`. */
   wasSince(fromMs: number, holds: (period: Period) => boolean): boolean {
     return this.periods.some((period) => period.toMs >= fromMs && holds(period));
+  }
+
+  between(fromMs: number, toMs: number): Period[] {
+    return this.periods.filter((period) => period.toMs >= fromMs && period.fromMs <= toMs && fromMs <= toMs);
+  }
+
+  /** Returns when the last transaction before `atMs` was committed. */
+  lastCommitMs(atMs: number): number {
+    return this.#commitsMs.findLast((each) => each < atMs) ?? 0;
   }
 
   /** Returns the latest outage if it is over, and began with the kill of a leader whose ensemble had been calm. */
@@ -86,20 +98,28 @@ export class Truth implements HostObserver {
     const { member, sid } = host;
     const quorum = member?.quorumView?.();
     if (member === null || quorum === undefined)
-      return { mode: host.parts.network.isDark(host.node) ? 'off' : 'killed', epoch: 0, isInTouch: false };
+      return {
+        mode: host.parts.network.isDark(host.node) ? 'off' : 'killed',
+        epoch: 0,
+        answers: false,
+        isInTouch: false,
+      };
     const { mode, serving } = member.view();
     const { epoch, leader, electionMs } = quorum;
     const ms = electionMs.sum - (this.#electionSums.get(sid) ?? 0);
     if (ms > 0) this.elections.push({ sid, atMs, ms });
     this.#electionSums.set(sid, electionMs.sum);
-    if (!serving || leader === null) return { mode: 'looking', epoch, isInTouch: false };
+    const answers = !host.isPaused;
+    if (!serving || leader === null) return { mode: 'looking', epoch, answers, isInTouch: false };
     if (!this.epochs.has(epoch)) this.epochs.set(epoch, { leader, atMs });
     const leading = this.#world().host(leader);
     const isCut = this.#world().network.isBlocked(host.node, leading.node);
-    return { mode, epoch, isInTouch: leading.isUp && !leading.isPaused && !host.isPaused && !isCut };
+    return { mode, epoch, answers, isInTouch: leading.isUp && !leading.isPaused && !host.isPaused && !isCut };
   }
 
   stepped({ outbox }: MemberHost): void {
+    if (outbox.events.some(({ type }) => type === 'committed'))
+      this.#commitsMs.push(this.#world().schedule.nowUs / 1_000);
     if (outbox.events.some(({ type }) => type !== 'committed' && !type.startsWith('vote'))) this.update();
   }
 

@@ -16,7 +16,7 @@ import {
   SPANS_KEPT,
   type UnobservedSpan,
 } from '@vivarium/timeline';
-import { failoverSummaryOf, failoverViewOf, markForPage } from './failover-views.ts';
+import { failoverSummaryOf, failoverViewOf, markForPage, withdrawalOf } from './failover-views.ts';
 import { memberForPage, standingForPage } from './member-views.ts';
 import { TxnBuckets } from './txn-buckets.ts';
 
@@ -230,7 +230,9 @@ function isSameFaults(before: EnsembleView, now: EnsembleView): boolean {
 
 function failoverChanges(before: EnsembleView, now: EnsembleView): Change[] {
   if (before.failovers === now.failovers) return [];
-  const changes: Change[] = [];
+  const changes = before.failovers
+    .filter(({ id, state }) => state === 'running' && !now.failovers.some((each) => each.id === id))
+    .map((record): Change => ({ kind: 'failover', failover: withdrawalOf(record) }));
   for (const record of now.failovers) {
     const old = before.failovers.find(({ id }) => id === record.id);
     if (old === record) continue;

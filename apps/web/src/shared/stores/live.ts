@@ -172,6 +172,7 @@ function withClient(ensemble: EnsembleView, client: ClientView): EnsembleView {
 /** Adds a failover to the ensemble's list, or replaces the entry with the same id. The list is sorted oldest first. */
 function withFailover(ensemble: EnsembleView, failover: FailoverSummary): EnsembleView {
   const others = ensemble.failovers.filter((known) => known.id !== failover.id);
+  if (failover.isWithdrawn) return { ...ensemble, failovers: others };
   const failovers = [...others, failover].sort((a, b) => a.id - b.id).slice(-FAILOVERS_KEPT);
   return { ...ensemble, failovers };
 }

@@ -1,0 +1,63 @@
+import type { FailoverRecord } from '@vivarium/timeline';
+import type { Report } from './invariants.ts';
+import type { SetUp } from './set-up.ts';
+import type { Period, Truth } from './truth.ts';
+
+/** A state that lasts this long shows in any case: a poll interval or a timeout, and some round trips, ms. */
+const VISIBLE_MS = 8_000;
+/** A fault leads to an election within this time, ms. */
+const LEAD_MS = 15_000;
+
+/** Checks the cause, lanes and marks of a record that was taken with all members in sight. */
+export function checkStory(record: FailoverRecord, truth: Truth, setUp: SetUp, report: Report): void {
+  const about: Report = (invariant, message) => report(invariant, `record ${record.id}: ${message}`);
+  checkCause(record, truth, setUp, about);
+  checkLanes(record, truth, about);
+}
+
+function checkCause(record: FailoverRecord, truth: Truth, { voters }: SetUp, report: Report): void {
+  const { cause, startedMs, gapSinceMs, gapMs, endedMs } = record;
+  const periods = truth.between(startedMs - LEAD_MS, endedMs ?? startedMs);
+  const blamed = cause.kind === 'leaderDeposed' ? [] : (cause.members ?? [cause.member ?? []].flat());
+  for (const id of blamed)
+    if (periods.every(({ members }) => members[id - 1]?.answers))
+      report('O11', `member ${id} answered throughout, and is blamed (${cause.kind})`);
+  const untilMs = (gapSinceMs ?? 0) + (gapMs ?? 0);
+  const isLong = ({ fromMs, toMs }: Period): boolean =>
+    Math.min(toMs, untilMs) - Math.max(fromMs, startedMs) > 2 * VISIBLE_MS;
+  for (const { members } of periods.filter(isLong)) {
+    const gone = members.slice(0, voters).flatMap(({ answers }, at) => (answers ? [] : [at + 1]));
+    const isWitnessed = gone.length < voters;
+    if (isWitnessed && gone.length > voters / 2 && !gone.every((id) => cause.members?.includes(id)))
+      report('O11', `members ${gone} ended the quorum, and the cause is ${cause.kind} of ${blamed}`);
+  }
+  const wasKilled = truth
+    .between(startedMs, untilMs - 2_000)
+    .some(({ members }) => members[(cause.member ?? 0) - 1]?.mode === 'killed');
+  if (cause.kind === 'leaderDeposed' && wasKilled) report('O11', 'a killed leader is said to have answered');
+}
+
+function checkLanes(
+  { lanes, marks, startedMs, endedMs }: FailoverRecord,
+  truth: Truth,
+  report: Report,
+): void {
+  const around = (id: number, tMs: number) =>
+    truth
+      .between(startedMs + tMs - VISIBLE_MS, startedMs + tMs + VISIBLE_MS)
+      .flatMap(({ members }) => members[id - 1] ?? []);
+  for (const { member, bands } of lanes)
+    for (const { phase, mode, fromTMs, toTMs } of bands) {
+      const real = around(member, (fromTMs + (toTMs ?? (endedMs ?? 0) - startedMs)) / 2);
+      const isFalse =
+        phase === 'down'
+          ? real.every(({ answers }) => answers)
+          : phase === 'broadcast' && !real.some((each) => each.answers && each.mode === (mode ?? each.mode));
+      if (isFalse) report('O11', `member ${member} was not ${mode ?? phase} from ${fromTMs} to ${toTMs}`);
+    }
+  for (const { kind, member, tMs } of marks) {
+    const hasServed = around(member, tMs).some(({ answers, mode }) => answers && mode !== 'looking');
+    if ((kind === 'roleEnded' || kind === 'serving') && !hasServed)
+      report('O11', `member ${member} did not serve near its mark ${kind} at ${tMs}`);
+  }
+}

@@ -1,0 +1,25 @@
+import type { EnsembleView, MemberView } from './ensemble-view.ts';
+import { isOneOfUnknown } from './stop-safety.ts';
+import { hasQuorum } from './verdict-facts.ts';
+
+/** `partial`: the ensemble serves, but not every member is seen to. */
+export type ServiceState = 'serving' | 'partial' | 'broken' | 'unknown';
+
+/** Sums up a judged view. Without a list of members, as with ZooKeeper 3.4, the given addresses are the members. */
+export function serviceStateOf({ verdict, members }: EnsembleView): ServiceState {
+  const isServing = hasQuorum(verdict);
+  if (isServing !== true) return isServing === null ? 'unknown' : 'broken';
+  const isWhole = verdict.kind !== 'leaderUnseen' && !isOneOfUnknown(members) && members.every(isSeenServing);
+  return isWhole ? 'serving' : 'partial';
+}
+
+function isSeenServing({ failure, zxid, mode, isShared = false }: MemberView): boolean {
+  return (
+    failure === null &&
+    zxid !== null &&
+    !isShared &&
+    mode !== null &&
+    mode !== 'looking' &&
+    mode !== 'read-only'
+  );
+}
