@@ -52,6 +52,8 @@ Existing servers
   --principal NAME             who logs in; without it, the first in the keytab or the owner of the ticket
   --ticket-cache FILE          a ticket cache other than the default one
   --service-principal NAME     principal of the servers; without it, zookeeper/_HOST
+  --trust-found-members        sends the login also to the members that Vivarium finds, so that the tree
+                               works while the given servers are down
   --proxy socks5://HOST:PORT   connects through a SOCKS5 proxy such as ssh -D, which also resolves the names;
                                with USER@ before HOST, the password is VIVARIUM_PROXY_PASSWORD
   --name NAME                  keeps undo, jobs and protections under this name, whatever the hosts are;

@@ -67,6 +67,8 @@ export function parseUpArguments(args: readonly string[]): DashboardOptions {
     throw new UsageError('--server-log needs --connect; the embedded members report their own faults');
   if (!isElsewhere && options['no-background-reads'])
     throw new UsageError('--no-background-reads needs --connect; the embedded tree is read from memory');
+  if (!isElsewhere && options['trust-found-members'])
+    throw new UsageError('--trust-found-members needs --connect; the embedded members are all known');
   if (!isElsewhere && options.name !== undefined)
     throw new UsageError('--name needs --connect; the embedded ensemble is always called "local"');
   return {
@@ -82,6 +84,7 @@ export function parseUpArguments(args: readonly string[]): DashboardOptions {
     ...(probe ? { probe } : {}),
     ...(tap ? { tap } : {}),
     ...(options['no-background-reads'] ? { backgroundReads: false } : {}),
+    ...(options['trust-found-members'] ? { trustFoundMembers: true } : {}),
     ...(adminPort === undefined ? {} : { adminPort: Number(adminPort) }),
     ...(clientPort === undefined ? {} : { clientPort: Number(clientPort) }),
     ...(quorumPort === undefined ? {} : { quorumPort: Number(quorumPort) }),
@@ -267,6 +270,7 @@ export const OPTIONS = {
   'keep-snapshots': { type: 'string' },
   probe: { type: 'boolean' },
   tap: { type: 'boolean' },
+  'trust-found-members': { type: 'boolean' },
   'no-background-reads': { type: 'boolean' },
   'admin-port': { type: 'string' },
   'zookeeper-audit': { type: 'string', multiple: true },

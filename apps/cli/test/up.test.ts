@@ -30,6 +30,7 @@ it.each([
   [['--connect', 'zk1:2181', '--probe', '--tap'], { connect: 'zk1:2181', probe: true, tap: true }],
   [['--connect', 'zk1:2181', '--admin-port', '0'], { connect: 'zk1:2181', adminPort: 0 }],
   [['--connect', 'zk1:2181', '--no-background-reads'], { connect: 'zk1:2181', backgroundReads: false }],
+  [['--connect', 'zk1:2181', '--trust-found-members'], { connect: 'zk1:2181', trustFoundMembers: true }],
   [
     ['--connect', 'zk1:2181', '--zookeeper-audit', 'a.log', '--zookeeper-audit', 'b.log'],
     { connect: 'zk1:2181', zookeeperAudit: ['a.log', 'b.log'] },
@@ -93,6 +94,7 @@ it.each([
   [['--tap', '--members', '3']],
   [['--admin-port', '8080']],
   [['--no-background-reads']],
+  [['--trust-found-members']],
   [['--zookeeper-audit', 'audit.log']],
   [['--server-log', 'zk.log']],
   [['--connect', 'zk1:2181', '--admin-port', 'x']],

@@ -1,21 +1,25 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { fileURLToPath } from 'node:url';
-import { expect as expectAtOnce, type Page } from '@playwright/test';
+import type { Page } from '@playwright/test';
 import { ZooKeeper } from '@vivarium/client';
 import type { ConnectionView, HealthView } from '@vivarium/contract';
 import { startChromium } from '../../harness/chromium.ts';
 import { DashboardClient } from '../../harness/dashboard-client.ts';
-import { freePort, freshDirectory, installAdminServer, installApacheVersion } from '../../harness/index.ts';
-import { forward, type NetworkHost, whyNoNamespaces } from '../../harness/network.ts';
+import { freshDirectory, installAdminServer, installApacheVersion } from '../../harness/index.ts';
+import { whyNoNamespaces } from '../../harness/network.ts';
 import { HEADLESS, StatefulSet } from '../../harness/stateful-set.ts';
-import { Vivarium } from '../../harness/vivarium-up.ts';
 import type { Suite } from '../report.ts';
 import { addEnsemble } from './connection-checks.ts';
-
-const ROOT = fileURLToPath(new URL('../../..', import.meta.url));
-const PATIENCE_MS = 120_000;
-const expect = expectAtOnce.configure({ timeout: PATIENCE_MS });
+import {
+  expect,
+  expectAllModes,
+  type Laptop,
+  laptopIn,
+  npmStart,
+  open,
+  PATIENCE_MS,
+  press,
+} from './laptop.ts';
 
 /** Connects to Apache's members with their defaults: only `srvr` is allowed, and the AdminServer is on port 8080. */
 export const connectionsSuite: Suite = {
@@ -58,34 +62,6 @@ export const connectionsSuite: Suite = {
   },
 };
 
-interface Laptop {
-  readonly host: NetworkHost;
-  readonly port: number;
-  readonly dataDir: string;
-}
-
-async function laptopIn(set: StatefulSet): Promise<Laptop> {
-  return { host: await set.addClient(), port: await freePort(), dataDir: freshDirectory('connections') };
-}
-
-async function npmStart<T>(
-  { host, port, dataDir }: Laptop,
-  flags: readonly string[],
-  use: (vivarium: Vivarium) => Promise<T>,
-): Promise<T> {
-  const args = ['start', '--no-update-notifier', '--', '--port', String(port), '--data', dataDir, ...flags];
-  const child = host.spawn('npm', args, { cwd: ROOT, stdio: ['ignore', 'pipe', 'inherit'] });
-  const vivarium = await Vivarium.of(child, dataDir, '');
-  const endForward = forward({ port }, { host, port });
-  try {
-    await expect(() => fetch(vivarium.origin)).toPass({ timeout: PATIENCE_MS });
-    return await use(vivarium);
-  } finally {
-    await vivarium.stop();
-    await endForward();
-  }
-}
-
 async function compareWays(set: StatefulSet): Promise<string> {
   const servers = set.pods.map(({ name }) => name).join();
   const file = join(freshDirectory('connections'), 'vivarium.yaml');
@@ -123,20 +99,6 @@ async function sightOf(dashboard: DashboardClient) {
     checked: rulesOf([...passed, ...findings]),
     unchecked: rulesOf(unchecked),
   };
-}
-
-const open = (page: Page, name: string): Promise<void> =>
-  page.getByRole('navigation').first().getByRole('link', { name }).first().click();
-
-const press = (page: Page, name: string): Promise<void> =>
-  page.getByRole('button', { name, exact: true }).click();
-
-async function expectAllModes(page: Page): Promise<void> {
-  await open(page, 'Ensemble');
-  const modes = page.getByTestId(/^member-card-/).getByTestId('mode');
-  await expect
-    .poll(async () => (await modes.allTextContents()).sort())
-    .toEqual(['Mode: follower', 'Mode: follower', 'Mode: leader']);
 }
 
 async function connectAndEdit(page: Page, url: string): Promise<void> {

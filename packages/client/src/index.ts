@@ -64,6 +64,7 @@ export { PlaceLostError, RecipeDeadlineError, SessionLostError } from './recipes
 export type { RecipeOptions } from './recipes/term.ts';
 export { type CacheChange, type CachedNode, TreeCache } from './recipes/tree-cache.ts';
 export { type ClaimedItem, ItemInDoubtError, ItemLostError, WorkQueue } from './recipes/work-queue.ts';
+export type { ServerChoice } from './server-choice.ts';
 export { NOT_FORWARDED, ProxyError, type SocksProxy } from './socks-tunnel.ts';
 export { Transaction } from './transaction.ts';
 export { oneShotWatch, type WatchCallback, type WatchEvent, type WatchLoss } from './watch-event.ts';

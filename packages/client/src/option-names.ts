@@ -19,6 +19,7 @@ export const CLIENT = Object.keys({
   tls: true,
   proxy: true,
   resolve: true,
+  serverChoice: true,
   auth: true,
   sasl: true,
   kerberos: true,

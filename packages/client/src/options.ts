@@ -5,6 +5,7 @@ import type { CallOptions } from './call.ts';
 import type { AuthCredentials, SaslCredentials } from './login/credentials.ts';
 import type { KerberosCredentials } from './login/kerberos-credentials.ts';
 import type { CreateOptions } from './multi.ts';
+import type { ServerChoice } from './server-choice.ts';
 import type { SocksProxy } from './socks-tunnel.ts';
 import type { WatchCallback } from './watch-event.ts';
 import type { ZooKeeper } from './zookeeper.ts';
@@ -40,6 +41,8 @@ export interface ZooKeeperOptions {
   readonly proxy?: SocksProxy;
   /** Resolves a server's name for each direct connection. Default: the system's resolver. */
   readonly resolve?: ResolveHost;
+  /** Adds servers that the caller has discovered. They get the credentials too. Default: only the connect string. */
+  readonly serverChoice?: ServerChoice;
   /**
    * Credentials that are sent first on every connection. If the server refuses them, the client ends in the state
    * `auth-failed`.

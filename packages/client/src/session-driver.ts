@@ -16,6 +16,7 @@ import { Login, type LoginPlan, LoginRefused, type SaslExchange } from './machin
 import { ServerAbilities } from './machine/server-abilities.ts';
 import type { WireOp } from './multi.ts';
 import { SYNC } from './operations.ts';
+import type { ServerChoice } from './server-choice.ts';
 import { ServerMemory } from './server-memory.ts';
 import { SessionConfirmation } from './session-confirmation.ts';
 import { Connection, type TlsSource } from './socket.ts';
@@ -54,6 +55,7 @@ export interface DriverOptions {
   readonly tls: TlsSource;
   readonly proxy?: SocksProxy | undefined;
   readonly resolve?: ResolveHost | undefined;
+  readonly choice?: ServerChoice | undefined;
   readonly login: LoginPlan;
   readonly random: () => number;
   /** Removes the chroot from a server path. */
@@ -107,7 +109,8 @@ export class SessionDriver {
     this.turn = new Turn(options.strip, options.statOf);
     this.route = { proxy: options.proxy, lookup: rotatingLookup(options.resolve, options.random) };
     this.login = new Login(options.login);
-    this.hostList = new HostList(options.hosts, options.random);
+    this.hostList = new HostList(options.hosts, options.random, () => options.choice?.spares() ?? []);
+    if (options.choice?.first !== undefined) this.prefer(options.choice.first);
     this.machine = new ConnectionMachine(this.hostList, options.limits, this.login);
     this.confirmation = new SessionConfirmation(
       { confirmation: () => this.machine.confirmation, nowMs: () => this.nowMs(), sync: () => this.sync() },
@@ -128,10 +131,16 @@ export class SessionDriver {
     return this.options.hosts;
   }
 
-  /** Makes `server` the next one to dial, if the connect string has it. */
+  /** Makes `server` the next one to dial, if the client may use it. */
   prefer(server: Endpoint): void {
-    const listed = this.hosts.find(({ host, port }) => host === server.host && port === server.port);
-    if (listed !== undefined) this.hostList.prefer(listed);
+    this.hostList.prefer(server);
+  }
+
+  /** Closes the connection, so that the session continues at the next server. */
+  leave(cause: string): void {
+    this.connection?.hangUp();
+    this.connection = null;
+    this.step({ type: 'connectionDown', cause });
   }
 
   /** Sends a four-letter command over this client's route; null if there is no answer. */
@@ -244,7 +253,7 @@ export class SessionDriver {
   private dial(server: Endpoint): void {
     this.connection?.hangUp();
     this.connection = new Connection(server, this.options.tls, this.route, {
-      up: () => this.prepareLogin(server),
+      up: () => this.admit(server),
       received: (bytes) => this.step({ type: 'received', bytes }),
       down: (cause) => {
         const down = () => {
@@ -256,6 +265,18 @@ export class SessionDriver {
         if (pending === null) down();
         else this.continueLogin(pending, down);
       },
+    });
+  }
+
+  private admit(server: Endpoint): void {
+    const { choice } = this.options;
+    if (choice === undefined || this.machine.ticket.isKnown) {
+      this.prepareLogin(server);
+      return;
+    }
+    this.continueLogin(choice.admits(server, this.connection?.remoteAddress ?? null), (isAdmitted) => {
+      if (isAdmitted) this.prepareLogin(server);
+      else this.leave(`${formatEndpoint(server)} is not proven to be a member`);
     });
   }
 

@@ -78,6 +78,7 @@ export class ZooKeeper {
       tls: options.tls ?? null,
       proxy: options.proxy,
       resolve: options.resolve,
+      choice: options.serverChoice,
       login: loginPlan(options.auth ?? [], options.sasl ?? null, options.kerberos ?? null),
       random: options.random ?? Math.random,
       limits: limitsOf(options),
@@ -142,6 +143,12 @@ export class ZooKeeper {
     );
     this.driver.start();
     return untilConnected(this, signal, deadlineMs);
+  }
+
+  /** Moves the session to the next server. Requests in flight fail with CONNECTIONLOSS. */
+  reconnect(): Promise<void> {
+    this.driver.leave('the caller asked for another server');
+    return this.connect();
   }
 
   /**

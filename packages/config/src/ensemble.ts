@@ -99,6 +99,9 @@ export const ensemble = mapping('An ensemble that runs elsewhere.', {
     backgroundReads: flag(
       'Reads the tree also while no page is open, which alerts about applications need. Default: true.',
     ),
+    trustFoundMembers: flag(
+      'Sends the login also to members that Vivarium found, so that the tree works while the given servers are down. Default: false.',
+    ),
     maxReadsPerSecond: count(
       'Most reads per second that pages, jobs and shells send together. Default: no limit.',
     ),
@@ -120,12 +123,13 @@ export const ensemble = mapping('An ensemble that runs elsewhere.', {
       )
       .map(Number),
   }).map(
-    ({ adminPort, serverLog, backgroundReads, ...keys }) =>
+    ({ adminPort, serverLog, backgroundReads, trustFoundMembers, ...keys }) =>
       ({
         ...keys,
         ...(serverLog.length === 0 ? {} : { serverLog }),
         ...(adminPort === null ? {} : { adminPort }),
         ...(backgroundReads === null ? {} : { backgroundReads }),
+        ...(trustFoundMembers === null ? {} : { trustFoundMembers }),
       }) as const,
   ),
   writes: mapping('Safeguards for writes.', {

@@ -47,7 +47,7 @@ export const server = mapping('How the server is reached. Changes need a restart
     publicUrlOf,
   ),
   reach: texts(
-    'Networks that "Test a server" may contact. Default: all.',
+    'Networks that "Test a server" and the search for members may contact. Default: all.',
     'Address or network.',
     checkNetwork,
   ),

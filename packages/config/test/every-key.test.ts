@@ -43,7 +43,7 @@ ensembles:
   auth: [{ scheme: digest, secret: { env: B } }, { scheme: SASL, username: bob, secret: { env: C } }]
   tls: { ca: ca, caPassword: { env: D }, cert: own, key: key, password: { env: E }, serverName: zk, checkName: no }
   proxy: { url: socks5://ada@jump:1081, password: { env: H } }
-  watch: { poll: 500ms, probe: on, tap: false, backgroundReads: false, maxReadsPerSecond: 100, zookeeperAudit: audit.log, serverLog: [zk1.log, 'zk2:2181=zk2.log'], adminPort: 9990 }
+  watch: { poll: 500ms, probe: on, tap: false, backgroundReads: false, trustFoundMembers: true, maxReadsPerSecond: 100, zookeeperAudit: audit.log, serverLog: [zk1.log, 'zk2:2181=zk2.log'], adminPort: 9990 }
   writes: { mode: locked, protect: /config, reason: required, approval: subtree, approver: person }
   mask: [/secrets]
   maskSecrets: true

@@ -76,7 +76,13 @@ const problem = {
 
 /** Why the dashboard has no connection, or cannot read through it. */
 export const connectionProblem = Type.Object(
-  { ...problem, step: connectionStep, server: Type.String() },
+  {
+    ...problem,
+    step: connectionStep,
+    server: Type.String(),
+    /** Found members that serve, but may not get the login. */
+    withheldFrom: Type.Optional(Type.Array(Type.String())),
+  },
   closed,
 );
 export type ConnectionProblem = Static<typeof connectionProblem>;

@@ -117,6 +117,7 @@ export const connectionOptions = Type.Object(
     probe: Type.Optional(Type.Boolean()),
     tap: Type.Optional(Type.Boolean()),
     backgroundReads: Type.Optional(Type.Boolean()),
+    trustFoundMembers: Type.Optional(Type.Boolean()),
     adminPort: Type.Optional(Type.Integer({ minimum: 0, maximum: 65_535 })),
     proxy: Type.Optional(line),
     kerberos: Type.Optional(
@@ -264,7 +265,12 @@ export type EditEnsembleBody = Static<typeof editEnsembleBody>;
 export const switchEnsembleBody = Type.Object(
   {
     ...removeEnsembleBody.properties,
-    part: Type.Union([Type.Literal('connection'), Type.Literal('probe'), Type.Literal('tap')]),
+    part: Type.Union([
+      Type.Literal('connection'),
+      Type.Literal('probe'),
+      Type.Literal('tap'),
+      Type.Literal('trustFoundMembers'),
+    ]),
     isOn: Type.Boolean(),
   },
   closed,

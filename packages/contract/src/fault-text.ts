@@ -260,6 +260,10 @@ export const FAULT_TEXTS = {
       'This was written by a newer version of Vivarium, and this version cannot read it. Nothing was changed.',
     next: 'Use the newer version of Vivarium.',
   },
+  FOUND_MEMBER: {
+    meaning: 'The servers that you entered are down, and other members may not get a login. It was not sent.',
+    next: 'Try again when one of them is back, or allow found members: edit the connection, or use --trust-found-members.',
+  },
   OTHER_TREE: {
     meaning: 'This is not the ensemble that Vivarium was connected to. Nothing was written.',
     next: 'Compare the two at the top of the page, then choose which ensemble this is.',

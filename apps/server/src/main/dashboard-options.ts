@@ -67,6 +67,8 @@ export interface DashboardOptions {
   readonly tap?: boolean;
   /** Whether to read the tree of external servers while nobody waits for the result. Default: true. */
   readonly backgroundReads?: boolean;
+  /** Whether the login may go to members that are not in the connect string. Default: false. */
+  readonly trustFoundMembers?: boolean;
   /** Paths of external servers' audit logs (`audit.enable=true`), which contain the addresses of their clients. */
   readonly zookeeperAudit?: readonly string[];
   /** Logs of external servers for the health rules, each as `FILE` or `HOST:PORT=FILE`. */

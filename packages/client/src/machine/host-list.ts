@@ -13,22 +13,32 @@ const LONGEST_BACK_OFF_MS = 3_000;
  * every pass.
  */
 export class HostList {
-  private readonly hosts: readonly Endpoint[];
+  private readonly given: readonly Endpoint[];
+  private readonly spares: () => readonly Endpoint[];
   private readonly random: () => number;
   private next = 0;
   private asked = 0;
   private failures = 0;
 
-  /** `random` returns numbers in [0, 1). */
-  constructor(hosts: readonly Endpoint[], random: () => number) {
+  /** `random` returns numbers in [0, 1). `spares` returns the servers that each pass tries after `hosts`. */
+  constructor(
+    hosts: readonly Endpoint[],
+    random: () => number,
+    spares: () => readonly Endpoint[] = () => [],
+  ) {
     if (hosts.length === 0) throw new RangeError('a connect string needs at least one server');
     const shuffled = [...hosts];
     for (let i = shuffled.length - 1; i > 0; i--) {
       const j = Math.floor(random() * (i + 1));
       [shuffled[i], shuffled[j]] = [shuffled[j] as Endpoint, shuffled[i] as Endpoint];
     }
-    this.hosts = shuffled;
+    this.given = shuffled;
+    this.spares = spares;
     this.random = random;
+  }
+
+  private get hosts(): readonly Endpoint[] {
+    return [...this.given, ...this.spares()];
   }
 
   get size(): number {
@@ -46,15 +56,16 @@ export class HostList {
 
   /** Makes `server` the next one to dial, if it is in the list. */
   prefer(server: Endpoint): void {
-    const at = this.hosts.indexOf(server);
+    const at = this.hosts.findIndex(({ host, port }) => host === server.host && port === server.port);
     if (at >= 0) this.next = at;
   }
 
   /** Returns the server to dial now and advances to the next one. */
   take(): Endpoint {
-    const host = this.hosts[this.next] as Endpoint;
-    this.next = (this.next + 1) % this.hosts.length;
-    return host;
+    const { hosts } = this;
+    const at = this.next < hosts.length ? this.next : 0;
+    this.next = at + 1;
+    return hosts[at] as Endpoint;
   }
 
   /**

@@ -128,7 +128,7 @@ export class AddedEnsembles {
     return this.#turns.run(() => this.#edit(form)).catch(asMistake);
   }
 
-  /** Turns the connection, its probe or its tap on or off. */
+  /** Turns the connection or one of its options on or off. */
   switch({ name, part, isOn }: SwitchEnsembleBody): Promise<void> {
     return this.#turns.run(async () => {
       const saved = this.#find(name);

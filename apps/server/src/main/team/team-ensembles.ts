@@ -45,7 +45,8 @@ export class TeamEnsembles {
     const warn = (text: string): void => logEvent('config-warning', { ensemble: name, text });
     const { alerts } = team;
     try {
-      const external = withoutMode(await declaredEnsemble(ensemble));
+      const limits = { ownPorts: [server.port], networks: team.server.reach };
+      const external = withoutMode(await declaredEnsemble({ ...ensemble, ...limits }));
       await openConnected(server, external, {
         dataDir,
         log,
@@ -79,7 +80,7 @@ function withoutMode({ safeMode: _safeMode, ...external }: ConnectedEnsemble): C
  */
 function startOf(
   { mask: _mask, maskSecrets: _secrets, writes, ...rest }: DeclaredEnsemble,
-  { alerts }: DeclaredTeam,
+  { alerts, server }: DeclaredTeam,
 ): string {
-  return JSON.stringify([rest, writes.protect, alerts]);
+  return JSON.stringify([rest, writes.protect, alerts, server.reach]);
 }

@@ -63,7 +63,7 @@ export async function connectedEnsemble(
  * @throws ConfigError if a secret or a certificate cannot be loaded
  */
 export async function declaredEnsemble(ensemble: ConnectionDescription): Promise<ConnectedEnsemble> {
-  const { name, tag, watch, writes, clientOptions = {}, ownPorts = [] } = ensemble;
+  const { name, tag, watch, writes, clientOptions = {}, ownPorts = [], networks = [] } = ensemble;
   const { connectString, options } = await connectionOf({
     ...ensemble,
     name: name ?? withoutPasswords(ensemble.connect),
@@ -74,6 +74,8 @@ export async function declaredEnsemble(ensemble: ConnectionDescription): Promise
     connectString,
     options: { ...withOptions<EnsembleConnection['options']>(options, clientOptions), ...pace },
     ownPorts,
+    networks,
+    trustFoundMembers: watch.trustFoundMembers ?? false,
   });
   const title = ensemble.title ?? name ?? clients.connectString;
   const unused = {

@@ -20,6 +20,8 @@ export interface ConnectionDescription extends Omit<DeclaredEnsemble, 'name' | '
   readonly clientOptions?: EnsembleConnection['options'];
   /** The dashboard's own ports, at which it never looks for a member. */
   readonly ownPorts?: readonly number[];
+  /** The networks in which it may look for members. Default: all. */
+  readonly networks?: readonly string[];
 }
 
 /** A file and the name of an ensemble in it. `ensemble` is null if the file describes only one. */
@@ -34,6 +36,7 @@ interface Overrides {
   readonly probe?: boolean;
   readonly tap?: boolean;
   readonly backgroundReads?: boolean;
+  readonly trustFoundMembers?: boolean;
   readonly adminPort?: number;
   readonly zookeeperAudit?: readonly string[];
   readonly serverLog?: readonly string[];
@@ -70,7 +73,7 @@ export function withOverrides(
   overrides: Overrides,
 ): ConnectionDescription {
   const { name, title, watch, writes } = description;
-  const { adminPort, serverLog, backgroundReads, protectedPrefixes = [] } = overrides;
+  const { adminPort, serverLog, backgroundReads, trustFoundMembers, protectedPrefixes = [] } = overrides;
   return {
     ...description,
     name: overrides.name ?? name?.toLowerCase() ?? null,
@@ -83,6 +86,7 @@ export function withOverrides(
       ...(serverLog === undefined ? {} : { serverLog }),
       ...(adminPort === undefined ? {} : { adminPort }),
       ...(backgroundReads === undefined ? {} : { backgroundReads }),
+      ...(trustFoundMembers === undefined ? {} : { trustFoundMembers }),
     },
     writes: {
       ...writes,

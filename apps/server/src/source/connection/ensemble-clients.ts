@@ -3,6 +3,7 @@ import {
   type ConnectString,
   type Endpoint,
   formatConnectString,
+  formatEndpoint,
   parseConnectString,
   type ResolveHost,
   type Route,
@@ -12,9 +13,11 @@ import {
 } from '@vivarium/client';
 import { type Ask, fourLetterWord, type Where } from '@vivarium/observe';
 import { HOUR_MS } from '@vivarium/timeline';
+import { refuse } from '../../base/faults.ts';
 import { MemberResolver } from './member-resolver.ts';
 import { OwnReads } from './own-reads.ts';
 import { OwnSessions } from './own-sessions.ts';
+import { type FoundServers, SessionServers } from './session-servers.ts';
 import { digestIdsIn, ShellClient } from './shell-client.ts';
 
 const SESSION_TIMEOUT_MS = 30_000;
@@ -32,6 +35,10 @@ export interface EnsembleConnection {
   >;
   /** The dashboard's own ports, at which it never looks for a member. */
   readonly ownPorts?: readonly number[];
+  /** The networks in which it may look for members. Default: all. */
+  readonly networks?: readonly string[];
+  /** Whether logins may go to members that are not in the connect string. Default: false. */
+  readonly trustFoundMembers?: boolean;
 }
 
 /** Creates every ZooKeeper client of the dashboard, so that all have the same servers, chroot, proxy, TLS and logins. */
@@ -49,24 +56,29 @@ export class EnsembleClients {
   readonly own: { readonly sessions: OwnSessions; readonly reads: OwnReads };
   /** Shared like `own`. */
   readonly resolver: MemberResolver;
+  /** The members that sessions use besides `servers`; null unless a dashboard looks for them. */
+  found: FoundServers | null = null;
+  readonly #trustsFound: boolean;
+  readonly #choices = new WeakMap<ZooKeeper, SessionServers>();
   readonly #quietUntilMs = new Map<string, number>();
   /** Receives the cause of a failed Kerberos login, for the terminal or the log. */
   onKerberosFault: (cause: string) => void = () => {};
 
   /** @throws TypeError for an invalid connect string */
   constructor(
-    { connectString, options, ownPorts }: EnsembleConnection,
+    { connectString, options, ownPorts, networks, trustFoundMembers = false }: EnsembleConnection,
     own = { sessions: new OwnSessions(), reads: new OwnReads() },
     resolver?: MemberResolver,
   ) {
     this.own = own;
+    this.#trustsFound = trustFoundMembers;
     const parsed: ConnectString = parseConnectString(connectString);
     this.servers = parsed.hosts;
     this.chroot = parsed.chroot;
     this.connectString = formatConnectString(parsed);
     this.login = options;
     const { proxy, resolve } = options;
-    this.resolver = resolver ?? new MemberResolver(this.servers, ownPorts, resolve);
+    this.resolver = resolver ?? new MemberResolver(this.servers, ownPorts, resolve, networks);
     this.route = { proxy, lookup: rotatingLookup(this.resolver.forStatus) };
     // Take a name's addresses in turn, so that the status poll notices if they are different servers.
     this.ask = fourLetterWord({}, { proxy, lookup: rotatingLookup(this.resolver.forStatus) });
@@ -109,7 +121,10 @@ export class EnsembleClients {
   /** Returns clients for the same servers and logins with another chroot. */
   below(chroot: string): EnsembleClients {
     const connectString = formatConnectString({ hosts: this.servers, chroot });
-    return new EnsembleClients({ connectString, options: this.login }, this.own, this.resolver);
+    const connection = { connectString, options: this.login, trustFoundMembers: this.#trustsFound };
+    const clients = new EnsembleClients(connection, this.own, this.resolver);
+    clients.found = this.found;
+    return clients;
   }
 
   /**
@@ -121,7 +136,7 @@ export class EnsembleClients {
   }
 
   open(options: ZooKeeperOptions = {}): ZooKeeper {
-    return this.#open(this.connectString, options);
+    return this.#roaming((serverChoice) => this.#open(this.connectString, { ...options, serverChoice }));
   }
 
   /** Whether one of these clients opened `session`, an unsigned session id. Sessions from `openShell` do not count. */
@@ -129,30 +144,70 @@ export class EnsembleClients {
     return this.own.sessions.has(session);
   }
 
+  /** Whether an address, as `host:port`, is in the connect string. */
+  isGiven(address: string): boolean {
+    return this.servers.some((server) => formatEndpoint(server) === address);
+  }
+
+  /** Whether these clients may connect to a member. The member must need the same TLS options as they have. */
+  reaches(where: Where): boolean {
+    return where.tls === this.login.tls && (!this.#isConfined || this.isGiven(formatEndpoint(where)));
+  }
+
   /**
-   * Whether these clients may connect to a member. The member must need the same TLS options as they have. Clients
-   * with credentials connect only to servers in the connect string, so that somebody who can add a member cannot
-   * capture the credentials.
+   * Call before a user's login is added to a session. Without consent, the session returns to the given servers and
+   * stays there.
+   * @throws FOUND_MEMBER if none of them serves
    */
-  reaches({ host, port, tls }: Where): boolean {
-    const { auth, sasl, kerberos } = this.login;
-    if (tls !== this.login.tls) return false;
-    const hasLogin = (auth?.length ?? 0) > 0 || sasl !== undefined || kerberos !== undefined;
-    return !hasLogin || this.servers.some((server) => server.host === host && server.port === port);
+  async beforeLogin(client: ZooKeeper): Promise<void> {
+    const choice = this.#choices.get(client);
+    if (this.#trustsFound || choice === undefined) return;
+    const isAway = client.peer !== null && !this.isGiven(client.peer.address);
+    if (isAway) {
+      const kinds = await Promise.all(this.servers.map((server) => this.found?.check(server, null)));
+      if (!kinds.includes('member')) throw refuse('FOUND_MEMBER');
+    }
+    choice.isConfined = true;
+    if (isAway) await client.reconnect();
+  }
+
+  /** Returns the found members that a session does not use only because of its login. */
+  withheldFrom(client: ZooKeeper): readonly Endpoint[] {
+    return this.#choices.get(client)?.isConfined === true ? (this.found?.addresses ?? []) : [];
   }
 
   /** Creates a client of one server only, given as `host:port`. */
   openAt(server: string, options: ZooKeeperOptions = {}): ZooKeeper {
-    return this.#open(server + this.chroot, options);
+    return this.#open(server + this.chroot, { ...options, serverChoice: new SessionServers(this, true) });
+  }
+
+  /** Creates a client that only shows whether a server answers. It skips the proof, so a found server gets no login. */
+  openLink(where: Where, options: ZooKeeperOptions): ZooKeeper {
+    const address = formatEndpoint(where);
+    return this.isGiven(address)
+      ? this.#open(address + this.chroot, options)
+      : this.anonymousAt(where).open(options);
   }
 
   /** Creates a client for a page's shell. It writes only while `mayWrite` returns true. */
   openShell(mayWrite: () => boolean): ShellClient {
-    return new ShellClient(
-      this.connectString,
-      { ...this.login, resolve: this.resolver.forSessions },
-      mayWrite,
-    );
+    return this.#roaming((serverChoice) => {
+      const options = { ...this.login, resolve: this.resolver.forSessions, serverChoice };
+      return new ShellClient(this.connectString, options, mayWrite, (client) => this.beforeLogin(client));
+    });
+  }
+
+  /** Somebody who can add a member could capture the login, so it goes to found members only with consent. */
+  get #isConfined(): boolean {
+    const { auth = [], sasl, kerberos } = this.login;
+    return !this.#trustsFound && (auth.length > 0 || sasl !== undefined || kerberos !== undefined);
+  }
+
+  #roaming<Client extends ZooKeeper>(create: (choice: SessionServers) => Client): Client {
+    const choice = new SessionServers(this, this.#isConfined);
+    const client = create(choice);
+    this.#choices.set(client, choice);
+    return client;
   }
 
   /** Reports each cause at most once an hour, because the clients keep trying. */
@@ -179,7 +234,8 @@ export class EnsembleClients {
         sessionTimeoutMs,
         onSibling: follow,
         onRead: (path) => reads.count(path),
-        onAbandon: (session) => sessions.close(session, this.servers),
+        onAbandon: (session) =>
+          sessions.close(session, [...this.servers, ...(options.serverChoice?.spares() ?? [])]),
       }),
     );
   }

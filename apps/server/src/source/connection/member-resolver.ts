@@ -1,7 +1,8 @@
 import { lookup } from 'node:dns/promises';
 import { isIP } from 'node:net';
 import type { Endpoint, ResolveHost } from '@vivarium/client';
-import { KnownAddresses } from '@vivarium/platform';
+import type { Where } from '@vivarium/observe';
+import { isWithinNetworks, KnownAddresses } from '@vivarium/platform';
 import { isDiallable, isOwnAddress } from '../../base/address-policy.ts';
 
 /** Resolves the hosts of one ensemble, keeps their last good addresses, and limits the hosts that its servers name. */
@@ -9,27 +10,38 @@ export class MemberResolver {
   readonly #given: ReadonlySet<string>;
   readonly #ownPorts: readonly number[];
   readonly #resolve: ResolveHost;
+  readonly #networks: readonly string[];
+  /** Names whose latest addresses may not be used. */
+  readonly #forbidden = new Set<string>();
   readonly #known = new KnownAddresses(async (host) => [...(await this.current(host))]);
   /** DNS's answers for the names that no longer exist. */
   readonly #withdrawn = new Map<string, unknown>();
 
-  /** @param resolve rejects for a host, name or IP address, that the connection may not use */
+  /**
+   * @param resolve rejects for a host, name or IP address, that the connection may not use
+   * @param networks if there are any, the hosts that were not given must lie in them
+   */
   constructor(
     given: readonly Endpoint[],
     ownPorts: readonly number[] = [],
     resolve: ResolveHost = (host) => lookup(host, { all: true }),
+    networks: readonly string[] = [],
   ) {
     this.#given = new Set(given.map(({ host }) => host));
     this.#ownPorts = ownPorts;
     this.#resolve = resolve;
+    this.#networks = networks;
   }
 
   /** Returns the addresses that DNS has at this moment. */
   readonly current: ResolveHost = async (host) => {
     try {
       const found = await this.#resolve(host);
-      if (!this.#given.has(host) && !found.every(({ address }) => isDiallable(address)))
+      if (!this.#given.has(host) && !(await this.#areUsable(found.map(({ address }) => address)))) {
+        this.#forbidden.add(host);
         throw Object.assign(new Error(`${host} has no address that may be used`), { code: 'ENOTFOUND' });
+      }
+      this.#forbidden.delete(host);
       this.#withdrawn.delete(host);
       return found;
     } catch (error) {
@@ -51,11 +63,28 @@ export class MemberResolver {
   /** Whether an address that the ensemble names may be contacted. A name is checked again for each connection. */
   async allows({ host, port }: Endpoint): Promise<boolean> {
     const isOwnPort = this.#ownPorts.includes(port);
-    if (isIP(host) === 0) return !isOwnPort;
+    // A forbidden name gets no connection, so nothing else would notice its new addresses.
+    if (isIP(host) === 0 && (isOwnPort || !this.#forbidden.has(host))) return !isOwnPort;
     if (isOwnPort && isOwnAddress(host)) return false;
     return this.current(host).then(
       () => true,
       () => false,
     );
   }
+
+  /** The addresses of a given host may lie outside the networks. */
+  async #areUsable(addresses: readonly string[]): Promise<boolean> {
+    if (!addresses.every(isDiallable)) return false;
+    const outside = addresses.filter((address) => !isWithinNetworks(this.#networks, address));
+    if (this.#networks.length === 0 || outside.length === 0) return true;
+    const given = await Promise.all([...this.#given].map((host) => this.forStatus(host).catch(() => [])));
+    return outside.every((address) => given.flat().some((each) => each.address === address));
+  }
+}
+
+/** Returns a server at one of its IP addresses. Its certificate is still checked against its name. */
+export function atAddress({ host, port, tls }: Where, address: string): Where {
+  if (tls === undefined) return { host: address, port };
+  const name = isIP(host) === 0 ? { servername: host } : {};
+  return { host: address, port, tls: () => ({ ...name, ...(typeof tls === 'function' ? tls() : tls) }) };
 }

@@ -67,7 +67,7 @@ export class ProblemWatch {
     this.#isChecking = true;
     this.#isOutdated = false;
     const wasConnected = this.#isConnected;
-    const problem = wasConnected ? await this.#readRoot() : await this.#reachServers();
+    const problem = wasConnected ? await this.#readRoot() : await this.#diagnose();
     this.#isChecking = false;
     if (this.#isClosed) return;
     if (problem === undefined || (!wasConnected && this.#isConnected)) {
@@ -97,6 +97,17 @@ export class ProblemWatch {
       const isRefused = error.codeName === 'SESSIONCLOSEDREQUIRESASLAUTH';
       return isRefused ? { kind: 'loginRequired', about: null, step: 'login', server } : undefined;
     }
+  }
+
+  /** Returns the problem of the given servers, with the found members that serve but may not get the login. */
+  async #diagnose(): Promise<ConnectionProblem | null> {
+    const { clients, own } = this.#options;
+    const problem = await this.#reachServers();
+    if (problem === null || ORDER.indexOf(problem.step) >= ORDER.indexOf('login')) return problem;
+    const found = clients.withheldFrom(own()).slice(0, SERVERS_MAX);
+    const reached = await Promise.all(found.map((server) => checkServer(clients, server, false)));
+    const withheldFrom = found.filter((_, at) => reached[at]?.every(({ ok }) => ok)).map(formatEndpoint);
+    return withheldFrom.length === 0 ? problem : { ...problem, withheldFrom };
   }
 
   /** Checks the servers. Returns the failure of the one that passed the most steps; null if one accepts a session. */

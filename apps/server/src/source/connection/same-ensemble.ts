@@ -1,6 +1,20 @@
 import { type Endpoint, formatEndpoint, type ZooKeeper, ZooKeeperError } from '@vivarium/client';
 import { counterOf, type Zxid } from '@vivarium/jute';
-import { fourLetterWord, parseSrvr, readConfiguration, type Where } from '@vivarium/observe';
+import {
+  type Answer,
+  EVERYWHERE,
+  fourLetterWord,
+  parseSrvr,
+  readConfiguration,
+  type Where,
+} from '@vivarium/observe';
+import {
+  compareTrees,
+  misfitOf,
+  readTreeFacts,
+  type TreeFacts,
+  type TreeSight,
+} from '../../storage/state/tree-facts.ts';
 import type { EnsembleClients } from './ensemble-clients.ts';
 
 /** Time limit of each step of a check, ms. */
@@ -13,8 +27,8 @@ export type ServerIdentity =
   | { readonly kind: 'member'; readonly idByte: number; readonly config: string }
   /** A server of another ensemble. */
   | { readonly kind: 'foreign' }
-  /** Nothing that serves clients, or nothing to compare it with. */
-  | { readonly kind: 'unknown' };
+  /** Nothing that serves clients, or nothing to compare it with. `isIdle`: a server without a quorum has answered. */
+  | { readonly kind: 'unknown'; readonly isIdle?: boolean };
 
 /** Finds out whether the server at an address is in the ensemble of the session `reference`. Sends it no login. */
 export async function identifyServer(
@@ -22,10 +36,51 @@ export async function identifyServer(
   reference: ZooKeeper,
   where: Where,
 ): Promise<ServerIdentity> {
-  if ((await zxidAt(clients, where)) === null) return { kind: 'unknown' };
+  const answer = await srvrAt(clients, where);
+  if (zxidIn(answer) === null) return { kind: 'unknown', isIdle: answer.outcome === 'not-serving' };
   const first = await compare(clients, reference, where);
   // An election during the comparison can make a member look foreign.
   return first.kind === 'foreign' ? compare(clients, reference, where) : first;
+}
+
+/** What an earlier session saw of the ensemble. */
+interface EnsembleRecord {
+  readonly tree: TreeFacts;
+  readonly config: string;
+}
+
+/** Like `identifyServer`, for times without a session. Sends no login, and reads the data of no user's znode. */
+export async function identifyByRecord(
+  clients: EnsembleClients,
+  record: EnsembleRecord,
+  where: Where,
+): Promise<ServerIdentity> {
+  const answer = await srvrAt(clients, where);
+  if (zxidIn(answer) === null) return { kind: 'unknown', isIdle: answer.outcome === 'not-serving' };
+  const visitor = clients.anonymousAt(where).below(clients.chroot).open({ requestDeadlineMs: STEP_MS });
+  try {
+    await visitor.connect();
+    const idByte = serverIdByte(visitor);
+    const sight = await readTreeFacts(visitor, record.tree.root);
+    if (idByte === null) return { kind: 'unknown' };
+    const kind = kindByRecord(record, sight);
+    return kind === 'member' ? { kind, idByte, config: sight.servers.join('\n') } : { kind };
+  } catch (error) {
+    if (error instanceof ZooKeeperError) return { kind: 'unknown' };
+    throw error;
+  } finally {
+    await visitor.close(STEP);
+  }
+}
+
+/** A member has both the recorded tree and the recorded server lines. A copy has only one, and staging the other. */
+export function kindByRecord({ tree, config }: EnsembleRecord, sight: TreeSight): ServerIdentity['kind'] {
+  if (misfitOf(tree, sight) !== null) return 'foreign';
+  if (sight.servers.length === 0 && !sight.isComplete) return 'unknown';
+  if (!haveSameLines(config, sight.servers.join('\n'))) return 'foreign';
+  // An empty tree has no znode by which it could be recognised.
+  const wasEmpty = tree.isComplete && tree.nodes.length === 0 && sight.isComplete;
+  return wasEmpty || compareTrees(tree, sight) === 'same' ? 'member' : 'unknown';
 }
 
 /** Returns the servers of the connect string that are proven to be in another ensemble than the first that serves. */
@@ -82,9 +137,16 @@ async function compare(
   }
 }
 
+function srvrAt({ route }: EnsembleClients, where: Where): Promise<Answer> {
+  return fourLetterWord({ timeoutMs: STEP_MS }, route)(where, 'srvr');
+}
+
+async function zxidAt(clients: EnsembleClients, where: Where): Promise<number | null> {
+  return zxidIn(await srvrAt(clients, where));
+}
+
 /** Returns the zxid in `srvr`; null unless a ZooKeeper server with a quorum answers. Keeper counts zxids differently. */
-async function zxidAt({ route }: EnsembleClients, where: Where): Promise<number | null> {
-  const answer = await fourLetterWord({ timeoutMs: STEP_MS }, route)(where, 'srvr');
+function zxidIn(answer: Answer): number | null {
   const parsed = answer.outcome === 'text' ? parseSrvr(answer.text) : null;
   if (parsed?.ok !== true) return null;
   const { mode, hasPlainZxid, zxid } = parsed.value;
@@ -111,6 +173,19 @@ function shareLine(one: string, other: string): boolean {
     ({ sid, host, quorumPort }) =>
       others.get(sid)?.host === host && others.get(sid)?.quorumPort === quorumPort,
   );
+}
+
+/** Whether most server lines agree. Each member may write its own differently, and one may have been replaced. */
+function haveSameLines(one: string, other: string): boolean {
+  const lines = readConfiguration(one).members;
+  const others = readConfiguration(other).members;
+  const common = [...lines.values()].flatMap((line) => {
+    const twin = others.get(line.sid);
+    return twin?.quorumPort === line.quorumPort ? [[line.host, twin.host] as const] : [];
+  });
+  const named = common.filter((hosts) => !hosts.some((host) => EVERYWHERE.has(host)));
+  const equal = named.filter(([host, twin]) => host === twin);
+  return common.length > lines.size / 2 && (named.length === 0 || equal.length > named.length / 2);
 }
 
 function nullIfRefused(error: unknown): null {

@@ -8,12 +8,20 @@ import { refuse } from '../../base/faults.ts';
  */
 export class ShellClient extends ZooKeeper {
   readonly #mayWrite: () => boolean;
+  readonly #beforeLogin: (client: ZooKeeper) => Promise<void>;
   readonly #digestIds: string[] = [];
 
-  constructor(connectString: string, options: ZooKeeperOptions, mayWrite: () => boolean) {
+  /** @param beforeLogin throws if the client's server must get no login */
+  constructor(
+    connectString: string,
+    options: ZooKeeperOptions,
+    mayWrite: () => boolean,
+    beforeLogin: (client: ZooKeeper) => Promise<void> = async () => {},
+  ) {
     super(connectString, { ...options, dropWatchesWhenBehind: true });
     this.#digestIds.push(...digestIdsIn(options));
     this.#mayWrite = mayWrite;
+    this.#beforeLogin = beforeLogin;
   }
 
   /** Ids of this client's digest credentials, as they appear in ACLs. */
@@ -23,6 +31,7 @@ export class ShellClient extends ZooKeeper {
 
   override async addAuth(...call: Parameters<ZooKeeper['addAuth']>) {
     const [scheme, auth] = call;
+    await this.#beforeLogin(this);
     await super.addAuth(...call);
     if (scheme === 'digest') this.#digestIds.push(digestIdOf(Buffer.from(auth).toString()));
   }

@@ -1,6 +1,8 @@
 import type { LookupAddress } from 'node:dns';
 import { formatEndpoint } from '@vivarium/client';
 import { EVERYWHERE, type PolledMember, readConfiguration, type Where } from '@vivarium/observe';
+import { atAddress } from '../connection/member-resolver.ts';
+import type { ProvenMember } from '../connection/proven-members.ts';
 import type { ServerIdentity } from '../connection/same-ensemble.ts';
 import {
   addressesBehind,
@@ -30,6 +32,8 @@ export interface FinderPorts {
   readonly addressesOf: (host: string) => Promise<readonly LookupAddress[]>;
   /** An address that may not be contacted counts as foreign. */
   readonly identify: (where: Where) => Promise<ServerIdentity>;
+  /** Whether the dashboard has a session, so that a quorum is known to serve. */
+  readonly hasSession: () => boolean;
   readonly nowMs: () => number;
 }
 
@@ -44,11 +48,15 @@ interface Found {
   readonly where: Where;
   /** `line` and `name` say where a checked address came from. A `presumed` one has never answered. */
   readonly origin: 'line' | 'name' | 'presumed';
+  /** Set if only an earlier run has checked the address. */
+  readonly isRestored?: boolean;
   needsCheck: boolean;
 }
 
 interface Attempt {
   readonly kind: ServerIdentity['kind'];
+  /** Whether a ZooKeeper server without a quorum answered. */
+  readonly isIdle: boolean;
   readonly atMs: number;
   readonly retryMs: number;
 }
@@ -67,6 +75,26 @@ export class MemberFinder {
     this.#ports = ports;
   }
 
+  /** The found members that have proven themselves, by server id. */
+  get proven(): ProvenMember[] {
+    return [...this.#found]
+      .flatMap(([sid, { where, origin }]) =>
+        origin === 'presumed' ? [] : [{ sid, host: where.host, port: where.port, origin }],
+      )
+      .sort((a, b) => a.sid - b.sid);
+  }
+
+  /** Starts with the members of an earlier run, which the next search checks. `given` supplies the TLS settings. */
+  restore(members: readonly ProvenMember[], given: Where): void {
+    const secured = given.tls === undefined ? {} : { tls: given.tls };
+    for (const { sid, host, port, origin } of members) {
+      if (origin === 'given') continue;
+      const where = origin === 'name' ? atAddress({ ...given, port }, host) : { host, port, ...secured };
+      this.#found.set(sid, { where, origin, isRestored: true, needsCheck: true });
+      if (origin === 'line') this.#hosts.set(sid, host);
+    }
+  }
+
   /** Call when an address has not answered: its member may move, and another server may take it over. */
   doubt(address: string): void {
     for (const each of this.#found.values())
@@ -80,6 +108,7 @@ export class MemberFinder {
     const usable = given.filter(({ sid, isShared }) => !isShared && (sid === null || lines.has(sid)));
     if (this.#found.size === 0 && usable.length >= lines.size) return { found: [], given };
     const behind = (await Promise.all(given.map(({ member }) => this.#behind(member)))).flat();
+    const hadSession = this.#ports.hasSession();
     const tried = new Set<string>();
     const tryAll = (addresses: readonly Where[], origin: Found['origin']) =>
       Promise.all(addresses.map((where) => this.#try(where, origin, lines, tried)));
@@ -91,6 +120,7 @@ export class MemberFinder {
     const sought = [...(await this.#sought(lines, given)).keys()];
     if (sought.some((sid) => this.#found.get(sid)?.origin !== 'line'))
       await tryAll(await this.#unclaimed(behind), 'name');
+    if (hadSession && this.#ports.hasSession()) this.#forgetIfElsewhere(tried, given, lines);
     const needed = given.filter((each) => !this.#isReplaced(each, given.length === 1, lines));
     await this.#presume(lines, given, needed);
     const found = [...this.#found].map(([id, { where }]) => {
@@ -98,6 +128,13 @@ export class MemberFinder {
       return { id, name, ...where };
     });
     return { found, given: needed };
+  }
+
+  /** If a quorum serves, but at none of the saved addresses, these were saved in another network. */
+  #forgetIfElsewhere(tried: ReadonlySet<string>, given: readonly GivenAddress[], lines: ServerLines): void {
+    const hasFailed = ({ isRestored, where }: Found): boolean =>
+      isRestored === true && tried.has(formatEndpoint(where));
+    if (given.length <= lines.size / 2 && [...this.#found.values()].every(hasFailed)) this.#found.clear();
   }
 
   #learnHosts(lines: ServerLines): void {
@@ -168,7 +205,8 @@ export class MemberFinder {
     const identity = await identify(where);
     const { kind } = identity;
     const retryMs = last?.kind === kind ? Math.min(2 * last.retryMs, LONGEST_RETRY_MS[kind]) : FIRST_RETRY_MS;
-    this.#attempts.set(address, { kind, atMs: nowMs(), retryMs });
+    const isIdle = kind === 'unknown' && identity.isIdle === true;
+    this.#attempts.set(address, { kind, isIdle, atMs: nowMs(), retryMs });
     if (kind === 'unknown') return;
     for (const [sid, each] of this.#found)
       if (formatEndpoint(each.where) === address) this.#found.delete(sid);
@@ -188,7 +226,8 @@ export class MemberFinder {
 
   /**
    * If the server lines are valid here, a member that does not answer at its line is polled all the same, so that
-   * its absence is reported. Elsewhere, as behind a port-forward, its silence says nothing.
+   * its absence is reported. Elsewhere, as behind a port-forward, its silence says nothing, and it is polled only if
+   * it answers that it does not serve.
    */
   async #presume(
     lines: ServerLines,
@@ -201,12 +240,11 @@ export class MemberFinder {
       if (sid === null && !isShared) return;
       if (sid !== null && (await this.#isAt(member, this.#lineAddress(sid, lines, given)))) proofs += 1;
     }
-    if (proofs < LINES_PROVEN_BY) return;
-    const hasOnePort = given.some(({ member, isShared }) => isShared || this.#spread.has(member.host));
     for (const [sid, address] of await this.#sought(lines, given)) {
-      if (address === null || (address.isGuessed && !hasOnePort)) continue;
+      if (address === null) continue;
       const isMissing = !this.#found.has(sid) && !needed.some((each) => each.sid === sid);
-      if (isMissing && this.#attempts.get(formatEndpoint(address.where))?.kind === 'unknown')
+      const last = this.#attempts.get(formatEndpoint(address.where));
+      if (isMissing && last?.kind === 'unknown' && (proofs >= LINES_PROVEN_BY || last.isIdle))
         this.#found.set(sid, { where: address.where, origin: 'presumed', needsCheck: true });
     }
   }

@@ -9,7 +9,8 @@ import {
 } from '@vivarium/observe';
 import type { EventBody, MemberView, TimelineEvent } from '@vivarium/timeline';
 import type { EnsembleClients } from '../connection/ensemble-clients.ts';
-import { identifyServer, type ServerIdentity } from '../connection/same-ensemble.ts';
+import { NO_MEMBERS, type ProvenMember, ProvenMembers } from '../connection/proven-members.ts';
+import type { ServerIdentity } from '../connection/same-ensemble.ts';
 import { configOf, keeperConfigOf } from './config-of.ts';
 import { addressesBehind } from './member-addresses.ts';
 import { type GivenAddress, MemberFinder } from './member-finder.ts';
@@ -36,6 +37,8 @@ export interface MembershipOptions {
   /** Returns the ZooKeeper client; throws if it is not connected. */
   readonly client: () => ZooKeeper;
   readonly serverIds: ServerIds;
+  /** Supplies the members of an earlier run, and receives those of this one. Default: an empty list in memory. */
+  readonly proven?: ProvenMembers;
   readonly observer: Pick<EnsembleObserver, 'view' | 'relist' | 'subscribe'>;
   readonly report: (body: EventBody) => void;
   /** Called when the list of members has changed. */
@@ -47,6 +50,7 @@ export class Membership {
   readonly #options: MembershipOptions;
   readonly #given: readonly PolledMember[];
   readonly #finder: MemberFinder;
+  readonly #proven: ProvenMembers;
   readonly #abort = new AbortController();
   /** Server ids of the given addresses. They are kept, because a member that is down cannot be asked again. */
   readonly #sids = new Map<string, number>();
@@ -67,12 +71,15 @@ export class Membership {
     this.#finder = new MemberFinder({
       addressesOf: (host) => this.#addressesOf(host),
       identify: (where) => this.#identify(where),
+      hasSession: () => this.#session() !== null,
       nowMs: () => performance.now(),
     });
+    this.#proven = options.proven ?? new ProvenMembers(options.clients);
     options.observer.subscribe(({ event }) => this.#notice(event));
   }
 
   start(): void {
+    this.#restore();
     void this.#run(this.#abort.signal);
   }
 
@@ -98,6 +105,25 @@ export class Membership {
     return this.refresh();
   }
 
+  /** Reports the saved voters before the first poll, so that a given member that is down does not pass for all. */
+  #restore(): void {
+    const { config, members } = this.#proven.list;
+    const [first] = this.#given;
+    if (config === null || first === undefined) return;
+    this.#finder.restore(members, first);
+    const sids = this.#given.map((each) => this.#savedSid(each));
+    this.#options.report({ type: 'membersConfigured', ...configuredMembers(config, this.#given, sids) });
+  }
+
+  /** Drops the saved members, because the servers have turned out to have no configuration. */
+  async #forget(): Promise<void> {
+    if (this.#proven.list.config === null) return;
+    this.#text = null;
+    this.#poll(this.#given);
+    this.#options.report({ type: 'membersConfigured', members: [], strays: [] });
+    await this.#proven.keep(NO_MEMBERS);
+  }
+
   async #run(signal: AbortSignal): Promise<void> {
     while (!signal.aborted) {
       await this.refresh();
@@ -119,16 +145,20 @@ export class Membership {
     const isListed = read !== null && LISTED.test(read);
     this.#isFromZnode ||= isListed;
     if (isListed) this.#isDynamic = !isKeeper && !/^version=0$/m.test(read);
-    const text = isListed ? read : this.#isFromZnode ? this.#text : this.#offered;
+    const fresh = isListed ? read : this.#isFromZnode ? this.#text : this.#offered;
+    if (fresh === null && read !== null) await this.#forget();
+    const needsSaved =
+      read === null && (this.#text !== null || this.#given.some((each) => this.#hasFailed(each)));
+    const text = fresh ?? (needsSaved ? this.#proven.list.config : null);
     if (text !== null) await this.#follow(text, follows && !isKeeper);
     else if (follows && !this.#isKeeper()) await this.#spread(hasSession);
   }
 
   async #follow(text: string, searches: boolean): Promise<void> {
-    const { serverIds, members } = this.#options;
+    const { members } = this.#options;
     const polled = this.#given.filter((each) => this.#text === null || members.some(isAt(each)));
     if (text !== this.#text || polled.some((each) => !this.#sids.has(formatEndpoint(each))))
-      this.#noteSids(polled, (await serverIds.of(polled, text)).sids);
+      this.#noteSids(polled, await this.#sidsOf(polled, text));
     const isFirst = this.#text === null;
     this.#text = text;
     // The search can take seconds. Until it ends, the given addresses must not pass for the whole ensemble.
@@ -144,7 +174,31 @@ export class Membership {
       usesServerIds: this.#usesServerIds,
     });
     this.#usesServerIds ||= next.some(({ role }) => role !== undefined);
+    const own = given.flatMap(({ member: { host, port }, sid }): ProvenMember[] =>
+      sid === null ? [] : [{ sid, host, port, origin: 'given' }],
+    );
+    // Sessions get the list first: once a member is shown, the given one may stop.
+    if (searches && !this.#abort.signal.aborted)
+      await this.#proven.keep({ config: text, members: [...own, ...this.#finder.proven] });
     this.#poll(next);
+  }
+
+  /** A saved server id counts only where the address cannot be asked, because a forward may lead elsewhere today. */
+  async #sidsOf(polled: readonly PolledMember[], text: string): Promise<(number | null)[]> {
+    const saved = polled.map((each) => this.#savedSid(each));
+    if (!saved.includes(null) && polled.every((each) => this.#hasFailed(each))) return saved;
+    const { sids } = await this.#options.serverIds.of(polled, text);
+    return saved.map((sid, at) => sids[at] ?? (sids.includes(sid) ? null : sid));
+  }
+
+  #savedSid(given: Where): number | null {
+    return this.#proven.list.members.find(isAt(given))?.sid ?? null;
+  }
+
+  #hasFailed(where: Where): boolean {
+    return this.#options.observer.view.members.some(
+      ({ address, failure }) => address === formatEndpoint(where) && failure !== null,
+    );
   }
 
   /** Without a quorum, and in ZooKeeper 3.4, there are no server lines. Each address of a single name is polled then. */
@@ -225,10 +279,12 @@ export class Membership {
   }
 
   async #identify(where: Where): Promise<ServerIdentity> {
-    const { clients } = this.#options;
-    if (!(await clients.resolver.allows(where))) return { kind: 'foreign' };
-    const session = this.#abort.signal.aborted ? null : this.#session();
-    return session === null ? { kind: 'unknown' } : identifyServer(clients, session, where);
+    const { resolver } = this.#options.clients;
+    if (!(await resolver.allows(where))) return { kind: 'foreign' };
+    if (this.#abort.signal.aborted) return { kind: 'unknown' };
+    const identity = await this.#proven.identify(where, this.#session());
+    // Only its resolution shows that a name is forbidden.
+    return (await resolver.allows(where)) ? identity : { kind: 'foreign' };
   }
 
   #session(): ZooKeeper | null {

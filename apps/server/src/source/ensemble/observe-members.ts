@@ -39,10 +39,7 @@ export function observeMembers(
 
 function linkOpener(clients: EnsembleClients): (member: LinkedMember) => ZooKeeper {
   const options = { sessionTimeoutMs: LINK_SESSION_MS, acceptReadOnly: true };
-  return (member) =>
-    clients.reaches(member)
-      ? clients.openAt(addressOf(member.host, member.port), options)
-      : clients.anonymousAt(member).open(options);
+  return (member) => clients.openLink(member, options);
 }
 
 export function addressOf(host: string, port: number): string {

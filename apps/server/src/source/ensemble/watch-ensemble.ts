@@ -20,7 +20,7 @@ import { observeMembers } from './observe-members.ts';
 import { idsOf, QuorumObserver, type QuorumObserverOptions } from './quorum-observer.ts';
 import { UnobservedLog } from './unobserved-log.ts';
 import { EnsembleViewModel } from './view-model.ts';
-import { watchMembers } from './watch-members.ts';
+import { openProvenMembers, watchMembers } from './watch-members.ts';
 import { watchTree } from './watch-tree.ts';
 
 /** Interval at which changes of the ensemble's state are sent to open pages, ms. */
@@ -94,6 +94,7 @@ export async function watchEnsemble(
   const directory = watched.quorumObserver?.directory ?? null;
   const failovers = await FailoverLog.open(directory, wallMs);
   const unobserved = await UnobservedLog.open(directory);
+  const proven = await openProvenMembers(watched, clients);
   const viewModel = new EnsembleViewModel(watched, wallMs(), failovers.earlier, unobserved.earlier);
   const observer = observeMembers(watched, members, clients, ask ?? clients.ask, failovers.earlier);
   const news = new MemberNews(hub);
@@ -141,6 +142,7 @@ export async function watchEnsemble(
     lastKnown: () => quorumObserver.lastKnown(),
     hides,
     onState: (state, client) => {
+      proven.session = client;
       lostTree.update(state, client);
       nudge.update(state);
     },
@@ -153,6 +155,7 @@ export async function watchEnsemble(
     members,
     clients,
     client: tree.client,
+    proven,
     observer,
     quorumObserver,
     viewModel,
@@ -193,7 +196,7 @@ export async function watchEnsemble(
       stop();
       nudge.stop();
       await Promise.all([observer.close(), tree.stop(), quorumObserver.close(), failovers.close()]);
-      await Promise.all([clients.own.sessions.stop(), unobserved.close(wallMs())]);
+      await Promise.all([clients.own.sessions.stop(), unobserved.close(wallMs()), proven.close()]);
       endFeed?.();
     },
   };

@@ -3,6 +3,7 @@ import type { EnsembleObserver, PolledMember } from '@vivarium/observe';
 import type { EventBody } from '@vivarium/timeline';
 import type { Hub } from '../../stream/hub.ts';
 import type { EnsembleClients } from '../connection/ensemble-clients.ts';
+import { ProvenMembers } from '../connection/proven-members.ts';
 import { Membership } from './membership.ts';
 import type { QuorumObserver } from './quorum-observer.ts';
 import { ServerIds } from './server-ids.ts';
@@ -15,6 +16,7 @@ interface Parts {
   readonly members: PolledMember[];
   readonly clients: EnsembleClients;
   readonly client: () => ZooKeeper;
+  readonly proven: ProvenMembers;
   readonly observer: EnsembleObserver;
   readonly quorumObserver: QuorumObserver;
   readonly viewModel: EnsembleViewModel;
@@ -36,9 +38,21 @@ export function reporterTo(observer: EnsembleObserver): (body: EventBody) => voi
   };
 }
 
+/** Loads the saved members of an ensemble whose members are searched for, and lets its sessions use them. */
+export async function openProvenMembers(
+  { follows, check, quorumObserver }: WatchedEnsemble,
+  clients: EnsembleClients,
+): Promise<ProvenMembers> {
+  const proven = new ProvenMembers(clients, check);
+  if (follows !== true) return proven;
+  if (quorumObserver?.directory) await proven.load(quorumObserver.directory);
+  clients.found = proven;
+  return proven;
+}
+
 /** Starts all that observes the members: status poll, reading of the configuration, election probe and observer tap. */
 export function watchMembers(watched: WatchedEnsemble, parts: Parts): MembersWatch {
-  const { members, clients, client, observer, quorumObserver, viewModel, hub } = parts;
+  const { members, clients, client, proven, observer, quorumObserver, viewModel, hub } = parts;
   const serverIds = new ServerIds(clients);
   const report = reporterTo(observer);
   const membership = new Membership({
@@ -47,6 +61,7 @@ export function watchMembers(watched: WatchedEnsemble, parts: Parts): MembersWat
     clients,
     client,
     serverIds,
+    proven,
     observer,
     report,
     onListed: () => hub.renew(),

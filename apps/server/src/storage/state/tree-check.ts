@@ -61,6 +61,11 @@ export class TreeCheck {
     this.#known = options.known;
   }
 
+  /** The latest fingerprint of the expected tree; null if the tree was never read. */
+  get known(): TreeFacts | null {
+    return this.#known;
+  }
+
   /** Describes how the servers' current znode tree differs from the one recorded earlier; null if they match. */
   get doubt(): TreeDoubt | null {
     return this.#doubt?.view ?? null;

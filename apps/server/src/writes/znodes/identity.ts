@@ -44,7 +44,7 @@ export class Identity {
     return { ...(await this.read()), digestIds: [...this.#options.clients.digestIds, ...this.#digestIds] };
   }
 
-  /** @throws AUTHFAILED if the members refuse the credentials; the session continues without them */
+  /** @throws FOUND_MEMBER, or AUTHFAILED if the members refuse the credentials; the session continues without them */
   async add({ scheme, auth }: AuthBody, { who, from }: Author): Promise<IdentityView> {
     const { client, clients, audit, connection } = this.#options;
     const own = client();
@@ -52,6 +52,7 @@ export class Identity {
     const trial = clients.open({ requestDeadlineMs: TRY_MS, sessionTimeoutMs: TRY_MS });
     try {
       await trial.connect();
+      await clients.beforeLogin(trial);
       await trial.addAuth(scheme, auth);
       // Some servers reply to `addAuth` before they end the session, so read a znode to check that the session is
       // alive.
@@ -62,6 +63,7 @@ export class Identity {
     } finally {
       void trial.close({ deadlineMs: 500 });
     }
+    await clients.beforeLogin(own);
     const entry = { who, from, connection, op: 'addAuth' as const, about: scheme };
     const record = await audit.beginGuard(entry);
     await own.addAuth(scheme, auth);

@@ -14,6 +14,9 @@ class Cluster {
   /** The server at each IP address: a server id, or a server of another ensemble. */
   readonly servers = new Map<string, number | 'foreign'>(SIDS.map((sid) => [`192.0.2.${sid}`, sid]));
   readonly asked: string[] = [];
+  /** Hosts that answer that they do not serve. */
+  readonly idle = new Set<string>();
+  hasSession = true;
   readonly finder: MemberFinder;
   readonly #style: typeof USUAL;
   #nowMs = 0;
@@ -24,11 +27,13 @@ class Cluster {
       addressesOf: async (host) => this.ipsOf(host).map((address) => ({ address, family: 4 })),
       identify: async ({ host }) => {
         this.asked.push(host);
+        if (this.idle.has(host)) return { kind: 'unknown', isIdle: true };
         const server = this.serverAt(host);
         if (typeof server === 'number')
           return { kind: 'member', idByte: server, config: this.#config(server) };
         return { kind: server ?? 'unknown' };
       },
+      hasSession: () => this.hasSession,
       nowMs: () => this.#nowMs,
     });
   }
@@ -106,15 +111,48 @@ it('polls a pod that is missing from the start, if the others answer at their se
   expect(hostsOf(await cluster.polled([given('headless', 2)]))).toEqual(SIDS.map((sid) => `zk-${sid}`));
 });
 
-it('does not poll a missing member at a port that is only guessed', async () => {
+it('polls a missing member at the port of the others, if the server lines have none', async () => {
   const cluster = new Cluster({ ...USUAL, hasPorts: false });
   cluster.servers.delete('192.0.2.4');
-  expect(hostsOf(await cluster.polled([given('192.0.2.2', 2)]))).toEqual([
-    'zk-1',
-    '192.0.2.2',
-    'zk-3',
-    'zk-5',
-  ]);
+  expect(hostsOf(await cluster.polled([given('zk-2', 2)]))).toEqual(SIDS.map((sid) => `zk-${sid}`));
+  expect(cluster.finder.proven.map(({ sid }) => sid)).toEqual([1, 3, 5]);
+});
+
+it('polls a member that answers that it does not serve, even if no other is reached', async () => {
+  const cluster = new Cluster({ ...USUAL, resolvesPods: false });
+  cluster.idle.add('zk-3');
+  expect(hostsOf(await cluster.polled([given('192.0.2.2', 2)]))).toEqual(['192.0.2.2', 'zk-3']);
+  expect(cluster.finder.proven).toEqual([]);
+});
+
+async function restarted(style: typeof USUAL, address: GivenAddress): Promise<Cluster> {
+  const [before, after] = [new Cluster(style), new Cluster(style)];
+  await before.polled([address]);
+  after.finder.restore(before.finder.proven, address.member);
+  return after;
+}
+
+it('polls the saved members after a restart, whichever are down, but none whose address was taken', async () => {
+  const property = fc.asyncProperty(
+    fc.subarray(SIDS),
+    fc.subarray(SIDS, { maxLength: 2 }),
+    async (down, taken) => {
+      const cluster = await restarted({ ...USUAL, resolvesPods: false }, given('headless', null));
+      cluster.hasSession = false;
+      for (const sid of down) cluster.servers.delete(`192.0.2.${sid}`);
+      for (const sid of taken) cluster.servers.set(`192.0.2.${sid}`, 'foreign');
+      expect(hostsOf(await cluster.polled([given('headless', null)]))).toEqual(
+        SIDS.filter((sid) => !taken.includes(sid)).map((sid) => `192.0.2.${sid}`),
+      );
+    },
+  );
+  await fc.assert(property, { seed: 1, numRuns: 100 });
+});
+
+it('polls the given address again if the saved ones belong to another network', async () => {
+  const cluster = await restarted(USUAL, given('127.0.0.1', 2));
+  cluster.servers.clear();
+  expect(hostsOf(await cluster.polled([given('127.0.0.1', 2)]))).toEqual(['127.0.0.1']);
 });
 
 it('replaces a service address before it has shown a second server', async () => {

@@ -44,6 +44,7 @@ export const en = {
   'field.principal': 'Principal (optional)',
   'field.ticketCache': 'Ticket cache (optional)',
   'field.servicePrincipal': 'Principal of the servers (optional)',
+  'field.trustFoundMembers': 'Also send the login to members that Vivarium finds',
   'field.proxy': 'SOCKS5 proxy, such as ssh -D',
   'field.proxyPassword': 'Proxy password, for socks5://USER@HOST',
   'field.tap': 'Tap: see every transaction',

@@ -43,6 +43,7 @@ export const zh: Record<keyof typeof en, Message> = {
   'field.principal': 'principal（可选）',
   'field.ticketCache': '票据缓存（可选）',
   'field.servicePrincipal': '服务器的 principal（可选）',
+  'field.trustFoundMembers': '也向自动找到的成员发送登录信息',
   'field.proxy': 'SOCKS5 代理，例如 ssh -D',
   'field.proxyPassword': '代理密码（用于 socks5://USER@HOST）',
   'field.tap': 'tap：查看每个事务',

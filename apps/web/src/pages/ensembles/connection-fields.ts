@@ -13,6 +13,7 @@ export interface ConnectionFields {
   readonly keytab: string;
   readonly ticketCache: string;
   readonly servicePrincipal: string;
+  readonly trustFoundMembers: boolean;
   readonly isTls: boolean;
   readonly ca: string;
   readonly own: string;
@@ -45,6 +46,7 @@ export function fieldsOf(saved: Partial<SavedConnection> = {}): ConnectionFields
     ticketCache: '',
     servicePrincipal: '',
     ...kerberos,
+    trustFoundMembers: options.trustFoundMembers ?? false,
     isTls: tls !== null,
     ca: '',
     own: '',
@@ -84,6 +86,7 @@ function optionsOf(fields: ConnectionFields): ConnectionOptions {
     probe,
     tap,
     ...(fields.backgroundReads ? {} : { backgroundReads: false }),
+    ...(fields.trustFoundMembers ? { trustFoundMembers: true } : {}),
     ...filledIn({ proxy }),
     ...(adminPort === '' ? {} : { adminPort: Number(adminPort) }),
     ...(isKerberos ? { kerberos: filledIn({ principal, keytab, ticketCache, servicePrincipal }) } : {}),

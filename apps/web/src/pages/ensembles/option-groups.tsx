@@ -32,7 +32,7 @@ export function OptionGroups({ form }: { readonly form: FormState }) {
     form.fields;
   return (
     <div>
-      <Group title={at('group.login')} isSet={user !== '' || isKerberos}>
+      <Group title={at('group.login')} isSet={user !== '' || isKerberos || form.fields.trustFoundMembers}>
         <div className={css.pair}>
           <Line form={form} field="user" />
           <Line form={form} field="password" type="password" required={user !== ''} />
@@ -54,6 +54,10 @@ export function OptionGroups({ form }: { readonly form: FormState }) {
             <Line form={form} field="servicePrincipal" placeholder="zookeeper/_HOST" />
           </div>
         ) : null}
+        <div>
+          <Check form={form} field="trustFoundMembers" />
+          <p className={css.note}>{st('cost.trustFoundMembers')}</p>
+        </div>
       </Group>
       <Group title="TLS" isSet={isTls}>
         <Check form={form} field="isTls" />

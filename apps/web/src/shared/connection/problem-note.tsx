@@ -8,6 +8,7 @@ import css from '../ui/banner.module.css';
 import { ManualLink } from '../ui/manual-link.tsx';
 import { here } from '../wire/address.ts';
 import { en } from './problem-en.ts';
+import { WithheldLogin } from './withheld-login.tsx';
 
 const useProblemTexts = createTexts(en, async () => (await import('./problem-zh.ts')).zh);
 
@@ -28,6 +29,7 @@ export function ProblemNote() {
         </Link>
         <ManualLink topic="connecting" />
       </div>
+      {problem.withheldFrom && <WithheldLogin addresses={problem.withheldFrom.join(', ')} />}
     </div>
   );
 }

@@ -6,6 +6,16 @@ export const en = {
     'The tap connects to the leader’s quorum port. It costs the leader one copy of its tree, at most every 10 minutes, and Vivarium keeps that tree in memory.',
   'cost.probe':
     'The probe asks each election port for its vote every 500 ms, and every 20 ms during an election. It changes no vote.',
+  'cost.trustFoundMembers':
+    'The tree then works while the servers that you entered are down. Anybody who can add a member to the ensemble could capture the login.',
+  withheld: ({ addresses }) => `Other members serve, but may not get your login: ${addresses}.`,
+  'withheld.byFlag':
+    'To allow that, set watch.trustFoundMembers in the configuration, or add --trust-found-members to vivarium up.',
+  'withheld.use': 'Use these members…',
+  'withheld.title': 'Send the saved login?',
+  'withheld.note': ({ addresses }) =>
+    `It would be sent to ${addresses}, and to members that Vivarium finds later.`,
+  'withheld.send': 'Send and save',
   'on.tap': 'Turn on the tap',
   'off.tap': 'Turn off the tap',
   'on.probe': 'Turn on the probe',

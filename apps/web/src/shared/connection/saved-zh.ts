@@ -5,6 +5,15 @@ export const zh: Record<keyof typeof en, Message> = {
   'cost.tap':
     'tap 会连接 leader 的 quorum 端口。leader 需要发送一份完整的节点树（最多每 10 分钟一次），Vivarium 会将其保存在内存中。',
   'cost.probe': '选举探测每 500 毫秒向各选举端口查询一次投票，选举期间每 20 毫秒一次，不会改变任何投票。',
+  'cost.trustFoundMembers':
+    '这样，即使你填写的服务器宕机，节点树仍然可用。但能向集群添加成员的人可能借此获取登录信息。',
+  withheld: ({ addresses }) => `其他成员仍在服务，但尚未允许向它们发送登录信息：${addresses}。`,
+  'withheld.byFlag':
+    '如需允许，请在配置中设置 watch.trustFoundMembers，或为 vivarium up 加上 --trust-found-members。',
+  'withheld.use': '使用这些成员…',
+  'withheld.title': '要发送已保存的登录信息吗？',
+  'withheld.note': ({ addresses }) => `登录信息将发送给 ${addresses}，以及 Vivarium 今后找到的成员。`,
+  'withheld.send': '发送并保存',
   'on.tap': '开启 tap',
   'off.tap': '关闭 tap',
   'on.probe': '开启选举探测',

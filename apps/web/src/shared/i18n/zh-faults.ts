@@ -171,6 +171,10 @@ export const zhFaults: Record<FaultCode, FaultText> = {
     meaning: '这是由更新版本的 Vivarium 写入的，当前版本无法读取。没有更改任何内容。',
     next: '请使用更新版本的 Vivarium。',
   },
+  FOUND_MEMBER: {
+    meaning: '你填写的服务器已宕机，且未允许向其他成员发送登录信息，因此没有发送。',
+    next: '请在其中一台恢复后重试；或者编辑连接、使用 --trust-found-members，允许发送给自动找到的成员。',
+  },
   OTHER_TREE: {
     meaning: '这不是 Vivarium 之前连接的集群。没有写入任何内容。',
     next: '在页面顶部比较两者，再选择这是哪个集群。',

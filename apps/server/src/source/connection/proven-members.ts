@@ -1,0 +1,113 @@
+import { join } from 'node:path';
+import { type Endpoint, formatEndpoint, type ZooKeeper } from '@vivarium/client';
+import type { Where } from '@vivarium/observe';
+import { nullIf } from '@vivarium/platform';
+import Type, { type Static } from 'typebox';
+import { StoredFileError } from '../../base/faults.ts';
+import { JsonFile } from '../../storage/files/json-file.ts';
+import type { TreeCheck } from '../../storage/state/tree-check.ts';
+import type { EnsembleClients } from './ensemble-clients.ts';
+import { atAddress } from './member-resolver.ts';
+import { identifyByRecord, identifyServer, type ServerIdentity } from './same-ensemble.ts';
+import type { FoundServers } from './session-servers.ts';
+
+const provenMember = Type.Object({
+  sid: Type.Integer(),
+  host: Type.String(),
+  port: Type.Integer({ minimum: 1, maximum: 65_535 }),
+  /** Where the address came from: the connect string, a server line, or the addresses of a given name. */
+  origin: Type.Union([Type.Literal('given'), Type.Literal('line'), Type.Literal('name')]),
+});
+export type ProvenMember = Static<typeof provenMember>;
+
+const memberList = Type.Object({
+  /** The text of the configuration, with voters, observers, groups and weights; null if the servers have none. */
+  config: Type.Union([Type.String(), Type.Null()]),
+  members: Type.Array(provenMember),
+});
+export type MemberList = Static<typeof memberList>;
+
+const schema = Type.Object({ route: Type.String(), list: memberList });
+export const NO_MEMBERS: MemberList = { config: null, members: [] };
+
+type Check = Pick<TreeCheck, 'known' | 'doubt' | 'ready'>;
+
+/** The addresses at which the members of one ensemble have proven themselves. Polls and sessions use them. */
+export class ProvenMembers implements FoundServers {
+  /** The dashboard's own session, with which other servers are compared. */
+  session: ZooKeeper | null = null;
+  readonly #clients: EnsembleClients;
+  readonly #check: Check | null;
+  #file: JsonFile<typeof schema> | null = null;
+  #list = NO_MEMBERS;
+
+  constructor(clients: EnsembleClients, check: Check | null = null) {
+    this.#clients = clients;
+    this.#check = check;
+  }
+
+  /** Reads the list of an earlier run from `directory`, without the addresses that are forbidden by now. */
+  async load(directory: string): Promise<void> {
+    this.#file = new JsonFile(join(directory, 'members.json'), { version: 1, schema });
+    const stored = await this.#file.read().catch(nullIf(StoredFileError));
+    if (stored?.route !== routeOf(this.#clients)) return;
+    const { config, members } = stored.list;
+    const allowed = await Promise.all(members.map((each) => this.#clients.resolver.allows(each)));
+    this.#list = { config, members: members.filter((_, at) => allowed[at]) };
+  }
+
+  get list(): MemberList {
+    return this.#list;
+  }
+
+  /** Sessions reach the addresses behind a given name by that name. */
+  get addresses(): Endpoint[] {
+    if (this.#check?.doubt) return [];
+    return this.#list.members
+      .filter((each) => each.origin === 'line' && !this.#clients.isGiven(formatEndpoint(each)))
+      .map(({ host, port }) => ({ host, port }));
+  }
+
+  get current(): Endpoint | null {
+    const state = this.session?.state;
+    return state?.name === 'connected' ? state.server : null;
+  }
+
+  /** Replaces the list, unless another ensemble answers at the given addresses. */
+  async keep(list: MemberList): Promise<void> {
+    if (JSON.stringify(list) === JSON.stringify(this.#list)) return;
+    await this.#check?.ready();
+    if (this.#check?.doubt) return;
+    this.#list = list;
+    void this.#file?.save({ route: routeOf(this.#clients), list });
+  }
+
+  /** Compares a server with the session `reference`, or without one, with the stored record of the tree. */
+  async identify(where: Where, reference: ZooKeeper | null): Promise<ServerIdentity> {
+    if (reference !== null) return identifyServer(this.#clients, reference, where);
+    const known = this.#check?.known ?? null;
+    const { config } = this.#list;
+    if (known === null || config === null) return { kind: 'unknown' };
+    return identifyByRecord(this.#clients, { tree: known, config }, where);
+  }
+
+  async check(server: Endpoint, address: string | null): Promise<ServerIdentity['kind']> {
+    const { tls } = this.#clients.login;
+    const where = tls === undefined ? server : { ...server, tls };
+    const reference = this.current === null ? null : this.session;
+    return (await this.identify(atAddress(where, address ?? server.host), reference)).kind;
+  }
+
+  async close(): Promise<void> {
+    const file = this.#file;
+    this.#file = null;
+    await file?.settled();
+  }
+}
+
+/** A list holds only for the way in which it was found. */
+function routeOf({ servers, login: { tls, proxy } }: EnsembleClients): string {
+  const secured = tls === undefined ? '' : ' with TLS';
+  const via = proxy === undefined ? '' : ` via ${formatEndpoint(proxy)}`;
+  return `${servers.map(formatEndpoint).sort().join()}${secured}${via}`;
+}
