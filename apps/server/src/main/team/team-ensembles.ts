@@ -80,7 +80,7 @@ function withoutMode({ safeMode: _safeMode, ...external }: ConnectedEnsemble): C
  */
 function startOf(
   { mask: _mask, maskSecrets: _secrets, writes, ...rest }: DeclaredEnsemble,
-  { alerts, server }: DeclaredTeam,
+  { alerts }: DeclaredTeam,
 ): string {
-  return JSON.stringify([rest, writes.protect, alerts, server.reach]);
+  return JSON.stringify([rest, writes.protect, alerts]);
 }

@@ -105,8 +105,8 @@ export class ProblemWatch {
     const problem = await this.#reachServers();
     if (problem === null || ORDER.indexOf(problem.step) >= ORDER.indexOf('login')) return problem;
     const found = clients.withheldFrom(own()).slice(0, SERVERS_MAX);
-    const reached = await Promise.all(found.map((server) => checkServer(clients, server, false)));
-    const withheldFrom = found.filter((_, at) => reached[at]?.every(({ ok }) => ok)).map(formatEndpoint);
+    const kinds = await Promise.all(found.map((server) => clients.found?.check(server, null)));
+    const withheldFrom = found.filter((_, at) => kinds[at] === 'member').map(formatEndpoint);
     return withheldFrom.length === 0 ? problem : { ...problem, withheldFrom };
   }
 

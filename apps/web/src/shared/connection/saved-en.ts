@@ -8,7 +8,7 @@ export const en = {
     'The probe asks each election port for its vote every 500 ms, and every 20 ms during an election. It changes no vote.',
   'cost.trustFoundMembers':
     'The tree then works while the servers that you entered are down. Anybody who can add a member to the ensemble could capture the login.',
-  withheld: ({ addresses }) => `Other members serve, but may not get your login: ${addresses}.`,
+  withheld: ({ addresses }) => `Other members serve, but are not allowed to get your login: ${addresses}.`,
   'withheld.byFlag':
     'To allow that, set watch.trustFoundMembers in the configuration, or add --trust-found-members to vivarium up.',
   'withheld.use': 'Use these members…',

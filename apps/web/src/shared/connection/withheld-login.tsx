@@ -1,6 +1,7 @@
 import { useState } from 'react';
 import { switchEnsembleMutation } from '../api/ensembles.ts';
 import { useSubmit } from '../api/use-submit.ts';
+import { useShorten } from '../stores/member-names.ts';
 import css from '../ui/banner.module.css';
 import { Button } from '../ui/button.tsx';
 import { Dialog, DialogActions, dialogCss } from '../ui/dialog.tsx';
@@ -12,6 +13,7 @@ import { useSavedHere } from './use-saved.ts';
 export function WithheldLogin({ addresses }: { readonly addresses: string }) {
   const st = useSavedTexts();
   const saved = useSavedHere();
+  const shorten = useShorten();
   const [isAsking, setAsking] = useState(false);
   const { submit, isPending, fault } = useSubmit(switchEnsembleMutation);
   const close = (): void => setAsking(false);
@@ -22,7 +24,7 @@ export function WithheldLogin({ addresses }: { readonly addresses: string }) {
     <>
       <div className={css.line} data-testid="withheld-login">
         <span>
-          {st('withheld', { addresses })} {saved === null ? st('withheld.byFlag') : null}
+          {st('withheld', { addresses: shorten(addresses) })} {saved === null ? st('withheld.byFlag') : null}
         </span>
         {saved ? <Button onClick={() => setAsking(true)}>{st('withheld.use')}</Button> : null}
       </div>
