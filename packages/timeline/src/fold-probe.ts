@@ -57,7 +57,7 @@ function withVote(member: MemberView, event: VoteSeen): MemberView {
   // Apache's members vote for a new epoch up to a second before they serve, so `srvr` decides that wherever it is allowed.
   const isPolled = member.failure === null ? member.version !== null : member.failure.kind !== 'not-whitelisted';
   if (isPolled) {
-    const isServing = member.failure === null && member.mode === mode;
+    const isServing = member.failure === null && member.mode === mode && !isOnItsWay(member);
     return { ...member, phase: isServing ? 'broadcast' : 'synchronization', vote: null, stance };
   }
   const epoch = isSettled ? Math.max(member.epoch ?? 0, vote.peerEpoch) : vote.peerEpoch;
