@@ -73,6 +73,7 @@ export const LISTED_TESTS = {
     'apps/server/test/source/connection/secured-dashboard.test.ts',
     'apps/server/test/source/ensemble/connected-hand-over.test.ts',
     'apps/server/test/source/ensemble/embedded.test.ts',
+    'apps/server/test/source/ensemble/found-members.test.ts',
     'apps/server/test/source/ensemble/keeper.test.ts',
     'apps/server/test/source/ensemble/one-address.test.ts',
     'apps/server/test/source/ensemble/quorum-observer.test.ts',

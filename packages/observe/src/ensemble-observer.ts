@@ -119,7 +119,8 @@ export class EnsembleObserver {
   /** Whether each server id has an address of its own, and sessions have shown nothing else for this one. */
   private isOneServer(where: Where): boolean {
     const { members } = this.current;
-    const isComplete = members.every(({ server, isPolled }) => server != null && isPolled !== false);
+    // ZooKeeper 3.4 lists no members, so the given addresses are taken for them.
+ const isComplete = members.some(({ version }) => version?.startsWith('3.4.')) || members.every(({ server, isPolled }) => server != null && isPolled !== false);
     return isComplete && !this.isAlone(where) && !this.surveyOf(where).isShared;
   }
 

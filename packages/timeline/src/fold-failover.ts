@@ -282,17 +282,18 @@ function isOver(record: FailoverRecord, after: EnsembleView, tMs: number): boole
   const servedTMs = record.marks.findLast((mark) => mark.kind === 'gapClosed')?.tMs ?? 0;
   if (kind !== 'led' && kind !== 'leaderUnseen')
     return after.evidence !== undefined && hasQuorum(after.verdict) === null;
-  const settled = after.members.every((member) => isSettled(member, record));
+  const settled = after.members.every((member) => isSettled(member, record, after));
   if (kind === 'led') return settled || tMs - (record.establishedTMs ?? servedTMs) >= STRAGGLERS_MS;
   // Wait for the epoch, and for members that may yet turn out to lead.
-  const isJoining = after.members.some((each) => !isSilent(each) && each.phase === 'discovery');
+  const isJoining = after.members.some((each) => !isSilent(each) && each.phase !== null && each.phase !== 'broadcast');
   return (settled && !isJoining && epochReached(record, after) !== null) || tMs - servedTMs >= STRAGGLERS_MS;
 }
 
-function isSettled(member: MemberView, { fromLeader }: FailoverRecord): boolean {
+function isSettled(member: MemberView, { fromLeader }: FailoverRecord, { verdict }: EnsembleView): boolean {
   const { id, mode, isStale } = member;
   if (isUnobserved(member)) return true;
   // Wait for the witnesses against the former leader.
   if (isSilent(member)) return id !== fromLeader || stateOf(member) === 'down';
-  return mode === 'follower' || mode === 'observer' || (mode === 'leader' && isStale !== true);
+  if (mode === 'leader') return isStale !== true && verdict.kind === 'led' && verdict.leader === id;
+ return mode === 'follower' || mode === 'observer';
 }
