@@ -6,6 +6,7 @@ import {
   type EventBody,
   type FailureKind,
   foldEvent,
+  isMissing,
   type MemberStatus,
   type Mode,
   stateOf,
@@ -56,7 +57,11 @@ export class Watched {
   /** The outcome of stopping each member; null for one that does not answer. */
   get stops(): (string | null)[] {
     const { verdict, cuts } = this.view;
-    const members = this.view.members.map((each) => ({ ...each, state: stateOf(each) }));
+    const members = this.view.members.map((each) => ({
+      ...each,
+      state: stateOf(each),
+      isMissing: isMissing(each),
+    }));
     const leader = verdict.kind === 'led' ? verdict.leader : null;
     const ensemble = { members, cuts, leader, isLeaderUnseen: verdict.kind === 'leaderUnseen' };
     return members.map(({ id }) => stopSafetyOf(ensemble, id)?.outcome ?? null);
