@@ -1,9 +1,9 @@
 import { posix } from 'node:path';
 import { createInterface } from 'node:readline';
 import { printable } from '@vivarium/host';
-import { onStopSignal } from '@vivarium/platform';
 import { folderReport, restoreFolder, restoreSubtree, type SubtreeOptions } from '@vivarium/server';
 import { noEnsemble, parseWithConnection } from './connection-flags.ts';
+import { onStopOrHangUp } from './hang-up.ts';
 import { printLine } from './serve-page.ts';
 import { SOURCE_OPTIONS, sourceOf } from './source-flags.ts';
 import { UsageError } from './usage-error.ts';
@@ -38,7 +38,7 @@ export async function restoreCommand(args: readonly string[]): Promise<number> {
   const { values, positionals, connection } = parseWithConnection(args, OPTIONS, true);
   const flags = values as Flags;
   const stop = new AbortController();
-  onStopSignal(() => stop.abort());
+  onStopOrHangUp(() => stop.abort());
   // A closed pipe must not end the process in the middle of a restore.
   for (const output of [process.stdout, process.stderr]) output.on('error', () => undefined);
   const source = { ...sourceOf(flags, positionals), acceptsLoss: flags['accept-loss'], signal: stop.signal };

@@ -1,5 +1,6 @@
-import { onStopSignal, openPage } from '@vivarium/platform';
+import { openPage } from '@vivarium/platform';
 import type { Dashboard, DashboardOptions } from '@vivarium/server';
+import { onStopOrHangUp } from './hang-up.ts';
 import { UsageError } from './usage-error.ts';
 
 const PORT_MAX = 65_535;
@@ -42,12 +43,12 @@ export function checkPort(option: string, port: string, least: number): void {
     throw new UsageError(`${option} ${port}: must be a number from ${least} to ${PORT_MAX}`);
 }
 
-/** Starts a dashboard, and closes it at SIGTERM or SIGINT. Returns the exit code. */
+/** Starts a dashboard, and closes it at SIGTERM, SIGINT or SIGHUP. Returns the exit code. */
 export async function servePage(
   start: () => Promise<Pick<Dashboard, 'newUrl' | 'close'>>,
   opensBrowser: boolean,
 ): Promise<number> {
-  const told = new Promise<void>(onStopSignal);
+  const told = new Promise<void>(onStopOrHangUp);
   // Ignore write errors, so that the ensemble survives a closed pipe, as in `vivarium up | head -2`.
   for (const output of [process.stdout, process.stderr]) output.on('error', () => undefined);
   const dashboard = await start();

@@ -29,11 +29,11 @@ export class DashboardProcess {
     return new DashboardProcess(child, asker);
   }
 
-  /** Sends SIGKILL; resolves when the process has exited. */
-  async kill(): Promise<void> {
+  /** Sends a signal; resolves when the process has exited. */
+  async kill(signal: NodeJS.Signals = 'SIGKILL'): Promise<void> {
     if (this.#child.exitCode !== null || this.#child.signalCode !== null) return;
     const ended = once(this.#child, 'exit');
-    this.#child.kill('SIGKILL');
+    this.#child.kill(signal);
     await ended;
   }
 }

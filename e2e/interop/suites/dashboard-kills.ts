@@ -138,9 +138,10 @@ class Trial {
     if (job === undefined) throw new Error(`job ${id} was acknowledged and is forgotten`);
     const changed = work === 'delete' ? NODES - (await this.#count(top)) : await this.#count(top);
     const told = new Map(job.counts).get(COUNTED[work]) ?? 0;
-    const most = job.state === 'done' ? told : (job.undo?.writes ?? told);
-    const facts = `${job.state}, ${told} to ${most} told, ${changed} changed of ${NODES}`;
-    if (changed < told || changed > most) throw new Error(facts);
+    // Only the last batch of 64 writes can be in doubt.
+    const least = job.isAtMost ? told - 64 : told;
+    const facts = `${job.state}, ${least} to ${told} told, ${changed} changed of ${NODES}`;
+    if (changed < least || changed > told) throw new Error(facts);
     if (job.state === 'done' && changed !== NODES) throw new Error(facts);
     this.#endings[changed === 0 ? 'untouched' : changed === NODES ? 'done' : 'half way'] += 1;
 

@@ -130,6 +130,8 @@ export const jobView = Type.Object(
     leftMs: orNull(Type.Number()),
     /** The job's counters as [name, value] pairs, such as `['deleted', 12]`, in a fixed order. */
     counts: Type.Array(Type.Tuple([Type.String(), Type.Integer()])),
+    /** Present if an interrupted job's `done` and counts of writes are upper limits, because replies were not recorded. */
+    isAtMost: Type.Optional(Type.Literal(true)),
     /** Number of result items stored so far (at most JOB_ITEMS_MAX), and number of items found in total. */
     items: Type.Integer(),
     itemsFound: Type.Integer(),

@@ -18,7 +18,7 @@ import { diskFault } from '../../storage/files/disk-fault.ts';
 import type { JobChecks } from '../guard/job-checks.ts';
 import { Job, type JobSpec, RESUMABLE } from './job.ts';
 import { sourceEnsembleOf, type UndoScope } from './job-paths.ts';
-import { readItems, readStoredJob, type StoredJob, writeStoredJob } from './stored-job.ts';
+import { readItems, readStoredJob, recountStoredJob, type StoredJob, writeStoredJob } from './stored-job.ts';
 
 const RUNNING_MAX = 8;
 /** Maximum number of jobs waiting for approval. */
@@ -82,7 +82,7 @@ export class JobRunner {
         const canResume = kept.spec !== null && RESUMABLE.includes(view.kind);
         kept.view = {
           ...view,
-          undo: view.undo ?? (await options.undoOf(id)),
+          undo: (await options.undoOf(id)) ?? view.undo,
           state: 'interrupted',
           endedAtMs: options.wallMs(),
           perSecond: 0,
@@ -90,7 +90,7 @@ export class JobRunner {
           canResume,
         };
       }
-      found.push(kept);
+      found.push(await recountStoredJob(join(options.dir, id), kept, options.audit.path));
     }
     found.sort((a, b) => a.view.startedAtMs - b.view.startedAtMs);
     return new JobRunner(options, new Map(found.map((each) => [each.view.id, each])));

@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import type { JsonObject } from '@vivarium/base';
-import { type JobItem, type JobView, jobItem, jobView } from '@vivarium/contract';
-import { nullIf } from '@vivarium/platform';
+import { isReadOnlyJob, type JobItem, type JobView, jobItem, jobView } from '@vivarium/contract';
+import { nullIf, nullIfSystemError } from '@vivarium/platform';
 import Type, { type TSchema } from 'typebox';
 import { asFaultError, faultOf, StoredFileError } from '../../base/faults.ts';
 import { fits } from '../../base/fits.ts';
@@ -11,12 +11,15 @@ import { JsonLines } from '../../storage/files/json-lines.ts';
 import { endsEarly } from '../../storage/files/whole-lines.ts';
 import { wholeExport } from './export-file.ts';
 import type { Job, JobSpec } from './job.ts';
+import { recounted } from './recount.ts';
 
 /** A job as it is stored on disk, so that it survives a server restart. */
 export interface StoredJob {
   view: JobView;
   /** Parameters for starting the job again; null if it cannot be restarted. */
   readonly spec: JobSpec | null;
+  /** Whether the counts of an interrupted job have been compared with the audit log. */
+  readonly isRecounted?: boolean;
 }
 
 /** Defaults for fields that another release did not store, or stored in another form. */
@@ -47,7 +50,11 @@ function jobFile(dir: string): JsonFile<typeof schema> {
     // Version 1 differs only in having no version field.
     version: 2,
     schema,
-    migrate: ({ view, spec = null }) => ({ view: knownPart(jobView, view, DEFAULTS), spec }),
+    migrate: ({ view, spec = null, isRecounted }) => ({
+      view: knownPart(jobView, view, DEFAULTS),
+      spec,
+      isRecounted,
+    }),
     // A newer job is listed, but cannot be resumed or undone. A damaged one still does not fit the schema.
     salvage: ({ view }) => ({
       view: { ...(view as object), fault: faultOf('NEWER_FORMAT'), canResume: false, undo: null },
@@ -86,6 +93,22 @@ export async function readStoredJob(dir: string): Promise<StoredJob | null> {
     () => stored,
     (error) => ({ ...stored, view: { ...view, fileBytes: null, fault: asFaultError(error).fault } }),
   );
+}
+
+/** Corrects the counts of an interrupted job, and stores them, so that later starts need not search the audit log. */
+export async function recountStoredJob(
+  dir: string,
+  stored: StoredJob,
+  auditPath: string,
+): Promise<StoredJob> {
+  const { view, spec, isRecounted } = stored;
+  if (view.state !== 'interrupted' || isReadOnlyJob(view.kind) || spec === null || isRecounted) return stored;
+  // The audit log and the job's file report their own problems. The next start tries again.
+  const counted = await recounted(view, auditPath).catch(nullIfSystemError);
+  if (counted === null) return stored;
+  const next = { view: counted, spec, isRecounted: true };
+  await jobFile(dir).write(next).catch(nullIf(StoredFileError)).catch(nullIfSystemError);
+  return next;
 }
 
 /** Reads the results of a job, without damaged lines. @throws StoredFileError if they cannot be read */

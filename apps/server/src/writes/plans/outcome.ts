@@ -36,6 +36,11 @@ const NAMES: { readonly [Kind in WritingJob]: Names } = {
   },
 };
 
+/** Returns the name under which a kind of job counts its writes of one kind. */
+export function countNameOf(kind: WritingJob, op: WriteStep['op']): string | undefined {
+  return NAMES[kind][op];
+}
+
 /** Counts and lists what became of a plan's steps, and decides how the job ends. */
 export class Outcome {
   readonly #job: Job;

@@ -51,11 +51,23 @@ it('a copy interrupted by kill -9 can be undone completely, and nothing else is 
   const interrupted = jobs.find((job) => job.id === id);
   expect(interrupted?.state).toBe('interrupted');
   expect(interrupted?.undo?.writes).toBeGreaterThanOrEqual(made + 1);
+  expect(countOf(await second.job(id), 'copied')).toBeGreaterThanOrEqual(made + 1);
   const { job } = (await second.post('/api/undo', { id })).json<UndoResult>();
   const undone = await second.until(job ?? '');
   expect([undone.state, countOf(undone, 'undone'), countOf(undone, 'failed')]).toEqual(['done', made + 1, 0]);
   expect(await other.exists('/copy')).toBeNull();
   expect(await other.getAllChildrenNumber('/many')).toBe(NODES);
+  await running.kill();
+});
+
+it('a copy that SIGHUP interrupts reports exactly the writes that it made', async () => {
+  const first = await begin();
+  const { id } = await first.start('/api/bulk/copy', { kind: 'copy', path: '/many', target: '/hung-up' });
+  await first.until(id, (job) => countOf(job, 'copied') > 0);
+  await running.kill('SIGHUP');
+  const job = await (await begin()).job(id);
+  const made = (await other.getAllChildrenNumber('/hung-up')) + 1;
+  expect([countOf(job, 'copied'), job.isAtMost]).toEqual([made, undefined]);
   await running.kill();
 });
 
