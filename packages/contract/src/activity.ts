@@ -44,6 +44,8 @@ export const activityQuery = Type.Object(
     application: Type.Optional(Type.String({ minLength: 1, maxLength: 4_096 })),
     /** Only what applications lost within a session timeout of the election with this id, each change by itself. */
     failover: Type.Optional(Type.String({ pattern: '^[0-9]{1,9}$' })),
+    /** Without the tap, count the writes and jobs of Vivarium in `ownChanges` instead of listing them. */
+    countOwn: Type.Optional(Type.Literal('true')),
     /** Return the newest entries of the time range instead of the oldest. */
     newest: Type.Optional(Type.Literal('true')),
   },
@@ -241,6 +243,8 @@ export const activityPage = Type.Object(
     writesBy: Type.Union([Type.Literal('tap'), Type.Literal('count')]),
     /** Totals by kind for the whole time range, regardless of which entries are listed. */
     counts: Type.Record(activityKind, Type.Integer()),
+    /** Answers a query with `countOwn`: the number of entries that it left out. */
+    ownChanges: Type.Optional(Type.Integer()),
     /** Earliest first. */
     entries: Type.Array(activityEntry),
     /**

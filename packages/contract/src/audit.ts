@@ -59,6 +59,11 @@ export const auditQuery = Type.Object(
      * from the response. Without this limit, a search for a rare record in a log of many gigabytes may time out.
      */
     partial: Type.Optional(Type.Literal('true')),
+    /**
+     * List what people did instead of every record. Leaves out previews, the probe's writes and the single writes of
+     * jobs; with `path`, one write stands for its job. Without `kind`, also leaves out actions that change nothing.
+     */
+    actions: Type.Optional(Type.Literal('true')),
   },
   closed,
 );
@@ -96,6 +101,8 @@ export const auditRecord = Type.Object(
     isRunning: Type.Optional(Type.Literal(true)),
     /** Id with which to request an undo of this action; null if there is no undo. */
     undo: orNull(Type.String()),
+    /** Present if the action has been undone, for as long as its undo record is kept. */
+    isUndone: Type.Optional(Type.Literal(true)),
   },
   closed,
 );

@@ -22,6 +22,7 @@ export * from './limits.ts';
 export * from './link-counts.ts';
 export * from './me.ts';
 export * from './node.ts';
+export * from './own-changes.ts';
 export * from './plant.ts';
 export * from './quota.ts';
 export * from './reason.ts';

@@ -1,8 +1,21 @@
 import { undoBody, undoQuery, undoResult, undoView } from '../guard.ts';
+import { changedValues, changedValuesQuery, ownHistory, ownHistoryQuery } from '../own-changes.ts';
 import type { RouteTable } from './route.ts';
 
-/** Previewing and undoing a write. */
+/** Previewing and undoing a write, and the history that the undo records hold. */
 export const undoRoutes = {
   'GET /api/undo': { right: 'view', query: undoQuery, response: undoView },
+  'GET /api/undo/history': {
+    right: 'view',
+    query: ownHistoryQuery,
+    response: ownHistory,
+    timeout: 'patient',
+  },
+  'GET /api/undo/values': {
+    right: 'view',
+    query: changedValuesQuery,
+    response: changedValues,
+    timeout: 'patient',
+  },
   'POST /api/undo': { right: 'edit', body: undoBody, response: undoResult },
 } satisfies RouteTable;

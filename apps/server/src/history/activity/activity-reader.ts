@@ -91,7 +91,10 @@ export class ActivityReader {
     const isPlain = Object.values(filters).every((filter) => filter === undefined);
     const isQuiet = ({ told }: Dated): boolean =>
       isPlain && kind === undefined && told.kind === 'write' && told.reason === 'filter';
-    const listed = events.filter((event) => isListed(event.about) && !isQuiet(event));
+    const countsOwn = query.countOwn === 'true' && !isTapped;
+    const isOwn = ({ told }: Dated): boolean =>
+      countsOwn && told.kind === 'event' && told.facts.what === 'written';
+    const listed = events.filter((event) => isListed(event.about) && !isQuiet(event) && !isOwn(event));
     const firsts = isOnlyChanges ? new Set<number>() : firstWrites(index, clients, fromMs, toMs);
     const most = ACTIVITY_PAGE;
     const list = new ActivityList(
@@ -123,7 +126,7 @@ export class ActivityReader {
       keptFromMs: (isTapped ? index.fromMs : null) ?? log.events[0]?.atMs ?? null,
       writesBy: isTapped ? 'tap' : 'count',
       counts: {
-        writes: list.writes + counted + (isTapped ? 0 : countOf('writes')),
+        writes: isTapped ? list.writes : Math.max(counted, countOf('writes')),
         sessions: list.sessions + countOf('sessions'),
         members: countOf('members'),
         elections: countOf('elections'),
@@ -131,6 +134,7 @@ export class ActivityReader {
         applications: countOf('applications'),
       },
       ...(failover === undefined ? {} : { election: this.#election(Number(failover), inRange) }),
+      ...(countsOwn ? { ownChanges: events.filter(isOwn).length } : {}),
       entries: shown.map((each) => this.#entry(each)),
       more: list.isCut || told.length > shown.length,
     };

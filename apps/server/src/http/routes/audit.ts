@@ -9,6 +9,7 @@ import type { AuditLog } from '../../storage/audit/audit-log.ts';
 import { type AuditSearch, checkAudit, searchAudit } from '../../storage/audit/audit-search.ts';
 import type { Hides } from '../../tree/masked-tree.ts';
 import type { UndoStore } from '../../writes/guard/undo-store.ts';
+import { undoId } from '../../writes/guard/undoable-write.ts';
 import { implement, type Routes } from './implement.ts';
 
 interface AuditRouteDeps {
@@ -24,10 +25,12 @@ export const auditRoutes = (deps: AuditRouteDeps): Routes =>
     'GET /api/audit': async ({ query, principal }) => {
       const asked = { ...query, ...limitsOf(deps, principal, query) };
       const page = await searchAudit(deps.audit.path, asked, (id) => deps.undo.has(id));
-      const records = page.records.map((record) =>
-        record.outcome === null && deps.audit.isRunning(record.seq)
-          ? { ...record, isRunning: true as const }
-          : record,
+      const records = page.records.map(
+        (record): AuditRecord => ({
+          ...record,
+          ...(record.outcome === null && deps.audit.isRunning(record.seq) && { isRunning: true }),
+          ...(deps.undo.isUndone(record.job ?? undoId(record.seq)) && { isUndone: true }),
+        }),
       );
       const hides = hiddenFrom(deps, principal);
       return { ...page, records: records.map((record) => withoutMaskedHashes(record, hides)) };

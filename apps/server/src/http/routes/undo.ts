@@ -1,11 +1,14 @@
+import { type MaskDeps, permitReveal } from '../../auth/access/masks.ts';
 import { refuse } from '../../base/faults.ts';
-import type { ZnodeReader } from '../../tree/znode-reader.ts';
+import { orRefusal } from '../../tree/tree-reader.ts';
 import type { JobChecks } from '../../writes/guard/job-checks.ts';
-import type { UndoStore } from '../../writes/guard/undo-store.ts';
 import type { JobSpec } from '../../writes/jobs/job.ts';
 import { undoScope } from '../../writes/jobs/job-paths.ts';
 import type { JobRunner } from '../../writes/jobs/job-runner.ts';
 import { needsJob, undoLimits } from '../../writes/jobs/works/undo-plan.ts';
+import { type ChangedValuesDeps, changedValues } from '../../writes/own-changes/changed-values.ts';
+import { ownHistory } from '../../writes/own-changes/own-history.ts';
+import { rebased } from '../../writes/own-changes/rebase.ts';
 import type { Quotas } from '../../writes/znodes/quotas.ts';
 import type { ZnodeWriter } from '../../writes/znodes/znode-writer.ts';
 import { authorOf } from './author-of.ts';
@@ -13,10 +16,8 @@ import { implement, type Routes } from './implement.ts';
 
 const STEPS_SHOWN = 100;
 
-interface UndoRouteDeps {
-  readonly undo: UndoStore;
+interface UndoRouteDeps extends ChangedValuesDeps, MaskDeps {
   readonly checks: JobChecks;
-  readonly reader: ZnodeReader;
   readonly writer: ZnodeWriter;
   readonly quotas: Quotas;
   readonly jobs: JobRunner;
@@ -26,7 +27,7 @@ export const undoRoutes = (deps: UndoRouteDeps): Routes =>
   implement('undo', {
     'GET /api/undo': async ({ query: { id } }) => {
       const { steps, lost } = await deps.undo.record(id);
-      const shown = steps.slice(0, STEPS_SHOWN).map((step) => ({
+      const shown = (await rebased(deps.undo, id, steps.slice(0, STEPS_SHOWN))).map((step) => ({
         op: step.op,
         path: step.path,
         expectsVersion: 'version' in step ? step.version : null,
@@ -40,12 +41,21 @@ export const undoRoutes = (deps: UndoRouteDeps): Routes =>
         ...(await undoLimits(steps, deps.reader)),
       };
     },
+    'GET /api/undo/history': async ({ query: { path } }) => {
+      const now = await orRefusal(() => deps.reader.stat(path));
+      return ownHistory(deps.undo, path, typeof now === 'string' ? undefined : now);
+    },
+    'GET /api/undo/values': async (request) => {
+      const { id, path, reveal } = request.query;
+      const isRevealed = reveal === 'true' && (await permitReveal(deps, path, authorOf(request)));
+      return changedValues(deps, id, path, !isRevealed && deps.rules().hides(path));
+    },
     'POST /api/undo': async (request) => {
       const { body } = request;
       const { id, guard } = body;
       const author = { ...authorOf(request, guard), undoes: id };
       const { steps, lost } = await deps.undo.record(id);
-      const [step] = steps;
+      const [step] = steps.length === 1 ? await rebased(deps.undo, id, steps) : steps;
       if (step === undefined) throw refuse('NOT_UNDOABLE');
       const spec: JobSpec = { kind: 'undo', ...undoScope(steps), target: null, query: id, body, author };
       // A stopped job may not have sent the write of its only step. An undo job counts that step as needing no change.
@@ -58,7 +68,7 @@ export const undoRoutes = (deps: UndoRouteDeps): Routes =>
       deps.checks.permit(spec);
       const undo =
         step.op === 'setQuota' ? await deps.quotas.undo(step, author) : await deps.writer.undo(step, author);
-      await deps.undo.forget(id);
+      await deps.undo.markUndone(id);
       return { job: null, ...(undo === undefined ? {} : { undo }) };
     },
   });

@@ -10,6 +10,7 @@ import {
 import { isWithin } from '@vivarium/jute';
 import { reportProblem } from '../files/data-file.ts';
 import { readBack, readOn } from '../files/whole-lines.ts';
+import { actionFilter, isNoAction } from './action-filter.ts';
 import { auditFiles, monthOf } from './audit-files.ts';
 import { UNKNOWN_COUNTER } from './audit-log.ts';
 import { type Ending, findOutcomes, type Place } from './audit-outcomes.ts';
@@ -46,6 +47,7 @@ export async function searchAudit(
   const files = await auditFiles(base);
   const before = query.before === undefined ? Number.POSITIVE_INFINITY : Number(query.before);
   const { marks, fits, isWanted } = filterOf(query);
+  const isListed = query.actions === 'true' ? actionFilter(query) : () => true;
   const found: Found[] = [];
   const pageTo = async (last?: Line): Promise<AuditPage> => {
     const page = await pageOf(files, found, canUndo, last);
@@ -59,9 +61,10 @@ export async function searchAudit(
       const lines = bytes.toString('utf8').split('\n').reverse();
       for (const text of lines) {
         if (!marks.every((anyOf) => anyOf.some((mark) => text.includes(mark)))) continue;
-        const line = parseObject(text);
+        const line = isNoAction(query, text) ? null : parseObject(text);
         if (line === null || line.kind === 'outcome' || typeof line.seq !== 'number') continue;
-        if (line.seq < before && fits(line)) found.push({ seq: line.seq, file, from, line });
+        if (line.seq < before && fits(line) && isListed(line))
+          found.push({ seq: line.seq, file, from, line });
         if (found.length > AUDIT_PAGE) return pageTo(found[AUDIT_PAGE - 1]?.line);
       }
       left -= bytes.length;

@@ -1,6 +1,6 @@
 import { type Counted, sequenceCounterOf } from '@vivarium/base';
-import { aclView, createKind, quotaLimits } from '@vivarium/contract';
-import { hex64, type Stat } from '@vivarium/jute';
+import { type AclView, aclView, createKind, quotaLimits } from '@vivarium/contract';
+import { hex64, Perms, type Stat } from '@vivarium/jute';
 import Type, { type Static } from 'typebox';
 import { sha256 } from '../../storage/audit/audit-log.ts';
 import type { NodeKind } from '../../tree/node-kind.ts';
@@ -9,11 +9,35 @@ const hex = Type.String();
 /** Size of the data that a job wrote, which its undo stores in turn. */
 const sentBytes = Type.Optional(Type.Integer());
 
+/** What a znode's history shows about the write that a step undoes. The undo itself needs none of it. */
+const writeFacts = Type.Partial(
+  Type.Object({
+    who: Type.String(),
+    atMs: Type.Number(),
+    /** Id of the record that the write undid. */
+    undoes: Type.String(),
+    isUnconfirmed: Type.Boolean(),
+    /** The data that it wrote. */
+    data: Type.Union([Type.String(), Type.Null()]),
+    /** The ACL that it set. */
+    acl: Type.Array(aclView),
+    /** The ACL that protected the data, unless everybody could read it. */
+    readers: Type.Array(aclView),
+    /** The state in which it found the znode, where the step does not imply that. */
+    czxid: hex,
+    version: Type.Integer(),
+    aversion: Type.Integer(),
+  }),
+);
+export type WriteFacts = Static<typeof writeFacts>;
+const write = Type.Optional(writeFacts);
+
 /** A write that undoes an earlier write. It applies only if the znode is still as the earlier write left it. */
 export const inverse = Type.Union([
   Type.Object({
     op: Type.Literal('create'),
     path: Type.String(),
+    write,
     data: Type.Union([Type.String(), Type.Null()]),
     acl: Type.Array(aclView),
     kind: createKind,
@@ -26,6 +50,7 @@ export const inverse = Type.Union([
   Type.Object({
     op: Type.Literal('setData'),
     path: Type.String(),
+    write,
     data: Type.Union([Type.String(), Type.Null()]),
     version: Type.Integer(),
     czxid: hex,
@@ -36,6 +61,7 @@ export const inverse = Type.Union([
   Type.Object({
     op: Type.Literal('delete'),
     path: Type.String(),
+    write,
     version: Type.Integer(),
     aversion: Type.Optional(Type.Integer()),
     sentBytes,
@@ -48,6 +74,7 @@ export const inverse = Type.Union([
   Type.Object({
     op: Type.Literal('delete'),
     path: Type.String(),
+    write,
     version: Type.Literal(0),
     czxid: Type.Null(),
     madeAfter: hex,
@@ -61,6 +88,7 @@ export const inverse = Type.Union([
   Type.Object({
     op: Type.Literal('setACL'),
     path: Type.String(),
+    write,
     acl: Type.Array(aclView),
     /** The `aversion` that the node must have. */
     version: Type.Integer(),
@@ -73,6 +101,7 @@ export const inverse = Type.Union([
   Type.Object({
     op: Type.Literal('setQuota'),
     path: Type.String(),
+    write,
     limits: Type.Union([quotaLimits, Type.Null()]),
     /**
      * The quota limits that the original write set. The undo is refused if the limits have changed since that write.
@@ -114,4 +143,14 @@ export function isUnheard(step: UnheardCreate, data: Uint8Array | null, stat: St
     step.ownerSha256 === (ephemeralOwner === 0n ? undefined : sessionHash(ephemeralOwner)) &&
     sha256(data ?? '') === step.dataSha256
   );
+}
+
+export function withFacts<Step extends Inverse>(step: Step, facts: WriteFacts): Step {
+  return { ...step, write: { ...step.write, ...facts } };
+}
+
+export function readersOf(acl: readonly AclView[] | null | undefined): Pick<WriteFacts, 'readers'> {
+  if (!acl || acl.some(({ scheme, perms }) => scheme === 'world' && (perms & Perms.read) !== 0)) return {};
+  // People write `user:password` as the id of an `auth` entry, which servers ignore.
+  return { readers: acl.map((entry) => (entry.scheme === 'auth' ? { ...entry, id: '' } : entry)) };
 }

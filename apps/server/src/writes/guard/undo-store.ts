@@ -1,32 +1,38 @@
-import { mkdir, readdir, rm, stat } from 'node:fs/promises';
+import { mkdir, readdir, rename, rm, stat, utimes } from 'node:fs/promises';
 import { join } from 'node:path';
-import { UNDO_BYTES_MAX, UNDO_OFFER_MS, type UndoOffer } from '@vivarium/contract';
+import { UNDO_OFFER_MS, type UndoOffer } from '@vivarium/contract';
 import { nullIf, nullIfSystemError } from '@vivarium/platform';
+import type { Author } from '../../base/author.ts';
 import { FaultError, refuse, StoredFileError } from '../../base/faults.ts';
-import { JsonLines } from '../../storage/files/json-lines.ts';
+import { reportProblem } from '../../storage/files/data-file.ts';
 import { endsEarly } from '../../storage/files/whole-lines.ts';
-import { type Inverse, inverse } from './inverse.ts';
+import type { Inverse, NodeInverse, WriteFacts } from './inverse.ts';
+import { pathHash, pathHashesIn, stepsIn, type UndoFile, undoFile } from './undo-file.ts';
 import { UndoLedger } from './undo-ledger.ts';
 
 /** Maximum total size of the stored undo steps, bytes. Above it, the oldest are deleted first. */
-const STORE_BYTES_MAX = 268_435_456;
-/**
- * Maximum size of one undo file, bytes. It leaves room beyond what a plan promises, because a resumed job stores some
- * steps twice.
- */
-export const UNDO_FILE_BYTES_MAX = 2 * UNDO_BYTES_MAX;
+export const STORE_BYTES_MAX = 268_435_456;
 /** Number of the newest files whose end is checked at the start. Older ones are checked when they are used. */
 const CHECKED_AT_START = 500;
-const FILE = /^([a-z0-9-]{1,40})\.jsonl$/;
-/** Version 1 files differ only in having no header line. */
-const FORMAT = {
-  header: 'vivarium-undo',
-  version: 2,
-  schema: inverse,
-  maxBytes: UNDO_FILE_BYTES_MAX,
-  isCounted: true,
-};
-type UndoFile = JsonLines<typeof inverse>;
+/** Follows the id in the name of the file that keeps the applied steps of a record for the history. */
+const UNDONE = '.undone';
+const FILE = /^([a-z0-9-]{1,40}(?:\.undone)?)\.jsonl$/;
+
+interface StoredFile {
+  readonly bytes: number;
+  readonly atMs: number;
+  /** Read by the first search for a path. */
+  pathHashes?: Uint32Array | null;
+}
+
+/** Some steps of a record, in the order of the original writes. */
+export interface FoundSteps {
+  readonly id: string;
+  readonly isUndone: boolean;
+  /** When the record was stored. */
+  readonly atMs: number;
+  readonly steps: readonly NodeInverse[];
+}
 
 export interface UndoRecord {
   /** The writes of the undo, in the order in which to send them. */
@@ -40,23 +46,24 @@ export class UndoStore {
   readonly #dir: string;
   readonly #wallMs: () => number;
   readonly #missing: (id: string) => FaultError;
-  /** File size in bytes for each undo id, oldest first. */
-  readonly #sizes: Map<string, number>;
+  /** The files by their names, without the extension. */
+  readonly #files: Map<string, StoredFile>;
   /** Jobs that still add steps. Their records are never deleted for space. */
   readonly #running = new Set<string>();
   #bytes = 0;
+  #stampedMs = 0;
 
   private constructor(
     dir: string,
-    sizes: Map<string, number>,
+    files: Map<string, StoredFile>,
     wallMs: () => number,
     missing: (id: string) => FaultError,
   ) {
     this.#dir = dir;
     this.#missing = missing;
-    this.#sizes = sizes;
+    this.#files = files;
     this.#wallMs = wallMs;
-    for (const bytes of sizes.values()) this.#bytes += bytes;
+    for (const { bytes } of files.values()) this.#bytes += bytes;
   }
 
   /** @param missing creates the error for an unknown id */
@@ -74,7 +81,7 @@ export class UndoStore {
       found.push({ id, bytes: size, atMs: mtimeMs });
     }
     found.sort((a, b) => a.atMs - b.atMs);
-    const store = new UndoStore(dir, new Map(found.map(({ id, bytes }) => [id, bytes])), wallMs, missing);
+    const store = new UndoStore(dir, new Map(found.map(({ id, ...file }) => [id, file])), wallMs, missing);
     for (const { id } of found.slice(-CHECKED_AT_START)) {
       const file = store.#file(id);
       // Reading reports the problem.
@@ -84,7 +91,22 @@ export class UndoStore {
   }
 
   has(id: string): boolean {
-    return this.#sizes.has(id);
+    return this.#files.has(id);
+  }
+
+  /** Whether all steps of a record have been applied. */
+  isUndone(id: string): boolean {
+    return !this.has(id) && this.has(id + UNDONE);
+  }
+
+  get bytes(): number {
+    return this.#bytes;
+  }
+
+  /** Returns the author and time of a write. Each time is later than the last, so that it also orders the writes. */
+  stamp({ who, undoes }: Author): WriteFacts {
+    this.#stampedMs = Math.max(Math.floor(this.#wallMs()), this.#stampedMs + 1);
+    return { who, atMs: this.#stampedMs, ...(undoes === undefined ? {} : { undoes }) };
   }
 
   /**
@@ -101,7 +123,7 @@ export class UndoStore {
    * Starts to store a job's undo steps. For a resumed job, they are appended to the steps of its earlier runs. If
    * `isKept` is false, nothing is stored.
    */
-  async begin(id: string, isKept = true): Promise<UndoLedger> {
+  async begin(id: string, isKept = true, author?: Author): Promise<UndoLedger> {
     if (!isKept) return new UndoLedger(null);
     const file = this.#file(id);
     const earlier = this.has(id) ? await file.read() : [];
@@ -109,6 +131,7 @@ export class UndoStore {
     this.#running.add(id);
     return new UndoLedger({
       earlier,
+      stamp: () => author && this.stamp(author),
       append: (steps) => file.commit(steps).finally(() => this.#setSize(id, file.bytes)),
       close: async (steps) => {
         this.#running.delete(id);
@@ -127,13 +150,13 @@ export class UndoStore {
     return steps.length > 0 && this.has(id) ? this.offer(id, steps.length) : null;
   }
 
-  #setSize(id: string, bytes: number): void {
-    this.#bytes += bytes - (this.#sizes.get(id) ?? 0);
-    this.#sizes.set(id, bytes);
+  #setSize(id: string, bytes: number, atMs = this.#files.get(id)?.atMs ?? this.#wallMs()): void {
+    this.#bytes += bytes - (this.#files.get(id)?.bytes ?? 0);
+    this.#files.set(id, { bytes, atMs });
   }
 
   #file(id: string): UndoFile {
-    return new JsonLines(join(this.#dir, `${id}.jsonl`), FORMAT);
+    return undoFile(join(this.#dir, `${id}.jsonl`));
   }
 
   offer(id: string, writes: number): UndoOffer {
@@ -160,28 +183,85 @@ export class UndoStore {
    * @throws NOT_UNDOABLE, OTHER_ENSEMBLE, NEWER_FORMAT; FILE_DAMAGED if no line is complete
    */
   async record(id: string): Promise<UndoRecord> {
-    if (!this.#sizes.has(id)) throw this.#missing(id);
+    if (!this.has(id)) throw this.#missing(id);
     const file = this.#file(id);
     const steps = await file.read();
     if (file.problem === 'newer') throw refuse('NEWER_FORMAT');
     if (steps.length === 0 && file.lost > 0) throw refuse('FILE_DAMAGED', { about: `undo/${id}.jsonl` });
     if (steps.length === 0) throw refuse('NOT_UNDOABLE');
     // A resumed job stores again the steps whose writes it had not sent, so drop duplicates.
-    const unique = new Map(steps.reverse().map((step) => [JSON.stringify(step), step]));
+    const unique = new Map(steps.reverse().map((step) => [keyOf(step), step]));
     return { steps: [...unique.values()], lost: file.lost };
   }
 
-  /** Deletes the undo steps of a job or write, so that it cannot be undone twice. */
+  /** Finds the steps for these paths, applied or not, in the records that `isWanted` selects. */
+  async *find(
+    paths: ReadonlySet<string>,
+    isWanted = (_id: string): boolean => true,
+  ): AsyncGenerator<FoundSteps> {
+    const hashes = new Set([...paths].map(pathHash));
+    for (const [name, stored] of this.#files) {
+      const id = name.replace(UNDONE, '');
+      if (!isWanted(id)) continue;
+      stored.pathHashes ??= await this.#search(name, pathHashesIn);
+      if (!stored.pathHashes?.some((hash) => hashes.has(hash))) continue;
+      const found = (await this.#search(name, (file) => stepsIn(file, hashes))) ?? [];
+      const steps = found.filter((step) => step.op !== 'setQuota').filter(({ path }) => paths.has(path));
+      yield { id, isUndone: id !== name, atMs: stored.atMs, steps };
+    }
+  }
+
+  /** One unreadable file must not prevent every undo, so it is reported as a file problem and skipped. */
+  #search<T>(name: string, read: (file: string) => Promise<T>): Promise<T | null> {
+    const { path } = this.#file(name);
+    return read(path).catch((error: NodeJS.ErrnoException) => {
+      nullIfSystemError(error);
+      if (error.code !== 'ENOENT') reportProblem(path, 'unreadable', error);
+      return null;
+    });
+  }
+
+  /** Notes that a record's steps have been applied, except for those in `left`. The history keeps them. */
+  async markUndone(id: string, left: readonly Inverse[] = []): Promise<void> {
+    const stored = this.#files.get(id);
+    if (stored === undefined) return;
+    const [file, undone] = [this.#file(id), this.#file(id + UNDONE)];
+    const steps = await file.read();
+    const keys = new Set(left.map(keyOf));
+    const applied = steps.filter((step) => !keys.has(keyOf(step)));
+    if (applied.length === 0) return;
+    const archive = async (): Promise<void> => {
+      const isWhole = left.length + file.lost === 0 && !this.has(id + UNDONE);
+      if (isWhole) await rename(file.path, undone.path);
+      else if (!(await undone.replace([...(await undone.read()), ...applied]))) return;
+      this.#setSize(id + UNDONE, isWhole ? stored.bytes : undone.bytes, stored.atMs);
+      await utimes(undone.path, new Date(stored.atMs), new Date(stored.atMs));
+    };
+    // Even on a full disk, the steps must leave the record, so that they cannot be applied twice.
+    await archive().catch(nullIf(StoredFileError)).catch(nullIfSystemError);
+    await this.#replace(
+      id,
+      file,
+      steps.filter((step) => keys.has(keyOf(step))),
+    );
+  }
+
+  /** Deletes the undo steps of a job or write. */
   async forget(id: string): Promise<void> {
-    this.#bytes -= this.#sizes.get(id) ?? 0;
-    this.#sizes.delete(id);
+    this.#bytes -= this.#files.get(id)?.bytes ?? 0;
+    this.#files.delete(id);
     await rm(this.#file(id).path, { force: true });
   }
 
   async #makeRoom(newest: string): Promise<void> {
-    for (const id of this.#sizes.keys()) {
+    if (this.#bytes <= STORE_BYTES_MAX) return;
+    for (const [id] of [...this.#files].sort(([, a], [, b]) => a.atMs - b.atMs)) {
       if (this.#bytes <= STORE_BYTES_MAX) return;
       if (id !== newest && !this.#running.has(id)) await this.forget(id);
     }
   }
+}
+
+function keyOf({ write: _, ...step }: Inverse): string {
+  return JSON.stringify(step);
 }

@@ -2,7 +2,7 @@ import { ZooKeeperError } from '@vivarium/client';
 import { nullIfSystemError } from '@vivarium/platform';
 import type { Author } from '../../base/author.ts';
 import type { GuardedWrites, PlannedWrite } from './guarded-writes.ts';
-import type { Inverse } from './inverse.ts';
+import { type Inverse, withFacts } from './inverse.ts';
 import type { UndoStore } from './undo-store.ts';
 
 /**
@@ -20,7 +20,7 @@ export async function undoableWrite<T>(
   let id: string | null = null;
   const before = async (seq: number): Promise<void> => {
     id = undoId(seq);
-    await undo.keep(id, [back]);
+    await undo.keep(id, [withFacts(back, { ...undo.stamp(author), isUnconfirmed: true })]);
   };
   try {
     return await writes.run({ ...planned, before }, author);

@@ -33,7 +33,7 @@ export async function carryOut(
   options: RunOptions = {},
 ): Promise<void> {
   await steps.plan.verify();
-  const ledger = await tools.undo.begin(job.id, hasRecord(steps));
+  const ledger = await tools.undo.begin(job.id, hasRecord(steps), job.author);
   const maker = new TreeMaker(job, tools, ledger);
   try {
     await new Run(job, tools, ledger, maker, steps, options).all();

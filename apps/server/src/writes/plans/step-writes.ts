@@ -4,7 +4,7 @@ import { hex64, type Stat } from '@vivarium/jute';
 import { sha256 } from '../../storage/audit/audit-log.ts';
 import { clientTree } from '../../tree/client-tree.ts';
 import { dataOrStat, orNull } from '../../tree/tree-reader.ts';
-import { type Inverse, traitsOf, unheardCreate } from '../guard/inverse.ts';
+import { type Inverse, readersOf, traitsOf, unheardCreate, withFacts } from '../guard/inverse.ts';
 import type { Standing } from '../guard/lock-out.ts';
 import type { JobWrite } from '../jobs/job-writes.ts';
 import { hasMark, withoutMark } from '../jobs/unfinished-mark.ts';
@@ -28,7 +28,15 @@ export function createWrite(step: CreateStep, acl: readonly AclView[]): JobWrite
     intent: { op: 'create', path, expectsVersion: null, oldSha256: null, newSha256: sha256(data ?? '') },
     write: async (client) => (await client.create(path, data, options)).stat,
     back: (lastZxid) => ({ ...unheardCreate(path, data, lastZxid), sentBytes }),
-    undo: ({ czxid }) => ({ op: 'delete', path, version: 0, aversion, czxid: hex64(czxid), sentBytes }),
+    undo: ({ czxid }) => ({
+      op: 'delete',
+      path,
+      version: 0,
+      aversion,
+      czxid: hex64(czxid),
+      sentBytes,
+      write: { data: step.data, ...readersOf(step.acl) },
+    }),
     checkOutcome: (client) => ifHolds(client, path, data, { version: 0 }),
   };
 }
@@ -45,6 +53,7 @@ export function dataWrite(path: string, now: LiveNode, stored: string | null): J
     version: version + 1,
     czxid: hex64(czxid),
     sentBytes: data?.length ?? 0,
+    write: { aversion, ...readersOf(now.acl) },
   } as const;
   return {
     intent: {
@@ -57,7 +66,7 @@ export function dataWrite(path: string, now: LiveNode, stored: string | null): J
     expects: { czxid, aversion },
     write: (client) => client.setData(path, data, { version }),
     back: () => ({ ...inverse, sentSha256: sent }),
-    undo: () => inverse,
+    undo: () => withFacts(inverse, { data: stored }),
     checkOutcome: (client) => ifHolds(client, path, data, { czxid, version: version + 1 }),
   };
 }
@@ -100,7 +109,7 @@ export function aclWrite(
     expects: { czxid },
     write: (client) => client.setACL(path, acl, { version: aversion }),
     back: () => inverse && { ...inverse, sentAcl: withoutSecrets(wanted) },
-    undo: () => inverse,
+    undo: ({ version }) => inverse && withFacts(inverse, { version, acl: withoutSecrets(wanted) }),
     checkOutcome: async (client) => {
       const tree = clientTree(() => client);
       const list = orNull(await tree.acl(path));
@@ -132,7 +141,17 @@ export function deleteWrite(path: string, now: LiveNode, isLeaf: boolean): JobWr
 function recreationOf(path: string, { stat, made, data, acl }: LiveNode): Inverse | null {
   const { kind, ttlMs } = made;
   if (kind === 'ephemeral' || data === undefined || acl === null || isMaskedAcl(acl)) return null;
-  return { op: 'create', path, data: base64(data), acl: [...acl], kind, ttlMs, ...traitsOf(stat, made) };
+  const write = { czxid: hex64(stat.czxid), version: stat.version, aversion: stat.aversion };
+  return {
+    op: 'create',
+    path,
+    data: base64(data),
+    acl: [...acl],
+    kind,
+    ttlMs,
+    ...traitsOf(stat, made),
+    write,
+  };
 }
 
 /** Whether a step would destroy something that cannot be read. Ephemerals do not count: no undo brings them back. */

@@ -3,8 +3,10 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import type { Inverse } from '../../../src/writes/guard/inverse.ts';
+import { UNDO_FILE_BYTES_MAX } from '../../../src/writes/guard/undo-file.ts';
 import { UndoFull } from '../../../src/writes/guard/undo-ledger.ts';
-import { UNDO_FILE_BYTES_MAX, UndoStore } from '../../../src/writes/guard/undo-store.ts';
+import { UndoStore } from '../../../src/writes/guard/undo-store.ts';
+import { ownHistory } from '../../../src/writes/own-changes/own-history.ts';
 
 let dir: string;
 
@@ -140,5 +142,38 @@ describe('stored inverses of a job', () => {
     await expect(ledger.plan([large])).rejects.toThrow(UndoFull);
     expect(await ledger.close()).toMatchObject({ writes: 1 });
     expect(await store.record('job')).toEqual({ steps: [taken('/a')], lost: 0 });
+  });
+});
+
+describe('the history in the undo records', () => {
+  it('keeps undone steps over a restart, and never offers them again', async () => {
+    const store = await open();
+    await store.keep('job', [taken('/a'), taken('/b')]);
+    await store.markUndone('job', [taken('/b')]);
+    expect([await paths(store, 'job'), store.isUndone('job')]).toEqual([['/b'], false]);
+    await store.markUndone('job');
+    const after = await open();
+    await expect(after.record('job')).rejects.toThrow('NOT_UNDOABLE');
+    expect(after.bytes).toBe(store.bytes);
+    for (const path of ['/a', '/b'])
+      expect((await ownHistory(after, path, undefined)).changes).toMatchObject([
+        { id: 'job', isUndone: true, who: null, atMs: 1_000 },
+      ]);
+  });
+
+  it.each(['/配置', '/a"b\\', '/"path":"x"'])('finds the steps of %s and of no other znode', async (path) => {
+    const store = await open();
+    await store.keep('w1', [taken(`${path}/below`)]);
+    await store.keep('w2', [taken(path)]);
+    expect((await ownHistory(store, path, undefined)).changes).toMatchObject([{ id: 'w2' }]);
+  });
+
+  it('blames no other client if an unconfirmed create never happened', async () => {
+    const store = await open();
+    await store.keep('w1', [unheard('/a')]);
+    expect(await ownHistory(store, '/a', null)).toMatchObject({
+      changes: [{ isUnconfirmed: true }],
+      othersSince: null,
+    });
   });
 });

@@ -130,6 +130,16 @@ describe('a save from the page', () => {
     expect((await stored())?.data).toBe(before);
   });
 
+  it('sends only two reads before its write', async () => {
+    const seen = await read();
+    const ops: number[] = [];
+    onRequest = async (request) => {
+      if (request.includes(path)) ops.push(request.readInt32BE(4));
+    };
+    await save(seen);
+    expect(ops.slice(0, 3)).toEqual([OpCode.getData, OpCode.getACL, OpCode.setData]);
+  });
+
   it('is audited with its version and the hashes of both values', async () => {
     await save(await read());
     expect((await asker.get(`/api/audit?path=${path}`)).json<AuditPage>().records).toMatchObject([

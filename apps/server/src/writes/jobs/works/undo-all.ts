@@ -1,4 +1,5 @@
 import type { JobKind, UndoBody } from '@vivarium/contract';
+import { rebased } from '../../own-changes/rebase.ts';
 import { carryOut } from '../../plans/carry-out.ts';
 import type { JobSteps } from '../../plans/plan-of-job.ts';
 import type { WriteStep } from '../../plans/step.ts';
@@ -19,14 +20,15 @@ export async function undoAll(job: Job, tools: Tools, steps: JobSteps): Promise<
   }
   // A lost step may be the one that brings back the source of a move.
   const sparesDeletes = record.lost > 0 && !ADDING.some((kind) => kind === tools.jobs.spec(id)?.kind);
+  const all = record.steps.filter((each) => each.op !== 'setQuota');
+  const keys = (await rebased(tools.undo, id, all)).map((each) => keyOf(stepOf(each, new Set())));
   const settled = new Set<string>();
   await carryOut(job, tools, steps, { sparesDeletes, onSettled: (step) => settled.add(keyOf(step)) });
-  const all = record.steps.filter((each) => each.op !== 'setQuota');
-  const left = new Set(all.filter((each) => !settled.has(keyOf(stepOf(each, new Set())))));
+  const left = new Set(all.filter((_, at) => !settled.has(keys[at] as string)));
   // The parent of a znode that is still missing has kept its temporary ACL entry, which the next undo must remove.
   const unfinished = parentsIn([...left]);
   const again = all.filter((each) => left.has(each) || (each.op === 'create' && unfinished.has(each.path)));
-  await (again.length + record.lost === 0 ? tools.undo.forget(id) : tools.undo.keep(id, again.reverse()));
+  await tools.undo.markUndone(id, again);
 }
 
 function keyOf(step: WriteStep): string {

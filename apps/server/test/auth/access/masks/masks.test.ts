@@ -261,6 +261,13 @@ describe('a marker in masked znodes', () => {
     const routes = [...hasField('reveal'), ...ALL_ROUTES.filter(([key]) => key === 'GET /api/audit')];
     for (const [key, route] of routes) await sweep.route(key, route);
     expect(markedRoutes(sweep)).toEqual(['GET /api/audit', 'GET /api/history', 'GET /api/tree/node']);
+    const values = `/api/undo/values?id=${saved.json<{ undo: { id: string } }>().undo.id}&path=${SECRET}`;
+    expect((await admin.get(values)).json()).toEqual({
+      data: { change: 'data', withheld: 'masked' },
+      acl: null,
+    });
+    expect((await team.as('viewer').get(`${values}&reveal=true`)).status).toBe(403);
+    expect((await admin.get(`${values}&reveal=true`)).text).toContain(btoa(MARKER));
   });
 });
 

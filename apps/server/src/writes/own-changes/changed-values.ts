@@ -1,0 +1,76 @@
+import type { ChangedValues, NodeView } from '@vivarium/contract';
+import { Perms } from '@vivarium/jute';
+import { orRefusal } from '../../tree/tree-reader.ts';
+import type { ZnodeReader } from '../../tree/znode-reader.ts';
+import { type NodeInverse, readersOf } from '../guard/inverse.ts';
+import { permits, proven } from '../guard/lock-out.ts';
+import type { UndoStore } from '../guard/undo-store.ts';
+import { isStoredAs, withoutSecrets } from '../plans/acl-rules.ts';
+import type { Identity } from '../znodes/identity.ts';
+import { CHANGE_OF, isUnconfirmed } from './znode-state.ts';
+
+export interface ChangedValuesDeps {
+  readonly undo: UndoStore;
+  readonly reader: ZnodeReader;
+  readonly identity: Identity;
+}
+
+type DataStep = Exclude<NodeInverse, { op: 'setACL' }>;
+
+/** Returns a znode's data and ACL before and after the write or job `id`. @throws CONNECTIONLOSS */
+export async function changedValues(
+  deps: ChangedValuesDeps,
+  id: string,
+  path: string,
+  isMasked: boolean,
+): Promise<ChangedValues> {
+  const steps: NodeInverse[] = [];
+  for await (const found of deps.undo.find(new Set([path]), (each) => each === id))
+    steps.push(...found.steps);
+  const data = steps.findLast((step) => step.op !== 'setACL');
+  const acl = steps.findLast((step) => step.op === 'setACL');
+  const after = acl?.write?.acl ?? acl?.sentAcl;
+  return {
+    data: data === undefined ? null : await changedData(deps, data, isMasked),
+    acl: acl === undefined ? null : { before: withoutSecrets(acl.acl), ...(after && { after }) },
+  };
+}
+
+async function changedData(
+  { reader, identity }: ChangedValuesDeps,
+  step: DataStep,
+  isMasked: boolean,
+): Promise<ChangedValues['data']> {
+  const change = CHANGE_OF[step.op];
+  if (isMasked) return { change, withheld: 'masked' };
+  const read = await orRefusal(() => reader.read(step.path));
+  const now = typeof read === 'string' ? null : read.view;
+  if (read === 'NOAUTH' || !(await couldRead(step, now, identity))) return { change, withheld: 'acl' };
+  const after = dataAfter(step, now);
+  return {
+    change,
+    ...(step.op !== 'delete' && { before: step.data }),
+    ...(after !== undefined && { after }),
+    withheld: null,
+  };
+}
+
+/** Whether the ACL of that time admits today's login. A login that was added on the page ends with the process. */
+async function couldRead(step: DataStep, now: NodeView | null, identity: Identity): Promise<boolean> {
+  // Earlier releases did not store the ACL of an edited znode, so only that znode itself can decide.
+  if (step.op === 'setData' && step.write === undefined) return now?.stat.czxid === step.czxid;
+  const { readers } = step.op === 'create' ? readersOf(step.acl) : (step.write ?? {});
+  if (readers === undefined) return true;
+  const us = await identity.standing();
+  if (now !== null && isStoredAs(now.acl, readers, us)) return true;
+  const named = readers.filter(({ scheme }) => scheme !== 'auth');
+  return named.length > 0 && permits(named, Perms.read, proven(us));
+}
+
+/** Returns the data that a write stored. If its record lacks them, the znode may still have them. */
+function dataAfter(step: DataStep, now: NodeView | null): string | null | undefined {
+  if (step.write?.data !== undefined) return step.write.data;
+  if (step.op === 'create' || now === null || now.isMasked || isUnconfirmed(step)) return undefined;
+  if (now.stat.czxid !== step.czxid || now.stat.version !== step.version) return undefined;
+  return now.isNull ? null : now.data;
+}
