@@ -1,7 +1,11 @@
 import { readFileSync } from 'node:fs';
 import { expect, row, test, treeUrl } from './vivarium.ts';
 
-test('a write is found, compared and undone on the audit page @ci', async ({ page, vivarium, other }) => {
+test('a write is found, compared and undone in the list of changes @ci', async ({
+  page,
+  vivarium,
+  other,
+}) => {
   await other.create('/audited', 'first');
   await vivarium.open(page, '/c/local/audit?path=/audited');
   await expect(page.getByText('No record matches the filter.')).toBeVisible();
@@ -26,28 +30,29 @@ test('a write is found, compared and undone on the audit page @ci', async ({ pag
   expect(set).toBe(200);
 
   await vivarium.open(page, '/c/local/audit?path=/audited');
-  const table = page.getByTestId('audit');
-  await table.getByRole('gridcell', { name: 'setData' }).click();
+  const table = page.getByTestId('changes');
+  await table.getByRole('link', { name: '/audited changed' }).click();
   await expect(page).toHaveURL(/seq=\d+/);
   await expect(page.getByText('a better word')).toBeVisible();
-  const diff = page.getByTestId('audit-diff');
+  const diff = page.getByTestId('change-diff');
   await expect(diff).toContainText('− first');
   await expect(diff).toContainText('+ second');
 
-  await page.getByRole('button', { name: 'Undo' }).click();
+  await page.getByRole('region', { name: 'Selected change' }).getByRole('button', { name: 'Undo' }).click();
   const dialog = page.getByRole('dialog');
   await expect(dialog.getByTestId('undo-steps')).toContainText(/setData.*\/audited.*1/);
+  await expect(dialog.getByTestId('change-diff')).toContainText('+ first');
   await dialog.getByRole('button', { name: 'Undo' }).click();
   await expect
     .poll(async () => Buffer.from((await other.getData('/audited')).data ?? []).toString())
     .toBe('first');
-  await expect(table.getByRole('gridcell', { name: 'setData' })).toHaveCount(2);
+  await expect(table.getByRole('gridcell', { name: 'undone', exact: true })).toBeVisible();
 
   await page.getByLabel('At or below path').fill('/elsewhere');
   await page.keyboard.press('Enter');
   await expect(page.getByText('No record matches the filter.')).toBeVisible();
   await page.getByRole('button', { name: 'Clear the filter' }).click();
-  // Count only this test's rows. The canary writes that the dashboard uses to measure write outages are audited too.
+  // Count only this test's rows.
   await expect(table.getByRole('row').filter({ hasText: '/audited' })).toHaveCount(2);
 
   await page.getByRole('button', { name: 'Verify log integrity' }).click();

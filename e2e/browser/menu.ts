@@ -8,7 +8,8 @@ const ENTRY_OF: Readonly<Record<string, string>> = {
   Sessions: 'Clients',
   Watches: 'Clients',
   Load: 'Clients',
-  Audit: 'Activity',
+  Changes: 'Activity',
+  Events: 'Activity',
 };
 
 const RECIPES = ['Locks', 'Elections', 'Queues', 'Groups', 'Config'];

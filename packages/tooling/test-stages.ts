@@ -5,6 +5,7 @@
 export const LISTED_TESTS = {
   /** Tests of `npm test` that need a process of their own, because they replace modules or fail in a VM context. */
   isolated: [
+    'apps/web/test/pages/tree/node/history-part.test.tsx',
     'apps/web/test/pages/tree/node/node-pane.test.tsx',
     'packages/platform/test/branches.test.ts',
     'apps/web/test/frame/pages.test.ts',

@@ -27,8 +27,8 @@ test('the first change of a znode that is older than the history shows the old d
     await expect(history).toContainText('− first');
 
     await vivarium.open(page, '/c/local/audit?path=/older');
-    await page.getByTestId('audit').getByRole('gridcell', { name: 'setData' }).click();
-    await expect(page.getByTestId('audit-diff')).toContainText('− first');
+    await page.getByRole('link', { name: '/older changed' }).click();
+    await expect(page.getByTestId('change-diff')).toContainText('− first');
 
     await vivarium.open(page, '/c/local/activity?path=/older');
     await page

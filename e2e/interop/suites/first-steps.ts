@@ -141,6 +141,7 @@ async function restoreSubtree(page: Page, other: ZooKeeper): Promise<void> {
   await Promise.all(paths.toReversed().map((path) => other.delete(path)));
   await unlock(page);
   await open(page, 'Activity');
+  await page.getByRole('link', { name: 'Events', exact: true }).click();
   await page.getByRole('region', { name: 'Activity' }).getByText('deleted, with 5 descendants').click();
   await page.keyboard.press('t');
   await page.getByRole('button', { name: /^Restore .*descendants…$/ }).click();

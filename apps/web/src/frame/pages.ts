@@ -146,10 +146,11 @@ const ALL_ENTRIES: readonly MenuEntry[] = [
   },
   {
     group: 'diagnose',
+    name: 'nav.activity',
     icon: History,
     pages: [
-      { to: '/c/$conn/activity', name: 'nav.activity', letter: 'H' },
-      { to: '/c/$conn/audit', name: 'nav.audit', letter: 'A', needs: 'writes' },
+      { to: '/c/$conn/audit', name: 'nav.changes', letter: 'A', needs: 'writes' },
+      { to: '/c/$conn/activity', name: 'nav.activity', tab: 'nav.events', letter: 'H' },
     ],
   },
   {
@@ -188,7 +189,7 @@ function withoutStatus({ useCount: _, pages: [first, ...rest], ...entry }: MenuE
 
 export const MENU: readonly MenuEntry[] = sourceHas('status') ? AVAILABLE : AVAILABLE.map(withoutStatus);
 
-/** All pages: those of the menu, and Jobs, which the top bar opens. */
+/** All pages: those of the menu, and the jobs among the changes, which the top bar opens. */
 export const PAGES: readonly Page[] = [
   ...MENU.flatMap(({ pages }) => pages),
   { to: '/c/$conn/jobs', name: 'nav.jobs', letter: 'J' },
@@ -207,7 +208,8 @@ export function linkTo({ to, kind, view }: Page): PageLink {
 
 /** Returns the page that an address shows; undefined if there is none. */
 export function pageAt({ pathname, search }: { pathname: string; search: object }): Page | undefined {
-  const [, , , area = '', kind] = pathname.split('/');
+  const [, , , named = '', kind] = pathname.split('/');
+  const area = named === 'jobs' && sourceHas('writes') ? 'audit' : named;
   const { view } = search as { readonly view?: unknown };
   const inArea = PAGES.filter(({ to }) => (to.split('/')[3] ?? '') === area);
   return inArea.find((page) => page.kind === kind && page.view === view) ?? inArea[0];

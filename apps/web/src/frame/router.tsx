@@ -80,6 +80,7 @@ function page<const Path extends string, Search extends object>(
 
 const KEEPS_MOMENT = { keepsMoment: true };
 const noSearch = () => ({});
+const ChangesPage = lazy(() => import('../pages/changes/changes-page.tsx'), 'ChangesPage');
 
 // biome-ignore format: a table, with one line for each address
 const ROUTES = [
@@ -103,12 +104,12 @@ const ROUTES = [
   page('/c/$conn/health', lazy(() => import('../pages/health/health-page.tsx'), 'HealthPage'), validateHealthSearch),
   page('/c/$conn/backups', lazy(() => import('../pages/backups/backups-page.tsx'), 'BackupsPage'), validateBackupsSearch),
   page('/c/$conn/files', lazy(() => import('../pages/files/files-page.tsx'), 'FilesPage'), validateFilesSearch),
-  page('/c/$conn/audit', lazy(() => import('../pages/audit/audit-page.tsx'), 'AuditPage'), validateAuditSearch),
+  page('/c/$conn/audit', ChangesPage, validateAuditSearch),
   page('/c/$conn/connections', lazy(() => import('../pages/connections/connections-page.tsx'), 'ConnectionsPage'), noSearch),
   page('/c/$conn/search', lazy(() => import('../pages/search/search-page.tsx'), 'SearchPage'), validateSearchSearch, KEEPS_MOMENT),
   page('/c/$conn/compare', lazy(() => import('../pages/tree/compare/compare-page.tsx'), 'ComparePage'), validateCompareSearch),
-  page('/c/$conn/jobs', lazy(() => import('../pages/jobs/jobs-page.tsx'), 'JobsPage'), noSearch),
-  page('/c/$conn/jobs/$id', lazy(() => import('../pages/jobs/jobs-page.tsx'), 'JobsPage'), noSearch),
+  page('/c/$conn/jobs', ChangesPage, validateAuditSearch),
+  page('/c/$conn/jobs/$id', ChangesPage, validateAuditSearch),
   page('/access', lazy(() => import('../pages/access/access-page.tsx'), 'AccessPage'), validateAccessSearch),
 ] as const;
 

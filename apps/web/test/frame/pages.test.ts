@@ -16,7 +16,7 @@ describe('the menu', () => {
       PAGES.find(({ letter }) => letter === key)?.name.slice(4),
     );
     expect(opened.join(' ')).toBe(
-      'overview ensemble failover tree sessions watches locks kafka activity metrics audit jobs cli',
+      'overview ensemble failover tree sessions watches locks kafka activity metrics changes jobs cli',
     );
   });
 
@@ -33,8 +33,8 @@ describe('the menu', () => {
     ['/recipes/locks', {}, 'applications', 'locks'],
     ['/applications', { app: 'solr:/solr' }, 'applications', 'applications'],
     ['/kafka', {}, 'applications', 'kafka'],
-    ['/audit', {}, 'activity', 'audit'],
-    ['/jobs/7', {}, undefined, 'jobs'],
+    ['/audit', {}, 'activity', 'changes'],
+    ['/jobs/7', {}, 'activity', 'changes'],
     ['/nothing', {}, undefined, undefined],
   ])('finds the entry and the tab of the address "%s" with %o', (path, search, entryName, pageName) => {
     const page = pageAt({ pathname: `/c/shop${path}`, search });

@@ -6,6 +6,7 @@ import { useTranslate } from '../../shared/i18n/language.ts';
 import { useJobTexts } from '../../shared/jobs/en.ts';
 import { JobProgress } from '../../shared/jobs/job-progress.tsx';
 import { isHeld, jobsHeading, jobTitle, stateKey } from '../../shared/jobs/job-words.ts';
+import { isPreview } from '../../shared/jobs/plan-counts.ts';
 import { useServerNowMs } from '../../shared/stores/clock.ts';
 import { useLive } from '../../shared/stores/live.ts';
 import { here } from '../../shared/wire/address.ts';
@@ -23,7 +24,7 @@ export function JobsMenu({ onClose }: { readonly onClose: () => void }) {
   const [endedBefore] = useState(() =>
     jobs.filter(({ endedAtMs }) => endedAtMs !== null).map(({ id }) => id),
   );
-  const newestFirst = jobs.toReversed();
+  const newestFirst = jobs.filter(({ kind }) => !isPreview(kind)).reverse();
   const current = jobs.filter(({ id }) => !endedBefore.includes(id));
   const ended = newestFirst.filter(({ id }) => endedBefore.includes(id)).slice(0, ENDED_MAX);
   return (

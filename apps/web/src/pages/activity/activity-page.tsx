@@ -19,6 +19,7 @@ import type { ActivitySearch } from '../../shared/url/activity-search.ts';
 import { here } from '../../shared/wire/address.ts';
 import css from './activity.module.css';
 import { ActivityList } from './activity-list.tsx';
+import { ChangesLink } from './changes-link.tsx';
 import { DetailsPane } from './details-pane.tsx';
 import { useActivityTexts } from './en.ts';
 import { Filters, type Go } from './filters.tsx';
@@ -105,10 +106,15 @@ export function ActivityPage() {
           ) : null}
           {page?.writesBy === 'tap' && sourceHas('changes') ? <TapBehindNote /> : null}
           {page?.writesBy === 'tap' && !isOnlyChanges ? <p className="note">{at('tap.failed')}</p> : null}
+          {page?.ownChanges ? (
+            <p className="note">
+              <ChangesLink search={search}>{at('ownChanges', { n: page.ownChanges })}</ChangesLink>
+            </p>
+          ) : null}
           <ErrorNote error={error} />
           {page !== undefined && entries.length === 0 ? (
             <p className="note">
-              {isFiltered || search.kind !== undefined ? `${at('noMatch')} ` : null}
+              {(isFiltered || search.kind !== undefined) && !page.ownChanges ? `${at('noMatch')} ` : null}
               {page.keptFromMs !== null && page.keptFromMs > page.fromMs
                 ? at('keptFrom', { time: formatStamp(page.keptFromMs) })
                 : null}
@@ -123,7 +129,7 @@ export function ActivityPage() {
               onChoose={(key) => go({ sel: key === search.sel ? undefined : key })}
               onTree={(entry) => {
                 const tree = treeBefore(entry);
-                if (tree !== null)
+                if (tree !== null && page?.writesBy === 'tap')
                   void navigate({ to: '/c/$conn/tree', params: { conn: here }, search: tree.search });
               }}
             />
@@ -132,6 +138,7 @@ export function ActivityPage() {
         </Pane>
         <DetailsPane
           entry={chosen}
+          hasPast={page?.writesBy === 'tap'}
           serious={seriousFirst(entries)[0]}
           onClose={() => go({ sel: undefined })}
           onFilter={(filter) => go({ ...filter, client: undefined, kind: undefined, sel: undefined })}

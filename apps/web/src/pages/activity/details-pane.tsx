@@ -29,12 +29,14 @@ export interface DetailsPaneProps {
   readonly entry: ActivityEntry | undefined;
   /** The most serious entry. The pane summarises it while no entry is selected. */
   readonly serious: Single | undefined;
+  /** Whether earlier states of the tree are recorded. */
+  readonly hasPast: boolean;
   readonly onClose: () => void;
   readonly onFilter: (filter: { readonly session: string } | { readonly application: string }) => void;
 }
 
 /** Details of the selected activity entry: who caused it and what changed. */
-export function DetailsPane({ entry, serious, onClose, onFilter }: DetailsPaneProps) {
+export function DetailsPane({ entry, serious, hasPast, onClose, onFilter }: DetailsPaneProps) {
   const { at } = useSpeech();
   if (entry === undefined || entry.kind === 'fold' || entry.kind === 'unseen')
     return (
@@ -51,7 +53,7 @@ export function DetailsPane({ entry, serious, onClose, onFilter }: DetailsPanePr
       label={caption}
       {...{ caption, onClose }}
       end={isWrite ? <span className="mono soft">{entry.write.zxid}</span> : null}
-      foot={<Acts entry={entry} onFilter={onFilter} />}
+      foot={<Acts entry={entry} hasPast={hasPast} onFilter={onFilter} />}
     >
       <div className={css.body}>
         <Headline entry={entry} />
@@ -202,9 +204,13 @@ function JustBefore({ write }: { readonly write: ActivityWrite }) {
   );
 }
 
-function Acts({ entry, onFilter }: Pick<DetailsPaneProps, 'onFilter'> & { readonly entry: Single }) {
+function Acts({
+  entry,
+  hasPast,
+  onFilter,
+}: Pick<DetailsPaneProps, 'hasPast' | 'onFilter'> & { readonly entry: Single }) {
   const { at } = useSpeech();
-  const tree = treeBefore(entry);
+  const tree = hasPast ? treeBefore(entry) : null;
   const failover =
     entry.kind === 'event' ? entry.failover : entry.kind === 'application' ? entry.zookeeper.failover : null;
   return (

@@ -16,8 +16,11 @@ export const en = {
   failed: 'The history could not be read',
   'noTap.keeper':
     'ClickHouse Keeper does not report single writes. The counts are too high: they come from its zxid, which also counts the pings of idle clients.',
-  noTap: 'Writes by other clients are counted but not listed, because the tap is not running.',
-  'noTap.failed': 'The counts include failed writes, and the starts and ends of sessions.',
+  noTap: 'Writes are counted but not listed, because the tap is not running.',
+  'noTap.failed':
+    'The counts include Vivarium’s own writes, failed writes, and the starts and ends of sessions.',
+  own: ({ n }) => `${many(n, 'change was', 'changes were')} made through Vivarium`,
+  ownChanges: ({ n }) => `Show ${many(n, 'change', 'changes')} made through Vivarium in this time`,
   'tap.failed': 'Failed writes are neither listed nor counted.',
   quiet: ({ from, to }) => `No notable event was recorded between ${from} and ${to}`,
   'quiet.live': 'No notable event was recorded in the last 15 minutes',

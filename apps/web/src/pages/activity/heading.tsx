@@ -63,7 +63,7 @@ export function Heading({ page, hasFailed = false, isLive, isFiltered, kind }: H
 
 /** Returns the heading for a page without a serious entry. It says only what was recorded, not what happened. */
 function quietText(
-  { fromMs, toMs, watchedFromMs = 0, writesBy, counts }: ActivityPage,
+  { fromMs, toMs, watchedFromMs = 0, writesBy, counts, ownChanges }: ActivityPage,
   shown: Pick<HeadingProps, 'isLive' | 'isFiltered' | 'kind'>,
   { at }: Speech,
 ): string {
@@ -71,6 +71,7 @@ function quietText(
   if (shown.isFiltered) return writesBy === 'tap' ? at('found', { n: counts.writes }) : at('found.counted');
   if (shown.kind !== undefined) return at('found.kind');
   if (counts.alerts > 0) return at('alerts', { n: counts.alerts });
+  if (ownChanges) return at('own', { n: ownChanges });
   const quiet = !shown.isLive
     ? at('quiet', { from: formatTime(fromMs), to: formatTime(toMs) })
     : watchedFromMs > fromMs

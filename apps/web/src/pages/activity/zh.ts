@@ -15,8 +15,10 @@ export const zh: Record<keyof typeof en, Message> = {
   failed: '无法读取历史记录',
   'noTap.keeper':
     'ClickHouse Keeper 不提供逐条的写入记录。这里的次数偏高：它们由 zxid 算出，而空闲客户端的心跳也会占用 zxid。',
-  noTap: 'tap 未运行，其他客户端的写入只统计次数，不逐条列出。',
-  'noTap.failed': '次数中包含失败的写入，以及会话的建立和结束。',
+  noTap: 'tap 未运行，写入只统计次数，不逐条列出。',
+  'noTap.failed': '次数中包含 Vivarium 自己的写入、失败的写入，以及会话的建立和结束。',
+  own: ({ n }) => `通过 Vivarium 做了 ${count(n)} 项变更`,
+  ownChanges: ({ n }) => `查看这段时间内通过 Vivarium 做的 ${count(n)} 项变更`,
   'tap.failed': '失败的写入不会列出，也不计入次数。',
   quiet: ({ from, to }) => `${from} 到 ${to} 之间没有记录到值得注意的事件`,
   'quiet.live': '最近 15 分钟没有记录到值得注意的事件',

@@ -48,7 +48,7 @@ export const en = {
   'tree.above': ({ n }) => `${many(n, 'new node', 'new nodes')} further up`,
   'tree.keys':
     'Arrow keys: select. Enter: edit. Insert: create. F2: rename. Del: delete. Ctrl Z: undo. Shift F10: menu. Slash (/): filter.',
-  'tree.noUndo': 'Nothing to undo here. Earlier writes can be undone on the Audit page.',
+  'tree.noUndo': 'Nothing to undo here. Earlier writes can be undone under Activity.',
   'found.searching': 'Looking in the whole tree…',
   'found.path': 'Press Enter to open this path.',
   'found.partly': 'More znodes may match.',
@@ -230,8 +230,7 @@ export const en = {
   'quota.set': 'Quota saved',
   'quota.gone': 'Quota removed',
   'history.reading': 'Reading the history…',
-  'history.none': 'No history yet. Vivarium records changes only while the tap is on.',
-  'history.from': ({ zxid }) => `The history starts at zxid ${zxid}.`,
+  'history.changes': 'Show its changes',
   'history.more': 'Older versions are not listed.',
   'history.created': 'created',
   'history.data': 'data written',
@@ -321,7 +320,6 @@ export const en = {
   'more.compare': 'Compare with another subtree',
   'more.delete': 'Delete…',
   'more.sizes': 'Find largest nodes in this subtree',
-  'history.none@files': 'These files have no transaction log, so earlier versions are unknown.',
 } satisfies Catalogue;
 
 export const useNodeTexts = createTexts(en, async () => (await import('./zh.ts')).zh);

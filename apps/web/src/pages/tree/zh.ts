@@ -46,7 +46,7 @@ export const zh: Record<keyof typeof en, Message> = {
   'tree.above': ({ n }) => `上方新增 ${count(n)} 个节点`,
   'tree.keys':
     '方向键选择节点，Enter 编辑，Insert 新建，F2 重命名，Del 删除，Ctrl Z 撤销，Shift F10 菜单，/ 筛选',
-  'tree.noUndo': '这里没有可撤销的操作。更早的写入可以在“审计”页面撤销。',
+  'tree.noUndo': '这里没有可撤销的操作。更早的写入可以在“活动”页撤销。',
   'found.searching': '正在整棵树中查找…',
   'found.path': '按 Enter 打开此路径。',
   'found.partly': '可能还有其他匹配的节点。',
@@ -217,8 +217,7 @@ export const zh: Record<keyof typeof en, Message> = {
   'quota.set': '已设置配额',
   'quota.gone': '已移除配额',
   'history.reading': '正在读取历史…',
-  'history.none': '暂无历史。Vivarium 只在 tap 开启期间记录更改。',
-  'history.from': ({ zxid }) => `历史从 zxid ${zxid} 开始。`,
+  'history.changes': '查看它的变更',
   'history.more': '更早的版本未列出。',
   'history.created': '创建',
   'history.data': '设置数据',
@@ -304,5 +303,4 @@ export const zh: Record<keyof typeof en, Message> = {
   'more.compare': '与其他子树对比',
   'more.delete': '删除…',
   'more.sizes': '查找其下最大的节点',
-  'history.none@files': '这些文件中没有事务日志，无法得知更早的版本。',
 };

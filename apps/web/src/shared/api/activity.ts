@@ -24,7 +24,7 @@ export function activityQuery(
     queryFn: ({ signal }) =>
       get(
         '/api/activity',
-        isLive ? { ...liveRange(), ...filters, newest: 'true' } : { from, to, ...filters },
+        { ...(isLive ? { ...liveRange(), newest: 'true' } : { from, to }), ...filters, countOwn: 'true' },
         signal,
       ),
     placeholderData: (before, query) => (isLive && query?.queryKey[1] === null ? before : undefined),

@@ -1,4 +1,4 @@
-import { infiniteQueryOptions, mutationOptions, type QueryClient } from '@tanstack/react-query';
+import { infiniteQueryOptions, mutationOptions, type QueryClient, queryOptions } from '@tanstack/react-query';
 import type { AuditQuery, AuditRecord } from '@vivarium/contract';
 import { get } from '../wire/call.ts';
 
@@ -15,6 +15,16 @@ export const auditQuery = (query: AuditQuery) =>
     initialPageParam: null as string | null,
     getNextPageParam: ({ next }) => next ?? null,
     staleTime: 0,
+  });
+
+/** One record; null if it does not exist or may not be read. */
+export const auditRecordQuery = (seq: number) =>
+  queryOptions({
+    queryKey: [...AUDIT, seq],
+    queryFn: async ({ signal }) => {
+      const { records } = await get('/api/audit', { partial: 'true', before: String(seq + 1) }, signal);
+      return records.find((record) => record.seq === seq) ?? null;
+    },
   });
 
 export const invalidateAudit = (queries: QueryClient) => queries.invalidateQueries({ queryKey: AUDIT });

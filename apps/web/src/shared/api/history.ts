@@ -1,5 +1,5 @@
 import { queryOptions } from '@tanstack/react-query';
-import type { ActivityWrite, AuditRecord, NodeHistory, NodeVersion, NodeView } from '@vivarium/contract';
+import type { ActivityWrite, NodeHistory, NodeVersion, NodeView } from '@vivarium/contract';
 import { bytesOfBase64, textOfBytes } from '../wire/bytes.ts';
 import { get } from '../wire/call.ts';
 import { ApiFault } from '../wire/fault.ts';
@@ -13,6 +13,7 @@ export const historyQuery = ({ path, stat }: NodeView) =>
   queryOptions({
     queryKey: ['history', path, stat.mzxid, stat.aversion],
     queryFn: ({ signal }) => fetchHistory(path, signal),
+    placeholderData: (before) => before,
     staleTime: 0,
   });
 
@@ -37,14 +38,6 @@ export const writtenTextsQuery = (write: ActivityWrite) =>
   queryOptions({
     queryKey: ['written texts', write.path, write.zxid],
     queryFn: ({ signal }) => fetchTexts(write, signal),
-    gcTime: 0,
-  });
-
-/** The data before and after the write of an audit record. */
-export const auditedDataQuery = (record: AuditRecord) =>
-  queryOptions({
-    queryKey: ['audited data', record.seq],
-    queryFn: ({ signal }) => findKept(record, signal),
     gcTime: 0,
   });
 
@@ -84,36 +77,4 @@ async function fetchTexts({ path, zxid, op }: ActivityWrite, signal: AbortSignal
   const before = await dataBefore(history, index, signal);
   const after = op === 'delete' ? '' : history.versions[index]?.data;
   return before === null || after == null ? [] : [textOfBytes(before), textOfBytes(bytesOfBase64(after))];
-}
-
-/** A znode's data before and after a write. Each is null if the znode's history no longer has that version. */
-interface KeptData {
-  readonly before: Uint8Array | null;
-  readonly after: Uint8Array | null;
-}
-
-/**
- * Finds the data before and after a write in the znode's history. The audit log stores only SHA-256 digests of the
- * data, so versions are matched by digest.
- */
-async function findKept(record: AuditRecord, signal: AbortSignal): Promise<KeptData> {
-  const { path, oldSha256, newSha256 } = record;
-  // Browsers provide `crypto.subtle` only over HTTPS or on localhost.
-  if (path === null || globalThis.crypto?.subtle === undefined) return { before: null, after: null };
-  const history = await fetchHistory(path, signal);
-  const byDigest = new Map<string | null, Uint8Array>();
-  const add = async (bytes: Uint8Array<ArrayBuffer> | null): Promise<void> => {
-    if (bytes !== null) byDigest.set(await sha256(bytes), bytes);
-  };
-  for (const { data } of history.versions) await add(data === null ? null : bytesOfBase64(data));
-  if (oldSha256 !== null && !byDigest.has(oldSha256)) {
-    const firstWrite = history.versions.findIndex(({ change }) => change !== 'acl');
-    await add(await dataBefore(history, firstWrite, signal));
-  }
-  return { before: byDigest.get(oldSha256) ?? null, after: byDigest.get(newSha256) ?? null };
-}
-
-async function sha256(bytes: Uint8Array<ArrayBuffer>): Promise<string> {
-  const digest = new Uint8Array(await crypto.subtle.digest('SHA-256', bytes));
-  return [...digest].map((byte) => byte.toString(16).padStart(2, '0')).join('');
 }

@@ -1,5 +1,5 @@
 import { mutationOptions, queryOptions } from '@tanstack/react-query';
-import type { UndoBody } from '@vivarium/contract';
+import type { NodeView, UndoBody } from '@vivarium/contract';
 import { createStore } from '../store.ts';
 import { get, post } from '../wire/call.ts';
 import { invalidateAudit } from './audit.ts';
@@ -11,6 +11,29 @@ export const undoQuery = (id: string) =>
     queryFn: ({ signal }) => get('/api/undo', { id }, signal),
     gcTime: 0,
   });
+
+/** The changes of a znode that were made through Vivarium. They are fetched again when its data or ACL changes. */
+export const ownHistoryQuery = ({ path, stat }: NodeView) =>
+  queryOptions({
+    queryKey: ['own history', path, stat.mzxid, stat.aversion],
+    queryFn: ({ signal }) => get('/api/undo/history', { path }, signal),
+    placeholderData: (before) => before,
+    staleTime: 0,
+  });
+
+/** What the write or job `id` did to a znode. */
+export const changedValuesQuery = (id: string, path: string) =>
+  queryOptions({
+    queryKey: ['changed values', id, path],
+    queryFn: ({ signal }) => get('/api/undo/values', { id, path }, signal),
+    gcTime: 0,
+  });
+
+/** Reads masked values. It is no query, because each read is audited and the data must not be cached. */
+export const revealValuesMutation = mutationOptions({
+  mutationFn: ({ id, path }: { id: string; path: string }) =>
+    get('/api/undo/values', { id, path, reveal: 'true' }),
+});
 
 /** Ids of the single writes that this page has undone. Such an undo has no job that would show it. */
 export const undoneWrites = createStore<readonly string[]>([]);

@@ -63,8 +63,8 @@ export const en = {
   'undo.final': 'Not undone yet: this undo is too large to be undone in turn.',
   'undo.anyway': 'Undo anyway',
   undone: 'Undone',
-  'undo.incomplete': 'Not everything was undone. The Jobs page shows what was left, and why.',
-  undoing: 'Undo started. The Jobs page shows its progress.',
+  'undo.incomplete': 'Not everything was undone. Changes, under Activity, shows what was left, and why.',
+  undoing: 'Undo started. Changes, under Activity, shows its progress.',
   signOut: 'Sign out',
   'signOut.title': 'Sign out of this browser?',
   'signOut.note':

@@ -58,8 +58,8 @@ export const zh: Record<keyof typeof en, Message> = {
   'undo.final': '尚未撤销：涉及的数据太大，执行后无法再撤销。',
   'undo.anyway': '仍然撤销',
   undone: '已撤销',
-  'undo.incomplete': '未能全部撤销，详情和原因见“任务”页。',
-  undoing: '已开始撤销，可在“任务”页查看进度。',
+  'undo.incomplete': '未能全部撤销，详情和原因见“活动”的“变更”页。',
+  undoing: '已开始撤销，可在“活动”的“变更”页查看进度。',
   signOut: '退出登录',
   'signOut.title': '要在此浏览器中退出登录吗？',
   'signOut.note':

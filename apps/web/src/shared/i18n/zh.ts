@@ -26,7 +26,8 @@ export const zh = {
   'nav.activity': '活动',
   'nav.health': '健康',
   'nav.metrics': '指标',
-  'nav.audit': '审计',
+  'nav.changes': '变更',
+  'nav.events': '事件',
   'nav.connections': '设置',
   'nav.locks': '锁',
   'nav.elections': '选主',
@@ -82,7 +83,7 @@ export const zh = {
     `${time} 时 znode 变更过快，Vivarium 来不及接收。写入回落之前，其他 znode 和应用的信息会延迟更新。`,
   'version.newer': '仪表盘有新版本可用。',
   'part.fault': '无法加载页面的这一部分。请重新加载页面后再试。',
-  'sight.link': '如何看到更多',
+  'sight.link': '如何启用',
 
   'verdict.connecting': '正在连接成员…',
   'verdict.standalone': '单机服务器，正在运行。',

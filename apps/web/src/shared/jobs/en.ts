@@ -8,7 +8,6 @@ export const en = {
   heading: ({ n }) => (n === 0 ? 'No job is running.' : `${many(n, 'job is', 'jobs are')} running.`),
   'heading.held': ({ n }) => `${many(n, 'job waits', 'jobs wait')} for approval.`,
   'heading.waiting': ({ n }) => `${many(n, 'job waits', 'jobs wait')} for the ensemble.`,
-  caption: 'long tasks and their results',
   none: 'No jobs. Deletes of subtrees, copies, imports, exports and searches appear here.',
   running: ({ n }) => many(n, 'job running', 'jobs running'),
   gone: 'This job no longer exists.',
@@ -53,8 +52,9 @@ export const en = {
     'Reading more slowly, because the member takes longer than usual to answer. The job speeds up again when the member recovers.',
   'says.holdsBack.limit': 'Reading more slowly to stay within watch.maxReadsPerSecond.',
   'says.interrupted': 'Vivarium stopped while this job was running.',
-  'says.atMost': ({ n }) =>
-    `The job may have changed up to ${many(n, 'znode', 'znodes')} before Vivarium was killed. Undo reverts only the actual changes.`,
+  upTo: 'up to',
+  'says.atMost':
+    'Its last writes may not have reached the ensemble. An undo reverts only the actual changes.',
   'says.partial': ({ n }) =>
     `The job could not handle ${many(n, 'znode', 'znodes')}. The list gives the reasons.`,
   'says.halfMoved':
@@ -255,14 +255,10 @@ export const en = {
   'since.NOTEMPTY': 'has children that are not deleted',
   'since.SUBTREE_CHANGED': 'it or its subtree changed meanwhile',
   'since.PARENT_CHANGED': 'its parent changed meanwhile',
-  'col.job': 'Job',
   'col.path': 'Path',
   'col.detail': 'Details',
   'col.size': 'Size',
-  'col.state': 'State',
   'col.progress': 'Progress',
-  'col.who': 'Started by',
-  'col.started': 'Start time',
   'count.persistent': 'persistent',
   'count.ephemeral': 'ephemeral',
   'count.container': 'containers',

@@ -4,8 +4,16 @@ import { countName, toldCounts } from './job-words.ts';
 import css from './jobs.module.css';
 import type { Counts } from './plan-counts.ts';
 
+const WRITES: readonly string[] = ['created', 'changed', 'copied', 'deleted', 'set', 'undone'];
+
+interface JobCountsProps {
+  readonly counts: Counts;
+  /** Whether the counts of writes are upper limits. */
+  readonly isAtMost?: boolean;
+}
+
 /** Shows the counters of a job or a plan, such as the numbers of deleted and failed znodes. */
-export function JobCounts({ counts }: { readonly counts: Counts }) {
+export function JobCounts({ counts, isAtMost = false }: JobCountsProps) {
   const t = useJobTexts();
   const told = toldCounts(counts);
   if (told.length === 0) return null;
@@ -13,6 +21,7 @@ export function JobCounts({ counts }: { readonly counts: Counts }) {
     <ul className={css.counts} data-testid="job-counts">
       {told.map(([name, n]) => (
         <li key={name} data-count={name}>
+          {isAtMost && WRITES.includes(name) ? `${t('upTo')} ` : null}
           <span className="mono">{formatCount(n)}</span> {countName(name, t, n)}
         </li>
       ))}

@@ -32,7 +32,7 @@ export function JobProgress({ job, children }: JobProgressProps) {
       {isHeld(job) ? null : <JobBar job={job} />}
       <p className={css.line} data-testid="job-line">
         <strong>{t(undone === null ? state : `state.${undone}`)}</strong>{' '}
-        {isHeld(job) || undone !== null ? null : <Far job={job} />}
+        {isHeld(job) || undone !== null || job.isAtMost ? null : <Far job={job} />}
       </p>
       {isHeld(job) && job.plan !== undefined ? <PlanFacts job={job} plan={job.plan} /> : null}
       {isHeld(job) || state === 'state.planned' ? (
@@ -68,12 +68,10 @@ function Outcome({ job }: { readonly job: JobView }) {
     job.state === 'waiting' || (job.fault?.code === 'PARTLY_DONE' && changed + left + lost > 0);
   return (
     <>
-      <JobCounts counts={counts} />
+      <JobCounts counts={counts} isAtMost={job.isAtMost === true} />
       {job.fault === null || isExplained ? null : <FaultNote fault={job.fault} />}
       {job.state === 'interrupted' ? <p className={css.warn}>{t('says.interrupted')}</p> : null}
-      {job.state === 'interrupted' && job.undo !== null && job.undo.writes > job.done ? (
-        <p className={css.warn}>{t('says.atMost', { n: job.undo.writes })}</p>
-      ) : null}
+      {job.isAtMost ? <p className={css.warn}>{t('says.atMost')}</p> : null}
       {changed === 0 ? null : (
         <p className={css.warn}>
           {t(job.kind === 'undo' ? 'says.changedLater' : 'says.changed', { n: changed })}

@@ -1,4 +1,5 @@
 import { useQuery } from '@tanstack/react-query';
+import { Link } from '@tanstack/react-router';
 import { undoMutation, undoQuery } from '../api/undo.ts';
 import { useSubmit } from '../api/use-submit.ts';
 import { GuardFields, useGuardDraft } from '../guard/guard-fields.tsx';
@@ -9,9 +10,11 @@ import { FaultNote } from '../ui/fault-note.tsx';
 import { Name } from '../ui/name.tsx';
 import { Table } from '../ui/table/table.tsx';
 import { say } from '../ui/toast.ts';
+import { ChangeDiff } from '../undo/change-diff.tsx';
 import { useUndoTexts } from '../undo/en.ts';
 import { LossNotes } from '../undo/loss-notes.tsx';
 import css from '../undo/undo.module.css';
+import { here } from '../wire/address.ts';
 import { faultOf } from '../wire/fault.ts';
 import { useJobTexts } from './en.ts';
 import { JobReport } from './job-report.tsx';
@@ -50,6 +53,7 @@ export function UndoDialog({ id, onClose }: UndoDialogProps) {
       </Dialog>
     );
   }
+  const only = data?.writes === 1 ? data.steps[0] : undefined;
   const shown = fault ?? (error === null ? null : faultOf(error));
   return (
     <Dialog title={ut('title')} onClose={onClose}>
@@ -96,11 +100,28 @@ export function UndoDialog({ id, onClose }: UndoDialogProps) {
               },
             ]}
           />
+          {only === undefined || only.op === 'setQuota' ? null : (
+            <ChangeDiff id={id} path={only.path} isReversed />
+          )}
           <LossNotes by="undo" counters={data.counters} />
           <GuardFields draft={draft} />
         </>
       )}
-      <FaultNote fault={shown} />
+      {only?.op === 'setData' && (fault?.code === 'BADVERSION' || fault?.code === 'RECREATED') ? (
+        <p className={css.warn} role="alert">
+          {ut('overtaken', { code: fault.code })}{' '}
+          <Link
+            to="/c/$conn/tree"
+            params={{ conn: here }}
+            search={{ path: only.path, tab: 'history' }}
+            onClick={onClose}
+          >
+            {ut('openHistory')}
+          </Link>
+        </p>
+      ) : (
+        <FaultNote fault={shown} />
+      )}
       <DialogActions onCancel={onClose} autoFocus>
         <Button
           look="primary"

@@ -29,8 +29,8 @@ export const en = {
   'gap.why': 'The transactions of that time are missing from Vivarium’s history.',
   'noTap.title': 'Past states are not recorded',
   'noTap.why':
-    'You see the live tree. Recording its past needs the tap. The Audit page lists changes made through Vivarium.',
-  'noTap.audit': 'Open Audit',
+    'You see the live tree. Recording its past needs the tap. The Changes page lists what was done through Vivarium.',
+  'noTap.audit': 'Open Changes',
   fuzzy: 'not exact: a snapshot was being written, so the tree has some later changes',
   'live@files': 'Back to the last state',
   'early.title@files': ({ day, time }) => `The files have no tree before ${day} at ${time}`,

@@ -30,6 +30,22 @@ export const en = {
     `The sequence counter of ${many(n, 'parent', 'parents')} was not restored, because it would have to rise by more than ${count(max)}.`,
   'loss.counters.effect':
     'New sequential znodes there repeat old numbers: they sort first, or fail with NodeExists. Check that the application tolerates this before it writes there.',
+  'values.reading': 'Reading the values…',
+  'values.before': 'Before',
+  'values.after': 'After',
+  'values.written': 'As the change left it',
+  'values.undone': 'After the undo',
+  'values.notKept': 'This change has no undo record, so its values are not kept.',
+  'values.noAfter': 'What this change wrote is not kept.',
+  'values.null': 'This version has no data (null).',
+  'values.empty': 'This version has empty data (0 bytes).',
+  'values.deletedEmpty': 'The deleted znode had no value.',
+  'values.acl': 'Vivarium’s login may not read this value, by today’s ACL or by the ACL of that time.',
+  'values.masked': 'Vivarium’s configuration masks this value. Each reveal is audited.',
+  'values.reveal': 'Reveal',
+  overtaken: ({ code }) =>
+    `${code}: the znode has changed since, so nothing was undone. Undo the later changes first, or restore the value from its history.`,
+  openHistory: 'Open History',
   undone: 'Undone',
   undo: 'Undo',
 } satisfies Catalogue;

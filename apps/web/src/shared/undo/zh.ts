@@ -28,6 +28,22 @@ export const zh: Record<keyof typeof en, Message> = {
     `${count(n)} 个父节点的顺序计数器未恢复，因为需要增加的值超过 ${count(max)}。`,
   'loss.counters.effect':
     '在其下新建的顺序节点会重复使用旧序号：排在旧节点之前，或因 NodeExists 而失败。请在应用写入前确认它能接受这种情况。',
+  'values.reading': '正在读取…',
+  'values.before': '修改前',
+  'values.after': '修改后',
+  'values.written': '此次变更的结果',
+  'values.undone': '撤销后',
+  'values.notKept': '此次变更没有撤销记录，无法查看前后的值。',
+  'values.noAfter': '此次写入的内容未保留。',
+  'values.null': '此版本没有数据（null）。',
+  'values.empty': '此版本的数据为空（0 字节）。',
+  'values.deletedEmpty': '被删除的节点没有值。',
+  'values.acl': '按现在或当时的 ACL，Vivarium 的登录身份无权读取此值。',
+  'values.masked': 'Vivarium 的配置隐藏了此值。每次查看都会记入审计日志。',
+  'values.reveal': '显示',
+  overtaken: ({ code }) =>
+    `${code}：节点此后又被修改过，因此没有撤销。请先撤销之后的变更，或从历史中恢复这个值。`,
+  openHistory: '查看历史',
   undone: '已撤销',
   undo: '撤销',
 };

@@ -93,7 +93,7 @@ export const LOAD_SPANS = ['15m', '1h', '6h'] as const;
 export const validateLoadSearch = parameters({ span: oneOf(...LOAD_SPANS), id: text });
 export type LoadSearch = ReturnType<typeof validateLoadSearch>;
 
-/** State of the Audit page: the filters and the selected record. */
+/** State of the Changes page: the filters, and the selected audit record or job. */
 export const validateAuditSearch = parameters({
   actor: text,
   path: text,
@@ -102,6 +102,7 @@ export const validateAuditSearch = parameters({
   from: text,
   to: text,
   seq: text,
+  job: text,
 });
 export type AuditSearch = ReturnType<typeof validateAuditSearch>;
 

@@ -1,143 +1,91 @@
 import { useQuery } from '@tanstack/react-query';
-import type { NodeHistory, NodeVersion, NodeView } from '@vivarium/contract';
-import type { Bytes } from '@vivarium/values';
-import { useMemo, useState } from 'react';
-import { dataBeforeQuery, historyQuery } from '../../../shared/api/history.ts';
-import { formatStamp } from '../../../shared/i18n/format.ts';
+import type { NodeView, OtherWrites } from '@vivarium/contract';
+import { useState } from 'react';
+import { historyQuery } from '../../../shared/api/history.ts';
+import { ownHistoryQuery } from '../../../shared/api/undo.ts';
+import { formatBytes } from '../../../shared/i18n/format.ts';
+import { useTranslate } from '../../../shared/i18n/language.ts';
 import { sourceHas } from '../../../shared/source.ts';
-import { drafts } from '../../../shared/stores/drafts.ts';
-import { useWriteBlock } from '../../../shared/stores/write-block.ts';
-import { Button } from '../../../shared/ui/button.tsx';
+import { ErrorNote } from '../../../shared/ui/fault-note.tsx';
 import { SightLink } from '../../../shared/ui/sight-link.tsx';
-import { usePlace } from '../../../shared/url/use-place.ts';
-import { bytesOfBase64 } from '../../../shared/wire/bytes.ts';
 import { useNodeTexts } from '../en.ts';
-import { DataDiff } from './data-diff.tsx';
-import { isEdited, replacingDraft } from './draft.ts';
+import { useHistoryTexts } from './history/en.ts';
+import { historyRows } from './history/history-rows.ts';
+import { Version } from './history/version.tsx';
 import css from './node.module.css';
 import { FailedSheet, Sheet } from './sheet.tsx';
-import { useValueTexts } from './value/en.ts';
-import { SaveButton } from './value/files.tsx';
+
+/** A znode's change is reported before its write is confirmed, so a young unconfirmed write is read again, ms. */
+const CONFIRM_MS = 1_000;
+const CONFIRM_READS = 10;
 
 export interface HistoryPartProps {
   readonly node: NodeView;
   readonly canWrite: boolean;
 }
 
-/**
- * Lists the known versions with their changes. Restoring one creates a draft, which is reviewed like any
- * other edit.
- */
+/** Lists the changes of a znode that were made through Vivarium, and those that the tap has recorded. */
 export function HistoryPart({ node, canWrite }: HistoryPartProps) {
+  const t = useTranslate();
   const nt = useNodeTexts();
-  const { go } = usePlace();
+  const ht = useHistoryTexts();
   const [open, setOpen] = useState<string | null>(null);
-  const { data, error } = useQuery(historyQuery(node));
+  const { data: history, error } = useQuery(historyQuery(node));
+  const own = useQuery({
+    ...ownHistoryQuery(node),
+    enabled: sourceHas('writes'),
+    refetchInterval: ({ state }) =>
+      state.data?.changes.at(-1)?.isUnconfirmed === true &&
+      state.dataUpdateCount < CONFIRM_READS &&
+      CONFIRM_MS,
+  });
   if (error !== null) return <FailedSheet error={error} />;
-  if (data === undefined) return <p className={css.wait}>{nt('history.reading')}</p>;
-  const { versions, keptFrom, more } = data;
-  const restore = (bytes: Bytes, isNull: boolean): void => {
-    const draft = replacingDraft(node, bytes, isNull);
-    if (isEdited(draft)) drafts.set(node.path, draft);
-    void go({ tab: 'data', as: undefined, show: undefined });
-  };
+  if (history === undefined || own.isLoading) return <p className={css.wait}>{nt('history.reading')}</p>;
+  const { versions, keptFrom, more } = history;
+  const rows = historyRows(versions, own.data);
   return (
     <Sheet tab="history">
-      <p className={css.soft}>
-        {keptFrom === null ? (
-          <>
-            {nt('history.none')} <SightLink />
-          </>
-        ) : (
-          nt('history.from', { zxid: keptFrom })
-        )}
-        {more ? ` ${nt('history.more')}` : ''}
-      </p>
+      <ErrorNote error={own.error} />
+      {rows.length === 0 && own.data !== undefined ? <p>{ht('none')}</p> : null}
       <ol className={css.versions}>
-        {versions.toReversed().map((version) => (
-          <Version
-            key={version.txn.zxid + version.change}
-            version={version}
-            history={data}
-            isOpen={open === version.txn.zxid}
-            onToggle={() => setOpen(open === version.txn.zxid ? null : version.txn.zxid)}
-            onRestore={canWrite ? restore : null}
-          />
-        ))}
+        {rows.map((row) =>
+          'others' in row ? (
+            <Others key={row.key} others={row.others} />
+          ) : (
+            <Version
+              key={row.key}
+              {...{ node, canWrite, row, history }}
+              isOpen={open === row.key}
+              onToggle={() => setOpen(open === row.key ? null : row.key)}
+            />
+          ),
+        )}
       </ol>
+      <p className={css.soft}>
+        {[
+          (more || own.data?.more) && nt('history.more'),
+          own.data &&
+            ht('kept', { max: formatBytes(own.data.bytesMax, t), used: formatBytes(own.data.bytes, t) }),
+          keptFrom === null ? ht('noTap') : ht('from', { zxid: keptFrom }),
+        ]
+          .filter(Boolean)
+          .join(t('between.sentences'))}{' '}
+        {keptFrom === null ? <SightLink /> : null}
+      </p>
     </Sheet>
   );
 }
 
-interface VersionProps {
-  readonly version: NodeVersion;
-  readonly history: NodeHistory;
-  readonly isOpen: boolean;
-  readonly onToggle: () => void;
-  readonly onRestore: ((bytes: Bytes, isNull: boolean) => void) | null;
-}
-
-function Version({ version, history, isOpen, onToggle, onRestore }: VersionProps) {
-  const nt = useNodeTexts();
-  const vt = useValueTexts();
-  const { path, go } = usePlace();
-  const block = useWriteBlock('edit', path);
-  const { txn, change, data, withheld } = version;
-  const bytes = useMemo(() => (isOpen && data !== null ? bytesOfBase64(data) : null), [isOpen, data]);
+function Others({ others: { znode, data, acl } }: { readonly others: OtherWrites }) {
+  const ht = useHistoryTexts();
+  const parts = [
+    znode !== null && ht(`others.${znode}`),
+    data > 0 && ht('others.data', { n: data }),
+    acl > 0 && ht('others.acl', { n: acl }),
+  ];
   return (
-    <li data-change={change}>
-      <button type="button" className={css.version} aria-expanded={isOpen} onClick={onToggle}>
-        <span className={css.change}>{nt(`history.${change}`)}</span>
-        <span className="mono">{change === 'deleted' ? '' : `v${version.version}`}</span>
-        <span className="mono">{txn.zxid}</span>
-        <span className="mono">{txn.session}</span>
-        <span className={css.when}>{formatStamp(txn.atMs)}</span>
-      </button>
-      {isOpen ? (
-        <div className={css.versionBody}>
-          {data === null ? (
-            <p className={css.soft}>
-              {withheld === null ? nt('history.noData') : nt(`history.withheld.${withheld}`)}
-            </p>
-          ) : (
-            <DataChange history={history} version={version} />
-          )}
-          <div className={css.actions}>
-            {bytes?.length ? <SaveButton path={path} stored={bytes} /> : null}
-            <Button onClick={() => void go({ at: txn.zxid })}>{nt('history.then')}</Button>
-            {bytes === null || !sourceHas('writes') ? null : (
-              <Button
-                block={block ?? (drafts.get(path) === undefined ? null : vt('draft.first'))}
-                disabled={onRestore === null}
-                onClick={() => onRestore?.(bytes, version.isNull === true)}
-              >
-                {nt('history.restore')}
-              </Button>
-            )}
-          </div>
-        </div>
-      ) : null}
+    <li className="note" data-testid="other-writes">
+      {ht('others', { what: parts.filter(Boolean).join(ht('and')) })}
     </li>
-  );
-}
-
-/** Shows a version's data, as a diff if the data before it is known. */
-function DataChange({ history, version }: Pick<VersionProps, 'history' | 'version'>) {
-  const nt = useNodeTexts();
-  const { data: before, isPending } = useQuery(dataBeforeQuery(history, version));
-  if (isPending) return <p className={css.soft}>{nt('history.reading')}</p>;
-  return (
-    <>
-      {before == null ? <p className={css.soft}>{nt('history.noBefore')}</p> : null}
-      {version.dataLength === 0 ? (
-        <p className={css.soft}>{nt(version.isNull === true ? 'history.null' : 'history.empty')}</p>
-      ) : null}
-      <DataDiff
-        before={before ?? ''}
-        after={version.data ?? ''}
-        beforeLabel={nt('history.before')}
-        afterLabel={nt('history.after', { n: version.dataLength })}
-      />
-    </>
   );
 }

@@ -1,10 +1,12 @@
 import { useQuery } from '@tanstack/react-query';
+import { Link } from '@tanstack/react-router';
 import type { Fault } from '@vivarium/contract';
 import { nodeAccessQuery } from '../../../shared/api/tree.ts';
 import { nameOf, parentOf } from '../../../shared/path.ts';
 import { sourceHas } from '../../../shared/source.ts';
-import { Button } from '../../../shared/ui/button.tsx';
+import { Button, buttonLook } from '../../../shared/ui/button.tsx';
 import { FaultNote } from '../../../shared/ui/fault-note.tsx';
+import { here } from '../../../shared/wire/address.ts';
 import { useNodeTexts } from '../en.ts';
 import { Identities } from './acl-part.tsx';
 import { AclTable } from './acl-table.tsx';
@@ -35,6 +37,11 @@ export function Refused({ path, fault, block, onGo, onCreate }: RefusedProps) {
             <Button block={block} onClick={() => onCreate(path.slice(1))}>
               {nt('missing.create', { name: nameOf(path) })}
             </Button>
+          ) : null}
+          {isMissing && sourceHas('writes') ? (
+            <Link to="/c/$conn/audit" params={{ conn: here }} search={{ path }} className={buttonLook()}>
+              {nt('history.changes')}
+            </Link>
           ) : null}
           <Button onClick={() => onGo(isMissing ? parentOf(path) : '/')}>
             {nt(isMissing ? 'missing.parent' : 'missing.root')}

@@ -20,7 +20,7 @@ import { FaultNote } from '../../../shared/ui/fault-note.tsx';
 import { Field } from '../../../shared/ui/field.tsx';
 import { IntentButton } from '../../../shared/ui/intent-button.tsx';
 import type { PastMoment } from '../../../shared/url/past-moment.ts';
-import { DataDiff } from '../node/data-diff.tsx';
+import { DataDiff } from '../../../shared/values/data-diff.tsx';
 import nodeCss from '../node/node.module.css';
 import { momentText } from './compare-menu.tsx';
 import { usePastTreeTexts } from './en.ts';

@@ -1,25 +1,10 @@
 import type { Catalogue } from '../../../../shared/i18n/message.ts';
 import { count, many } from '../../../../shared/i18n/plural.ts';
 import { createTexts } from '../../../../shared/i18n/texts.ts';
+import { en as dataTexts } from '../../../../shared/values/en.ts';
 
 export const en = {
-  'name.text': 'UTF-8 text',
-  'name.json': 'JSON',
-  'name.yaml': 'YAML',
-  'name.xml': 'XML',
-  'name.properties': 'Java properties',
-  'name.protobuf': 'Protobuf',
-  'name.java': 'Java object',
-  'name.hex': 'Hex',
-  'name.gzip': 'gzip',
-  'name.zlib': 'zlib',
-  'name.base64': 'base64',
-  'name.url': 'URL encoding',
-  'name.hbase': 'HBase header',
-  'name.gbk': 'GBK',
-  'name.latin1': 'Latin-1',
-  'name.utf16le': 'UTF-16 LE',
-  'name.utf16be': 'UTF-16 BE',
+  ...dataTexts,
   null: 'no data (null)',
   empty: 'empty',
   stored: 'Stored',
@@ -90,10 +75,6 @@ export const en = {
     `${name} was not loaded: it has ${count(size)} bytes, and this znode can hold ${count(limit)}.`,
   'file.unreadable': ({ name }) => `${name} was not loaded: the browser could not read it.`,
   'file.same': ({ name }) => `The znode already has exactly the content of ${name}.`,
-  'diff.steps': ({ label, steps }) => `${label} (${steps})`,
-  'diff.same.content': 'The unpacked content is equal. Only the stored bytes differ:',
-  'diff.same.json': 'The JSON is equal. Only its spacing differs:',
-  'diff.number': ({ from, to }) => `As a big-endian integer: ${from} → ${to}`,
   'draft.first': 'Save or discard your changes first.',
   reverse: ({ steps }) => `Saving encodes the text again: ${steps}.`,
   layoutKept: 'The formatting is not stored.',

@@ -1,25 +1,10 @@
 import type { Message } from '../../../../shared/i18n/message.ts';
 import { count } from '../../../../shared/i18n/plural.ts';
+import { zh as dataTexts } from '../../../../shared/values/zh.ts';
 import type { en } from './en.ts';
 
 export const zh: Record<keyof typeof en, Message> = {
-  'name.text': 'UTF-8 文本',
-  'name.json': 'JSON',
-  'name.yaml': 'YAML',
-  'name.xml': 'XML',
-  'name.properties': 'Java properties',
-  'name.protobuf': 'Protobuf',
-  'name.java': 'Java 对象',
-  'name.hex': '十六进制',
-  'name.gzip': 'gzip',
-  'name.zlib': 'zlib',
-  'name.base64': 'base64',
-  'name.url': 'URL 编码',
-  'name.hbase': 'HBase 头部',
-  'name.gbk': 'GBK',
-  'name.latin1': 'Latin-1',
-  'name.utf16le': 'UTF-16 LE',
-  'name.utf16be': 'UTF-16 BE',
+  ...dataTexts,
   null: '没有数据（null）',
   empty: '空',
   stored: '存储',
@@ -80,10 +65,6 @@ export const zh: Record<keyof typeof en, Message> = {
     `未载入 ${name}：文件有 ${count(size)} 字节，而此 znode 最多容纳 ${count(limit)} 字节。`,
   'file.unreadable': ({ name }) => `未载入 ${name}：浏览器无法读取该文件。`,
   'file.same': ({ name }) => `此 znode 的数据已与 ${name} 完全相同。`,
-  'diff.steps': ({ label, steps }) => `${label}（${steps}）`,
-  'diff.same.content': '解码后的内容相同，只有存储的字节不同：',
-  'diff.same.json': 'JSON 内容相同，只有空白不同：',
-  'diff.number': ({ from, to }) => `按大端序整数：${from} → ${to}`,
   'draft.first': '请先保存或放弃你的修改。',
   reverse: ({ steps }) => `保存时会重新编码：${steps}。`,
   layoutKept: '格式化不会写入节点。',

@@ -7,11 +7,11 @@ import { Button } from '../../shared/ui/button.tsx';
 import { Dialog, DialogActions, dialogCss } from '../../shared/ui/dialog.tsx';
 import { saveText } from '../../shared/ui/save-file.ts';
 import { say } from '../../shared/ui/toast.ts';
-import { useAuditTexts } from './en.ts';
+import { useChangesTexts } from './en.ts';
 
 /** Buttons that verify the audit log and export the filtered records. */
 export function AuditTools({ query }: { readonly query: AuditQuery }) {
-  const at = useAuditTexts();
+  const at = useChangesTexts();
   const faultText = useFaultText();
   const check = useSubmit(checkAuditMutation);
   const exporting = useSubmit(exportAuditMutation);
@@ -41,7 +41,7 @@ export function AuditTools({ query }: { readonly query: AuditQuery }) {
 }
 
 function CheckDialog({ check, onClose }: { readonly check: AuditCheck; readonly onClose: () => void }) {
-  const at = useAuditTexts();
+  const at = useChangesTexts();
   const { lines, torn, firstBrokenLine, brokenIn, isEndMissing, lastHash } = check;
   const isBroken = firstBrokenLine !== null;
   return (

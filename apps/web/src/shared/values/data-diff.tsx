@@ -1,8 +1,8 @@
 import { type Bytes, compareValues, integersOf, type Step } from '@vivarium/values';
 import { useMemo } from 'react';
-import { Diff, type DiffProps } from '../../../shared/ui/diff.tsx';
-import { bytesOfBase64 } from '../../../shared/wire/bytes.ts';
-import { useValueTexts } from './value/en.ts';
+import { Diff, type DiffProps } from '../ui/diff.tsx';
+import { bytesOfBase64 } from '../wire/bytes.ts';
+import { useDataTexts } from './en.ts';
 
 interface DataDiffProps extends Pick<DiffProps, 'beforeLabel' | 'afterLabel'> {
   /** A string is base64. */
@@ -12,7 +12,7 @@ interface DataDiffProps extends Pick<DiffProps, 'beforeLabel' | 'afterLabel'> {
 
 /** Shows the difference of two values: unpacked and formatted, or in hex. */
 export function DataDiff({ before, after, beforeLabel, afterLabel }: DataDiffProps) {
-  const vt = useValueTexts();
+  const vt = useDataTexts();
   const { steps, same, from, to, ...texts } = useMemo(() => {
     const [a, b] = [bytesOf(before), bytesOf(after)];
     return { ...compareValues(a, b), from: integersOf(a)?.bigEndian, to: integersOf(b)?.bigEndian };

@@ -1,7 +1,7 @@
 import type { AuditQuery } from '@vivarium/contract';
 import type { AuditSearch } from '../../shared/url/page-search.ts';
 
-export const AUDIT_KINDS = ['write', 'control', 'guard', 'job'] as const;
+export const AUDIT_KINDS = ['job', 'write', 'control', 'guard'] as const;
 
 /** Converts the filters in the URL to a query for the server. */
 export function queryOf(search: AuditSearch): AuditQuery {

@@ -2,22 +2,21 @@ import { useEffect, useState } from 'react';
 import { Button, Choice } from '../../shared/ui/button.tsx';
 import { Field } from '../../shared/ui/field.tsx';
 import { Form } from '../../shared/ui/form.tsx';
-import { useIsPhone } from '../../shared/ui/use-is-phone.ts';
 import type { AuditSearch } from '../../shared/url/page-search.ts';
-import css from './audit.module.css';
 import { AUDIT_KINDS } from './audit-query.ts';
-import { useAuditTexts } from './en.ts';
+import css from './changes.module.css';
+import { useChangesTexts } from './en.ts';
 
-export interface AuditFilterProps {
+export interface ChangesFilterProps {
   readonly search: AuditSearch;
   readonly onGo: (next: AuditSearch) => void;
 }
 
-/** Filters of the audit log. They are part of the URL. */
-export function AuditFilter({ search, onGo }: AuditFilterProps) {
-  const at = useAuditTexts();
-  const isPhone = useIsPhone();
-  const isFiltered = Object.entries(search).some(([key, value]) => key !== 'seq' && value !== undefined);
+/** Filters of the list of changes. They are part of the URL. */
+export function ChangesFilter({ search, onGo }: ChangesFilterProps) {
+  const at = useChangesTexts();
+  const hasMore = [search.actor, search.op, search.from, search.to].some((each) => each !== undefined);
+  const [isUnfolded, setUnfolded] = useState(hasMore);
   const kind = AUDIT_KINDS.find((each) => each === search.kind) ?? 'all';
   const clear = () =>
     onGo({
@@ -28,47 +27,42 @@ export function AuditFilter({ search, onGo }: AuditFilterProps) {
       from: undefined,
       to: undefined,
     });
-  const who = (
-    <>
-      <FilterField label={at('actor')} value={search.actor} onSet={(actor) => onGo({ actor })} />
-      <FilterField label={at('op')} value={search.op} isMono onSet={(op) => onGo({ op })} />
-      {isFiltered ? (
-        <Button look="quiet" onClick={clear}>
-          {at('clear')}
-        </Button>
-      ) : null}
-    </>
-  );
-  const when = (
-    <div className={css.when}>
-      <FilterField
-        label={at('from')}
-        value={search.from}
-        type="datetime-local"
-        onSet={(from) => onGo({ from })}
-      />
-      <FilterField label={at('to')} value={search.to} type="datetime-local" onSet={(to) => onGo({ to })} />
-    </div>
-  );
   return (
     <Form className={css.filter}>
       <FilterField label={at('path')} value={search.path} isMono onSet={(path) => onGo({ path })} />
-      {isPhone ? null : who}
-      {isPhone ? null : when}
       <Choice
         label={at('kind')}
         value={kind}
         onChoose={(next) => onGo({ kind: next === 'all' ? undefined : next })}
         options={(['all', ...AUDIT_KINDS] as const).map((value) => ({ value, text: at(`kind.${value}`) }))}
       />
-      {isPhone ? (
-        <details className={css.more} open={isFiltered}>
-          <summary>{at('more')}</summary>
-          <div>
-            {who}
-            {when}
-          </div>
-        </details>
+      {hasMore ? null : (
+        <Button look="quiet" aria-expanded={isUnfolded} onClick={() => setUnfolded(!isUnfolded)}>
+          {at('more')}
+        </Button>
+      )}
+      {hasMore || search.path !== undefined ? (
+        <Button look="quiet" onClick={clear}>
+          {at('clear')}
+        </Button>
+      ) : null}
+      {hasMore || isUnfolded ? (
+        <div className={css.more}>
+          <FilterField label={at('actor')} value={search.actor} onSet={(actor) => onGo({ actor })} />
+          <FilterField label={at('op')} value={search.op} isMono onSet={(op) => onGo({ op })} />
+          <FilterField
+            label={at('from')}
+            value={search.from}
+            type="datetime-local"
+            onSet={(from) => onGo({ from })}
+          />
+          <FilterField
+            label={at('to')}
+            value={search.to}
+            type="datetime-local"
+            onSet={(to) => onGo({ to })}
+          />
+        </div>
       ) : null}
     </Form>
   );

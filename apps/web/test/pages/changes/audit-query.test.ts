@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { queryOf } from '../../../src/pages/audit/audit-query.ts';
+import { queryOf } from '../../../src/pages/changes/audit-query.ts';
 
 describe('filter of the audit log', () => {
   it('is read from the page address', () => {

@@ -1,5 +1,5 @@
 import { afterEach, expect, it, vi } from 'vitest';
-import { unhurried } from '../../../src/pages/audit/unhurried.ts';
+import { unhurried } from '../../../src/pages/changes/unhurried.ts';
 
 afterEach(() => vi.useRealTimers());
 

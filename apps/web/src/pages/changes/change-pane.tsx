@@ -1,0 +1,131 @@
+import { Link } from '@tanstack/react-router';
+import { type AuditRecord, isReadOnlyJob } from '@vivarium/contract';
+import type { ReactNode } from 'react';
+import { formatStamp } from '../../shared/i18n/format.ts';
+import { useJobTexts } from '../../shared/jobs/en.ts';
+import { isHeld, jobTitle } from '../../shared/jobs/job-words.ts';
+import jobCss from '../../shared/jobs/jobs.module.css';
+import { visible } from '../../shared/path.ts';
+import { useMemberName } from '../../shared/stores/member-names.ts';
+import { Button } from '../../shared/ui/button.tsx';
+import { Fact } from '../../shared/ui/facts.tsx';
+import { Details } from '../../shared/ui/list-page.tsx';
+import { ZnodeLink } from '../../shared/ui/znode-link.tsx';
+import { ChangeDiff } from '../../shared/undo/change-diff.tsx';
+import { here } from '../../shared/wire/address.ts';
+import { Outcome, Sentence, useUndoBlock } from './change-parts.tsx';
+import type { ChangeRow } from './change-rows.ts';
+import css from './changes.module.css';
+import { useChangesTexts } from './en.ts';
+import { JobDetails } from './job-details.tsx';
+
+const WITH_VALUES: readonly string[] = ['create', 'setData', 'delete', 'setACL'];
+
+interface ChangePaneProps {
+  readonly row: ChangeRow;
+  readonly onUndo: (id: string) => void;
+  readonly onClose: () => void;
+}
+
+/** Shows a change in full: its difference or its job, its undo, and its audit record. */
+export function ChangePane({ row: { record, job }, onUndo, onClose }: ChangePaneProps) {
+  const at = useChangesTexts();
+  const jt = useJobTexts();
+  return (
+    <Details title={at('detail')} label={at('selected')} onClose={onClose}>
+      <div className={jobCss.one}>
+        {job && (
+          <>
+            <h3 className={jobCss.name}>{jobTitle(job, jt)}</h3>
+            <JobDetails job={job} />
+          </>
+        )}
+        {record && (job === undefined || record.kind === 'write') ? <Action record={record} /> : null}
+        {record && job === undefined ? <Undo record={record} onUndo={onUndo} /> : null}
+        {record === undefined || (job && isHeld(job)) ? null : (
+          <>
+            <h4 className="label">{at('record', { seq: record.seq })}</h4>
+            <Facts record={record} />
+          </>
+        )}
+      </div>
+    </Details>
+  );
+}
+
+function Action({ record }: { readonly record: AuditRecord }) {
+  const { kind, op, path, job, seq, outcome } = record;
+  const mayHaveWritten = outcome === null || outcome === 'ok' || outcome === 'UNKNOWN_OUTCOME';
+  return (
+    <>
+      <h3 className={jobCss.name}>
+        <Sentence record={record} />
+      </h3>
+      {kind === 'write' && path !== null && WITH_VALUES.includes(op) && mayHaveWritten ? (
+        <ChangeDiff id={job ?? `w${seq}`} path={path} />
+      ) : null}
+    </>
+  );
+}
+
+function Undo({ record, onUndo }: Pick<ChangePaneProps, 'onUndo'> & { readonly record: AuditRecord }) {
+  const at = useChangesTexts();
+  const block = useUndoBlock(record);
+  const { kind, op, job, undo, isUndone } = record;
+  if (kind !== 'write' && (kind !== 'job' || isReadOnlyJob(op))) return null;
+  if (undo === null) return <p className="soft">{at(isUndone ? 'wasUndone' : 'noUndo')}</p>;
+  return (
+    <div className={css.acts}>
+      <Button block={block} onClick={() => onUndo(undo)}>
+        {at(job === null ? 'undo' : 'undoJob')}
+      </Button>
+      {block === null ? null : <span className="soft">{block}</span>}
+    </div>
+  );
+}
+
+function Facts({ record }: { readonly record: AuditRecord }) {
+  const at = useChangesTexts();
+  const nameOf = useMemberName();
+  const { path, kind, job } = record;
+  const isPath = path?.startsWith('/') === true && kind !== 'guard';
+  const where = isPath ? <ZnodeLink path={path}>{visible(path)}</ZnodeLink> : path && visible(path);
+  const jobLink =
+    job === null || kind === 'job' ? null : (
+      <Link to="/c/$conn/jobs/$id" params={{ conn: here, id: job }}>
+        {job}
+      </Link>
+    );
+  const rows: readonly (readonly [string, ReactNode])[] = [
+    [at('where'), where],
+    [at('when'), formatStamp(Date.parse(record.at))],
+    [at('op'), record.op],
+    [at('actor'), record.who],
+    [at('address'), record.from],
+    [at('connection'), record.connection],
+    [at('members'), record.members.length === 0 ? null : record.members.map(nameOf).join(', ')],
+    [at('version'), record.expectsVersion === null ? null : String(record.expectsVersion)],
+    [at('reason'), record.reason],
+    [at('ticket'), record.ticket],
+    [at('undoes'), record.undoes],
+    [at('oldHash'), record.oldSha256],
+    [at('newHash'), record.newSha256],
+    ['SHA-256', record.isMasked ? at('masked') : null],
+    [at('job'), jobLink],
+  ];
+  return (
+    <dl className={css.facts}>
+      <Fact name={at('outcome')}>
+        <Outcome record={record} />
+      </Fact>
+      {rows.map(([label, value]) =>
+        value === null ? null : (
+          <div key={label}>
+            <dt>{label}</dt>
+            <dd className="mono">{value}</dd>
+          </div>
+        ),
+      )}
+    </dl>
+  );
+}

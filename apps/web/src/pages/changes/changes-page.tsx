@@ -1,0 +1,120 @@
+import { useMatch, useNavigate, useParams } from '@tanstack/react-router';
+import { useState } from 'react';
+import { formatStamp } from '../../shared/i18n/format.ts';
+import { useTranslate } from '../../shared/i18n/language.ts';
+import { useJobTexts } from '../../shared/jobs/en.ts';
+import { jobsHeading, jobTitle } from '../../shared/jobs/job-words.ts';
+import { UndoDialog } from '../../shared/jobs/undo-dialog.tsx';
+import { sourceHas } from '../../shared/source.ts';
+import { useLive } from '../../shared/stores/live.ts';
+import { Button } from '../../shared/ui/button.tsx';
+import { Details, ListPage } from '../../shared/ui/list-page.tsx';
+import { UnseenHeading } from '../../shared/ui/page-heading.tsx';
+import { usePageTitle } from '../../shared/ui/page-title.ts';
+import { Pane } from '../../shared/ui/pane.tsx';
+import type { AuditSearch } from '../../shared/url/page-search.ts';
+import { here } from '../../shared/wire/address.ts';
+import { queryOf } from './audit-query.ts';
+import { AuditTools } from './audit-tools.tsx';
+import { ChangePane } from './change-pane.tsx';
+import { type ChangeRow, wantsRecords } from './change-rows.ts';
+import { ChangesFilter } from './changes-filter.tsx';
+import { ChangesTable } from './changes-table.tsx';
+import { useChangesTexts } from './en.ts';
+import { useChanges, useOpenChange } from './use-changes.ts';
+
+const NOTHING_OPEN = { seq: undefined, job: undefined };
+
+/** Lists what was done through Vivarium, with each change's difference, progress and undo. */
+export function ChangesPage() {
+  const t = useTranslate();
+  const at = useChangesTexts();
+  const jt = useJobTexts();
+  const { search, linkTo, go } = useAddress();
+  const query = queryOf(search);
+  const { pages, rows, searchedTo } = useChanges(query);
+  const open = useOpenChange(rows, search);
+  const unfinished = useLive((now) => now.jobs).filter(({ endedAtMs }) => endedAtMs === null);
+  const isKnown = useLive((now) => now.ensemble !== null);
+  // Keep the id here, so that the dialog can show the outcome after the row has lost its undo.
+  const [undoId, setUndoId] = useState<string | null>(null);
+  const isAudited = sourceHas('writes');
+  const title = isAudited ? at('title') : jt('title');
+  usePageTitle(open?.job === undefined ? title : jobTitle(open.job, jt));
+  const searching = searchedTo && at('searching', { time: formatStamp(Date.parse(searchedTo)) });
+  const filters = Object.keys(query).length;
+  const close = () => go(NOTHING_OPEN);
+  return (
+    <>
+      <UnseenHeading />
+      <ListPage current={open?.key ?? search.job} onClose={close} isWide>
+        <Pane
+          title={title}
+          caption={open === undefined ? at('caption') : undefined}
+          end={isAudited && <AuditTools query={query} />}
+        >
+          {isAudited ? <ChangesFilter search={search} onGo={(next) => go(next, true)} /> : null}
+          {unfinished.length === 0 ? null : (
+            <p className="note">{jobsHeading(unfinished, jt).join(t('between.sentences'))}</p>
+          )}
+          <ChangesTable
+            rows={rows}
+            showsOperations={wantsRecords(query)}
+            error={pages.error}
+            loading={searching ?? at('reading')}
+            manual={query.kind === 'job' ? 'jobs' : 'audit'}
+            empty={filters === 1 && query.kind === 'job' ? jt('none') : at(filters > 0 ? 'noMatch' : 'none')}
+            current={open?.key}
+            linkTo={(row) => linkTo(selecting(row))}
+            onOpen={(row) => go(selecting(row))}
+            onUndo={setUndoId}
+            end={
+              searching ??
+              (pages.hasNextPage && (
+                <Button disabled={pages.isFetchingNextPage} onClick={() => void pages.fetchNextPage()}>
+                  {at('older')}
+                </Button>
+              ))
+            }
+          />
+        </Pane>
+        {open !== undefined ? (
+          <ChangePane key={open.key} row={open} onClose={close} onUndo={setUndoId} />
+        ) : search.job === undefined ? null : (
+          <Details title={at('detail')} label={at('selected')} onClose={close}>
+            <p className="note">{isKnown && rows !== undefined ? jt('gone') : ''}</p>
+          </Details>
+        )}
+      </ListPage>
+      {undoId === null ? null : <UndoDialog id={undoId} onClose={() => setUndoId(null)} />}
+    </>
+  );
+}
+
+function selecting({ job, record }: ChangeRow): AuditSearch {
+  return { job: job?.id, seq: job === undefined ? String(record?.seq) : undefined };
+}
+
+/** Returns the page's state. `/jobs` stands for the filter `kind=job`, and `/jobs/ID` also selects a job. */
+function useAddress() {
+  const match = useMatch({ strict: false });
+  const { id } = useParams({ strict: false });
+  const navigate = useNavigate();
+  const isJobs = match.routeId !== '/c/$conn/audit';
+  const search: AuditSearch = {
+    ...(match.search as AuditSearch),
+    ...(isJobs && { kind: 'job' }),
+    ...(id !== undefined && { job: id }),
+  };
+  const linkTo = (change: AuditSearch) => {
+    const next = { ...search, ...change };
+    return isJobs && next.kind === 'job'
+      ? ({ to: '/c/$conn/jobs', params: { conn: here }, search: { ...next, kind: undefined } } as const)
+      : ({ to: '/c/$conn/audit', params: { conn: here }, search: next } as const);
+  };
+  return {
+    search,
+    linkTo,
+    go: (change: AuditSearch, replace = false) => void navigate({ ...linkTo(change), replace }),
+  };
+}

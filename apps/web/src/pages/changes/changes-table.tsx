@@ -1,0 +1,99 @@
+import { Link, type LinkProps } from '@tanstack/react-router';
+import type { JobView } from '@vivarium/contract';
+import { formatStamp } from '../../shared/i18n/format.ts';
+import { useJobTexts } from '../../shared/jobs/en.ts';
+import { JobBar } from '../../shared/jobs/job-progress.tsx';
+import { isHeld, jobTitle, stateKey } from '../../shared/jobs/job-words.ts';
+import jobCss from '../../shared/jobs/jobs.module.css';
+import { useUndoState } from '../../shared/jobs/use-job.ts';
+import { Button } from '../../shared/ui/button.tsx';
+import { Table, type TableProps } from '../../shared/ui/table/table.tsx';
+import { Outcome, Sentence, useUndoBlock } from './change-parts.tsx';
+import type { ChangeRow } from './change-rows.ts';
+import css from './changes.module.css';
+import { useChangesTexts } from './en.ts';
+
+interface ChangesTableProps extends Omit<TableProps<ChangeRow>, 'label' | 'columns'> {
+  /** Adds the names that the filter by operation takes. */
+  readonly showsOperations: boolean;
+  readonly linkTo: (row: ChangeRow) => LinkProps;
+  readonly onUndo: (id: string) => void;
+}
+
+/** Lists changes, the latest first. They cannot be sorted, because only the latest are loaded. */
+export function ChangesTable({ showsOperations, linkTo, onUndo, ...props }: ChangesTableProps) {
+  const at = useChangesTexts();
+  const jt = useJobTexts();
+  return (
+    <Table<ChangeRow>
+      {...props}
+      label={at('title')}
+      testId="changes"
+      isStacked
+      rowKey={({ key }) => key}
+      rowData={({ record, job }) => ({ 'data-seq': record?.seq, 'data-job': job?.id })}
+      columns={[
+        {
+          head: at('change'),
+          fit: 'wrap',
+          className: css.what,
+          cell: (row) => (
+            <Link {...linkTo(row)} tabIndex={-1}>
+              {row.job ? jobTitle(row.job, jt) : row.record && <Sentence record={row.record} />}
+            </Link>
+          ),
+        },
+        showsOperations && { head: at('op'), look: 'mono', cell: ({ record }) => record?.op },
+        { head: at('when'), look: 'mono', cell: ({ atMs }) => formatStamp(atMs) },
+        { head: at('actor'), cell: ({ who }) => who },
+        {
+          head: at('outcome'),
+          cell: ({ job, record }) =>
+            job && !record?.isUndone ? <JobState job={job} /> : record && <Outcome record={record} />,
+        },
+        {
+          head: at('undo'),
+          isHeadUnseen: true,
+          hideBelow: 720,
+          cell: (row) => <Undo {...{ row, onUndo }} />,
+        },
+      ]}
+    />
+  );
+}
+
+function JobState({ job }: { readonly job: JobView }) {
+  const jt = useJobTexts();
+  const undone = useUndoState(job);
+  const state = stateKey(job);
+  if (undone !== null) return jt(`state.${undone}`);
+  return (
+    <>
+      <span
+        className={state === 'state.done' ? css.ok : jobCss.state}
+        data-state={state === 'state.partial' ? 'partial' : job.state}
+      >
+        {jt(state)}
+      </span>
+      {job.endedAtMs === null && !isHeld(job) ? <JobBar job={job} /> : null}
+    </>
+  );
+}
+
+/** The keyboard reaches the same action in the row's details. */
+function Undo({
+  row: { key, record, job },
+  onUndo,
+}: Pick<ChangesTableProps, 'onUndo'> & { readonly row: ChangeRow }) {
+  const at = useChangesTexts();
+  const block = useUndoBlock(record);
+  const id = record?.undo;
+  // The undo of a job's single write would revert the whole job.
+  const isPart = record?.kind === 'write' && record.job !== null && record.job !== key;
+  if (!id || isPart || record.isRunning || job?.endedAtMs === null) return null;
+  return (
+    <Button look="quiet" tabIndex={-1} block={block} onClick={() => onUndo(id)}>
+      {at('undo')}
+    </Button>
+  );
+}

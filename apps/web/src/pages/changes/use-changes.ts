@@ -1,0 +1,62 @@
+import { useInfiniteQuery, useQuery, useQueryClient } from '@tanstack/react-query';
+import { AUDIT_PAGE, type AuditQuery } from '@vivarium/contract';
+import { useEffect } from 'react';
+import { auditQuery, auditRecordQuery, invalidateAudit } from '../../shared/api/audit.ts';
+import { useJob } from '../../shared/jobs/use-job.ts';
+import { sourceHas } from '../../shared/source.ts';
+import { changes } from '../../shared/stores/changes.ts';
+import { useLive } from '../../shared/stores/live.ts';
+import type { AuditSearch } from '../../shared/url/page-search.ts';
+import { type ChangeRow, changeRows, jobRow, recordRow, wantsRecords } from './change-rows.ts';
+import { unhurried } from './unhurried.ts';
+
+const FOLLOW_MS = 10_000;
+
+/** Reads the changes that match a query, and keeps them current. Opened files have jobs, but no audit log. */
+export function useChanges(query: AuditQuery) {
+  const queries = useQueryClient();
+  const jobs = useLive((now) => now.jobs);
+  const pages = useInfiniteQuery({
+    ...auditQuery(wantsRecords(query) ? query : { ...query, actions: 'true' }),
+    enabled: sourceHas('writes'),
+    // No message reports other people's single writes. Repeating a long search would cost too much.
+    refetchInterval: ({ state }) => state.data?.pages.length === 1 && FOLLOW_MS,
+  });
+  useEffect(() => {
+    const reread = unhurried(() => invalidateAudit(queries));
+    const stops = [
+      changes.on('guard', reread),
+      changes.on('job', ({ job }) => job.endedAtMs !== null && reread()),
+      changes.onMissed(reread),
+    ];
+    return () => {
+      for (const stop of stops) stop();
+    };
+  }, [queries]);
+  const { data, hasNextPage, isFetching, isError, isLoading, fetchNextPage } = pages;
+  const records = data?.pages.flatMap((page) => page.records) ?? [];
+  const readTo = data?.pages.at(-1)?.readTo;
+  // Each request searches only part of the log. Keep fetching until a page is full, so that rare records in a long log
+  // are found.
+  const isSearching = hasNextPage && records.length < AUDIT_PAGE;
+  useEffect(() => {
+    if (isSearching && !isFetching && !isError) void fetchNextPage();
+  }, [isSearching, isFetching, isError, fetchNextPage]);
+  const rows = changeRows(records, jobs, query, readTo);
+  const isUnknown = isLoading || (rows.length === 0 && (isSearching || isError));
+  return { pages, rows: isUnknown ? undefined : rows, searchedTo: isSearching ? readTo : undefined };
+}
+
+/** Returns the change that an address names, even if the list does not have it. */
+export function useOpenChange(
+  rows: readonly ChangeRow[] | undefined,
+  { seq, job: id }: AuditSearch,
+): ChangeRow | undefined {
+  const job = useJob(id ?? null);
+  const listed = rows?.find(({ key, record }) =>
+    id === undefined ? record !== undefined && String(record.seq) === seq : key === id,
+  );
+  const enabled = rows !== undefined && listed === undefined && /^\d{1,14}$/.test(seq ?? '');
+  const { data: record } = useQuery({ ...auditRecordQuery(Number(seq)), enabled });
+  return listed ?? (job ? jobRow(job) : record ? recordRow(record) : undefined);
+}

@@ -1,0 +1,52 @@
+import type { NodeView } from '@vivarium/contract';
+import type { ReactNode } from 'react';
+import { revealNodeMutation } from '../../../../shared/api/tree.ts';
+import { useSubmit } from '../../../../shared/api/use-submit.ts';
+import { drafts } from '../../../../shared/stores/drafts.ts';
+import { useWriteBlock } from '../../../../shared/stores/write-block.ts';
+import { Button } from '../../../../shared/ui/button.tsx';
+import { FaultNote } from '../../../../shared/ui/fault-note.tsx';
+import { usePlace } from '../../../../shared/url/use-place.ts';
+import { bytesOfBase64 } from '../../../../shared/wire/bytes.ts';
+import { isEdited, replacingDraft } from '../draft.ts';
+import { useValueTexts } from '../value/en.ts';
+import { useHistoryTexts } from './en.ts';
+
+interface RestoreButtonProps {
+  readonly node: NodeView;
+  readonly canWrite: boolean;
+  /** Base64, or null for no data. */
+  readonly data: string | null;
+  readonly children: ReactNode;
+}
+
+/** Makes an earlier value the znode's draft, which is reviewed and saved like any other edit. */
+export function RestoreButton({ node, canWrite, data, children }: RestoreButtonProps) {
+  const ht = useHistoryTexts();
+  const vt = useValueTexts();
+  const { go } = usePlace();
+  const { path, isMasked } = node;
+  const block = useWriteBlock('edit', path);
+  const { submit: reveal, fault } = useSubmit(revealNodeMutation);
+  const restore = (base: NodeView): void => {
+    const draft = replacingDraft(base, bytesOfBase64(data ?? ''), data === null);
+    if (isEdited(draft)) drafts.set(path, draft);
+    void go({ tab: 'data', as: undefined, show: undefined });
+  };
+  const isCurrent = !isMasked && data === (node.isNull && node.data === '' ? null : node.data);
+  return (
+    <>
+      <Button
+        block={
+          block ?? (drafts.get(path) !== undefined ? vt('draft.first') : isCurrent ? ht('current') : null)
+        }
+        disabled={!canWrite}
+        // The review compares with the current value, which a masked znode lacks.
+        onClick={() => (isMasked ? void reveal({ path, at: null }, { onSuccess: restore }) : restore(node))}
+      >
+        {children}
+      </Button>
+      <FaultNote fault={fault} />
+    </>
+  );
+}

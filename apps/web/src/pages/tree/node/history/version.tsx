@@ -1,0 +1,141 @@
+import { useQuery } from '@tanstack/react-query';
+import type { NodeHistory, NodeVersion, NodeView } from '@vivarium/contract';
+import { dataBeforeQuery } from '../../../../shared/api/history.ts';
+import { formatStamp } from '../../../../shared/i18n/format.ts';
+import { sourceHas } from '../../../../shared/source.ts';
+import { useSessionId } from '../../../../shared/stores/session-ids.ts';
+import { Button } from '../../../../shared/ui/button.tsx';
+import { ChangeDiff } from '../../../../shared/undo/change-diff.tsx';
+import { usePlace } from '../../../../shared/url/use-place.ts';
+import { DataDiff } from '../../../../shared/values/data-diff.tsx';
+import { bytesOfBase64 } from '../../../../shared/wire/bytes.ts';
+import { useNodeTexts } from '../../en.ts';
+import css from '../node.module.css';
+import { SaveButton } from '../value/files.tsx';
+import { useHistoryTexts } from './en.ts';
+import type { VersionRow } from './history-rows.ts';
+import { RestoreButton } from './restore-button.tsx';
+
+const MARKS = ['isUndo', 'isUndone', 'isUnconfirmed'] as const;
+
+interface BodyProps {
+  readonly node: NodeView;
+  readonly canWrite: boolean;
+  readonly row: VersionRow;
+  readonly history: NodeHistory;
+}
+
+interface VersionProps extends BodyProps {
+  readonly isOpen: boolean;
+  readonly onToggle: () => void;
+}
+
+/** One change of a znode, which opens to show its difference. */
+export function Version({ isOpen, onToggle, ...props }: VersionProps) {
+  const nt = useNodeTexts();
+  const ht = useHistoryTexts();
+  const idOf = useSessionId();
+  const { change, version, atMs, own, tapped } = props.row;
+  return (
+    <li data-change={change}>
+      <button type="button" className={css.version} aria-expanded={isOpen} onClick={onToggle}>
+        <span className={css.change}>{nt(`history.${change}`)}</span>
+        {change === 'deleted' ? null : <span className="mono">v{version}</span>}
+        {tapped === undefined ? null : <span className="mono">{tapped.txn.zxid}</span>}
+        <span className="mono">{own?.who ?? (tapped ? idOf(tapped.txn.session) : 'Vivarium')}</span>
+        {MARKS.filter((mark) => own?.[mark]).map((mark) => (
+          <span key={mark} className={css.soft}>
+            {ht(mark)}
+          </span>
+        ))}
+        <span className={css.when}>{formatStamp(atMs)}</span>
+      </button>
+      {isOpen ? (
+        <div className={css.versionBody}>
+          <Body {...props} />
+        </div>
+      ) : null}
+    </li>
+  );
+}
+
+function Body(props: BodyProps) {
+  const nt = useNodeTexts();
+  const {
+    node,
+    history,
+    row: { own, tapped },
+  } = props;
+  const recorded = tapped?.isNull ? null : (tapped?.data ?? undefined);
+  if (own !== undefined)
+    return (
+      <ChangeDiff id={own.id} path={node.path}>
+        {(data) => (
+          <Acts {...props} before={data?.before} after={data?.after === undefined ? recorded : data.after} />
+        )}
+      </ChangeDiff>
+    );
+  if (tapped === undefined) return null;
+  const { data, withheld } = tapped;
+  return (
+    <>
+      {data === null ? (
+        <p className={css.soft}>
+          {withheld === null ? nt('history.noData') : nt(`history.withheld.${withheld}`)}
+        </p>
+      ) : (
+        <DataChange history={history} version={tapped} />
+      )}
+      <Acts {...props} after={recorded} />
+    </>
+  );
+}
+
+interface ActsProps extends BodyProps {
+  /** Base64, null for no data, or undefined if unknown. */
+  readonly before?: string | null | undefined;
+  readonly after: string | null | undefined;
+}
+
+function Acts({ node, canWrite, row: { tapped }, before, after }: ActsProps) {
+  const nt = useNodeTexts();
+  const ht = useHistoryTexts();
+  const { go } = usePlace();
+  return (
+    <div className={css.actions}>
+      {after && !node.isMasked ? <SaveButton path={node.path} stored={bytesOfBase64(after)} /> : null}
+      {tapped && <Button onClick={() => void go({ at: tapped.txn.zxid })}>{nt('history.then')}</Button>}
+      {before === undefined ? null : (
+        <RestoreButton {...{ node, canWrite }} data={before}>
+          {ht('restoreBefore')}
+        </RestoreButton>
+      )}
+      {after === undefined || !sourceHas('writes') ? null : (
+        <RestoreButton {...{ node, canWrite }} data={after}>
+          {nt('history.restore')}
+        </RestoreButton>
+      )}
+    </div>
+  );
+}
+
+/** Shows a version's data, as a diff if the data before it is known. */
+function DataChange({ history, version }: { readonly history: NodeHistory; readonly version: NodeVersion }) {
+  const nt = useNodeTexts();
+  const { data: before, isPending } = useQuery(dataBeforeQuery(history, version));
+  if (isPending) return <p className={css.soft}>{nt('history.reading')}</p>;
+  return (
+    <>
+      {before == null ? <p className={css.soft}>{nt('history.noBefore')}</p> : null}
+      {version.dataLength === 0 ? (
+        <p className={css.soft}>{nt(version.isNull === true ? 'history.null' : 'history.empty')}</p>
+      ) : null}
+      <DataDiff
+        before={before ?? ''}
+        after={version.data ?? ''}
+        beforeLabel={nt('history.before')}
+        afterLabel={nt('history.after', { n: version.dataLength })}
+      />
+    </>
+  );
+}

@@ -1,0 +1,23 @@
+import type { Message } from '../../../../shared/i18n/message.ts';
+import type { en } from './en.ts';
+
+export const zh: Record<keyof typeof en, Message> = {
+  none: '没有通过 Vivarium 修改此节点的记录。',
+  kept: ({ max, used }) =>
+    `被 Vivarium 替换的值会一直保留，直到此集群的撤销记录超过 ${max}（目前 ${used}）。`,
+  noTap: '开启 tap 后才会逐条列出其他客户端和命令行的写入。',
+  'noTap@files': '这些文件中没有事务日志，无法得知更早的版本。',
+  from: ({ zxid }) => `从 zxid ${zxid} 起记录了所有客户端的写入。`,
+  others: ({ what }) => `其他客户端${what}。`,
+  'others.created': '创建了此节点',
+  'others.deleted': '删除了此节点',
+  'others.recreated': '删除并重建了此节点',
+  'others.data': ({ n }) => `写入了 ${n} 次数据`,
+  'others.acl': ({ n }) => `修改了 ${n} 次 ACL`,
+  and: '，',
+  isUndo: '撤销操作',
+  isUndone: '已撤销',
+  isUnconfirmed: '结果未确认',
+  restoreBefore: '恢复修改前的值…',
+  current: '节点当前就是这个值。',
+};

@@ -1,0 +1,74 @@
+import { useQuery } from '@tanstack/react-query';
+import type { AclView, ChangedValues } from '@vivarium/contract';
+import type { ReactNode } from 'react';
+import { changedValuesQuery, revealValuesMutation } from '../api/undo.ts';
+import { useSubmit } from '../api/use-submit.ts';
+import { aclText } from '../perms.ts';
+import { useRightBlock } from '../stores/write-block.ts';
+import { Button } from '../ui/button.tsx';
+import { Diff } from '../ui/diff.tsx';
+import { ErrorNote, FaultNote } from '../ui/fault-note.tsx';
+import { DataDiff } from '../values/data-diff.tsx';
+import { useUndoTexts } from './en.ts';
+import css from './undo.module.css';
+
+type ChangedData = NonNullable<ChangedValues['data']>;
+
+interface ChangeDiffProps {
+  /** Undo id of a write or a job. */
+  readonly id: string;
+  readonly path: string;
+  /** Shows what an undo of the change would do. */
+  readonly isReversed?: boolean;
+  /** Returns the buttons for the data. */
+  readonly children?: (data: ChangedData | null) => ReactNode;
+}
+
+/** Shows a znode's data and ACL before and after a change that was made through Vivarium. */
+export function ChangeDiff({ id, path, isReversed = false, children }: ChangeDiffProps) {
+  const ut = useUndoTexts();
+  const block = useRightBlock('reveal');
+  const { data: stored, error } = useQuery(changedValuesQuery(id, path));
+  const { submit: reveal, data: revealed, fault } = useSubmit(revealValuesMutation);
+  const values = revealed ?? stored;
+  if (error !== null) return <ErrorNote error={error} />;
+  if (values === undefined) return <p className="soft">{ut('values.reading')}</p>;
+  const { data, acl } = values;
+  const sides = (before: string, after: string) =>
+    isReversed
+      ? { before: after, after: before, beforeLabel: ut('values.written'), afterLabel: ut('values.undone') }
+      : { before, after, beforeLabel: ut('values.before'), afterLabel: ut('values.after') };
+  const note = noteOn(values);
+  return (
+    <div className={css.change} data-testid="change-diff">
+      {note === null ? null : (
+        <p className="soft">
+          {ut(`values.${note}`)}{' '}
+          {note === 'masked' ? (
+            <Button block={block} onClick={() => void reveal({ id, path })}>
+              {ut('values.reveal')}
+            </Button>
+          ) : null}
+        </p>
+      )}
+      <FaultNote fault={fault} />
+      {data?.before || data?.after ? <DataDiff {...sides(data.before ?? '', data.after ?? '')} /> : null}
+      {acl === null ? null : <Diff {...sides(linesOf(acl.before), linesOf(acl.after ?? []))} />}
+      {children?.(data)}
+    </div>
+  );
+}
+
+/** Returns what the diff alone would not say. */
+function noteOn({
+  data,
+  acl,
+}: ChangedValues): ChangedData['withheld'] | 'notKept' | 'noAfter' | 'null' | 'empty' | 'deletedEmpty' {
+  if (data === null) return acl === null ? 'notKept' : acl.after === undefined ? 'noAfter' : null;
+  if (data.withheld !== null) return data.withheld;
+  if (data.change === 'deleted') return data.before ? null : 'deletedEmpty';
+  if (data.after === undefined) return 'noAfter';
+  return data.after === null ? 'null' : data.after === '' ? 'empty' : null;
+}
+
+const linesOf = (acl: readonly AclView[]): string => acl.map((entry) => aclText([entry])).join('\n');
