@@ -1,10 +1,11 @@
 import Type, { type Static } from 'typebox';
 import { alertView } from './alerts.ts';
 import { connectionProblem, reachResult } from './connection.ts';
-import { embeddedSize, modeView, verdictView } from './ensemble.ts';
+import { embeddedSize, modeView } from './ensemble.ts';
 import { finding, healthVerdict } from './health.ts';
 import { localText } from './local-text.ts';
 import { closed, orNull, wallMs } from './scalars.ts';
+import { verdictView } from './verdict.ts';
 
 const count = Type.Integer({ minimum: 0 });
 

@@ -97,7 +97,6 @@ export {
   reasonView,
   standingView,
   unobservedSpan,
-  verdictView,
   voteView,
   znodeChange,
 } from './ensemble.ts';
@@ -182,6 +181,7 @@ export {
   VERSION_BYTES_MAX,
   VERSIONS_MAX,
 } from './txn.ts';
+export { type VerdictView, verdictView } from './verdict.ts';
 
 // Names of earlier releases.
 

@@ -1,17 +1,10 @@
-import {
-  because,
-  type DataSourceState,
-  type EventBody,
-  type Mode,
-  type TimelineEvent,
-} from '@vivarium/timeline';
+import { because, type DataSourceState, type TimelineEvent } from '@vivarium/timeline';
 import type { AddressSurvey, Polled, SessionSign } from './address-survey.ts';
 import type { Clock } from './clock.ts';
 import type { Answer, Ask } from './four-letter-word.ts';
-import { parseFaults, parseFullDisk } from './parse-faults.ts';
-import { parseSrvr } from './parse-srvr.ts';
 import { PollPace } from './poll-pace.ts';
 import { between, type Since } from './since.ts';
+import { isAbsent, StatusEvents } from './status-events.ts';
 import { type PolledMember, type Watched, watch } from './watched-member.ts';
 
 export type { PolledMember };
@@ -55,20 +48,12 @@ const TURNS_BETWEEN_MNTR = 4;
 const UNSETTLED_MS = 5_000;
 /** Apache's servers publish the durations of an election a moment after they begin to serve, ms. */
 const PUBLISHED_MS = 200;
-/** Time in which a member closes its connections when it leaves its role. No restart is as quick, ms. */
-const LEAVING_MS = 500;
 /** Interval at which a closed port is tried, ms. */
 const CLOSED_RETRY_MS = 500;
 /** Docker's port accepts and drops connections while the server behind it starts, for up to this time, ms. */
 const STARTING_MS = 30_000;
 /** Answers to commands that were sent within this time describe the same moment, ms. */
 const SAME_MOMENT_MS = 150;
-/**
- * Number of lines that a 3.4 server logs per four-letter command; later versions log one. To compensate, the poll
- * interval of a 3.4 server is multiplied by this number. That applies only if `busyIntervalMs` is set, and not during
- * fast polling.
- */
-const LINES_OF_3_4 = 3;
 
 /**
  * Sends `srvr` to every member, and `mntr` if it is allowed, and emits the answers as events. Members are polled
@@ -79,10 +64,11 @@ export class StatusPoller {
   private watched: readonly Watched[];
   private readonly pace: PollPace;
   private sourceState: DataSourceState = { name: 'off' };
-  private seq = 0;
+  private readonly events: StatusEvents;
 
   constructor(options: StatusPollerOptions) {
     this.options = options;
+    this.events = new StatusEvents(options);
     this.watched = options.members.map(watch);
     const { clock, intervalMs, busyIntervalMs } = options;
     this.pace = new PollPace({
@@ -102,7 +88,7 @@ export class StatusPoller {
     for (const { member } of this.watched) {
       const { name, role } = member;
       const part = role === undefined ? {} : { role };
-      this.emit(member.id, { type: 'memberListed', name, address: addressOf(member), ...part });
+      this.events.emit(member.id, { type: 'memberListed', name, address: addressOf(member), ...part });
     }
     this.reportState({ name: 'on' });
     this.pace.start();
@@ -246,7 +232,7 @@ export class StatusPoller {
     if (each.isShared === isShared) return;
     each.isShared = isShared;
     each.mntr.forget();
-    this.emit(each.member.id, { type: 'addressShared', isShared });
+    this.events.emit(each.member.id, { type: 'addressShared', isShared });
   }
 
   /** Whether to send `mntr` right after a `srvr` that the member has answered. */
@@ -297,7 +283,7 @@ export class StatusPoller {
     else if (!isMissed(answer)) each.closedAtMs = null;
     if (!isMissed(answer)) each.askedAtMs = askedAtMs;
     this.planMntr(each, answer);
-    this.tell(each, answer, answeredAtMs - askedAtMs, seen);
+    this.events.tell(each, answer, answeredAtMs - askedAtMs, seen);
     if (answer.outcome === 'text') each.session.served(askedAtMs);
     // The other members are the witnesses of a change, so ask them now.
     else if (isNews) this.shake(each);
@@ -356,72 +342,11 @@ export class StatusPoller {
     const answer = await ask(each.member, 'mntr');
     const figures = each.mntr.accept(answer, askedAtMs, clock);
     if (figures !== null && isAfterElection && this.isWatching(each))
-      this.emit(each.member.id, { type: 'electionMeasured', figures });
+      this.events.emit(each.member.id, { type: 'electionMeasured', figures });
     // Back off only if `mntr` is not whitelisted; a member that is starting or busy will answer soon.
     if (answer.outcome !== 'not-whitelisted') return;
     each.roundsUntilMntr =
       busyIntervalMs === undefined ? ROUNDS_BETWEEN_REFUSED_ASKS : SPARED_ROUNDS_BETWEEN_REFUSED_ASKS;
-  }
-
-  private tell(each: Watched, answer: Answer, answerMs: number, seen: Since): void {
-    const { id } = each.member;
-    // The session's silence dates the end of the member's role, but not a later restart or loss of sight.
-    const isDatedBySession = !isAbsent(each.last) || answer.outcome === 'refused';
-    const unbroken =
-      each.last === 'text' && this.sessionSign(each) === 'held' ? { isUnbroken: true as const } : {};
-    each.last = answer.outcome;
-    this.tellFaults(each, answer);
-    if (answer.outcome !== 'text') {
-      const since = isDatedBySession ? { ...seen, ...each.session.silence } : seen;
-      if (answer.outcome === 'not-serving') this.changeMode(each, 'looking', since);
-      if (this.tellFullDisk(each, answer.rest ?? '', since)) return;
-      const { outcome: kind, cause, reason } = answer;
-      this.emit(id, { type: 'statusUnavailable', kind, cause, reason }, since);
-      return;
-    }
-    each.isDiskFull = false;
-    const parsed = parseSrvr(answer.text);
-    if (!parsed.ok) {
-      each.last = 'not-zookeeper';
-      const { cause, reason } = parsed;
-      this.emit(id, { type: 'statusUnavailable', kind: 'not-zookeeper', cause, reason });
-      return;
-    }
-    const wasUnwatched = this.sessionSign(each) === 'none' && seen.resolutionMs > LEAVING_MS;
-    each.mntr.noteZxid(parsed.value.zxid, wasUnwatched && each.mntrDueAtMs === null);
-    // A shared address stands for "a member that serves", whichever role the server that answered has.
-    const isAnyMember = each.isShared && (parsed.value.mode === 'leader' || parsed.value.mode === 'observer');
-    const mode = isAnyMember ? 'follower' : parsed.value.mode;
-    const status = { ...parsed.value, ...each.mntr.valuesAt(this.options.clock.nowMs()), mode, answerMs };
-    each.linesPerCommand = parsed.value.version.startsWith('3.4.') ? LINES_OF_3_4 : 1;
-    this.changeMode(each, mode, seen);
-    this.emit(id, { type: 'statusPolled', status, ...unbroken }, seen);
-  }
-
-  /** Emits the member's configuration problems if they changed. If it did not answer, the previous list stays valid. */
-  private tellFaults(each: Watched, answer: Answer): void {
-    const text = answer.outcome === 'text' ? answer.text : answer.rest;
-    if (this.options.tellsFaults === false || text === undefined) return;
-    const faults = parseFaults(text);
-    const told = JSON.stringify(faults);
-    if (told === each.faults) return;
-    each.faults = told;
-    this.emit(each.member.id, { type: 'faultsChanged', faults });
-  }
-
-  /** Reports a full disk once. Returns true while a full disk keeps the member from serving. */
-  private tellFullDisk(each: Watched, rest: string, since: Since): boolean {
-    const reason = this.options.tellsFaults === false ? null : parseFullDisk(rest);
-    if (reason !== null && !each.isDiskFull)
-      this.emit(each.member.id, { type: 'diskFailed', ...because(reason) }, since);
-    each.isDiskFull = reason !== null;
-    return each.isDiskFull;
-  }
-
-  private changeMode(each: Watched, mode: Mode, since: Since): void {
-    if (each.mode === mode) return;
-    each.mode = mode;
-    this.emit(each.member.id, { type: 'modeChanged', mode, ...because({ code: 'statusPoll' }) }, since);
   }
 
   private dropWaiting(each: Watched): void {
@@ -440,23 +365,12 @@ export class StatusPoller {
   private reportState(state: DataSourceState): void {
     if (state.name === this.sourceState.name) return;
     this.sourceState = state;
-    this.emit(0, { type: 'meansChanged', means: 'status-poll', state });
-  }
-
-  private emit(member: number, body: EventBody, since?: Since): void {
-    const { clock, onEvent } = this.options;
-    this.seq += 1;
-    onEvent({ seq: this.seq, atMs: clock.nowMs(), wallMs: clock.wallMs(), member, ...since, ...body });
+    this.events.emit(0, { type: 'meansChanged', means: 'status-poll', state });
   }
 }
 
 function hasAnswered(answer: Answer | null): boolean {
   return answer?.outcome === 'text' || answer?.outcome === 'not-whitelisted';
-}
-
-/** Whether an outcome proves that the member does not serve. */
-function isAbsent(outcome: Answer['outcome'] | null): boolean {
-  return outcome === 'refused' || outcome === 'not-serving';
 }
 
 /** Whether the command got no answer at all, for example because the member's connection limit is reached. */

@@ -1,19 +1,13 @@
 import type { LookupAddress } from 'node:dns';
 import { type Discovery, EVERYWHERE, type Where } from '@vivarium/observe';
+import { atAddress } from '../connection/member-resolver.ts';
 
 /** The server lines of a configuration, by server id. */
 export type ServerLines = Discovery['members'];
 export type ServerLine = NonNullable<ReturnType<ServerLines['get']>>;
 
-/** Where a member may accept clients, according to its server line. */
-export interface LineAddress {
-  readonly where: Where;
-  /** Whether the line has no usable client port, so that the port of the given address stands in. */
-  readonly isGuessed: boolean;
-}
-
 /** Returns the address at which to look for a member; null if its line gives none that can work from here. */
-export function lineAddress(line: ServerLine, lines: ServerLines, given: Where): LineAddress | null {
+export function lineAddress(line: ServerLine, lines: ServerLines, given: Where): Where | null {
   const { client } = line;
   const { tls } = given;
   // The port in a server line is never a TLS port.
@@ -22,24 +16,20 @@ export function lineAddress(line: ServerLine, lines: ServerLines, given: Where):
   if (EVERYWHERE.has(host)) return null;
   // The loopback address of another machine is not this machine's.
   if (isLoopback(host) && !(isLoopback(given.host) && isLoopback(line.host))) return null;
-  if (isStated) return { where: { host, port: client.port }, isGuessed: false };
+  if (isStated) return { host, port: client.port };
   if ([...lines.values()].some((other) => other.sid !== line.sid && other.host === host)) return null;
-  return { where: { host, port: given.port, ...(tls === undefined ? {} : { tls }) }, isGuessed: true };
+  return { host, port: given.port, ...(tls === undefined ? {} : { tls }) };
 }
 
 /**
  * Returns the addresses behind a name that may stand for several servers, or none. One IPv4 and one IPv6 address are
  * one server. Certificates are still checked against the name.
  */
-export function addressesBehind({ host, port, tls }: Where, found: readonly LookupAddress[]): Where[] {
+export function addressesBehind(where: Where, found: readonly LookupAddress[]): Where[] {
   const several = [4, 6]
     .map((family) => new Set(found.flatMap((each) => (each.family === family ? [each.address] : []))))
     .find(({ size }) => size > 1);
-  const secured =
-    tls === undefined
-      ? {}
-      : { tls: () => ({ servername: host, ...(typeof tls === 'function' ? tls() : tls) }) };
-  return [...(several ?? [])].sort().map((address) => ({ host: address, port, ...secured }));
+  return [...(several ?? [])].sort().map((address) => atAddress(where, address));
 }
 
 /** Whether an address is the local end of a tunnel, such as `kubectl port-forward`, to members on other hosts. */

@@ -4,13 +4,7 @@ import { EVERYWHERE, type PolledMember, readConfiguration, type Where } from '@v
 import { atAddress } from '../connection/member-resolver.ts';
 import type { ProvenMember } from '../connection/proven-members.ts';
 import type { ServerIdentity } from '../connection/same-ensemble.ts';
-import {
-  addressesBehind,
-  type LineAddress,
-  lineAddress,
-  type ServerLines,
-  serverIdOf,
-} from './member-addresses.ts';
+import { addressesBehind, lineAddress, type ServerLines, serverIdOf } from './member-addresses.ts';
 
 /** Pauses between attempts at one address, ms. They double, because each attempt adds lines to a server's log. */
 const FIRST_RETRY_MS = 1_000;
@@ -113,7 +107,7 @@ export class MemberFinder {
     const tryAll = (addresses: readonly Where[], origin: Found['origin']) =>
       Promise.all(addresses.map((where) => this.#try(where, origin, lines, tried)));
     const atLines = async (): Promise<Where[]> =>
-      [...(await this.#sought(lines, given)).values()].flatMap((each) => each?.where ?? []);
+      [...(await this.#sought(lines, given)).values()].flatMap((each) => each ?? []);
     await tryAll(await atLines(), 'line');
     // The first answers may have named the host behind a 0.0.0.0.
     await tryAll(await atLines(), 'line');
@@ -153,7 +147,7 @@ export class MemberFinder {
     return behind;
   }
 
-  #lineAddress(sid: number, lines: ServerLines, [first]: readonly GivenAddress[]): LineAddress | null {
+  #lineAddress(sid: number, lines: ServerLines, [first]: readonly GivenAddress[]): Where | null {
     const line = lines.get(sid);
     if (line === undefined || first === undefined) return null;
     const host = EVERYWHERE.has(line.host) ? (this.#hosts.get(sid) ?? line.host) : line.host;
@@ -161,11 +155,8 @@ export class MemberFinder {
   }
 
   /** Returns the server ids that need an address or a check, each with the address of its line. */
-  async #sought(
-    lines: ServerLines,
-    given: readonly GivenAddress[],
-  ): Promise<Map<number, LineAddress | null>> {
-    const sought = new Map<number, LineAddress | null>();
+  async #sought(lines: ServerLines, given: readonly GivenAddress[]): Promise<Map<number, Where | null>> {
+    const sought = new Map<number, Where | null>();
     for (const sid of lines.keys()) {
       const address = this.#lineAddress(sid, lines, given);
       const own = given.find((each) => each.sid === sid && !this.#spread.has(each.member.host));
@@ -176,10 +167,10 @@ export class MemberFinder {
     return sought;
   }
 
-  async #isAt({ host, port }: Where, line: LineAddress | null): Promise<boolean> {
-    if (line?.where.port !== port) return false;
-    if (line.where.host === host) return true;
-    const [own, stated] = await Promise.all([this.#ipsOf(host), this.#ipsOf(line.where.host)]);
+  async #isAt({ host, port }: Where, line: Where | null): Promise<boolean> {
+    if (line?.port !== port) return false;
+    if (line.host === host) return true;
+    const [own, stated] = await Promise.all([this.#ipsOf(host), this.#ipsOf(line.host)]);
     return own.some((address) => stated.includes(address));
   }
 
@@ -243,9 +234,9 @@ export class MemberFinder {
     for (const [sid, address] of await this.#sought(lines, given)) {
       if (address === null) continue;
       const isMissing = !this.#found.has(sid) && !needed.some((each) => each.sid === sid);
-      const last = this.#attempts.get(formatEndpoint(address.where));
+      const last = this.#attempts.get(formatEndpoint(address));
       if (isMissing && last?.kind === 'unknown' && (proofs >= LINES_PROVEN_BY || last.isIdle))
-        this.#found.set(sid, { where: address.where, origin: 'presumed', needsCheck: true });
+        this.#found.set(sid, { where: address, origin: 'presumed', needsCheck: true });
     }
   }
 }

@@ -1,0 +1,105 @@
+import { because, type EventBody, type Mode, type TimelineEvent } from '@vivarium/timeline';
+import type { Clock } from './clock.ts';
+import type { Answer } from './four-letter-word.ts';
+import { parseFaults, parseFullDisk } from './parse-faults.ts';
+import { parseSrvr } from './parse-srvr.ts';
+import type { Since } from './since.ts';
+import type { Watched } from './watched-member.ts';
+
+/** Time in which a member closes its connections when it leaves its role. No restart is as quick, ms. */
+const LEAVING_MS = 500;
+/**
+ * Number of lines that a 3.4 server logs per four-letter command; later versions log one. To compensate, the poll
+ * interval of a 3.4 server is multiplied by this number. That applies only if `busyIntervalMs` is set, and not during
+ * fast polling.
+ */
+const LINES_OF_3_4 = 3;
+
+interface StatusEventsOptions {
+  readonly clock: Clock;
+  readonly onEvent: (event: TimelineEvent) => void;
+  readonly tellsFaults?: boolean;
+}
+
+/** Turns the members' answers to `srvr` into numbered events. */
+export class StatusEvents {
+  private readonly options: StatusEventsOptions;
+  private seq = 0;
+
+  constructor(options: StatusEventsOptions) {
+    this.options = options;
+  }
+
+  emit(member: number, body: EventBody, since?: Since): void {
+    const { clock, onEvent } = this.options;
+    this.seq += 1;
+    onEvent({ seq: this.seq, atMs: clock.nowMs(), wallMs: clock.wallMs(), member, ...since, ...body });
+  }
+
+  tell(each: Watched, answer: Answer, answerMs: number, seen: Since): void {
+    const { id } = each.member;
+    const nowMs = this.options.clock.nowMs();
+    // The session's silence dates the end of the member's role, but not a later restart or loss of sight.
+    const isDatedBySession = !isAbsent(each.last) || answer.outcome === 'refused';
+    const unbroken =
+      each.last === 'text' && each.session.signAt(nowMs) === 'held' ? { isUnbroken: true as const } : {};
+    each.last = answer.outcome;
+    this.tellFaults(each, answer);
+    if (answer.outcome !== 'text') {
+      const since = isDatedBySession ? { ...seen, ...each.session.silence } : seen;
+      if (answer.outcome === 'not-serving') this.changeMode(each, 'looking', since);
+      if (this.tellFullDisk(each, answer.rest ?? '', since)) return;
+      const { outcome: kind, cause, reason } = answer;
+      this.emit(id, { type: 'statusUnavailable', kind, cause, reason }, since);
+      return;
+    }
+    each.isDiskFull = false;
+    const parsed = parseSrvr(answer.text);
+    if (!parsed.ok) {
+      each.last = 'not-zookeeper';
+      const { cause, reason } = parsed;
+      this.emit(id, { type: 'statusUnavailable', kind: 'not-zookeeper', cause, reason });
+      return;
+    }
+    const wasUnwatched = each.session.signAt(nowMs) === 'none' && seen.resolutionMs > LEAVING_MS;
+    each.mntr.noteZxid(parsed.value.zxid, wasUnwatched && each.mntrDueAtMs === null);
+    // A shared address stands for "a member that serves", whichever role the server that answered has.
+    const isAnyMember = each.isShared && (parsed.value.mode === 'leader' || parsed.value.mode === 'observer');
+    const mode = isAnyMember ? 'follower' : parsed.value.mode;
+    const status = { ...parsed.value, ...each.mntr.valuesAt(nowMs), mode, answerMs };
+    each.linesPerCommand = parsed.value.version.startsWith('3.4.') ? LINES_OF_3_4 : 1;
+    this.changeMode(each, mode, seen);
+    this.emit(id, { type: 'statusPolled', status, ...unbroken }, seen);
+  }
+
+  /** Emits the member's configuration problems if they changed. If it did not answer, the previous list stays valid. */
+  private tellFaults(each: Watched, answer: Answer): void {
+    const text = answer.outcome === 'text' ? answer.text : answer.rest;
+    if (this.options.tellsFaults === false || text === undefined) return;
+    const faults = parseFaults(text);
+    const told = JSON.stringify(faults);
+    if (told === each.faults) return;
+    each.faults = told;
+    this.emit(each.member.id, { type: 'faultsChanged', faults });
+  }
+
+  /** Reports a full disk once. Returns true while a full disk keeps the member from serving. */
+  private tellFullDisk(each: Watched, rest: string, since: Since): boolean {
+    const reason = this.options.tellsFaults === false ? null : parseFullDisk(rest);
+    if (reason !== null && !each.isDiskFull)
+      this.emit(each.member.id, { type: 'diskFailed', ...because(reason) }, since);
+    each.isDiskFull = reason !== null;
+    return each.isDiskFull;
+  }
+
+  private changeMode(each: Watched, mode: Mode, since: Since): void {
+    if (each.mode === mode) return;
+    each.mode = mode;
+    this.emit(each.member.id, { type: 'modeChanged', mode, ...because({ code: 'statusPoll' }) }, since);
+  }
+}
+
+/** Whether an outcome proves that the member does not serve. */
+export function isAbsent(outcome: Answer['outcome'] | null): boolean {
+  return outcome === 'refused' || outcome === 'not-serving';
+}
