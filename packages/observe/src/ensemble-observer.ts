@@ -7,6 +7,7 @@ import {
   History,
   type HistoryEntry,
   isFailingOver,
+  isSilent,
   type TimelineEvent,
 } from '@vivarium/timeline';
 import { AddressSurvey } from './address-survey.ts';
@@ -15,6 +16,9 @@ import { type Answer, type Ask, askFourLetterWord, type Where } from './four-let
 import { MemberLinks, type MemberLinksOptions } from './member-links.ts';
 import { addressOf, type PolledMember, StatusPoller } from './status-poller.ts';
 import { SuspensionWatch } from './suspension-watch.ts';
+
+/** Longest time for which members are polled fast to find a witness, ms. */
+const WITNESS_MS = 3_000;
 
 export interface EnsembleObserverOptions {
   readonly members: readonly PolledMember[];
@@ -94,7 +98,7 @@ export class EnsembleObserver {
       clock,
       // Notice a suspension before an answer from before it is taken for news.
       ask: (where, word) => ask(where, word).finally(() => this.suspensions?.check()),
-      isFailingOver: () => isFailingOver(this.current),
+      isFailingOver: () => isFailingOver(this.current) || lacksWitness(this.current, clock.wallMs()),
       tellsFaults,
       ...(this.options.findsSharedAddresses === true
         ? { surveyOf: (member) => (this.isOneServer(member) ? undefined : this.surveyOf(member)) }
@@ -255,4 +259,9 @@ function breaksLinkToLeader({ verdict, members, means }: EnsembleView, event: Ti
   if (event.means === 'observer-tap') return means[event.means].name === 'on';
   const leader = members.find(({ id }) => id === verdict.leader);
   return event.member === leader?.id && leader.means[event.means]?.name === 'on';
+}
+
+/** Whether a member has just fallen silent, and no other has answered since. On a slow link that takes two requests. */
+function lacksWitness({ members }: EnsembleView, nowMs: number): boolean {
+  return members.some((each) => isSilent(each) && each.failure.isWitnessed !== true && nowMs - each.failure.sinceMs < WITNESS_MS);
 }

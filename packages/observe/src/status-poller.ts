@@ -48,8 +48,10 @@ const TURNS_BETWEEN_MNTR = 4;
 const UNSETTLED_MS = 5_000;
 /** Apache's servers publish the durations of an election a moment after they begin to serve, ms. */
 const PUBLISHED_MS = 200;
-/** Interval at which a closed port is tried, ms. */
-const CLOSED_RETRY_MS = 500;
+/** Intervals at which a closed port is tried: for `RECENT_MS` after it closed, and later, ms. */
+const [RETRY_MS, LATE_RETRY_MS, RECENT_MS] = [500, 3_000, 300_000];
+/** One restart changes a member's answer this often. Further changes, as in a crash loop, cause no fast polling. */
+const CHANGES_MAX = 4;
 /** Docker's port accepts and drops connections while the server behind it starts, for up to this time, ms. */
 const STARTING_MS = 30_000;
 /** Answers to commands that were sent within this time describe the same moment, ms. */
@@ -206,10 +208,11 @@ export class StatusPoller {
   private awaitStart(each: Watched): void {
     each.cancelRetry?.();
     const { clock } = this.options;
+    const retryMs = clock.nowMs() - each.shakenAtMs < RECENT_MS ? RETRY_MS : LATE_RETRY_MS;
     const isStopped = each.closedAtMs !== null && clock.nowMs() - each.closedAtMs < STARTING_MS;
     each.cancelRetry =
       isStopped && this.isWatching(each)
-        ? clock.after(CLOSED_RETRY_MS, () => void (this.isWatching(each) && this.poll(each, true)))
+        ? clock.after(retryMs, () => void (this.isWatching(each) && this.poll(each, true)))
         : null;
   }
 
@@ -284,9 +287,10 @@ export class StatusPoller {
     if (!isMissed(answer)) each.askedAtMs = askedAtMs;
     this.planMntr(each, answer);
     this.events.tell(each, answer, answeredAtMs - askedAtMs, seen);
+    each.changes = answer.outcome === 'text' ? 0 : each.changes + Number(isNews);
     if (answer.outcome === 'text') each.session.served(askedAtMs);
     // The other members are the witnesses of a change, so ask them now.
-    else if (isNews) this.shake(each);
+    else if (isNews && each.changes <= CHANGES_MAX) this.shake(each);
     this.updateState();
   }
 

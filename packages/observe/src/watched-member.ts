@@ -45,6 +45,8 @@ export interface Watched {
   absentAtMs: number | null;
   /** When its port was last found closed; null if it has answered since. */
   closedAtMs: number | null;
+  /** How often its outcome has changed since it last served. */
+  changes: number;
   cancelRetry: (() => void) | null;
   /** Whether its last connection broke without an answer, and that waits to be reported. */
   wasDropped: boolean;
@@ -70,6 +72,7 @@ export function watch(member: PolledMember): Watched {
     shakenAtMs: Number.NEGATIVE_INFINITY,
     absentAtMs: null,
     closedAtMs: null,
+    changes: 0,
     cancelRetry: null,
     wasDropped: false,
     linesPerCommand: 1,

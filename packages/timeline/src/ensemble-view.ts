@@ -101,6 +101,8 @@ export interface MemberView extends Seat {
   readonly stance: { readonly leader: number; readonly round: number } | null;
   /** Epoch in the member's last vote at the probe. A follower's zxid can be of an earlier one. */
   readonly votedEpoch?: number;
+  /** When that vote arrived, by the monotonic clock. */
+  readonly votedAtMs?: number;
   /** State of each data source for this member. Contains only the sources that track each member separately. */
   readonly means: Readonly<Partial<Record<DataSourceName, DataSourceState>>>;
   /** Problems that this member reports in the configuration of the ensemble. */

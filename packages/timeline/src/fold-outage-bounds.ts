@@ -61,9 +61,13 @@ function outageNoticedAt(latestMs: number, view: EnsembleView, evidence: Evidenc
   const stillMs = latestMs - stalledMs;
   if (!(isHung || hasFlowed) || stillMs < STALL_MS || stillMs > HUNG_MS) return outage;
   // Each quorum must include a member whose zxid was read all the time.
-  const unwatched = view.members.filter(
-    ({ id }) => !hasAnsweredSince(view, id, stalledMs) || view.round?.contacts[id]?.broken === undefined,
-  );
+  const unwatched = view.members.filter(({ id }) => {
+    const readMs = view.round?.contacts[id]?.broken?.afterMs ?? 0;
+    return (
+      !hasAnsweredSince(view, id, stalledMs) ||
+      readMs < Math.max(stalledMs + STALL_MS - READ_MS, latestMs - STALL_MS - READ_MS)
+    );
+  });
   return new Quorum(view.members).holds(unwatched) || isOneOfUnknown(view.members)
     ? outage
     : { ...outage, stalledMs };
@@ -118,7 +122,8 @@ function isSuddenEnd(before: EnsembleView, event: TimelineEvent): boolean {
 function closedPortMs({ members, round, changes }: EnsembleView, noticedMs: number): number {
   const times = members.filter(isVoter).flatMap(({ id }) => {
     const [before, change] = changes?.[id]?.slice(-2) ?? [];
-    const isClosed = round?.contacts[id]?.wasClosed === true && before?.phase === 'broadcast' && change !== undefined;
+    const isClosed =
+      round?.contacts[id]?.wasClosed === true && before?.phase === 'broadcast' && change !== undefined;
     const lastMs = isClosed ? change.sinceMs - change.resolutionMs : 0;
     return isClosed && lastMs <= noticedMs && noticedMs - lastMs <= RESIGNED_MS ? [lastMs] : [];
   });

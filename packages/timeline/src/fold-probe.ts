@@ -30,6 +30,14 @@ export function isElectionNew(member: MemberView, { state, round, vote }: VoteSe
   return phase === 'election' || (stance !== null && (stance.leader !== vote.leader || stance.round < round));
 }
 
+/** Whether a vote is older than the epoch in which the member serves. Members deliver queued votes after a broken link. */
+export function isOutdatedVote(member: MemberView, epoch: number | null, event: TimelineEvent): boolean {
+  const isServing = member.failure === null && member.mode !== 'looking';
+  return (
+    event.type === 'voteSeen' && event.state === 'looking' && isServing && event.vote.peerEpoch < (epoch ?? 0)
+  );
+}
+
 function isOnItsWay({ phase }: MemberView): boolean {
   return phase === 'election' || phase === 'discovery' || phase === 'synchronization';
 }
@@ -39,7 +47,9 @@ function isOnItsWay({ phase }: MemberView): boolean {
  * events themselves.
  */
 export function probed(member: MemberView, event: VoteSeen): MemberView {
-  return member.thread === null ? { ...withVote(member, event), votedEpoch: event.vote.peerEpoch } : member;
+  return member.thread === null
+    ? { ...withVote(member, event), votedEpoch: event.vote.peerEpoch, votedAtMs: event.atMs }
+    : member;
 }
 
 function withVote(member: MemberView, event: VoteSeen): MemberView {
@@ -55,7 +65,8 @@ function withVote(member: MemberView, event: VoteSeen): MemberView {
   const isSettled = !isOnItsWay(member) && !isElectionNew(member, event);
   if (!isSettled && !isEpochNew(member, event)) return { ...member, phase: 'discovery', vote: null, stance };
   // Apache's members vote for a new epoch up to a second before they serve, so `srvr` decides that wherever it is allowed.
-  const isPolled = member.failure === null ? member.version !== null : member.failure.kind !== 'not-whitelisted';
+  const isPolled =
+    member.failure === null ? member.version !== null : member.failure.kind !== 'not-whitelisted';
   if (isPolled) {
     const isServing = member.failure === null && member.mode === mode && !isOnItsWay(member);
     return { ...member, phase: isServing ? 'broadcast' : 'synchronization', vote: null, stance };

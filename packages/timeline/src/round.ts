@@ -1,4 +1,4 @@
-import { type EnsembleView, isEmbedded } from './ensemble-view.ts';
+import { type EnsembleView, isEmbedded, type MemberFailure } from './ensemble-view.ts';
 import type { Mode, TimelineEvent } from './event.ts';
 import { timesOf } from './event-times.ts';
 
@@ -14,6 +14,8 @@ export interface Contact {
   readonly askedMs: number;
   /** Set if its port was closed at some time since its last answer. */
   readonly wasClosed?: true;
+  /** Set if it does not answer, and its last answer was that it leads. */
+  readonly wasLeader?: true;
   /** When its metrics were read. */
   readonly countedMs?: number;
   /** The latest break of our session at this member, which happened between these two times. */
@@ -34,6 +36,11 @@ export function hasAnsweredSince({ round, suspension }: EnsembleView, id: number
   if (suspension !== undefined && suspension.sinceMs + suspension.forMs > sinceMs) return false;
   const contact = round?.contacts[id];
   return contact !== undefined && contact.said !== 'nothing' && contact.steadyMs <= sinceMs;
+}
+
+/** Whether a failure is a refused connection, at the member or at a tunnel to it. */
+export function isClosedPort({ kind, reason }: Pick<MemberFailure, 'kind' | 'reason'>): boolean {
+  return kind === 'refused' || reason.code === 'nothingListens' || reason.code === 'notForwarded';
 }
 
 export function foldRound(before: EnsembleView, after: EnsembleView, event: TimelineEvent): EnsembleView {
@@ -80,12 +87,14 @@ function contactAfter(
       };
     }
     case 'statusUnavailable': {
-      const { kind, reason } = event;
+      const { kind } = event;
       if (kind === 'not-whitelisted') return undefined;
       if (kind === 'not-serving') return saying('looking');
-      const isClosed =
-        kind === 'refused' || reason.code === 'nothingListens' || reason.code === 'notForwarded';
-      return { ...saying('nothing'), ...(isClosed ? { wasClosed: true } : {}) };
+      return {
+        ...saying('nothing'),
+        ...(isClosedPort(event) ? { wasClosed: true } : {}),
+        ...(known?.said === 'leader' ? { wasLeader: true } : {}),
+      };
     }
     case 'sessionSilent':
       return known && { ...known, broken: { afterMs: earliestMs, seenMs: wallMs } };

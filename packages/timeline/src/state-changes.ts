@@ -2,7 +2,7 @@ import type { EnsembleView, MemberFailure, MemberView } from './ensemble-view.ts
 import type { DataSourceName, TimelineEvent } from './event.ts';
 import { timesOf } from './event-times.ts';
 import type { LaneBand, LanePhase } from './failover.ts';
-import { hasAnsweredSince, isOtherServer } from './round.ts';
+import { hasAnsweredSince, isClosedPort, isOtherServer } from './round.ts';
 import { isSilent, stateOf } from './verdict.ts';
 
 /** Number of changes that are kept for each member. */
@@ -19,6 +19,8 @@ export interface StateChange extends State {
   readonly resolutionMs: number;
   readonly means: DataSourceName;
   readonly failure: MemberFailure | null;
+  /** Set if the member's port was found closed in this state. */
+  readonly wasClosed?: true;
 }
 
 /** Adds the changes between two judged views. */
@@ -27,7 +29,7 @@ export function foldChanges(before: EnsembleView, after: EnsembleView, event: Ti
   const lists = after.members.map((member) => {
     const isNew = member.id === event.member && isOtherServer(before, event);
     const known = (isNew ? undefined : after.changes?.[member.id]) ?? [];
-    return [member.id, withState(known, member, before, after, event)] as const;
+    return [member.id, withClosedPort(withState(known, member, before, after, event), member)] as const;
   });
   const isSame = lists.every(([id, list]) => list === after.changes?.[id]);
   return isSame ? after : { ...after, changes: Object.fromEntries(lists) };
@@ -61,8 +63,15 @@ function withState(
   };
   if (last === undefined) return [change];
   // A port that was closed, and opens while no leader is known, shows a restart.
-  const isRestart = wasSilent && contact.wasClosed === true && (state.phase === 'election' || before.gap !== null);
+  const isRestart =
+    wasSilent && contact.wasClosed === true && (state.phase === 'election' || before.gap !== null);
   return [...earlier, isRestart ? { ...last, phase: 'down' } : last, change];
+}
+
+function withClosedPort(changes: readonly StateChange[], { failure }: MemberView): readonly StateChange[] {
+  const last = changes.at(-1);
+  const isNews = last !== undefined && last.wasClosed !== true && failure !== null && isClosedPort(failure);
+  return isNews ? [...changes.slice(0, -1), { ...last, wasClosed: true }] : changes;
 }
 
 /** Whether some member has answered ever since a change. */

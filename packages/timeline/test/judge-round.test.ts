@@ -90,6 +90,23 @@ describe('witnesses', () => {
     expect(states(blind.wait(9_000).says(1, 'follower'))).toEqual(['up', 'unknown', 'unknown']);
   });
 
+  it('do not leave a member down that they turn out to need', () => {
+    const watched = led()
+      .fails(1, 'timeout')
+      .fails(3, 'refused')
+      .fails(2, 'not-serving')
+      .wait(4_000)
+      .fails(2, 'not-serving');
+    watched
+      .says(2, 'leader', zxidIn(2, 0))
+      .wait(6_000)
+      .fails(1, 'timeout')
+      .fails(3, 'refused')
+      .says(2, 'leader', zxidIn(2, 0));
+    expect(states(watched)).toEqual(['unknown', 'up', 'down']);
+    expect(states(watched.says(3, 'follower'))).toEqual(['unknown', 'up', 'up']);
+  });
+
   it('prove nothing after our session at one of them has broken', () => {
     const watched = led().fold(1, { type: 'sessionSilent' });
     expect([marginOf(watched.view.verdict), watched.stops]).toEqual([null, ['safe', 'unknown', 'unknown']]);
@@ -118,6 +135,22 @@ describe('the cause of a failover', () => {
       'follower',
     ]);
     expect(record?.marks.filter(({ member }) => member === 1)).toMatchObject([{ kind: 'serving' }]);
+  });
+
+  it('is no lost quorum if the silent members return with their own leader', () => {
+    const watched = led()
+      .fails(1, 'timeout')
+      .fails(2, 'timeout')
+      .fails(3, 'not-serving')
+      .wait(60_000)
+      .fails(3, 'not-serving');
+    const { view } = watched
+      .says(2, 'leader', zxidIn(2, 900))
+      .says(1, 'follower', zxidIn(2, 900))
+      .says(3, 'follower', zxidIn(2, 900));
+    expect(view.failovers).toMatchObject([
+      { cause: { kind: 'leaderDeposed', member: 3 }, gapBoundsMs: { min: 0 } },
+    ]);
   });
 
   it.each([true, false])(

@@ -85,7 +85,8 @@ function stateOf(
     return { state: isLong ? 'unknown' : 'attention', sinceMs: lastKnown };
   }
   const began = findings.find(({ rule }) => rule === 'no-leader')?.sinceMs;
-  if ('isUncertain' in verdict) return { state: 'attention', sinceMs: began ?? lastKnown };
+  if ('isUncertain' in verdict || 'isPartial' in verdict)
+    return { state: 'attention', sinceMs: began ?? lastKnown };
   if (verdict.kind === 'noQuorum' || verdict.kind === 'electing')
     return { state: 'noQuorum', sinceMs: gapSinceMs ?? began ?? failovers.at(-1)?.startedAtMs ?? lastKnown };
   const [worst] = findings;

@@ -27,7 +27,10 @@ function checkCause(record: FailoverRecord, truth: Truth, { voters }: SetUp, rep
     Math.min(toMs, untilMs) - Math.max(fromMs, startedMs) > 2 * VISIBLE_MS;
   for (const { members } of periods.filter(isLong)) {
     const gone = members.slice(0, voters).flatMap(({ answers }, at) => (answers ? [] : [at + 1]));
-    const isWitnessed = gone.length < voters;
+    // Silent members that return with a leader of their own may have served all the time.
+    const isWitnessed =
+      gone.length < voters &&
+      (!gone.includes(record.toLeader ?? 0) || members.some(({ mode }) => mode === 'killed'));
     if (isWitnessed && gone.length > voters / 2 && !gone.every((id) => cause.members?.includes(id)))
       report('O11', `members ${gone} ended the quorum, and the cause is ${cause.kind} of ${blamed}`);
   }

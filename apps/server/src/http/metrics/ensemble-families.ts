@@ -85,7 +85,7 @@ export function ensembleFamilies({ members, standing, client }: EnsembleView, el
     single(
       'writes_blocked',
       'Whether the ensemble is currently unable to acknowledge writes.',
-      standing.gapSinceMs === null && isServing !== true ? null : Number(standing.gapSinceMs !== null),
+      isServing === null ? null : Number(!isServing || standing.gapSinceMs !== null),
     ),
     single(
       'canary_latency_ms',

@@ -30,6 +30,9 @@ export type MemberList = Static<typeof memberList>;
 const schema = Type.Object({ route: Type.String(), list: memberList });
 export const NO_MEMBERS: MemberList = { config: null, members: [] };
 
+/** A proof that took `SLOW_MS` holds for `SLOW_KEPT_MS`. */
+const [SLOW_MS, SLOW_KEPT_MS] = [2_000, 10_000];
+
 type Check = Pick<TreeCheck, 'known' | 'doubt' | 'ready'>;
 
 /** The addresses at which the members of one ensemble have proven themselves. Polls and sessions use them. */
@@ -39,6 +42,8 @@ export class ProvenMembers implements FoundServers {
   readonly #clients: EnsembleClients;
   readonly #check: Check | null;
   #file: JsonFile<typeof schema> | null = null;
+  /** Proofs that run or have just ended, by address. */
+  readonly #checks = new Map<string, Promise<ServerIdentity['kind']>>();
   #list = NO_MEMBERS;
 
   constructor(clients: EnsembleClients, check: Check | null = null) {
@@ -95,7 +100,21 @@ export class ProvenMembers implements FoundServers {
     const { tls } = this.#clients.login;
     const where = tls === undefined ? server : { ...server, tls };
     const reference = this.current === null ? null : this.session;
-    return (await this.identify(atAddress(where, address ?? server.host), reference)).kind;
+    const reached = atAddress(where, address ?? server.host);
+    const key = formatEndpoint(reached);
+    const known = this.#checks.get(key);
+    if (known !== undefined) return known;
+    // On a slow link a proof outlasts the attempt that asked for it, so the next attempt uses its result.
+    const startedAtMs = performance.now();
+    const kind = this.identify(reached, reference).then((identity) => identity.kind);
+    this.#checks.set(key, kind);
+    try {
+      return await kind;
+    } finally {
+      const tookMs = performance.now() - startedAtMs;
+      if (tookMs < SLOW_MS) this.#checks.delete(key);
+      else setTimeout(() => this.#checks.delete(key), SLOW_KEPT_MS).unref();
+    }
   }
 
   async close(): Promise<void> {

@@ -114,6 +114,7 @@ export class MemberFinder {
     const sought = [...(await this.#sought(lines, given)).keys()];
     if (sought.some((sid) => this.#found.get(sid)?.origin !== 'line'))
       await tryAll(await this.#unclaimed(behind), 'name');
+    await this.#preferLines(lines, given);
     if (hadSession && this.#ports.hasSession()) this.#forgetIfElsewhere(tried, given, lines);
     const needed = given.filter((each) => !this.#isReplaced(each, given.length === 1, lines));
     await this.#presume(lines, given, needed);
@@ -122,6 +123,19 @@ export class MemberFinder {
       return { id, name, ...where };
     });
     return { found, given: needed };
+  }
+
+  /** Replaces a checked IP address by the host of its line if that leads there, because the host follows its pod. */
+  async #preferLines(lines: ServerLines, given: readonly GivenAddress[]): Promise<void> {
+    for (const [sid, { where, origin, needsCheck }] of this.#found) {
+      const line = this.#lineAddress(sid, lines, given);
+      // A certificate may be valid only for the given name.
+      if (origin !== 'name' || needsCheck || line === null || line.tls !== undefined) continue;
+      // A host that may not be contacted counts as foreign.
+      const isAllowed = (this.#attempts.get(formatEndpoint(line))?.kind ?? 'foreign') !== 'foreign';
+      if (isAllowed && (await this.#isAt(where, line)))
+        this.#found.set(sid, { where: line, origin: 'line', needsCheck });
+    }
   }
 
   /** If a quorum serves, but at none of the saved addresses, these were saved in another network. */

@@ -93,14 +93,14 @@ function isIsolated(member: MemberView, { members, cuts }: EnsembleView): boolea
  * by comparing the members' configurations.
  */
 export function standingForPage(view: EnsembleView, derived: readonly ReasonView[] = []): StandingView {
-  const { verdict, canary, gap, otherTree } = view;
+  const { verdict, canary, otherTree } = view;
   return {
     verdict: verdictForPage(verdict),
     reasons: reasonsOf(view, derived),
     epoch: view.epoch,
     leader: verdict.kind === 'led' ? verdict.leader : null,
     cuts: view.cuts.map(({ a, b }): CutLink => ({ a, b })),
-    gapSinceMs: gap === null || hasQuorum(verdict) === null ? null : gap.sinceMs,
+    gapSinceMs: outageSinceMs(view),
     ...(otherTree === undefined
       ? {}
       : {
@@ -120,6 +120,16 @@ export function standingForPage(view: EnsembleView, derived: readonly ReasonView
             latencyMs: canary.latencyMs,
           },
   };
+}
+
+/** An outage that began before the dashboard counts from its first answers. */
+function outageSinceMs({ gap, verdict, members }: EnsembleView): number | null {
+  if (hasQuorum(verdict) === null) return null;
+  if (gap !== null || !('answering' in verdict)) return gap?.sinceMs ?? null;
+  const times = members.flatMap(({ thread, failure }) =>
+    thread === null && failure !== null ? [failure.sinceMs] : [],
+  );
+  return times.length === 0 ? null : Math.min(...times);
 }
 
 function verdictForPage(verdict: Verdict): VerdictView {

@@ -185,6 +185,10 @@ export class Membership {
 
   /** A saved server id counts only where the address cannot be asked, because a forward may lead elsewhere today. */
   async #sidsOf(polled: readonly PolledMember[], text: string): Promise<(number | null)[]> {
+    const [only] = this.#given.length === 1 ? polled : [];
+    // A name with several addresses stands for no single server.
+    if (only !== undefined && addressesBehind(only, await this.#addressesOf(only.host)).length > 0)
+      return [null];
     const saved = polled.map((each) => this.#savedSid(each));
     if (!saved.includes(null) && polled.every((each) => this.#hasFailed(each))) return saved;
     const { sids } = await this.#options.serverIds.of(polled, text);

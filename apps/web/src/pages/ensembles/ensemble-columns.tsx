@@ -6,6 +6,7 @@ import { Tag } from '../../shared/ensembles/tag.tsx';
 import { useHours } from '../../shared/ensembles/use-ensembles.ts';
 import { useLocalText } from '../../shared/health/finding-parts.tsx';
 import { count } from '../../shared/i18n/plural.ts';
+import { isPartlySeen } from '../../shared/member/verdict.ts';
 import { shortenerOf } from '../../shared/short-names.ts';
 import { type Column, Unknown } from '../../shared/ui/table/table.tsx';
 import { useIsPhone } from '../../shared/ui/use-is-phone.ts';
@@ -45,7 +46,7 @@ export function useEnsembleColumns(nowMs: number): (Column<EnsembleCard> | false
       );
     if (verdict.kind === 'standalone') return lt('standalone');
     if (state === 'unknown') return <Unknown />;
-    return lt(verdict.kind === 'leaderUnseen' || 'isUncertain' in verdict ? 'unseen' : 'noLeader');
+    return lt(verdict.kind === 'leaderUnseen' || isPartlySeen(verdict) ? 'unseen' : 'noLeader');
   };
   const lag = (card: EnsembleCard) => (
     <span data-high={card.members.some(({ isBehind }) => isBehind)}>{figure(lagOf(card))}</span>

@@ -80,7 +80,9 @@ export function isQuorumLost({ ensemble }: Live): boolean {
 /** Returns whether the ensemble is known to have no leader: the quorum is lost or an election is running. */
 export function isLeaderless({ ensemble }: Live): boolean {
   const verdict = ensemble?.standing.verdict;
-  return showsNoQuorum(verdict) || (verdict?.kind === 'electing' && !verdict.isUncertain);
+  return (
+    showsNoQuorum(verdict) || (verdict?.kind === 'electing' && !verdict.isUncertain && !verdict.isPartial)
+  );
 }
 
 /** Returns the number of findings that need action now. */
