@@ -48,9 +48,13 @@ function plainLabel(text: string, cells: number): string {
   if (cellsOf(text) <= cells) return text;
   const address = URL_PARTS.exec(text)?.[2];
   if (address !== undefined) return `${plainLabel(address, cells - 1)}…`;
-  const head = take([...text], Math.floor(cells / 3)).join('');
-  const tail = take([...text].reverse(), cells - cellsOf(head) - 1);
-  return `${head}…${tail.reverse().join('')}`;
+  const chars = [...text];
+  const startOfLast = (width: number): number => chars.length - take(chars.toReversed(), width).length;
+  const cut = startOfLast(cells - Math.floor(cells / 3) - 1);
+  // The word at the cut often is the one that matters, so show it whole if the head can give way.
+  const word = chars.findLastIndex((char, at) => at <= cut && !WORD_CHAR.test(char)) + 1;
+  const tail = chars.slice(word >= startOfLast(cells - 1) ? word : cut).join('');
+  return `${take(chars, cells - cellsOf(tail) - 1).join('')}…${tail}`;
 }
 
 /** Returns the first characters that fit. */

@@ -91,8 +91,9 @@ it('tells generated siblings apart that differ in any few places', () => {
 
 it('shows the end of a service, the address of a provider, and what differs at the same address', () => {
   expect(siblingLabels(['com.example.mall.order.api.PaymentService'], 30)).toEqual([
-    'com.exampl….api.PaymentService',
+    'com.example…api.PaymentService',
   ]);
+  expect(siblingLabels(['com.example.mall.order.api.OrderQueryService'], 21)).toEqual(['com…OrderQueryService']);
   const provider = (host: string, version: number): string =>
     encodeURIComponent(
       `dubbo://${host}:20880/com.example.Orders?side=provider&version=${version}&weight=100`,

@@ -94,17 +94,17 @@ function writeText({ op, removed, unasked }: ActivityWrite, at: ActivityTranslat
 }
 
 /**
- * Returns a display name for a client: its role (such as "Broker 3") if known, else its host, else its session alias.
+ * Returns a display name for a client: its role (such as "Broker 3") if known, else its host, else its session id.
  */
-export function clientName({ role, own, address, alias }: ActivityClient, { at, roles }: Speech): string {
+export function clientName({ role, own, address, session }: ActivityClient, { at, roles }: Speech): string {
   if (own) return at('vivarium');
   if (role !== null) return capital(roleText(role as Parameters<typeof roleText>[0], roles));
-  return address === null ? alias : hostOf(address);
+  return address === null ? session : hostOf(address);
 }
 
-/** Returns the address and the alias of a client. */
-export function clientFrom({ address, alias }: ActivityClient, at: ActivityTranslate): string {
-  return sourceHas('sessions') ? `${address ?? at('noAddress')} · ${alias}` : alias;
+/** Returns the address and the session id of a client. Users who may not see ids get its alias. */
+export function clientFrom({ address, session }: ActivityClient, at: ActivityTranslate): string {
+  return sourceHas('sessions') ? `${address ?? at('noAddress')} · ${session}` : session;
 }
 
 /** Returns the display texts for one write, event or alert. */

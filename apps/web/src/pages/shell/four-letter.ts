@@ -1,3 +1,4 @@
+import { faultOf } from '../../shared/wire/fault.ts';
 import { type BlindSpot, type ShellLine, WORDS, type Word } from '@vivarium/contract';
 import { live } from '../../shared/stores/live.ts';
 import { get } from '../../shared/wire/call.ts';
@@ -9,12 +10,16 @@ export function wordOf(line: string): Word | undefined {
 
 /** Sends a four-letter command to each member. Returns their answers below their names, and why others gave none. */
 export async function askMembers(word: Word): Promise<{ lines: ShellLine[]; blind: BlindSpot[] }> {
-  const answers = await Promise.all(
-    (live.get().ensemble?.members ?? []).map(async ({ id, name }) => ({
-      name,
-      ...(await get('/api/words', { member: String(id), word })),
-    })),
-  );
+  const asked = (live.get().ensemble?.members ?? []).map(async ({ id, name }) => {
+    try {
+      return [{ name, ...(await get('/api/words', { member: String(id), word })) }];
+    } catch (error) {
+      // A member whose client address is unknown cannot be asked. The top bar reports it as not observed.
+      if (faultOf(error).code === 'NO_SUCH_MEMBER') return [];
+      throw error;
+    }
+  });
+  const answers = (await Promise.all(asked)).flat();
   return {
     lines: answers.flatMap(({ name, raw }): ShellLine[] =>
       raw === null ? [] : [{ stream: 'out', parts: [`--- ${name} ---\n${raw.trimEnd()}`] }],

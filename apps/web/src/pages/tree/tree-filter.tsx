@@ -5,7 +5,7 @@ import { absolute, nameOf, parentOf, readable } from '../../shared/path.ts';
 import type { Row } from '../../shared/stores/known.ts';
 import { SearchField } from '../../shared/ui/field.tsx';
 import { SiblingName } from '../../shared/ui/sibling-name.tsx';
-import { ZnodeLink } from '../../shared/ui/znode-link.tsx';
+import { useIsPhone } from '../../shared/ui/use-is-phone.ts';
 import { usePlace } from '../../shared/url/use-place.ts';
 import { here } from '../../shared/wire/address.ts';
 import { useNodeTexts } from './en.ts';
@@ -51,6 +51,7 @@ export function TreeFilter({ ref }: { readonly ref: Ref<HTMLInputElement> }) {
 export function FurtherMatches({ text, rows }: { readonly text: string; readonly rows: readonly Row[] }) {
   const nt = useNodeTexts();
   const { paths, isComplete, isSearching } = useFoundNodes(text);
+  const isPhone = useIsPhone();
   const shown = useMemo(() => new Set(rows.map(({ path }) => path)), [rows]);
   const further = paths.filter((path) => !shown.has(path));
   const parents = [...new Set(further.map(parentOf))];
@@ -69,12 +70,12 @@ export function FurtherMatches({ text, rows }: { readonly text: string; readonly
       <ul>
         {further.map((path) => (
           <li key={path}>
-            <ZnodeLink path={path} className="mono" title={readable(path)}>
+            <Link to="/c/$conn/tree" params={{ conn: here }} search={{ path, ...(isPhone && { pane: 'node' }) }} className="mono" title={readable(path)}>
               <SiblingName name={nameOf(path)} siblings={namesIn(parentOf(path))} />
               <span className="soft">
                 <SiblingName name={parentOf(path)} siblings={parents} />
               </span>
-            </ZnodeLink>
+            </Link>
           </li>
         ))}
       </ul>

@@ -1,3 +1,4 @@
+import { useSessionId } from '../stores/session-ids.ts';
 import type { JobItem, JobView } from '@vivarium/contract';
 import { formatBytes, formatCount } from '../i18n/format.ts';
 import { useTranslate } from '../i18n/language.ts';
@@ -29,6 +30,7 @@ export function ItemList({ job, items, mark = '' }: ItemListProps) {
   const t = useJobTexts();
   const tt = useTranslate();
   const transfer = useTransferTexts();
+  const idOf = useSessionId();
   const List = job.items > SHORT_ROWS_MAX ? LongTable : Table;
   const isSizes = job.kind === 'sizes';
   const whatOf = (item: JobItem): string => (isChangedItem(job, item) ? 'changedSince' : item.what);
@@ -37,7 +39,7 @@ export function ItemList({ job, items, mark = '' }: ItemListProps) {
     if (item.detail === null) return '';
     const text = visible(item.detail.replace(/[\r\n\t]+/g, ' '));
     return (
-      reasonText(item, t, transfer) ?? (
+      reasonText(item, t, transfer, idOf) ?? (
         <span className="mono">
           <Marked text={text} mark={mark} />
         </span>

@@ -1,3 +1,4 @@
+import { useSessionId } from '../stores/session-ids.ts';
 import type { AclView, PlanRow, PlanValue } from '@vivarium/contract';
 import { LockOpen, TriangleAlert } from 'lucide-react';
 import type { ReactNode } from 'react';
@@ -17,6 +18,7 @@ import { excerptOf } from './value-excerpt.ts';
 /** Shows the znode of a plan's row and, below it, its warnings, its values, its ACLs or why it is left out. */
 export function Step({ row, isKept }: { readonly row: PlanRow; readonly isKept: boolean }) {
   const t = useJobTexts();
+  const idOf = useSessionId();
   const { op, path, detail, data, acl, warnings } = row;
   const name = <Name of={path} />;
   // A line of an import file that cannot be read has no path.
@@ -42,7 +44,7 @@ export function Step({ row, isKept }: { readonly row: PlanRow; readonly isKept: 
             name
           )}
         </span>{' '}
-        <span className="soft">{isKept ? t('why.change') : notesOf(row, t).join(' · ')}</span>
+        <span className="soft">{isKept ? t('why.change') : notesOf(row, t, idOf).join(' · ')}</span>
       </div>
       {op === 'none' ? <Reason row={row} /> : null}
       {warnings.map((warning) => {
@@ -69,7 +71,7 @@ export function isPlainlyOpen({ op, acl, warnings }: PlanRow): boolean {
 
 const listed = (acl: readonly AclView[]): string => acl.map((entry) => visible(aclText([entry]))).join(', ');
 
-function notesOf(row: PlanRow, t: TranslateJob): string[] {
+function notesOf(row: PlanRow, t: TranslateJob, idOf: (alias: string) => string): string[] {
   const { op, kind, ttlMs, counter, detail, data, acl } = row;
   return [
     op === 'change' ? t(`row.${acl === undefined ? 'data' : data === undefined ? 'acl' : 'both'}`) : null,
@@ -80,7 +82,7 @@ function notesOf(row: PlanRow, t: TranslateJob): string[] {
       ? null
       : detail === undefined
         ? t('row.ephemeral')
-        : t('why.owned', { owner: detail }),
+        : t('why.owned', { owner: idOf(detail) }),
     kind !== 'ttl' ? null : ttlMs === undefined ? 'TTL' : `TTL ${formatSpan(ttlMs)}`,
     counter === undefined ? null : t('row.counter', { n: counter }),
   ].filter((note) => note !== null);
@@ -89,7 +91,7 @@ function notesOf(row: PlanRow, t: TranslateJob): string[] {
 function Reason({ row: { path, what = '', detail } }: { readonly row: PlanRow }) {
   const t = useJobTexts();
   const transfer = useTransferTexts();
-  const reason = reasonText({ path, what, detail: detail ?? null }, t, transfer);
+  const reason = reasonText({ path, what, detail: detail ?? null }, t, transfer, useSessionId());
   return <div className="soft">{reason ?? visible(detail ?? what)}</div>;
 }
 

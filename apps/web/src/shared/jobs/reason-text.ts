@@ -13,6 +13,7 @@ export function reasonText(
   item: Pick<JobItem, 'what' | 'path' | 'detail'>,
   t: TranslateJob,
   transfer: TranslateTransfer,
+  idOf = (alias: string): string => alias,
 ): string | null {
   const { what, detail } = item;
   if (VERBATIM.includes(what)) return null;
@@ -27,7 +28,7 @@ export function reasonText(
   }
   // The detail of a skipped znode is its kind, or the session that owns it.
   if (what === 'skipped' && detail !== null && detail !== 'ephemeral')
-    return t('why.owned', { owner: detail });
+    return t('why.owned', { owner: idOf(detail) });
   return known(`why.${detail ?? what}`, t);
 }
 

@@ -134,7 +134,7 @@ export function ImportDialog({ path, onClose }: ImportDialogProps) {
             label={t('import.target')}
             value={target ?? ''}
             placeholder={obvious === null ? t('import.optional') : visible(obvious)}
-            onText={(text) => setTarget(text === '' ? null : text)}
+            onText={(text) => setTarget(text.trim() === '' ? null : text)}
           />
         </>
       ) : null}
