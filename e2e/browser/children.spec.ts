@@ -1,5 +1,6 @@
+import { startServer } from '../harness/index.ts';
 import { expectClean, inBothStyles, PHONE } from './page-checks.ts';
-import { expect, recording, row, test, treeUrl } from './vivarium.ts';
+import { expect, recording, row, test, treeUrl, Vivarium } from './vivarium.ts';
 
 const PROVIDER = 'dubbo://10.0.0.7:20880/org.example.Orders?version=1';
 
@@ -76,10 +77,18 @@ test('with the tap, the tree’s filter and Search find a decoded name in a clos
   await expect(page.getByTestId('job-items')).toContainText(PROVIDER);
 });
 
-test('on a phone, the offer to create the first node lies below the last row', async ({ page, vivarium }) => {
-  await page.setViewportSize(PHONE);
-  await vivarium.open(page, treeUrl('/'));
-  const hint = await page.getByText('The tree holds nothing but').boundingBox();
-  const last = await row(page, '/zookeeper').boundingBox();
-  expect(hint?.y).toBeGreaterThanOrEqual(last!.y + last!.height);
+test('on a phone, the offer to create the first node lies below the last row', async ({ page }) => {
+  // The embedded ensemble is never empty, because Vivarium writes its own znode there.
+  const server = await startServer({ kind: 'vivarium' });
+  const dashboard = await Vivarium.connectedTo(server.address);
+  try {
+    await page.setViewportSize(PHONE);
+    await dashboard.open(page, treeUrl('/'));
+    const hint = await page.getByText('The tree holds nothing but').boundingBox();
+    const last = await row(page, '/zookeeper').boundingBox();
+    expect(hint?.y).toBeGreaterThanOrEqual(last!.y + last!.height);
+  } finally {
+    await dashboard.discard();
+    await server.kill();
+  }
 });

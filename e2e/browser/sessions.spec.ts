@@ -21,8 +21,9 @@ test('a session is found from its znode, shows what will be deleted with it, and
   const note = page.getByTestId('znode-note');
   await expect(note).toContainText('owned by');
   await expect(note).toContainText('watched by');
-  const owner = note.getByRole('link', { name: /^s-/ }).first();
-  const alias = (await owner.textContent()) ?? '';
+  const owner = note.getByRole('link', { name: /^0x/ }).first();
+  const id = await owner.textContent();
+  const alias = /s-[0-9a-f]{8}/.exec((await owner.getAttribute('href')) ?? '')?.[0];
   await owner.click();
   await expect(page).toHaveURL(new RegExp(`[?&]id=${alias}`));
 
@@ -34,16 +35,16 @@ test('a session is found from its znode, shows what will be deleted with it, and
 
   await radius.getByRole('button', { name: 'Close session' }).click();
   const dialog = page.getByRole('dialog');
-  await expect(dialog).toContainText(`closeSession ${alias} on member zk-`);
+  await expect(dialog).toContainText(`closeSession ${id} on member zk-`);
   await expect(dialog.getByTestId('close-follows')).toContainText('1 ephemeral node is deleted');
   await dialog.getByLabel('Ticket').fill('OPS-12');
   await dialog.getByRole('button', { name: 'Close session' }).click();
-  await expect(page.getByRole('status').filter({ hasText: `${alias} is closed` })).toBeVisible();
+  await expect(page.getByRole('status').filter({ hasText: `${id} is closed` })).toBeVisible();
   await expect.poll(async () => (await watcher.exists('/blast/leaf')) === null).toBe(true);
   await expect(page.getByTestId(`session-${alias}`)).toHaveCount(0);
 
   await vivarium.open(page, `${SESSIONS}?id=${alias}`);
-  await expect(page.getByText(`${alias} no longer exists`)).toBeVisible();
+  await expect(page.getByText(`${id} no longer exists`)).toBeVisible();
   await vivarium.open(page, '/c/local/audit?op=closeSession');
   await page.getByRole('gridcell', { name: 'closeSession' }).first().click();
   await expect(page.getByText('OPS-12')).toBeVisible();

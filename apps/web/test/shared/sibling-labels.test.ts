@@ -93,7 +93,9 @@ it('shows the end of a service, the address of a provider, and what differs at t
   expect(siblingLabels(['com.example.mall.order.api.PaymentService'], 30)).toEqual([
     'com.example…api.PaymentService',
   ]);
-  expect(siblingLabels(['com.example.mall.order.api.OrderQueryService'], 21)).toEqual(['com…OrderQueryService']);
+  expect(siblingLabels(['com.example.mall.order.api.OrderQueryService'], 21)).toEqual([
+    'com…OrderQueryService',
+  ]);
   const provider = (host: string, version: number): string =>
     encodeURIComponent(
       `dubbo://${host}:20880/com.example.Orders?side=provider&version=${version}&weight=100`,

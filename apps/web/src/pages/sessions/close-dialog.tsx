@@ -9,6 +9,7 @@ import { Button } from '../../shared/ui/button.tsx';
 import { Dialog, DialogActions, dialogCss } from '../../shared/ui/dialog.tsx';
 import { FaultNote } from '../../shared/ui/fault-note.tsx';
 import { say } from '../../shared/ui/toast.ts';
+import { shownId } from './client-name.ts';
 import { useSessionTexts } from './en.ts';
 
 export interface CloseDialogProps {
@@ -25,6 +26,7 @@ export function CloseDialog({ blast, role, onDone, onClose }: CloseDialogProps) 
   const st = useSessionTexts();
   const { session, told } = blast;
   const { alias, ephemeralCount } = session;
+  const id = shownId(session);
   const nameOfMember = useMemberName();
   const name = session.member === null ? null : nameOfMember(session.member);
   const draft = useGuardDraftFor('operate', [], []);
@@ -34,18 +36,22 @@ export function CloseDialog({ blast, role, onDone, onClose }: CloseDialogProps) 
       { alias, guard: draft.guard },
       {
         onSuccess: ({ vanished }) => {
-          say(vanished === null ? st('closed', { alias }) : st('closedVanished', { alias, n: vanished }));
+          say(
+            vanished === null
+              ? st('closed', { alias: id })
+              : st('closedVanished', { alias: id, n: vanished }),
+          );
           onDone();
         },
       },
     );
   return (
     <Dialog
-      title={st('closeTitle', { alias: role === null ? alias : `${role} (${alias})` })}
+      title={st('closeTitle', { alias: role === null ? id : `${role} (${id})` })}
       danger
       onClose={onClose}
     >
-      <p className={`mono ${dialogCss.op}`}>{st('closeOp', { alias, member: name ?? '—' })}</p>
+      <p className={`mono ${dialogCss.op}`}>{st('closeOp', { alias: id, member: name ?? '—' })}</p>
       <p data-testid="close-follows">
         {ephemeralCount === null
           ? st('closeUnknown')

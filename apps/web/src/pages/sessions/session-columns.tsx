@@ -30,7 +30,7 @@ export function useSessionColumns(
       cell: (session) => (
         <>
           <span className={session.own || nameOf(session)?.isCode === false ? undefined : 'mono'}>
-            {session.own ? st('own') : (nameOf(session)?.text ?? session.alias)}
+            {session.own ? st('own') : (nameOf(session)?.text ?? shownId(session))}
           </span>
           {isLate(session) ? <strong className={css.late}> {st('late')}</strong> : null}
           {isWide ? null : <span className={`mono ${css.below}`}>{shownId(session)}</span>}

@@ -6,6 +6,7 @@ import { formatCount, formatStamp, formatTime } from '../../shared/i18n/format.t
 import { useCan } from '../../shared/stores/capabilities.ts';
 import { isLeaderless, useLive } from '../../shared/stores/live.ts';
 import { useMemberName } from '../../shared/stores/member-names.ts';
+import { useSessionId } from '../../shared/stores/session-ids.ts';
 import { useWriteBlock } from '../../shared/stores/write-block.ts';
 import { Button, IconButton } from '../../shared/ui/button.tsx';
 import { copyText } from '../../shared/ui/copy.ts';
@@ -31,11 +32,12 @@ export interface SessionPaneProps {
 
 /** Details of a session and the effects of closing it. */
 export function SessionPane({ alias, name, role, blast, fault, onClose, onAgain, onBack }: SessionPaneProps) {
+  const id = useSessionId()(alias);
   const st = useSessionTexts();
   const hasNoLeader = useLive(isLeaderless);
   return (
     <Details
-      title={name ?? alias}
+      title={name ?? id}
       caption={st('detailCaption')}
       label={st('detail')}
       testId="blast"
@@ -43,7 +45,7 @@ export function SessionPane({ alias, name, role, blast, fault, onClose, onAgain,
       end={<IconButton icon={RefreshCw} label={st('again')} look="quiet" onClick={onAgain} />}
     >
       {fault === null ? null : fault.code === 'NO_SUCH_SESSION' ? (
-        <p className="note">{hasNoLeader ? st('noneTold') : st('gone', { alias })}</p>
+        <p className="note">{hasNoLeader ? st('noneTold') : st('gone', { alias: id })}</p>
       ) : (
         <FaultNote fault={fault} />
       )}

@@ -1,7 +1,7 @@
-import { faultOf } from '../../shared/wire/fault.ts';
 import { type BlindSpot, type ShellLine, WORDS, type Word } from '@vivarium/contract';
 import { live } from '../../shared/stores/live.ts';
 import { get } from '../../shared/wire/call.ts';
+import { faultOf } from '../../shared/wire/fault.ts';
 
 /** Returns the four-letter command that a line consists of. `stat` alone is one too, because zkCli's needs a path. */
 export function wordOf(line: string): Word | undefined {

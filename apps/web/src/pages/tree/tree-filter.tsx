@@ -70,7 +70,13 @@ export function FurtherMatches({ text, rows }: { readonly text: string; readonly
       <ul>
         {further.map((path) => (
           <li key={path}>
-            <Link to="/c/$conn/tree" params={{ conn: here }} search={{ path, ...(isPhone && { pane: 'node' }) }} className="mono" title={readable(path)}>
+            <Link
+              to="/c/$conn/tree"
+              params={{ conn: here }}
+              search={{ path, ...(isPhone && { pane: 'node' }) }}
+              className="mono"
+              title={readable(path)}
+            >
               <SiblingName name={nameOf(path)} siblings={namesIn(parentOf(path))} />
               <span className="soft">
                 <SiblingName name={parentOf(path)} siblings={parents} />

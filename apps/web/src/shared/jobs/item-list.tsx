@@ -1,8 +1,8 @@
-import { useSessionId } from '../stores/session-ids.ts';
 import type { JobItem, JobView } from '@vivarium/contract';
 import { formatBytes, formatCount } from '../i18n/format.ts';
 import { useTranslate } from '../i18n/language.ts';
 import { readable, visible } from '../path.ts';
+import { useSessionId } from '../stores/session-ids.ts';
 import { useTransferTexts } from '../transfer/en.ts';
 import { Name } from '../ui/name.tsx';
 import { LongTable } from '../ui/table/long-table.tsx';

@@ -1,4 +1,3 @@
-import { useSessionId } from '../stores/session-ids.ts';
 import type { AclView, PlanRow, PlanValue } from '@vivarium/contract';
 import { LockOpen, TriangleAlert } from 'lucide-react';
 import type { ReactNode } from 'react';
@@ -6,6 +5,7 @@ import { formatBytes, formatSpan } from '../i18n/format.ts';
 import { useTranslate } from '../i18n/language.ts';
 import { visible } from '../path.ts';
 import { aclText } from '../perms.ts';
+import { useSessionId } from '../stores/session-ids.ts';
 import { useTransferTexts } from '../transfer/en.ts';
 import { Name } from '../ui/name.tsx';
 import { ZnodeLink } from '../ui/znode-link.tsx';

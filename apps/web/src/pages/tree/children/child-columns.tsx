@@ -6,6 +6,7 @@ import { cellsOf } from '../../../shared/sibling-labels.ts';
 import { SessionName } from '../../../shared/ui/links.tsx';
 import { SiblingName } from '../../../shared/ui/sibling-name.tsx';
 import type { Column } from '../../../shared/ui/table/table.tsx';
+import { useIsPhone } from '../../../shared/ui/use-is-phone.ts';
 import css from './children.module.css';
 import { useChildrenTexts } from './en.ts';
 
@@ -42,8 +43,12 @@ export function useChildColumns(
     const why = facts === null ? 'denied' : isMasked ? 'masked' : facts.bytes === 0 ? 'empty' : 'binary';
     return text ? lineOf(text) : t(`value.${why}`);
   };
-  const nameWidth = rows && widthOf(rows.map(({ name }) => name));
+  const isPhone = useIsPhone();
   const valueWidth = rows && widthOf(rows.map(shownValue));
+  const shortNames = widthOf(all?.rows.map(({ name }) => name) ?? []);
+  // Long names take what short values leave. Otherwise they keep a width at which they can be read.
+  const longNames = isPhone || valueWidth?.width === undefined ? { width: isPhone ? 190 : 250 } : {};
+  const nameWidth = shortNames.width === undefined ? longNames : rows && shortNames;
   const hasShortValues = rows?.every(
     ({ text, facts }) => text !== null && (facts?.bytes ?? 0) <= SHORT_CELLS,
   );
