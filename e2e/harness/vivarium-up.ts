@@ -107,8 +107,8 @@ export class Vivarium {
   }
 
   /** Starts `vivarium up` of a built checkout, by default this one. */
-  static ofCheckout(dataDir: string, checkout = ROOT): Promise<Vivarium> {
-    return Vivarium.of(launch(['up', '--port', '0', '--data', dataDir], { checkout }), dataDir);
+  static ofCheckout(dataDir: string, checkout = ROOT, ...more: readonly string[]): Promise<Vivarium> {
+    return Vivarium.of(launch(['up', '--port', '0', '--data', dataDir, ...more], { checkout }), dataDir);
   }
 
   /** Starts `vivarium open` in `dataDir`, which should hold the opened files. `discard` removes it. */

@@ -28,6 +28,7 @@ import { deploymentSuite } from './suites/ensemble-deployment.ts';
 import { ensembleFaultsSuite } from './suites/ensemble-faults.ts';
 import { ensembleKazooSuite } from './suites/ensemble-kazoo.ts';
 import { mixedEnsemblesSuite } from './suites/ensemble-mixed.ts';
+import { everydaySuite } from './suites/everyday/suite.ts';
 import { failoverSuite } from './suites/failover/suite.ts';
 import { firstStepsSuite } from './suites/first-steps.ts';
 import { fullDiskSuite } from './suites/full-disk.ts';
@@ -104,6 +105,7 @@ export const RELEASE_SUITES: readonly Suite[] = [
   drillsSuite,
   ensembleFaultsSuite,
   ensembleKazooSuite,
+  everydaySuite,
   firstStepsSuite,
   fullDiskSuite,
   fuzzSuite,

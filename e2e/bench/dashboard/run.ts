@@ -3,6 +3,7 @@ import { fillSeen, measureActivity } from './activity-case.ts';
 import { APPLICATION_CASES, measureApplications } from './applications-case.ts';
 import { measureBackup } from './backup-case.ts';
 import { measureBusy, measureCrowd, measureDeaf, measureMemory, prepareHot } from './busy-cases.ts';
+import { measureFar } from './far-case.ts';
 import { measureImports } from './import-case.ts';
 import { measureOutages } from './outage-cases.ts';
 import { Outcomes } from './outcome.ts';
@@ -71,6 +72,7 @@ const ALL_CASES = [
   'team',
   'import',
   'verdict',
+  'far',
   ...LIVE_CASES,
   'sessions',
   'tap',
@@ -101,6 +103,7 @@ export async function measureDashboard(
     if (wanted('team')) await measureTeam(sizes.teamMs, outcomes);
     if (wanted('import')) await measureImports(sizes.repetitions, outcomes);
     if (wanted('verdict')) await measureVerdict(sizes, outcomes);
+    if (wanted('far')) await measureFar(browser, sizes.repetitions, against, outcomes);
     await measureApplications(sizes, wanted, outcomes);
     const onStage = async (measure: (stage: Stage) => Promise<void>, kind?: 'apache'): Promise<void> => {
       const stage = await Stage.open(browser, kind);

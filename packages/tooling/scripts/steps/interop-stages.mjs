@@ -10,6 +10,7 @@ const PLAIN_SUITES = [
   'connections',
   'containers',
   'curator',
+  'everyday tasks',
   'cut follower',
   'dashboard-apache',
   'directories',
