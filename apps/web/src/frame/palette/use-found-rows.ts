@@ -1,12 +1,12 @@
 import { useNavigate } from '@tanstack/react-router';
 import { isPublicSearch } from '@vivarium/contract';
 import { useSessionPage } from '../../pages/sessions/use-session-page.ts';
-import { isSearchable, useFoundNodes } from '../../shared/api/use-found-nodes.ts';
 import { useSessionRoles } from '../../shared/applications/session-roles.ts';
 import { readable } from '../../shared/path.ts';
 import { sourceHas } from '../../shared/source.ts';
 import { useMemberName } from '../../shared/stores/member-names.ts';
 import { useSessionId } from '../../shared/stores/session-ids.ts';
+import { isSearchable, useFoundNodes } from '../../shared/ui/use-found-nodes.ts';
 import { here, isHome } from '../../shared/wire/address.ts';
 import type { Command } from './commands.ts';
 import { usePaletteTexts } from './en.ts';

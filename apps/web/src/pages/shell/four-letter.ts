@@ -1,6 +1,6 @@
 import { type BlindSpot, type ShellLine, WORDS, type Word } from '@vivarium/contract';
+import { fetchWord } from '../../shared/api/members.ts';
 import { live } from '../../shared/stores/live.ts';
-import { get } from '../../shared/wire/call.ts';
 import { faultOf } from '../../shared/wire/fault.ts';
 
 /** Returns the four-letter command that a line consists of. `stat` alone is one too, because zkCli's needs a path. */
@@ -12,7 +12,7 @@ export function wordOf(line: string): Word | undefined {
 export async function askMembers(word: Word): Promise<{ lines: ShellLine[]; blind: BlindSpot[] }> {
   const asked = (live.get().ensemble?.members ?? []).map(async ({ id, name }) => {
     try {
-      return [{ name, ...(await get('/api/words', { member: String(id), word })) }];
+      return [{ name, ...(await fetchWord(id, word)) }];
     } catch (error) {
       // A member whose client address is unknown cannot be asked. The top bar reports it as not observed.
       if (faultOf(error).code === 'NO_SUCH_MEMBER') return [];

@@ -1,10 +1,10 @@
 import { Link, linkOptions, useNavigate } from '@tanstack/react-router';
 import { type KeyboardEvent, type Ref, useMemo, useState } from 'react';
-import { useFoundNodes } from '../../shared/api/use-found-nodes.ts';
 import { absolute, nameOf, parentOf, readable } from '../../shared/path.ts';
 import type { Row } from '../../shared/stores/known.ts';
 import { SearchField } from '../../shared/ui/field.tsx';
 import { SiblingName } from '../../shared/ui/sibling-name.tsx';
+import { useFoundNodes } from '../../shared/ui/use-found-nodes.ts';
 import { useIsPhone } from '../../shared/ui/use-is-phone.ts';
 import { usePlace } from '../../shared/url/use-place.ts';
 import { here } from '../../shared/wire/address.ts';

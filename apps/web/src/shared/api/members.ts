@@ -19,11 +19,14 @@ export const membershipPlanQuery = (change: MembershipQuery) =>
     gcTime: 0,
   });
 
+export const fetchWord = (member: number, word: Word, signal?: AbortSignal) =>
+  get('/api/words', { member: String(member), word }, signal);
+
 /** A member's answer to a four-letter command. */
 export const wordQuery = (member: number, word: Word) =>
   queryOptions({
     queryKey: ['word', member, word],
-    queryFn: ({ signal }) => get('/api/words', { member: String(member), word }, signal),
+    queryFn: ({ signal }) => fetchWord(member, word, signal),
     // Do not cache: opening the panel again must ask again.
     gcTime: 0,
   });

@@ -116,3 +116,6 @@ export const closeSessionMutation = mutationOptions({
   mutationFn: (body: CloseSessionBody) => post('/api/sessions/close', body),
   onSuccess: (_result, _body, _, { client }) => void client.invalidateQueries({ queryKey: ['sessions'] }),
 });
+
+export const fetchSessionIds = (aliases: readonly string[]) =>
+  get('/api/sessions/ids', { aliases: aliases.join(',') });

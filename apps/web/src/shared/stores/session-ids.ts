@@ -1,6 +1,6 @@
+import { fetchSessionIds } from '../api/sessions.ts';
 import { sourceHas } from '../source.ts';
 import { createStore, useStore } from '../store.ts';
-import { get } from '../wire/call.ts';
 
 const ALIAS = /^s-[0-9a-f]{8}$/;
 const ALIASES_PER_REQUEST = 200;
@@ -36,7 +36,7 @@ function ask(alias: string): void {
 
 async function fetchIds(aliases: readonly string[]): Promise<void> {
   // After a failure the aliases stay, which also name the sessions. The frame reports a lost connection.
-  const answer = await get('/api/sessions/ids', { aliases: aliases.join(',') }).catch(() => null);
+  const answer = await fetchSessionIds(aliases).catch(() => null);
   const found = aliases.flatMap((alias, at) => (answer?.ids[at] ? [[alias, answer.ids[at]] as const] : []));
   if (found.length > 0) ids.set(new Map([...ids.get(), ...found]));
 }

@@ -1,7 +1,7 @@
 import { useQuery } from '@tanstack/react-query';
+import { nodesByNameQuery } from '../api/tree.ts';
 import { nameMatcher, nameOf } from '../path.ts';
-import { useSettled } from '../ui/use-settled.ts';
-import { nodesByNameQuery } from './tree.ts';
+import { useSettled } from './use-settled.ts';
 
 interface FoundNodes {
   readonly paths: readonly string[];
