@@ -7,7 +7,7 @@ import { foldEvidence } from './fold-evidence.ts';
 import { foldFailovers } from './fold-failover.ts';
 import { foldGap } from './fold-gap.ts';
 import { foldOutageBounds } from './fold-outage-bounds.ts';
-import { isOutdatedVote, probed, tapped } from './fold-probe.ts';
+import { probed, tapped } from './fold-probe.ts';
 import { foldUnobserved } from './fold-unobserved.ts';
 import { judgeRound } from './judge-round.ts';
 import { type ReleasedEvent, withReason } from './reason/read-released.ts';
@@ -55,10 +55,9 @@ const PASSING_FAILURES: readonly FailureKind[] = ['not-serving', 'refused', 'unr
  * Whether the event should be ignored because an embedded member (one that runs in this process) reports the same facts
  * directly. Polls and other observations from outside arrive later and may be stale.
  */
-function isToldBetter({ members, epoch }: EnsembleView, event: TimelineEvent): boolean {
+function isToldBetter({ members }: EnsembleView, event: TimelineEvent): boolean {
   const member = members.find(({ id }) => id === event.member);
-  if (member === undefined || event.type === 'meansChanged') return false;
-  if (member.thread === null) return isOutdatedVote(member, epoch, event);
+  if (member === undefined || member.thread === null || event.type === 'meansChanged') return false;
   if (event.type === 'modeChanged' && event.reason.code === 'statusPoll') return true;
   const isServing = member.mode !== null && member.mode !== 'looking';
   if (event.type === 'statusUnavailable' && isServing && PASSING_FAILURES.includes(event.kind)) return true;
@@ -227,7 +226,8 @@ function foldMember(member: MemberView, event: TimelineEvent): MemberView {
     }
     case 'zxidSeen': {
       const zxid = Math.max(member.zxid ?? 0, event.zxid);
-      if (zxid === member.zxid || member.mode === null || member.failure?.kind === 'not-serving') return member;
+      if (zxid === member.zxid || member.mode === null || member.failure?.kind === 'not-serving')
+        return member;
       if (member.epoch === null || member.thread !== null || epochOf(zxid) <= member.epoch)
         return { ...member, zxid };
       // Only a status can show whether a former leader also leads the later epoch.

@@ -30,14 +30,6 @@ export function isElectionNew(member: MemberView, { state, round, vote }: VoteSe
   return phase === 'election' || (stance !== null && (stance.leader !== vote.leader || stance.round < round));
 }
 
-/** Whether a vote is older than the epoch in which the member serves. Members deliver queued votes after a broken link. */
-export function isOutdatedVote(member: MemberView, epoch: number | null, event: TimelineEvent): boolean {
-  const isServing = member.failure === null && member.mode !== 'looking';
-  return (
-    event.type === 'voteSeen' && event.state === 'looking' && isServing && event.vote.peerEpoch < (epoch ?? 0)
-  );
-}
-
 function isOnItsWay({ phase }: MemberView): boolean {
   return phase === 'election' || phase === 'discovery' || phase === 'synchronization';
 }

@@ -137,16 +137,16 @@ export function verdictOf(members: readonly MemberView[], cuts: readonly CutLink
     return { kind: 'unreachable', silent, ...(mayServe ? { isUncertain: true } : {}) };
   const serving = heard.filter((member) => member.failure === null);
   const standalone = serving.filter((member) => member.mode === 'standalone');
-  // A follower or a vote in a later epoch proves that a leader is deposed, whatever that leader last said.
-  const voted = members.map(({ stance, votedEpoch = 0 }) => (stance === null ? 0 : votedEpoch));
-  const followed = Math.max(...voted, ...serving.filter(isFollowing).map(({ epoch }) => epoch ?? 0));
+  // A follower in a later epoch proves that a leader is deposed, whatever that leader last said.
+  const followed = Math.max(0, ...serving.filter(isFollowing).map(({ epoch }) => epoch ?? 0));
   const leaders = serving.filter(({ mode, epoch }) => mode === 'leader' && (epoch ?? followed) >= followed);
   const [only] = standalone;
   if (only !== undefined && members.length === 1) return { kind: 'standalone', id: only.id, name: only.name };
   const present = heard.filter((member) => !isSilent(member));
   // Ignore leaders that cannot commit. Such a leader may be cut off without having noticed yet. Or it may belong to an
   // earlier epoch, while a quorum has already promised to follow a later leader.
-  const newest = Math.max(...leaders.map(({ epoch }) => epoch ?? 0));
+  const voted = members.map(({ stance, votedEpoch = 0 }) => (stance === null ? 0 : votedEpoch));
+  const newest = Math.max(...voted, ...leaders.map(({ epoch }) => epoch ?? 0));
   const able = leaders.filter(
     (leader) =>
       (leader.epoch ?? newest) === newest &&

@@ -57,6 +57,8 @@ interface Probed {
   /** Send time of the last request that the member answered; null until the first answer. */
   heardAtMs: number | null;
   isAnswered: boolean;
+  /** Whether the next answer is the first one on a connection that replaces another. */
+  isRedialled: boolean;
   dialledAtMs: number;
   heard: Heard | null;
   sourceState: DataSourceState;
@@ -87,6 +89,7 @@ export class ElectionProbe {
       askedAtMs: 0,
       heardAtMs: null,
       isAnswered: true,
+      isRedialled: false,
       dialledAtMs: Number.NEGATIVE_INFINITY,
       heard: null,
       sourceState: { name: 'off' },
@@ -156,6 +159,7 @@ export class ElectionProbe {
     const { host, electionPort: port } = each.member;
     const socket = (this.options.dial ?? dial)({ host, port }, this.options.route);
     each.socket = socket;
+    each.isRedialled = each.heardAtMs !== null;
     each.isOpen = false;
     each.isAnswered = false;
     each.dialledAtMs = this.clock.nowMs();
@@ -195,7 +199,10 @@ export class ElectionProbe {
       for (const notification of each.dialogue?.received(chunk) ?? []) {
         each.isAnswered = true;
         this.tellMember(each, { name: 'on' });
-        this.compare(each, notification);
+        // A member first sends what it had queued for our previous connection, which may be of a past election.
+        if (each.isRedialled && notification.state === 'looking') this.hurry();
+        else this.compare(each, notification);
+        each.isRedialled = false;
       }
     } catch (error) {
       if (!(error instanceof JuteError)) throw error;

@@ -59,7 +59,11 @@ export class Examiner {
     if (sessions.length === world.hosts.length) this.#fullSightMs.push(nowMs);
     if (truth.now.fromMs >= sinceMs) return;
     const kill = truth.lastLeaderKill();
-    if (kill !== null && this.#wasInSight(kill.fromMs, nowMs))
+    // Published ports that all close at once look like a tunnel that ends.
+    const isHidden =
+      setUp.hasPublishedPorts &&
+      truth.wasSince(kill?.fromMs ?? nowMs, ({ members }) => !members.some(({ answers }) => answers));
+    if (kill !== null && !isHidden && this.#wasInSight(kill.fromMs, nowMs))
       checkPrecision(view.failovers, kill, setUp, this.#report);
     checkSteadyView(view, truth.now, this.#report);
     if (!setUp.hasPublishedPorts) checkKilled(view, truth.now, setUp.voters, this.#report);

@@ -37,7 +37,7 @@ export const PLANTED_BUGS: readonly PlantedBug[] = [
   {
     name: 'takes a member that it cannot reach for one that elects',
     breaks: 'O6',
-    seed: 1,
+    seed: 5,
     create: distorting((event) =>
       event.type === 'statusUnavailable' && event.kind === 'timeout'
         ? { ...event, kind: 'not-serving' }
@@ -47,17 +47,17 @@ export const PLANTED_BUGS: readonly PlantedBug[] = [
   {
     name: 'never calls a member down',
     breaks: 'O7',
-    seed: 1,
+    seed: 3,
     create: distorting((event) =>
       event.type === 'statusUnavailable' && event.kind === 'refused'
-        ? { ...event, kind: 'unreachable' }
+        ? { ...event, kind: 'unreachable', reason: { code: 'closedUnanswered', at: '' } }
         : event,
     ),
   },
   {
     name: 'keeps the last mode of a silent member',
     breaks: 'O8',
-    seed: 12,
+    seed: 6,
     create: distorting((event) =>
       event.type === 'statusUnavailable' && event.kind === 'timeout' ? null : event,
     ),
@@ -65,7 +65,7 @@ export const PLANTED_BUGS: readonly PlantedBug[] = [
   {
     name: 'reads the epoch only once',
     breaks: 'O2',
-    seed: 1,
+    seed: 3,
     create: distorting((event, { view }) => {
       if (event.type === 'zxidSeen') return null;
       if (event.type !== 'statusPolled' || view.epoch === null) return event;
@@ -73,9 +73,13 @@ export const PLANTED_BUGS: readonly PlantedBug[] = [
     }),
   },
   {
-    name: 'dates a change by the answer that shows it',
+    name: 'takes a leader that resigns for a process that has just ended',
     breaks: 'O3',
-    seed: 1,
-    create: distorting((event) => ({ ...event, sinceAtMs: event.atMs, resolutionMs: 0 })),
+    seed: 3,
+    create: distorting((event) =>
+      event.type === 'statusUnavailable' && event.kind === 'not-serving'
+        ? { ...event, kind: 'refused' }
+        : event,
+    ),
   },
 ];

@@ -1,6 +1,5 @@
 import { type AccessHere, type EnsembleView, LOWEST_ROLE, type Right } from '@vivarium/contract';
 import { type Key, type Translate, useTranslate } from '../i18n/language.ts';
-import { isPartlySeen } from '../member/verdict.ts';
 import { isWithin, visible } from '../path.ts';
 import { type Live, useLive } from './live.ts';
 
@@ -47,7 +46,7 @@ function ofSession(ensemble: EnsembleView): Block | null {
 }
 
 function ofStanding({ standing }: EnsembleView): Block | null {
-  if (isPartlySeen(standing.verdict)) return null;
+  if ('isUncertain' in standing.verdict || 'isPartial' in standing.verdict) return null;
   switch (standing.verdict.kind) {
     case 'electing':
       return 'write.electing';
