@@ -43,21 +43,21 @@ test('an ensemble that runs elsewhere shows its data sources, and hides what the
     await expect(chip('status-poll')).toHaveAttribute('data-state', 'on');
     await expect(chip('election-probe')).toHaveAttribute('data-state', 'off');
     await expect(chip('observer-tap')).toHaveAttribute('data-state', 'off');
-    await expect(page.getByRole('button', { name: 'Kill the leader' })).toHaveCount(0);
-    await expect(page.getByRole('button', { name: 'Simulate a network partition' })).toHaveCount(0);
-    await expect(page.getByRole('button', { name: 'Pause animation' })).toHaveCount(0);
 
     const card = page.locator('[data-testid^=member-card-]').first();
     await expect(card.getByTestId('stop')).toHaveAttribute('data-outcome', /safe|newElection/);
     await card.locator('button[aria-expanded]').click();
-    await expect(card.getByRole('button', { name: 'Kill' })).toHaveCount(0);
-    await card.getByRole('button', { name: 'mntr' }).click();
+    await expect(page.getByTestId('member-details').getByRole('button', { name: 'Kill' })).toHaveCount(0);
+    await page.getByTestId('member-details').getByRole('button', { name: 'mntr' }).click();
     await expect(page.getByTestId('member-panel')).toContainText(/Blocked on .*: mntr\. How to see more/);
     await page.getByTestId('member-panel').getByRole('button', { name: '4lw' }).click();
     await expect(page.getByTestId('word-pairs')).toContainText('Zookeeper version');
 
     await page.getByTitle('Failover (G F)').click();
     await expect(page.getByText('No election seen since Vivarium connected.')).toBeVisible();
+    await expect(page.getByRole('button', { name: 'Kill the leader' })).toHaveCount(0);
+    await expect(page.getByRole('button', { name: 'Simulate a network partition' })).toHaveCount(0);
+    await expect(page.getByRole('button', { name: 'Pause animation' })).toHaveCount(0);
     await openPage(page, 'Sessions');
     await expect(page.getByTestId('blind')).toContainText(': cons, dump.');
     await expect(page.getByRole('main')).not.toContainText('whitelist=');

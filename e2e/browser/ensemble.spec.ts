@@ -43,17 +43,16 @@ test('killing the leader from the page shows the new modes, the failover times, 
   const before = await expectModes(page, vivarium, all);
   expect([...before].sort()).toEqual(['Mode: follower', 'Mode: follower', 'Mode: leader', 'Mode: observer']);
   const leader = before.indexOf('Mode: leader');
-  await expect(page.getByTestId('kill-leader-consequence')).toContainText(
+  await card(page, nameOf(leader)).getByRole('button', { expanded: false }).click();
+  await page.getByRole('button', { name: 'Kill', exact: true }).click();
+  await expect(page.getByTestId('control-effect')).toContainText(
     `${nameOf(leader)} stops. 2 of 3 voters remain and elect a new leader`,
   );
-  const recorded = await page.getByTestId('failover-numbers').getAttribute('data-id');
-
-  await page.getByRole('button', { name: 'Kill the leader' }).click();
   await confirm(page);
   await expect(card(page, nameOf(leader)).getByTestId('mode')).toHaveText('not running');
   const note = page.getByTestId('gap-note');
   await expect(note).toContainText('Writes work again after');
-  await expect(page.getByTestId('failover-numbers')).not.toHaveAttribute('data-id', recorded ?? '');
+  await openPage(page, 'Failover');
   await expect(page.getByTestId('failover-numbers')).toHaveAttribute('data-state', 'ended');
   await expectLed(page);
   // Check only that the page shows the recorded length of the write outage. A unit test compares that figure with what
@@ -70,6 +69,7 @@ test('killing the leader from the page shows the new modes, the failover times, 
   expect(Number(await page.getByTestId('election-ms').getAttribute('data-ms'))).toBeGreaterThan(0);
   await expect(page.getByTestId('verdict')).toContainText('Quorum held by 2 of 3 voters.');
 
+  await openPage(page, 'Ensemble');
   const survivors = all.filter((index) => index !== leader);
   const after = await expectModes(page, vivarium, survivors);
   expect(after.filter((mode) => mode === 'Mode: leader').length).toBe(1);
@@ -82,7 +82,7 @@ test('killing the leader from the page shows the new modes, the failover times, 
 
 test('a failover record is stepped through event by event @ci', async ({ page, vivarium }) => {
   await vivarium.open(page, '/c/local/failover');
-  await expect(page.getByRole('img', { name: 'One lane per member, time from left to right' })).toBeVisible();
+  await expect(page.getByRole('figure', { name: 'One lane per member, time from left to right' })).toBeVisible();
   await expect(page.getByTestId('election-ms')).toHaveAttribute('data-ms', /\d/);
   const current = page.getByRole('grid', { name: 'What happened' }).locator('[aria-current]');
   await page.keyboard.press('ArrowRight');
@@ -91,7 +91,7 @@ test('a failover record is stepped through event by event @ci', async ({ page, v
   await expect(current).not.toHaveText(first ?? '');
   await page.keyboard.press('ArrowLeft');
   await expect(current).toHaveText(first ?? '');
-  await expect(page).toHaveURL(/\/failover\/\d+\?mark=\d+/);
+  await expect(page).toHaveURL(/\/failover\/\d+\?.*mark=\d+/);
   await page.reload();
   await expect(current).toHaveText(first ?? '');
   await pressAtOnce(page, 'ge');
@@ -157,12 +157,12 @@ test('each member shows whether it may be stopped, and the address keeps its ope
   await vivarium.open(page, ENSEMBLE);
   await expect(page.getByTestId('verdict')).toContainText('Quorum held by 3 of 3 voters.');
   await expect(page.getByTestId('margin')).toHaveAttribute('data-margin', '1');
-  const stop = (kind: string) => page.locator(`li[data-kind=${kind}]`).first().getByTestId('stop');
+  const stop = (kind: string) => page.locator(`tr[data-kind=${kind}]`).first().getByTestId('stop');
   await expect(stop('leader')).toHaveAttribute('data-outcome', 'newElection');
   await expect(stop('follower')).toHaveText('Safe to stop, but then the ensemble cannot lose another voter');
   await expect(stop('observer')).toHaveText('Safe to stop; the ensemble can then still lose 1 voter');
 
-  const follower = page.locator('li[data-kind=follower]').first();
+  const follower = page.locator('tr[data-kind=follower]').first();
   const name = (await follower.getAttribute('data-testid'))?.slice('member-card-'.length) as string;
   await follower.locator('button[aria-expanded]').click();
   await page.getByTestId(`actions-${name}`).getByRole('button', { name: 'Pause 60 s' }).click();
@@ -173,7 +173,7 @@ test('each member shows whether it may be stopped, and the address keeps its ope
   await page.getByTestId(`actions-${name}`).getByRole('button', { name: 'Resume' }).click();
   await expect(page.getByTestId('margin')).toHaveAttribute('data-margin', '1');
 
-  await card(page, name).getByRole('button', { name: 'mntr' }).click();
+  await page.getByRole('button', { name: 'mntr' }).click();
   await expect(page).toHaveURL(/panel=mntr/);
   const panel = page.getByTestId('member-panel');
   await expect(panel.getByTestId('word-pairs')).toContainText('zk_server_state');
@@ -194,11 +194,10 @@ test('each member shows whether it may be stopped, and the address keeps its ope
 test('a link is cut and restored with the keyboard', async ({ page, vivarium }) => {
   await vivarium.open(page, ENSEMBLE);
   await expect(page.getByTestId('verdict')).toContainText('Quorum held by 3 of 3 voters.');
-  await page.getByText('Links between members').first().click();
-  const follower = page.locator('li[data-kind=follower]').first();
+  const follower = page.locator('tr[data-kind=follower]').first();
   const [a, b] = [
     (await follower.getAttribute('data-testid'))?.slice('member-card-'.length) as string,
-    (await page.locator('li[data-kind=observer]').getAttribute('data-testid'))?.slice(
+    (await page.locator('tr[data-kind=observer]').getAttribute('data-testid'))?.slice(
       'member-card-'.length,
     ) as string,
   ];
@@ -209,8 +208,9 @@ test('a link is cut and restored with the keyboard', async ({ page, vivarium }) 
   );
   await cut.press('Enter');
   await confirm(page);
-  const heal = page.getByRole('table').getByRole('button', { name: `Heal link ${a} – ${b}` });
+  const heal = page.getByRole('button', { name: `Heal link ${a} – ${b}` });
   await expect(heal).toBeVisible();
+  await openPage(page, 'Failover');
   await expect(page.locator('line[data-look=cut]')).toHaveCount(1);
   await heal.press('Enter');
   await expect(page.locator('line[data-look=cut]')).toHaveCount(0);
@@ -224,7 +224,7 @@ test('messages are animated between members, and counted on the links while paus
 }) => {
   await other.create('/travel');
   await page.emulateMedia({ reducedMotion: 'no-preference' });
-  await vivarium.open(page, ENSEMBLE);
+  await vivarium.open(page, '/c/local/failover');
   await expectLed(page);
   const drawn = () =>
     page.locator('canvas').evaluate((canvas: HTMLCanvasElement) => {
@@ -256,7 +256,7 @@ test('messages are animated between members, and counted on the links while paus
   expect(strays).toEqual([]);
 });
 
-test('the leader hands over from its card, and another one leads', async ({ page, vivarium }) => {
+test('the leader hands over from its row, and another one leads', async ({ page, vivarium }) => {
   await vivarium.open(page, ENSEMBLE);
   const leader = page.locator('[data-testid^=member-card-][data-leads=true]');
   await expect(leader).toHaveCount(1);

@@ -1,37 +1,34 @@
 import { readFile } from 'node:fs/promises';
-import { confirm, expect, test } from './vivarium.ts';
+import { confirm, expect, found, test } from './vivarium.ts';
 
 test('a failover is replayed, compared with another, saved as a file and opened again @journey', async ({
   page,
   vivarium,
 }) => {
   await page.clock.install();
-  await vivarium.open(page, '/c/local/ensemble');
-  await expect(page.getByTestId('verdict')).toContainText('Quorum held by 3 of 3 voters.');
+  await vivarium.open(page, '/c/local/failover');
+  const verdict = page.getByTestId('verdict');
+  await expect(verdict).toContainText('Quorum held by 3 of 3 voters.');
   const numbers = page.getByTestId('failover-numbers');
   const recorded = await numbers.getAttribute('data-id');
-  const led = page.locator('[data-leads=true]');
-  const killed = /^member-card-(.*)$/.exec((await led.getAttribute('data-testid')) ?? '')?.[1] ?? '';
+  const killed = await found(verdict, /zk-\d(?= leads)/);
   await page.getByRole('button', { name: 'Kill the leader' }).click();
   await confirm(page);
-  await page.getByTitle('Failover (G F)').click();
   await expect(numbers).not.toHaveAttribute('data-id', recorded ?? '');
   await expect(numbers).toHaveAttribute('data-state', 'ended');
   await expect(page.getByTestId('gap-ms')).toHaveAttribute('data-ms', /\d/);
   const gapMs = await page.getByTestId('gap-ms').getAttribute('data-ms');
   expect(Number(gapMs)).toBeGreaterThan(0);
 
-  // With the playhead at the end, Space replays from the start. Pause the clock so that playback cannot end early.
+  // Space replays from the start. Pause the clock so that playback cannot end early.
   const playhead = page.getByTestId('playhead');
-  const atEnd = await playhead.textContent();
   await page.clock.pauseAt(Date.now() + 60_000);
   await page.locator('body').press('Space');
-  await expect(page.getByRole('button', { name: 'Pause' })).toBeVisible();
+  await expect(page.getByRole('button', { name: 'Pause', exact: true })).toBeVisible();
   const start = await playhead.textContent();
-  await page.clock.runFor(40);
+  await page.clock.runFor(3_000);
   await expect(playhead).not.toHaveText(start ?? '');
-  await expect(playhead).not.toHaveText(atEnd ?? '');
-  await page.getByRole('button', { name: 'Pause' }).click();
+  await page.getByRole('button', { name: 'Pause', exact: true }).click();
   await page.clock.resume();
   await expect(page).toHaveURL(/[?&]t=-?\d/);
   const stood = await playhead.textContent();
@@ -52,12 +49,12 @@ test('a failover is replayed, compared with another, saved as a file and opened 
   await moves(() => page.keyboard.press('ArrowLeft'), /[?&]mark=/);
   await page.getByRole('slider', { name: 'Position in the replay' }).press('End');
   await page.getByRole('slider', { name: 'Position in the replay' }).blur();
-  await expect(page).toHaveURL(/[?&]t=/);
+  await expect(page).toHaveURL(/\?show=phases$/);
   await moves(() => page.keyboard.press('Shift+ArrowLeft'), /[?&]t=/);
   await moves(() => page.keyboard.press('Shift+ArrowLeft'), /[?&]t=/);
   await moves(() => page.keyboard.press('Shift+ArrowRight'), /[?&]t=/);
   await page.getByLabel('Compare with').selectOption({ index: 1 });
-  await expect(page.getByRole('img', { name: 'The election chosen for comparison, aligned' })).toBeVisible();
+  await expect(page.getByRole('figure', { name: 'The election chosen for comparison, aligned' })).toBeVisible();
 
   const [download] = await Promise.all([
     page.waitForEvent('download'),
@@ -70,9 +67,7 @@ test('a failover is replayed, compared with another, saved as a file and opened 
   await expect(page.getByTestId('gap-ms')).toHaveAttribute('data-ms', gapMs ?? '');
 
   // Restart the member, since the following tests need the whole ensemble.
-  await page.keyboard.press('Control+k');
-  await page.getByRole('combobox', { name: 'Znode, session, page or command' }).fill(`Start ${killed}`);
-  await page.keyboard.press('Enter');
-  // Once all voters are in sync, the page heading reports the last failover.
-  await expect(page.getByRole('heading', { level: 1 })).toContainText(/became leader|elected again/);
+  await page.getByRole('button', { name: 'Back to live' }).click();
+  await page.getByRole('button', { name: `Start ${killed}` }).click();
+  await expect(verdict).toContainText('Quorum held by 3 of 3 voters.');
 });

@@ -4,7 +4,6 @@ import type { Page } from '@playwright/test';
 const ENTRY_OF: Readonly<Record<string, string>> = {
   Search: 'Tree',
   Largest: 'Tree',
-  Members: 'Ensemble',
   Sessions: 'Clients',
   Watches: 'Clients',
   Load: 'Clients',

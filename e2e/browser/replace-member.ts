@@ -15,7 +15,7 @@ const expect = impatient.configure({ timeout: 120_000 });
 const OPEN = { skipACL: 'yes', '4lw.commands.whitelist': 'srvr' };
 
 /**
- * Replaces a member of an ensemble through the Members page, and checks that the new one counts towards the quorum.
+ * Replaces a member of an ensemble through the Ensemble page, and checks that the new one counts towards the quorum.
  * Calls `whenFilled` when the form is complete.
  */
 export async function replaceMember(
@@ -32,11 +32,10 @@ export async function replaceMember(
   let joining: RunningServer | undefined;
   try {
     await vivarium.open(page, '/c/local/ensemble');
-    await page.getByRole('link', { name: 'Add, replace or remove members' }).click();
-    const margin = page.getByTestId('members-margin');
-    await expect(margin).toHaveText('Now: the ensemble can lose 1 of its 3 voters.');
-    const stateOf = (sid: number) => page.getByTestId(`member-${sid}`);
-    await expect(stateOf(3)).toHaveAttribute('data-state', 'leads');
+    const margin = page.getByTestId('margin');
+    await expect(margin).toHaveText('Can lose 1 more voter.');
+    const stateOf = (sid: number) => page.locator(`tr[data-server="${sid}"]`);
+    await expect(stateOf(3)).toHaveAttribute('data-kind', 'leader');
 
     const [quorum, election, port] = [await freePort(), await freePort(), await freePort()];
     await page.getByRole('button', { name: 'Replace', exact: true }).click();
@@ -74,14 +73,14 @@ export async function replaceMember(
     await expect(stateOf(4)).toContainText('observer');
     await next('vote');
     await expect(stateOf(1)).toHaveCount(0);
-    await expect(stateOf(4)).toContainText('voter');
-    await expect(stateOf(4)).toHaveAttribute('data-state', 'inSync');
+    await expect(stateOf(4)).toContainText('server.4 · voter');
+    await expect(stateOf(4)).toHaveAttribute('data-kind', 'follower');
     await ensemble.member(1).server.stop();
 
     // The new member counts towards the quorum: the ensemble survives another failure.
-    await expect(margin).toHaveText('Now: the ensemble can lose 1 of its 3 voters.');
+    await expect(margin).toHaveText('Can lose 1 more voter.');
     await ensemble.member(2).server.kill();
-    await expect(margin).toHaveText('Now: the ensemble cannot lose any of its 3 voters.');
+    await expect(margin).toHaveText('Cannot lose another voter.');
     const client = await vivarium.client();
     await client.create('/after-the-change');
     await client.close();

@@ -1,12 +1,13 @@
 import { writeFileSync } from 'node:fs';
 import { setTimeout as delay } from 'node:timers/promises';
 import type { Page } from '@playwright/test';
+import { LAPTOP } from '../browser/page-checks.ts';
 import { animate, type Frame } from './animation.ts';
 
 const BYTES_MAX = 1_500_000;
-const REPLAY_FRAMES = 14;
+const REPLAY_FRAMES = 16;
 
-/** Kills the leader on the page Ensemble, restarts it, and writes a moving picture of this and of the replay. */
+/** Kills the leader on the page Failover, replays the election, starts the member again, and writes a film of this. */
 export async function filmFailover(page: Page, origin: string): Promise<void> {
   const devTools = await page.context().newCDPSession(page);
   const frames: Frame[] = [];
@@ -15,30 +16,30 @@ export async function filmFailover(page: Page, origin: string): Promise<void> {
     const { data } = await devTools.send('Page.captureScreenshot', { format: 'webp', quality: 60 });
     frames.push({ webp: Buffer.from(data, 'base64'), ms });
   };
-  await shoot(1_800, 0);
-  await page.getByRole('button', { name: 'Kill the leader' }).click();
+  const press = (name: string | RegExp) => page.getByRole('button', { name, exact: true }).click();
+  const size = page.viewportSize()!;
+  await page.setViewportSize(LAPTOP);
+  await page.goto(`${origin}/c/local/failover`);
+  await page.getByTestId('election-ms').waitFor();
+  await shoot(1_800, 3_000);
+  await press('Kill the leader');
   await shoot(1_500, 700);
   await page.getByRole('dialog').getByRole('button').last().click();
-  await shoot(600, 100);
-  await page.getByText('is not running').first().waitFor();
-  await shoot(600, 0);
-  await shoot(1_800, 2_000);
-  await page.keyboard.press('Control+k');
-  await page.getByRole('combobox', { name: 'Znode, session, page or command' }).fill('Start zk-');
-  await page.keyboard.press('Enter');
-  await page.getByText('3 of 3 voters').first().waitFor();
-
-  await page.goto(`${origin}/c/local/failover`);
-  const start = page.getByRole('button', { name: 'Play', exact: true });
-  await start.waitFor();
-  await shoot(1_500, 3_000);
-  await start.click();
-  for (let count = 0; count < REPLAY_FRAMES; count += 1) {
-    await shoot(500, 400);
-    if (await start.isVisible()) break;
+  await page.locator('[data-state=ended] [data-testid=gap-ms]').waitFor();
+  // Set the position for each frame, so that the film does not depend on the speed of the machine.
+  const slider = page.getByRole('slider', { name: 'Position in the replay' });
+  for (let frame = 1; frame < REPLAY_FRAMES; frame += 1) {
+    await slider.fill(String(frame / REPLAY_FRAMES));
+    await slider.blur();
+    await shoot(350, 300);
   }
-  await start.waitFor();
-  await shoot(2_500, 0);
+  await press('Back to live');
+  await page.mouse.move(0, 0);
+  await shoot(3_000, 1_000);
+  await press(/^Start zk-/);
+  await page.getByText('3 of 3 voters').first().waitFor();
+  await shoot(3_000, 8_000);
+  await page.setViewportSize(size);
 
   const film = animate(frames);
   if (film.length > BYTES_MAX)

@@ -59,7 +59,7 @@ async function takeAll(browser: Browser, vivarium: Vivarium): Promise<void> {
   await show('ensemble');
 
   await filmFailover(page, vivarium.origin);
-  await show('overview', '', /^(?!Checking)./);
+  await show('overview', '', /members serve/);
   const chinese = await newPage(browser, vivarium, 'zh-CN');
   await capture(chinese, 'overview.zh');
   await chinese.close();

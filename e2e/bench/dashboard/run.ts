@@ -7,7 +7,8 @@ import { measureFar } from './far-case.ts';
 import { measureImports } from './import-case.ts';
 import { measureOutages } from './outage-cases.ts';
 import { Outcomes } from './outcome.ts';
-import { measureOverview } from './overview-case.ts';
+import { measureOpenPage } from './open-page-case.ts';
+import { measureFailover } from './failover-case.ts';
 import { measurePast } from './past-case.ts';
 import { measureRest } from './rest-case.ts';
 import { measureSearch } from './search-case.ts';
@@ -69,6 +70,8 @@ const ALL_CASES = [
   'start',
   'rest',
   'overview',
+  'failover-cpu',
+  'failover-drawn',
   'team',
   'import',
   'verdict',
@@ -99,7 +102,8 @@ export async function measureDashboard(
   try {
     if (wanted('start')) await measureStart(browser, sizes.repetitions, outcomes);
     if (wanted('rest')) await measureRest(browser, sizes.restMs, outcomes);
-    if (wanted('overview')) await measureOverview(6 * sizes.restMs, against, outcomes);
+    if (wanted('overview')) await measureOpenPage('Overview', 6 * sizes.restMs, against, outcomes);
+    if (wanted('failover-cpu')) await measureOpenPage('Failover', 6 * sizes.restMs, against, outcomes);
     if (wanted('team')) await measureTeam(sizes.teamMs, outcomes);
     if (wanted('import')) await measureImports(sizes.repetitions, outcomes);
     if (wanted('verdict')) await measureVerdict(sizes, outcomes);
@@ -118,6 +122,7 @@ export async function measureDashboard(
     if (LIVE_CASES.some(wanted)) await onStage((stage) => measureLive(stage, sizes, wanted, outcomes));
     if (wanted('sessions')) await onStage((stage) => measureSessions(stage, sizes, outcomes));
     if (wanted('tap')) await onStage((stage) => measureTap(stage, sizes.tapMs, outcomes), 'apache');
+    if (wanted('failover-drawn')) await onStage((stage) => measureFailover(stage, sizes.repetitions, outcomes), 'apache');
     if (named.includes('memory')) await onStage((stage) => measureMemory(stage, sizes.memoryMs, outcomes));
   } finally {
     await browser.close();

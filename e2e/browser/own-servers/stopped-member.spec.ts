@@ -61,14 +61,17 @@ test('the Overview and Health name a stopped member, and what to do without a qu
   await other.create('/orchard');
   await vivarium.open(page, '/c/local');
   const verdict = page.getByTestId('verdict');
-  await expect(page.getByRole('heading', { level: 1 })).toHaveText('Healthy.');
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText(/^4 members serve, zk-\d leads\.$/);
   await expect(verdict).toContainText('Quorum held by 3 of 3 voters.');
   await expect(page.getByRole('region', { name: 'Needs attention' })).toHaveCount(0);
-  await expect(page.getByTestId('check-counts')).toContainText(/^\d+ checks passed/);
+  const members = page.getByRole('table', { name: 'Members' });
+  const top = (await members.boundingBox())?.y;
   const kill = page.getByRole('button', { name: 'Kill the leader' });
   await kill.click();
   await confirm(page);
-  await expect(page.getByRole('heading', { level: 1 })).toHaveText('1 problem needs action now.');
+  await page.getByRole('link', { name: 'Overview' }).click();
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText(/^zk-\d does not answer/);
+  expect((await members.boundingBox())?.y).toBe(top);
   await expect(verdict).toContainText('Quorum held by 2 of 3 voters.');
   const attention = page.getByRole('region', { name: 'Needs attention' });
   await expect(attention).toContainText(/zk-\d does not answer/);
@@ -84,6 +87,7 @@ test('the Overview and Health name a stopped member, and what to do without a qu
 
   await kill.click();
   await confirm(page, true);
+  await page.getByRole('link', { name: 'Overview' }).click();
   const todo = page.getByRole('region', { name: 'What to do' });
   await expect(todo).toContainText(/Start zk-\d or zk-\d/);
   await expect(todo).toContainText('Starting one member is enough: electing a leader needs 2 of 3 voters.');

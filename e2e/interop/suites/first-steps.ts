@@ -95,10 +95,9 @@ async function valueAt(client: ZooKeeper, path: string): Promise<string | null> 
 }
 
 async function killLeader(page: Page): Promise<void> {
-  await open(page, 'Ensemble');
+  await open(page, 'Failover');
   await press(page, 'Kill the leader');
   await page.getByRole('dialog').getByRole('button').last().click();
-  await open(page, 'Failover');
   await expect(page.getByTestId('gap-ms')).toHaveAttribute('data-ms', /\d/);
   await expect(page.getByRole('main')).toContainText('was killed');
 }

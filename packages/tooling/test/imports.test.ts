@@ -106,7 +106,6 @@ const LAYERS: Record<string, readonly (readonly string[])[]> = {
       'pages/files',
       'pages/health',
       'pages/load',
-      'pages/members',
       'pages/metrics',
       'pages/overview',
       'pages/recipes',

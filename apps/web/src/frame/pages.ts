@@ -104,8 +104,7 @@ const ALL_ENTRIES: readonly MenuEntry[] = [
     isOnPhone: true,
     useCount: useMemberCount,
     pages: [
-      { to: '/c/$conn/ensemble', name: 'nav.ensemble', tab: 'nav.status', letter: 'E', needs: 'status' },
-      { to: '/c/$conn/members', name: 'nav.members', needs: 'status' },
+      { to: '/c/$conn/ensemble', name: 'nav.ensemble', letter: 'E', needs: 'status' },
     ],
   },
   {

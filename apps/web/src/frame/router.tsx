@@ -26,7 +26,6 @@ import {
   validateHealthSearch,
   validateKafkaSearch,
   validateLoadSearch,
-  validateMembersSearch,
   validateOverviewSearch,
   validateRecipeSearch,
   validateSessionsSearch,
@@ -82,6 +81,18 @@ const KEEPS_MOMENT = { keepsMoment: true };
 const noSearch = () => ({});
 const ChangesPage = lazy(() => import('../pages/changes/changes-page.tsx'), 'ChangesPage');
 
+/** One component for both of its addresses, so that a replay survives the step from one to the other. */
+const FailoverPage = lazy(() => import('../pages/failover/failover-page.tsx'), 'FailoverPage');
+
+/** Saved links to a planned change of the members lead to the page Ensemble. */
+const MEMBERS = createRoute({
+  getParentRoute: () => root,
+  path: '/c/$conn/members',
+  beforeLoad: ({ params, search }): void => {
+    throw redirect({ to: '/c/$conn/ensemble', params, search: validateEnsembleSearch(search), replace: true });
+  },
+});
+
 // biome-ignore format: a table, with one line for each address
 const ROUTES = [
   page('/', lazy(() => import('../pages/ensembles/ensembles-page.tsx'), 'EnsemblesPage'), validateEnsemblesSearch),
@@ -89,9 +100,9 @@ const ROUTES = [
   page('/c/$conn', lazy(() => import('../pages/overview/overview-page.tsx'), 'OverviewPage'), validateOverviewSearch, KEEPS_MOMENT),
   page('/c/$conn/tree', lazy(() => import('../pages/tree/tree-page.tsx'), 'TreePage'), validateTreeSearch, KEEPS_MOMENT),
   page('/c/$conn/ensemble', lazy(() => import('../pages/ensemble/ensemble-page.tsx'), 'EnsemblePage'), validateEnsembleSearch),
-  page('/c/$conn/members', lazy(() => import('../pages/members/members-page.tsx'), 'MembersPage'), validateMembersSearch),
-  page('/c/$conn/failover', lazy(() => import('../pages/failover/failover-page.tsx'), 'FailoverPage'), validateFailoverSearch),
-  page('/c/$conn/failover/$id', lazy(() => import('../pages/failover/failover-page.tsx'), 'FailoverPage'), validateFailoverSearch),
+  MEMBERS,
+  page('/c/$conn/failover', FailoverPage, validateFailoverSearch),
+  page('/c/$conn/failover/$id', FailoverPage, validateFailoverSearch),
   page('/c/$conn/recipes/$kind', lazy(() => import('../pages/recipes/recipes-page.tsx'), 'RecipesPage'), validateRecipeSearch, KEEPS_MOMENT),
   page('/c/$conn/applications', lazy(() => import('../pages/applications/applications-page.tsx'), 'ApplicationsPage'), validateApplicationsSearch, KEEPS_MOMENT),
   page('/c/$conn/kafka', lazy(() => import('../pages/applications/kafka-address.tsx'), 'KafkaAddress'), validateKafkaSearch, KEEPS_MOMENT),

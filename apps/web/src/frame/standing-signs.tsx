@@ -1,4 +1,4 @@
-import { Link } from '@tanstack/react-router';
+import { Link, useLocation } from '@tanstack/react-router';
 import { CircleCheck } from 'lucide-react';
 import { useEffect, useState } from 'react';
 import { outageText } from '../shared/failover/outage-text.ts';
@@ -11,6 +11,7 @@ import { base, here } from '../shared/wire/address.ts';
 import noQuorumIcon from './favicon-no-quorum.svg';
 import problemIcon from './favicon-problem.svg';
 import { useLeaderNews } from './leader-news.ts';
+import { pageAt } from './pages.ts';
 
 /** How long the note about the duration of an outage is shown, ms. */
 const TOLD_MS = 12_000;
@@ -44,6 +45,9 @@ export function GapNote() {
   const endedMs = (last?.gapSinceMs ?? -Infinity) + (last?.gapMs ?? -Infinity);
   const isRecent = useOfNow((nowMs) => nowMs - endedMs <= TOLD_MS);
   const [dismissed, setDismissed] = useState<number | null>(null);
+  // These pages state the outage themselves, and the note would move them while they are watched.
+  const isTold = useLocation({ select: (at) => ['nav.overview', 'nav.failover'].includes(pageAt(at)?.name ?? '') });
+  if (isTold) return null;
   if (last === undefined || !isRecent || last.id === dismissed || last.cause.kind === 'started') return null;
   return (
     <div className={css.note} data-testid="gap-note">

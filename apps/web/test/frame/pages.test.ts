@@ -25,7 +25,6 @@ describe('the menu', () => {
     ['/', { view: 'list' }, 'overview', 'overview'],
     ['/search', { q: 'a' }, 'tree', 'search'],
     ['/search', { view: 'sizes' }, 'tree', 'largest'],
-    ['/members', {}, 'ensemble', 'members'],
     ['/failover/3', {}, 'failover', 'failover'],
     ['/watches', {}, 'clients', 'watches'],
     ['/recipes/queues', {}, 'applications', 'queues'],

@@ -6,6 +6,7 @@ import { type Ensemble, installApacheVersion, prepareEnsemble } from '../../../h
 import { LeaderMeter } from '../../../harness/leader-meter.ts';
 import { isRelease } from '../../form.ts';
 import type { Suite, SuiteReport } from '../../report.ts';
+import { watchJourney } from './journey.ts';
 import { SET_UPS, type SetUp, SHORT_FORM } from './set-ups.ts';
 import { type Truth, truthOf } from './truth.ts';
 import type { Kill, Moment, Stage, Watcher } from './watcher.ts';
@@ -22,6 +23,8 @@ export const failoverSuite: Suite = {
     const browser = await startChromium();
     for (const setUp of chosenSetUps())
       await report.check(`${setUp.name}: passes through all stages`, () => runSetUp(report, browser, setUp));
+    if ((process.env.VIVARIUM_SET_UP ?? (isRelease ? 'journey' : '')) === 'journey')
+      await report.check('the page Failover shows a kill and a return in one window', () => watchJourney(browser));
     await browser.close();
   },
 };

@@ -54,7 +54,7 @@ export async function checkMainUses(
     }
   });
   await report.check('a killed leader is shown as a failover with its outage', async () => {
-    await open('ensemble');
+    await open('failover');
     await press('Kill the leader');
     // The button ignores clicks in its first moment.
     await expect(async () => {
@@ -62,7 +62,6 @@ export async function checkMainUses(
         await button.click();
       expect(await textsOf('[data-testid=verdict]')).toEqual([expect.stringContaining('2 of 3 voters')]);
     }).toPass(PATIENCE);
-    await open('failover');
     await expectTexts('[data-state=ended] [data-testid=gap-ms]').toEqual([expect.stringMatching(/\d/)]);
   });
 }

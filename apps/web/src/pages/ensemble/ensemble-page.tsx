@@ -3,16 +3,17 @@ import { useTranslate } from '../../shared/i18n/language.ts';
 import { useLive } from '../../shared/stores/live.ts';
 import { PageHeading } from '../../shared/ui/page-heading.tsx';
 import { usePageTitle } from '../../shared/ui/page-title.ts';
-import { Pane } from '../../shared/ui/pane.tsx';
+import { Pane, Panes } from '../../shared/ui/pane.tsx';
 import type { EnsembleSearch } from '../../shared/url/page-search.ts';
 import css from './ensemble.module.css';
 import { MemberPanel } from './four-letter/member-panel.tsx';
-import { LastFailover } from './last-failover.tsx';
+import { LinkGrid } from './link-grid.tsx';
+import { ChangePanes } from './change/change-panes.tsx';
 import { MembersPane } from './members-pane.tsx';
-import { Reasons } from './reasons.tsx';
-import { RingPane } from './ring-pane.tsx';
+import { Margin } from './reasons.tsx';
+import { can } from '../../shared/stores/capabilities.ts';
 
-/** Shows the members, their roles and how far behind they are. */
+/** Shows the status of each member, and plans changes of the members. */
 export function EnsemblePage() {
   const t = useTranslate();
   usePageTitle(t('nav.ensemble'));
@@ -24,48 +25,30 @@ export function EnsemblePage() {
   const go = (next: EnsembleSearch) =>
     void navigate({ search: (now) => ({ ...now, ...next }), replace: true });
   const select = (id: number | null) =>
-    id === null ? void navigate({ search: {}, replace: true }) : go({ member: String(id) });
-  if (ensemble === null) {
-    return (
-      <>
-        <PageHeading />
-        <div className={`page ${css.page}`}>
-          <Pane title={t('ensemble.title')}>
-            <p className="note">{t('verdict.connecting')}</p>
-          </Pane>
-        </div>
-      </>
-    );
-  }
+    go(id === null ? { member: undefined, panel: undefined, word: undefined, as: undefined } : { member: String(id) });
+  if (ensemble === null) return <PageHeading caption={t('verdict.connecting')} />;
   const member = ensemble.members.find(({ id, isPolled }) => id === selected && isPolled !== false);
   return (
     <>
-      <Reasons ensemble={ensemble} />
-      <div className={`page ${css.page}`}>
-        <div className={`column ${css.left}`}>
-          <RingPane ensemble={ensemble} selected={selected} onSelect={select} />
-          {member === undefined || search.panel === undefined ? null : (
-            <MemberPanel
-              member={member}
-              panel={search.panel}
-              word={search.word ?? 'srvr'}
-              isRaw={search.as === 'raw'}
-              className={css.panel}
-              onGo={go}
-            />
-          )}
-        </div>
-        <div className={`column ${css.side}`}>
-          <MembersPane
-            ensemble={ensemble}
-            selected={selected}
-            panel={search.panel ?? null}
-            onSelect={select}
-            onPanel={(panel) => go({ panel, as: undefined })}
-          />
-          <LastFailover ensemble={ensemble} />
-        </div>
-      </div>
+      <Margin ensemble={ensemble} />
+      <Panes>
+        <MembersPane
+          ensemble={ensemble}
+          selected={selected}
+          panel={search.panel ?? null}
+          onSelect={select}
+          onPanel={(panel) => go({ panel, as: undefined })}
+        />
+        {member === undefined || search.panel === undefined ? null : (
+          <MemberPanel member={member} panel={search.panel} word={search.word ?? 'srvr'} isRaw={search.as === 'raw'} className={css.panel} onGo={go} />
+        )}
+        {can(ensemble, 'controls') && ensemble.members.length > 1 ? (
+          <Pane title={t('links.summary', { n: ensemble.standing.cuts.length })}>
+            <LinkGrid ensemble={ensemble} />
+          </Pane>
+        ) : null}
+        {ensemble.standing.verdict.kind === 'standalone' ? null : <ChangePanes ensemble={ensemble} search={search} onGo={go} />}
+      </Panes>
     </>
   );
 }

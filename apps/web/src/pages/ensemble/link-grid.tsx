@@ -1,3 +1,5 @@
+import { useControl } from '../../shared/control/use-control.ts';
+import { FaultNote } from '../../shared/ui/fault-note.tsx';
 import type { ControlBody, EnsembleView } from '@vivarium/contract';
 import { Link2, Unlink2 } from 'lucide-react';
 import { useState } from 'react';
@@ -8,23 +10,17 @@ import type { Pair } from '../../shared/ring/ring-scene.tsx';
 import { buttonLook } from '../../shared/ui/button.tsx';
 import css from './ensemble.module.css';
 
-export interface LinkGridProps {
-  readonly ensemble: EnsembleView;
-  readonly onControl: (control: ControlBody) => void;
-}
-
-export const isSamePair = (one: Pair, other: Pair): boolean => one.a === other.a && one.b === other.b;
-
 /**
  * Keyboard-accessible table of the network links between members. Links can be cut only if the members run inside the
  * dashboard's process.
  */
-export function LinkGrid({ ensemble, onControl }: LinkGridProps) {
+export function LinkGrid({ ensemble }: { readonly ensemble: EnsembleView }) {
+  const { act, fault } = useControl(ensemble);
   const t = useTranslate();
   const ct = useControlTexts();
   const { members, standing } = ensemble;
   const [aimed, setAimed] = useState<Pair | null>(null);
-  const isCut = (pair: Pair) => standing.cuts.some((cut) => isSamePair(cut, pair));
+  const isCut = (pair: Pair) => standing.cuts.some(({ a, b }) => a === pair.a && b === pair.b);
   const controlOf = (pair: Pair): ControlBody => ({ action: isCut(pair) ? 'heal' : 'cut', ...pair });
   return (
     <div className={css.grid}>
@@ -57,12 +53,12 @@ export function LinkGrid({ ensemble, onControl }: LinkGridProps) {
                       type="button"
                       className={`${buttonLook()} ${css.linkCell}`}
                       data-cut={cut}
-                      aria-label={label}
+                      aria-label={`${t(cut ? 'links.isCut' : 'links.hears')}: ${label}`}
                       title={label}
                       aria-describedby="link-consequence"
                       onFocus={() => setAimed(pair)}
                       onPointerEnter={() => setAimed(pair)}
-                      onClick={() => onControl(controlOf(pair))}
+                      onClick={() => act(controlOf(pair))}
                     >
                       {cut ? (
                         <Unlink2 size={14} aria-hidden="true" />
@@ -81,6 +77,7 @@ export function LinkGrid({ ensemble, onControl }: LinkGridProps) {
       <p id="link-consequence" className={css.consequence}>
         {aimed === null ? t('links.hint') : effectOf(ensemble, [controlOf(aimed)], ct).text}
       </p>
+      <FaultNote fault={fault} />
     </div>
   );
 }

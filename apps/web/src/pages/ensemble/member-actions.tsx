@@ -54,7 +54,7 @@ export function MemberActions({ ensemble, member }: { ensemble: EnsembleView; me
         ))}
       </div>
       <p id={noteId} className={css.consequence} data-testid="consequence">
-        {block ?? (told === undefined ? null : effectOf(ensemble, [told.control], ct).text)}
+        {block ?? (told === undefined ? null : et('ifPressed', { button: told.text, effect: effectOf(ensemble, [told.control], ct).text }))}
       </p>
       <FaultNote fault={fault} />
     </div>
@@ -67,7 +67,7 @@ function hasSuccessor({ members, standing }: EnsembleView): boolean {
 }
 
 /** Whether the member is a Vivarium server, judging by its version. Only those can hand over leadership. */
-function isVivariums({ version }: MemberView): boolean {
+export function isVivariums({ version }: MemberView): boolean {
   return version?.includes('-vivarium-') === true;
 }
 

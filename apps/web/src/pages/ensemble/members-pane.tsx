@@ -1,35 +1,27 @@
-import { Link } from '@tanstack/react-router';
 import type { EnsembleView, MemberView } from '@vivarium/contract';
 import { stopSafetyOf } from '@vivarium/timeline';
-import { Copy } from 'lucide-react';
-import { useWordTexts } from '../../shared/four-letter/en.ts';
+import { Check, ChevronDown, ChevronRight, CircleHelp, Copy, OctagonX, Vote } from 'lucide-react';
+import { formatSpan } from '../../shared/i18n/format.ts';
 import { useExplain, useTranslate } from '../../shared/i18n/language.ts';
-import {
-  glyphOf,
-  isSilent,
-  isUnobserved,
-  isUnreachable,
-  lagShare,
-  lagText,
-  leads,
-  modeLine,
-  statusText,
-} from '../../shared/member/appearance.ts';
+import { pollCommands } from '../../shared/i18n/poll-commands.ts';
+import { glyphOf, isSilent, isUnobserved, isUnreachable, lagText, leads, modeLine, statusText } from '../../shared/member/appearance.ts';
 import { UnobservedNote } from '../../shared/member/unobserved-note.tsx';
-import { can } from '../../shared/stores/capabilities.ts';
-import { useServerNowMs } from '../../shared/stores/clock.ts';
+import { useClientColumn } from '../../shared/member/use-client-column.tsx';
 import { keeperRelease } from '../../shared/stores/keeper.ts';
 import { useShorten } from '../../shared/stores/member-names.ts';
-import { Button, Choice } from '../../shared/ui/button.tsx';
+import { Button } from '../../shared/ui/button.tsx';
 import { copyText } from '../../shared/ui/copy.ts';
 import { Glyph } from '../../shared/ui/glyph.tsx';
 import { Pane } from '../../shared/ui/pane.tsx';
-import { type MemberPanelName, PANELS } from '../../shared/url/page-search.ts';
-import { here } from '../../shared/wire/address.ts';
+import { Table, Unknown } from '../../shared/ui/table/table.tsx';
+import type { MemberPanelName } from '../../shared/url/page-search.ts';
 import { useEnsembleTexts } from './en.ts';
 import css from './ensemble.module.css';
-import { MemberActions } from './member-actions.tsx';
-import { Pulse } from './pulse.tsx';
+import { isVivariums } from './member-actions.tsx';
+import { Age, formatMs, MemberDetails } from './member-details.tsx';
+import { Reasons } from './reasons.tsx';
+
+const STOP_ICONS = { safe: Check, newElection: Vote, unknown: CircleHelp, quorumLost: OctagonX, noQuorum: OctagonX, onlyServer: OctagonX };
 
 export interface MembersPaneProps {
   readonly ensemble: EnsembleView;
@@ -40,15 +32,37 @@ export interface MembersPaneProps {
   readonly onPanel: (panel: MemberPanelName) => void;
 }
 
-/** Shows a card for each member with its status, like running `zkServer.sh status` on every server. */
+/** Shows the status of each member, like running `zkServer.sh status` on every server. */
 export function MembersPane({ ensemble, selected, panel, onSelect, onPanel }: MembersPaneProps) {
   const t = useTranslate();
   const et = useEnsembleTexts();
+  const shorten = useShorten();
+  const explain = useExplain();
+  const { members, standing, poll } = ensemble;
+  const clients = useClientColumn(members);
+  const mode = (member: MemberView) => (
+    <span className={css.mode} data-testid="mode">
+      <Glyph kind={glyphOf(member, standing)} size={18} />
+      {modeLine(member, t)}
+    </span>
+  );
+  const latency = (member: MemberView) =>
+    member.latencyMs === null || member.cause !== null ? <Unknown /> : formatMs(member.latencyMs.avg);
+  const advice = (member: MemberView) => (
+    <>
+      {isUnobserved(member) ? <Unknown /> : <StopNote ensemble={ensemble} member={member} />}
+      {member.cause === null ? null : (
+        <p className="label" data-testid="cause">
+          {shorten(explain(member))}
+        </p>
+      )}
+    </>
+  );
   const copy = () => copyText(statusText(ensemble, t), t('members.copied'));
   return (
     <Pane
       title={t('members.title')}
-      className={css.members}
+      caption={ensemble.embedded ? null : et('seen', { command: pollCommands(poll, t), ms: formatSpan(poll.intervalMs) })}
       end={
         <Button look="quiet" onClick={() => void copy()}>
           <Copy size={14} />
@@ -56,126 +70,77 @@ export function MembersPane({ ensemble, selected, panel, onSelect, onPanel }: Me
         </Button>
       }
     >
-      <ul className={css.cards}>
-        {ensemble.members.map((member) => (
-          <MemberCard
-            key={member.id}
-            ensemble={ensemble}
-            member={member}
-            isOpen={selected === member.id}
-            panel={panel}
-            onPanel={onPanel}
-            onToggle={() => onSelect(selected === member.id ? null : member.id)}
-          />
-        ))}
-      </ul>
+      <Table
+        label={t('members.title')}
+        className={css.members}
+        rows={members}
+        rowKey={({ id }) => id}
+        rowData={(member) => ({
+          'data-testid': `member-card-${member.name}`,
+          'data-kind': glyphOf(member, standing),
+          'data-leads': leads(member, standing),
+          'data-server': member.server ?? undefined,
+        })}
+        isStacked
+        isUrgent
+        details={(member) => (member.id === selected ? <MemberDetails {...{ ensemble, member, panel, onPanel }} /> : null)}
+        columns={[
+          { head: et('column.member'), cell: (member) => <Name {...{ member, selected, onSelect }} /> },
+          { head: et('column.mode'), cell: mode, look: 'mono' },
+          { head: 'zxid', cell: (member) => <Zxid member={member} />, look: 'mono' },
+          { head: et('column.lag'), cell: (member) => <Lag member={member} /> },
+          clients,
+          { head: et('column.latency'), hint: et('column.latency.hint'), cell: latency, look: 'number' },
+          { head: et('column.version'), cell: (member) => <Version member={member} />, look: 'mono' },
+          { head: et('column.stop'), cell: advice, fit: 'wrap', className: css.advice },
+        ]}
+      />
+      <Reasons ensemble={ensemble} />
       <UnobservedNote />
-      {can(ensemble, 'reconfig') ? (
-        <p className={css.change}>
-          <Link to="/c/$conn/members" params={{ conn: here }} className={css.open}>
-            {et('changeMembers')}
-          </Link>
-        </p>
-      ) : null}
     </Pane>
   );
 }
 
-interface MemberCardProps extends Pick<MembersPaneProps, 'ensemble' | 'panel' | 'onPanel'> {
+interface MemberProps {
   readonly member: MemberView;
-  readonly isOpen: boolean;
-  readonly onToggle: () => void;
 }
 
-function MemberCard({ ensemble, member, isOpen, panel, onPanel, onToggle }: MemberCardProps) {
-  const t = useTranslate();
+/** Opens the member's details. Below the name is its place in the configuration. */
+function Name({ member, selected, onSelect }: MemberProps & Pick<MembersPaneProps, 'selected' | 'onSelect'>) {
+  const et = useEnsembleTexts();
   const shorten = useShorten();
-  const wt = useWordTexts();
-  const explain = useExplain();
-  const kind = glyphOf(member, ensemble.standing);
+  const { id, name, server = null, role, group, weight = 1 } = member;
+  const isOpen = id === selected;
+  const Chevron = isOpen ? ChevronDown : ChevronRight;
+  const seat = [
+    server === null ? [] : `server.${server}`,
+    role === null ? [] : et(`role.${role}`),
+    group === undefined ? [] : et('vote', { group, weight }),
+  ];
+  return (
+    <button type="button" className={css.name} title={name} aria-expanded={isOpen} disabled={isUnobserved(member)} onClick={() => onSelect(isOpen ? null : id)}>
+      <Chevron size={14} />
+      <b>{shorten(name)}</b>
+      <span className="label">{seat.flat().join(' · ')}</span>
+    </button>
+  );
+}
+
+function Zxid({ member }: MemberProps) {
+  if (member.zxid === null) return <Unknown />;
+  return (
+    <span className={css.zxid} data-figure="zxid" data-old={isSilent(member)}>
+      {member.zxid}
+    </span>
+  );
+}
+
+/** Leaves out the commit hash and the build date. */
+function Version({ member }: MemberProps) {
   const keeper = keeperRelease(member);
-  if (isUnobserved(member)) return <UnobservedCard member={member} />;
-  return (
-    <li
-      className={css.card}
-      data-leads={leads(member, ensemble.standing)}
-      data-open={isOpen}
-      data-testid={`member-card-${member.name}`}
-      data-kind={kind}
-    >
-      <button type="button" className={css.head} aria-expanded={isOpen} onClick={onToggle}>
-        <Glyph kind={kind} size={22} />
-        <span className={css.name} title={member.name}>
-          {shorten(member.name)}
-        </span>
-        <span className={css.mode} data-testid="mode">
-          {modeLine(member, t)}
-        </span>
-        <span className={css.facts} data-old={isSilent(member)}>
-          <span data-figure="zxid">{member.zxid ?? '—'}</span>
-          <Lag member={member} />
-        </span>
-        <Pulse member={member} />
-        <LagBar ensemble={ensemble} member={member} kind={kind} />
-      </button>
-      <p className={`label ${css.foot}`}>
-        <StopNote ensemble={ensemble} member={member} />
-        <Vote member={member} />
-        {keeper === null ? null : <span data-testid="keeper">{keeper}</span>}
-        {member.cause === null ? null : (
-          <span className={css.cause} data-testid="cause">
-            {shorten(explain(member))}
-          </span>
-        )}
-      </p>
-      {isOpen && member.isPolled !== false ? (
-        <div className={css.opened}>
-          <p className={`mono label ${css.address}`}>{member.address}</p>
-          <p className="label">
-            <Age member={member} />
-            {member.nodeCount === null ? null : ` · ${t('member.znodes', { n: member.nodeCount })}`}
-            {member.connections === null ? null : ` · ${t('member.connections', { n: member.connections })}`}
-          </p>
-          <Choice
-            label={wt('panels')}
-            value={panel}
-            onChoose={onPanel}
-            options={PANELS.map((value) => ({ value, text: wt(`panel.${value}`) }))}
-          />
-        </div>
-      ) : null}
-      {isOpen ? <MemberActions ensemble={ensemble} member={member} /> : null}
-    </li>
-  );
-}
-
-function UnobservedCard({ member }: { readonly member: MemberView }) {
-  const t = useTranslate();
-  const shorten = useShorten();
-  const et = useEnsembleTexts();
-  return (
-    <li className={css.card} data-testid={`member-card-${member.name}`} data-kind="unknown">
-      <div className={css.head}>
-        <Glyph kind="unknown" size={22} />
-        <span className={css.name} title={member.name}>
-          {shorten(member.name)}
-        </span>
-        <span className={css.mode} data-testid="mode">
-          {modeLine(member, t)}
-        </span>
-      </div>
-      <p className={`label ${css.foot}`}>
-        <span>{et(member.role === 'observer' ? 'configured.observer' : 'configured.voter')}</span>
-        <Vote member={member} />
-      </p>
-    </li>
-  );
-}
-
-/** Shows the member's group and weight, if the configuration has any. */
-function Vote({ member: { group, weight = 1 } }: { readonly member: MemberView }) {
-  const et = useEnsembleTexts();
-  return group === undefined ? null : <span>{et('vote', { group, weight })}</span>;
+  if (keeper !== null) return <span data-testid="keeper">{keeper}</span>;
+  if (member.version === null) return <Unknown />;
+  return <span title={member.version}>{member.version.replace(/[-,].*/, isVivariums(member) ? '-vivarium' : '')}</span>;
 }
 
 /** Says whether the member can be stopped safely. For a member that is not running, says when it last answered. */
@@ -198,14 +163,16 @@ function StopNote({ ensemble, member }: { readonly ensemble: EnsembleView; reado
     isBare && (outcome === 'safe' || outcome === 'newElection' || outcome === 'quorumLost')
       ? (`${outcome}.bare` as const)
       : outcome;
+  const Icon = STOP_ICONS[outcome];
   return (
     <span data-testid="stop" data-outcome={outcome} className={css.stop}>
+      <Icon size={15} />
       {et(`stop.${key}`, { n: margin ?? 0, after, needed })}
     </span>
   );
 }
 
-function Lag({ member }: { readonly member: MemberView }) {
+function Lag({ member }: MemberProps) {
   const t = useTranslate();
   if (member.lagTxns === null || isSilent(member))
     return <span className={css.lag}>{t('member.lagUnknown')}</span>;
@@ -214,32 +181,4 @@ function Lag({ member }: { readonly member: MemberView }) {
       {lagText(member.lagTxns, t)}
     </span>
   );
-}
-
-/**
- * Replication lag bar. A full bar means that the member is in sync. All members share one scale: an empty bar stands
- * for the largest lag of any member, or for 10 transactions if that is more.
- */
-function LagBar({ ensemble, member, kind }: { ensemble: EnsembleView; member: MemberView; kind: string }) {
-  const share = isUnreachable(member) ? null : lagShare(member, ensemble.members);
-  return (
-    <svg className={css.bar} viewBox="0 0 100 5" preserveAspectRatio="none" aria-hidden="true">
-      <rect width="100" height="5" className={css.track} />
-      {share === null ? null : (
-        <rect width={Math.max(1, share * 100)} height="5" className={css.fill} data-kind={kind} />
-      )}
-    </svg>
-  );
-}
-
-function Age({ member }: { readonly member: MemberView }) {
-  const t = useTranslate();
-  const nowMs = useServerNowMs();
-  if (member.thread === 'paused' && member.pausedUntilMs !== null) {
-    const s = Math.max(0, Math.ceil((member.pausedUntilMs - nowMs) / 1_000));
-    return <span>{t('member.pausedFor', { s })}</span>;
-  }
-  if (member.polledAtMs === null) return <span>{t('member.never')}</span>;
-  const ageS = Math.floor((nowMs - member.polledAtMs) / 1_000);
-  return <span>{ageS < 2 ? t('member.ageNow') : t('member.age', { s: ageS })}</span>;
 }

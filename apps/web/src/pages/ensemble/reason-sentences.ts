@@ -45,6 +45,8 @@ function ofVerdict(ensemble: EnsembleView, et: EnsembleTranslate): string[] {
 
 function ofMembers(ensemble: EnsembleView, et: EnsembleTranslate, explain: Explain): string[] {
   const { members, standing } = ensemble;
+  // The top bar says that no member answers, and each row of the table says why.
+  if (standing.verdict.kind === 'unreachable') return [];
   const isolated = new Set(members.filter((each) => each.isolated).map(({ id }) => id));
   const cuts = standing.cuts.filter(({ a, b }) => !isolated.has(a) && !isolated.has(b));
   const sentences = members.flatMap((member): string[] => {
@@ -54,7 +56,7 @@ function ofMembers(ensemble: EnsembleView, et: EnsembleTranslate, explain: Expla
     if (member.isolated) return [et('reason.isolated', { name })];
     if (state === 'down') return [et('reason.silent', { name, cause: explain(member) })];
     if (isUnreachable(member))
-      return standing.verdict.kind === 'unreachable' ? [] : [et('reason.unreachable', { name })];
+      return [et('reason.unreachable', { name })];
     if (member.server === null && !member.isShared) return [et('reason.stray', { name })];
     if (standing.verdict.kind === 'leaderUnseen' && member.mode === 'looking' && phase === null)
       return [et('reason.mayLead', { name })];

@@ -7,7 +7,6 @@ import { useLocalText } from '../../shared/health/finding-parts.tsx';
 import { useProblems } from '../../shared/health/findings.ts';
 import { useExplain, useTranslate } from '../../shared/i18n/language.ts';
 import { areVotersDisputed } from '../../shared/member/appearance.ts';
-import { can } from '../../shared/stores/capabilities.ts';
 import { useShorten } from '../../shared/stores/member-names.ts';
 import { here } from '../../shared/wire/address.ts';
 import { useEnsembleTexts } from './en.ts';
@@ -17,21 +16,16 @@ import { memberProblems, reasonSentences } from './reason-sentences.ts';
 /** The Health page lists the others. */
 const PROBLEMS_MAX = 5;
 
-/** Shows how many more voters can fail without losing the quorum, and lists the ensemble's problems. */
-export function Reasons({ ensemble }: { readonly ensemble: EnsembleView }) {
+/** Heads the page with how many more voters can fail without losing the quorum. */
+export function Margin({ ensemble: { standing } }: { readonly ensemble: EnsembleView }) {
   const t = useTranslate();
   const et = useEnsembleTexts();
-  const shorten = useShorten();
-  const { standing } = ensemble;
   const { verdict } = standing;
-  const sentences = reasonSentences(ensemble, et, useExplain()).map(shorten);
-  const problems = memberProblems(useProblems()).slice(0, PROBLEMS_MAX);
-  const local = useLocalText();
   const isLed = verdict.kind === 'led' || verdict.kind === 'leaderUnseen';
   const margin = marginOf(verdict);
   const none = isLed && verdict.isWeighted ? 'margin.weighted' : 'margin.none';
   return (
-    <div className={`heading ${css.reasons}`} data-testid="reasons">
+    <div className="heading">
       {!isLed || areVotersDisputed(standing) ? (
         <h1>{t('nav.ensemble')}</h1>
       ) : (
@@ -39,12 +33,21 @@ export function Reasons({ ensemble }: { readonly ensemble: EnsembleView }) {
           {margin === null ? et('margin.unknown') : et(margin > 0 ? 'margin.some' : none, { n: margin })}
         </h1>
       )}
-      {sentences.length + problems.length === 0 ? (
-        <span className="soft">
-          {verdict.kind === 'led' && can(ensemble, 'memberEvents') ? et('well') : null}
-        </span>
-      ) : (
-        <ul aria-label={et('reasons')}>
+      <DataSourceChips />
+    </div>
+  );
+}
+
+/** Lists the ensemble's problems. */
+export function Reasons({ ensemble }: { readonly ensemble: EnsembleView }) {
+  const et = useEnsembleTexts();
+  const shorten = useShorten();
+  const sentences = reasonSentences(ensemble, et, useExplain()).map(shorten);
+  const problems = memberProblems(useProblems()).slice(0, PROBLEMS_MAX);
+  const local = useLocalText();
+  if (sentences.length + problems.length === 0) return null;
+  return (
+    <ul className={css.reasons} aria-label={et('reasons')} data-testid="reasons">
           {sentences.map((sentence) => (
             <li key={sentence}>
               <TriangleAlert size={14} />
@@ -59,9 +62,6 @@ export function Reasons({ ensemble }: { readonly ensemble: EnsembleView }) {
               </Link>
             </li>
           ))}
-        </ul>
-      )}
-      <DataSourceChips />
-    </div>
-  );
+</ul>
+);
 }

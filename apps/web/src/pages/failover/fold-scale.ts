@@ -14,7 +14,7 @@ const BREAKS_SHARE = 0.3;
 /** When the time axis compresses an idle period, it leaves a margin of at most this many ms at each end. */
 const AIR_MS = 20;
 /** Least distance between two labelled times, px. */
-const TICK_PX = 72;
+const TICK_PX = 64;
 /** Allowed tick intervals from ten seconds upward, ms. Shorter intervals are computed from powers of ten. */
 const CLOCK_STEPS = [
   ...[10_000, 20_000, 30_000],
@@ -47,15 +47,15 @@ interface Piece {
 
 /**
  * Creates a time scale that compresses long periods without events. `times` are the times of the events, which are
- * never inside a compressed period.
+ * never inside a compressed period. With null, nothing is compressed.
  */
 export function foldScale(
-  times: readonly number[],
+  times: readonly number[] | null,
   [from, to]: readonly [number, number],
   [x0, x1]: readonly [number, number],
 ): FoldScale {
   const breaksMax = Math.max(1, Math.floor(((x1 - x0) * BREAKS_SHARE) / BREAK_PX));
-  const pieces = piecesOf(idleOf(times, from, to, breaksMax), [from, to], [x0, x1]);
+  const pieces = piecesOf(times === null ? [] : idleOf(times, from, to, breaksMax), [from, to], [x0, x1]);
   const at = scaleLinear(
     [from, ...pieces.map((piece) => piece.to)],
     [x0, ...pieces.map(({ x, width }) => x + width)],

@@ -13,7 +13,7 @@ export interface MarkListProps {
   readonly marks: readonly FailoverMark[];
   /** Sequence number (`n`) of the selected event. */
   readonly current: number | null;
-  readonly onChoose: (n: number) => void;
+  readonly onChoose: (mark: FailoverMark) => void;
 }
 
 /**
@@ -37,7 +37,7 @@ export const MarkList = memo(function MarkList({ view, marks, current, onChoose 
         rows={marks}
         rowKey={({ n }) => n}
         current={current}
-        onOpen={({ n }) => onChoose(n)}
+        onOpen={onChoose}
         isHeadUnseen
         columns={[
           { head: ft('column.time'), cell: ({ tMs }) => timeOf(tMs), look: 'number', className: css.at },

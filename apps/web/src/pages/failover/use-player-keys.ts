@@ -11,13 +11,13 @@ export interface PlayerActs {
  * Handles the playback keys: Space plays or pauses, Left and Right step by event, Shift+Left and Shift+Right step by
  * phase. Ignores keys that the focused element needs.
  */
-export function usePlayerKeys(acts: PlayerActs): void {
+export function usePlayerKeys(acts: PlayerActs | undefined): void {
   const latest = useRef(acts);
   latest.current = acts;
   useEffect(() => {
     const onKey = (event: KeyboardEvent) => {
       if (event.isComposing || event.ctrlKey || event.metaKey || event.altKey) return;
-      if (isTyping(event.target)) return;
+      if (latest.current === undefined || isTyping(event.target)) return;
       const { tagName } = event.target as HTMLElement;
       const isSpace = event.key === ' ' && !/^(BUTTON|SUMMARY)$/.test(tagName);
       const by = event.key === 'ArrowRight' ? 1 : event.key === 'ArrowLeft' ? -1 : null;

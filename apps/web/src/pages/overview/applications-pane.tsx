@@ -23,7 +23,7 @@ import { describe, type Subtree } from './describe.ts';
 import { cardsOf } from './drawing/cards.ts';
 import { TreeDrawing } from './drawing/tree-drawing.tsx';
 import { useOverviewTexts } from './en.ts';
-import { KillLeader } from './kill-leader.tsx';
+import { KillLeader } from '../../shared/control/kill-leader.tsx';
 import css from './overview.module.css';
 import { isUnreadable, treeStateOf } from './tree-state.ts';
 import type { Trouble } from './trouble.ts';

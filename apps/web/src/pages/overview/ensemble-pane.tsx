@@ -1,22 +1,22 @@
 import { Link } from '@tanstack/react-router';
 import type { EnsembleView, MemberView } from '@vivarium/contract';
 import { marginOf } from '@vivarium/timeline';
-import { causeSentence, recordedNames } from '../../shared/failover/failover-summary.tsx';
+import { causeSentence, recordedNames } from '../../shared/failover/cause-sentence.ts';
 import { outageText } from '../../shared/failover/outage-text.ts';
-import { formatCount, formatStamp } from '../../shared/i18n/format.ts';
+import { formatStamp } from '../../shared/i18n/format.ts';
 import { useTranslate } from '../../shared/i18n/language.ts';
 import { areVotersDisputed, glyphOf, isSilent, lagText, leads } from '../../shared/member/appearance.ts';
 import { isPartlySeen } from '../../shared/member/verdict.ts';
 import { useShorten } from '../../shared/stores/member-names.ts';
 import { Glyph } from '../../shared/ui/glyph.tsx';
 import { Pane } from '../../shared/ui/pane.tsx';
-import { Table, Unknown } from '../../shared/ui/table/table.tsx';
+import { Table } from '../../shared/ui/table/table.tsx';
 import { useIsPhone } from '../../shared/ui/use-is-phone.ts';
 import { here } from '../../shared/wire/address.ts';
 import { type OverviewTranslate, useOverviewTexts } from './en.ts';
 import css from './ensemble.module.css';
 import { MemberStrip } from './member-strip.tsx';
-import { useClientCounts } from './use-client-counts.ts';
+import { useClientColumn } from '../../shared/member/use-client-column.tsx';
 
 /** Shows the members with their modes and connections, and the latest election. A row links to the member's actions. */
 export function EnsemblePane({ ensemble }: { readonly ensemble: EnsembleView }) {
@@ -51,7 +51,7 @@ function Members({ ensemble: { members, standing } }: { readonly ensemble: Ensem
   const t = useTranslate();
   const shorten = useShorten();
   const ct = useOverviewTexts();
-  const counts = useClientCounts(members);
+  const clients = useClientColumn(members);
   const roleOf = (member: MemberView): string => {
     if (isSilent(member)) return member.state === 'unknown' ? t('member.unobserved') : ct('members.silent');
     const kind = glyphOf(member, standing);
@@ -65,18 +65,6 @@ function Members({ ensemble: { members, standing } }: { readonly ensemble: Ensem
       )}
     </>
   );
-  const connections = (member: MemberView) =>
-    isSilent(member) || member.connections === null ? (
-      <Unknown />
-    ) : (
-      <span title={t('member.connections', { n: member.connections })}>
-        {formatCount(member.connections)}
-      </span>
-    );
-  const clients = (member: MemberView) => {
-    const count = isSilent(member) ? undefined : counts?.get(member.id);
-    return count === undefined ? <Unknown /> : formatCount(count);
-  };
   const link = (member: MemberView) => (
     <Link
       to="/c/$conn/ensemble"
@@ -101,14 +89,7 @@ function Members({ ensemble: { members, standing } }: { readonly ensemble: Ensem
       columns={[
         { head: ct('members.member'), cell: link },
         { head: ct('members.role'), cell: role, className: css.role },
-        counts !== null
-          ? { head: ct('members.sessions'), cell: clients, look: 'number' }
-          : {
-              head: ct('members.connections'),
-              hint: ct('members.connections.hint'),
-              cell: connections,
-              look: 'number',
-            },
+        clients,
       ]}
     />
   );
@@ -140,8 +121,7 @@ function captionOf({ standing }: EnsembleView, ct: OverviewTranslate): string | 
   const { verdict } = standing;
   if (verdict.kind === 'split') return ct('ensemble.split');
   if (areVotersDisputed(standing)) return ct('ensemble.differ');
-  if (verdict.kind === 'unknown' || (verdict.kind === 'unreachable' && verdict.isUncertain))
-    return ct('ensemble.unobserved');
+  if (verdict.kind === 'unknown' || verdict.kind === 'unreachable') return null;
   const n = marginOf(verdict);
   if (n !== null) return ct('ensemble.losable', { n });
   if (verdict.kind === 'led' || verdict.kind === 'leaderUnseen' || isPartlySeen(verdict))

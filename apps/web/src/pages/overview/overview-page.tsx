@@ -17,6 +17,8 @@ import { useTroubles } from './use-troubles.ts';
 const PastMembers = lazyPart(async () => (await import('../../shared/past/past-members.tsx')).PastMembers);
 const OutagePane = lazyPart(async () => (await import('./attention/outage-pane.tsx')).OutagePane);
 
+const SILENCE_RULES = ['no-leader', 'member-silent'];
+
 /**
  * Overview page: problems, the subtree of each application that uses ZooKeeper, members and recent events. For a time
  * in the past, it shows only those subtrees and the leader.
@@ -47,20 +49,24 @@ function LiveOverview() {
   const ensemble = useLive((now) => now.ensemble);
   const verdict = ensemble?.standing.verdict;
   const isOut = verdict?.kind === 'noQuorum' || verdict?.kind === 'unreachable';
+  // The banner above the page then says why no member answers, and what to do.
+  const isAnnounced = verdict?.kind === 'unreachable' && ensemble?.client.problem !== undefined;
   const outline = useOutline();
-  const problems = useProblems();
-  const troubles = useTroubles(problems);
+  const all = useProblems();
+  const problems = isAnnounced ? all.filter(({ rule }) => !SILENCE_RULES.includes(rule)) : all;
+  const troubles = useTroubles(all);
   return (
     <>
-      <OverviewVerdict />
+      <OverviewVerdict problems={problems} />
       <div className={`page ${css.page}`}>
         <ApplicationsPane ensemble={ensemble} outline={outline} troubles={troubles} />
         <div className={`${css.side} ${css.endsInEvents}`}>
+          {/* The members come first, so that a new finding does not move them. */}
+          {ensemble === null ? null : <EnsemblePane ensemble={ensemble} />}
           <AttentionPane problems={problems} />
           <Part fallback={null}>
-            {ensemble && isOut ? <OutagePane ensemble={ensemble} verdict={verdict} /> : null}
+            {ensemble && isOut && !isAnnounced ? <OutagePane ensemble={ensemble} verdict={verdict} /> : null}
           </Part>
-          {ensemble === null ? null : <EnsemblePane ensemble={ensemble} />}
           <EventsPane outline={outline} />
         </div>
       </div>

@@ -26,10 +26,11 @@ export function useFailover(id: number | null) {
       clearTimeout(waiting);
     };
   }, [queries, id]);
-  const stamp =
-    summary === undefined
-      ? ''
-      : `${summary.state} ${summary.gapMs} ${summary.electionMs} ${summary.toLeader} ${summary.membersWithFigures}`;
+  // A member's lane can change without a new event.
+  const states = useLive(({ ensemble }) =>
+    summary?.state === 'running' ? ensemble?.members.map(({ state, mode }) => `${state} ${mode}`).join() : '',
+  );
+  const stamp = JSON.stringify({ ...summary, marks: 0, states });
   // biome-ignore lint/correctness/useExhaustiveDependencies: a changed summary means that the record has changed.
   useEffect(() => {
     if (id !== null) void invalidateFailover(queries, id);

@@ -1,8 +1,7 @@
 import type { EnsembleView, MemberView, StandingView } from '@vivarium/contract';
 import { formatCount } from '../i18n/format.ts';
 import type { Translate } from '../i18n/language.ts';
-import type { RingMember } from '../ring/ring-layout.ts';
-import type { Pair } from '../ring/ring-scene.tsx';
+import type { DrawnMember, Pair } from '../ring/ring-scene.tsx';
 import { diagramNames, shortNameIn } from '../short-names.ts';
 import type { GlyphKind } from '../ui/glyph.tsx';
 
@@ -64,26 +63,7 @@ export function roleWord(member: MemberView, standing: StandingView, t: Translat
   if (isUnobserved(member) || isUnreachable(member)) return t('member.unobserved');
   const kind = glyphOf(member, standing);
   if (kind === 'follower' && member.isShared) return t('member.shared');
-  if (kind !== 'looking') return t(`glyph.${kind}`);
-  return member.vote === null ? t('glyph.looking') : t('ring.lookingRound', { round: member.vote.round });
-}
-
-/** Returns a member's caption in the ring diagram, such as its epoch or vote; null if there is none. */
-export function captionOf(member: MemberView, ensemble: EnsembleView, t: Translate): string | null {
-  const { standing } = ensemble;
-  if (leads(member, standing)) return t('ring.leads', { epoch: standing.epoch ?? '?' });
-  if (isSilent(member) || member.isolated) return null;
-  if (member.vote !== null && member.phase === 'election') {
-    return t('ring.votes', { vote: voteText(member.vote, diagramNameOf(ensemble, member.vote.leader)) });
-  }
-  if (member.sync !== null && !member.sync.done) {
-    return t('ring.syncing', { how: member.sync.how.toUpperCase(), n: member.sync.txns });
-  }
-  if (member.mode === 'observer') return t('ring.observes');
-  if (standing.verdict.kind !== 'led' || member.lagTxns === null) return null;
-  const leaderName = diagramNameOf(ensemble, standing.verdict.leader);
-  if (member.lagTxns === 0) return t('ring.inStep', { leader: leaderName });
-  return t('ring.behind', { n: formatCount(member.lagTxns), leader: leaderName });
+  return t(`glyph.${kind}`);
 }
 
 /** Returns whether the member is a responsive voter that leads, or that follows and has finished syncing. */
@@ -93,8 +73,10 @@ export function isInStep(member: MemberView, standing: StandingView): boolean {
   return member.mode === 'follower' && (member.phase === null || member.phase === 'broadcast');
 }
 
-export function ringMember(member: MemberView, ensemble: EnsembleView, t: Translate): RingMember {
+export function ringMember(member: MemberView, ensemble: EnsembleView, t: Translate): DrawnMember {
   const { standing } = ensemble;
+  const glyph = glyphOf(member, standing);
+  const votesFor = glyph === 'looking' && member.role !== 'observer' ? (member.vote?.leader ?? null) : null;
   return {
     id: member.id,
     isVoter: member.role !== 'observer' && member.server !== null,
@@ -102,7 +84,8 @@ export function ringMember(member: MemberView, ensemble: EnsembleView, t: Transl
     inStep: isInStep(member, standing),
     name: diagramNameOf(ensemble, member.id),
     role: roleWord(member, standing, t),
-    caption: captionOf(member, ensemble, t),
+    glyph,
+    votesFor,
   };
 }
 
@@ -114,24 +97,6 @@ function diagramNameOf({ members }: EnsembleView, id: number): string {
 
 export function nameOfMember(ensemble: EnsembleView, id: number): string {
   return shortNameIn(ensemble.members, id);
-}
-
-/** Formats a vote: leader, last zxid, epoch. */
-export function voteText(
-  vote: { readonly zxid: string; readonly epoch: number },
-  leaderName: string,
-): string {
-  return `(${leaderName}, ${vote.zxid}, e${vote.epoch})`;
-}
-
-/**
- * Returns how full a member's lag bar is: 1 if the member is in sync, less the further it is behind. The bar is scaled
- * to the largest lag of any member, but to at least 10 transactions. Null if the lag is unknown.
- */
-export function lagShare(member: MemberView, members: readonly MemberView[]): number | null {
-  if (member.lagTxns === null) return null;
-  const farthest = Math.max(10, ...members.map((each) => each.lagTxns ?? 0));
-  return 1 - member.lagTxns / (farthest * 1.1);
 }
 
 /** Text for "Copy status": each member's name, address, mode (as in `zkServer.sh status`) and zxid. */

@@ -2,13 +2,13 @@ import { useTranslate } from '../i18n/language.ts';
 import { useLive } from '../stores/live.ts';
 import { SightLink } from '../ui/sight-link.tsx';
 import { isUnobserved, nameOfMember } from './appearance.ts';
-import { useUnobservedTexts } from './unobserved-en.ts';
+import { useMemberTexts } from './en.ts';
 import css from './unobserved-note.module.css';
 
 /** Names the configured members that Vivarium does not observe, and says what the leader knows of them. */
 export function UnobservedNote() {
   const t = useTranslate();
-  const ut = useUnobservedTexts();
+  const mt = useMemberTexts();
   const ensemble = useLive((now) => now.ensemble);
   if (ensemble === null) return null;
   const { members, standing } = ensemble;
@@ -18,8 +18,8 @@ export function UnobservedNote() {
   const n = members.find(({ id }) => id === leader)?.figures?.followersInSync;
   return (
     <p className={css.note} data-testid="unobserved">
-      <strong>{ut('which', { names: names.join(t('between.items')) })}</strong>{' '}
-      {verdict.kind === 'led' && n !== undefined ? ut('inSync', { n, all: verdict.voters - 1 }) : null}{' '}
+      <strong>{mt('which', { names: names.join(t('between.items')) })}</strong>{' '}
+      {verdict.kind === 'led' && n !== undefined ? mt('inSync', { n, all: verdict.voters - 1 }) : null}{' '}
       <SightLink />
     </p>
   );

@@ -10,7 +10,7 @@ import {
 } from './geometry.ts';
 import type { Spot } from './ring-layout.ts';
 
-export type LineKind = 'name' | 'role' | 'caption';
+export type LineKind = 'name' | 'role';
 export type Anchor = 'start' | 'middle' | 'end';
 /** Returns the width of a text in px, in the font of its kind. */
 export type Measure = (text: string, kind: LineKind) => number;
@@ -37,15 +37,15 @@ export interface Surroundings {
   readonly measure: Measure;
 }
 
-const LINE_PX: Record<LineKind, number> = { name: 19, role: 18, caption: 19 };
+const LINE_PX: Record<LineKind, number> = { name: 19, role: 18 };
 /** Distance from the top of a line to its baseline, px. */
-const BASE_PX: Record<LineKind, number> = { name: 14, role: 13, caption: 14 };
+const BASE_PX: Record<LineKind, number> = { name: 14, role: 13 };
 /** Cost added to a label position for each overlap. A position that costs less than this overlaps no other label. */
 const COLLISION = 500;
 
 /**
- * Places the members' labels: leaders first, then voters, then observers. If a label does not fit, its caption is
- * dropped first, then its role. The name is always shown.
+ * Places the members' labels: leaders first, then voters, then observers. If a label does not fit, its role is
+ * dropped. The name is always shown.
  */
 export function placeLabels(spots: readonly Spot[], around: Surroundings): Label[] {
   const order = spots
@@ -68,11 +68,8 @@ export function placeLabels(spots: readonly Spot[], around: Surroundings): Label
 const rank = ({ member }: Spot): number => (member.leads ? 0 : member.isVoter ? 1 : 2);
 
 function bestLabel(spot: Spot, taken: readonly Box[], around: Surroundings): Label {
-  const { name, role, caption, inStep } = spot.member;
-  const all: (readonly [LineKind, string])[] = [['name', name]];
-  // The caption of a member that is in sync already says whether it leads or follows.
-  if (!inStep || caption === null) all.push(['role', role]);
-  if (caption !== null) all.push(['caption', caption]);
+  const { name, role } = spot.member;
+  const all: (readonly [LineKind, string])[] = [['name', name], ['role', role]];
   for (let count = all.length; ; count -= 1) {
     const { label, cost } = cheapest(spot, all.slice(0, count), taken, around);
     if (cost < COLLISION || count === 1) return label;
@@ -110,7 +107,7 @@ function costOf({ box }: Label, spot: Spot, taken: readonly Box[], around: Surro
 function candidates(spot: Spot, lines: readonly (readonly [LineKind, string])[], measure: Measure): Label[] {
   const width = Math.max(...lines.map(([kind, text]) => measure(text, kind)));
   const height = lines.reduce((sum, [kind]) => sum + LINE_PX[kind], 0);
-  const gap = spot.radius + 14;
+  const gap = spot.radius + 10;
   const slant = spot.radius * 0.7 + 10;
   const isRight = Math.cos((spot.angle * Math.PI) / 180) >= -0.01;
   const isAbove = Math.sin((spot.angle * Math.PI) / 180) < -0.9;

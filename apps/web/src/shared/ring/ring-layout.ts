@@ -12,8 +12,6 @@ export interface RingMember {
   readonly inStep: boolean;
   readonly name: string;
   readonly role: string;
-  /** Extra line of the member's label, or null. It is dropped first when space is short. */
-  readonly caption: string | null;
 }
 
 export interface Body extends Point {
@@ -34,13 +32,9 @@ export interface RingLayout {
 }
 
 const RADII = { leader: 30, voter: 26, observer: 22 };
-const SMALL_RADII = { leader: 19, voter: 16, observer: 14 };
-/** Height in px below which the ring is drawn small and does not show the epoch. */
-const SMALL = 330;
-/** Minimum height of the small ring diagram at which the top member's label fits above the ring, px. */
-const LABEL_ABOVE = 240;
-/** Width in px below which the narrow layout applies: labels are under their discs, and observers under the ring. */
-const NARROW = 480;
+const SMALL_RADII = { leader: 22, voter: 19, observer: 15 };
+/** Size below which the members are drawn small, px. */
+const SMALL = { width: 480, height: 330 };
 
 /**
  * Computes all positions: ring, members, arc and labels. The same members, size and text widths always give
@@ -49,15 +43,15 @@ const NARROW = 480;
 export function ringLayout(members: readonly RingMember[], size: Size, measure: Measure): RingLayout {
   const voters = members.filter((member) => member.isVoter).sort((a, b) => a.id - b.id);
   const observers = members.filter((member) => !member.isVoter).sort((a, b) => a.id - b.id);
-  const isSmall = size.height < SMALL;
+  const isSmall = size.height < SMALL.height || size.width < SMALL.width;
   const radii = isSmall ? SMALL_RADII : RADII;
-  const { centre, radius } = isSmall ? smallRingOf(size, observers.length) : ringOf(size, observers.length);
+  const { centre, radius } = ringOf(size, observers.length, isSmall);
   const spots = [
     ...voters.map((member, index) =>
-      voterSpot(member, index, voters.length, { centre, radius, size, radii }),
+      voterSpot(member, index, voters.length, { centre, radius, radii }),
     ),
     ...observers.map((member, index) =>
-      observerSpot(member, index, observers.length, voters.length, { centre, radius, size, radii }),
+      observerSpot(member, index, observers.length, voters.length, { centre, radius, radii }),
     ),
   ];
   const leader = spots.find((spot) => spot.member.leads);
@@ -65,11 +59,11 @@ export function ringLayout(members: readonly RingMember[], size: Size, measure: 
     ? spots.filter((spot) => spot !== leader).map((spot) => ({ from: leader, to: spot }))
     : // Without a leader every member is linked to every other.
       spots.flatMap((from, index) => spots.slice(index + 1).map((to) => ({ from, to })));
-  const epochBox: Box = boxAround(centre, 34);
+  const epochBox: Box = boxAround(centre, isSmall ? 24 : 34);
   const labels = placeLabels(spots, {
     bounds: { left: 4, top: 4, right: size.width - 4, bottom: size.height - 4 },
     edges,
-    blocked: isSmall ? [] : [epochBox],
+    blocked: [epochBox],
     centre,
     radius,
     measure,
@@ -96,29 +90,19 @@ export interface Spot extends Point {
   readonly angle: number;
 }
 
-function ringOf(size: Size, observers: number): { centre: Point; radius: number } {
-  if (size.width < NARROW) {
-    const below = observers > 0 ? 124 : 20;
-    const radius = Math.max(50, Math.min(size.width / 2 - 84, (size.height - below - 150) / 2));
-    return { centre: { x: size.width / 2, y: 84 + radius }, radius };
-  }
-  const beside = observers > 0 ? 208 : 170;
-  const radius = Math.max(60, Math.min(size.width / 2 - beside, size.height / 2 - 76));
-  return { centre: { x: size.width / 2 - (observers > 0 ? 54 : 0), y: size.height / 2 + 30 }, radius };
-}
-
-function smallRingOf(size: Size, observers: number): { centre: Point; radius: number } {
-  // If there is enough height, place the label of the topmost member above its disc instead of on the ring.
-  const [less, lower] = size.height < LABEL_ABOVE ? [46, 16] : [60, 34];
-  const radius = Math.max(36, Math.min(size.height / 2 - less, size.width / 2 - 120));
-  return { centre: { x: size.width / 2 - (observers > 0 ? 30 : 0), y: size.height / 2 + lower }, radius };
+function ringOf({ width, height }: Size, observers: number, isSmall: boolean): { centre: Point; radius: number } {
+  const room = isSmall ? { beside: 92, above: 60, observers: 20 } : { beside: 140, above: 94, observers: 38 };
+  const shift = observers === 1 ? room.observers : 0;
+  const beside = room.beside + (observers > 0 ? room.observers / 2 : 0);
+  const below = 0.42 * room.above;
+  const radius = Math.max(50, Math.min(width / 2 - beside, (height - room.above - below) / 2));
+  return { centre: { x: width / 2 - shift / 2, y: (height + room.above - below) / 2 }, radius };
 }
 
 /** Dimensions of the ring drawing, from which the members' positions are computed. */
 interface Ground {
   readonly centre: Point;
   readonly radius: number;
-  readonly size: Size;
   readonly radii: typeof RADII;
 }
 
@@ -136,21 +120,16 @@ function voterSpot(member: RingMember, index: number, of: number, { centre, radi
 }
 
 /**
- * Places an observer outside the ring, at an angle between two voters. The right side is filled first. On a narrow
- * page, observers are placed below the ring.
+ * Places an observer outside the ring, at an angle between two voters. The right side is filled first.
  */
 function observerSpot(
   member: RingMember,
   index: number,
   of: number,
   voters: number,
-  { centre, radius, size, radii }: Ground,
+  { centre, radius, radii }: Ground,
 ): Spot {
   const isSmall = radii === SMALL_RADII;
-  if (size.width < NARROW && !isSmall) {
-    const x = (size.width * (index + 1)) / (of + 1);
-    return { member, angle: 90, radius: radii.observer, x, y: size.height - 106 };
-  }
   const gaps = Array.from({ length: Math.max(1, voters) }, (_, gap) => -90 + (360 * (gap + 0.5)) / voters)
     .filter((angle) => Math.abs(Math.cos(radians(angle))) > 0.3)
     .sort((a, b) => Math.cos(radians(b)) - Math.cos(radians(a)));

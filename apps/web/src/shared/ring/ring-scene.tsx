@@ -1,4 +1,6 @@
-import { type PointerEvent, useMemo, useState } from 'react';
+import { replaceEqualDeep } from '@tanstack/react-query';
+import { useTranslate } from '../i18n/language.ts';
+import { type PointerEvent, useMemo, useRef, useState } from 'react';
 import { type GlyphKind, GlyphMark } from '../ui/glyph.tsx';
 import { useSize } from '../ui/use-size.ts';
 import { between, type Point, type Segment, segmentsCross } from './geometry.ts';
@@ -9,6 +11,8 @@ import { useMeasure } from './use-measure.ts';
 
 export interface DrawnMember extends RingMember {
   readonly glyph: GlyphKind;
+  /** The candidate of a member that is electing, if its vote is known. */
+  readonly votesFor: number | null;
 }
 
 export interface Pair {
@@ -16,49 +20,51 @@ export interface Pair {
   readonly b: number;
 }
 
-export interface RingSceneProps {
-  readonly label: string;
-  readonly members: readonly DrawnMember[];
-  readonly epoch: number | null;
-  readonly epochWord: string;
-  readonly leader: number | null;
-  /** All links, including those that are cut. */
-  readonly links: readonly Pair[];
-  readonly cuts: readonly Pair[];
-  readonly selected: number | null;
-  readonly isElecting: boolean;
+/** What only the ring of the present has: messages, and links that can be cut and healed. */
+interface LiveParts {
   readonly isMoving: boolean;
   readonly isCutting: boolean;
   /** Label of the button that restores a link. */
   readonly healLabel: (pair: Pair) => string;
-  readonly onSelect: (id: number) => void;
   readonly onHeal: (pair: Pair) => void;
   /** Called with the links that the user's cutting line crosses. `isDone` is false during the drag, true on release. */
   readonly onCutLine: (crossed: readonly Pair[], isDone: boolean) => void;
 }
 
+export interface RingSceneProps {
+  readonly label: string;
+  readonly members: readonly DrawnMember[];
+  readonly epoch: number | null;
+  /** All links, including those that are cut. */
+  readonly links: readonly Pair[];
+  readonly isCut: (pair: Pair) => boolean;
+  readonly isElecting: boolean;
+  readonly live?: LiveParts;
+}
+
 /** Draws the ensemble as a ring. Members and links are SVG; messages are drawn on a canvas on top of them. */
 export function RingScene(props: RingSceneProps) {
-  const { members, links, cuts, leader } = props;
-  const [frame, size] = useSize<HTMLDivElement>({ width: 640, height: 480 });
+  const { links, isCut, live } = props;
+  const t = useTranslate();
+  const members = useUnlessEqual(props.members);
+  const leader = members.find(({ leads }) => leads)?.id ?? null;
+  const [frame, size] = useSize<HTMLDivElement>({ width: 380, height: 260 });
   const measure = useMeasure();
   const layout = useMemo(() => ringLayout(members, size, measure), [members, size, measure]);
   const bodies = useMemo(() => new Map(layout.bodies.map((body) => [body.id, body])), [layout]);
   const cut = useCutLine(props, bodies);
-  const isCut = (pair: Pair) => cuts.some(({ a, b }) => a === pair.a && b === pair.b);
   const { centre, radius } = layout;
   const lamp = leader === null ? undefined : bodies.get(leader);
   const shown = links.filter(
-    (pair) => props.isCutting || props.isElecting || isCut(pair) || pair.a === leader || pair.b === leader,
+    (pair) => live?.isCutting || props.isElecting || isCut(pair) || pair.a === leader || pair.b === leader,
   );
   return (
-    <div ref={frame} className={css.frame} data-cutting={props.isCutting} {...cut.handlers}>
-      {/* biome-ignore lint/a11y/useSemanticElements: this is a drawing with buttons, not a form. */}
+    <div ref={frame} className={css.frame} data-cutting={live?.isCutting} {...cut.handlers}>
       <svg
         className={css.drawing}
         width={size.width}
         height={size.height}
-        role="group"
+        role="img"
         aria-label={props.label}
         data-electing={props.isElecting}
       >
@@ -67,13 +73,16 @@ export function RingScene(props: RingSceneProps) {
             <stop offset="0" className={css.lampCore} />
             <stop offset="1" className={css.lampRim} />
           </radialGradient>
-        </defs>
+<marker id="ring-vote" viewBox="0 0 6 6" refX="5" refY="3" markerWidth="5" markerHeight="5" orient="auto">
+<path d="M0 0 6 3 0 6z" className={css.voteTip} />
+</marker>
+</defs>
         {lamp ? (
           <circle
             key={lamp.id}
             cx={lamp.x}
             cy={lamp.y}
-            r={layout.isSmall ? 68 : 118}
+            r={layout.isSmall ? 56 : 118}
             fill="url(#lamp)"
             className={css.lamp}
           />
@@ -90,38 +99,43 @@ export function RingScene(props: RingSceneProps) {
             look={isCut(pair) ? 'cut' : lookOf(pair, members, leader)}
           />
         ))}
-        {layout.isSmall ? null : (
-          <>
-            <circle cx={centre.x} cy={centre.y} r={37} className={css.hub} />
-            <text x={centre.x} y={centre.y - 12} className={css.epochWord}>
-              {props.epochWord}
-            </text>
-            <text x={centre.x} y={centre.y + 25} className={css.epoch}>
-              {props.epoch ?? '–'}
-            </text>
-          </>
+        {members.map(({ id, votesFor }) =>
+          votesFor === null || votesFor === id ? null : (
+            <LinkLine key={id} from={bodies.get(id)} to={bodies.get(votesFor)} look="vote" />
+          ),
         )}
+        <circle cx={centre.x} cy={centre.y} r={layout.isSmall ? 24 : 37} className={css.hub} />
+        <text x={centre.x} y={centre.y - 10} className={css.epochWord}>
+          {t('ring.epoch')}
+        </text>
+        <text x={centre.x} y={centre.y + 16} className={css.epoch}>
+          {props.epoch ?? '–'}
+        </text>
         {members.map((member) => {
           const body = bodies.get(member.id);
-          return body ? <BodyMark key={member.id} body={body} member={member} scene={props} /> : null;
+          return body ? <BodyMark key={member.id} body={body} member={member} /> : null;
         })}
         {cut.line ? <line {...endsOf(cut.line)} className={css.knife} /> : null}
       </svg>
-      <ParticleLayer
-        bodies={bodies}
-        size={size}
-        centre={centre}
-        radius={radius}
-        isMoving={props.isMoving}
-        members={members}
-      />
-      <svg className={css.above} width={size.width} height={size.height} role="presentation">
-        {links.filter(isCut).map((pair) => (
-          <HealMark key={`${pair.a}-${pair.b}`} pair={pair} bodies={bodies} scene={props} />
-        ))}
-      </svg>
+      {live === undefined ? null : (
+        <>
+          <ParticleLayer {...{ bodies, size, centre, radius, members }} isMoving={live.isMoving} />
+          <svg className={css.above} width={size.width} height={size.height} role="presentation">
+            {links.filter(isCut).map((pair) => (
+              <HealMark key={`${pair.a}-${pair.b}`} pair={pair} bodies={bodies} scene={live} />
+            ))}
+          </svg>
+        </>
+      )}
     </div>
   );
+}
+
+/** Returns the previous object as long as `value` is deeply equal to it. Most updates change no label of the ring. */
+function useUnlessEqual<T>(value: T): T {
+  const last = useRef(value);
+  last.current = replaceEqualDeep(last.current, value);
+  return last.current;
 }
 
 function lookOf(pair: Pair, members: readonly DrawnMember[], leader: number | null): string {
@@ -134,38 +148,16 @@ function lookOf(pair: Pair, members: readonly DrawnMember[], leader: number | nu
 
 function LinkLine({ from, to, look }: { from: Body | undefined; to: Body | undefined; look: string }) {
   if (from === undefined || to === undefined) return null;
-  return <line {...endsOf(linkLine(from, to))} className={css.link} data-look={look} />;
+  return <line {...endsOf(linkLine(from, to))} className={css.link} data-look={look} markerEnd={look === 'vote' ? 'url(#ring-vote)' : undefined} />;
 }
 
 const endsOf = ({ from, to }: Segment) => ({ x1: from.x, y1: from.y, x2: to.x, y2: to.y });
 
-function BodyMark({ body, member, scene }: { body: Body; member: DrawnMember; scene: RingSceneProps }) {
-  const isSelected = scene.selected === member.id;
-  const glyphPx = member.leads ? 42 : member.isVoter ? 34 : 29;
-  // The label is outside the button, because it changes, and a button's name must contain all of its text.
+function BodyMark({ body, member }: { body: Body; member: DrawnMember }) {
   return (
-    // biome-ignore lint/a11y/noStaticElementInteractions: the button inside handles the keys.
-    <g
-      className={css.body}
-      data-kind={member.glyph}
-      data-member={member.id}
-      onClick={() => scene.onSelect(member.id)}
-    >
-      {/* biome-ignore lint/a11y/useSemanticElements: an SVG has no button element. */}
-      <g
-        role="button"
-        tabIndex={0}
-        aria-label={`${member.name}, ${member.role}`}
-        aria-pressed={isSelected}
-        onKeyDown={(event) => {
-          if (event.key !== 'Enter' && event.key !== ' ') return;
-          event.preventDefault();
-          scene.onSelect(member.id);
-        }}
-      >
-        <circle cx={body.x} cy={body.y} r={body.radius} className={css.disc} />
-        <GlyphMark kind={member.glyph} x={body.x} y={body.y} size={glyphPx} />
-      </g>
+    <g data-kind={member.glyph} data-member={member.id}>
+      <circle cx={body.x} cy={body.y} r={body.radius} className={css.disc} />
+      <GlyphMark kind={member.glyph} x={body.x} y={body.y} size={1.4 * body.radius} />
       {body.label.lines.map((line) => (
         <text
           key={line.kind}
@@ -182,7 +174,7 @@ function BodyMark({ body, member, scene }: { body: Body; member: DrawnMember; sc
   );
 }
 
-function HealMark(props: { pair: Pair; bodies: ReadonlyMap<number, Body>; scene: RingSceneProps }) {
+function HealMark(props: { pair: Pair; bodies: ReadonlyMap<number, Body>; scene: LiveParts }) {
   const { pair, bodies, scene } = props;
   const from = bodies.get(pair.a);
   const to = bodies.get(pair.b);
@@ -211,10 +203,10 @@ function HealMark(props: { pair: Pair; bodies: ReadonlyMap<number, Body>; scene:
 /**
  * Handles the line that the user drags with the partition tool. Shows which links it crosses, and cuts them on release.
  */
-function useCutLine(props: RingSceneProps, bodies: ReadonlyMap<number, Body>) {
+function useCutLine({ links, live }: RingSceneProps, bodies: ReadonlyMap<number, Body>) {
   const [line, setLine] = useState<Segment | null>(null);
   const crossed = (drawn: Segment) =>
-    props.links.filter((pair) => {
+    links.filter((pair) => {
       const from = bodies.get(pair.a);
       const to = bodies.get(pair.b);
       return from !== undefined && to !== undefined && segmentsCross(drawn, { from, to });
@@ -223,7 +215,7 @@ function useCutLine(props: RingSceneProps, bodies: ReadonlyMap<number, Body>) {
     const frame = event.currentTarget.getBoundingClientRect();
     return { x: event.clientX - frame.left, y: event.clientY - frame.top };
   };
-  if (!props.isCutting) return { line: null, handlers: {} };
+  if (!live?.isCutting) return { line: null, handlers: {} };
   return {
     line,
     handlers: {
@@ -235,16 +227,16 @@ function useCutLine(props: RingSceneProps, bodies: ReadonlyMap<number, Body>) {
         if (line === null) return;
         const next = { from: line.from, to: at(event) };
         setLine(next);
-        props.onCutLine(crossed(next), false);
+        live.onCutLine(crossed(next), false);
       },
       onPointerUp() {
         if (line === null) return;
-        props.onCutLine(crossed(line), true);
+        live.onCutLine(crossed(line), true);
         setLine(null);
       },
       onPointerCancel() {
         setLine(null);
-        props.onCutLine([], false);
+        live.onCutLine([], false);
       },
     },
   };

@@ -6,7 +6,6 @@ import type { LineKind, Measure } from './ring-labels.ts';
 const FONT: Record<LineKind, string> = {
   name: '600 15px "Spline Sans Mono Variable", monospace',
   role: '600 13px "Instrument Sans Variable", sans-serif',
-  caption: 'italic 400 14px "Newsreader", Georgia, serif',
 };
 const CHINESE = '"PingFang SC", "Microsoft YaHei", "Noto Sans CJK SC", "WenQuanYi Micro Hei", sans-serif';
 
@@ -15,8 +14,7 @@ export function useMeasure(): Measure {
   const language = useLanguage();
   const measure = usePen();
   return useMemo(() => {
-    const chinese = (kind: LineKind) =>
-      `${kind === 'role' ? 600 : 400} 13px "Instrument Sans Variable", ${CHINESE}`;
-    return (text, kind) => measure(text, language === 'zh' && kind !== 'name' ? chinese(kind) : FONT[kind]);
+    const chinese = `600 13px "Instrument Sans Variable", ${CHINESE}`;
+    return (text, kind) => measure(text, language === 'zh' && kind !== 'name' ? chinese : FONT[kind]);
   }, [language, measure]);
 }

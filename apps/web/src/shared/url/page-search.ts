@@ -25,13 +25,25 @@ export const validateAddSearch = parameters({ edit: text, servers: text });
 export const validateOverviewSearch = parameters({ sel: path, as: oneOf('list'), at: moment });
 export type OverviewSearch = ReturnType<typeof validateOverviewSearch>;
 
-/** State of the Ensemble page: the selected member and its panel. */
+/** Kinds of membership change that the user can plan. */
+export const MEMBER_CHANGES = ['replace', 'add', 'remove'] as const;
+
+/** State of the Ensemble page: the selected member and its panel, and a planned change with its old and new member. */
 export const validateEnsembleSearch = parameters({
   member: integer,
   panel: oneOf(...PANELS),
   /** The selected four-letter command. */
   word: oneOf(...WORDS),
   as: oneOf('raw'),
+  change: oneOf(...MEMBER_CHANGES),
+  old: integer,
+  id: integer,
+  /** Host, quorum port and election port of the new member. */
+  server: text,
+  /** Client port of the new member, with or without a host. */
+  client: text,
+  /** When the user began the rolling restart for this change, ms since 1970. */
+  since: matching(/^\d{13}$/),
 });
 export type EnsembleSearch = ReturnType<typeof validateEnsembleSearch>;
 
@@ -45,32 +57,15 @@ export const validateBackupsSearch = parameters({ id: text });
 export const validateFilesSearch = parameters({ zoom: oneOf('damage'), list: text });
 export type FilesSearch = ReturnType<typeof validateFilesSearch>;
 
-/** Kinds of membership change that the user can plan on the Members page. */
-export const MEMBER_CHANGES = ['replace', 'add', 'remove'] as const;
-
-/** State of the Members page: the planned change, the old member and the new one. */
-export const validateMembersSearch = parameters({
-  change: oneOf(...MEMBER_CHANGES),
-  old: integer,
-  id: integer,
-  /** Host, quorum port and election port of the new member. */
-  server: text,
-  /** Client port of the new member, with or without a host. */
-  client: text,
-  /** When the user began the rolling restart for this change, ms since 1970. */
-  since: matching(/^\d{13}$/),
-});
-export type MembersSearch = ReturnType<typeof validateMembersSearch>;
-
 /**
- * State of the page for a recorded failover: the selected event or time, the playback speed, the failover to compare
+ * State of the Failover page: the selected event or time, whether phases and votes are shown, the failover to compare
  * with, and whether all votes are listed.
  */
 export const validateFailoverSearch = parameters({
   mark: integer,
   /** Playback position, ms after the start of the recording. */
   t: decimal,
-  speed: decimal,
+  show: oneOf('phases'),
   vs: integer,
   votes: oneOf('all'),
 });

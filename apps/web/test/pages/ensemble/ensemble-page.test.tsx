@@ -1,7 +1,7 @@
 // @vitest-environment happy-dom
 import { fireEvent, renderHook, screen } from '@testing-library/react';
 import type { EnsembleView, MemberView, VerdictView } from '@vivarium/contract';
-import { afterEach, beforeAll, describe, expect, it } from 'vitest';
+import { afterEach, describe, expect, it } from 'vitest';
 import { useLeaderNews } from '../../../src/frame/leader-news.ts';
 import { EnsemblePage } from '../../../src/pages/ensemble/ensemble-page.tsx';
 import { askedControls } from '../../../src/shared/control/ask-control.ts';
@@ -21,11 +21,6 @@ const stops = () => all('[data-testid=stop]').map((each) => each.dataset.outcome
 const withFirst = (facts: Partial<MemberView>): EnsembleView =>
   ensemble({ members: ensemble().members.with(0, member(1, facts)) });
 
-// happy-dom has no fonts, for which the ring waits before it measures its labels.
-beforeAll(() => {
-  Object.assign(document, { fonts: { ready: new Promise(() => {}) } });
-  return () => Reflect.deleteProperty(document, 'fonts');
-});
 afterEach(() => {
   askedControls.set(null);
   titleNews.set(null);
@@ -44,9 +39,9 @@ describe('the page Ensemble', () => {
       '0x700000001',
       'in sync',
     ]);
-    expect(all('li[data-leads=true]')).toEqual([screen.getByTestId('member-card-zk-2')]);
+    expect(all('tr[data-leads=true]')).toEqual([screen.getByTestId('member-card-zk-2')]);
     report({ ensemble: lost() });
-    expect(all('li[data-leads=true]')).toEqual([]);
+    expect(all('tr[data-leads=true]')).toEqual([]);
   });
 
   it('shows neither the old mode nor the old lag of a member that does not answer', async () => {
@@ -79,11 +74,19 @@ describe('the page Ensemble', () => {
     expect(textOf('member-card-zk-3')).toContain('Do not stop: 1 voter would be left in sync, 2 needed');
   });
 
-  it('asks before it kills the leader or the selected member', async () => {
+  it.each([
+    ['3.9.6-a355171b, built on 2026-03-01', '3.9.6', 'serving for 6 min'],
+    ['3.9.5-vivarium-1.0.0', '3.9.5-vivarium', 'running for 6 min'],
+  ])('shows the latency, the version and the kind of uptime of %s', async (version, short, uptime) => {
+    await new PageBench().show(<EnsemblePage />, 'ensemble?member=1');
+    report({ ensemble: withFirst({ version, uptimeMs: 360_000, latencyMs: { min: 0, avg: 1.52, max: 9 } }) });
+    expect(textOf('member-card-zk-1')).toContain(`1.5 ms${short}Safe to stop`);
+    expect(textOf('member-details')).toContain(uptime);
+  });
+
+  it('asks before it kills the selected member', async () => {
     const bench = new PageBench();
     await bench.show(<EnsemblePage />, 'ensemble?member=3');
-    await press('Kill the leader');
-    expect(askedControls.get()).toEqual([{ action: 'kill', member: 2 }]);
     await press('Kill');
     expect([askedControls.get(), bench.posts]).toEqual([[{ action: 'kill', member: 3 }], []]);
   });

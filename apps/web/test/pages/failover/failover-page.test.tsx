@@ -1,21 +1,22 @@
 // @vitest-environment happy-dom
 import { act, fireEvent, screen } from '@testing-library/react';
 import type { EnsembleView, FailoverSummary } from '@vivarium/contract';
-import { describe, expect, it } from 'vitest';
+import { beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { GapNote } from '../../../src/frame/standing-signs.tsx';
-import { LastFailover } from '../../../src/pages/ensemble/last-failover.tsx';
+import { pauseMotion } from '../../../src/shared/stores/motion.ts';
 import { FailoverPage } from '../../../src/pages/failover/failover-page.tsx';
 import { EnsemblePane } from '../../../src/pages/overview/ensemble-pane.tsx';
 import { changes } from '../../../src/shared/stores/changes.ts';
-import { PageBench, report, settle, textOf } from '../../page-bench.tsx';
+import { PageBench, press, report, settle, textOf } from '../../page-bench.tsx';
 import { ensemble, lost } from '../ensemble/members.ts';
-import { summary, view } from './failovers.ts';
+import { summary, view, whole } from './failovers.ts';
 
 /** In failover N, zk-N is killed and the next member wins after N01 ms. Writes stop for N50 ms. */
 const FAILOVERS = [1, 2, 3].map(
   (id): FailoverSummary => ({
     ...summary,
     id,
+    endedAtMs: Date.now(),
     cause: { kind: 'killed', member: id, text: '' },
     fromLeader: id,
     toLeader: id + 1,
@@ -34,7 +35,8 @@ const rowsOf = (label: string) =>
 async function openPage(shown: EnsembleView, address = 'failover'): Promise<PageBench> {
   const bench = new PageBench();
   bench.answers['/ensemble/failover'] = (query) => ({
-    ...view,
+    ...whole,
+    lanes: [...whole.lanes, { member: 4, name: 'zk-4', bands: [] }],
     summary: shown.failovers.find(({ id }) => String(id) === query.get('id')),
   });
   report({ ensemble: shown });
@@ -42,14 +44,21 @@ async function openPage(shown: EnsembleView, address = 'failover'): Promise<Page
   return bench;
 }
 
+const statesIn = (selector: string, name: string) =>
+  [...document.querySelectorAll(selector)].slice(0, 3).map((each) => each.getAttribute(name));
+const laneStates = () => statesIn('[data-testid^=lane-]', 'data-state');
+
+// happy-dom has no fonts, for which the ring waits before it measures its labels.
+beforeAll(() => {
+  Object.assign(document, { fonts: { ready: new Promise(() => {}) } });
+  return () => Reflect.deleteProperty(document, 'fonts');
+});
+
 describe.each([2, 3])('the last of %i failovers', (id) => {
   const shown = ensemble({ failovers: FAILOVERS.slice(0, id) });
 
-  it.each([
-    ['Ensemble', LastFailover],
-    ['Overview', EnsemblePane],
-  ])('is described and linked on the page %s', async (_, Part) => {
-    await new PageBench().show(<Part ensemble={shown} />);
+  it('is described and linked on the Overview', async () => {
+    await new PageBench().show(<EnsemblePane ensemble={shown} />);
     expect(document.body.textContent).toMatch(
       RegExp(`${sentenceOf(id)}.*Writes unavailable for ?${id}50 ms`),
     );
@@ -59,9 +68,9 @@ describe.each([2, 3])('the last of %i failovers', (id) => {
   it('is the heading and the open record of the page Failover', async () => {
     await openPage(shown);
     expect(document.querySelector('h1')?.textContent).toBe(
-      `${sentenceOf(id)}. Writes were unavailable for ${id}50 ms.`,
+      `${sentenceOf(id)}. Writes stopped for ${id}50 ms.`,
     );
-    expect([textOf('election-ms'), textOf('gap-ms')]).toEqual([`${id}01 ms`, `${id}50 ms`]);
+    expect(textOf('failover-numbers')).toMatch(RegExp(`after ${id}01 ms.*after ${id}50 ms`));
   });
 
   it('is announced only while it is recent', async () => {
@@ -83,7 +92,8 @@ describe('the page Failover', () => {
         expect.stringContaining(`epoch ${id + 1}${sentenceOf(id)}${id}50 ms write outage`),
       ),
     );
-    expect(textOf('gap-ms')).toBe('250 ms');
+    expect(textOf('gap-ms')).toContain('250 ms');
+    expect([textOf('shows'), screen.queryByText('Kill')]).toEqual(['Record', null]);
   });
 
   it('shows a running outage, and then its estimate, its bounds and the members’ figures', async () => {
@@ -97,20 +107,58 @@ describe('the page Failover', () => {
     const standing = { ...lost().standing, gapSinceMs: 10_000 };
     const bench = await openPage(ensemble({ standing, failovers: [running] }));
     expect(rowsOf('Elections')[0]).toContain('zk-1 was killedwrites still unavailable');
-    expect(textOf('gap-ms')).toContain('so far');
+    expect(textOf('writes')).toContain('so far');
 
     const ended: FailoverSummary = { ...summary, gapBy: 'poll', gapBoundsMs: { min: 100, max: 900 } };
     const lanes = [{ ...view.lanes[1], figures: { electionMs: 1, syncMs: 2, unavailableMs: 3 } }];
     bench.answers['/ensemble/failover'] = () => ({ summary: ended, lanes, marks: [] });
     report({ ensemble: ensemble({ failovers: [ended] }) });
     await settle();
-    expect(textOf('gap-ms')).toBe('about 412 ms');
+    expect(textOf('gap-ms')).toContain('about 412 ms');
     expect(textOf('failover-numbers')).toContain(
       'estimated by polling member status, between 100 ms and 900 ms',
     );
+    await press('Phases and votes');
     expect(rowsOf('Durations that the members measured')).toEqual([
       ['zk-2', '1 ms', '2 ms', '3 ms'].join(''),
     ]);
+  });
+
+  it('is live before the first election, and claims nothing without its connection', async () => {
+    await openPage(ensemble());
+    expect(document.querySelector('h1')?.textContent).toBe('4 members serve, zk-2 leads.');
+    expect([textOf('shows'), ...laneStates()]).toEqual(['Live', 'follower', 'leader', 'follower']);
+    report({ link: { state: 'stale' } });
+    expect([textOf('shows'), ...laneStates()]).toEqual(['Last known', 'unknown', 'unknown', 'unknown']);
+  });
+
+  it.each([
+    [-5, ['leader', 'follower', 'follower']],
+    [100, ['down', 'looking', 'looking']],
+    [400, ['down', 'leader', 'follower']],
+  ])('shows ring and lanes at the same moment, %i ms into a replay', async (tMs, states) => {
+    await openPage(ensemble({ failovers: [summary] }), `failover/3?t=${tMs}&speed=0.25`);
+    expect([textOf('shows'), laneStates(), statesIn('g[data-member]', 'data-kind')]).toEqual(['Replay', states, states]);
+  });
+
+  it.each([
+    ['Replay', 'killed', false],
+    ['Live', 'killed', true],
+    ['Live', 'leaderLost', false],
+  ] as const)('shows %s right after the cause %s, with motion paused: %s', async (shows, kind, isPaused) => {
+    pauseMotion(isPaused);
+    onTestFinished(() => pauseMotion(false));
+    await openPage(ensemble({ failovers: [{ ...summary, cause: { ...summary.cause, kind }, startedAtMs: Date.now() + 600_000 }] }));
+    expect(textOf('shows')).toBe(shows);
+  });
+
+  it('takes one step for each key, also while the URL still has an earlier event', async () => {
+    await openPage(ensemble({ failovers: [summary] }), 'failover/3');
+    const times = ['ArrowRight', 'ArrowRight', 'ArrowLeft'].map((key) => {
+      fireEvent.keyDown(document.body, { key });
+      return textOf('playhead');
+    });
+    expect(times).toEqual(['+0 ms', '+9 ms', '+0 ms']);
   });
 
   it('steps through the events by their time, and adds those that arrive', async () => {

@@ -1,4 +1,4 @@
-import type { FailoverMark, FailoverSummary, FailoverView } from '@vivarium/contract';
+import type { FailoverBand, FailoverMark, FailoverSummary, FailoverView } from '@vivarium/contract';
 import { because } from '@vivarium/timeline';
 
 const vote = (leader: number, zxid: string) => ({ leader, zxid, epoch: 6 });
@@ -65,4 +65,19 @@ export const view: FailoverView = {
     { member: 3, name: 'zk-3', bands: [{ phase: 'election', fromTMs: 11, toTMs: 224 }] },
   ],
   marks,
+};
+
+/** Returns bands without modes, as earlier releases stored them. */
+export function bands(...starts: readonly (readonly [FailoverBand['phase'], number])[]): FailoverBand[] {
+  return starts.map(([phase, fromTMs], at) => ({ phase, fromTMs, toTMs: starts[at + 1]?.[1] ?? null }));
+}
+
+/** The same election, with the states before and after it. */
+export const whole: FailoverView = {
+  ...view,
+  lanes: [
+    bands(['broadcast', 0], ['down', 0]),
+    bands(['broadcast', 0], ['election', 9], ['discovery', 220], ['broadcast', 310]),
+    bands(['broadcast', 0], ['election', 11], ['synchronization', 224], ['broadcast', 320]),
+  ].map((each, at) => ({ member: at + 1, name: `zk-${at + 1}`, bands: each })),
 };

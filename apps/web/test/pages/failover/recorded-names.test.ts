@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { recordedNames } from '../../../src/shared/failover/failover-summary.tsx';
+import { recordedNames } from '../../../src/shared/failover/cause-sentence.ts';
 import { member } from '../ensemble/members.ts';
 import { summary } from './failovers.ts';
 

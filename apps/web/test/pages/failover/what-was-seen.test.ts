@@ -1,7 +1,7 @@
 import type { FailoverSummary, MemberView } from '@vivarium/contract';
 import { expect, it } from 'vitest';
 import { recordedParts } from '../../../src/pages/failover/recorded-parts.ts';
-import { causeSentence } from '../../../src/shared/failover/failover-summary.tsx';
+import { causeSentence } from '../../../src/shared/failover/cause-sentence.ts';
 import { outageText } from '../../../src/shared/failover/outage-text.ts';
 import { formatTook } from '../../../src/shared/i18n/format.ts';
 import { english } from '../../english.ts';

@@ -3,7 +3,6 @@ import type { Translate } from '../../../src/shared/i18n/language.ts';
 import {
   glyphOf,
   isInStep,
-  lagShare,
   leads,
   modeLine,
   statusText,
@@ -63,14 +62,6 @@ describe('member appearance', () => {
       member(1, { thread: 'paused' }),
     ];
     expect(voters.map((each) => isInStep(each, standing))).toEqual([true, true, false, false, false, false]);
-  });
-
-  it('compares the lag of all members on one scale', () => {
-    const members = [member(1, { lagTxns: 0 }), member(2, { lagTxns: 100 }), member(3, { lagTxns: null })];
-    const shares = members.map((each) => lagShare(each, members));
-    expect(shares[0]).toBe(1);
-    expect(shares[1]).toBeCloseTo(1 - 1 / 1.1);
-    expect(shares[2]).toBeNull();
   });
 
   it('includes a status text of all members for copying', () => {

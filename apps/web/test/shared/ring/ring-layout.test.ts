@@ -15,8 +15,7 @@ function members(voters: number, observers: number, leader = 2): RingMember[] {
       leads: id === leader,
       inStep: isVoter,
       name: isVoter ? `zk-${id}` : `zk-o${id}`,
-      role: isVoter ? 'Mode: follower' : 'Mode: observer',
-      caption: id === leader ? 'leading since 14:02:11' : 'in step with zk-2',
+      role: isVoter ? 'Follower' : 'Observer',
     };
   });
 }
@@ -24,7 +23,7 @@ function members(voters: number, observers: number, leader = 2): RingMember[] {
 const SIZES: Size[] = [
   { width: 800, height: 560 },
   { width: 620, height: 420 },
-  { width: 356, height: 460 },
+  { width: 380, height: 250 },
 ];
 
 describe('ensemble diagram', () => {
@@ -45,9 +44,8 @@ describe('ensemble diagram', () => {
     const pods = members(3, 0).map((each) => ({
       ...each,
       name: `zookeeper-${each.id}`,
-      caption: 'in sync with zookeeper-2',
     }));
-    const { bodies, centre, radius } = ringLayout(pods, { width: 368, height: 460 }, measure);
+    const { bodies, centre, radius } = ringLayout(pods, { width: 368, height: 280 }, measure);
     expect(bodies.filter(({ label }) => circleCrossesBox(centre, radius, label.box))).toEqual([]);
   });
 

@@ -1,27 +1,21 @@
-import { Link } from '@tanstack/react-router';
-import { useFindingTexts } from '../../../shared/health/en.ts';
-import { shownStateOf } from '../../../shared/health/findings.ts';
-import { countsText, stateText } from '../../../shared/health/verdict-text.ts';
+import type { Finding } from '@vivarium/contract';
+import { useShortText } from '../../../shared/health/finding-parts.tsx';
 import { useTranslate } from '../../../shared/i18n/language.ts';
-import { useLive } from '../../../shared/stores/live.ts';
-import { here } from '../../../shared/wire/address.ts';
+import { useServingSentence } from '../../../shared/member/use-serving-sentence.ts';
+import css from './attention.module.css';
 
-/** Heading of the Overview: the verdict of the checks, and how many checks could not run. */
-export function OverviewVerdict() {
+/** Heading of the Overview: the worst urgent finding, or else who serves and who leads. */
+export function OverviewVerdict({ problems }: { readonly problems: readonly Finding[] }) {
   const t = useTranslate();
-  const ft = useFindingTexts();
-  const state = useLive(shownStateOf);
-  const verdict = useLive(({ health }) => health?.verdict);
+  const local = useShortText();
+  const serving = useServingSentence() ?? t('nav.overview');
+  const urgent = problems.find(({ level }) => level === 'now');
+  const text = urgent === undefined ? serving : local(urgent.text);
   return (
     <div className="heading">
-      <h1>
-        <strong>{stateText(state, verdict, ft)}</strong>
+      <h1 className={css.verdict} data-urgent={urgent !== undefined} title={text}>
+        <strong>{text}</strong>
       </h1>
-      {verdict === undefined || state === 'now' ? null : (
-        <Link to="/c/$conn/health" params={{ conn: here }} data-testid="check-counts">
-          {countsText(verdict, ft, t)}
-        </Link>
-      )}
     </div>
   );
 }

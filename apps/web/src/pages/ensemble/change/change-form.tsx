@@ -1,0 +1,118 @@
+import { useState } from 'react';
+import { Choice } from '../../../shared/ui/button.tsx';
+import { Field, type FieldProps, Select } from '../../../shared/ui/field.tsx';
+import { Pane } from '../../../shared/ui/pane.tsx';
+import { MEMBER_CHANGES, type EnsembleSearch } from '../../../shared/url/page-search.ts';
+import { useMembersTexts } from './en.ts';
+import css from './members.module.css';
+import type { Change, Configuration } from './plan.ts';
+
+/** Host, quorum port and election port. */
+const AT = /^(\[.+\]|[^:\s,;]+):\d{1,5}:\d{1,5}$/;
+/** Client port, with or without a host. */
+const CLIENT = /^((\[.+\]|[^:\s,;]+):)?\d{1,5}$/;
+
+interface ChangeFormProps {
+  readonly search: EnsembleSearch;
+  readonly configuration: Configuration;
+  readonly onGo: (next: EnsembleSearch) => void;
+}
+
+/** Form for choosing which member leaves and which one joins. Its values are stored in the URL. */
+export function ChangeForm({ search, configuration, onGo }: ChangeFormProps) {
+  const mt = useMembersTexts();
+  const { change, old = '', id = '', server = '', client = '' } = search;
+  const { servers } = configuration;
+  const joins = change === 'add' || change === 'replace';
+  const takesId = isByHand(configuration) && change === 'replace';
+  const known = takesId ? undefined : servers.find((each) => id === `${each.id}`);
+  return (
+    <Pane title={mt('plan')}>
+      <div className={`fields ${css.form}`}>
+        <Choice
+          label={mt('plan')}
+          value={change ?? null}
+          options={MEMBER_CHANGES.map((value) => ({ value, text: mt(`change.${value}`) }))}
+          onChoose={(value) => onGo({ change: value })}
+        />
+        {change === undefined || change === 'add' ? null : (
+          <Select label={mt('old')} value={old} onChoose={(chosen) => onGo({ old: chosen })}>
+            <option value="">{mt('choose')}</option>
+            {/* Keep the selected member as an option after it has left the ensemble. */}
+            {old === '' || servers.some((each) => old === `${each.id}`) ? null : (
+              <option value={old}>{old}</option>
+            )}
+            {servers.map((each) => (
+              <option key={each.id} value={`${each.id}`}>
+                {`${each.id} · ${each.at}`}
+              </option>
+            ))}
+          </Select>
+        )}
+        {joins && !takesId ? (
+          <Typed label={mt('newId')} value={id} inputMode="numeric" onText={(text) => onGo({ id: text })} />
+        ) : null}
+        {joins && known === undefined ? (
+          <>
+            <Typed
+              label={mt('newAt')}
+              value={server}
+              placeholder="zk4:2888:3888"
+              onText={(text) => onGo({ server: text })}
+            />
+            {isByHand(configuration) ? null : (
+              <Typed
+                label={mt('newClient')}
+                value={client}
+                placeholder="2181"
+                onText={(text) => onGo({ client: text })}
+              />
+            )}
+          </>
+        ) : null}
+        {joins && known !== undefined ? (
+          <p className={css.known}>{mt(known.isVoter ? 'known.voter' : 'known.observer', { id })}</p>
+        ) : null}
+      </div>
+    </Pane>
+  );
+}
+
+/** A text field backed by the URL. It keeps its own copy of the text, because the URL lags behind typing. */
+function Typed({ value, onText, ...rest }: FieldProps) {
+  const [typed, setTyped] = useState(value);
+  const type = (text: string) => {
+    setTyped(text);
+    onText?.(text);
+  };
+  return <Field value={typed} onText={type} {...rest} />;
+}
+
+/** Whether membership changes need manual restarts, because `reconfigEnabled` is off. */
+export function isByHand({ version }: Configuration): boolean {
+  return version === '0';
+}
+
+/** Returns the membership change that the form describes; null while a required field is missing or invalid. */
+export function changeOf(search: EnsembleSearch, configuration: Configuration): Change | null {
+  const { change, server: at = '', client = '' } = search;
+  const { servers } = configuration;
+  const old = change === 'add' || search.old === undefined ? null : Number(search.old);
+  if (change === undefined || (change !== 'add' && old === null)) return null;
+  if (change === 'remove') return { old, next: null };
+  const byHand = isByHand(configuration);
+  const takesId = byHand && old !== null;
+  const id = takesId ? old : Number(search.id ?? Number.NaN);
+  const known = takesId ? undefined : servers.find((each) => each.id === id);
+  if (known !== undefined) {
+    // The new id is already in the configuration. An observer can always be the replacement. A voter is accepted only
+    // if the old member has already left the configuration.
+    const isFree = !known.isVoter || !servers.some((each) => each.id === old);
+    // Without `reconfigEnabled`, no steps turn an observer into a voter.
+    return isFree && (known.isVoter || !byHand) ? { old, next: known } : null;
+  }
+  // Without `reconfigEnabled`, the form needs no client port, because that port is set in the server's own zoo.cfg.
+  const isWhole = AT.test(at) && (byHand || CLIENT.test(client));
+  if (Number.isNaN(id) || id > 255 || !isWhole) return null;
+  return { old, next: { id, at, client: byHand ? null : client } };
+}

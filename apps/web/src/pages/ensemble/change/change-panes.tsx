@@ -1,0 +1,88 @@
+import { useQuery } from '@tanstack/react-query';
+import { Link } from '@tanstack/react-router';
+import type { EnsembleView } from '@vivarium/contract';
+import { useEffect } from 'react';
+import { membersQuery } from '../../../shared/api/members.ts';
+import { can } from '../../../shared/stores/capabilities.ts';
+import { everyWhileSeen } from '../../../shared/stores/while-seen.ts';
+import { Pane } from '../../../shared/ui/pane.tsx';
+import type { EnsembleSearch } from '../../../shared/url/page-search.ts';
+import { ChangeForm, changeOf, isByHand } from './change-form.tsx';
+import { useMembersTexts } from './en.ts';
+import { HandSteps } from './hand-steps.tsx';
+import { memberStates } from './member-states.ts';
+import css from './members.module.css';
+import { type Change, type Configuration, votersAfter } from './plan.ts';
+import { Steps } from './steps.tsx';
+
+const READ_EVERY_MS = 4_000;
+const EMPTY_FORM: EnsembleSearch = { old: undefined, id: undefined, server: undefined, client: undefined, since: undefined };
+
+interface ChangePanesProps {
+  readonly ensemble: EnsembleView;
+  readonly search: EnsembleSearch;
+  readonly onGo: (next: EnsembleSearch) => void;
+}
+
+/** Plans a membership change step by step, with how many voters may fail at each step. */
+export function ChangePanes({ ensemble, search, onGo }: ChangePanesProps) {
+  const mt = useMembersTexts();
+  const isFixed = !can(ensemble, 'reconfig');
+  const isConnected = ensemble.client.state === 'connected';
+  const isPlanning = search.change !== undefined && !isFixed;
+  const { data, error, refetch } = useQuery({ ...membersQuery, staleTime: 0, enabled: isConnected && !isFixed });
+  useEffect(() => (isPlanning ? everyWhileSeen(READ_EVERY_MS, () => void refetch()) : undefined), [refetch, isPlanning]);
+  // Clear the form when the user picks another kind of change (add, remove, replace).
+  const go = (next: EnsembleSearch) => onGo(next.change === undefined ? next : { ...EMPTY_FORM, ...next });
+  const states = data === undefined ? null : memberStates(ensemble, data);
+  if (isFixed ? search.change === undefined : states === null && error === null) return null;
+  if (isFixed || states === null || states.configuration.servers.length === 0 || states.configuration.isWeighted)
+    return (
+      <Pane title={mt('plan')}>
+        <p className={css.note}>
+          {mt(isFixed ? 'embedded' : states?.configuration.isWeighted ? 'weighted' : 'noConfiguration')}{' '}
+          {isFixed ? <Link to="/add">{mt('addEnsemble')}</Link> : null}
+        </p>
+      </Pane>
+    );
+  const { configuration } = states;
+  const change = changeOf(search, configuration);
+  return (
+    <>
+      <ChangeForm search={search} configuration={configuration} onGo={go} />
+      {isPlanning ? (<Pane title={mt('steps')}>
+        {change === null ? (
+          <p className={css.note}>{mt('fill')}</p>
+        ) : (
+          <>
+            <EvenVoters configuration={configuration} change={change} />
+            {isByHand(configuration) ? (
+              <HandSteps
+                key={`${change.old} ${change.next?.id} ${change.next?.at}`}
+                states={states}
+                change={change}
+                onGo={go}
+                since={search.since}
+              />
+            ) : (
+              <Steps states={states} change={change} />
+            )}
+          </>
+        )}
+      </Pane>) : null}
+    </>
+  );
+}
+
+interface EvenVotersProps {
+  readonly configuration: Configuration;
+  readonly change: Change;
+}
+
+/** Warns if a change leads to an even number of voters. */
+function EvenVoters({ configuration, change }: EvenVotersProps) {
+  const mt = useMembersTexts();
+  const voters = votersAfter(configuration.servers, change).length;
+  if (voters % 2 === 1 || voters === 0) return null;
+  return <p className={css.warning}>{mt('even', { voters, fewer: voters - 1 })}</p>;
+}

@@ -1,0 +1,74 @@
+import { useQuery } from '@tanstack/react-query';
+import type { MembershipPlan, MembershipQuery } from '@vivarium/contract';
+import { useState } from 'react';
+import { membershipPlanQuery } from '../../../shared/api/members.ts';
+import { Step } from '../../../shared/health/fix-steps.tsx';
+import { Button } from '../../../shared/ui/button.tsx';
+import { ErrorNote } from '../../../shared/ui/fault-note.tsx';
+import { useMembersTexts } from './en.ts';
+import { Margins } from './margins.tsx';
+import css from './members.module.css';
+import type { Change } from './plan.ts';
+import { Restarts, type RestartsProps } from './restarts.tsx';
+
+interface HandStepsProps extends Omit<RestartsProps, 'addresses' | 'extraVoter'> {
+  readonly change: Change;
+}
+
+/** Shows the steps that the server plans for a membership change when `reconfigEnabled` is off. */
+export function HandSteps({ change, ...tracking }: HandStepsProps) {
+  const mt = useMembersTexts();
+  // Keep the steps on the page, because following them takes members away and so changes the server's plan.
+  const [kept, keep] = useState<MembershipPlan | null>(null);
+  const isUnderWay = kept !== null && tracking.since !== undefined;
+  const { data: latest, error } = useQuery({ ...membershipPlanQuery(queryOf(change)), enabled: !isUnderWay });
+  if (kept === null && latest?.isBlocked === false) keep(latest);
+  const plan = kept ?? latest;
+  if (plan === undefined)
+    return (
+      <div className={css.note}>{error === null ? mt('hand.planning') : <ErrorNote error={error} />}</div>
+    );
+  const { steps, isBlocked, margins } = plan;
+  if (isBlocked)
+    return steps.map((step) => (
+      <div key={step.text.en} className={css.warning}>
+        <Step step={step} />
+      </div>
+    ));
+  const isOutdated = !isUnderWay && JSON.stringify(latest) !== JSON.stringify(plan);
+  const stopsBefore = (at: number): boolean =>
+    steps.slice(0, at).some(({ action }) => action.kind === 'stop');
+  return (
+    <>
+      <p className={css.note}>{mt('byHand')}</p>
+      {isOutdated ? (
+        <p role="status" className={css.warning}>
+          {mt('hand.outdated')} <Button onClick={() => keep(null)}>{mt('hand.replan')}</Button>
+        </p>
+      ) : null}
+      <ol className={css.steps}>
+        {steps.map((step, at) => (
+          // biome-ignore lint/suspicious/noArrayIndexKey: a plan can have the same step twice
+          <li key={at}>
+            <Step step={step} />
+            {step.action.kind === 'restart' ? (
+              <>
+                {margins === null ? null : <Margins {...margins} />}
+                <Restarts
+                  addresses={step.members}
+                  extraVoter={change.next?.id ?? (stopsBefore(at) ? null : change.old)}
+                  {...tracking}
+                />
+              </>
+            ) : null}
+          </li>
+        ))}
+      </ol>
+    </>
+  );
+}
+
+function queryOf({ old, next }: Change): MembershipQuery {
+  if (next === null) return { id: `${old}` };
+  return { id: `${next.id}`, at: next.at, ...(old === null ? {} : { replaces: 'true' }) };
+}

@@ -1,0 +1,32 @@
+import type { QuorumMargins } from '@vivarium/contract';
+import { useTranslate } from '../../../shared/i18n/language.ts';
+import { useMembersTexts } from './en.ts';
+import css from './members.module.css';
+
+interface OutlookProps {
+  readonly step: QuorumMargins;
+  readonly isDone: boolean;
+  /** Whether all voters are monitored. If not, the number of voters that may fail is hidden, as it would be wrong. */
+  readonly seesAllVoters: boolean;
+}
+
+/** Shows that a step of a membership change is done, or else how many voters may fail during and after the step. */
+export function Outlook({ step, isDone, seesAllVoters }: OutlookProps) {
+  const mt = useMembersTexts();
+  if (isDone) return <p className={css.done}>{`✓ ${mt('done')}`}</p>;
+  return seesAllVoters ? <Margins {...step} /> : null;
+}
+
+/** Shows how many voters may fail without losing the quorum, during and after one step of a membership change. */
+export function Margins({ during, after, voters }: QuorumMargins) {
+  const t = useTranslate();
+  const mt = useMembersTexts();
+  const fill = (n: number) => ({ n, voters });
+  return (
+    <p className={css.margins} data-lost={during < 0}>
+      {during === after
+        ? mt('throughout', fill(during))
+        : `${mt('during', fill(during))}${t('between.sentences')}${mt('after', fill(after))}`}
+    </p>
+  );
+}

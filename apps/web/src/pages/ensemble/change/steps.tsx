@@ -1,0 +1,88 @@
+import { useState } from 'react';
+import { Copyable } from '../../../shared/health/finding-parts.tsx';
+import { useRightBlock } from '../../../shared/stores/write-block.ts';
+import { Button } from '../../../shared/ui/button.tsx';
+import { useMembersTexts } from './en.ts';
+import { Outlook } from './margins.tsx';
+import type { MemberStates } from './member-states.ts';
+import css from './members.module.css';
+import { type Change, lineOf, planOf, type Step } from './plan.ts';
+import { StepDialog } from './step-dialog.tsx';
+
+interface StepsProps {
+  readonly states: MemberStates;
+  readonly change: Change;
+}
+
+/** Lists the steps of a membership change by `reconfig`. The next step is enabled once all members are in sync. */
+export function Steps({ states, change }: StepsProps) {
+  const mt = useMembersTexts();
+  const [asked, setAsked] = useState<Step['kind'] | null>(null);
+  const { configuration, seesAllVoters, inSync, leader } = states;
+  const { old, next: joining } = change;
+  const steps = planOf(configuration, change, inSync);
+  // Never treat `start` (starting the new server) as the next step. Vivarium cannot detect that the server has started
+  // until it has become a member.
+  const next = steps.find(({ kind, isDone }) => !isDone && kind !== 'start');
+  const fill = { id: joining?.id ?? 0, ...(old === null ? {} : { old }) };
+  return (
+    <>
+      {old !== null && leader === old ? <p className={css.warning}>{mt('leaderLeaves', { old })}</p> : null}
+      <ol className={css.steps}>
+        {steps.map((step) => (
+          <li key={step.kind} data-testid={`step-${step.kind}`} data-done={step.isDone}>
+            <p>{mt(`step.${step.kind}`, fill)}</p>
+            {step.kind === 'start' && !step.isDone ? (
+              <Copyable text={startLines(states, change).join('\n')} />
+            ) : null}
+            <Outlook step={step} isDone={step.isDone} seesAllVoters={seesAllVoters} />
+            {step === next && step.kind !== 'stop' ? (
+              <Gate states={states} step={step} old={old} onOpen={() => setAsked(step.kind)} />
+            ) : null}
+          </li>
+        ))}
+      </ol>
+      {next === undefined || next.kind !== asked ? null : (
+        <StepDialog
+          title={mt(`step.${next.kind}`, fill)}
+          step={next}
+          version={configuration.version}
+          onClose={() => setAsked(null)}
+        />
+      )}
+    </>
+  );
+}
+
+interface GateProps {
+  readonly states: MemberStates;
+  readonly step: Step;
+  readonly old: number | null;
+  readonly onOpen: () => void;
+}
+
+/** Button that starts the next step, with the reason if it is disabled. */
+function Gate({ states: { configuration, seesAllVoters, inSync, views }, step, old, onOpen }: GateProps) {
+  const mt = useMembersTexts();
+  const missing = configuration.servers.map(({ id }) => id).filter((id) => !inSync.has(id) && id !== old);
+  const unobserved = missing.filter((id) => !views.has(id));
+  const block = useRightBlock('operate', '/zookeeper/config');
+  const isPossible = !seesAllVoters || step.during >= 0;
+  return (
+    <div className={css.act}>
+      <Button look="primary" block={block} disabled={missing.length > 0 || !isPossible} onClick={onOpen}>
+        {mt('begin')}
+      </Button>
+      {block === null ? null : <span>{block}</span>}
+      {isPossible ? null : <span className={css.lost}>{mt('stopsWrites')}</span>}
+      {missing.length === 0 ? null : <span>{mt('waits', { ids: missing.join(', ') })}</span>}
+      {unobserved.length === 0 ? null : <span>{mt('unobserved', { ids: unobserved.join(', ') })}</span>}
+    </div>
+  );
+}
+
+/** Returns the zoo.cfg lines for a new server: all current members, plus the server itself as an observer. */
+function startLines({ configuration }: MemberStates, { next }: Change): string[] {
+  const own = next === null ? [] : [{ ...next, isVoter: false }];
+  return [...configuration.servers, ...own].map(lineOf).concat('reconfigEnabled=true');
+}

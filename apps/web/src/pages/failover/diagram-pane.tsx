@@ -1,0 +1,165 @@
+import type { ControlBody, EnsembleView, FailoverView, MemberView } from '@vivarium/contract';
+import { Scissors, Zap, ZapOff } from 'lucide-react';
+import { type ReactNode, useState } from 'react';
+import { controlText } from '../../shared/control/effect.ts';
+import { useControlTexts } from '../../shared/control/en.ts';
+import { KillLeader } from '../../shared/control/kill-leader.tsx';
+import { useControl } from '../../shared/control/use-control.ts';
+import { outageText } from '../../shared/failover/outage-text.ts';
+import { useTranslate } from '../../shared/i18n/language.ts';
+import { useClientColumn } from '../../shared/member/use-client-column.tsx';
+import { can } from '../../shared/stores/capabilities.ts';
+import { pauseMotion, useMotion } from '../../shared/stores/motion.ts';
+import { Button, IconButton } from '../../shared/ui/button.tsx';
+import { FaultNote } from '../../shared/ui/fault-note.tsx';
+import { Pane } from '../../shared/ui/pane.tsx';
+import { type Chart, type Lane, recordedChart } from './chart.ts';
+import { useFailoverTexts } from './en.ts';
+import type { Step } from './explanation.ts';
+import css from './failover.module.css';
+import { ClockAxis, ElectionAxis } from './lane-axis.tsx';
+import lanesCss from './lanes.module.css';
+import { Lanes } from './lanes.tsx';
+import { MessageLegend, PhaseLegend } from './legends.tsx';
+import { LiveRing } from './live-ring.tsx';
+import { RecordedRing } from './recorded-ring.tsx';
+import type { TimeAxis } from './time-axis.ts';
+import type { Replay } from './use-replay.ts';
+import { VoteArrows } from './vote-arrows.tsx';
+
+interface DiagramPaneProps {
+  readonly ensemble: EnsembleView;
+  readonly view: FailoverView | undefined;
+  /** An election to draw below, for comparison. */
+  readonly other: FailoverView | undefined;
+  readonly chart: Chart;
+  readonly axis: TimeAxis;
+  readonly steps: readonly Step[];
+  readonly outage: string | null;
+  readonly replay: Replay;
+  readonly showsPhases: boolean;
+  /** Whether no later election has been recorded. Only then do the members have buttons. */
+  readonly isLatest: boolean;
+  readonly onLive: () => void;
+  /** The left part of the header. */
+  readonly children: ReactNode;
+}
+
+/** Shows the ring beside the lanes, with each member's clients and the buttons that kill or start it. */
+export function DiagramPane(props: DiagramPaneProps) {
+  const { ensemble, view, other, chart, axis, steps, outage, replay, showsPhases, isLatest, onLive } = props;
+  const t = useTranslate();
+  const ft = useFailoverTexts();
+  const { act, block, fault } = useControl(ensemble);
+  const clients = useClientColumn(ensemble.members);
+  const [isCutting, setCutting] = useState(false);
+  const { live } = chart;
+  const isAlone = ensemble.members.length < 2;
+  const hasControls = isLatest && can(ensemble, 'controls');
+  const hasMessages = can(ensemble, 'memberEvents') && !isAlone;
+  const control = (...controls: readonly ControlBody[]): void => {
+    onLive();
+    setCutting(false);
+    act(...controls);
+  };
+  const beside = ({ member }: Lane): ReactNode =>
+    member === undefined || !isLatest ? null : (
+      <>
+        <p className={`mono ${lanesCss.clients}`} data-testid="clients">
+          <span className="unseen">{clients.head} </span>
+          {clients.cell(member)}
+        </p>
+        {hasControls ? <PowerButton {...{ ensemble, member, block }} onControl={control} /> : null}
+      </>
+    );
+  const head = (
+    <header className={css.bar} data-live={live !== null}>
+      {props.children}
+      <div className={`row ${css.tools}`}>
+        {hasMessages && live !== null ? <MotionButton /> : null}
+        {hasControls && !isAlone && live !== null ? (
+          <Button block={block} aria-pressed={isCutting} onClick={() => setCutting(!isCutting)}>
+            <Scissors size={14} />
+            <span className="unseen-on-phone">{t('links.tool')}</span>
+          </Button>
+        ) : null}
+        {hasControls ? <KillLeader ensemble={ensemble} /> : null}
+      </div>
+    </header>
+  );
+  return (
+    <Pane title={t('failover.title')} head={head} className={css.diagram}>
+      <FaultNote fault={fault} />
+      <div className={css.drawings}>
+        <div className={css.ring} data-testid="ring">
+          {live === null && view !== undefined ? (
+            <RecordedRing view={view} chart={chart} tMs={replay.tMs ?? Number.POSITIVE_INFINITY} />
+          ) : (
+            <LiveRing ensemble={ensemble} isCutting={isCutting} onControl={control} />
+          )}
+          {hasMessages ? <MessageLegend /> : null}
+        </div>
+        <div className={css.charts} data-live={live !== null}>
+          <Lanes chart={chart} label={t('failover.lanes')} outage={outage} beside={beside}>
+            {isLatest ? (
+              <p className={`label ${lanesCss.clientsHead}`} title={clients.hint} aria-hidden="true">
+                {clients.head}
+              </p>
+            ) : null}
+            {view !== undefined && showsPhases ? <VoteArrows {...{ view, axis, replay }} /> : null}
+            {view === undefined ? live && <ClockAxis {...live} /> : <ElectionAxis {...{ axis, live, steps, replay }} />}
+          </Lanes>
+          {other === undefined ? null : (
+            <Lanes
+              chart={recordedChart({ ensemble, view: other, axis, showsPhases }, replay.tMs ?? undefined)}
+              label={ft('compared')}
+              outage={outageText(other.summary, t)}
+            >
+              <p className={`label cut ${lanesCss.numbers}`}>{ft('compared')}</p>
+              <VoteArrows view={other} axis={axis} />
+            </Lanes>
+          )}
+          {showsPhases ? <PhaseLegend /> : null}
+        </div>
+      </div>
+    </Pane>
+  );
+}
+
+interface PowerButtonProps {
+  readonly ensemble: EnsembleView;
+  readonly member: MemberView;
+  readonly block: string | null;
+  readonly onControl: (control: ControlBody) => void;
+}
+
+/** Kills a member, or undoes the fault that it has. */
+function PowerButton({ ensemble, member: { id, thread, isolated }, block, onControl }: PowerButtonProps) {
+  const ct = useControlTexts();
+  const action = thread === 'killed' ? 'restart' : thread === 'paused' ? 'resume' : isolated ? 'rejoin' : 'kill';
+  const control: ControlBody = { action, member: id };
+  return (
+    <Button
+      look={action === 'kill' ? 'plain' : 'primary'}
+      className={lanesCss.power}
+      block={block}
+      aria-label={controlText('act', ensemble, [control], ct)}
+      onClick={() => onControl(control)}
+    >
+      {ct(action === 'restart' ? 'short.start' : `short.${action}`)}
+    </Button>
+  );
+}
+
+function MotionButton() {
+  const t = useTranslate();
+  const { isPaused, isReduced } = useMotion();
+  return (
+    <IconButton
+      icon={isPaused ? ZapOff : Zap}
+      label={t(isPaused ? 'motion.resume' : 'motion.pause')}
+      block={isReduced ? t('motion.reduced') : null}
+      onClick={() => pauseMotion(!isPaused)}
+    />
+  );
+}

@@ -1,0 +1,77 @@
+import type { FailoverMark, FailoverSummary, FailoverView } from '@vivarium/contract';
+import { ChevronLeft, ChevronRight } from 'lucide-react';
+import type { ReactNode } from 'react';
+import { formatTime } from '../../shared/i18n/format.ts';
+import { useTranslate } from '../../shared/i18n/language.ts';
+import { Button, IconButton } from '../../shared/ui/button.tsx';
+import { Pane } from '../../shared/ui/pane.tsx';
+import { SightLink } from '../../shared/ui/sight-link.tsx';
+import type { FailoverSearch } from '../../shared/url/page-search.ts';
+import { useFailoverTexts } from './en.ts';
+import css from './failover.module.css';
+import { LaneFigures } from './lane-figures.tsx';
+import { MarkList } from './mark-list.tsx';
+
+interface EventsPaneProps {
+  readonly view: FailoverView;
+  readonly marks: readonly FailoverMark[];
+  /** Number of the event at the position of the replay. */
+  readonly current: number | null;
+  /** The elections that this one can be compared with. */
+  readonly others: readonly FailoverSummary[];
+  readonly search: FailoverSearch;
+  readonly tools: ReactNode;
+  readonly onGo: (next: FailoverSearch) => void;
+  readonly onChoose: (mark: FailoverMark) => void;
+  readonly onStep: (by: 1 | -1) => void;
+}
+
+/** Lists the single events of an election, and the durations that the members measured. */
+export function EventsPane({ view, marks, current, others, search, tools, onGo, onChoose, onStep }: EventsPaneProps) {
+  const t = useTranslate();
+  const ft = useFailoverTexts();
+  const showsAll = search.votes === 'all';
+  const head = (
+    <header className={css.bar}>
+      <IconButton icon={ChevronLeft} label={t('failover.back')} onClick={() => onStep(-1)} />
+      <IconButton icon={ChevronRight} label={t('failover.forward')} onClick={() => onStep(1)} />
+      <Button aria-pressed={showsAll} onClick={() => onGo({ votes: showsAll ? undefined : 'all' })}>
+        {t('failover.allVotes', { n: view.summary.marks })}
+      </Button>
+      <CompareWith others={others} search={search} onGo={onGo} />
+      <div className={`row ${css.tools}`}>{tools}</div>
+    </header>
+  );
+  return (
+    <Pane title={t('failover.marks')} head={head} className={css.explanation}>
+      <MarkList view={view} marks={marks} current={current} onChoose={onChoose} />
+      <LaneFigures view={view} />
+      {view.marks.some((mark) => 'vote' in mark) ? null : (
+        <p className="note">
+          {ft('noVotes')} <SightLink />
+        </p>
+      )}
+    </Pane>
+  );
+}
+
+function CompareWith({ others, search, onGo }: Pick<EventsPaneProps, 'others' | 'search' | 'onGo'>) {
+  const ft = useFailoverTexts();
+  if (others.length === 0) return null;
+  return (
+    <label className={css.compare}>
+      {ft('compare')}
+      <select
+        value={search.vs ?? ''}
+        onChange={({ target }) => onGo({ vs: target.value || undefined })}
+      >
+        <option value="">{ft('compareNone')}</option>
+        {others.map(({ id, startedAtMs, toEpoch }) => (
+          <option key={id} value={id}>
+            {`${formatTime(startedAtMs)} · ${toEpoch === null ? ft('epochUnknown') : `e${toEpoch}`}`}
+          </option>
+        ))}
+      </select>
+    </label>
+  );
+}

@@ -1,0 +1,58 @@
+import type { FailoverSummary } from '@vivarium/contract';
+import { isVague } from '@vivarium/timeline';
+import type { ReactNode } from 'react';
+import { formatStamp, formatTook } from '../../shared/i18n/format.ts';
+import { useTranslate } from '../../shared/i18n/language.ts';
+import { Pane } from '../../shared/ui/pane.tsx';
+import type { Step } from './explanation.ts';
+import css from './failover.module.css';
+import lanesCss from './lanes.module.css';
+
+interface ExplanationPaneProps {
+  readonly summary: FailoverSummary;
+  readonly steps: readonly Step[];
+  /** Position of the replay. Later steps are dimmed. */
+  readonly tMs: number | null;
+  readonly tools: ReactNode;
+  readonly children: ReactNode;
+}
+
+/** Lists the sentences about an election. Their numbers also stand above the lanes. */
+export function ExplanationPane({ summary, steps, tMs, tools, children }: ExplanationPaneProps) {
+  const t = useTranslate();
+  const { id, state, electionMs, gapMs, startedAtMs } = summary;
+  return (
+    <Pane title={t('failover.marks')} caption={formatStamp(startedAtMs)} className={css.explanation} end={tools}>
+      <ol className={css.steps} data-testid="failover-numbers" data-id={id} data-state={state}>
+        {steps.map((step, at) => (
+          <li
+            key={step.about}
+            data-ahead={tMs !== null && tMs < (step.tMs ?? Number.POSITIVE_INFINITY)}
+            {...(step.about === 'winner' && { 'data-testid': 'election-ms', 'data-ms': electionMs })}
+            {...(step.about === 'writes' && { 'data-testid': 'gap-ms', 'data-ms': gapMs })}
+          >
+            <span className={lanesCss.number} data-number={at + 1} />
+            <p>
+              {step.text} {step.about === 'writes' ? <Method summary={summary} /> : null}
+            </p>
+          </li>
+        ))}
+      </ol>
+      {children}
+    </Pane>
+  );
+}
+
+/** Says how the outage was measured, with the bounds of an estimate. */
+function Method({ summary: { gapBy, gapBoundsMs: bounds } }: { readonly summary: FailoverSummary }) {
+  const t = useTranslate();
+  if (gapBy === null) return null;
+  return (
+    <span className="label">
+      {t(`failover.by.${gapBy}`)}
+      {bounds === undefined || isVague(bounds)
+        ? null
+        : t('failover.gapRange', { min: formatTook(bounds.min, t), max: formatTook(bounds.max, t) })}
+    </span>
+  );
+}

@@ -1,0 +1,101 @@
+import type { FailoverView } from '@vivarium/contract';
+import { isElection } from '@vivarium/timeline';
+import { causeSentence, faultText, listNames } from '../../shared/failover/cause-sentence.ts';
+import { namesOf } from '../../shared/failover/mark-sentence.ts';
+import { outageText } from '../../shared/failover/outage-text.ts';
+import { formatTime, formatTook } from '../../shared/i18n/format.ts';
+import type { Translate } from '../../shared/i18n/language.ts';
+import type { FailoverTranslate } from './en.ts';
+import { ledSince, memberChanges, writeChanges } from './states.ts';
+import { winningField } from './votes.ts';
+
+/** One of the numbered sentences about an election. */
+export interface Step {
+  readonly about: 'fault' | 'noticed' | 'winner' | 'writes';
+  /** When it happened; undefined if that is unknown, or if it has not happened yet. */
+  readonly tMs?: number | undefined;
+  readonly text: string;
+}
+
+interface Context {
+  readonly t: Translate;
+  readonly ft: FailoverTranslate;
+  /** Why there is no leader at present; null if there is one, or if the election is not the current one. */
+  readonly standstill: string | null;
+}
+
+/** Says who went, who noticed it, who won and why, and when writes worked again. It leaves out what was not seen. */
+export function explain(view: FailoverView, context: Context): Step[] {
+  const tellers = view.summary.isUnobserved ? [unobserved, writes] : [fault, noticed, winner, writes];
+  return tellers.flatMap((tell) => tell(view, context) ?? []);
+}
+
+function unobserved(view: FailoverView, { t, ft }: Context): Step {
+  const { startedAtMs, endedAtMs } = view.summary;
+  const what = causeSentence(view.summary, namesOf(view), t);
+  const [from, to] = [formatTime(startedAtMs), formatTime(endedAtMs ?? startedAtMs)];
+  return { about: 'winner', text: ft('step.unobserved', { what, from, to }) };
+}
+
+function fault(view: FailoverView, { t, ft }: Context): Step {
+  const { cause, fromLeader } = view.summary;
+  const tMs = Math.min(0, writeChanges(view)[1]?.tMs ?? 0);
+  if (cause.kind === 'started') return { about: 'fault', tMs, text: ft('step.started') };
+  const nameOf = namesOf(view);
+  if (cause.kind === 'leaderDeposed' && cause.member !== null)
+    return { about: 'fault', tMs, text: ft('step.deposed', { name: nameOf(cause.member) }) };
+  const titled = (id: number): string => (id === fromLeader ? ft('step.leader', { name: nameOf(id) }) : nameOf(id));
+  return { about: 'fault', tMs, text: t('failover.heading', { what: faultText(view.summary, titled, t) }) };
+}
+
+function noticed(view: FailoverView, { t, ft }: Context): Step | null {
+  const { kind, member, members: gone = [member] } = view.summary.cause;
+  const isPlanned = kind === 'started' || kind === 'handedOver';
+  const voters = view.lanes.flatMap((lane) => {
+    const changes = memberChanges(view, lane);
+    const tMs = changes.find((each) => each.state === 'looking' && each.tMs >= 0)?.tMs;
+    const isOut = changes.some(({ state }) => state === 'observer') || (!isPlanned && gone.includes(lane.member));
+    return tMs === undefined || isOut ? [] : [{ id: lane.member, tMs }];
+  });
+  if (voters.length === 0) return null;
+  const names = listNames(voters.map(({ id }) => id), namesOf(view), t);
+  const key = isPlanned ? 'step.voted' : kind === 'quorumLost' ? 'step.tooFew' : 'step.noticed';
+  return { about: 'noticed', tMs: Math.min(...voters.map(({ tMs }) => tMs)), text: ft(key, { names }) };
+}
+
+function winner(view: FailoverView, { t, ft, standstill }: Context): Step | null {
+  const { summary, lanes } = view;
+  const { toLeader, toEpoch, electionMs, cause, state } = summary;
+  const nameOf = namesOf(view);
+  if (toLeader === null) {
+    const text = standstill ?? (toEpoch === null ? null : ft('step.unseenWinner', { epoch: toEpoch }));
+    return text === null ? null : { about: 'winner', text };
+  }
+  const name = nameOf(toLeader);
+  if (state === 'ended' && !isElection(summary)) return { about: 'winner', text: ft('step.stayed', { name }) };
+  const back = lanes
+    .filter(({ member, bands }) => cause.members?.includes(member) && bands.at(-1)?.phase === 'broadcast')
+    .map(({ member }) => member);
+  const field = winningField(view);
+  const isTimed = electionMs !== null && back.length === 0;
+  const sentences = [
+    back.length === 0 ? [] : ft('step.back', { names: listNames(back, nameOf, t) }),
+    isTimed ? ft('step.wonIn', { name, took: formatTook(electionMs, t) }) : ft('step.won', { name }),
+    field === null ? [] : ft(`step.by.${field}`),
+  ];
+  return { about: 'winner', tMs: ledSince(view), text: sentences.flat().join(t('between.sentences')) };
+}
+
+function writes(view: FailoverView, { t, ft, standstill }: Context): Step | null {
+  const { summary, marks } = view;
+  if (summary.cause.kind === 'started') return null;
+  const took = outageText(summary, t);
+  if (took === null) {
+    if (summary.state === 'ended') return { about: 'writes', text: ft('step.unmeasured') };
+    if (standstill === null || summary.gapSinceMs === null) return null;
+    return { about: 'writes', text: ft('step.blocked', { time: formatTime(summary.gapSinceMs) }) };
+  }
+  const n = marks.filter(({ kind }) => kind === 'sessionExpired').length;
+  const sentences = [ft('step.writes', { took }), n === 0 ? [] : ft('step.expired', { n })];
+  return { about: 'writes', tMs: writeChanges(view)[2]?.tMs, text: sentences.flat().join(t('between.sentences')) };
+}

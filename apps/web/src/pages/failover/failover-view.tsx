@@ -1,0 +1,148 @@
+import type { EnsembleView, FailoverView as Recording } from '@vivarium/contract';
+import { Download } from 'lucide-react';
+import { type ReactNode, useMemo } from 'react';
+import { inOrder, keyMarks, stepFrom } from '../../shared/failover/key-marks.ts';
+import { outageText } from '../../shared/failover/outage-text.ts';
+import { useFailover } from '../../shared/failover/use-failover.ts';
+import { formatTook } from '../../shared/i18n/format.ts';
+import { useTranslate } from '../../shared/i18n/language.ts';
+import { verdictSentence } from '../../shared/member/verdict.ts';
+import { useNowMs } from '../../shared/stores/clock.ts';
+import { isLeaderless, useLive } from '../../shared/stores/live.ts';
+import { useMotion } from '../../shared/stores/motion.ts';
+import { useTickMs } from '../../shared/stores/tick.ts';
+import { Button } from '../../shared/ui/button.tsx';
+import { ErrorNote } from '../../shared/ui/fault-note.tsx';
+import { Pane } from '../../shared/ui/pane.tsx';
+import { saveText } from '../../shared/ui/save-file.ts';
+import type { FailoverSearch } from '../../shared/url/page-search.ts';
+import { liveChart, recordedChart } from './chart.ts';
+import { DiagramPane } from './diagram-pane.tsx';
+import { ElectionCost } from './election-cost.tsx';
+import { useFailoverTexts } from './en.ts';
+import { EventsPane } from './events-pane.tsx';
+import { explain } from './explanation.ts';
+import { ExplanationPane } from './explanation-pane.tsx';
+import css from './failover.module.css';
+import { Heading } from './heading.tsx';
+import { NextRecord } from './next-record.tsx';
+import { phaseStep } from './phase-step.ts';
+import { recordingName, recordingText } from './recording-file.ts';
+import { ReplayBar } from './replay-bar.tsx';
+import { timeAxis } from './time-axis.ts';
+import { usePlayerKeys } from './use-player-keys.ts';
+import { useReplay } from './use-replay.ts';
+import { useTrace } from './use-trace.ts';
+
+/** The lanes of a running election are redrawn ten times a second for this long, and then once a second, ms. */
+const SMOOTH_MS = 15_000;
+const WITHOUT_PHASES: FailoverSearch = { show: undefined, mark: undefined, votes: undefined, vs: undefined };
+
+interface FailoverViewProps {
+  readonly ensemble: EnsembleView;
+  /** Undefined before the first election, and while its record is fetched. */
+  readonly view: Recording | undefined;
+  readonly error: Error | null;
+  /** Set if the record comes from a file. */
+  readonly fileName: string | undefined;
+  /** Whether the lanes continue to the present, because no later election has been recorded. */
+  readonly isLatest: boolean;
+  readonly search: FailoverSearch;
+  readonly onGo: (next: FailoverSearch) => void;
+  readonly onLive: () => void;
+  /** The list of elections. */
+  readonly children: ReactNode;
+}
+
+/** Shows the present or one election, and keeps the ring, the lanes and the sentences at the same moment. */
+export function FailoverView(props: FailoverViewProps) {
+  const { ensemble, view, error, fileName, isLatest, search } = props;
+  const t = useTranslate();
+  const ft = useFailoverTexts();
+  const summary = view?.summary;
+  const isRunning = isLatest && summary?.state === 'running';
+  const nowMs = useClock(isRunning ? summary.startedAtMs : null);
+  const showsPhases = view !== undefined && (search.show ?? search.mark ?? search.votes ?? search.vs) !== undefined;
+  const go = (next: FailoverSearch): void => props.onGo({ ...search, show: showsPhases ? 'phases' : undefined, ...next });
+  const other = useFailover(search.vs === undefined ? null : Number(search.vs)).data;
+  const untilMs = isRunning ? nowMs : (summary?.startedAtMs ?? 0);
+  const axis = useMemo(
+    () => timeAxis([view ?? [], other ?? []].flat(), showsPhases, untilMs),
+    [view, other, showsPhases, untilMs],
+  );
+  const replay = useReplay(view, axis, search, go);
+  const { tMs, seek } = replay;
+  const onLive = (): void => {
+    if (tMs !== null) seek(null);
+    props.onLive();
+  };
+
+  const trace = useTrace(ensemble);
+  const isLive = view === undefined || (isLatest && tMs === null && !showsPhases);
+  const input = { ensemble, view, axis, showsPhases };
+  const chart = isLive ? liveChart(input, trace, nowMs) : recordedChart(input, tMs ?? undefined);
+  const { verdict, gapSinceMs } = ensemble.standing;
+  const isStuck = useLive((now) => isLeaderless(now) && now.link.state === 'live') && isRunning;
+  const steps = view === undefined ? [] : explain(view, { t, ft, standstill: isStuck ? verdictSentence(verdict, t) : null });
+  const blockedMs = isStuck && gapSinceMs !== null ? Math.max(0, nowMs - (summary.gapSinceMs ?? gapSinceMs)) : null;
+  const soFar = blockedMs === null ? null : t('failover.gapRuns', { took: formatTook(blockedMs, t) });
+  const outage = (summary && outageText(summary, t)) ?? soFar;
+
+  const showsAll = search.votes === 'all';
+  const marks = useMemo(() => (view && (showsAll ? inOrder(view.marks) : keyMarks(view))) ?? [], [view, showsAll]);
+  const current = replay.mark ?? marks.findLast((mark) => tMs !== null && mark.tMs <= tMs)?.n ?? null;
+  const onStep = (by: 1 | -1): void => seek(stepFrom(marks, current, by) ?? tMs);
+  usePlayerKeys(
+    view && {
+      toggle: replay.toggle,
+      step: onStep,
+      phase: (by) => seek(phaseStep(view, tMs ?? axis.timeAt(1), by) ?? tMs),
+    },
+  );
+
+  const tools = view && (
+    <>
+      <Button aria-pressed={showsPhases} onClick={() => go(showsPhases ? WITHOUT_PHASES : { show: 'phases' })}>
+        {ft('phases')}
+      </Button>
+      <Button onClick={() => saveText(recordingName(view), recordingText(view), 'application/json')}>
+        <Download size={14} />
+        <span className="unseen-on-phone">{ft('export')}</span>
+      </Button>
+    </>
+  );
+  const others = ensemble.failovers.filter(({ id }) => fileName !== undefined || id !== summary?.id);
+  return (
+    <>
+      <Heading {...{ view, isLive, soFar }} />
+      <div className={`page ${css.page}`}>
+        <DiagramPane {...{ ...input, other, chart, steps, outage, replay, isLatest, onLive }}>
+          <ReplayBar {...{ summary, fileName, isLive, axis, replay, onLive }} />
+        </DiagramPane>
+        {view === undefined ? (
+          <Pane title={t('failover.marks')} className={css.explanation}>
+            <ErrorNote error={error} />
+            {ensemble.failovers.length === 0 ? <NextRecord ensemble={ensemble} /> : null}
+          </Pane>
+        ) : showsPhases ? (
+          <EventsPane {...{ view, marks, current, others, search, tools, onStep }} onGo={go} onChoose={seek} />
+        ) : (
+          <ExplanationPane summary={view.summary} {...{ steps, tMs, tools }}>
+            <ErrorNote error={error} />
+            {fileName === undefined && view.summary.cause.kind !== 'started' ? <ElectionCost summary={view.summary} /> : null}
+          </ExplanationPane>
+        )}
+        {props.children}
+      </div>
+    </>
+  );
+}
+
+/** Returns the server's time. */
+function useClock(runningSinceMs: number | null): number {
+  const { isMoving } = useMotion();
+  const skewMs = useLive((now) => now.skewMs);
+  const slowMs = useNowMs() + skewMs;
+  const isSmooth = isMoving && runningSinceMs !== null && slowMs - runningSinceMs < SMOOTH_MS;
+  return Math.max(slowMs, useTickMs(isSmooth) + skewMs);
+}

@@ -1,0 +1,39 @@
+import type { FailoverView } from '@vivarium/contract';
+import { MINUTE_MS } from '@vivarium/timeline';
+import { causeSentence } from '../../shared/failover/cause-sentence.ts';
+import { namesOf } from '../../shared/failover/mark-sentence.ts';
+import { outageText } from '../../shared/failover/outage-text.ts';
+import { useTranslate } from '../../shared/i18n/language.ts';
+import { useServingSentence } from '../../shared/member/use-serving-sentence.ts';
+import { useOfNow } from '../../shared/stores/clock.ts';
+import { useFailoverTexts } from './en.ts';
+import css from './failover.module.css';
+
+/** How long an election heads the live page after its end. */
+const NEWS_MS = 10 * MINUTE_MS;
+
+interface HeadingProps {
+  readonly view: FailoverView | undefined;
+  readonly isLive: boolean;
+  /** Length of an outage that still lasts. */
+  readonly soFar: string | null;
+}
+
+/** Sums up the election in one line. Without a recent one, the live page says who serves and who leads. */
+export function Heading({ view, isLive, soFar }: HeadingProps) {
+  const t = useTranslate();
+  const ft = useFailoverTexts();
+  const serving = useServingSentence() ?? t('nav.failover');
+  const isOld = useOfNow((nowMs) => nowMs - (view?.summary.endedAtMs ?? nowMs) > NEWS_MS);
+  const told = isLive && (isOld || view?.summary.cause.kind === 'started') ? undefined : view;
+  const what = told ? t('failover.heading', { what: causeSentence(told.summary, namesOf(told), t) }) : serving;
+  const took = (told && outageText(told.summary, t)) ?? soFar;
+  return (
+    <div className={`heading ${css.heading}`}>
+      <h1>
+        <strong>{what}</strong>
+        {took === null ? null : ft('heading.outage', { took })}
+      </h1>
+    </div>
+  );
+}

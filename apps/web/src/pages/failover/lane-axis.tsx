@@ -1,0 +1,110 @@
+import { formatTime, formatTook } from '../../shared/i18n/format.ts';
+import { useTranslate } from '../../shared/i18n/language.ts';
+import { type Chart, percent } from './chart.ts';
+import { useFailoverTexts } from './en.ts';
+import type { Step } from './explanation.ts';
+import css from './lanes.module.css';
+import { timeOf } from './mark-list.tsx';
+import { ELECTION, type TimeAxis } from './time-axis.ts';
+import type { Replay } from './use-replay.ts';
+
+/** Ticks further right would cover the word "now". */
+const LAST_TICK = 0.87;
+/** Width of a step's number with its gap, px. */
+const NUMBER_PX = 20;
+
+interface ElectionAxisProps {
+  readonly axis: TimeAxis;
+  readonly live: Chart['live'];
+  readonly steps: readonly Step[];
+  readonly replay: Replay;
+}
+
+/** Draws the numbers of the steps above the lanes, the times below them, and the position of the replay. */
+export function ElectionAxis({ axis, live, steps, replay: { tMs, seek } }: ElectionAxisProps) {
+  const t = useTranslate();
+  const ft = useFailoverTexts();
+  const place = tMs === null ? 1 : axis.placeOf(tMs);
+  const liveFrom = live?.placeOf(live.sinceMs) ?? 1;
+  const hasLivePart = live !== null && liveFrom < ELECTION.toWhileRunning;
+  return (
+    <>
+      <StepNumbers steps={steps} axis={axis} />
+      <div className={css.over}>
+        {axis.breaks.map(({ fromTMs, toTMs }) => (
+          <i
+            key={fromTMs}
+            className={css.break}
+            style={{ left: percent(axis.placeOf((fromTMs + toTMs) / 2)) }}
+            title={ft('folded', { took: formatTook(toTMs - fromTMs, t) })}
+          />
+        ))}
+        {tMs === null ? null : <i className={css.ahead} style={{ left: percent(place) }} />}
+      </div>
+      <div className={css.axis}>
+        <span className={css.first}>{ft('axis.before')}</span>
+        {axis.ticks.map((tick) => (
+          <Tick key={tick} place={axis.placeOf(tick)} text={tickText(tick)} />
+        ))}
+        {hasLivePart ? <i className={css.livePart} style={{ left: percent(liveFrom) }} /> : null}
+        <span className={css.last}>{ft(live === null ? 'axis.after' : 'axis.now')}</span>
+        <input
+          type="range"
+          aria-label={ft('position')}
+          aria-valuetext={tMs === null ? ft('axis.after') : timeOf(tMs)}
+          title={ft('keys')}
+          max={1}
+          step="any"
+          value={place}
+          onChange={({ target: { value } }) => seek(Number(value) < 1 ? axis.timeAt(Number(value)) : null)}
+        />
+      </div>
+    </>
+  );
+}
+
+function tickText(tMs: number): string {
+  if (tMs === 0) return '0';
+  const sign = tMs < 0 ? '−' : '';
+  const ms = Math.abs(tMs);
+  if (ms % 60_000 === 0) return `${sign}${ms / 60_000} min`;
+  return ms < 1_000 ? `${sign}${ms} ms` : `${sign}${ms / 1_000} s`;
+}
+
+/** Steps that are close in time stand side by side. */
+function StepNumbers({ steps, axis }: Pick<ElectionAxisProps, 'steps' | 'axis'>) {
+  let left = `${-NUMBER_PX}px`;
+  return (
+    <div className={css.numbers} aria-hidden="true">
+      {steps.map(({ about, tMs, text }, at) => {
+        if (tMs === undefined) return null;
+        left = `max(${percent(axis.placeOf(tMs))}, ${left} + ${NUMBER_PX}px)`;
+        return <span key={about} className={css.number} style={{ left }} data-number={at + 1} title={text} />;
+      })}
+    </div>
+  );
+}
+
+/** Draws the time of day below lanes that hold no election. */
+export function ClockAxis({ sinceMs, nowMs, placeOf }: NonNullable<Chart['live']>) {
+  const ft = useFailoverTexts();
+  const stepMs = [1_000, 5_000, 10_000].find((ms) => nowMs - sinceMs < 4 * ms) ?? 30_000;
+  const firstMs = Math.ceil(sinceMs / stepMs) * stepMs;
+  return (
+    <div className={css.axis}>
+      {[0, 1, 2, 3].map((n) => (
+        <Tick key={n} place={placeOf(firstMs + n * stepMs)} text={formatTime(firstMs + n * stepMs)} />
+      ))}
+      <span className={css.last}>{ft('axis.now')}</span>
+    </div>
+  );
+}
+
+function Tick({ place, text }: { readonly place: number; readonly text: string }) {
+  if (place > LAST_TICK) return null;
+  return (
+    <span className={css.tick} style={{ left: percent(place) }}>
+      {text}
+    </span>
+  );
+}

@@ -1,0 +1,97 @@
+import { Ban, CircleHelp, PenLine } from 'lucide-react';
+import type { CSSProperties, ReactNode } from 'react';
+import { useTranslate } from '../../shared/i18n/language.ts';
+import { Glyph } from '../../shared/ui/glyph.tsx';
+import { type Band, type Chart, type Lane, percent } from './chart.ts';
+import { useFailoverTexts } from './en.ts';
+import css from './lanes.module.css';
+import { glyphOfState, type MemberState, type WriteState } from './states.ts';
+
+const WRITE_ICONS = { writable: PenLine, blocked: Ban, unknown: CircleHelp };
+
+interface LanesProps {
+  readonly chart: Chart;
+  readonly label: string;
+  /** Length of the election's write outage; null if it is unknown. */
+  readonly outage: string | null;
+  /** Returns the cells to the right of a member's lane. */
+  readonly beside?: (lane: Lane) => ReactNode;
+  /** Further parts of the grid, such as the axis. */
+  readonly children?: ReactNode;
+}
+
+/** Returns a function that names a member's state. */
+export function useStateWord(): (state: MemberState) => string {
+  const t = useTranslate();
+  const ft = useFailoverTexts();
+  return (state) => (state === 'discovery' ? ft('state.discovery') : t(`glyph.${state}`));
+}
+
+/** Draws one lane for each member in the colours of its modes, and one for the writes. Time runs from left to right. */
+export function Lanes({ chart: { lanes, writes, writeState }, label, outage, beside, children }: LanesProps) {
+  const t = useTranslate();
+  const ft = useFailoverTexts();
+  const word = useStateWord();
+  const wordFor = ({ member }: Lane, state: MemberState): string =>
+    member?.isShared && state === 'follower' ? t('member.shared') : word(state);
+  const measured = writes.find(({ state }) => state === 'blocked');
+  const writeText = (band: Band<WriteState>): string =>
+    band === measured && outage !== null ? ft('writes.blockedFor', { took: outage }) : ft(`writes.${band.state}`);
+  const Icon = WRITE_ICONS[writeState];
+  return (
+    <figure className={css.lanes} aria-label={label} style={{ '--members': lanes.length } as CSSProperties}>
+      {lanes.map((lane, at) => (
+        <div
+          key={lane.id}
+          className={css.lane}
+          style={{ gridRow: at + 2 }}
+          data-testid={`lane-${lane.member?.name ?? lane.name}`}
+          data-state={lane.state}
+        >
+          <p className={css.who}>
+            <Glyph kind={glyphOfState(lane.state)} size={18} />
+            <b className="mono cut" title={lane.member?.name}>
+              {lane.name}
+            </b>
+            <small>{wordFor(lane, lane.state)}</small>
+          </p>
+          <Track bands={lane.bands} text={({ state }) => wordFor(lane, state)} />
+          {beside?.(lane)}
+        </div>
+      ))}
+      <div className={`${css.lane} ${css.writes}`} data-testid="writes" data-state={writeState}>
+        <p className={css.who}>
+          <Icon size={16} />
+          <b>{ft('writes')}</b>
+          <small>{ft(`writes.${writeState}`)}</small>
+        </p>
+        <Track bands={writes} text={writeText} />
+      </div>
+      {children}
+    </figure>
+  );
+}
+
+interface TrackProps<State> {
+  readonly bands: readonly Band<State>[];
+  readonly text: (band: Band<State>) => string;
+}
+
+function Track<State>({ bands, text }: TrackProps<State>) {
+  return (
+    <ol className={css.track}>
+      {bands.map((band, at) => (
+        <li
+          // biome-ignore lint/suspicious/noArrayIndexKey: a band moves, and has no identity but its position.
+          key={at}
+          className={css.band}
+          data-state={band.state}
+          title={text(band)}
+          style={{ left: percent(band.from), right: percent(1 - (bands[at + 1]?.from ?? 1)) }}
+        >
+          <span className="cut">{text(band)}</span>
+        </li>
+      ))}
+    </ol>
+  );
+}

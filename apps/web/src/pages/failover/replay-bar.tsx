@@ -1,0 +1,57 @@
+import type { FailoverSummary } from '@vivarium/contract';
+import { Pause, Play } from 'lucide-react';
+import { formatStamp } from '../../shared/i18n/format.ts';
+import { useLive } from '../../shared/stores/live.ts';
+import { Button } from '../../shared/ui/button.tsx';
+import { type FailoverTranslate, useFailoverTexts } from './en.ts';
+import css from './failover.module.css';
+import { timeOf } from './mark-list.tsx';
+import { ELECTION, type TimeAxis } from './time-axis.ts';
+import { REPLAY_MS, type Replay } from './use-replay.ts';
+
+interface ReplayBarProps {
+  readonly summary: FailoverSummary | undefined;
+  readonly fileName: string | undefined;
+  readonly isLive: boolean;
+  readonly axis: TimeAxis;
+  readonly replay: Replay;
+  readonly onLive: () => void;
+}
+
+/** Says whether the diagram shows the present, a replay or the end of a record, and switches between them. */
+export function ReplayBar({ summary, fileName, isLive, axis, replay, onLive }: ReplayBarProps) {
+  const ft = useFailoverTexts();
+  const present = useLive(({ link }) => (link.state === 'live' ? 'live' : 'stale'));
+  const { tMs, isPlaying, toggle } = replay;
+  const shows = isLive ? present : tMs === null ? 'record' : 'replay';
+  return (
+    <>
+      <h2 className={css.shows} data-testid="shows" data-shows={shows}>
+        {ft(`shows.${shows}`)}
+      </h2>
+      {summary === undefined ? null : (
+        <Button className={css.play} title={ft('keys')} onClick={toggle}>
+          {isPlaying ? <Pause size={14} /> : <Play size={14} />}
+          {ft(isPlaying ? 'pause' : tMs === null ? 'replay' : 'play')}
+        </Button>
+      )}
+      {isLive ? null : <Button onClick={onLive}>{ft('toLive')}</Button>}
+      {fileName === undefined ? null : <span>{ft('opened', { name: fileName })}</span>}
+      {shows === 'record' && summary !== undefined ? <span className="mono">{formatStamp(summary.startedAtMs)}</span> : null}
+      {tMs === null ? null : (
+        <>
+          <span>{paceText(axis, ft)}</span>
+          <b className="mono" data-testid="playhead">
+            {timeOf(tMs)}
+          </b>
+        </>
+      )}
+    </>
+  );
+}
+
+function paceText({ fromTMs, toTMs, breaks }: TimeAxis, ft: FailoverTranslate): string | null {
+  const ratio = (REPLAY_MS * (ELECTION.to - ELECTION.from)) / (toTMs - fromTMs);
+  const n = Math.round(Math.max(ratio, 1 / ratio));
+  return n === 1 || breaks.length > 0 ? null : ft(ratio > 1 ? 'slower' : 'faster', { n });
+}

@@ -1,0 +1,67 @@
+import type { FailoverMark, FailoverView } from '@vivarium/contract';
+import { scaleLinear } from 'd3-scale';
+import { inOrder } from '../../shared/failover/key-marks.ts';
+import { type Break, foldScale } from './fold-scale.ts';
+import { changeTimes } from './states.ts';
+
+/** Where an election begins and ends, as shares of a lane. The rest shows the states before and after it. */
+export const ELECTION = { from: 0.14, to: 0.76, toWhileRunning: 0.97 };
+/** Typical width of a lane, by which ticks and breaks are spaced, px. */
+const LANE_PX = 560;
+/** The time that stands for "before" and for "after", ms. */
+const MARGIN_MS = 10;
+const SPAN_MIN_MS = 20;
+const TICKS_MAX = 5;
+
+/** Maps the time of an election to a place on its lanes, from 0 to 1. */
+export interface TimeAxis {
+  readonly fromTMs: number;
+  readonly toTMs: number;
+  readonly placeOf: (tMs: number) => number;
+  readonly timeAt: (place: number) => number;
+  readonly ticks: readonly number[];
+  /** Quiet periods that are left out. */
+  readonly breaks: readonly Break[];
+}
+
+/**
+ * Creates one axis for the elections that are drawn together. It is linear, unless `showsVotes` is set: the votes take
+ * a few ms, and can be told apart only if the waiting between them is left out.
+ */
+export function timeAxis(views: readonly FailoverView[], showsVotes: boolean, nowMs: number): TimeAxis {
+  const times = views.flatMap((view) => [
+    ...changeTimes(view),
+    endOf(view, nowMs),
+    ...(showsVotes ? newsTimes(view.marks) : []),
+  ]);
+  const fromTMs = Math.min(0, ...times);
+  const toTMs = Math.max(SPAN_MIN_MS, ...times);
+  const end = views[0]?.summary.state === 'running' ? ELECTION.toWhileRunning : ELECTION.to;
+  const inner = foldScale(showsVotes ? times : null, [fromTMs, toTMs], [ELECTION.from * LANE_PX, end * LANE_PX]);
+  const knots = [fromTMs, ...inner.breaks.flatMap((each) => [each.fromTMs, each.toTMs]), toTMs];
+  const scale = scaleLinear(
+    [fromTMs - MARGIN_MS, ...knots, toTMs + MARGIN_MS],
+    [0, ...knots.map((tMs) => inner(tMs) / LANE_PX), 1],
+  ).clamp(true);
+  return { fromTMs, toTMs, placeOf: scale, timeAt: scale.invert, ticks: inner.ticks(TICKS_MAX), breaks: inner.breaks };
+}
+
+/** Returns a time that the axis must reach although no state changes at it. */
+function endOf({ summary }: FailoverView, nowMs: number): number {
+  const { state, isUnobserved, startedAtMs, endedAtMs } = summary;
+  return state === 'running' || isUnobserved ? (endedAtMs ?? nowMs) - startedAtMs : 0;
+}
+
+/** Returns the times of all events except repeated votes, which members send again and again during a long outage. */
+function newsTimes(marks: readonly FailoverMark[]): number[] {
+  const known = new Set<string>();
+  return inOrder(marks).flatMap((mark) => {
+    if (mark.kind === 'voteSent' || mark.kind === 'voteReceived') {
+      const { kind, member, round, vote } = mark;
+      const key = JSON.stringify([kind, member, kind === 'voteSent' ? mark.to : mark.from, round, vote]);
+      if (known.has(key)) return [];
+      known.add(key);
+    }
+    return [mark.tMs];
+  });
+}

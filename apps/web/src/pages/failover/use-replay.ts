@@ -1,0 +1,92 @@
+import type { FailoverMark, FailoverSummary, FailoverView } from '@vivarium/contract';
+import { useEffect, useState } from 'react';
+import { live } from '../../shared/stores/live.ts';
+import { useMotion } from '../../shared/stores/motion.ts';
+import type { FailoverSearch } from '../../shared/url/page-search.ts';
+import type { TimeAxis } from './time-axis.ts';
+
+/** Length of every replay, however long the election took, ms. */
+export const REPLAY_MS = 7_000;
+/** Time between two frames, ms. With reduced motion, a replay is a series of stills. */
+const FRAME_MS = { moving: 33, still: 1_000 };
+/** An election is replayed unasked only if it began this recently, ms. A longer one could be followed live. */
+const FRESH_MS = 10_000;
+const CAUSED_HERE: readonly FailoverSummary['cause']['kind'][] = ['killed', 'restarted', 'handedOver', 'isolated'];
+
+export type Position = Pick<FailoverSearch, 't' | 'mark'>;
+
+export interface Replay {
+  /** The position; null while nothing is replayed. */
+  readonly tMs: number | null;
+  /** Number of the event at which the replay stands, if one was chosen. */
+  readonly mark: number | null;
+  readonly isPlaying: boolean;
+  readonly toggle: () => void;
+  /** Pauses at a time or an event. Null ends the replay. */
+  readonly seek: (to: number | FailoverMark | null) => void;
+}
+
+interface State {
+  readonly election: number | undefined;
+  /** The place on the axis while the replay runs. */
+  readonly place?: number | undefined;
+  /** A position that the URL does not have yet. Without it, a quick second key would repeat a step. */
+  readonly asked?: Position | undefined;
+}
+
+/** Replays an election at an even pace along its axis. The position of a paused replay is kept in the URL. */
+export function useReplay(
+  view: FailoverView | undefined,
+  axis: TimeAxis,
+  inUrl: Position,
+  onGo: (next: Position) => void,
+): Replay {
+  const { isMoving } = useMotion();
+  const election = view?.summary.startedAtMs;
+  const [state, setState] = useState<State>({ election });
+  const { place, asked } = state;
+  if (state.election !== election) setState({ election });
+  else if (asked && asked.t === inUrl.t && asked.mark === inUrl.mark) setState({ election, place });
+  const { t, mark } = asked ?? inUrl;
+  const marked = view?.marks.find(({ n }) => String(n) === mark);
+  const pausedTMs = t === undefined || view === undefined ? (marked?.tMs ?? null) : Number(t);
+  const isPlaying = place !== undefined;
+
+  useEffect(() => {
+    if (!isPlaying) return;
+    const frameMs = FRAME_MS[isMoving ? 'moving' : 'still'];
+    let beforeMs = performance.now();
+    const timer = setInterval(() => {
+      const step = (performance.now() - beforeMs) / REPLAY_MS;
+      beforeMs = performance.now();
+      setState((now) => {
+        const next = (now.place ?? 1) + step;
+        return { ...now, place: next < 1 ? next : undefined };
+      });
+    }, frameMs);
+    return () => clearInterval(timer);
+  }, [isPlaying, isMoving]);
+
+  const [offered, setOffered] = useState<number>();
+  if (view?.summary.state === 'ended' && offered !== election) {
+    setOffered(election);
+    if (isMoving && pausedTMs === null && wasJustCaused(view.summary)) setState({ election, place: 0 });
+  }
+
+  const go = (position: Position, from?: number): void => {
+    const next = { t: undefined, mark: undefined, ...position };
+    setState({ election, asked: next, place: from });
+    onGo(next);
+  };
+  const seek: Replay['seek'] = (to) => {
+    if (typeof to === 'number') go({ t: to.toFixed(1) });
+    else go(to === null ? {} : { mark: String(to.n) });
+  };
+  const tMs = isPlaying ? axis.timeAt(place) : pausedTMs;
+  const toggle = (): void => (isPlaying ? seek(tMs) : go({}, tMs === null ? 0 : axis.placeOf(tMs)));
+  return { tMs, mark: marked?.n ?? null, isPlaying, toggle, seek };
+}
+
+function wasJustCaused({ cause, startedAtMs }: FailoverSummary): boolean {
+  return CAUSED_HERE.includes(cause.kind) && Date.now() + live.get().skewMs - startedAtMs < FRESH_MS;
+}

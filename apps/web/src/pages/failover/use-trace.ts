@@ -1,0 +1,42 @@
+import type { EnsembleView, StandingView } from '@vivarium/contract';
+import { hasQuorum } from '@vivarium/timeline';
+import { useState } from 'react';
+import { glyphOf } from '../../shared/member/appearance.ts';
+import { useLive } from '../../shared/stores/live.ts';
+import type { GlyphKind } from '../../shared/ui/glyph.tsx';
+import type { WriteState } from './states.ts';
+
+const SIGHTINGS_KEPT = 200;
+
+/** The state that the page was told at `atMs`, by the server's clock. It holds until the next sighting. */
+export interface Sighting {
+  readonly atMs: number;
+  /** By member id; empty while the page has no connection. */
+  readonly members: Readonly<Record<number, GlyphKind>>;
+  readonly writes: WriteState;
+  /** Id of the latest election that had ended. */
+  readonly after: number | undefined;
+}
+
+/** Returns the changes of state since the page was opened, oldest first. They continue the lanes between elections. */
+export function useTrace({ members, standing, failovers }: EnsembleView): readonly Sighting[] {
+  const isLive = useLive(({ link }) => link.state === 'live');
+  const skewMs = useLive((now) => now.skewMs);
+  const [known, setKnown] = useState({ key: '', trace: [] as readonly Sighting[] });
+  const seen: Omit<Sighting, 'atMs'> = {
+    members: isLive ? Object.fromEntries(members.map((each) => [each.id, glyphOf(each, standing)])) : {},
+    writes: isLive ? writeStateOf(standing) : 'unknown',
+    after: failovers.findLast(({ state }) => state === 'ended')?.id,
+  };
+  const key = JSON.stringify(seen);
+  if (key === known.key) return known.trace;
+  const trace = [...known.trace, { ...seen, atMs: Date.now() + skewMs }].slice(-SIGHTINGS_KEPT);
+  setKnown({ key, trace });
+  return trace;
+}
+
+function writeStateOf({ verdict, gapSinceMs }: StandingView): WriteState {
+  const serves = hasQuorum(verdict);
+  if (serves === null || verdict.kind === 'split') return 'unknown';
+  return serves && gapSinceMs === null ? 'writable' : 'blocked';
+}

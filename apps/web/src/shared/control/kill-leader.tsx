@@ -1,0 +1,32 @@
+import { useNavigate } from '@tanstack/react-router';
+import { here } from '../wire/address.ts';
+import type { EnsembleView } from '@vivarium/contract';
+import { effectOf } from './effect.ts';
+import { useControlTexts } from './en.ts';
+import { useControl } from './use-control.ts';
+import { can } from '../stores/capabilities.ts';
+import { Button } from '../ui/button.tsx';
+
+/** Opens the live page Failover, asks for confirmation there, and kills the leader. */
+export function KillLeader({ ensemble }: { readonly ensemble: EnsembleView }) {
+  const ct = useControlTexts();
+  const { act, block } = useControl(ensemble);
+  const navigate = useNavigate();
+  const { standing } = ensemble;
+  if (!can(ensemble, 'controls') || ensemble.members.length < 2) return null;
+  if (standing.verdict.kind !== 'led') return <Button disabled>{ct('killLeader')}</Button>;
+  const control = { action: 'kill', member: standing.verdict.leader } as const;
+  return (
+    <Button
+      look="danger"
+      block={block}
+      title={effectOf(ensemble, [control], ct).text}
+      onClick={() => {
+act(control);
+void navigate({ to: '/c/$conn/failover', params: { conn: here } });
+}}
+    >
+      {ct('killLeader')}
+    </Button>
+  );
+}

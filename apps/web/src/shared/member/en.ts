@@ -1,0 +1,18 @@
+import type { Catalogue } from '../i18n/message.ts';
+import { many } from '../i18n/plural.ts';
+import { createTexts } from '../i18n/texts.ts';
+
+export const en = {
+  which: ({ names }) => `Not observed: ${names}.`,
+  inSync: ({ n, all }) => `The leader reports ${n} of ${all} followers in sync.`,
+  sessions: 'Sessions',
+  connections: 'Connections',
+  'connections.hint': 'As each member counts them, including those of Vivarium',
+  'serve.all': ({ n }) => `${n} members serve`,
+  'serve.some': ({ n, all }) => `${n} of ${all} members ${Number(n) === 1 ? 'serves' : 'serve'}`,
+  'serve.observed': ({ n }) => many(n, 'observed member serves', 'observed members serve'),
+  'serve.led': ({ count, name }) => `${count}, ${name} leads.`,
+  'serve.leaderUnseen': ({ count }) => `${count}, the leader is not seen.`,
+} satisfies Catalogue;
+
+export const useMemberTexts = createTexts(en, async () => (await import('./zh.ts')).zh);

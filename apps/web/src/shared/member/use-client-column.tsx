@@ -1,0 +1,51 @@
+import { type ReactNode, useState } from 'react';
+import { formatCount } from '../i18n/format.ts';
+import { useOfNow } from '../stores/clock.ts';
+import { live } from '../stores/live.ts';
+import { type Column, Unknown } from '../ui/table/table.tsx';
+import { isSilent } from './appearance.ts';
+import { useMemberTexts } from './en.ts';
+import { keepPreviousData, useQuery } from '@tanstack/react-query';
+import { MANY_SESSIONS, type MemberView } from '@vivarium/contract';
+import { sessionCountsQuery } from '../api/sessions.ts';
+import { useCan } from '../stores/capabilities.ts';
+
+const EVERY_MS = { free: 15_000, costly: 60_000, moving: 2_000 };
+/** How long clients keep moving between the members after one has changed its state, ms. */
+const MOVING_MS = 8_000;
+
+type ClientColumn = Column<MemberView> & { readonly cell: (member: MemberView) => ReactNode };
+
+/** Returns the column with each member's sessions, or with its connections if the sessions cannot be counted. */
+export function useClientColumn(members: readonly MemberView[]): ClientColumn {
+  const mt = useMemberTexts();
+  const counts = useClientCounts(members);
+  const cell = (member: MemberView): ReactNode => {
+    const count = counts === null ? member.connections : (counts.get(member.id) ?? null);
+    return count === null || isSilent(member) || member.mode === 'looking' ? <Unknown /> : formatCount(count);
+  };
+  return counts === null
+    ? { head: mt('connections'), hint: mt('connections.hint'), cell, look: 'number' }
+    : { head: mt('sessions'), cell, look: 'number' };
+}
+
+/**
+ * Returns the number of client sessions by member id, without the members whose number is unknown. Returns null if no
+ * member lists its sessions, or if they are too many to list for this.
+ */
+function useClientCounts(members: readonly MemberView[]): ReadonlyMap<number, number> | null {
+  const cost = useCan('freeQueries') ? 'free' : 'costly';
+  const connections = members.reduce((sum, each) => sum + (each.connections ?? 0), 0);
+  const enabled = connections > 0 && connections <= MANY_SESSIONS;
+  const states = members.map(({ state, mode }) => `${state} ${mode}`).join();
+  const [changed, setChanged] = useState({ states, atMs: 0 });
+  if (changed.states !== states) setChanged({ states, atMs: Date.now() + live.get().skewMs });
+  const everyMs = useOfNow((nowMs) => EVERY_MS[nowMs - changed.atMs < MOVING_MS ? 'moving' : cost]);
+  const { data, isError } = useQuery({ ...sessionCountsQuery(everyMs, states), enabled, placeholderData: keepPreviousData });
+  if (!enabled || isError || !data?.hasSource || !data.clientsByMember?.length) return null;
+  const seen = members.filter(({ id }) => !data.blind.some(({ member }) => member === id));
+  return new Map([
+    ...seen.map(({ id }) => [id, 0] as const),
+    ...data.clientsByMember.map(({ member, count }) => [member, count] as const),
+  ]);
+}

@@ -1,0 +1,31 @@
+import type { EnsembleView, MemberView } from '@vivarium/contract';
+import { hasQuorum } from '@vivarium/timeline';
+import { useTranslate } from '../i18n/language.ts';
+import { useLive } from '../stores/live.ts';
+import { glyphOf, nameOfMember } from './appearance.ts';
+import { useMemberTexts } from './en.ts';
+import { verdictSentence } from './verdict.ts';
+
+/** Returns a heading such as "3 members serve, zk2 leads."; null while no member answers, which the top bar says. */
+export function useServingSentence(): string | null {
+  const t = useTranslate();
+  const mt = useMemberTexts();
+  const sentenceOf = (ensemble: EnsembleView): string | null => {
+    const { members, standing } = ensemble;
+    const { verdict } = standing;
+    if (verdict.kind === 'unknown' || verdict.kind === 'unreachable') return null;
+    const isCounted = verdict.kind !== 'standalone' && !members.some(({ isShared }) => isShared);
+    if (hasQuorum(verdict) !== true || !isCounted) return verdictSentence(verdict, t);
+    const serves = (member: MemberView): boolean => ['leader', 'follower', 'observer'].includes(glyphOf(member, standing));
+    const [n, all] = [members.filter(serves).length, members.length];
+    const isPartial = all === 1 || members.some(({ state }) => state === 'unknown');
+    const count = mt(isPartial ? 'serve.observed' : n === all ? 'serve.all' : 'serve.some', { n, all });
+    return verdict.kind === 'led'
+      ? mt('serve.led', { count, name: nameOfMember(ensemble, verdict.leader) })
+      : mt('serve.leaderUnseen', { count });
+  };
+  return useLive(({ ensemble, link }) => {
+    const sentence = ensemble && sentenceOf(ensemble);
+    return sentence === null || link.state === 'live' ? sentence : t('verdict.stale', { sentence });
+  });
+}

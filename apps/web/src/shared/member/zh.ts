@@ -1,0 +1,15 @@
+import type { Message } from '../i18n/message.ts';
+import type { en } from './en.ts';
+
+export const zh: Record<keyof typeof en, Message> = {
+  which: ({ names }) => `未观测：${names}。`,
+  inSync: ({ n, all }) => `leader 报告 ${all} 个 follower 中有 ${n} 个已同步。`,
+  sessions: '会话数',
+  connections: '连接数',
+  'connections.hint': '由各成员统计，包括 Vivarium 自己的连接',
+  'serve.all': ({ n }) => `${n} 个成员正在服务`,
+  'serve.some': ({ n, all }) => `${all} 个成员中有 ${n} 个正在服务`,
+  'serve.observed': ({ n }) => `观测到 ${n} 个成员正在服务`,
+  'serve.led': ({ count, name }) => `${count}，${name} 为 leader。`,
+  'serve.leaderUnseen': ({ count }) => `${count}，但看不到 leader。`,
+};

@@ -1,0 +1,110 @@
+import type { FailoverMark, FailoverSummary, FailoverView } from '@vivarium/contract';
+import { describe, expect, it } from 'vitest';
+import { type Chart, type ChartInput, liveChart, recordedChart } from '../../../src/pages/failover/chart.ts';
+import { en } from '../../../src/pages/failover/en.ts';
+import { explain } from '../../../src/pages/failover/explanation.ts';
+import { timeAxis } from '../../../src/pages/failover/time-axis.ts';
+import { drawnVotes, type ReceivedVote, winningField } from '../../../src/pages/failover/votes.ts';
+import { keyMarks, stepFrom } from '../../../src/shared/failover/key-marks.ts';
+import { translate } from '../../../src/shared/i18n/message.ts';
+import { english } from '../../english.ts';
+import { ensemble } from '../ensemble/members.ts';
+import { summary, view, whole } from './failovers.ts';
+
+const changed = (facts: Partial<FailoverSummary>): FailoverView => ({ ...whole, summary: { ...summary, ...facts } });
+const inputOf = (shown: FailoverView, showsPhases = false): ChartInput => ({
+  ensemble: ensemble(),
+  view: shown,
+  axis: timeAxis([shown], showsPhases, 0),
+  showsPhases,
+});
+const statesOf = ({ lanes, writes }: Chart): string[] =>
+  [...lanes.map(({ bands }) => bands), writes].map((bands) => bands.map(({ state }) => state).join(' '));
+
+describe('the lanes of an election', () => {
+  it('have the modes before and after it, also in a record that stores none', () => {
+    expect(statesOf(recordedChart(inputOf(whole)))).toEqual([
+      'leader down',
+      'follower looking leader',
+      'follower looking follower',
+      'writable blocked writable',
+    ]);
+    expect(statesOf(recordedChart(inputOf(whole, true)))[1]).toBe('follower looking discovery leader');
+  });
+
+  it.each([[10_000, 412], [0, 10_412], [10_000, 3_600_000]])('give most of their width to an outage from %i of %i ms', (gapSinceMs, gapMs) => {
+    const { writes } = recordedChart(inputOf(changed({ gapSinceMs, gapMs })));
+    expect(writes.map(({ from }) => from.toFixed(2))).toEqual(['0.00', '0.14', '0.76']);
+  });
+
+  it('continue with what the page saw after it, and not with its late news of the election itself', () => {
+    const trace = [
+      { atMs: 10_500, members: { 1: 'down', 2: 'looking' }, writes: 'blocked', after: 2 },
+      { atMs: 10_600, members: { 1: 'down', 2: 'leader' }, writes: 'writable', after: 3 },
+      { atMs: 15_000, members: { 1: 'follower', 2: 'leader' }, writes: 'writable', after: 3 },
+    ] as const;
+    expect(statesOf(liveChart(inputOf(whole), trace, 15_000))).toEqual([
+      'leader down follower',
+      'follower looking leader',
+      'follower looking follower unknown',
+      'unknown',
+      'writable blocked writable',
+    ]);
+  });
+
+  it('leave out the votes that members repeat during a long outage', () => {
+    const repeated = Array.from({ length: 20 }, (_, at) => ({ ...(view.marks[3] as FailoverMark), n: 10 + at, tMs: 20_000 * (at + 1) }));
+    const long = { ...changed({ gapMs: 421_000 }), marks: [...view.marks, ...repeated] };
+    expect(drawnVotes(long, timeAxis([long], true, 0)).map(({ n }) => n)).toEqual([3, 4]);
+  });
+});
+
+describe('the sentences about an election', () => {
+  const told = (shown: FailoverView, standstill: string | null = null): string[] =>
+    explain(shown, { t: english, ft: translate(en), standstill }).map(({ text }) => text);
+
+  it('say who went, who noticed, who won and why, and when writes worked', () => {
+    expect(told(whole)).toEqual([
+      'zk-1 (the leader) was killed.',
+      'zk-2 and zk-3 noticed it, stopped serving and began an election.',
+      'zk-2 won, and was the leader after 301 ms. It had the newest data (the highest zxid).',
+      'Writes worked again after 412 ms.',
+    ]);
+  });
+
+  it('do not blame the member that outlives a quorum', () => {
+    const cause: FailoverSummary['cause'] = { kind: 'quorumLost', member: null, members: [1, 3], text: '' };
+    expect(told(changed({ cause, state: 'running', toLeader: null, gapMs: null }), 'No quorum.')).toEqual([
+      'zk-1 (the leader) and zk-3 stopped, and the quorum was lost.',
+      'zk-2 kept running, but could not serve without a quorum.',
+      'No quorum.',
+      expect.stringContaining('do not work yet'),
+    ]);
+  });
+
+  it.each([
+    ['sid', { leader: 1, zxid: '0x6000019e0', epoch: 6 }],
+    ['zxid', { leader: 3, zxid: '0x600000fff', epoch: 6 }],
+    ['epoch', { leader: 3, zxid: '0x6000019e0', epoch: 5 }],
+    [null, { leader: 3, zxid: '0x6000019e0', epoch: 6 }],
+    [null, null],
+  ])('give the reason %s against the rival %j', (field, against) => {
+    expect(winningField({ ...view, marks: [{ ...(view.marks[3] as ReceivedVote), against }] })).toBe(field);
+  });
+});
+
+describe('steps of a failover', () => {
+  const steps = keyMarks(view);
+
+  it('include the votes that changed a decision, in order of time', () => {
+    expect(steps.map(({ n }) => n)).toEqual([0, 1, 3, 5]);
+  });
+
+  it('move one event at a time and stop at both ends', () => {
+    expect(stepFrom(steps, null, 1)?.n).toBe(0);
+    expect(stepFrom(steps, 1, 1)?.n).toBe(3);
+    expect(stepFrom(steps, 3, -1)?.n).toBe(1);
+    expect(stepFrom(steps, 5, 1)?.n).toBe(5);
+    expect(stepFrom(steps, 0, -1)?.n).toBe(0);
+  });
+});

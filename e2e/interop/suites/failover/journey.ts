@@ -1,0 +1,47 @@
+import { type Browser, expect as expectSoon } from '@playwright/test';
+import { expectAllInView } from '../../../browser/failover-page.ts';
+import { LAPTOP } from '../../../browser/page-checks.ts';
+import { type EnsembleMember, installApacheVersion, startEnsemble } from '../../../harness/index.ts';
+import { Vivarium } from '../../../harness/vivarium-up.ts';
+import { PATIENCE_MS } from './truth.ts';
+
+const expect = expectSoon.configure({ timeout: PATIENCE_MS });
+
+/** Kills the leader of stock Apache members and starts it again, under a page Failover that nobody touches. */
+export async function watchJourney(browser: Browser): Promise<void> {
+  await installApacheVersion('3.9.6');
+  const ensemble = await startEnsemble({
+    members: ['apache-3.9.6', 'apache-3.9.6', 'apache-3.9.6'],
+    config: { '4lw.commands.whitelist': 'srvr' },
+    label: 'journey',
+  });
+  const vivarium = await Vivarium.connectedTo(ensemble.address);
+  const page = await browser.newPage({ locale: 'en-US', viewport: LAPTOP });
+  const expectState = ({ server }: EnsembleMember, state: string): Promise<void> =>
+    expect(page.getByTestId(`lane-${server.address}`)).toHaveAttribute('data-state', state);
+  try {
+    const first = await ensemble.untilLed();
+    await vivarium.open(page, '/c/local/failover');
+    const heading = page.getByRole('heading', { level: 1 });
+    await expect(heading).toHaveText(`3 members serve, ${first.server.address} leads.`);
+    await expectState(first, 'leader');
+    await expectAllInView(page);
+
+    await first.server.kill();
+    await expectState(first, 'unreachable');
+    const second = await ensemble.untilLed();
+    await expectState(second, 'leader');
+    await expect(page.getByTestId('ring').locator('g[data-kind=leader]')).toContainText(`:${second.server.port}`);
+    await expect(heading).toContainText(`${first.server.address} stopped answering, ${second.server.address} became leader.`);
+    await expect(page.getByTestId('writes').getByRole('listitem')).toHaveText(['Working', /^Stopped for .*\d/, 'Working']);
+    await expectAllInView(page);
+
+    first.server.launch();
+    await expectState(first, 'follower');
+    await expectAllInView(page);
+  } finally {
+    await page.close();
+    await vivarium.discard();
+    await ensemble.end();
+  }
+}
