@@ -1,7 +1,17 @@
 import { ownerKind } from '../../../shared/owner-kind.ts';
-import { decodedName, joinPath, lineageOf, nameOf, parentOf, readable } from '../../../shared/path.ts';
+import {
+  decodedName,
+  joinPath,
+  lineageOf,
+  nameOf,
+  parentOf,
+  readable,
+  shortPath,
+} from '../../../shared/path.ts';
 import { recipeName } from '../../../shared/recipes/recipe-name.ts';
+import { siblingLabels } from '../../../shared/sibling-labels.ts';
 import type { Known } from '../../../shared/stores/known.ts';
+import { CHARS_MAX } from './layout.ts';
 
 /** Znodes of ZooKeeper and of Vivarium, which are not drawn. */
 const OWN = new Set(['/zookeeper', '/vivarium']);
@@ -53,14 +63,14 @@ export function treeOf(source: BranchSource, from = '/', until?: string): Branch
   return { ...top, label: readable(top.path) };
 }
 
-function branchOf(path: string, source: BranchSource): Branch {
+function branchOf(path: string, source: BranchSource, label = labelOf(nameOf(path))): Branch {
   const node = source.node(path);
   const isOpen = source.isOpen(path);
   return {
     id: path,
     kind: 'znode',
     path,
-    label: labelOf(nameOf(path)),
+    label,
     count: node?.names ? node.total : (node?.stat?.numChildren ?? 0),
     isEphemeral: isEphemeral(node),
     isOpen,
@@ -80,8 +90,9 @@ function childrenOf({ path, names, total, fault }: Readonly<Known>, source: Bran
     const id = source.isPinned(child) ? child : groupIdOf(child);
     similar.set(id, [...(similar.get(id) ?? []), child]);
   }
+  const labels = distinctLabels(names);
   const branches = [...similar].flatMap(([id, paths]): Branch[] => {
-    const members = paths.map((each) => branchOf(each, source));
+    const members = paths.map((each) => branchOf(each, source, labels.get(nameOf(each))));
     const areEphemeral = members.every((each) => each.isEphemeral);
     // Znodes that clients keep creating and deleting take one row, whatever their number.
     const arePassing = areEphemeral || paths.every((each) => SEQUENTIAL.test(each));
@@ -123,6 +134,18 @@ function patternOf(path: string): string {
 function labelOf(name: string): string {
   if (decodedName(name) !== null) return readable(name).replace(/^[\w+-]+:\/\/([^/?]+)[/?].+/, '$1…');
   return /[-_]0{6}\d{4}$/.test(name) ? recipeName(name) : readable(name);
+}
+
+/** Returns other labels for the siblings that `labelOf` does not tell apart, such as two providers at one address. */
+function distinctLabels(names: readonly string[]): Map<string, string | undefined> {
+  const byLabel = new Map<string, string[]>();
+  for (const name of names) {
+    const label = shortPath(labelOf(name), CHARS_MAX);
+    byLabel.set(label, [...(byLabel.get(label) ?? []), name]);
+  }
+  const alike = [...byLabel.values()].filter(({ length }) => length > 1).flat();
+  const labels = siblingLabels(alike, CHARS_MAX);
+  return new Map(alike.map((name, at) => [name, labels[at]]));
 }
 
 /** Returns the pattern of similar names, or the first and the last if the pattern has no word. */
