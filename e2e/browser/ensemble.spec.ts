@@ -82,7 +82,9 @@ test('killing the leader from the page shows the new modes, the failover times, 
 
 test('a failover record is stepped through event by event @ci', async ({ page, vivarium }) => {
   await vivarium.open(page, '/c/local/failover');
-  await expect(page.getByRole('figure', { name: 'One lane per member, time from left to right' })).toBeVisible();
+  await expect(
+    page.getByRole('figure', { name: 'One lane per member, time from left to right' }),
+  ).toBeVisible();
   await expect(page.getByTestId('election-ms')).toHaveAttribute('data-ms', /\d/);
   const current = page.getByRole('grid', { name: 'What happened' }).locator('[aria-current]');
   await page.keyboard.press('ArrowRight');

@@ -54,7 +54,9 @@ test('a failover is replayed, compared with another, saved as a file and opened 
   await moves(() => page.keyboard.press('Shift+ArrowLeft'), /[?&]t=/);
   await moves(() => page.keyboard.press('Shift+ArrowRight'), /[?&]t=/);
   await page.getByLabel('Compare with').selectOption({ index: 1 });
-  await expect(page.getByRole('figure', { name: 'The election chosen for comparison, aligned' })).toBeVisible();
+  await expect(
+    page.getByRole('figure', { name: 'The election chosen for comparison, aligned' }),
+  ).toBeVisible();
 
   const [download] = await Promise.all([
     page.waitForEvent('download'),

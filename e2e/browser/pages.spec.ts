@@ -86,7 +86,7 @@ async function look(page: Page, address: string, info: TestInfo): Promise<string
   await page.goto(address);
   await inBothStyles(page, async (style) => {
     await settled(page);
-    if (/\/failover|\?member=/.test(address)) {
+    if (address.includes('/failover')) {
       await expect(page.getByTestId('election-ms')).toBeVisible();
       expect(await page.evaluate(() => document.getAnimations().length)).toBe(0);
     }

@@ -45,7 +45,12 @@ export async function measureFailover(stage: Stage, repetitions: number, outcome
     await leader.untilServing();
   }
   const add = (name: string, times: readonly number[]): void =>
-    outcomes.add({ name, reach: `<= ${ms(DRAWN_MS)}`, figure: spread(times), isReached: Math.max(...times) <= DRAWN_MS });
+    outcomes.add({
+      name,
+      reach: `<= ${ms(DRAWN_MS)}`,
+      figure: spread(times),
+      isReached: Math.max(...times) <= DRAWN_MS,
+    });
   add('Failover draws a killed Apache leader, from the kill', lossesMs);
   add('Failover draws its successor, from when it serves', successorsMs);
 }

@@ -3,12 +3,12 @@ import { fillSeen, measureActivity } from './activity-case.ts';
 import { APPLICATION_CASES, measureApplications } from './applications-case.ts';
 import { measureBackup } from './backup-case.ts';
 import { measureBusy, measureCrowd, measureDeaf, measureMemory, prepareHot } from './busy-cases.ts';
+import { measureFailover } from './failover-case.ts';
 import { measureFar } from './far-case.ts';
 import { measureImports } from './import-case.ts';
+import { measureOpenPage } from './open-page-case.ts';
 import { measureOutages } from './outage-cases.ts';
 import { Outcomes } from './outcome.ts';
-import { measureOpenPage } from './open-page-case.ts';
-import { measureFailover } from './failover-case.ts';
 import { measurePast } from './past-case.ts';
 import { measureRest } from './rest-case.ts';
 import { measureSearch } from './search-case.ts';
@@ -122,7 +122,8 @@ export async function measureDashboard(
     if (LIVE_CASES.some(wanted)) await onStage((stage) => measureLive(stage, sizes, wanted, outcomes));
     if (wanted('sessions')) await onStage((stage) => measureSessions(stage, sizes, outcomes));
     if (wanted('tap')) await onStage((stage) => measureTap(stage, sizes.tapMs, outcomes), 'apache');
-    if (wanted('failover-drawn')) await onStage((stage) => measureFailover(stage, sizes.repetitions, outcomes), 'apache');
+    if (wanted('failover-drawn'))
+      await onStage((stage) => measureFailover(stage, sizes.repetitions, outcomes), 'apache');
     if (named.includes('memory')) await onStage((stage) => measureMemory(stage, sizes.memoryMs, outcomes));
   } finally {
     await browser.close();

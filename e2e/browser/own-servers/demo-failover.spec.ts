@@ -3,7 +3,9 @@ import { LAPTOP } from '../page-checks.ts';
 import { test } from '../reused-page.ts';
 import { confirm, expect, found, Vivarium } from '../vivarium.ts';
 
-test('the demo’s leader is killed, watched in a slow replay and started again, all in one window @ci', async ({ page }) => {
+test('the demo’s leader is killed, watched in a slow replay and started again, all in one window @ci', async ({
+  page,
+}) => {
   const demo = await Vivarium.up();
   try {
     await page.setViewportSize(LAPTOP);
@@ -35,4 +37,3 @@ test('the demo’s leader is killed, watched in a slow replay and started again,
     await demo.discard();
   }
 });
-

@@ -103,9 +103,7 @@ const ALL_ENTRIES: readonly MenuEntry[] = [
     icon: Orbit,
     isOnPhone: true,
     useCount: useMemberCount,
-    pages: [
-      { to: '/c/$conn/ensemble', name: 'nav.ensemble', letter: 'E', needs: 'status' },
-    ],
+    pages: [{ to: '/c/$conn/ensemble', name: 'nav.ensemble', letter: 'E', needs: 'status' }],
   },
   {
     group: 'main',

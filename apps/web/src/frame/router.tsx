@@ -89,7 +89,12 @@ const MEMBERS = createRoute({
   getParentRoute: () => root,
   path: '/c/$conn/members',
   beforeLoad: ({ params, search }): void => {
-    throw redirect({ to: '/c/$conn/ensemble', params, search: validateEnsembleSearch(search), replace: true });
+    throw redirect({
+      to: '/c/$conn/ensemble',
+      params,
+      search: validateEnsembleSearch(search),
+      replace: true,
+    });
   },
 });
 

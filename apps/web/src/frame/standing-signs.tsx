@@ -46,7 +46,9 @@ export function GapNote() {
   const isRecent = useOfNow((nowMs) => nowMs - endedMs <= TOLD_MS);
   const [dismissed, setDismissed] = useState<number | null>(null);
   // These pages state the outage themselves, and the note would move them while they are watched.
-  const isTold = useLocation({ select: (at) => ['nav.overview', 'nav.failover'].includes(pageAt(at)?.name ?? '') });
+  const isTold = useLocation({
+    select: (at) => ['nav.overview', 'nav.failover'].includes(pageAt(at)?.name ?? ''),
+  });
   if (isTold) return null;
   if (last === undefined || !isRecent || last.id === dismissed || last.cause.kind === 'started') return null;
   return (

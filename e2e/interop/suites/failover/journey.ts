@@ -31,9 +31,17 @@ export async function watchJourney(browser: Browser): Promise<void> {
     await expectState(first, 'unreachable');
     const second = await ensemble.untilLed();
     await expectState(second, 'leader');
-    await expect(page.getByTestId('ring').locator('g[data-kind=leader]')).toContainText(`:${second.server.port}`);
-    await expect(heading).toContainText(`${first.server.address} stopped answering, ${second.server.address} became leader.`);
-    await expect(page.getByTestId('writes').getByRole('listitem')).toHaveText(['Working', /^Stopped for .*\d/, 'Working']);
+    await expect(page.getByTestId('ring').locator('g[data-kind=leader]')).toContainText(
+      `:${second.server.port}`,
+    );
+    await expect(heading).toContainText(
+      `${first.server.address} stopped answering, ${second.server.address} became leader.`,
+    );
+    await expect(page.getByTestId('writes').getByRole('listitem')).toHaveText([
+      'Working',
+      /^Stopped for .*\d/,
+      'Working',
+    ]);
     await expectAllInView(page);
 
     first.server.launch();

@@ -24,7 +24,9 @@ export const failoverSuite: Suite = {
     for (const setUp of chosenSetUps())
       await report.check(`${setUp.name}: passes through all stages`, () => runSetUp(report, browser, setUp));
     if ((process.env.VIVARIUM_SET_UP ?? (isRelease ? 'journey' : '')) === 'journey')
-      await report.check('the page Failover shows a kill and a return in one window', () => watchJourney(browser));
+      await report.check('the page Failover shows a kill and a return in one window', () =>
+        watchJourney(browser),
+      );
     await browser.close();
   },
 };

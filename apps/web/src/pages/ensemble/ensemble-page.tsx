@@ -1,17 +1,17 @@
 import { useNavigate, useSearch } from '@tanstack/react-router';
 import { useTranslate } from '../../shared/i18n/language.ts';
+import { can } from '../../shared/stores/capabilities.ts';
 import { useLive } from '../../shared/stores/live.ts';
 import { PageHeading } from '../../shared/ui/page-heading.tsx';
 import { usePageTitle } from '../../shared/ui/page-title.ts';
 import { Pane, Panes } from '../../shared/ui/pane.tsx';
 import type { EnsembleSearch } from '../../shared/url/page-search.ts';
+import { ChangePanes } from './change/change-panes.tsx';
 import css from './ensemble.module.css';
 import { MemberPanel } from './four-letter/member-panel.tsx';
 import { LinkGrid } from './link-grid.tsx';
-import { ChangePanes } from './change/change-panes.tsx';
 import { MembersPane } from './members-pane.tsx';
 import { Margin } from './reasons.tsx';
-import { can } from '../../shared/stores/capabilities.ts';
 
 /** Shows the status of each member, and plans changes of the members. */
 export function EnsemblePage() {
@@ -25,7 +25,11 @@ export function EnsemblePage() {
   const go = (next: EnsembleSearch) =>
     void navigate({ search: (now) => ({ ...now, ...next }), replace: true });
   const select = (id: number | null) =>
-    go(id === null ? { member: undefined, panel: undefined, word: undefined, as: undefined } : { member: String(id) });
+    go(
+      id === null
+        ? { member: undefined, panel: undefined, word: undefined, as: undefined }
+        : { member: String(id) },
+    );
   if (ensemble === null) return <PageHeading caption={t('verdict.connecting')} />;
   const member = ensemble.members.find(({ id, isPolled }) => id === selected && isPolled !== false);
   return (
@@ -40,14 +44,23 @@ export function EnsemblePage() {
           onPanel={(panel) => go({ panel, as: undefined })}
         />
         {member === undefined || search.panel === undefined ? null : (
-          <MemberPanel member={member} panel={search.panel} word={search.word ?? 'srvr'} isRaw={search.as === 'raw'} className={css.panel} onGo={go} />
+          <MemberPanel
+            member={member}
+            panel={search.panel}
+            word={search.word ?? 'srvr'}
+            isRaw={search.as === 'raw'}
+            className={css.panel}
+            onGo={go}
+          />
         )}
         {can(ensemble, 'controls') && ensemble.members.length > 1 ? (
           <Pane title={t('links.summary', { n: ensemble.standing.cuts.length })}>
             <LinkGrid ensemble={ensemble} />
           </Pane>
         ) : null}
-        {ensemble.standing.verdict.kind === 'standalone' ? null : <ChangePanes ensemble={ensemble} search={search} onGo={go} />}
+        {ensemble.standing.verdict.kind === 'standalone' ? null : (
+          <ChangePanes ensemble={ensemble} search={search} onGo={go} />
+        )}
       </Panes>
     </>
   );

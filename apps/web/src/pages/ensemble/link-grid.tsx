@@ -1,13 +1,13 @@
-import { useControl } from '../../shared/control/use-control.ts';
-import { FaultNote } from '../../shared/ui/fault-note.tsx';
 import type { ControlBody, EnsembleView } from '@vivarium/contract';
 import { Link2, Unlink2 } from 'lucide-react';
 import { useState } from 'react';
 import { effectOf } from '../../shared/control/effect.ts';
 import { useControlTexts } from '../../shared/control/en.ts';
+import { useControl } from '../../shared/control/use-control.ts';
 import { useTranslate } from '../../shared/i18n/language.ts';
 import type { Pair } from '../../shared/ring/ring-scene.tsx';
 import { buttonLook } from '../../shared/ui/button.tsx';
+import { FaultNote } from '../../shared/ui/fault-note.tsx';
 import css from './ensemble.module.css';
 
 /**

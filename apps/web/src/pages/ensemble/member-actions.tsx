@@ -54,7 +54,10 @@ export function MemberActions({ ensemble, member }: { ensemble: EnsembleView; me
         ))}
       </div>
       <p id={noteId} className={css.consequence} data-testid="consequence">
-        {block ?? (told === undefined ? null : et('ifPressed', { button: told.text, effect: effectOf(ensemble, [told.control], ct).text }))}
+        {block ??
+          (told === undefined
+            ? null
+            : et('ifPressed', { button: told.text, effect: effectOf(ensemble, [told.control], ct).text }))}
       </p>
       <FaultNote fault={fault} />
     </div>

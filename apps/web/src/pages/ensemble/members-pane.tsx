@@ -4,7 +4,16 @@ import { Check, ChevronDown, ChevronRight, CircleHelp, Copy, OctagonX, Vote } fr
 import { formatSpan } from '../../shared/i18n/format.ts';
 import { useExplain, useTranslate } from '../../shared/i18n/language.ts';
 import { pollCommands } from '../../shared/i18n/poll-commands.ts';
-import { glyphOf, isSilent, isUnobserved, isUnreachable, lagText, leads, modeLine, statusText } from '../../shared/member/appearance.ts';
+import {
+  glyphOf,
+  isSilent,
+  isUnobserved,
+  isUnreachable,
+  lagText,
+  leads,
+  modeLine,
+  statusText,
+} from '../../shared/member/appearance.ts';
 import { UnobservedNote } from '../../shared/member/unobserved-note.tsx';
 import { useClientColumn } from '../../shared/member/use-client-column.tsx';
 import { keeperRelease } from '../../shared/stores/keeper.ts';
@@ -21,7 +30,14 @@ import { isVivariums } from './member-actions.tsx';
 import { Age, formatMs, MemberDetails } from './member-details.tsx';
 import { Reasons } from './reasons.tsx';
 
-const STOP_ICONS = { safe: Check, newElection: Vote, unknown: CircleHelp, quorumLost: OctagonX, noQuorum: OctagonX, onlyServer: OctagonX };
+const STOP_ICONS = {
+  safe: Check,
+  newElection: Vote,
+  unknown: CircleHelp,
+  quorumLost: OctagonX,
+  noQuorum: OctagonX,
+  onlyServer: OctagonX,
+};
 
 export interface MembersPaneProps {
   readonly ensemble: EnsembleView;
@@ -62,7 +78,11 @@ export function MembersPane({ ensemble, selected, panel, onSelect, onPanel }: Me
   return (
     <Pane
       title={t('members.title')}
-      caption={ensemble.embedded ? null : et('seen', { command: pollCommands(poll, t), ms: formatSpan(poll.intervalMs) })}
+      caption={
+        ensemble.embedded
+          ? null
+          : et('seen', { command: pollCommands(poll, t), ms: formatSpan(poll.intervalMs) })
+      }
       end={
         <Button look="quiet" onClick={() => void copy()}>
           <Copy size={14} />
@@ -83,7 +103,9 @@ export function MembersPane({ ensemble, selected, panel, onSelect, onPanel }: Me
         })}
         isStacked
         isUrgent
-        details={(member) => (member.id === selected ? <MemberDetails {...{ ensemble, member, panel, onPanel }} /> : null)}
+        details={(member) =>
+          member.id === selected ? <MemberDetails {...{ ensemble, member, panel, onPanel }} /> : null
+        }
         columns={[
           { head: et('column.member'), cell: (member) => <Name {...{ member, selected, onSelect }} /> },
           { head: et('column.mode'), cell: mode, look: 'mono' },
@@ -118,7 +140,14 @@ function Name({ member, selected, onSelect }: MemberProps & Pick<MembersPaneProp
     group === undefined ? [] : et('vote', { group, weight }),
   ];
   return (
-    <button type="button" className={css.name} title={name} aria-expanded={isOpen} disabled={isUnobserved(member)} onClick={() => onSelect(isOpen ? null : id)}>
+    <button
+      type="button"
+      className={css.name}
+      title={name}
+      aria-expanded={isOpen}
+      disabled={isUnobserved(member)}
+      onClick={() => onSelect(isOpen ? null : id)}
+    >
       <Chevron size={14} />
       <b>{shorten(name)}</b>
       <span className="label">{seat.flat().join(' · ')}</span>
@@ -140,7 +169,11 @@ function Version({ member }: MemberProps) {
   const keeper = keeperRelease(member);
   if (keeper !== null) return <span data-testid="keeper">{keeper}</span>;
   if (member.version === null) return <Unknown />;
-  return <span title={member.version}>{member.version.replace(/[-,].*/, isVivariums(member) ? '-vivarium' : '')}</span>;
+  return (
+    <span title={member.version}>
+      {member.version.replace(/[-,].*/, isVivariums(member) ? '-vivarium' : '')}
+    </span>
+  );
 }
 
 /** Says whether the member can be stopped safely. For a member that is not running, says when it last answered. */

@@ -55,8 +55,7 @@ function ofMembers(ensemble: EnsembleView, et: EnsembleTranslate, explain: Expla
     if (thread === 'paused') return [et('reason.paused', { name })];
     if (member.isolated) return [et('reason.isolated', { name })];
     if (state === 'down') return [et('reason.silent', { name, cause: explain(member) })];
-    if (isUnreachable(member))
-      return [et('reason.unreachable', { name })];
+    if (isUnreachable(member)) return [et('reason.unreachable', { name })];
     if (member.server === null && !member.isShared) return [et('reason.stray', { name })];
     if (standing.verdict.kind === 'leaderUnseen' && member.mode === 'looking' && phase === null)
       return [et('reason.mayLead', { name })];

@@ -48,20 +48,20 @@ export function Reasons({ ensemble }: { readonly ensemble: EnsembleView }) {
   if (sentences.length + problems.length === 0) return null;
   return (
     <ul className={css.reasons} aria-label={et('reasons')} data-testid="reasons">
-          {sentences.map((sentence) => (
-            <li key={sentence}>
-              <TriangleAlert size={14} />
-              {sentence}
-            </li>
-          ))}
-          {problems.map(({ id, text }) => (
-            <li key={id}>
-              <TriangleAlert size={14} />
-              <Link to="/c/$conn/health" params={{ conn: here }}>
-                {shorten(local(text))}
-              </Link>
-            </li>
-          ))}
-</ul>
-);
+      {sentences.map((sentence) => (
+        <li key={sentence}>
+          <TriangleAlert size={14} />
+          {sentence}
+        </li>
+      ))}
+      {problems.map(({ id, text }) => (
+        <li key={id}>
+          <TriangleAlert size={14} />
+          <Link to="/c/$conn/health" params={{ conn: here }}>
+            {shorten(local(text))}
+          </Link>
+        </li>
+      ))}
+    </ul>
+  );
 }

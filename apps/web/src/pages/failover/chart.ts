@@ -1,6 +1,13 @@
 import type { EnsembleView, FailoverView, MemberView } from '@vivarium/contract';
 import { diagramNames } from '../../shared/short-names.ts';
-import { type Change, type MemberState, memberChanges, stateAt, type WriteState, writeChanges } from './states.ts';
+import {
+  type Change,
+  type MemberState,
+  memberChanges,
+  stateAt,
+  type WriteState,
+  writeChanges,
+} from './states.ts';
 import { ELECTION, type TimeAxis } from './time-axis.ts';
 import type { Sighting } from './use-trace.ts';
 
@@ -76,14 +83,20 @@ export function liveChart(input: ChartInput, trace: readonly Sighting[], clockMs
   const since = view === undefined ? trace : trace.filter(({ after }) => after === view.summary.id);
   const isRunning = view?.summary.state === 'running';
   const seen = isRunning || since.length === 0 ? trace.slice(-1) : since;
-  const live = livePart(seen, view === undefined ? 0 : isRunning ? ELECTION.toWhileRunning : LIVE_FROM, clockMs);
+  const live = livePart(
+    seen,
+    view === undefined ? 0 : isRunning ? ELECTION.toWhileRunning : LIVE_FROM,
+    clockMs,
+  );
   const continued = <State>(before: readonly Band<State>[], read: (each: Sighting) => State): Band<State>[] =>
     joined([...before, ...seen.map((each) => ({ state: read(each), from: live.placeOf(each.atMs) }))]);
   const recorded = recordedChart(input);
   const names = diagramNames(ensemble.members.map(({ name }) => name));
   const lanes = ensemble.members.map((member, at): Lane => {
     const { id, name } = member;
-    const before = recorded.lanes.find((lane) => lane.member === member)?.bands ?? [{ state: 'unknown', from: 0 }];
+    const before = recorded.lanes.find((lane) => lane.member === member)?.bands ?? [
+      { state: 'unknown', from: 0 },
+    ];
     const bands = continued(before, ({ members }) => shown(members[id] ?? 'unknown', input));
     return { id, name: names[at] ?? name, member, state: seen.at(-1)?.members[id] ?? 'unknown', bands };
   });

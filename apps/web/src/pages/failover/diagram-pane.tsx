@@ -107,7 +107,11 @@ export function DiagramPane(props: DiagramPaneProps) {
               </p>
             ) : null}
             {view !== undefined && showsPhases ? <VoteArrows {...{ view, axis, replay }} /> : null}
-            {view === undefined ? live && <ClockAxis {...live} /> : <ElectionAxis {...{ axis, live, steps, replay }} />}
+            {view === undefined ? (
+              live && <ClockAxis {...live} />
+            ) : (
+              <ElectionAxis {...{ axis, live, steps, replay }} />
+            )}
           </Lanes>
           {other === undefined ? null : (
             <Lanes
@@ -136,7 +140,8 @@ interface PowerButtonProps {
 /** Kills a member, or undoes the fault that it has. */
 function PowerButton({ ensemble, member: { id, thread, isolated }, block, onControl }: PowerButtonProps) {
   const ct = useControlTexts();
-  const action = thread === 'killed' ? 'restart' : thread === 'paused' ? 'resume' : isolated ? 'rejoin' : 'kill';
+  const action =
+    thread === 'killed' ? 'restart' : thread === 'paused' ? 'resume' : isolated ? 'rejoin' : 'kill';
   const control: ControlBody = { action, member: id };
   return (
     <Button

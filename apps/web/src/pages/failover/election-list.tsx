@@ -44,7 +44,7 @@ export function ElectionList({ ensemble, current, onFile }: ElectionListProps) {
   const cause = (each: FailoverSummary) => (
     <>
       {causeSentence(each, recordedNames(each, ensemble), t)}
-      {each.cause.kind === "started" ? null : <p className="label">{gapText(each, ensemble, t)}</p>}
+      {each.cause.kind === 'started' ? null : <p className="label">{gapText(each, ensemble, t)}</p>}
     </>
   );
   return (
@@ -58,7 +58,8 @@ export function ElectionList({ ensemble, current, onFile }: ElectionListProps) {
         label={t('failover.records')}
         rows={ensemble.failovers.toReversed()}
         rowKey={(each) => each.id}
-        current={current} isHeadUnseen
+        current={current}
+        isHeadUnseen
         manual="failover"
         empty={t('failover.noneShort')}
         onOpen={open}

@@ -27,7 +27,17 @@ interface EventsPaneProps {
 }
 
 /** Lists the single events of an election, and the durations that the members measured. */
-export function EventsPane({ view, marks, current, others, search, tools, onGo, onChoose, onStep }: EventsPaneProps) {
+export function EventsPane({
+  view,
+  marks,
+  current,
+  others,
+  search,
+  tools,
+  onGo,
+  onChoose,
+  onStep,
+}: EventsPaneProps) {
   const t = useTranslate();
   const ft = useFailoverTexts();
   const showsAll = search.votes === 'all';
@@ -61,10 +71,7 @@ function CompareWith({ others, search, onGo }: Pick<EventsPaneProps, 'others' | 
   return (
     <label className={css.compare}>
       {ft('compare')}
-      <select
-        value={search.vs ?? ''}
-        onChange={({ target }) => onGo({ vs: target.value || undefined })}
-      >
+      <select value={search.vs ?? ''} onChange={({ target }) => onGo({ vs: target.value || undefined })}>
         <option value="">{ft('compareNone')}</option>
         {others.map(({ id, startedAtMs, toEpoch }) => (
           <option key={id} value={id}>

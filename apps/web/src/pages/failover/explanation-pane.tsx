@@ -22,7 +22,12 @@ export function ExplanationPane({ summary, steps, tMs, tools, children }: Explan
   const t = useTranslate();
   const { id, state, electionMs, gapMs, startedAtMs } = summary;
   return (
-    <Pane title={t('failover.marks')} caption={formatStamp(startedAtMs)} className={css.explanation} end={tools}>
+    <Pane
+      title={t('failover.marks')}
+      caption={formatStamp(startedAtMs)}
+      className={css.explanation}
+      end={tools}
+    >
       <ol className={css.steps} data-testid="failover-numbers" data-id={id} data-state={state}>
         {steps.map((step, at) => (
           <li

@@ -44,7 +44,8 @@ function fault(view: FailoverView, { t, ft }: Context): Step {
   const nameOf = namesOf(view);
   if (cause.kind === 'leaderDeposed' && cause.member !== null)
     return { about: 'fault', tMs, text: ft('step.deposed', { name: nameOf(cause.member) }) };
-  const titled = (id: number): string => (id === fromLeader ? ft('step.leader', { name: nameOf(id) }) : nameOf(id));
+  const titled = (id: number): string =>
+    id === fromLeader ? ft('step.leader', { name: nameOf(id) }) : nameOf(id);
   return { about: 'fault', tMs, text: t('failover.heading', { what: faultText(view.summary, titled, t) }) };
 }
 
@@ -54,11 +55,16 @@ function noticed(view: FailoverView, { t, ft }: Context): Step | null {
   const voters = view.lanes.flatMap((lane) => {
     const changes = memberChanges(view, lane);
     const tMs = changes.find((each) => each.state === 'looking' && each.tMs >= 0)?.tMs;
-    const isOut = changes.some(({ state }) => state === 'observer') || (!isPlanned && gone.includes(lane.member));
+    const isOut =
+      changes.some(({ state }) => state === 'observer') || (!isPlanned && gone.includes(lane.member));
     return tMs === undefined || isOut ? [] : [{ id: lane.member, tMs }];
   });
   if (voters.length === 0) return null;
-  const names = listNames(voters.map(({ id }) => id), namesOf(view), t);
+  const names = listNames(
+    voters.map(({ id }) => id),
+    namesOf(view),
+    t,
+  );
   const key = isPlanned ? 'step.voted' : kind === 'quorumLost' ? 'step.tooFew' : 'step.noticed';
   return { about: 'noticed', tMs: Math.min(...voters.map(({ tMs }) => tMs)), text: ft(key, { names }) };
 }
@@ -72,7 +78,8 @@ function winner(view: FailoverView, { t, ft, standstill }: Context): Step | null
     return text === null ? null : { about: 'winner', text };
   }
   const name = nameOf(toLeader);
-  if (state === 'ended' && !isElection(summary)) return { about: 'winner', text: ft('step.stayed', { name }) };
+  if (state === 'ended' && !isElection(summary))
+    return { about: 'winner', text: ft('step.stayed', { name }) };
   const back = lanes
     .filter(({ member, bands }) => cause.members?.includes(member) && bands.at(-1)?.phase === 'broadcast')
     .map(({ member }) => member);
@@ -97,5 +104,9 @@ function writes(view: FailoverView, { t, ft, standstill }: Context): Step | null
   }
   const n = marks.filter(({ kind }) => kind === 'sessionExpired').length;
   const sentences = [ft('step.writes', { took }), n === 0 ? [] : ft('step.expired', { n })];
-  return { about: 'writes', tMs: writeChanges(view)[2]?.tMs, text: sentences.flat().join(t('between.sentences')) };
+  return {
+    about: 'writes',
+    tMs: writeChanges(view)[2]?.tMs,
+    text: sentences.flat().join(t('between.sentences')),
+  };
 }

@@ -62,8 +62,10 @@ export function FailoverView(props: FailoverViewProps) {
   const summary = view?.summary;
   const isRunning = isLatest && summary?.state === 'running';
   const nowMs = useClock(isRunning ? summary.startedAtMs : null);
-  const showsPhases = view !== undefined && (search.show ?? search.mark ?? search.votes ?? search.vs) !== undefined;
-  const go = (next: FailoverSearch): void => props.onGo({ ...search, show: showsPhases ? 'phases' : undefined, ...next });
+  const showsPhases =
+    view !== undefined && (search.show ?? search.mark ?? search.votes ?? search.vs) !== undefined;
+  const go = (next: FailoverSearch): void =>
+    props.onGo({ ...search, show: showsPhases ? 'phases' : undefined, ...next });
   const other = useFailover(search.vs === undefined ? null : Number(search.vs)).data;
   const untilMs = isRunning ? nowMs : (summary?.startedAtMs ?? 0);
   const axis = useMemo(
@@ -83,13 +85,20 @@ export function FailoverView(props: FailoverViewProps) {
   const chart = isLive ? liveChart(input, trace, nowMs) : recordedChart(input, tMs ?? undefined);
   const { verdict, gapSinceMs } = ensemble.standing;
   const isStuck = useLive((now) => isLeaderless(now) && now.link.state === 'live') && isRunning;
-  const steps = view === undefined ? [] : explain(view, { t, ft, standstill: isStuck ? verdictSentence(verdict, t) : null });
-  const blockedMs = isStuck && gapSinceMs !== null ? Math.max(0, nowMs - (summary.gapSinceMs ?? gapSinceMs)) : null;
+  const steps =
+    view === undefined
+      ? []
+      : explain(view, { t, ft, standstill: isStuck ? verdictSentence(verdict, t) : null });
+  const blockedMs =
+    isStuck && gapSinceMs !== null ? Math.max(0, nowMs - (summary.gapSinceMs ?? gapSinceMs)) : null;
   const soFar = blockedMs === null ? null : t('failover.gapRuns', { took: formatTook(blockedMs, t) });
   const outage = (summary && outageText(summary, t)) ?? soFar;
 
   const showsAll = search.votes === 'all';
-  const marks = useMemo(() => (view && (showsAll ? inOrder(view.marks) : keyMarks(view))) ?? [], [view, showsAll]);
+  const marks = useMemo(
+    () => (view && (showsAll ? inOrder(view.marks) : keyMarks(view))) ?? [],
+    [view, showsAll],
+  );
   const current = replay.mark ?? marks.findLast((mark) => tMs !== null && mark.tMs <= tMs)?.n ?? null;
   const onStep = (by: 1 | -1): void => seek(stepFrom(marks, current, by) ?? tMs);
   usePlayerKeys(
@@ -102,7 +111,10 @@ export function FailoverView(props: FailoverViewProps) {
 
   const tools = view && (
     <>
-      <Button aria-pressed={showsPhases} onClick={() => go(showsPhases ? WITHOUT_PHASES : { show: 'phases' })}>
+      <Button
+        aria-pressed={showsPhases}
+        onClick={() => go(showsPhases ? WITHOUT_PHASES : { show: 'phases' })}
+      >
         {ft('phases')}
       </Button>
       <Button onClick={() => saveText(recordingName(view), recordingText(view), 'application/json')}>
@@ -125,11 +137,17 @@ export function FailoverView(props: FailoverViewProps) {
             {ensemble.failovers.length === 0 ? <NextRecord ensemble={ensemble} /> : null}
           </Pane>
         ) : showsPhases ? (
-          <EventsPane {...{ view, marks, current, others, search, tools, onStep }} onGo={go} onChoose={seek} />
+          <EventsPane
+            {...{ view, marks, current, others, search, tools, onStep }}
+            onGo={go}
+            onChoose={seek}
+          />
         ) : (
           <ExplanationPane summary={view.summary} {...{ steps, tMs, tools }}>
             <ErrorNote error={error} />
-            {fileName === undefined && view.summary.cause.kind !== 'started' ? <ElectionCost summary={view.summary} /> : null}
+            {fileName === undefined && view.summary.cause.kind !== 'started' ? (
+              <ElectionCost summary={view.summary} />
+            ) : null}
           </ExplanationPane>
         )}
         {props.children}

@@ -26,7 +26,9 @@ export function Heading({ view, isLive, soFar }: HeadingProps) {
   const serving = useServingSentence() ?? t('nav.failover');
   const isOld = useOfNow((nowMs) => nowMs - (view?.summary.endedAtMs ?? nowMs) > NEWS_MS);
   const told = isLive && (isOld || view?.summary.cause.kind === 'started') ? undefined : view;
-  const what = told ? t('failover.heading', { what: causeSentence(told.summary, namesOf(told), t) }) : serving;
+  const what = told
+    ? t('failover.heading', { what: causeSentence(told.summary, namesOf(told), t) })
+    : serving;
   const took = (told && outageText(told.summary, t)) ?? soFar;
   return (
     <div className={`heading ${css.heading}`}>

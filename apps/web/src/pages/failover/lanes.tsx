@@ -36,7 +36,9 @@ export function Lanes({ chart: { lanes, writes, writeState }, label, outage, bes
     member?.isShared && state === 'follower' ? t('member.shared') : word(state);
   const measured = writes.find(({ state }) => state === 'blocked');
   const writeText = (band: Band<WriteState>): string =>
-    band === measured && outage !== null ? ft('writes.blockedFor', { took: outage }) : ft(`writes.${band.state}`);
+    band === measured && outage !== null
+      ? ft('writes.blockedFor', { took: outage })
+      : ft(`writes.${band.state}`);
   const Icon = WRITE_ICONS[writeState];
   return (
     <figure className={css.lanes} aria-label={label} style={{ '--members': lanes.length } as CSSProperties}>

@@ -45,7 +45,8 @@ export function LiveRing({ ensemble, isCutting, onControl }: LiveRingProps) {
           isMoving,
           isCutting,
           onCutLine,
-          healLabel: ({ a, b }) => t('links.heal', { a: nameOfMember(ensemble, a), b: nameOfMember(ensemble, b) }),
+          healLabel: ({ a, b }) =>
+            t('links.heal', { a: nameOfMember(ensemble, a), b: nameOfMember(ensemble, b) }),
           onHeal: (pair) => onControl({ action: 'heal', ...pair }),
         }}
       />

@@ -37,7 +37,9 @@ export function ReplayBar({ summary, fileName, isLive, axis, replay, onLive }: R
       )}
       {isLive ? null : <Button onClick={onLive}>{ft('toLive')}</Button>}
       {fileName === undefined ? null : <span>{ft('opened', { name: fileName })}</span>}
-      {shows === 'record' && summary !== undefined ? <span className="mono">{formatStamp(summary.startedAtMs)}</span> : null}
+      {shows === 'record' && summary !== undefined ? (
+        <span className="mono">{formatStamp(summary.startedAtMs)}</span>
+      ) : null}
       {tMs === null ? null : (
         <>
           <span>{paceText(axis, ft)}</span>

@@ -37,13 +37,24 @@ export function timeAxis(views: readonly FailoverView[], showsVotes: boolean, no
   const fromTMs = Math.min(0, ...times);
   const toTMs = Math.max(SPAN_MIN_MS, ...times);
   const end = views[0]?.summary.state === 'running' ? ELECTION.toWhileRunning : ELECTION.to;
-  const inner = foldScale(showsVotes ? times : null, [fromTMs, toTMs], [ELECTION.from * LANE_PX, end * LANE_PX]);
+  const inner = foldScale(
+    showsVotes ? times : null,
+    [fromTMs, toTMs],
+    [ELECTION.from * LANE_PX, end * LANE_PX],
+  );
   const knots = [fromTMs, ...inner.breaks.flatMap((each) => [each.fromTMs, each.toTMs]), toTMs];
   const scale = scaleLinear(
     [fromTMs - MARGIN_MS, ...knots, toTMs + MARGIN_MS],
     [0, ...knots.map((tMs) => inner(tMs) / LANE_PX), 1],
   ).clamp(true);
-  return { fromTMs, toTMs, placeOf: scale, timeAt: scale.invert, ticks: inner.ticks(TICKS_MAX), breaks: inner.breaks };
+  return {
+    fromTMs,
+    toTMs,
+    placeOf: scale,
+    timeAt: scale.invert,
+    ticks: inner.ticks(TICKS_MAX),
+    breaks: inner.breaks,
+  };
 }
 
 /** Returns a time that the axis must reach although no state changes at it. */

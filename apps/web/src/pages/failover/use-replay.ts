@@ -11,7 +11,12 @@ export const REPLAY_MS = 7_000;
 const FRAME_MS = { moving: 33, still: 1_000 };
 /** An election is replayed unasked only if it began this recently, ms. A longer one could be followed live. */
 const FRESH_MS = 10_000;
-const CAUSED_HERE: readonly FailoverSummary['cause']['kind'][] = ['killed', 'restarted', 'handedOver', 'isolated'];
+const CAUSED_HERE: readonly FailoverSummary['cause']['kind'][] = [
+  'killed',
+  'restarted',
+  'handedOver',
+  'isolated',
+];
 
 export type Position = Pick<FailoverSearch, 't' | 'mark'>;
 
@@ -48,7 +53,7 @@ export function useReplay(
   if (state.election !== election) setState({ election });
   else if (asked && asked.t === inUrl.t && asked.mark === inUrl.mark) setState({ election, place });
   const { t, mark } = asked ?? inUrl;
-  const marked = view?.marks.find(({ n }) => String(n) === mark);
+  const marked = view?.marks.find(({ n }) => n === Number(mark));
   const pausedTMs = t === undefined || view === undefined ? (marked?.tMs ?? null) : Number(t);
   const isPlaying = place !== undefined;
 

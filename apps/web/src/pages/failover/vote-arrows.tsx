@@ -22,7 +22,15 @@ export function VoteArrows({ view, axis, replay }: VoteArrowsProps) {
   const rows = new Map(view.lanes.map(({ member }, at) => [member, percent((at + 0.5) / view.lanes.length)]));
   return (
     <svg className={css.votes} aria-hidden="true">
-      <marker id="vote-tip" viewBox="0 0 6 6" refX="6" refY="3" markerWidth="5" markerHeight="5" orient="auto">
+      <marker
+        id="vote-tip"
+        viewBox="0 0 6 6"
+        refX="6"
+        refY="3"
+        markerWidth="5"
+        markerHeight="5"
+        orient="auto"
+      >
         <path d="M0 0 6 3 0 6z" />
       </marker>
       {drawnVotes(view, axis)

@@ -14,14 +14,18 @@ export function winningField({ summary, marks }: FailoverView): 'epoch' | 'zxid'
   if (toLeader === null || cause.kind === 'handedOver') return null;
   const won = marks.findLast((mark) => mark.kind === 'elected' && mark.member === toLeader);
   const candidates = new Map<number, CastFacts>();
-  for (const vote of inOrder(marks).filter(({ tMs }) => tMs <= (won?.tMs ?? tMs)).flatMap(comparedVotes)) {
+  for (const vote of inOrder(marks)
+    .filter(({ tMs }) => tMs <= (won?.tMs ?? tMs))
+    .flatMap(comparedVotes)) {
     if (vote === null) continue;
     const { leader, zxid, epoch } = vote;
     candidates.set(leader, { leader, zxid: Number(zxid), peerEpoch: epoch, round: 0 });
   }
   const winner = candidates.get(toLeader);
   if (winner === undefined) return null;
-  const duels = [...candidates.values()].flatMap((rival) => (rival === winner ? [] : compareVotes(winner, rival)));
+  const duels = [...candidates.values()].flatMap((rival) =>
+    rival === winner ? [] : compareVotes(winner, rival),
+  );
   if (duels.some((duel) => !duel.won)) return null;
   return (['sid', 'zxid', 'epoch'] as const).find((field) => duels.some(({ by }) => by === field)) ?? null;
 }
@@ -35,7 +39,8 @@ function comparedVotes(mark: FailoverMark): ReceivedVote['vote'][] {
 /** Returns the candidate for which a member voted at `tMs`; null if that was not recorded. */
 export function candidateAt({ marks }: FailoverView, member: number, tMs: number): number | null {
   const last = marks.findLast(
-    (mark) => mark.member === member && mark.tMs <= tMs && (mark.kind === 'voteSent' || mark.kind === 'voteSeen'),
+    (mark) =>
+      mark.member === member && mark.tMs <= tMs && (mark.kind === 'voteSent' || mark.kind === 'voteSeen'),
   );
   return last !== undefined && 'vote' in last ? (last.vote?.leader ?? null) : null;
 }

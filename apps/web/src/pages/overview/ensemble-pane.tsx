@@ -6,6 +6,7 @@ import { outageText } from '../../shared/failover/outage-text.ts';
 import { formatStamp } from '../../shared/i18n/format.ts';
 import { useTranslate } from '../../shared/i18n/language.ts';
 import { areVotersDisputed, glyphOf, isSilent, lagText, leads } from '../../shared/member/appearance.ts';
+import { useClientColumn } from '../../shared/member/use-client-column.tsx';
 import { isPartlySeen } from '../../shared/member/verdict.ts';
 import { useShorten } from '../../shared/stores/member-names.ts';
 import { Glyph } from '../../shared/ui/glyph.tsx';
@@ -16,7 +17,6 @@ import { here } from '../../shared/wire/address.ts';
 import { type OverviewTranslate, useOverviewTexts } from './en.ts';
 import css from './ensemble.module.css';
 import { MemberStrip } from './member-strip.tsx';
-import { useClientColumn } from '../../shared/member/use-client-column.tsx';
 
 /** Shows the members with their modes and connections, and the latest election. A row links to the member's actions. */
 export function EnsemblePane({ ensemble }: { readonly ensemble: EnsembleView }) {

@@ -1,11 +1,11 @@
 import { useNavigate } from '@tanstack/react-router';
-import { here } from '../wire/address.ts';
 import type { EnsembleView } from '@vivarium/contract';
+import { can } from '../stores/capabilities.ts';
+import { Button } from '../ui/button.tsx';
+import { here } from '../wire/address.ts';
 import { effectOf } from './effect.ts';
 import { useControlTexts } from './en.ts';
 import { useControl } from './use-control.ts';
-import { can } from '../stores/capabilities.ts';
-import { Button } from '../ui/button.tsx';
 
 /** Opens the live page Failover, asks for confirmation there, and kills the leader. */
 export function KillLeader({ ensemble }: { readonly ensemble: EnsembleView }) {
@@ -22,9 +22,9 @@ export function KillLeader({ ensemble }: { readonly ensemble: EnsembleView }) {
       block={block}
       title={effectOf(ensemble, [control], ct).text}
       onClick={() => {
-act(control);
-void navigate({ to: '/c/$conn/failover', params: { conn: here } });
-}}
+        act(control);
+        void navigate({ to: '/c/$conn/failover', params: { conn: here } });
+      }}
     >
       {ct('killLeader')}
     </Button>

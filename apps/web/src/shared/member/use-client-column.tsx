@@ -1,14 +1,14 @@
+import { keepPreviousData, useQuery } from '@tanstack/react-query';
+import { MANY_SESSIONS, type MemberView } from '@vivarium/contract';
 import { type ReactNode, useState } from 'react';
+import { sessionCountsQuery } from '../api/sessions.ts';
 import { formatCount } from '../i18n/format.ts';
+import { useCan } from '../stores/capabilities.ts';
 import { useOfNow } from '../stores/clock.ts';
 import { live } from '../stores/live.ts';
 import { type Column, Unknown } from '../ui/table/table.tsx';
 import { isSilent } from './appearance.ts';
 import { useMemberTexts } from './en.ts';
-import { keepPreviousData, useQuery } from '@tanstack/react-query';
-import { MANY_SESSIONS, type MemberView } from '@vivarium/contract';
-import { sessionCountsQuery } from '../api/sessions.ts';
-import { useCan } from '../stores/capabilities.ts';
 
 const EVERY_MS = { free: 15_000, costly: 60_000, moving: 2_000 };
 /** How long clients keep moving between the members after one has changed its state, ms. */
@@ -41,7 +41,11 @@ function useClientCounts(members: readonly MemberView[]): ReadonlyMap<number, nu
   const [changed, setChanged] = useState({ states, atMs: 0 });
   if (changed.states !== states) setChanged({ states, atMs: Date.now() + live.get().skewMs });
   const everyMs = useOfNow((nowMs) => EVERY_MS[nowMs - changed.atMs < MOVING_MS ? 'moving' : cost]);
-  const { data, isError } = useQuery({ ...sessionCountsQuery(everyMs, states), enabled, placeholderData: keepPreviousData });
+  const { data, isError } = useQuery({
+    ...sessionCountsQuery(everyMs, states),
+    enabled,
+    placeholderData: keepPreviousData,
+  });
   if (!enabled || isError || !data?.hasSource || !data.clientsByMember?.length) return null;
   const seen = members.filter(({ id }) => !data.blind.some(({ member }) => member === id));
   return new Map([

@@ -16,7 +16,8 @@ export function useServingSentence(): string | null {
     if (verdict.kind === 'unknown' || verdict.kind === 'unreachable') return null;
     const isCounted = verdict.kind !== 'standalone' && !members.some(({ isShared }) => isShared);
     if (hasQuorum(verdict) !== true || !isCounted) return verdictSentence(verdict, t);
-    const serves = (member: MemberView): boolean => ['leader', 'follower', 'observer'].includes(glyphOf(member, standing));
+    const serves = (member: MemberView): boolean =>
+      ['leader', 'follower', 'observer'].includes(glyphOf(member, standing));
     const [n, all] = [members.filter(serves).length, members.length];
     const isPartial = all === 1 || members.some(({ state }) => state === 'unknown');
     const count = mt(isPartial ? 'serve.observed' : n === all ? 'serve.all' : 'serve.some', { n, all });

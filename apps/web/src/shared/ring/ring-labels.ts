@@ -69,7 +69,10 @@ const rank = ({ member }: Spot): number => (member.leads ? 0 : member.isVoter ? 
 
 function bestLabel(spot: Spot, taken: readonly Box[], around: Surroundings): Label {
   const { name, role } = spot.member;
-  const all: (readonly [LineKind, string])[] = [['name', name], ['role', role]];
+  const all: (readonly [LineKind, string])[] = [
+    ['name', name],
+    ['role', role],
+  ];
   for (let count = all.length; ; count -= 1) {
     const { label, cost } = cheapest(spot, all.slice(0, count), taken, around);
     if (cost < COLLISION || count === 1) return label;
@@ -127,8 +130,8 @@ function candidates(spot: Spot, lines: readonly (readonly [LineKind, string])[],
     side(!isRight, gap, middle),
     side(!isRight, slant, spot.y + slant - 8),
     side(!isRight, slant, spot.y - slant - height + 8),
-    // On a phone, a long name clears the ring only one line lower.
-    upright(below.box.top + LINE_PX.name),
+    // On a phone, a long name clears the ring only if it begins below its member.
+    side(isRight, -spot.radius / 2, below.box.top),
   ];
 }
 

@@ -47,9 +47,7 @@ export function ringLayout(members: readonly RingMember[], size: Size, measure: 
   const radii = isSmall ? SMALL_RADII : RADII;
   const { centre, radius } = ringOf(size, observers.length, isSmall);
   const spots = [
-    ...voters.map((member, index) =>
-      voterSpot(member, index, voters.length, { centre, radius, radii }),
-    ),
+    ...voters.map((member, index) => voterSpot(member, index, voters.length, { centre, radius, radii })),
     ...observers.map((member, index) =>
       observerSpot(member, index, observers.length, voters.length, { centre, radius, radii }),
     ),
@@ -90,7 +88,11 @@ export interface Spot extends Point {
   readonly angle: number;
 }
 
-function ringOf({ width, height }: Size, observers: number, isSmall: boolean): { centre: Point; radius: number } {
+function ringOf(
+  { width, height }: Size,
+  observers: number,
+  isSmall: boolean,
+): { centre: Point; radius: number } {
   const room = isSmall ? { beside: 92, above: 60, observers: 20 } : { beside: 140, above: 94, observers: 38 };
   const shift = observers === 1 ? room.observers : 0;
   const beside = room.beside + (observers > 0 ? room.observers / 2 : 0);

@@ -1,6 +1,6 @@
 import { replaceEqualDeep } from '@tanstack/react-query';
-import { useTranslate } from '../i18n/language.ts';
 import { type PointerEvent, useMemo, useRef, useState } from 'react';
+import { useTranslate } from '../i18n/language.ts';
 import { type GlyphKind, GlyphMark } from '../ui/glyph.tsx';
 import { useSize } from '../ui/use-size.ts';
 import { between, type Point, type Segment, segmentsCross } from './geometry.ts';
@@ -73,10 +73,18 @@ export function RingScene(props: RingSceneProps) {
             <stop offset="0" className={css.lampCore} />
             <stop offset="1" className={css.lampRim} />
           </radialGradient>
-<marker id="ring-vote" viewBox="0 0 6 6" refX="5" refY="3" markerWidth="5" markerHeight="5" orient="auto">
-<path d="M0 0 6 3 0 6z" className={css.voteTip} />
-</marker>
-</defs>
+          <marker
+            id="ring-vote"
+            viewBox="0 0 6 6"
+            refX="5"
+            refY="3"
+            markerWidth="5"
+            markerHeight="5"
+            orient="auto"
+          >
+            <path d="M0 0 6 3 0 6z" className={css.voteTip} />
+          </marker>
+        </defs>
         {lamp ? (
           <circle
             key={lamp.id}
@@ -148,7 +156,14 @@ function lookOf(pair: Pair, members: readonly DrawnMember[], leader: number | nu
 
 function LinkLine({ from, to, look }: { from: Body | undefined; to: Body | undefined; look: string }) {
   if (from === undefined || to === undefined) return null;
-  return <line {...endsOf(linkLine(from, to))} className={css.link} data-look={look} markerEnd={look === 'vote' ? 'url(#ring-vote)' : undefined} />;
+  return (
+    <line
+      {...endsOf(linkLine(from, to))}
+      className={css.link}
+      data-look={look}
+      markerEnd={look === 'vote' ? 'url(#ring-vote)' : undefined}
+    />
+  );
 }
 
 const endsOf = ({ from, to }: Segment) => ({ x1: from.x, y1: from.y, x2: to.x, y2: to.y });

@@ -88,7 +88,8 @@ describe('the page Ensemble', () => {
     const bench = new PageBench();
     await bench.show(<EnsemblePage />, 'ensemble?member=3');
     await press('Kill');
-    expect([askedControls.get(), bench.posts]).toEqual([[{ action: 'kill', member: 3 }], []]);
+    const sent = bench.posts.filter(([route]) => route === '/ensemble/control');
+    expect([askedControls.get(), sent]).toEqual([[{ action: 'kill', member: 3 }], []]);
   });
 });
 

@@ -11,7 +11,10 @@ import { english } from '../../english.ts';
 import { ensemble } from '../ensemble/members.ts';
 import { summary, view, whole } from './failovers.ts';
 
-const changed = (facts: Partial<FailoverSummary>): FailoverView => ({ ...whole, summary: { ...summary, ...facts } });
+const changed = (facts: Partial<FailoverSummary>): FailoverView => ({
+  ...whole,
+  summary: { ...summary, ...facts },
+});
 const inputOf = (shown: FailoverView, showsPhases = false): ChartInput => ({
   ensemble: ensemble(),
   view: shown,
@@ -32,7 +35,11 @@ describe('the lanes of an election', () => {
     expect(statesOf(recordedChart(inputOf(whole, true)))[1]).toBe('follower looking discovery leader');
   });
 
-  it.each([[10_000, 412], [0, 10_412], [10_000, 3_600_000]])('give most of their width to an outage from %i of %i ms', (gapSinceMs, gapMs) => {
+  it.each([
+    [10_000, 412],
+    [0, 10_412],
+    [10_000, 3_600_000],
+  ])('give most of their width to an outage from %i of %i ms', (gapSinceMs, gapMs) => {
     const { writes } = recordedChart(inputOf(changed({ gapSinceMs, gapMs })));
     expect(writes.map(({ from }) => from.toFixed(2))).toEqual(['0.00', '0.14', '0.76']);
   });
@@ -53,7 +60,11 @@ describe('the lanes of an election', () => {
   });
 
   it('leave out the votes that members repeat during a long outage', () => {
-    const repeated = Array.from({ length: 20 }, (_, at) => ({ ...(view.marks[3] as FailoverMark), n: 10 + at, tMs: 20_000 * (at + 1) }));
+    const repeated = Array.from({ length: 20 }, (_, at) => ({
+      ...(view.marks[3] as FailoverMark),
+      n: 10 + at,
+      tMs: 20_000 * (at + 1),
+    }));
     const long = { ...changed({ gapMs: 421_000 }), marks: [...view.marks, ...repeated] };
     expect(drawnVotes(long, timeAxis([long], true, 0)).map(({ n }) => n)).toEqual([3, 4]);
   });

@@ -3,10 +3,10 @@ import { act, fireEvent, screen } from '@testing-library/react';
 import type { EnsembleView, FailoverSummary } from '@vivarium/contract';
 import { beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { GapNote } from '../../../src/frame/standing-signs.tsx';
-import { pauseMotion } from '../../../src/shared/stores/motion.ts';
 import { FailoverPage } from '../../../src/pages/failover/failover-page.tsx';
 import { EnsemblePane } from '../../../src/pages/overview/ensemble-pane.tsx';
 import { changes } from '../../../src/shared/stores/changes.ts';
+import { pauseMotion } from '../../../src/shared/stores/motion.ts';
 import { PageBench, press, report, settle, textOf } from '../../page-bench.tsx';
 import { ensemble, lost } from '../ensemble/members.ts';
 import { summary, view, whole } from './failovers.ts';
@@ -138,7 +138,11 @@ describe('the page Failover', () => {
     [400, ['down', 'leader', 'follower']],
   ])('shows ring and lanes at the same moment, %i ms into a replay', async (tMs, states) => {
     await openPage(ensemble({ failovers: [summary] }), `failover/3?t=${tMs}&speed=0.25`);
-    expect([textOf('shows'), laneStates(), statesIn('g[data-member]', 'data-kind')]).toEqual(['Replay', states, states]);
+    expect([textOf('shows'), laneStates(), statesIn('g[data-member]', 'data-kind')]).toEqual([
+      'Replay',
+      states,
+      states,
+    ]);
   });
 
   it.each([
@@ -148,7 +152,11 @@ describe('the page Failover', () => {
   ] as const)('shows %s right after the cause %s, with motion paused: %s', async (shows, kind, isPaused) => {
     pauseMotion(isPaused);
     onTestFinished(() => pauseMotion(false));
-    await openPage(ensemble({ failovers: [{ ...summary, cause: { ...summary.cause, kind }, startedAtMs: Date.now() + 600_000 }] }));
+    await openPage(
+      ensemble({
+        failovers: [{ ...summary, cause: { ...summary.cause, kind }, startedAtMs: Date.now() + 600_000 }],
+      }),
+    );
     expect(textOf('shows')).toBe(shows);
   });
 

@@ -1,12 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { Translate } from '../../../src/shared/i18n/language.ts';
-import {
-  glyphOf,
-  isInStep,
-  leads,
-  modeLine,
-  statusText,
-} from '../../../src/shared/member/appearance.ts';
+import { glyphOf, isInStep, leads, modeLine, statusText } from '../../../src/shared/member/appearance.ts';
 import { ensemble, lost, member } from '../../pages/ensemble/members.ts';
 
 const key: Translate = (name) => name;

@@ -2,7 +2,7 @@ import { useState } from 'react';
 import { Choice } from '../../../shared/ui/button.tsx';
 import { Field, type FieldProps, Select } from '../../../shared/ui/field.tsx';
 import { Pane } from '../../../shared/ui/pane.tsx';
-import { MEMBER_CHANGES, type EnsembleSearch } from '../../../shared/url/page-search.ts';
+import { type EnsembleSearch, MEMBER_CHANGES } from '../../../shared/url/page-search.ts';
 import { useMembersTexts } from './en.ts';
 import css from './members.module.css';
 import type { Change, Configuration } from './plan.ts';

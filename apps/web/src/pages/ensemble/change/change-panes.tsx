@@ -16,7 +16,13 @@ import { type Change, type Configuration, votersAfter } from './plan.ts';
 import { Steps } from './steps.tsx';
 
 const READ_EVERY_MS = 4_000;
-const EMPTY_FORM: EnsembleSearch = { old: undefined, id: undefined, server: undefined, client: undefined, since: undefined };
+const EMPTY_FORM: EnsembleSearch = {
+  old: undefined,
+  id: undefined,
+  server: undefined,
+  client: undefined,
+  since: undefined,
+};
 
 interface ChangePanesProps {
   readonly ensemble: EnsembleView;
@@ -30,13 +36,25 @@ export function ChangePanes({ ensemble, search, onGo }: ChangePanesProps) {
   const isFixed = !can(ensemble, 'reconfig');
   const isConnected = ensemble.client.state === 'connected';
   const isPlanning = search.change !== undefined && !isFixed;
-  const { data, error, refetch } = useQuery({ ...membersQuery, staleTime: 0, enabled: isConnected && !isFixed });
-  useEffect(() => (isPlanning ? everyWhileSeen(READ_EVERY_MS, () => void refetch()) : undefined), [refetch, isPlanning]);
+  const { data, error, refetch } = useQuery({
+    ...membersQuery,
+    staleTime: 0,
+    enabled: isConnected && !isFixed,
+  });
+  useEffect(
+    () => (isPlanning ? everyWhileSeen(READ_EVERY_MS, () => void refetch()) : undefined),
+    [refetch, isPlanning],
+  );
   // Clear the form when the user picks another kind of change (add, remove, replace).
   const go = (next: EnsembleSearch) => onGo(next.change === undefined ? next : { ...EMPTY_FORM, ...next });
   const states = data === undefined ? null : memberStates(ensemble, data);
   if (isFixed ? search.change === undefined : states === null && error === null) return null;
-  if (isFixed || states === null || states.configuration.servers.length === 0 || states.configuration.isWeighted)
+  if (
+    isFixed ||
+    states === null ||
+    states.configuration.servers.length === 0 ||
+    states.configuration.isWeighted
+  )
     return (
       <Pane title={mt('plan')}>
         <p className={css.note}>
@@ -50,26 +68,28 @@ export function ChangePanes({ ensemble, search, onGo }: ChangePanesProps) {
   return (
     <>
       <ChangeForm search={search} configuration={configuration} onGo={go} />
-      {isPlanning ? (<Pane title={mt('steps')}>
-        {change === null ? (
-          <p className={css.note}>{mt('fill')}</p>
-        ) : (
-          <>
-            <EvenVoters configuration={configuration} change={change} />
-            {isByHand(configuration) ? (
-              <HandSteps
-                key={`${change.old} ${change.next?.id} ${change.next?.at}`}
-                states={states}
-                change={change}
-                onGo={go}
-                since={search.since}
-              />
-            ) : (
-              <Steps states={states} change={change} />
-            )}
-          </>
-        )}
-      </Pane>) : null}
+      {isPlanning ? (
+        <Pane title={mt('steps')}>
+          {change === null ? (
+            <p className={css.note}>{mt('fill')}</p>
+          ) : (
+            <>
+              <EvenVoters configuration={configuration} change={change} />
+              {isByHand(configuration) ? (
+                <HandSteps
+                  key={`${change.old} ${change.next?.id} ${change.next?.at}`}
+                  states={states}
+                  change={change}
+                  onGo={go}
+                  since={search.since}
+                />
+              ) : (
+                <Steps states={states} change={change} />
+              )}
+            </>
+          )}
+        </Pane>
+      ) : null}
     </>
   );
 }
