@@ -1,4 +1,4 @@
-import { Outlet } from '@tanstack/react-router';
+import { Outlet, useLocation } from '@tanstack/react-router';
 import { Suspense } from 'react';
 import { useDemoFeed } from '../shared/demo/demo-store.ts';
 import { GuardButton } from '../shared/guard/guard-button.tsx';
@@ -16,6 +16,7 @@ import { NarrowedNote } from './narrowed-note.tsx';
 import { NoEnsemble } from './not-found.tsx';
 import { usePageKeys } from './page-keys.ts';
 import { PageTabs } from './page-tabs.tsx';
+import { pageAt } from './pages.ts';
 import { PhoneTabs } from './phone/phone-tabs.tsx';
 import { QuorumState } from './quorum-state.tsx';
 import { Rail } from './rail.tsx';
@@ -92,7 +93,10 @@ export function Frame() {
 }
 
 function Banners() {
-  const hasProblem = useLive(isUnreached);
+  // Failover itself shows why members that answer do not serve.
+  const isOnFailover = useLocation({ select: (at) => pageAt(at)?.name === 'nav.failover' });
+  const isExplained = useLive(({ ensemble }) => 'answering' in (ensemble?.standing.verdict ?? {}));
+  const hasProblem = useLive(isUnreached) && !(isOnFailover && isExplained);
   const isShared = useLive((now) => now.ensemble?.members.some((each) => each.isShared) === true);
   const hasFileProblems = useLive((now) => now.fileProblems.length > 0);
   const warned = useLive(({ guard }) => (guard?.configWarnings || guard?.unmatched ? guard : null));

@@ -56,10 +56,12 @@ export function MembersPane({ ensemble, selected, panel, onSelect, onPanel }: Me
   const explain = useExplain();
   const { members, standing, poll } = ensemble;
   const clients = useClientColumn(members);
+  const isReplaced = (member: MemberView): boolean =>
+    member.mode === 'leader' && !isSilent(member) && glyphOf(member, standing) === 'unknown';
   const mode = (member: MemberView) => (
     <span className={css.mode} data-testid="mode">
       <Glyph kind={glyphOf(member, standing)} size={18} />
-      {modeLine(member, t)}
+      {isReplaced(member) ? t('member.noMode') : modeLine(member, t)}
     </span>
   );
   const latency = (member: MemberView) =>

@@ -48,6 +48,7 @@ export const en = {
   'figures.syncMs': 'Sync',
   'figures.unavailableMs': 'Not serving',
   legend: 'Legend',
+  loading: 'Loading the record…',
   replay: 'Replay',
   toLive: 'Back to live',
   'shows.live': 'Live',

@@ -135,6 +135,7 @@ export function FailoverView(props: FailoverViewProps) {
           <Pane title={t('failover.marks')} className={css.explanation}>
             <ErrorNote error={error} />
             {ensemble.failovers.length === 0 ? <NextRecord ensemble={ensemble} /> : null}
+            {ensemble.failovers.length > 0 && error === null ? <p className="note">{ft('loading')}</p> : null}
           </Pane>
         ) : showsPhases ? (
           <EventsPane

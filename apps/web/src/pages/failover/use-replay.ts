@@ -9,8 +9,10 @@ import type { TimeAxis } from './time-axis.ts';
 export const REPLAY_MS = 7_000;
 /** Time between two frames, ms. With reduced motion, a replay is a series of stills. */
 const FRAME_MS = { moving: 33, still: 1_000 };
-/** An election is replayed unasked only if it began this recently, ms. A longer one could be followed live. */
-const FRESH_MS = 10_000;
+/** An election that began this long before the page was opened still counts as new, ms. */
+const FRESH_MS = 5_000;
+/** A longer election could be followed live, and is not replayed unasked, ms. */
+const SHORT_MS = 10_000;
 const CAUSED_HERE: readonly FailoverSummary['cause']['kind'][] = [
   'killed',
   'restarted',
@@ -72,10 +74,12 @@ export function useReplay(
     return () => clearInterval(timer);
   }, [isPlaying, isMoving]);
 
-  const [offered, setOffered] = useState<number>();
-  if (view?.summary.state === 'ended' && offered !== election) {
-    setOffered(election);
-    if (isMoving && pausedTMs === null && wasJustCaused(view.summary)) setState({ election, place: 0 });
+  const [offeredMs, setOfferedMs] = useState(() => Date.now() + live.get().skewMs - FRESH_MS);
+  if (view?.summary.state === 'ended' && view.summary.startedAtMs > offeredMs) {
+    const { startedAtMs, cause, electionMs } = view.summary;
+    setOfferedMs(startedAtMs);
+    const isWanted = isMoving && CAUSED_HERE.includes(cause.kind) && (electionMs ?? 0) < SHORT_MS;
+    if (isWanted && pausedTMs === null) setState({ election, place: 0 });
   }
 
   const go = (position: Position, from?: number): void => {
@@ -90,8 +94,4 @@ export function useReplay(
   const tMs = isPlaying ? axis.timeAt(place) : pausedTMs;
   const toggle = (): void => (isPlaying ? seek(tMs) : go({}, tMs === null ? 0 : axis.placeOf(tMs)));
   return { tMs, mark: marked?.n ?? null, isPlaying, toggle, seek };
-}
-
-function wasJustCaused({ cause, startedAtMs }: FailoverSummary): boolean {
-  return CAUSED_HERE.includes(cause.kind) && Date.now() + live.get().skewMs - startedAtMs < FRESH_MS;
 }

@@ -46,6 +46,7 @@ export const zh: Record<keyof typeof en, Message> = {
   'figures.syncMs': '同步',
   'figures.unavailableMs': '停止服务',
   legend: '图例',
+  loading: '正在加载记录…',
   replay: '回放',
   toLive: '回到实时',
   'shows.live': '实时',

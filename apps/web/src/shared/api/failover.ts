@@ -9,5 +9,9 @@ export const failoverQuery = (id: number | null) =>
       id === null ? skipToken : ({ signal }) => get('/api/ensemble/failover', { id: String(id) }, signal),
   });
 
-export const invalidateFailover = (queries: QueryClient, id: number) =>
-  queries.invalidateQueries({ queryKey: failoverQuery(id).queryKey });
+/** Fetches a record again. A running request ends first: it may be outdated, but cancelling could starve a slow link. */
+export async function invalidateFailover(queries: QueryClient, id: number): Promise<void> {
+  const { queryKey } = failoverQuery(id);
+  await queries.refetchQueries({ queryKey, fetchStatus: 'fetching' }, { cancelRefetch: false });
+  await queries.invalidateQueries({ queryKey }, { cancelRefetch: false });
+}

@@ -39,7 +39,7 @@ export function glyphOf(member: MemberView, standing: StandingView): GlyphKind {
   if (member.mode === 'looking' && member.phase === null && standing.verdict.kind === 'leaderUnseen')
     return 'unknown';
   // A leader without a quorum reports its old mode until the next tick. Do not show it as the leader.
-  if (member.mode === 'leader' && !leads(member, standing)) return 'looking';
+  if (member.mode === 'leader' && !leads(member, standing)) return member.isStale ? 'unknown' : 'looking';
   return member.mode;
 }
 

@@ -9,7 +9,7 @@ import { keyMarks, stepFrom } from '../../../src/shared/failover/key-marks.ts';
 import { translate } from '../../../src/shared/i18n/message.ts';
 import { english } from '../../english.ts';
 import { ensemble } from '../ensemble/members.ts';
-import { summary, view, whole } from './failovers.ts';
+import { bands, summary, view, whole } from './failovers.ts';
 
 const changed = (facts: Partial<FailoverSummary>): FailoverView => ({
   ...whole,
@@ -42,6 +42,15 @@ describe('the lanes of an election', () => {
   ])('give most of their width to an outage from %i of %i ms', (gapSinceMs, gapMs) => {
     const { writes } = recordedChart(inputOf(changed({ gapSinceMs, gapMs })));
     expect(writes.map(({ from }) => from.toFixed(2))).toEqual(['0.00', '0.14', '0.76']);
+  });
+
+  it('never show a frozen leader beside its successor', () => {
+    const lanes = whole.lanes.with(0, {
+      member: 1,
+      name: 'zk-1',
+      bands: bands(['broadcast', 0], ['down', 900]),
+    });
+    expect(statesOf(recordedChart(inputOf({ ...whole, lanes })))[0]).toBe('leader unknown down');
   });
 
   it('continue with what the page saw after it, and not with its late news of the election itself', () => {

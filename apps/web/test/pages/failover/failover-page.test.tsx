@@ -160,6 +160,19 @@ describe('the page Failover', () => {
     expect(textOf('shows')).toBe(shows);
   });
 
+  it('shows the end of an election that ended while its record was first fetched', async () => {
+    const bench = await openPage(ensemble());
+    const running: FailoverSummary = { ...summary, state: 'running', gapMs: null };
+    bench.answers['/ensemble/failover'] = () =>
+      new Promise((resolve) => setTimeout(resolve, 700, { ...whole, summary: running }));
+    report({ ensemble: ensemble({ failovers: [running] }) });
+    await settle();
+    bench.answers['/ensemble/failover'] = () => whole;
+    report({ ensemble: ensemble({ failovers: [summary] }) });
+    await settle();
+    expect(textOf('gap-ms')).toContain('412 ms');
+  });
+
   it('takes one step for each key, also while the URL still has an earlier event', async () => {
     await openPage(ensemble({ failovers: [summary] }), 'failover/3');
     const times = ['ArrowRight', 'ArrowRight', 'ArrowLeft'].map((key) => {
