@@ -2,7 +2,6 @@ import { useNavigate, useParams, useSearch } from '@tanstack/react-router';
 import { useState } from 'react';
 import { useFailover } from '../../shared/failover/use-failover.ts';
 import { useTranslate } from '../../shared/i18n/language.ts';
-import { useLive } from '../../shared/stores/live.ts';
 import { PageHeading } from '../../shared/ui/page-heading.tsx';
 import { usePageTitle } from '../../shared/ui/page-title.ts';
 import type { FailoverSearch } from '../../shared/url/page-search.ts';
@@ -10,6 +9,7 @@ import { here } from '../../shared/wire/address.ts';
 import { ElectionList, linkTo } from './election-list.tsx';
 import { FailoverView } from './failover-view.tsx';
 import type { OpenedRecording } from './open-file.tsx';
+import { useEnsembleStates } from './use-ensemble-states.ts';
 
 const LIVE = { to: '/c/$conn/failover', params: { conn: here } } as const;
 
@@ -17,7 +17,7 @@ const LIVE = { to: '/c/$conn/failover', params: { conn: here } } as const;
 export function FailoverPage() {
   const t = useTranslate();
   usePageTitle(t('nav.failover'));
-  const ensemble = useLive((now) => now.ensemble);
+  const ensemble = useEnsembleStates();
   const params = useParams({ strict: false });
   const search = useSearch({ strict: false }) as FailoverSearch;
   const navigate = useNavigate();

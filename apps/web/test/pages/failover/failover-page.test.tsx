@@ -1,7 +1,7 @@
 // @vitest-environment happy-dom
 import { act, fireEvent, screen } from '@testing-library/react';
 import type { EnsembleView, FailoverSummary } from '@vivarium/contract';
-import { beforeAll, describe, expect, it, onTestFinished } from 'vitest';
+import { beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { GapNote } from '../../../src/frame/standing-signs.tsx';
 import { FailoverPage } from '../../../src/pages/failover/failover-page.tsx';
 import { EnsemblePane } from '../../../src/pages/overview/ensemble-pane.tsx';
@@ -150,6 +150,8 @@ describe('the page Failover', () => {
     ['Live', 'killed', true],
     ['Live', 'leaderLost', false],
   ] as const)('shows %s right after the cause %s, with motion paused: %s', async (shows, kind, isPaused) => {
+    // Hold the replay at its first frame.
+    vi.stubGlobal('setInterval', () => 0);
     pauseMotion(isPaused);
     onTestFinished(() => pauseMotion(false));
     await openPage(
