@@ -20,6 +20,9 @@ export function outageText({ gapMs, gapBoundsMs: bounds }: Outage, t: Translate)
   return bounds !== undefined && bounds.max - bounds.min > EXACT_MS ? t('failover.gapAbout', { took }) : took;
 }
 
+/** Formats the bounds of an outage. From a second on, they are rounded outwards to tenths. */
 export function rangeText({ min, max }: NonNullable<Outage['gapBoundsMs']>, t: Translate): string {
-  return t('failover.gapFromTo', { min: formatTook(min, t), max: formatTook(max, t) });
+  const bound = (ms: number, round: (tenths: number) => number): string =>
+    ms < 1_000 || ms >= 60_000 ? formatTook(ms, t) : t('took.s', { s: (round(ms / 100) / 10).toFixed(1) });
+  return t('failover.gapFromTo', { min: bound(min, Math.floor), max: bound(max, Math.ceil) });
 }

@@ -29,6 +29,7 @@ it.each([
   ['412 ms', 412, 380, 444],
   ['about 6,000 ms', 6_000, 5_600, 6_400],
   [`200 ms to ${formatTook(3_600_000, english)}`, 1_800_000, 200, 3_600_000],
+  ['9.6 s to 14.7 s', 12_000, 9_664, 14_610],
   ['at most 40.0 s', null, 0, 40_000],
 ])('states an outage only as exactly as it is known: %s', (text, gapMs, min, max) => {
   expect(outageText({ ...summary, gapMs, gapBoundsMs: { min, max } }, english)).toBe(text);
