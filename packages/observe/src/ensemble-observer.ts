@@ -227,10 +227,13 @@ export class EnsembleObserver {
     this.suspensions?.check();
     const entry = this.history.append(event);
     const isLeaderInDoubt = breaksLinkToLeader(this.current, event);
+    const { epoch } = this.current;
     this.current = foldEvent(this.current, event);
     const { verdict } = this.current;
     this.links?.led(verdict.kind === 'led' ? verdict.leader : null);
-    if (isLeaderInDoubt || isFailingOver(this.current)) this.poller.hurry();
+    // Answers from before a new epoch prove no margin.
+    const isEpochNew = epoch !== null && epoch !== this.current.epoch;
+    if (isLeaderInDoubt || isEpochNew || isFailingOver(this.current)) this.poller.hurry();
     for (const listener of [...this.listeners]) listener(entry, this.current);
   }
 
