@@ -43,6 +43,8 @@ export class StandingFaults {
 
   /** Re-checks the voter count and the other members' server lists against a new configuration. */
   reconfigured(membership: Membership): void {
+    // The others get this version too, but send their lists again only in the next election.
+    if (membership.version > this.membership.version) this.lists.clear();
     this.membership = membership;
     this.even = evenVoters(membership);
     for (const [sid, { text }] of this.lists) this.lists.set(sid, { text, fault: this.compared(sid, text) });

@@ -27,6 +27,13 @@ const line = (sid: number, more = `zk${sid}:2888:3888:participant`) => `server.$
 const list = (...lines: string[]) => [...lines, 'version=0'].join('\n');
 
 describe('configuration faults', () => {
+  it('do not include a list that a member sent before a reconfiguration', () => {
+    const { faults } = watched(5);
+    faults.listed(2, list(...[1, 2, 3, 4, 5].map((sid) => line(sid))));
+    faults.reconfigured({ ...membership(3), version: 7 });
+    expect(faults.all).toEqual([]);
+  });
+
   it('include an even number of voters from the start, but not an odd one', () => {
     expect(watched(4).told).toEqual([[{ kind: 'evenVoters', voters: 4 }]]);
     expect(watched(3).told).toEqual([]);
