@@ -197,12 +197,12 @@ export class UndoStore {
   /** Finds the steps for these paths, applied or not, in the records that `isWanted` selects. */
   async *find(
     paths: ReadonlySet<string>,
-    isWanted = (_id: string): boolean => true,
+    isWanted = (_id: string, _atMs: number): boolean => true,
   ): AsyncGenerator<FoundSteps> {
     const hashes = new Set([...paths].map(pathHash));
     for (const [name, stored] of this.#files) {
       const id = name.replace(UNDONE, '');
-      if (!isWanted(id)) continue;
+      if (!isWanted(id, stored.atMs)) continue;
       stored.pathHashes ??= await this.#search(name, pathHashesIn);
       if (!stored.pathHashes?.some((hash) => hashes.has(hash))) continue;
       const found = (await this.#search(name, (file) => stepsIn(file, hashes))) ?? [];

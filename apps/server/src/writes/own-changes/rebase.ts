@@ -1,5 +1,5 @@
 import type { Inverse, NodeInverse } from '../guard/inverse.ts';
-import type { UndoStore } from '../guard/undo-store.ts';
+import type { FoundSteps, UndoStore } from '../guard/undo-store.ts';
 import { isUnconfirmed, stateAfter, stateBefore, type ZnodeState } from './znode-state.ts';
 
 /** The data and the ACL of a znode have a version each. */
@@ -12,6 +12,9 @@ interface Revision {
 
 /** For each revision that an undo has brought back: the revision that the undo made. */
 type Restored = ReadonlyMap<string, Revision>;
+
+/** How far the clock may have been set back between two writes, ms. */
+const CLOCK_SLACK_MS = 86_400_000;
 
 const PARTS: Readonly<Record<NodeInverse['op'], readonly Part[]>> = {
   setData: ['version'],
@@ -31,7 +34,13 @@ export async function rebased<Step extends Inverse>(
   steps: readonly Step[],
 ): Promise<Step[]> {
   const paths = new Set(steps.flatMap((step) => ('czxid' in step ? step.path : [])));
-  const restored = await restoredAt(store, paths, id);
+  const firstMs = steps.reduce((least, { write }) => Math.min(least, write?.atMs ?? 0), Infinity);
+  // Only later writes matter, so old single writes need not be read. An old job may have been resumed since.
+  const isOld = (each: string, atMs: number): boolean =>
+    /^w\d+$/.test(each) && atMs < firstMs - CLOCK_SLACK_MS;
+  const restored = await restoredBy(
+    store.find(paths, (each, atMs) => paths.size > 0 && each !== id && !isOld(each, atMs)),
+  );
   return steps.map((step) => ({ ...step, ...expectedBy(step, restored) }));
 }
 
@@ -55,18 +64,23 @@ function follow(restored: Restored, path: string, part: Part, from: Revision): R
   return last;
 }
 
-async function restoredAt(store: UndoStore, paths: ReadonlySet<string>, except: string): Promise<Restored> {
+async function restoredBy(records: AsyncIterable<FoundSteps>): Promise<Restored> {
   /** What the writes of each record replaced, and what their undo made, by record, part and path. */
   const replaced = new Map<string, string>();
   const made = new Map<string, Revision>();
-  for await (const { id, steps } of store.find(paths, (each) => paths.size > 0 && each !== except)) {
+  /** The revisions that each record found or left, and the records between whose writes somebody else wrote. */
+  const passed = new Set<string>();
+  const broken = new Set<string>();
+  for await (const { id, steps } of records) {
     for (const step of steps) {
       const { path, op, write } = step;
       for (const part of PARTS[op]) {
         const [before, after] = [stateBefore(step), stateAfter(step)].map((state) => revisionOf(state, part));
         // A job can set an ACL twice. Its undo returns to the ACL before the first write.
-        if (before && !replaced.has(`${id} ${part} ${path}`))
-          replaced.set(`${id} ${part} ${path}`, keyOf(path, part, before));
+        const key = `${id} ${part} ${path}`;
+        if (before && !replaced.has(key)) replaced.set(key, keyOf(path, part, before));
+        else if (before && !passed.has(`${id} ${keyOf(path, part, before)}`)) broken.add(key);
+        for (const each of [before, after]) if (each) passed.add(`${id} ${keyOf(path, part, each)}`);
         if (after && write?.undoes !== undefined && !isUnconfirmed(step))
           made.set(`${write.undoes} ${part} ${path}`, after);
       }
@@ -75,7 +89,7 @@ async function restoredAt(store: UndoStore, paths: ReadonlySet<string>, except: 
   const restored = new Map<string, Revision>();
   for (const [write, after] of made) {
     const before = replaced.get(write);
-    if (before !== undefined) restored.set(before, after);
+    if (before !== undefined && !broken.has(write)) restored.set(before, after);
   }
   return restored;
 }

@@ -51,6 +51,13 @@ it('undoes an import, edits, ACL changes and a delete in reverse order', async (
   ]);
 });
 
+it('does not undo a create after another client has changed the ACL', async () => {
+  const id = await editing.write('/adopted', 'one');
+  await other.setACL('/adopted', aclOf(23));
+  await editing.undo(id);
+  expect(await editing.read('/adopted')).toBe('one');
+});
+
 it('withholds old values while the ACL refuses the dashboard', async () => {
   await other.create('/closed', 'secret');
   const id = await editing.write('/closed', 'next');

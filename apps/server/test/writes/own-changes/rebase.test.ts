@@ -1,0 +1,44 @@
+import { mkdtemp, rm } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterEach, beforeEach, expect, it, vi } from 'vitest';
+import type { Inverse, WriteFacts } from '../../../src/writes/guard/inverse.ts';
+import { UndoStore } from '../../../src/writes/guard/undo-store.ts';
+import { rebased } from '../../../src/writes/own-changes/rebase.ts';
+
+const WEEK_MS = 604_800_000;
+const wrote = (version: number, write: WriteFacts = {}): Inverse => ({
+  op: 'setData',
+  path: '/a',
+  data: '',
+  version,
+  czxid: '0x5',
+  write,
+});
+let dir: string;
+let store: UndoStore;
+
+beforeEach(async () => {
+  dir = await mkdtemp(join(tmpdir(), 'vivarium-rebase-'));
+  store = await UndoStore.open(dir, () => 0);
+});
+afterEach(() => rm(dir, { recursive: true }));
+
+it.each([
+  { second: 3, expected: 4 },
+  { second: 4, expected: 1 },
+])(
+  'follows the undo of a record that wrote versions 2 and $second only without a gap',
+  async ({ second, expected }) => {
+    await store.keep('job', [wrote(2), wrote(second)]);
+    await store.keep('undo', [wrote(second + 1, { undoes: 'job' })]);
+    expect(await rebased(store, 'w1', [wrote(1)])).toMatchObject([{ version: expected }]);
+  },
+);
+
+it('does not read single writes that are much older than the one to undo', async () => {
+  const find = vi.spyOn(store, 'find');
+  await rebased(store, 'w5', [wrote(1, { atMs: WEEK_MS })]);
+  const isWanted = find.mock.calls[0]?.[1];
+  expect([isWanted?.('w1', 0), isWanted?.('w7', WEEK_MS), isWanted?.('job', 0)]).toEqual([false, true, true]);
+});
