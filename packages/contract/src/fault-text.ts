@@ -217,7 +217,7 @@ export const FAULT_TEXTS = {
   },
   APPROVAL_NEEDED: {
     meaning: 'A second person has to approve this within 30 minutes.',
-    next: 'Ask somebody who may write here to open Jobs and approve it. In an emergency an admin can use "Skip approval…".',
+    next: 'Ask somebody who may write here to approve it under Changes in Activity. In an emergency an admin can use "Skip approval…".',
   },
   APPROVAL_LATE: {
     meaning: 'Nobody approved this within 30 minutes. Nothing was written.',
@@ -229,7 +229,7 @@ export const FAULT_TEXTS = {
   },
   PERSON_NEEDED: {
     meaning: 'An API token cannot approve jobs of this ensemble.',
-    next: 'Ask somebody who may write here to sign in and approve it on the Jobs page.',
+    next: 'Ask somebody who may write here to sign in and approve it under Changes in Activity.',
   },
   SUBTREE_BY_JOB: {
     meaning: 'Writing to a whole subtree of this ensemble needs approval, which the shell cannot request.',

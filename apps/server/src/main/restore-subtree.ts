@@ -77,7 +77,7 @@ export async function restoreSubtree(options: SubtreeOptions): Promise<SubtreeOu
     const outcome = await previewAndWrite(deps, at, { ...options, print });
     if (outcome.canUndo)
       print(
-        `To undo this, start "vivarium up" with the same connection and --data ${dataDir}, and open Jobs.`,
+        `To undo this, start "vivarium up" with the same connection and --data ${dataDir}, and open Activity.`,
       );
     return outcome.result;
   } catch (error) {

@@ -1,3 +1,4 @@
+import type { MayHere } from '../../base/principal.ts';
 import type { Activity } from '../../history/activity/open-activity.ts';
 import type { SessionAliases } from '../../storage/session-aliases.ts';
 import { implement, type Routes } from './implement.ts';
@@ -5,11 +6,16 @@ import { implement, type Routes } from './implement.ts';
 interface ActivityRouteDeps {
   readonly activity: Omit<Activity, 'events'>;
   readonly aliases: SessionAliases;
+  readonly may: MayHere;
 }
 
-export const activityRoutes = ({ activity, aliases }: ActivityRouteDeps): Routes =>
+export const activityRoutes = ({ activity, aliases, may }: ActivityRouteDeps): Routes =>
   implement('activity', {
-    'GET /api/activity': ({ query }) => activity.page(query),
+    'GET /api/activity': ({ query, principal }) => {
+      // Without the right `audit`, the list of changes lacks other people's edits, so they stay among the events.
+      const { countOwn: _, ...listingAll } = query;
+      return activity.page(may(principal, 'audit') ? query : listingAll);
+    },
     'GET /api/activity/fold': ({ query }) => activity.groups(query),
     'GET /api/activity/writes': ({ query }) => activity.writes(query),
     'POST /api/activity/alias': ({ body }) => ({ alias: aliases.of(BigInt(body.id)) }),

@@ -10,6 +10,7 @@ import type { ActionTranslate } from '../../shared/actions/en.ts';
 import { alertSentence } from '../../shared/alerts/alert-sentence.ts';
 import type { useAlertTexts } from '../../shared/alerts/en.ts';
 import { type RoleWords, roleText } from '../../shared/applications/session-roles.ts';
+import { authorName } from '../../shared/author-name.ts';
 import { rangeText } from '../../shared/failover/outage-text.ts';
 import { capital } from '../../shared/i18n/capital.ts';
 import { formatTime, formatTook } from '../../shared/i18n/format.ts';
@@ -79,7 +80,7 @@ export function writeLine(entry: WriteEntry, speech: Speech): EntryLine {
     name,
     look: isSession || path === null ? 'plain' : 'path',
     detail: details.join(' · '),
-    doer: who ?? clientName(client, speech),
+    doer: who === null ? clientName(client, speech) : authorName(who, speech.t),
     from: who === null ? clientFrom(client, at) : at('inVivarium'),
   };
 }
@@ -133,7 +134,7 @@ function alertLine({ alert }: AlertEntry, { at, alerts }: Speech): EntryLine {
 
 export function eventLine({ facts, who, job, writes }: EventEntry, speech: Speech): EntryLine {
   const { at, t, actions, explain } = speech;
-  const done = { doer: who ?? at('vivarium'), from: at('inVivarium') };
+  const done = { doer: who === null ? at('vivarium') : authorName(who, speech.t), from: at('inVivarium') };
   const memberLine = (text: string, name: string, detail: string): EntryLine => ({
     ...plainLine(text, detail, name, at('member')),
     name,

@@ -1,6 +1,8 @@
 import { Link, type LinkProps } from '@tanstack/react-router';
 import type { JobView } from '@vivarium/contract';
+import { authorName } from '../../shared/author-name.ts';
 import { formatStamp } from '../../shared/i18n/format.ts';
+import { useTranslate } from '../../shared/i18n/language.ts';
 import { useJobTexts } from '../../shared/jobs/en.ts';
 import { JobBar } from '../../shared/jobs/job-progress.tsx';
 import { isHeld, jobTitle, stateKey } from '../../shared/jobs/job-words.ts';
@@ -22,6 +24,7 @@ interface ChangesTableProps extends Omit<TableProps<ChangeRow>, 'label' | 'colum
 
 /** Lists changes, the latest first. They cannot be sorted, because only the latest are loaded. */
 export function ChangesTable({ showsOperations, linkTo, onUndo, ...props }: ChangesTableProps) {
+  const t = useTranslate();
   const at = useChangesTexts();
   const jt = useJobTexts();
   return (
@@ -45,7 +48,7 @@ export function ChangesTable({ showsOperations, linkTo, onUndo, ...props }: Chan
         },
         showsOperations && { head: at('op'), look: 'mono', cell: ({ record }) => record?.op },
         { head: at('when'), look: 'mono', cell: ({ atMs }) => formatStamp(atMs) },
-        { head: at('actor'), cell: ({ who }) => who },
+        { head: at('actor'), cell: ({ who }) => authorName(who, t) },
         {
           head: at('outcome'),
           cell: ({ job, record }) =>

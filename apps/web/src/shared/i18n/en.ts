@@ -354,6 +354,7 @@ export const en = {
   'probably.impact': ({ text }) => `Probably: ${text}`,
   'between.clauses': ', ',
   'between.items': ', ',
+  'author.unnamed': ({ id }) => `Unnamed user (${id})`,
   'between.sentences': ' ',
   'action.cancel': 'Cancel',
   'action.close': 'Close',

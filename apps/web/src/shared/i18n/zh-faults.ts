@@ -132,7 +132,7 @@ export const zhFaults: Record<FaultCode, FaultText> = {
   },
   APPROVAL_NEEDED: {
     meaning: '须由另一人在 30 分钟内批准。',
-    next: '请有写入权限的人打开“任务”页批准。紧急情况下，管理员可以使用“跳过审批…”。',
+    next: '请有写入权限的人在“活动”的“变更”中批准。紧急情况下，管理员可以使用“跳过审批…”。',
   },
   APPROVAL_LATE: {
     meaning: '30 分钟内无人批准，没有写入任何内容。',
@@ -144,7 +144,7 @@ export const zhFaults: Record<FaultCode, FaultText> = {
   },
   PERSON_NEEDED: {
     meaning: '此集群的任务不能用 API 令牌批准。',
-    next: '请有写入权限的人登录后，在“任务”页批准。',
+    next: '请有写入权限的人登录后，在“活动”的“变更”中批准。',
   },
   SUBTREE_BY_JOB: {
     meaning: '写入此集群的整个子树须由另一人批准，而命令行无法征求批准。',

@@ -8,7 +8,7 @@ const job = (state: JobState, code?: string): JobView =>
   ({ state, fault: code === undefined ? null : { code, meaning: '', next: '' } }) as JobView;
 const heading = (...jobs: JobView[]): string => jobsHeading(jobs, translate(en)).join(' ');
 
-it('counts waiting jobs in the heading of the Jobs page', () => {
+it('counts waiting jobs above the list of changes', () => {
   const held = job('waiting', 'APPROVAL_NEEDED');
   expect(heading(job('done'))).toBe('No job is running.');
   expect(heading(held, held)).toBe('2 jobs wait for approval.');

@@ -110,7 +110,8 @@ export const en = {
   'counters.reset':
     'A deleted znode loses its sequence counter. If a client creates it again, its sequential children are numbered from 0.',
   undo: 'Undo',
-  'undo.yes': 'You can undo this on the job’s page. The znodes then get new versions and creation times.',
+  'undo.yes':
+    'You can undo this under Changes in Activity. The znodes then get new versions and creation times.',
   'undo.no':
     'You cannot undo this, because the znodes are too many, too large or not fully readable. Export them first.',
   'application.known': ({ name, path }) => `${name} keeps its state below ${path}.`,

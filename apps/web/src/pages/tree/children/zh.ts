@@ -98,7 +98,7 @@ export const zh: Record<keyof typeof en, Message> = {
   'counters.reset':
     '节点被删除后，其顺序计数器随之丢失。若客户端重新创建该节点，其顺序子节点将从 0 开始编号。',
   undo: '撤销',
-  'undo.yes': '可在任务页面撤销。恢复的节点会有新的版本号和创建时间。',
+  'undo.yes': '可在“活动”的“变更”中撤销。恢复的节点会有新的版本号和创建时间。',
   'undo.no': '无法撤销：节点过多、过大或无法完整读取。请先导出。',
   'application.known': ({ name, path }) => `${name} 的状态保存在 ${path} 下。`,
   'application.maybe': ({ name, path }) =>

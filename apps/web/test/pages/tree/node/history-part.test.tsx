@@ -73,7 +73,15 @@ async function expectSaved(data: string | null): Promise<void> {
 
 it('shows who changed a value and how, who wrote since, and how long values are kept', async () => {
   await open();
-  expect(textOf('history')).toMatch(/Another client wrote the data 2 times.*ada.*db1.*db2.*exceed \d+/s);
+  expect(textOf('history')).toMatch(
+    /wrote the data 2 times: another client, or Vivarium.*ada.*db1.*db2.*exceed \d+/s,
+  );
+});
+
+it('calls an author without a login an unnamed user', async () => {
+  bench.answers['/undo/history'] = () => ({ ...own, changes: [{ ...edit, who: 'page-1' }] });
+  await open();
+  expect(textOf('history')).toContain('Unnamed user (page-1)');
 });
 
 it.each([base64('配置\r\n'), 'AP8A', null])(

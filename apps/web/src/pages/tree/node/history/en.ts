@@ -3,13 +3,14 @@ import { many } from '../../../../shared/i18n/plural.ts';
 import { createTexts } from '../../../../shared/i18n/texts.ts';
 
 export const en = {
-  none: 'No change of this znode through Vivarium is on record.',
+  none: 'Vivarium has no undo record for this znode.',
   kept: ({ max, used }) =>
     `Values that Vivarium replaced are kept until the undo records of this ensemble exceed ${max}. They take ${used} so far.`,
   noTap: 'Writes of other clients and of Shell are listed one by one only with the tap.',
   'noTap@files': 'These files have no transaction log, so earlier versions are unknown.',
   from: ({ zxid }) => `Writes of all clients are recorded from zxid ${zxid}.`,
-  others: ({ what }) => `Another client ${what}.`,
+  others: ({ what }) =>
+    `Somebody ${what}: another client, or Vivarium without an undo record, as in Shell or a very large job.`,
   'others.created': 'created the znode',
   'others.deleted': 'deleted the znode',
   'others.recreated': 'deleted and recreated the znode',

@@ -1,7 +1,9 @@
 import { useQuery } from '@tanstack/react-query';
 import type { NodeHistory, NodeVersion, NodeView } from '@vivarium/contract';
 import { dataBeforeQuery } from '../../../../shared/api/history.ts';
+import { authorName } from '../../../../shared/author-name.ts';
 import { formatStamp } from '../../../../shared/i18n/format.ts';
+import { useTranslate } from '../../../../shared/i18n/language.ts';
 import { sourceHas } from '../../../../shared/source.ts';
 import { useSessionId } from '../../../../shared/stores/session-ids.ts';
 import { Button } from '../../../../shared/ui/button.tsx';
@@ -34,6 +36,7 @@ interface VersionProps extends BodyProps {
 export function Version({ isOpen, onToggle, ...props }: VersionProps) {
   const nt = useNodeTexts();
   const ht = useHistoryTexts();
+  const t = useTranslate();
   const idOf = useSessionId();
   const { change, version, atMs, own, tapped } = props.row;
   return (
@@ -42,7 +45,9 @@ export function Version({ isOpen, onToggle, ...props }: VersionProps) {
         <span className={css.change}>{nt(`history.${change}`)}</span>
         {change === 'deleted' ? null : <span className="mono">v{version}</span>}
         {tapped === undefined ? null : <span className="mono">{tapped.txn.zxid}</span>}
-        <span className="mono">{own?.who ?? (tapped ? idOf(tapped.txn.session) : 'Vivarium')}</span>
+        <span className="mono">
+          {own?.who ? authorName(own.who, t) : tapped ? idOf(tapped.txn.session) : 'Vivarium'}
+        </span>
         {MARKS.filter((mark) => own?.[mark]).map((mark) => (
           <span key={mark} className={css.soft}>
             {ht(mark)}
