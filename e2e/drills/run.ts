@@ -11,6 +11,7 @@ import { drawPairs } from './fixes/pairs.ts';
 import { followRestore } from './fixes/restore.ts';
 import { ruleTable } from './fixes/rule-table.ts';
 import type { Setup } from './scene.ts';
+import { soakMemory } from './soaks/memory.ts';
 import { withDrill } from './with-drill.ts';
 
 const HELP = `Stages ZooKeeper incidents on loopback addresses (Linux).
@@ -23,8 +24,9 @@ const HELP = `Stages ZooKeeper incidents on loopback addresses (Linux).
   planned [NAME…]  carries out the steps of a restore, and of changes of the members by restarts
   fixes            every rule, with the drills that follow its fix
   soak NAME        watches healthy, demo or kafka; fails at any finding of level now or soon
+  memory           watches 200,000 znodes with 250 writes a second; fails if the live heap keeps growing
 
-  --for SECONDS        stage: 600, check: 60, soak: 3600
+  --for SECONDS        stage: 600, check: 60, soak: 3600, memory: 7200
   --server VERSION     a release of Apache's server, or "vivarium"; default: 3.9.6
   --whitelist LIST     4lw.commands.whitelist; default: *; Apache's default is srvr
   --members N          servers of a drill that needs no certain number; default: 1; the tap needs 3
@@ -183,6 +185,8 @@ async function main(): Promise<number> {
     print([...alarms, `${only.name}: ${alarms.length} findings of level now or soon`].join('\n'));
     return alarms.length === 0 ? 0 : 1;
   }
+  if (verb === 'memory')
+    return (await soakMemory(values.server, Math.ceil(seconds('7200') / 60), print)) ? 0 : 1;
   print(HELP);
   return values.help ? 0 : 2;
 }

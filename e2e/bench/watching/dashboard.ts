@@ -1,5 +1,5 @@
 import { setTimeout as delay } from 'node:timers/promises';
-import type { ApplicationDetails, ConnectionView } from '@vivarium/contract';
+import type { ApplicationDetails, ConnectionView, HealthView } from '@vivarium/contract';
 import { freshDirectory, spawnGroup, vivariumCommand } from '../../harness/index.ts';
 import type { LargeApplication } from '../../harness/large-applications.ts';
 import { Vivarium } from '../../harness/vivarium-up.ts';
@@ -75,6 +75,16 @@ export class Dashboard {
 
   async isComplete(): Promise<boolean> {
     return (await this.open())?.unread === null;
+  }
+
+  /** Counts as an open page. */
+  async health(): Promise<HealthView> {
+    return (await (await this.#get('/api/health')).json()) as HealthView;
+  }
+
+  /** Returns the first sample of a metric; undefined if it is absent. */
+  async metric(name: string): Promise<string | undefined> {
+    return new RegExp(`^${name}(?:{.*})? (.+)`, 'm').exec(await (await this.#get('/metrics')).text())?.[1];
   }
 
   /** Asks as Prometheus does, which does not count as an open page. */

@@ -117,7 +117,7 @@ export const healthVerdict = Type.Object(
     unchecked: count,
     /** Rules that wait for their first facts, or for a suspected problem to last. */
     pending: count,
-    /** Set if over a third of the rules could not be checked. A heading then must not say "Healthy". */
+    /** Set if over a third of the rules could not be checked, or ACLs hide a subtree. A heading then must not say "Healthy". */
     isPartial: Type.Optional(Type.Boolean()),
   },
   closed,
@@ -145,7 +145,12 @@ const uncheckedRule = Type.Object(
     setting: orNull(Type.String()),
     /** The single reasons and settings that `reason` and `setting` join. */
     gaps: Type.Optional(
-      Type.Array(Type.Object({ reason: localText, setting: orNull(Type.String()) }, closed)),
+      Type.Array(
+        Type.Object(
+          { code: Type.Optional(Type.String()), reason: localText, setting: orNull(Type.String()) },
+          closed,
+        ),
+      ),
     ),
     /** Whether waiting will settle it, or a part of it. */
     isPending: Type.Boolean(),

@@ -50,8 +50,9 @@ export function openIndex({ stack, hub, source, masks, audit, wallMs }: Ensemble
   );
   stack.defer(
     audit.listen((action) => {
-      // A change of an ACL sends no event.
-      if (action.kind === 'write' && action.op === 'setACL') index.changed(action.path, false);
+      // A change of an ACL sends no event, and without a recursive watch no other write does.
+      if (action.kind === 'write')
+        index.changed(action.path, action.op !== 'setACL' && action.op !== 'setData');
     }),
   );
   transactions.listen({

@@ -1,7 +1,7 @@
 import { FOUND_NODES_MAX, type FoundNodes } from '@vivarium/contract';
 import { decodedName, joinPath, nameMatcher, nameOf } from '@vivarium/jute';
 import { IndexFullError } from './index/entry-store.ts';
-import { unlessFailed } from './index/known.ts';
+import { failureOf, isRead } from './index/known.ts';
 import type { TreeIndex } from './index/tree-index.ts';
 import type { View } from './index/view.ts';
 import type { Replica, ReplicaSource } from './replica.ts';
@@ -50,7 +50,8 @@ export class NameFinder {
   async #inListing(text: string): Promise<Listing> {
     const known = await this.#listing.read(DEMAND);
     if ('error' in known && known.error instanceof IndexFullError) return { paths: [], isComplete: false };
-    const { paths, isComplete } = unlessFailed(known);
+    if (!isRead(known)) throw failureOf(known);
+    const { paths, isComplete } = known.value;
     const { matches } = nameMatcher(text);
     return { paths: paths.filter((path) => matches(nameOf(path))), isComplete };
   }

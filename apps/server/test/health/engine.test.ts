@@ -50,7 +50,7 @@ describe('the verdict', () => {
     );
     expect(thrown).toMatchObject({ passed: [], verdict: { state: 'checking', passed: 0, unchecked: 1 } });
     expect(thrown?.unchecked[0]?.reason.en).toContain('The rule failed: SyntaxError');
-    const gaps = [{ reason: plain('Blocked.'), setting: 'allow=it' }];
+    const gaps = [{ code: 'blocked', reason: plain('Blocked.'), setting: 'allow=it' }];
     for (const reading of [{ gaps }, { value: 1, gaps }])
       expect(
         healthAt(

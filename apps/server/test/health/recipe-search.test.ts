@@ -1,9 +1,11 @@
 import { ZooKeeper } from '@vivarium/client';
 import { afterAll, beforeAll, expect, it, vi } from 'vitest';
 import { RecipeReader } from '../../src/features/recipes/recipe-reader.ts';
+import { RecipeSurvey } from '../../src/features/recipes/recipe-survey.ts';
 import type { CollectorDeps, Pace } from '../../src/health/engine/collector.ts';
+import { FactStore } from '../../src/health/engine/fact-store.ts';
 import { BACKGROUND_OFF } from '../../src/health/facts/indexed.ts';
-import { recipeSearch } from '../../src/health/facts/recipe-search.ts';
+import { recipeSearch } from '../../src/health/facts/recipes.ts';
 import { clientTree } from '../../src/tree/client-tree.ts';
 import { TreeIndex } from '../../src/tree/index/tree-index.ts';
 import { startTestDashboard, type TestDashboard } from '../dashboard.ts';
@@ -39,20 +41,19 @@ function open(readsInBackground = true) {
   let nowMs = 0;
   const wallMs = () => nowMs;
   const index = new TreeIndex({ tree, wallMs, readsInBackground });
-  const deps = {
-    index,
-    recipes: { reader: new RecipeReader({ aliasOf: () => 's-1', wallMs, endOf: () => null }) },
-    source: { transactions: { replica: () => null, maxBufferBytes: 13_000 } },
-  };
-  const search = recipeSearch.open(deps as unknown as CollectorDeps, () => () => ({}));
+  const reader = new RecipeReader({ aliasOf: () => 's-1', wallMs, endOf: () => null });
+  const survey = new RecipeSurvey({ index, reader, largeBytes: 9_750, recognisedAt: () => null, wallMs });
+  const deps = { index, recipes: { survey: survey.read.bind(survey) } };
+  const facts = new FactStore([recipeSearch], deps as unknown as CollectorDeps, wallMs);
   /** Returns the reading, with the paths that it has requested from the server. */
-  const readAt = async (atMs: number, pace: Pace = 'rest') => {
+  const readAt = async (atMs: number, pace: Pace = 'watched', isForced = false) => {
     nowMs = atMs;
     for (const spy of spies) spy.mockClear();
-    const reading = await search.read({ nowMs, pace });
+    await facts.readDue(pace, isForced ? ['reads'] : []);
+    const reading = facts.latest(recipeSearch);
     return { ...reading, requested: spies.flatMap(({ mock }) => mock.calls.flat()).sort() };
   };
-  return { index, readAt };
+  return { index, facts, readAt };
 }
 
 it('reports a large znode of a connected ensemble without a tap when the Overview is open', async () => {
@@ -73,7 +74,7 @@ it('finds locks, queues and large znodes, and then reads only what changes', asy
   await addItems(10);
   await other.setData('/config', 'small');
   for (const path of ['/jobs', '/config']) index.changed(path, false);
-  const { value, requested } = await readAt(599_000);
+  const { value, requested } = await readAt(500_000);
   expect(value).toMatchObject({
     queues: [{ facts: { depth: 610 } }],
     large: [{ path: '/jobs', bytes: 610 * 17 }],
@@ -83,11 +84,24 @@ it('finds locks, queues and large znodes, and then reads only what changes', asy
   await other.create('/mails/qn-', '', { mode: 'persistentSequential' });
   index.changed('/mails', true);
   expect((await readAt(600_000)).value?.queues).toMatchObject([{ path: '/jobs' }, { path: '/mails' }]);
-  expect((await readAt(3_600_000)).requested).toEqual([]);
+  expect((await readAt(1_200_000)).requested).toEqual([]);
+});
+
+it('names the age of a search that rests, and searches at once for "Check now"', async () => {
+  const { index, facts, readAt } = open();
+  const largeAt = async (atMs: number, isForced = false) =>
+    (await readAt(atMs, 'watched', isForced)).value?.large.map(({ path }) => path);
+  await readAt(1_000);
+  await other.create('/big', new Uint8Array(1_000_000));
+  index.changed('/big', true);
+  expect(await largeAt(60_000)).not.toContain('/big');
+  expect(facts.coverage()).toMatchObject([{ readAtMs: 1_000 }]);
+  expect(await largeAt(60_001, true)).toContain('/big');
+  expect(facts.coverage()).toMatchObject([{ readAtMs: 60_001 }]);
 });
 
 it('searches only for an open page if reading in the background is off, and says so', async () => {
   const { readAt } = open(false);
   expect((await readAt(0, 'watched')).value?.locks).toHaveLength(2);
-  expect(await readAt(1_000)).toEqual({ ...BACKGROUND_OFF, requested: [] });
+  expect(await readAt(200_000, 'rest')).toEqual({ ...BACKGROUND_OFF, requested: [] });
 });

@@ -77,8 +77,10 @@ export class RuleBench {
 export function recipeDeps(recipes: () => readonly object[]): object {
   return {
     demo: { view: () => ({ isPaused: false }) },
-    index: { view: () => null },
-    recipes: { latestBelow: recipes },
-    source: { transactions: { replica: () => ({}), maxBufferBytes: null } },
+    index: { readsInBackground: true },
+    recipes: {
+      latestBelow: recipes,
+      survey: async () => ({ is: 'current', value: { locks: [], queues: [] } }),
+    },
   };
 }

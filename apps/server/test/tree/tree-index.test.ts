@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { lastValue } from '../../src/tree/index/known.ts';
+import { isRead } from '../../src/tree/index/known.ts';
 import { type Priority, ReadQueue } from '../../src/tree/index/read-queue.ts';
 import { SPOT_CHECK_MS, TreeIndex, type TreeIndexDeps } from '../../src/tree/index/tree-index.ts';
 import { maskedTree } from '../../src/tree/masked-tree.ts';
@@ -70,7 +70,7 @@ describe('the index of the tree', () => {
     }));
     const known = await view.read(USER);
     expect(known.is).toBe('stale');
-    expect(new Set(lastValue(known))).toEqual(new Set([10_000, null]));
+    expect(new Set(isRead(known) ? known.value : [])).toEqual(new Set([10_000, null]));
     expect(index.size.bytes).toBeLessThanOrEqual(1_000_000);
     reads = 0;
     await view.read(USER);

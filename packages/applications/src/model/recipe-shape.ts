@@ -44,6 +44,9 @@ const OF_PREFIX: Readonly<Record<string, RecipeKind>> = {
 };
 /** Child name prefixes that only recipes use. A child with such a prefix identifies the recipe with certainty. */
 const OWN = new Set(['__READ__', '__WRIT__', '__lock__', '__rlock__', 'qn-']);
+/** kazoo's `Election` and Curator's `LeaderSelector` elect through a mutex, so only their path tells them from a lock. */
+const MUTEX = new Set(['lock-', '__lock__']);
+const ELECTED = /(?:(?<!s)elect(?:ion|\b)|leader(?!board))[^/]*(?:\/[^/]+)?$|master$/i;
 const USUAL: readonly (readonly [RecipeKind, RegExp])[] = [
   ['election', /elect|leader|master|candidate/i],
   ['lock', /lock|mutex/i],
@@ -96,6 +99,8 @@ function lineAt(path: string, numbered: readonly LineName[]): Recognised | null 
   const byPrefix = OF_PREFIX[prefix];
   const byName = usualKind(path, ['election', 'lock']);
   if (byName !== null) evidence.push('usualName');
+  if (MUTEX.has(prefix) && ELECTED.test(path) && usualKind(path, ['lock']) === null)
+    return { kind: 'election', confidence: 'likely', evidence };
   if (byPrefix === 'lock' || byPrefix === 'election') {
     evidence.unshift('recipePrefix');
     return { kind: byPrefix, confidence: isProtected || OWN.has(prefix) ? 'certain' : 'likely', evidence };

@@ -57,6 +57,7 @@ export const DRILL_STAGES = [
     'vivarium',
     ...LOAD_DRILLS,
   ),
+  drills('level heap on a busy tree', { 'hours watched': 2 }, 'memory'),
   ...['healthy', 'demo', 'kafka'].map((name) =>
     drills(
       `no false alarm: ${name}`,

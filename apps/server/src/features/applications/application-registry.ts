@@ -4,7 +4,7 @@ import { inParallel } from '@vivarium/base';
 import type { EndedSession, RecognisedApplications, ZnodeMeanings } from '@vivarium/contract';
 import type { Masks } from '../../auth/access/masks.ts';
 import { refuse } from '../../base/faults.ts';
-import { lastValue } from '../../tree/index/known.ts';
+import { failureOf, isRead } from '../../tree/index/known.ts';
 import type { TreeIndex } from '../../tree/index/tree-index.ts';
 import type { View } from '../../tree/index/view.ts';
 import { ApplicationOwners } from './ownership/application-owners.ts';
@@ -108,6 +108,14 @@ export class ApplicationRegistry {
     return this.#updating;
   }
 
+  /** Like `update`, but also searches for applications, and without a pause. */
+  async updateNow(): Promise<void> {
+    await this.#search.find('user', this.declared, true);
+    await this.#updating;
+    this.#rest = { fromMs: 0, forMs: 0 };
+    await this.update(true);
+  }
+
   /** Returns the recognised applications. @throws errors of the ZooKeeper reads */
   async list(): Promise<RecognisedApplications> {
     await this.#updateBriefly();
@@ -152,7 +160,8 @@ export class ApplicationRegistry {
     const known = await view.read({ priority: 'user' });
     this.#lastMeanings?.close();
     this.#lastMeanings = view;
-    return lastValue(known);
+    if (!isRead(known)) throw failureOf(known);
+    return known.value;
   }
 
   /** Like `owned`, but returns the result of the last search without reading anything. */

@@ -3,7 +3,7 @@ import {
   type Change,
   type FollowedRecipe,
   type FoundRecipes,
-  RECIPE_SEARCH_NODES_MAX,
+  LARGE_ZNODE_SHARE,
   type RecipeKind,
   type RecipeView,
   withSummary,
@@ -14,9 +14,10 @@ import { nullIf } from '@vivarium/platform';
 import { Cached } from '../../base/cached.ts';
 import { detach } from '../../base/detach.ts';
 import { FaultError, refuse } from '../../base/faults.ts';
+import { DEFAULT_MAX_BUFFER_BYTES } from '../../source/ensemble/quorum-observer.ts';
 import type { Hub } from '../../stream/hub.ts';
 import { IndexFullError } from '../../tree/index/entry-store.ts';
-import { unlessFailed } from '../../tree/index/known.ts';
+import { failureOf, isRead, type Known } from '../../tree/index/known.ts';
 import type { TreeIndex } from '../../tree/index/tree-index.ts';
 import type { Demand, View } from '../../tree/index/view.ts';
 import type { ReplicaSource } from '../../tree/replica.ts';
@@ -25,7 +26,8 @@ import { inBulk, orNull, type TreeReader } from '../../tree/tree-reader.ts';
 import { CLAIM_SUFFIXES, isIdleLine } from './claims-path.ts';
 import { RecipeMemory } from './recipe-memory.ts';
 import type { RecipeReader } from './recipe-reader.ts';
-import { isInternal, searchRecipes } from './search-recipes.ts';
+import { RecipeSurvey, type Surveyed } from './recipe-survey.ts';
+import { isInternal, type Searched, searchRecipes } from './search-recipes.ts';
 
 /** Shortest time between two reads of a recipe, ms. */
 const READ_MS = 250;
@@ -38,10 +40,6 @@ const REFRESH_MS = 2_000;
 const SEARCH_MS = 30_000;
 /** Shortest time for which search results are reused, ms. */
 const FOUND_FOR_MS = 2_000;
-/** A limited search rests this long for each znode that it has examined, ms. */
-const REST_MS_PER_ZNODE = 0.2;
-/** The index keeps the znodes of a search for this long after the last request, ms. */
-const KEPT_MS = 120_000;
 /** While changes are not reported, a recipe that no page shows is checked at this age, ms. */
 const UNSEEN_POLL_MS = 120_000;
 /** The result of a search of the whole tree is cached for this many times as long as the search took, to keep the load low. */
@@ -90,7 +88,7 @@ export class RecipeRegistry {
   readonly reader: RecipeReader;
   readonly #deps: RecipeRegistryDeps;
   readonly #remembered = new Map<string, Remembered>();
-  readonly #limited: View<FoundRecipes>;
+  readonly #survey: RecipeSurvey;
   readonly #whole: Cached<FoundRecipes>;
   readonly #unfollow: () => void;
   readonly #refreshing = setInterval(() => this.refresh(), REFRESH_MS);
@@ -104,15 +102,23 @@ export class RecipeRegistry {
     this.reader = deps.reader;
     this.#deps = deps;
     this.#searchedAtMs = hub.nowMs;
-    this.#limited = index.view((tree) => this.#search(tree, { nodesMax: RECIPE_SEARCH_NODES_MAX }), {
-      keptMs: KEPT_MS,
+    const recognisedAt = (path: string) =>
+      this.#remembered.get(keyOf({ path, as: null }))?.memory.recognised ?? null;
+    const largeBytes = LARGE_ZNODE_SHARE * DEFAULT_MAX_BUFFER_BYTES;
+    this.#survey = new RecipeSurvey({
+      index,
+      reader: deps.reader,
+      largeBytes,
+      recognisedAt,
+      wallMs: () => hub.nowMs,
     });
     this.#whole = new Cached({
       keptMs: (tookMs) => Math.max(FOUND_FOR_MS, REST * tookMs),
       nowMs: () => hub.nowMs,
-      read: () => {
+      read: async () => {
         const replica = deps.replica();
-        return this.#search(replica === null ? inBulk(deps.tree) : replicaTree(() => replica));
+        const tree = replica === null ? inBulk(deps.tree) : replicaTree(() => replica);
+        return this.#adopt(await searchRecipes(tree, { recognisedAt }), hub.nowMs);
       },
     });
     this.#unfollow = hub.followEach((change) => this.#onChange(change));
@@ -130,13 +136,21 @@ export class RecipeRegistry {
     // The index may read from the replica, which can lack a write that the user has just made.
     const stat = orNull(await this.#deps.tree.stat(path));
     if (stat !== null) await this.#deps.replica()?.reaches(Math.max(stat.mzxid, stat.pzxid), CATCH_UP_MS);
-    const state = this.#request({ path, as });
-    const read = () => state.read({ priority: 'user', maxAgeMs: 0 });
-    const first = await read();
-    // The first read may have joined one that began before this request.
-    const view = unlessFailed(first.is === 'stale' && first.error === undefined ? await read() : first);
-    if (view === null) throw refuse('NONODE');
-    return view;
+    const known = await this.#request({ path, as }).read({ priority: 'user', maxAgeMs: 0 });
+    if (!isRead(known)) throw failureOf(known);
+    if (known.value === null) throw refuse('NONODE');
+    return known.value;
+  }
+
+  /** See `RecipeSurvey.read`. The result is empty while there is a replica, because `latestBelow` then has all recipes. */
+  async survey(demand: Demand, isForced: boolean): Promise<Known<Surveyed>> {
+    if (this.#deps.replica() === null) return this.#survey.read(demand, isForced);
+    if (isForced) {
+      this.#whole.clear();
+      await this.#whole.get();
+      await Promise.all([...this.#remembered.values()].map(({ state }) => state.read(demand)));
+    }
+    return { is: 'current', value: { locks: [], queues: [], large: [] } };
   }
 
   /** Returns the last known state of each recognized recipe at and below a path. Sends no requests. */
@@ -267,21 +281,18 @@ export class RecipeRegistry {
 
   async #find(isAll: boolean, priority: Demand['priority']): Promise<FoundRecipes> {
     if (isAll || this.#deps.replica() !== null) return this.#whole.get();
-    const { latest } = this.#limited;
-    const pauseMs = Math.max(FOUND_FOR_MS, 'value' in latest ? REST_MS_PER_ZNODE * latest.value.looked : 0);
-    const known = await this.#limited.read({ priority, pauseMs, pollMs: pauseMs });
+    const known = await this.#survey.list(priority);
     if ('error' in known && known.error instanceof IndexFullError)
       return { atMs: this.#deps.hub.nowMs, recipes: [], looked: 0, isPartial: true };
-    return known.is === 'current' ? { ...known.value, atMs: this.#deps.hub.nowMs } : unlessFailed(known);
+    if (!isRead(known)) throw failureOf(known);
+    return this.#adopt(known.value, known.is === 'stale' ? known.sinceMs : this.#deps.hub.nowMs);
   }
 
-  async #search(tree: TreeReader, limit: { readonly nodesMax?: number } = {}): Promise<FoundRecipes> {
-    const recognisedAt = (path: string) =>
-      this.#remembered.get(keyOf({ path, as: null }))?.memory.recognised ?? null;
-    const { found } = await searchRecipes(tree, { ...limit, recognisedAt });
+  /** Starts tracking the recipes that a search has found. */
+  #adopt({ found }: Searched, atMs: number): FoundRecipes {
     for (const recipe of found.recipes.slice(0, REMEMBERED_MAX))
       this.#remember({ path: recipe.path, as: null }).memory.recognised = recipe;
-    return { atMs: this.#deps.hub.nowMs, ...found };
+    return { atMs, ...found };
   }
 }
 

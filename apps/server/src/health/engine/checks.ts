@@ -15,6 +15,8 @@ import { sayCommon } from './say.ts';
 
 /** A rule that runs with a new gap may have it for good, so the gap keeps a failure only for this long, ms. */
 const HIDDEN_MAX_MS = { pending: 60_000, firing: HOUR_MS };
+/** Once a rule has had its facts, it may wait this long for newer ones without withholding the verdict, ms. */
+const CATCH_UP_MS = 30_000;
 
 /** A rule with its settings for one ensemble. */
 export interface RuleSetting {
@@ -52,6 +54,8 @@ export interface RuleResult extends RuleSetting, Pick<Outcome, 'summary' | 'isUn
   /** The findings that a reading has refuted. They are kept only in a check-up. */
   readonly ended: readonly Check[];
   readonly gaps: readonly Gap[];
+  /** Whether its pending gaps are too young to withhold the verdict. */
+  readonly isCatchingUp?: boolean;
 }
 
 /** Returns the collectors that an evaluation reads: those of the rules, and those from which fixes are planned. */
@@ -69,6 +73,8 @@ interface Track {
   readonly cycle: LifeCycle<UnitCheck>;
   readonly ended: Map<string, Check>;
   checks: readonly Check[];
+  /** The course of its pending gaps; null until it has once had none. */
+  waits: LifeCycle<Gap> | null;
 }
 
 /** Applies the rules to the latest facts, passes their failures through the life cycle, and groups them. */
@@ -84,6 +90,7 @@ export class Checks {
       cycle: new LifeCycle<UnitCheck>(({ value }) => value),
       ended: new Map(),
       checks: [],
+      waits: null,
     }));
     this.#waitMaxMs = waitMaxMs;
   }
@@ -96,9 +103,19 @@ export class Checks {
     const results = this.#tracks.map((track): RuleResult => {
       const context = { nowMs, limit: track.setting.limit ?? 0, watchedMs, waitMs, gapsOf };
       try {
-        return this.#judge(track, latest, context, muteOf);
+        const result = this.#judge(track, latest, context, muteOf);
+        // A check-up gives only one verdict.
+        return Number.isFinite(this.#waitMaxMs)
+          ? result
+          : { ...result, isCatchingUp: followWaits(track, result.gaps, nowMs) };
       } catch (error) {
-        const gaps = [{ reason: sayCommon((t) => t.ruleFailed(String(error))), withholdsVerdict: true }];
+        const gaps = [
+          {
+            code: 'ruleFailed',
+            reason: sayCommon((t) => t.ruleFailed(String(error))),
+            withholdsVerdict: true,
+          },
+        ];
         const checks = track.checks.map((each) => ({ ...each, isUnconfirmed: true }));
         return { ...track.setting, checks, ended: [...track.ended.values()], gaps };
       }
@@ -111,6 +128,7 @@ export class Checks {
     for (const track of this.#tracks.filter(({ setting }) => setting.rule.cost === 'reads')) {
       for (const key of track.cycle.courses.keys()) track.cycle.forget(key);
       track.checks = [];
+      track.waits = null;
     }
   }
 
@@ -125,7 +143,8 @@ export class Checks {
       context.nowMs - lastSeenMs < HIDDEN_MAX_MS[phase] && isOutOfSight(value.about, gaps, value.gaps);
     cycle.settle(context.nowMs, (each) => lacksWitness(each, latest) || (isUnknown ?? isHidden)(each));
     const unknown = [...cycle.courses.values()].filter(({ reading }) => reading === 'unknown');
-    const groups = grouped(new Set([...broken, ...unknown]), ({ value }) => value.about);
+    const shown = [...broken, ...unknown].filter((each) => isFiring(each) || !setting.rule.isOrdinaryAtFirst);
+    const groups = grouped(new Set(shown), ({ value }) => value.about);
     const fired = new Map(track.checks.filter(isFiring).map((each) => [each.id, each]));
     track.checks = [...groups].map(([about, courses]) => {
       const id = about === null ? setting.rule.id : `${setting.rule.id} ${about}`;
@@ -140,6 +159,18 @@ export class Checks {
 
 export const isFiring = ({ phase }: Pick<Check, 'phase'>): boolean => phase === 'firing';
 
+/** Passes the pending gaps of a rule through their life cycle. Returns whether none of them has lasted. */
+function followWaits(track: Track, gaps: readonly Gap[], nowMs: number): boolean {
+  const pending = gaps.filter(({ isPending }) => isPending);
+  if (pending.length === 0)
+    track.waits ??= new LifeCycle(({ value }) => ({ forMs: CATCH_UP_MS, datedMs: value.sinceMs }));
+  const { waits } = track;
+  if (waits === null) return false;
+  const courses = pending.map((gap) => waits.broken(`${gap.code} ${gap.about}`, gap, nowMs));
+  waits.settle(nowMs);
+  return !courses.some(isFiring);
+}
+
 function unitChecksOf(
   found: FindingDraft,
   gaps: readonly Gap[],
@@ -150,12 +181,15 @@ function unitChecksOf(
   const about = aboutOf(found);
   // Whatever has sent an alert is a finding too.
   const alertMs = sendsAlerts(setting, found.level ?? rule.level) ? alertAfterMs : null;
-  const forMs = Math.min(waitMs(found.holdMs ?? rule.holdMs ?? 0), alertMs ?? Infinity);
+  const holdMs = found.holdMs ?? rule.holdMs ?? 0;
+  const forMs = rule.isOrdinaryAtFirst ? holdMs : Math.min(waitMs(holdMs), alertMs ?? Infinity);
   // The outage of a silent member is reported as such, and its log can still be read.
   const needsAnswer = !rule.isOutage && !Object.values(rule.needs).includes(serverLogs);
   const witness = needsAnswer ? found.subject.label : undefined;
-  const datedMs = found.isCrowd ? checks.find((each) => each.about === about)?.sinceMs : undefined;
-  const check = { key: about ?? '', about, forMs, datedMs, gaps, witness, describe: () => found };
+  const crowdMs = found.isCrowd ? checks.find((each) => each.about === about)?.sinceMs : undefined;
+  const datedMs = found.isDated ? found.sinceMs : crowdMs;
+  const key = rule.isOrdinaryAtFirst ? `${about} ${found.sinceMs}` : (about ?? '');
+  const check = { key, about, forMs, datedMs, gaps, witness, describe: () => found };
   return found.units?.map((unit) => ({ ...check, key: `${check.key} ${unit}`, unit })) ?? [check];
 }
 
@@ -232,7 +266,7 @@ function outcomeOf(rule: Rule, latest: Latest, context: RuleContext): Outcome {
   const gaps = needed.flatMap((reading) => reading.gaps ?? []);
   if (needed.some(({ value }) => value === undefined))
     return {
-      gaps: gaps.length > 0 ? gaps : [{ reason: sayCommon((t) => t.pending(rule.id)) }],
+      gaps: gaps.length > 0 ? gaps : [{ code: 'pending', reason: sayCommon((t) => t.pending(rule.id)) }],
       isUnknown: () => true,
     };
   const all = Object.entries({ ...rule.uses, ...rule.needs });

@@ -7,17 +7,24 @@ import type { SessionEnds } from '../../source/sessions/session-ends.ts';
 import type { LiveSource } from '../../source/source.ts';
 import type { AuditLog } from '../../storage/audit/audit-log.ts';
 import type { SessionAliases } from '../../storage/session-aliases.ts';
+import type { Known } from '../../tree/index/known.ts';
 import type { TreeIndex } from '../../tree/index/tree-index.ts';
 
 /** Why a fact, or a part of it, is missing. */
 export interface Gap {
+  /** The kind of gap, such as `unanswered`. Unlike `reason`, it stays the same while the gap lasts. */
+  readonly code: string;
+  /** The command, file or application that it is about, if gaps with this code can differ in that. */
+  readonly about?: string;
   readonly reason: LocalText;
   /** Names of the members that it concerns. Absent if it may concern any subject. */
   readonly members?: readonly string[];
   /** A line of configuration, or a flag, that would provide the fact. */
   readonly setting?: string;
-  /** Whether waiting some seconds is enough. The verdict is not "healthy" until then. */
+  /** Whether waiting some seconds is enough. It withholds the first verdict, and a later one if it lasts. */
   readonly isPending?: boolean;
+  /** When it began, if that is known. */
+  readonly sinceMs?: number;
   /** Whether it may hide an outage, so that the verdict is not "healthy" although waiting does not help. */
   readonly withholdsVerdict?: boolean;
 }
@@ -38,14 +45,16 @@ export type Pace = 'rest' | 'watched' | 'hurried';
 export interface Round {
   readonly nowMs: number;
   readonly pace: Pace;
+  /** Set for "Check now", which no pause may delay. */
+  readonly isForced?: boolean;
 }
 
 /** Reads one fact of one ensemble, and keeps what it needs between reads. */
 export interface FactReader<T> {
   /** Time between two reads, ms. */
   readonly everyMs: number | Readonly<Record<Pace, number>>;
-  /** A failure is thrown. The last reading then stays valid for three intervals. */
-  read(round: Round): Reading<T> | Promise<Reading<T>>;
+  /** A failure is thrown. The last reading then stays valid for three intervals. A reader of the index returns its age too. */
+  read(round: Round): Reading<T> | Promise<Reading<T> | Known<Reading<T>>>;
   /** Drops znode data that it has kept, because the masks have changed. */
   forgetValues?(): void;
   close?(): void;

@@ -4,6 +4,7 @@ import type { FindingLevel } from '@vivarium/contract';
 export const en = {
   pending: (source: string) => `Waiting for the first reading of ${source}.`,
   readFailed: (source: string, error: string) => `Reading ${source} failed: ${error}.`,
+  behind: (source: string, ms: number) => `The reading of ${source} is ${span(ms, 'en')} behind.`,
   noSession: 'Vivarium has no session, so it cannot read znodes.',
   planFailed: (error: string) => `The steps could not be planned: ${error}. This is a bug in Vivarium.`,
   ruleFailed: (error: string) => `The rule failed: ${error}. This is a bug in Vivarium.`,
@@ -41,7 +42,8 @@ export const en = {
       ? `All ${count(n)} znodes, at each member`
       : `${count(n)} znodes at each member, top levels first`,
   backgroundOff: 'Reading in the background is turned off, so the tree is checked only while a page is open.',
-  surveyed: 'A search of at most 10,000 znodes, 12 levels and 200 children of each znode',
+  surveyed:
+    'A search of at most 10,000 znodes (50,000 while a page lists recipes), 12 levels and 200 children of each znode',
   report: {
     title: (ensemble: string) => `Health of ${ensemble}`,
     levels: { now: 'Now', soon: 'Soon', advice: 'Advice' } as Record<FindingLevel, string>,

@@ -25,7 +25,7 @@ const CALM_STRIDE = 5;
 const ROUTINE: ReadonlySet<Change['kind']> = new Set(['stratum', 'member', 'means', 'health', 'attention']);
 /** A request for the report counts as an open page for this long, ms. */
 const WATCHED_MS = 30_000;
-/** "Check now" asks the members at most this often, and waits at most this long for them, ms. */
+/** "Check now" sends four-letter commands at most this often, and waits at most this long for its reads, ms. */
 const CHECK_NOW_MS = 10_000;
 
 export interface EngineOptions {
@@ -53,7 +53,8 @@ export class HealthEngine {
   #results: readonly RuleResult[] = [];
   #view: HealthView;
   #watchedAtMs = Number.NEGATIVE_INFINITY;
-  #check: { readonly atMs: number; readonly done: Promise<unknown> } | null = null;
+  #commandsAtMs = Number.NEGATIVE_INFINITY;
+  #checking: Promise<unknown> | null = null;
   #isClosed = false;
 
   constructor(options: EngineOptions) {
@@ -106,12 +107,12 @@ export class HealthEngine {
 
   /** Reads all facts at once. A slow read continues in the background. */
   async checkNow(): Promise<HealthView> {
-    const atMs = this.#options.wallMs();
-    if (this.#check === null || Math.abs(atMs - this.#check.atMs) >= CHECK_NOW_MS) {
-      const late = delay(CHECK_NOW_MS, undefined, { ref: false });
-      this.#check = { atMs, done: Promise.race([this.#facts.readDue('hurried', true), late]) };
-    }
-    await this.#check.done;
+    // A check that is under way may have begun before the change that the user wants to see.
+    await this.#checking;
+    this.#checking ??= this.#readAll().finally(() => {
+      this.#checking = null;
+    });
+    await this.#checking;
     return this.evaluate();
   }
 
@@ -164,6 +165,16 @@ export class HealthEngine {
     const { hub, wallMs, checkUpMs } = this.#options;
     if (checkUpMs !== undefined) return 'hurried';
     return hub.isOutlineSeen() || wallMs() - this.#watchedAtMs < WATCHED_MS ? 'watched' : 'rest';
+  }
+
+  #readAll(): Promise<unknown> {
+    const atMs = this.#options.wallMs();
+    const sendsCommands = Math.abs(atMs - this.#commandsAtMs) >= CHECK_NOW_MS;
+    if (sendsCommands) this.#commandsAtMs = atMs;
+    const reads = sendsCommands
+      ? this.#facts.readDue('hurried', ['none', 'commands', 'reads'])
+      : this.#facts.readDue('watched', ['reads']);
+    return Promise.race([reads, delay(CHECK_NOW_MS, undefined, { ref: false })]);
   }
 
   #tick(): void {

@@ -1,6 +1,7 @@
 import { ZooKeeperError } from '@vivarium/client';
-import type { HealthView } from '@vivarium/contract';
+import type { CheckCost, HealthView } from '@vivarium/contract';
 import { FaultError } from '../../base/faults.ts';
+import { failureOf, isRead, type Known } from '../../tree/index/known.ts';
 import type { Collector, CollectorDeps, FactReader, Gap, Pace, Reading, Round } from './collector.ts';
 import { sayCommon } from './say.ts';
 
@@ -12,6 +13,8 @@ const RETRY_MS = 1_000;
 const STARTING_ATTEMPTS = 3;
 /** At rest, nothing costly is read this soon after the start, ms, when the dashboard asks most anyway. */
 const QUIET_START_MS = 30_000;
+/** A reading of the index is behind once it is this much older than its interval at rest, ms. */
+const BEHIND_MS = 30_000;
 
 interface Running {
   readonly collector: Collector<unknown>;
@@ -20,6 +23,8 @@ interface Running {
   readonly followers: Collector<unknown>[];
   reading: Reading<unknown>;
   readAtMs: number | null;
+  /** Changes from this time on may be missing in the reading; null if it was current. */
+  staleSinceMs: number | null;
   startedAtMs: number;
   /** Number of failed or incomplete reads in a row. */
   failures: number;
@@ -44,22 +49,28 @@ export class FactStore {
 
   readonly latest = <T>(collector: Collector<T>): Reading<T> => this.#open(collector).reading as Reading<T>;
 
-  /** Starts the reads that are due, or all reads. Resolves when they have ended, and never rejects. */
-  async readDue(pace: Pace, isForced = false): Promise<void> {
+  /** Starts the reads that are due, and all those of the `forced` costs. Resolves when they have ended, and never rejects. */
+  async readDue(pace: Pace, forced: readonly CheckCost[] = []): Promise<void> {
     const round = { nowMs: this.#wallMs(), pace };
     const reads: Promise<void>[] = [];
-    for (const each of this.#running.values())
-      if (isForced || this.#isDue(each, round)) reads.push(this.#read(each, round));
+    for (const each of this.#running.values()) {
+      const isForced = forced.includes(each.collector.cost);
+      if (isForced || this.#isDue(each, round)) reads.push(this.#read(each, { ...round, isForced }));
+      else if (each.current !== null && each.collector.cost === 'reads')
+        markIfBehind(each, each.startedAtMs, round.nowMs);
+    }
     await Promise.all(reads);
   }
 
   coverage(): HealthView['coverage'] {
-    return [...this.#running.values()].map(({ collector: { name, cost }, reading, readAtMs }) => ({
-      source: name,
-      cost,
-      readAtMs,
-      text: reading.coverage ?? null,
-    }));
+    return [...this.#running.values()].map(
+      ({ collector: { name, cost }, reading, readAtMs, staleSinceMs }) => ({
+        source: name,
+        cost,
+        readAtMs: staleSinceMs ?? readAtMs,
+        text: reading.coverage ?? null,
+      }),
+    );
   }
 
   /** Drops the readings that can contain znode data, including those under way. */
@@ -101,19 +112,24 @@ export class FactStore {
     return nowMs - startedAtMs >= waitMs || nowMs < startedAtMs;
   }
 
-  async #read(each: Running, { nowMs, pace }: Round): Promise<void> {
-    const round = { nowMs, pace };
+  async #read(each: Running, round: Round): Promise<void> {
+    const { nowMs, pace, isForced } = round;
     each.current = round;
     each.startedAtMs = nowMs;
     try {
       const result = each.reader.read(round);
       // A reading that needs no I/O is available in the same step.
-      const reading = result instanceof Promise ? await result : result;
+      const answer = result instanceof Promise ? await result : result;
       if (each.current !== round) return;
+      const known: Known<Reading<unknown>> = 'is' in answer ? answer : { is: 'current', value: answer };
+      if (!isRead(known)) throw failureOf(known);
+      const reading = known.value;
       // Asking again does not help against a setting.
       each.failures = reading.gaps?.some(({ setting }) => setting === undefined) ? each.failures + 1 : 0;
       each.reading = reading;
       each.readAtMs = this.#wallMs();
+      each.staleSinceMs = known.is === 'stale' ? known.sinceMs : null;
+      if (known.is === 'stale' && known.isOverdue) markIfBehind(each, known.sinceMs, each.readAtMs);
     } catch (error) {
       if (each.current !== round) return;
       each.failures += 1;
@@ -121,27 +137,48 @@ export class FactStore {
       const isPending = readAtMs === null && failures < STARTING_ATTEMPTS && pace !== 'hurried';
       const isStale = readAtMs === null || nowMs - readAtMs > STALE_AFTER * intervalOf(each.reader, pace);
       if (isStale || reading.value === undefined)
-        each.reading = { gaps: [{ reason: reasonOf(collector.name, error), isPending }] };
+        each.reading = { gaps: [{ ...gapOf(collector.name, error), isPending }] };
     }
     each.current = null;
     const followers = each.followers.map((follower) => this.#open(follower));
-    const idle = followers.filter(({ current }) => current === null);
-    await Promise.all(idle.map((follower) => this.#read(follower, { nowMs: this.#wallMs(), pace })));
+    const due = followers.filter(
+      ({ current, collector }) => current === null || (isForced && collector.cost === 'reads'),
+    );
+    await Promise.all(due.map((follower) => this.#read(follower, { nowMs: this.#wallMs(), pace })));
   }
 }
 
+/** Adds a gap to a reading that lacks the changes since `sinceMs`, unless its pace explains that. */
+function markIfBehind(each: Running, sinceMs: number, nowMs: number): void {
+  const { reading, reader, collector } = each;
+  if (reading.value === undefined || nowMs - sinceMs < intervalOf(reader, 'rest') + BEHIND_MS) return;
+  const reason = sayCommon((t) => t.behind(collector.name, nowMs - sinceMs));
+  const others = reading.gaps?.filter(({ code }) => code !== 'behind') ?? [];
+  each.reading = { ...reading, gaps: [...others, { code: 'behind', reason, sinceMs, isPending: true }] };
+}
+
 function unread({ name }: Collector<unknown>): Omit<Running, 'collector' | 'reader' | 'followers'> {
-  const reading = { gaps: [{ reason: sayCommon((t) => t.pending(name)), isPending: true }] };
-  return { reading, readAtMs: null, startedAtMs: Number.NEGATIVE_INFINITY, failures: 0, current: null };
+  const reading = { gaps: [{ code: 'pending', reason: sayCommon((t) => t.pending(name)), isPending: true }] };
+  return {
+    reading,
+    readAtMs: null,
+    staleSinceMs: null,
+    startedAtMs: Number.NEGATIVE_INFINITY,
+    failures: 0,
+    current: null,
+  };
 }
 
 function intervalOf({ everyMs }: FactReader<unknown>, pace: Pace): number {
   return typeof everyMs === 'number' ? everyMs : everyMs[pace];
 }
 
-function reasonOf(source: string, error: unknown): Gap['reason'] {
+function gapOf(source: string, error: unknown): Gap {
   const code =
     error instanceof FaultError ? error.fault.code : error instanceof ZooKeeperError ? error.codeName : null;
-  if (code === 'CONNECTIONLOSS') return sayCommon((t) => t.noSession);
-  return sayCommon((t) => t.readFailed(source, error instanceof Error ? error.message : String(error)));
+  if (code === 'CONNECTIONLOSS') return { code: 'noSession', reason: sayCommon((t) => t.noSession) };
+  return {
+    code: 'readFailed',
+    reason: sayCommon((t) => t.readFailed(source, error instanceof Error ? error.message : String(error))),
+  };
 }

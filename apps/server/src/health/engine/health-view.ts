@@ -40,7 +40,7 @@ export function healthOf({
   const passed: HealthView['passed'] = [];
   const unchecked: UncheckedRule[] = [];
   let isOpen = false;
-  for (const { rule, checks, gaps, summary, isUnused } of results) {
+  for (const { rule, checks, gaps, summary, isUnused, isCatchingUp } of results) {
     const { id, title } = rule;
     const own = checks.map((each) => withFinding(rule, each, muteOf));
     const all = own.filter(isFiring);
@@ -51,11 +51,16 @@ export function healthOf({
     const unlisted = new Set(open.slice(LISTED_MAX));
     candidates.push(...own.filter((each) => !unlisted.has(each)));
     const missing: Gap[] = [...gaps];
-    if (unlisted.size > 0) missing.push({ reason: sayCommon((t) => t.tooMany(unlisted.size)) });
+    if (unlisted.size > 0)
+      missing.push({ code: 'tooMany', reason: sayCommon((t) => t.tooMany(unlisted.size)) });
     const [suspect] = worstFirst(own.filter((each) => !isFiring(each)));
     if (suspect !== undefined)
-      missing.push({ reason: sayCommon((t, l) => t.suspected(suspect.finding.text[l])), isPending: true });
-    isOpen ||= gaps.some(({ isPending, withholdsVerdict }) => isPending || withholdsVerdict);
+      missing.push({
+        code: 'suspected',
+        reason: sayCommon((t, l) => t.suspected(suspect.finding.text[l])),
+        isPending: true,
+      });
+    isOpen ||= gaps.some(({ isPending, withholdsVerdict }) => (isPending ? !isCatchingUp : withholdsVerdict));
     isOpen ||= own.some(({ hasPending, level }) => hasPending && level !== 'advice');
     if (missing.length > 0) unchecked.push(uncheckedOf(rule, missing));
     else if (all.length === 0 && isUnused !== true)
@@ -65,7 +70,13 @@ export function healthOf({
   const outages = results.flatMap(({ rule }) => (rule.isOutage ? rule.id : []));
   const isUnknown = isUnreachable && !hasCause(findings, outages);
   const pending = unchecked.filter(({ isPending }) => isPending).length;
-  const counts = { passed: passed.length, unchecked: unchecked.length - pending, pending };
+  const isPartial = results.some(({ gaps }) => gaps.some(({ code }) => code === 'private'));
+  const counts = {
+    passed: passed.length,
+    unchecked: unchecked.length - pending,
+    pending,
+    ...(isPartial && { isPartial }),
+  };
   return {
     verdict: verdictOf(findings, counts, isUnknown ? 'unknown' : isOpen ? 'checking' : 'healthy'),
     findings,
@@ -80,7 +91,7 @@ export function healthOf({
 /** Counts findings by level, without symptoms. `otherwise` is the state if nothing needs action; `unknown` always prevails. */
 export function verdictOf(
   findings: readonly Pick<Finding, 'level' | 'mute' | 'symptomOf'>[],
-  counts: Pick<HealthVerdict, 'passed' | 'unchecked' | 'pending'>,
+  counts: Pick<HealthVerdict, 'passed' | 'unchecked' | 'pending' | 'isPartial'>,
   otherwise: HealthVerdict['state'],
 ): HealthVerdict {
   const causes = findings.filter(({ symptomOf }) => symptomOf === undefined);
@@ -149,7 +160,7 @@ function uncheckedOf({ id, title }: Rule, gaps: readonly Gap[]): UncheckedRule {
       en: distinct(gaps.map(({ reason }) => reason.en)).join(' '),
       zh: distinct(gaps.map(({ reason }) => reason.zh)).join(''),
     },
-    gaps: gaps.map(({ reason, setting = null }) => ({ reason, setting })),
+    gaps: gaps.map(({ code, reason, setting = null }) => ({ code, reason, setting })),
     setting: distinct(gaps.flatMap(({ setting }) => setting ?? [])).join('\n') || null,
     isPending: gaps.some(({ isPending }) => isPending === true),
   };

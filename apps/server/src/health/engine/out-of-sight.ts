@@ -11,5 +11,9 @@ export function isOutOfSight(
 ): boolean {
   const concerns = ({ members }: Gap): boolean =>
     members === undefined || about === null || members.some((name) => about.split(' ').includes(name));
-  return gaps.some((gap) => concerns(gap) && !known.some(({ reason }) => reason.en === gap.reason.en));
+  return gaps.some((gap) => concerns(gap) && !known.some((old) => covers(old, gap)));
+}
+
+function covers(old: Gap, { code, about, members = [] }: Gap): boolean {
+  return old.code === code && old.about === about && members.every((name) => old.members?.includes(name));
 }

@@ -42,6 +42,8 @@ export interface FindingDraft {
   readonly value?: number;
   /** When the problem began, if the facts say so. Default: when the rule first found it. */
   readonly sinceMs?: number;
+  /** Set if the facts prove that it has lasted since `sinceMs`, which then counts towards `holdMs`. */
+  readonly isDated?: boolean;
   /** Estimated time at which a limit is reached. */
   readonly dueMs?: number;
   /** Replaces the rule's `holdMs`. */
@@ -104,6 +106,11 @@ interface Declaration {
   readonly limit?: number;
   /** How long a problem must last before it is a finding, ms. Default: 0. */
   readonly holdMs?: number;
+  /**
+   * Marks a rule whose finds are ordinary until they have lasted, as a held lock is. Nothing shortens its `holdMs`, it
+   * raises no suspicion meanwhile, and another `sinceMs` starts the wait again.
+   */
+  readonly isOrdinaryAtFirst?: boolean;
   /**
    * How long a problem must last before an alert is sent, and be gone before its end is sent; `name` replaces the id in
    * messages. Default: a minute each.

@@ -12,6 +12,7 @@ const FILE_FAULTS: Readonly<Record<string, string>> = {
 export const zh: typeof en = {
   pending: (source) => `正在等待首次读取 ${source}。`,
   readFailed: (source, error) => `读取 ${source} 失败：${error}。`,
+  behind: (source, ms) => `${source} 的读取已滞后 ${span(ms, 'zh')}。`,
   noSession: 'Vivarium 没有会话，无法读取 znode。',
   planFailed: (error) => `无法生成修复步骤：${error}。这是 Vivarium 的缺陷。`,
   ruleFailed: (error) => `规则执行失败：${error}。这是 Vivarium 的缺陷。`,
@@ -44,7 +45,7 @@ export const zh: typeof en = {
   compared: (n, isWhole) =>
     isWhole ? `各成员上的全部 ${count(n)} 个 znode` : `各成员上的 ${count(n)} 个 znode，从顶层开始`,
   backgroundOff: '后台读取已关闭，只有打开页面时才会检查节点树。',
-  surveyed: '最多搜索 10,000 个 znode、12 层，每个 znode 最多 200 个子节点',
+  surveyed: '最多搜索 10,000 个 znode（页面列出配方时为 50,000 个）、12 层，每个 znode 最多 200 个子节点',
   report: {
     title: (ensemble) => `${ensemble} 的健康状况`,
     levels: { now: '立即', soon: '尽快', advice: '建议' },

@@ -25,9 +25,9 @@ export const applicationStates: Collector<readonly ApplicationState[]> = {
     const isStoppedDemo = stoppedDemoIn(deps);
     return {
       everyMs: 1_000,
-      async read({ pace }) {
-        if (demandAt(pace, deps.index) === null) return BACKGROUND_OFF;
-        await applications.update(pace !== 'rest');
+      async read(round) {
+        if (demandAt(round, deps.index) === null) return BACKGROUND_OFF;
+        await (round.isForced ? applications.updateNow() : applications.update(round.pace !== 'rest'));
         const value: ApplicationState[] = [];
         for (const state of applications.states)
           if (!state.isForgotten && !(await isStoppedDemo(state.root))) value.push(state);
@@ -67,10 +67,25 @@ export function gapsOf(states: readonly ApplicationState[]): Gap[] {
     const unread = denied ?? unreadOf(state);
     if (unread === null) return [];
     const reason = say((t, language) => t.unread(labelOf(state, language), unread[language]));
+    const { id: about, overdueSinceMs: sinceMs } = state;
+    if (!isUpToDate(state))
+      return [
+        {
+          code: 'catchingUp',
+          about,
+          reason,
+          setting: '--tap',
+          isPending: true,
+          ...(sinceMs !== null && { sinceMs }),
+        },
+      ];
     return [
-      isUpToDate(state)
-        ? { reason, withholdsVerdict: denied !== null || mayHideOutage(state) }
-        : { reason, setting: '--tap', isPending: true },
+      {
+        code: denied === null ? 'unread' : 'denied',
+        about,
+        reason,
+        withholdsVerdict: denied !== null || mayHideOutage(state),
+      },
     ];
   });
   const decisive = gaps.find(({ withholdsVerdict }) => withholdsVerdict);
@@ -83,9 +98,9 @@ export const applications: Collector<readonly RecognisedApplication[]> = {
   cost: 'reads',
   open: (deps) => ({
     everyMs: 10_000,
-    async read({ pace }) {
-      if (demandAt(pace, deps.index) === null) return BACKGROUND_OFF;
-      await deps.applications.update(pace !== 'rest');
+    async read(round) {
+      if (demandAt(round, deps.index) === null) return BACKGROUND_OFF;
+      await deps.applications.update(round.pace !== 'rest');
       return { value: deps.applications.listed.applications };
     },
   }),

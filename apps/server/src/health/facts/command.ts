@@ -90,6 +90,8 @@ export function blocked(
   words.probeWhitelist(first.id, pace === 'hurried' ? 'atOnce' : 'inTurn');
   return [
     {
+      code: 'blocked',
+      about: word,
       reason: sayCommon((t) => t.blocked(word, namesOf(members))),
       members: members.map(({ name }) => name),
       // Computed when it is read, because the probe may add to it.
@@ -102,5 +104,10 @@ export function blocked(
 
 function explained(word: Word, { name }: MemberName, reason: Parameters<typeof reasonText>[0]): Gap {
   const { en, zh } = reasonText(reason);
-  return { reason: { en: `${word} on ${name}: ${en}.`, zh: `${name} 的 ${word}：${zh}。` }, members: [name] };
+  return {
+    code: 'commandFailed',
+    about: word,
+    reason: { en: `${word} on ${name}: ${en}.`, zh: `${name} 的 ${word}：${zh}。` },
+    members: [name],
+  };
 }

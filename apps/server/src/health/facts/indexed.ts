@@ -1,15 +1,17 @@
 import type { TreeIndex } from '../../tree/index/tree-index.ts';
 import type { Demand } from '../../tree/index/view.ts';
-import type { Pace, Reading } from '../engine/collector.ts';
+import type { Reading, Round } from '../engine/collector.ts';
 import { sayCommon } from '../engine/say.ts';
 
-export const BACKGROUND_OFF: Reading<never> = { gaps: [{ reason: sayCommon((t) => t.backgroundOff) }] };
+export const BACKGROUND_OFF: Reading<never> = {
+  gaps: [{ code: 'backgroundOff', reason: sayCommon((t) => t.backgroundOff) }],
+};
 
 /**
  * Returns the terms on which a collector reads the index; null if it may not read. While changes are not reported, it
  * checks its znodes in each of its rounds.
  */
-export function demandAt(pace: Pace, index: TreeIndex): Demand | null {
-  if (index.readsInBackground) return { priority: 'background', pollMs: 0 };
+export function demandAt({ pace, isForced }: Round, index: TreeIndex): Demand | null {
+  if (index.readsInBackground && !isForced) return { priority: 'background', pollMs: 0 };
   return pace === 'rest' ? null : { priority: 'user', pollMs: 0 };
 }

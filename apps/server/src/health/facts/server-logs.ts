@@ -43,11 +43,22 @@ export const serverLogs: Collector<readonly MemberLogFact[] | null> = {
           const { path, fault } = log;
           const all = log.reports();
           const reports = all.filter(({ isLog }) => isLog);
-          if (fault !== null) gaps.push({ reason: sayCommon((t) => t.logUnreadable(path, fault)) });
-          else if (all.length === 0) gaps.push({ reason: sayCommon((t) => t.logEmpty(path)) });
-          else if (reports.length === 0) gaps.push({ reason: sayCommon((t) => t.logUnknown(path)) });
+          if (fault !== null)
+            gaps.push({
+              code: 'logUnreadable',
+              about: path,
+              reason: sayCommon((t) => t.logUnreadable(path, fault)),
+            });
+          else if (all.length === 0)
+            gaps.push({ code: 'logEmpty', about: path, reason: sayCommon((t) => t.logEmpty(path)) });
+          else if (reports.length === 0)
+            gaps.push({ code: 'logUnknown', about: path, reason: sayCommon((t) => t.logUnknown(path)) });
           if (address !== undefined && !members.some((member) => member.address === address))
-            gaps.push({ reason: sayCommon((t) => t.logOfStranger(path, address)) });
+            gaps.push({
+              code: 'logOfStranger',
+              about: path,
+              reason: sayCommon((t) => t.logOfStranger(path, address)),
+            });
           for (const report of reports) {
             const { entries, untilMs } = report;
             read.push({ path, address, report });
@@ -60,7 +71,8 @@ export const serverLogs: Collector<readonly MemberLogFact[] | null> = {
         }
         const value = byNewestClock(withWriters(read, members));
         const stale = [...new Set(value.flatMap(({ path, isStale }) => (isStale ? path : [])))];
-        if (stale.length > 0) gaps.push({ reason: sayCommon((t) => t.logStale(stale.join(', '))) });
+        if (stale.length > 0)
+          gaps.push({ code: 'logStale', reason: sayCommon((t) => t.logStale(stale.join(', '))) });
         gaps.push(...unmatchedIn(value, read, members));
         return { value, gaps, coverage: sayCommon((t) => covered.map(t.logCoverage).join('; ')) };
       },
@@ -115,6 +127,8 @@ function unmatchedIn(
     ({ member, origin }, at) => member === null && !origin && read[at]?.address === undefined,
   );
   return strays.map(({ path }) => ({
+    code: 'logUnmatched',
+    about: path,
     reason: { en: `${path} does not show which member wrote it.`, zh: `无法判断 ${path} 是哪个成员的日志。` },
     setting: `--server-log HOST:PORT=${path}`,
   }));

@@ -36,7 +36,7 @@ export const status: Collector<StatusFact> = {
         startedMs ??= nowMs;
         const { members, standing, failovers, client } = viewModel.view();
         if (members.every((each) => each.state === 'unknown' && !isUnreachable(each)))
-          return { gaps: [{ reason: sayCommon((t) => t.noStatus), isPending: true }] };
+          return { gaps: [{ code: 'noStatus', reason: sayCommon((t) => t.noStatus), isPending: true }] };
         const writesPerSecond = txnsPerSecond(viewModel.txnBuckets(RATE_BUCKETS));
         const isStarting = !hasServed && nowMs - startedMs < START_MS;
         return { value: { members, standing, failovers, client, writesPerSecond, isStarting } };
@@ -82,7 +82,14 @@ export function unanswered(word: string, members: readonly Pick<MemberView, 'nam
     const reason = sayCommon((t) =>
       isAsked ? t.unanswered(word, namesOf(some)) : t.notPolled(namesOf(some)),
     );
-    return [{ reason, members: some.map(({ name }) => name) }];
+    return [
+      {
+        code: isAsked ? 'unanswered' : 'notPolled',
+        about: word,
+        reason,
+        members: some.map(({ name }) => name),
+      },
+    ];
   });
 }
 
@@ -90,7 +97,7 @@ export function unanswered(word: string, members: readonly Pick<MemberView, 'nam
 export function notReported(what: string, members: readonly Pick<MemberView, 'name'>[]): Gap[] {
   if (members.length === 0) return [];
   const reason = sayCommon((t) => t.notReported(what, namesOf(members)));
-  return [{ reason, members: members.map(({ name }) => name) }];
+  return [{ code: 'notReported', about: what, reason, members: members.map(({ name }) => name) }];
 }
 
 export function txnsPerSecond(txnBuckets: readonly TxnBucket[]): number {

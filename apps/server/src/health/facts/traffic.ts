@@ -52,7 +52,7 @@ export const traffic: Collector<readonly ClientTraffic[]> = {
           };
         });
         if (!series.some((each) => each.answers.length > 1))
-          return { gaps: [...gaps, { reason: sayCommon((t) => t.measuring) }] };
+          return { gaps: [...gaps, { code: 'measuring', reason: sayCommon((t) => t.measuring) }] };
         const own = status.ownSessions();
         const isOwn = (id: bigint): boolean => writer.clients.hasOpened(id) || own.includes(id);
         return { value: trafficOf(series, isOwn, (id) => aliases.of(id)), gaps };

@@ -2,7 +2,7 @@ import type { Owner } from '@vivarium/applications';
 import { sequenceCounterOf, type Trend, Trends } from '@vivarium/base';
 import { parentOf, type Stat } from '@vivarium/jute';
 import { ApplicationOwners } from '../../features/applications/ownership/application-owners.ts';
-import { unlessFailed } from '../../tree/index/known.ts';
+import { failureOf, isRead } from '../../tree/index/known.ts';
 import { ChangeTimes } from '../../tree/listing/change-times.ts';
 import { orNull } from '../../tree/tree-reader.ts';
 import type { Collector } from '../engine/collector.ts';
@@ -54,6 +54,7 @@ export const treeTrends: Collector<TreeTrends> = {
     const walked = follow(treeWalk);
     const trends = new Trends();
     let chosenIn: TreeWalk | undefined;
+    let notable: readonly Pick<FollowedNode, 'path' | 'owner'>[] = [];
     // Read only after a walk, because finding an owner lists the znode's children and those of its ancestors.
     const chosen = index.view((tree) => {
       const owners = new ApplicationOwners(tree, LISTED_MAX, applications.declared);
@@ -62,7 +63,7 @@ export const treeTrends: Collector<TreeTrends> = {
     });
     const current = index.view((tree) =>
       Promise.all(
-        unlessFailed(chosen.latest).map(async (each) => ({
+        notable.map(async (each) => ({
           ...each,
           stat: orNull(await tree.stat(each.path)),
         })),
@@ -70,17 +71,22 @@ export const treeTrends: Collector<TreeTrends> = {
     );
     return {
       everyMs: { rest: 300_000, watched: 15_000, hurried: 4_000 },
-      async read({ nowMs: atMs, pace }) {
+      async read(round) {
+        const atMs = round.nowMs;
         const { value: walk, gaps = [] } = walked();
         if (walk === undefined) return { gaps };
-        const demand = demandAt(pace, index);
+        const demand = demandAt(round, index);
         if (demand === null) return BACKGROUND_OFF;
         if (chosenIn !== walk) {
           chosen.invalidate();
-          await chosen.read(demand);
+          const choice = await chosen.read(demand);
+          if (!isRead(choice)) throw failureOf(choice);
+          notable = choice.value;
           current.invalidate();
         }
-        const stats = unlessFailed(await current.read(demand));
+        const known = await current.read(demand);
+        if (!isRead(known)) throw failureOf(known);
+        const stats = known.value;
         chosenIn = walk;
         const samples = new Map(stats.map(({ path }) => [path, [] as WalkedNode[]]));
         for (const node of walk.nodes) if (node.path !== '/') samples.get(parentOf(node.path))?.push(node);
@@ -93,7 +99,8 @@ export const treeTrends: Collector<TreeTrends> = {
           const growth = note('children', stat.numChildren);
           return [{ path, stat, counters, growth, sample: samples.get(path) ?? [], owner }];
         });
-        return {
+        const reading = {
+          gaps,
           value: {
             followed,
             walked: walk.nodes.length,
@@ -104,6 +111,7 @@ export const treeTrends: Collector<TreeTrends> = {
           },
           coverage: sayCommon((t) => t.followed(followed.length, 2 * FOLLOWED_MAX)),
         };
+        return { ...known, value: reading };
       },
     };
   },

@@ -2,9 +2,9 @@ import { setImmediate as pause } from 'node:timers/promises';
 import type { AclRead } from '@vivarium/client';
 import { joinPath, type Stat } from '@vivarium/jute';
 import { DAY_MS } from '@vivarium/timeline';
-import { unlessFailed } from '../../tree/index/known.ts';
+import { mapKnown } from '../../tree/index/known.ts';
 import { orNull, type TreeReader } from '../../tree/tree-reader.ts';
-import type { Collector } from '../engine/collector.ts';
+import type { Collector, Reading } from '../engine/collector.ts';
 import { sayCommon } from '../engine/say.ts';
 import { BACKGROUND_OFF, demandAt } from './indexed.ts';
 
@@ -52,18 +52,22 @@ export const treeWalk: Collector<TreeWalk> = {
     });
     return {
       everyMs: { rest: 1_800_000, watched: 300_000, hurried: 60_000 },
-      async read({ nowMs: atMs, pace }) {
-        const demand = demandAt(pace, index);
+      async read(round) {
+        const { nowMs: atMs, pace } = round;
+        const demand = demandAt(round, index);
         if (demand === null) return BACKGROUND_OFF;
         // A change of an ACL sends no event, so check each znode for somebody who looks.
         const maxAgeMs = pace === 'rest' ? RECHECK_MS : 0;
         // The budget depends on the tap.
         walk.invalidate();
-        const { nodes, isWhole, refused, budget } = unlessFailed(await walk.read({ ...demand, maxAgeMs }));
-        // Without the children of the root, nothing was checked.
-        if (refused.includes('/')) return { gaps: [{ reason: sayCommon((t) => t.rootRefused) }] };
-        const coverage = sayCommon((t) => t.walked(nodes.length, isWhole, budget));
-        return { value: { nodes, isWhole, refused, atMs }, coverage };
+        const known = await walk.read({ ...demand, maxAgeMs });
+        return mapKnown(known, ({ nodes, isWhole, refused, budget }): Reading<TreeWalk> => {
+          // Without the children of the root, nothing was checked.
+          if (refused.includes('/'))
+            return { gaps: [{ code: 'private', reason: sayCommon((t) => t.rootRefused) }] };
+          const coverage = sayCommon((t) => t.walked(nodes.length, isWhole, budget));
+          return { value: { nodes, isWhole, refused, atMs }, coverage };
+        });
       },
     };
   },

@@ -77,7 +77,7 @@ export function sumUp(results: readonly RuleResult[], view: HealthView): CheckUp
   }));
   const findings = worstFirst(ranked).map(({ own }) => seen(own));
   const passed = view.passed.filter(({ rule }) => !findings.some((each) => each.rule === rule));
-  const counts = { passed: passed.length, unchecked: view.unchecked.length, pending: 0 };
+  const counts = { ...view.verdict, passed: passed.length, unchecked: view.unchecked.length, pending: 0 };
   const ended = absorbSymptoms(past.filter((each) => !keepsReturning(each))).map(seen);
   return { ...view, verdict: verdictOf(findings, counts, view.verdict.state), findings, passed, ended };
 }

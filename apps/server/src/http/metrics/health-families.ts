@@ -9,7 +9,7 @@ export function healthFamilies({ verdict, findings, passed, unchecked }: HealthV
     text,
     samples,
   });
-  const isKnown = verdict.state !== 'unknown' && verdict.state !== 'checking';
+  const isKnown = verdict.now > 0 || (verdict.state !== 'unknown' && verdict.state !== 'checking');
   const all = findings.map(({ rule, level, subject, mute }) => ({
     rule,
     level,

@@ -102,7 +102,8 @@ export class EntryStore {
 
   outdate(entry: Entry, sinceMs: number, cause: string | null): void {
     entry.isDue = true;
-    entry.cause = cause ?? entry.path;
+    // Reuse the entry's string, so that an event leaves no second copy of the path behind.
+    entry.cause = cause === null || cause === entry.path ? entry.path : cause;
     entry.staleSinceMs ??= sinceMs;
     for (const user of entry.users) user.outdate(entry.staleSinceMs, cause);
   }

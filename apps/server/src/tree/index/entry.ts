@@ -91,7 +91,7 @@ export class Entry {
       const read = await dataOrStat(tree, this.path);
       this.#setStat(typeof read === 'string' ? read : read.stat);
       if (typeof read === 'string' || this.data !== undefined) return;
-      if (read.data !== undefined) this.data = read.isMasked ? 'masked' : read.data;
+      if (read.data !== undefined) this.data = read.isMasked ? 'masked' : read.data && detached(read.data);
       // The refusal is older than this stat, so it counts only if the ACL was the same before it.
       else if (before?.czxid === read.stat.czxid && before.aversion === read.stat.aversion)
         this.data = 'NOAUTH';
@@ -128,6 +128,11 @@ export class Entry {
 }
 
 export const isList = (facet: Facet): boolean => facet === 'names' || facet === 'children';
+
+/** A value is a view of the reply that it came in, and would keep all of that reply in memory. */
+function detached(data: Uint8Array): Uint8Array {
+  return data.length === data.buffer.byteLength ? data : new Uint8Array(data);
+}
 
 function listIn<T>(facet: readonly T[] | Refusal | undefined): readonly T[] {
   return typeof facet === 'object' ? facet : [];

@@ -20,15 +20,28 @@ export type Known<T> =
   | { readonly is: 'denied' }
   | { readonly is: 'unread'; readonly error?: Error };
 
-/** Returns the value, even if it is stale. @throws the reason why there is none */
-export function lastValue<T>(known: Known<T>): T {
-  if (known.is === 'denied') throw new ZooKeeperError(ErrorCode.noAuth);
-  if (known.is === 'unread') throw known.error ?? refuse('CONNECTIONLOSS');
-  return known.value;
+/** An answer whose last read has succeeded. It may be stale. */
+type Read<T> = Extract<Known<T>, { readonly value: T }> & { readonly error?: never };
+
+export function isRead<T>(known: Known<T>): known is Read<T> {
+  return known.is === 'current' || (known.is === 'stale' && known.error === undefined);
 }
 
-/** Like `lastValue`, but also throws if the last attempt to refresh the value has failed. */
-export function unlessFailed<T>(known: Known<T>): T {
-  if (known.is === 'stale' && known.error !== undefined) throw known.error;
-  return lastValue(known);
+/** Returns why an answer could not be read. */
+export function failureOf(known: Known<unknown>): Error {
+  if (known.is === 'denied') return new ZooKeeperError(ErrorCode.noAuth);
+  return (known.is === 'current' ? undefined : known.error) ?? refuse('CONNECTIONLOSS');
+}
+
+/** Converts the value of an answer, and keeps its age. */
+export function mapKnown<T, U>(known: Known<T>, convert: (value: T) => U): Known<U> {
+  return 'value' in known ? { ...known, value: convert(known.value) } : known;
+}
+
+/** Returns an answer that was computed from `basis`, and so is at least as old. */
+export function basedOn<T>(known: Known<T>, basis: Known<unknown>): Known<T> {
+  if (!('value' in known) || basis.is === 'current') return known;
+  if (known.is === 'current' || basis.is !== 'stale') return mapKnown(basis, () => known.value);
+  const sinceMs = Math.min(known.sinceMs, basis.sinceMs);
+  return { ...basis, ...known, sinceMs, isOverdue: known.isOverdue || basis.isOverdue };
 }

@@ -23,7 +23,7 @@ export interface IndexedTree extends TreeReader {
 
 export interface Demand {
   readonly priority: 'user' | 'verdict' | 'background';
-  /** Shortest time between two refreshes, ms. */
+  /** Shortest time between two refreshes, ms. Without it, a user gets every change that was reported before the call. */
   readonly pauseMs?: number;
   /** Age at which znodes are checked again while changes are not reported, ms. Default: 20 to 60 s. */
   readonly pollMs?: number;
@@ -52,6 +52,7 @@ export class View<T> {
   #askedAtMs = -NEVER;
   #doubtedAtMs = -NEVER;
   #usualDelayMs = 0;
+  #isPausing = false;
   /** Since when the function must run again whatever its znodes say, and the same for the run in progress. */
   #invalidSinceMs = NEVER;
   #replacedSinceMs = NEVER;
@@ -87,7 +88,7 @@ export class View<T> {
     );
     if (sinceMs === NEVER) return { is: 'current', value };
     const isOld = store.wallMs() - sinceMs > this.#usualDelayMs + GRACE_MS;
-    const isOverdue = isOld || own.hasMissed || parts.hasMissed;
+    const isOverdue = isOld || (!this.#isPausing && (own.hasMissed || parts.hasMissed));
     return { is: 'stale', value, sinceMs, isOverdue, ...(error && { error }) };
   }
 
@@ -114,6 +115,8 @@ export class View<T> {
     if (this.#isClosed || !admits(demand)) return this.latest;
     const own = this.#own;
     if (this.#refreshing === null || demand.priority === 'user') this.#terms.priority = demand.priority;
+    if (this.#refreshing !== null && demand.priority === 'user' && !demand.pauseMs) await this.#refreshing;
+    if (this.#isClosed) return this.latest;
     this.#refreshing ??= this.#refresh(demand).finally(() => {
       this.#refreshing = null;
       this.#askedAtMs = store.wallMs();
@@ -160,8 +163,9 @@ export class View<T> {
     const sizedMs = Math.min(Math.max(store.size.znodes * POLL_MS.perZnode, POLL_MS.least), POLL_MS.most);
     const everyMs = pollMs ?? sizedMs;
     this.#usualDelayMs = pauseMs + (store.isFollowed ? 0 : everyMs);
-    const isPausing = Math.abs(nowMs - this.#refreshedAtMs) < pauseMs;
-    if (isPausing && own.result !== null && this.#error === null) return;
+    const isRecent = Math.abs(nowMs - this.#refreshedAtMs) < pauseMs;
+    this.#isPausing = isRecent && own.result !== null && this.#error === null;
+    if (this.#isPausing) return;
     const fromMsAt = (ageMs: number): number => nowMs - Math.min(maxAgeMs, store.isFollowed ? NEVER : ageMs);
     this.#terms.fromMs = Math.max(fromMsAt(pollMs ?? POLL_MS.least), Math.min(this.#doubtedAtMs, nowMs));
     try {

@@ -95,11 +95,14 @@ export class ApplicationBench {
     this.registry = applications;
     this.#pace = doctorS === undefined ? ('rest' as const) : ('hurried' as const);
     const demo = { view: () => ({ isAvailable: false, actors: [] }) };
+    // The store reads nothing in its first 30 s at rest.
+    this.nowMs = startMs - 30_000;
     this.#facts = new FactStore(
       options.walks ? [applicationStates, treeWalk] : [applicationStates],
       { applications, demo, index } as unknown as CollectorDeps,
       wallMs,
     );
+    this.nowMs = startMs;
     const rules = [...SHARED_RULES, replicationQueue, shrunkIsr, ...(options.walks ? [unreadTree] : [])];
     const settings = rules.map((rule) => ({ ...settingOf(rule), alertAfterMs: 0 }));
     this.#checks = new Checks(settings, doctorS === undefined ? undefined : doctorS * 500);
@@ -109,7 +112,7 @@ export class ApplicationBench {
   async run(seconds: number, stepS = 1): Promise<string[]> {
     for (let left = seconds; left > 0; left -= stepS) {
       this.nowMs += stepS * 1_000;
-      await this.#facts.readDue(this.#pace, true);
+      await this.#facts.readDue(this.#pace);
       this.judge();
     }
     return this.findings.map(({ rule }) => rule);

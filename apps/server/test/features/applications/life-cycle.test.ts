@@ -127,7 +127,13 @@ async function firstVerdict(tree: RecordedTree, way: string, paths: readonly str
   if (way === 'delayed') bench.hold((path) => paths.includes(path));
   const read = bench.run(420, 420);
   await (way === 'delayed' ? judgeWhileHeld(bench) : read);
-  return bench.verdict;
+  // An application that ACLs hide as a whole is a private subtree, which is only named.
+  const isNamed = bench.unchecked.some(({ gaps = [] }) => gaps.some(({ code }) => code === 'private'));
+  return isNamed && bench.registry.states.length < (await applicationsIn(tree)) ? 'private' : bench.verdict;
+}
+
+async function applicationsIn(tree: RecordedTree): Promise<number> {
+  return (await new ApplicationBench(tree).registry.located()).length;
 }
 
 const member = (role: string, timeline = 1) => ({

@@ -106,17 +106,28 @@ describe('a member that is behind', () => {
 });
 
 describe('a lock', () => {
-  const lock = (waiters: number, heldSinceAt: (nowMs: number) => number) => {
+  const lock = async (waiters: number, heldSinceAt: (nowMs: number) => number) => {
     let facts = {};
+    const seen = new Set<number>();
     const check = new RuleBench(
       heldLock,
       recipeDeps(() => [view('/lock', facts)]),
     );
-    return runFor(check, 12, (nowMs) => {
+    const run = await runFor(check, 12, (nowMs) => {
       const heldSinceMs = heldSinceAt(nowMs);
-      const holder = { name: `lock-${heldSinceMs}`, text: 'worker-1', session: 's-1', heldSinceMs };
+      const number = seen.add(heldSinceMs).size;
+      const holder = {
+        name: `lock-${heldSinceMs}`,
+        text: 'worker-1',
+        session: 's-1',
+        heldSinceMs,
+        sinceMs: heldSinceMs,
+        token: `${heldSinceMs}`,
+        number,
+      };
       facts = { kind: 'lock', holders: [holder], waiters: Array.from({ length: waiters }) };
     });
+    return { ...run, levels: check.findings.map(({ level }) => level) };
   };
 
   it('needs attention if others wait for it for more than five minutes', async () => {
@@ -129,6 +140,23 @@ describe('a lock', () => {
       sinceMs: 0,
     };
     expect((await lock(2, () => 0)).last).toEqual([held]);
+  });
+
+  it.each([
+    [0, 'advice'],
+    [5, 'advice'],
+    [30, 'now'],
+  ])('that stays with one holder after %i changes of hands has the level %s', async (changes, level) => {
+    const { levels } = await lock(1, (nowMs) => 10_000 * Math.min(changes, Math.floor(nowMs / 10_000)));
+    expect(levels).toEqual([level]);
+  });
+
+  it.each([
+    [299_000, 0],
+    [300_000, 1],
+  ])('whose znode is %i ms old gives %i findings in a check-up', (nowMs, count) => {
+    const heldLocks = [{ path: '/lock', holder: {}, sinceMs: 0, usualMs: 0, shortHolds: 0, waiting: 1 }];
+    expect(judge(heldLock, { heldLocks }, nowMs).verdict).toMatchObject({ state: 'healthy', advice: count });
   });
 
   it('needs no attention if nobody waits, or if it is always held for long', async () => {

@@ -3,14 +3,14 @@ import { unreadTree } from '../../../src/health/rules/tree/unread-tree.ts';
 import { judge } from '../rule-bench.ts';
 
 it.each([
-  ['/solr', '/kafka', 'checking'],
-  ['/prod/solr', '/kafka', 'checking'],
-  ['/service/pg', '/', 'checking'],
-  ['/kafka/config/users', '/kafka', 'healthy'],
-])('names the denied path %s beside an application at %s, in the state %s', (path, root, state) => {
-  const facts = { treeWalk: { refused: [path] }, applicationStates: [{ root }] };
-  expect(judge(unreadTree, facts)).toMatchObject({
-    verdict: { state },
+  ['/billing', true],
+  ['/prod/solr', true],
+  ['/kafka/config/users/ann', undefined],
+])('names the private znode %s, and calls the ensemble healthy', (path, isPartial) => {
+  const health = judge(unreadTree, { treeWalk: { refused: [path] }, applicationStates: [] });
+  expect(health.unchecked[0]?.gaps?.[0]?.code).toBe(isPartial ? 'private' : 'secret');
+  expect(health).toMatchObject({
+    verdict: { state: 'healthy' },
     unchecked: [{ reason: { en: expect.stringContaining(`may not read ${path}.`) } }],
   });
 });

@@ -1,6 +1,6 @@
 import { idOf, type Located, MANY_NAMES, type TreeSample } from '@vivarium/applications';
 import { isWithin } from '@vivarium/jute';
-import { lastValue } from '../../../tree/index/known.ts';
+import { failureOf } from '../../../tree/index/known.ts';
 import type { TreeIndex } from '../../../tree/index/tree-index.ts';
 import type { Demand, View } from '../../../tree/index/view.ts';
 import type { TreeReader } from '../../../tree/tree-reader.ts';
@@ -31,12 +31,15 @@ export class ApplicationSearch {
   }
 
   /** Returns the found applications and the `declared` ones. @throws errors of the ZooKeeper reads */
-  async find(priority: Demand['priority'], declared: readonly Located[]): Promise<Found> {
+  async find(priority: Demand['priority'], declared: readonly Located[], isForced = false): Promise<Found> {
     // The replica allows a wider search.
     if (this.#index.isFree && !this.#wasFree) this.#view.invalidate();
     this.#wasFree = this.#index.isFree;
     const pace = priority === 'user' || this.#index.isFree ? EAGER : AT_REST;
-    const found = lastValue(await this.#view.read({ priority, ...pace }));
+    const known = await this.#view.read({ priority, ...(isForced ? { pollMs: 0 } : pace) });
+    // After a failed search, the applications that were found before are still followed.
+    if (!('value' in known)) throw failureOf(known);
+    const found = known.value;
     this.#last = found;
     // A declaration says more than a pattern that was guessed below its root.
     const isGuessed = ({ application, root }: Located): boolean =>

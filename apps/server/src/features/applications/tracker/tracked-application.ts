@@ -8,7 +8,7 @@ import {
   type Model,
   statusOfUnit,
 } from '@vivarium/applications';
-import { type Known, unlessFailed } from '../../../tree/index/known.ts';
+import { failureOf, isRead, type Known } from '../../../tree/index/known.ts';
 import type { TreeIndex } from '../../../tree/index/tree-index.ts';
 import type { Demand, View } from '../../../tree/index/view.ts';
 import { type ApplicationChange, changesOf, type Moves, unitChangesOf } from './changes.ts';
@@ -57,7 +57,8 @@ export class TrackedApplication {
   /** Reads what has changed. Returns what has happened since the last update. @throws errors of the ZooKeeper reads */
   async update(demand: Demand, nowMs: number): Promise<ApplicationChange[]> {
     const known = await this.#view.read(demand);
-    const read = unlessFailed(known);
+    if (!isRead(known)) throw failureOf(known);
+    const read = known.value;
     let changes: ApplicationChange[] = [];
     if (read !== this.#read || this.#state?.isOutdated) {
       this.#read = read;

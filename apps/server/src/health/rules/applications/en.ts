@@ -40,10 +40,17 @@ export const en = {
     title: 'Locks are released',
     found: (v: { path: string; name: string; waiting: number }): Wording => ({
       text: `The lock ${v.path} is not being released`,
-      evidence: `${v.name} has held it for more than 5 minutes.`,
+      evidence: `${v.name} has held it for more than 5 minutes. Before that, it changed hands regularly.`,
       source: 'children of the lock',
       consequence: `${many(v.waiting, 'client is', 'clients are')} waiting.`,
-      fix: 'If the holder is stuck, restart it or end its session.',
+      fix: 'The holder should release the lock. Its log, or a dump of its threads, shows what it waits for.',
+    }),
+    unclear: (v: { path: string; name: string; waiting: number }): Wording => ({
+      text: `${v.path} is a lock that is held for long, or an election`,
+      evidence: `${v.name} is first in line, and its znode is more than 5 minutes old. Znodes do not show whether that is intended.`,
+      source: 'children of the lock',
+      consequence: `${many(v.waiting, 'client is', 'clients are')} waiting.`,
+      fix: 'If it elects a leader, nothing is wrong. Otherwise find out from the holder’s log why it keeps the lock.',
     }),
   },
   growingQueue: {

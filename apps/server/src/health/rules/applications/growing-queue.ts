@@ -1,4 +1,4 @@
-import { type Backlog, GROWS_FOR_MS, reasonOf } from '@vivarium/applications';
+import { GROWS_FOR_MS } from '@vivarium/applications';
 import { defineRule, type FindingDraft } from '../../engine/rule.ts';
 import { aboutZnode } from '../../engine/subjects.ts';
 import { queues } from '../../facts/recipes.ts';
@@ -7,20 +7,19 @@ import { say } from './say.ts';
 /** Nobody has said how long such a queue should be, so slower growth is not reported, items a second. */
 const MAY_GROW_BY = 0.05;
 
-/** The rule for the backlogs of applications, applied to the queues that Recipes finds. */
 export const growingQueue = defineRule({
   id: 'growing-queue',
   level: 'soon',
   title: say((t) => t.growingQueue.title),
-  when: 'a queue with at least as many items as the limit grows for 5 min',
+  when: 'a queue with at least as many items as the limit keeps growing',
   limit: 50,
+  holdMs: GROWS_FOR_MS,
+  isOrdinaryAtFirst: true,
   needs: { queues },
-  check({ queues }, { limit, nowMs, watchedMs }) {
-    const limits = { drainsFrom: limit, mayGrowBy: MAY_GROW_BY };
+  check({ queues }, { limit, watchedMs }) {
     const long = queues.filter(({ depth }) => depth >= limit);
     const found = long.flatMap(({ path, depth, grows }): FindingDraft[] => {
-      const backlog: Backlog = { name: path, path, waiting: depth, oldestMs: null, ...limits };
-      if (grows === null || reasonOf(backlog, grows, nowMs) === null) return [];
+      if (grows === null || grows.perSecond <= MAY_GROW_BY) return [];
       const { perSecond, sinceMs } = grows;
       return [
         {
@@ -32,7 +31,10 @@ export const growingQueue = defineRule({
         },
       ];
     });
-    const isEarly = long.length > 0 && found.length === 0 && watchedMs < GROWS_FOR_MS;
-    return { found, gaps: isEarly ? [{ reason: say((t) => t.growingQueue.tooEarly) }] : [] };
+    const isEarly = long.length > 0 && watchedMs < GROWS_FOR_MS;
+    return {
+      found,
+      gaps: isEarly ? [{ code: 'tooEarly', reason: say((t) => t.growingQueue.tooEarly) }] : [],
+    };
   },
 });

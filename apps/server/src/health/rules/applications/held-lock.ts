@@ -1,31 +1,41 @@
 import { defineRule, type FindingDraft } from '../../engine/rule.ts';
 import { aboutZnode } from '../../engine/subjects.ts';
-import { heldLocks } from '../../facts/recipes.ts';
+import { HELD_MS, heldLocks } from '../../facts/recipes.ts';
+import { shellLine } from '../shell-line.ts';
 import { say } from './say.ts';
 
-const HELD_MS = 300_000;
-/** The holder must also have held the lock this many times as long as the previous one. */
+/** The holder of a lock that changes hands must also have held it this many times as long as the previous one. */
 const UNUSUAL = 10;
+/** A lock changes hands regularly after this many short holds in a row. A rolling restart of candidates causes fewer. */
+const REGULAR_HOLDS = 20;
 
 export const heldLock = defineRule({
   id: 'held-lock',
   level: 'now',
   title: say((t) => t.heldLock.title),
-  when: 'clients wait for a lock that is held for 5 min, and ten times longer than before',
+  when: 'clients wait for a lock that is held ten times longer than before; advice unless it was seen to change hands regularly',
+  holdMs: HELD_MS,
+  isOrdinaryAtFirst: true,
   needs: { heldLocks },
-  check: ({ heldLocks }, { nowMs }) => ({
+  check: ({ heldLocks }) => ({
     found: heldLocks
-      .filter(
-        ({ waiting, sinceMs, usualMs }) =>
-          waiting > 0 && nowMs - sinceMs >= Math.max(HELD_MS, UNUSUAL * usualMs),
-      )
-      .map(
-        ({ path, holder: { name }, waiting, sinceMs }): FindingDraft => ({
+      .filter(({ waiting }) => waiting > 0)
+      .map((lock): FindingDraft => {
+        const { path, holder, waiting, sinceMs, usualMs, shortHolds } = lock;
+        // Znodes cannot tell a stuck holder from an elected leader. Only the lock's past can.
+        const isRegular = shortHolds >= REGULAR_HOLDS;
+        return {
           ...aboutZnode(path),
           link: { page: 'recipes/locks', search: { path } },
+          level: isRegular ? 'now' : 'advice',
           sinceMs,
-          words: say((t) => t.heldLock.found({ path, name, waiting })),
-        }),
-      ),
+          isDated: true,
+          holdMs: Math.max(HELD_MS, UNUSUAL * usualMs),
+          words: say((t) =>
+            t.heldLock[isRegular ? 'found' : 'unclear']({ path, name: holder.name, waiting }),
+          ),
+          ...shellLine('ls', path),
+        };
+      }),
   }),
 });

@@ -41,10 +41,17 @@ export const zh: typeof en = {
     title: '锁得到释放',
     found: (v) => ({
       text: `锁 ${v.path} 一直未释放`,
-      evidence: `${v.name} 已持有超过 5 分钟。`,
+      evidence: `${v.name} 已持有超过 5 分钟，而此前这把锁一直在正常交接。`,
       source: '锁的子节点',
       consequence: `${count(v.waiting)} 个客户端在等待。`,
-      fix: '如果持有者已卡死，请重启它或结束其会话。',
+      fix: '持有者应当释放这把锁。请从它的日志或线程栈中查明它在等什么。',
+    }),
+    unclear: (v) => ({
+      text: `${v.path} 可能是长时间未释放的锁，也可能用于选主`,
+      evidence: `${v.name} 排在队首，其 znode 已创建超过 5 分钟。仅凭 znode 无法判断这是否正常。`,
+      source: '锁的子节点',
+      consequence: `${count(v.waiting)} 个客户端在等待。`,
+      fix: '如果用于选主，则无需处理；否则请从持有者的日志中查明它为何不释放。',
     }),
   },
   growingQueue: {

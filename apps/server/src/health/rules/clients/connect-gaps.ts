@@ -22,5 +22,5 @@ export function connectGaps(
   const lacking = (answers ?? []).flatMap((answer) => (countsResumed(answer) ? [] : answer.member));
   const gaps = [...gapsOf(mntr), ...notReported(RESUMED, lacking)];
   // Not pending: a dashboard needs three polls, and must not withhold its verdict for that long.
-  return gaps.length > 0 || hasRate ? gaps : [{ reason: sayCommon((t) => t.measuring) }];
+  return gaps.length > 0 || hasRate ? gaps : [{ code: 'measuring', reason: sayCommon((t) => t.measuring) }];
 }

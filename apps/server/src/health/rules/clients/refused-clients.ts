@@ -36,7 +36,7 @@ export const refusedClients = defineRule({
       rate.perMinute >= context.limit &&
       rate.perMinute < OWN_PER_MINUTE
     )
-      return { gaps: [{ reason: say((t) => t.refusedClients.maybeOwn) }] };
+      return { gaps: [{ code: 'maybeOwn', reason: say((t) => t.refusedClients.maybeOwn) }] };
     if (rate === null || rate.perMinute < context.limit) return { gaps };
     const asked = members.filter(({ id }) =>
       steps.some((each) => each.member.id === id && each.requests > each.resumed),

@@ -32,7 +32,10 @@ export const sessionExpired = defineRule({
   ) {
     if (signs.ends === null && signs.expired === null) {
       const gaps = [...context.gapsOf(sessions), ...context.gapsOf(mntr)];
-      return { gaps: gaps.length > 0 ? gaps : [{ reason: say((t) => t.silentSession.noExpiries) }] };
+      return {
+        gaps:
+          gaps.length > 0 ? gaps : [{ code: 'noExpiries', reason: say((t) => t.silentSession.noExpiries) }],
+      };
     }
     const expired = signs.confirmed;
     const named = expired.filter(({ isOwn, address }) => !isOwn && address !== null);
@@ -75,7 +78,7 @@ export const sessionExpired = defineRule({
     );
     const gaps: Gap[] = [];
     if (isCheckUp && isAwaited && found.length === 0)
-      gaps.push({ reason: say((t) => t.sessionExpired.awaited), isPending: true });
+      gaps.push({ code: 'awaited', reason: say((t) => t.sessionExpired.awaited), isPending: true });
     return { found, gaps };
   },
 });

@@ -16,7 +16,8 @@ export const silentSession = defineRule({
   needs: { sessions },
   uses: { processNames },
   check({ sessions: { sessions, expiriesAtMs: atMs }, processNames: nameOf = () => null }, { nowMs }) {
-    if (atMs === null) return { gaps: [{ reason: say((t) => t.silentSession.noExpiries) }] };
+    if (atMs === null)
+      return { gaps: [{ code: 'noExpiries', reason: say((t) => t.silentSession.noExpiries) }] };
     const found = sessions.flatMap((session): FindingDraft[] => {
       const { alias, isOwn, address, timeoutMs, expiresMs } = session;
       if (isOwn || timeoutMs === null || expiresMs === null || expiresMs <= nowMs) return [];

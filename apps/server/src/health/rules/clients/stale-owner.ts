@@ -21,7 +21,8 @@ export const staleOwner = defineRule({
   needs: { owners, cons },
   uses: { processNames },
   check({ owners: { owners, hasExpiries }, processNames: nameOf = () => null }, { nowMs }) {
-    if (!hasExpiries) return { gaps: [{ reason: say((t) => t.silentSession.noExpiries) }] };
+    if (!hasExpiries)
+      return { gaps: [{ code: 'noExpiries', reason: say((t) => t.silentSession.noExpiries) }] };
     const missing = owners.flatMap(({ absent, expiresMs, ...owner }) =>
       absent !== null && expiresMs !== null && expiresMs > Math.max(nowMs, absent.sinceMs + LINGERS_MS)
         ? [{ ...owner, ...absent, expiresMs }]

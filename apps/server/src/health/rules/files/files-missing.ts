@@ -71,6 +71,7 @@ export const filesMissing = defineRule({
     const undecided = small
       .filter((each) => !looksEmptied(each))
       .map(({ member: { name } }) => ({
+        code: 'undecided',
         reason: say((t) => t.undecided(name)),
         members: [name],
         withholdsVerdict: true,

@@ -139,5 +139,5 @@ export function outcome({ status, serverLogs }: LogFacts, found: readonly Findin
   const isUnmatched = serverLogs.some(({ member }) => member === null);
   const setting = `--server-log ${isUnmatched ? `${missing[0]?.address}=` : ''}FILE`;
   const reason = say((t) => t.noLog(namesOf(missing)));
-  return { found, gaps: [{ reason, members: missing.map(({ name }) => name), setting }] };
+  return { found, gaps: [{ code: 'noLog', reason, members: missing.map(({ name }) => name), setting }] };
 }

@@ -69,7 +69,9 @@ export const badVersion = defineRule({
     const unknown = judged.filter(({ version }) => version === null);
     const others = judged.filter(({ version }) => version !== null && apacheRelease(version) === null);
     const unlisted =
-      others.length === 0 ? [] : [{ reason: say((t) => t.badVersion.unlisted(namesOf(others))) }];
+      others.length === 0
+        ? []
+        : [{ code: 'unlisted', reason: say((t) => t.badVersion.unlisted(namesOf(others))) }];
     return { found, gaps: [...unanswered('srvr', unknown), ...unlisted], summary: plain(newest) };
   },
 });

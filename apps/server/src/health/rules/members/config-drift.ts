@@ -86,7 +86,8 @@ export const configDrift = defineRule({
       return [{ ...aboutMember(member), level, ...wanting(words, goalOf(member, own)) }];
     });
     const gaps = [...gapsOf(conf), ...gapsOf(envi)];
-    if (gaps.length === 0 && confs.length < 2) gaps.push({ reason: sayCommon((t) => t.pending('conf')) });
+    if (gaps.length === 0 && confs.length < 2)
+      gaps.push({ code: 'pending', reason: sayCommon((t) => t.pending('conf')) });
     return { found, gaps };
   },
 });

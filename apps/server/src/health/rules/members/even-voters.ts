@@ -17,6 +17,8 @@ export const evenVoters = defineRule({
     if (even !== undefined)
       return { found: [{ ...aboutEnsemble(members), words: say((t) => t.evenVoters.found(even.voters)) }] };
     if ('voters' in verdict) return { summary: plain(count(verdict.voters)) };
-    return members.length < 2 ? { isUnused: true } : { gaps: [{ reason: sayCommon((t) => t.noLeader) }] };
+    return members.length < 2
+      ? { isUnused: true }
+      : { gaps: [{ code: 'noLeader', reason: sayCommon((t) => t.noLeader) }] };
   },
 });

@@ -17,7 +17,8 @@ export const lag = defineRule({
   needs: { status },
   check({ status: { members, standing, writesPerSecond } }, { limit }) {
     if (members.length < 2) return { isUnused: true };
-    if (standing.verdict.kind !== 'led') return { gaps: [{ reason: sayCommon((t) => t.noLeader) }] };
+    if (standing.verdict.kind !== 'led')
+      return { gaps: [{ code: 'noLeader', reason: sayCommon((t) => t.noLeader) }] };
     const tolerated = Math.max(limit, POLL_SKEW_S * writesPerSecond);
     const found = members.filter(isServing).flatMap((member): FindingDraft[] => {
       const { name, lagTxns: txns } = member;

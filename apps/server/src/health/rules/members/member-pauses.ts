@@ -41,7 +41,11 @@ export const memberPauses = defineRule({
         const pauses = pausesOf(answer);
         most = Math.max(most, pauses?.percent ?? 0);
         if (pauses === null)
-          gaps.push({ reason: say((t) => t.memberPauses.measuring(name)), members: [name] });
+          gaps.push({
+            code: 'measuring',
+            reason: say((t) => t.memberPauses.measuring(name)),
+            members: [name],
+          });
         else if (pauses.isHarmful || (pauses.isLong && pauses.percent > limit)) {
           const words = say((t) => t.memberPauses.monitored({ name, ...pauses }));
           found.push({ ...aboutMember(member), value: Math.round(pauses.percent), words, ...COLLECTIONS });
@@ -54,11 +58,17 @@ export const memberPauses = defineRule({
         waitMs(POLLS_KEPT_MS) < POLLS_KEPT_MS
       ) {
         // A short run of `doctor` waits a little longer for a second stall.
-        gaps.push({ reason: say((t) => t.memberPauses.lateOnce(name)), members: [name], isPending: true });
+        gaps.push({
+          code: 'lateOnce',
+          reason: say((t) => t.memberPauses.lateOnce(name)),
+          members: [name],
+          isPending: true,
+        });
       } else if (answer === undefined) gaps.push(...gapsOf(mntr));
       else if (samples === null) gaps.push(...notReported(PAUSES, [member]));
       else
         gaps.push({
+          code: 'off',
           reason: say((t) => t.memberPauses.off(name)),
           members: [name],
           setting: 'jvm.pause.monitor=true',

@@ -21,7 +21,7 @@ export const noLeader = defineRule({
     const isUncertain = 'isUncertain' in verdict;
     if (acceptsWrites(verdict) && !isUncertain) return {};
     if (kind === 'unknown' || kind === 'leaderUnseen' || isStarting)
-      return { gaps: [{ reason: sayCommon((t) => t.noLeader), isPending: true }] };
+      return { gaps: [{ code: 'noLeader', reason: sayCommon((t) => t.noLeader), isPending: true }] };
     const silent = namesOf(members.filter(isSilent));
     const electing = namesOf(members.filter((each) => !isSilent(each) && each.mode === 'looking'));
     const isEnough =

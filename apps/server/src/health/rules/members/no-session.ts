@@ -20,7 +20,7 @@ export const noSession = defineRule({
     const tellingSteps = isDnsReported ? ['tls', 'login'] : ['resolve', 'tls', 'login'];
     const isTelling = problem !== undefined && tellingSteps.includes(problem.step);
     if (!acceptsWrites(standing.verdict) && !isTelling)
-      return { gaps: [{ reason: sayCommon((t) => t.noLeader) }] };
+      return { gaps: [{ code: 'noLeader', reason: sayCommon((t) => t.noLeader) }] };
     const step = problem && { ...problem, kind: problem.kind.replace(/[A-Z]/g, ' $&').toLowerCase() };
     const words = say((t) => t.noSession.found(step ?? null));
     return { found: [{ ...aboutEnsemble(members), link: { page: 'connections', search: {} }, words }] };

@@ -17,7 +17,7 @@ export const notServing = defineRule({
   check({ status: { members, standing } }) {
     if (members.length < 2) return { isUnused: true };
     if (standing.verdict.kind !== 'led' && standing.verdict.kind !== 'leaderUnseen')
-      return { gaps: [{ reason: sayCommon((t) => t.noLeader) }] };
+      return { gaps: [{ code: 'noLeader', reason: sayCommon((t) => t.noLeader) }] };
     const outside = members.filter(
       (each) => !isSilent(each) && (each.mode === 'looking' || each.mode === 'read-only'),
     );

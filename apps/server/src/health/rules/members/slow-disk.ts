@@ -41,7 +41,7 @@ export const slowDisk = defineRule({
         found.push({ ...aboutMember(member), value: ms, words, ...lookAt('iostat -x 1') });
       } else {
         const reason = say((t) => t.slowDisk.tooFew(member.name, ms));
-        gaps.push({ reason, members: [member.name], isPending: syncs === null });
+        gaps.push({ code: 'tooFew', reason, members: [member.name], isPending: syncs === null });
       }
     }
     return { found, gaps, summary: plain(`${slowestMs} ms`) };

@@ -64,7 +64,7 @@ export const joinLoop = defineRule({
       found.push(...all);
       if (all.length > 0 || isServing(member) || log !== undefined) continue;
       const reason = say((t) => t.joinLoop.noLog(member.name));
-      gaps.push({ reason, members: [member.name], setting: '--server-log FILE' });
+      gaps.push({ code: 'noLog', reason, members: [member.name], setting: '--server-log FILE' });
     }
     return { found, gaps: [...gaps, ...(leader !== undefined && metrics === undefined ? gapsOf(mntr) : [])] };
   },

@@ -26,7 +26,7 @@ export const nextElection = defineRule({
   check({ status: { members }, electionPorts: ports, serverLogs: logs }, { nowMs }) {
     const voters = members.filter((each) => isServing(each) && isApacheVoter(each));
     if (members.length < 2 || (voters.length === 0 && members.some(isServing))) return { isUnused: true };
-    if (voters.length < 2) return { gaps: [{ reason: sayCommon((t) => t.noLeader) }] };
+    if (voters.length < 2) return { gaps: [{ code: 'noLeader', reason: sayCommon((t) => t.noLeader) }] };
     const found: FindingDraft[] = [];
     const untested: MemberView[] = [];
     for (const member of voters) {
@@ -41,7 +41,8 @@ export const nextElection = defineRule({
       else if (port?.state !== 'open') untested.push(member);
     }
     const reason = say((t) => t.nextElection.untested(namesOf(untested)));
-    const gaps: Gap[] = untested.length === 0 ? [] : [{ reason, members: untested.map(({ name }) => name) }];
+    const gaps: Gap[] =
+      untested.length === 0 ? [] : [{ code: 'untested', reason, members: untested.map(({ name }) => name) }];
     return { found, gaps };
   },
 });

@@ -14,17 +14,20 @@ export const stalledWrites = defineRule({
   id: 'stalled-writes',
   level: 'now',
   title: say((t) => t.stalledWrites.title),
-  when: 'the members serve, but for 12 s nothing is committed while requests pile up',
+  when: 'the members serve, but nothing is committed while requests pile up',
+  holdMs: STALL_MS,
+  isOrdinaryAtFirst: true,
   needs: { status, stalledQueues },
   check({ status: { members, standing }, stalledQueues: queues }, { nowMs }) {
-    if (!acceptsWrites(standing.verdict)) return { gaps: [{ reason: sayCommon((t) => t.noLeader) }] };
-    const stalled = queues.filter(({ sinceMs }) => nowMs - sinceMs >= STALL_MS);
+    if (!acceptsWrites(standing.verdict))
+      return { gaps: [{ code: 'noLeader', reason: sayCommon((t) => t.noLeader) }] };
+    const stalled = queues.filter(({ from, to }) => to > from);
     const sum = (part: 'from' | 'to'): number => stalled.reduce((total, each) => total + each[part], 0);
     if (sum('to') - sum('from') < GROWTH_MIN) return {};
     const sinceMs = Math.min(...stalled.map((each) => each.sinceMs));
     const words = say((t) =>
       t.stalledWrites.found({ from: sum('from'), to: sum('to'), ms: nowMs - sinceMs }),
     );
-    return { found: [{ ...aboutEnsemble(members), sinceMs, words }] };
+    return { found: [{ ...aboutEnsemble(members), sinceMs, isDated: true, words }] };
   },
 });

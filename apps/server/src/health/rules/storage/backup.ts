@@ -28,7 +28,7 @@ export const backup = defineRule({
       if (others.length > 0) return { found: others };
       return typeof lastMs === 'number'
         ? { summary: say((t) => t.backup.summary(Math.max(0, nowMs - lastMs))) }
-        : { gaps: [{ reason: say((t) => t.backup.first) }] };
+        : { gaps: [{ code: 'first', reason: say((t) => t.backup.first) }] };
     }
     const last = typeof lastMs === 'number' ? timeOf(lastMs) : null;
     const kind = lastMs === undefined || !isOld ? 'failed' : last === null ? 'missing' : 'old';

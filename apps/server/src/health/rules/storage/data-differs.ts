@@ -27,16 +27,17 @@ export const dataDiffers = defineRule({
     const found = findingsOf(facts, members);
     const gaps: Gap[] = [];
     if (isComparing && comparison === null)
-      gaps.push({ reason: say((t) => t.dataDiffers.comparing), isPending: true });
+      gaps.push({ code: 'comparing', reason: say((t) => t.dataDiffers.comparing), isPending: true });
     if (found.length > 0 || gaps.length > 0) return { found, gaps };
     if (kind !== 'led' && kind !== 'leaderUnseen')
-      return { gaps: [{ reason: sayCommon((t) => t.noLeader) }] };
+      return { gaps: [{ code: 'noLeader', reason: sayCommon((t) => t.noLeader) }] };
     const read = comparison?.isWhole === true ? comparison.members.map(({ name }) => name) : [];
     const open = members.filter(({ name }) => !agreeing.includes(name) && !read.includes(name));
     if (open.some(isServing)) {
       const reason = say((t) => t.dataDiffers.undecided(namesOf(open.filter(isServing)), comparison?.znodes));
-      gaps.push(...gapsOf(hash), { reason });
-      if (error !== null) gaps.push({ reason: sayCommon((t) => t.readFailed('znodes', error)) });
+      gaps.push(...gapsOf(hash), { code: 'undecided', reason });
+      if (error !== null)
+        gaps.push({ code: 'readFailed', reason: sayCommon((t) => t.readFailed('znodes', error)) });
     }
     const silent = open.filter((each) => !isServing(each));
     return { gaps: [...gaps, ...unanswered('hash', silent)] };

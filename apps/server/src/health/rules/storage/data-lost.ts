@@ -20,7 +20,8 @@ export const dataLost = defineRule({
       return { found: [{ ...aboutEnsemble(members), sinceMs: otherTree.sinceMs, words, ...folders }] };
     }
     // Trees are compared when a session is established.
-    if (client.state !== 'connected') return { gaps: [{ reason: sayCommon((t) => t.noSession) }] };
+    if (client.state !== 'connected')
+      return { gaps: [{ code: 'noSession', reason: sayCommon((t) => t.noSession) }] };
     return { summary: say((t) => t.dataLost.summary(watchedMs)) };
   },
 });

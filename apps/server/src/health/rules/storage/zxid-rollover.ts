@@ -31,7 +31,7 @@ export const zxidRollover = defineRule({
     if (standing.verdict.kind === 'standalone' || keeperReleaseOf(members) !== null)
       return { isUnused: true };
     const last = zxids.at(-1);
-    if (last === undefined) return { gaps: [{ reason: sayCommon((t) => t.noLeader) }] };
+    if (last === undefined) return { gaps: [{ code: 'noLeader', reason: sayCommon((t) => t.noLeader) }] };
     const first = zxids.find(({ value }) => value >> 32n === last.value >> 32n) ?? last;
     const left = END - Number(BigInt.asUintN(32, last.value));
     const percent = 100 * (1 - left / END);

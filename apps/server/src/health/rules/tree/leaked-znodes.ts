@@ -65,7 +65,11 @@ export const leakedZnodes = defineRule({
     });
     const gaps = followed
       .filter((node) => hasUndatedLocks(node, limit, trends))
-      .map(({ path }) => ({ reason: say((t) => t.leakedZnodes.undated(path)) }));
+      .map(({ path }) => ({
+        code: 'undated',
+        about: path,
+        reason: say((t) => t.leakedZnodes.undated(path)),
+      }));
     return { found, gaps, summary: say((t) => t.checked(walked)) };
   },
 });

@@ -20,7 +20,7 @@ export const znodes = defineRule({
   check({ znodeCount: { now, dayAgo }, status: { members } }, { limit }) {
     const factor = 1 + limit / 100;
     if (now <= factor * Math.max(dayAgo ?? 0, ZNODES_MIN)) return { summary: plain(count(now)) };
-    if (dayAgo === null) return { gaps: [{ reason: say((t) => t.znodes.tooEarly) }] };
+    if (dayAgo === null) return { gaps: [{ code: 'tooEarly', reason: say((t) => t.znodes.tooEarly) }] };
     const value = Math.round((100 * (now - dayAgo)) / Math.max(1, dayAgo));
     const words = say((t) => t.znodes.found({ now, dayAgo, percent: value }));
     return { found: [{ ...aboutEnsemble(members), link: { page: 'metrics', search: {} }, value, words }] };

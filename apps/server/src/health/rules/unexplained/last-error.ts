@@ -106,9 +106,10 @@ function gapOf(member: MemberView, log: MemberLogFact | undefined, logs: readonl
   const { name, address } = member;
   if (log !== undefined)
     return {
+      code: 'noCause',
       reason: say((t) => (isSilent(member) ? t.killed(name) : t.quiet(name))),
       members: [name],
     };
   const setting = `--server-log ${logs.some((each) => each.member === null) ? `${address}=` : ''}FILE`;
-  return { reason: say((t) => t.noLog(name)), members: [name], setting };
+  return { code: 'noLog', reason: say((t) => t.noLog(name)), members: [name], setting };
 }

@@ -1,0 +1,63 @@
+import { expect, it } from 'vitest';
+import { Checks } from '../../src/health/engine/checks.ts';
+import type { Collector, CollectorDeps, Gap, Reading } from '../../src/health/engine/collector.ts';
+import { FactStore } from '../../src/health/engine/fact-store.ts';
+import { healthOf } from '../../src/health/engine/health-view.ts';
+import { isOutOfSight } from '../../src/health/engine/out-of-sight.ts';
+import { defineRule } from '../../src/health/engine/rule.ts';
+import type { Known } from '../../src/tree/index/known.ts';
+import { settingOf } from './rule-bench.ts';
+
+const text = (en: string) => ({ en, zh: en });
+const gapAt = (second: number): Gap => ({ code: 'catchingUp', reason: text(`${second} s`), isPending: true });
+
+/** Returns the seconds of two minutes in which the verdict was withheld. A read of null never ends. */
+async function withheld(
+  answerAt: (second: number) => Reading<1> | Known<Reading<1>> | null,
+): Promise<number[]> {
+  let second = 0;
+  const read = async () => answerAt(second) ?? new Promise<never>(() => undefined);
+  const fact: Collector<1> = { name: 'fact', cost: 'reads', open: () => ({ everyMs: 1_000, read }) };
+  const rule = defineRule({
+    id: 'rule',
+    level: 'now',
+    title: text(''),
+    when: '',
+    needs: { fact },
+    check: () => ({}),
+  });
+  const facts = new FactStore([fact], {} as CollectorDeps, () => 1_000 * second);
+  const checks = new Checks([settingOf(rule)]);
+  const seconds: number[] = [];
+  for (; second < 120; second += 1) {
+    void facts.readDue('watched');
+    await new Promise(setImmediate);
+    const results = checks.step(facts.latest, 1_000 * second);
+    if (healthOf({ results, muteOf: () => null, isUnreachable: false }).verdict.state !== 'healthy')
+      seconds.push(second);
+  }
+  return seconds;
+}
+
+it.each([1, 6, 30, 31, 45])(
+  'withholds the first verdict, but a later one only after 30 s (gap of %i s)',
+  async (length) => {
+    const isBehind = (second: number) => second < 2 || (second >= 10 && second < 10 + length);
+    const seconds = await withheld((second) => ({ value: 1, gaps: isBehind(second) ? [gapAt(second)] : [] }));
+    expect(seconds).toEqual([0, 1, ...Array.from({ length: length - 30 }, (_, at) => 40 + at)]);
+  },
+);
+
+it('withholds the verdict when an answer of the index is overdue, or a read does not end', async () => {
+  const stale = { is: 'stale', value: { value: 1 }, sinceMs: 0 } as const;
+  expect(await withheld(() => ({ ...stale, isOverdue: false }))).toEqual([]);
+  expect((await withheld(() => ({ ...stale, isOverdue: true })))[0]).toBe(31);
+  expect((await withheld((second) => (second < 10 ? { value: 1 } : null)))[0]).toBe(41);
+});
+
+it('recognises a known gap by its code and members, whatever its text says', () => {
+  const of = (...members: string[]): Gap[] => [{ ...gapAt(members.length), members }];
+  expect(isOutOfSight(null, [gapAt(2)], [gapAt(1)])).toBe(false);
+  expect(isOutOfSight('a', of('a'), of('a', 'b'))).toBe(false);
+  expect(isOutOfSight('a', of('a', 'b'), of('b'))).toBe(true);
+});
