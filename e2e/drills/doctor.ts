@@ -1,14 +1,4 @@
-import type { FixAction } from '@vivarium/contract';
 import { run, vivariumCommand } from '../harness/index.ts';
-
-export interface DoctorStep {
-  readonly members?: readonly string[];
-  readonly action: FixAction;
-  readonly text: string;
-  readonly command?: string;
-  readonly check?: string;
-  readonly isLossy: boolean;
-}
 
 export interface DoctorFinding {
   readonly rule: string;
@@ -17,7 +7,6 @@ export interface DoctorFinding {
   readonly text: string;
   readonly evidence: string;
   readonly fix: string;
-  readonly steps?: readonly DoctorStep[];
 }
 
 /** The fields of `vivarium doctor --json` that the drills read. */

@@ -3,15 +3,12 @@ import { removeWorkDirectories } from '../harness/index.ts';
 import { DRILLS, DRILLS_AND_WORKLOADS, drillNamed } from './catalog.ts';
 import { type CheckOptions, type CheckResult, checkDrill, soak, WAYS, type Way } from './check.ts';
 import type { Drill } from './drill.ts';
-import { fixDrillNamed, fixDrillsOn } from './fixes/catalog.ts';
-import type { FixDrill } from './fixes/fix-drill.ts';
-import { followFix } from './fixes/follow-fix.ts';
-import { followMemberChange, MEMBER_CHANGES } from './fixes/membership.ts';
-import { drawPairs } from './fixes/pairs.ts';
-import { followRestore } from './fixes/restore.ts';
-import { ruleTable } from './fixes/rule-table.ts';
+import { type Exercise, runExercise } from './procedures/exercise.ts';
+import { MEMBER_CHANGES } from './procedures/membership.ts';
+import { PROCEDURES } from './procedures/procedures.ts';
 import type { Setup } from './scene.ts';
 import { soakMemory } from './soaks/memory.ts';
+import { soakRecipes } from './soaks/recipes.ts';
 import { withDrill } from './with-drill.ts';
 
 const HELP = `Stages ZooKeeper incidents on loopback addresses (Linux).
@@ -19,19 +16,17 @@ const HELP = `Stages ZooKeeper incidents on loopback addresses (Linux).
   list             the drills, each with the rule that must report it
   stage NAME       starts one, and prints its connection flags and logs
   check [NAME…]    runs "vivarium doctor" against each and prints a table; all drills if none is named
-  fix [NAME…]      carries out the steps that doctor prints; all fixes for --server if none is named
-  pairs SEED       the same for ten pairs of faults that the seed draws
-  planned [NAME…]  carries out the steps of a restore, and of changes of the members by restarts
-  fixes            every rule, with the drills that follow its fix
+  follow [NAME…]   carries out the manual's procedures, and changes of the members by restarts
   soak NAME        watches healthy, demo or kafka; fails at any finding of level now or soon
+  recipes          runs the recipes of kazoo and Curator beside private znodes; fails unless all is healthy
   memory           watches 200,000 znodes with 250 writes a second; fails if the live heap keeps growing
 
-  --for SECONDS        stage: 600, check: 60, soak: 3600, memory: 7200
+  --for SECONDS        stage: 600, check: 60, soak: 3600, recipes: 900, memory: 7200
   --server VERSION     a release of Apache's server, or "vivarium"; default: 3.9.6
   --whitelist LIST     4lw.commands.whitelist; default: *; Apache's default is srvr
   --members N          servers of a drill that needs no certain number; default: 1; the tap needs 3
   --ways LIST          check: some of ${WAYS.join(',')}; default: all
-  --at-once N          check, fix, pairs, planned: drills side by side; default: 2
+  --at-once N          check, follow: drills side by side; default: 2
   --allow-unchecked    check: accept "could not be checked"`;
 /** Time from the end of staging to an incident that strikes later. */
 const STRIKE_MS = 20_000;
@@ -93,28 +88,11 @@ async function check(drills: readonly Drill[], options: CheckOptions, atOnce: nu
   return failures.length === 0 ? 0 : 1;
 }
 
-/** Steps to carry out. `follow` resolves to a summary. */
-interface Exercise {
-  readonly name: string;
-  follow(setup: Setup, note: (line: string) => void): Promise<string>;
-}
-
-function fix(drills: readonly FixDrill[], setup: Setup, atOnce: number): Promise<number> {
-  const exercises = drills.map((drill) => ({
-    name: `${drill.name} (${drill.rule ?? 'all rules'})`,
-    follow: followFix.bind(null, drill),
-  }));
-  return followAll(exercises, setup, atOnce);
-}
-
-function planned(names: readonly string[]): Exercise[] {
-  const all = [
-    { name: 'restore', follow: followRestore },
-    ...MEMBER_CHANGES.map((change) => ({ name: change.name, follow: followMemberChange.bind(null, change) })),
-  ];
+function exercisesNamed(names: readonly string[]): Exercise[] {
+  const all = [...PROCEDURES, ...MEMBER_CHANGES];
   const known = all.map(({ name }) => name);
   const unknown = names.find((name) => !known.includes(name));
-  if (unknown !== undefined) throw new Error(`planned ${unknown}: must be one of ${known.join(', ')}`);
+  if (unknown !== undefined) throw new Error(`follow ${unknown}: must be one of ${known.join(', ')}`);
   return all.filter(({ name }) => names.length === 0 || names.includes(name));
 }
 
@@ -123,14 +101,11 @@ async function followAll(drills: readonly Exercise[], setup: Setup, atOnce: numb
   let failed = 0;
   const work = async (): Promise<void> => {
     for (let drill = waiting.shift(); drill !== undefined; drill = waiting.shift()) {
-      const steps: string[] = [];
-      const result = await drill
-        .follow(setup, (line) => steps.push(line))
-        .catch((error: unknown) => {
-          failed += 1;
-          return `FAILED ${String(error)}`;
-        });
-      print([`${drill.name} on ${setup.kind}: ${result}`, ...steps].join('\n    '));
+      const result = await runExercise(drill, setup).catch((error: unknown) => {
+        failed += 1;
+        return `FAILED ${String(error)}`;
+      });
+      print(`${drill.name} on ${setup.kind}: ${result}`);
     }
   };
   await Promise.all(Array.from({ length: atOnce }, work));
@@ -153,7 +128,7 @@ async function main(): Promise<number> {
     },
   });
   const [verb, ...names] = values.help ? [] : positionals;
-  const drills = verb === 'fix' || verb === 'pairs' || verb === 'planned' ? [] : names.map(drillNamed);
+  const drills = verb === 'follow' ? [] : names.map(drillNamed);
   const only = drills.length === 1 ? drills[0] : undefined;
   const seconds = (usual: string): number => positive('for', values.for ?? usual);
   const kind = values.server === 'vivarium' ? 'vivarium' : (`apache-${values.server}` as const);
@@ -163,17 +138,8 @@ async function main(): Promise<number> {
       print(`${name.padEnd(18)} ${(rule ?? '-').padEnd(22)} ${cause}`);
     return 0;
   }
-  if (verb === 'fixes') {
-    print(ruleTable());
-    return 0;
-  }
-  if (verb === 'fix') {
-    const chosen = names.length === 0 ? fixDrillsOn(values.server) : names.map(fixDrillNamed);
-    return fix(chosen, setup, positive('at-once', values['at-once']));
-  }
-  if (verb === 'pairs' && names[0] !== undefined)
-    return fix(drawPairs(names[0]), setup, positive('at-once', values['at-once']));
-  if (verb === 'planned') return followAll(planned(names), setup, positive('at-once', values['at-once']));
+  if (verb === 'follow')
+    return followAll(exercisesNamed(names), setup, positive('at-once', values['at-once']));
   if (verb === 'stage' && only !== undefined) return stage(only, setup, seconds('600'));
   if (verb === 'check') {
     const allowsUnchecked = values['allow-unchecked'];
@@ -185,6 +151,7 @@ async function main(): Promise<number> {
     print([...alarms, `${only.name}: ${alarms.length} findings of level now or soon`].join('\n'));
     return alarms.length === 0 ? 0 : 1;
   }
+  if (verb === 'recipes') return (await soakRecipes(setup, seconds('900'), print)) ? 0 : 1;
   if (verb === 'memory')
     return (await soakMemory(values.server, Math.ceil(seconds('7200') / 60), print)) ? 0 : 1;
   print(HELP);

@@ -10,7 +10,7 @@ It writes nothing to the ensemble, and leaves no data folder.
   --server-log FILE            a server's log or a pipe, which names further causes; once for each server
   --for 15s                    how long to watch, from 1s to 24h; most problems count after half of it.
                                Default: 15 s, then up to 10 min until all is read and no suspicion is open
-  --verbose                    also prints every check, the coverage, and the steps of advice
+  --verbose                    also prints every check, the coverage, and the details of advice
   --json                       prints JSON instead of text; progress goes to standard error either way
   --alerts FILE                takes the limits from the "alerts:" section of a YAML file; sends no alerts
 

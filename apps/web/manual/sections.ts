@@ -3,6 +3,9 @@ import type { ManualTopic } from '../src/shared/ui/manual-link.tsx';
 /** The section in docs/ for each topic that the page links to. Without a Chinese one, the English one is shown. */
 export const SECTIONS: Readonly<Record<ManualTopic, { readonly en: string; readonly zh?: string }>> = {
   start: { en: 'guide/first-steps.md', zh: 'zh/first-steps.md' },
+  restart: { en: 'guide/fixes.md#restart-members-one-by-one', zh: 'zh/fixes.md#逐个重启成员' },
+  replace: { en: 'guide/fixes.md#replace-the-data-of-one-member', zh: 'zh/fixes.md#替换一个成员的数据' },
+  restore: { en: 'guide/fixes.md#restore-the-ensemble', zh: 'zh/fixes.md#恢复整个集群' },
   errors: { en: 'reference/error-codes.md#error-codes' },
   connectionLoss: {
     en: 'guide/troubleshooting.md#connectionloss',

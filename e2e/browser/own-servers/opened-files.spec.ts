@@ -87,7 +87,7 @@ test('the Files page names a wrong checksum, lists what a repair loses, and writ
     await expect(dialog.getByRole('alert')).toContainText('Nothing was written.');
     await dialog.getByLabel('New folder').fill(join(dir, 'copy'));
     await press('Write the copy');
-    await expect(page.getByTestId('repaired')).toContainText('zkServer.sh start');
+    await expect(page.getByTestId('repaired')).toContainText('Restore the ensemble');
     expect(readdirSync(join(dir, 'copy', 'version-2')).join()).toContain('snapshot.');
 
     await inBothStyles(page, async (style) => {

@@ -35,6 +35,26 @@ export const lowRateDrills: readonly Drill[] = [
     },
   },
   {
+    name: 'sessions-abandoned',
+    cause: 'Every 3 s, one host opens a session and leaves it to expire.',
+    rule: 'session-expired',
+    says: ['expired'],
+    advises: ['keep expiring'],
+    consequences: ['session-churn'],
+    async stage(scene) {
+      await startWithShop(scene);
+      scene.every(0, async () => {
+        const client = scene.client(CULPRIT, { timeoutMs: 4_000 });
+        await client.get('/shop/config');
+        await scene.wait(1_500);
+        await client.get('/shop/config');
+        await scene.wait(1_500);
+        client.drop();
+      });
+      return { subjects: [HOST] };
+    },
+  },
+  {
     name: 'locked-out',
     cause: 'The password in the ACL of /billing was changed; all 10 requests a second of its client fail.',
     rule: 'failing-client',

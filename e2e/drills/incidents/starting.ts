@@ -1,6 +1,7 @@
 import { once } from 'node:events';
-import { writeFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:net';
+import { join } from 'node:path';
 import { freePort, installAdminServer } from '../../harness/index.ts';
 import type { Drill } from '../drill.ts';
 import { startWithShop } from '../shop.ts';
@@ -38,6 +39,27 @@ export const startingDrills: readonly Drill[] = [
       denyWriting(scene, member);
       await scene.failToStart(member);
       return { subjects: [member.address] };
+    },
+  },
+  {
+    name: 'no-client-port',
+    cause: 'The members form a quorum, but zoo.cfg names no port for clients.',
+    rule: 'last-error',
+    says: ['no port for clients'],
+    consequences: OF_OUTAGE,
+    needsLog: true,
+    members: 3,
+    async stage(scene) {
+      for (const member of scene.members) {
+        await member.prepare();
+        const file = join(member.dir, 'zoo.cfg');
+        writeFileSync(file, readFileSync(file, 'utf8').replace(/^clientPort.*/gm, ''));
+        member.server.launch();
+      }
+      await scene.until('there is a quorum', () =>
+        scene.members.every(({ server }) => / - broadcast/.test(server.logs())),
+      );
+      return { subjects: scene.addresses };
     },
   },
   {

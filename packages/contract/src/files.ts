@@ -1,4 +1,5 @@
 import Type, { type Static } from 'typebox';
+import { procedure } from './fix-steps.ts';
 import { findingLevel } from './health.ts';
 import { localText } from './local-text.ts';
 import { closed, hex64, orNull, wallMs } from './scalars.ts';
@@ -93,7 +94,10 @@ const fileCheck = Type.Object(
 );
 export type FileCheck = Static<typeof fileCheck>;
 
-const adviceStep = Type.Object({ text: localText, command: orNull(Type.String()) }, closed);
+const adviceStep = Type.Object(
+  { text: localText, command: orNull(Type.String()), procedure: Type.Optional(procedure) },
+  closed,
+);
 export type AdviceStep = Static<typeof adviceStep>;
 
 const filesAdvice = Type.Object(

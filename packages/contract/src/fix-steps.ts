@@ -6,6 +6,14 @@ import { closed, orNull } from './scalars.ts';
 const kind = <Kind extends string>(name: Kind) => ({ kind: Type.Literal(name) });
 const lines = Type.Record(Type.String(), Type.String());
 
+/** A procedure of the manual: restart members one by one, replace one member's data, or restore the ensemble. */
+export const procedure = Type.Union([
+  Type.Literal('restart'),
+  Type.Literal('replace'),
+  Type.Literal('restore'),
+]);
+export type Procedure = Static<typeof procedure>;
+
 /** The action of a step, for programs. It applies to each of the step's members, in their order. */
 const fixAction = Type.Union([
   /** Changes nothing. */
@@ -55,7 +63,7 @@ const fixAction = Type.Union([
 ]);
 export type FixAction = Static<typeof fixAction>;
 
-/** One step of a fix. Its text names the members, and `copy` is derived from `action`. */
+/** One step of a change of the members. Its text names the members, and `copy` is derived from `action`. */
 export const fixStep = Type.Object(
   {
     /** `host:port` of the members on which it is done. */
@@ -68,7 +76,7 @@ export const fixStep = Type.Object(
     check: orNull(localText),
     /** Whether it can lose data. An earlier step then saves them. */
     isLossy: Type.Boolean(),
-    /** The stage of a long fix, counted from 1. Each stage ends with a run of `doctor`. */
+    /** Never set. */
     stage: Type.Optional(Type.Integer({ minimum: 1 })),
   },
   closed,

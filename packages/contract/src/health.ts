@@ -1,6 +1,6 @@
 import { DAY_MS } from '@vivarium/timeline';
 import Type, { type Static } from 'typebox';
-import { fixStep } from './fix-steps.ts';
+import { fixStep, procedure } from './fix-steps.ts';
 import { PASTED_CHARS_MAX, UNITS_NAMED_MAX } from './limits.ts';
 import { localText } from './local-text.ts';
 import { closed, orNull, wallMs } from './scalars.ts';
@@ -69,7 +69,9 @@ export const finding = Type.Object(
     fix: localText,
     /** A command or a line of configuration that belongs to `fix`. */
     copy: orNull(Type.String()),
-    /** The fix in the order in which it is carried out. Absent if it only says what to look at. */
+    /** The procedure of the manual whose conditions apply before a member is changed. */
+    procedure: Type.Optional(procedure),
+    /** Never set. It stays for programs that know it. */
     steps: Type.Optional(Type.Array(fixStep)),
     link: orNull(findingLink),
     /** The measured value that the rule compares with its limit. */
@@ -215,6 +217,7 @@ export const explainedLines = Type.Object(
             'consequence',
             'fix',
             'copy',
+            'procedure',
             'steps',
           ]).properties,
           /** Whether later lines show that the member has recovered. */

@@ -12,7 +12,7 @@ import { lastError } from './rules/unexplained/last-error.ts';
 
 /**
  * Applies the rules for server logs to pasted lines, and keeps nothing. The lines may be old or from another ensemble,
- * so the rules get no members, and a fix never assumes that a leader has a copy of the data.
+ * so the rules get no members.
  */
 export function explainLines(text: string): ExplainedLines {
   const reports = readLogText(text);
@@ -27,9 +27,20 @@ export function explainLines(text: string): ExplainedLines {
   );
   return {
     entries: reports.reduce((sum, { entries }) => sum + entries, 0),
-    causes: findingsIn(logs).map(({ id, rule, level, text, evidence, consequence, fix, copy, steps }) => {
+    causes: findingsIn(logs).map(({ id, rule, level, text, evidence, consequence, fix, copy, procedure }) => {
       const isOver = !lasting.some((each) => each.id === id);
-      return { id, rule, level, text, evidence, consequence, fix, copy, isOver, ...(steps && { steps }) };
+      return {
+        id,
+        rule,
+        level,
+        text,
+        evidence,
+        consequence,
+        fix,
+        copy,
+        isOver,
+        ...(procedure && { procedure }),
+      };
     }),
   };
 }

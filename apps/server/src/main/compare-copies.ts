@@ -125,6 +125,6 @@ function linesOf(source: string, target: string, fates: Fates, isDamaged: boolea
     isDamaged && 'Some files are damaged. Only their readable records were compared, so keep them.',
     unreadable.length > 0 && 'Repeat this with a login that may read everything.',
     missing.length + different.length > 0 &&
-      `Restore a missing PATH with this command. Any other PATH gets the copy's values, even over newer ones: ${restore}`,
+      `Do not merge two trees: a missing znode may be a task that the ensemble has finished. If the application needs a PATH, restore it with this command. Any other PATH gets the copy's values, even over newer ones: ${restore}`,
   ].filter((line) => line !== false);
 }

@@ -1,26 +1,17 @@
 import { pointLines, warningLines } from '@vivarium/backups';
 import { many, shellWord } from '@vivarium/base';
 import type { RestoredFolder, RestoreOptions } from '../backups/restore/restore-folder.ts';
-import { stepsTo } from '../health/files/verdict.ts';
+import { sayCommon } from '../health/engine/say.ts';
 
 const APACHE_NOTES = [
+  sayCommon((t) => t.report.procedure('restore')).en,
+  'Every member needs this folder, and none may start on its old files. A member that still serves may have newer writes.',
   'On a new machine, write the server id into the file myid before the start. A standalone server needs none.',
   'If a member logs that a client "has seen zxid" above its own, restore again with a higher --epoch.',
   '/zookeeper/config can be empty on the first leader. Each member still reads its peers from its own configuration.',
 ];
 
-function apacheSteps(folder: string): string[] {
-  const steps = stepsTo({ kind: 'restore', folder }).flatMap(({ text, command }, at) => [
-    `  ${at + 1}. ${text.en}`,
-    ...(command === null ? [] : [`       ${command}`]),
-  ]);
-  return [...steps, ...APACHE_NOTES];
-}
-
-/**
- * Ends at the conversion, because the planner has no steps that stop a Keeper. Source: ClickHouse's KeeperConverter.cpp
- * and ZooKeeperDataReader.cpp.
- */
+/** Source: ClickHouse's KeeperConverter.cpp and ZooKeeperDataReader.cpp. */
 function keeperConversion(folder: string): string[] {
   const [files, output] = [shellWord(`${folder}/version-2`), shellWord(`${folder}/keeper`)];
   return [
@@ -60,6 +51,6 @@ export function folderReport(restored: RestoredFolder, options: Pick<RestoreOpti
     ...warningLines({ losses, warnings }),
     '',
     'Next steps:',
-    ...(isKeeper === true ? keeperConversion(folder) : apacheSteps(folder)),
+    ...(isKeeper === true ? keeperConversion(folder) : APACHE_NOTES),
   ];
 }

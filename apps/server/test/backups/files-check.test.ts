@@ -1,4 +1,5 @@
 import {
+  cpSync,
   existsSync,
   mkdirSync,
   mkdtempSync,
@@ -15,6 +16,7 @@ import { ROUTES } from '@vivarium/contract';
 import { Value } from 'typebox/value';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { LOG, recovered, spoil, writeMember } from '../../../../packages/backups/test/folders.ts';
+import { readCopy } from '../../src/backups/compare/read-copy.ts';
 import { FilesCheck } from '../../src/health/files/files-check.ts';
 import { filesReport } from '../../src/health/report/files-report.ts';
 import { exitCodeOf, printReport } from '../../src/health/report/print-report.ts';
@@ -70,7 +72,7 @@ describe('the verdict on data folders', () => {
       false,
     ]);
     expect(printReport(filesReport(await check.result(), 'zh'), 'markdown', 'zh')).toMatch(
-      /zk-2 无法启动[\s\S]*vivarium compare[\s\S]*mv version-2 /,
+      /zk-2 无法启动[\s\S]*替换一个成员的数据/,
     );
   });
 
@@ -130,6 +132,7 @@ describe('the verdict on data folders', () => {
     for (const name of THREE) writeMember(at(name), name === 'zk-3' ? { prefix: '/other' } : {});
     const { report, advice } = await open(THREE);
     expect([report.agree, advice.title.en]).toEqual([false, 'Clear the data of zk-3 and let it sync.']);
+    expect(advice.steps[0]?.text.en).toMatch(/^Do not start zk-3/);
     expect((await open(['zk-1', 'zk-3'])).advice.title.en).toBe('Decide which tree is right.');
   });
 
@@ -143,6 +146,22 @@ describe('the verdict on data folders', () => {
     ]);
   });
 });
+
+it.each(['version-2.20260101-120000', 'version-2.bak', 'old/version-2'])(
+  'reads a member for a comparison without its copy %s',
+  async (aside) => {
+    writeMember(at('earlier'), { creates: 3 });
+    writeMember(at('zk-1'));
+    const pathsOf = async (source: string) => [
+      ...(await readCopy(source, new AbortController().signal)).znodes.keys(),
+    ];
+    const expected = await pathsOf(at('zk-1'));
+    cpSync(at('earlier/version-2'), at('zk-1', aside), { recursive: true });
+    expect(await pathsOf(at('zk-1'))).toEqual(expected);
+    expect(await pathsOf(`${at('zk-1')},${at('zk-1')}`)).toEqual(expected);
+    expect(await pathsOf(at('zk-1', aside))).toHaveLength(expected.length - 7);
+  },
+);
 
 describe('a repair', () => {
   it.each([

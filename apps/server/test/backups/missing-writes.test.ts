@@ -3,7 +3,7 @@ import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { fatesBetween, fatesOf, outcomeOf } from '../../src/backups/compare/missing-writes.ts';
 import type { TreeReader } from '../../src/tree/tree-reader.ts';
-import * as model from '../health/fixes/model-tree.ts';
+import * as model from './model-tree.ts';
 
 type Tree = Readonly<Record<string, Partial<StoredZnode> | 'NOAUTH'>>;
 

@@ -1,5 +1,4 @@
 import { plain } from '@vivarium/base';
-import type { FixStep } from '@vivarium/contract';
 import { describe, expect, it } from 'vitest';
 import { aboutClient } from '../../src/health/engine/subjects.ts';
 import { sumUp } from '../../src/health/report/check-up.ts';
@@ -14,13 +13,8 @@ const viewOf = (found: readonly Staged[], muted: readonly string[] = []) =>
 const outline = (found: readonly Staged[], muted?: readonly string[]) =>
   viewOf(found, muted).findings.map(({ id, symptomOf }) => (symptomOf === undefined ? id : `  ${id}`));
 
-const step = (text: string, more: Partial<FixStep> = {}): FixStep => ({
-  ...{ members: ['10.0.0.1:2181'], action: { kind: 'stop' }, copy: null, check: null, isLossy: false },
-  text: plain(text),
-  ...more,
-});
 const FULL_DISK = [
-  staged('not-serving', 1, { copy: 'restart', steps: [step('Restart.')] }),
+  staged('not-serving', 1, { copy: 'restart', procedure: 'restart' }),
   staged('member-fault', 1),
 ];
 const ofApplication = (rule: string, application: string) =>
@@ -38,7 +32,7 @@ describe('a cause', () => {
         fix: { en: 'Fix the cause first: member-fault on zk-1.' },
       },
     ]);
-    expect(findings[1]).not.toHaveProperty('steps');
+    expect(findings[1]).not.toHaveProperty('procedure');
   });
 
   it('of a failing audit log is the dashboard’s disk only if that is full', () => {
@@ -90,19 +84,11 @@ describe('a cause', () => {
       'no-leader',
       '  member-silent zk-2',
     ]);
-    expect(viewOf(found).findings[3]?.fix.en).toBe('Mend member-silent.');
+    expect(viewOf(found).findings[3]?.isFixHeld).toBe(true);
     expect(outline([...found, staged('epoch-files', 2)])).toEqual([
       ...['cannot-load zk-1', '  no-leader', '  member-silent zk-1'],
       ...['epoch-files zk-2', '  member-silent zk-2'],
     ]);
-  });
-
-  it('whose steps start a silent member does not repeat the fix of that member', () => {
-    const found = [
-      staged('no-leader', undefined, { steps: [step('Start zk-1.')] }),
-      ...[1, 2].map((id) => staged('member-silent', id)),
-    ];
-    expect(viewOf(found).findings.map(({ isFixHeld }) => isFixHeld)).toEqual([undefined, true, undefined]);
   });
 
   it('that has a cause itself passes its symptoms on', () => {
@@ -169,24 +155,19 @@ it('keeps the metric of a symptom, and names its cause', () => {
 });
 
 describe('a report', () => {
-  it('prints the steps of a cause, and below them its symptoms without their fixes', () => {
-    const steps = [
-      step('Stop it.', { copy: 'zkServer.sh stop', check: plain('No answer.') }),
-      step('Wipe it.', { isLossy: true }),
-    ];
-    const report = reportOf(viewOf([FULL_DISK[0]!, staged('member-fault', 1, { steps })]), 'prod', 'en');
+  it('prints the fix of a cause, and below them its symptoms without their fixes', () => {
+    const fix = { copy: 'df -h', procedure: 'replace' } as const;
+    const report = reportOf(viewOf([FULL_DISK[0]!, staged('member-fault', 1, fix)]), 'prod', 'en');
     expect(report.findings).toMatchObject([
-      { steps: [{ members: ['10.0.0.1:2181'], action: { kind: 'stop' }, command: 'zkServer.sh stop' }, {}] },
+      { fix: 'Mend member-fault.\ndf -h', procedure: 'replace' },
       { rule: 'not-serving', symptomOf: { rule: 'member-fault', subject: '10.0.0.1:2181' } },
     ]);
     const text = printReport(report, 'text');
     expect(text).toContain('1 problem needs action now.');
     expect(text.slice(text.indexOf('  Fix:')).split('\n')).toEqual([
-      '  Fix:',
-      '    (1) Stop it.',
-      '        zkServer.sh stop',
-      '    Check: No answer.',
-      '    (2) This step can lose data. Wipe it.',
+      '  Fix: Mend member-fault.',
+      '      df -h',
+      expect.stringContaining('"Replace the data of one member"'),
       '  Symptom: not-serving on zk-1 (not-serving)',
       '    Evidence: Seen.',
       '',
@@ -196,7 +177,7 @@ describe('a report', () => {
   });
 
   it('does not say "Healthy" if over a third could not be checked, and tells options from zoo.cfg', () => {
-    const gap = (setting: string) => [{ reason: plain('No.'), setting }];
+    const gap = (setting: string) => [{ code: 'staged', reason: plain('No.'), setting }];
     const print = (gaps: NonNullable<Moment['gaps']>) =>
       printReport(reportOf(Scene.of('a', 'b', 'c').at(0, { gaps }).view, 'prod', 'en'), 'text');
     expect(print({ a: gap('x=1') })).toContain('\nHealthy. 2 checks passed, 1 could not be checked.\n');
@@ -241,7 +222,9 @@ describe('a run of doctor', () => {
   });
 
   it('does not call a problem ended when its rule has lost sight of it', () => {
-    const gaps = { 'slow-disk': [{ reason: plain('No answer to mntr.'), members: ['zk-1'] }] };
+    const gaps = {
+      'slow-disk': [{ code: 'staged', reason: plain('No answer to mntr.'), members: ['zk-1'] }],
+    };
     const found = [staged('slow-disk', 1)];
     expect(exitCodeOf(reportAfter({ found }, { gaps }))).toBe(2);
     expect(exitCodeOf(reportAfter({ found, gaps }, { gaps }))).toBe(0);

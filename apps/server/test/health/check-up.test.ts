@@ -4,7 +4,7 @@ import { expect, it, onTestFinished, vi } from 'vitest';
 import { checkUp } from '../../src/health/report/check-up.ts';
 import { Scene } from './scene.ts';
 
-const READING = { gaps: { tree: [{ reason: plain('Reading.'), isPending: true }] } };
+const READING = { gaps: { tree: [{ code: 'staged', reason: plain('Reading.'), isPending: true }] } };
 
 it.each([
   { readMin: 2, overtimeMin: 10, state: 'healthy' },

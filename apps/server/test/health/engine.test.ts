@@ -14,7 +14,6 @@ import { Mutes } from '../../src/health/engine/mutes.ts';
 import { defineRule, type Outcome, type Rule } from '../../src/health/engine/rule.ts';
 import { aboutZnode } from '../../src/health/engine/subjects.ts';
 import { rise, withHistory } from '../../src/health/facts/member-history.ts';
-import type { Goal } from '../../src/health/fixes/goal.ts';
 import { exitCodeOf, printReport } from '../../src/health/report/print-report.ts';
 import { reportOf } from '../../src/health/report/report.ts';
 import { slowDisk } from '../../src/health/rules/members/slow-disk.ts';
@@ -61,20 +60,8 @@ describe('the verdict', () => {
       ).toMatchObject([{ passed: [], unchecked: [{ reason: { en: 'Blocked.' }, setting: 'allow=it' }] }]);
   });
 
-  it('keeps a finding whose steps cannot be planned', () => {
-    const goal = new Proxy({} as Goal, { get: () => JSON.parse('{') });
-    const found = (problem('/a').found ?? []).map((each) => ({ ...each, goal }));
-    const [health] = healthAt(
-      ruleOf(() => ({ found })),
-      [0],
-    );
-    expect(health?.findings).toMatchObject([
-      { text: { en: '/a is bad' }, fix: { en: expect.stringContaining('could not be planned') } },
-    ]);
-  });
-
   it('is not healthy before the first facts, or while an outage may be beginning', () => {
-    const pending = { gaps: [{ reason: plain('Wait.'), isPending: true }] };
+    const pending = { gaps: [{ code: 'staged', reason: plain('Wait.'), isPending: true }] };
     expect(
       healthAt(
         ruleOf(() => ({})),

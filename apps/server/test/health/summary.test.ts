@@ -16,7 +16,9 @@ function linesOf(moment: Moment): string[] {
 it.each([0, 1, 4, 5, 30])('sums up a healthy ensemble with %d pieces of advice in 15 lines', (advice) => {
   const found = RULES.slice(0, advice).map((rule) => staged(rule, 1, { level: 'advice' }));
   for (let reasons = 0; reasons < 20; reasons += 1) {
-    const gaps = Object.fromEntries(RULES.slice(0, reasons).map((rule) => [rule, [{ reason: plain(rule) }]]));
+    const gaps = Object.fromEntries(
+      RULES.slice(0, reasons).map((rule) => [rule, [{ code: 'staged', reason: plain(rule) }]]),
+    );
     const lines = linesOf({ found, gaps });
     expect(lines.length).toBeLessThanOrEqual(15);
     expect(lines.at(-1)).toMatch(/^Healthy\./);
@@ -24,8 +26,8 @@ it.each([0, 1, 4, 5, 30])('sums up a healthy ensemble with %d pieces of advice i
 });
 
 it('prints a problem with its fix, each reason once, and the verdict last', () => {
-  const silent = { reason: plain('No answer.') };
-  const noLog = { reason: plain('No log.'), setting: '--server-log FILE' };
+  const silent = { code: 'staged', reason: plain('No answer.') };
+  const noLog = { code: 'staged', reason: plain('No log.'), setting: '--server-log FILE' };
   const gaps = { 'rule-1': [silent], 'rule-2': [silent, noLog], 'rule-3': [silent] };
   expect(linesOf({ found: [staged('rule-0', 1)], gaps }).slice(-7)).toEqual([
     expect.stringContaining('Fix:'),

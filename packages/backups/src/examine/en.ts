@@ -210,27 +210,34 @@ export const en = {
     advised: 'The plan lists what is lost before anything is written.',
   },
   steps: {
-    checked: (text: string, check: string) => `${text} Check: ${check}`,
+    unopened:
+      'A member whose files were not opened may have newer data, so use "vivarium repair" only if its disk is lost. Open the folders of all members together, with one argument for each member:',
+    history:
+      'Do not start a member on these files if another one has lost its data meanwhile. To see whether their histories agree, open the folders of all members together:',
+    forked: (copy: string, zxid: number) =>
+      `Do not start ${copy} yet: it has transactions after ${hex(zxid)} that the newest copy does not show. If another member has lost its files, they may be acknowledged writes, and a start would drop them.`,
+    twoTrees: (names: Names) =>
+      `Do not start ${list(names)} on these files, and keep them. The copies differ, and the majority is wrong if it has lost its disks.`,
     open: 'Open the folder that contains this log.',
-    stray: (copy: string, file: string) => `On ${copy}, move ${file} out of version-2.`,
+    stray: (copy: string, file: string) => `On ${copy}, ${file} does not belong in version-2.`,
     look: 'Look at the tree on the Tree page, and compare it with what your applications expect.',
     room: (names: Names, size: number) =>
       `On ${list(names)}, check that the disk of dataDir has room for ${bytes(size)} more.`,
-    repair: 'Write the new data folder. The command lists each transaction that is lost.',
+    repair:
+      'This lists the transactions that a new data folder would lack. Without --dry-run, it writes that folder.',
     client:
       'Make the application spread its ephemeral znodes over several sessions, or shorten their paths. Otherwise this happens again.',
-    myid: (copy: string) => `On ${copy}, write its number from zoo.cfg into myid, as plain digits.`,
+    myid: (copy: string) => `On ${copy}, myid should hold its number from zoo.cfg, as plain digits.`,
     misplaced: (copy: string) =>
-      `On ${copy}, move all log files to version-2 in dataLogDir, and all snapshots to version-2 in dataDir.`,
-    restore: 'Write a new data folder from your newest backup.',
+      `On ${copy}, the log files belong in version-2 of dataLogDir, and the snapshots in version-2 of dataDir.`,
     newest: (copy: string) =>
-      `Open the folders of all members together. If one is newer than ${copy}, follow those steps instead.`,
+      `Open the folders of all members together. If one is newer than ${copy}, use that one instead.`,
     sameEnsemble: 'Check that all these folders belong to one ensemble.',
-    limit:
-      'Check that no member has a higher limit already. If one has, stop here, and open the files with that value as --jute-maxbuffer.',
+    limit: (size: number) =>
+      `Every member needs -Djute.maxbuffer=${size} or more. If one has a higher limit already, open the files with that value as --jute-maxbuffer.`,
     side: (copy: string, znodes: number, zxid: number) => `${copy}: znodes ${znodes}, zxid ${hex(zxid)}.`,
     choose: (sides: Names) =>
-      `${sides.join(' ')} Compare the trees on the Tree page, and choose the one that stays. Write a data folder from it, with that member's folders as CHOSEN.`,
+      `${sides.join(' ')} Compare the trees on the Tree page, and choose the one that stays. Two trees cannot be merged.`,
   },
   repair: {
     summary: (zxid: number, lost: number, isMore: boolean) =>

@@ -179,23 +179,29 @@ export const zh: FileTexts = {
     advised: '写入之前，计划会列出丢失的内容。',
   },
   steps: {
-    checked: (text, check) => `${text}检查：${check}`,
+    unopened:
+      '未打开的成员可能有更新的数据，只有它的磁盘已丢失时才使用“vivarium repair”。请一起打开所有成员的数据目录，每个成员一个参数：',
+    history:
+      '如果其间有其他成员丢过数据，不要用这些文件启动成员。一起打开所有成员的数据目录，可以看出各自的历史是否一致：',
+    forked: (copy, zxid) =>
+      `暂时不要启动 ${copy}：它在 ${hex(zxid)} 之后的事务在最新的副本中找不到。如果有其他成员丢过文件，这些可能是已确认的写入，启动后会被丢弃。`,
+    twoTrees: (names) =>
+      `不要用这些文件启动 ${list(names)}，并请保留它们。各副本不一致；如果多数成员丢过磁盘，错的就是多数一方。`,
     open: '打开此日志所在的目录。',
-    stray: (copy, file) => `在 ${copy} 上，把 ${file} 移出 version-2。`,
+    stray: (copy, file) => `在 ${copy} 上，${file} 不应放在 version-2 中。`,
     look: '在“节点树”页面查看，并与应用预期的内容核对。',
     room: (names, size) => `在 ${list(names)} 上，确认 dataDir 所在磁盘还有 ${bytes(size)} 空间。`,
-    repair: '写出新的数据目录。该命令会列出每个丢失的事务。',
+    repair: '此命令列出新的数据目录会缺少哪些事务。去掉 --dry-run 才会写出该目录。',
     client: '让应用把临时节点分散到多个会话，或缩短路径，否则还会再次发生。',
-    myid: (copy) => `在 ${copy} 上，把它在 zoo.cfg 中的编号以纯数字写入 myid。`,
+    myid: (copy) => `在 ${copy} 上，myid 中应只有它在 zoo.cfg 中的编号。`,
     misplaced: (copy) =>
-      `在 ${copy} 上，把所有日志移到 dataLogDir 的 version-2，把所有快照移到 dataDir 的 version-2。`,
-    restore: '用最新的备份写出新的数据目录。',
-    newest: (copy) => `一起打开所有成员的数据目录。如果有成员比 ${copy} 更新，请改按那里的步骤操作。`,
+      `在 ${copy} 上，日志应放在 dataLogDir 的 version-2，快照应放在 dataDir 的 version-2。`,
+    newest: (copy) => `一起打开所有成员的数据目录。如果有成员比 ${copy} 更新，请改用它的数据。`,
     sameEnsemble: '确认这些目录都属于同一个集群。',
-    limit: '确认没有成员已经设置了更高的上限。如果有，请不要继续，用 --jute-maxbuffer 传入该值后重新打开。',
+    limit: (size) =>
+      `每个成员都需要 -Djute.maxbuffer=${size} 或更大的值。如果已有成员设置了更高的上限，请用 --jute-maxbuffer 传入该值后重新打开。`,
     side: (copy, znodes, zxid) => `${copy}：znode 数 ${znodes}，zxid ${hex(zxid)}。`,
-    choose: (sides) =>
-      `${sides.join('')}请在“节点树”页面比较，选出要保留的树。把 CHOSEN 换成该成员的目录，生成新的数据目录。`,
+    choose: (sides) => `${sides.join('')}请在“节点树”页面比较，选出要保留的树。两棵树无法合并。`,
   },
   repair: {
     summary: (zxid, lost, isMore) =>

@@ -1,12 +1,12 @@
 import { realpath, stat } from 'node:fs/promises';
 import { homedir } from 'node:os';
-import { join, resolve } from 'node:path';
+import { basename, join, resolve } from 'node:path';
 import { CloseStack } from '@vivarium/base';
 import { StartError } from '@vivarium/host';
 import { hasCode, MISSING } from '@vivarium/platform';
 import { describeFile, describeFolders, type UnnamedMember } from './describe-member.ts';
 import { kindOfFile } from './file-kind.ts';
-import { type FoundFolder, findFolders, unreadable } from './find-folders.ts';
+import { type FoundFolder, findFolders, unreadable, VERSION_FOLDER } from './find-folders.ts';
 import type { MemberFiles } from './member-files.ts';
 import { type FolderPair, namesOf, pairFolders } from './pair-folders.ts';
 import { temporaryFolder } from './temporary-folder.ts';
@@ -19,6 +19,8 @@ export interface LocateOptions {
   readonly unpackedBytesMax?: number;
   /** Also returns an encrypted backup, whose list of snapshots is empty. */
   readonly allowsEncrypted?: boolean;
+  /** Reads only `version-2` in a folder that has one, as a server does. `DATA,LOGS` is always read in this way. */
+  readonly skipsCopies?: boolean;
   /** Called before an archive is unpacked, which can take a while. */
   readonly onUnpack?: (archive: string) => void;
 }
@@ -123,7 +125,7 @@ async function pairOf(
   stack: CloseStack,
 ): Promise<FolderPair> {
   const found: (FoundFolder | UnnamedMember)[][] = [];
-  for (const half of halves) found.push(await look(half, options, stack));
+  for (const half of halves) found.push(await look(half, { ...options, skipsCopies: true }, stack));
   const [first = [], second = []] = found;
   const isSame = (a: object, b: object): boolean => 'path' in a && 'path' in b && a.path === b.path;
   // One folder may lie inside the other, as data/log does.
@@ -139,10 +141,21 @@ async function pairOf(
   return { data, logs };
 }
 
+/** Drops the copies that were set aside in a data folder. A `dataLogDir` inside it stays. */
+function withoutCopies(folders: FoundFolder[], top: string): FoundFolder[] {
+  const own = folders.find(({ path }) => path === join(top, VERSION_FOLDER));
+  if (own === undefined) return folders;
+  const isLogFolder = ({ path, hasOnlyLogs }: FoundFolder): boolean =>
+    hasOnlyLogs && basename(path) === VERSION_FOLDER;
+  return folders.filter(
+    (each) => each === own || (!own.hasLogs && own.names.length > 0 && isLogFolder(each)),
+  );
+}
+
 /** Returns the folders with data at or below a path or in an archive, or the member that a single file stands for. */
 async function look(
   shown: string,
-  { unpackedBytesMax = UNPACKED_BYTES_MAX, onUnpack }: LocateOptions,
+  { unpackedBytesMax = UNPACKED_BYTES_MAX, onUnpack, skipsCopies }: LocateOptions,
   stack: CloseStack,
 ): Promise<(FoundFolder | UnnamedMember)[]> {
   if (shown === '') throw new StartError('A path is empty. Name a data folder, a snapshot or an archive');
@@ -151,7 +164,10 @@ async function look(
     throw unreadable(shown, error);
   };
   const found = await stat(path).catch(refuse);
-  if (found.isDirectory()) return findFolders({ path, shown: join(shown, '.') }, null);
+  if (found.isDirectory()) {
+    const folders = await findFolders({ path, shown: join(shown, '.') }, null);
+    return skipsCopies ? withoutCopies(folders, path) : folders;
+  }
   if (!found.isFile())
     throw new StartError(`${shown} is neither a file nor a folder. Save it as a file first`);
   const kind = await kindOfFile(path).catch(refuse);

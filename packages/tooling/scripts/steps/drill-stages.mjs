@@ -16,11 +16,7 @@ const SOAK_SECONDS = process.env.VIVARIUM_SOAK_SECONDS ?? '3600';
 
 /** The stages of the release check that stage incidents on real servers. */
 export const DRILL_STAGES = [
-  ...['3.9.6', '3.6.4', '3.4.14'].map((version) =>
-    drills(`fixes followed on Apache ${version}`, { 'runs of all fixes': 1 }, 'fix', '--server', version),
-  ),
-  drills('fixes of two faults at once', { 'pairs of faults': 10 }, 'pairs', '1'),
-  drills('steps of a restore and of changes of members', { 'runs of all plans': 1 }, 'planned'),
+  drills('procedures of the manual, and changes of members', { 'runs of all procedures': 1 }, 'follow'),
   drills('drills, all commands allowed', { 'runs of all drills': 1 }, 'check'),
   drills(
     "drills, Apache's default whitelist",
@@ -57,6 +53,7 @@ export const DRILL_STAGES = [
     'vivarium',
     ...LOAD_DRILLS,
   ),
+  drills('no false alarm: recipes of kazoo and Curator', { 'minutes watched': 15 }, 'recipes'),
   drills('level heap on a busy tree', { 'hours watched': 2 }, 'memory'),
   ...['healthy', 'demo', 'kafka'].map((name) =>
     drills(

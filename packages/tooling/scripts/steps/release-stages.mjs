@@ -213,14 +213,6 @@ export const STAGES = [
     environment: (seed) => ({ VIVARIUM_HEALTH_SEED: `${seed}` }),
     arguments: () => vitest('apps/server/test/features/applications/life-cycle'),
   },
-  {
-    name: 'fixes of every pair of faults on a model',
-    units: 1,
-    seeds: 0,
-    counts: { 'runs of all pairs': 1 },
-    environment: () => ({ VIVARIUM_MODEL_STRIDE: '1' }),
-    arguments: () => vitest('apps/server/test/health/fixes/planner-model'),
-  },
   ...Object.entries({
     release: 'long unit tests',
     'release-browser': 'browser tests beyond those of CI',

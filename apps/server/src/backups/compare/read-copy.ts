@@ -19,7 +19,7 @@ export async function readCopy(source: string, signal: AbortSignal): Promise<Cop
     return { znodes: znodesOf(state.tree), isDamaged: false };
   }
   if (await isEmptyMember(source.split(','))) return { znodes: new Map(), isDamaged: false };
-  const located = await locateFiles(source);
+  const located = await locateFiles(source, { skipsCopies: true });
   try {
     const [member, ...others] = located.members;
     if (member?.kind !== 'folder' || others.length > 0)

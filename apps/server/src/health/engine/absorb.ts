@@ -40,7 +40,7 @@ export function absorbSymptoms(all: readonly CheckWithFinding[]): Finding[] {
 function asSymptom(finding: Finding, cause: Finding, keepsFix = false): Finding {
   const symptom = { ...finding, symptomOf: cause.id, mute: cause.mute };
   if (keepsFix) return symptom;
-  const { steps: _, ...rest } = symptom;
+  const { procedure: _, ...rest } = symptom;
   return { ...rest, isFixHeld: true, fix: sayCommon((t, l) => t.fixCause(cause.text[l])), copy: null };
 }
 
@@ -66,11 +66,7 @@ function linksOf(
       const cause = causes.find(
         (each) => rootOf(each, links) !== symptom && reaches(each, symptom, row.scope, out.length),
       );
-      if (cause === undefined) continue;
-      const isInSteps = cause.finding.steps?.some(({ members }) =>
-        members.includes(symptom.finding.subject.name),
-      );
-      links.set(symptom, { cause, keepsFix: row.keepsFixes === true && isInSteps !== true });
+      if (cause !== undefined) links.set(symptom, { cause, keepsFix: row.keepsFixes === true });
     }
   }
   return links;

@@ -16,7 +16,7 @@ export interface Explanation {
   readonly scope: Scope;
   /** Restricts the causes to some of their findings. */
   readonly only?: (cause: Finding) => boolean;
-  /** Marks symptoms whose fixes help against the cause. They are held back only if its steps include their member. */
+  /** Marks symptoms whose fixes help against the cause. */
   readonly keepsFixes?: boolean;
 }
 
@@ -28,7 +28,6 @@ const MEMBER_FAULTS = ['oversized-transaction', 'cannot-load', 'epoch-files', 'm
 const OUT = ['member-silent', 'not-serving'];
 const SLOW = ['lag', 'outstanding', 'slow-requests'];
 const REFUSED = ['refused-clients', 'reconnect-loop', 'server-refusals', 'session-churn'];
-const FAILED_LOGINS = 'server-refusals:auth_failed_count';
 const FAILED_HANDSHAKES = 'server-refusals:unsuccessful_handshake';
 const CUT_OFF = ['silent-session', 'stale-owner', 'session-expired', 'log-warnings:session-expired'];
 
@@ -79,7 +78,8 @@ export const EXPLANATIONS: readonly Explanation[] = [
     symptoms: ['no-leader'],
     scope: 'quorum',
   },
-  { causes: ['no-leader'], symptoms: [...OUT, 'peer-unreachable'], scope: 'ensemble', keepsFixes: true },
+  { causes: ['no-leader'], symptoms: OUT, scope: 'ensemble' },
+  { causes: ['no-leader'], symptoms: ['peer-unreachable'], scope: 'ensemble', keepsFixes: true },
   {
     causes: ['no-leader'],
     symptoms: [
@@ -129,7 +129,6 @@ export const EXPLANATIONS: readonly Explanation[] = [
   { causes: ['timeout-capped'], only: needsAction, symptoms: ['session-expired'], scope: 'ensemble' },
   { causes: ['session-expired'], symptoms: ['log-warnings:session-expired'], scope: 'ensemble' },
   { causes: ['quota'], symptoms: ['repeated-warning:quota-exceeded'], scope: 'ensemble' },
-  { causes: [FAILED_LOGINS], symptoms: ['repeated-warning:login-failed'], scope: 'ensemble' },
   { causes: [FAILED_HANDSHAKES], symptoms: ['log-warnings:tls-failed'], scope: 'ensemble' },
   { causes: ['repeated-warning:unknown-request'], symptoms: ['reconnect-loop'], scope: 'ensemble' },
   { causes: ['no-purge'], symptoms: ['log-warnings:purge-off'], scope: 'ensemble' },

@@ -2,12 +2,8 @@ import { grouped } from '@vivarium/base';
 import { type FindingLevel, type MuteView, type PartialMute, UNITS_NAMED_MAX } from '@vivarium/contract';
 import { HOUR_MS } from '@vivarium/timeline';
 import { type Course, LifeCycle } from '../../base/life-cycle.ts';
-import { conf } from '../facts/commands.ts';
 import { serverLogs } from '../facts/server-logs.ts';
-import { isSilent, status } from '../facts/status.ts';
-import { plan } from '../fixes/planner.ts';
-import type { Situation } from '../fixes/situation.ts';
-import { withSteps } from '../fixes/steps.ts';
+import { hasZooCfg, isSilent, status } from '../facts/status.ts';
 import type { Collector, Gap, Reading } from './collector.ts';
 import { isOutOfSight } from './out-of-sight.ts';
 import type { FindingDraft, Outcome, Rule, RuleContext, UnitCheck } from './rule.ts';
@@ -58,9 +54,9 @@ export interface RuleResult extends RuleSetting, Pick<Outcome, 'summary' | 'isUn
   readonly isCatchingUp?: boolean;
 }
 
-/** Returns the collectors that an evaluation reads: those of the rules, and those from which fixes are planned. */
+/** Returns the collectors that an evaluation reads. */
 export function collectorsOf(settings: readonly RuleSetting[]): Collector<unknown>[] {
-  return [...settings.flatMap(({ rule }) => Object.values({ ...rule.needs, ...rule.uses })), status, conf];
+  return [...settings.flatMap(({ rule }) => Object.values({ ...rule.needs, ...rule.uses })), status];
 }
 
 export type Latest = <T>(collector: Collector<T>) => Reading<T>;
@@ -100,7 +96,7 @@ export class Checks {
     const watchedMs = nowMs - this.#startedMs;
     const waitMs = (ms: number): number => Math.min(ms, this.#waitMaxMs);
     const gapsOf = (collector: Collector<unknown>): readonly Gap[] => latest(collector).gaps ?? [];
-    const results = this.#tracks.map((track): RuleResult => {
+    return this.#tracks.map((track): RuleResult => {
       const context = { nowMs, limit: track.setting.limit ?? 0, watchedMs, waitMs, gapsOf };
       try {
         const result = this.#judge(track, latest, context, muteOf);
@@ -120,7 +116,6 @@ export class Checks {
         return { ...track.setting, checks, ended: [...track.ended.values()], gaps };
       }
     });
-    return withPlans(results, latest);
   }
 
   /** Drops the failures that may name znode data, because the masks have changed. */
@@ -136,7 +131,10 @@ export class Checks {
     const { setting, cycle, ended } = track;
     const outcome = outcomeOf(setting.rule, latest, context);
     const { found = [], failures = [], gaps = [], isUnknown, ...rest } = outcome;
-    const all = [...found.flatMap((each) => unitChecksOf(each, gaps, track, context)), ...failures];
+    const all = [
+      ...found.flatMap((each) => unitChecksOf(withAdvice(each, setting.rule, latest), gaps, track, context)),
+      ...failures,
+    ];
     const broken = all.map((each) => cycle.broken(each.key, each, context.nowMs));
     if (cycle.courses.size + ended.size === 0) return { ...setting, ...rest, checks: [], ended: [], gaps };
     const isHidden = ({ value, phase, lastSeenMs }: Course<UnitCheck>): boolean =>
@@ -234,31 +232,10 @@ function unitsOf(courses: readonly Course<UnitCheck>[]): string[] {
   return [...new Set(courses.flatMap(({ value }) => value.unit ?? []))];
 }
 
-/** Returns what the planner knows. Problems that are muted or have not lasted yet restrict it too. */
-export function situationOf(results: readonly RuleResult[], latest: Latest): Situation {
-  const goals = results.flatMap(({ checks }) => checks.flatMap(({ found }) => found.goal ?? []));
-  return { members: latest(status).value?.members ?? [], confs: latest(conf).value ?? [], goals };
-}
-
-/** Adds the steps to findings that have a goal. */
-function withPlans(results: RuleResult[], latest: Latest): RuleResult[] {
-  if (!results.some(({ checks }) => checks.some(({ found }) => found.goal))) return results;
-  const situation = situationOf(results, latest);
-  const planned = (found: FindingDraft): FindingDraft => {
-    if (found.goal === undefined) return found;
-    try {
-      return { ...found, ...withSteps(found.words, plan(found.goal, situation)) };
-    } catch (error) {
-      // The dashboard must keep running, and report the problem, even if it has no steps for it.
-      const fix = sayCommon((t) => t.planFailed(String(error)));
-      const { en, zh } = found.words;
-      return { ...found, words: { en: { ...en, fix: fix.en }, zh: { ...zh, fix: fix.zh } } };
-    }
-  };
-  return results.map((result) => ({
-    ...result,
-    checks: result.checks.map((each) => ({ ...each, found: planned(each.found) })),
-  }));
+function withAdvice(found: FindingDraft, rule: Rule, latest: Latest): FindingDraft {
+  const { procedure = rule.procedure, ...rest } = found;
+  if (!hasZooCfg(latest(status).value?.members ?? [])) return rest;
+  return { ...(rule.command && { copy: rule.command }), ...rest, ...(procedure && { procedure }) };
 }
 
 function outcomeOf(rule: Rule, latest: Latest, context: RuleContext): Outcome {

@@ -1,12 +1,19 @@
 import { count, many, span } from '@vivarium/base';
-import type { FindingLevel } from '@vivarium/contract';
+import type { FindingLevel, Procedure } from '@vivarium/contract';
+
+const PROCEDURES: Readonly<Record<Procedure, string>> = {
+  restart: 'Restart members one by one',
+  replace: 'Replace the data of one member',
+  restore: 'Restore the ensemble',
+};
 
 export const en = {
   pending: (source: string) => `Waiting for the first reading of ${source}.`,
   readFailed: (source: string, error: string) => `Reading ${source} failed: ${error}.`,
   behind: (source: string, ms: number) => `The reading of ${source} is ${span(ms, 'en')} behind.`,
   noSession: 'Vivarium has no session, so it cannot read znodes.',
-  planFailed: (error: string) => `The steps could not be planned: ${error}. This is a bug in Vivarium.`,
+  outage: 'These checks need members that serve.',
+  memberOut: (members: string) => `These checks need answers from ${members}.`,
   ruleFailed: (error: string) => `The rule failed: ${error}. This is a bug in Vivarium.`,
   suspected: (text: string) => `${text}. It is reported if it lasts.`,
   unconfirmed: (evidence: string) =>
@@ -62,9 +69,8 @@ export const en = {
     timesSeen: (n: number) => `seen ${count(n)} times during the run`,
     symptom: 'Symptom',
     part: 'Includes',
-    fixStage: (stage: number, stages: number) => `Fix, stage ${stage} of ${stages}`,
-    lossy: 'This step can lose data.',
-    check: 'Check',
+    procedure: (name: Procedure) =>
+      `Before you change a member, read "${PROCEDURES[name]}" in the manual (Fixes).`,
     subject: 'Subject',
     evidence: 'Evidence',
     source: 'Source',
@@ -83,6 +89,6 @@ export const en = {
     addFlag: (flag: string) => `Add ${flag}`,
     addSetting: (line: string) => `Set on each member: ${line}`,
     more: (n: number) => `… and ${count(n)} more`,
-    verbose: 'Add --verbose to see every check, and the steps of advice.',
+    verbose: 'Add --verbose to see every check, and the details of advice.',
   },
 };

@@ -3,15 +3,7 @@ import type { Change, HealthState, HealthView, MuteBody } from '@vivarium/contra
 import type { Author } from '../../base/author.ts';
 import { refuse } from '../../base/faults.ts';
 import type { Hub } from '../../stream/hub.ts';
-import type { Situation } from '../fixes/situation.ts';
-import {
-  Checks,
-  collectorsOf,
-  type Latest,
-  type RuleResult,
-  type RuleSetting,
-  situationOf,
-} from './checks.ts';
+import { Checks, collectorsOf, type Latest, type RuleResult, type RuleSetting } from './checks.ts';
 import type { CollectorDeps, Pace } from './collector.ts';
 import { FactStore } from './fact-store.ts';
 import { healthOf } from './health-view.ts';
@@ -83,8 +75,9 @@ export class HealthEngine {
     return this.#facts.latest;
   }
 
-  get situation(): Situation {
-    return situationOf(this.#results, this.#facts.latest);
+  /** The checks behind the findings, including those that are muted or have not lasted yet. */
+  get results(): readonly RuleResult[] {
+    return this.#results;
   }
 
   /** Calls `listener` after each evaluation. Returns a function that unsubscribes. */

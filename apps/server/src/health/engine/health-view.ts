@@ -13,6 +13,7 @@ import { absorbSymptoms, type CheckWithFinding } from './absorb.ts';
 import { type Check, isFiring, type RuleResult } from './checks.ts';
 import type { Gap } from './collector.ts';
 import { worstFirst } from './levels.ts';
+import { explainerOf } from './outage-gaps.ts';
 import type { Rule } from './rule.ts';
 import { sayCommon } from './say.ts';
 
@@ -39,6 +40,7 @@ export function healthOf({
   const candidates: CheckWithFinding[] = [];
   const passed: HealthView['passed'] = [];
   const unchecked: UncheckedRule[] = [];
+  const explain = explainerOf(results);
   let isOpen = false;
   for (const { rule, checks, gaps, summary, isUnused, isCatchingUp } of results) {
     const { id, title } = rule;
@@ -50,7 +52,7 @@ export function healthOf({
     );
     const unlisted = new Set(open.slice(LISTED_MAX));
     candidates.push(...own.filter((each) => !unlisted.has(each)));
-    const missing: Gap[] = [...gaps];
+    const missing: Gap[] = gaps.map(explain);
     if (unlisted.size > 0)
       missing.push({ code: 'tooMany', reason: sayCommon((t) => t.tooMany(unlisted.size)) });
     const [suspect] = worstFirst(own.filter((each) => !isFiring(each)));
@@ -139,7 +141,7 @@ export function findingOf(rule: Rule, check: Check): Finding {
     consequence: part('consequence'),
     fix: part('fix'),
     copy: found.copy ?? null,
-    ...(found.steps === undefined ? {} : { steps: [...found.steps] }),
+    ...(found.procedure && { procedure: found.procedure }),
     link: found.link ?? null,
     value: found.value ?? null,
     sinceMs,

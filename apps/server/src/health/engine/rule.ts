@@ -4,12 +4,12 @@ import type {
   FindingLevel,
   FindingLink,
   FindingSubject,
-  FixStep,
   LocalText,
+  Procedure,
 } from '@vivarium/contract';
 import type { Course, Timing } from '../../base/life-cycle.ts';
-import type { Goal } from '../fixes/goal.ts';
 import type { Collector, Gap } from './collector.ts';
+import type { Look } from './look.ts';
 
 /** A problem as a rule reports it. It has no session id, and of znode data only names. */
 export interface FindingDraft {
@@ -31,12 +31,10 @@ export interface FindingDraft {
   readonly words: Local<Wording>;
   /** Default: the rule's level. */
   readonly level?: FindingLevel;
-  /** A command or a line of configuration that belongs to the fix. */
+  /** Replaces the rule's `command`. */
   readonly copy?: string;
-  /** The wanted change and its members. The planner turns it into `steps`. */
-  readonly goal?: Goal;
-  /** The fix in the order in which it is carried out. */
-  readonly steps?: readonly FixStep[];
+  /** Replaces the rule's `procedure`. */
+  readonly procedure?: Procedure;
   readonly link?: FindingLink;
   /** The measured value that the rule compares with its limit. */
   readonly value?: number;
@@ -102,6 +100,10 @@ interface Declaration {
   readonly title: LocalText;
   /** When it reports, for the manual. */
   readonly when: string;
+  /** Shows more about a finding. Like `procedure`, it is left out for members without a zoo.cfg. */
+  readonly command?: Look;
+  /** The procedure of the manual to which its findings link. */
+  readonly procedure?: Procedure;
   /** Default of a limit that `vivarium.yaml` can change. */
   readonly limit?: number;
   /** How long a problem must last before it is a finding, ms. Default: 0. */

@@ -9,12 +9,15 @@ const FILE_FAULTS: Readonly<Record<string, string>> = {
   [NOT_TEXT.damagedGzip]: 'gzip 文件已损坏或不完整',
 };
 
+const PROCEDURES = { restart: '逐个重启成员', replace: '替换一个成员的数据', restore: '恢复整个集群' };
+
 export const zh: typeof en = {
   pending: (source) => `正在等待首次读取 ${source}。`,
   readFailed: (source, error) => `读取 ${source} 失败：${error}。`,
   behind: (source, ms) => `${source} 的读取已滞后 ${span(ms, 'zh')}。`,
   noSession: 'Vivarium 没有会话，无法读取 znode。',
-  planFailed: (error) => `无法生成修复步骤：${error}。这是 Vivarium 的缺陷。`,
+  outage: '成员恢复服务后才能进行这些检查。',
+  memberOut: (members) => `${members} 恢复应答后才能完成这些检查。`,
   ruleFailed: (error) => `规则执行失败：${error}。这是 Vivarium 的缺陷。`,
   suspected: (text) => `${text}。若持续存在则会报告。`,
   unconfirmed: (evidence) => `${evidence}这是最后已知的状态，目前无法再次检查。`,
@@ -41,16 +44,16 @@ export const zh: typeof en = {
   dumped: (sessions, members) =>
     `${count(members)} 个成员的 dump 中的 ${count(sessions)} 个会话（每份最多 16 MiB）`,
   rootRefused: '/ 的 ACL 不允许 Vivarium 列出节点树，请为它配置登录凭据。',
-  measuring: '计算速率还需要成员的更多回答。',
+  measuring: '采样不足，暂时无法计算速率。',
   compared: (n, isWhole) =>
     isWhole ? `各成员上的全部 ${count(n)} 个 znode` : `各成员上的 ${count(n)} 个 znode，从顶层开始`,
   backgroundOff: '后台读取已关闭，只有打开页面时才会检查节点树。',
   surveyed: '最多搜索 10,000 个 znode（页面列出配方时为 50,000 个）、12 层，每个 znode 最多 200 个子节点',
   report: {
     title: (ensemble) => `${ensemble} 的健康状况`,
-    levels: { now: '立即', soon: '尽快', advice: '建议' },
+    levels: { now: '立即', soon: '尽早', advice: '建议' },
     now: (n) => `${count(n)} 个问题需要立即处理。`,
-    soon: (n) => `${count(n)} 个问题需要尽快处理。`,
+    soon: (n) => `${count(n)} 个问题需要尽早处理。`,
     healthy: '健康。',
     partial: (passed, all) => `${count(all)} 项检查中，已完成的 ${count(passed)} 项未发现问题。`,
     checking: '暂未发现问题，检查尚未完成。',
@@ -63,17 +66,15 @@ export const zh: typeof en = {
     timesSeen: (n) => `检查期间出现了 ${count(n)} 次`,
     symptom: '症状',
     part: '包括',
-    fixStage: (stage, stages) => `解决办法的第 ${stage} 阶段（共 ${stages} 个）`,
-    lossy: '此步骤可能丢失数据。',
-    check: '验证',
+    procedure: (name) => `改动成员之前，请先阅读手册“处理方法”中的“${PROCEDURES[name]}”。`,
     subject: '对象',
     evidence: '依据',
     source: '来源',
     consequence: '后果',
     due: '预计日期',
     ended: '最后出现',
-    fix: '解决办法',
-    muted: '已静音',
+    fix: '处理方法',
+    muted: '已静默',
     passed: '已通过',
     unchecked: '无法检查',
     setting: '在 zoo.cfg 中写入以下配置并重启后，可以完成更多检查；请保留已列出的其他命令',
@@ -83,6 +84,6 @@ export const zh: typeof en = {
     addFlag: (flag) => `请加上 ${flag}`,
     addSetting: (line) => `请在每个成员上设置：${line}`,
     more: (n) => `…另有 ${count(n)} 条`,
-    verbose: '加上 --verbose 可查看每项检查和建议的步骤。',
+    verbose: '加上 --verbose 可查看每项检查和建议的详情。',
   },
 };

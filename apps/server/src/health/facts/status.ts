@@ -1,4 +1,11 @@
-import type { EnsembleView, MemberView, TxnBucket, VerdictView } from '@vivarium/contract';
+import {
+  type EnsembleView,
+  keeperReleaseOf,
+  type MemberView,
+  type TxnBucket,
+  type VerdictView,
+} from '@vivarium/contract';
+import { hasQuorum } from '@vivarium/timeline';
 import type { Collector, Gap } from '../engine/collector.ts';
 import { sayCommon } from '../engine/say.ts';
 import { namesOf } from '../engine/subjects.ts';
@@ -46,7 +53,12 @@ export const status: Collector<StatusFact> = {
 };
 
 export function acceptsWrites({ kind }: Pick<VerdictView, 'kind'>): boolean {
-  return kind === 'led' || kind === 'leaderUnseen' || kind === 'standalone' || kind === 'split';
+  return kind === 'split' || hasQuorum({ kind }) === true;
+}
+
+/** Whether advice about zoo.cfg and zkServer.sh applies. Keeper has neither, nor have the members that Vivarium starts. */
+export function hasZooCfg(members: readonly MemberView[]): boolean {
+  return keeperReleaseOf(members) === null && !members.some(({ embedded }) => embedded);
 }
 
 /** Whether the first answer of a member, or its absence, is still to come. */

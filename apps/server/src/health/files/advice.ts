@@ -17,24 +17,19 @@ import {
   say,
   stopsOf,
 } from '@vivarium/backups';
-import type { FilesAdvice, FixStep } from '@vivarium/contract';
+import type { AdviceStep, FilesAdvice, Procedure } from '@vivarium/contract';
 import { OpCode } from '@vivarium/jute';
-import type { MemberName } from '../engine/subjects.ts';
-import type { FilesGoal, Replace } from '../fixes/goal.ts';
-import { look, OPEN_FILES } from '../fixes/look.ts';
-import { EVERY_MEMBER } from '../fixes/say.ts';
-import { byHand, MAX_BUFFER_END, raiseMaxBuffer, run } from '../fixes/steps.ts';
+import { neededOf } from '@vivarium/timeline';
+import { OPEN_FILES } from '../engine/look.ts';
+import { sayCommon } from '../engine/say.ts';
 
 type Text<Part extends keyof FileTexts> = (t: FileTexts[Part]) => string;
-
-type Advice = Omit<FilesAdvice, 'steps'> & Pick<Route, 'goal'>;
 
 interface Route {
   readonly loss: Text<'loss'>;
   readonly title: Text<'advice'>;
   readonly reason: Text<'advice'>;
-  /** Null if only single logs were opened. */
-  readonly goal: FilesGoal | null;
+  readonly steps: readonly AdviceStep[];
   readonly needsRepair?: true;
 }
 
@@ -56,13 +51,19 @@ const USUAL_VOTERS = 3;
 /** Apache's default of `globalOutstandingLimit`, which bounds the proposals that are logged but not committed. */
 const UNCOMMITTED_MAX = 1_000;
 
-const NEW_FOLDER = '/var/tmp/restored';
+/** Apache adds `jute.maxbuffer` to itself as a 32-bit number, and reads nothing from here on (ZOOKEEPER-4843). */
+const MAX_BUFFER_END = 2 ** 30;
+
+const note = (text: Text<'steps'>, command: string | null = null): AdviceStep => ({
+  text: say((t) => text(t.steps)),
+  command,
+});
 
 const hasHoarded = (copy: Copy): boolean => isHeavy(copy) || stopsOf(copy).some(isSessionEnd);
 const namesOf = (copies: readonly Copy[]): string[] => copies.map(({ name }) => name);
 
-/** Judges which copies should stay and which should go. The planner writes the steps. */
-export function adviceOf(examined: Examined, commandOf: RepairCommand): Advice {
+/** Judges which copies should stay and which should go. */
+export function adviceOf(examined: Examined, commandOf: RepairCommand): FilesAdvice {
   const { copies } = examined;
   const fit = fitCopies(examined);
   const outliers = outliersOf(examined);
@@ -76,9 +77,9 @@ export function adviceOf(examined: Examined, commandOf: RepairCommand): Advice {
     fit,
     unfit: copies.filter((copy) => !fit.includes(copy)),
     isEnsemble: copies.some(isEnsembleMember),
-    hasQuorum: fit.length > voters / 2 && !lackCommitted(fit, source),
+    hasQuorum: fit.length >= neededOf(voters) && !lackCommitted(fit, source),
     hasUnopened: copies.some(isEnsembleMember) && copies.length < voters,
-    mayOthersServe: copies.length < voters && (fit.length > 0 || voters - copies.length > voters / 2),
+    mayOthersServe: copies.length < voters && (fit.length > 0 || voters - copies.length >= neededOf(voters)),
   };
   const isUndecided = outliers.length === 0 && copies.some(({ comparison }) => comparison?.isSame === false);
   const damaged =
@@ -93,7 +94,7 @@ export function adviceOf(examined: Examined, commandOf: RepairCommand): Advice {
     loss: say((t) => route.loss(t.loss)),
     title: say((t) => route.title(t.advice)),
     reason: say((t) => route.reason(t.advice)),
-    goal: route.goal,
+    steps: [...forksIn(examined), ...route.steps],
     repair: repaired && {
       copy: repaired.name,
       without: withoutOf(repaired),
@@ -103,14 +104,32 @@ export function adviceOf(examined: Examined, commandOf: RepairCommand): Advice {
   };
 }
 
-/** Returns the goal that puts a repaired folder to use. The operator has chosen its source. */
-export function goalAfterRepair(source: Copy, folder: string): FilesGoal {
-  const situation = { copies: [source], isEnsemble: isEnsembleMember(source), hasUnopened: false };
-  const isNewest = look(
-    say((t) => t.steps.newest(source.name)),
-    OPEN_FILES,
+/** Returns what to read before a repaired folder is put to use. */
+export function adviceAfterRepair(source: Copy): AdviceStep[] {
+  const checks = isEnsembleMember(source) ? [note((t) => t.newest(source.name), OPEN_FILES)] : [];
+  return [...checks, referenceTo('restore')];
+}
+
+function referenceTo(procedure: Procedure): AdviceStep {
+  return { text: sayCommon((t) => t.report.procedure(procedure)), command: null, procedure };
+}
+
+/** Warns of copies that go on from a common zxid in another way than the newest one. Joining would cut off the rest. */
+function forksIn({ copies, reference }: Examined): AdviceStep[] {
+  return copies.flatMap(({ name, tree, comparison }) => {
+    if (comparison?.isSame !== true || tree === null || reference?.chain == null) return [];
+    const isForked =
+      tree.lastZxid > comparison.zxid &&
+      reference.chain.last > tree.lastZxid &&
+      !hasLogged(reference, tree.lastZxid);
+    return isForked ? note((t) => t.forked(name, comparison.zxid)) : [];
+  });
+}
+
+function hasLogged({ scan }: Copy, zxid: number): boolean {
+  return scan.logs.some(({ parts }) =>
+    parts.some((part) => part.kind === 'run' && part.first.zxid <= zxid && zxid <= part.last.zxid),
   );
-  return replacing(situation, [source], folder, situation.isEnsemble ? [isNewest] : []);
 }
 
 /** Whether the intact copies are so far behind the newest that they must have lost data, for example their disks. */
@@ -130,7 +149,12 @@ function routeOf(
 ): Route {
   const { copies, fit, unfit, isEnsemble, hasQuorum, mayOthersServe } = situation;
   if (copies.every(({ scan }) => scan.isLoneLog))
-    return { loss: (t) => t.unknown, title: (t) => t.whole, reason: (t) => t.wholeWhy, goal: null };
+    return {
+      loss: (t) => t.unknown,
+      title: (t) => t.whole,
+      reason: (t) => t.wholeWhy,
+      steps: [note((t) => t.open, 'vivarium open DATA_DIR')],
+    };
   if (unfit.length === 0) return starting(situation);
   const stopOnlyFor = (kinds: RegExp): boolean =>
     unfit.every(
@@ -161,40 +185,24 @@ function bufferFor(copies: readonly Copy[]): number {
   return Math.ceil(sizes.reduce((most, size) => Math.max(most, size), 1) / MIB) * MIB;
 }
 
-/** Returns the members of some copies, the newest first. Files hold no address, so each gets a placeholder. */
-function membersOf(some: readonly Copy[], all = some): MemberName[] {
-  return some
-    .toSorted((a, b) => (b.tree?.lastZxid ?? 0) - (a.tree?.lastZxid ?? 0))
-    .map((copy) => {
-      const id = all.indexOf(copy) + 1;
-      return { id, name: copy.name, address: `HOST${id}:PORT` };
-    });
+/** Advises a new data folder for all members, unless a member whose files were not opened may have newer data. */
+function replacing({ copies, hasUnopened }: Situation, notes: readonly AdviceStep[]): AdviceStep[] {
+  if (hasUnopened) return [note((t) => t.unopened, OPEN_FILES)];
+  return [...notes, referenceTo('restore'), ...(copies.some(hasHoarded) ? [note((t) => t.client)] : [])];
 }
 
-/** Returns the goal of a new folder for a whole ensemble, or else for the `standalone` servers. */
-function replacing(
-  { copies, isEnsemble, hasUnopened }: Pick<Situation, 'copies' | 'isEnsemble' | 'hasUnopened'>,
-  standalone: readonly Copy[],
-  folder: string,
-  writing: readonly FixStep[],
-): Replace {
-  return {
-    kind: 'replace',
-    members: isEnsemble ? EVERY_MEMBER : membersOf(standalone, copies),
-    folder,
-    writing,
-    hasUnopened,
-    afterwards: copies.some(hasHoarded) ? [look(say((t) => t.steps.client))] : [],
-  };
+function replacingBy(source: Copy, situation: Situation, commandOf: RepairCommand): AdviceStep[] {
+  const { command } = commandOf(source, withoutOf(source));
+  return replacing(situation, [note((t) => t.repair, `${command} --dry-run`)]);
 }
 
-function replacingBy(source: Copy, situation: Situation, commandOf: RepairCommand): Replace {
-  const { command, to } = commandOf(source, withoutOf(source));
-  const text = say((t) => t.steps.repair);
-  return replacing(situation, [source], to, [run([], text, command)]);
+/** Files that load can still hold another history than those of the other members. */
+function beforeStart({ hasUnopened }: Situation): AdviceStep[] {
+  return hasUnopened ? [note((t) => t.history, OPEN_FILES)] : [];
 }
 
-function starting({ copies, hasUnopened }: Situation): Route {
+function starting(situation: Situation): Route {
+  const { copies } = situation;
   const problems = copies.flatMap(({ name, start }) =>
     start.problems.map((problem) => ({ name, ...problem })),
   );
@@ -202,50 +210,40 @@ function starting({ copies, hasUnopened }: Situation): Route {
     problems.some(({ effect }) => effect === 'risks') ||
     copies.some(({ tree }) => tree?.fitsDigest === false);
   const strays = problems.filter(({ kind }) => kind === 'stray-file');
-  const edits = [
-    ...strays.map(({ name, file }) =>
-      byHand(
-        'moveStray',
-        say((t) => t.steps.stray(name, basename(file))),
-      ),
-    ),
-    ...(isInDoubt ? [look(say((t) => t.steps.look))] : []),
+  const steps = [
+    ...strays.map(({ name, file }) => note((t) => t.stray(name, basename(file)))),
+    ...(isInDoubt ? [note((t) => t.look)] : []),
+    ...beforeStart(situation),
   ];
   const mayDrop = problems.some(({ effect }) => effect === 'drops');
   return {
     loss: (t) => (isInDoubt ? t.unknown : mayDrop ? t.acknowledged : t.none),
     title: (t) => (isInDoubt ? t.doubt : t.nothing),
     reason: (t) => (isInDoubt ? t.doubtWhy : t.nothingWhy),
-    goal: { kind: 'start', members: membersOf(copies), hasUnopened, edits },
+    steps,
   };
 }
 
-function correcting({ copies, unfit, hasUnopened }: Situation): Route {
-  const edits = unfit.flatMap((copy) =>
-    stopsOf(copy).map(({ kind }) =>
-      byHand(
-        kind,
-        say(({ steps }) => (kind === 'myid' ? steps.myid : steps.misplaced)(copy.name)),
-      ),
-    ),
+function correcting(situation: Situation): Route {
+  const { unfit } = situation;
+  const faults = unfit.flatMap((copy) =>
+    stopsOf(copy).map(({ kind }) => note((t) => (kind === 'myid' ? t.myid : t.misplaced)(copy.name))),
   );
   return {
     loss: (t) => t.none,
     title: (t) => t.settings(namesOf(unfit)),
     reason: (t) => t.settingsWhy,
-    goal: { kind: 'start', members: membersOf(copies), hasUnopened, edits },
+    steps: [...faults, ...beforeStart(situation)],
   };
 }
 
-function raising({ copies, unfit, hasUnopened }: Situation): Route {
-  const members = membersOf(copies);
-  const text = say((t) => t.steps.limit);
-  const edits = [look(text, 'grep -r jute.maxbuffer conf'), raiseMaxBuffer(members, bufferFor(unfit))];
+function raising(situation: Situation): Route {
+  const limit = note((t) => t.limit(bufferFor(situation.unfit)), 'grep -r jute.maxbuffer conf');
   return {
     loss: (t) => t.none,
     title: (t) => t.limit,
     reason: (t) => t.limitWhy,
-    goal: { kind: 'restart', members, hasUnopened, edits },
+    steps: [limit, ...beforeStart(situation)],
   };
 }
 
@@ -253,15 +251,16 @@ function syncing({ copies, fit, unfit, hasQuorum }: Situation): Route {
   const names = namesOf(unfit);
   const sizes = copies.flatMap(({ scan }) => scan.snapshots.slice(-1).map(({ bytes }) => bytes));
   // The member stores the leader's snapshot, and sets aside 64 MiB for its first log.
-  const room = say((t) => t.steps.room(names, (64 + Math.ceil(Math.max(0, ...sizes) / MIB)) * MIB));
+  const room = note((t) => t.room(names, (64 + Math.ceil(Math.max(0, ...sizes) / MIB)) * MIB), 'df -h .');
   const lastOf = (these: readonly Copy[]): number => Math.max(...these.map(({ start }) => start.lastZxid));
   // A transaction that a quorum lacks may still have been committed, if one of its members has lost a disk since.
   const isAhead = lastOf(unfit) > lastOf(fit);
+  const differs = copies.some(({ comparison }) => comparison?.isSame === false);
   return {
-    loss: (t) => (hasQuorum && !isAhead ? t.none : t.compared),
+    loss: (t) => (hasQuorum && !isAhead && !differs ? t.none : t.compared),
     title: (t) => t.sync(names),
     reason: (t) => (hasQuorum ? t.syncWhy(namesOf(fit)) : t.syncIfWhy),
-    goal: { kind: 'follow', members: membersOf(unfit, copies), edits: [look(room, 'df -h .')] },
+    steps: [...(differs ? [note((t) => t.twoTrees(names))] : []), room, referenceTo('replace')],
   };
 }
 
@@ -271,7 +270,7 @@ function seeding(situation: Situation, source: Copy, commandOf: RepairCommand): 
     loss: (t) => (situation.copies.some((copy) => mayHaveMore(copy.start, last)) ? t.after(last) : t.none),
     title: (t) => t.seed(source.name),
     reason: (t) => t.seedWhy(source.name),
-    goal: replacingBy(source, situation, commandOf),
+    steps: replacingBy(source, situation, commandOf),
   };
 }
 
@@ -286,36 +285,30 @@ function repairing(situation: Situation, source: Copy, commandOf: RepairCommand)
     loss: (t) => (hasLoss ? t.after(last) : endsSession ? t.session : leavesOut ? t.unknown : t.none),
     title: (t) => t.repair(source.name),
     reason: (t) => (endsSession ? t.sessionWhy(bufferFor(copies)) : t.repairWhy(source.name)),
-    goal: replacingBy(source, situation, commandOf),
+    steps: replacingBy(source, situation, commandOf),
   };
 }
 
 function restoring(situation: Situation): Route {
-  const text = say((t) => t.steps.restore);
-  const writing = [run([], text, `vivarium restore BACKUP --to ${NEW_FOLDER}`)];
   return {
     loss: (t) => t.unknown,
     title: (t) => t.restore,
     reason: (t) => t.restoreWhy,
-    goal: replacing(situation, situation.unfit.slice(0, 1), NEW_FOLDER, writing),
+    steps: replacing(situation, []),
   };
 }
 
 function choosing(situation: Situation): Route {
   const { copies } = situation;
-  const choice = say(({ steps }) =>
+  const choice = note((steps) =>
     steps.choose(
       copies.flatMap(({ name, tree }) => (tree ? steps.side(name, tree.znodes, tree.lastZxid) : [])),
     ),
   );
-  const writing = [
-    look(say((t) => t.steps.sameEnsemble)),
-    run([], choice, `vivarium repair CHOSEN --to ${NEW_FOLDER}`),
-  ];
   return {
     loss: (t) => t.unknown,
     title: (t) => t.choose,
     reason: (t) => t.chooseWhy,
-    goal: replacing(situation, copies, NEW_FOLDER, writing),
+    steps: replacing(situation, [note((t) => t.sameEnsemble), choice]),
   };
 }

@@ -22,8 +22,8 @@ import type {
 } from '@vivarium/contract';
 import { lengthLimitOf, MAX_BUFFER_DEFAULT, operatorMessage } from '@vivarium/host';
 import { refuse } from '../../base/faults.ts';
-import { goalAfterRepair } from './advice.ts';
-import { stepsTo, verdictOf } from './verdict.ts';
+import { adviceAfterRepair } from './advice.ts';
+import { verdictOf } from './verdict.ts';
 
 export interface FilesCheckOptions extends OpenedFiles {
   readonly onProgress?: (progress: FilesView['progress']) => void;
@@ -127,7 +127,7 @@ export class FilesCheck {
       if ((error as NodeJS.ErrnoException).syscall === undefined) throw error;
       return refused(this.refusalOf(to) ?? say((t) => t.repair.failed(to, causeOf(error))));
     }
-    return { refusal: null, to, steps: stepsTo(goalAfterRepair(copy, to)) };
+    return { refusal: null, to, steps: adviceAfterRepair(copy) };
   }
 
   /** Ends the reading, and waits until an unfinished copy is removed. */

@@ -11,12 +11,8 @@ import {
   say,
   ZxidAxis,
 } from '@vivarium/backups';
-import type { AdviceStep, FilesVerdict } from '@vivarium/contract';
-import type { FilesGoal } from '../fixes/goal.ts';
-import { planForFiles } from '../fixes/planner.ts';
+import type { FilesVerdict } from '@vivarium/contract';
 import { adviceOf } from './advice.ts';
-
-const OPEN_FOLDER: AdviceStep = { text: say((t) => t.steps.open), command: 'vivarium open DATA_DIR' };
 
 export function verdictOf(examined: Examined, commandOf: RepairCommand): FilesVerdict {
   const { copies } = examined;
@@ -25,7 +21,6 @@ export function verdictOf(examined: Examined, commandOf: RepairCommand): FilesVe
   const axis = new ZxidAxis(copies.map(({ scan }) => scan));
   const compared = copies.flatMap(({ comparison }) => comparison ?? []);
   const level = found[0]?.level ?? 'advice';
-  const { goal, ...advice } = adviceOf(examined, commandOf);
   return {
     state: level === 'advice' ? 'healthy' : level,
     headline: headlineOf(copies, found, newest),
@@ -39,16 +34,8 @@ export function verdictOf(examined: Examined, commandOf: RepairCommand): FilesVe
     })),
     checks: checksOf(examined),
     coverage: say((t) => t.coverage),
-    advice: { ...advice, steps: goal === null ? [OPEN_FOLDER] : stepsTo(goal) },
+    advice: adviceOf(examined, commandOf),
   };
-}
-
-/** Returns the planner's steps in the form of a verdict, whose texts include the checks. */
-export function stepsTo(goal: FilesGoal): AdviceStep[] {
-  return planForFiles(goal).map(({ text, copy, check }) => ({
-    text: check === null ? text : say((t, language) => t.steps.checked(text[language], check[language])),
-    command: copy,
-  }));
 }
 
 function headlineOf(

@@ -58,9 +58,10 @@ export function filesReport(
       file,
       ...(byte === null ? {} : { byte }),
     })),
-    steps: advice.steps.map(({ text, command }) => ({
+    steps: advice.steps.map(({ text, command, procedure }) => ({
       text: text[language],
       ...(command === null ? {} : { command }),
+      ...(procedure && { procedure }),
     })),
     passed: unfailed
       .filter((check) => !has(check, 'unchecked'))

@@ -6,6 +6,8 @@ import type { Report, ReportedFinding } from './report.ts';
 /** Most lines of the summary of a healthy ensemble, and the most of them that are findings. */
 const HEALTHY_LINES = 15;
 const NOTE_LINES = 4;
+/** The gaps that a summary names while there is no leader, in this order. */
+const OF_OUTAGE = ['outage', 'noCause', 'logUnreadable', 'logEmpty', 'logUnknown', 'logOfStranger', 'noLog'];
 
 /** How the parts of a report are written. Each function gets text that may come from users. */
 interface Style {
@@ -118,7 +120,12 @@ export function printSummary(report: Report): string {
   const brief = (label: string, all: readonly ReportedFinding[]): string[] =>
     all.flatMap(({ text, rule, symptomOf }) => (symptomOf ? [] : style.line(`${label}: ${text} (${rule})`)));
   const advice = findings.filter(({ level }) => level === 'advice');
-  const urgent = findings.flatMap((each) => (each.level === 'advice' ? [] : findingLines(each, style, t)));
+  const isDown = findings.some(({ rule }) => rule === 'no-leader');
+  // The finding about the leader names the silent members itself.
+  const told = findings.filter(
+    ({ rule, symptomOf }) => rule !== 'member-silent' || symptomOf?.rule !== 'no-leader',
+  );
+  const urgent = told.flatMap((each) => (each.level === 'advice' ? [] : findingLines(each, style, t)));
   const head = [
     style.title(`${t.title(report.ensemble)}, ${report.at}`),
     ...urgent,
@@ -127,7 +134,20 @@ export function printSummary(report: Report): string {
   ];
   const tail = [t.verbose, '', headline(report, t).join(' ')];
   const room = report.state === 'healthy' ? HEALTHY_LINES - head.length - tail.length : Infinity;
-  return `${[...head, ...within(room, reasonLines(report, t).map(style.line)), ...tail].join('\n')}\n`;
+  const reasons = isDown ? outageLines(report, t) : reasonLines(report, t);
+  return `${[...head, ...within(room, reasons.map(style.line)), ...tail].join('\n')}\n`;
+}
+
+/** Without a leader nearly nothing can be checked, so one line says that, and what the logs would add. */
+function outageLines({ unchecked }: Report, t: Texts): string[] {
+  const remarks = unchecked
+    .flatMap(({ gaps = [] }) => gaps)
+    .flatMap(({ code = '', reason, setting }) => {
+      if (code === 'noLog' && setting !== null) return { code, text: t.addFlag(setting) };
+      return OF_OUTAGE.includes(code) ? { code, text: reason } : [];
+    });
+  const texts = OF_OUTAGE.flatMap((code) => remarks.find((each) => each.code === code)?.text ?? []);
+  return unchecked.length === 0 ? [] : [[t.skipped(unchecked.length), ...texts].join(' ')];
 }
 
 /** Returns a line for each setting that would allow checks, and for each other reason: the tree's first, then the commonest. */
@@ -181,9 +201,7 @@ function findingLines(finding: ReportedFinding, style: Style, t: Texts): string[
   return [
     style.heading(`${t.levels[level].toUpperCase()}: ${text} (${rule})`),
     ...rows.flatMap(([name, value]) => (value ? style.item(`${name}: ${value}`) : [])),
-    ...fixLines(finding, t).map(({ text, isCode, isStep }) =>
-      isCode ? (isStep ? style.subcode : style.code)(text) : (isStep ? style.subitem : style.item)(text),
-    ),
+    ...fixLines(finding, t).map(({ text, isCode }) => (isCode ? style.code : style.item)(text)),
   ];
 }
 

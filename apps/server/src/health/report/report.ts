@@ -3,22 +3,16 @@ import type {
   CheckCost,
   Finding,
   FindingLevel,
-  FixStep,
   HealthVerdict,
   HealthView,
+  Procedure,
 } from '@vivarium/contract';
 
-/** A step of a fix in one language. */
-export interface ReportedStep {
-  /** `host:port` of the members on which it is done. */
-  readonly members?: readonly string[];
-  readonly action?: FixStep['action'];
+/** A part of the advice on opened files, in one language. */
+interface ReportedStep {
   readonly text: string;
   readonly command?: string;
-  /** How to see that it worked. */
-  readonly check?: string;
-  readonly isLossy?: boolean;
-  readonly stage?: number;
+  readonly procedure?: Procedure;
 }
 
 /** A finding in one language. Times are in ISO 8601. */
@@ -31,7 +25,9 @@ export interface ReportedFinding {
   readonly evidence: string;
   /** Ends with the text to copy on its own line, if there is one. */
   readonly fix: string;
-  /** The same fix in the order in which it is carried out. */
+  /** The procedure of the manual whose conditions apply before a member is changed. */
+  readonly procedure?: Procedure;
+  /** Never set. It stays for programs that know it. */
   readonly steps?: readonly ReportedStep[];
   /** Set for a symptom: the finding that explains it, which is the last one before it that is no symptom. */
   readonly symptomOf?: { readonly rule: string; readonly subject: string };
@@ -63,7 +59,7 @@ export interface Report {
   readonly findings: readonly ReportedFinding[];
   /** For `vivarium doctor`: findings that ended during the run and did not come back. They leave `state` alone. */
   readonly ended?: readonly ReportedFinding[];
-  /** For opened files: the way back to a serving ensemble, in order. */
+  /** For opened files: what to check, and the procedure that applies. */
   readonly steps?: readonly ReportedStep[];
   readonly passed: readonly { readonly rule: string; readonly title: string; readonly summary?: string }[];
   readonly unchecked: readonly {
@@ -72,7 +68,11 @@ export interface Report {
     readonly reason: string;
     readonly setting?: string;
     /** The single reasons and settings that `reason` and `setting` join. */
-    readonly gaps?: readonly { readonly reason: string; readonly setting: string | null }[];
+    readonly gaps?: readonly {
+      readonly code?: string;
+      readonly reason: string;
+      readonly setting: string | null;
+    }[];
   }[];
   readonly coverage: readonly { readonly source: string; readonly cost: CheckCost; readonly text: string }[];
 }
@@ -121,20 +121,8 @@ export function reportedFindings(findings: readonly SeenFinding[], language: Lan
   });
 }
 
-function reportedStep(step: FixStep, language: Language): ReportedStep {
-  const { members, action, text, copy, check, ...rest } = step;
-  return {
-    ...(members.length === 0 ? {} : { members }),
-    action,
-    text: text[language],
-    ...(copy === null ? {} : { command: copy }),
-    ...(check === null ? {} : { check: check[language] }),
-    ...rest,
-  };
-}
-
 function reported(finding: SeenFinding, language: Language): ReportedFinding {
-  const { rule, level, subject, copy, steps, sinceMs, dueMs, lastSeenMs, times, mute } = finding;
+  const { rule, level, subject, copy, procedure, sinceMs, dueMs, lastSeenMs, times, mute } = finding;
   return {
     rule,
     level,
@@ -142,7 +130,7 @@ function reported(finding: SeenFinding, language: Language): ReportedFinding {
     text: finding.text[language],
     evidence: finding.evidence[language],
     fix: copy === null ? finding.fix[language] : `${finding.fix[language]}\n${copy}`,
-    ...(steps === undefined ? {} : { steps: steps.map((step) => reportedStep(step, language)) }),
+    ...(procedure && { procedure }),
     ...(finding.isFixHeld === true ? { isFixHeld: true } : {}),
     source: finding.source[language],
     consequence: finding.consequence[language],

@@ -74,7 +74,8 @@ const MEANINGS = [
   ['thread-died', /Severe unrecoverable error, from thread/],
 ] as const;
 
-export type Meaning = (typeof MEANINGS)[number][0];
+/** No single entry shows `no-client-port`; see `TroubleWatch`. */
+export type Meaning = (typeof MEANINGS)[number][0] | 'no-client-port';
 
 /** Meanings that blame the member's machine. An error of these kinds does not show that a file is damaged. */
 const OF_MACHINE: readonly Meaning[] = [

@@ -61,8 +61,8 @@ const NOISE = new RegExp(
     'Exception when (?:following|observing) the leader|Unexpected exception, (?:tries|retries|connectToLeader)|Failed connect to',
   ].join('|'),
 );
-/** Apache logs these for any exception on a client's connection. They explain no outage, but count while it serves. */
-const CLOSED = /[Cc]lose of session|Closing connection to \//;
+/** Apache logs these when it closes a client's connection after an exception. They explain no outage, but count while it serves. */
+const CLOSED = /[Cc]lose of session|Closing session 0x|Closing connection to \//;
 /** Warnings that are routine for a serving member, mostly about a client or a peer that went away. */
 const ROUTINE = new RegExp(
   [
@@ -102,6 +102,8 @@ export class TroubleWatch {
   /** An error of this process for which it could not open a data file. Apache goes on, and fails with another message. */
   #unreadable: Timed | null = null;
   #isExplained = false;
+  /** The entry that says that `clientPort` is not set, until a port is opened all the same. */
+  #portless: { readonly quote: string; isRunning: boolean } | null = null;
 
   /** Whether the machine keeps the running process from reading its data files. They are then not damaged. */
   get cannotRead(): boolean {
@@ -120,6 +122,7 @@ export class TroubleWatch {
       this.#countElection(kind, time);
       this.#countStart(kind, time);
     }
+    this.#followClientPort(entry, events);
     // A JVM that cannot start logs no line that counts as a start.
     if (JVM_REFUSES.test(entry.head)) this.#recover('starting');
     const level = levelIn(entry.head);
@@ -159,11 +162,15 @@ export class TroubleWatch {
     });
     const inMs = ({ at, count }: Occasion<LogTime>): Occasion => ({ at: toMs(at), count });
     const fatal = this.#fatal;
+    const portless: Complaint[] = this.#portless?.isRunning
+      ? [{ quote: this.#portless.quote, meaning: 'no-client-port', count: 1, atMs: null }]
+      : [];
     return {
       fatal: fatal && { ...dated(fatal), exitCode: fatal.exitCode, isRestarted: fatal.isRestarted },
       warnings: [...this.#warnings.values()]
         .filter(({ count, meaning, kind }) => count > 0 && (meaning !== null || kind === null))
         .map(dated)
+        .concat(portless)
         .sort((a, b) => b.count - a.count),
       repeats: [...this.#warnings].map(([id, { quote, meaning, kind, occasions }]) => ({
         id,
@@ -175,6 +182,16 @@ export class TroubleWatch {
       starts: this.#starts.map(inMs),
       elections: this.#elections.map(inMs),
     };
+  }
+
+  /** A server line or `secureClientPort` can name the port too. Apache opens it before the first election. */
+  #followClientPort(entry: LogEntry, events: readonly LogEvent[]): void {
+    if (entry.head.includes(' clientPort is not set'))
+      this.#portless = { quote: quoteEntry(entry), isRunning: false };
+    else if (this.#portless === null) return;
+    else if (/binding to port|bound to port|[cC]lientPortAddress is /.test(entry.head)) this.#portless = null;
+    else if (events.some(({ kind }) => kind === 'loaded' || kind === 'serving'))
+      this.#portless.isRunning = true;
   }
 
   #countStart(kind: LogEvent['kind'], time: LogTime | null): void {

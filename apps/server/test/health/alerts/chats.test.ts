@@ -1,6 +1,5 @@
-import { plain } from '@vivarium/base';
 import type { DeclaredDestination } from '@vivarium/config';
-import type { AlertDelivery, AlertView, FixStep } from '@vivarium/contract';
+import type { AlertDelivery, AlertView } from '@vivarium/contract';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { Channel } from '../../../src/health/alerts/channel.ts';
 import { messageFor, testMessageFor } from '../../../src/health/alerts/message-forms.ts';
@@ -48,21 +47,14 @@ const post = (channel: Channel, body: unknown, subject = 'a') =>
     ),
   );
 
-/** Returns the message about a full disk, which has a symptom and a fix of `steps` steps. */
+/** Returns the message about a full disk, which has a symptom and a command of so many `lines`. */
 function message(
   destination: Parameters<typeof messageFor>[0],
   name = 'The disk is full',
-  steps = 2,
+  lines = 1,
 ): unknown {
-  const step = (_: unknown, at: number): FixStep => ({
-    ...{ members: [], action: { kind: 'look' }, check: null, isLossy: at === 1 },
-    text: plain(`Do part ${at + 1}.`),
-    copy: `sort < part${at + 1}`,
-  });
-  const found = [
-    staged('member-fault', 1, { steps: Array.from({ length: steps }, step) }),
-    staged('not-serving', 1),
-  ];
+  const copy = Array.from({ length: lines }, (_, at) => `sort < part${at + 1}`).join('\n');
+  const found = [staged('member-fault', 1, { copy, procedure: 'replace' }), staged('not-serving', 1)];
   const { findings } = Scene.of('member-fault', 'not-serving').at(0, { found }).view;
   const alert: AlertView = {
     ...{ rule: 'member-fault', about: 'zk-1', level: 'soon', value: null, sinceMs: 0, endedMs: null },
@@ -72,7 +64,7 @@ function message(
 }
 
 describe.each(Object.keys(BOTS) as Chat[])('a bot of %s', (kind) => {
-  it('accepts a test, and shows severity, symptoms and steps in either language', async () => {
+  it('accepts a test, and shows severity, symptoms and fix in either language', async () => {
     const { channel, destination, shown } = open(kind);
     const bodies = [
       testMessageFor(destination, SENDER, 0),
@@ -86,17 +78,18 @@ describe.each(Object.keys(BOTS) as Chat[])('a bot of %s', (kind) => {
       'Payments, since 1970-01-01T00:00:00.000Z',
       'Evidence: Seen.',
       'Symptom: not-serving on zk-1',
-      'Fix:',
-      ...['(1) Do part 1.', 'sort < part1', '(2) This step can lose data. Do part 2.', 'sort < part2'],
+      'Fix: Mend member-fault.',
+      'sort < part1',
+      expect.stringContaining('Replace the data of one member'),
     ]);
     expect(shown[2]).toMatch(/^\[Vivarium\] 警告：磁盘已满\n.*症状: not-serving on zk-1 出错/s);
   });
 
   it('gets a message within its size, with the whole fix or none of it', async () => {
     const { channel, destination, shown } = open(kind);
-    expect(await channel.try(message(destination, '😀'.repeat(30_000), 900))).toBeNull();
+    expect(await channel.try(message(destination, '😀'.repeat(30_000), 3_000))).toBeNull();
     expect(shown[0]).toMatch(/😀…\n.*The fix is too long for this message/su);
-    expect(shown[0]).not.toContain('Do part');
+    expect(shown[0]).not.toContain('sort <');
   });
 
   it('mentions nobody and shows no extra line for a name from the tree', async () => {
@@ -197,17 +190,17 @@ it.each([
   expect(await webhook.try({})).toBeNull();
 });
 
-it('gives a webhook, Alertmanager and Slack the severity and the steps', () => {
+it('gives a webhook, Alertmanager and Slack the severity and the fix', () => {
   expect(message({ kind: 'webhook' })).toMatchObject({
     level: 'soon',
     severity: 'warning',
-    finding: { steps: [{ command: 'sort < part1' }, { isLossy: true }] },
+    finding: { fix: 'Mend member-fault.\nsort < part1', procedure: 'replace' },
     symptoms: [{ rule: 'not-serving' }],
   });
   expect(message({ kind: 'alertmanager' })).toMatchObject([
     {
       labels: { severity: 'warning' },
-      annotations: { description: expect.stringContaining('(1) Do part 1.') },
+      annotations: { description: expect.stringContaining('Mend member-fault.') },
     },
   ]);
   expect(message({ kind: 'slack' })).toEqual({

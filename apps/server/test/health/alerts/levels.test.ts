@@ -72,7 +72,7 @@ describe('the level of an alert', () => {
 
 describe('an alert ends', () => {
   const found = [staged('a', 1)];
-  const gaps = { a: [{ reason: plain('The command cons is blocked.') }] };
+  const gaps = { a: [{ code: 'staged', reason: plain('The command cons is blocked.') }] };
 
   it('although its rule has a gap that it always had', () => {
     expect(alertsAt(Scene.of('a'), { 0: { found, gaps }, 100: { gaps }, 200: {} })).toEqual([

@@ -65,7 +65,7 @@ function run(
 ): string[] {
   const told: string[] = [];
   const rules = new Checks(settings);
-  const unknown = { gaps: [{ reason: plain('unknown') }] };
+  const unknown = { gaps: [{ code: 'staged', reason: plain('unknown') }] };
   for (let ms = 0; ms <= lastsMs; ms += 5 * S) {
     const moment = at(ms);
     const facts = factsOf(moment);

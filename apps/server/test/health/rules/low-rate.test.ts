@@ -85,7 +85,6 @@ describe('a quota', () => {
 
 describe('a counter of mntr', () => {
   it.each([
-    ['auth_failed_count', 'soon server-refusals auth_failed_count'],
     ['large_requests_rejected', 'soon server-refusals large_requests_rejected'],
     ['sessionless_connections_expired', 'advice server-refusals sessionless_connections_expired'],
     ['future_requests_refused', 'advice server-refusals future_requests_refused'],

@@ -79,7 +79,7 @@ function Problem({ problem, muting }: ProblemProps) {
       </div>
       <div>
         <strong>{ft('fix')}</strong>
-        <Fix finding={problem} isBrief />
+        <Fix finding={problem} />
       </div>
     </li>
   );

@@ -128,7 +128,7 @@ export const en = {
   'folder.run': 'On the machine where Vivarium runs, write the folder. The command never overwrites one.',
   'folder.download': 'Download the backup, then write the folder. The command never overwrites one.',
   'folder.follow':
-    'Follow the steps that the command prints, and stop no member before. For ZooKeeper, they save the current data, start the members on the new folder, and compare the trees.',
+    'For ZooKeeper, follow "Restore the ensemble" on the manual’s page Fixes, and stop no member before. It saves the current data first.',
   'folder.loss': ({ time }) => `All writes after ${time} are lost.`,
   'folder.sessions': 'All sessions end, and their ephemeral znodes with them.',
   'folder.checking': 'Looking for applications that an older tree may harm…',

@@ -1,6 +1,7 @@
 import type { AdviceStep, FilesVerdict, RepairResult } from '@vivarium/contract';
 import { useState } from 'react';
 import { Copyable, useLocalText } from '../../shared/health/finding-parts.tsx';
+import { ProcedureLink } from '../../shared/health/fix-steps.tsx';
 import { visible } from '../../shared/path.ts';
 import { createStore, useStore } from '../../shared/store.ts';
 import { useRightBlock } from '../../shared/stores/write-block.ts';
@@ -14,7 +15,7 @@ import { RepairDialog } from './repair-dialog.tsx';
 /** The last repair. Its steps are still needed after a visit to another page. */
 const repaired = createStore<RepairResult | null>(null);
 
-/** The steps from these files to a serving ensemble, and the repair into a copy. */
+/** The advice on these files, and the repair into a copy. */
 export function AdvicePane({ verdict: { advice } }: { readonly verdict: FilesVerdict }) {
   const t = useFilesTexts();
   const local = useLocalText();
@@ -68,9 +69,9 @@ function Steps({ steps }: { readonly steps: readonly AdviceStep[] }) {
   if (steps.length === 0) return null;
   return (
     <ol className={css.steps}>
-      {steps.map(({ text, command }) => (
+      {steps.map(({ text, command, procedure }) => (
         <li key={text.en + command}>
-          <p>{local(text)}</p>
+          <p>{procedure === undefined ? local(text) : <ProcedureLink procedure={procedure} />}</p>
           {command === null ? null : <Copyable text={command} />}
         </li>
       ))}

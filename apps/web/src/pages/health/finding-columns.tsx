@@ -46,7 +46,7 @@ export function useFindingColumns(onMute: (finding: Finding) => void) {
     {
       head: ht('column.fix'),
       fit: 'wrap',
-      cell: (finding) => <Fix finding={finding} isBrief={finding.level === 'advice'} />,
+      cell: (finding) => <Fix finding={finding} />,
     },
   ];
   return { columns, menu: muting, fault };

@@ -28,7 +28,7 @@ export function Symptoms({ cause, symptoms }: SymptomsProps) {
               <p className="soft">{local(each.evidence)}</p>
               {each.isFixHeld === true ? null : (
                 <div>
-                  <Fix finding={each} isBrief />
+                  <Fix finding={each} />
                 </div>
               )}
             </div>

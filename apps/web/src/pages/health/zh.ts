@@ -8,7 +8,7 @@ export const zh: Record<keyof typeof en, Message> = {
   checkedAt: ({ time }) => `截至 ${time}`,
   check: '立即检查',
   checking: '正在检查…',
-  checked: '检查已运行',
+  checked: '检查完成',
 
   findings: '发现的问题',
   order: '最严重的在前',

@@ -1,9 +1,11 @@
+import type { Procedure } from '@vivarium/contract';
 import { type Language, useLanguage, useTranslate } from '../i18n/language.ts';
 import { base } from '../wire/address.ts';
 import css from './fault-note.module.css';
 
 /** `apps/web/manual/sections.ts` gives the section of each topic. */
 export type ManualTopic =
+  | Procedure
   | 'start'
   | 'errors'
   | 'connectionLoss'

@@ -2,6 +2,7 @@ import { GROWS_FOR_MS } from '@vivarium/applications';
 import { defineRule, type FindingDraft } from '../../engine/rule.ts';
 import { aboutZnode } from '../../engine/subjects.ts';
 import { queues } from '../../facts/recipes.ts';
+import { shellLine } from '../shell-line.ts';
 import { say } from './say.ts';
 
 /** Nobody has said how long such a queue should be, so slower growth is not reported, items a second. */
@@ -25,6 +26,7 @@ export const growingQueue = defineRule({
         {
           ...aboutZnode(path),
           link: { page: 'recipes/queues', search: { path } },
+          ...shellLine('stat', path),
           value: depth,
           sinceMs,
           words: say((t) => t.growingQueue.found({ path, depth, perMinute: 60 * perSecond })),

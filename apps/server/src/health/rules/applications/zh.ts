@@ -11,7 +11,7 @@ export const zh: typeof en = {
     copiesMissing: '应用的副本齐全',
     backlog: '应用的队列没有积压',
     failoverOff: '应用能够故障转移',
-    own: '没有某个应用特有的故障',
+    own: '无应用特有的故障',
   },
   replicationQueue: 'ClickHouse 副本没有落后',
   shrunkIsr: 'Kafka 副本保持同步',
@@ -38,7 +38,7 @@ export const zh: typeof en = {
     }),
   },
   heldLock: {
-    title: '锁得到释放',
+    title: '锁正常释放',
     found: (v) => ({
       text: `锁 ${v.path} 一直未释放`,
       evidence: `${v.name} 已持有超过 5 分钟，而此前这把锁一直在正常交接。`,
@@ -55,7 +55,7 @@ export const zh: typeof en = {
     }),
   },
   growingQueue: {
-    title: '队列得到消费',
+    title: '队列正常消费',
     tooEarly: '较长的队列需观察 5 分钟才能判断是否在增长。',
     found: (v) => ({
       text: `队列 ${v.path} 不断积压`,

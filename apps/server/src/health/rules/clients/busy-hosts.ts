@@ -1,12 +1,12 @@
 import type { Timed } from '@vivarium/base';
 import type { LocalText } from '@vivarium/contract';
 import { type NamespaceRates, namespaceRates } from '../../../source/four-letter/load-rates.ts';
+import { lookAt } from '../../engine/look.ts';
 import type { MemberName } from '../../engine/subjects.ts';
 import type { MemberAnswer } from '../../facts/member-history.ts';
 import type { Metrics } from '../../facts/mntr.ts';
 import type { ProcessOf } from '../../facts/process-names.ts';
 import type { ClientTraffic } from '../../facts/traffic.ts';
-import { lookAt } from '../../fixes/look.ts';
 
 /** A storm must last this long, which a search of the tree or the start of an application does not, ms. */
 export const STORM_MS = 20_000;

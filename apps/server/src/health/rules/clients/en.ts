@@ -104,6 +104,8 @@ export const en = {
   },
   sessionExpired: {
     title: 'No session expires',
+    recurring:
+      'Its sessions keep expiring. It should keep one session, or close each one. Check it for crashes, long pauses and too short a timeout.',
     awaited: 'A silent session is about to expire.',
     found: (v: {
       host: string;
@@ -253,6 +255,7 @@ export const en = {
       host: string | null;
       rate: { count: number; spanMs: number } | null;
       reply: number | null;
+      paused: string;
     }): Wording => ({
       text: `${v.host === null ? 'A client' : `The client at ${v.host}`} reconnects in a loop`,
       evidence: [
@@ -263,12 +266,16 @@ export const en = {
         v.reply === null
           ? []
           : `A member has sent a reply of ${bytes(v.reply)}, more than clients accept by default.`,
+        v.paused === '' ? [] : `Meanwhile, ${v.paused} paused or answered late.`,
       ]
         .flat()
         .join(' '),
       source: v.rate === null ? 'cons' : 'mntr: connection_revalidate_count',
       consequence: 'Its requests fail with ConnectionLoss.',
-      fix: 'The usual cause is a request or a reply above jute.maxbuffer. For a request, "Len error" in the member\'s log names the client (--server-log reads it); for a reply, the client logs "Packet len". Otherwise check the network.',
+      fix:
+        v.paused !== '' && v.reply === null
+          ? 'Clients leave a member that pauses. Look for long garbage collections, swapping and a CPU limit there.'
+          : 'The usual causes are a member that pauses, and a request or a reply above jute.maxbuffer. For a request, "Len error" in the member\'s log names the client (--server-log reads it); for a reply, the client logs "Packet len". Otherwise check the network.',
     }),
   },
   refusedClients: {

@@ -27,6 +27,7 @@ export const failedWrites = defineRule({
   when: 'more writes fail in a second than the limit, and they are most writes of a client or of the ensemble',
   limit: 10,
   holdMs: STORM_MS,
+  command: 'echo cons | nc HOST PORT',
   needs: { status },
   uses: { traffic, mntr, processNames },
   check({ status: { members }, traffic: clients, mntr = [], processNames: nameOf }, { limit, gapsOf }) {

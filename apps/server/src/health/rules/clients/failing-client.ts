@@ -23,6 +23,7 @@ export const failingClient = defineRule({
   title: say((t) => t.failingClient.title),
   when: 'the last request of a client is a failed write nearly every time; advice below the limit, in requests a second, or for errors that recipes expect',
   limit: 2,
+  command: 'echo cons | nc HOST PORT',
   needs: { traffic, status },
   uses: { processNames, writeErrors },
   check({ traffic, status: { members }, processNames: nameOf, writeErrors: errorOf }, { limit }) {

@@ -1,5 +1,6 @@
 import { count, plain } from '@vivarium/base';
 import { connectionsByHost } from '../../../source/sessions/connections-by-host.ts';
+import { inServerLog, lookAt } from '../../engine/look.ts';
 import { defineRule, type FindingDraft } from '../../engine/rule.ts';
 import type { MemberName } from '../../engine/subjects.ts';
 import { aboutClient, aboutMember } from '../../engine/subjects.ts';
@@ -8,7 +9,6 @@ import { rise } from '../../facts/member-history.ts';
 import { metric, mntr } from '../../facts/mntr.ts';
 import { serverLogs } from '../../facts/server-logs.ts';
 import { isServing, notReported, status } from '../../facts/status.ts';
-import { lookAt } from '../../fixes/look.ts';
 import { isRecent, type LogFacts, logged } from '../logs/logged.ts';
 import { portOf, processesOf } from './busy-hosts.ts';
 import { say } from './say.ts';
@@ -94,6 +94,6 @@ function refusedInLogs(facts: LogFacts, nowMs: number): FindingDraft[] {
       key: name,
       level: 'now',
       words: say((t) => t.hostConnections.logged({ host, name, limit })),
-      ...lookAt("grep 'Too many connections' zookeeper*.log"),
+      ...lookAt(inServerLog('Too many connections')),
     }));
 }

@@ -5,11 +5,6 @@ import type { CounterName } from './refusal-counters.ts';
 export type Meaning = Pick<Wording, 'text' | 'consequence' | 'fix'>;
 
 const MEANINGS: Record<CounterName, Meaning> = {
-  auth_failed_count: {
-    text: 'Logins fail',
-    consequence: 'Those clients cannot work, or work without their rights.',
-    fix: 'Compare the password, keytab or JAAS file of the clients with those of the members.',
-  },
   ensemble_auth_fail: {
     text: 'Clients that expect another ensemble are refused',
     consequence: 'Those clients cannot work.',

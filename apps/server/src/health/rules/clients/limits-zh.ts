@@ -4,11 +4,6 @@ import { listing } from './listing.ts';
 import type { CounterName } from './refusal-counters.ts';
 
 const MEANINGS: Record<CounterName, Meaning> = {
-  auth_failed_count: {
-    text: '登录失败',
-    consequence: '这些客户端无法工作，或得不到应有的权限。',
-    fix: '请比较客户端与成员的密码、keytab 或 JAAS 文件。',
-  },
   ensemble_auth_fail: {
     text: '想连接其他集群的客户端被拒绝',
     consequence: '这些客户端无法工作。',
@@ -91,7 +86,7 @@ const QUOTA_FIX = '请找出占用该子树的客户端，并确认配额是否�
 
 export const limitsZh: typeof limitsEn = {
   serverRefusals: {
-    title: '拒绝和错误的计数',
+    title: '无新增的拒绝或错误',
     found(v) {
       const meaning = v.known === null ? UNKNOWN : MEANINGS[v.known];
       return {
@@ -109,7 +104,7 @@ export const limitsZh: typeof limitsEn = {
     }),
   },
   quota: {
-    title: '配额',
+    title: '未超出配额',
     found(v) {
       const { usage } = v;
       const amount = (n: number): string => (usage?.unit === 'bytes' ? bytes(n) : `${count(n)} 个 znode`);
@@ -132,7 +127,7 @@ export const limitsZh: typeof limitsEn = {
     },
   },
   timeoutCapped: {
-    title: '客户端得到所请求的会话超时',
+    title: '会话超时未被服务端调低',
     found(v) {
       const isMax = v.setting === 'maxSessionTimeout';
       return {

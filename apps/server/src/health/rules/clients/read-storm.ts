@@ -20,6 +20,7 @@ export const readStorm = defineRule({
   when: 'a host sends more reads a second than the limit, and ten times as many as the median client',
   limit: 200,
   holdMs: STORM_MS,
+  command: 'echo cons | nc HOST PORT',
   needs: { traffic },
   uses: { mntr, processNames },
   check({ traffic, mntr = [], processNames: nameOf }, { limit }) {

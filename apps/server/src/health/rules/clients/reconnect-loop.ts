@@ -1,12 +1,13 @@
 import { DEFAULT_MAX_BUFFER_BYTES } from '../../../source/ensemble/quorum-observer.ts';
+import { lookAt } from '../../engine/look.ts';
 import { defineRule, type FindingDraft } from '../../engine/rule.ts';
-import { aboutClient, aboutEnsemble } from '../../engine/subjects.ts';
+import { aboutClient, aboutEnsemble, namesOf } from '../../engine/subjects.ts';
 import { connects, steadily } from '../../facts/connects.ts';
 import { metric, mntr } from '../../facts/mntr.ts';
+import { polls, stallsIn } from '../../facts/polls.ts';
 import { serverLogs } from '../../facts/server-logs.ts';
 import { status } from '../../facts/status.ts';
 import { traffic } from '../../facts/traffic.ts';
-import { lookAt } from '../../fixes/look.ts';
 import { isRecent, logged } from '../logs/logged.ts';
 import { byHost } from './busy-hosts.ts';
 import { connectGaps, LOGGED_MS } from './connect-gaps.ts';
@@ -14,7 +15,7 @@ import { say } from './say.ts';
 
 /** A session that had this many connections in the last five answers to `cons` is in a loop. */
 const CONNECTIONS = 4;
-const SEARCH = lookAt("grep -E 'Len error|Unreasonable length|Packet len' *.log");
+const SEARCH = lookAt("grep -sE 'Len error|Unreasonable length|Packet len|Detected pause' *.out *.log");
 
 export const reconnectLoop = defineRule({
   id: 'reconnect-loop',
@@ -23,8 +24,11 @@ export const reconnectLoop = defineRule({
   when: 'sessions keep reconnecting, more often in a minute than the limit',
   limit: 10,
   needs: { status },
-  uses: { connects, mntr, traffic, serverLogs },
-  check({ status, connects: steps = [], mntr: answers, traffic = [], serverLogs = null }, context) {
+  uses: { connects, mntr, polls, traffic, serverLogs },
+  check(
+    { status, connects: steps = [], mntr: answers, polls = [], traffic = [], serverLogs = null },
+    context,
+  ) {
     // The rule `oversized-request` reports this incident with its client.
     if (
       logged({ status, serverLogs }, 'oversized-request').some((each) =>
@@ -42,8 +46,16 @@ export const reconnectLoop = defineRule({
     const looping = byHost(
       traffic.filter(({ connections }) => connections >= (rate === null ? CONNECTIONS : 3)),
     );
+    // One pause is no finding of its own, but it explains reconnecting clients better than a guess.
+    const pauses = logged({ status, serverLogs }, 'pause').filter((each) =>
+      isRecent(each, context.nowMs, LOGGED_MS),
+    );
+    const late = polls.filter((each) => stallsIn(each.polls).length > 0);
+    const paused = namesOf(
+      status.members.filter(({ id }) => [...pauses, ...late].some(({ member }) => member?.id === id)),
+    );
     const about = (host: string | null): Pick<FindingDraft, 'words'> => ({
-      words: say((t) => t.reconnectLoop.found({ host, rate, reply })),
+      words: say((t) => t.reconnectLoop.found({ host, rate, reply, paused })),
       ...SEARCH,
     });
     const found: FindingDraft[] = looping.map(({ host }) => ({ ...aboutClient(host), ...about(host) }));

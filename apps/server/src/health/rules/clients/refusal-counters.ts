@@ -14,7 +14,6 @@ const FAULT = { level: 'soon', least: 1 } as const;
 
 /** The counters of refusals and errors in `mntr`, as in Apache's ServerMetrics and ServerStats. */
 export const COUNTERS = {
-  auth_failed_count: { ...REFUSAL, mayBeOwn: true },
   ensemble_auth_fail: { ...REFUSAL, mayBeOwn: true },
   unsuccessful_handshake: { ...REFUSAL, mayBeOwn: true },
   tls_handshake_exceeded: REFUSAL,
@@ -37,9 +36,9 @@ export type CounterName = keyof typeof COUNTERS;
  * Other rules report `connection_rejected`, `stale_sessions_expired`, `digest_mismatches_count` and the counters by
  * namespace. `connection_drop_count`, `stale_requests`, `stale_replies` and `cnxn_closed_without_zk_server_running` rise
  * with every four-letter command, closed client or election. Summaries, which begin with `avg_` and the like, count no
- * events.
+ * events. `auth_failed_count` counts failed TLS handshakes again, and never a wrong password.
  */
-const ELSEWHERE = /^connection_rejected$|_per_namespace|^(avg|min|max|cnt|sum|p\d+)_|[{]/;
+const ELSEWHERE = /^(connection_rejected|auth_failed_count)$|_per_namespace|^(avg|min|max|cnt|sum|p\d+)_|[{]/;
 const SOUNDS_BAD = /error|fail|reject|refus|denied|exceed/;
 
 /** Returns how to judge a metric, named without `zk_`; null if it counts no refusals or errors. */

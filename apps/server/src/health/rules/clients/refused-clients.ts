@@ -1,10 +1,10 @@
+import { inServerLog, lookAt } from '../../engine/look.ts';
 import { defineRule } from '../../engine/rule.ts';
 import { aboutEnsemble, namesOf } from '../../engine/subjects.ts';
 import { type ConnectStep, connects, steadily } from '../../facts/connects.ts';
 import { mntr } from '../../facts/mntr.ts';
 import { serverLogs } from '../../facts/server-logs.ts';
 import { status } from '../../facts/status.ts';
-import { lookAt } from '../../fixes/look.ts';
 import { isRecent, logged } from '../logs/logged.ts';
 import { connectGaps, countsResumed, LOGGED_MS } from './connect-gaps.ts';
 import { say } from './say.ts';
@@ -48,7 +48,7 @@ export const refusedClients = defineRule({
           ...aboutEnsemble(members),
           value: Math.round(rate.perMinute),
           words: say((t) => t.refusedClients.found({ ...rate, names: namesOf(asked) })),
-          ...lookAt("grep 'Refusing session' zookeeper*.log"),
+          ...lookAt(inServerLog('Refusing session')),
         },
       ],
     };

@@ -1,11 +1,11 @@
 import { memoized } from '../../../base/memoized.ts';
+import { LAST_ERRORS, lookAt } from '../../engine/look.ts';
 import { defineRule, type FindingDraft } from '../../engine/rule.ts';
 import { aboutEnsemble, aboutMember, type MemberName, namesOf } from '../../engine/subjects.ts';
 import { type MemberAnswer, rise } from '../../facts/member-history.ts';
 import { type Metrics, metric, mntr } from '../../facts/mntr.ts';
 import { serverLogs } from '../../facts/server-logs.ts';
 import { status } from '../../facts/status.ts';
-import { lookAt } from '../../fixes/look.ts';
 import { aboutCrowd, aboutWriters, distinct, isRecent, type LogFacts, logged } from '../logs/logged.ts';
 import { LOGGED_MS } from './connect-gaps.ts';
 import { type Counter, counterOf, isKnown } from './refusal-counters.ts';
@@ -15,7 +15,7 @@ const WINDOW_MS = 60_000;
 const LOGGED_MIN = 3;
 /** The entries of a log that stand for a counter. They name the client, and need no `mntr`. */
 const LOGGED = [['tls-failed', 'unsuccessful_handshake']] as const;
-const SEARCH = lookAt("grep -E 'WARN|ERROR' zookeeper*.log");
+const SEARCH = lookAt(LAST_ERRORS);
 
 interface Risen {
   readonly counter: Counter;
@@ -72,7 +72,7 @@ function risenIn(answers: readonly MemberAnswer<Metrics>[]): Map<string, Risen> 
   const risen = new Map<string, Risen>();
   for (const answer of answers) {
     for (const [name, counter] of countersIn(answer.value)) {
-      const step = rise(answer, (each) => countIn(each, name), WINDOW_MS);
+      const step = rise(answer, (each) => metric(each, name), WINDOW_MS);
       if (step === null || step.by === 0) continue;
       const { members = [], by = 0, spanMs = 0 } = risen.get(name) ?? {};
       risen.set(name, {
@@ -84,13 +84,6 @@ function risenIn(answers: readonly MemberAnswer<Metrics>[]): Map<string, Risen> 
     }
   }
   return risen;
-}
-
-/** Apache counts a failed TLS handshake as a failed login too. */
-function countIn(metrics: Metrics, name: string): number | null {
-  const value = metric(metrics, name);
-  if (value === null || name !== 'auth_failed_count') return value;
-  return Math.max(0, value - (metric(metrics, 'unsuccessful_handshake') ?? 0));
 }
 
 function refusedInLogs(facts: LogFacts, nowMs: number): FindingDraft[] {

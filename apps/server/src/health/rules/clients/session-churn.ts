@@ -1,10 +1,10 @@
 import { count, plain } from '@vivarium/base';
+import { lookAt } from '../../engine/look.ts';
 import { defineRule, type FindingDraft } from '../../engine/rule.ts';
 import { aboutEnsemble } from '../../engine/subjects.ts';
 import { mntr } from '../../facts/mntr.ts';
 import { shortSessions } from '../../facts/short-sessions.ts';
 import { status } from '../../facts/status.ts';
-import { lookAt } from '../../fixes/look.ts';
 import { aboutClients } from '../logs/logged.ts';
 import { portOf } from './busy-hosts.ts';
 import { connectGaps } from './connect-gaps.ts';

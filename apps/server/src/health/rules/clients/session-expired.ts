@@ -1,14 +1,14 @@
 import { grouped } from '@vivarium/base';
 import { hostOf } from '@vivarium/contract';
 import type { Gap } from '../../engine/collector.ts';
+import { inServerLog, lookAt } from '../../engine/look.ts';
 import { defineRule, type FindingDraft } from '../../engine/rule.ts';
 import { aboutClient, aboutEnsemble } from '../../engine/subjects.ts';
 import { mntr } from '../../facts/mntr.ts';
 import { type ProcessOf, processNames } from '../../facts/process-names.ts';
-import { isOverdue, type SessionEnd, sessionEnds } from '../../facts/session-ends.ts';
+import { type ExpirySigns, isOverdue, type SessionEnd, sessionEnds } from '../../facts/session-ends.ts';
 import { sessions } from '../../facts/sessions.ts';
 import { status } from '../../facts/status.ts';
-import { lookAt } from '../../fixes/look.ts';
 import { inOneLine } from './one-line.ts';
 import { say } from './say.ts';
 
@@ -16,13 +16,15 @@ import { say } from './say.ts';
 const AWAITED_MS = 12_000;
 /** Vivarium notices within this time that a counted session was its own, ms. */
 const OWN_NOTICED_MS = 10_000;
-const SEARCH = lookAt("grep 'Expiring session' zookeeper*.log");
+/** Expiries keep coming if this many were seen in separate readings within this time. A cron job leaves fewer. */
+const RECURRING = { readings: 3, withinMs: 60_000 };
+const SEARCH = lookAt(inServerLog('Expiring session'));
 
 export const sessionExpired = defineRule({
   id: 'session-expired',
   level: 'soon',
   title: say((t) => t.sessionExpired.title),
-  when: 'the session of a client that stayed connected while it was silent expired in the last 10 minutes; advice for other expiries',
+  when: 'the session of a client that stayed connected while it was silent expired in the last 10 minutes, or those of one host keep expiring; advice for other expiries',
   alert: { forMs: 0, calmMs: 60_000 },
   needs: { sessionEnds, status },
   uses: { sessions, mntr, processNames },
@@ -40,7 +42,8 @@ export const sessionExpired = defineRule({
     const expired = signs.confirmed;
     const named = expired.filter(({ isOwn, address }) => !isOwn && address !== null);
     const hosts = grouped(named, ({ address }) => hostOf(address ?? ''));
-    const parts = [...hosts].map(([host, ends]) => ofHost(host, ends, nameOf));
+    const isRecurring = keepComing(signs, context.nowMs);
+    const parts = [...hosts].map(([host, ends]) => ofHost(host, ends, nameOf, isRecurring));
     const many = {
       hosts: [...hosts.keys()],
       processes: named.flatMap(({ alias }) => nameOf(alias) ?? []),
@@ -83,7 +86,22 @@ export const sessionExpired = defineRule({
   },
 });
 
-function ofHost(host: string, ends: readonly SessionEnd[], nameOf: ProcessOf): FindingDraft {
+const readingsOf = (all: readonly { readonly atMs: number }[]): number =>
+  new Set(all.map(({ atMs }) => atMs)).size;
+
+function keepComing({ expired, confirmed }: ExpirySigns, nowMs: number): boolean {
+  return [expired ?? [], confirmed].some(
+    (all) => readingsOf(all.filter(({ atMs }) => nowMs - atMs < RECURRING.withinMs)) >= RECURRING.readings,
+  );
+}
+
+function ofHost(
+  host: string,
+  ends: readonly SessionEnd[],
+  nameOf: ProcessOf,
+  isRecurring: boolean,
+): FindingDraft {
+  const isRepeating = isRecurring && readingsOf(ends) > 1;
   const silence =
     (['open', 'closed'] as const).find((each) => ends.some((end) => end.silence === each)) ?? 'unknown';
   const timeoutMs = ends.at(-1)?.timeoutMs ?? null;
@@ -98,9 +116,12 @@ function ofHost(host: string, ends: readonly SessionEnd[], nameOf: ProcessOf): F
   return {
     ...aboutClient(host),
     // Every process that is killed leaves a session to expire.
-    level: silence === 'open' ? 'soon' : 'advice',
+    level: silence === 'open' || isRepeating ? 'soon' : 'advice',
     value: ends.length,
-    words: say((t) => t.sessionExpired.found(facts)),
+    words: say((t) => ({
+      ...t.sessionExpired.found(facts),
+      ...(isRepeating && { fix: t.sessionExpired.recurring }),
+    })),
     ...SEARCH,
   };
 }

@@ -13,6 +13,7 @@ export const silentSession = defineRule({
   when: 'a session with a timeout of at least 15 s was not heard for two thirds of it; advice if its connection has closed',
   // The session is gone within seconds, so an alert cannot wait.
   alert: { forMs: 0, calmMs: 60_000 },
+  command: 'echo cons | nc HOST PORT',
   needs: { sessions },
   uses: { processNames },
   check({ sessions: { sessions, expiriesAtMs: atMs }, processNames: nameOf = () => null }, { nowMs }) {

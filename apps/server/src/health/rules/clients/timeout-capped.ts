@@ -1,10 +1,10 @@
+import { lookAt } from '../../engine/look.ts';
 import { defineRule, type FindingDraft } from '../../engine/rule.ts';
 import { aboutEnsemble } from '../../engine/subjects.ts';
 import { conf } from '../../facts/commands.ts';
 import { sessionEnds } from '../../facts/session-ends.ts';
 import { status } from '../../facts/status.ts';
 import { traffic } from '../../facts/traffic.ts';
-import { lookAt } from '../../fixes/look.ts';
 import { say } from './say.ts';
 
 /** Up to this minimum, which usual values of `tickTime` give, clients often ask for exactly that much, ms. */
@@ -38,7 +38,7 @@ export const timeoutCapped = defineRule({
           level: expired.length > 0 ? 'soon' : 'advice',
           value: held.length,
           words: say((t) => t.timeoutCapped.found(facts)),
-          ...lookAt("grep -E 'sessionTimeout=|negotiated timeout' *.log"),
+          ...lookAt("grep -sE 'sessionTimeout=|negotiated timeout' *.out *.log"),
         },
       ];
     });

@@ -48,7 +48,7 @@ export const zh: typeof en = {
     }),
   },
   hostConnections: {
-    title: '每台主机的连接数',
+    title: '单机连接数正常',
     found: (v) => ({
       text: `${v.host} 与 ${v.name} 有 ${count(v.connections)} 个连接，${v.connections >= v.limit ? '新连接会被拒绝' : '接近上限'}`,
       evidence: `maxClientCnxns 允许每台主机 ${count(v.limit)} 个。${v.refused > 0 ? `该成员刚拒绝了 ${count(v.refused)} 个连接。` : ''}`,
@@ -73,6 +73,8 @@ export const zh: typeof en = {
   },
   sessionExpired: {
     title: '没有会话过期',
+    recurring:
+      '它的会话不断过期。客户端应复用同一个会话，或在用完后关闭。请检查它是否反复崩溃、长时间停顿或超时设置过短。',
     awaited: '一个失去联系的会话即将过期。',
     found: (v) => ({
       text: `${who(v)}有 ${count(v.n)} 个会话过期`,
@@ -97,7 +99,7 @@ export const zh: typeof en = {
     }),
   },
   heavySession: {
-    title: '单个会话的临时节点路径',
+    title: '单个会话的临时节点不过多',
     found: (v) => ({
       text: `${v.process === null && v.host === null ? '' : `${v.process?.zh ?? v.host} 的`}一个会话结束时可能使集群停止服务`,
       evidence: `会话 ${v.alias} 在 ${v.path} 下拥有 ${count(v.n)} 个临时节点，路径合计 ${bytes(v.size)}，达到 jute.maxbuffer（${v.isAssumed ? '若未修改则为 ' : ''}${bytes(v.limit)}）的 ${count((100 * v.size) / v.limit)} %。`,
@@ -125,7 +127,7 @@ export const zh: typeof en = {
     }),
   },
   readStorm: {
-    title: '每个客户端的读取',
+    title: '无异常的高频读取',
     found: (v) => ({
       text: `${who(v)}正在大量读取${v.paths.length === 1 ? `，目标可能是 ${v.paths[0]}` : ''}`,
       evidence: `它每秒发送 ${count(v.perSecond)} 个请求${v.typical === null ? '' : `，其他客户端的中位数为 ${v.typical.toFixed(1)}`}。${v.paths.length === 0 ? '' : `它所连成员的读取集中在 ${v.paths.join('、')} 下。`}`,
@@ -135,7 +137,7 @@ export const zh: typeof en = {
     }),
   },
   failedWrites: {
-    title: '失败的写入',
+    title: '无大量写入失败',
     found: (v) => ({
       text: `${who(v)}${v.isCertain ? '' : '可能'}在不断发送失败的写入`,
       evidence: `它每秒发送 ${count(v.perSecond)} 个请求，${v.isCertain ? '最近一个请求通常是失败的写入' : '其他客户端的请求量都不足以解释'}。${v.failed === null ? '' : `估计集群中每秒有 ${count(v.failed)} 次写入失败。`}ZooKeeper 不记录失败写入的路径。`,
@@ -152,7 +154,7 @@ export const zh: typeof en = {
     }),
   },
   failingClient: {
-    title: '每个客户端的请求都能成功',
+    title: '无持续失败的客户端',
     found: (v) => ({
       text: `${who(v)}写入不断失败${v.error === null ? '' : `，错误为 ${v.error}`}`,
       evidence: `它每秒发送 ${v.perSecond.toFixed(1)} 个请求，几乎每次查看时，最近一个请求都是失败的写入。${v.error === null ? '成员不报告具体错误：被 ACL 拒绝时为 NoAuth，也可能是 QuotaExceeded、NodeExists、NoNode 或 BadVersion。' : ''}`,
@@ -186,10 +188,14 @@ export const zh: typeof en = {
         v.host === null ? '' : '它的会话不断出现在新的连接上。',
         v.rate === null ? '' : `会话在 ${span(v.rate.spanMs, 'zh')}内重连了 ${count(v.rate.count)} 次。`,
         v.reply === null ? '' : `有成员发送过 ${bytes(v.reply)} 的响应，超过客户端默认接受的大小。`,
+        v.paused === '' ? '' : `其间 ${v.paused} 出现过停顿或应答迟缓。`,
       ].join(''),
       source: v.rate === null ? 'cons' : 'mntr：connection_revalidate_count',
       consequence: '它的请求会因 ConnectionLoss 而失败。',
-      fix: '常见原因是请求或响应超过 jute.maxbuffer。若是请求，成员日志中的“Len error”会指出客户端（可用 --server-log 读取）；若是响应，客户端会记录“Packet len”。否则请检查网络。',
+      fix:
+        v.paused !== '' && v.reply === null
+          ? '成员停顿时客户端会断开重连。请检查该成员是否有长时间的垃圾回收、swap 或 CPU 限额。'
+          : '常见原因是成员停顿，或者请求、响应超过 jute.maxbuffer。若是请求，成员日志中的“Len error”会指出客户端（可用 --server-log 读取）；若是响应，客户端会记录“Packet len”。否则请检查网络。',
     }),
   },
   refusedClients: {

@@ -2,7 +2,7 @@ import { bytes } from '@vivarium/base';
 import type { en } from './en.ts';
 
 export const zh: typeof en = {
-  title: 'Vivarium 数据目录的剩余空间',
+  title: 'Vivarium 数据目录空间充足',
   found: (freeBytes, isFull) => ({
     text: `Vivarium 数据目录所在的磁盘${isFull ? '已满' : '即将写满'}`,
     evidence: `剩余 ${bytes(freeBytes)}。`,

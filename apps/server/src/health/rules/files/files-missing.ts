@@ -1,10 +1,11 @@
+import type { Procedure } from '@vivarium/contract';
+import { marginOf } from '@vivarium/timeline';
+import { lookAt } from '../../engine/look.ts';
 import { defineRule } from '../../engine/rule.ts';
 import { aboutEnsemble, aboutMember, namesOf } from '../../engine/subjects.ts';
 import { apacheRelease } from '../../facts/releases.ts';
 import { isServing, status } from '../../facts/status.ts';
 import { type StoredFiles, storedFiles } from '../../facts/stored-files.ts';
-import { lookAt } from '../../fixes/look.ts';
-import { wanting } from '../../fixes/steps.ts';
 import { say } from './say.ts';
 
 /** More than the epoch files, and less than any snapshot. */
@@ -55,6 +56,7 @@ export const filesMissing = defineRule({
   level: 'now',
   title: say((t) => t.title),
   when: 'a member of Apache ZooKeeper serves, but its data folders are too small to hold its tree',
+  command: 'ls -l DATA_DIR/version-2 DATA_LOG_DIR/version-2',
   needs: { status },
   uses: { storedFiles },
   check({ status, storedFiles: all = [] }, { gapsOf }) {
@@ -94,7 +96,9 @@ export const filesMissing = defineRule({
     );
     const about = more.length === 0 ? aboutMember(only) : aboutEnsemble(members);
     const units = members.map(({ name }) => name);
-    const urgent = { ...about, isSummary: true, units, ...wanting(words, { kind: 'persist', members }) };
+    const isSpare = members.length === 1 && (marginOf(status.standing.verdict) ?? 0) > 0;
+    const procedure: Procedure = isSpare ? 'replace' : 'restore';
+    const urgent = { ...about, isSummary: true, units, words, procedure };
     return { found: [urgent, ...doubts], gaps };
   },
 });

@@ -8,7 +8,7 @@ type Of<Kind> = Where & Extract<LogProblem, { kind: Kind }>;
 
 const OUT = 'The member does not serve, so the ensemble can lose one member fewer.';
 const OPEN =
-  'Keep all files, and delete nothing. Open the folders of all members together with this command. It names the damaged file, the newest intact copy and the safest steps.';
+  'Keep all files, and delete nothing. Open the folders of all members together with this command. It names the damaged file and the newest intact copy.';
 const DAMAGES = {
   truncated: 'it ends too early',
   checksum: 'a checksum does not match',
@@ -25,7 +25,7 @@ const PEER_FIXES = {
   timeout:
     'Nothing answers there. Check that the machine runs, and that firewalls and network policies allow the quorum and election ports.',
   'no-route':
-    'There is no route. Check that the machine runs, and that the address in the server.N line is still its own.',
+    'A firewall rejects the connection, or there is no route. Check that firewalls allow the quorum and election ports, that the machine runs, and that the address in the server.N line is still its own.',
 };
 
 /** The logged problem, its consequence, and the fix. */
@@ -73,7 +73,7 @@ const WARNINGS = {
   'purge-off': [
     'that autopurge is off',
     'Snapshots and transaction logs fill the disk, unless something else deletes them.',
-    'Check whether another job deletes old snapshots and logs.',
+    'Unless another job deletes old files, zoo.cfg should have autopurge.purgeInterval=1. Never delete logs by hand. Before 3.6, a purge can delete the last snapshot that loads, so check the files with "vivarium open" first.',
   ],
 } as const;
 export type Warning = keyof typeof WARNINGS;
@@ -153,7 +153,7 @@ export const en = {
       text: `${v.name} cannot read a transaction of ${bytes(v.size)}, which exceeds jute.maxbuffer`,
       ...quoted(v),
       consequence: 'Each member that receives or replays it drops out, and may not start again.',
-      fix: 'The record is either that long, as after the end of a session with very many ephemeral znodes, or its length is damaged. Open the folders of all members together with this command: it tells which, and prints the steps.',
+      fix: 'The record is either that long, as after the end of a session with very many ephemeral znodes, or its length is damaged. Open the folders of all members together with this command: it tells which, and the jute.maxbuffer that every member would need.',
     }),
   },
   oversizedRequest: {
@@ -192,13 +192,13 @@ export const en = {
       text: `${v.name} ran out of disk space`,
       ...quoted(v),
       consequence: 'A member that cannot write its transaction log stops, and may leave a damaged file.',
-      fix: 'See what fills the disk. The snapshots and transaction logs may be the only copy of the data, and the newest may be broken.',
+      fix: 'The disk needs free space. Delete no snapshot or transaction log by hand: they may be the only copy of the data, and the newest may be broken.',
     }),
     outOfMemory: (v: Where): Wording => ({
       text: `${v.name} ran out of memory`,
       ...quoted(v),
       consequence: 'The member stops, or keeps running with threads that have died.',
-      fix: 'Compare its heap (-Xmx) with the size of its snapshot and with the memory of the machine or container, and check whether the tree or the watches grow.',
+      fix: 'Its heap (-Xmx) should hold the tree three times, and fit the memory of the machine or container. Check whether the tree or the watches grow.',
     }),
     cannotListen: (v: Of<'cannot-listen'>): Wording => ({
       text: `${v.name} cannot open ${v.port === null ? 'a port' : `port ${v.port}`}: ${v.cause === 'in-use' ? 'it is in use' : 'its machine does not have that address'}`,

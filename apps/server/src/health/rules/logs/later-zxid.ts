@@ -1,3 +1,4 @@
+import { inServerLog } from '../../engine/look.ts';
 import { defineRule, type FindingDraft } from '../../engine/rule.ts';
 import { serverLogs } from '../../facts/server-logs.ts';
 import { status } from '../../facts/status.ts';
@@ -14,6 +15,7 @@ export const laterZxid = defineRule({
   title: say((t) => t.laterZxid.title),
   when: "a member's log says that it keeps refusing a client that has seen a later zxid than the member has",
   holdMs: 10_000,
+  command: inServerLog('Refusing session'),
   needs: { status, serverLogs },
   check(facts, { nowMs }) {
     const refused = logged(facts, 'later-zxid')

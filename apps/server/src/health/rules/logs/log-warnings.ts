@@ -1,8 +1,7 @@
+import { LAST_ERRORS, lookAt } from '../../engine/look.ts';
 import { defineRule, type FindingDraft } from '../../engine/rule.ts';
 import { serverLogs } from '../../facts/server-logs.ts';
 import { status } from '../../facts/status.ts';
-import { autopurge } from '../../fixes/data-folders.ts';
-import { wanting } from '../../fixes/steps.ts';
 import type { Warning } from './en.ts';
 import { aboutWriters, isRecent, logged, outcome, recurring } from './logged.ts';
 import { say } from './say.ts';
@@ -28,6 +27,7 @@ export const logWarnings = defineRule({
   level: 'advice',
   title: say((t) => t.logWarnings.title),
   when: "a member's log has a known warning in the last 10 minutes, such as a slow fsync, a pause or a failed TLS handshake",
+  command: LAST_ERRORS,
   needs: { status, serverLogs },
   check(facts, { nowMs }) {
     const repeats = recurring(facts, nowMs);
@@ -37,17 +37,13 @@ export const logWarnings = defineRule({
         (each) => each.isPasted || (!each.isOver && isRecent(each, nowMs, RECENT_MS)),
       );
       const { about, name } = aboutWriters(facts, all);
-      const writers = all.flatMap(({ member }) => member ?? []);
-      const goal = kind === 'purge-off' ? autopurge(facts.status.members, [...new Set(writers)]) : null;
       return all.slice(-1).map(
         ({ where }): FindingDraft => ({
           ...about,
           key: kind,
           level: rate && HARMFUL.includes(kind) ? 'soon' : 'advice',
-          ...wanting(
-            say((t) => t.logWarnings.found(kind, { ...where, name }, rate)),
-            goal,
-          ),
+          words: say((t) => t.logWarnings.found(kind, { ...where, name }, rate)),
+          ...(kind === 'purge-off' && { procedure: 'restart', ...lookAt("grep '^autopurge' zoo.cfg") }),
         }),
       );
     });

@@ -1,3 +1,4 @@
+import { inServerLog } from '../../engine/look.ts';
 import { defineRule, type FindingDraft } from '../../engine/rule.ts';
 import { aboutClient } from '../../engine/subjects.ts';
 import { serverLogs } from '../../facts/server-logs.ts';
@@ -12,6 +13,7 @@ export const oversizedRequest = defineRule({
   level: 'now',
   title: say((t) => t.oversizedRequest.title),
   when: "a member's log says that it dropped a client for a request above jute.maxbuffer, in the last 5 minutes or again and again",
+  command: inServerLog('Len error'),
   needs: { status, serverLogs },
   check(facts, { nowMs }) {
     const spanMs = lifetimeOf(recurring(facts, nowMs), 'oversized-request', RECENT_MS);

@@ -14,6 +14,7 @@ export const peerUnreachable = defineRule({
   when: 'a member runs without serving for 10 s, and its log says that it cannot connect to other members',
   // Members that start together log this until the last one listens.
   holdMs: 10_000,
+  command: 'nc -z -v HOST PORT',
   needs: { status, serverLogs },
   check(facts) {
     // A peer that cannot start is the cause, and has its own finding.

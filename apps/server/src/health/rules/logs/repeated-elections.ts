@@ -1,4 +1,5 @@
 import { rateOf } from '../../../source/server-logs/recurrence.ts';
+import { LAST_ERRORS } from '../../engine/look.ts';
 import { defineRule, type FindingDraft } from '../../engine/rule.ts';
 import { aboutEnsemble } from '../../engine/subjects.ts';
 import { newestLogOf, serverLogs } from '../../facts/server-logs.ts';
@@ -16,6 +17,7 @@ export const repeatedElections = defineRule({
   when: 'the logs of most members show at least as many elections within an hour as the limit, and they have not stopped',
   // A rolling restart of five members takes a process through four elections at most.
   limit: 5,
+  command: LAST_ERRORS,
   needs: { status, serverLogs },
   check(facts, { nowMs, limit }) {
     const { members } = facts.status;

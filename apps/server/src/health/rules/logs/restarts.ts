@@ -1,4 +1,5 @@
 import { rateOf } from '../../../source/server-logs/recurrence.ts';
+import { LAST_ERRORS } from '../../engine/look.ts';
 import { defineRule, type FindingDraft } from '../../engine/rule.ts';
 import { serverLogs } from '../../facts/server-logs.ts';
 import { status } from '../../facts/status.ts';
@@ -14,6 +15,7 @@ export const restarts = defineRule({
   title: say((t) => t.restarts.title),
   when: "a member's log shows at least as many starts within an hour as the limit, and they have not stopped",
   limit: 4,
+  command: LAST_ERRORS,
   needs: { status, serverLogs },
   check(facts, { nowMs, limit }) {
     const found = (facts.serverLogs ?? []).flatMap(({ path, member, trouble, lagMs = 0 }): FindingDraft[] => {

@@ -4,7 +4,7 @@ import type { en, Warning, Where } from './en.ts';
 
 const OUT = '该成员不提供服务，集群可容忍的故障成员少了一个。';
 const OPEN =
-  '请保留所有文件，不要删除。用这条命令同时打开所有成员的数据目录，可以看到损坏的文件、最新的完好副本和最稳妥的步骤。';
+  '请保留所有文件，不要删除。用这条命令同时打开所有成员的数据目录，可以看到损坏的文件和最新的完好副本。';
 const DAMAGES = {
   truncated: '文件不完整',
   checksum: '校验和不符',
@@ -19,7 +19,8 @@ const PEER_FIXES = {
   refused:
     '该地址上没有进程监听。请检查对应成员是否在运行；如果在运行，请查看它监听的地址：未设置 quorumListenOnAllIPs 时，该地址取自它自己的 server.N 配置。',
   timeout: '该地址无应答。请确认机器在运行，且防火墙和网络策略放行了 quorum 端口和选举端口。',
-  'no-route': '没有到该地址的路由。请确认机器在运行，且 server.N 中的地址仍属于它。',
+  'no-route':
+    '连接被防火墙拒绝，或没有到该地址的路由。请确认防火墙放行了 quorum 端口和选举端口、机器在运行，且 server.N 中的地址仍属于它。',
 };
 
 const WARNINGS: Readonly<Record<Warning, readonly [string, string, string]>> = {
@@ -66,7 +67,7 @@ const WARNINGS: Readonly<Record<Warning, readonly [string, string, string]>> = {
   'purge-off': [
     '未开启 autopurge',
     '若没有其他清理手段，快照和事务日志会占满磁盘。',
-    '请检查是否有其他任务在删除旧的快照和日志。',
+    '如果没有其他任务清理旧文件，zoo.cfg 中应设置 autopurge.purgeInterval=1。切勿手动删除事务日志。3.6 之前的清理可能删掉最后一个能加载的快照，请先用“vivarium open”检查文件。',
   ],
 };
 
@@ -88,7 +89,7 @@ export const zh: typeof en = {
     }),
   },
   repeatedElections: {
-    title: '日志中的选举',
+    title: '日志中无频繁选举',
     found: (name, path, rate) => ({
       text: 'leader 选举反复发生',
       evidence: `${name} 没有重启，却在 ${span(rate.spanMs, 'zh')}内经历了 ${count(rate.count)} 次选举。`,
@@ -145,7 +146,7 @@ export const zh: typeof en = {
       text: `${v.name} 无法读取一个 ${bytes(v.size)} 的事务，它超过了 jute.maxbuffer`,
       ...quoted(v),
       consequence: '收到或重放该事务的成员都会退出集群，且可能无法再启动。',
-      fix: '这条记录可能确实这么长（例如持有大量临时节点的会话结束了），也可能是长度已损坏。用这条命令同时打开所有成员的数据目录，可以分辨是哪种情况，并看到处理步骤。',
+      fix: '这条记录可能确实这么长（例如持有大量临时节点的会话结束了），也可能是长度已损坏。用这条命令同时打开所有成员的数据目录，可以分辨是哪种情况，以及各成员所需的 jute.maxbuffer。',
     }),
   },
   oversizedRequest: {
@@ -184,13 +185,13 @@ export const zh: typeof en = {
       text: `${v.name} 的磁盘空间曾耗尽`,
       ...quoted(v),
       consequence: '写不了事务日志的成员会停止，并可能留下损坏的文件。',
-      fix: '请查看是什么占满了磁盘。快照和事务日志可能是唯一的一份数据，而最新的文件可能已损坏。',
+      fix: '磁盘需要腾出空间，但不要手动删除快照或事务日志：它们可能是唯一的一份数据，而最新的文件可能已损坏。',
     }),
     outOfMemory: (v) => ({
       text: `${v.name} 的内存曾耗尽`,
       ...quoted(v),
       consequence: '该成员会停止，或在部分线程已退出的状态下继续运行。',
-      fix: '请把它的堆大小（-Xmx）与快照大小、机器或容器的内存作比较，并检查 znode 或 watch 是否在持续增长。',
+      fix: '堆大小（-Xmx）应为节点树的三倍，且不超过机器或容器的内存。请检查 znode 或 watch 是否在持续增长。',
     }),
     cannotListen: (v) => ({
       text: `${v.name} 无法监听端口${v.port === null ? '' : ` ${v.port}`}：${v.cause === 'in-use' ? '端口已被占用' : '所在机器没有该地址'}`,

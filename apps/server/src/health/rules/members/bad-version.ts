@@ -1,32 +1,13 @@
 import { plain } from '@vivarium/base';
-import type { MemberView } from '@vivarium/contract';
 import { HOUR_MS } from '@vivarium/timeline';
 import { defineRule, type FindingDraft } from '../../engine/rule.ts';
 import { aboutEnsemble, aboutMember, namesOf } from '../../engine/subjects.ts';
 import { apacheRelease, isOurs, isWithin, ordinal } from '../../facts/releases.ts';
-import { isServing, status, unanswered } from '../../facts/status.ts';
-import type { Change } from '../../fixes/goal.ts';
-import { look } from '../../fixes/look.ts';
-import { say as sayFix } from '../../fixes/say.ts';
-import { install, wanting } from '../../fixes/steps.ts';
-import { LATEST, LISTED_IN, LOSES_DATA, OLDEST_SUPPORTED, VULNERABILITIES } from './known-faults.ts';
+import { status, unanswered } from '../../facts/status.ts';
+import { LISTED_IN, LOSES_DATA, OLDEST_SUPPORTED, VULNERABILITIES } from './known-faults.ts';
 import { say } from './say.ts';
 
 const lineOf = (release: string): number => Math.floor(ordinal(release) / 1_000);
-
-/** Older releases need an upgrade in several stages, which no drill follows. */
-const DIRECT_FROM = '3.6.0';
-const RELEASES = 'https://zookeeper.apache.org/releases.html';
-
-function upgrade(running: readonly MemberView[], release: string): Change | null {
-  const isDirect = ordinal(release) >= ordinal(DIRECT_FROM) && ordinal(release) < ordinal(LATEST);
-  if (!isDirect || !running.every(isServing)) return null;
-  const notes = look(
-    sayFix((t) => t.upgradeNotes(LATEST)),
-    RELEASES,
-  );
-  return { kind: 'change', members: running, edits: [notes, install(running, LATEST)] };
-}
 
 export const badVersion = defineRule({
   id: 'bad-version',
@@ -34,6 +15,8 @@ export const badVersion = defineRule({
   title: say((t) => t.badVersion.title),
   when: `a member runs ${LOSES_DATA}, or an older release line than another; as advice, its release is unsupported, vulnerable or behind (list of ${LISTED_IN})`,
   alert: { forMs: HOUR_MS, calmMs: 60_000 },
+  command: 'https://zookeeper.apache.org/releases.html',
+  procedure: 'restart',
   needs: { status },
   check({ status: { members } }) {
     const judged = members.filter(({ version, embedded }) => !embedded && !isOurs(version));
@@ -58,11 +41,7 @@ export const badVersion = defineRule({
           ...(only !== undefined && running.length === 1 ? aboutMember(only) : aboutEnsemble(running)),
           key: release,
           level: faults.losesData || lineOf(release) < lineOf(newest) ? 'soon' : 'advice',
-          ...wanting(
-            say((t) => t.badVersion.found({ names: namesOf(running), release, ...faults })),
-            upgrade(running, release),
-            RELEASES,
-          ),
+          words: say((t) => t.badVersion.found({ names: namesOf(running), release, ...faults })),
         },
       ];
     });

@@ -13,6 +13,7 @@ export const certificate = defineRule({
   when: 'the TLS certificate of a server, or the dashboard’s own, has fewer days left than the limit',
   limit: 14,
   alert: { forMs: 0, calmMs: 0 },
+  command: 'keytool -list -v -keystore FILE',
   needs: { certificates },
   check({ certificates }, { nowMs, limit }) {
     if (certificates === null) return { isUnused: true };

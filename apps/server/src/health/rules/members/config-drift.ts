@@ -1,5 +1,4 @@
 import { bytes } from '@vivarium/base';
-import type { MemberView } from '@vivarium/contract';
 import { defineRule, type FindingDraft } from '../../engine/rule.ts';
 import { sayCommon } from '../../engine/say.ts';
 import { aboutMember, type MemberName, namesOf } from '../../engine/subjects.ts';
@@ -7,10 +6,6 @@ import { conf, envi } from '../../facts/commands.ts';
 import { outliers } from '../../facts/majority.ts';
 import { heapBytes } from '../../facts/releases.ts';
 import { status } from '../../facts/status.ts';
-import type { Change } from '../../fixes/goal.ts';
-import { look } from '../../fixes/look.ts';
-import { say as sayFix } from '../../fixes/say.ts';
-import { configure, raiseHeap, wanting } from '../../fixes/steps.ts';
 import { say } from './say.ts';
 
 /** Settings that must be equal; the last four are Keeper's. `member-set-up` compares the server lists. */
@@ -27,10 +22,6 @@ const SETTINGS = [
   'heart_beat_interval_ms',
   'quorum_reads',
 ];
-/** A lower value of these refuses nobody. */
-const NO_LIMITS = ['minSessionTimeout', 'electionAlg'];
-/** Without lines of their own, the session timeouts are these multiples of `tickTime`. */
-const TICKS: Readonly<Record<string, number>> = { minSessionTimeout: 2, maxSessionTimeout: 20 };
 /** Heaps count as equal within this factor, because the garbage collector changes the reported size. */
 const HEAP_FACTOR = 1.25;
 
@@ -40,10 +31,6 @@ interface Drift {
   readonly own: string;
   readonly usual: string;
   readonly others: string;
-  /** The usual value as zoo.cfg has it, or the usual heap in MiB. */
-  readonly wanted: string;
-  /** Whether the member's own value is the higher limit. */
-  readonly isHigher: boolean;
   readonly isHarmful: boolean;
 }
 
@@ -52,6 +39,8 @@ export const configDrift = defineRule({
   level: 'soon',
   title: say((t) => t.configDrift.title),
   when: 'a member’s timeouts, connection limit or heap differ from those of the others',
+  command: "grep -E '^(tick|init|sync|min|max|election)' zoo.cfg",
+  procedure: 'restart',
   needs: { status },
   uses: { conf, envi },
   check({ status: { members, standing }, conf: confs = [], envi: envis = [] }, { gapsOf }) {
@@ -83,7 +72,7 @@ export const configDrift = defineRule({
       if (own.length === 0) return [];
       const level = own.some(({ isHarmful }) => isHarmful) ? 'soon' : 'advice';
       const words = say((t) => t.configDrift.found(member.name, own));
-      return [{ ...aboutMember(member), level, ...wanting(words, goalOf(member, own)) }];
+      return [{ ...aboutMember(member), level, words }];
     });
     const gaps = [...gapsOf(conf), ...gapsOf(envi)];
     if (gaps.length === 0 && confs.length < 2)
@@ -92,45 +81,24 @@ export const configDrift = defineRule({
   },
 });
 
-/** Raises a member's limits to those of the others. Higher ones are only named. */
-function goalOf(member: MemberView, drifts: readonly Drift[]): Change | null {
-  const tick = Number(drifts.find(({ name }) => name === 'tickTime')?.own);
-  const explicit = drifts.filter(({ name, own }) => Number(own) !== tick * (TICKS[name] ?? Number.NaN));
-  const raised = explicit.filter(({ isHigher }) => !isHigher);
-  if (raised.length === 0) return null;
-  const heap = raised.find(({ name }) => name === 'heap');
-  const lines = raised.filter((each) => each !== heap).map(({ name, wanted }) => [name, wanted]);
-  const higher = explicit.flatMap(({ name, isHigher }) => (isHigher ? name : [])).join(', ');
-  const edits = [
-    look(sayFix((t) => t.intendedSettings(member.name))),
-    ...(lines.length === 0 ? [] : [configure([member], { set: Object.fromEntries(lines) })]),
-    ...(heap === undefined ? [] : [raiseHeap([member], Number(heap.wanted))]),
-  ];
-  const afterwards = higher === '' ? [] : [look(sayFix((t) => t.higherSettings(member.name, higher)))];
-  return { kind: 'change', members: [member], edits, afterwards };
-}
-
 type Values<T> = readonly { readonly member: MemberName; readonly value: T }[];
 
 function settingDrifts(name: string, values: Values<string>): Drift[] {
   const { odd, usual = '' } = outliers(values, ({ value }) => value);
   const others = namesOf(values.flatMap(({ member, value }) => (value === usual ? member : [])));
-  // For maxClientCnxns, 0 means no limit.
-  const size = (value: string): number => Number(value) || Number.POSITIVE_INFINITY;
-  return odd.map(({ member, value }) => ({
-    ...{ member, name, own: value, usual, others, wanted: usual, isHarmful: true },
-    isHigher: !NO_LIMITS.includes(name) && size(value) > size(usual),
-  }));
+  return odd.map(({ member, value }) => ({ member, name, own: value, usual, others, isHarmful: true }));
 }
 
 function heapDrifts(values: Values<number>): Drift[] {
   const usual = values.map(({ value }) => value).sort((a, b) => a - b)[Math.floor(values.length / 2)] ?? 0;
   const odd = values.filter(({ value }) => Math.max(value / usual, usual / value) > HEAP_FACTOR);
   const others = namesOf(values.flatMap((each) => (odd.includes(each) ? [] : each.member)));
-  const wanted = `${Math.round(usual / 2 ** 20)}`;
   return odd.map(({ member, value }) => ({
-    ...{ member, name: 'heap', own: bytes(value), usual: bytes(usual), others, wanted },
-    isHigher: value > usual,
+    member,
+    name: 'heap',
+    own: bytes(value),
+    usual: bytes(usual),
+    others,
     isHarmful: value < 0.6 * usual,
   }));
 }

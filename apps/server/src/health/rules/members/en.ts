@@ -1,30 +1,41 @@
 import { count, many, span, type Wording } from '@vivarium/base';
+import { neededOf } from '@vivarium/timeline';
 import { LATEST, LISTED_IN } from './known-faults.ts';
 
 const STATUS = 'srvr of each member';
 const CHECK_DNS =
   'Check the spelling of the host name, and the DNS server and VPN of this machine. In Kubernetes, the name of a pod resolves only inside the cluster, and only while the pod exists.';
+const KEEP_DOWN = 'If any member has lost its files, start none before you have compared their folders.';
+const SPLIT =
+  'All members should have the same server lines, unless the connect string mixes two ensembles. Do not restart or join them yet: only one tree can stay.';
+const noAnswer = ({ silent, why }: Silence): string =>
+  `No answer from ${silent}${why.length === 0 ? '' : ` (${why.join('; ')})`}.`;
+
+export interface Silence {
+  readonly silent: string;
+  readonly why: readonly string[];
+}
+
 const PAUSED = {
   consequence: 'Its clients wait and can lose their sessions. A leader that pauses stops all writes.',
   fix: 'Look for long garbage collections, swapping and a CPU limit. For a JVM, run this on that host:',
 };
 
 export const en = {
+  embedded:
+    'Every member should run, with no link cut. Vivarium runs these members, and the Ensemble page has their controls.',
   noLeader: {
     title: 'A leader serves',
-    found: (v: { silent: string; electing: string; isEnough: boolean; isUncertain: boolean }): Wording => ({
+    found: (v: Silence & { electing: string; isEnough: boolean; isUncertain: boolean }): Wording => ({
       text: v.isUncertain ? 'The observed members have no leader' : 'The ensemble has no leader',
-      evidence: [
-        v.electing && `Running but not serving: ${v.electing}.`,
-        v.silent && `No answer from ${v.silent}.`,
-      ]
+      evidence: [v.electing && `Running but not serving: ${v.electing}.`, v.silent && noAnswer(v)]
         .filter(Boolean)
         .join(' '),
       source: STATUS,
       consequence: `Clients${v.isUncertain ? ' of these members' : ''} cannot write, and usually cannot read.`,
       fix: v.isEnough
         ? 'Enough members run, so they cannot reach each other or cannot load their data. Search their logs for "Cannot open channel", "Unreasonable length" and "Unable to load database".'
-        : 'Check whether the members that do not answer run, and whether this machine can reach them. If one has stopped, its log says why.',
+        : `A quorum of the members should run and be reachable. The log of a stopped one says why. ${KEEP_DOWN}`,
     }),
     alone: (name: string): Wording => ({
       text: `${name} runs, but does not serve`,
@@ -33,16 +44,20 @@ export const en = {
       consequence: 'Its clients can neither read nor write.',
       fix: 'Read the end of its log. A server answers like this while it loads its data, and while its ensemble has no leader ("Cannot open channel").',
     }),
-    unreachable: (v: { silent: string; isUncertain: boolean; isUnresolved: boolean }): Wording => ({
+    unreachable: (
+      v: Silence & { isSingle: boolean; isUncertain: boolean; isUnresolved: boolean },
+    ): Wording => ({
       text: v.isUncertain
         ? 'The ensemble is not observed: no member is reachable from here'
-        : 'No member can be reached',
-      evidence: `No answer from ${v.silent}.`,
+        : v.isSingle
+          ? `The server ${v.silent} does not answer`
+          : 'No member can be reached',
+      evidence: noAnswer(v),
       source: STATUS,
       consequence: 'It is not known whether clients can read and write.',
       fix: v.isUnresolved
         ? CHECK_DNS
-        : 'Check the addresses, whether the servers run, and whether this machine can connect to them.',
+        : `Check the addresses, whether the servers run, and whether this machine can connect to them.${v.isSingle ? '' : ` ${KEEP_DOWN}`}`,
     }),
   },
   twoLeaders: {
@@ -52,6 +67,7 @@ export const en = {
       evidence: `${names} report the mode leader.`,
       source: STATUS,
       consequence: 'Clients may read and write different data.',
+      fix: SPLIT,
     }),
   },
   notOneEnsemble: {
@@ -61,6 +77,7 @@ export const en = {
       evidence: `The mode is standalone on ${names}.`,
       source: STATUS,
       consequence: 'Each standalone server accepts writes, and has its own data.',
+      fix: SPLIT,
     }),
   },
   memberSilent: {
@@ -75,7 +92,7 @@ export const en = {
           : v.losable === 0
             ? 'If one more voter fails, nothing can be written.'
             : `Writes still work, but they stop if ${v.losable + 1} more voters fail.`,
-      fix: 'Check whether its process runs or is paused, and whether this machine can reach it. If it has stopped, the end of its log says why.',
+      fix: 'It should run, and be reachable from here. If it has stopped, its log says why. Do not start it on its old files if another member has lost its own meanwhile.',
     }),
     unreachable: (name: string, isCounted: boolean) => ({
       text: `${name} is not reachable from here`,
@@ -198,7 +215,7 @@ export const en = {
       source: drifts.some((each) => each.name === 'heap') ? 'conf, envi' : 'conf',
       consequence:
         'Timeouts and limits change when a client moves to this member, or when it becomes the leader.',
-      fix: `Find out which value is intended. If ${name} has the higher limit, its clients may rely on it.`,
+      fix: `All members should have the same value. Find out which one is intended. If ${name} has the higher limit, its clients may rely on it.`,
     }),
   },
   badVersion: {
@@ -278,7 +295,7 @@ export const en = {
       evidence: `${count(v.open)} of ${count(v.most)} are open.`,
       source: 'mntr',
       consequence: 'When they run out, it accepts no clients and cannot start a new log.',
-      fix: 'Look for leaked connections on the Sessions page, and check the limit of open files with which the process starts.',
+      fix: `Look for leaked connections on the Sessions page. If there are none, the limit of open files (ulimit -n, or LimitNOFILE of systemd) should be at least ${2 * v.most}.`,
     }),
   },
   certificate: {
@@ -325,7 +342,7 @@ export const en = {
     title: 'Odd number of voters',
     found: (voters: number): Wording => ({
       text: `The ensemble has an even number of voters: ${voters}`,
-      evidence: `It survives the loss of ${voters / 2 - 1}, as it would with ${voters - 1}.`,
+      evidence: `It survives the loss of ${voters - neededOf(voters)}, as it would with ${voters - 1}.`,
       source: 'server list',
       consequence: 'The extra voter adds no safety, and each write waits for one more member.',
       fix: 'Check the server lines: a voter may be missing, or one may have been meant as an observer. Three or five voters are usual.',

@@ -1,4 +1,5 @@
 import { count, plain } from '@vivarium/base';
+import { SERVER_LINES } from '../../engine/look.ts';
 import { defineRule } from '../../engine/rule.ts';
 import { sayCommon } from '../../engine/say.ts';
 import { aboutEnsemble } from '../../engine/subjects.ts';
@@ -10,6 +11,7 @@ export const evenVoters = defineRule({
   level: 'advice',
   title: say((t) => t.evenVoters.title),
   when: 'the number of voters is even',
+  command: SERVER_LINES,
   needs: { status },
   check({ status: { members, standing } }) {
     const { verdict, reasons } = standing;

@@ -1,4 +1,5 @@
 import { isElection } from '@vivarium/timeline';
+import { LAST_ERRORS } from '../../engine/look.ts';
 import { defineRule } from '../../engine/rule.ts';
 import { aboutEnsemble } from '../../engine/subjects.ts';
 import { isSilent, status, unanswered } from '../../facts/status.ts';
@@ -14,6 +15,7 @@ export const leaderChanges = defineRule({
   when: 'more leader changes in 10 min than the limit',
   limit: 2,
   alert: { forMs: 0, calmMs: 60_000 },
+  command: LAST_ERRORS,
   needs: { status },
   check({ status: { members, failovers } }, { nowMs, limit, watchedMs }) {
     const { length: value } = failovers.filter((each) => {

@@ -1,12 +1,12 @@
 import { count, plain } from '@vivarium/base';
 import type { Gap } from '../../engine/collector.ts';
+import { lookAt } from '../../engine/look.ts';
 import { defineRule, type FindingDraft, type Outcome } from '../../engine/rule.ts';
 import { aboutMember } from '../../engine/subjects.ts';
 import { type MemberAnswer, rise } from '../../facts/member-history.ts';
 import { type Metrics, metric, mntr, summary } from '../../facts/mntr.ts';
 import { POLLS_KEPT_MS, polls, stallsIn } from '../../facts/polls.ts';
 import { notReported } from '../../facts/status.ts';
-import { lookAt } from '../../fixes/look.ts';
 import { say } from './say.ts';
 
 const PAUSES = 'jvm_pause_time_ms';

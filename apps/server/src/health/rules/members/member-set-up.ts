@@ -1,11 +1,9 @@
 import { reasonText } from '@vivarium/base';
+import { SERVER_LINES } from '../../engine/look.ts';
 import { defineRule, type FindingDraft } from '../../engine/rule.ts';
 import { aboutEnsemble, aboutMember, namesOf } from '../../engine/subjects.ts';
 import { conf } from '../../facts/commands.ts';
 import { status } from '../../facts/status.ts';
-import type { Goal } from '../../fixes/goal.ts';
-import { leadersList } from '../../fixes/server-lists.ts';
-import { wanting } from '../../fixes/steps.ts';
 import { say } from './say.ts';
 
 export const memberSetUp = defineRule({
@@ -14,10 +12,11 @@ export const memberSetUp = defineRule({
   title: say((t) => t.memberSetUp.title),
   when: 'members have different server lists, use one id twice, or refuse each other',
   holdMs: 5_000,
+  command: SERVER_LINES,
+  procedure: 'restart',
   needs: { status },
   uses: { conf },
-  check({ status: facts, conf: confs = [] }, { gapsOf }) {
-    const { members, standing } = facts;
+  check({ status: { members, standing } }, { gapsOf }) {
     if (members.length < 2 && standing.reasons.length === 0) return { isUnused: true };
     const named = (ids: readonly number[]) => members.filter(({ id }) => ids.includes(id));
     const found = standing.reasons.flatMap((reason): FindingDraft[] => {
@@ -29,9 +28,7 @@ export const memberSetUp = defineRule({
           const words = say((t) =>
             t.memberSetUp.lists({ ...reason, name: odd?.name ?? `${reason.by}`, seers }),
           );
-          const ofOdd = odd === undefined ? null : leadersList(facts, odd, confs);
-          const goal: Goal | null = standing.verdict.kind === 'split' ? { kind: 'unite', members } : ofOdd;
-          return [{ ...about, key: `server.${reason.sid}`, ...wanting(words, goal) }];
+          return [{ ...about, key: `server.${reason.sid}`, words }];
         }
         case 'sidTwice': {
           const words = say((t) => t.memberSetUp.sidTwice(reason.sid, seers));

@@ -1,6 +1,7 @@
 import { plain, reasonText } from '@vivarium/base';
 import { hostOf, type MemberView } from '@vivarium/contract';
 import { isVoter, marginOf } from '@vivarium/timeline';
+import { LAST_ERRORS } from '../../engine/look.ts';
 import { defineRule, type FindingDraft } from '../../engine/rule.ts';
 import { aboutEnsemble, aboutMember, namesOf } from '../../engine/subjects.ts';
 import {
@@ -13,8 +14,6 @@ import {
   status,
   unanswered,
 } from '../../facts/status.ts';
-import { controlSteps } from '../../fixes/embedded.ts';
-import { withSteps } from '../../fixes/steps.ts';
 import { say } from './say.ts';
 
 /** Grace period for a member that times out, ms: its machine may be busy or just back from sleep. */
@@ -29,6 +28,8 @@ export const memberSilent = defineRule({
   holdMs: 5_000,
   alert: { forMs: 60_000, calmMs: 10_000 },
   isOutage: true,
+  command: LAST_ERRORS,
+  procedure: 'replace',
   needs: { status },
   check({ status: fact }) {
     const { members } = fact;
@@ -54,12 +55,12 @@ function silence(member: MemberView, fact: StatusFact): FindingDraft {
       ...found,
       ...(isUnobserved ? t.memberSilent.unreachable(name, isCounted) : {}),
       ...(isUnresolved(member) ? t.memberSilent.unresolved(hostOf(member.address)) : {}),
+      ...(member.embedded ? { fix: t.embedded } : {}),
     };
   });
   return {
     ...aboutMember(member),
-    ...withSteps(words, controlSteps(standing, [member])),
-    goal: { kind: 'run', members: [member] },
+    words,
     ...(reason?.code === 'noAnswer' ? { holdMs: SLOW_MS } : {}),
     isUnobserved,
     level: isCounted ? 'soon' : 'now',

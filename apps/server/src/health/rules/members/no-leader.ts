@@ -1,9 +1,10 @@
-import { defineRule } from '../../engine/rule.ts';
+import { reasonText } from '@vivarium/base';
+import type { MemberView } from '@vivarium/contract';
+import { LAST_ERRORS } from '../../engine/look.ts';
+import { defineRule, type FindingDraft } from '../../engine/rule.ts';
 import { sayCommon } from '../../engine/say.ts';
 import { aboutEnsemble, namesOf } from '../../engine/subjects.ts';
-import { acceptsWrites, isSilent, isUnresolved, status } from '../../facts/status.ts';
-import { controlSteps } from '../../fixes/embedded.ts';
-import { withSteps } from '../../fixes/steps.ts';
+import { acceptsWrites, isSilent, isUnresolved, type StatusFact, status } from '../../facts/status.ts';
 import { say } from './say.ts';
 
 export const noLeader = defineRule({
@@ -14,31 +15,49 @@ export const noLeader = defineRule({
   holdMs: 5_000,
   alert: { forMs: 10_000, calmMs: 5_000 },
   isOutage: true,
+  command: LAST_ERRORS,
   needs: { status },
-  check({ status: { members, standing, isStarting } }) {
+  check({ status: fact }) {
+    const { members, standing, isStarting } = fact;
     const { verdict } = standing;
     const { kind } = verdict;
     const isUncertain = 'isUncertain' in verdict;
     if (acceptsWrites(verdict) && !isUncertain) return {};
     if (kind === 'unknown' || kind === 'leaderUnseen' || isStarting)
       return { gaps: [{ code: 'noLeader', reason: sayCommon((t) => t.noLeader), isPending: true }] };
-    const silent = namesOf(members.filter(isSilent));
-    const electing = namesOf(members.filter((each) => !isSilent(each) && each.mode === 'looking'));
-    const isEnough =
-      ('answering' in verdict && verdict.answering >= verdict.needed) || (silent === '' && !isUncertain);
-    const words = say((t) =>
-      kind === 'unreachable'
-        ? t.noLeader.unreachable({ silent, isUncertain, isUnresolved: members.some(isUnresolved) })
-        : members.length === 1 && silent === '' && !isUncertain
-          ? t.noLeader.alone(namesOf(members))
-          : t.noLeader.found({ silent, electing, isEnough, isUncertain }),
-    );
-    // If nothing answers, the addresses may be wrong; if enough members run, starting more does not help.
-    const starting = kind === 'unreachable' || isEnough ? [] : members.filter(isSilent);
-    const goal = { kind: 'run', members: starting } as const;
-    const steps = controlSteps(standing, members);
-    return {
-      found: [{ ...aboutEnsemble(members), ...withSteps(words, steps), goal, isUnobserved: isUncertain }],
-    };
+    // The usual alert speaks of a leader, which a single server does not have.
+    const isUnobserved =
+      isUncertain || 'isPartial' in verdict || (members.length === 1 && members.every(isSilent));
+    return { found: [{ ...aboutEnsemble(members), words: wordsOf(fact), isUnobserved }] };
   },
 });
+
+function wordsOf({ members, standing: { verdict } }: StatusFact): FindingDraft['words'] {
+  const isUncertain = 'isUncertain' in verdict || 'isPartial' in verdict;
+  const down = members.filter(isSilent);
+  const silent = namesOf(down);
+  const electing = namesOf(members.filter((each) => !isSilent(each) && each.mode === 'looking'));
+  const isEnough = !isUncertain && (verdict.kind === 'electing' || silent === '');
+  return say(({ noLeader: t, embedded }, language) => {
+    const why = reasonsOf(down).map((reason) => reasonText(reason)[language]);
+    const words =
+      verdict.kind === 'unreachable' || down.length === members.length
+        ? t.unreachable({
+            silent,
+            why,
+            isUncertain,
+            isSingle: members.length === 1,
+            isUnresolved: members.some(isUnresolved),
+          })
+        : members.length === 1 && !isUncertain
+          ? t.alone(namesOf(members))
+          : t.found({ silent, why, electing, isEnough, isUncertain });
+    return members.some((each) => each.embedded) ? { ...words, fix: embedded } : words;
+  });
+}
+
+/** Returns one reason of each kind for which polls fail. */
+function reasonsOf(members: readonly MemberView[]): NonNullable<MemberView['reason']>[] {
+  const all = members.flatMap(({ reason }) => reason ?? []);
+  return all.filter((reason) => all.find(({ code }) => code === reason.code) === reason);
+}

@@ -1,3 +1,4 @@
+import { LAST_ERRORS } from '../../engine/look.ts';
 import { defineRule } from '../../engine/rule.ts';
 import { sayCommon } from '../../engine/say.ts';
 import { aboutEnsemble } from '../../engine/subjects.ts';
@@ -11,6 +12,7 @@ export const noSession = defineRule({
   when: 'Vivarium cannot open a session, or read through it',
   holdMs: 15_000,
   isOutage: true,
+  command: LAST_ERRORS,
   needs: { status },
   check({ status: { members, client, standing } }) {
     const { state, problem } = client;

@@ -1,9 +1,8 @@
+import { LAST_ERRORS } from '../../engine/look.ts';
 import { defineRule } from '../../engine/rule.ts';
 import { sayCommon } from '../../engine/say.ts';
 import { aboutMember } from '../../engine/subjects.ts';
 import { isSilent, status } from '../../facts/status.ts';
-import { controlSteps } from '../../fixes/embedded.ts';
-import { withSteps } from '../../fixes/steps.ts';
 import { say } from './say.ts';
 
 export const notServing = defineRule({
@@ -13,6 +12,7 @@ export const notServing = defineRule({
   when: 'a member answers but does not serve, although there is a leader',
   holdMs: 15_000,
   isOutage: true,
+  command: LAST_ERRORS,
   needs: { status },
   check({ status: { members, standing } }) {
     if (members.length < 2) return { isUnused: true };
@@ -24,10 +24,10 @@ export const notServing = defineRule({
     return {
       found: outside.map((member) => ({
         ...aboutMember(member),
-        ...withSteps(
-          say((t) => t.notServing.found(member.name)),
-          controlSteps(standing, [member]),
-        ),
+        words: say((t) => ({
+          ...t.notServing.found(member.name),
+          ...(member.embedded ? { fix: t.embedded } : {}),
+        })),
       })),
     };
   },

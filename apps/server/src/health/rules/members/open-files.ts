@@ -3,8 +3,6 @@ import { defineRule, type FindingDraft } from '../../engine/rule.ts';
 import { aboutMember } from '../../engine/subjects.ts';
 import { metric, mntr } from '../../facts/mntr.ts';
 import { notReported } from '../../facts/status.ts';
-import { moreOpenFiles } from '../../fixes/limits.ts';
-import { wanting } from '../../fixes/steps.ts';
 import { say } from './say.ts';
 
 /** From this percentage on, the next clients may be refused. */
@@ -17,6 +15,8 @@ export const openFiles = defineRule({
   when: 'a member uses a higher percentage of its file descriptors than the limit',
   limit: 85,
   alert: { forMs: 60_000, calmMs: 300_000 },
+  command: "grep 'open files' /proc/$(pgrep -f QuorumPeerMain)/limits",
+  procedure: 'restart',
   needs: { mntr },
   check({ mntr }, { limit }) {
     const uses = mntr.flatMap(({ member, value }) => {
@@ -31,10 +31,7 @@ export const openFiles = defineRule({
           ...aboutMember(member),
           level: use.percent >= FULL ? 'now' : 'soon',
           value: Math.round(use.percent),
-          ...wanting(
-            say((t) => t.openFiles.found({ name: member.name, ...use })),
-            moreOpenFiles(member, use.most),
-          ),
+          words: say((t) => t.openFiles.found({ name: member.name, ...use })),
         }),
       );
     const others = mntr.flatMap(({ member }) => (uses.some((each) => each.member === member) ? [] : member));

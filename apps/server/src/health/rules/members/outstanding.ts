@@ -11,6 +11,7 @@ export const outstanding = defineRule({
   when: 'more requests wait at a member than the limit',
   limit: 10,
   holdMs: 30_000,
+  command: 'echo cons | nc HOST PORT',
   needs: { status },
   check({ status: { members } }, { limit }) {
     const serving = members.filter(isServing);

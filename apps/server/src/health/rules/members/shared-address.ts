@@ -8,6 +8,7 @@ export const sharedAddress = defineRule({
   level: 'advice',
   title: say((t) => t.sharedAddress.title),
   when: 'several servers answer at one address, as behind a load balancer',
+  command: 'getent ahosts HOST',
   needs: { status },
   check: ({ status: { members } }) => ({
     // It can take many polls to notice, so the rule never claims to have passed.

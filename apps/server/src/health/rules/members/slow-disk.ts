@@ -1,11 +1,11 @@
 import { plain } from '@vivarium/base';
 import type { Gap } from '../../engine/collector.ts';
+import { lookAt } from '../../engine/look.ts';
 import { defineRule, type FindingDraft } from '../../engine/rule.ts';
 import { aboutMember } from '../../engine/subjects.ts';
 import { rise } from '../../facts/member-history.ts';
 import { mntr, summary } from '../../facts/mntr.ts';
 import { notReported } from '../../facts/status.ts';
-import { lookAt } from '../../fixes/look.ts';
 import { say } from './say.ts';
 
 const WINDOW_MS = 60_000;

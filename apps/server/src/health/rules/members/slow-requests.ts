@@ -1,9 +1,9 @@
+import { lookAt } from '../../engine/look.ts';
 import { defineRule, type FindingDraft } from '../../engine/rule.ts';
 import { aboutMember } from '../../engine/subjects.ts';
 import { mntr, summary } from '../../facts/mntr.ts';
 import { type Poll, polls } from '../../facts/polls.ts';
 import { isServing, unanswered } from '../../facts/status.ts';
-import { lookAt } from '../../fixes/look.ts';
 import { say } from './say.ts';
 
 const POLLS_MIN = 4;

@@ -1,7 +1,7 @@
+import { SERVER_LINES } from '../../engine/look.ts';
 import { defineRule } from '../../engine/rule.ts';
 import { aboutEnsemble, namesOf } from '../../engine/subjects.ts';
 import { isServing, status, unanswered } from '../../facts/status.ts';
-import { wanting } from '../../fixes/steps.ts';
 import { say } from './say.ts';
 
 export const twoLeaders = defineRule({
@@ -12,6 +12,8 @@ export const twoLeaders = defineRule({
   // Longer than syncLimit (10 s by default), after which a leader that is cut off from its followers steps down.
   holdMs: 15_000,
   alert: { forMs: 15_000, calmMs: 15_000 },
+  command: SERVER_LINES,
+  procedure: 'restore',
   needs: { status },
   check({ status: { members } }) {
     const leaders = members.filter(
@@ -19,7 +21,6 @@ export const twoLeaders = defineRule({
     );
     if (leaders.length < 2) return { gaps: members.some(isServing) ? [] : unanswered('srvr', members) };
     const words = say((t) => t.twoLeaders.found(namesOf(leaders)));
-    const fix = wanting(words, { kind: 'unite', members });
-    return { found: [{ ...aboutEnsemble(members), value: leaders.length, ...fix }] };
+    return { found: [{ ...aboutEnsemble(members), value: leaders.length, words }] };
   },
 });

@@ -1,26 +1,33 @@
 import { count, span } from '@vivarium/base';
-import type { en } from './en.ts';
+import { neededOf } from '@vivarium/timeline';
+import type { en, Silence } from './en.ts';
 import { LATEST, LISTED_IN } from './known-faults.ts';
 
 const STATUS = '各成员的 srvr';
 const CHECK_DNS =
   '请检查主机名的拼写，以及本机的 DNS 服务器和 VPN。在 Kubernetes 中，pod 的域名只能在集群内部解析，pod 不存在时也无法解析。';
+const KEEP_DOWN = '如果有成员丢过文件，在比较各成员的数据目录之前不要启动任何成员。';
+const SPLIT =
+  '除非连接串混入了另一个集群，否则所有成员的 server 行都应一致。先不要重启或合并它们：最终只能保留一棵树。';
+const noAnswer = ({ silent, why }: Silence): string =>
+  `${silent} 无应答${why.length === 0 ? '' : `（${why.join('；')}）`}。`;
 const PAUSED = {
   consequence: '它的客户端只能等待，会话可能过期。leader 停顿时所有写入都会中断。',
   fix: '请检查是否有长时间的垃圾回收、swap 或 CPU 限额。如果是 JVM，请在该主机上运行：',
 };
 
 export const zh: typeof en = {
+  embedded: '所有成员都应在运行，且链路未被切断。这些成员由 Vivarium 运行，可在“集群”页面操作。',
   noLeader: {
-    title: '有 leader 在服务',
+    title: 'leader 正常服务',
     found: (v) => ({
       text: v.isUncertain ? '已观察的成员没有 leader' : '集群没有 leader',
-      evidence: `${v.electing && `${v.electing} 在运行但不提供服务。`}${v.silent && `${v.silent} 无应答。`}`,
+      evidence: `${v.electing && `${v.electing} 在运行但不提供服务。`}${v.silent && noAnswer(v)}`,
       source: STATUS,
       consequence: `${v.isUncertain ? '这些成员的' : ''}客户端无法写入，通常也无法读取。`,
       fix: v.isEnough
         ? '运行中的成员已足够，说明它们互相连不上或无法加载数据。请在日志中搜索“Cannot open channel”、“Unreasonable length”和“Unable to load database”。'
-        : '请检查无应答的成员是否在运行，以及本机能否连接到它们。如果某个成员已停止，原因见其日志。',
+        : `应有达到法定人数的成员在运行且可以连通。成员停止的原因见其日志。${KEEP_DOWN}`,
     }),
     alone: (name) => ({
       text: `${name} 在运行，但不提供服务`,
@@ -30,11 +37,17 @@ export const zh: typeof en = {
       fix: '请查看其日志的末尾。服务器在加载数据时，或所在集群没有 leader 时（“Cannot open channel”），都会这样应答。',
     }),
     unreachable: (v) => ({
-      text: v.isUncertain ? '集群未观测：从本机连接不到任何成员' : '连接不到任何成员',
-      evidence: `${v.silent} 无应答。`,
+      text: v.isUncertain
+        ? '集群未观测：从本机连接不到任何成员'
+        : v.isSingle
+          ? `服务器 ${v.silent} 无应答`
+          : '连接不到任何成员',
+      evidence: noAnswer(v),
       source: STATUS,
       consequence: '无法得知客户端能否读写。',
-      fix: v.isUnresolved ? CHECK_DNS : '请检查地址是否正确、服务器是否在运行，以及本机能否连接到它们。',
+      fix: v.isUnresolved
+        ? CHECK_DNS
+        : `请检查地址是否正确、服务器是否在运行，以及本机能否连接到它们。${v.isSingle ? '' : KEEP_DOWN}`,
     }),
   },
   twoLeaders: {
@@ -44,6 +57,7 @@ export const zh: typeof en = {
       evidence: `${names} 报告的模式都是 leader。`,
       source: STATUS,
       consequence: '客户端可能读写到不同的数据。',
+      fix: SPLIT,
     }),
   },
   notOneEnsemble: {
@@ -53,6 +67,7 @@ export const zh: typeof en = {
       evidence: `${names} 的模式是 standalone。`,
       source: STATUS,
       consequence: '每台单机服务器都接受写入，各有各的数据。',
+      fix: SPLIT,
     }),
   },
   memberSilent: {
@@ -67,7 +82,7 @@ export const zh: typeof en = {
           : v.losable === 0
             ? '再失去一个投票成员，就无法写入。'
             : `目前仍可写入；再有 ${v.losable + 1} 个投票成员故障，写入就会中断。`,
-      fix: '请检查其进程是否在运行或已暂停，以及本机能否连接到它。如果它已停止，原因见其日志的末尾。',
+      fix: '该成员应在运行，且能从本机连通。如果已停止，原因见其日志。若其间有其他成员丢过文件，不要用原有文件启动它。',
     }),
     unreachable: (name, isCounted) => ({
       text: `从本机连接不到 ${name}`,
@@ -95,7 +110,7 @@ export const zh: typeof en = {
     }),
   },
   noSession: {
-    title: 'Vivarium 持有会话',
+    title: 'Vivarium 会话正常',
     found: (v) => ({
       text: 'Vivarium 在此集群上没有可用的会话',
       evidence:
@@ -111,7 +126,7 @@ export const zh: typeof en = {
     }),
   },
   leaderChanges: {
-    title: 'leader 变更',
+    title: 'leader 稳定',
     summary: (n, ms) => `${span(ms, 'zh')}内 ${n} 次`,
     found: (n, limit) => ({
       text: `10 分钟内 leader 变更 ${n} 次`,
@@ -122,7 +137,7 @@ export const zh: typeof en = {
     }),
   },
   lag: {
-    title: 'follower 跟得上',
+    title: 'follower 同步正常',
     found: (name, txns, tolerated) => ({
       text: `${name} 落后 leader ${count(txns)} 个事务`,
       evidence: `按当前写入速率，落后 ${count(tolerated)} 个以内属于正常。`,
@@ -132,7 +147,7 @@ export const zh: typeof en = {
     }),
   },
   slowDisk: {
-    title: '磁盘同步耗时',
+    title: '磁盘同步耗时正常',
     tooFew: (name, ms) => `${name} 平均耗时 ${count(ms)} 毫秒，但近期写入太少，无法判断。`,
     found: (v) => ({
       text: `${v.name} 的磁盘很慢：一次 fsync 耗时 ${count(v.ms)} 毫秒`,
@@ -143,7 +158,7 @@ export const zh: typeof en = {
     }),
   },
   memberPauses: {
-    title: '停顿',
+    title: '无长时间停顿',
     measuring: (name) => `${name} 再应答一次 mntr 后才能得知其停顿情况。`,
     off: (name) => `${name} 没有开启停顿监控。`,
     lateOnce: (name) => `${name} 有一次应答迟缓。`,
@@ -163,7 +178,7 @@ export const zh: typeof en = {
     }),
   },
   slowRequests: {
-    title: '请求延迟',
+    title: '请求延迟正常',
     found: (name, ms, limit) => ({
       text: `${name} 处理请求很慢：估计每个耗时 ${count(ms)} 毫秒`,
       evidence: `多数轮询中都有请求在排队，上限为 ${count(limit)} 毫秒。其 fsync 耗时未知。`,
@@ -179,11 +194,11 @@ export const zh: typeof en = {
       evidence: drifts.map((v) => `${v.name} 为 ${v.own}，而 ${v.others} 为 ${v.usual}。`).join(''),
       source: drifts.some((each) => each.name === 'heap') ? 'conf、envi' : 'conf',
       consequence: '客户端切换到该成员，或该成员成为 leader 时，超时和限额会随之改变。',
-      fix: `请查明哪个值才是想要的。如果 ${name} 的上限更高，它的客户端可能依赖该值。`,
+      fix: `各成员的取值应当一致，请确认以哪个为准。如果 ${name} 的上限更高，它的客户端可能依赖该值。`,
     }),
   },
   badVersion: {
-    title: '服务器版本',
+    title: '版本无已知缺陷',
     unlisted: (names) => `已知缺陷列表只涵盖 Apache ZooKeeper，不适用于 ${names}。`,
     found: (v) => ({
       text: `${v.names} 的版本 ${v.release} ${
@@ -236,7 +251,7 @@ export const zh: typeof en = {
     }),
   },
   outstanding: {
-    title: '排队的请求',
+    title: '无请求积压',
     found: (name, n, limit) => ({
       text: `${name} 有 ${count(n)} 个请求在排队`,
       evidence: `队列长度持续高于上限 ${count(limit)}。`,
@@ -246,17 +261,17 @@ export const zh: typeof en = {
     }),
   },
   openFiles: {
-    title: '打开的文件',
+    title: '文件描述符充足',
     found: (v) => ({
       text: `${v.name} 已使用 ${count(v.percent)} % 的文件描述符`,
       evidence: `已打开 ${count(v.open)} 个，上限 ${count(v.most)} 个。`,
       source: 'mntr',
       consequence: '用尽后，它无法接受客户端，也无法新建日志。',
-      fix: '请在“会话”页面查找泄漏的连接，并检查进程启动时的文件数上限。',
+      fix: `请在“会话”页面排查连接泄漏。如果没有泄漏，文件数上限（ulimit -n 或 systemd 的 LimitNOFILE）应不低于 ${2 * v.most}。`,
     }),
   },
   certificate: {
-    title: '证书',
+    title: '证书有效',
     found: (name, days, end) => ({
       text: `${name} 的证书${days < 0 ? '已过期' : `将在 ${days} 天后过期`}`,
       evidence: `有效期至 ${end}。`,
@@ -272,7 +287,7 @@ export const zh: typeof en = {
       evidence: `${v.name}：${v.theirs ?? '没有此行'}；${v.seers}：${v.ours ?? '没有此行'}。`,
       source: '各成员的服务器列表',
       consequence: '各成员计算的法定人数可能不同，选举可能失败或导致分裂。',
-      fix: '请比较所有成员的 server 行，查明哪份列表才是想要的。如果某个成员曾在另一个 quorum 中服务过，它加入本集群时会丢掉那些写入。',
+      fix: '请比较所有成员的 server 行，确认以哪份为准。如果某个成员曾在另一个 quorum 中服务过，它加入本集群时会丢掉那些写入。',
     }),
     sidTwice: (sid, seers) => ({
       text: `两台服务器都使用 id ${sid}`,
@@ -293,14 +308,14 @@ export const zh: typeof en = {
     title: '投票成员数为奇数',
     found: (voters) => ({
       text: `集群的投票成员数是偶数：${voters}`,
-      evidence: `可容忍 ${voters / 2 - 1} 个成员故障，与 ${voters - 1} 个投票成员时相同。`,
+      evidence: `可容忍 ${voters - neededOf(voters)} 个成员故障，与 ${voters - 1} 个投票成员时相同。`,
       source: '服务器列表',
       consequence: '多出的投票成员不增加容错能力，每次写入却要多等一个成员。',
       fix: '请检查 server 行：可能漏了一个投票成员，或某个成员本应是 observer。通常使用三个或五个投票成员。',
     }),
   },
   audit: {
-    title: '审计日志',
+    title: '审计日志可写',
     found: {
       text: '审计日志无法写入',
       evidence: 'Vivarium 的数据目录已满、不存在或只读。',

@@ -2,6 +2,7 @@ import { count, plain } from '@vivarium/base';
 import { hostOf } from '@vivarium/contract';
 import { DAY_MS } from '@vivarium/timeline';
 import type { ConnectionLine } from '../../../source/four-letter/parse-cons.ts';
+import { HEAP_FLAGS } from '../../engine/look.ts';
 import { defineRule, type FindingDraft } from '../../engine/rule.ts';
 import { aboutMember } from '../../engine/subjects.ts';
 import { cons, envi } from '../../facts/commands.ts';
@@ -27,6 +28,7 @@ export const heapUse = defineRule({
   title: say((t) => t.title),
   when: 'by estimate, tree and watches take 80 % of a member’s heap; or watches take 20 %, and they grow or the sum is above the limit',
   limit: 50,
+  command: HEAP_FLAGS,
   needs: { envi, mntr },
   uses: { cons },
   check({ envi, mntr, cons }, { limit, nowMs }) {

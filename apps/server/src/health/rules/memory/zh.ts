@@ -2,11 +2,11 @@ import { bytes, count } from '@vivarium/base';
 import type { en } from './en.ts';
 
 export const zh: typeof en = {
-  title: '堆内存容得下数据树和 watch',
+  title: '节点树和 watch 的堆占用正常',
   found: (v) => ({
     text: v.isOfWatches
       ? `watch 占用了 ${v.name} 的大量堆内存${v.perSecond === null ? '' : '，且数量持续增长'}`
-      : `数据树快要占满 ${v.name} 的堆内存`,
+      : `节点树快要占满 ${v.name} 的堆内存`,
     evidence: `据估算，${count(v.watches)} 个 watch 占 ${bytes(v.watchBytes)}，${count(v.znodes)} 个 znode 占 ${bytes(v.treeBytes)}，合计为 ${bytes(v.heap)} 的 ${count(v.percent)} %。${
       v.perSecond === null
         ? ''

@@ -1,6 +1,7 @@
 import type { MemberView } from '@vivarium/contract';
 import type { LeaderLoss } from '../../../source/server-logs/joins.ts';
 import type { Gap } from '../../engine/collector.ts';
+import { LAST_ERRORS } from '../../engine/look.ts';
 import { defineRule, type FindingDraft } from '../../engine/rule.ts';
 import { aboutEnsemble, aboutMember } from '../../engine/subjects.ts';
 import { conf } from '../../facts/commands.ts';
@@ -27,6 +28,7 @@ export const joinLoop = defineRule({
   when: 'a member has failed twice in a row to join the leader, or has lost the same leader 3 times in 10 minutes',
   // During one election, a member can fail to join two candidates.
   holdMs: 5_000,
+  command: LAST_ERRORS,
   needs: { status },
   uses: { serverLogs, joinAttempts, mntr, conf },
   check(

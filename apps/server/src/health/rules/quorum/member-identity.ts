@@ -1,11 +1,11 @@
 import { hostOf, type MemberView } from '@vivarium/contract';
+import { lookAt } from '../../engine/look.ts';
 import { defineRule, type FindingDraft } from '../../engine/rule.ts';
 import { aboutEnsemble, aboutMember, namesOf } from '../../engine/subjects.ts';
 import { conf } from '../../facts/commands.ts';
 import { isWildcard, type ServerLine, serverLines } from '../../facts/election-ports.ts';
 import { newestLogOf, serverLogs } from '../../facts/server-logs.ts';
 import { isServing, status } from '../../facts/status.ts';
-import { lookAt } from '../../fixes/look.ts';
 import { say } from './say.ts';
 
 const SERVER_LINES = lookAt("grep '^server\\.' zoo.cfg");

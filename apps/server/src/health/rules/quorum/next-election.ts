@@ -1,13 +1,13 @@
 import { hostOf, type MemberView } from '@vivarium/contract';
 import { hostOf as loggedHost } from '../../../source/server-logs/java-address.ts';
 import type { Gap } from '../../engine/collector.ts';
+import { lookAt } from '../../engine/look.ts';
 import { defineRule, type FindingDraft } from '../../engine/rule.ts';
 import { sayCommon } from '../../engine/say.ts';
 import { aboutMember, namesOf } from '../../engine/subjects.ts';
 import { type ElectionPort, electionPorts, isApacheVoter, isLoopback } from '../../facts/election-ports.ts';
 import { type MemberLogFact, newestLogOf, serverLogs } from '../../facts/server-logs.ts';
 import { isServing, status } from '../../facts/status.ts';
-import { lookAt } from '../../fixes/look.ts';
 import { say } from './say.ts';
 
 const RECENT_MS = 600_000;

@@ -17,6 +17,7 @@ export const stalledWrites = defineRule({
   when: 'the members serve, but nothing is committed while requests pile up',
   holdMs: STALL_MS,
   isOrdinaryAtFirst: true,
+  command: 'iostat -x 1 5',
   needs: { status, stalledQueues },
   check({ status: { members, standing }, stalledQueues: queues }, { nowMs }) {
     if (!acceptsWrites(standing.verdict))

@@ -1,13 +1,12 @@
 import type { MemberView } from '@vivarium/contract';
 import type { Gap } from '../../engine/collector.ts';
+import { OPEN_FILES } from '../../engine/look.ts';
 import { defineRule, type FindingDraft } from '../../engine/rule.ts';
 import { sayCommon } from '../../engine/say.ts';
 import { aboutEnsemble, aboutMember, type MemberName, namesOf } from '../../engine/subjects.ts';
 import { hash } from '../../facts/commands.ts';
 import { type Differences, differences } from '../../facts/differences.ts';
 import { isServing, status, unanswered } from '../../facts/status.ts';
-import type { Goal } from '../../fixes/goal.ts';
-import { wanting } from '../../fixes/steps.ts';
 import { say } from './say.ts';
 
 /** Znodes that a finding names. */
@@ -18,6 +17,8 @@ export const dataDiffers = defineRule({
   level: 'now',
   title: say((t) => t.dataDiffers.title),
   when: 'members have different digests or znode counts at one zxid, or different znodes after a sync',
+  command: OPEN_FILES,
+  procedure: 'replace',
   needs: { status, differences },
   uses: { hash },
   check({ status: { members, standing }, differences: facts }, { gapsOf }) {
@@ -74,8 +75,6 @@ function findingsOf(
     );
     const about = member === null ? aboutEnsemble(members) : aboutMember(member);
     const link = own[0] === undefined ? about.link : { page: 'tree', search: { path: own[0].path } };
-    const goal: Goal | null =
-      member !== null && level === 'now' ? { kind: 'agree', members: [member] } : null;
-    return [{ ...about, link, level, ...wanting(words, goal) }];
+    return [{ ...about, link, level, words }];
   });
 }

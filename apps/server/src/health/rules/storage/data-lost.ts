@@ -1,8 +1,8 @@
+import { lookAt } from '../../engine/look.ts';
 import { defineRule } from '../../engine/rule.ts';
 import { sayCommon } from '../../engine/say.ts';
 import { aboutEnsemble } from '../../engine/subjects.ts';
 import { status } from '../../facts/status.ts';
-import { lookAt } from '../../fixes/look.ts';
 import { say } from './say.ts';
 
 export const dataLost = defineRule({
@@ -11,6 +11,7 @@ export const dataLost = defineRule({
   title: say((t) => t.dataLost.title),
   when: 'the servers hold another tree than the one that Vivarium saw before',
   alert: { forMs: 0, calmMs: 0 },
+  procedure: 'restore',
   needs: { status },
   check({ status: { members, standing, client } }, { watchedMs }) {
     const { otherTree } = standing;

@@ -134,7 +134,7 @@ export const en = {
       }`,
       source: 'srvr (low 32 bits of the zxid)',
       consequence: 'At the rollover the leader forces an election: writes stop, and all clients reconnect.',
-      fix: 'The counter begins at 0 after each election. Check that all members serve, so that the next election is short.',
+      fix: 'The counter begins at 0 after each election. An election at a quiet time, while all members serve, costs less than the forced one.',
     }),
   },
   noPurge: {
@@ -154,7 +154,7 @@ export const en = {
       source: 'dirs, mntr',
       consequence:
         'Without purging the disk fills up, and the member stops. It does not report its free space.',
-      fix: 'Check whether anything deletes old snapshots and logs. Autopurge is off by default, and members do not report it.',
+      fix: 'Unless another job deletes old files, zoo.cfg should have autopurge.purgeInterval=1. Never delete logs by hand. Before 3.6, a purge can delete the last snapshot that loads, so check the files with "vivarium open" first.',
     }),
   },
   temporaryFolder: {
@@ -164,7 +164,7 @@ export const en = {
       evidence: `${lines}.`,
       source: 'conf',
       consequence: 'A reboot or a clean-up job can delete it.',
-      fix: 'Check whether this folder survives a reboot. A server that is pointed at another folder starts without its data, unless the files were copied there while it was stopped.',
+      fix: 'The data should be in a folder that survives a reboot. A server that is pointed at another folder starts without its data, unless the files were copied there while it was stopped.',
     }),
   },
   smallHeap: {
@@ -174,7 +174,7 @@ export const en = {
       evidence: `${many(v.znodes, 'znode')} hold ${bytes(v.data)}; the heap is limited to ${bytes(v.heap)}.`,
       source: 'mntr, envi',
       consequence: 'Garbage collections get longer, and the member can run out of memory.',
-      fix: 'Look for subtrees that grow, and compare the heap with the memory of the machine.',
+      fix: 'The heap (-Xmx) should hold the tree three times. If a subtree keeps growing, a larger heap only buys time.',
     }),
   },
 };

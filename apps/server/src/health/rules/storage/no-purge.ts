@@ -7,8 +7,6 @@ import { type MemberAnswer, rise } from '../../facts/member-history.ts';
 import { type Metrics, metric, mntr, summary } from '../../facts/mntr.ts';
 import { apacheRelease, isWithin } from '../../facts/releases.ts';
 import { notReported, status } from '../../facts/status.ts';
-import { autopurge } from '../../fixes/data-folders.ts';
-import { wanting } from '../../fixes/steps.ts';
 import { say } from './say.ts';
 
 const MIB = 2 ** 20;
@@ -36,6 +34,8 @@ export const noPurge = defineRule({
   title: say((t) => t.noPurge.title),
   when: 'a member’s files amount to more snapshots than the limit, and nothing shows that any are deleted',
   limit: 20,
+  command: "grep '^autopurge' zoo.cfg",
+  procedure: 'restart',
   needs: { status, dirs, mntr },
   check({ status: { members }, dirs, mntr }, { limit }) {
     const found: FindingDraft[] = [];
@@ -59,7 +59,7 @@ export const noPurge = defineRule({
         ...aboutMember(member),
         level: isGrowing ? 'soon' : 'advice',
         value: Math.round(pile.kept),
-        ...wanting(words, autopurge(members, [member])),
+        words,
       });
     }
     const gaps = notReported(

@@ -1,11 +1,10 @@
 import { count, plain } from '@vivarium/base';
+import { HEAP_FLAGS } from '../../engine/look.ts';
 import { defineRule, type FindingDraft } from '../../engine/rule.ts';
 import { aboutMember } from '../../engine/subjects.ts';
 import { envi } from '../../facts/commands.ts';
 import { heapsOf } from '../../facts/heaps.ts';
 import { mntr } from '../../facts/mntr.ts';
-import { largerHeap } from '../../fixes/limits.ts';
-import { wanting } from '../../fixes/steps.ts';
 import { say } from './say.ts';
 
 export const smallHeap = defineRule({
@@ -14,6 +13,8 @@ export const smallHeap = defineRule({
   title: say((t) => t.smallHeap.title),
   when: 'the tree needs a higher percentage of a member’s Java heap than the limit, by estimate',
   limit: 50,
+  command: HEAP_FLAGS,
+  procedure: 'restart',
   needs: { envi, mntr },
   check({ envi, mntr }, { limit }) {
     const { heaps, gaps, isUnused } = heapsOf(envi, mntr);
@@ -27,7 +28,7 @@ export const smallHeap = defineRule({
       found.push({
         ...aboutMember(member),
         value: percent,
-        ...wanting(words, largerHeap(member, Math.max(3 * treeBytes, 1.5 * heap))),
+        words,
       });
     }
     return { found, gaps, isUnused, summary: plain(`${count(most)} %`) };

@@ -93,7 +93,7 @@ export const zh: typeof en = {
     }),
   },
   zxidRollover: {
-    title: 'zxid 计数器',
+    title: 'zxid 余量充足',
     found: (v) => ({
       text: Number.isFinite(v.leftMs)
         ? `zxid 计数器预计在 ${span(v.leftMs, 'zh')}后用尽`
@@ -103,7 +103,7 @@ export const zh: typeof en = {
       }`,
       source: 'srvr（zxid 的低 32 位）',
       consequence: '用尽时 leader 会强制选举：写入中断，所有客户端都要重连。',
-      fix: '每次选举后计数器都从 0 开始。请确认所有成员都在服务，使下一次选举尽快完成。',
+      fix: '每次选举后计数器都从 0 开始。在业务低峰、所有成员都正常时主动选举，比被迫选举的影响小。',
     }),
   },
   noPurge: {
@@ -115,7 +115,7 @@ export const zh: typeof en = {
       }${v.perDay > 0 ? `按当前速率，文件每天增加 ${bytes(v.perDay)}。` : ''}`,
       source: 'dirs、mntr',
       consequence: '不清理的话磁盘会写满，成员随之停止。成员不报告剩余空间。',
-      fix: '请检查是否有任务在删除旧的快照和日志。autopurge 默认关闭，成员也不报告此设置。',
+      fix: '如果没有其他任务清理旧文件，zoo.cfg 中应设置 autopurge.purgeInterval=1。切勿手动删除事务日志。3.6 之前的清理可能删掉最后一个能加载的快照，请先用“vivarium open”检查文件。',
     }),
   },
   temporaryFolder: {
@@ -125,17 +125,17 @@ export const zh: typeof en = {
       evidence: `${lines}。`,
       source: 'conf',
       consequence: '重启机器或清理任务都可能删除这些数据。',
-      fix: '请确认该目录在机器重启后是否还在。如果只改配置而没有在停机时把文件复制过去，服务器启动后将没有数据。',
+      fix: '数据应放在机器重启后不会被清除的目录中。如果只改配置而没有在停机时把文件复制过去，服务器启动后将没有数据。',
     }),
   },
   smallHeap: {
-    title: '堆内存容得下节点树',
+    title: '节点树的堆占用正常',
     found: (v) => ({
       text: `节点树估计占用 ${v.name} 堆内存的 ${count(v.percent)} %`,
       evidence: `${count(v.znodes)} 个 znode 共 ${bytes(v.data)}，堆上限为 ${bytes(v.heap)}。`,
       source: 'mntr、envi',
       consequence: '垃圾回收会越来越久，成员可能内存耗尽。',
-      fix: '请查找持续增长的子树，并比较堆大小与机器的内存。',
+      fix: '堆大小（-Xmx）应为节点树的三倍。如果有子树持续增长，调大堆只能争取时间。',
     }),
   },
 };

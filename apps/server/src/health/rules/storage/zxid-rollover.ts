@@ -4,11 +4,8 @@ import { HOUR_MS } from '@vivarium/timeline';
 import { defineRule } from '../../engine/rule.ts';
 import { sayCommon } from '../../engine/say.ts';
 import { aboutEnsemble } from '../../engine/subjects.ts';
-import { isServing, status } from '../../facts/status.ts';
+import { status } from '../../facts/status.ts';
 import { zxids } from '../../facts/zxid-counter.ts';
-import { look } from '../../fixes/look.ts';
-import { say as sayFix } from '../../fixes/say.ts';
-import { wanting } from '../../fixes/steps.ts';
 import { say } from './say.ts';
 
 const END = 2 ** 32;
@@ -25,6 +22,8 @@ export const zxidRollover = defineRule({
   title: say((t) => t.zxidRollover.title),
   when: 'a higher percentage of the zxid’s 32-bit counter is used than the limit, or it ends within 30 days',
   limit: 90,
+  command: 'vivarium status --connect HOST:PORT',
+  procedure: 'restart',
   needs: { status, zxids },
   check({ status: { members, standing }, zxids }, { limit }) {
     // A standalone server counts on into the epoch, and Keeper's counter has 64 bits.
@@ -45,8 +44,6 @@ export const zxidRollover = defineRule({
     else return { summary: plain(`${Math.floor(percent)} %`) };
     const zxid = `0x${last.value.toString(16)}`;
     const words = say((t) => t.zxidRollover.found({ zxid, left, perSecond, spanMs, leftMs }));
-    const leaders = members.filter((each) => isServing(each) && each.mode === 'leader');
-    const edits = [look(sayFix((t) => t.quietTime))];
     return {
       found: [
         {
@@ -54,7 +51,7 @@ export const zxidRollover = defineRule({
           level,
           value: Math.floor(percent),
           ...(leftMs < 3_650 * 24 * HOUR_MS ? { dueMs: Math.round(last.atMs + leftMs) } : {}),
-          ...wanting(words, { kind: 'change', members: leaders, edits }),
+          words,
         },
       ],
     };

@@ -36,7 +36,7 @@ export const zh: typeof en = {
       `Vivarium 无权读取 ${paths}${more > 0 ? ` 和另外 ${count(more)} 个路径` : ''}。请为连接配置登录凭据，例如通过 --connect-config FILE。`,
   },
   largeZnode: {
-    title: '最大的值和子节点列表',
+    title: '无过大的值或子节点列表',
     data: (v) => ({
       text: `znode ${v.path} 的数据达到 ${bytes(v.size)}${over(v)}`,
       evidence: limitOf(v),
@@ -56,7 +56,7 @@ export const zh: typeof en = {
     }),
   },
   znodes: {
-    title: '大型节点树的日增长',
+    title: '节点数日增长正常',
     tooEarly: '需要一天前的 znode 数。',
     found: (v) => ({
       text: `znode 数一天内增长了 ${count(v.percent)} %`,
@@ -67,7 +67,7 @@ export const zh: typeof en = {
     }),
   },
   counterOverflow: {
-    title: 'znode 的 32 位计数器',
+    title: 'znode 计数器余量充足',
     found: (v) => ({
       text: `${v.path} 的${COUNTERS[v.name].name}${v.isBound ? '可能即将用尽' : v.left > 0 ? '即将用尽' : v.left === 0 ? '已用尽' : '已溢出'}`,
       evidence: v.isBound
@@ -88,7 +88,7 @@ export const zh: typeof en = {
     }),
   },
   leakedZnodes: {
-    title: '从不删除的 znode',
+    title: '无 znode 泄漏',
     undated: (path) => `ClickHouse Keeper 不记录 ${path} 下的锁是何时释放的。`,
     found: (v) => ({
       text: `${v.path} 有 ${count(v.children)} 个子节点${v.isWaste ? '，其中许多是锁的残留' : v.perSecond === null ? '' : '，且仍在增加'}`,

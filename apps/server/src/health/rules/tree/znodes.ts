@@ -16,6 +16,7 @@ export const znodes = defineRule({
   when: 'the number of znodes grows by a higher percentage in a day than the limit, from 50,000 znodes on',
   limit: 20,
   alert: { forMs: 0, calmMs: HOUR_MS },
+  command: 'getAllChildrenNumber /',
   needs: { znodeCount, status },
   check({ znodeCount: { now, dayAgo }, status: { members } }, { limit }) {
     const factor = 1 + limit / 100;

@@ -55,6 +55,10 @@ const MEANINGS: Meanings = {
     'zoo.cfg lacks a required setting',
     'The entry names the setting. Compare zoo.cfg with that of a member that runs.',
   ],
+  'no-client-port': [
+    'it runs, but has opened no port for clients',
+    'zoo.cfg should have a clientPort, or the member’s own server.N line should end with ;PORT.',
+  ],
   'server-line': [
     'a server.N line is not valid',
     'Check the line in the entry, also for a space or a comment at its end. The form is host:quorumPort:electionPort, and from 3.5 on ;clientPort may follow.',
@@ -191,7 +195,7 @@ export const en = {
     text: `${v.name} ${v.isSeveral ? 'do' : 'does'} not serve${v.meaning === null ? ', and keeps logging the same warning' : causeOf(v.meaning, v.isSeveral)}`,
     evidence: `Logged ${many(v.times, 'time')}: ${v.line}`,
     source: v.path,
-    consequence: OUT,
+    consequence: v.meaning === 'no-client-port' ? 'No client can connect to it, although it may vote.' : OUT,
     fix: v.meaning === null ? UNKNOWN : MEANINGS[v.meaning][1],
   }),
 };

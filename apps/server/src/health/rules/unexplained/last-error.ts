@@ -2,6 +2,7 @@ import { grouped } from '@vivarium/base';
 import type { MemberView } from '@vivarium/contract';
 import type { Complaint } from '../../../source/server-logs/trouble.ts';
 import type { Gap } from '../../engine/collector.ts';
+import { LAST_ERRORS } from '../../engine/look.ts';
 import { defineRule, type FindingDraft } from '../../engine/rule.ts';
 import { aboutEnsemble, aboutMember, namesOf } from '../../engine/subjects.ts';
 import { type MemberLogFact, newestLogOf, serverLogs } from '../../facts/server-logs.ts';
@@ -25,6 +26,7 @@ export const lastError = defineRule({
   level: 'now',
   title: say((t) => t.title),
   when: 'a member does not serve, and its log has a fatal error or a repeated warning that no other rule knows',
+  command: LAST_ERRORS,
   needs: { status, serverLogs },
   check({ status: { members }, serverLogs: logs }) {
     const out = members.filter((each) => !isAwaited(each) && each.isPolled !== false && !isServing(each));
@@ -32,15 +34,30 @@ export const lastError = defineRule({
       return { isUnused: true };
     const errors: LoggedError[] = [];
     const gaps: Gap[] = [];
+    const killed: MemberView[] = [];
     for (const member of out) {
       const log = newestLogOf(logs, member.id);
       const error = log && errorIn(log);
       if (error) errors.push(error);
+      else if (log !== undefined && !isNamed(log) && isSilent(member)) killed.push(member);
       else if (log === undefined || !isNamed(log)) gaps.push(gapOf(member, log, logs));
     }
-    const isLacking = out.some(({ id }) => newestLogOf(logs, id) === undefined);
-    const unmatched = logs.filter(({ member, isPasted }) => member === null && (isLacking || isPasted));
-    errors.push(...unmatched.flatMap((log) => errorIn(log) ?? []));
+    if (killed.length > 0)
+      gaps.push({
+        code: 'noCause',
+        reason: say((t) => t.killed(namesOf(killed))),
+        members: killed.map(({ name }) => name),
+      });
+    const lacking = out.filter(({ id }) => newestLogOf(logs, id) === undefined);
+    const unmatched = logs.filter(
+      ({ member, isPasted }) => member === null && (lacking.length > 0 || isPasted),
+    );
+    errors.push(
+      ...sharedBy(
+        lacking,
+        unmatched.flatMap((log) => errorIn(log) ?? []),
+      ),
+    );
     // Members that fail for the same known reason are one finding.
     const groups = grouped(
       errors,
@@ -53,6 +70,14 @@ export const lastError = defineRule({
 interface LoggedError {
   readonly log: MemberLogFact;
   readonly complaint: Complaint;
+}
+
+/** If as many logs show one cause as members lack a log, it does not matter who wrote which. */
+function sharedBy(members: readonly MemberView[], errors: readonly LoggedError[]): readonly LoggedError[] {
+  const meanings = new Set(errors.map(({ complaint }) => complaint.meaning));
+  if (errors.length < 2 || errors.length !== members.length || meanings.size > 1 || meanings.has(null))
+    return errors;
+  return errors.map((error, at) => ({ ...error, log: { ...error.log, member: members[at] ?? null } }));
 }
 
 function has({ problems }: MemberLogFact, kinds: readonly string[]): boolean {
@@ -107,7 +132,7 @@ function gapOf(member: MemberView, log: MemberLogFact | undefined, logs: readonl
   if (log !== undefined)
     return {
       code: 'noCause',
-      reason: say((t) => (isSilent(member) ? t.killed(name) : t.quiet(name))),
+      reason: say((t) => t.quiet(name)),
       members: [name],
     };
   const setting = `--server-log ${logs.some((each) => each.member === null) ? `${address}=` : ''}FILE`;

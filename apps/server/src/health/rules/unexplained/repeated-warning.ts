@@ -1,3 +1,4 @@
+import { LAST_ERRORS } from '../../engine/look.ts';
 import { defineRule, type FindingDraft } from '../../engine/rule.ts';
 import { serverLogs } from '../../facts/server-logs.ts';
 import { status } from '../../facts/status.ts';
@@ -9,6 +10,7 @@ export const repeatedWarning = defineRule({
   level: 'soon',
   title: say((t) => t.repeatedTitle),
   when: 'a serving member keeps logging a warning that no other rule quotes, and that is not known to be harmless',
+  command: LAST_ERRORS,
   needs: { status, serverLogs },
   check(facts, { nowMs }) {
     const all = recurring(facts, nowMs)

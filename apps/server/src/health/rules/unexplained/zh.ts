@@ -38,6 +38,10 @@ const MEANINGS: Meanings = {
   ],
   'config-missing': ['配置文件不存在', '请检查日志中的路径，以及 zoo.cfg 中的 dynamicConfigFile。'],
   'setting-missing': ['zoo.cfg 缺少必需的配置项', '日志指出了缺少的配置项。请与正常运行的成员对比 zoo.cfg。'],
+  'no-client-port': [
+    '进程在运行，但没有监听客户端端口',
+    'zoo.cfg 中应设置 clientPort，或在该成员自己的 server.N 行末尾加上 ;PORT。',
+  ],
   'server-line': [
     'server.N 行无效',
     '请检查日志中的那一行，包括行尾的空格或注释。格式为 host:quorumPort:electionPort，3.5 起还可以加上 ;clientPort。',
@@ -133,10 +137,10 @@ const MEANINGS: Meanings = {
   ],
 };
 const OUT = '该成员无法为客户端提供服务，也不计入 quorum。';
-const UNKNOWN = 'Vivarium 不认识这条消息。请查看日志中它前后的内容。';
+const UNKNOWN = 'Vivarium 无法识别这条日志。请查看日志中它前后的内容。';
 
 export const zh: typeof en = {
-  title: '未提供服务的成员的错误',
+  title: '故障成员的错误日志',
   noLog: (name) => `需要 ${name} 的日志。请查看其中最后一条 ERROR。`,
   killed: (name) =>
     `${name} 的日志中看不出原因。它的进程可能被停止或被杀掉（例如超出内存限制，可查看 dmesg 或 kubectl describe pod），也可能已卡住或网络不通。`,
@@ -159,7 +163,7 @@ export const zh: typeof en = {
     text: `${v.name} 未提供服务${v.meaning === null ? '，并反复记录同一条警告' : `：${MEANINGS[v.meaning][0]}`}`,
     evidence: `共记录 ${count(v.times)} 次：${v.line}`,
     source: v.path,
-    consequence: OUT,
+    consequence: v.meaning === 'no-client-port' ? '客户端无法连接它，但它可能仍在参与投票。' : OUT,
     fix: v.meaning === null ? UNKNOWN : MEANINGS[v.meaning][1],
   }),
 };

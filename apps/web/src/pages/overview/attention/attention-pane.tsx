@@ -52,7 +52,7 @@ function Problem({ finding }: { readonly finding: Finding }) {
       <div className={css.fix}>
         <strong>{ft('fix')}</strong>
         <Suspense fallback={null}>
-          <Fix finding={finding} isBrief />
+          <Fix finding={finding} />
         </Suspense>
       </div>
     </li>

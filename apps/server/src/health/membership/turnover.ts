@@ -1,0 +1,76 @@
+import type { FixStep, MemberView, QuorumMargins } from '@vivarium/contract';
+import { neededOf } from '@vivarium/timeline';
+import type { MemberName } from '../engine/subjects.ts';
+import { hasZooCfg } from '../facts/status.ts';
+import { say } from './say.ts';
+import { inRestartOrder, isHead, isWorking, type Situation, votes } from './situation.ts';
+import { byHand, configure } from './steps.ts';
+
+/** The operator's wish to add, remove or replace one server, in an ensemble without `reconfig`. */
+export interface Membership {
+  readonly server: number;
+  /** Whether the member that has this id should leave. */
+  readonly leaves: boolean;
+  /** Host, quorum port and election port of the server that should get this id; null if none should. */
+  readonly joinsAt: string | null;
+}
+
+/** The parts that the servers play in a change of the members. At most one leaves, and at most one joins. */
+export interface Turnover {
+  /** In the order of their restarts. */
+  readonly staying: readonly MemberView[];
+  readonly leaving: readonly MemberView[];
+  readonly joining: readonly MemberName[];
+  readonly edits: readonly FixStep[];
+  /** Whether the leaving member keeps voting while the others restart. */
+  readonly leavesLast: boolean;
+  /** Both server lists are in use during the restarts, so the lower margin counts. */
+  readonly margins: QuorumMargins;
+}
+
+/** Whether each member's line in zoo.cfg is known, and all votes count the same. */
+export function hasPlainLines(members: readonly MemberView[]): boolean {
+  return (
+    members.length > 0 &&
+    hasZooCfg(members) &&
+    members.every(({ server, group, isShared }) => !isShared && server !== undefined && group === undefined)
+  );
+}
+
+/** During a change, the members may already have the new list. Then nobody is left to leave or join. */
+export function turnoverOf({ server, leaves, joinsAt }: Membership, { members, confs }: Situation): Turnover {
+  const listed = members.filter((each) => each.server !== null);
+  const holders = listed.filter((each) => each.server === server);
+  const key = `server.${server}`;
+  const isSuccessor = (each: MemberView) =>
+    isWorking(each) &&
+    confs
+      .find(({ member }) => member.address === each.address)
+      ?.value.get(key)
+      ?.startsWith(`${joinsAt}:`);
+  const leaving = leaves ? holders.filter((each) => !isSuccessor(each)) : [];
+  const staying = inRestartOrder(listed.filter((each) => !leaving.includes(each)));
+  const isNew = joinsAt !== null && holders.length === leaving.length;
+  const joining = isNew ? [{ id: server, name: `${key} (${joinsAt})`, address: joinsAt }] : [];
+  const isVoter = holders.every(votes);
+  const line = `${joinsAt}:${isVoter ? 'participant' : 'observer'}`;
+  const preparation = say((t) => t.prepare(server));
+  const edits = [
+    configure(staying, joinsAt === null ? { remove: [key] } : { set: { [key]: line } }),
+    ...(isNew ? [byHand('prepareServer', preparation, joining)] : []),
+  ];
+  // A member with the new list cannot follow a leader that is not on it.
+  const leavesLast = !isNew && leaving.every((each) => isWorking(each) && !isHead(each));
+  const before = listed.filter(votes).length;
+  const kept = staying.filter(votes).length;
+  const after = kept + Number(isNew && isVoter);
+  const servingOfBefore = isNew || leavesLast ? before : kept;
+  const during = Math.min(marginOf(servingOfBefore - 1, before), marginOf(after - 1, after));
+  const margins = { during, after: marginOf(after, after), voters: after };
+  return { staying, leaving, joining, edits, leavesLast, margins };
+}
+
+/** The margin of a server list that is not in use yet, and so has no verdict. */
+function marginOf(serving: number, voters: number): number {
+  return serving - neededOf(voters);
+}

@@ -1,0 +1,57 @@
+import { expect, it } from 'vitest';
+import { Checks, type Latest } from '../../src/health/engine/checks.ts';
+import { healthOf } from '../../src/health/engine/health-view.ts';
+import { unanswered } from '../../src/health/facts/status.ts';
+import { printSummary } from '../../src/health/report/print-report.ts';
+import { reportOf } from '../../src/health/report/report.ts';
+import { RULES } from '../../src/health/rules/all-rules.ts';
+import { healthFamilies } from '../../src/http/metrics/health-families.ts';
+import { member, settingOf, statusOf } from './rule-bench.ts';
+
+/** Applies all rules to members that refuse connections. */
+function outageOf(size: number, domain: string) {
+  const members = Array.from({ length: size }, (_, at) => {
+    const address = `zk-${at}${domain}:2181`;
+    return member(at + 1, {
+      name: address,
+      address,
+      state: 'down',
+      version: null,
+      reason: { code: 'nothingListens', at: address },
+    });
+  });
+  const standing = { verdict: { kind: 'unreachable' }, reasons: [] };
+  const facts: Record<string, unknown> = { status: statusOf(members, { standing }), 'server logs': [] };
+  const latest = (({ name }) =>
+    name in facts ? { value: facts[name] } : { gaps: unanswered(name, members) }) as Latest;
+  const results = new Checks(
+    RULES.map((rule) => settingOf(rule)),
+    0,
+  ).step(latest, 0);
+  const view = {
+    ...healthOf({ results, muteOf: () => null, isUnreachable: true }),
+    checkedAtMs: 0,
+    coverage: [],
+  };
+  return { view, report: reportOf(view, members.map(({ address }) => address).join(), 'en') };
+}
+
+it.each([
+  [1, ''],
+  [3, ''],
+  [3, '.zk-headless.production.svc.cluster.local'],
+  [5, '.example.com'],
+])('reports %i members%s that are down as one finding, in 24 rows of 100 columns', (size, domain) => {
+  const { view, report } = outageOf(size, domain);
+  const lines = printSummary(report).trimEnd().split('\n');
+  expect(
+    lines.reduce((rows, { length }) => rows + Math.max(1, Math.ceil(length / 100)), 0),
+  ).toBeLessThanOrEqual(24);
+  expect(lines.flatMap((line) => /NOW|Fix:|Not checked/.exec(line) ?? [])).toEqual([
+    'NOW',
+    'Fix:',
+    'Not checked',
+  ]);
+  expect(report.findings[0]?.evidence).toContain('nothing listens');
+  expect(healthFamilies(view)[0]).toMatchObject({ name: 'vivarium_healthy', samples: [{ value: 0 }] });
+});

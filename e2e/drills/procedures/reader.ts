@@ -1,0 +1,129 @@
+import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
+import type { DrillMember } from '../drill-member.ts';
+import type { Scene } from '../scene.ts';
+import { foldersOf, type Printed, shell, untilServing, type Values, valuesOf, zkServer } from './shell.ts';
+
+const MANUAL = readFileSync(new URL('../../../docs/guide/fixes.md', import.meta.url), 'utf8');
+
+/** Thrown where the manual says "Stop here". */
+class Stopped extends Error {
+  readonly step: number;
+
+  constructor(step: number, output: string) {
+    super(`stopped at step ${step}: ${output}`);
+    this.step = step;
+  }
+}
+
+interface Occasion {
+  readonly on?: DrillMember;
+  readonly values?: Values;
+  /** Default: the exit code is not 0. */
+  readonly stopsIf?: (printed: Printed) => boolean;
+}
+
+type Step = (number: number, occasion?: Occasion) => Promise<string>;
+
+/** Returns a function that runs the commands of a step as the manual prints them, and resolves to the last output. */
+function stepsOf(scene: Scene, title: string, count: number): Step {
+  const steps =
+    MANUAL.split(/^## /m)
+      .find((section) => section.startsWith(title))
+      ?.split(/^\d+\. /m) ?? [];
+  assert.equal(steps.length - 1, count, `the number of steps of "${title}"`);
+  return async (number, { on, values, stopsIf = ({ code }) => code !== 0 } = {}) => {
+    const block =
+      /```console\n(.*?)\n *```/s.exec(steps[number] ?? '')?.[1] ??
+      assert.fail(`step ${number} has no command`);
+    let output = '';
+    for (const line of block.split('\n')) {
+      const verb = /zkServer\.sh (\w+)/.exec(line)?.[1];
+      const printed = await (verb && on
+        ? zkServer(scene, verb, on)
+        : shell(scene, line, { ...(on && valuesOf(on)), ...values }));
+      if (stopsIf(printed)) throw new Stopped(number, printed.output);
+      output = printed.output;
+    }
+    return output;
+  };
+}
+
+/** Carries out the first step of two procedures, and returns the only leader. */
+async function leaderAmong(members: readonly DrillMember[], step: Step): Promise<DrillMember> {
+  const modes = await Promise.all(members.map((on) => step(1, { on })));
+  const [leader, ...rivals] = members.filter((_, at) => /leader|standalone/.test(modes[at] ?? ''));
+  if (modes.includes('') || leader === undefined || rivals.length > 0) throw new Stopped(1, modes.join());
+  return leader;
+}
+
+export async function restartOneByOne(scene: Scene, change: Values): Promise<void> {
+  const { members } = scene;
+  const step = stepsOf(scene, 'Restart members one by one', 6);
+  const leader = await leaderAmong(members, step);
+  for (const on of members) await step(2, { on, stopsIf: ({ output }) => output !== '' });
+  for (const on of members) await step(3, { on, stopsIf: ({ code }) => code !== 0 && code !== 1 });
+  await step(4, {
+    values: { ALL: scene.addresses.join() },
+    stopsIf: ({ output }) => /\((data-differs|files-missing|member-identity|next-election)\)/.test(output),
+  });
+  await step(5, { values: { LEADER: leader.address } });
+  for (const on of [...members.filter((each) => each !== leader), leader]) {
+    Object.assign(on.config, change);
+    await step(6, { on });
+    await untilServing(scene);
+    await leaderAmong(members, step);
+  }
+}
+
+/** With `hasChosen`, the reader has been stopped before, and has chosen the ensemble's tree. */
+export async function replaceData(scene: Scene, on: DrillMember, { hasChosen = false } = {}): Promise<void> {
+  const others = scene.members.filter((each) => each !== on);
+  const step = stepsOf(scene, 'Replace the data of one member', 6);
+  const values = {
+    LEADER: (await leaderAmong(others, step)).address,
+    FOLDERS: scene.members.map(foldersOf).join(' '),
+  };
+  if (!hasChosen) {
+    const history = await step(2, {
+      values,
+      stopsIf: ({ output }) => /"agree": false|Do not start/.test(output),
+    });
+    assert.match(history, /"agree": /);
+    const writes = await step(3, {
+      on,
+      values,
+      stopsIf: ({ output }) => /^ +(missing|different) /m.test(output),
+    });
+    assert.match(writes, /Equal: \d/);
+  }
+  await step(4, { values });
+  await step(5, { on });
+  await leaderAmong(others, step);
+  await step(6, { on });
+  await untilServing(scene);
+}
+
+/**
+ * Begins after the applications have stopped. Returns the writes that step 4 has listed, and that this reader gives up.
+ * @param source null if `vivarium repair` has written the folder
+ */
+export async function restoreEnsemble(scene: Scene, source: string | null): Promise<string> {
+  const { members } = scene;
+  const step = stepsOf(scene, 'Restore the ensemble', 8);
+  const copies: string[] = [];
+  for (const on of members) {
+    const serves = (await on.mode()) !== undefined;
+    if (serves) await step(2, { on });
+    copies.push(serves ? `saved/${on.address}` : foldersOf(on));
+  }
+  if (source !== null) await step(3, { values: { SOURCE: source } });
+  const lost = await step(4, {
+    values: { COPY: copies.join(' ') },
+    stopsIf: ({ output }) => !output.includes('Equal: '),
+  });
+  for (const number of [5, 6, 7]) for (const on of members) await step(number, { on });
+  await untilServing(scene);
+  for (const on of members) await step(8, { on });
+  return lost;
+}

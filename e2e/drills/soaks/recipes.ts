@@ -1,0 +1,80 @@
+import { once } from 'node:events';
+import { writeFileSync } from 'node:fs';
+import { createServer } from 'node:http';
+import { join } from 'node:path';
+import { text } from 'node:stream/consumers';
+import { fileURLToPath } from 'node:url';
+import { DashboardClient } from '../../harness/dashboard-client.ts';
+import { Conversation, freePort } from '../../harness/index.ts';
+import { Vivarium } from '../../harness/vivarium-up.ts';
+import { compileJava } from '../../interop/java-programs.ts';
+import { askDoctor, type DoctorReport, describeFinding } from '../doctor.ts';
+import { Scene, type Setup } from '../scene.ts';
+
+const KAZOO = fileURLToPath(new URL('kazoo_recipes.py', import.meta.url));
+const START_MS = 300_000;
+
+/** Runs the recipes of kazoo and Curator beside private znodes. Returns whether Health was silent all the time. */
+export async function soakRecipes(
+  setup: Setup,
+  seconds: number,
+  print: (line: string) => void,
+): Promise<boolean> {
+  const scene = await Scene.create('recipes', setup.members ?? 1, setup);
+  try {
+    const connect = scene.addresses.join();
+    scene.configure({ extendedTypesEnabled: 'true' });
+    const [curator] = await Promise.all([compileJava('CuratorWorkload'), scene.start()]);
+    const programs = [
+      new Conversation('/usr/bin/python3', [KAZOO, connect]),
+      new Conversation('java', ['-XX:TieredStopAtLevel=1', ...curator, connect]),
+    ];
+    for (const program of programs) {
+      scene.atEnd(() => program.end());
+      await program.heard(/^ready$/m, START_MS);
+    }
+    const alerts: string[] = [];
+    const dashboard = await Vivarium.connectedTo(connect, '--alerts', await receiveAlerts(scene, alerts));
+    scene.atEnd(() => dashboard.discard());
+    const api = await DashboardClient.enter(dashboard);
+    const scrape = async () => /^vivarium_healthy\S* (\d)/m.exec(await api.text('/metrics'))?.[1];
+    await scene.until('there is a verdict', async () => (await scrape()) !== undefined);
+    let [scrapes, doubts] = [0, 0];
+    for (
+      const endMs = performance.now() + 1_000 * seconds;
+      performance.now() < endMs;
+      await scene.wait(1_000)
+    ) {
+      scrapes += 1;
+      if ((await scrape()) === '1') continue;
+      doubts += 1;
+      const { findings, unchecked } = await api.get<DoctorReport>('/api/health/report');
+      print(
+        `scrape ${scrapes}: ${findings.map(describeFinding).join('; ')}; not checked: ${unchecked.map(({ rule }) => rule)}`,
+      );
+    }
+    for (const program of programs) print((await program.say('?', /^rounds .*\n/m)).trim());
+    const { exitCode, findings, unchecked } = await askDoctor(['--connect', connect]);
+    const isNamed = JSON.stringify(unchecked).includes('/billing');
+    for (const line of [...findings.map(describeFinding), ...alerts]) print(line);
+    print(`${alerts.length} alerts; vivarium_healthy was 1 at ${scrapes - doubts} of ${scrapes} scrapes`);
+    print(`doctor exits with ${exitCode}, and ${isNamed ? 'names' : 'does not name'} the private znode`);
+    return alerts.length === 0 && doubts === 0 && exitCode === 0 && isNamed;
+  } finally {
+    await scene.end();
+  }
+}
+
+/** Starts a webhook that adds each message to `alerts`, and returns the file for `--alerts`. */
+async function receiveAlerts(scene: Scene, alerts: string[]): Promise<string> {
+  const port = await freePort();
+  const server = createServer(async (request, response) => {
+    alerts.push(await text(request));
+    response.end();
+  });
+  await once(server.listen(port, '127.0.0.1'), 'listening');
+  scene.atEnd(() => void server.close());
+  const file = join(scene.dir, 'alerts.yaml');
+  writeFileSync(file, `alerts:\n  to:\n    - { webhook: "http://127.0.0.1:${port}/" }\n`);
+  return file;
+}
