@@ -4,7 +4,7 @@ import type { Vivarium } from '../harness/vivarium-up.ts';
 const PATIENCE_MS = 60_000;
 
 export interface OpenOverview {
-  /** Returns the heading once the first round of checks has ended, or as it is after a minute. */
+  /** Returns the heading of Health once the first round of checks has ended, or as it is after a minute. */
   verdict(): Promise<string>;
   /** Returns the rules whose findings the page shows. */
   rules(): Promise<string[]>;
@@ -18,14 +18,18 @@ export async function openOverview(vivarium: Vivarium): Promise<OpenOverview> {
     const page = await browser.newPage({ locale: 'en-US', reducedMotion: 'reduce' });
     page.setDefaultTimeout(PATIENCE_MS);
     await vivarium.open(page);
-    const heading = page.getByRole('main').getByRole('heading', { level: 1 }).first();
+    const heading = page.getByTestId('health-verdict');
     return {
       async verdict() {
+        await page.getByTitle('Health (G D)').click();
         await heading
           .filter({ hasNotText: 'Checking…' })
           .waitFor()
           .catch(() => undefined);
-        return (await heading.innerText()).replace(/\s+/g, ' ');
+        const text = await heading.innerText();
+        await page.goBack();
+        await page.getByRole('table', { name: 'Members' }).waitFor();
+        return text.replace(/\s+/g, ' ');
       },
       rules: () =>
         page

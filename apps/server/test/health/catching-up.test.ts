@@ -1,12 +1,13 @@
 import { expect, it } from 'vitest';
-import { Checks } from '../../src/health/engine/checks.ts';
+import { Checks, type Latest } from '../../src/health/engine/checks.ts';
 import type { Collector, CollectorDeps, Gap, Reading } from '../../src/health/engine/collector.ts';
 import { FactStore } from '../../src/health/engine/fact-store.ts';
 import { healthOf } from '../../src/health/engine/health-view.ts';
 import { isOutOfSight } from '../../src/health/engine/out-of-sight.ts';
 import { defineRule } from '../../src/health/engine/rule.ts';
 import type { Known } from '../../src/tree/index/known.ts';
-import { settingOf } from './rule-bench.ts';
+import { outstanding } from '../../src/health/rules/members/outstanding.ts';
+import { member, settingOf, statusOf } from './rule-bench.ts';
 
 const text = (en: string) => ({ en, zh: en });
 const gapAt = (second: number): Gap => ({ code: 'catchingUp', reason: text(`${second} s`), isPending: true });
@@ -60,4 +61,11 @@ it('recognises a known gap by its code and members, whatever its text says', () 
   expect(isOutOfSight(null, [gapAt(2)], [gapAt(1)])).toBe(false);
   expect(isOutOfSight('a', of('a'), of('a', 'b'))).toBe(false);
   expect(isOutOfSight('a', of('a', 'b'), of('b'))).toBe(true);
+});
+
+it('stays healthy during a spike of requests, until it has lasted', () => {
+  const checks = new Checks([settingOf(outstanding)]);
+  const latest = (() => ({ value: statusOf([member(1, { outstanding: 500 })]) })) as Latest;
+  const stateAt = (nowMs: number) => healthOf({ results: checks.step(latest, nowMs), muteOf: () => null, isUnreachable: false }).verdict.state;
+  expect([0, 29_000, 30_000].map(stateAt)).toEqual(['healthy', 'healthy', 'now']);
 });

@@ -50,8 +50,8 @@ export interface RuleResult extends RuleSetting, Pick<Outcome, 'summary' | 'isUn
   /** The findings that a reading has refuted. They are kept only in a check-up. */
   readonly ended: readonly Check[];
   readonly gaps: readonly Gap[];
-  /** Whether its pending gaps are too young to withhold the verdict. */
-  readonly isCatchingUp?: boolean;
+  /** Whether it has had all its facts, and no pending gap has lasted since. Never set in a check-up. */
+  readonly isSettled?: boolean;
 }
 
 /** Returns the collectors that an evaluation reads. */
@@ -103,7 +103,7 @@ export class Checks {
         // A check-up gives only one verdict.
         return Number.isFinite(this.#waitMaxMs)
           ? result
-          : { ...result, isCatchingUp: followWaits(track, result.gaps, nowMs) };
+          : { ...result, isSettled: followWaits(track, result.gaps, nowMs) };
       } catch (error) {
         const gaps = [
           {

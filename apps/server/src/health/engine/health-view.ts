@@ -42,7 +42,7 @@ export function healthOf({
   const unchecked: UncheckedRule[] = [];
   const explain = explainerOf(results);
   let isOpen = false;
-  for (const { rule, checks, gaps, summary, isUnused, isCatchingUp } of results) {
+  for (const { rule, checks, gaps, summary, isUnused, isSettled } of results) {
     const { id, title } = rule;
     const own = checks.map((each) => withFinding(rule, each, muteOf));
     const all = own.filter(isFiring);
@@ -62,8 +62,8 @@ export function healthOf({
         reason: sayCommon((t, l) => t.suspected(suspect.finding.text[l])),
         isPending: true,
       });
-    isOpen ||= gaps.some(({ isPending, withholdsVerdict }) => (isPending ? !isCatchingUp : withholdsVerdict));
-    isOpen ||= own.some(({ hasPending, level }) => hasPending && level !== 'advice');
+    isOpen ||= gaps.some(({ isPending, withholdsVerdict }) => (isPending ? !isSettled : withholdsVerdict));
+    isOpen ||= !(rule.hasSpikes && isSettled) && own.some(({ hasPending, level }) => hasPending && level !== 'advice');
     if (missing.length > 0) unchecked.push(uncheckedOf(rule, missing));
     else if (all.length === 0 && isUnused !== true)
       passed.push({ rule: id, title, summary: summary ?? null });

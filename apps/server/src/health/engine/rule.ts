@@ -113,6 +113,8 @@ interface Declaration {
    * raises no suspicion meanwhile, and another `sinceMs` starts the wait again.
    */
   readonly isOrdinaryAtFirst?: boolean;
+  /** Marks a rule about load, which every ensemble exceeds for moments. Its suspicions withhold no verdict of a dashboard. */
+  readonly hasSpikes?: boolean;
   /**
    * How long a problem must last before an alert is sent, and be gone before its end is sent; `name` replaces the id in
    * messages. Default: a minute each.

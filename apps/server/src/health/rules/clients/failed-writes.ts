@@ -26,6 +26,7 @@ export const failedWrites = defineRule({
   title: say((t) => t.failedWrites.title),
   when: 'more writes fail in a second than the limit, and they are most writes of a client or of the ensemble',
   limit: 10,
+  hasSpikes: true,
   holdMs: STORM_MS,
   command: 'echo cons | nc HOST PORT',
   needs: { status },

@@ -19,6 +19,7 @@ export const readStorm = defineRule({
   title: say((t) => t.readStorm.title),
   when: 'a host sends more reads a second than the limit, and ten times as many as the median client',
   limit: 200,
+  hasSpikes: true,
   holdMs: STORM_MS,
   command: 'echo cons | nc HOST PORT',
   needs: { traffic },

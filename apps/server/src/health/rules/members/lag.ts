@@ -13,6 +13,7 @@ export const lag = defineRule({
   title: say((t) => t.lag.title),
   when: 'a member lacks more transactions than the limit, and more than 10 s of writes',
   limit: 500,
+  hasSpikes: true,
   holdMs: 30_000,
   command: 'iostat -x 1 5',
   needs: { status },

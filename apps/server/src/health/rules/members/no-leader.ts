@@ -37,7 +37,7 @@ function wordsOf({ members, standing: { verdict } }: StatusFact): FindingDraft['
   const down = members.filter(isSilent);
   const silent = namesOf(down);
   const electing = namesOf(members.filter((each) => !isSilent(each) && each.mode === 'looking'));
-  const isEnough = !isUncertain && (verdict.kind === 'electing' || silent === '');
+  const isEnough = !isUncertain && ((verdict.kind === 'electing' && !verdict.unobserved) || silent === '');
   return say(({ noLeader: t, embedded }, language) => {
     const why = reasonsOf(down).map((reason) => reasonText(reason)[language]);
     const words =

@@ -10,6 +10,7 @@ export const outstanding = defineRule({
   title: say((t) => t.outstanding.title),
   when: 'more requests wait at a member than the limit',
   limit: 10,
+  hasSpikes: true,
   holdMs: 30_000,
   command: 'echo cons | nc HOST PORT',
   needs: { status },

@@ -14,6 +14,7 @@ export const slowRequests = defineRule({
   title: say((t) => t.slowRequests.title),
   when: 'recent requests took more ms than the limit, at a member that does not report its fsync time',
   limit: 300,
+  hasSpikes: true,
   holdMs: 5_000,
   needs: { polls },
   uses: { mntr },
