@@ -32,7 +32,7 @@ function stepsOf(scene: Scene, title: string, count: number): Step {
       .find((section) => section.startsWith(title))
       ?.split(/^\d+\. /m) ?? [];
   assert.equal(steps.length - 1, count, `the number of steps of "${title}"`);
-  return async (number, { on, values, stopsIf = ({ code }) => code !== 0 } = {}) => {
+  return async (number, { on, values, stopsIf = ({ code }: Printed) => code !== 0 } = {}) => {
     const block =
       /```console\n(.*?)\n *```/s.exec(steps[number] ?? '')?.[1] ??
       assert.fail(`step ${number} has no command`);
@@ -62,7 +62,7 @@ export async function restartOneByOne(scene: Scene, change: Values): Promise<voi
   const step = stepsOf(scene, 'Restart members one by one', 6);
   const leader = await leaderAmong(members, step);
   for (const on of members) await step(2, { on, stopsIf: ({ output }) => output !== '' });
-  for (const on of members) await step(3, { on, stopsIf: ({ code }) => code !== 0 && code !== 1 });
+  for (const on of members) await step(3, { on, stopsIf: ({ code }: Printed) => code !== 0 && code !== 1 });
   await step(4, {
     values: { ALL: scene.addresses.join() },
     stopsIf: ({ output }) => /\((data-differs|files-missing|member-identity|next-election)\)/.test(output),

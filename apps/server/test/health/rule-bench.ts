@@ -1,11 +1,11 @@
 import type { AttentionItem, Finding, MemberView } from '@vivarium/contract';
-import { Checks, type RuleSetting } from '../../src/health/engine/checks.ts';
-import type { Collector, CollectorDeps, Reading } from '../../src/health/engine/collector.ts';
+import { Checks, type Latest, type RuleSetting } from '../../src/health/engine/checks.ts';
+import type { Collector, CollectorDeps, FactReader, Reading, Round } from '../../src/health/engine/collector.ts';
 import { FactStore } from '../../src/health/engine/fact-store.ts';
 import { healthOf } from '../../src/health/engine/health-view.ts';
 import type { Rule } from '../../src/health/engine/rule.ts';
 import type { MemberAnswer } from '../../src/health/facts/member-history.ts';
-import type { StatusFact } from '../../src/health/facts/status.ts';
+import { type StatusFact, status } from '../../src/health/facts/status.ts';
 import { attentionOf } from '../../src/released/attention.ts';
 
 export const settingOf = (rule: Rule, limit = rule.limit ?? null): RuleSetting => ({
@@ -50,24 +50,32 @@ export function judge(rule: Rule, facts: Readonly<Record<string, unknown>>, nowM
   return { ...health, items: attentionOf(results, health.findings, latest) };
 }
 
+/** Reads a fact that does not come from the tree index. */
+export async function readOnce<T>(reader: FactReader<T>, round: Round): Promise<Reading<T>> {
+  return (await reader.read(round)) as Reading<T>;
+}
+
 /** A rule with its real collectors, on a clock that the test sets. */
 export class RuleBench {
   findings: readonly Finding[] = [];
   readonly facts: FactStore;
   readonly #checks: Checks;
+  readonly #hasStatus: boolean;
   #nowMs = 0;
 
   /** @param deps the parts of `CollectorDeps` that the rule's collectors use */
   constructor(rule: Rule, deps: object) {
     this.facts = new FactStore(Object.values(rule.needs), deps as CollectorDeps, () => this.#nowMs);
     this.#checks = new Checks([settingOf(rule)]);
+    this.#hasStatus = (deps as Partial<CollectorDeps>).source?.status !== undefined;
   }
 
   /** Reads what is due while a page is open. Returns the findings as the `attention` message has them. */
   async run(nowMs: number): Promise<readonly AttentionItem[]> {
     this.#nowMs = nowMs;
     await this.facts.readDue('watched');
-    const results = this.#checks.step(this.facts.latest, nowMs);
+    const latest: Latest = (each) => (Object.is(each, status) && !this.#hasStatus ? {} : this.facts.latest(each));
+    const results = this.#checks.step(latest, nowMs);
     this.findings = healthOf({ results, muteOf: () => null, isUnreachable: false }).findings;
     return attentionOf(results, this.findings, this.facts.latest);
   }

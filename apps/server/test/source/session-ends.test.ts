@@ -1,3 +1,4 @@
+import { readOnce } from '../health/rule-bench.ts';
 import { expect, it } from 'vitest';
 import type { CollectorDeps, Follow } from '../../src/health/engine/collector.ts';
 import { sessionEnds } from '../../src/health/facts/session-ends.ts';
@@ -54,7 +55,7 @@ it.each([
     const metrics = { zk_server_state: 'leader', zk_stale_sessions_expired: String(expired) };
     facts.set('sessions', { expiriesAtMs: atMs, sessions });
     facts.set('mntr', [{ member: { address: 'one' }, atMs, value: new Map(Object.entries(metrics)) }]);
-    return reader.read({ nowMs: atMs, pace: 'watched' });
+    return readOnce(reader, { nowMs: atMs, pace: 'watched' });
   };
   await read(25_000, [{ id: ID, address: 'app:1', timeoutMs: 30_000, expiresMs: 30_000, ephemerals: [] }], 0);
   if (given.reported !== null) tap(ID, given.reported);

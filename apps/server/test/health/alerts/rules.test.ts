@@ -9,7 +9,7 @@ import { Checks } from '../../../src/health/engine/checks.ts';
 import type { Collector, CollectorDeps, Reading } from '../../../src/health/engine/collector.ts';
 import { znodeCount } from '../../../src/health/facts/znode-count.ts';
 import { settingsFor } from '../../../src/health/rule-settings.ts';
-import { answersOf, member, metricsOf, statusOf } from '../rule-bench.ts';
+import { readOnce, answersOf, member, metricsOf, statusOf } from '../rule-bench.ts';
 
 const S = 1_000;
 const MIN = 60 * S;
@@ -197,7 +197,7 @@ it('stores one count an hour, and finds the one of a day ago after a restart', a
     const view = () => ({ members: [{ state: 'up', nodeCount: ms / HOUR }] });
     const deps = { source: { status: { viewModel: { view } } }, znodeCounts } as unknown as CollectorDeps;
     const reader = znodeCount.open(deps, () => () => ({}));
-    return (await reader.read({ nowMs: START + ms, pace: 'rest' })).value?.dayAgo;
+    return (await readOnce(reader, { nowMs: START + ms, pace: 'rest' })).value?.dayAgo;
   };
   expect(await dayAgo(HOUR)).toBeNull();
   for (let ms = HOUR; ms < 3 * DAY; ms += 10 * MIN) await dayAgo(ms);

@@ -17,7 +17,7 @@ import { oversizedRequest } from '../../../src/health/rules/logs/oversized-reque
 import { oversizedTransaction } from '../../../src/health/rules/logs/oversized-transaction.ts';
 import { peerUnreachable } from '../../../src/health/rules/logs/peer-unreachable.ts';
 import { readLogText } from '../../../src/source/server-logs/log-reader.ts';
-import { judge, member, statusOf } from '../rule-bench.ts';
+import { readOnce, judge, member, statusOf } from '../rule-bench.ts';
 
 const AT = '2026-03-04T10:00:00.000Z WARN';
 const AT_MS = Date.parse('2026-03-04T10:00:00.000Z');
@@ -201,7 +201,7 @@ it('assigns each file to its member, and says which is unreadable or undated', a
     reader.close?.();
     rmSync(folder, { recursive: true });
   });
-  const { value, gaps } = await reader.read({ nowMs: AT_MS, pace: 'rest' });
+  const { value, gaps } = await readOnce(reader, { nowMs: AT_MS, pace: 'rest' });
   expect(value?.map((each) => each.member?.id)).toEqual([2, 1]);
   expect(gaps).toMatchObject([
     { reason: { en: expect.stringContaining('absent.log cannot be read') } },

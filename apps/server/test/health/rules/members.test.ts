@@ -78,7 +78,7 @@ it('names the member whose settings or heap differ, even if it leads', () => {
     {
       level: 'soon',
       subject: { member: 3 },
-      fix: { en: expect.stringContaining('SERVER_JVMFLAGS="$SERVER_JVMFLAGS -Xmx989m"') },
+      evidence: { en: expect.stringMatching(/^heap is 247.*, but 989/) },
     },
   ]);
 });

@@ -14,7 +14,7 @@ import { nextElection } from '../../../src/health/rules/quorum/next-election.ts'
 import { stalledWrites } from '../../../src/health/rules/quorum/stalled-writes.ts';
 import { lastError } from '../../../src/health/rules/unexplained/last-error.ts';
 import { readLogText } from '../../../src/source/server-logs/log-reader.ts';
-import { answersOf, judge, member, metricsOf, statusOf } from '../rule-bench.ts';
+import { readOnce, answersOf, judge, member, metricsOf, statusOf } from '../rule-bench.ts';
 
 const NOW_MS = Date.parse('2026-03-04T10:01:00Z');
 const entry = (second: number, level: string, message: string, ...trace: string[]): string =>
@@ -135,7 +135,7 @@ describe('join-loop', () => {
     for (const [at, snap_count] of snapshots.entries()) {
       const metrics = metricsOf({ snap_count, diff_count: 2, synced_observers: observers[at] ?? 0 });
       mntr = [answersOf(1, { [at * 10_000]: metrics })];
-      attempts = (await reader.read({ nowMs: at * 10_000, pace: 'hurried' })).value;
+      attempts = (await readOnce(reader, { nowMs: at * 10_000, pace: 'hurried' })).value;
     }
     const texts = textsOf(
       judge(joinLoop, { status: having(OUT), conf, serverLogs: [], joinAttempts: attempts }),
@@ -209,7 +209,7 @@ describe('next-election', () => {
       ...([{ source }, follow] as unknown as Parameters<typeof electionPorts.open>),
     );
     for (const nowMs of [0, 60_000]) {
-      const { value } = await reader.read({ nowMs, pace: 'hurried' });
+      const { value } = await readOnce(reader, { nowMs, pace: 'hurried' });
       expect(value?.map(({ state }) => state)).toEqual(['open', 'refused', 'elsewhere']);
       await expect.poll(() => connections).toBe(1);
     }
@@ -292,7 +292,7 @@ it.each([
   let queues: unknown;
   for (const [at, outstanding] of waiting.entries()) {
     now = statusOf([member(1, { outstanding, zxid: `0x${zxids[at]}` })]);
-    queues = (await reader.read({ nowMs: at * 7_000, pace: 'hurried' })).value;
+    queues = (await readOnce(reader, { nowMs: at * 7_000, pace: 'hurried' })).value;
   }
   expect(judge(stalledWrites, { status: now, stalledQueues: queues }, 14_000).findings).toHaveLength(
     findings,
