@@ -5,8 +5,8 @@ import { FactStore } from '../../src/health/engine/fact-store.ts';
 import { healthOf } from '../../src/health/engine/health-view.ts';
 import { isOutOfSight } from '../../src/health/engine/out-of-sight.ts';
 import { defineRule } from '../../src/health/engine/rule.ts';
-import type { Known } from '../../src/tree/index/known.ts';
 import { outstanding } from '../../src/health/rules/members/outstanding.ts';
+import type { Known } from '../../src/tree/index/known.ts';
 import { member, settingOf, statusOf } from './rule-bench.ts';
 
 const text = (en: string) => ({ en, zh: en });
@@ -66,6 +66,7 @@ it('recognises a known gap by its code and members, whatever its text says', () 
 it('stays healthy during a spike of requests, until it has lasted', () => {
   const checks = new Checks([settingOf(outstanding)]);
   const latest = (() => ({ value: statusOf([member(1, { outstanding: 500 })]) })) as Latest;
-  const stateAt = (nowMs: number) => healthOf({ results: checks.step(latest, nowMs), muteOf: () => null, isUnreachable: false }).verdict.state;
+  const stateAt = (nowMs: number) =>
+    healthOf({ results: checks.step(latest, nowMs), muteOf: () => null, isUnreachable: false }).verdict.state;
   expect([0, 29_000, 30_000].map(stateAt)).toEqual(['healthy', 'healthy', 'now']);
 });

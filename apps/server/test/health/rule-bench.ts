@@ -1,6 +1,12 @@
 import type { AttentionItem, Finding, MemberView } from '@vivarium/contract';
 import { Checks, type Latest, type RuleSetting } from '../../src/health/engine/checks.ts';
-import type { Collector, CollectorDeps, FactReader, Reading, Round } from '../../src/health/engine/collector.ts';
+import type {
+  Collector,
+  CollectorDeps,
+  FactReader,
+  Reading,
+  Round,
+} from '../../src/health/engine/collector.ts';
 import { FactStore } from '../../src/health/engine/fact-store.ts';
 import { healthOf } from '../../src/health/engine/health-view.ts';
 import type { Rule } from '../../src/health/engine/rule.ts';
@@ -74,7 +80,8 @@ export class RuleBench {
   async run(nowMs: number): Promise<readonly AttentionItem[]> {
     this.#nowMs = nowMs;
     await this.facts.readDue('watched');
-    const latest: Latest = (each) => (Object.is(each, status) && !this.#hasStatus ? {} : this.facts.latest(each));
+    const latest: Latest = (each) =>
+      Object.is(each, status) && !this.#hasStatus ? {} : this.facts.latest(each);
     const results = this.#checks.step(latest, nowMs);
     this.findings = healthOf({ results, muteOf: () => null, isUnreachable: false }).findings;
     return attentionOf(results, this.findings, this.facts.latest);

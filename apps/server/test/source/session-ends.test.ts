@@ -1,7 +1,7 @@
-import { readOnce } from '../health/rule-bench.ts';
 import { expect, it } from 'vitest';
 import type { CollectorDeps, Follow } from '../../src/health/engine/collector.ts';
 import { sessionEnds } from '../../src/health/facts/session-ends.ts';
+import { readOnce } from '../health/rule-bench.ts';
 import { endsBench } from './ends-bench.ts';
 
 /** Negative as a signed number, like the ids of members above 127. */

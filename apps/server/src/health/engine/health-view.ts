@@ -63,7 +63,8 @@ export function healthOf({
         isPending: true,
       });
     isOpen ||= gaps.some(({ isPending, withholdsVerdict }) => (isPending ? !isSettled : withholdsVerdict));
-    isOpen ||= !(rule.hasSpikes && isSettled) && own.some(({ hasPending, level }) => hasPending && level !== 'advice');
+    isOpen ||=
+      !(rule.hasSpikes && isSettled) && own.some(({ hasPending, level }) => hasPending && level !== 'advice');
     if (missing.length > 0) unchecked.push(uncheckedOf(rule, missing));
     else if (all.length === 0 && isUnused !== true)
       passed.push({ rule: id, title, summary: summary ?? null });

@@ -127,13 +127,16 @@ async function firstVerdict(tree: RecordedTree, way: string, paths: readonly str
   if (way === 'delayed') bench.hold((path) => paths.includes(path));
   const read = bench.run(420, 420);
   await (way === 'delayed' ? judgeWhileHeld(bench) : read);
-  // An application that ACLs hide as a whole is a private subtree, which is only named.
+  // An application whose root ACLs hide is a private subtree, which is only named.
   const isNamed = bench.unchecked.some(({ gaps = [] }) => gaps.some(({ code }) => code === 'private'));
-  return isNamed && bench.registry.states.length < (await applicationsIn(tree)) ? 'private' : bench.verdict;
+  if (!isNamed) return bench.verdict;
+  const seen = await rootsOf(bench);
+  const all = await rootsOf(new ApplicationBench(tree));
+  return all.every((root) => seen.includes(root)) ? bench.verdict : 'private';
 }
 
-async function applicationsIn(tree: RecordedTree): Promise<number> {
-  return (await new ApplicationBench(tree).registry.located()).length;
+async function rootsOf({ registry }: ApplicationBench): Promise<string[]> {
+  return (await registry.located()).map(({ root }) => root);
 }
 
 const member = (role: string, timeline = 1) => ({

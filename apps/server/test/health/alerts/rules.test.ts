@@ -9,7 +9,7 @@ import { Checks } from '../../../src/health/engine/checks.ts';
 import type { Collector, CollectorDeps, Reading } from '../../../src/health/engine/collector.ts';
 import { znodeCount } from '../../../src/health/facts/znode-count.ts';
 import { settingsFor } from '../../../src/health/rule-settings.ts';
-import { readOnce, answersOf, member, metricsOf, statusOf } from '../rule-bench.ts';
+import { answersOf, member, metricsOf, readOnce, statusOf } from '../rule-bench.ts';
 
 const S = 1_000;
 const MIN = 60 * S;

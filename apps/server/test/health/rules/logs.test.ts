@@ -17,7 +17,7 @@ import { oversizedRequest } from '../../../src/health/rules/logs/oversized-reque
 import { oversizedTransaction } from '../../../src/health/rules/logs/oversized-transaction.ts';
 import { peerUnreachable } from '../../../src/health/rules/logs/peer-unreachable.ts';
 import { readLogText } from '../../../src/source/server-logs/log-reader.ts';
-import { readOnce, judge, member, statusOf } from '../rule-bench.ts';
+import { judge, member, readOnce, statusOf } from '../rule-bench.ts';
 
 const AT = '2026-03-04T10:00:00.000Z WARN';
 const AT_MS = Date.parse('2026-03-04T10:00:00.000Z');

@@ -14,7 +14,7 @@ import { nextElection } from '../../../src/health/rules/quorum/next-election.ts'
 import { stalledWrites } from '../../../src/health/rules/quorum/stalled-writes.ts';
 import { lastError } from '../../../src/health/rules/unexplained/last-error.ts';
 import { readLogText } from '../../../src/source/server-logs/log-reader.ts';
-import { readOnce, answersOf, judge, member, metricsOf, statusOf } from '../rule-bench.ts';
+import { answersOf, judge, member, metricsOf, readOnce, statusOf } from '../rule-bench.ts';
 
 const NOW_MS = Date.parse('2026-03-04T10:01:00Z');
 const entry = (second: number, level: string, message: string, ...trace: string[]): string =>

@@ -23,7 +23,7 @@ it('reports only changes of the masks, and keeps those of an ensemble that is re
 });
 
 it("drops the name of a lock's holder from the problems when the masks change", async () => {
-  const holders = [{ name: 'lock-0', text: 'a secret', session: null, heldSinceMs: 0 }];
+  const holders = [{ name: 'lock-0', text: 'a secret', session: null, token: '1', number: 0, sinceMs: 0 }];
   const lock = { path: '/lock', facts: { kind: 'lock', holders, waiters: [{}] } } as unknown as RecipeView;
   const bench = new RuleBench(
     heldLock,
