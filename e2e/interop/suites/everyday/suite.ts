@@ -7,6 +7,7 @@ import { installApacheVersion } from '../../../harness/index.ts';
 import { Vivarium } from '../../../harness/vivarium-up.ts';
 import type { Suite } from '../../report.ts';
 import { fillTree, READING } from './reading.ts';
+import { SLIPS } from './slips.ts';
 import { expect, PATIENCE_MS, User } from './user.ts';
 import { WRITING } from './writing.ts';
 
@@ -42,7 +43,7 @@ export const everydaySuite: Suite = {
         await expect(page).toHaveURL(/\/c\/mall$/);
         await expect(page.locator('body')).toContainText('3 of 3');
       });
-      for (const [name, task] of Object.entries({ ...READING, ...WRITING }))
+      for (const [name, task] of Object.entries({ ...READING, ...WRITING, ...SLIPS }))
         await report.check(name, async () => {
           await vivarium.open(page, '/c/mall/tree');
           await task(user);

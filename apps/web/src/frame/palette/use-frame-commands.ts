@@ -40,7 +40,8 @@ export function useFrameCommands(onHelp: () => void): readonly Command[] {
       run: () => void navigate(linkBack(page)),
     }));
     const entries = (isHome ? [] : MENU).flatMap(({ name, pages: [first] }) =>
-      name === undefined
+      // An entry can have the name of one of its pages, and two rows must not share an id.
+      name === undefined || PAGES.some((page) => page.name === name)
         ? []
         : { id: `go ${name}`, text: pt('go', { page: t(name) }), run: () => void navigate(linkBack(first)) },
     );

@@ -5,6 +5,7 @@ import { History } from 'lucide-react';
 import { writesBeforeQuery } from '../../shared/api/activity.ts';
 import { formatStamp, formatTime } from '../../shared/i18n/format.ts';
 import { sourceHas } from '../../shared/source.ts';
+import { useSessionId } from '../../shared/stores/session-ids.ts';
 import { Button, buttonLook } from '../../shared/ui/button.tsx';
 import { Fact, Facts } from '../../shared/ui/facts.tsx';
 import { PathLink } from '../../shared/ui/links.tsx';
@@ -138,6 +139,7 @@ function WriteFacts({ write }: { readonly write: ActivityWrite }) {
 
 function EventFacts({ entry }: { readonly entry: Exclude<Single, { kind: 'write' }> }) {
   const { at } = useSpeech();
+  const idOf = useSessionId();
   const { atMs } = entry;
   const { who, job } = entry.kind === 'event' ? entry : NOBODY;
   const path = entry.kind === 'event' && 'path' in entry.facts ? entry.facts.path : null;
@@ -146,7 +148,7 @@ function EventFacts({ entry }: { readonly entry: Exclude<Single, { kind: 'write'
       <Fact name={at('when')}>{formatStamp(atMs)}</Fact>
       {entry.kind === 'application' && entry.session !== null ? (
         <Fact name={at('session')}>
-          <span className="mono">{entry.session}</span>
+          <span className="mono">{idOf(entry.session)}</span>
         </Fact>
       ) : null}
       {who === null ? null : <Fact name={at('person')}>{who}</Fact>}

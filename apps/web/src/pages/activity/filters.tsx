@@ -9,6 +9,7 @@ import { useFaultText } from '../../shared/i18n/language.ts';
 import { useLoggedSpan } from '../../shared/past/use-logged-span.ts';
 import { visible } from '../../shared/path.ts';
 import { sourceHas } from '../../shared/source.ts';
+import { useSessionId } from '../../shared/stores/session-ids.ts';
 import { Button, Choice } from '../../shared/ui/button.tsx';
 import { Field } from '../../shared/ui/field.tsx';
 import { ACTIVITY_KINDS, type ActivitySearch } from '../../shared/url/activity-search.ts';
@@ -33,6 +34,7 @@ export function Filters({ search, counts, onGo }: FiltersProps) {
   const [wrong, setWrong] = useState<string | null>(null);
   const { from, to, path, session, client, who, application, kind } = search;
   const isLive = from === undefined || to === undefined;
+  const idOf = useSessionId();
   const { submit: findAlias } = useSubmit(sessionAliasMutation);
   const show = (found: Pick<ActivitySearch, 'session' | 'client'>): boolean => {
     setWrong(null);
@@ -119,7 +121,7 @@ export function Filters({ search, counts, onGo }: FiltersProps) {
         </FilterBox>
         <FilterBox
           name={at('client')}
-          value={session ?? client ?? at('any')}
+          value={session === undefined ? (client ?? at('any')) : idOf(session)}
           isSet={session !== undefined || client !== undefined}
           onUse={useClient}
           onClear={() => onGo({ session: undefined, client: undefined })}

@@ -16,11 +16,12 @@ export interface Selection {
   readonly onChoose: (alias: string) => void;
 }
 
-/** Returns a function that names a client: by its role, such as "broker 3", or else by its address or alias. */
+/** Returns a function that names a client: by its role, such as "broker 3", or else by its address or session id. */
 export function useClientName(): (client: Client) => string {
   const lt = useLoadTexts();
   const roles = useSessionRoles();
-  return ({ alias, own, address }) => (own ? lt('own') : (roles.get(alias)?.text ?? address ?? alias));
+  return ({ alias, id, own, address }) =>
+    own ? lt('own') : (roles.get(alias)?.text ?? address ?? id ?? alias);
 }
 
 /** Returns the column that names a client. */
@@ -34,7 +35,9 @@ export function useClientColumn(): Column<Client> {
     value: nameOf,
     title: (client) => `${nameOf(client)} · ${client.id ?? client.alias}`,
     cell: (client) => (
-      <span className={[client.address, client.alias].includes(nameOf(client)) ? 'mono' : undefined}>
+      <span
+        className={[client.address, client.id, client.alias].includes(nameOf(client)) ? 'mono' : undefined}
+      >
         {nameOf(client)}
       </span>
     ),

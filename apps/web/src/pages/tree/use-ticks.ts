@@ -32,7 +32,11 @@ export function useTicks(rows: readonly Row[]): (act: TreeAct) => boolean {
       .filter((row) => row.depth > 0 && parentOf(row.path) === parent);
     const isFirst = picked.size === 0;
     const to = siblings.findIndex((row) => row.path === clicked);
-    const anchor = siblings.findIndex((row) => row.path === (isFirst ? path : lastTicked.current));
+    if (to < 0) return;
+    // Ticking moves the cursor to the parent, which the user has not chosen and which must not join a selection.
+    const isMoved = held !== null || (replaced.current !== null && path === parentOf(lastTicked.current));
+    const start = isFirst ? path : lastTicked.current;
+    const anchor = isFirst && isMoved ? to : siblings.findIndex((row) => row.path === start);
     const from = anchor < 0 ? to : anchor;
     const isChosen = (at: number): boolean =>
       isRange ? at >= Math.min(from, to) && at <= Math.max(from, to) : at === to || (isFirst && at === from);

@@ -6,6 +6,7 @@ import {
   queryOptions,
 } from '@tanstack/react-query';
 import type { AclBody, NodeView, SetBody } from '@vivarium/contract';
+import { parentOf } from '../path.ts';
 import type { Query } from '../wire/address.ts';
 import { get, post, postMutation } from '../wire/call.ts';
 import { faultOf } from '../wire/fault.ts';
@@ -28,6 +29,18 @@ export const nodeExists = (path: string, at: string | null): Promise<boolean> =>
     () => true,
     () => false,
   );
+
+/** The nearest ancestor of a missing znode that exists. */
+export const nearestAncestorQuery = (path: string) =>
+  queryOptions({
+    queryKey: ['nearest ancestor', path],
+    queryFn: async () => {
+      let ancestor = parentOf(path);
+      while (ancestor !== '/' && !(await nodeExists(ancestor, null))) ancestor = parentOf(ancestor);
+      return ancestor;
+    },
+    gcTime: 0,
+  });
 
 export const fetchChildren = (query: Query<'/api/tree/children'>) => get('/api/tree/children', query);
 

@@ -1,7 +1,12 @@
 import { useQuery } from '@tanstack/react-query';
+import { useEffect } from 'react';
 import { nodesByNameQuery } from '../api/tree.ts';
-import { nameMatcher, nameOf } from '../path.ts';
+import { isWithin, nameMatcher, nameOf } from '../path.ts';
+import { changes } from '../stores/changes.ts';
 import { useSettled } from './use-settled.ts';
+
+/** Delay between the deletion of a match and the next search, so that a busy folder causes few requests, ms. */
+const AGAIN_MS = 500;
 
 interface FoundNodes {
   readonly paths: readonly string[];
@@ -17,7 +22,22 @@ export const isSearchable = (text: string): boolean => /..|\P{ASCII}/u.test(text
 export function useFoundNodes(text: string): FoundNodes {
   const name = isSearchable(text) ? text : '';
   const settled = useSettled(name);
-  const { data, isFetching, isError } = useQuery(nodesByNameQuery(settled));
+  const { data, isFetching, isError, refetch } = useQuery(nodesByNameQuery(settled));
+  useEffect(() => {
+    if (settled === '') return;
+    let timer: ReturnType<typeof setTimeout> | undefined;
+    const stop = changes.on('znode', ({ change, path }) => {
+      if (change !== 'deleted' || !data?.paths.some((found) => isWithin(found, path))) return;
+      timer ??= setTimeout(() => {
+        timer = undefined;
+        void refetch();
+      }, AGAIN_MS);
+    });
+    return () => {
+      stop();
+      clearTimeout(timer);
+    };
+  }, [settled, data, refetch]);
   if (name === '') return { paths: [], isComplete: false, isSearching: false };
   const isSearching = settled !== name || isFetching;
   // Until the answer arrives, keep those earlier results that still match.

@@ -59,6 +59,8 @@ export function CopyDialog({ way, path, foreign, onClose, onDone }: CopyDialogPr
   const { submit: start, job, fault, isPending, reset } = useJobSubmit(copyTreeMutation);
   const isPath = way === 'rename' ? /^[^/]+$/.test(name) : typed.startsWith('/');
   const isValid = isPath && (target !== path || isElsewhere || foreign !== undefined);
+  const mayMeanParent =
+    way !== 'rename' && path !== '/' && nameOf(target) !== nameOf(path) && target !== parentOf(path);
   const preview = usePreview(planCopy, isValid && !isElsewhere ? request : null, TYPING_MS);
   const { plan } = preview;
   useJobEnd(job, (ended) => {
@@ -114,6 +116,11 @@ export function CopyDialog({ way, path, foreign, onClose, onDone }: CopyDialogPr
           <>
             <MeaningNote check={meaning} />
             <PreviewPart preview={preview} />
+            {mayMeanParent && preview.fault?.code === 'NODEEXISTS' ? (
+              <div>
+                <Button onClick={() => type(joinPath(target, nameOf(path)))}>{nt('copy.below')}</Button>
+              </div>
+            ) : null}
             {kind === 'copy' && preview.fault?.code === 'NODEEXISTS' ? (
               <CompareInstead path={target} other={path} {...source} />
             ) : null}

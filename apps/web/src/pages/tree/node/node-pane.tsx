@@ -57,7 +57,7 @@ export function NodePane({ onCreate, onAct }: NodePaneProps) {
         </NodeHead>
       }
     >
-      <MeaningLine path={path} />
+      {isAway && !isGone ? null : <MeaningLine path={path} />}
       <RoleNote path={path} />
       <AgedNote readAtMs={node?.readAtMs ?? null} />
       {query.error !== null && !isGone ? (

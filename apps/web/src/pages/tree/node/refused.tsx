@@ -1,8 +1,8 @@
 import { useQuery } from '@tanstack/react-query';
 import { Link } from '@tanstack/react-router';
 import type { Fault } from '@vivarium/contract';
-import { nodeAccessQuery } from '../../../shared/api/tree.ts';
-import { nameOf, parentOf } from '../../../shared/path.ts';
+import { nearestAncestorQuery, nodeAccessQuery } from '../../../shared/api/tree.ts';
+import { nameOf, parentOf, readable, shortPath } from '../../../shared/path.ts';
 import { sourceHas } from '../../../shared/source.ts';
 import { Button, buttonLook } from '../../../shared/ui/button.tsx';
 import { FaultNote } from '../../../shared/ui/fault-note.tsx';
@@ -13,6 +13,9 @@ import { AclTable } from './acl-table.tsx';
 import { AuthButton } from './auth-button.tsx';
 import css from './node.module.css';
 import { StatTable } from './stat-table.tsx';
+
+/** Longest path with which a button still fits a phone. */
+const PATH_CHARS = 32;
 
 export interface RefusedProps {
   readonly path: string;
@@ -43,12 +46,27 @@ export function Refused({ path, fault, block, onGo, onCreate }: RefusedProps) {
               {nt('history.changes')}
             </Link>
           ) : null}
-          <Button onClick={() => onGo(isMissing ? parentOf(path) : '/')}>
-            {nt(isMissing ? 'missing.parent' : 'missing.root')}
-          </Button>
+          {isMissing ? (
+            <OpenAncestor path={path} onGo={onGo} />
+          ) : (
+            <Button onClick={() => onGo('/')}>{nt('missing.root')}</Button>
+          )}
         </div>
       ) : null}
     </div>
+  );
+}
+
+/** Opens the last znode of the path that exists. After a typo in the middle, the parent is missing too. */
+function OpenAncestor({ path, onGo }: Pick<RefusedProps, 'path' | 'onGo'>) {
+  const nt = useNodeTexts();
+  const { data: ancestor = parentOf(path) } = useQuery(nearestAncestorQuery(path));
+  return (
+    <Button onClick={() => onGo(ancestor)}>
+      {ancestor === parentOf(path)
+        ? nt('missing.parent')
+        : nt('missing.ancestor', { path: shortPath(readable(ancestor), PATH_CHARS) })}
+    </Button>
   );
 }
 

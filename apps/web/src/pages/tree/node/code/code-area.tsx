@@ -77,6 +77,7 @@ export function CodeArea(props: CodeAreaProps) {
     folds ? jsonFolding((n) => vt('entries', { n })) : [],
     EditorState.phrases.of(Object.fromEntries(PHRASES.map((each) => [each, vt(`search.${each}`)]))),
   ]);
+  useFindKey(view);
   const [findText, foldText] = [vt('search.Find'), vt('foldAll')];
   useEffect(() => {
     const find = {
@@ -94,6 +95,23 @@ export function CodeArea(props: CodeAreaProps) {
       <div ref={host} />
     </div>
   );
+}
+
+/** Takes Ctrl F outside the editor too while a part of the text is not rendered, which the browser's search would miss. */
+function useFindKey(view: RefObject<EditorView | null>): void {
+  useEffect(() => {
+    const onKeyDown = (event: KeyboardEvent): void => {
+      const editor = view.current;
+      const isFind = (event.ctrlKey || event.metaKey) && !event.altKey && event.key === 'f';
+      if (!isFind || event.defaultPrevented || editor?.inView !== true) return;
+      const rendered = editor.visibleRanges.reduce((sum, { from, to }) => sum + to - from, 0);
+      if (rendered >= editor.state.doc.length || document.querySelector('dialog[open]') !== null) return;
+      event.preventDefault();
+      openSearchPanel(editor);
+    };
+    document.addEventListener('keydown', onKeyDown);
+    return () => document.removeEventListener('keydown', onKeyDown);
+  }, [view]);
 }
 
 function useEditor(props: CodeAreaProps, translated: () => Extension) {
