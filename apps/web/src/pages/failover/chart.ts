@@ -100,7 +100,13 @@ export function liveChart(input: ChartInput, trace: readonly Sighting[], clockMs
     const bands = continued(before, ({ members }) => shown(members[id] ?? 'unknown', input));
     return { id, name: names[at] ?? name, member, state: seen.at(-1)?.members[id] ?? 'unknown', bands };
   });
-  const writes = continued(recorded.writes, (each) => each.writes);
+  // Voters that are not observed may be serving. Only a later epoch will prove this outage.
+  const isUnproven = isRunning && 'isPartial' in ensemble.standing.verdict;
+  const known = recorded.writes.map(
+    (band): Band<WriteState> =>
+      isUnproven && band.state === 'blocked' ? { ...band, state: 'unknown' } : band,
+  );
+  const writes = continued(known, (each) => each.writes);
   return { lanes, writes, writeState: seen.at(-1)?.writes ?? 'unknown', live };
 }
 

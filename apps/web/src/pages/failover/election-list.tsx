@@ -4,6 +4,7 @@ import { causeSentence, recordedNames } from '../../shared/failover/cause-senten
 import { outageText } from '../../shared/failover/outage-text.ts';
 import { formatTime } from '../../shared/i18n/format.ts';
 import { type Translate, useTranslate } from '../../shared/i18n/language.ts';
+import { isPartlySeen } from '../../shared/member/verdict.ts';
 import { Pane } from '../../shared/ui/pane.tsx';
 import { Table } from '../../shared/ui/table/table.tsx';
 import { here } from '../../shared/wire/address.ts';
@@ -76,6 +77,7 @@ export function ElectionList({ ensemble, current, onFile }: ElectionListProps) {
 function gapText(summary: FailoverSummary, { standing }: EnsembleView, t: Translate): string {
   const took = outageText(summary, t);
   if (took !== null) return t('failover.gapShort', { took });
+  if (summary.state === 'running' && isPartlySeen(standing.verdict)) return '';
   return t(
     summary.state === 'running' && standing.gapSinceMs !== null ? 'failover.runs' : 'failover.noGapShort',
   );

@@ -1,12 +1,17 @@
 import type { FailoverView } from '@vivarium/contract';
 import { isElection } from '@vivarium/timeline';
-import { causeSentence, faultText, listNames } from '../../shared/failover/cause-sentence.ts';
+import {
+  causeSentence,
+  faultText,
+  hasLeaderStayed,
+  listNames,
+} from '../../shared/failover/cause-sentence.ts';
 import { namesOf } from '../../shared/failover/mark-sentence.ts';
 import { outageText } from '../../shared/failover/outage-text.ts';
 import { formatTime, formatTook } from '../../shared/i18n/format.ts';
 import type { Translate } from '../../shared/i18n/language.ts';
 import type { FailoverTranslate } from './en.ts';
-import { ledSince, memberChanges, writeChanges } from './states.ts';
+import { ledSince, memberChanges, type RecordedLane, writeChanges } from './states.ts';
 import { winningField } from './votes.ts';
 
 /** One of the numbered sentences about an election. */
@@ -49,6 +54,13 @@ function fault(view: FailoverView, { t, ft }: Context): Step {
   return { about: 'fault', tMs, text: t('failover.heading', { what: faultText(view.summary, titled, t) }) };
 }
 
+/** Returns when a member that had been down or paused began to elect; infinite if it did not. */
+function returnedAt({ bands }: RecordedLane): number {
+  const away = bands.findIndex(({ phase }) => phase === 'down' || phase === 'paused');
+  const electing = away < 0 ? undefined : bands.slice(away).find(({ phase }) => phase === 'election');
+  return electing?.fromTMs ?? Number.POSITIVE_INFINITY;
+}
+
 function noticed(view: FailoverView, { t, ft }: Context): Step | null {
   const { kind, member, members: gone = [member] } = view.summary.cause;
   const isPlanned = kind === 'started' || kind === 'handedOver';
@@ -56,7 +68,8 @@ function noticed(view: FailoverView, { t, ft }: Context): Step | null {
     const changes = memberChanges(view, lane);
     const tMs = changes.find((each) => each.state === 'looking' && each.tMs >= 0)?.tMs;
     const isOut =
-      changes.some(({ state }) => state === 'observer') || (!isPlanned && gone.includes(lane.member));
+      changes.some(({ state }) => state === 'observer') ||
+      (!isPlanned && (gone.includes(lane.member) || returnedAt(lane) === tMs));
     return tMs === undefined || isOut ? [] : [{ id: lane.member, tMs }];
   });
   if (voters.length === 0) return null;
@@ -71,17 +84,20 @@ function noticed(view: FailoverView, { t, ft }: Context): Step | null {
 
 function winner(view: FailoverView, { t, ft, standstill }: Context): Step | null {
   const { summary, lanes } = view;
-  const { toLeader, toEpoch, electionMs, cause, state } = summary;
+  const { toLeader, toEpoch, electionMs, cause } = summary;
   const nameOf = namesOf(view);
   if (toLeader === null) {
     const text = standstill ?? (toEpoch === null ? null : ft('step.unseenWinner', { epoch: toEpoch }));
     return text === null ? null : { about: 'winner', text };
   }
   const name = nameOf(toLeader);
-  if (state === 'ended' && !isElection(summary))
-    return { about: 'winner', text: ft('step.stayed', { name }) };
+  if (!isElection(summary))
+    return { about: 'winner', text: ft(hasLeaderStayed(summary) ? 'step.stayed' : 'step.same', { name }) };
+  const tMs = ledSince(view);
+  const hasReturned = (lane: RecordedLane): boolean =>
+    cause.members?.includes(lane.member) ?? (cause.kind !== 'started' && returnedAt(lane) <= (tMs ?? 0));
   const back = lanes
-    .filter(({ member, bands }) => cause.members?.includes(member) && bands.at(-1)?.phase === 'broadcast')
+    .filter((lane) => hasReturned(lane) && lane.bands.at(-1)?.phase === 'broadcast')
     .map(({ member }) => member);
   const field = winningField(view);
   const isTimed = electionMs !== null && back.length === 0;
@@ -90,7 +106,7 @@ function winner(view: FailoverView, { t, ft, standstill }: Context): Step | null
     isTimed ? ft('step.wonIn', { name, took: formatTook(electionMs, t) }) : ft('step.won', { name }),
     field === null ? [] : ft(`step.by.${field}`),
   ];
-  return { about: 'winner', tMs: ledSince(view), text: sentences.flat().join(t('between.sentences')) };
+  return { about: 'winner', tMs, text: sentences.flat().join(t('between.sentences')) };
 }
 
 function writes(view: FailoverView, { t, ft, standstill }: Context): Step | null {

@@ -1,5 +1,5 @@
 import { useNavigate, useParams, useSearch } from '@tanstack/react-router';
-import { useState } from 'react';
+import { useEffect, useRef, useState } from 'react';
 import { useFailover } from '../../shared/failover/use-failover.ts';
 import { useTranslate } from '../../shared/i18n/language.ts';
 import { PageHeading } from '../../shared/ui/page-heading.tsx';
@@ -13,6 +13,9 @@ import { useEnsembleStates } from './use-ensemble-states.ts';
 
 const LIVE = { to: '/c/$conn/failover', params: { conn: here } } as const;
 
+const isEmpty = (search: FailoverSearch): boolean =>
+  Object.values(search).every((each) => each === undefined);
+
 /** Shows the members live with their latest election, or the election that the address or a file names. */
 export function FailoverPage() {
   const t = useTranslate();
@@ -24,11 +27,19 @@ export function FailoverPage() {
   const [file, setFile] = useState<(OpenedRecording & { readonly search?: FailoverSearch }) | null>(null);
   const latest = ensemble?.failovers.at(-1)?.id ?? null;
   const id = params.id === undefined ? latest : Number(params.id);
-  const { data, error } = useFailover(id);
+  const { data, error, failureReason } = useFailover(id);
+  const isListed = ensemble?.failovers.some((each) => each.id === id) === true;
+  // The latest election is live under its own address too, so the page goes on when it is succeeded or withdrawn.
+  const movesOn = file === null && (isEmpty(search) || !isListed);
+  const lastLatest = useRef(latest);
+  useEffect(() => {
+    if (movesOn && id === lastLatest.current && id !== latest) void navigate({ ...LIVE, replace: true });
+    lastLatest.current = latest;
+  }, [id, latest, movesOn, navigate]);
   if (ensemble === null) return <PageHeading caption={t('verdict.connecting')} />;
   const go = (next: FailoverSearch): void => {
     // A position belongs to one election. Without one, the page goes on to the next election.
-    const follows = id === null || (id === latest && Object.values(next).every((each) => each === undefined));
+    const follows = id === null || (id === latest && isEmpty(next));
     if (file !== null) setFile({ ...file, search: next });
     else void navigate({ ...(follows ? LIVE : linkTo(id)), search: next, replace: true });
   };
@@ -39,10 +50,10 @@ export function FailoverPage() {
   return (
     <FailoverView
       ensemble={ensemble}
-      view={file?.view ?? data}
-      error={file === null ? error : null}
+      view={file?.view ?? (isListed ? data : undefined)}
+      error={file === null ? (error ?? failureReason) : null}
       fileName={file?.name}
-      isLatest={file === null && id === latest}
+      isLatest={file === null && (id === latest || !isListed)}
       search={file === null ? search : (file.search ?? {})}
       onGo={go}
       onLive={goLive}

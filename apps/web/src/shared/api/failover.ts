@@ -1,5 +1,8 @@
 import { type QueryClient, queryOptions, skipToken } from '@tanstack/react-query';
 import { get } from '../wire/call.ts';
+import { ApiFault } from '../wire/fault.ts';
+
+const RETRY_MS = 1_000;
 
 /** The record of an election. */
 export const failoverQuery = (id: number | null) =>
@@ -7,6 +10,9 @@ export const failoverQuery = (id: number | null) =>
     queryKey: ['failover', id],
     queryFn:
       id === null ? skipToken : ({ signal }) => get('/api/ensemble/failover', { id: String(id) }, signal),
+    // Nothing invalidates the record of an election that has ended.
+    retry: (_failures, error) => error instanceof ApiFault && error.isPassing,
+    retryDelay: RETRY_MS,
   });
 
 /** Fetches a record again. A running request ends first: it may be outdated, but cancelling could starve a slow link. */

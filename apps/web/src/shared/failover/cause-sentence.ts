@@ -24,6 +24,11 @@ export function faultText({ cause, suspendedMs = 0 }: FailoverSummary, nameOf: N
   return t(`cause.${kind}`, { name: listNames(members, nameOf, t), took: formatTook(suspendedMs, t) });
 }
 
+/** Whether an unchanged epoch proves that nobody was elected. ClickHouse Keeper shows no epoch. */
+export function hasLeaderStayed(summary: FailoverSummary): boolean {
+  return summary.state === 'ended' && summary.fromEpoch !== null && !isElection(summary);
+}
+
 /** Describes what started the election and who won it. */
 export function causeSentence(summary: FailoverSummary, nameOf: NameOf, t: Translate): string {
   if (summary.isUnobserved)
@@ -35,8 +40,8 @@ export function causeSentence(summary: FailoverSummary, nameOf: NameOf, t: Trans
   if (summary.toLeader === null) return began;
   if (summary.cause.kind === 'quorumLost')
     return t('cause.regained', { began, leader: nameOf(summary.toLeader) });
-  if (summary.state === 'ended' && !isElection(summary)) return t('cause.stalled', { began });
-  if (summary.toLeader === summary.cause.member && summary.cause.kind !== 'started')
+  if (!isElection(summary)) return hasLeaderStayed(summary) ? t('cause.stalled', { began }) : began;
+  if (summary.toLeader === summary.cause.member && summary.toLeader === summary.fromLeader)
     return t('cause.again', { began });
   return t('cause.then', { began, leader: nameOf(summary.toLeader) });
 }

@@ -52,7 +52,12 @@ export function verdictSentence(verdict: VerdictView, t: Translate, isDisputed =
 }
 
 /** Whether too few voters are in sync for a quorum, as when a leader has not yet noticed the loss of its followers. */
-function isMinority({ inStep, needed, unobserved = 0, isWeighted }: VerdictView & { kind: 'led' }): boolean {
+export function isMinority({
+  inStep,
+  needed,
+  unobserved = 0,
+  isWeighted,
+}: VerdictView & { kind: 'led' }): boolean {
   return isWeighted !== true && inStep + unobserved < needed;
 }
 

@@ -5,6 +5,7 @@ import { en } from '../../../src/pages/failover/en.ts';
 import { explain } from '../../../src/pages/failover/explanation.ts';
 import { timeAxis } from '../../../src/pages/failover/time-axis.ts';
 import { drawnVotes, type ReceivedVote, winningField } from '../../../src/pages/failover/votes.ts';
+import { causeSentence } from '../../../src/shared/failover/cause-sentence.ts';
 import { keyMarks, stepFrom } from '../../../src/shared/failover/key-marks.ts';
 import { translate } from '../../../src/shared/i18n/message.ts';
 import { english } from '../../english.ts';
@@ -100,6 +101,35 @@ describe('the sentences about an election', () => {
       'No quorum.',
       expect.stringContaining('do not work yet'),
     ]);
+  });
+
+  it('do not say that a member noticed what happened while it was down', () => {
+    const late = {
+      member: 3,
+      name: 'zk-3',
+      bands: bands(['down', 0], ['election', 200], ['broadcast', 320]),
+    };
+    expect(told({ ...whole, lanes: whole.lanes.with(2, late), marks: [] }).slice(1, 3)).toEqual([
+      'zk-2 noticed it, stopped serving and began an election.',
+      'zk-3 came back. zk-2 won the election and became the leader.',
+    ]);
+  });
+
+  it.each<[Partial<FailoverSummary>, string, string]>([
+    [{}, '1 stopped answering, but nobody was elected', 'Nobody was elected'],
+    [{ fromEpoch: null }, '1 stopped answering', 'zk-1 was the leader afterwards too.'],
+    [{ state: 'running' }, '1 stopped answering', 'zk-1 was the leader afterwards too.'],
+    [{ toEpoch: 7 }, '1 stopped answering, and was elected again', 'zk-1 won'],
+    [{ toEpoch: 7, fromLeader: 2 }, '1 stopped answering, 1 became leader', 'zk-1 won'],
+  ])('say only what epochs prove if the lost member leads in the end: %j', (facts, heading, winner) => {
+    const shown = changed({
+      cause: { ...summary.cause, kind: 'leaderLost' },
+      toLeader: 1,
+      toEpoch: null,
+      ...facts,
+    });
+    expect(causeSentence(shown.summary, String, english)).toBe(heading);
+    expect(told(shown)[2]).toContain(winner);
   });
 
   it.each([

@@ -1,6 +1,6 @@
 // @vitest-environment happy-dom
 import { act, fireEvent, screen } from '@testing-library/react';
-import type { EnsembleView, FailoverSummary } from '@vivarium/contract';
+import type { EnsembleView, FailoverSummary, VerdictView } from '@vivarium/contract';
 import { beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { GapNote } from '../../../src/frame/standing-signs.tsx';
 import { FailoverPage } from '../../../src/pages/failover/failover-page.tsx';
@@ -26,6 +26,7 @@ const FAILOVERS = [1, 2, 3].map(
     gapMs: id * 100 + 50,
   }),
 );
+const RUNNING: FailoverSummary = { ...summary, state: 'running', toLeader: null, gapMs: null, gapBy: null };
 const sentenceOf = (id: number): string => `zk-${id} was killed, zk-${id + 1} became leader`;
 const links = () =>
   [...document.querySelectorAll('a[href*="/failover/"]')].map((a) => a.getAttribute('href'));
@@ -97,15 +98,8 @@ describe('the page Failover', () => {
   });
 
   it('shows a running outage, and then its estimate, its bounds and the members’ figures', async () => {
-    const running: FailoverSummary = {
-      ...summary,
-      state: 'running',
-      toLeader: null,
-      gapMs: null,
-      gapBy: null,
-    };
     const standing = { ...lost().standing, gapSinceMs: 10_000 };
-    const bench = await openPage(ensemble({ standing, failovers: [running] }));
+    const bench = await openPage(ensemble({ standing, failovers: [RUNNING] }));
     expect(rowsOf('Elections')[0]).toContain('zk-1 was killedwrites still unavailable');
     expect(textOf('writes')).toContain('so far');
 
@@ -173,6 +167,62 @@ describe('the page Failover', () => {
     report({ ensemble: ensemble({ failovers: [summary] }) });
     await settle();
     expect(textOf('gap-ms')).toContain('412 ms');
+  });
+
+  it('fetches a record again after the server was too busy for it', async () => {
+    const bench = await openPage(ensemble());
+    bench.answers['/ensemble/failover'] = () => new Response('', { status: 503 });
+    report({ ensemble: ensemble({ failovers: [summary] }) });
+    await settle();
+    bench.answers['/ensemble/failover'] = () => whole;
+    await settle();
+    await settle();
+    expect(textOf('gap-ms')).toContain('412 ms');
+  });
+
+  it.each([
+    ['failover/2', 3, 'Live', 3],
+    ['failover/2?t=5', 3, 'Replay', 2],
+    ['failover/1', 3, 'Record', 1],
+    ['failover/2?t=5', 1, 'Live', 1],
+  ])('goes from %s, when %i becomes the latest election, to %s of %i', async (address, latest, shows, id) => {
+    const bench = await openPage(ensemble({ failovers: FAILOVERS }));
+    report({ ensemble: ensemble({ failovers: FAILOVERS.slice(0, 2) }) });
+    await bench.go(address);
+    report({ ensemble: ensemble({ failovers: FAILOVERS.slice(0, latest) }) });
+    await settle();
+    expect([textOf('shows'), screen.getByTestId('failover-numbers').dataset.id]).toEqual([shows, String(id)]);
+  });
+
+  it('keeps no outage of a withdrawn record', async () => {
+    await openPage(ensemble({ standing: { ...lost().standing, gapSinceMs: 10_000 }, failovers: [RUNNING] }));
+    report({ skewMs: 5_000, ensemble: ensemble() });
+    await settle();
+    expect(statesIn('[data-testid=writes] li', 'data-state')).toEqual(['unknown', 'writable']);
+  });
+
+  it('does not say that writes have stopped if unobserved voters may serve', async () => {
+    const verdict: VerdictView = {
+      kind: 'electing',
+      answering: 1,
+      voters: 3,
+      needed: 2,
+      silent: [],
+      isPartial: true,
+    };
+    await openPage(
+      ensemble({ standing: { ...lost().standing, verdict, gapSinceMs: 10_000 }, failovers: [RUNNING] }),
+    );
+    expect(statesIn('[data-testid=writes] li', 'data-state')).toEqual(['writable', 'unknown']);
+    expect(rowsOf('Elections')[0]).not.toContain('unavailable');
+  });
+
+  it('does not say that writes work under a leader without followers', async () => {
+    const { standing } = ensemble();
+    await openPage(
+      ensemble({ standing: { ...standing, verdict: { ...standing.verdict, inStep: 1 } as VerdictView } }),
+    );
+    expect(screen.getByTestId('writes').dataset.state).toBe('unknown');
   });
 
   it('takes one step for each key, also while the URL still has an earlier event', async () => {
