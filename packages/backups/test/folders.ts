@@ -25,12 +25,14 @@ interface Content {
   /** Makes them ephemeral; `ended` also logs the end of their session. */
   readonly session?: 'open' | 'ended';
   readonly isStandalone?: boolean;
+  /** Begins epoch 2 after this many transactions. */
+  readonly electedAfter?: number;
 }
 
 /** Writes the data folder of a member in epoch 1. Returns the offsets of the records in its log. */
 export function writeMember(
   dir: string,
-  { creates = 10, prefix = '/n', session, isStandalone }: Content = {},
+  { creates = 10, prefix = '/n', session, isStandalone, electedAfter = Infinity }: Content = {},
 ): number[] {
   mkdirSync(join(dir, 'version-2'), { recursive: true });
   const snapshot = new SnapshotWriter(new DataTree(), [], ZERO_ZXID).next(1 << 20);
@@ -40,7 +42,8 @@ export function writeMember(
   const offsets: number[] = [];
   const append = (type: number, write: (entry: ByteWriter) => void): void => {
     const entry = new ByteWriter();
-    const zxid = makeZxid(1, offsets.push(log.length));
+    const count = offsets.push(log.length);
+    const zxid = count > electedAfter ? makeZxid(2, count - electedAfter) : makeZxid(1, count);
     txnHeader.write(entry, { sessionId: 7n as SessionId, cxid: 1, zxid, timeMs: 1_000, type });
     write(entry);
     appendRecord(log, entry.view());
@@ -58,7 +61,8 @@ export function writeMember(
     });
   writeFileSync(join(dir, LOG), log.view());
   if (!isStandalone)
-    for (const name of ['currentEpoch', 'acceptedEpoch']) writeFileSync(join(dir, 'version-2', name), '1');
+    for (const name of ['currentEpoch', 'acceptedEpoch'])
+      writeFileSync(join(dir, 'version-2', name), creates > electedAfter ? '2' : '1');
   return offsets;
 }
 

@@ -68,7 +68,7 @@ describe('the verdict on data folders', () => {
     ]);
     expect([exitCodeOf(report), advice.title.en, advice.repair?.isAdvised]).toEqual([
       2,
-      'Clear the data of zk-2 and let it sync.',
+      "zk-2 needs a copy of the other members' data.",
       false,
     ]);
     expect(printReport(filesReport(await check.result(), 'zh'), 'markdown', 'zh')).toMatch(
@@ -79,7 +79,7 @@ describe('the verdict on data folders', () => {
   it('starts the one intact copy first if it is no quorum, and repairs a damaged copy that is newer', async () => {
     const [offsets = []] = THREE.map((name) => writeMember(at(name)));
     for (const name of ['zk-1', 'zk-2']) spoil(at(name), offsets[7]);
-    expect((await open(THREE)).advice.title.en).toBe('Start all members from the tree of zk-3.');
+    expect((await open(THREE)).advice.title.en).toBe('All members need the tree of zk-3.');
     writeMember(at('zk-3'), { creates: 3 });
     const { advice } = await open(THREE);
     expect([advice.repair?.copy, advice.repair?.isAdvised, advice.loss.en]).toEqual([
@@ -102,7 +102,7 @@ describe('the verdict on data folders', () => {
     expect(advice.steps.map(({ text }) => text.en)).toEqual([
       expect.stringContaining('Open the folders of all members'),
     ]);
-    expect((await open(['zk-1'])).advice.title.en).toBe('Clear the data of zk-1 and let it sync.');
+    expect((await open(['zk-1'])).advice.title.en).toBe("zk-1 needs a copy of the other members' data.");
   });
 
   it('says that ZooKeeper 3.4 starts on a gap which stops 3.9', async () => {
@@ -128,10 +128,21 @@ describe('the verdict on data folders', () => {
     expect(report.findings[0]?.evidence).toContain('7 transactions after 0x100000003');
   });
 
+  it.each([
+    [5, 'Nothing needs repair.', 'no transaction is lost'],
+    [8, 'Decide which tree is right.', 'a comparison shows what would be lost'],
+  ])(
+    'judges a copy with %i transactions of an epoch that the others left after 5',
+    async (creates, title, loss) => {
+      for (const name of THREE) writeMember(at(name), name === 'zk-3' ? { creates } : { electedAfter: 5 });
+      expect((await open(THREE)).advice).toMatchObject({ title: { en: title }, loss: { en: loss } });
+    },
+  );
+
   it('finds the copy whose tree differs at the same zxid, and does not guess between two', async () => {
     for (const name of THREE) writeMember(at(name), name === 'zk-3' ? { prefix: '/other' } : {});
     const { report, advice } = await open(THREE);
-    expect([report.agree, advice.title.en]).toEqual([false, 'Clear the data of zk-3 and let it sync.']);
+    expect([report.agree, advice.title.en]).toEqual([false, 'Decide which tree is right.']);
     expect(advice.steps[0]?.text.en).toMatch(/^Do not start zk-3/);
     expect((await open(['zk-1', 'zk-3'])).advice.title.en).toBe('Decide which tree is right.');
   });

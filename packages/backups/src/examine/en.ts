@@ -189,21 +189,22 @@ export const en = {
     limit: 'Raise jute.maxbuffer.',
     limitWhy:
       'The data are intact, but larger than the default allows. If your servers have a higher limit already, pass it with --jute-maxbuffer.',
-    sync: (names: Names) =>
-      `Clear the data of ${list(names)} and let ${names.length === 1 ? 'it' : 'them'} sync.`,
+    sync: (names: Names) => `${is(names, 'needs', 'need')} a copy of the other members' data.`,
     syncWhy: (fit: Names) => `${is(fit, 'is', 'are')} intact, and enough for a quorum.`,
     syncIfWhy: 'This works only while the other members serve. Their folders were not opened.',
-    seed: (copy: string) => `Start all members from the tree of ${copy}.`,
+    seed: (copy: string) => `All members need the tree of ${copy}.`,
     seedWhy: (copy: string) =>
       `${copy} is intact and has the newest data, but too few intact members are left for a quorum.`,
-    repair: (copy: string) => `Repair ${copy} into a copy, and start from that.`,
+    repair: (copy: string) => `A repaired copy of ${copy} is needed.`,
     repairWhy: (copy: string) => `No intact copy has all that can still be read from ${copy}.`,
     sessionWhy: (size: number) =>
-      `The repair ends the session whose ephemeral znodes are too many, so the ensemble does not fail again. To change no file instead, start every member with -Djute.maxbuffer=${size}, and keep that setting.`,
-    restore: 'Restore a backup.',
+      `The repair ends the session whose ephemeral znodes are too many, so the ensemble does not fail again. To change no file instead, every member needs -Djute.maxbuffer=${size} permanently.`,
+    restore: 'A backup is needed.',
     restoreWhy:
       'No tree can be built from these files: no snapshot loads, and the logs do not reach back to the first transaction.',
     choose: 'Decide which tree is right.',
+    forkedWhy:
+      'The histories of the copies differ, and a minority may be alone in having acknowledged writes.',
     chooseWhy: 'The copies differ at the same zxid, and the files do not show which one is wrong.',
     lastResort: (copy: string) =>
       `Only if no other copy can run: repair ${copy} into a copy. The plan lists what is lost.`,

@@ -54,6 +54,13 @@ const UNCOMMITTED_MAX = 1_000;
 /** Apache adds `jute.maxbuffer` to itself as a 32-bit number, and reads nothing from here on (ZOOKEEPER-4843). */
 const MAX_BUFFER_END = 2 ** 30;
 
+/** Files cannot show which of two histories was acknowledged, so the advice takes no side. */
+const TWO_HISTORIES: Omit<Route, 'steps'> = {
+  loss: (t) => t.compared,
+  title: (t) => t.choose,
+  reason: (t) => t.forkedWhy,
+};
+
 const note = (text: Text<'steps'>, command: string | null = null): AdviceStep => ({
   text: say((t) => text(t.steps)),
   command,
@@ -90,11 +97,15 @@ export function adviceOf(examined: Examined, commandOf: RepairCommand): FilesAdv
   );
   const route = isUndecided ? choosing(situation) : routeOf(situation, source, repaired, commandOf);
   const isAdvised = route.needsRepair === true;
+  const forks = forksIn(examined);
+  // A copy that contradicts its own digest is merely damaged.
+  const hasRival = forks.length > 0 || outliers.some(({ tree }) => tree?.fitsDigest !== false);
+  const { loss, title, reason } = hasRival ? TWO_HISTORIES : route;
   return {
-    loss: say((t) => route.loss(t.loss)),
-    title: say((t) => route.title(t.advice)),
-    reason: say((t) => route.reason(t.advice)),
-    steps: [...forksIn(examined), ...route.steps],
+    loss: say((t) => loss(t.loss)),
+    title: say((t) => title(t.advice)),
+    reason: say((t) => reason(t.advice)),
+    steps: [...forks, ...route.steps],
     repair: repaired && {
       copy: repaired.name,
       without: withoutOf(repaired),
