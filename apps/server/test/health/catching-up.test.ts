@@ -5,6 +5,7 @@ import { FactStore } from '../../src/health/engine/fact-store.ts';
 import { healthOf } from '../../src/health/engine/health-view.ts';
 import { isOutOfSight } from '../../src/health/engine/out-of-sight.ts';
 import { defineRule } from '../../src/health/engine/rule.ts';
+import { noLeader } from '../../src/health/rules/members/no-leader.ts';
 import { outstanding } from '../../src/health/rules/members/outstanding.ts';
 import type { Known } from '../../src/tree/index/known.ts';
 import { member, settingOf, statusOf } from './rule-bench.ts';
@@ -69,4 +70,14 @@ it('stays healthy during a spike of requests, until it has lasted', () => {
   const stateAt = (nowMs: number) =>
     healthOf({ results: checks.step(latest, nowMs), muteOf: () => null, isUnreachable: false }).verdict.state;
   expect([0, 29_000, 30_000].map(stateAt)).toEqual(['healthy', 'healthy', 'now']);
+});
+
+it('withholds the verdict as soon as it is unknown whether a leader serves', () => {
+  const checks = new Checks([settingOf(noLeader)]);
+  const states = ['standalone', 'unknown'].map((kind, second) => {
+    const value = statusOf([member(1)], { standing: { verdict: { kind }, reasons: [] } });
+    const results = checks.step((() => ({ value })) as Latest, 1_000 * second);
+    return healthOf({ results, muteOf: () => null, isUnreachable: false }).verdict.state;
+  });
+  expect(states).toEqual(['healthy', 'checking']);
 });

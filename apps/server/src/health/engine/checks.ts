@@ -100,8 +100,8 @@ export class Checks {
       const context = { nowMs, limit: track.setting.limit ?? 0, watchedMs, waitMs, gapsOf };
       try {
         const result = this.#judge(track, latest, context, muteOf);
-        // A check-up gives only one verdict.
-        return Number.isFinite(this.#waitMaxMs)
+        // A check-up gives only one verdict, and a wait for the leader may be an outage.
+        return Number.isFinite(this.#waitMaxMs) || track.setting.rule.isOutage
           ? result
           : { ...result, isSettled: followWaits(track, result.gaps, nowMs) };
       } catch (error) {

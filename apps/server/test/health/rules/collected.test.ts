@@ -250,3 +250,9 @@ describe('large znodes', () => {
     expect(found(null, [children, accepted])).toMatchObject([{ path: '/jobs', limitBytes: 3_000_000 }]);
   });
 });
+
+it('reports a znode as large only from 75 % of a raised jute.maxbuffer', () => {
+  const large = [2_999_999, 3_000_000].map((bytes) => ({ path: `/${bytes}`, what: 'data', bytes }));
+  const { findings } = judge(largeZnode, { largeZnodes: { large, limitBytes: 4_000_000 } });
+  expect(findings).toMatchObject([{ value: 3_000_000 }]);
+});

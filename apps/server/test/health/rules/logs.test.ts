@@ -208,3 +208,15 @@ it('assigns each file to its member, and says which is unreadable or undated', a
     { reason: { en: expect.stringContaining('undated') } },
   ]);
 });
+
+it('does not point to a restore of the ensemble for the pasted error of one member', () => {
+  expect(explainLines('java.io.IOException: CRC check failed').causes).toMatchObject([
+    { procedure: 'replace' },
+  ]);
+});
+
+it('warns against a purge on a full disk, in both languages', () => {
+  const warning = expect.stringContaining('zkCleanup.sh');
+  const { causes } = explainLines('java.io.IOException: No space left on device');
+  expect(causes).toMatchObject([{ fix: { en: warning, zh: warning } }]);
+});

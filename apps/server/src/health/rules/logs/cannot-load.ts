@@ -17,12 +17,14 @@ export const cannotLoad = defineRule({
   check(facts) {
     // The rule oversized-transaction reports the others, with another fix.
     const all = unresolved(facts, 'cannot-load').filter(({ event }) => event.damage !== 'oversized');
+    // Pasted lines come without members, and do not show that the whole ensemble is down.
+    const isDown = facts.status.members.length > 0 && !facts.status.members.some(isServing);
     const found = all.map(({ about, where, event }): FindingDraft => {
       const hasNoSnapshot = lacksSnapshot(event);
       const words = say(({ cannotLoad: t }) =>
         hasNoSnapshot ? t.noSnapshot(where) : t.found({ ...where, ...event }),
       );
-      return { ...about, words, procedure: facts.status.members.some(isServing) ? 'replace' : 'restore' };
+      return { ...about, words, procedure: isDown ? 'restore' : 'replace' };
     });
     return outcome(facts, found);
   },

@@ -192,7 +192,7 @@ export const en = {
       text: `${v.name} ran out of disk space`,
       ...quoted(v),
       consequence: 'A member that cannot write its transaction log stops, and may leave a damaged file.',
-      fix: 'The disk needs free space. Delete no snapshot or transaction log by hand: they may be the only copy of the data, and the newest may be broken.',
+      fix: 'The disk needs free space. Delete no snapshot or transaction log by hand: they may be the only copy of the data, and the newest may be broken. Before 3.6, do not run zkCleanup.sh or turn on autopurge now: they can delete the last snapshot that loads.',
     }),
     outOfMemory: (v: Where): Wording => ({
       text: `${v.name} ran out of memory`,

@@ -1,3 +1,4 @@
+import { LARGE_ZNODE_SHARE } from '@vivarium/contract';
 import { DEFAULT_MAX_BUFFER_BYTES } from '../../../source/ensemble/quorum-observer.ts';
 import { defineRule, type FindingDraft } from '../../engine/rule.ts';
 import { aboutZnode } from '../../engine/subjects.ts';
@@ -23,6 +24,7 @@ export const largeZnode = defineRule({
     const limitBytes = limitOf(largeZnodes);
     const isHigher = known === null && limitBytes > DEFAULT_MAX_BUFFER_BYTES;
     const found = large
+      .filter(({ bytes }) => known === null || bytes >= LARGE_ZNODE_SHARE * known)
       .filter(({ bytes }) => !isHigher || bytes > limitBytes)
       .map(({ path, what, bytes }): FindingDraft => {
         const size = { path, size: bytes, limit: limitBytes, isAssumed: known === null };
