@@ -44,7 +44,7 @@ export const hbase: Driver = {
         return { rule: 'application-no-leader', names: ['active master'] };
       },
       async follow(finding) {
-        expectCommand(finding, 'hbase-daemon.sh start master');
+        expectCommand(finding, "pgrep -af 'HMaster|HRegionServer'");
         startMaster();
         return 'started a master';
       },

@@ -37,7 +37,11 @@ it('finds nothing wrong in a healthy HBase, also if its values are masked', asyn
 
 it('reports that HBase has no active master', async () => {
   const [problem] = await problems(RecordedTree.exported('hbase-no-master'));
-  expect(problem).toMatchObject({ kind: 'noLeader', level: 'now', copy: 'hbase-daemon.sh start master' });
+  expect(problem).toMatchObject({
+    kind: 'noLeader',
+    level: 'now',
+    copy: "pgrep -af 'HMaster|HRegionServer'",
+  });
 });
 
 it('reports an HBase master without region servers', async () => {
@@ -62,7 +66,7 @@ it('tells a crashed HBase from one that was shut down', async () => {
 
 it('reports the logs that wait for a disabled HBase peer, with the command that enables it', async () => {
   const found = await problems(RecordedTree.exported('hbase-replication-backlog'));
-  const copy = `echo "enable_peer 'dr'" | hbase shell -n`;
+  const copy = 'echo list_peers | hbase shell -n';
   expect(found).toMatchObject([{ kind: 'backlog', level: 'soon', value: 118, copy }]);
   expect(found[0]?.words.en.evidence).toContain('peer dr is disabled');
 });

@@ -65,9 +65,9 @@ it('does not call a member the leader while it holds the lock with PostgreSQL st
 
 it('reports a pause, with the command for the cluster or its Citus group', async () => {
   const tree = RecordedTree.exported('patroni-paused');
-  expect(await findings(tree)).toEqual([expect.stringMatching(/^soon .*paused.*patronictl resume pg$/)]);
+  expect(await findings(tree)).toEqual([expect.stringMatching(/^soon .*paused.*patronictl list pg$/)]);
   expect(await findingsOf(patroni, tree.move(ROOT, '/service/my pg/1'), '/service/my pg/1')).toEqual([
-    expect.stringContaining("patronictl resume 'my pg' --group 1"),
+    expect.stringContaining("patronictl list 'my pg' --group 1"),
   ]);
 });
 

@@ -4,8 +4,6 @@ import { shellWord } from '@vivarium/base';
 const SHELL = 'bookkeeper shell';
 
 export const LIST_UNDER_REPLICATED = `${SHELL} listunderreplicated -printmissingreplica`;
-export const ENABLE_RECOVERY = `${SHELL} autorecovery -enable`;
-export const START_RECOVERY = 'bookkeeper autorecovery';
 export const DELETE_LEDGER = `${SHELL} deleteledger -ledgerid LEDGER_ID`;
 
 /** It waits until the bookie's ledgers are copied to others, and only then deletes the cookie. */

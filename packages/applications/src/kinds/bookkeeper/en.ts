@@ -1,6 +1,6 @@
 import { many, type Wording } from '@vivarium/base';
 import type { Names, Words } from '../../application.ts';
-import { ENABLE_RECOVERY, LIST_UNDER_REPLICATED, START_RECOVERY } from './commands.ts';
+import { LIST_UNDER_REPLICATED } from './commands.ts';
 import type { Znode } from './znodes.ts';
 
 const ERASED = 'Bookies then erase the entries, and a later undo does not bring them back.';
@@ -29,8 +29,8 @@ const words: Words<Znode> = {
     }),
     noLeader: () => ({
       consequence: 'The ledgers of a failed bookie are not copied to others.',
-      fix: 'Set autoRecoveryDaemonEnabled=true on the bookies, or start the recovery by itself:',
-      copy: START_RECOVERY,
+      fix: 'Set autoRecoveryDaemonEnabled=true on the bookies, or start the recovery by itself. List the ledgers that wait for it:',
+      copy: LIST_UNDER_REPLICATED,
     }),
     backlog: ({ backlog: { waiting, cells } }) => ({
       text: `${many(waiting ?? 0, 'ledger is', 'ledgers are')} under-replicated`,
@@ -41,8 +41,8 @@ const words: Words<Znode> = {
     failoverOff: () => ({
       text: 'automatic recovery is switched off',
       consequence: 'The ledgers of a failed bookie are not copied to others.',
-      fix: 'Switch it on when the maintenance is over:',
-      copy: ENABLE_RECOVERY,
+      fix: 'Switch it on when the maintenance is over. List the ledgers that wait for it:',
+      copy: LIST_UNDER_REPLICATED,
     }),
   },
   znodes: {

@@ -27,7 +27,7 @@ const words: Words<Znode> = {
     }),
     noLeader: () => ({
       consequence: '故障 bookie 上的 ledger 不会被复制到其他 bookie。',
-      fix: '请在 bookie 上设置 autoRecoveryDaemonEnabled=true，或单独启动自动恢复：',
+      fix: '请在 bookie 上设置 autoRecoveryDaemonEnabled=true，或单独启动自动恢复。列出等待恢复的 ledger：',
     }),
     backlog: ({ backlog: { waiting, cells } }) => ({
       text: `${count(waiting ?? 0)} 个 ledger 副本不足`,
@@ -37,7 +37,7 @@ const words: Words<Znode> = {
     failoverOff: () => ({
       text: '自动恢复已关闭',
       consequence: '故障 bookie 上的 ledger 不会被复制到其他 bookie。',
-      fix: '维护结束后请重新开启：',
+      fix: '维护结束后请重新开启。列出等待恢复的 ledger：',
     }),
   },
   znodes: {

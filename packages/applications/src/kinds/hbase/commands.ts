@@ -2,8 +2,7 @@ import { shellWord } from '@vivarium/base';
 import type { Model } from '../../model/model.ts';
 
 export const LIST_PEERS = 'echo list_peers | hbase shell -n';
-export const START_MASTER = 'hbase-daemon.sh start master';
-export const START_REGION_SERVER = 'hbase-daemon.sh start regionserver';
+export const LIST_PROCESSES = "pgrep -af 'HMaster|HRegionServer'";
 
 /** Returns a command of HBase's shell. Its argument is a Ruby string in single quotes, in which nothing expands. */
 export function inShell(command: string, argument: string): string {

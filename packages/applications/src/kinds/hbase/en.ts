@@ -1,5 +1,5 @@
 import type { Words } from '../../application.ts';
-import { hasLive, inShell, LIST_PEERS, START_MASTER, START_REGION_SERVER } from './commands.ts';
+import { hasLive, inShell, LIST_PEERS, LIST_PROCESSES } from './commands.ts';
 import type { Znode } from './znodes.ts';
 
 export const enTexts = {
@@ -41,7 +41,7 @@ export const en: Words<Znode> = {
     gone: () => ({
       consequence: 'No table can be read or written.',
       fix: 'Start the master and the region servers.',
-      copy: 'start-hbase.sh',
+      copy: LIST_PROCESSES,
     }),
     noLeader: ({ model }) => ({
       consequence:
@@ -49,7 +49,7 @@ export const en: Words<Znode> = {
       fix: hasLive(model, 'standby')
         ? 'A standby master is registered, but does not take over. Read its log.'
         : 'Start a master. If it stops again, its log says why.',
-      copy: hasLive(model, 'standby') ? undefined : START_MASTER,
+      copy: hasLive(model, 'standby') ? undefined : LIST_PROCESSES,
     }),
     leaderChanges: () => ({
       consequence: 'Regions are not reassigned while a master starts.',
@@ -67,13 +67,13 @@ export const en: Words<Znode> = {
           text: 'no region server is running',
           consequence: 'No table can be read or written.',
           fix: `Start the region servers${gone.length > 0 ? `, such as ${gone[0]}` : ''}.`,
-          copy: START_REGION_SERVER,
+          copy: LIST_PROCESSES,
         };
       if (!hasLive(model, 'master'))
         return {
           consequence,
           fix: 'Start a master. It assigns hbase:meta to a live server.',
-          copy: START_MASTER,
+          copy: LIST_PROCESSES,
         };
       return {
         consequence,
@@ -91,7 +91,7 @@ export const en: Words<Znode> = {
         return {
           consequence: LOGS_KEPT,
           fix: `Enable the peer ${cells.peer}, unless it is disabled on purpose.`,
-          copy: inShell('enable_peer', String(cells.peer)),
+          copy: LIST_PEERS,
         };
       if (cells.state === 'removed')
         return {

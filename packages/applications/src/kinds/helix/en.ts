@@ -1,6 +1,6 @@
 import type { Words } from '../../application.ts';
 import type { Unit } from '../../model/model.ts';
-import { inError, resume, showResource } from './commands.ts';
+import { inError, showCluster, showResource } from './commands.ts';
 import type { Znode } from './znodes.ts';
 
 function repair(root: string, units: readonly Unit[], gone: readonly string[]) {
@@ -66,8 +66,8 @@ const words: Words<Znode> = {
         ? {
             text: 'the cluster is paused',
             consequence: 'No replica takes over after a failure.',
-            fix: 'Resume it when the maintenance is over:',
-            copy: resume(root),
+            fix: 'Resume it when the maintenance is over.',
+            copy: showCluster(root),
           }
         : {
             text: 'the cluster is in maintenance mode',

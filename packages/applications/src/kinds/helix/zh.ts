@@ -60,7 +60,7 @@ const words: Words<Znode> = {
         ? {
             text: '集群已暂停',
             consequence: '故障后没有副本接管。',
-            fix: '维护结束后请恢复：',
+            fix: '维护结束后请恢复集群。',
           }
         : {
             text: '集群处于维护模式',

@@ -104,11 +104,11 @@ export const en: Words<Znode> = {
       fix: `Read the log of PostgreSQL on ${name}, and check its disk and its connection to the leader.`,
       copy: patronictl('list', root),
     }),
-    failoverOff: ({ model, root }) => ({
+    failoverOff: ({ root }) => ({
       text: 'the cluster is paused, so automatic failover is off',
       consequence: 'If the leader fails, no replica is promoted.',
       fix: 'Resume the cluster when the maintenance is over, and only while its primary runs.',
-      copy: patronictl(model.leaders?.[0]?.holder.is === 'held' ? 'resume' : 'list', root),
+      copy: patronictl('list', root),
     }),
   },
   znodes: {

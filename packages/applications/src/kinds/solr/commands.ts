@@ -22,7 +22,7 @@ export function askLiveNode({ processes }: Model, query: Query): string | undefi
 export const statusOf = (model: Model, { name }: Unit) =>
   askLiveNode(model, { action: 'CLUSTERSTATUS', collection: name });
 
-export const uploadConfig = (name: string) => `bin/solr zk upconfig -n ${shellWord(name)} -d FOLDER`;
+export const LIST_CONFIGS = adminCall('configs', { action: 'LIST' });
 
 /** Returns the stopped nodes that the shards wait for, and whether the terms show that they have the newest data. */
 export function nodesToStart({ units, gone, lives }: Problems['unitsDown'] & Situation) {

@@ -17,7 +17,7 @@ import {
 import { queueAt } from '../../model/recipes.ts';
 import type { SampledNode } from '../../model/tree-sample.ts';
 import { addressOf, COLLECTION, type Collection, shardsOf, unknownShards } from './collection.ts';
-import { uploadConfig } from './commands.ts';
+import { LIST_CONFIGS } from './commands.ts';
 import { enTexts } from './en.ts';
 import { zhTexts } from './zh.ts';
 
@@ -131,6 +131,6 @@ function missingConfigs(
     level: 'soon',
     path,
     words: say((t) => t.missingConfig(config, names)),
-    copy: uploadConfig(config),
+    copy: LIST_CONFIGS,
   }));
 }
