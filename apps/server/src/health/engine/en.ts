@@ -11,7 +11,7 @@ export const en = {
   pending: (source: string) => `Waiting for the first reading of ${source}.`,
   readFailed: (source: string, error: string) => `Reading ${source} failed: ${error}.`,
   behind: (source: string, ms: number) => `The reading of ${source} is ${span(ms, 'en')} behind.`,
-  noSession: 'Vivarium has no session, so it cannot read znodes.',
+  noSession: 'Vivarium had no session when it last tried to read znodes.',
   outage: 'These checks need members that serve.',
   memberOut: (members: string) => `These checks need answers from ${members}.`,
   ruleFailed: (error: string) => `The rule failed: ${error}. This is a bug in Vivarium.`,

@@ -15,7 +15,7 @@ export const zh: typeof en = {
   pending: (source) => `正在等待首次读取 ${source}。`,
   readFailed: (source, error) => `读取 ${source} 失败：${error}。`,
   behind: (source, ms) => `${source} 的读取已滞后 ${span(ms, 'zh')}。`,
-  noSession: 'Vivarium 没有会话，无法读取 znode。',
+  noSession: 'Vivarium 上次尝试读取 znode 时没有会话。',
   outage: '成员恢复服务后才能进行这些检查。',
   memberOut: (members) => `${members} 恢复应答后才能完成这些检查。`,
   ruleFailed: (error) => `规则执行失败：${error}。这是 Vivarium 的缺陷。`,
