@@ -93,7 +93,7 @@ export async function replaceData(scene: Scene, on: DrillMember, { hasChosen = f
     const writes = await step(3, {
       on,
       values,
-      stopsIf: ({ output }) => /^ +(missing|different) /m.test(output),
+      stopsIf: ({ output }) => /^ +(missing|different|undeleted) /m.test(output),
     });
     assert.match(writes, /Equal: \d/);
   }
