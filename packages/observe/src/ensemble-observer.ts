@@ -124,7 +124,9 @@ export class EnsembleObserver {
   private isOneServer(where: Where): boolean {
     const { members } = this.current;
     // ZooKeeper 3.4 lists no members, so the given addresses are taken for them.
- const isComplete = members.some(({ version }) => version?.startsWith('3.4.')) || members.every(({ server, isPolled }) => server != null && isPolled !== false);
+    const isComplete =
+      members.some(({ version }) => version?.startsWith('3.4.')) ||
+      members.every(({ server, isPolled }) => server != null && isPolled !== false);
     return isComplete && !this.isAlone(where) && !this.surveyOf(where).isShared;
   }
 
@@ -266,5 +268,8 @@ function breaksLinkToLeader({ verdict, members, means }: EnsembleView, event: Ti
 
 /** Whether a member has just fallen silent, and no other has answered since. On a slow link that takes two requests. */
 function lacksWitness({ members }: EnsembleView, nowMs: number): boolean {
-  return members.some((each) => isSilent(each) && each.failure.isWitnessed !== true && nowMs - each.failure.sinceMs < WITNESS_MS);
+  return members.some(
+    (each) =>
+      isSilent(each) && each.failure.isWitnessed !== true && nowMs - each.failure.sinceMs < WITNESS_MS,
+  );
 }

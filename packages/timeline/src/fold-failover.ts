@@ -285,7 +285,9 @@ function isOver(record: FailoverRecord, after: EnsembleView, tMs: number): boole
   const settled = after.members.every((member) => isSettled(member, record, after));
   if (kind === 'led') return settled || tMs - (record.establishedTMs ?? servedTMs) >= STRAGGLERS_MS;
   // Wait for the epoch, and for members that may yet turn out to lead.
-  const isJoining = after.members.some((each) => !isSilent(each) && each.phase !== null && each.phase !== 'broadcast');
+  const isJoining = after.members.some(
+    (each) => !isSilent(each) && each.phase !== null && each.phase !== 'broadcast',
+  );
   return (settled && !isJoining && epochReached(record, after) !== null) || tMs - servedTMs >= STRAGGLERS_MS;
 }
 
@@ -295,5 +297,5 @@ function isSettled(member: MemberView, { fromLeader }: FailoverRecord, { verdict
   // Wait for the witnesses against the former leader.
   if (isSilent(member)) return id !== fromLeader || stateOf(member) === 'down';
   if (mode === 'leader') return isStale !== true && verdict.kind === 'led' && verdict.leader === id;
- return mode === 'follower' || mode === 'observer';
+  return mode === 'follower' || mode === 'observer';
 }

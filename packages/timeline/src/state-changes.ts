@@ -46,7 +46,8 @@ function withState(
   const state = stateFor(member);
   if (state === null || (last?.phase === state.phase && last.mode === state.mode)) return known;
   // A leader whose mode is merely outdated still answers.
-  if (member.mode === null && member.failure === null && after.round?.contacts[member.id] !== undefined) return known;
+  if (member.mode === null && member.failure === null && after.round?.contacts[member.id] !== undefined)
+    return known;
   const contact = before.round?.contacts[member.id];
   const wasSilent = member.thread === null && last !== undefined && contact?.said === 'nothing';
   const earlier = known.slice(1 - CHANGES_KEPT, -1);

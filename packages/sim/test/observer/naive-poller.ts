@@ -31,14 +31,17 @@ export function checkKnowsAsMuch(view: EnsembleView, round: NaiveRound, setUp: S
   }
   const { verdict } = view;
   // Followers that may not have noticed the loss of their leader prove nothing yet.
-  if (said.some(answers) && hasQuorum(verdict) === null && verdict.kind !== 'leaderUnseen') lacks('whether the ensemble serves');
+  if (said.some(answers) && hasQuorum(verdict) === null && verdict.kind !== 'leaderUnseen')
+    lacks('whether the ensemble serves');
   if (!said.includes('leader')) return;
   if (verdict.kind !== 'led') lacks('the leader');
   const spare = said.filter((each) => each === 'follower').length - Math.floor(setUp.voters / 2);
   const isCounted = view.members.some(({ failure }) => failure?.isCounted === true);
   // Without sessions and writes, only time shows that a follower has left a leader that hangs.
-  const isWaiting = !setUp.hasSessions && said.includes('timeout') && view.members.some(({ isStale }) => isStale);
-  if (setUp.pollsAll && spare >= 0 && !isCounted && !isWaiting && (marginOf(verdict) ?? -1) < spare) lacks('the margin');
+  const isWaiting =
+    !setUp.hasSessions && said.includes('timeout') && view.members.some(({ isStale }) => isStale);
+  if (setUp.pollsAll && spare >= 0 && !isCounted && !isWaiting && (marginOf(verdict) ?? -1) < spare)
+    lacks('the margin');
 }
 
 /** Checks the state that gives the exit code of `vivarium status`. */

@@ -70,7 +70,9 @@ export class StatusPort {
     if (!this.#setUp.whitelist.includes(command))
       return [`${command} is not executed because it is not in the whitelist.`];
     if (!this.#isOpen) return ['This ZooKeeper instance is not currently serving requests'];
-    return command === 'srvr' ? srvr(member, this.#setUp.version, this.#received) : mntr(member).filter((line) => this.#setUp.version !== '3.4.14' || !line.includes('election'));
+    return command === 'srvr'
+      ? srvr(member, this.#setUp.version, this.#received)
+      : mntr(member).filter((line) => this.#setUp.version !== '3.4.14' || !line.includes('election'));
   }
 }
 

@@ -185,7 +185,9 @@ it.each([
   ['localhost:2888:3888;2182', {}, undefined],
 ])('looks for the server line %s with %j at %j', (text, secured, expected) => {
   const lines = readConfiguration(`server.1=${text}`).members;
-  expect(lineAddress(lines.get(1)!, lines, { host: 'zk', port: 2281, ...secured }) ?? undefined).toEqual(expected);
+  expect(lineAddress(lines.get(1)!, lines, { host: 'zk', port: 2281, ...secured }) ?? undefined).toEqual(
+    expected,
+  );
 });
 
 it('keeps the place of a vanished address until a new one takes it', () => {
