@@ -116,7 +116,9 @@ export class AddressSurvey {
       const now = servedOf(polled)?.status;
       if (now === undefined) continue;
       if (this.#previous !== null && contradicts(this.#previous, now)) found += 1;
-      if (found >= (this.#isShared ? 1 : CONTRADICTIONS_MIN)) this.#prove();
+      // An election during the survey explains one more contradiction.
+      const excused = Number(answers.some(({ answer }) => answer.outcome === 'not-serving'));
+      if (found >= (this.#isShared ? 1 : CONTRADICTIONS_MIN + excused)) this.#prove();
       this.#previous = now;
       this.#needsSurvey = false;
     } while (!isEnough(answers) && !isFutile(answers));
