@@ -1,5 +1,5 @@
 import { once } from 'node:events';
-import { chmodSync, existsSync, mkdirSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
+import { chmodSync, existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import { connect, createServer, type Socket } from 'node:net';
 import { join } from 'node:path';
 import { freePort, run } from '../../harness/index.ts';
@@ -127,16 +127,6 @@ export function denyWriting(scene: Scene, member: DrillMember): void {
   });
   if (process.getuid?.() === 0)
     launchThrough(member, 'exec setpriv --bounding-set -dac_override --inh-caps -dac_override');
-}
-
-/** Deletes the files in a folder, as a clean-up job does. A running member goes on serving. */
-export function deleteFilesIn(folder: string): void {
-  for (const name of readdirSync(folder)) rmSync(join(folder, name));
-}
-
-/** Adds a transaction log that ends inside its header, as after a power cut. */
-export function tearLog({ txnLogs }: DrillMember): void {
-  writeFileSync(join(txnLogs, 'log.100001000'), 'ZKLG\0\0\0');
 }
 
 /** Starts three members so that member 1 follows, then the innocent application. Returns member 1. */

@@ -1,8 +1,8 @@
 import type { EnsembleObserver } from '@vivarium/observe';
 import type { EnsembleView, FailoverRecord } from '@vivarium/timeline';
 import { checkAdvice } from './check-advice.ts';
+import { checkCausesAndLanes } from './check-causes.ts';
 import { checkEpochs, checkPrecision, checkRecord, checkSpans } from './check-records.ts';
-import { checkStory } from './check-story.ts';
 import { checkKilled, checkStatements, checkSteadyView, STALE_MS } from './check-view.ts';
 import type { Faults, Stage } from './faults.ts';
 import type { ObserverInvariant, Report } from './invariants.ts';
@@ -126,7 +126,7 @@ export class Examiner {
     const { startedMs, endedMs, isUnobserved } = record;
     checkRecord(record, this.#noticedMs.get(startedMs) ?? 0, truth, setUp, this.#report);
     if (isUnobserved !== true && this.#wasInSight(startedMs, endedMs ?? startedMs))
-      checkStory(record, truth, setUp, this.#report);
+      checkCausesAndLanes(record, truth, setUp, this.#report);
   }
 
   /** Compares the observer and `vivarium status` with a naive poller, once in each steady state. */

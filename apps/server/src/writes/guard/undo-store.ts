@@ -1,7 +1,7 @@
-import { mkdir, readdir, rename, rm, stat, utimes } from 'node:fs/promises';
+import { mkdir, readdir, rm, stat, utimes } from 'node:fs/promises';
 import { join } from 'node:path';
 import { UNDO_OFFER_MS, type UndoOffer } from '@vivarium/contract';
-import { nullIf, nullIfSystemError } from '@vivarium/platform';
+import { nullIf, nullIfSystemError, rename } from '@vivarium/platform';
 import type { Author } from '../../base/author.ts';
 import { FaultError, refuse, StoredFileError } from '../../base/faults.ts';
 import { reportProblem } from '../../storage/files/data-file.ts';

@@ -1,6 +1,6 @@
 import { Link, type LinkProps } from '@tanstack/react-router';
 import type { JobView } from '@vivarium/contract';
-import { authorName } from '../../shared/author-name.ts';
+import { authorName } from '../../shared/i18n/author-name.ts';
 import { formatStamp } from '../../shared/i18n/format.ts';
 import { useTranslate } from '../../shared/i18n/language.ts';
 import { useJobTexts } from '../../shared/jobs/en.ts';

@@ -1,7 +1,7 @@
 import type { Catalogue } from '../../shared/i18n/message.ts';
 import { count, many } from '../../shared/i18n/plural.ts';
 import { SPAN_EN } from '../../shared/i18n/span-text.ts';
-import { createTexts, type TranslateArea } from '../../shared/i18n/texts.ts';
+import { createTexts } from '../../shared/i18n/texts.ts';
 
 export const en = {
   ...SPAN_EN,
@@ -55,4 +55,3 @@ export const en = {
 } satisfies Catalogue;
 
 export const useMetricsTexts = createTexts(en, async () => (await import('./zh.ts')).zh);
-export type MetricsTranslate = TranslateArea<typeof en>;

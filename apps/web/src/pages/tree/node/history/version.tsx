@@ -1,7 +1,7 @@
 import { useQuery } from '@tanstack/react-query';
 import type { NodeHistory, NodeVersion, NodeView } from '@vivarium/contract';
 import { dataBeforeQuery } from '../../../../shared/api/history.ts';
-import { authorName } from '../../../../shared/author-name.ts';
+import { authorName } from '../../../../shared/i18n/author-name.ts';
 import { formatStamp } from '../../../../shared/i18n/format.ts';
 import { useTranslate } from '../../../../shared/i18n/language.ts';
 import { sourceHas } from '../../../../shared/source.ts';

@@ -1,4 +1,4 @@
-import type { Translate } from './i18n/language.ts';
+import type { Translate } from './language.ts';
 
 /** Names the author of a change. Without a login there is only an alias, which stays visible because filters take it. */
 export function authorName(who: string, t: Translate): string {

@@ -9,7 +9,12 @@ const VISIBLE_MS = 8_000;
 const LEAD_MS = 15_000;
 
 /** Checks the cause, lanes and marks of a record that was taken with all members in sight. */
-export function checkStory(record: FailoverRecord, truth: Truth, setUp: SetUp, report: Report): void {
+export function checkCausesAndLanes(
+  record: FailoverRecord,
+  truth: Truth,
+  setUp: SetUp,
+  report: Report,
+): void {
   const about: Report = (invariant, message) => report(invariant, `record ${record.id}: ${message}`);
   checkCause(record, truth, setUp, about);
   checkLanes(record, truth, about);
