@@ -144,6 +144,14 @@ export class DashboardClient {
     });
   }
 
+  /** Passes each message of the stream to `listener`, and resolves when the stream ends. */
+  listen(listener: (message: ServerMessage) => void): Promise<void> {
+    return this.#onStream([], async (socket) => {
+      socket.on('message', (text) => listener(JSON.parse(String(text)) as ServerMessage));
+      await once(socket, 'close');
+    });
+  }
+
   /** Calls `use` while the server sees an open Overview. */
   withOverview<T>(use: () => Promise<T>): Promise<T> {
     return this.withPage({ open: [], focus: null }, use);

@@ -59,6 +59,38 @@ export class NetworkHost {
     return host;
   }
 
+  /** Delays all packets between this hub's bridge and the host with this number. */
+  async delay(number: number, roundTripMs: number): Promise<void> {
+    await this.shell(`ip link add near${number} type veth peer name far${number}
+      ip link set port${number} nomaster arp off
+      ip link set near${number} master br0 up
+      ip link set far${number} arp off up`);
+    const script = join(import.meta.dirname, 'delay_frames.py');
+    const link = this.spawn(
+      '/usr/bin/python3',
+      [script, `port${number}`, `far${number}`, `${roundTripMs}`],
+      {},
+    );
+    await once(link.stdout!, 'data', { signal: AbortSignal.timeout(60_000) });
+  }
+
+  /** Drops all packets between this host and these others in silence, and ends any earlier cut. */
+  cutFrom(others: readonly NetworkHost[]): Promise<void> {
+    const drop = (field: string): string =>
+      others.map(({ address }) => `ip ${field} ${address} drop;`).join(' ');
+    return this.setTable(
+      'cut',
+      `chain received { type filter hook input priority 0; ${drop('saddr')} };
+       chain sent { type filter hook output priority 0; ${drop('daddr')} };`,
+    );
+  }
+
+  /** Replaces the rules in a table of nftables. */
+  setTable(name: string, chains: string): Promise<void> {
+    const table = `table ip ${name}`;
+    return this.shell(`nft '${table} {}; flush ${table}; ${table} { ${chains} }'`);
+  }
+
   /** Starts a process that ends with this host at the latest. */
   spawn(file: string, args: readonly string[], options: SpawnOptions = { stdio: 'ignore' }): ChildProcess {
     const child = spawnGroup('/usr/bin/nsenter', this.#inside(file, args), options);

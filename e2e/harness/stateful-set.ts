@@ -25,6 +25,7 @@ export interface Pod {
   readonly sid: number;
   /** Its full name in DNS. */
   readonly name: string;
+  readonly clientPort: number;
   /** Loopback port at which the test reaches its client port. */
   readonly port: number;
   /** Its data and log, which outlive it. */
@@ -34,39 +35,66 @@ export interface Pod {
   server: ChildProcess | null;
 }
 
-/** Three members as Bitnami's chart deploys them: long names, a headless name, a service address, and their own DNS. */
+/** The names of the members, and how their configuration lists them. */
+export interface Layout {
+  readonly names: readonly string[];
+  /** Set if all members run on one host, with client ports in a row. */
+  readonly isOneHost?: true;
+  /** Returns the lines of a member's zoo.cfg that name its client port and the members. */
+  linesOf(own: Pod, pods: readonly Pod[], settings: readonly string[]): string[];
+}
+
+export const BITNAMI: Layout = {
+  names: [0, 1, 2].map((n) => `${SERVICE}-${n}.${HEADLESS}.${DOMAIN}`),
+  linesOf(own, pods, settings) {
+    // A dynamic configuration is the same on all members, so no member can have its own line in it.
+    const isDynamic = settings.includes('reconfigEnabled=true');
+    return pods.map(
+      (pod) =>
+        `server.${pod.sid}=${pod === own && !isDynamic ? '0.0.0.0' : pod.name}:2888:3888;${CLIENT_PORT}`,
+    );
+  },
+};
+
+/**
+ * Members in network namespaces, with a headless name, a service address and their own DNS. By default they are the three
+ * pods of Bitnami's chart. With another layout, a pod stands for a container or a virtual machine.
+ */
 export class StatefulSet {
   readonly pods: readonly Pod[];
   readonly #hub: NetworkHost;
   readonly #kind: ServerKind;
+  readonly #layout: Layout;
   readonly #names = join(freshDirectory('dns'), 'names');
   readonly #clients: NetworkHost[] = [];
+  readonly #outsiders: NetworkHost[] = [];
   readonly #forwards = new Map<Pod, () => Promise<void>>();
   #dns: ChildProcess | null = null;
   #nextNumber = 10;
 
-  private constructor(hub: NetworkHost, pods: readonly Pod[], kind: ServerKind) {
+  private constructor(hub: NetworkHost, pods: readonly Pod[], kind: ServerKind, layout: Layout) {
+    this.#layout = layout;
     this.#hub = hub;
     this.pods = pods;
     this.#kind = kind;
   }
 
   /** Starts the pods without waiting for them. `settings` are further lines of zoo.cfg. */
-  static async start(kind: ServerKind, settings: readonly string[]): Promise<StatefulSet> {
+  static async start(kind: ServerKind, settings: readonly string[], layout = BITNAMI): Promise<StatefulSet> {
     const pods: Pod[] = [];
-    for (const sid of [1, 2, 3]) {
-      const name = `${SERVICE}-${sid - 1}.${HEADLESS}.${DOMAIN}`;
+    for (const [at, name] of layout.names.entries()) {
       pods.push({
-        sid,
+        sid: at + 1,
         name,
+        clientPort: CLIENT_PORT + (layout.isOneHost ? at : 0),
         port: await freePort(),
         volume: freshDirectory('pod'),
         host: null,
         server: null,
       });
     }
-    for (const pod of pods) writeConfiguration(pod, pods, settings);
-    const set = new StatefulSet(await NetworkHost.hub(), pods, kind);
+    for (const pod of pods) writeConfiguration(pod, [...settings, ...layout.linesOf(pod, pods, settings)]);
+    const set = new StatefulSet(await NetworkHost.hub(), pods, kind, layout);
     // Without this, the kernel limits the refusals of a stopped DNS server, and most queries time out instead.
     await set.#hub.shell('echo 0 > /proc/sys/net/ipv4/icmp_ratemask || true');
     for (const pod of pods) await set.#schedule(pod);
@@ -79,8 +107,18 @@ export class StatefulSet {
   async addClient(): Promise<NetworkHost> {
     const client = await this.#hub.attach(this.#nextNumber++, [], RESOLV_CONF);
     this.#clients.push(client);
-    await this.#routeService();
+    await this.routeService();
     return client;
+  }
+
+  /** Creates a host without DNS, which has the present addresses of the pods in its /etc/hosts. */
+  async addOutsider(roundTripMs = 0): Promise<NetworkHost> {
+    const hosts = this.pods.map(({ host, name }) => `${host?.address} ${name}`);
+    const number = this.#nextNumber++;
+    const outsider = await this.#hub.attach(number, hosts);
+    this.#outsiders.push(outsider);
+    if (roundTripMs > 0) await this.#hub.delay(number, roundTripMs);
+    return outsider;
   }
 
   /** Starts a pod's server. A deleted pod is created first, at a new address. */
@@ -105,17 +143,6 @@ export class StatefulSet {
     await pod.host?.remove();
     pod.host = null;
     await this.#publish();
-  }
-
-  /** Drops all packets between the clients and these pods in silence, and no others. */
-  async cutClientsFrom(pods: readonly Pod[]): Promise<void> {
-    const drop = (field: string): string =>
-      pods.map(({ host }) => `ip ${field} ${host?.address} drop;`).join(' ');
-    await this.#setTable(
-      'cut',
-      `chain received { type filter hook input priority 0; ${drop('saddr')} };
-       chain sent { type filter hook output priority 0; ${drop('daddr')} };`,
-    );
   }
 
   async startDns(): Promise<void> {
@@ -145,7 +172,7 @@ export class StatefulSet {
       );
       const at = answers.findIndex((answer) => answer.includes('Mode: leader'));
       if (at < 0 || !answers.every((answer) => answer.includes('Mode: '))) continue;
-      await this.#routeService();
+      await this.routeService();
       return { leader: running[at]!, epoch: Number(BigInt(/^Zxid: (\S+)/m.exec(answers[at]!)![1]!) >> 32n) };
     }
     throw new Error('the pods did not settle on a leader');
@@ -153,15 +180,16 @@ export class StatefulSet {
 
   async end(): Promise<void> {
     for (const stop of this.#forwards.values()) await stop();
-    for (const host of [...this.#clients, ...this.pods.map((pod) => pod.host), this.#hub])
+    for (const host of [...this.#clients, ...this.#outsiders, ...this.pods.map((pod) => pod.host), this.#hub])
       await host?.remove();
   }
 
   async #schedule(pod: Pod): Promise<NetworkHost> {
     const number = this.#nextNumber++;
-    const host = await this.#hub.attach(number, [`${SUBNET}.${number} ${pod.name}`], RESOLV_CONF);
+    const shared = this.#layout.isOneHost ? this.pods[0]?.host : null;
+    const host = shared ?? (await this.#hub.attach(number, [`${SUBNET}.${number} ${pod.name}`], RESOLV_CONF));
     pod.host = host;
-    this.#forwards.set(pod, forward({ port: pod.port }, { host, port: CLIENT_PORT }));
+    this.#forwards.set(pod, forward({ port: pod.port }, { host, port: pod.clientPort }));
     await this.#publish();
     return host;
   }
@@ -172,31 +200,21 @@ export class StatefulSet {
     );
     writeFileSync(this.#names, [...lines, `${SERVICE_IP} ${SERVICE}.${DOMAIN}`, ''].join('\n'));
     this.#dns?.kill('SIGHUP');
-    await this.#routeService();
+    await this.routeService();
   }
 
   /** Sends each connection to the service address to a random server, as kube-proxy does. */
-  #routeService(): Promise<void> {
+  async routeService(): Promise<void> {
     const ready = this.pods.filter(({ server }) => server !== null);
+    if (ready.length === 0) return;
     const targets = ready.map(({ host }, at) => `${at} : ${host?.address}`).join(', ');
     const rule = `ip daddr ${SERVICE_IP} dnat to numgen random mod ${ready.length} map { ${targets} };`;
-    return this.#setTable('service', `chain sent { type nat hook output priority -100; ${rule} };`);
-  }
-
-  async #setTable(name: string, chains: string): Promise<void> {
-    const table = `table ip ${name}`;
     for (const client of this.#clients)
-      await client.shell(`nft '${table} {}; flush ${table}; ${table} { ${chains} }'`);
+      await client.setTable('service', `chain sent { type nat hook output priority -100; ${rule} };`);
   }
 }
 
-function writeConfiguration({ sid, volume }: Pod, pods: readonly Pod[], settings: readonly string[]): void {
-  // A dynamic configuration is the same on all members, so no member can have its own line in it.
-  const isDynamic = settings.includes('reconfigEnabled=true');
-  const servers = pods.map(
-    (pod) =>
-      `server.${pod.sid}=${pod.sid === sid && !isDynamic ? '0.0.0.0' : pod.name}:2888:3888;${CLIENT_PORT}`,
-  );
+function writeConfiguration({ sid, volume }: Pod, lines: readonly string[]): void {
   const usual = [
     'tickTime=2000',
     'initLimit=10',
@@ -204,6 +222,6 @@ function writeConfiguration({ sid, volume }: Pod, pods: readonly Pod[], settings
     'admin.enableServer=false',
     `dataDir=${volume}`,
   ];
-  writeFileSync(join(volume, 'zoo.cfg'), [...usual, ...settings, ...servers, ''].join('\n'));
+  writeFileSync(join(volume, 'zoo.cfg'), [...usual, ...lines, ''].join('\n'));
   writeFileSync(join(volume, 'myid'), `${sid}\n`);
 }

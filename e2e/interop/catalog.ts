@@ -20,6 +20,7 @@ import { cutFollowerSuite } from './suites/cut-follower.ts';
 import { damagedFoldersSuite } from './suites/damaged-folders.ts';
 import { dashboardApacheSuite } from './suites/dashboard-apache.ts';
 import { dashboardKillsSuite } from './suites/dashboard-kills.ts';
+import { commonSetUpsSuite, podsSuite } from './suites/deployments/suites.ts';
 import { devServerSuite } from './suites/dev-server.ts';
 import { directoriesSuite } from './suites/directories.ts';
 import { documentedExamplesSuite } from './suites/documented-examples.ts';
@@ -45,7 +46,6 @@ import { memberLoginsSuite } from './suites/member-logins.ts';
 import { membersWithTlsSuite } from './suites/members-with-tls.ts';
 import { openedFoldersSuite } from './suites/opened-folders.ts';
 import { platformSuites } from './suites/platforms/suites.ts';
-import { podsSuite } from './suites/pods/suite.ts';
 import { recipesCuratorSuite } from './suites/recipes-curator.ts';
 import { recipesScenariosSuite } from './suites/recipes-scenarios.ts';
 import { reconfigRequestsSuite } from './suites/reconfig-requests.ts';
@@ -72,6 +72,7 @@ export const CI_SUITES: readonly Suite[] = [
   podsSuite,
   failoverSuite,
   mixedEnsemblesSuite,
+  commonSetUpsSuite,
   restoreSuite,
   installSuite,
   dashboardKillsSuite,

@@ -15,6 +15,8 @@ export function recordsWith(...flags: readonly string[]): OpenWatcher {
     if (flags.includes('--probe')) await untilSource(dashboard, 'election-probe', 'on');
     if (flags.includes('--tap')) await untilSource(dashboard, 'observer-tap', 'on');
     let newestId = 0;
+    const expectNoRecord = async (): Promise<void> =>
+      expect((await dashboard.view()).failovers.filter(({ id }) => id > newestId)).toEqual([]);
     const newRecords = async (): Promise<FailoverSummary[]> => {
       const { failovers } = await dashboard.until(
         'the end of the failover, and its leader',
@@ -33,7 +35,7 @@ export function recordsWith(...flags: readonly string[]): OpenWatcher {
       async checkObserved(moment) {
         const { check, kill } = moment;
         await check('modes are those of srvr', () => sameModes(dashboard, moment));
-        if (kill === null) return;
+        if (kill === null) return check('no further record', expectNoRecord);
         await check('one record names both leaders and the outage', async () =>
           judge(await newRecords(), kill, moment),
         );

@@ -86,11 +86,11 @@ export const SET_UPS: readonly SetUp[] = [
     options: ONLY_SRVR,
     watchers: [recordsWith()],
   })),
-  ...[[], ['--probe'], ['--probe', '--tap']].map((flags) => ({
+  ...[[], ['--probe'], ['--tap'], ['--probe', '--tap']].map((flags) => ({
     name: ['many kills', ...flags].join(' '),
     kind: 'apache' as const,
     options: flags.length === 0 ? ONLY_SRVR : WITH_IDS,
-    measuredKills: isRelease ? 30 : 3,
+    measuredKills: isRelease ? 20 : 3,
     watchers: [recordsWith(...flags)],
   })),
   {

@@ -75,6 +75,12 @@ async function runSetUp(report: SuiteReport, browser: Browser, setUp: SetUp): Pr
       await checkAll('with the leader killed', kill);
     }
 
+    if (measuredKills > 0) {
+      // A second record of the last kill would appear by now.
+      kill.killed.server.launch();
+      await checkAll('at rest');
+    }
+
     if (servesAlone === undefined) return;
     await ensemble.end();
     ensemble.member(servesAlone).server.launch();

@@ -128,10 +128,17 @@ export const INTEROP_STAGES = [
     arguments: interop('failover'),
   },
   {
+    name: 'modes and failovers on common set-ups',
+    units: 1,
+    seeds: 0,
+    counts: { 'pairs of a set-up and an event': 49 },
+    arguments: interop('common set-ups'),
+  },
+  {
     name: 'pods, watched in every way to connect',
     units: 1,
     seeds: 0,
-    counts: { 'pairs of an event in pods and a way to connect': 52 },
+    counts: { 'pairs of an event in pods and a way to connect': 64 },
     arguments: interop('pods'),
   },
   {
