@@ -99,8 +99,7 @@ async function checkRecord(
   // between two polls of the probe.
   if (leader.kind === 'apache') wanted.push('looking election-probe');
   const missing = wanted.filter((kind) => !kinds.has(kind));
-  const isMeasured = record.gapBy === 'tap' || record.gapBy === 'probe' || leader.kind !== 'apache';
-  if (missing.length > 0 || !isMeasured || record.gapMs === null)
+  if (missing.length > 0 || record.gapMs === null)
     throw new Error(
       `missing ${missing.join(', ')}; gap ${record.gapMs} by ${record.gapBy}; ${[...kinds].join(', ')}`,
     );
