@@ -44,6 +44,7 @@ import { killsSuite } from './suites/kills.ts';
 import { memberChangesSuite } from './suites/member-changes.ts';
 import { memberLoginsSuite } from './suites/member-logins.ts';
 import { membersWithTlsSuite } from './suites/members-with-tls.ts';
+import { oneAddressSuite } from './suites/one-address.ts';
 import { openedFoldersSuite } from './suites/opened-folders.ts';
 import { platformSuites } from './suites/platforms/suites.ts';
 import { recipesCuratorSuite } from './suites/recipes-curator.ts';
@@ -120,6 +121,7 @@ export const RELEASE_SUITES: readonly Suite[] = [
   membersWithTlsSuite,
   npmStartSuite,
   oldMembersSuite,
+  oneAddressSuite,
   openedFoldersSuite,
   recipesCuratorSuite,
   recipesScenariosSuite,

@@ -159,8 +159,11 @@ export class Cluster extends EventEmitter<{ change: [] }> {
     const { sid, answer, epoch, atMs } = line;
     if (answer === 'leader' && epoch !== undefined) this.#termOf(epoch, atMs).leader ??= sid;
     if (answer === (this.#answers.get(sid) ?? 'none')) return;
-    this.#answers.set(sid, answer);
+    // A member does not serve just before it takes a role, even if that fits between two polls.
+    for (const each of epoch === undefined ? [answer] : (['not serving', answer] as const)) {
+ this.#answers.set(sid, each);
     this.emit('change');
+}
   }
 
   #termOf(epoch: number, sinceMs: number): Term {

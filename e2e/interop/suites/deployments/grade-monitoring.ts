@@ -37,7 +37,7 @@ export async function readMetrics(api: DashboardClient, viewpoint: Viewpoint): P
 /** A 0 is never graded as false, because other rules, such as that of a slow disk, may rightly fire on a busy machine. */
 function* gradeHealthy(said: boolean | null, text: string, truth: Truth): Iterable<Flaw> {
   const isUrgent = polledQuorum(truth) !== true || truth.members.some(isSeenFaulty);
-  if (isUrgent && said !== false) yield said === null ? needless(text) : wrong(text);
+  if (isUrgent && !truth.isStarting && said !== false) yield said === null ? needless(text) : wrong(text);
 }
 
 export async function readAlerts(api: DashboardClient, viewpoint: Viewpoint): Promise<Reading[]> {
@@ -64,7 +64,7 @@ function* gradeAlerts(firing: readonly AlertView[], truth: Truth, viewpoint: Vie
   };
   for (const alert of firing) if (!isJustified(alert)) yield wrong(`${titleOf(alert)} fires`);
   if (!isSeenToServe) {
-    if (firing.length === 0) yield needless('none fires, although no member is seen to serve');
+    if (firing.length === 0 && !truth.isStarting) yield needless('none fires, although no member is seen to serve');
     return;
   }
   for (const member of truth.members.filter((each) => isSeenFaulty(each) && !answers(each)))

@@ -19,6 +19,8 @@ export interface Truth {
   readonly members: readonly MemberTruth[];
   /** Whether a load balancer leads to the members that are out of sight. */
   readonly isBalanced: boolean;
+  /** Set while the dashboard starts. */
+  readonly isStarting?: boolean;
 }
 
 /** One epoch, as the witness saw it. The times of its writes are null until one is acknowledged. */

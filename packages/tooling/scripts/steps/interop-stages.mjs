@@ -30,6 +30,7 @@ const PLAIN_SUITES = [
   'members with TLS',
   'npm run dev',
   'npm start',
+  'one-address',
   'opened folders',
   'recipes-curator',
   'recipes-scenarios',
