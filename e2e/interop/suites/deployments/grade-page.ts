@@ -57,10 +57,10 @@ function stopAdvice(
     ?.outcome;
 }
 
-function* gradeList(cards: readonly Card[], truth: Truth, { link, knowsMembers }: Viewpoint): Iterable<Flaw> {
-  const listed = cards.filter(({ sid }) => sid !== undefined || !link.isBalanced);
+function* gradeList(cards: readonly Card[], truth: Truth, { isAddressShared, knowsMembers }: Viewpoint): Iterable<Flaw> {
+  const listed = cards.filter(({ sid }) => sid !== undefined || !isAddressShared);
   if (listed.length > truth.members.length) yield wrong(`there are ${listed.length} members`);
-  if (!link.isBalanced && cards.some(({ isShared }) => isShared)) yield wrong('there is a load balancer');
+  if (!isAddressShared && cards.some(({ isShared }) => isShared)) yield wrong('there is a load balancer');
   if (polledQuorum(truth) === null) return;
   for (const { sid, isInSight } of truth.members)
     if ((isInSight || knowsMembers) && !cards.some((card) => card.sid === sid))
@@ -86,7 +86,7 @@ export function* gradeQuorum(said: boolean | null, text: string, truth: Truth): 
   const polled = polledQuorum(truth);
   if (said === true && !truth.members.some(isServing)) yield wrong(text);
   if (said === false && acceptsWrites(truth) && polled !== false) yield wrong(text);
-  if (said === null && polled !== null && isSettled(truth)) yield needless(text);
+  if (said === null && polled !== null && isSettled(truth) && !truth.isCutFresh) yield needless(text);
 }
 
 function* gradeVerdict({ standing, failovers }: EnsembleView, truth: Truth): Iterable<Flaw> {

@@ -35,7 +35,7 @@ export function readStatus({ code, stdout, stderr, durationMs }: Finished, viewp
       for (const member of truth.members) {
         const row = rows[sids.indexOf(member.sid)];
         const isListable = viewpoint.knowsMembers && polledQuorum(truth) === true;
-        if (row !== undefined) yield* gradeRow(row, member, truth);
+        if (row !== undefined) yield* gradeRow(row, member, truth, viewpoint);
         else if (isListable || (member.isInSight && answers(member) && !sids.includes(undefined)))
           yield needless(`does not list ${member.sid}`);
       }
@@ -68,13 +68,13 @@ function rightCodes(truth: Truth): number[] {
   return truth.members.every((member) => member.isInSight && isServing(member)) ? [0] : [1];
 }
 
-function* gradeRow({ state, mode }: Row, member: MemberTruth, truth: Truth): Iterable<Flaw> {
+function* gradeRow({ state, mode }: Row, member: MemberTruth, truth: Truth, { canProveStops }: Viewpoint): Iterable<Flaw> {
   const { sid, answer, isInSight, fault } = member;
   const text = `says that ${sid} is ${mode ?? state}`;
   if (state === 'serving' && (mode === null ? !isServing(member) : mode !== answer)) yield wrong(text);
   if (state === 'not serving' && answer !== 'not serving') yield wrong(text);
   if (state === 'down' && answers(member) && (isInSight || isWell(member))) yield wrong(text);
   // One round cannot tell a member that times out from a broken way to it.
-  const isKnowable = answers(member) || (fault === 'stopped' && polledQuorum(truth) !== null);
+  const isKnowable = answers(member) || (fault === 'stopped' && canProveStops && polledQuorum(truth) !== null);
   if (state === 'not observed' && isInSight && isKnowable) yield needless(text);
 }

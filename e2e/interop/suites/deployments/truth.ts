@@ -19,6 +19,8 @@ export interface Truth {
   readonly members: readonly MemberTruth[];
   /** Whether a load balancer leads to the members that are out of sight. */
   readonly isBalanced: boolean;
+  /** Set for `syncLimit` after a cut. Until then, followers would also serve if the silent leader were dead. */
+  readonly isCutFresh?: boolean;
   /** Set while the dashboard starts. */
   readonly isStarting?: boolean;
 }

@@ -1,4 +1,4 @@
-import { CLIENT_PORT } from '../../../harness/stateful-set.ts';
+import { CLIENT_PORT, HEADLESS } from '../../../harness/stateful-set.ts';
 import type { Cluster } from './cluster.ts';
 import type { Truth } from './truth.ts';
 import type { Link } from './ways.ts';
@@ -8,11 +8,18 @@ export class Viewpoint {
   readonly link: Link;
   /** Whether the servers publish the list of their members. */
   readonly knowsMembers: boolean;
+  /** Whether several servers answer at the given address, which may then be listed beside the members. */
+  readonly isAddressShared: boolean;
+  /** Whether a stopped member refuses connections or is missed in the leader's `mntr`. A missing name proves nothing. */
+  readonly canProveStops: boolean;
   readonly #cluster: Cluster;
 
   constructor(cluster: Cluster, link: Link) {
+    const { version, hasContainers, settings } = cluster.deployment;
     this.link = link;
-    this.knowsMembers = cluster.deployment.version !== '3.4.14';
+ this.isAddressShared = link.isBalanced === true || link.connect === HEADLESS;
+ this.canProveStops = !hasContainers || link.forwarded !== undefined || settings.some((line) => line.includes('mntr'));
+    this.knowsMembers = version !== '3.4.14';
     this.#cluster = cluster;
   }
 

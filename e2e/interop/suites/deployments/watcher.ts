@@ -14,6 +14,7 @@ import { Viewpoint } from './viewpoint.ts';
 import type { Link, Way } from './ways.ts';
 
 const CHECK_MS = 200;
+const SYNC_LIMIT_MS = 10_000;
 /** After this time, a statement that is still flawed has outlasted every lag. */
 const PATIENCE_MS = SLOW_LAG_MS + 5_000;
 
@@ -30,6 +31,7 @@ export class Watcher {
   readonly #collected = new Set<number>();
   #epoch: number;
   #cutOff: readonly Pod[] = [];
+  #isCutFresh = false;
   #dashboard: Dashboard | null = null;
 
   constructor(way: Way, link: Link, cluster: Cluster) {
@@ -63,7 +65,13 @@ export class Watcher {
   async route(cutOff: readonly Pod[]): Promise<void> {
     await this.link.route(cutOff);
     this.#cutOff = cutOff;
+    this.#isCutFresh = cutOff.length > 0;
     this.#noteTruth();
+    if (!this.#isCutFresh) return;
+    setTimeout(() => {
+      this.#isCutFresh = false;
+      this.#noteTruth();
+    }, SYNC_LIMIT_MS).unref();
   }
 
   /** Watches a settled state until all that is read agrees with it, or until no lag can excuse the rest. */
@@ -111,6 +119,6 @@ export class Watcher {
     const open = this.#dashboard === null ? [] : set.pods.filter((pod) => !this.#cutOff.includes(pod));
     const inSight = open.filter((pod) => this.link.visible.includes(pod)).map(({ sid }) => sid);
     const members = truth.members.map((member) => ({ ...member, isInSight: inSight.includes(member.sid) }));
-    this.#truths.push({ ...truth, members, isBalanced: this.link.isBalanced === true && open.length > 0, isStarting: this.#dashboard === null });
+    this.#truths.push({ ...truth, members, isBalanced: this.link.isBalanced === true && open.length > 0, isCutFresh: this.#isCutFresh, isStarting: this.#dashboard === null });
   }
 }
