@@ -161,9 +161,9 @@ export class Cluster extends EventEmitter<{ change: [] }> {
     if (answer === (this.#answers.get(sid) ?? 'none')) return;
     // A member does not serve just before it takes a role, even if that fits between two polls.
     for (const each of epoch === undefined ? [answer] : (['not serving', answer] as const)) {
- this.#answers.set(sid, each);
-    this.emit('change');
-}
+      this.#answers.set(sid, each);
+      this.emit('change');
+    }
   }
 
   #termOf(epoch: number, sinceMs: number): Term {

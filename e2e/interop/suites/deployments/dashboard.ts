@@ -114,7 +114,11 @@ function withMessage(before: EnsembleView, message: ServerMessage): EnsembleView
     if (change.kind === 'standing') view = { ...view, standing: change.standing };
     if (change.kind === 'client') view = { ...view, client: change.client };
     if (change.kind === 'member') view = { ...view, members: withItem(view.members, change.member) };
-    if (change.kind === 'failover') view = { ...view, failovers: withItem(view.failovers, change.failover).filter((each) => !each.isWithdrawn) };
+    if (change.kind === 'failover')
+      view = {
+        ...view,
+        failovers: withItem(view.failovers, change.failover).filter((each) => !each.isWithdrawn),
+      };
   }
   return view;
 }

@@ -3,7 +3,15 @@ import type { DashboardClient } from '../../../harness/dashboard-client.ts';
 import { gradeQuorum } from './grade-page.ts';
 import { LAG_MS, SLOW_LAG_MS } from './pace.ts';
 import { type Flaw, needless, type Reading, wrong } from './reading.ts';
-import { acceptsWrites, answers, isSettled, isWell, type MemberTruth, polledQuorum, type Truth } from './truth.ts';
+import {
+  acceptsWrites,
+  answers,
+  isSettled,
+  isWell,
+  type MemberTruth,
+  polledQuorum,
+  type Truth,
+} from './truth.ts';
 import type { Viewpoint } from './viewpoint.ts';
 
 /**
@@ -64,7 +72,8 @@ function* gradeAlerts(firing: readonly AlertView[], truth: Truth, viewpoint: Vie
   };
   for (const alert of firing) if (!isJustified(alert)) yield wrong(`${titleOf(alert)} fires`);
   if (!isSeenToServe) {
-    if (firing.length === 0 && !truth.isStarting) yield needless('none fires, although no member is seen to serve');
+    if (firing.length === 0 && !truth.isStarting)
+      yield needless('none fires, although no member is seen to serve');
     return;
   }
   for (const member of truth.members.filter((each) => isSeenFaulty(each) && !answers(each)))

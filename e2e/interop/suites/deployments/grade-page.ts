@@ -57,7 +57,11 @@ function stopAdvice(
     ?.outcome;
 }
 
-function* gradeList(cards: readonly Card[], truth: Truth, { isAddressShared, knowsMembers }: Viewpoint): Iterable<Flaw> {
+function* gradeList(
+  cards: readonly Card[],
+  truth: Truth,
+  { isAddressShared, knowsMembers }: Viewpoint,
+): Iterable<Flaw> {
   const listed = cards.filter(({ sid }) => sid !== undefined || !isAddressShared);
   if (listed.length > truth.members.length) yield wrong(`there are ${listed.length} members`);
   if (!isAddressShared && cards.some(({ isShared }) => isShared)) yield wrong('there is a load balancer');

@@ -68,13 +68,19 @@ function rightCodes(truth: Truth): number[] {
   return truth.members.every((member) => member.isInSight && isServing(member)) ? [0] : [1];
 }
 
-function* gradeRow({ state, mode }: Row, member: MemberTruth, truth: Truth, { canProveStops }: Viewpoint): Iterable<Flaw> {
+function* gradeRow(
+  { state, mode }: Row,
+  member: MemberTruth,
+  truth: Truth,
+  { canProveStops }: Viewpoint,
+): Iterable<Flaw> {
   const { sid, answer, isInSight, fault } = member;
   const text = `says that ${sid} is ${mode ?? state}`;
   if (state === 'serving' && (mode === null ? !isServing(member) : mode !== answer)) yield wrong(text);
   if (state === 'not serving' && answer !== 'not serving') yield wrong(text);
   if (state === 'down' && answers(member) && (isInSight || isWell(member))) yield wrong(text);
   // One round cannot tell a member that times out from a broken way to it.
-  const isKnowable = answers(member) || (fault === 'stopped' && canProveStops && polledQuorum(truth) !== null);
+  const isKnowable =
+    answers(member) || (fault === 'stopped' && canProveStops && polledQuorum(truth) !== null);
   if (state === 'not observed' && isInSight && isKnowable) yield needless(text);
 }

@@ -17,8 +17,9 @@ export class Viewpoint {
   constructor(cluster: Cluster, link: Link) {
     const { version, hasContainers, settings } = cluster.deployment;
     this.link = link;
- this.isAddressShared = link.isBalanced === true || link.connect === HEADLESS;
- this.canProveStops = !hasContainers || link.forwarded !== undefined || settings.some((line) => line.includes('mntr'));
+    this.isAddressShared = link.isBalanced === true || link.connect === HEADLESS;
+    this.canProveStops =
+      !hasContainers || link.forwarded !== undefined || settings.some((line) => line.includes('mntr'));
     this.knowsMembers = version !== '3.4.14';
     this.#cluster = cluster;
   }

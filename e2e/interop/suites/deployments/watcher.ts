@@ -119,6 +119,12 @@ export class Watcher {
     const open = this.#dashboard === null ? [] : set.pods.filter((pod) => !this.#cutOff.includes(pod));
     const inSight = open.filter((pod) => this.link.visible.includes(pod)).map(({ sid }) => sid);
     const members = truth.members.map((member) => ({ ...member, isInSight: inSight.includes(member.sid) }));
-    this.#truths.push({ ...truth, members, isBalanced: this.link.isBalanced === true && open.length > 0, isCutFresh: this.#isCutFresh, isStarting: this.#dashboard === null });
+    this.#truths.push({
+      ...truth,
+      members,
+      isBalanced: this.link.isBalanced === true && open.length > 0,
+      isCutFresh: this.#isCutFresh,
+      isStarting: this.#dashboard === null,
+    });
   }
 }
