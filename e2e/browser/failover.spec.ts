@@ -22,6 +22,8 @@ test('a failover is replayed, compared with another, saved as a file and opened 
 
   // Space replays from the start. Pause the clock so that playback cannot end early.
   const playhead = page.getByTestId('playhead');
+  await expect(page.getByRole('button', { name: 'Replay', exact: true })).toBeEnabled();
+  await page.getByRole('heading', { name: 'Live' }).click();
   await page.clock.pauseAt(Date.now() + 60_000);
   await page.locator('body').press('Space');
   await expect(page.getByRole('button', { name: 'Pause', exact: true })).toBeVisible();

@@ -24,6 +24,20 @@ export const WRITING: Tasks = {
     await retype(user, '/json', 'true', 'false');
     await user.stored('/json', '{"id":1234567890123456789,"rate":1.50,"on":false}');
   },
+  async 'put the old value back after two edits'(user) {
+    await user.given({ '/database': 'db1' });
+    await retype(user, '/database', 'db1', 'db2');
+    await user.stored('/database', 'db2');
+    await retype(user, '/database', 'db2', 'db3');
+    await user.stored('/database', 'db3');
+    await user.open('/database', 'History');
+    const changes = user.page.getByTestId('history').locator('[data-change]');
+    await expect(changes).toHaveCount(2);
+    await changes.last().getByRole('button').click();
+    await expect(user.page.getByTestId('history')).toContainText('db1');
+    for (const name of ['Restore the value before…', 'Review changes', 'Save']) await user.press(name);
+    await user.stored('/database', 'db1');
+  },
   async 'edit Chinese properties'(user) {
     await user.given({ '/properties': '# 商店\r\ncity=北京\r\n' });
     await retype(user, '/properties', '北京', '上海');

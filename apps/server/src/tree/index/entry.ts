@@ -131,7 +131,7 @@ export const isList = (facet: Facet): boolean => facet === 'names' || facet === 
 
 /** A value is a view of the reply that it came in, and would keep all of that reply in memory. */
 function detached(data: Uint8Array): Uint8Array {
-  return data.length === data.buffer.byteLength ? data : new Uint8Array(data);
+  return data.length === data.buffer.byteLength ? data : Buffer.from(new Uint8Array(data).buffer);
 }
 
 function listIn<T>(facet: readonly T[] | Refusal | undefined): readonly T[] {

@@ -109,6 +109,8 @@ describe('request time limit', () => {
       'GET /api/past/steps',
       'GET /api/past/warnings',
       'GET /api/recipes/found',
+      'GET /api/undo/history',
+      'GET /api/undo/values',
       'POST /api/backups/accept',
       'POST /api/backups/delete',
       'POST /api/backups/pin',

@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import { changeRows } from '../../../src/pages/changes/change-rows.ts';
 
 const record = (seq: number, kind: string, job: string | null = null) =>
-  ({ seq, kind, job, at: new Date(seq).toISOString(), who: 'ada' }) as AuditRecord;
+  ({ seq, kind, job, at: new Date(seq).toISOString(), who: 'ada', path: '/app' }) as AuditRecord;
 const job = (id: string, kind: JobView['kind'], startedAtMs: number) =>
   ({ id, kind, startedAtMs, endedAtMs: 99, who: 'eve', path: '/app', target: null }) as JobView;
 const JOBS = [job('plan', 'deletePlan', 1), job('delete', 'delete', 2), job('export', 'export', 3)];
@@ -27,6 +27,6 @@ it('lists exports only among the jobs, and previews nowhere', () => {
 
 it('applies the filters to jobs whose audit records the user may not read', () => {
   expect(keysOf([], JOBS, { path: '/app/', who: 'eve' })).toEqual(['delete']);
-  for (const query of [{ path: '/ap' }, { who: 'ada' }, { kind: 'guard' }, { from: '2020-01-01' }] as const)
+  for (const query of [{ path: '/ap' }, { who: 'ada', path: '/app' }, { kind: 'guard' }, { from: '2020-01-01' }] as const)
     expect(keysOf([], JOBS, query)).toEqual([]);
 });

@@ -7,5 +7,5 @@ it('prints the answers to a four-letter command although one member’s address 
   new PageBench().answers['/words'] = (query) =>
     query.get('member') === '2' ? refusal('NO_SUCH_MEMBER') : { raw: 'imok', cause: null, reason: null };
   const answer = { parts: [expect.stringMatching(/imok$/)] };
-  expect(await askMembers('ruok')).toMatchObject({ lines: [answer, answer], blind: [] });
+  expect(await askMembers('ruok')).toMatchObject({ lines: [answer, answer, answer], blind: [] });
 });
