@@ -58,9 +58,13 @@ function withState(
     (state.phase === 'unobserved' || contact.wasClosed === true || wasWatched(last, after))
   )
     return [...earlier, { ...last, ...state, failure: member.failure }];
+  const wasRefusing = before.members.some(
+    ({ id, failure }) => id === member.id && failure?.kind === 'refused',
+  );
+  const wasUnseen = last?.phase === 'unobserved' || (wasSilent && !wasRefusing);
   const change = {
     ...state,
-    ...timeOf(member, last, after, event),
+    ...timeOf(member.id, wasUnseen, after, event),
     means: event.means ?? 'status-poll',
     failure: member.failure,
   };
@@ -83,8 +87,8 @@ function wasWatched({ sinceMs }: StateChange, view: EnsembleView): boolean {
 }
 
 function timeOf(
-  { id }: MemberView,
-  last: StateChange | undefined,
+  id: number,
+  wasUnseen: boolean,
   view: EnsembleView,
   event: TimelineEvent,
 ): Pick<StateChange, 'sinceMs' | 'sinceAtMs' | 'resolutionMs'> {
@@ -97,8 +101,6 @@ function timeOf(
   });
   if (event.type === 'suspended') return at(wallMs - event.forMs, 0);
   // A member that was out of sight is known again only from this request on.
-  const wasUnseen =
-    last?.phase === 'unobserved' || (last?.phase === 'down' && last.failure?.kind !== 'refused');
   return wasUnseen || id !== event.member ? at(askedMs, wallMs - askedMs) : at(sinceMs, resolutionMs);
 }
 

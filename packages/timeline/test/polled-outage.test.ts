@@ -171,6 +171,25 @@ describe('the write outage of polled members', () => {
     expect(polled.view.canary).toMatchObject({ lastAckMs: WALL_MS + 700, latencyMs: 20 });
   });
 
+  it('shows pods as down until they return, although they first refused and then timed out', () => {
+    const polled = new Polled()
+      .fails(100, 1, 'refused')
+      .fails(100, 2, 'refused')
+      .fails(600, 3, 'not-serving');
+    const starting = {
+      type: 'statusUnavailable',
+      kind: 'not-serving',
+      ...because({ code: 'notServing', at: '' }),
+    } as const;
+    for (const id of [1, 2]) polled.fails(5_000, id, 'timeout');
+    // The poller dates this answer by the end of the member's session.
+    for (const id of [1, 2])
+      polled.at(30_000, id, starting, { askedAtMs: 30_000, sinceAtMs: 50, resolutionMs: 50 });
+    const { last } = polled.elected(31_000);
+    expect(last?.cause).toMatchObject({ kind: 'quorumLost', members: [1, 2] });
+    expect(last?.lanes[0]?.bands[1]).toEqual({ phase: 'down', fromTMs: 0, toTMs: 29_950 });
+  });
+
   it('is measured anew in the next failover', () => {
     const polled = killed().elected(600).says(900, 3, 'follower').says(1_000, 2, 'leader', zxidIn(2, 0));
     polled.fails(1_100, 2, 'refused').fails(1_200, 1, 'not-serving').fails(1_200, 3, 'not-serving');
