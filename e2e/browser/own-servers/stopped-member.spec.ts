@@ -24,7 +24,7 @@ async function useHealthPage(page: Page): Promise<void> {
   await expect(heading).toContainText('1 problem needs action now.');
   await expect(page).toHaveTitle(/^1 problem · Health · /);
   await expect(page.locator('link[rel=icon]')).toHaveAttribute('href', /problem/);
-  await expect(row).toContainText(/zk-\d does not answer.*Source: srvr.*it is stopped\. Start it/);
+  await expect(row).toContainText(/zk-\d does not answer.*Source: srvr.*Vivarium runs these members/);
   await expect(page.getByRole('region', { name: 'Passed' })).toContainText('A leader serves');
   await expect(page.getByRole('region', { name: 'Could not be checked' })).toContainText('Disk sync time');
   await explainLines(page);
@@ -76,7 +76,7 @@ test('the Overview and Health name a stopped member, and what to do without a qu
   const attention = page.getByRole('region', { name: 'Needs attention' });
   await expect(attention).toContainText(/zk-\d does not answer/);
   await expect(attention).toContainText('If one more voter fails, nothing can be written.');
-  await expect(attention).toContainText(/Fix: Vivarium runs zk-\d, and it is stopped\./);
+  await expect(attention).toContainText(/Fix: .*Vivarium runs these members/);
   const events = page.getByRole('table', { name: 'Important events' });
   await expect(events).toContainText(/zk-\d stopped via Vivarium/);
   await expect(events).toContainText(/zk-\d became leader/);
