@@ -27,6 +27,6 @@ it('lists exports only among the jobs, and previews nowhere', () => {
 
 it('applies the filters to jobs whose audit records the user may not read', () => {
   expect(keysOf([], JOBS, { path: '/app/', who: 'eve' })).toEqual(['delete']);
-  for (const query of [{ path: '/ap' }, { who: 'ada', path: '/app' }, { kind: 'guard' }, { from: '2020-01-01' }] as const)
+  for (const query of [{ path: '/ap' }, { who: 'ada' }, { kind: 'guard' }, { from: '2020-01-01' }] as const)
     expect(keysOf([], JOBS, query)).toEqual([]);
 });
