@@ -32,15 +32,13 @@ export const nodeExists = (path: string, at: string | null): Promise<boolean> =>
 
 /** The nearest ancestor of a missing znode that exists. */
 export const nearestAncestorQuery = (path: string) =>
-  queryOptions({
-    queryKey: ['nearest ancestor', path],
-    queryFn: async () => {
-      let ancestor = parentOf(path);
-      while (ancestor !== '/' && !(await nodeExists(ancestor, null))) ancestor = parentOf(ancestor);
-      return ancestor;
-    },
-    gcTime: 0,
-  });
+  queryOptions({ queryKey: ['nearest ancestor', path], queryFn: () => nearestAncestor(path), gcTime: 0 });
+
+async function nearestAncestor(path: string): Promise<string> {
+  let ancestor = parentOf(path);
+  while (ancestor !== '/' && !(await nodeExists(ancestor, null))) ancestor = parentOf(ancestor);
+  return ancestor;
+}
 
 export const fetchChildren = (query: Query<'/api/tree/children'>) => get('/api/tree/children', query);
 
