@@ -6,7 +6,7 @@ declare const axe: typeof import('axe-core');
 const AXE_SOURCE = readFileSync(new URL(import.meta.resolve('axe-core/axe.min.js')), 'utf8');
 
 export const WIDE = { width: 1440, height: 900 };
-/** What a browser leaves of a screen of 1366 by 768. */
+/** A browser's viewport on a screen of 1366 by 768. */
 export const LAPTOP = { width: 1366, height: 650 };
 export const PHONE = { width: 390, height: 844 };
 

@@ -7,7 +7,7 @@ import { historyQuery, nodeVersion } from './txn.ts';
 /** Writes to a znode that have no undo record, such as those of other clients. Its versions reveal them. */
 export const otherWrites = Type.Object(
   {
-    /** What happened to the znode itself; null if it is still the same one. */
+    /** The fate of the znode itself; null if it is still the same one. */
     znode: orNull(Type.Union([Type.Literal('created'), Type.Literal('deleted'), Type.Literal('recreated')])),
     /** Numbers of writes of the data and of the ACL. */
     data: Type.Integer(),
@@ -34,7 +34,7 @@ export const ownChange = Type.Object(
     isUndone: Type.Boolean(),
     /** Whether no reply was recorded, so that the write may not have happened. */
     isUnconfirmed: Type.Boolean(),
-    /** What happened between the previous change and this one. */
+    /** Events between the previous change and this one. */
     othersBefore: orNull(otherWrites),
   },
   closed,
@@ -49,7 +49,7 @@ export const ownHistory = Type.Object(
     changes: Type.Array(ownChange),
     /** Whether older changes are left out. */
     more: Type.Boolean(),
-    /** What happened after the last change. */
+    /** Events after the last change. */
     othersSince: orNull(otherWrites),
     /** Size of all undo records of the ensemble, and the size above which the oldest are deleted. */
     bytes: Type.Integer(),

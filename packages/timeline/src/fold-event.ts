@@ -210,7 +210,7 @@ function foldMember(member: MemberView, event: TimelineEvent): MemberView {
       const mode = isNews ? 'looking' : member.mode;
       const sinceMs = member.failure?.sinceMs ?? wallMs;
       const failed = { ...member, mode, failure: { kind, cause, reason, sinceMs } };
-      // What was concluded about a silent member holds until it answers.
+      // Keep the conclusions about a silent member until it answers.
       return isSilent(failed) ? { ...failed, failure: { ...member.failure, ...failed.failure } } : failed;
     }
     case 'diskFailed': {

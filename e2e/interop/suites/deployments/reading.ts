@@ -15,7 +15,7 @@ export interface Reading {
   readonly atMs: number;
   /** How old the truth that it describes may be. */
   readonly lagMs: number;
-  /** What it says, for the log. */
+  /** Its text, for the log. */
   readonly text: string;
   /** Set for the last reading of a step: the only truths that it may describe. */
   readonly truths?: readonly Truth[];

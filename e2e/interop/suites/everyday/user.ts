@@ -7,7 +7,7 @@ export const expect = expectAtOnce.configure({ timeout: PATIENCE_MS });
 /** Tasks by their name. Each starts on the page Tree, and does not depend on another. */
 export type Tasks = Readonly<Record<string, (user: User) => Promise<void>>>;
 
-/** What a person does on the page, and another client of the same ensemble. */
+/** A person's actions on the page, and another client of the same ensemble. */
 export class User {
   readonly page: Page;
   readonly other: ZooKeeper;

@@ -20,7 +20,7 @@ export interface SetUp {
   readonly hasProbe: boolean;
   /** Apache's members vote for a new epoch before they serve clients. This is the longest pause between both. */
   readonly pauseMs: number;
-  /** Where faults occur: in the ensemble, on the dashboard's way to it, or in both. */
+  /** The place of the faults: in the ensemble, on the dashboard's way to it, or in both. */
   readonly faults: 'ensemble' | 'sight' | 'both';
 }
 

@@ -15,7 +15,7 @@ const provenMember = Type.Object({
   sid: Type.Integer(),
   host: Type.String(),
   port: Type.Integer({ minimum: 1, maximum: 65_535 }),
-  /** Where the address came from: the connect string, a server line, or the addresses of a given name. */
+  /** Source of the address: the connect string, a server line, or the addresses of a given name. */
   origin: Type.Union([Type.Literal('given'), Type.Literal('line'), Type.Literal('name')]),
 });
 export type ProvenMember = Static<typeof provenMember>;

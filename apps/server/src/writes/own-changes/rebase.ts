@@ -65,7 +65,7 @@ function follow(restored: Restored, path: string, part: Part, from: Revision): R
 }
 
 async function restoredBy(records: AsyncIterable<FoundSteps>): Promise<Restored> {
-  /** What the writes of each record replaced, and what their undo made, by record, part and path. */
+  /** The states that each record's writes replaced and that their undo made, by record, part and path. */
   const replaced = new Map<string, string>();
   const made = new Map<string, Revision>();
   /** The revisions that each record found or left, and the records between whose writes somebody else wrote. */

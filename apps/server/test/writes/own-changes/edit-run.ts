@@ -22,7 +22,7 @@ export class EditRun {
   readonly #root: string;
   readonly #paths: readonly string[];
   readonly #states = new Map<string, State>();
-  /** What Vivarium wrote, and whether another client had written since its previous write. */
+  /** Vivarium's write, and whether another client had written since its previous write. */
   readonly #log: (Write & { readonly id: string; readonly followsOther: boolean })[] = [];
   readonly #undoable: string[] = [];
   #values = 0;
