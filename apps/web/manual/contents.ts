@@ -24,7 +24,15 @@ const CHAPTERS = [
   {
     en: 'Reference',
     zh: '查阅',
-    topics: ['commands', 'configuration', 'health-rules', 'application-reference', 'http-api', 'error-codes'],
+    topics: [
+      'commands',
+      'configuration',
+      'health-rules',
+      'application-reference',
+      'http-api',
+      'error-codes',
+      'stored-formats',
+    ],
   },
   {
     en: 'Develop',
