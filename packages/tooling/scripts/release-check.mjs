@@ -46,7 +46,7 @@ function durationMs(text) {
 }
 
 function progressOf(state, { name }) {
-  state.stages[name] ??= { done: 0, failures: [] };
+  state.stages[name] ??= { done: 0, seconds: 0, failures: [] };
   return state.stages[name];
 }
 
@@ -59,9 +59,11 @@ async function runUnit(state, stage) {
   console.log(`\n== ${stage.name}, ${progress.done + 1} of ${stage.units}, ${seeds}`);
   const code = await node(args, { env: { ...process.env, ...stage.environment?.(seed) } });
   if (interrupted) return;
+  const seconds = Math.round((performance.now() - startedMs) / 1000);
   progress.done++;
+  progress.seconds += seconds;
   if (code !== 0) progress.failures.push({ seed, code, command: `node ${args.join(' ')}` });
-  console.log(`== exit code ${code} after ${((performance.now() - startedMs) / 1000).toFixed(0)} s`);
+  console.log(`== exit code ${code} after ${seconds} s`);
   save(state);
 }
 
@@ -69,11 +71,12 @@ function summary(state) {
   console.log(`\nCommit ${state.commit}, begun ${state.startedAt}, fresh seeds from ${state.firstSeed}`);
   let failed = 0;
   for (const stage of STAGES) {
-    const { done, failures } = progressOf(state, stage);
+    const { done, seconds, failures } = progressOf(state, stage);
     const missing = missingFor(stage);
     const counts = Object.entries(stage.counts).map(([what, count]) => `${what}: ${count * done}`);
     const reached =
-      missing ?? `${done} of ${stage.units} units, ${failures.length} failed; ${counts.join(', ')}`;
+      missing ??
+      `${done} of ${stage.units} units in ${seconds} s, ${failures.length} failed; ${counts.join(', ')}`;
     console.log(`- ${stage.name}: ${reached}`);
     for (const { code, command } of failures) console.log(`    exit code ${code}: ${command}`);
     failed += failures.length;
