@@ -34,7 +34,10 @@ type Values<Keys extends Record<string, Key>> = {
     : K]: ReturnType<Keys[K]['read']>;
 };
 
-/** The declaration of a key: its JSON Schema, its reader, and through the reader its type. Null means not set. */
+/**
+ * The declaration of a key: its JSON Schema, its reader, and through the reader its type. Null means not set.
+ * It does not use TypeBox, because every command and member thread would load that library at its start.
+ */
 export class Field<T> implements Key<T> {
   readonly schema: Schema;
   readonly read: (at: YamlValue) => T;

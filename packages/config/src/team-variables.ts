@@ -67,6 +67,7 @@ export function unreadVariables(env: Environment, files: readonly string[], noEf
 
 /**
  * Returns the vivarium.yaml that the variables stand for. Each value has its variable as a comment.
+ * Files and variables thus share one reader, and an added key needs no code for its variable.
  *
  * @param warn receives each variable that has no effect, or probably another one than intended
  * @throws ConfigError for a variable of a section that sets no key

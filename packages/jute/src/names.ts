@@ -6,7 +6,7 @@ const isDigit = (code: number): boolean => code >= ZERO && code <= ZERO + 9;
 /**
  * Compares names as people count: a run of digits as a number of any length, so that 2 is before 10, and all else by
  * UTF-16 code units. Of two equal numbers, the one with fewer leading zeros is first. Only equal names return 0, so a
- * name can mark the end of a page.
+ * name can mark the end of a page. Server and browser both use it, so that live inserts fit into the server's pages.
  */
 export function compareNames(a: string, b: string): number {
   const shared = Math.min(a.length, b.length);

@@ -78,6 +78,8 @@ export interface TreeObserverOptions {
  * persistent recursive watch on the root. Servers before 3.6 do not support such watches, so on them each listing sets
  * one-shot watches. The observer also narrows to those while its client cannot keep up with the recursive watch. It
  * never loads the whole tree.
+ *
+ * The watch and the reads share one session. A second session could report a change before the first one can read it.
  */
 export class TreeObserver {
   private readonly options: TreeObserverOptions;

@@ -37,6 +37,8 @@ function stateOf(change: Change): string {
  * Throttles updates to a page. Changes of counters and timings (`FIGURES`) wait for the next interval. Any other change
  * flushes all pending changes immediately. A hidden tab is updated only when the ensemble's health changes, because the
  * tab's title and icon show it.
+ *
+ * Members report figures many times a second, and drawing each report costs a browser half a core.
  */
 export class Throttle {
   #figuresMs = 0;

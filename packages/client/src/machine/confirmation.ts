@@ -27,7 +27,8 @@ interface Sent {
  * An answer proves only that the member has heard the request: a follower that is cut off from its leader answers pings
  * and reads until `syncLimit` ends. A sync passes through the leader, behind the follower's reports. It does not renew the
  * session itself, so its answer confirms the requests that had been reported when it was sent. Watch events prove
- * nothing, because they also arrive if only our direction of the connection is broken.
+ * nothing, because they also arrive if only our direction of the connection is broken. A write would be a proof too, but
+ * would cost an entry in every member's log.
  */
 export class Confirmation {
   private readonly heardAtMs: Record<Witness, number> = { member: -Infinity, leader: -Infinity };

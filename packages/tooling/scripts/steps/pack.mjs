@@ -27,7 +27,10 @@ async function addCommonJs(folder) {
   });
 }
 
-/** Adds the texts in `licences/` to the notices. The bundler quotes only a licence file that a package ships. */
+/**
+ * Adds the texts in `licences/` to the notices. The bundler quotes only a licence file that a package ships. If a
+ * bundled package ships none, put its text there; the suite `install` fails without it.
+ */
 function addMissingLicences(notices) {
   const completed = readFileSync(notices, 'utf8').replace(/^## (\S+) - \d.*\n/gm, (heading, name) => {
     const licence = join(root, 'packages/tooling/licences', `${name}.txt`);

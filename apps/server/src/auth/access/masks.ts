@@ -19,7 +19,12 @@ type DeclaredMasks = Pick<DeclaredEnsemble, 'mask' | 'maskSecrets'>;
 const textOf = (declared?: DeclaredMasks): string =>
   JSON.stringify([declared?.mask ?? [], declared?.maskSecrets === true]);
 
-/** The masks of one ensemble, as the configuration file sets them at each moment. */
+/**
+ * The masks of one ensemble, as the configuration file sets them at each moment.
+ *
+ * A masked value must not be guessable either. Without `reveal`, show neither its hash nor whether it equals another
+ * value: imports and restores do not compare it, and a comparison with the past counts any write as a change.
+ */
 export class Masks {
   readonly #rules: () => EnsembleRules;
   readonly #declared: () => DeclaredMasks | undefined;

@@ -14,6 +14,8 @@ interface Packets {
 /**
  * Turns one member's counters into metrics for each sampling interval. The member is polled less often than that, so
  * samples between two polls repeat the previous values.
+ *
+ * Times come from the differences of sums and counts in `mntr`, because its own averages hardly move after weeks.
  */
 export class MemberMeter {
   #figures: MonitorFigures | null = null;

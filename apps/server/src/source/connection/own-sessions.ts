@@ -33,7 +33,10 @@ export function isOwnTimeout(timeoutMs: number | null): boolean {
   return timeoutMs !== null && timeoutMs % 1_000 === MARK_MS;
 }
 
-/** Marks and remembers the sessions that this process opens at one ensemble, and closes those that their clients lose. */
+/**
+ * Marks and remembers the sessions that this process opens at one ensemble. It closes a session that has lost its
+ * member through another member, because its expiry would look like the fault of a client.
+ */
 export class OwnSessions {
   /** Oldest first. Ended sessions are kept too, because members list them until they expire. */
   readonly #opened = new Set<bigint>();

@@ -108,7 +108,7 @@ export function serverIdByte({ state }: ZooKeeper): number | null {
 
 /**
  * Opening a session is a transaction. After it, a member's zxid lies between the ensemble's zxids before and after.
- * Server lines alone prove little: staging and production often have the same.
+ * Server lines alone prove little: staging and production often have the same. A server that lies can pass this check.
  */
 async function compare(
   clients: EnsembleClients,

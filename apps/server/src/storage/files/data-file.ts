@@ -21,6 +21,8 @@ const listeners = new Set<(report: FileReport) => void>();
 /**
  * Calls `listener` for the problems of stored files below `folder`: once for each file that cannot be read whole, and
  * whenever writes to a file begin to fail. Returns a function that unsubscribes.
+ *
+ * Listeners subscribe by folder, not by store, so that no store can forget to report.
  */
 export function onFileProblem(folder: string, listener: (report: FileReport) => void): () => void {
   const reported = new Set<string>();

@@ -33,6 +33,8 @@ export function lookUpIn(job: Job, { client, kindOf }: Pick<Tools, 'client' | 'k
 /**
  * Raises the sequence counters that are too low. No request sets a counter: only the create of a child adds 1 to it
  * (Apache's PrepRequestProcessor, since 3.4). A resumed job continues from the counters that it reads.
+ *
+ * If the server refuses these writes, the parent counts as failed, so a move keeps its source. No undo lowers a counter.
  */
 export async function raiseCounters(
   job: Job,

@@ -98,6 +98,7 @@ function givenOut({ source, children, lowest }: Parent): number {
 
 function wantedOf(parent: Parent, reached: number): number {
   const { source, highest } = parent;
+  // Without the original's stat, only the numbers of its children show how far it had counted.
   if (source !== null && source.counter === undefined) return highest + 1;
   // A number that the original did not give out may be a Unix time. Pass it if that is cheap, and otherwise ignore it.
   return Math.max(givenOut(parent), isTooFar({ reached, wanted: highest + 1 }) ? 0 : highest + 1);

@@ -75,7 +75,8 @@ export class Outcome {
     const job = this.#job;
     if (is === 'changed') job.add('changedSince');
     else this.#failure ??= code;
-    // A clean-up expects that some znodes come into use again, so that is no failure.
+    // A changed znode also counts as `failed`, which programs check. Only a clean-up expects that some znodes come
+    // into use again, so there it is no failure.
     const what = is === 'changed' && job.spec.kind === 'cleanup' ? 'changedSince' : 'failed';
     if (what === 'failed') job.add(what);
     job.item(what, path, { detail: code });
@@ -103,7 +104,11 @@ export class Outcome {
     if (isAboutZnode(step)) this.#job.advance(1);
   }
 
-  /** Marks a job that has left something as partly done. @throws the reason if it has achieved nothing */
+  /**
+   * Marks a job that has left something as partly done. Its state is still `done`, because programs wait for that state.
+   *
+   * @throws the reason if it has achieved nothing
+   */
   conclude(): void {
     if (!this.hasProblems) return;
     if (this.#settled === 0 && this.#job.counted('counterSteps') === 0) throw this.#reason();

@@ -29,7 +29,7 @@ function summaryFile(dir: string): JsonFile<typeof summary> {
   return new JsonFile(join(dir, 'plan.json'), { version: 1, schema: summary });
 }
 
-/** Writes the steps of a plan into a job's folder. */
+/** Writes the steps of a plan into a job's folder, with their data, because the source may change before the job runs. */
 export class PlanWriter {
   readonly #dir: string;
   readonly #file: FileHandle;

@@ -29,6 +29,7 @@ export async function planImport({ job, tools, draft }: Planning): Promise<void>
     // Only Vivarium's own export format distinguishes null data from empty data.
     isExact: source === 'vivarium',
     keepsAcls: body.keepAcls === true,
+    // Leave out what that preview may not have shown: a wider ACL, or a znode that was written after it.
     isUnseen: ({ stat }, isWider) => preview !== null && (isWider || stat.mtime > preview.startedAtMs),
   });
   for await (const lines of tools.uploads.nodes(body.upload, CHUNK)) {

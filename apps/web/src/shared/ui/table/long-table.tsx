@@ -25,7 +25,10 @@ export interface LongTableProps<Row> extends CommonProps<Row> {
   readonly question?: string;
 }
 
-/** A table that renders only the rows in view. It fills its parent, which must be a flex column of limited height. */
+/**
+ * A table that renders only the rows in view. It fills its parent, which must be a flex column of limited height.
+ * Do not import it from the first screen, whose bundle would then include TanStack Virtual.
+ */
 export function LongTable<Row>(props: LongTableProps<Row>) {
   const { rows } = props;
   const paged = rows !== undefined && 'onRange' in rows ? rows : undefined;
