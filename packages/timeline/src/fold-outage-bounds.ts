@@ -48,6 +48,7 @@ export function foldOutageBounds(
   return outage === evidence.outage ? after : { ...after, evidence: { ...evidence, outage } };
 }
 
+/** If writes were steady or the leader fell silent, and the zxid then stood still, the outage counts from that moment. */
 function outageNoticedAt(latestMs: number, view: EnsembleView, evidence: Evidence): OutageEvidence {
   const { writableMs, leaderSilentMs, flow = { sinceMs: 0, untilMs: 0 } } = evidence;
   const outage = { earliestMs: Math.min(writableMs, latestMs), latestMs, provenMs: latestMs };
