@@ -37,7 +37,7 @@ export const verdictsSuite: Suite = {
 };
 
 /**
- * Runs real applications on our server, breaks each, and follows the fix that Health prints. It runs Dubbo, with
+ * Runs real applications on our server, breaks each, and mends what Health names. It runs Dubbo, with
  * `--release` all of them, and with `VIVARIUM_APPLICATIONS=solr,hbase` those that are named.
  */
 export const applicationsSuite: Suite = {

@@ -49,7 +49,7 @@ export const clickhouse: Driver = {
         return { rule: 'application-gone', names: SERVERS };
       },
       async follow(finding) {
-        fromFix(finding, /^(Start the servers)/);
+        fromFix(finding, /^(The servers should run)/);
         await Promise.all(SERVERS.map(start));
         return 'started the servers';
       },

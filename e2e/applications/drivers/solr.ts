@@ -77,7 +77,7 @@ export const solr: Driver = {
         return { rule: 'application-unit-down', names: ['books', 'shard1', 'shard2', fresh] };
       },
       async follow(finding) {
-        const node = fromFix(finding, /Start ([\d.:]+), where the newest data is/);
+        const node = fromFix(finding, /The newest data is on ([\d.:]+), which should run/);
         startNode(site, node);
         return 'started the node with the newest data';
       },

@@ -31,7 +31,7 @@ export interface Situation {
 
 /**
  * An application's words for a problem. The shared rules word `text` and `evidence` from its nouns unless it does.
- * `fix` says what to start or run; `copy` is that command, which only the English advice needs to give.
+ * `fix` says what should be different. `copy` is a command that only reads, which only the English advice needs to give.
  */
 export type Advice = Pick<Wording, 'consequence' | 'fix'> &
   Partial<Pick<Wording, 'text' | 'evidence'>> & { readonly copy?: string | undefined };

@@ -62,7 +62,7 @@ export const en = {
     evidence: (names: string | null) =>
       `${names === null ? 'Its znodes exist, but no process holds a session for them.' : `Gone: ${names}.`}`,
     consequence: 'The application is down, or cannot reach ZooKeeper.',
-    fix: 'Start it, and read its log if it stops again.',
+    fix: 'It should run. If it has stopped, its log says why.',
     retired: 'If it was retired, choose Forget on the page Applications.',
   },
   noLeader: {
@@ -94,7 +94,7 @@ export const en = {
     evidence: (names: string, gone: string | null) =>
       `Affected: ${names}.${gone === null ? '' : ` Gone: ${gone}.`}`,
     fix: (gone: string | null) =>
-      gone === null ? 'Read the logs of the processes that should serve them.' : `Start ${gone}.`,
+      gone === null ? 'Read the logs of the processes that should serve them.' : `${gone} should run.`,
   },
   backlog: {
     text: {

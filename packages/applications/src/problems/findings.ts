@@ -1,4 +1,4 @@
-import { bytes, type Language, type Local, span, type Wording } from '@vivarium/base';
+import { bytes, type Language, type Local, shellWord, span, type Wording } from '@vivarium/base';
 import type { FindingLevel } from '@vivarium/contract';
 import { type Application, productOf } from '../application.ts';
 import type { Unit } from '../model/model.ts';
@@ -19,7 +19,8 @@ export interface ApplicationFinding {
   readonly key?: string;
   readonly level: FindingLevel;
   readonly words: Local<Wording>;
-  readonly copy?: string;
+  /** A command that only reads: the application's own, or else one of ZooKeeper's shell. */
+  readonly copy: string;
   readonly value?: number;
   readonly sinceMs: number;
 }
@@ -30,6 +31,8 @@ export interface Subject extends Situation {
 
 type Of<Kind extends CheckKind> = FailedCheck & { readonly kind: Kind };
 type General = (t: typeof en, nouns: Nouns, language: Language) => Omit<Wording, 'source'>;
+
+const inShell = (command: 'get' | 'ls' | 'stat', path: string): string => `${command} ${shellWord(path)}`;
 
 export const unitName = ({ name, part }: Unit): string => (part === undefined ? name : `${name} ${part}`);
 
@@ -50,9 +53,9 @@ export function findingsOf(
     ),
     ...backlogs(subject, of('backlog'), nowMs),
     ...of('failoverOff').map((check) => failoverOff(subject, check)),
-    ...of('own').map(({ problem: { key, level, words, copy }, sinceMs }): ApplicationFinding => {
+    ...of('own').map(({ problem: { key, level, path, words, copy }, sinceMs }): ApplicationFinding => {
       const named = say((t, l) => ({ ...words[l], text: titled(subject, words[l].text, t, l) }));
-      return { kind: 'own', key, level, words: named, sinceMs, ...(copy === undefined ? {} : { copy }) };
+      return { kind: 'own', key, level, words: named, sinceMs, copy: copy ?? inShell('stat', path) };
     }),
   ];
 }
@@ -64,12 +67,13 @@ function titled(subject: Subject, text: string, t: typeof en, language: Language
   return label === name || text.includes(subject.root) ? text : `${text} (${subject.root})`;
 }
 
-/** Returns the application's own advice, and the general words wherever it has none. */
+/** Returns the application's own advice, and the general words and command wherever it has none. */
 function advised<Kind extends keyof Problems>(
   subject: Subject,
   kind: Kind,
   problem: Problems[Kind],
   general: General,
+  command: string,
 ): Pick<ApplicationFinding, 'kind' | 'words' | 'copy'> {
   const { application, root, model, lives } = subject;
   const own = say((_, language): Advice | undefined => {
@@ -81,17 +85,17 @@ function advised<Kind extends keyof Problems>(
     const { text = all.text, evidence = all.evidence, consequence, fix } = own[language] ?? all;
     return { text: titled(subject, text, t, language), evidence, source: t.source(root), consequence, fix };
   });
-  const copy = own.en?.copy;
-  return { kind, words, ...(copy === undefined ? {} : { copy }) };
+  return { kind, words, copy: own.en?.copy ?? command };
 }
 
 function gone(subject: Subject, { sinceMs }: FailedCheck, nowMs: number): ApplicationFinding {
   const names = [...new Set(subject.model.processes?.map(({ name }) => name))].filter((name) => name !== '');
-  const { words, ...rest } = advised(subject, 'gone', {}, (t, { process }) => ({
+  const general: General = (t, { process }) => ({
     ...t.gone,
     text: t.gone.text(process),
     evidence: t.gone.evidence(names.length === 0 ? null : listed(names, t)),
-  }));
+  });
+  const { words, ...rest } = advised(subject, 'gone', {}, general, inShell('ls', subject.root));
   return {
     ...rest,
     words: say((t, l) => ({ ...words[l], fix: t.sentences([words[l].fix, t.gone.retired]) })),
@@ -110,7 +114,8 @@ function noLeader(subject: Subject, { leader, sinceMs }: Of<'noLeader'>): Applic
     evidence: t.noLeader.evidence(leader.path),
   });
   const level = levelOfLeader(leader) ?? 'advice';
-  return { ...advised(subject, 'noLeader', { leader }, general), key: leader.role, level, sinceMs };
+  const advice = advised(subject, 'noLeader', { leader }, general, inShell('stat', leader.path));
+  return { ...advice, key: leader.role, level, sinceMs };
 }
 
 function leaderChanges(
@@ -122,14 +127,20 @@ function leaderChanges(
     text: t.leaderChanges.text(roleOf(subject, leader.role, language)),
     evidence: t.leaderChanges.evidence(changes, CHANGES_WINDOW_MS / 60_000),
   });
-  const advice = advised(subject, 'leaderChanges', { leader, changes }, general);
+  const advice = advised(
+    subject,
+    'leaderChanges',
+    { leader, changes },
+    general,
+    inShell('stat', leader.path),
+  );
   return { ...advice, key: leader.role, level: levelOfLeader(leader) ?? 'soon', value: changes, sinceMs };
 }
 
 function failoverOff(subject: Subject, { sinceMs }: FailedCheck): ApplicationFinding {
   const path = subject.model.failoverOff ?? subject.root;
   const general: General = (t) => ({ ...t.failoverOff, evidence: t.failoverOff.evidence(path) });
-  return { ...advised(subject, 'failoverOff', {}, general), level: 'soon', sinceMs };
+  return { ...advised(subject, 'failoverOff', {}, general, inShell('get', path)), level: 'soon', sinceMs };
 }
 
 const earliest = (checks: readonly FailedCheck[]): number =>
@@ -167,7 +178,7 @@ function units(
       fix: t.units.fix(goneNames),
     };
   };
-  const advice = advised(subject, kind, { units: all, gone }, general);
+  const advice = advised(subject, kind, { units: all, gone }, general, inShell('ls', first.path));
   return [
     {
       ...advice,
@@ -189,7 +200,7 @@ function backlogs(subject: Subject, checks: readonly Of<'backlog'>[], nowMs: num
   const { backlog, reason } = worst;
   const { name, oldestMs, stopped, level = 'soon' } = backlog;
   const value = backlog.waiting ?? 0;
-  const { words, ...rest } = advised(subject, 'backlog', { backlog }, (t, _, language) => ({
+  const general: General = (t, _, language) => ({
     ...t.backlog,
     text: t.backlog.text[reason](name),
     evidence: t.sentences([
@@ -197,7 +208,8 @@ function backlogs(subject: Subject, checks: readonly Of<'backlog'>[], nowMs: num
       ...(oldestMs === null || oldestMs > nowMs ? [] : [t.backlog.oldest(span(nowMs - oldestMs, language))]),
       ...(stopped === undefined ? [] : [t.backlog.stopped(stopped[language])]),
     ]),
-  }));
+  });
+  const { words, ...rest } = advised(subject, 'backlog', { backlog }, general, inShell('stat', backlog.path));
   const names = others.map((each) => each.backlog.name);
   const withOthers = say((t, l) => ({
     ...words[l],

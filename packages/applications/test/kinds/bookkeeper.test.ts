@@ -34,7 +34,7 @@ it('reports under-replicated ledgers, and names the bookie to start', async () =
       words: {
         en: {
           text: expect.stringMatching(/1 ledger is under-replicated/),
-          fix: expect.stringContaining(`Start ${SECOND}.`),
+          fix: expect.stringContaining(`${SECOND} should run.`),
         },
       },
     },

@@ -65,7 +65,7 @@ it('reports a stopped replica, whose queue is empty however far it is behind the
     .delete(`${SECOND}/queue/queue-0000000000`);
   expect(await factsOf(tree)).toMatchObject({ servers: 1, replicas: 2, inactive: 1 });
   expect(await problems(tree)).toMatchObject([
-    { kind: 'copiesMissing', words: { en: { fix: expect.stringMatching(/^Start ch-2\./) } } },
+    { kind: 'copiesMissing', words: { en: { fix: expect.stringMatching(/^ch-2 should run\./) } } },
     {
       kind: 'backlog',
       level: 'now',

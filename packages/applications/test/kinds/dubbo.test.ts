@@ -70,7 +70,7 @@ it('recognises the instances of Dubbo 3 without interfaces, in a group or in /se
 it('names both versions if a consumer asks for one that nobody offers', async () => {
   expect(await findings(RecordedTree.exported('dubbo-version-mismatch'))).toEqual([
     expect.stringMatching(
-      /^now .*ask for 1\.0\.0, but only 2\.0\.0 is offered.*shop-consumer.*version="2\.0\.0"$/,
+      /^now .*ask for 1\.0\.0, but only 2\.0\.0 is offered.*set version="2\.0\.0" on the reference in shop-consumer/,
     ),
   ]);
 });
@@ -92,7 +92,7 @@ it('names the providing application if its mapping is missing', async () => {
 
 it('reports a consumer whose only instance has left', async () => {
   const tree = RecordedTree.exported('dubbo-application-level').delete('/services');
-  expect(await findings(tree)).toEqual([expect.stringContaining(`Start a provider of ${ORDERS} 1.0.0`)]);
+  expect(await findings(tree)).toEqual([expect.stringContaining(`A provider of ${ORDERS} 1.0.0`)]);
 });
 
 it.each([
@@ -140,7 +140,7 @@ it('applies the rules that disable a provider', async () => {
   const tree = registry(['', ''], ['']).add(override);
   expect(await findings(tree)).toEqual([]);
   expect(await findings(tree.add('/dubbo/config/dubbo/S::.configurators', { text }))).toEqual([
-    expect.stringContaining('Enable p0:20880'),
+    expect.stringContaining('should be enabled. Check p0:20880'),
   ]);
 });
 

@@ -40,7 +40,7 @@ it('reports the same problem while the lock of a NameNode that cannot fence come
   expect(locked[0]?.words.en.evidence).toContain('nn2 (localhost) holds the lock, but has not fenced nn1');
   for (const found of [locked, await problemsIn(hdfs, tree.delete(`${HDFS}/${LOCK}`), HDFS)]) {
     expect(found).toMatchObject([{ kind: 'noLeader', key: 'active', level: 'now' }]);
-    expect(found[0]?.words.en.fix).toContain('Start the NameNode nn1 (localhost)');
+    expect(found[0]?.words.en.fix).toContain('The NameNode nn1 (localhost)');
   }
 });
 

@@ -46,7 +46,11 @@ it('reports the missing controller, and does not believe the frozen view about a
     await problemsIn(helix, RecordedTree.exported('helix-no-controller', '/prod'), '/prod/shop'),
   ).toMatchObject([
     { kind: 'noLeader', level: 'now' },
-    { kind: 'unitsDown', value: 2, words: { en: { fix: expect.stringMatching(/^Start a controller/) } } },
+    {
+      kind: 'unitsDown',
+      value: 2,
+      words: { en: { fix: expect.stringMatching(/^A controller should run/) } },
+    },
     { kind: 'copiesMissing', value: 2 },
   ]);
 });
@@ -106,6 +110,10 @@ it.each([
   ['MAINTENANCE', 'the cluster is in maintenance mode'],
 ])('reports the signal %s', async (signal, text) => {
   expect(await problems(healthy().add(`${ROOT}/CONTROLLER/${signal}`))).toMatchObject([
-    { kind: 'failoverOff', words: { en: { text: expect.stringContaining(text) } } },
+    {
+      kind: 'failoverOff',
+      copy: `get ${ROOT}/CONTROLLER/${signal}`,
+      words: { en: { text: expect.stringContaining(text) } },
+    },
   ]);
 });

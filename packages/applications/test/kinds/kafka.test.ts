@@ -84,16 +84,24 @@ it('reports replicas that are out of sync, and names a broker that is gone', asy
     .delete('/brokers/ids/1')
     .add(`${ORDERS}/partitions/0/state`, state(2, [2]));
   expect(await problemsIn(kafka, stopped, '/')).toMatchObject([
-    { kind: 'copiesMissing', value: 2, words: { en: { fix: expect.stringMatching(/^Start broker 1,/) } } },
+    {
+      kind: 'copiesMissing',
+      value: 2,
+      words: { en: { fix: expect.stringMatching(/needs broker 1, which should run/) } },
+    },
   ]);
 });
 
-it('advises starting the last broker that was in sync, and no other', async () => {
+it('names the last broker that was in sync, and no other', async () => {
   const tree = sample()
     .add(ORDERS, json({ version: 3, partitions: { 0: [1, 7, 8] } }))
     .add(`${ORDERS}/partitions/0/state`, state(-1, [8]));
   expect(await problemsIn(kafka, tree, '/')).toMatchObject([
-    { kind: 'unitsDown', level: 'now', words: { en: { fix: expect.stringMatching(/^Start broker 8\. /) } } },
+    {
+      kind: 'unitsDown',
+      level: 'now',
+      words: { en: { fix: expect.stringMatching(/need broker 8, which should run/) } },
+    },
   ]);
 });
 

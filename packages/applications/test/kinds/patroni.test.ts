@@ -32,15 +32,15 @@ it('names the member to start if synchronous mode lets no replica lead, also aft
     expect.stringMatching(/^now .*no leader.*Patroni runs on pg1, the last leader/),
   ]);
   expect(await findings(tree.delete(`${ROOT}/members/pg1`))).toEqual([
-    expect.stringMatching(/^now .*no leader.*Start Patroni on pg1,/),
+    expect.stringMatching(/^now .*no leader.*Patroni should run on pg1,/),
   ]);
 });
 
 it.each([
-  ['history and slots agree', ['pg-1', 'pg-2'], 20, /Start Patroni on pg-2, .*patronictl list pg$/],
-  ['another slot is ahead', ['pg-2'], 5, /Start none yet.*pg_controldata/],
-  ['nobody was ever promoted', [], 20, /Start none yet.*pg_controldata/],
-  ['the last promotion has no name', ['pg-2', undefined], 20, /Start none yet.*pg_controldata/],
+  ['history and slots agree', ['pg-1', 'pg-2'], 20, /Patroni should run on pg-2, .*patronictl list pg$/],
+  ['another slot is ahead', ['pg-2'], 5, /Do not start any yet.*pg_controldata/],
+  ['nobody was ever promoted', [], 20, /Do not start any yet.*pg_controldata/],
+  ['the last promotion has no name', ['pg-2', undefined], 20, /Do not start any yet.*pg_controldata/],
 ])('names the last asynchronous leader only with proof: %s', async (_, promoted, position, fix) => {
   const history = promoted.map((name, at) => [
     at + 1,

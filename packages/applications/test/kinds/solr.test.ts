@@ -41,7 +41,9 @@ it('names a Solr overseer whose session id is negative', async () => {
 
 it('reports that Solr has no overseer, unless it is switched off', async () => {
   const tree = RecordedTree.exported('solr').delete('/solr/overseer_elect/leader');
-  expect(await problems(tree)).toMatchObject([{ kind: 'noLeader', level: 'now' }]);
+  expect(await problems(tree)).toMatchObject([
+    { kind: 'noLeader', level: 'now', copy: 'ls /solr/overseer_elect/election' },
+  ]);
   expect(await problems(tree.add('/solr/clusterprops.json', { text: '{"overseerEnabled":false}' }))).toEqual(
     [],
   );
@@ -64,13 +66,13 @@ it('takes the state of a Solr replica from its entry with the highest version', 
 it('counts Solr replicas on a killed node as down, although they are stored as active', async () => {
   const [problem, ...others] = await problems(RecordedTree.exported('solr-replica-down'));
   expect([problem?.kind, problem?.level, others]).toEqual(['copiesMissing', 'soon', []]);
-  expect(problem?.words.en.fix).toContain(`Start ${TWO}.`);
+  expect(problem?.words.en.fix).toContain(`${TWO} should run.`);
 });
 
 it('names the Solr node with the newest data if only a candidate with older data runs', async () => {
   const [problem, ...others] = await problems(RecordedTree.exported('solr-shard-without-leader'));
   expect([problem?.words.en.text, others]).toEqual(['Solr: 2 shards have no leader', []]);
-  expect(problem?.words.en.fix).toContain(`Start ${ONE}, where the newest data is.`);
+  expect(problem?.words.en.fix).toContain(`The newest data is on ${ONE}, which should run.`);
   expect(problem?.words.zh.fix).toContain(ONE);
   expect(problem?.copy).toBe(
     `curl 'http://${TWO}/solr/admin/collections?action=CLUSTERSTATUS&collection=books'`,

@@ -43,7 +43,7 @@ it.each(
 });
 
 it.each([
-  ['kafka-below-min-isr', /^now .*1 partition refuses writes.*pay 0.*Start broker 2/],
+  ['kafka-below-min-isr', /^now .*1 partition refuses writes.*pay 0.*needs broker 2/],
   ['kafka-kraft-and-observers', /^now .*migrating.*1 partition is recorded without a leader/],
   ['solr-compressed-state', /^now .*no working replica.*books shard1/],
   ['solr-compressed', /^now .*logs shard2.*logs shard4/],

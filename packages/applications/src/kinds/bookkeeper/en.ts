@@ -25,17 +25,17 @@ const words: Words<Znode> = {
   advice: {
     gone: () => ({
       consequence: 'No ledger can be read or written.',
-      fix: 'Start the bookies. If one stops again, its log names the reason, such as a cookie that does not match.',
+      fix: 'The bookies should run. The log of a stopped one names the reason, such as a cookie that does not match.',
     }),
     noLeader: () => ({
       consequence: 'The ledgers of a failed bookie are not copied to others.',
-      fix: 'Set autoRecoveryDaemonEnabled=true on the bookies, or start the recovery by itself. List the ledgers that wait for it:',
+      fix: 'The recovery should run, either by itself or in bookies with autoRecoveryDaemonEnabled=true. List the ledgers that wait for it:',
       copy: LIST_UNDER_REPLICATED,
     }),
     backlog: ({ backlog: { waiting, cells } }) => ({
       text: `${many(waiting ?? 0, 'ledger is', 'ledgers are')} under-replicated`,
       consequence: 'If another bookie fails, entries can be lost.',
-      fix: `Start ${cells?.bookies ?? 'the bookies that are gone'}. Recovery can only replace a lost bookie by a writable one that does not hold the ledger yet, so you may have to add one. List the ledgers:`,
+      fix: `${cells?.bookies ?? 'The bookies that are gone'} should run. Recovery can only replace a lost bookie by a writable one that does not hold the ledger yet, so you may have to add one. List the ledgers:`,
       copy: LIST_UNDER_REPLICATED,
     }),
     failoverOff: () => ({
@@ -109,7 +109,7 @@ export const en = {
         : `${many(readOnly, 'bookie is', 'bookies are')} read-only.`,
     source: 'children of the znode available',
     consequence: 'No ledger can be created or written.',
-    fix: 'Start the bookies that are gone. A bookie becomes read-only when its disks are nearly full, so enlarge them or add a bookie.',
+    fix: 'The bookies that are gone should run. A bookie becomes read-only when its disks are nearly full, so enlarge them or add a bookie.',
   }),
   bookieDown: (name: string, isRecovered: boolean): Wording => ({
     text: `the bookie ${name} is down`,
@@ -118,6 +118,6 @@ export const en = {
     consequence: isRecovered
       ? 'The cluster has one bookie less for new ledgers and for recovery.'
       : 'Its ledgers may lack a copy, and automatic recovery is not known to replace it.',
-    fix: `Start ${name}. If it is gone for good, keep its disks while any ledger lacks a copy. List those ledgers:`,
+    fix: `${name} should run. If it is gone for good, keep its disks while any ledger lacks a copy. List those ledgers:`,
   }),
 };

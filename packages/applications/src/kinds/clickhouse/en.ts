@@ -6,8 +6,8 @@ import { atEachDepth, type Znode } from './znodes.ts';
 const few = (names: readonly string[]): string =>
   names.slice(0, 3).join(', ') + (names.length > 3 ? ', …' : '');
 
-const restart = (gone: readonly string[]): string =>
-  `${gone.length === 0 ? 'Unless the table was dropped in the last 8 minutes, check that its servers run. There' : `Start ${few(gone)}. On servers that run`}, attach the table if it is detached, and ask why it is read-only:`;
+const inactive = (gone: readonly string[]): string =>
+  `${gone.length === 0 ? 'Unless the table was dropped in the last 8 minutes, check that its servers run. There' : `${few(gone)} should run. On servers that run`}, check that the table is attached, and ask why it is read-only:`;
 
 const words: Words<Znode> = {
   process: ['server'],
@@ -26,18 +26,18 @@ const words: Words<Znode> = {
   advice: {
     gone: () => ({
       consequence: 'Replicated tables accept no inserts. Servers that run still answer queries.',
-      fix: 'Start the servers. If they run, ask them why their tables are read-only:',
+      fix: 'The servers should run. If they do, ask them why their tables are read-only:',
       copy: SHOW_READ_ONLY,
     }),
     unitsDown: ({ gone }) => ({
       consequence: 'These tables accept no inserts.',
-      fix: restart(gone),
+      fix: inactive(gone),
       copy: SHOW_READ_ONLY,
     }),
     copiesMissing: ({ gone }) => ({
       consequence:
         'These replicas lack the newest rows. One that stays away for long is marked as lost, and must then clone another replica.',
-      fix: restart(gone),
+      fix: inactive(gone),
       copy: SHOW_READ_ONLY,
     }),
     backlog: ({ backlog: { cells: { table, replica, state, host } = {}, waiting } }) => {
@@ -45,7 +45,7 @@ const words: Words<Znode> = {
         return {
           text: `ClickHouse ${host} does not run ON CLUSTER statements`,
           consequence: 'These statements time out, and the tables of that server differ from the others.',
-          fix: `Start ${host}. If it runs, check that it knows itself by that name in remote_servers. List the statements:`,
+          fix: `${host} should run. If it does, check that it knows itself by that name in remote_servers. List the statements:`,
           copy: SHOW_DDL,
         };
       const isDown = state === 'down';
@@ -54,7 +54,7 @@ const words: Words<Znode> = {
         evidence: `${many(waiting ?? 0, 'entry waits', 'entries wait')} in ${isDown ? 'the log, and the replica is not active' : 'its replication queue'}.`,
         consequence: 'Queries on this replica do not return the newest rows.',
         fix: isDown
-          ? `Start ${replica}. If it runs, attach the table if it is detached, and ask why it is read-only:`
+          ? `${replica} should run. If it does, check that the table is attached, and ask why it is read-only:`
           : 'Ask that replica for the reason:',
         copy: isDown ? SHOW_READ_ONLY : SHOW_QUEUE,
       };
@@ -135,6 +135,6 @@ export const en = {
     evidence: `The count of lost parts is above 0 for ${few(tables)}. It covers the whole life of a table.`,
     source: 'lost_part_count of the tables',
     consequence: 'No replica had these parts, so their rows may be missing.',
-    fix: 'Search the servers’ logs for “is lost forever”, and restore those rows from detached parts or a backup. List the tables:',
+    fix: 'Search the servers’ logs for “is lost forever”. Detached parts or a backup may still have those rows. List the tables:',
   }),
 };

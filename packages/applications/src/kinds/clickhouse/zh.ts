@@ -6,8 +6,8 @@ import { atEachDepth, type Znode } from './znodes.ts';
 const few = (names: readonly string[]): string =>
   names.slice(0, 3).join('、') + (names.length > 3 ? ' 等' : '');
 
-const restart = (gone: readonly string[]): string =>
-  `${gone.length === 0 ? '如果该表不是在最近 8 分钟内被 DROP 的，请确认它的服务器在运行。' : `请启动 ${few(gone)}。`}在运行中的服务器上，如果表已被 detach，请重新 attach，并查询它只读的原因：`;
+const inactive = (gone: readonly string[]): string =>
+  `${gone.length === 0 ? '如果该表不是在最近 8 分钟内被 DROP 的，请确认它的服务器在运行。' : `${few(gone)} 应当处于运行状态。`}在运行中的服务器上，请确认表没有被 detach，并查询它只读的原因：`;
 
 const words: Words<Znode> = {
   process: ['服务器'],
@@ -21,19 +21,19 @@ const words: Words<Znode> = {
   advice: {
     gone: () => ({
       consequence: '复制表无法写入。仍在运行的服务器可以继续查询。',
-      fix: '请启动服务器。如果它们仍在运行，请查询表只读的原因：',
+      fix: '服务器应当处于运行状态。如果它们仍在运行，请查询表只读的原因：',
     }),
-    unitsDown: ({ gone }) => ({ consequence: '这些表无法写入。', fix: restart(gone) }),
+    unitsDown: ({ gone }) => ({ consequence: '这些表无法写入。', fix: inactive(gone) }),
     copiesMissing: ({ gone }) => ({
       consequence: '这些副本缺少最新的数据。离线过久的副本会被标记为 lost，之后必须从其他副本克隆。',
-      fix: restart(gone),
+      fix: inactive(gone),
     }),
     backlog: ({ backlog: { cells: { table, replica, state, host } = {}, waiting } }) => {
       if (host !== undefined)
         return {
           text: `ClickHouse ${host} 没有执行 ON CLUSTER 语句`,
           consequence: '这些语句会超时，该服务器上的表会与其他服务器不一致。',
-          fix: `请启动 ${host}。如果它仍在运行，请确认它能在 remote_servers 中按该名称识别自己。列出这些语句：`,
+          fix: `${host} 应当处于运行状态。如果它仍在运行，请确认它能在 remote_servers 中按该名称识别自己。列出这些语句：`,
         };
       const isDown = state === 'down';
       return {
@@ -43,7 +43,7 @@ const words: Words<Znode> = {
           : `复制队列中有 ${count(waiting ?? 0)} 项在等待。`,
         consequence: '在该副本上查询会缺少最新的数据。',
         fix: isDown
-          ? `请启动 ${replica}。如果它仍在运行而表已被 detach，请重新 attach，并查询表只读的原因：`
+          ? `${replica} 应当处于运行状态。如果它仍在运行，请确认表没有被 detach，并查询表只读的原因：`
           : '请在该副本上查询原因：',
       };
     },
@@ -120,6 +120,6 @@ export const zh: typeof en = {
     evidence: `${few(tables)} 的丢失 part 计数大于 0。该计数从建表起累计。`,
     source: '各表的 lost_part_count',
     consequence: '所有副本上都没有这些 part，其中的数据可能已丢失。',
-    fix: '请在服务器日志中搜索“is lost forever”，并从 detached part 或备份中恢复数据。列出这些表：',
+    fix: '请在服务器日志中搜索“is lost forever”。detached part 或备份中可能还有这些数据。列出这些表：',
   }),
 };

@@ -49,7 +49,7 @@ export const en = {
     ...(isOnlyLeader ? { text: 'there is no leader' } : {}),
     evidence: `No session holds a znode at ${paths.join(' or ')}.`,
     consequence: `${name} is down, or cannot reach ZooKeeper.`,
-    fix: `Start ${name}. If it runs, check its log and its paths in vivarium.yaml.`,
+    fix: `${name} should run. If it does, check its log and its paths in vivarium.yaml.`,
   }),
   noLeader: (name: string): Advice => ({
     consequence: 'The work of the leader is not done.',
@@ -57,14 +57,14 @@ export const en = {
   }),
   backlog: (name: string, path: string): Advice => ({
     consequence: 'Work is delayed, and the entries take memory on every ZooKeeper server.',
-    fix: `Check the processes of ${name} that consume ${path}, or start more. If this length is normal, raise its limit in vivarium.yaml.`,
+    fix: `Check the processes of ${name} that consume ${path}, and whether there are enough. If this length is normal, raise its limit in vivarium.yaml.`,
   }),
   tooFew: (name: string, path: string, n: number, atLeast: number): Wording => ({
     text: `${many(n, 'member')} ${n === 1 ? 'is' : 'are'} running, but it needs at least ${count(atLeast)}`,
     evidence: `${path} has ${many(n, 'ephemeral child', 'ephemeral children')}.`,
     source: `children of ${path}`,
     consequence: `${name} has fewer members than vivarium.yaml says it needs.`,
-    fix: `Start ${many(atLeast - n, 'more member')} of ${name}. If it was scaled down, lower atLeast in vivarium.yaml.`,
+    fix: `${name} should have ${many(atLeast - n, 'more member')}. If it was scaled down, lower atLeast in vivarium.yaml.`,
   }),
   notEphemeral: (path: string) => `${path} is not ephemeral, so it does not show whether the leader runs.`,
 };

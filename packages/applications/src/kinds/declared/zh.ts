@@ -31,7 +31,7 @@ export const zh: typeof en = {
     ...(isOnlyLeader ? { text: '没有 leader' } : {}),
     evidence: `没有会话在 ${paths.join(' 或 ')} 持有 znode。`,
     consequence: `${name} 已停止，或无法连接 ZooKeeper。`,
-    fix: `请启动 ${name}。如果它已在运行，请检查它的日志以及 vivarium.yaml 中的路径。`,
+    fix: `${name} 应当处于运行状态。如果它已在运行，请检查它的日志以及 vivarium.yaml 中的路径。`,
   }),
   noLeader: (name) => ({
     consequence: 'leader 负责的工作无人执行。',
@@ -39,14 +39,14 @@ export const zh: typeof en = {
   }),
   backlog: (name, path) => ({
     consequence: '任务被延误，积压的条目还会占用每台 ZooKeeper 服务器的内存。',
-    fix: `请检查 ${name} 中消费 ${path} 的进程，或增加进程。如果这个长度属于正常，请在 vivarium.yaml 中调高 limit。`,
+    fix: `请检查 ${name} 中消费 ${path} 的进程，以及它们的数量是否足够。如果这个长度属于正常，请在 vivarium.yaml 中调高 limit。`,
   }),
   tooFew: (name, path, n, atLeast) => ({
     text: `有 ${count(n)} 个成员在运行，但至少需要 ${count(atLeast)} 个`,
     evidence: `${path} 有 ${count(n)} 个临时子节点。`,
     source: `${path} 的子节点`,
     consequence: `${name} 的成员数低于 vivarium.yaml 中声明的下限。`,
-    fix: `请再启动 ${name} 的 ${count(atLeast - n)} 个成员。如果是有意缩容，请在 vivarium.yaml 中调低 atLeast。`,
+    fix: `${name} 还应当再有 ${count(atLeast - n)} 个成员。如果是有意缩容，请在 vivarium.yaml 中调低 atLeast。`,
   }),
   notEphemeral: (path) => `${path} 不是临时节点，无法据此判断 leader 是否在运行。`,
 };

@@ -16,7 +16,7 @@ export const en: Words<Znode> = {
   advice: {
     gone: () => ({
       consequence: 'Clients find no instance of any service.',
-      fix: 'Start the services. If they run, check that they can reach ZooKeeper.',
+      fix: 'The services should run. If they do, check that they can reach ZooKeeper.',
     }),
     unitsDown: ({ units }) => {
       const [{ name, copies }] = units;
@@ -25,8 +25,8 @@ export const en: Words<Znode> = {
         consequence: `Clients find no instance to call, so requests to ${units.length > 1 ? 'these services' : name} fail.`,
         fix:
           disabled === undefined
-            ? `Start an instance of ${name}. If the service was retired, forget its instances on the page Applications.`
-            : `The instance ${disabled.process} of ${name} is out of service. Start another one, or ${ENABLE}.`,
+            ? `An instance of ${name} should run. If the service was retired, forget its instances on the page Applications.`
+            : `The instance ${disabled.process} of ${name} is out of service. Unless that is intended, ${ENABLE}.`,
       };
     },
   },

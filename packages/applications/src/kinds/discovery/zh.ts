@@ -14,7 +14,7 @@ export const zh: Words<Znode> = {
   advice: {
     gone: () => ({
       consequence: '客户端找不到任何服务的实例。',
-      fix: '请启动这些服务。如果它们已在运行，请检查它们能否连接 ZooKeeper。',
+      fix: '这些服务应当处于运行状态。如果它们已在运行，请检查它们能否连接 ZooKeeper。',
     }),
     unitsDown: ({ units }) => {
       const [{ name, copies }] = units;
@@ -23,8 +23,8 @@ export const zh: Words<Znode> = {
         consequence: `客户端找不到可调用的实例，发往${units.length > 1 ? '这些服务' : ` ${name} `}的请求会失败。`,
         fix:
           disabled === undefined
-            ? `请启动 ${name} 的实例。如果该服务已停用，请在“应用”页面忘记它的实例。`
-            : `${name} 的实例 ${disabled.process} 已下线。请另启一个实例，或${ENABLE}。`,
+            ? `${name} 应当有实例在运行。如果该服务已停用，请在“应用”页面忘记它的实例。`
+            : `${name} 的实例 ${disabled.process} 已下线。如果并非有意如此，请${ENABLE}。`,
       };
     },
   },

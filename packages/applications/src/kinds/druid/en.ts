@@ -32,14 +32,14 @@ const words: Words<Znode> = {
   advice: {
     gone: () => ({
       consequence: 'Queries and ingestion fail.',
-      fix: 'Start the Druid services. If they run, look in their logs for why they cannot reach ZooKeeper.',
+      fix: 'The Druid services should run. If they do, look in their logs for why they cannot reach ZooKeeper.',
     }),
     noLeader: ({ leader: { role } }) => ({
       consequence:
         role === 'coordinator'
           ? 'New segments are not loaded, and those of a failed server are not replaced.'
           : 'No ingestion task is accepted or started.',
-      fix: `Start ${role === 'coordinator' ? 'a coordinator' : 'an overlord'}. If one runs, read its log, and check that it reaches the metadata database.`,
+      fix: `${role === 'coordinator' ? 'A coordinator' : 'An overlord'} should run. If one does, read its log, and check that it reaches the metadata database.`,
     }),
     backlog: () => ({
       consequence: 'These segments cannot be queried on that server yet.',
@@ -87,14 +87,14 @@ export const en = {
       evidence: 'Other servers are registered, but no broker.',
       source: SOURCE,
       consequence: 'Queries fail.',
-      fix: 'Start a broker. It registers after it has loaded the list of segments.',
+      fix: 'A broker should run. It registers after it has loaded the list of segments.',
     } as Wording,
     historical: {
       text: 'no Historical server is running',
       evidence: 'Other servers are registered, but no Historical server.',
       source: SOURCE,
       consequence: 'Queries miss all published segments, and ingestion tasks cannot hand theirs off.',
-      fix: 'Start a Historical server. It registers after it has loaded its cached segments.',
+      fix: 'A Historical server should run. It registers after it has loaded its cached segments.',
     } as Wording,
   },
 };

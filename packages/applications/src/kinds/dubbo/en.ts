@@ -33,29 +33,28 @@ const noProvider: Adviser['noProvider'] = ({ units }) => {
       text,
       evidence: `The mapping of ${first.name} is missing or incomplete. Running without a registration of this interface: ${unmapped}.`,
       consequence: `A consumer that starts without the mapping cannot find the providing application. ${FAILS}`,
-      fix: `If the providing application runs (${unmapped}), look in its log for why it has not written the mapping. Otherwise start it.`,
+      fix: `The providing application should run. If it does (${unmapped}), look in its log for why it has not written the mapping.`,
     };
   if (disabled !== undefined)
     return {
       text,
       evidence: `Every provider of ${service} is disabled, such as ${disabled}.`,
       consequence: FAILS,
-      fix: `Enable ${disabled} in Dubbo Admin or in its own settings, or start another provider.`,
+      fix: `At least one provider should be enabled. Check ${disabled} in Dubbo Admin and in its own settings.`,
     };
   if (offered === null)
     return {
       text,
       evidence: `No provider of ${first.name} is registered here. It is used by ${consumers}.`,
       consequence: `${FAILS} A consumer that also uses another registry may find a provider there.`,
-      fix: `Start a provider of ${service}. If one runs, check the address and group of its registry.`,
+      fix: `A provider of ${service} should run. If one does, check the address and group of its registry.`,
     };
   const [asked, other] = [wanted, offered].map((key) => key || 'the service without a version');
   return {
     text: `consumers of ${first.name} ask for ${asked}, but only ${other} is offered${more}`,
     evidence: `The version and group of ${consumers} match no provider.`,
     consequence: FAILS,
-    fix: `Start a provider of ${asked}. If the offered one is compatible, you can instead change the reference in ${consumers}.`,
-    copy: setting,
+    fix: `A provider of ${asked} should run. If the offered one is compatible, you can instead set ${setting} on the reference in ${consumers}.`,
   };
 };
 
@@ -99,7 +98,7 @@ export const en: Words<Znode> = {
   advice: {
     gone: () => ({
       consequence: 'No provider and no consumer is registered, so a consumer that starts finds no service.',
-      fix: 'Start the providers. If they run, check that they can reach ZooKeeper.',
+      fix: 'The providers should run. If they do, check that they can reach ZooKeeper.',
     }),
     noProvider,
   },

@@ -25,7 +25,7 @@ const UNMAPPED =
 
 const noProvider: Adviser['noProvider'] = ({ units }) => {
   const [first] = units;
-  const { service, wanted, askedBy, unmapped, disabled, offered } = causeOf(first);
+  const { service, wanted, askedBy, unmapped, disabled, offered, setting } = causeOf(first);
   const more = units.length > 1 ? `（另有 ${count(units.length - 1)} 个服务没有提供者）` : '';
   const consumers = askedBy === '' ? '消费者' : `消费者 ${askedBy} `;
   const text = `${service} 有 ${count(first.consumers ?? 0)} 个消费者，但没有提供者${more}`;
@@ -34,28 +34,28 @@ const noProvider: Adviser['noProvider'] = ({ units }) => {
       text,
       evidence: `${first.name} 的映射缺失或不完整。正在运行但未注册该接口的应用：${unmapped}。`,
       consequence: `没有映射时启动的消费者找不到提供该服务的应用。${FAILS}`,
-      fix: `如果提供该服务的应用正在运行（${unmapped}），请在它的日志中查找未写入映射的原因；否则请启动它。`,
+      fix: `提供该服务的应用应当处于运行状态。如果它正在运行（${unmapped}），请在它的日志中查找未写入映射的原因。`,
     };
   if (disabled !== undefined)
     return {
       text,
       evidence: `${service} 的提供者全部被禁用，例如 ${disabled}。`,
       consequence: FAILS,
-      fix: `请在 Dubbo Admin 或其自身配置中启用 ${disabled}，或另启一个提供者。`,
+      fix: `至少应当有一个提供者处于启用状态。请在 Dubbo Admin 及其自身配置中检查 ${disabled}。`,
     };
   if (offered === null)
     return {
       text,
       evidence: `这里没有注册 ${first.name} 的任何提供者，而${consumers}正在引用它。`,
       consequence: `${FAILS}如果消费者还订阅了其他注册中心，它可能在那里找到提供者。`,
-      fix: `请启动 ${service} 的提供者。如果已在运行，请检查它的注册中心地址和分组。`,
+      fix: `应当有 ${service} 的提供者在运行。如果已在运行，请检查它的注册中心地址和分组。`,
     };
   const [asked, other] = [wanted, offered].map((key) => key || '无版本号的服务');
   return {
     text: `${first.name} 的消费者需要 ${asked}，但提供者只有 ${other}${more}`,
     evidence: `${consumers}的版本和分组与所有提供者都不匹配。`,
     consequence: FAILS,
-    fix: `请启动 ${asked} 的提供者。如果现有的提供者兼容，也可以修改${consumers}的引用配置。`,
+    fix: `应当有 ${asked} 的提供者在运行。如果现有的提供者兼容，也可以把${consumers}的引用配置改为 ${setting}。`,
   };
 };
 
@@ -86,7 +86,7 @@ export const zh: Words<Znode> = {
   advice: {
     gone: () => ({
       consequence: '没有任何提供者或消费者注册，新启动的消费者找不到服务。',
-      fix: '请启动提供者。如果它们已在运行，请检查它们能否连接 ZooKeeper。',
+      fix: '提供者应当处于运行状态。如果它们已在运行，请检查它们能否连接 ZooKeeper。',
     }),
     noProvider,
   },

@@ -21,7 +21,7 @@ export const en: Words<Znode> = {
   advice: {
     gone: () => ({
       consequence: 'No job of this namespace runs.',
-      fix: 'Start the application that contains the jobs.',
+      fix: 'The application that contains the jobs should run.',
     }),
     unitsDown: ({ units }) => {
       const [{ name, path, copies }] = units;
@@ -30,7 +30,7 @@ export const en: Words<Znode> = {
         consequence: `${units.length > 1 ? 'These jobs do' : `${name} does`} not run.`,
         fix:
           disabled === undefined
-            ? `Start the application that contains ${name}. The ElasticJob console shows the state of the job.`
+            ? `The application that contains ${name} should run. The ElasticJob console shows the state of the job.`
             : `The server ${disabled} is disabled for ${name}. Unless that is intended, enable it in the ElasticJob console, or set ${path}/servers/${disabled} to ENABLED.`,
       };
     },

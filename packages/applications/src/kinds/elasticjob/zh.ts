@@ -20,7 +20,10 @@ export const zh: Words<Znode> = {
   columns: { name: '作业', instances: '实例', cron: '调度', shards: '分片' },
   legend: '服务器上有该作业的实例，且未被设为 DISABLED，才会运行该作业。',
   advice: {
-    gone: () => ({ consequence: '该命名空间下的作业都不会运行。', fix: '请启动包含这些作业的应用。' }),
+    gone: () => ({
+      consequence: '该命名空间下的作业都不会运行。',
+      fix: '包含这些作业的应用应当处于运行状态。',
+    }),
     unitsDown: ({ units }) => {
       const [{ name, path, copies }] = units;
       const disabled = copies.find(({ state }) => state === 'disabled')?.process;
@@ -28,7 +31,7 @@ export const zh: Words<Znode> = {
         consequence: `${units.length > 1 ? '这些作业' : `${name} `}不会运行。`,
         fix:
           disabled === undefined
-            ? `请启动包含 ${name} 的应用。作业的状态可在 ElasticJob 控制台中查看。`
+            ? `包含 ${name} 的应用应当处于运行状态。作业的状态可在 ElasticJob 控制台中查看。`
             : `服务器 ${disabled} 已对 ${name} 禁用。如非有意，请在 ElasticJob 控制台中启用它，或把 ${path}/servers/${disabled} 的值改为 ENABLED。`,
       };
     },

@@ -15,12 +15,12 @@ export const enTexts = {
   }),
 };
 
-/** Says what to do if the file of a job is gone. A JobManager then exits at every start. */
+/** Says what it means if the file of a job is gone. A JobManager then exits at every start. */
 function ifUnrecoverable(units: readonly Unit[] = []): string {
   const [job] = units;
   if (job === undefined) return '';
   const file = typeof job.cells?.file === 'string' ? `: for ${job.name} it is ${job.cells.file}` : '';
-  return ` If it exits with "Could not recover job", the stored file of that job is missing${file}. Restore the file. Keep the job's znodes: they name its last checkpoint.`;
+  return ` If it exits with "Could not recover job", the stored file of that job is missing${file}. The job cannot be recovered without it. Keep the job's znodes: they name its last checkpoint.`;
 }
 
 const plan = ({ job }: Names) => ({
@@ -65,7 +65,7 @@ export const en: Words<Znode> = {
   advice: {
     gone: ({ model: { units } }) => ({
       consequence: 'No job runs, and none can be submitted.',
-      fix: `Start a JobManager.${ifUnrecoverable(units)}`,
+      fix: `A JobManager should run.${ifUnrecoverable(units)}`,
     }),
     noLeader: ({ model: { units } }) => ({
       consequence: 'No job runs, and none can be submitted.',

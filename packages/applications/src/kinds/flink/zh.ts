@@ -19,7 +19,7 @@ function ifUnrecoverable(units: readonly Unit[] = []): string {
   const [job] = units;
   if (job === undefined) return '';
   const file = typeof job.cells?.file === 'string' ? `（${job.name} 的文件是 ${job.cells.file}）` : '';
-  return `如果它报“Could not recover job”后退出，说明该作业保存的文件不见了${file}，请恢复这个文件。请保留该作业的 znode，其中记录着最近的 checkpoint。`;
+  return `如果它报“Could not recover job”后退出，说明该作业保存的文件不见了${file}，没有它作业就无法恢复。请保留该作业的 znode，其中记录着最近的 checkpoint。`;
 }
 
 const plan = ({ job }: Names) => ({
@@ -62,7 +62,7 @@ export const zh: Words<Znode> = {
   advice: {
     gone: ({ model: { units } }) => ({
       consequence: '所有作业都没有运行，也无法提交新作业。',
-      fix: `请启动一个 JobManager。${ifUnrecoverable(units)}`,
+      fix: `应当有一个 JobManager 在运行。${ifUnrecoverable(units)}`,
     }),
     noLeader: ({ model: { units } }) => ({
       consequence: '所有作业都没有运行，也无法提交新作业。',

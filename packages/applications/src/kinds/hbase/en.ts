@@ -40,7 +40,7 @@ export const en: Words<Znode> = {
   advice: {
     gone: () => ({
       consequence: 'No table can be read or written.',
-      fix: 'Start the master and the region servers.',
+      fix: 'The master and the region servers should run.',
       copy: LIST_PROCESSES,
     }),
     noLeader: ({ model }) => ({
@@ -48,7 +48,7 @@ export const en: Words<Znode> = {
         'Open regions still serve, but the regions of a failed server stay offline, and tables cannot be created or changed.',
       fix: hasLive(model, 'standby')
         ? 'A standby master is registered, but does not take over. Read its log.'
-        : 'Start a master. If it stops again, its log says why.',
+        : 'A master should run. The log of a stopped one says why it ended.',
       copy: hasLive(model, 'standby') ? undefined : LIST_PROCESSES,
     }),
     leaderChanges: () => ({
@@ -66,13 +66,13 @@ export const en: Words<Znode> = {
         return {
           text: 'no region server is running',
           consequence: 'No table can be read or written.',
-          fix: `Start the region servers${gone.length > 0 ? `, such as ${gone[0]}` : ''}.`,
+          fix: `The region servers should run${gone.length > 0 ? `, such as ${gone[0]}` : ''}.`,
           copy: LIST_PROCESSES,
         };
       if (!hasLive(model, 'master'))
         return {
           consequence,
-          fix: 'Start a master. It assigns hbase:meta to a live server.',
+          fix: 'A master should run. It assigns hbase:meta to a live server.',
           copy: LIST_PROCESSES,
         };
       return {

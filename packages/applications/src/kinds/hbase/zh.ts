@@ -35,13 +35,13 @@ export const zh: Words<Znode> = {
   advice: {
     gone: () => ({
       consequence: '所有表都无法读写。',
-      fix: '请启动 master 和 region server。',
+      fix: 'master 和 region server 应当处于运行状态。',
     }),
     noLeader: ({ model }) => ({
       consequence: '已打开的 region 仍可服务，但故障服务器上的 region 会一直离线，也无法建表或改表。',
       fix: hasLive(model, 'standby')
         ? '备用 master 已注册，却没有接管。请查看它的日志。'
-        : '请启动一个 master。如果它再次停止，日志中会有原因。',
+        : '应当有一个 master 在运行。已停止的 master 会在日志中写明原因。',
     }),
     leaderChanges: () => ({
       consequence: 'master 启动期间，region 不会被重新分配。',
@@ -58,12 +58,12 @@ export const zh: Words<Znode> = {
         return {
           text: '没有运行中的 region server',
           consequence: '所有表都无法读写。',
-          fix: `请启动 region server${gone.length > 0 ? `，例如 ${gone[0]}` : ''}。`,
+          fix: `region server 应当处于运行状态${gone.length > 0 ? `，例如 ${gone[0]}` : ''}。`,
         };
       if (!hasLive(model, 'master'))
         return {
           consequence,
-          fix: '请启动一个 master，它会把 hbase:meta 分配给在线的服务器。',
+          fix: '应当有一个 master 在运行，它会把 hbase:meta 分配给在线的服务器。',
         };
       return {
         consequence,

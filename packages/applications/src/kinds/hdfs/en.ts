@@ -16,7 +16,7 @@ function nobodyActive({ model, root }: Situation): Advice {
   if (last === undefined)
     return {
       ...advice,
-      fix: 'Start the NameNodes and their failover controllers (zkfc). Then check their states.',
+      fix: 'The NameNodes and their failover controllers (zkfc) should run. List their states:',
     };
   return {
     ...advice,
@@ -24,7 +24,7 @@ function nobodyActive({ model, root }: Situation): Advice {
       winner === undefined
         ? `No failover controller holds the lock. ${last} was the last active NameNode.`
         : `${winner} holds the lock, but has not fenced ${last}, the last active NameNode.`,
-    fix: `Start the NameNode ${last} and its failover controller (zkfc). Another NameNode can take over only after it has fenced this one, so if it cannot be started, look for fencing errors in the other controller's log and check dfs.ha.fencing.methods. Then check the states.`,
+    fix: `The NameNode ${last} and its failover controller (zkfc) should run. Another NameNode can take over only after it has fenced this one, so if it stays down, look for fencing errors in the other controller's log and check dfs.ha.fencing.methods. List the states:`,
   };
 }
 

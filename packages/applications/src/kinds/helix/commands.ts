@@ -14,7 +14,6 @@ export const dropResource = (root: string, resource: string): string =>
 export const dropInstance = (root: string, instance: string): string => admin(root, '--dropNode', instance);
 export const showResource = (root: string, resource: string): string =>
   admin(root, '--listResourceInfo', resource);
-export const showCluster = (root: string): string => admin(root, '--listClusterInfo');
 
 /** Returns the first resource with a replica in the state ERROR, which stays until it is reset. */
 export const inError = (units: readonly Unit[]): string | undefined =>

@@ -1,14 +1,21 @@
 import type { Words } from '../../application.ts';
-import type { Unit } from '../../model/model.ts';
-import { inError, showCluster, showResource } from './commands.ts';
+import type { Problems } from '../../model/problem.ts';
+import { inError, showResource } from './commands.ts';
 import type { Znode } from './znodes.ts';
 
-function repair(root: string, units: readonly Unit[], gone: readonly string[]) {
+function causeOf(root: string, units: Problems['unitsDown']['units'], gone: readonly string[]) {
+  const copy = showResource(root, units[0].name);
   if (gone.length > 0)
-    return { fix: `Start ${gone.slice(0, 5).join(', ')}${gone.length > 5 ? ' and the others' : ''}.` };
+    return {
+      fix: `${gone.slice(0, 5).join(', ')}${gone.length > 5 ? ' and the others' : ''} should run.`,
+      copy,
+    };
   const failed = inError(units);
   if (failed === undefined)
-    return { fix: 'Check that the controller runs and the participants are enabled, and read their logs.' };
+    return {
+      fix: 'Check that the controller runs and the participants are enabled, and read their logs.',
+      copy,
+    };
   return {
     fix: 'A state transition has failed. Find the reason in the participant’s log. List the states of the replicas:',
     copy: showResource(root, failed),
@@ -41,38 +48,40 @@ const words: Words<Znode> = {
   legend:
     'States are those of the external view. While no controller updates it, those of the live participants are read instead.',
   advice: {
-    gone: () => ({ consequence: 'No partition is served.', fix: 'Start a controller and the participants.' }),
+    gone: () => ({
+      consequence: 'No partition is served.',
+      fix: 'A controller and the participants should run.',
+    }),
     noLeader: () => ({
       consequence:
         'No replica takes over after a failure. The external view is not updated, so clients can be sent to a participant that is gone.',
-      fix: 'Start a controller for this cluster. If one runs, read its log.',
+      fix: 'A controller should run for this cluster. If one does, read its log.',
     }),
     unitsDown: ({ root, units, gone, model }) => ({
       consequence: 'Requests for these partitions fail.',
       ...(model.leaders?.[0]?.holder.is === 'vacant'
-        ? { fix: 'Start a controller, which then assigns these partitions to live participants.' }
-        : repair(root, units, gone)),
+        ? { fix: 'A controller should run. It assigns these partitions to live participants.' }
+        : causeOf(root, units, gone)),
     }),
     copiesMissing: ({ root, units, gone }) => ({
       consequence: 'If another participant fails, these partitions may become unavailable.',
-      ...repair(root, units, gone),
+      ...causeOf(root, units, gone),
     }),
     backlog: () => ({
       consequence: 'The partitions of that participant do not reach their intended states.',
       fix: 'Read its log for state transitions that hang.',
     }),
-    failoverOff: ({ root, model }) =>
+    failoverOff: ({ model }) =>
       model.failoverOff?.endsWith('/PAUSE')
         ? {
             text: 'the cluster is paused',
             consequence: 'No replica takes over after a failure.',
             fix: 'Resume it when the maintenance is over.',
-            copy: showCluster(root),
           }
         : {
             text: 'the cluster is in maintenance mode',
             consequence: 'Lost replicas are not replaced, and new partitions are not assigned.',
-            fix: 'The znode names the reason. The controller enters this mode by itself if too many participants are offline, so start those. Then end it with disableMaintenanceMode of Helix’s REST service.',
+            fix: 'The znode names the reason. The controller enters this mode by itself if too many participants are offline. Once they run, disableMaintenanceMode of Helix’s REST service ends it.',
           },
   },
   znodes: {

@@ -4,9 +4,9 @@ import { inError } from './commands.ts';
 import type { en } from './en.ts';
 import type { Znode } from './znodes.ts';
 
-function repair(units: readonly Unit[], gone: readonly string[]) {
+function causeOf(units: readonly Unit[], gone: readonly string[]) {
   if (gone.length > 0)
-    return { fix: `请启动 ${gone.slice(0, 5).join('、')}${gone.length > 5 ? ' 等' : ''}。` };
+    return { fix: `${gone.slice(0, 5).join('、')} ${gone.length > 5 ? '等' : ''}应当处于运行状态。` };
   const failed = inError(units);
   if (failed === undefined)
     return { fix: '请确认 controller 在运行、participant 已启用，并查看它们的日志。' };
@@ -36,20 +36,23 @@ const words: Words<Znode> = {
   columns: { name: '资源', part: '分区', version: '版本', states: '记录的状态' },
   legend: '状态取自 external view。没有 controller 更新它时，改为读取在线 participant 自己报告的状态。',
   advice: {
-    gone: () => ({ consequence: '所有分区都无法服务。', fix: '请启动 controller 和 participant。' }),
+    gone: () => ({
+      consequence: '所有分区都无法服务。',
+      fix: 'controller 和 participant 应当处于运行状态。',
+    }),
     noLeader: () => ({
       consequence: '故障后没有副本接管。external view 不再更新，客户端可能被引向已下线的 participant。',
-      fix: '请为该集群启动一个 controller。如果已有在运行的，请查看其日志。',
+      fix: '该集群应当有一个 controller 在运行。如果已有在运行的，请查看其日志。',
     }),
     unitsDown: ({ units, gone, model }) => ({
       consequence: '对这些分区的请求会失败。',
       ...(model.leaders?.[0]?.holder.is === 'vacant'
-        ? { fix: '请启动 controller，它会把这些分区交给在线的 participant。' }
-        : repair(units, gone)),
+        ? { fix: '应当有 controller 在运行，它会把这些分区交给在线的 participant。' }
+        : causeOf(units, gone)),
     }),
     copiesMissing: ({ units, gone }) => ({
       consequence: '若再有 participant 故障，这些分区可能不可用。',
-      ...repair(units, gone),
+      ...causeOf(units, gone),
     }),
     backlog: () => ({
       consequence: '该 participant 上的分区无法进入预期的状态。',
@@ -60,12 +63,12 @@ const words: Words<Znode> = {
         ? {
             text: '集群已暂停',
             consequence: '故障后没有副本接管。',
-            fix: '维护结束后请恢复集群。',
+            fix: '维护结束后请取消暂停。',
           }
         : {
             text: '集群处于维护模式',
             consequence: '丢失的副本不会补齐，新分区也不会分配。',
-            fix: '该 znode 中写有原因。离线的 participant 过多时，controller 会自行进入此模式，请先启动它们，再用 Helix REST 服务的 disableMaintenanceMode 退出。',
+            fix: '该 znode 中写有原因。离线的 participant 过多时，controller 会自行进入此模式。它们重新运行后，可用 Helix REST 服务的 disableMaintenanceMode 退出。',
           },
   },
   znodes: {

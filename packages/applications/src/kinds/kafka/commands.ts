@@ -16,7 +16,7 @@ export function deleteTopic(topic: string): string {
  * Returns the gone brokers that bring these partitions back. Only a member of the ISR has all acknowledged records, and
  * the controller elects no other by default.
  */
-export function brokersToStart(units: readonly Unit[], gone: readonly string[]): string[] {
+export function neededBrokers(units: readonly Unit[], gone: readonly string[]): string[] {
   const inSync = new Set<string>();
   for (const { copies } of units.filter(({ refusesWrites }) => !refusesWrites))
     for (const { process, state } of copies) if (state !== 'recovering') inSync.add(process);

@@ -1,6 +1,6 @@
 import { count, many, type Wording } from '@vivarium/base';
 import type { Words } from '../../application.ts';
-import { brokersToStart, LIST_UNAVAILABLE, LIST_UNDER_MIN_ISR, LIST_UNDER_REPLICATED } from './commands.ts';
+import { LIST_UNAVAILABLE, LIST_UNDER_MIN_ISR, LIST_UNDER_REPLICATED, neededBrokers } from './commands.ts';
 import type { Znode } from './znodes.ts';
 
 const brokers = (ids: readonly (string | number)[]): string =>
@@ -52,7 +52,7 @@ const words: Words<Znode> = {
     gone: () => ({
       consequence:
         'Producers and consumers fail, unless the brokers only lost their connection to ZooKeeper.',
-      fix: 'Start the brokers. If they run, look in their server.log for why they cannot register.',
+      fix: 'The brokers should run. If they do, look in their server.log for why they cannot register.',
     }),
     noLeader: () => ({
       consequence: 'No partition gets a new leader, and topics cannot be created or deleted.',
@@ -69,17 +69,17 @@ const words: Words<Znode> = {
           text,
           consequence:
             'The ISR is below min.insync.replicas, so producers with acks=all get NotEnoughReplicas.',
-          fix: `${gone.length === 0 ? 'Check the brokers that are missing from the ISR' : `Start ${brokers(gone)}`}. List the partitions:`,
+          fix: `${gone.length === 0 ? 'Check the brokers that are missing from the ISR' : `The ISR needs ${brokers(gone)}, which should run`}. List the partitions:`,
           copy: LIST_UNDER_MIN_ISR,
         };
-      const start = brokersToStart(units, gone);
+      const needed = neededBrokers(units, gone);
       return {
         ...(units.some(({ refusesWrites }) => refusesWrites) && { text }),
         consequence: 'Producers and consumers of these partitions fail.',
         fix:
-          start.length === 0
+          needed.length === 0
             ? 'Look for a failed log directory on their brokers, and for failed elections in state-change.log of the controller. List the partitions:'
-            : `Start ${brokers(start)}. An unclean election of a replica that is out of sync would lose records. List the partitions:`,
+            : `These partitions need ${brokers(needed)}, which should run. An unclean election of a replica that is out of sync would lose records. List the partitions:`,
         copy: LIST_UNAVAILABLE,
       };
     },
@@ -90,14 +90,14 @@ const words: Words<Znode> = {
       fix:
         gone.length === 0
           ? 'Check the brokers that are missing from the ISR:'
-          : `Start ${brokers(gone)}, then check that the ISR is complete again:`,
+          : `The ISR needs ${brokers(gone)}, which should run. List the partitions:`,
       copy: LIST_UNDER_REPLICATED,
     }),
     backlog: ({ backlog }) =>
       backlog.name === 'delete_topics'
         ? {
             consequence: 'These topics keep their disk space, and cannot be created again.',
-            fix: 'A deletion waits for every broker with a replica, and for reassignments of the topic. Start those brokers, and check that delete.topic.enable is true.',
+            fix: 'A deletion waits for every broker with a replica, and for reassignments of the topic. Those brokers should run, and delete.topic.enable should be true.',
           }
         : {
             consequence: 'The task is not carried out, and no other of its kind can be submitted there.',

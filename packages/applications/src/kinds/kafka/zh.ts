@@ -1,6 +1,6 @@
 import { count } from '@vivarium/base';
 import type { Words } from '../../application.ts';
-import { brokersToStart } from './commands.ts';
+import { neededBrokers } from './commands.ts';
 import type { en } from './en.ts';
 import type { Znode } from './znodes.ts';
 
@@ -48,7 +48,7 @@ const words: Words<Znode> = {
   advice: {
     gone: () => ({
       consequence: '生产和消费都会失败，除非 broker 只是与 ZooKeeper 断开了连接。',
-      fix: '请启动 broker。如果它们仍在运行，请在 server.log 中查找无法注册的原因。',
+      fix: 'broker 应当处于运行状态。如果它们仍在运行，请在 server.log 中查找无法注册的原因。',
     }),
     noLeader: () => ({
       consequence: '分区无法选出新的 leader，也无法创建或删除 topic。',
@@ -64,16 +64,16 @@ const words: Words<Znode> = {
         return {
           text,
           consequence: 'ISR 少于 min.insync.replicas，acks=all 的生产者会收到 NotEnoughReplicas。',
-          fix: `${gone.length === 0 ? '请检查不在 ISR 中的 broker' : `请启动 ${brokers(gone)}`}。列出这些分区：`,
+          fix: `${gone.length === 0 ? '请检查不在 ISR 中的 broker' : `ISR 需要 ${brokers(gone)} 处于运行状态`}。列出这些分区：`,
         };
-      const start = brokersToStart(units, gone);
+      const needed = neededBrokers(units, gone);
       return {
         ...(units.some(({ refusesWrites }) => refusesWrites) && { text }),
         consequence: '这些分区无法生产和消费。',
         fix:
-          start.length === 0
+          needed.length === 0
             ? '请检查相关 broker 的日志目录是否故障，并在 controller 的 state-change.log 中查找失败的选举。列出这些分区：'
-            : `请启动 ${brokers(start)}。用 unclean 选举选出未同步的副本会丢失消息。列出这些分区：`,
+            : `这些分区需要 ${brokers(needed)} 处于运行状态。用 unclean 选举选出未同步的副本会丢失消息。列出这些分区：`,
       };
     },
     copiesMissing: ({ units, gone }) => ({
@@ -83,13 +83,13 @@ const words: Words<Znode> = {
       fix:
         gone.length === 0
           ? '请检查不在 ISR 中的 broker：'
-          : `请启动 ${brokers(gone)}，然后确认 ISR 已恢复完整：`,
+          : `ISR 需要 ${brokers(gone)} 处于运行状态。列出这些分区：`,
     }),
     backlog: ({ backlog }) =>
       backlog.name === 'delete_topics'
         ? {
             consequence: '这些 topic 仍占用磁盘，也无法重新创建。',
-            fix: '删除要等待持有副本的所有 broker，以及该 topic 的重分配。请启动这些 broker，并确认 delete.topic.enable 为 true。',
+            fix: '删除要等待持有副本的所有 broker，以及该 topic 的重分配。这些 broker 应当处于运行状态，delete.topic.enable 应当为 true。',
           }
         : {
             consequence: '该任务没有执行，也无法在此提交同类任务。',

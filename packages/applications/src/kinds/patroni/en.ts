@@ -11,13 +11,13 @@ const FORCED = 'Forcing a replica to lead with patronictl failover can lose comm
 
 function recovery(last: Process | undefined, isPaused: boolean): string {
   if (last === undefined)
-    return 'The znodes do not show which member led last, and one with older data can promote itself. Start none yet. Find the last leader in the logs of Patroni, and see the state of each database with this command.';
+    return 'The znodes do not show which member led last, and one with older data can promote itself. Do not start any yet. Find the last leader in the logs of Patroni, and see the state of each database with this command.';
   const { name, state } = last;
   if (isPaused && state !== 'live')
     return `PostgreSQL is not seen to run on ${name}, the last leader. Find out why the cluster was paused. If you resume it now, a replica with older data can promote itself.`;
   return state === 'gone'
-    ? `Start Patroni on ${name}, the last leader. Start other members only when ${name} leads.`
-    : `Patroni runs on ${name}, the last leader. Read its log to see why it does not lead, and start no other member yet.`;
+    ? `Patroni should run on ${name}, the last leader. Do not start another member until ${name} leads.`
+    : `Patroni runs on ${name}, the last leader. Read its log to see why it does not lead. Do not start another member yet.`;
 }
 
 export const enTexts = {
@@ -31,7 +31,7 @@ export const enTexts = {
     source,
     consequence: 'It cannot take over if the leader fails.',
     fix: isGone
-      ? `Start Patroni on ${name}. If it was removed on purpose, the cluster forgets it after member_slots_ttl, by default 30 minutes.`
+      ? `Patroni should run on ${name}. If it was removed on purpose, the cluster forgets it after member_slots_ttl, by default 30 minutes.`
       : `Read the logs of Patroni and PostgreSQL on ${name} to see why it does not start.`,
   }),
   noStandby: {
@@ -53,7 +53,7 @@ export const enTexts = {
     evidence: 'synchronous_mode_strict is on, but the znode sync names no standby.',
     source,
     consequence: 'Transactions that write do not finish until a standby is back.',
-    fix: `Start ${name ?? 'a replica'}, and check that it streams from the leader.`,
+    fix: `${name ?? 'A replica'} should run, and stream from the leader.`,
   }),
 };
 

@@ -15,7 +15,7 @@ function recovery(last: Process | undefined, isPaused: boolean): string {
   if (isPaused && state !== 'live')
     return `上一任 leader ${name} 上未见 PostgreSQL 运行。请先查明集群为何暂停；现在恢复集群，数据较旧的备库可能自行提升。`;
   return state === 'gone'
-    ? `请在上一任 leader ${name} 上启动 Patroni。等 ${name} 成为 leader 后，再启动其他成员。`
+    ? `上一任 leader ${name} 上的 Patroni 应当处于运行状态。在 ${name} 成为 leader 之前，不要启动其他成员。`
     : `上一任 leader ${name} 上的 Patroni 仍在运行。请在它的日志中查看未能成为 leader 的原因，先不要启动其他成员。`;
 }
 
@@ -30,7 +30,7 @@ export const zhTexts: typeof enTexts = {
     source,
     consequence: 'leader 故障时它无法接管。',
     fix: isGone
-      ? `请启动 ${name} 上的 Patroni。如果是有意移除的，集群会在 member_slots_ttl（默认 30 分钟）之后清除它。`
+      ? `${name} 上的 Patroni 应当处于运行状态。如果是有意移除的，集群会在 member_slots_ttl（默认 30 分钟）之后清除它。`
       : `请查看 ${name} 上 Patroni 和 PostgreSQL 的日志，找出无法启动的原因。`,
   }),
   noStandby: {
@@ -52,7 +52,7 @@ export const zhTexts: typeof enTexts = {
     evidence: '已开启 synchronous_mode_strict，但 znode sync 中没有备库。',
     source,
     consequence: '在备库恢复之前，写事务无法完成。',
-    fix: `请启动备库${name === undefined ? '' : ` ${name}`}，并确认它正在从 leader 流复制。`,
+    fix: `备库${name === undefined ? '' : ` ${name} `}应当处于运行状态，并从 leader 流复制。`,
   }),
 };
 
@@ -102,7 +102,7 @@ export const zh: Words<Znode> = {
     failoverOff: () => ({
       text: '集群已暂停，自动故障转移已关闭',
       consequence: 'leader 故障时不会提升任何备库。',
-      fix: '请在维护结束后，确认主库正在运行，再恢复集群。',
+      fix: '请在维护结束后，确认主库正在运行，再取消暂停。',
     }),
   },
   znodes: {

@@ -20,7 +20,7 @@ export const en: Words<Znode> = {
     ...storage.advice,
     gone: () => ({
       consequence: 'Producers and consumers fail.',
-      fix: 'Start the bookies and the brokers.',
+      fix: 'The bookies and the brokers should run.',
     }),
     noLeader: (problem) => {
       const own = problem.leader.role === 'auditor' ? storage.advice.noLeader?.(problem) : undefined;
@@ -29,7 +29,7 @@ export const en: Words<Znode> = {
         ? {
             text: 'no broker is running',
             consequence: 'Producers and consumers fail.',
-            fix: 'Start the brokers.',
+            fix: 'The brokers should run.',
           }
         : {
             consequence: 'Load is not balanced, and topics without an owner may get none.',

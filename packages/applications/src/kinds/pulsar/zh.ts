@@ -14,12 +14,16 @@ export const zh: Words<Znode> = {
   columns: { url: '服务地址', version: '版本', ...storage.columns },
   advice: {
     ...storage.advice,
-    gone: () => ({ consequence: '生产和消费都会失败。', fix: '请启动 bookie 和 broker。' }),
+    gone: () => ({ consequence: '生产和消费都会失败。', fix: 'bookie 和 broker 应当处于运行状态。' }),
     noLeader: (problem) => {
       const own = problem.leader.role === 'auditor' ? storage.advice.noLeader?.(problem) : undefined;
       if (own !== undefined) return own;
       return problem.model.facts.brokers === 0
-        ? { text: '没有运行中的 broker', consequence: '生产和消费都会失败。', fix: '请启动 broker。' }
+        ? {
+            text: '没有运行中的 broker',
+            consequence: '生产和消费都会失败。',
+            fix: 'broker 应当处于运行状态。',
+          }
         : {
             consequence: '负载不再均衡，没有 owner 的 topic 可能无法分配。',
             fix: '请在 broker 的日志中查找选举失败的原因。',

@@ -1,4 +1,5 @@
 import { shellWord } from '@vivarium/base';
+import { joinPath } from '@vivarium/jute';
 import type { Model, Unit } from '../../model/model.ts';
 import type { Problems, Situation } from '../../model/problem.ts';
 
@@ -14,7 +15,7 @@ export function adminCall(api: string, query: Query, url = ANY_NODE): string {
 }
 
 /** Returns a call of the Collections API on a live node; undefined if there is none. */
-export function askLiveNode({ processes }: Model, query: Query): string | undefined {
+function askLiveNode({ processes }: Model, query: Query): string | undefined {
   const url = processes?.find(({ state }) => state === 'live')?.cells?.url;
   return typeof url === 'string' ? adminCall('collections', query, url) : undefined;
 }
@@ -22,10 +23,14 @@ export function askLiveNode({ processes }: Model, query: Query): string | undefi
 export const statusOf = (model: Model, { name }: Unit) =>
   askLiveNode(model, { action: 'CLUSTERSTATUS', collection: name });
 
+/** Solr passes OVERSEERSTATUS through the overseer's queue, so it times out when the overseer is missing or stuck. */
+export const listCandidates = (root: string): string =>
+  `ls ${shellWord(joinPath(root, 'overseer_elect/election'))}`;
+
 export const LIST_CONFIGS = adminCall('configs', { action: 'LIST' });
 
 /** Returns the stopped nodes that the shards wait for, and whether the terms show that they have the newest data. */
-export function nodesToStart({ units, gone, lives }: Problems['unitsDown'] & Situation) {
+export function neededNodes({ units, gone, lives }: Problems['unitsDown'] & Situation) {
   const isGone = (node: string) => (lives?.get(node) ?? 'gone') === 'gone';
   const needed = new Set<string>();
   let areNewest = true;

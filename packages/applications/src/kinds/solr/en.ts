@@ -1,6 +1,6 @@
 import { count, type Wording } from '@vivarium/base';
 import type { Words } from '../../application.ts';
-import { askLiveNode, nodesToStart, statusOf } from './commands.ts';
+import { listCandidates, neededNodes, statusOf } from './commands.ts';
 import type { Znode } from './znodes.ts';
 
 function listed(names: readonly string[]): string {
@@ -17,7 +17,7 @@ export const enTexts = {
     evidence: `It is used by ${listed(collections)}, but is not below configs.`,
     source: 'the znodes of the collections',
     consequence: 'Loaded cores keep working. They fail to load after a restart or reload.',
-    fix: 'Upload the configset again, or restore its znodes from a backup, before you restart a node.',
+    fix: 'The configset should be below configs. Do not restart a node or reload these collections until it is.',
   }),
 };
 
@@ -44,29 +44,29 @@ export const en: Words<Znode> = {
       const nodes = (model.processes ?? []).map(({ name }) => name);
       return {
         consequence: 'Solr answers no queries and accepts no updates.',
-        fix: `Start ${nodes.length > 0 ? listed(nodes) : 'the Solr nodes'}${nodes.length === 1 ? '' : ' together'}. If a node stays down, a replica with older data can become the leader.`,
+        fix: `${nodes.length > 0 ? listed(nodes) : 'The Solr nodes'} should run. If a node stays down, a replica with older data can become the leader.`,
       };
     },
-    noLeader: ({ model }) => ({
+    noLeader: ({ root }) => ({
       consequence: 'Changes of replica states are not recorded, and calls of the Collections API time out.',
-      fix: 'Read the log of the node that has the lowest number below overseer_elect/election, which should take over. Ask Solr for the state:',
-      copy: askLiveNode(model, { action: 'OVERSEERSTATUS' }),
+      fix: 'Read the log of the node that has the lowest number below overseer_elect/election, which should take over. List the candidates:',
+      copy: listCandidates(root),
     }),
     leaderChanges: () => ({
       consequence: 'Changes of replica states and calls of the Collections API wait during each change.',
       fix: 'Look for expired sessions and long garbage collections in the logs of the nodes. Give them more heap, or raise zkClientTimeout.',
     }),
     unitsDown: (problem) => {
-      const { nodes, areNewest } = nodesToStart(problem);
-      const start = areNewest
-        ? `Start ${listed(nodes)}, where the newest data is. Do it soon: after leaderVoteWait (3 minutes by default) a replica with older data can become the leader, and the updates that it missed are then lost. FORCELEADER can lose them too.`
-        : `Start ${listed(nodes)}.`;
+      const { nodes, areNewest } = neededNodes(problem);
+      const awaited = areNewest
+        ? `The newest data is on ${listed(nodes)}, which should run. After leaderVoteWait (3 minutes by default) a replica with older data can become the leader, and the updates that it missed are then lost. FORCELEADER can lose them too.`
+        : `${listed(nodes)} should run.`;
       const search =
-        'No node of these shards is stopped. Look in the logs of their nodes for cores that failed to load or recover. A shard without replicas needs a restore from a backup of Solr.';
+        'No node of these shards is stopped. Look in the logs of their nodes for cores that failed to load or recover. The data of a shard without replicas can only be in a backup of Solr.';
       return {
         consequence:
           'Updates to these shards fail with status 503. Queries fail, or return old results from a replica that is behind.',
-        fix: `${nodes.length > 0 ? start : search} Then check the collection.`,
+        fix: `${nodes.length > 0 ? awaited : search} This shows the state of the collection:`,
         copy: statusOf(problem.model, problem.units[0]),
       };
     },
@@ -74,14 +74,13 @@ export const en: Words<Znode> = {
       consequence: 'These shards still work, but have fewer replicas to take over and to answer queries.',
       fix:
         gone.length > 0
-          ? `Start ${listed(gone)}. If a node is retired, add replicas on other nodes with ADDREPLICA.`
+          ? `${listed(gone)} should run. If a node is retired, add replicas on other nodes with ADDREPLICA.`
           : 'Wait for replicas that are recovering. For replicas that stay down, look in the log of their node for the reason.',
       copy: statusOf(model, units[0]),
     }),
-    backlog: ({ model }) => ({
+    backlog: () => ({
       consequence: 'Replicas become active late, and calls of the Collections API time out.',
       fix: "Look in the overseer's log for the entry that it is working on. Do not delete entries.",
-      copy: askLiveNode(model, { action: 'OVERSEERSTATUS' }),
     }),
   },
   znodes: {

@@ -1,6 +1,6 @@
 import { count } from '@vivarium/base';
 import type { Words } from '../../application.ts';
-import { nodesToStart } from './commands.ts';
+import { neededNodes } from './commands.ts';
 import type { enTexts } from './en.ts';
 import type { Znode } from './znodes.ts';
 
@@ -16,7 +16,7 @@ export const zhTexts: typeof enTexts = {
     evidence: `${listed(collections)} 正在使用它，但 configs 下没有它。`,
     source: '各 collection 的 znode',
     consequence: '已加载的 core 仍可工作，但重启或 reload 后将无法加载。',
-    fix: '重启节点之前，请重新上传这个 configset，或从备份恢复它的 znode。',
+    fix: 'configs 下应当有这个 configset。在此之前，不要重启节点，也不要 reload 这些 collection。',
   }),
 };
 
@@ -41,34 +41,34 @@ export const zh: Words<Znode> = {
       const nodes = (model.processes ?? []).map(({ name }) => name);
       return {
         consequence: 'Solr 无法查询，也无法写入。',
-        fix: `请${nodes.length === 1 ? '' : '同时'}启动 ${nodes.length > 0 ? listed(nodes) : 'Solr 节点'}。如果有节点没有启动，数据较旧的副本可能成为 leader。`,
+        fix: `${nodes.length > 0 ? `${listed(nodes)} ` : 'Solr 节点'}应当处于运行状态。如果有节点没有启动，数据较旧的副本可能成为 leader。`,
       };
     },
     noLeader: () => ({
       consequence: '副本状态的变化无法记录，Collections API 的调用会超时。',
-      fix: 'overseer_elect/election 下序号最小的节点应当接管，请查看它的日志，并向 Solr 查询状态：',
+      fix: 'overseer_elect/election 下序号最小的节点应当接管，请查看它的日志。列出候选节点：',
     }),
     leaderChanges: () => ({
       consequence: '每次切换期间，副本状态的变化和 Collections API 的调用都要等待。',
       fix: '请在节点日志中查找会话过期和长时间 GC，并加大堆内存或调高 zkClientTimeout。',
     }),
     unitsDown: (problem) => {
-      const { nodes, areNewest } = nodesToStart(problem);
-      const start = areNewest
-        ? `请尽快启动 ${listed(nodes)}，最新的数据在那里。超过 leaderVoteWait（默认 3 分钟）后，数据较旧的副本可能成为 leader，它错过的更新就会丢失。FORCELEADER 同样可能丢失这些更新。`
-        : `请启动 ${listed(nodes)}。`;
+      const { nodes, areNewest } = neededNodes(problem);
+      const awaited = areNewest
+        ? `${listed(nodes)} 上有最新的数据，应当处于运行状态。超过 leaderVoteWait（默认 3 分钟）后，数据较旧的副本可能成为 leader，它错过的更新就会丢失。FORCELEADER 同样可能丢失这些更新。`
+        : `${listed(nodes)} 应当处于运行状态。`;
       const search =
-        '这些分片所在的节点都在运行。请在节点日志中查找加载或恢复失败的 core。没有任何副本的分片需要从 Solr 的备份恢复。';
+        '这些分片所在的节点都在运行。请在节点日志中查找加载或恢复失败的 core。没有任何副本的分片，其数据只可能在 Solr 的备份中。';
       return {
         consequence: '写入这些分片会返回 503。查询会失败，或从落后的副本得到旧结果。',
-        fix: `${nodes.length > 0 ? start : search}之后请检查这个 collection。`,
+        fix: `${nodes.length > 0 ? awaited : search}查看这个 collection 的状态：`,
       };
     },
     copiesMissing: ({ gone }) => ({
       consequence: '这些分片仍可工作，但能接管和分担查询的副本变少了。',
       fix:
         gone.length > 0
-          ? `请启动 ${listed(gone)}。如果节点已下线不用，请用 ADDREPLICA 在其他节点添加副本。`
+          ? `${listed(gone)} 应当处于运行状态。如果节点已下线不用，请用 ADDREPLICA 在其他节点添加副本。`
           : '正在恢复的副本只需等待。副本一直不可用时，请在所在节点的日志中查找原因。',
     }),
     backlog: () => ({

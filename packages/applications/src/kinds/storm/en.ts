@@ -4,10 +4,10 @@ import type { Znode } from './znodes.ts';
 
 /** LeaderListenerCallback.java gives the leadership up at once if a blob of an active topology is missing. */
 const LACKS_CODE =
-  'If its log says “giving up leadership”, it lacks the code of a running topology. Start the Nimbus that has it, or restore its storm.local.dir.';
+  'If its log says “giving up leadership”, it lacks the code of a running topology. Only a Nimbus that has this code in its storm.local.dir can lead.';
 
-const restart = (gone: readonly string[]): string =>
-  `Start the ${gone.length === 1 ? 'supervisor' : 'supervisors'} ${gone.slice(0, 3).join(', ')}${gone.length > 3 ? ' and the others' : ''}, or add one with free slots.`;
+const lacking = (gone: readonly string[]): string =>
+  `The ${gone.length === 1 ? 'supervisor' : 'supervisors'} ${gone.slice(0, 3).join(', ')}${gone.length > 3 ? ' and the others' : ''} should run, or another one should have free slots.`;
 
 const words: Words<Znode> = {
   process: ['daemon'],
@@ -39,11 +39,11 @@ const words: Words<Znode> = {
   advice: {
     gone: () => ({
       consequence: 'Workers that still run are not restarted or moved when they fail.',
-      fix: 'Start Nimbus and the supervisors.',
+      fix: 'Nimbus and the supervisors should run.',
     }),
     noLeader: () => ({
       consequence: 'Topologies cannot be submitted or killed, and failed workers are not moved.',
-      fix: `Start a Nimbus. ${LACKS_CODE}`,
+      fix: `A Nimbus should run. ${LACKS_CODE}`,
     }),
     leaderChanges: () => ({
       consequence: 'Topologies cannot be submitted reliably, and failed workers are moved late.',
@@ -58,12 +58,12 @@ const words: Words<Znode> = {
       fix:
         gone.length === 0
           ? 'Nimbus has not scheduled them. Add a supervisor with free slots, or read the reason in the Storm UI.'
-          : restart(gone),
+          : lacking(gone),
     }),
     copiesMissing: ({ units, gone }) => ({
       text: `${many(units.length, 'topology is', 'topologies are')} assigned to a supervisor that is gone`,
       consequence: 'Its workers are down, or run with nobody to restart them.',
-      fix: restart(gone),
+      fix: lacking(gone),
     }),
   },
   znodes: {

@@ -4,10 +4,10 @@ import type { en } from './en.ts';
 import type { Znode } from './znodes.ts';
 
 const LACKS_CODE =
-  '如果日志中出现“giving up leadership”，说明它缺少某个运行中拓扑的代码。请启动持有该代码的 Nimbus，或恢复其 storm.local.dir。';
+  '如果日志中出现“giving up leadership”，说明它缺少某个运行中拓扑的代码。只有 storm.local.dir 中存有该代码的 Nimbus 才能成为 leader。';
 
-const restart = (gone: readonly string[]): string =>
-  `请启动 supervisor ${gone.slice(0, 3).join('、')}${gone.length > 3 ? ' 等' : ''}，或增加一个有空闲 slot 的 supervisor。`;
+const lacking = (gone: readonly string[]): string =>
+  `supervisor ${gone.slice(0, 3).join('、')} ${gone.length > 3 ? '等' : ''}应当处于运行状态，否则其他 supervisor 应当有空闲的 slot。`;
 
 const words: Words<Znode> = {
   process: ['守护进程'],
@@ -38,11 +38,11 @@ const words: Words<Znode> = {
   advice: {
     gone: () => ({
       consequence: '仍在运行的 worker 故障后不会被重启或迁移。',
-      fix: '请启动 Nimbus 和 supervisor。',
+      fix: 'Nimbus 和 supervisor 应当处于运行状态。',
     }),
     noLeader: () => ({
       consequence: '无法提交或终止拓扑，故障的 worker 也不会被迁移。',
-      fix: `请启动一个 Nimbus。${LACKS_CODE}`,
+      fix: `应当有一个 Nimbus 在运行。${LACKS_CODE}`,
     }),
     leaderChanges: () => ({
       consequence: '提交拓扑可能失败，故障的 worker 也不能及时迁移。',
@@ -57,12 +57,12 @@ const words: Words<Znode> = {
       fix:
         gone.length === 0
           ? 'Nimbus 尚未调度它们。请增加有空闲 slot 的 supervisor，或在 Storm UI 中查看原因。'
-          : restart(gone),
+          : lacking(gone),
     }),
     copiesMissing: ({ units, gone }) => ({
       text: `${count(units.length)} 个拓扑分配在已下线的 supervisor 上`,
       consequence: '其上的 worker 已停止，或仍在运行但故障后无人重启。',
-      fix: restart(gone),
+      fix: lacking(gone),
     }),
   },
   znodes: {

@@ -13,7 +13,7 @@ function nobodyActive({ model }: Situation): Advice {
     text: 'no ResourceManager is active',
     ...(last === undefined ? {} : { evidence: `${last} won the last election, but does not hold the lock.` }),
     consequence: 'No application can be submitted, and running ones get no further containers.',
-    fix: `Start the ResourceManagers${last === undefined ? '' : `, such as ${last}`}. If one is running, ${WHY_NOT_ACTIVE}`,
+    fix: `The ResourceManagers should run${last === undefined ? '' : `, such as ${last}`}. If one does, ${WHY_NOT_ACTIVE}`,
     copy: STATES,
   };
 }

@@ -12,7 +12,7 @@ function nobodyActive({ model }: Situation): Advice {
     text: '没有 active ResourceManager',
     ...(last === undefined ? {} : { evidence: `${last} 赢得了上一次选举，但没有持有锁。` }),
     consequence: '无法提交应用，运行中的应用也分配不到新的 container。',
-    fix: `请启动 ResourceManager${last === undefined ? '' : `，例如 ${last}`}。如果它已在运行，请在它的${WHY_NOT_ACTIVE}`,
+    fix: `ResourceManager 应当处于运行状态${last === undefined ? '' : `，例如 ${last}`}。如果它已在运行，请在它的${WHY_NOT_ACTIVE}`,
   };
 }
 

@@ -19,7 +19,7 @@ export const en = {
     evidence: `Vivarium has not seen them alive. They include ${roots.join(', ')}.`,
     source: 'znodes below these roots',
     consequence: 'They are down, or have ended and left their znodes behind.',
-    fix: 'Start those that should run. For the others, mute this finding, or choose Forget on the page Applications.',
+    fix: 'If one of them should run, its log says why it does not. For the others, mute this finding, or choose Forget on the page Applications.',
   }),
   denied: (n: number, paths: readonly string[]) =>
     `ACLs hide ${count(n)} of its znodes: ${paths.join(', ')}${n > paths.length ? ', …' : '.'} Give Vivarium a login.`,

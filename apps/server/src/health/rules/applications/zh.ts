@@ -20,7 +20,7 @@ export const zh: typeof en = {
     evidence: `Vivarium 从未见过它们运行，其中包括 ${roots.join('、')}。`,
     source: '这些根路径下的 znode',
     consequence: '它们可能已宕机，也可能早已结束，只留下了 znode。',
-    fix: '启动应当运行的应用。其余的可以静默此问题，或在“应用”页面选择“忽略”。',
+    fix: '如果其中有应当运行的应用，请在它的日志中查找原因。其余的可以静默此问题，或在“应用”页面选择“忽略”。',
   }),
   denied: (n, paths) =>
     `ACL 不允许读取它的 ${count(n)} 个 znode：${paths.join('、')}${n > paths.length ? ' 等' : ''}。请为 Vivarium 配置登录凭据。`,

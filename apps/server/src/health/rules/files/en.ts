@@ -12,7 +12,7 @@ export const en = {
     fix: 'Make a backup with "vivarium backup" now, and find out what deleted the files.',
   }),
   undecided: (name: string) =>
-    `${name} has either a low preAllocSize or no transaction log. Restart it only if "ls version-2/log.*" in its dataDir lists a file; otherwise make a backup now.`,
+    `${name} has either a low preAllocSize or no transaction log. Do not restart it unless "ls version-2/log.*" in its dataDir lists a file; otherwise make a backup now.`,
   doubt: (name: string, size: number): Wording => ({
     text: `Do not restart ${name} yet: its transaction logs may be deleted`,
     evidence: `Its data folder holds ${bytes(size)}. That is less than its tree, or what remains after whole logs of 64 MiB have disappeared.`,

@@ -13,7 +13,7 @@ export const zh: typeof en = {
     fix: '请立即用“vivarium backup”备份，并查明是什么删除了这些文件。',
   }),
   undecided: (name) =>
-    `${name} 要么调低了 preAllocSize，要么没有事务日志。只有在其 dataDir 中运行“ls version-2/log.*”能列出文件时才可重启，否则请立即备份。`,
+    `${name} 要么调低了 preAllocSize，要么没有事务日志。如果在其 dataDir 中运行“ls version-2/log.*”列不出文件，不要重启它，并请立即备份。`,
   doubt: (name, size) => ({
     text: `暂时不要重启 ${name}：它的事务日志可能已被删除`,
     evidence: `其数据目录只有 ${bytes(size)}：比节点树还小，或者少了若干个完整的 64 MiB 日志。`,

@@ -5,7 +5,8 @@ import { LATEST, LISTED_IN } from './known-faults.ts';
 const STATUS = 'srvr of each member';
 const CHECK_DNS =
   'Check the spelling of the host name, and the DNS server and VPN of this machine. In Kubernetes, the name of a pod resolves only inside the cluster, and only while the pod exists.';
-const KEEP_DOWN = 'If any member has lost its files, start none before you have compared their folders.';
+const KEEP_DOWN =
+  'If any member has lost its files, do not start any before you have compared their folders.';
 const SPLIT =
   'All members should have the same server lines, unless the connect string mixes two ensembles. Do not restart or join them yet: only one tree can stay.';
 const noAnswer = ({ silent, why }: Silence): string =>
@@ -265,7 +266,7 @@ export const en = {
       consequence: 'Nothing is known about the members behind it. Their clients may be unaffected.',
       fix: isLogin
         ? 'Correct the user name and the password of the proxy.'
-        : 'Check its address, and start the proxy or the "ssh -D" tunnel again. Vivarium reconnects by itself.',
+        : 'Check its address, and whether the proxy or the "ssh -D" tunnel runs. Vivarium reconnects by itself.',
     }),
   },
   sharedAddress: {

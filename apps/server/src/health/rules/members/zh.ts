@@ -237,7 +237,7 @@ export const zh: typeof en = {
       consequence: '无法得知代理后面各成员的状态。它们的客户端可能不受影响。',
       fix: isLogin
         ? '请更正代理的用户名和密码。'
-        : '请检查代理地址，并重新启动代理或“ssh -D”隧道。Vivarium 会自动重连。',
+        : '请检查代理地址，以及代理或“ssh -D”隧道是否在运行。Vivarium 会自动重连。',
     }),
   },
   sharedAddress: {
