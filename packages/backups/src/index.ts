@@ -16,6 +16,7 @@ export { type Found, findingsOf } from './examine/findings.ts';
 export { say } from './examine/say.ts';
 export {
   fitCopies,
+  forkOf,
   isEnsembleMember,
   isHeavy,
   isLossy,

@@ -129,13 +129,16 @@ describe('the verdict on data folders', () => {
   });
 
   it.each([
-    [5, 'Nothing needs repair.', 'no transaction is lost'],
-    [8, 'Decide which tree is right.', 'a comparison shows what would be lost'],
+    [5, 'Nothing needs repair.', 'no transaction is lost', 0, []],
+    [8, 'Decide which tree is right.', 'a comparison shows what would be lost', 1, ['history-forked zk-3']],
   ])(
     'judges a copy with %i transactions of an epoch that the others left after 5',
-    async (creates, title, loss) => {
+    async (creates, title, loss, exitCode, findings) => {
       for (const name of THREE) writeMember(at(name), name === 'zk-3' ? { creates } : { electedAfter: 5 });
-      expect((await open(THREE)).advice).toMatchObject({ title: { en: title }, loss: { en: loss } });
+      const { report, advice } = await open(THREE);
+      expect(advice).toMatchObject({ title: { en: title }, loss: { en: loss } });
+      expect(exitCodeOf(report)).toBe(exitCode);
+      expect(report.findings.map(({ rule, subject }) => `${rule} ${subject}`)).toEqual(findings);
     },
   );
 

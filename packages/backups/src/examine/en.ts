@@ -108,6 +108,13 @@ export const en = {
     rest: (zxid: number) => `their trees differ at ${hex(zxid)}`,
     consequence: 'Clients get different answers from different members, and no sync corrects that.',
   },
+  forked: {
+    lead: (copy: string, other: string) => `${copy} and ${other} may have different histories:`,
+    rest: (copy: string, zxid: number) =>
+      `the transactions of ${copy} after ${hex(zxid)} are missing from the other`,
+    consequence:
+      'The member drops them when it joins. That is harmless only if they were never acknowledged, as after the crash of a leader.',
+  },
   rows: {
     file: 'File',
     place: 'Place',
@@ -279,7 +286,7 @@ export const en = {
       `${to} was not written: ${cause}. Free some space, or name another folder.`,
   },
   unreadable: (cause: string) =>
-    `The files could not be read: ${cause}. Stop the member or copy its folder, and open it again.`,
+    `The files could not be read: ${cause}. If the member runs, copy its folder and open the copy.`,
 };
 
 export type FileTexts = typeof en;

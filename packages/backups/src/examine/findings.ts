@@ -5,7 +5,7 @@ import type { Effect, Problem, ProblemKind } from '@vivarium/host';
 import type { FileTexts } from './en.ts';
 import { type Copy, type Examined, shownPath } from './examine.ts';
 import { say } from './say.ts';
-import { stopsOf } from './standing.ts';
+import { forkOf, stopsOf } from './standing.ts';
 import { hex } from './wording.ts';
 
 /** A finding with its text in the two parts of a headline. */
@@ -174,6 +174,17 @@ function ofTree(copy: Copy, { reference, limit }: Examined): Found[] {
       lead: say((t) => t.differs.lead(name, reference?.name ?? '')),
       rest: say((t) => t.differs.rest(comparison.zxid)),
       consequence: say((t) => t.differs.consequence),
+    });
+  const fork = forkOf(copy, reference);
+  if (fork !== null)
+    found.push({
+      ...place,
+      rule: 'history-forked',
+      effect: 'risks',
+      level: 'soon',
+      lead: say((t) => t.forked.lead(name, reference?.name ?? '')),
+      rest: say((t) => t.forked.rest(name, fork)),
+      consequence: say((t) => t.forked.consequence),
     });
   if (tree.fitsDigest === false && copy.start.starts)
     found.push({

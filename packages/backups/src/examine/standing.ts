@@ -37,6 +37,25 @@ export function outliersOf({ copies, reference }: Examined): Copy[] {
   return fit(agreeing, false) && fit(differing, true) ? agreeing : [];
 }
 
+/**
+ * Returns the common zxid from which a copy goes on in another way than the reference; null if it does not. Joining
+ * would cut off the rest.
+ */
+export function forkOf({ tree, comparison }: Copy, reference: Copy | null): number | null {
+  if (comparison?.isSame !== true || tree === null || reference?.chain == null) return null;
+  const isForked =
+    tree.lastZxid > comparison.zxid &&
+    reference.chain.last > tree.lastZxid &&
+    !hasLogged(reference, tree.lastZxid);
+  return isForked ? comparison.zxid : null;
+}
+
+function hasLogged({ scan }: Copy, zxid: number): boolean {
+  return scan.logs.some(({ parts }) =>
+    parts.some((part) => part.kind === 'run' && part.first.zxid <= zxid && zxid <= part.last.zxid),
+  );
+}
+
 /** Returns the copies that can be started as they are. */
 export function fitCopies(examined: Examined): Copy[] {
   const outliers = outliersOf(examined);

@@ -90,6 +90,11 @@ export const zh: FileTexts = {
     rest: (zxid) => `两者在 ${hex(zxid)} 处的树不同`,
     consequence: '客户端从不同成员得到不同的结果，同步也不会纠正。',
   },
+  forked: {
+    lead: (copy, other) => `${copy} 与 ${other} 的历史可能不同：`,
+    rest: (copy, zxid) => `${copy} 在 ${hex(zxid)} 之后的事务在另一方中找不到`,
+    consequence: '该成员加入集群时会丢弃这些事务。只有它们从未被确认（例如 leader 崩溃之后），才没有损失。',
+  },
   rows: {
     file: '文件',
     place: '位置',
@@ -236,5 +241,5 @@ export const zh: FileTexts = {
     inside: (to) => `${to} 位于已打开的文件之中，这些文件不会被改动。请指定别处的目录。`,
     failed: (to, cause) => `未能写入 ${to}：${cause}。请腾出空间，或指定其他目录。`,
   },
-  unreadable: (cause) => `无法读取文件：${cause}。请停止该成员或复制其目录，然后重新打开。`,
+  unreadable: (cause) => `无法读取文件：${cause}。如果该成员正在运行，请复制其目录，再打开副本。`,
 };

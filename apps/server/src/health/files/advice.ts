@@ -5,6 +5,7 @@ import {
   type Examined,
   type FileTexts,
   fitCopies,
+  forkOf,
   hex,
   isEnsembleMember,
   isHeavy,
@@ -125,22 +126,11 @@ function referenceTo(procedure: Procedure): AdviceStep {
   return { text: sayCommon((t) => t.report.procedure(procedure)), command: null, procedure };
 }
 
-/** Warns of copies that go on from a common zxid in another way than the newest one. Joining would cut off the rest. */
 function forksIn({ copies, reference }: Examined): AdviceStep[] {
-  return copies.flatMap(({ name, tree, comparison }) => {
-    if (comparison?.isSame !== true || tree === null || reference?.chain == null) return [];
-    const isForked =
-      tree.lastZxid > comparison.zxid &&
-      reference.chain.last > tree.lastZxid &&
-      !hasLogged(reference, tree.lastZxid);
-    return isForked ? note((t) => t.forked(name, comparison.zxid)) : [];
+  return copies.flatMap((copy) => {
+    const zxid = forkOf(copy, reference);
+    return zxid === null ? [] : note((t) => t.forked(copy.name, zxid));
   });
-}
-
-function hasLogged({ scan }: Copy, zxid: number): boolean {
-  return scan.logs.some(({ parts }) =>
-    parts.some((part) => part.kind === 'run' && part.first.zxid <= zxid && zxid <= part.last.zxid),
-  );
 }
 
 /** Whether the intact copies are so far behind the newest that they must have lost data, for example their disks. */
