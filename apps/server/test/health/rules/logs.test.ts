@@ -215,6 +215,24 @@ it('does not point to a restore of the ensemble for the pasted error of one memb
   ]);
 });
 
+it.each([
+  ['java.io.IOException: No space left on device', undefined],
+  ['java.net.BindException: Address already in use', undefined],
+  ['java.lang.OutOfMemoryError: Java heap space', 'restart'],
+])('does not advise replacing the data of a member after %s', (line, expected) => {
+  const { causes } = explainLines(line);
+  expect(causes.map(({ rule, procedure }) => [rule, procedure])).toEqual([['member-fault', expected]]);
+});
+
+it('names a firewall as a cause of "No route to host"', () => {
+  const { causes } = explainLines(
+    '2026-01-01 12:00:00,000 [myid:1] - WARN  [QuorumConnectionThread-[myid=1]-1:QuorumCnxManager@401] - ' +
+      'Cannot open channel to 2 at election address /10.0.0.2:3888\njava.net.NoRouteToHostException: No route to host',
+  );
+  const fix = { en: expect.stringContaining('firewall'), zh: expect.stringContaining('防火墙') };
+  expect(causes).toMatchObject([{ rule: 'peer-unreachable', fix }]);
+});
+
 it('warns against a purge on a full disk, in both languages', () => {
   const warning = expect.stringContaining('zkCleanup.sh');
   const { causes } = explainLines('java.io.IOException: No space left on device');

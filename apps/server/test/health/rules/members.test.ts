@@ -5,9 +5,11 @@ import type { Rule } from '../../../src/health/engine/rule.ts';
 import { type Poll, polls } from '../../../src/health/facts/polls.ts';
 import { status } from '../../../src/health/facts/status.ts';
 import { RULES } from '../../../src/health/rules/all-rules.ts';
+import { reconnectLoop } from '../../../src/health/rules/clients/reconnect-loop.ts';
 import { badVersion } from '../../../src/health/rules/members/bad-version.ts';
 import { configDrift } from '../../../src/health/rules/members/config-drift.ts';
 import { memberPauses } from '../../../src/health/rules/members/member-pauses.ts';
+import { memberSilent } from '../../../src/health/rules/members/member-silent.ts';
 import { noLeader } from '../../../src/health/rules/members/no-leader.ts';
 import { proxyDown } from '../../../src/health/rules/members/proxy-down.ts';
 import { sharedAddress } from '../../../src/health/rules/members/shared-address.ts';
@@ -26,6 +28,22 @@ function pollsOf(waits: readonly number[], figures = (_at: number) => ({ avg: 2,
   });
   return [{ member: member(1), polls }];
 }
+
+it('does not advise replacing the data of a member that has merely stopped', () => {
+  const status = statusOf([member(1), member(2), member(3, { state: 'down' })]);
+  const { findings } = judge(memberSilent, { status });
+  expect(findings.map(({ subject, procedure }) => [subject.name, procedure])).toEqual([
+    ['10.0.0.3:2181', undefined],
+  ]);
+});
+
+it('blames the pause of a member for reconnecting clients, and not jute.maxbuffer', () => {
+  const traffic = [{ alias: 'a', host: '10.0.0.9', member: member(1), connections: 4 }];
+  const fixWith = (waits: readonly number[]) =>
+    judge(reconnectLoop, { status: statusOf(), traffic, polls: pollsOf(waits) }).findings[0]?.fix.en;
+  expect(fixWith([2, 3_000, 2])).toMatch(/^Clients leave a member that pauses/);
+  expect(fixWith([2, 2, 2])).toContain('jute.maxbuffer');
+});
 
 describe('member-pauses', () => {
   const pauses = (cnt: number, sum: number, max: number) =>

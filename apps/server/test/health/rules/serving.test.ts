@@ -72,6 +72,7 @@ describe('the log of a serving member', () => {
     'WARN fsync-ing the write ahead log in SyncThread:1 took 150#ms',
     'WARN Close of session 0x1#\njava.io.IOException: Rejecting large request',
     'WARN Closing connection to /10.0.0.9:#\njava.lang.NullPointerException',
+    'WARN Closing session 0x1#\norg.apache.zookeeper.server.ClientCnxnLimitException: Connection throttle rejected connection',
     'WARN Exception causing close of session 0x1#: Unreasonable length = -7',
     'ERROR Unexpected exception in LearnerHandler:\njava.lang.IllegalStateException',
     'ERROR A message of a later release\njava.lang.IllegalStateException: Thing@#f',

@@ -13,7 +13,6 @@ export const memberFault = defineRule({
   level: 'now',
   title: say((t) => t.memberFault.title),
   when: "a member's log reports a full disk, a full heap or a port that it cannot open, in the last 5 minutes, again and again, or since it last served",
-  procedure: 'replace',
   needs: { status, serverLogs },
   check(facts, { nowMs }) {
     const repeats = recurring(facts, nowMs);
@@ -30,7 +29,9 @@ export const memberFault = defineRule({
           return event.kind === 'disk-full' ? t.diskFull(where) : t.outOfMemory(where);
         });
         const key = [about.key, event.kind].filter(Boolean).join(' ');
-        return { ...about, key, words, copy: lookFor(event) };
+        const draft = { ...about, key, words, copy: lookFor(event) };
+        // None of these faults puts the member's data in doubt. Damaged files have their own rule.
+        return event.kind === 'out-of-memory' ? { ...draft, procedure: 'restart' } : draft;
       });
     return outcome(facts, found);
   },

@@ -29,7 +29,6 @@ export const memberSilent = defineRule({
   alert: { forMs: 60_000, calmMs: 10_000 },
   isOutage: true,
   command: LAST_ERRORS,
-  procedure: 'replace',
   needs: { status },
   check({ status: fact }) {
     const { members } = fact;
