@@ -4,7 +4,7 @@ import { createTexts } from '../i18n/texts.ts';
 
 export const en = {
   which: ({ names }) => `Not observed: ${names}.`,
-  inSync: ({ n, all }) => `The leader reports ${n} of ${all} followers in sync.`,
+  inSync: ({ n, all }) => `The leader counts ${n} of ${all} followers.`,
   sessions: 'Sessions',
   connections: 'Connections',
   'connections.hint': 'As each member counts them, including those of Vivarium',

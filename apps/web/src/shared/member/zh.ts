@@ -3,7 +3,7 @@ import type { en } from './en.ts';
 
 export const zh: Record<keyof typeof en, Message> = {
   which: ({ names }) => `未观测：${names}。`,
-  inSync: ({ n, all }) => `leader 报告 ${all} 个 follower 中有 ${n} 个已同步。`,
+  inSync: ({ n, all }) => `leader 报告 ${all} 个 follower 中有 ${n} 个已连接。`,
   sessions: '会话数',
   connections: '连接数',
   'connections.hint': '由各成员统计，包括 Vivarium 自己的连接',
