@@ -103,5 +103,5 @@ export {
   type Verdict,
   verdictOf,
 } from './verdict.ts';
-export { hasQuorum, marginOf } from './verdict-facts.ts';
+export { hasQuorum, isPartlySeen, marginOf } from './verdict-facts.ts';
 export { type CastFacts, compareVotes, type VoteDecision } from './vote-order.ts';

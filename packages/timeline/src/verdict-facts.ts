@@ -4,6 +4,7 @@ import type { Verdict } from './verdict.ts';
 interface VerdictFacts {
   readonly kind: Verdict['kind'];
   readonly isUncertain?: boolean;
+  readonly isPartial?: boolean;
   readonly inStep?: number;
   readonly needed?: number;
   readonly margin?: number | null;
@@ -13,6 +14,11 @@ interface VerdictFacts {
 export function hasQuorum({ kind, isUncertain }: VerdictFacts): boolean | null {
   if (kind === 'unknown' || isUncertain === true) return null;
   return kind === 'led' || kind === 'leaderUnseen' || kind === 'standalone';
+}
+
+/** Whether members that are not observed may serve, so that a text must speak only of the observed ones. */
+export function isPartlySeen({ isUncertain, isPartial }: VerdictFacts): boolean {
+  return isUncertain === true || isPartial === true;
 }
 
 /**

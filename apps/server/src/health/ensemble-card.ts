@@ -7,6 +7,7 @@ import {
   type MemberView,
   type TxnBucket,
 } from '@vivarium/contract';
+import { isPartlySeen } from '@vivarium/timeline';
 import { LEVELS } from './engine/levels.ts';
 import { isSilent, txnsPerSecond } from './facts/status.ts';
 
@@ -85,8 +86,7 @@ function stateOf(
     return { state: isLong ? 'unknown' : 'attention', sinceMs: lastKnown };
   }
   const began = findings.find(({ rule }) => rule === 'no-leader')?.sinceMs;
-  if ('isUncertain' in verdict || 'isPartial' in verdict)
-    return { state: 'attention', sinceMs: began ?? lastKnown };
+  if (isPartlySeen(verdict)) return { state: 'attention', sinceMs: began ?? lastKnown };
   if (verdict.kind === 'noQuorum' || verdict.kind === 'electing')
     return { state: 'noQuorum', sinceMs: gapSinceMs ?? began ?? failovers.at(-1)?.startedAtMs ?? lastKnown };
   const [worst] = findings;

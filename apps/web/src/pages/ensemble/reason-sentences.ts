@@ -1,7 +1,7 @@
 import type { EnsembleView, Finding, ReasonView } from '@vivarium/contract';
+import { isPartlySeen } from '@vivarium/timeline';
 import type { Explain } from '../../shared/i18n/language.ts';
 import { isUnreachable, nameOfMember } from '../../shared/member/appearance.ts';
-import { isPartlySeen } from '../../shared/member/verdict.ts';
 import type { EnsembleTranslate } from './en.ts';
 
 /** Rules whose findings this page states from the members' status, without the rules' grace period. */

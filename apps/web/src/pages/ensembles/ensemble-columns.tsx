@@ -1,4 +1,5 @@
 import type { EnsembleCard } from '@vivarium/contract';
+import { isPartlySeen } from '@vivarium/timeline';
 import { lasted, sinceWhen, stateText, whyText } from '../../shared/ensembles/card-sentence.ts';
 import { useEnsemblesTexts } from '../../shared/ensembles/en.ts';
 import { StateIcon } from '../../shared/ensembles/state-icon.tsx';
@@ -6,7 +7,6 @@ import { Tag } from '../../shared/ensembles/tag.tsx';
 import { useHours } from '../../shared/ensembles/use-ensembles.ts';
 import { useLocalText } from '../../shared/health/finding-parts.tsx';
 import { count } from '../../shared/i18n/plural.ts';
-import { isPartlySeen } from '../../shared/member/verdict.ts';
 import { shortenerOf } from '../../shared/short-names.ts';
 import { type Column, Unknown } from '../../shared/ui/table/table.tsx';
 import { useIsPhone } from '../../shared/ui/use-is-phone.ts';

@@ -1,10 +1,10 @@
 import { Link, useNavigate } from '@tanstack/react-router';
 import type { EnsembleView, FailoverSummary } from '@vivarium/contract';
+import { isPartlySeen } from '@vivarium/timeline';
 import { causeSentence, recordedNames } from '../../shared/failover/cause-sentence.ts';
 import { outageText } from '../../shared/failover/outage-text.ts';
 import { formatTime } from '../../shared/i18n/format.ts';
 import { type Translate, useTranslate } from '../../shared/i18n/language.ts';
-import { isPartlySeen } from '../../shared/member/verdict.ts';
 import { Pane } from '../../shared/ui/pane.tsx';
 import { Table } from '../../shared/ui/table/table.tsx';
 import { here } from '../../shared/wire/address.ts';

@@ -1,8 +1,8 @@
 import type { EnsembleView, StandingView } from '@vivarium/contract';
-import { hasQuorum } from '@vivarium/timeline';
+import { hasQuorum, isPartlySeen } from '@vivarium/timeline';
 import { useState } from 'react';
 import { glyphOf } from '../../shared/member/appearance.ts';
-import { isMinority, isPartlySeen } from '../../shared/member/verdict.ts';
+import { isMinority } from '../../shared/member/verdict.ts';
 import { useLive } from '../../shared/stores/live.ts';
 import type { GlyphKind } from '../../shared/ui/glyph.tsx';
 import type { WriteState } from './states.ts';

@@ -1,13 +1,12 @@
 import { Link } from '@tanstack/react-router';
 import type { EnsembleView, MemberView } from '@vivarium/contract';
-import { marginOf } from '@vivarium/timeline';
+import { isPartlySeen, marginOf } from '@vivarium/timeline';
 import { causeSentence, recordedNames } from '../../shared/failover/cause-sentence.ts';
 import { outageText } from '../../shared/failover/outage-text.ts';
 import { formatStamp } from '../../shared/i18n/format.ts';
 import { useTranslate } from '../../shared/i18n/language.ts';
 import { areVotersDisputed, glyphOf, isSilent, lagText, leads } from '../../shared/member/appearance.ts';
 import { useClientColumn } from '../../shared/member/use-client-column.tsx';
-import { isPartlySeen } from '../../shared/member/verdict.ts';
 import { useShorten } from '../../shared/stores/member-names.ts';
 import { Glyph } from '../../shared/ui/glyph.tsx';
 import { Pane } from '../../shared/ui/pane.tsx';

@@ -1,5 +1,5 @@
 import type { EnsembleView } from '@vivarium/contract';
-import { isPartlySeen } from '../../shared/member/verdict.ts';
+import { isPartlySeen } from '@vivarium/timeline';
 
 /**
  * - `frozen`: there is no leader, so the tree cannot change.

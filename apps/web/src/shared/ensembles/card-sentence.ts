@@ -1,5 +1,5 @@
 import type { EnsembleCard, LocalText } from '@vivarium/contract';
-import { marginOf } from '@vivarium/timeline';
+import { isPartlySeen, marginOf } from '@vivarium/timeline';
 import { shortenerOf, shortNames } from '../short-names.ts';
 import type { EnsemblesTranslate } from './en.ts';
 
@@ -62,7 +62,7 @@ function standingText(card: EnsembleCard, et: EnsemblesTranslate, local: Localiz
       return et('state.unknown');
     case 'noQuorum':
     case 'electing':
-      if (verdict.isUncertain || verdict.isPartial) return et('state.uncertain');
+      if (isPartlySeen(verdict)) return et('state.uncertain');
       return et(`state.${verdict.kind}`, { n: verdict.answering, all: verdict.voters });
     case 'split':
       return et('state.split');
@@ -95,8 +95,7 @@ export function whyText(card: EnsembleCard, et: EnsemblesTranslate, local: Local
     if (silent.length > 0) parts.push(et('why.silent', { names: namesOf(silent, et), n: silent.length }));
     if (electing.length > 0)
       parts.push(et('why.electing', { names: namesOf(electing, et), n: electing.length }));
-    if (connections > 0 && !verdict.isUncertain && !verdict.isPartial)
-      parts.push(et('why.clients', { n: connections }));
+    if (connections > 0 && !isPartlySeen(verdict)) parts.push(et('why.clients', { n: connections }));
     return joined(parts, et);
   }
   if (verdict.kind === 'split') return et('why.split');

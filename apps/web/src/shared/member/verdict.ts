@@ -1,10 +1,6 @@
 import type { VerdictView } from '@vivarium/contract';
+import { isPartlySeen } from '@vivarium/timeline';
 import type { Translate } from '../i18n/language.ts';
-
-/** Whether members that are not observed may serve, so that a text must speak only of the observed ones. */
-export function isPartlySeen(verdict: VerdictView): boolean {
-  return 'isUncertain' in verdict || 'isPartial' in verdict;
-}
 
 /** Returns the ensemble's health as a plain-text sentence. While the member lists differ, it counts no voters. */
 export function verdictSentence(verdict: VerdictView, t: Translate, isDisputed = false): string {

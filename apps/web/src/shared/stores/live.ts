@@ -15,6 +15,7 @@ import type {
   VerdictView,
 } from '@vivarium/contract';
 import { EVENTS_KEPT, FAILOVERS_KEPT, JOBS_KEPT, TXN_BUCKETS_KEPT } from '@vivarium/contract';
+import { isPartlySeen } from '@vivarium/timeline';
 import { createStore, useStore } from '../store.ts';
 
 /** Connection between the page and the Vivarium server, not the state of the members. */
@@ -80,9 +81,7 @@ export function isQuorumLost({ ensemble }: Live): boolean {
 /** Returns whether the ensemble is known to have no leader: the quorum is lost or an election is running. */
 export function isLeaderless({ ensemble }: Live): boolean {
   const verdict = ensemble?.standing.verdict;
-  return (
-    showsNoQuorum(verdict) || (verdict?.kind === 'electing' && !verdict.isUncertain && !verdict.isPartial)
-  );
+  return showsNoQuorum(verdict) || (verdict?.kind === 'electing' && !isPartlySeen(verdict));
 }
 
 /** Returns the number of findings that need action now. */

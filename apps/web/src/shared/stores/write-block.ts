@@ -1,4 +1,5 @@
 import { type AccessHere, type EnsembleView, LOWEST_ROLE, type Right } from '@vivarium/contract';
+import { isPartlySeen } from '@vivarium/timeline';
 import { type Key, type Translate, useTranslate } from '../i18n/language.ts';
 import { isWithin, visible } from '../path.ts';
 import { type Live, useLive } from './live.ts';
@@ -46,7 +47,7 @@ function ofSession(ensemble: EnsembleView): Block | null {
 }
 
 function ofStanding({ standing }: EnsembleView): Block | null {
-  if ('isUncertain' in standing.verdict || 'isPartial' in standing.verdict) return null;
+  if (isPartlySeen(standing.verdict)) return null;
   switch (standing.verdict.kind) {
     case 'electing':
       return 'write.electing';

@@ -1,5 +1,6 @@
 import { reasonText } from '@vivarium/base';
 import type { MemberView } from '@vivarium/contract';
+import { isPartlySeen } from '@vivarium/timeline';
 import { LAST_ERRORS } from '../../engine/look.ts';
 import { defineRule, type FindingDraft } from '../../engine/rule.ts';
 import { sayCommon } from '../../engine/say.ts';
@@ -21,19 +22,17 @@ export const noLeader = defineRule({
     const { members, standing, isStarting } = fact;
     const { verdict } = standing;
     const { kind } = verdict;
-    const isUncertain = 'isUncertain' in verdict;
-    if (acceptsWrites(verdict) && !isUncertain) return {};
+    if (acceptsWrites(verdict) && !isPartlySeen(verdict)) return {};
     if (kind === 'unknown' || kind === 'leaderUnseen' || isStarting)
       return { gaps: [{ code: 'noLeader', reason: sayCommon((t) => t.noLeader), isPending: true }] };
     // The usual alert speaks of a leader, which a single server does not have.
-    const isUnobserved =
-      isUncertain || 'isPartial' in verdict || (members.length === 1 && members.every(isSilent));
+    const isUnobserved = isPartlySeen(verdict) || (members.length === 1 && members.every(isSilent));
     return { found: [{ ...aboutEnsemble(members), words: wordsOf(fact), isUnobserved }] };
   },
 });
 
 function wordsOf({ members, standing: { verdict } }: StatusFact): FindingDraft['words'] {
-  const isUncertain = 'isUncertain' in verdict || 'isPartial' in verdict;
+  const isUncertain = isPartlySeen(verdict);
   const down = members.filter(isSilent);
   const silent = namesOf(down);
   const electing = namesOf(members.filter((each) => !isSilent(each) && each.mode === 'looking'));

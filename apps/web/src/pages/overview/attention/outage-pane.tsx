@@ -1,8 +1,8 @@
 import { Link } from '@tanstack/react-router';
 import type { EnsembleView, VerdictView } from '@vivarium/contract';
+import { isPartlySeen } from '@vivarium/timeline';
 import { Plug, TriangleAlert } from 'lucide-react';
 import { useTranslate } from '../../../shared/i18n/language.ts';
-import { isPartlySeen } from '../../../shared/member/verdict.ts';
 import { useShorten } from '../../../shared/stores/member-names.ts';
 import { Pane } from '../../../shared/ui/pane.tsx';
 import { here } from '../../../shared/wire/address.ts';
