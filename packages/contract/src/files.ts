@@ -102,12 +102,12 @@ export type AdviceStep = Static<typeof adviceStep>;
 
 const filesAdvice = Type.Object(
   {
-    /** The cost of following the steps, such as "no transaction is lost". */
+    /** What the advised way would lose, such as "no transaction is lost". */
     loss: localText,
     title: localText,
     reason: localText,
     steps: Type.Array(adviceStep),
-    /** A repair into a copy, with the values for its plan. `isAdvised` if the steps need it; otherwise it is the last resort. */
+    /** A repair into a copy, with the values for its plan. `isAdvised` if the advice needs it; otherwise it is the last resort. */
     repair: orNull(
       Type.Object(
         { copy: copyName, without: Type.Array(hex64), text: localText, isAdvised: Type.Boolean() },

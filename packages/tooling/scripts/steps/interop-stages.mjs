@@ -193,7 +193,7 @@ export const INTEROP_STAGES = [
     arguments: interop('damaged folders'),
   },
   {
-    name: 'outages ended by the steps of the verdict',
+    name: 'outages ended by the procedures of the manual',
     units: 1,
     seeds: 0,
     counts: { drills: 3 },
