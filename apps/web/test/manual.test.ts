@@ -5,18 +5,63 @@ import { addressOf } from '../manual/pages.ts';
 
 const files = manualFiles();
 
+const words = (text: string): string[] => text.trim().split(/\s+/);
+/** Addresses that releases have served, and that people may have saved. Add to them; never remove one. */
+const RELEASED = {
+  pages: words(`
+    alerts application-reference applications architecture backups bulk-writes commands compatibility
+    configuration connecting contributing dashboard data-folders error-codes first-steps fixes health
+    health-rules history http-api import install kerberos kubernetes observer operations pages performance
+    protocol restore security server team tree tree-index troubleshooting upgrading values variables
+    README.zh applications.zh backups.zh connecting.zh first-steps.zh health.zh tree.zh troubleshooting.zh`),
+  topics: words(`
+    alerts audit backups connecting connectionLoss ensembles errors failover health jobs lists metrics
+    recipes start`),
+  /** Only the sections that the product has linked to. Any other anchor may lead to the top of its page. */
+  sections: words(`
+    alerts.html#send-alerts-to-a-chat
+    dashboard.html#audit-log
+    dashboard.html#jobs
+    dashboard.html#several-ensembles
+    error-codes.html#error-codes
+    health.html#what-healthy-means
+    health.zh.html#状态良好的含义
+    history.html#metrics
+    pages.html#failover
+    pages.html#recipes
+    troubleshooting.html#connectionloss
+    troubleshooting.html#lists-of-sessions-or-watches-are-empty
+    troubleshooting.zh.html#connectionloss
+    troubleshooting.zh.html#会话或-watch-列表是空的`),
+};
+
+function isServed(file: string, anchor = ''): boolean {
+  const target = files.get(file);
+  return target !== undefined && (anchor === '' || target.includes(`id="${decodeURI(anchor)}"`));
+}
+
 it('links from the page and within the served manual only to pages and headings that exist', () => {
   const broken = [...files]
     .filter(([name]) => name.endsWith('.html'))
     .flatMap(([name, html]) =>
       [...`${html}`.matchAll(/(?:<a href="|<img src="|; url=)(?!https?:)([^"#]*)#?([^"]*)"/g)]
-        .filter(([, file, anchor = '']) => {
-          const target = files.get(file || name);
-          return target === undefined || (anchor !== '' && !target.includes(`id="${decodeURI(anchor)}"`));
-        })
+        .filter(([, file, anchor]) => !isServed(file || name, anchor))
         .map(([link]) => `${name}: ${link}`),
     );
   expect(broken).toEqual([]);
+});
+
+it('keeps the pages of earlier releases, and the sections that they linked to', () => {
+  const addresses = [
+    ...RELEASED.pages.map((page) => `${page}.html`),
+    ...RELEASED.topics.flatMap((topic) => [`to-${topic}.en.html`, `to-${topic}.zh.html`]),
+    ...RELEASED.sections,
+  ];
+  const lost = addresses.filter((address) => {
+    const [file = '', anchor] = address.split('#');
+    return !isServed(file, anchor);
+  });
+  expect(lost).toEqual([]);
 });
 
 it('escapes markup, and gives repeated headings the anchors that GitHub does', () => {
