@@ -6,6 +6,7 @@ export const SECTIONS: Readonly<Record<ManualTopic, { readonly en: string; reado
   restart: { en: 'guide/fixes.md#restart-members-one-by-one', zh: 'zh/fixes.md#逐个重启成员' },
   replace: { en: 'guide/fixes.md#replace-the-data-of-one-member', zh: 'zh/fixes.md#替换一个成员的数据' },
   restore: { en: 'guide/fixes.md#restore-the-ensemble', zh: 'zh/fixes.md#恢复整个集群' },
+  dataLoss: { en: 'guide/fixes.md#three-ways-to-lose-data', zh: 'zh/fixes.md#三种丢数据的方式' },
   errors: { en: 'reference/error-codes.md#error-codes' },
   connectionLoss: {
     en: 'guide/troubleshooting.md#connectionloss',

@@ -7,6 +7,7 @@ import css from './fault-note.module.css';
 export type ManualTopic =
   | Procedure
   | 'start'
+  | 'dataLoss'
   | 'errors'
   | 'connectionLoss'
   | 'connecting'

@@ -16,6 +16,8 @@ export const en = {
     `Starting one member is enough: electing a leader needs ${needed} of ${voters} voters.`,
   'outage.start.more': ({ n, needed, voters }) =>
     `Start at least ${n} of these members: electing a leader needs ${needed} of ${voters} voters.`,
+  'outage.files':
+    'If a member has lost its files or was restored, start nothing before you have read the manual: writes can be lost.',
   'outage.none':
     'No voter is reachable. Check whether the servers are running and whether Vivarium can connect to them.',
   'outage.next': 'Open Ensemble',

@@ -4,6 +4,7 @@ import { isPartlySeen } from '@vivarium/timeline';
 import { Plug, TriangleAlert } from 'lucide-react';
 import { useTranslate } from '../../../shared/i18n/language.ts';
 import { useShorten } from '../../../shared/stores/member-names.ts';
+import { ManualLink } from '../../../shared/ui/manual-link.tsx';
 import { Pane } from '../../../shared/ui/pane.tsx';
 import { here } from '../../../shared/wire/address.ts';
 import css from './attention.module.css';
@@ -40,7 +41,12 @@ export function OutagePane({ ensemble, verdict }: OutagePaneProps) {
           <strong>
             {advice ? shorten(advice.title) : at(verdict.isUncertain ? 'outage.uncertain' : 'outage.none')}
           </strong>
-          {advice === null ? null : <p>{advice.text}</p>}{' '}
+          {advice === null ? null : <p>{advice.text}</p>}
+          {advice === null || ensemble.embedded ? null : (
+            <p>
+              {at('outage.files')} <ManualLink topic="dataLoss" />
+            </p>
+          )}{' '}
           <Link to="/c/$conn/ensemble" params={conn}>
             {at('outage.next')}
           </Link>

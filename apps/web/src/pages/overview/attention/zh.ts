@@ -14,6 +14,7 @@ export const zh: Record<keyof typeof en, Message> = {
     `启动其中一个即可：选出 leader 需要 ${voters} 个投票成员中的 ${needed} 个。`,
   'outage.start.more': ({ n, needed, voters }) =>
     `请至少启动其中 ${n} 个：选出 leader 需要 ${voters} 个投票成员中的 ${needed} 个。`,
+  'outage.files': '如果有成员丢失过数据文件或从备份恢复过，启动任何成员之前请先阅读手册，否则可能丢失写入。',
   'outage.none': '没有投票成员应答。请检查服务器是否在运行，以及 Vivarium 能否连接到它们。',
   'outage.next': '打开集群页',
   'outage.or': ' 或 ',
