@@ -11,7 +11,7 @@ import type { Known } from '../../src/tree/index/known.ts';
 import { member, settingOf, statusOf } from './rule-bench.ts';
 
 const text = (en: string) => ({ en, zh: en });
-const gapAt = (second: number): Gap => ({ code: 'catchingUp', reason: text(`${second} s`), isPending: true });
+const gapAt = (second: number): Gap => ({ code: 'partlyRead', reason: text(`${second} s`), isPending: true });
 
 /** Returns the seconds of two minutes in which the verdict was withheld. A read of null never ends. */
 async function withheld(
@@ -28,7 +28,7 @@ async function withheld(
     needs: { fact },
     check: () => ({}),
   });
-  const facts = new FactStore([fact], {} as CollectorDeps, () => 1_000 * second);
+  const facts = new FactStore([fact], { index: {} } as CollectorDeps, () => 1_000 * second);
   const checks = new Checks([settingOf(rule)]);
   const seconds: number[] = [];
   for (; second < 120; second += 1) {
@@ -52,8 +52,8 @@ it.each([1, 6, 30, 31, 45])(
 
 it('withholds the verdict when an answer of the index is overdue, or a read does not end', async () => {
   const stale = { is: 'stale', value: { value: 1 }, sinceMs: 0 } as const;
-  expect(await withheld(() => ({ ...stale, isOverdue: false }))).toEqual([]);
-  expect((await withheld(() => ({ ...stale, isOverdue: true })))[0]).toBe(31);
+  expect(await withheld(() => ({ ...stale, overdueSinceMs: null }))).toEqual([]);
+  expect((await withheld(() => ({ ...stale, overdueSinceMs: 0 })))[0]).toBe(31);
   expect((await withheld((second) => (second < 10 ? { value: 1 } : null)))[0]).toBe(41);
 });
 

@@ -42,7 +42,16 @@ function open(readsInBackground = true) {
   const wallMs = () => nowMs;
   const index = new TreeIndex({ tree, wallMs, readsInBackground });
   const reader = new RecipeReader({ aliasOf: () => 's-1', wallMs, endOf: () => null });
-  const survey = new RecipeSurvey({ index, reader, largeBytes: 9_750, recognisedAt: () => null, wallMs });
+  const survey = new RecipeSurvey({
+    index,
+    reader,
+    tree,
+    replica: () => null,
+    largeBytes: 9_750,
+    recognisedAt: () => null,
+    onFound: () => undefined,
+    wallMs,
+  });
   const deps = { index, recipes: { survey: survey.read.bind(survey) } };
   const facts = new FactStore([recipeSearch], deps as unknown as CollectorDeps, wallMs);
   /** Returns the reading, with the paths that it has requested from the server. */

@@ -13,6 +13,7 @@ import type { Rule } from '../../src/health/engine/rule.ts';
 import type { MemberAnswer } from '../../src/health/facts/member-history.ts';
 import { type StatusFact, status } from '../../src/health/facts/status.ts';
 import { attentionOf } from '../../src/released/attention.ts';
+import type { Age } from '../../src/tree/index/known.ts';
 
 export const settingOf = (rule: Rule, limit = rule.limit ?? null): RuleSetting => ({
   rule,
@@ -89,12 +90,14 @@ export class RuleBench {
 }
 
 /** Returns the dependencies of the collectors of locks and queues, which get `recipes` as if from the replica. */
-export function recipeDeps(recipes: () => readonly object[]): object {
+export function recipeDeps(recipes: () => readonly object[], age: Age | null = null): object {
   return {
     demo: { view: () => ({ isPaused: false }) },
     index: { readsInBackground: true },
     recipes: {
-      latestBelow: recipes,
+      get tracked() {
+        return recipes().map((recipe) => ({ recipe, age }));
+      },
       survey: async () => ({ is: 'current', value: { locks: [], queues: [] } }),
     },
   };

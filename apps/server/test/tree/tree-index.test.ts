@@ -26,7 +26,7 @@ describe('the index of the tree', () => {
     expect(await view.read(USER)).toEqual({ is: 'current', value: [1] });
     tree.toggleAcl('/n0');
     index.changed('/n0', false);
-    expect(view.latest).toEqual({ is: 'stale', value: [1], sinceMs: 7, isOverdue: false });
+    expect(view.latest).toEqual({ is: 'stale', value: [1], sinceMs: 7, overdueSinceMs: null });
     expect(await view.read(USER)).toEqual({ is: 'denied' });
   });
 

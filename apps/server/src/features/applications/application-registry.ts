@@ -4,9 +4,9 @@ import { inParallel } from '@vivarium/base';
 import type { EndedSession, RecognisedApplications, ZnodeMeanings } from '@vivarium/contract';
 import type { Masks } from '../../auth/access/masks.ts';
 import { refuse } from '../../base/faults.ts';
-import { failureOf, isRead } from '../../tree/index/known.ts';
+import { type Age, failureOf, isRead } from '../../tree/index/known.ts';
 import type { TreeIndex } from '../../tree/index/tree-index.ts';
-import type { View } from '../../tree/index/view.ts';
+import type { Demand, View } from '../../tree/index/view.ts';
 import { ApplicationOwners } from './ownership/application-owners.ts';
 import { ApplicationSearch } from './search/application-search.ts';
 import type { ApplicationChange } from './tracker/changes.ts';
@@ -90,30 +90,27 @@ export class ApplicationRegistry {
     return this.#last?.isPartial ?? true;
   }
 
+  /** The age of the last search for applications; null if it is current. Each state has its own age. */
+  get searchAge(): Age | null {
+    return this.#search.age;
+  }
+
   /** Reads what has changed. @throws errors of the ZooKeeper reads */
   update(isWatched = false): Promise<void> {
     if (isWatched) this.#askedAtMs = this.#deps.wallMs();
     if (this.#updating !== null) return this.#updating;
     const { live, wallMs } = this.#deps;
-    const startedMs = wallMs();
-    const isResting = Math.abs(startedMs - this.#rest.fromMs) < this.#rest.forMs;
-    if (this.#last !== null && (live === undefined || isResting)) return Promise.resolve();
-    this.#updating = this.#update().finally(() => {
-      const fromMs = wallMs();
-      // During a first read, an update spends its time waiting for replies.
-      const isRead = this.states.every(({ coverage }) => isComplete(coverage));
-      this.#rest = { fromMs, forMs: isRead ? Math.min(fromMs - startedMs, REST_MAX_MS) : 0 };
-      this.#updating = null;
-    });
-    return this.#updating;
+    const isResting = Math.abs(wallMs() - this.#rest.fromMs) < this.#rest.forMs;
+    return this.#last !== null && (live === undefined || isResting) ? Promise.resolve() : this.#startUpdate();
   }
 
-  /** Like `update`, but also searches for applications, and without a pause. */
+  /** Like `update`, but without a pause. It also searches for applications, and polls if changes are not reported. */
   async updateNow(): Promise<void> {
+    this.#askedAtMs = this.#deps.wallMs();
     await this.#search.find('user', this.declared, true);
-    await this.#updating;
-    this.#rest = { fromMs: 0, forMs: 0 };
-    await this.update(true);
+    // An update that is under way may have missed a change, and its caller handles its failure.
+    while (this.#updating !== null) await this.#updating.catch(() => undefined);
+    await this.#startUpdate({ pollMs: 0 });
   }
 
   /** Returns the recognised applications. @throws errors of the ZooKeeper reads */
@@ -215,7 +212,20 @@ export class ApplicationRegistry {
     if (this.#last === null) await this.update(true);
   }
 
-  async #update(): Promise<void> {
+  #startUpdate(terms: Pick<Demand, 'pollMs'> = {}): Promise<void> {
+    const { wallMs } = this.#deps;
+    const startedMs = wallMs();
+    this.#updating = this.#update(terms).finally(() => {
+      const fromMs = wallMs();
+      // During a first read, an update spends its time waiting for replies.
+      const isRead = this.states.every(({ coverage }) => isComplete(coverage));
+      this.#rest = { fromMs, forMs: isRead ? Math.min(fromMs - startedMs, REST_MAX_MS) : 0 };
+      this.#updating = null;
+    });
+    return this.#updating;
+  }
+
+  async #update(terms: Pick<Demand, 'pollMs'>): Promise<void> {
     const { live, wallMs, declared } = this.#deps;
     const priority = Math.abs(wallMs() - this.#askedAtMs) < WATCHED_MS ? 'user' : 'verdict';
     try {
@@ -226,7 +236,7 @@ export class ApplicationRegistry {
       const all = [...this.#tracked.values()];
       await inParallel(all, APPLICATIONS_IN_FLIGHT, async (each) => {
         const before = each.state?.model;
-        const changes = await each.update({ priority }, nowMs);
+        const changes = await each.update({ priority, ...terms }, nowMs);
         if (each.state !== null && each.state.model !== before) this.#remember(each.state);
         if (changes.length > 0) for (const listener of this.#listeners) listener(changes);
       });

@@ -11,23 +11,20 @@ import {
 import { isWithin, parentOrNull } from '@vivarium/jute';
 import { CANARY_PATH } from '@vivarium/observe';
 import { nullIf } from '@vivarium/platform';
-import { Cached } from '../../base/cached.ts';
 import { detach } from '../../base/detach.ts';
 import { FaultError, refuse } from '../../base/faults.ts';
 import { DEFAULT_MAX_BUFFER_BYTES } from '../../source/ensemble/quorum-observer.ts';
 import type { Hub } from '../../stream/hub.ts';
-import { IndexFullError } from '../../tree/index/entry-store.ts';
-import { failureOf, isRead, type Known } from '../../tree/index/known.ts';
+import { type Age, ageOf, failureOf, isRead, type Known } from '../../tree/index/known.ts';
 import type { TreeIndex } from '../../tree/index/tree-index.ts';
 import type { Demand, View } from '../../tree/index/view.ts';
 import type { ReplicaSource } from '../../tree/replica.ts';
-import { replicaTree } from '../../tree/replica-tree.ts';
-import { inBulk, orNull, type TreeReader } from '../../tree/tree-reader.ts';
+import { orNull, type TreeReader } from '../../tree/tree-reader.ts';
 import { CLAIM_SUFFIXES, isIdleLine } from './claims-path.ts';
 import { RecipeMemory } from './recipe-memory.ts';
 import type { RecipeReader } from './recipe-reader.ts';
 import { RecipeSurvey, type Surveyed } from './recipe-survey.ts';
-import { isInternal, type Searched, searchRecipes } from './search-recipes.ts';
+import { isInternal, type Searched } from './search-recipes.ts';
 
 /** Shortest time between two reads of a recipe, ms. */
 const READ_MS = 250;
@@ -36,15 +33,11 @@ const READ_MS = 250;
  * per second, decay even while no znode changes.
  */
 const REFRESH_MS = 2_000;
-/** Shortest time between two background searches, ms. A search runs only if the tree has changed. */
-const SEARCH_MS = 30_000;
-/** Shortest time for which search results are reused, ms. */
-const FOUND_FOR_MS = 2_000;
+/** Nothing is searched in the background this soon after the start, ms. */
+const QUIET_START_MS = 30_000;
 /** While changes are not reported, a recipe that no page shows is checked at this age, ms. */
 const UNSEEN_POLL_MS = 120_000;
-/** The result of a search of the whole tree is cached for this many times as long as the search took, to keep the load low. */
-const REST = 5;
-/** The last state of a recipe outlasts a lost connection by this long, so that an election does not erase it, ms. */
+/** On pages, the last state of a recipe outlasts a lost connection by this long, so that an election does not erase it, ms. */
 const BRIDGED_MS = 30_000;
 /** A request waits this long for a replica that is behind, ms. */
 const CATCH_UP_MS = 5_000;
@@ -63,11 +56,16 @@ interface Remembered {
   sent?: RecipeView | null | undefined;
 }
 
+export interface TrackedRecipe {
+  readonly recipe: RecipeView;
+  /** Null if it is current. */
+  readonly age: Age | null;
+}
+
 export interface RecipeRegistryDeps {
   readonly hub: Hub;
   readonly index: TreeIndex;
   readonly reader: RecipeReader;
-  /** A search of the whole tree reads the replica, or else `tree`. It could exceed the memory of the index. */
   readonly tree: TreeReader;
   readonly replica: ReplicaSource;
   readonly isFreeToAsk: boolean;
@@ -89,37 +87,28 @@ export class RecipeRegistry {
   readonly #deps: RecipeRegistryDeps;
   readonly #remembered = new Map<string, Remembered>();
   readonly #survey: RecipeSurvey;
-  readonly #whole: Cached<FoundRecipes>;
+  readonly #openedMs: number;
   readonly #unfollow: () => void;
   readonly #refreshing = setInterval(() => this.refresh(), REFRESH_MS);
   #reading: ReturnType<typeof setTimeout> | undefined;
-  /** Whether znodes outside the known recipes were created or deleted since the last search in the background. */
-  #isOverlooked = true;
-  #searchedAtMs: number;
 
   constructor(deps: RecipeRegistryDeps) {
-    const { hub, index } = deps;
-    this.reader = deps.reader;
+    const { hub, index, reader, tree, replica } = deps;
+    this.reader = reader;
     this.#deps = deps;
-    this.#searchedAtMs = hub.nowMs;
+    this.#openedMs = hub.nowMs;
     const recognisedAt = (path: string) =>
       this.#remembered.get(keyOf({ path, as: null }))?.memory.recognised ?? null;
     const largeBytes = LARGE_ZNODE_SHARE * DEFAULT_MAX_BUFFER_BYTES;
     this.#survey = new RecipeSurvey({
       index,
-      reader: deps.reader,
+      reader,
+      tree,
+      replica,
       largeBytes,
       recognisedAt,
+      onFound: (found) => this.#adopt(found),
       wallMs: () => hub.nowMs,
-    });
-    this.#whole = new Cached({
-      keptMs: (tookMs) => Math.max(FOUND_FOR_MS, REST * tookMs),
-      nowMs: () => hub.nowMs,
-      read: async () => {
-        const replica = deps.replica();
-        const tree = replica === null ? inBulk(deps.tree) : replicaTree(() => replica);
-        return this.#adopt(await searchRecipes(tree, { recognisedAt }), hub.nowMs);
-      },
     });
     this.#unfollow = hub.followEach((change) => this.#onChange(change));
   }
@@ -142,15 +131,23 @@ export class RecipeRegistry {
     return known.value;
   }
 
-  /** See `RecipeSurvey.read`. The result is empty while there is a replica, because `latestBelow` then has all recipes. */
+  /** See `RecipeSurvey.read`. It also brings `tracked` up to date, if that is free or a user waits. */
   async survey(demand: Demand, isForced: boolean): Promise<Known<Surveyed>> {
-    if (this.#deps.replica() === null) return this.#survey.read(demand, isForced);
-    if (isForced) {
-      this.#whole.clear();
-      await this.#whole.get();
-      await Promise.all([...this.#remembered.values()].map(({ state }) => state.read(demand)));
-    }
-    return { is: 'current', value: { locks: [], queues: [], large: [] } };
+    const surveyed = await this.#survey.read(demand, isForced);
+    const wanted = [...this.#remembered.values()].filter(
+      ({ isRequested }) => this.#isFree || (isRequested && demand.priority === 'user'),
+    );
+    await Promise.all(wanted.map(({ state }) => state.read(demand)));
+    return surveyed;
+  }
+
+  /** The last state of each recognized recipe that is tracked, however old it is. */
+  get tracked(): TrackedRecipe[] {
+    return [...this.#remembered.values()].flatMap(({ recipe: { as }, state: { latest } }) =>
+      as === null && 'value' in latest && latest.value !== null
+        ? { recipe: latest.value, age: ageOf(latest) }
+        : [],
+    );
   }
 
   /** Returns the last known state of each recognized recipe at and below a path. Sends no requests. */
@@ -163,7 +160,7 @@ export class RecipeRegistry {
 
   /** Searches for recipes of `kind` (null: any kind). With `isAll`, searches the whole tree, however large it is. */
   async found(kind: RecipeKind | null, isAll = false): Promise<FoundRecipes> {
-    const [{ recipes, ...rest }, owned] = await Promise.all([this.#find(isAll, 'user'), this.#deps.owned()]);
+    const [{ recipes, ...rest }, owned] = await Promise.all([this.#survey.list(isAll), this.#deps.owned()]);
     for (const known of this.#remembered.values()) known.isRequested = true;
     this.#readAll('user');
     const wanted = recipes.filter(
@@ -200,7 +197,8 @@ export class RecipeRegistry {
   #latestOf(recipe: FollowedRecipe): RecipeView | null {
     const known = this.#remembered.get(keyOf(recipe))?.state.latest;
     if (known?.is !== 'stale') return known?.is === 'current' ? known.value : null;
-    return known.isOverdue && this.#deps.hub.nowMs - known.sinceMs > BRIDGED_MS ? null : known.value;
+    const isTooOld = known.overdueSinceMs !== null && this.#deps.hub.nowMs - known.sinceMs > BRIDGED_MS;
+    return isTooOld ? null : known.value;
   }
 
   /** Returns the state of a recipe that a user wants. It is computed anew, because its rates depend on the time. */
@@ -230,10 +228,10 @@ export class RecipeRegistry {
   }
 
   #onChange(change: Change): void {
-    if (change.kind === 'reread') this.#isOverlooked = true;
+    if (change.kind === 'reread') this.#survey.outdate();
     if (change.kind !== 'znode' || change.change === 'stat' || change.path === CANARY_PATH) return;
     const isKnown = (path: string) => isIdleLine(path) || this.#remembered.has(keyOf({ path, as: null }));
-    this.#isOverlooked ||= change.change !== 'changed' && !concerned(change.path).some(isKnown);
+    if (change.change !== 'changed' && !concerned(change.path).some(isKnown)) this.#survey.outdate();
     this.#schedule();
   }
 
@@ -271,28 +269,15 @@ export class RecipeRegistry {
 
   async #searchIfFree(): Promise<void> {
     const { hub, index } = this.#deps;
-    const isDue = this.#isOverlooked && Math.abs(hub.nowMs - this.#searchedAtMs) >= SEARCH_MS;
-    if (!isDue || !this.#isFree || !index.readsInBackground) return;
-    this.#isOverlooked = false;
-    this.#searchedAtMs = hub.nowMs;
-    const done = await this.#find(false, 'background').catch(nullIf(ZooKeeperError, FaultError));
-    this.#isOverlooked ||= done === null;
-  }
-
-  async #find(isAll: boolean, priority: Demand['priority']): Promise<FoundRecipes> {
-    if (isAll || this.#deps.replica() !== null) return this.#whole.get();
-    const known = await this.#survey.list(priority);
-    if ('error' in known && known.error instanceof IndexFullError)
-      return { atMs: this.#deps.hub.nowMs, recipes: [], looked: 0, isPartial: true };
-    if (!isRead(known)) throw failureOf(known);
-    return this.#adopt(known.value, known.is === 'stale' ? known.sinceMs : this.#deps.hub.nowMs);
+    if (!this.#isFree || !index.readsInBackground || Math.abs(hub.nowMs - this.#openedMs) < QUIET_START_MS)
+      return;
+    await this.#survey.discover().catch(nullIf(ZooKeeperError, FaultError));
   }
 
   /** Starts tracking the recipes that a search has found. */
-  #adopt({ found }: Searched, atMs: number): FoundRecipes {
-    for (const recipe of found.recipes.slice(0, REMEMBERED_MAX))
+  #adopt({ recipes }: Searched['found']): void {
+    for (const recipe of recipes.slice(0, REMEMBERED_MAX))
       this.#remember({ path: recipe.path, as: null }).memory.recognised = recipe;
-    return { atMs, ...found };
   }
 }
 

@@ -1,15 +1,19 @@
 import type { Recognised } from '@vivarium/applications';
-import { RECIPE_SEARCH_NODES_MAX, type RecipeView } from '@vivarium/contract';
+import { type FoundRecipes, RECIPE_SEARCH_NODES_MAX, type RecipeView } from '@vivarium/contract';
 import type { LargeNode } from '@vivarium/observe';
-import { basedOn, type Known } from '../../tree/index/known.ts';
+import { IndexFullError } from '../../tree/index/entry-store.ts';
+import { basedOn, failureOf, isRead, type Known, mapKnown } from '../../tree/index/known.ts';
 import type { TreeIndex } from '../../tree/index/tree-index.ts';
 import type { Demand, View } from '../../tree/index/view.ts';
-import { orNull, type TreeReader } from '../../tree/tree-reader.ts';
+import type { ReplicaSource } from '../../tree/replica.ts';
+import { replicaTree } from '../../tree/replica-tree.ts';
+import { inBulk, orNull, type TreeReader } from '../../tree/tree-reader.ts';
 import { RecipeMemory } from './recipe-memory.ts';
 import type { RecipeReader } from './recipe-reader.ts';
 import { type Searched, searchRecipes } from './search-recipes.ts';
+import { BACKGROUND_SEARCH_MS, WholeSearch } from './whole-search.ts';
 
-/** Shortest time between two searches of a tree that changes, unless somebody asks for one, ms. */
+/** Shortest time between two limited searches of a tree that changes, unless somebody asks for one, ms. */
 const SEARCH_MS = 600_000;
 /** Maximum number of znodes of a search while no page lists the recipes. */
 const UNSEEN_NODES_MAX = 10_000;
@@ -35,15 +39,22 @@ export interface Surveyed {
 export interface RecipeSurveyDeps {
   readonly index: TreeIndex;
   readonly reader: RecipeReader;
+  /** A search of the whole tree reads the replica, or else `tree`. */
+  readonly tree: TreeReader;
+  readonly replica: ReplicaSource;
   /** Size from which data or a list of children counts as large. */
   readonly largeBytes: number;
   readonly recognisedAt: (path: string) => Recognised | null;
+  /** Is called after each search, except for the small one that only Health needs. */
+  readonly onFound: (found: Searched['found']) => void;
   readonly wallMs: () => number;
 }
 
-/** The limited search for recipes, which pages and Health share while there is no replica. */
+/** The search for recipes, which pages and Health share. It covers the whole replica, and without one is limited. */
 export class RecipeSurvey {
   readonly #wallMs: () => number;
+  readonly #replica: ReplicaSource;
+  readonly #whole: WholeSearch;
   readonly #search: View<Searched>;
   readonly #followed: View<Surveyed>;
   #memories = new Map<string, RecipeMemory>();
@@ -52,15 +63,26 @@ export class RecipeSurvey {
   /** Whether the last search had the budget of a page. */
   #isWide = false;
 
-  constructor({ index, reader, largeBytes, recognisedAt, wallMs }: RecipeSurveyDeps) {
+  constructor(deps: RecipeSurveyDeps) {
+    const { index, reader, largeBytes, recognisedAt, onFound, wallMs } = deps;
     this.#wallMs = wallMs;
-    const search = (tree: TreeReader): Promise<Searched> => {
+    this.#replica = deps.replica;
+    this.#whole = new WholeSearch(async () => {
+      const replica = deps.replica();
+      const tree = replica === null ? inBulk(deps.tree) : replicaTree(() => replica);
+      const searched = await searchRecipes(tree, { recognisedAt });
+      onFound(searched.found);
+      return searched;
+    }, wallMs);
+    const search = async (tree: TreeReader): Promise<Searched> => {
       this.#isWide = Math.abs(wallMs() - this.#listedAtMs) < SEARCH_MS;
-      return searchRecipes(tree, {
+      const searched = await searchRecipes(tree, {
         nodesMax: this.#isWide ? RECIPE_SEARCH_NODES_MAX : UNSEEN_NODES_MAX,
         recognisedAt: (path) => recognisedAt(path) ?? this.#memories.get(path)?.recognised ?? null,
         largeBytes,
       });
+      if (this.#isWide) onFound(searched.found);
+      return searched;
     };
     const follow = async (tree: TreeReader): Promise<Surveyed> => {
       const sizes = await readSizes(tree, this.#large);
@@ -71,20 +93,34 @@ export class RecipeSurvey {
     this.#followed = index.view(follow, { keptMs: SEARCH_MS });
   }
 
-  /** Searches for a page that lists the recipes. */
-  list(priority: Demand['priority']): Promise<Known<Searched>> {
-    this.#listedAtMs = this.#wallMs();
-    const { latest } = this.#search;
-    if (!this.#isWide || !('value' in latest)) {
-      this.#search.invalidate();
-      return this.#search.read({ priority, pollMs: 0 });
-    }
-    const pauseMs = Math.max(PAGE_REST_MS.least, PAGE_REST_MS.perZnode * latest.value.found.looked);
-    return this.#search.read({ priority, pauseMs, pollMs: pauseMs });
+  /** See `WholeSearch.outdate`. The index follows the znodes of the limited search by itself. */
+  outdate(): void {
+    this.#whole.outdate();
   }
 
-  /** Reads the locks, queues and large znodes of the last search. With `isForced`, it searches first in any case. */
+  /** Searches for a page that lists the recipes; with `isAll`, in the whole tree. @throws errors of the reads */
+  async list(isAll: boolean): Promise<FoundRecipes> {
+    if (isAll || this.#replica() !== null) return this.#whole.list();
+    const known = await this.#searchWidely('user', PAGE_REST_MS.least);
+    if ('error' in known && known.error instanceof IndexFullError)
+      return { atMs: this.#wallMs(), recipes: [], looked: 0, isPartial: true };
+    if (!isRead(known)) throw failureOf(known);
+    return { atMs: known.is === 'stale' ? known.sinceMs : this.#wallMs(), ...known.value.found };
+  }
+
+  /** Searches as for a page, but seldom and only after a change. @throws errors of the reads */
+  async discover(): Promise<void> {
+    if (this.#replica() !== null) await this.#whole.read(false);
+    else await this.#searchWidely('background', BACKGROUND_SEARCH_MS);
+  }
+
+  /**
+   * Reads the locks, queues and large znodes of the last search. With `isForced`, it searches first in any case. The
+   * lists are empty while there is a replica, because `onFound` then gets all recipes.
+   */
   async read(demand: Demand, isForced: boolean): Promise<Known<Surveyed>> {
+    if (this.#replica() !== null)
+      return mapKnown(await this.#whole.read(isForced), () => ({ locks: [], queues: [], large: [] }));
     const searched = await this.#search.read(
       isForced ? demand : { ...demand, pauseMs: SEARCH_MS, pollMs: SEARCH_MS },
     );
@@ -95,6 +131,17 @@ export class RecipeSurvey {
     ];
     this.#followed.invalidate();
     return basedOn(await this.#followed.read(demand), searched);
+  }
+
+  #searchWidely(priority: Demand['priority'], restMs: number): Promise<Known<Searched>> {
+    this.#listedAtMs = this.#wallMs();
+    const { latest } = this.#search;
+    if (!this.#isWide || !('value' in latest)) {
+      this.#search.invalidate();
+      return this.#search.read({ priority, pollMs: 0 });
+    }
+    const pauseMs = Math.max(restMs, PAGE_REST_MS.perZnode * latest.value.found.looked);
+    return this.#search.read({ priority, pauseMs, pollMs: pauseMs });
   }
 
   /** A search with a smaller budget must not lose what a page's search has found. */

@@ -35,6 +35,8 @@ export interface Reading<T> {
   readonly gaps?: readonly Gap[];
   /** How much was read, if the collector has a budget. */
   readonly coverage?: LocalText;
+  /** The name of its part that is furthest behind, such as an application. Default: the name of the collector. */
+  readonly oldestPart?: LocalText;
   /** Least time until the next read is due, ms, at any pace and despite gaps. Set it after a costly read. */
   readonly pauseMs?: number;
 }
@@ -54,7 +56,7 @@ export interface FactReader<T> {
   /** Time between two reads, ms. */
   readonly everyMs: number | Readonly<Record<Pace, number>>;
   /** A failure is thrown. The last reading then stays valid for three intervals. A reader of the index returns its age too. */
-  read(round: Round): Reading<T> | Promise<Reading<T> | Known<Reading<T>>>;
+  read(round: Round): Reading<T> | Known<Reading<T>> | Promise<Reading<T> | Known<Reading<T>>>;
   /** Drops znode data that it has kept, because the masks have changed. */
   forgetValues?(): void;
   close?(): void;

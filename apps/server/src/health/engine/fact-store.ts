@@ -1,7 +1,7 @@
 import { ZooKeeperError } from '@vivarium/client';
 import type { CheckCost, HealthView } from '@vivarium/contract';
 import { FaultError } from '../../base/faults.ts';
-import { failureOf, isRead, type Known } from '../../tree/index/known.ts';
+import { type Age, ageOf, failureOf, isRead, type Known } from '../../tree/index/known.ts';
 import type { Collector, CollectorDeps, FactReader, Gap, Pace, Reading, Round } from './collector.ts';
 import { sayCommon } from './say.ts';
 
@@ -23,8 +23,8 @@ interface Running {
   readonly followers: Collector<unknown>[];
   reading: Reading<unknown>;
   readAtMs: number | null;
-  /** Changes from this time on may be missing in the reading; null if it was current. */
-  staleSinceMs: number | null;
+  /** Null if the reading was current. */
+  age: Age | null;
   startedAtMs: number;
   /** Number of failed or incomplete reads in a row. */
   failures: number;
@@ -57,20 +57,18 @@ export class FactStore {
       const isForced = forced.includes(each.collector.cost);
       if (isForced || this.#isDue(each, round)) reads.push(this.#read(each, { ...round, isForced }));
       else if (each.current !== null && each.collector.cost === 'reads')
-        markIfBehind(each, each.startedAtMs, round.nowMs);
+        this.#markIfBehind(each, each.age?.overdueSinceMs ?? each.startedAtMs, round.nowMs);
     }
     await Promise.all(reads);
   }
 
   coverage(): HealthView['coverage'] {
-    return [...this.#running.values()].map(
-      ({ collector: { name, cost }, reading, readAtMs, staleSinceMs }) => ({
-        source: name,
-        cost,
-        readAtMs: staleSinceMs ?? readAtMs,
-        text: reading.coverage ?? null,
-      }),
-    );
+    return [...this.#running.values()].map(({ collector: { name, cost }, reading, readAtMs, age }) => ({
+      source: name,
+      cost,
+      readAtMs: age?.sinceMs ?? readAtMs,
+      text: reading.coverage ?? null,
+    }));
   }
 
   /** Drops the readings that can contain znode data, including those under way. */
@@ -128,8 +126,9 @@ export class FactStore {
       each.failures = reading.gaps?.some(({ setting }) => setting === undefined) ? each.failures + 1 : 0;
       each.reading = reading;
       each.readAtMs = this.#wallMs();
-      each.staleSinceMs = known.is === 'stale' ? known.sinceMs : null;
-      if (known.is === 'stale' && known.isOverdue) markIfBehind(each, known.sinceMs, each.readAtMs);
+      each.age = ageOf(known);
+      if (known.is === 'stale' && known.overdueSinceMs !== null)
+        this.#markIfBehind(each, known.overdueSinceMs, each.readAtMs);
     } catch (error) {
       if (each.current !== round) return;
       each.failures += 1;
@@ -146,15 +145,17 @@ export class FactStore {
     );
     await Promise.all(due.map((follower) => this.#read(follower, { nowMs: this.#wallMs(), pace })));
   }
-}
 
-/** Adds a gap to a reading that lacks the changes since `sinceMs`, unless its pace explains that. */
-function markIfBehind(each: Running, sinceMs: number, nowMs: number): void {
-  const { reading, reader, collector } = each;
-  if (reading.value === undefined || nowMs - sinceMs < intervalOf(reader, 'rest') + BEHIND_MS) return;
-  const reason = sayCommon((t) => t.behind(collector.name, nowMs - sinceMs));
-  const others = reading.gaps?.filter(({ code }) => code !== 'behind') ?? [];
-  each.reading = { ...reading, gaps: [...others, { code: 'behind', reason, sinceMs, isPending: true }] };
+  /** Adds a gap to a reading that has been overdue since `sinceMs`, unless its pace explains that. */
+  #markIfBehind(each: Running, sinceMs: number, nowMs: number): void {
+    const { reading, reader, collector } = each;
+    if (reading.value === undefined || nowMs - sinceMs < intervalOf(reader, 'rest') + BEHIND_MS) return;
+    const reason = sayCommon((t, l) => t.behind(reading.oldestPart?.[l] ?? collector.name, nowMs - sinceMs));
+    const remedy = this.#deps.index.isFree ? {} : { setting: '--tap' };
+    const others = reading.gaps?.filter(({ code }) => code !== 'behind') ?? [];
+    const gap = { code: 'behind', reason, sinceMs, isPending: true, ...remedy };
+    each.reading = { ...reading, gaps: [...others, gap] };
+  }
 }
 
 function unread({ name }: Collector<unknown>): Omit<Running, 'collector' | 'reader' | 'followers'> {
@@ -162,7 +163,7 @@ function unread({ name }: Collector<unknown>): Omit<Running, 'collector' | 'read
   return {
     reading,
     readAtMs: null,
-    staleSinceMs: null,
+    age: null,
     startedAtMs: Number.NEGATIVE_INFINITY,
     failures: 0,
     current: null,

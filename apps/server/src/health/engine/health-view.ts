@@ -62,7 +62,7 @@ export function healthOf({
         reason: sayCommon((t, l) => t.suspected(suspect.finding.text[l])),
         isPending: true,
       });
-    isOpen ||= gaps.some(({ isPending, withholdsVerdict }) => (isPending ? !isSettled : withholdsVerdict));
+    isOpen ||= gaps.some(({ isPending, withholdsVerdict }) => withholdsVerdict || (isPending && !isSettled));
     isOpen ||=
       !(rule.hasSpikes && isSettled) && own.some(({ hasPending, level }) => hasPending && level !== 'advice');
     if (missing.length > 0) unchecked.push(uncheckedOf(rule, missing));

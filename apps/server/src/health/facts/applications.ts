@@ -7,10 +7,11 @@ import {
 } from '@vivarium/contract';
 import { isWithin } from '@vivarium/jute';
 import { DEMO_ROOT, isDemoMark } from '@vivarium/scenarios';
-import { type ApplicationState, isUpToDate } from '../../features/applications/tracker/state.ts';
-import { mayHideOutage, unreadOf } from '../../features/applications/views/summary.ts';
+import { type ApplicationState, isComplete } from '../../features/applications/tracker/state.ts';
+import { hasHiddenZnodes, mayHideOutage, unreadOf } from '../../features/applications/views/summary.ts';
+import { asOldAs, type Known } from '../../tree/index/known.ts';
 import { orNull } from '../../tree/tree-reader.ts';
-import type { Collector, CollectorDeps, Gap } from '../engine/collector.ts';
+import type { Collector, CollectorDeps, Gap, Reading } from '../engine/collector.ts';
 import { say } from '../rules/applications/say.ts';
 import { BACKGROUND_OFF, demandAt } from './indexed.ts';
 
@@ -31,11 +32,24 @@ export const applicationStates: Collector<readonly ApplicationState[]> = {
         const value: ApplicationState[] = [];
         for (const state of applications.states)
           if (!state.isForgotten && !(await isStoppedDemo(state.root))) value.push(state);
-        return { value, coverage: say((t) => t.coverage(applications.isPartial)) };
+        return withAge({ value, coverage: say((t) => t.coverage(applications.isPartial)) }, value, deps);
       },
     };
   },
 };
+
+/** Gives a reading the age of the oldest of `states`, or of the search for applications. */
+function withAge<T>(
+  reading: Reading<T>,
+  states: readonly ApplicationState[],
+  { applications }: CollectorDeps,
+): Known<Reading<T>> {
+  const known = asOldAs(reading, [applications.searchAge, ...states.map(({ age }) => age)]);
+  if (known.is !== 'stale' || known.overdueSinceMs === null) return known;
+  const oldest = states.find(({ age }) => age?.overdueSinceMs === known.overdueSinceMs);
+  if (oldest === undefined) return known;
+  return { ...known, value: { ...reading, oldestPart: say((_, language) => labelOf(oldest, language)) } };
+}
 
 /** Returns a test for the roots of simulated applications that are switched off or still starting, which is no outage. */
 function stoppedDemoIn({ demo, source }: CollectorDeps): (root: string) => Promise<boolean> {
@@ -58,38 +72,26 @@ function deniedOf({ refusals }: ApplicationState): LocalText | null {
   return paths.length === 0 ? null : say((t) => t.denied(paths.length, paths.slice(0, NAMED_MAX)));
 }
 
-/** Returns what these applications' models lack. */
+/** Returns what these applications' models lack. Their age is left to `FactStore`. */
 export function gapsOf(states: readonly ApplicationState[]): Gap[] {
+  const all = states.flatMap((state) => gapOf(state) ?? []);
   // A pending gap withholds the verdict, so it must be among the named ones.
-  const behindFirst = states.toSorted((a, b) => Number(isUpToDate(a)) - Number(isUpToDate(b)));
-  const gaps = behindFirst.flatMap((state): Gap[] => {
-    const denied = isUpToDate(state) ? deniedOf(state) : null;
-    const unread = denied ?? unreadOf(state);
-    if (unread === null) return [];
-    const reason = say((t, language) => t.unread(labelOf(state, language), unread[language]));
-    const { id: about, overdueSinceMs: sinceMs } = state;
-    if (!isUpToDate(state))
-      return [
-        {
-          code: 'catchingUp',
-          about,
-          reason,
-          setting: '--tap',
-          isPending: true,
-          ...(sinceMs !== null && { sinceMs }),
-        },
-      ];
-    return [
-      {
-        code: denied === null ? 'unread' : 'denied',
-        about,
-        reason,
-        withholdsVerdict: denied !== null || mayHideOutage(state),
-      },
-    ];
-  });
+  const gaps = all.toSorted((a, b) => Number(b.isPending === true) - Number(a.isPending === true));
   const decisive = gaps.find(({ withholdsVerdict }) => withholdsVerdict);
   return gaps.filter((gap, at) => at < NAMED_MAX || gap === decisive);
+}
+
+function gapOf(state: ApplicationState): Gap | null {
+  const isRead = isComplete(state.coverage) && !state.isOutdated;
+  const denied = deniedOf(state);
+  const unread = (isRead ? denied : null) ?? unreadOf({ ...state, age: null });
+  if (unread === null) return null;
+  const reason = say((t, language) => t.unread(labelOf(state, language), unread[language]));
+  // Units that are only waiting for their first read do not count as hidden.
+  const withholdsVerdict = denied !== null || (isRead ? mayHideOutage(state) : hasHiddenZnodes(state));
+  const gap = { about: state.id, reason, withholdsVerdict };
+  if (!isRead) return { ...gap, code: 'partlyRead', setting: '--tap', isPending: true };
+  return { ...gap, code: denied === null ? 'unread' : 'denied' };
 }
 
 /** The applications that use the ensemble, with the roles of their clients. Names of clients can be znode data. */
@@ -101,7 +103,7 @@ export const applications: Collector<readonly RecognisedApplication[]> = {
     async read(round) {
       if (demandAt(round, deps.index) === null) return BACKGROUND_OFF;
       await deps.applications.update(round.pace !== 'rest');
-      return { value: deps.applications.listed.applications };
+      return withAge({ value: deps.applications.listed.applications }, deps.applications.states, deps);
     },
   }),
 };

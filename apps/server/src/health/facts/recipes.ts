@@ -1,8 +1,14 @@
 import { type Trend, Trends } from '@vivarium/base';
-import { keeperReleaseOf, type RecipeParticipant, type RecipeView } from '@vivarium/contract';
+import {
+  keeperReleaseOf,
+  type LockFacts,
+  type RecipeKind,
+  type RecipeParticipant,
+  type RecipeView,
+} from '@vivarium/contract';
 import type { LargeNode } from '@vivarium/observe';
 import type { QueueDepth, Surveyed } from '../../features/recipes/recipe-survey.ts';
-import { mapKnown } from '../../tree/index/known.ts';
+import { type Age, asOldAs, mapKnown } from '../../tree/index/known.ts';
 import type { Collector, CollectorDeps } from '../engine/collector.ts';
 import { sayCommon } from '../engine/say.ts';
 import { BACKGROUND_OFF, demandAt } from './indexed.ts';
@@ -12,26 +18,24 @@ const FOLLOWED_MS = 10_000;
 const GROWTH_MS = 180_000;
 /** A lock that is held for less than this is not reported, ms. */
 export const HELD_MS = 300_000;
-/** Waiters that give up use sequence numbers too, so one change of the holder counts as at most this many. */
+/** Waiters that give up use sequence numbers too, so one change of the holder counts as at most this many holds. */
 const UNSEEN_HOLDS_MAX = 5;
 /** The holders of a free lock are remembered for this long, ms. */
 const FREE_MS = 600_000;
+/** Maximum number of sessions that are remembered for one lock. */
+const SESSIONS_MAX = 200;
 
 /** The locks, queues and large znodes that the search for recipes has found. */
 export const recipeSearch: Collector<Surveyed> = {
   name: 'recipe-search',
   cost: 'reads',
   open({ index, recipes }) {
-    let isFirst = true;
     return {
       everyMs: { rest: 120_000, watched: 30_000, hurried: 5_000 },
       async read(round) {
         const demand = demandAt(round, index);
         if (demand === null) return BACKGROUND_OFF;
-        // A check-up can end before the replica is searched in the background.
-        const isEarly = isFirst && index.isFree && round.pace === 'hurried';
-        const known = await recipes.survey(demand, round.isForced === true || isEarly);
-        isFirst &&= !isEarly;
+        const known = await recipes.survey(demand, round.isForced === true);
         return mapKnown(known, (value) =>
           index.isFree ? { value } : { value, coverage: sayCommon((t) => t.surveyed) },
         );
@@ -40,15 +44,21 @@ export const recipeSearch: Collector<Surveyed> = {
   },
 };
 
-/** Returns the recipes that pages follow, and the others that the search has found. */
+/** Returns the recipes of a kind that are tracked, and the others that the search has found, with their ages. */
 function running<T extends { readonly path: string }>(
   { demo, recipes }: CollectorDeps,
+  kind: RecipeKind,
   surveyed: readonly T[],
-): (RecipeView | T)[] {
+): { all: (RecipeView | T)[]; ages: (Age | null)[] } {
   // The clients of a paused demo keep their locks on purpose.
-  if (demo.view().isPaused) return [];
-  const followed = recipes.latestBelow('/');
-  return [...followed, ...surveyed.filter(({ path }) => !followed.some((each) => each.path === path))];
+  if (demo.view().isPaused) return { all: [], ages: [] };
+  // The search needs only the stat of a queue, so it still follows one that is too long to be listed.
+  const tracked = recipes.tracked.filter(
+    ({ recipe, age }) => age?.overdueSinceMs == null || !surveyed.some(({ path }) => path === recipe.path),
+  );
+  const others = surveyed.filter(({ path }) => !tracked.some(({ recipe }) => recipe.path === path));
+  const ofKind = tracked.filter(({ recipe }) => recipe.facts.kind === kind);
+  return { all: [...ofKind.map(({ recipe }) => recipe), ...others], ages: ofKind.map(({ age }) => age) };
 }
 
 export interface HeldLock {
@@ -59,28 +69,42 @@ export interface HeldLock {
   readonly sinceMs: number;
   /** How long the previous holder held it; 0 if unknown. */
   readonly usualMs: number;
-  /** How many holders in a row before this one have released it within `HELD_MS`. */
+  /** How many holders in a row before this one have released it within `HELD_MS`, at least. */
   readonly shortHolds: number;
+  /** Whether a session has asked for it again during these holds. A process that restarts has another session. */
+  readonly isReused: boolean;
+  /** The token of each session that was in line during these holds. It is empty once `isReused` is set. */
+  readonly tokens: ReadonlyMap<string | null, string>;
   readonly waiting: number;
 }
 
 function heldLockOf(
   path: string,
   holder: RecipeParticipant,
+  { holders, waiters }: LockFacts,
   before: HeldLock | undefined,
-): Omit<HeldLock, 'waiting'> {
-  if (before?.holder.token === holder.token) return { ...before, holder };
+): HeldLock {
+  const waiting = waiters.length;
+  if (before?.holder.token === holder.token) return { ...before, holder, waiting };
   const sinceMs = (holder.heldSinceKind === 'seen' ? holder.heldSinceMs : null) ?? holder.sinceMs;
-  if (before === undefined) return { path, holder, sinceMs, usualMs: 0, shortHolds: 0 };
+  const tokens = new Map([...holders, ...waiters].map(({ session, token }) => [session, token]));
+  const first = { path, holder, waiting, sinceMs, usualMs: 0, shortHolds: 0, isReused: false, tokens };
+  if (before === undefined) return first;
   // Other clients may have held it between two readings.
-  const holds = Math.max(1, Math.min(holder.number - before.holder.number, UNSEEN_HOLDS_MAX));
-  const spanMs = sinceMs - before.sinceMs;
+  const holdsOf = (count: number): number => Math.max(1, Math.min(Math.floor(count), UNSEEN_HOLDS_MAX));
+  const [numbers, spanMs] = [holder.number - before.holder.number, sinceMs - before.sinceMs];
+  const usualMs = spanMs / holdsOf(numbers);
+  if (spanMs >= HELD_MS) return { ...first, usualMs };
+  const isReused =
+    before.isReused ||
+    [...tokens].some(([session, token]) => (before.tokens.get(session) ?? token) !== token);
   return {
-    path,
-    holder,
-    sinceMs,
-    usualMs: spanMs / holds,
-    shortHolds: spanMs < HELD_MS ? before.shortHolds + holds : 0,
+    ...first,
+    usualMs,
+    // After a lost connection, all candidates of an election can line up again, so a whole line counts as one hold.
+    shortHolds: before.shortHolds + holdsOf(numbers / (1 + Math.max(waiting, before.waiting))),
+    isReused,
+    tokens: new Map(isReused ? [] : [...before.tokens, ...tokens].slice(-SESSIONS_MAX)),
   };
 }
 
@@ -93,18 +117,21 @@ export const heldLocks: Collector<readonly HeldLock[]> = {
     return {
       everyMs: FOLLOWED_MS,
       forgetValues: () => before.clear(),
-      read({ nowMs }) {
+      read(round) {
+        if (demandAt(round, deps.index) === null) return BACKGROUND_OFF;
+        const { nowMs } = round;
         const { value: found, gaps = [] } = surveyed();
         if (found === undefined) return { gaps };
-        const value = running(deps, found.locks).flatMap(({ path, facts }): HeldLock[] => {
+        const { all, ages } = running(deps, 'lock', found.locks);
+        const value = all.flatMap(({ path, facts }): HeldLock[] => {
           const holder = facts.kind === 'lock' ? facts.holders[0] : undefined;
           if (facts.kind !== 'lock' || holder === undefined) return [];
-          return [{ ...heldLockOf(path, holder, before.get(path)), waiting: facts.waiters.length }];
+          return [heldLockOf(path, holder, facts, before.get(path))];
         });
         // A lock that is free for a moment keeps its history.
         for (const [path, { sinceMs }] of before) if (nowMs - sinceMs > FREE_MS) before.delete(path);
         for (const lock of value) before.set(lock.path, lock);
-        return { value, gaps };
+        return asOldAs({ value, gaps }, ages);
       },
     };
   },
@@ -125,16 +152,19 @@ export const queues: Collector<readonly QueueFact[]> = {
     const growth = new Trends(GROWTH_MS);
     return {
       everyMs: FOLLOWED_MS,
-      read({ nowMs }) {
+      read(round) {
+        if (demandAt(round, deps.index) === null) return BACKGROUND_OFF;
+        const { nowMs } = round;
         const { value: found, gaps = [] } = surveyed();
         if (found === undefined) return { gaps };
         growth.nextRound();
-        const value = running<QueueDepth>(deps, found.queues).flatMap(({ path, facts }) =>
+        const { all, ages } = running<QueueDepth>(deps, 'queue', found.queues);
+        const value = all.flatMap(({ path, facts }) =>
           facts.kind === 'queue'
             ? [{ path, depth: facts.depth, grows: growth.note(path, facts.depth, nowMs) }]
             : [],
         );
-        return { value, gaps };
+        return asOldAs({ value, gaps }, ages);
       },
     };
   },

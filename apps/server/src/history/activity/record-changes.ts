@@ -2,7 +2,12 @@ import type { FailoverSummary } from '@vivarium/contract';
 import { hex64 } from '@vivarium/jute';
 import type { ApplicationRegistry } from '../../features/applications/application-registry.ts';
 import type { ApplicationChange } from '../../features/applications/tracker/changes.ts';
-import { type ApplicationState, isComplete, isUpToDate } from '../../features/applications/tracker/state.ts';
+import {
+  type ApplicationState,
+  isComplete,
+  isOverdue,
+  isUpToDate,
+} from '../../features/applications/tracker/state.ts';
 import { EXPIRY_LATE_MS, ensembleAt, USUAL_TIMEOUT_MS } from '../../source/ensemble/ensemble-at.ts';
 import type { EnsemblePast } from '../../source/ensemble/ensemble-past.ts';
 import type { SessionEnds } from '../../source/sessions/session-ends.ts';
@@ -126,7 +131,7 @@ export class ChangeRecorder {
     if (applications === undefined || endedAtMs === null) return;
     const untilMs = endedAtMs + this.#longestTimeoutMs(applications) + this.#lateMs + EXPIRY_LATE_MS;
     // A change that the index finds after this time is not put down to the election, so the cost stays unknown.
-    const isBehind = states.some((each) => applications.includes(each.id) && each.overdueSinceMs !== null);
+    const isBehind = states.some((each) => applications.includes(each.id) && isOverdue(each));
     const isRead = applications.every((application) => {
       const state = states.find((each) => each.id === application);
       return state !== undefined && isUpToDate(state) && state.readAtMs > untilMs;

@@ -2,21 +2,24 @@ import { ZooKeeperError } from '@vivarium/client';
 import { ErrorCode } from '@vivarium/jute';
 import { refuse } from '../../base/faults.ts';
 
+/** The age of a stale answer. */
+export interface Age {
+  /** Changes from this time on may be missing. */
+  readonly sinceMs: number;
+  /**
+   * Set if events were lost, or if the answer is much older than the index's usual delay explains. It is the time at
+   * which that delay ended.
+   */
+  readonly overdueSinceMs: number | null;
+}
+
 /**
  * An answer of the index. `error` is the failure of the last attempt to read. `current` means that every reported
  * change is included. Only the tap reports changes of ACLs, so a caller that judges ACLs must set `Demand.maxAgeMs`.
  */
 export type Known<T> =
   | { readonly is: 'current'; readonly value: T }
-  | {
-      readonly is: 'stale';
-      readonly value: T;
-      /** Changes from this time on may be missing. */
-      readonly sinceMs: number;
-      /** Whether events were lost, or the value is older than the index's usual delay explains. */
-      readonly isOverdue: boolean;
-      readonly error?: Error;
-    }
+  | (Age & { readonly is: 'stale'; readonly value: T; readonly error?: Error })
   | { readonly is: 'denied' }
   | { readonly is: 'unread'; readonly error?: Error };
 
@@ -38,10 +41,27 @@ export function mapKnown<T, U>(known: Known<T>, convert: (value: T) => U): Known
   return 'value' in known ? { ...known, value: convert(known.value) } : known;
 }
 
-/** Returns an answer that was computed from `basis`, and so is at least as old. */
+/** Returns null if the answer is current or has no value. */
+export function ageOf(known: Known<unknown>): Age | null {
+  return known.is === 'stale' ? { sinceMs: known.sinceMs, overdueSinceMs: known.overdueSinceMs } : null;
+}
+
+/** Returns a value that was computed from several answers, and so is as old as the oldest of them. */
+export function asOldAs<T>(value: T, ages: readonly (Age | null)[]): Known<T> {
+  const stale = ages.filter((age) => age !== null);
+  if (stale.length === 0) return { is: 'current', value };
+  const overdue = stale.flatMap(({ overdueSinceMs }) => overdueSinceMs ?? []);
+  return {
+    is: 'stale',
+    value,
+    sinceMs: Math.min(...stale.map(({ sinceMs }) => sinceMs)),
+    overdueSinceMs: overdue.length === 0 ? null : Math.min(...overdue),
+  };
+}
+
+/** Returns an answer that was computed from `basis`. It is at least as old, and has failed if either has. */
 export function basedOn<T>(known: Known<T>, basis: Known<unknown>): Known<T> {
   if (!('value' in known) || basis.is === 'current') return known;
   if (known.is === 'current' || basis.is !== 'stale') return mapKnown(basis, () => known.value);
-  const sinceMs = Math.min(known.sinceMs, basis.sinceMs);
-  return { ...basis, ...known, sinceMs, isOverdue: known.isOverdue || basis.isOverdue };
+  return { ...basis, ...known, ...asOldAs(known.value, [known, basis]) };
 }

@@ -97,8 +97,9 @@ export class Parts {
 
   /** Starts reading the parts that are due, and waits for them until `patience` ends. @throws errors of their reads */
   async refresh(fromMs: number, patience: () => Promise<void>): Promise<void> {
-    this.#fromMs = fromMs;
     const nowMs = this.#store.wallMs();
+    // A sweep that is under way keeps its terms, because it can outlast the refresh that demanded it.
+    this.#fromMs = this.isSweeping ? Math.max(fromMs, Math.min(this.#fromMs, nowMs)) : fromMs;
     const isPolled = fromMs > Number.NEGATIVE_INFINITY;
     for (const part of isPolled ? this.#all : this.#unsettled) {
       if (part.isSettled) this.#unsettled.delete(part);

@@ -87,9 +87,10 @@ export class View<T> {
       this.#replacedSinceMs,
     );
     if (sinceMs === NEVER) return { is: 'current', value };
-    const isOld = store.wallMs() - sinceMs > this.#usualDelayMs + GRACE_MS;
-    const isOverdue = isOld || (!this.#isPausing && (own.hasMissed || parts.hasMissed));
-    return { is: 'stale', value, sinceMs, isOverdue, ...(error && { error }) };
+    const [nowMs, dueMs] = [store.wallMs(), sinceMs + this.#usualDelayMs];
+    const isOverdue = nowMs > dueMs + GRACE_MS || (!this.#isPausing && (own.hasMissed || parts.hasMissed));
+    const overdueSinceMs = isOverdue ? Math.min(dueMs, nowMs) : null;
+    return { is: 'stale', value, sinceMs, overdueSinceMs, ...(error && { error }) };
   }
 
   /** The paths that ACLs hide from the function or from its parts. */
@@ -162,7 +163,8 @@ export class View<T> {
     const [own, parts, nowMs] = [this.#own, this.#parts, store.wallMs()];
     const sizedMs = Math.min(Math.max(store.size.znodes * POLL_MS.perZnode, POLL_MS.least), POLL_MS.most);
     const everyMs = pollMs ?? sizedMs;
-    this.#usualDelayMs = pauseMs + (store.isFollowed ? 0 : everyMs);
+    // A demand for an early poll does not make the znodes overdue that are waiting for it.
+    this.#usualDelayMs = pauseMs + (store.isFollowed ? 0 : Math.max(everyMs, sizedMs));
     const isRecent = Math.abs(nowMs - this.#refreshedAtMs) < pauseMs;
     this.#isPausing = isRecent && own.result !== null && this.#error === null;
     if (this.#isPausing) return;

@@ -74,6 +74,7 @@ export class ApplicationBench {
       ...options,
       tree: this.#counted(readerOf(tree)),
       feed: () => (isFollowed ? this.connection : null),
+      connection: () => this.connection,
       isFree: () => isFree,
       clock: { waitedMs: () => 0, rest: async () => undefined },
       wallMs,

@@ -1,10 +1,11 @@
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { setImmediate as nextTurn } from 'node:timers/promises';
+import { setTimeout as delay, setImmediate as nextTurn } from 'node:timers/promises';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { clickhouseTree, LAYOUTS } from '../../../../../packages/applications/test/large-trees.ts';
 import { RecordedTree } from '../../../../../packages/applications/test/recorded-tree.ts';
+import { isUpToDate } from '../../../src/features/applications/tracker/state.ts';
 import { detailsOf } from '../../../src/features/applications/views/details.ts';
 import { ApplicationBench } from './application-bench.ts';
 import { Kafka } from './kafka-cluster.ts';
@@ -95,26 +96,76 @@ describe('with no page open', () => {
 });
 
 describe('a large application', () => {
+  const isOfLastTopic = (path: string) => path.includes('t2/partitions');
+  /** Lets time pass without waiting for an update that is held up. */
+  const pass = async (bench: ApplicationBench, seconds: number) => {
+    await Promise.race([bench.run(seconds, seconds), delay(50)]);
+    bench.judge();
+    return bench.verdict;
+  };
+  const readWholly = (bench: ApplicationBench) =>
+    expect
+      .poll(() => bench.run(0.1, 0.1).then(() => bench.registry.states.map(isUpToDate)), { timeout: 30_000 })
+      .toEqual([true]);
+
   it('says so while it is unread, and while it catches up after a lost connection', async () => {
     const bench = new ApplicationBench(new Kafka(3).tree, { patienceMs: 1 });
     const unread = async () => {
       await bench.run(1);
       return bench.registry.states.map((state) => detailsOf(state).unread?.en ?? 'nothing').join();
     };
-    for (const text of [/^Only \d of \d subtrees/, /Changes of the last \d+ s may be missing/]) {
-      let release = (): void => undefined;
-      const until = new Promise<void>((resolve) => {
-        release = resolve;
-      });
-      bench.held = { paths: /t2\/partitions/, until };
+    const gaps = () => bench.unchecked.find(({ rule }) => rule === 'shrunk-isr')?.gaps;
+    let release = bench.hold(isOfLastTopic);
+    expect(await unread()).toMatch(/^Only \d of \d subtrees/);
+    expect(gaps()).toMatchObject([{ code: 'partlyRead', setting: '--tap' }]);
+    release();
+    await expect.poll(unread, { timeout: 30_000 }).toBe('nothing');
+
+    release = bench.hold(isOfLastTopic);
+    bench.connection = {};
+    expect(await unread()).toMatch(/Changes of the last \d+ s may be missing/);
+    await pass(bench, 28);
+    expect(gaps()).toBeUndefined();
+    await pass(bench, 2);
+    await pass(bench, 1);
+    expect(gaps()).toMatchObject([
+      { code: 'behind', reason: { en: expect.stringContaining('Kafka') }, setting: '--tap' },
+    ]);
+    expect(bench.verdict).toBe('checking');
+    release();
+    await expect.poll(unread, { timeout: 30_000 }).toBe('nothing');
+    expect(bench.verdict).toBe('healthy');
+  });
+
+  it.each([
+    { isFollowed: true, verdict: 'healthy', denied: [] },
+    { isFollowed: false, verdict: 'healthy', denied: [] },
+    { isFollowed: true, verdict: 'checking', denied: ['/kafka/brokers/topics/t0/partitions/0/state'] },
+  ])(
+    'stays $verdict while it catches up for 25 s (recursive watch: $isFollowed)',
+    async ({ isFollowed, verdict, denied }) => {
+      const bench = new ApplicationBench(new Kafka(3).tree, { patienceMs: 1, isFollowed });
+      for (const path of denied) bench.denied.add(path);
+      await readWholly(bench);
+      await bench.run(18);
+      onTestFinished(bench.hold(isOfLastTopic));
       bench.connection = {};
-      expect(await unread()).toMatch(text);
-      expect(bench.unchecked).toContainEqual(
-        expect.objectContaining({ rule: 'shrunk-isr', setting: '--tap' }),
-      );
-      release();
-      await expect.poll(unread, { timeout: 30_000 }).toBe('nothing');
-    }
+      const verdicts = new Set([bench.verdict]);
+      for (let second = 0; second < 25; second += 1) verdicts.add(await pass(bench, 1));
+      expect([...verdicts]).toEqual([verdict]);
+    },
+  );
+
+  it('is polled at once for "Check now" if changes are not reported', async () => {
+    const kafka = new Kafka(3);
+    const bench = new ApplicationBench(kafka.tree, { isFollowed: false });
+    await bench.run(1);
+    kafka.state(2, -1, []);
+    await bench.run(1);
+    const failed = () => bench.registry.states.flatMap(({ failedChecks }) => failedChecks);
+    expect(failed()).toEqual([]);
+    await bench.registry.updateNow();
+    expect(failed()).toMatchObject([{ kind: 'unitsDown' }]);
   });
 
   it('costs 120 reads in ten minutes at rest, and one read for a change', async () => {

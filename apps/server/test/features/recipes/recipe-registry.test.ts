@@ -1,3 +1,4 @@
+import type { Change } from '@vivarium/contract';
 import { isWithin } from '@vivarium/jute';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { RecipeReader } from '../../../src/features/recipes/recipe-reader.ts';
@@ -25,7 +26,13 @@ function open(hasReplica: boolean) {
   const names = (path: string) =>
     path === DEEP_LOCK ? [...ensemble.holders] : isWithin(path, DEEP_LOCK) ? [] : ['a'];
   const node = (path: string) => {
-    const counts = { czxid: 1, version: 0, cversion: 1, dataLength: 0, numChildren: names(path).length };
+    const counts = {
+      czxid: 1,
+      version: 0,
+      cversion: ensemble.holders.length || 1,
+      dataLength: 0,
+      numChildren: names(path).length,
+    };
     return { isReadable: true, stat: { ...counts, ephemeralOwner: path.includes('lock-') ? 7n : 0n } };
   };
   const copy = { names, node, reaches: async () => true } as unknown as Replica;
@@ -45,7 +52,7 @@ function open(hasReplica: boolean) {
     isFreeToAsk: false,
     owned: async () => [],
   });
-  return { ensemble, index, asked };
+  return { ensemble, index, asked, hub };
 }
 
 it('finds and reads the locks of a connected ensemble in its replica, for as long as there is one', async () => {
@@ -56,6 +63,27 @@ it('finds and reads the locks of a connected ensemble in its replica, for as lon
   await vi.advanceTimersByTimeAsync(30_000);
   expect(registry.latestBelow('/')).toEqual([]);
   expect(asked).not.toHaveBeenCalled();
+});
+
+it('searches the replica before its first answer to Health, and then names the age of that search', async () => {
+  const { hub } = open(true);
+  const survey = (isForced = false) => registry.survey({ priority: 'background' }, isForced);
+  const searchedAtMs = Date.now();
+  expect(await survey()).toMatchObject({ is: 'current' });
+  expect(registry.tracked).toMatchObject([{ recipe: { path: DEEP_LOCK }, age: null }]);
+  await vi.advanceTimersByTimeAsync(5_000);
+  hub.publish({ kind: 'znode', change: 'created', path: '/other' } as Change);
+  expect(await survey()).toMatchObject({ is: 'stale', sinceMs: searchedAtMs, overdueSinceMs: null });
+  expect(await survey(true)).toMatchObject({ is: 'current' });
+});
+
+it('reads the recipes that a page has listed again for "Check now"', async () => {
+  const { ensemble, index } = open(false);
+  await registry.view(DEEP_LOCK, null);
+  ensemble.holders.push('lock-0000000001');
+  index.changed(`${DEEP_LOCK}/lock-0000000001`, true);
+  await registry.survey({ priority: 'user', pollMs: 0 }, true);
+  expect(registry.tracked).toMatchObject([{ recipe: { facts: { total: 2 } }, age: null }]);
 });
 
 it('does not search a connected ensemble for recipes in the background without a replica', async () => {

@@ -2,6 +2,7 @@ import type { AttentionItem, RecipeView } from '@vivarium/contract';
 import type { LargeNode } from '@vivarium/observe';
 import { MINUTE_MS } from '@vivarium/timeline';
 import { describe, expect, it } from 'vitest';
+import { heldLocks } from '../../../src/health/facts/recipes.ts';
 import { growingQueue } from '../../../src/health/rules/applications/growing-queue.ts';
 import { heldLock } from '../../../src/health/rules/applications/held-lock.ts';
 import { hostConnections } from '../../../src/health/rules/clients/host-connections.ts';
@@ -106,7 +107,12 @@ describe('a member that is behind', () => {
 });
 
 describe('a lock', () => {
-  const lock = async (waiters: number, heldSinceAt: (nowMs: number) => number) => {
+  /** `step` is the distance between the sequence numbers of two holders. */
+  const lock = async (
+    waiters: number,
+    heldSinceAt: (nowMs: number) => number,
+    { step = 1, isRestarted = false } = {},
+  ) => {
     let facts = {};
     const seen = new Set<number>();
     const check = new RuleBench(
@@ -115,20 +121,27 @@ describe('a lock', () => {
     );
     const run = await runFor(check, 12, (nowMs) => {
       const heldSinceMs = heldSinceAt(nowMs);
-      const number = seen.add(heldSinceMs).size;
+      const number = step * seen.add(heldSinceMs).size;
       const holder = {
         name: `lock-${heldSinceMs}`,
         text: 'worker-1',
-        session: 's-1',
+        session: isRestarted ? `s-${number}` : 's-1',
         heldSinceMs,
         sinceMs: heldSinceMs,
         token: `${heldSinceMs}`,
         number,
       };
-      facts = { kind: 'lock', holders: [holder], waiters: Array.from({ length: waiters }) };
+      facts = {
+        kind: 'lock',
+        holders: [holder],
+        waiters: Array.from({ length: waiters }, (_, at) => ({ session: `w-${at}`, token: `w-${at}` })),
+      };
     });
     return { ...run, levels: check.findings.map(({ level }) => level) };
   };
+
+  const stuckAfter = (changes: number) => (nowMs: number) =>
+    10_000 * Math.min(changes, Math.floor(nowMs / 10_000));
 
   it('needs attention if others wait for it for more than five minutes', async () => {
     const held = {
@@ -144,19 +157,43 @@ describe('a lock', () => {
 
   it.each([
     [0, 'advice'],
-    [5, 'advice'],
-    [30, 'now'],
+    [9, 'advice'],
+    [10, 'now'],
   ])('that stays with one holder after %i changes of hands has the level %s', async (changes, level) => {
-    const { levels } = await lock(1, (nowMs) => 10_000 * Math.min(changes, Math.floor(nowMs / 10_000)));
-    expect(levels).toEqual([level]);
+    expect((await lock(1, stuckAfter(changes))).levels).toEqual([level]);
+  });
+
+  it('that changes hands often between two readings needs only two of them to be urgent', async () => {
+    expect((await lock(1, stuckAfter(2), { step: 40 })).levels).toEqual(['now']);
+  });
+
+  it('that elects a leader stays advice after its candidates were in a crash loop', async () => {
+    expect((await lock(1, stuckAfter(30), { isRestarted: true })).levels).toEqual(['advice']);
+  });
+
+  it('that elects a leader stays advice after all candidates lined up again at seven restarts of members', async () => {
+    expect((await lock(4, stuckAfter(7), { step: 5 })).levels).toEqual(['advice']);
   });
 
   it.each([
     [299_000, 0],
     [300_000, 1],
   ])('whose znode is %i ms old gives %i findings in a check-up', (nowMs, count) => {
-    const heldLocks = [{ path: '/lock', holder: {}, sinceMs: 0, usualMs: 0, shortHolds: 0, waiting: 1 }];
-    expect(judge(heldLock, { heldLocks }, nowMs).verdict).toMatchObject({ state: 'healthy', advice: count });
+    const locks = [{ path: '/lock', holder: {}, sinceMs: 0, usualMs: 0, shortHolds: 0, waiting: 1 }];
+    expect(judge(heldLock, { heldLocks: locks }, nowMs).verdict).toMatchObject({
+      state: 'healthy',
+      advice: count,
+    });
+  });
+
+  it('stays a finding while it cannot be read, and says that the reading is behind', async () => {
+    const holder = { token: 'a', sinceMs: 0 };
+    const recipe = view('/lock', { kind: 'lock', holders: [holder], waiters: [{}] });
+    const deps = recipeDeps(() => [recipe], { sinceMs: 0, overdueSinceMs: 0 });
+    const check = new RuleBench(heldLock, deps);
+    await runFor(check, 6);
+    expect(check.findings).toMatchObject([{ rule: 'held-lock' }]);
+    expect(check.facts.latest(heldLocks).gaps).toMatchObject([{ code: 'behind' }]);
   });
 
   it('needs no attention if nobody waits, or if it is always held for long', async () => {

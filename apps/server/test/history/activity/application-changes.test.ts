@@ -26,7 +26,7 @@ async function recording() {
     id: SOLR,
     readAtMs: 0,
     isOutdated: false,
-    overdueSinceMs: null as number | null,
+    age: null as object | null,
     coverage: { unreadParts: 0 },
     application: {},
     model: { processes: [{ role: 'node', path: '/solr/live_nodes/a', sessions: [9n] }] },
@@ -153,9 +153,9 @@ describe('the cost of an election', () => {
     const { state, until, elect, watched } = await recording();
     until(50);
     elect(100);
-    state.overdueSinceMs = 100_000;
+    state.age = { sinceMs: 100_000, overdueSinceMs: 100_000 };
     until(second);
-    state.overdueSinceMs = null;
+    state.age = null;
     until(175);
     expect(watched()).toHaveLength(records);
   });

@@ -1,6 +1,6 @@
 import { idOf, type Located, MANY_NAMES, type TreeSample } from '@vivarium/applications';
 import { isWithin } from '@vivarium/jute';
-import { failureOf } from '../../../tree/index/known.ts';
+import { type Age, ageOf, failureOf } from '../../../tree/index/known.ts';
 import type { TreeIndex } from '../../../tree/index/tree-index.ts';
 import type { Demand, View } from '../../../tree/index/view.ts';
 import type { TreeReader } from '../../../tree/tree-reader.ts';
@@ -28,6 +28,11 @@ export class ApplicationSearch {
   /** Null before the first search has ended. */
   get last(): Found | null {
     return this.#last;
+  }
+
+  /** The age of `last`; null if it is current. */
+  get age(): Age | null {
+    return ageOf(this.#view.latest);
   }
 
   /** Returns the found applications and the `declared` ones. @throws errors of the ZooKeeper reads */

@@ -1,5 +1,6 @@
 import type { FailedCheck, Located, Process, Situation } from '@vivarium/applications';
 import type { UnitStatus } from '@vivarium/contract';
+import type { Age } from '../../../tree/index/known.ts';
 
 /** How many subtrees a model has asked for, and how many of them are not read yet. */
 export interface Coverage {
@@ -30,13 +31,15 @@ export interface ApplicationState extends Located, Situation {
   readonly hasMaskedValues: boolean;
   /** Set while ZooKeeper cannot be read. */
   readonly isOutdated: boolean;
-  /** The time from which changes may be missing, if the index is behind; otherwise null. */
-  readonly overdueSinceMs: number | null;
+  /** The age of the znodes from which the model was computed; null if they are current. */
+  readonly age: Age | null;
 }
 
 export const keyOf = ({ role, name }: Pick<Process, 'role' | 'name'>): string => `${role} ${name}`;
 
 export const isComplete = ({ unreadParts }: Coverage): boolean => unreadParts === 0;
 
-export const isUpToDate = ({ coverage, isOutdated, overdueSinceMs }: ApplicationState): boolean =>
-  isComplete(coverage) && !isOutdated && overdueSinceMs === null;
+export const isOverdue = ({ age }: ApplicationState): boolean => age !== null && age.overdueSinceMs !== null;
+
+export const isUpToDate = (state: ApplicationState): boolean =>
+  isComplete(state.coverage) && !state.isOutdated && !isOverdue(state);

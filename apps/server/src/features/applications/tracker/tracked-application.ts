@@ -8,7 +8,7 @@ import {
   type Model,
   statusOfUnit,
 } from '@vivarium/applications';
-import { failureOf, isRead, type Known } from '../../../tree/index/known.ts';
+import { ageOf, failureOf, isRead, type Known } from '../../../tree/index/known.ts';
 import type { TreeIndex } from '../../../tree/index/tree-index.ts';
 import type { Demand, View } from '../../../tree/index/view.ts';
 import { type ApplicationChange, changesOf, type Moves, unitChangesOf } from './changes.ts';
@@ -16,7 +16,7 @@ import { ModelHistory } from './model-history.ts';
 import { modelView, type ReadModel } from './model-view.ts';
 import { ProcessMemory } from './process-memory.ts';
 import type { Retirement } from './retirement.ts';
-import { type ApplicationState, isComplete } from './state.ts';
+import { type ApplicationState, isComplete, isOverdue } from './state.ts';
 
 const NO_MOVES: Moves = { left: [], joined: [] };
 
@@ -123,7 +123,7 @@ export class TrackedApplication {
       refusals: this.#view.refusals,
       hasMaskedValues: [...this.#view.masked].some((path) => !isSecret(path)),
       isOutdated: false,
-      overdueSinceMs: null,
+      age: null,
     };
     return before === null ? [] : changesOf(before, this.#state, moves);
   }
@@ -139,7 +139,7 @@ export class TrackedApplication {
   /** Compares units only when the index has caught up, because a stale one can seem unavailable. */
   #unitChanges(): ApplicationChange[] {
     const [before, after] = [this.#caughtUp, this.#state];
-    if (after === null || after.overdueSinceMs !== null) return [];
+    if (after === null || isOverdue(after)) return [];
     this.#caughtUp = after;
     return before === null ? [] : unitChangesOf(before, after);
   }
@@ -153,8 +153,7 @@ export class TrackedApplication {
       !('unit' in each) || this.#view.confirms(each.unit.path, each.sinceMs);
     const standing = known.is === 'current' ? this.#standing : this.#standing.filter(isConfirmed);
     const failedChecks = isGone || timed.length === 0 ? standing : [...standing, ...timed];
-    const overdueSinceMs = known.is === 'stale' && known.isOverdue ? known.sinceMs : null;
-    this.#state = { ...this.#state, readAtMs: nowMs, failedChecks, overdueSinceMs };
+    this.#state = { ...this.#state, readAtMs: nowMs, failedChecks, age: ageOf(known) };
   }
 }
 

@@ -1,7 +1,7 @@
 import { type en, type Leadership, MANY_NAMES, type Model, nounsOf, say } from '@vivarium/applications';
 import type { LocalText, UnitStatus } from '@vivarium/contract';
 import { memoized } from '../../../base/memoized.ts';
-import { type ApplicationState, isComplete } from '../tracker/state.ts';
+import { type ApplicationState, isComplete, isOverdue } from '../tracker/state.ts';
 
 /** Says who is live and who leads. */
 export function summaryOf({ application, model, coverage }: ApplicationState): LocalText {
@@ -49,17 +49,17 @@ const lacksEssentials = memoized(
     leaders.some(({ holder }) => holder.is === 'unknown'),
 );
 
-const hasHiddenZnodes = ({ hasMaskedValues, coverage }: ApplicationState): boolean =>
+export const hasHiddenZnodes = ({ hasMaskedValues, coverage }: ApplicationState): boolean =>
   hasMaskedValues || coverage.unlisted.length > 0;
 
 /** Says what the model lacks; null if it is complete. */
 export function unreadOf(state: ApplicationState): LocalText | null {
-  const { application, model, coverage, statuses, isOutdated, overdueSinceMs, readAtMs } = state;
+  const { application, model, coverage, statuses, isOutdated, age, readAtMs } = state;
   const { parts, unreadParts } = coverage;
   if (isOutdated) return say((t) => t.unread.outdated);
   if (unreadParts > 0) return say((t) => t.unread.parts(parts - unreadParts, parts));
-  if (overdueSinceMs !== null)
-    return say((t) => t.unread.stale(Math.ceil((readAtMs - overdueSinceMs) / 1_000)));
+  if (age !== null && isOverdue(state))
+    return say((t) => t.unread.stale(Math.ceil((readAtMs - age.sinceMs) / 1_000)));
   const [unlisted] = coverage.unlisted.filter((path) => !state.refusals.has(path)).sort();
   if (unlisted !== undefined) return say((t) => t.unread.tooMany(unlisted, MANY_NAMES));
   if (model.whyUnknown !== undefined && !hasHiddenZnodes(state)) return model.whyUnknown;

@@ -6,8 +6,8 @@ import { say } from './say.ts';
 
 /** The holder of a lock that changes hands must also have held it this many times as long as the previous one. */
 const UNUSUAL = 10;
-/** A lock changes hands regularly after this many short holds in a row. A rolling restart of candidates causes fewer. */
-const REGULAR_HOLDS = 20;
+/** A lock changes hands regularly after this many short holds in a row. A rolling restart of the members causes fewer. */
+const REGULAR_HOLDS = 10;
 
 export const heldLock = defineRule({
   id: 'held-lock',
@@ -21,9 +21,9 @@ export const heldLock = defineRule({
     found: heldLocks
       .filter(({ waiting }) => waiting > 0)
       .map((lock): FindingDraft => {
-        const { path, holder, waiting, sinceMs, usualMs, shortHolds } = lock;
+        const { path, holder, waiting, sinceMs, usualMs, shortHolds, isReused } = lock;
         // Znodes cannot tell a stuck holder from an elected leader. Only the lock's past can.
-        const isRegular = shortHolds >= REGULAR_HOLDS;
+        const isRegular = isReused && shortHolds >= REGULAR_HOLDS;
         return {
           ...aboutZnode(path),
           link: { page: 'recipes/locks', search: { path } },
