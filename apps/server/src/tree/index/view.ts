@@ -88,8 +88,9 @@ export class View<T> {
     );
     if (sinceMs === NEVER) return { is: 'current', value };
     const [nowMs, dueMs] = [store.wallMs(), sinceMs + this.#usualDelayMs];
-    const isOverdue = nowMs > dueMs + GRACE_MS || (!this.#isPausing && (own.hasMissed || parts.hasMissed));
-    const overdueSinceMs = isOverdue ? Math.min(dueMs, nowMs) : null;
+    const isLate = nowMs > dueMs + GRACE_MS || own.hasMissed || parts.hasMissed;
+    // A change that was found without an event dates from the znode's last read, which can be long before the pause.
+    const overdueSinceMs = isLate && !this.#isPausing ? Math.min(dueMs, nowMs) : null;
     return { is: 'stale', value, sinceMs, overdueSinceMs, ...(error && { error }) };
   }
 

@@ -18,6 +18,7 @@ export class ApplicationSearch {
   readonly #index: TreeIndex;
   readonly #view: View<Found>;
   #last: Found | null = null;
+  #age: Age | null = null;
   #wasFree = false;
 
   constructor(index: TreeIndex) {
@@ -30,9 +31,9 @@ export class ApplicationSearch {
     return this.#last;
   }
 
-  /** The age of `last`; null if it is current. */
+  /** The age of `last` when it was returned; null if it was current. */
   get age(): Age | null {
-    return ageOf(this.#view.latest);
+    return this.#age;
   }
 
   /** Returns the found applications and the `declared` ones. @throws errors of the ZooKeeper reads */
@@ -46,6 +47,7 @@ export class ApplicationSearch {
     if (!('value' in known)) throw failureOf(known);
     const found = known.value;
     this.#last = found;
+    this.#age = ageOf(known);
     // A declaration says more than a pattern that was guessed below its root.
     const isGuessed = ({ application, root }: Located): boolean =>
       application.isGeneral === true && declared.some((each) => isWithin(root, each.root));
