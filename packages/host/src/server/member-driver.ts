@@ -24,6 +24,11 @@ const UNSENT_CLIENTS_MAX = 16;
  */
 const UNWRITTEN_BYTES_MAX = 64 * 1024;
 /**
+ * Records are also written at once when they come from this many inputs. Clients with one request under way would
+ * otherwise all wait for the same sync, and the thread would have nothing to do meanwhile.
+ */
+const UNWRITTEN_INPUTS_MAX = 48;
+/**
  * While each turn adds several records, they wait for further turns, but no longer than this, ms. The thread is busy
  * anyway, and a sync takes as much CPU time as ten requests. A lone write never waits.
  */
@@ -64,6 +69,8 @@ export class MemberDriver {
   /** Number of unwritten log records at the end of the last turn, and when the first of them were held back. */
   private heldRecords = 0;
   private heldSinceMs = 0;
+  /** Number of inputs that added the unwritten log records. */
+  private unwrittenInputs = 0;
 
   constructor(member: MemberPort, sinks: OutboxSinks) {
     this.member = member;
@@ -114,8 +121,10 @@ export class MemberDriver {
     try {
       if (this.stepping) throw new Error(`input ${input.type} came in the middle of a step`);
       this.stepping = true;
+      const recordsBefore = this.unwrittenRecords();
       this.member.step(input, this.outbox);
       this.stepping = false;
+      if (this.unwrittenRecords() > recordsBefore) this.unwrittenInputs += 1;
       this.settle();
     } catch (error) {
       this.fail(error);
@@ -129,7 +138,8 @@ export class MemberDriver {
 
   private settle(): void {
     const { outbox, sinks } = this;
-    this.settleDisk();
+    if (this.unwrittenInputs >= UNWRITTEN_INPUTS_MAX) this.write();
+    else this.settleDisk();
     if (outbox.notices.length > 0) for (const notice of outbox.notices.splice(0)) sinks.notice(notice);
     if (outbox.clientOrders.length > 0) sinks.clients(outbox);
     if (outbox.linkOrders.length > 0) sinks.links(outbox);
@@ -177,9 +187,7 @@ export class MemberDriver {
 
   /** Call at the end of a turn. Returns true if the log records should wait for the next one; see `HOLD_MS_MAX`. */
   private holdRecords(): boolean {
-    const order = this.outbox.diskOrders.at(-1);
-    if (order?.type !== 'append') return false;
-    const records = order.lastZxid - order.firstZxid + 1;
+    const records = this.unwrittenRecords();
     if (records - this.heldRecords < 2) return false;
     const nowMs = now().monotonicMs;
     if (this.heldRecords === 0) this.heldSinceMs = nowMs;
@@ -187,10 +195,16 @@ export class MemberDriver {
     return nowMs - this.heldSinceMs < HOLD_MS_MAX;
   }
 
+  private unwrittenRecords(): number {
+    const order = this.outbox.diskOrders.at(-1);
+    return order?.type === 'append' ? order.lastZxid - order.firstZxid + 1 : 0;
+  }
+
   /** Starts pending disk operations now. After `stop` it does nothing: a step that threw may have left half a record. */
   write(): void {
     const { diskOrders } = this.outbox;
     this.heldRecords = 0;
+    this.unwrittenInputs = 0;
     if (!this.ended && diskOrders.length > 0) this.sinks.disk(diskOrders.splice(0));
   }
 

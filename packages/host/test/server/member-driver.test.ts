@@ -124,6 +124,15 @@ describe('the log records of a member driver', () => {
     expect(written).toEqual([['1-2'], ['3-3', 'roll']]);
   });
 
+  it('go to the disk at once when 48 inputs have added some, however many others came between', () => {
+    const { driver, log, written } = logging();
+    for (let i = 0; i < 100; i++) {
+      log(100);
+      driver.step({ type: 'clientDrained', at: now(), connection: 1 });
+    }
+    expect(written).toEqual([['1-48'], ['49-96']]);
+  });
+
   it('go to the disk before the first chunk of a snapshot, and keep waiting at later chunks', () => {
     const { driver, log, written } = logging();
     for (const first of [true, false]) {
