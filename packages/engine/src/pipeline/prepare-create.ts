@@ -10,7 +10,7 @@ import type { CreateWrite } from './write-request.ts';
 
 /**
  * Prepares the create operations. The order of the checks determines which error a client gets
- * (docs/development/protocol.md, section 2).
+ * (SPEC.md, PI3).
  */
 export function prepareCreate(state: ServerState, context: WriteContext, request: CreateWrite): Prepared {
   const refused = checkMode(state, request);

@@ -30,8 +30,7 @@ import { OPEN_ACL } from './acl.ts';
 import type { NodeId } from './node-id.ts';
 import { OPEN_ACL_BYTES, skipOpenAcl } from './open-acl-bytes.ts';
 
-// Body of a transaction, by the type in its header. Source: Apache's SerializeUtils; docs/development/protocol.md,
-// section 7.
+// Body of a transaction, by the type in its header. Source: Apache's SerializeUtils.
 
 const aclVector = vector(acl);
 const DIGEST_BYTES = 12;

@@ -18,7 +18,10 @@ import type { SentAlert } from './stored-alerts.ts';
 
 /** Interval between reminders of a problem that persists, ms. */
 export const REPEAT_MS = 4 * HOUR_MS;
-/** An alert ends unconfirmed after its rule could not see the subject for this long, ms. */
+/**
+ * An alert ends unconfirmed after its rule could not see the subject for this long, ms. Otherwise it would repeat for
+ * ever after a member was removed, and a plain "resolved" would claim a recovery that nobody saw.
+ */
 export const UNSEEN_MAX_MS = HOUR_MS;
 /** A symptom can outlast its cause for a moment, so it waits at least this long before it fires by itself, ms. */
 const AFTER_CAUSE_MS = 30_000;

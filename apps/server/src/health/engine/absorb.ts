@@ -40,6 +40,7 @@ export function absorbSymptoms(all: readonly CheckWithFinding[]): Finding[] {
 function asSymptom(finding: Finding, cause: Finding, keepsFix = false): Finding {
   const symptom = { ...finding, symptomOf: cause.id, mute: cause.mute };
   if (keepsFix) return symptom;
+  // A symptom's own fix can do harm while its cause lasts.
   const { procedure: _, ...rest } = symptom;
   return { ...rest, isFixHeld: true, fix: sayCommon((t, l) => t.fixCause(cause.text[l])), copy: null };
 }

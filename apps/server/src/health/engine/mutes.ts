@@ -27,7 +27,10 @@ export interface MutesDeps {
   readonly wallMs: () => number;
 }
 
-/** The muted findings of an ensemble. A mute holds for everybody, until its period ends or the level rises. */
+/**
+ * The muted findings of an ensemble. A mute holds for everybody, until its period ends or the level rises. It stores
+ * the names of its units, so that a known outage does not hide the next one.
+ */
 export class Mutes {
   readonly #deps: MutesDeps;
   readonly #file: JsonFile<typeof schema>;

@@ -47,7 +47,10 @@ interface Copy extends Readonly<Record<Difference['what'], string>> {
 const ASPECTS = ['existence', 'data', 'stat'] as const;
 const REFUSED = 'NOAUTH';
 
-/** Compares up to `budget` znodes at several members, top levels first. Writes may continue meanwhile. */
+/**
+ * Compares up to `budget` znodes at several members, top levels first. Writes may continue meanwhile. ACLs are compared
+ * only by their version.
+ */
 export async function compareMembers(trees: readonly MemberTree[], budget: number): Promise<Comparison> {
   const endMs = performance.now() + TIME_MAX_MS;
   const differences: Difference[] = [];

@@ -44,6 +44,8 @@ const SYSTEM_CLOCK: QueueClock = {
 /**
  * Sends the reads of the index in rounds, one at a time, so a server never holds more than a round for us. This class
  * fits a round to the link; the bulk reader below it slows down for a slow server.
+ *
+ * The reads share their session with the watch events, which keeps both in order, and with the user's edits.
  */
 export class ReadQueue {
   readonly #tree: TreeReader;

@@ -24,6 +24,9 @@ interface Leading {
 /**
  * Graceful leadership transfer. First a successor must answer a ping, which proves that it has received all earlier
  * proposals. Then the leader stops accepting writes and waits until all outstanding proposals are committed.
+ *
+ * The successor is named behind the last commit. So each member knows that a request without an answer was never
+ * proposed, and can send it to the next leader while its client stays connected.
  */
 export class HandOver {
   /** True while a hand-over is in progress. If it fails, this member stays the leader. */

@@ -19,6 +19,7 @@ const COLLECTIONS = lookAt('jstat -gcutil $(pgrep -f QuorumPeerMain) 1000');
 /** `doctor` waits for a second stall for this many polls. */
 const AWAITED_POLLS = 20;
 
+/** Needs `jvm.pause.monitor=true`. Without it, late answers can show pauses, but cannot rule them out. */
 export const memberPauses = defineRule({
   id: 'member-pauses',
   level: 'now',

@@ -5,6 +5,7 @@ import { aboutEnsemble } from '../../engine/subjects.ts';
 import { status } from '../../facts/status.ts';
 import { say } from './say.ts';
 
+/** Needs an earlier view of the tree, so `doctor` reports only a loss that happens while it watches. */
 export const dataLost = defineRule({
   id: 'data-lost',
   level: 'now',

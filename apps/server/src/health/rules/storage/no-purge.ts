@@ -28,6 +28,10 @@ type Sizes = Readonly<Record<'dataBytes' | 'logBytes', number | null>>;
 const totalOf = ({ dataBytes, logBytes }: Sizes): number =>
   (dataBytes ?? 0) + (dataBytes === logBytes ? 0 : (logBytes ?? 0));
 
+/**
+ * Members report neither autopurge nor free space, so this estimates the number of snapshots from `dirs`. A busy member
+ * can therefore be reported before its first purge.
+ */
 export const noPurge = defineRule({
   id: 'no-purge',
   level: 'soon',
