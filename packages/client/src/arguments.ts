@@ -72,11 +72,13 @@ export function dataFault(data: unknown): string | null {
   return 'A value is text, a Uint8Array or null, and options follow it. Use JSON.stringify(value) for anything else.';
 }
 
-/** Explains why `mode` is not the mode of a persistent watch; null when it is. */
-export function watchModeFault(mode: string): string | null {
-  return Object.hasOwn(AddWatchMode, mode)
+/** Explains why `mode` and `watch` are not the mode and the callback of a persistent watch; null when they are. */
+export function watchFault(mode: string, watch: unknown): string | null {
+  if (!Object.hasOwn(AddWatchMode, mode))
+    return 'The second argument is "persistent" or "persistentRecursive".';
+  return typeof watch === 'function'
     ? null
-    : 'The second argument is "persistent" or "persistentRecursive".';
+    : 'The third argument is a function. Use addWatch(path, mode) to read the events in a loop.';
 }
 
 /** Creates the error for a request with invalid arguments, which is rejected before it is sent. */

@@ -34,13 +34,23 @@ export function readOptions<T extends object>(
   if (typeof given === 'object' && !Array.isArray(given) && !(given instanceof AbortSignal)) {
     for (const key in given)
       if (!known.includes(key)) warn(form, `the option "${key}"`, adviceForKey(key, known));
-    return given ?? ({} as T);
+    if (given === null) return {} as T;
+    return known.includes('watch') ? withCallableWatch(form, given) : given;
   }
   if (typeof given === 'number' && known.includes('version')) return { version: given } as T;
   const mode = known.includes('mode') ? modeOf(given) : undefined;
   if (mode !== undefined) return { mode } as T;
   warn(form, `${kindOf(given)} in place of the options`, adviceForValue(given, known));
   return {} as T;
+}
+
+/** Drops a `watch` that is no function, such as the boolean of other clients. Its first event would throw. */
+function withCallableWatch<T extends { readonly watch?: unknown }>(form: string, options: T): T {
+  const { watch } = options;
+  if (watch === undefined || typeof watch === 'function') return options;
+  if (watch !== false && watch !== null)
+    warn(form, `${kindOf(watch)} as the option "watch"`, 'Write { watch: callback }.');
+  return { ...options, watch: undefined };
 }
 
 /** Warns once of the arguments after the last one that a call has. */
@@ -75,7 +85,7 @@ function adviceForKey(key: string, known: readonly string[]): string {
 function adviceForValue(value: unknown, known: readonly string[]): string {
   if (typeof value === 'function') {
     if (known.includes('watch')) return 'Write { watch: callback } for a watch, and await the result.';
-    return 'Await the result of a call, and use subscribe(callback) for changes of a state.';
+    return 'Await the result of a call. Use watchWith(path, mode, callback) for a persistent watch, and subscribe(callback) for changes of a state.';
   }
   if (Array.isArray(value) && known.includes('acl')) return 'Write { acl: […] }.';
   if (typeof value !== 'object' && known.includes('mode'))

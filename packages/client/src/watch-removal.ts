@@ -1,4 +1,5 @@
 import { ErrorCode, WatcherType } from '@vivarium/jute';
+import { badArguments } from './arguments.ts';
 import type { CallOptions } from './call.ts';
 import type { WatchKind } from './machine/request.ts';
 import type { RemovableWatch, WatchMode } from './options.ts';
@@ -42,6 +43,8 @@ export class WatchRemoval {
 
   /** Removes all watches of one type, and sends them a `lost` event. */
   async remove(path: string, type: RemovableWatch, options: CallOptions): Promise<void> {
+    if (!Object.hasOwn(TYPE_OF, type))
+      throw badArguments(path, `The second argument is one of ${Object.keys(TYPE_OF).join(', ')}.`);
     await this.removeAtServer(path, type, options);
     const server = this.server(path);
     const table = this.driver.machine.watches;

@@ -1,5 +1,5 @@
 import { type Acl, AddWatchMode, isWithin, type Stat } from '@vivarium/jute';
-import { badArguments, dataFault, pathFault, rootFault, versionFault, watchModeFault } from './arguments.ts';
+import { badArguments, dataFault, pathFault, rootFault, versionFault, watchFault } from './arguments.ts';
 import { Call, type CallOptions, type CallShape } from './call.ts';
 import { callEach, surface } from './call-each.ts';
 import type { ClientState } from './client-state.ts';
@@ -311,7 +311,7 @@ export class ZooKeeper {
     ...stray: []
   ): Promise<void> {
     const options = readOptions('watchWith(path, mode, watch, options)', CALL, given, stray);
-    const fault = pathFault(path) ?? watchModeFault(mode);
+    const fault = pathFault(path) ?? watchFault(mode, watch);
     if (fault !== null) return Promise.reject(badArguments(path, fault));
     const server = this.server(path);
     const body = { path: server, mode: AddWatchMode[mode] };

@@ -1,5 +1,5 @@
 import fc from 'fast-check';
-import { afterAll, beforeAll, beforeEach, expect, it, vi } from 'vitest';
+import { afterAll, beforeAll, beforeEach, expect, it, onTestFinished, vi } from 'vitest';
 import { Barrier, ErrorCode, Lock, OPEN_ACL, ZooKeeper } from '../src/index.ts';
 import { Rig } from './recipes/rig.ts';
 
@@ -55,6 +55,7 @@ it.each<[string, () => unknown]>([
   ['{ parents: true }', () => call(zk, 'create', '/b', '', { recursive: true })],
   ['{ acl: […] }', () => call(zk, 'create', '/c', '', OPEN_ACL, 'ephemeral')],
   ['{ watch: callback }', () => call(zk, 'getData', '/', () => {})],
+  ['watchWith(path, mode, callback)', () => call(zk, 'addWatch', '/unchanged', 'persistent', () => {})],
   ['Await the result', () => call(zk, 'setData', '/', '', -1, () => {})],
   ['multi().create(path).commit()', () => call(zk, 'multi', [])],
   ['{ sessionTimeoutMs: … }', () => Reflect.construct(ZooKeeper, [rig.connectString, { sessionTimeout: 5 }])],
@@ -63,6 +64,26 @@ it.each<[string, () => unknown]>([
 ])('warns of an ignored argument, and names the form %s', async (form, mistake) => {
   await mistake();
   expect(warnings.join()).toContain(form);
+});
+
+it.each<[unknown, string[]]>([
+  [true, ['Write { watch: callback }.']],
+  [false, []],
+  [null, []],
+])('sets no watch for { watch: %s }, whose event would end the process', async (watch, advice) => {
+  const onCallbackError = vi.fn();
+  const client = new ZooKeeper(rig.connectString, { onCallbackError });
+  onTestFinished(() => client.close());
+  const { path } = await client.create('/watched-', null, 'ephemeralSequential');
+  await call(client, 'getData', path, { watch });
+  await client.setData(path, 'changed');
+  expect(onCallbackError).not.toHaveBeenCalled();
+  expect(warnings).toEqual(advice.map((text) => expect.stringContaining(text)));
+});
+
+it('refuses a persistent watch without a callback, and the removal of an unknown type', async () => {
+  await expect(call(zk, 'watchWith', '/unchanged', 'persistent')).rejects.toThrow('addWatch(path, mode)');
+  await expect(call(zk, 'removeWatches', '/unchanged', () => {})).rejects.toThrow('data, children');
 });
 
 it('warns once of any unknown option, without its value', async () => {
