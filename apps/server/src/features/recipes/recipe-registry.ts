@@ -33,8 +33,8 @@ const READ_MS = 250;
  * per second, decay even while no znode changes.
  */
 const REFRESH_MS = 2_000;
-/** Nothing is searched in the background this soon after the start, ms. */
-const QUIET_START_MS = 30_000;
+/** Nothing is searched in the background this soon after the start or a failed search, ms. */
+const QUIET_MS = 30_000;
 /** While changes are not reported, a recipe that no page shows is checked at this age, ms. */
 const UNSEEN_POLL_MS = 120_000;
 /** On pages, the last state of a recipe outlasts a lost connection by this long, so that an election does not erase it, ms. */
@@ -87,16 +87,16 @@ export class RecipeRegistry {
   readonly #deps: RecipeRegistryDeps;
   readonly #remembered = new Map<string, Remembered>();
   readonly #survey: RecipeSurvey;
-  readonly #openedMs: number;
   readonly #unfollow: () => void;
   readonly #refreshing = setInterval(() => this.refresh(), REFRESH_MS);
+  #quietSinceMs: number;
   #reading: ReturnType<typeof setTimeout> | undefined;
 
   constructor(deps: RecipeRegistryDeps) {
     const { hub, index, reader, tree, replica } = deps;
     this.reader = reader;
     this.#deps = deps;
-    this.#openedMs = hub.nowMs;
+    this.#quietSinceMs = hub.nowMs;
     const recognisedAt = (path: string) =>
       this.#remembered.get(keyOf({ path, as: null }))?.memory.recognised ?? null;
     const largeBytes = LARGE_ZNODE_SHARE * DEFAULT_MAX_BUFFER_BYTES;
@@ -133,7 +133,11 @@ export class RecipeRegistry {
 
   /** See `RecipeSurvey.read`. It also brings `tracked` up to date, if that is free or a user waits. */
   async survey(demand: Demand, isForced: boolean): Promise<Known<Surveyed>> {
+    const wasFree = this.#isFree;
     const surveyed = await this.#survey.read(demand, isForced);
+    // Health keeps the recipes of a lost replica until this search has replaced them. Otherwise they would seem gone.
+    if (!wasFree && isRead(surveyed))
+      for (const known of this.#remembered.values()) if (!this.#mayRead(known)) known.state.reset();
     const wanted = [...this.#remembered.values()].filter(
       ({ isRequested }) => this.#isFree || (isRequested && demand.priority === 'user'),
     );
@@ -194,8 +198,13 @@ export class RecipeRegistry {
     return this.#deps.isFreeToAsk || this.#deps.replica() !== null;
   }
 
+  #mayRead({ isRequested }: Remembered): boolean {
+    return isRequested || this.#isFree;
+  }
+
   #latestOf(recipe: FollowedRecipe): RecipeView | null {
-    const known = this.#remembered.get(keyOf(recipe))?.state.latest;
+    const remembered = this.#remembered.get(keyOf(recipe));
+    const known = remembered && this.#mayRead(remembered) ? remembered.state.latest : undefined;
     if (known?.is !== 'stale') return known?.is === 'current' ? known.value : null;
     const isTooOld = known.overdueSinceMs !== null && this.#deps.hub.nowMs - known.sinceMs > BRIDGED_MS;
     return isTooOld ? null : known.value;
@@ -249,7 +258,7 @@ export class RecipeRegistry {
     for (const [key, known] of this.#remembered) {
       const { latest } = known.state;
       if (followed.has(key)) detach(this.#send(known));
-      else if (!known.isRequested && !this.#isFree) known.state.reset();
+      else if (!this.#mayRead(known)) continue;
       else if ('value' in latest && latest.value === null) this.#forget(key);
       else if (latest.is !== 'current') detach(known.state.read({ priority, pollMs: UNSEEN_POLL_MS }));
     }
@@ -269,9 +278,10 @@ export class RecipeRegistry {
 
   async #searchIfFree(): Promise<void> {
     const { hub, index } = this.#deps;
-    if (!this.#isFree || !index.readsInBackground || Math.abs(hub.nowMs - this.#openedMs) < QUIET_START_MS)
+    if (!this.#isFree || !index.readsInBackground || Math.abs(hub.nowMs - this.#quietSinceMs) < QUIET_MS)
       return;
-    await this.#survey.discover().catch(nullIf(ZooKeeperError, FaultError));
+    const hasSearched = await this.#survey.discover().catch(nullIf(ZooKeeperError, FaultError));
+    if (hasSearched !== true) this.#quietSinceMs = hub.nowMs;
   }
 
   /** Starts tracking the recipes that a search has found. */

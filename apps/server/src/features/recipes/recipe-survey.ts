@@ -108,10 +108,10 @@ export class RecipeSurvey {
     return { atMs: known.is === 'stale' ? known.sinceMs : this.#wallMs(), ...known.value.found };
   }
 
-  /** Searches as for a page, but seldom and only after a change. @throws errors of the reads */
-  async discover(): Promise<void> {
-    if (this.#replica() !== null) await this.#whole.read(false);
-    else await this.#searchWidely('background', BACKGROUND_SEARCH_MS);
+  /** Searches as for a page, but seldom and only after a change. Returns whether it succeeded. @throws errors of the reads */
+  async discover(): Promise<boolean> {
+    if (this.#replica() !== null) return isRead(await this.#whole.read(false));
+    return isRead(await this.#searchWidely('background', BACKGROUND_SEARCH_MS));
   }
 
   /**

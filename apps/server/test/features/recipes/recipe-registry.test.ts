@@ -1,5 +1,6 @@
+import { ZooKeeperError } from '@vivarium/client';
 import type { Change } from '@vivarium/contract';
-import { isWithin } from '@vivarium/jute';
+import { ErrorCode, isWithin } from '@vivarium/jute';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { RecipeReader } from '../../../src/features/recipes/recipe-reader.ts';
 import { RecipeRegistry } from '../../../src/features/recipes/recipe-registry.ts';
@@ -21,7 +22,7 @@ afterEach(() => {
 });
 
 /** Creates a `RecipeRegistry` for an external ensemble that has one lock. `asked` records the reads from its servers. */
-function open(hasReplica: boolean) {
+function open(hasReplica: boolean, isFreeToAsk = false) {
   const ensemble = { hasReplica, holders: ['lock-0000000000'] };
   const names = (path: string) =>
     path === DEEP_LOCK ? [...ensemble.holders] : isWithin(path, DEEP_LOCK) ? [] : ['a'];
@@ -49,7 +50,7 @@ function open(hasReplica: boolean) {
     reader,
     tree,
     replica,
-    isFreeToAsk: false,
+    isFreeToAsk,
     owned: async () => [],
   });
   return { ensemble, index, asked, hub };
@@ -63,6 +64,31 @@ it('finds and reads the locks of a connected ensemble in its replica, for as lon
   await vi.advanceTimersByTimeAsync(30_000);
   expect(registry.latestBelow('/')).toEqual([]);
   expect(asked).not.toHaveBeenCalled();
+});
+
+it('keeps the locks of a lost replica for Health until a search without it has replaced them', async () => {
+  const { ensemble, asked } = open(true);
+  await registry.survey({ priority: 'background' }, false);
+  ensemble.hasReplica = false;
+  await vi.advanceTimersByTimeAsync(10_000);
+  expect(registry.tracked).toMatchObject([{ recipe: { path: DEEP_LOCK } }]);
+  expect(asked).not.toHaveBeenCalled();
+  await registry.survey({ priority: 'background' }, false);
+  expect(registry.tracked).toEqual([]);
+});
+
+it('waits 30 s before it repeats a background search that has failed', async () => {
+  const { asked } = open(false, true);
+  asked.mockImplementation(() => {
+    throw new ZooKeeperError(ErrorCode.operationTimeout);
+  });
+  await vi.advanceTimersByTimeAsync(35_000);
+  expect(asked).toHaveBeenCalled();
+  asked.mockClear();
+  await vi.advanceTimersByTimeAsync(20_000);
+  expect(asked).not.toHaveBeenCalled();
+  await vi.advanceTimersByTimeAsync(10_000);
+  expect(asked).toHaveBeenCalled();
 });
 
 it('searches the replica before its first answer to Health, and then names the age of that search', async () => {
