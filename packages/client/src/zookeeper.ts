@@ -146,7 +146,8 @@ export class ZooKeeper {
   }
 
   /** Moves the session to the next server. Requests in flight fail with CONNECTIONLOSS. */
-  reconnect(): Promise<void> {
+  reconnect(...stray: []): Promise<void> {
+    warnOfStray('reconnect()', stray);
     this.driver.leave('the caller asked for another server');
     return this.connect();
   }
@@ -284,7 +285,8 @@ export class ZooKeeper {
   /** Sends several reads in one request; each succeeds or fails on its own. */
   multiRead(ops: readonly MultiReadOp[], given: CallOptions = {}, ...stray: []): Promise<MultiReadResult[]> {
     const options = readOptions('multiRead(ops, options)', CALL, given, stray);
-    for (const { path } of ops) {
+    for (const op of ops) {
+      const { path } = readOptions<MultiReadOp>('an operation of multiRead(ops)', ['type', 'path'], op, []);
       const fault = pathFault(path);
       if (fault !== null) return Promise.reject(badArguments(path, fault));
     }

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { afterAll, beforeAll, beforeEach, expect, it, onTestFinished, vi } from 'vitest';
-import { Barrier, ErrorCode, Lock, OPEN_ACL, ZooKeeper } from '../src/index.ts';
+import { Barrier, Counter, ErrorCode, Lock, OPEN_ACL, ZooKeeper } from '../src/index.ts';
 import { Rig } from './recipes/rig.ts';
 
 let rig: Rig;
@@ -61,6 +61,8 @@ it.each<[string, () => unknown]>([
   ['{ sessionTimeoutMs: … }', () => Reflect.construct(ZooKeeper, [rig.connectString, { sessionTimeout: 5 }])],
   ['{ deadlineMs: … }', () => call(new Lock(zk, '/lock'), 'acquire', { timeout: 5 })],
   ['{ signal, deadlineMs }', () => call(new Barrier(zk, '/barrier'), 'passed', 5)],
+  ['{ type, path }', () => call(zk, 'multiRead', [{ type: 'getData', path: '/', watch: () => {} }])],
+  ['reconnect() ignores', () => call(zk, 'reconnect', { deadlineMs: 5 })],
 ])('warns of an ignored argument, and names the form %s', async (form, mistake) => {
   await mistake();
   expect(warnings.join()).toContain(form);
@@ -84,6 +86,11 @@ it.each<[unknown, string[]]>([
 it('refuses a persistent watch without a callback, and the removal of an unknown type', async () => {
   await expect(call(zk, 'watchWith', '/unchanged', 'persistent')).rejects.toThrow('addWatch(path, mode)');
   await expect(call(zk, 'removeWatches', '/unchanged', () => {})).rejects.toThrow('data, children');
+});
+
+it('adds a number to a counter like a bigint', async () => {
+  const counter = new Counter(zk, '/counter');
+  expect([await counter.add(1), await counter.add(2), await counter.add(3n)]).toEqual([1n, 3n, 6n]);
 });
 
 it('warns once of any unknown option, without its value', async () => {

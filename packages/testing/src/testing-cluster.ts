@@ -155,6 +155,8 @@ export class TestingCluster {
    * leader, and the others have stopped serving. Rejects after `timeoutMs`.
    */
   async settled(timeoutMs = SETTLED_MS): Promise<void> {
+    if (typeof timeoutMs !== 'number')
+      throw new TypeError('settled(timeoutMs): the timeout must be a number');
     const deadlineMs = performance.now() + timeoutMs;
     while (!this.#isSettled()) {
       if (performance.now() > deadlineMs) {

@@ -32,6 +32,11 @@ describe('a testing cluster', () => {
     expect(new TextDecoder().decode(data!)).toBe('yes');
   });
 
+  it('refuses options in place of the timeout of settled, which would never pass', async () => {
+    cluster = await TestingCluster.start({ members: 1 });
+    await expect(cluster.settled({ timeoutMs: 5 } as never)).rejects.toThrow('settled(timeoutMs)');
+  });
+
   it('elects another leader in the larger part of a partition', async () => {
     cluster = await TestingCluster.start({ members: 3, observers: 1 });
     const first = cluster.leader!;

@@ -35,14 +35,14 @@ export class Counter {
    * Adds `amount` and resolves to the new value; retries if another client changed the counter first. If the reply was
    * lost, it rejects with CONNECTIONLOSS instead of retrying, because the amount may already have been added.
    */
-  add(amount: bigint, given: RecipeOptions = {}, ...stray: []): Promise<bigint> {
+  add(amount: bigint | number, given: RecipeOptions = {}, ...stray: []): Promise<bigint> {
     const options = readOptions('add(amount, options)', CALL, given, stray);
     const { client, path } = this;
     return within(client, options, async (term) => {
       for (;;) {
         try {
           const { data, stat } = await term.repeat((call) => client.getData(path, call));
-          const value = BigInt.asIntN(64, longIn(data) + amount);
+          const value = BigInt.asIntN(64, longIn(data) + BigInt(amount));
           await term.once((call) => client.setData(path, bytesOf(value), { ...call, version: stat.version }));
           return value;
         } catch (error) {
@@ -51,8 +51,8 @@ export class Counter {
         }
         await ensurePath(term, parentOf(path));
         try {
-          await term.once((call) => client.create(path, bytesOf(amount), call));
-          return amount;
+          await term.once((call) => client.create(path, bytesOf(BigInt(amount)), call));
+          return BigInt(amount);
         } catch (error) {
           if (!hasCode(error, ErrorCode.nodeExists) && !hasCode(error, ErrorCode.noNode)) throw error;
         }
