@@ -10,6 +10,10 @@ import { cons } from './commands.ts';
 
 /** Answers to `cons` that are kept of each member. */
 const KEPT = 5;
+/** A successful write is remembered for this many answers. */
+const WRITES_KEPT = 15;
+/** The names of successful writes in `cons`. `MULT` is left out, because a failed multi has that name too. */
+const WRITE = /^(CREA|DELE|SETD|SETA)$/;
 /** Shortest interval over which a rate is computed, ms. */
 const APART_MS = 1_500;
 
@@ -20,15 +24,27 @@ export interface ClientTraffic {
   readonly member: MemberName;
   /** Requests a second between the last two answers; null for a new connection. */
   readonly perSecond: number | null;
-  /** Its last operation in each recent answer, such as `GETD`, without heartbeats. `NA` is a failed write. */
+  /**
+   * Its last operation in each recent answer, such as `GETD`, without heartbeats. `NA` is a failed write. These are the
+   * requests after which it rests, and no fair sample of all its requests.
+   */
   readonly ops: readonly string[];
   /** Number of recent answers in which it had sent something new, and the last of that was a failed write. */
   readonly failures: number;
+  /** Whether its last operation was a successful write in any of the last 15 answers. */
+  readonly hasWritten: boolean;
   /** Number of different connections that the session had in the recent answers of all members. */
   readonly connections: number;
 }
 
 type Answer = Timed<readonly ConnectionLine[]>;
+
+interface MemberSamples {
+  readonly member: MemberName;
+  readonly answers: readonly Answer[];
+  /** For each answer, the sessions whose last operation was a successful write. */
+  readonly writers: readonly Timed<ReadonlySet<bigint>>[];
+}
 
 /** The activity of each connected session, from consecutive answers to `cons`. Those of any Vivarium are left out. */
 export const traffic: Collector<readonly ClientTraffic[]> = {
@@ -37,17 +53,23 @@ export const traffic: Collector<readonly ClientTraffic[]> = {
   open({ source: { status, writer }, aliases }, follow) {
     const connections = follow(cons);
     const samples = new Samples<Answer['value']>({ kept: KEPT, apartMs: APART_MS });
+    const writers = new Samples<ReadonlySet<bigint>>({ kept: WRITES_KEPT, apartMs: APART_MS });
     return {
       everyMs: Number.POSITIVE_INFINITY,
       read() {
         const { value: answers, gaps = [] } = connections();
         if (answers === undefined) return { gaps };
-        for (const address of samples.series.keys())
-          if (!answers.some(({ member }) => member.address === address)) samples.forget(address);
+        for (const address of samples.series.keys()) {
+          if (answers.some(({ member }) => member.address === address)) continue;
+          samples.forget(address);
+          writers.forget(address);
+        }
         const series = answers.map(({ member, atMs, value }) => {
           const kept = samples.add({ atMs, value }, member.address);
+          const wrote = value.flatMap(({ session, lastOp }) => (WRITE.test(lastOp ?? '') ? session : []));
           return {
             member,
+            writers: writers.add({ atMs, value: new Set(wrote) }, member.address),
             answers: kept.filter((each) => each.atMs === atMs || atMs - each.atMs >= APART_MS),
           };
         });
@@ -62,13 +84,13 @@ export const traffic: Collector<readonly ClientTraffic[]> = {
 };
 
 function trafficOf(
-  series: readonly { readonly member: MemberName; readonly answers: readonly Answer[] }[],
+  series: readonly MemberSamples[],
   isOwn: (session: bigint) => boolean,
   aliasOf: (session: bigint) => string,
 ): ClientTraffic[] {
   const lines = series.flatMap(({ answers }) => answers.flatMap(({ value }) => value));
   const seen = grouped(lines, ({ session }) => session);
-  return series.flatMap(({ member, answers }) => {
+  return series.flatMap(({ member, answers, writers }) => {
     const after = answers.at(-1);
     if (after === undefined) return [];
     return connectionRates(answers.at(-2) ?? after, after).flatMap(({ line, perSecond }) => {
@@ -88,6 +110,7 @@ function trafficOf(
         perSecond,
         ops,
         failures,
+        hasWritten: writers.some(({ value }) => value.has(session)),
         connections,
       };
     });

@@ -35,6 +35,8 @@ interface Setting {
   readonly blocked?: boolean;
   /** Seconds between two answers. */
   readonly step?: number;
+  /** The rise of the zxid in a second, which failed writes are part of. */
+  readonly writesPerSecond?: number;
   readonly conf?: Readonly<Record<string, string>>;
   /** Number of Vivarium's own sessions that it could not close. */
   readonly lost?: number;
@@ -88,7 +90,8 @@ export async function watch(
   const told = async (list: unknown) => ({ told: [{ member: 1, list, atMs: nowMs }], blind: [] });
   const refused = async () => ({ told: [], blind: [{ member: 1, line: 'cons' }] });
   const view = statusOf([member(1, { connections: 69, version: '3.9.6' })]);
-  const viewModel = { current: view.standing, view: () => view, txnBuckets: () => [] };
+  const buckets = [{ txns: setting.writesPerSecond ?? 0, spanMs: 1_000 }];
+  const viewModel = { current: view.standing, view: () => view, txnBuckets: () => buckets };
   const conf = {
     maxClientCnxns: '60',
     minSessionTimeout: '4000',

@@ -116,7 +116,11 @@ describe('a storm', () => {
         reader(OWN, 900 * s),
         reader(68, Math.min(s, 6) * 5_000),
       ],
-      metrics: { cnt_flags_read_per_namespace: 1_220 * s, cnt_shop_read_per_namespace: 10 * s },
+      metrics: {
+        cnt_readlatency: 1_230 * s,
+        cnt_flags_read_per_namespace: 1_220 * s,
+        cnt_shop_read_per_namespace: 10 * s,
+      },
     }));
     expect(ids).toEqual(['soon read-storm 127.0.0.66', 'soon read-storm 127.0.0.67']);
     expect(findings[0]?.text.en).toBe('The client at 127.0.0.66 sends a storm of reads, probably to /flags');

@@ -31,6 +31,7 @@ describe('sessions that come and go', () => {
 describe('a client whose writes fail', () => {
   const failing = (perSecond: number) => (s: number) => ({
     clients: [{ id: 66, received: perSecond * s, op: 'NA' }],
+    metrics: { cnt_updatelatency: perSecond * s },
   });
 
   it('is named far below the rate of a storm, but not for one old failure', async () => {

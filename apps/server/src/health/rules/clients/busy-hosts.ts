@@ -43,6 +43,17 @@ export function windowStart(answer: MemberAnswer<Metrics>): Timed<Metrics> {
   );
 }
 
+/** Returns the recent rise of a member's counter in a second; null if it lacks the counter or has answered only once. */
+export function counterRate(
+  answer: MemberAnswer<Metrics>,
+  read: (of: Metrics) => number | null,
+): number | null {
+  const from = windowStart(answer);
+  const [before, after] = [read(from.value), read(answer.value)];
+  if (before === null || after === null || answer.atMs <= from.atMs) return null;
+  return (1_000 * (after - before)) / (answer.atMs - from.atMs);
+}
+
 /** Returns a member's recent requests by top-level path; null if it does not count them. */
 export function pathRates(answer: MemberAnswer<Metrics>): NamespaceRates | null {
   const rates = namespaceRates(windowStart(answer), answer);

@@ -1,21 +1,13 @@
 import { keeperReleaseOf } from '@vivarium/contract';
 import { defineRule, type FindingDraft } from '../../engine/rule.ts';
 import { aboutClient, aboutEnsemble } from '../../engine/subjects.ts';
-import type { MemberAnswer } from '../../facts/member-history.ts';
-import { type Metrics, metric, mntr, summary } from '../../facts/mntr.ts';
+import { mntr } from '../../facts/mntr.ts';
 import { processNames } from '../../facts/process-names.ts';
 import { notReported, status } from '../../facts/status.ts';
 import { traffic } from '../../facts/traffic.ts';
-import {
-  byHost,
-  namesOfClients,
-  pathRates,
-  processesOf,
-  STORM_MS,
-  shareOf,
-  windowStart,
-} from './busy-hosts.ts';
+import { byHost, namesOfClients, processesOf, STORM_MS, shareOf } from './busy-hosts.ts';
 import { say } from './say.ts';
+import { canBeFailing, writeFailures } from './write-failures.ts';
 
 /** `cons` prints this as the last operation after a failed write. */
 const FAILED = /^NA$/;
@@ -31,14 +23,20 @@ export const failedWrites = defineRule({
   command: 'echo cons | nc HOST PORT',
   needs: { status },
   uses: { traffic, mntr, processNames },
-  check({ status: { members }, traffic: clients, mntr = [], processNames: nameOf }, { limit, gapsOf }) {
+  check(
+    { status: { members, writesPerSecond }, traffic: clients, mntr = [], processNames: nameOf },
+    { limit, gapsOf },
+  ) {
     if (keeperReleaseOf(members) !== null) return { gaps: notReported('lop=NA', members) };
-    const writes = failedShare(mntr);
+    const failures = writeFailures(mntr, writesPerSecond);
+    const writes = failures.estimate;
     const failed = writes !== null && writes.failed >= Math.max(limit, writes.all / 2) ? writes.failed : null;
     const hosts = byHost(
-      (clients ?? []).filter((each) => (each.perSecond ?? 0) >= 1 && shareOf(each, FAILED) > 0.6),
+      (clients ?? []).filter(
+        (each) => (each.perSecond ?? 0) >= 1 && shareOf(each, FAILED) > 0.6 && canBeFailing(each, failures),
+      ),
     );
-    const certain = hosts.filter(({ perSecond }) => perSecond >= limit);
+    const certain = hosts.filter(({ perSecond }) => Math.min(perSecond, failures.atMost) >= limit);
     // A failed multi, or a read after each failure, leaves no `NA`. Then only a client that is busy enough can be it.
     const able = byHost(
       (clients ?? []).filter(({ perSecond }) => (perSecond ?? 0) >= 0.7 * (failed ?? Infinity)),
@@ -58,7 +56,7 @@ export const failedWrites = defineRule({
       return {
         ...aboutClient(host),
         link,
-        value: Math.round(failed ?? perSecond),
+        value: Math.round(failed ?? Math.min(perSecond, failures.atMost)),
         words,
         ...processesOf(clients),
       };
@@ -75,27 +73,3 @@ export const failedWrites = defineRule({
     return { found, gaps: gapsOf(traffic) };
   },
 });
-
-/**
- * Estimates the writes a second, and how many of them fail. A member times all writes of its own clients, but counts
- * only successful ones by path, and those of the whole ensemble. Null unless all members count both.
- */
-function failedShare(answers: readonly MemberAnswer<Metrics>[]): { all: number; failed: number } | null {
-  let all = 0;
-  let succeeded = 0;
-  for (const answer of answers) {
-    const paths = pathRates(answer);
-    if (paths === null) return null;
-    const from = windowStart(answer);
-    const rate = (read: (of: Metrics) => number | null): number =>
-      (1_000 * ((read(answer.value) ?? 0) - (read(from.value) ?? 0))) / (answer.atMs - from.atMs);
-    // Opening and closing a session are writes without a path.
-    const sessions = 2 * rate((of) => metric(of, 'connection_request_count'));
-    all += Math.max(0, rate((of) => summary(of, 'updatelatency', 'count')) - sessions);
-    succeeded = Math.max(
-      succeeded,
-      [...paths.values()].reduce((sum, { writes }) => sum + writes, 0),
-    );
-  }
-  return { all, failed: all - succeeded };
-}

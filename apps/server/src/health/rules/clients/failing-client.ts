@@ -1,6 +1,7 @@
 import { keeperReleaseOf } from '@vivarium/contract';
 import { defineRule, type FindingDraft } from '../../engine/rule.ts';
 import { aboutClient } from '../../engine/subjects.ts';
+import { mntr } from '../../facts/mntr.ts';
 import { processNames } from '../../facts/process-names.ts';
 import { notReported, status } from '../../facts/status.ts';
 import { traffic } from '../../facts/traffic.ts';
@@ -8,6 +9,7 @@ import { writeErrors } from '../../facts/write-errors.ts';
 import { byHost, namesOfClients, processesOf } from './busy-hosts.ts';
 import { inOneLine } from './one-line.ts';
 import { say } from './say.ts';
+import { canBeFailing, writeFailures } from './write-failures.ts';
 
 /** Of the last five answers to `cons`, this many must show a new failure. */
 const FAILURES_MIN = 3;
@@ -25,12 +27,22 @@ export const failingClient = defineRule({
   limit: 2,
   command: 'echo cons | nc HOST PORT',
   needs: { traffic, status },
-  uses: { processNames, writeErrors },
-  check({ traffic, status: { members }, processNames: nameOf, writeErrors: errorOf }, { limit }) {
+  uses: { mntr, processNames, writeErrors },
+  check(
+    { traffic, status: { members, writesPerSecond }, mntr = [], processNames: nameOf, writeErrors: errorOf },
+    { limit },
+  ) {
     if (keeperReleaseOf(members) !== null) return { gaps: notReported('lop=NA', members) };
+    const writes = writeFailures(mntr, writesPerSecond);
+    const isRefused = (alias: string): boolean => {
+      const error = errorOf?.(alias) ?? null;
+      return error !== null && !USUAL.test(error);
+    };
     const hosts = byHost(
-      traffic.filter(({ failures, ops }) => failures >= Math.max(FAILURES_MIN, FAILED_SHARE * ops.length)),
-    ).filter(({ perSecond }) => perSecond < STORM_PER_SECOND);
+      traffic
+        .filter(({ failures, ops }) => failures >= Math.max(FAILURES_MIN, FAILED_SHARE * ops.length))
+        .filter((each) => isRefused(each.alias) || (!writes.isMeasuring && canBeFailing(each, writes))),
+    ).filter(({ perSecond }) => Math.min(perSecond, writes.atMost) < STORM_PER_SECOND);
     const found = hosts.map(({ host, perSecond, clients }): FindingDraft => {
       const errors = clients.flatMap(({ alias }) => errorOf?.(alias) ?? []);
       const error = errors.find((each) => !USUAL.test(each)) ?? errors[0] ?? null;

@@ -2,10 +2,18 @@ import { count, plain } from '@vivarium/base';
 import { ensembleRates } from '../../../source/four-letter/load-rates.ts';
 import { defineRule, type FindingDraft } from '../../engine/rule.ts';
 import { aboutClient } from '../../engine/subjects.ts';
-import { mntr } from '../../facts/mntr.ts';
+import { mntr, summary } from '../../facts/mntr.ts';
 import { processNames } from '../../facts/process-names.ts';
 import { traffic } from '../../facts/traffic.ts';
-import { byHost, namesOfClients, pathRates, processesOf, STORM_MS, shareOf } from './busy-hosts.ts';
+import {
+  byHost,
+  counterRate,
+  namesOfClients,
+  pathRates,
+  processesOf,
+  STORM_MS,
+  shareOf,
+} from './busy-hosts.ts';
 import { say } from './say.ts';
 
 /** The names of reads in `cons`, of ZooKeeper and of ClickHouse Keeper. */
@@ -38,6 +46,13 @@ export const readStorm = defineRule({
       const typical = others[(others.length - 1) >> 1] ?? null;
       if (perSecond / clients.length < STANDS_OUT * (typical ?? 0)) return [];
       const serving = mntr.filter(({ member }) => clients.some((each) => each.member.id === member.id));
+      // Bursts of writes that end with a read look like reads in `cons`, so the members must have counted them too.
+      const counted = serving.map((answer) =>
+        counterRate(answer, (of) => summary(of, 'readlatency', 'count')),
+      );
+      const isCounted = clients.every(({ member }) => serving.some((each) => each.member.id === member.id));
+      if (isCounted && counted.reduce<number>((sum, rate) => sum + (rate ?? Infinity), 0) < perSecond / 2)
+        return [];
       const paths = [...ensembleRates(serving.flatMap((answer) => pathRates(answer) ?? []))]
         .filter(([, { reads }]) => reads >= perSecond / 3)
         .sort(([, a], [, b]) => b.reads - a.reads)
