@@ -1,6 +1,7 @@
-"""Runs each recipe of kazoo in two sessions, beside private znodes. Prints the rounds of each for a line of input."""
+"""Runs each recipe of kazoo in two sessions, beside private znodes. Prints the finished rounds of each for a line of input."""
 import collections
 import datetime
+import functools
 import json
 import os
 import sys
@@ -13,14 +14,18 @@ from kazoo.recipe.cache import TreeCache
 from kazoo.security import make_digest_acl
 
 rounds = collections.Counter()
+asking = threading.Lock()
 
 
-def repeat(name, work):
+def repeat_as(session, recipe, work):
+    name = recipe + "-" + session
+    rounds[name] = 0
+
     def loop():
         try:
             while True:
-                rounds[name] += 1
                 work()
+                rounds[name] += 1
                 time.sleep(2)
         except Exception:
             traceback.print_exc()
@@ -34,7 +39,23 @@ def hold(lock):
         time.sleep(3)
 
 
+def hold_in_turn(lock):
+    # In kazoo 2.8 a waiting reader also waits for writers that asked after it, which wait for the reader: a deadlock.
+    # So nobody asks while another one waits.
+    with asking:
+        lock.acquire()
+    time.sleep(3)
+    lock.release()
+
+
+def lead(path):
+    while True:
+        rounds["Election-" + path] += 1
+        time.sleep(2)
+
+
 def run(name):
+    repeat = functools.partial(repeat_as, name)
     zk = KazooClient(sys.argv[1], timeout=30, auth_data=[("digest", "app:secret")])
     zk.start(120)
     private = [make_digest_acl("app", "secret", all=True)]
@@ -44,10 +65,11 @@ def run(name):
 
     # Only the first of these paths shows that it is an election.
     for path in ("/scheduler/leader", "/kazoo/cron"):
-        repeat("Election", lambda path=path: zk.Election(path, name).run(threading.Event().wait))
+        rounds["Election-" + path] += 0
+        threading.Thread(target=zk.Election(path, name).run, args=(lead, path), daemon=True).start()
     repeat("Lock", lambda: hold(zk.Lock("/kazoo/locks/invoice", name)))
-    repeat("ReadLock", lambda: hold(zk.ReadLock("/kazoo/locks/prices")))
-    repeat("WriteLock", lambda: hold(zk.WriteLock("/kazoo/locks/prices")))
+    repeat("ReadLock", lambda: hold_in_turn(zk.ReadLock("/kazoo/locks/prices")))
+    repeat("WriteLock", lambda: hold_in_turn(zk.WriteLock("/kazoo/locks/prices")))
     repeat("Semaphore", lambda: hold(zk.Semaphore("/kazoo/pool")))
     repeat("Counter", lambda: zk.Counter("/kazoo/counter-" + name) + 1)
     minute = datetime.timedelta(minutes=1)
@@ -63,8 +85,8 @@ def run(name):
         repeat(type(party).__name__, party.__len__)
     partitioner = zk.SetPartitioner("/kazoo/partitions", ("a", "b", "c"), identifier=name, time_boundary=5)
     repeat("SetPartitioner", lambda: partitioner.release and partitioner.release_set())
-    zk.DataWatch("/kazoo/config", lambda *_: rounds.update(["DataWatch"]))
-    zk.ChildrenWatch("/kazoo", lambda *_: rounds.update(["ChildrenWatch"]))
+    zk.DataWatch("/kazoo/config", lambda *_: rounds.update(["DataWatch-" + name]))
+    zk.ChildrenWatch("/kazoo", lambda *_: rounds.update(["ChildrenWatch-" + name]))
     cache = TreeCache(zk, "/kazoo/config")
     cache.start()
     repeat("TreeCache", lambda: zk.set("/kazoo/config", str(cache.get_data("/kazoo/config") is None).encode()))

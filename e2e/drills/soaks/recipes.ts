@@ -13,8 +13,10 @@ import { Scene, type Setup } from '../scene.ts';
 
 const KAZOO = fileURLToPath(new URL('kazoo_recipes.py', import.meta.url));
 const START_MS = 300_000;
+/** Each recipe must finish a round between two counts, which are this many scrapes apart. */
+const SCRAPES_PER_COUNT = 60;
 
-/** Runs the recipes of kazoo and Curator beside private znodes. Returns whether Health was silent all the time. */
+/** Runs the recipes of kazoo and Curator beside private znodes. Returns whether all kept running, and Health was silent. */
 export async function soakRecipes(
   setup: Setup,
   seconds: number,
@@ -40,12 +42,19 @@ export async function soakRecipes(
     const scrape = async () => /^vivarium_healthy\S* (\d)/m.exec(await api.text('/metrics'))?.[1];
     await scene.until('there is a verdict', async () => (await scrape()) !== undefined);
     let [scrapes, doubts] = [0, 0];
+    let rounds = await roundsOf(programs);
+    const stalled = new Set<string>();
     for (
       const endMs = performance.now() + 1_000 * seconds;
       performance.now() < endMs;
       await scene.wait(1_000)
     ) {
       scrapes += 1;
+      if (scrapes % SCRAPES_PER_COUNT === 0) {
+        const before = rounds;
+        rounds = await roundsOf(programs);
+        for (const [recipe, count] of rounds) if (count === before.get(recipe)) stalled.add(recipe);
+      }
       if ((await scrape()) === '1') continue;
       doubts += 1;
       const { findings, unchecked } = await api.get<DoctorReport>('/api/health/report');
@@ -53,16 +62,28 @@ export async function soakRecipes(
         `scrape ${scrapes}: ${findings.map(describeFinding).join('; ')}; not checked: ${unchecked.map(({ rule }) => rule)}`,
       );
     }
-    for (const program of programs) print((await program.say('?', /^rounds .*\n/m)).trim());
+    print(`rounds: ${[...(await roundsOf(programs))].map((each) => each.join(' ')).join(', ')}`);
+    print(`stalled: ${[...stalled].join(', ') || 'none'}`);
     const { exitCode, findings, unchecked } = await askDoctor(['--connect', connect]);
     const isNamed = JSON.stringify(unchecked).includes('/billing');
     for (const line of [...findings.map(describeFinding), ...alerts]) print(line);
     print(`${alerts.length} alerts; vivarium_healthy was 1 at ${scrapes - doubts} of ${scrapes} scrapes`);
     print(`doctor exits with ${exitCode}, and ${isNamed ? 'names' : 'does not name'} the private znode`);
-    return alerts.length === 0 && doubts === 0 && exitCode === 0 && isNamed;
+    return stalled.size === 0 && alerts.length === 0 && doubts === 0 && exitCode === 0 && isNamed;
   } finally {
     await scene.end();
   }
+}
+
+/** Returns the finished rounds by recipe. Python prints `"Lock-one": 3`, and Java `ReadLock-7=3`. */
+async function roundsOf(programs: readonly Conversation[]): Promise<Map<string, number>> {
+  const rounds = new Map<string, number>();
+  for (const program of programs) {
+    const [line = ''] = /^rounds .*/m.exec(await program.say('?', /^rounds .*\n/m)) ?? [];
+    for (const [, recipe = '', count] of line.matchAll(/([\w/-]+)(?:": |=)(\d+)/g))
+      rounds.set(recipe, Number(count));
+  }
+  return rounds;
 }
 
 /** Starts a webhook that adds each message to `alerts`, and returns the file for `--alerts`. */

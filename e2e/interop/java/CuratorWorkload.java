@@ -16,7 +16,7 @@ import org.apache.curator.framework.state.ConnectionState;
 import org.apache.curator.retry.RetryNTimes;
 import org.apache.zookeeper.CreateMode;
 
-/** Runs each recipe of Curator in two sessions. Prints the rounds of each for a line of input. */
+/** Runs each recipe of Curator in two sessions. Prints the finished rounds of each thread for a line of input. */
 public class CuratorWorkload {
   static final Map<String, Integer> rounds = new ConcurrentSkipListMap<>();
   static final byte[] DATA = {1};
@@ -40,11 +40,13 @@ public class CuratorWorkload {
   }
 
   static void repeat(Object recipe, Work work) {
+    String name = recipe.getClass().getSimpleName() + "-" + rounds.size();
+    rounds.put(name, 0);
     new Thread(() -> {
       try {
         for (; ; Thread.sleep(2_000)) {
           work.run();
-          rounds.merge(recipe.getClass().getSimpleName(), 1, Integer::sum);
+          rounds.merge(name, 1, Integer::sum);
         }
       } catch (Exception error) {
         error.printStackTrace();
