@@ -78,7 +78,7 @@ export const lowRateDrills: readonly Drill[] = [
     cause: 'A hard quota allows 5 znodes below /billing; its client tries to create one more every second.',
     rule: 'quota',
     says: ['quota refuses writes'],
-    consequences: ['failing-client'],
+    consequences: ['failing-client', 'repeated-warning'],
     async stage(scene) {
       scene.configure({ enforceQuota: 'true' });
       await startWithShop(scene);

@@ -90,7 +90,7 @@ export const storageDrills: readonly Drill[] = [
     cause: 'Each fsync of member 1 takes 1.5 s.',
     rule: 'slow-disk',
     says: ['fsync'],
-    consequences: ['outstanding', 'slow-requests'],
+    consequences: ['outstanding', 'slow-requests', 'log-warnings'],
     async stage(scene) {
       const flag = join(scene.dir, 'slow');
       const library = await compileLibrary(
