@@ -101,7 +101,8 @@ export const lowRateDrills: readonly Drill[] = [
     rule: 'timeout-capped',
     says: ['maxSessionTimeout'],
     consequences: ['silent-session', 'session-expired'],
-    secondsMin: 45,
+    // The dashboard sends `dump` every 15 s, and needs up to four pauses to hit one in its second half.
+    secondsMin: 120,
     async stage(scene) {
       scene.configure({ maxSessionTimeout: '16000' });
       await scene.start();
