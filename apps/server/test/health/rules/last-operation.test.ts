@@ -1,5 +1,8 @@
 import { describe, expect, it } from 'vitest';
+import { failedWrites } from '../../../src/health/rules/clients/failed-writes.ts';
+import { failingClient } from '../../../src/health/rules/clients/failing-client.ts';
 import { seeded } from '../../seeded.ts';
+import { answersOf, judge, member, metricsOf, statusOf } from '../rule-bench.ts';
 import { watch } from './client-bench.ts';
 
 // `cons` shows the request after which a client rests, and says nothing about the others. So a rule may blame a client
@@ -81,4 +84,26 @@ it('names a storm of failed writes beside multis, which count once for each path
     { writesPerSecond: 300 },
   );
   expect(ids).toEqual(['soon failed-writes 127.0.0.66']);
+});
+
+it('names a storm of reads although the counters of its member are reset', async () => {
+  const { ids } = await watch((s) => ({
+    clients: [{ id: 66, received: 900 * s, op: 'GETD' }],
+    metrics: { cnt_readlatency: s < 15 ? 1_000_000 + 900 * s : 900 * (s - 15) },
+  }));
+  expect(ids).toEqual(['soon read-storm 127.0.0.66']);
+});
+
+it.each([
+  [200, failedWrites],
+  [4, failingClient],
+])('names a client that fails %i times a second on a member that does not answer mntr', (perSecond, rule) => {
+  const idle = metricsOf({ cnt_updatelatency: 0, cnt_shop_write_per_namespace: 0 });
+  const client = { alias: 's-66', host: '10.1.0.66', member: member(3), perSecond, hasWritten: false };
+  const { findings } = judge(rule, {
+    status: statusOf(undefined, { writesPerSecond: perSecond }),
+    traffic: [{ ...client, ops: ['NA', 'NA', 'NA'], failures: 3 }],
+    mntr: [1, 2].map((id) => answersOf(id, { 0: idle, 12000: idle })),
+  });
+  expect(findings.map(({ id }) => id)).toEqual([`${rule.id} 10.1.0.66`]);
 });

@@ -3,7 +3,7 @@ import type { LocalText } from '@vivarium/contract';
 import { type NamespaceRates, namespaceRates } from '../../../source/four-letter/load-rates.ts';
 import { lookAt } from '../../engine/look.ts';
 import type { MemberName } from '../../engine/subjects.ts';
-import type { MemberAnswer } from '../../facts/member-history.ts';
+import { type MemberAnswer, rise } from '../../facts/member-history.ts';
 import type { Metrics } from '../../facts/mntr.ts';
 import type { ProcessOf } from '../../facts/process-names.ts';
 import type { ClientTraffic } from '../../facts/traffic.ts';
@@ -43,15 +43,21 @@ export function windowStart(answer: MemberAnswer<Metrics>): Timed<Metrics> {
   );
 }
 
-/** Returns the recent rise of a member's counter in a second; null if it lacks the counter or has answered only once. */
+/** Returns the recent rise of a member's counter in a second; null until two answers in a row show it without a reset. */
 export function counterRate(
   answer: MemberAnswer<Metrics>,
   read: (of: Metrics) => number | null,
 ): number | null {
-  const from = windowStart(answer);
-  const [before, after] = [read(from.value), read(answer.value)];
-  if (before === null || after === null || answer.atMs <= from.atMs) return null;
-  return (1_000 * (after - before)) / (answer.atMs - from.atMs);
+  const risen = rise(answer, read, answer.atMs - windowStart(answer).atMs);
+  return risen === null ? null : (1_000 * risen.by) / risen.spanMs;
+}
+
+/** Whether the members of all these clients have answered `mntr`. */
+export function areCounted(
+  clients: readonly ClientTraffic[],
+  answers: readonly MemberAnswer<Metrics>[],
+): boolean {
+  return clients.every(({ member }) => answers.some((each) => each.member.id === member.id));
 }
 
 /** Returns a member's recent requests by top-level path; null if it does not count them. */

@@ -28,7 +28,7 @@ export const failedWrites = defineRule({
     { limit, gapsOf },
   ) {
     if (keeperReleaseOf(members) !== null) return { gaps: notReported('lop=NA', members) };
-    const failures = writeFailures(mntr, writesPerSecond);
+    const failures = writeFailures(mntr, writesPerSecond, clients ?? []);
     const writes = failures.estimate;
     const failed = writes !== null && writes.failed >= Math.max(limit, writes.all / 2) ? writes.failed : null;
     const hosts = byHost(

@@ -33,7 +33,7 @@ export const failingClient = defineRule({
     { limit },
   ) {
     if (keeperReleaseOf(members) !== null) return { gaps: notReported('lop=NA', members) };
-    const writes = writeFailures(mntr, writesPerSecond);
+    const writes = writeFailures(mntr, writesPerSecond, traffic);
     const isRefused = (alias: string): boolean => {
       const error = errorOf?.(alias) ?? null;
       return error !== null && !USUAL.test(error);

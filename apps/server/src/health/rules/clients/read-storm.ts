@@ -6,6 +6,7 @@ import { mntr, summary } from '../../facts/mntr.ts';
 import { processNames } from '../../facts/process-names.ts';
 import { traffic } from '../../facts/traffic.ts';
 import {
+  areCounted,
   byHost,
   counterRate,
   namesOfClients,
@@ -50,7 +51,7 @@ export const readStorm = defineRule({
       const counted = serving.map((answer) =>
         counterRate(answer, (of) => summary(of, 'readlatency', 'count')),
       );
-      const isCounted = clients.every(({ member }) => serving.some((each) => each.member.id === member.id));
+      const isCounted = areCounted(clients, serving);
       if (isCounted && counted.reduce<number>((sum, rate) => sum + (rate ?? Infinity), 0) < perSecond / 2)
         return [];
       const paths = [...ensembleRates(serving.flatMap((answer) => pathRates(answer) ?? []))]

@@ -2,7 +2,7 @@ import { countsNamespaces } from '../../../source/four-letter/load-rates.ts';
 import type { MemberAnswer } from '../../facts/member-history.ts';
 import { type Metrics, metric, summary } from '../../facts/mntr.ts';
 import type { ClientTraffic } from '../../facts/traffic.ts';
-import { counterRate, pathRates, windowStart } from './busy-hosts.ts';
+import { areCounted, counterRate, pathRates, windowStart } from './busy-hosts.ts';
 
 /** A failing client may read before each write, so only this share of its requests has to fail. */
 const FAILED_SHARE_MIN = 1 / 3;
@@ -25,12 +25,15 @@ export interface WriteFailures {
 export function writeFailures(
   answers: readonly MemberAnswer<Metrics>[],
   txnsPerSecond: number,
+  clients: readonly ClientTraffic[],
 ): WriteFailures {
   const isMeasuring = answers.some(
     (each) => countsNamespaces(each.value) && windowStart(each).atMs === each.atMs,
   );
   const estimate = estimateOf(answers);
-  return { estimate, atMost: estimate?.failed ?? txnsPerSecond, isMeasuring };
+  // The estimate lacks the failures on a member that does not answer `mntr`.
+  const isBound = estimate !== null && areCounted(clients, answers);
+  return { estimate, atMost: isBound ? estimate.failed : txnsPerSecond, isMeasuring };
 }
 
 /**
