@@ -1,13 +1,10 @@
-import { readdirSync, readFileSync } from 'node:fs';
-import { join } from 'node:path';
-import { fileURLToPath } from 'node:url';
 import { expect, it } from 'vitest';
+import { files, text } from './sources.ts';
 
-const ROOT = fileURLToPath(new URL('../../../../', import.meta.url));
 /** The texts of Health with its alerts, of `vivarium open`, and of applications. */
 const FOLDERS = ['apps/server/src/health', 'packages/backups/src/examine', 'packages/applications/src'];
 /** The steps of a change of the members, which the user has asked for. */
-const ON_REQUEST = /^membership\b/;
+const ON_REQUEST = /\/health\/membership\b/;
 /** Comments, the titles of the manual's procedures, and what reviews of a write or a restore say about znodes. */
 const OTHER_TEXTS =
   /^\s*(?:\/\/|\/?\*).*|const PROCEDURES\b[^;]*|\b(?:oldTree|is|ifDeleted|ifChanged):\s*(['"`]).*?\1/gm;
@@ -20,16 +17,15 @@ const ORDERS = {
 const LANGUAGES = ['en', 'zh'] as const;
 
 function linesIn(language: string): string[] {
-  return FOLDERS.flatMap((folder) =>
-    readdirSync(join(ROOT, folder), { recursive: true, encoding: 'utf8' })
-      .filter((file) => new RegExp(`\\b${language}\\.ts$`).test(file) && !ON_REQUEST.test(file))
-      .flatMap((file) =>
-        readFileSync(join(ROOT, folder, file), 'utf8')
-          .replace(OTHER_TEXTS, '')
-          .split('\n')
-          .map((line) => `${file}: ${line.trim()}`),
-      ),
-  );
+  return files
+    .filter((file) => FOLDERS.some((folder) => file.startsWith(`${folder}/`)))
+    .filter((file) => new RegExp(`\\b${language}\\.ts$`).test(file) && !ON_REQUEST.test(file))
+    .flatMap((file) =>
+      text(file)
+        .replace(OTHER_TEXTS, '')
+        .split('\n')
+        .map((line) => `${file}: ${line.trim()}`),
+    );
 }
 
 it.each(LANGUAGES)('has no finding in %s that says to stop, start, move or restore something', (language) => {
@@ -45,6 +41,6 @@ it.each([
   ['zh', '请尽快启动 broker。', true],
   ['zh', '请查看日志，然后重启该成员。', true],
   ['zh', '先不要重启该成员。', false],
-] as const)('tells an order from a warning in %s: %s', (language, text, isOrder) => {
-  expect(ORDERS[language].test(text)).toBe(isOrder);
+] as const)('tells an order from a warning in %s: %s', (language, sentence, isOrder) => {
+  expect(ORDERS[language].test(sentence)).toBe(isOrder);
 });
