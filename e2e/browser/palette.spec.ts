@@ -30,7 +30,7 @@ test('the palette opens pages, completes paths, and explains what a command will
   await expect(input).toHaveCount(0);
 });
 
-test('the palette finds znodes by a part of their name, members, and sessions without showing their id', async ({
+test('the palette finds znodes by a part of their name, members, and sessions whose id stays out of addresses', async ({
   page,
   vivarium,
   other,
@@ -52,7 +52,7 @@ test('the palette finds znodes by a part of their name, members, and sessions wi
   await page.keyboard.press('Control+k');
   const id = 'sessionId' in other.state ? String(other.state.sessionId) : '';
   await input.fill(id);
-  await page.getByRole('option', { name: /^Session s-/ }).click();
+  await page.getByRole('option', { name: /^Session 0x/ }).click();
   await expect(page).toHaveURL(/\/c\/local\/sessions\?id=s-/);
   expect(asked.filter((url) => url.includes(id))).toEqual([]);
 

@@ -37,7 +37,7 @@ test('the demo’s locks, leaders and waiting clients are shown', async ({ page 
     .getByRole('link', { name: /\/demo\/group\/search/ })
     .first()
     .click();
-  await expect(recipe.getByRole('row', { name: /^search-\d .* s-/ }).first()).toBeVisible();
+  await expect(recipe.getByRole('row', { name: /^search-\d .* 0x/ }).first()).toBeVisible();
   await openPage(page, 'Config');
   await expect(recipe.getByText(/^version \d+, written/)).toBeVisible();
   await expect(recipe.getByRole('link', { name: /^0x/ }).first()).toBeVisible();
