@@ -102,7 +102,7 @@ export type AdviceStep = Static<typeof adviceStep>;
 
 const filesAdvice = Type.Object(
   {
-    /** What the advised way would lose, such as "no transaction is lost". */
+    /** The loss from the advised way, such as "no transaction is lost". */
     loss: localText,
     title: localText,
     reason: localText,
