@@ -33,7 +33,7 @@ it('does not wait for a silent DNS server, and sends it one query at a time', as
   const known = new KnownAddresses(resolve);
   await known.of('a');
   const both = Promise.all([known.of('a'), known.of('a')]);
-  await vi.runAllTimersAsync();
+  await vi.advanceTimersByTimeAsync(500);
   expect(await both).toEqual([answer(1), answer(1)]);
   expect(resolve).toHaveBeenCalledTimes(2);
 });
