@@ -1,19 +1,23 @@
 // `npm run release-check`: runs tests that take too long for CI. It stops when its time limit is reached, and the next
 // call continues from there.
+import { randomInt } from 'node:crypto';
 import { parseArgs } from 'node:util';
 import { ensureBuilt } from './steps/build.mjs';
 import { ensureInstalled } from './steps/install.mjs';
+import { describeStage, failuresOf, isComplete, nextStage } from './steps/release-progress.mjs';
 import { missingFor, STAGES } from './steps/release-stages.mjs';
-import { begin, currentCommit, forget, resume, save } from './steps/release-state.mjs';
+import { addResult, commitsFrom, currentCommit, forgetResults, readResults } from './steps/release-state.mjs';
 import { node } from './steps/run.mjs';
 
 const HELP = `Runs the checks that are too long for CI: planted bugs with fresh seeds, seed ranges of the simulator, storms of hostile frames,
-faults on real processes. It can be stopped at any time and resumes where it stopped, as long as the commit is the same.
+faults on real processes. It can be stopped at any time and resumes where it stopped. Units that failed run again first, with the same seeds.
   --for 60m      stop after so many minutes (m) or hours (h); the unit that runs is finished first
   --only TEXT    only stages whose name contains this; may be given more than once
-  --restart      forget what an earlier call did
+  --since REV    count the results of this commit and of later ones; default: only those of the current commit
+  --restart      forget the results of all earlier calls
   --list         the stages and how far they are, and nothing else
 Exit codes: 0 nothing failed (complete or not), 1 something failed, 2 usage.`;
+const SEED_MAX = 2 ** 30;
 const MINUTE_MS = 60_000;
 const UNITS_MS = { m: MINUTE_MS, h: 60 * MINUTE_MS };
 
@@ -28,6 +32,7 @@ function options() {
       options: {
         for: { type: 'string' },
         only: { type: 'string', multiple: true, default: [] },
+        since: { type: 'string' },
         restart: { type: 'boolean', default: false },
         list: { type: 'boolean', default: false },
         help: { type: 'boolean', default: false },
@@ -45,50 +50,35 @@ function durationMs(text) {
   return Number(match[1]) * UNITS_MS[match[2]];
 }
 
-function progressOf(state, { name }) {
-  state.stages[name] ??= { done: 0, seconds: 0, failures: [] };
-  return state.stages[name];
-}
-
-async function runUnit(state, stage) {
-  const progress = progressOf(state, stage);
-  const seed = state.firstSeed + progress.done * stage.seeds;
-  const args = stage.arguments(seed);
+async function runUnit(stage, seed) {
   const startedMs = performance.now();
-  const seeds = stage.seeds === 0 ? 'no seed' : `seeds from ${seed}`;
-  console.log(`\n== ${stage.name}, ${progress.done + 1} of ${stage.units}, ${seeds}`);
-  const code = await node(args, { env: { ...process.env, ...stage.environment?.(seed) } });
+  console.log(`\n== ${stage.name}${stage.seeds === 0 ? '' : `, seeds from ${seed}`}`);
+  const code = await node(stage.arguments(seed), { env: { ...process.env, ...stage.environment?.(seed) } });
   if (interrupted) return;
   const seconds = Math.round((performance.now() - startedMs) / 1000);
-  progress.done++;
-  progress.seconds += seconds;
-  if (code !== 0) progress.failures.push({ seed, code, command: `node ${args.join(' ')}` });
   console.log(`== exit code ${code} after ${seconds} s`);
-  save(state);
+  addResult({ stage: stage.name, seed, commit, seconds, code });
 }
 
-function summary(state) {
-  console.log(`\nCommit ${state.commit}, begun ${state.startedAt}, fresh seeds from ${state.firstSeed}`);
-  let failed = 0;
-  for (const stage of STAGES) {
-    const { done, seconds, failures } = progressOf(state, stage);
+/** Yields the units that have failed, and then new ones until each stage has all its units. */
+function* unitsToRun(stages) {
+  for (const stage of stages)
+    for (const { seed } of failuresOf(stage, readResults(commits))) yield [stage, seed];
+  const next = () => nextStage(stages, readResults(commits));
+  for (let stage = next(); stage !== undefined; stage = next()) yield [stage, randomInt(SEED_MAX)];
+}
+
+function exitWithSummary(stages) {
+  const results = readResults(commits);
+  console.log(`\nCommit ${commit}`);
+  for (const stage of stages) {
     const missing = missingFor(stage);
-    const counts = Object.entries(stage.counts).map(([what, count]) => `${what}: ${count * done}`);
-    const reached =
-      missing ??
-      `${done} of ${stage.units} units in ${seconds} s, ${failures.length} failed; ${counts.join(', ')}`;
-    console.log(`- ${stage.name}: ${reached}`);
-    for (const { code, command } of failures) console.log(`    exit code ${code}: ${command}`);
-    failed += failures.length;
+    console.log(missing === null ? describeStage(stage, results).join('\n') : `- ${stage.name}: ${missing}`);
   }
-  return failed;
-}
-
-/** Returns the least complete stage, so that every stage gets its share however short the run is. */
-function nextStage(state, stages) {
-  const share = (stage) => progressOf(state, stage).done / stage.units;
-  const open = stages.filter((stage) => share(stage) < 1);
-  return open.sort((a, b) => share(a) - share(b))[0];
+  const complete = stages.filter((stage) => isComplete(stage, results));
+  const failed = stages.filter((stage) => failuresOf(stage, results).length > 0);
+  console.log(`${complete.length} of ${stages.length} stages are complete, ${failed.length} failed`);
+  process.exit(failed.length === 0 ? 0 : 1);
 }
 
 let interrupted = false;
@@ -104,20 +94,20 @@ for (const signal of ['SIGINT', 'SIGTERM']) {
     interrupted = true;
   });
 }
-if (values.restart) forget();
 const commit = currentCommit();
-const state = resume(commit) ?? begin(commit);
-if (values.list) process.exit(summary(state) === 0 ? 0 : 1);
+const earlier = values.since === undefined ? [] : commitsFrom(values.since);
+if (earlier === null) usage(`--since ${values.since}: must be the current commit or one of its ancestors`);
+const commits = [commit, ...earlier];
 const wanted = STAGES.filter(
   ({ name }) => values.only.length === 0 || values.only.some((each) => name.includes(each)),
 );
 if (wanted.length === 0) usage(`no stage's name contains ${values.only.join(' or ')}`);
+if (values.restart) forgetResults();
+if (values.list) exitWithSummary(wanted);
 await ensureInstalled();
 await ensureBuilt();
-save(state);
-const runnable = wanted.filter((stage) => missingFor(stage) === null);
-for (let stage = nextStage(state, runnable); stage !== undefined; stage = nextStage(state, runnable)) {
+for (const [stage, seed] of unitsToRun(wanted.filter((each) => missingFor(each) === null))) {
   if (interrupted || performance.now() - startedMs > limitMs) break;
-  await runUnit(state, stage);
+  await runUnit(stage, seed);
 }
-process.exit(summary(state) === 0 ? 0 : 1);
+exitWithSummary(wanted);

@@ -1,44 +1,47 @@
+// The results of the release check. Each finished unit appends one line, so calls can run side by side.
 import { execFileSync } from 'node:child_process';
-import { randomInt } from 'node:crypto';
-import { mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { appendFileSync, mkdirSync, readFileSync, rmSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { root } from './run.mjs';
 
-const FILE = join(root, 'node_modules', '.cache', 'vivarium', 'release-check.json');
-const SEED_MAX = 2 ** 30;
+// Not below node_modules, which each installation deletes.
+const FILE = join(root, '.cache', 'release-check.jsonl');
+
+const git = (...args) => execFileSync('git', args, { cwd: root, encoding: 'utf8', stdio: 'pipe' }).trim();
 
 /** Returns the hash of HEAD, followed by " with changes" if tracked files are modified. */
 export function currentCommit() {
-  const git = (...args) => execFileSync('git', args, { cwd: root, encoding: 'utf8' }).trim();
   const commit = git('rev-parse', 'HEAD');
   return git('status', '--porcelain', '--untracked-files=no') === '' ? commit : `${commit} with changes`;
 }
 
-/** Creates the state of a release check, with a random first seed. The state is valid only for this commit. */
-export function begin(commit) {
-  return { commit, startedAt: new Date().toISOString(), firstSeed: randomInt(SEED_MAX), stages: {} };
+/** Returns the hashes of `first` and of its descendants up to HEAD; null if HEAD does not contain `first`. */
+export function commitsFrom(first) {
+  try {
+    const hash = git('rev-parse', '--verify', '--end-of-options', `${first}^{commit}`);
+    git('merge-base', '--is-ancestor', hash, 'HEAD');
+    return [hash, ...git('rev-list', '--ancestry-path', `${hash}..HEAD`).split('\n').filter(Boolean)];
+  } catch {
+    return null;
+  }
 }
 
-/** Returns the saved state of an interrupted release check of this commit; null if there is none. */
-export function resume(commit) {
+/** Returns the results of these commits, oldest first. */
+export function readResults(commits) {
   try {
-    const state = JSON.parse(readFileSync(FILE, 'utf8'));
-    return state.commit === commit ? state : null;
+    const lines = readFileSync(FILE, 'utf8').split('\n').filter(Boolean);
+    return lines.map((line) => JSON.parse(line)).filter(({ commit }) => commits.includes(commit));
   } catch (error) {
-    if (error.code === 'ENOENT') return null;
+    if (error.code === 'ENOENT') return [];
     throw error;
   }
 }
 
-/**
- * Saves the state of the release check. The file is replaced atomically, because the check may be killed at any time.
- */
-export function save(state) {
+export function addResult(result) {
   mkdirSync(dirname(FILE), { recursive: true });
-  writeFileSync(`${FILE}.new`, JSON.stringify(state, null, 2));
-  renameSync(`${FILE}.new`, FILE);
+  appendFileSync(FILE, `${JSON.stringify(result)}\n`);
 }
 
-export function forget() {
+export function forgetResults() {
   rmSync(FILE, { force: true });
 }
