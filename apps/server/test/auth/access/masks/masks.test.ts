@@ -124,6 +124,12 @@ beforeAll(async () => {
     },
   };
   team.mask(MASKS);
+  // Messages that were on their way when the masks changed come before the reset.
+  for (const { messages } of pages) {
+    const lastReset = (): number => messages.findLastIndex(({ type }) => type === 'reset');
+    await vi.waitUntil(() => lastReset() > 0, PATIENTLY);
+    messages.splice(0, lastReset());
+  }
 });
 afterAll(() => team.close());
 
@@ -147,14 +153,6 @@ describe('a marker in masked znodes', () => {
 
   it('is in no message of an open, a new or a resumed stream', async () => {
     const pages = [await Page.open('viewer'), await Page.open('editor', before.since), ...before.pages];
-    // Messages that were on their way when the masks changed come before the reset.
-    for (const { messages } of before.pages) {
-      await vi.waitUntil(() => messages.findLastIndex(({ type }) => type === 'reset') > 0, PATIENTLY);
-      messages.splice(
-        0,
-        messages.findLastIndex(({ type }) => type === 'reset'),
-      );
-    }
     const kinds = ['attention', 'notices', 'outline', 'plant', 'recipe', 'txns', 'znode'];
     await vi.waitFor(async () => {
       await rewrite();
