@@ -64,7 +64,7 @@ export const PLANTED_BUGS: readonly PlantedBug[] = [
     name: 'stores the epoch before the history',
     factory: disk.storesEpochFirst,
     members: 3,
-    seed: 30,
+    seed: 54,
     breaks: ['I11', 'I13'],
   },
   {
@@ -78,7 +78,7 @@ export const PLANTED_BUGS: readonly PlantedBug[] = [
     name: 'does not cut its log',
     factory: disk.ignoresTrunc,
     members: 3,
-    seed: 12,
+    seed: 16,
     breaks: ['I4', 'I5', 'I6'],
   },
   {
