@@ -107,3 +107,19 @@ it.each([
   });
   expect(findings.map(({ id }) => id)).toEqual([`${rule.id} 10.1.0.66`]);
 });
+
+it.each([30, 200, 900])(
+  'gives no estimate that lacks the %i failures a second on a member without mntr',
+  (perSecond) => {
+    const counted = (updates: number) =>
+      metricsOf({ cnt_updatelatency: updates, cnt_shop_write_per_namespace: 0 });
+    const client = { alias: 's-66', host: '10.1.0.66', member: member(3), perSecond, hasWritten: false };
+    const { findings } = judge(failedWrites, {
+      status: statusOf(undefined, { writesPerSecond: perSecond + 12 }),
+      traffic: [{ ...client, ops: ['NA', 'NA', 'NA'], failures: 3 }],
+      mntr: [1, 2].map((id) => answersOf(id, { 0: counted(0), 12000: counted(72) })),
+    });
+    expect(findings.map(({ value }) => value)).toEqual([perSecond]);
+    expect(JSON.stringify(findings)).not.toContain('An estimated');
+  },
+);

@@ -5,7 +5,7 @@ import { mntr } from '../../facts/mntr.ts';
 import { processNames } from '../../facts/process-names.ts';
 import { notReported, status } from '../../facts/status.ts';
 import { traffic } from '../../facts/traffic.ts';
-import { byHost, namesOfClients, processesOf, STORM_MS, shareOf } from './busy-hosts.ts';
+import { areCounted, byHost, namesOfClients, processesOf, STORM_MS, shareOf } from './busy-hosts.ts';
 import { say } from './say.ts';
 import { canBeFailing, writeFailures } from './write-failures.ts';
 
@@ -42,6 +42,8 @@ export const failedWrites = defineRule({
       (clients ?? []).filter(({ perSecond }) => (perSecond ?? 0) >= 0.7 * (failed ?? Infinity)),
     );
     const culprits = certain.length > 0 ? certain : able.length === 1 ? able : [];
+    // The estimate lacks the failures on a member that does not answer `mntr`.
+    const total = areCounted(clients ?? [], mntr) ? failed : null;
     const link = { page: 'load', search: {} };
     const found = culprits.map(({ host, perSecond, clients }): FindingDraft => {
       const words = say((t) =>
@@ -49,14 +51,14 @@ export const failedWrites = defineRule({
           host,
           processes: namesOfClients(clients, nameOf),
           perSecond,
-          failed,
+          failed: total,
           isCertain: certain.length > 0,
         }),
       );
       return {
         ...aboutClient(host),
         link,
-        value: Math.round(failed ?? Math.min(perSecond, failures.atMost)),
+        value: Math.round(total ?? Math.min(perSecond, failures.atMost)),
         words,
         ...processesOf(clients),
       };
