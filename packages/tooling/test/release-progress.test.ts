@@ -66,4 +66,11 @@ describe('the release check', () => {
       '    FLAKY: passed only when repeated at aaaaaaaa',
     );
   });
+
+  it('does not call a unit flaky in a modified tree, which may hold the mend', () => {
+    const results = [1, 0].map((code) => run(short, 1, code, `${FIRST} with changes`));
+    expect(describeStage(short, results)[1]).toBe(
+      '    failed at aaaaaaaa with changes, passed at aaaaaaaa with changes',
+    );
+  });
 });

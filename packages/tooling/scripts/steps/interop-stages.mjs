@@ -103,8 +103,9 @@ export const INTEROP_STAGES = [
   {
     name: 'kill -9 of a dashboard that writes',
     units: 1,
-    seeds: 0,
+    seeds: 1,
     counts: { kills: 200 },
+    environment: (seed) => ({ VIVARIUM_KILL_SEED: `${seed}` }),
     arguments: interop('dashboard kill -9'),
   },
   {

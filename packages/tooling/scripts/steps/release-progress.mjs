@@ -37,7 +37,7 @@ function* describeFailures(stage, runs) {
     const variables = Object.entries(stage.environment?.(last.seed) ?? {}).map((pair) => pair.join('='));
     const words = stage.arguments(last.seed).map((word) => (word.includes(' ') ? `'${word}'` : word));
     yield `exit code ${last.code}: ${[...variables, 'node', ...words].join(' ')}`;
-  } else if (failedAt.includes(last.commit))
+  } else if (failedAt.includes(last.commit) && !last.commit.endsWith(' with changes'))
     yield `FLAKY: passed only when repeated at ${shortName(last.commit)}`;
   else if (failedAt.length > 0)
     yield `failed at ${shortName(failedAt.at(-1))}, passed at ${shortName(last.commit)}`;

@@ -1,6 +1,5 @@
 // Release tests that take too long for CI. They are grouped into stages, and each stage is split into units. A unit is
-// one command that runs for a few minutes with its own seeds. The release check can stop after any unit and continue
-// later.
+// one command, which runs for between a minute and two hours. The release check can stop after any unit and continue later.
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { DRILL_STAGES } from './drill-stages.mjs';
@@ -39,9 +38,11 @@ function storm(file) {
 /**
  * The stages of the release check. Fields of a stage:
  * - `units`: number of units that make the stage complete.
- * - `seeds`: number of seeds that each unit uses.
+ * - `seeds`: number of seeds that each unit uses; 0 if it takes none.
  * - `counts`: what one unit tests, for the summary.
  * - `arguments`: returns the command-line arguments for `node`.
+ * - `environment`: optional; returns further environment variables.
+ * - `needs`: optional; a file without which the stage cannot run.
  */
 export const STAGES = [
   {

@@ -26,11 +26,15 @@ export function commitsFrom(first) {
   }
 }
 
-/** Returns the results of these commits, oldest first. */
+/**
+ * Returns the results of these commits, oldest first. Failures of their modified trees count too, so that they run again.
+ */
 export function readResults(commits) {
+  const counts = ({ commit, code }) =>
+    commits.includes(commit) || (code !== 0 && commits.includes(commit.split(' ')[0]));
   try {
     const lines = readFileSync(FILE, 'utf8').split('\n').filter(Boolean);
-    return lines.map((line) => JSON.parse(line)).filter(({ commit }) => commits.includes(commit));
+    return lines.map((line) => JSON.parse(line)).filter(counts);
   } catch (error) {
     if (error.code === 'ENOENT') return [];
     throw error;
