@@ -4,7 +4,7 @@ import type { Clock } from './clock.ts';
 import type { Answer } from './four-letter-word.ts';
 import { electionBetween, monitorFigures } from './monitor-figures.ts';
 import { parseMntr, readNumber, wholeNumber } from './parse-key-values.ts';
-import { showsStart, type UptimeReading } from './process-start.ts';
+import { hasFallen, showsStart, type UptimeReading } from './process-start.ts';
 
 /**
  * Minimum time between updates of the `mntr` metrics. It limits memory use, because the event history retains each
@@ -45,9 +45,9 @@ export class MonitorReading {
       ...(global === null ? {} : { sessions: global + (wholeNumber(values, 'zk_local_sessions') ?? 0) }),
       ...(uptimeMs >= 0 ? { uptimeMs } : {}),
     };
-    const election = this.#baseline === null ? null : electionBetween(this.#baseline, figures);
+    const baseline = this.#baseline;
     this.#baseline = figures;
-    return election;
+    return baseline === null || hasFallen(baseline, figures) ? null : electionBetween(baseline, figures);
   }
 
   #withStart(reading: UptimeReading, wallMs: number): MonitorFigures {

@@ -21,6 +21,10 @@ export function showsStart(
   const elections = figures.elections?.count ?? 0;
   if (before === null) return elections === 1;
   if (askedAtMs - uptimeMs <= before.atMs) return false;
-  const hasFallen = TOTALS.some((name) => (figures[name]?.count ?? 0) < (before[name]?.count ?? 0));
-  return hasFallen || (elections > 0 && elections === before.elections?.count);
+  return hasFallen(before, figures) || (elections > 0 && elections === before.elections?.count);
+}
+
+/** Whether a total has fallen, which shows a restart or `srst` between the two readings. */
+export function hasFallen(before: MonitorFigures, after: MonitorFigures): boolean {
+  return TOTALS.some((name) => (after[name]?.count ?? 0) < (before[name]?.count ?? 0));
 }

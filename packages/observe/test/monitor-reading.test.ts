@@ -45,3 +45,22 @@ it('tells the restart of an observer, which counts no elections, by its other to
   });
   expect(starts).toEqual([undefined, undefined, clock.wallMs() - 5]);
 });
+
+it('gives the duration of an election only if both answers come from one process', () => {
+  const anyMs = fc.integer({ min: 1, max: 500 });
+  const property = fc.property(anyMs, anyMs, anyMs, fc.boolean(), (oldMs, firstMs, ms, hasRestarted) => {
+    const [clock, reading] = [new ManualClock(), new MonitorReading()];
+    const accept = (elections: number, sumMs: number, reads: number) => {
+      const text = [
+        `zk_cnt_election_time\t${elections}\nzk_sum_election_time\t${sumMs}`,
+        `zk_cnt_readlatency\t${reads}\nzk_sum_readlatency\t0`,
+      ].join('\n');
+      return reading.accept({ outcome: 'text', text }, clock.nowMs(), clock);
+    };
+    accept(1, oldMs, 40);
+    // A restart with two elections raises the count by one, too.
+    if (hasRestarted) expect(accept(2, firstMs + ms, 1)).toBeNull();
+    else expect(accept(2, oldMs + ms, 41)).toEqual({ electionMs: ms });
+  });
+  fc.assert(property, { seed: 1 });
+});

@@ -17,6 +17,8 @@ export class StatusPort {
   /** When the member begins to answer in its role; null while it has none. */
   #opensUs: number | null = null;
   #received = 0;
+  /** Reads that each process has answered. Apache's servers keep this total in elections (ServerMetrics). */
+  readonly #reads = new WeakMap<SimMember, number>();
 
   constructor(host: MemberHost, setUp: SetUp) {
     this.#host = host;
@@ -59,6 +61,7 @@ export class StatusPort {
     if (this.#isOpen) this.#received += 1;
     if (request === READ && this.#isOpen) {
       this.#sessions.add(wire);
+      this.#reads.set(member, (this.#reads.get(member) ?? 0) + 1);
       wire.sendWhole(1, Buffer.from(String(zxid)));
       return;
     }
@@ -72,7 +75,9 @@ export class StatusPort {
     if (!this.#isOpen) return ['This ZooKeeper instance is not currently serving requests'];
     return command === 'srvr'
       ? srvr(member, this.#setUp.version, this.#received)
-      : mntr(member).filter((line) => this.#setUp.version !== '3.4.14' || !line.includes('election'));
+      : mntr(member, this.#reads.get(member) ?? 0).filter(
+          (line) => this.#setUp.version !== '3.4.14' || !/^zk_(cnt|sum)_/.test(line),
+        );
   }
 }
 
@@ -91,10 +96,12 @@ function srvr(member: SimMember, version: string, received: number): string[] {
   ];
 }
 
-function mntr(member: SimMember): string[] {
+function mntr(member: SimMember, reads: number): string[] {
   const quorum = member.quorumView?.();
   if (quorum === undefined) return [];
   return [
+    `zk_cnt_readlatency\t${reads}`,
+    'zk_sum_readlatency\t0',
     `zk_cnt_election_time\t${quorum.electionMs.count}`,
     `zk_sum_election_time\t${quorum.electionMs.sum}`,
     ...(quorum.leading === null ? [] : [`zk_synced_followers\t${quorum.leading.syncedFollowers}`]),
