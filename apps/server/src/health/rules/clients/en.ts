@@ -213,7 +213,7 @@ export const en = {
     }),
     unnamed: (failed: number): Wording => ({
       text: 'Most writes fail',
-      evidence: `An estimated ${count(failed)} writes/s change no znode.`,
+      evidence: `On the members that answer mntr, an estimated ${count(failed)} writes/s change no znode.`,
       source: 'mntr: updatelatency against write_per_namespace',
       consequence: FAILED_WRITES,
       fix: 'With the tap, Load shows failed writes by client; Settings says how to turn it on. Check whether that client waits between retries.',

@@ -147,7 +147,7 @@ export const zh: typeof en = {
     }),
     unnamed: (failed) => ({
       text: '大部分写入失败',
-      evidence: `估计每秒有 ${count(failed)} 次写入没有改变任何 znode。`,
+      evidence: `在响应 mntr 的成员上，估计每秒有 ${count(failed)} 次写入没有改变任何 znode。`,
       source: 'mntr：updatelatency 与 write_per_namespace 之差',
       consequence: FAILED_WRITES,
       fix: '开启 tap（见“设置”）后，“负载”页会按客户端显示失败的写入。请检查该客户端在重试之间是否等待。',
