@@ -45,7 +45,9 @@ function recover(name: string, cause: RegExp): Promise<void> {
         () => scene.members.filter(({ server }) => server.logs().includes('Unreasonable length')).length >= 2,
       );
     }
-    const { output } = await shell(scene, `vivarium open ${scene.members.map(foldersOf).join(' ')} --json`);
+    const folders = scene.members.map(foldersOf).join(' ');
+    // A slow read prints its progress on standard error.
+    const { output } = await shell(scene, `vivarium open ${folders} --json 2>open.log`);
     const verdict = JSON.parse(output) as Verdict;
     assert.match(verdict.headline, cause);
     await follow(scene, verdict);
