@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
 import { ZooKeeper } from '@vivarium/client';
+import { openToWorld } from '../harness/raw-session.ts';
 import { isRelease } from '../interop/form.ts';
 import type { Suite } from '../interop/report.ts';
 import { drillNamed } from './catalog.ts';
@@ -34,25 +35,36 @@ interface Verdict {
 }
 
 function recover(name: string, cause: RegExp): Promise<void> {
-  return withDrill(drillNamed(name), { kind: 'apache-3.9.6', whitelist: '*' }, async ({ scene, strike }) => {
-    await scene
-      .client(31, { members: scene.members.filter(({ isRunning }) => isRunning) })
-      .create('/before', 'kept');
-    if (strike !== undefined) {
-      await strike();
-      await scene.until(
-        'two members have failed on the transaction',
-        () => scene.members.filter(({ server }) => server.logs().includes('Unreasonable length')).length >= 2,
-      );
-    }
-    const folders = scene.members.map(foldersOf).join(' ');
-    // A slow read prints its progress on standard error.
-    const { output } = await shell(scene, `vivarium open ${folders} --json 2>open.log`);
-    const verdict = JSON.parse(output) as Verdict;
-    assert.match(verdict.headline, cause);
-    await follow(scene, verdict);
-    await expectServing(scene);
-  });
+  const drill = drillNamed(name);
+  const stage = (scene: Scene) => {
+    // The procedures make backups, and their reader has no login.
+    scene.acl = openToWorld;
+    return drill.stage(scene);
+  };
+  return withDrill(
+    { ...drill, stage },
+    { kind: 'apache-3.9.6', whitelist: '*' },
+    async ({ scene, strike }) => {
+      await scene
+        .client(31, { members: scene.members.filter(({ isRunning }) => isRunning) })
+        .create('/before', 'kept');
+      if (strike !== undefined) {
+        await strike();
+        await scene.until(
+          'two members have failed on the transaction',
+          () =>
+            scene.members.filter(({ server }) => server.logs().includes('Unreasonable length')).length >= 2,
+        );
+      }
+      const folders = scene.members.map(foldersOf).join(' ');
+      // A slow read prints its progress on standard error.
+      const { output } = await shell(scene, `vivarium open ${folders} --json 2>open.log`);
+      const verdict = JSON.parse(output) as Verdict;
+      assert.match(verdict.headline, cause);
+      await follow(scene, verdict);
+      await expectServing(scene);
+    },
+  );
 }
 
 async function follow(scene: Scene, { steps }: Verdict): Promise<void> {
