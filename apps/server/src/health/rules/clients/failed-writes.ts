@@ -5,7 +5,7 @@ import { mntr } from '../../facts/mntr.ts';
 import { processNames } from '../../facts/process-names.ts';
 import { notReported, status } from '../../facts/status.ts';
 import { traffic } from '../../facts/traffic.ts';
-import { areCounted, byHost, namesOfClients, processesOf, STORM_MS, shareOf } from './busy-hosts.ts';
+import { byHost, namesOfClients, processesOf, STORM_MS, shareOf } from './busy-hosts.ts';
 import { say } from './say.ts';
 import { canBeFailing, writeFailures } from './write-failures.ts';
 
@@ -42,8 +42,7 @@ export const failedWrites = defineRule({
       (clients ?? []).filter(({ perSecond }) => (perSecond ?? 0) >= 0.7 * (failed ?? Infinity)),
     );
     const culprits = certain.length > 0 ? certain : able.length === 1 ? able : [];
-    // The estimate lacks the failures on a member that does not answer `mntr`.
-    const total = areCounted(clients ?? [], mntr) ? failed : null;
+    const total = failures.isWhole ? failed : null;
     const link = { page: 'load', search: {} };
     const found = culprits.map(({ host, perSecond, clients }): FindingDraft => {
       const words = say((t) =>

@@ -15,6 +15,8 @@ const PATHS_PER_WRITE_MAX = 1.25;
 export interface WriteFailures {
   /** Null unless the members' counters allow an estimate. */
   readonly estimate: { readonly all: number; readonly failed: number } | null;
+  /** Whether the estimate covers all clients. It lacks the failures on a member that does not answer `mntr`. */
+  readonly isWhole: boolean;
   /** The most failures that a client can be blamed for: the estimate, or else all transactions. */
   readonly atMost: number;
   /** Whether an estimate only waits for a member's second answer to `mntr`. */
@@ -31,9 +33,8 @@ export function writeFailures(
     (each) => countsNamespaces(each.value) && windowStart(each).atMs === each.atMs,
   );
   const estimate = estimateOf(answers);
-  // The estimate lacks the failures on a member that does not answer `mntr`.
-  const isBound = estimate !== null && areCounted(clients, answers);
-  return { estimate, atMost: isBound ? estimate.failed : txnsPerSecond, isMeasuring };
+  const isWhole = estimate !== null && areCounted(clients, answers);
+  return { estimate, isWhole, atMost: isWhole ? estimate.failed : txnsPerSecond, isMeasuring };
 }
 
 /**
