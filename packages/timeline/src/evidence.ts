@@ -10,8 +10,9 @@ export const HUNG_MS = 30_000;
 export interface Evidence {
   /** The leader of the latest known epoch, if it was seen. */
   readonly leader: number | null;
-  /** When that epoch was first seen, and when a member last served in it. */
+  /** When the first answer with that epoch arrived. The election may be later than the request. */
   readonly epochSeenMs: number;
+  /** When a member last served in that epoch. */
   readonly servedMs: number;
   /** The ensemble could commit at this time or later, so no outage began before it. */
   readonly writableMs: number;

@@ -15,9 +15,8 @@ export function foldEvidence(before: EnsembleView, after: EnsembleView, event: T
     return evidence === undefined ? after : rest;
   }
   if (after.evidence === undefined && hasQuorum(after.verdict) !== true) return after;
-  const { askedMs } = timesOf(event, after);
-  let known = after.evidence ?? firstEvidence(askedMs);
-  if (after.epoch !== before.epoch) known = { ...known, epochSeenMs: askedMs };
+  let known = after.evidence ?? firstEvidence(timesOf(event, after).askedMs);
+  if (after.epoch !== before.epoch) known = { ...known, epochSeenMs: event.wallMs };
   const next = withEvent(withLeader(known, before, after, event), before, after, event);
   const evidence = next.zxid > known.zxid ? withFlow(next, event.wallMs) : next;
   return evidence === after.evidence ? after : { ...after, evidence };

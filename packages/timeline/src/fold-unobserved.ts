@@ -22,7 +22,8 @@ export function foldUnobserved(
   const last = spans.at(-1);
   if (last?.untilMs !== null && losesSight(before, after, event)) {
     const lostMs = event.type === 'suspended' ? event.wallMs - event.forMs : timesOf(event, after).sinceMs;
-    const knownMs = Math.max(last?.untilMs ?? 0, evidence.servedMs, evidence.outage?.provenMs ?? 0);
+    const { epochSeenMs, servedMs, outage } = evidence;
+    const knownMs = Math.max(last?.untilMs ?? 0, epochSeenMs, servedMs, outage?.provenMs ?? 0);
     const span = {
       sinceMs: clamp(lostMs, knownMs, event.wallMs),
       untilMs: null,
