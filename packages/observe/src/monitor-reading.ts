@@ -1,4 +1,3 @@
-import { epochOf, type Zxid } from '@vivarium/jute';
 import type { LaneFigures, MemberStatus, MonitorFigures } from '@vivarium/timeline';
 import type { Clock } from './clock.ts';
 import type { Answer } from './four-letter-word.ts';
@@ -63,9 +62,8 @@ export class MonitorReading {
     return { ...this.#values, uptimeMs: Math.floor(uptimeMs + nowMs - this.readAtMs) };
   }
 
-  /** Call with each polled zxid. A new epoch may be the only sign of a restart between two polls. */
-  noteZxid(zxid: number, mayHaveRestarted: boolean): void {
-    const epoch = epochOf(zxid as Zxid);
+  /** Call after each poll with the ensemble's epoch. A new one may be the only sign of a restart between two polls. */
+  noteEpoch(epoch: number, mayHaveRestarted: boolean): void {
     if (mayHaveRestarted && epoch !== (this.#epoch ?? epoch)) this.#baseline = null;
     this.#epoch = epoch;
   }

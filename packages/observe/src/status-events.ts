@@ -1,3 +1,4 @@
+import { epochOf, type Zxid } from '@vivarium/jute';
 import { because, type EventBody, type Mode, type TimelineEvent } from '@vivarium/timeline';
 import type { Clock } from './clock.ts';
 import type { Answer } from './four-letter-word.ts';
@@ -6,8 +7,6 @@ import { parseSrvr } from './parse-srvr.ts';
 import type { Since } from './since.ts';
 import type { Watched } from './watched-member.ts';
 
-/** Time in which a member closes its connections when it leaves its role. No restart is as quick, ms. */
-const LEAVING_MS = 500;
 /**
  * Number of lines that a 3.4 server logs per four-letter command; later versions log one. To compensate, the poll
  * interval of a 3.4 server is multiplied by this number. That applies only if `busyIntervalMs` is set, and not during
@@ -25,6 +24,8 @@ interface StatusEventsOptions {
 export class StatusEvents {
   private readonly options: StatusEventsOptions;
   private seq = 0;
+  /** The epoch that a leader showed last. A follower's zxid shows it only after a write. */
+  private leaderEpoch = 0;
 
   constructor(options: StatusEventsOptions) {
     this.options = options;
@@ -61,8 +62,10 @@ export class StatusEvents {
       this.emit(id, { type: 'statusUnavailable', kind: 'not-zookeeper', cause, reason });
       return;
     }
-    const wasUnwatched = each.session.signAt(nowMs) === 'none' && seen.resolutionMs > LEAVING_MS;
-    each.mntr.noteZxid(parsed.value.zxid, wasUnwatched && each.mntrDueAtMs === null);
+    const epoch = epochOf(parsed.value.zxid as Zxid);
+    if (parsed.value.mode === 'leader') this.leaderEpoch = epoch;
+    const mayHaveRestarted = each.session.signAt(nowMs) === 'none' && each.mntrDueAtMs === null;
+    each.mntr.noteEpoch(Math.max(epoch, this.leaderEpoch), mayHaveRestarted);
     // A shared address stands for "a member that serves", whichever role the server that answered has.
     const isAnyMember = each.isShared && (parsed.value.mode === 'leader' || parsed.value.mode === 'observer');
     const mode = isAnyMember ? 'follower' : parsed.value.mode;
