@@ -10,6 +10,7 @@ import type { Scene } from './scene.ts';
 import { withDrill } from './with-drill.ts';
 
 const PATIENCE_MS = 180_000;
+const SETUP = { kind: 'apache-3.9.6', whitelist: '*' } as const;
 /** Each drill, and the cause that the verdict must name. The short form runs the first. */
 const DRILLS = Object.entries({
   'torn-log': /cannot start.*log\.100001000 ends inside its header/,
@@ -41,30 +42,29 @@ function recover(name: string, cause: RegExp): Promise<void> {
     scene.acl = openToWorld;
     return drill.stage(scene);
   };
-  return withDrill(
-    { ...drill, stage },
-    { kind: 'apache-3.9.6', whitelist: '*' },
-    async ({ scene, strike }) => {
-      await scene
-        .client(31, { members: scene.members.filter(({ isRunning }) => isRunning) })
-        .create('/before', 'kept');
-      if (strike !== undefined) {
-        await strike();
-        await scene.until(
-          'two members have failed on the transaction',
-          () =>
-            scene.members.filter(({ server }) => server.logs().includes('Unreasonable length')).length >= 2,
-        );
-      }
-      const folders = scene.members.map(foldersOf).join(' ');
-      // A slow read prints its progress on standard error.
-      const { output } = await shell(scene, `vivarium open ${folders} --json 2>open.log`);
-      const verdict = JSON.parse(output) as Verdict;
-      assert.match(verdict.headline, cause);
-      await follow(scene, verdict);
-      await expectServing(scene);
-    },
-  );
+  return withDrill({ ...drill, stage }, SETUP, async ({ scene, strike }) => {
+    const running = scene.members.filter(({ isRunning }) => isRunning);
+    await scene.client(31, { members: running }).create('/before', 'kept');
+    if (strike !== undefined) {
+      await strike();
+      await scene.until('two members have failed on the transaction', () => countFailed(scene) >= 2);
+    }
+    const verdict = await openFolders(scene);
+    assert.match(verdict.headline, cause);
+    await follow(scene, verdict);
+    await expectServing(scene);
+  });
+}
+
+function countFailed({ members }: Scene): number {
+  return members.filter(({ server }) => server.logs().includes('Unreasonable length')).length;
+}
+
+async function openFolders(scene: Scene): Promise<Verdict> {
+  const folders = scene.members.map(foldersOf).join(' ');
+  // A slow read prints its progress on standard error.
+  const { output } = await shell(scene, `vivarium open ${folders} --json 2>open.log`);
+  return JSON.parse(output) as Verdict;
 }
 
 async function follow(scene: Scene, { steps }: Verdict): Promise<void> {
