@@ -68,6 +68,11 @@ export class MonitorReading {
     this.#epoch = epoch;
   }
 
+  /** Call after a time in which the member was not watched. Its figures stay valid, but are not compared. */
+  dropBaseline(): void {
+    this.#baseline = null;
+  }
+
   /** Call when the next answer may come from another process. */
   forget(): void {
     this.#values = {};

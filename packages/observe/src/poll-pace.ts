@@ -9,6 +9,8 @@ const BUSY_FOR_MS = 500;
 const QUESTIONS_PER_OUTAGE = 100;
 /** Longest poll interval during an outage, so that its end, or a loss of data, shows within seconds. */
 const BUSY_MAX_MS = 3_000;
+/** A member can restart unnoticed in a round that is this late, ms. */
+const LATE_MS = 2_000;
 
 export interface PollPaceOptions {
   /** Normal poll interval, ms. */
@@ -18,7 +20,8 @@ export interface PollPaceOptions {
   readonly clock: Clock;
   /** Whether fast polling must go on, although nobody has called `hurry` lately. */
   readonly isUnsettled: () => boolean;
-  readonly turn: (isBusy: boolean) => void;
+  /** Runs a round. It is late if this process was stopped or starved since the previous one. */
+  readonly turn: (isBusy: boolean, isLate: boolean) => void;
 }
 
 /** Schedules poll rounds: one per interval, and at a much faster rate after `hurry`. */
@@ -28,6 +31,7 @@ export class PollPace {
   /** Start of the fast polling; null at the normal rate. */
   private busySinceMs: number | null = null;
   private busyUntilMs = Number.NEGATIVE_INFINITY;
+  private dueAtMs = Number.POSITIVE_INFINITY;
 
   constructor(options: PollPaceOptions) {
     this.options = options;
@@ -71,8 +75,11 @@ export class PollPace {
     const nowMs = clock.nowMs();
     const isBusy = this.busySinceMs !== null && (nowMs < this.busyUntilMs || this.options.isUnsettled());
     if (!isBusy) this.busySinceMs = null;
-    this.cancel = clock.after(isBusy ? this.busyMs(nowMs) : intervalMs, () => this.turn());
-    this.options.turn(isBusy);
+    const isLate = nowMs - this.dueAtMs >= LATE_MS;
+    const waitMs = isBusy ? this.busyMs(nowMs) : intervalMs;
+    this.dueAtMs = nowMs + waitMs;
+    this.cancel = clock.after(waitMs, () => this.turn());
+    this.options.turn(isBusy, isLate);
   }
 
   private busyMs(nowMs: number): number {

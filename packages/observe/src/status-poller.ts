@@ -79,7 +79,8 @@ export class StatusPoller {
       ...(busyIntervalMs === undefined ? {} : { busyIntervalMs }),
       isUnsettled: () =>
         options.isFailingOver?.() === true || this.watched.some((each) => this.isUnsettled(each)),
-      turn: (isBusy) => {
+      turn: (isBusy, isLate) => {
+        if (isLate) for (const each of this.watched) each.mntr.dropBaseline();
         for (const each of this.watched) void this.poll(each, isBusy);
       },
     });
