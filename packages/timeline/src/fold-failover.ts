@@ -5,7 +5,7 @@ import { FAILOVERS_KEPT, type FailoverRecord, isElection } from './failover.ts';
 import { causeOf, leaderOf, withCause } from './failover-cause.ts';
 import { withFigures, withLanes } from './failover-lanes.ts';
 import { addMark, marksOf } from './failover-marks.ts';
-import { isFalseAlarm, withOutage, withWinnersProof } from './failover-outage.ts';
+import { isFalseAlarm, withClosedPort, withOutage, withWinnersProof } from './failover-outage.ts';
 import { duringMissedOutage } from './fold-outage-bounds.ts';
 import { blameSuspension, withSuspension } from './fold-suspension.ts';
 import { isVoter } from './quorum.ts';
@@ -190,7 +190,8 @@ function advance(
 
 function ended(record: FailoverRecord, view: EnsembleView, { wallMs }: TimelineEvent): FailoverRecord {
   const reached = { ...record, toEpoch: epochReached(record, view) };
-  return { ...withWinnersProof(reached, view), state: 'ended', endedMs: wallMs };
+  const narrowed = withClosedPort(withWinnersProof(reached, view), view, wallMs);
+  return { ...narrowed, state: 'ended', endedMs: wallMs };
 }
 
 /** Returns the epoch that the election led to. A poll may show it only after the new leader, or without one. */

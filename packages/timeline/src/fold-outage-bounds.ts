@@ -120,7 +120,7 @@ function isSuddenEnd(before: EnsembleView, event: TimelineEvent): boolean {
  * Returns the last sign of life of a voter whose port closed just before the outage was noticed, or 0. A forwarded port,
  * such as Docker's, needs that outage to show that more than a tunnel ended.
  */
-function closedPortMs({ members, round, changes }: EnsembleView, noticedMs: number): number {
+export function closedPortMs({ members, round, changes }: EnsembleView, noticedMs: number): number {
   const times = members.filter(isVoter).flatMap(({ id }) => {
     const [before, change] = changes?.[id]?.slice(-2) ?? [];
     const isClosed =
