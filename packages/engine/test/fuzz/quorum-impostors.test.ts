@@ -55,7 +55,8 @@ class Impostors {
     const { net, random, victim } = this;
     this.quorum = null;
     const { acceptedEpoch } = victim.member.quorumView();
-    this.epoch = Math.max(acceptedEpoch, this.epoch) + (random.oneIn(10) ? 0 : 1);
+    // A sound leader takes a new epoch. In the old one, the member may insist on a SNAP after a TRUNC that failed.
+    this.epoch = Math.max(acceptedEpoch, this.epoch) + (spoiled && random.oneIn(10) ? 0 : 1);
     for (let turn = 0; turn < 1_000 && this.quorum === null; turn++) {
       net.run(20);
       // Close the election links before sending valid votes. After a corrupt frame length, the member may be treating
