@@ -42,6 +42,11 @@ describe('a cause', () => {
     expect(beside('soon')).toEqual(['audit', 'dashboard-disk']);
   });
 
+  it('of connections that pile up is a leader that commits nothing', () => {
+    const found = [staged('host-connections'), staged('no-session'), staged('stalled-writes')];
+    expect(outline(found)).toEqual(['stalled-writes', '  host-connections', '  no-session']);
+  });
+
   it('does not absorb what another member suffers from', () => {
     expect(outline([staged('member-fault', 1), staged('member-silent', 2)])).toEqual([
       'member-fault zk-1',

@@ -119,6 +119,13 @@ export const EXPLANATIONS: readonly Explanation[] = [
   { causes: ['read-storm'], symptoms: ['outstanding', 'slow-requests'], scope: 'ensemble' },
   { causes: ['outstanding'], symptoms: ['slow-requests'], scope: 'subject' },
 
+  // Every attempt to open a session leaves a connection behind, because it waits for a commit.
+  {
+    causes: ['stalled-writes'],
+    symptoms: ['outstanding', 'slow-requests', 'no-session', 'host-connections', ...REFUSED, ...CUT_OFF],
+    scope: 'ensemble',
+  },
+
   // Clients and the tree.
   { causes: ['oversized-request'], symptoms: ['reconnect-loop'], scope: 'subject' },
   { causes: ['large-znode'], only: isUrgent, symptoms: ['reconnect-loop'], scope: 'ensemble' },
