@@ -92,7 +92,7 @@ async function startDashboard({ scene, connection, logFlags }: RunningDrill): Pr
 function problemsOf(
   { rule, says }: Drill,
   subjects: readonly string[],
-  { outcome, own, falseFindings, exitCode }: Verdict,
+  { outcome, own, reasons, falseFindings, exitCode }: Verdict,
   isLenient: boolean,
 ): string[] {
   const isFine = rule === null || outcome === 'named' || (isLenient && outcome !== 'silent');
@@ -100,6 +100,7 @@ function problemsOf(
   return [
     ...(isFine ? [] : [`${outcome}; expected ${expected}`]),
     ...(isFine ? [] : own.map((finding) => `found: ${describeFinding(finding)}`)),
+    ...(isFine ? [] : reasons.map((reason) => `not checked: ${reason}`)),
     ...(rule === null && exitCode !== 0 ? [`exit code ${exitCode}; expected 0`] : []),
     ...falseFindings.map((finding) => `false: ${describeFinding(finding)}`),
   ];

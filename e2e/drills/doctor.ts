@@ -13,7 +13,7 @@ export interface DoctorFinding {
 export interface DoctorReport {
   readonly state?: string;
   readonly findings: readonly DoctorFinding[];
-  readonly unchecked: readonly { readonly rule: string }[];
+  readonly unchecked: readonly { readonly rule: string; readonly reason: string }[];
   readonly exitCode: number | null;
 }
 

@@ -13,6 +13,8 @@ export interface Verdict {
   readonly outcome: Outcome;
   /** Findings of the rules that name the drill's cause. */
   readonly own: readonly DoctorFinding[];
+  /** Why those rules could not be checked. */
+  readonly reasons: readonly string[];
   /** Alarms of rules that the drill does not expect, and of its own rule if they blame somebody else. */
   readonly falseFindings: readonly DoctorFinding[];
   readonly hasAlarm: boolean;
@@ -67,10 +69,12 @@ export function judge(
   const named = new Set(own.flatMap(namesIn));
   const hasCause = own.some((finding) => namesCause(drill, finding));
   const found = hasCause && subjects.every((subject) => named.has(subject)) ? 'named' : 'partly';
-  const missed = unchecked.some(isOwn) ? 'unchecked' : 'silent';
+  const reasons = unchecked.filter(isOwn).map(({ reason }) => reason);
+  const missed = reasons.length > 0 ? 'unchecked' : 'silent';
   return {
     outcome: own.length > 0 ? found : missed,
     own,
+    reasons,
     falseFindings,
     hasAlarm: findings.some(isAlarm),
     exitCode,

@@ -117,6 +117,7 @@ export const joiningDrills: readonly Drill[] = [
       'session-expired',
       'stale-owner',
       'refused-clients',
+      'host-connections',
     ],
     members: 4,
     secondsMin: 30,

@@ -41,6 +41,8 @@ export const lowRateDrills: readonly Drill[] = [
     says: ['expired'],
     advises: ['keep expiring'],
     consequences: ['session-churn'],
+    // The dashboard reads `mntr` every 24 s, and must see the counter rise three times.
+    secondsMin: 100,
     async stage(scene) {
       await startWithShop(scene);
       scene.every(0, async () => {

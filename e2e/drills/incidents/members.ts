@@ -73,6 +73,8 @@ export const memberDrills: readonly Drill[] = [
     cause: 'The server list is missing from zoo.cfg, so each server runs alone with its own tree.',
     rule: 'not-one-ensemble',
     says: ['standalone'],
+    // Only one server has the parents of the workers' znodes.
+    consequences: ['failing-client', 'failed-writes'],
     members: 3,
     async stage(scene) {
       for (const { config } of scene.members)
