@@ -56,6 +56,7 @@ export function checkDrill(drill: Drill, options: CheckOptions): Promise<CheckRe
       problems.push(...problemsOf(drill, subjects, verdict, isLenient).map((text) => `${way}: ${text}`));
     }
     if (overview !== null) {
+      if (drill.needsHash === true && options.whitelist !== '*') await overview.checkNow();
       const heading = await overview.verdict();
       const isHealthy = /^(Healthy|Nothing found in)\b/.test(heading);
       const isNamed = (await overview.rules()).some((rule) => isOwnRule(drill, rule));

@@ -19,6 +19,8 @@ export interface Drill {
   readonly consequences?: readonly string[];
   /** True if only a server's log names the cause or its subject. */
   readonly needsLog?: boolean;
+  /** True if the dashboard finds it by itself only with `hash`, and otherwise after "Check now". */
+  readonly needsHash?: boolean;
   /** Number of servers. Default: 1. */
   readonly members?: number;
   /** Shortest time for which `doctor` must watch, in seconds, if the incident needs time to show. */
