@@ -1,4 +1,4 @@
-import type { Locator } from 'playwright-core';
+import type { Locator } from '@playwright/test';
 import { startChromium } from '../harness/chromium.ts';
 import type { Vivarium } from '../harness/vivarium-up.ts';
 
