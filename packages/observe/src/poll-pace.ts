@@ -20,7 +20,7 @@ export interface PollPaceOptions {
   readonly clock: Clock;
   /** Whether fast polling must go on, although nobody has called `hurry` lately. */
   readonly isUnsettled: () => boolean;
-  /** Runs a round. It is late if this process was stopped or starved since the previous one. */
+  /** Runs a round. It is late if this process was stopped or starved for seconds after the round was due. */
   readonly turn: (isBusy: boolean, isLate: boolean) => void;
 }
 

@@ -10,7 +10,8 @@ export const HUNG_MS = 30_000;
 export interface Evidence {
   /** The leader of the latest known epoch, if it was seen. */
   readonly leader: number | null;
-  /** When the first answer with that epoch arrived. The election may be later than the request. */
+  /** When the first answer with that epoch was requested, and when it arrived. The election may lie in between. */
+  readonly epochAskedMs: number;
   readonly epochSeenMs: number;
   /** When a member last served in that epoch. */
   readonly servedMs: number;

@@ -15,8 +15,9 @@ export function foldEvidence(before: EnsembleView, after: EnsembleView, event: T
     return evidence === undefined ? after : rest;
   }
   if (after.evidence === undefined && hasQuorum(after.verdict) !== true) return after;
-  let known = after.evidence ?? firstEvidence(timesOf(event, after).askedMs);
-  if (after.epoch !== before.epoch) known = { ...known, epochSeenMs: event.wallMs };
+  const { askedMs } = timesOf(event, after);
+  let known = after.evidence ?? firstEvidence(askedMs);
+  if (after.epoch !== before.epoch) known = { ...known, epochAskedMs: askedMs, epochSeenMs: event.wallMs };
   const next = withEvent(withLeader(known, before, after, event), before, after, event);
   const evidence = next.zxid > known.zxid ? withFlow(next, event.wallMs) : next;
   return evidence === after.evidence ? after : { ...after, evidence };
@@ -30,7 +31,13 @@ function withFlow(evidence: Evidence, untilMs: number): Evidence {
 
 function firstEvidence(servedMs: number): Evidence {
   const nothing = { leader: null, leaderSilentMs: null, zxid: 0, members: {}, outage: null };
-  return { ...nothing, epochSeenMs: servedMs, servedMs, writableMs: servedMs - HUNG_MS };
+  return {
+    ...nothing,
+    epochAskedMs: servedMs,
+    epochSeenMs: servedMs,
+    servedMs,
+    writableMs: servedMs - HUNG_MS,
+  };
 }
 
 function withLeader(

@@ -5,7 +5,7 @@ import { FAILOVERS_KEPT, type FailoverRecord, isElection } from './failover.ts';
 import { causeOf, leaderOf, withCause } from './failover-cause.ts';
 import { withFigures, withLanes } from './failover-lanes.ts';
 import { addMark, marksOf } from './failover-marks.ts';
-import { isFalseAlarm, withClosedPort, withOutage, withWinnersProof } from './failover-outage.ts';
+import { isFalseAlarm, withLateRefusal, withOutage, withWinnersProof } from './failover-outage.ts';
 import { duringMissedOutage } from './fold-outage-bounds.ts';
 import { blameSuspension, withSuspension } from './fold-suspension.ts';
 import { isVoter } from './quorum.ts';
@@ -93,7 +93,7 @@ function hasEpochRisen(before: EnsembleView, { epoch, evidence }: EnsembleView):
 function awaitsEpoch(record: FailoverRecord, { epoch, evidence }: EnsembleView): boolean {
   const { fromEpoch, toEpoch, gapSinceMs, gapMs, endedMs } = record;
   if (toEpoch !== null || fromEpoch === null) return false;
-  const seenMs = evidence?.epochSeenMs ?? 0;
+  const seenMs = evidence?.epochAskedMs ?? 0;
   // An attempt that fails uses up an epoch, so one election can skip some.
   if (epoch !== fromEpoch + 1)
     return gapSinceMs !== null && gapMs !== null && seenMs - (gapSinceMs + gapMs) < RESULT_MS;
@@ -190,7 +190,7 @@ function advance(
 
 function ended(record: FailoverRecord, view: EnsembleView, { wallMs }: TimelineEvent): FailoverRecord {
   const reached = { ...record, toEpoch: epochReached(record, view) };
-  const narrowed = withClosedPort(withWinnersProof(reached, view), view, wallMs);
+  const narrowed = withLateRefusal(withWinnersProof(reached, view), view, wallMs);
   return { ...narrowed, state: 'ended', endedMs: wallMs };
 }
 

@@ -92,6 +92,24 @@ describe('the write outage of polled members', () => {
     });
   });
 
+  it('may have begun before the last answer of a leader that hung until it was killed', () => {
+    const polled = new Polled();
+    const followersAnswer = (atMs: number) => polled.says(atMs, 1, 'follower').says(atMs, 2, 'follower');
+    for (let atMs = 1_000; atMs <= 45_000; atMs += 1_000) followersAnswer(atMs).says(atMs, 3, 'leader');
+    polled.at(46_000, 3, { type: 'sessionSilent' }, { sinceAtMs: 45_500, resolutionMs: 500 });
+    for (let atMs = 46_000; atMs < 50_000; atMs += 1_000) followersAnswer(atMs);
+    polled.electing(50_000).fails(50_100, 3, 'refused').electing(50_300);
+    expect(polled.elected(50_500).fails(50_600, 3, 'refused').last?.gapBoundsMs?.max).toBeGreaterThan(30_000);
+  });
+
+  it('gets its epoch from a leader whose answer is slow, also if the election skipped one', () => {
+    const polled = killed().electing(2_000);
+    for (const atMs of [2_200, 3_200, 4_200]) polled.says(atMs, 1, 'follower');
+    const status = { ...STATUS, mode: 'leader', zxid: zxidIn(3, 0) } as const;
+    polled.at(4_500, 2, { type: 'statusPolled', status }, { askedAtMs: 2_200 });
+    expect(polled.view.failovers).toMatchObject([{ fromEpoch: 1, toEpoch: 3, toLeader: 2 }]);
+  });
+
   it('is drawn from its start to its end, with one mark for each member that stopped or began to serve', () => {
     expect(killed().elected(600).last?.marks).toMatchObject([
       { kind: 'roleEnded', member: 3, tMs: 0, means: 'status-poll', resolutionMs: 50 },
