@@ -119,13 +119,6 @@ export const EXPLANATIONS: readonly Explanation[] = [
   { causes: ['read-storm'], symptoms: ['outstanding', 'slow-requests'], scope: 'ensemble' },
   { causes: ['outstanding'], symptoms: ['slow-requests'], scope: 'subject' },
 
-  // Every attempt to open a session leaves a connection behind, because it waits for a commit.
-  {
-    causes: ['stalled-writes'],
-    symptoms: ['outstanding', 'slow-requests', 'no-session', 'host-connections', ...REFUSED, ...CUT_OFF],
-    scope: 'ensemble',
-  },
-
   // Clients and the tree.
   { causes: ['oversized-request'], symptoms: ['reconnect-loop'], scope: 'subject' },
   { causes: ['large-znode'], only: isUrgent, symptoms: ['reconnect-loop'], scope: 'ensemble' },
@@ -139,6 +132,16 @@ export const EXPLANATIONS: readonly Explanation[] = [
   { causes: [FAILED_HANDSHAKES], symptoms: ['log-warnings:tls-failed'], scope: 'ensemble' },
   { causes: ['repeated-warning:unknown-request'], symptoms: ['reconnect-loop'], scope: 'ensemble' },
   { causes: ['no-purge'], symptoms: ['log-warnings:purge-off'], scope: 'ensemble' },
+
+  // Every attempt to open a session leaves a connection behind, because it waits for a commit.
+  {
+    causes: ['stalled-writes'],
+    symptoms: [
+      ...['outstanding', 'slow-requests', 'no-session', 'host-connections', 'refused-clients'],
+      ...CUT_OFF,
+    ],
+    scope: 'ensemble',
+  },
 
   // The dashboard itself.
   { causes: ['dashboard-disk'], only: isUrgent, symptoms: ['audit'], scope: 'ensemble' },
