@@ -16,6 +16,8 @@ export const OWN = 1;
 /** A session, whose id is also the end of its address. Times are seconds since the start. */
 export interface Client {
   readonly id: number;
+  /** The session's id, if it differs. */
+  readonly session?: number;
   readonly received?: number;
   readonly op?: string;
   readonly timeout?: number;
@@ -35,6 +37,8 @@ interface Setting {
   readonly blocked?: boolean;
   /** Seconds between two answers. */
   readonly step?: number;
+  /** Length of the run. Default: 45. */
+  readonly seconds?: number;
   /** The rise of the zxid in a second, which failed writes are part of. */
   readonly writesPerSecond?: number;
   readonly conf?: Readonly<Record<string, string>>;
@@ -60,17 +64,17 @@ const COUNTERS = Object.fromEntries(
 function answersAt(second: number, { clients = [], metrics = {} }: Moment, counters: object) {
   const all = [...[101, 102, 103, 104, 105].map((id): Client => ({ id, received: second })), ...clients];
   const sid = (id: number) => `0x${id.toString(16)}`;
-  const cons = all.flatMap(({ id, port = 48931, received = 7, op = 'PING', timeout = 30 }) =>
+  const cons = all.flatMap(({ id, session = id, port = 48931, received = 7, op = 'PING', timeout = 30 }) =>
     port === null
       ? []
-      : ` /127.0.0.${id}:${port}[1](queued=0,recved=${received},sent=${received},sid=${sid(id)},lop=${op},est=1798282036770,to=${Math.round(1_000 * timeout)},lcxid=0x2)`,
+      : ` /127.0.0.${id}:${port}[1](queued=0,recved=${received},sent=${received},sid=${sid(session)},lop=${op},est=1798282036770,to=${Math.round(1_000 * timeout)},lcxid=0x2)`,
   );
-  const expiries = all.map(({ id, heard = second, timeout = 30 }) => {
+  const expiries = all.map(({ id, session = id, heard = second, timeout = 30 }) => {
     const time = new Date(START_MS + 1_000 * (heard + timeout)).toISOString().slice(11, 19);
-    return `1 expire at Sat Dec 26 ${time} UTC 2026:\n\t${sid(id)}`;
+    return `1 expire at Sat Dec 26 ${time} UTC 2026:\n\t${sid(session)}`;
   });
-  const owned = all.flatMap(({ id, paths }) =>
-    paths ? [`${sid(id)}:`, ...paths.map((path) => `\t${path}`)] : [],
+  const owned = all.flatMap(({ id, session = id, paths }) =>
+    paths ? [`${sid(session)}:`, ...paths.map((path) => `\t${path}`)] : [],
   );
   const mntr = Object.entries({ server_state: 'standalone', ...counters, ...metrics });
   return {
@@ -80,7 +84,7 @@ function answersAt(second: number, { clients = [], metrics = {} }: Moment, count
   };
 }
 
-/** Watches for 45 s with all client rules. Returns every finding that appeared, and the last unchecked rules. */
+/** Watches with all client rules. Returns every finding that appeared, and the last unchecked rules. */
 export async function watch(
   at: (second: number) => Moment,
   { counters = COUNTERS, blocked = false, step = 3, lost = 0, nodes = {}, ...setting }: Setting = {},
@@ -143,7 +147,7 @@ export async function watch(
   const seen = new Map<string, Finding>();
   const silent = new Set<string>();
   let unchecked: string[] = [];
-  for (let second = 0; second <= 45; second += step) {
+  for (let second = 0; second <= (setting.seconds ?? 45); second += step) {
     nowMs = START_MS + 1_000 * second;
     answers = answersAt(second, at(second), counters);
     await facts.readDue('hurried');

@@ -27,6 +27,31 @@ describe('a session that ends', () => {
     expect((await watch(ending({ id: OWN }, true))).ids).toEqual([]);
   });
 
+  it.each([
+    // The oldest of three readings of `mntr` is up to 72 s old.
+    ['soon', 36, 36],
+    ['advice', 60, 12],
+  ])('is %s if one is abandoned every %i s, with an answer every %i s', async (level, everySeconds, step) => {
+    const abandoning = (second: number) => {
+      const count = Math.floor(second / everySeconds);
+      const heard = count * everySeconds;
+      return {
+        clients: [
+          {
+            id: 66,
+            session: 200 + count,
+            timeout: everySeconds,
+            heard,
+            ...(second > heard && { port: null }),
+          },
+        ],
+        metrics: { stale_sessions_expired: count },
+      };
+    };
+    const { ids } = await watch(abandoning, { step, seconds: 360 });
+    expect(ids).toEqual([`${level} session-expired 127.0.0.66`]);
+  });
+
   it('is nothing if another Vivarium opened it, or this one lost it before any member listed it', async () => {
     expect(await watch(ending({ timeout: 18.073 }, true))).toMatchObject({ ids: [], silent: [] });
     const counted = (second: number) => ({ metrics: { stale_sessions_expired: second > 9 ? 2 : 0 } });

@@ -16,8 +16,11 @@ import { say } from './say.ts';
 const AWAITED_MS = 12_000;
 /** Vivarium notices within this time that a counted session was its own, ms. */
 const OWN_NOTICED_MS = 10_000;
-/** Expiries keep coming if this many were seen in separate readings within this time. A cron job leaves fewer. */
-const RECURRING = { readings: 3, withinMs: 60_000 };
+/**
+ * Expiries keep coming if this many were seen in separate readings within this time. It always holds three readings of
+ * `mntr`, which are 24 s apart. A cron job that runs every minute leaves fewer.
+ */
+const RECURRING = { readings: 3, withinMs: 80_000 };
 const SEARCH = lookAt(inServerLog('Expiring session'));
 
 export const sessionExpired = defineRule({
