@@ -59,7 +59,8 @@ export const SET_UPS: readonly SetUp[] = [
       pageOf({
         name: 'two followers',
         given: ({ followers }) => followers,
-        withoutAdvice: ['with the leader killed'],
+        // Followers answer for a while after their leader has hung, so an unseen leader proves no margin.
+        withoutAdvice: ['at rest', 'with the leader killed'],
       }),
       pageOf({
         name: 'the leader and a follower',
@@ -97,7 +98,7 @@ export const SET_UPS: readonly SetUp[] = [
     name: 'leaderServes=no',
     options: { config: { leaderServes: 'no' } },
     isLeaderSeen: false,
-    watchers: [PAGE_OF_ALL],
+    watchers: [pageOf({ name: 'all members', given: ({ all }) => all, withoutAdvice: ['at rest'] })],
   },
   {
     name: 'weights',
