@@ -113,8 +113,9 @@ class Neighbour {
     if (bytes === null) throw new Error(`the neighbour was closed when it asked ${op}`);
     const reader = new ByteReader(bytes);
     const reply = replyHeader.read(reader);
-    // The znode may exist from an earlier run on this server.
-    const taken = op === OpCode.create && reply.err === ErrorCode.nodeExists;
+    // The znode may exist from an earlier run on this server, whose frames may also have changed the ACL of the root.
+    const taken =
+      op === OpCode.create && (reply.err === ErrorCode.nodeExists || reply.err === ErrorCode.noAuth);
     if (reply.xid !== xid || (reply.err !== 0 && !taken)) {
       throw new Error(`the neighbour asked ${op} and was told ${JSON.stringify(reply)}`);
     }
