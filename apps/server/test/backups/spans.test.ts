@@ -55,6 +55,33 @@ describe('a place of backups', () => {
     },
   );
 
+  it.each(['emptied', 'replaced'].flatMap((how) => [1, 45 * 24].map((hours) => ({ how, hours }))))(
+    'restores a tree that was $how only with consent, although the clock was then set back by $hours h',
+    async ({ how, hours }) => {
+      site.model.lose(site.work());
+      if (how === 'replaced') site.work();
+      site.skewMs = -hours * HOUR_MS;
+      await site.backUp('tap');
+      await site.copy();
+      await expect(restored()).rejects.toThrow(new RegExp(`${id}.*--accept-loss`));
+      expect(await restored({ source: join(to, id) })).toContain('/app0');
+      expect(await restored({ acceptsLoss: true })).toBe(present());
+    },
+  );
+
+  it('restores a tree that has grown from an empty first backup', async () => {
+    await rm(to, { recursive: true });
+    site.kill();
+    site.model.lose(site.nowMs);
+    await site.backUp('tap');
+    for (const source of ['walk', 'tap'] as const) {
+      site.work();
+      await site.copy();
+      expect(await restored()).toBe(present());
+      await site.backUp(source);
+    }
+  });
+
   it('tells a quiet ensemble from a dead copier', async () => {
     for (let hours = 0; hours < 3; hours++) {
       site.nowMs += HOUR_MS;

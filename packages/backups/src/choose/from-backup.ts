@@ -2,7 +2,7 @@ import { readdir } from 'node:fs/promises';
 import { basename, dirname } from 'node:path';
 import { count, many } from '@vivarium/base';
 import { StartError } from '@vivarium/host';
-import { epochOf, type Zxid } from '@vivarium/jute';
+import { epochOf, joinPath, type Zxid } from '@vivarium/jute';
 import { historyFilesAmong } from '@vivarium/observe';
 import { DAY_MS } from '@vivarium/timeline';
 import type { Manifest } from '../files/manifest.ts';
@@ -83,15 +83,36 @@ export async function fromTransactions(
 }
 
 /** Returns a loss if the transactions after a backup have deleted most of its tree. @throws StartError */
-export function shrinkageSince(
-  backup: StoredBackup,
-  { state: { tree } }: BackupPoint,
-  choice: Choice,
-): string[] {
-  const [had, has] = countsOf([backup], { znodes: tree.nodeCount - 1, ephemerals: tree.ephemeralsCount });
+export function shrinkageSince(backup: StoredBackup, point: BackupPoint, choice: Choice): string[] {
+  const [had, has] = countsBeside(backup, point);
   if (!hasShrunk(had, has)) return [];
   const shrunk = `The transactions after the backup ${backup.manifest.id} leave ${count(has)} of its ${count(had)} znodes.`;
   return [
     accepted(choice, shrunk, 'Name that backup as SOURCE, or choose a moment before the deletes with --at.'),
   ];
+}
+
+/**
+ * Returns a loss if the newest tree does not continue that of a backup with a later date. After a clock was set back,
+ * the backups of an emptied ensemble are listed as the oldest, so they get no mark.
+ * @throws StartError
+ */
+export function lossBeside(later: StoredBackup, point: BackupPoint, choice: Choice): string[] {
+  const { id, ensemble, origins = [] } = later.manifest;
+  const { tree } = point.state;
+  const root = ensemble.chroot || '/';
+  // The deepest existing ancestor of a child is the chroot, unless that was lost too.
+  const top = tree.findAbove(joinPath(root, 'child'));
+  const names = tree.path(top) === root ? tree.children(top) : [];
+  const isOriginal = (name: string): boolean =>
+    origins.includes(tree.ctimeMs(tree.find(joinPath(root, name))));
+  const isOtherTree = origins.length > 0 && !names.some(isOriginal);
+  const [had, has] = countsBeside(later, point);
+  if (!isOtherTree && !hasShrunk(had, has)) return [];
+  const loss = `The newest tree has ${count(has)} znodes, but the backup ${id} holds ${isOtherTree ? 'another tree with ' : ''}${count(had)}.`;
+  return [accepted(choice, loss, 'If you want that tree, name that backup as SOURCE.')];
+}
+
+function countsBeside(backup: StoredBackup, { state: { tree } }: BackupPoint): [had: number, has: number] {
+  return countsOf([backup], { znodes: tree.nodeCount - 1, ephemerals: tree.ephemeralsCount });
 }

@@ -10,7 +10,14 @@ import { covers, type Span, spansOf } from '../store/spans.ts';
 import { assembleMoment } from '../store/transactions.ts';
 import { changeProblem, keyNeeded, MANIFEST_FAULTS, transactionsUnlisted } from '../verify/problems.ts';
 import { byEnsemble, treeChangesOf } from '../verify/tree-changes.ts';
-import { type BackupPoint, epochsOf, fromBackup, fromTransactions, shrinkageSince } from './from-backup.ts';
+import {
+  type BackupPoint,
+  epochsOf,
+  fromBackup,
+  fromTransactions,
+  lossBeside,
+  shrinkageSince,
+} from './from-backup.ts';
 import { contains, rankSpans, rivalOf } from './rank-spans.ts';
 import { accepted, type Choice, type RestorePoint, timeText } from './restore-point.ts';
 import { shortfallOf, skipTexts } from './shortfall.ts';
@@ -65,7 +72,7 @@ export async function fromStore(store: ManagedStore, choice: BackupChoice): Prom
   for (const stray of strays)
     if (!skipped.has(stray.id)) skipped.set(stray.id, 'only its transactions are left');
   const notes = [
-    treeChangeOf(taken, all, choice),
+    treeChangeOf(taken, all, skipped, choice),
     ...(isAlone ? [] : [shortfallOf(span, choice, { spans, skipped, strays })]),
     point,
   ];
@@ -175,6 +182,7 @@ async function read(
 function treeChangeOf(
   { span, point, spans }: Taken,
   all: readonly StoredBackup[],
+  skipped: ReadonlyMap<string, string>,
   choice: BackupChoice,
 ): Pick<RestorePoint, 'losses' | 'warnings'> {
   const isNewest = choice.wanted === null && span.pieces.length > 0;
@@ -183,11 +191,18 @@ function treeChangeOf(
     isNewest && each.from.zxid > span.from.zxid && contains(span, each);
   const passed = spans.find((each) => each.backup.isAccepted === true && isPassed(each));
   const { backup } = passed ?? span;
-  const change = treeChangesOf(all).get(backup);
+  const changes = treeChangesOf(all);
+  const change = changes.get(backup);
   const changed = change === undefined ? [] : [changeProblem(change).text.en];
   if (choice.id !== undefined) return { losses: [], warnings: changed };
   const losses = changed.map((text) => accepted(choice, text, NAME_ONE));
-  return { losses: isNewest ? [...losses, ...shrinkageSince(backup, point, choice)] : losses, warnings: [] };
+  if (isNewest) losses.push(...shrinkageSince(backup, point, choice));
+  if (choice.wanted !== null || losses.length > 0) return { losses, warnings: [] };
+  const outranked = all
+    .slice(0, all.indexOf(backup))
+    .filter(({ manifest }) => manifest.loaded !== null && !skipped.has(manifest.id));
+  const later = outranked.find((each) => !changes.has(each)) ?? outranked[0];
+  return { losses: later === undefined ? [] : lossBeside(later, point, choice), warnings: [] };
 }
 
 function whyOf({ span, spans }: Taken, { id, wanted }: BackupChoice, hasSkipped: boolean): string {
