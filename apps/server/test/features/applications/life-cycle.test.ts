@@ -32,8 +32,9 @@ const TREES = [
     encoding: 'utf8',
   }).filter((name) => name.endsWith('.json')),
 ];
-/** The cluster in `flink.json` has no jobs, so its end is no outage. */
-const BREAKABLE = TREES.filter((name) => name !== 'flink.json' && (IS_LONG || !HEALTHY.includes(name)));
+/** This cluster has no jobs, so the end of its last session is a shutdown, not an outage. */
+const WITHOUT_WORK = 'flink.json';
+const BREAKABLE = TREES.filter((name) => name !== WITHOUT_WORK && (IS_LONG || !HEALTHY.includes(name)));
 
 function treeOf(name: string): RecordedTree {
   if (!name.endsWith('.json')) return RecordedTree.exported(name);
@@ -150,7 +151,8 @@ describe('breaking more never improves the verdict', () => {
       const tree = treeOf(name);
       const bench = new ApplicationBench(tree, { startMs });
       const ranks: number[] = [];
-      for (const paths of [[], ...shuffled(await sessionsOf(tree), seed)]) {
+      const sessions = shuffled(await sessionsOf(tree), seed);
+      for (const paths of [[], ...(name === WITHOUT_WORK ? sessions.slice(0, -1) : sessions)]) {
         for (const path of paths) tree.delete(path);
         for (const seconds of [1, 360]) {
           await bench.run(seconds, Math.min(seconds, 60));
