@@ -1,7 +1,7 @@
 import type { AlertsView, AlertView } from '@vivarium/contract';
 import type { DashboardClient } from '../../../harness/dashboard-client.ts';
 import { gradeQuorum } from './grade-page.ts';
-import { LAG_MS, SLOW_LAG_MS } from './pace.ts';
+import { COUNT_LAG_MS, LAG_MS, SLOW_LAG_MS } from './pace.ts';
 import { type Flaw, needless, type Reading, wrong } from './reading.ts';
 import {
   acceptsWrites,
@@ -52,7 +52,9 @@ export async function readAlerts(api: DashboardClient, viewpoint: Viewpoint): Pr
   const { firing } = await api.get<AlertsView>('/api/alerts');
   const text = firing.map((alert) => `${titleOf(alert)} ${alert.text?.en ?? ''}`).join('; ') || 'none';
   const flawsIf = (truth: Truth): Iterable<Flaw> => gradeAlerts(firing, truth, viewpoint);
-  return [{ source: 'alerts', atMs: Date.now(), lagMs: SLOW_LAG_MS, text, flawsIf }];
+  const isByCount = firing.some(({ rule, about }) => rule === 'member-silent' && about === null);
+  const lagMs = SLOW_LAG_MS + (isByCount ? COUNT_LAG_MS : 0);
+  return [{ source: 'alerts', atMs: Date.now(), lagMs, text, flawsIf }];
 }
 
 const titleOf = ({ rule, about }: AlertView): string => `${rule} about ${about ?? 'the ensemble'}`;

@@ -7,6 +7,8 @@ import { isRelease } from '../../form.ts';
 export const LAG_MS = isRelease ? 8_000 : 120_000;
 /** The same for findings and alerts, which wait before they begin and end, and for a session that must time out. */
 export const SLOW_LAG_MS = LAG_MS + 27_000;
+/** The interval of `mntr`, whose count of followers is all that is known of members that are out of sight. */
+export const COUNT_LAG_MS = 24_000;
 /** How much earlier than the witness the dashboard may see a change. The witness waits 3 s for an answer. */
 export const LEAD_MS = isRelease ? 3_500 : LAG_MS;
 /** How far a printed outage may be from the writer's, which includes the time to connect again. */
