@@ -53,7 +53,9 @@ function durationMs(text) {
 async function runUnit(stage, seed) {
   const startedMs = performance.now();
   console.log(`\n== ${stage.name}${stage.seeds === 0 ? '' : `, seeds from ${seed}`}`);
-  const code = await node(stage.arguments(seed), { env: { ...process.env, ...stage.environment?.(seed) } });
+  // As in `npm test`, unit tests import the build, which is several times faster than the source.
+  const env = { ...process.env, VIVARIUM_BUILT: '1', ...stage.environment?.(seed) };
+  const code = await node(stage.arguments(seed), { env });
   if (interrupted) return;
   const seconds = Math.round((performance.now() - startedMs) / 1000);
   console.log(`== exit code ${code} after ${seconds} s`);

@@ -131,11 +131,7 @@ export const STAGES = [
     units: 2,
     seeds: 1,
     counts: { 'random trees with each storage call failing': 1 },
-    environment: (seed) => ({
-      VIVARIUM_PLAN_SEED: `${seed}`,
-      VIVARIUM_DISK_STRIDE: '1',
-      VIVARIUM_BUILT: '1',
-    }),
+    environment: (seed) => ({ VIVARIUM_PLAN_SEED: `${seed}`, VIVARIUM_DISK_STRIDE: '1' }),
     arguments: () => vitest('apps/server/test/writes/plans/failing-disk'),
   },
   {
@@ -143,7 +139,7 @@ export const STAGES = [
     units: 20,
     seeds: 1,
     counts: { 'simulated years of backups': 1 },
-    environment: (seed) => ({ VIVARIUM_YEAR_SEEDS: `${seed}`, VIVARIUM_BUILT: '1' }),
+    environment: (seed) => ({ VIVARIUM_YEAR_SEEDS: `${seed}` }),
     arguments: () => [...vitest('apps/server/test/backups/year'), 'apps/server/test/backups/failed-reads'],
   },
   {
